@@ -5,10 +5,13 @@
 
 #include <string.h>
 
+#include "base/bytes.h"
 #include "base/short_names.h"
 
 /* Dots between two lines of text. With those of a letter they are even, so that a line begins with a cell. */
 #define LINE_GAP 1
+
+#define PART_GAP "   "
 
 /* Dots that some bytes of text take, with one dot between letters; -1 where one has no block letter. */
 static int dots_of(const char *text, size_t bytes, bool narrow)
@@ -106,6 +109,48 @@ bool bigtext_squeeze(struct bigtext *big, const char *text, int width, int heigh
 				bigtext_scale(big, narrow, width, height, 1, ascii));
 }
 
+bool bigtext_choose(struct bigtext *big, const char *const *forms, size_t count, int width,
+		    int height, bool ascii)
+{
+	int tallest = 0;
+	for (size_t i = 0; i < count; i++) {
+		struct bigtext form;
+		if (bigtext_squeeze(&form, forms[i], width, height, ascii) &&
+		    form.height > tallest) {
+			*big = form;
+			tallest = form.height;
+		}
+	}
+	return tallest > 0;
+}
+
+int bigtext_least_height(bool ascii)
+{
+	return ascii ? BIGFONT_HEIGHT : (BIGFONT_HEIGHT + 1) / 2;
+}
+
+bool bigtext_fit_row(struct bigtext_row *row, const char *const texts[BIGTEXT_PARTS], int width,
+		     int height, bool ascii)
+{
+	struct bytes joined = { 0 };
+	struct bigtext all;
+	for (size_t i = 0; i < BIGTEXT_PARTS; i++) {
+		if (texts[i] != NULL)
+			bytes_printf(&joined, "%s%s", joined.len == 0 ? "" : PART_GAP, texts[i]);
+	}
+	bool fits = bigtext_squeeze(&all, joined.data, width, height, ascii);
+	bytes_done(&joined);
+	row->count = 0;
+	for (size_t i = 0; fits && i < BIGTEXT_PARTS; i++) {
+		if (texts[i] == NULL)
+			continue;
+		all.text = short_names_in(texts[i]);
+		fits = break_lines(&all, width, height, 1);
+		row->parts[row->count++] = all;
+	}
+	return fits;
+}
+
 /* Whether a dot covers this half line of a letter's column of cells. */
 static bool is_set(const char *const *rows, const struct bigtext *big, int column, int half)
 {
@@ -141,5 +186,20 @@ void bigtext_draw(const struct bigtext *big, struct surface *surface, struct rec
 			at += ((int)strlen(rows[0]) + 1) * big->columns;
 		}
 		y += (BIGFONT_HEIGHT + LINE_GAP) * big->halves / 2;
+	}
+}
+
+void bigtext_draw_row(const struct bigtext_row *row, struct surface *surface, struct rect rect,
+		      enum role role)
+{
+	int spare = rect.width;
+	int x = rect.x;
+	for (size_t i = 0; i < row->count; i++)
+		spare -= row->parts[i].width;
+	for (size_t i = 0; i < row->count; i++) {
+		const int gap = i == 0 ? 0 : spare / (int)(row->count - i);
+		bigtext_draw(&row->parts[i], surface, rect, x + gap, rect.y, role);
+		x += gap + row->parts[i].width;
+		spare -= gap;
 	}
 }

@@ -37,5 +37,28 @@ bool bigtext_fit(struct bigtext *big, const char *text, int width, int height, s
 /* The same for one line, in narrow letters if the usual ones do not fit: they hold half as many again. `text` may be NULL. */
 bool bigtext_squeeze(struct bigtext *big, const char *text, int width, int height, bool ascii);
 
+/* The tallest of several forms of a text, or the first of these. Any of them may be NULL. */
+bool bigtext_choose(struct bigtext *big, const char *const *forms, size_t count, int width,
+		    int height, bool ascii);
+
+/* The lines of the smallest letters. */
+int bigtext_least_height(bool ascii);
+
+#define BIGTEXT_PARTS 3
+
+/* Texts on one line, in the same letters, and further apart than their words. */
+struct bigtext_row {
+	struct bigtext parts[BIGTEXT_PARTS];
+	size_t count;
+};
+
+/* Texts that are NULL are left out. False if none remains, or they do not fit. */
+bool bigtext_fit_row(struct bigtext_row *row, const char *const texts[BIGTEXT_PARTS], int width,
+		     int height, bool ascii);
+
+/* Spreads the parts over the width that they were fitted to. */
+void bigtext_draw_row(const struct bigtext_row *row, struct surface *surface, struct rect rect,
+		      enum role role);
+
 void bigtext_draw(const struct bigtext *big, struct surface *surface, struct rect clip, int x,
 		  int y, enum role role);

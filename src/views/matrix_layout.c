@@ -17,7 +17,7 @@
 #define CORNER_WIDTH 12 /* "stale 1m 35s" */
 #define DC_WIDTH     3
 #define COLUMN_LEAST 12 /* that a label leaves */
-#define LARGE_MOST   32 /* of a column on a wall */
+#define LARGE_MOST   50 /* of a column on a wall */
 
 /* A grid of this many lines spends a second one on its fold, to name a moderate number of rows. */
 #define NAMING_LINES_LEAST 12

@@ -56,10 +56,10 @@ class Unread(sshd_case.SshdCase):
     def test_the_check_and_the_screens_say_why(self):
         self.start_keepalived()
         self.assertRegex(self.holter("check", "--send-reader=no"), rf"^CLUSTER OK: .* \({OFF}\); flapping")
-        for screen, word in ("console", b"send-reader"), ("wall", b"SEND-READER"):
+        for screen in "console", "wall":
             terminal = test_console.Terminal(screen, *self.options("member"), "--send-reader=no", columns=160)
             self.addCleanup(terminal.close)
-            terminal.wait_for(word)
+            terminal.wait_for(b"send-reader")
 
     def test_a_problem_does_not_hide_it(self):
         self.haproxy.kill()

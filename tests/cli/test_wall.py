@@ -84,7 +84,7 @@ class Wall(test_console.Console):
         self.assertNotIn(BELL, terminal.seen)
         terminal.seen = b""
         self.say("node-unclean")
-        terminal.wait_for(BELL, b"1 CRITICAL")
+        terminal.wait_for(BELL, b"1 critical")
         self.wait_for_readings(terminal, 20)
         self.assertEqual(terminal.seen.count(BELL), 1)
 
@@ -92,7 +92,7 @@ class Wall(test_console.Console):
         self.say("healthy")
         terminal = self.watch()
         self.say("node-unclean")
-        terminal.wait_for(b"1 CRITICAL")
+        terminal.wait_for(b"1 critical")
         self.wait_for_readings(terminal, 20)
         self.assertNotIn(BELL, terminal.seen)
 
@@ -103,7 +103,7 @@ class Wall(test_console.Console):
         self.say("healthy")
         terminal = self.watch("--bell", env={"XDG_STATE_HOME": self.folder})
         self.say("node-unclean")
-        terminal.wait_for(b"ACKNOWLEDGED", b"by anna")
+        terminal.wait_for(b"ack by anna")
         self.wait_for_readings(terminal, 20)
         self.assertNotIn(BELL, terminal.seen)
 
@@ -120,7 +120,7 @@ class Wall(test_console.Console):
             terminal.wait_for(b"HOLTER CANNOT READ ANY SOURCE", b"unreadable")
             terminal.seen = b""
             self.say("healthy")
-            terminal.wait_for(b"NO PROBLEMS", b"live")
+            terminal.wait_for(b"no problems")
 
     def test_clusters_have_a_tile_each_and_then_their_own_pages(self):
         path = os.path.join(self.folder, "holter.conf")
@@ -129,7 +129,7 @@ class Wall(test_console.Console):
                 out.write(f'cluster "{name}" {{ pacemaker = "exec:cat {LAB}/{situation}/crm_mon.xml"\n'
                           'corosync = off\nhaproxy = {"off"} }\n')
         terminal = self.open(f"--config={path}", "--page-time=0", columns=80, rows=24)
-        terminal.wait_for(b"3 clusters", b"1 critical", b"node3 is UNCLEAN")
+        terminal.wait_for(b"3 clusters", b"1 critical", b"node3 ")
         for name, words in ((b"north", b"no problems"), (b"south", b"1 critical"), (b"west", b"no problems")):
             terminal.press(b"j", name, words)
 
@@ -188,11 +188,11 @@ class Wall(test_console.Console):
         self.assertEqual(terminal.end(), 128 + signal.SIGTERM)
         self.assertEqual(termios.tcgetattr(terminal.slave), terminal.before)
 
-    def test_pages_have_their_turns(self):
+    def test_a_page_that_a_key_has_chosen_gives_way_to_the_incident(self):
         self.say("node-unclean")
-        terminal = self.watch("--page-time=100ms", columns=70, rows=18)
-        terminal.seen = b""
-        terminal.wait_for(b"page 1/", b"page 2/", b"Grid")
+        terminal = self.watch("--page-time=1s", columns=80, rows=24)
+        terminal.press(b"l", b"Grid")
+        terminal.wait_for(b"is UNCLEAN")
 
     def test_thousands_of_readings_open_nothing(self):
         self.say("healthy")

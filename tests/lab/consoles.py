@@ -172,9 +172,8 @@ def console_tells_what_became_of_a_killed_node(lab):
 
 
 @test
-def wall_shows_a_killed_node_in_big_words_and_recovers(lab):
-    # The uppermost dots of CRITICAL, as large as they are above a problem.
-    critical = r"▄▀▀▀▀ █▀▀▀▄ ▀█▀ ▀▀█▀▀ ▀█▀ ▄▀▀▀▀ ▄▀▀▀▄ █"
+def wall_shows_a_killed_node_and_recovers(lab):
+    critical = r"✗ CRITICAL  "
     with lab.console("node1", "wall", "--flash") as console:
         console.see("3/3 online")
         console.lose(critical)

@@ -66,7 +66,7 @@ JOB = 'job "pause" { stages = { "wait runs mail; limit 5s" } }\n'
 # Each row has a method of Operator, a command line, and what to expect.
 READING = (
     (Operator.watch, "console", r"2/3 online"),
-    (Operator.watch, "wall", "NODE3 IS OFFLINE"),
+    (Operator.watch, "wall", "node3 is offline"),
     (Operator.watch, "rehearse", r"2/3 online"),
     (Operator.serve, "serve --listen=127.0.0.1:9665", r'holter_node_\w+\{.*node="node2"'),
     (Operator.record, "record --recordings={state}/recordings", "web-ip"),

@@ -280,7 +280,7 @@ static void the_wall_counts_the_rows_that_do_not_fit(void **state)
 		struct surface surface;
 		struct bytes dump = { 0 };
 		surface_init(&surface, 78, height, false);
-		services_page.draw(&services_page, &picture, &surface, surface_rect(&surface));
+		services_page.draw(&picture, &surface, surface_rect(&surface));
 		surface_dump(&surface, &dump);
 		assert_non_null(strstr(dump.data, "✗ billing  DOWN"));
 		assert_non_null(

@@ -11,8 +11,10 @@
 #include <time.h>
 
 #include "base/attr.h"
+#include "base/text.h"
 #include "console/wall/board.h"
 #include "diagnosis/changes/history.h"
+#include "support/big_words.h"
 #include "support/pictures.h"
 #include "support/scenes.h"
 #include "support/surface_dump.h"
@@ -71,7 +73,7 @@ static void several_clusters(void **state)
 	const struct world world = { .clusters = clusters,
 				     .count = ARRAY_SIZE(names),
 				     .now_ms = scenes[0].world.now_ms };
-	struct board *board = board_new(&options, 120, 40);
+	struct board *board = board_new(&(struct board_options){ .page_ms = 0 }, 120, 40);
 	assert_golden("several-wall-120x40", board_draw(board, &world, 0, &rings));
 	board_free(board);
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
@@ -124,36 +126,31 @@ static void texts_of_the_pages(void **state)
 		const char *text;
 	} cases[] = {
 		{ scene_healthy, 80, 24, 0, "openstack  no problems" },
-		{ scene_healthy, 120, 40, 0, "\n   3/3 online  " },
+		{ scene_healthy, 120, 40, 0, " 3/3 online  " },
+		{ scene_failing, 80, 24, 0, "2 critical, 2 warnings · not acknowledged" },
 		{ scene_failing, 80, 24, 0,
-		  "\n   for 1m    waiting for Pacemaker to fence it; ip-10.9.1.100 is down" },
-		{ scene_failing, 100, 24, 0, "  waiting for Pacemaker to fence it" },
-		{ scene_failing, 80, 24, 0, "\n   impact all 6 services may" },
-		{ scene_failing, 80, 24, 0, "unreachable: VIP ip-10.9.1.100 is down\n" },
+		  "\n  for 1m  ctl3 is UNCLEAN: waiting for Pacemaker to fence it" },
+		{ scene_failing, 80, 24, 0, "\n  impact  all 6 services may" },
+		{ scene_failing, 80, 24, 0, "✗ UNCLEAN" },
 		{ scene_forgotten, 120, 40, 0, "at least 2d" },
-		/* SERVICES DOWN */
-		{ scene_three_down, 80, 24, 0,
-		  "\n   ▄▀▀▀▀ █▀▀▀▀ █▀▀▀▄ █   █ ▀█▀ ▄▀▀▀▀ █▀▀▀▀ ▄▀▀▀▀" },
+		{ scene_three_down, 80, 24, 0, "\n  ✗ web " },
 		{ scene_blocked, 80, 24, 0, "/var/log/pacemaker/pacemaker.log\"\n" },
-		{ scene_failing, 120, 40, 0, "\n   next   stonith_admin --history ctl3 --verbose" },
+		{ scene_failing, 120, 40, 0, "\n  next    stonith_admin --history ctl3 --verbose" },
 		{ scene_failing, 80, 24, 1, "✗ UNCLEAN" },
-		{ scene_failing, 80, 24, 2, "\n Applications ─" },
-		{ scene_failing, 80, 24, 1, "2 critical, 2 warnings: ctl3 was lost" },
-		{ scene_failing, 80, 24, 3, "? mysql            DOWN?" },
-		{ scene_failing, 120, 40, 0, "✗ UNCLEAN" },
-		{ scene_failing, 60, 16, 0, "   +2 more\n" },
+		{ scene_failing, 80, 24, 2, "? mysql            DOWN?" },
+		{ scene_failing, 60, 16, 0, "2 more problems\n" },
 		{ scene_failing, 59, 16, 0, "needs 60x16, has 59x16" },
 		{ scene_acknowledged, 120, 40, 0,
-		  "openstack  2 critical, 2 warnings, 2 acknowledged" },
-		{ scene_acknowledged, 120, 40, 0, "ack by anna until 18:00: ctl3 is UNCLEAN" },
-		{ scene_stale, 120, 40, 0, "\n   stale " },
+		  "openstack  2 critical, 2 warnings · ack by anna until 18:00" },
+		{ scene_stale, 120, 40, 0, "  stale " },
 		{ scene_lost, 120, 40, 0,
 		  "HOLTER CANNOT READ ANY SOURCE: all data shown may be stale" },
 		{ scene_logged_out, 200, 50, 0,
 		  "Not logged in to ctl1, so its HAProxy is not monitored" },
 		{ scene_wrong_password, 200, 50, 0,
 		  "No sudo on ctl1 and ctl2: sudo rejected the password; check it" },
-		{ scene_empty, 80, 24, 0, "Reading pacemaker…" },
+		{ scene_empty, 80, 24, 0, "PARTIAL  openstack  waiting for the first responses" },
+		{ scene_empty, 80, 24, 0, "holter cannot read haproxy:lb1" },
 		{ scene_nothing, 80, 24, 0, "local  no sources to monitor" },
 	};
 	static const struct key next = { .kind = KEY_ARROW_RIGHT };
@@ -165,10 +162,128 @@ static void texts_of_the_pages(void **state)
 		board_draw(board, &w.world, 0, &rings);
 		for (int step = 0; step < cases[i].steps; step++)
 			board_key(board, &w.world, &next, 1000);
-		if (!has(board_draw(board, &w.world, 2000, &rings), cases[i].text))
-			fail_msg("case %zu lacks \"%s\"", i, cases[i].text);
+		struct bytes dump = { 0 };
+		surface_dump(board_draw(board, &w.world, 2000, &rings), &dump);
+		if (strcasestr(dump.data, cases[i].text) == NULL)
+			fail_msg("case %zu lacks \"%s\":\n%s", i, cases[i].text, dump.data);
+		bytes_done(&dump);
 		assert_false(rings);
 		board_free(board);
+		scene_done(&w);
+	}
+}
+
+static void missing_data_never_looks_healthy(void **state)
+{
+	static void (*const make[])(struct scene *) = {
+		scene_healthy,    scene_stale,          scene_lost,     scene_unread,
+		scene_logged_out, scene_wrong_password, scene_no_route,
+	};
+	for (size_t i = 0; i < 2 * ARRAY_SIZE(make); i++) {
+		struct scene w;
+		bool rings;
+		make[i / 2](&w);
+		struct board *board =
+			board_new(&options, i % 2 == 0 ? 80 : 200, i % 2 == 0 ? 24 : 50);
+		const struct surface *wall = board_draw(board, &w.world, 0, &rings);
+		const char *large = big_words_read(wall, w.arena);
+		const enum role band = wall->cells[3 * wall->width].role;
+		const bool is_healthy = make[i / 2] == scene_healthy;
+		assert_true(strlen(large) > 1);
+		assert_int_equal(strstr(large, "OK") != NULL, is_healthy);
+		assert_int_equal(band == ROLE_BANNER_CRITICAL || band == ROLE_BANNER_WARNING,
+				 !is_healthy);
+		assert_false(is_healthy && has(wall, " live"));
+		board_free(board);
+		scene_done(&w);
+	}
+}
+
+/* Each large word is whole: it is in the plain text, or one that only block letters have. */
+static void assert_whole_words(const char *large, const char *plain, struct arena *arena)
+{
+	static const char own[] =
+		"WAS|LOST|NODE|SEC|MIN|HOURS|DAYS|OF|SERVICES|FAILING|DOWN|MAY|BE|"
+		"ALL|NO|LIVE|DATA|MISSING|ACK|CONNECTION|REFUSED|NOT|MONITORED|OLD|STALE";
+	char *rest = arena_strdup(arena, large);
+	for (char *word; (word = strsep(&rest, " |\n:,?()")) != NULL;) {
+		const size_t len = strlen(word);
+		bool is_whole = strspn(word, "0123456789") == len || text_is_choice(own, word);
+		for (const char *at = plain; !is_whole && (at = strcasestr(at, word)) != NULL; at++)
+			is_whole = (at == plain || strchr(" \n", at[-1]) != NULL) &&
+				   strchr(" \n:,;", at[len]) != NULL;
+		if (!is_whole)
+			fail_msg("\"%s\" is no word:%s%s", word, large, plain);
+	}
+}
+
+static void assert_readable(const struct surface *wall, bool of_all, const char *names,
+			    struct arena *arena)
+{
+	struct bytes dump = { 0 };
+	surface_dump(wall, &dump);
+	*strstr(dump.data, " roles\n") = '\0';
+	const char *plain = arena_take(arena, &dump);
+	const char *large = big_words_read(wall, arena);
+	if (strlen(large) == 1 || strstr(plain, ", then\n") != NULL)
+		fail_msg("%s", plain);
+	assert_whole_words(large, arena_printf(arena, "%s%s", names, plain), arena);
+	/* Only the grid's fold begins with an ellipsis, and no line ends with one. */
+	if (strstr(plain, "…\n") != NULL || strstr(plain, "~\n") != NULL)
+		fail_msg("a line is cut:\n%s", plain);
+	for (int y = 0; y < wall->height; y++) {
+		const struct cell *line = &wall->cells[y * wall->width];
+		const bool is_band =
+			line->role == ROLE_BANNER_CRITICAL || line->role == ROLE_BANNER_WARNING;
+		for (int x = 0; is_band && x < wall->width; x++)
+			assert_int_equal(line[x].role, line->role);
+	}
+	if (!of_all && strstr(plain, " online ") == NULL && strstr(plain, "  stale ") == NULL &&
+	    strstr(plain, "ctl1  ") == NULL)
+		fail_msg("no grid:\n%s", plain);
+}
+
+/* The words are read from the characters alone, so this holds without colors, too. */
+static void large_words_are_whole_and_apart_at_every_size(void **state)
+{
+	static void (*const make[])(struct scene *) = {
+		scene_healthy, scene_failing, scene_acknowledged, scene_three_down, scene_lost,
+	};
+	static const char *const names[] = { "lab", "overcloud", "ams-dc1-payments",
+					     "frankfurt-production-payments-gateway-02" };
+	static const struct key back = { .kind = KEY_ARROW_LEFT };
+	static const struct key next = { .kind = KEY_ARROW_DOWN };
+	for (size_t m = 0; m < ARRAY_SIZE(make); m++) {
+		struct scene w;
+		bool rings;
+		make[m](&w);
+		/* Each width, with heights, names, character sets and counts in ever new combinations. */
+		for (int i = 0; i < 2 * 161; i++) {
+			struct world_cluster clusters[] = { w.wc, w.wc, w.wc };
+			for (size_t k = 0; k < ARRAY_SIZE(clusters); k++)
+				clusters[k].name = names[((size_t)i / 3 + k) % ARRAY_SIZE(names)];
+			const struct world world = { .clusters = clusters,
+						     .count = i % 5 < 2 ? 3 : 1,
+						     .now_ms = w.world.now_ms };
+			const struct board_options asked = { .ascii = i % 2 != 0 };
+			struct board *board =
+				board_new(&asked, 80 + i / 2, 24 + (i * 15 + i / 44) % 44);
+			struct arena *arena = arena_new();
+			board_draw(board, &world, 0, &rings);
+			board_key(board, &world, &next, 0);
+			assert_readable(board_draw(board, &world, i * 60000, &rings), false, "",
+					arena);
+			if (world.count > 1) {
+				board_key(board, &world, &back, 0);
+				assert_readable(board_draw(board, &world, 0, &rings), true,
+						arena_printf(arena, "%s %s %s OK\n",
+							     clusters[0].name, clusters[1].name,
+							     clusters[2].name),
+						arena);
+			}
+			arena_free(arena);
+			board_free(board);
+		}
 		scene_done(&w);
 	}
 }
@@ -222,9 +337,13 @@ int main(void)
 	setenv("TZ", "UTC", 1);
 	tzset();
 	static const struct CMUnitTest tests[] = {
-		cmocka_unit_test(whole_screens),       cmocka_unit_test(several_clusters),
-		cmocka_unit_test(texts_of_the_pages),  cmocka_unit_test(the_help),
+		cmocka_unit_test(whole_screens),
+		cmocka_unit_test(several_clusters),
+		cmocka_unit_test(texts_of_the_pages),
+		cmocka_unit_test(the_help),
 		cmocka_unit_test(every_size_is_sound),
+		cmocka_unit_test(missing_data_never_looks_healthy),
+		cmocka_unit_test(large_words_are_whole_and_apart_at_every_size),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

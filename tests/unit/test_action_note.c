@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/text.h"
+#include "console/wall/board.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/incidents/event_summaries.h"
 #include "helpers/rights/rights.h"
@@ -15,8 +16,10 @@
 #include "report/html_parts.h"
 #include "report/problems/author.h"
 #include "report/problems/planned.h"
+#include "support/big_words.h"
 #include "support/builder.h"
 #include "support/built.h"
+#include "support/surface_dump.h"
 #include "support/test.h"
 
 #define BEGUN INT64_C(1764000000000)
@@ -240,6 +243,42 @@ static void a_page_shows_it_as_planned_until_it_overruns(void **state)
 	}
 }
 
+static void the_wall_shows_who_is_doing_what_until_it_overruns(void **state)
+{
+	static const struct board_options options = { .page_ms = 0 };
+	struct noted n;
+	bool rings;
+	noted_begin(&n, NOTE_OPEN);
+	n.incident.id = "1";
+	n.incidents.references = 1;
+	n.items[0].said = (struct statement){ .name = "web", .verb = VERB_IS, .state = "down" };
+	n.incident.cause = n.items[0];
+	n.problems.verdict = SEVERITY_CRITICAL;
+	for (size_t i = 0; i < n.wc.snapshot->source_count; i++)
+		n.built.snapshot->sources[i].status.interval_ms = 60000;
+	for (int width = 80; width <= 240; width += 80) {
+		struct world world = { .clusters = &n.wc, .count = 1, .now_ms = BEGUN + 7000 };
+		struct board *board = board_new(&options, width, width * 3 / 10);
+		struct bytes dump = { 0 };
+		const struct surface *wall = board_draw(board, &world, 0, &rings);
+		const char *large = big_words_read(wall, n.arena);
+		surface_dump(wall, &dump);
+		assert_non_null(strstr(large, "PLANNED"));
+		assert_non_null(
+			strstr(large, width == 80 ? "BY OPER" : "OPER IS MOVING WEB TO N2"));
+		assert_non_null(strstr(dump.data,
+				       "oper is moving web to n2 (\"new disk\"): shop and wiki"));
+		assert_null(strstr(dump.data, "CRITICAL"));
+		world.now_ms = BEGUN + 25000;
+		large = big_words_read(board_draw(board, &world, 0, &rings), n.arena);
+		assert_null(strstr(large, "PLANNED"));
+		assert_non_null(strstr(large, "DOWN"));
+		bytes_done(&dump);
+		board_free(board);
+	}
+	noted_end(&n);
+}
+
 static void what_was_not_predicted_is_an_alarm(void **state)
 {
 	static const char *const other[] = { "shop", "billing" };
@@ -336,6 +375,7 @@ int main(void)
 		cmocka_unit_test(a_note_that_is_cut_off_has_only_whole_fields),
 		cmocka_unit_test(predicted_downtime_is_planned_until_it_overruns),
 		cmocka_unit_test(a_page_shows_it_as_planned_until_it_overruns),
+		cmocka_unit_test(the_wall_shows_who_is_doing_what_until_it_overruns),
 		cmocka_unit_test(what_was_not_predicted_is_an_alarm),
 		cmocka_unit_test(an_action_that_has_ended_covers_only_a_recovery),
 		cmocka_unit_test(a_standby_is_the_operators_only_if_the_action_made_it),

@@ -12,7 +12,8 @@
 #include "base/text.h"
 #include "console/actor.h"
 #include "console/wall/board.h"
-#include "console/wall/front.h"
+#include "console/wall/list.h"
+#include "console/wall/page.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/wording/headline.h"
@@ -282,13 +283,17 @@ static void an_unrelated_line_does_not_hide_that_the_log_says_nothing(void **sta
 static void the_wall_and_the_page_leave_out_the_events_of_sources(void **state)
 {
 	const struct picture picture = { .world = &shown.w.world, .arena = arena };
-	const size_t before = ticker_count(&picture);
 	struct event_list list = { 0 };
 	event_list_add(&list, EVENT_SOURCE, SEVERITY_WARNING, "corosync", "cannot be read");
 	event_list_add(&list, EVENT_RESOURCE, SEVERITY_WARNING, "batch", "batch has slipped");
 	events_add(shown.w.events, &list, shown.w.history, shown.w.world.now_ms + 600000);
 	event_list_done(&list);
-	assert_int_equal(ticker_count(&picture), before + 1);
+	struct surface wall;
+	surface_init(&wall, 80, 24, false);
+	events_page.draw(&picture, &wall, surface_rect(&wall));
+	assert_has(dump(&wall), "batch has slipped");
+	assert_null(strstr(dump(&wall), "cannot be read"));
+	surface_done(&wall);
 	char *html = NULL;
 	size_t size;
 	FILE *out = open_memstream(&html, &size);

@@ -14,8 +14,11 @@
 #include "console/wall/board.h"
 #include "console/wall/cycle.h"
 #include "diagnosis/rules/problems.h"
+#include "diagnosis/wording/item.h"
+#include "diagnosis/wording/sentence.h"
 #include "report/tables/tile.h"
 #include "report/tables/words.h"
+#include "support/big_words.h"
 #include "support/built.h"
 #include "support/letters.h"
 #include "support/remedies.h"
@@ -27,13 +30,6 @@
 #define PAGE_MS 15000
 
 /* Turns. */
-
-static struct rect place(void *user, const struct picture *picture, const struct wall_page *page)
-{
-	(void)picture;
-	(void)page;
-	return *(const struct rect *)user;
-}
 
 /* "Clusters", "front c1" … of where a cycle is. */
 static const char *where(const struct cycle *cycle, const struct wall_clusters *f)
@@ -53,86 +49,88 @@ static void assert_turns(struct cycle *cycle, struct wall_clusters *f,
 		int64_t now = cycle->since_ms;
 		cycle_tick(cycle, scene, now + PAGE_MS - 1);
 		assert_string_equal(where(cycle, f), turns[i]);
-		assert_int_equal(cycle_left_ms(cycle, now + PAGE_MS - 1), 1);
 		cycle_tick(cycle, scene, now + PAGE_MS);
 	}
 }
 
-static struct cycle_scene scene_of(struct wall_clusters *f, struct rect *rect)
+#define TURNS(...) \
+	(const char *const[]) \
+	{ \
+		__VA_ARGS__, NULL \
+	}
+
+static struct cycle_scene scene_of(struct wall_clusters *f)
 {
-	return (struct cycle_scene){ &f->world, f->arena, false, place, rect, &f->matrix };
+	return (struct cycle_scene){ .world = &f->world, .arena = f->arena, .matrix = &f->matrix };
 }
 
-static void pages_have_their_turns(void **state)
+static void one_cluster_stays_on_its_front_page(void **state)
 {
 	struct wall_clusters f;
 	struct cycle cycle = { .page_ms = PAGE_MS };
-	struct rect large = { 0, 0, 198, 40 };
-	struct rect small = { 0, 0, 78, 9 };
 	wall_clusters_begin(&f, 1);
-	struct cycle_scene scene = scene_of(&f, &large);
+	const struct cycle_scene scene = scene_of(&f);
 	cycle_begin(&cycle, &scene, 0);
-	assert_turns(&cycle, &f, &scene,
-		     (const char *const[]){ "front c0", "applications c0", "services c0",
-					    "front c0", "applications c0", "services c0", NULL });
-	/* A small screen needs more pages for the same. */
-	scene = scene_of(&f, &small);
-	assert_turns(&cycle, &f, &scene,
-		     (const char *const[]){ "front c0", "applications c0", "services c0",
-					    "resources c0", "front c0", "applications c0",
-					    "services c0", NULL });
-	/* The page that is shown is not needed any more. */
-	assert_string_equal(where(&cycle, &f), "resources c0");
-	scene = scene_of(&f, &large);
-	cycle_tick(&cycle, &scene, cycle.since_ms + 1);
-	assert_string_equal(where(&cycle, &f), "front c0");
+	for (int i = 0; i < 2; i++) {
+		assert_turns(&cycle, &f, &scene, TURNS("front c0", "front c0", "front c0"));
+		/* A page that a key has chosen has one turn. */
+		cycle_step(&cycle, &scene, true, cycle.since_ms);
+		assert_turns(&cycle, &f, &scene, TURNS("grid c0", "front c0", "front c0"));
+		wall_clusters_fail(&f, 0);
+	}
 	wall_clusters_end(&f);
 }
 
-static void clusters_have_their_turns(void **state)
+static void calm_clusters_have_their_turns(void **state)
+{
+	const struct {
+		size_t count;
+		const char *const *turns;
+	} cases[] = {
+		{ 3,
+		  TURNS("clusters", "front c0", "front c1", "front c2", "clusters", "front c0") },
+		{ 4,
+		  TURNS("clusters", "front c0", "clusters", "front c1", "clusters", "front c2") },
+		{ WALL_CLUSTERS, TURNS("clusters", "clusters", "clusters") },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct wall_clusters f;
+		struct cycle cycle = { .page_ms = PAGE_MS };
+		wall_clusters_begin(&f, cases[i].count);
+		const struct cycle_scene scene = scene_of(&f);
+		cycle_begin(&cycle, &scene, 0);
+		assert_turns(&cycle, &f, &scene, cases[i].turns);
+		wall_clusters_end(&f);
+	}
+}
+
+static void only_the_most_urgent_clusters_have_a_turn(void **state)
 {
 	struct wall_clusters f;
+	struct scene warned;
 	struct cycle cycle = { .page_ms = PAGE_MS };
-	struct rect large = { 0, 0, 198, 40 };
-	wall_clusters_begin(&f, 3);
-	struct cycle_scene scene = scene_of(&f, &large);
-	cycle_begin(&cycle, &scene, 0);
-	assert_turns(&cycle, &f, &scene,
-		     (const char *const[]){ "clusters", "front c0", "applications c0",
-					    "services c0", "front c1", "applications c1",
-					    "services c1", "front c2", "applications c2",
-					    "services c2", "clusters", "front c0",
-					    "applications c0", "services c0", NULL });
-	wall_clusters_end(&f);
-	/* Of more the page of all comes back between two. */
-	wall_clusters_begin(&f, 4);
-	scene = scene_of(&f, &large);
-	cycle_begin(&cycle, &scene, 0);
-	assert_turns(&cycle, &f, &scene,
-		     (const char *const[]){ "clusters",        "front c0",        "applications c0",
-					    "services c0",     "clusters",        "front c1",
-					    "applications c1", "services c1",     "clusters",
-					    "front c2",        "applications c2", "services c2",
-					    "clusters",        "front c3",        "applications c3",
-					    "services c3",     "clusters",        "front c0",
-					    "applications c0", "services c0",     NULL });
-	wall_clusters_end(&f);
-	/* Of many only those that are not well. */
 	wall_clusters_begin(&f, WALL_CLUSTERS);
+	scene_lab(&warned, "link-down");
+	for (size_t i = 0; i < warned.snapshot->source_count; i++)
+		warned.snapshot->sources[i].status.confirmed_ms = f.world.now_ms;
+	const struct cycle_scene scene = scene_of(&f);
+	cycle_begin(&cycle, &scene, 0);
+	f.clusters[2] = warned.wc;
+	f.clusters[2].name = "c2";
+	cycle_tick(&cycle, &scene, 1);
+	assert_turns(&cycle, &f, &scene, TURNS("front c2", "front c2"));
 	wall_clusters_fail(&f, 4);
+	cycle_tick(&cycle, &scene, cycle.since_ms + 1);
+	assert_turns(&cycle, &f, &scene, TURNS("front c4", "front c4", "front c4"));
 	wall_clusters_fail(&f, 9);
-	scene = scene_of(&f, &large);
-	cycle_begin(&cycle, &scene, 0);
-	assert_turns(&cycle, &f, &scene,
-		     (const char *const[]){
-			     "clusters", "front c4", "applications c4", "services c4", "clusters",
-			     "front c9", "applications c9", "services c9", "clusters", "front c4",
-			     "applications c4", "services c4", "clusters", NULL });
-	wall_clusters_mend(&f, 4);
-	wall_clusters_mend(&f, 9);
-	cycle_begin(&cycle, &scene, 0);
-	assert_turns(&cycle, &f, &scene,
-		     (const char *const[]){ "clusters", "clusters", "clusters", NULL });
+	assert_turns(&cycle, &f, &scene, TURNS("front c4", "front c9", "front c4", "front c9"));
+	wall_clusters_fail(&f, 5);
+	wall_clusters_fail(&f, 6);
+	assert_turns(&cycle, &f, &scene, TURNS("front c4", "clusters", "front c5", "clusters"));
+	for (size_t i = 0; i < WALL_CLUSTERS; i++)
+		wall_clusters_mend(&f, i);
+	assert_turns(&cycle, &f, &scene, TURNS("front c6", "clusters", "clusters"));
+	scene_done(&warned);
 	wall_clusters_end(&f);
 }
 
@@ -141,13 +139,11 @@ static void steps_lead_back_where_they_came_from(void **state)
 	for (size_t count = 1; count < WALL_CLUSTERS; count++) {
 		struct wall_clusters f;
 		struct cycle cycle = { .page_ms = 0 };
-		struct rect small = { 0, 0, 78, 9 };
 		wall_clusters_begin(&f, count);
 		wall_clusters_fail(&f, 0);
 		wall_clusters_fail(&f, count / 2);
-		struct cycle_scene scene = scene_of(&f, &small);
+		struct cycle_scene scene = scene_of(&f);
 		cycle_begin(&cycle, &scene, 0);
-		assert_int_equal(cycle_left_ms(&cycle, 1), -1);
 		for (int i = 0; i < 30; i++) {
 			const struct cycle before = cycle;
 			cycle_step(&cycle, &scene, true, i);
@@ -248,7 +244,7 @@ static void something_critical_comes_to_the_front_rings_and_flashes(void **state
 	uint8_t first = surface->cells[verdict].role;
 	uint8_t second = board_draw(board, &f.world, 2000, &rings)->cells[verdict].role;
 	assert_false(rings);
-	assert_int_not_equal(first, second);
+	assert_int_equal(first, ROLE_CRITICAL_TEXT);
 	assert_int_equal(second, ROLE_BANNER_CRITICAL);
 	for (int64_t now = 11000; now < 15000; now += 500)
 		assert_int_equal(board_draw(board, &f.world, now, &rings)->cells[verdict].role,
@@ -277,26 +273,19 @@ static void the_wall_lists_clusters_with_problems_first(void **state)
 		const char *rows[3];
 	} cases[] = {
 		{ 80, 24, 2, "c11", { "✗ c4 CRITICAL\n", "1m: ctl3 is UNCLEAN", "  c0 OK" } },
-		{ 60,
-		  18,
-		  2,
-		  "c11",
-		  { "✗ c4 CRITICAL\n   1m: ctl3 was lost; all 6 services may be unreachable\n",
-		    "✗ c5 CRITICAL\n   1m: ctl3 was lost; all 6 services may be unreachable\n\n",
-		    "  c10 OK     c11 OK" } },
+		{ 60, 18, 2, "c11", { "✗ c4 CRITICAL", "✗ c5 CRITICAL", "  c10 OK     c11 OK" } },
 		/* Healthy clusters are the first that are only counted. */
 		{ 60,
 		  16,
 		  7,
 		  "one-with-a-long-name",
-		  { "✗ c4 CRITICAL  1m: ctl3 was lost; all 6 services may be …\n",
-		    "✗ c9 CRITICAL                ✗ c10 CRITICAL\n\n",
-		    "  c2 OK                        +2 more" } },
+		  { "✗ c4 CRITICAL  NODE LOST\n", "✗ c9 CRITICAL               ✗ c10 CRITICAL\n\n",
+		    "  c2 OK                       +2 more" } },
 		{ 60,
 		  16,
 		  12,
 		  "c11",
-		  { "✗ c1 CRITICAL  1m", "✗ c2 CRITICAL                ✗ c3 CRITICAL\n" } },
+		  { "✗ c1 CRITICAL  NODE LOST", "✗ c2 CRITICAL               ✗ c3 CRITICAL\n" } },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct wall_clusters f;
@@ -304,7 +293,8 @@ static void the_wall_lists_clusters_with_problems_first(void **state)
 		f.clusters[WALL_CLUSTERS - 1].name = cases[i].last;
 		for (size_t k = 0; k < cases[i].wrong; k++)
 			wall_clusters_fail(&f, cases[i].wrong == WALL_CLUSTERS ? k : 4 + k);
-		struct board *board = board_new(&options, cases[i].width, cases[i].height);
+		struct board *board = board_new(&(struct board_options){ .page_ms = 0 },
+						cases[i].width, cases[i].height);
 		for (size_t k = 0; k < 3 && cases[i].rows[k] != NULL; k++) {
 			if (!shows(board, &f, 0, cases[i].rows[k]))
 				fail_msg("case %zu lacks \"%s\"", i, cases[i].rows[k]);
@@ -330,22 +320,15 @@ static void a_long_headline_is_read_from_afar(void **state)
 	struct bytes dump = { 0 };
 	bool rings;
 	surface_dump(board_draw(board, &world, 0, &rings), &dump);
-	assert_non_null(strstr(dump.data, "\n"
-					  "   HAProxy lb is not accepting new connections"));
 	assert_non_null(
-		strstr(dump.data, "\n   impact new connections to web and api wait or fail\n"));
-	assert_non_null(strstr(dump.data, "\n ✗ web "));
+		strstr(dump.data, "  impact  new connections to web and api wait or fail\n"));
+	assert_non_null(strstr(dump.data, "\n  ✗ web "));
 	board_free(board);
-	/* HAPROXY FULL, CLIENTS WAIT/FAIL: a small wall has both rows, too, and lines below them in which no name is cut. */
 	board = board_new(&options, 80, 24);
 	bytes_done(&dump);
-	surface_dump(board_draw(board, &world, 0, &rings), &dump);
-	assert_non_null(
-		strstr(dump.data,
-		       "\n   █   █ ▄▀▀▀▄ █▀▀▀▄ █▀▀▀▄ ▄▀▀▀▄ █   █ █   █     █▀▀▀▀ █   █ █     █\n"));
-	assert_non_null(strstr(
-		dump.data,
-		"\n   ▄▀▀ █   ▀█▀ █▀▀ █▄ █ ▀█▀ ▄▀▀   █   █ ▄▀▄ ▀█▀ ▀█▀     █ █▀▀ ▄▀▄ ▀█▀ █\n"));
+	const struct surface *small = board_draw(board, &world, 0, &rings);
+	surface_dump(small, &dump);
+	assert_non_null(strstr(big_words_read(small, built.problems->arena), "HAPROXY FULL"));
 	assert_non_null(strstr(dump.data, "HAProxy lb is not accepting new connections: 100 open"));
 	bytes_done(&dump);
 	board_free(board);
@@ -384,26 +367,52 @@ static void the_tile_of_an_unmanaged_resource_has_the_reason(void **state)
 	built_done(&built);
 }
 
+static void problems_that_do_not_fit_take_turns(void **state)
+{
+	struct wall_clusters f;
+	wall_clusters_begin(&f, 1);
+	wall_clusters_fail(&f, 0);
+	struct board *board = board_new(&options, 80, 24);
+	size_t count = 0;
+	size_t shown_first = 0;
+	int64_t now_ms = 0;
+	ITEM_FOREACH (item, f.wrong.problems) {
+		const struct statement said = item_statement(&item);
+		count++;
+		shown_first += shows(board, &f, 0, sentence_head(&said, f.arena));
+	}
+	assert_true(shown_first < count);
+	assert_true(shows(board, &f, 0, " more problem"));
+	ITEM_FOREACH (item, f.wrong.problems) {
+		const struct statement said = item_statement(&item);
+		for (size_t turns = 0; !shows(board, &f, now_ms, sentence_head(&said, f.arena));
+		     turns++) {
+			assert_true(turns < count);
+			now_ms += PAGE_MS;
+		}
+		assert_true(shows(board, &f, now_ms, "ctl3 is UNCLEAN"));
+	}
+	board_free(board);
+	wall_clusters_end(&f);
+}
+
 static void the_wall_clock_may_step(void **state)
 {
 	struct wall_clusters f;
 	wall_clusters_begin(&f, 2);
 	wall_clusters_fail(&f, 0);
 	struct board *board = board_new(&options, 120, 40);
-	assert_true(shows(board, &f, 0, "2 clusters"));
-	assert_true(shows(board, &f, PAGE_MS, " 1m  "));
-	/* Back by a day: turns go on, ages that would lie ahead are not told. */
+	assert_true(shows(board, &f, 0, "for 1m  "));
+	assert_true(shows(board, &f, 0, "1 other cluster OK"));
+	/* Back by a day: ages that would lie ahead are not shown. */
 	f.world.now_ms -= 86400000;
 	assert_true(shows(board, &f, PAGE_MS, "c0  2 critical"));
 	assert_false(shows(board, &f, PAGE_MS, " 1m  "));
-	/* Forward: what was read before is old until it is read again, and that is said. */
+	/* Forward: what was read before is old until it is read again, in both clusters. */
 	f.world.now_ms += 2 * (int64_t)86400000;
 	assert_true(shows(board, &f, PAGE_MS, "stale 1d"));
-	assert_true(shows(board, &f, 2 * PAGE_MS, "Grid  page 2/5"));
-	assert_true(shows(board, &f, 3 * PAGE_MS, "Applications"));
-	assert_true(shows(board, &f, 4 * PAGE_MS, "Services  page 4/5"));
-	assert_true(shows(board, &f, 5 * PAGE_MS, "page 5/5"));
-	assert_true(shows(board, &f, 6 * PAGE_MS, "c1  no problems"));
+	assert_true(shows(board, &f, PAGE_MS, "c1 LOST"));
+	assert_true(shows(board, &f, 2 * PAGE_MS, "LOST  c1  current state unknown"));
 	board_free(board);
 	wall_clusters_end(&f);
 }
@@ -418,12 +427,8 @@ static void the_picture_moves_so_that_nothing_burns_in(void **state)
 	for (int64_t minute = 0; minute < 4; minute++) {
 		const struct surface *s = board_draw(board, &f.world, minute * 60000, &rings);
 		for (int corner = 0; corner < 4; corner++) {
-			int x = corner % 2;
-			int y = corner / 2;
-			const struct cell *cell = &s->cells[y * s->width + x];
-			bool outside = x == 0 || (cell - 1)->role != ROLE_TITLE;
-			bool above = y == 0 || (cell - s->width)->role != ROLE_TITLE;
-			if (cell->role == ROLE_TITLE && outside && above)
+			/* The first letter of the title. */
+			if (s->cells[corner / 2 * s->width + 2 + corner % 2].code == 'h')
 				corners |= 1U << corner;
 		}
 	}
@@ -492,58 +497,6 @@ static void an_application_without_takeover_is_named_and_marked(void **state)
 	built_done(&built);
 }
 
-/* The height of the largest block letters in a role, from line `first` on. */
-static int count_large_lines(const struct surface *surface, int first, int end, enum role role)
-{
-	int most = 0;
-	int count = 0;
-	for (int y = first; y < end; y++) {
-		const struct cell *cells = &surface->cells[y * surface->width];
-		int x = 0;
-		while (x < surface->width &&
-		       (cells[x].role != role || cells[x].code < 0x2580 || cells[x].code > 0x2588))
-			x++;
-		count = x < surface->width ? count + 1 : 0;
-		most = count > most ? count : most;
-	}
-	return most;
-}
-
-/* The first line below the verdict, which has a ground of its own. */
-static int find_page(const struct surface *surface)
-{
-	int y = 1;
-	while (surface->cells[y * surface->width + surface->width / 2].role != ROLE_TEXT)
-		y++;
-	return y;
-}
-
-/* From 64 lines on, the counts have block letters, too, which would be measured with the verdict above them. */
-static void the_problem_has_the_largest_letters(void **state)
-{
-	static const int sizes[][2] = { { 80, 24 }, { 120, 40 }, { 160, 50 }, { 200, 60 } };
-	for (size_t i = 0; i < 2 * ARRAY_SIZE(sizes); i++) {
-		const bool several = i % 2 != 0;
-		struct wall_clusters f;
-		bool rings;
-		wall_clusters_begin(&f, several ? 9 : 1);
-		wall_clusters_fail(&f, 0);
-		struct board *board = board_new(&options, sizes[i / 2][0], sizes[i / 2][1]);
-		const struct surface *s = board_draw(board, &f.world, 0, &rings);
-		int page = find_page(s);
-		int problem = count_large_lines(
-			s, page, s->height, several ? ROLE_BANNER_CRITICAL : ROLE_CRITICAL_TEXT);
-		assert_true(count_large_lines(s, 0, page, ROLE_BANNER_CRITICAL) > 0);
-		assert_true(problem >= count_large_lines(s, 0, page, ROLE_BANNER_CRITICAL));
-		assert_int_equal(count_large_lines(s, page, s->height, ROLE_TEXT), 0);
-		/* What people lose: beside the four problems of this cluster, 24 lines have no room for it. */
-		assert_true(several || s->height == 24 ||
-			    count_large_lines(s, page, s->height, ROLE_STRONG) >= 4);
-		board_free(board);
-		wall_clusters_end(&f);
-	}
-}
-
 static void a_command_is_shown_whole_or_not_at_all(void **state)
 {
 	struct remedy_step step = { STEP_SHOWN(
@@ -565,7 +518,7 @@ static void a_command_is_shown_whole_or_not_at_all(void **state)
 		assert_int_equal(shows(board, &f, 0, "--grep=its-end"), is_shown);
 		has_shown = has_shown || is_shown;
 		has_referred =
-			has_referred || shows(board, &f, 0, "see the console for the command");
+			has_referred || shows(board, &f, 0, "see the console for the next step");
 		board_free(board);
 	}
 	assert_true(has_shown);
@@ -577,8 +530,10 @@ int main(void)
 {
 	setlocale(LC_CTYPE, "C.UTF-8");
 	static const struct CMUnitTest tests[] = {
-		cmocka_unit_test(pages_have_their_turns),
-		cmocka_unit_test(clusters_have_their_turns),
+		cmocka_unit_test(one_cluster_stays_on_its_front_page),
+		cmocka_unit_test(calm_clusters_have_their_turns),
+		cmocka_unit_test(only_the_most_urgent_clusters_have_a_turn),
+		cmocka_unit_test(problems_that_do_not_fit_take_turns),
 		cmocka_unit_test(steps_lead_back_where_they_came_from),
 		cmocka_unit_test(keys_do_what_the_help_says_and_no_other_does_anything),
 		cmocka_unit_test(something_critical_comes_to_the_front_rings_and_flashes),
@@ -590,7 +545,6 @@ int main(void)
 		cmocka_unit_test(the_picture_moves_so_that_nothing_burns_in),
 		cmocka_unit_test(a_month_leaves_nothing_behind),
 		cmocka_unit_test(an_application_without_takeover_is_named_and_marked),
-		cmocka_unit_test(the_problem_has_the_largest_letters),
 		cmocka_unit_test(a_command_is_shown_whole_or_not_at_all),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

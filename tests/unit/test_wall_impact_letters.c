@@ -14,56 +14,21 @@
 #include "model/day.h"
 #include "model/live_incident.h"
 #include "report/tables/tile.h"
+#include "support/big_words.h"
 #include "support/built.h"
 #include "support/plane.h"
 #include "support/surface_dump.h"
 #include "support/test.h"
 #include "support/wall_clusters.h"
-#include "ui/bigtext.h"
 
-#define LETTERS_MOST 7 /* lines of the largest block letters at 120x40 */
+static const struct board_options options = { .page_ms = 15000 };
 
-static const struct board_options options = { .page_ms = 0 };
-
-static bool letters_match_at(const struct surface *wall, const struct surface *letters, int left,
-			     int top)
-{
-	for (int y = 0; y < letters->height; y++) {
-		for (int x = 0; x < letters->width; x++) {
-			if (letters->cells[y * letters->width + x].code !=
-			    wall->cells[(top + y) * wall->width + left + x].code)
-				return false;
-		}
-	}
-	return true;
-}
-
-static bool letters_are_anywhere(const struct surface *wall, const struct bigtext *big)
-{
-	struct surface letters;
-	bool found = false;
-	surface_init(&letters, big->width, big->height, false);
-	bigtext_draw(big, &letters, surface_rect(&letters), 0, 0, ROLE_TEXT);
-	for (int y = 0; !found && y + big->height <= wall->height; y++) {
-		for (int x = 0; !found && x + big->width <= wall->width; x++)
-			found = letters_match_at(wall, &letters, x, y);
-	}
-	surface_done(&letters);
-	return found;
-}
-
-/* Whether the wall has a text in block letters, of any size and font. */
 static bool letters_are_shown(const struct surface *wall, const char *text)
 {
-	struct bigtext big;
-	for (int height = LETTERS_MOST; height > 0; height--) {
-		for (int width = wall->width; bigtext_squeeze(&big, text, width, height, false);
-		     width = big.width - 1) {
-			if (letters_are_anywhere(wall, &big))
-				return true;
-		}
-	}
-	return false;
+	struct arena *arena = arena_new();
+	const bool found = strstr(big_words_read(wall, arena), text) != NULL;
+	arena_free(arena);
+	return found;
 }
 
 /* `large` ends with NULL. `plain` may be NULL. */
@@ -75,10 +40,10 @@ static void assert_wall(const struct world *world, int width, const char *const 
 	bool rings;
 	const struct surface *wall = board_draw(board, world, 0, &rings);
 	surface_dump(wall, &dump);
-	assert_false(letters_are_shown(wall, "ALL IS WELL"));
 	for (; *large != NULL; large++) {
 		if (!letters_are_shown(wall, *large))
-			fail_msg("no large \"%s\"", *large);
+			fail_msg("no large \"%s\" in:%s", *large,
+				 big_words_read(wall, arena_new()));
 	}
 	if (plain != NULL && strstr(dump.data, plain) == NULL)
 		fail_msg("no \"%s\":\n%s", plain, dump.data);
@@ -102,28 +67,24 @@ static void each_situation_has_its_problem_and_its_cost(void **state)
 		const char *large[4];
 		const char *plain;
 	} cases[] = {
-		{ "node-unclean", 80, { "NODE3 LOST", "ALL SERVICES DOWN?" }, NULL },
+		{ "node-unclean", 80, { "NODE3 WAS LOST", "ALL SERVICES DOWN?" }, NULL },
 		{ "node-unclean",
 		  120,
 		  { "NODE3 WAS LOST", "ALL 4 SERVICES MAY BE DOWN" },
 		  "wait until node3 is fenced" },
-		{ "no-quorum", 80, { "NODE1: NO QUORUM", "OUTAGE? SEE NODE2" }, NULL },
+		{ "no-quorum", 80, { "NODE1 HAS NO QUORUM", "OUTAGE? SEE NODE2" }, NULL },
 		{ "no-quorum",
 		  120,
 		  { "NODE1 HAS NO QUORUM", "SERVICES UNKNOWN: SEE NODE2" },
 		  "▲ must stop" },
-		{ "failed-blocked", 80, { "BATCH FAILED", "ALL ELSE UP", "LAB" }, NULL },
-		{ "failed-blocked", 120, { "BATCH FAILED", "ONLY BATCH IS AFFECTED" }, NULL },
-		/* The effects are those of all three services, as on the overview. */
-		{ "http-all-down", 80, { "SERVICES DOWN", "WEB, API, DATABASE" }, "(+13 effects)" },
-		{ "http-all-down",
-		  120,
-		  { "SERVERS REFUSE", "WEB, API, DATABASE LIKELY DOWN" },
-		  NULL },
+		{ "failed-blocked", 80, { "BATCH FAILED", "ALL ELSE UP" }, NULL },
+		{ "failed-blocked", 120, { "LAB | CRITICAL", "BATCH FAILED" }, NULL },
+		{ "http-all-down", 80, { "CONNECTION REFUSED", "3 SERVICES FAILING" }, NULL },
+		{ "http-all-down", 120, { "CONNECTION REFUSED", "3 OF 4 SERVICES FAILING" }, NULL },
 		{ "node-offline",
 		  80,
-		  { "NODE3 OFFLINE", "STATIC MAY FAIL" },
-		  "next   holter do server-maint static/node3" },
+		  { "NODE3 IS OFFLINE", "STATIC MAY FAIL" },
+		  "holter do server-maint static/node3" },
 		{ "node-offline", 120, { "NODE3 IS OFFLINE", "STATIC REQUESTS MAY FAIL" }, NULL },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
@@ -142,12 +103,11 @@ static void a_forgotten_maintenance_has_its_age(void **state)
 	int64_t now_ms;
 	assert_true(clock_parse("2026-12-26T12:30:00Z", NULL, &now_ms));
 	set_now(&scene, now_ms);
-	assert_wall(&scene.world, 80,
-		    (const char *[]){ "CLUSTER MAINT 31D", "UP, FAILOVER OFF", NULL },
-		    "undo?  crm_attribute");
+	assert_wall(&scene.world, 80, (const char *[]){ "UP, FAILOVER OFF", NULL },
+		    "for at least 31d");
 	assert_wall(
 		&scene.world, 120,
-		(const char *[]){ "IN MAINTENANCE 31 DAYS", "NO OUTAGE SEEN, FAILOVER OFF", NULL },
+		(const char *[]){ ">31 DAYS", "MAINTENANCE", "NO OUTAGE SEEN, FAILOVER OFF", NULL },
 		"--delete  (if unintended)");
 	scene_done(&scene);
 }
@@ -188,8 +148,8 @@ static void the_last_spare_node_is_missed_in_block_letters(void **state)
 	built.problems->incidents->items[0].cause.said.name = "controller-2";
 	built.wc.name = "qas";
 	const struct world world = { .clusters = &built.wc, .count = 1, .now_ms = BUILDER_NOW_MS };
-	assert_wall(&world, 80, (const char *[]){ "CONTROLLER-2 DOWN", "UP, NO REDUNDANCY", NULL },
-		    "does not respond, power it on");
+	assert_wall(&world, 80, (const char *[]){ "OFFLINE", "UP, NO REDUNDANCY", NULL },
+		    "controller-2 is offline");
 	built_done(&built);
 }
 
@@ -199,9 +159,8 @@ static void a_copy_that_is_out_of_sync_is_named(void **state)
 	built.wc.name = "qas";
 	const struct world world = { .clusters = &built.wc, .count = 1, .now_ms = BUILDER_NOW_MS };
 	assert_wall(&world, 80,
-		    (const char *[]){ "QAS", "CRITICAL", "SUED1 OUT OF SYNC",
-				      "SAP HANA UP, NO SPARE", NULL },
-		    "\n   impact not affected so far");
+		    (const char *[]){ "SUED1 OUT OF SYNC", "SAP HANA UP, NO SPARE", NULL },
+		    "not affected so far");
 	assert_wall(&world, 120,
 		    (const char *[]){ "SUED1 OUT OF SYNC", "SAP HANA UP, NO FAILOVER", NULL },
 		    NULL);
@@ -213,17 +172,11 @@ static void an_old_failure_has_its_age(void **state)
 	struct scene scene;
 	scene_lab(&scene, "failed-blocked");
 	set_now(&scene, scene.problems->items[0].since_ms + 31 * CLOCK_DAY_MS);
-	assert_wall(&scene.world, 80, (const char *[]){ "BATCH FAILED 31 DAYS", NULL }, NULL);
-	scene_done(&scene);
-	/* Of three services that are down, two may have failed just now. */
-	scene_lab(&scene, "http-all-down");
-	assert_true(scene.problems->items[0].since_ms != CLOCK_UNKNOWN);
-	set_now(&scene, scene.problems->items[0].since_ms + 9 * CLOCK_DAY_MS);
-	assert_wall(&scene.world, 120, (const char *[]){ "SERVERS REFUSE", NULL }, NULL);
+	assert_wall(&scene.world, 120, (const char *[]){ "| 31 DAYS\nBATCH FAILED", NULL }, NULL);
 	scene_done(&scene);
 }
 
-static void a_second_problem_has_block_letters_before_the_grid_gets_room(void **state)
+static void a_second_problem_is_on_the_same_page(void **state)
 {
 	struct scene scene;
 	struct scene other;
@@ -244,8 +197,8 @@ static void a_second_problem_has_block_letters_before_the_grid_gets_room(void **
 	both.count = ARRAY_SIZE(items);
 	both.groups = NULL;
 	scene.wc.problems = &both;
-	assert_wall(&scene.world, 120,
-		    (const char *[]){ "BATCH FAILED", "NODE2: LINK 1 DOWN", NULL }, "\n ✗ batch ");
+	assert_wall(&scene.world, 120, (const char *[]){ "BATCH FAILED", NULL },
+		    "▲ link 1 to node2 is down");
 	scene_done(&other);
 	scene_done(&scene);
 }
@@ -255,13 +208,13 @@ static void one_of_nine_clusters_has_its_cost_and_its_step(void **state)
 	struct wall_clusters f;
 	wall_clusters_begin(&f, 9);
 	wall_clusters_fail(&f, 4);
-	assert_wall(&f.world, 80,
-		    (const char *[]){ "1 OF 9", "C4: NODE LOST", "ALL SERVICES DOWN?", NULL },
-		    "next  stonith_admin --history ctl3");
-	assert_wall(&f.world, 120, (const char *[]){ "ALL 6 SERVICES MAY BE DOWN", NULL }, "c8 OK");
+	assert_wall(&f.world, 80, (const char *[]){ "C4 | CRITICAL", "CTL3 WAS LOST", NULL },
+		    "stonith_admin --history ctl3");
+	assert_wall(&f.world, 120, (const char *[]){ "ALL 6 SERVICES MAY BE DOWN", NULL },
+		    "8 other clusters OK");
 	wall_clusters_fail(&f, 5);
-	assert_wall(&f.world, 80,
-		    (const char *[]){ "2 OF 9", "C4: NODE LOST", "C5: NODE LOST", NULL }, "c8 OK");
+	assert_wall(&f.world, 80, (const char *[]){ "C4 | CRITICAL", NULL },
+		    "✗ c5 CRITICAL   7 other clusters OK");
 	wall_clusters_end(&f);
 }
 
@@ -275,8 +228,8 @@ static void a_problem_of_a_backend_names_the_service(void **state)
 	struct built built = built_new(b);
 	built_judge(&built);
 	const struct world world = { .clusters = &built.wc, .count = 1, .now_ms = BUILDER_NOW_MS };
-	assert_wall(&world, 120, (const char *[]){ "SWIFT_PROXY: FEWER SERVERS", NULL }, NULL);
-	assert_wall(&world, 80, (const char *[]){ "SWIFT DEGRADED", NULL }, "swift_proxy has lost");
+	assert_wall(&world, 120, (const char *[]){ "SWIFT_PROXY DEGRADED", NULL }, NULL);
+	assert_wall(&world, 80, (const char *[]){ "FEWER SERVERS", NULL }, "swift_proxy has lost");
 	built_done(&built);
 }
 
@@ -290,13 +243,8 @@ static void a_tile_has_no_large_name_without_its_state(void **state)
 	struct surface wall;
 	surface_init(&wall, 120, 15, false);
 	tiles_draw(&list, &wall, surface_rect(&wall));
-	assert_true(letters_are_shown(&wall, "GALERA OK"));
-	assert_true(letters_are_shown(&wall, "REDIS DOWN"));
-	list.only_wrong = true;
-	surface_clear(&wall);
-	tiles_draw(&list, &wall, surface_rect(&wall));
-	assert_false(letters_are_shown(&wall, "GALERA"));
-	assert_true(letters_are_shown(&wall, "REDIS DOWN"));
+	assert_true(letters_are_shown(&wall, "GALERA: OK"));
+	assert_true(letters_are_shown(&wall, "REDIS: DOWN"));
 	surface_done(&wall);
 }
 
@@ -328,7 +276,7 @@ int main(void)
 		cmocka_unit_test(the_last_spare_node_is_missed_in_block_letters),
 		cmocka_unit_test(a_copy_that_is_out_of_sync_is_named),
 		cmocka_unit_test(an_old_failure_has_its_age),
-		cmocka_unit_test(a_second_problem_has_block_letters_before_the_grid_gets_room),
+		cmocka_unit_test(a_second_problem_is_on_the_same_page),
 		cmocka_unit_test(one_of_nine_clusters_has_its_cost_and_its_step),
 		cmocka_unit_test(a_problem_of_a_backend_names_the_service),
 		cmocka_unit_test(a_tile_has_no_large_name_without_its_state),

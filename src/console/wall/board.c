@@ -60,12 +60,6 @@ struct board {
 	int64_t message_ms;
 };
 
-static struct rect place(void *user, const struct picture *picture, const struct wall_page *page)
-{
-	const struct board *board = user;
-	return frame_place(picture, page, &board->inner);
-}
-
 static struct cycle_scene scene_of(struct board *board, const struct world *world,
 				   struct arena *arena)
 {
@@ -73,8 +67,6 @@ static struct cycle_scene scene_of(struct board *board, const struct world *worl
 		.world = world,
 		.arena = arena,
 		.ascii = board->options.ascii,
-		.place = place,
-		.user = board,
 		.matrix = &board->matrix,
 	};
 }
@@ -115,27 +107,6 @@ void board_message(struct board *board, int64_t now_ms, const char *fmt, ...)
 	board->message_ms = now_ms;
 }
 
-/* "Nodes 2/4 · next in 9 s" */
-static const char *turn_text(const struct board *board, const struct cycle_scene *scene,
-			     int64_t now_ms)
-{
-	const struct wall_page *page = wall_pages[board->cycle.page];
-	size_t count = 1;
-	size_t turn = page->of_all ? 1 : cycle_turn(&board->cycle, scene, &count);
-	int64_t left = cycle_left_ms(&board->cycle, now_ms);
-	bool alone = count == 1 && scene->world->count <= 1;
-	const char *text =
-		arena_printf(scene->arena, "%s%s", page->title, page->title[0] == '\0' ? "" : "  ");
-	if (count > 1)
-		text = arena_printf(scene->arena, "%spage %zu/%zu  ", text, turn, count);
-	if (board->cycle.paused)
-		return arena_printf(scene->arena, "%spaused", text);
-	if (left < 0 || alone)
-		return text;
-	return arena_printf(scene->arena, "%snext in %llds", text,
-			    (long long)((left + 999) / 1000));
-}
-
 static void draw_help(struct board *board, struct surface *surface, struct rect rect)
 {
 	struct page *page = &board->help;
@@ -170,11 +141,17 @@ static void draw_inner(struct board *board, const struct cycle_scene *scene, int
 {
 	struct chrome_key keys[ARRAY_SIZE(wall_keys)];
 	const struct wall_page *page = wall_pages[board->cycle.page];
-	const struct picture picture = { scene->world, board->cycle.cluster, scene->arena,
-					 scene->ascii, scene->matrix };
+	const struct picture picture = { .world = scene->world,
+					 .cluster = board->cycle.cluster,
+					 .arena = scene->arena,
+					 .ascii = scene->ascii,
+					 .matrix = scene->matrix,
+					 .round = board->cycle.round };
 	const char *trouble = scene->world->list_trouble;
 	struct frame frame = {
-		.turn = turn_text(board, scene, now_ms),
+		.turn = arena_printf(scene->arena, "%s%s%s", page->title,
+				     page->title[0] == '\0' ? "" : "  ",
+				     board->cycle.paused ? "paused" : ""),
 		.flash = is_flashing(board, now_ms),
 		.message = board->message[0] != '\0' ? board->message
 			   : trouble != NULL
@@ -184,7 +161,8 @@ static void draw_inner(struct board *board, const struct cycle_scene *scene, int
 		.keys = keys,
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(wall_keys); i++) {
-		if (wall_keys[i].label == NULL)
+		if (wall_keys[i].label == NULL ||
+		    (wall_keys[i].binding == BINDING_DOWN && scene->world->count < 2))
 			continue;
 		keys[frame.key_count++] = (struct chrome_key){
 			.key = binding_key(wall_keys[i].binding),
@@ -198,7 +176,7 @@ static void draw_inner(struct board *board, const struct cycle_scene *scene, int
 	if (board->help_ms != 0)
 		draw_help(board, &board->inner, rect);
 	else
-		page->draw(page, &picture, &board->inner, rect);
+		page->draw(&picture, &board->inner, rect);
 }
 
 /* Puts what was drawn where it is at this time: a step of one cell each minute. */
@@ -217,6 +195,11 @@ static void drift(struct board *board, int64_t now_ms)
 					(size_t)steps[step].x];
 		memcpy(to, &inner->cells[(size_t)y * (size_t)inner->width],
 		       (size_t)inner->width * sizeof(*to));
+		/* A band reaches both edges. */
+		if (steps[step].x == 0)
+			to[inner->width].role = to[inner->width - 1].role;
+		else
+			to[-1].role = to[0].role;
 	}
 }
 

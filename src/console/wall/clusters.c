@@ -6,16 +6,15 @@
 #include "base/attr.h"
 #include "base/text.h"
 #include "console/wall/list.h"
+#include "console/wall/state.h"
 #include "console/wall/tiles.h"
 #include "report/tables/groups.h"
-#include "report/tables/verdict.h"
 #include "ui/spacing.h"
 
 #define WRONG_PERCENT \
 	70 /* of the height, for clusters that are not well, if the others need the rest */
 
-static bool is_wanted(UNUSED const struct wall_page *page, const struct picture *picture,
-		      UNUSED struct rect rect)
+static bool is_wanted(const struct picture *picture)
 {
 	return picture->world->count > 1;
 }
@@ -42,9 +41,7 @@ static struct tile_list choose(const struct picture *picture, const struct tile_
 /* The first `count` of a list, a line for each. */
 static struct tile_list first_told(const struct tile_list *list, size_t count)
 {
-	return (struct tile_list){
-		.items = list->items, .count = count, .width = TILE_TOLD, .told = true
-	};
+	return (struct tile_list){ .items = list->items, .count = count, .width = TILE_TOLD };
 }
 
 static struct tile_list from(const struct tile_list *list, size_t first)
@@ -155,7 +152,7 @@ static void draw_groups(const struct picture *picture, struct surface *surface, 
 	struct arena *arena = picture->arena;
 	enum mark *marks = arena_array(arena, world->count, sizeof(*marks));
 	for (size_t i = 0; i < world->count; i++)
-		marks[i] = verdict_mark(&world->clusters[i]);
+		marks[i] = wall_state_mark(&world->clusters[i], world->now_ms, arena);
 	const struct cluster_groups groups = groups_find(world, marks, arena);
 	size_t most = world->count + groups.count;
 	struct tile_list wrong = { .items = arena_array(arena, most, sizeof(struct tile)),
@@ -186,8 +183,7 @@ static bool are_counted(const struct world *world, struct rect rect)
 	       (groups_are_named(world) || !tiles_fit(&all, rect.width, rect.height));
 }
 
-static void draw(UNUSED const struct wall_page *page, const struct picture *picture,
-		 struct surface *surface, struct rect rect)
+static void draw(const struct picture *picture, struct surface *surface, struct rect rect)
 {
 	if (are_counted(picture->world, rect))
 		draw_groups(picture, surface, rect);

@@ -3,14 +3,22 @@
 
 #include "console/wall/cycle.h"
 
-#include "report/tables/verdict.h"
+#include "console/wall/state.h"
 
 static bool is_wanted(const struct cycle_scene *scene, size_t page, size_t cluster)
 {
-	const struct picture picture = { scene->world, cluster, scene->arena, scene->ascii,
-					 scene->matrix };
-	const struct wall_page *p = wall_pages[page];
-	return p->is_wanted(p, &picture, scene->place(scene->user, &picture, p));
+	const struct picture picture = { .world = scene->world,
+					 .cluster = cluster,
+					 .arena = scene->arena,
+					 .ascii = scene->ascii,
+					 .matrix = scene->matrix };
+	return wall_pages[page]->is_wanted(&picture);
+}
+
+static enum wall_urgency cycle_urgency(const struct cycle_scene *scene, size_t cluster)
+{
+	return wall_state_urgency(&scene->world->clusters[cluster], scene->world->now_ms,
+				  scene->arena);
 }
 
 /* The page of all clusters where that has a turn, or wall_page_count. */
@@ -43,8 +51,7 @@ static size_t page_before(const struct cycle_scene *scene, size_t cluster, size_
 
 static bool has_turn(const struct cycle_scene *scene, size_t cluster)
 {
-	const struct world_cluster *wc = &scene->world->clusters[cluster];
-	return scene->world->count <= CYCLE_MANY || verdict_mark(wc) >= MARK_UNKNOWN;
+	return scene->world->count <= CYCLE_MANY || cycle_urgency(scene, cluster) > URGENCY_CALM;
 }
 
 /* The cluster from this one on, in either direction, that has a turn; the world's count where none has. */
@@ -64,6 +71,7 @@ static void go(struct cycle *cycle, size_t page, size_t cluster, int64_t now_ms)
 	cycle->page = page;
 	cycle->cluster = cluster;
 	cycle->since_ms = now_ms;
+	cycle->is_chosen = false;
 }
 
 void cycle_show(struct cycle *cycle, const struct cycle_scene *scene, size_t cluster,
@@ -124,7 +132,8 @@ static void enter(struct cycle *cycle, const struct cycle_scene *scene, bool for
 		show_last(cycle, scene, cluster, now_ms);
 }
 
-void cycle_step(struct cycle *cycle, const struct cycle_scene *scene, bool forward, int64_t now_ms)
+static void cycle_turn_page(struct cycle *cycle, const struct cycle_scene *scene, bool forward,
+			    int64_t now_ms)
 {
 	if (scene->world->count == 0)
 		return;
@@ -142,6 +151,12 @@ void cycle_step(struct cycle *cycle, const struct cycle_scene *scene, bool forwa
 		leave_backward(cycle, scene, now_ms);
 }
 
+void cycle_step(struct cycle *cycle, const struct cycle_scene *scene, bool forward, int64_t now_ms)
+{
+	cycle_turn_page(cycle, scene, forward, now_ms);
+	cycle->is_chosen = true;
+}
+
 void cycle_step_cluster(struct cycle *cycle, const struct cycle_scene *scene, bool forward,
 			int64_t now_ms)
 {
@@ -151,6 +166,52 @@ void cycle_step_cluster(struct cycle *cycle, const struct cycle_scene *scene, bo
 	bool of_all = wall_pages[cycle->page]->of_all;
 	size_t next = forward ? cycle->cluster + (of_all ? 0 : 1) : cycle->cluster + count - 1;
 	cycle_show(cycle, scene, next % count, now_ms);
+	cycle->is_chosen = true;
+}
+
+static bool cycle_is_at_front(const struct cycle *cycle, const struct cycle_scene *scene)
+{
+	return cycle->page == page_from(scene, cycle->cluster, 0);
+}
+
+/* The clusters that share the highest urgency. */
+struct cycle_urgent {
+	enum wall_urgency urgency;
+	size_t count;
+	size_t next; /* the first of them from some cluster on */
+};
+
+static struct cycle_urgent cycle_find_urgent(const struct cycle_scene *scene, size_t from)
+{
+	struct cycle_urgent found = { .urgency = URGENCY_CALM };
+	for (size_t i = 0; i < scene->world->count; i++) {
+		const size_t at = (from + i) % scene->world->count;
+		const enum wall_urgency urgency = cycle_urgency(scene, at);
+		if (urgency > found.urgency)
+			found = (struct cycle_urgent){ .urgency = urgency, .next = at };
+		found.count += urgency == found.urgency;
+	}
+	return found;
+}
+
+static void cycle_tick_urgent(struct cycle *cycle, const struct cycle_scene *scene,
+			      const struct cycle_urgent *urgent, bool is_due, int64_t now_ms)
+{
+	const bool of_all = wall_pages[cycle->page]->of_all;
+	const bool is_crowded = urgent->count > CYCLE_FEW;
+	const bool is_urgent = !of_all && cycle_urgency(scene, cycle->cluster) == urgent->urgency;
+	const bool is_front = cycle_is_at_front(cycle, scene);
+	if (!is_due && (cycle->is_chosen || (of_all ? is_crowded : is_urgent && is_front)))
+		return;
+	if (is_urgent && !is_front) {
+		cycle_show(cycle, scene, cycle->cluster, now_ms);
+		return;
+	}
+	cycle->round += is_urgent && urgent->next <= cycle->cluster;
+	if (is_crowded && !of_all)
+		go(cycle, page_of_all(scene), urgent->next, now_ms);
+	else
+		cycle_show(cycle, scene, urgent->next, now_ms);
 }
 
 void cycle_tick(struct cycle *cycle, const struct cycle_scene *scene, int64_t now_ms)
@@ -159,28 +220,16 @@ void cycle_tick(struct cycle *cycle, const struct cycle_scene *scene, int64_t no
 		cycle->cluster = 0;
 	if (!is_wanted(scene, cycle->page, cycle->cluster))
 		cycle->page = page_from(scene, cycle->cluster, 0);
-	if (cycle_left_ms(cycle, now_ms) == 0)
-		cycle_step(cycle, scene, true, now_ms);
-}
-
-int64_t cycle_left_ms(const struct cycle *cycle, int64_t now_ms)
-{
 	if (cycle->paused || cycle->page_ms <= 0)
-		return -1;
-	int64_t left = cycle->since_ms + cycle->page_ms - now_ms;
-	return left > 0 ? left : 0;
-}
-
-size_t cycle_turn(const struct cycle *cycle, const struct cycle_scene *scene, size_t *count)
-{
-	size_t turn = 1;
-	*count = 0;
-	for (size_t page = 0; page < wall_page_count; page++) {
-		if (wall_pages[page]->of_all || !is_wanted(scene, page, cycle->cluster))
-			continue;
-		++*count;
-		if (page == cycle->page)
-			turn = *count;
+		return;
+	const bool is_due = now_ms - cycle->since_ms >= cycle->page_ms;
+	const struct cycle_urgent urgent =
+		cycle_find_urgent(scene, cycle->cluster + !wall_pages[cycle->page]->of_all);
+	if (urgent.urgency > URGENCY_CALM) {
+		cycle_tick_urgent(cycle, scene, &urgent, is_due, now_ms);
+	} else if (is_due) {
+		do
+			cycle_turn_page(cycle, scene, true, now_ms);
+		while (!wall_pages[cycle->page]->of_all && !cycle_is_at_front(cycle, scene));
 	}
-	return turn;
 }

@@ -88,7 +88,7 @@ static struct impact_letters impact_letters_backends(const struct impact *impact
 		return letters;
 	impact_letters_list(&letters, &impact->hit,
 			    impact->certainty == IMPACT_CERTAIN ? " DOWN" : " LIKELY DOWN", arena);
-	letters.cause = impact->servers_refuse ? "SERVERS REFUSE" : NULL;
+	letters.cause = impact->servers_refuse ? "CONNECTION REFUSED" : NULL;
 	return letters;
 }
 
@@ -113,8 +113,7 @@ static struct impact_letters impact_letters_up(const struct impact *impact)
 						.wide = "NO OUTAGE SEEN, FAILOVER OFF" };
 	if (impact->lacks_spare_node)
 		return (struct impact_letters){ .brief = "UP, NO REDUNDANCY",
-						.wide = "SERVICES UP, NO SPARE NODE",
-						.warns = true };
+						.wide = "SERVICES UP, NO SPARE NODE" };
 	return (struct impact_letters){ .brief = "ALL STILL UP" };
 }
 

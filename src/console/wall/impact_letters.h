@@ -15,7 +15,6 @@ struct impact_letters {
 	const char *brief; /* for 80 columns: "SERVICES DOWN"; or NULL */
 	const char *wide; /* for 120 columns, if that says more; or NULL */
 	const char *cause; /* the first headline, if these two name the services; or NULL */
-	bool warns; /* they name a risk that the sentence leaves out */
 };
 
 struct impact_letters impact_letters_choose(const struct impact *impact, struct arena *arena);

@@ -7,10 +7,7 @@
 	X(clusters_page) \
 	X(front_page) \
 	X(grid_page) \
-	X(nodes_page) \
-	X(applications_page) \
 	X(services_page) \
-	X(resources_page) \
 	X(events_page)
 
 #define X(symbol) extern const struct wall_page symbol;

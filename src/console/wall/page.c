@@ -3,11 +3,8 @@
 
 #include "console/wall/page.h"
 
-#include <ctype.h>
-
 #include "base/attr.h"
 #include "base/clock.h"
-#include "base/short_names.h"
 #include "console/wall/list.h"
 
 #define X(symbol) &symbol,
@@ -24,14 +21,4 @@ const char *wall_age(int64_t since_ms, int64_t now_ms, struct arena *arena)
 	if (age_ms < 1000)
 		return "now";
 	return arena_strdup(arena, clock_ago(age_ms, age, sizeof(age)));
-}
-
-const char *wall_capitals(const char *text, struct arena *arena)
-{
-	char *out = arena_strdup(arena, short_names_in(text));
-	for (char *c = out; *c != '\0'; c++) {
-		if ((unsigned char)*c < 0x80)
-			*c = (char)toupper((unsigned char)*c);
-	}
-	return out;
 }

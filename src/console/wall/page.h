@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A page of the wall: what is shown below the verdict and the clock until the next page has its turn. Adding one
+/* A page of the wall: what is shown below the band. Adding one
  * is one file and one row in list.h. Pages read the picture, write only inside their rectangle, hold no state
  * and never fail. */
 
@@ -13,7 +13,6 @@
 #include "base/arena.h"
 #include "model/world.h"
 #include "report/tables/matrix.h"
-#include "report/tables/table.h"
 #include "ui/surface.h"
 
 /* What a page is drawn from. */
@@ -23,23 +22,16 @@ struct picture {
 	struct arena *arena; /* of this frame */
 	bool ascii; /* of the surface */
 	struct matrix *matrix; /* keeps the last cluster's grid from frame to frame */
+	size_t round; /* counts up on a timer, for lists that do not fit */
 };
 
 struct wall_page {
-	const char *name; /* "nodes" */
-	const char *title; /* on the title line: "Nodes" */
+	const char *name; /* "services" */
+	const char *title; /* on the title line: "Services" */
 	const char *help; /* what it shows, one sentence */
 	bool of_all; /* one for all clusters, and not one for each */
-	/* Whether it has its turn in this picture and place: it has something to show that no page before it
-	 * shows whole. */
-	bool (*is_wanted)(const struct wall_page *page, const struct picture *picture,
-			  struct rect rect);
-	/* Called for each frame. */
-	void (*draw)(const struct wall_page *page, const struct picture *picture,
-		     struct surface *surface, struct rect rect);
-	/* Of a page of tiles, which tiles_draw_page() draws: these, and the layer that tells of them. */
-	struct tile_list (*things)(const struct picture *picture);
-	enum layer layer;
+	bool (*is_wanted)(const struct picture *picture); /* it has something to show */
+	void (*draw)(const struct picture *picture, struct surface *surface, struct rect rect);
 };
 
 /* The table of list.h, in the order of their turns. */
@@ -54,11 +46,6 @@ static inline const struct world_cluster *picture_cluster(const struct picture *
 		       : NULL;
 }
 
-/* Short words for large letters. All texts are the arena's, or borrowed from what is told. */
-
 /* How long something has been so: whole minutes after the first, which do not tick. "" where that is not known,
  * or lies ahead since the clock was set back. */
 const char *wall_age(int64_t since_ms, int64_t now_ms, struct arena *arena);
-
-/* The text in capitals, which are read from further away than small letters. */
-const char *wall_capitals(const char *text, struct arena *arena);

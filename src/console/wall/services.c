@@ -9,15 +9,14 @@
 #include "ui/spacing.h"
 #include "views/service_list.h"
 
-static bool wall_services_is_wanted(UNUSED const struct wall_page *page,
-				    const struct picture *picture, struct rect rect)
+static bool wall_services_is_wanted(const struct picture *picture)
 {
 	const struct world_cluster *wc = picture_cluster(picture);
-	return rect.height > 2 && wc != NULL && paths_table.count(wc) > 0;
+	return wc != NULL && paths_table.count(wc) > 0;
 }
 
-static void wall_services_draw(UNUSED const struct wall_page *page, const struct picture *picture,
-			       struct surface *surface, struct rect rect)
+static void wall_services_draw(const struct picture *picture, struct surface *surface,
+			       struct rect rect)
 {
 	const struct world_cluster *wc = picture_cluster(picture);
 	struct table_pane pane;

@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "console/wall/front.h"
+/* The page of a cluster's recent changes. */
 
+#include "base/attr.h"
+#include "console/wall/list.h"
+#include "console/wall/page.h"
 #include "diagnosis/changes/events.h"
-#include "views/parts.h"
+#include "ui/page.h"
 
-#define AGE_WIDTH 13
+#define AGE_WIDTH 15
 
 static const struct events *events_of(const struct picture *picture)
 {
@@ -20,34 +23,45 @@ static bool ticker_shows(const struct event *event)
 	return event->kind != EVENT_SOURCE;
 }
 
-size_t ticker_count(const struct picture *picture)
+static bool ticker_is_wanted(const struct picture *picture)
 {
-	size_t count = 0;
-	for (size_t i = 0; i < events_count(events_of(picture)); i++)
-		count += ticker_shows(events_newest(events_of(picture), i));
-	return count;
+	for (size_t i = 0; i < events_count(events_of(picture)); i++) {
+		if (ticker_shows(events_newest(events_of(picture), i)))
+			return true;
+	}
+	return false;
 }
 
-void ticker_draw(const struct picture *picture, struct surface *surface, struct rect rect)
+static void ticker_draw(const struct picture *picture, struct surface *surface, struct rect rect)
 {
-	size_t count = ticker_count(picture);
-	if (count == 0 || rect.height < 2)
-		return;
-	struct rect lines = parts_section(surface, rect, "Recent changes");
-	size_t next = 0;
-	for (int i = 0; i < lines.height && (size_t)i < count; i++) {
-		const struct event *event = events_newest(events_of(picture), next++);
-		while (!ticker_shows(event))
-			event = events_newest(events_of(picture), next++);
-		enum mark mark = mark_of_severity(event_shown_severity(event));
-		int y = lines.y + i;
-		if (event->severity > SEVERITY_INFO)
-			surface_text(surface, lines, lines.x, y, 1, role_of_sign(mark),
-				     mark_glyph(mark, surface->ascii));
-		surface_text(surface, lines, lines.x + 2, y, AGE_WIDTH - 1, ROLE_DIM,
-			     wall_age(event->wall_ms, picture->world->now_ms, picture->arena));
-		surface_cut(surface, lines, lines.x + 2 + AGE_WIDTH, y, lines.width - 2 - AGE_WIDTH,
-			    event->severity >= SEVERITY_UNKNOWN ? role_of_mark(mark) : ROLE_TEXT,
-			    event->text);
+	struct page page = { 0 };
+	page_begin(&page, rect.width);
+	for (size_t i = 0; i < events_count(events_of(picture)); i++) {
+		const struct event *event = events_newest(events_of(picture), i);
+		const enum mark mark = event->severity > SEVERITY_INFO
+					       ? mark_of_severity(event_shown_severity(event))
+					       : MARK_NONE;
+		const size_t before = page.count;
+		if (!ticker_shows(event))
+			continue;
+		const char *age = wall_age(event->wall_ms, picture->world->now_ms, picture->arena);
+		page_pair(&page, ROLE_DIM, 0,
+			  arena_printf(picture->arena, "%s %s", mark_glyph(mark, picture->ascii),
+				       age),
+			  role_of_mark(mark), AGE_WIDTH, event->text);
+		if (page.count > (size_t)rect.height) {
+			page_drop(&page, before);
+			break;
+		}
 	}
+	page_draw(&page, surface, rect);
+	page_done(&page);
 }
+
+const struct wall_page events_page = {
+	.name = "events",
+	.title = "Events",
+	.help = "A cluster's recent changes, newest first.",
+	.is_wanted = ticker_is_wanted,
+	.draw = ticker_draw,
+};

@@ -8,17 +8,16 @@
 #include <sys/param.h>
 
 #include "base/text.h"
-#include "console/wall/cluster_tile.h"
+#include "console/wall/state.h"
+#include "diagnosis/wording/sentence.h"
 #include "model/problem.h"
-#include "report/problems/problem_card.h"
-#include "report/tables/verdict.h"
+#include "report/problems/planned.h"
 #include "ui/bigtext.h"
 #include "ui/page.h"
 #include "ui/spacing.h"
-#include "views/parts.h"
 
 #define MAX_WIDTH  100
-#define MAX_HEIGHT 12
+#define MAX_HEIGHT 18
 #define BOX_HEIGHT 3
 #define TEXT_LEAST 4 /* columns in which a text says something */
 #define WORD_WIDTH 10 /* of "CRITICAL" and its kin */
@@ -40,9 +39,8 @@ struct grid {
 	int gap; /* lines between tiles */
 	int name; /* columns of the names where the text stands beside them, else 0 */
 	int big; /* lines of one row of block letters; 0: all is plain */
+	int most; /* lines that were offered to such a row */
 	enum letters letters;
-	bool only_wrong; /* healthy tiles are plain all the same */
-	bool told; /* the block letters say what is wrong, behind the name where both fit */
 };
 
 static int most_columns(const struct tile_list *list, int width)
@@ -68,7 +66,7 @@ static struct grid grid_of(const struct tile_list *list, int columns, int width,
 	}
 	if (grid.width > MAX_WIDTH && list->width < TILE_TOLD)
 		grid.width = MAX_WIDTH;
-	grid.height = MIN(grid.height, list->width >= TILE_TOLD ? CLUSTER_TILE_MOST : MAX_HEIGHT);
+	grid.height = MIN(grid.height, MAX_HEIGHT);
 	return grid;
 }
 
@@ -115,11 +113,15 @@ static enum role tile_role(enum mark mark)
 				     : role_of_sign(mark);
 }
 
-/* What more there is to say in so many columns. */
+/* What more there is to say in so many columns; "" rather than part of a sentence. */
 static const char *text_within(const struct tile *tile, int columns)
 {
-	return tile->thought != NULL && text_width(tile->text) > columns ? tile->thought
-									 : tile->text;
+	const char *const forms[] = { tile->text, tile->thought, tile->brief };
+	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
+		if (forms[i] != NULL && text_width(forms[i]) <= columns)
+			return forms[i];
+	}
+	return "";
 }
 
 /* A tile of one line, or the first of a tile: name, state, and where it is wide the text. */
@@ -161,16 +163,14 @@ static bool is_beside(const struct tile *tile, int width)
 static void make_page(struct page *page, const struct tile *tile, enum role role, int width,
 		      size_t lines)
 {
-	const char *text = tile->text;
-	for (int turn = 0; turn < 2; turn++) {
+	const char *const forms[] = { tile->text, text_or(tile->thought, tile->text),
+				      text_or(tile->brief, "") };
+	for (size_t i = 0; i < ARRAY_SIZE(forms) && (i == 0 || page->count > lines); i++) {
 		page_begin(page, width);
 		if (!is_beside(tile, width))
 			page_add(page, role, 0, tile->word);
-		if (text[0] != '\0')
-			page_add(page, role, 0, text);
-		if (page->count <= lines || tile->thought == NULL)
-			return;
-		text = tile->thought;
+		if (forms[i][0] != '\0')
+			page_add(page, role, 0, forms[i]);
 	}
 }
 
@@ -214,7 +214,7 @@ struct rows {
 static void tiles_make_rows(struct rows *rows, const struct tile *tile, enum letters letters)
 {
 	const char *state = text_or(tile->brief, tile->word);
-	snprintf(rows->both, sizeof(rows->both), "%s %s", tile->name, state);
+	snprintf(rows->both, sizeof(rows->both), "%s: %s", tile->name, state);
 	rows->texts[0] = letters == LETTERS_BESIDE ? rows->both : state;
 	rows->texts[1] = NULL;
 	if (letters == LETTERS_STACKED) {
@@ -223,10 +223,10 @@ static void tiles_make_rows(struct rows *rows, const struct tile *tile, enum let
 	}
 }
 
-static bool tiles_has_letters(const struct tile *tile, const struct grid *grid)
+/* The columns for a tile's block letters. The rest keeps them apart from those of the next tile. */
+static int tiles_letters_width(const struct grid *grid, int lines)
 {
-	const bool is_told = grid->told && tile->brief != NULL;
-	return !is_told && (!grid->only_wrong || mark_severity(tile->mark) > SEVERITY_INFO);
+	return grid->width - SPACE_SIGN - (grid->columns > 1 ? 2 * lines : SPACE_MARGIN);
 }
 
 /* Draws the block letters, and then the details. */
@@ -235,13 +235,16 @@ static void draw_big(const struct tile *tile, const struct grid *grid, struct su
 {
 	struct rows rows;
 	int y = rect.y;
+	/* Letters that touch the edge of a filled tile merge with the page. */
+	y += grid->letters != LETTERS_STATE;
 	tiles_make_rows(&rows, tile, grid->letters);
 	if (grid->letters == LETTERS_STATE)
 		surface_fit(surface, rect, rect.x, y++, rect.width, role, tile->name);
 	for (size_t i = 0; i < ARRAY_SIZE(rows.texts) && rows.texts[i] != NULL; i++) {
 		struct bigtext big;
 		y += (int)i;
-		if (bigtext_squeeze(&big, rows.texts[i], rect.width, grid->big, surface->ascii))
+		if (bigtext_squeeze(&big, rows.texts[i], tiles_letters_width(grid, grid->most),
+				    grid->big, surface->ascii))
 			bigtext_draw(&big, surface, rect, rect.x, y, role);
 		y += grid->big;
 	}
@@ -252,45 +255,40 @@ static void draw_tile(const struct tile *tile, const struct grid *grid, struct s
 		      struct rect rect)
 {
 	struct rect inside = { rect.x + 2, rect.y, rect.width - 2, rect.height };
-	enum role role = tile->old ? ROLE_DIM : tile_role(tile->mark);
+	enum role role = tile_role(tile->mark);
 	surface_fill(surface, rect, role);
 	/* What is well has none. */
 	if (tile->mark != MARK_OK)
 		surface_text(surface, rect, rect.x, rect.y, 1, role,
 			     mark_glyph(tile->mark, surface->ascii));
-	bool is_told = grid->told && tile->brief != NULL;
-	if (is_told && cluster_tile_draw(tile, surface, inside, role))
-		return;
 	if (rect.height == 1)
 		draw_line(tile, grid->name, surface, inside, role);
-	else if (grid->big > 0 && tiles_has_letters(tile, grid))
+	else if (grid->big > 0)
 		draw_big(tile, grid, surface, inside, role);
 	else
 		draw_plain(tile, surface, inside, role);
 }
 
-/* The lines of a row of block letters with which all tiles fit; 0: one does not, or none has any. */
-static int big_height(const struct tile_list *list, const struct grid *grid, bool ascii)
+/* The lines of a row of block letters with which all tiles fit; 0: one does not. */
+static int big_height(const struct tile_list *list, struct grid *grid, bool ascii)
 {
-	/* One line is for the details. */
-	int height = grid->height - (grid->letters == LETTERS_BESIDE ? 1 : 2);
+	/* One line is for the details, one above the letters, and one between two rows of them. */
+	int height = grid->height - 2;
 	if (grid->letters == LETTERS_STACKED)
-		height /= 2;
-	bool any = false;
+		height = (height - 1) / 2;
+	grid->most = height;
 	for (size_t i = 0; i < list->count; i++) {
 		struct rows rows;
-		if (!tiles_has_letters(&list->items[i], grid))
-			continue;
-		any = true;
 		tiles_make_rows(&rows, &list->items[i], grid->letters);
 		for (size_t k = 0; k < ARRAY_SIZE(rows.texts) && rows.texts[k] != NULL; k++) {
 			struct bigtext big;
-			if (!bigtext_squeeze(&big, rows.texts[k], grid->width - 2, height, ascii))
+			if (!bigtext_squeeze(&big, rows.texts[k],
+					     tiles_letters_width(grid, grid->most), height, ascii))
 				return 0;
 			height = big.height;
 		}
 	}
-	return any ? height : 0;
+	return height;
 }
 
 /* Chooses the first arrangement of block letters that fits. */
@@ -300,16 +298,6 @@ static void tiles_choose_letters(const struct tile_list *list, struct grid *grid
 		grid->letters = (enum letters)letters;
 		grid->big = big_height(list, grid, ascii);
 	}
-}
-
-/* Whether a cluster's problem gets block letters (console/wall/cluster_tile.h). */
-static bool tiles_has_problem_letters(const struct tile_list *list, const struct grid *grid)
-{
-	for (size_t i = 0; list->told && i < list->count; i++) {
-		if (list->items[i].brief != NULL)
-			return grid->height >= CLUSTER_TILE_LEAST;
-	}
-	return false;
 }
 
 /* Lines that tiles with plain names fill. */
@@ -381,12 +369,9 @@ int tiles_draw(const struct tile_list *list, struct surface *surface, struct rec
 	if (list->count == 0 || rect.width <= 0 || rect.height <= 0)
 		return 0;
 	struct grid grid = best_grid(list, rect.width, rect.height);
-	const bool has_letters = tiles_has_problem_letters(list, &grid);
-	grid.told = list->told;
-	grid.only_wrong = list->only_wrong || has_letters;
 	if (!list->quiet)
 		tiles_choose_letters(list, &grid, surface->ascii);
-	if (grid.big == 0 && !has_letters)
+	if (grid.big == 0)
 		grid.height = plain_height(list, &grid);
 	if (grid.height == 1 && list->width >= TILE_TOLD)
 		grid.name = name_width(list, grid.width / 3);
@@ -399,31 +384,6 @@ int tiles_draw(const struct tile_list *list, struct surface *surface, struct rec
 	return grid.rows * (grid.height + grid.gap) - grid.gap;
 }
 
-typedef struct tile_set (*maker)(const struct world_cluster *wc, int64_t now_ms,
-				 struct arena *arena);
-
-static struct tile_list make_list(const struct picture *picture, maker make)
-{
-	const struct tile_set set =
-		make(picture_cluster(picture), picture->world->now_ms, picture->arena);
-	return (struct tile_list){ .items = set.items, .count = set.count, .width = TILE_NAMED };
-}
-
-struct tile_list tiles_nodes(const struct picture *picture)
-{
-	return make_list(picture, tile_nodes);
-}
-
-struct tile_list tiles_resources(const struct picture *picture)
-{
-	return make_list(picture, tile_resources);
-}
-
-struct tile_list tiles_applications(const struct picture *picture)
-{
-	return make_list(picture, tile_applications);
-}
-
 /* "3 min: ctl3 is UNCLEAN: …" */
 static const char *with_age(const struct tile *tile, const char *text,
 			    const struct picture *picture)
@@ -433,26 +393,21 @@ static const char *with_age(const struct tile *tile, const char *text,
 					      : arena_printf(picture->arena, "%s: %s", age, text);
 }
 
-static void tiles_add_step(struct tile *tile, const struct world_cluster *wc,
-			   const struct picture *picture)
-{
-	if (tile->brief == NULL)
-		return;
-	const struct item first = item_first(wc->problems);
-	const struct problem_card card =
-		problem_card_brief(wc, &first, picture->world->now_ms, picture->arena);
-	tile->step = card.step;
-	tile->next = text_or(card.command, card.otherwise);
-	tile->next_is_command = card.command != NULL;
-	if (card.command != NULL && card.note != NULL)
-		tile->next_note = arena_printf(picture->arena, "(%s)", card.note);
-}
-
 struct tile tiles_cluster(const struct picture *picture, size_t cluster)
 {
 	const struct world *world = picture->world;
-	struct tile tile = tile_cluster(&world->clusters[cluster], world->now_ms, picture->arena);
-	tiles_add_step(&tile, &world->clusters[cluster], picture);
+	const struct world_cluster *wc = &world->clusters[cluster];
+	const struct wall_state state = wall_state_of(wc, world->now_ms, picture->arena);
+	struct tile tile = tile_cluster(wc, world->now_ms, picture->arena);
+	if (state.planned != NULL)
+		tile = (struct tile){ .name = tile.name,
+				      .text = planned_deed(state.planned, picture->arena),
+				      .since_ms = state.since_ms };
+	else if (state.lost != NULL && state.lead.cause == NULL)
+		tile.text = sentence_head(state.lost, picture->arena);
+	tile.mark = state.mark;
+	tile.word =
+		state.is_acked ? arena_printf(picture->arena, "%s (ack)", state.word) : state.word;
 	tile.text = with_age(&tile, tile.text, picture);
 	tile.thought = with_age(&tile, tile.thought, picture);
 	return tile;
@@ -465,26 +420,8 @@ struct tile_list tiles_clusters(const struct picture *picture)
 		.items = arena_array(picture->arena, world->count, sizeof(struct tile)),
 		.count = world->count,
 		.width = TILE_NAMED,
-		.told = true,
 	};
 	for (size_t i = 0; i < world->count; i++)
 		list.items[i] = tiles_cluster(picture, i);
 	return list;
-}
-
-void tiles_draw_page(const struct wall_page *page, const struct picture *picture,
-		     struct surface *surface, struct rect rect)
-{
-	const struct world_cluster *wc = picture_cluster(picture);
-	struct tile_list list = page->things(picture);
-	char words[64];
-	const char *late = wc == NULL ? NULL
-				      : layer_late_words(wc, page->layer, picture->world->now_ms,
-							 words, sizeof(words));
-	const struct rect inside = parts_section(surface, rect, page->title);
-	if (late != NULL)
-		surface_printf(surface, rect, rect.x + text_width(page->title), rect.y, ROLE_STALE,
-			       "  %s ", late);
-	list.only_wrong = mark_severity(verdict_mark(wc)) > SEVERITY_INFO;
-	tiles_draw(&list, surface, inside);
 }

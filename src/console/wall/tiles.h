@@ -19,8 +19,6 @@ struct tile_list {
 	/* Tiles are at least so wide: TILE_NAMED for a name and a state, TILE_TOLD for its text beside them. */
 	int width;
 	bool quiet; /* nothing in block letters: they say what is wrong, and that stands above */
-	bool only_wrong; /* healthy tiles have no block letters: they would outshine the problem in the header */
-	bool told; /* the text of each matters more than a large name */
 };
 
 #define TILE_NAMED 24
@@ -35,24 +33,8 @@ bool tiles_fit(const struct tile_list *list, int width, int height);
 /* Draws them and returns the lines that they took. */
 int tiles_draw(const struct tile_list *list, struct surface *surface, struct rect rect);
 
-/* What there are tiles of, each told how it stands by the words of the tables, and whether what is known of it
- * is old. */
-
-/* The nodes of the picture's cluster. */
-struct tile_list tiles_nodes(const struct picture *picture);
-
-/* What Pacemaker runs: a tile for each resource that is in no other. */
-struct tile_list tiles_resources(const struct picture *picture);
-
-/* What the cluster is for: a tile for each database and storage. */
-struct tile_list tiles_applications(const struct picture *picture);
-
 /* One cluster, with the age of what is wrong. */
 struct tile tiles_cluster(const struct picture *picture, size_t cluster);
 
 /* All clusters. */
 struct tile_list tiles_clusters(const struct picture *picture);
-
-/* A page of tiles, below a title that says if their layer is stale. */
-void tiles_draw_page(const struct wall_page *page, const struct picture *picture,
-		     struct surface *surface, struct rect rect);

@@ -222,6 +222,8 @@ const char *tile_brief(const struct item *item)
 		return NULL;
 	if (item->is_recovering)
 		return "RECOVERING";
+	if (rule->brief_plural != NULL && item_subject(item).also.count > 0)
+		return rule->brief_plural;
 	/* A problem's own form would hide the others of its line, and a longer one may not fit. */
 	const char *own = text_or(item->cause->brief, rule->brief);
 	return item_subject(item).also.count == 0 && text_width(own) <= text_width(rule->brief)
@@ -253,9 +255,9 @@ struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct 
 	tile.brief = tile_brief(first);
 	tile.since_ms = first->age.since_ms;
 	tile.text = tile_add_users(item_text(first, arena), users, arena);
-	tile.impact = item_impact(first);
-	if (tile.impact != NULL)
-		users = text_or(impact_short(tile.impact, arena), users);
+	const struct impact *impact = item_impact(first);
+	if (impact != NULL)
+		users = text_or(impact_short(impact, arena), users);
 	tile.thought = tile_add_users(sentence_head(&subject, arena), users, arena);
 	return tile;
 }

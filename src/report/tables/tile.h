@@ -24,11 +24,6 @@ struct tile {
 	const char *brief;
 	const char *text; /* details, if there is room; or "" */
 	const char *thought; /* short form of the text, if there is no room for all; or NULL */
-	const struct impact *impact; /* of a cluster with a problem; else NULL */
-	const char *step; /* of a cluster on the wall: "next" or "undo" … */
-	const char *next; /* … and what to do; or NULL */
-	bool next_is_command;
-	const char *next_note; /* behind a command: "(on a node of hamburg)"; or NULL */
 	int64_t since_ms; /* of a cluster: since when the text is true, or -1 */
 	bool old; /* its data is late or lost */
 };

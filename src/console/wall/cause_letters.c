@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "console/wall/cause_letters.h"
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "console/wall/impact_letters.h"
+#include "diagnosis/rules/problems.h"
+#include "diagnosis/wording/item_impact.h"
+#include "diagnosis/wording/sentence.h"
+
+static const char *cause_letters_state(const struct problem *problem)
+{
+	if (problem->over)
+		return "RECOVERED";
+	if (problem->kind == PROBLEM_LOSS)
+		return "FAILING";
+	return problem->kind == PROBLEM_RISK ? "AT RISK" : "DEGRADED";
+}
+
+/* "SWIFT_PROXY DEGRADED", "WEB +2 FAILING"; NULL unless it is about a backend or its servers. */
+static const char *cause_letters_service(const struct problem *problem,
+					 const struct problem_rule *rule, size_t others,
+					 struct arena *arena)
+{
+	const bool is_backend = problem->about.kind == THING_BACKEND;
+	if (rule->brief_state != NULL || problem->about.proxy == NULL ||
+	    (!is_backend && problem->about.kind != THING_SERVER))
+		return NULL;
+	const char *more = others > 0 && is_backend ? arena_printf(arena, " +%zu", others) : "";
+	return arena_printf(arena, "%s%s %s", problem->about.proxy, more,
+			    cause_letters_state(problem));
+}
+
+/* "NODE3 LOST", "3 SERVICES DOWN"; NULL if the rule has no such form. */
+static const char *cause_letters_named(const struct statement *said,
+				       const struct problem_rule *rule, struct arena *arena)
+{
+	if (rule->brief_state == NULL || said->name == NULL)
+		return NULL;
+	if (said->also.count > 0)
+		return arena_printf(arena, "%zu %s", said->also.count + 1, rule->brief_plural);
+	return arena_printf(arena, "%s %s", said->name, rule->brief_state);
+}
+
+bool cause_letters_fit(struct bigtext *big, const struct item *item, int width, int height,
+		       bool ascii, struct arena *arena)
+{
+	const struct problem_rule *rule = problem_rule_of(item->cause->id);
+	const struct statement subject = item_subject(item);
+	const struct statement said = item_statement(item);
+	const bool is_single = said.also.count == 0;
+	const char *head = sentence_head(&subject, arena);
+	/* The short forms of the rules would say that it is still broken. */
+	if (item->is_recovering || rule == NULL) {
+		const char *const forms[] = { head, is_single && said.name != NULL && rule != NULL
+							    ? arena_printf(arena, "%s RECOVERING",
+									   said.name)
+							    : NULL };
+		return bigtext_choose(big, forms, ARRAY_SIZE(forms), width, height, ascii) ||
+		       (rule != NULL && bigtext_squeeze(big, "RECOVERING", width, height, ascii));
+	}
+	const struct impact *impact = item_impact(item);
+	const char *const named[] = {
+		head,
+		impact == NULL ? NULL : impact_letters_choose(impact, arena).cause,
+		is_single ? item->cause->brief : NULL,
+		cause_letters_named(&said, rule, arena),
+		cause_letters_service(item->cause, rule, said.also.count, arena),
+	};
+	const char *const general[] = { is_single ? NULL : rule->brief_plural, rule->brief };
+	return bigtext_choose(big, named, ARRAY_SIZE(named), width, height, ascii) ||
+	       bigtext_choose(big, general, ARRAY_SIZE(general), width, height, ascii);
+}
