@@ -217,8 +217,7 @@ static void assert_whole_words(const char *large, const char *plain, struct aren
 	}
 }
 
-static void assert_readable(const struct surface *wall, bool of_all, const char *names,
-			    struct arena *arena)
+static void assert_readable(const struct surface *wall, bool of_all, struct arena *arena)
 {
 	struct bytes dump = { 0 };
 	surface_dump(wall, &dump);
@@ -227,7 +226,7 @@ static void assert_readable(const struct surface *wall, bool of_all, const char 
 	const char *large = big_words_read(wall, arena);
 	if (strlen(large) == 1 || strstr(plain, ", then\n") != NULL)
 		fail_msg("%s", plain);
-	assert_whole_words(large, arena_printf(arena, "%s%s", names, plain), arena);
+	assert_whole_words(large, plain, arena);
 	/* Only the grid's fold begins with an ellipsis, and no line ends with one. */
 	if (strstr(plain, "…\n") != NULL || strstr(plain, "~\n") != NULL)
 		fail_msg("a line is cut:\n%s", plain);
@@ -271,15 +270,10 @@ static void large_words_are_whole_and_apart_at_every_size(void **state)
 			struct arena *arena = arena_new();
 			board_draw(board, &world, 0, &rings);
 			board_key(board, &world, &next, 0);
-			assert_readable(board_draw(board, &world, i * 60000, &rings), false, "",
-					arena);
+			assert_readable(board_draw(board, &world, i * 60000, &rings), false, arena);
 			if (world.count > 1) {
 				board_key(board, &world, &back, 0);
-				assert_readable(board_draw(board, &world, 0, &rings), true,
-						arena_printf(arena, "%s %s %s OK\n",
-							     clusters[0].name, clusters[1].name,
-							     clusters[2].name),
-						arena);
+				assert_readable(board_draw(board, &world, 0, &rings), true, arena);
 			}
 			arena_free(arena);
 			board_free(board);

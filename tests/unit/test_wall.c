@@ -273,7 +273,13 @@ static void the_wall_lists_clusters_with_problems_first(void **state)
 		const char *rows[3];
 	} cases[] = {
 		{ 80, 24, 2, "c11", { "✗ c4 CRITICAL\n", "1m: ctl3 is UNCLEAN", "  c0 OK" } },
-		{ 60, 18, 2, "c11", { "✗ c4 CRITICAL", "✗ c5 CRITICAL", "  c10 OK     c11 OK" } },
+		{ 60,
+		  18,
+		  2,
+		  "c11",
+		  { "✗ c4 CRITICAL\n    1m: ctl3 was lost; all 6 services may be unreachable\n",
+		    "✗ c5 CRITICAL\n    1m: ctl3 was lost; all 6 services may be unreachable\n\n",
+		    "  c10 OK     c11 OK" } },
 		/* Healthy clusters are the first that are only counted. */
 		{ 60,
 		  16,

@@ -229,17 +229,14 @@ static int tiles_letters_width(const struct grid *grid, int lines)
 	return grid->width - SPACE_SIGN - (grid->columns > 1 ? 2 * lines : SPACE_MARGIN);
 }
 
-/* Draws the block letters, and then the details. */
+/* Draws the plain name, the block letters, and then the details. */
 static void draw_big(const struct tile *tile, const struct grid *grid, struct surface *surface,
 		     struct rect rect, enum role role)
 {
 	struct rows rows;
 	int y = rect.y;
-	/* Letters that touch the edge of a filled tile merge with the page. */
-	y += grid->letters != LETTERS_STATE;
 	tiles_make_rows(&rows, tile, grid->letters);
-	if (grid->letters == LETTERS_STATE)
-		surface_fit(surface, rect, rect.x, y++, rect.width, role, tile->name);
+	surface_fit(surface, rect, rect.x, y++, rect.width, role, tile->name);
 	for (size_t i = 0; i < ARRAY_SIZE(rows.texts) && rows.texts[i] != NULL; i++) {
 		struct bigtext big;
 		y += (int)i;
@@ -272,7 +269,7 @@ static void draw_tile(const struct tile *tile, const struct grid *grid, struct s
 /* The lines of a row of block letters with which all tiles fit; 0: one does not. */
 static int big_height(const struct tile_list *list, struct grid *grid, bool ascii)
 {
-	/* One line is for the details, one above the letters, and one between two rows of them. */
+	/* One line is for the details, one for the plain name, and one between two rows of them. */
 	int height = grid->height - 2;
 	if (grid->letters == LETTERS_STACKED)
 		height = (height - 1) / 2;
