@@ -142,7 +142,7 @@ class Wall(test_console.Console):
                 out.write(f'cluster "site{number:02}" {{ pacemaker = "exec:{source}"\n'
                           'corosync = off\nhaproxy = {"off"} }\n')
         # A word of each tile: 99 are read while nothing is heard of one.
-        for columns, rows, words, count in ((80, 24, r"100 clusters: .*99 OK", 1), (320, 90, r"\bOK\b", 99)):
+        for columns, rows, words, count in ((80, 24, r"100 clusters: .*99 OK", 1), (320, 90, r"site\d\d +OK\b", 99)):
             with self.subTest(columns=columns):
                 folder = tempfile.TemporaryDirectory()
                 self.addCleanup(folder.cleanup)

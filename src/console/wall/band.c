@@ -243,7 +243,7 @@ int band_draw(const struct picture *picture, bool flash, struct surface *surface
 		band.name = strcmp(wc->name, "local") == 0 ? wc->label : wc->name;
 		band.text = arena_printf(arena, "%s  %s", text_or(wc->label, wc->name), band.text);
 	}
-	if (band.state.lead.cause != NULL && !band.state.is_blind)
+	if (band.state.lead.cause != NULL && (!band.state.is_blind || band.state.lead.is_acked))
 		band.text =
 			arena_printf(arena, "%s · %s", band.text,
 				     text_or(problem_card_known(&band.state.lead, now_ms, arena),

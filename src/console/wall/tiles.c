@@ -21,7 +21,7 @@
 #define BOX_HEIGHT 3
 #define TEXT_LEAST 4 /* columns in which a text says something */
 #define WORD_WIDTH 10 /* of "CRITICAL" and its kin */
-#define FLAT       8 /* a tile of one line is worth as many columns */
+#define FLAT       5 /* a tile of one line is worth as many columns */
 
 /* What a tile has in block letters. A name never has them without its state. */
 enum letters {
