@@ -368,7 +368,6 @@ static void the_tile_of_an_unmanaged_resource_has_the_reason(void **state)
 	assert_int_equal(set.count, 1);
 	assert_int_equal(set.items[0].mark, MARK_WARNING);
 	assert_string_equal(set.items[0].word, "Started, unmanaged");
-	assert_string_equal(set.items[0].brief, "unmanaged");
 	arena_free(arena);
 	built_done(&built);
 }

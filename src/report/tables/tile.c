@@ -78,7 +78,6 @@ struct tile_set tile_nodes(const struct world_cluster *wc, int64_t now_ms, struc
 			.mark = alone ? MARK_CRITICAL : nodes_table.mark(wc, i),
 			.name = node->name,
 			.word = fault == NULL ? state : arena_printf(arena, "%s, %s", state, fault),
-			.brief = alone ? "no quorum" : node_state_brief(cluster, node),
 			.text = tile_node_text(node, arena),
 			.old = table_row_is_late(&nodes_table, wc, i, now_ms),
 		};
@@ -166,22 +165,16 @@ struct tile_set tile_resources(const struct world_cluster *wc, int64_t now_ms, s
 		/* The state is unknown, and a tile has no room for the last known one. */
 		bool known = mark != MARK_UNKNOWN;
 		const char *word = known ? tile_resource_words(wc, i, arena) : "unknown";
-		const char *brief = !known                       ? word
-				    : tile_must_stop(cluster, i) ? "must stop"
-				    : resource_is_only_unmanaged(cluster, i)
-					    ? "unmanaged"
-					    : resource_state_brief(wc, i, scratch);
 		/* Pacemaker calls it started, whatever state its application is in. */
 		const struct application *a = words_resource_find_critical(wc, i);
 		if (a != NULL && resource_mark(cluster, i) < MARK_UNKNOWN) {
 			mark = MARK_CRITICAL;
-			word = brief = words_application_state(wc, a);
+			word = words_application_state(wc, a);
 		}
 		set.items[set.count++] = (struct tile){
 			.mark = mark,
 			.name = cluster->resources[i].pcmk->id,
 			.word = word,
-			.brief = arena_strdup(arena, brief),
 			.text = arena_strdup(arena,
 					     resource_nodes(cluster, i, scratch, sizeof(scratch))),
 			.old = table_row_is_late(&resources_table, wc, i, now_ms),

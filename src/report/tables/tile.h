@@ -20,7 +20,7 @@ struct tile {
 	enum mark mark;
 	const char *name;
 	const char *word; /* the state: "UNCLEAN (offline)" */
-	/* the state in block letters, or if the word would cut the name; or NULL */
+	/* a cluster's problem, for block letters; or NULL */
 	const char *brief;
 	const char *text; /* details, if there is room; or "" */
 	const char *thought; /* short form of the text, if there is no room for all; or NULL */
