@@ -15,7 +15,6 @@
 #include "diagnosis/wording/counted.h"
 #include "model/action_note.h"
 #include "model/day.h"
-#include "report/problems/planned.h"
 #include "report/problems/problem_card.h"
 #include "report/tables/verdict.h"
 #include "ui/page.h"
@@ -82,7 +81,7 @@ static bool band_fit_cause(struct bigtext *big, const struct wall_state *state,
 	if (state->is_blind) {
 		forms[0] = "NO LIVE DATA";
 	} else if (state->planned != NULL) {
-		forms[0] = planned_deed(state->planned, arena);
+		forms[0] = action_note_deed(state->planned, arena);
 		forms[1] = arena_printf(arena, "BY %s", state->planned->user);
 	} else if (state->lead.cause != NULL) {
 		return cause_letters_fit(big, &state->lead, width, height, surface->ascii, arena);

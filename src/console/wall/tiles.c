@@ -10,8 +10,8 @@
 #include "base/text.h"
 #include "console/wall/state.h"
 #include "diagnosis/wording/sentence.h"
+#include "model/action_note.h"
 #include "model/problem.h"
-#include "report/problems/planned.h"
 #include "ui/bigtext.h"
 #include "ui/page.h"
 #include "ui/spacing.h"
@@ -398,7 +398,7 @@ struct tile tiles_cluster(const struct picture *picture, size_t cluster)
 	struct tile tile = tile_cluster(wc, world->now_ms, picture->arena);
 	if (state.planned != NULL)
 		tile = (struct tile){ .name = tile.name,
-				      .text = planned_deed(state.planned, picture->arena),
+				      .text = action_note_deed(state.planned, picture->arena),
 				      .since_ms = state.since_ms };
 	else if (state.lost != NULL && state.lead.cause == NULL)
 		tile.text = sentence_head(state.lost, picture->arena);
