@@ -79,8 +79,8 @@ struct wall_state wall_state_of(const struct world_cluster *wc, int64_t now_ms, 
 	if (planned != NULL && !state.is_blind)
 		return (struct wall_state){
 			.mark = MARK_BUSY,
-			.word = "PLANNED",
-			.plain = "PLANNED",
+			.word = PLANNED_STATE,
+			.plain = PLANNED_STATE,
 			.text = "",
 			.planned = planned,
 			.lost = planned_covers_sources(planned, wc, now_ms) ? NULL : state.lost,
