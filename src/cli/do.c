@@ -9,6 +9,7 @@
 
 #include "actions/commands/command.h"
 #include "actions/commands/lookup.h"
+#include "actions/jobs/suggest.h"
 #include "actions/request.h"
 #include "actions/run.h"
 #include "actions/sandbox/baseline.h"
@@ -472,8 +473,12 @@ static bool do_parse_words(struct doing *d, struct error *err)
 	const struct settings *s = d->settings;
 	if (s->word_count == 0)
 		return error_set(err, "which command? see holter do --help");
-	if (!do_check_options(s, err) || !do_words_find(s->words[0], &d->words, err))
+	if (!do_check_options(s, err))
 		return false;
+	if (!do_words_find(s->words[0], &d->words, err)) {
+		suggest_instead("command", s->words, s->word_count, err);
+		return false;
+	}
 	const struct command *command = d->words.input.command;
 	size_t count = s->word_count - 1;
 	const char **words = arena_array(d->arena, count + 1, sizeof(*words));
@@ -572,13 +577,6 @@ int do_run_unattended(const struct settings *settings, const struct remedy_step 
 int do_undo(const struct settings *settings)
 {
 	return do_main(settings, true, NULL);
-}
-
-bool do_has_command(const char *word)
-{
-	struct do_words words;
-	struct error unused;
-	return do_words_find(word, &words, &unused);
 }
 
 void do_help(void)

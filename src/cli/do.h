@@ -30,6 +30,3 @@ void job_help(void);
 
 /* `holter undo`: the same for the undo of the newest action in this user's journal that has one. */
 int do_undo(const struct settings *settings);
-
-/* Whether `holter do` takes this word as a command. */
-bool do_has_command(const char *word);

@@ -22,6 +22,7 @@
 #include "actions/jobs/run.h"
 #include "actions/jobs/state.h"
 #include "actions/jobs/state_file.h"
+#include "actions/jobs/suggest.h"
 #include "actions/jobs/text.h"
 #include "actions/jobs/user_jobs.h"
 #include "actions/request.h"
@@ -793,8 +794,10 @@ static bool job_parse_words(struct leading *l, struct error *err)
 	if (l->verb->begin == job_ok_to_stop && s->word_count < 2)
 		return error_set(err, "which node? usage: holter job ok-to-stop NODE...");
 	if (l->verb->name == NULL && !job_is_recover(s) &&
-	    job_find(s->words[0], l->own, l->own_count, err) == NULL)
+	    job_find(s->words[0], l->own, l->own_count, err) == NULL) {
+		suggest_instead("job", s->words, s->word_count, err);
 		return false;
+	}
 	return !l->verb->acts || !settings_is_read_only(s) || settings_bool(s, OPT_PREVIEW) ||
 	       error_set(err, "refused: holter is read-only; --preview shows what would be done");
 }
@@ -821,22 +824,24 @@ int job_main(const struct settings *settings)
 	return l.status;
 }
 
+static void job_print_usage(const struct job *job)
+{
+	char name[128];
+	snprintf(name, sizeof(name), "%s %s", job->name, text_or(job->usage, ""));
+	printf("  %-24s %s\n", name, job->help);
+}
+
 void job_help(void)
 {
+	size_t count;
+	const struct job *others = job_verbs(&count);
 	puts("\nJobs:");
 	for (size_t i = 0; i < job_count(); i++) {
-		const struct job *job = job_at(i);
-		char name[128];
-		if (job->recovery != NULL)
-			continue;
-		snprintf(name, sizeof(name), "%s %s", job->name, text_or(job->usage, ""));
-		printf("  %-24s %s\n", name, job->help);
+		if (job_at(i)->recovery == NULL)
+			job_print_usage(job_at(i));
 	}
-	puts("  recover [RESOURCE|NODE]  Run the guided recovery that the cluster's state calls "
-	     "for");
-	puts("\nOther commands:\n  resume                   Resume the current job, wherever it "
-	     "was started\n  stop                     Cancel the job and leave everything as it "
-	     "is\n  ok-to-stop NODE...       Check whether a node can be stopped now: exit status "
-	     "0 or 1\n  check [NODE|RESOURCE]... Test agents and fence devices on each node; stops "
-	     "nothing");
+	job_print_usage(&others[0]); /* it stands for all recoveries */
+	puts("\nOther commands:");
+	for (size_t i = 1; i < count; i++)
+		job_print_usage(&others[i]);
 }

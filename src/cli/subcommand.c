@@ -11,6 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "actions/jobs/suggest.h"
 #include "actions/jobs/user_jobs.h"
 #include "base/arena.h"
 #include "base/attr.h"
@@ -71,24 +72,25 @@ static void subcommand_print_help_for(const struct subcommand *table,
 		subcommand_print_help(table, command);
 }
 
-static int refuse_word(const struct subcommand *table, const char *word)
+/* `words` end with NULL. */
+static int refuse_word(const struct subcommand *table, char *const *words)
 {
+	struct error err;
 	const char *names[32] = { 0 };
 	size_t count = 0;
 	for (const struct subcommand *c = table; c->name != NULL && count + 1 < ARRAY_SIZE(names);
 	     c++)
 		names[count++] = c->name;
-	const char *nearest = text_nearest(word, names);
-	char shown[128];
-	text_clean(word, shown, sizeof(shown));
-	if (do_has_command(word))
-		fprintf(stderr, "holter: unknown command '%s'; did you mean holter do %s?\n", shown,
-			shown);
-	else if (nearest != NULL)
-		fprintf(stderr, "holter: unknown command '%s'; did you mean %s?\n", shown, nearest);
+	const char *nearest = text_nearest(words[0], names);
+	for (count = 0; words[count] != NULL;)
+		count++;
+	if (suggest_instead("command", (const char *const *)words, count, &err))
+		return error_tell(&err, EXIT_USAGE);
+	if (nearest != NULL)
+		error_set(&err, "unknown command '%s'; did you mean %s?", words[0], nearest);
 	else
-		fprintf(stderr, "holter: unknown command '%s'; see holter --help\n", shown);
-	return EXIT_USAGE;
+		error_set(&err, "unknown command '%s'; see holter --help", words[0]);
+	return error_tell(&err, EXIT_USAGE);
 }
 
 static int refuse(const struct subcommand *command, const struct error *err)
@@ -182,7 +184,7 @@ static int subcommand_help(const struct subcommand *table, const struct subcomma
 	if (command != NULL)
 		subcommand_print_help_for(table, command, word == NULL ? NULL : words[1]);
 	else if (!do_words_help_of(word))
-		return refuse_word(table, word);
+		return refuse_word(table, words);
 	return report_flush(stdout, &err) ? EXIT_SUCCESS : error_tell(&err, help->usage_status);
 }
 
@@ -274,7 +276,7 @@ static int subcommand_dispatch(const struct subcommand *table, int argc, char **
 	if (command == NULL && subcommand_is_file(argv[1]))
 		return subcommand_start_unnamed(table, argc, argv, inputs);
 	if (command == NULL)
-		return refuse_word(table, argv[1]);
+		return refuse_word(table, argv + 1);
 	if (command->run == NULL)
 		return subcommand_help(table, command, argv + 2);
 	return subcommand_start(table, command, argc - 1, argv + 1, inputs);

@@ -220,16 +220,20 @@ static void action_dialog_arrange(struct act_dialog *d)
 		return;
 	}
 	bool possible = action_dialog_can_be_done(d);
+	/* Until it is confirmed, the title is a question. */
+	if (possible && !d->task->plan->supposed && d->task->stage != TASK_CHECKING)
+		dialog->title = arena_printf(d->task->plan->arena, "%s?", dialog->title);
+	/* The preview decides what must be typed. Controls that came before it would change under the
+	 * operator's hands, and one that stayed after the confirmation would take a second Enter. */
+	dialog->waiting = d->task->stage == TASK_CHECKING
+				  ? "Confirmed; checking that nothing has changed. Esc cancels."
+				  : "Waiting for the preview. Esc cancels.";
+	if (possible && d->task->stage != TASK_ASKING)
+		return;
 	dialog_add_button(dialog, d->task->plan->supposed || !possible ? "Close" : "Cancel", false);
 	if (!possible)
 		return;
-	/* Nothing has happened yet, so the title is a question. */
-	if (!d->task->plan->supposed)
-		dialog->title = arena_printf(d->task->plan->arena, "%s?", dialog->title);
 	dialog_add_yes(dialog, d->task->plan->supposed ? "Simulate it" : "Do it", risk != RISK_LOW);
-	dialog->buttons[BUTTON_GO].off = d->task->stage != TASK_ASKING;
-	if (d->task->stage != TASK_ASKING)
-		return;
 	if (action_dialog_has_better(d))
 		dialog_add_button(dialog, action_dialog_better_label(d), false);
 	if (risk != RISK_LOW)
@@ -335,6 +339,7 @@ static void action_dialog_on_done(void *user, const struct action_result *result
 	act->undo_tried = blocked ? d->task->undo_of : 0;
 	action_dialog_take_step(act, &d->position);
 	if (result->outcome != RUN_REFUSED) {
+		act->actor.has_acted = true;
 		action_dialog_note_left_overs(d);
 		action_dialog_keep_simulation_undo(d, result);
 	}

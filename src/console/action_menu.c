@@ -14,6 +14,7 @@
 #include "base/mem.h"
 #include "config/own_command.h"
 #include "console/action_dialog.h"
+#include "console/palette.h"
 #include "console/screen_box.h"
 #include "console/screen_state.h"
 #include "console/user_commands.h"
@@ -22,6 +23,7 @@
 #include "report/tables/cell.h"
 #include "report/tables/copies.h"
 #include "report/tables/list.h"
+#include "report/tables/terms.h"
 #include "views/view.h"
 
 /* One entry: a command with its words, one of the configuration, a page, or another menu. */
@@ -29,6 +31,7 @@ struct choice {
 	const struct own_command *own; /* or NULL */
 	const char *view; /* or NULL */
 	const struct subject *part; /* of a backend; or NULL */
+	const char *line; /* for the palette, which asks for the other arguments; or NULL */
 	const struct command *command;
 	const char *words[COMMAND_ARGUMENTS_MAX];
 	size_t count;
@@ -68,6 +71,8 @@ static void chosen(void *user, struct screen *screen, const struct world *world,
 	struct error err;
 	if (choice->view != NULL)
 		screen_show(screen, choice->view);
+	else if (choice->line != NULL)
+		palette_open(screen, choice->line);
 	else if (choice->part != NULL)
 		act_menu(choices->act, &its, choice->part, 1);
 	else if (choice->own != NULL)
@@ -299,6 +304,97 @@ static void offer_commands(struct act_choices *choices, const struct world_clust
 	}
 }
 
+static bool action_menu_is_term(void *name, const struct term *term)
+{
+	return strcmp(term->text, name) == 0;
+}
+
+static bool action_menu_is_constrained(const struct cib *cib, const char *name)
+{
+	char wanted[SUBJECT_KEY_SIZE];
+	const struct terms_visitor visitor = { .visit = action_menu_is_term, .user = wanted };
+	snprintf(wanted, sizeof(wanted), "%s", name);
+	for (size_t i = 0; i < cib->constraint_count; i++) {
+		if (terms_of_constraint(&cib->constraints[i], &visitor))
+			return true;
+	}
+	return false;
+}
+
+/* The name by which constraints know a node, or a resource or what it is part of; NULL: none does. */
+static const char *action_menu_constrained_name(const struct cluster *cluster,
+						const struct subject *subject)
+{
+	if (cluster->cib == NULL)
+		return NULL;
+	if (subject->kind == SUBJECT_NODE)
+		return action_menu_is_constrained(cluster->cib, subject->key) ? subject->key : NULL;
+	const size_t at = subject->kind == SUBJECT_RESOURCE
+				  ? lookup_resource(cluster, subject->key, NULL)
+				  : CLUSTER_NONE;
+	const struct cib_resource *r = at == CLUSTER_NONE ? NULL : cluster->resources[at].cib;
+	while (r != NULL && !action_menu_is_constrained(cluster->cib, r->id))
+		r = r->parent < 0 ? NULL : &cluster->cib->resources[r->parent];
+	return r == NULL ? NULL : r->id;
+}
+
+/* The first argument of a command that needs more to be typed, "" if that is the one to type, or
+ * NULL if the command does not apply. */
+static const char *action_menu_first_word(const struct act_choices *choices,
+					  const struct world_cluster *wc,
+					  const struct command *command)
+{
+	const struct cluster *cluster = wc->cluster;
+	const struct subject *subject = choices->subjects;
+	const struct subject *target = choices->targets.items;
+	const struct argument *second = &command->arguments[1];
+	if (command->arguments[0].kind == ARGUMENT_CONSTRAINT)
+		return action_menu_constrained_name(cluster, subject);
+	if (command->arguments[0].kind == ARGUMENT_PROPERTY)
+		return subject->kind <= SUBJECT_CLUSTER && cluster->cib != NULL ? "" : NULL;
+	if (choices->targets.count != 1 || command_target(command) != 0 || second->optional ||
+	    second->kind == ARGUMENT_NONE || second->kind == ARGUMENT_CHOICE ||
+	    !fits(command, action_menu_target_kind(wc, subject)))
+		return NULL;
+	if (subject->kind == SUBJECT_PROXY) {
+		const char *name = strrchr(target->key, ' ');
+		if (name == NULL || cluster->instance_count == 1)
+			return name == NULL ? target->key : name + 1;
+		return arena_printf(choices->arena, "\"%s\"", target->key);
+	}
+	if (cluster->cib == NULL || subject->kind == SUBJECT_NODE)
+		return cluster->cib == NULL ? NULL : subject->key;
+	struct error err;
+	const size_t at = lookup_resource(cluster, subject->key, &err);
+	const struct cib_resource *r = at == CLUSTER_NONE ? NULL : cluster->resources[at].cib;
+	if (r != NULL && second->kind != ARGUMENT_META)
+		r = lookup_primitive(cluster, r->id, &err);
+	return r == NULL ? NULL : r->id;
+}
+
+/* Adds the commands that change a setting. The palette lists the settings with their values. */
+static void action_menu_offer_settings(struct act_choices *choices, const struct world_cluster *wc)
+{
+	/* The palette acts on the cluster that is open. */
+	if (choices->subject_count > 1 ||
+	    (wc->world != NULL && wc->world->current != choices->cluster))
+		return;
+	for (size_t i = 0; i < command_count(); i++) {
+		const struct command *command = command_at(i);
+		const char *word = action_menu_first_word(choices, wc, command);
+		if (word == NULL)
+			continue;
+		/* A resource's name is only the beginning of a search for its constraints. */
+		const bool is_search = command->arguments[0].kind == ARGUMENT_CONSTRAINT;
+		VEC_ADD(&choices->entries, struct menu_entry,
+			.label = arena_printf(choices->arena, "%s…", command->name),
+			.note = command->help, .letter = is_search ? '\0' : command->letters[0]);
+		VEC_ADD(&choices->choices, struct choice,
+			.line = arena_printf(choices->arena, "%s %s%s", command->name, word,
+					     is_search || word[0] == '\0' ? "" : " "));
+	}
+}
+
 /* Those of the configuration, by the keys that they have outside of the menu, too. */
 static void offer_own(struct act_choices *choices, const struct world *world)
 {
@@ -450,6 +546,7 @@ void act_menu(struct console_actions *act, const struct world *world,
 	if (subject->kind == SUBJECT_RESOURCE)
 		offer_moves(choices, wc->cluster, subject->key);
 	offer_commands(choices, wc, subject, false);
+	action_menu_offer_settings(choices, wc);
 	offer_own(choices, world);
 	if (subject->kind == SUBJECT_SERVICE && count == 1)
 		action_menu_offer_parts(choices, wc, subject);

@@ -7,10 +7,12 @@
 #include <string.h>
 
 #include "actions/commands/alias.h"
+#include "actions/jobs/job.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/mem.h"
 #include "config/option.h"
+#include "config/settings.h"
 #include "console/action_dialog.h"
 #include "console/palette_line.h"
 #include "views/view.h"
@@ -54,6 +56,7 @@ static enum palette_argument argument_of(enum argument_kind kind)
 	case ARGUMENT_PROPERTY: return PALETTE_PROPERTY;
 	case ARGUMENT_ATTRIBUTE: return PALETTE_ATTRIBUTE;
 	case ARGUMENT_OPERATION: return PALETTE_OPERATION;
+	case ARGUMENT_ASSIGNMENT: return PALETTE_ASSIGNMENT;
 	case ARGUMENT_CONSTRAINT: return PALETTE_CONSTRAINT;
 	default: return PALETTE_TEXT;
 	}
@@ -87,7 +90,8 @@ static bool read_words(const struct act_verb *verb, size_t count, const char *co
 	}
 	if ((command->options & COMMAND_FORCE) != 0 && count > 0 &&
 	    count <= COMMAND_ARGUMENTS_MAX &&
-	    argument_of(command->arguments[count - 1].kind) == PALETTE_TEXT)
+	    (command->arguments[count - 1].kind == ARGUMENT_ASSIGNMENT ||
+	     argument_of(command->arguments[count - 1].kind) == PALETTE_TEXT))
 		input->force = action_words_cut_force(argv[argc - 1]);
 	return options_parse(FOR_DO, argc, argv, set_option, input, &words, err) &&
 	       alias_check_count(verb->alias, words.count, err) &&
@@ -109,6 +113,17 @@ static bool run_verb(void *user, UNUSED struct screen *screen, const struct worl
 		  action_dialog_begin_input(verb->act, world, &input, err);
 	arena_free(arena);
 	return ok;
+}
+
+static void action_words_add_jobs(struct console_actions *act)
+{
+	const struct settings *settings = act->settings;
+	act->actor.jobs = xcalloc(settings->job_count + 1, sizeof(*act->actor.jobs));
+	act->actor.job_count = settings->job_count;
+	for (size_t i = 0; i < settings->job_count; i++)
+		act->actor.jobs[i] = (struct job){ .name = settings->jobs[i].name,
+						   .help = settings->jobs[i].help,
+						   .targets = JOB_ON_NODE };
 }
 
 void act_verbs_new(struct console_actions *act)
@@ -143,6 +158,7 @@ void act_verbs_new(struct console_actions *act)
 	verbs[count + more].user = act;
 	verbs[count + more + 1] = act_ack_verb;
 	verbs[count + more + 1].user = act;
+	action_words_add_jobs(act);
 	act->verbs = verbs;
 	act->verb_users = users;
 	act->actor.verbs = verbs;
@@ -151,6 +167,7 @@ void act_verbs_new(struct console_actions *act)
 
 void act_verbs_free(struct console_actions *act)
 {
+	free(act->actor.jobs);
 	free(act->verbs);
 	free(act->verb_users);
 }

@@ -15,6 +15,7 @@
 #include "ui/key.h"
 
 struct arena;
+struct job;
 struct palette_verb;
 struct problem;
 struct screen;
@@ -38,5 +39,8 @@ struct actor {
 				 const struct problem *problem, struct arena *arena);
 	const struct palette_verb *verbs; /* added to those of the screen */
 	size_t verb_count;
+	struct job *jobs; /* of the configuration, as far as the palette needs them */
+	size_t job_count;
+	bool has_acted; /* in this session, so that undo is worth a place among the keys */
 	void *user;
 };

@@ -5,10 +5,12 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/param.h>
 
 #include "actions/commands/command.h"
 #include "actions/commands/lookup.h"
+#include "actions/jobs/suggest.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
@@ -22,8 +24,11 @@
 #include "console/palette_line.h"
 #include "console/screen_state.h"
 #include "model/cib_option.h"
+#include "model/merged.h"
 #include "model/problem.h"
 #include "report/tables/list.h"
+#include "report/tables/paths.h"
+#include "report/tables/terms.h"
 #include "ui/fuzzy.h"
 #include "ui/keymap.h"
 
@@ -32,6 +37,18 @@ struct palette_word {
 	char text[PROMPT_SIZE]; /* for the line */
 	char note[160]; /* its description */
 	int score;
+	const struct table *table; /* of a thing: tells it from others of that name; else NULL */
+	bool is_line; /* a suggestion, which replaces the whole line */
+	bool needs_review; /* Enter only puts it into the line: see palette_offer_suggestions() */
+};
+
+/* Scores on the scale of fuzzy_score(). */
+enum {
+	SCORE_SYNONYM = 4 * FUZZY_HOLDS + FUZZY_HOLDS / 2, /* between equal and beginning names */
+	SCORE_OTHER_COMMAND = 3 * FUZZY_HOLDS + FUZZY_HOLDS / 2, /* after beginning names */
+	SCORE_SYNONYM_PREFIX = 2 * FUZZY_HOLDS + FUZZY_HOLDS / 2,
+	PENALTY_TERM = 1, /* so that a name wins over an equal term */
+	PENALTY_RELATED = FUZZY_HOLDS / 3, /* for a term that does not identify its thing */
 };
 
 #define PALETTE_WORDS_MAX 64
@@ -39,6 +56,7 @@ struct palette_word {
 /* The word that is being typed at the end of a line, for completion. */
 struct palette_typed {
 	bool first;
+	const struct palette_verb *verb; /* of the first word, or NULL */
 	enum palette_argument argument;
 	size_t at; /* its offset in the line */
 	size_t word; /* offset of the part to complete: of a path, the last part */
@@ -51,6 +69,7 @@ struct choice {
 	struct palette_word *words;
 	size_t count;
 	size_t total; /* of all matches, of which `words` has at most PALETTE_WORDS_MAX */
+	size_t scattered; /* of these: they only have the typed letters in that order */
 	const char *typed;
 	size_t room; /* for a word with its NUL, in the line */
 	const struct actor *actor; /* for the first word of a line: it has more commands */
@@ -58,14 +77,11 @@ struct choice {
 };
 
 /* Inserts a word among the best matches; the caller writes its note. NULL: it is none of them. */
-static struct palette_word *palette_insert_match(struct choice *choice, const char *text)
+static struct palette_word *palette_insert(struct choice *choice, const char *text, int score)
 {
-	int score = fuzzy_score(text, choice->typed);
 	size_t at = choice->count;
-	/* A name that does not fit is left out: cut, it would be another one. */
-	if (score == FUZZY_NONE || strlen(text) >= choice->room)
-		return NULL;
 	choice->total++;
+	choice->scattered += score < FUZZY_HOLDS;
 	while (at > 0 && choice->words[at - 1].score < score)
 		at--;
 	if (at == PALETTE_WORDS_MAX)
@@ -75,9 +91,34 @@ static struct palette_word *palette_insert_match(struct choice *choice, const ch
 	memmove(&choice->words[at + 1], &choice->words[at],
 		(choice->count - at - 1) * sizeof(choice->words[0]));
 	struct palette_word *word = &choice->words[at];
-	word->score = score;
+	*word = (struct palette_word){ .score = score };
 	snprintf(word->text, sizeof(word->text), "%s", text);
 	return word;
+}
+
+static struct palette_word *palette_insert_match(struct choice *choice, const char *text, int score)
+{
+	/* A name that does not fit is left out: cut, it would be another one. */
+	return score == FUZZY_NONE || strlen(text) >= choice->room
+		       ? NULL
+		       : palette_insert(choice, text, score);
+}
+
+/* Removes the later of two words that have the same effect. */
+static void palette_drop_repeats(struct choice *choice)
+{
+	size_t kept = 0;
+	for (size_t i = 0; i < choice->count; i++) {
+		const struct palette_word *word = &choice->words[i];
+		size_t k = 0;
+		while (k < kept && (choice->words[k].table != word->table ||
+				    strcmp(choice->words[k].text, word->text) != 0))
+			k++;
+		if (k == kept)
+			choice->words[kept++] = *word;
+	}
+	choice->total -= choice->count - kept;
+	choice->count = kept;
 }
 
 static void palette_write_note(struct palette_word *word, const char *note)
@@ -88,59 +129,183 @@ static void palette_write_note(struct palette_word *word, const char *note)
 
 static void palette_offer(struct choice *choice, const char *text, const char *note)
 {
-	struct palette_word *word = palette_insert_match(choice, text);
+	struct palette_word *word =
+		palette_insert_match(choice, text, fuzzy_score(text, choice->typed));
 	if (word != NULL)
 		palette_write_note(word, note);
+}
+
+/* The best match of a thing so far. */
+struct palette_match {
+	const char *typed;
+	bool needs_own; /* an argument must not become a thing that is only related to it */
+	int score;
+	bool is_named; /* its name holds the text, so only an equal term is better */
+	const char *label; /* of the term that matches; NULL: its name does */
+	char term[SCRATCH_SIZE / 2];
+};
+
+static bool palette_match_term(void *user, const struct term *term)
+{
+	struct palette_match *match = user;
+	if (match->needs_own && !term->is_own)
+		return false;
+	/* Scattered digits would match nearly every address. */
+	if (match->is_named ? strcasecmp(term->text, match->typed) != 0
+			    : strcasestr(term->text, match->typed) == NULL)
+		return false;
+	const int score = fuzzy_score(term->text, match->typed) -
+			  (term->is_own ? PENALTY_TERM : PENALTY_RELATED);
+	if (score > match->score) {
+		match->score = score;
+		match->label = term->label;
+		const size_t len = strnlen(term->text, sizeof(match->term) - 1);
+		memcpy(match->term, term->text, len);
+		match->term[len] = '\0';
+	}
+	return false;
+}
+
+static void palette_begin_match(struct palette_match *match, const char *name, const char *typed)
+{
+	match->typed = typed;
+	match->score = fuzzy_score(name, typed);
+	match->is_named = match->score >= FUZZY_HOLDS;
+	match->label = NULL;
+}
+
+/* A single letter is in most terms, and a name that begins with the text needs no other reason. */
+static bool palette_needs_terms(const struct palette_match *match)
+{
+	return match->score < 3 * FUZZY_HOLDS && match->typed[0] != '\0' && match->typed[1] != '\0';
+}
+
+static struct palette_word *palette_offer_match(struct choice *choice, const char *name,
+						const char *kind, const struct palette_match *match)
+{
+	struct palette_word *word = palette_insert_match(choice, name, match->score);
+	if (word == NULL)
+		return NULL;
+	if (match->label == NULL)
+		snprintf(word->note, sizeof(word->note), "%s", kind);
+	else
+		snprintf(word->note, sizeof(word->note), "%.10s · %.14s %s", kind, match->label,
+			 match->term);
+	text_trim_partial(word->note);
+	return word;
 }
 
 static void palette_offer_things(struct choice *choice, const struct world_cluster *wc,
 				 const struct table *table)
 {
 	char name[SCRATCH_SIZE];
-	for (size_t row = 0; wc != NULL && row < table->count(wc); row++) {
-		const char *thing = palette_thing_name(table, wc, row, name);
-		struct palette_word *word = palette_insert_match(choice, thing);
-		if (word == NULL)
-			continue;
+	struct palette_match match = { .needs_own = !choice->first };
+	const struct terms_visitor visitor = { .visit = palette_match_term,
+					       .user = &match,
+					       .skips_servers = true };
+	const size_t count = wc == NULL ? 0 : table->count(wc);
+	/* A node's short name is as good as its real one. */
+	const char *meant = table == &nodes_table && count > 0 && choice->typed[0] != '\0'
+				    ? lookup_node_name(wc->cluster, choice->typed)
+				    : NULL;
+	for (size_t row = 0; row < count; row++) {
+		const char *kind = table == &paths_table ? "service" : subject_word(table->kind);
+		const struct cluster_proxy *proxy = NULL;
 		if (table == &proxies_table) {
-			const struct cluster_proxy *proxy =
-				&wc->cluster->proxies[proxies_row_index(wc, row)];
-			snprintf(word->note, sizeof(word->note), "%s of %s",
-				 hap_type_name(proxy->row->type), proxy->instance);
-			text_trim_partial(word->note);
-		} else {
-			palette_write_note(word, subject_word(table->kind));
+			const size_t at = proxies_row_index(wc, row);
+			const struct merged_row *merged = merged_row_of(wc->cluster, at);
+			/* Its copies in other HAProxys have the same name. */
+			if (merged != NULL && merged->first != at &&
+			    same_text(wc->cluster->proxies[merged->first].row->proxy,
+				      wc->cluster->proxies[at].row->proxy))
+				continue;
+			proxy = &wc->cluster->proxies[at];
+			kind = hap_type_name(proxy->row->type);
 		}
-		if (choice->first && palette_is_command(choice->actor, thing))
+		const char *thing = palette_thing_name(table, wc, row, name);
+		palette_begin_match(&match, thing, same_text(meant, thing) ? thing : choice->typed);
+		if (palette_needs_terms(&match) && proxy != NULL)
+			terms_of_proxy(wc->cluster, proxy, &visitor);
+		else if (palette_needs_terms(&match))
+			terms_of_row(table, wc, row, &visitor);
+		struct palette_word *word = palette_offer_match(choice, thing, kind, &match);
+		if (word != NULL && choice->first && palette_is_command(choice->actor, thing))
 			snprintf(word->text, sizeof(word->text), "details %s", thing);
+		else if (word != NULL && choice->first)
+			word->table = table;
 	}
 }
 
-/* Offers the parameters of the resource whose name ends a line. */
-static void palette_offer_parameters(struct choice *choice, const struct world_cluster *wc,
-				     enum palette_argument argument, const char *line, size_t len)
+/* Splits a line at its blanks. Returns the number of words, of which `words` has the first ones. */
+static size_t palette_split(char *line, const char *words[static SUGGEST_WORDS_MAX])
+{
+	size_t count = 0;
+	for (const char *word; (word = strsep(&line, " ")) != NULL;) {
+		if (word[0] != '\0' && count++ < SUGGEST_WORDS_MAX)
+			words[count - 1] = word;
+	}
+	return count;
+}
+
+/* Its shortest name that set-operation takes: "start", "monitor:10s", "monitor:Promoted:9s". */
+static const char *palette_operation_name(const struct cib_operation *op, char *out, size_t size)
+{
+	snprintf(out, size, "%s%s%s%s%s", text_or(op->name, ""), op->role == NULL ? "" : ":",
+		 text_or(op->role, ""), op->interval_ms > 0 ? ":" : "",
+		 op->interval_ms > 0 ? op->interval : "");
+	return out;
+}
+
+/* Offers the attributes of an operation, which is NULL if it is new, with their present values. */
+static void palette_offer_assignments(struct choice *choice, const struct cib_operation *op)
+{
+	static const char *const names[] = { "timeout", "interval", "on-fail", "enabled" };
+	char text[32];
+	char note[SCRATCH_SIZE];
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
+		const char *value = op == NULL ? NULL : cib_value(&op->attributes, names[i]);
+		snprintf(text, sizeof(text), "%s=", names[i]);
+		snprintf(note, sizeof(note), "%s%s", value == NULL ? "not set" : "now ",
+			 text_or(value, ""));
+		palette_offer(choice, text, note);
+	}
+}
+
+/* Offers the settings of the resource that a line has as its first argument. */
+static void palette_offer_settings(struct choice *choice, const struct world_cluster *wc,
+				   enum palette_argument argument, const char *const *words)
 {
 	char name[SCRATCH_SIZE];
+	char note[SCRATCH_SIZE];
 	struct error err;
-	while (len > 0 && line[len - 1] == ' ')
-		len--;
-	size_t start = len;
-	while (start > 0 && line[start - 1] != ' ')
-		start--;
-	snprintf(name, sizeof(name), "%.*s", (int)(len - start), line + start);
-	const struct cib_resource *r = wc == NULL || wc->cluster == NULL
-					       ? NULL
-					       : lookup_primitive(wc->cluster, name, &err);
-	for (size_t i = 0; r != NULL && argument == PALETTE_OPERATION && i < r->operation_count;
-	     i++) {
-		const struct cib_operation *op = &r->operations[i];
-		snprintf(name, sizeof(name), "%s%s%s", text_or(op->name, ""),
-			 op->interval_ms > 0 ? ":" : "", op->interval_ms > 0 ? op->interval : "");
-		palette_offer(choice, name, text_or(op->role, "operation"));
+	const struct cib_operation *named = NULL;
+	if (wc == NULL || wc->cluster == NULL || words[1] == NULL)
+		return;
+	const struct cib_resource *r = argument == PALETTE_META
+					       ? lookup_cib(wc->cluster, words[1])
+					       : lookup_primitive(wc->cluster, words[1], &err);
+	if (r == NULL)
+		return;
+	if (argument == PALETTE_META || argument == PALETTE_PARAMETER) {
+		const struct cib_pairs *pairs =
+			argument == PALETTE_META ? &r->meta : &r->parameters;
+		for (size_t i = 0; i < pairs->count; i++)
+			palette_offer(choice, pairs->items[i].name,
+				      text_or(pairs->items[i].value, ""));
+		return;
 	}
-	for (size_t i = 0; r != NULL && argument == PALETTE_PARAMETER && i < r->parameters.count;
-	     i++)
-		palette_offer(choice, r->parameters.items[i].name, r->parameters.items[i].value);
+	for (size_t i = 0; i < r->operation_count; i++) {
+		const struct cib_operation *op = &r->operations[i];
+		palette_operation_name(op, name, sizeof(name));
+		snprintf(note, sizeof(note), "timeout %s", text_or(op->timeout, "not set"));
+		if (argument == PALETTE_OPERATION)
+			palette_offer(choice, name, note);
+		else if (same_text(name, words[2]) ||
+			 (named == NULL && same_text(op->name, words[2])))
+			named = op;
+	}
+	if (argument == PALETTE_ASSIGNMENT)
+		palette_offer_assignments(choice, named);
 }
 
 static void palette_offer_problems(struct choice *choice, const struct world_cluster *wc)
@@ -264,10 +429,17 @@ static void palette_offer_attributes(struct choice *choice, const struct world_c
 static void palette_offer_constraints(struct choice *choice, const struct world_cluster *wc)
 {
 	const struct cib *cib = palette_cib(wc);
+	struct palette_match match = { .needs_own = false };
+	const struct terms_visitor visitor = { .visit = palette_match_term, .user = &match };
 	for (size_t i = 0; cib != NULL && i < cib->constraint_count; i++) {
-		if (cib->constraints[i].id != NULL)
-			palette_offer(choice, cib->constraints[i].id,
-				      cib_constraint_kind_name(cib->constraints[i].kind));
+		const struct cib_constraint *constraint = &cib->constraints[i];
+		if (constraint->id == NULL)
+			continue;
+		palette_begin_match(&match, constraint->id, choice->typed);
+		if (palette_needs_terms(&match))
+			terms_of_constraint(constraint, &visitor);
+		palette_offer_match(choice, constraint->id,
+				    cib_constraint_kind_name(constraint->kind), &match);
 	}
 }
 
@@ -284,6 +456,7 @@ static void palette_offer_argument(struct choice *choice, const struct screen *s
 	case PALETTE_THING:
 		palette_offer_things(choice, wc, &nodes_table);
 		palette_offer_things(choice, wc, &resources_table);
+		palette_offer_things(choice, wc, &paths_table);
 		palette_offer_things(choice, wc, &proxies_table);
 		break;
 	case PALETTE_PROBLEM: palette_offer_problems(choice, wc); break;
@@ -295,6 +468,7 @@ static void palette_offer_argument(struct choice *choice, const struct screen *s
 	case PALETTE_PROPERTY: palette_offer_options(choice, wc, CIB_OPTION_PROPERTY); break;
 	case PALETTE_ATTRIBUTE: palette_offer_attributes(choice, wc); break;
 	case PALETTE_CONSTRAINT: palette_offer_constraints(choice, wc); break;
+	case PALETTE_ASSIGNMENT:
 	case PALETTE_OPERATION:
 	case PALETTE_PARAMETER:
 	case PALETTE_TEXT:
@@ -317,7 +491,7 @@ static void palette_offer_first_words(struct choice *choice, const struct screen
 		const struct binding_row *row = binding_row((enum binding)i);
 		if (row->name != NULL && palette_verb_find(NULL, row->name, NULL) == NULL &&
 		    view_find(row->name) == view_count && row->group != BINDING_MOVES &&
-		    row->group != BINDING_ON_CLUSTER)
+		    (row->group != BINDING_ON_CLUSTER || screen->actor != NULL))
 			palette_offer(choice, row->name, row->help);
 	}
 	palette_offer_clusters(choice, world);
@@ -335,6 +509,7 @@ static struct palette_typed palette_typed(const struct screen *screen, const cha
 	snprintf(name, sizeof(name), "%.*s", (int)strcspn(word, " "), word);
 	const struct palette_verb *verb = palette_verb_find(screen->actor, name, &user);
 	const char *blank;
+	typed.verb = verb;
 	for (size_t i = 0; typed.argument != PALETTE_FILE && (blank = strchr(word, ' ')) != NULL;
 	     i++) {
 		word = blank + strspn(blank, " ");
@@ -344,6 +519,46 @@ static struct palette_typed palette_typed(const struct screen *screen, const cha
 	typed.at = (size_t)(word - line);
 	typed.word = typed.at + (typed.argument == PALETTE_FILE ? file_last_part(word) : 0);
 	return typed;
+}
+
+/* Whether a line already has a suggestion's command. */
+static bool palette_has_command(const char *line, const struct suggestion *suggestion)
+{
+	line += strspn(line, " ");
+	return text_has_prefix(line, suggestion->name) && line[strlen(suggestion->name)] == ' ';
+}
+
+/* Offers the commands and jobs that a line's words may mean, unless it is one of them already.
+ * A guess is not enough to start a job, or to preview what cannot be undone. */
+static void palette_offer_suggestions(struct choice *choice, const struct suggest_query *query,
+				      const char *line, const struct palette_typed *typed)
+{
+	struct arena *arena = arena_new();
+	const struct suggestion *found;
+	void *user;
+	size_t count = suggest_find(query, arena, &found);
+	for (size_t i = 0; i < count; i++)
+		count = palette_has_command(line, &found[i]) ? 0 : count;
+	for (size_t i = 0; i < count; i++) {
+		const struct suggestion *s = &found[i];
+		const bool is_open = s->is_job || !s->is_complete;
+		const char *text = arena_printf(arena, "%s%s", s->line,
+						is_open && (s->is_job || !typed->first) ? " " : "");
+		if (strlen(text) >= PROMPT_SIZE ||
+		    palette_verb_find(choice->actor, s->is_job ? "job" : s->name, &user) == NULL)
+			continue;
+		struct palette_word *word =
+			palette_insert(choice, text,
+				       !s->is_exact                           ? SCORE_SYNONYM_PREFIX
+				       : typed->verb != NULL && !typed->first ? SCORE_OTHER_COMMAND
+									      : SCORE_SYNONYM);
+		if (word == NULL)
+			continue;
+		palette_write_note(word, text_or(s->help, ""));
+		word->is_line = true;
+		word->needs_review = is_open || s->is_final;
+	}
+	arena_free(arena);
 }
 
 #define ROWS_MAX  10
@@ -367,14 +582,49 @@ struct palette {
 	char error[512]; /* why the line failed; until the next key */
 };
 
+/* Offers what completes the last word of a line, and what all of its words may mean. */
+static void palette_offer_all(struct choice *choice, const struct palette *palette,
+			      const struct world *world, const struct palette_typed *typed)
+{
+	const struct world_cluster *wc = view_cluster(world);
+	const struct actor *actor = palette->screen->actor;
+	const char *words[SUGGEST_WORDS_MAX] = { NULL };
+	char line[PROMPT_SIZE];
+	snprintf(line, sizeof(line), "%s", palette->typed);
+	const struct suggest_query query = { .words = words,
+					     .count = palette_split(line, words),
+					     .is_typing = choice->typed[0] != '\0',
+					     .cluster = wc == NULL ? NULL : wc->cluster,
+					     .jobs = actor == NULL ? NULL : actor->jobs,
+					     .job_count = actor == NULL ? 0 : actor->job_count };
+	const bool is_job = typed->verb != NULL && strcmp(typed->verb->name, "job") == 0;
+	if (actor != NULL)
+		palette_offer_suggestions(choice, &query, palette->typed, typed);
+	if (typed->argument == PALETTE_PARAMETER || typed->argument == PALETTE_OPERATION ||
+	    typed->argument == PALETTE_ASSIGNMENT || typed->argument == PALETTE_META)
+		palette_offer_settings(choice, wc, typed->argument, words);
+	if (typed->first)
+		palette_offer_first_words(choice, palette->screen, world);
+	else if (typed->verb != NULL && !is_job)
+		palette_offer_argument(choice, palette->screen, world, typed->argument);
+	else if (choice->count == 0 && (query.is_typing || is_job))
+		palette_offer_argument(choice, palette->screen, world, PALETTE_THING);
+	if (typed->first && choice->total > choice->scattered) {
+		choice->total -= choice->scattered;
+		choice->count = MIN(choice->count, choice->total);
+	}
+	palette_drop_repeats(choice);
+}
+
 /* Finds the words that best complete the line, and keep it within a prompt (a name of 255 bytes never fits). */
 static void palette_refresh(struct palette *palette, const struct world *world)
 {
 	const struct world_cluster *wc = view_cluster(world);
 	const void *cluster = wc == NULL ? NULL : wc->cluster;
-	/* The words stay while the user walks through them. Files belong to no cluster: a folder is read for a key, never for a frame. */
+	/* Only a key changes the list, since Enter runs its first word. A poll may fill an empty one.
+	 * Files belong to no cluster: a directory is read for a key, never for a frame. */
 	if (palette->fresh &&
-	    (palette->cluster == cluster || palette->chosen > 0 || palette->is_file))
+	    (palette->cluster == cluster || palette->count > 0 || palette->is_file))
 		return;
 	const struct palette_typed typed = palette_typed(palette->screen, palette->typed);
 	struct choice choice = { .words = palette->words,
@@ -383,12 +633,8 @@ static void palette_refresh(struct palette *palette, const struct world *world)
 				 .actor = palette->screen->actor,
 				 .first = typed.first };
 	palette->is_file = typed.argument == PALETTE_FILE;
-	if (typed.first)
-		palette_offer_first_words(&choice, palette->screen, world);
-	else if (typed.argument == PALETTE_PARAMETER || typed.argument == PALETTE_OPERATION)
-		palette_offer_parameters(&choice, wc, typed.argument, palette->typed, typed.at);
-	else if (!palette->is_file)
-		palette_offer_argument(&choice, palette->screen, world, typed.argument);
+	if (!palette->is_file)
+		palette_offer_all(&choice, palette, world, &typed);
 	else if (palette->files)
 		palette_offer_files(&choice, palette->typed + typed.at);
 	palette->count = choice.count;
@@ -461,6 +707,8 @@ static void palette_insert_next(struct palette *palette, bool back)
 		return;
 	palette->chosen = (palette->chosen + (back ? places - 1 : 1)) % places;
 	int kept = (int)palette_typed(palette->screen, palette->typed).word;
+	if (palette->chosen > 0 && palette->words[palette->chosen - 1].is_line)
+		kept = 0;
 	snprintf(line, sizeof(line), "%.*s%s", kept, palette->typed,
 		 palette->chosen == 0 ? palette->typed + kept
 				      : palette->words[palette->chosen - 1].text);
@@ -500,18 +748,20 @@ static void palette_complete_verb(struct palette *palette, const struct world *w
 	char name[PROMPT_SIZE];
 	char line[2 * PROMPT_SIZE];
 	void *user = NULL;
+	struct subject subject;
 	const struct actor *actor = palette->screen->actor;
 	const char *word = palette->prompt.text + strspn(palette->prompt.text, " ");
 	const char *rest = strchr(word, ' ');
 	if (rest == NULL)
 		return;
 	snprintf(name, sizeof(name), "%.*s", (int)(rest - word), word);
-	/* "disable web" means stop to a user of pcs, and must not become frontend-disable. */
-	const char *meant = command_called_elsewhere(name);
-	if (palette_is_command(actor, name) || (meant != NULL && strstr(meant, name) == NULL))
+	/* Such a word has its own meaning: "disable" must not become frontend-disable. */
+	if (palette_is_command(actor, name) || suggest_is_keyword(name) ||
+	    (view_cluster(world) != NULL &&
+	     palette_find_thing(view_cluster(world), name, &subject)))
 		return;
 	struct choice choice = { .words = palette->words,
-				 .typed = text_or(meant, name),
+				 .typed = name,
 				 .room = PROMPT_SIZE - strlen(rest),
 				 .actor = actor,
 				 .first = true };
@@ -535,18 +785,65 @@ static void palette_on_change(struct palette *palette, const struct world *world
 		palette_complete_verb(palette, world);
 }
 
+/* Whether Enter takes the first match in place of what was typed. */
+static bool palette_takes_first(const struct palette *palette, const struct world *world)
+{
+	const struct palette_typed typed = palette_typed(palette->screen, palette->typed);
+	const struct palette_word *first = &palette->words[0];
+	if (palette->is_file || palette->chosen > 0 || palette->count == 0)
+		return false;
+	if (typed.first)
+		return palette_runs_first_match(palette, world);
+	/* A command that was typed is never replaced by another. */
+	if (first->is_line || typed.verb == NULL)
+		return typed.verb == NULL && (first->is_line || palette->total == 1);
+	/* A name is completed only if it is the only one; a job's arguments are free text. */
+	return palette->total == 1 && first->score >= FUZZY_HOLDS &&
+	       typed.argument != PALETTE_TEXT && typed.argument != PALETTE_NOTHING &&
+	       typed.argument != PALETTE_ASSIGNMENT;
+}
+
+/* Opens the page of the chosen thing, whose name others may have, too. */
+static bool palette_open_chosen(struct screen *screen, const struct world *world,
+				const struct palette_word *word)
+{
+	struct subject subject;
+	if (word == NULL || word->table == NULL || view_cluster(world) == NULL ||
+	    !palette_find_in(view_cluster(world), word->table, word->text, &subject))
+		return false;
+	screen_details(screen, &subject);
+	return true;
+}
+
 static void palette_enter(struct screen *screen, const struct world *world, struct palette *palette)
 {
 	struct error err;
 	char line[PROMPT_SIZE];
-	palette_complete_verb(palette, world);
-	/* Completes the line if only one word matches it, unless a new file may be meant. */
-	bool is_only = !palette->is_file && palette->total == 1 && palette->chosen == 0 &&
-		       palette->typed[0] != '\0' && palette->words[0].score >= FUZZY_HOLDS;
-	if (is_only || palette_runs_first_match(palette, world))
+	if (palette->chosen == 0)
+		palette_complete_verb(palette, world);
+	/* A name and a blank list its actions, but Enter opens its page. */
+	snprintf(line, sizeof(line), "%.*s", (int)strcspn(palette->typed, " "), palette->typed);
+	if (palette->chosen == 0 && strcmp(palette->typed + strlen(line), " ") == 0 &&
+	    !palette_is_command(screen->actor, line)) {
+		prompt_set(&palette->prompt, line);
+		palette_update_typed(palette);
+		palette_refresh(palette, world);
+	}
+	const bool is_guess = palette_takes_first(palette, world);
+	if (is_guess)
 		palette_insert_next(palette, false);
+	const struct palette_word *word =
+		palette->chosen == 0 ? NULL : &palette->words[palette->chosen - 1];
 	snprintf(line, sizeof(line), "%s", palette->prompt.text);
-	if (palette_run(screen, world, line, &err)) {
+	const struct palette_typed typed = palette_typed(screen, line);
+	/* A name that was completed after a synonym still lacks its command. */
+	if (is_guess && word != NULL &&
+	    (word->needs_review || (!typed.first && typed.verb == NULL))) {
+		palette_prompt_arguments(palette, line);
+		palette_update_typed(palette);
+		return;
+	}
+	if (palette_open_chosen(screen, world, word) || palette_run(screen, world, line, &err)) {
 		prompt_history_add(&screen->commands, line);
 		layers_close(&screen->layers, palette);
 		return;

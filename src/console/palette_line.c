@@ -19,7 +19,9 @@
 #include "console/filters.h"
 #include "console/screen_state.h"
 #include "report/tables/list.h"
+#include "report/tables/paths.h"
 #include "ui/keymap.h"
+#include "views/sort_key.h"
 
 #define LINE_SIZE 256
 
@@ -42,8 +44,8 @@ const char *palette_thing_name(const struct table *table, const struct world_clu
 	return scratch;
 }
 
-static bool palette_find_in(const struct world_cluster *wc, const struct table *table,
-			    const char *name, struct subject *out)
+bool palette_find_in(const struct world_cluster *wc, const struct table *table, const char *name,
+		     struct subject *out)
 {
 	char scratch[SCRATCH_SIZE];
 	for (size_t row = 0; row < table->count(wc); row++) {
@@ -94,7 +96,8 @@ bool palette_find_thing(const struct world_cluster *wc, const char *name, struct
 	return palette_find_in(wc, &nodes_table, name, out) ||
 	       palette_find_in(wc, &resources_table, name, out) ||
 	       palette_find_in(wc, &proxies_table, name, out) ||
-	       palette_find_by_other_name(wc, name, out);
+	       palette_find_by_other_name(wc, name, out) ||
+	       palette_find_in(wc, &paths_table, name, out);
 }
 
 /* The commands of the screen. */
@@ -222,9 +225,8 @@ static struct table_pane *palette_find_pane(struct screen *screen, struct table_
 	return shown;
 }
 
-static bool palette_run_sort(UNUSED void *user, struct screen *screen,
-			     UNUSED const struct world *world, size_t count,
-			     const char *const *arguments, struct error *err)
+static bool palette_run_sort(UNUSED void *user, struct screen *screen, const struct world *world,
+			     size_t count, const char *const *arguments, struct error *err)
 {
 	struct table_pane *pane;
 	if (!palette_need_table(screen, &pane, err))
@@ -241,7 +243,10 @@ static bool palette_run_sort(UNUSED void *user, struct screen *screen,
 		return error_set(err, "%s has no column \"%s\"", table->title, arguments[0]);
 	if (count > 1 && !down && strcmp(arguments[1], "up") != 0)
 		return error_set(err, "unknown order \"%s\"; expected up or down", arguments[1]);
-	table_rows_sort(&pane->rows, (size_t)(column - table->columns), down);
+	const size_t index = (size_t)(column - table->columns);
+	if (count == 1 && view_cluster(world) != NULL)
+		down = sort_key_is_largest_first(table, view_cluster(world), index, world->now_ms);
+	table_rows_sort(&pane->rows, index, down);
 	return true;
 }
 
@@ -389,9 +394,13 @@ static bool palette_run_verb(const struct palette_verb *verb, void *user, struct
 		enum palette_argument kind = palette_argument(verb, count);
 		if (kind == PALETTE_NOTHING || count == PALETTE_TYPED_MAX)
 			return error_set(err, "%s: unexpected argument \"%s\"", verb->name, rest);
+		bool whole = kind == PALETTE_TEXT || kind == PALETTE_FILTER ||
+			     kind == PALETTE_FILE || kind == PALETTE_ASSIGNMENT;
+		/* A server in one of several HAProxys has blanks in its name. */
+		const bool is_quoted = kind == PALETTE_SERVER && *rest == '"';
+		rest += is_quoted;
 		words[count++] = rest;
-		bool whole = kind == PALETTE_TEXT || kind == PALETTE_FILTER || kind == PALETTE_FILE;
-		rest += whole ? strlen(rest) : strcspn(rest, " ");
+		rest += whole ? strlen(rest) : strcspn(rest, is_quoted ? "\"" : " ");
 		if (*rest != '\0')
 			*rest++ = '\0';
 	}
@@ -416,8 +425,10 @@ static bool palette_refuse(const struct actor *actor, const char *word, const ch
 	const char *nearest = command_called_elsewhere(word);
 	if (nearest == NULL)
 		nearest = text_nearest(word, names.items);
-	error_set(err, "\"%s\" %s%s%s%s", word, what, nearest == NULL ? "" : "; did you mean ",
-		  nearest == NULL ? "" : nearest, nearest == NULL ? "" : "?");
+	if (nearest != NULL)
+		error_set(err, "\"%s\" %s; did you mean %s?", word, what, nearest);
+	else
+		error_set(err, "\"%s\" %s; try a name, address, port or verb", word, what);
 	vec_done(&names);
 	return false;
 }

@@ -29,8 +29,9 @@ enum palette_argument {
 	PALETTE_PROPERTY,
 	PALETTE_ATTRIBUTE, /* of nodes */
 	PALETTE_OPERATION, /* of the resource in the argument before */
+	PALETTE_ASSIGNMENT, /* "NAME=VALUE" for the operation in the argument before */
 	PALETTE_CONSTRAINT,
-	PALETTE_THING, /* a node, resource or server */
+	PALETTE_THING, /* a node, resource, service or server */
 	PALETTE_PROBLEM, /* "CODE:SUBJECT" */
 	PALETTE_DURATION,
 	PALETTE_COLUMN, /* of the table that is shown */
@@ -73,7 +74,11 @@ bool palette_is_command(const struct actor *actor, const char *name);
 const char *palette_thing_name(const struct table *table, const struct world_cluster *wc,
 			       size_t row, char *scratch);
 
-/* Finds the node, resource or server of this name, in that order. */
+/* Finds a table's thing by the name that it has in a line. */
+bool palette_find_in(const struct world_cluster *wc, const struct table *table, const char *name,
+		     struct subject *out);
+
+/* Finds the node, resource, server or service of this name, in that order. */
 bool palette_find_thing(const struct world_cluster *wc, const char *name, struct subject *out);
 
 /* Runs a line: a command with its arguments, the name of a key's action, a view, a cluster, or a thing, whose details are shown. Returns

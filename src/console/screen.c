@@ -220,26 +220,40 @@ static struct chrome_key *screen_add_own_keys(const struct screen *screen,
 }
 
 /* Actions for a row, the most useful first. */
-static const enum binding first_bindings[] = { BINDING_DETAILS, BINDING_NEXT_STEP,  BINDING_MENU,
-					       BINDING_FIND,    BINDING_ONLY_WRONG, BINDING_UNDO,
-					       BINDING_WHAT_IF };
+static const enum binding first_bindings[] = { BINDING_DETAILS, BINDING_NEXT_STEP, BINDING_MENU,
+					       BINDING_FIND };
+
+/* These lead to all other keys, so they are at the end of every line. */
+static const enum binding last_bindings[] = { BINDING_PALETTE, BINDING_QUIT, BINDING_HELP };
 
 /* In the past these come before all others. */
 static const enum binding past_bindings[] = { BINDING_RED_BEFORE, BINDING_RED_AFTER,
 					      BINDING_CHANGE_BEFORE, BINDING_CHANGE_AFTER,
 					      BINDING_TIME };
 
-static bool screen_is_first(enum binding binding)
+/* Whether a further key matters now. The help lists the others. */
+static bool screen_is_relevant(const struct screen *screen, const struct world *world,
+			       enum binding binding, const struct subject *selected)
 {
-	for (size_t i = 0; i < ARRAY_SIZE(past_bindings); i++) {
-		if (past_bindings[i] == binding)
-			return true;
+	const struct table_pane *pane = screen_pane(screen);
+	const struct world_cluster *wc = view_cluster(world);
+	const bool is_wrong =
+		wc != NULL && wc->problems != NULL && wc->problems->verdict > SEVERITY_INFO;
+	switch (binding) {
+	case BINDING_PEEL:
+	case BINDING_SEARCH_NEXT:
+	case BINDING_COPY: return true;
+	case BINDING_SORT: return pane != NULL && pane->rows.count > 1;
+	case BINDING_ONLY_WRONG: return pane != NULL && (is_wrong || pane->rows.only_wrong);
+	case BINDING_MARK: return pane != NULL && pane->rows.marked_count > 0;
+	case BINDING_FOLLOW: return pane != NULL && pane->rows.table->newest_first && !pane->follow;
+	case BINDING_PAUSE: return world->is_held;
+	case BINDING_LOGS: return is_wrong;
+	case BINDING_UNDO: return screen->actor != NULL && screen->actor->has_acted;
+	case BINDING_WHAT_IF:
+		return selected->kind == SUBJECT_NODE || selected->kind == SUBJECT_RESOURCE;
+	default: return false;
 	}
-	for (size_t i = 0; i < ARRAY_SIZE(first_bindings); i++) {
-		if (first_bindings[i] == binding)
-			return true;
-	}
-	return false;
 }
 
 static struct chrome_key *screen_add_working(const struct screen *screen, const struct world *world,
@@ -252,8 +266,7 @@ static struct chrome_key *screen_add_working(const struct screen *screen, const 
 							  : end;
 }
 
-/* Collects the keys: those for the selected row, then the view's own, then the rest in the order of the table. Help and quit stand at the
- * end of the line. */
+/* Collects the keys: those for the selected row, then the view's own, then others that matter now. */
 static size_t screen_collect_keys(const struct screen *screen, const struct world *world,
 				  struct chrome_key keys[static KEYS_MAX])
 {
@@ -271,13 +284,18 @@ static size_t screen_collect_keys(const struct screen *screen, const struct worl
 			end = screen_add_working(screen, world, end, BINDING_PEEL);
 	}
 	end = screen_add_own_keys(screen, world, end);
+	struct subject selected;
+	if (!screen_selected(screen, world, &selected))
+		selected.kind = SUBJECT_NONE;
 	for (int i = BINDING_NONE + 1; i < BINDING_COUNT; i++) {
 		enum binding binding = (enum binding)i;
-		struct chrome_key *key = end;
-		if (!screen_is_first(binding) && !((opened || leaves) && binding == BINDING_PEEL))
+		if (screen_is_relevant(screen, world, binding, &selected) &&
+		    !((opened || leaves) && binding == BINDING_PEEL))
 			end = screen_add_working(screen, world, end, binding);
-		if (end > key)
-			key->at_end = binding == BINDING_HELP || binding == BINDING_QUIT;
+	}
+	for (size_t i = 0; i < ARRAY_SIZE(last_bindings); i++) {
+		end = screen_add_key(end, last_bindings[i], binding_row(last_bindings[i])->label);
+		end[-1].at_end = true;
 	}
 	return (size_t)(end - keys);
 }
@@ -515,7 +533,11 @@ static bool screen_frame_key(struct screen *screen, const struct world *world,
 	case BINDING_PEEL: screen_peel(screen, world); return true;
 	case BINDING_BACK: screen_walk(screen, trail_back, "before"); return true;
 	case BINDING_FORWARD: screen_walk(screen, trail_forward, "after"); return true;
-	case BINDING_FIND: return screen_find(screen);
+	case BINDING_FIND:
+		/* A view without a table or a text searches the whole cluster. */
+		if (!screen_find(screen))
+			palette_open(screen, "");
+		return true;
 	case BINDING_RED_BEFORE:
 	case BINDING_RED_AFTER:
 	case BINDING_CHANGE_BEFORE:

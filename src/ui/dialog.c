@@ -115,6 +115,8 @@ static void draw_words(struct dialog *dialog, struct surface *surface, struct re
 static void draw_buttons(struct dialog *dialog, struct surface *surface, struct rect rect)
 {
 	int x = rect.x;
+	if (dialog->button_count == 0 && dialog->waiting != NULL)
+		surface_cut(surface, rect, x, rect.y, rect.width, ROLE_DIM, dialog->waiting);
 	for (size_t i = 0; i < dialog->button_count; i++) {
 		const struct dialog_button *button = &dialog->buttons[i];
 		enum role role = i == dialog->focus            ? ROLE_SELECTED
@@ -311,8 +313,11 @@ enum dialog_result dialog_key(struct dialog *dialog, const struct key *key)
 	case KEY_ESCAPE: return DIALOG_LEFT;
 	default: break;
 	}
-	if (dialog->focus >= dialog->button_count)
-		return dialog->word_count > 0 ? word_key(dialog, key) : DIALOG_IGNORED;
+	if (dialog_word(dialog) != NULL)
+		return word_key(dialog, key);
+	if (dialog->button_count == 0)
+		return key->kind == KEY_RETURN || page_key(&dialog->page, key) ? DIALOG_STAYS
+									       : DIALOG_IGNORED;
 	if (key->kind == KEY_CHAR && key->code == 'y' && dialog->yes > 0) {
 		dialog->focus = dialog->yes - 1;
 		return press(dialog);

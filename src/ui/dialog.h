@@ -40,6 +40,7 @@ struct dialog {
 	const char *title;
 	struct dialog_button buttons[DIALOG_BUTTONS_MAX];
 	size_t button_count;
+	const char *waiting; /* shown in place of the buttons while there are none; or NULL */
 	size_t yes; /* one more than the index of the button that y presses, too; 0: none */
 	size_t focus; /* a button, or behind them a word */
 	struct dialog_word words[DIALOG_WORDS_MAX];

@@ -10,10 +10,16 @@
 
 #define STEP FUZZY_HOLDS /* between two kinds of answer; more than any length counts */
 
+/* Faster than tolower(), for the names of a large cluster. */
+static inline int fuzzy_fold(char c)
+{
+	return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c;
+}
+
 static bool holds_letters(const char *name, const char *typed)
 {
 	for (; *name != '\0' && *typed != '\0'; name++) {
-		if (tolower((unsigned char)*name) == tolower((unsigned char)*typed))
+		if (fuzzy_fold(*name) == fuzzy_fold(*typed))
 			typed++;
 	}
 	return *typed == '\0';
@@ -31,7 +37,6 @@ static bool has_word(const char *name, const char *typed)
 
 int fuzzy_score(const char *name, const char *typed)
 {
-	size_t len = strlen(name);
 	int kind;
 	if (typed[0] == '\0')
 		return STEP; /* all alike */
@@ -47,5 +52,6 @@ int fuzzy_score(const char *name, const char *typed)
 		kind = 2;
 	else
 		kind = 1;
+	const size_t len = strlen(name);
 	return kind * STEP - (int)(len < STEP - 1 ? len : STEP - 1);
 }

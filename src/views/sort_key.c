@@ -6,6 +6,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "report/tables/table.h"
+
 #define KEY_BYTES 16
 
 /* A number of so many digits has their count behind its first byte; of more than COUNT_MAX no digit is taken. */
@@ -79,4 +81,20 @@ struct sort_key sort_key(const char *s)
 		s += digits > 0 ? digits : 1;
 	}
 	return (struct sort_key){ .high = word(draft.bytes), .low = word(draft.bytes + 8) };
+}
+
+bool sort_key_is_largest_first(const struct table *table, const struct world_cluster *wc,
+			       size_t column, int64_t now_ms)
+{
+	char scratch[SCRATCH_SIZE];
+	const size_t count = table->count(wc);
+	if (table->columns[column].align != ALIGN_RIGHT)
+		return false;
+	for (size_t row = 0; row < count; row++) {
+		const struct field field =
+			table_screen_cell(table, wc, row, column, now_ms, scratch);
+		if (field.type != FIELD_NONE)
+			return field.type != FIELD_DURATION;
+	}
+	return true;
 }

@@ -6,7 +6,12 @@
 
 #pragma once
 
+#include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
+
+struct table;
+struct world_cluster;
 
 struct sort_key {
 	uint64_t high;
@@ -24,3 +29,8 @@ static inline int sort_key_cmp(const struct sort_key *a, const struct sort_key *
 		return a->high < b->high ? -1 : 1;
 	return (a->low > b->low) - (a->low < b->low);
 }
+
+/* Whether a column has rates, counts or other amounts, which sort with the largest first. Names and
+ * ages do not. */
+bool sort_key_is_largest_first(const struct table *table, const struct world_cluster *wc,
+			       size_t column, int64_t now_ms);

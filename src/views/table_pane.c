@@ -8,11 +8,14 @@
 #include <sys/param.h>
 
 #include "base/bytes.h"
+#include "base/short_names.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "report/tables/cell.h"
+#include "report/tables/terms.h"
 #include "ui/keymap.h"
 #include "ui/spacing.h"
+#include "views/sort_key.h"
 
 #define FOLD_WIDTH 2 /* the sign of a folded row, and a blank */
 
@@ -603,8 +606,68 @@ static int table_pane_titles_end(const struct table_pane *pane, int left)
 	return end;
 }
 
-/* Appends the filters and the number of hidden rows. */
-static void table_pane_write_filter(const struct table_rows *rows, struct bytes *note)
+struct table_pane_match {
+	const struct filter *filter;
+	unsigned found; /* by what is on the screen */
+	char text[SCRATCH_SIZE];
+};
+
+static bool table_pane_match_term(void *user, const struct term *term)
+{
+	struct table_pane_match *match = user;
+	if (filter_search(match->filter, term->text, match->found) == match->found)
+		return false;
+	snprintf(match->text, sizeof(match->text), "%s %s", term->label, term->text);
+	text_trim_partial(match->text);
+	return true;
+}
+
+/* Writes why the filter matches a row, unless its cells show that. False if it finds no reason. */
+static bool table_pane_match_row(const struct table_pane *pane, const struct world_cluster *wc,
+				 int64_t now_ms, size_t row, struct table_pane_match *match)
+{
+	const struct table *table = pane->rows.table;
+	const struct terms_visitor visitor = { .visit = table_pane_match_term, .user = match };
+	char scratch[SCRATCH_SIZE];
+	char buffer[FIELD_TEXT_SIZE];
+	for (size_t i = 0; i < table->column_count && match->found != FILTER_ALL; i++) {
+		const struct field field = table_screen_cell(table, wc, row, i, now_ms, scratch);
+		const char *text = field.type == FIELD_NONE ? "" : field_text(&field, buffer);
+		if (pane->shown[i] > 0 && (i == 0 || text_width(text) <= pane->shown[i]))
+			match->found =
+				filter_search(match->filter, short_names_in(text), match->found);
+	}
+	if (match->found == FILTER_ALL || terms_of_row(table, wc, row, &visitor))
+		return true;
+	for (size_t i = 0; i < table->column_count; i++) {
+		const struct field field = table->columns[i].get(wc, row, now_ms, scratch);
+		if (field.type != FIELD_NONE && pane->shown[i] == 0 &&
+		    table_pane_match_term(match,
+					  &(struct term){ .label = table->columns[i].title,
+							  .text = field_text(&field, buffer) }))
+			return true;
+	}
+	return false;
+}
+
+/* The same for the selected row. One that is only listed as a parent gives its child's reason. */
+static void table_pane_find_match(const struct table_pane *pane, const struct world_cluster *wc,
+				  int64_t now_ms, struct table_pane_match *match)
+{
+	const struct table_rows *rows = &pane->rows;
+	if (!rows->filter.is_set || rows->filter.inverted)
+		return;
+	for (size_t i = pane->list.cursor; i < rows->count; i++) {
+		if (table_pane_match_row(pane, wc, now_ms, rows->items[i], match) ||
+		    rows->table->depth == NULL || i + 1 == rows->count ||
+		    table_pane_row_depth(rows, wc, i + 1) <= table_pane_row_depth(rows, wc, i))
+			return;
+	}
+}
+
+/* Appends the filters, the number of hidden rows, and `match` unless it is "". */
+static void table_pane_write_filter(const struct table_rows *rows, const char *match,
+				    struct bytes *note)
 {
 	if (rows->only_wrong)
 		bytes_append_string(note, "problems only · ");
@@ -614,18 +677,20 @@ static void table_pane_write_filter(const struct table_rows *rows, struct bytes 
 		bytes_printf(note, "%zu hidden", rows->total - rows->hidden_count - rows->count);
 	else
 		bytes_printf(note, "%zu of %zu", rows->count, rows->total);
+	if (match[0] != '\0')
+		bytes_printf(note, " · matches %s", short_names_keep(match));
 }
 
 /* Finds out whether the note about filters fits beside the titles. If not, it is drawn below the rows, which leave a
  * line for it. */
-static void table_pane_place_filter(struct table_pane *pane, struct rect rect)
+static void table_pane_place_filter(struct table_pane *pane, const char *match, struct rect rect)
 {
 	struct bytes note = { 0 };
 	size_t height = (size_t)pane->seen.height;
 	pane->filter_below = false;
 	if (!table_pane_is_filtered(&pane->rows) || (height < 2 && pane->rows.count > 0))
 		return;
-	table_pane_write_filter(&pane->rows, &note);
+	table_pane_write_filter(&pane->rows, match, &note);
 	int room = rect.x + rect.width - table_pane_titles_end(pane, rect.x) - 1;
 	pane->filter_below = text_width(note.data) > room;
 	bytes_done(&note);
@@ -638,8 +703,8 @@ static void table_pane_place_filter(struct table_pane *pane, struct rect rect)
 
 /* Draws the note about filters below the rows. If no row is left, the note explains that this is no fault, and names
  * the key that shows all. */
-static void table_pane_draw_filter(const struct table_pane *pane, struct surface *surface,
-				   struct rect rect)
+static void table_pane_draw_filter(const struct table_pane *pane, const char *match,
+				   struct surface *surface, struct rect rect)
 {
 	const struct table_rows *rows = &pane->rows;
 	struct bytes text = { 0 };
@@ -655,7 +720,10 @@ static void table_pane_draw_filter(const struct table_pane *pane, struct surface
 			     binding_key_label(filtered ? BINDING_PEEL : BINDING_ONLY_WRONG, key),
 			     rows->total - rows->hidden_count);
 	else if (pane->filter_below)
-		table_pane_write_filter(rows, &text);
+		table_pane_write_filter(rows, match, &text);
+	if (rows->count == 0 && rows->total > 0 && filtered)
+		bytes_printf(&text, " Press %s to search the whole cluster.",
+			     binding_key_label(BINDING_PALETTE, key));
 	if (text.len > 0)
 		surface_cut(surface, rect, rect.x + SPACE_SIGN, pane->seen.y + (int)below,
 			    rect.width - SPACE_SIGN, ROLE_MATCH, text.data);
@@ -667,8 +735,8 @@ static void table_pane_draw_filter(const struct table_pane *pane, struct surface
 
 /* Writes notes about the rows: filters, marked rows and those that are gone, else the position in a table that is
  * longer than the pane. Returns the role; ROLE_HEADING: the titles matter more. */
-static enum role table_pane_write_notes(const struct table_pane *pane, const char *late,
-					struct bytes *note)
+static enum role table_pane_write_notes(const struct table_pane *pane, const char *match,
+					const char *late, struct bytes *note)
 {
 	const struct table_rows *rows = &pane->rows;
 	const char *gone;
@@ -683,10 +751,14 @@ static enum role table_pane_write_notes(const struct table_pane *pane, const cha
 		gone_count = 0;
 	if (rows->marked_count > 0)
 		bytes_printf(note, "%zu marked · ", rows->marked_count);
+	const bool hides_order = rows->sort != TABLE_SORT_OFF && pane->shown[rows->sort] == 0;
+	if (hides_order)
+		bytes_printf(note, "by %s%s · ", rows->table->columns[rows->sort].title,
+			     rows->descending ? "↓" : "↑");
 	if (follows)
 		bytes_append_string(note, "follows newest · ");
 	if (shows_filter)
-		table_pane_write_filter(rows, note);
+		table_pane_write_filter(rows, match, note);
 	else if (!table_pane_is_filtered(rows) && rows->count < listed &&
 		 !table_pane_hides_by_default(rows->table))
 		bytes_printf(note, "%zu of %zu", rows->count, listed);
@@ -697,18 +769,18 @@ static enum role table_pane_write_notes(const struct table_pane *pane, const cha
 			     note->len > 0 ? " · " : "", gone, gone_count - 1);
 	if (late != NULL)
 		bytes_printf(note, "%s%s", note->len > 0 ? " · " : "", late);
-	return late != NULL                                        ? ROLE_STALE
-	       : gone_count > 0                                    ? ROLE_STRONG
-	       : shows_filter || follows || rows->marked_count > 0 ? ROLE_MATCH
-								   : ROLE_HEADING;
+	return late != NULL                                                       ? ROLE_STALE
+	       : gone_count > 0                                                   ? ROLE_STRONG
+	       : shows_filter || follows || hides_order || rows->marked_count > 0 ? ROLE_MATCH
+										  : ROLE_HEADING;
 }
 
 /* Draws the notes at the right end of the title line. Important ones may cover titles. */
 static void table_pane_draw_notes(struct table_pane *pane, struct surface *surface,
-				  struct rect rect, int left, const char *late)
+				  struct rect rect, int left, const char *match, const char *late)
 {
 	struct bytes note = { 0 };
-	enum role role = table_pane_write_notes(pane, late, &note);
+	enum role role = table_pane_write_notes(pane, match, late, &note);
 	bool matters = role != ROLE_HEADING;
 	if (note.len == 0)
 		return;
@@ -743,7 +815,8 @@ static void table_pane_clear_cut_title(const struct table_pane *pane, struct sur
 }
 
 static void table_pane_draw_titles(struct table_pane *pane, const struct world_cluster *wc,
-				   int64_t now_ms, struct surface *surface, struct rect rect)
+				   int64_t now_ms, const char *match, struct surface *surface,
+				   struct rect rect)
 {
 	const struct table *table = pane->rows.table;
 	surface_fill(surface, (struct rect){ rect.x, rect.y, rect.width, 1 }, ROLE_HEADING);
@@ -763,10 +836,15 @@ static void table_pane_draw_titles(struct table_pane *pane, const struct world_c
 			surface_fit(surface, rect, x, rect.y, pane->shown[i], role, title);
 		end = x +
 		      (table->columns[i].align == ALIGN_RIGHT ? pane->shown[i] : text_width(title));
+		/* A title that fills its column has its arrow in the gap, or over its last letter. */
+		if (!fits && arrow[0] != '\0') {
+			end = MIN(x + pane->shown[i] + 1, rect.x + rect.width);
+			surface_text(surface, rect, end - 1, rect.y, 1, role, arrow);
+		}
 		x += table_pane_column_step(pane, i);
 	}
 	char late[64];
-	table_pane_draw_notes(pane, surface, rect, end,
+	table_pane_draw_notes(pane, surface, rect, end, match,
 			      layer_late_words(wc, table->layer, now_ms, late, sizeof(late)));
 	table_pane_clear_cut_title(pane, surface, rect);
 }
@@ -786,13 +864,15 @@ void table_pane_draw(struct table_pane *pane, const struct world_cluster *wc, in
 	table_pane_lay_out(pane, wc, now_ms,
 			   rect.width - (pane->wants.kept > 0 ? pane->wants.kept + 1 : 0));
 	table_pane_place_beside(pane, rect);
-	table_pane_place_filter(pane, rect);
+	struct table_pane_match match = { .filter = &pane->rows.filter };
+	table_pane_find_match(pane, wc, now_ms, &match);
+	table_pane_place_filter(pane, match.text, rect);
 	table_pane_compare_rows(pane, wc, now_ms);
 	pane->node_stirs =
 		pane->rows.table->layer != LAYER_NONE && table_pane_node_changed(wc, NULL, now_ms);
-	table_pane_draw_titles(pane, wc, now_ms, surface, rect);
+	table_pane_draw_titles(pane, wc, now_ms, match.text, surface, rect);
 	table_pane_draw_rows(pane, wc, now_ms, surface, focus);
-	table_pane_draw_filter(pane, surface, rect);
+	table_pane_draw_filter(pane, match.text, surface, rect);
 }
 
 bool table_pane_is_free(const struct table_pane *pane, int x, int width)
@@ -867,16 +947,26 @@ static void table_pane_set_chosen(struct table_pane *pane)
 	pane->by_itself = false;
 }
 
-static bool table_pane_click(struct table_pane *pane, const struct list_rows *rows,
-			     const struct key *key)
+static void table_pane_sort(struct table_pane *pane, const struct world_cluster *wc, int64_t now_ms,
+			    size_t column)
+{
+	table_rows_sort(&pane->rows, column,
+			column != TABLE_SORT_OFF &&
+				sort_key_is_largest_first(pane->rows.table, wc, column, now_ms));
+}
+
+static bool table_pane_click(struct table_pane *pane, const struct world_cluster *wc,
+			     int64_t now_ms, const struct list_rows *rows, const struct key *key)
 {
 	size_t row = table_pane_row_at(pane, key->x, key->y);
 	if (!table_pane_has(pane, key->x, key->y))
 		return false;
 	if (key->y < pane->seen.y) {
 		size_t column = table_pane_column_at(pane, key->x);
-		bool again = column == pane->rows.sort && column != TABLE_SORT_OFF;
-		table_rows_sort(&pane->rows, column, again && !pane->rows.descending);
+		if (column == pane->rows.sort && column != TABLE_SORT_OFF)
+			table_rows_sort(&pane->rows, column, !pane->rows.descending);
+		else
+			table_pane_sort(pane, wc, now_ms, column);
 	} else if (row != TABLE_ROW_NONE) {
 		list_select(&pane->list, rows, row);
 		table_pane_set_chosen(pane);
@@ -909,10 +999,12 @@ bool table_pane_key(struct table_pane *pane, const struct world_cluster *wc, int
 		return true;
 	}
 	if (key->kind == KEY_MOUSE_CLICK)
-		return table_pane_click(pane, &rows, key);
+		return table_pane_click(pane, wc, now_ms, &rows, key);
 	enum binding binding = key_binding(key);
 	switch (binding) {
-	case BINDING_SORT: table_rows_sort(shown, table_pane_next_sort(pane), false); return true;
+	case BINDING_SORT:
+		table_pane_sort(pane, wc, now_ms, table_pane_next_sort(pane));
+		return true;
 	case BINDING_REVERSE: table_rows_sort(shown, shown->sort, !shown->descending); return true;
 	case BINDING_ONLY_WRONG: table_rows_only_wrong(shown, !shown->only_wrong); return true;
 	case BINDING_MARK: table_pane_mark(pane, wc, &rows, row); return true;

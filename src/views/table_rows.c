@@ -12,6 +12,7 @@
 #include "base/intern.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "report/tables/terms.h"
 #include "views/sort_key.h"
 
 /* All rows of a table in the order of one column. */
@@ -304,6 +305,18 @@ static int depth_of(const struct table *table, const struct world_cluster *wc, s
 	return depth < DEPTH_MAX ? depth : DEPTH_MAX - 1;
 }
 
+struct table_rows_search {
+	const struct filter *filter;
+	unsigned found;
+};
+
+static bool table_rows_search_term(void *user, const struct term *term)
+{
+	struct table_rows_search *search = user;
+	search->found = filter_search(search->filter, term->text, search->found);
+	return search->found == FILTER_ALL;
+}
+
 static bool look_for(const struct table_rows *rows, const struct world_cluster *wc, size_t row,
 		     int64_t now_ms)
 {
@@ -330,7 +343,9 @@ static bool look_for(const struct table_rows *rows, const struct world_cluster *
 	if (found != FILTER_ALL && rows->table->full_name != NULL)
 		found = filter_search(&rows->filter, rows->table->full_name(wc, row, scratch),
 				      found);
-	return found == FILTER_ALL;
+	struct table_rows_search search = { .filter = &rows->filter, .found = found };
+	const struct terms_visitor visitor = { .visit = table_rows_search_term, .user = &search };
+	return found == FILTER_ALL || terms_of_row(rows->table, wc, row, &visitor);
 }
 
 /* Looks only at rows of which nothing is known. */

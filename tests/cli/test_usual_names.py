@@ -30,7 +30,7 @@ class Names(Case):
         for words, same in (([], ["--help"]), (["undo"], ["undo", "--help"]), (["standby"], ["do", "standby", "--help"])):
             result = run("help", *words)
             self.assertEqual((result.returncode, result.stdout), (0, run(*same).stdout))
-        for words, says in ((["help", "snapshop"], "did you mean snapshot?"), (["disable", "web"], "did you mean holter do disable?")):
+        for words, says in ((["help", "snapshop"], "did you mean snapshot?"), (["disable", "web"], "did you mean holter do stop web, ")):
             result = run(*words)
             self.assertEqual(result.returncode, 1)
             self.assertIn(says, result.stderr)

@@ -6,11 +6,16 @@
 #include <locale.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <time.h>
 
+#include "actions/commands/command.h"
+#include "actions/jobs/job.h"
+#include "actions/jobs/suggest.h"
 #include "base/attr.h"
 #include "console/actor.h"
 #include "console/palette_line.h"
+#include "support/built.h"
 #include "support/shown.h"
 #include "support/test.h"
 #include "ui/keymap.h"
@@ -327,17 +332,183 @@ static void the_first_match_takes_the_arguments(void **state)
 	shown_run(f, "stby ctl1");
 	assert_true(shown_has(f, LINE_ANY, "\"stby\" takes no arguments"));
 	shown_press(f, "Esc");
-	static const struct palette_verb other[] = { { .name = "frontend-disable", .help = "" },
-						     { .name = "maintenance-mode", .help = "" },
-						     { .name = "server-maint", .help = "" } };
-	const struct actor own = { .verbs = other, .verb_count = ARRAY_SIZE(other) };
-	screen_set_actor(f->screen, &own);
-	shown_type_line(f, "maint x");
-	assert_true(shown_has(f, LINE_LAST, ":server-maint x"));
-	shown_press(f, "Esc");
-	shown_run(f, "disable web");
-	assert_true(shown_has(f, LINE_ANY, "did you mean stop?"));
 	screen_set_actor(f->screen, NULL);
+}
+
+static bool echo(void *name, struct screen *screen, const struct world *world, size_t count,
+		 const char *const *arguments, struct error *err)
+{
+	(void)world;
+	(void)err;
+	screen_message(screen, "ran %s(%s,%s)", *(const char **)name, count > 0 ? arguments[0] : "",
+		       count > 1 ? arguments[1] : "");
+	return true;
+}
+
+/* An actor with every command, each of which only reports its words. */
+static void set_echo(struct shown *f)
+{
+	static struct palette_verb all[100];
+	static const char *names[ARRAY_SIZE(all)];
+	static struct job jobs[] = {
+		{ .name = "rotate-keys", .help = "", .targets = JOB_ON_NODE }
+	};
+	static struct actor echoing = { .verbs = all, .jobs = jobs, .job_count = 1 };
+	echoing.verb_count = command_count() + 1;
+	assert_true(echoing.verb_count <= ARRAY_SIZE(all));
+	for (size_t i = 0; i < echoing.verb_count; i++) {
+		const bool is_job = i == command_count();
+		names[i] = is_job ? "job" : command_at(i)->name;
+		all[i] = (struct palette_verb){ .name = names[i],
+						.arguments = { is_job ? PALETTE_TEXT
+								      : PALETTE_THING },
+						.repeats = !is_job,
+						.help = "",
+						.run = echo,
+						.user = &names[i] };
+	}
+	screen_set_actor(f->screen, &echoing);
+}
+
+static void an_operators_words_lead_to_the_command(void **state)
+{
+	static const char *const cases[][2] = {
+		{ "failover galera-clone ctl2", "ran move(galera-clone,ctl2)" },
+		{ "ctl2 galera-clone switchover", "ran move(galera-clone,ctl2)" },
+		{ "take out ctl2", "ran standby(ctl2,)" },
+		{ "take ctl2 out of standby", "ran unstandby(ctl2,)" },
+		{ "take out mysql/ctl1", "ran server-drain(mysql/ctl1,)" },
+		{ "maint mysql/ctl1", "ran server-maint(mysql/ctl1,)" },
+		{ "drain node ctl1", "ran evacuate(ctl1,)" },
+		{ "mysql/ctl1 weight 50", "ran server-weight(mysql/ctl1,50)" },
+		{ "pcs resource disable galera-clone", "ran stop(galera-clone,)" },
+		{ "node unmaintenance ctl1", "ran node-maintenance(off,ctl1)" },
+		{ "maintenance off", "ran maintenance-mode(off,)" },
+		/* A guess starts no job and fences nothing: it only fills in the line. */
+		{ "ctl2 reboot", ":job patch ctl2" },
+		{ "rotate ctl2", ":job rotate-keys ctl2" },
+		{ "stonith ctl2", ":fence ctl2" },
+		{ "timeout", ":set-operation " },
+		/* What was typed is never replaced, and a word that fits nothing is not dropped. */
+		{ "stop ctl2", "ran stop(ctl2,)" },
+		{ "failover galera-clone zzz", ":failover galera-clone zzz" },
+	};
+	struct shown *f = *state;
+	set_echo(f);
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		shown_run(f, cases[i][0]);
+		if (!shown_has(f, LINE_LAST, cases[i][1]))
+			fail_msg("%s does not lead to %s", cases[i][0], cases[i][1]);
+		shown_press(f, "Esc");
+	}
+	shown_type_line(f, "stop ctl2");
+	assert_true(shown_has(f, LINE_ANY, " pacemaker-stop ctl2 "));
+	shown_press(f, "Esc");
+	shown_type_line(f, "ctl2 ");
+	assert_true(shown_has(f, LINE_ANY, " standby ctl2 "));
+	shown_press(f, "Enter");
+	assert_true(shown_has(f, 1, "node ctl2"));
+	screen_set_actor(f->screen, NULL);
+}
+
+static void a_command_line_is_pointed_to_the_right_one(void **state)
+{
+	struct error err;
+	(void)state;
+	assert_true(suggest_instead("job", (const char *[]){ "evacuate", "n1", "--yes" }, 3, &err));
+	assert_string_equal(err.text,
+			    "unknown job 'evacuate'; did you mean holter do evacuate n1?");
+	assert_true(suggest_instead("command", (const char *[]){ "reboot", "n1" }, 2, &err));
+	assert_non_null(strstr(err.text, "did you mean holter job patch n1, "));
+	assert_false(suggest_instead("command", (const char *[]){ "stat" }, 1, &err));
+}
+
+#define NODE1 "ams-lb01.example.com"
+
+static struct built show_addresses(struct shown *f, const char *address)
+{
+	struct builder *b = builder_members(NODE1, "ams-lb02.example.com", NULL);
+	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "proxy", "systemd:squid"),
+		    PCMK_ROLE_STARTED, NODE1);
+	builder_corosync_node(b, 1, NODE1, "198.51.100.7");
+	builder_haproxy(b, "lb");
+	builder_row(b, HAP_LISTENER, "shop", "sock-1", "OPEN")->texts[HAP_ADDR] = "203.0.113.5:443";
+	builder_row(b, HAP_SERVER, "shop", "app1", "UP")->texts[HAP_ADDR] = address;
+	builder_row(b, HAP_SERVER, "shop", "app2", "UP")->texts[HAP_ADDR] = "192.0.2.2:18080";
+	builder_row(b, HAP_BACKEND, "shop", "BACKEND", "UP");
+	struct built built = built_new(b);
+	built_judge(&built);
+	f->w.wc = built.wc;
+	return built;
+}
+
+static void addresses_ports_and_units_lead_to_their_pages(void **state)
+{
+	static const char *const cases[][3] = {
+		{ "198.51.100.7", "node · ring address 198.51.100.7", "Nodes › " NODE1 },
+		{ "lb01", "node", "Nodes › " NODE1 },
+		{ "8080", "server · port 8080", "shop › app1" },
+		{ "192.0.2.2", "server · address 192.0.2.2:18080", "shop › app2" },
+		{ "443", "service · port 443", "Services › shop" },
+		{ "squid.service", "resource · unit squid.service", "Resources › proxy" },
+	};
+	struct shown *f = *state;
+	struct built built = show_addresses(f, "192.0.2.1:8080");
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		shown_press(f, "1");
+		shown_type_line(f, cases[i][0]);
+		const bool has_reason = shown_has(f, LINE_ANY, cases[i][1]);
+		shown_press(f, "Enter");
+		if (!has_reason || !shown_has(f, LINE_ANY, cases[i][2]))
+			fail_msg("%s: no \"%s\" or \"%s\"", cases[i][0], cases[i][1], cases[i][2]);
+	}
+	shown_run(f, "9999");
+	assert_true(shown_has(f, LINE_ANY, "\"9999\" is not a command, view or name"));
+	built_done(&built);
+}
+
+static void a_filter_finds_the_same_terms_and_says_which(void **state)
+{
+	struct shown *f = *state;
+	struct built built = show_addresses(f, "192.0.2.1:8080");
+	shown_press(f, "4");
+	shown_run(f, "filter 192.0.2.1");
+	assert_string_equal(shown_rows(f), "shop|app1");
+	assert_true(shown_has(f, LINE_ANY, "matches address 192.0.2.1:8080"));
+	shown_run(f, "filter app2");
+	assert_false(shown_has(f, LINE_ANY, "matches"));
+	shown_press(f, "2");
+	shown_run(f, "filter ams-lb01");
+	assert_true(shown_has(f, LINE_ANY, "matches name " NODE1));
+	built_done(&built);
+}
+
+static void a_poll_does_not_change_the_list(void **state)
+{
+	struct shown *f = *state;
+	struct built before = show_addresses(f, "192.0.2.1:28080");
+	shown_type_line(f, "8080");
+	assert_true(shown_has(f, LINE_ANY, "port 28080"));
+	struct built after = show_addresses(f, "192.0.2.1:80");
+	assert_true(shown_has(f, LINE_ANY, " shop/app1 "));
+	shown_press(f, "Backspace");
+	assert_false(shown_has(f, LINE_ANY, " shop/app1 "));
+	built_done(&before);
+	built_done(&after);
+}
+
+static void amounts_sort_with_the_largest_first(void **state)
+{
+	struct shown *f = *state;
+	shown_press(f, "4");
+	shown_run(f, "sort sessions");
+	assert_true(shown_has(f, LINE_ANY, "SESSIONS↓"));
+	shown_run(f, "sort sessions up");
+	assert_true(shown_has(f, LINE_ANY, "SESSIONS↑"));
+	shown_run(f, "columns status");
+	assert_true(shown_has(f, LINE_ANY, "by SESSIONS↑"));
+	shown_run(f, "sort name");
+	assert_true(shown_has(f, LINE_ANY, "BACKEND↑"));
 }
 
 int main(void)
@@ -357,6 +528,12 @@ int main(void)
 		CASE(q_leaves_as_in_other_programs),
 		CASE(enter_runs_the_first_that_answers),
 		CASE(the_first_match_takes_the_arguments),
+		CASE(an_operators_words_lead_to_the_command),
+		CASE(a_command_line_is_pointed_to_the_right_one),
+		CASE(addresses_ports_and_units_lead_to_their_pages),
+		CASE(a_filter_finds_the_same_terms_and_says_which),
+		CASE(a_poll_does_not_change_the_list),
+		CASE(amounts_sort_with_the_largest_first),
 		CASE(lines_come_back),
 		CASE(an_actors_words_and_keys_join),
 		CASE(what_may_not_be_done_is_not_offered),

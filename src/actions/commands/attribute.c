@@ -218,6 +218,7 @@ static bool attribute_plan_node(const struct command_input *input, struct plan *
 static const struct command commands[] = {
 	{
 		.name = "set-property",
+		.synonyms = "option|no-quorum-policy",
 		.letters = "p",
 		.help = "Set a cluster property",
 		.arguments = { { .kind = ARGUMENT_PROPERTY }, { .kind = ARGUMENT_VALUE } },
@@ -229,6 +230,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "delete-property",
+		.synonyms = "property unset|remove property",
 		.letters = "d",
 		.help = "Delete a cluster property, reverting to its default",
 		.arguments = { { .kind = ARGUMENT_PROPERTY } },
@@ -240,6 +242,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "set-attribute",
+		.synonyms = "attr|label",
 		.letters = "i",
 		.help = "Set a permanent node attribute",
 		.arguments = { { .kind = ARGUMENT_NODE },
@@ -253,6 +256,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "delete-attribute",
+		.synonyms = "remove attribute|unset attribute",
 		.letters = "d",
 		.help = "Delete a permanent node attribute",
 		.arguments = { { .kind = ARGUMENT_NODE }, { .kind = ARGUMENT_ATTRIBUTE } },

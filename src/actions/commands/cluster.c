@@ -168,6 +168,7 @@ static bool plan_ticket(const struct command_input *input, struct plan *plan,
 static const struct command commands[] = {
 	{
 		.name = "maintenance-mode",
+		.synonyms = "maintenance|maint|freeze=on|unfreeze=off|unmaintenance=off",
 		.letters = "mo",
 		.help = "Enable or disable cluster-wide maintenance mode",
 		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "on|off" } },
@@ -179,6 +180,8 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "fencing",
+		.synonyms = "stonith-enabled|stonith|disable fencing=off|enable fencing=on|disable "
+			    "stonith=off|enable stonith=on",
 		.letters = "fx",
 		.help = "Enable or disable fencing",
 		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "on|off" } },
@@ -190,6 +193,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "ticket",
+		.synonyms = "booth|geo",
 		.letters = "nrs",
 		.help = "Grant or revoke a ticket at this site, or put it in standby",
 		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "grant|revoke|standby" },

@@ -42,20 +42,9 @@ const struct command *command_at(size_t index)
 /* The nearest by its letters may be the opposite: ban for unban. */
 const char *command_called_elsewhere(const char *word)
 {
-	static const struct {
-		const char *word;
-		const char *name;
-	} words[] = {
-		{ "enable", "start" },       { "disable", "stop" },
-		{ "unban", "clear" },        { "unmove", "clear" },
-		{ "unmigrate", "clear" },    { "migrate", "move" },
-		{ "online", "unstandby" },   { "reprobe", "refresh" },
-		{ "stonith", "fence" },      { "drain", "server-drain" },
-		{ "ready", "server-ready" }, { "maint", "server-maint" },
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
-		if (strcmp(words[i].word, word) == 0)
-			return words[i].name;
+	for (size_t i = 0; i < command_count(); i++) {
+		if (text_is_choice(command_at(i)->synonyms, word))
+			return command_at(i)->name;
 	}
 	return NULL;
 }

@@ -102,6 +102,9 @@ struct command_input {
 
 struct command {
 	const char *name;
+	/* What operators, pcs and crmsh call it, the closest first: "failover|take out". A phrase can
+	 * imply the word of a CHOICE: "unmaintenance=off". They only find the command, and never run it. */
+	const char *synonyms;
 	/* Its key in the action menu, or one for each word of its CHOICE: always the same, and that of no other command on
 	 * such a thing. */
 	const char *letters;
@@ -140,7 +143,7 @@ struct command_family {
 size_t command_count(void);
 const struct command *command_at(size_t index);
 
-/* The name of the command that pcs, crm or hatop call so, or NULL. */
+/* The name of the first command that has this word as a synonym, or NULL. */
 const char *command_called_elsewhere(const char *word);
 
 /* The command of this name, or NULL with `err`, which names the nearest. */

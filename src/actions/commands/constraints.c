@@ -310,6 +310,7 @@ static bool constraint_plan_delete(const struct command_input *input, struct pla
 static const struct command commands[] = {
 	{
 		.name = "delete-constraint",
+		.synonyms = "remove constraint|location|colocation|order",
 		.letters = "d",
 		.help = "Delete a location, colocation, order or ticket constraint",
 		.arguments = { { .kind = ARGUMENT_CONSTRAINT } },

@@ -606,6 +606,7 @@ static bool daemons_plan_start(const struct command_input *input, struct plan *p
 static const struct command commands[] = {
 	{
 		.name = "haproxy-restart",
+		.synonyms = "restart load balancer|bounce haproxy",
 		.letters = "x",
 		.help = "Restart HAProxy on a node: through Pacemaker if that runs it, else with "
 			"systemctl",
@@ -618,6 +619,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "haproxy-reload",
+		.synonyms = "reload|reload config|reload load balancer",
 		.letters = "b",
 		.help = "Reload HAProxy on a node, if its configuration is valid",
 		.arguments = { { .kind = ARGUMENT_NODE } },
@@ -630,6 +632,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "keepalived-restart",
+		.synonyms = "vrrp|bounce keepalived",
 		.letters = "v",
 		.help = "Restart keepalived on a node",
 		.arguments = { { .kind = ARGUMENT_NODE } },
@@ -642,6 +645,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "unit-resume",
+		.synonyms = "sigcont|continue|thaw",
 		.letters = "w",
 		.help = "Resume a suspended unit or resource on a node (SIGCONT)",
 		.arguments = { { .kind = ARGUMENT_NODE },
@@ -656,6 +660,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "unit-start",
+		.synonyms = "systemctl start|start container",
 		.letters = "n",
 		.help = "Start a unit that was listening on a node, and has failed or was stopped",
 		.arguments = { { .kind = ARGUMENT_NODE },

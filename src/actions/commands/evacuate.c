@@ -308,6 +308,8 @@ static bool plan_restore(const struct command_input *input, struct plan *plan, s
 static const struct command commands[] = {
 	{
 		.name = "evacuate",
+		.synonyms = "drain|take out|maintenance|failover|switchover|fail "
+			    "over|empty|vacate|take out rotation",
 		.letters = "e",
 		.help = "Drain a node's servers, wait for their sessions to finish, then put it in "
 			"standby",
@@ -320,6 +322,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "restore",
+		.synonyms = "unevacuate|undrain|put back|bring back|failback|fail back|return",
 		.letters = "r",
 		.help = "Undo an evacuation: let the node take resources and clients again",
 		.arguments = { { .kind = ARGUMENT_NODE } },

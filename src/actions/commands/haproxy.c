@@ -581,6 +581,7 @@ ROW_COMMAND(disable, .type = HAP_FRONTEND, .already = "disabled", .needs = needs
 static const struct command commands[] = {
 	{
 		.name = "server-ready",
+		.synonyms = "ready|undrain|enable|put back|bring back|resume|unmaintenance",
 		.letters = "r",
 		.help = "Take a server out of drain or maintenance",
 		.arguments = { { .kind = ARGUMENT_SERVER } },
@@ -591,6 +592,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "server-drain",
+		.synonyms = "drain|take out|quiesce|take out rotation|remove rotation",
 		.letters = "d",
 		.help = "Drain a server: no new clients, existing sessions can finish",
 		.arguments = { { .kind = ARGUMENT_SERVER } },
@@ -601,6 +603,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "server-maint",
+		.synonyms = "maint|maintenance|disable|take out|offline",
 		.letters = "m",
 		.help = "Put a server in maintenance: no requests and no health checks",
 		.arguments = { { .kind = ARGUMENT_SERVER } },
@@ -611,6 +614,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "server-weight",
+		.synonyms = "weight|set weight|change weight|reweight|traffic",
 		.letters = "w",
 		.help = "Set a server's weight, as a number or a percentage of its configured "
 			"weight",
@@ -622,6 +626,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "server-sessions-shutdown",
+		.synonyms = "kill sessions|close sessions|kill connections|disconnect|kick",
 		.letters = "e",
 		.help = "Close all of a server's sessions immediately",
 		.arguments = { { .kind = ARGUMENT_SERVER } },
@@ -633,6 +638,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "server-health",
+		.synonyms = "mark|force|set health",
 		.letters = "upn",
 		.help = "Override a server's health until its next check",
 		.arguments = { { .kind = ARGUMENT_SERVER },
@@ -646,6 +652,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "frontend-enable",
+		.synonyms = "enable|open",
 		.letters = "e",
 		.help = "Let a frontend accept new connections again",
 		.arguments = { { .kind = ARGUMENT_FRONTEND } },
@@ -656,6 +663,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "frontend-disable",
+		.synonyms = "disable|close|block",
 		.letters = "d",
 		.help = "Stop a frontend from accepting new connections",
 		.arguments = { { .kind = ARGUMENT_FRONTEND } },

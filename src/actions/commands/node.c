@@ -383,6 +383,7 @@ static bool plan_fencing_cleanup(const struct command_input *input, struct plan 
 static const struct command commands[] = {
 	{
 		.name = "standby",
+		.synonyms = "take out|offline|take offline|disable|maintenance|put standby|cordon",
 		.letters = "s",
 		.help = "Put a node in standby, moving its resources to other nodes",
 		.arguments = { { .kind = ARGUMENT_NODE } },
@@ -393,6 +394,8 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "unstandby",
+		.synonyms = "online|enable|bring back|put back|take out standby|standby "
+			    "off|uncordon|bring online",
 		.letters = "u",
 		.help = "Take a node out of standby",
 		.arguments = { { .kind = ARGUMENT_NODE } },
@@ -403,6 +406,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "node-maintenance",
+		.synonyms = "maintenance|maint|unmaintenance=off|ready=off|unmanage=on|manage=off",
 		.letters = "mo",
 		.help = "Enable or disable maintenance mode on a node",
 		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "on|off" },
@@ -415,6 +419,8 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "fence",
+		.synonyms = "stonith|stonith fence|power off|poweroff|power "
+			    "cycle|kill|reset|shoot|reboot",
 		.letters = "f",
 		.help = "Fence a node (reboot)",
 		.arguments = { { .kind = ARGUMENT_NODE } },
@@ -427,6 +433,8 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "fencing-cleanup",
+		.synonyms =
+			"stonith cleanup|stonith history cleanup|fence history|clear fencing|clear",
 		.letters = "h",
 		.help = "Clear failed fencing actions from the history",
 		.arguments = { { .kind = ARGUMENT_NODE, .optional = true } },
@@ -439,6 +447,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "confirm-fenced",
+		.synonyms = "stonith confirm|clearstate|unclean|confirm fence",
 		.letters = "c",
 		.help = "Confirm to Pacemaker that a node is powered off, after fencing has failed",
 		.arguments = { { .kind = ARGUMENT_NODE } },

@@ -483,6 +483,9 @@ static bool operation_plan(const struct command_input *input, struct plan *plan,
 static const struct command commands[] = {
 	{
 		.name = "set-operation",
+		.synonyms = "timeout|interval|op|monitor|on-fail|op add|set timeout|change "
+			    "timeout|raise timeout|increase timeout|monitor timeout|start "
+			    "timeout|stop timeout|monitor interval",
 		.letters = "w",
 		.help = "Set an operation's timeout, interval or other attribute, or add the "
 			"operation",
@@ -497,6 +500,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "delete-operation",
+		.synonyms = "op remove|op delete|remove operation",
 		.letters = "y",
 		.help = "Delete an operation, or one of its attributes",
 		.arguments = { { .kind = ARGUMENT_RESOURCE },

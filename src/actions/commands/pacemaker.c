@@ -89,6 +89,7 @@ static bool pacemaker_plan_start(const struct command_input *input, struct plan 
 static const struct command commands[] = {
 	{
 		.name = "pacemaker-stop",
+		.synonyms = "cluster stop|shutdown|shut down|leave",
 		.letters = "t",
 		.help = "Stop Pacemaker on a node, moving its resources to other nodes",
 		.arguments = { { .kind = ARGUMENT_NODE } },
@@ -98,6 +99,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "pacemaker-start",
+		.synonyms = "cluster start|join|rejoin",
 		.letters = "a",
 		.help = "Start Pacemaker on a node",
 		.arguments = { { .kind = ARGUMENT_NODE } },

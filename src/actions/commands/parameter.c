@@ -302,6 +302,7 @@ static bool parameter_plan_set_meta(const struct command_input *input, struct pl
 static const struct command commands[] = {
 	{
 		.name = "set-parameter",
+		.synonyms = "param|update|edit|change|param set|change parameter",
 		.letters = "p",
 		.help = "Set a resource parameter or meta attribute",
 		.arguments = { { .kind = ARGUMENT_RESOURCE },
@@ -315,6 +316,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "delete-parameter",
+		.synonyms = "unset|param delete|remove parameter",
 		.letters = "d",
 		.help = "Delete a resource parameter or meta attribute, reverting to its default",
 		.arguments = { { .kind = ARGUMENT_RESOURCE }, { .kind = ARGUMENT_PARAMETER } },
@@ -325,6 +327,8 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "set-meta",
+		.synonyms = "stickiness|resource-stickiness|migration-threshold|failure-timeout|"
+			    "priority|threshold",
 		.letters = "a",
 		.help = "Set a resource's meta attribute, such as resource-stickiness",
 		.arguments = { { .kind = ARGUMENT_RESOURCE },
@@ -338,6 +342,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "delete-meta",
+		.synonyms = "remove meta|unset meta",
 		.letters = "v",
 		.help = "Delete a resource's meta attribute, reverting to its default",
 		.arguments = { { .kind = ARGUMENT_RESOURCE }, { .kind = ARGUMENT_META } },

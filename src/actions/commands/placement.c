@@ -728,6 +728,8 @@ static bool plan_clear(const struct command_input *input, struct plan *plan,
 static const struct command commands[] = {
 	{
 		.name = "move",
+		.synonyms = "failover|switchover|migrate|relocate|fail over|switch "
+			    "over|switch|promote|takeover",
 		.letters = "m",
 		.help = "Move a resource to a node, or away from its current node",
 		.arguments = { { .kind = ARGUMENT_RESOURCE },
@@ -741,6 +743,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "ban",
+		.synonyms = "avoid|avoids|exclude|keep off|demote",
 		.letters = "b",
 		.help = "Ban a resource from a node",
 		.arguments = { { .kind = ARGUMENT_RESOURCE },
@@ -754,6 +757,8 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "clear",
+		.synonyms = "unban|unmove|unmigrate|failback|fail back|move back|remove ban|remove "
+			    "constraint",
 		.letters = "c",
 		.help = "Remove a resource's move and ban constraints",
 		.arguments = { { .kind = ARGUMENT_RESOURCE },

@@ -739,6 +739,7 @@ static bool plan_fail_count(const struct command_input *input, struct plan *plan
 static const struct command commands[] = {
 	{
 		.name = "start",
+		.synonyms = "enable|bring up|turn on",
 		.letters = "s",
 		.help = "Start a resource that is disabled by target-role",
 		.arguments = { { .kind = ARGUMENT_RESOURCE } },
@@ -750,6 +751,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "stop",
+		.synonyms = "disable|shutdown|shut down|turn off|take down",
 		.letters = "t",
 		.help = "Stop a resource and keep it stopped",
 		.arguments = { { .kind = ARGUMENT_RESOURCE } },
@@ -760,6 +762,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "restart",
+		.synonyms = "bounce|recycle",
 		.letters = "r",
 		.help = "Stop a resource, wait for it to stop, then start it again",
 		.arguments = { { .kind = ARGUMENT_RESOURCE } },
@@ -771,6 +774,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "manage",
+		.synonyms = "managed",
 		.letters = "n",
 		.help = "Return a resource to Pacemaker's control",
 		.arguments = { { .kind = ARGUMENT_RESOURCE } },
@@ -782,6 +786,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "unmanage",
+		.synonyms = "unmanaged|freeze",
 		.letters = "u",
 		.help = "Stop managing a resource",
 		.arguments = { { .kind = ARGUMENT_RESOURCE } },
@@ -792,6 +797,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "resource-maintenance",
+		.synonyms = "maintenance|maint|unmaintenance=off",
 		.letters = "ix",
 		.help = "Put a resource in maintenance, where it is not monitored, or take it out",
 		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "on|off" },
@@ -804,6 +810,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "cleanup",
+		.synonyms = "clean up|clean|clear|clear failures|clear errors|reset|retry",
 		.letters = "l",
 		.help = "Clear a resource's failures and re-probe it",
 		.arguments = { { .kind = ARGUMENT_RESOURCE, .optional = true },
@@ -815,6 +822,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "node-cleanup",
+		.synonyms = "cleanup|clean up|clean|clear|clear failures|clear errors",
 		.letters = "l",
 		.help = "Clear all failures on a node and re-probe the resources",
 		.arguments = { { .kind = ARGUMENT_NODE } },
@@ -826,6 +834,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "refresh",
+		.synonyms = "reprobe|probe|redetect",
 		.letters = "e",
 		.help = "Clear the operation history and re-probe",
 		.arguments = { { .kind = ARGUMENT_RESOURCE, .optional = true },
@@ -837,6 +846,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "fail-count",
+		.synonyms = "failcount|failcount delete=reset|failcount clear=reset",
 		.letters = "fo",
 		.help = "Show or reset a resource's fail count",
 		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "show|reset" },

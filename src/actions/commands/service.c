@@ -446,6 +446,7 @@ static bool service_plan_restart(const struct command_input *input, struct plan 
 static const struct command commands[] = {
 	{
 		.name = "service-restart",
+		.synonyms = "restart|bounce|restart unit|restart container",
 		.letters = "s",
 		.help = "Restart the unit or container behind a server, and verify it with "
 			"HAProxy's health checks",

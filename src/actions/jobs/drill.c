@@ -186,6 +186,8 @@ static bool drill_begin(const struct cluster *cluster, const char *const *words,
 
 const struct job job_drill = {
 	.name = "drill",
+	.synonyms = "test failover|failover drill|test switchover|exercise|practice|test|failover",
+	.targets = JOB_ON_NODE | JOB_ON_RESOURCE | JOB_ON_ONE,
 	.help = "Fail over and back, and compare the downtime with the preview",
 	.usage = "NODE|RESOURCE",
 	.stages = stages,

@@ -36,6 +36,36 @@ const struct job *job_at(size_t index)
 	return jobs[index];
 }
 
+const struct job *job_verbs(size_t *count)
+{
+	static const struct job verbs[] = {
+		{ .name = "recover",
+		  .synonyms =
+			  "recovery|repair|bootstrap|resync|split-brain|split brain|quorum|rebuild",
+		  .targets = JOB_ON_NODE | JOB_ON_RESOURCE | JOB_ON_ONE,
+		  .usage = "[RESOURCE|NODE]",
+		  .help = "Run the guided recovery that the cluster's state calls for" },
+		{ .name = "resume",
+		  .synonyms = "continue",
+		  .help = "Resume the current job, wherever it was started" },
+		{ .name = "stop",
+		  .synonyms = "cancel|abort|abandon",
+		  .help = "Cancel the job and leave everything as it is" },
+		{ .name = "ok-to-stop",
+		  .synonyms = "safe|safe reboot|safe stop|ok reboot|precheck|reboot",
+		  .targets = JOB_ON_NODE,
+		  .usage = "NODE...",
+		  .help = "Check whether a node can be stopped now: exit status 0 or 1" },
+		{ .name = "check",
+		  .synonyms = "test|verify|validate|test fencing|test stonith|check fencing",
+		  .targets = JOB_ON_NODE | JOB_ON_RESOURCE,
+		  .usage = "[NODE|RESOURCE]...",
+		  .help = "Test agents and fence devices on each node; stops nothing" },
+	};
+	*count = ARRAY_SIZE(verbs);
+	return verbs;
+}
+
 const struct job *job_find(const char *name, const struct job *more, size_t more_count,
 			   struct error *err)
 {

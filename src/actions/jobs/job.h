@@ -67,8 +67,18 @@ struct job_stage {
 	size_t again;
 };
 
+/* What the arguments of a job can name. */
+enum {
+	JOB_ON_NODE = 1 << 0,
+	JOB_ON_RESOURCE = 1 << 1,
+	JOB_ON_BACKEND = 1 << 2,
+	JOB_ON_ONE = 1 << 3, /* it takes a single one */
+};
+
 struct job {
 	const char *name;
+	const char *synonyms; /* as in struct command */
+	unsigned targets; /* JOB_ON_… */
 	const char *help; /* one phrase */
 	const char *usage; /* its arguments: "[NODE]..."; or NULL */
 	const struct job_stage *stages;
@@ -88,6 +98,9 @@ struct job {
 /* Holter's own jobs. */
 size_t job_count(void);
 const struct job *job_at(size_t index);
+
+/* The other words that `holter job` takes, for its help and for searches. They have no stages. */
+const struct job *job_verbs(size_t *count);
 
 /* The job of this name among holter's own and `more`, or NULL with `err`, which names the nearest. */
 const struct job *job_find(const char *name, const struct job *more, size_t more_count,

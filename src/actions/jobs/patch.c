@@ -56,6 +56,9 @@ static const struct job_stage stages[] = {
 
 const struct job job_patch = {
 	.name = "patch",
+	.synonyms = "reboot|upgrade|update|rolling reboot|rolling upgrade|rolling "
+		    "update|kernel|restart",
+	.targets = JOB_ON_NODE,
 	.help = "Patch and reboot the nodes, one at a time",
 	.usage = "[NODE]...",
 	.stages = stages,

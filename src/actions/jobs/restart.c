@@ -157,6 +157,8 @@ static bool restart_begin(const struct cluster *cluster, const char *const *word
 
 const struct job job_restart = {
 	.name = "restart",
+	.synonyms = "rolling restart|bounce|deploy|redeploy",
+	.targets = JOB_ON_BACKEND | JOB_ON_NODE,
 	.help = "Restart a service behind HAProxy, one node at a time",
 	.usage = "SERVICE [NODE]...",
 	.stages = stages,

@@ -127,7 +127,7 @@ static bool paths_is_down(const struct world_cluster *wc, size_t row)
 	return path_hop(wc->problems->path, paths_service_at(wc, row))->state == HOP_DOWN;
 }
 
-static const struct cluster_service *paths_backend_at(const struct world_cluster *wc, size_t row)
+const struct cluster_service *paths_backend_at(const struct world_cluster *wc, size_t row)
 {
 	return service_status_backend(wc->problems->path, paths_service_at(wc, row));
 }

@@ -11,6 +11,9 @@
 
 extern const struct table paths_table;
 
+/* The backend that a row shows; NULL if the service has none. */
+const struct cluster_service *paths_backend_at(const struct world_cluster *wc, size_t row);
+
 /* In these, `service` and `hop` are hops of wc->problems->path. */
 
 /* What has the details and the actions of a hop; SUBJECT_NONE if nothing does. */
