@@ -431,11 +431,12 @@ void chrome_draw_keys(const struct chrome *chrome, struct surface *surface, int 
 			       ? key_width(&chrome->keys[i]) + KEY_GAP
 			       : 0;
 	/* On a narrow screen, or behind a long message, the first ones are worth more. */
-	int at_end = end >= x && end > surface->width / 2 ? end : x;
+	const bool is_split = end >= x && end > surface->width / 2;
+	int at_end = end;
 	for (size_t i = 0; i < chrome->key_count; i++) {
 		const struct chrome_key *key = &chrome->keys[i];
 		int width = key_width(key);
-		int *at = key->at_end ? &at_end : &x;
+		int *at = key->at_end && is_split ? &at_end : &x;
 		if (key->key.kind == KEY_NOTHING ||
 		    *at + width > (key->at_end ? surface->width - 1 : end - KEY_GAP))
 			continue; /* a later one may be shorter */

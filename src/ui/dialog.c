@@ -316,8 +316,7 @@ enum dialog_result dialog_key(struct dialog *dialog, const struct key *key)
 	if (dialog_word(dialog) != NULL)
 		return word_key(dialog, key);
 	if (dialog->button_count == 0)
-		return key->kind == KEY_RETURN || page_key(&dialog->page, key) ? DIALOG_STAYS
-									       : DIALOG_IGNORED;
+		return page_key(&dialog->page, key) ? DIALOG_STAYS : DIALOG_IGNORED;
 	if (key->kind == KEY_CHAR && key->code == 'y' && dialog->yes > 0) {
 		dialog->focus = dialog->yes - 1;
 		return press(dialog);

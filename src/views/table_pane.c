@@ -701,6 +701,8 @@ static void table_pane_place_filter(struct table_pane *pane, const char *match, 
 	list_scroll(&pane->list, pane->rows.count, pane->seen.height);
 }
 
+#define SEARCH_HINT_WIDTH 37
+
 /* Draws the note about filters below the rows. If no row is left, the note explains that this is no fault, and names
  * the key that shows all. */
 static void table_pane_draw_filter(const struct table_pane *pane, const char *match,
@@ -721,7 +723,8 @@ static void table_pane_draw_filter(const struct table_pane *pane, const char *ma
 			     rows->total - rows->hidden_count);
 	else if (pane->filter_below)
 		table_pane_write_filter(rows, match, &text);
-	if (rows->count == 0 && rows->total > 0 && filtered)
+	if (rows->count == 0 && text.len > 0 && filtered &&
+	    text_width(text.data) + SEARCH_HINT_WIDTH <= rect.width - SPACE_SIGN)
 		bytes_printf(&text, " Press %s to search the whole cluster.",
 			     binding_key_label(BINDING_PALETTE, key));
 	if (text.len > 0)

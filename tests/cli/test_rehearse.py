@@ -174,6 +174,19 @@ class Rehearsal(Rehearsing):
         self.press(terminal, b"u", b"restore the previous state of keystone_public/controller-0", b"Do it")
         self.assertNotIn(b"take controller-0 out of standby", terminal.drawn())
 
+    def test_a_second_enter_does_not_cancel_and_no_button_precedes_the_preview(self):
+        terminal = self.open(self.CIB)
+        self.press(terminal, b":move mail node3 --keep\r", b"Type the name")
+        self.assertNotIn(b"(y)", terminal.drawn())
+        # The arrow ends the second in which a repeated Enter is ignored anyway.
+        self.press(terminal, b"mail\r\x1b[B\r", b"done and verified")
+
+    def test_the_menu_leads_to_an_operations_timeout(self):
+        terminal = self.open(self.CIB)
+        self.press(terminal, b":details mail\ra", b"set-operation")
+        self.press(terminal, b"w", b"Enter runs")
+        self.press(terminal, b"start \t44s\r", b"44s", b"Do it")
+
     def test_what_keeps_a_moved_resource_there_can_be_cleared_at_once(self):
         terminal = self.open(self.CIB)
         self.press(terminal, b":move mail node3 --keep\r", b"constraint cli-prefer-mail remains until you clear it", b"Type the name")

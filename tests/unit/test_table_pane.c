@@ -298,9 +298,9 @@ static void clicks_select_rows_and_sort_columns(void **state)
 	click = (struct key){ .kind = KEY_MOUSE_CLICK, .x = 15, .y = 0 };
 	assert_true(table_pane_key(&pane, &things_cluster, 0, &click));
 	assert_int_equal(pane.rows.sort, 1);
-	assert_false(pane.rows.descending);
+	assert_true(pane.rows.descending); /* a size: the largest first */
 	assert_true(table_pane_key(&pane, &things_cluster, 0, &click));
-	assert_true(pane.rows.descending);
+	assert_false(pane.rows.descending);
 	/* The selection is still on the same thing. */
 	table_pane_draw(&pane, &things_cluster, 0, &s, surface_rect(&s), true);
 	assert_int_equal(table_pane_selected(&pane), 3);
