@@ -94,12 +94,14 @@ static double expect_share(const struct trace *trace, int service, int at_s, int
 	return failed / MAX(failed + served, 1);
 }
 
-/* A scan fails any number of handshakes, so the proof is in the successes that should have come,
- * and in more failures than chance gives the port checks. */
-static bool expect_is_no_scan(const struct story_service *service, int length_s)
+/* A frontend refuses a robot any number of times, so the proof is in the successes that should have
+ * come, and in more failed handshakes than chance gives the port checks. */
+static bool expect_is_no_robot(const struct story_service *service, const struct truth *truth,
+			       int length_s)
 {
+	const double knocks = truth->fails_tls ? service->knocks : 0;
 	return length_s > 0 &&
-	       service->rate * length_s >= FAILED_LEAST + 2 * sqrt(service->knocks * length_s);
+	       service->rate * length_s >= FAILED_LEAST + 2 * sqrt(knocks * length_s);
 }
 
 static void expect_alarms(const struct trace *trace, const uint32_t *sight, int service,
@@ -129,9 +131,10 @@ static void expect_alarms(const struct trace *trace, const uint32_t *sight, int 
 			      truth->traffic.counted, FAILED_LEAST);
 		expect_extend(&mild, is_counted && truth->least_risk >= WARNING_SHARE,
 			      truth->traffic.counted, FAILED_LEAST);
-		if (truth->fails_tls && down_s <= bounds.see_s &&
-		    !expect_is_no_scan(&trace->story->services[service],
-				       severe.length_s - bounds.see_s))
+		/* A denial needs less proof, so it gets no extra time to be seen. */
+		const int refused_s = severe.length_s - (truth->fails_tls ? bounds.see_s : 0);
+		if ((truth->fails_tls || truth->is_denied) && down_s <= bounds.see_s &&
+		    !expect_is_no_robot(&trace->story->services[service], truth, refused_s))
 			continue;
 		if (down_s > bounds.see_s ||
 		    (mild.length_s > WARNING_S && mild.proven_s > bounds.see_s))
@@ -176,12 +179,23 @@ static void expect_holds(const struct trace *trace, int service, struct expectat
 	}
 }
 
-/* The successes in a row that prove the end of this share of failures. */
-static int expect_count_proof(double share)
+/* The requests that tell the usual share from a higher one. */
+static int expect_count_telling(double usual, double share)
 {
-	if (share < NOTICE_SHARE)
+	if (usual <= 0)
+		return (int)(MISSING_LEAST / share);
+	const double evidence =
+		usual * log(usual / share) + (1 - usual) * log((1 - usual) / (1 - share));
+	return (int)(MISSING_LEAST / evidence);
+}
+
+/* The successes that prove the end of this share of failures. Less than twice the usual share is no
+ * alarm, or a critical one. */
+static int expect_count_proof(double usual, double share)
+{
+	if (share < MAX(NOTICE_SHARE, 2 * usual) || share >= 1)
 		return HEALTHY_LEAST;
-	return MAX(HEALTHY_LEAST, (int)(MISSING_LEAST / share));
+	return MAX(HEALTHY_LEAST, expect_count_telling(usual, share));
 }
 
 /* The successes that tell a usual share from the least one that is critical beside it. */
@@ -190,16 +204,15 @@ static int expect_count_served(double usual)
 	if (usual <= 0)
 		return SERVED_LEAST;
 	const double limit = MAX(WARNING_SHARE, usual + MIN(usual, WARNING_SHARE));
-	const double evidence =
-		usual * log(usual / limit) + (1 - usual) * log((1 - usual) / (1 - limit));
-	return limit >= 1 ? SERVED_LEAST : (int)(MISSING_LEAST / evidence);
+	return limit >= 1 ? SERVED_LEAST : expect_count_telling(usual, limit);
 }
 
 static void expect_recoveries(const struct trace *trace, const uint32_t *sight, int service,
 			      struct expectation *all)
 {
 	const int recover_s = expect_bounds(trace->story).recover_s;
-	const int served_least = expect_count_served(trace->story->services[service].usual_share);
+	const double usual = trace->story->services[service].usual_share;
+	const int served_least = expect_count_served(usual);
 	struct expect_run served = { 0 }, healthy = { 0 };
 	bool has_failed = false;
 	int proof = 0, since_s = 0; /* when it was last healthy */
@@ -214,7 +227,7 @@ static void expect_recoveries(const struct trace *trace, const uint32_t *sight, 
 		has_failed = has_failed || is_faulty;
 		if (is_faulty)
 			proof = expect_count_proof(
-				expect_share(trace, service, at_s, at_s + 1 - since_s));
+				usual, expect_share(trace, service, at_s, at_s + 1 - since_s));
 		else if (!has_failed || healthy.proven_s > recover_s)
 			since_s = at_s;
 		expect_extend(&served, is_clear, truth->traffic.served,

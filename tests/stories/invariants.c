@@ -76,14 +76,15 @@ static bool invariants_has_had(const struct moment *m, uint32_t kinds, int lengt
 	return false;
 }
 
-/* The most outages that one of these services has begun on the screen since then. */
-static int invariants_count_outages(const struct moment *m, uint32_t services, int since_s)
+/* The most outages that one of these services has begun on the screen in that time. */
+static int invariants_count_outages(const struct moment *m, uint32_t services, int since_s,
+				    int until_s)
 {
 	int most = 0;
 	for (int i = 0; i < m->trace->story->service_count; i++) {
 		int count = 0;
 		bool was_out = true;
-		for (int at_s = MAX(since_s, 0); story_has(services, i) && at_s <= m->at_s;
+		for (int at_s = MAX(since_s, 0); story_has(services, i) && at_s <= until_s;
 		     at_s++) {
 			const struct trace_second *then = &m->trace->seconds[at_s];
 			if (!then->has_screen)
@@ -131,7 +132,10 @@ static bool invariants_uptime(const struct moment *m)
 	const struct expectation later_due = invariants_due_for(&later, m->bounds.see_s);
 	const bool is_well = (due.served & later_due.served) == m->services &&
 			     !invariants_has_had(m, CLUSTER_FAULTS, m->bounds.recover_s);
-	if (!due.is_in_sight || !later_due.is_in_sight || (due.critical == 0 && !is_well))
+	/* Refusals are proven by missing successes, and each has its own sample of their rate. */
+	const bool is_refused = invariants_has_had(m, 1U << STORY_TLS | 1U << STORY_DENY, 0);
+	const uint32_t critical = due.critical & (is_refused ? later_due.critical : m->services);
+	if (!due.is_in_sight || !later_due.is_in_sight || (critical == 0 && !is_well))
 		return true;
 	for (int i = 0; i <= m->bounds.see_s; i++) {
 		const struct trace_second *other = &m->twin->seconds[m->at_s - i];
@@ -220,7 +224,7 @@ static int invariants_end_bound_s(const struct moment *m, const struct trace_mes
 {
 	const struct expect_bounds *bounds = &m->bounds;
 	const uint32_t told = invariants_find_told(open);
-	int times = invariants_count_outages(m, told, open->at_s - FLAPPING_WINDOW_S);
+	int times = invariants_count_outages(m, told, open->at_s - FLAPPING_WINDOW_S, m->at_s);
 	VEC_FOREACH (const struct story_event, event, &m->trace->story->events)
 		times += told == 0 && event->from_s <= m->at_s && event->kind < STORY_RESTART &&
 			 event->kind != STORY_RELOAD;
@@ -287,12 +291,21 @@ static bool invariants_has_changed(const struct moment *m, int since_s)
 	return false;
 }
 
-static bool invariants_is_retold(const struct trace_message *message)
+/* Whether a message has a higher level than the one before it, or another service or outage. */
+static bool invariants_tells_more(const struct moment *m, const struct trace_message *message)
+{
+	const struct trace_message *previous = message->previous;
+	return message->severity > previous->severity ||
+	       (message->services & ~previous->services) != 0 ||
+	       (message->outage & ~previous->outage) != 0 ||
+	       invariants_count_outages(m, message->services, previous->at_s - 1, message->at_s) >
+		       0;
+}
+
+static bool invariants_is_retold(const struct moment *m, const struct trace_message *message)
 {
 	return message->what == TRACE_WORSE && message->previous != NULL &&
-	       message->severity <= message->previous->severity &&
-	       (message->services & ~message->previous->services) == 0 &&
-	       (message->outage & ~message->previous->outage) == 0 &&
+	       !invariants_tells_more(m, message) &&
 	       strcmp(message->text, message->previous->text) != 0;
 }
 
@@ -313,21 +326,16 @@ static bool invariants_needs_operator(const struct moment *m, const struct trace
 	}
 	for (const struct trace_message *told = message->previous;
 	     told != NULL && told->at_s >= first_s; told = told->previous)
-		untold -= invariants_is_retold(told);
+		untold -= invariants_is_retold(m, told);
 	return untold > 0;
 }
 
 /* Without services, only the text can say that more is down. */
 static bool invariants_is_worse(const struct moment *m, const struct trace_message *message)
 {
-	const struct trace_message *previous = message->previous;
-	if (message->severity > previous->severity ||
-	    (message->services & ~previous->services) != 0)
-		return true;
-	if ((message->services == 0 || invariants_needs_operator(m, message)) &&
-	    strcmp(message->text, previous->text) != 0)
-		return true;
-	return invariants_count_outages(m, message->services, previous->at_s - 1) > 0;
+	return invariants_tells_more(m, message) ||
+	       ((message->services == 0 || invariants_needs_operator(m, message)) &&
+		strcmp(message->text, message->previous->text) != 0);
 }
 
 static bool invariants_change(const struct moment *m)

@@ -69,6 +69,17 @@ static uint32_t trace_find_services(const struct trace *trace, struct names name
 	return set;
 }
 
+uint32_t trace_find_outage(const struct trace *trace, const struct world_cluster *wc)
+{
+	const struct live_incidents *all = live_incident_list(wc->problems);
+	struct arena *arena = arena_new();
+	uint32_t set = 0;
+	for (size_t i = 0; i < all->open_count; i++)
+		set |= trace_find_services(trace, live_incident_outage(all, &all->items[i], arena));
+	arena_free(arena);
+	return set;
+}
+
 void trace_add_screen(struct trace *trace, const struct world_cluster *wc)
 {
 	struct trace_second *now = &trace->seconds[trace->length_s];
@@ -76,6 +87,7 @@ void trace_add_screen(struct trace *trace, const struct world_cluster *wc)
 	const struct live_incidents *all = live_incident_list(problems);
 	struct arena *arena = arena_new();
 	now->has_screen = true;
+	now->outage = trace_find_outage(trace, wc);
 	now->status = problems->verdict == SEVERITY_INFO ? SEVERITY_OK : problems->verdict;
 	for (size_t i = 0; i < all->open_count; i++) {
 		const struct live_incident *incident = &all->items[i];
@@ -83,8 +95,6 @@ void trace_add_screen(struct trace *trace, const struct world_cluster *wc)
 		const uint32_t listed = trace_find_services(trace, incident->down) |
 					trace_find_services(trace, incident->failing);
 		now->failing |= listed;
-		now->outage |=
-			trace_find_services(trace, live_incident_outage(all, incident, arena));
 		if (strstr(text_or(said.state, ""), "recovering") != NULL)
 			now->recovering |= listed | trace_find_service(trace, said.name) |
 					   trace_find_services(trace, said.also);
@@ -131,9 +141,7 @@ void trace_add_message(struct trace *trace, const char *json, size_t len)
 		message->services |=
 			trace_find_service(trace, json_string_value(json_array_get(services, i)));
 	json_decref(object);
-	/* The notifier looks when a second ends. */
-	if (message->at_s > 0)
-		message->outage = message->services & trace->seconds[message->at_s - 1].outage;
+	message->outage = message->services & trace->notifier_outage;
 
 	for (int i = trace->message_count - 1; i >= 0 && message->previous == NULL; i--) {
 		if (same_text(trace->messages[i].key, message->key)) {

@@ -56,6 +56,7 @@ struct trace {
 	int route; /* by which holter reads the cluster */
 	struct trace_second *seconds;
 	struct truth *truths;
+	uint32_t notifier_outage; /* the services that were critical at its last look */
 	int message_count;
 	int open_count; /* begins less ends */
 	struct trace_message messages[TRACE_MESSAGES_MAX];
@@ -68,6 +69,9 @@ static inline struct truth *trace_truth(const struct trace *trace, int at_s, int
 {
 	return &trace->truths[at_s * trace->story->service_count + service];
 }
+
+/* The services that any incident lists as critical. */
+uint32_t trace_find_outage(const struct trace *trace, const struct world_cluster *wc);
 
 /* Both add to the second that is being played, which is `length_s`. */
 void trace_add_screen(struct trace *trace, const struct world_cluster *wc);

@@ -239,6 +239,13 @@ static bool frames_has_wordy_card(const struct frame *frame)
 	return false;
 }
 
+/* Whether a row that has just become healthy is now below one that is failing. */
+static bool frames_gives_way(struct frame_row was, struct frame_row now, struct frame_row other)
+{
+	return !frames_looks_healthy(was) && frames_looks_healthy(now) && other.is_failing &&
+	       other.line < now.line;
+}
+
 /* Whether two services have traded places, although neither is worse and the causes are the same. */
 static bool frames_has_jumped(struct frames *frames, const struct frame *frame,
 			      const struct problems *problems)
@@ -266,6 +273,8 @@ static bool frames_has_jumped(struct frames *frames, const struct frame *frame,
 					    now[i].is_failing < was[i].is_failing);
 		for (size_t k = 0; k < i; k++)
 			has_jumped |= !may_move[i] && !may_move[k] &&
+				      !frames_gives_way(was[i], now[i], now[k]) &&
+				      !frames_gives_way(was[k], now[k], now[i]) &&
 				      (now[k].line < now[i].line) != (was[k].line < was[i].line);
 	}
 	memcpy(was, now, count * sizeof(*was));
@@ -336,6 +345,7 @@ static uint64_t frames_digest(const struct problems *problems)
 		const struct live_incident *it = &all->items[i];
 		digest = hash_mix(hash_mix(digest, it->phase), it->cause.id);
 		digest = hash_mix(hash_mix(digest, live_incident_count_hit(it)), it->is_cause_over);
+		digest = hash_mix(digest, it->cause.said.also.count);
 	}
 	digest = hash_mix(digest, frames_logs_count(problems));
 	for (size_t i = 0; i < all->level_count; i++)
