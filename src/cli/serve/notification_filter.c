@@ -341,19 +341,28 @@ static bool notification_filter_has_eased(const struct look *look, const struct 
 }
 
 /* An earlier release has stored no topics. */
-static bool notification_filter_knows_cause(const struct alert *alert,
-					    const struct live_incident *incident)
+static bool notification_filter_knows_cause(const struct alert *alert, const struct problem *cause)
 {
-	return alert->topics.count == 0 || alert_has_topic(alert, &incident->cause, NULL);
+	return alert->topics.count == 0 || alert_has_topic(alert, cause, NULL);
+}
+
+/* Whether clients fail although the incident's cause is gone. That may be its aftermath, or a new
+ * fault that looks like one, so messages name the problem that is left. */
+static bool notification_filter_outlasts_cause(const struct urgency *news)
+{
+	return news->incident->is_waiting && news->current.outage.count > 0 &&
+	       news->cause != NULL && news->cause != &news->incident->cause;
 }
 
 /* An alert covers each cause that its fault passes through, but none that comes with a return. */
-static void notification_filter_note_cause(struct alert *alert,
-					   const struct live_incident *incident)
+static void notification_filter_note_cause(struct alert *alert, const struct urgency *news)
 {
-	if (!alert->is_flapping || alert->topics.count == 0 ||
-	    (!alert->has_returned && alert->gone_ms < 0))
-		alert_add_topic(alert, &incident->cause, NULL);
+	if (alert->is_flapping && alert->topics.count > 0 &&
+	    (alert->has_returned || alert->gone_ms >= 0))
+		return;
+	alert_add_topic(alert, &news->incident->cause, NULL);
+	if (notification_filter_outlasts_cause(news))
+		alert_add_topic(alert, news->cause, NULL);
 }
 
 static void notification_filter_note_plans(const struct look *look)
@@ -388,7 +397,7 @@ static void notification_filter_count_ended(const struct look *look, const struc
 	    !alert_has_outage(alert, &look->index, news->incident))
 		return;
 	coverage->has_earlier = true;
-	if (alert->is_planned || !notification_filter_knows_cause(alert, news->incident))
+	if (alert->is_planned || !notification_filter_knows_cause(alert, &news->incident->cause))
 		return;
 	/* Alerts that were open together are one occurrence. */
 	const int64_t last_ms = flapping_last_ms(&coverage->ended);
@@ -433,7 +442,7 @@ static void notification_filter_match(struct look *look, size_t at)
 		notification_filter_note_absence(look, alert);
 	else
 		notification_filter_note_presence(look, alert);
-	notification_filter_note_cause(alert, incident);
+	notification_filter_note_cause(alert, news);
 	notification_filter_follow_services(look, alert);
 	if (alert->is_merged)
 		return;
@@ -544,16 +553,22 @@ static bool notification_filter_owes_code(const struct urgency *news,
 static bool notification_filter_is_acute(const struct alert *alert, const struct urgency *news)
 {
 	const struct live_incident *incident = news->incident;
+	/* The last known level of a service says nothing about a cause that has come since. */
+	const enum severity severity =
+		news->floor.is_unseen ? incident->cause.severity : news->current.severity;
 	return alert->gone_ms < 0 && news->cause == &incident->cause && !incident->is_waiting &&
 	       incident->cause_gone_ms < 0 && !news->awaits_cleanup &&
-	       news->current.severity >= alert->message.severity;
+	       severity >= alert->message.severity;
 }
 
 static bool notification_filter_has_new_cause(const struct alert *alert, const struct urgency *news)
 {
+	/* A start or passing health checks are a fault's end, and no new cause. */
+	const bool is_fault =
+		notification_filter_is_acute(alert, news) && !news->incident->place.is_passing;
 	return alert->is_flapping && alert->has_returned &&
-	       notification_filter_is_acute(alert, news) &&
-	       !notification_filter_knows_cause(alert, news->incident);
+	       (is_fault || notification_filter_outlasts_cause(news)) &&
+	       !notification_filter_knows_cause(alert, news->cause);
 }
 
 /* Whether the wait for the cluster has given way to a step that the alert has not named. */
