@@ -177,7 +177,7 @@ void judge_seed(struct judge *j, struct judge_sum before, const struct judge_pol
 	const double most = before.all >= HIGH_USUAL_LEAST ? MOST_SHARE : HIGH_SHARE;
 	if (p->surge.least > 0 || judge_ratio(before) < most)
 		judge_learn(j, before);
-	if (!p->has_knocks || !p->surge.is_common || before.ms <= 0)
+	if (!p->has_knocks || before.ms <= 0)
 		return;
 	const double good = (double)(before.all - before.failed);
 	const double part = MIN(SEEDED_GOOD / MAX(good, 1), 1);
@@ -265,6 +265,18 @@ static double judge_clean_evidence(const struct judge *j, struct judge_sum befor
 	return (is_remnant ? 3 : 1) * judge_ratio(before) * (double)after.all;
 }
 
+/* The same beside usual errors, where no run is clean: that requests fit the usual share better than
+ * that of the alarm. */
+static double judge_return_evidence(const struct judge *j, struct judge_sum before,
+				    struct judge_sum after)
+{
+	const double usual = judge_ratio(j->usual);
+	if (usual < NOTICE_SHARE || j->usual.all < USUAL_LEAST || before.failed < 2 * QUICK_LEAST ||
+	    judge_ratio(before) <= usual || after.ms < SPARSE_MS)
+		return 0;
+	return judge_evidence(after, judge_ratio(before)) - judge_excess(after, usual);
+}
+
 static struct judge_change judge_find_change(const struct judge *j, bool is_rise)
 {
 	struct judge_change best = { 0 };
@@ -282,6 +294,8 @@ static struct judge_change judge_find_change(const struct judge *j, bool is_rise
 		}
 		if (judge_is_alarmed(j) && after.failed == 0)
 			evidence = MAX(evidence, judge_clean_evidence(j, before, after));
+		if (judge_is_alarmed(j) && !is_rise)
+			evidence = MAX(evidence, judge_return_evidence(j, before, after));
 		if (evidence > best.evidence)
 			best = (struct judge_change){ at, evidence };
 	}
@@ -299,6 +313,20 @@ static bool judge_is_escalation(const struct judge *j, struct judge_change rise)
 	       judge_range(j, rise.at, j->count).failed >= QUICK_LEAST;
 }
 
+/* Failures per ms. */
+static double judge_rate(struct judge_sum sum)
+{
+	return (double)sum.failed / (double)MAX(sum.ms, 1);
+}
+
+/* Whether a slice may have only the last seconds of the fault before it. A poll can cover much more
+ * time than that, as after lost access. */
+static bool judge_is_tail(const struct judge *j, size_t at)
+{
+	return j->slices[at].ms <= CRITICAL_MS ||
+	       (double)j->slices[at].failed <= judge_rate(judge_range(j, 0, at)) * CRITICAL_MS;
+}
+
 /* Begins a new segment after a significant fall, once that has lasted. */
 static void judge_follow_fall(struct judge *j, size_t at, const struct judge_policy *p)
 {
@@ -306,8 +334,7 @@ static void judge_follow_fall(struct judge *j, size_t at, const struct judge_pol
 	int64_t least_ms = PERIODIC_RECOVERY_MS;
 	if (p->pace == JUDGE_CONTINUOUS) {
 		least_ms = MIN(RECOVERY_MS + j->relapse_ms, RECOVERY_MOST_MS);
-		/* The poll in which a fault ends still has some of its failures. */
-		if (judge_is_alarmed(j) && j->slices[at].ms <= CRITICAL_MS &&
+		if (judge_is_alarmed(j) && judge_is_tail(j, at) &&
 		    judge_sustained(j->slices[at], &limits) >= SEVERITY_WARNING)
 			at++;
 	}
@@ -366,12 +393,6 @@ static bool judge_replaces_successes(const struct judge *j, struct judge_sum sum
 	const int part = needs_only_dip && sum.ms >= FLOOD_MS ? 5 : 2;
 	return expected >= ALARM_LEAST && part * missing > expected &&
 	       2 * judge_count_beyond_knocks(j, sum) >= missing;
-}
-
-/* Failures per ms. */
-static double judge_rate(struct judge_sum sum)
-{
-	return (double)sum.failed / (double)MAX(sum.ms, 1);
 }
 
 static double judge_knock_rate(const struct judge *j)
@@ -542,6 +563,24 @@ static bool judge_is_fading(const struct judge *j, const struct judge_limits *l)
 	return false;
 }
 
+/* Whether a young segment has a long lull, so that it may be only two bursts. */
+static bool judge_has_lull(const struct judge *j, const struct judge_limits *l)
+{
+	const struct judge_sum sum = judge_range(j, 0, j->count);
+	for (size_t from = 1; sum.ms < 2 * WARNING_MS && from < j->count; from++) {
+		for (size_t to = from + 1; to < j->count; to++) {
+			const struct judge_sum lull = judge_range(j, from, to);
+			const struct judge_sum rest = { sum.failed - lull.failed,
+							sum.all - lull.all, 0 };
+			if (lull.ms >= SPARSE_MS && judge_ratio(rest) > judge_ratio(lull) &&
+			    judge_sustained(lull, l) < SEVERITY_WARNING &&
+			    judge_difference(rest, lull) >= LIMIT_EVIDENCE)
+				return true;
+		}
+	}
+	return false;
+}
+
 /* Whether only the next requests can tell a fault from a robot's visit: a crawler's few errors beside
  * successes or, in a periodic check, a scan that may be the loss of a minor route. */
 static bool judge_may_be_robot(const struct judge *j, const struct judge_policy *p,
@@ -572,9 +611,10 @@ static enum severity judge_prove(const struct judge *j, const struct judge_polic
 	    (!resumes && judge_may_be_robot(j, p, l)))
 		return SEVERITY_OK;
 	const bool waits = p->pace == JUDGE_CONTINUOUS && !p->is_hanging;
-	const bool has_lasted =
-		!waits || (sum.ms >= WARNING_MS &&
-			   (share < MIN(l->rise, l->steady) || !judge_is_fading(j, l)));
+	const bool may_be_burst =
+		waits && share >= MIN(l->rise, l->steady) &&
+		(judge_is_fading(j, l) || (share < HIGH_SHARE && judge_has_lull(j, l)));
+	const bool has_lasted = !waits || (sum.ms >= WARNING_MS && !may_be_burst);
 	const bool is_final = p->pace == JUDGE_ONCE && judge_excess(sum, l->usual) >= ONCE_EVIDENCE;
 	const double needed = is_final || p->has_bad_server ? 0 : LIMIT_EVIDENCE;
 
@@ -692,6 +732,15 @@ static void judge_time_idle(struct judge *j, struct judge_sum increase,
 		j->idle_ms = j->idle_knocks = 0;
 }
 
+/* A scan must not pass for the usual knocks, or it would hide an outage for minutes afterward. */
+static double judge_count_knocks(const struct judge *j, struct judge_sum increase)
+{
+	const double usual = j->recent_failed / MAX(j->recent_ms, 1);
+	const bool is_scan = j->recent_ms > 0 && judge_segment(j).ms < FLOOD_MS &&
+			     judge_rate(increase) > MAX(KNOCK_RATE_MOST, FLOOD_TIMES * usual);
+	return is_scan ? usual * (double)increase.ms : (double)increase.failed;
+}
+
 void judge_add(struct judge *j, struct judge_sum increase, const struct judge_policy *p)
 {
 	judge_time_idle(j, increase, p);
@@ -737,7 +786,8 @@ void judge_add(struct judge *j, struct judge_sum increase, const struct judge_po
 		const double kept = RECENT_MS / (RECENT_MS + (double)increase.ms);
 		j->recent_good = j->recent_good * kept + (double)(increase.all - increase.failed);
 		if (p->has_knocks)
-			j->recent_failed = j->recent_failed * kept + (double)increase.failed;
+			j->recent_failed =
+				j->recent_failed * kept + judge_count_knocks(j, increase);
 		j->recent_ms = j->recent_ms * kept + (double)increase.ms;
 	}
 }
