@@ -286,6 +286,20 @@ static bool history_inherit_drain(struct history_row *row, const struct observat
 	return latest_ms > row->read_ms;
 }
 
+/* A server that a command puts back in one HAProxy is no longer meant to be out in the others. A
+ * new process may also have inherited its drain from data that was already out of date. */
+static void history_withdraw_lost_drains(const struct observation *o, const struct hap_row *server)
+{
+	for (size_t i = 0; i < o->history->instances.count; i++) {
+		const struct history_instance *other = o->history->instances.items[i];
+		char *key = history_row_key(other->name, server);
+		struct history_row *twin = keyed_find(&o->history->rows, key);
+		free(key);
+		if (twin != NULL)
+			twin->drain_lost_ms = -1;
+	}
+}
+
 /* Call it before the row takes the new state. */
 static void history_follow_drain(struct history_row *row, const struct observation *o,
 				 const struct cluster_proxy *server,
@@ -306,6 +320,7 @@ static void history_follow_drain(struct history_row *row, const struct observati
 		backend = c->proxies[c->services[server->service - 1].backend_row].row;
 	if (!takes_over && history_was_set_ready(row, server->row, backend, seen)) {
 		row->readied_ms = o->moment.now_ms;
+		history_withdraw_lost_drains(o, server->row);
 		return;
 	}
 	row->drain_lost_ms = o->moment.now_ms;

@@ -89,16 +89,28 @@ static bool claim_has_involved(const struct live_incident *incident, const struc
 	return false;
 }
 
+static bool claim_has_hit(const struct live_incident *incident, const char *service)
+{
+	for (size_t i = 0; i < live_incident_count_hit(incident); i++) {
+		if (same_text(live_incident_hit(incident, i), service))
+			return true;
+	}
+	return false;
+}
+
 /* Whether a thing needs the incident's place, or has failed because of it before. */
 static bool claim_reaches(const struct path *path, const struct live_incident *incident,
 			  const struct thing *at)
 {
 	unsigned tried = 0;
-	if (claim_has_touched(incident, at))
+	/* Failed requests cause nothing, so a service that is served again has left their incident. */
+	const bool has_left = at->kind == THING_BACKEND && incident->place.depth == DEPTH_CLIENTS &&
+			      incident->phase == LIVE_FAILING && !claim_has_hit(incident, at->name);
+	if (!has_left && claim_has_touched(incident, at))
 		return true;
 	if (at->kind != THING_BACKEND)
 		return false;
-	for (size_t i = 0; i < incident->toll_count; i++) {
+	for (size_t i = 0; !has_left && i < incident->toll_count; i++) {
 		if (same_text(incident->tolls[i].service, at->name))
 			return true;
 	}

@@ -54,9 +54,7 @@ static bool levels_is_by_pacemaker(const struct path *path, uint32_t service)
 	       path_find_on_chain(path, service, HOP_BACKEND) == PATH_NONE;
 }
 
-/* Pacemaker also shows a resource as stopped while it probes it, and clients do not notice a quick
- * move. So its status alone is no symptom during the seconds in which the rules wait for it. */
-static bool levels_is_unconfirmed(const struct problems *problems, uint32_t service)
+bool levels_is_unconfirmed(const struct problems *problems, uint32_t service)
 {
 	const struct path *path = problems->path;
 	const struct hop *hop = path_hop(path, service);
@@ -140,6 +138,16 @@ static void levels_raise(struct vec *levels, struct map *index, struct service_l
 		VEC_PUSH(levels, struct service_level, level);
 	else if (level.severity > items[at].severity)
 		items[at] = level;
+	else if (level.is_unseen) /* The end of another symptom will not show that it is over. */
+		items[at].is_by_pacemaker |= level.is_by_pacemaker;
+}
+
+/* An outage that is too new to raise a level is still no recovery, as between two failed starts. */
+static bool levels_is_still_down(const struct problems *problems, const struct service_level *level)
+{
+	const uint32_t service = path_service(problems->path, level->service);
+	return service != PATH_NONE && path_impact_is_outage(problems->path, service) &&
+	       levels_is_unconfirmed(problems, service);
 }
 
 /* For a level that is no longer observed: returns whether it still holds. */
@@ -159,16 +167,18 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 	/* A node that shuts down stops its resources, and then stops reporting on them. */
 	level->is_unseen = level->severity > SEVERITY_INFO && !level->is_moving &&
 			   levels_is_unseen(update->problems->path, level, has_successes);
-	if (level->is_unseen) {
+	if (level->is_unseen || (level->is_down && levels_is_still_down(update->problems, level))) {
 		level->better_ms = -1;
 		return true;
 	}
 	if (level->better_ms < 0 || level->better_ms > now_ms)
 		level->better_ms = now_ms;
 	const int64_t due_ms = level->better_ms + update->hold_ms;
-	level->is_in_doubt =
-		(signs->failed_ms > level->better_ms && signs->served_ms < level->better_ms) ||
-		keeps_waiting;
+	/* A new process takes its servers for up, and has no counts yet. */
+	const bool is_untried = signs->served_ms < signs->reloaded_ms &&
+				signs->read_ms - signs->reloaded_ms < update->hold_ms;
+	level->is_in_doubt = keeps_waiting || (signs->served_ms < level->better_ms &&
+					       (signs->failed_ms > level->better_ms || is_untried));
 	if (now_ms < due_ms)
 		return true;
 	const bool may_hang = is_blocked && now_ms - signs->served_ms > update->hold_ms;
@@ -177,9 +187,7 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 		return false;
 	const bool is_unread = now_ms - signs->read_ms > update->hold_ms;
 	level->is_in_doubt |= signs->is_waiting || signs->failed_ms >= due_ms || is_unread;
-	/* A new process takes its servers for up, and has no counts yet. */
-	if (signs->served_ms < signs->reloaded_ms &&
-	    signs->read_ms - signs->reloaded_ms < update->hold_ms)
+	if (is_untried)
 		return true;
 	/* A service that had clients gets a second hold in which to serve one. */
 	const bool had_clients = incident_is_within(update, signs->served_ms, HANG_DOUBT_MS);

@@ -28,3 +28,7 @@ struct incident_update;
 
 /* Sets the levels of `update->after`. */
 void levels_update(const struct incident_update *update);
+
+/* Pacemaker also shows a resource as stopped while it probes it, and clients do not notice a quick
+ * move. So its status alone is no symptom during the seconds in which the rules wait for it. */
+bool levels_is_unconfirmed(const struct problems *problems, uint32_t service);

@@ -149,6 +149,16 @@ static struct incident_draft *tolls_find_heir(const struct incident_update *upda
 	return NULL;
 }
 
+/* A notice can last forever, and must not keep an incident open. */
+static bool tolls_is_lasting_notice(const struct incident_update *update,
+				    const struct service_level *level)
+{
+	if (level->severity > SEVERITY_INFO || level->better_ms >= 0)
+		return false;
+	const uint32_t service = path_service(update->problems->path, level->service);
+	return service == PATH_NONE || !levels_is_unconfirmed(update->problems, service);
+}
+
 /* A level that nothing explains now stays with its incident, or else gets one of its own. */
 static void tolls_charge_rest(struct incident_update *update, struct map *charged)
 {
@@ -158,9 +168,7 @@ static void tolls_charge_rest(struct incident_update *update, struct map *charge
 		for (size_t k = 0; heir != NULL && k < live_incident_count_hit(it); k++) {
 			const struct service_level *level =
 				live_incidents_level(update->after, live_incident_hit(it, k));
-			/* A notice can last forever, and must not keep an incident open. */
-			if (level == NULL ||
-			    (level->severity == SEVERITY_INFO && level->better_ms < 0))
+			if (level == NULL || tolls_is_lasting_notice(update, level))
 				continue;
 			if (map_add(charged, level->service, 0))
 				tolls_charge(update, heir, level);

@@ -26,6 +26,10 @@
 /* Instances that a text names before it only counts. */
 #define INSTANCES_NAMED 3
 
+/* HAProxys that are lost at once have had their last polls within this time. If all are lost, one
+ * that was lost earlier stays outdated, or a fault that has long been over would return. */
+#define LOST_TOGETHER_MS 5000
+
 static const char *proxy_views_reason(struct rule_context *ctx, size_t row)
 {
 	const struct cluster_proxy *proxy = &ctx->cluster->proxies[row];
@@ -46,14 +50,30 @@ static struct sighting proxy_views_first_sighting(struct rule_context *ctx, cons
 	};
 }
 
+/* When an HAProxy was last read, or INT64_MAX if one still is. */
+static int64_t proxy_views_find_latest_ms(const struct snapshot *snapshot)
+{
+	int64_t latest_ms = 0;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->instance != NULL && sight_was_ever_seen(source))
+			latest_ms =
+				MAX(latest_ms, sight_is_lost(source) ? source->status.confirmed_ms
+								     : INT64_MAX);
+	}
+	return latest_ms;
+}
+
 void proxy_views_find_outdated(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
 	if (ctx->haproxy_now)
 		return;
+	const int64_t latest_ms = proxy_views_find_latest_ms(c->snapshot);
 	for (size_t i = 0; i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &c->snapshot->sources[i];
-		if (source->instance != NULL && sight_is_lost(source))
+		if (source->instance != NULL && sight_is_lost(source) &&
+		    source->status.confirmed_ms < latest_ms - LOST_TOGETHER_MS)
 			map_add(&ctx->haproxy.outdated, source->instance, i);
 	}
 	for (size_t i; slices_next(&ctx->slices, c->proxy_count, &i);) {
