@@ -177,7 +177,9 @@ void judge_seed(struct judge *j, struct judge_sum before, const struct judge_pol
 	const double most = before.all >= HIGH_USUAL_LEAST ? MOST_SHARE : HIGH_SHARE;
 	if (p->surge.least > 0 || judge_ratio(before) < most)
 		judge_learn(j, before);
-	if (!p->has_knocks || before.ms <= 0)
+	/* A check cannot correct the rate of another time of the day, so it avoids it if it can. */
+	if (!p->has_knocks || before.ms <= 0 ||
+	    (!p->surge.is_common && p->pace != JUDGE_CONTINUOUS))
 		return;
 	const double good = (double)(before.all - before.failed);
 	const double part = MIN(SEEDED_GOOD / MAX(good, 1), 1);
@@ -320,11 +322,12 @@ static double judge_rate(struct judge_sum sum)
 }
 
 /* Whether a slice may have only the last seconds of the fault before it. A poll can cover much more
- * time than that, as after lost access. */
-static bool judge_is_tail(const struct judge *j, size_t at)
+ * time than that, as after lost access. A surge has too high a limit for such a rest to keep it up. */
+static bool judge_is_tail(const struct judge *j, size_t at, const struct judge_policy *p)
 {
+	const double most = judge_rate(judge_range(j, 0, at)) * CRITICAL_MS;
 	return j->slices[at].ms <= CRITICAL_MS ||
-	       (double)j->slices[at].failed <= judge_rate(judge_range(j, 0, at)) * CRITICAL_MS;
+	       (p->surge.least == 0 && (double)j->slices[at].failed <= most);
 }
 
 /* Begins a new segment after a significant fall, once that has lasted. */
@@ -334,7 +337,7 @@ static void judge_follow_fall(struct judge *j, size_t at, const struct judge_pol
 	int64_t least_ms = PERIODIC_RECOVERY_MS;
 	if (p->pace == JUDGE_CONTINUOUS) {
 		least_ms = MIN(RECOVERY_MS + j->relapse_ms, RECOVERY_MOST_MS);
-		if (judge_is_alarmed(j) && judge_is_tail(j, at) &&
+		if (judge_is_alarmed(j) && judge_is_tail(j, at, p) &&
 		    judge_sustained(j->slices[at], &limits) >= SEVERITY_WARNING)
 			at++;
 	}
