@@ -99,7 +99,7 @@ class Stories(Case):
             self.assertEqual(play("--mixed", str(first), "10"), "0 of 10 stories failed\n")
 
     def test_the_usual_errors_do_not_prolong_an_outage(self):
-        self.assertRegex(play("--show", "--noise", "--mixed", "7003072"), r"(?s)156s CLIENTS.* 18\ds warning")
+        self.assertRegex(play("--show", "--noise", "--mixed", "7003072"), r"(?s)156s CLIENTS.* 17\ds ok")
 
     def test_failed_handshakes_are_an_outage_only_if_they_replace_the_clients(self):
         words = "--show", "--healthy", "--services=1", "--rate=10", "--interval=2", "--seconds=150", "--event=60-61:reload", "1"

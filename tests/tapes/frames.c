@@ -239,11 +239,11 @@ static bool frames_has_wordy_card(const struct frame *frame)
 	return false;
 }
 
-/* Whether a row that has just become healthy is now below one that is failing. */
+/* Whether a row that has just become healthy is now below one that is not. */
 static bool frames_gives_way(struct frame_row was, struct frame_row now, struct frame_row other)
 {
-	return !frames_looks_healthy(was) && frames_looks_healthy(now) && other.is_failing &&
-	       other.line < now.line;
+	return !frames_looks_healthy(was) && frames_looks_healthy(now) &&
+	       !frames_looks_healthy(other) && other.line < now.line;
 }
 
 /* Whether two services have traded places, although neither is worse and the causes are the same. */

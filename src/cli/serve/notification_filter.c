@@ -153,10 +153,12 @@ static const struct remedy_step *notification_filter_first_step(const struct pro
 	return p->steps.count == 0 ? NULL : &p->steps.items[0];
 }
 
-/* Whether it is for the cluster to act. A wait for health checks or a recovery can only pass. */
+/* Whether it is for the cluster to act on the cause that messages name. A wait for health checks or a
+ * recovery can only pass. */
 static bool notification_filter_is_wait(const struct urgency *news, const struct remedy_step *step)
 {
 	return step != NULL && step->kind == REMEDY_WAIT && !step->is_generic &&
+	       same_text(news->lead->subject, news->cause->subject) &&
 	       !news->incident->is_waiting && news->incident->place.depth >= DEPTH_FRONT;
 }
 

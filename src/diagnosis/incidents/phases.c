@@ -173,9 +173,12 @@ static bool phases_replaces_cause(const struct incident_update *update,
 	    fault_place_strength(&lead->place) > fault_place_strength(&it->place))
 		return true;
 	/* A milder cause must not show with the severity of the worse one. */
-	if (severity < it->cause.severity && phases_worst(draft) < it->severity)
+	if (severity < it->cause.severity && phases_worst(draft) < it->severity) {
+		const struct live_floor floor = live_incident_floor(update->after, it);
 		return it->better_ms >= 0 &&
+		       (floor.held <= severity || floor.current > SEVERITY_OK) &&
 		       !incident_is_within(update, it->better_ms, update->hold_ms);
+	}
 	const bool is_same = phases_is_cause(it, lead);
 	if (is_same && phases_is_recounting(update, lead->problem))
 		return false;

@@ -643,7 +643,8 @@ static enum severity judge_prove(const struct judge *j, const struct judge_polic
 	const bool has_risen = is_enough && share >= l->rise &&
 			       (is_final || judge_is_rise(j, judge_difference(j->usual, sum)));
 	const bool is_streak = share >= TOTAL_SHARE && sum.ms >= CRITICAL_MS;
-	if (is_known_high || ((is_high || has_risen) && (has_lasted || is_streak || resumes)))
+	if (is_known_high ||
+	    ((is_high || has_risen) && (has_lasted || is_streak || (resumes && !may_be_burst))))
 		return SEVERITY_WARNING;
 	if (p->is_unrouted || p->tolerated > 0 || share < NOTICE_SHARE ||
 	    (!has_lasted && l->usual < NOTICE_SHARE))
