@@ -63,6 +63,27 @@ RARE = {
     "a deploy seems to end by a reload": "--mixed 7008596",
     "a node is lost while an unrelated warning fades": "--mixed 7006201",
     "a new HAProxy finds a node's dead servers one by one": "--mixed 7007048",
+    "all HAProxys are lost, one of them during an earlier outage": "--mixed 7101945",
+    "a new HAProxy inherits a drain that has ended out of sight": "--mixed 7102083",
+    "a new process takes the servers of a quiet outage for up": "--mixed 7200618",
+    "a VIP stops in front of a backend that is down": "--mixed 7200661",
+    "a low share ends beside the usual errors": "--mixed 7200878",
+    "a slow poll has the last second of a fault": "--mixed 7202042",
+    "a new outage and a failed start are told one after the other": "--mixed 7201309",
+    "a cause recovers above a service that is down": "--mixed 7202268",
+    "a warning turns critical as the notifier looks": "--frontends 7050181",
+    "a fault ends out of sight, just after a reload": "--mixed 8000971",
+    "denials follow failed handshakes on a quiet service": "--mixed 8001809",
+    "HAProxy's alarm expires while Pacemaker and its VIP are out of sight": "--mixed 8003096",
+    "the health checks of a flapping backend pass again": "--mixed 8003312",
+    "two bursts are 24s apart": "--mixed 8005215",
+    "Pacemaker is back in sight before an HAProxy that was restarted": "--mixed 8005293",
+    "a share just above the usual errors ends": "--mixed 8005465",
+    "handshakes fail soon after a scan": "--mixed 8007893",
+    "a service that is served again loses servers during another's outage": "--mixed 8007960",
+    "a VIP is stopped between two failed starts": "--mixed 8010586",
+    "HAProxy restarts while a VIP cannot start": "--mixed 8012581",
+    "a burst follows an outage": "--mixed 8030810",
 }
 
 
@@ -156,6 +177,13 @@ class Stories(Case):
         timeline = play("--show", "355")
         self.assertRegex(timeline, "begin critical node-unclean")
         self.assertNotRegex(timeline, "worse .*was fenced")
+
+    def test_errors_that_begin_as_a_flapping_node_rejoins_are_told(self):
+        self.assertRegex(play("--show", "--mixed", "7200429"), r"21\ds NOTIFY +begin critical application-errors:web")
+
+    def test_a_holter_that_has_just_started_knows_how_many_successes_denials_replace(self):
+        twin = play("--show", "--mixed", "8001475").partition("a second holter")[2]
+        self.assertRegex(twin, r"\n (17\d|18[0-2])s critical web is failing")
 
     def test_alerts_survive_sigkill_and_a_new_route(self):
         for option in "--kill", "--reroute":
