@@ -84,6 +84,8 @@ RARE = {
     "a VIP is stopped between two failed starts": "--mixed 8010586",
     "HAProxy restarts while a VIP cannot start": "--mixed 8012581",
     "a burst follows an outage": "--mixed 8030810",
+    "a fault goes on for some seconds out of sight": "--mixed 8100806",
+    "a scan begins as handshakes succeed again": "--mixed 8102505",
 }
 
 

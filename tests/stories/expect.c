@@ -214,7 +214,7 @@ static void expect_recoveries(const struct trace *trace, const uint32_t *sight, 
 	const double usual = trace->story->services[service].usual_share;
 	const int served_least = expect_count_served(usual);
 	struct expect_run served = { 0 }, healthy = { 0 };
-	bool has_failed = false;
+	bool has_failed = false, fails_tls = false;
 	int proof = 0, since_s = 0; /* when it was last healthy */
 	for (int at_s = 0, waiting_s = 0; at_s < trace->length_s; at_s++) {
 		const struct truth *truth = trace_truth(trace, at_s, service);
@@ -232,7 +232,11 @@ static void expect_recoveries(const struct trace *trace, const uint32_t *sight, 
 			since_s = at_s;
 		expect_extend(&served, is_clear, truth->traffic.served,
 			      has_failed ? served_least : 0);
-		expect_extend(&healthy, is_clear, truth->traffic.served,
+		/* A scan that follows failed handshakes looks like their rest. */
+		fails_tls = truth->fails_tls || (fails_tls && healthy.proven_s <= recover_s);
+		const bool is_scanned =
+			fails_tls && story_has(trace->seconds[at_s].kinds, STORY_SCAN);
+		expect_extend(&healthy, is_clear && !is_scanned, truth->traffic.served,
 			      has_failed ? MAX(proof, served_least) : 0);
 		all[at_s].served |= (uint32_t)(served.proven_s > recover_s) << service;
 		all[at_s].healthy |= (uint32_t)(healthy.proven_s > recover_s) << service;

@@ -34,6 +34,10 @@
 #define SPARSE_MS   15000 /* for fewer than QUICK_LEAST failures */
 #define WARNING_MS  30000
 
+/* Two bursts have a lull between them, and are both over within this time. */
+#define LULL_MS   20000
+#define BURSTS_MS 45000
+
 #define CLEAN_LEAST          40
 #define RECOVERY_LEAST       4
 #define RECOVERY_MS          1500
@@ -273,8 +277,10 @@ static double judge_return_evidence(const struct judge *j, struct judge_sum befo
 				    struct judge_sum after)
 {
 	const double usual = judge_ratio(j->usual);
-	if (usual < NOTICE_SHARE || j->usual.all < USUAL_LEAST || before.failed < 2 * QUICK_LEAST ||
-	    judge_ratio(before) <= usual || after.ms < SPARSE_MS)
+	/* A few failures overstate their share, and rare errors leave clean runs that end it sooner. */
+	const bool is_quick = usual >= NOTICE_SHARE && before.failed >= 2 * QUICK_LEAST;
+	if (j->usual.all < USUAL_LEAST || judge_ratio(before) <= usual ||
+	    after.ms < (is_quick ? SPARSE_MS : BURSTS_MS))
 		return 0;
 	return judge_evidence(after, judge_ratio(before)) - judge_excess(after, usual);
 }
@@ -321,13 +327,11 @@ static double judge_rate(struct judge_sum sum)
 	return (double)sum.failed / (double)MAX(sum.ms, 1);
 }
 
-/* Whether a slice may have only the last seconds of the fault before it. A poll can cover much more
- * time than that, as after lost access. A surge has too high a limit for such a rest to keep it up. */
-static bool judge_is_tail(const struct judge *j, size_t at, const struct judge_policy *p)
+/* Whether a slice is a single poll. One can be long, as after lost access, but the latest ones have
+ * hardly been merged. A surge has too high a limit for the end of a fault to keep it up. */
+static bool judge_is_poll(const struct judge *j, size_t at, const struct judge_policy *p)
 {
-	const double most = judge_rate(judge_range(j, 0, at)) * CRITICAL_MS;
-	return j->slices[at].ms <= CRITICAL_MS ||
-	       (p->surge.least == 0 && (double)j->slices[at].failed <= most);
+	return j->slices[at].ms <= CRITICAL_MS || (p->surge.least == 0 && at + 3 >= j->count);
 }
 
 /* Begins a new segment after a significant fall, once that has lasted. */
@@ -337,7 +341,12 @@ static void judge_follow_fall(struct judge *j, size_t at, const struct judge_pol
 	int64_t least_ms = PERIODIC_RECOVERY_MS;
 	if (p->pace == JUDGE_CONTINUOUS) {
 		least_ms = MIN(RECOVERY_MS + j->relapse_ms, RECOVERY_MOST_MS);
-		if (judge_is_alarmed(j) && judge_is_tail(j, at, p) &&
+		/* By chance, the last poll before a gap can look like a part of the fall. */
+		if (judge_is_alarmed(j) && at + 1 < j->count && j->slices[at].ms <= CRITICAL_MS &&
+		    j->slices[at + 1].ms > SPARSE_MS && judge_is_poll(j, at + 1, p))
+			at++;
+		/* The poll in which a fault ends still has some of its failures. */
+		if (judge_is_alarmed(j) && judge_is_poll(j, at, p) &&
 		    judge_sustained(j->slices[at], &limits) >= SEVERITY_WARNING)
 			at++;
 	}
@@ -570,12 +579,12 @@ static bool judge_is_fading(const struct judge *j, const struct judge_limits *l)
 static bool judge_has_lull(const struct judge *j, const struct judge_limits *l)
 {
 	const struct judge_sum sum = judge_range(j, 0, j->count);
-	for (size_t from = 1; sum.ms < 2 * WARNING_MS && from < j->count; from++) {
+	for (size_t from = 1; sum.ms < BURSTS_MS && from < j->count; from++) {
 		for (size_t to = from + 1; to < j->count; to++) {
 			const struct judge_sum lull = judge_range(j, from, to);
 			const struct judge_sum rest = { sum.failed - lull.failed,
 							sum.all - lull.all, 0 };
-			if (lull.ms >= SPARSE_MS && judge_ratio(rest) > judge_ratio(lull) &&
+			if (lull.ms >= LULL_MS && judge_ratio(rest) > judge_ratio(lull) &&
 			    judge_sustained(lull, l) < SEVERITY_WARNING &&
 			    judge_difference(rest, lull) >= LIMIT_EVIDENCE)
 				return true;
