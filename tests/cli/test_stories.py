@@ -86,6 +86,8 @@ RARE = {
     "a burst follows an outage": "--mixed 8030810",
     "a fault goes on for some seconds out of sight": "--mixed 8100806",
     "a scan begins as handshakes succeed again": "--mixed 8102505",
+    "an earlier outage of an open incident is closed": "--mixed 8200592",
+    "chance errors precede a low share": "--mixed 8200888",
 }
 
 
@@ -186,6 +188,9 @@ class Stories(Case):
     def test_a_holter_that_has_just_started_knows_how_many_successes_denials_replace(self):
         twin = play("--show", "--mixed", "8001475").partition("a second holter")[2]
         self.assertRegex(twin, r"\n (17\d|18[0-2])s critical web is failing")
+
+    def test_the_cleanup_of_a_vip_does_not_explain_the_errors_of_another_service(self):
+        self.assertRegex(play("--show", "--mixed", "8200027"), r"\n 125s critical web is failing requests")
 
     def test_alerts_survive_sigkill_and_a_new_route(self):
         for option in "--kill", "--reroute":

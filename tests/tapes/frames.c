@@ -258,6 +258,8 @@ static bool frames_has_jumped(struct frames *frames, const struct frame *frame,
 		const struct live_incident *it = &all->items[i];
 		places +=
 			hash_text(hash_text(it->phase == LIVE_STANDING, it->id), it->place.at.name);
+		/* It begins anew when its earlier outage becomes an incident that has ended. */
+		places += (uint64_t)it->began_ms;
 	}
 	struct frame_row now[FRAMES_SERVICES_MOST];
 	struct frame_row *was = frames->rows;

@@ -136,6 +136,13 @@ static bool claim_is_observer(const struct cluster *c, const char *name)
 	return node != NULL && node->coro != NULL && node->coro == corosync_local_node(c->corosync);
 }
 
+/* Whether only the record of a failed action is left. */
+static bool claim_is_record(const struct live_incident *incident)
+{
+	return incident->phase != LIVE_FAILING && (incident->cause.id == PROBLEM_FAILED_ACTION ||
+						   incident->cause.id == PROBLEM_FAILED_ACTION_OLD);
+}
+
 /* What follows from a fault within seconds, also on other nodes. */
 static bool claim_spreads_to(const struct path *path, const struct live_incident *incident,
 			     const struct fault_place *other)
@@ -158,8 +165,11 @@ static bool claim_spreads_to(const struct path *path, const struct live_incident
 		return other->depth < DEPTH_HOST &&
 		       (!is_elsewhere || other->is_passing || other->depth == DEPTH_CLIENTS);
 	if (own->depth == DEPTH_FRONT) {
+		/* The cleanup of a failure that is over disturbs only what needs that resource. */
 		if (other->depth == DEPTH_CLIENTS)
-			return other->at.node == NULL;
+			return other->at.node == NULL &&
+			       (!claim_is_record(incident) ||
+				claim_reaches(path, incident, &other->at));
 		/* Pacemaker may restart all HAProxys, and they may be all that holter reads. */
 		if (other->depth == DEPTH_VIEW)
 			return path->cluster->under_way > 0 || other->at.kind == THING_CLUSTER ||

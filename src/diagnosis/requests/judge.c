@@ -39,6 +39,7 @@
 #define BURSTS_MS 45000
 
 #define CLEAN_LEAST          40
+#define RETURN_LEAST         500 /* the requests that show the usual share again */
 #define RECOVERY_LEAST       4
 #define RECOVERY_MS          1500
 #define RECOVERY_MOST_MS     8000 /* the hold of the service's level bridges the rest of a relapse */
@@ -271,18 +272,25 @@ static double judge_clean_evidence(const struct judge *j, struct judge_sum befor
 	return (is_remnant ? 3 : 1) * judge_ratio(before) * (double)after.all;
 }
 
-/* The same beside usual errors, where no run is clean: that requests fit the usual share better than
- * that of the alarm. */
-static double judge_return_evidence(const struct judge *j, struct judge_sum before,
-				    struct judge_sum after)
+/* The same beside usual errors, where no run is clean: that the requests from a slice on fit the usual
+ * share better than that of the alarm. */
+static double judge_return_evidence(const struct judge *j, size_t at)
 {
+	const struct judge_sum before = judge_range(j, 0, at);
+	const struct judge_sum after = judge_range(j, at, j->count);
 	const double usual = judge_ratio(j->usual);
-	/* A few failures overstate their share, and rare errors leave clean runs that end it sooner. */
-	const bool is_quick = usual >= NOTICE_SHARE && before.failed >= 2 * QUICK_LEAST;
-	if (j->usual.all < USUAL_LEAST || judge_ratio(before) <= usual ||
-	    after.ms < (is_quick ? SPARSE_MS : BURSTS_MS))
+	double share = judge_ratio(before);
+	if (j->usual.all < USUAL_LEAST || share <= usual || after.all < RETURN_LEAST ||
+	    after.ms < SPARSE_MS || before.failed < QUICK_LEAST)
 		return 0;
-	return judge_evidence(after, judge_ratio(before)) - judge_excess(after, usual);
+	/* The segment may have begun before the fault. Only a steep fall allows for that, since chance
+	 * gives any share a peak. */
+	for (size_t from = 1; from < at && 3 * judge_ratio(after) <= judge_ratio(before); from++) {
+		const struct judge_sum peak = judge_range(j, from, at);
+		if (peak.failed >= QUICK_LEAST + ALARM_LEAST)
+			share = MAX(share, judge_ratio(peak));
+	}
+	return judge_evidence(after, share) - judge_excess(after, usual);
 }
 
 static struct judge_change judge_find_change(const struct judge *j, bool is_rise)
@@ -303,7 +311,7 @@ static struct judge_change judge_find_change(const struct judge *j, bool is_rise
 		if (judge_is_alarmed(j) && after.failed == 0)
 			evidence = MAX(evidence, judge_clean_evidence(j, before, after));
 		if (judge_is_alarmed(j) && !is_rise)
-			evidence = MAX(evidence, judge_return_evidence(j, before, after));
+			evidence = MAX(evidence, judge_return_evidence(j, at));
 		if (evidence > best.evidence)
 			best = (struct judge_change){ at, evidence };
 	}
