@@ -64,6 +64,16 @@ struct palette_typed {
 
 /* Completion. */
 
+/* The rows of a large table that a word does not match. No longer word can, so that each further
+ * letter searches fewer rows. */
+struct palette_misses {
+	struct vec resources; /* bool */
+	struct vec proxies;
+	char line[PROMPT_SIZE]; /* that ends with the word */
+	const void *cluster;
+	uint64_t seq;
+};
+
 /* The best matches so far, the best first. */
 struct choice {
 	struct palette_word *words;
@@ -74,6 +84,7 @@ struct choice {
 	size_t room; /* for a word with its NUL, in the line */
 	const struct actor *actor; /* for the first word of a line: it has more commands */
 	bool first;
+	struct palette_misses *misses; /* or NULL */
 };
 
 /* Inserts a word among the best matches; the caller writes its note. NULL: it is none of them. */
@@ -195,6 +206,34 @@ static struct palette_word *palette_offer_match(struct choice *choice, const cha
 	return word;
 }
 
+/* Forgets the misses, unless the line only has more letters in its last word. */
+static void palette_update_misses(struct palette_misses *misses, const struct cluster *cluster,
+				  const char *line)
+{
+	const uint64_t seq = cluster == NULL ? 0 : cluster->snapshot->seq;
+	if (misses->cluster != cluster || misses->seq != seq ||
+	    !text_has_prefix(line, misses->line) ||
+	    strchr(line + strlen(misses->line), ' ') != NULL) {
+		vec_done(&misses->resources);
+		vec_done(&misses->proxies);
+	}
+	misses->cluster = cluster;
+	misses->seq = seq;
+	snprintf(misses->line, sizeof(misses->line), "%s", line);
+}
+
+/* A flag for each row of a table, or NULL if its misses are not kept. */
+static bool *palette_misses_of(struct palette_misses *misses, const struct table *table,
+			       size_t count)
+{
+	if (misses == NULL || (table != &resources_table && table != &proxies_table))
+		return NULL;
+	struct vec *flags = table == &resources_table ? &misses->resources : &misses->proxies;
+	while (flags->count < count)
+		VEC_PUSH(flags, bool, false);
+	return flags->items;
+}
+
 static void palette_offer_things(struct choice *choice, const struct world_cluster *wc,
 				 const struct table *table)
 {
@@ -208,7 +247,10 @@ static void palette_offer_things(struct choice *choice, const struct world_clust
 	const char *meant = table == &nodes_table && count > 0 && choice->typed[0] != '\0'
 				    ? lookup_node_name(wc->cluster, choice->typed)
 				    : NULL;
+	bool *misses = palette_misses_of(choice->misses, table, count);
 	for (size_t row = 0; row < count; row++) {
+		if (misses != NULL && misses[row])
+			continue;
 		const char *kind = table == &paths_table ? "service" : subject_word(table->kind);
 		const struct cluster_proxy *proxy = NULL;
 		if (table == &proxies_table) {
@@ -228,6 +270,8 @@ static void palette_offer_things(struct choice *choice, const struct world_clust
 			terms_of_proxy(wc->cluster, proxy, &visitor);
 		else if (palette_needs_terms(&match))
 			terms_of_row(table, wc, row, &visitor);
+		if (misses != NULL && palette_needs_terms(&match))
+			misses[row] = match.score == FUZZY_NONE;
 		struct palette_word *word = palette_offer_match(choice, thing, kind, &match);
 		if (word != NULL && choice->first && palette_is_command(choice->actor, thing))
 			snprintf(word->text, sizeof(word->text), "details %s", thing);
@@ -578,6 +622,7 @@ struct palette {
 	bool fresh;
 	bool is_file; /* a path is being typed */
 	bool files; /* Tab was pressed, so that its folder is read */
+	struct palette_misses misses;
 	const struct screen *screen;
 	char error[512]; /* why the line failed; until the next key */
 };
@@ -607,7 +652,7 @@ static void palette_offer_all(struct choice *choice, const struct palette *palet
 		palette_offer_first_words(choice, palette->screen, world);
 	else if (typed->verb != NULL && !is_job)
 		palette_offer_argument(choice, palette->screen, world, typed->argument);
-	else if (choice->count == 0 && (query.is_typing || is_job))
+	else if (choice->count == 0 && query.is_typing)
 		palette_offer_argument(choice, palette->screen, world, PALETTE_THING);
 	if (typed->first && choice->total > choice->scattered) {
 		choice->total -= choice->scattered;
@@ -631,7 +676,9 @@ static void palette_refresh(struct palette *palette, const struct world *world)
 				 .typed = palette->typed + typed.word,
 				 .room = PROMPT_SIZE - typed.word,
 				 .actor = palette->screen->actor,
-				 .first = typed.first };
+				 .first = typed.first,
+				 .misses = &palette->misses };
+	palette_update_misses(&palette->misses, cluster, palette->typed);
 	palette->is_file = typed.argument == PALETTE_FILE;
 	if (!palette->is_file)
 		palette_offer_all(&choice, palette, world, &typed);
@@ -895,10 +942,18 @@ static void palette_key(struct screen *screen, const struct world *world, void *
 	}
 }
 
+static void palette_done(void *state)
+{
+	struct palette *palette = state;
+	vec_done(&palette->misses.resources);
+	vec_done(&palette->misses.proxies);
+}
+
 static const struct layer_kind palette_kind = {
 	.state_size = sizeof(struct palette),
 	.draw = palette_draw,
 	.key = palette_key,
+	.done = palette_done,
 };
 
 void palette_open(struct screen *screen, const char *line)

@@ -51,7 +51,7 @@ class Own(Screen):
     def test_the_menu_and_the_help_have_it(self):
         terminal = self.open(self.configure(COMMAND))
         self.press(terminal, b"a", b"standby", b"look", b"own-tool --on={node}")
-        self.press(terminal, b"K", b"look for node n1", b"own-tool --on=n1")
+        self.preview(terminal, b"K", b"look for node n1", b"own-tool --on=n1")
         self.press(terminal, b"\r", b"canceled")
         self.press(terminal, b"?", b"Global keys")
         self.press(terminal, b"/custom commands\r", b"look: own-tool --on={node}")

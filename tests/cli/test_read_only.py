@@ -200,7 +200,7 @@ class ReadOnly(do_case.Do):
         terminal = self.open()
         for name in names:
             terminal.press(f":{name} n1\r".encode(), b"holter is in read-only mode")
-            terminal.press(b"\x1b", b"hat if")
+            terminal.press(b"\x1b", b"uit")
         self.assertEqual(terminal.quit(), 0)
         self.assert_only_read()
 
