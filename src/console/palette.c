@@ -52,6 +52,7 @@ enum {
 };
 
 #define PALETTE_WORDS_MAX 64
+#define SYNONYM_LEAST     3 /* letters that must be typed of one */
 
 /* The word that is being typed at the end of a line, for completion. */
 struct palette_typed {
@@ -389,11 +390,33 @@ static void palette_offer_clusters(struct choice *choice, const struct world *wo
 		palette_offer(choice, world->clusters[i].name, "cluster");
 }
 
+/* Enter on a synonym shows the command that it stands for, and does not run it yet. */
+static void palette_offer_synonym(struct choice *choice, const struct palette_verb *verb)
+{
+	const size_t typed = strlen(choice->typed);
+	for (const char *s = verb->synonyms; s != NULL && typed >= SYNONYM_LEAST;) {
+		const size_t len = strcspn(s, "|");
+		struct palette_word *word =
+			typed > len || strncmp(s, choice->typed, typed) != 0
+				? NULL
+				: palette_insert_match(choice, verb->name,
+						       typed == len ? SCORE_SYNONYM
+								    : SCORE_SYNONYM_PREFIX);
+		if (word != NULL) {
+			palette_write_note(word, verb->help);
+			word->needs_review = true;
+		}
+		s = s[len] == '\0' ? NULL : s + len + 1;
+	}
+}
+
 static void palette_offer_verbs(struct choice *choice, const struct palette_verb *verbs,
 				size_t count)
 {
-	for (size_t i = 0; i < count; i++)
+	for (size_t i = 0; i < count; i++) {
 		palette_offer(choice, verbs[i].name, verbs[i].help);
+		palette_offer_synonym(choice, &verbs[i]);
+	}
 }
 
 static void palette_offer_columns(struct choice *choice, const struct table_pane *pane)

@@ -340,6 +340,7 @@ static const struct palette_verb screen_verbs[] = {
 	  .arguments = { PALETTE_FILE },
 	  .help = "Save the status or incident for a ticket, as Markdown, .html or .txt: export "
 		  "[FILE]",
+	  .synonyms = "save|ticket|markdown|html|report|snapshot|share",
 	  .run = export_run },
 	{ .name = "export!",
 	  .arguments = { PALETTE_FILE },

@@ -78,6 +78,23 @@ static void two_keys_save_the_status_as_markdown(void **state)
 	assert_true(text_has_prefix(read_saved("*.md"), "# CRITICAL: ctl3 was lost"));
 }
 
+static void the_palette_finds_it_by_an_operators_words(void **state)
+{
+	static const char *const words[] = { "save", "export", "ticket", "markdown" };
+	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
+		shown_type_line(&shown, words[i]);
+		if (!shown_has(&shown, LINE_ANY, "Save the status or incident"))
+			fail_msg("not found by %s", words[i]);
+		shown_press(&shown, "Esc");
+	}
+	shown_run(&shown, "markdown");
+	assert_true(shown_has(&shown, LINE_LAST, ":export "));
+	assert_null(read_saved("*"));
+	shown_press(&shown, "Esc");
+	shown_run(&shown, "save a.md");
+	assert_non_null(read_saved("a.md"));
+}
+
 static void the_suffix_selects_the_format(void **state)
 {
 	static const char *const cases[][2] = { { "export a.HTML", "<!DOCTYPE html>" },
@@ -160,6 +177,7 @@ int main(void)
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 	static const struct CMUnitTest tests[] = {
 		TEST(two_keys_save_the_status_as_markdown),
+		TEST(the_palette_finds_it_by_an_operators_words),
 		TEST(the_suffix_selects_the_format),
 		TEST(a_file_is_overwritten_only_on_request),
 		TEST(an_error_is_shown_and_leaves_no_file),
