@@ -53,6 +53,7 @@ static const char style[] =
 	".whose{margin:.3rem 0 0}\n"
 	".what{margin:.2rem 0;font-size:1.1rem}\n"
 	".what strong{display:block;font-size:1.75rem;line-height:1.2}\n"
+	".what .dim{font-size:1.1rem;font-weight:400}\n"
 	".joint{display:none}\n"
 	".ok .what strong::first-letter,.info .what strong::first-letter{text-transform:uppercase}\n"
 	"dl{display:grid;grid-template-columns:max-content 1fr;gap:.3rem 1.25rem;margin:.6rem 0 0}\n"

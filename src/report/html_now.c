@@ -39,13 +39,12 @@ static void html_now_put_sentence(FILE *out, const struct html_links *links, con
 {
 	fputs("<p class=\"what\" role=\"heading\" aria-level=\"2\"><strong>", out);
 	html_linked(out, links, head);
-	fputs("</strong>", out);
 	if (rest[0] != '\0')
-		fputs("<span class=\"joint\">: </span> ", out);
+		fputs("</strong><span class=\"joint\">: </span> ", out);
 	html_linked(out, links, rest);
 	if (age[0] != '\0')
 		html_between(out, "<span class=\"dim\">", age, "</span>");
-	fputs("</p>\n", out);
+	fputs(rest[0] != '\0' ? "</p>\n" : "</strong></p>\n", out);
 }
 
 /* Begins the section with "✗ CRITICAL". */

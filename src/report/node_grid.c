@@ -18,6 +18,7 @@
 #define ROWS_MOST  24
 
 #define NAMED_MOST 6
+#define NAME_WIDTH 40 /* one long name must not squeeze the cells of all rows */
 
 struct node_grid {
 	const struct matrix *matrix;
@@ -78,10 +79,14 @@ static void node_grid_put_row(const struct node_grid *g, const struct matrix_row
 {
 	grid_row(grid, row->mark == MARK_OK ? MARK_NONE : row->mark);
 	const char *alias = node_grid_find_alias(g, row);
-	if (alias != NULL)
-		grid_putf(grid, "%s (%s)", row->name, alias);
+	char clean[1024];
+	char name[NAME_WIDTH * 8];
+	text_clean(alias != NULL ? row->name : matrix_short_name(row), clean, sizeof(clean));
+	text_shorten(clean, NAME_WIDTH, false, name, sizeof(name));
+	if (alias != NULL && text_width(name) + text_width(alias) <= NAME_WIDTH)
+		grid_putf(grid, "%s (%s)", name, alias);
 	else
-		grid_put(grid, matrix_short_name(row));
+		grid_put(grid, name);
 	grid_link_row(grid, node_grid_find_link(grid->links, row));
 	for (size_t i = 0; i < g->node_count; i++) {
 		const struct matrix_cell *cell = matrix_cell_at(g->matrix, row, g->nodes[i]);
