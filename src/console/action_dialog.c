@@ -220,8 +220,8 @@ static void action_dialog_arrange(struct act_dialog *d)
 		return;
 	}
 	bool possible = action_dialog_can_be_done(d);
-	/* Until it is confirmed, the title is a question. */
-	if (possible && !d->task->plan->supposed && d->task->stage != TASK_CHECKING)
+	/* Nothing has happened yet, so the title is a question. */
+	if (possible && !d->task->plan->supposed)
 		dialog->title = arena_printf(d->task->plan->arena, "%s?", dialog->title);
 	/* The preview decides what must be typed. Controls that came before it would change under the
 	 * operator's hands, and one that stayed after the confirmation would take a second Enter. */
