@@ -273,7 +273,7 @@ static void run_report_done(void *data)
 	run->options.done(run->options.user, &run->result);
 }
 
-static void run_end_written(struct action_run *run, const struct error *err)
+static enum note_outcome run_note_outcome(enum action_outcome outcome)
 {
 	static const enum note_outcome outcomes[] = {
 		[RUN_DONE] = NOTE_DONE,     [RUN_REFUSED] = NOTE_REFUSED,
@@ -281,11 +281,16 @@ static void run_end_written(struct action_run *run, const struct error *err)
 		[RUN_LATE] = NOTE_LATE,     [RUN_STOPPED] = NOTE_STOPPED,
 	};
 	_Static_assert(ARRAY_SIZE(outcomes) == RUN_OUTCOME_COUNT, "one for each outcome");
+	return outcomes[outcome];
+}
+
+static void run_end_written(struct action_run *run, const struct error *err)
+{
 	if (err != NULL)
 		run_report(run, "could not write the journal: %s", err->text);
 	timer_stop(&run->timer);
 	if (run->announcement != NULL)
-		announce_end(run->announcement, outcomes[run->result.outcome],
+		announce_end(run->announcement, run_note_outcome(run->result.outcome),
 			     clock_mono_ms() - run->begun_ms, run_report_done, run);
 	else
 		run_set_timer(run, 0, run_report_done);
@@ -293,15 +298,6 @@ static void run_end_written(struct action_run *run, const struct error *err)
 
 static void run_finish(struct action_run *run, enum action_outcome outcome, const char *text)
 {
-	static const char *const words[] = {
-		[RUN_DONE] = "done",
-		[RUN_REFUSED] = "refused",
-		[RUN_FAILED] = "failed",
-		[RUN_DIFFERENT] = "different",
-		[RUN_LATE] = "not as expected in time",
-		[RUN_STOPPED] = "stopped",
-	};
-	_Static_assert(ARRAY_SIZE(words) == RUN_OUTCOME_COUNT, "one word for each outcome");
 	struct error err;
 	if (run->ended)
 		return;
@@ -333,9 +329,9 @@ static void run_finish(struct action_run *run, enum action_outcome outcome, cons
 		stopgap_notes_save(run->stopgaps, run->step, outcome == RUN_DONE);
 	verify_free(run->verification);
 	run->verification = NULL;
-	const char *audit_text = text[0] == '\0'
-					 ? words[outcome]
-					 : arena_printf(run->arena, "%s: %s", words[outcome], text);
+	const char *word = action_note_audit_word(run_note_outcome(outcome));
+	const char *audit_text =
+		text[0] == '\0' ? word : arena_printf(run->arena, "%s: %s", word, text);
 	if (run->result.measured != NULL)
 		audit_text = arena_printf(run->arena, "%s%s%s", audit_text,
 					  text[0] == '\0' ? ": " : "; ", run->result.measured);
@@ -531,7 +527,8 @@ static bool run_start_step(struct action_run *run, const struct step *step, stru
 			run_miss_step(run, RUN_FAILED, err->text);
 		return step->go_on;
 	}
-	if (!run_audit(run, step_command_text(step, shown, sizeof(shown)), "begun", err))
+	if (!run_audit(run, step_command_text(step, shown, sizeof(shown)),
+		       action_note_audit_word(NOTE_OPEN), err))
 		return false;
 	bytes_reset(&run->answer);
 	run->request.cluster = engine_io_cluster(run->options.engine);
@@ -873,7 +870,7 @@ static void run_start(void *data)
 	struct error err;
 	if (run->options.refusal != NULL)
 		run_finish(run, RUN_REFUSED, run->options.refusal);
-	else if (run_audit(run, NULL, "begun", &err))
+	else if (run_audit(run, NULL, action_note_audit_word(NOTE_OPEN), &err))
 		run_write_journal(run, run_begin_entry, run_begin_written);
 	else
 		run_finish(run, RUN_REFUSED, err.text);

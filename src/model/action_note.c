@@ -37,9 +37,10 @@
 /* Stands in for a limit that a log has cut off. */
 #define USUAL_LIMIT_MS 60000
 
-#define X(id, word, words) { word, words },
+#define X(id, ...) { __VA_ARGS__ },
 static const struct {
 	const char *word;
+	const char *audit_word;
 	const char *words;
 } outcomes[] = { ACTION_NOTE_OUTCOMES(X) };
 #undef X
@@ -212,6 +213,22 @@ bool action_note_parse_end(const char *value, struct arena *arena, struct action
 		return true;
 	}
 	return false;
+}
+
+const char *action_note_audit_word(enum note_outcome outcome)
+{
+	return outcomes[outcome].audit_word;
+}
+
+enum note_outcome action_note_parse_audit(const char *value)
+{
+	const size_t len = strcspn(value, ":;");
+	enum note_outcome outcome = 0;
+	while (outcome < NOTE_OUTCOME_COUNT &&
+	       (strlen(outcomes[outcome].audit_word) != len ||
+		strncmp(value, outcomes[outcome].audit_word, len) != 0))
+		outcome++;
+	return outcome;
 }
 
 static int action_note_newest_first(const void *a, const void *b)

@@ -33,15 +33,15 @@ struct pacemaker;
 /* A line of a log has room for few names. */
 #define ACTION_NOTE_NAMED 2
 
-/* X(enumerator, word in the attribute, words for people) */
+/* X(enumerator, word in the attribute, in the audit log, words for people) */
 #define ACTION_NOTE_OUTCOMES(X) \
-	X(NOTE_OPEN, "", "no outcome recorded") \
-	X(NOTE_DONE, "done", "done") \
-	X(NOTE_REFUSED, "refused", "refused") \
-	X(NOTE_FAILED, "failed", "failed") \
-	X(NOTE_DIFFERENT, "different", "not as expected") \
-	X(NOTE_LATE, "late", "timed out") \
-	X(NOTE_STOPPED, "stopped", "stopped")
+	X(NOTE_OPEN, "", "begun", "no outcome recorded") \
+	X(NOTE_DONE, "done", "done", "done") \
+	X(NOTE_REFUSED, "refused", "refused", "refused") \
+	X(NOTE_FAILED, "failed", "failed", "failed") \
+	X(NOTE_DIFFERENT, "different", "different", "not as expected") \
+	X(NOTE_LATE, "late", "not as expected in time", "timed out") \
+	X(NOTE_STOPPED, "stopped", "stopped", "stopped")
 
 #define X(id, ...) id,
 enum note_outcome { ACTION_NOTE_OUTCOMES(X) NOTE_OUTCOME_COUNT };
@@ -93,6 +93,11 @@ bool action_note_parse_begin(const char *value, struct arena *arena, struct acti
 
 /* Sets the outcome, if the value is the end of this note. */
 bool action_note_parse_end(const char *value, struct arena *arena, struct action_note *note);
+
+/* The fixed start of `outcome` in the audit log, and the reverse: NOTE_OUTCOME_COUNT if it is
+ * unknown. Prose can follow it after ":" or ";". */
+const char *action_note_audit_word(enum note_outcome outcome);
+enum note_outcome action_note_parse_audit(const char *value);
 
 /* The last action of each login. `status` may be NULL. */
 struct action_notes action_note_list(const struct pacemaker *status, struct arena *arena);

@@ -125,6 +125,15 @@ static void an_outcome_has_the_measured_downtime(void **state)
 	arena_free(arena);
 }
 
+static void an_audit_outcome_is_read_by_its_fixed_start(void **state)
+{
+	for (enum note_outcome outcome = 0; outcome < NOTE_OUTCOME_COUNT; outcome++)
+		assert_int_equal(action_note_parse_audit(action_note_audit_word(outcome)), outcome);
+	assert_int_equal(action_note_parse_audit("done; not verified: lb"), NOTE_DONE);
+	assert_int_equal(action_note_parse_audit("failed: done"), NOTE_FAILED);
+	assert_int_equal(action_note_parse_audit("done for"), NOTE_OUTCOME_COUNT);
+}
+
 static void an_undo_has_no_nested_quotes(void **state)
 {
 	struct arena *arena = arena_new();
@@ -371,6 +380,7 @@ int main(void)
 		cmocka_unit_test(only_a_typed_verb_changes_its_tense),
 		cmocka_unit_test(an_undo_has_no_nested_quotes),
 		cmocka_unit_test(an_outcome_has_the_measured_downtime),
+		cmocka_unit_test(an_audit_outcome_is_read_by_its_fixed_start),
 		cmocka_unit_test(a_hostile_reason_stays_one_clean_field),
 		cmocka_unit_test(a_note_that_is_cut_off_has_only_whole_fields),
 		cmocka_unit_test(predicted_downtime_is_planned_until_it_overruns),

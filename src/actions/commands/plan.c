@@ -120,12 +120,12 @@ void plan_warn(struct plan *plan, const char *fmt, ...)
 void plan_summarize(struct plan *plan, enum action_verb verb, const char *fmt, ...)
 {
 	va_list args;
-	struct vec texts = { 0 };
+	char object[1024];
 	va_start(args, fmt);
-	add_text(plan, &texts, fmt, args);
+	vsnprintf(object, sizeof(object), fmt, args);
 	va_end(args);
-	plan->object = *(const char **)texts.items;
-	vec_done(&texts);
+	text_trim_partial(object);
+	plan->object = arena_strdup(plan->arena, object);
 	plan->verb = verb;
 	plan->summary = verb == ACTION_OTHER
 				? plan->object

@@ -15,6 +15,7 @@
 #include "base/secret.h"
 #include "base/text.h"
 #include "engine/engine.h"
+#include "model/action_note.h"
 #include "model/cluster.h"
 #include "model/logins.h"
 #include "model/snapshot.h"
@@ -67,7 +68,7 @@ static void stage_run_begin_program(struct job_run *run, const char *node)
 		.cluster = run->options.cluster,
 		.command = arena_printf(run->arena, "job %s: on %s", run->job->name, node),
 		.step = secret_mask_line(command, strlen(command), shown, sizeof(shown)),
-		.outcome = "begun",
+		.outcome = action_note_audit_word(NOTE_OPEN),
 	};
 	if (!audit_write(&record, clock_wall_ms(), &err) ||
 	    !job_program_ask(run->away, node, stage_program(run), stage_boot(run),

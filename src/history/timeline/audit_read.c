@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "history/timeline/log_line.h"
+#include "model/action_note.h"
 
 enum pair { USER = 0, CLUSTER, COMMAND, STEP, OUTCOME, PAIR_COUNT };
 static const char *const names[PAIR_COUNT] = {
@@ -71,7 +72,8 @@ static void audit_read_line(char *line, struct vec *actions)
 	int64_t at_ms;
 	if (!audit_read_record(line, values, &at_ms) || values[STEP] != NULL)
 		return;
-	if (strcmp(values[OUTCOME], "begun") != 0) {
+	const bool is_end = action_note_parse_audit(values[OUTCOME]) != NOTE_OPEN;
+	if (is_end) {
 		for (size_t i = actions->count; i-- > 0;) {
 			if (strcmp(items[i].user, values[USER]) != 0 ||
 			    strcmp(items[i].cluster, values[CLUSTER]) != 0 ||
@@ -84,7 +86,7 @@ static void audit_read_line(char *line, struct vec *actions)
 	}
 	VEC_ADD(actions, struct audit_action, .at_ms = at_ms, .user = values[USER],
 		.cluster = values[CLUSTER], .command = values[COMMAND],
-		.outcome = strcmp(values[OUTCOME], "begun") == 0 ? NULL : values[OUTCOME]);
+		.outcome = is_end ? values[OUTCOME] : NULL);
 }
 
 void audit_read(const char *text, size_t len, struct arena *arena, struct vec *actions)
@@ -129,7 +131,8 @@ static void audit_read_end(const char *const *values, struct vec *pending, struc
 	VEC_FOREACH (struct readying, item, pending) {
 		if (item->server == NULL || strcmp(item->command, values[COMMAND]) != 0)
 			continue;
-		map_set(servers, item->server, text_has_prefix(values[OUTCOME], "done"));
+		map_set(servers, item->server,
+			action_note_parse_audit(values[OUTCOME]) == NOTE_DONE);
 		item->server = NULL;
 	}
 }
@@ -150,7 +153,7 @@ void audit_read_readied(const char *text, size_t len, const char *cluster, int64
 			continue;
 		if (values[STEP] != NULL)
 			audit_read_states(values, arena, &pending, servers);
-		else if (strcmp(values[OUTCOME], "begun") != 0)
+		else if (action_note_parse_audit(values[OUTCOME]) != NOTE_OPEN)
 			audit_read_end(values, &pending, servers);
 	}
 	vec_done(&pending);
