@@ -145,6 +145,20 @@ static enum record_off recording_writer_classify_off(const struct fetch_status *
 						   : RECORD_OFF_PAGE_ELSEWHERE;
 }
 
+static void recording_writer_save_failure(struct keeper *keeper, struct record_time now,
+					  enum recording_form form,
+					  const struct snapshot_source *source)
+{
+	const struct fetch_status *status = &source->status;
+	char text[sizeof(status->reason) + 32];
+	const bool is_stopped =
+		(form == RECORDING_STATUS || form == RECORDING_CIB) && status->stopped_hosts > 0;
+	keeper_lost(keeper, now, form, source->name,
+		    is_stopped ? record_format_stopped(status->stopped_hosts, status->reason, text,
+						       sizeof(text))
+			       : status->reason);
+}
+
 static void recording_writer_save_status(struct keeper *keeper, enum recording_form form,
 					 const struct snapshot_source *source)
 {
@@ -161,7 +175,7 @@ static void recording_writer_save_status(struct keeper *keeper, enum recording_f
 	if (is_silent_haproxy && status->confirmed_ms != CLOCK_UNKNOWN)
 		keeper_late(keeper, now, form, source->name, fetch_age_ms(status, clock_wall_ms()));
 	else if (status->state == FETCH_FAILED)
-		keeper_lost(keeper, now, form, source->name, status->reason);
+		recording_writer_save_failure(keeper, now, form, source);
 	else if (status->state == FETCH_STALE)
 		keeper_lost(keeper, now, form, source->name, "its data is stale");
 	else if (status->state == FETCH_OK)

@@ -201,7 +201,7 @@ static void follower_fail(struct fetch_status *status, const char *reason)
 static void follower_take_loss(struct fetch_status *status, const char *lost)
 {
 	const enum record_off off = record_parse_off(lost);
-	follower_fail(status, lost + strlen(record_off_prefix(off)));
+	follower_fail(status, record_parse_stopped(lost + strlen(record_off_prefix(off))).reason);
 	if (off == RECORD_NOT_OFF)
 		return;
 	status->state = FETCH_OFF;

@@ -164,14 +164,16 @@ static struct stopped_hosts uptime_scan_parse_stopped(const struct uptime_scan *
 						      const struct problem *problem)
 {
 	const struct held_diagnosis *held = &scan->diagnosis;
-	struct stopped_hosts hosts = { 0 };
-	hosts.count = record_count_stopped(silence->reason, &hosts.may_be_more);
+	struct stopped_hosts hosts = { .count = silence->stopped_hosts,
+				       .may_be_more = silence->may_be_more_stopped };
 	hosts.at_once = hosts.count > 0;
 	if (!held->is_readable || scan->past->documents[held->document].at_ms < silence->from_ms)
 		return hosts;
 	if (problem == NULL)
 		return (struct stopped_hosts){ 0 };
-	hosts.count = record_count_stopped(text_or(problem->evidence, ""), &hosts.may_be_more);
+	const struct record_stopped old = record_parse_old_stopped(text_or(problem->evidence, ""));
+	hosts.count = old.count;
+	hosts.may_be_more = old.may_be_more;
 	/* The problem itself stands for the last host. */
 	hosts.count += hosts.count == 0 || hosts.may_be_more;
 	return hosts;

@@ -67,6 +67,8 @@ struct past_silence {
 	const char *reason; /* why it did not answer, or NULL */
 	bool is_off; /* an HAProxy that has not failed, but has no statistics any more */
 	bool is_harmless; /* then: it is retired or on standby, so nothing is missing */
+	size_t stopped_hosts; /* on which Pacemaker was not running … */
+	bool may_be_more_stopped; /* … at least */
 	bool is_late; /* it did not respond in time, and did not refuse */
 	int64_t late_ms; /* then: for how long before `from_ms`, if that is known; else 0 */
 };

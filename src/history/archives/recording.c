@@ -260,12 +260,11 @@ static void recording_mark_silent(struct voice *voice, int64_t at_ms, const char
  * one in which Pacemaker was not running. */
 static bool recording_may_hide_outage(const struct voice *voice)
 {
-	bool is_truncated;
 	if (voice->awaited)
 		return false;
 	if (text_has_prefix(voice->name, "haproxy"))
 		return true;
-	return voice->reason != NULL && record_count_stopped(voice->reason, &is_truncated) > 0;
+	return record_parse_stopped(voice->reason).count > 0;
 }
 
 /* Until a new recorder has heard from a source, the last document of the old one proves nothing. */

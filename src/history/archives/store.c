@@ -27,11 +27,14 @@ void store_add_document(struct past_list *list, const struct past_document *docu
 void store_add_silence(struct past_list *list, int64_t from_ms, int64_t to_ms, const char *source,
 		       const char *reason)
 {
+	const struct record_stopped stopped = record_parse_stopped(reason);
 	struct past_silence *silence = vec_push(&list->silences, sizeof(*silence));
 	*silence = (struct past_silence){ .from_ms = from_ms,
 					  .to_ms = to_ms,
 					  .source = arena_strdup(list->arena, source),
-					  .reason = arena_strdup(list->arena, reason) };
+					  .reason = arena_strdup(list->arena, stopped.reason),
+					  .stopped_hosts = stopped.count,
+					  .may_be_more_stopped = stopped.may_be_more };
 	const enum record_off off = record_parse_off(reason);
 	silence->is_off = off != RECORD_NOT_OFF;
 	silence->is_harmless = silence->is_off && off != RECORD_OFF_NO_STATS;

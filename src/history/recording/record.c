@@ -5,6 +5,7 @@
 
 #include <endian.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -168,17 +169,39 @@ size_t record_search(const unsigned char *data, size_t len, size_t from)
 	return found == NULL ? len : (size_t)(found - data);
 }
 
-/* crm_mon's CRM_EX_DISCONNECT. */
-#define LOST_STOPPED "exit status 102"
-#define LOST_LEN_MAX 511
+/* crm_mon's CRM_EX_DISCONNECT, as releases up to 1.0.0 have worded it. */
+#define OLD_STOPPED "exit status 102"
+#define OLD_LEN_MAX 511
 
-size_t record_count_stopped(const char *text, bool *is_truncated)
+#define STOPPED_END " stopped) "
+
+struct record_stopped record_parse_old_stopped(const char *text)
 {
-	size_t count = 0;
-	*is_truncated = strlen(text) >= LOST_LEN_MAX;
-	for (; (text = strstr(text, LOST_STOPPED)) != NULL; text++)
-		count++;
-	return count;
+	struct record_stopped stopped = { .reason = text,
+					  .may_be_more = strlen(text) >= OLD_LEN_MAX };
+	for (; (text = strstr(text, OLD_STOPPED)) != NULL; text++)
+		stopped.count++;
+	return stopped;
+}
+
+char *record_format_stopped(size_t count, const char *reason, char *out, size_t size)
+{
+	snprintf(out, size, "(%zu" STOPPED_END "%s", count, reason);
+	text_trim_partial(out);
+	return out;
+}
+
+struct record_stopped record_parse_stopped(const char *text)
+{
+	int64_t count;
+	if (text == NULL)
+		return (struct record_stopped){ 0 };
+	const size_t len = text[0] == '(' ? strspn(text + 1, "0123456789") : 0;
+	if (len == 0 || !text_has_prefix(text + 1 + len, STOPPED_END) ||
+	    !num_i64_bytes(text + 1, len, 0, INT32_MAX, &count))
+		return record_parse_old_stopped(text);
+	return (struct record_stopped){ .count = (size_t)count,
+					.reason = text + 1 + len + strlen(STOPPED_END) };
 }
 
 const char *record_off_prefix(enum record_off off)

@@ -142,9 +142,19 @@ const char *record_find_value(const char *about, const char *name);
 /* The first offset from `from` on at which a record may begin; `len` if there is none. */
 size_t record_search(const unsigned char *data, size_t len, size_t from);
 
-/* How many hosts had no Pacemaker running, by the text of its RECORD_LOST, which lists the response
- * of each. Sets whether that list was truncated. */
-size_t record_count_stopped(const char *text, bool *is_truncated);
+/* A RECORD_LOST of Pacemaker begins with the number of hosts on which it was not running, if any. */
+struct record_stopped {
+	size_t count;
+	bool may_be_more; /* an earlier release has truncated its list of the hosts' responses */
+	const char *reason; /* the rest of the text */
+};
+
+/* `text` may be NULL. */
+char *record_format_stopped(size_t count, const char *reason, char *out, size_t size);
+struct record_stopped record_parse_stopped(const char *text);
+
+/* Counts them in the prose of an earlier release. */
+struct record_stopped record_parse_old_stopped(const char *text);
 
 /* Whether the text of a RECORD_LOST says that the source did not respond in time. Sets for how long, or 0 if it does not say. */
 bool record_is_late(const char *text, int64_t *late_ms);
