@@ -387,7 +387,7 @@ static void trait_files_examine_one(struct trait_files *f, const struct trait_fi
 	f->reported++;
 	struct trait *trait = trait_target_add(
 		f->target, TRAIT_FILE, name,
-		arena_printf(f->arena, "%s:%s %04o",
+		arena_printf(f->arena, TRAIT_FILE_FORMAT,
 			     trait_target_name_id("/etc/passwd", info.st_uid, f->arena),
 			     trait_target_name_id("/etc/group", info.st_gid, f->arena),
 			     (unsigned)(info.st_mode & ALLPERMS)));

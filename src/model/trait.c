@@ -3,6 +3,9 @@
 
 #include "model/trait.h"
 
+#include <stdlib.h>
+#include <string.h>
+
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
@@ -111,4 +114,13 @@ const char *trait_describe_differences(const struct difference *items, size_t co
 		short_names_keep(text.data + observed);
 	}
 	return count == 0 ? NULL : arena_take(arena, &text);
+}
+
+int trait_file_mode(const struct trait *trait)
+{
+	const char *mode = strrchr(trait->value, ' ');
+	if (trait->kind != TRAIT_FILE || mode == NULL || strlen(++mode) != 4 ||
+	    strspn(mode, "01234567") != 4)
+		return -1;
+	return (int)strtol(mode, NULL, 8);
 }

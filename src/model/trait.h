@@ -40,6 +40,9 @@ extern const char *const trait_words[TRAIT_KIND_COUNT];
 #define TRAIT_MISSING "missing"
 #define TRAIT_HUNG    "not responding"
 
+/* The value of a TRAIT_FILE, with its user, group and mode. Every release sends and stores this. */
+#define TRAIT_FILE_FORMAT "%s:%s %04o"
+
 struct trait {
 	enum trait_kind kind;
 	const char *name; /* or "" */
@@ -47,6 +50,9 @@ struct trait {
 	const char *shape; /* what peers can share of a value with the host's address; or NULL */
 	int64_t modified_ms; /* of TRAIT_CONTENT, or a TRAIT_FILE's owner or mode; 0: unknown */
 };
+
+/* The mode of a TRAIT_FILE, or -1 if the file is missing or hung. */
+int trait_file_mode(const struct trait *trait);
 
 /* What could not be examined has no trait, and so makes no difference. */
 struct traits {

@@ -136,6 +136,8 @@ static void a_log_that_cannot_be_written_is_no_rotation(void **state)
 	const struct trait_daemon report = { .onset_ms = AGO(1) };
 	struct trait log = { TRAIT_FILE, "/a.log", "root:root 0400", NULL, 0 };
 	assert_true(effect_may_lock_out(&report, &log, 0));
+	log.value = "root:a 0b00";
+	assert_false(effect_may_lock_out(&report, &log, 0));
 	log.value = "root:adm 0640";
 	assert_false(effect_may_lock_out(&report, &log, 0));
 }

@@ -6,6 +6,7 @@
 #include <ctype.h>
 #include <string.h>
 #include <sys/param.h>
+#include <sys/stat.h>
 
 #include "base/text.h"
 
@@ -158,9 +159,9 @@ bool effect_precedes_fault(const struct trait_daemon *report, const struct trait
 
 bool effect_may_lock_out(const struct trait_daemon *report, const struct trait *log, int64_t lag_ms)
 {
-	/* No rotation leaves a log that its owner may not write. The value ends in the mode. */
-	const char *mode = strrchr(log->value, ' ');
-	if (mode != NULL && strlen(mode) == strlen(" 0644") && strchr("0145", mode[2]) != NULL)
+	/* No rotation leaves a log that its owner may not write. */
+	const int mode = trait_file_mode(log);
+	if (mode >= 0 && (mode & S_IWUSR) == 0)
 		return true;
 	/* A write since the change has erased its time. */
 	if (log->modified_ms == 0)
