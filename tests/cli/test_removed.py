@@ -162,6 +162,11 @@ class StoppedCluster(Recorded):
         for name in "shop", "app", "vip", "n2":
             self.assertEqual(self.figures(name), [200, 100, 0], name)
 
+    def test_the_number_of_stopped_hosts_needs_no_words(self):
+        self.record(status(0, RUNNING, ("n1", "app", "start", -50, 0)), cib(GROUP), (LOST, 100, PACEMAKER, "(2 stopped) not running"),
+                    (BACK, 200, PACEMAKER, ""), status(200, RUNNING, ("n1", "app", "start", 199, 0)))
+        self.assertEqual(self.figures("shop"), [200, 100, 0])
+
     def test_a_restart_within_seconds_is_an_outage(self):
         self.record(status(0, balanced("n1")), cib(*BALANCED), haproxy(0), shutting_down(balanced("n1"), 1, 2),
                     (LOST, 100, PACEMAKER, "n1: exit status 102; n2: exit status 102"), (BACK, 104, PACEMAKER, ""), status(104, balanced("n1")))
