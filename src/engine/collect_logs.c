@@ -16,6 +16,7 @@
 #include "base/clock.h"
 #include "base/find_text.h"
 #include "base/host.h"
+#include "base/io/host_access.h"
 #include "base/io/main_loop.h"
 #include "base/io/password_loan.h"
 #include "base/mem.h"
@@ -38,6 +39,7 @@
 #include "model/haproxy.h"
 #include "model/inventory/recall.h"
 #include "model/network/network.h"
+#include "model/saying.h"
 #include "model/snapshot.h"
 #include "model/units/services.h"
 
@@ -218,6 +220,9 @@ static const struct {
 /* The exit status of a shell, or of nice, for a program that is not installed. */
 #define EXIT_NOT_FOUND 127
 
+/* A note names so many hosts. */
+#define NAMED_MAX 5
+
 struct question {
 	struct gathering *run;
 	enum what what;
@@ -229,6 +234,8 @@ struct question {
 	bool is_usable;
 	bool is_expected; /* its host has reported the daemon that has this file */
 	bool lacks_program;
+	bool is_unreached; /* it could not be sent to its host */
+	bool was_denied; /* a file, for lack of rights */
 	char reason[384]; /* why the answer is missing or incomplete, or "" */
 };
 
@@ -324,6 +331,8 @@ static void collect_set_reason(struct question *question, const struct outcome *
 	const char *at = strstr(line, denied);
 	while (at != NULL && line + strcspn(line, "\n") < at)
 		line += strcspn(line, "\n") + 1;
+	question->was_denied = at != NULL;
+	question->is_unreached = question->host != NULL && outcome->transport == TRANSPORT_FAILED;
 	/* tar packs the readable files, which may be none. */
 	if (question->is_usable && at == NULL)
 		return;
@@ -672,6 +681,61 @@ static void collect_keep_files(struct question *question, struct gathered *gathe
 		error_set(err, "they are empty, or changed while they were read");
 }
 
+/* What keeps the login out of a question's host, if that is why it has failed. */
+static enum barrier collect_find_barrier(const struct question *question)
+{
+	const enum barrier barrier =
+		question->host == NULL ? BARRIER_NONE : host_access_barrier(question->host);
+	return question->reason[0] != '\0' && (barrier_is_ssh(barrier) || question->was_denied)
+		       ? barrier
+		       : BARRIER_NONE;
+}
+
+/* One note for all hosts and logs that are missing for the same lack of access. */
+static void collect_note_barrier(const struct gathering *run, enum barrier barrier,
+				 struct gathered *gathered)
+{
+	struct vec nodes = { 0 };
+	for (size_t i = 0; i < run->count; i++) {
+		const struct question *question = &run->questions[i];
+		if (collect_find_barrier(question) == barrier &&
+		    !text_is_among(nodes.items, nodes.count, question->node))
+			VEC_PUSH(&nodes, const char *, question->node);
+	}
+	const struct names names = { nodes.items, nodes.count };
+	if (names.count > 0)
+		past_gather_note(gathered,
+				 arena_printf(run->arena, "%s %s: %s; %s",
+					      barrier_is_ssh(barrier) ? "not logged in to"
+								      : "no root access to",
+					      saying_list(&names, NAMED_MAX, run->arena),
+					      barrier_cause(barrier), barrier_advice(barrier)));
+	vec_done(&nodes);
+}
+
+static bool collect_needs_note(const struct question *question)
+{
+	return question->reason[0] != '\0' && questions[question->what].label != NULL &&
+	       !collect_is_irrelevant(question) && collect_find_barrier(question) == BARRIER_NONE;
+}
+
+/* If a question has failed because its host ran nothing at all: the first one that shows it, whose
+ * note stands for the others. Otherwise NULL. */
+static const struct question *collect_find_first_unreached(const struct question *question)
+{
+	const struct question *first = NULL;
+	for (size_t i = 0; question->is_unreached && i < question->run->count; i++) {
+		const struct question *other = &question->run->questions[i];
+		if (!same_text(other->host, question->host))
+			continue;
+		if (other->is_usable)
+			return NULL;
+		if (first == NULL && other->is_unreached && collect_needs_note(other))
+			first = other;
+	}
+	return first;
+}
+
 static void collect_add_answer(struct question *question, struct gathered *gathered)
 {
 	struct error err = { "" };
@@ -684,10 +748,11 @@ static void collect_add_answer(struct question *question, struct gathered *gathe
 	if (err.text[0] != '\0')
 		snprintf(question->reason, sizeof(question->reason), "%.*s",
 			 (int)sizeof(question->reason) - 1, err.text);
-	if (question->reason[0] != '\0' && questions[question->what].label != NULL &&
-	    !collect_is_irrelevant(question)) {
+	const struct question *first = collect_find_first_unreached(question);
+	if (collect_needs_note(question) && (first == NULL || first == question)) {
 		char note[512];
-		snprintf(note, sizeof(note), "%s of %s: %s", questions[question->what].label,
+		snprintf(note, sizeof(note), "%s of %s: %s",
+			 first != NULL ? "all data" : questions[question->what].label,
 			 question->node, question->reason);
 		past_gather_note(gathered, note);
 	}
@@ -785,6 +850,8 @@ static void collect_add_table(struct table *table, struct gathered *gathered)
 static struct past *collect_end(struct gathering *run)
 {
 	struct gathered *gathered = past_gather();
+	for (enum barrier barrier = BARRIER_HOST_KEY; barrier < BARRIER_NOT_ROOT; barrier++)
+		collect_note_barrier(run, barrier, gathered);
 	for (size_t i = 0; i < run->count; i++) {
 		if (run->questions[i].what == JOURNAL)
 			collect_note_gaps(&run->questions[i], gathered);

@@ -58,7 +58,7 @@ class Identity(Do):
     def test_the_logs_of_another_cluster_are_left_out(self):
         self.put("bin/journalctl", SYSTEMCTL, 0o755)
         result = self.holter("prod1,n2,prod2", "events")
-        self.assertIn("journal of n2: host n2 is in cluster staging, not shop", result.stdout + result.stderr)
+        self.assertIn("all data of n2: host n2 is in cluster staging, not shop", result.stdout + result.stderr)
         self.assertEqual({line.split()[0] for line in self.get("ran").splitlines()}, {"prod1", "prod2"})
 
     def test_a_check_fails_over_only_within_the_cluster(self):

@@ -155,7 +155,16 @@ class History(sshd_case.SshdCase):
     def test_replay_says_why_it_cannot_read_them(self):
         done = cli_case.run("replay", *self.options("oper"))
         self.assertEqual(done.returncode, 1)
-        self.assertRegex(done.stderr, "no saved state was found on the nodes: scheduler inputs of one: .*denied")
+        self.assertRegex(done.stderr, "no saved state was found on the nodes: no root access to one.*: sudo needs a password; enter it")
+
+    def test_events_without_a_login_has_one_cause_and_one_fix(self):
+        for user, note in (("oper", "no root access to one.*: sudo needs a password; enter it"),
+                           ("unknown", "not logged in to one.*: the ssh login was denied; check"),
+                           ("nobody", "all data of one: .*This account is currently not available")):
+            done = cli_case.run("events", f"--host={user}@one", LONG_TIMEOUT)
+            missing = done.stdout.partition("Missing data:")[2].strip().split("\n\n")[0].splitlines()
+            self.assertEqual(len(missing), 1, done.stdout + done.stderr)
+            self.assertRegex(missing[0], note)
 
     def test_a_changed_password_is_tried_once(self):
         console = self.open_console("oper", asks=True)
