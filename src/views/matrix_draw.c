@@ -174,6 +174,11 @@ static void matrix_draw_cells(const struct matrix_canvas *canvas, const struct m
 						     : &canvas->matrix->columns[place->column];
 		const bool is_lost =
 			column != NULL && column->is_away && column->mark >= MARK_UNKNOWN;
+		const int gap = layout->row_step - 1;
+		if (is_lost && gap > 0)
+			matrix_draw_emphasize(canvas,
+					      (struct rect){ area.x, y - gap, area.width, gap },
+					      column->mark, column->is_stale);
 		if (line.cells[i] != NULL) {
 			matrix_draw_cell(canvas, line.cells[i], area, end - place->x);
 		} else if (is_lost) {

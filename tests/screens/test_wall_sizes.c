@@ -199,6 +199,87 @@ static void missing_data_never_looks_healthy(void **state)
 	}
 }
 
+static void the_band_is_filled_until_all_is_acknowledged(void **state)
+{
+	struct scene w;
+	bool rings;
+	scene_acknowledged(&w);
+	struct board *board = board_new(&options, 120, 40);
+	const struct surface *wall = board_draw(board, &w.world, 0, &rings);
+	assert_int_equal(wall->cells[3 * wall->width].role, ROLE_BANNER_WARNING);
+	assert_true(has(wall, "the rest is not acknowledged"));
+	for (size_t i = 0; i < w.wc.problems->count; i++)
+		history_acknowledge(w.history, problem_code_name(w.wc.problems->items[i].id), NULL,
+				    w.world.now_ms + 7200000, "anna", w.world.now_ms);
+	scene_judge(&w);
+	wall = board_draw(board, &w.world, 0, &rings);
+	assert_int_equal(wall->cells[3 * wall->width].role, ROLE_CRITICAL_TEXT);
+	assert_false(has(wall, "not acknowledged"));
+	board_free(board);
+	scene_done(&w);
+}
+
+static void one_lost_cluster_does_not_make_all_lost(void **state)
+{
+	struct scene lost, failing;
+	bool rings;
+	scene_lost(&lost);
+	scene_failing(&failing);
+	for (int both = 0; both < 2; both++) {
+		struct world_cluster clusters[] = { lost.wc, both ? lost.wc : failing.wc };
+		const struct world world = { .clusters = clusters,
+					     .count = ARRAY_SIZE(clusters),
+					     .now_ms = failing.world.now_ms };
+		struct board *board = board_new(&(struct board_options){ .page_ms = 0 }, 120, 40);
+		assert_true(has(board_draw(board, &world, 0, &rings),
+				both ? "LOST  2 clusters" : "CRITICAL  2 clusters"));
+		board_free(board);
+	}
+	scene_done(&lost);
+	scene_done(&failing);
+}
+
+/* Its rows are the status, the cause and the impact, with an empty line after each. */
+static void the_cause_has_the_largest_letters(void **state)
+{
+	static const int sizes[][2] = { { 120, 40 }, { 160, 50 }, { 200, 50 }, { 240, 67 } };
+	struct scene w;
+	bool rings;
+	scene_failing(&w);
+	for (size_t i = 0; i < ARRAY_SIZE(sizes); i++) {
+		struct board *board = board_new(&options, sizes[i][0], sizes[i][1]);
+		const struct surface *wall = board_draw(board, &w.world, 0, &rings);
+		int heights[4] = { 0 };
+		size_t row = 0;
+		for (int y = 0; y < wall->height && row < ARRAY_SIZE(heights); y++) {
+			bool is_large = false;
+			for (int x = 0; x < wall->width; x++)
+				is_large |= wall->cells[y * wall->width + x].code / 16 == 0x258;
+			heights[row] += is_large;
+			row += !is_large && heights[row] > 0;
+		}
+		assert_int_equal(row, 3);
+		assert_true(heights[1] >= heights[0] && heights[1] >= heights[2]);
+		board_free(board);
+	}
+	scene_done(&w);
+}
+
+static void a_problem_from_before_the_start_has_a_least_age(void **state)
+{
+	struct scene w;
+	bool rings;
+	scene_lab(&w, "no-quorum");
+	struct board *board = board_new(&options, 200, 50);
+	assert_false(has(board_draw(board, &w.world, 0, &rings), "for at least"));
+	w.world.now_ms += 180000;
+	for (size_t i = 0; i < w.snapshot->source_count; i++)
+		w.snapshot->sources[i].status.confirmed_ms = w.world.now_ms;
+	assert_true(has(board_draw(board, &w.world, 0, &rings), "for at least 3m"));
+	board_free(board);
+	scene_done(&w);
+}
+
 /* Each large word is whole: it is in the plain text, or one that only block letters have. */
 static void assert_whole_words(const char *large, const char *plain, struct arena *arena)
 {
@@ -337,6 +418,10 @@ int main(void)
 		cmocka_unit_test(the_help),
 		cmocka_unit_test(every_size_is_sound),
 		cmocka_unit_test(missing_data_never_looks_healthy),
+		cmocka_unit_test(the_band_is_filled_until_all_is_acknowledged),
+		cmocka_unit_test(one_lost_cluster_does_not_make_all_lost),
+		cmocka_unit_test(the_cause_has_the_largest_letters),
+		cmocka_unit_test(a_problem_from_before_the_start_has_a_least_age),
 		cmocka_unit_test(large_words_are_whole_and_apart_at_every_size),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

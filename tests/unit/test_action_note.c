@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/text.h"
 #include "console/wall/board.h"
+#include "console/wall/state.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/incidents/event_summaries.h"
 #include "helpers/rights/rights.h"
@@ -260,6 +261,7 @@ static void the_wall_shows_who_is_doing_what_until_it_overruns(void **state)
 	noted_begin(&n, NOTE_OPEN);
 	n.incident.id = "1";
 	n.incidents.references = 1;
+	n.incidents.service_count = 3;
 	n.items[0].said = (struct statement){ .name = "web", .verb = VERB_IS, .state = "down" };
 	n.incident.cause = n.items[0];
 	n.problems.verdict = SEVERITY_CRITICAL;
@@ -278,6 +280,9 @@ static void the_wall_shows_who_is_doing_what_until_it_overruns(void **state)
 		assert_non_null(strstr(dump.data,
 				       "oper is moving web to n2 (\"new disk\"): shop and wiki"));
 		assert_null(strstr(dump.data, "CRITICAL"));
+		assert_int_equal(wall->cells[3 * wall->width].role, ROLE_BANNER_WARNING);
+		assert_true(strstr(large, "2 SERVICES FAILING") != NULL ||
+			    strstr(large, "2 OF 3 SERVICES FAILING") != NULL);
 		world.now_ms = BEGUN + 25000;
 		large = big_words_read(board_draw(board, &world, 0, &rings), n.arena);
 		assert_null(strstr(large, "PLANNED"));
@@ -285,6 +290,26 @@ static void the_wall_shows_who_is_doing_what_until_it_overruns(void **state)
 		bytes_done(&dump);
 		board_free(board);
 	}
+	noted_end(&n);
+}
+
+static void a_note_calms_the_wall_only_about_what_it_explains(void **state)
+{
+	struct noted n;
+	noted_begin(&n, NOTE_OPEN);
+	for (size_t i = 0; i < n.wc.snapshot->source_count; i++)
+		n.built.snapshot->sources[i].status.confirmed_ms = BEGUN + 7000;
+	n.problems.verdict = n.incident.severity = SEVERITY_WARNING;
+	n.incident.down.count = 0;
+	struct wall_state wall = wall_state_of(&n.wc, BEGUN + 7000, n.arena);
+	assert_string_equal(wall.word, "PLANNED");
+	assert_int_equal(wall.mark, MARK_BUSY);
+	/* A warning from before the action. */
+	n.incident.began_ms = n.incident.outage_ms = BEGUN - 60000;
+	assert_true(noted_is_planned(&n, 7000));
+	wall = wall_state_of(&n.wc, BEGUN + 7000, n.arena);
+	assert_string_equal(wall.word, "WARNING");
+	assert_int_equal(wall.unhandled, MARK_WARNING);
 	noted_end(&n);
 }
 
@@ -386,6 +411,7 @@ int main(void)
 		cmocka_unit_test(predicted_downtime_is_planned_until_it_overruns),
 		cmocka_unit_test(a_page_shows_it_as_planned_until_it_overruns),
 		cmocka_unit_test(the_wall_shows_who_is_doing_what_until_it_overruns),
+		cmocka_unit_test(a_note_calms_the_wall_only_about_what_it_explains),
 		cmocka_unit_test(what_was_not_predicted_is_an_alarm),
 		cmocka_unit_test(an_action_that_has_ended_covers_only_a_recovery),
 		cmocka_unit_test(a_standby_is_the_operators_only_if_the_action_made_it),

@@ -10,7 +10,9 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "console/wall/board.h"
+#include "console/wall/cause_letters.h"
 #include "console/wall/tiles.h"
+#include "diagnosis/wording/item.h"
 #include "model/day.h"
 #include "model/live_incident.h"
 #include "report/tables/tile.h"
@@ -233,6 +235,27 @@ static void a_problem_of_a_backend_names_the_service(void **state)
 	built_done(&built);
 }
 
+static void an_outage_has_its_cause_in_block_letters_rather_than_its_backend(void **state)
+{
+	struct problem cause = { .id = PROBLEM_BACKEND_DOWN,
+				 .kind = PROBLEM_LOSS,
+				 .about = { .kind = THING_BACKEND, .proxy = "mysql" },
+				 .said = { .name = "Galera",
+					   .verb = VERB_IS,
+					   .state = "read-only",
+					   .place = "controller-0" } };
+	const struct problems problems = { .items = &cause, .count = 1 };
+	const struct item item = { .problems = &problems,
+				   .cause = &cause,
+				   .is_alone = true,
+				   .severity = SEVERITY_CRITICAL };
+	struct arena *arena = arena_new();
+	struct bigtext big;
+	assert_true(cause_letters_fit(&big, &item, 115, 7, false, arena));
+	assert_string_equal(big.text, "Galera read-only");
+	arena_free(arena);
+}
+
 static void a_tile_has_no_large_name_without_its_state(void **state)
 {
 	struct tile tiles[] = {
@@ -279,6 +302,7 @@ int main(void)
 		cmocka_unit_test(a_second_problem_is_on_the_same_page),
 		cmocka_unit_test(one_of_nine_clusters_has_its_cost_and_its_step),
 		cmocka_unit_test(a_problem_of_a_backend_names_the_service),
+		cmocka_unit_test(an_outage_has_its_cause_in_block_letters_rather_than_its_backend),
 		cmocka_unit_test(a_tile_has_no_large_name_without_its_state),
 		cmocka_unit_test(the_tile_of_a_service_says_why_it_has_a_notice),
 	};

@@ -31,8 +31,9 @@
 #define REST_NEEDED 14
 
 #define AIRY_FROM   36 /* lines of a wall with empty ones between the rows of its band */
+#define GAP_SHARE   30 /* of its height, for each of these gaps */
 #define PLAIN_LINES 3
-#define HOUR_MS     3600000
+#define HOUR_MS     (60 * CLOCK_MINUTE_MS)
 
 struct band {
 	struct wall_state state;
@@ -49,7 +50,7 @@ static const char *band_age(int64_t age_ms, struct arena *arena)
 	static const struct {
 		int64_t ms;
 		const char *name;
-	} units[] = { { CLOCK_DAY_MS, "DAYS" }, { HOUR_MS, "HOURS" }, { 60000, "MIN" } };
+	} units[] = { { CLOCK_DAY_MS, "DAYS" }, { HOUR_MS, "HOURS" }, { CLOCK_MINUTE_MS, "MIN" } };
 	if (age_ms < 0)
 		return NULL;
 	for (size_t i = 0; i < ARRAY_SIZE(units); i++) {
@@ -64,9 +65,10 @@ static const char *band_age(int64_t age_ms, struct arena *arena)
 /* Only what needs somebody's attention is filled. */
 static enum role band_role(const struct band *band, enum mark mark)
 {
-	if (band->state.is_acked || band->flash || mark < MARK_UNKNOWN)
+	const enum mark fill = MIN(mark, band->state.unhandled);
+	if (band->flash || fill < MARK_UNKNOWN)
 		return role_of_mark(mark == MARK_INFO ? MARK_OK : mark);
-	return mark == MARK_CRITICAL ? ROLE_BANNER_CRITICAL : ROLE_BANNER_WARNING;
+	return fill == MARK_CRITICAL ? ROLE_BANNER_CRITICAL : ROLE_BANNER_WARNING;
 }
 
 static bool band_fit_cause(struct bigtext *big, const struct wall_state *state,
@@ -135,8 +137,9 @@ static int band_draw_row(const struct bigtext_row *row, enum role role, struct s
 			 int y)
 {
 	/* Letters with an even number of half lines reach the bottom of their last line. */
-	const bool has_gap = surface->height >= AIRY_FROM || row->parts[0].halves % 2 == 0;
-	const struct rect rect = { 0, y, surface->width, row->parts[0].height + has_gap };
+	const int gap = surface->height >= AIRY_FROM ? surface->height / GAP_SHARE
+						     : row->parts[0].halves % 2 == 0;
+	const struct rect rect = { 0, y, surface->width, row->parts[0].height + gap };
 	surface_fill(surface, rect, role);
 	bigtext_draw_row(
 		row, surface,
@@ -201,7 +204,7 @@ static const char *band_aside(const struct wall_state *state, const struct pictu
 	if (state->lead.cause == NULL)
 		return NULL;
 	const char *least =
-		band_age(verdict_least_age(picture_cluster(picture), state->lead.cause, now_ms),
+		band_age(wall_state_least_age(picture_cluster(picture), &state->lead, now_ms),
 			 picture->arena);
 	return least == NULL ? NULL : arena_printf(picture->arena, ">%s", least);
 }
@@ -247,7 +250,27 @@ int band_draw(const struct picture *picture, bool flash, struct surface *surface
 			arena_printf(arena, "%s · %s", band.text,
 				     text_or(problem_card_known(&band.state.lead, now_ms, arena),
 					     "not acknowledged"));
+	if (band.state.is_acked && band.state.lead.is_acked && band.state.unhandled >= MARK_UNKNOWN)
+		band.text = arena_printf(arena, "%s · the rest is not acknowledged", band.text);
 	return band_finish(&band, picture, surface, y);
+}
+
+/* The word that the clusters with this mark share. One LOST among them does not make all lost. */
+static const char *band_word_of_all(const struct picture *picture, const enum mark *marks,
+				    enum mark mark)
+{
+	const struct world *world = picture->world;
+	const char *word = NULL;
+	for (size_t i = 0; i < world->count && (word == NULL || mark >= MARK_BUSY); i++) {
+		if (marks[i] != mark)
+			continue;
+		const char *own =
+			wall_state_of(&world->clusters[i], world->now_ms, picture->arena).word;
+		if (word != NULL && strcmp(word, own) != 0)
+			return mark == MARK_BUSY ? "PENDING" : verdict_word(mark_severity(mark));
+		word = own;
+	}
+	return text_or(word, "UNKNOWN");
 }
 
 int band_draw_of_all(const struct picture *picture, bool flash, struct surface *surface, int y)
@@ -255,15 +278,14 @@ int band_draw_of_all(const struct picture *picture, bool flash, struct surface *
 	const struct world *world = picture->world;
 	struct arena *arena = picture->arena;
 	size_t counts[MARK_COUNT] = { 0 };
-	const struct world_cluster *worst = NULL;
+	enum mark *marks = arena_array(arena, world->count, sizeof(*marks));
 	enum mark most = MARK_NONE;
 	for (size_t i = 0; i < world->count; i++) {
-		const enum mark mark = wall_state_mark(&world->clusters[i], world->now_ms, arena);
-		counts[mark]++;
-		worst = mark > most ? &world->clusters[i] : worst;
-		most = MAX(most, mark);
+		marks[i] = wall_state_mark(&world->clusters[i], world->now_ms, arena);
+		counts[marks[i]]++;
+		most = MAX(most, marks[i]);
 	}
-	const char *word = wall_state_of(worst, world->now_ms, arena).word;
+	const char *word = band_word_of_all(picture, marks, most);
 	struct bytes text = { 0 };
 	const char *separator = ": ";
 	bytes_printf(&text, "%zu clusters", world->count);
@@ -278,7 +300,7 @@ int band_draw_of_all(const struct picture *picture, bool flash, struct surface *
 	if (unchecked != NULL)
 		bytes_printf(&text, "; %s", unchecked);
 	const struct band band = {
-		.state = { .mark = most, .word = word, .plain = word },
+		.state = { .mark = most, .unhandled = most, .word = word, .plain = word },
 		.aside = most < MARK_UNKNOWN
 				 ? band_clock(picture)
 				 : arena_printf(arena, "%zu OF %zu", counts[most], world->count),

@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/same.h"
 #include "console/wall/impact_letters.h"
 #include "diagnosis/rules/problems.h"
 #include "diagnosis/wording/item_impact.h"
@@ -31,6 +32,18 @@ static const char *cause_letters_service(const struct problem *problem,
 	const char *more = others > 0 && is_backend ? arena_printf(arena, " +%zu", others) : "";
 	return arena_printf(arena, "%s%s %s", problem->about.proxy, more,
 			    cause_letters_state(problem));
+}
+
+/* "GALERA READ-ONLY"; NULL unless a backend's outage is traced to something behind it. */
+static const char *cause_letters_behind(const struct item *item, const struct statement *subject,
+					struct arena *arena)
+{
+	const char *backend = item->cause->about.proxy;
+	if (item->severity < SEVERITY_CRITICAL || backend == NULL || subject->name == NULL ||
+	    same_text(subject->name, backend) || subject->verb != VERB_IS ||
+	    subject->state == NULL || subject->all > 0 || subject->also.count > 0)
+		return NULL;
+	return arena_printf(arena, "%s %s", subject->name, subject->state);
 }
 
 /* "NODE3 LOST", "3 SERVICES DOWN"; NULL if the rule has no such form. */
@@ -62,6 +75,11 @@ bool cause_letters_fit(struct bigtext *big, const struct item *item, int width, 
 		       (rule != NULL && bigtext_squeeze(big, "RECOVERING", width, height, ascii));
 	}
 	const struct impact *impact = item_impact(item);
+	/* Smaller letters for the cause are worth more than larger ones for its effect. */
+	const char *const causes[] = { head, cause_letters_behind(item, &subject, arena) };
+	if (causes[1] != NULL &&
+	    bigtext_choose(big, causes, ARRAY_SIZE(causes), width, height, ascii))
+		return true;
 	const char *const named[] = {
 		head,
 		impact == NULL ? NULL : impact_letters_choose(impact, arena).cause,

@@ -59,15 +59,16 @@ static const char *front_count_failing(const struct item *item, struct arena *ar
 {
 	const struct live_incident *incident = item->incident;
 	const size_t count = live_incident_count_hit(incident);
+	const char *word = "FAILING";
 	for (size_t i = 0; i < count; i++) {
 		if (live_incidents_state(item->problems, THING_BACKEND,
 					 live_incident_hit(incident, i))
 			    ->outage == OUTAGE_RECOVERING)
-			return NULL;
+			word = "AFFECTED";
 	}
 	return count < 2 || live_incident_floor(item->problems->incidents, incident).is_unseen
 		       ? NULL
-		       : arena_printf(arena, "%zu SERVICES FAILING", count);
+		       : arena_printf(arena, "%zu SERVICES %s", count, word);
 }
 
 /* The headline's own count if it fits, so that the wall and the console have the same figure. */
@@ -106,14 +107,14 @@ static void front_take(struct rect *rect, int lines)
 static void front_draw_impact(const struct wall_state *state, const struct picture *picture,
 			      int spare, struct surface *surface, struct rect *rect)
 {
+	const struct item *item = state->planned != NULL ? &state->downtime : &state->lead;
 	struct bigtext big;
 	int most = MAX(surface->height / IMPACT_SHARE, bigtext_least_height(picture->ascii));
-	if (state->lead.cause == NULL || state->is_blind ||
-	    !cause_letters_fit(&big, &state->lead, rect->width, most, picture->ascii,
-			       picture->arena))
+	if (item->cause == NULL || state->is_blind ||
+	    !cause_letters_fit(&big, item, rect->width, most, picture->ascii, picture->arena))
 		return;
 	most = MIN(big.height, spare);
-	if (!front_fit_impact(&big, &state->lead, rect->width, most, picture))
+	if (!front_fit_impact(&big, item, rect->width, most, picture))
 		return;
 	bigtext_draw(&big, surface, *rect, rect->x, rect->y, ROLE_STRONG);
 	front_take(rect, big.height + (spare > big.height + 1 || big.halves % 2 == 0));

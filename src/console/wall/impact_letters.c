@@ -102,8 +102,8 @@ static const char *impact_letters_affected(const struct impact *impact, struct a
 	/* "All else" needs a first headline with the name of all that is lost. */
 	if (is_all && impact->is_named)
 		return "ALL ELSE UP";
-	return impact_letters_fit(impact->hit.items[0], " HIT", is_all ? WORD_MOST : BRIEF_MOST,
-				  "1 AFFECTED", arena);
+	return impact_letters_fit(impact->hit.items[0], " AFFECTED", BRIEF_MOST, "1 AFFECTED",
+				  arena);
 }
 
 static struct impact_letters impact_letters_up(const struct impact *impact)

@@ -66,7 +66,7 @@ static void wall_lines_add_statement(struct page *page, const struct wall_line *
 static const char *wall_lines_age(const struct item *item, const struct picture *picture)
 {
 	const int64_t now_ms = picture->world->now_ms;
-	const int64_t least_ms = verdict_least_age(picture_cluster(picture), item->cause, now_ms);
+	const int64_t least_ms = wall_state_least_age(picture_cluster(picture), item, now_ms);
 	return least_ms >= 0 ? arena_printf(picture->arena, "for at least %s", CLOCK_AGO(least_ms))
 			     : arena_strdup(picture->arena, AGE_WORDS(item->age, now_ms));
 }

@@ -9,19 +9,27 @@
 #include "model/action_note.h"
 #include "model/sight.h"
 #include "report/problems/planned.h"
+#include "report/tables/table.h"
 #include "report/tables/verdict.h"
 
 /* An acknowledged problem gives way to one that is as severe. */
 static void wall_state_choose_lead(struct wall_state *state, const struct world_cluster *wc)
 {
 	const enum severity worst = item_worst(wc->problems);
-	state->is_acked = true;
+	bool has_acked = false;
+	state->unhandled = MARK_NONE;
 	ITEM_FOREACH (item, wc->problems) {
-		if (!item.is_acked && item.severity == worst)
-			state->is_acked = false;
-		if (!item.is_acked && state->lead.is_acked && item.severity >= state->lead.severity)
+		if (item.is_acked) {
+			has_acked = has_acked || item.severity == worst;
+			continue;
+		}
+		state->unhandled = MAX(state->unhandled, mark_of_severity(item.severity));
+		if (state->lead.is_acked && item.severity >= state->lead.severity)
 			state->lead = item;
 	}
+	state->is_acked = has_acked && state->unhandled < state->mark;
+	if (!state->is_acked)
+		state->unhandled = state->mark;
 	state->since_ms = state->lead.age.since_ms;
 }
 
@@ -54,15 +62,51 @@ static void wall_state_add_loss(struct wall_state *state, enum mark lost)
 	if (lost == MARK_CRITICAL)
 		state->plain = state->word = "LOST";
 	if (is_calm || state->is_blind) {
-		state->mark = MAX(state->mark, lost);
+		state->unhandled = state->mark = MAX(state->mark, lost);
 		state->is_acked = false;
 	}
+}
+
+/* Whoever can set a node attribute can claim an action. So it changes the words, but the band stays
+ * filled for its downtime, and for all that it does not explain. `lost` is the mark of the loss. */
+static void wall_state_add_plan(struct wall_state *state, const struct action_note *note,
+				const struct world_cluster *wc, enum mark lost, int64_t now_ms)
+{
+	struct wall_state plan = { .word = PLANNED_STATE,
+				   .plain = PLANNED_STATE,
+				   .text = "",
+				   .planned = note,
+				   .since_ms = note->id };
+	bool has_effects = false;
+	if (state->lost != NULL && !planned_covers_sources(note, wc, now_ms)) {
+		plan.lost = state->lost;
+		plan.unhandled = lost;
+	}
+	ITEM_FOREACH (item, wc->problems) {
+		if (item.severity <= SEVERITY_INFO)
+			continue;
+		const bool is_covered = planned_covers(note, wc, &item);
+		const bool is_downtime =
+			is_covered &&
+			(item.severity == SEVERITY_CRITICAL ||
+			 (item.incident != NULL && live_incident_count_hit(item.incident) > 0));
+		has_effects = has_effects || is_covered;
+		if (is_downtime && plan.downtime.cause == NULL)
+			plan.downtime = item;
+		if (!item.is_acked && (is_downtime || !is_covered))
+			plan.unhandled = MAX(plan.unhandled,
+					     MIN(mark_of_severity(item.severity), MARK_WARNING));
+	}
+	plan.mark = MAX(plan.unhandled, MARK_BUSY);
+	if (has_effects || state->mark < MARK_UNKNOWN)
+		*state = plan;
 }
 
 struct wall_state wall_state_of(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)
 {
 	const struct verdict verdict = verdict_of(wc, arena);
 	struct wall_state state = { .mark = verdict.mark,
+				    .unhandled = verdict.mark,
 				    .word = verdict.word,
 				    .plain = verdict_state(&verdict, arena),
 				    .text = verdict.text,
@@ -76,19 +120,26 @@ struct wall_state wall_state_of(const struct world_cluster *wc, int64_t now_ms, 
 	const struct action_note *planned = planned_find(wc, now_ms, arena);
 	state.lost = verdict_lost_saying(wc, now_ms, arena, &lost);
 	state.is_blind = state.lost != NULL && wall_state_is_blind(wc, now_ms, &state.since_ms);
-	if (planned != NULL && !state.is_blind)
-		return (struct wall_state){
-			.mark = MARK_BUSY,
-			.word = PLANNED_STATE,
-			.plain = PLANNED_STATE,
-			.text = "",
-			.planned = planned,
-			.lost = planned_covers_sources(planned, wc, now_ms) ? NULL : state.lost,
-			.since_ms = planned->id,
-		};
 	if (state.lost != NULL)
 		wall_state_add_loss(&state, lost);
+	/* No acknowledgment is about data that has just stopped coming. */
+	if (state.lost != NULL && verdict_has_unexplained_loss(wc, now_ms))
+		state.unhandled = MAX(state.unhandled, lost);
+	/* The note is part of Pacemaker's status, and old along with it. */
+	if (planned != NULL && !state.is_blind && !layer_is_late(wc, LAYER_PACEMAKER, now_ms))
+		wall_state_add_plan(&state, planned, wc, lost, now_ms);
 	return state;
+}
+
+int64_t wall_state_least_age(const struct world_cluster *wc, const struct item *item,
+			     int64_t now_ms)
+{
+	const int64_t least_ms = verdict_least_age(wc, item->cause, now_ms);
+	if (least_ms >= 0 || item->age.since_ms != CLOCK_UNKNOWN || !item->is_current ||
+	    item->incident == NULL || !item->incident->is_from_start)
+		return least_ms;
+	const int64_t seen_ms = now_ms - item->incident->seen_ms;
+	return seen_ms >= CLOCK_MINUTE_MS ? seen_ms : -1;
 }
 
 /* False only if wall_state_of() would find it calm, and give it the verdict's mark. */

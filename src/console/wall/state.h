@@ -14,11 +14,13 @@ struct action_note;
 /* Texts live in the arena of the call. */
 struct wall_state {
 	enum mark mark;
+	enum mark unhandled; /* the worst that is not acknowledged, which fills the band */
 	const char *word; /* "CRITICAL", "PLANNED", "LOST" */
 	const char *plain; /* the same as the console has it: "CRITICAL risk, WARNING" */
 	const char *text; /* "2 critical, 1 warning" */
 	struct item lead; /* what the page is about; without a `cause` if that is no problem */
 	const struct action_note *planned; /* or NULL */
+	struct item downtime; /* that `planned` is causing; or without a `cause` */
 	const struct statement *lost; /* what holter cannot read; or NULL */
 	bool is_blind; /* no source is responding */
 	bool is_acked; /* all that is as severe as the status is acknowledged */
@@ -31,6 +33,10 @@ struct wall_state wall_state_of(const struct world_cluster *wc, int64_t now_ms,
 
 /* Its mark alone, which is cheap for a healthy cluster. */
 enum mark wall_state_mark(const struct world_cluster *wc, int64_t now_ms, struct arena *arena);
+
+/* A lower bound for the age of a problem whose start is unknown; or -1. */
+int64_t wall_state_least_age(const struct world_cluster *wc, const struct item *item,
+			     int64_t now_ms);
 
 /* Only the most urgent clusters are shown in turn. */
 enum wall_urgency {

@@ -400,8 +400,11 @@ struct tile tiles_cluster(const struct picture *picture, size_t cluster)
 		tile = (struct tile){ .name = tile.name,
 				      .text = action_note_deed(state.planned, picture->arena),
 				      .since_ms = state.since_ms };
-	else if (state.lost != NULL && state.lead.cause == NULL)
-		tile.text = sentence_head(state.lost, picture->arena);
+	else if (state.lost != NULL && (state.lead.cause == NULL || state.is_blind))
+		tile = (struct tile){ .name = tile.name,
+				      .text = sentence_whole(state.lost, picture->arena),
+				      .thought = sentence_head(state.lost, picture->arena),
+				      .since_ms = state.since_ms };
 	tile.mark = state.mark;
 	tile.word =
 		state.is_acked ? arena_printf(picture->arena, "%s (ack)", state.word) : state.word;
