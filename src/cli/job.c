@@ -581,6 +581,8 @@ static void job_print_answer(struct leading *l)
 			   result->reason);
 	for (size_t i = 0; i < sentences.count; i++)
 		job_printf("  %s", sentences.items[i]);
+	if (result->first != NULL)
+		job_printf("  Before you stop it, run: holter do %s %s", result->first, l->node);
 }
 
 /* Prints the answer that is ready, and continues with the next node. */

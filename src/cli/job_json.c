@@ -110,6 +110,7 @@ void job_write_answer(const char *node, const struct dry_run_result *result, FIL
 	emit_text(&e, "moves", result->moves);
 	emit_text(&e, "quorum", result->quorum);
 	emit_text(&e, "caveat", result->caveat);
+	emit_text(&e, "first", result->first);
 	emit_close(&e);
 }
 

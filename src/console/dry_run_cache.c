@@ -4,6 +4,7 @@
 #include "console/dry_run_cache.h"
 
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
@@ -15,16 +16,11 @@
 #include "model/sight.h"
 #include "model/tri.h"
 
-/* Between the starts of two previews, so that a changing cluster is not simulated in a loop. */
+/* Between the starts of two previews. It doubles for as long as the cluster keeps changing. */
 #define PAUSE_MS 2000
 
 /* Durations and time-based rules change without a change of the cluster's state. */
 #define REFRESH_MS 60000
-
-/* A preview parses the CIB in the event loop, and the CIB has a history for each resource on each
- * node. Beyond these sizes, that would delay keys, so it is left to an explicit command. */
-#define HISTORIES_MAX 4000
-#define PROXIES_MAX   5000
 
 struct dry_run_cache {
 	struct io *io;
@@ -35,10 +31,14 @@ struct dry_run_cache {
 	uint64_t inputs; /* identifies the snapshots that were checked */
 	struct arena *arena; /* of `checked` */
 	struct dry_run_result checked;
-	uint64_t state; /* of the cluster, for which both runs are */
+	uint64_t state; /* of the cluster */
 	struct dry_run *shown; /* is ready, or NULL */
+	uint64_t shown_state;
+	struct dry_run_result result; /* a copy of that of `shown` */
 	struct dry_run *next; /* or NULL */
+	uint64_t next_state;
 	int64_t started_ms; /* monotonic; CLOCK_UNKNOWN: never for this query */
+	int64_t pause_ms;
 };
 
 struct dry_run_cache *dry_run_cache_new(struct io *io, void (*changed)(void *user), void *user)
@@ -92,48 +92,49 @@ static uint64_t dry_run_cache_hash_state(const struct path *path, const struct s
 	return key;
 }
 
-static const char *dry_run_cache_too_large(const struct dry_run_query *query, struct arena *arena)
-{
-	static const char reason[] = "a cluster of this size is simulated only on request";
-	if (query->kind == DRY_RUN_STOP)
-		return arena_printf(arena, "%s; run holter job ok-to-stop", reason);
-	return arena_printf(arena, "%s; its action shows a preview", reason);
-}
-
 static void dry_run_cache_check(struct dry_run_cache *cache, const struct path *path,
 				const struct snapshot *newest)
 {
-	const struct cluster *cluster = path->cluster;
 	arena_free(cache->arena);
 	cache->arena = arena_new();
-	cache->checked = dry_run_check(&cache->query, newest, path, cache->arena);
-	if (!cache->checked.is_ready &&
-	    (cluster->resource_count * cluster->node_count > HISTORIES_MAX ||
-	     cluster->proxy_count > PROXIES_MAX))
+	if (dry_run_is_slow(path->cluster))
 		cache->checked = (struct dry_run_result){
 			.is_ready = true,
 			.is_ok = TRI_UNKNOWN,
-			.reason = dry_run_cache_too_large(&cache->query, cache->arena),
+			.reason = cache->query.kind == DRY_RUN_STOP
+					  ? "the cluster is too large to simulate here; run holter "
+					    "job ok-to-stop"
+					  : "the cluster is too large to simulate here; see the "
+					    "action's preview",
 		};
-	const uint64_t state = cache->checked.is_ready ? 0 : dry_run_cache_hash_state(path, newest);
-	if (state != cache->state)
+	else
+		cache->checked = dry_run_check(&cache->query, newest, path, cache->arena);
+	if (cache->checked.is_ready)
 		dry_run_cache_drop(cache);
-	cache->state = state;
+	else
+		cache->state = hash_mix(dry_run_cache_hash_state(path, newest),
+					dry_run_list_losses(path, cache->arena).count);
 }
 
+/* A change does not cancel a preview, or none might ever finish on a busy cluster. */
 static void dry_run_cache_advance(struct dry_run_cache *cache)
 {
 	const int64_t now_ms = clock_mono_ms();
-	const int64_t pause_ms = cache->shown == NULL ? PAUSE_MS : REFRESH_MS;
-	if (cache->next == NULL &&
-	    (cache->started_ms == CLOCK_UNKNOWN || now_ms - cache->started_ms >= pause_ms)) {
+	const int64_t age_ms =
+		cache->started_ms == CLOCK_UNKNOWN ? REFRESH_MS : now_ms - cache->started_ms;
+	const bool is_current = cache->shown != NULL && cache->shown_state == cache->state;
+	if (cache->next == NULL && age_ms >= (is_current ? REFRESH_MS : cache->pause_ms)) {
+		cache->pause_ms =
+			age_ms >= REFRESH_MS ? PAUSE_MS : MIN(2 * cache->pause_ms, REFRESH_MS / 2);
 		cache->started_ms = now_ms;
+		cache->next_state = cache->state;
 		cache->next = dry_run_start(cache->io, cache->engine, &cache->query, cache->changed,
 					    cache->user);
 	}
 	if (cache->next != NULL && dry_run_result(cache->next)->is_ready) {
 		dry_run_free(cache->shown);
 		cache->shown = cache->next;
+		cache->shown_state = cache->next_state;
 		cache->next = NULL;
 	}
 }
@@ -163,7 +164,11 @@ const struct dry_run_result *dry_run_cache_update(struct dry_run_cache *cache,
 	if (cache->checked.is_ready)
 		return &cache->checked;
 	dry_run_cache_advance(cache);
-	return cache->shown == NULL ? NULL : dry_run_result(cache->shown);
+	if (cache->shown == NULL)
+		return NULL;
+	cache->result = *dry_run_result(cache->shown);
+	cache->result.is_outdated = cache->shown_state != cache->state;
+	return &cache->result;
 }
 
 bool dry_run_cache_is_busy(const struct dry_run_cache *cache)

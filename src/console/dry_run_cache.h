@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Keeps the dry run that a details page shows, for as long as it is true of the cluster. */
+/* Keeps the dry run that a details page shows, and repeats it when the cluster changes. */
 
 #pragma once
 

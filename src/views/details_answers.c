@@ -55,22 +55,30 @@ void details_answer_dry_run(struct details *d, const char *label, enum dry_run_k
 		return;
 	}
 	const struct names sentences = dry_run_describe(result, d->arena);
-	const enum role role = result->severity == SEVERITY_CRITICAL ? ROLE_WARNING : ROLE_STRONG;
+	const bool is_calm = result->severity == SEVERITY_OK && result->caveat == NULL;
+	const char *verdict;
 	size_t at = 0;
 	if (result->is_ok == TRI_UNKNOWN)
-		details_rowf(d, label, ROLE_TEXT, "Unknown: %s.", result->reason);
+		verdict = arena_printf(d->arena, "Unknown: %s.", result->reason);
 	else if (result->is_ok == TRI_FALSE)
-		details_rowf(d, label, ROLE_WARNING, "%s: %s%s",
-			     kind == DRY_RUN_STOP ? "No" : "It cannot move", result->reason,
-			     kind == DRY_RUN_STOP ? "" : ".");
+		verdict = arena_printf(d->arena, "%s: %s.",
+				       kind == DRY_RUN_STOP ? "No" : "It cannot move",
+				       result->reason);
+	else if (kind != DRY_RUN_STOP)
+		verdict = sentences.items[at++];
+	else if (result->first == NULL)
+		verdict = is_calm ? "Yes." : "Yes, but check the impact.";
 	else
-		details_rowf(d, label, role, "%s%s",
-			     kind != DRY_RUN_STOP     ? ""
-			     : result->caveat == NULL ? "Yes. "
-						      : "Yes, as far as holter can see. ",
-			     sentences.items[at++]);
+		verdict = arena_printf(d->arena, "Yes, after :%s %s%s.", result->first, name,
+				       is_calm ? "" : ", but check the impact");
+	details_rowf(d, label,
+		     result->is_outdated                    ? ROLE_DIM
+		     : result->is_ok == TRI_UNKNOWN         ? ROLE_TEXT
+		     : result->is_ok == TRI_TRUE && is_calm ? ROLE_STRONG
+							    : ROLE_WARNING,
+		     "%s%s", verdict, result->is_outdated ? " (outdated; rechecking…)" : "");
 	for (; at < sentences.count; at++)
-		details_row(d, "", ROLE_TEXT, sentences.items[at]);
+		details_row(d, "", result->is_outdated ? ROLE_DIM : ROLE_TEXT, sentences.items[at]);
 }
 
 /* Where clients connect. */
@@ -200,11 +208,11 @@ static void details_answer_add_status(struct details *d, uint32_t service)
 		details_rowf(d, "status", ROLE_WARNING, "%s is %s%s, %s %s.", hop->name, state,
 			     servers, because, cause);
 	else if (hop->state >= HOP_DEGRADED)
-		details_rowf(d, "status", ROLE_WARNING, "%s is %s%s; no hop explains that.",
+		details_rowf(d, "status", ROLE_WARNING, "%s is %s%s; the cause is unknown.",
 			     hop->name, state, servers);
 	else if (status.outage >= OUTAGE_FAILING)
 		details_rowf(d, "status", ROLE_WARNING,
-			     "%s still counts as %s, but no hop has a fault now.", hop->name,
+			     "%s was %s; holter is confirming that it has recovered.", hop->name,
 			     state);
 	else if (cause != NULL)
 		details_rowf(d, "status", ROLE_TEXT, "%s is probably up%s, but %s.", hop->name,
@@ -281,7 +289,7 @@ static void details_answer_frontend(struct details *d, size_t index)
 		details_answer_add_status(d, service);
 	else
 		details_row(d, "status", ROLE_TEXT,
-			    "It is accepting connections, and leads to no known backend.");
+			    "It is accepting connections, but has no known backend.");
 }
 
 /* Why HAProxy sends a server no new clients; NULL if it does. */

@@ -64,10 +64,10 @@ void details_incident(struct details *d, const struct subject *subject)
 			       root->text);
 		details_link_row(d, &problems_table, incident->roots[i]);
 	}
-	details_incident_add_times(d, incident);
 	details_section(d, "Impact", "as seen by holter");
 	for (size_t i = 0; i < incident->toll_count; i++)
 		details_incident_add_toll(d, &incident->tolls[i]);
 	if (incident->toll_count == 0)
 		details_say(d, ROLE_DIM, "No service was seen to fail.");
+	details_incident_add_times(d, incident);
 }

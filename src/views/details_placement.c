@@ -46,7 +46,9 @@ static void details_placement_bar(struct details *d, struct candidates *all, con
 	};
 }
 
-static struct candidates details_placement_sort_nodes(struct details *d, size_t index)
+/* `skips_delays`: a node that only has to wait for fencing or unfencing is open. */
+static struct candidates details_placement_sort_nodes(struct details *d, size_t index,
+						      bool skips_delays)
 {
 	const struct cluster *cluster = d->cluster;
 	const size_t end = resource_end(cluster, index);
@@ -76,7 +78,9 @@ static struct candidates details_placement_sort_nodes(struct details *d, size_t 
 			continue;
 		}
 		const struct place reason = place_judge(cluster, index, n, PLACE_RUNNING);
-		if (reason.reason == PLACE_OPEN)
+		const bool is_delay =
+			reason.reason == PLACE_FENCING || reason.reason == PLACE_NOT_UNFENCED;
+		if (reason.reason == PLACE_OPEN || (skips_delays && is_delay))
 			open[all.open.count++] = node;
 		else if (reason.reason != PLACE_NO_HOST)
 			details_placement_bar(d, &all, node, &reason);
@@ -92,10 +96,9 @@ static const char *details_placement_barred(struct details *d, const struct cand
 static const char *details_placement_stopped(struct details *d, const struct candidates *all)
 {
 	if (all->open.count > 0)
-		return arena_printf(d->arena,
-				    "holter sees no reason, and %s could run it. Pacemaker may be "
-				    "about to start it; the scores are below.",
-				    saying_list(&all->open, NAMED, d->arena));
+		return arena_printf(
+			d->arena, "Unknown: holter found nothing that keeps it off %s; see Scores.",
+			saying_list(&all->open, NAMED, d->arena));
 	if (all->barred_count == 0)
 		return "No node can run this kind of resource.";
 	switch (all->is_unanimous ? all->first.reason : PLACE_OPEN) {
@@ -122,12 +125,13 @@ static struct preference details_placement_preference(const struct cluster *clus
 		const struct preference member = placement_preference(cluster, i, node);
 		sum.score += member.score - own.score;
 		sum.constraint = text_or(sum.constraint, member.constraint);
+		sum.uncounted = text_or(sum.uncounted, member.uncounted);
 	}
 	sum.score = MIN(sum.score, PCMK_INFINITY);
 	return sum;
 }
 
-/* The sum for the running members; -1 if a rule decides it. */
+/* The sum for the running members; negative if it is, or if a rule decides it. */
 static int64_t details_placement_stickiness(const struct cluster *cluster, size_t unit)
 {
 	const size_t end = resource_end(cluster, unit);
@@ -141,7 +145,7 @@ static int64_t details_placement_stickiness(const struct cluster *cluster, size_
 			return -1;
 		sum += pair == NULL ? 0 : value_score(pair->value);
 	}
-	return MIN(MAX(sum, 0), PCMK_INFINITY);
+	return MIN(sum, PCMK_INFINITY);
 }
 
 static const char *details_placement_prefers(struct details *d, const struct preference *preference,
@@ -152,6 +156,30 @@ static const char *details_placement_prefers(struct details *d, const struct pre
 			    details_score((int32_t)preference->score, score, sizeof(score)));
 }
 
+/* What the scheduler adds to location scores and stickiness, as a sentence; or NULL. `uncounted`
+ * is as in struct preference. */
+static const char *details_placement_other_factor(struct details *d, size_t unit,
+						  const char *uncounted)
+{
+	const char *colocation = placement_find_influence(d->cluster, unit);
+	const char *health = cib_value(&d->cluster->cib->properties, "node-health-strategy");
+	if (colocation != NULL || uncounted != NULL)
+		return arena_printf(d->arena, "%s %s affects its placement",
+				    colocation != NULL ? "Colocation" : "Constraint",
+				    text_or(colocation, uncounted));
+	for (size_t i = unit; i < resource_end(d->cluster, unit); i++) {
+		const struct cib_resource *r = d->cluster->resources[i].cib;
+		if (r == NULL || cib_pair_find(&r->meta, "container") != NULL ||
+		    cib_pair_find(&r->meta, "remote-node") != NULL)
+			return "A guest node or container affects its placement";
+	}
+	if (d->cluster->has_patterns)
+		return "A constraint with rsc-pattern may affect its placement";
+	return health != NULL && text_is_choice("progressive|custom", health)
+		       ? "Node health affects its placement"
+		       : NULL;
+}
+
 /* Why a primitive or group is on its node, and not on one of the open ones. */
 static const char *details_placement_choice(struct details *d, size_t unit,
 					    const struct candidates *all)
@@ -159,56 +187,90 @@ static const char *details_placement_choice(struct details *d, size_t unit,
 	const char *node = all->running.items[0];
 	const struct preference here = details_placement_preference(d->cluster, unit, node);
 	const int64_t stickiness = details_placement_stickiness(d->cluster, unit);
+	const char *uncounted = here.uncounted;
 	struct preference best = { .score = 0 };
 	const char *rival = NULL;
 	char score[32];
 	for (size_t i = 0; i < all->open.count; i++) {
 		const struct preference there =
 			details_placement_preference(d->cluster, unit, all->open.items[i]);
+		uncounted = text_or(uncounted, there.uncounted);
 		if (there.score > best.score) {
 			best = there;
 			rival = all->open.items[i];
 		}
 	}
-	details_score((int32_t)stickiness, score, sizeof(score));
+	const char *other = details_placement_other_factor(d, unit, uncounted);
+	if (other == NULL && stickiness < 0)
+		other = "Its stickiness is negative or set by a rule";
 	if (here.score > best.score)
-		return arena_printf(d->arena, "Constraint %s.",
-				    details_placement_prefers(d, &here, node));
-	if (best.score > here.score && here.score + stickiness >= best.score)
+		return arena_printf(
+			d->arena, "Constraint %s.%s", details_placement_prefers(d, &here, node),
+			other == NULL ? "" : arena_printf(d->arena, " %s; see Scores.", other));
+	if (other != NULL)
+		return arena_printf(d->arena, "%s; see Scores.", other);
+	details_score((int32_t)stickiness, score, sizeof(score));
+	if (best.score > here.score + stickiness)
+		return arena_printf(d->arena, "Unknown, since constraint %s; see Scores.",
+				    details_placement_prefers(d, &best, rival));
+	if (best.score > here.score)
 		return arena_printf(d->arena,
 				    "Stickiness (%s) keeps it on %s, although constraint %s.",
 				    score, node, details_placement_prefers(d, &best, rival));
-	if (best.score > here.score)
-		return arena_printf(d->arena, "Unknown, since constraint %s; the scores are below.",
-				    details_placement_prefers(d, &best, rival));
-	if (stickiness < 0)
-		return "A rule sets its stickiness; the scores are below.";
 	if (stickiness > 0)
 		return arena_printf(d->arena, "Stickiness (%s) keeps it on %s.", score, node);
-	if (d->cluster->has_patterns)
-		return "It has no stickiness, and a constraint with rsc-pattern may apply; the "
-		       "scores are below.";
-	return "It has no stickiness and no preferred node, so Pacemaker decides by colocations "
-	       "and load.";
+	return arena_printf(
+		d->arena,
+		"It has no stickiness, and %s ties with %s, so Pacemaker decides by load.", node,
+		text_or(rival, all->open.items[0]));
 }
 
-static void details_placement_add_single(struct details *d, size_t unit, const char *label,
-					 const struct candidates *all)
+/* Why Pacemaker takes a resource off the node that it runs on; NULL if it can stay. */
+static const char *details_placement_eviction(struct details *d, size_t unit, const char *node)
 {
-	if (all->open.count == 0 && all->partner != NULL)
-		details_rowf(d, label, ROLE_TEXT, "It must run with %s, which is on %s.",
-			     all->partner, all->running.items[0]);
-	else if (all->open.count == 0 && all->barred_count == 0)
-		details_row(d, label, ROLE_TEXT, "There is no other node for it.");
-	else if (all->open.count == 0)
-		details_rowf(d, label, ROLE_TEXT, "No other node can run it: %s.",
-			     details_placement_barred(d, all));
-	else if (d->cluster->cib == NULL)
-		details_row(d, label, ROLE_TEXT, "Unknown: the CIB is unavailable.");
-	else
-		details_rowf(d, label, ROLE_TEXT, "%s %s could also run it.",
-			     details_placement_choice(d, unit, all),
-			     saying_list(&all->open, NAMED, d->arena));
+	char words[SCRATCH_SIZE];
+	const size_t n = map_get(&d->cluster->names, node);
+	const struct place place = place_judge(d->cluster, unit, n, PLACE_RUNNING);
+	switch (place.reason) {
+	case PLACE_TARGET_ROLE:
+		return "It is still running, but is disabled (target-role=Stopped).";
+	case PLACE_STOP_ALL:
+	case PLACE_NO_TICKET:
+	case PLACE_BANNED:
+	case PLACE_NOT_LET:
+	case PLACE_FAILED:
+	case PLACE_APART:
+	case PLACE_FOLLOWS:
+	case PLACE_SHUTDOWN:
+	case PLACE_STANDBY:
+	case PLACE_STANDBY_ON_FAIL:
+	case PLACE_UNHEALTHY:
+		return arena_printf(d->arena, "It is still running here, although %s %s.", node,
+				    placement_describe(&place, words, sizeof(words)));
+	default: return NULL;
+	}
+}
+
+static const char *details_placement_single(struct details *d, size_t unit,
+					    const struct candidates *all)
+{
+	const char *node = all->running.items[0];
+	const char *eviction = details_placement_eviction(d, unit, node);
+	if (eviction != NULL)
+		return eviction;
+	if (all->open.count > 0)
+		return d->cluster->cib == NULL ? "Unknown: the CIB is unavailable."
+					       : details_placement_choice(d, unit, all);
+	if (all->barred_count == 0)
+		return "There is no other node for it.";
+	if (all->partner == NULL)
+		return arena_printf(d->arena, "No other node can run it: %s.",
+				    details_placement_barred(d, all));
+	const size_t partner = cluster_resource_first(d->cluster, all->partner);
+	return arena_printf(
+		d->arena, "It must run with %s, which is %son %s.", all->partner,
+		placement_role(d->cluster, partner, node) == PCMK_ROLE_PROMOTED ? "promoted " : "",
+		node);
 }
 
 static void details_placement_add_clone(struct details *d, size_t unit,
@@ -221,12 +283,13 @@ static void details_placement_add_clone(struct details *d, size_t unit,
 		details_rowf(d, "why here", ROLE_TEXT, "It runs on every node that can run it: %s.",
 			     nodes);
 	else if (sum.stopped == 0)
-		details_rowf(d, "why here", ROLE_TEXT,
-			     "It runs on %s, and has no instance left for %s.", nodes,
-			     saying_list(&all->open, NAMED, d->arena));
+		details_rowf(
+			d, "why here", ROLE_TEXT,
+			"It has fewer instances than eligible nodes, and runs on %s; see Scores.",
+			nodes);
 	else
 		details_rowf(d, "why here", ROLE_TEXT,
-			     "It runs on %s. holter sees no reason against %s.", nodes,
+			     "It runs on %s. holter found nothing that keeps it off %s.", nodes,
 			     saying_list(&all->open, NAMED, d->arena));
 	if (all->barred_count > 0)
 		details_rowf(d, "", ROLE_TEXT, "%s.", details_placement_barred(d, all));
@@ -314,7 +377,7 @@ static bool details_placement_add_inactive(struct details *d, size_t index, size
 	} else if (sum.stopped == sum.leaves) {
 		const bool is_cloned = cluster->resources[unit].pcmk->kind > PCMK_GROUP;
 		const struct candidates all =
-			details_placement_sort_nodes(d, is_cloned ? unit : index);
+			details_placement_sort_nodes(d, is_cloned ? unit : index, false);
 		if (all.running.count > 0 && all.open.count + all.barred_count == 0)
 			details_row(d, "why stopped", ROLE_TEXT,
 				    "Every node already has an instance.");
@@ -333,7 +396,8 @@ static bool details_placement_add_inactive(struct details *d, size_t index, size
 static void details_placement_add_running(struct details *d, size_t index, size_t unit)
 {
 	const struct pcmk_resource *whole = d->cluster->resources[unit].pcmk;
-	const struct candidates all = details_placement_sort_nodes(d, unit);
+	const struct candidates all =
+		details_placement_sort_nodes(d, unit, whole->kind <= PCMK_GROUP);
 	const struct resource_sum sum = resource_sum(d->cluster, unit);
 	if (all.running.count == 0) {
 		details_row(d, "state", ROLE_TEXT,
@@ -356,7 +420,8 @@ static void details_placement_add_running(struct details *d, size_t index, size_
 				     : arena_printf(d->arena, "Part of %s is", whole->id),
 			     own.blocked > 0 ? "blocked" : "unmanaged");
 		details_row(d, "if it moves", ROLE_TEXT,
-			    "It cannot move until it is managed again.");
+			    own.blocked > 0 ? "It cannot move until its failure is cleaned up."
+					    : "It cannot move until it is managed again.");
 		return;
 	}
 	if (cluster_lacks_quorum(d->cluster)) {
@@ -372,7 +437,8 @@ static void details_placement_add_running(struct details *d, size_t index, size_
 	if (whole->kind > PCMK_GROUP)
 		details_placement_add_clone(d, unit, &all);
 	else
-		details_placement_add_single(d, unit, is_member ? "" : "why here", &all);
+		details_row(d, is_member ? "" : "why here", ROLE_TEXT,
+			    details_placement_single(d, unit, &all));
 	details_placement_add_cost(d, index, unit, &all);
 }
 

@@ -311,9 +311,11 @@ class OkToStop(Screen):
     def test_a_yes_has_the_downtime_on_the_next_line(self):
         self.assertEqual(self.ok_to_stop("n1"), (0, [
             "n1: yes", "  Short outage: vip is down for about 4s (1s to 8s).", "  vip moves to n2.",
-            "  Quorum holds with no margin (1 vote left, 1 needed, assuming one per node)."]))
+            "  Quorum holds with no margin (1 vote left, 1 needed, assuming one per node).",
+            "  Before you stop it, run: holter do evacuate n1"]))
         answer = json.loads(self.ok_to_stop("n1", "--format=json")[1][0])
         self.assertEqual((answer["ok_to_stop"], answer["reason"], answer["moves"]), (True, None, "vip moves to n2"))
+        self.assertEqual(answer["first"], "evacuate")
         self.assertIn(answer["impact"], self.do("evacuate", "n1", "--preview").stdout)
 
     def test_a_no_has_one_line(self):
@@ -329,7 +331,7 @@ class OkToStop(Screen):
 
     def test_a_page_follows_the_cluster_and_acts_on_nothing(self):
         terminal = self.open("--read-only")
-        self.press(terminal, b"\r", b"safe to reboot?", b"Yes", b"vip moves to n2")
+        self.press(terminal, b"\r", b"safe to reboot?", b"Yes, after :evacuate n1, but check the impact", b"vip moves to n2")
         self.put("actions", self.STOP)
         self.put("epoch", "3\n")
         terminal.see(b"No: vip stops and no other node takes it over")

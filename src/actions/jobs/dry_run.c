@@ -20,14 +20,20 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/graph.h"
+#include "diagnosis/path/impact.h"
 #include "engine/engine.h"
 #include "model/bundle.h"
 #include "model/names.h"
+#include "model/placement/place.h"
 #include "model/sight.h"
 #include "model/tri.h"
 
 #define NAMED        3 /* resources in a list */
 #define DESTINATIONS 3
+
+/* The CIB has an operation history of about 1 KB for each resource on each node that probes it. */
+#define HISTORIES_MAX 4000
+#define PROXIES_MAX   5000
 
 struct dry_run {
 	const struct engine *engine;
@@ -43,6 +49,44 @@ struct dry_run {
 bool dry_run_is_same(const struct dry_run_query *a, const struct dry_run_query *b)
 {
 	return a->kind == b->kind && strcmp(a->name, b->name) == 0 && strcmp(a->node, b->node) == 0;
+}
+
+struct names dry_run_list_losses(const struct path *path, struct arena *arena)
+{
+	const struct cluster *cluster = path->cluster;
+	const char **items =
+		arena_array(arena, path->services.count + cluster->proxy_count + 1, sizeof(*items));
+	struct names names = { items, 0 };
+	struct map seen = { 0 };
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		if ((path_impact_is_counted(hop) ||
+		     path_has_fault(path, path_root_cause(path, *service), FAULT_SOME_ERRORS)) &&
+		    map_add(&seen, hop->name, 0))
+			items[names.count++] = hop->name;
+	}
+	for (size_t i = 0; i < cluster->proxy_count; i++) {
+		const char *backend = cluster->proxies[i].row->proxy;
+		if ((path_is_failing(path, i) ||
+		     path_has_fault(path, path_server(path, i), FAULT_SOME_ERRORS)) &&
+		    map_add(&seen, backend, 0))
+			items[names.count++] = backend;
+	}
+	map_done(&seen);
+	return names;
+}
+
+bool dry_run_is_slow(const struct cluster *cluster)
+{
+	size_t histories = 0;
+	for (size_t i = 0; i < cluster->resource_count && histories <= HISTORIES_MAX; i++) {
+		if (!pcmk_is_leaf(cluster->resources[i].pcmk) || cluster->resources[i].head != i)
+			continue;
+		for (size_t n = 0; n < cluster->node_count; n++)
+			histories += cluster->nodes[n].pcmk != NULL &&
+				     placement_hosts(cluster, cluster->nodes[n].pcmk, i);
+	}
+	return histories > HISTORIES_MAX || cluster->proxy_count > PROXIES_MAX;
 }
 
 static struct dry_run_result dry_run_refuse(int8_t is_ok, const char *reason)
@@ -263,73 +307,127 @@ static const char *dry_run_describe_moves(struct vec *all, struct arena *arena)
 	return more == 0 ? text : arena_printf(arena, "%s; %zu more elsewhere", text, more);
 }
 
-/* A node may stop if nothing stays down without it. */
-static void dry_run_judge_stop(struct dry_run *run, const struct preview *preview)
+/* The servers of a host that are in rotation, as BACKEND/SERVER. */
+static struct names dry_run_list_servers(const struct cluster *cluster,
+					 const struct cluster_node *node, struct arena *arena)
 {
-	const struct cluster *cluster = engine_cluster(run->engine);
-	struct dry_run_result *result = &run->result;
-	const char *reason = job_forecast_stop(preview, run->arena);
+	const char **items = arena_array(arena, node->server_count + 1, sizeof(*items));
+	struct names servers = { items, 0 };
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct hap_row *row = cluster->proxies[node->servers[i]].row;
+		const char *name = arena_printf(arena, "%s/%s", row->proxy, row->name);
+		if (hap_gets_clients(row) && !text_is_among(items, servers.count, name))
+			items[servers.count++] = name;
+	}
+	return servers;
+}
+
+static void dry_run_add_caveat(struct dry_run_result *result, const char *text, struct arena *arena)
+{
+	result->caveat =
+		result->caveat == NULL ? text : arena_printf(arena, "%s. %s", result->caveat, text);
+}
+
+/* A preview has only what the plan changes, so it omits the requests that fail already. */
+static void dry_run_add_losses(struct dry_run_result *result, const struct path *path,
+			       struct arena *arena)
+{
+	const struct names names = dry_run_list_losses(path, arena);
+	if (names.count > 0)
+		dry_run_add_caveat(result,
+				   arena_printf(arena, "Requests to %s are already failing",
+						saying_list(&names, NAMED, arena)),
+				   arena);
+}
+
+/* A node may stop if nothing stays down without it. */
+static void dry_run_judge_stop(struct dry_run_result *result, const struct cluster *cluster,
+			       const struct cluster_node *node, const struct plan *plan,
+			       const struct preview *preview, struct arena *arena)
+{
+	const char *reason = job_forecast_stop(preview, arena);
 	if (preview->data_loss != NULL)
-		reason = arena_printf(run->arena, "data would be lost: %s", preview->data_loss);
+		reason = arena_printf(arena, "data would be lost: %s", preview->data_loss);
 	if (reason == NULL && result->severity == SEVERITY_CRITICAL)
 		reason = result->impact;
 	if (reason != NULL) {
 		*result = dry_run_refuse(TRI_FALSE, reason);
 		return;
 	}
-	result->quorum =
-		dry_run_quorum(cluster, cluster_node_find(cluster, run->query.name), run->arena);
-	if (cluster->pacemaker == NULL)
-		result->caveat = "Only its HAProxy servers were considered; drain them first";
-}
-
-static void dry_run_judge(struct dry_run *run, struct preview *preview)
-{
-	const struct cluster *cluster = engine_cluster(run->engine);
-	struct dry_run_result *result = &run->result;
-	if (!preview->ok) {
-		*result =
-			dry_run_refuse(TRI_UNKNOWN, arena_strdup(run->arena, preview->error.text));
+	result->quorum = dry_run_quorum(cluster, node, arena);
+	if (node->pcmk == NULL) {
+		dry_run_add_caveat(
+			result, "Drain its HAProxy servers first; nothing else on it was checked",
+			arena);
 		return;
 	}
-	preview_judge(preview, run->plan, cluster, engine_path(run->engine));
-	const size_t target = run->query.kind == DRY_RUN_MOVE
-				      ? cluster_resource_first(cluster, run->query.name)
+	const bool has_servers = dry_run_list_servers(cluster, node, arena).count > 0;
+	const bool drains = plan->evacuated.count > 0 && plan->undrainable == NULL;
+	if (node->pcmk->online == TRI_TRUE || has_servers)
+		result->first = drains ? "evacuate" : "standby";
+	if (has_servers && !drains)
+		dry_run_add_caveat(result,
+				   "holter cannot drain its servers, so requests can fail until "
+				   "the health checks notice",
+				   arena);
+}
+
+struct dry_run_result dry_run_judge(const struct dry_run_query *query, const struct plan *plan,
+				    const struct preview *preview, const struct path *path,
+				    struct arena *arena)
+{
+	const struct cluster *cluster = path->cluster;
+	const struct cluster_node *node = cluster_node_find(cluster, query->name);
+	if (query->kind == DRY_RUN_STOP && node == NULL)
+		return dry_run_refuse(TRI_UNKNOWN, "the cluster has no such node");
+	const size_t target = query->kind == DRY_RUN_MOVE
+				      ? cluster_resource_first(cluster, query->name)
 				      : CLUSTER_NONE;
 	bool moves = false;
 	struct vec destinations = dry_run_list_moves(cluster, preview, target, &moves);
-	*result = (struct dry_run_result){
+	struct dry_run_result result = {
 		.is_ready = true,
 		.is_ok = TRI_TRUE,
-		.moves = dry_run_describe_moves(&destinations, run->arena),
-		.caveat = preview->traffic.doubt == NULL
-				  ? NULL
-				  : arena_printf(run->arena, "The full impact is unknown: %s",
-						 preview->traffic.doubt),
+		.moves = dry_run_describe_moves(&destinations, arena),
 	};
-	result->impact = summary_text(run->plan, preview, &result->severity);
-	if (run->query.kind == DRY_RUN_STOP) {
-		dry_run_judge_stop(run, preview);
-		return;
+	result.impact = summary_text(plan, preview, &result.severity);
+	if (preview->traffic.doubt != NULL)
+		result.caveat = arena_printf(arena, "The full impact is unknown: %s",
+					     preview->traffic.doubt);
+	if (query->kind == DRY_RUN_STOP || query->kind == DRY_RUN_DRAIN)
+		dry_run_add_losses(&result, path, arena);
+	if (query->kind == DRY_RUN_STOP) {
+		dry_run_judge_stop(&result, cluster, node, plan, preview, arena);
+		return result;
 	}
 	if (preview->data_loss != NULL) {
-		result->severity = SEVERITY_CRITICAL;
-		result->impact = arena_printf(run->arena, "DATA LOSS: %s. %s", preview->data_loss,
-					      result->impact);
+		result.severity = SEVERITY_CRITICAL;
+		result.impact =
+			arena_printf(arena, "DATA LOSS: %s. %s", preview->data_loss, result.impact);
 	}
-	if (run->query.kind == DRY_RUN_MOVE && !moves) {
-		result->is_ok = TRI_FALSE;
-		result->reason = "no other node would take it over";
-		if (result->severity == SEVERITY_OK)
-			result->impact = NULL;
+	if (query->kind == DRY_RUN_MOVE && !moves) {
+		result.is_ok = TRI_FALSE;
+		result.reason = "no other node would take it over";
+		if (result.severity == SEVERITY_OK)
+			result.impact = NULL;
 	}
+	return result;
 }
 
 static void dry_run_on_preview(void *user, struct preview *preview)
 {
 	struct dry_run *run = user;
 	run->job = NULL;
-	dry_run_judge(run, preview);
+	const struct path *path = engine_path(run->engine);
+	if (!preview->ok) {
+		run->result =
+			dry_run_refuse(TRI_UNKNOWN, arena_strdup(run->arena, preview->error.text));
+	} else if (path == NULL) {
+		run->result = dry_run_refuse(TRI_UNKNOWN, "the cluster status is unavailable");
+	} else {
+		preview_judge(preview, run->plan, engine_cluster(run->engine), path);
+		run->result = dry_run_judge(&run->query, run->plan, preview, path, run->arena);
+	}
 	preview_free(preview);
 	if (run->done != NULL)
 		run->done(run->user);
@@ -350,21 +448,6 @@ static struct plan *dry_run_plan(const struct dry_run *run, const char *command,
 	return command_plan(&input, err);
 }
 
-/* The servers of a host that are in rotation, as BACKEND/SERVER. */
-static struct names dry_run_list_servers(const struct cluster *cluster,
-					 const struct cluster_node *node, struct arena *arena)
-{
-	const char **items = arena_array(arena, node->server_count + 1, sizeof(*items));
-	struct names servers = { items, 0 };
-	for (size_t i = 0; i < node->server_count; i++) {
-		const struct hap_row *row = cluster->proxies[node->servers[i]].row;
-		const char *name = arena_printf(arena, "%s/%s", row->proxy, row->name);
-		if (hap_gets_clients(row) && !text_is_among(items, servers.count, name))
-			items[servers.count++] = name;
-	}
-	return servers;
-}
-
 /* Sets the plan, or the result if there is nothing to take off the node. */
 static void dry_run_plan_stop(struct dry_run *run, const struct names *target, struct error *err)
 {
@@ -383,15 +466,17 @@ static void dry_run_plan_stop(struct dry_run *run, const struct names *target, s
 	/* If a server cannot be drained, its resource can still be moved. */
 	if (run->plan == NULL && !is_idle && node->pcmk != NULL)
 		run->plan = dry_run_plan(run, "standby", target, err);
-	if (run->plan == NULL && is_idle)
-		run->result = (struct dry_run_result){
-			.is_ready = true,
-			.is_ok = TRI_TRUE,
-			.impact = node->pcmk == NULL
-					  ? "No outage: none of its HAProxy servers is in rotation"
-					  : "No outage: it is in standby and runs no resources",
-			.quorum = dry_run_quorum(cluster, node, run->arena),
-		};
+	if (run->plan != NULL || !is_idle)
+		return;
+	run->result = (struct dry_run_result){
+		.is_ready = true,
+		.is_ok = TRI_TRUE,
+		.impact = node->pcmk == NULL
+				  ? "No outage: none of its HAProxy servers is in rotation"
+				  : "No outage: it is in standby and runs no resources",
+		.quorum = dry_run_quorum(cluster, node, run->arena),
+	};
+	dry_run_add_losses(&run->result, engine_path(run->engine), run->arena);
 }
 
 static void dry_run_begin(struct dry_run *run, struct io *io)
@@ -447,8 +532,8 @@ void dry_run_free(struct dry_run *run)
 
 struct names dry_run_describe(const struct dry_run_result *result, struct arena *arena)
 {
-	const char *const parts[] = { result->impact, result->moves, result->quorum,
-				      result->caveat };
+	const char *const parts[] = { result->impact, result->caveat, result->moves,
+				      result->quorum };
 	const char **items = arena_array(arena, ARRAY_SIZE(parts), sizeof(*items));
 	struct names sentences = { items, 0 };
 	for (size_t i = 0; i < ARRAY_SIZE(parts); i++) {

@@ -8,6 +8,7 @@
 #include "model/inventory/vips.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
+#include "model/placement/preference.h"
 #include "model/placement/question.h"
 
 const struct cluster_tie *placement_next_tie(const struct cluster *cluster, int32_t *up,
@@ -175,6 +176,41 @@ static size_t colocation_outermost(const struct cluster *cluster, size_t i)
 	while (cluster->pacemaker->resources[i].parent >= 0)
 		i = (size_t)cluster->pacemaker->resources[i].parent;
 	return i;
+}
+
+/* Whether an id of a constraint stands for the outermost resource `whole`, or a part of it. */
+static bool colocation_names(const struct cluster *cluster, const char *const *id, size_t whole)
+{
+	size_t count = 0;
+	const char *const *ids = *id == NULL ? NULL : cib_expand(&cluster->cib->tags, id, &count);
+	for (size_t i = 0; i < count; i++) {
+		const size_t named = cluster_resource_first(cluster, ids[i]);
+		if (named != CLUSTER_NONE && colocation_outermost(cluster, named) == whole)
+			return true;
+	}
+	return false;
+}
+
+const char *placement_find_influence(const struct cluster *cluster, size_t whole)
+{
+	for (size_t i = 0; i < cluster->cib->constraint_count; i++) {
+		const struct cib_constraint *c = &cluster->cib->constraints[i];
+		if (c->kind != CIB_COLOCATION)
+			continue;
+		const int64_t score = value_score(c->score);
+		const bool is_tie = (score >= PCMK_INFINITY || score <= -PCMK_INFINITY) &&
+				    cib_pair_find(&c->others, "node-attribute") == NULL;
+		bool counts = colocation_names(cluster, &c->with, whole) ||
+			      (!is_tie && colocation_names(cluster, &c->resource, whole));
+		for (size_t s = 0; s < c->set_count; s++) {
+			for (size_t k = 0; k < c->sets[s].resource_count; k++)
+				counts |=
+					colocation_names(cluster, &c->sets[s].resources[k], whole);
+		}
+		if (counts)
+			return c->id;
+	}
+	return NULL;
 }
 
 /* Whether a colocation ties a resource or a parent to the outermost resource `whole`. */

@@ -109,6 +109,15 @@ static int8_t locations_apply_to(const struct cluster *cluster, const struct clu
 	return any;
 }
 
+static bool locations_has_score_attribute(const struct cib_constraint *c)
+{
+	for (size_t i = 0; i < c->rule_count; i++) {
+		if (c->rules[i].score_attribute != NULL)
+			return true;
+	}
+	return false;
+}
+
 struct preference placement_preference(const struct cluster *cluster, size_t resource,
 				       const char *name)
 {
@@ -121,8 +130,13 @@ struct preference placement_preference(const struct cluster *cluster, size_t res
 	while (node != NULL && node->pcmk != NULL &&
 	       (claim = placement_next_claim(cluster, &up, &next)) != NULL) {
 		int64_t score = 0;
-		if (claim->constraint->kind != CIB_LOCATION || value_is_promoted(claim->role) ||
-		    locations_apply_to(cluster, claim, node, &score) != TRI_TRUE || score <= 0)
+		if (claim->constraint->kind != CIB_LOCATION || value_is_promoted(claim->role))
+			continue;
+		const int8_t applies = locations_apply_to(cluster, claim, node, &score);
+		if (applies == TRI_UNKNOWN || locations_has_score_attribute(claim->constraint) ||
+		    (applies == TRI_TRUE && score < 0 && score > -PCMK_INFINITY))
+			sum.uncounted = claim->constraint->id;
+		if (applies != TRI_TRUE || score <= 0)
 			continue;
 		sum.score += score;
 		if (score > strongest) {
