@@ -48,11 +48,11 @@ enum {
 	SCORE_OTHER_COMMAND = 3 * FUZZY_HOLDS + FUZZY_HOLDS / 2, /* after beginning names */
 	SCORE_SYNONYM_PREFIX = 2 * FUZZY_HOLDS + FUZZY_HOLDS / 2,
 	PENALTY_TERM = 1, /* so that a name wins over an equal term */
+	PENALTY_WRITES = 1, /* for a command that writes a file */
 	PENALTY_RELATED = FUZZY_HOLDS / 3, /* for a term that does not identify its thing */
 };
 
 #define PALETTE_WORDS_MAX 64
-#define SYNONYM_LEAST     3 /* letters that must be typed of one */
 
 /* The word that is being typed at the end of a line, for completion. */
 struct palette_typed {
@@ -390,32 +390,20 @@ static void palette_offer_clusters(struct choice *choice, const struct world *wo
 		palette_offer(choice, world->clusters[i].name, "cluster");
 }
 
-/* Enter on a synonym shows the command that it stands for, and does not run it yet. */
-static void palette_offer_synonym(struct choice *choice, const struct palette_verb *verb)
-{
-	const size_t typed = strlen(choice->typed);
-	for (const char *s = verb->synonyms; s != NULL && typed >= SYNONYM_LEAST;) {
-		const size_t len = strcspn(s, "|");
-		struct palette_word *word =
-			typed > len || strncmp(s, choice->typed, typed) != 0
-				? NULL
-				: palette_insert_match(choice, verb->name,
-						       typed == len ? SCORE_SYNONYM
-								    : SCORE_SYNONYM_PREFIX);
-		if (word != NULL) {
-			palette_write_note(word, verb->help);
-			word->needs_review = true;
-		}
-		s = s[len] == '\0' ? NULL : s + len + 1;
-	}
-}
-
+/* An abbreviation is not enough to write a file, and means another command if both fit as well. */
 static void palette_offer_verbs(struct choice *choice, const struct palette_verb *verbs,
 				size_t count)
 {
 	for (size_t i = 0; i < count; i++) {
-		palette_offer(choice, verbs[i].name, verbs[i].help);
-		palette_offer_synonym(choice, &verbs[i]);
+		const bool writes = verbs[i].arguments[0] == PALETTE_FILE;
+		int score = fuzzy_score(verbs[i].name, choice->typed);
+		if (writes && score > FUZZY_HOLDS)
+			score -= PENALTY_WRITES;
+		struct palette_word *word = palette_insert_match(choice, verbs[i].name, score);
+		if (word != NULL) {
+			palette_write_note(word, verbs[i].help);
+			word->needs_review = writes;
+		}
 	}
 }
 
@@ -611,8 +599,9 @@ static void palette_offer_suggestions(struct choice *choice, const struct sugges
 		const bool is_open = s->is_job || !s->is_complete;
 		const char *text = arena_printf(arena, "%s%s", s->line,
 						is_open && (s->is_job || !typed->first) ? " " : "");
-		if (strlen(text) >= PROMPT_SIZE ||
-		    palette_verb_find(choice->actor, s->is_job ? "job" : s->name, &user) == NULL)
+		const struct palette_verb *verb =
+			palette_verb_find(choice->actor, s->is_job ? "job" : s->name, &user);
+		if (strlen(text) >= PROMPT_SIZE || verb == NULL)
 			continue;
 		struct palette_word *word =
 			palette_insert(choice, text,
@@ -621,7 +610,7 @@ static void palette_offer_suggestions(struct choice *choice, const struct sugges
 									      : SCORE_SYNONYM);
 		if (word == NULL)
 			continue;
-		palette_write_note(word, text_or(s->help, ""));
+		palette_write_note(word, text_or(s->help, s->is_job ? "" : verb->help));
 		word->is_line = true;
 		word->needs_review = is_open || s->is_final;
 	}
@@ -650,6 +639,10 @@ struct palette {
 	char error[512]; /* why the line failed; until the next key */
 };
 
+static const struct suggest_verb palette_synonyms[] = {
+	{ .name = "export", .synonyms = "save|ticket|markdown|html|report|snapshot|share" },
+};
+
 /* Offers what completes the last word of a line, and what all of its words may mean. */
 static void palette_offer_all(struct choice *choice, const struct palette *palette,
 			      const struct world *world, const struct palette_typed *typed)
@@ -664,10 +657,11 @@ static void palette_offer_all(struct choice *choice, const struct palette *palet
 					     .is_typing = choice->typed[0] != '\0',
 					     .cluster = wc == NULL ? NULL : wc->cluster,
 					     .jobs = actor == NULL ? NULL : actor->jobs,
-					     .job_count = actor == NULL ? 0 : actor->job_count };
+					     .job_count = actor == NULL ? 0 : actor->job_count,
+					     .verbs = palette_synonyms,
+					     .verb_count = ARRAY_SIZE(palette_synonyms) };
 	const bool is_job = typed->verb != NULL && strcmp(typed->verb->name, "job") == 0;
-	if (actor != NULL)
-		palette_offer_suggestions(choice, &query, palette->typed, typed);
+	palette_offer_suggestions(choice, &query, palette->typed, typed);
 	if (typed->argument == PALETTE_PARAMETER || typed->argument == PALETTE_OPERATION ||
 	    typed->argument == PALETTE_ASSIGNMENT || typed->argument == PALETTE_META)
 		palette_offer_settings(choice, wc, typed->argument, words);

@@ -338,9 +338,7 @@ static const struct palette_verb screen_verbs[] = {
 	  .run = palette_run_theme },
 	{ .name = "export",
 	  .arguments = { PALETTE_FILE },
-	  .help = "Save the status or incident for a ticket, as Markdown, .html or .txt: export "
-		  "[FILE]",
-	  .synonyms = "save|ticket|markdown|html|report|snapshot|share",
+	  .help = "Save the status or incident as .md, .html or .txt: export [FILE]",
 	  .run = export_run },
 	{ .name = "export!",
 	  .arguments = { PALETTE_FILE },

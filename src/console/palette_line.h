@@ -51,7 +51,6 @@ struct palette_verb {
 	enum palette_argument arguments[PALETTE_ARGUMENTS_MAX];
 	bool repeats; /* the last argument can be repeated */
 	const char *help; /* one line */
-	const char *synonyms; /* "save|markdown": other words that find it; or NULL */
 	/* Returns false with `err` if it fails: the palette stays open and shows that. */
 	bool (*run)(void *user, struct screen *screen, const struct world *world, size_t count,
 		    const char *const *arguments, struct error *err);

@@ -90,9 +90,19 @@ static void the_palette_finds_it_by_an_operators_words(void **state)
 	shown_run(&shown, "markdown");
 	assert_true(shown_has(&shown, LINE_LAST, ":export "));
 	assert_null(read_saved("*"));
+}
+
+static void an_abbreviation_writes_no_file(void **state)
+{
+	shown_run(&shown, "exp");
+	assert_true(shown_has(&shown, LINE_LAST, ":export "));
 	shown_press(&shown, "Esc");
-	shown_run(&shown, "save a.md");
-	assert_non_null(read_saved("a.md"));
+	shown_type_line(&shown, "save mine");
+	assert_true(shown_has(&shown, LINE_LAST, ":save-filter mine"));
+	shown_press(&shown, "Esc");
+	shown_run(&shown, "e");
+	assert_true(shown_has(&shown, LINE_ANY, "newest first"));
+	assert_null(read_saved("*"));
 }
 
 static void the_suffix_selects_the_format(void **state)
@@ -178,6 +188,7 @@ int main(void)
 	static const struct CMUnitTest tests[] = {
 		TEST(two_keys_save_the_status_as_markdown),
 		TEST(the_palette_finds_it_by_an_operators_words),
+		TEST(an_abbreviation_writes_no_file),
 		TEST(the_suffix_selects_the_format),
 		TEST(a_file_is_overwritten_only_on_request),
 		TEST(an_error_is_shown_and_leaves_no_file),

@@ -338,6 +338,20 @@ static void suggest_consider(struct suggest_search *s, struct suggest_candidate 
 	}
 }
 
+static void suggest_consider_verb(struct suggest_search *s, const struct suggest_verb *verb)
+{
+	struct suggest_reading r;
+	for (const char *at = verb->synonyms; at != NULL; at = strchr(at, '|')) {
+		struct bytes line = { 0 };
+		at += *at == '|';
+		if (!suggest_read_phrase(s, at, false, &r))
+			continue;
+		r.is_exact = false;
+		bytes_append_string(&line, verb->name);
+		suggest_finish(s, &r, (struct suggestion){ .name = verb->name }, &line);
+	}
+}
+
 size_t suggest_find(const struct suggest_query *query, struct arena *arena,
 		    const struct suggestion **out)
 {
@@ -360,6 +374,8 @@ size_t suggest_find(const struct suggest_query *query, struct arena *arena,
 	}
 	for (size_t i = 0; i < verb_count; i++)
 		suggest_consider(&s, (struct suggest_candidate){ .job = &verbs[i] });
+	for (size_t i = 0; i < query->verb_count; i++)
+		suggest_consider_verb(&s, &query->verbs[i]);
 	const size_t count = s.found.count;
 	if (count > 0)
 		*out = arena_copy(arena, s.found.items, count, sizeof(**out));

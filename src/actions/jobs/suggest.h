@@ -16,6 +16,13 @@ struct job;
 
 #define SUGGEST_WORDS_MAX 12
 
+/* A command of the caller's own. Its suggestion has no arguments and no help, and is never exact,
+ * so that any name with that word comes first. */
+struct suggest_verb {
+	const char *name;
+	const char *synonyms; /* "save|ticket" */
+};
+
 struct suggest_query {
 	const char *const *words;
 	size_t count;
@@ -23,6 +30,8 @@ struct suggest_query {
 	const struct cluster *cluster; /* NULL: any word can be a name */
 	const struct job *jobs; /* of the configuration */
 	size_t job_count;
+	const struct suggest_verb *verbs;
+	size_t verb_count;
 };
 
 struct suggestion {
