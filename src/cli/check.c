@@ -429,7 +429,7 @@ static void check_append_cluster(struct bytes *line, const struct world_cluster 
 	if (verdict->sentence_count == 0) {
 		const char *unchecked =
 			counted_unchecked(wc->cluster, wc->problems, verdict->arena);
-		counted_cluster(line, wc->cluster);
+		counted_cluster(line, wc->cluster, false);
 		check_append_failing(line, wc->problems);
 		check_append_slow(line, wc->problems);
 		check_append_unchecked(line, unchecked);

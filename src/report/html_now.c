@@ -91,7 +91,7 @@ static void html_now_put_counts(FILE *out, const struct world_cluster *wc)
 	if (!snapshot_has_source(wc->snapshot))
 		bytes_append_string(&counts, VERDICT_NO_SOURCE);
 	else if (wc->cluster != NULL)
-		counted_cluster(&counts, wc->cluster);
+		counted_cluster(&counts, wc->cluster, true);
 	if (counts.len > 0)
 		html_between(out, "<p>", counts.data, "</p>\n");
 	bytes_done(&counts);

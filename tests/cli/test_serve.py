@@ -151,6 +151,7 @@ class Serve(Service):
         wait_until(lambda: "<h2>Services</h2>" in self.ask("/")[2])
         text = self.ask("/")[2]
         self.assertIn("DEMO seed 1: a sandbox, not a real cluster", text)
+        self.assertIn("instances running, 37 of 39 servers up, 2 in another role", text)
         self.assertIn("<h2>Nodes</h2>", text)
 
     def test_metrics_have_the_form_that_is_asked_for(self):

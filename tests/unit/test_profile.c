@@ -926,7 +926,7 @@ static void an_ok_says_whether_the_standbys_were_checked(void **state)
 		struct judged judged = judge_snapshot(end_site(&to));
 		const char *unchecked = counted_unchecked(judged.cluster, NULL, to.arena);
 		assert_int_equal(strstr(unchecked, "standbys") == NULL, has_replicas);
-		counted_cluster(&summary, judged.cluster);
+		counted_cluster(&summary, judged.cluster, false);
 		assert_mentions(arena_take(to.arena, &summary),
 				has_replicas ? "3 in another role"
 					     : "2 presumably in another role");

@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "diagnosis/wording/unchecked.h"
 #include "diagnosis/wording/unread.h"
+#include "model/merged.h"
 #include "model/network/network.h"
 #include "model/saying.h"
 
@@ -82,9 +83,33 @@ static void counted_vips(struct bytes *out, const struct cluster *cluster, const
 		bytes_printf(out, " and %zu more", count - 1);
 }
 
-void counted_cluster(struct bytes *out, const struct cluster *cluster)
+struct counted_tally counted_tally_servers(const struct cluster *cluster, bool is_merged)
 {
-	const struct cluster_counts *counts = &cluster->counts;
+	if (!is_merged || cluster->instance_count < 2)
+		return (struct counted_tally){ .counts = cluster->counts,
+					       .standbys = (int64_t)cluster->servers_standby,
+					       .unneeded = (int64_t)cluster->servers_unneeded,
+					       .failing = (int64_t)cluster->servers_failing };
+	const struct server_tally *tally = &cluster->merged.servers;
+	const uint32_t *once = tally->by_use;
+	struct counted_tally all = { .counts = cluster->counts,
+				     .standbys = once[SERVER_STANDBY],
+				     .unneeded = once[SERVER_UNNEEDED],
+				     .failing = once[SERVER_FAILING] };
+	all.counts.haproxy.servers = tally->total;
+	all.counts.haproxy.servers_up = once[SERVER_UP] + once[SERVER_FAILING];
+	all.counts.haproxy.servers_down = once[SERVER_DOWN] + merged_count_idle(tally);
+	all.counts.haproxy.servers_maint = once[SERVER_MAINT];
+	all.counts.haproxy.servers_drain = once[SERVER_DRAIN];
+	all.counts.haproxy.servers_nolb = once[SERVER_NOLB];
+	all.counts.haproxy.servers_no_check = once[SERVER_UNCHECKED];
+	return all;
+}
+
+void counted_cluster(struct bytes *out, const struct cluster *cluster, bool is_merged)
+{
+	const struct counted_tally tally = counted_tally_servers(cluster, is_merged);
+	const struct cluster_counts *counts = &tally.counts;
 	const size_t before = out->len;
 	const char *sep = "";
 	if (counts->nodes.total > 0) {
@@ -100,11 +125,11 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster)
 	if (counts->haproxy.servers > 0) {
 		bytes_append_string(out, sep);
 		counted_servers(out, counts, 0);
-		if (cluster->servers_standby > 0)
-			bytes_printf(out, ", %zu %sin another role", cluster->servers_standby,
+		if (tally.standbys > 0)
+			bytes_printf(out, ", %" PRId64 " %sin another role", tally.standbys,
 				     cluster->has_assumed_standbys ? "presumably " : "");
-		if (cluster->servers_unneeded > 0)
-			bytes_printf(out, ", %zu not needed", cluster->servers_unneeded);
+		if (tally.unneeded > 0)
+			bytes_printf(out, ", %" PRId64 " not needed", tally.unneeded);
 		sep = ", ";
 	} else {
 		const size_t sofar = out->len;

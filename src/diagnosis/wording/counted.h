@@ -21,8 +21,19 @@ int64_t counted_checked(const struct cluster_counts *counts);
  * HAProxy reports as up are on nodes that have just gone. */
 void counted_servers(struct bytes *out, const struct cluster_counts *counts, int64_t doubtful);
 
+struct counted_tally {
+	struct cluster_counts counts;
+	int64_t standbys;
+	int64_t unneeded;
+	int64_t failing;
+};
+
+/* With `is_merged`, a server that several HAProxys have counts once, as on every screen. Scripts get
+ * each HAProxy's. */
+struct counted_tally counted_tally_servers(const struct cluster *cluster, bool is_merged);
+
 /* Appends a summary of the cluster: "3 of 3 nodes online, all 11 instances running, all 9 servers up, quorate". */
-void counted_cluster(struct bytes *out, const struct cluster *cluster);
+void counted_cluster(struct bytes *out, const struct cluster *cluster, bool is_merged);
 
 /* What an OK does not cover: "corosync and HAProxy not checked"; NULL: nothing. Both may be NULL. */
 const char *counted_unchecked(const struct cluster *cluster, const struct problems *problems,

@@ -453,38 +453,10 @@ static bool facts_add_lost(struct facts *facts, const struct cluster *cluster,
 	return true;
 }
 
-/* What the line about HAProxy counts: each server once, however many instances have it. */
-struct facts_servers {
-	struct cluster_counts counts;
-	int64_t standbys;
-	int64_t unneeded;
-	int64_t failing;
-};
-
-static struct facts_servers facts_count_servers(const struct cluster *cluster)
-{
-	if (cluster->instance_count < 2)
-		return (struct facts_servers){ cluster->counts, (int64_t)cluster->servers_standby,
-					       (int64_t)cluster->servers_unneeded,
-					       (int64_t)cluster->servers_failing };
-	const struct server_tally *tally = &cluster->merged.servers;
-	const uint32_t *once = tally->by_use;
-	struct facts_servers all = { cluster->counts, once[SERVER_STANDBY], once[SERVER_UNNEEDED],
-				     once[SERVER_FAILING] };
-	all.counts.haproxy.servers = tally->total;
-	all.counts.haproxy.servers_up = once[SERVER_UP] + once[SERVER_FAILING];
-	all.counts.haproxy.servers_down = once[SERVER_DOWN] + merged_count_idle(tally);
-	all.counts.haproxy.servers_maint = once[SERVER_MAINT];
-	all.counts.haproxy.servers_drain = once[SERVER_DRAIN];
-	all.counts.haproxy.servers_nolb = once[SERVER_NOLB];
-	all.counts.haproxy.servers_no_check = once[SERVER_UNCHECKED];
-	return all;
-}
-
 static void add_haproxy(struct facts *facts, const struct cluster *cluster,
 			const struct history *history, const struct path *path)
 {
-	const struct facts_servers servers = facts_count_servers(cluster);
+	const struct counted_tally servers = counted_tally_servers(cluster, true);
 	const struct cluster_counts *counts = &servers.counts;
 	size_t instances = count_instances(cluster);
 	if (counts->haproxy.servers < 0)
