@@ -90,7 +90,9 @@ static void markdown_put_word(FILE *out, const char *word, size_t len, bool is_f
 	}
 	const size_t from = strspn(word, "(");
 	size_t to = len;
-	while (to > from + 1 && strchr(",;)", word[to - 1]) != NULL)
+	/* The sentence's punctuation stays outside, but not the end of ":smile:". */
+	const char *punctuation = word[from] == ':' ? ",;)" : ",;):";
+	while (to > from + 1 && strchr(punctuation, word[to - 1]) != NULL)
 		to--;
 	fwrite(word, 1, from, out);
 	markdown_put_span(out, word + from, to - from);

@@ -29,8 +29,7 @@ struct paper_line {
 	int64_t at_ms; /* 0: no time; CLOCK_UNKNOWN: unknown time */
 	const char *label; /* "Impact"; "": it continues the line before; or NULL */
 	const char *text;
-	const char *
-		code; /* a command or a log line, which gets a line of its own after a text; or NULL */
+	const char *code; /* a command or a log line, which follows the text; or NULL */
 	const char *source; /* where it was read; or NULL */
 	bool follows; /* from the last line that does not: it stands below that */
 };

@@ -101,6 +101,24 @@ class Inputs(Told):
         self.assertEqual((web["name"], [(one["ms"], one["over"]) for one in web["interruptions"]]), ("web", [(40000, True)]))
         self.assertEqual((web["recorded_ms"], web["up_ms"]), (90000, 50000))
 
+    def test_markdown_has_only_the_ten_worst_incidents(self):
+        lines = []
+        for number in range(12):
+            at = 100 + 290 * number
+            lines += [(at, "haproxy: Server web/a is DOWN, reason: Layer4 timeout, check duration: 0ms. 0 active"),
+                      (at, "haproxy: backend web has no server available!"),
+                      (at + (10 if number in (0, 5) else 40), "haproxy: Server web/a is UP, reason: Layer4 check passed, check duration: 1ms. 1 active")]
+        for number, after in ((1, 5), (2, 3500)):
+            self.put(f"pe-input-{number}.bz2", cib(after, nodes=[("mars", "true", "")]))
+        self.put("mars/journal.txt", raw("mars", *lines))
+        text = run("report", self.folder.name, "--since=2026-03-01T00:00:00Z", "--format=markdown").stdout
+        self.assertEqual(re.findall(r"(?m)^- \S+ \S+ \((\d+s)\)", text), ["40s"] * 10, text)
+        self.assertIn("\n2 more in the text and HTML formats\n", text)
+
+    def test_a_status_without_data_has_no_caveat_that_repeats_its_card(self):
+        text = run("status", "--pacemaker=off", "--corosync=off", f"--haproxy=unix:{self.folder.name}/none", "--format=markdown").stdout
+        self.assertEqual(text.count("No such file or directory"), 1, text)
+
 
 class Customer(Case):
     """--month and --target, on a backend that is down for the last and the first ten minutes around the turn of the year in Berlin."""

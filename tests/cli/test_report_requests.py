@@ -86,7 +86,7 @@ class Unreached(Case):
         self.record(haproxy(0), haproxy(100, frontend="STOP"), haproxy(130), numbers(300, "requests 300000\nweb 2700 270"), about=SERIES)
         self.assertEqual(self.figures("--target=85"), [900000, 810000, 300, False])
         text = " ".join(cli_case.run("report", self.recording, "--target=85").stdout.split())
-        self.assertIn("It served about 81% of its requests. Requests that could not reach HAProxy are estimated from the average rate.", text)
+        self.assertRegex(text, r"It served about 81% of its requests\. .* Requests that could not reach HAProxy are estimated from the average rate\. Services")
         self.assertIn("web 90.000% about 81% - - 30s missed about 120 requests over", text)
         self.assertRegex(cli_case.run("report", self.recording, "--format=csv").stdout, r",81\.000,2700,270,300\n")
 

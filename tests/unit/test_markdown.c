@@ -183,8 +183,8 @@ static void ordinary_words_get_no_markup(void **state)
 	char *prose = written(markdown_text, text);
 	assert_string_equal(prose, text);
 	free(prose);
-	prose = written(markdown_text, "failed (db@n1), see #12");
-	assert_string_equal(prose, "failed (`db@n1`), see `#12`");
+	prose = written(markdown_text, "failed (db@n1), see #12: :x:");
+	assert_string_equal(prose, "failed (`db@n1`), see `#12`: `:x:`");
 	free(prose);
 }
 

@@ -270,7 +270,7 @@ static void uptime_page_services(const struct uptime_page *page)
 		uptime_page_legend(page);
 	}
 	if (count > SERVICES_MOST) {
-		uptime_page_begin_fold(page, "Other services, none with a lower share",
+		uptime_page_begin_fold(page, "Other services, none of them worse",
 				       count - SERVICES_MOST);
 		uptime_page_service_table(page, services + SERVICES_MOST, count - SERVICES_MOST);
 		uptime_page_end_fold(page);

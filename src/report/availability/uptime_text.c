@@ -25,7 +25,8 @@
 /* Longer names are shortened. */
 #define NAME_MOST 40
 
-#define TICKET_SERVICES_MOST 20
+#define TICKET_SERVICES_MOST  20
+#define TICKET_INCIDENTS_MOST 10
 
 /* Things that were only unknown for a while have their own lines if a kind has at most this many; else they are counted. */
 #define UNKNOWN_NAMED_MAX 5
@@ -183,10 +184,36 @@ static void uptime_put_services(struct paper *paper, const struct uptime_report 
 	for (size_t i = 0; i < shown; i++)
 		uptime_put_service(&grid, report, services[i], has_requests, paper->arena);
 	if (shown < count)
-		grid.note = paper_text(paper, "%zu more, none with a lower share", count - shown);
+		grid.note = paper_text(paper, "%zu more, none of them worse", count - shown);
 	paper_part(paper, "Services", NULL);
 	paper_table(paper, grid);
 	free(services);
+}
+
+static int64_t uptime_text_lasted_ms(const struct incident *incident)
+{
+	return incident->to_ms == CLOCK_UNKNOWN ? INT64_MAX : incident->to_ms - incident->from_ms;
+}
+
+/* An incident with an outage comes before one without, and then the longer before the shorter. */
+static bool uptime_text_is_worse(const struct incident *a, const struct incident *b)
+{
+	if ((a->outage_count > 0) != (b->outage_count > 0))
+		return a->outage_count > 0;
+	if (uptime_text_lasted_ms(a) != uptime_text_lasted_ms(b))
+		return uptime_text_lasted_ms(a) > uptime_text_lasted_ms(b);
+	return a < b;
+}
+
+static bool uptime_text_fits_ticket(const struct uptime_report *report,
+				    const struct incident *incident)
+{
+	const struct incident *other;
+	size_t worse = 0;
+	for (size_t i = 0; worse < TICKET_INCIDENTS_MOST &&
+			   (other = uptime_next_incident(report, incident->planned, &i)) != NULL;)
+		worse += uptime_text_is_worse(other, incident);
+	return worse < TICKET_INCIDENTS_MOST;
 }
 
 static void uptime_put_incidents(struct paper *paper, const struct uptime_report *report,
@@ -194,15 +221,21 @@ static void uptime_put_incidents(struct paper *paper, const struct uptime_report
 {
 	char lasted[64];
 	char words[WORDS_SIZE];
-	bool any = false;
+	size_t count = 0;
 	const struct incident *incident;
 	paper_part(paper, planned ? "Planned maintenance" : "Incidents", NULL);
 	for (size_t i = 0; (incident = uptime_next_incident(report, planned, &i)) != NULL;
-	     any = true)
-		paper_line(paper, incident->from_ms, paper->is_text ? "%-12s %s" : "(%s) %s",
-			   incident_lasted(incident, report->to_ms, lasted, sizeof(lasted)),
-			   incident_line(report->incidents, incident, words, sizeof(words)));
-	if (any && !planned)
+	     count++) {
+		if (paper->is_text || uptime_text_fits_ticket(report, incident))
+			paper_line(
+				paper, incident->from_ms, paper->is_text ? "%-12s %s" : "(%s) %s",
+				incident_lasted(incident, report->to_ms, lasted, sizeof(lasted)),
+				incident_line(report->incidents, incident, words, sizeof(words)));
+	}
+	if (!paper->is_text && count > TICKET_INCIDENTS_MOST)
+		paper_more(paper, "%zu more in the text and HTML formats",
+			   count - TICKET_INCIDENTS_MOST);
+	else if (count > 0 && !planned)
 		paper_more(paper, "For details: holter incident TIME%s%s",
 			   report->path == NULL ? "" : " ", text_or(report->path, ""));
 }

@@ -145,7 +145,8 @@ static void uptime_words_add_range(struct bytes *text, const struct services *se
 			     services->known, least);
 }
 
-static void uptime_words_add_served(struct bytes *text, const struct services *services,
+/* Returns whether a share includes an estimate. */
+static bool uptime_words_add_served(struct bytes *text, const struct services *services,
 				    struct arena *arena)
 {
 	const struct account_thing *worst = NULL;
@@ -158,7 +159,7 @@ static void uptime_words_add_served(struct bytes *text, const struct services *s
 			worst = service;
 	}
 	if (worst == NULL)
-		return;
+		return false;
 	const char *share = uptime_words_served(worst, arena);
 	if (services->known == 1)
 		bytes_printf(text, " It served %s of %s.", share,
@@ -168,9 +169,7 @@ static void uptime_words_add_served(struct bytes *text, const struct services *s
 	else
 		bytes_printf(text, " The lowest share of requests served was %s, by %s.", share,
 			     worst->name);
-	if (is_estimated)
-		bytes_append_string(text, " Requests that could not reach HAProxy are estimated "
-					  "from the average rate.");
+	return is_estimated;
 }
 
 static void uptime_words_add_target(struct bytes *text, const struct services *services,
@@ -277,10 +276,13 @@ const char *uptime_words_summary(const struct uptime_report *report, struct aren
 		if (report->target_ppm > 0)
 			uptime_words_add_target(&text, &services, report->target_ppm, arena);
 		uptime_words_add_range(&text, &services, arena);
-		uptime_words_add_served(&text, &services, arena);
+		const bool is_estimated = uptime_words_add_served(&text, &services, arena);
 		uptime_words_add_incidents(&text, report);
 		uptime_words_add_downtime(&text, &services);
 		uptime_words_add_coverage(&text, report, &services);
+		if (is_estimated)
+			bytes_append_string(&text, " Requests that could not reach HAProxy are "
+						   "estimated from the average rate.");
 	}
 	free(services.items);
 	return arena_take(arena, &text);

@@ -8,6 +8,7 @@
 #include "diagnosis/wording/counted.h"
 #include "diagnosis/wording/login.h"
 #include "diagnosis/wording/sentence.h"
+#include "model/sight.h"
 #include "report/problems/planned.h"
 #include "report/tables/verdict.h"
 
@@ -27,7 +28,12 @@ static void status_head_add_lost(struct status_head *head, const struct world_cl
 		if (gap.total != NULL || !verdict_has_unexplained_loss(wc, now_ms))
 			return;
 	}
-	if (verdict_sole_cause(wc) != NULL || planned_covers_sources(head->planned, wc, now_ms))
+	/* Without any data, the card has said why, and nothing can look current. */
+	const bool is_said = head->first.cause != NULL &&
+			     head->first.cause->id == PROBLEM_CLUSTER_UNREACHABLE &&
+			     sight_has_nothing(wc->snapshot);
+	if (is_said || verdict_sole_cause(wc) != NULL ||
+	    planned_covers_sources(head->planned, wc, now_ms))
 		return;
 	enum mark mark = MARK_NONE;
 	const char *lost = verdict_lost(wc, now_ms, arena, &mark);
