@@ -88,6 +88,9 @@ RARE = {
     "a scan begins as handshakes succeed again": "--mixed 8102505",
     "an earlier outage of an open incident is closed": "--mixed 8200592",
     "chance errors precede a low share": "--mixed 8200888",
+    "an HAProxy stays silent after lost access, while a node is fenced": "--mixed 8201911",
+    "handshakes begin to fail out of sight": "--mixed 8202167",
+    "a quiet service is denied, and some polls have no request": "--mixed 8301509",
 }
 
 

@@ -110,27 +110,40 @@ static void expect_alarms(const struct trace *trace, const uint32_t *sight, int 
 	const struct expect_bounds bounds = expect_bounds(trace->story);
 	const double rate = trace->story->services[service].rate;
 	struct expect_run severe = { 0 }, mild = { 0 };
+	const double usual = trace->story->services[service].usual_share;
+	const int mild_least = (int)(FAILED_LEAST * (1 + usual / WARNING_SHARE));
 	bool has_hung = false;
+	int uncounted = 0, earlier = 0, waiting_s = 0; /* requests that have yet to time out */
 	for (int at_s = 0, down_s = 0; at_s < trace->length_s; at_s++) {
 		const struct truth *truth = trace_truth(trace, at_s, service);
 		const bool is_seen = story_has(sight[at_s], expect_source(truth));
 		/* A reload discards the failures since the last poll, and those still to come. */
 		const bool is_counted = is_seen && truth->entry >= 0 &&
 					!story_has(trace->seconds[at_s].kinds, STORY_RELOAD);
-		/* With little traffic, a lower share needs its own proof. */
+		/* With little traffic, a lower share needs its own proof. Timeouts of earlier requests
+		 * are none. */
 		if (rate < BUSY_RATE && at_s > 0 &&
-		    truth->least_risk < trace_truth(trace, at_s - 1, service)->least_risk)
+		    truth->least_risk < trace_truth(trace, at_s - 1, service)->least_risk) {
 			severe = mild = (struct expect_run){ 0 };
+			earlier = uncounted;
+		}
+		const int counted = MAX(truth->traffic.counted - earlier, 0);
+		earlier = MAX(earlier - truth->traffic.counted, 0);
+		uncounted = MAX(uncounted + truth->traffic.failed - truth->traffic.counted, 0);
+		if (truth->traffic.waiting_s > 0)
+			waiting_s = truth->traffic.waiting_s;
+		if (waiting_s-- <= 0 || story_has(trace->seconds[at_s].kinds, STORY_RELOAD))
+			earlier = uncounted = 0;
 		/* A hang shows in no counter, so earlier errors that were too brief give no head start. */
 		const bool hangs = truth->traffic.waiting_s == BALANCER_TIMEOUT_S;
 		if (hangs && !has_hung && severe.length_s <= bounds.detect_s)
 			severe.length_s = 0;
 		has_hung = hangs || (has_hung && severe.length_s > 0);
 		down_s = is_seen && truth->is_shown_down ? down_s + 1 : 0;
-		expect_extend(&severe, is_counted && truth->least_risk >= CRITICAL_SHARE,
-			      truth->traffic.counted, FAILED_LEAST);
-		expect_extend(&mild, is_counted && truth->least_risk >= WARNING_SHARE,
-			      truth->traffic.counted, FAILED_LEAST);
+		expect_extend(&severe, is_counted && truth->least_risk >= CRITICAL_SHARE, counted,
+			      FAILED_LEAST);
+		expect_extend(&mild, is_counted && truth->least_risk >= WARNING_SHARE, counted,
+			      mild_least);
 		/* A denial needs less proof, so it gets no extra time to be seen. */
 		const int refused_s = severe.length_s - (truth->fails_tls ? bounds.see_s : 0);
 		if ((truth->fails_tls || truth->is_denied) && down_s <= bounds.see_s &&

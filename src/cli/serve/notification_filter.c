@@ -555,12 +555,13 @@ static bool notification_filter_owes_code(const struct urgency *news,
 static bool notification_filter_is_acute(const struct alert *alert, const struct urgency *news)
 {
 	const struct live_incident *incident = news->incident;
-	/* The last known level of a service says nothing about a cause that has come since. */
-	const enum severity severity =
-		news->floor.is_unseen ? incident->cause.severity : news->current.severity;
+	/* After lost access, an HAProxy can be silent for a timeout longer than Pacemaker. */
+	if (incident->cause.id == PROBLEM_HAPROXY_NOT_RESPONDING &&
+	    incident->cause.basis == BASIS_INFERRED)
+		return false;
 	return alert->gone_ms < 0 && news->cause == &incident->cause && !incident->is_waiting &&
 	       incident->cause_gone_ms < 0 && !news->awaits_cleanup &&
-	       severity >= alert->message.severity;
+	       news->current.severity >= alert->message.severity;
 }
 
 static bool notification_filter_has_new_cause(const struct alert *alert, const struct urgency *news)

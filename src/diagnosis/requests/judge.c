@@ -801,7 +801,10 @@ void judge_add(struct judge *j, struct judge_sum increase, const struct judge_po
 		judge_close(j);
 	/* Without the polls that have only knocks, a quiet frontend would seem to be busy. */
 	const bool is_undecided = p->pace != JUDGE_CONTINUOUS && judge_may_turn_total(j);
-	const bool is_odd = p->has_knocks ? judge_has_onset(j) || is_undecided
+	/* An onset that was out of sight shares its poll with the successes before it. */
+	const bool may_hide_onset = p->pace == JUDGE_CONTINUOUS && increase.ms > SPARSE_MS &&
+				    judge_ratio(increase) >= MOST_SHARE;
+	const bool is_odd = p->has_knocks ? judge_has_onset(j) || is_undecided || may_hide_onset
 					  : judge_ratio(increase) >= TOTAL_SHARE;
 	if (!judge_is_alarmed(j) && !is_odd && judge_find_spell(j, p).ms == 0) {
 		const double kept = RECENT_MS / (RECENT_MS + (double)increase.ms);

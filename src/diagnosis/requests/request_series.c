@@ -268,7 +268,8 @@ static void request_series_feed(struct request_series *s, const struct request_i
 			policy.surge.least = 0;
 		const struct judge_sum sum = request_series_sum_surge(more, i);
 		/* Clients that are refused earlier on their way have not become fewer. */
-		if (!is_refusing || sum.all > 0 || track->level != SEVERITY_OK)
+		if (!is_refusing || sum.all > 0 || track->level != SEVERITY_OK ||
+		    judge_has_onset(track))
 			feed(track, sum, &policy);
 		track++;
 	}
