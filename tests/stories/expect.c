@@ -234,7 +234,8 @@ static void expect_recoveries(const struct trace *trace, const uint32_t *sight, 
 		const bool is_faulty =
 			truth->most_risk > 0 || truth->has_no_server || waiting_s > 0;
 		const bool is_clear =
-			!is_faulty && story_has(sight[at_s], expect_source(truth)) &&
+			!is_faulty && trace->seconds[at_s].has_screen &&
+			story_has(sight[at_s], expect_source(truth)) &&
 			(!trace->story->has_cluster || story_has(sight[at_s], TRACE_PACEMAKER));
 		waiting_s = MAX(waiting_s - 1, truth->traffic.waiting_s);
 		has_failed = has_failed || is_faulty;
