@@ -91,6 +91,8 @@ RARE = {
     "an HAProxy stays silent after lost access, while a node is fenced": "--mixed 8201911",
     "handshakes begin to fail out of sight": "--mixed 8202167",
     "a quiet service is denied, and some polls have no request": "--mixed 8301509",
+    "handshakes fail as a quiet service's VIP returns": "--mixed 8400466",
+    "two reloads follow each other while servers are down": "--mixed 8401910",
 }
 
 

@@ -145,7 +145,8 @@ static size_t phases_extent(const struct statement *said)
 }
 
 /* Whether a count of failed servers may be too low: a new HAProxy checks them one by one. */
-static bool phases_is_recounting(const struct incident_update *update, const struct problem *p)
+static bool phases_is_recounting(const struct incident_update *update, const struct problem *p,
+				 int64_t span_ms)
 {
 	if (update->history == NULL ||
 	    (p->id != PROBLEM_NODE_SERVERS_DOWN && p->id != PROBLEM_BACKEND_DEGRADED))
@@ -153,7 +154,7 @@ static bool phases_is_recounting(const struct incident_update *update, const str
 	for (size_t i = 0; i < update->history->instances.count; i++) {
 		const struct history_instance *instance = update->history->instances.items[i];
 		if (instance->reloaded_ms >= 0 &&
-		    incident_is_within(update, instance->reloaded_ms, update->hold_ms))
+		    incident_is_within(update, instance->reloaded_ms, span_ms))
 			return true;
 	}
 	return false;
@@ -180,7 +181,7 @@ static bool phases_replaces_cause(const struct incident_update *update,
 		       !incident_is_within(update, it->better_ms, update->hold_ms);
 	}
 	const bool is_same = phases_is_cause(it, lead);
-	if (is_same && phases_is_recounting(update, lead->problem))
+	if (is_same && phases_is_recounting(update, lead->problem, update->hold_ms))
 		return false;
 	if (severity == it->cause.severity && (is_same || lead->place.depth >= DEPTH_NODE))
 		return true;
@@ -206,14 +207,15 @@ static bool phases_is_elsewhere(const struct problem *now, const struct problem 
 }
 
 /* Whether the cause has been seen, and stated, all along. It may have missed a poll, or more while
- * its clients kept failing. */
+ * its clients kept failing or reloads followed each other. */
 static bool phases_has_stood(const struct incident_update *update, const struct live_incident *it)
 {
 	const int64_t missed_ms = it->cause_gone_ms >= 0 ? it->cause_gone_ms : it->empty_ms;
 	if (!update->is_continuous || it->seen_ms == update->now_ms || headline_is_outdated(it))
 		return false;
 	return missed_ms < 0 || (it->phase == LIVE_FAILING && !it->is_served) ||
-	       incident_is_within(update, missed_ms, 2 * update->hold_ms);
+	       incident_is_within(update, missed_ms, 2 * update->hold_ms) ||
+	       phases_is_recounting(update, &it->cause, 2 * update->hold_ms);
 }
 
 /* Since when the lead's line has been true. HAProxy forgets that when it is reloaded, so a statement

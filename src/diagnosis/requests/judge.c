@@ -762,6 +762,18 @@ static double judge_count_knocks(const struct judge *j, struct judge_sum increas
 	return is_scan ? usual * (double)increase.ms : (double)increase.failed;
 }
 
+/* Whether a poll says nothing about the clients' rate. They may have just been cut off earlier on
+ * their way, or an onset that was out of sight shares the poll with the successes before it. */
+static bool judge_may_hide_fault(const struct judge *j, struct judge_sum increase,
+				 const struct judge_policy *p)
+{
+	if (p->pace != JUDGE_CONTINUOUS)
+		return false;
+	return (j->idle_ms < CLOCK_MINUTE_MS &&
+		judge_expect(j, (struct judge_sum){ .ms = j->idle_ms }) >= LIMIT_EVIDENCE) ||
+	       (increase.ms > SPARSE_MS && judge_ratio(increase) >= MOST_SHARE);
+}
+
 void judge_add(struct judge *j, struct judge_sum increase, const struct judge_policy *p)
 {
 	judge_time_idle(j, increase, p);
@@ -801,10 +813,8 @@ void judge_add(struct judge *j, struct judge_sum increase, const struct judge_po
 		judge_close(j);
 	/* Without the polls that have only knocks, a quiet frontend would seem to be busy. */
 	const bool is_undecided = p->pace != JUDGE_CONTINUOUS && judge_may_turn_total(j);
-	/* An onset that was out of sight shares its poll with the successes before it. */
-	const bool may_hide_onset = p->pace == JUDGE_CONTINUOUS && increase.ms > SPARSE_MS &&
-				    judge_ratio(increase) >= MOST_SHARE;
-	const bool is_odd = p->has_knocks ? judge_has_onset(j) || is_undecided || may_hide_onset
+	const bool is_odd = p->has_knocks ? judge_has_onset(j) || is_undecided ||
+						    judge_may_hide_fault(j, increase, p)
 					  : judge_ratio(increase) >= TOTAL_SHARE;
 	if (!judge_is_alarmed(j) && !is_odd && judge_find_spell(j, p).ms == 0) {
 		const double kept = RECENT_MS / (RECENT_MS + (double)increase.ms);

@@ -241,7 +241,6 @@ static void request_series_feed(struct request_series *s, const struct request_i
 	const bool is_frontend = s->type == HAP_FRONTEND;
 	const struct judge_sum refused =
 		is_frontend ? request_series_sum_refusals(more) : (struct judge_sum){ 0 };
-	const bool is_refusing = is_frontend && judge_has_onset(&s->tracks[REQUEST_REFUSALS]);
 	struct judge *track = s->tracks;
 	feed(track++, request_series_sum(more, s->type, 0),
 	     &(struct judge_policy){
@@ -266,12 +265,7 @@ static void request_series_feed(struct request_series *s, const struct request_i
 		};
 		if (way->code == PROBLEM_REQUESTS_DENIED && more->denies_all)
 			policy.surge.least = 0;
-		const struct judge_sum sum = request_series_sum_surge(more, i);
-		/* Clients that are refused earlier on their way have not become fewer. */
-		if (!is_refusing || sum.all > 0 || track->level != SEVERITY_OK ||
-		    judge_has_onset(track))
-			feed(track, sum, &policy);
-		track++;
+		feed(track++, request_series_sum_surge(more, i), &policy);
 	}
 	if (is_frontend)
 		feed(&s->tracks[REQUEST_REFUSALS], refused,
