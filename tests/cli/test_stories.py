@@ -93,6 +93,7 @@ RARE = {
     "a quiet service is denied, and some polls have no request": "--mixed 8301509",
     "handshakes fail as a quiet service's VIP returns": "--mixed 8400466",
     "two reloads follow each other while servers are down": "--mixed 8401910",
+    "handshakes fail before and after a VIP's outage": "--mixed 8501379",
 }
 
 

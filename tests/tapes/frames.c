@@ -239,11 +239,11 @@ static bool frames_has_wordy_card(const struct frame *frame)
 	return false;
 }
 
-/* Whether a row that has just become healthy is now below one that is not. */
+/* Whether a row that has just become healthy is now below one that is not, or was only a cause. */
 static bool frames_gives_way(struct frame_row was, struct frame_row now, struct frame_row other)
 {
 	return !frames_looks_healthy(was) && frames_looks_healthy(now) &&
-	       !frames_looks_healthy(other) && other.line < now.line;
+	       (!frames_looks_healthy(other) || !was.is_failing) && other.line < now.line;
 }
 
 /* Whether two services have traded places, although neither is worse and the causes are the same. */
@@ -347,7 +347,8 @@ static uint64_t frames_digest(const struct problems *problems)
 		const struct live_incident *it = &all->items[i];
 		digest = hash_mix(hash_mix(digest, it->phase), it->cause.id);
 		digest = hash_mix(hash_mix(digest, live_incident_count_hit(it)), it->is_cause_over);
-		digest = hash_mix(digest, it->cause.said.also.count);
+		digest = hash_text(hash_mix(digest, it->cause.said.also.count),
+				   text_or(it->place.at.node, ""));
 	}
 	digest = hash_mix(digest, frames_logs_count(problems));
 	for (size_t i = 0; i < all->level_count; i++)

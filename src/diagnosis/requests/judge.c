@@ -770,13 +770,18 @@ static bool judge_may_hide_fault(const struct judge *j, struct judge_sum increas
 	if (p->pace != JUDGE_CONTINUOUS)
 		return false;
 	return (j->idle_ms < CLOCK_MINUTE_MS &&
-		judge_expect(j, (struct judge_sum){ .ms = j->idle_ms }) >= LIMIT_EVIDENCE) ||
+		judge_expect(j, (struct judge_sum){ .ms = j->idle_ms }) >= RISE_EVIDENCE) ||
 	       (increase.ms > SPARSE_MS && judge_ratio(increase) >= MOST_SHARE);
 }
 
 void judge_add(struct judge *j, struct judge_sum increase, const struct judge_policy *p)
 {
+	const double missed = judge_expect(j, (struct judge_sum){ .ms = j->idle_ms });
 	judge_time_idle(j, increase, p);
+	/* The clients that a silence has cost are not missed in the failures before and after it. */
+	if (p->has_knocks && p->pace == JUDGE_CONTINUOUS && j->idle_ms == 0 &&
+	    missed >= RISE_EVIDENCE && !judge_is_alarmed(j))
+		judge_remove(j, judge_find_streak(j), j->count);
 	judge_time_spell(j, increase, p);
 	j->past_age_ms += increase.ms;
 	judge_time_high_share(j, increase, p);
