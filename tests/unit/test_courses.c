@@ -238,9 +238,11 @@ static void a_stream_that_ends_beside_a_hang_was_served(void **state)
 	PLAY(10, .hangs = true);
 	PLAY(5, .hangs = true, .aborts = 3, .cancels = 1);
 	assert_int_equal(sum.failed, 15);
-	/* Without other aborts, their responses may have stalled. */
+	/* If most aborts come after a response, those responses may have stalled. */
 	PLAY(2, .hangs = true, .cancels = 1);
 	assert_int_equal(sum.failed, 17);
+	PLAY(1, .hangs = true, .aborts = 1, .cancels = 9);
+	assert_int_equal(sum.failed, 27);
 	end();
 }
 

@@ -248,12 +248,12 @@ static void courses_clear_servers(struct history_row *const *rows, size_t count)
 	}
 }
 
-/* Beside requests that hang before their response, an abort after a 2xx is the end of a stream. */
+/* If most aborts come before a response, those after a 2xx are the ends of streams. */
 static int64_t courses_count_given_up(const struct served_readings *r, int64_t all)
 {
 	const int64_t aborts = requests_increase(&r->previous, &r->last, SERVED_LEFT);
 	const int64_t unanswered = all - requests_increase(&r->previous, &r->last, SERVED_GOOD);
-	return unanswered > 0 ? MIN(aborts, unanswered) : aborts;
+	return 2 * unanswered >= aborts ? MIN(aborts, unanswered) : aborts;
 }
 
 /* Clients abort some requests at any time, so those count only during a fault. */
