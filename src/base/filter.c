@@ -6,11 +6,11 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Whether a pattern is ASCII, without any character that has a meaning in a regular expression. */
+/* Whether a pattern is ASCII, and has no special character but the dots of addresses. */
 static bool filter_is_plain(const char *pattern)
 {
 	for (; *pattern != '\0'; pattern++) {
-		if ((unsigned char)*pattern >= 0x80 || strchr(".[]()*+?{}|^$\\", *pattern) != NULL)
+		if ((unsigned char)*pattern >= 0x80 || strchr("[]()*+?{}|^$\\", *pattern) != NULL)
 			return false;
 	}
 	return true;
@@ -79,10 +79,35 @@ void filter_done(struct filter *filter)
 	*filter = (struct filter){ 0 };
 }
 
+static inline int filter_fold(char c)
+{
+	return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c;
+}
+
+/* Matches a plain word as regexec() does, but several times faster. */
+static bool filter_matches_plain(const char *text, const char *word)
+{
+	const int first = filter_fold(word[0]);
+	for (; *text != '\0'; text++) {
+		if (first != '.' && filter_fold(*text) != first)
+			continue;
+		const char *at = text, *rest = word;
+		for (; *at != '\0' && (*rest == '.' || filter_fold(*at) == filter_fold(*rest));
+		     rest++) {
+			/* A dot stands for a whole UTF-8 character. */
+			for (at++; *rest == '.' && (*at & 0xC0) == 0x80;)
+				at++;
+		}
+		if (*rest == '\0')
+			return true;
+	}
+	return first == '\0';
+}
+
 static bool filter_matches_word(const struct filter *filter, const char *text, const char *word,
 				const regex_t *regex)
 {
-	return filter->plain ? strcasestr(text, word) != NULL
+	return filter->plain ? filter_matches_plain(text, word)
 			     : regexec(regex, text, 0, NULL, 0) == 0;
 }
 

@@ -25,7 +25,7 @@ struct filter {
 	char text[FILTER_SIZE]; /* as typed; "" for none */
 	regex_t regex;
 	bool is_set;
-	bool plain; /* only plain ASCII characters, which are found faster */
+	bool plain; /* only plain ASCII characters and dots, which are found faster */
 	bool inverted;
 	struct filter_word words[FILTER_WORDS]; /* if there are several, or blanks around one */
 	size_t word_count;

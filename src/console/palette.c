@@ -5,7 +5,6 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 #include <sys/param.h>
 
 #include "actions/commands/command.h"
@@ -59,6 +58,8 @@ struct palette_typed {
 	bool first;
 	const struct palette_verb *verb; /* of the first word, or NULL */
 	enum palette_argument argument;
+	bool is_question; /* the words before it ask for a page: "why", "logs of" */
+	enum binding binding; /* that they ask for on that page */
 	size_t at; /* its offset in the line */
 	size_t word; /* offset of the part to complete: of a path, the last part */
 };
@@ -85,6 +86,8 @@ struct choice {
 	size_t room; /* for a word with its NUL, in the line */
 	const struct actor *actor; /* for the first word of a line: it has more commands */
 	bool first;
+	bool skips_terms;
+	bool is_port; /* only an equal term matches */
 	struct palette_misses *misses; /* or NULL */
 };
 
@@ -152,7 +155,8 @@ struct palette_match {
 	const char *typed;
 	bool needs_own; /* an argument must not become a thing that is only related to it */
 	int score;
-	bool is_named; /* its name holds the text, so only an equal term is better */
+	bool needs_equal; /* a term, since its name holds the text already, or the text is a port */
+	bool is_equal; /* the term that matches */
 	const char *label; /* of the term that matches; NULL: its name does */
 	char term[SCRATCH_SIZE / 2];
 };
@@ -162,14 +166,15 @@ static bool palette_match_term(void *user, const struct term *term)
 	struct palette_match *match = user;
 	if (match->needs_own && !term->is_own)
 		return false;
+	int score = fuzzy_score(term->text, match->typed);
+	const bool is_equal = score > 4 * FUZZY_HOLDS;
 	/* Scattered digits would match nearly every address. */
-	if (match->is_named ? strcasecmp(term->text, match->typed) != 0
-			    : strcasestr(term->text, match->typed) == NULL)
+	if (score < FUZZY_HOLDS || (match->needs_equal && !is_equal))
 		return false;
-	const int score = fuzzy_score(term->text, match->typed) -
-			  (term->is_own ? PENALTY_TERM : PENALTY_RELATED);
+	score -= term->is_own ? PENALTY_TERM : PENALTY_RELATED;
 	if (score > match->score) {
 		match->score = score;
+		match->is_equal = is_equal;
 		match->label = term->label;
 		const size_t len = strnlen(term->text, sizeof(match->term) - 1);
 		memcpy(match->term, term->text, len);
@@ -182,7 +187,7 @@ static void palette_begin_match(struct palette_match *match, const char *name, c
 {
 	match->typed = typed;
 	match->score = fuzzy_score(name, typed);
-	match->is_named = match->score >= FUZZY_HOLDS;
+	match->needs_equal = match->score >= FUZZY_HOLDS;
 	match->label = NULL;
 }
 
@@ -204,6 +209,8 @@ static struct palette_word *palette_offer_match(struct choice *choice, const cha
 		snprintf(word->note, sizeof(word->note), "%.10s · %.14s %s", kind, match->label,
 			 match->term);
 	text_trim_partial(word->note);
+	/* 192.0.2.1 is not 192.0.2.10, and port 80 is not 8080. */
+	word->needs_review = !choice->first && match->label != NULL && !match->is_equal;
 	return word;
 }
 
@@ -244,6 +251,7 @@ static void palette_offer_things(struct choice *choice, const struct world_clust
 					       .user = &match,
 					       .skips_servers = true };
 	const size_t count = wc == NULL ? 0 : table->count(wc);
+	const char *kind = table == &paths_table ? "service" : subject_word(table->kind);
 	/* A node's short name is as good as its real one. */
 	const char *meant = table == &nodes_table && count > 0 && choice->typed[0] != '\0'
 				    ? lookup_node_name(wc->cluster, choice->typed)
@@ -252,7 +260,6 @@ static void palette_offer_things(struct choice *choice, const struct world_clust
 	for (size_t row = 0; row < count; row++) {
 		if (misses != NULL && misses[row])
 			continue;
-		const char *kind = table == &paths_table ? "service" : subject_word(table->kind);
 		const struct cluster_proxy *proxy = NULL;
 		if (table == &proxies_table) {
 			const size_t at = proxies_row_index(wc, row);
@@ -265,18 +272,28 @@ static void palette_offer_things(struct choice *choice, const struct world_clust
 			proxy = &wc->cluster->proxies[at];
 			kind = hap_type_name(proxy->row->type);
 		}
-		const char *thing = palette_thing_name(table, wc, row, name);
-		palette_begin_match(&match, thing, same_text(meant, thing) ? thing : choice->typed);
-		if (palette_needs_terms(&match) && proxy != NULL)
+		const char *thing = proxy != NULL ? palette_proxy_name(proxy->row, name)
+						  : palette_thing_name(table, wc, row, name);
+		const bool is_meant = meant != NULL && strcmp(meant, thing) == 0;
+		palette_begin_match(&match, choice->is_port ? "" : thing,
+				    is_meant ? thing : choice->typed);
+		match.needs_equal |= choice->is_port;
+		const bool needs_terms = !choice->skips_terms && palette_needs_terms(&match);
+		if (needs_terms && proxy != NULL)
 			terms_of_proxy(wc->cluster, proxy, &visitor);
-		else if (palette_needs_terms(&match))
+		else if (needs_terms)
 			terms_of_row(table, wc, row, &visitor);
-		if (misses != NULL && palette_needs_terms(&match))
+		if (misses != NULL && (needs_terms || choice->skips_terms))
 			misses[row] = match.score == FUZZY_NONE;
+		if (match.score == FUZZY_NONE)
+			continue;
 		struct palette_word *word = palette_offer_match(choice, thing, kind, &match);
-		if (word != NULL && choice->first && palette_is_command(choice->actor, thing))
+		if (word == NULL || !choice->first)
+			continue;
+		word->is_line = palette_is_command(choice->actor, thing);
+		if (word->is_line)
 			snprintf(word->text, sizeof(word->text), "details %s", thing);
-		else if (word != NULL && choice->first)
+		else
 			word->table = table;
 	}
 }
@@ -532,6 +549,75 @@ static void palette_offer_argument(struct choice *choice, const struct screen *s
 	}
 }
 
+/* Offers the pages that a word leads to. A URL stands for its host and port. If holter does not know
+ * the host by that name, the port alone is left, as the notes show. */
+static void palette_offer_pages(struct choice *choice, const struct screen *screen,
+				const struct world *world)
+{
+	const struct choice before = *choice;
+	char text[PROMPT_SIZE + 8];
+	char port[24];
+	const int number = terms_read_address(choice->typed, text, sizeof(text));
+	snprintf(port, sizeof(port), "%d", number);
+	if (number > 0 && strcmp(text, choice->typed) != 0) {
+		choice->misses = NULL;
+		choice->typed = text;
+	}
+	/* Without any text every thing would match, which is no help. */
+	if (choice->typed[0] != '\0')
+		palette_offer_argument(choice, screen, world, PALETTE_THING);
+	if (number > 0 && choice->total == choice->scattered) {
+		choice->typed = port;
+		choice->misses = NULL;
+		choice->is_port = true;
+		palette_offer_argument(choice, screen, world, PALETTE_THING);
+	}
+	choice->typed = before.typed;
+	choice->misses = before.misses;
+	choice->is_port = false;
+}
+
+/* The words that can precede a name to ask for its page, or for a key on that page. */
+static const struct {
+	const char *words;
+	enum binding binding;
+} questions[] = {
+	{ "show|describe|status|info|find|go|goto|to|why|where|what|who|is|has|of|for|the|port|ip|"
+	  "address|vip|node|host|resource|server|service|backend|frontend",
+	  BINDING_NONE },
+	{ "logs|log", BINDING_LOGS },
+	{ "what-if|whatif|if|simulate", BINDING_WHAT_IF },
+	{ "menu|actions", BINDING_MENU },
+};
+
+/* Whether the first `len` bytes of a line have only such words. Sets `*binding` if they name a key. */
+static bool palette_is_question(const char *line, size_t len, enum binding *binding)
+{
+	char words[PROMPT_SIZE];
+	char *rest = words;
+	snprintf(words, sizeof(words), "%.*s", (int)len, line);
+	for (const char *word; (word = strsep(&rest, " ")) != NULL;) {
+		size_t i = 0;
+		while (i < ARRAY_SIZE(questions) && !text_is_choice(questions[i].words, word))
+			i++;
+		if (i == ARRAY_SIZE(questions) && word[0] != '\0')
+			return false;
+		if (i < ARRAY_SIZE(questions) && questions[i].binding != BINDING_NONE)
+			*binding = questions[i].binding;
+	}
+	return true;
+}
+
+/* Completes a name in a phrase. A server comes after its service's name and a slash. */
+static void palette_offer_names(struct choice *choice, const struct world_cluster *wc)
+{
+	choice->skips_terms = true;
+	palette_offer_things(choice, wc, &nodes_table);
+	palette_offer_things(choice, wc, &resources_table);
+	palette_offer_things(choice, wc,
+			     strchr(choice->typed, '/') == NULL ? &paths_table : &proxies_table);
+}
+
 /* Commands come before views, and views before things: of equal matches the first stays first. */
 static void palette_offer_first_words(struct choice *choice, const struct screen *screen,
 				      const struct world *world)
@@ -550,9 +636,7 @@ static void palette_offer_first_words(struct choice *choice, const struct screen
 			palette_offer(choice, row->name, row->help);
 	}
 	palette_offer_clusters(choice, world);
-	/* Without any text every thing would match, which is no help. */
-	if (choice->typed[0] != '\0')
-		palette_offer_argument(choice, screen, world, PALETTE_THING);
+	palette_offer_pages(choice, screen, world);
 }
 
 static struct palette_typed palette_typed(const struct screen *screen, const char *line)
@@ -572,6 +656,8 @@ static struct palette_typed palette_typed(const struct screen *screen, const cha
 		typed.argument = verb == NULL ? PALETTE_NOTHING : palette_argument(verb, i);
 	}
 	typed.at = (size_t)(word - line);
+	typed.is_question =
+		!typed.first && verb == NULL && palette_is_question(line, typed.at, &typed.binding);
 	typed.word = typed.at + (typed.argument == PALETTE_FILE ? file_last_part(word) : 0);
 	return typed;
 }
@@ -583,6 +669,22 @@ static bool palette_has_command(const char *line, const struct suggestion *sugge
 	return text_has_prefix(line, suggestion->name) && line[strlen(suggestion->name)] == ' ';
 }
 
+/* The description of a command, view or key; NULL: this console has none of that name. */
+static const char *palette_help_of(const struct actor *actor, const char *name)
+{
+	void *user;
+	const struct palette_verb *verb = palette_verb_find(actor, name, &user);
+	const enum binding binding = binding_find(name);
+	if (verb != NULL)
+		return verb->help;
+	if (view_find(name) < view_count)
+		return views[view_find(name)]->help;
+	if (binding == BINDING_NONE ||
+	    (binding_row(binding)->group == BINDING_ON_CLUSTER && actor == NULL))
+		return NULL;
+	return binding_row(binding)->help;
+}
+
 /* Offers the commands and jobs that a line's words may mean, unless it is one of them already.
  * A guess is not enough to start a job, or to preview what cannot be undone. */
 static void palette_offer_suggestions(struct choice *choice, const struct suggest_query *query,
@@ -590,7 +692,6 @@ static void palette_offer_suggestions(struct choice *choice, const struct sugges
 {
 	struct arena *arena = arena_new();
 	const struct suggestion *found;
-	void *user;
 	size_t count = suggest_find(query, arena, &found);
 	for (size_t i = 0; i < count; i++)
 		count = palette_has_command(line, &found[i]) ? 0 : count;
@@ -599,9 +700,8 @@ static void palette_offer_suggestions(struct choice *choice, const struct sugges
 		const bool is_open = s->is_job || !s->is_complete;
 		const char *text = arena_printf(arena, "%s%s", s->line,
 						is_open && (s->is_job || !typed->first) ? " " : "");
-		const struct palette_verb *verb =
-			palette_verb_find(choice->actor, s->is_job ? "job" : s->name, &user);
-		if (strlen(text) >= PROMPT_SIZE || verb == NULL)
+		const char *help = palette_help_of(choice->actor, s->is_job ? "job" : s->name);
+		if (strlen(text) >= PROMPT_SIZE || help == NULL)
 			continue;
 		struct palette_word *word =
 			palette_insert(choice, text,
@@ -610,7 +710,7 @@ static void palette_offer_suggestions(struct choice *choice, const struct sugges
 									      : SCORE_SYNONYM);
 		if (word == NULL)
 			continue;
-		palette_write_note(word, text_or(s->help, s->is_job ? "" : verb->help));
+		palette_write_note(word, text_or(s->help, s->is_job ? "" : help));
 		word->is_line = true;
 		word->needs_review = is_open || s->is_final;
 	}
@@ -641,6 +741,16 @@ struct palette {
 
 static const struct suggest_verb palette_synonyms[] = {
 	{ .name = "export", .synonyms = "save|ticket|markdown|html|report|snapshot|share" },
+	{ .name = "quit", .synonyms = "exit" },
+	{ .name = "theme", .synonyms = "color|colors|dark|light" },
+	{ .name = "ack", .synonyms = "silence|mute|snooze|suppress" },
+	{ .name = "undo", .synonyms = "rollback|roll back|revert" },
+	{ .name = "what-if", .synonyms = "simulate|what if" },
+	{ .name = "overview", .synonyms = "status|home|dashboard|problems|alerts" },
+	{ .name = "events", .synonyms = "history|timeline|incidents" },
+	{ .name = "config", .synonyms = "constraints|properties|settings|cib" },
+	{ .name = "corosync", .synonyms = "quorum|votes|links|rings" },
+	{ .name = "haproxy", .synonyms = "backends|frontends|servers" },
 };
 
 /* Offers what completes the last word of a line, and what all of its words may mean. */
@@ -669,9 +779,11 @@ static void palette_offer_all(struct choice *choice, const struct palette *palet
 		palette_offer_first_words(choice, palette->screen, world);
 	else if (typed->verb != NULL && !is_job)
 		palette_offer_argument(choice, palette->screen, world, typed->argument);
+	else if (typed->is_question)
+		palette_offer_pages(choice, palette->screen, world);
 	else if (choice->count == 0 && query.is_typing)
-		palette_offer_argument(choice, palette->screen, world, PALETTE_THING);
-	if (typed->first && choice->total > choice->scattered) {
+		palette_offer_names(choice, wc);
+	if (choice->first && choice->total > choice->scattered) {
 		choice->total -= choice->scattered;
 		choice->count = MIN(choice->count, choice->total);
 	}
@@ -693,7 +805,7 @@ static void palette_refresh(struct palette *palette, const struct world *world)
 				 .typed = palette->typed + typed.word,
 				 .room = PROMPT_SIZE - typed.word,
 				 .actor = palette->screen->actor,
-				 .first = typed.first,
+				 .first = typed.first || typed.is_question,
 				 .misses = &palette->misses };
 	palette_update_misses(&palette->misses, cluster, palette->typed);
 	palette->is_file = typed.argument == PALETTE_FILE;
@@ -813,6 +925,7 @@ static void palette_complete_verb(struct palette *palette, const struct world *w
 	char line[2 * PROMPT_SIZE];
 	void *user = NULL;
 	struct subject subject;
+	enum binding binding;
 	const struct actor *actor = palette->screen->actor;
 	const char *word = palette->prompt.text + strspn(palette->prompt.text, " ");
 	const char *rest = strchr(word, ' ');
@@ -821,6 +934,7 @@ static void palette_complete_verb(struct palette *palette, const struct world *w
 	snprintf(name, sizeof(name), "%.*s", (int)(rest - word), word);
 	/* Such a word has its own meaning: "disable" must not become frontend-disable. */
 	if (palette_is_command(actor, name) || suggest_is_keyword(name) ||
+	    palette_is_question(name, strlen(name), &binding) ||
 	    (view_cluster(world) != NULL &&
 	     palette_find_thing(view_cluster(world), name, &subject)))
 		return;
@@ -858,6 +972,8 @@ static bool palette_takes_first(const struct palette *palette, const struct worl
 		return false;
 	if (typed.first)
 		return palette_runs_first_match(palette, world);
+	if (typed.is_question && first->table != NULL)
+		return first->score >= FUZZY_HOLDS;
 	/* A command that was typed is never replaced by another. */
 	if (first->is_line || typed.verb == NULL)
 		return typed.verb == NULL && (first->is_line || palette->total == 1);
@@ -879,6 +995,38 @@ static bool palette_open_chosen(struct screen *screen, const struct world *world
 	return true;
 }
 
+/* After a command has failed: puts it into the line as it takes its arguments, if they were in
+ * another order or had other words between them, as in "move web to node2". */
+static void palette_correct(struct palette *palette, const struct world *world, const char *line)
+{
+	const struct world_cluster *wc = view_cluster(world);
+	const char *words[SUGGEST_WORDS_MAX] = { NULL };
+	const struct suggestion *found;
+	char split[PROMPT_SIZE];
+	if (wc == NULL || wc->cluster == NULL)
+		return;
+	snprintf(split, sizeof(split), "%s", line);
+	const struct suggest_query query = { .words = words,
+					     .count = palette_split(split, words),
+					     .cluster = wc->cluster };
+	struct arena *arena = arena_new();
+	const size_t count = suggest_find(&query, arena, &found);
+	const char *only = NULL;
+	size_t readings = 0;
+	for (size_t i = 0; i < count; i++) {
+		if (found[i].is_complete && palette_has_command(line, &found[i]) && readings++ == 0)
+			only = found[i].line;
+	}
+	if (readings == 1 && strlen(only) < PROMPT_SIZE &&
+	    (!text_has_prefix(line, only) ||
+	     line[strlen(only) + strspn(line + strlen(only), " ")] != '\0')) {
+		prompt_set(&palette->prompt, only);
+		snprintf(palette->error, sizeof(palette->error),
+			 "did you mean this? Enter previews it");
+	}
+	arena_free(arena);
+}
+
 static void palette_enter(struct screen *screen, const struct world *world, struct palette *palette)
 {
 	struct error err;
@@ -893,6 +1041,7 @@ static void palette_enter(struct screen *screen, const struct world *world, stru
 		palette_update_typed(palette);
 		palette_refresh(palette, world);
 	}
+	const enum binding asked = palette_typed(screen, palette->typed).binding;
 	const bool is_guess = palette_takes_first(palette, world);
 	if (is_guess)
 		palette_insert_next(palette, false);
@@ -901,13 +1050,16 @@ static void palette_enter(struct screen *screen, const struct world *world, stru
 	snprintf(line, sizeof(line), "%s", palette->prompt.text);
 	const struct palette_typed typed = palette_typed(screen, line);
 	/* A name that was completed after a synonym still lacks its command. */
-	if (is_guess && word != NULL &&
+	if (is_guess && word != NULL && word->table == NULL &&
 	    (word->needs_review || (!typed.first && typed.verb == NULL))) {
 		palette_prompt_arguments(palette, line);
 		palette_update_typed(palette);
 		return;
 	}
 	if (palette_open_chosen(screen, world, word) || palette_run(screen, world, line, &err)) {
+		if (word != NULL && asked != BINDING_NONE &&
+		    (word->table != NULL || text_has_prefix(line, "details ")))
+			screen->named = asked;
 		prompt_history_add(&screen->commands, line);
 		layers_close(&screen->layers, palette);
 		return;
@@ -915,6 +1067,7 @@ static void palette_enter(struct screen *screen, const struct world *world, stru
 	snprintf(palette->error, sizeof(palette->error), "%s", err.text);
 	text_trim_partial(palette->error);
 	palette_prompt_arguments(palette, line);
+	palette_correct(palette, world, line);
 	palette_update_typed(palette);
 }
 

@@ -27,12 +27,8 @@
 
 /* Names of things. */
 
-const char *palette_thing_name(const struct table *table, const struct world_cluster *wc,
-			       size_t row, char *scratch)
+const char *palette_proxy_name(const struct hap_row *r, char *scratch)
 {
-	if (table != &proxies_table)
-		return table->key(wc, row, scratch);
-	const struct hap_row *r = wc->cluster->proxies[proxies_row_index(wc, row)].row;
 	/* printf() would be noticeably slow for 20,000 of them. */
 	size_t len = strlen(r->proxy);
 	size_t rest = strlen(r->name);
@@ -42,6 +38,14 @@ const char *palette_thing_name(const struct table *table, const struct world_clu
 	scratch[len] = '/';
 	memcpy(scratch + len + 1, r->name, rest + 1);
 	return scratch;
+}
+
+const char *palette_thing_name(const struct table *table, const struct world_cluster *wc,
+			       size_t row, char *scratch)
+{
+	if (table != &proxies_table)
+		return table->key(wc, row, scratch);
+	return palette_proxy_name(wc->cluster->proxies[proxies_row_index(wc, row)].row, scratch);
 }
 
 bool palette_find_in(const struct world_cluster *wc, const struct table *table, const char *name,

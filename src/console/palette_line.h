@@ -85,3 +85,6 @@ bool palette_find_thing(const struct world_cluster *wc, const char *name, struct
  * false with `err` if it is none of these, or fails. */
 bool palette_run(struct screen *screen, const struct world *world, const char *line,
 		 struct error *err);
+
+/* "BACKEND/SERVER" in `scratch` (SCRATCH_SIZE bytes), or "" if that is too long. */
+const char *palette_proxy_name(const struct hap_row *r, char *scratch);

@@ -6,7 +6,6 @@
 #include <ctype.h>
 #include <stdbool.h>
 #include <string.h>
-#include <strings.h>
 
 #define STEP FUZZY_HOLDS /* between two kinds of answer; more than any length counts */
 
@@ -18,40 +17,50 @@ static inline int fuzzy_fold(char c)
 
 static bool holds_letters(const char *name, const char *typed)
 {
-	for (; *name != '\0' && *typed != '\0'; name++) {
-		if (fuzzy_fold(*name) == fuzzy_fold(*typed))
-			typed++;
+	for (; *typed != '\0'; typed++, name++) {
+		const int c = fuzzy_fold(*typed);
+		if (c < 'a' || c > 'z') {
+			if ((name = strchr(name, c)) == NULL)
+				return false;
+			continue;
+		}
+		for (; (*name | ('a' - 'A')) != c; name++) {
+			if (*name == '\0')
+				return false;
+		}
 	}
-	return *typed == '\0';
+	return true;
 }
 
-static bool has_word(const char *name, const char *typed)
+/* From 5 for an equal name down to 1 for scattered letters. One pass, since strcasestr() takes
+ * longer to prepare than a name takes to read. */
+static int fuzzy_kind(const char *name, const char *typed)
 {
-	size_t len = strlen(typed);
-	for (const char *at = name; (at = strcasestr(at, typed)) != NULL; at++) {
-		if (at > name && !isalnum((unsigned char)at[-1]) && len > 0)
-			return true;
+	int kind = 1;
+	const int first = fuzzy_fold(typed[0]);
+	for (const char *at = name; *at != '\0'; at++) {
+		if (fuzzy_fold(*at) != first)
+			continue;
+		size_t len = 1;
+		while (typed[len] != '\0' && fuzzy_fold(at[len]) == fuzzy_fold(typed[len]))
+			len++;
+		if (typed[len] != '\0')
+			continue;
+		if (at == name)
+			return at[len] == '\0' ? 5 : 4;
+		if (!isalnum((unsigned char)at[-1]))
+			return 3;
+		kind = 2;
 	}
-	return false;
+	return kind;
 }
 
 int fuzzy_score(const char *name, const char *typed)
 {
-	int kind;
 	if (typed[0] == '\0')
 		return STEP; /* all alike */
 	if (!holds_letters(name, typed)) /* which most names do not, and which is seen soonest */
 		return FUZZY_NONE;
-	if (strcasecmp(name, typed) == 0)
-		kind = 5;
-	else if (strncasecmp(name, typed, strlen(typed)) == 0)
-		kind = 4;
-	else if (has_word(name, typed))
-		kind = 3;
-	else if (strcasestr(name, typed) != NULL)
-		kind = 2;
-	else
-		kind = 1;
 	const size_t len = strlen(name);
-	return kind * STEP - (int)(len < STEP - 1 ? len : STEP - 1);
+	return fuzzy_kind(name, typed) * STEP - (int)(len < STEP - 1 ? len : STEP - 1);
 }

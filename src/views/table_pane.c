@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "report/tables/cell.h"
+#include "report/tables/list.h"
 #include "report/tables/terms.h"
 #include "ui/keymap.h"
 #include "ui/spacing.h"
@@ -637,7 +638,8 @@ static bool table_pane_match_row(const struct table_pane *pane, const struct wor
 			match->found =
 				filter_search(match->filter, short_names_in(text), match->found);
 	}
-	if (match->found == FILTER_ALL || terms_of_row(table, wc, row, &visitor))
+	if (match->found == FILTER_ALL ||
+	    (match->filter->plain && terms_of_row(table, wc, row, &visitor)))
 		return true;
 	for (size_t i = 0; i < table->column_count; i++) {
 		const struct field field = table->columns[i].get(wc, row, now_ms, scratch);
@@ -817,6 +819,43 @@ static void table_pane_clear_cut_title(const struct table_pane *pane, struct sur
 	}
 }
 
+/* The order of the rows while no column sorts them; NULL: it means nothing. */
+static const char *table_pane_default_order(const struct table_rows *rows)
+{
+	const struct table *table = rows->table;
+	if (rows->worst_first || table == &problems_table || table == &clusters_table)
+		return "worst first";
+	if (table->newest_first && table != &events_table) /* whose view says so */
+		return "newest first";
+	if (table == &nodes_table || table == &layers_table)
+		return "by name";
+	return table->layer == LAYER_HAPROXY || table == &resources_table ? "config order" : NULL;
+}
+
+#define BESIDE_HEADING_WIDTH 15 /* kept free for the heading of what is drawn beside the rows */
+
+/* Names the default order where the titles leave room: before the notes, before what is beside the
+ * rows, or after the title of the resources' wide first column. */
+static void table_pane_draw_order(const struct table_pane *pane, struct surface *surface,
+				  struct rect rect, int left)
+{
+	const struct table *table = pane->rows.table;
+	const char *order = table_pane_default_order(&pane->rows);
+	if (order == NULL || pane->rows.sort != TABLE_SORT_OFF || pane->rows.count < 2 ||
+	    pane->shown[0] == 0)
+		return;
+	const int first_end = rect.x + SPACE_SIGN + text_width(table->columns[0].title);
+	const int second = rect.x + SPACE_SIGN + table_pane_column_step(pane, 0);
+	int right = pane->notes.width > 0 ? pane->notes.x - 2 : rect.x + rect.width;
+	const int width = text_width(order);
+	if (pane->beside.width > 0 && right - width < pane->beside.x + BESIDE_HEADING_WIDTH + 2)
+		right = MIN(right, pane->beside.x - 2);
+	if (right - width >= left + 2)
+		surface_text(surface, rect, right - width, rect.y, width, ROLE_HEADING, order);
+	else if (table == &resources_table && first_end + width + 3 < MIN(second, right))
+		surface_printf(surface, rect, first_end, rect.y, ROLE_HEADING, " (%s)", order);
+}
+
 static void table_pane_draw_titles(struct table_pane *pane, const struct world_cluster *wc,
 				   int64_t now_ms, const char *match, struct surface *surface,
 				   struct rect rect)
@@ -850,6 +889,7 @@ static void table_pane_draw_titles(struct table_pane *pane, const struct world_c
 	table_pane_draw_notes(pane, surface, rect, end, match,
 			      layer_late_words(wc, table->layer, now_ms, late, sizeof(late)));
 	table_pane_clear_cut_title(pane, surface, rect);
+	table_pane_draw_order(pane, surface, rect, end);
 }
 
 void table_pane_draw(struct table_pane *pane, const struct world_cluster *wc, int64_t now_ms,

@@ -343,6 +343,9 @@ static bool look_for(const struct table_rows *rows, const struct world_cluster *
 	if (found != FILTER_ALL && rows->table->full_name != NULL)
 		found = filter_search(&rows->filter, rows->table->full_name(wc, row, scratch),
 				      found);
+	/* A pattern or an exclusion is written for the cells, and would hit terms by accident. */
+	if (!rows->filter.plain || rows->filter.inverted)
+		return found == FILTER_ALL;
 	struct table_rows_search search = { .filter = &rows->filter, .found = found };
 	const struct terms_visitor visitor = { .visit = table_rows_search_term, .user = &search };
 	return found == FILTER_ALL || terms_of_row(rows->table, wc, row, &visitor);

@@ -187,6 +187,11 @@ class Rehearsal(Rehearsing):
         self.press(terminal, b"w", b"Enter runs")
         self.press(terminal, b"start \t44s\r", b"44s", b"Do it")
 
+    def test_a_command_with_other_words_between_its_arguments_is_corrected(self):
+        terminal = self.open(self.CIB)
+        self.press(terminal, b":move mail to node3\r", b"did you mean this?")
+        self.press(terminal, b"\r", b"Type the name")
+
     def test_what_keeps_a_moved_resource_there_can_be_cleared_at_once(self):
         terminal = self.open(self.CIB)
         self.press(terminal, b":move mail node3 --keep\r", b"constraint cli-prefer-mail remains until you clear it", b"Type the name")

@@ -101,10 +101,10 @@ def tree(clone, other):
     """What a tree and its filter can be asked for, in the resources."""
     part = clone[:3]
     return [
-        step("3", r"RESOURCE +STATE"),
+        step("3", r"RESOURCE( \(config order\))? +STATE"),
         step("-", r"RESOURCE"),
         step("b", r"NODE, RESOURCE"),
-        step("b", r"RESOURCE +STATE", r"NODE, RESOURCE"),
+        step("b", r"RESOURCE( \(config order\))? +STATE", r"NODE, RESOURCE"),
         step("/", r"Enter applies"),
         *typed(part, filtered, other),
         step("Enter", rf"/{part} · \d+ of", r"Enter applies"),
@@ -162,6 +162,8 @@ def places(applications):
         step("Enter", r"No changes since|/zq", r"Enter applies"),
         step("<", f"< {UNKNOWN}"),
         step("Esc", r"No changes since|newest first|follow the newest", f"/zq|{UNKNOWN}"),
+        step("e", r":export "),
+        step("Esc", r"holter", r":export "),
         *(applied() if applications else []),
         step("Tab", behind),
         step("Shift-Tab", r"No changes since|newest first", behind),

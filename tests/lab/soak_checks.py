@@ -55,7 +55,7 @@ def read_wall(wall):
 def read_console(console):
     """Its overall status, and the text of its Resources and HAProxy views."""
     text = ""
-    for key, heading in (("3", r"RESOURCE +STATE"), ("4", r"BACKEND +(INSTANCE +)?STATUS")):
+    for key, heading in (("3", r"RESOURCE( \(config order\))? +STATE"), ("4", r"BACKEND +(INSTANCE +)?STATUS")):
         console.keys(key)
         console.see(heading)
         text += console.written() + "\n"

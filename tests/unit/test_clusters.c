@@ -70,7 +70,8 @@ static void a_list_shows_the_worst_first(void **state)
 	assert_int_equal(clusters_table.mark(any, 2), MARK_OK);
 	shown_press(&s->shown, "0");
 	assert_string_equal(shown_columns(&s->shown),
-			    "CLUSTER|STATE|QUORUM|NODES|RUNNING|SERVERS|AGE|PROBLEM");
+			    "CLUSTER|STATE|QUORUM|NODES|RUNNING|SERVERS|AGE|PROBLEM"
+			    "                                       worst first");
 	assert_string_equal(shown_rows(&s->shown), "gone|trouble|calm");
 	assert_string_equal(shown_cell(&s->shown, "trouble", "NODES"), "2/3");
 	assert_string_equal(shown_cell(&s->shown, "gone", "AGE"), "3m 5s");
@@ -78,7 +79,8 @@ static void a_list_shows_the_worst_first(void **state)
 	assert_int_equal(shown_role(&s->shown, "trouble", "STATE"), ROLE_CRITICAL_TEXT);
 	assert_true(shown_is_selected(&s->shown, "gone"));
 	screen_resize(s->shown.screen, 80, 24);
-	assert_string_equal(shown_columns(&s->shown), "CLUSTER|STATE|QUORUM|NODES|AGE|PROBLEM");
+	assert_string_equal(shown_columns(&s->shown),
+			    "CLUSTER|STATE|QUORUM|NODES|AGE|PROBLEM                 worst first");
 }
 
 /* This holds for every view and every size of the screen. */

@@ -16,6 +16,7 @@
 #include "console/actor.h"
 #include "console/palette_line.h"
 #include "support/built.h"
+#include "support/remedies.h"
 #include "support/shown.h"
 #include "support/test.h"
 #include "ui/keymap.h"
@@ -384,6 +385,14 @@ static void an_operators_words_lead_to_the_command(void **state)
 		{ "pcs resource disable galera-clone", "ran stop(galera-clone,)" },
 		{ "node unmaintenance ctl1", "ran node-maintenance(off,ctl1)" },
 		{ "maintenance off", "ran maintenance-mode(off,)" },
+		{ "end maintenance ctl1", "ran node-maintenance(off,ctl1)" },
+		{ "enable maintenance ctl1", "ran node-maintenance(on,ctl1)" },
+		{ "remove standby ctl1", "ran unstandby(ctl1,)" },
+		{ "drain ctl1 in mysql", "ran server-drain(mysql/ctl1,)" },
+		{ "can i reboot ctl2", ":job ok-to-stop ctl2" },
+		{ "cancel drain ctl1", "ran restore(ctl1,)" },
+		{ "undrain mysql/ctl1", "ran server-ready(mysql/ctl1,)" },
+		{ "rollback", ":undo" },
 		/* A guess starts no job and fences nothing: it only fills in the line. */
 		{ "ctl2 reboot", ":job patch ctl2" },
 		{ "rotate ctl2", ":job rotate-keys ctl2" },
@@ -450,6 +459,11 @@ static void addresses_ports_and_units_lead_to_their_pages(void **state)
 		{ "8080", "server · port 8080", "shop › app1" },
 		{ "192.0.2.2", "server · address 192.0.2.2:18080", "shop › app2" },
 		{ "443", "service · port 443", "Services › shop" },
+		{ "https://u:p@203.0.113.5/cart?x", "service · bind 203.0.113.5:443",
+		  "Services › shop" },
+		{ "www.example.com:443", "service · port 443", "Services › shop" },
+		{ "port 8080", "server · port 8080", "shop › app1" },
+		{ "where is proxy", "resource", "Resources › proxy" },
 		{ "squid.service", "resource · unit squid.service", "Resources › proxy" },
 	};
 	struct shown *f = *state;
@@ -462,6 +476,13 @@ static void addresses_ports_and_units_lead_to_their_pages(void **state)
 		if (!has_reason || !shown_has(f, LINE_ANY, cases[i][2]))
 			fail_msg("%s: no \"%s\" or \"%s\"", cases[i][0], cases[i][1], cases[i][2]);
 	}
+	/* Neither is a beginning of the port enough, nor that of an argument's address. */
+	shown_run(f, "www.example.com:44");
+	assert_true(shown_has(f, LINE_ANY, "is not a command, view or name"));
+	shown_press(f, "Esc");
+	shown_run(f, "details 192.0.2.2:180");
+	assert_true(shown_has(f, LINE_LAST, ":details shop/app2"));
+	shown_press(f, "Esc");
 	shown_run(f, "9999");
 	assert_true(shown_has(f, LINE_ANY, "\"9999\" is not a command, view or name"));
 	built_done(&built);
@@ -475,11 +496,48 @@ static void a_filter_finds_the_same_terms_and_says_which(void **state)
 	shown_run(f, "filter 192.0.2.1");
 	assert_string_equal(shown_rows(f), "shop|app1");
 	assert_true(shown_has(f, LINE_ANY, "matches address 192.0.2.1:8080"));
+	shown_run(f, "filter !192.0.2.1");
+	assert_string_equal(shown_rows(f), "shop|app1|app2");
 	shown_run(f, "filter app2");
 	assert_false(shown_has(f, LINE_ANY, "matches"));
 	shown_press(f, "2");
 	shown_run(f, "filter ams-lb01");
 	assert_true(shown_has(f, LINE_ANY, "matches name " NODE1));
+	built_done(&built);
+}
+
+static void a_vip_leads_to_the_service_behind_a_wildcard(void **state)
+{
+	static const char *const cases[][2] = {
+		{ "192.0.2.100", "service · VIP 192.0.2.100" },
+		{ "192.0.2.100:80", "service · VIP 192.0.2.100:80" },
+		{ "http://192.0.2.100/", "service · VIP 192.0.2.100:80" },
+	};
+	struct shown *f = *state;
+	struct builder *b = builder_new();
+	builder_haproxy(b, "lb1");
+	builder_row(b, HAP_FRONTEND, "shop", "FRONTEND", "OPEN");
+	builder_row(b, HAP_SERVER, "shop", "a", "UP");
+	builder_row(b, HAP_BACKEND, "shop", "BACKEND", "UP");
+	struct built built = built_new(b);
+	remedies_add_network(
+		built.snapshot, "network:lb1",
+		"host\tlb1\trunning\trunning\t\t\nproxy\tshop\t\t\t0\t-1\nbind\t*\t80\n"
+		"address\t192.0.2.100\nvrrp\tshop\teth0\t51\t100\t1000\t7\t1\t0\t0\n"
+		"vip\t192.0.2.100\n");
+	built_join_anew(&built);
+	built_judge(&built);
+	f->w.wc = built.wc;
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		shown_press(f, "1");
+		shown_type_line(f, cases[i][0]);
+		const bool has_reason = shown_has(f, LINE_ANY, cases[i][1]);
+		shown_press(f, "Enter");
+		if (!has_reason || !shown_has(f, LINE_ANY, "Services › shop"))
+			fail_msg("%s does not lead to shop by \"%s\"", cases[i][0], cases[i][1]);
+	}
+	shown_run(f, "192.0.2.100:81");
+	assert_true(shown_has(f, LINE_ANY, "is not a command, view or name"));
 	built_done(&built);
 }
 
@@ -500,6 +558,10 @@ static void a_poll_does_not_change_the_list(void **state)
 static void amounts_sort_with_the_largest_first(void **state)
 {
 	struct shown *f = *state;
+	shown_press(f, "3");
+	assert_true(shown_has(f, LINE_ANY, "config order"));
+	shown_press(f, "s");
+	assert_false(shown_has(f, LINE_ANY, "config order"));
 	shown_press(f, "4");
 	shown_run(f, "sort sessions");
 	assert_true(shown_has(f, LINE_ANY, "SESSIONS↓"));
@@ -532,6 +594,7 @@ int main(void)
 		CASE(a_command_line_is_pointed_to_the_right_one),
 		CASE(addresses_ports_and_units_lead_to_their_pages),
 		CASE(a_filter_finds_the_same_terms_and_says_which),
+		CASE(a_vip_leads_to_the_service_behind_a_wildcard),
 		CASE(a_poll_does_not_change_the_list),
 		CASE(amounts_sort_with_the_largest_first),
 		CASE(lines_come_back),

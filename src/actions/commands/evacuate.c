@@ -322,7 +322,8 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "restore",
-		.synonyms = "unevacuate|undrain|put back|bring back|failback|fail back|return",
+		.synonyms = "unevacuate|undrain|put back|bring back|failback|fail back|return|"
+			    "cancel drain|stop drain|end drain",
 		.letters = "r",
 		.help = "Undo an evacuation: let the node take resources and clients again",
 		.arguments = { { .kind = ARGUMENT_NODE } },

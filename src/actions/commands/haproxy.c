@@ -581,7 +581,8 @@ ROW_COMMAND(disable, .type = HAP_FRONTEND, .already = "disabled", .needs = needs
 static const struct command commands[] = {
 	{
 		.name = "server-ready",
-		.synonyms = "ready|undrain|enable|put back|bring back|resume|unmaintenance",
+		.synonyms = "ready|undrain|enable|put back|bring back|resume|unmaintenance|"
+			    "cancel drain|stop drain|end drain|end maintenance",
 		.letters = "r",
 		.help = "Take a server out of drain or maintenance",
 		.arguments = { { .kind = ARGUMENT_SERVER } },
@@ -652,7 +653,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "frontend-enable",
-		.synonyms = "enable|open",
+		.synonyms = "enable|open|unblock",
 		.letters = "e",
 		.help = "Let a frontend accept new connections again",
 		.arguments = { { .kind = ARGUMENT_FRONTEND } },

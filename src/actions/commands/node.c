@@ -395,7 +395,8 @@ static const struct command commands[] = {
 	{
 		.name = "unstandby",
 		.synonyms = "online|enable|bring back|put back|take out standby|standby "
-			    "off|uncordon|bring online",
+			    "off|uncordon|bring online|remove standby|end standby|leave standby|"
+			    "cancel standby|disable standby",
 		.letters = "u",
 		.help = "Take a node out of standby",
 		.arguments = { { .kind = ARGUMENT_NODE } },

@@ -40,8 +40,8 @@ const struct job *job_verbs(size_t *count)
 {
 	static const struct job verbs[] = {
 		{ .name = "recover",
-		  .synonyms =
-			  "recovery|repair|bootstrap|resync|split-brain|split brain|quorum|rebuild",
+		  .synonyms = "recovery|repair|bootstrap|resync|split-brain|split brain|no "
+			      "quorum|lost quorum|rebuild",
 		  .targets = JOB_ON_NODE | JOB_ON_RESOURCE | JOB_ON_ONE,
 		  .usage = "[RESOURCE|NODE]",
 		  .help = "Run the guided recovery that the cluster's state calls for" },
@@ -52,7 +52,8 @@ const struct job *job_verbs(size_t *count)
 		  .synonyms = "cancel|abort|abandon",
 		  .help = "Cancel the job and leave everything as it is" },
 		{ .name = "ok-to-stop",
-		  .synonyms = "safe|safe reboot|safe stop|ok reboot|precheck|reboot",
+		  .synonyms = "safe|safe reboot|safe stop|ok reboot|can reboot|can "
+			      "stop|precheck|reboot",
 		  .targets = JOB_ON_NODE,
 		  .usage = "NODE...",
 		  .help = "Check whether a node can be stopped now: exit status 0 or 1" },

@@ -12,9 +12,13 @@
 #include "actions/jobs/job.h"
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/same.h"
 #include "base/text.h"
 
-#define FILLERS     "a|an|the|of|to|from|for|in|into|as|my|holter|do|pcs|crm|configure"
+#define FILLERS \
+	"a|an|the|of|to|from|for|in|into|as|my|all|i|is|it|please|now|holter|do|pcs|crm|configure"
+#define ON_WORDS    "enable|start|enter|begin"
+#define OFF_WORDS   "disable|stop|end|leave|exit|cancel|remove"
 #define PREFIX_MIN  2
 #define INSTEAD_MAX 3
 
@@ -39,8 +43,8 @@ static const struct {
 	const char *words;
 	unsigned kinds;
 } nouns[] = {
-	{ "node|host", KIND(ARGUMENT_NODE) },
-	{ "resource|group|clone|bundle|vip", KIND(ARGUMENT_RESOURCE) },
+	{ "node|nodes|host", KIND(ARGUMENT_NODE) },
+	{ "resource|resources|group|clone|bundle|vip", KIND(ARGUMENT_RESOURCE) },
 	{ "server", KIND(ARGUMENT_SERVER) },
 	{ "frontend", KIND(ARGUMENT_FRONTEND) },
 	{ "service|backend", KIND_BACKEND | KIND(ARGUMENT_SERVER) | KIND(ARGUMENT_RESOURCE) },
@@ -86,7 +90,9 @@ static unsigned suggest_proxy_kinds(const struct cluster *cluster, const char *w
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		const struct hap_row *row = cluster->proxies[i].row;
 		if (row->type == HAP_SERVER && server == NULL) {
-			kinds |= strcmp(row->name, word) == 0 ? KIND(ARGUMENT_SERVER) : 0;
+			if (row->name[0] == word[0] && (kinds & KIND(ARGUMENT_SERVER)) == 0 &&
+			    strcmp(row->name, word) == 0)
+				kinds |= KIND(ARGUMENT_SERVER);
 		} else if (strncmp(row->proxy, word, len) != 0 || row->proxy[len] != '\0') {
 			continue;
 		} else if (server == NULL) {
@@ -101,6 +107,20 @@ static unsigned suggest_proxy_kinds(const struct cluster *cluster, const char *w
 	return kinds;
 }
 
+/* The ID of the only resource that has this address; else the word. */
+static const char *suggest_resolve_vip(const struct cluster *cluster, const char *word)
+{
+	const char *id = NULL;
+	for (size_t i = 0; cluster != NULL && i < cluster->vip_count; i++) {
+		if (!same_text(cluster->vips[i].address, word))
+			continue;
+		if (id != NULL)
+			return word;
+		id = cluster->vips[i].id;
+	}
+	return text_or(id, word);
+}
+
 /* Unlike the commands' lookups, this does not search for a similar name: it runs for each key. */
 static unsigned suggest_name_kinds(const struct cluster *cluster, const char *word)
 {
@@ -109,7 +129,8 @@ static unsigned suggest_name_kinds(const struct cluster *cluster, const char *wo
 	unsigned kinds = suggest_proxy_kinds(cluster, word);
 	if (cluster_node_find(cluster, lookup_node_name(cluster, word)) != NULL)
 		kinds |= KIND(ARGUMENT_NODE);
-	bool is_resource = cluster_resource_first(cluster, word) != CLUSTER_NONE;
+	bool is_resource =
+		cluster_resource_first(cluster, suggest_resolve_vip(cluster, word)) != CLUSTER_NONE;
 	const bool may_be_key = strchr(word, '/') != NULL;
 	for (size_t i = 0; may_be_key && !is_resource && i < cluster->resource_count; i++)
 		is_resource = strcmp(cluster->resources[i].key, word) == 0;
@@ -188,17 +209,46 @@ static bool suggest_use_nouns(const struct suggest_search *s, const struct sugge
 	return true;
 }
 
+/* Appends BACKEND/SERVER, if two unused words name these. */
+static bool suggest_take_pair(const struct suggest_search *s, struct suggest_reading *r,
+			      struct bytes *line)
+{
+	const struct suggest_query *q = s->query;
+	for (size_t b = 0; b < q->count && q->cluster != NULL; b++) {
+		for (size_t i = 0; i < q->count && (s->names[b] & KIND_BACKEND) != 0; i++) {
+			const uint32_t both = 1U << b | 1U << i;
+			if (i == b || (r->used & both) != 0 ||
+			    (s->names[i] & (KIND(ARGUMENT_SERVER) | KIND(ARGUMENT_NODE))) == 0)
+				continue;
+			r->used |= both;
+			bytes_printf(line, " %s/%s", q->words[b], q->words[i]);
+			return true;
+		}
+	}
+	return false;
+}
+
 /* Appends the first unused word that names one of these kinds. Without any kind, it is the first
  * one after the phrase. */
 static bool suggest_take(const struct suggest_search *s, unsigned kinds, struct suggest_reading *r,
 			 struct bytes *line)
 {
 	const bool is_known = kinds != 0 && s->query->cluster != NULL;
+	if (kinds == KIND(ARGUMENT_SERVER) && suggest_take_pair(s, r, line))
+		return true;
 	for (size_t i = is_known ? 0 : r->begin; i < s->query->count; i++) {
 		if ((r->used & 1U << i) != 0 || (kinds != 0 && (s->names[i] & kinds) == 0))
 			continue;
+		const char *word = s->query->words[i];
 		r->used |= 1U << i;
-		bytes_printf(line, " %s", s->query->words[i]);
+		/* Servers are often named after their node, which is what the bare name means. */
+		if (is_known && kinds == KIND(ARGUMENT_SERVER) &&
+		    (s->names[i] & KIND(ARGUMENT_NODE)) != 0)
+			r->score -= SCORE_NOUN;
+		bytes_printf(line, " %s",
+			     kinds & KIND(ARGUMENT_RESOURCE)
+				     ? suggest_resolve_vip(s->query->cluster, word)
+				     : word);
 		return true;
 	}
 	return false;
@@ -270,9 +320,15 @@ static void suggest_try_command(struct suggest_search *s, const struct command *
 {
 	const char *choices = text_or(command->arguments[0].choices, command->arguments[1].choices);
 	for (size_t i = 0; choices != NULL && r.choice == NULL && i < s->query->count; i++) {
-		if ((r.used & 1U << i) == 0 && text_is_choice(choices, s->query->words[i])) {
+		const char *word = s->query->words[i];
+		if (!text_is_choice(choices, word))
+			word = text_is_choice(ON_WORDS, word)    ? "on"
+			       : text_is_choice(OFF_WORDS, word) ? "off"
+								 : word;
+		if ((r.used & 1U << i) == 0 && text_is_choice(choices, word)) {
 			r.used |= 1U << i;
-			r.choice = s->query->words[i];
+			r.choice = word;
+			r.score += word == s->query->words[i] ? 0 : SCORE_PHRASE;
 		}
 	}
 	if (choices == NULL || r.choice != NULL || r.used + 1 == 1U << s->query->count) {
@@ -398,7 +454,8 @@ bool suggest_is_keyword(const char *word)
 {
 	size_t verb_count;
 	const struct job *verbs = job_verbs(&verb_count);
-	bool is_known = suggest_noun_kinds(word) != 0 || text_is_choice(FILLERS, word);
+	bool is_known = suggest_noun_kinds(word) != 0 ||
+			text_is_choice(FILLERS "|" ON_WORDS "|" OFF_WORDS, word);
 	for (size_t i = 0; i < command_count(); i++)
 		is_known = is_known || suggest_has_word(command_at(i)->synonyms, word);
 	for (size_t i = 0; i < job_count(); i++)

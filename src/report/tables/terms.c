@@ -3,20 +3,26 @@
 
 #include "report/tables/terms.h"
 
+#include <stdio.h>
 #include <string.h>
 
+#include "base/arena.h"
+#include "base/attr.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/inventory/links.h"
 #include "model/network/network.h"
+#include "model/problem.h"
 #include "report/tables/copies.h"
 #include "report/tables/list.h"
 #include "report/tables/paths.h"
 #include "report/tables/services.h"
 
 /* The parameters by which resource and fence agents name a host, an address or a port. */
-#define ADDRESS_PARAMETERS \
-	"ip|ipaddr|ipport|ipv6addr|hostname|server|port|plug|pcmk_host_list|pcmk_host_map"
+static const char *const address_parameters[] = { "ip",           "port",     "ipaddr",
+						  "ipport",       "ipv6addr", "hostname",
+						  "server",       "plug",     "pcmk_host_list",
+						  "pcmk_host_map" };
 
 #define PORT_SIZE 8
 
@@ -134,19 +140,31 @@ static bool terms_of_resource(const struct cluster_resource *resource,
 		return true;
 	for (size_t i = 0; i < cib->parameters.count; i++) {
 		const struct cib_pair *pair = &cib->parameters.items[i];
-		if (!pair->masked && text_is_choice(ADDRESS_PARAMETERS, pair->name) &&
+		if (!pair->masked && pair->name != NULL &&
+		    text_is_among(address_parameters, ARRAY_SIZE(address_parameters), pair->name) &&
 		    terms_visit(v, pair->name, pair->value, false))
 			return true;
 	}
 	return false;
 }
 
-static bool terms_of_binds(const struct network_proxy *section, bool is_own,
-			   const struct terms_visitor *v)
+/* A wildcard also accepts the clients of each VIP. */
+static bool terms_of_binds(const struct cluster *cluster, const struct network_proxy *section,
+			   bool is_own, const struct terms_visitor *v)
 {
+	const struct network *network = network_of(cluster);
 	for (size_t i = 0; section != NULL && i < section->bind_count; i++) {
-		if (terms_visit_endpoint(v, "bind", &section->binds[i], is_own))
+		const struct network_endpoint *bind = &section->binds[i];
+		if (terms_visit_endpoint(v, "bind", bind, is_own))
 			return true;
+		for (size_t k = 0; k < network->vip_count && same_text(bind->address, "*"); k++) {
+			const struct network_vip *vip = &network->vips[k];
+			const struct network_endpoint at = { .address = vip->address,
+							     .port = bind->port };
+			if ((vip->keepalived || vip->vip != CLUSTER_NONE) &&
+			    terms_visit_endpoint(v, "VIP", &at, is_own))
+				return true;
+		}
 	}
 	return false;
 }
@@ -172,14 +190,14 @@ static bool terms_of_backend(const struct cluster *cluster, const struct cluster
 		return false;
 	const struct network_proxy *own = &host->facts->proxies[at];
 	if (own->bind_count > 0)
-		return terms_of_binds(own, is_own, v);
+		return terms_of_binds(cluster, own, is_own, v);
 	for (size_t i = 0; i < host->facts->proxy_count; i++) {
 		const struct network_proxy *front = &host->facts->proxies[i];
 		if (front->bind_count == 0)
 			continue;
 		const bool is_default = same_text(front->backend, name);
 		if ((is_default || same_text(front->name, own->rule.frontend)) &&
-		    terms_of_binds(front, is_own && is_default, v))
+		    terms_of_binds(cluster, front, is_own && is_default, v))
 			return true;
 	}
 	return false;
@@ -202,8 +220,8 @@ bool terms_of_proxy(const struct cluster *cluster, const struct cluster_proxy *p
 	if (row->type == HAP_SERVER)
 		return terms_of_server(cluster, proxy, v);
 	if (row->type == HAP_FRONTEND)
-		return terms_of_binds(network_find_proxy(cluster, proxy->instance, row->proxy),
-				      true, v);
+		return terms_of_binds(
+			cluster, network_find_proxy(cluster, proxy->instance, row->proxy), true, v);
 	const struct cluster_service *service =
 		row->type == HAP_BACKEND ? copies_service(cluster, proxy) : NULL;
 	return service != NULL ? terms_of_backend(cluster, service, false, v)
@@ -222,6 +240,61 @@ static bool terms_of_service(const struct cluster *cluster, const struct cluster
 		const struct cluster_proxy *server = &cluster->proxies[service->first_server + i];
 		if (terms_visit(v, "server", server->row->name, false) ||
 		    terms_of_server(cluster, server, v))
+			return true;
+	}
+	return false;
+}
+
+/* Copies HOST or HOST:PORT of a URL, without its user and password. */
+static void terms_copy_authority(const char *url, char *out, size_t size)
+{
+	const char *slashes = strstr(url, "://");
+	const char *start = slashes == NULL ? url : slashes + strlen("://");
+	const char *user_end = memrchr(start, '@', strcspn(start, "/?#"));
+	start = user_end == NULL ? start : user_end + 1;
+	snprintf(out, size, "%.*s", (int)strcspn(start, "/?#"), start);
+}
+
+int terms_read_address(const char *typed, char *out, size_t size)
+{
+	const bool is_url = strstr(typed, "://") != NULL;
+	terms_copy_authority(typed, out, size);
+	const char *colon = strrchr(out, ':');
+	const bool has_port = colon != NULL && strchr(colon, ']') == NULL;
+	if (!is_url && (!has_port || strcmp(out, typed) != 0))
+		return 0;
+	struct arena *arena = arena_new();
+	const char *scheme = text_has_prefix(typed, "https:") ? "https" : "http";
+	const struct network_endpoint to =
+		network_url_endpoint(arena_printf(arena, "%s://%s", scheme, out), arena);
+	const int port = to.port > 0 && to.port <= UINT16_MAX ? (int)to.port : 0;
+	if (!has_port && to.address != NULL)
+		snprintf(out + strlen(out), size - strlen(out), ":%d", port);
+	arena_free(arena);
+	return port;
+}
+
+/* Where the clients of a service come in: its VIPs, and the hosts in the URLs of its probes. */
+static bool terms_of_entrances(const struct world_cluster *wc, size_t row,
+			       const struct terms_visitor *v)
+{
+	const struct path *path = wc->problems->path;
+	const struct network *network = network_of(wc->cluster);
+	const uint32_t service = ((const uint32_t *)path->services.items)[row];
+	char authority[SCRATCH_SIZE];
+	PATH_FOREACH_LINK (link, path, service) {
+		uint32_t vip = link->to;
+		if (path_hop(path, vip)->kind == HOP_ROUTE)
+			vip = path_needed(path, vip, HOP_VIP);
+		if (vip != PATH_NONE && path_hop(path, vip)->kind == HOP_VIP &&
+		    terms_visit(v, "VIP", path_hop(path, vip)->name, true))
+			return true;
+	}
+	for (size_t i = 0; i < network->probe_count; i++) {
+		if (!same_text(network->probes[i].service, path_hop(path, service)->name))
+			continue;
+		terms_copy_authority(network->probes[i].url, authority, sizeof(authority));
+		if (terms_visit(v, "probe", authority, true))
 			return true;
 	}
 	return false;
@@ -256,7 +329,8 @@ bool terms_of_row(const struct table *table, const struct world_cluster *wc, siz
 	if (table == &proxies_table)
 		return terms_of_proxy(cluster, &cluster->proxies[proxies_row_index(wc, row)], v);
 	if (table == &paths_table)
-		return terms_of_service(cluster, paths_backend_at(wc, row), v);
+		return terms_of_service(cluster, paths_backend_at(wc, row), v) ||
+		       terms_of_entrances(wc, row, v);
 	if (table == &served_table) {
 		MERGED_FOREACH_COPY (copy, cluster, &cluster->merged.rows[row]) {
 			if (terms_of_proxy(cluster, copy, v))

@@ -28,3 +28,7 @@ bool terms_of_proxy(const struct cluster *cluster, const struct cluster_proxy *p
 		    const struct terms_visitor *visitor);
 bool terms_of_constraint(const struct cib_constraint *constraint,
 			 const struct terms_visitor *visitor);
+
+/* Reads a URL or HOST:PORT, and writes it as the terms would have it. Returns the port, or 0 for any
+ * other text. */
+int terms_read_address(const char *typed, char *out, size_t size);
