@@ -12,11 +12,11 @@
 
 #include "actions/interruption/durations.h"
 #include "actions/interruption/order_words.h"
+#include "actions/interruption/pace.h"
 #include "model/saying.h"
 
 struct arena;
 struct cluster;
-struct run_transition;
 
 /* HAProxy's default for the time between two checks, which its statistics do not have. */
 #define FORECAST_CHECK_MS 2000
@@ -44,28 +44,9 @@ struct forecast {
 	size_t order_count;
 };
 
-struct forecast_input {
-	const struct cluster *cluster; /* before the action */
-	const struct transition *const *transitions; /* in order */
-	size_t transition_count;
-	const struct durations *durations;
-	const char *const *lost; /* nodes that are lost at the start */
-	size_t lost_count;
-	/* A person fences a working node. Corosync then delivers nothing to the others until it has noticed that one is missing. */
-	bool fences;
-	struct span notice; /* time until the cluster notices a lost node */
-};
-
 /* All of `out` lives in `arena`. */
 void forecast_compute(const struct forecast_input *input, struct arena *arena,
 		      struct forecast *out);
-
-/* Which durations a simulation takes. */
-enum pace { PACE_LEAST = 0, PACE_LIKELY, PACE_MOST, PACE_COUNT };
-
-/* The times of the actions of each transition. */
-struct run_transition *forecast_run_all(const struct forecast_input *input, enum pace pace,
-					struct arena *arena);
 
 /* How long HAProxy takes to use a server again after a gap: once `fall` checks have failed, `rise`
  * must succeed. */

@@ -187,6 +187,7 @@ static void transition_set_resource(const struct parser *p, struct transition_ac
 {
 	const char *id = transition_text(p, W_ID);
 	action->resource = id == NULL ? NULL : arena_strndup(p->arena, id, name_base_len(id));
+	action->instance = id;
 	action->agent = transition_agent(p);
 }
 

@@ -40,6 +40,7 @@ struct transition_action {
 	bool scores; /* its agent writes scores, which abort the graph */
 	const uint32_t *after; /* indices of actions that must have ended before it begins */
 	uint32_t after_count;
+	const char *instance; /* `resource` with its number, if the graph has one */
 };
 
 struct transition {

@@ -634,7 +634,8 @@ void traffic_judge(struct preview *preview, const struct plan *plan, const struc
 				  .arena = arena_new() },
 			   .forecast = &preview->forecast,
 			   .arena = preview->arena };
-	schedule_init(&j.w.schedule, input, preview, j.w.arena);
+	schedule_init(&j.w.schedule, input, j.w.arena);
+	schedule_end(&j.w.schedule, &preview->expected, &preview->expected_ids);
 	for (size_t i = 0; i < c->node_count; i++) {
 		if (preview_loses_node(preview, plan, c->nodes[i].name))
 			schedule_lose(&j.w.schedule, c->nodes[i].name);
@@ -665,7 +666,7 @@ void traffic_replace_outages(struct traffic_impact *traffic, const struct path *
 		       .arena = arena_new() },
 		.arena = arena,
 	};
-	schedule_init(&j.w.schedule, input, NULL, j.w.arena);
+	schedule_init(&j.w.schedule, input, j.w.arena);
 	j.first = j.w.schedule.last_begins;
 	traffic_run(&j);
 	schedule_done(&j.w.schedule);

@@ -6,8 +6,8 @@
 
 #pragma once
 
+#include "actions/interruption/schedule.h"
 #include "actions/sandbox/renewal.h"
-#include "actions/sandbox/schedule.h"
 #include "model/inventory/links.h"
 
 struct path;
