@@ -60,6 +60,7 @@ const char *last_activity_words(const struct world *world, int64_t looked_ms, st
 	*mark = worst->severity == SEVERITY_OK ? MARK_INFO : mark_of_severity(worst->severity);
 	const char *when = CLOCK_LOCAL(looked_ms, away_ms < CLOCK_DAY_MS / 2 ? CLOCK_MINUTES
 									     : CLOCK_DAY_MINUTES);
+	const char *label = worst->severity == SEVERITY_OK ? ", latest:" : ", worst:";
 	return arena_printf(arena, "Since your last visit (%s): %zu change%s%s %s", when, count,
-			    count == 1 ? "" : "s", count == 1 ? ":" : ", worst:", worst->text);
+			    count == 1 ? "" : "s", count == 1 ? ":" : label, worst->text);
 }

@@ -50,6 +50,9 @@ static void test_words(void **state)
 	assert_null(words(events, 3 * HOUR_MS, 4 * HOUR_MS, arena, &mark));
 	assert_null(words(events, 3 * HOUR_MS - MINUTE_MS, 3 * HOUR_MS + MINUTE_MS, arena, &mark));
 	assert_null(words(events, CLOCK_UNKNOWN, 4 * HOUR_MS, arena, &mark));
+	happen(events, history, SEVERITY_OK, "db is up", 3 * HOUR_MS + MINUTE_MS);
+	assert_string_equal(words(events, 2 * HOUR_MS, 4 * HOUR_MS, arena, &mark),
+			    "Since your last visit (02:00): 2 changes, latest: db is up");
 	clock_show_zone(NULL);
 	history_free(history);
 	events_free(events);
