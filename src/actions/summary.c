@@ -417,3 +417,44 @@ const char *summary_text(const struct plan *plan, const struct preview *preview,
 	return arena_printf(plan->arena, "%s; %s may be affected", text,
 			    saying_list(&unnamed, NAMED, plan->arena));
 }
+
+static const char *summary_list(const struct interruption *items, size_t count, struct arena *arena)
+{
+	const char **names = arena_array(arena, count, sizeof(*names));
+	for (size_t i = 0; i < count; i++)
+		names[i] = items[i].service;
+	return saying_list(&(struct names){ .items = names, .count = count }, NAMED, arena);
+}
+
+const char *summary_downtime(const struct plan *plan, const struct preview *preview,
+			     const char **rest)
+{
+	const struct traffic_impact *traffic = &preview->traffic;
+	const bool has_services = traffic->count > 0;
+	const struct interruption *first =
+		has_services ? traffic->outages : preview->forecast.items;
+	const size_t total = has_services ? traffic->count : preview->forecast.count;
+	enum severity severity;
+	const char *text = summary_text(plan, preview, &severity);
+	if (!preview->ok || severity == SEVERITY_CRITICAL || total == 0 || first->lasts ||
+	    first->is_unbounded || first->is_uncertain || first->is_partial ||
+	    (!has_services && first->leader))
+		return NULL;
+	size_t alike = 0;
+	char time[96];
+	const char *covered = has_services ? summary_outages(traffic, &alike, NAMED, plan->arena)
+					   : summary_interruptions(plan, preview);
+	while (alike < total && interruption_is_alike(first, &first[alike]))
+		alike++;
+	text += strlen(summary_label(plan, preview, summary_count_stops(preview, true) > 0,
+				     summary_has_pauses(plan, preview))) +
+		strlen(": ") + strlen(covered);
+	*rest = text[0] == '\0' ? NULL : text + strlen("; ");
+	text = arena_printf(plan->arena, "%s of downtime for %s",
+			    interruption_likely_time(first, time, sizeof(time)) + strlen("for "),
+			    summary_list(first, alike, plan->arena));
+	if (has_services || alike == total)
+		return text;
+	return arena_printf(plan->arena, "%s, and less for %s", text,
+			    summary_list(first + alike, total - alike, plan->arena));
+}

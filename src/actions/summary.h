@@ -28,3 +28,8 @@ const char *summary_outages(const struct traffic_impact *traffic, size_t *at, si
 
 /* Whether an interruption that ends is not known to be short. */
 bool summary_takes_long(const struct preview *preview);
+
+/* The longest interruption, as the price of an action: "up to 67s of downtime for shop and wiki".
+ * `rest` gets what else summary_text() says, or NULL. Returns NULL if no such phrase is exact. */
+const char *summary_downtime(const struct plan *plan, const struct preview *preview,
+			     const char **rest);

@@ -17,6 +17,7 @@
 #include "console/screen_box.h"
 #include "engine/engine.h"
 #include "model/field.h"
+#include "model/node_names.h"
 #include "report/tables/cell.h"
 #include "ui/page.h"
 
@@ -291,11 +292,15 @@ static void action_page_plan(const struct act_dialog *d, struct page *page, bool
 	const struct preview *preview = d->task->preview;
 	const struct action_line *items = lines->items;
 	d->layer->dialog.folds = lines->count > 0 && items[lines->count - 1].part == ACTION_REST;
+	/* Only the effects have short names: what follows them can have commands. */
+	const struct world_cluster wc = engine_world(d->task->options.engine);
+	node_names_begin(&wc, 1);
 	action_page_lines(lines, ACTION_VERDICT, ACTION_VERDICT, page);
 	if (d->layer->dialog.whole)
 		action_page_lines(lines, ACTION_SERVICES, ACTION_SERVICES, page);
 	if (preview != NULL)
 		action_bars_write(&preview->forecast, d->layer->dialog.whole, page);
+	short_names_end();
 	if (preview != NULL && preview->forecast.count > 0 &&
 	    action_risk(d->task->plan, preview) != RISK_DATA)
 		action_page_quiet_warnings(lines, page, ascii);

@@ -58,17 +58,19 @@ const char *reason_unknown_text(const struct reason *reason, struct arena *arena
 	if (reason == NULL || reason->kind != REASON_UNKNOWN)
 		return NULL;
 	struct bytes text = { 0 };
-	const char *separator = "; no fault found in: ";
+	const char *separator = "; ruled out: ";
 	bytes_append_string(&text, "cause unknown");
 	if (reason->name != NULL)
 		bytes_printf(&text, " for %s", reason->name);
 	if (reason->node != NULL)
 		bytes_printf(&text, " on %s", reason->node);
+	if ((reason->healthy & 1U << SUSPECT_LOG) != 0)
+		bytes_append_string(&text, ", and the log does not say why");
 	if (reason->node != NULL && reason->gap != REASON_GAP_NONE)
 		bytes_printf(&text, "; the host was not examined (%s)",
 			     text_or(reason->gap_detail, gaps[reason->gap]));
 	for (enum reason_suspect i = 0; i < SUSPECT_COUNT; i++) {
-		if ((reason->healthy & 1U << i) == 0)
+		if (i == SUSPECT_LOG || (reason->healthy & 1U << i) == 0)
 			continue;
 		bytes_printf(&text, "%s%s", separator, suspects[i].label);
 		separator = ", ";

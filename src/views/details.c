@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "base/short_names.h"
 #include "report/tables/list.h"
 #include "ui/spacing.h"
 #include "views/details_page.h"
@@ -154,13 +153,8 @@ static void draw(const struct world *world, void *state, struct surface *surface
 	};
 	s->clients[0] = '\0';
 	page_begin_wide(&s->page, rect.width);
-	/* A node's own page is where its real name can be looked up. */
-	struct short_names *names = short_names_suspend();
-	if (s->subject.kind != SUBJECT_NODE)
-		short_names_resume(names);
 	make(&details, &s->subject);
 	details_missing(&details);
-	short_names_resume(names);
 	s->wanted = details.wanted;
 	s->result = NULL;
 	page_draw(&s->page, surface, rect);

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/rules/server_facts.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/names.h"
 #include "model/network/network.h"
@@ -46,6 +47,17 @@ static const struct dry_run_result *details_answer_request(struct details *d,
 	return dry_run_is_same(&d->wanted, d->answered) ? d->result : NULL;
 }
 
+static const char *details_answer_consent(struct details *d, const struct dry_run_result *result,
+					  bool is_calm, const char *node)
+{
+	const char *yes = is_calm ? "Yes." : "Yes, but check the impact.";
+	if (result->downtime != NULL)
+		yes = arena_printf(d->arena, "Yes, with %s.", result->downtime);
+	return result->first == NULL
+		       ? yes
+		       : arena_printf(d->arena, "%s Run :%s %s first.", yes, result->first, node);
+}
+
 void details_answer_dry_run(struct details *d, const char *label, enum dry_run_kind kind,
 			    const char *name, const char *node)
 {
@@ -54,7 +66,12 @@ void details_answer_dry_run(struct details *d, const char *label, enum dry_run_k
 		details_row(d, label, ROLE_DIM, "Checking…");
 		return;
 	}
-	const struct names sentences = dry_run_describe(result, d->arena);
+	struct dry_run_result below = *result;
+	if (result->downtime != NULL)
+		below.impact = result->besides == NULL
+				       ? NULL
+				       : arena_printf(d->arena, "Also, %s", result->besides);
+	const struct names sentences = dry_run_describe(&below, d->arena);
 	const bool is_calm = result->severity == SEVERITY_OK && result->caveat == NULL;
 	const char *verdict;
 	size_t at = 0;
@@ -66,11 +83,8 @@ void details_answer_dry_run(struct details *d, const char *label, enum dry_run_k
 				       result->reason);
 	else if (kind != DRY_RUN_STOP)
 		verdict = sentences.items[at++];
-	else if (result->first == NULL)
-		verdict = is_calm ? "Yes." : "Yes, but check the impact.";
 	else
-		verdict = arena_printf(d->arena, "Yes, after :%s %s%s.", result->first, name,
-				       is_calm ? "" : ", but check the impact");
+		verdict = details_answer_consent(d, result, is_calm, name);
 	details_rowf(d, label,
 		     result->is_outdated                    ? ROLE_DIM
 		     : result->is_ok == TRI_UNKNOWN         ? ROLE_TEXT
@@ -173,6 +187,65 @@ static void details_answer_add_address(struct endpoints *all)
 	vec_done(&all->vips);
 }
 
+/* Why a server takes no clients, to follow "is" or "are"; NULL if it takes them. */
+static const char *details_answer_symptom(struct details *d, const struct cluster_proxy *server)
+{
+	const struct hap_row *row = server->row;
+	const char *check = text_or(row->texts[HAP_CHECK_STATUS], "");
+	if (hap_gets_clients(row))
+		return NULL;
+	if (row->state != HAP_STATE_DOWN)
+		return row->state == HAP_STATE_MAINT   ? "in maintenance"
+		       : row->state == HAP_STATE_DRAIN ? "draining"
+						       : "out of rotation";
+	if (server_facts_is_refused(row))
+		return "refusing connections";
+	if (text_is_choice("L4CON|L4TOUT", check))
+		return "not accepting connections";
+	if (text_is_choice("L6TOUT|L7TOUT", check))
+		return "not responding to health checks";
+	if (same_text(check, "L7STS") && row->numbers[HAP_CHECK_CODE] > 0)
+		return arena_printf(d->arena, "failing health checks with status %" PRId64,
+				    row->numbers[HAP_CHECK_CODE]);
+	return text_is_choice("L6RSP|L7RSP|L7STS|PROCERR", check) ? "failing health checks"
+								  : "down";
+}
+
+/* "all 3 servers are refusing connections", or "2 servers are down and 1 is draining". */
+static const char *details_answer_symptoms(struct details *d, const struct cluster_service *backend)
+{
+	const size_t total = backend->servers_total;
+	const char **symptoms = arena_array(d->arena, total, sizeof(*symptoms));
+	const char **parts = arena_array(d->arena, total, sizeof(*parts));
+	size_t *counts = arena_array(d->arena, total, sizeof(*counts));
+	struct names list = { .items = parts };
+	for (size_t i = 0; i < total; i++) {
+		const char *symptom = text_or(
+			details_answer_symptom(d, &d->cluster->proxies[backend->first_server + i]),
+			"in rotation");
+		size_t k = 0;
+		while (k < list.count && !same_text(symptoms[k], symptom))
+			k++;
+		list.count += k == list.count;
+		symptoms[k] = symptom;
+		counts[k]++;
+	}
+	if (list.count == 0)
+		return "it has no servers";
+	if (list.count == 1)
+		return total == 1   ? arena_printf(d->arena, "its only server is %s", symptoms[0])
+		       : total == 2 ? arena_printf(d->arena, "both servers are %s", symptoms[0])
+				    : arena_printf(d->arena, "all %zu servers are %s", total,
+						   symptoms[0]);
+	for (size_t k = 0; k < list.count; k++)
+		parts[k] = arena_printf(d->arena, "%zu %s%s %s", counts[k],
+					k > 0            ? ""
+					: counts[k] == 1 ? "server "
+							 : "servers ",
+					counts[k] == 1 ? "is" : "are", symptoms[k]);
+	return saying_list(&list, list.count, d->arena);
+}
+
 /* What was observed at the root of a service's state; NULL if no hop has a fault. */
 static const char *details_answer_root_cause(struct details *d, uint32_t service)
 {
@@ -181,8 +254,29 @@ static const char *details_answer_root_cause(struct details *d, uint32_t service
 	if (path_hop(path, service)->state == HOP_OK || root == service ||
 	    path_hop(path, root)->fault == FAULT_NONE)
 		return NULL;
-	const struct statement said = path_statement(path, root);
-	return sentence_whole(&said, d->arena);
+	const struct hop *hop = path_hop(path, root);
+	const struct cluster_service *backend = service_status_backend(path, service);
+	struct statement said = path_statement(path, root);
+	if (hop->kind == HOP_SERVER && hop->fault == FAULT_DOWN && backend != NULL &&
+	    path_hop(path, service)->state == HOP_DOWN &&
+	    same_text(d->cluster->proxies[hop->at].row->proxy, backend->backend))
+		return details_answer_symptoms(d, backend);
+	if (hop->kind == HOP_SERVER && hop->fault == FAULT_DOWN)
+		said.state = text_or(details_answer_symptom(d, &d->cluster->proxies[hop->at]),
+				     said.state);
+	if (hop->kind != HOP_BACKEND || backend == NULL || !same_text(hop->name, backend->backend))
+		return sentence_whole(&said, d->arena);
+	/* The state of its own backend would only repeat that of the service. */
+	const char *symptoms = details_answer_symptoms(d, backend);
+	switch (hop->fault) {
+	case FAULT_DOWN:
+	case FAULT_OUT_OF_ROTATION: return symptoms;
+	case FAULT_ERRORS:
+		return arena_printf(d->arena, "requests end in errors while %s", symptoms);
+	case FAULT_SOME_ERRORS:
+		return arena_printf(d->arena, "some requests end in errors while %s", symptoms);
+	default: return sentence_whole(&said, d->arena);
+	}
 }
 
 static void details_answer_add_status(struct details *d, uint32_t service)
@@ -200,13 +294,16 @@ static void details_answer_add_status(struct details *d, uint32_t service)
 			    : status.outage == OUTAGE_FAILING                      ? "failing"
 			    : status.outage == OUTAGE_DOWN || hop->state == HOP_DOWN ? "down"
 										     : "degraded";
-	const char *because = hop->probable ? "probably because" : "because";
+	const char *because = hop->probable ? ", probably because" : ":";
+	const bool is_in_backend =
+		path_hop(path, path_root_cause(path, service))->kind == HOP_BACKEND;
 	if (service_status_is_unknown(path, service))
 		details_rowf(d, "status", ROLE_TEXT, "Unknown: %s.",
 			     text_or(cause, "holter cannot see its whole path"));
 	else if (cause != NULL && hop->state >= HOP_DEGRADED)
-		details_rowf(d, "status", ROLE_WARNING, "%s is %s%s, %s %s.", hop->name, state,
-			     servers, because, cause);
+		details_rowf(d, "status", ROLE_WARNING, "%s is %s%s%s %s.", hop->name, state,
+			     hop->state == HOP_DOWN || is_in_backend ? "" : servers, because,
+			     cause);
 	else if (hop->state >= HOP_DEGRADED)
 		details_rowf(d, "status", ROLE_WARNING, "%s is %s%s; the cause is unknown.",
 			     hop->name, state, servers);
@@ -229,6 +326,7 @@ void details_answer_service(struct details *d, const char *name)
 	struct endpoints all = { .d = d };
 	if (!details_answer_begin(d))
 		return;
+	d->service = name;
 	if (service != PATH_NONE) {
 		details_answer_find_vips(&all, path, service);
 		PATH_FOREACH_LINK (link, path, service) {

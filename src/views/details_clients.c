@@ -79,7 +79,8 @@ static const char *details_clients_explain(const struct clients_answer *answer)
 	case CLIENTS_LOADING: return "Loading…";
 	case CLIENTS_FAILED: return answer->reason;
 	case CLIENTS_NO_LOG:
-		return "No recent request in a log that this login can read, in a default format.";
+		return "No recent requests found. The log must be readable and in a default "
+		       "format.";
 	case CLIENTS_NOT_LOGGED: return "HAProxy is not configured to log requests.";
 	case CLIENTS_NO_HOST: return "Reading the log needs a login on HAProxy's host.";
 	case CLIENTS_NO_SOCKET: return "Listing clients needs a stats socket.";
@@ -108,6 +109,10 @@ static struct clients_view details_clients_select(struct details *d, enum client
 		const struct clients_answer *answer = &clients->answers[i];
 		view.names_instances |= !same_text(answer->instance, clients->answers[0].instance);
 		if (answer->part != part || !same_or_none(answer->table.name, table))
+			continue;
+		/* Where nothing fails, nobody misses a log. */
+		if (answer->state == CLIENTS_NO_LOG && clients->failed == 0 &&
+		    d->mark < MARK_UNKNOWN)
 			continue;
 		view.answers[view.count++] = answer;
 		view.read += answer->state == CLIENTS_READ;
@@ -234,7 +239,10 @@ static void details_clients_add_failures(struct details *d)
 	const struct clients *clients = d->wc->clients;
 	const struct clients_view view = details_clients_select(d, CLIENTS_FAILURES, NULL);
 	struct clients_grid grid = { .alignment = "rllll" };
-	const char *bound = details_clients_is_partial(&view) ? "at least " : "";
+	const char *bound =
+		details_clients_is_partial(&view) && clients->failed > 0 ? "at least " : "";
+	if (view.count == 0)
+		return;
 	details_clients_begin(
 		d, &view, "Failed requests",
 		arena_printf(d->arena, "%s%" PRId64 " logged", bound, clients->failed));
@@ -282,9 +290,11 @@ static void details_clients_add_sessions(struct details *d)
 	const struct clients_view view = details_clients_select(d, CLIENTS_SESSIONS, NULL);
 	struct clients_grid grid = { .alignment = "rlrrl" };
 	const bool is_partial = details_clients_is_partial(&view);
-	details_clients_begin(d, &view, "Sessions",
-			      arena_printf(d->arena, "%s%zu open", is_partial ? "at least " : "",
-					   clients->session_count));
+	details_clients_begin(
+		d, &view, "Sessions",
+		arena_printf(d->arena, "%s%zu open",
+			     is_partial && clients->session_count > 0 ? "at least " : "",
+			     clients->session_count));
 	details_clients_add_row(&grid, ROLE_HEADING, heading);
 	for (size_t i = 0; i < clients->peer_count && i < CLIENTS_ROWS_MAX; i++)
 		details_clients_add_peer(d, &grid, &clients->peers[i]);

@@ -36,8 +36,10 @@ static void add_state(struct details *d, const struct cluster_node *node)
 	char flags[SCRATCH_SIZE];
 	details_section_of(d, "State", SECTION_PACEMAKER);
 	details_row(d, "flags", ROLE_TEXT, node_flags(node, flags, sizeof(flags)));
+	struct short_names *names = short_names_suspend();
 	for (size_t i = 0; i < node->address_count; i++)
 		details_row(d, i == 0 ? "addresses" : "", ROLE_TEXT, node->addresses[i]);
+	short_names_resume(names);
 	if (p == NULL) {
 		details_say(d, ROLE_DIM, "This node is unknown to Pacemaker.");
 		return;
@@ -484,9 +486,14 @@ void details_node(struct details *d, const struct cluster_node *node)
 {
 	const bool is_plain_host = snapshot_is_haproxy_only(d->cluster->snapshot);
 	char way[SCRATCH_SIZE];
+	/* The title of its own page is where a node's real name can be looked up. */
+	struct short_names *names = short_names_suspend();
+	if (d->brief)
+		short_names_resume(names);
 	details_title(d, nodes_table.mark(d->wc, (size_t)(node - d->cluster->nodes)),
 		      details_way("Nodes", node->name, way, sizeof(way)), "%s",
 		      is_plain_host ? "" : node_state_word(d->cluster, node));
+	short_names_resume(names);
 	if (details_answer_begin(d))
 		details_answer_dry_run(d, "safe to reboot?", DRY_RUN_STOP, node->name, NULL);
 	details_problems_of(d, concern_of_node(d->wc, node, d->arena));

@@ -33,6 +33,7 @@ struct details {
 	enum mark mark; /* of its title */
 	bool has_command; /* only the first one is the command to run next */
 	char *clients; /* gets the subject whose clients the page shows: SUBJECT_KEY_SIZE bytes, or NULL */
+	const char *service; /* the one whose status the page has stated, or NULL */
 	bool is_history;
 	struct dry_run_query wanted; /* gets the dry run that the page shows */
 	const struct dry_run_query *answered; /* what `result` is of; NULL on a brief page */

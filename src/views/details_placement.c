@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/text.h"
+#include "diagnosis/listing/selection.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/bundle.h"
 #include "model/placement/place.h"
@@ -173,8 +174,14 @@ static const char *details_placement_other_factor(struct details *d, size_t unit
 		    cib_pair_find(&r->meta, "remote-node") != NULL)
 			return "A guest node or container affects its placement";
 	}
-	if (d->cluster->has_patterns)
-		return "A constraint with rsc-pattern may affect its placement";
+	for (size_t i = 0; i < d->cluster->cib->constraint_count; i++) {
+		const struct cib_constraint *c = &d->cluster->cib->constraints[i];
+		if (c->pattern != NULL &&
+		    selection_matches(c->pattern, d->cluster->resources[unit].pcmk->id))
+			return arena_printf(d->arena, "Constraint %s %s its placement", c->id,
+					    text_is_costly_pattern(c->pattern) ? "may affect"
+									       : "affects");
+	}
 	return health != NULL && text_is_choice("progressive|custom", health)
 		       ? "Node health affects its placement"
 		       : NULL;

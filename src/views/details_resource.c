@@ -110,29 +110,16 @@ static void add_state(struct details *d, size_t index)
 	add_members(d, index);
 }
 
-static void add_why(struct details *d, const char *name)
+/* A shutdown lock is the one reason of `crm_resource --why` that the answers lack. */
+static void details_resource_add_lock(struct details *d, const char *name)
 {
-	const struct section *section =
-		details_asked(d, "Why", "crm_resource --why", SECTION_WHY, name);
-	if (section == NULL)
+	const struct asked *asked = asked_find(d->wc->asked, d->wc->asked_count, SECTION_WHY, name);
+	if (asked == NULL || asked->section == NULL || asked->section->data.why->locked_to == NULL)
 		return;
-	const struct why *why = section->data.why;
-	const char *checked = why->checked != NULL ? why->checked : name;
-	if (why->unpromotable == TRI_TRUE)
-		details_say(d, ROLE_WARNING, "%s is configured to stay unpromoted.", checked);
-	if (why->unhealthy == TRI_TRUE)
-		details_say(d, ROLE_WARNING, "%s cannot run on unhealthy nodes.", checked);
-	if (why->locked_to != NULL) {
-		details_say(d, ROLE_WARNING,
-			    "%s is locked to %s, which was shut down (shutdown-lock).", checked,
-			    why->locked_to);
-		details_link(d, SUBJECT_NODE, why->locked_to);
-	}
-	for (size_t i = 0; i < why->lines.count; i++)
-		details_say(d, ROLE_TEXT, "%s", why->lines.items[i]);
-	/* The answers above have the usual reasons. */
-	if (d->page->count == d->section + d->heading)
-		page_drop(d->page, d->section);
+	const char *node = asked->section->data.why->locked_to;
+	details_rowf(d, "locked", ROLE_WARNING,
+		     "It is locked to %s, which was shut down (shutdown-lock).", node);
+	details_link(d, SUBJECT_NODE, node);
 }
 
 static void add_colocation(struct details *d, const struct why_colocation *c)
@@ -303,12 +290,12 @@ void details_resource(struct details *d, size_t index)
 		      resource_state_word(d->wc, index, scratch),
 		      resource_nodes(d->cluster, index, nodes, sizeof(nodes)));
 	details_placement_answers(d, index);
+	if (name != NULL && !d->brief)
+		details_resource_add_lock(d, name);
 	details_problems_of(d, concern_of_resource(d->wc, index, d->arena));
 	add_application(d, index);
 	details_resource_add_uses(d, index);
 	details_places(d, index);
-	if (name != NULL)
-		add_why(d, name);
 	add_state(d, index);
 	details_scores(d, index);
 	if (name != NULL)

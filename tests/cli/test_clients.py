@@ -205,7 +205,8 @@ class Live(Details, sshd_case.SshdCase):
     def test_a_sudo_role_gets_an_explanation(self):
         console = self.show_remote("member")
         console.see("needs access to the socket; no sudo role grants that")
-        console.see("No recent request in a log that this login can read")
+        console.see("Sessions")
+        self.assertNotRegex(console.screen(), "No recent requests")
         self.assertNotRegex(self.log("sudo"), "NOT allowed|not allowed|NOT in sudoers")
 
     def test_other_limits_get_an_explanation(self):

@@ -331,7 +331,7 @@ class OkToStop(Screen):
 
     def test_a_page_follows_the_cluster_and_acts_on_nothing(self):
         terminal = self.open("--read-only")
-        self.press(terminal, b"\r", b"safe to reboot?", b"Yes, after :evacuate n1, but check the impact", b"vip moves to n2")
+        self.press(terminal, b"\r", b"safe to reboot?", b"of downtime for vip. Run :evacuate n1 first", b"vip moves to n2")
         self.put("actions", self.STOP)
         self.put("epoch", "3\n")
         terminal.see(b"No: vip stops and no other node takes it over")

@@ -296,6 +296,7 @@ static void the_real_name_is_found_and_is_on_the_nodes_page(void **state)
 	assert_string_equal(shown_rows(f), "lb03");
 	shown_press(f, "Enter");
 	assert_true(shown_has(f, LINE_ANY, "Nodes › " LB3));
+	assert_false(shown_has(f, LINE_ANY, LB1));
 
 	struct subject vip;
 	subject_set(&vip, SUBJECT_RESOURCE, "vip");

@@ -173,7 +173,7 @@ static void a_host_that_was_not_examined_says_why(UNUSED void **state)
 		{ "", "not examined (it has not reported on this yet)" },
 		{ answer(inquiry_of(&unasked).key, ""),
 		  "not examined (reading its logs needs root)" },
-		{ answer(inquiry_of(&unasked).key, "healthy log\n"), "no fault found in: log" },
+		{ answer(inquiry_of(&unasked).key, "healthy log\n"), "the log does not say why" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct judged judged = judge_failure("ocf:site:db", NULL, rows[i][0]);

@@ -787,7 +787,8 @@ static void an_unknown_cause_says_what_was_ruled_out_and_where_to_look(void **st
 					  .problems = judged.problems };
 	const struct item first = item_first(wc.problems);
 	assert_string_equal(problem_card(&wc, &first, BUILDER_NOW_MS, arena).why,
-			    "cause unknown for web on oak; no fault found in: disk space, log");
+			    "cause unknown for web on oak, and the log does not say why; ruled "
+			    "out: disk space");
 	assert_mentions(problem_otherwise_command(judged.problems->items), "--unit=web.service");
 	judged_done(&judged);
 	arena_free(arena);

@@ -377,6 +377,13 @@ static void minutes_are_not_short(void **state)
 {
 	assert_restart(180000, "Outage: shop is down for about 3m");
 	assert_restart(8000, "Short outage: shop is down for about 8s");
+	const char *rest = "";
+	assert_string_equal(summary_downtime(plan, preview, &rest),
+			    "about 8s of downtime for shop");
+	assert_null(rest);
+	preview->is_last = true;
+	summary_downtime(plan, preview, &rest);
+	assert_string_equal(rest, "one more node failure would then lose quorum");
 }
 
 static void an_evacuation_drains_and_a_passive_server_takes_over(void **state)

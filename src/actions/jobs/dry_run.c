@@ -397,6 +397,7 @@ struct dry_run_result dry_run_judge(const struct dry_run_query *query, const str
 	if (query->kind == DRY_RUN_STOP || query->kind == DRY_RUN_DRAIN)
 		dry_run_add_losses(&result, path, arena);
 	if (query->kind == DRY_RUN_STOP) {
+		result.downtime = summary_downtime(plan, preview, &result.besides);
 		dry_run_judge_stop(&result, cluster, node, plan, preview, arena);
 		return result;
 	}

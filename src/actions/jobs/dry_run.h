@@ -47,6 +47,8 @@ struct dry_run_result {
 	enum severity severity; /* of the impact */
 	const char *reason; /* unless `is_ok` is TRI_TRUE */
 	const char *impact; /* the preview's first line: "Short outage: web is down for about 4s" */
+	const char *downtime; /* of a stop: the same in two parts, as from summary_downtime() */
+	const char *besides;
 	const char *moves; /* "web moves to node1" */
 	const char *quorum; /* "Quorum holds with no margin (2 votes left, 2 needed)" */
 	const char *caveat; /* what the impact leaves out */

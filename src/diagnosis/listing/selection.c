@@ -48,8 +48,7 @@ static bool selection_is_related(const struct cib *cib, const char *id,
 	return same_text(id, r->id);
 }
 
-/* A pattern that is too costly to run may match. "!" inverts it. */
-static bool selection_matches(const char *pattern, const char *id)
+bool selection_matches(const char *pattern, const char *id)
 {
 	regex_t regex;
 	bool is_inverted = pattern[0] == '!';

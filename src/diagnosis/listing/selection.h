@@ -33,3 +33,6 @@ bool selection_has_property(const struct selection *selection, const char *name)
 
 /* Whether a resource belongs to the section "fencing": its outermost resource has only fence devices. */
 bool selection_is_fencing(const struct cib *cib, const struct cib_resource *r);
+
+/* Whether an rsc-pattern matches an id. "!" inverts it, and one that is too costly to run matches. */
+bool selection_matches(const char *pattern, const char *id);

@@ -71,3 +71,10 @@ char *age_note(struct age age, int64_t now_ms, char *out, size_t size)
 		snprintf(out, size, " (%s)", words);
 	return out;
 }
+
+struct rounded_time age_round_estimate(int64_t ms, int64_t rounding_ms)
+{
+	if (ms < 120000)
+		return (struct rounded_time){ .number = (ms + rounding_ms) / 1000, .unit = "s" };
+	return (struct rounded_time){ .number = (ms + rounding_ms * 60) / 60000, .unit = "m" };
+}

@@ -33,3 +33,12 @@ char *age_note(struct age age, int64_t now_ms, char *out, size_t size);
 
 #define AGE_WORDS(age, now_ms) age_words(age, now_ms, (char[AGE_SIZE]){ 0 }, AGE_SIZE)
 #define AGE_NOTE(age, now_ms)  age_note(age, now_ms, (char[AGE_SIZE]){ 0 }, AGE_SIZE)
+
+struct rounded_time {
+	int64_t number;
+	const char *unit;
+};
+
+/* An estimate of downtime in whole seconds, or from two minutes on in whole minutes. `rounding_ms`
+ * is 0 for a lower bound, 500 for a likely time and 999 for an upper bound. */
+struct rounded_time age_round_estimate(int64_t ms, int64_t rounding_ms);

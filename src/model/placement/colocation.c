@@ -191,6 +191,21 @@ static bool colocation_names(const struct cluster *cluster, const char *const *i
 	return false;
 }
 
+/* A failed instance still runs on its node, but the scheduler does not count that node as equal. */
+static bool colocation_has_failed(const struct cluster *cluster, const char *id)
+{
+	const size_t first = id == NULL ? CLUSTER_NONE : cluster_resource_first(cluster, id);
+	if (first == CLUSTER_NONE)
+		return false;
+	const size_t whole = colocation_outermost(cluster, first);
+	const size_t end = pcmk_subtree_end(cluster->pacemaker, whole);
+	for (size_t i = whole; i < end; i++) {
+		if (cluster->pacemaker->resources[i].failed == TRI_TRUE)
+			return true;
+	}
+	return false;
+}
+
 const char *placement_find_influence(const struct cluster *cluster, size_t whole)
 {
 	for (size_t i = 0; i < cluster->cib->constraint_count; i++) {
@@ -201,7 +216,8 @@ const char *placement_find_influence(const struct cluster *cluster, size_t whole
 		const bool is_tie = (score >= PCMK_INFINITY || score <= -PCMK_INFINITY) &&
 				    cib_pair_find(&c->others, "node-attribute") == NULL;
 		bool counts = colocation_names(cluster, &c->with, whole) ||
-			      (!is_tie && colocation_names(cluster, &c->resource, whole));
+			      (colocation_names(cluster, &c->resource, whole) &&
+			       (!is_tie || colocation_has_failed(cluster, c->with)));
 		for (size_t s = 0; s < c->set_count; s++) {
 			for (size_t k = 0; k < c->sets[s].resource_count; k++)
 				counts |=

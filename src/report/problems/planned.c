@@ -12,6 +12,7 @@
 #include "diagnosis/changes/events.h"
 #include "diagnosis/incidents/event_summaries.h"
 #include "diagnosis/incidents/predicted.h"
+#include "diagnosis/wording/age.h"
 #include "model/action_note.h"
 #include "report/tables/verdict.h"
 
@@ -121,9 +122,10 @@ bool planned_covers_sources(const struct action_note *note, const struct world_c
 	return note != NULL;
 }
 
-static const char *planned_seconds(int64_t ms, struct arena *arena)
+static const char *planned_time(int64_t ms, int64_t rounding_ms, struct arena *arena)
 {
-	return arena_strdup(arena, CLOCK_DURATION(MAX((ms + 500) / 1000, 1) * 1000));
+	const struct rounded_time time = age_round_estimate(ms, rounding_ms);
+	return arena_printf(arena, "%lld%s", (long long)MAX(time.number, 1), time.unit);
 }
 
 /* ": shop and wiki down 6s of about 12s", or "". */
@@ -151,9 +153,10 @@ static const char *planned_progress(const struct action_note *note, const struct
 	if (down_ms < 0)
 		return was_down ? ": confirming the recovery" : "";
 	const bool is_likely = down_ms <= note->likely_ms;
-	return arena_printf(arena, ": %s down %s of %s %s", who, planned_seconds(down_ms, arena),
+	return arena_printf(arena, ": %s down %s of %s %s", who, planned_time(down_ms, 500, arena),
 			    is_likely ? "about" : "up to",
-			    planned_seconds(is_likely ? note->likely_ms : note->most_ms, arena));
+			    is_likely ? planned_time(note->likely_ms, 500, arena)
+				      : planned_time(note->most_ms, 999, arena));
 }
 
 const char *planned_sentence(const struct action_note *note, const struct world_cluster *wc,
@@ -215,7 +218,7 @@ const char *planned_summary(const struct world_cluster *wc, const struct live_in
 			return said;
 		return arena_printf(arena, "%s; %s down for %s, as planned", said,
 				    saying_list(&names, NAMED_MOST, arena),
-				    planned_seconds(down_ms, arena));
+				    planned_time(down_ms, 500, arena));
 	}
 	/* The cluster keeps only the last note of a login. */
 	const struct event *action = event_summaries_of_cause(wc->events, incident);
