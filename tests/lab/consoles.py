@@ -92,7 +92,7 @@ def console_tells_why_a_resource_is_stopped(lab):
             details(console, "3", "mail")
             said = lab.out("node1", "crm_resource", "--why", "--resource", "mail")
             assert "is not running" in said and "should remain stopped" in said, said
-            console.see("mail is not running")
+            console.see("why stopped +It is disabled")
             console.see(r"mail is disabled \(target-role=Stopped\)")
             console.see("target role +Stopped, set on primitive mail")
             page_has_scores(console, lab, "mail")
