@@ -51,7 +51,7 @@ static struct builder *two_balancers(void)
 static void servers(void **state)
 {
 	static const struct planned lines[] = {
-		{ "server-drain web/node1", NULL },
+		{ "server-drain web/node1", "server-drain web/node1 (2 HAProxy instances)" },
 		{ "server-maint lb2\001web/node1", "server-maint web/node1 (HAProxy lb2)" },
 		{ "server-maint node1", "server-maint node1 (3 servers)" },
 		{ "server-ready web/node2", NULL },

@@ -126,24 +126,29 @@ static void aim(const struct command_input *input, struct plan *plan, const stru
 		balancers_warn_unread(input->cluster, NULL, plan);
 	const struct cluster_proxy *proxy = row_at(input, rows, 0);
 	size_t count = 0;
+	bool is_one = true; /* the same server or frontend in each HAProxy */
 	for (size_t i = rows->count; i-- > 0;) {
+		const struct cluster_proxy *next = row_at(input, rows, i);
 		struct error idle;
-		if (needs(how, input, row_at(input, rows, i), &idle)) {
-			proxy = row_at(input, rows, i);
-			count++;
-		}
+		if (!needs(how, input, next, &idle))
+			continue;
+		is_one &= count++ == 0 || (same_text(next->row->proxy, proxy->row->proxy) &&
+					   same_text(next->row->name, proxy->row->name));
+		proxy = next;
 	}
 	const char *name = row_name(proxy->row);
 	const char *verb = input->command->name;
 	const char *whole = strstr(input->values[0], "/*") == NULL ? name : proxy->row->proxy;
 	plan->target = arena_strdup(plan->arena, whole);
-	plan_summarize(plan, ACTION_OTHER, "%s",
-		       count < 2
-			       ? arena_printf(plan->arena, "%s %s%s%s (HAProxy %s)", verb,
-					      proxy->row->proxy, how->type == HAP_SERVER ? "/" : "",
-					      how->type == HAP_SERVER ? name : "", proxy->instance)
-			       : arena_printf(plan->arena, "%s %s (%zu %ss)", verb, whole, count,
-					      how->type == HAP_SERVER ? "server" : "frontend"));
+	const bool is_server = how->type == HAP_SERVER;
+	const char *where = count < 2 ? arena_printf(plan->arena, "HAProxy %s", proxy->instance)
+				      : arena_printf(plan->arena, "%zu HAProxy instances", count);
+	if (is_one)
+		plan_summarize(plan, ACTION_OTHER, "%s %s%s%s (%s)", verb, proxy->row->proxy,
+			       is_server ? "/" : "", is_server ? name : "", where);
+	else
+		plan_summarize(plan, ACTION_OTHER, "%s %s (%zu %ss)", verb, whole, count,
+			       is_server ? "server" : "frontend");
 }
 
 /* Whether a row that the words name needs anything. False with `err`: the first reason, or `already`. */
