@@ -146,12 +146,12 @@ bool poller_is_torn(const struct poller *poller, const struct section *section)
 					 last == NULL ? NULL : last->data.haproxy);
 }
 
-/* If the tools were silent too, the daemon was at fault. Its watcher can return with it. */
-static void poller_recall_watcher(struct poller *poller)
+/* If the tools were silent too, the daemon was at fault. Its watcher can return with it.
+ * Stale data proves nothing, since the watcher's own silence has aged it. */
+static void poller_recall_watcher(struct poller *poller, const struct section *section)
 {
-	const enum fetch_state state = poller->status.state;
 	if (poller->watcher_retry_ms != 0 && poller->has_watcher_worked &&
-	    (state == FETCH_STALE || state == FETCH_FAILED))
+	    (poller->status.state == FETCH_FAILED || section->took_ms > poller_stale_ms(poller)))
 		poller->watcher_retry_ms = clock_mono_ms();
 }
 
@@ -164,11 +164,11 @@ void poller_on_section(void *user, struct section *section)
 		collector->complete(section, poller_last_full(poller));
 	poller->by_sudo = false;
 	section = poller_check_reported(poller, section);
+	poller_recall_watcher(poller, section);
 	timing_take(&poller->timing, quick, section->took_ms, clock_mono_ms());
 	poller_set_section(poller, section);
 
 	poller->answered = true;
-	poller_recall_watcher(poller);
 	hosts_begin_round(&poller->hosts);
 	poller->status.state = FETCH_OK;
 	poller->status.failures = 0;

@@ -124,6 +124,32 @@ static void crm_mon_replaces_a_silent_cib_watcher(void **state)
 	assert_int_equal(fake_engine_status(fake, 0)->state, FETCH_OK);
 }
 
+static void stale_data_alone_recalls_no_watcher(void **state)
+{
+	struct fake_engine *fake = *state;
+	start_corosync(fake, "local", (struct fake_reply){ .output = RECORD });
+	fake_io_reply(fake->io, QUORUMTOOL, (struct fake_reply){ QUORUM, .delay_ms = 4800 });
+	for (int i = 0; i < 300 && fake_engine_status(fake, 0)->state != FETCH_STALE; i++)
+		fake_io_advance(fake->io, 100);
+	assert_int_equal(fake_engine_status(fake, 0)->state, FETCH_STALE);
+	assert_in_range(fake_io_await(fake->io, WATCHER), 30 * SECOND_MS, 70 * SECOND_MS);
+}
+
+static void a_cib_watcher_that_prints_once_is_not_restarted_in_a_loop(void **state)
+{
+	struct fake_engine *fake = *state;
+	fake_io_reply(fake->io, WATCHER, (struct fake_reply){ .output = "holter-cib 2" });
+	fake_io_reply(fake->io, "crm_mon", (struct fake_reply){ GOOD, .delay_ms = 1500 });
+	struct source *source = fake_engine_add(fake, SECTION_PACEMAKER, "local");
+	source->helper = WATCHER;
+	source->tells_status = true;
+	fake_engine_start(fake);
+	for (int i = 0; i < 300; i++)
+		fake_io_advance(fake->io, SECOND_MS);
+	assert_int_equal(fake_engine_status(fake, 0)->state, FETCH_OK);
+	assert_in_range(fake_io_count(fake->io, WATCHER), 1, 10);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -134,6 +160,8 @@ int main(void)
 		FAKE_ENGINE_TEST(a_watcher_returns_with_its_daemon),
 		FAKE_ENGINE_TEST(a_watcher_that_never_worked_waits_for_its_turn),
 		FAKE_ENGINE_TEST(crm_mon_replaces_a_silent_cib_watcher),
+		FAKE_ENGINE_TEST(stale_data_alone_recalls_no_watcher),
+		FAKE_ENGINE_TEST(a_cib_watcher_that_prints_once_is_not_restarted_in_a_loop),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
