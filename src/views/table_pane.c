@@ -437,7 +437,8 @@ static const char *table_pane_cell_text(const struct table *table, const struct 
 		return scratch;
 	if (shorter != NULL)
 		return shorter;
-	if (table->columns[column].align == ALIGN_PROSE)
+	/* A column without a limit holds sentences, whose commas end no parts. */
+	if (table->columns[column].align == ALIGN_PROSE && table->columns[column].max_width > 0)
 		return table_pane_drop_parts(text, width, scratch);
 	return text;
 }

@@ -98,6 +98,18 @@ static void a_move_holds_the_row_until_the_first_one_again(void **state)
 	assert_string_equal(selected(f), "four");
 }
 
+static void a_long_line_is_cut_at_the_edge_and_not_at_a_comma(void **state)
+{
+	struct fixture *f = *state;
+	struct bytes text = { 0 };
+	happen(f, "a constraint was added for web on node n2, score INFINITY and so on up to the "
+		  "edge of any screen)");
+	events_view.draw(&f->w.world, f->state, &f->surface, (struct rect){ 0, 0, 80, 8 });
+	surface_dump(&f->surface, &text);
+	assert_non_null(strstr(text.data, "node n2, score"));
+	bytes_done(&text);
+}
+
 static void a_key_holds_and_follows(void **state)
 {
 	struct fixture *f = *state;
@@ -277,6 +289,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(a_move_holds_the_row_until_the_first_one_again,
 						set_up, tear_down),
 		cmocka_unit_test_setup_teardown(a_key_holds_and_follows, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(a_long_line_is_cut_at_the_edge_and_not_at_a_comma,
+						set_up, tear_down),
 		cmocka_unit_test_setup_teardown(one_line_is_for_the_newest, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(what_was_put_together_is_not_gone, set_up,
 						tear_down),
