@@ -163,6 +163,7 @@ static struct problem live_incident_copy_cause(const struct problem *p, struct a
 		.over = p->over,
 		.by_person = p->by_person,
 		.is_barred = p->is_barred,
+		.is_departure_known = p->is_departure_known,
 		.basis = p->basis,
 		.cause = PROBLEM_NO_CAUSE,
 	};

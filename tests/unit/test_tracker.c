@@ -511,6 +511,23 @@ static void an_aftermath_that_gets_worse_is_the_story(void **state)
 	assert_false(only()->has_main_cause);
 }
 
+static void a_lost_node_never_turns_into_a_clean_stop(void **state)
+{
+	struct pcmk_node *node =
+		(struct pcmk_node *)(uintptr_t)cluster_node_find(scene.cluster, "ctl2")->pcmk;
+	struct problem stopped = on_node(PROBLEM_NODE_OFFLINE, "ctl2");
+	stopped.facts = GRADE_PLANNED;
+	stopped.is_departure_known = true;
+	node->online = TRI_FALSE;
+	SEE(10, stopped);
+	assert_true(headline_is_clean_stop(only()));
+	CALM(600);
+	SEE(10, on_node(PROBLEM_NODE_UNCLEAN, "ctl2"));
+	SEE(20, stopped);
+	assert_false(headline_is_clean_stop(only()));
+	assert_true(live_incident_in_hindsight(only()).place.is_lost_node);
+}
+
 static void a_lost_host_owns_returning_servers_but_not_failing_ones(void **state)
 {
 	const struct problem lost = on_node(PROBLEM_NODE_OFFLINE, "ctl2");
@@ -1002,6 +1019,7 @@ int main(void)
 		TEST(the_ban_that_ends_an_outage_is_not_its_cause),
 		TEST(a_daemon_owns_its_aftermath_on_each_node_where_it_failed),
 		TEST(an_aftermath_that_gets_worse_is_the_story),
+		TEST(a_lost_node_never_turns_into_a_clean_stop),
 		TEST(a_lost_host_owns_returning_servers_but_not_failing_ones),
 		TEST(the_last_node_explains_the_servers_of_the_others),
 		TEST(the_ban_of_a_running_repair_is_no_second_incident),

@@ -293,6 +293,9 @@ static bool phases_is_main_cause(const struct incident_update *update,
 {
 	const struct problem *former = &it->main_cause;
 	const struct fault_place *was = &it->main_place;
+	/* Once a lost node is fenced, it can look like one that was stopped. */
+	if (was->is_lost_node && it->place.is_standing)
+		return false;
 	/* Resources move before their node leaves, and its own problem is milder than theirs. */
 	if (was->is_passing && was->depth < DEPTH_NODE && it->cause.id == PROBLEM_NODE_OFFLINE)
 		return true;

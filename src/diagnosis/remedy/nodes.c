@@ -255,7 +255,8 @@ void remedy_for_offline_node(struct remedy_finder *f)
 	remedy_do(f, DO_PACEMAKER_START, node->name);
 	if (responds == TRI_TRUE)
 		remedy_put_inspections(f);
-	else if (!p->is_departure_known)
+	else if (!p->is_departure_known && !problem_has_fact(p, GRADE_PLANNED) &&
+		 !problem_has_fact(p, GRADE_SERVED))
 		remedy_put_link_check(f, node->name, "if it does not join, ");
 }
 

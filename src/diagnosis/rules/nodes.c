@@ -375,6 +375,13 @@ static enum history_left nodes_how_left(const struct rule_context *ctx, const ch
 	return ctx->history == NULL ? HISTORY_UNSEEN : nodes_left(&ctx->history->nodes, node);
 }
 
+/* Whether holter has watched a node stop cleanly. */
+static bool nodes_was_stopped(const struct rule_context *ctx, const char *node)
+{
+	const enum history_left left = nodes_how_left(ctx, node);
+	return left == HISTORY_STOPPED || left == HISTORY_WITHOUT_PACEMAKER;
+}
+
 /* The history misses a node that rejoins and stops between two checks. */
 static bool nodes_has_rejoined(const struct rule_context *ctx, const char *node)
 {
@@ -529,8 +536,7 @@ static void nodes_add_without_pacemaker(struct rule_context *ctx, size_t i)
 	p->said = (struct statement){ .name = node->name,
 				      .verb = VERB_IS,
 				      .state = "running corosync but not Pacemaker" };
-	const enum history_left left = nodes_how_left(ctx, node->name);
-	p->is_departure_known = left == HISTORY_STOPPED || left == HISTORY_WITHOUT_PACEMAKER;
+	p->is_departure_known = nodes_was_stopped(ctx, node->name);
 	p->evidence = rules_text(ctx, "pacemaker: %s pending=true expected_up=false", node->name);
 	p->advice.first = rules_look_on(ctx, node->name, "systemctl", "status", "pacemaker");
 }
@@ -643,7 +649,7 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 			p->said = nodes_not_seen(ctx, p, node);
 		} else {
 			p->said = nodes_why_offline(ctx, node);
-			p->is_departure_known = meant;
+			p->is_departure_known = meant && nodes_was_stopped(ctx, node->name);
 			if (!meant)
 				nodes_explain_fencing(ctx, p, node->pcmk);
 			nodes_add_effect(ctx, p, node);

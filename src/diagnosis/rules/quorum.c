@@ -621,6 +621,11 @@ void rule_link_all_down(struct rule_context *ctx)
 			continue;
 		if (quorum_is_between_states(ctx->cluster->nodes[node].pcmk))
 			grade_note(p, GRADE_PLANNED);
+		const enum history_left left =
+			ctx->history == NULL ? HISTORY_UNSEEN
+					     : nodes_left(&ctx->history->nodes, p->subject);
+		p->is_departure_known =
+			left == HISTORY_STOPPED || left == HISTORY_WITHOUT_PACEMAKER;
 		p->said = (struct statement){ .kind = "all corosync links to",
 					      .kinds = "all corosync links to",
 					      .name = p->subject,

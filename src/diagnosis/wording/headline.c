@@ -335,6 +335,7 @@ bool headline_is_clean_stop(const struct live_incident *incident)
 {
 	const struct live_incident past = live_incident_in_hindsight(incident);
 	return past.place.depth == DEPTH_NODE && past.place.is_standing &&
+	       past.cause.is_departure_known && !past.place.is_lost_node &&
 	       (past.cause.id == PROBLEM_NODE_OFFLINE || past.cause.id == PROBLEM_LINK_ALL_DOWN);
 }
 
