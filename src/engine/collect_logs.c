@@ -821,10 +821,10 @@ static void collect_note_gaps(struct question *journal, struct gathered *gathere
 			names = arena_printf(run->arena, "%s, %s", names, daemons[k].name);
 			starts[k] = CLOCK_UNKNOWN;
 		}
-		past_gather_note(gathered,
-				 arena_printf(run->arena, "no logs from %s before %s (%s)",
-					      journal->node, CLOCK_LOCAL(start_ms, CLOCK_STAMP),
-					      names));
+		past_gather_late_note(gathered,
+				      arena_printf(run->arena, "no logs from %s before %s (%s)",
+						   journal->node,
+						   CLOCK_LOCAL(start_ms, CLOCK_STAMP), names));
 	}
 }
 

@@ -64,6 +64,8 @@ struct rows {
 	const char *covered_by; /* "Pacemaker's history, mars" */
 	const char *missing; /* the first missing source; NULL: none */
 	size_t missing_count;
+	bool has_late_log; /* it does not reach back to the start of the period */
+	int64_t all_since_ms; /* from then on, all sources cover the events */
 	struct vec settings; /* struct old_value */
 };
 
@@ -163,6 +165,9 @@ static void earlier_events_read_record(struct rows *rows, const struct csv_cells
 	if (strcmp(kind, EVENTS_WIRE_MISSING) == 0) {
 		if (rows->missing_count++ == 0)
 			rows->missing = row.cells[EVENTS_WIRE_TEXT];
+	} else if (strcmp(kind, EVENTS_WIRE_LATE) == 0) {
+		rows->has_late_log = true;
+		rows->missing = text_or(rows->missing, row.cells[EVENTS_WIRE_TEXT]);
 	} else if (text_is_choice(EVENTS_WIRE_GRAVE "|" EVENTS_WIRE_ENDED "|" EVENTS_WIRE_HEADLINE
 						    "|" EVENTS_WIRE_OUTAGE "|" EVENTS_WIRE_FATAL,
 				  kind)) {
@@ -176,6 +181,7 @@ static void earlier_events_read_record(struct rows *rows, const struct csv_cells
 		const char *source = row.cells[EVENTS_WIRE_TEXT];
 		if (first || row.at_ms < rows->since_ms)
 			rows->since_ms = row.at_ms;
+		rows->all_since_ms = MAX(rows->all_since_ms, row.at_ms);
 		rows->covered_by =
 			first ? source
 			      : arena_printf(rows->arena, "%s, %s", rows->covered_by, source);
@@ -318,11 +324,15 @@ static struct event_cover earlier_events_cover(const struct rows *rows, bool is_
 {
 	struct event_cover cover = { .since_ms = rows->since_ms };
 	const size_t count = is_recording ? 0 : rows->missing_count;
-	cover.is_partial = count > 0;
+	const bool is_late = rows->has_late_log && !is_recording;
+	cover.is_partial = count > 0 || is_late;
 	if (rows->since_ms == CLOCK_UNKNOWN)
 		snprintf(cover.text, sizeof(cover.text), "%s", text_or(rows->missing, reason));
 	else if (count == 0)
-		snprintf(cover.text, sizeof(cover.text), "%s", rows->covered_by);
+		snprintf(cover.text, sizeof(cover.text), "%s%s", rows->covered_by,
+			 is_late && rows->all_since_ms - rows->since_ms > CLOCK_MINUTE_MS
+				 ? "; some logs begin later"
+				 : "");
 	else
 		snprintf(cover.text, sizeof(cover.text), "%s; %zu source%s missing",
 			 rows->covered_by, count, count == 1 ? " is" : "s are");

@@ -181,6 +181,18 @@ bool action_note_parse_begin(const char *value, struct arena *arena, struct acti
 	return note->id > 0 && note->user[0] != '\0' && note->command[0] != '\0';
 }
 
+/* Whether a list has exactly this many names and nothing else, since it is printed as a finding. */
+static bool action_note_has_names(const char *list, int64_t count)
+{
+	for (; count > 0; count--) {
+		const size_t len = strspn(list, VALUE_CHARS ":");
+		if (len == 0 || list[len] != (count > 1 ? ' ' : '\0'))
+			return false;
+		list += len + 1;
+	}
+	return true;
+}
+
 /* Several logs can have the same outcome, and cut it off at different places. */
 static void action_note_parse_impact(const char *rest, struct arena *arena,
 				     struct action_note *note)
@@ -192,7 +204,7 @@ static void action_note_parse_impact(const char *rest, struct arena *arena,
 		return;
 	note->down_ms = down_ms;
 	note->down_count = count;
-	note->down = down;
+	note->down = action_note_has_names(down, MIN(count, ACTION_NOTE_NAMED)) ? down : "";
 }
 
 bool action_note_parse_end(const char *value, struct arena *arena, struct action_note *note)
@@ -310,8 +322,21 @@ const char *action_note_impact(const struct action_note *note, struct arena *are
 	else if (note->down_count == ACTION_NOTE_NAMED && blank != NULL)
 		who = arena_printf(arena, "%.*s and%s", (int)(blank - note->down), note->down,
 				   blank);
-	return arena_printf(arena, "%s down for %s", who,
-			    CLOCK_DURATION(MAX((note->down_ms + 500) / 1000, 1) * 1000));
+	const bool is_planned = note->outcome == NOTE_DONE && note->down_ms <= note->most_ms;
+	return arena_printf(arena, "%s down for %s%s", who,
+			    CLOCK_DURATION(MAX((note->down_ms + 500) / 1000, 1) * 1000),
+			    is_planned ? ", as planned" : "");
+}
+
+/* An undo quotes what it reverses, and screens shorten no names between quotation marks. */
+static const char *action_note_object(const struct action_note *note, struct arena *arena)
+{
+	const char *object = note->object;
+	if (note->verb != ACTION_UNDO || object[0] != '"')
+		return object;
+	const size_t len = strlen(++object);
+	return arena_printf(arena, "the request to %.*s",
+			    (int)(len - (len > 0 && object[len - 1] == '"')), object);
 }
 
 const char *action_note_deed(const struct action_note *note, struct arena *arena)
@@ -322,7 +347,23 @@ const char *action_note_deed(const struct action_note *note, struct arena *arena
 		return arena_printf(arena, "%s %s \"%s\"", note->user,
 				    is_open ? "is running" : "ran", note->command);
 	return arena_printf(arena, "%s %s%s %s", note->user, is_open ? "is " : "",
-			    is_open ? forms.progressive : forms.past, note->object);
+			    is_open ? forms.progressive : forms.past,
+			    action_note_object(note, arena));
+}
+
+const char *action_note_summary(const struct action_note *note, struct arena *arena)
+{
+	const bool is_open = note->outcome == NOTE_OPEN;
+	const char *reason = action_note_reason(note, arena);
+	if (note->outcome == NOTE_DONE)
+		return arena_printf(arena, "%s%s", action_note_deed(note, arena), reason);
+	const char *deed = note->verb == ACTION_OTHER
+				   ? arena_printf(arena, "ran \"%s\"", note->command)
+				   : arena_printf(arena, "%s to %s %s", is_open ? "began" : "tried",
+						  action_verb_forms(note->verb).imperative,
+						  action_note_object(note, arena));
+	return arena_printf(arena, "%s %s: %s%s", note->user, deed, outcomes[note->outcome].words,
+			    reason);
 }
 
 /* An undo has no arguments, so only its object says what it is about. */

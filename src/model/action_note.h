@@ -114,10 +114,13 @@ const char *action_note_author(const struct action_note *note, struct arena *are
 /* `oper is moving web to node2`, or `oper moved web to node2` once it has an outcome. */
 const char *action_note_deed(const struct action_note *note, struct arena *arena);
 
+/* For a history: `oper put node3 in standby ("new disk")`, or `oper tried to move web: failed`. */
+const char *action_note_summary(const struct action_note *note, struct arena *arena);
+
 /* `oper ran "standby node3" with holter ("new disk"): done after 3s` */
 const char *action_note_sentence(const struct action_note *note, struct arena *arena);
 
-/* "shop and wiki down for 8s", or NULL if it has no measured outage. */
+/* "shop and wiki down for 8s, as planned", or NULL if it has no measured outage. */
 const char *action_note_impact(const struct action_note *note, struct arena *arena);
 
 /* ` ("new disk")`, or "". */

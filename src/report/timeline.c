@@ -294,7 +294,10 @@ bool timeline_write_wire(const struct incidents *incidents, FILE *out, struct er
 				  clock_moment(t->covers[i].from_ms, time), NULL,
 				  timeline_covered_by(&t->covers[i]), NULL);
 	for (size_t i = 0; i < t->note_count; i++)
-		timeline_put_wire(&grid, EVENTS_WIRE_MISSING, NULL, NULL, t->notes[i], NULL);
+		timeline_put_wire(&grid,
+				  i < t->note_count - t->late_note_count ? EVENTS_WIRE_MISSING
+									 : EVENTS_WIRE_LATE,
+				  NULL, NULL, t->notes[i], NULL);
 	if (t->assumed.is_used)
 		timeline_put_wire(&grid, EVENTS_WIRE_MISSING, NULL, NULL,
 				  time_zones_describe(&t->assumed), NULL);

@@ -56,7 +56,7 @@ class DemoPast(Service):
         handover = run("handover", f"--recordings={self.folder.name}", "--since=24h", "--pacemaker=off", "--corosync=off", "--haproxy=off")
         self.assertRegex(handover.stdout, "✗ .*monitor of galera failed")
         self.assertRegex(run("report", past, "--format=html").stdout, "(?s)<h2>Incidents.*monitor of galera failed")
-        self.assertRegex(run("incident", past).stdout, r"was lost; .*\d+ services down for (about )?\d+s")
+        self.assertRegex(run("incident", past).stdout, r"was lost and fenced; .*\d+ services down for (about )?\d+s")
         incidents = json.loads(run("incident", past, "--format=json").stdout)["incidents"]
         for thing in things:
             listed = [each["ms"] for incident in incidents for each in incident["missed"] if (each["kind"], each["name"]) == ("backend", thing["name"])]

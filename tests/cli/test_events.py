@@ -277,15 +277,17 @@ class Events(Told):
 
     def test_an_action_ends_with_its_impact(self):
         def move(impact):
-            begun = "Setting holter-action-ada[mars]: (unset) -> 1/7/ada/move,shop,venus//////////shop/shop/"
+            begun = "Setting holter-action-ada[mars]: (unset) -> 1/7/ada/move,shop,venus/////move/shop,to,venus/5000/9000/60000/shop/shop/"
             self.put("mars/pacemaker.log", self.logged(1, "mars", "pacemaker-attrd", begun) + self.operated(2, "stop", "mars")
                      + self.logged(9, "mars", "pacemaker-attrd", f"Setting holter-result-ada[mars]: (unset) -> 1/7/done/8000/{impact}"))
             self.put("venus/pacemaker.log", self.operated(8, "start", "venus"))
             return self.summaries()
 
-        done = 'ada ran "move shop venus" with holter: done after 8s; shop moved to venus; '
-        self.assertEqual(move(""), [done + "shop down for 6s"])
-        self.assertEqual(move("7000/2/till,wiki/"), [done + "till and wiki down for 7s"])
+        line = "ada moved shop to venus; {}; shop moved to venus".format
+        self.assertEqual(move(""), [line("shop down for 6s")])
+        self.assertEqual(move("7000/2/till,wiki/"), [line("till and wiki down for 7s, as planned")])
+        # A note cannot hide a longer outage.
+        self.assertEqual(move("500/1/till/"), [line("shop down for 6s; the action reported till down for 1s")])
 
     def test_what_followed_has_its_cause_and_stands_below_it(self):
         self.lose_venus()

@@ -51,7 +51,7 @@ class Incident(Told):
         self.assertEqual((incident["over"], incident["planned"]), (True, False))
         self.assertIn("not scheduled for 15230.4 ms", incident["why"][0]["line"])
         self.assertEqual((incident["why"][0]["source"], incident["why"][0]["number"]), ("venus/journal.txt", 2))
-        self.assertRegex(self.ask(), r"2026-03-02 10:01:00  30s: venus was lost \(it was paused for 15s\); shop down for about 5s\n")
+        self.assertRegex(self.ask(), r"2026-03-02 10:01:00  30s: venus was lost and fenced; shop down for about 5s \(it was paused for 15s\)\n")
 
     def test_the_first_change_since_a_time(self):
         """It shows in comparison with the last input before that."""
@@ -183,7 +183,7 @@ class Incident(Told):
         self.record([(begin, 0, 0, "host mars\n"), (source, 0, 1, "haproxy haproxy:mars"), (document, 0, 1, self.ROWS.format("UP")),
                      *((mark, 60 * i, 0, "") for i in range(1, 5)), (document, 300, 1, self.ROWS.format("DOWN")),
                      *((mark, 60 * i, 0, "") for i in range(6, 66))])
-        self.assertIn("web down for about 1h\n", self.ask())
+        self.assertIn("ongoing: web down for about 1h: 2 servers in web down", self.ask())
 
     def test_a_recorder_whose_clock_is_set_back(self):
         """What it saw an hour ahead of time is not later than what it saw after that."""
@@ -490,13 +490,13 @@ class Incident(Told):
                                   (86, "Result of monitor operation for venus on mars: error"), (90, "Result of start operation for shop on mars: ok"),
                                   (99, "Result of start operation for venus on mars: ok")),
                          venus=log("venus", (20, begun), (80, "Result of stop operation for shop on venus: Timed Out after 1m")))
-        self.assertRegex(page, r"2026-03-02 10:00:20 .*shop down for 1m 10s\n")
+        self.assertRegex(page, r"2026-03-02 10:00:20 .*shop down for 1m 10s \(Timed Out after 1m\)\n")
 
     def test_an_incident_that_began_before_the_log(self):
         """The node had been lost, or the resource had ended, before the first line."""
         start = (9, "Result of start operation for shop on mars: ok")
         for first in (1, "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK"), (1, "Result of start operation for shop on mars: error"):
-            self.assertRegex(self.tell(mars=log("mars", first, start)), r"shop down for at least 8s\n")
+            self.assertRegex(self.tell(mars=log("mars", first, start)), r"shop down for at least 8s( \(error\))?\n")
 
     def test_a_ring_of_corosync_2(self):
         for said in "Marking ringid 1 interface 10.0.1.1 FAULTY", "Marking seqid 812 ringid 1 interface 10.0.1.1 FAULTY":

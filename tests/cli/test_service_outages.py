@@ -256,7 +256,7 @@ class ServiceOutages(Recorded):
         self.record(status(0, balanced("n1"), ("n1", "vip", "start", -500, 1)), cib(*BALANCED), haproxy(0), haproxy(0, source=OTHER_HAPROXY),
                     (kind, second, source, text))
         self.assertEqual((self.downtime(), self.incidents()), ([(5, False)], [(False, {"web": 5, "vip": 5})]))
-        self.assertRegex(cli_case.run("incident", self.recording).stdout, r"n1 was lost; web down for (about )?5s\n")
+        self.assertRegex(cli_case.run("incident", self.recording).stdout, r"n1 was lost and fenced; web down for (about )?5s\n")
 
     def test_a_host_that_only_the_recorder_cannot_reach_is_no_outage(self):
         self.record(status(0, balanced("n1")), cib(*BALANCED), haproxy(0), haproxy(0, source=OTHER_HAPROXY), network(0, REPORT),

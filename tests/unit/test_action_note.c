@@ -101,6 +101,16 @@ static void only_a_typed_verb_changes_its_tense(void **state)
 	assert_string_equal(action_note_deed(&note, arena), "oper is moving web to n2");
 	note.outcome = NOTE_DONE;
 	assert_string_equal(action_note_deed(&note, arena), "oper moved web to n2");
+	assert_string_equal(action_note_summary(&note, arena),
+			    "oper moved web to n2 (\"new disk\")");
+	note.reason = "";
+	note.outcome = NOTE_FAILED;
+	assert_string_equal(action_note_summary(&note, arena),
+			    "oper tried to move web to n2: failed");
+	note.outcome = NOTE_OPEN;
+	assert_string_equal(action_note_summary(&note, arena),
+			    "oper began to move web to n2: no outcome recorded");
+	note.outcome = NOTE_DONE;
 	note.verb = ACTION_OTHER;
 	note.object = "move web to n2";
 	note = reread(&note, arena);
@@ -119,10 +129,19 @@ static void an_outcome_has_the_measured_downtime(void **state)
 	note.down_count = 2;
 	note.down = "shop wiki";
 	read = reread(&note, arena);
-	assert_string_equal(action_note_impact(&read, arena), "shop and wiki down for 8s");
+	assert_string_equal(action_note_impact(&read, arena),
+			    "shop and wiki down for 8s, as planned");
 	note.down_count = 5;
 	read = reread(&note, arena);
-	assert_string_equal(action_note_impact(&read, arena), "5 services down for 8s");
+	assert_string_equal(action_note_impact(&read, arena), "5 services down for 8s, as planned");
+	note.most_ms = 7000;
+	static const char *const forged[] = { "shop", "shop is fine", "a; b", "a;b c", "a  b" };
+	for (size_t i = 0; i < ARRAY_SIZE(forged); i++) {
+		note.down_count = 2;
+		note.down = forged[i];
+		read = reread(&note, arena);
+		assert_string_equal(action_note_impact(&read, arena), "2 services down for 8s");
+	}
 	arena_free(arena);
 }
 
@@ -148,6 +167,8 @@ static void an_undo_has_no_nested_quotes(void **state)
 	assert_string_equal(
 		action_note_sentence(&note, arena),
 		"oper ran the undo of \"put n1 in standby\" with holter: done after 1s");
+	assert_string_equal(action_note_summary(&note, arena),
+			    "oper undid the request to put n1 in standby");
 	arena_free(arena);
 }
 
@@ -389,8 +410,9 @@ static void its_predicted_outage_is_no_second_line_in_the_history(void **state)
 		const size_t count = event_rows_count(events);
 		const char *text = event_rows_at(events, count - 1).event->text;
 		assert_int_equal(count, down_ms == 8000 ? 1 : 2);
-		assert_true(text_has_prefix(text, "oper ran \"move web n2\""));
-		assert_int_equal(strstr(text, "; shop was down for 8s") != NULL, down_ms == 8000);
+		assert_true(text_has_prefix(text, "oper moved web to n2"));
+		assert_int_equal(strstr(text, "; shop down for 8s, as planned") != NULL,
+				 down_ms == 8000);
 		assert_int_equal(event_summaries_of_cause(events, &n.incident) != NULL,
 				 down_ms == 8000);
 		events_free(events);

@@ -143,6 +143,26 @@ static void test_an_empty_answer_has_a_reason(void **state)
 	assert_int_equal(past.count, 0);
 }
 
+static void test_a_log_that_begins_late_is_not_missing(void **state)
+{
+	static const char *const rows[][2] = {
+		{ "00:05", "mars, venus" },
+		{ "30:00", "mars, venus; some logs begin later" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct event_list past = { 0 };
+		struct event_cover cover;
+		char answer[512];
+		snprintf(answer, sizeof(answer),
+			 HEADER "2026-03-02T09:00:00Z,covered,,,,,mars,,,,,,,,,,\n"
+				"2026-03-02T09:%sZ,covered,,,,,venus,,,,,,,,,,\n"
+				",late,,,,,no logs from venus before then,,,,,,,,,,\n",
+			 rows[i][0]);
+		assert_true(earlier_events_read(answer, strlen(answer), &past, &cover));
+		assert_string_equal(cover.text, rows[i][1]);
+	}
+}
+
 /* The answer of the process that was started in place of holter. */
 struct taken {
 	bool done;
@@ -438,6 +458,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_story_is_listed_above_its_events),
 		cmocka_unit_test(test_an_incident_is_listed_above_its_stories),
+		cmocka_unit_test(test_a_log_that_begins_late_is_not_missing),
 		cmocka_unit_test(test_an_empty_answer_has_a_reason),
 		cmocka_unit_test(test_a_process_that_hangs_is_the_reason),
 		cmocka_unit_test(test_other_texts_are_refused),

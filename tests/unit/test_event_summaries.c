@@ -128,6 +128,7 @@ static void assert_node_summary(bool is_lost, int down_s, enum severity severity
 	node->has_main_cause = true;
 	node->main_cause = (struct problem){
 		.id = PROBLEM_NODE_OFFLINE,
+		.is_departure_known = !is_lost,
 		.said = { .name = "n2", .verb = VERB_IS, .state = "offline" },
 	};
 	node->main_place = (struct fault_place){ .depth = DEPTH_NODE,
@@ -158,6 +159,38 @@ static void a_summary_names_how_a_node_left_and_not_its_recovery(void **state)
 			    "n2 left the cluster; shop was down for 50s");
 	assert_node_summary(true, 2, SEVERITY_CRITICAL, "n2 was lost; shop was down for 2s");
 	assert_node_summary(true, 0, SEVERITY_CRITICAL, "n2 was lost");
+}
+
+static void site_see_node(struct site *s, enum severity severity, int after_s)
+{
+	struct event_list list = { 0 };
+	event_list_add(&list, EVENT_NODE, severity, "n2", "n2");
+	events_add(s->events, &list, NULL, s->now_ms);
+	event_list_done(&list);
+	site_poll(s, NULL, SEVERITY_OK, after_s);
+}
+
+static void only_a_watched_stop_is_one_line_with_the_time_away(void **state)
+{
+	for (int is_watched = 0; is_watched <= 1; is_watched++) {
+		struct site s;
+		site_open(&s);
+		struct live_incident *node = site_fail(&s, "n2", DEPTH_NODE);
+		node->phase = LIVE_STANDING;
+		node->place.is_standing = true;
+		node->cause.id = PROBLEM_NODE_OFFLINE;
+		node->cause.is_departure_known = is_watched;
+		site_see_node(&s, SEVERITY_WARNING, 1);
+		site_poll(&s, "fencing", SEVERITY_INFO, 11);
+		site_see_node(&s, SEVERITY_OK, 18);
+		node->phase = LIVE_OVER;
+		node->ended_ms = s.now_ms;
+		site_poll(&s, NULL, SEVERITY_OK, 0);
+		assert_rows(&s, is_watched ? "[n2] .n2 .fencing .n2" : "n2 fencing n2");
+		assert_string_equal(event_rows_at(s.events, 0).event->text,
+				    is_watched ? "n2 left the cluster; back after 12s" : "n2");
+		events_free(s.events);
+	}
 }
 
 static void merged_incidents_share_a_summary(void **state)
@@ -193,6 +226,7 @@ int main(void)
 		cmocka_unit_test(an_incident_has_its_own_events_and_no_others),
 		cmocka_unit_test(an_ended_incident_says_what_it_has_cost),
 		cmocka_unit_test(a_summary_names_how_a_node_left_and_not_its_recovery),
+		cmocka_unit_test(only_a_watched_stop_is_one_line_with_the_time_away),
 		cmocka_unit_test(merged_incidents_share_a_summary),
 		cmocka_unit_test(a_risk_and_an_unreadable_source_are_no_summaries),
 	};

@@ -7,6 +7,7 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/hash.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -121,6 +122,44 @@ static enum severity event_summaries_severity(const struct live_incident *incide
 	return is_planned ? MIN(incident->peak, SEVERITY_WARNING) : incident->peak;
 }
 
+/* From a node's first event in an incident until it has rejoined; 0 if that is unknown. */
+static int64_t event_summaries_away_ms(const struct events *events, const char *node,
+				       int64_t from_ms)
+{
+	int64_t back_ms = -1;
+	int64_t away_ms = 0;
+	for (size_t i = 0; i < MIN(events_count(events), RECENT_MOST); i++) {
+		const struct event *event = events_newest(events, i);
+		if (event->part != EVENT_SEEN || event->wall_ms < from_ms)
+			break;
+		if (event->kind != EVENT_NODE || !same_text(event->subject, node))
+			continue;
+		if (event->severity == SEVERITY_OK)
+			back_ms = event->wall_ms;
+		else if (back_ms >= 0)
+			away_ms = back_ms - event->wall_ms;
+	}
+	return away_ms;
+}
+
+/* An incident outlasts a reboot, since the node's recovery has to be confirmed. */
+static const char *event_summaries_in_past(const struct summary_context *t,
+					   const struct live_incident *incident)
+{
+	const struct live_incident main = live_incident_in_hindsight(incident);
+	const bool is_reboot = headline_is_clean_stop(incident) && incident->toll_count == 0 &&
+			       main.cause.said.also.count == 0;
+	const int64_t away_ms = is_reboot ? event_summaries_away_ms(t->events, main.place.at.name,
+								    incident->seen_ms - SLACK_MS)
+					  : 0;
+	if (away_ms == 0)
+		return headline_summary(incident, t->arena);
+	struct live_incident unended = *incident;
+	unended.ended_ms = -1;
+	return arena_printf(t->arena, "%s; back after %s", headline_summary(&unended, t->arena),
+			    CLOCK_DURATION(MAX((away_ms + 500) / 1000, 1) * 1000));
+}
+
 static struct event event_summaries_of_incident(const struct summary_context *t,
 						const struct live_incident *incident)
 {
@@ -131,7 +170,7 @@ static struct event event_summaries_of_incident(const struct summary_context *t,
 			     incident->cause.id == PROBLEM_NODE_RECOVERING;
 	const struct live_incident main = live_incident_in_hindsight(incident);
 	const struct event_incident parts = {
-		.headline = is_past ? headline_summary(incident, t->arena)
+		.headline = is_past ? event_summaries_in_past(t, incident)
 				    : headline_text(t->all, incident, t->arena),
 		.reason = text_or(main.cause.text, ""),
 	};
@@ -143,6 +182,27 @@ static struct event event_summaries_of_incident(const struct summary_context *t,
 	summary.lasted_ms =
 		is_over ? MAX(MIN(incident->ended_ms, t->now_ms) - summary.wall_ms, 1) : 0;
 	return summary;
+}
+
+/* What this console has measured, in the words that the action's own note has in the logs. */
+static const char *event_summaries_cost(struct action_note note, const struct live_incident *outage,
+					struct arena *arena)
+{
+	note.down_ms = note.down_count = 0;
+	note.down = "";
+	for (size_t i = 0; i < outage->toll_count; i++) {
+		const struct live_toll *toll = &outage->tolls[i];
+		if (!toll->was_down && toll->failing_ms > 0)
+			return headline_cost(outage, arena);
+		if (!toll->was_down)
+			continue;
+		note.down_ms = MAX(note.down_ms, MAX(toll->failing_ms, 1));
+		if (!action_note_has(note.down, "", toll->service))
+			note.down = arena_printf(arena, "%s%s%s", note.down,
+						 note.down_count++ == 0 ? "" : " ", toll->service);
+	}
+	return note.down_ms == 0 ? ""
+				 : arena_printf(arena, "; %s", action_note_impact(&note, arena));
 }
 
 static struct event event_summaries_of_action(const struct summary_context *t,
@@ -158,13 +218,20 @@ static struct event event_summaries_of_action(const struct summary_context *t,
 			VEC_PUSH(&tolls, struct live_toll, incident->tolls[k]);
 	}
 	const struct live_incident outage = { .tolls = tolls.items, .toll_count = tolls.count };
-	const char *text = action->outcome != NOTE_OPEN ? action_note_sentence(action, t->arena)
-							: action_note_author(action, t->arena);
-	text = arena_printf(t->arena, "%s%s", text, headline_cost(&outage, t->arena));
+	const bool is_running = action->outcome == NOTE_OPEN &&
+				t->now_ms <= action->id + action_note_span_ms(action);
+	const char *text = arena_printf(t->arena, "%s%s%s",
+					is_running ? action_note_deed(action, t->arena)
+						   : action_note_summary(action, t->arena),
+					is_running ? action_note_reason(action, t->arena) : "",
+					event_summaries_cost(*action, &outage, t->arena));
+	const char *command = is_running ? action_note_author(action, t->arena)
+					 : action_note_sentence(action, t->arena);
 	struct event summary = event_summaries_make(
 		t, event_summaries_action_id(t, action), text_or(action->node, ""),
 		(struct event_incident){ .headline = text, .reason = "" }, &outage);
 	vec_done(&tolls);
+	event_set_statement(&summary, &(struct statement){ .state = command });
 	summary.logged = TIMELINE_ACTION;
 	summary.wall_ms = MIN(action->id, t->now_ms);
 	summary.lasted_ms = action->outcome == NOTE_OPEN ? 0 : action->took_ms;
@@ -184,7 +251,9 @@ static void event_summaries_move(struct events *events, uint64_t from, uint64_t 
 /* What was wrong before holter looked is in the logs' summaries, and a risk is no happening. */
 static bool event_summaries_is_news(const struct live_incident *incident)
 {
-	return !incident->is_from_start && incident->phase > LIVE_STANDING &&
+	return !incident->is_from_start &&
+	       (incident->phase > LIVE_STANDING ||
+		(incident->phase == LIVE_STANDING && headline_is_clean_stop(incident))) &&
 	       incident->place.depth > DEPTH_VIEW && incident->peak >= SEVERITY_WARNING;
 }
 

@@ -475,6 +475,7 @@ const struct past_silence *past_silences_find(const struct silences *silences, c
 struct gathered {
 	struct archive_state *state;
 	struct past_list list;
+	struct vec late_notes; /* const char * */
 };
 
 static const struct past_store store = {
@@ -510,10 +511,20 @@ void past_gather_note(struct gathered *gathered, const char *text)
 	store_note(&gathered->list, "%s", text);
 }
 
+void past_gather_late_note(struct gathered *gathered, const char *text)
+{
+	VEC_PUSH(&gathered->late_notes, const char *, arena_strdup(gathered->list.arena, text));
+}
+
 struct past *past_gathered(struct gathered *gathered)
 {
 	archive_add_documents(gathered->state, &gathered->list, 0);
+	const size_t count = gathered->list.notes.count;
+	VEC_FOREACH (const char *, note, &gathered->late_notes)
+		store_note(&gathered->list, "%s", *note);
+	vec_done(&gathered->late_notes);
 	struct past *past = past_make(&store, gathered->state, &gathered->list);
+	past->late_note_count = past->note_count - count;
 	free(gathered);
 	return past;
 }

@@ -38,6 +38,7 @@ struct past {
 	size_t silence_count;
 	const char *const *notes; /* sentences about missing or unreadable data */
 	size_t note_count;
+	size_t late_note_count; /* the last so many only say that a log begins late */
 };
 
 /* Opens a folder, an archive or a single document. NULL with `err` if it contains nothing readable. */
@@ -121,6 +122,9 @@ bool past_gather_tar(struct gathered *gathered, const char *node, const char *da
 
 /* Adds a sentence about missing data. */
 void past_gather_note(struct gathered *gathered, const char *text);
+
+/* A note about a log that was read, but does not reach back to the start of the period. */
+void past_gather_late_note(struct gathered *gathered, const char *text);
 
 /* Returns the past and frees `gathered`. Never NULL: the past may have only notes. */
 struct past *past_gathered(struct gathered *gathered);

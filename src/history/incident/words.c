@@ -26,6 +26,9 @@
 /* Below this, a time is exact for people. */
 #define ABOUT_MS 2000
 
+/* Logs count from the start of a stop to the end of a start, which is longer than clients see. */
+#define NOTE_SLACK_MS 5000
+
 /* Appends to `out`, and cuts the text if there is no room. */
 static void PRINTF_LIKE(3, 4) words_add(char *out, size_t size, const char *fmt, ...)
 {
@@ -269,8 +272,8 @@ static bool words_is_node_named(const struct timeline_event *main, const char *n
 	return same_text(main->node, node) || same_text(main->peer, node);
 }
 
-char *incident_why(const struct incidents *incidents, const struct incident *incident, char *out,
-		   size_t size)
+static char *words_list_reasons(const struct incidents *incidents, const struct incident *incident,
+				bool with_stated, char *out, size_t size)
 {
 	const struct timeline_event *main = &incidents->timeline->events[incident->main];
 	char words[512];
@@ -278,7 +281,7 @@ char *incident_why(const struct incidents *incidents, const struct incident *inc
 	for (size_t i = 0; i < incident->why_count; i++) {
 		const struct incident_reason *why = &incident->why[i];
 		const struct timeline_clue *clue = why->clue;
-		if (why->is_stated)
+		if (why->is_stated && !with_stated)
 			continue;
 		bool is_clear = clue == NULL ||
 				(clue->user == NULL && words_is_node_named(main, clue->node));
@@ -286,6 +289,12 @@ char *incident_why(const struct incidents *incidents, const struct incident *inc
 			  is_clear ? why->text : words_clue(clue, words, sizeof(words)));
 	}
 	return out;
+}
+
+char *incident_why(const struct incidents *incidents, const struct incident *incident, char *out,
+		   size_t size)
+{
+	return words_list_reasons(incidents, incident, false, out, size);
 }
 
 void incident_drop_full_stop(char *words)
@@ -328,20 +337,37 @@ static int words_compare_roots(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-/* Adds the services that an action has seen go down, or else the outages. A recording knows best. */
+/* Whether an action's note accounts for all outages in the logs. Anybody may have written it. */
+static bool words_is_note_complete(const struct action_note *note, const struct incident *incident)
+{
+	for (size_t i = 0; i < incident->outage_count; i++) {
+		const struct outage *outage = &incident->outages[i];
+		if (outage->to_ms == CLOCK_UNKNOWN ||
+		    outage->lost_ms > note->down_ms + NOTE_SLACK_MS)
+			return false;
+	}
+	return true;
+}
+
+/* Adds the outages, and the services that an action has seen go down. A recording knows best. */
 static void words_add_impact(const struct timeline_event *main, const struct incident *incident,
 			     char *out, size_t size)
 {
 	char missed[1024];
-	struct arena *arena = arena_new();
 	const bool is_recorded = incident->outage_count > 0 && incident->outages->is_recorded;
-	const char *impact = main->action != NULL && incident->planned && !is_recorded
-				     ? action_note_impact(main->action, arena)
-				     : NULL;
-	if (impact == NULL)
-		impact = incident_missed(incident, missed, sizeof(missed));
-	if (impact[0] != '\0')
-		words_add(out, size, "; %s", impact);
+	const bool has_note = main->action != NULL && main->action->down_ms > 0 &&
+			      incident->planned && !is_recorded;
+	const bool is_complete = has_note && words_is_note_complete(main->action, incident);
+	if (!is_complete && incident->outage_count > 0)
+		words_add(out, size, "; %s", incident_missed(incident, missed, sizeof(missed)));
+	if (!has_note)
+		return;
+	struct arena *arena = arena_new();
+	struct action_note note = *main->action;
+	if (!is_complete)
+		note.most_ms = 0; /* it did not go as planned */
+	words_add(out, size, "; %s%s", is_complete ? "" : "the action reported ",
+		  action_note_impact(&note, arena));
 	arena_free(arena);
 }
 
@@ -356,8 +382,64 @@ char *incident_story_line(const struct incidents *incidents, size_t root, char *
 		if (work.outage_count++ == 0)
 			work.outages = &items[i];
 	}
-	story_words(incidents->timeline, &incidents->stories, root, out, size);
-	words_add_impact(&incidents->timeline->events[root], &work, out, size);
+	const struct timeline *timeline = incidents->timeline;
+	const bool is_action = timeline->events[root].action != NULL;
+	char effects[1024];
+	story_part(timeline, &incidents->stories, root, is_action ? STORY_ROOT : STORY_WHOLE, out,
+		   size);
+	words_add_impact(&timeline->events[root], &work, out, size);
+	if (is_action && story_part(timeline, &incidents->stories, root, STORY_EFFECTS, effects,
+				    sizeof(effects))[0] != '\0')
+		words_add(out, size, "; %s", effects);
+	return out;
+}
+
+/* "n1 was lost and fenced; web down for 5s (it was paused for 15s)" */
+static char *words_lost_node(const struct incidents *incidents, const struct incident *incident,
+			     char *out, size_t size)
+{
+	const struct timeline_event *events = incidents->timeline->events;
+	const struct timeline_event *main = &events[incident->main];
+	char others[512] = "";
+	char why[1024];
+	bool is_fenced = false;
+	INCIDENT_EVENTS(incidents, incident, at)
+	{
+		is_fenced |= events[at].kind == TIMELINE_FENCED &&
+			     same_text(events[at].node, main->node);
+	}
+	words_add_other_losses(incidents, incident, others, sizeof(others));
+	out[0] = '\0';
+	words_add(out, size, "%s was lost%s", main->node,
+		  is_fenced && others[0] == '\0' ? " and fenced" : others);
+	words_add_impact(main, incident, out, size);
+	if (words_list_reasons(incidents, incident, true, why, sizeof(why))[0] != '\0')
+		words_add(out, size, " (%s)", why);
+	return out;
+}
+
+/* The impact comes before all reasons, because a screen cuts the end of a line. */
+static char *words_outage_line(const struct incidents *incidents, const struct incident *incident,
+			       char *out, size_t size)
+{
+	const struct timeline_event *main = &incidents->timeline->events[incident->main];
+	char words[1024];
+	if (!words_are_recorded(incident) && main->kind == TIMELINE_NODE_LOST)
+		return words_lost_node(incidents, incident, out, size);
+	if (!words_are_recorded(incident) && main->kind == TIMELINE_SERVER_DOWN) {
+		incident_missed(incident, out, size);
+		words_add(out, size, ": %s",
+			  story_part(incidents->timeline, &incidents->stories, incident->main,
+				     STORY_CAUSE, words, sizeof(words)));
+		incident_why(incidents, incident, words, sizeof(words));
+	} else {
+		incident_headline(incidents, incident, out, size);
+		incident_drop_full_stop(out);
+		words_add_impact(main, incident, out, size);
+		incident_explanation(incidents, incident, words, sizeof(words));
+	}
+	if (words[0] != '\0')
+		words_add(out, size, " (%s)", words);
 	return out;
 }
 
@@ -370,6 +452,8 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 	/* Outages have the figures of the availability report, which are more exact than polls. */
 	if (entry != NULL && entry->summary != NULL && words_lacks_recorded_outages(incident))
 		words_recorded(entry->summary, entry->why, out, size);
+	else if (incident->outage_count > 0 && !incident->planned)
+		return words_outage_line(incidents, incident, out, size);
 	else
 		incident_what(incidents, incident, out, size);
 	if (incident_why(incidents, incident, why, sizeof(why))[0] != '\0')

@@ -26,6 +26,7 @@
  *
  *   kind EVENTS_WIRE_COVERED   the source covers the events since `time`; `text` is its name
  *   kind EVENTS_WIRE_MISSING   the source could not be read; `text` says which one and why
+ *   kind EVENTS_WIRE_LATE      a log was read, but does not reach back far enough; `text` says which
  *
  * Texts are only shown, never parsed. */
 
@@ -40,6 +41,7 @@
 #define EVENTS_WIRE_SETTING  "setting"
 #define EVENTS_WIRE_COVERED  "covered"
 #define EVENTS_WIRE_MISSING  "missing"
+#define EVENTS_WIRE_LATE     "late"
 
 /* X(enumerator, name, title, is a number): the columns of the table, in this order. Programs of users read them by their names. New
  * columns are added at the end. */

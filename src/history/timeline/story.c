@@ -51,6 +51,7 @@ struct story {
 	const struct timeline_event *back; /* its return, or NULL */
 	struct vec fates;
 	struct map fate_places; /* by resource */
+	bool is_undated; /* it omits how long servers were down */
 	char *out;
 	size_t size;
 	const char
@@ -484,7 +485,7 @@ static void story_add_proxies(struct story *s, enum timeline_kind down)
 			story_add_common(s, items, outages.items.count);
 		story_append(s, " down");
 	}
-	if (longest >= 1000 && over == outages.items.count)
+	if (longest >= 1000 && over == outages.items.count && !s->is_undated)
 		story_append(s, " for %s", CLOCK_DURATION(longest / 1000 * 1000));
 	if (is_root && s->root->detail != NULL)
 		story_append(s, " (%s)", s->root->detail);
@@ -611,7 +612,7 @@ static void story_add_root(struct story *s, const char *text)
 	else if (story_is_clean_stop(s) && s->gone != s->root)
 		story_append(s, "%s left the cluster", s->root->node);
 	else
-		story_append(s, "%s", text);
+		story_append(s, "%s", s->root->action != NULL ? s->root->headline : text);
 	story_add_arrivals(s);
 	story_add_loop(s);
 }
@@ -645,11 +646,13 @@ char *story_part(const struct timeline *timeline, const struct stories *stories,
 	struct story s = story_of_root(timeline, stories, root);
 	s.gone = story_find_gone(&s);
 	s.back = story_find_back(&s);
+	s.is_undated = part == STORY_CAUSE;
 	s.out = out;
 	s.size = size;
 	out[0] = '\0';
 	switch (part) {
 	case STORY_HEADLINE: story_add_root(&s, text_or(s.root->headline, s.root->text)); break;
+	case STORY_CAUSE:
 	case STORY_ROOT: story_add_root(&s, s.root->text); break;
 	case STORY_ABSENCE:
 		if (story_is_clean_stop(&s))

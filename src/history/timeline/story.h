@@ -44,6 +44,7 @@ enum story_part {
 	STORY_WHOLE = 0,
 	STORY_ROOT, /* what happened first */
 	STORY_HEADLINE, /* the same without the `explanation` of its event */
+	STORY_CAUSE, /* the root without how long its servers were down, to follow an outage */
 	STORY_ABSENCE, /* "back after 20s" if the root is a node's clean stop; else "" */
 	STORY_EFFECTS, /* these name each resource, so that they can stand alone; "" if there are none */
 };

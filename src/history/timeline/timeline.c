@@ -148,7 +148,7 @@ static void timeline_begin(struct timeline_maker *m, const struct zone *zone)
 	m->cibs = cib_reader_new(&m->said);
 	m->states = state_reader_new(&m->said, m->watcher, m->zone);
 	m->silences = past_silences_new(past);
-	for (size_t i = 0; i < past->note_count; i++)
+	for (size_t i = 0; i < past->note_count - past->late_note_count; i++)
 		timeline_add_note(m, arena_strdup(m->said.arena, past->notes[i]));
 	timeline_order_documents(m);
 }
@@ -481,6 +481,11 @@ static struct timeline *timeline_finish(struct timeline_maker *m)
 	made->timeline.partial = timeline_note_absent_nodes(m) && !m->past->watched;
 	made->timeline.has_removals = m->said.has_removals;
 	rotated_find_gaps(&m->said, m->past, &m->notes);
+	const size_t missing = m->notes.count;
+	for (size_t i = m->past->note_count - m->past->late_note_count; i < m->past->note_count;
+	     i++)
+		timeline_add_note(m, arena_strdup(m->said.arena, m->past->notes[i]));
+	made->timeline.late_note_count = m->notes.count - missing;
 	made->said = m->said;
 	made->notes = m->notes;
 	reported_correct(&made->said, &made->corrections);

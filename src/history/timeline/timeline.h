@@ -33,6 +33,7 @@ struct timeline {
 	size_t cover_count;
 	const char *const *notes; /* what could not be read, in sentences */
 	size_t note_count;
+	size_t late_note_count; /* as in struct past */
 	const char *const *corrections; /* of clocks that were wrong, in sentences */
 	size_t correction_count;
 	struct assumed_zone assumed;
