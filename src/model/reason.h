@@ -109,7 +109,7 @@ bool reason_is_refusal(enum reason_kind kind);
 /* Whether a text is the line of a log that `reason` rests on. Both may be NULL. */
 bool reason_is_logged(const struct reason *reason, const char *text);
 
-/* "cause unknown for web on node2; no fault found in: …". NULL if `reason` is NULL or known. */
+/* "cause unknown for web on node2; ruled out: …". NULL if `reason` is NULL or known. */
 const char *reason_unknown_text(const struct reason *reason, struct arena *arena);
 
 /* The same for a card: "the log on node2 does not say why". NULL also if that tells nothing. */

@@ -91,6 +91,8 @@ void details_answer_dry_run(struct details *d, const char *label, enum dry_run_k
 		     : result->is_ok == TRI_TRUE && is_calm ? ROLE_STRONG
 							    : ROLE_WARNING,
 		     "%s%s", verdict, result->is_outdated ? " (outdated; rechecking…)" : "");
+	if (result->is_ok == TRI_FALSE && kind != DRY_RUN_STOP)
+		return;
 	for (; at < sentences.count; at++)
 		details_row(d, "", result->is_outdated ? ROLE_DIM : ROLE_TEXT, sentences.items[at]);
 }

@@ -549,7 +549,7 @@ static void what_to_beware_of_is_warned_of(void **state)
 		assert_int_equal(preview->warnings.count, lost == 0 ? 2 : lost - 1);
 		assert_int_equal(warns(preview, "start of mail is blocked"), lost == 0);
 		assert_int_equal(warns(preview, "the cluster has not settled: 1 of these effects "
-						"are already pending"),
+						"is already pending"),
 				 lost == 0);
 		assert_int_equal(
 			warns(preview, "the cluster loses quorum: 1/3 votes left, 2 needed"),

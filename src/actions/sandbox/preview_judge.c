@@ -203,8 +203,8 @@ static void judge_blocked(struct preview *preview)
 	preview->unsettled |= anyway > 0;
 	if (anyway > 0)
 		warn(preview,
-		     "the cluster has not settled: %zu of these effects are already pending",
-		     anyway);
+		     "the cluster has not settled: %zu of these effects %s already pending", anyway,
+		     anyway == 1 ? "is" : "are");
 }
 
 /* Whether the loss of these nodes ends the quorum. */
