@@ -198,6 +198,9 @@ class Stories(Case):
     def test_the_cleanup_of_a_vip_does_not_explain_the_errors_of_another_service(self):
         self.assertRegex(play("--show", "--mixed", "8200027"), r"\n 125s critical web is failing requests")
 
+    def test_a_service_that_has_only_lost_servers_is_not_called_failing(self):
+        self.assertRegex(play("--show", "--mixed", "8604181"), r"\n  42s critical web is failing requests; 1 of 2")
+
     def test_alerts_survive_sigkill_and_a_new_route(self):
         for option in "--kill", "--reroute":
             with self.subTest(option):

@@ -888,7 +888,10 @@ static void an_outage_is_not_as_old_as_the_fault_that_it_grew_out_of(void **stat
 	SEE(180, down);
 	services_hit = 1;
 	SEE(15, down);
-	assert_non_null(strstr(headline(), "neutron is failing requests"));
+	/* The headline names the service that fails, and not the one that has lost a server. */
+	assert_non_null(strstr(headline(), live_incident_hit(only(), 0)));
+	assert_null(strstr(headline(), "neutron is"));
+	assert_non_null(strstr(headline(), " is failing requests"));
 	assert_string_equal(age(), "for 14s");
 }
 

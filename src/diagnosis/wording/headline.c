@@ -55,6 +55,17 @@ static bool headline_is_wandering(const struct live_incident *incident)
 	       incident->down.count > 0;
 }
 
+/* Whether the backend whose servers lead an incident serves its clients, while others fail. */
+static bool headline_is_beside_outage(const struct live_incident *incident)
+{
+	const size_t count = live_incident_count_hit(incident);
+	for (size_t i = 0; i < count; i++) {
+		if (same_text(live_incident_hit(incident, i), incident->place.at.name))
+			return false;
+	}
+	return count > 0 && incident->place.depth == DEPTH_SERVERS;
+}
+
 /* Some faults pass through several codes within seconds. These words are true of them all. The
  * state is NULL for any other fault. */
 static struct statement headline_generalize(const struct live_incident *incident)
@@ -90,9 +101,10 @@ static struct statement headline_generalize(const struct live_incident *incident
 		said.state = "unhealthy";
 	} else if (is_outage ||
 		   (cause->of_clients && (is_failing || cause->kind == PROBLEM_LOSS))) {
-		if (!is_single && live_incident_count_hit(incident) == 1)
+		const bool is_other = !is_single || headline_is_beside_outage(incident);
+		if (is_other && live_incident_count_hit(incident) == 1)
 			said.name = live_incident_hit(incident, 0);
-		else if (!is_single)
+		else if (is_other)
 			said.name = "more than one service";
 		said.state = "failing requests";
 		said.place = NULL;
