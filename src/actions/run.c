@@ -18,7 +18,7 @@
 #include "actions/preflight.h"
 #include "actions/request.h"
 #include "actions/service_proof.h"
-#include "actions/stopgap_notes.h"
+#include "actions/temp_change_notes.h"
 #include "actions/verify.h"
 #include "base/arena.h"
 #include "base/attr.h"
@@ -64,7 +64,7 @@ struct action_run {
 	struct service_proof *proof; /* follows the verification of the outcome, or NULL */
 	bool service_down; /* the proof has failed */
 	const char *unseen; /* see struct action_result */
-	struct stopgap_notes *stopgaps; /* NULL: none are kept */
+	struct temp_change_notes *temp_changes; /* NULL: none are kept */
 	struct announcement *announcement; /* NULL: the cluster gets no record */
 	struct would_move *would_move; /* tests whether the next step can be done, or NULL */
 	const char *kept; /* see struct action_result */
@@ -325,8 +325,8 @@ static void run_finish(struct action_run *run, enum action_outcome outcome, cons
 		.service_down = run->service_down,
 		.unseen = run->missed.count == 0 && run->surprise == NULL ? run->unseen : NULL,
 	};
-	if (run->stopgaps != NULL)
-		stopgap_notes_save(run->stopgaps, run->step, outcome == RUN_DONE);
+	if (run->temp_changes != NULL)
+		temp_change_notes_save(run->temp_changes, run->step, outcome == RUN_DONE);
 	verify_free(run->verification);
 	run->verification = NULL;
 	const char *word = action_note_audit_word(run_note_outcome(outcome));
@@ -374,8 +374,8 @@ static void run_step_done(struct action_run *run)
 	}
 	if (step->stay != NULL)
 		VEC_PUSH(&run->learned, struct condition, step->until);
-	if (run->stopgaps != NULL)
-		stopgap_notes_step_done(run->stopgaps, run->step);
+	if (run->temp_changes != NULL)
+		temp_change_notes_step_done(run->temp_changes, run->step);
 	if (run->options.stepped != NULL)
 		run->options.stepped(run->options.user, step);
 	run->step++;
@@ -756,8 +756,8 @@ static void run_stay_tested(void *user, const char *why)
 	}
 	run_note_kept(run, arena_printf(run->arena, "%s: %s", step->kept, why));
 	VEC_PUSH(&run->skipped, const struct step *, step);
-	if (run->stopgaps != NULL)
-		stopgap_notes_step_skipped(run->stopgaps, run->step);
+	if (run->temp_changes != NULL)
+		temp_change_notes_step_skipped(run->temp_changes, run->step);
 	run_report(run, "%s: %s", step->kept, why);
 	run->step++;
 	run_write_journal(run, run_update_entry, run_step_written);
@@ -892,7 +892,7 @@ static void run_note_start(struct action_run *run)
 	const struct world_cluster world = engine_world(o->engine);
 	if (o->simulation != NULL || o->refusal != NULL || world.cluster == NULL)
 		return;
-	run->stopgaps = stopgap_notes_new(o->plan, &world);
+	run->temp_changes = temp_change_notes_new(o->plan, &world);
 	if (!o->skips_proof)
 		run->proof = service_proof_new(engine_path(o->engine), o->plan, o->preview);
 }
@@ -995,7 +995,7 @@ void action_run_free(struct action_run *run)
 	announce_free(run->announcement);
 	preflight_free(run->preflight);
 	service_proof_free(run->proof);
-	stopgap_notes_free(run->stopgaps);
+	temp_change_notes_free(run->temp_changes);
 	verify_free(run->verification);
 	would_move_free(run->would_move);
 	io_cancel(run->job);

@@ -34,9 +34,9 @@ void joiner_free(struct joiner *joiner); /* NULL is fine; ends what runs, withou
  * ended first, so that a flood of readings cannot starve it; what came in between is passed over. */
 void joiner_follow(struct joiner *joiner, struct snapshot *snapshot);
 
-/* Judges again where something is held back until it has lasted, which becomes a problem without a new reading, too, where the wall
- * clock was set, where somebody has acknowledged a problem, and where earlier changes or other stopgaps have become known. True where it
- * did. */
+/* Judges again where something is held back until it has lasted, which becomes a problem without a
+ * new reading, too, where the wall clock was set, where somebody has acknowledged a problem, and
+ * where earlier changes or other temporary changes have become known. True where it did. */
 bool joiner_judge_again(struct joiner *joiner);
 
 /* The data_seq of the snapshot of which all is joined and judged; 0 for none. */

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The change behind a problem, the step that reverts it, and the stopgaps that are left. test_old_values.c has more on parameters. */
+/* The change behind a problem, the step that reverts it, and the temporary changes that are left.
+ * test_old_values.c has more on parameters. */
 
 #include <string.h>
 
@@ -336,12 +337,12 @@ static void an_inspection_needs_its_program_and_its_log(void **state)
 }
 
 /* `step`: the first command of the problem; NULL: there is no problem. */
-static void expect_stopgap(struct stopgap stopgap, const char *status, const char *step)
+static void expect_temp_change(struct temp_change change, const char *status, const char *step)
 {
 	struct history *history = history_new();
-	stopgap.subject = "web/a";
-	stopgap.by = "ada";
-	history->stopgaps = (struct stopgaps){ &stopgap, 1 };
+	change.subject = "web/a";
+	change.by = "ada";
+	history->temp_changes = (struct temp_changes){ &change, 1 };
 	struct judged judged = judge_balancer(status, "", history);
 	assert_int_equal(judged_count_top(&judged, SEVERITY_WARNING), step != NULL);
 	if (step != NULL)
@@ -353,21 +354,24 @@ static void expect_stopgap(struct stopgap stopgap, const char *status, const cha
 	history_free(history);
 }
 
-static void a_stopgap_is_a_problem_until_it_ends(void **state)
+static void a_temp_change_is_a_problem_until_it_ends(void **state)
 {
-	const struct stopgap for_node = { .at_ms = NOW - 5000, .reason = STOPGAP_NODE_DOWN };
-	expect_stopgap(for_node, "MAINT", "holter do server-ready web/a");
-	expect_stopgap(for_node, "UP", NULL);
+	const struct temp_change for_node = { .at_ms = NOW - 5000,
+					      .reason = TEMP_CHANGE_NODE_DOWN };
+	expect_temp_change(for_node, "MAINT", "holter do server-ready web/a");
+	expect_temp_change(for_node, "UP", NULL);
 	/* A standby needs no repair. */
-	expect_stopgap((struct stopgap){ .kind = STOPGAP_DRAIN, .reason = STOPGAP_STANDBY },
-		       "DRAIN", "holter do server-ready web/a");
-	expect_stopgap((struct stopgap){ .at_ms = NOW - 5000, .owner = "running" }, "MAINT", NULL);
+	expect_temp_change(
+		(struct temp_change){ .kind = TEMP_CHANGE_DRAIN, .reason = TEMP_CHANGE_STANDBY },
+		"DRAIN", "holter do server-ready web/a");
+	expect_temp_change((struct temp_change){ .at_ms = NOW - 5000, .owner = "running" }, "MAINT",
+			   NULL);
 	/* Somebody has put it back, and taken it out again. */
-	expect_stopgap((struct stopgap){ .at_ms = NOW - 10 * MINUTE }, "MAINT", NULL);
+	expect_temp_change((struct temp_change){ .at_ms = NOW - 10 * MINUTE }, "MAINT", NULL);
 	/* A failing server must be fixed first. */
-	expect_stopgap((struct stopgap){ .kind = STOPGAP_DRAIN }, "DRAIN", "");
-	expect_stopgap((struct stopgap){ .kind = STOPGAP_DRAIN, .is_repaired = true }, "DRAIN",
-		       "holter do server-ready web/a");
+	expect_temp_change((struct temp_change){ .kind = TEMP_CHANGE_DRAIN }, "DRAIN", "");
+	expect_temp_change((struct temp_change){ .kind = TEMP_CHANGE_DRAIN, .is_repaired = true },
+			   "DRAIN", "holter do server-ready web/a");
 }
 
 #define BAN_ID  "cli-ban-vip-on-n1"
@@ -414,7 +418,7 @@ static struct judged judge_ban(const struct history *history, int epoch, const c
 	return judged;
 }
 
-/* `step`: the command of the stopgap; NULL: the ban is not taken for holter's. */
+/* `step`: the command of the temporary change; NULL: the ban is not taken for holter's. */
 static void expect_ban(const struct history *history, int epoch, const char *other_constraint,
 		       const char *step, bool is_unattended)
 {
@@ -431,17 +435,17 @@ static void expect_ban(const struct history *history, int epoch, const char *oth
 static void only_holters_own_ban_is_cleared_unattended(void **state)
 {
 	struct history *history = history_new();
-	struct stopgap ban = { .subject = BAN_ID,
-			       .kind = STOPGAP_CONSTRAINT,
-			       .reason = STOPGAP_HAPROXY_DOWN,
-			       .epoch = 7,
-			       .at_ms = NOW - MINUTE,
-			       .by = "ada" };
+	struct temp_change ban = { .subject = BAN_ID,
+				   .kind = TEMP_CHANGE_CONSTRAINT,
+				   .reason = TEMP_CHANGE_HAPROXY_DOWN,
+				   .epoch = 7,
+				   .at_ms = NOW - MINUTE,
+				   .by = "ada" };
 	expect_ban(history, 7, "", NULL, false);
-	history->stopgaps = (struct stopgaps){ &ban, 1 };
+	history->temp_changes = (struct temp_changes){ &ban, 1 };
 	/* The VIP would move back. */
 	expect_ban(history, 7, "", "holter do clear vip n1", false);
-	ban.reason = STOPGAP_UNFINISHED;
+	ban.reason = TEMP_CHANGE_UNFINISHED;
 	expect_ban(history, 7, "", "holter do clear vip n1", true);
 	expect_ban(history, 7,
 		   "<rsc_location id='cli-prefer-vip' rsc='vip' node='n1' score='INFINITY'/>",
@@ -467,8 +471,8 @@ static void only_holters_own_ban_is_cleared_unattended(void **state)
 static void a_ban_is_kept_while_haproxy_is_broken_there(void **state)
 {
 	struct history *history = history_new();
-	struct stopgap ban = { .subject = BAN_ID, .kind = STOPGAP_CONSTRAINT, .epoch = 7 };
-	history->stopgaps = (struct stopgaps){ &ban, 1 };
+	struct temp_change ban = { .subject = BAN_ID, .kind = TEMP_CHANGE_CONSTRAINT, .epoch = 7 };
+	history->temp_changes = (struct temp_changes){ &ban, 1 };
 	struct judged judged = judge_ban(history, 7, "suspended", "");
 	const struct problem *p = judged_find(&judged, "leftover-constraint", BAN_ID);
 	assert_int_equal(p->severity, SEVERITY_INFO);
@@ -540,7 +544,7 @@ int main(void)
 		cmocka_unit_test(an_invalid_file_is_not_blamed_on_the_edit_of_another_host),
 		cmocka_unit_test(an_edit_that_cannot_have_the_effect_is_only_a_note),
 		cmocka_unit_test(an_inspection_needs_its_program_and_its_log),
-		cmocka_unit_test(a_stopgap_is_a_problem_until_it_ends),
+		cmocka_unit_test(a_temp_change_is_a_problem_until_it_ends),
 		cmocka_unit_test(only_holters_own_ban_is_cleared_unattended),
 		cmocka_unit_test(a_ban_is_kept_while_haproxy_is_broken_there),
 		cmocka_unit_test(

@@ -22,7 +22,7 @@
 #include "diagnosis/changes/lapses.h"
 #include "diagnosis/changes/nodes.h"
 #include "diagnosis/changes/old_values.h"
-#include "diagnosis/changes/stopgap.h"
+#include "diagnosis/changes/temp_change.h"
 #include "diagnosis/requests/counts.h"
 #include "diagnosis/requests/lost_requests.h"
 #include "diagnosis/requests/outliers.h"
@@ -166,7 +166,7 @@ struct history {
 	struct diversion_sink sink;
 	struct history_nodes nodes;
 	struct old_values old_values;
-	struct stopgaps stopgaps; /* borrowed from whoever has read them */
+	struct temp_changes temp_changes; /* borrowed from whoever has read them */
 	struct vec reasons; /* struct history_reason: those that were read last */
 	bool is_replay; /* moments come in any order, so no incident is carried over */
 	struct bytes diagnosis; /* of a replayed or followed recorder (diagnosis/rules/restore.h) */

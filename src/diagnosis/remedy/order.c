@@ -89,8 +89,8 @@ static const struct difference *order_find_changed_file(const struct problem *p)
 	return changed;
 }
 
-/* holter reads a log itself, and a wait for a recovery or a stopgap, such as a drain, helps
- * whatever the cause. */
+/* holter reads a log itself, and a wait for a recovery or a temporary change, such as a drain,
+ * helps whatever the cause. */
 static bool order_precedes_repairs(const struct problem *p, const struct remedy_step *step)
 {
 	if (step->kind == REMEDY_WAIT)

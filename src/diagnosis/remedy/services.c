@@ -835,17 +835,17 @@ void remedy_for_service(struct remedy_finder *f)
 			services_put_general_repairs(f, service, &survey.working);
 		return;
 	}
-	/* A stopgap, such as a drain, comes last, unless it is all that holter can do. */
-	const bool has_stopgap =
+	/* A temporary change, such as a drain, comes last, unless it is all that holter can do. */
+	const bool has_temp_change =
 		remedy_advises_change(f) && f->advice.items[0].goal != GOAL_SERVER_UP;
 	const bool can_restart = services_can_restart(&survey.faulty.items[0]) &&
 				 !evidence_points_to_peer(&survey.faulty.items[0].reason);
-	if (has_stopgap && !can_restart)
+	if (has_temp_change && !can_restart)
 		remedy_put(f, f->advice.items[0]);
 	if (services_put_upstream_repair(f))
 		services_drop_relaying(&survey.faulty);
 	services_put_repairs(f, &survey.faulty);
-	if (has_stopgap && can_restart)
+	if (has_temp_change && can_restart)
 		remedy_put(f, f->advice.items[0]);
 	/* The other servers should have answered the probe, so there may be a second fault. */
 	if (p->id == PROBLEM_PROBE_FAILED && survey.working.count > 0)

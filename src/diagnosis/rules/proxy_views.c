@@ -387,8 +387,8 @@ bool proxy_views_is_planned(const struct rule_context *ctx, size_t row)
 	/* An agent drains a server that is in trouble, and holter one that has failed. */
 	if (server->row->texts[HAP_AGENT_STATUS] != NULL)
 		return false;
-	for (size_t i = 0; ctx->acks != NULL && i < ctx->acks->stopgaps.count; i++) {
-		if (hap_is_called(server->row, ctx->acks->stopgaps.items[i].subject))
+	for (size_t i = 0; ctx->acks != NULL && i < ctx->acks->temp_changes.count; i++) {
+		if (hap_is_called(server->row, ctx->acks->temp_changes.items[i].subject))
 			return false;
 	}
 	return c->proxies[c->services[server->service - 1].backend_row].row->state !=

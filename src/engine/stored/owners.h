@@ -21,8 +21,9 @@ struct owners_slot {
 };
 
 /* Accepted findings go with the acknowledgments. */
-#define OWNERS_ACKS(name)     (&(const struct owners_slot){ NULL, "acks", name, true, NULL })
-#define OWNERS_STOPGAPS(name) (&(const struct owners_slot){ NULL, "stopgaps", name, true, NULL })
+#define OWNERS_ACKS(name) (&(const struct owners_slot){ NULL, "acks", name, true, NULL })
+#define OWNERS_TEMP_CHANGES(name) \
+	(&(const struct owners_slot){ NULL, "stopgaps", name, true, NULL })
 
 /* The journal, the lock of an action, and the copy of a job's state. */
 #define OWNERS_ACTIONS(name) (&(const struct owners_slot){ NULL, "actions", name, true, NULL })

@@ -20,28 +20,28 @@
 static void a_server_goes_back_only_after_its_fault_was_dealt_with(void **state)
 {
 	static const struct {
-		enum stopgap_reason reason;
+		enum temp_change_reason reason;
 		const char *units, *why, *steps;
 	} rows[] = {
-		{ STOPGAP_SERVER_FAILED, UNIT("active running", BEFORE), "has not been restarted",
-		  RESTART READY },
-		{ STOPGAP_SERVER_FAILED, UNIT("active running", AFTER), "has been restarted",
+		{ TEMP_CHANGE_SERVER_FAILED, UNIT("active running", BEFORE),
+		  "has not been restarted", RESTART READY },
+		{ TEMP_CHANGE_SERVER_FAILED, UNIT("active running", AFTER), "has been restarted",
 		  READY },
-		{ STOPGAP_SERVER_FAILED, "", "has not been restarted", "other; " READY },
-		{ STOPGAP_NODE_DOWN, "", "the node is back", READY },
-		{ STOPGAP_UNFINISHED, UNIT("failed failed", AFTER), "did not finish",
+		{ TEMP_CHANGE_SERVER_FAILED, "", "has not been restarted", "other; " READY },
+		{ TEMP_CHANGE_NODE_DOWN, "", "the node is back", READY },
+		{ TEMP_CHANGE_UNFINISHED, UNIT("failed failed", AFTER), "did not finish",
 		  RESTART READY },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct stopgap stopgap = { .subject = "web/node2",
-					   .kind = STOPGAP_DRAIN,
-					   .reason = rows[i].reason,
-					   .at_ms = BUILDER_NOW_MS - 60000,
-					   .by = "anna" };
+		struct temp_change change = { .subject = "web/node2",
+					      .kind = TEMP_CHANGE_DRAIN,
+					      .reason = rows[i].reason,
+					      .at_ms = BUILDER_NOW_MS - 60000,
+					      .by = "anna" };
 		struct history *history = history_new();
 		struct judged judged = { 0 };
 		struct builder *b = plane_new().b;
-		history->stopgaps = (struct stopgaps){ &stopgap, 1 };
+		history->temp_changes = (struct temp_changes){ &change, 1 };
 		for (size_t k = 0; k < 3; k++)
 			builder_row(b, HAP_SERVER, "web", plane_names[k], k == 1 ? "DRAIN" : "UP")
 				->texts[HAP_ADDR] = k == 1 ? "10.0.0.2:80" : NULL;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A stopgap is a change that holter meant to be temporary, and that nothing takes back by itself: a server out of rotation, or the
+/* A change that holter meant to be temporary, and that nothing reverts automatically: a server out of rotation, or the
  * constraint of a move or restart. */
 
 #pragma once
@@ -10,28 +10,28 @@
 #include <stddef.h>
 #include <stdint.h>
 
-enum stopgap_kind {
-	STOPGAP_MAINT = 0,
-	STOPGAP_DRAIN,
-	STOPGAP_WEIGHT,
-	STOPGAP_CONSTRAINT,
-	STOPGAP_KIND_COUNT
+enum temp_change_kind {
+	TEMP_CHANGE_MAINT = 0,
+	TEMP_CHANGE_DRAIN,
+	TEMP_CHANGE_WEIGHT,
+	TEMP_CHANGE_CONSTRAINT,
+	TEMP_CHANGE_KIND_COUNT
 };
 
 /* The file has these numbers. */
-enum stopgap_reason {
-	STOPGAP_SERVER_FAILED = 0,
-	STOPGAP_NODE_DOWN,
-	STOPGAP_UNFINISHED, /* its action would have taken it back */
-	STOPGAP_HAPROXY_DOWN, /* a VIP was moved away from it */
-	STOPGAP_STANDBY, /* it was DOWN, probably by design */
-	STOPGAP_REASON_COUNT
+enum temp_change_reason {
+	TEMP_CHANGE_SERVER_FAILED = 0,
+	TEMP_CHANGE_NODE_DOWN,
+	TEMP_CHANGE_UNFINISHED, /* its action would have taken it back */
+	TEMP_CHANGE_HAPROXY_DOWN, /* a VIP was moved away from it */
+	TEMP_CHANGE_STANDBY, /* it was DOWN, probably by design */
+	TEMP_CHANGE_REASON_COUNT
 };
 
-struct stopgap {
+struct temp_change {
 	const char *subject; /* a server, as in "web/node2", or the ID of a constraint */
-	enum stopgap_kind kind;
-	enum stopgap_reason reason;
+	enum temp_change_kind kind;
+	enum temp_change_reason reason;
 	int64_t weight; /* WEIGHT: the one that it had */
 	int64_t epoch; /* CONSTRAINT: that of the first CIB with it */
 	int64_t at_ms; /* by the current clock */
@@ -42,7 +42,7 @@ struct stopgap {
 	bool is_repaired; /* holter has restarted the server's service since */
 };
 
-struct stopgaps {
-	struct stopgap *items;
+struct temp_changes {
+	struct temp_change *items;
 	size_t count;
 };

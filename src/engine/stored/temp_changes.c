@@ -3,7 +3,7 @@
 
 /* The file is described in doc/formats/README.md. Its times are read by the current clock. */
 
-#include "engine/stored/stopgaps.h"
+#include "engine/stored/temp_changes.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -21,31 +21,31 @@
 
 #define NAME "stopgaps-"
 
-static const char *const kind_words[STOPGAP_KIND_COUNT] = { "maint", "drain", "weight",
-							    "constraint" };
+static const char *const kind_words[TEMP_CHANGE_KIND_COUNT] = { "maint", "drain", "weight",
+								"constraint" };
 
-static void stopgaps_read_line(const struct fields *line, struct arena *arena, struct vec *out)
+static void temp_changes_read_line(const struct fields *line, struct arena *arena, struct vec *out)
 {
 	int64_t numbers[4];
 	int64_t epoch = -1;
 	if (line->count < 4 || strcmp(line->items[0], "stopgap") != 0 ||
 	    !fields_numbers(line, 4, numbers, ARRAY_SIZE(numbers)) || numbers[0] > CLOCK_END_MS ||
-	    numbers[2] < 0 || numbers[2] >= STOPGAP_REASON_COUNT ||
+	    numbers[2] < 0 || numbers[2] >= TEMP_CHANGE_REASON_COUNT ||
 	    (line->count > 8 && !fields_numbers(line, 8, &epoch, 1)))
 		return;
 	const char *owner = line->count > 9 && line->items[9][0] != '\0' ? line->items[9] : NULL;
-	for (enum stopgap_kind kind = 0; kind < STOPGAP_KIND_COUNT; kind++) {
+	for (enum temp_change_kind kind = 0; kind < TEMP_CHANGE_KIND_COUNT; kind++) {
 		if (strcmp(line->items[2], kind_words[kind]) == 0)
-			VEC_ADD(out, struct stopgap, .subject = arena_strdup(arena, line->items[1]),
-				.kind = kind, .by = arena_strdup(arena, line->items[3]),
-				.stored_ms = numbers[0], .weight = numbers[1],
-				.reason = (enum stopgap_reason)numbers[2],
+			VEC_ADD(out, struct temp_change,
+				.subject = arena_strdup(arena, line->items[1]), .kind = kind,
+				.by = arena_strdup(arena, line->items[3]), .stored_ms = numbers[0],
+				.weight = numbers[1], .reason = (enum temp_change_reason)numbers[2],
 				.is_repaired = numbers[3] > 0, .epoch = epoch,
 				.owner = arena_strdup(arena, owner));
 	}
 }
 
-struct stopgaps stopgaps_read(const char *cluster, struct arena *arena)
+struct temp_changes temp_changes_read(const char *cluster, struct arena *arena)
 {
 	struct error err;
 	struct bytes text = { 0 };
@@ -60,27 +60,28 @@ struct stopgaps stopgaps_read(const char *cluster, struct arena *arena)
 		if (line.count > 1 && strcmp(line.items[0], "clocks") == 0)
 			saved = clock_stamp_parse(line.items[1]);
 		else
-			stopgaps_read_line(&line, arena, &items);
+			temp_changes_read_line(&line, arena, &items);
 	}
 	const int64_t step_ms = clock_stamp_step_ms(saved);
-	VEC_FOREACH (struct stopgap, stopgap, &items)
-		stopgap->at_ms = MIN(MAX(stopgap->stored_ms, -step_ms) + step_ms, CLOCK_END_MS);
+	VEC_FOREACH (struct temp_change, change, &items)
+		change->at_ms = MIN(MAX(change->stored_ms, -step_ms) + step_ms, CLOCK_END_MS);
 	fields_done(&line);
 	bytes_done(&text);
 	const size_t count = items.count;
-	return (struct stopgaps){ vec_give(&items, sizeof(struct stopgap), arena), count };
+	return (struct temp_changes){ vec_give(&items, sizeof(struct temp_change), arena), count };
 }
 
-bool stopgaps_write(const char *cluster, const struct stopgaps *stopgaps, struct error *err)
+bool temp_changes_write(const char *cluster, const struct temp_changes *temp_changes,
+			struct error *err)
 {
 	struct arena *arena = arena_new();
 	struct bytes text = { 0 };
 	char clocks[CLOCK_STAMP_SIZE];
 	FIELDS_PUT(&text, NULL, "holter-stopgaps", "1");
-	if (stopgaps->count > 0)
+	if (temp_changes->count > 0)
 		FIELDS_PUT(&text, NULL, "clocks", clock_stamp_format(clock_stamp_now(), clocks));
-	for (size_t i = 0; i < stopgaps->count; i++) {
-		const struct stopgap *s = &stopgaps->items[i];
+	for (size_t i = 0; i < temp_changes->count; i++) {
+		const struct temp_change *s = &temp_changes->items[i];
 		FIELDS_PUT(&text, NULL, "stopgap", s->subject, kind_words[s->kind], s->by,
 			   arena_printf(arena, "%" PRId64, s->at_ms),
 			   arena_printf(arena, "%" PRId64, s->weight),
@@ -94,7 +95,7 @@ bool stopgaps_write(const char *cluster, const struct stopgaps *stopgaps, struct
 	return ok;
 }
 
-uint64_t stopgaps_stamp(const char *cluster)
+uint64_t temp_changes_stamp(const char *cluster)
 {
 	return state_stamp(NAME, cluster);
 }
