@@ -542,7 +542,7 @@ struct path *path_build_end(struct path_builder *b)
 	path_link_network(b);
 	path_link_listeners(b);
 	callers_link(b);
-	path_link_ailments(b);
+	path_link_daemon_faults(b);
 	path_follow_constraints(b);
 	path_correct_resources(b);
 	path_add_applications(b);

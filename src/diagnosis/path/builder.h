@@ -84,8 +84,8 @@ void path_link_network(struct path_builder *b);
 /* listeners.c. Call it when the services have all their other links. */
 void path_link_listeners(struct path_builder *b);
 
-/* ailment_hops.c. Likewise. */
-void path_link_ailments(struct path_builder *b);
+/* daemon_fault_hops.c. Likewise. */
+void path_link_daemon_faults(struct path_builder *b);
 
 /* misplaced.c. Call it when the VIPs have their services. */
 void path_find_misplaced(struct path_builder *b);

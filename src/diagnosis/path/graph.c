@@ -44,7 +44,7 @@ void path_free(struct path *path)
 	vec_done(&path->entries);
 	vec_done(&path->misplaced);
 	vec_done(&path->listeners);
-	vec_done(&path->ailments);
+	vec_done(&path->daemon_faults);
 	vec_done(&path->down_resources);
 	vec_done(&path->moving_resources);
 	VEC_FOREACH (struct vec, names, &path->vip_uses.lists)

@@ -240,7 +240,7 @@ struct path {
 	struct vec entries; /* struct path_entry */
 	struct vec misplaced; /* struct path_misplaced */
 	struct vec listeners; /* struct path_listener */
-	struct vec ailments; /* struct ailment (ailments.h) */
+	struct vec daemon_faults; /* struct daemon_fault (daemon_faults.h) */
 	/* uint32_t: the primitives, clones and bundles that Pacemaker reports as down, and is not starting or stopping */
 	struct vec down_resources;
 	struct vec moving_resources; /* uint32_t: those that it is starting or stopping */

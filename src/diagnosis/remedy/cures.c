@@ -9,7 +9,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "diagnosis/path/ailments.h"
+#include "diagnosis/path/daemon_faults.h"
 #include "model/units/log_step.h"
 
 #define ARGUMENTS_MAX 5
@@ -240,7 +240,7 @@ static void cures_append(struct cure_line *line, const char *const *words, size_
 #define APPEND(line, ...) cures_append((line), REMEDY_WORDS(__VA_ARGS__))
 
 /* The command that reaches a server from its host, up to the statement. */
-static struct cure_line cures_client(const struct ailment *a, struct arena *arena)
+static struct cure_line cures_client(const struct daemon_fault *a, struct arena *arena)
 {
 	const struct store_report *report = a->store.report;
 	const struct network_daemon *daemon =
@@ -278,16 +278,17 @@ static struct cure_line cures_client(const struct ailment *a, struct arena *aren
 	return line;
 }
 
-static struct remedy_step cures_ask(const struct ailment *a, const char *text, struct arena *arena)
+static struct remedy_step cures_ask(const struct daemon_fault *a, const char *text,
+				    struct arena *arena)
 {
 	const char *host = a->store.host->name;
-	struct remedy_step step = remedy_manual(MANUAL_REPAIR_DATABASE, ailments_name(a), host,
+	struct remedy_step step = remedy_manual(MANUAL_REPAIR_DATABASE, daemon_faults_name(a), host,
 						arena_printf(arena, "on %s, %s", host, text));
 	step.goal = GOAL_PROBLEM_GONE;
 	return step;
 }
 
-static struct remedy_step cures_command(const struct ailment *a, const struct cure *cure,
+static struct remedy_step cures_command(const struct daemon_fault *a, const struct cure *cure,
 					struct arena *arena)
 {
 	const char *host = a->store.host->name;
@@ -310,7 +311,7 @@ static struct remedy_step cures_command(const struct ailment *a, const struct cu
 	return step;
 }
 
-static bool cures_fits(const struct ailment *a, const struct cure *cure)
+static bool cures_fits(const struct daemon_fault *a, const struct cure *cure)
 {
 	if (cure->reason != a->kind->reason ||
 	    (cure->profile != NULL && !same_text(cure->profile, a->store.report->profile)))
@@ -323,10 +324,10 @@ static bool cures_fits(const struct ailment *a, const struct cure *cure)
 	       text_has_word(cure->arguments[0], a->condition->subject);
 }
 
-static void cures_add_disk(const struct ailment *a, struct remedy *steps, struct arena *arena)
+static void cures_add_disk(const struct daemon_fault *a, struct remedy *steps, struct arena *arena)
 {
 	const char *host = a->store.host->name;
-	const char *mount = ailments_mount(a);
+	const char *mount = daemon_faults_mount(a);
 	const enum unwritable state = a->daemon->unwritable;
 	struct remedy_step repair;
 	if (state == UNWRITABLE_FULL || state == UNWRITABLE_NO_INODES) {
@@ -354,7 +355,7 @@ static void cures_add_disk(const struct ailment *a, struct remedy *steps, struct
 }
 
 /* NULL unless a server has the wrong role. */
-static const char *cures_role_text(const struct ailment *a, struct arena *arena)
+static const char *cures_role_text(const struct daemon_fault *a, struct arena *arena)
 {
 	const enum reason_kind reason = a->kind->reason;
 	if (a->kind->code == PROBLEM_TWO_PRIMARIES)
@@ -373,9 +374,9 @@ static const char *cures_role_text(const struct ailment *a, struct arena *arena)
 	return NULL;
 }
 
-void cures_add(const struct ailment *a, struct remedy *steps, struct arena *arena)
+void cures_add(const struct daemon_fault *a, struct remedy *steps, struct arena *arena)
 {
-	if (ailments_mount(a) != NULL)
+	if (daemon_faults_mount(a) != NULL)
 		cures_add_disk(a, steps, arena);
 	if (a->store.report == NULL)
 		return;

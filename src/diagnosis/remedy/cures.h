@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The steps for a daemon's ailment. All are for an operator: holter changes no database. Pure. */
+/* The steps for a daemon's fault. All are for an operator: holter changes no database. Pure. */
 
 #pragma once
 
-struct ailment;
+struct daemon_fault;
 struct arena;
 struct remedy;
 
-void cures_add(const struct ailment *ailment, struct remedy *steps, struct arena *arena);
+void cures_add(const struct daemon_fault *fault, struct remedy *steps, struct arena *arena);

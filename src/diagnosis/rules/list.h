@@ -152,15 +152,16 @@
 	  "DATA OFFLINE", "A database or storage is not available on any node.") \
 	X(rule_storage_waits, PROBLEM_STORAGE_WAITS, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "I/O BLOCKED", "GFS2 or OCFS2 is blocked on all nodes, waiting for quorum or fencing.") \
-	X(rule_ailments, PROBLEM_DATABASE_IMPAIRED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	X(rule_daemon_faults, PROBLEM_DATABASE_IMPAIRED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "DB IMPAIRED", \
 	  "A database or broker is read-only, partitioned, locked, or out of memory, space or " \
 	  "connections. This is a warning if no client is affected, fewer than 3 sessions " \
 	  "wait for a lock, or flow control pauses it less than 80% of the time. A Galera " \
 	  "donor without writes is informational for two hours.") \
-	X(rule_ailments, PROBLEM_REPLICA_BEHIND, SEVERITY_WARNING, PROBLEM_RISK, "REPLICA LAGS", \
+	X(rule_daemon_faults, PROBLEM_REPLICA_BEHIND, SEVERITY_WARNING, PROBLEM_RISK, \
+	  "REPLICA LAGS", \
 	  "A replica has stopped replicating, or stays at least 4 seconds or 16 MiB behind.") \
-	X(rule_ailments, PROBLEM_DAEMON_CANNOT_WRITE, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	X(rule_daemon_faults, PROBLEM_DAEMON_CANNOT_WRITE, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "CANNOT WRITE", \
 	  "A service's daemon has files on a full or read-only file system. This is a warning " \
 	  "unless requests fail or a database needs to write there.") \

@@ -11,8 +11,8 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "diagnosis/changes/history.h"
-#include "diagnosis/path/ailments.h"
 #include "diagnosis/path/callers.h"
+#include "diagnosis/path/daemon_faults.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/wording/unchecked.h"
 #include "model/bundle.h"
@@ -263,11 +263,11 @@ static const char *proxy_views_find_stopped(const struct rule_context *ctx, size
 	return placement_role(c, resource, node) == PCMK_ROLE_STOPPED ? id : NULL;
 }
 
-/* The hop of the reported ailment because of which a server fails its check, or PATH_NONE. */
-static uint32_t proxy_views_find_ailment(const struct rule_context *ctx, size_t row)
+/* The hop of the reported daemon fault because of which a server fails its check, or PATH_NONE. */
+static uint32_t proxy_views_find_daemon_fault(const struct rule_context *ctx, size_t row)
 {
 	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
-	VEC_FOREACH (const struct ailment, a, &ctx->path->ailments) {
+	VEC_FOREACH (const struct daemon_fault, a, &ctx->path->daemon_faults) {
 		if (path_has_fault(ctx->path, a->hop, FAULT_NONE) || !duties_is_declining(server))
 			continue;
 		/* As the workers of its callers fill up, their checks fail one by one. */
@@ -277,9 +277,9 @@ static uint32_t proxy_views_find_ailment(const struct rule_context *ctx, size_t 
 		if (a->server == CLUSTER_NONE)
 			continue;
 		/* It has a row in each HAProxy. */
-		const struct cluster_proxy *ailing = &ctx->cluster->proxies[a->server];
-		if (ailing->node == server->node &&
-		    same_text(ailing->row->texts[HAP_ADDR], server->row->texts[HAP_ADDR]))
+		const struct cluster_proxy *unhealthy = &ctx->cluster->proxies[a->server];
+		if (unhealthy->node == server->node &&
+		    same_text(unhealthy->row->texts[HAP_ADDR], server->row->texts[HAP_ADDR]))
 			return a->hop;
 	}
 	return PATH_NONE;
@@ -297,7 +297,7 @@ struct problem *proxy_views_add_proxy(struct rule_context *ctx, const struct clu
 	if (p == NULL)
 		return NULL;
 	p->haproxy = proxy->instance;
-	path_relate(ctx->path, p->hop, RUNS_IN, proxy_views_find_ailment(ctx, row));
+	path_relate(ctx->path, p->hop, RUNS_IN, proxy_views_find_daemon_fault(ctx, row));
 	if (about.kind == THING_SERVER)
 		hops_relate(ctx, p->hop, NEEDS, HOP_RESOURCE, proxy_views_find_stopped(ctx, row));
 	else if (about.kind != THING_BACKEND)
@@ -408,7 +408,7 @@ bool proxy_views_is_explained(const struct rule_context *ctx, size_t row)
 	return hops_node_has(ctx, ctx->cluster->proxies[row].node, ANY_NODE_EMPTIED,
 			     ANY_NODE_SERVERS) ||
 	       proxy_views_is_unreachable(ctx, row) || proxy_views_find_stopped(ctx, row) != NULL ||
-	       proxy_views_find_ailment(ctx, row) != PATH_NONE;
+	       proxy_views_find_daemon_fault(ctx, row) != PATH_NONE;
 }
 
 void proxy_views_relate_server(struct rule_context *ctx, uint32_t hop, size_t row)
@@ -419,7 +419,7 @@ void proxy_views_relate_server(struct rule_context *ctx, uint32_t hop, size_t ro
 		hops_relate(ctx, hop, NEEDS, HOP_SERVER,
 			    proxy_views_server_subject(ctx, server->row));
 	hops_relate(ctx, hop, NEEDS, HOP_RESOURCE, proxy_views_find_stopped(ctx, row));
-	path_relate(ctx->path, hop, RUNS_IN, proxy_views_find_ailment(ctx, row));
+	path_relate(ctx->path, hop, RUNS_IN, proxy_views_find_daemon_fault(ctx, row));
 }
 
 void proxy_views_relate_return(struct rule_context *ctx, uint32_t hop, size_t row)

@@ -8,9 +8,9 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
-#include "diagnosis/path/ailments.h"
 #include "diagnosis/path/build.h"
 #include "diagnosis/path/census.h"
+#include "diagnosis/path/daemon_faults.h"
 #include "diagnosis/path/impact.h"
 #include "diagnosis/path/needs.h"
 #include "diagnosis/rules/causality.h"
@@ -415,9 +415,9 @@ static int64_t *service_path_find_onsets(struct rule_context *ctx)
 }
 
 /* The hop of a database or broker that fails its clients, or PATH_NONE. A cache does not count. */
-static uint32_t service_path_find_ailing(const struct path *path)
+static uint32_t service_path_find_unhealthy(const struct path *path)
 {
-	VEC_FOREACH (const struct ailment, a, &path->ailments) {
+	VEC_FOREACH (const struct daemon_fault, a, &path->daemon_faults) {
 		if (a->is_grave && path_has_fault(path, a->hop, FAULT_NO_WRITES) &&
 		    !reports_has(a->store.report, PROFILE_IN_MEMORY))
 			return a->hop;
@@ -440,7 +440,7 @@ static bool service_path_blame_database(struct rule_context *ctx)
 			database = *service;
 	}
 	if (database == PATH_NONE)
-		database = service_path_find_ailing(path);
+		database = service_path_find_unhealthy(path);
 	if (database == PATH_NONE)
 		return false;
 	int64_t *onsets = service_path_find_onsets(ctx);
@@ -539,11 +539,11 @@ static void service_path_rate(struct rule_context *ctx, uint32_t service)
 	     path_hop(ctx->path, hop->root)->fault == FAULT_SUSPENDED))
 		hop->losing = (uint8_t)severity_worse(hop->losing, grade_hop(hop));
 	const struct hop *root = path_hop(ctx->path, hop->root);
-	const bool is_ailing = root->kind == HOP_UNIT && root->losing != SEVERITY_OK;
-	if (hop->state == HOP_DOWN && is_ailing)
+	const bool is_unhealthy = root->kind == HOP_UNIT && root->losing != SEVERITY_OK;
+	if (hop->state == HOP_DOWN && is_unhealthy)
 		hop->losing = (uint8_t)severity_worse(hop->losing, grade_hop(hop));
 	if (hop->state == HOP_DEGRADED && hop->losing == SEVERITY_OK &&
-	    (is_ailing || path_impact_uses_suspended(ctx->path, service))) {
+	    (is_unhealthy || path_impact_uses_suspended(ctx->path, service))) {
 		hop->losing = SEVERITY_WARNING;
 		VEC_PUSH(&ctx->path->losing, uint32_t, service);
 	}

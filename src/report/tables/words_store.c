@@ -3,19 +3,19 @@
 
 #include "report/tables/words_store.h"
 
-#include "diagnosis/path/ailments.h"
+#include "diagnosis/path/daemon_faults.h"
 
-/* Its worst ailment that is a problem, or NULL. */
-static const struct ailment *words_store_find_ailment(const struct problems *problems,
-						      const struct store_report *report)
+/* Its worst daemon fault that is a problem, or NULL. */
+static const struct daemon_fault *words_store_find_daemon_fault(const struct problems *problems,
+								const struct store_report *report)
 {
-	const struct ailment *worst = NULL;
+	const struct daemon_fault *worst = NULL;
 	if (problems == NULL || problems->path == NULL)
 		return NULL;
-	VEC_FOREACH (const struct ailment, ailment, &problems->path->ailments) {
-		if (ailment->store.report == report && ailment->mark >= MARK_WARNING &&
-		    (worst == NULL || ailment->mark > worst->mark))
-			worst = ailment;
+	VEC_FOREACH (const struct daemon_fault, fault, &problems->path->daemon_faults) {
+		if (fault->store.report == report && fault->mark >= MARK_WARNING &&
+		    (worst == NULL || fault->mark > worst->mark))
+			worst = fault;
 	}
 	return worst;
 }
@@ -24,11 +24,11 @@ struct store_standing words_store_of_member(const struct world_cluster *wc,
 					    const struct roster_member *member)
 {
 	const struct store_report *report = member->store.report;
-	const struct ailment *ailment = words_store_find_ailment(wc->problems, report);
-	if (ailment != NULL) {
+	const struct daemon_fault *fault = words_store_find_daemon_fault(wc->problems, report);
+	if (fault != NULL) {
 		const char *state =
-			ailment->kind->condition == STORE_READ_ONLY ? "read-only" : "impaired";
-		return (struct store_standing){ member, ailment->mark, state, ailment->summary };
+			fault->kind->condition == STORE_READ_ONLY ? "read-only" : "impaired";
+		return (struct store_standing){ member, fault->mark, state, fault->summary };
 	}
 	if (report->access == STORE_PARTLY_CHECKED)
 		return (struct store_standing){ member, MARK_INFO, "partly checked", NULL };
@@ -58,8 +58,8 @@ struct store_standing words_store_of_group(const struct world_cluster *wc,
 enum mark words_store_part_mark(const struct world_cluster *wc, const struct application_node *part,
 				const struct roster_member *member)
 {
-	const struct ailment *ailment =
+	const struct daemon_fault *fault =
 		member == NULL ? NULL
-			       : words_store_find_ailment(wc->problems, member->store.report);
-	return ailment != NULL ? ailment->mark : application_copy_mark(part->copy);
+			       : words_store_find_daemon_fault(wc->problems, member->store.report);
+	return fault != NULL ? fault->mark : application_copy_mark(part->copy);
 }

@@ -1,21 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Gives each ailment a hop, and links what depends on its daemon. */
+/* Gives each daemon fault a hop, and links what depends on its daemon. */
 
 #include "base/arena.h"
-#include "diagnosis/path/ailments.h"
 #include "diagnosis/path/builder.h"
+#include "diagnosis/path/daemon_faults.h"
 
-struct ailment_hops {
+struct daemon_fault_hops {
 	struct path_builder *builder;
 	struct vec duties;
 	size_t *hit; /* per cluster.services: how many of its active servers fail */
 	bool *is_hit; /* per cluster.proxies */
 };
 
-static void ailment_hops_link_resource(struct path_builder *b, const struct ailment *a,
-				       bool is_whole)
+static void daemon_fault_hops_link_resource(struct path_builder *b, const struct daemon_fault *a,
+					    bool is_whole)
 {
 	if (a->leaf == CLUSTER_NONE || !a->hits_clients)
 		return;
@@ -26,7 +26,7 @@ static void ailment_hops_link_resource(struct path_builder *b, const struct ailm
 }
 
 /* Returns whether this was the last active server of its backend that worked. */
-static bool ailment_hops_count_hit(struct ailment_hops *all, size_t row)
+static bool daemon_fault_hops_count_hit(struct daemon_fault_hops *all, size_t row)
 {
 	const struct cluster *c = all->builder->cluster;
 	const size_t service = c->proxies[row].service - 1;
@@ -39,7 +39,8 @@ static bool ailment_hops_count_hit(struct ailment_hops *all, size_t row)
 	return ++all->hit[service] == active;
 }
 
-static void ailment_hops_link_server(struct ailment_hops *all, const struct ailment *a, size_t row)
+static void daemon_fault_hops_link_server(struct daemon_fault_hops *all,
+					  const struct daemon_fault *a, size_t row)
 {
 	struct path *path = all->builder->path;
 	const struct cluster_proxy *server = &path->cluster->proxies[row];
@@ -48,7 +49,7 @@ static void ailment_hops_link_server(struct ailment_hops *all, const struct ailm
 	const uint32_t hop = path_server(path, row);
 	const bool is_declining = duties_is_declining(server);
 	if (hop == PATH_NONE || (!is_declining && !hap_gets_clients(server->row)) ||
-	    (s->purpose == PURPOSE_REPLICAS && ailments_has(a, AILS_WRITERS)))
+	    (s->purpose == PURPOSE_REPLICAS && daemon_faults_has(a, DAEMON_FAULT_HITS_WRITERS)))
 		return;
 	path_need(path, hop, a->hits_clients && !is_declining ? LINK_ALL : LINK_CAUSE, a->hop);
 	if (!a->hits_clients)
@@ -58,18 +59,19 @@ static void ailment_hops_link_server(struct ailment_hops *all, const struct ailm
 		if (!path_is_observed_down(path, a->hop))
 			path_hop(path, a->hop)->fault = FAULT_NO_WRITES;
 		path_need(path, backend, LINK_CAUSE, a->hop);
-		ailment_hops_link_resource(all->builder, a, true);
-	} else if (ailment_hops_count_hit(all, row)) {
+		daemon_fault_hops_link_resource(all->builder, a, true);
+	} else if (daemon_fault_hops_count_hit(all, row)) {
 		/* Its backups are no help while the checks pass. */
 		path_need(path, backend, LINK_ALL, a->hop);
 	}
 }
 
-static void ailment_hops_add(struct ailment_hops *all, const struct duty *duty, struct ailment *a)
+static void daemon_fault_hops_add(struct daemon_fault_hops *all, const struct duty *duty,
+				  struct daemon_fault *a)
 {
 	struct path *path = all->builder->path;
-	const bool spreads = ailments_has(a, AILS_ALL_MEMBERS);
-	a->hop = path_add(path, HOP_UNIT, ailments_name(a), a->server, a->store.host->node);
+	const bool spreads = daemon_faults_has(a, DAEMON_FAULT_HITS_ALL_MEMBERS);
+	a->hop = path_add(path, HOP_UNIT, daemon_faults_name(a), a->server, a->store.host->node);
 	path_hop(path, a->hop)->fault = a->kind->fault;
 	/* Unlike a session's lock, these hold up every write. */
 	if (a->is_grave &&
@@ -78,12 +80,12 @@ static void ailment_hops_add(struct ailment_hops *all, const struct duty *duty, 
 	path_hop(path, a->hop)->suspected = duty->is_inferred;
 	if (a->kind->fault == FAULT_NONE)
 		return;
-	ailment_hops_link_resource(all->builder, a, spreads);
+	daemon_fault_hops_link_resource(all->builder, a, spreads);
 	VEC_FOREACH (const struct duty, peer, &all->duties) {
 		if (peer != duty && !(spreads && duties_are_peers(path->cluster, duty, peer)))
 			continue;
 		VEC_FOREACH (const size_t, row, &peer->servers)
-			ailment_hops_link_server(all, a, *row);
+			daemon_fault_hops_link_server(all, a, *row);
 		VEC_FOREACH (const uint32_t, service, &peer->callers) {
 			const struct path_link *last =
 				path_link_at(path, path_hop(path, *service)->last_link);
@@ -93,19 +95,19 @@ static void ailment_hops_add(struct ailment_hops *all, const struct duty *duty, 
 	}
 }
 
-void path_link_ailments(struct path_builder *b)
+void path_link_daemon_faults(struct path_builder *b)
 {
-	struct ailment_hops all = { .builder = b, .duties = duties_find(b) };
-	struct vec *ailments = &b->path->ailments;
+	struct daemon_fault_hops all = { .builder = b, .duties = duties_find(b) };
+	struct vec *faults = &b->path->daemon_faults;
 	if (all.duties.count == 0)
 		return;
 	all.hit = arena_array(b->scratch, b->cluster->service_count, sizeof(*all.hit));
 	all.is_hit = arena_array(b->scratch, b->cluster->proxy_count, sizeof(*all.is_hit));
 	VEC_FOREACH (const struct duty, duty, &all.duties) {
-		const size_t first = ailments->count;
-		ailments_find(b->cluster, &all.duties, duty, ailments);
-		for (size_t i = first; i < ailments->count; i++)
-			ailment_hops_add(&all, duty, (struct ailment *)ailments->items + i);
+		const size_t first = faults->count;
+		daemon_faults_find(b->cluster, &all.duties, duty, faults);
+		for (size_t i = first; i < faults->count; i++)
+			daemon_fault_hops_add(&all, duty, (struct daemon_fault *)faults->items + i);
 	}
 	duties_done(&all.duties);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "diagnosis/path/ailments.h"
+#include "diagnosis/path/daemon_faults.h"
 
 #include <sys/param.h>
 
@@ -17,22 +17,22 @@
 #define WAITING_SESSIONS 3
 
 /* The first one that a server has counts, so a lock precedes the connections that pile up. */
-static const struct ailment_kind conditions[] = {
+static const struct daemon_fault_kind conditions[] = {
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
 	  .condition = STORE_UNRESPONSIVE,
 	  .reason = REASON_NO_RESPONSE,
 	  .fault = FAULT_NO_WRITES,
-	  .traits = AILS_WITH_PEERS },
+	  .traits = DAEMON_FAULT_FROM_PEERS },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
 	  .condition = STORE_NO_MAJORITY,
 	  .reason = REASON_NO_MAJORITY,
 	  .fault = FAULT_NO_WRITES,
-	  .traits = AILS_WITH_PEERS },
+	  .traits = DAEMON_FAULT_FROM_PEERS },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
 	  .condition = STORE_NON_PRIMARY,
 	  .reason = REASON_PARTITIONED,
 	  .fault = FAULT_NO_WRITES,
-	  .traits = AILS_WITH_PEERS },
+	  .traits = DAEMON_FAULT_FROM_PEERS },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
 	  .condition = STORE_REJECTING,
 	  .reason = REASON_REJECTING,
@@ -41,39 +41,40 @@ static const struct ailment_kind conditions[] = {
 	  .condition = STORE_DISK_ALARM,
 	  .reason = REASON_DISK_ALARM,
 	  .fault = FAULT_NO_WRITES,
-	  .traits = AILS_ALL_MEMBERS | AILS_FOR_DISK,
+	  .traits = DAEMON_FAULT_HITS_ALL_MEMBERS | DAEMON_FAULT_FROM_DISK,
 	  .state = "blocking publishers" },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
 	  .condition = STORE_MEMORY_ALARM,
 	  .reason = REASON_MEMORY_ALARM,
 	  .fault = FAULT_NO_WRITES,
-	  .traits = AILS_ALL_MEMBERS,
+	  .traits = DAEMON_FAULT_HITS_ALL_MEMBERS,
 	  .state = "blocking publishers" },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
 	  .condition = STORE_PARTITIONED,
 	  .reason = REASON_PARTITIONED,
 	  .fault = FAULT_SOME_ERRORS,
-	  .traits = AILS_WITH_PEERS },
+	  .traits = DAEMON_FAULT_FROM_PEERS },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
 	  .condition = STORE_READ_ONLY,
 	  .reason = REASON_READ_ONLY,
 	  .fault = FAULT_NO_WRITES,
-	  .traits = AILS_WRITERS | AILS_IN_SWITCHOVER },
+	  .traits = DAEMON_FAULT_HITS_WRITERS | DAEMON_FAULT_TRANSIENT },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
 	  .condition = STORE_CANNOT_SAVE,
 	  .reason = REASON_CANNOT_SAVE,
 	  .fault = FAULT_NO_WRITES,
-	  .traits = AILS_WRITERS | AILS_FOR_DISK },
+	  .traits = DAEMON_FAULT_HITS_WRITERS | DAEMON_FAULT_FROM_DISK },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
 	  .condition = STORE_OUT_OF_MEMORY,
 	  .reason = REASON_NO_MEMORY,
 	  .fault = FAULT_NO_WRITES,
-	  .traits = AILS_WRITERS },
+	  .traits = DAEMON_FAULT_HITS_WRITERS },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
 	  .condition = STORE_THROTTLING,
 	  .reason = REASON_FLOW_CONTROL,
 	  .fault = FAULT_SLOW_WRITES,
-	  .traits = AILS_WRITERS | AILS_ALL_MEMBERS | AILS_WITH_PEERS,
+	  .traits = DAEMON_FAULT_HITS_WRITERS | DAEMON_FAULT_HITS_ALL_MEMBERS |
+		    DAEMON_FAULT_FROM_PEERS,
 	  .state = "pausing writes",
 	  .cause = "flow control for the member",
 	  .grave_from = PAUSED_PERCENT },
@@ -81,7 +82,7 @@ static const struct ailment_kind conditions[] = {
 	  .condition = STORE_FLOW_CONTROL,
 	  .reason = REASON_FLOW_CONTROL,
 	  .fault = FAULT_SLOW_WRITES,
-	  .traits = AILS_WRITERS | AILS_WITH_PEERS | AILS_IN_SWITCHOVER,
+	  .traits = DAEMON_FAULT_HITS_WRITERS | DAEMON_FAULT_FROM_PEERS | DAEMON_FAULT_TRANSIENT,
 	  .grave_from = PAUSED_PERCENT },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
 	  .condition = STORE_BLOCKED,
@@ -101,59 +102,62 @@ static const struct ailment_kind conditions[] = {
 	  .condition = STORE_DONOR,
 	  .reason = REASON_DONOR,
 	  .fault = FAULT_SLOW_WRITES,
-	  .traits = AILS_WRITERS | AILS_IN_SWITCHOVER | AILS_IN_BACKUP,
+	  .traits = DAEMON_FAULT_HITS_WRITERS | DAEMON_FAULT_TRANSIENT | DAEMON_FAULT_OK_IN_BACKUP,
 	  .state = "a donor or desynced",
 	  .grave_from = WAITING_SESSIONS }, /* most state transfers do not block it */
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
 	  .condition = STORE_SAVE_FAILING,
 	  .reason = REASON_CANNOT_SAVE,
-	  .traits = AILS_FOR_DISK },
+	  .traits = DAEMON_FAULT_FROM_DISK },
 };
 
-static const struct ailment_kind misdirected = { .code = PROBLEM_DATABASE_IMPAIRED,
-						 .reason = REASON_WRONG_ROLE,
-						 .fault = FAULT_NO_WRITES,
-						 .traits = AILS_WRITERS | AILS_IN_SWITCHOVER,
-						 .state = "getting writes as a read-only replica" };
-static const struct ailment_kind second_primary = { .code = PROBLEM_TWO_PRIMARIES,
-						    .reason = REASON_WRONG_ROLE,
-						    .traits = AILS_IN_SWITCHOVER,
-						    .state = "a second primary" };
-static const struct ailment_kind detached = { .code = PROBLEM_REPLICA_BEHIND,
-					      .condition = STORE_REPLICATION_STOPPED,
-					      .reason = REASON_DETACHED,
-					      .traits = AILS_IN_SWITCHOVER | AILS_WITH_PEERS };
-static const struct ailment_kind lagging = { .code = PROBLEM_REPLICA_BEHIND,
-					     .reason = REASON_LAGGING,
-					     .traits = AILS_IN_SWITCHOVER,
-					     .state = "lagging" };
+static const struct daemon_fault_kind misdirected = {
+	.code = PROBLEM_DATABASE_IMPAIRED,
+	.reason = REASON_WRONG_ROLE,
+	.fault = FAULT_NO_WRITES,
+	.traits = DAEMON_FAULT_HITS_WRITERS | DAEMON_FAULT_TRANSIENT,
+	.state = "getting writes as a read-only replica"
+};
+static const struct daemon_fault_kind second_primary = { .code = PROBLEM_TWO_PRIMARIES,
+							 .reason = REASON_WRONG_ROLE,
+							 .traits = DAEMON_FAULT_TRANSIENT,
+							 .state = "a second primary" };
+static const struct daemon_fault_kind detached = { .code = PROBLEM_REPLICA_BEHIND,
+						   .condition = STORE_REPLICATION_STOPPED,
+						   .reason = REASON_DETACHED,
+						   .traits = DAEMON_FAULT_TRANSIENT |
+							     DAEMON_FAULT_FROM_PEERS };
+static const struct daemon_fault_kind lagging = { .code = PROBLEM_REPLICA_BEHIND,
+						  .reason = REASON_LAGGING,
+						  .traits = DAEMON_FAULT_TRANSIENT,
+						  .state = "lagging" };
 
 /* Here the state is that of the file system. */
-static const struct ailment_kind disks[] = {
+static const struct daemon_fault_kind disks[] = {
 	[UNWRITABLE_UNKNOWN] = { .code = PROBLEM_DAEMON_CANNOT_WRITE,
 				 .reason = REASON_STORAGE,
 				 .fault = FAULT_NO_DISK,
-				 .traits = AILS_WRITERS | AILS_FOR_DISK,
+				 .traits = DAEMON_FAULT_HITS_WRITERS | DAEMON_FAULT_FROM_DISK,
 				 .state = "not writable" },
 	[UNWRITABLE_FULL] = { .code = PROBLEM_DAEMON_CANNOT_WRITE,
 			      .reason = REASON_DISK_FULL,
 			      .fault = FAULT_NO_DISK,
-			      .traits = AILS_WRITERS | AILS_FOR_DISK,
+			      .traits = DAEMON_FAULT_HITS_WRITERS | DAEMON_FAULT_FROM_DISK,
 			      .state = "full" },
 	[UNWRITABLE_NO_INODES] = { .code = PROBLEM_DAEMON_CANNOT_WRITE,
 				   .reason = REASON_NO_INODES,
 				   .fault = FAULT_NO_DISK,
-				   .traits = AILS_WRITERS | AILS_FOR_DISK,
+				   .traits = DAEMON_FAULT_HITS_WRITERS | DAEMON_FAULT_FROM_DISK,
 				   .state = "out of inodes" },
 	[UNWRITABLE_READ_ONLY] = { .code = PROBLEM_DAEMON_CANNOT_WRITE,
 				   .reason = REASON_STORAGE,
 				   .fault = FAULT_NO_DISK,
-				   .traits = AILS_WRITERS | AILS_FOR_DISK,
+				   .traits = DAEMON_FAULT_HITS_WRITERS | DAEMON_FAULT_FROM_DISK,
 				   .state = "read-only" },
 };
 
 /* What the servers of a database have among them. */
-struct ailments_peers {
+struct daemon_faults_peers {
 	size_t first;
 	const struct duty *primary; /* another one that accepts writes, or NULL */
 	int64_t paused_percent;
@@ -166,7 +170,7 @@ struct ailments_peers {
 	bool has_throttler;
 };
 
-static bool ailments_are_all_reported(const struct cluster *c, const struct duty *duty)
+static bool daemon_faults_are_all_reported(const struct cluster *c, const struct duty *duty)
 {
 	if (duty->server == CLUSTER_NONE)
 		return network_of(c)->unreported.count == 0;
@@ -177,12 +181,12 @@ static bool ailments_are_all_reported(const struct cluster *c, const struct duty
 	return true;
 }
 
-static struct ailments_peers ailments_survey(const struct cluster *c, const struct vec *duties,
-					     const struct duty *duty)
+static struct daemon_faults_peers
+daemon_faults_survey(const struct cluster *c, const struct vec *duties, const struct duty *duty)
 {
 	const struct duty *all = duties->items;
-	struct ailments_peers peers = { .first = (size_t)(duty - all) };
-	peers.is_complete = ailments_are_all_reported(c, duty);
+	struct daemon_faults_peers peers = { .first = (size_t)(duty - all) };
+	peers.is_complete = daemon_faults_are_all_reported(c, duty);
 	for (size_t i = 0; duty->store.report != NULL && i < duties->count; i++) {
 		const struct store_report *report = all[i].store.report;
 		if (report == NULL)
@@ -212,8 +216,9 @@ static struct ailments_peers ailments_survey(const struct cluster *c, const stru
 	return peers;
 }
 
-static bool ailments_is_expected(const struct duty *duty, const struct ailments_peers *peers,
-				 enum store_condition_kind condition)
+static bool daemon_faults_is_expected(const struct duty *duty,
+				      const struct daemon_faults_peers *peers,
+				      enum store_condition_kind condition)
 {
 	if (condition == STORE_FLOW_CONTROL)
 		return peers->has_throttler;
@@ -227,8 +232,8 @@ static bool ailments_is_expected(const struct duty *duty, const struct ailments_
 		       (duty->store.report->role == STORE_MEMBER ? DUTY_STANDBY : DUTY_WRITER);
 }
 
-static const struct ailment_kind *ailments_judge_service(const struct duty *duty,
-							 const struct ailments_peers *peers)
+static const struct daemon_fault_kind *
+daemon_faults_judge_service(const struct duty *duty, const struct daemon_faults_peers *peers)
 {
 	const struct store_report *report = duty->store.report;
 	if (duty->level == DUTY_WRITER && report->role == STORE_REPLICA &&
@@ -236,15 +241,15 @@ static const struct ailment_kind *ailments_judge_service(const struct duty *duty
 		return &misdirected;
 	for (size_t i = 0; i < ARRAY_SIZE(conditions); i++) {
 		if (reports_condition(report, conditions[i].condition) != NULL &&
-		    !ailments_is_expected(duty, peers, conditions[i].condition))
+		    !daemon_faults_is_expected(duty, peers, conditions[i].condition))
 			return &conditions[i];
 	}
 	return NULL;
 }
 
 /* Whether another problem says that a replica has lost its primary, or the connection to it. */
-static bool ailments_is_loss_known(const struct cluster *c, const struct duty *replica,
-				   const struct ailments_peers *peers)
+static bool daemon_faults_is_loss_known(const struct cluster *c, const struct duty *replica,
+					const struct daemon_faults_peers *peers)
 {
 	if (replica->is_unpromoted && !census_take_peers(c, replica->leaf).serves)
 		return true;
@@ -261,8 +266,8 @@ static bool ailments_is_loss_known(const struct cluster *c, const struct duty *r
 }
 
 /* If both get writes, HAProxy's checks or Pacemaker show that. */
-static bool ailments_is_second_primary(const struct cluster *c, const struct duty *duty,
-				       const struct duty *other)
+static bool daemon_faults_is_second_primary(const struct cluster *c, const struct duty *duty,
+					    const struct duty *other)
 {
 	if (other == NULL || other->level != DUTY_WRITER || duty->level == DUTY_WRITER ||
 	    !duties_is_writable(duty->store.report))
@@ -272,23 +277,24 @@ static bool ailments_is_second_primary(const struct cluster *c, const struct dut
 		purpose_selects_role(c->services[c->proxies[duty->server].service - 1].purpose));
 }
 
-static const struct ailment_kind *ailments_judge_replication(const struct cluster *c,
-							     const struct duty *duty,
-							     const struct ailments_peers *peers)
+static const struct daemon_fault_kind *
+daemon_faults_judge_replication(const struct cluster *c, const struct duty *duty,
+				const struct daemon_faults_peers *peers)
 {
 	const struct store_report *report = duty->store.report;
 	if (report->role == STORE_PRIMARY)
-		return ailments_is_second_primary(c, duty, peers->primary) ? &second_primary : NULL;
+		return daemon_faults_is_second_primary(c, duty, peers->primary) ? &second_primary
+										: NULL;
 	const bool is_stopped = reports_condition(report, STORE_REPLICATION_STOPPED) != NULL;
 	if ((!is_stopped && !reports_is_behind(reports_lag(c, duty->store))) ||
-	    ailments_is_loss_known(c, duty, peers))
+	    daemon_faults_is_loss_known(c, duty, peers))
 		return NULL;
 	return is_stopped ? &detached : &lagging;
 }
 
 /* A file system that the cluster mounts has its own problems. */
-static const struct ailment_kind *ailments_judge_disk(const struct cluster *c,
-						      const struct duty *duty)
+static const struct daemon_fault_kind *daemon_faults_judge_disk(const struct cluster *c,
+								const struct duty *duty)
 {
 	const struct section *section = c->snapshot->mounts;
 	if (duty->owner == NULL || duty->owner->daemon->unwritable_mount == NULL)
@@ -303,8 +309,8 @@ static const struct ailment_kind *ailments_judge_disk(const struct cluster *c,
 	return &disks[daemon->unwritable];
 }
 
-static bool ailments_hits_clients(const struct ailment *a, const struct duty *duty,
-				  const struct ailments_peers *peers)
+static bool daemon_faults_hits_clients(const struct daemon_fault *a, const struct duty *duty,
+				       const struct daemon_faults_peers *peers)
 {
 	if (a->kind->fault == FAULT_NONE)
 		return false;
@@ -312,23 +318,25 @@ static bool ailments_hits_clients(const struct ailment *a, const struct duty *du
 	if (a->kind->fault == FAULT_NO_DISK &&
 	    (a->daemon->is_only_log_unwritable || !reports_has(a->store.report, PROFILE_DATABASE)))
 		return false;
-	if (ailments_has(a, AILS_ALL_MEMBERS) || a->kind->condition == STORE_PARTITIONED)
+	if (daemon_faults_has(a, DAEMON_FAULT_HITS_ALL_MEMBERS) ||
+	    a->kind->condition == STORE_PARTITIONED)
 		return peers->has_writer;
-	return duty->level == DUTY_WRITER || (duty->has_clients && !ailments_has(a, AILS_WRITERS));
+	return duty->level == DUTY_WRITER ||
+	       (duty->has_clients && !daemon_faults_has(a, DAEMON_FAULT_HITS_WRITERS));
 }
 
-bool ailments_may_pass(const struct ailment *a)
+bool daemon_faults_may_pass(const struct daemon_fault *a)
 {
-	return ailments_has(a, AILS_IN_SWITCHOVER) &&
+	return daemon_faults_has(a, DAEMON_FAULT_TRANSIENT) &&
 	       (a->kind->condition != STORE_READ_ONLY || a->store.report->role != STORE_MEMBER);
 }
 
-static void ailments_add(const struct ailment_kind *kind, const struct duty *duty,
-			 const struct ailments_peers *peers, struct vec *out)
+static void daemon_faults_add(const struct daemon_fault_kind *kind, const struct duty *duty,
+			      const struct daemon_faults_peers *peers, struct vec *out)
 {
 	if (kind == NULL)
 		return;
-	struct ailment a = {
+	struct daemon_fault a = {
 		.kind = kind,
 		.store = duty->store,
 		.daemon = duty->owner == NULL ? NULL : duty->owner->daemon,
@@ -338,7 +346,8 @@ static void ailments_add(const struct ailment_kind *kind, const struct duty *dut
 		.server = duty->server,
 		.hop = PATH_NONE,
 	};
-	if (duty->is_changing && ailments_may_pass(&a) && !ailments_has(&a, AILS_IN_BACKUP))
+	if (duty->is_changing && daemon_faults_may_pass(&a) &&
+	    !daemon_faults_has(&a, DAEMON_FAULT_OK_IN_BACKUP))
 		return;
 	if (kind->condition != STORE_CONDITION_UNKNOWN)
 		a.condition = reports_condition(duty->store.report, kind->condition);
@@ -349,45 +358,46 @@ static void ailments_add(const struct ailment_kind *kind, const struct duty *dut
 		a.store.report == NULL ? STORE_ROLE_UNKNOWN : a.store.report->role;
 	a.may_write = role == STORE_MEMBER || (role == STORE_PRIMARY && peers->is_complete &&
 					       !peers->has_source && !peers->has_rival);
-	a.hits_clients = ailments_hits_clients(&a, duty, peers);
+	a.hits_clients = daemon_faults_hits_clients(&a, duty, peers);
 	a.is_grave = a.hits_clients && !duty->is_inferred &&
 		     (figure >= kind->grave_from ||
 		      reports_condition(duty->store.report, STORE_CONNECTIONS_FULL) != NULL);
-	VEC_PUSH(out, struct ailment, a);
+	VEC_PUSH(out, struct daemon_fault, a);
 }
 
-void ailments_find(const struct cluster *c, const struct vec *duties, const struct duty *duty,
-		   struct vec *out)
+void daemon_faults_find(const struct cluster *c, const struct vec *duties, const struct duty *duty,
+			struct vec *out)
 {
 	if (duty->level == DUTY_NONE)
 		return;
-	const struct ailments_peers peers = ailments_survey(c, duties, duty);
-	const struct ailment_kind *service = NULL;
+	const struct daemon_faults_peers peers = daemon_faults_survey(c, duties, duty);
+	const struct daemon_fault_kind *service = NULL;
 	if (duty->store.report != NULL) {
-		service = ailments_judge_service(duty, &peers);
-		ailments_add(service, duty, &peers, out);
+		service = daemon_faults_judge_service(duty, &peers);
+		daemon_faults_add(service, duty, &peers, out);
 		if (service != &misdirected)
-			ailments_add(ailments_judge_replication(c, duty, &peers), duty, &peers,
-				     out);
+			daemon_faults_add(daemon_faults_judge_replication(c, duty, &peers), duty,
+					  &peers, out);
 	}
-	if (service == NULL || (service->traits & AILS_FOR_DISK) == 0)
-		ailments_add(ailments_judge_disk(c, duty), duty, &peers, out);
+	if (service == NULL || (service->traits & DAEMON_FAULT_FROM_DISK) == 0)
+		daemon_faults_add(daemon_faults_judge_disk(c, duty), duty, &peers, out);
 }
 
-const char *ailments_name(const struct ailment *a)
+const char *daemon_faults_name(const struct daemon_fault *a)
 {
 	if (a->store.report != NULL)
 		return reports_label(a->store.report);
 	return text_or(a->daemon->container, text_or(a->daemon->program, "a daemon"));
 }
 
-const char *ailments_mount(const struct ailment *a)
+const char *daemon_faults_mount(const struct daemon_fault *a)
 {
-	return a->daemon != NULL && ailments_has(a, AILS_FOR_DISK) ? a->daemon->unwritable_mount
-								   : NULL;
+	return a->daemon != NULL && daemon_faults_has(a, DAEMON_FAULT_FROM_DISK)
+		       ? a->daemon->unwritable_mount
+		       : NULL;
 }
 
-const char *ailments_mount_state(const struct ailment *a)
+const char *daemon_faults_mount_state(const struct daemon_fault *a)
 {
 	return disks[a->daemon->unwritable].state;
 }

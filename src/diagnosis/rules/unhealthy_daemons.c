@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reports the ailments on the path (diagnosis/path/ailments.h). */
+/* Reports the daemon faults on the path (diagnosis/path/daemon_faults.h). */
 
 #include <inttypes.h>
 
@@ -9,7 +9,7 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "diagnosis/path/ailments.h"
+#include "diagnosis/path/daemon_faults.h"
 #include "diagnosis/remedy/cures.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
@@ -28,54 +28,55 @@
 /* A member that is desynced for longer has probably been forgotten. */
 #define BACKUP_MS (120 * CLOCK_MINUTE_MS)
 
-/* The ailments that make one statement. */
-struct ailing_group {
-	const struct ailment *lead; /* the worst */
-	const struct ailment **items;
+/* The daemon faults that make one statement. */
+struct unhealthy_group {
+	const struct daemon_fault *lead; /* the worst */
+	const struct daemon_fault **items;
 	size_t count;
 	struct names hosts;
 	struct names daemons;
 };
 
-static bool ailing_are_alike(const struct ailment *a, const struct ailment *b)
+static bool unhealthy_are_alike(const struct daemon_fault *a, const struct daemon_fault *b)
 {
 	if (a->kind != b->kind)
 		return false;
 	if (a->kind->code == PROBLEM_DAEMON_CANNOT_WRITE)
 		return a->store.host == b->store.host &&
-		       same_text(ailments_mount(a), ailments_mount(b));
+		       same_text(daemon_faults_mount(a), daemon_faults_mount(b));
 	return a->database == b->database;
 }
 
-static struct ailing_group ailing_gather(struct rule_context *ctx, size_t first, bool *is_taken)
+static struct unhealthy_group unhealthy_gather(struct rule_context *ctx, size_t first,
+					       bool *is_taken)
 {
-	const struct ailment *all = ctx->path->ailments.items;
-	const size_t count = ctx->path->ailments.count;
+	const struct daemon_fault *all = ctx->path->daemon_faults.items;
+	const size_t count = ctx->path->daemon_faults.count;
 	const char **hosts = arena_array(ctx->arena, count, sizeof(*hosts));
 	const char **daemons = arena_array(ctx->arena, count, sizeof(*daemons));
-	struct ailing_group group = {
+	struct unhealthy_group group = {
 		.lead = &all[first],
-		.items = arena_array(ctx->scratch, count, sizeof(const struct ailment *)),
+		.items = arena_array(ctx->scratch, count, sizeof(const struct daemon_fault *)),
 		.hosts.items = hosts,
 		.daemons.items = daemons,
 	};
 	for (size_t i = first; i < count; i++) {
-		const struct ailment *a = &all[i];
-		if (!ailing_are_alike(a, &all[first]))
+		const struct daemon_fault *a = &all[i];
+		if (!unhealthy_are_alike(a, &all[first]))
 			continue;
 		is_taken[i] = true;
 		group.items[group.count++] = a;
 		if (!text_is_among(hosts, group.hosts.count, a->store.host->name))
 			hosts[group.hosts.count++] = a->store.host->name;
-		if (!text_is_among(daemons, group.daemons.count, ailments_name(a)))
-			daemons[group.daemons.count++] = ailments_name(a);
+		if (!text_is_among(daemons, group.daemons.count, daemon_faults_name(a)))
+			daemons[group.daemons.count++] = daemon_faults_name(a);
 		if (a->hits_clients + a->is_grave > group.lead->hits_clients + group.lead->is_grave)
 			group.lead = a;
 	}
 	return group;
 }
 
-static const char *ailing_resource(struct rule_context *ctx, const struct ailment *a)
+static const char *unhealthy_resource(struct rule_context *ctx, const struct daemon_fault *a)
 {
 	if (a->leaf == CLUSTER_NONE)
 		return NULL;
@@ -83,37 +84,37 @@ static const char *ailing_resource(struct rule_context *ctx, const struct ailmen
 }
 
 /* What an operator knows the daemon as: a backend, a resource or a unit. */
-static const char *ailing_whole(struct rule_context *ctx, const struct ailment *a)
+static const char *unhealthy_whole(struct rule_context *ctx, const struct daemon_fault *a)
 {
 	if (a->server != CLUSTER_NONE)
 		return ctx->cluster->proxies[a->server].row->proxy;
 	if (a->leaf != CLUSTER_NONE)
-		return ailing_resource(ctx, a);
+		return unhealthy_resource(ctx, a);
 	if (a->daemon == NULL || a->daemon->unit == NULL)
-		return ailments_name(a);
+		return daemon_faults_name(a);
 	return service_name(&(struct node_service){ .unit = a->daemon->unit }, ctx->arena);
 }
 
-static const char *ailing_part(struct rule_context *ctx, const struct ailment *a)
+static const char *unhealthy_part(struct rule_context *ctx, const struct daemon_fault *a)
 {
 	if (a->server != CLUSTER_NONE)
 		return proxy_views_server_subject(ctx, ctx->cluster->proxies[a->server].row);
-	return rules_words(ctx, ailing_whole(ctx, a), "@", a->store.host->name);
+	return rules_words(ctx, unhealthy_whole(ctx, a), "@", a->store.host->name);
 }
 
 /* A report can be older than a switchover, and those of several hosts arrive one by one. */
-static bool ailing_is_confirmed(struct rule_context *ctx, const struct ailing_group *group)
+static bool unhealthy_is_confirmed(struct rule_context *ctx, const struct unhealthy_group *group)
 {
-	const struct ailment *lead = group->lead;
-	const char *whole = ailing_whole(ctx, lead);
+	const struct daemon_fault *lead = group->lead;
+	const char *whole = unhealthy_whole(ctx, lead);
 	/* Unlike the subject, this stays the same as hosts join the group. */
 	const char *key = rules_words(ctx, whole, " ", reason_kind_word(lead->kind->reason));
-	bool is_confirmed =
-		lead->hits_clients ? !ailments_may_pass(lead) : ailments_has(lead, AILS_IN_BACKUP);
+	bool is_confirmed = lead->hits_clients ? !daemon_faults_may_pass(lead)
+					       : daemon_faults_has(lead, DAEMON_FAULT_OK_IN_BACKUP);
 	is_confirmed |= ctx->history == NULL || rules_was_reported(ctx, ctx->rule->id, whole);
 	for (size_t i = 0; i < group->count && !is_confirmed; i++)
-		is_confirmed =
-			rules_was_reported(ctx, ctx->rule->id, ailing_part(ctx, group->items[i]));
+		is_confirmed = rules_was_reported(ctx, ctx->rule->id,
+						  unhealthy_part(ctx, group->items[i]));
 	if (is_confirmed || rules_settles(ctx, key, SETTLE_MS))
 		return true;
 	if (lead->server != CLUSTER_NONE)
@@ -125,11 +126,11 @@ static bool ailing_is_confirmed(struct rule_context *ctx, const struct ailing_gr
 	return false;
 }
 
-static struct problem *ailing_add_problem(struct rule_context *ctx,
-					  const struct ailing_group *group)
+static struct problem *unhealthy_add_problem(struct rule_context *ctx,
+					     const struct unhealthy_group *group)
 {
-	const struct ailment *a = group->lead;
-	const char *whole = ailing_whole(ctx, a);
+	const struct daemon_fault *a = group->lead;
+	const char *whole = unhealthy_whole(ctx, a);
 	const char *host = a->store.host->name;
 	const bool is_whole = group->hosts.count > 1 && rules_added(ctx, whole) == NULL;
 	if (a->server != CLUSTER_NONE) {
@@ -140,17 +141,18 @@ static struct problem *ailing_add_problem(struct rule_context *ctx,
 	if (a->leaf != CLUSTER_NONE)
 		return is_whole ? rules_add(ctx, THING_RESOURCE, whole)
 				: rules_add_on_node(ctx, whole, host);
-	struct problem *p = rules_add_about(ctx, is_whole ? whole : ailing_part(ctx, a),
+	struct problem *p = rules_add_about(ctx, is_whole ? whole : unhealthy_part(ctx, a),
 					    (struct thing){ .kind = THING_NODE, .name = host });
 	if (p != NULL)
 		p->unit = whole;
 	return p;
 }
 
-static const char *ailing_detail(struct rule_context *ctx, const struct ailment *a)
+static const char *unhealthy_detail(struct rule_context *ctx, const struct daemon_fault *a)
 {
-	if (ailments_mount(a) != NULL)
-		return rules_words(ctx, ailments_mount(a), " is ", ailments_mount_state(a));
+	if (daemon_faults_mount(a) != NULL)
+		return rules_words(ctx, daemon_faults_mount(a), " is ",
+				   daemon_faults_mount_state(a));
 	if (a->condition != NULL)
 		return condition_text_detail(a->condition, ctx->arena);
 	if (a->kind->reason == REASON_LAGGING)
@@ -160,22 +162,23 @@ static const char *ailing_detail(struct rule_context *ctx, const struct ailment 
 	return a->primary == NULL ? NULL : rules_words(ctx, "the primary is ", a->primary);
 }
 
-static struct statement ailing_state(struct rule_context *ctx, const struct ailing_group *group)
+static struct statement unhealthy_state(struct rule_context *ctx,
+					const struct unhealthy_group *group)
 {
-	const struct ailment *a = group->lead;
+	const struct daemon_fault *a = group->lead;
 	const char *label = condition_text_label(a->kind->condition);
 	struct statement said = { .name = group->daemons.items[0],
 				  .also = { group->daemons.items + 1, group->daemons.count - 1 },
 				  .verb = VERB_IS,
 				  .state = text_or(a->kind->state, label) };
 	/* Here the place is that of the cause, and a headline needs both. */
-	if (ailments_has(a, AILS_ALL_MEMBERS))
+	if (daemon_faults_has(a, DAEMON_FAULT_HITS_ALL_MEMBERS))
 		said.state = rules_words(ctx, said.state, ": ", text_or(a->kind->cause, label));
 	said.place = group->hosts.items[0];
 	said.also_on = (struct names){ group->hosts.items + 1, group->hosts.count - 1 };
 	/* Each side of a partition names the other. */
 	if (group->hosts.count == 1 || a->kind->reason != REASON_PARTITIONED)
-		said.why = ailing_detail(ctx, a);
+		said.why = unhealthy_detail(ctx, a);
 	if (a->kind->code == PROBLEM_DAEMON_CANNOT_WRITE)
 		said.state = group->count == 1 && a->daemon->is_only_log_unwritable
 				     ? "unable to log"
@@ -183,16 +186,16 @@ static struct statement ailing_state(struct rule_context *ctx, const struct aili
 	return said;
 }
 
-static void ailing_add_reason(struct rule_context *ctx, struct problem *p,
-			      const struct ailing_group *group)
+static void unhealthy_add_reason(struct rule_context *ctx, struct problem *p,
+				 const struct unhealthy_group *group)
 {
-	const struct ailment *a = group->lead;
+	const struct daemon_fault *a = group->lead;
 	const char *host = a->store.host->name;
-	const char *detail = ailing_detail(ctx, a);
+	const char *detail = unhealthy_detail(ctx, a);
 	const struct reason reason = { .kind = a->kind->reason,
-				       .subject = ailments_mount(a),
+				       .subject = daemon_faults_mount(a),
 				       .node = group->hosts.count == 1 ? host : NULL,
-				       .name = ailments_name(a) };
+				       .name = daemon_faults_name(a) };
 	p->reason = arena_copy(ctx->arena, &reason, 1, sizeof(reason));
 	p->evidence = rules_words(ctx, host, ": ", reason.name);
 	if (a->store.report != NULL)
@@ -203,7 +206,8 @@ static void ailing_add_reason(struct rule_context *ctx, struct problem *p,
 		p->evidence = rules_words(ctx, p->evidence, " (", detail, ")");
 }
 
-static void ailing_grade(struct rule_context *ctx, struct problem *p, const struct ailment *a)
+static void unhealthy_grade(struct rule_context *ctx, struct problem *p,
+			    const struct daemon_fault *a)
 {
 	if (a->hits_clients) {
 		struct hop *hop = path_hop(ctx->path, a->hop);
@@ -215,14 +219,15 @@ static void ailing_grade(struct rule_context *ctx, struct problem *p, const stru
 		return;
 	}
 	const int64_t since_ms = rules_since_ms(ctx, p->id, p->subject);
-	const bool is_backup = ailments_has(a, AILS_IN_BACKUP) &&
+	const bool is_backup = daemon_faults_has(a, DAEMON_FAULT_OK_IN_BACKUP) &&
 			       (since_ms <= 0 || ctx->now_ms - since_ms < BACKUP_MS);
 	p->kind = PROBLEM_RISK;
 	grade_note(p, is_backup ? GRADE_HARMLESS : GRADE_SERVED);
 }
 
-/* Whether a service is that of an ailing daemon, calls it, or needs its service. */
-static bool ailing_is_needed(const struct path *path, uint32_t service, const struct ailment *a)
+/* Whether a service is that of a unhealthy daemon, calls it, or needs its service. */
+static bool unhealthy_is_needed(const struct path *path, uint32_t service,
+				const struct daemon_fault *a)
 {
 	const uint32_t own =
 		a->server == CLUSTER_NONE
@@ -240,13 +245,13 @@ static bool ailing_is_needed(const struct path *path, uint32_t service, const st
 }
 
 /* Slow requests break no hop, and a daemon that only delays them is not down. */
-static void ailing_relate_services(struct rule_context *ctx, const struct ailment *a)
+static void unhealthy_relate_services(struct rule_context *ctx, const struct daemon_fault *a)
 {
 	struct path *path = ctx->path;
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const struct hop *hop = path_hop(path, *service);
 		const struct hop *root = path_hop(path, hop->root);
-		if (!ailing_is_needed(path, *service, a))
+		if (!unhealthy_is_needed(path, *service, a))
 			continue;
 		const char *name = hop->name;
 		if (root->kind == HOP_PROBE)
@@ -258,16 +263,16 @@ static void ailing_relate_services(struct rule_context *ctx, const struct ailmen
 	}
 }
 
-static void ailing_relate_peers(struct rule_context *ctx, const struct problem *p,
-				const struct ailment *a)
+static void unhealthy_relate_peers(struct rule_context *ctx, const struct problem *p,
+				   const struct daemon_fault *a)
 {
 	/* If no session blocks them, commits may be waiting for a standby. */
 	const bool awaits_standby =
 		a->kind->condition == STORE_BLOCKED && a->condition->session == 0;
-	if (!awaits_standby && !ailments_has(a, AILS_WITH_PEERS))
+	if (!awaits_standby && !daemon_faults_has(a, DAEMON_FAULT_FROM_PEERS))
 		return;
 	if (awaits_standby || a->kind->code == PROBLEM_REPLICA_BEHIND)
-		hops_relate(ctx, p->hop, FOLLOWS, HOP_RESOURCE, ailing_resource(ctx, a));
+		hops_relate(ctx, p->hop, FOLLOWS, HOP_RESOURCE, unhealthy_resource(ctx, a));
 	hops_relate(ctx, p->hop, FOLLOWS, HOP_CLUSTER, "");
 	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
 		if (hops_node_has(ctx, i, PROBLEM_NODE_UNCLEAN))
@@ -275,13 +280,14 @@ static void ailing_relate_peers(struct rule_context *ctx, const struct problem *
 	}
 }
 
-static void ailing_attach(struct rule_context *ctx, struct problem *p, const struct ailment *a)
+static void unhealthy_attach(struct rule_context *ctx, struct problem *p,
+			     const struct daemon_fault *a)
 {
-	const char *resource = ailing_resource(ctx, a);
+	const char *resource = unhealthy_resource(ctx, a);
 	const char *host = a->store.host->name;
 	rules_concern(ctx, p, THING_NODE, host);
 	hops_attach(ctx, p, a->hop);
-	ailing_relate_services(ctx, a);
+	unhealthy_relate_services(ctx, a);
 	if (resource == NULL)
 		return;
 	hops_relate(ctx, p->hop, FOLLOWS_PRIMARY, HOP_APPLICATION, resource);
@@ -293,53 +299,54 @@ static void ailing_attach(struct rule_context *ctx, struct problem *p, const str
 		    a->hop);
 }
 
-static void ailing_summarize(struct rule_context *ctx, const struct problem *p,
-			     const struct ailing_group *group)
+static void unhealthy_summarize(struct rule_context *ctx, const struct problem *p,
+				const struct unhealthy_group *group)
 {
-	struct ailment *all = ctx->path->ailments.items;
+	struct daemon_fault *all = ctx->path->daemon_faults.items;
 	const struct store_condition *condition = group->lead->condition;
 	const char *state =
 		condition == NULL ? p->said.state : condition_text_label(condition->kind);
 	const char *summary =
 		rules_words(ctx, state, " on ", saying_list(&group->hosts, NAMED_MAX, ctx->arena));
 	for (size_t i = 0; i < group->count; i++) {
-		struct ailment *a = &all[group->items[i] - all];
+		struct daemon_fault *a = &all[group->items[i] - all];
 		a->mark = mark_of_severity(p->severity);
 		a->summary = summary;
 	}
 }
 
-static void ailing_report(struct rule_context *ctx, const struct ailing_group *group)
+static void unhealthy_report(struct rule_context *ctx, const struct unhealthy_group *group)
 {
-	struct problem *p = ailing_add_problem(ctx, group);
+	struct problem *p = unhealthy_add_problem(ctx, group);
 	if (p == NULL)
 		return;
-	p->said = ailing_state(ctx, group);
-	ailing_add_reason(ctx, p, group);
-	ailing_grade(ctx, p, group->lead);
-	ailing_summarize(ctx, p, group);
+	p->said = unhealthy_state(ctx, group);
+	unhealthy_add_reason(ctx, p, group);
+	unhealthy_grade(ctx, p, group->lead);
+	unhealthy_summarize(ctx, p, group);
 	if (p->about.kind != THING_RESOURCE)
-		rules_concern(ctx, p, THING_RESOURCE, ailing_resource(ctx, group->lead));
-	ailing_relate_peers(ctx, p, group->lead);
+		rules_concern(ctx, p, THING_RESOURCE, unhealthy_resource(ctx, group->lead));
+	unhealthy_relate_peers(ctx, p, group->lead);
 	cures_add(group->lead, &p->steps, ctx->arena);
 	for (size_t i = 0; i < group->count; i++) {
-		ailing_attach(ctx, p, group->items[i]);
+		unhealthy_attach(ctx, p, group->items[i]);
 		if (group->items[i]->store.host != group->lead->store.host)
 			cures_add(group->items[i], &p->steps, ctx->arena);
 	}
 }
 
-void rule_ailments(struct rule_context *ctx)
+void rule_daemon_faults(struct rule_context *ctx)
 {
-	const struct ailment *all = ctx->path->ailments.items;
-	bool *is_taken = arena_array(ctx->scratch, ctx->path->ailments.count, sizeof(*is_taken));
+	const struct daemon_fault *all = ctx->path->daemon_faults.items;
+	bool *is_taken =
+		arena_array(ctx->scratch, ctx->path->daemon_faults.count, sizeof(*is_taken));
 	bool has_changed = false;
-	for (size_t i = 0; i < ctx->path->ailments.count; i++) {
+	for (size_t i = 0; i < ctx->path->daemon_faults.count; i++) {
 		if (is_taken[i] || all[i].kind->code != ctx->rule->id)
 			continue;
-		const struct ailing_group group = ailing_gather(ctx, i, is_taken);
-		if (ailing_is_confirmed(ctx, &group)) {
-			ailing_report(ctx, &group);
+		const struct unhealthy_group group = unhealthy_gather(ctx, i, is_taken);
+		if (unhealthy_is_confirmed(ctx, &group)) {
+			unhealthy_report(ctx, &group);
 			continue;
 		}
 		for (size_t k = 0; k < group.count; k++)
@@ -354,5 +361,5 @@ void rule_two_primaries(struct rule_context *ctx)
 {
 	rule_application_class(ctx);
 	if (ctx->run.added == 0)
-		rule_ailments(ctx);
+		rule_daemon_faults(ctx);
 }
