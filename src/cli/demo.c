@@ -19,7 +19,7 @@
 #include "base/program.h"
 #include "base/text.h"
 #include "cli/demo/demo.h"
-#include "cli/demo/demo_keeper.h"
+#include "cli/demo/demo_recorder.h"
 #include "config/settings.h"
 #include "console/console.h"
 #include "engine/simulation.h"
@@ -46,7 +46,7 @@ struct demo_simulation {
 	int64_t event_every_ms; /* 0: no events */
 	struct timer tick_timer;
 	struct timer event_timer;
-	struct demo_keeper *keeper; /* continues the recording; NULL: it is not ready */
+	struct demo_recorder *recorder; /* continues the recording; NULL: it is not ready */
 	int64_t kept_ms; /* monotonic time of the last save */
 	bool is_new; /* Pacemaker's state has changed since then */
 	bool is_up; /* demo_start() has ended */
@@ -64,13 +64,13 @@ static void demo_record_state(struct demo_simulation *simulation)
 	if (folder == NULL || demo_is_acting(simulation->demo) ||
 	    (!simulation->is_new && now.mono_ms - simulation->kept_ms < KEEP_MS))
 		return;
-	if (simulation->keeper == NULL)
-		simulation->keeper = demo_keeper_open(simulation->demo, folder, now, &err);
-	if (simulation->keeper == NULL ||
-	    !demo_keeper_record(simulation->keeper, simulation->is_new, now, &err))
+	if (simulation->recorder == NULL)
+		simulation->recorder = demo_recorder_open(simulation->demo, folder, now, &err);
+	if (simulation->recorder == NULL ||
+	    !demo_recorder_record(simulation->recorder, simulation->is_new, now, &err))
 		log_warning("demo: %s", err.text);
 	else
-		demo_keeper_tick(simulation->keeper, now);
+		demo_recorder_tick(simulation->recorder, now);
 	simulation->kept_ms = now.mono_ms;
 	simulation->is_new = false;
 }
@@ -224,8 +224,8 @@ static bool demo_run_step(void *user, const struct step *step,
 static void demo_stop(void *user)
 {
 	struct demo_simulation *simulation = user;
-	demo_keeper_close(simulation->keeper,
-			  (struct record_time){ clock_wall_ms(), clock_mono_ms() });
+	demo_recorder_close(simulation->recorder,
+			    (struct record_time){ clock_wall_ms(), clock_mono_ms() });
 	timer_stop(&simulation->tick_timer);
 	timer_stop(&simulation->event_timer);
 	io_cancel(simulation->past_job);

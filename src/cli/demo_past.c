@@ -15,7 +15,7 @@
 #include "base/io/main_loop.h"
 #include "base/vec.h"
 #include "cli/demo/demo.h"
-#include "cli/demo/demo_keeper.h"
+#include "cli/demo/demo_recorder.h"
 #include "cli/demo/random.h"
 #include "config/settings.h"
 #include "history/recording/segments.h"
@@ -46,7 +46,7 @@ static const int loads[24] = { 430, 370,  330,  320,  340,  420, 600, 820, 980, 
 struct days {
 	struct main_loop loop;
 	struct demo *demo;
-	struct demo_keeper *keeper;
+	struct demo_recorder *recorder;
 	int64_t begin_ms;
 	int64_t end_ms;
 	int64_t now_ms;
@@ -80,7 +80,7 @@ static void demo_past_pass_time(struct days *days)
 	until_ms = MIN(until_ms, days->end_ms);
 	while (days->now_ms < until_ms) {
 		days->now_ms = MIN(until_ms, days->now_ms + CLOCK_MINUTE_MS);
-		demo_keeper_tick(days->keeper, demo_past_now(days));
+		demo_recorder_tick(days->recorder, demo_past_now(days));
 	}
 	clock_stand(days->now_ms);
 	demo_set_load(days->demo, demo_past_load(days->now_ms));
@@ -113,8 +113,8 @@ static void demo_past_simulate(void *user)
 	struct days *days = user;
 	days->is_due = false;
 	while (!demo_is_acting(days->demo) && days->err.text[0] == '\0') {
-		if (!demo_keeper_record(days->keeper, days->is_new, demo_past_now(days),
-					&days->err))
+		if (!demo_recorder_record(days->recorder, days->is_new, demo_past_now(days),
+					  &days->err))
 			break;
 		days->is_new = false;
 		if (days->now_ms >= days->end_ms)
@@ -190,8 +190,8 @@ static bool demo_past_record(struct days *days, const struct settings *settings)
 		days->demo = demo_new(days->loop.io, &options, &days->err);
 	if (days->demo == NULL)
 		return false;
-	days->keeper = demo_keeper_open(days->demo, folder, demo_past_now(days), &days->err);
-	if (days->keeper == NULL)
+	days->recorder = demo_recorder_open(days->demo, folder, demo_past_now(days), &days->err);
+	if (days->recorder == NULL)
 		return false;
 	demo_start(days->demo, demo_past_started, days);
 	main_loop_run(&days->loop);
@@ -210,7 +210,7 @@ int demo_past_run(const struct settings *settings)
 	clock_stand(days.now_ms);
 	int status = demo_past_record(&days, settings) ? EXIT_SUCCESS
 						       : error_tell(&days.err, EXIT_FAILURE);
-	demo_keeper_close(days.keeper, demo_past_now(&days));
+	demo_recorder_close(days.recorder, demo_past_now(&days));
 	demo_free(days.demo);
 	main_loop_done(&days.loop);
 	return status;

@@ -76,7 +76,7 @@ struct leading {
 	struct job_forecast *forecast; /* effects of the job; NULL: unknown */
 	struct job_run *run; /* NULL: it has not begun */
 	const char *sentence; /* sentence that the user must type now; NULL: yes */
-	struct job_state_file *keeper; /* for `stop` */
+	struct job_state_file *state_file; /* for `stop` */
 	char *unchecked; /* for `ok-to-stop`: the nodes that are left, with blanks between them */
 	const char *node; /* that of `dry_run` */
 	struct dry_run *dry_run;
@@ -556,8 +556,8 @@ static void job_remove(struct leading *l)
 		job_finish(l, EXIT_SUCCESS);
 		return;
 	}
-	l->keeper = job_state_file_new(&options);
-	if (!job_state_file_remove(l->keeper, l->state.owner, &err))
+	l->state_file = job_state_file_new(&options);
+	if (!job_state_file_remove(l->state_file, l->state.owner, &err))
 		job_refuse(l, err.text, EXIT_NO);
 }
 
@@ -776,7 +776,7 @@ static void job_run_loop(struct leading *l)
 	job_run_free(l->run);
 	job_forecast_free(l->forecast);
 	dry_run_free(l->dry_run);
-	job_state_file_free(l->keeper);
+	job_state_file_free(l->state_file);
 	job_check_free(l->checking);
 	fleet_free(l->fleet);
 	main_loop_done(&l->loop);

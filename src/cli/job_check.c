@@ -33,7 +33,7 @@ struct checking {
 	size_t failed;
 	size_t unknown;
 	struct checkup *checkup;
-	struct job_state_file *keeper;
+	struct job_state_file *state_file;
 };
 
 static PRINTF_LIKE(1, 2) void job_check_print(const char *fmt, ...)
@@ -100,7 +100,7 @@ static void job_check_done(void *user)
 	}
 	if (proofs.len == 0)
 		c->options.ended(c->options.user, job_check_exit_status(c));
-	else if (!job_state_file_prove(c->keeper, proofs.data, &err))
+	else if (!job_state_file_prove(c->state_file, proofs.data, &err))
 		job_check_on_saved(c, JOB_NOT_KEPT, err.text);
 	bytes_done(&proofs);
 }
@@ -128,13 +128,13 @@ struct checking *job_check_new(const struct job_check_options *options, const ch
 						 .tested = job_check_on_test,
 						 .done = job_check_done,
 						 .user = c };
-	const struct job_state_file_options keeper = { .io = options->io,
-						       .engine = options->engine,
-						       .cluster = options->cluster,
-						       .done = job_check_on_saved,
-						       .user = c };
+	const struct job_state_file_options file_options = { .io = options->io,
+							     .engine = options->engine,
+							     .cluster = options->cluster,
+							     .done = job_check_on_saved,
+							     .user = c };
 	c->checkup = checkup_new(&checkup, &c->tests);
-	c->keeper = job_state_file_new(&keeper);
+	c->state_file = job_state_file_new(&file_options);
 	return c;
 }
 
@@ -158,7 +158,7 @@ void job_check_free(struct checking *c)
 	if (c == NULL)
 		return;
 	checkup_free(c->checkup);
-	job_state_file_free(c->keeper);
+	job_state_file_free(c->state_file);
 	vec_done(&c->tests);
 	vec_done(&c->spoilt);
 	arena_free(c->arena);

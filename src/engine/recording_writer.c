@@ -17,7 +17,7 @@
 #include "diagnosis/recorded/pace.h"
 #include "engine/engine.h"
 #include "history/recording/cib.h"
-#include "history/recording/keeper.h"
+#include "history/recording/recorder.h"
 
 #define TICK_MS 1000
 /* Sources are polled at least this often: a longer pause of the process is a gap. */
@@ -31,7 +31,7 @@
 #define DOCUMENT_MAX ((size_t)256 << 20)
 
 struct recording_writer {
-	struct keeper *keeper;
+	struct recorder *recorder;
 	struct engine *engine;
 	struct clock_watch clock;
 	int64_t ahead_ms; /* for clock_was_set() */
@@ -73,7 +73,7 @@ static void recording_writer_save_cib(struct recording_writer *writer,
 	if (time.wall_ms == 0 || time.mono_ms <= writer->own.mono_ms)
 		time = writer->own = recording_writer_now();
 	writer->has_cib = len <= RECORDED_CIB_MAX;
-	keeper_document(writer->keeper, time, RECORDING_CIB, CIB_NAME, text, len);
+	recorder_document(writer->recorder, time, RECORDING_CIB, CIB_NAME, text, len);
 }
 
 bool recording_writer_take_document(struct recording_writer *writer, const struct source *source,
@@ -85,7 +85,7 @@ bool recording_writer_take_document(struct recording_writer *writer, const struc
 	if (source->section == SECTION_CIB)
 		recording_writer_save_cib(writer, section, text, len);
 	if (source->section == SECTION_SERVER_STATES)
-		keeper_set_addresses(writer->keeper, source->name, section->data.server_states);
+		recorder_set_addresses(writer->recorder, source->name, section->data.server_states);
 	if (!recording_writer_form(source->section, &form))
 		return false;
 	bool saved = source->kind == SOURCE_FILE || source->kind == SOURCE_EXEC;
@@ -94,7 +94,7 @@ bool recording_writer_take_document(struct recording_writer *writer, const struc
 		len = plain.len;
 	}
 	const struct record_time time = recording_writer_now();
-	bool is_new = keeper_document(writer->keeper, time, form, source->name, text, len);
+	bool is_new = recorder_document(writer->recorder, time, form, source->name, text, len);
 	bytes_done(&plain);
 	if (is_new) {
 		writer->news = time;
@@ -109,12 +109,12 @@ bool recording_writer_take_document(struct recording_writer *writer, const struc
 
 static void recording_writer_on_round(void *user, const struct course *course)
 {
-	keeper_round(user, recording_writer_now(), course);
+	recorder_round(user, recording_writer_now(), course);
 }
 
 static void recording_writer_on_drop(void *user, const struct course *course)
 {
-	keeper_forget_course(user, course);
+	recorder_forget_course(user, course);
 }
 
 /* A diagnosis gets the time of the document that led to it, so that a replay shows both together.
@@ -129,9 +129,9 @@ static void recording_writer_save_diagnosis(struct recording_writer *writer,
 	const bool follows = is_new && llabs(now.wall_ms - writer->news.wall_ms) < TICK_MS;
 	const bool is_due = pace_update(&writer->pace, wc->problems, is_new, now.mono_ms);
 	if (is_due)
-		keeper_document(writer->keeper, follows ? writer->news : now, RECORDING_DIAGNOSIS,
-				DIAGNOSIS_NAME, writer->pace.document.data,
-				writer->pace.document.len);
+		recorder_document(writer->recorder, follows ? writer->news : now,
+				  RECORDING_DIAGNOSIS, DIAGNOSIS_NAME, writer->pace.document.data,
+				  writer->pace.document.len);
 	if (is_new || is_due)
 		writer->news = (struct record_time){ 0 };
 	writer->judged = wc->history->note_turn;
@@ -145,7 +145,7 @@ static enum record_off recording_writer_classify_off(const struct fetch_status *
 						   : RECORD_OFF_PAGE_ELSEWHERE;
 }
 
-static void recording_writer_save_failure(struct keeper *keeper, struct record_time now,
+static void recording_writer_save_failure(struct recorder *recorder, struct record_time now,
 					  enum recording_form form,
 					  const struct snapshot_source *source)
 {
@@ -153,13 +153,13 @@ static void recording_writer_save_failure(struct keeper *keeper, struct record_t
 	char text[sizeof(status->reason) + 32];
 	const bool is_stopped =
 		(form == RECORDING_STATUS || form == RECORDING_CIB) && status->stopped_hosts > 0;
-	keeper_lost(keeper, now, form, source->name,
-		    is_stopped ? record_format_stopped(status->stopped_hosts, status->reason, text,
-						       sizeof(text))
-			       : status->reason);
+	recorder_lost(recorder, now, form, source->name,
+		      is_stopped ? record_format_stopped(status->stopped_hosts, status->reason,
+							 text, sizeof(text))
+				 : status->reason);
 }
 
-static void recording_writer_save_status(struct keeper *keeper, enum recording_form form,
+static void recording_writer_save_status(struct recorder *recorder, enum recording_form form,
 					 const struct snapshot_source *source)
 {
 	const struct fetch_status *status = &source->status;
@@ -168,21 +168,22 @@ static void recording_writer_save_status(struct keeper *keeper, enum recording_f
 	/* Readers take a stale or late HAProxy for a hung one, and only the first reason is kept. */
 	if (is_silent_haproxy && status->is_delay_ours) {
 		if (status->state == FETCH_FAILED)
-			keeper_lost(keeper, now, form, source->name,
-				    "it could not be queried in time");
+			recorder_lost(recorder, now, form, source->name,
+				      "it could not be queried in time");
 		return;
 	}
 	if (is_silent_haproxy && status->confirmed_ms != CLOCK_UNKNOWN)
-		keeper_late(keeper, now, form, source->name, fetch_age_ms(status, clock_wall_ms()));
+		recorder_late(recorder, now, form, source->name,
+			      fetch_age_ms(status, clock_wall_ms()));
 	else if (status->state == FETCH_FAILED)
-		recording_writer_save_failure(keeper, now, form, source);
+		recording_writer_save_failure(recorder, now, form, source);
 	else if (status->state == FETCH_STALE)
-		keeper_lost(keeper, now, form, source->name, "its data is stale");
+		recorder_lost(recorder, now, form, source->name, "its data is stale");
 	else if (status->state == FETCH_OK)
-		keeper_back(keeper, now, form, source->name);
+		recorder_back(recorder, now, form, source->name);
 	else if (status->state == FETCH_OFF && form == RECORDING_HAPROXY)
-		keeper_off(keeper, now, source->name, recording_writer_classify_off(status),
-			   status->reason);
+		recorder_off(recorder, now, source->name, recording_writer_classify_off(status),
+			     status->reason);
 }
 
 void recording_writer_note_state(struct recording_writer *writer)
@@ -192,7 +193,7 @@ void recording_writer_note_state(struct recording_writer *writer)
 	const struct record_time now = recording_writer_now();
 	/* A CIB without text means that the last one may be outdated. */
 	if (snapshot->cib_status.state == FETCH_FAILED &&
-	    keeper_document(writer->keeper, now, RECORDING_CIB, CIB_NAME, NULL, 0))
+	    recorder_document(writer->recorder, now, RECORDING_CIB, CIB_NAME, NULL, 0))
 		writer->own = now;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
@@ -203,7 +204,7 @@ void recording_writer_note_state(struct recording_writer *writer)
 		if (form != RECORDING_HAPROXY && source->section == NULL &&
 		    !engine_has_survey(writer->engine))
 			continue;
-		recording_writer_save_status(writer->keeper, form, source);
+		recording_writer_save_status(writer->recorder, form, source);
 	}
 	recording_writer_save_diagnosis(writer, &wc);
 }
@@ -217,23 +218,23 @@ void recording_writer_tick(struct recording_writer *writer)
 	const int64_t suspended_ms = step_ms > 0 && !was_set ? step_ms : 0;
 	const int64_t paused_ms = time.mono_ms - writer->ticked_ms + suspended_ms;
 	if (step_ms != 0)
-		keeper_clock_set(writer->keeper, time, step_ms);
+		recorder_clock_set(writer->recorder, time, step_ms);
 	if (writer->ticked_ms != 0 && paused_ms > PAUSE_MS)
-		keeper_paused(writer->keeper, time, paused_ms);
+		recorder_paused(writer->recorder, time, paused_ms);
 	writer->ticked_ms = time.mono_ms;
 	const struct world_cluster wc = engine_world(writer->engine);
 	recording_writer_save_diagnosis(writer, &wc);
-	keeper_tick(writer->keeper, recording_writer_now());
+	recorder_tick(writer->recorder, recording_writer_now());
 }
 
 void recording_writer_mark(struct recording_writer *writer)
 {
-	keeper_mark(writer->keeper, recording_writer_now());
+	recorder_mark(writer->recorder, recording_writer_now());
 }
 
 const char *recording_writer_trouble(const struct recording_writer *writer)
 {
-	return keeper_trouble(writer->keeper);
+	return recorder_trouble(writer->recorder);
 }
 
 struct recording_writer *recording_writer_open(const struct recording_writer_options *options,
@@ -247,16 +248,16 @@ struct recording_writer *recording_writer_open(const struct recording_writer_opt
 		     "program %s\ncluster %s\nhost %s\nbegun %s\n" RECORD_BEGIN_LOCK
 		     " 1\n" RECORD_BEGIN_SERIES " 1\n",
 		     PACKAGE_VERSION, options->cluster, host, clock_moment(clock_wall_ms(), begun));
-	const struct keeper_options kept = { .folder = options->folder,
-					     .about = about.data,
-					     .max_bytes = options->max_bytes,
-					     .max_age_ms = options->max_age_ms };
-	struct keeper *keeper = keeper_open(&kept, recording_writer_now(), err);
+	const struct recorder_options kept = { .folder = options->folder,
+					       .about = about.data,
+					       .max_bytes = options->max_bytes,
+					       .max_age_ms = options->max_age_ms };
+	struct recorder *recorder = recorder_open(&kept, recording_writer_now(), err);
 	bytes_done(&about);
-	if (keeper == NULL)
+	if (recorder == NULL)
 		return NULL;
 	struct recording_writer *writer = xcalloc(1, sizeof(*writer));
-	writer->keeper = keeper;
+	writer->recorder = recorder;
 	writer->has_cib = true;
 	return writer;
 }
@@ -266,7 +267,7 @@ void recording_writer_attach(struct recording_writer *writer, struct engine *eng
 	writer->engine = engine;
 	engine_history(engine)->course_tap =
 		(struct course_tap){ recording_writer_on_round, recording_writer_on_drop,
-				     writer->keeper };
+				     writer->recorder };
 }
 
 void recording_writer_detach(struct recording_writer *writer)
@@ -279,6 +280,6 @@ void recording_writer_close(struct recording_writer *writer, const char *reason)
 	if (writer == NULL)
 		return;
 	pace_done(&writer->pace);
-	keeper_close(writer->keeper, recording_writer_now(), reason);
+	recorder_close(writer->recorder, recording_writer_now(), reason);
 	free(writer);
 }

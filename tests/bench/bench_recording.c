@@ -39,8 +39,8 @@
 #include "engine/replay/indexer.h"
 #include "history/archives/past.h"
 #include "history/recording/cib.h"
-#include "history/recording/keeper.h"
 #include "history/recording/record.h"
+#include "history/recording/recorder.h"
 #include "history/recording/segments.h"
 #include "model/join/join.h"
 
@@ -215,46 +215,46 @@ static void count_on(struct bytes *table, int seconds, unsigned *seed)
 	*table = out;
 }
 
-static struct keeper *begin(const char *folder)
+static struct recorder *begin(const char *folder)
 {
 	struct error err;
-	const struct keeper_options options = { .folder = folder,
-						.about = "",
-						.max_bytes = (uint64_t)1 << 40,
-						.max_age_ms = INT64_MAX / 2 };
-	struct keeper *keeper = keeper_open(&options, at(0), &err);
-	if (keeper == NULL)
+	const struct recorder_options options = { .folder = folder,
+						  .about = "",
+						  .max_bytes = (uint64_t)1 << 40,
+						  .max_age_ms = INT64_MAX / 2 };
+	struct recorder *recorder = recorder_open(&options, at(0), &err);
+	if (recorder == NULL)
 		die("bench_recording: %s", err.text);
-	return keeper;
+	return recorder;
 }
 
-static void say(struct keeper *keeper, int64_t second, enum recording_form form,
+static void say(struct recorder *recorder, int64_t second, enum recording_form form,
 		const struct bytes *text)
 {
-	keeper_document(keeper, at(second), form, "it", text->data, text->len);
+	recorder_document(recorder, at(second), form, "it", text->data, text->len);
 }
 
 static void record_days(const char *folder, const struct cluster_kind *kind, struct bytes *status,
 			struct bytes *cib, struct bytes *table)
 {
 	unsigned seed = 7;
-	struct keeper *keeper = begin(folder);
+	struct recorder *recorder = begin(folder);
 	for (int64_t minute = 0; minute < (int64_t)DAYS * 1440; minute++) {
 		int due =
 			(int)((minute + 1) * kind->changes / 1440 - minute * kind->changes / 1440);
 		for (int i = 0; i < due; i++) {
 			kind->change_status(status, &kind->size, &seed);
-			say(keeper, minute * 60 + i, RECORDING_STATUS, status);
+			say(recorder, minute * 60 + i, RECORDING_STATUS, status);
 			restart(cib, &seed);
-			say(keeper, minute * 60 + i, RECORDING_CIB, cib);
+			say(recorder, minute * 60 + i, RECORDING_CIB, cib);
 		}
 		if (due > 0 && next_random(&seed) % 4 == 0)
 			change(table, &seed);
 		count_on(table, 60, &seed);
-		say(keeper, minute * 60 + 50, RECORDING_HAPROXY, table);
-		keeper_tick(keeper, at(minute * 60 + 59));
+		say(recorder, minute * 60 + 50, RECORDING_HAPROXY, table);
+		recorder_tick(recorder, at(minute * 60 + 59));
 	}
-	keeper_close(keeper, at((int64_t)DAYS * DAY_S - 1), "done");
+	recorder_close(recorder, at((int64_t)DAYS * DAY_S - 1), "done");
 }
 
 /* Writes the segment of a later day: a copy with times moved by `days`. */
@@ -396,7 +396,7 @@ static double record_diagnoses(const struct cluster_kind *kind)
 	char folder[] = "/tmp/holter-bench-diagnoses-XXXXXX";
 	if (mkdtemp(folder) == NULL)
 		die("bench_recording: cannot create a directory");
-	struct keeper *keeper = begin(folder);
+	struct recorder *recorder = begin(folder);
 	struct snapshot *snapshot = big_snapshot_of(&kind->size);
 	const struct pacemaker *status = snapshot->sources[0].section->data.pacemaker;
 	struct pcmk_resource *resources = (struct pcmk_resource *)(uintptr_t)status->resources;
@@ -413,13 +413,13 @@ static double record_diagnoses(const struct cluster_kind *kind)
 		struct problems *problems = problems_judge(cluster, history, now_ms, NULL);
 		history_note(history, problems, now_ms);
 		if (pace_update(&pace, problems, true, now_ms))
-			say(keeper, second, RECORDING_DIAGNOSIS, &pace.document);
+			say(recorder, second, RECORDING_DIAGNOSIS, &pace.document);
 		problems_free(problems);
 		cluster_free(cluster);
 	}
 	bench_cost("diagnosing a change and recording the result, CPU",
 		   (bench_cpu_ms() - began) / kind->changes);
-	keeper_close(keeper, at(DAY_S - 1), "done");
+	recorder_close(recorder, at(DAY_S - 1), "done");
 	const double megabytes = repeat_days(folder);
 	nftw(folder, drop, 8, FTW_DEPTH | FTW_PHYS);
 	pace_done(&pace);
@@ -486,12 +486,12 @@ static bool measure_reports(const char *folder, const struct cluster_kind *kind,
 }
 
 /* Milliseconds of CPU time for a reading without changes. */
-static double keep_ms(struct keeper *keeper, enum recording_form form, const struct bytes *text)
+static double keep_ms(struct recorder *recorder, enum recording_form form, const struct bytes *text)
 {
-	say(keeper, 1, form, text);
+	say(recorder, 1, form, text);
 	double began = bench_cpu_ms();
 	for (int i = 0; i < READINGS; i++)
-		say(keeper, 2, form, text);
+		say(recorder, 2, form, text);
 	return (bench_cpu_ms() - began) / READINGS;
 }
 
@@ -530,12 +530,12 @@ static bool measure(const struct cluster_kind *kind, const char *keep_at)
 		ok = measure_reports(folder, kind, &status) && ok;
 	ok = measure_month(folder, kind, size) && ok;
 
-	struct keeper *keeper = begin(folder);
+	struct recorder *recorder = begin(folder);
 	/* Pacemaker is read each 2 s, HAProxy each 1.8 s, the CIB with each change. */
-	double share = keep_ms(keeper, RECORDING_STATUS, &status) / 20 +
-		       keep_ms(keeper, RECORDING_HAPROXY, &table) / 18 +
-		       keep_ms(keeper, RECORDING_CIB, &cib) * kind->changes / (DAY_S * 10.0);
-	keeper_close(keeper, at(3), "done");
+	double share = keep_ms(recorder, RECORDING_STATUS, &status) / 20 +
+		       keep_ms(recorder, RECORDING_HAPROXY, &table) / 18 +
+		       keep_ms(recorder, RECORDING_CIB, &cib) * kind->changes / (DAY_S * 10.0);
+	recorder_close(recorder, at(3), "done");
 	snprintf(ours, sizeof(ours), "%.3f %% of a core", share);
 	ok = bench_row("recording it, without the reading", "limit 0.2 %", ours, "",
 		       share <= 0.2) &&

@@ -18,7 +18,7 @@
 #include "actions/sandbox/baseline.h"
 #include "base/mem.h"
 #include "engine/fleet.h"
-#include "growth/recorder.h"
+#include "growth/recorder_load.h"
 #include "growth/rounds.h"
 
 int holter_main(int argc, char **argv); /* main() of src/main.c */
@@ -75,7 +75,7 @@ static void count_mark(FILE *log, int status)
 static int count_run(int argc, char **argv)
 {
 	if (strcmp(argv[1], "record") == 0)
-		return recorder_run(argv + 2);
+		return recorder_load_run(argv + 2);
 	argv[1] = rounds_select(argv[1]);
 	return holter_main(argc, argv);
 }

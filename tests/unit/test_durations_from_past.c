@@ -9,7 +9,7 @@
 #include "actions/sandbox/durations_from_past.h"
 #include "base/arena.h"
 #include "base/attr.h"
-#include "history/recording/keeper.h"
+#include "history/recording/recorder.h"
 #include "support/io_run.h"
 #include "support/test.h"
 
@@ -82,10 +82,11 @@ static void a_recording_has_more_durations_than_the_cib(void **state)
 	struct durations durations = { .arena = arena_new() };
 	struct span span;
 	const struct transition_action start = { .work = WORK_START, .resource = "web" };
-	const struct keeper_options options = {
+	const struct recorder_options options = {
 		.folder = run->folder, .about = "", .max_bytes = 1 << 20, .max_age_ms = INT64_MAX
 	};
-	struct keeper *keeper = keeper_open(&options, (struct record_time){ 1000, 1000 }, &err);
+	struct recorder *recorder =
+		recorder_open(&options, (struct record_time){ 1000, 1000 }, &err);
 	static const int took_ms[] = { 9000, 500, 700, 600 };
 	for (size_t i = 0; i < ARRAY_SIZE(took_ms); i++) {
 		char text[512];
@@ -97,10 +98,10 @@ static void a_recording_has_more_durations_than_the_cib(void **state)
 			"rc-code='0' exec-time='%d' last-rc-change='%zu'/></lrm_resource>"
 			"</lrm_resources></lrm></node_state></status></cib>",
 			took_ms[i], i + 1);
-		keeper_document(keeper, (struct record_time){ at_ms, at_ms }, RECORDING_CIB, "cib",
-				text, (size_t)len);
+		recorder_document(recorder, (struct record_time){ at_ms, at_ms }, RECORDING_CIB,
+				  "cib", text, (size_t)len);
 	}
-	keeper_close(keeper, (struct record_time){ 9e8, 9e8 }, "done");
+	recorder_close(recorder, (struct record_time){ 9e8, 9e8 }, "done");
 	struct recorded *recorded = durations_from_recording_new(run->folder, &durations);
 	for (size_t i = 0; i < 2 * ARRAY_SIZE(took_ms); i++)
 		durations_from_recording_continue(recorded);

@@ -24,7 +24,7 @@
 #include "history/index/index_counters.h"
 #include "history/index/index_events.h"
 #include "history/index/index_transitions.h"
-#include "history/recording/keeper.h"
+#include "history/recording/recorder.h"
 #include "history/recording/segments.h"
 #include "history/timeline/past_requests.h"
 #include "history/timeline/reported.h"
@@ -50,7 +50,7 @@ struct resource {
 
 struct lab {
 	char folder[64];
-	struct keeper *keeper;
+	struct recorder *recorder;
 	unsigned seed;
 	int64_t now_ms;
 	struct resource resources[RESOURCES];
@@ -76,7 +76,7 @@ static struct record_time now(const struct lab *lab)
 
 static void say(struct lab *lab, enum recording_form form, const char *name, struct bytes *text)
 {
-	keeper_document(lab->keeper, now(lab), form, name, text->data, text->len);
+	recorder_document(lab->recorder, now(lab), form, name, text->data, text->len);
 	bytes_done(text);
 }
 
@@ -164,13 +164,13 @@ static void say_haproxy(struct lab *lab)
 
 static void start_recorder(struct lab *lab)
 {
-	const struct keeper_options options = { .folder = lab->folder,
-						.about = CLOCK_RFC3339(lab->now_ms),
-						.max_bytes = 1 << 30,
-						.max_age_ms = INT64_MAX / 2 };
+	const struct recorder_options options = { .folder = lab->folder,
+						  .about = CLOCK_RFC3339(lab->now_ms),
+						  .max_bytes = 1 << 30,
+						  .max_age_ms = INT64_MAX / 2 };
 	struct error err;
-	lab->keeper = keeper_open(&options, now(lab), &err);
-	assert_non_null(lab->keeper);
+	lab->recorder = recorder_open(&options, now(lab), &err);
+	assert_non_null(lab->recorder);
 	say_pacemaker(lab);
 	say_haproxy(lab);
 }
@@ -197,13 +197,14 @@ static void change(struct lab *lab)
 {
 	const int kind = roll(lab, 40);
 	if (kind == 0) {
-		keeper_close(lab->keeper, now(lab), "done");
+		recorder_close(lab->recorder, now(lab), "done");
 		lab->now_ms += (1 + roll(lab, 200)) * CLOCK_MINUTE_MS;
 		start_recorder(lab);
 	} else if (kind == 1) {
-		keeper_lost(lab->keeper, now(lab), RECORDING_STATUS, "pacemaker", "timed out");
+		recorder_lost(lab->recorder, now(lab), RECORDING_STATUS, "pacemaker", "timed out");
 	} else if (kind < 4) {
-		keeper_lost(lab->keeper, now(lab), RECORDING_HAPROXY, "haproxy:lb", "timed out");
+		recorder_lost(lab->recorder, now(lab), RECORDING_HAPROXY, "haproxy:lb",
+			      "timed out");
 	} else if (kind < 12) {
 		lab->server_down = roll(lab, 3) == 0;
 		say_haproxy(lab);
@@ -218,13 +219,13 @@ static void record(struct lab *lab, int64_t until_ms)
 	start_recorder(lab);
 	while (lab->now_ms < until_ms) {
 		lab->now_ms += CLOCK_MINUTE_MS;
-		keeper_tick(lab->keeper, now(lab));
+		recorder_tick(lab->recorder, now(lab));
 		const bool at_edge =
 			(lab->now_ms + CLOCK_MINUTE_MS) % PERIOD_MS <= 2 * CLOCK_MINUTE_MS;
 		if (lab->now_ms > BEGIN_MS + CLOCK_HOUR_MS && roll(lab, at_edge ? 2 : 70) == 0)
 			change(lab);
 	}
-	keeper_close(lab->keeper, now(lab), "done");
+	recorder_close(lab->recorder, now(lab), "done");
 }
 
 static void begin(struct lab *lab, unsigned seed)

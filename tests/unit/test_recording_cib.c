@@ -17,7 +17,7 @@
 #include "engine/replay/scene.h"
 #include "history/archives/past.h"
 #include "history/recording/cib.h"
-#include "history/recording/keeper.h"
+#include "history/recording/recorder.h"
 #include "model/cib.h"
 #include "parsers/cib_status/cib_status.h"
 #include "parsers/cib_status/print.h"
@@ -350,17 +350,17 @@ static void test_a_moment_has_its_cib(void **state UNUSED)
 	const struct record_time time = { INT64_C(1797753600000), 1000 };
 	struct error err;
 	assert_non_null(mkdtemp(folder));
-	const struct keeper_options options = { folder, "", (uint64_t)1 << 30, INT64_MAX / 2 };
+	const struct recorder_options options = { folder, "", (uint64_t)1 << 30, INT64_MAX / 2 };
 	struct bytes status = fixture_read("lab/healthy/crm_mon.xml");
 	struct bytes text = fixture_read("lab/healthy/cib.xml");
-	struct keeper *keeper = keeper_open(&options, time, &err);
-	assert_non_null(keeper);
-	assert_true(keeper_document(keeper, time, RECORDING_STATUS, "pacemaker", status.data,
-				    status.len));
+	struct recorder *recorder = recorder_open(&options, time, &err);
+	assert_non_null(recorder);
+	assert_true(recorder_document(recorder, time, RECORDING_STATUS, "pacemaker", status.data,
+				      status.len));
 	/* Of two CIBs for one status the later one counts. */
-	assert_true(keeper_document(keeper, time, RECORDING_CIB, "cib", NULL, 0));
-	assert_true(keeper_document(keeper, time, RECORDING_CIB, "cib", text.data, text.len));
-	assert_false(keeper_document(keeper, time, RECORDING_CIB, "cib", text.data, text.len));
+	assert_true(recorder_document(recorder, time, RECORDING_CIB, "cib", NULL, 0));
+	assert_true(recorder_document(recorder, time, RECORDING_CIB, "cib", text.data, text.len));
+	assert_false(recorder_document(recorder, time, RECORDING_CIB, "cib", text.data, text.len));
 	struct past *past = past_open(folder, &err);
 	assert_non_null(past);
 	assert_true(shows_cib(past, false));
@@ -368,13 +368,13 @@ static void test_a_moment_has_its_cib(void **state UNUSED)
 	past_free(past);
 	/* A CIB that could not be read hides the one before. */
 	const struct record_time later = { time.wall_ms + 5000, time.mono_ms + 5000 };
-	assert_true(keeper_document(keeper, later, RECORDING_CIB, "cib", NULL, 0));
-	assert_false(keeper_document(keeper, later, RECORDING_CIB, "cib", NULL, 0));
+	assert_true(recorder_document(recorder, later, RECORDING_CIB, "cib", NULL, 0));
+	assert_false(recorder_document(recorder, later, RECORDING_CIB, "cib", NULL, 0));
 	past = past_open(folder, &err);
 	assert_non_null(past);
 	assert_false(shows_cib(past, false));
 	past_free(past);
-	keeper_close(keeper, later, "done");
+	recorder_close(recorder, later, "done");
 	bytes_done(&status);
 	bytes_done(&text);
 	assert_int_equal(nftw(folder, drop_file, 8, FTW_DEPTH | FTW_PHYS), 0);

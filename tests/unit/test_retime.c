@@ -17,7 +17,7 @@
 #include "history/archives/past.h"
 #include "history/index/index_transitions.h"
 #include "history/outages/account.h"
-#include "history/recording/keeper.h"
+#include "history/recording/recorder.h"
 #include "support/test.h"
 
 /* 2024-03-01T22:00:00Z, so that most recordings pass midnight. */
@@ -41,7 +41,7 @@ struct host {
 	int64_t booted_ms;
 	int64_t error_ms; /* of its wall clock */
 	int64_t noticed_ms; /* that error at the recorder's last tick */
-	struct keeper *keeper;
+	struct recorder *recorder;
 	bool is_down;
 	int64_t changed_ms;
 	struct vec outages; /* struct outage */
@@ -72,7 +72,7 @@ static void poll_haproxy(struct host *h)
 		 "pxname,svname,status,weight,type,lastchg\nweb,a,%s,1,2,%d\nweb,BACKEND,%s,1,1,%"
 		 "d\n",
 		 status, age, status, age);
-	keeper_document(h->keeper, now(h), RECORDING_HAPROXY, "haproxy:lb", text, strlen(text));
+	recorder_document(h->recorder, now(h), RECORDING_HAPROXY, "haproxy:lb", text, strlen(text));
 }
 
 /* As in `holter record`, a poll can come before the tick that notices a step. */
@@ -85,19 +85,19 @@ static void run(struct host *h, int64_t for_ms)
 		if (was_set && roll(h, 2) == 0)
 			poll_haproxy(h);
 		if (was_set)
-			keeper_clock_set(h->keeper, now(h), h->error_ms - h->noticed_ms);
+			recorder_clock_set(h->recorder, now(h), h->error_ms - h->noticed_ms);
 		h->noticed_ms = h->error_ms;
-		keeper_tick(h->keeper, now(h));
+		recorder_tick(h->recorder, now(h));
 	}
 }
 
 static void start(struct host *h)
 {
 	h->true_ms += 3 * SECOND;
-	const struct keeper_options options = { h->directory, CLOCK_RFC3339(h->true_ms), 1 << 30,
-						25 * HOUR };
-	h->keeper = keeper_open(&options, now(h), NULL);
-	assert_non_null(h->keeper);
+	const struct recorder_options options = { h->directory, CLOCK_RFC3339(h->true_ms), 1 << 30,
+						  25 * HOUR };
+	h->recorder = recorder_open(&options, now(h), NULL);
+	assert_non_null(h->recorder);
 	h->noticed_ms = h->error_ms;
 	run(h, SECOND);
 	poll_haproxy(h);
@@ -106,7 +106,7 @@ static void start(struct host *h)
 
 static void stop(struct host *h, bool is_killed)
 {
-	keeper_close(h->keeper, now(h), is_killed ? NULL : "done");
+	recorder_close(h->recorder, now(h), is_killed ? NULL : "done");
 }
 
 static void reboot(struct host *h, int64_t error_ms)
@@ -310,9 +310,9 @@ static void test_a_pause_moves_nothing(void **state)
 		run(&h, is_reported ? MINUTE : 2 * HOUR);
 		h.true_ms += 8 * HOUR;
 		h.booted_ms += 8 * HOUR;
-		keeper_clock_set(h.keeper, now(&h), 8 * HOUR);
+		recorder_clock_set(h.recorder, now(&h), 8 * HOUR);
 		if (is_reported)
-			keeper_paused(h.keeper, now(&h), 8 * HOUR);
+			recorder_paused(h.recorder, now(&h), 8 * HOUR);
 		run(&h, MINUTE);
 		fail_and_step(&h, 0);
 		assert_outages(&h, 0);
@@ -339,7 +339,7 @@ static void test_a_copy_invents_no_history(void **state)
 	begin(&h, 0, -YEAR);
 	h.true_ms += SECOND;
 	h.error_ms = h.noticed_ms = 0;
-	keeper_clock_set(h.keeper, now(&h), YEAR);
+	recorder_clock_set(h.recorder, now(&h), YEAR);
 	assert_int_equal(nftw(h.directory, drop, 8, FTW_DEPTH | FTW_PHYS), 0);
 	run(&h, 20 * SECOND);
 	fail_and_step(&h, 0);
@@ -387,8 +387,8 @@ static void test_a_first_document_right_at_the_start_is_corrected(void **state)
 	stop(&h, true);
 	h.true_ms += SECOND;
 	h.error_ms = -YEAR;
-	const struct keeper_options options = { h.directory, "again", 1 << 30, 25 * HOUR };
-	h.keeper = keeper_open(&options, now(&h), NULL);
+	const struct recorder_options options = { h.directory, "again", 1 << 30, 25 * HOUR };
+	h.recorder = recorder_open(&options, now(&h), NULL);
 	h.noticed_ms = ++h.error_ms;
 	poll_haproxy(&h);
 	step(&h, 0);

@@ -16,7 +16,7 @@
 #include "config/cluster.h"
 #include "engine/replay/uptime_scan.h"
 #include "history/archives/past.h"
-#include "history/recording/keeper.h"
+#include "history/recording/recorder.h"
 #include "history/timeline/timeline.h"
 #include "report/availability/uptime_report.h"
 #include "support/fixture.h"
@@ -28,7 +28,7 @@
 
 struct bench {
 	char folder[64];
-	struct keeper *keeper;
+	struct recorder *recorder;
 	int64_t marked_s;
 };
 
@@ -42,12 +42,12 @@ static void begin(struct bench *bench, int64_t seconds)
 	struct error err;
 	char about[32];
 	snprintf(about, sizeof(about), "begun %d\n", (int)seconds);
-	const struct keeper_options options = { .folder = bench->folder,
-						.about = about,
-						.max_bytes = 1 << 20,
-						.max_age_ms = INT64_MAX / 2 };
-	bench->keeper = keeper_open(&options, after(seconds), &err);
-	assert_non_null(bench->keeper);
+	const struct recorder_options options = { .folder = bench->folder,
+						  .about = about,
+						  .max_bytes = 1 << 20,
+						  .max_age_ms = INT64_MAX / 2 };
+	bench->recorder = recorder_open(&options, after(seconds), &err);
+	assert_non_null(bench->recorder);
 	bench->marked_s = seconds;
 }
 
@@ -77,7 +77,7 @@ static int tear_down(void **state)
 static void go_on(struct bench *bench, int64_t seconds)
 {
 	for (; bench->marked_s <= seconds; bench->marked_s += 20)
-		keeper_tick(bench->keeper, after(bench->marked_s));
+		recorder_tick(bench->recorder, after(bench->marked_s));
 }
 
 /* The variable parts of a status. */
@@ -125,8 +125,8 @@ static void say_status(struct bench *bench, int64_t seconds, const struct status
 		     "</resource></resources><node_history/>%s<status code=\"0\" message=\"OK\"/>"
 		     "</pacemaker-result>",
 		     status->more == NULL ? "" : status->more);
-	keeper_document(bench->keeper, after(seconds), RECORDING_STATUS, "pacemaker", text.data,
-			text.len);
+	recorder_document(bench->recorder, after(seconds), RECORDING_STATUS, "pacemaker", text.data,
+			  text.len);
 	bytes_done(&text);
 }
 
@@ -138,15 +138,15 @@ static void say_servers(struct bench *bench, int64_t seconds, const char *a, con
 		 "# pxname,svname,status,weight,type,last_chk\nweb,a,%s,1,2,refused\n"
 		 "web,b,%s,1,2,refused\nweb,BACKEND,%s,1,1,\n",
 		 a, b, strcmp(a, "UP") == 0 || strcmp(b, "UP") == 0 ? "UP" : "DOWN");
-	keeper_document(bench->keeper, after(seconds), RECORDING_HAPROXY, "haproxy:lb1", text,
-			strlen(text));
+	recorder_document(bench->recorder, after(seconds), RECORDING_HAPROXY, "haproxy:lb1", text,
+			  strlen(text));
 }
 
 static void end(struct bench *bench, int64_t seconds)
 {
 	go_on(bench, seconds);
-	keeper_close(bench->keeper, after(seconds), "done");
-	bench->keeper = NULL;
+	recorder_close(bench->recorder, after(seconds), "done");
+	bench->recorder = NULL;
 }
 
 static void scan(const struct bench *bench, int64_t from, int64_t to, struct account *account)
@@ -264,8 +264,8 @@ static void test_the_view_of_a_starting_node_is_no_outage(void **state)
 	say_status(bench, 1, &(struct status){ .vip_on = "node2" });
 	go_on(bench, 100);
 	struct bytes text = fixture_read("pacemaker/starting.xml");
-	keeper_document(bench->keeper, after(100), RECORDING_STATUS, "pacemaker", text.data,
-			text.len);
+	recorder_document(bench->recorder, after(100), RECORDING_STATUS, "pacemaker", text.data,
+			  text.len);
 	bytes_done(&text);
 	say_status(bench, 110, &(struct status){ .vip_on = "node2" });
 	end(bench, 400);
@@ -513,7 +513,8 @@ static void test_a_silent_haproxy(void **state)
 	begin(bench, 0);
 	say_servers(bench, 1, "UP", "UP");
 	go_on(bench, 20);
-	keeper_lost(bench->keeper, after(20), RECORDING_HAPROXY, "haproxy:lb1", "No route to host");
+	recorder_lost(bench->recorder, after(20), RECORDING_HAPROXY, "haproxy:lb1",
+		      "No route to host");
 	end(bench, 101);
 	scan(bench, 1, 101, &account);
 	const struct account_thing *web = account_find(&account, ACCOUNT_SERVICE, "web");
@@ -550,7 +551,7 @@ static void test_not_recorded(void **state)
 	begin(bench, 1000);
 	say_status(bench, 1000, &(struct status){ .vip_on = "node1" });
 	go_on(bench, 1100);
-	keeper_lost(bench->keeper, after(1100), RECORDING_STATUS, "pacemaker", "timed out");
+	recorder_lost(bench->recorder, after(1100), RECORDING_STATUS, "pacemaker", "timed out");
 	say_status(bench, 1300, &(struct status){ .vip_on = "node1" });
 	end(bench, 1400);
 	scan(bench, 0, 2000, &account);

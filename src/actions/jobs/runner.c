@@ -297,7 +297,7 @@ static void runner_tick(void *data)
 	run->arena = arena_new();
 	if (run->task_over)
 		runner_free_task(run);
-	if (run->keep_since_ms != 0 && !job_state_file_is_writing(run->keeper))
+	if (run->keep_since_ms != 0 && !job_state_file_is_writing(run->state_file))
 		stage_write_again(run);
 	else if (run->at == AT_ENTER)
 		runner_enter_stage(run);
@@ -401,7 +401,7 @@ void job_run_free(struct job_run *run)
 		return;
 	timer_stop(&run->timer);
 	task_free(run->task);
-	job_state_file_free(run->keeper);
+	job_state_file_free(run->state_file);
 	job_state_file_free(run->prover);
 	job_program_free(run->away);
 	job_state_done(&run->state);

@@ -118,11 +118,11 @@ void stage_write_again(struct job_run *run)
 	const char *owner = run->doubtful ? run->state.owner : run->owner_before;
 	bool ok;
 	if (run->at == AT_ENDING && run->outcome == JOB_FINISHED)
-		ok = job_state_file_remove(run->keeper, run->state.owner, &err);
+		ok = job_state_file_remove(run->state_file, run->state.owner, &err);
 	else if (owner == NULL)
-		ok = job_state_file_begin(run->keeper, &run->state, &err);
+		ok = job_state_file_begin(run->state_file, &run->state, &err);
 	else
-		ok = job_state_file_write(run->keeper, &run->state, owner, &err);
+		ok = job_state_file_write(run->state_file, &run->state, owner, &err);
 	if (!ok)
 		stage_end_with(run, run->kept ? JOB_STOPPED : JOB_REFUSED, err.text);
 }
@@ -132,7 +132,7 @@ void stage_write(struct job_run *run, enum at at)
 	run->at = at;
 	run->state.since_ms = clock_wall_ms();
 	run->keep_since_ms = clock_mono_ms();
-	run->outdated = job_state_file_is_writing(run->keeper);
+	run->outdated = job_state_file_is_writing(run->state_file);
 	if (!run->outdated)
 		stage_write_again(run);
 }
@@ -292,14 +292,14 @@ struct job_verdict stage_judge(struct job_run *run, const char *conditions)
 void stage_open(struct job_run *run)
 {
 	const struct job_run_options *o = &run->options;
-	const struct job_state_file_options keeper = { .io = o->io,
-						       .engine = o->engine,
-						       .cluster = o->cluster,
-						       .done = stage_on_written,
-						       .user = run };
+	const struct job_state_file_options file_options = { .io = o->io,
+							     .engine = o->engine,
+							     .cluster = o->cluster,
+							     .done = stage_on_written,
+							     .user = run };
 	const struct job_program_options away = {
 		.io = o->io, .engine = o->engine, .done = stage_on_answer, .user = run
 	};
-	run->keeper = job_state_file_new(&keeper);
+	run->state_file = job_state_file_new(&file_options);
 	run->away = job_program_new(&away);
 }

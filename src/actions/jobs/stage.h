@@ -37,7 +37,7 @@ struct job_run {
 	struct job_state state;
 	/* the owner whose state the next writing replaces; NULL: there is none yet */
 	const char *owner_before;
-	struct job_state_file *keeper;
+	struct job_state_file *state_file;
 	/* the state was written once: another owner in the cluster now means that the job was taken over */
 	bool kept;
 	int64_t kept_mono_ms; /* when it was last written */
@@ -118,5 +118,5 @@ void stage_write(struct job_run *run, enum at at);
 void stage_write_again(struct job_run *run);
 void stage_arm(struct job_run *run, int64_t ms);
 
-/* Creates `keeper` and `away`. */
+/* Creates `state_file` and `away`. */
 void stage_open(struct job_run *run);

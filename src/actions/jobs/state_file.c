@@ -35,40 +35,40 @@ struct job_state_file {
 
 struct job_state_file *job_state_file_new(const struct job_state_file_options *options)
 {
-	struct job_state_file *keeper = xcalloc(1, sizeof(*keeper));
-	keeper->options = *options;
-	keeper->cluster = xstrdup(options->cluster);
-	return keeper;
+	struct job_state_file *file = xcalloc(1, sizeof(*file));
+	file->options = *options;
+	file->cluster = xstrdup(options->cluster);
+	return file;
 }
 
-void job_state_file_free(struct job_state_file *keeper)
+void job_state_file_free(struct job_state_file *file)
 {
-	if (keeper == NULL)
+	if (file == NULL)
 		return;
-	io_cancel(keeper->job);
-	bytes_done(&keeper->copy);
-	arena_free(keeper->arena);
-	free(keeper->cluster);
-	free(keeper);
+	io_cancel(file->job);
+	bytes_done(&file->copy);
+	arena_free(file->arena);
+	free(file->cluster);
+	free(file);
 }
 
-bool job_state_file_is_writing(const struct job_state_file *keeper)
+bool job_state_file_is_writing(const struct job_state_file *file)
 {
-	return keeper->job != NULL;
+	return file->job != NULL;
 }
 
 /* The copy is only for people while the cluster does not answer: the job does not depend on it. */
-static void job_state_file_write_copy(const struct job_state_file *keeper)
+static void job_state_file_write_copy(const struct job_state_file *file)
 {
 	struct error err = { "" };
 	struct arena *arena = arena_new();
-	const char *name = owners_claim(OWNERS_ACTIONS(keeper->cluster),
-					engine_world(keeper->options.engine).site, arena);
+	const char *name = owners_claim(OWNERS_ACTIONS(file->cluster),
+					engine_world(file->options.engine).site, arena);
 	const char *path = state_path("job-", name, arena, &err);
-	if (path != NULL && keeper->copy.len == 0)
+	if (path != NULL && file->copy.len == 0)
 		unlink(path);
 	else if (path != NULL)
-		state_write_text(path, keeper->copy.data, keeper->copy.len, &err);
+		state_write_text(path, file->copy.data, file->copy.len, &err);
 	if (err.text[0] != '\0')
 		log_warning("no local copy of the job state: %s", err.text);
 	arena_free(arena);
@@ -76,9 +76,9 @@ static void job_state_file_write_copy(const struct job_state_file *keeper)
 
 static void job_state_file_on_done(void *user, const struct outcome *outcome)
 {
-	struct job_state_file *keeper = user;
+	struct job_state_file *file = user;
 	struct error err = { "" };
-	keeper->job = NULL;
+	file->job = NULL;
 	/* Another process was faster: the state exists already, or the one to replace does not. */
 	bool conflict = outcome->transport == TRANSPORT_OK &&
 			(strstr(outcome->stderr_text, "File exists") != NULL ||
@@ -86,82 +86,82 @@ static void job_state_file_on_done(void *user, const struct outcome *outcome)
 	enum job_kept kept = collector_outcome_check(outcome, 0, &err) ? JOB_KEPT
 			     : conflict                                ? JOB_KEPT_BY_OTHER
 								       : JOB_NOT_KEPT;
-	if (kept == JOB_KEPT && !keeper->proves)
-		job_state_file_write_copy(keeper);
-	keeper->options.done(keeper->options.user, kept, err.text);
+	if (kept == JOB_KEPT && !file->proves)
+		job_state_file_write_copy(file);
+	file->options.done(file->options.user, kept, err.text);
 }
 
-static bool job_state_file_start(struct job_state_file *keeper, const char *const *argv,
+static bool job_state_file_start(struct job_state_file *file, const char *const *argv,
 				 struct error *err)
 {
 	static const struct io_callbacks callbacks = { .done = job_state_file_on_done };
-	const struct engine *engine = keeper->options.engine;
+	const struct engine *engine = file->options.engine;
 	const struct step step = { .kind = STEP_TOOL, .argv = argv };
 	if (!action_request(&step, engine_source(engine, SECTION_PACEMAKER, NULL),
-			    engine_gate(engine), true, keeper->arena, &keeper->request, err))
+			    engine_gate(engine), true, file->arena, &file->request, err))
 		return false;
-	keeper->request.cluster = engine_io_cluster(engine);
-	keeper->job = io_start(keeper->options.io, &keeper->request, &callbacks, keeper, err);
-	return keeper->job != NULL;
+	file->request.cluster = engine_io_cluster(engine);
+	file->job = io_start(file->options.io, &file->request, &callbacks, file, err);
+	return file->job != NULL;
 }
 
 /* Prepares a writing: the arguments of cibadmin, which are valid until the next one. */
-static const char **state_file_prepare(struct job_state_file *keeper, const struct job_state *state)
+static const char **state_file_prepare(struct job_state_file *file, const struct job_state *state)
 {
 	struct bytes xml = { 0 };
-	arena_free(keeper->arena);
-	keeper->arena = arena_new();
-	bytes_reset(&keeper->copy);
-	keeper->proves = false;
-	const char **argv = arena_array(keeper->arena, 6, sizeof(*argv));
+	arena_free(file->arena);
+	file->arena = arena_new();
+	bytes_reset(&file->copy);
+	file->proves = false;
+	const char **argv = arena_array(file->arena, 6, sizeof(*argv));
 	argv[0] = "cibadmin";
 	if (state != NULL) {
-		job_state_write_text(state, &keeper->copy);
+		job_state_write_text(state, &file->copy);
 		job_state_write(state, &xml);
-		argv[3] = arena_printf(keeper->arena, "--xml-text=%s", xml.data);
+		argv[3] = arena_printf(file->arena, "--xml-text=%s", xml.data);
 	}
 	bytes_done(&xml);
 	return argv;
 }
 
-bool job_state_file_begin(struct job_state_file *keeper, const struct job_state *state,
+bool job_state_file_begin(struct job_state_file *file, const struct job_state *state,
 			  struct error *err)
 {
-	const char **argv = state_file_prepare(keeper, state);
+	const char **argv = state_file_prepare(file, state);
 	argv[1] = "--create";
 	argv[2] = "--scope=crm_config";
-	return job_state_file_start(keeper, argv, err);
+	return job_state_file_start(file, argv, err);
 }
 
-bool job_state_file_write(struct job_state_file *keeper, const struct job_state *state,
+bool job_state_file_write(struct job_state_file *file, const struct job_state *state,
 			  const char *owner, struct error *err)
 {
-	const char **argv = state_file_prepare(keeper, state);
+	const char **argv = state_file_prepare(file, state);
 	argv[1] = "--replace";
-	argv[2] = arena_printf(keeper->arena, "--xpath=%s", job_state_xpath(owner, keeper->arena));
-	return job_state_file_start(keeper, argv, err);
+	argv[2] = arena_printf(file->arena, "--xpath=%s", job_state_xpath(owner, file->arena));
+	return job_state_file_start(file, argv, err);
 }
 
-bool job_state_file_remove(struct job_state_file *keeper, const char *owner, struct error *err)
+bool job_state_file_remove(struct job_state_file *file, const char *owner, struct error *err)
 {
-	const char **argv = state_file_prepare(keeper, NULL);
+	const char **argv = state_file_prepare(file, NULL);
 	argv[1] = "--delete";
-	argv[2] = arena_printf(keeper->arena, "--xpath=%s", job_state_xpath(owner, keeper->arena));
-	return job_state_file_start(keeper, argv, err);
+	argv[2] = arena_printf(file->arena, "--xpath=%s", job_state_xpath(owner, file->arena));
+	return job_state_file_start(file, argv, err);
 }
 
-bool job_state_file_prove(struct job_state_file *keeper, const char *proofs, struct error *err)
+bool job_state_file_prove(struct job_state_file *file, const char *proofs, struct error *err)
 {
-	const char **argv = state_file_prepare(keeper, NULL);
-	keeper->proves = true;
+	const char **argv = state_file_prepare(file, NULL);
+	file->proves = true;
 	argv[1] = "--modify";
 	argv[2] = "--allow-create";
 	argv[3] = "--scope=crm_config";
-	argv[4] = arena_printf(keeper->arena,
+	argv[4] = arena_printf(file->arena,
 			       "--xml-text=<cluster_property_set id=\"" PROOF_SET
 			       "\">%s</cluster_property_set>",
 			       proofs);
-	return job_state_file_start(keeper, argv, err);
+	return job_state_file_start(file, argv, err);
 }
 
 bool job_copy_read(const struct engine *engine, struct job_state *state, struct error *err)

@@ -30,23 +30,23 @@ struct job_state_file_options {
 };
 
 struct job_state_file *job_state_file_new(const struct job_state_file_options *options);
-void job_state_file_free(struct job_state_file *keeper); /* NULL is fine */
+void job_state_file_free(struct job_state_file *file); /* NULL is fine */
 
-bool job_state_file_is_writing(const struct job_state_file *keeper);
+bool job_state_file_is_writing(const struct job_state_file *file);
 
 /* Only one writing at a time; each calls `done`. False with `err` if it cannot start. */
 
 /* Creates the state of a job; fails if there is one. */
-bool job_state_file_begin(struct job_state_file *keeper, const struct job_state *state,
+bool job_state_file_begin(struct job_state_file *file, const struct job_state *state,
 			  struct error *err);
 /* Replaces the state that `owner` has. */
-bool job_state_file_write(struct job_state_file *keeper, const struct job_state *state,
+bool job_state_file_write(struct job_state_file *file, const struct job_state *state,
 			  const char *owner, struct error *err);
 /* Removes the state that `owner` has. */
-bool job_state_file_remove(struct job_state_file *keeper, const char *owner, struct error *err);
+bool job_state_file_remove(struct job_state_file *file, const char *owner, struct error *err);
 
 /* Writes records of proof_write(), and keeps those of other things. They have no owner. */
-bool job_state_file_prove(struct job_state_file *keeper, const char *proofs, struct error *err);
+bool job_state_file_prove(struct job_state_file *file, const char *proofs, struct error *err);
 
 /* Reads the copy on this host; the name stays NULL if there is none. */
 bool job_copy_read(const struct engine *engine, struct job_state *state, struct error *err);

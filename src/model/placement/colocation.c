@@ -135,8 +135,8 @@ static size_t colocation_needed_part(const struct cluster *cluster, size_t with)
 }
 
 /* The resource that keeps `i` off a node by a constraint on `i` or a parent; CLUSTER_NONE: none. */
-static size_t colocation_find_keeper(const struct cluster *cluster, size_t i, const char *node,
-				     enum conflict conflict)
+static size_t colocation_find_blocker(const struct cluster *cluster, size_t i, const char *node,
+				      enum conflict conflict)
 {
 	size_t unit = pcmk_unit(cluster->pacemaker, i);
 	int32_t up = (int32_t)i;
@@ -158,17 +158,17 @@ static size_t colocation_find_keeper(const struct cluster *cluster, size_t i, co
 
 bool placement_is_kept_apart(const struct cluster *cluster, size_t resource, const char *node)
 {
-	return colocation_find_keeper(cluster, resource, node, CONFLICT_APART) != CLUSTER_NONE;
+	return colocation_find_blocker(cluster, resource, node, CONFLICT_APART) != CLUSTER_NONE;
 }
 
 bool placement_has_rival(const struct cluster *cluster, size_t resource, const char *node)
 {
-	return colocation_find_keeper(cluster, resource, node, CONFLICT_RIVAL) != CLUSTER_NONE;
+	return colocation_find_blocker(cluster, resource, node, CONFLICT_RIVAL) != CLUSTER_NONE;
 }
 
 size_t placement_follows_elsewhere(const struct cluster *cluster, size_t resource, const char *node)
 {
-	return colocation_find_keeper(cluster, resource, node, CONFLICT_ELSEWHERE);
+	return colocation_find_blocker(cluster, resource, node, CONFLICT_ELSEWHERE);
 }
 
 static size_t colocation_outermost(const struct cluster *cluster, size_t i)
@@ -289,11 +289,11 @@ static size_t colocation_previous_member(const struct question *q, const char *u
 }
 
 /* Names the resource that keeps the leaf off the node: `other`, or else one by a constraint. False: there is none. */
-static bool colocation_set_keeper(const struct question *q, struct place *place, size_t other,
-				  enum conflict conflict)
+static bool colocation_set_blocker(const struct question *q, struct place *place, size_t other,
+				   enum conflict conflict)
 {
 	if (other == CLUSTER_NONE)
-		other = colocation_find_keeper(q->cluster, q->leaf, q->node->name, conflict);
+		other = colocation_find_blocker(q->cluster, q->leaf, q->node->name, conflict);
 	if (other != CLUSTER_NONE)
 		place->what = q->cluster->resources[other].pcmk->id;
 	return other != CLUSTER_NONE;
@@ -304,12 +304,13 @@ bool find_first(const struct question *q, struct place *place)
 	size_t before = colocation_previous_member(q, "ordered");
 	if (before != CLUSTER_NONE && pcmk_is_running(q->cluster->resources[before].pcmk))
 		before = CLUSTER_NONE;
-	return colocation_set_keeper(q, place, before, CONFLICT_TOO_EARLY);
+	return colocation_set_blocker(q, place, before, CONFLICT_TOO_EARLY);
 }
 
 bool find_too_few(const struct question *q, struct place *place)
 {
-	size_t clone = colocation_find_keeper(q->cluster, q->leaf, q->node->name, CONFLICT_TOO_FEW);
+	size_t clone =
+		colocation_find_blocker(q->cluster, q->leaf, q->node->name, CONFLICT_TOO_FEW);
 	if (clone == CLUSTER_NONE)
 		return false;
 	place->what = q->cluster->resources[pcmk_unit(q->cluster->pacemaker, clone)].pcmk->id;
@@ -319,7 +320,7 @@ bool find_too_few(const struct question *q, struct place *place)
 
 bool find_apart(const struct question *q, struct place *place)
 {
-	return colocation_set_keeper(q, place, CLUSTER_NONE, CONFLICT_APART);
+	return colocation_set_blocker(q, place, CLUSTER_NONE, CONFLICT_APART);
 }
 
 bool find_follows(const struct question *q, struct place *place)
@@ -327,5 +328,5 @@ bool find_follows(const struct question *q, struct place *place)
 	size_t before = colocation_previous_member(q, "collocated");
 	if (before != CLUSTER_NONE && pcmk_is_on(q->cluster->resources[before].pcmk, q->node->name))
 		before = CLUSTER_NONE;
-	return colocation_set_keeper(q, place, before, CONFLICT_ALONE);
+	return colocation_set_blocker(q, place, before, CONFLICT_ALONE);
 }

@@ -11,18 +11,18 @@
 #include "history/recording/writer.h"
 
 struct demo;
-struct demo_keeper;
+struct demo_recorder;
 
 /* Continues the recording in this folder, or begins one. NULL with `err` if it cannot be written. The demo is
  * borrowed, and must have started. */
-struct demo_keeper *demo_keeper_open(const struct demo *demo, const char *folder,
-				     struct record_time now, struct error *err);
-void demo_keeper_close(struct demo_keeper *keeper, struct record_time now); /* NULL is fine */
+struct demo_recorder *demo_recorder_open(const struct demo *demo, const char *folder,
+					 struct record_time now, struct error *err);
+void demo_recorder_close(struct demo_recorder *recorder, struct record_time now); /* NULL is fine */
 
 /* Records the demo's current state; call it only between two steps of the demo. `is_new`: Pacemaker's status has
  * changed since the last call. False with `err` if the demo's files cannot be read. */
-bool demo_keeper_record(struct demo_keeper *keeper, bool is_new, struct record_time now,
-			struct error *err);
+bool demo_recorder_record(struct demo_recorder *recorder, bool is_new, struct record_time now,
+			  struct error *err);
 
 /* Records that the demo was being watched: call it at least once a minute. */
-void demo_keeper_tick(struct demo_keeper *keeper, struct record_time now);
+void demo_recorder_tick(struct demo_recorder *recorder, struct record_time now);

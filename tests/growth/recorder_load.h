@@ -7,4 +7,4 @@
 
 /* Records files as the answers of sources, a minute apart, and prints each name. `words`: a folder in which to make the recording, then
  * the form and the file of each answer, then NULL. Returns the exit status. */
-int recorder_run(char *const *words);
+int recorder_load_run(char *const *words);

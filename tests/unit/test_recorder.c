@@ -21,10 +21,10 @@
 #include "base/mem.h"
 #include "base/vec.h"
 #include "history/archives/past.h"
-#include "history/recording/keeper.h"
 #include "history/recording/numbers.h"
 #include "history/recording/operations.h"
 #include "history/recording/past_files.h"
+#include "history/recording/recorder.h"
 #include "history/recording/segments.h"
 #include "history/recording/syncer.h"
 #include "model/day.h"
@@ -59,23 +59,24 @@ static struct record_time after(int64_t ms)
 	return (struct record_time){ BEGIN_MS + ms, ms };
 }
 
-static struct keeper *open_keeper(const char *folder, uint64_t max_bytes, int64_t at_ms)
+static struct recorder *open_recorder(const char *folder, uint64_t max_bytes, int64_t at_ms)
 {
-	const struct keeper_options options = {
+	const struct recorder_options options = {
 		.folder = folder,
 		.about = "host node1\n",
 		.max_bytes = max_bytes,
 		.max_age_ms = 90 * DAY_MS,
 	};
 	struct error err = { "" };
-	struct keeper *keeper = keeper_open(&options, after(at_ms), &err);
+	struct recorder *recorder = recorder_open(&options, after(at_ms), &err);
 	assert_string_equal(err.text, "");
-	return keeper;
+	return recorder;
 }
 
-static void say(struct keeper *keeper, int64_t at_ms, enum recording_form form, const char *text)
+static void say(struct recorder *recorder, int64_t at_ms, enum recording_form form,
+		const char *text)
 {
-	keeper_document(keeper, after(at_ms), form, "it", text, strlen(text));
+	recorder_document(recorder, after(at_ms), form, "it", text, strlen(text));
 }
 
 static void assert_document(const struct past *past, size_t index, int64_t at_ms, const char *text)
@@ -106,17 +107,17 @@ static void read_counters(const void *folder, int64_t from_ms, int64_t to_ms,
 static void test_only_changed_documents_are_recorded(void **state)
 {
 	struct error err;
-	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
-	say(keeper, 1000, RECORDING_STATUS, STATUS("08:00:01", "a"));
-	say(keeper, 2000, RECORDING_STATUS, STATUS("08:00:02", "a"));
-	say(keeper, 3000, RECORDING_STATUS, STATUS("08:00:03", "b"));
-	say(keeper, 4000, RECORDING_COROSYNC,
+	struct recorder *recorder = open_recorder(*state, 1 << 20, 0);
+	say(recorder, 1000, RECORDING_STATUS, STATUS("08:00:01", "a"));
+	say(recorder, 2000, RECORDING_STATUS, STATUS("08:00:02", "a"));
+	say(recorder, 3000, RECORDING_STATUS, STATUS("08:00:03", "b"));
+	say(recorder, 4000, RECORDING_COROSYNC,
 	    "Date:  Mon 08:00\nQuorate: Yes\nlink 2 0 1 1 111 1 a\n");
-	say(keeper, 5000, RECORDING_COROSYNC,
+	say(recorder, 5000, RECORDING_COROSYNC,
 	    "Date:  Mon 08:01\nQuorate: Yes\nlink 2 0 1 1 997 1 a\n");
-	say(keeper, 6000, RECORDING_COROSYNC,
+	say(recorder, 6000, RECORDING_COROSYNC,
 	    "Date:  Mon 08:02\nQuorate: Yes\nlink 2 0 1 0 997 2 a\n");
-	keeper_close(keeper, after(7000), "done");
+	recorder_close(recorder, after(7000), "done");
 
 	struct past *past = past_open(*state, &err);
 	assert_non_null(past);
@@ -131,10 +132,10 @@ static void test_only_changed_documents_are_recorded(void **state)
 static void two_documents_of_one_millisecond_are_both_read(void **state)
 {
 	struct error err;
-	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
-	say(keeper, 1000, RECORDING_COROSYNC, "Quorate: No\n");
-	say(keeper, 1000, RECORDING_COROSYNC, "Quorate: Yes\n");
-	keeper_close(keeper, after(2000), "done");
+	struct recorder *recorder = open_recorder(*state, 1 << 20, 0);
+	say(recorder, 1000, RECORDING_COROSYNC, "Quorate: No\n");
+	say(recorder, 1000, RECORDING_COROSYNC, "Quorate: Yes\n");
+	recorder_close(recorder, after(2000), "done");
 
 	struct past *past = past_open(*state, &err);
 	assert_non_null(past);
@@ -146,14 +147,14 @@ static void two_documents_of_one_millisecond_are_both_read(void **state)
 static void test_days(void **state)
 {
 	struct error err;
-	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
+	struct recorder *recorder = open_recorder(*state, 1 << 20, 0);
 	for (int64_t minute = 0; minute < 3 * 1440; minute++) {
 		if (minute % 720 == 5)
-			say(keeper, minute * 60000, RECORDING_STATUS,
+			say(recorder, minute * 60000, RECORDING_STATUS,
 			    minute % 1440 < 720 ? "morning" : "evening");
-		keeper_tick(keeper, after(minute * 60000));
+		recorder_tick(recorder, after(minute * 60000));
 	}
-	keeper_close(keeper, after(3 * DAY_MS), "done");
+	recorder_close(recorder, after(3 * DAY_MS), "done");
 	struct past *past = past_open(*state, &err);
 	assert_int_equal(past->document_count, 6);
 	assert_int_equal(past->note_count, 0);
@@ -176,13 +177,13 @@ static void test_many_segments(void **state)
 {
 	struct error err;
 	struct rlimit before;
-	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
+	struct recorder *recorder = open_recorder(*state, 1 << 20, 0);
 	for (int64_t day = 0; day < 89; day++) {
 		char text[32];
 		snprintf(text, sizeof(text), "day %02d", (int)day);
-		say(keeper, day * DAY_MS, RECORDING_STATUS, text);
+		say(recorder, day * DAY_MS, RECORDING_STATUS, text);
 	}
-	keeper_close(keeper, after(88 * DAY_MS), "done");
+	recorder_close(recorder, after(88 * DAY_MS), "done");
 	assert_int_equal(getrlimit(RLIMIT_NOFILE, &before), 0);
 	const struct rlimit few = { 12, before.rlim_max };
 	assert_int_equal(setrlimit(RLIMIT_NOFILE, &few), 0);
@@ -217,12 +218,12 @@ static void test_a_failed_flush_is_reported_once(void **state)
 static void test_gap(void **state)
 {
 	struct error err;
-	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
-	say(keeper, 1000, RECORDING_STATUS, "one");
-	keeper_close(keeper, after(2000), "done");
-	keeper = open_keeper(*state, 1 << 20, 3600000);
-	say(keeper, 3601000, RECORDING_STATUS, "two");
-	keeper_close(keeper, after(3602000), "done");
+	struct recorder *recorder = open_recorder(*state, 1 << 20, 0);
+	say(recorder, 1000, RECORDING_STATUS, "one");
+	recorder_close(recorder, after(2000), "done");
+	recorder = open_recorder(*state, 1 << 20, 3600000);
+	say(recorder, 3601000, RECORDING_STATUS, "two");
+	recorder_close(recorder, after(3602000), "done");
 	struct past *past = past_open(*state, &err);
 	assert_int_equal(past->note_count, 1);
 	assert_string_equal(
@@ -246,23 +247,23 @@ static void assert_only_gap(const char *folder, int64_t from_ms, int64_t to_ms)
 /* The gap lasts from the last sign of life until the new process has a document. */
 static void test_a_quick_restart_is_a_gap(void **state)
 {
-	struct keeper_options options = { *state, "begun 1\n", 1 << 20, DAY_MS };
-	struct keeper *keeper = keeper_open(&options, after(0), NULL);
-	say(keeper, 1000, RECORDING_STATUS, "one");
-	keeper_close(keeper, after(2000), NULL);
+	struct recorder_options options = { *state, "begun 1\n", 1 << 20, DAY_MS };
+	struct recorder *recorder = recorder_open(&options, after(0), NULL);
+	say(recorder, 1000, RECORDING_STATUS, "one");
+	recorder_close(recorder, after(2000), NULL);
 	options.about = "begun 2\n";
-	keeper = keeper_open(&options, after(3000), NULL);
-	say(keeper, 4000, RECORDING_STATUS, "one");
-	keeper_close(keeper, after(5000), "done");
+	recorder = recorder_open(&options, after(3000), NULL);
+	say(recorder, 4000, RECORDING_STATUS, "one");
+	recorder_close(recorder, after(5000), "done");
 	assert_only_gap(*state, 1000, 4000);
 }
 
 static void test_a_pause_is_a_gap(void **state)
 {
-	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
-	say(keeper, 1000, RECORDING_STATUS, "one");
-	keeper_paused(keeper, after(30000), 7000);
-	keeper_close(keeper, after(31000), "done");
+	struct recorder *recorder = open_recorder(*state, 1 << 20, 0);
+	say(recorder, 1000, RECORDING_STATUS, "one");
+	recorder_paused(recorder, after(30000), 7000);
+	recorder_close(recorder, after(31000), "done");
 	assert_only_gap(*state, 23000, 30000);
 }
 
@@ -279,20 +280,20 @@ static void allow_writing(bool allowed)
 static void test_recording_resumes_with_current_data(void **state)
 {
 	struct error err;
-	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
-	say(keeper, 1000, RECORDING_STATUS, "one");
-	keeper_document(keeper, after(1000), RECORDING_COROSYNC, "ring", "whole", 5);
-	keeper_lost(keeper, after(19000), RECORDING_COROSYNC, "ring", "timeout");
+	struct recorder *recorder = open_recorder(*state, 1 << 20, 0);
+	say(recorder, 1000, RECORDING_STATUS, "one");
+	recorder_document(recorder, after(1000), RECORDING_COROSYNC, "ring", "whole", 5);
+	recorder_lost(recorder, after(19000), RECORDING_COROSYNC, "ring", "timeout");
 	allow_writing(false);
-	say(keeper, 20000, RECORDING_STATUS, "two");
+	say(recorder, 20000, RECORDING_STATUS, "two");
 	const bool was_idle = segments_is_idle(*state);
-	keeper_back(keeper, after(21000), RECORDING_COROSYNC, "ring");
-	say(keeper, 22000, RECORDING_STATUS, "three");
+	recorder_back(recorder, after(21000), RECORDING_COROSYNC, "ring");
+	say(recorder, 22000, RECORDING_STATUS, "three");
 	allow_writing(true);
-	keeper_tick(keeper, after(23000));
+	recorder_tick(recorder, after(23000));
 	assert_true(was_idle);
 	assert_false(segments_is_idle(*state));
-	keeper_close(keeper, after(60000), "done");
+	recorder_close(recorder, after(60000), "done");
 	assert_only_gap(*state, 20000, 23000);
 	struct past *past = past_open(*state, &err);
 	assert_document(past, past->document_count - 1, 22000, "three");
@@ -302,15 +303,15 @@ static void test_recording_resumes_with_current_data(void **state)
 static void test_a_clock_that_is_set_back_in_a_gap(void **state)
 {
 	struct error err;
-	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
-	say(keeper, 1000, RECORDING_STATUS, "one");
+	struct recorder *recorder = open_recorder(*state, 1 << 20, 0);
+	say(recorder, 1000, RECORDING_STATUS, "one");
 	allow_writing(false);
-	say(keeper, 2000, RECORDING_STATUS, "two");
-	keeper_clock_set(keeper, (struct record_time){ BEGIN_MS - 597000, 3000 }, -600000);
-	keeper_document(keeper, (struct record_time){ BEGIN_MS - 596000, 4000 }, RECORDING_STATUS,
-			"it", "three", 5);
+	say(recorder, 2000, RECORDING_STATUS, "two");
+	recorder_clock_set(recorder, (struct record_time){ BEGIN_MS - 597000, 3000 }, -600000);
+	recorder_document(recorder, (struct record_time){ BEGIN_MS - 596000, 4000 },
+			  RECORDING_STATUS, "it", "three", 5);
 	allow_writing(true);
-	keeper_close(keeper, (struct record_time){ BEGIN_MS - 595000, 5000 }, "done");
+	recorder_close(recorder, (struct record_time){ BEGIN_MS - 595000, 5000 }, "done");
 	struct past *past = past_open(*state, &err);
 	assert_document(past, 0, -599000, "one");
 	assert_document(past, 1, -596000, "three");
@@ -322,11 +323,11 @@ static void test_a_clock_that_is_set_back_in_a_gap(void **state)
 static void test_one_writer(void **state)
 {
 	struct error err;
-	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
-	const struct keeper_options options = { .folder = *state, .about = "", .max_bytes = 1 };
-	assert_null(keeper_open(&options, after(1), &err));
+	struct recorder *recorder = open_recorder(*state, 1 << 20, 0);
+	const struct recorder_options options = { .folder = *state, .about = "", .max_bytes = 1 };
+	assert_null(recorder_open(&options, after(1), &err));
 	assert_non_null(strstr(err.text, "another holter is already recording to"));
-	keeper_close(keeper, after(2), "done");
+	recorder_close(recorder, after(2), "done");
 	struct stat st;
 	assert_int_equal(stat(*state, &st), 0);
 	assert_int_equal(st.st_mode & 0777, 0700);
@@ -362,12 +363,12 @@ static void test_size_is_kept(void **state)
 	char text[4000];
 	size_t count;
 	struct error err;
-	struct keeper *keeper = open_keeper(*state, 200000, 0);
+	struct recorder *recorder = open_recorder(*state, 200000, 0);
 	for (unsigned i = 0; i < 200; i++) {
 		fill_noise(text, sizeof(text), i);
-		say(keeper, i * 1000, RECORDING_STATUS, text);
+		say(recorder, i * 1000, RECORDING_STATUS, text);
 	}
-	keeper_close(keeper, after(200000), "done");
+	recorder_close(recorder, after(200000), "done");
 	assert_true(size_of(*state, &count) <= 200000);
 	assert_true(count > 2);
 	struct past *past = past_open(*state, &err);
@@ -379,15 +380,15 @@ static void test_size_is_kept(void **state)
 /* The host boots each day, runs for 12 hours, and its clock is a year off on some days. */
 static void test_only_uptime_expires_segments(void **state)
 {
-	const struct keeper_options options = { *state, "", 1 << 20, 2 * DAY_MS };
+	const struct recorder_options options = { *state, "", 1 << 20, 2 * DAY_MS };
 	static const int years[] = { 0, 0, 1, 0, -1, 0, 1, 1, 0 };
 	for (size_t day = 0; day < ARRAY_SIZE(years); day++) {
 		size_t count;
 		const int64_t ms = BEGIN_MS + ((int64_t)day + years[day] * 365) * DAY_MS;
-		struct keeper *keeper =
-			keeper_open(&options, (struct record_time){ ms, 9000 }, NULL);
-		keeper_close(keeper, (struct record_time){ ms + DAY_MS / 2, 9000 + DAY_MS / 2 },
-			     "done");
+		struct recorder *recorder =
+			recorder_open(&options, (struct record_time){ ms, 9000 }, NULL);
+		recorder_close(recorder, (struct record_time){ ms + DAY_MS / 2, 9000 + DAY_MS / 2 },
+			       "done");
 		size_of(*state, &count);
 		assert_int_equal(count, day < 5 ? day + 1 : 5);
 	}
@@ -396,11 +397,11 @@ static void test_only_uptime_expires_segments(void **state)
 static void test_a_running_recorder_expires_segments(void **state)
 {
 	size_t count;
-	const struct keeper_options options = { *state, "", 1 << 20, 2 * DAY_MS };
-	struct keeper *keeper = keeper_open(&options, after(0), NULL);
+	const struct recorder_options options = { *state, "", 1 << 20, 2 * DAY_MS };
+	struct recorder *recorder = recorder_open(&options, after(0), NULL);
 	for (int64_t ms = 0; ms < 5 * DAY_MS; ms += 60000)
-		keeper_tick(keeper, after(ms));
-	keeper_close(keeper, after(5 * DAY_MS), "done");
+		recorder_tick(recorder, after(ms));
+	recorder_close(recorder, after(5 * DAY_MS), "done");
 	size_of(*state, &count);
 	assert_int_equal(count, 3);
 }
@@ -409,9 +410,10 @@ static void test_a_running_recorder_expires_segments(void **state)
 static void test_a_download_begins_before_a_clock_step(void **state)
 {
 	char name[9] = "";
-	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
-	keeper_clock_set(keeper, (struct record_time){ BEGIN_MS + 9000 - DAY_MS, 9000 }, -DAY_MS);
-	keeper_close(keeper, after(20000), "done");
+	struct recorder *recorder = open_recorder(*state, 1 << 20, 0);
+	recorder_clock_set(recorder, (struct record_time){ BEGIN_MS + 9000 - DAY_MS, 9000 },
+			   -DAY_MS);
+	recorder_close(recorder, after(20000), "done");
 	struct past_files *files = past_files_open(*state, BEGIN_MS + 1000, NULL);
 	past_files_read(files, name, sizeof(name) - 1);
 	assert_string_equal(name, "00000001");
@@ -421,36 +423,36 @@ static void test_a_download_begins_before_a_clock_step(void **state)
 static void test_removed_files_are_replaced(void **state)
 {
 	static const char *const names[] = { "00000001-20261220T080000Z.rec", "", "lock" };
-	const struct keeper_options second = { *state, "", 1 << 20, DAY_MS };
-	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
-	say(keeper, 1000, RECORDING_STATUS, "one");
+	const struct recorder_options second = { *state, "", 1 << 20, DAY_MS };
+	struct recorder *recorder = open_recorder(*state, 1 << 20, 0);
+	say(recorder, 1000, RECORDING_STATUS, "one");
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		char path[256];
 		struct error err;
 		snprintf(path, sizeof(path), "%s/%s", (const char *)*state, names[i]);
 		assert_int_equal(nftw(path, drop, 8, FTW_DEPTH | FTW_PHYS), 0);
-		keeper_tick(keeper, after(2000 + (int64_t)i * 1000));
-		assert_null(keeper_trouble(keeper));
-		assert_null(keeper_open(&second, after(0), &err));
+		recorder_tick(recorder, after(2000 + (int64_t)i * 1000));
+		assert_null(recorder_trouble(recorder));
+		assert_null(recorder_open(&second, after(0), &err));
 		struct past *past = past_open(*state, &err);
 		assert_non_null(past);
 		assert_int_equal(past->document_count, 1);
 		assert_document(past, 0, 1000, "one");
 		past_free(past);
 	}
-	keeper_close(keeper, after(9000), "done");
+	recorder_close(recorder, after(9000), "done");
 	assert_only_gap(*state, 0, 3000);
 }
 
 /* Followers go by this. */
 static void test_a_lost_directory_is_idle(void **state)
 {
-	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
+	struct recorder *recorder = open_recorder(*state, 1 << 20, 0);
 	assert_int_equal(nftw(*state, drop, 8, FTW_DEPTH | FTW_PHYS), 0);
 	assert_int_equal(symlink("/dev/null", *state), 0);
-	keeper_tick(keeper, after(2000));
+	recorder_tick(recorder, after(2000));
 	assert_true(segments_is_idle(*state));
-	keeper_close(keeper, after(3000), NULL);
+	recorder_close(recorder, after(3000), NULL);
 	assert_false(segments_is_failing(*state));
 }
 
@@ -463,13 +465,13 @@ static void test_no_room(void **state)
 	getrlimit(RLIMIT_FSIZE, &before);
 	const struct rlimit small = { .rlim_cur = 20000, .rlim_max = before.rlim_max };
 	signal(SIGXFSZ, SIG_IGN);
-	struct keeper *keeper = open_keeper(*state, 10 << 20, 0);
+	struct recorder *recorder = open_recorder(*state, 10 << 20, 0);
 	setrlimit(RLIMIT_FSIZE, &small);
 	for (unsigned i = 0; i < 30; i++) {
 		fill_noise(text, sizeof(text), i);
-		say(keeper, i * 1000, RECORDING_STATUS, text);
+		say(recorder, i * 1000, RECORDING_STATUS, text);
 	}
-	keeper_close(keeper, after(30000), "done");
+	recorder_close(recorder, after(30000), "done");
 	setrlimit(RLIMIT_FSIZE, &before);
 
 	struct past *past = past_open(*state, &err);
@@ -490,20 +492,20 @@ static void test_nothing_is_written(void **state)
 	getrlimit(RLIMIT_FSIZE, &before);
 	const struct rlimit none = { .rlim_cur = 0, .rlim_max = before.rlim_max };
 	signal(SIGXFSZ, SIG_IGN);
-	struct keeper *keeper = open_keeper(*state, 10 << 20, 0);
+	struct recorder *recorder = open_recorder(*state, 10 << 20, 0);
 	fill_noise(first, sizeof(first), 1);
-	say(keeper, 1000, RECORDING_STATUS, first);
+	say(recorder, 1000, RECORDING_STATUS, first);
 	setrlimit(RLIMIT_FSIZE, &none);
 	for (unsigned i = 2; i < 30; i++) {
 		fill_noise(text, sizeof(text), i);
-		say(keeper, i * 1000, RECORDING_STATUS, text);
+		say(recorder, i * 1000, RECORDING_STATUS, text);
 	}
 	setrlimit(RLIMIT_FSIZE, &before);
 	size_of(*state, &count);
 	assert_in_range(count, 1, 3);
 	fill_noise(text, sizeof(text), 30);
-	say(keeper, 30000, RECORDING_STATUS, text);
-	keeper_close(keeper, after(31000), "done");
+	say(recorder, 30000, RECORDING_STATUS, text);
+	recorder_close(recorder, after(31000), "done");
 	struct past *past = past_open(*state, &err);
 	assert_document(past, 0, 1000, first);
 	assert_document(past, past->document_count - 1, 30000, text);
@@ -519,13 +521,13 @@ static void test_nothing_is_written(void **state)
 static void test_haproxy(void **state)
 {
 	struct error err;
-	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
-	say(keeper, 10000, RECORDING_HAPROXY, ANSWER("1", "5", "UP", "100", "L7OK,200,\"a, b\""));
-	say(keeper, 12000, RECORDING_HAPROXY, ANSWER("3", "9", "UP", "103", "L7OK,200,\"a, b\""));
-	say(keeper, 14000, RECORDING_HAPROXY, ANSWER("5", "9", "UP", "104", "* L7OK,0,"));
-	say(keeper, 16000, RECORDING_HAPROXY, ANSWER("7", "12", "DOWN", "1", "L4CON,,refused"));
-	say(keeper, 90000, RECORDING_HAPROXY, ANSWER("81", "12", "DOWN", "75", "L4CON,,refused"));
-	keeper_close(keeper, after(91000), "done");
+	struct recorder *recorder = open_recorder(*state, 1 << 20, 0);
+	say(recorder, 10000, RECORDING_HAPROXY, ANSWER("1", "5", "UP", "100", "L7OK,200,\"a, b\""));
+	say(recorder, 12000, RECORDING_HAPROXY, ANSWER("3", "9", "UP", "103", "L7OK,200,\"a, b\""));
+	say(recorder, 14000, RECORDING_HAPROXY, ANSWER("5", "9", "UP", "104", "* L7OK,0,"));
+	say(recorder, 16000, RECORDING_HAPROXY, ANSWER("7", "12", "DOWN", "1", "L4CON,,refused"));
+	say(recorder, 90000, RECORDING_HAPROXY, ANSWER("81", "12", "DOWN", "75", "L4CON,,refused"));
+	recorder_close(recorder, after(91000), "done");
 	struct past *past = past_open(*state, &err);
 	assert_int_equal(past->document_count, 2);
 	struct bytes out = { 0 };
@@ -578,14 +580,14 @@ static void add_operation(void *user, const struct recorded_operation *operation
 static void test_numbers(void **state)
 {
 	struct error err;
-	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
+	struct recorder *recorder = open_recorder(*state, 1 << 20, 0);
 	for (int64_t minute = 0; minute <= 2880; minute++) {
 		char text[512];
 		snprintf(text, sizeof(text),
 			 "# pxname,svname,stot,econ,status,lastchg\nweb,n1,%lld,%lld,UP,%lld\n\n",
 			 (long long)minute * 10, (long long)(minute / 1000),
 			 (long long)minute * 60);
-		say(keeper, minute * 60000, RECORDING_HAPROXY, text);
+		say(recorder, minute * 60000, RECORDING_HAPROXY, text);
 		snprintf(text, sizeof(text),
 			 "<cib><status><node_state uname=\"a\"><lrm><lrm_resources><lrm_resource "
 			 "id=\"ip\" class=\"ocf\" type=\"I\"><lrm_rsc_op id=\"o\" "
@@ -593,10 +595,10 @@ static void test_numbers(void **state)
 			 "rc-code=\"0\" op-status=\"0\" exec-time=\"350\" last-rc-change=\"%lld\"/>"
 			 "</lrm_resource></lrm_resources></lrm></node_state></status></cib>",
 			 (long long)(minute / 720));
-		say(keeper, minute * 60000, RECORDING_CIB, text);
-		keeper_tick(keeper, after(minute * 60000));
+		say(recorder, minute * 60000, RECORDING_CIB, text);
+		recorder_tick(recorder, after(minute * 60000));
 	}
-	keeper_close(keeper, after(2881 * 60000), "done");
+	recorder_close(recorder, after(2881 * 60000), "done");
 	struct sums all = { 0 };
 	struct sums some = { 0 };
 	struct numbers_taker taker = { .traffic = add_traffic,
@@ -624,18 +626,19 @@ static void test_numbers(void **state)
 static void test_sessions_for_a_graph(void **state)
 {
 	struct arena *arena = arena_new();
-	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
+	struct recorder *recorder = open_recorder(*state, 1 << 20, 0);
 	for (int64_t minute = 0; minute <= 960; minute++) {
 		char text[256];
 		snprintf(text, sizeof(text),
 			 "# pxname,svname,stot\nweb,FRONTEND,5\nweb,BACKEND,%lld\n",
 			 (long long)minute * 10);
 		const struct record_time now = after(minute * 60000);
-		keeper_document(keeper, now, RECORDING_HAPROXY, "one", text, strlen(text));
+		recorder_document(recorder, now, RECORDING_HAPROXY, "one", text, strlen(text));
 		if (minute <= 480)
-			keeper_document(keeper, now, RECORDING_HAPROXY, "two", text, strlen(text));
+			recorder_document(recorder, now, RECORDING_HAPROXY, "two", text,
+					  strlen(text));
 	}
-	keeper_close(keeper, after(961 * 60000), "done");
+	recorder_close(recorder, after(961 * 60000), "done");
 	/* The 32 hours are divided into pieces of 20 minutes. */
 	const struct numbers_source counters = { read_counters, *state };
 	struct vec found =
@@ -661,10 +664,10 @@ static void test_sessions_for_a_graph(void **state)
 static void record_until_killed(const char *folder, int64_t life, int told)
 {
 	char text[64];
-	struct keeper *keeper = open_keeper(folder, 1 << 28, life * LIFE_MS);
+	struct recorder *recorder = open_recorder(folder, 1 << 28, life * LIFE_MS);
 	for (int32_t i = 1; i < LIFE_MS; i++) {
 		snprintf(text, sizeof(text), "life %d, document %d", (int)life, (int)i);
-		say(keeper, life * LIFE_MS + i, RECORDING_STATUS, text);
+		say(recorder, life * LIFE_MS + i, RECORDING_STATUS, text);
 		if (write(told, &i, sizeof(i)) != sizeof(i))
 			break;
 	}
