@@ -11,9 +11,9 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "report/doc.h"
 #include "report/grid.h"
 #include "report/json.h"
-#include "report/paper.h"
 #include "report/report.h"
 
 static const struct {
@@ -96,7 +96,7 @@ static struct again *handover_find_again(const struct handover *handover)
 	return again;
 }
 
-static const char *handover_item_words(struct paper *paper, const struct handover_item *item,
+static const char *handover_item_words(struct report_doc *doc, const struct handover_item *item,
 				       const struct again *again)
 {
 	bool named = item->named || item->subject[0] == '\0';
@@ -106,11 +106,12 @@ static const char *handover_item_words(struct paper *paper, const struct handove
 	bool until = item->by != NULL && item->until_ms > 0;
 	const char *times = again->times < 2
 				    ? ""
-				    : paper_text(paper, ", %zu times since %s", again->times,
-						 CLOCK_LOCAL(again->since_ms, CLOCK_STAMP));
-	return paper_text(paper, "%s%s%s%s%s%s%s%s", named ? "" : item->subject, named ? "" : ": ",
-			  item->text, by, text_or(item->by, ""), until ? " until " : "",
-			  until ? CLOCK_LOCAL(item->until_ms, CLOCK_STAMP) : "", times);
+				    : report_doc_text(doc, ", %zu times since %s", again->times,
+						      CLOCK_LOCAL(again->since_ms, CLOCK_STAMP));
+	return report_doc_text(doc, "%s%s%s%s%s%s%s%s", named ? "" : item->subject,
+			       named ? "" : ": ", item->text, by, text_or(item->by, ""),
+			       until ? " until " : "",
+			       until ? CLOCK_LOCAL(item->until_ms, CLOCK_STAMP) : "", times);
 }
 
 /* Incidents that users noticed rank first, then other incidents, then the rest; each by severity. */
@@ -141,36 +142,36 @@ static size_t handover_choose(const struct handover *handover, size_t part,
 	return left;
 }
 
-static void handover_put_part(struct paper *paper, const struct handover *handover, size_t part)
+static void handover_put_part(struct report_doc *doc, const struct handover *handover, size_t part)
 {
 	const struct handover_item *items = handover->items.items;
 	bool *shown = xcalloc(handover->items.count, sizeof(*shown));
 	struct again *again = handover_find_again(handover);
 	size_t left = handover_choose(handover, part, again, shown);
-	paper_part(paper, parts[part].title,
-		   handover->unknown[part] ? "Unknown; see below." : parts[part].none);
+	report_doc_part(doc, parts[part].title,
+			handover->unknown[part] ? "Unknown; see below." : parts[part].none);
 	for (size_t i = 0; i < handover->items.count; i++) {
 		if (shown[i])
-			paper_line(paper, items[i].at_ms, "%s",
-				   handover_item_words(paper, &items[i], &again[i]))
+			report_doc_line(doc, items[i].at_ms, "%s",
+					handover_item_words(doc, &items[i], &again[i]))
 				->mark = severity_event_mark(items[i].shown);
 	}
 	if (left > 0)
-		paper_more(paper, "%zu more: %s%s", left, parts[part].more,
-			   part != HANDOVER_HAPPENED ? "" : CLOCK_RFC3339(handover->from_ms));
+		report_doc_more(doc, "%zu more: %s%s", left, parts[part].more,
+				part != HANDOVER_HAPPENED ? "" : CLOCK_RFC3339(handover->from_ms));
 	free(shown);
 	free(again);
 }
 
-static void handover_paper(struct paper *paper, const void *data)
+static void handover_fill_doc(struct report_doc *doc, const void *data)
 {
 	const struct handover *handover = data;
-	paper->title =
-		paper_text(paper, "%s%s", paper->is_text ? "" : "Handover for ", handover->cluster);
-	paper_span(paper, handover->from_ms, handover->to_ms);
+	doc->title = report_doc_text(doc, "%s%s", doc->is_text ? "" : "Handover for ",
+				     handover->cluster);
+	report_doc_span(doc, handover->from_ms, handover->to_ms);
 	for (size_t part = 0; part < ARRAY_SIZE(parts); part++)
-		handover_put_part(paper, handover, part);
-	paper_list(paper, "Missing data", handover->notes.items, handover->notes.count);
+		handover_put_part(doc, handover, part);
+	report_doc_list(doc, "Missing data", handover->notes.items, handover->notes.count);
 }
 
 static const struct grid_column columns[] = {
@@ -215,7 +216,7 @@ bool handover_write(const struct handover *handover, const char *format, FILE *o
 		.schema = "holter-handover/1",
 		.json = handover_json,
 		.table = handover_table,
-		.paper = handover_paper,
+		.fill_doc = handover_fill_doc,
 	};
 	return report_write(&content, format, out, err);
 }

@@ -13,11 +13,11 @@
 #include "diagnosis/wording/headline.h"
 #include "model/node_names.h"
 #include "model/problem.h"
+#include "report/doc.h"
 #include "report/html_links.h"
 #include "report/html_parts.h"
 #include "report/list.h"
 #include "report/node_grid.h"
-#include "report/paper.h"
 #include "report/problems/followed.h"
 #include "report/problems/planned.h"
 #include "report/problems/problem_card.h"
@@ -440,5 +440,5 @@ const struct report_format html_report = {
 	.name = "html",
 	.tells_events = true,
 	.write = html_report_write_html,
-	.write_content = paper_write_html,
+	.write_content = report_doc_write_html,
 };

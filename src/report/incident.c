@@ -22,8 +22,8 @@
 #include "model/cluster_log.h"
 #include "model/profile_names.h"
 #include "model/remedy.h"
+#include "report/doc.h"
 #include "report/json.h"
-#include "report/paper.h"
 #include "report/report.h"
 #include "report/timeline.h"
 
@@ -47,35 +47,36 @@ static int64_t incident_end_ms(const struct incident_report *report,
 
 /* The list */
 
-static void incident_list(struct paper *paper, const struct incident_report *report)
+static void incident_list(struct report_doc *doc, const struct incident_report *report)
 {
 	const struct incidents *incidents = report->incidents;
 	char words[2 * WORDS_SIZE];
 	char lasted[64];
 	bool any = false;
 	bool unread = incidents->timeline->count == 0 && incidents->timeline->cover_count == 0;
-	paper->title = report->cluster;
-	paper_span(paper, report->from_ms, report->now_ms);
-	paper_part(paper, "Incidents", unread ? "Unknown; see below." : "No incidents found.");
+	doc->title = report->cluster;
+	report_doc_span(doc, report->from_ms, report->now_ms);
+	report_doc_part(doc, "Incidents", unread ? "Unknown; see below." : "No incidents found.");
 	for (size_t i = 0; i < incidents->count; i++) {
 		const struct incident *incident = &incidents->items[i];
 		if (!focus_has_incident(&report->focus, incidents, incident))
 			continue;
 		any = true;
 		incident_line(incidents, incident, words, sizeof(words));
-		paper_line(paper, incident->from_ms, "%s: %s",
-			   incident_lasted(incident, report->now_ms, lasted, sizeof(lasted)), words)
+		report_doc_line(doc, incident->from_ms, "%s: %s",
+				incident_lasted(incident, report->now_ms, lasted, sizeof(lasted)),
+				words)
 			->mark = severity_event_mark(incident->shown);
 	}
 	if (any)
-		paper_more(paper, "For details: holter incident TIME%s%s",
-			   report->path == NULL ? "" : " ", text_or(report->path, ""));
+		report_doc_more(doc, "For details: holter incident TIME%s%s",
+				report->path == NULL ? "" : " ", text_or(report->path, ""));
 }
 
 /* The page */
 
 /* "412 requests failed", or NULL if none failed or were counted. */
-static const char *incident_count_failed(struct paper *paper, const struct vec *failed)
+static const char *incident_count_failed(struct report_doc *doc, const struct vec *failed)
 {
 	int64_t count = 0;
 	bool requests = false;
@@ -84,26 +85,29 @@ static const char *incident_count_failed(struct paper *paper, const struct vec *
 		requests = requests || item->requests;
 	}
 	return count == 0 ? NULL
-			  : paper_text(paper, "%" PRId64 " %s%s failed", count,
-				       requests ? "request" : "connection", count == 1 ? "" : "s");
+			  : report_doc_text(doc, "%" PRId64 " %s%s failed", count,
+					    requests ? "request" : "connection",
+					    count == 1 ? "" : "s");
 }
 
 /* Returns the sentence on what people missed, without its full stop. */
-static const char *incident_describe_loss(struct paper *paper, const struct incident_report *report,
+static const char *incident_describe_loss(struct report_doc *doc,
+					  const struct incident_report *report,
 					  const struct incident *incident)
 {
 	char missed[WORDS_SIZE];
-	const char *failed = incident_count_failed(paper, &report->failed);
+	const char *failed = incident_count_failed(doc, &report->failed);
 	if (incident_missed(incident, missed, sizeof(missed))[0] != '\0')
-		return paper_text(paper, "Impact: %s%s%s", missed, failed == NULL ? "" : "; ",
-				  text_or(failed, ""));
+		return report_doc_text(doc, "Impact: %s%s%s", missed, failed == NULL ? "" : "; ",
+				       text_or(failed, ""));
 	return failed == NULL
 		       ? "No known downtime"
-		       : paper_text(paper, "No service is known to have been down, but %s", failed);
+		       : report_doc_text(doc, "No service is known to have been down, but %s",
+					 failed);
 }
 
 /* Returns a few sentences: the event and its reason, the unavailable things, the end, and the effects. */
-static const char *incident_summary(struct paper *paper, const struct incident_report *report,
+static const char *incident_summary(struct report_doc *doc, const struct incident_report *report,
 				    const struct incident *incident)
 {
 	const struct incidents *incidents = report->incidents;
@@ -116,95 +120,97 @@ static const char *incident_summary(struct paper *paper, const struct incident_r
 	bool over = incident->to_ms != CLOCK_UNKNOWN;
 	int64_t ms = incident_end_ms(report, incident) - incident->from_ms;
 	const char *lasted = CLOCK_DURATION(ms < 1000 ? 1000 : ms / 1000 * 1000);
-	return paper_text(paper, "%s%s%s. %s. %s%s%s%s.", what,
-			  why[0] != '\0'            ? "; possible cause: "
-			  : incident->why_count > 0 ? ""
-						    : "; cause not found in the available logs",
-			  why, incident_describe_loss(paper, report, incident),
-			  over           ? "Resolved after "
-			  : report->live ? "Still ongoing after "
-					 : "Still ongoing when the data ends, after ",
-			  lasted, effects[0] == '\0' ? "" : ". Effects: ", effects);
+	return report_doc_text(doc, "%s%s%s. %s. %s%s%s%s.", what,
+			       why[0] != '\0' ? "; possible cause: "
+			       : incident->why_count > 0
+				       ? ""
+				       : "; cause not found in the available logs",
+			       why, incident_describe_loss(doc, report, incident),
+			       over           ? "Resolved after "
+			       : report->live ? "Still ongoing after "
+					      : "Still ongoing when the data ends, after ",
+			       lasted, effects[0] == '\0' ? "" : ". Effects: ", effects);
 }
 
 /* Writes the outages, and the failures that HAProxy counted for each service. */
-static void incident_put_missed(struct paper *paper, const struct incident_report *report,
+static void incident_put_missed(struct report_doc *doc, const struct incident_report *report,
 				const struct incident *incident)
 {
 	const struct client_errors *failed = report->failed.items;
 	char name[256];
-	paper_part(paper, "Impact", "None known.");
+	report_doc_part(doc, "Impact", "None known.");
 	for (size_t i = 0; i < incident->outage_count && i < LINES_MAX; i++) {
 		const struct outage *outage = &incident->outages[i];
 		bool over = outage->to_ms != CLOCK_UNKNOWN;
 		int64_t ms = outage->lost_ms;
-		paper_line(paper, outage->from_ms, "%s%s down for %s%s%s%s%s%s",
-			   outage->is_recorded ? "service " : "",
-			   words_outage_name(outage, name, sizeof(name)),
-			   words_exactness(outage->within_ms, outage->at_most),
-			   CLOCK_DURATION(ms < 1000 ? 1000 : ms / 1000 * 1000),
-			   outage->times > 1 ? paper_text(paper, " (%zu times)", outage->times)
-					     : "",
-			   outage->kind == ACCOUNT_SERVICE && !outage->is_recorded
-				   ? ", according to HAProxy"
-				   : "",
-			   over ? ", until " : ", not yet recovered",
-			   over ? CLOCK_LOCAL(outage->to_ms, CLOCK_TIME) : "");
+		report_doc_line(doc, outage->from_ms, "%s%s down for %s%s%s%s%s%s",
+				outage->is_recorded ? "service " : "",
+				words_outage_name(outage, name, sizeof(name)),
+				words_exactness(outage->within_ms, outage->at_most),
+				CLOCK_DURATION(ms < 1000 ? 1000 : ms / 1000 * 1000),
+				outage->times > 1
+					? report_doc_text(doc, " (%zu times)", outage->times)
+					: "",
+				outage->kind == ACCOUNT_SERVICE && !outage->is_recorded
+					? ", according to HAProxy"
+					: "",
+				over ? ", until " : ", not yet recovered",
+				over ? CLOCK_LOCAL(outage->to_ms, CLOCK_TIME) : "");
 	}
 	for (size_t i = 0; i < report->failed.count && i < LINES_MAX; i++) {
-		const char *words = client_errors_words(&failed[i], paper->arena);
+		const char *words = client_errors_words(&failed[i], doc->arena);
 		if (words != NULL)
-			paper_line(paper, 0, "%s: %s, according to HAProxy", failed[i].service,
-				   words);
+			report_doc_line(doc, 0, "%s: %s, according to HAProxy", failed[i].service,
+					words);
 	}
 	if (incident->outage_count > LINES_MAX)
-		paper_more(paper, "%zu more", incident->outage_count - LINES_MAX);
+		report_doc_more(doc, "%zu more", incident->outage_count - LINES_MAX);
 }
 
 /* Returns the command that lists all events of the incident. */
-static const char *incident_events_command(struct paper *paper,
+static const char *incident_events_command(struct report_doc *doc,
 					   const struct incident_report *report,
 					   const struct incident *incident)
 {
 	int64_t to_ms = incident_end_ms(report, incident);
-	return paper_text(paper, "holter events%s%s --since=%s --until=%s",
-			  report->path == NULL ? "" : " ", text_or(report->path, ""),
-			  CLOCK_RFC3339(incident->from_ms), CLOCK_RFC3339(to_ms + 1000));
+	return report_doc_text(doc, "holter events%s%s --since=%s --until=%s",
+			       report->path == NULL ? "" : " ", text_or(report->path, ""),
+			       CLOCK_RFC3339(incident->from_ms), CLOCK_RFC3339(to_ms + 1000));
 }
 
-static void incident_put_events(struct paper *paper, const struct incident_report *report,
+static void incident_put_events(struct report_doc *doc, const struct incident_report *report,
 				const struct incident *incident, enum fold_part part)
 {
 	size_t left;
 	struct vec lines =
-		incident_fold(report->incidents, incident, part, EVENTS_MAX, paper->arena, &left);
-	paper_part(paper, part == FOLD_CLUSTER ? "Cluster actions" : "What happened",
-		   part == FOLD_CLUSTER ? "None." : NULL);
+		incident_fold(report->incidents, incident, part, EVENTS_MAX, doc->arena, &left);
+	report_doc_part(doc, part == FOLD_CLUSTER ? "Cluster actions" : "What happened",
+			part == FOLD_CLUSTER ? "None." : NULL);
 	VEC_FOREACH (const struct folded, item, &lines)
-		paper_line(paper, item->at_ms, "%s", item->text)->mark =
+		report_doc_line(doc, item->at_ms, "%s", item->text)->mark =
 			severity_event_mark(item->severity);
 	if (left > 0)
-		paper_more(paper, "%zu more: %s", left,
-			   incident_events_command(paper, report, incident));
+		report_doc_more(doc, "%zu more: %s", left,
+				incident_events_command(doc, report, incident));
 	vec_done(&lines);
 }
 
 /* Writes the actions of people: configuration changes and commands. */
-static void incident_put_persons(struct paper *paper, const struct incident_report *report,
+static void incident_put_persons(struct report_doc *doc, const struct incident_report *report,
 				 const struct incident *incident)
 {
 	const struct timeline *t = report->incidents->timeline;
 	int64_t to_ms = incident_end_ms(report, incident);
 	size_t count = 0;
 	char words[WORDS_SIZE];
-	paper_part(paper, "Operator actions", "None logged.");
+	report_doc_part(doc, "Operator actions", "None logged.");
 	for (size_t i = 0; i < t->count && count < PERSONS_MAX; i++) {
 		const struct timeline_event *event = &t->events[i];
 		if (!KIND_IN(event->kind, KIND(CONFIGURATION) | KIND(ACTION)) ||
 		    (event->traits & TIMELINE_BY_DRBD) != 0 ||
 		    event->at_ms < incident->from_ms - EARLIER_MS || event->at_ms > to_ms)
 			continue;
-		paper_line(paper, event->at_ms, "%s", event->text);
+		report_doc_line(doc, event->at_ms, "%s", event->text);
 		count++;
 	}
 	for (size_t i = 0; i < t->clue_count && count < PERSONS_MAX; i++) {
@@ -212,54 +218,55 @@ static void incident_put_persons(struct paper *paper, const struct incident_repo
 		if (clue->kind != CLUE_COMMAND || clue->at_ms < incident->from_ms - EARLIER_MS ||
 		    clue->at_ms > to_ms)
 			continue;
-		paper_line(paper, clue->at_ms, "%s", words_clue(clue, words, sizeof(words)));
+		report_doc_line(doc, clue->at_ms, "%s", words_clue(clue, words, sizeof(words)));
 		count++;
 	}
 }
 
-static void incident_put_recorded(struct paper *paper, const struct ledger_entry *entry)
+static void incident_put_recorded(struct report_doc *doc, const struct ledger_entry *entry)
 {
 	const struct problem cause = { .quotes = entry->quotes,
 				       .differences = entry->differences,
 				       .difference_count = entry->difference_count };
-	const struct observations best = observations_best(&cause, entry->seen_ms, paper->arena);
-	paper_line(paper, 0, "recorded as %s", entry->id);
+	const struct observations best = observations_best(&cause, entry->seen_ms, doc->arena);
+	report_doc_line(doc, 0, "recorded as %s", entry->id);
 	for (size_t i = 0; i < best.count; i++)
-		paper_line(paper, 0, "%s", best.items[i].text);
+		report_doc_line(doc, 0, "%s", best.items[i].text);
 }
 
 /* Writes log lines, in which secrets are masked, below their places: "venus/messages:1204". */
-static void incident_put_evidence(struct paper *paper, const struct incident_report *report,
+static void incident_put_evidence(struct report_doc *doc, const struct incident_report *report,
 				  const struct incident *incident)
 {
 	const struct timeline *t = report->incidents->timeline;
 	const struct timeline_event *main = &t->events[incident->main];
 	const char *raw = main->raw.line;
 	char line[LOG_QUOTE_MAX];
-	paper_part(paper, "Evidence", NULL);
+	report_doc_part(doc, "Evidence", NULL);
 	if (incident->recorded != NULL)
-		incident_put_recorded(paper, incident->recorded);
+		incident_put_recorded(doc, incident->recorded);
 	if (raw != NULL)
-		paper_line(paper, 0, "%s:%u", t->sources[main->source], main->raw.number)->code =
-			paper_text(paper, "%s",
-				   secret_mask_line(raw, strlen(raw), line, sizeof(line)));
+		report_doc_line(doc, 0, "%s:%u", t->sources[main->source], main->raw.number)->code =
+			report_doc_text(doc, "%s",
+					secret_mask_line(raw, strlen(raw), line, sizeof(line)));
 	else if (main->kind != TIMELINE_PROBLEM)
-		paper_line(paper, 0, "%s: %s", t->sources[main->source], main->text);
+		report_doc_line(doc, 0, "%s: %s", t->sources[main->source], main->text);
 	for (size_t i = 0; i < incident->why_count; i++) {
 		const struct timeline_clue *clue = incident->why[i].clue;
 		if (clue != NULL)
-			paper_line(paper, 0, "%s:%u", t->sources[clue->source], clue->quote.number)
+			report_doc_line(doc, 0, "%s:%u", t->sources[clue->source],
+					clue->quote.number)
 				->code = clue->quote.line;
 	}
 }
 
 /* The command that follows up on a clue about a node. */
-static const char *incident_command(struct paper *paper, const struct logins *logins,
+static const char *incident_command(struct report_doc *doc, const struct logins *logins,
 				    const struct timeline_clue *clue)
 {
 #define COMMAND(node, access, ...) \
 	logins_command(logins, (node), (access), (struct names){ REMEDY_WORDS(__VA_ARGS__) }, \
-		       paper->arena)
+		       doc->arena)
 	switch (clue->kind) {
 	case CLUE_STAYS:
 		return COMMAND(clue->node, LOGIN_CHANGES, "systemctl", "start", "pacemaker");
@@ -267,12 +274,12 @@ static const char *incident_command(struct paper *paper, const struct logins *lo
 	case CLUE_DEAD: return COMMAND(clue->node, LOGIN_READS, "ipmitool", "sel", "elist");
 	case CLUE_BARRED:
 		return COMMAND(NULL, LOGIN_CHANGES, "crm_resource", "--cleanup",
-			       paper_text(paper, "--resource=%s", clue->resource),
-			       paper_text(paper, "--node=%s", clue->node));
+			       report_doc_text(doc, "--resource=%s", clue->resource),
+			       report_doc_text(doc, "--node=%s", clue->node));
 	case CLUE_DEVICE:
 	case CLUE_TRIED:
 		return COMMAND(NULL, LOGIN_READS, "stonith_admin",
-			       paper_text(paper, "--list=%s", clue->node));
+			       report_doc_text(doc, "--list=%s", clue->node));
 	default: return NULL;
 	}
 #undef COMMAND
@@ -303,19 +310,19 @@ static bool incident_is_over(const struct timeline *t, const struct timeline_clu
 }
 
 /* Writes a clue about a node, with the command that helps. Returns false if it is on the page already. */
-static bool incident_put_clue(struct paper *paper, const struct timeline_clue *clue,
+static bool incident_put_clue(struct report_doc *doc, const struct timeline_clue *clue,
 			      const char *command)
 {
-	const char *text = paper_text(paper, "%s: %s", clue->node, clue->text);
-	const struct paper_line *lines = paper->lines.items;
-	if (FIND_BY(lines, paper->lines.count, text, text) != NULL)
+	const char *text = report_doc_text(doc, "%s: %s", clue->node, clue->text);
+	const struct report_doc_line *lines = doc->lines.items;
+	if (FIND_BY(lines, doc->lines.count, text, text) != NULL)
 		return false;
-	paper_line(paper, 0, "%s", text)->code = command;
+	report_doc_line(doc, 0, "%s", text)->code = command;
 	return true;
 }
 
 /* Writes the remaining tasks after clues from the time of the incident, or shortly after. */
-static void incident_put_follow_ups(struct paper *paper, const struct incident_report *report,
+static void incident_put_follow_ups(struct report_doc *doc, const struct incident_report *report,
 				    const struct incident *incident)
 {
 	const struct timeline *t = report->incidents->timeline;
@@ -326,7 +333,7 @@ static void incident_put_follow_ups(struct paper *paper, const struct incident_r
 		if (!task->is_due || clue->node == NULL || clue->at_ms < incident->from_ms ||
 		    clue->at_ms > to_ms + BEHIND_MS || incident_is_over(t, clue, task->ends))
 			continue;
-		incident_put_clue(paper, clue, incident_command(paper, &report->logins, clue));
+		incident_put_clue(doc, clue, incident_command(doc, &report->logins, clue));
 	}
 }
 
@@ -375,7 +382,7 @@ static bool incident_is_allowed_again(const struct timeline *t, const struct tim
 }
 
 /* Writes the resources that failures keep off a node. With a configuration, the open problems include them. */
-static void incident_put_barred(struct paper *paper, const struct incident_report *report,
+static void incident_put_barred(struct report_doc *doc, const struct incident_report *report,
 				const struct incident *incident)
 {
 	const struct timeline *t = report->incidents->timeline;
@@ -386,27 +393,26 @@ static void incident_put_barred(struct paper *paper, const struct incident_repor
 		if (clue->kind != CLUE_BARRED || clue->at_ms < incident->from_ms ||
 		    clue->at_ms > to_ms || incident_is_allowed_again(t, clue))
 			continue;
-		count += incident_put_clue(paper, clue,
-					   incident_command(paper, &report->logins, clue));
+		count += incident_put_clue(doc, clue, incident_command(doc, &report->logins, clue));
 	}
 }
 
 /* A machine that died could not log why; its hardware or hypervisor may know. */
-static void incident_put_hardware(struct paper *paper, const struct logins *logins,
+static void incident_put_hardware(struct report_doc *doc, const struct logins *logins,
 				  const struct incident *incident)
 {
 	for (size_t i = 0; i < incident->why_count; i++) {
 		const struct timeline_clue *clue = incident->why[i].clue;
 		if (clue == NULL || clue->kind != CLUE_DEAD)
 			continue;
-		paper_line(paper, 0, "%s: check its hardware or hypervisor logs for the cause",
-			   clue->node)
-			->code = incident_command(paper, logins, clue);
+		report_doc_line(doc, 0, "%s: check its hardware or hypervisor logs for the cause",
+				clue->node)
+			->code = incident_command(doc, logins, clue);
 	}
 }
 
 /* Writes the things that were not back at the end of the logs. Without a configuration, only the events show them. */
-static void incident_put_missing(struct paper *paper, const struct incident_report *report,
+static void incident_put_missing(struct report_doc *doc, const struct incident_report *report,
 				 const struct incident *incident)
 {
 	const struct incidents *incidents = report->incidents;
@@ -415,68 +421,69 @@ static void incident_put_missing(struct paper *paper, const struct incident_repo
 	{
 		if (incidents->back[i] != CLOCK_UNKNOWN || count++ >= LINES_MAX)
 			continue;
-		paper_line(paper, 0, "%s had not recovered when the logs end",
-			   incidents->timeline->events[i].subject);
+		report_doc_line(doc, 0, "%s had not recovered when the logs end",
+				incidents->timeline->events[i].subject);
 	}
 	for (size_t i = 0; i < incident->outage_count && count < LINES_MAX; i++) {
 		char name[256];
 		if (incident->outages[i].to_ms != CLOCK_UNKNOWN)
 			continue;
-		paper_line(paper, 0, "%s had not recovered when the logs end",
-			   words_outage_name(&incident->outages[i], name, sizeof(name)));
+		report_doc_line(doc, 0, "%s had not recovered when the logs end",
+				words_outage_name(&incident->outages[i], name, sizeof(name)));
 		count++;
 	}
 }
 
-static void incident_put_open(struct paper *paper, const struct incident_report *report,
+static void incident_put_open(struct report_doc *doc, const struct incident_report *report,
 			      const struct incident *incident)
 {
 	const struct incident_open *open = report->open.items;
-	paper_part(paper, "Open items",
-		   report->not_open == NULL ? "None."
-					    : paper_text(paper, "Unknown: %s.", report->not_open));
+	report_doc_part(doc, "Open items",
+			report->not_open == NULL
+				? "None."
+				: report_doc_text(doc, "Unknown: %s.", report->not_open));
 	if (incident->why_count == 0)
-		paper_line(paper, 0, "cause unknown; to list all events of this incident:")->code =
-			incident_events_command(paper, report, incident);
-	incident_put_hardware(paper, &report->logins, incident);
-	incident_put_follow_ups(paper, report, incident);
+		report_doc_line(doc, 0, "cause unknown; to list all events of this incident:")
+			->code = incident_events_command(doc, report, incident);
+	incident_put_hardware(doc, &report->logins, incident);
+	incident_put_follow_ups(doc, report, incident);
 	if (report->not_open != NULL) {
-		incident_put_barred(paper, report, incident);
-		incident_put_missing(paper, report, incident);
+		incident_put_barred(doc, report, incident);
+		incident_put_missing(doc, report, incident);
 	}
 	for (size_t i = 0; i < report->open.count && i < LINES_MAX; i++)
-		paper_line(paper, 0, "%s", open[i].text)->code = open[i].command;
+		report_doc_line(doc, 0, "%s", open[i].text)->code = open[i].command;
 	if (report->open.count > LINES_MAX)
-		paper_more(paper, "%zu more: holter handover", report->open.count - LINES_MAX);
+		report_doc_more(doc, "%zu more: holter handover", report->open.count - LINES_MAX);
 }
 
-static void incident_page(struct paper *paper, const struct incident_report *report,
+static void incident_page(struct report_doc *doc, const struct incident_report *report,
 			  const struct incident *incident)
 {
-	paper->day_ms = incident->from_ms;
-	paper->title = paper_text(paper, "Incident of %s, %s", report->cluster,
-				  CLOCK_LOCAL(incident->from_ms, CLOCK_DATE));
-	paper->lead = incident_summary(paper, report, incident);
-	incident_put_missed(paper, report, incident);
-	incident_put_events(paper, report, incident, FOLD_HAPPENED);
-	incident_put_events(paper, report, incident, FOLD_CLUSTER);
-	incident_put_persons(paper, report, incident);
-	incident_put_evidence(paper, report, incident);
-	incident_put_open(paper, report, incident);
+	doc->day_ms = incident->from_ms;
+	doc->title = report_doc_text(doc, "Incident of %s, %s", report->cluster,
+				     CLOCK_LOCAL(incident->from_ms, CLOCK_DATE));
+	doc->lead = incident_summary(doc, report, incident);
+	incident_put_missed(doc, report, incident);
+	incident_put_events(doc, report, incident, FOLD_HAPPENED);
+	incident_put_events(doc, report, incident, FOLD_CLUSTER);
+	incident_put_persons(doc, report, incident);
+	incident_put_evidence(doc, report, incident);
+	incident_put_open(doc, report, incident);
 }
 
-static void incident_paper(struct paper *paper, const void *data)
+static void incident_fill_doc(struct report_doc *doc, const void *data)
 {
 	const struct incident_report *report = data;
 	const struct timeline *t = report->incidents->timeline;
 	if (report->incident == NULL)
-		incident_list(paper, report);
+		incident_list(doc, report);
 	else
-		incident_page(paper, report, report->incident);
-	paper_list(paper, "Missing data", t->notes, MIN(t->note_count, LINES_MAX));
+		incident_page(doc, report, report->incident);
+	report_doc_list(doc, "Missing data", t->notes, MIN(t->note_count, LINES_MAX));
 	if (t->note_count > LINES_MAX)
-		paper_more(paper, "%zu more: holter events", t->note_count - LINES_MAX);
-	timeline_put_zone(paper, t);
+		report_doc_more(doc, "%zu more: holter events", t->note_count - LINES_MAX);
+	timeline_put_zone(doc, t);
 }
 
 /* JSON */
@@ -621,7 +628,7 @@ bool incident_write(const struct incident_report *report, const char *format, FI
 		.data = report,
 		.schema = "holter-incidents/1",
 		.json = incident_json,
-		.paper = incident_paper,
+		.fill_doc = incident_fill_doc,
 	};
 	return report_write(&content, format, out, err);
 }

@@ -17,7 +17,7 @@
 
 struct emitter;
 struct grid;
-struct paper;
+struct report_doc;
 
 /* A report other than the snapshot, as the functions that describe it. Each one gets `data`. A format calls only the one that it
  * needs. */
@@ -27,8 +27,10 @@ struct report_content {
 	void (*json)(struct emitter *e, const void *data); /* the members after "schema" */
 	bool no_empty_line; /* after the JSON, as released */
 	struct grid (*table)(const void *data);
-	void (*paper)(struct paper *paper, const void *data); /* for text, Markdown and HTML */
-	/* Layouts that a paper cannot have; NULL: the paper is written. A report with both needs no paper. */
+	void (*fill_doc)(struct report_doc *doc,
+			 const void *data); /* for text, Markdown and HTML */
+	/* Layouts that a document cannot have; NULL: the document is written. A report with both
+	 * needs no document. */
 	void (*text)(FILE *out, const void *data);
 	void (*html)(FILE *out, const void *data);
 };

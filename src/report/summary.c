@@ -16,10 +16,10 @@
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/observations.h"
 #include "model/node_names.h"
+#include "report/doc.h"
 #include "report/list.h"
 #include "report/markdown.h"
 #include "report/node_grid.h"
-#include "report/paper.h"
 #include "report/problems/card_rows.h"
 #include "report/problems/planned.h"
 #include "report/problems/status_head.h"
@@ -32,19 +32,19 @@
 #define CARDS_MOST    5 /* of several clusters */
 #define LINES_MOST    20 /* of an incident's impact, and of its events */
 
-static void summary_put_card(struct paper *paper, const struct world_cluster *wc,
+static void summary_put_card(struct report_doc *doc, const struct world_cluster *wc,
 			     const struct item *item, int64_t now_ms)
 {
-	const struct card_rows rows = card_rows_find(wc, item, false, now_ms, paper->arena);
+	const struct card_rows rows = card_rows_find(wc, item, false, now_ms, doc->arena);
 	if (rows.title[0] != '\0')
-		paper_line(paper, 0, "%s", rows.title)->label = "Problem";
+		report_doc_line(doc, 0, "%s", rows.title)->label = "Problem";
 	for (size_t i = 0; i < rows.count; i++) {
 		const struct card_row *row = &rows.items[i];
 		const char *text = row->is_log ? NULL : row->text;
 		/* A condition is read before its command. */
-		struct paper_line *line = row->note != NULL
-						  ? paper_line(paper, 0, "(%s)", row->note)
-						  : paper_line(paper, 0, "%s", text_or(text, ""));
+		struct report_doc_line *line =
+			row->note != NULL ? report_doc_line(doc, 0, "(%s)", row->note)
+					  : report_doc_line(doc, 0, "%s", text_or(text, ""));
 		line->label = row->label;
 		line->code = row->is_log ? row->text : row->command;
 	}
@@ -55,66 +55,68 @@ static const char *summary_name(const struct world_cluster *wc)
 	return text_or(wc->label, wc->name);
 }
 
-static const char *summary_demo_note(struct paper *paper, const struct world_cluster *wc)
+static const char *summary_demo_note(struct report_doc *doc, const struct world_cluster *wc)
 {
-	return wc->demo ? paper_text(paper, " (%s: a sandbox, not a real cluster)",
-				     text_or(wc->demo_text, "DEMO"))
+	return wc->demo ? report_doc_text(doc, " (%s: a sandbox, not a real cluster)",
+					  text_or(wc->demo_text, "DEMO"))
 			: "";
 }
 
 /* The status. */
 
-static const char *summary_headline(struct paper *paper, const struct status_head *head,
+static const char *summary_headline(struct report_doc *doc, const struct status_head *head,
 				    int64_t now_ms)
 {
-	return paper_text(paper, "%s: %s%s", head->state, head->text,
-			  head->first.cause == NULL ? "" : AGE_NOTE(head->first.age, now_ms));
+	return report_doc_text(doc, "%s: %s%s", head->state, head->text,
+			       head->first.cause == NULL ? "" : AGE_NOTE(head->first.age, now_ms));
 }
 
-static void summary_put_answer(struct paper *paper, const struct world_cluster *wc,
+static void summary_put_answer(struct report_doc *doc, const struct world_cluster *wc,
 			       const struct status_head *head, int64_t now_ms)
 {
 	if (head->first.cause != NULL)
-		summary_put_card(paper, wc, &head->first, now_ms);
+		summary_put_card(doc, wc, &head->first, now_ms);
 	if (!snapshot_has_source(wc->snapshot))
-		paper_line(paper, 0, VERDICT_NO_SOURCE)->label = "Next";
+		report_doc_line(doc, 0, VERDICT_NO_SOURCE)->label = "Next";
 	for (size_t i = 0; i < head->caveat_count; i++)
-		paper_line(paper, 0, "%s", head->caveats[i].text)->label = i == 0 ? "Caveat" : "";
+		report_doc_line(doc, 0, "%s", head->caveats[i].text)->label =
+			i == 0 ? "Caveat" : "";
 }
 
-static void summary_put_others(struct paper *paper, const struct world_cluster *wc,
+static void summary_put_others(struct report_doc *doc, const struct world_cluster *wc,
 			       const struct status_head *head, int64_t now_ms)
 {
 	size_t count = 0;
 	const bool has_problem = wc->problems != NULL && item_worst(wc->problems) > SEVERITY_INFO;
-	paper_part(paper, has_problem ? "Other problems" : "Notices", NULL);
+	report_doc_part(doc, has_problem ? "Other problems" : "Notices", NULL);
 	ITEM_FOREACH (item, wc->problems) {
 		if (status_head_lists(head, wc, &item) && count++ < OTHERS_MOST)
-			paper_line(paper, 0, "%s%s", item_text(&item, paper->arena),
-				   AGE_NOTE(item.age, now_ms))
+			report_doc_line(doc, 0, "%s%s", item_text(&item, doc->arena),
+					AGE_NOTE(item.age, now_ms))
 				->label = has_problem ? severity_name(item.severity) : NULL;
 	}
 	if (count > OTHERS_MOST)
-		paper_more(paper, "%zu more: holter status", count - OTHERS_MOST);
+		report_doc_more(doc, "%zu more: holter status", count - OTHERS_MOST);
 }
 
-static void summary_put_cluster(struct paper *paper, const struct world_cluster *wc, int64_t now_ms)
+static void summary_put_cluster(struct report_doc *doc, const struct world_cluster *wc,
+				int64_t now_ms)
 {
-	const struct status_head head = status_head_find(wc, now_ms, paper->arena);
-	paper->title = summary_headline(paper, &head, now_ms);
-	paper->span = paper_text(paper, "Cluster %s%s at %s", summary_name(wc),
-				 summary_demo_note(paper, wc), CLOCK_LOCAL(now_ms, CLOCK_STAMP));
-	paper_part(paper, NULL, NULL);
-	summary_put_answer(paper, wc, &head, now_ms);
-	paper_part(paper, NULL, NULL);
-	paper_table(paper, node_grid_make(wc, NODE_GRID_COLUMNS_MOST, NULL, now_ms, paper->arena));
-	summary_put_others(paper, wc, &head, now_ms);
-	paper_part(paper, "Recent incidents", NULL);
+	const struct status_head head = status_head_find(wc, now_ms, doc->arena);
+	doc->title = summary_headline(doc, &head, now_ms);
+	doc->span = report_doc_text(doc, "Cluster %s%s at %s", summary_name(wc),
+				    summary_demo_note(doc, wc), CLOCK_LOCAL(now_ms, CLOCK_STAMP));
+	report_doc_part(doc, NULL, NULL);
+	summary_put_answer(doc, wc, &head, now_ms);
+	report_doc_part(doc, NULL, NULL);
+	report_doc_table(doc, node_grid_make(wc, NODE_GRID_COLUMNS_MOST, NULL, now_ms, doc->arena));
+	summary_put_others(doc, wc, &head, now_ms);
+	report_doc_part(doc, "Recent incidents", NULL);
 	LIVE_INCIDENT_FOREACH_ENDED (ended, item_last_incident(wc->problems), wc->problems)
-		paper_line(paper, 0, "%s", planned_summary(wc, ended, paper->arena));
+		report_doc_line(doc, 0, "%s", planned_summary(wc, ended, doc->arena));
 }
 
-static void summary_put_list(struct paper *paper, const struct world *world, const size_t *order)
+static void summary_put_list(struct report_doc *doc, const struct world *world, const size_t *order)
 {
 	static const struct grid_column columns[] = { { "cluster", "Cluster", false },
 						      { "state", "Status", false },
@@ -122,51 +124,51 @@ static void summary_put_list(struct paper *paper, const struct world *world, con
 	struct grid grid = GRID("clusters", "Clusters", columns);
 	for (size_t i = 0; i < MIN(world->count, CLUSTERS_MOST); i++) {
 		const struct world_cluster *wc = &world->clusters[order[i]];
-		const struct status_head head = status_head_find(wc, world->now_ms, paper->arena);
+		const struct status_head head = status_head_find(wc, world->now_ms, doc->arena);
 		grid_row(&grid, head.mark == MARK_OK ? MARK_NONE : head.mark);
-		grid_putf(&grid, "%s%s", wc->name, summary_demo_note(paper, wc));
+		grid_putf(&grid, "%s%s", wc->name, summary_demo_note(doc, wc));
 		grid_put(&grid, head.state);
 		grid_putf(&grid, "%s%s%s", head.text, head.others[0] == '\0' ? "" : " · ",
 			  head.others);
 	}
 	if (world->count > CLUSTERS_MOST)
-		grid.note = paper_text(paper, "%zu more, none of them worse",
-				       world->count - CLUSTERS_MOST);
-	paper_part(paper, NULL, NULL);
-	paper_table(paper, grid);
+		grid.note = report_doc_text(doc, "%zu more, none of them worse",
+					    world->count - CLUSTERS_MOST);
+	report_doc_part(doc, NULL, NULL);
+	report_doc_table(doc, grid);
 }
 
-static void summary_put_clusters(struct paper *paper, const struct world *world)
+static void summary_put_clusters(struct report_doc *doc, const struct world *world)
 {
-	const struct verdict all = verdict_of_all(world, paper->arena);
-	size_t *order = arena_array(paper->arena, world->count, sizeof(*order));
+	const struct verdict all = verdict_of_all(world, doc->arena);
+	size_t *order = arena_array(doc->arena, world->count, sizeof(*order));
 	world_sort(world->clusters, world->count, order);
-	paper->title = paper_text(paper, "%s: %s", all.word, all.text);
-	paper->span = paper_text(paper, "%zu clusters at %s", world->count,
-				 CLOCK_LOCAL(world->now_ms, CLOCK_STAMP));
-	summary_put_list(paper, world, order);
+	doc->title = report_doc_text(doc, "%s: %s", all.word, all.text);
+	doc->span = report_doc_text(doc, "%zu clusters at %s", world->count,
+				    CLOCK_LOCAL(world->now_ms, CLOCK_STAMP));
+	summary_put_list(doc, world, order);
 	for (size_t i = 0; i < MIN(world->count, CARDS_MOST); i++) {
 		const struct world_cluster *wc = &world->clusters[order[i]];
-		const struct status_head head = status_head_find(wc, world->now_ms, paper->arena);
-		paper_part(paper, wc->name, NULL);
-		summary_put_answer(paper, wc, &head, world->now_ms);
+		const struct status_head head = status_head_find(wc, world->now_ms, doc->arena);
+		report_doc_part(doc, wc->name, NULL);
+		summary_put_answer(doc, wc, &head, world->now_ms);
 	}
 }
 
-static void summary_fill_status(struct paper *paper, const void *data)
+static void summary_fill_status(struct report_doc *doc, const void *data)
 {
 	const struct world *world = data;
 	if (world->count == 1)
-		summary_put_cluster(paper, &world->clusters[0], world->now_ms);
+		summary_put_cluster(doc, &world->clusters[0], world->now_ms);
 	else
-		summary_put_clusters(paper, world);
+		summary_put_clusters(doc, world);
 }
 
 static bool summary_write_status(const struct world *world, FILE *out, struct error *err)
 {
-	const struct report_content content = { .data = world, .paper = summary_fill_status };
+	const struct report_content content = { .data = world, .fill_doc = summary_fill_status };
 	node_names_begin(world->clusters, world->count);
-	paper_write_markdown(&content, out);
+	report_doc_write_markdown(&content, out);
 	short_names_end();
 	return report_flush(out, err);
 }
@@ -180,7 +182,7 @@ static bool summary_write_table(const struct grid *grid, FILE *out, UNUSED struc
 const struct report_format markdown_report = {
 	.name = "markdown",
 	.write = summary_write_status,
-	.write_content = paper_write_markdown,
+	.write_content = report_doc_write_markdown,
 	.write_table = summary_write_table,
 };
 
@@ -244,103 +246,105 @@ bool summary_find_incident(const struct world_cluster *wc, const struct subject 
 	return true;
 }
 
-static void summary_put_cause(struct paper *paper, const struct summary_incident *incident)
+static void summary_put_cause(struct report_doc *doc, const struct summary_incident *incident)
 {
 	const struct problem cause = live_incident_in_hindsight(incident->live).cause;
-	const struct observations seen = observations_best(&cause, incident->now_ms, paper->arena);
+	const struct observations seen = observations_best(&cause, incident->now_ms, doc->arena);
 	if (cause.text != NULL)
-		paper_line(paper, 0, "%s", cause.text)->label = "Cause";
+		report_doc_line(doc, 0, "%s", cause.text)->label = "Cause";
 	for (size_t i = 0; i < seen.count; i++) {
 		const struct observation *one = &seen.items[i];
-		struct paper_line *line = paper_line(paper, 0, "%s", one->is_log ? "" : one->text);
+		struct report_doc_line *line =
+			report_doc_line(doc, 0, "%s", one->is_log ? "" : one->text);
 		line->label = one->is_log ? "Log" : "Differs";
 		line->code = one->is_log ? one->text : NULL;
 	}
 }
 
-static void summary_put_live(struct paper *paper, const struct summary_incident *incident)
+static void summary_put_live(struct report_doc *doc, const struct summary_incident *incident)
 {
 	const struct live_incident *live = incident->live;
 	const struct world_cluster *wc = incident->wc;
 	const bool is_over = live->phase == LIVE_OVER;
 	const int64_t ms = (is_over ? live->ended_ms : incident->now_ms) - incident->began_ms;
 	const struct item item = item_of_incident(wc->problems, live);
-	paper->title = is_over ? headline_summary(live, paper->arena)
-			       : item_headline(&item, INT_MAX, paper->arena);
-	paper->lead = paper_text(paper, "%s after %s%s.", is_over ? "Resolved" : "Still ongoing",
-				 live->began_ms >= 0 ? "" : "at least ",
-				 CLOCK_DURATION(MAX(ms / 1000, 1) * 1000));
-	paper_part(paper, NULL, NULL);
+	doc->title = is_over ? headline_summary(live, doc->arena)
+			     : item_headline(&item, INT_MAX, doc->arena);
+	doc->lead = report_doc_text(doc, "%s after %s%s.", is_over ? "Resolved" : "Still ongoing",
+				    live->began_ms >= 0 ? "" : "at least ",
+				    CLOCK_DURATION(MAX(ms / 1000, 1) * 1000));
+	report_doc_part(doc, NULL, NULL);
 	if (is_over)
-		summary_put_cause(paper, incident);
+		summary_put_cause(doc, incident);
 	else
-		summary_put_card(paper, wc, &item, incident->now_ms);
-	paper_part(paper, "Impact by service", is_over ? "No service was seen to fail." : NULL);
+		summary_put_card(doc, wc, &item, incident->now_ms);
+	report_doc_part(doc, "Impact by service", is_over ? "No service was seen to fail." : NULL);
 	for (size_t i = 0; i < MIN(live->toll_count, LINES_MOST); i++)
-		paper_line(paper, 0, "%s: %s", live->tolls[i].service,
-			   headline_toll(&live->tolls[i], paper->arena));
+		report_doc_line(doc, 0, "%s: %s", live->tolls[i].service,
+				headline_toll(&live->tolls[i], doc->arena));
 	if (live->toll_count > LINES_MOST)
-		paper_more(paper, "%zu more", live->toll_count - LINES_MOST);
+		report_doc_more(doc, "%zu more", live->toll_count - LINES_MOST);
 }
 
 /* An action, or an incident from the logs or of long ago. */
-static void summary_put_event(struct paper *paper, const struct event *event)
+static void summary_put_event(struct report_doc *doc, const struct event *event)
 {
 	const struct event_incident parts = event_incident(event);
-	paper->title = parts.headline;
+	doc->title = parts.headline;
 	if (event->lasted_ms > 0)
-		paper->lead = paper_text(paper, "It lasted %s.",
-					 CLOCK_DURATION(MAX(event->lasted_ms / 1000, 1) * 1000));
-	paper_part(paper, NULL, NULL);
+		doc->lead = report_doc_text(doc, "It lasted %s.",
+					    CLOCK_DURATION(MAX(event->lasted_ms / 1000, 1) * 1000));
+	report_doc_part(doc, NULL, NULL);
 	for (size_t i = 0; i < parts.outage_count; i++)
-		paper_line(paper, 0, "%s", parts.outages[i])->label = i == 0 ? "Impact" : "";
+		report_doc_line(doc, 0, "%s", parts.outages[i])->label = i == 0 ? "Impact" : "";
 	if (parts.reason[0] != '\0')
-		paper_line(paper, 0, "%s", parts.reason)->label = "Cause";
+		report_doc_line(doc, 0, "%s", parts.reason)->label = "Cause";
 }
 
-static void summary_put_events(struct paper *paper, const struct summary_incident *incident)
+static void summary_put_events(struct report_doc *doc, const struct summary_incident *incident)
 {
 	const struct events *events = incident->wc->events;
 	size_t count = 0;
-	paper_part(paper, "What happened", NULL);
+	report_doc_part(doc, "What happened", NULL);
 	for (size_t i = incident->row + 1;
 	     i < event_rows_count(events) && event_rows_at(events, i).part == EVENT_BELOW; i++) {
 		const struct event *event = event_rows_at(events, i).event;
 		if (count++ < LINES_MOST)
-			paper_line(paper, event->wall_ms, "%s", event->text)->mark =
+			report_doc_line(doc, event->wall_ms, "%s", event->text)->mark =
 				severity_event_mark(event_shown_severity(event));
 	}
 	if (count > LINES_MOST)
-		paper_more(paper, "%zu more: holter events --since=%s", count - LINES_MOST,
-			   CLOCK_RFC3339(incident->began_ms));
+		report_doc_more(doc, "%zu more: holter events --since=%s", count - LINES_MOST,
+				CLOCK_RFC3339(incident->began_ms));
 }
 
-static void summary_fill_incident(struct paper *paper, const void *data)
+static void summary_fill_incident(struct report_doc *doc, const void *data)
 {
 	const struct summary_incident *incident = data;
 	const struct world_cluster *wc = incident->wc;
-	paper->day_ms = incident->began_ms;
-	paper->span = paper_text(paper, "Cluster %s%s at %s", summary_name(wc),
-				 summary_demo_note(paper, wc),
-				 CLOCK_LOCAL(incident->began_ms, CLOCK_STAMP));
+	doc->day_ms = incident->began_ms;
+	doc->span = report_doc_text(doc, "Cluster %s%s at %s", summary_name(wc),
+				    summary_demo_note(doc, wc),
+				    CLOCK_LOCAL(incident->began_ms, CLOCK_STAMP));
 	if (incident->live != NULL)
-		summary_put_live(paper, incident);
+		summary_put_live(doc, incident);
 	else
-		summary_put_event(paper, event_rows_at(wc->events, incident->row).event);
-	summary_put_events(paper, incident);
-	if (!paper->is_text)
+		summary_put_event(doc, event_rows_at(wc->events, incident->row).event);
+	summary_put_events(doc, incident);
+	if (!doc->is_text)
 		return;
 	/* A text has its span behind the title, and times in the reader's zone. */
-	paper->lead = paper_text(
-		paper, "Cluster %s%s, %s. %s", summary_name(wc), summary_demo_note(paper, wc),
-		CLOCK_LOCAL(incident->began_ms, CLOCK_DATE), text_or(paper->lead, ""));
-	paper->span = NULL;
+	doc->lead = report_doc_text(
+		doc, "Cluster %s%s, %s. %s", summary_name(wc), summary_demo_note(doc, wc),
+		CLOCK_LOCAL(incident->began_ms, CLOCK_DATE), text_or(doc->lead, ""));
+	doc->span = NULL;
 }
 
 bool summary_write_incident(const struct summary_incident *incident, const char *format, FILE *out,
 			    struct error *err)
 {
-	const struct report_content content = { .data = incident, .paper = summary_fill_incident };
+	const struct report_content content = { .data = incident,
+						.fill_doc = summary_fill_incident };
 	node_names_begin(incident->wc, 1);
 	const bool ok = report_write(&content, format, out, err);
 	short_names_end();

@@ -15,9 +15,9 @@
 #include "history/timeline/events_wire.h"
 #include "history/timeline/story.h"
 #include "history/timeline/timeline.h"
+#include "report/doc.h"
 #include "report/grid.h"
 #include "report/json.h"
-#include "report/paper.h"
 #include "report/report.h"
 
 #define LINE_SIZE 1024
@@ -46,14 +46,14 @@ static const char *timeline_covered_by(const struct timeline_cover *cover)
 	return text_or(cover->node, "saved cluster states");
 }
 
-static void timeline_put_event(struct paper *paper, const struct timeline *t, size_t at,
+static void timeline_put_event(struct report_doc *doc, const struct timeline *t, size_t at,
 			       const char *words, bool follows)
 {
 	const struct timeline_event *e = &t->events[at];
 	if (e->within_ms >= 2000)
-		words = paper_text(paper, "%s (time ±%s)", words,
-				   CLOCK_DURATION(e->within_ms / 1000 * 1000));
-	struct paper_line *line = paper_line(paper, e->at_ms, "%s", words);
+		words = report_doc_text(doc, "%s (time ±%s)", words,
+					CLOCK_DURATION(e->within_ms / 1000 * 1000));
+	struct report_doc_line *line = report_doc_line(doc, e->at_ms, "%s", words);
 	line->mark = follows ? MARK_NONE : severity_event_mark(incident_event_severity(e));
 	line->source = follows ? t->sources[e->source] : NULL;
 	line->follows = follows;
@@ -65,69 +65,70 @@ static bool timeline_is_shown(const struct incidents *incidents, size_t at)
 }
 
 /* Writes the root of a story with a summary of all of it, and below that its other events, in order. */
-static void timeline_put_story(struct paper *paper, const struct incidents *incidents, size_t root)
+static void timeline_put_story(struct report_doc *doc, const struct incidents *incidents,
+			       size_t root)
 {
 	const struct timeline *t = incidents->timeline;
 	const struct stories *stories = &incidents->stories;
 	char words[LINE_SIZE];
-	timeline_put_event(paper, t, root,
-			   incident_story_line(incidents, root, words, sizeof(words)), false);
+	timeline_put_event(doc, t, root, incident_story_line(incidents, root, words, sizeof(words)),
+			   false);
 	struct vec lines = story_lines(t, stories, root);
 	VEC_FOREACH (const struct story_line, line, &lines) {
 		const char *text = t->events[line->at].text;
 		if (!timeline_is_shown(incidents, line->at))
 			continue;
 		if (line->times > 1)
-			text = paper_text(paper, "%s, %zu times", text, line->times);
-		timeline_put_event(paper, t, line->at, text, true);
+			text = report_doc_text(doc, "%s, %zu times", text, line->times);
+		timeline_put_event(doc, t, line->at, text, true);
 	}
 	vec_done(&lines);
 }
 
 /* Writes clues in logs, like "ada on venus: pcs node standby mars", and the sources. */
-static void timeline_put_sources(struct paper *paper, const struct timeline *t)
+static void timeline_put_sources(struct report_doc *doc, const struct timeline *t)
 {
-	const bool is_text = paper->is_text;
-	paper_part(paper, is_text ? "Evidence:" : "Evidence", NULL);
+	const bool is_text = doc->is_text;
+	report_doc_part(doc, is_text ? "Evidence:" : "Evidence", NULL);
 	for (size_t i = 0; i < t->clue_count; i++) {
 		const struct timeline_clue *clue = &t->clues[i];
-		struct paper_line *line =
-			paper_line(paper, clue->at_ms, "%s%s%s%s%s", text_or(clue->user, ""),
-				   clue->user == NULL ? "" : " on ", text_or(clue->node, ""),
-				   clue->node == NULL ? "" : ": ", clue->text);
+		struct report_doc_line *line =
+			report_doc_line(doc, clue->at_ms, "%s%s%s%s%s", text_or(clue->user, ""),
+					clue->user == NULL ? "" : " on ", text_or(clue->node, ""),
+					clue->node == NULL ? "" : ": ", clue->text);
 		line->source =
-			paper_text(paper, "%s:%u", t->sources[clue->source], clue->quote.number);
+			report_doc_text(doc, "%s:%u", t->sources[clue->source], clue->quote.number);
 		line->code = clue->quote.line;
 	}
-	paper_part(paper, is_text ? "Coverage:" : "Coverage", NULL);
+	report_doc_part(doc, is_text ? "Coverage:" : "Coverage", NULL);
 	for (size_t i = 0; i < t->cover_count; i++)
-		paper_line(paper, 0, "%s: %s to %s", timeline_covered_by(&t->covers[i]),
-			   CLOCK_LOCAL(t->covers[i].from_ms, CLOCK_STAMP),
-			   CLOCK_LOCAL(t->covers[i].to_ms, CLOCK_STAMP));
-	paper_list(paper, is_text ? "Corrections:" : "Corrections", t->corrections,
-		   t->correction_count);
-	paper_list(paper, is_text ? "Missing data:" : "Missing data", t->notes, t->note_count);
-	timeline_put_zone(paper, t);
+		report_doc_line(doc, 0, "%s: %s to %s", timeline_covered_by(&t->covers[i]),
+				CLOCK_LOCAL(t->covers[i].from_ms, CLOCK_STAMP),
+				CLOCK_LOCAL(t->covers[i].to_ms, CLOCK_STAMP));
+	report_doc_list(doc, is_text ? "Corrections:" : "Corrections", t->corrections,
+			t->correction_count);
+	report_doc_list(doc, is_text ? "Missing data:" : "Missing data", t->notes, t->note_count);
+	timeline_put_zone(doc, t);
 }
 
-static void timeline_paper(struct paper *paper, const void *data)
+static void timeline_fill_doc(struct report_doc *doc, const void *data)
 {
 	const struct incidents *incidents = data;
 	const struct timeline *t = incidents->timeline;
 	const struct stories *stories = &incidents->stories;
 	char day[64] = "";
-	paper->title = paper->is_text ? NULL : "Events";
-	paper->has_days = true;
-	paper->lead = "No events found.";
+	doc->title = doc->is_text ? NULL : "Events";
+	doc->has_days = true;
+	doc->lead = "No events found.";
 	for (size_t i = 0; i < t->count; i++) {
 		if (stories->roots[i] != i || !timeline_is_shown(incidents, i))
 			continue;
-		paper->lead = NULL;
+		doc->lead = NULL;
 		if (timeline_begins_day(t->events[i].at_ms, day, sizeof(day)))
-			paper_day(paper, day);
-		timeline_put_story(paper, incidents, i);
+			report_doc_day(doc, day);
+		timeline_put_story(doc, incidents, i);
 	}
-	timeline_put_sources(paper, t);
+	timeline_put_sources(doc, t);
 }
 
 static void timeline_emit_clue(struct emitter *e, const struct timeline *t,
@@ -322,10 +323,10 @@ void timeline_write_cover(const struct timeline *t, FILE *out)
 		report_put(out, "assumed: ", time_zones_describe(&t->assumed), "\n");
 }
 
-void timeline_put_zone(struct paper *paper, const struct timeline *t)
+void timeline_put_zone(struct report_doc *doc, const struct timeline *t)
 {
 	const char *sentence = t == NULL ? NULL : time_zones_describe(&t->assumed);
-	paper_list(paper, "Assumed", &sentence, sentence != NULL);
+	report_doc_list(doc, "Assumed", &sentence, sentence != NULL);
 }
 
 void timeline_emit_zone(struct emitter *e, const struct timeline *t)
@@ -349,7 +350,7 @@ bool timeline_write(const struct incidents *incidents, const char *format, FILE 
 		.json = timeline_json,
 		.no_empty_line = true,
 		.table = timeline_table,
-		.paper = timeline_paper,
+		.fill_doc = timeline_fill_doc,
 	};
 	return report_write(&content, format, out, err);
 }

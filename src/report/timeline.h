@@ -13,7 +13,7 @@
 
 struct emitter;
 struct incidents;
-struct paper;
+struct report_doc;
 struct timeline;
 
 /* Writes the time line of the incidents as report_write() does. */
@@ -24,7 +24,7 @@ bool timeline_write(const struct incidents *incidents, const char *format, FILE 
 void timeline_write_cover(const struct timeline *timeline, FILE *out);
 
 /* Name the zone that was assumed for times without one, in each report that is made from a time line. That may be NULL. */
-void timeline_put_zone(struct paper *paper, const struct timeline *timeline);
+void timeline_put_zone(struct report_doc *doc, const struct timeline *timeline);
 void timeline_emit_zone(struct emitter *e, const struct timeline *timeline);
 
 /* Writes the answer for another holter, as history/timeline/events_wire.h describes it. Returns false with `err` if writing fails. */

@@ -368,7 +368,7 @@ bool uptime_report_write(const struct uptime_report *report, const char *format,
 		.schema = "holter-report/1",
 		.json = uptime_json,
 		.table = interruptions ? uptime_interruption_grid : uptime_availability_grid,
-		.paper = uptime_text_fill,
+		.fill_doc = uptime_text_fill,
 		.html = uptime_page_write,
 	};
 	if (!report_check_table(format, table, err))

@@ -14,7 +14,7 @@
 #include "history/timeline/audit_read.h"
 #include "history/timeline/timeline.h"
 #include "report/availability/uptime_words.h"
-#include "report/paper.h"
+#include "report/doc.h"
 #include "report/timeline.h"
 
 #define LINE_WIDTH 80
@@ -53,16 +53,16 @@ static char *uptime_shown_name(const char *name, char out[static 256])
 }
 
 /* "-", "4 s", or "2 min in 3" for several interruptions. */
-static const char *uptime_lost_text(struct paper *paper, const struct account_thing *thing,
+static const char *uptime_lost_text(struct report_doc *doc, const struct account_thing *thing,
 				    bool planned)
 {
 	size_t count = uptime_count_planned(thing, planned);
 	const char *span = CLOCK_DURATION(account_lost_ms(thing, planned));
-	return count > 1 ? paper_text(paper, "%s (%zu times)", span, count)
-			 : paper_text(paper, "%s", count == 0 ? "-" : span);
+	return count > 1 ? report_doc_text(doc, "%s (%zu times)", span, count)
+			 : report_doc_text(doc, "%s", count == 0 ? "-" : span);
 }
 
-static void uptime_put_thing(struct paper *paper, const struct account *account,
+static void uptime_put_thing(struct report_doc *doc, const struct account *account,
 			     const struct account_thing *thing, int columns)
 {
 	char name[256];
@@ -71,24 +71,24 @@ static void uptime_put_thing(struct paper *paper, const struct account *account,
 	uptime_shown_name(thing->name, name);
 	const char *unknown = unknown_ms > 0 ? CLOCK_DURATION(unknown_ms) : "-";
 	uptime_available(thing, percent);
-	paper_line(paper, 0, "%-12s %s%*s %9s%s  %-18s  %-18s  %-12s  %9zu  %5zu",
-		   account_kind_word(thing->kind), name, columns - text_width(name), "",
-		   percent[0] == '\0' ? "?" : percent, percent[0] == '\0' ? " " : "%",
-		   uptime_lost_text(paper, thing, false), uptime_lost_text(paper, thing, true),
-		   unknown, thing->failovers, thing->moves);
+	report_doc_line(doc, 0, "%-12s %s%*s %9s%s  %-18s  %-18s  %-12s  %9zu  %5zu",
+			account_kind_word(thing->kind), name, columns - text_width(name), "",
+			percent[0] == '\0' ? "?" : percent, percent[0] == '\0' ? " " : "%",
+			uptime_lost_text(doc, thing, false), uptime_lost_text(doc, thing, true),
+			unknown, thing->failovers, thing->moves);
 }
 
 /* Writes one line for the things of a kind that have none of their own. */
-static void uptime_put_others(struct paper *paper, enum account_kind kind, size_t others,
+static void uptime_put_others(struct report_doc *doc, enum account_kind kind, size_t others,
 			      bool any_listed, int64_t unknown_ms)
 {
-	paper_line(paper, 0, "%-12s %zu %s: 100%% available%s%s", account_kind_word(kind), others,
-		   any_listed ? "more" : "in total",
-		   unknown_ms > 0 ? ", with no data for up to " : "",
-		   unknown_ms > 0 ? CLOCK_DURATION(unknown_ms) : "");
+	report_doc_line(doc, 0, "%-12s %zu %s: 100%% available%s%s", account_kind_word(kind),
+			others, any_listed ? "more" : "in total",
+			unknown_ms > 0 ? ", with no data for up to " : "",
+			unknown_ms > 0 ? CLOCK_DURATION(unknown_ms) : "");
 }
 
-static void uptime_put_components(struct paper *paper, const struct account *account)
+static void uptime_put_components(struct report_doc *doc, const struct account *account)
 {
 	size_t count;
 	bool names_unknown[ACCOUNT_KIND_COUNT];
@@ -110,10 +110,11 @@ static void uptime_put_components(struct paper *paper, const struct account *acc
 		int width = text_width(uptime_shown_name(things[i]->name, name));
 		columns = MAX(columns, width);
 	}
-	paper_part(paper, "Components", NULL);
+	report_doc_part(doc, "Components", NULL);
 	if (count > 0)
-		paper_line(paper, 0, "%-12s %-*s  available  %-18s  %-18s  %-12s  failovers  moves",
-			   "", columns, "", "unplanned", "planned", "unknown");
+		report_doc_line(doc, 0,
+				"%-12s %-*s  available  %-18s  %-18s  %-12s  failovers  moves", "",
+				columns, "", "unplanned", "planned", "unknown");
 	/* They are sorted by kind. */
 	for (size_t first = 0, end; first < count; first = end) {
 		size_t others = 0;
@@ -121,22 +122,22 @@ static void uptime_put_components(struct paper *paper, const struct account *acc
 		for (end = first; end < count && things[end]->kind == things[first]->kind; end++) {
 			int64_t own_ms = account_unknown_ms(account, things[end]);
 			if (uptime_has_line(things[end], names_unknown)) {
-				uptime_put_thing(paper, account, things[end], columns);
+				uptime_put_thing(doc, account, things[end], columns);
 				continue;
 			}
 			others++;
 			unknown_ms = MAX(own_ms, unknown_ms);
 		}
 		if (others > 0)
-			uptime_put_others(paper, things[first]->kind, others, others < end - first,
+			uptime_put_others(doc, things[first]->kind, others, others < end - first,
 					  unknown_ms);
 	}
 	free(all);
 }
 
-static void uptime_put_paragraph(struct paper *paper, const char *rest)
+static void uptime_put_paragraph(struct report_doc *doc, const char *rest)
 {
-	paper_part(paper, NULL, NULL);
+	report_doc_part(doc, NULL, NULL);
 	while (*rest != '\0') {
 		size_t len = strcspn(rest, " ");
 		for (size_t end = len; end <= LINE_WIDTH; end += 1 + strcspn(rest + end + 1, " ")) {
@@ -144,7 +145,7 @@ static void uptime_put_paragraph(struct paper *paper, const char *rest)
 			if (rest[end] == '\0')
 				break;
 		}
-		paper_line(paper, 0, "%.*s", (int)len, rest);
+		report_doc_line(doc, 0, "%.*s", (int)len, rest);
 		rest += len + (rest[len] == ' ');
 	}
 }
@@ -168,7 +169,7 @@ static void uptime_put_service(struct grid *grid, const struct uptime_report *re
 	grid_put(grid, uptime_words_budget(budget, arena));
 }
 
-static void uptime_put_services(struct paper *paper, const struct uptime_report *report)
+static void uptime_put_services(struct report_doc *doc, const struct uptime_report *report)
 {
 	static const struct grid_column columns[] = {
 		{ "name", "", false },          { "available", "available", true },
@@ -178,15 +179,15 @@ static void uptime_put_services(struct paper *paper, const struct uptime_report 
 	};
 	size_t count;
 	const struct account_thing **services = uptime_list_services(report->account, &count);
-	const size_t shown = paper->is_text ? count : MIN(count, TICKET_SERVICES_MOST);
+	const size_t shown = doc->is_text ? count : MIN(count, TICKET_SERVICES_MOST);
 	const bool has_requests = uptime_has_requests(report->account);
 	struct grid grid = GRID("services", "Services", columns);
 	for (size_t i = 0; i < shown; i++)
-		uptime_put_service(&grid, report, services[i], has_requests, paper->arena);
+		uptime_put_service(&grid, report, services[i], has_requests, doc->arena);
 	if (shown < count)
-		grid.note = paper_text(paper, "%zu more, none of them worse", count - shown);
-	paper_part(paper, "Services", NULL);
-	paper_table(paper, grid);
+		grid.note = report_doc_text(doc, "%zu more, none of them worse", count - shown);
+	report_doc_part(doc, "Services", NULL);
+	report_doc_table(doc, grid);
 	free(services);
 }
 
@@ -216,92 +217,92 @@ static bool uptime_text_fits_ticket(const struct uptime_report *report,
 	return worse < TICKET_INCIDENTS_MOST;
 }
 
-static void uptime_put_incidents(struct paper *paper, const struct uptime_report *report,
+static void uptime_put_incidents(struct report_doc *doc, const struct uptime_report *report,
 				 bool planned)
 {
 	char lasted[64];
 	char words[WORDS_SIZE];
 	size_t count = 0;
 	const struct incident *incident;
-	paper_part(paper, planned ? "Planned maintenance" : "Incidents", NULL);
+	report_doc_part(doc, planned ? "Planned maintenance" : "Incidents", NULL);
 	for (size_t i = 0; (incident = uptime_next_incident(report, planned, &i)) != NULL;
 	     count++) {
-		if (paper->is_text || uptime_text_fits_ticket(report, incident))
-			paper_line(
-				paper, incident->from_ms, paper->is_text ? "%-12s %s" : "(%s) %s",
+		if (doc->is_text || uptime_text_fits_ticket(report, incident))
+			report_doc_line(
+				doc, incident->from_ms, doc->is_text ? "%-12s %s" : "(%s) %s",
 				incident_lasted(incident, report->to_ms, lasted, sizeof(lasted)),
 				incident_line(report->incidents, incident, words, sizeof(words)));
 	}
-	if (!paper->is_text && count > TICKET_INCIDENTS_MOST)
-		paper_more(paper, "%zu more in the text and HTML formats",
-			   count - TICKET_INCIDENTS_MOST);
+	if (!doc->is_text && count > TICKET_INCIDENTS_MOST)
+		report_doc_more(doc, "%zu more in the text and HTML formats",
+				count - TICKET_INCIDENTS_MOST);
 	else if (count > 0 && !planned)
-		paper_more(paper, "For details: holter incident TIME%s%s",
-			   report->path == NULL ? "" : " ", text_or(report->path, ""));
+		report_doc_more(doc, "For details: holter incident TIME%s%s",
+				report->path == NULL ? "" : " ", text_or(report->path, ""));
 }
 
-static void uptime_put_interruptions(struct paper *paper, const struct account *account)
+static void uptime_put_interruptions(struct report_doc *doc, const struct account *account)
 {
 	struct vec list = uptime_list_periods(account, PERIOD_OUTAGE);
-	paper_part(paper, "Downtime", NULL);
+	report_doc_part(doc, "Downtime", NULL);
 	VEC_FOREACH (const struct uptime_period, period, &list) {
-		const char *took = paper_text(paper, "%s%s", period->exactness,
-					      CLOCK_DURATION(period->to_ms - period->from_ms));
-		paper_line(paper, period->from_ms, "%-12s %-9s  %s %s%s%s%s", took,
-			   period->how == UPTIME_PLANNED ? "planned" : "unplanned",
-			   account_kind_word(period->thing->kind), period->thing->name,
-			   period->cause[0] == '\0' ? "" : ": ", period->cause,
-			   period->open ? " (ongoing when the data ends)" : "");
+		const char *took = report_doc_text(doc, "%s%s", period->exactness,
+						   CLOCK_DURATION(period->to_ms - period->from_ms));
+		report_doc_line(doc, period->from_ms, "%-12s %-9s  %s %s%s%s%s", took,
+				period->how == UPTIME_PLANNED ? "planned" : "unplanned",
+				account_kind_word(period->thing->kind), period->thing->name,
+				period->cause[0] == '\0' ? "" : ": ", period->cause,
+				period->open ? " (ongoing when the data ends)" : "");
 	}
 	vec_done(&list);
 }
 
-static void uptime_put_silences(struct paper *paper, const struct account *account)
+static void uptime_put_silences(struct report_doc *doc, const struct account *account)
 {
 	struct vec list = uptime_list_periods(account, PERIOD_NOT_RECORDED | PERIOD_NO_ANSWER);
-	paper_part(paper, "No data (excluded from availability)", NULL);
+	report_doc_part(doc, "No data (excluded from availability)", NULL);
 	VEC_FOREACH (const struct uptime_period, period, &list)
-		paper_line(paper, 0, "%s to %s  %-12s %s",
-			   CLOCK_LOCAL(period->from_ms, CLOCK_STAMP),
-			   CLOCK_LOCAL(period->to_ms, CLOCK_STAMP),
-			   CLOCK_DURATION(period->to_ms - period->from_ms), period->cause);
+		report_doc_line(doc, 0, "%s to %s  %-12s %s",
+				CLOCK_LOCAL(period->from_ms, CLOCK_STAMP),
+				CLOCK_LOCAL(period->to_ms, CLOCK_STAMP),
+				CLOCK_DURATION(period->to_ms - period->from_ms), period->cause);
 	vec_done(&list);
 }
 
 /* What a ticket has no room for. */
-static void uptime_put_details(struct paper *paper, const struct uptime_report *report)
+static void uptime_put_details(struct report_doc *doc, const struct uptime_report *report)
 {
 	const struct timeline_event *event;
-	uptime_put_components(paper, report->account);
-	uptime_put_interruptions(paper, report->account);
-	paper_part(paper, "Failed requests", NULL);
+	uptime_put_components(doc, report->account);
+	uptime_put_interruptions(doc, report->account);
+	report_doc_part(doc, "Failed requests", NULL);
 	for (size_t i = 0; (event = uptime_next_failure(report, &i)) != NULL;)
-		paper_line(paper, event->at_ms, "%s", event->text);
-	paper_part(paper, "Actions run with holter", NULL);
+		report_doc_line(doc, event->at_ms, "%s", event->text);
+	report_doc_part(doc, "Actions run with holter", NULL);
 	VEC_FOREACH (const struct audit_action, action, &report->actions)
-		paper_line(paper, action->at_ms, "%s (%s), by %s", action->command,
-			   text_or(action->outcome, UPTIME_NO_OUTCOME), action->user);
-	uptime_put_silences(paper, report->account);
-	uptime_put_paragraph(paper, uptime_words_limits);
+		report_doc_line(doc, action->at_ms, "%s (%s), by %s", action->command,
+				text_or(action->outcome, UPTIME_NO_OUTCOME), action->user);
+	uptime_put_silences(doc, report->account);
+	uptime_put_paragraph(doc, uptime_words_limits);
 }
 
-void uptime_text_fill(struct paper *paper, const void *data)
+void uptime_text_fill(struct report_doc *doc, const void *data)
 {
 	const struct uptime_report *report = data;
-	const char *summary = uptime_words_summary(report, paper->arena);
-	paper->no_marks = true;
-	paper->title = paper_text(paper, "%s availability report%s", report->cluster,
-				  paper->is_text ? "," : "");
-	paper->span = uptime_words_period(report, paper->arena);
-	if (paper->is_text)
-		uptime_put_paragraph(paper, summary);
+	const char *summary = uptime_words_summary(report, doc->arena);
+	doc->no_marks = true;
+	doc->title = report_doc_text(doc, "%s availability report%s", report->cluster,
+				     doc->is_text ? "," : "");
+	doc->span = uptime_words_period(report, doc->arena);
+	if (doc->is_text)
+		uptime_put_paragraph(doc, summary);
 	else
-		paper->lead = summary;
-	uptime_put_services(paper, report);
-	uptime_put_incidents(paper, report, false);
-	uptime_put_incidents(paper, report, true);
-	if (paper->is_text)
-		uptime_put_details(paper, report);
-	paper_list(paper, "Notes", report->notes, report->note_count);
-	timeline_put_zone(paper, report->timeline);
+		doc->lead = summary;
+	uptime_put_services(doc, report);
+	uptime_put_incidents(doc, report, false);
+	uptime_put_incidents(doc, report, true);
+	if (doc->is_text)
+		uptime_put_details(doc, report);
+	report_doc_list(doc, "Notes", report->notes, report->note_count);
+	timeline_put_zone(doc, report->timeline);
 }

@@ -5,7 +5,7 @@
 
 #pragma once
 
-struct paper;
+struct report_doc;
 
 /* `data` is a struct uptime_report. */
-void uptime_text_fill(struct paper *paper, const void *data);
+void uptime_text_fill(struct report_doc *doc, const void *data);

@@ -2,11 +2,11 @@
 /* Copyright The holter authors */
 
 /* A page of parts with lines, which a report describes once. It is written as text, as Markdown for a ticket, or as HTML for a
- * mail. The function `paper` of a report's content fills it:
+ * mail. The function `fill_doc` of a report's content fills it:
  *
- *	paper->title = "Incident of 08:38:43";
- *	paper_part(paper, "Seen", "Nothing was found.");
- *	paper_line(paper, at_ms, "%s was lost", node)->code = line;
+ *	doc->title = "Incident of 08:38:43";
+ *	report_doc_part(doc, "Seen", "Nothing was found.");
+ *	report_doc_line(doc, at_ms, "%s was lost", node)->code = line;
  *
  * Titles and code are borrowed. All texts are cleaned and escaped when they are written. */
 
@@ -24,7 +24,7 @@
 struct arena;
 struct report_content;
 
-struct paper_line {
+struct report_doc_line {
 	enum mark mark;
 	int64_t at_ms; /* 0: no time; CLOCK_UNKNOWN: unknown time */
 	const char *label; /* "Impact"; "": it continues the line before; or NULL */
@@ -34,47 +34,48 @@ struct paper_line {
 	bool follows; /* from the last line that does not: it stands below that */
 };
 
-struct paper {
+struct report_doc {
 	bool is_text; /* set by the format; the others have all times in UTC */
 	const char *title; /* in a text, NULL: none */
-	/* paper_day() has written the zone of the times, so that the page does not */
+	/* report_doc_day() has written the zone of the times, so that the page does not */
 	bool has_days;
 	bool no_marks; /* in a text, lines begin without the column for a mark */
-	const char *span; /* of paper_span(): after the title in a text, else below it */
+	const char *span; /* of report_doc_span(): after the title in a text, else below it */
 	int64_t day_ms; /* lines of this day have times without the day; 0: all have it */
 	const char *lead; /* introduction; or NULL */
 	struct vec parts;
 	struct vec lines;
-	struct arena *arena; /* lives as long as the paper */
+	struct arena *arena; /* lives as long as the document */
 };
 
-/* Sets the time that the paper covers. */
-void paper_span(struct paper *paper, int64_t from_ms, int64_t to_ms);
+/* Sets the time that the document covers. */
+void report_doc_span(struct report_doc *doc, int64_t from_ms, int64_t to_ms);
 
 /* Begins a part. `none` is its text if it gets no lines; NULL: it is left out then. `title` may be
  * NULL: the part is then only set off by an empty line. */
-void paper_part(struct paper *paper, const char *title, const char *none);
+void report_doc_part(struct report_doc *doc, const char *title, const char *none);
 
 /* Adds a part with a line for each sentence; without any, it is left out. */
-void paper_list(struct paper *paper, const char *title, const char *const *sentences, size_t count);
+void report_doc_list(struct report_doc *doc, const char *title, const char *const *sentences,
+		     size_t count);
 
 /* Begins a part of one day, whose lines have times without the day. Copies the title. */
-void paper_day(struct paper *paper, const char *title);
+void report_doc_day(struct report_doc *doc, const char *title);
 
 /* Adds a line to the last part, with only a time and a text; a line before the first part is not written. Valid until the next call. */
-struct paper_line *paper_line(struct paper *paper, int64_t at_ms, const char *fmt, ...)
+struct report_doc_line *report_doc_line(struct report_doc *doc, int64_t at_ms, const char *fmt, ...)
 	PRINTF_LIKE(3, 4);
 
 /* Puts a table at the top of the last part, which must have no lines yet. Frees it later. */
-void paper_table(struct paper *paper, struct grid grid);
+void report_doc_table(struct report_doc *doc, struct grid grid);
 
 /* Copies a text that stands below the lines of the part. */
-void paper_more(struct paper *paper, const char *fmt, ...) PRINTF_LIKE(2, 3);
+void report_doc_more(struct report_doc *doc, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
-/* Returns a text that lives as long as the paper. */
-const char *paper_text(struct paper *paper, const char *fmt, ...) PRINTF_LIKE(2, 3);
+/* Returns a text that lives as long as the document. */
+const char *report_doc_text(struct report_doc *doc, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
 /* The function `write_content` of these formats. */
-void paper_write_text(const struct report_content *content, FILE *out);
-void paper_write_markdown(const struct report_content *content, FILE *out);
-void paper_write_html(const struct report_content *content, FILE *out);
+void report_doc_write_text(const struct report_content *content, FILE *out);
+void report_doc_write_markdown(const struct report_content *content, FILE *out);
+void report_doc_write_html(const struct report_content *content, FILE *out);
