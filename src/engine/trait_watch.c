@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Queries the traits of the lineup's daemons, keeps baselines, and publishes the differences and
+/* Queries the traits of the listed daemons, keeps baselines, and publishes the differences and
  * the new log records. */
 
 #include "engine/list.h"
@@ -21,7 +21,7 @@
 #include "base/text.h"
 #include "collectors/collector.h"
 #include "diagnosis/causes/causes.h"
-#include "diagnosis/causes/lineup.h"
+#include "diagnosis/causes/daemon_list.h"
 #include "diagnosis/causes/relevance.h"
 #include "engine/joiner.h"
 #include "engine/stored/inventory_file.h"
@@ -94,11 +94,11 @@ struct trait_watch {
 	struct section *section; /* of `text`; NULL: there have never been any */
 };
 
-/* One pass over the lineup. */
+/* One pass over the daemon list. */
 struct trait_update {
 	struct trait_watch *watch;
 	struct arena *arena;
-	struct lineup lineup;
+	struct daemon_list daemon_list;
 	struct inventory_draft inventory;
 	struct map asked; /* the hosts and keys in the questions */
 	/* Of the problem that is being examined: */
@@ -108,14 +108,14 @@ struct trait_update {
 };
 
 /* The state is part of the key, so that a response from before a change is never used after it. */
-static const char *trait_watch_key(const struct trait_update *u, const struct lineup_member *m)
+static const char *trait_watch_key(const struct trait_update *u, const struct daemon_list_member *m)
 {
 	return arena_printf(u->arena, "%s %.*s", m->works ? "working" : "failing",
 			    (int)strcspn(m->key, "\n"), m->key);
 }
 
 static const struct trait_daemon *trait_watch_find_report(const struct trait_update *u,
-							  const struct lineup_member *m)
+							  const struct daemon_list_member *m)
 {
 	const struct query *query = query_find(u->watch->hosts, m->host);
 	if (query == NULL || query->answer == NULL || query->status.state == FETCH_FAILED)
@@ -127,14 +127,14 @@ static const struct trait_daemon *trait_watch_find_report(const struct trait_upd
 }
 
 static const struct traits *trait_watch_current(const struct trait_update *u,
-						const struct lineup_member *m)
+						const struct daemon_list_member *m)
 {
 	const struct trait_daemon *daemon = trait_watch_find_report(u, m);
 	return daemon == NULL ? NULL : &daemon->traits;
 }
 
 static const struct inventory_item *trait_watch_baseline(const struct trait_update *u,
-							 const struct lineup_member *m)
+							 const struct daemon_list_member *m)
 {
 	const struct inventory_item like = { .kind = INVENTORY_BASELINE,
 					     .host = m->host,
@@ -144,7 +144,7 @@ static const struct inventory_item *trait_watch_baseline(const struct trait_upda
 }
 
 /* Adds a daemon to its host's question. NULL if it is there already, or there is no room. */
-static struct bytes *trait_watch_ask(struct trait_update *u, const struct lineup_member *m)
+static struct bytes *trait_watch_ask(struct trait_update *u, const struct daemon_list_member *m)
 {
 	struct trait_watch_host *host = query_find(u->watch->hosts, m->host);
 	const char *key = trait_watch_key(u, m);
@@ -161,7 +161,7 @@ static struct bytes *trait_watch_ask(struct trait_update *u, const struct lineup
 }
 
 /* As trait_watch_ask(), and for its new log records. Notes those of the last response. */
-static struct bytes *trait_watch_hear(struct trait_update *u, const struct lineup_member *m,
+static struct bytes *trait_watch_hear(struct trait_update *u, const struct daemon_list_member *m,
 				      enum testimony_role role)
 {
 	struct trait_watch_host *host = query_find(u->watch->hosts, m->host);
@@ -182,7 +182,7 @@ static struct bytes *trait_watch_hear(struct trait_update *u, const struct lineu
 		if (strchr(m->daemon.logs.items[i], '\n') == NULL)
 			bytes_printf(question, "\nhint=%s", m->daemon.logs.items[i]);
 	}
-	if (m->job == LINEUP_RESOURCE && role == TESTIMONY_FAILING)
+	if (m->job == DAEMON_LIST_RESOURCE && role == TESTIMONY_FAILING)
 		causes_append_hints(joiner_cluster(u->watch->options.joiner), m->leaf, u->arena,
 				    question);
 	return question;
@@ -204,7 +204,7 @@ static void trait_watch_ask_files(const struct traits *known, const char *peer,
 }
 
 /* Whether HAProxy gets HTTP responses from a failing server. */
-static bool trait_watch_responds(const struct problem *p, const struct lineup_member *m)
+static bool trait_watch_responds(const struct problem *p, const struct daemon_list_member *m)
 {
 	return p->id == PROBLEM_APPLICATION_ERRORS || p->id == PROBLEM_ANSWERS_SLOW ||
 	       (m->server != NULL && same_text(m->server->row->texts[HAP_CHECK_STATUS], "L7STS"));
@@ -213,7 +213,7 @@ static bool trait_watch_responds(const struct problem *p, const struct lineup_me
 /* How long before the onset a server may have last worked; 0: unknown. HAProxy's statistics have
  * the number of checks that must fail, but not their interval. Steady requests tell it sooner. */
 static int64_t trait_watch_lag_ms(const struct trait_update *u, const struct problem *p,
-				  const struct lineup_member *m)
+				  const struct daemon_list_member *m)
 {
 	if (m->server == NULL)
 		return 0;
@@ -229,7 +229,7 @@ static int64_t trait_watch_lag_ms(const struct trait_update *u, const struct pro
 }
 
 static void trait_watch_compare(struct trait_update *u, const struct problem *problem,
-				const struct lineup_member *m, struct vec *differences)
+				const struct daemon_list_member *m, struct vec *differences)
 {
 	const struct inventory_item *baseline = trait_watch_baseline(u, m);
 	const struct trait_daemon *report = trait_watch_find_report(u, m);
@@ -245,8 +245,8 @@ static void trait_watch_compare(struct trait_update *u, const struct problem *pr
 		contrast.baseline = &baseline->traits;
 		trait_watch_ask_files(contrast.baseline, NULL, question);
 	}
-	VEC_FOREACH (const struct lineup_member, peer, &u->lineup.members) {
-		if (peers.used == CONTRAST_PEERS_MAX || !lineup_is_peer(m, peer) ||
+	VEC_FOREACH (const struct daemon_list_member, peer, &u->daemon_list.members) {
+		if (peers.used == CONTRAST_PEERS_MAX || !daemon_list_is_peer(m, peer) ||
 		    !map_add(&peers, arena_printf(u->arena, "%s %s", peer->host, peer->key), 0))
 			continue;
 		const struct traits *traits = trait_watch_current(u, peer);
@@ -264,7 +264,7 @@ static void trait_watch_compare(struct trait_update *u, const struct problem *pr
 }
 
 /* Each HAProxy lists a daemon again. */
-static bool trait_watch_is_next(const struct trait_update *u, const struct lineup_member *m,
+static bool trait_watch_is_next(const struct trait_update *u, const struct daemon_list_member *m,
 				struct map *seen, size_t most)
 {
 	return m->key != NULL && seen->used < most &&
@@ -285,9 +285,9 @@ static struct quotes trait_watch_merge_quotes(struct trait_update *u)
 static void trait_watch_set_times(struct trait_update *u, size_t index)
 {
 	const struct joiner *joiner = u->watch->options.joiner;
-	const struct problem *problem = u->lineup.problems[index];
-	u->onset_ms = lineup_onset_ms(&u->lineup, index);
-	/* A server outside the cluster is not in the lineup. */
+	const struct problem *problem = u->daemon_list.problems[index];
+	u->onset_ms = daemon_list_onset_ms(&u->daemon_list, index);
+	/* A server outside the cluster is not in the daemon list. */
 	if (u->onset_ms == 0)
 		u->onset_ms = relevance_onset_ms(joiner_cluster(joiner), problem, clock_wall_ms());
 	u->worked_ms =
@@ -296,17 +296,17 @@ static void trait_watch_set_times(struct trait_update *u, size_t index)
 
 static struct problem_differences trait_watch_examine(struct trait_update *u, size_t index)
 {
-	const struct problem *problem = u->lineup.problems[index];
+	const struct problem *problem = u->daemon_list.problems[index];
 	struct vec found = { 0 };
 	struct map seen = { 0 };
 	trait_watch_set_times(u, index);
-	VEC_FOREACH (const struct lineup_member, m, &u->lineup.members) {
+	VEC_FOREACH (const struct daemon_list_member, m, &u->daemon_list.members) {
 		if ((m->problems >> index & 1) != 0 &&
 		    trait_watch_is_next(u, m, &seen, COMPARED_MAX))
 			trait_watch_compare(u, problem, m, &found);
 	}
 	const size_t most = seen.used + NEIGHBORS_MAX;
-	VEC_FOREACH (const struct lineup_member, m, &u->lineup.members) {
+	VEC_FOREACH (const struct daemon_list_member, m, &u->daemon_list.members) {
 		if ((m->neighbors >> index & 1) != 0 && m->problems == 0 &&
 		    trait_watch_is_next(u, m, &seen, most))
 			trait_watch_hear(u, m, TESTIMONY_NEIGHBOR);
@@ -344,7 +344,7 @@ static void trait_watch_show(struct trait_watch *watch, const struct difference_
 }
 
 /* Returns whether it has stored a baseline of this working daemon. */
-static bool trait_watch_remember(struct trait_update *u, const struct lineup_member *m)
+static bool trait_watch_remember(struct trait_update *u, const struct daemon_list_member *m)
 {
 	struct trait_watch_host *host = query_find(u->watch->hosts, m->host);
 	const struct inventory_item *last = trait_watch_baseline(u, m);
@@ -385,11 +385,11 @@ static void trait_watch_list_host(struct trait_watch *watch, const char *name, c
 }
 
 static void trait_watch_list_hosts(struct trait_watch *watch, const struct network *network,
-				   const struct lineup *lineup)
+				   const struct daemon_list *list)
 {
 	for (size_t i = 0; i < network->host_count; i++)
 		trait_watch_list_host(watch, network->hosts[i].name, network->hosts[i].login);
-	VEC_FOREACH (const struct lineup_member, m, &lineup->members) {
+	VEC_FOREACH (const struct daemon_list_member, m, &list->members) {
 		if (m->login != NULL)
 			trait_watch_list_host(watch, m->host, m->login);
 	}
@@ -419,20 +419,20 @@ static void trait_watch_want(const struct trait_watch *watch, struct trait_watch
 static void trait_watch_update(struct trait_watch *watch)
 {
 	const struct cluster *cluster = joiner_cluster(watch->options.joiner);
-	struct problem_differences found[LINEUP_PROBLEMS_MAX];
+	struct problem_differences found[DAEMON_LIST_PROBLEMS_MAX];
 	struct difference_report report = { found, 0 };
 	struct trait_update u = { .watch = watch, .arena = arena_new() };
 	bool has_stored = false;
-	u.lineup = lineup_find(cluster, joiner_problems(watch->options.joiner), clock_wall_ms(),
-			       u.arena);
+	u.daemon_list = daemon_list_find(cluster, joiner_problems(watch->options.joiner),
+					 clock_wall_ms(), u.arena);
 	u.inventory = inventory_begin(inventory_file_get(watch->options.inventory), u.arena);
-	trait_watch_list_hosts(watch, network_of(cluster), &u.lineup);
-	for (size_t i = 0; i < u.lineup.problem_count; i++) {
+	trait_watch_list_hosts(watch, network_of(cluster), &u.daemon_list);
+	for (size_t i = 0; i < u.daemon_list.problem_count; i++) {
 		found[report.count] = trait_watch_examine(&u, i);
 		report.count += found[report.count].count + found[report.count].quotes.count > 0;
 	}
 	trait_watch_show(watch, &report);
-	VEC_FOREACH (const struct lineup_member, m, &u.lineup.members) {
+	VEC_FOREACH (const struct daemon_list_member, m, &u.daemon_list.members) {
 		if (!watch->seeks_baselines || !m->works || m->problems != 0 || m->key == NULL)
 			continue;
 		trait_watch_ask(&u, m);

@@ -7,7 +7,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
-#include "diagnosis/causes/lineup.h"
+#include "diagnosis/causes/daemon_list.h"
 #include "diagnosis/causes/relevance.h"
 #include "diagnosis/path/needs.h"
 #include "model/inventory/recall.h"
@@ -288,10 +288,10 @@ static void inner_daemons_are_examined_with_their_server(void **state)
 {
 	struct arena *arena = arena_new();
 	struct judged judged = judge(shop_new(1, 504, "n1"), STACK PRIMARY, STACK, "");
-	const struct lineup lineup =
-		lineup_find(judged.cluster, judged.problems, BUILDER_NOW_MS, arena);
+	const struct daemon_list list =
+		daemon_list_find(judged.cluster, judged.problems, BUILDER_NOW_MS, arena);
 	struct bytes text = { 0 };
-	VEC_FOREACH (const struct lineup_member, m, &lineup.members) {
+	VEC_FOREACH (const struct daemon_list_member, m, &list.members) {
 		if (m->problems != 0 || (m->neighbors != 0 && m->port == 5432))
 			bytes_printf(&text, "%s@%s%s ", m->key, m->host, m->problems ? "!" : "");
 	}

@@ -11,7 +11,7 @@
 #include "base/bytes.h"
 #include "base/find_text.h"
 #include "base/text.h"
-#include "diagnosis/causes/lineup.h"
+#include "diagnosis/causes/daemon_list.h"
 #include "diagnosis/wording/observations.h"
 #include "model/traits/contrast.h"
 #include "model/traits/effect.h"
@@ -303,15 +303,15 @@ static void a_failed_resource_is_compared_with_where_it_runs(void **state)
 	builder_failure(b, "r", "start", "n1", 5, 1)->last_change.ms = BUILDER_NOW_MS - 1000;
 	struct judged judged =
 		judge_snapshot(site_snapshot(b, "", SITE_UNIT("web.service", "* 80"), NULL));
-	const struct lineup lineup = lineup_find(judged.cluster, judged.problems, 0, arena);
-	assert_int_equal(lineup.members.count, 2);
-	const struct lineup_member *running = lineup.members.items;
-	const struct lineup_member *failed = running + 1;
+	const struct daemon_list list = daemon_list_find(judged.cluster, judged.problems, 0, arena);
+	assert_int_equal(list.members.count, 2);
+	const struct daemon_list_member *running = list.members.items;
+	const struct daemon_list_member *failed = running + 1;
 	assert_string_equal(failed->host, "n1");
 	assert_string_equal(failed->key, "web.service");
 	assert_int_equal(failed->problems, 1);
-	assert_true(lineup_is_peer(failed, running));
-	assert_false(lineup_is_peer(running, failed));
+	assert_true(daemon_list_is_peer(failed, running));
+	assert_false(daemon_list_is_peer(running, failed));
 	judged_done(&judged);
 }
 
@@ -350,16 +350,17 @@ static void a_stopped_node_is_asked_for_its_logs(void **state)
 	struct snapshot *snapshot = site_snapshot(b, "", "", NULL);
 	snapshot->network[1].host = "ann@n2";
 	struct judged judged = judge_snapshot(snapshot);
-	const struct lineup lineup = lineup_find(judged.cluster, judged.problems, 0, arena);
-	const struct lineup_member *own =
-		FIND_BY((const struct lineup_member *)lineup.members.items, lineup.members.count,
+	const struct daemon_list list = daemon_list_find(judged.cluster, judged.problems, 0, arena);
+	const struct daemon_list_member *own =
+		FIND_BY((const struct daemon_list_member *)list.members.items, list.members.count,
 			host, "n2");
 	assert_non_null(own);
 	assert_string_equal(own->key, "corosync.service");
 	assert_string_equal(own->login, "ann@n2");
 	snapshot->network[1].status.state = FETCH_FAILED;
-	const struct lineup later = lineup_find(judged.cluster, judged.problems, 0, arena);
-	assert_int_equal(later.members.count, lineup.members.count - 2);
+	const struct daemon_list later =
+		daemon_list_find(judged.cluster, judged.problems, 0, arena);
+	assert_int_equal(later.members.count, list.members.count - 2);
 	judged_done(&judged);
 }
 

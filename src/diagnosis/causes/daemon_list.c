@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "diagnosis/causes/lineup.h"
+#include "diagnosis/causes/daemon_list.h"
 
 #include <string.h>
 #include <sys/param.h>
@@ -37,16 +37,16 @@
 #define SERVERS_MAX         768
 #define RUNNING_MAX         960
 
-struct lineup_search {
+struct daemon_list_search {
 	const struct cluster *cluster;
 	struct arena *arena;
-	struct lineup lineup;
+	struct daemon_list daemon_list;
 	int64_t now_ms;
 	bool *is_called; /* by port, on any address */
 	size_t inner_count;
 };
 
-static const char *lineup_key(const struct network_daemon *daemon, struct arena *arena)
+static const char *daemon_list_key(const struct network_daemon *daemon, struct arena *arena)
 {
 	const char *name = inventory_daemon_name(daemon);
 	if (name == NULL || name != daemon->program || daemon->configs.count == 0)
@@ -55,96 +55,99 @@ static const char *lineup_key(const struct network_daemon *daemon, struct arena 
 }
 
 /* `host` and `daemon` may be NULL. */
-static void lineup_add(struct lineup_search *s, const struct link_host *host,
-		       const struct network_daemon *daemon, struct lineup_member member)
+static void daemon_list_add(struct daemon_list_search *s, const struct link_host *host,
+			    const struct network_daemon *daemon, struct daemon_list_member member)
 {
 	if (host == NULL || host->facts == NULL || !host->facts->has_all_sockets ||
-	    s->lineup.members.count == MEMBERS_MAX)
+	    s->daemon_list.members.count == MEMBERS_MAX)
 		return;
 	if (daemon != NULL)
 		member.daemon = *daemon;
 	if (member.daemon.holder != HOLDER_NONE)
 		member.daemon.unit = NULL;
 	member.host = host->name;
-	member.key = lineup_key(&member.daemon, s->arena);
+	member.key = daemon_list_key(&member.daemon, s->arena);
 	member.works = !member.is_down;
-	VEC_PUSH(&s->lineup.members, struct lineup_member, member);
+	VEC_PUSH(&s->daemon_list.members, struct daemon_list_member, member);
 }
 
-static bool lineup_is_running(const struct link_host *host, const struct network_daemon *daemon)
+static bool daemon_list_is_running(const struct link_host *host,
+				   const struct network_daemon *daemon)
 {
 	const struct network_daemon *now = inventory_find_daemon(host->facts, daemon);
 	return now != NULL && now->socket_count > 0;
 }
 
 /* Links drop a daemon whose file or unit was deleted, but that may be the very difference. */
-static const struct network_daemon *lineup_find_retired(const struct lineup_search *s,
-							const struct link_host *host,
-							const struct lineup_member *member)
+static const struct network_daemon *
+daemon_list_find_retired(const struct daemon_list_search *s, const struct link_host *host,
+			 const struct daemon_list_member *member)
 {
 	const struct inventory *inventory = inventory_of(s->cluster->snapshot);
 	const struct inventory_item *last = NULL;
 	for (size_t i = 0; i < inventory->count; i++) {
 		const struct inventory_item *item = &inventory->items[i];
-		const bool fits = member->job == LINEUP_HAPROXY
+		const bool fits = member->job == DAEMON_LIST_HAPROXY
 					  ? same_text(item->daemon.program, "haproxy")
 					  : item->socket.at.port == member->port;
 		if (fits && item->kind == INVENTORY_LISTENER && same_text(item->host, host->name) &&
-		    !lineup_is_running(host, &item->daemon) &&
+		    !daemon_list_is_running(host, &item->daemon) &&
 		    (last == NULL || item->seen_ms > last->seen_ms))
 			last = item;
 	}
 	return last == NULL ? NULL : &last->daemon;
 }
 
-static void lineup_add_link(struct lineup_search *s, const struct server_link *link,
-			    struct lineup_member member)
+static void daemon_list_add_link(struct daemon_list_search *s, const struct server_link *link,
+				 struct daemon_list_member member)
 {
 	member.is_down = member.is_down || link->owner == NULL || links_is_missing(link->listener);
 	if (link->owner != NULL)
-		lineup_add(s, link->host, link->owner->daemon, member);
+		daemon_list_add(s, link->host, link->owner->daemon, member);
 	else if (link->host != NULL && link->host->facts != NULL &&
 		 link->host->facts->has_all_sockets)
-		lineup_add(s, link->host, lineup_find_retired(s, link->host, &member), member);
+		daemon_list_add(s, link->host, daemon_list_find_retired(s, link->host, &member),
+				member);
 }
 
-static void lineup_add_server(struct lineup_search *s, const struct cluster_proxy *server)
+static void daemon_list_add_server(struct daemon_list_search *s, const struct cluster_proxy *server)
 {
 	struct server_link link = links_observe_server(s->cluster, server);
 	const bool is_down = cluster_is_down(server) && server->standby == STANDBY_NONE;
-	struct lineup_member member = { .job = LINEUP_SERVER,
-					.group = server->row->proxy,
-					.server = server,
-					.port = names_address_port(server->row->texts[HAP_ADDR]),
-					.is_down = is_down || server->failing };
+	struct daemon_list_member member = { .job = DAEMON_LIST_SERVER,
+					     .group = server->row->proxy,
+					     .server = server,
+					     .port = names_address_port(
+						     server->row->texts[HAP_ADDR]),
+					     .is_down = is_down || server->failing };
 	/* Nothing shows whether a server in maintenance works. */
 	if (server->row->state == HAP_STATE_MAINT)
 		return;
 	const int64_t age_ms = clock_span_ms(server->row->numbers[HAP_LASTCHG]);
 	if (is_down && age_ms >= 0)
 		member.failed_ms = MAX(s->now_ms - age_ms, 0);
-	lineup_add_link(s, &link, member);
+	daemon_list_add_link(s, &link, member);
 	if (!links_of_check(s->cluster, server, &link))
 		return;
-	member.job = LINEUP_CHECKER;
+	member.job = DAEMON_LIST_CHECKER;
 	member.port = server->state->check_port;
-	lineup_add_link(s, &link, member);
+	daemon_list_add_link(s, &link, member);
 }
 
-static const char *lineup_primitive(const struct lineup_search *s, size_t leaf)
+static const char *daemon_list_primitive(const struct daemon_list_search *s, size_t leaf)
 {
 	const char *id = s->cluster->resources[leaf].pcmk->id;
 	return arena_strndup(s->arena, id, name_base_len(id));
 }
 
-static void lineup_add_resource(struct lineup_search *s, size_t leaf, const char *node,
-				bool is_down, int64_t failed_ms)
+static void daemon_list_add_resource(struct daemon_list_search *s, size_t leaf, const char *node,
+				     bool is_down, int64_t failed_ms)
 {
 	const struct link_host *host = links_find_host(s->cluster, bundle_host(s->cluster, node));
 	if (host == NULL || leaf == CLUSTER_NONE)
 		return;
 	const char *agent = text_or(s->cluster->resources[leaf].pcmk->agent, "");
-	const char *id = lineup_primitive(s, leaf);
+	const char *id = daemon_list_primitive(s, leaf);
 	struct network_daemon daemon = { .resource = id };
 	if (text_has_prefix(agent, "stonith:"))
 		return;
@@ -156,20 +159,20 @@ static void lineup_add_resource(struct lineup_search *s, size_t leaf, const char
 	for (size_t i = 0; i < host->listener_count; i++) {
 		const struct link_owner *owner = host->listeners[i].owner;
 		if (owner->leaf != CLUSTER_NONE &&
-		    same_text(lineup_primitive(s, owner->leaf), id)) {
+		    same_text(daemon_list_primitive(s, owner->leaf), id)) {
 			daemon = *owner->daemon;
 			break;
 		}
 	}
-	lineup_add(s, host, &daemon,
-		   (struct lineup_member){ .job = LINEUP_RESOURCE,
-					   .group = id,
-					   .is_down = is_down,
-					   .leaf = leaf,
-					   .failed_ms = failed_ms });
+	daemon_list_add(s, host, &daemon,
+			(struct daemon_list_member){ .job = DAEMON_LIST_RESOURCE,
+						     .group = id,
+						     .is_down = is_down,
+						     .leaf = leaf,
+						     .failed_ms = failed_ms });
 }
 
-static bool *lineup_find_called_ports(const struct network *network, struct arena *arena)
+static bool *daemon_list_find_called_ports(const struct network *network, struct arena *arena)
 {
 	bool *is_called = arena_array(arena, UINT16_MAX + 1, sizeof(*is_called));
 	for (size_t i = 0; i < network->host_count; i++) {
@@ -180,7 +183,8 @@ static bool *lineup_find_called_ports(const struct network *network, struct aren
 	return is_called;
 }
 
-static bool lineup_is_called(const struct network *network, const struct network_socket *socket)
+static bool daemon_list_is_called(const struct network *network,
+				  const struct network_socket *socket)
 {
 	for (size_t i = 0; i < network->host_count; i++) {
 		const struct network_facts *facts = network->hosts[i].facts;
@@ -193,20 +197,21 @@ static bool lineup_is_called(const struct network *network, const struct network
 	return false;
 }
 
-static void lineup_add_unit(struct lineup_search *s, const struct link_host *host,
-			    const struct network_daemon *daemon, enum listener_state state,
-			    const struct link_listener *called)
+static void daemon_list_add_unit(struct daemon_list_search *s, const struct link_host *host,
+				 const struct network_daemon *daemon, enum listener_state state,
+				 const struct link_listener *called)
 {
-	lineup_add(s, host, daemon,
-		   (struct lineup_member){ .job = LINEUP_UNIT,
-					   .group = daemon->unit,
-					   .port = called == NULL ? 0 : called->socket.at.port,
-					   .called = called,
-					   .is_down = state != LISTENER_RUNNING });
+	daemon_list_add(
+		s, host, daemon,
+		(struct daemon_list_member){ .job = DAEMON_LIST_UNIT,
+					     .group = daemon->unit,
+					     .port = called == NULL ? 0 : called->socket.at.port,
+					     .called = called,
+					     .is_down = state != LISTENER_RUNNING });
 }
 
 /* Its HAProxy, its keepalived, and what the servers connect to. */
-static void lineup_add_host(struct lineup_search *s, const struct network_host *reporter)
+static void daemon_list_add_host(struct daemon_list_search *s, const struct network_host *reporter)
 {
 	const struct link_host *host = links_find_host(s->cluster, reporter->name);
 	const struct network_facts *facts = reporter->facts;
@@ -214,27 +219,28 @@ static void lineup_add_host(struct lineup_search *s, const struct network_host *
 		const struct server_link link = links_of_instance(
 			s->cluster,
 			reporter->haproxy == NULL ? reporter->name : reporter->haproxy->instance);
-		lineup_add_link(
-			s, &link,
-			(struct lineup_member){ .job = LINEUP_HAPROXY,
-						.group = "haproxy",
-						.is_down = network_is_haproxy_down(reporter) });
+		daemon_list_add_link(s, &link,
+				     (struct daemon_list_member){
+					     .job = DAEMON_LIST_HAPROXY,
+					     .group = "haproxy",
+					     .is_down = network_is_haproxy_down(reporter) });
 	}
 	for (size_t i = 0; i < facts->daemon_count; i++) {
 		if (same_text(facts->daemons[i].program, "keepalived"))
-			lineup_add_unit(s, host, &facts->daemons[i], facts->daemons[i].state, NULL);
+			daemon_list_add_unit(s, host, &facts->daemons[i], facts->daemons[i].state,
+					     NULL);
 	}
 	for (size_t i = 0; host != NULL && i < host->listener_count; i++) {
 		const struct link_listener *listener = &host->listeners[i];
 		if (!listener->is_used && s->is_called[(uint16_t)listener->socket.at.port] &&
-		    lineup_is_called(network_of(s->cluster), &listener->socket))
-			lineup_add_unit(s, host, listener->owner->daemon, listener->owner->state,
-					listener);
+		    daemon_list_is_called(network_of(s->cluster), &listener->socket))
+			daemon_list_add_unit(s, host, listener->owner->daemon,
+					     listener->owner->state, listener);
 	}
 }
 
-static bool lineup_is_about_haproxy(const struct cluster *cluster, const struct problem *p,
-				    const struct lineup_member *m)
+static bool daemon_list_is_about_haproxy(const struct cluster *cluster, const struct problem *p,
+					 const struct daemon_list_member *m)
 {
 	const struct snapshot_source *source = NULL;
 	const char *instance = text_or(p->haproxy, p->about.name);
@@ -259,11 +265,11 @@ static bool lineup_is_about_haproxy(const struct cluster *cluster, const struct 
 	return same_text(m->host, text_or(p->about.node, text_or(p->node, p->about.name)));
 }
 
-static bool lineup_is_about(const struct cluster *cluster, const struct problem *p,
-			    const struct inquiry *inquiry, const struct lineup_member *m)
+static bool daemon_list_is_about(const struct cluster *cluster, const struct problem *p,
+				 const struct inquiry *inquiry, const struct daemon_list_member *m)
 {
-	if (m->job == LINEUP_HAPROXY)
-		return lineup_is_about_haproxy(cluster, p, m);
+	if (m->job == DAEMON_LIST_HAPROXY)
+		return daemon_list_is_about_haproxy(cluster, p, m);
 	if (m->server == NULL)
 		return m->is_down && same_text(m->group, inquiry->name) &&
 		       (same_text(m->host, inquiry->node) || p->about.node == NULL);
@@ -275,29 +281,29 @@ static bool lineup_is_about(const struct cluster *cluster, const struct problem 
 }
 
 /* A resource that has failed may run nowhere, or elsewhere. */
-static void lineup_add_failures(struct lineup_search *s, const struct problem *p,
-				const struct inquiry *inquiry)
+static void daemon_list_add_failures(struct daemon_list_search *s, const struct problem *p,
+				     const struct inquiry *inquiry)
 {
 	const struct pacemaker *pacemaker = s->cluster->pacemaker;
 	const struct thing resource = { .kind = THING_RESOURCE, .name = inquiry->name };
 	const size_t leaf = cluster_resource_first(s->cluster, inquiry->name);
-	lineup_add_resource(s, leaf, inquiry->node, true, inquiry->from_ms);
+	daemon_list_add_resource(s, leaf, inquiry->node, true, inquiry->from_ms);
 	if (leaf == CLUSTER_NONE || p->about.node != NULL || p->cause != PROBLEM_NO_CAUSE)
 		return;
 	for (size_t i = 0; i < pacemaker->failure_count; i++) {
 		const struct pcmk_failure *f = &pacemaker->failures[i];
 		if (f->node != NULL && same_text(f->task, "start") &&
 		    subject_is_of_resource(&resource, f->resource))
-			lineup_add_resource(s, leaf, f->node, true, 0);
+			daemon_list_add_resource(s, leaf, f->node, true, 0);
 	}
 }
 
-static const char *lineup_find_node(const struct problem *p)
+static const char *daemon_list_find_node(const struct problem *p)
 {
 	return p->about.kind == THING_NODE ? p->about.name : text_or(p->about.node, p->node);
 }
 
-static bool lineup_is_within(const struct cluster *cluster, size_t leaf, const char *id)
+static bool daemon_list_is_within(const struct cluster *cluster, size_t leaf, const char *id)
 {
 	const size_t first = cluster_resource_first(cluster, id);
 	return first != CLUSTER_NONE && leaf >= first &&
@@ -305,31 +311,31 @@ static bool lineup_is_within(const struct cluster *cluster, size_t leaf, const c
 }
 
 /* For a problem whose rule points to no daemon: whether one is at the place that it names. */
-static bool lineup_is_at(const struct cluster *cluster, const struct problem *p,
-			 const struct lineup_member *m)
+static bool daemon_list_is_at(const struct cluster *cluster, const struct problem *p,
+			      const struct daemon_list_member *m)
 {
-	if (!same_text(text_or(lineup_find_node(p), m->host), m->host))
+	if (!same_text(text_or(daemon_list_find_node(p), m->host), m->host))
 		return false;
 	if (p->unit != NULL)
 		return text_has_prefix(text_or(m->key, ""), p->unit);
 	switch (p->about.kind) {
 	case THING_RESOURCE:
 	case THING_APPLICATION:
-		return m->job == LINEUP_RESOURCE &&
-		       lineup_is_within(cluster, m->leaf, p->about.name);
+		return m->job == DAEMON_LIST_RESOURCE &&
+		       daemon_list_is_within(cluster, m->leaf, p->about.name);
 	case THING_VIP: return same_text(m->daemon.program, "keepalived");
 	case THING_BACKEND:
-		return m->job == LINEUP_HAPROXY ||
-		       (m->job == LINEUP_SERVER && same_text(m->group, p->about.proxy));
+		return m->job == DAEMON_LIST_HAPROXY ||
+		       (m->job == DAEMON_LIST_SERVER && same_text(m->group, p->about.proxy));
 	case THING_HAPROXY:
 	case THING_CERTIFICATE:
 	case THING_FRONTEND:
-	case THING_LISTENER: return m->job == LINEUP_HAPROXY;
-	default: return m->job == LINEUP_SERVER && same_text(m->group, p->service);
+	case THING_LISTENER: return m->job == DAEMON_LIST_HAPROXY;
+	default: return m->job == DAEMON_LIST_SERVER && same_text(m->group, p->service);
 	}
 }
 
-static bool lineup_is_of_stack(const struct problem *p)
+static bool daemon_list_is_of_stack(const struct problem *p)
 {
 	switch (p->id) {
 	case PROBLEM_COROSYNC_DOWN:
@@ -348,28 +354,29 @@ static bool lineup_is_of_stack(const struct problem *p)
 	}
 }
 
-static bool lineup_may_respond(const struct lineup_search *s, const struct link_host *host)
+static bool daemon_list_may_respond(const struct daemon_list_search *s,
+				    const struct link_host *host)
 {
 	return host != NULL && host->facts != NULL &&
 	       !liveness_of(s->cluster, host->name).has_fallen_silent;
 }
 
-static void lineup_add_stack(struct lineup_search *s, const struct link_host *host,
-			     struct lineup_member member)
+static void daemon_list_add_stack(struct daemon_list_search *s, const struct link_host *host,
+				  struct daemon_list_member member)
 {
 	static const struct network_daemon daemons[] = { { .unit = "corosync.service" },
 							 { .unit = "pacemaker.service" } };
-	member.job = LINEUP_UNIT;
+	member.job = DAEMON_LIST_UNIT;
 	member.is_down = true;
 	for (size_t i = 0; i < ARRAY_SIZE(daemons); i++) {
 		member.group = daemons[i].unit;
-		lineup_add(s, host, &daemons[i], member);
+		daemon_list_add(s, host, &daemons[i], member);
 	}
 }
 
 /* The join distrusts an offline node's report. But after a clean stop, its host may still respond. */
-static void lineup_add_offline_stack(struct lineup_search *s, const char *name,
-				     struct lineup_member member)
+static void daemon_list_add_offline_stack(struct daemon_list_search *s, const char *name,
+					  struct daemon_list_member member)
 {
 	const struct snapshot *snapshot = s->cluster->snapshot;
 	const struct cluster_node *node = cluster_node_find(s->cluster, name);
@@ -383,46 +390,48 @@ static void lineup_add_offline_stack(struct lineup_search *s, const char *name,
 						.facts = source->section->data.network };
 		member.login = source->host;
 		if (host.facts->host != NULL && host_is_same(host.facts->host, name))
-			lineup_add_stack(s, &host, member);
+			daemon_list_add_stack(s, &host, member);
 	}
 }
 
 /* corosync and Pacemaker are on no service's path, so they join only for a problem. If it is one
  * node's, the others are its neighbors. */
-static void lineup_add_stacks(struct lineup_search *s, const struct problem *p, uint32_t bit)
+static void daemon_list_add_stacks(struct daemon_list_search *s, const struct problem *p,
+				   uint32_t bit)
 {
 	const struct links *links = s->cluster->links;
-	const char *node = lineup_find_node(p);
+	const char *node = daemon_list_find_node(p);
 	const struct link_host *own = node == NULL ? NULL : links_find_host(s->cluster, node);
-	const struct lineup_member failing = { .problems = bit };
-	const struct lineup_member neighbor = { .neighbors = bit };
+	const struct daemon_list_member failing = { .problems = bit };
+	const struct daemon_list_member neighbor = { .neighbors = bit };
 	size_t count = 0;
-	if (lineup_may_respond(s, own))
-		lineup_add_stack(s, own, failing);
+	if (daemon_list_may_respond(s, own))
+		daemon_list_add_stack(s, own, failing);
 	else if (node != NULL)
-		lineup_add_offline_stack(s, node, failing);
+		daemon_list_add_offline_stack(s, node, failing);
 	for (size_t i = 0; i < links->host_count; i++) {
 		const struct link_host *host = &links->hosts[i];
-		if (host != own && lineup_may_respond(s, host) && count++ < STACKS_MAX)
-			lineup_add_stack(s, host, node == NULL ? failing : neighbor);
+		if (host != own && daemon_list_may_respond(s, host) && count++ < STACKS_MAX)
+			daemon_list_add_stack(s, host, node == NULL ? failing : neighbor);
 	}
 }
 
 /* Marks the members that a problem is about. False if there is none. */
-static bool lineup_mark(struct lineup_search *s, const struct problem *p, uint32_t bit)
+static bool daemon_list_mark(struct daemon_list_search *s, const struct problem *p, uint32_t bit)
 {
 	struct inquiry inquiry = { .node = NULL };
 	bool is_found = false;
 	if (p->severity < SEVERITY_UNKNOWN || (p->over && !causes_wants_differences(p)))
 		return false;
 	if (p->id == PROBLEM_RESOURCE_DEAD)
-		inquiry = (struct inquiry){ .node = lineup_find_node(p), .name = p->about.name };
+		inquiry =
+			(struct inquiry){ .node = daemon_list_find_node(p), .name = p->about.name };
 	else
 		causes_find_inquiry(s->cluster, p, s->arena, &inquiry);
 	if (inquiry.node != NULL)
-		lineup_add_failures(s, p, &inquiry);
-	VEC_FOREACH (struct lineup_member, member, &s->lineup.members) {
-		if (lineup_is_about(s->cluster, p, &inquiry, member)) {
+		daemon_list_add_failures(s, p, &inquiry);
+	VEC_FOREACH (struct daemon_list_member, member, &s->daemon_list.members) {
+		if (daemon_list_is_about(s->cluster, p, &inquiry, member)) {
 			member->works = false;
 			member->problems |= bit;
 			is_found = true;
@@ -432,15 +441,16 @@ static bool lineup_mark(struct lineup_search *s, const struct problem *p, uint32
 }
 
 /* The same by its place alone, which does not show that they fail. */
-static bool lineup_mark_place(struct lineup_search *s, const struct problem *p, uint32_t bit)
+static bool daemon_list_mark_place(struct daemon_list_search *s, const struct problem *p,
+				   uint32_t bit)
 {
 	bool is_found = false;
-	if (lineup_is_of_stack(p)) {
-		lineup_add_stacks(s, p, bit);
+	if (daemon_list_is_of_stack(p)) {
+		daemon_list_add_stacks(s, p, bit);
 		return true;
 	}
-	VEC_FOREACH (struct lineup_member, member, &s->lineup.members) {
-		if (lineup_is_at(s->cluster, p, member)) {
+	VEC_FOREACH (struct daemon_list_member, member, &s->daemon_list.members) {
+		if (daemon_list_is_at(s->cluster, p, member)) {
 			member->problems |= bit;
 			is_found = true;
 		}
@@ -449,25 +459,26 @@ static bool lineup_mark_place(struct lineup_search *s, const struct problem *p, 
 }
 
 /* A root cause gets the daemons that it is about, else those at its place, else its effects'. */
-static void lineup_add_root(struct lineup_search *s, const struct problems *problems, size_t root)
+static void daemon_list_add_root(struct daemon_list_search *s, const struct problems *problems,
+				 size_t root)
 {
-	struct lineup *lineup = &s->lineup;
+	struct daemon_list *list = &s->daemon_list;
 	const struct problem *p = &problems->items[root];
 	const size_t end = MIN(problem_effects_end(problems, root), MEMBERS_MAX);
 	uint32_t bit = 0;
-	if (causes_wants_differences(p) && lineup->problem_count < LINEUP_PROBLEMS_MAX) {
-		bit = UINT32_C(1) << lineup->problem_count;
-		lineup->problems[lineup->problem_count++] = p;
+	if (causes_wants_differences(p) && list->problem_count < DAEMON_LIST_PROBLEMS_MAX) {
+		bit = UINT32_C(1) << list->problem_count;
+		list->problems[list->problem_count++] = p;
 	}
-	if (lineup_mark(s, p, bit) || (bit != 0 && lineup_mark_place(s, p, bit)))
+	if (daemon_list_mark(s, p, bit) || (bit != 0 && daemon_list_mark_place(s, p, bit)))
 		bit = 0;
 	for (size_t i = root + 1; i < end; i++)
-		lineup_mark(s, &problems->items[i], bit);
+		daemon_list_mark(s, &problems->items[i], bit);
 }
 
 /* Whether a call goes to a daemon that works for the caller's host alone, as its application does. */
-static bool lineup_is_inner(const struct lineup_search *s, const struct chain_link *link,
-			    const struct lineup_member *other)
+static bool daemon_list_is_inner(const struct daemon_list_search *s, const struct chain_link *link,
+				 const struct daemon_list_member *other)
 {
 	const struct network_endpoint *to = &link->call->to;
 	return other->called != NULL && endpoints_is_local(to) &&
@@ -479,7 +490,8 @@ static bool lineup_is_inner(const struct lineup_search *s, const struct chain_li
 
 /* An inner daemon is a part of the server, so its files count, too. The others are neighbors. HAProxy
  * usually keeps a service's port, so this also finds the servers behind a VIP. */
-static void lineup_mark_called(struct lineup_search *s, const struct lineup_member *m)
+static void daemon_list_mark_called(struct daemon_list_search *s,
+				    const struct daemon_list_member *m)
 {
 	const struct network *network = network_of(s->cluster);
 	const struct link_listener *own = links_observe_server(s->cluster, m->server).listener;
@@ -488,11 +500,11 @@ static void lineup_mark_called(struct lineup_search *s, const struct lineup_memb
 	chain_follow(network, FIND_BY(network->hosts, network->host_count, name, m->host), &at,
 		     &chain);
 	CHAIN_FOREACH (link, &chain) {
-		VEC_FOREACH (struct lineup_member, other, &s->lineup.members) {
+		VEC_FOREACH (struct daemon_list_member, other, &s->daemon_list.members) {
 			if (other->port != link->call->to.port || same_text(other->group, m->group))
 				continue;
 			if (other->problems == 0 && s->inner_count < INNER_MAX &&
-			    lineup_is_inner(s, link, other)) {
+			    daemon_list_is_inner(s, link, other)) {
 				other->problems = m->problems;
 				s->inner_count++;
 			} else if (other->port != 0 || other->called != NULL) {
@@ -503,20 +515,21 @@ static void lineup_mark_called(struct lineup_search *s, const struct lineup_memb
 }
 
 /* A dead daemon has no connections, so whatever servers call on its host counts, too. */
-static void lineup_mark_neighbors(struct lineup_search *s, const struct lineup_member *m)
+static void daemon_list_mark_neighbors(struct daemon_list_search *s,
+				       const struct daemon_list_member *m)
 {
-	lineup_mark_called(s, m);
-	VEC_FOREACH (struct lineup_member, other, &s->lineup.members) {
+	daemon_list_mark_called(s, m);
+	VEC_FOREACH (struct daemon_list_member, other, &s->daemon_list.members) {
 		if (other->called != NULL && same_text(other->host, m->host))
 			other->neighbors |= m->problems;
 	}
 }
 
-int64_t lineup_onset_ms(const struct lineup *lineup, size_t index)
+int64_t daemon_list_onset_ms(const struct daemon_list *list, size_t index)
 {
-	const int64_t since_ms = lineup->problems[index]->since_ms;
+	const int64_t since_ms = list->problems[index]->since_ms;
 	int64_t last_ms = 0;
-	VEC_FOREACH (const struct lineup_member, m, &lineup->members) {
+	VEC_FOREACH (const struct daemon_list_member, m, &list->members) {
 		if ((m->problems >> index & 1) != 0)
 			last_ms = MAX(last_ms, m->failed_ms);
 	}
@@ -526,7 +539,8 @@ int64_t lineup_onset_ms(const struct lineup *lineup, size_t index)
 	return last_ms;
 }
 
-bool lineup_is_peer(const struct lineup_member *member, const struct lineup_member *other)
+bool daemon_list_is_peer(const struct daemon_list_member *member,
+			 const struct daemon_list_member *other)
 {
 	const char *program = member->daemon.program;
 	return other->works && (other->problems & member->problems) == 0 && other->key != NULL &&
@@ -536,13 +550,14 @@ bool lineup_is_peer(const struct lineup_member *member, const struct lineup_memb
 
 /* For a daemon that is still unknown: the unit with its name, or else the only one that has failed
  * on its host. Its log can show a reader whether that is right, but its files cannot. */
-static struct network_daemon lineup_guess(const struct lineup_search *s, struct lineup_member *m)
+static struct network_daemon daemon_list_guess(const struct daemon_list_search *s,
+					       struct daemon_list_member *m)
 {
-	m->is_guessed = m->job != LINEUP_HAPROXY;
-	if (m->job == LINEUP_HAPROXY)
+	m->is_guessed = m->job != DAEMON_LIST_HAPROXY;
+	if (m->job == DAEMON_LIST_HAPROXY)
 		return (struct network_daemon){ .program = "haproxy", .unit = "haproxy.service" };
 	const struct node_service *named =
-		m->job == LINEUP_SERVER ? service_behind(s->cluster, m->server) : NULL;
+		m->job == DAEMON_LIST_SERVER ? service_behind(s->cluster, m->server) : NULL;
 	if (named != NULL && (named->unit != NULL || named->container != NULL))
 		return (struct network_daemon){ .unit = named->unit,
 						.container = named->container,
@@ -561,9 +576,10 @@ static struct network_daemon lineup_guess(const struct lineup_search *s, struct 
 }
 
 /* Without a memory of a daemon that is not listening, its peers show what to look for. */
-static void lineup_settle_failing(const struct lineup *lineup, struct lineup_member *member)
+static void daemon_list_settle_failing(const struct daemon_list *list,
+				       struct daemon_list_member *member)
 {
-	VEC_FOREACH (struct lineup_member, other, &lineup->members) {
+	VEC_FOREACH (struct daemon_list_member, other, &list->members) {
 		if (same_text(other->host, member->host)) {
 			if (!same_text(other->key, member->key))
 				continue;
@@ -571,51 +587,51 @@ static void lineup_settle_failing(const struct lineup *lineup, struct lineup_mem
 			/* In the backend of another role, it was DOWN before it failed. */
 			member->failed_ms = MAX(member->failed_ms, other->failed_ms);
 		} else if (member->key == NULL && other->port == member->port &&
-			   lineup_is_peer(member, other)) {
+			   daemon_list_is_peer(member, other)) {
 			member->daemon = other->daemon;
 			member->key = other->key;
 		}
 	}
 }
 
-struct lineup lineup_find(const struct cluster *cluster, const struct problems *problems,
-			  int64_t now_ms, struct arena *arena)
+struct daemon_list daemon_list_find(const struct cluster *cluster, const struct problems *problems,
+				    int64_t now_ms, struct arena *arena)
 {
 	const struct network *network = network_of(cluster);
-	struct lineup_search s = { .cluster = cluster, .arena = arena, .now_ms = now_ms };
-	struct vec *members = &s.lineup.members;
+	struct daemon_list_search s = { .cluster = cluster, .arena = arena, .now_ms = now_ms };
+	struct vec *members = &s.daemon_list.members;
 	if (cluster->links == NULL || network->host_count == 0)
-		return s.lineup;
-	s.is_called = lineup_find_called_ports(network, arena);
+		return s.daemon_list;
+	s.is_called = daemon_list_find_called_ports(network, arena);
 	for (size_t i = 0; i < network->host_count; i++)
-		lineup_add_host(&s, &network->hosts[i]);
+		daemon_list_add_host(&s, &network->hosts[i]);
 	for (size_t i = 0; i < cluster->proxy_count && members->count < SERVERS_MAX; i++) {
 		const struct cluster_proxy *p = &cluster->proxies[i];
 		if (p->row->type == HAP_SERVER &&
 		    (members->count < WORKING_SERVERS_MAX || cluster_is_down(p) || p->failing))
-			lineup_add_server(&s, p);
+			daemon_list_add_server(&s, p);
 	}
 	for (size_t i = 0; i < cluster->first_unplaced && members->count < RUNNING_MAX; i++) {
 		const struct pcmk_resource *r = cluster->resources[cluster->placed[i]].pcmk;
 		if (r->node_count == 1 && !pcmk_is_under_way(r))
-			lineup_add_resource(&s, cluster->placed[i], r->nodes[0],
-					    r->failed == TRI_TRUE, 0);
+			daemon_list_add_resource(&s, cluster->placed[i], r->nodes[0],
+						 r->failed == TRI_TRUE, 0);
 	}
 	for (size_t i = 0; i < problems->count && i < MEMBERS_MAX;
 	     i = problem_effects_end(problems, i))
-		lineup_add_root(&s, problems, i);
-	VEC_FOREACH (struct lineup_member, member, members) {
+		daemon_list_add_root(&s, problems, i);
+	VEC_FOREACH (struct daemon_list_member, member, members) {
 		if (!member->works)
-			lineup_settle_failing(&s.lineup, member);
+			daemon_list_settle_failing(&s.daemon_list, member);
 		if (member->problems != 0 && member->key == NULL) {
-			member->daemon = lineup_guess(&s, member);
-			member->key = lineup_key(&member->daemon, arena);
+			member->daemon = daemon_list_guess(&s, member);
+			member->key = daemon_list_key(&member->daemon, arena);
 		}
 		if (member->problems != 0 && member->server != NULL)
-			lineup_mark_neighbors(&s, member);
+			daemon_list_mark_neighbors(&s, member);
 	}
 	const size_t count = members->count;
-	void *items = vec_give(members, sizeof(struct lineup_member), arena);
+	void *items = vec_give(members, sizeof(struct daemon_list_member), arena);
 	*members = (struct vec){ .items = items, .count = count };
-	return s.lineup;
+	return s.daemon_list;
 }
