@@ -28,8 +28,8 @@
 #include "model/cluster.h"
 #include "model/network/network.h"
 #include "model/traits/contrast.h"
+#include "model/traits/daemon_logs.h"
 #include "model/traits/effect.h"
-#include "model/traits/testimony.h"
 #include "model/traits/trait_documents.h"
 #include "model/units/services.h"
 
@@ -104,7 +104,7 @@ struct trait_update {
 	/* Of the problem that is being examined: */
 	int64_t onset_ms;
 	int64_t worked_ms;
-	struct vec testimonies; /* struct testimony */
+	struct vec daemon_logs; /* struct daemon_log */
 };
 
 /* The state is part of the key, so that a response from before a change is never used after it. */
@@ -162,17 +162,17 @@ static struct bytes *trait_watch_ask(struct trait_update *u, const struct daemon
 
 /* As trait_watch_ask(), and for its new log records. Notes those of the last response. */
 static struct bytes *trait_watch_hear(struct trait_update *u, const struct daemon_list_member *m,
-				      enum testimony_role role)
+				      enum daemon_log_role role)
 {
 	struct trait_watch_host *host = query_find(u->watch->hosts, m->host);
 	const struct trait_daemon *report = trait_watch_find_report(u, m);
 	struct bytes *question = trait_watch_ask(u, m);
 	if (report != NULL)
-		VEC_ADD(&u->testimonies, struct testimony, m->host, role, report,
+		VEC_ADD(&u->daemon_logs, struct daemon_log, m->host, role, report,
 			m->is_unlinked ? inventory_daemon_name(&m->daemon) : NULL);
 	if (question == NULL || question->len > QUESTION_MAX)
 		return question;
-	host->has_peer |= role != TESTIMONY_FAILING;
+	host->has_peer |= role != DAEMON_LOG_FAILING;
 	const int64_t worked_ms = MAX(u->worked_ms, m->works ? u->onset_ms - WITNESS_LEAD_MS : 0);
 	host->onsets[host->onset_count++] =
 		(struct trait_watch_onset){ question->len, u->onset_ms, worked_ms };
@@ -182,7 +182,7 @@ static struct bytes *trait_watch_hear(struct trait_update *u, const struct daemo
 		if (strchr(m->daemon.logs.items[i], '\n') == NULL)
 			bytes_printf(question, "\nhint=%s", m->daemon.logs.items[i]);
 	}
-	if (m->job == DAEMON_LIST_RESOURCE && role == TESTIMONY_FAILING)
+	if (m->job == DAEMON_LIST_RESOURCE && role == DAEMON_LOG_FAILING)
 		causes_append_hints(joiner_cluster(u->watch->options.joiner), m->leaf, u->arena,
 				    question);
 	return question;
@@ -233,7 +233,7 @@ static void trait_watch_compare(struct trait_update *u, const struct problem *pr
 {
 	const struct inventory_item *baseline = trait_watch_baseline(u, m);
 	const struct trait_daemon *report = trait_watch_find_report(u, m);
-	struct bytes *question = trait_watch_hear(u, m, TESTIMONY_FAILING);
+	struct bytes *question = trait_watch_hear(u, m, DAEMON_LOG_FAILING);
 	struct contrast contrast = { .host = m->host,
 				     .daemon = inventory_daemon_name(&m->daemon),
 				     .now = trait_watch_current(u, m),
@@ -250,7 +250,7 @@ static void trait_watch_compare(struct trait_update *u, const struct problem *pr
 		    !map_add(&peers, arena_printf(u->arena, "%s %s", peer->host, peer->key), 0))
 			continue;
 		const struct traits *traits = trait_watch_current(u, peer);
-		trait_watch_hear(u, peer, TESTIMONY_PEER);
+		trait_watch_hear(u, peer, DAEMON_LOG_PEER);
 		if (traits == NULL || trait_find(traits, TRAIT_STARTED, "") == NULL)
 			continue;
 		if (baseline == NULL && contrast.peer_count == 0 && same_text(peer->key, m->key))
@@ -274,11 +274,11 @@ static bool trait_watch_is_next(const struct trait_update *u, const struct daemo
 static struct quotes trait_watch_merge_quotes(struct trait_update *u)
 {
 	const struct cluster *cluster = joiner_cluster(u->watch->options.joiner);
-	const struct quotes merged = testimony_merge(&u->testimonies, u->arena);
+	const struct quotes merged = daemon_logs_merge(&u->daemon_logs, u->arena);
 	struct quote *masked = arena_copy(u->arena, merged.items, merged.count, sizeof(*masked));
 	for (size_t i = 0; i < merged.count; i++)
 		masked[i].text = causes_mask_line(cluster, masked[i].text, u->arena);
-	vec_done(&u->testimonies);
+	vec_done(&u->daemon_logs);
 	return (struct quotes){ masked, merged.count };
 }
 
@@ -309,7 +309,7 @@ static struct problem_differences trait_watch_examine(struct trait_update *u, si
 	VEC_FOREACH (const struct daemon_list_member, m, &u->daemon_list.members) {
 		if ((m->neighbors >> index & 1) != 0 && m->problems == 0 &&
 		    trait_watch_is_next(u, m, &seen, most))
-			trait_watch_hear(u, m, TESTIMONY_NEIGHBOR);
+			trait_watch_hear(u, m, DAEMON_LOG_NEIGHBOR);
 	}
 	map_done(&seen);
 	contrast_select(&found);

@@ -14,8 +14,8 @@
 #include "diagnosis/causes/daemon_list.h"
 #include "diagnosis/wording/observations.h"
 #include "model/traits/contrast.h"
+#include "model/traits/daemon_logs.h"
 #include "model/traits/effect.h"
-#include "model/traits/testimony.h"
 #include "model/traits/trait_documents.h"
 #include "model/tri.h"
 #include "support/judge.h"
@@ -239,11 +239,11 @@ static void last_words_count_even_if_a_peer_survives_them(void **state)
 					    .score = QUOTE_SCORE_ERROR };
 	const struct trait_daemon peer = { .usual_kinds = &quote.kind, .usual_count = 1 };
 	struct trait_daemon own = { .quotes = { &quote, 1 } };
-	struct testimony both[] = { { "n1", TESTIMONY_FAILING, &own, NULL },
-				    { "n2", TESTIMONY_PEER, &peer, NULL } };
-	assert_int_equal(testimony_merge(&(struct vec){ both, 2, 0 }, arena).count, 0);
+	struct daemon_log both[] = { { "n1", DAEMON_LOG_FAILING, &own, NULL },
+				     { "n2", DAEMON_LOG_PEER, &peer, NULL } };
+	assert_int_equal(daemon_logs_merge(&(struct vec){ both, 2, 0 }, arena).count, 0);
 	own.last_kind = quote.kind;
-	assert_int_equal(testimony_merge(&(struct vec){ both, 2, 0 }, arena).count, 1);
+	assert_int_equal(daemon_logs_merge(&(struct vec){ both, 2, 0 }, arena).count, 1);
 }
 
 static void an_incomplete_baseline_is_completed_without_a_restart(void **state)
@@ -323,8 +323,8 @@ static void a_neighbor_is_quoted_only_for_an_error_that_goes_with_the_fault(void
 		{ "harmless", "a", 60000, .count = 9, .kind = 3, .score = QUOTE_SCORE_PLAIN },
 	};
 	const struct trait_daemon report = { .onset_ms = 60000, .quotes = { quotes, 3 } };
-	struct testimony neighbor = { "n1", TESTIMONY_NEIGHBOR, &report, NULL };
-	const struct quotes merged = testimony_merge(&(struct vec){ &neighbor, 1, 0 }, arena);
+	struct daemon_log neighbor = { "n1", DAEMON_LOG_NEIGHBOR, &report, NULL };
+	const struct quotes merged = daemon_logs_merge(&(struct vec){ &neighbor, 1, 0 }, arena);
 	assert_int_equal(merged.count, 1);
 	assert_string_equal(merged.items[0].text, "ever since");
 }
@@ -335,8 +335,8 @@ static void the_log_of_a_guessed_unit_is_marked_and_decides_nothing(void **state
 					    .score = 2 * QUOTE_SCORE_ERROR,
 					    .is_of_failed_start = true };
 	const struct trait_daemon report = { .quotes = { &quote, 1 } };
-	struct testimony guessed = { "n1", TESTIMONY_FAILING, &report, "backup.service" };
-	const struct quotes merged = testimony_merge(&(struct vec){ &guessed, 1, 0 }, arena);
+	struct daemon_log guessed = { "n1", DAEMON_LOG_FAILING, &report, "backup.service" };
+	const struct quotes merged = daemon_logs_merge(&(struct vec){ &guessed, 1, 0 }, arena);
 	assert_int_equal(merged.count, 1);
 	assert_string_equal(merged.items[0].text, "may be unrelated: backup.service: no disk");
 	assert_true(merged.items[0].score < QUOTE_SCORE_NEW_WARNING);

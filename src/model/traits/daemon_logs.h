@@ -8,18 +8,18 @@
 #include "base/vec.h"
 #include "model/traits/trait_documents.h"
 
-enum testimony_role {
-	TESTIMONY_FAILING,
-	TESTIMONY_NEIGHBOR, /* the failing one talks to it */
-	TESTIMONY_PEER, /* it does the same job, and works */
+enum daemon_log_role {
+	DAEMON_LOG_FAILING,
+	DAEMON_LOG_NEIGHBOR, /* the failing one talks to it */
+	DAEMON_LOG_PEER, /* it does the same job, and works */
 };
 
-struct testimony {
+struct daemon_log {
 	const char *host;
-	enum testimony_role role;
+	enum daemon_log_role role;
 	const struct trait_daemon *report;
 	const char *guess; /* the name of a failing daemon that may be unrelated; else NULL */
 };
 
-/* `all`: struct testimony. The result borrows their texts. */
-struct quotes testimony_merge(const struct vec *all, struct arena *arena);
+/* `all`: struct daemon_log. The result borrows their texts. */
+struct quotes daemon_logs_merge(const struct vec *all, struct arena *arena);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "model/traits/testimony.h"
+#include "model/traits/daemon_logs.h"
 
 #include <stdbool.h>
 #include <string.h>
@@ -21,13 +21,13 @@
 /* No record of a daemon that may be unrelated ranks high enough to explain anything. */
 #define GUESS_SCORE_MAX (QUOTE_SCORE_NEW_WARNING - 1)
 
-struct testimony_pick {
+struct daemon_logs_pick {
 	const struct quote *quote;
 	size_t score;
 	size_t order;
 };
 
-static const struct quote *testimony_find(const struct testimony *one, size_t kind)
+static const struct quote *daemon_logs_find(const struct daemon_log *one, size_t kind)
 {
 	const struct quotes *quotes = &one->report->quotes;
 	for (size_t i = 0; i < quotes->count; i++) {
@@ -37,7 +37,7 @@ static const struct quote *testimony_find(const struct testimony *one, size_t ki
 	return NULL;
 }
 
-static bool testimony_is_usual(const struct testimony *one, size_t kind)
+static bool daemon_logs_is_usual(const struct daemon_log *one, size_t kind)
 {
 	for (size_t i = 0; i < one->report->usual_count; i++) {
 		if (one->report->usual_kinds[i] == kind)
@@ -48,61 +48,61 @@ static bool testimony_is_usual(const struct testimony *one, size_t kind)
 
 /* A working daemon has other business, so a record must repeat or come with the fault. It must be
  * an error, or of a peer, which may be the primary, a new warning. */
-static bool testimony_is_pertinent(const struct testimony *one, const struct quote *quote)
+static bool daemon_logs_is_pertinent(const struct daemon_log *one, const struct quote *quote)
 {
 	const size_t least =
-		one->role == TESTIMONY_PEER ? QUOTE_SCORE_NEW_WARNING : QUOTE_SCORE_ERROR;
+		one->role == DAEMON_LOG_PEER ? QUOTE_SCORE_NEW_WARNING : QUOTE_SCORE_ERROR;
 	return quote->score >= least &&
 	       (quote->count >= REPEATS_MIN || quote->first_ms >= one->report->onset_ms - NEAR_MS);
 }
 
 /* 0: it is no evidence. A record that is new on a healthy peer, too, may be of a common cause. */
-static size_t testimony_score(const struct vec *all, const struct testimony *one,
-			      const struct quote *quote)
+static size_t daemon_logs_score(const struct vec *all, const struct daemon_log *one,
+				const struct quote *quote)
 {
-	const bool is_own = one->role == TESTIMONY_FAILING;
+	const bool is_own = one->role == DAEMON_LOG_FAILING;
 	const bool is_last = is_own && quote->kind == one->report->last_kind;
 	size_t doubt = is_own ? 0 : WITNESS_DOUBT;
-	if (!is_own && !testimony_is_pertinent(one, quote))
+	if (!is_own && !daemon_logs_is_pertinent(one, quote))
 		return 0;
-	VEC_FOREACH (const struct testimony, other, all) {
-		if (other->role != TESTIMONY_PEER)
+	VEC_FOREACH (const struct daemon_log, other, all) {
+		if (other->role != DAEMON_LOG_PEER)
 			continue;
-		if (testimony_is_usual(other, quote->kind) && !is_last)
+		if (daemon_logs_is_usual(other, quote->kind) && !is_last)
 			return 0;
-		if (testimony_find(other, quote->kind) != NULL)
+		if (daemon_logs_find(other, quote->kind) != NULL)
 			doubt = MAX(doubt, QUOTE_SCORE_STEP);
 	}
 	const size_t score = quote->score - MIN(doubt, quote->score);
 	return one->guess == NULL ? score : MIN(score, GUESS_SCORE_MAX);
 }
 
-static int testimony_compare(const void *left, const void *right)
+static int daemon_logs_compare(const void *left, const void *right)
 {
-	const struct testimony_pick *a = left;
-	const struct testimony_pick *b = right;
+	const struct daemon_logs_pick *a = left;
+	const struct daemon_logs_pick *b = right;
 	if (a->score != b->score)
 		return a->score > b->score ? -1 : 1;
 	return (a->order > b->order) - (a->order < b->order);
 }
 
-static bool testimony_contains(const char *whole, const char *part)
+static bool daemon_logs_contains(const char *whole, const char *part)
 {
 	return strlen(part) >= PART_LEN_MIN && strstr(whole, part) != NULL;
 }
 
 /* An agent or a wrapper often repeats a daemon's words. */
-static bool testimony_is_repeat(const struct vec *merged, const struct quote *quote)
+static bool daemon_logs_is_repeat(const struct vec *merged, const struct quote *quote)
 {
 	VEC_FOREACH (const struct quote, known, merged) {
-		if (known->kind == quote->kind || testimony_contains(known->text, quote->text) ||
-		    testimony_contains(quote->text, known->text))
+		if (known->kind == quote->kind || daemon_logs_contains(known->text, quote->text) ||
+		    daemon_logs_contains(quote->text, known->text))
 			return true;
 	}
 	return false;
 }
 
-static bool testimony_has_host(const struct vec *merged, size_t kind, const char *host)
+static bool daemon_logs_has_host(const struct vec *merged, size_t kind, const char *host)
 {
 	VEC_FOREACH (const struct quote, known, merged) {
 		if (known->kind == kind && same_text(known->host, host))
@@ -111,19 +111,19 @@ static bool testimony_has_host(const struct vec *merged, size_t kind, const char
 	return false;
 }
 
-static void testimony_add_hosts(const struct vec *all, const struct testimony_pick *pick,
-				struct arena *arena, struct vec *merged)
+static void daemon_logs_add_hosts(const struct vec *all, const struct daemon_logs_pick *pick,
+				  struct arena *arena, struct vec *merged)
 {
 	const size_t end = merged->count + HOSTS_MAX;
-	VEC_FOREACH (const struct testimony, one, all) {
-		const struct quote *found = testimony_find(one, pick->quote->kind);
+	VEC_FOREACH (const struct daemon_log, one, all) {
+		const struct quote *found = daemon_logs_find(one, pick->quote->kind);
 		if (found == NULL || merged->count == end ||
-		    testimony_has_host(merged, found->kind, one->host))
+		    daemon_logs_has_host(merged, found->kind, one->host))
 			continue;
 		struct quote quote = *found;
 		quote.host = one->host;
 		quote.score = pick->score;
-		quote.is_of_failed_start &= one->role == TESTIMONY_FAILING && one->guess == NULL;
+		quote.is_of_failed_start &= one->role == DAEMON_LOG_FAILING && one->guess == NULL;
 		if (one->guess != NULL)
 			quote.text = arena_printf(arena, "may be unrelated: %s: %s", one->guess,
 						  quote.text);
@@ -131,25 +131,25 @@ static void testimony_add_hosts(const struct vec *all, const struct testimony_pi
 	}
 }
 
-struct quotes testimony_merge(const struct vec *all, struct arena *arena)
+struct quotes daemon_logs_merge(const struct vec *all, struct arena *arena)
 {
 	struct vec picks = { 0 };
 	struct vec merged = { 0 };
 	size_t kinds = 0;
-	VEC_FOREACH (const struct testimony, one, all) {
+	VEC_FOREACH (const struct daemon_log, one, all) {
 		for (size_t i = 0; i < MIN(one->report->quotes.count, QUOTES_MAX); i++) {
 			const struct quote *quote = &one->report->quotes.items[i];
-			const struct testimony_pick pick = { quote,
-							     testimony_score(all, one, quote),
-							     picks.count };
-			VEC_PUSH(&picks, struct testimony_pick, pick);
+			const struct daemon_logs_pick pick = { quote,
+							       daemon_logs_score(all, one, quote),
+							       picks.count };
+			VEC_PUSH(&picks, struct daemon_logs_pick, pick);
 		}
 	}
-	vec_sort(&picks, sizeof(struct testimony_pick), testimony_compare);
-	VEC_FOREACH (const struct testimony_pick, pick, &picks) {
-		if (pick->score > 0 && !testimony_is_repeat(&merged, pick->quote) &&
+	vec_sort(&picks, sizeof(struct daemon_logs_pick), daemon_logs_compare);
+	VEC_FOREACH (const struct daemon_logs_pick, pick, &picks) {
+		if (pick->score > 0 && !daemon_logs_is_repeat(&merged, pick->quote) &&
 		    kinds++ < QUOTES_MAX)
-			testimony_add_hosts(all, pick, arena, &merged);
+			daemon_logs_add_hosts(all, pick, arena, &merged);
 	}
 	vec_done(&picks);
 	const size_t count = merged.count;
