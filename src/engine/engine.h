@@ -46,7 +46,7 @@ void engine_read_cib(struct engine *engine);
  * again and again. */
 void engine_read_again(struct engine *engine);
 
-/* Whether a single reading should take a longer look (diagnosis/changes/suspicion.h). */
+/* Whether a single reading should take a longer look (diagnosis/changes/extra_poll.h). */
 bool engine_is_in_doubt(const struct engine *engine, bool is_first_look);
 
 /* Reads again what can settle that. The engine is settled only then. */

@@ -3,8 +3,8 @@
 
 /* Decides whether a single reading needs a second look, and takes it. */
 
+#include "diagnosis/changes/extra_poll.h"
 #include "diagnosis/changes/history.h"
-#include "diagnosis/changes/suspicion.h"
 #include "engine/engine.h"
 #include "engine/engine_private.h"
 #include "engine/joiner.h"
@@ -44,12 +44,12 @@ bool engine_is_in_doubt(const struct engine *engine, bool is_first_look)
 	const struct history *history = joiner_history(engine->joiner);
 	if (cluster == NULL || history == NULL || engine->follower != NULL)
 		return false;
-	if (engine_counts(engine) && (suspicion_of_traffic(history, cluster) ||
-				      (is_first_look && suspicion_lacks_counts(history, cluster))))
+	if (engine_counts(engine) && (extra_poll_for_traffic(history, cluster) ||
+				      (is_first_look && extra_poll_lacks_counts(history, cluster))))
 		return true;
 	/* Otherwise an outage would only be reported later. */
 	return joiner_problems(engine->joiner)->verdict != SEVERITY_CRITICAL &&
-	       (engine_doubts_views(engine) || suspicion_of_stores(cluster));
+	       (engine_doubts_views(engine) || extra_poll_for_stores(cluster));
 }
 
 /* The hosts report their changes by themselves. */

@@ -260,7 +260,7 @@ static void file_save_silence(struct writing *w, const struct history_row *item)
 	SILENCE(PUT)
 }
 
-static void file_save_suspicion(struct writing *w, const struct history_row *row, int fault)
+static void file_save_outlier_sums(struct writing *w, const struct history_row *row, int fault)
 {
 	const struct outlier_track *item = &row->peer->tracks[fault];
 	if (item->judge == NULL && item->shared.all == 0)
@@ -281,7 +281,7 @@ static void file_save_peer(struct writing *w, const struct history_row *row)
 	file_begin_row(w, "responses", row);
 	PEER(PUT)
 	for (int fault = 0; fault < OUTLIER_FAULTS; fault++)
-		file_save_suspicion(w, row, fault);
+		file_save_outlier_sums(w, row, fault);
 }
 
 static void file_save_served(struct writing *w, const struct history_row *row)
@@ -779,7 +779,7 @@ static bool file_read_peer(struct reading *r)
 	return true;
 }
 
-static bool file_read_suspicion(struct reading *r)
+static bool file_read_outlier_sums(struct reading *r)
 {
 	const int64_t *n = file_read_counts(r, 5, 2);
 	struct outlier_server *server = n == NULL ? NULL : file_peer(r);
@@ -901,7 +901,7 @@ static void file_read_line(struct reading *r, const char *line, size_t len)
 		{ "outcomes", file_read_outcomes },
 		{ "latest", file_read_latest },
 		{ "responses", file_read_responses },
-		{ "suspicion", file_read_suspicion },
+		{ "suspicion", file_read_outlier_sums },
 		{ "delay", file_read_delay },
 		{ "knocks", file_read_knocks },
 	};

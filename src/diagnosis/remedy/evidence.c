@@ -77,20 +77,21 @@ bool evidence_is_of_servers(const struct problem *p)
 	return !p->over && evidence_sign(p) != SIGN_NONE;
 }
 
-enum remedy_suspicion evidence_suspicion(const struct remedy_finder *f, const struct hap_row *row)
+enum remedy_server_rating evidence_server_rating(const struct remedy_finder *f,
+						 const struct hap_row *row)
 {
 	for (size_t i = 0; i < f->suspect_count; i++) {
 		const struct problem *p = f->suspects[i];
 		if (p->about.kind == THING_SERVER && hap_is_called(row, p->about.name))
-			return p->id == PROBLEM_SERVER_FAILS_REQUESTS ? SUSPICION_FAILING
-								      : SUSPICION_OUTLIER;
+			return p->id == PROBLEM_SERVER_FAILS_REQUESTS ? SERVER_RATING_FAILING
+								      : SERVER_RATING_OUTLIER;
 	}
 	for (size_t i = 0; i < f->problem->also.count; i++) {
 		const struct thing *thing = &f->problem->also.items[i];
 		if (thing->kind == THING_SERVER && hap_is_called(row, thing->name))
-			return SUSPICION_FAILING;
+			return SERVER_RATING_FAILING;
 	}
-	return SUSPICION_NONE;
+	return SERVER_RATING_NONE;
 }
 
 static bool evidence_has_errors(const struct hap_row *row)
@@ -138,7 +139,7 @@ static bool evidence_supports_restart(const struct remedy_finder *f,
 		return true;
 	return server->row->state == HAP_STATE_DOWN ||
 	       path_is_failing(f->path, (size_t)(server - f->cluster->proxies)) ||
-	       evidence_suspicion(f, server->row) != SUSPICION_NONE ||
+	       evidence_server_rating(f, server->row) != SERVER_RATING_NONE ||
 	       evidence_shares_failures(f, server->row);
 }
 

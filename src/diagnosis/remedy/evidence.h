@@ -20,7 +20,8 @@ void evidence_check_steps(struct remedy_finder *f);
 bool evidence_is_of_servers(const struct problem *problem);
 
 /* What problems say of one such server in particular. */
-enum remedy_suspicion evidence_suspicion(const struct remedy_finder *f, const struct hap_row *row);
+enum remedy_server_rating evidence_server_rating(const struct remedy_finder *f,
+						 const struct hap_row *row);
 
 bool evidence_starts_unit(const struct remedy_step *step);
 

@@ -17,10 +17,10 @@
 struct network_host;
 
 /* What problems say of a server that passes its health checks. */
-enum remedy_suspicion {
-	SUSPICION_NONE = 0,
-	SUSPICION_OUTLIER, /* it flaps, or does worse than its peers */
-	SUSPICION_FAILING, /* it fails nearly every request */
+enum remedy_server_rating {
+	SERVER_RATING_NONE = 0,
+	SERVER_RATING_OUTLIER, /* it flaps, or does worse than its peers */
+	SERVER_RATING_FAILING, /* it fails nearly every request */
 };
 
 struct remedy_finder {

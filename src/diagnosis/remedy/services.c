@@ -560,10 +560,10 @@ static void services_survey_server(struct remedy_finder *f, uint32_t index,
 	}
 	if (!hap_gets_clients(proxy->row))
 		return;
-	const enum remedy_suspicion suspicion = evidence_suspicion(f, proxy->row);
-	if (suspicion == SUSPICION_FAILING || hop->fault == FAULT_ERRORS)
+	const enum remedy_server_rating rating = evidence_server_rating(f, proxy->row);
+	if (rating == SERVER_RATING_FAILING || hop->fault == FAULT_ERRORS)
 		services_add_faulty(f, &s->faulty, proxy, false);
-	else if (suspicion != SUSPICION_NONE)
+	else if (rating != SERVER_RATING_NONE)
 		services_add_faulty(f, &s->faulty, proxy, true);
 	else if (s->working.count < SERVERS_LISTED)
 		s->working.items[s->working.count++].proxy = proxy;

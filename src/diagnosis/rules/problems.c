@@ -12,8 +12,8 @@
 #include "base/mem.h"
 #include "base/text.h"
 #include "diagnosis/causes/causes.h"
+#include "diagnosis/changes/extra_poll.h"
 #include "diagnosis/changes/history.h"
-#include "diagnosis/changes/suspicion.h"
 #include "diagnosis/incidents/tracker.h"
 #include "diagnosis/path/build.h"
 #include "diagnosis/remedy/find.h"
@@ -483,7 +483,7 @@ static bool problems_has_open_requests(const struct rule_context *ctx)
 	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
 		const struct served_side *side = &ctx->haproxy.sides[i];
 		if (side->servers > 0 &&
-		    (suspicion_of_silence(side) || (is_single && suspicion_of_requests(side))))
+		    (extra_poll_for_silence(side) || (is_single && extra_poll_for_requests(side))))
 			return true;
 	}
 	return false;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "diagnosis/changes/suspicion.h"
+#include "diagnosis/changes/extra_poll.h"
 
 #include <sys/param.h>
 
@@ -21,17 +21,17 @@
 #define WAITED_MAX_S 60
 
 /* Requests can come without a new connection, and connections without a session. */
-static bool suspicion_is_busy_frontend(const struct hap_row *row)
+static bool extra_poll_is_busy_frontend(const struct hap_row *row)
 {
 	return row->type == HAP_FRONTEND &&
 	       (row->numbers[HAP_RATE] > 0 || row->numbers[HAP_REQ_RATE] > 0 ||
 		row->numbers[HAP_CONN_RATE] > 0);
 }
 
-bool suspicion_lacks_counts(const struct history *history, const struct cluster *cluster)
+bool extra_poll_lacks_counts(const struct history *history, const struct cluster *cluster)
 {
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
-		if (!suspicion_is_busy_frontend(cluster->proxies[i].row))
+		if (!extra_poll_is_busy_frontend(cluster->proxies[i].row))
 			continue;
 		const struct history_row *kept = history_proxy(history, cluster, i);
 		if (kept != NULL && kept->served != NULL && requests_span_ms(kept->served) < 0)
@@ -41,14 +41,14 @@ bool suspicion_lacks_counts(const struct history *history, const struct cluster 
 }
 
 /* What happened between two runs may be from before a fault, or before its end. */
-static bool suspicion_has_looked_twice(const struct served_readings *r)
+static bool extra_poll_has_looked_twice(const struct served_readings *r)
 {
 	return r->previous.ms >= 0 && r->last.ms - r->previous.ms < SERVED_PAUSE_MS;
 }
 
 /* Clients that are all waiting send nothing new, so the rate can be 0. A tunnel or a stream has had
  * its response. */
-static bool suspicion_awaits_responses(const struct served_side *backend)
+static bool extra_poll_awaits_responses(const struct served_side *backend)
 {
 	const int64_t *numbers = backend->proxy->row->numbers;
 	const struct served_readings *readings = backend->readings;
@@ -64,14 +64,14 @@ static bool suspicion_awaits_responses(const struct served_side *backend)
 				       WAITING_LEAST);
 	}
 	const bool is_responding =
-		suspicion_has_looked_twice(readings) &&
+		extra_poll_has_looked_twice(readings) &&
 		requests_increase(&readings->previous, &readings->last, SERVED_ANSWERED) > 0;
 	return waiting >= WAITING_LEAST && !is_responding &&
 	       requests_count_hanging(backend).lost == 0;
 }
 
 /* Once TCP sessions time out as fast as they begin, their number no longer grows. */
-static bool suspicion_may_time_out(const struct served_side *backend)
+static bool extra_poll_may_time_out(const struct served_side *backend)
 {
 	const int64_t *numbers = backend->proxy->row->numbers;
 	return backend->readings != NULL && !backend->readings->was_sending &&
@@ -81,11 +81,11 @@ static bool suspicion_may_time_out(const struct served_side *backend)
 	       !requests_count_hanging(backend).is_total;
 }
 
-static bool suspicion_awaits_bytes(const struct served_side *backend)
+static bool extra_poll_awaits_bytes(const struct served_side *backend)
 {
 	const int64_t *numbers = backend->proxy->row->numbers;
 	const struct served_readings *r = backend->readings;
-	if (!suspicion_may_time_out(backend) || !suspicion_has_looked_twice(r))
+	if (!extra_poll_may_time_out(backend) || !extra_poll_has_looked_twice(r))
 		return false;
 	if (r->is_timing_out)
 		return true;
@@ -99,7 +99,7 @@ static bool suspicion_awaits_bytes(const struct served_side *backend)
 	return quiet_ms < SERVED_PAUSE_MS || r->quiet_ms[SERVED_LEFT] < quiet_ms;
 }
 
-bool suspicion_of_silence(const struct served_side *backend)
+bool extra_poll_for_silence(const struct served_side *backend)
 {
 	const int64_t *numbers = backend->proxy->row->numbers;
 	const struct served_readings *r = backend->readings;
@@ -108,14 +108,14 @@ bool suspicion_of_silence(const struct served_side *backend)
 	       numbers[HAP_SCUR] >= WAITING_LEAST && numbers[HAP_BOUT] > 0;
 }
 
-bool suspicion_of_requests(const struct served_side *backend)
+bool extra_poll_for_requests(const struct served_side *backend)
 {
-	return requests_are_undecided(backend) || suspicion_awaits_responses(backend) ||
-	       suspicion_awaits_bytes(backend);
+	return requests_are_undecided(backend) || extra_poll_awaits_responses(backend) ||
+	       extra_poll_awaits_bytes(backend);
 }
 
 /* Whether this run has yet to see a critical share. The fault may have ended since the last. */
-static bool suspicion_is_unconfirmed(const struct served_side *backend)
+static bool extra_poll_is_unconfirmed(const struct served_side *backend)
 {
 	const struct judge *judge = backend->series->tracks;
 	const struct served_readings *r = backend->readings;
@@ -123,18 +123,18 @@ static bool suspicion_is_unconfirmed(const struct served_side *backend)
 	if (judge->level != SEVERITY_CRITICAL || r == NULL || shares->count == 0)
 		return false;
 	const double latest = series_at(shares, shares->count - 1) / 1000.0;
-	return !suspicion_has_looked_twice(r) || latest < judge_ratio(judge_segment(judge)) / 2;
+	return !extra_poll_has_looked_twice(r) || latest < judge_ratio(judge_segment(judge)) / 2;
 }
 
-static bool suspicion_of_servers(const struct history *history, const struct cluster *cluster,
-				 const struct cluster_service *service)
+static bool extra_poll_for_servers(const struct history *history, const struct cluster *cluster,
+				   const struct cluster_service *service)
 {
 	struct outlier_server *readings[PEERS_MAX];
 	if (cluster->proxies[service->backend_row].row->numbers[HAP_RATE] <= 0)
 		return false;
 	const struct served_side side = history_side(history, cluster, service->backend_row);
 	if (side.series != NULL &&
-	    (judge_is_undecided(side.series->tracks) || suspicion_is_unconfirmed(&side)))
+	    (judge_is_undecided(side.series->tracks) || extra_poll_is_unconfirmed(&side)))
 		return true;
 	const struct outlier_group group = history_peers(history, cluster, service, readings);
 	for (size_t i = 0; i < group.count; i++) {
@@ -149,11 +149,11 @@ static bool suspicion_of_servers(const struct history *history, const struct clu
 }
 
 /* Whether a frontend may have begun or ceased to refuse all of its clients. */
-static bool suspicion_of_frontends(const struct history *history, const struct cluster *cluster)
+static bool extra_poll_for_frontends(const struct history *history, const struct cluster *cluster)
 {
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		if (cluster->proxies[i].service != 0 ||
-		    !suspicion_is_busy_frontend(cluster->proxies[i].row))
+		    !extra_poll_is_busy_frontend(cluster->proxies[i].row))
 			continue;
 		const struct served_side side = history_side(history, cluster, i);
 		if (side.series == NULL)
@@ -162,7 +162,7 @@ static bool suspicion_of_frontends(const struct history *history, const struct c
 			return true;
 		for (size_t k = 1; k < REQUEST_TRACKS; k++) {
 			if (judge_is_alarmed(&side.series->tracks[k]) &&
-			    !suspicion_has_looked_twice(side.readings))
+			    !extra_poll_has_looked_twice(side.readings))
 				return true;
 		}
 	}
@@ -170,8 +170,8 @@ static bool suspicion_of_frontends(const struct history *history, const struct c
 }
 
 /* Whether a server in rotation may be the one that listens on this address of a host. */
-static bool suspicion_is_routed_to(const struct cluster *cluster, const struct network_host *host,
-				   const char *address)
+static bool extra_poll_is_routed_to(const struct cluster *cluster, const struct network_host *host,
+				    const char *address)
 {
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		const struct cluster_proxy *proxy = &cluster->proxies[i];
@@ -183,13 +183,13 @@ static bool suspicion_is_routed_to(const struct cluster *cluster, const struct n
 	return false;
 }
 
-static bool suspicion_of_accept_queues(const struct cluster *cluster)
+static bool extra_poll_for_accept_queues(const struct cluster *cluster)
 {
 	const struct network *network = network_of(cluster);
 	for (size_t i = 0; i < network->host_count; i++) {
 		const struct names *full = &network->hosts[i].facts->full_queues;
 		for (size_t k = 0; k < full->count; k++) {
-			if (suspicion_is_routed_to(cluster, &network->hosts[i], full->items[k]))
+			if (extra_poll_is_routed_to(cluster, &network->hosts[i], full->items[k]))
 				return true;
 		}
 	}
@@ -197,31 +197,31 @@ static bool suspicion_of_accept_queues(const struct cluster *cluster)
 }
 
 /* Whether a maintenance page may have been switched off since the last run. */
-static bool suspicion_of_page(const struct history *history, const struct served_side *backend)
+static bool extra_poll_for_page(const struct history *history, const struct served_side *backend)
 {
 	if (backend->series == NULL || backend->servers > 0 ||
 	    !diversions_is_sink(history, backend->proxy->row->proxy) || !history->sink.has_takers)
 		return false;
 	const int64_t idle_ms = backend->series->tracks->idle_ms;
-	return !suspicion_has_looked_twice(backend->readings) ||
+	return !extra_poll_has_looked_twice(backend->readings) ||
 	       (idle_ms > 0 && idle_ms < SERVED_PAUSE_MS);
 }
 
-bool suspicion_of_traffic(const struct history *history, const struct cluster *cluster)
+bool extra_poll_for_traffic(const struct history *history, const struct cluster *cluster)
 {
 	for (size_t i = 0; i < cluster->service_count; i++) {
 		const struct cluster_service *service = &cluster->services[i];
 		const struct served_side side =
 			history_side(history, cluster, service->backend_row);
-		if (suspicion_of_requests(&side) || suspicion_of_page(history, &side) ||
-		    suspicion_of_servers(history, cluster, service) ||
-		    (suspicion_may_time_out(&side) && !suspicion_has_looked_twice(side.readings)))
+		if (extra_poll_for_requests(&side) || extra_poll_for_page(history, &side) ||
+		    extra_poll_for_servers(history, cluster, service) ||
+		    (extra_poll_may_time_out(&side) && !extra_poll_has_looked_twice(side.readings)))
 			return true;
 	}
-	return suspicion_of_frontends(history, cluster) || suspicion_of_accept_queues(cluster);
+	return extra_poll_for_frontends(history, cluster) || extra_poll_for_accept_queues(cluster);
 }
 
-bool suspicion_of_stores(const struct cluster *cluster)
+bool extra_poll_for_stores(const struct cluster *cluster)
 {
 	REPORTS_FOREACH (store, cluster) {
 		if (store.report->is_undecided)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What makes a single reading take a longer look: signs of a fault that some more seconds would
+/* What makes a single reading poll again: signs of a fault that some more seconds would
  * confirm or clear. None of them is a problem yet. */
 
 #pragma once
@@ -13,17 +13,17 @@ struct history;
 struct served_side;
 
 /* Whether an HAProxy is in use of which only the totals since its start are known. */
-bool suspicion_lacks_counts(const struct history *history, const struct cluster *cluster);
+bool extra_poll_lacks_counts(const struct history *history, const struct cluster *cluster);
 
 /* Whether a backend's TCP sessions have only ended without a byte, as both those of a hung server
  * and a pool's spare connections do. Until bytes go out, holter cannot tell which. */
-bool suspicion_of_silence(const struct served_side *backend);
+bool extra_poll_for_silence(const struct served_side *backend);
 
 /* Whether a backend's requests are waiting or failing, and it is too early to judge them. */
-bool suspicion_of_requests(const struct served_side *backend);
+bool extra_poll_for_requests(const struct served_side *backend);
 
 /* The same for any backend; or a server stands out, or its accept queue is full. */
-bool suspicion_of_traffic(const struct history *history, const struct cluster *cluster);
+bool extra_poll_for_traffic(const struct history *history, const struct cluster *cluster);
 
 /* Whether a host is still examining a database. */
-bool suspicion_of_stores(const struct cluster *cluster);
+bool extra_poll_for_stores(const struct cluster *cluster);
