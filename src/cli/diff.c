@@ -29,7 +29,7 @@
 #include "config/settings.h"
 #include "diagnosis/changes/diff.h"
 #include "diagnosis/wording/configured.h"
-#include "engine/replay/scene.h"
+#include "engine/replay/replay_state.h"
 #include "history/archives/past.h"
 #include "history/timeline/cib_read.h"
 #include "history/timeline/reported.h"
@@ -45,10 +45,10 @@
 struct side {
 	const char *word; /* as typed */
 	struct past *past;
-	struct scene *scene;
+	struct replay_state *replay_state;
 	int64_t at_ms; /* CLOCK_UNKNOWN: the data has no time */
 	struct cluster *cluster;
-	size_t cib; /* among the documents of the past; SCENE_NONE: it has none */
+	size_t cib; /* among the documents of the past; REPLAY_STATE_NONE: it has none */
 };
 
 #define TIMEOUT_MS ((int64_t)60000)
@@ -147,7 +147,7 @@ static const struct past_document *diff_find_end(const struct past *past, bool l
 	for (size_t i = 0; i < past->document_count; i++) {
 		const struct past_document *document =
 			&past->documents[last ? past->document_count - 1 - i : i];
-		if (scene_uses_document(document))
+		if (replay_state_uses_document(document))
 			return document;
 	}
 	return NULL;
@@ -176,11 +176,12 @@ static bool diff_find_time(struct side *side, const char *time, const struct set
 
 static size_t diff_find_cib(const struct side *side)
 {
-	const struct scene_source *pacemaker = &side->scene->sources[0];
-	size_t at = pacemaker->cib != SCENE_NONE ? pacemaker->cib : pacemaker->document;
-	bool is_cib = at != SCENE_NONE && (side->past->documents[at].form == PAST_CIB ||
-					   side->past->documents[at].form == PAST_CONFIGURATION);
-	return is_cib ? at : SCENE_NONE;
+	const struct replay_state_source *pacemaker = &side->replay_state->sources[0];
+	size_t at = pacemaker->cib != REPLAY_STATE_NONE ? pacemaker->cib : pacemaker->document;
+	bool is_cib =
+		at != REPLAY_STATE_NONE && (side->past->documents[at].form == PAST_CIB ||
+					    side->past->documents[at].form == PAST_CONFIGURATION);
+	return is_cib ? at : REPLAY_STATE_NONE;
 }
 
 /* Opens "PATH" or "PATH@TIME"; a file may have the latter as its name. */
@@ -195,21 +196,21 @@ static bool diff_open_side(struct side *side, const char *word, const struct set
 	if (side->past == NULL || !diff_find_time(side, timed ? at + 1 : NULL, settings, err))
 		return false;
 	chosen_print_notes(side->past);
-	side->scene = scene_new(side->past, settings_zone(settings));
-	scene_go_to(side->scene, side->at_ms);
-	scene_read(side->scene);
+	side->replay_state = replay_state_new(side->past, settings_zone(settings));
+	replay_state_go_to(side->replay_state, side->at_ms);
+	replay_state_read(side->replay_state);
 	/* An unreadable source would look unchanged. */
-	for (size_t i = 0; i < side->scene->source_count; i++) {
-		const struct scene_source *from = &side->scene->sources[i];
+	for (size_t i = 0; i < side->replay_state->source_count; i++) {
+		const struct replay_state_source *from = &side->replay_state->sources[i];
 		if (from->error.text[0] != '\0')
 			return error_set(err, "%s: %s: %s", word, from->source.name,
 					 from->error.text);
 	}
-	struct snapshot *snapshot = scene_snapshot(side->scene, 1);
+	struct snapshot *snapshot = replay_state_snapshot(side->replay_state, 1);
 	side->cluster = join_cluster_build(snapshot, NULL, 0);
 	snapshot_unref(snapshot);
 	side->cib = diff_find_cib(side);
-	return side->cib != SCENE_NONE || !settings_bool(settings, OPT_EFFECTS) ||
+	return side->cib != REPLAY_STATE_NONE || !settings_bool(settings, OPT_EFFECTS) ||
 	       error_set(err, "%s contains no CIB", word);
 }
 
@@ -337,7 +338,7 @@ static bool diff_find_differences(const struct side sides[2], struct event_list 
 	struct reported reported;
 	struct configured configured[2] = { { .ids = { 0 } } };
 	bool both = sides[0].cluster->cib != NULL && sides[1].cluster->cib != NULL &&
-		    sides[0].cib != SCENE_NONE && sides[1].cib != SCENE_NONE;
+		    sides[0].cib != REPLAY_STATE_NONE && sides[1].cib != REPLAY_STATE_NONE;
 	reported_begin(&reported);
 	bool ok = !both || (diff_read_configured(&sides[0], &reported, &configured[0], err) &&
 			    diff_read_configured(&sides[1], &reported, &configured[1], err));
@@ -395,7 +396,7 @@ int diff_run(const struct settings *settings)
 		error_tell(&err, status);
 	for (size_t i = 0; i < 2; i++) {
 		cluster_free(sides[i].cluster);
-		scene_free(sides[i].scene);
+		replay_state_free(sides[i].replay_state);
 		past_free(sides[i].past);
 	}
 	return status;

@@ -22,7 +22,7 @@
 #include "config/settings.h"
 #include "engine/read_once.h"
 #include "engine/replay/replay.h"
-#include "engine/replay/scene.h"
+#include "engine/replay/replay_state.h"
 #include "engine/stored/owners.h"
 #include "engine/stored/recordings.h"
 #include "history/archives/past.h"
@@ -222,7 +222,7 @@ static bool incident_choose(const struct settings *settings, const struct wish *
 
 static const char *incident_name_cluster(const struct settings *settings, const struct wish *wish)
 {
-	const char *own = scene_cluster_name(wish->past, settings->arena);
+	const char *own = replay_state_cluster_name(wish->past, settings->arena);
 	if (wish->path == NULL)
 		return text_or(settings->clusters[0].name, text_or(own, CLUSTER_UNNAMED));
 	/* In JSON, the name of saved data is its path. */

@@ -12,7 +12,7 @@
 #include "base/text.h"
 #include "config/settings.h"
 #include "engine/replay/indexer.h"
-#include "engine/replay/scene.h"
+#include "engine/replay/replay_state.h"
 #include "engine/replay/uptime_scan.h"
 #include "history/archives/past.h"
 #include "history/incident/attach.h"
@@ -72,7 +72,7 @@ static int64_t past_outages_read_index(struct past_outages *outages, const struc
 {
 	struct cluster_settings recorded = *cluster;
 	/* For a live cluster, `tz` only affects how times are shown. */
-	if (scene_find_zone(past, cluster->zone) != cluster->zone)
+	if (replay_state_find_zone(past, cluster->zone) != cluster->zone)
 		recorded.zone = NULL;
 	outages->index =
 		indexer_open(past, &recorded, span->since_ms - TIMELINE_COUNTERS_MS, outages->to_ms,

@@ -8,7 +8,7 @@
 #include "collectors/collector.h"
 #include "collectors/list.h"
 #include "diagnosis/rules/problems.h"
-#include "engine/replay/scene.h"
+#include "engine/replay/replay_state.h"
 #include "history/archives/pasted.h"
 #include "model/cluster.h"
 #include "model/join/join.h"
@@ -52,14 +52,14 @@ static bool pasted_status_print_problems(struct snapshot *snapshot, int64_t now_
 bool pasted_status_print_saved(struct past *past, struct sheet *sheet)
 {
 	const int64_t at_ms = saved_cluster_last_ms(past);
-	struct scene *scene = scene_new(past, NULL);
-	scene_go_to(scene, at_ms);
-	scene_read(scene);
-	struct snapshot *snapshot = scene_snapshot(scene, 1);
+	struct replay_state *state = replay_state_new(past, NULL);
+	replay_state_go_to(state, at_ms);
+	replay_state_read(state);
+	struct snapshot *snapshot = replay_state_snapshot(state, 1);
 	bool has_status = pasted_status_print_problems(
 		snapshot, at_ms == CLOCK_UNKNOWN ? clock_wall_ms() : at_ms, sheet);
 	snapshot_unref(snapshot);
-	scene_free(scene);
+	replay_state_free(state);
 	return has_status;
 }
 

@@ -21,7 +21,7 @@
 #include "cli/chosen_past.h"
 #include "cli/past_outages.h"
 #include "config/settings.h"
-#include "engine/replay/scene.h"
+#include "engine/replay/replay_state.h"
 #include "engine/stored/state.h"
 #include "history/archives/past.h"
 #include "history/index/index_counters.h"
@@ -153,7 +153,7 @@ static void report_add_details(const struct settings *settings, const struct pas
 		report->sessions = numbers_read_sessions(&counters, report->from_ms, report->to_ms,
 							 settings->arena);
 	/* As released, JSON has "local" for a recording whose cluster the configuration does not name. */
-	const char *own = scene_cluster_name(past, settings->arena);
+	const char *own = replay_state_cluster_name(past, settings->arena);
 	const char *recorded = is_json ? report->account->cluster : own;
 	if (settings->clusters[0].name == NULL && recorded != NULL)
 		report->cluster = recorded;

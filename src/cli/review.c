@@ -40,7 +40,7 @@
 #include "engine/collect_logs.h"
 #include "engine/loaded_files.h"
 #include "engine/read_once.h"
-#include "engine/replay/scene.h"
+#include "engine/replay/replay_state.h"
 #include "engine/stored/accepted.h"
 #include "engine/stored/owners.h"
 #include "history/archives/past.h"
@@ -535,20 +535,20 @@ static void review_simulate(struct review *review, const struct settings *settin
 static void review_add_durations(struct review *review, const struct settings *settings,
 				 const struct past *past)
 {
-	struct scene *scene = scene_new(past, settings_zone(settings));
+	struct replay_state *state = replay_state_new(past, settings_zone(settings));
 	int64_t until_ms = clock_mono_ms() + PAST_MS;
-	scene->states_only = true;
+	state->states_only = true;
 	/* The last CIB is the one under review. */
 	size_t last = chosen_last_cib(past);
 	for (size_t i = last == SIZE_MAX ? 0 : last; i-- > 0 && clock_mono_ms() < until_ms;) {
 		if (past->documents[i].form != PAST_CIB)
 			continue;
-		scene_go_to(scene, past->documents[i].at_ms);
-		scene_read(scene);
-		if (scene->sources[0].section != NULL)
-			review_add_earlier(review, scene->sources[0].section->data.pacemaker);
+		replay_state_go_to(state, past->documents[i].at_ms);
+		replay_state_read(state);
+		if (state->sources[0].section != NULL)
+			review_add_earlier(review, state->sources[0].section->data.pacemaker);
 	}
-	scene_free(scene);
+	replay_state_free(state);
 }
 
 /* The steps of a finding's command as one line in a dialect, or NULL. */

@@ -6,7 +6,7 @@
 #include "base/clock.h"
 #include "cli/chosen_past.h"
 #include "config/settings.h"
-#include "engine/replay/scene.h"
+#include "engine/replay/replay_state.h"
 #include "history/archives/past.h"
 #include "model/cluster.h"
 #include "model/join/join.h"
@@ -15,7 +15,7 @@
 int64_t saved_cluster_last_ms(const struct past *past)
 {
 	for (size_t i = past->document_count; i-- > 0;) {
-		if (scene_uses_document(&past->documents[i]))
+		if (replay_state_uses_document(&past->documents[i]))
 			return past->documents[i].at_ms;
 	}
 	return CLOCK_UNKNOWN;
@@ -25,17 +25,17 @@ bool saved_cluster_open(struct saved_cluster *saved, const struct settings *sett
 			struct past *past, const char *name, struct error *err)
 {
 	saved->past = past;
-	saved->scene = scene_new(saved->past, settings_zone(settings));
+	saved->replay_state = replay_state_new(saved->past, settings_zone(settings));
 	saved->at_ms = saved_cluster_last_ms(saved->past);
-	scene_go_to(saved->scene, saved->at_ms);
-	scene_read(saved->scene);
-	struct snapshot *snapshot = scene_snapshot(saved->scene, 1);
+	replay_state_go_to(saved->replay_state, saved->at_ms);
+	replay_state_read(saved->replay_state);
+	struct snapshot *snapshot = replay_state_snapshot(saved->replay_state, 1);
 	saved->cluster = join_cluster_build(snapshot, NULL, 0);
 	snapshot_unref(snapshot);
 	if (saved->cluster->cib != NULL)
 		return true;
-	if (saved->scene->cib_error.text[0] != '\0')
-		*err = saved->scene->cib_error;
+	if (saved->replay_state->cib_error.text[0] != '\0')
+		*err = saved->replay_state->cib_error;
 	else
 		error_set(err, "%s contains no Pacemaker configuration", name);
 	chosen_print_notes(past);
@@ -46,6 +46,6 @@ bool saved_cluster_open(struct saved_cluster *saved, const struct settings *sett
 void saved_cluster_close(struct saved_cluster *saved)
 {
 	cluster_free(saved->cluster);
-	scene_free(saved->scene);
+	replay_state_free(saved->replay_state);
 	past_free(saved->past);
 }

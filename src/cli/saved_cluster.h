@@ -14,7 +14,7 @@ struct settings;
 
 struct saved_cluster {
 	struct past *past;
-	struct scene *scene;
+	struct replay_state *replay_state;
 	struct cluster *cluster; /* has a CIB */
 	int64_t at_ms; /* or CLOCK_UNKNOWN */
 };

@@ -14,7 +14,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "collectors/collector.h"
-#include "engine/replay/scene.h"
+#include "engine/replay/replay_state.h"
 #include "history/archives/past.h"
 #include "history/recording/cib.h"
 #include "history/recording/recorder.h"
@@ -331,15 +331,15 @@ static int drop_file(const char *path, UNUSED const struct stat *st, UNUSED int 
 /* Whether the status at the end of a recording has its CIB. */
 static bool shows_cib(const struct past *past, bool states_only)
 {
-	struct scene *scene = scene_new(past, NULL);
-	scene->states_only = states_only;
-	scene_go_to(scene, INT64_C(1797753700000));
-	scene_read(scene);
-	struct snapshot *snapshot = scene_snapshot(scene, 1);
+	struct replay_state *state = replay_state_new(past, NULL);
+	state->states_only = states_only;
+	replay_state_go_to(state, INT64_C(1797753700000));
+	replay_state_read(state);
+	struct snapshot *snapshot = replay_state_snapshot(state, 1);
 	bool shown = snapshot->cib != NULL;
 	assert_non_null(snapshot->sources[0].section);
 	snapshot_unref(snapshot);
-	scene_free(scene);
+	replay_state_free(state);
 	return shown;
 }
 

@@ -22,8 +22,8 @@
 #include "diagnosis/changes/history.h"
 #include "engine/earlier_events.h"
 #include "engine/replay/logs.h"
+#include "engine/replay/replay_state.h"
 #include "engine/replay/scan.h"
-#include "engine/replay/scene.h"
 #include "history/recording/numbers.h"
 #include "model/day.h"
 
@@ -44,7 +44,7 @@ struct replay {
 	int64_t at_ms;
 
 	struct folder *folder;
-	struct scene *scene;
+	struct replay_state *replay_state;
 	struct replay_logs *logs; /* NULL: there are none */
 	struct vec notes; /* struct error */
 	struct arena *arena; /* of `cluster` */
@@ -109,25 +109,25 @@ static const char *replay_write_document(struct replay *replay, size_t document,
 /* A source as it was at the moment: its last document, or why there is none. */
 static struct source replay_make_source(struct replay *replay, size_t index)
 {
-	const struct scene_source *from = &replay->scene->sources[index];
+	const struct replay_state_source *from = &replay->replay_state->sources[index];
 	struct source source = from->source;
 	struct error err;
-	if (scene_is_off(from)) {
+	if (replay_state_is_off(from)) {
 		source.kind = SOURCE_OFF;
 		source.off_reason = from->silence->reason;
 		return source;
 	}
-	if (from->document == SCENE_NONE)
+	if (from->document == REPLAY_STATE_NONE)
 		return source;
 	const char *name = arena_printf(replay->arena, "source-%zu", index);
-	source.made_ms = scene_confirmed_ms(replay->scene, from);
+	source.made_ms = replay_state_confirmed_ms(replay->replay_state, from);
 	source.target = replay_write_document(replay, from->document, source.made_ms, name, &err);
 	source.spec = replay->past->documents[from->document].source;
-	source.silent = scene_why_silent(replay->scene, from);
+	source.silent = replay_state_why_silent(replay->replay_state, from);
 	if (source.target == NULL) {
 		source.kind = SOURCE_OFF;
 		source.off_reason = arena_strdup(replay->arena, err.text);
-	} else if (source.kind == SOURCE_FILE && from->cib != SCENE_NONE) {
+	} else if (source.kind == SOURCE_FILE && from->cib != REPLAY_STATE_NONE) {
 		source.cib = replay_write_document(replay, from->cib, replay->at_ms, "cib", &err);
 		if (source.cib == NULL)
 			source.no_cib = arena_strdup(replay->arena, err.text);
@@ -151,8 +151,8 @@ static const char *replay_write_logs(struct replay *replay)
 static const char *replay_write_mounts(struct replay *replay)
 {
 	struct error err;
-	const size_t document = replay->scene->mounts.document;
-	if (document == SCENE_NONE)
+	const size_t document = replay->replay_state->mounts.document;
+	if (document == REPLAY_STATE_NONE)
 		return NULL;
 	return replay_write_document(replay, document, replay->at_ms, "mounts", &err);
 }
@@ -161,11 +161,11 @@ static const char *replay_write_mounts(struct replay *replay)
 static void replay_make_network(struct replay *replay)
 {
 	struct source *files =
-		arena_array(replay->arena, replay->scene->network.count, sizeof(*files));
+		arena_array(replay->arena, replay->replay_state->network.count, sizeof(*files));
 	struct error err;
 	size_t count = 0;
-	VEC_FOREACH (const struct scene_source, from, &replay->scene->network) {
-		if (from->document == SCENE_NONE)
+	VEC_FOREACH (const struct replay_state_source, from, &replay->replay_state->network) {
+		if (from->document == REPLAY_STATE_NONE)
 			continue;
 		files[count] = from->source;
 		files[count].made_ms = replay->at_ms;
@@ -184,11 +184,11 @@ static void replay_make_cluster(struct replay *replay)
 {
 	/* If this fails, so does each write, which gives the reason. */
 	private_folder_renew(&replay->folder, NULL);
-	scene_go_to(replay->scene, replay->at_ms);
+	replay_state_go_to(replay->replay_state, replay->at_ms);
 	arena_free(replay->last_arena);
 	replay->last_arena = replay->arena;
 	replay->arena = arena_new();
-	size_t haproxies = replay->scene->source_count - 2;
+	size_t haproxies = replay->replay_state->source_count - 2;
 	struct source *haproxy = arena_array(replay->arena, haproxies + 1, sizeof(*haproxy));
 	for (size_t i = 0; i < haproxies; i++)
 		haproxy[i] = replay_make_source(replay, i + 2);
@@ -198,7 +198,7 @@ static void replay_make_cluster(struct replay *replay)
 			.section = SECTION_HAPROXY,
 			.name = "haproxy",
 			.spec = "off",
-			.off_reason = SCENE_NO_DATA,
+			.off_reason = REPLAY_STATE_NO_DATA,
 		};
 	replay->cluster = *replay->like;
 	replay->cluster.pacemaker = replay_make_source(replay, 0);
@@ -408,9 +408,9 @@ static struct history *replay_history(void *user)
 	struct history *known = scan_take_history(scan);
 	scan_free(scan);
 	enum severity verdict;
-	if (scene_read_diagnosis(replay->scene, &known->diagnosis, &verdict)) {
+	if (replay_state_read_diagnosis(replay->replay_state, &known->diagnosis, &verdict)) {
 		known->diagnosis_shift_ms =
-			replay->past->documents[replay->scene->diagnosis].moved_ms;
+			replay->past->documents[replay->replay_state->diagnosis].moved_ms;
 		return known;
 	}
 	struct loss_search search = { known, replay->at_ms };
@@ -491,7 +491,7 @@ struct replay *replay_new(const struct past *past, const struct cluster_settings
 				.stop = replay_stop,
 				.past = &calls,
 				.user = replay },
-		.scene = scene_new(past, like->zone),
+		.replay_state = replay_state_new(past, like->zone),
 		.scan = scan_new(past, like, INT64_MIN, INT64_MAX),
 	};
 	replay->logs = replay_logs_new(past, like->zone, &replay->notes);
@@ -537,7 +537,7 @@ void replay_free(struct replay *replay)
 	if (replay == NULL)
 		return;
 	scan_free(replay->scan);
-	scene_free(replay->scene);
+	replay_state_free(replay->replay_state);
 	replay_logs_free(replay->logs);
 	vec_done(&replay->notes);
 	events_free(replay->events);

@@ -11,7 +11,7 @@
 #include "diagnosis/changes/diff.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/rules/problems.h"
-#include "engine/replay/scene.h"
+#include "engine/replay/replay_state.h"
 #include "model/join/join.h"
 
 static void scan_add_moment(struct vec *moments, int64_t at_ms, int64_t from_ms, int64_t to_ms)
@@ -63,7 +63,7 @@ struct scan {
 	int64_t due_ms;
 	int64_t to_ms;
 	size_t gap; /* index of the next silence */
-	struct scene *scene;
+	struct replay_state *replay_state;
 	uint64_t seq;
 
 	enum step step;
@@ -86,8 +86,8 @@ struct scan *scan_new(const struct past *past, const struct cluster_settings *cl
 	struct scan *scan = xcalloc(1, sizeof(*scan));
 	scan->past = past;
 	scan->settings = cluster;
-	scan->scene = scene_new(past, cluster->zone);
-	scan->scene->states_only = true;
+	scan->replay_state = replay_state_new(past, cluster->zone);
+	scan->replay_state->states_only = true;
 	scan->history = history_new();
 	scan->history->is_replay = true;
 	scan->events = events_new();
@@ -101,7 +101,7 @@ struct scan *scan_new(const struct past *past, const struct cluster_settings *cl
 void scan_skip_to(struct scan *scan, int64_t at_ms)
 {
 	const int64_t *times = scan->times.items;
-	if (at_ms <= scan->past->from_ms || at_ms <= scan->scene->at_ms)
+	if (at_ms <= scan->past->from_ms || at_ms <= scan->replay_state->at_ms)
 		return;
 	while (scan->next < scan->times.count && times[scan->next] < at_ms)
 		scan->next++;
@@ -125,7 +125,7 @@ void scan_free(struct scan *scan)
 	cluster_free(scan->cluster);
 	history_free(scan->history);
 	events_free(scan->events);
-	scene_free(scan->scene);
+	replay_state_free(scan->replay_state);
 	vec_done(&scan->times);
 	vec_done(&scan->moments);
 	free(scan);
@@ -159,19 +159,19 @@ static int64_t scan_take_moment(struct scan *scan)
 	return times[scan->next - 1];
 }
 
-/* Whether nothing was recorded from the moment of the scene on. */
+/* Whether nothing was recorded from the moment of the replay state on. */
 static bool scan_is_in_gap(const struct scan *scan)
 {
-	return past_silences_find(scan->scene->silences, NULL) != NULL;
+	return past_silences_find(scan->replay_state->silences, NULL) != NULL;
 }
 
-/* Whether the next state follows so soon that the one of the scene may be a moment of a change. At the end of the data nobody
+/* Whether the next state follows so soon that the current one may be a moment of a change. At the end of the data nobody
  * could tell whether it was. */
 static bool scan_is_followed_soon(const struct scan *scan)
 {
 	const struct past *past = scan->past;
-	const int64_t until_ms = scan->scene->at_ms + SCAN_SETTLE_MS;
-	for (size_t i = scan->scene->next;
+	const int64_t until_ms = scan->replay_state->at_ms + SCAN_SETTLE_MS;
+	for (size_t i = scan->replay_state->next;
 	     i < past->document_count && past->documents[i].at_ms < until_ms; i++) {
 		if (past_is_state(&past->documents[i]))
 			return until_ms <= past->until_ms;
@@ -186,7 +186,7 @@ static bool scan_begin_moment(struct scan *scan)
 		return false;
 	bool was_watched = scan->past->watched && !scan_is_in_gap(scan);
 	scan_mark_gaps(scan, at_ms);
-	scene_go_to(scan->scene, at_ms);
+	replay_state_go_to(scan->replay_state, at_ms);
 	/* A past has only the changes, but the rules wait for the end of a move only if the cluster is checked often. */
 	if (was_watched || scan_is_followed_soon(scan))
 		history_confirm(scan->history, at_ms);
@@ -203,16 +203,16 @@ static void scan_await_held(struct scan *scan, const struct problems *problems)
 		int64_t due_ms =
 			history_seen_ms(scan->history, problem_code_name(held->id), held->subject) +
 			SCAN_SETTLE_MS;
-		if (due_ms > scan->scene->at_ms && due_ms < scan->due_ms)
+		if (due_ms > scan->replay_state->at_ms && due_ms < scan->due_ms)
 			scan->due_ms = due_ms;
 	}
 }
 
 static enum step scan_read_sources(struct scan *scan, int64_t budget_us)
 {
-	if (scene_read_step(scan->scene, budget_us))
+	if (replay_state_read_step(scan->replay_state, budget_us))
 		return STEP_READ;
-	struct snapshot *snapshot = scene_snapshot(scan->scene, ++scan->seq);
+	struct snapshot *snapshot = replay_state_snapshot(scan->replay_state, ++scan->seq);
 	snapshot->cluster_name = scan->settings->name;
 	snapshot->rules = scan->settings->applications;
 	snapshot->rule_count = scan->settings->application_count;
@@ -231,8 +231,9 @@ static enum step scan_join(struct scan *scan, int64_t budget_us)
 	scan->join = NULL;
 	if (scan->cluster != NULL)
 		old_values_compare(&scan->history->old_values, scan->cluster, scan->joined,
-				   scan->scene->at_ms);
-	scan->observation = history_observe_begin(scan->history, scan->joined, scan->scene->at_ms);
+				   scan->replay_state->at_ms);
+	scan->observation =
+		history_observe_begin(scan->history, scan->joined, scan->replay_state->at_ms);
 	return STEP_OBSERVE;
 }
 
@@ -242,16 +243,18 @@ static enum step scan_observe(struct scan *scan, int64_t budget_us)
 		return STEP_OBSERVE;
 	history_observe_end(scan->observation);
 	scan->observation = NULL;
-	scan->context = problems_begin(scan->joined, scan->history, scan->scene->at_ms, NULL);
+	scan->context =
+		problems_begin(scan->joined, scan->history, scan->replay_state->at_ms, NULL);
 	return STEP_JUDGE;
 }
 
 /* `verdict`: that of the rules, which counts only if none was recorded. */
 static void scan_note_moment(struct scan *scan, enum severity verdict)
 {
-	struct world_moment moment = { .at_ms = scan->scene->at_ms, .severity = verdict };
+	struct world_moment moment = { .at_ms = scan->replay_state->at_ms, .severity = verdict };
 	struct bytes text = { 0 };
-	if (scene_read_diagnosis(scan->scene, &text, &moment.severity) && scan->moments.count > 0) {
+	if (replay_state_read_diagnosis(scan->replay_state, &text, &moment.severity) &&
+	    scan->moments.count > 0) {
 		const struct world_moment *last = vec_last(&scan->moments, sizeof(*last));
 		moment.changed = last->severity != moment.severity;
 	}
@@ -266,7 +269,7 @@ static enum step scan_judge(struct scan *scan, int64_t budget_us)
 	struct problems *problems = problems_end(scan->context);
 	scan->context = NULL;
 	scan_note_moment(scan, problems->verdict);
-	history_note(scan->history, problems, scan->scene->at_ms);
+	history_note(scan->history, problems, scan->replay_state->at_ms);
 	scan_await_held(scan, problems);
 	problems_free(problems);
 	if (scan->cluster == NULL)
@@ -289,7 +292,7 @@ static enum step scan_end(struct scan *scan)
 	struct world_moment *moment = vec_last(&scan->moments, sizeof(*moment));
 	moment->changed = moment->changed || scan->cluster == NULL || scan->changes.count > 0;
 	if (scan->cluster != NULL)
-		events_add(scan->events, &scan->changes, scan->history, scan->scene->at_ms);
+		events_add(scan->events, &scan->changes, scan->history, scan->replay_state->at_ms);
 	event_list_done(&scan->changes);
 	cluster_free(scan->cluster);
 	scan->cluster = scan->joined;

@@ -18,8 +18,8 @@
 #include "collectors/next_status.h"
 #include "config/cluster.h"
 #include "diagnosis/recorded/diagnosis.h"
+#include "engine/replay/replay_state.h"
 #include "engine/replay/scan.h"
-#include "engine/replay/scene.h"
 #include "history/archives/past.h"
 #include "history/index/index.h"
 #include "history/index/index_transitions.h"
@@ -31,7 +31,7 @@
 
 /* The diagnosis that holds at the last moment. */
 struct held_diagnosis {
-	size_t document; /* or SCENE_NONE */
+	size_t document; /* or REPLAY_STATE_NONE */
 	struct arena *arena;
 	bool is_readable;
 	struct diagnosis parsed;
@@ -41,7 +41,7 @@ struct uptime_scan {
 	struct map roles; /* backends to the services of `joined`: see state_watcher.find_roles */
 	const struct past *past;
 	const struct cluster_settings *cluster;
-	struct scene *scene;
+	struct replay_state *replay_state;
 	struct silences *silences;
 	struct account *account; /* gets the samples; or NULL */
 	struct transitions_writer *writer; /* gets them otherwise */
@@ -53,7 +53,7 @@ struct uptime_scan {
 	size_t next; /* index of `moments` */
 	struct cluster *joined; /* the cluster at the last moment; NULL: there was none */
 	bool stale; /* a status has changed since then, so the cluster must be joined again */
-	char *configured; /* when the configuration had last changed that the scene uses; or NULL */
+	char *configured; /* when the configuration had last changed that the replay state uses; or NULL */
 	struct held_diagnosis diagnosis;
 	enum cluster_stop stop; /* at the last moment */
 	uint64_t seq;
@@ -78,7 +78,7 @@ static bool uptime_scan_is_same(const struct snapshot *a, const struct snapshot 
 /* Joins the cluster again if something is new that the join reads, and returns whether it did. */
 static bool uptime_scan_join(struct uptime_scan *scan)
 {
-	struct snapshot *snapshot = scene_snapshot(scan->scene, ++scan->seq);
+	struct snapshot *snapshot = replay_state_snapshot(scan->replay_state, ++scan->seq);
 	const bool is_new = scan->joined == NULL || scan->stale ||
 			    !uptime_scan_is_same(snapshot, scan->joined->snapshot);
 	if (is_new) {
@@ -104,20 +104,20 @@ static bool uptime_scan_join(struct uptime_scan *scan)
 /* Only the CIB says which VIPs lead to which services. It is recorded with each status, so it is read only if its configuration has changed. */
 static void uptime_scan_read_configuration(struct uptime_scan *scan)
 {
-	struct scene *scene = scan->scene;
-	const struct section *status = scene->sources[0].section;
+	struct replay_state *state = scan->replay_state;
+	const struct section *status = state->sources[0].section;
 	bool has_haproxy = false;
-	for (size_t i = 0; i < scene->source_count; i++)
-		has_haproxy = has_haproxy || scene->sources[i].source.section == SECTION_HAPROXY;
+	for (size_t i = 0; i < state->source_count; i++)
+		has_haproxy = has_haproxy || state->sources[i].source.section == SECTION_HAPROXY;
 	if (status == NULL || !(has_haproxy || scan->past->watched))
 		return;
 	const char *changed = status->data.pacemaker->summary.last_change.text;
-	if (scene->cib != NULL && same_or_none(changed, scan->configured))
+	if (state->cib != NULL && same_or_none(changed, scan->configured))
 		return;
 	free(scan->configured);
 	scan->configured = changed == NULL ? NULL : xstrdup(changed);
-	scene_use_configuration(scene);
-	scene_read(scene);
+	replay_state_use_configuration(state);
+	replay_state_read(state);
 }
 
 static void uptime_scan_drop_diagnosis(struct held_diagnosis *held)
@@ -131,14 +131,14 @@ static void uptime_scan_drop_diagnosis(struct held_diagnosis *held)
 static bool uptime_scan_read_diagnosis(struct uptime_scan *scan)
 {
 	struct held_diagnosis *held = &scan->diagnosis;
-	if (held->document == scan->scene->diagnosis)
+	if (held->document == scan->replay_state->diagnosis)
 		return false;
 	struct bytes text = { 0 };
 	struct error ignored;
 	uptime_scan_drop_diagnosis(held);
-	held->document = scan->scene->diagnosis;
+	held->document = scan->replay_state->diagnosis;
 	held->arena = arena_new();
-	held->is_readable = held->document != SCENE_NONE &&
+	held->is_readable = held->document != REPLAY_STATE_NONE &&
 			    past_read(scan->past, held->document, &text, &ignored) &&
 			    diagnosis_read(&text, held->arena, &held->parsed);
 	bytes_done(&text);
@@ -181,7 +181,7 @@ static struct stopped_hosts uptime_scan_parse_stopped(const struct uptime_scan *
 
 static enum cluster_stop uptime_scan_judge_stop(const struct uptime_scan *scan, int64_t at_ms)
 {
-	const struct past_silence *silence = scan->scene->sources[0].silence;
+	const struct past_silence *silence = scan->replay_state->sources[0].silence;
 	if (silence == NULL || silence->reason == NULL)
 		return CLUSTER_STOP_NONE;
 	const struct problem *problem = uptime_scan_find_stopped(&scan->diagnosis);
@@ -220,8 +220,8 @@ static void uptime_scan_read_moment(struct uptime_scan *scan, int64_t at_ms)
 	past_silences_move(scan->silences, at_ms);
 	const struct past_silence *gap = past_silences_find(scan->silences, NULL);
 	if (gap == NULL || gap->from_ms == at_ms) {
-		scene_go_to(scan->scene, at_ms);
-		scene_read(scan->scene);
+		replay_state_go_to(scan->replay_state, at_ms);
+		replay_state_read(scan->replay_state);
 		uptime_scan_read_configuration(scan);
 		uptime_scan_take_sample(scan, at_ms);
 	}
@@ -253,7 +253,7 @@ static void uptime_scan_go(void *user, int64_t at_ms)
 		uptime_scan_read_until(scan, until_ms);
 	if (at_ms > scan->to_ms && !scan->is_over) {
 		scan->is_over = true;
-		scene_drop_sections(scan->scene);
+		replay_state_drop_sections(scan->replay_state);
 	}
 }
 
@@ -283,12 +283,12 @@ static void uptime_scan_add_state(void *user, size_t document, struct section *s
 	const struct cluster *joined = scan->joined;
 	if (scan->is_over)
 		return;
-	struct section *given = scene_get_section(scan->scene, document);
+	struct section *given = replay_state_get_section(scan->replay_state, document);
 	bool is_plain = joined != NULL && joined->application_count == 0;
 	if (given != NULL && section->kind == SECTION_HAPROXY && is_plain &&
 	    uptime_scan_is_same_haproxy(given->data.haproxy, section->data.haproxy))
 		section = given;
-	scene_set_section(scan->scene, document, section);
+	replay_state_set_section(scan->replay_state, document, section);
 	if (news == NULL || joined == NULL)
 		return;
 	/* A VIP's operation history determines whether an address left on a node is a stray VIP. */
@@ -303,11 +303,11 @@ static void uptime_scan_add_rows(void *user, size_t document, struct section *se
 	struct uptime_scan *scan = user;
 	if (scan->is_over)
 		return;
-	if (scene_get_section(scan->scene, document) != section) {
+	if (replay_state_get_section(scan->replay_state, document) != section) {
 		uptime_scan_add_state(scan, document, section, NULL);
 		return;
 	}
-	scene_set_section(scan->scene, document, section);
+	replay_state_set_section(scan->replay_state, document, section);
 	if (scan->joined != NULL && scan->joined->application_count > 0)
 		scan->stale = true;
 	VEC_FOREACH (const struct replaced_row, row, replaced)
@@ -366,10 +366,10 @@ static struct uptime_scan *uptime_scan_new(const struct past *past,
 	struct uptime_scan *scan = xcalloc(1, sizeof(*scan));
 	scan->past = past;
 	scan->cluster = cluster;
-	scan->scene = scene_new(past, cluster->zone);
-	scan->scene->states_only = true;
+	scan->replay_state = replay_state_new(past, cluster->zone);
+	scan->replay_state->states_only = true;
 	scan->silences = past_silences_new(past);
-	scan->diagnosis.document = SCENE_NONE;
+	scan->diagnosis.document = REPLAY_STATE_NONE;
 	scan->from_ms = from_ms;
 	uptime_scan_set_end(scan, to_ms);
 	return scan;
@@ -440,6 +440,6 @@ void uptime_scan_free(struct uptime_scan *scan)
 	cluster_free(scan->joined);
 	map_done(&scan->roles);
 	past_silences_free(scan->silences);
-	scene_free(scan->scene);
+	replay_state_free(scan->replay_state);
 	free(scan);
 }

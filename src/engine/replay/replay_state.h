@@ -21,95 +21,100 @@ struct past_silence;
 struct silences;
 struct zone;
 
-#define SCENE_NONE SIZE_MAX
+#define REPLAY_STATE_NONE SIZE_MAX
 
 /* Why a source is off if the past has no data of it. */
-#define SCENE_NO_DATA "not in the history"
+#define REPLAY_STATE_NO_DATA "not in the history"
 /* Why a source is silent at a moment, if the past has no reason. */
-#define SCENE_SILENT "it had not responded yet"
+#define REPLAY_STATE_SILENT "it had not responded yet"
 
 /* A source of the past. */
-struct scene_source {
+struct replay_state_source {
 	struct source source; /* kind OFF until its first document */
 	const char *recorded_name; /* in documents and silences, or NULL */
 	const struct past_silence *silence; /* if it does not answer at the moment; else NULL */
-	size_t document; /* the last one; SCENE_NONE: none yet */
-	size_t cib; /* Pacemaker: the last CIB, which may be older than the status; SCENE_NONE */
+	size_t document; /* the last one; REPLAY_STATE_NONE: none yet */
+	size_t cib; /* Pacemaker: the last CIB, which may be older than the status; REPLAY_STATE_NONE */
 	size_t read; /* the document of `section` */
-	size_t given; /* the last document of it that scene_set_section() got; SCENE_NONE */
+	size_t given; /* the last document of it that replay_state_set_section() got; REPLAY_STATE_NONE */
 	struct section *given_section;
 	struct section *section; /* NULL: not read, or unreadable */
 	struct error error; /* why it is unreadable; else "" */
 };
 
-struct scene {
+struct replay_state {
 	const struct past *past;
 	struct silences *silences;
 	struct arena *arena;
 	int64_t at_ms;
 	size_t next; /* the first document that is later */
-	struct scene_source *sources; /* Pacemaker, corosync, then each HAProxy */
+	struct replay_state_source *sources; /* Pacemaker, corosync, then each HAProxy */
 	size_t source_count;
-	struct vec network; /* struct scene_source: the hosts and the probes */
+	struct vec network; /* struct replay_state_source: the hosts and the probes */
 	/* Reads no CIB besides a status: in a scan of the whole past that would take longer than all the rest. */
 	bool states_only;
-	size_t configuration; /* the last CIB without a status, also if it is not read; SCENE_NONE */
+	size_t configuration; /* the last CIB without a status, also if it is not read; REPLAY_STATE_NONE */
 	struct section *cib; /* Pacemaker's configuration, with the status */
 	struct error cib_error; /* why there is none, if known; else "" */
 	size_t cib_read;
-	struct scene_source mounts; /* the file systems, which are no source of a snapshot */
-	size_t diagnosis; /* the last such document; SCENE_NONE */
-	struct scene_reading *reading; /* of the current document */
+	struct replay_state_source mounts; /* the file systems, which are no source of a snapshot */
+	size_t diagnosis; /* the last such document; REPLAY_STATE_NONE */
+	struct replay_state_reading *reading; /* of the current document */
 };
 
 /* Whether a document is a state, or a configuration without one. */
-bool scene_uses_document(const struct past_document *document);
+bool replay_state_uses_document(const struct past_document *document);
 
 /* Starts before the first document. The past is borrowed; `zone` is for times without one; NULL: unknown. */
-struct scene *scene_new(const struct past *past, const struct zone *zone);
-void scene_free(struct scene *scene); /* or NULL */
+struct replay_state *replay_state_new(const struct past *past, const struct zone *zone);
+void replay_state_free(struct replay_state *state); /* or NULL */
 
 /* Goes to a moment, forward or back; reads nothing yet. */
-void scene_go_to(struct scene *scene, int64_t at_ms);
+void replay_state_go_to(struct replay_state *state, int64_t at_ms);
 
-/* Uses the last CIB from now on, although the scene is `states_only`. */
-void scene_use_configuration(struct scene *scene);
+/* Uses the last CIB from now on, although the replay state is `states_only`. */
+void replay_state_use_configuration(struct replay_state *state);
 
-/* Until when the last data of a source is known to be right, at most until the moment of the scene. CLOCK_UNKNOWN: there is none. */
-int64_t scene_confirmed_ms(const struct scene *scene, const struct scene_source *source);
+/* Until when the last data of a source is known to be right, at most until the moment of the replay
+ * state. CLOCK_UNKNOWN: there is none. */
+int64_t replay_state_confirmed_ms(const struct replay_state *state,
+				  const struct replay_state_source *source);
 
 /* Why the state of a source is unknown at the moment: it did not answer, or nothing was recorded. NULL: it is known. */
-const char *scene_why_silent(const struct scene *scene, const struct scene_source *source);
+const char *replay_state_why_silent(const struct replay_state *state,
+				    const struct replay_state_source *source);
 
 /* Whether its last document is void at the moment. Its silence has the reason. */
-bool scene_is_off(const struct scene_source *source);
+bool replay_state_is_off(const struct replay_state_source *source);
 
 /* Appends the recorded diagnosis of the moment, and sets its verdict. False if there is none that
  * this build can read. */
-bool scene_read_diagnosis(const struct scene *scene, struct bytes *text, enum severity *verdict);
+bool replay_state_read_diagnosis(const struct replay_state *state, struct bytes *text,
+				 enum severity *verdict);
 
 /* Uses the section of a document that another reader has parsed, until the next one of its source. Sets its time to
  * that of the document. */
-void scene_set_section(struct scene *scene, size_t document, struct section *section);
+void replay_state_set_section(struct replay_state *state, size_t document, struct section *section);
 
 /* The last section that was given for the source of this document, or NULL. */
-struct section *scene_get_section(const struct scene *scene, size_t document);
+struct section *replay_state_get_section(const struct replay_state *state, size_t document);
 
-/* Stops using those sections, because they will change: from now on the scene reads everything itself. */
-void scene_drop_sections(struct scene *scene);
+/* Stops using those sections, because they will change: from now on the replay state reads
+ * everything itself. */
+void replay_state_drop_sections(struct replay_state *state);
 
 /* Reads the sources that have a new document, for about this time, since a key may be waiting. True: more to do. */
-bool scene_read_step(struct scene *scene, int64_t budget_us);
+bool replay_state_read_step(struct replay_state *state, int64_t budget_us);
 
-void scene_read(struct scene *scene);
+void replay_state_read(struct replay_state *state);
 
 /* Makes a snapshot of the sections that were read, as they were known at that moment. The caller has one reference.
  * `seq` is its number. */
-struct snapshot *scene_snapshot(const struct scene *scene, uint64_t seq);
+struct snapshot *replay_state_snapshot(const struct replay_state *state, uint64_t seq);
 
 /* The name of the cluster in a past, in `arena`: the one in the recorder's configuration, else its own at the end. NULL: unknown. */
-const char *scene_cluster_name(const struct past *past, struct arena *arena);
+const char *replay_state_cluster_name(const struct past *past, struct arena *arena);
 
 /* The zone of the times in a past's statuses. That is `configured`, which may be NULL, except in a
  * recording of a live cluster: holter runs crm_mon in UTC. */
-const struct zone *scene_find_zone(const struct past *past, const struct zone *configured);
+const struct zone *replay_state_find_zone(const struct past *past, const struct zone *configured);
