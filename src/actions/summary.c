@@ -343,7 +343,7 @@ static const char *summary_calm(const struct plan *plan, const struct preview *p
 					       step->trial_node);
 	}
 	/* A unit that is resumed or started was not serving. */
-	if (restart != NULL && plan->command != NULL && plan->command->mends)
+	if (restart != NULL && plan->command != NULL && plan->command->fixes)
 		return "nothing stops or moves";
 	return preview->changes.count + preview->fencing.count > 0 ? "no running resource stops"
 	       : restart != NULL                                   ? restart

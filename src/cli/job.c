@@ -395,14 +395,14 @@ static bool job_is_certain(const struct job_stage *stage, const struct job_value
 
 /* The resources that the job itself brings back on the remaining nodes. Computed anew, because the state may have the values
  * of one round. */
-static const char *job_compute_mends(struct leading *l, const char *nodes)
+static const char *job_compute_fixes(struct leading *l, const char *nodes)
 {
 	struct job_values values = { .arena = l->arena };
 	job_value_set(&values, JOB_TODO, nodes);
 	job_begin_round(l->job, engine_cluster(l->engine), &values);
-	const char *mends = job_value(&values, JOB_MENDS);
+	const char *fixes = job_value(&values, JOB_FIXES);
 	job_values_done(&values);
-	return mends;
+	return fixes;
 }
 
 /* Forecasts the effects of the job's first command on each remaining node. */
@@ -430,7 +430,7 @@ static void job_forecast(struct leading *l)
 		.engine = l->engine,
 		.command = each ? job->stages[stage].words
 				: job_values_fill(job->stages[stage].words, values, l->arena, NULL),
-		.mends = todo == NULL ? NULL : job_compute_mends(l, things),
+		.fixes = todo == NULL ? NULL : job_compute_fixes(l, things),
 		.returns = each,
 		.foreseen = job_print_foreseen,
 		.done = job_forecast_done,

@@ -151,7 +151,7 @@ static void review_simulate_losses(struct review *review, struct trials *trials,
 
 #define TRIAL_MS ((int64_t)60000)
 
-static const struct command mend = { .name = "fix", .risk = RISK_LOW };
+static const struct command fix = { .name = "fix", .risk = RISK_LOW };
 
 static const struct finding *review_find(const char *which, const struct findings *findings)
 {
@@ -196,7 +196,7 @@ static struct plan *review_make_plan(const struct finding *finding, const struct
 	const char *const *words = shell_split(finding->command, arena, err);
 	if (words == NULL)
 		return NULL;
-	struct plan *plan = plan_of_steps(&mend, finding->text, NULL, 0, clock_wall_ms());
+	struct plan *plan = plan_of_steps(&fix, finding->text, NULL, 0, clock_wall_ms());
 	while (*words != NULL) {
 		size_t len = 0;
 		while (words[len] != NULL && strcmp(words[len], "&&") != 0)

@@ -60,10 +60,10 @@ static void pacemaker_cib_add_notes(struct section *section,
 	if (verdict->has_doubtful_bans)
 		notes[count++] = "the CIB alone does not determine which date-based location "
 				 "constraints apply now";
-	if (verdict->mended > 0)
+	if (verdict->repaired > 0)
 		notes[count++] = arena_printf(
 			arena, "the CIB has %zu character%s not allowed in XML; it was read anyway",
-			verdict->mended, verdict->mended == 1 ? "" : "s");
+			verdict->repaired, verdict->repaired == 1 ? "" : "s");
 	section->notes = notes;
 	section->note_count = count;
 }

@@ -280,7 +280,7 @@ static bool is_remedy(const struct command *command, const struct cluster *clust
 {
 	const struct cluster_node *node =
 		subject->kind == SUBJECT_NODE ? cluster_node_find(cluster, subject->key) : NULL;
-	return command->mends ||
+	return command->fixes ||
 	       (node != NULL && node->pcmk != NULL && node->pcmk->unclean == TRI_TRUE &&
 		command == command_find("fence", NULL));
 }

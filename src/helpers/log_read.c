@@ -67,7 +67,7 @@ static struct log_text log_read_part(const struct log_file *file, off_t from, of
 	const size_t size = (size_t)(MIN(to, file->size) - from);
 	char *text = arena_alloc(file->arena, size + 1);
 	const ssize_t len = pread(file->fd, text, size, from);
-	log_text_mend(text, (size_t)MAX(len, 0));
+	log_text_repair(text, (size_t)MAX(len, 0));
 	char *last = strrchr(text, '\n');
 	if (to < file->size && last != NULL)
 		last[1] = '\0';

@@ -31,7 +31,7 @@ static void log_text_cut_unfinished_url(char *text, char *end)
 		url[strlen("://")] = '\0';
 }
 
-void log_text_mend(char *text, size_t len)
+void log_text_repair(char *text, size_t len)
 {
 	char *end = text;
 	size_t controls = 0;

@@ -25,7 +25,7 @@ struct log_text {
 
 /* Turns `len` bytes of a file, which a zero follows, into a string. A run of zeros or a lone CR
  * ends a line. Binary data, such as a database's log of transactions, becomes "". */
-void log_text_mend(char *text, size_t len);
+void log_text_repair(char *text, size_t len);
 
 /* False at the end. */
 bool log_text_next(struct log_text *log);

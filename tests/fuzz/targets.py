@@ -25,7 +25,7 @@ TARGETS = [
     Target("cib", "cib", ["cib/*", "configuration/*", "lab/*/cib.xml", "saved/cib*", "saved/pe-input*", "fuzz/cib-status/*"],
            ["parsers/cib*.c"], 93),
     Target("cib-status", "cib-status", ["cib/*", "configuration/*", "status/*", "lab/*/cib.xml", "saved/cib*", "saved/pe-input*"],
-           ["parsers/cib_status/[!p]*.c", "parsers/cib_document/[!h]*.c", "model/cib_rule.c", "base/xml/reader.c", "base/xml/mend.c", "base/xml/found.c"], 87),
+           ["parsers/cib_status/[!p]*.c", "parsers/cib_document/[!h]*.c", "model/cib_rule.c", "base/xml/reader.c", "base/xml/repair.c", "base/xml/found.c"], 87),
     Target("csv", "haproxy", ["haproxy/*", "lab/*/haproxy.txt", "saved/stats*"],
            ["base/csv.c", "parsers/haproxy_table.c",
             "base/files/folded.c", "base/files/latin.c", "base/files/mail.c", "base/files/prompt_cut.c", "base/files/starts.c"], 80),

@@ -1677,7 +1677,7 @@ static void a_preview_warns_of_databases_that_do_not_restart(void **state)
 		texts = arena_new();
 		struct cluster *cluster = play(&rows[i].scene);
 		struct preview preview = { .arena = arena_new() };
-		const struct plan plan = { .mends = i == 0 ? "other app" : NULL };
+		const struct plan plan = { .fixes = i == 0 ? "other app" : NULL };
 		preview_add_expected(&preview,
 				     &(struct condition){ .kind = CONDITION_PLACED,
 							  .name = "app",

@@ -342,7 +342,7 @@ static void characters_that_xml_does_not_allow(void **state)
 	static const struct {
 		const char *document;
 		const char *reason;
-		size_t mended;
+		size_t repaired;
 	} cases[] = {
 		{ FAILED("3 &lt; 4 &amp; &#x41; > 2"), "3 < 4 & A > 2", 0 },
 		{ FAILED("3 < 4"), "3 < 4", 1 },
@@ -364,7 +364,7 @@ static void characters_that_xml_does_not_allow(void **state)
 		assert_int_equal(a.model->failure_count, 1);
 		assert_string_equal(a.model->failures[0].exit_reason,
 				    cases[i / ARRAY_SIZE(pieces)].reason);
-		assert_int_equal(a.verdict.mended, cases[i / ARRAY_SIZE(pieces)].mended);
+		assert_int_equal(a.verdict.repaired, cases[i / ARRAY_SIZE(pieces)].repaired);
 		arena_free(a.arena);
 		/* A document that is cut short is still refused. */
 		a = read_pieces(document, len - 8, piece, CLOCK_UNKNOWN);

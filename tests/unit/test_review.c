@@ -136,7 +136,7 @@ static void a_secret_is_in_no_command(void **state)
 	cluster_free(c);
 }
 
-static void one_command_mends_a_list(void **state)
+static void one_command_fixes_a_list(void **state)
 {
 	struct cluster *c = cluster_with(NODES "<resources>" DEVICE(
 		"f", PAIR("pcmk_host_list", "alhpa brvao") DELAY, "") "</resources>");
@@ -204,7 +204,7 @@ int main(void)
 		cmocka_unit_test(an_old_port_of_a_server_is_a_finding),
 		cmocka_unit_test(a_review_leaves_out_resources_without_an_id),
 		cmocka_unit_test(a_secret_is_in_no_command),
-		cmocka_unit_test(one_command_mends_a_list),
+		cmocka_unit_test(one_command_fixes_a_list),
 		cmocka_unit_test(a_disabled_device_is_reported_once),
 		cmocka_unit_test(a_disabled_device_is_to_be_enabled),
 	};

@@ -178,7 +178,7 @@ struct command_input command_input_copy(const struct command_input *input, struc
 		.off = input->off,
 		.keep = input->keep,
 		.force = input->force,
-		.mends = arena_strdup(arena, input->mends),
+		.fixes = arena_strdup(arena, input->fixes),
 	};
 	for (size_t i = 0; i < COMMAND_ARGUMENTS_MAX; i++)
 		copy.values[i] = arena_strdup(arena, input->values[i]);
@@ -379,7 +379,7 @@ struct plan *command_plan(const struct command_input *typed, struct error *err)
 	plan->target = target < 0 || input->values[target] == NULL
 			       ? arena_strdup(plan->arena, input->cluster->name)
 			       : arena_strdup(plan->arena, input->values[target]);
-	plan->mends = arena_strdup(plan->arena, input->mends);
+	plan->fixes = arena_strdup(plan->arena, input->fixes);
 	plan->earlier = input->earlier;
 	plan->earlier_count = input->earlier_count;
 	plan->planned_ms = input->now_ms;

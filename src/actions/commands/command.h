@@ -96,7 +96,7 @@ struct command_input {
 	const struct step *earlier;
 	size_t earlier_count;
 	int64_t now_ms; /* wall clock */
-	const char *mends; /* see struct plan */
+	const char *fixes; /* see struct plan */
 	int64_t evacuated_ms; /* wall clock: when the evacuation of `evacuated` began */
 };
 
@@ -116,7 +116,7 @@ struct command {
 	enum risk
 		risk; /* the highest that it can have; a plan has that of its changes (actions/commands/assess.h) */
 	bool keeps_risk; /* also the rest of an interrupted run has `risk`, whatever its steps change */
-	bool mends; /* it can be planned only where something is not as it should be, and ends that: such come first */
+	bool fixes; /* it can be planned only where something is not as it should be, and ends that: such come first */
 	bool unread; /* it can be planned where Pacemaker cannot be read: its `applies` looks itself */
 	bool needs_service; /* what serves its server is asked before it is planned */
 	bool needs_host; /* its node must have reported its load balancer's state (model/network/network.h) */

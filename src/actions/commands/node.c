@@ -440,7 +440,7 @@ static const struct command commands[] = {
 		.help = "Clear failed fencing actions from the history",
 		.arguments = { { .kind = ARGUMENT_NODE, .optional = true } },
 		.risk = RISK_LOW,
-		.mends = true,
+		.fixes = true,
 		.killable = true,
 		.not_undoable = "deleted history cannot be restored",
 		.applies = can_fencing_cleanup,

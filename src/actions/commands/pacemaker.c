@@ -104,7 +104,7 @@ static const struct command commands[] = {
 		.help = "Start Pacemaker on a node",
 		.arguments = { { .kind = ARGUMENT_NODE } },
 		.risk = RISK_LOW,
-		.mends = true,
+		.fixes = true,
 		.unread = true,
 		.applies = pacemaker_can_start,
 		.plan = pacemaker_plan_start,

@@ -764,7 +764,7 @@ static const struct command commands[] = {
 		.arguments = { { .kind = ARGUMENT_RESOURCE },
 			       { .kind = ARGUMENT_NODE, .optional = true } },
 		.risk = RISK_LOW,
-		.mends = true,
+		.fixes = true,
 		.killable = true,
 		.applies = can_clear,
 		.plan = plan_clear,

@@ -168,7 +168,7 @@ struct plan {
 	int64_t slack_ms; /* what is expected may come so much later, since the cluster waits for something first */
 	/* It is a step of a job, which itself brings back what this leaves behind of these applications: resources with blanks between
 	 * them. NULL: a person does. */
-	const char *mends;
+	const char *fixes;
 };
 
 static inline const struct step *plan_step(const struct plan *plan, size_t index)

@@ -290,7 +290,7 @@ static bool service_gets_back(const struct command_input *input, const struct cl
 }
 
 /* Whether HAProxy checks all servers that were taken out of use: they go back into use also if the restart fails, and get clients when
- * somebody has mended the service. False if none was taken out. */
+ * somebody has repaired the service. False if none was taken out. */
 static bool service_is_checked(const struct command_input *input,
 			       const struct cluster_proxy *const *servers, size_t count)
 {

@@ -284,7 +284,7 @@ static struct plan *job_forecast_plan(struct job_forecast *f, const char *node, 
 	struct job_values values = { .arena = f->arena };
 	const struct job_stage stage = { .kind = JOB_DO, .words = f->options.command };
 	struct command_input input = { .cluster = engine_cluster(f->options.engine),
-				       .mends = f->options.mends,
+				       .fixes = f->options.fixes,
 				       .now_ms = clock_wall_ms() };
 	job_value_set(&values, JOB_NODE, node);
 	bool ok = job_command(&stage, &values, f->arena, &input, err);

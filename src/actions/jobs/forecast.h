@@ -30,7 +30,7 @@ struct job_forecast_options {
 	struct io *io;
 	struct engine *engine; /* of the cluster; it has been read */
 	const char *command; /* "evacuate {node}" */
-	const char *mends; /* see struct plan */
+	const char *fixes; /* see struct plan */
 	bool returns; /* the node comes back: count the interruptions by its return, too */
 	/* Called from the loop: for each node, and after the last. */
 	void (*foreseen)(void *user, const struct job_foreseen *node);

@@ -136,7 +136,7 @@ uint64_t job_digest(const struct job *job)
 void job_begin_round(const struct job *job, const struct cluster *cluster,
 		     struct job_values *values)
 {
-	job_value_set(values, JOB_MENDS, NULL);
+	job_value_set(values, JOB_FIXES, NULL);
 	for (size_t i = 0; i < ARRAY_SIZE(job->begin_round) && job->begin_round[i] != NULL; i++)
 		job->begin_round[i](cluster, values);
 }

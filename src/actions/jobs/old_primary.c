@@ -121,7 +121,7 @@ void old_primary_set_values(const struct cluster *cluster, struct job_values *va
 					    values, &err))
 			continue;
 		job_value_add(values, OLD_PRIMARIES, a->resource);
-		job_value_add(values, JOB_MENDS, a->resource);
+		job_value_add(values, JOB_FIXES, a->resource);
 		job_value_set(values, "other", "the new primary");
 	}
 	old_primary_next(cluster, values);

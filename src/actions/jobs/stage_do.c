@@ -216,7 +216,7 @@ void stage_do(struct job_run *run)
 		stage_stop(run, "%s", err.text);
 		return;
 	}
-	input.mends = job_value(&run->state.values, JOB_MENDS);
+	input.fixes = job_value(&run->state.values, JOB_FIXES);
 	run->task = task_new(&options, run->options.cluster);
 	if (!task_command(run->task, &input, &err)) {
 		run->task_over = true;

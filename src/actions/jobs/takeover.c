@@ -52,7 +52,7 @@ void takeover_set_values(const struct cluster *cluster, struct job_values *value
 	const char *line = takeover_registration(leader->rejoin, leader->node, values->arena);
 	job_value_set(values, TAKEOVER, cluster->resources[a->unit].pcmk->id);
 	job_value_set(values, "takes", node == NULL ? "the other site" : leader->successor);
-	job_value_add(values, JOB_MENDS, a->resource);
+	job_value_add(values, JOB_FIXES, a->resource);
 	if (known == NULL || line == NULL)
 		return;
 	job_value_set(values, "register", line);

@@ -18,7 +18,7 @@ struct arena;
 #define JOB_LATE  "late" /* set if a wait of this round reached its limit */
 #define JOB_AGAIN "again" /* one letter more each time that programs may run again */
 /* EACH: applications whose old primary the job repairs, with blanks between them */
-#define JOB_MENDS "mends"
+#define JOB_FIXES "mends"
 
 struct job_value {
 	const char *name;

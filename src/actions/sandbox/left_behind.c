@@ -39,7 +39,7 @@ static void left_behind_judge_pgsql(const struct leaving *l)
 	if (!l->hands_over || !l->others)
 		return;
 	const char *next =
-		text_has_word(l->plan->mends, l->a->resource)
+		text_has_word(l->plan->fixes, l->a->resource)
 			? "this job removes it"
 			: arena_printf(l->preview->arena, "afterward, run holter job recover %s %s",
 				       l->a->resource, l->node);
@@ -62,7 +62,7 @@ static bool left_behind_is_planned(const struct leaving *l)
 
 static void left_behind_judge_hana(const struct leaving *l)
 {
-	if (!l->hands_over || !l->leaves || text_has_word(l->plan->mends, l->a->resource) ||
+	if (!l->hands_over || !l->leaves || text_has_word(l->plan->fixes, l->a->resource) ||
 	    left_behind_is_planned(l))
 		return;
 	left_behind_warn(l,

@@ -12,8 +12,8 @@
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "base/text.h"
-#include "base/xml/mend.h"
 #include "base/xml/node.h"
+#include "base/xml/repair.h"
 
 struct xml_edit {
 	xmlDoc *doc;
@@ -136,10 +136,10 @@ struct xml_edit *xml_edit_parse(const char *data, size_t len, struct error *err)
 	struct xml_edit *edit = parse(data, len, err);
 	if (edit != NULL)
 		return edit;
-	struct xml_mend mend = { 0 };
+	struct xml_repair mend = { 0 };
 	struct bytes mended = { 0 };
 	struct error ignored;
-	xml_mend_piece(&mend, data, len, SIZE_MAX / 2, &mended);
+	xml_repair_piece(&mend, data, len, SIZE_MAX / 2, &mended);
 	if (mend.count > 0 && mended.len <= INT_MAX)
 		edit = parse(mended.data, mended.len, &ignored);
 	bytes_done(&mended);

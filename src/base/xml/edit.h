@@ -17,8 +17,8 @@ struct bytes;
 struct xml_edit; /* a document */
 struct xml_element; /* an element of it; lives as long as the document, or until it is removed */
 
-/* Reads a document, which is mended (base/xml/mend.h) where it needs that. The caller frees it. NULL and `err` (with the line) where
- * it is not well-formed. */
+/* Reads a document, which is repaired (base/xml/repair.h) where it needs that. The caller frees it.
+ * NULL and `err` (with the line) where it is not well-formed. */
 struct xml_edit *xml_edit_parse(const char *data, size_t len, struct error *err);
 void xml_edit_free(struct xml_edit *edit); /* NULL is fine */
 

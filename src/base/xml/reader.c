@@ -18,7 +18,7 @@
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "base/text.h"
-#include "base/xml/mend.h"
+#include "base/xml/repair.h"
 
 /* libxml2 moves its buffer at each piece, so that pieces are to be of moderate size. */
 #define CHUNK_MAX ((size_t)64 * 1024)
@@ -77,7 +77,7 @@ struct xml_reader {
 	size_t rest; /* how much came behind it */
 	bool rest_taken;
 	bool mends;
-	struct xml_mend mend;
+	struct xml_repair mend;
 	struct bytes mended; /* the piece that is fed, where it was mended */
 	const xmlChar **
 		walked; /* the attributes of an element of a tree, as libxml2 gives those of a document */
@@ -319,7 +319,7 @@ void xml_reader_restart(struct xml_reader *reader)
 	reader->over_at = 0;
 	reader->rest = 0;
 	reader->rest_taken = false;
-	reader->mend = (struct xml_mend){ 0 };
+	reader->mend = (struct xml_repair){ 0 };
 	reader->is_walked = false;
 	reader->failed = false;
 }
@@ -350,19 +350,20 @@ static void parse_piece(struct xml_reader *reader, const char *data, size_t len)
 /* What is behind the document is counted as it came. */
 static void feed_piece(struct xml_reader *reader, const char *data, size_t len)
 {
-	struct xml_mend before = reader->mend;
+	struct xml_repair before = reader->mend;
 	size_t fed = reader->fed;
-	if (!reader->mends || reader->over_at > 0 || xml_mend_is_clean(&reader->mend, data, len)) {
+	if (!reader->mends || reader->over_at > 0 ||
+	    xml_repair_is_clean(&reader->mend, data, len)) {
 		parse_piece(reader, data, len);
 		return;
 	}
 	bytes_reset(&reader->mended);
-	xml_mend_piece(&reader->mend, data, len, SIZE_MAX / 2, &reader->mended);
+	xml_repair_piece(&reader->mend, data, len, SIZE_MAX / 2, &reader->mended);
 	parse_piece(reader, reader->mended.data, reader->mended.len);
 	if (reader->over_at > fed) {
 		bytes_reset(&reader->mended);
-		size_t used =
-			xml_mend_piece(&before, data, len, reader->over_at - fed, &reader->mended);
+		size_t used = xml_repair_piece(&before, data, len, reader->over_at - fed,
+					       &reader->mended);
 		reader->over_at = reader->fed - (len - used);
 		reader->mend.count = before.count;
 	}

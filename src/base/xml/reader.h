@@ -73,8 +73,8 @@ bool xml_reader_walk(struct xml_reader *reader, const struct _xmlNode *root, str
  * nobody takes them, anything but blanks and comments there is an error in the end. */
 size_t xml_reader_take_rest(struct xml_reader *reader);
 
-/* Has it mend what Pacemaker's tools write that is no XML (base/xml/mend.h), in documents without text between their tags; and how
- * often it did. */
+/* Has it repair what Pacemaker's tools write that is no XML (base/xml/repair.h), in documents
+ * without text between their tags; and how often it did. */
 void xml_reader_mend(struct xml_reader *reader);
 size_t xml_reader_mended(const struct xml_reader *reader);
 

@@ -307,8 +307,8 @@ static void mend(struct demo *demo, const struct error *why)
 		done(demo->done_user, why);
 		return;
 	}
-	bool again = demo->mending;
-	demo->mending = true;
+	bool again = demo->repairing;
+	demo->repairing = true;
 	demo->story.open_count = 0;
 	if (!again && set_up(demo, &err)) {
 		snprintf(text, sizeof(text), "the cluster was reset: %s", why->text);
@@ -345,7 +345,7 @@ static void complete(struct demo *demo)
 		demo->due_ms += BOOT_MS;
 		return;
 	}
-	demo->mending = false;
+	demo->repairing = false;
 	if (demo->done != NULL) {
 		demo_done_fn done = demo->done;
 		demo->done = NULL;
@@ -398,7 +398,7 @@ static bool run_step(struct demo *demo)
 	const struct demo_step *step = &demo->script.steps[demo->step];
 	demo->working = true;
 	/* The past of a new cluster is some days old; what happens now happens now. */
-	if (demo->done == NULL && !demo->mending)
+	if (demo->done == NULL && !demo->repairing)
 		demo->acted_ms = demo->now_ms;
 	if (demo_act(demo, step, step_ended, &err))
 		return false;

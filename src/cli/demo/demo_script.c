@@ -46,7 +46,7 @@ static const struct demo_step server_begins[] = {
 	{ 0, ACT_SERVER_FAIL, WARNING, "{service}/{node}", "{service} on {node} is returning 503" },
 };
 static const struct demo_step server_ends[] = {
-	{ 0, ACT_SERVER_MEND, INFO, "{service}/{node}", "{service} on {node} recovered" },
+	{ 0, ACT_SERVER_REPAIR, INFO, "{service}/{node}", "{service} on {node} recovered" },
 };
 static const struct demo_step standby_begins[] = {
 	{ 0, ACT_STANDBY, INFO, "{node}", "an operator put {node} in standby" },
@@ -70,7 +70,7 @@ static const struct demo_step link_begins[] = {
 	{ 0, ACT_LINK_CUT, WARNING, "{node}", "corosync link 1 to {node} is down" },
 };
 static const struct demo_step link_ends[] = {
-	{ 0, ACT_LINK_MEND, INFO, "{node}", "corosync link 1 to {node} is up" },
+	{ 0, ACT_LINK_REPAIR, INFO, "{node}", "corosync link 1 to {node} is up" },
 };
 static const struct demo_step database_begins[] = {
 	{ 0, ACT_READ_ONLY, CRITICAL, "galera", "galera became read-only on all nodes" },
@@ -237,13 +237,13 @@ bool demo_act(struct demo *demo, const struct demo_step *step, sandbox_done_fn e
 	case ACT_BAN: demo_edit_ban(demo, cib, event->node, event->resource, true); break;
 	case ACT_CLEAR: demo_edit_ban(demo, cib, event->node, event->resource, false); break;
 	case ACT_SERVER_FAIL: demo->server_failed[event->service][event->node] = true; return false;
-	case ACT_SERVER_MEND:
+	case ACT_SERVER_REPAIR:
 		demo->server_failed[event->service][event->node] = false;
 		return false;
 	case ACT_READ_ONLY: demo->read_only = true; return false;
 	case ACT_WRITABLE: demo->read_only = false; return false;
 	case ACT_LINK_CUT: demo->nodes[event->node].link_down[1] = true; return false;
-	case ACT_LINK_MEND: demo->nodes[event->node].link_down[1] = false; return false;
+	case ACT_LINK_REPAIR: demo->nodes[event->node].link_down[1] = false; return false;
 	}
 	sandbox_save(demo->sandbox, err);
 	return false;

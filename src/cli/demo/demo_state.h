@@ -45,11 +45,11 @@ enum demo_act {
 	ACT_BAN,
 	ACT_CLEAR,
 	ACT_SERVER_FAIL,
-	ACT_SERVER_MEND,
+	ACT_SERVER_REPAIR,
 	ACT_READ_ONLY,
 	ACT_WRITABLE,
 	ACT_LINK_CUT,
-	ACT_LINK_MEND,
+	ACT_LINK_REPAIR,
 };
 
 struct demo_step {
@@ -126,8 +126,8 @@ struct demo {
 
 	demo_done_fn done; /* of demo_start(), until the cluster is up */
 	void *done_user;
-	bool broken; /* it could not be mended: nothing happens any more */
-	bool mending; /* it was set up anew and has not settled yet */
+	bool broken; /* it could not be repaired: nothing happens any more */
+	bool repairing; /* it was set up anew and has not settled yet */
 	unsigned reports_due; /* in this many writes of the other files */
 	bool write_failed; /* which was said */
 };

@@ -203,68 +203,69 @@ const struct cib_resource *clones_find_primary(const struct review *review, uint
 /* Notes the actions in a current or earlier status that came near their present time limit. */
 void operations_note_slow(struct review *review, const struct pacemaker *pacemaker);
 
-/* The commands that mend a finding. They are those of `holter do`, which previews, verifies and can undo them, and Pacemaker's own tools
+/* The commands that fix a finding. They are those of `holter do`, which previews, verifies and can undo them, and Pacemaker's own tools
  * where it has none. NULL where a name must not reach a terminal. */
 
 /* In place of a resource: the defaults of all resources. */
-#define MEND_DEFAULTS "rsc_defaults"
+#define FIX_COMMAND_DEFAULTS "rsc_defaults"
 
 /* Sets a cluster option, by the name that this Pacemaker reads; value NULL deletes it. */
-const char *mend_option(struct review *review, const char *name, const char *value);
+const char *fix_command_option(struct review *review, const char *name, const char *value);
 
-/* Set or delete a meta attribute, or a parameter of the agent. `resource` may be a template; for a meta attribute also MEND_DEFAULTS. */
-const char *mend_meta(struct review *review, const char *resource, const char *name,
-		      const char *value);
-const char *mend_parameter(struct review *review, const char *resource, const char *name,
-			   const char *value);
+/* Set or delete a meta attribute, or a parameter of the agent. `resource` may be a template; for a meta attribute also FIX_COMMAND_DEFAULTS. */
+const char *fix_command_meta(struct review *review, const char *resource, const char *name,
+			     const char *value);
+const char *fix_command_parameter(struct review *review, const char *resource, const char *name,
+				  const char *value);
 
 /* Sets a default of all resources or operations: `section` is "rsc_defaults" or "op_defaults". */
-const char *mend_default(struct review *review, const char *section, const char *name,
-			 const char *value);
+const char *fix_command_default(struct review *review, const char *section, const char *name,
+				const char *value);
 
 /* Sets a meta attribute where its present value is set: in the resource, or where it inherits from. */
-const char *mend_inherited(struct review *review, const struct cib_resource *resource,
-			   const char *name, const char *value);
+const char *fix_command_inherited(struct review *review, const struct cib_resource *resource,
+				  const char *name, const char *value);
 
 /* Sets a remedy that ends in a command for an operator to run: "WORDS: COMMAND". Only the words if `command` is NULL. */
-void mend_manually(struct review *review, struct finding *finding, const char *words,
-		   const char *command);
+void fix_command_manually(struct review *review, struct finding *finding, const char *words,
+			  const char *command);
 
 /* The second command runs if the first one succeeds. NULL if either is NULL. */
-const char *mend_both(struct review *review, const char *first, const char *then);
+const char *fix_command_both(struct review *review, const char *first, const char *then);
 
 /* Sets an attribute of any element that has an id: an operation, a constraint. */
-const char *mend_attribute(struct review *review, const char *element, const char *id,
-			   const char *name, const char *value);
+const char *fix_command_attribute(struct review *review, const char *element, const char *id,
+				  const char *name, const char *value);
 
-const char *mend_operation_attribute(struct review *review, const struct cib_resource *resource,
-				     const struct cib_operation *op, const char *name,
-				     const char *value);
+const char *fix_command_operation_attribute(struct review *review,
+					    const struct cib_resource *resource,
+					    const struct cib_operation *op, const char *name,
+					    const char *value);
 
-const char *mend_delete(struct review *review, const char *element, const char *id);
+const char *fix_command_delete(struct review *review, const char *element, const char *id);
 
 /* Sets the finding's fix: it changes an attribute of a fencing level, or deletes the level if
  * `value` is NULL. */
-void mend_level(struct review *review, struct finding *finding, const struct cib_level *level,
-		const char *name, const char *value);
+void fix_command_level(struct review *review, struct finding *finding,
+		       const struct cib_level *level, const char *name, const char *value);
 
 /* Sets the finding's command. An excerpt can lack the IDs of constraints, so it gets the words. */
-void mend_constraint(const struct review *review, struct finding *finding, const char *words,
-		     const char *command);
+void fix_command_constraint(const struct review *review, struct finding *finding, const char *words,
+			    const char *command);
 
 /* Creates a constraint from its XML. */
-const char *mend_add_constraint(struct review *review, const char *xml);
+const char *fix_command_add_constraint(struct review *review, const char *xml);
 
 /* Adds an operation to a resource; if it has one of this name and interval, changes the timeout of that. `role` may be NULL. */
-const char *mend_operation(struct review *review, const struct cib_resource *resource,
-			   const char *name, int64_t interval_ms, int64_t timeout_ms,
-			   const char *role);
+const char *fix_command_operation(struct review *review, const struct cib_resource *resource,
+				  const char *name, int64_t interval_ms, int64_t timeout_ms,
+				  const char *role);
 
 /* "Promoted", or "Master" where the schema of the CIB is older. */
-const char *mend_promoted(const struct review *review);
+const char *fix_command_promoted(const struct review *review);
 
 /* Escapes a text for an XML attribute. */
-const char *mend_escape(struct review *review, const char *text);
+const char *fix_command_escape(struct review *review, const char *text);
 
 /* The constraints between resources as pairs: sets, tags and templates are expanded. */
 

@@ -42,7 +42,7 @@ void check_not_interleaved(struct review *review)
 		finding->effect = review_text(
 			review, "if one node leaves or rejoins, %s restarts on all nodes",
 			then->id);
-		finding->command = mend_meta(review, then->id, "interleave", "true");
+		finding->command = fix_command_meta(review, then->id, "interleave", "true");
 	}
 }
 
@@ -60,7 +60,7 @@ void check_notify_missing(struct review *review)
 			review_add(review, clone, "clone notifications are disabled for %s", clone);
 		finding->evidence = review_text(
 			review, "cib: notify is not true, but the %s agent requires it", r->type);
-		finding->command = mend_meta(review, clone, "notify", "true");
+		finding->command = fix_command_meta(review, clone, "notify", "true");
 	}
 }
 
@@ -96,7 +96,8 @@ void clones_check_promotable(struct review *review)
 				       text_or(review->cib->schema, "")))
 			finding->remedy = "recreate it as a master/slave resource";
 		else
-			finding->command = mend_meta(review, clone->id, "promotable", "true");
+			finding->command =
+				fix_command_meta(review, clone->id, "promotable", "true");
 	}
 }
 
@@ -116,8 +117,9 @@ void check_galera_one_promoted(struct review *review)
 			review, clone->id, "%s can be promoted on only one node", clone->id);
 		finding->evidence = most == NULL ? "cib: promoted-max is not set and defaults to 1"
 						 : "cib: promoted-max=1";
-		finding->command = mend_meta(review, clone->id, "promoted-max",
-					     review_text(review, "%zu", review->member_count));
+		finding->command =
+			fix_command_meta(review, clone->id, "promoted-max",
+					 review_text(review, "%zu", review->member_count));
 	}
 }
 
@@ -152,10 +154,12 @@ void check_order_before_promotion(struct review *review)
 			review_text(review, "cib: first-action of %s is %s", review_id(id),
 				    text_or(bond->first_role, "not set"));
 		if (bond->constraint->set_count == 0)
-			finding->command = mend_both(
-				review,
-				mend_attribute(review, "rsc_order", id, "first-action", "promote"),
-				mend_attribute(review, "rsc_order", id, "then-action", "start"));
+			finding->command =
+				fix_command_both(review,
+						 fix_command_attribute(review, "rsc_order", id,
+								       "first-action", "promote"),
+						 fix_command_attribute(review, "rsc_order", id,
+								       "then-action", "start"));
 		if (finding->command == NULL)
 			finding->remedy = "set action=promote on the device's resource set";
 	}
@@ -171,14 +175,14 @@ static struct finding *clones_report_unpromoted(struct review *review, const str
 		review_add(review, c->id, "%s can run on a node where %s is not promoted",
 			   mount->id, drbd->id);
 	finding->evidence = review_text(review, "cib: %s of %s is not %s", role, review_id(c->id),
-					mend_promoted(review));
+					fix_command_promoted(review));
 	if (c->set_count == 0)
-		finding->command = mend_attribute(review, "rsc_colocation", c->id, role,
-						  mend_promoted(review));
+		finding->command = fix_command_attribute(review, "rsc_colocation", c->id, role,
+							 fix_command_promoted(review));
 	if (finding->command == NULL)
 		finding->remedy =
 			review_text(review, "set role=%s on the resource set that contains %s",
-				    mend_promoted(review), drbd->id);
+				    fix_command_promoted(review), drbd->id);
 	return finding;
 }
 
@@ -219,9 +223,9 @@ static void clones_check_addresses(struct review *review)
 			clones_report_unpromoted(review, bond, address, primary, "with-rsc-role");
 		is_led_to[bond->then] = true;
 		finding->severity = SEVERITY_WARNING;
-		finding->evidence =
-			review_text(review, "cib: no VIP is colocated with the %s role of %s",
-				    mend_promoted(review), review_resource(review, bond->then)->id);
+		finding->evidence = review_text(
+			review, "cib: no VIP is colocated with the %s role of %s",
+			fix_command_promoted(review), review_resource(review, bond->then)->id);
 		finding->effect = "clients reach an instance that rejects writes";
 	}
 }
@@ -310,8 +314,8 @@ static void clones_check_ers(struct review *review, uint32_t ers)
 			clones_check_ers_node(review, copy, r);
 			return;
 		}
-		const char *with = mend_escape(review, cib_top(review->cib, r)->id);
-		const char *id = mend_escape(review, cib_top(review->cib, copy)->id);
+		const char *with = fix_command_escape(review, cib_top(review->cib, r)->id);
+		const char *id = fix_command_escape(review, cib_top(review->cib, copy)->id);
 		struct finding *finding = review_add(
 			review, copy->id, "%s can run on the same node as %s", copy->id, r->id);
 		finding->evidence = "cib: no colocation constraint keeps them apart";
@@ -320,7 +324,7 @@ static void clones_check_ers(struct review *review, uint32_t ers)
 			"<rsc_colocation id=\"apart-%s-%s\" rsc=\"%s\" with-rsc=\"%s\" "
 			"score=\"-5000\"/>",
 			id, with, id, with);
-		finding->command = mend_add_constraint(review, xml);
+		finding->command = fix_command_add_constraint(review, xml);
 		return;
 	}
 }

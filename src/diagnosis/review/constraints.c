@@ -66,8 +66,9 @@ void check_constraints_contradict(struct review *review)
 			review_resource(review, must->first)->id,
 			review_resource(review, must->then)->id);
 		finding->evidence = "cib: the scores are -INFINITY and INFINITY";
-		mend_constraint(review, finding, "remove one of the constraints",
-				mend_delete(review, "rsc_colocation", forbidden->constraint->id));
+		fix_command_constraint(
+			review, finding, "remove one of the constraints",
+			fix_command_delete(review, "rsc_colocation", forbidden->constraint->id));
 	}
 }
 
@@ -115,8 +116,8 @@ static void constraints_report_circle(struct review *review, const struct walk *
 	finding->evidence =
 		review_text(review, "cib: %s closes a loop of %zu order constraints",
 			    review_id(last->constraint->id), walk->path.count - begin + 1);
-	mend_constraint(review, finding, "remove one of the constraints",
-			mend_delete(review, "rsc_order", last->constraint->id));
+	fix_command_constraint(review, finding, "remove one of the constraints",
+			       fix_command_delete(review, "rsc_order", last->constraint->id));
 }
 
 /* Follows the orders from a resource, without recursion: a chain can be long. */
@@ -252,8 +253,8 @@ static void constraints_check_pair(struct review *review, const struct bond *bon
 	    constraints_have_own_storage(review, first, then) ||
 	    bonds_has_path(review, first, then) || bonds_has_path(review, then, first))
 		return;
-	const char *before = mend_escape(review, cib_top(review->cib, storage)->id);
-	const char *after = mend_escape(review, cib_top(review->cib, user)->id);
+	const char *before = fix_command_escape(review, cib_top(review->cib, storage)->id);
+	const char *after = fix_command_escape(review, cib_top(review->cib, user)->id);
 	bool promote = review_is_promotable(review, storage);
 	struct finding *finding = review_add(
 		review, user->id, "no order constraint starts %s before %s", storage->id, user->id);
@@ -263,7 +264,7 @@ static void constraints_check_pair(struct review *review, const struct bond *bon
 		review->arena, "<rsc_order id=\"order-%s-%s\" first=\"%s\" %sthen=\"%s\"/>", before,
 		after, before, promote ? "first-action=\"promote\" then-action=\"start\" " : "",
 		after);
-	finding->command = mend_add_constraint(review, xml);
+	finding->command = fix_command_add_constraint(review, xml);
 }
 
 /* The most addresses between a service and its storage. */
@@ -336,8 +337,10 @@ void check_address_stops_first(struct review *review)
 		    constraints_find_order(review, with, "demote", "stop") != NULL)
 			continue;
 		const struct bond *start = constraints_find_order(review, with, "promote", "start");
-		const char *first = mend_escape(review, review_resource(review, with->then)->id);
-		const char *then = mend_escape(review, review_resource(review, with->first)->id);
+		const char *first =
+			fix_command_escape(review, review_resource(review, with->then)->id);
+		const char *then =
+			fix_command_escape(review, review_resource(review, with->first)->id);
 		const char *xml =
 			arena_printf(review->arena,
 				     "<rsc_order id=\"demote-%s-%s\" first=\"%s\" "
@@ -349,14 +352,15 @@ void check_address_stops_first(struct review *review)
 				   address->id, database->id);
 		finding->evidence =
 			"cib: no order constraint has first-action=demote and then-action=stop";
-		finding->command = mend_add_constraint(review, xml);
+		finding->command = fix_command_add_constraint(review, xml);
 		if (start == NULL || start->constraint->symmetrical == TRI_FALSE)
 			continue;
 		const char *id = start->constraint->id;
 		finding->evidence = review_text(review, "cib: order constraint %s is symmetrical",
 						review_id(id));
-		finding->command = mend_both(
-			review, mend_attribute(review, "rsc_order", id, "symmetrical", "false"),
+		finding->command = fix_command_both(
+			review,
+			fix_command_attribute(review, "rsc_order", id, "symmetrical", "false"),
 			finding->command);
 	}
 }
@@ -396,21 +400,21 @@ void check_ordered_but_apart(struct review *review)
 			continue;
 		/* Assume the missing colocation from here on, so that its consequences are not reported, too. */
 		bonds_join(review, bond->first, bond->then);
-		const char *with = mend_escape(review, cib_top(review->cib, storage)->id);
-		const char *id = mend_escape(review, cib_top(review->cib, user)->id);
+		const char *with = fix_command_escape(review, cib_top(review->cib, storage)->id);
+		const char *id = fix_command_escape(review, cib_top(review->cib, user)->id);
 		struct finding *finding = review_add(
 			review, user->id, "%s starts after %s but can run on a different node",
 			user->id, storage->id);
 		finding->evidence =
 			review_text(review, "cib: order constraint %s has no matching colocation",
 				    review_id(bond->constraint->id));
-		const char *xml =
-			arena_printf(review->arena,
-				     "<rsc_colocation id=\"with-%s-%s\" rsc=\"%s\" with-rsc=\"%s\" "
-				     "%s%s%sscore=\"INFINITY\"/>",
-				     id, with, id, with, promotes ? "with-rsc-role=\"" : "",
-				     promotes ? mend_promoted(review) : "", promotes ? "\" " : "");
-		finding->command = mend_add_constraint(review, xml);
+		const char *xml = arena_printf(
+			review->arena,
+			"<rsc_colocation id=\"with-%s-%s\" rsc=\"%s\" with-rsc=\"%s\" "
+			"%s%s%sscore=\"INFINITY\"/>",
+			id, with, id, with, promotes ? "with-rsc-role=\"" : "",
+			promotes ? fix_command_promoted(review) : "", promotes ? "\" " : "");
+		finding->command = fix_command_add_constraint(review, xml);
 	}
 }
 
@@ -430,9 +434,9 @@ void check_colocation_no_effect(struct review *review)
 			last->score == NULL ? "it has no score" : "its score is ",
 			text_or(last->score, ""), review_resource(review, bond->first)->id,
 			review_resource(review, bond->then)->id);
-		mend_constraint(
-			review, finding, "give it a score",
-			mend_attribute(review, "rsc_colocation", last->id, "score", "INFINITY"));
+		fix_command_constraint(review, finding, "give it a score",
+				       fix_command_attribute(review, "rsc_colocation", last->id,
+							     "score", "INFINITY"));
 	}
 }
 
@@ -455,8 +459,8 @@ void check_constraint_in_group(struct review *review)
 				review_text(review, "cib: %s and %s are both in group %s", a->id,
 					    b->id, review->cib->resources[a->parent].id);
 			finding->command =
-				mend_delete(review, n == 0 ? "rsc_order" : "rsc_colocation",
-					    bond->constraint->id);
+				fix_command_delete(review, n == 0 ? "rsc_order" : "rsc_colocation",
+						   bond->constraint->id);
 		}
 	}
 }
@@ -476,10 +480,10 @@ void check_location_node_unknown(struct review *review)
 			meant == NULL ? "cib: no node has this name"
 				      : review_text(review, "cib: the closest match is %s", meant);
 		if (meant == NULL)
-			finding->command = mend_delete(review, "rsc_location", c->id);
+			finding->command = fix_command_delete(review, "rsc_location", c->id);
 		else if (c->rule_count == 0)
 			finding->command =
-				mend_attribute(review, "rsc_location", c->id, "node", meant);
+				fix_command_attribute(review, "rsc_location", c->id, "node", meant);
 		else
 			finding->remedy = review_text(review, "use %s in its rule", meant);
 	}
@@ -533,7 +537,7 @@ static void constraints_report_banned(struct review *review, const struct ban *b
 	else
 		finding->evidence = review_text(review, "cib: %s and %zu more with score -INFINITY",
 						review_id(id), count - 1);
-	finding->command = mend_delete(review, "rsc_location", id);
+	finding->command = fix_command_delete(review, "rsc_location", id);
 }
 
 static void constraints_find_banned(struct review *review, size_t left)

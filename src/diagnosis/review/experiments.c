@@ -300,25 +300,26 @@ static void experiments_advise_vip(struct review *review, struct finding *findin
 				   uint32_t clone)
 {
 	const struct bond *bond = experiments_find_colocation(review, vip, clone);
-	const char *top = mend_escape(review, review_resource(review, review->tops[vip])->id);
-	const char *with = mend_escape(review, review_resource(review, clone)->id);
+	const char *top =
+		fix_command_escape(review, review_resource(review, review->tops[vip])->id);
+	const char *with = fix_command_escape(review, review_resource(review, clone)->id);
 	if (bond == NULL) {
-		finding->command = mend_add_constraint(
+		finding->command = fix_command_add_constraint(
 			review,
 			arena_printf(review->arena,
 				     "<rsc_colocation id=\"%s-with-%s\" rsc=\"%s\" with-rsc=\"%s\" "
 				     "with-rsc-role=\"%s\" score=\"INFINITY\"/>",
-				     top, with, top, with, mend_promoted(review)));
+				     top, with, top, with, fix_command_promoted(review)));
 		return;
 	}
 	const char *id = bond->constraint->id;
 	bool is_plain = bond->constraint->set_count == 0;
 	if (is_plain && value_is_promoted(bond->first_role))
 		finding->command =
-			mend_attribute(review, "rsc_colocation", id, "rsc-role", "Started");
+			fix_command_attribute(review, "rsc_colocation", id, "rsc-role", "Started");
 	else if (is_plain && bond->score < PCMK_INFINITY)
 		finding->command =
-			mend_attribute(review, "rsc_colocation", id, "score", "INFINITY");
+			fix_command_attribute(review, "rsc_colocation", id, "score", "INFINITY");
 	if (finding->command == NULL)
 		finding->remedy = review_text(
 			review, "check the roles and the score of colocation %s", review_id(id));
@@ -415,7 +416,7 @@ static void experiments_judge_failure(struct review *review, const struct planne
 	/* Otherwise the primary depends on it, which `critical` does not change. */
 	bool is_dependent = experiments_find_colocation(review, planned->resource, clone) != NULL;
 	if (is_dependent && cib_features(review->cib->feature_set) >= HAS_CRITICAL)
-		finding->command = mend_meta(review, r->id, "critical", "false");
+		finding->command = fix_command_meta(review, r->id, "critical", "false");
 	if (finding->command == NULL)
 		finding->remedy = review_text(
 			review,

@@ -36,7 +36,7 @@ void check_startup_fencing_off(struct review *review)
 		review_add(review, "startup-fencing",
 			   "nodes that are missing at cluster startup are not fenced");
 	finding->evidence = review_text(review, "cib: startup-fencing=%s", value);
-	finding->command = mend_option(review, "startup-fencing", NULL);
+	finding->command = fix_command_option(review, "startup-fencing", NULL);
 }
 
 /* The delay of a device for a node (NULL: the longest one). It may differ from node to node: "alpha:0s;beta:10s". */
@@ -136,9 +136,9 @@ void check_fence_race(struct review *review)
 						? "; corosync: no quorum device"
 						: "; a quorum device would prevent this, but it is "
 						  "unknown whether there is one");
-	finding->command =
-		mend_parameter(review, device->id, for_one ? "pcmk_delay_base" : "pcmk_delay_max",
-			       review_text(review, "%llds", (long long)delay_ms / 1000 + 10));
+	finding->command = fix_command_parameter(
+		review, device->id, for_one ? "pcmk_delay_base" : "pcmk_delay_max",
+		review_text(review, "%llds", (long long)delay_ms / 1000 + 10));
 }
 
 void check_priority_delay_no_effect(struct review *review)
@@ -159,7 +159,7 @@ void check_priority_delay_no_effect(struct review *review)
 		"priority-fencing-delay has no effect because no resource has a priority");
 	finding->evidence = review_text(review, "cib: priority-fencing-delay=%s", priority);
 	finding->command =
-		service == NULL ? NULL : mend_meta(review, service->id, "priority", "10");
+		service == NULL ? NULL : fix_command_meta(review, service->id, "priority", "10");
 }
 
 #define FENCING_MIN_MS ((int64_t)30000)
@@ -207,9 +207,9 @@ void check_fencing_timeout_short(struct review *review)
 			review_add(review, r->id, "%s may need %s, but its timeout is %s", r->id,
 				   review_time(review, need_ms), review_time(review, own_ms));
 		finding->evidence = review_text(review, "cib: %s", why);
-		finding->command =
-			mend_parameter(review, r->id, "pcmk_reboot_timeout",
-				       review_text(review, "%llds", (long long)need_ms / 1000));
+		finding->command = fix_command_parameter(
+			review, r->id, "pcmk_reboot_timeout",
+			review_text(review, "%llds", (long long)need_ms / 1000));
 	}
 	if (!uses_option || !review->fencing || limit_ms <= 0 || limit_ms >= FENCING_MIN_MS)
 		return;
@@ -218,7 +218,7 @@ void check_fencing_timeout_short(struct review *review)
 			   "fencing times out after only %s", review_time(review, limit_ms));
 	finding->evidence =
 		review_text(review, "cib: the timeout is %s; the default is 60s", option);
-	finding->command = mend_option(review, "fencing-timeout", NULL);
+	finding->command = fix_command_option(review, "fencing-timeout", NULL);
 }
 
 void check_fence_action_set(struct review *review)
@@ -233,7 +233,7 @@ void check_fence_action_set(struct review *review)
 			review, r->id, "%s always performs \"%s\", whatever Pacemaker requests",
 			r->id, action);
 		finding->evidence = review_text(review, "cib: parameter action=%s", action);
-		finding->command = mend_parameter(review, r->id, "action", NULL);
+		finding->command = fix_command_parameter(review, r->id, "action", NULL);
 	}
 }
 
@@ -305,7 +305,7 @@ static const char *fencing_check_target(struct review *review, struct strangers 
 }
 
 /* Reports the nodes in a parameter of a device that do not exist: the misspelt ones (`meant`), or the others. In a map, the ports of a node
- * follow its ":". One command mends the whole list, since each sets all of it. */
+ * follow its ":". One command fixes the whole list, since each sets all of it. */
 static void fencing_check_list(struct review *review, const struct cib_resource *device,
 			       const char *name, const char *separators, bool meant)
 {
@@ -334,7 +334,7 @@ static void fencing_check_list(struct review *review, const struct cib_resource 
 		return;
 	struct finding *finding = fencing_report_unknown(review, "", device->id, &strangers);
 	if (meant)
-		finding->command = mend_parameter(review, device->id, name, corrected);
+		finding->command = fix_command_parameter(review, device->id, name, corrected);
 	else
 		finding->remedy = review_text(review, "list only the cluster's nodes in %s", name);
 }
@@ -359,7 +359,7 @@ void check_fence_target_unknown(struct review *review)
 						     .meant = near != NULL };
 		struct finding *finding = fencing_report_unknown(
 			review, "fencing level ", fencing_level_name(review, level), &strangers);
-		mend_level(review, finding, level, "target", near);
+		fix_command_level(review, finding, level, "target", near);
 	}
 }
 
@@ -399,6 +399,6 @@ void check_fence_level_broken(struct review *review)
 			review, name, "fencing level %s will always fail", review_id(name));
 		finding->evidence =
 			review_text(review, "cib: its device %s does not exist", missing);
-		mend_level(review, finding, level, "devices", *rest == '\0' ? NULL : rest);
+		fix_command_level(review, finding, level, "devices", *rest == '\0' ? NULL : rest);
 	}
 }

@@ -23,7 +23,7 @@ struct finding {
 	const char *text; /* the mistake: a sentence without its full stop */
 	const char *evidence; /* source and fact: "cib: ip=192.0.2.10 in vip and vip-old" */
 	const char *effect; /* its effect in the future, in the same form */
-	const char *command; /* mends it; NULL: no single command does */
+	const char *command; /* fixes it; NULL: no single command does */
 	const char *
 		equivalent; /* the same with pcs, crmsh or Pacemaker's tools (--dialect), or NULL */
 	const char *remedy; /* the remedy if the command is missing or not enough, or NULL */

@@ -121,7 +121,7 @@ void check_balancers_differ(struct review *review)
 	map_done(&counts);
 }
 
-/* After an edit of haproxy.cfg, a server-state-file restores the old port of a server, and a reload does not mend that. */
+/* After an edit of haproxy.cfg, a server-state-file restores the old port of a server, and a reload does not fix that. */
 
 static void haproxy_compare_port(struct review *review, const struct machine *machine,
 				 const char *wanted, const struct hap_row *row)

@@ -184,8 +184,8 @@ void check_enabled_at_boot(struct review *review)
 				   unit, r->id);
 		finding->evidence =
 			review_text(review, "systemctl: %s.service is enabled on %s", unit, nodes);
-		mend_manually(review, finding, review_text(review, "run on %s", nodes),
-			      SHELL_COMMAND(review->arena, "systemctl", "disable", unit));
+		fix_command_manually(review, finding, review_text(review, "run on %s", nodes),
+				     SHELL_COMMAND(review->arena, "systemctl", "disable", unit));
 	}
 	map_done(&all);
 }
@@ -230,7 +230,7 @@ static void machines_check_disk(struct review *review, const struct sbd_device *
 		finding->evidence = review_text(
 			review, "sbd dump on %s: msgwait %llds; fencing needs 1.2 times as long",
 			node, (long long)msgwait_s);
-		finding->command = mend_option(
+		finding->command = fix_command_option(
 			review, "fencing-timeout",
 			review_text(review, "%llds", (long long)(msgwait_s * 12 + 9) / 10));
 	}
@@ -253,7 +253,7 @@ static void machines_check_watchdog(struct review *review, const struct machine 
 					review_time(review, machine->sbd_watchdog_ms));
 	finding->effect =
 		"a lost node is assumed to be down while it may still be running resources";
-	finding->command = mend_option(
+	finding->command = fix_command_option(
 		review, "fencing-watchdog-timeout",
 		review_text(review, "%llds", (long long)machine->sbd_watchdog_ms / 500));
 }

@@ -68,7 +68,7 @@ static void names_move_value(struct review *review, struct finding *finding,
 		return;
 	}
 	bool is_secret = pair->masked || secret_is_name(meant, strlen(meant));
-	finding->command = is_secret ? remove : mend_both(review, set, remove);
+	finding->command = is_secret ? remove : fix_command_both(review, set, remove);
 	if (!is_secret)
 		return;
 	finding->remedy =
@@ -99,9 +99,10 @@ void check_option_misspelt(struct review *review)
 					      pair->name, pair->value, meant);
 		names_move_value(review, finding, pair, meant,
 				 is_meta ? &review->cib->resource_defaults : pairs,
-				 is_meta ? mend_default(review, MEND_DEFAULTS, meant, pair->value)
-					 : mend_option(review, meant, pair->value),
-				 mend_option(review, pair->name, NULL));
+				 is_meta ? fix_command_default(review, FIX_COMMAND_DEFAULTS, meant,
+							       pair->value)
+					 : fix_command_option(review, meant, pair->value),
+				 fix_command_option(review, pair->name, NULL));
 	}
 }
 
@@ -124,9 +125,9 @@ static void names_check_metas(struct review *review, const char *const *options,
 				      : review_text(review, "cib: the closest match is %s", meant);
 		names_move_value(review, finding, pair, meant == NULL ? pair->name : meant,
 				 meant == NULL ? &review->cib->properties : pairs,
-				 meant == NULL ? mend_option(review, pair->name, pair->value)
-					       : mend_meta(review, id, meant, pair->value),
-				 mend_meta(review, id, pair->name, NULL));
+				 meant == NULL ? fix_command_option(review, pair->name, pair->value)
+					       : fix_command_meta(review, id, meant, pair->value),
+				 fix_command_meta(review, id, pair->name, NULL));
 	}
 }
 
@@ -157,11 +158,11 @@ static void names_check_operations(struct review *review)
 		const struct cib_pair *pair = &defaults->items[i];
 		const char *meant = names_nearest_operation_option(pair->name);
 		if (meant != NULL)
-			names_move_value(review,
-					 names_report_operation(review, "op_defaults", pair, meant),
-					 pair, meant, defaults,
-					 mend_default(review, "op_defaults", meant, pair->value),
-					 mend_default(review, "op_defaults", pair->name, NULL));
+			names_move_value(
+				review, names_report_operation(review, "op_defaults", pair, meant),
+				pair, meant, defaults,
+				fix_command_default(review, "op_defaults", meant, pair->value),
+				fix_command_default(review, "op_defaults", pair->name, NULL));
 	}
 	REVIEW_FOREACH_RESOURCE (r, review) {
 		for (size_t k = 0; k < r->operation_count; k++) {
@@ -185,7 +186,7 @@ void check_meta_misspelt(struct review *review)
 	const char *const *options = names_of_options(review);
 	REVIEW_FOREACH_RESOURCE (r, review)
 		names_check_metas(review, options, r->id, &r->meta);
-	names_check_metas(review, options, MEND_DEFAULTS, &review->cib->resource_defaults);
+	names_check_metas(review, options, FIX_COMMAND_DEFAULTS, &review->cib->resource_defaults);
 }
 
 /* The parameters of an agent, as a node reports them: each between blanks, required ones after "*"; NULL: not known. New versions of an
@@ -253,8 +254,8 @@ static void names_check_place(struct review *review, const struct cib_resource *
 		review_text(review, "cib: %s=%s in the instance attributes; it is a meta attribute",
 			    pair->name, pair->value);
 	names_move_value(review, finding, pair, pair->name, &r->meta,
-			 mend_meta(review, r->id, pair->name, pair->value),
-			 mend_parameter(review, r->id, pair->name, NULL));
+			 fix_command_meta(review, r->id, pair->name, pair->value),
+			 fix_command_parameter(review, r->id, pair->name, NULL));
 }
 
 void check_parameter_misplaced(struct review *review)
@@ -308,11 +309,11 @@ static void names_check_name(struct review *review, const struct cib_resource *r
 						  pair->value, r->agent)
 				    : review_text(review, "cib: the closest %s parameter is %s",
 						  r->agent, meant);
-	const char *remove = mend_parameter(review, r->id, pair->name, NULL);
+	const char *remove = fix_command_parameter(review, r->id, pair->name, NULL);
 	finding->command = remove;
 	if (meant != NULL)
 		names_move_value(review, finding, pair, meant, &r->parameters,
-				 mend_parameter(review, r->id, meant, pair->value), remove);
+				 fix_command_parameter(review, r->id, meant, pair->value), remove);
 }
 
 void check_parameter_unknown(struct review *review)

@@ -70,7 +70,7 @@ static void not_fenceable_report_ban(struct review *review, const char *node,
 		const struct cib_constraint *c = &review->cib->constraints[i];
 		if (same_text(c->id, ban->id) && c->rule_count == 0 &&
 		    same_text(c->resource, ban->resource)) {
-			finding->command = mend_delete(review, "rsc_location", c->id);
+			finding->command = fix_command_delete(review, "rsc_location", c->id);
 			finding->remedy = NULL;
 		}
 	}
@@ -128,7 +128,7 @@ static void not_fenceable_report_disabled(struct review *review, struct waiting 
 	finding->evidence = review_text(review, "cib: %s has target-role=Stopped", device->id);
 	if (node_count > 1)
 		finding->effect = "if one of these nodes is lost, its resources cannot fail over";
-	finding->command = mend_meta(review, device->id, "target-role", "Started");
+	finding->command = fix_command_meta(review, device->id, "target-role", "Started");
 }
 
 /* Adds a struct waiting to `waiting` if the only device for the node is disabled. */
@@ -220,6 +220,6 @@ void check_unfencing_missing(struct review *review)
 						"cib: the agent is %s, but the meta attribute "
 						"provides=unfencing is not set",
 						r->type);
-		finding->command = mend_meta(review, r->id, "provides", "unfencing");
+		finding->command = fix_command_meta(review, r->id, "provides", "unfencing");
 	}
 }

@@ -74,8 +74,8 @@ void check_no_monitor(struct review *review)
 							  "cib: none of its %zu operations is a "
 							  "monitor with an interval",
 							  r->operation_count);
-		finding->command = mend_operation(review, r, "monitor", MONITOR_EVERY_MS,
-						  MONITOR_TIMEOUT_MS, NULL);
+		finding->command = fix_command_operation(review, r, "monitor", MONITOR_EVERY_MS,
+							 MONITOR_TIMEOUT_MS, NULL);
 	}
 }
 
@@ -90,7 +90,7 @@ void check_monitor_disabled(struct review *review)
 		finding->evidence = review_text(review, "cib: operation %s has enabled=false",
 						review_id(monitors.off->id));
 		finding->command =
-			mend_operation_attribute(review, r, monitors.off, "enabled", "true");
+			fix_command_operation_attribute(review, r, monitors.off, "enabled", "true");
 	}
 }
 
@@ -116,10 +116,10 @@ void check_promoted_not_monitored(struct review *review)
 		struct finding *finding = review_add(
 			review, r->id, "the promoted instance of %s is not monitored", r->id);
 		finding->evidence = review_text(review, "cib: %s has no monitor with role=%s",
-						r->id, mend_promoted(review));
-		finding->command =
-			mend_operation(review, r, "monitor", monitors.first->interval_ms + 1000,
-				       MONITOR_TIMEOUT_MS, mend_promoted(review));
+						r->id, fix_command_promoted(review));
+		finding->command = fix_command_operation(
+			review, r, "monitor", monitors.first->interval_ms + 1000,
+			MONITOR_TIMEOUT_MS, fix_command_promoted(review));
 	}
 }
 
@@ -150,7 +150,7 @@ void check_monitor_ignored(struct review *review)
 			finding->evidence = review_text(review, "cib: %s and %s run every %s",
 							review_id(first->id), review_id(op->id),
 							review_time(review, op->interval_ms));
-			finding->command = mend_operation_attribute(
+			finding->command = fix_command_operation_attribute(
 				review, r, op, "interval",
 				review_text(review, "%lldms", (long long)op->interval_ms + 1000));
 			break;
@@ -182,8 +182,8 @@ static void operations_find_ignored(struct review *review, bool stops)
 					   op->name, r->id);
 			finding->evidence = review_text(
 				review, "cib: operation %s has on-fail=ignore", review_id(op->id));
-			finding->command = mend_operation_attribute(review, r, op, "on-fail",
-								    stops ? "fence" : "restart");
+			finding->command = fix_command_operation_attribute(
+				review, r, op, "on-fail", stops ? "fence" : "restart");
 			break;
 		}
 	}
@@ -197,7 +197,7 @@ void check_stop_failure_ignored(struct review *review)
 	struct finding *finding =
 		review_add(review, "op_defaults", "by default, a failed stop counts as a success");
 	finding->evidence = "cib: on-fail=ignore in the operation defaults";
-	finding->command = mend_default(review, "op_defaults", "on-fail", NULL);
+	finding->command = fix_command_default(review, "op_defaults", "on-fail", NULL);
 }
 
 void check_failure_ignored(struct review *review)
@@ -310,8 +310,9 @@ void check_near_time_limit(struct review *review)
 					  review_time(review, run->took_ms), run->node);
 		if (review->fencing && strcmp(run->task, "stop") == 0)
 			finding->effect = "a slower stop times out, and the node is fenced";
-		finding->command = mend_operation(review, run->resource, run->task,
-						  run->interval_ms, MAX(more_ms, MORE_MS), NULL);
+		finding->command =
+			fix_command_operation(review, run->resource, run->task, run->interval_ms,
+					      MAX(more_ms, MORE_MS), NULL);
 	}
 }
 
@@ -386,7 +387,7 @@ void check_limit_below_advice(struct review *review)
 					   tasks[t], review_time(review, limit_ms));
 			finding->evidence = review_text(review, "cib; the agent recommends %s",
 							review_time(review, advice_ms));
-			finding->command = mend_operation(
+			finding->command = fix_command_operation(
 				review, r, tasks[t],
 				t + 1 == ARRAY_SIZE(tasks) ? MONITOR_EVERY_MS : 0, advice_ms, NULL);
 			break;

@@ -37,7 +37,7 @@ void check_quorum_ignored(struct review *review)
 		finding->remedy = "first set two_node: 1 in the quorum section of corosync.conf, "
 				  "then delete no-quorum-policy";
 	else
-		finding->command = mend_option(review, "no-quorum-policy", NULL);
+		finding->command = fix_command_option(review, "no-quorum-policy", NULL);
 }
 
 /* The resource that provides the locks of GFS2 or OCFS2, or NULL. */
@@ -54,7 +54,7 @@ static const struct cib_resource *options_find_dlm(const struct review *review)
 static void options_switch_fencing_on(struct review *review, struct finding *finding)
 {
 	if (cluster_can_fence(review->cluster))
-		finding->command = mend_option(review, "fencing-enabled", "true");
+		finding->command = fix_command_option(review, "fencing-enabled", "true");
 	else
 		finding->remedy = "configure a fence device first, then enable fencing";
 }
@@ -94,7 +94,7 @@ void check_dlm_without_freeze(struct review *review)
 		review,
 		"cib: no-quorum-policy=stop, and %s provides locking for a shared file system",
 		dlm->id);
-	finding->command = mend_option(review, "no-quorum-policy", "freeze");
+	finding->command = fix_command_option(review, "no-quorum-policy", "freeze");
 }
 
 /* 0: no threshold. */
@@ -128,7 +128,7 @@ void check_start_failure_not_fatal(struct review *review)
 	finding->evidence = review_text(
 		review, "cib: start-failure-is-fatal=%s and no migration-threshold for %s", value,
 		review_names(review, endless, count));
-	finding->command = mend_option(review, "start-failure-is-fatal", NULL);
+	finding->command = fix_command_option(review, "start-failure-is-fatal", NULL);
 }
 
 /* The interval of the most frequent monitor; 0: none. */
@@ -168,7 +168,7 @@ static void options_report_forgetful(struct review *review, const struct cib_res
 		review, "cib: failure-timeout %s, monitor interval %s, migration-threshold %lld",
 		review_time(review, cib_failure_timeout_ms(r)),
 		review_time(review, options_monitor_ms(r)), threshold);
-	finding->command = mend_inherited(
+	finding->command = fix_command_inherited(
 		review, r, "failure-timeout",
 		review_text(review, "%llds", (long long)MAX(better_ms, 600000) / 1000));
 }
@@ -213,7 +213,7 @@ void check_utilization_no_effect(struct review *review)
 	struct finding *finding = review_add(review, "placement-strategy",
 					     "Pacemaker ignores the configured node capacities");
 	finding->evidence = "cib: utilization is set, but placement-strategy is default";
-	finding->command = mend_option(review, "placement-strategy", "balanced");
+	finding->command = fix_command_option(review, "placement-strategy", "balanced");
 }
 
 void check_health_no_effect(struct review *review)
@@ -228,7 +228,8 @@ void check_health_no_effect(struct review *review)
 		struct finding *finding = review_add(
 			review, r->id, "the node health that %s reports is not used", r->id);
 		finding->evidence = "cib: node-health-strategy is none";
-		finding->command = mend_option(review, "node-health-strategy", "migrate-on-red");
+		finding->command =
+			fix_command_option(review, "node-health-strategy", "migrate-on-red");
 		return;
 	}
 }
@@ -261,7 +262,7 @@ void check_ping_no_effect(struct review *review)
 		looked++;
 		if (cib_asks_for_attribute(review->cib, name))
 			continue;
-		const char *served = mend_escape(review, options_find_service(review));
+		const char *served = fix_command_escape(review, options_find_service(review));
 		struct finding *finding =
 			review_add(review, r->id,
 				   "no constraint uses the connectivity that %s measures", r->id);
@@ -273,7 +274,7 @@ void check_ping_no_effect(struct review *review)
 			"<rule id=\"connected-rule\" score=\"-INFINITY\" boolean-op=\"or\">"
 			"<expression id=\"connected-low\" attribute=\"%s\" operation=\"lt\" "
 			"value=\"1\" type=\"number\"/></rule></rsc_location>",
-			served, mend_escape(review, name));
-		finding->command = mend_add_constraint(review, xml);
+			served, fix_command_escape(review, name));
+		finding->command = fix_command_add_constraint(review, xml);
 	}
 }

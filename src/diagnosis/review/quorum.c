@@ -175,9 +175,10 @@ void check_nodes_differ(struct review *review)
 		finding->remedy = "start Pacemaker on that node, or remove it from corosync.conf";
 		return;
 	}
-	mend_manually(review, finding, review_text(review, "if %s is permanently gone, run", first),
-		      SHELL_COMMAND(review->arena, "crm_node",
-				    review_text(review, "--remove=%s", first), "--force"));
+	fix_command_manually(review, finding,
+			     review_text(review, "if %s is permanently gone, run", first),
+			     SHELL_COMMAND(review->arena, "crm_node",
+					   review_text(review, "--remove=%s", first), "--force"));
 }
 
 /* The names of settings that differ in two files. Those of logging do no harm, and are left out. */

@@ -53,7 +53,8 @@ void check_nowhere_without_node(struct review *review)
 		struct finding *finding = review_add(
 			review, r->id, "%s cannot fail over if %s is lost", r->id, trial->node);
 		finding->evidence = trials_evidence(review, "stop", r->id, trial->reason);
-		finding->command = c == NULL ? NULL : mend_delete(review, "rsc_location", c->id);
+		finding->command =
+			c == NULL ? NULL : fix_command_delete(review, "rsc_location", c->id);
 		finding->remedy = c == NULL ? "allow it on another node, or accept the risk" : NULL;
 	}
 }
@@ -84,8 +85,9 @@ static void trials_check_return(struct review *review, size_t first, enum review
 					     moves ? "move" : "restart", count == 1 ? "s" : "");
 	finding->severity = moves ? SEVERITY_INFO : SEVERITY_WARNING;
 	finding->evidence = trials_evidence(review, moves ? "move" : "restart", names[0], reason);
-	finding->command =
-		moves ? mend_default(review, MEND_DEFAULTS, "resource-stickiness", "100") : NULL;
+	finding->command = moves ? fix_command_default(review, FIX_COMMAND_DEFAULTS,
+						       "resource-stickiness", "100")
+				 : NULL;
 	finding->remedy =
 		moves ? NULL : "check the order and colocation constraints of these resources";
 }

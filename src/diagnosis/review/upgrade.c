@@ -61,7 +61,7 @@ static void upgrade_find_lost_levels(struct review *review)
 			review, name, "fencing level %s will be removed", review_id(name));
 		finding->evidence =
 			review_text(review, "cib: its index, %d, is greater than 9", level->index);
-		mend_level(review, finding, level, "index", "9");
+		fix_command_level(review, finding, level, "index", "9");
 		finding->effect = "if the earlier levels fail, the node is not fenced";
 	}
 }
@@ -106,8 +106,8 @@ static void upgrade_find_renamed_options(struct review *review)
 		struct finding *finding = review_add(
 			review, old, "cluster property %s will be renamed to %s", old, new);
 		finding->evidence = review_text(review, "cib: %s=%s", old, value);
-		finding->command = mend_both(review, mend_option(review, new, value),
-					     mend_option(review, old, NULL));
+		finding->command = fix_command_both(review, fix_command_option(review, new, value),
+						    fix_command_option(review, old, NULL));
 	}
 }
 
@@ -119,13 +119,13 @@ static void upgrade_find_changed_options(struct review *review)
 		finding = review_add(review, "remove-after-stop",
 				     "cluster property remove-after-stop will be removed");
 		finding->evidence = "cib: it is set";
-		finding->command = mend_option(review, "remove-after-stop", NULL);
+		finding->command = fix_command_option(review, "remove-after-stop", NULL);
 	}
 	if (value_same(review_option(review, "fencing-action", "reboot"), "poweroff")) {
 		finding = review_add(review, cib_option_name(review->cluster, "fencing-action"),
 				     "the value poweroff will be removed; off is equivalent");
 		finding->evidence = "cib: it is set";
-		finding->command = mend_option(review, "fencing-action", "off");
+		finding->command = fix_command_option(review, "fencing-action", "off");
 	}
 	if (same_text(review->cib->schema, "none")) {
 		finding = review_add(review, "validate-with",
@@ -152,7 +152,7 @@ static void upgrade_check_resource(struct review *review, const struct cib_resou
 		finding = review_add(review, r->id, "%s will lose its restart-type meta attribute",
 				     r->id);
 		finding->evidence = review_text(review, "cib: restart-type=%s", restart->value);
-		finding->command = mend_meta(review, r->id, "restart-type", NULL);
+		finding->command = fix_command_meta(review, r->id, "restart-type", NULL);
 	}
 	if (r->kind == CIB_CLONE && num_i64(most, 2, INT32_MAX, &number) &&
 	    cib_pair_find(&r->meta, "globally-unique") == NULL) {
@@ -160,14 +160,14 @@ static void upgrade_check_resource(struct review *review, const struct cib_resou
 				     "several instances of %s will start on the same node", r->id);
 		finding->evidence = review_text(
 			review, "cib: clone-node-max=%s, and globally-unique is not set", most);
-		finding->command = mend_meta(review, r->id, "globally-unique", "false");
+		finding->command = fix_command_meta(review, r->id, "globally-unique", "false");
 	}
 	if (threshold != NULL && threshold->from == NULL &&
 	    num_i64(threshold->value, INT32_MIN, -1, &number)) {
 		finding = review_add(review, r->id, "%s has an invalid migration-threshold", r->id);
 		finding->evidence =
 			review_text(review, "cib: migration-threshold=%s", threshold->value);
-		finding->command = mend_meta(review, r->id, "migration-threshold", NULL);
+		finding->command = fix_command_meta(review, r->id, "migration-threshold", NULL);
 	}
 }
 
@@ -190,7 +190,7 @@ void check_changed_in_3(struct review *review)
 			finding =
 				review_add(review, c->id, "%s will always apply", review_id(c->id));
 			finding->evidence = "cib: its lifetime will be dropped";
-			finding->command = mend_delete(
+			finding->command = fix_command_delete(
 				review, c->kind == CIB_ORDER ? "rsc_order" : "rsc_colocation",
 				c->id);
 		}
@@ -203,7 +203,7 @@ void check_changed_in_3(struct review *review)
 				     "node %s will become a member that runs no resources",
 				     text_or(node->name, review_id(node->id)));
 		finding->evidence = "cib: its type is ping";
-		finding->command = mend_delete(review, "node", node->id);
+		finding->command = fix_command_delete(review, "node", node->id);
 	}
 }
 

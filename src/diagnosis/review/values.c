@@ -53,7 +53,7 @@ static void values_check_metas(struct review *review, const char *id, const stru
 						     pair->value, pair->name, id);
 		finding->evidence = flaw;
 		finding->command =
-			mend_meta(review, id, pair->name, values_correct(o, pair->value));
+			fix_command_meta(review, id, pair->name, values_correct(o, pair->value));
 	}
 }
 
@@ -70,9 +70,9 @@ void check_value_invalid(struct review *review)
 		struct finding *finding =
 			review_add(review, name, "\"%s\" is not a valid value for %s", value, name);
 		finding->evidence = flaw;
-		finding->command = mend_option(review, name, values_correct(o, value));
+		finding->command = fix_command_option(review, name, values_correct(o, value));
 	}
 	REVIEW_FOREACH_RESOURCE (r, review)
 		values_check_metas(review, r->id, &r->meta);
-	values_check_metas(review, MEND_DEFAULTS, &review->cib->resource_defaults);
+	values_check_metas(review, FIX_COMMAND_DEFAULTS, &review->cib->resource_defaults);
 }

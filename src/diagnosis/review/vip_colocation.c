@@ -39,9 +39,9 @@ static void vip_colocation_add(struct review *review, const struct cluster_vip *
 					     vip->address, haproxy);
 	finding->evidence = review_text(
 		review, "HAProxy listens on %s, and no colocation places %s", vip->address, top);
-	top = mend_escape(review, top);
-	haproxy = mend_escape(review, haproxy);
-	finding->command = mend_add_constraint(
+	top = fix_command_escape(review, top);
+	haproxy = fix_command_escape(review, haproxy);
+	finding->command = fix_command_add_constraint(
 		review, arena_printf(review->arena,
 				     "<rsc_colocation id=\"%s-with-%s\" rsc=\"%s\" with-rsc=\"%s\" "
 				     "score=\"INFINITY\"/>",

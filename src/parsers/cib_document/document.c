@@ -395,7 +395,7 @@ size_t document_reader_take_rest(struct document_reader *reader)
 	return xml_reader_take_rest(reader->xml);
 }
 
-size_t document_reader_mended(const struct document_reader *reader)
+size_t document_reader_repaired(const struct document_reader *reader)
 {
 	return xml_reader_mended(reader->xml);
 }

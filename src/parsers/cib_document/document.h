@@ -68,7 +68,7 @@ bool document_reader_walk(struct document_reader *reader, const struct _xmlNode 
 size_t document_reader_take_rest(struct document_reader *reader);
 
 /* As xml_reader_mended(). */
-size_t document_reader_mended(const struct document_reader *reader);
+size_t document_reader_repaired(const struct document_reader *reader);
 
 /* Ends the document. NULL with `err` if it is incomplete. */
 const struct cib_document *document_reader_end(struct document_reader *reader, struct error *err);

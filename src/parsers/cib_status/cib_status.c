@@ -145,7 +145,7 @@ struct pacemaker *cib_status_end(struct cib_status *status, int64_t now_ms, stru
 			     value_int(element_get(document->cib, SW_EPOCH), -1),
 			     value_int(element_get(document->cib, SW_NUM_UPDATES), -1) },
 		.doubtful = cib_status_count_doubtful(model),
-		.mended = document_reader_mended(status->reader),
+		.repaired = document_reader_repaired(status->reader),
 		.has_no_status = document->state_count == 0,
 		.is_unknown_schema = cib_status_is_unknown_schema(document->cib),
 		.has_doubtful_bans = cluster.has_doubtful_bans,

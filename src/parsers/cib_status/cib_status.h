@@ -24,7 +24,7 @@ struct cib_status_verdict {
 	int64_t now_ms; /* the time for which the status was computed */
 	int64_t version[3]; /* admin_epoch, epoch and num_updates; -1: missing */
 	size_t doubtful; /* number of nodes and resources of unknown state */
-	size_t mended; /* number of characters that are invalid XML and were repaired */
+	size_t repaired; /* number of characters that are invalid XML and were repaired */
 	/* no node has a status: Pacemaker's own file has only the configuration */
 	bool has_no_status;
 	bool is_unknown_schema; /* of a later Pacemaker than this knows: all states are unknown */

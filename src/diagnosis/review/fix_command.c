@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Makes the commands that mend a finding (check.h). */
+/* Makes the commands that fix a finding (check.h). */
 
 #include "diagnosis/review/check.h"
 
@@ -18,9 +18,9 @@
 
 /* "holter do set-WHAT [OWNER] NAME VALUE", or "holter do delete-WHAT [OWNER] NAME" if `value` is NULL. NULL if holter would refuse that,
  * because of how the pairs have the name. */
-static const char *mend_by_holter(struct review *review, const char *what, const char *owner,
-				  const struct cib_pairs *pairs, const char *name,
-				  const char *value)
+static const char *fix_command_by_holter(struct review *review, const char *what, const char *owner,
+					 const struct cib_pairs *pairs, const char *name,
+					 const char *value)
 {
 	const struct cib_pair *pair = cib_pair_find(pairs, name);
 	if (pair != NULL && (pair->conditional || pair->repeated || pair->shared))
@@ -40,13 +40,13 @@ static const char *mend_by_holter(struct review *review, const char *what, const
 	return shell_command(review->arena, words, count);
 }
 
-const char *mend_option(struct review *review, const char *name, const char *value)
+const char *fix_command_option(struct review *review, const char *name, const char *value)
 {
 	const char *known = cib_option_name(review->cluster, name);
 	const char *own = review->cib == NULL
 				  ? NULL
-				  : mend_by_holter(review, "property", NULL,
-						   &review->cib->properties, known, value);
+				  : fix_command_by_holter(review, "property", NULL,
+							  &review->cib->properties, known, value);
 	if (own != NULL)
 		return own;
 	const char *named = arena_printf(review->arena, "--name=%s", known);
@@ -56,14 +56,14 @@ const char *mend_option(struct review *review, const char *name, const char *val
 }
 
 /* Pacemaker's tools for resources do not know templates. The old value is deleted first, since it may be in a set with any id. */
-static const char *mend_set_template(struct review *review, const char *template, const char *sets,
-				     const char *name, const char *value)
+static const char *fix_command_set_template(struct review *review, const char *template,
+					    const char *sets, const char *name, const char *value)
 {
 	const struct cib_resource *r = cib_resource_find(review->cib, template);
 	const struct cib_pairs *own =
 		strcmp(sets, "meta_attributes") == 0 ? &r->meta : &r->parameters;
-	const char *id = mend_escape(review, template);
-	const char *safe = mend_escape(review, name);
+	const char *id = fix_command_escape(review, template);
+	const char *safe = fix_command_escape(review, name);
 	const char *delete =
 		SHELL_COMMAND(review->arena, "cibadmin", "--delete",
 			      arena_printf(review->arena,
@@ -75,14 +75,14 @@ static const char *mend_set_template(struct review *review, const char *template
 		review->arena,
 		"--xml-text=<template id=\"%s\"><%s id=\"%s-%s\"><nvpair id=\"%s-%s-%s\" "
 		"name=\"%s\" value=\"%s\"/></%s></template>",
-		id, sets, id, sets, id, sets, safe, safe, mend_escape(review, value), sets);
+		id, sets, id, sets, id, sets, safe, safe, fix_command_escape(review, value), sets);
 	const char *add = SHELL_COMMAND(review->arena, "cibadmin", "--modify", "--allow-create",
 					"--scope=resources", xml);
-	return cib_pair_find(own, name) == NULL ? add : mend_both(review, delete, add);
+	return cib_pair_find(own, name) == NULL ? add : fix_command_both(review, delete, add);
 }
 
-const char *mend_default(struct review *review, const char *section, const char *name,
-			 const char *value)
+const char *fix_command_default(struct review *review, const char *section, const char *name,
+				const char *value)
 {
 	const char *node = review->member_count == 0 ? NULL : review->members[0]->name;
 	const char *words[5] = { "crm_attribute" };
@@ -98,8 +98,8 @@ const char *mend_default(struct review *review, const char *section, const char 
 }
 
 /* Whether a resource in a clone sets a meta attribute itself: crm_resource would change it there. */
-static bool mend_is_set_inside(const struct review *review, const struct cib_resource *clone,
-			       const char *name)
+static bool fix_command_is_set_inside(const struct review *review, const struct cib_resource *clone,
+				      const char *name)
 {
 	size_t at = (size_t)(clone - review->cib->resources);
 	for (size_t i = at + 1; i < review->ends[at]; i++) {
@@ -110,20 +110,20 @@ static bool mend_is_set_inside(const struct review *review, const struct cib_res
 	return false;
 }
 
-static const char *mend_set(struct review *review, const char *resource, const char *kind,
-			    const char *name, const char *value)
+static const char *fix_command_set(struct review *review, const char *resource, const char *kind,
+				   const char *name, const char *value)
 {
 	const struct cib_resource *known = cib_resource_find(review->cib, resource);
 	if (known != NULL && known->kind == CIB_TEMPLATE)
-		return mend_set_template(review, resource,
-					 kind == NULL ? "instance_attributes" : "meta_attributes",
-					 name, value);
+		return fix_command_set_template(
+			review, resource, kind == NULL ? "instance_attributes" : "meta_attributes",
+			name, value);
 	const char *own = NULL;
 	if (known != NULL && kind != NULL)
-		own = mend_by_holter(review, "meta", resource, &known->meta, name, value);
+		own = fix_command_by_holter(review, "meta", resource, &known->meta, name, value);
 	else if (known != NULL && known->kind == CIB_PRIMITIVE)
-		own = mend_by_holter(review, "parameter", resource, &known->parameters, name,
-				     value);
+		own = fix_command_by_holter(review, "parameter", resource, &known->parameters, name,
+					    value);
 	if (own != NULL)
 		return own;
 	const char *of = arena_printf(review->arena, "--resource=%s", resource);
@@ -137,40 +137,41 @@ static const char *mend_set(struct review *review, const char *resource, const c
 	if (value != NULL)
 		words[count++] = arena_printf(review->arena, "--parameter-value=%s", value);
 	if (kind != NULL && known != NULL && known->kind == CIB_CLONE &&
-	    mend_is_set_inside(review, known, name))
+	    fix_command_is_set_inside(review, known, name))
 		words[count++] = "--force";
 	return shell_command(review->arena, words, count);
 }
 
-const char *mend_meta(struct review *review, const char *resource, const char *name,
-		      const char *value)
+const char *fix_command_meta(struct review *review, const char *resource, const char *name,
+			     const char *value)
 {
-	return strcmp(resource, MEND_DEFAULTS) == 0
-		       ? mend_default(review, MEND_DEFAULTS, name, value)
-		       : mend_set(review, resource, "--meta", name, value);
+	return strcmp(resource, FIX_COMMAND_DEFAULTS) == 0
+		       ? fix_command_default(review, FIX_COMMAND_DEFAULTS, name, value)
+		       : fix_command_set(review, resource, "--meta", name, value);
 }
 
-const char *mend_inherited(struct review *review, const struct cib_resource *resource,
-			   const char *name, const char *value)
+const char *fix_command_inherited(struct review *review, const struct cib_resource *resource,
+				  const char *name, const char *value)
 {
 	const struct cib_pair *pair = cib_pair_find(&resource->meta, name);
-	return mend_meta(review, pair == NULL || pair->from == NULL ? resource->id : pair->from,
-			 name, value);
+	return fix_command_meta(review,
+				pair == NULL || pair->from == NULL ? resource->id : pair->from,
+				name, value);
 }
 
-const char *mend_parameter(struct review *review, const char *resource, const char *name,
-			   const char *value)
+const char *fix_command_parameter(struct review *review, const char *resource, const char *name,
+				  const char *value)
 {
-	return mend_set(review, resource, NULL, name, value);
+	return fix_command_set(review, resource, NULL, name, value);
 }
 
-const char *mend_both(struct review *review, const char *first, const char *then)
+const char *fix_command_both(struct review *review, const char *first, const char *then)
 {
 	return first == NULL || then == NULL ? NULL
 					     : arena_printf(review->arena, "%s && %s", first, then);
 }
 
-const char *mend_escape(struct review *review, const char *text)
+const char *fix_command_escape(struct review *review, const char *text)
 {
 	struct bytes out = { 0 };
 	for (; text != NULL && *text != '\0'; text++) {
@@ -184,26 +185,26 @@ const char *mend_escape(struct review *review, const char *text)
 	return arena_take(review->arena, &out);
 }
 
-const char *mend_attribute(struct review *review, const char *element, const char *id,
-			   const char *name, const char *value)
+const char *fix_command_attribute(struct review *review, const char *element, const char *id,
+				  const char *name, const char *value)
 {
-	const char *xml =
-		arena_printf(review->arena, "--xml-text=<%s id=\"%s\" %s=\"%s\"/>", element,
-			     mend_escape(review, id), name, mend_escape(review, value));
+	const char *xml = arena_printf(review->arena, "--xml-text=<%s id=\"%s\" %s=\"%s\"/>",
+				       element, fix_command_escape(review, id), name,
+				       fix_command_escape(review, value));
 	return id == NULL ? NULL : SHELL_COMMAND(review->arena, "cibadmin", "--modify", xml);
 }
 
-const char *mend_delete(struct review *review, const char *element, const char *id)
+const char *fix_command_delete(struct review *review, const char *element, const char *id)
 {
 	if (text_has_prefix(element, "rsc_"))
 		return SHELL_COMMAND(review->arena, "holter", "do", "delete-constraint", id);
 	const char *xml = arena_printf(review->arena, "--xml-text=<%s id=\"%s\"/>", element,
-				       mend_escape(review, id));
+				       fix_command_escape(review, id));
 	return id == NULL ? NULL : SHELL_COMMAND(review->arena, "cibadmin", "--delete", xml);
 }
 
-void mend_level(struct review *review, struct finding *finding, const struct cib_level *level,
-		const char *name, const char *value)
+void fix_command_level(struct review *review, struct finding *finding,
+		       const struct cib_level *level, const char *name, const char *value)
 {
 	if (review->lacks_level_ids && value == NULL)
 		finding->remedy = "remove the level";
@@ -211,13 +212,14 @@ void mend_level(struct review *review, struct finding *finding, const struct cib
 		finding->remedy = review_text(
 			review, "remove the level, and add it again with %s=%s", name, value);
 	else if (value == NULL)
-		finding->command = mend_delete(review, "fencing-level", level->id);
+		finding->command = fix_command_delete(review, "fencing-level", level->id);
 	else
-		finding->command = mend_attribute(review, "fencing-level", level->id, name, value);
+		finding->command =
+			fix_command_attribute(review, "fencing-level", level->id, name, value);
 }
 
-void mend_constraint(const struct review *review, struct finding *finding, const char *words,
-		     const char *command)
+void fix_command_constraint(const struct review *review, struct finding *finding, const char *words,
+			    const char *command)
 {
 	if (review->is_excerpt)
 		finding->remedy = words;
@@ -225,19 +227,20 @@ void mend_constraint(const struct review *review, struct finding *finding, const
 		finding->command = command;
 }
 
-const char *mend_add_constraint(struct review *review, const char *xml)
+const char *fix_command_add_constraint(struct review *review, const char *xml)
 {
 	return SHELL_COMMAND(review->arena, "cibadmin", "--create", "--scope=constraints",
 			     arena_printf(review->arena, "--xml-text=%s", xml));
 }
 
-const char *mend_operation_attribute(struct review *review, const struct cib_resource *resource,
-				     const struct cib_operation *op, const char *name,
-				     const char *value)
+const char *fix_command_operation_attribute(struct review *review,
+					    const struct cib_resource *resource,
+					    const struct cib_operation *op, const char *name,
+					    const char *value)
 {
 	size_t namesakes = 0;
 	if (op->from != NULL || resource->kind != CIB_PRIMITIVE)
-		return mend_attribute(review, "op", op->id, name, value);
+		return fix_command_attribute(review, "op", op->id, name, value);
 	for (size_t i = 0; i < resource->operation_count; i++)
 		namesakes += same_text(resource->operations[i].name, op->name);
 	return SHELL_COMMAND(review->arena, "holter", "do", "set-operation", resource->id,
@@ -246,22 +249,23 @@ const char *mend_operation_attribute(struct review *review, const struct cib_res
 }
 
 /* "10s", or "500ms". */
-static const char *mend_duration(struct review *review, int64_t ms)
+static const char *fix_command_duration(struct review *review, int64_t ms)
 {
 	return ms % 1000 == 0 ? arena_printf(review->arena, "%" PRId64 "s", ms / 1000)
 			      : arena_printf(review->arena, "%" PRId64 "ms", ms);
 }
 
-const char *mend_operation(struct review *review, const struct cib_resource *resource,
-			   const char *name, int64_t interval_ms, int64_t timeout_ms,
-			   const char *role)
+const char *fix_command_operation(struct review *review, const struct cib_resource *resource,
+				  const char *name, int64_t interval_ms, int64_t timeout_ms,
+				  const char *role)
 {
-	const char *interval = mend_duration(review, interval_ms);
-	const char *timeout = mend_duration(review, timeout_ms);
+	const char *interval = fix_command_duration(review, interval_ms);
+	const char *timeout = fix_command_duration(review, timeout_ms);
 	for (size_t i = 0; i < resource->operation_count; i++) {
 		const struct cib_operation *op = &resource->operations[i];
 		if (same_text(op->name, name) && MAX(op->interval_ms, 0) == interval_ms)
-			return mend_operation_attribute(review, resource, op, "timeout", timeout);
+			return fix_command_operation_attribute(review, resource, op, "timeout",
+							       timeout);
 	}
 	const char *operation = name;
 	if (role != NULL)
@@ -272,13 +276,13 @@ const char *mend_operation(struct review *review, const struct cib_resource *res
 			     operation, arena_printf(review->arena, "timeout=%s", timeout));
 }
 
-const char *mend_promoted(const struct review *review)
+const char *fix_command_promoted(const struct review *review)
 {
 	return cib_has_new_roles(review->cib) ? "Promoted" : "Master";
 }
 
-void mend_manually(struct review *review, struct finding *finding, const char *words,
-		   const char *command)
+void fix_command_manually(struct review *review, struct finding *finding, const char *words,
+			  const char *command)
 {
 	finding->remedy = words;
 	if (command == NULL)
