@@ -75,7 +75,7 @@ static bool write_file(const char *line, struct error *err)
 	struct arena *arena = arena_new();
 	struct bytes text = { 0 };
 	const char *path = state_path("audit.log", NULL, arena, err);
-	if (path == NULL || !owned_make_folders(path, err)) {
+	if (path == NULL || !owned_make_dirs(path, err)) {
 		arena_free(arena);
 		return false;
 	}

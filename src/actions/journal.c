@@ -506,7 +506,7 @@ static int open_file(const char *cluster, int flags, struct error *err)
 	int fd = -1;
 	if (path != NULL)
 		path = arena_printf(arena, "%s.lock", path);
-	if (path != NULL && ((flags & O_CREAT) == 0 || owned_make_folders(path, err))) {
+	if (path != NULL && ((flags & O_CREAT) == 0 || owned_make_dirs(path, err))) {
 		fd = (flags & O_CREAT) != 0
 			     ? owned_open(AT_FDCWD, path, O_RDWR | O_NOFOLLOW)
 			     : open(path, O_RDWR | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);

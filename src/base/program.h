@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Finds this program's own folder, and other programs. */
+/* Finds this program's own directory, and other programs. */
 
 #pragma once
 
@@ -35,16 +35,18 @@ const char *program_find_reader(const char *machine, struct arena *arena);
 const char *const *program_join_arguments(const char *const *first, size_t count,
 					  const char *const *more, struct arena *arena);
 
-/* The folder of a copy that brings its own libraries, themes and tools (scripts/package static); NULL: it is installed as
- * usual. */
+/* The directory of a copy that brings its own libraries, themes and tools (scripts/package static);
+ * NULL: it is installed as usual. */
 const char *program_bundle(void);
 
-/* Appends the path of a folder of holter's own data, such as "themes". It stands beside a program that is not installed. */
+/* Appends the path of a directory of holter's own data, such as "themes". It stands beside a
+ * program that is not installed. */
 void program_data_folder(struct bytes *path, const char *name);
 
-/* Adds /usr/local/sbin, /usr/sbin and /sbin to the end of PATH where they are missing: a cluster's tools are
- * there, and an ordinary user's PATH on Debian is without them. Behind them come the tools that a copy brings itself. First
- * comes the folder that has holter-sudo under the name of sudo, if the helpers are installed. Call it once, before anything is started. */
+/* Adds /usr/local/sbin, /usr/sbin and /sbin to the end of PATH where they are missing: a cluster's
+ * tools are there, and an ordinary user's PATH on Debian is without them. Behind them come the
+ * tools that a copy brings itself. First comes the directory that has holter-sudo under the name of
+ * sudo, if the helpers are installed. Call it once, before anything is started. */
 void program_search_sbin(void);
 
 /* The path of the first executable file of this name on PATH, or NULL. */

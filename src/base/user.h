@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The user who runs holter, and their home folder. */
+/* The user who runs holter, and their home directory. */
 
 #pragma once
 
@@ -10,7 +10,7 @@ struct arena;
 /* The user's name; under sudo, that of the one who called it. "unknown" if the system has none. */
 const char *user_name(void);
 
-/* Replaces "~/" in front of a path with the home folder, as a shell does, and applies
+/* Replaces "~/" in front of a path with the home directory, as a shell does, and applies
  * workdir_resolve(). Returns a string in `arena`, or the path itself. */
 const char *user_path(const char *path, struct arena *arena);
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Finds the past for a command: data that a live cluster has kept, a recording, a folder or an archive. */
+/* Finds the past for a command: data that a live cluster has kept, a recording, a directory or an
+ * archive. */
 
 #pragma once
 
@@ -38,7 +39,8 @@ void chosen_print_notes(const struct past *past);
 bool chosen_moment(const struct settings *settings, enum option_id id, int64_t now_ms,
 		   int64_t *out_ms, struct error *err);
 
-/* Returns `path`, or the folder of the cluster's recording if that is NULL. NULL with `err` if there is none. */
+/* Returns `path`, or the directory of the cluster's recording if that is NULL. NULL with `err` if
+ * there is none. */
 const char *chosen_recording_path(const struct settings *settings, const char *path,
 				  struct error *err);
 

@@ -37,7 +37,7 @@ struct demo_simulation {
 	const struct settings *settings;
 	struct demo *demo;
 	struct io *io;
-	struct folder *past_folder; /* for the recording of the last days, or NULL */
+	struct folder *past_dir; /* for the recording of the last days, or NULL */
 	struct request past_request;
 	struct io_job *past_job; /* NULL: it does not run */
 	const char *recording; /* NULL: it is not ready, or has failed */
@@ -60,12 +60,12 @@ static void demo_record_state(struct demo_simulation *simulation)
 {
 	struct error err;
 	const struct record_time now = { clock_wall_ms(), clock_mono_ms() };
-	const char *folder = simulation->recording;
-	if (folder == NULL || demo_is_acting(simulation->demo) ||
+	const char *dir = simulation->recording;
+	if (dir == NULL || demo_is_acting(simulation->demo) ||
 	    (!simulation->is_new && now.mono_ms - simulation->kept_ms < KEEP_MS))
 		return;
 	if (simulation->recorder == NULL)
-		simulation->recorder = demo_recorder_open(simulation->demo, folder, now, &err);
+		simulation->recorder = demo_recorder_open(simulation->demo, dir, now, &err);
 	if (simulation->recorder == NULL ||
 	    !demo_recorder_record(simulation->recorder, simulation->is_new, now, &err))
 		log_warning("demo: %s", err.text);
@@ -115,7 +115,7 @@ static void demo_on_past(void *user, const struct outcome *outcome)
 	struct demo_simulation *simulation = user;
 	simulation->past_job = NULL;
 	if (outcome->transport == TRANSPORT_OK && outcome->exit_status == 0)
-		simulation->recording = folder_path(simulation->past_folder);
+		simulation->recording = folder_path(simulation->past_dir);
 	else
 		log_warning("the demo has no history: %s",
 			    outcome->reason[0] != '\0' ? outcome->reason : outcome->stderr_text);
@@ -127,14 +127,14 @@ static bool demo_start_past(struct demo_simulation *simulation, struct error *er
 	struct arena *arena = simulation->arena;
 	if (program_self() == NULL)
 		return error_set(err, "cannot determine where holter is installed");
-	simulation->past_folder = folder_new(err);
-	if (simulation->past_folder == NULL)
+	simulation->past_dir = folder_new(err);
+	if (simulation->past_dir == NULL)
 		return false;
 	const char *const argv[] = {
 		program_self(), "demo",
 		arena_printf(arena, "--seed=%" PRId64,
 			     settings_number(simulation->settings, OPT_SEED)),
-		arena_printf(arena, "--past=%s", folder_path(simulation->past_folder)), NULL
+		arena_printf(arena, "--past=%s", folder_path(simulation->past_dir)), NULL
 	};
 	simulation->past_request =
 		request_in_background(arena_copy(arena, argv, 1, sizeof(argv)), PAST_MS, 1);
@@ -229,7 +229,7 @@ static void demo_stop(void *user)
 	timer_stop(&simulation->tick_timer);
 	timer_stop(&simulation->event_timer);
 	io_cancel(simulation->past_job);
-	folder_free(simulation->past_folder);
+	folder_free(simulation->past_dir);
 	demo_free(simulation->demo);
 }
 

@@ -159,12 +159,12 @@ static void demo_past_on_message(void *user, enum severity severity, const char 
 	demo_past_stop(days);
 }
 
-/* A second recording in the same folder would mix with the first. */
-static bool demo_past_check_folder(const char *folder, struct error *err)
+/* A second recording in the same directory would mix with the first. */
+static bool demo_past_check_dir(const char *dir, struct error *err)
 {
 	struct vec files = { 0 };
-	bool ok = !segments_list(folder, &files, NULL) || files.count == 0 ||
-		  error_set(err, "%s already contains a recording", folder);
+	bool ok = !segments_list(dir, &files, NULL) || files.count == 0 ||
+		  error_set(err, "%s already contains a recording", dir);
 	vec_done(&files);
 	return ok;
 }
@@ -178,7 +178,7 @@ static bool demo_past_record(struct days *days, const struct settings *settings)
 		.changed = demo_past_changed,
 		.user = days,
 	};
-	const char *folder = settings_text(settings, OPT_DEMO_PAST);
+	const char *dir = settings_text(settings, OPT_DEMO_PAST);
 	struct random random = { options.seed };
 	for (size_t i = 0; i < ARRAY_SIZE(incidents); i++) {
 		int64_t begins_ms = days->end_ms - incidents[i].begins_min * CLOCK_MINUTE_MS +
@@ -186,11 +186,11 @@ static bool demo_past_record(struct days *days, const struct settings *settings)
 		days->times_ms[i][0] = begins_ms;
 		days->times_ms[i][1] = begins_ms + incidents[i].lasts_min * CLOCK_MINUTE_MS;
 	}
-	if (demo_past_check_folder(folder, &days->err))
+	if (demo_past_check_dir(dir, &days->err))
 		days->demo = demo_new(days->loop.io, &options, &days->err);
 	if (days->demo == NULL)
 		return false;
-	days->recorder = demo_recorder_open(days->demo, folder, demo_past_now(days), &days->err);
+	days->recorder = demo_recorder_open(days->demo, dir, demo_past_now(days), &days->err);
 	if (days->recorder == NULL)
 		return false;
 	demo_start(days->demo, demo_past_started, days);

@@ -135,7 +135,7 @@ static void earlier_add_document(struct earlier *earlier, const char *cluster, s
 }
 
 /* The segment has the number 0, so it is the first to be removed. */
-static bool earlier_write_segment(const struct earlier *earlier, const char *folder,
+static bool earlier_write_segment(const struct earlier *earlier, const char *dir,
 				  struct arena *arena, struct error *err)
 {
 	char stamp[32];
@@ -143,16 +143,16 @@ static bool earlier_write_segment(const struct earlier *earlier, const char *fol
 	const time_t first = (time_t)(earlier->first_ms / 1000);
 	gmtime_r(&first, &utc);
 	strftime(stamp, sizeof(stamp), "%Y%m%dT%H%M%SZ", &utc);
-	const char *path = arena_printf(arena, "%s/00000000-%s.rec", folder, stamp);
+	const char *path = arena_printf(arena, "%s/00000000-%s.rec", dir, stamp);
 	return state_write_text(path, earlier->out.data, earlier->out.len, err);
 }
 
 /* When the recording begins; CLOCK_UNKNOWN: its first segment is gone, or earlier states were added already. */
-static int64_t earlier_recorded_since(const char *folder)
+static int64_t earlier_recorded_since(const char *dir)
 {
 	struct vec files = { 0 };
 	int64_t since_ms = clock_wall_ms();
-	if (segments_list(folder, &files, NULL) && files.count > 0) {
+	if (segments_list(dir, &files, NULL) && files.count > 0) {
 		const struct segment_file *first = files.items;
 		since_ms = first->number == 1 ? first->begun_ms : CLOCK_UNKNOWN;
 	}
@@ -166,10 +166,10 @@ static bool earlier_add_cluster(const struct settings *settings,
 {
 	const char *name = cluster_settings_name(cluster);
 	const struct site_id site = site_of_settings(cluster);
-	const char *folder = recordings_path(settings, &site, arena, err);
-	if (folder == NULL)
+	const char *dir = recordings_path(settings, &site, arena, err);
+	if (dir == NULL)
 		return false;
-	int64_t until_ms = earlier_recorded_since(folder);
+	int64_t until_ms = earlier_recorded_since(dir);
 	if (until_ms == CLOCK_UNKNOWN)
 		return true;
 	struct past *past = collect_past(settings, cluster, GATHER_INPUTS,
@@ -184,7 +184,7 @@ static bool earlier_add_cluster(const struct settings *settings,
 		    document->at_ms < until_ms)
 			earlier_add_document(&earlier, name, i);
 	}
-	bool ok = earlier.writer == NULL || earlier_write_segment(&earlier, folder, arena, err);
+	bool ok = earlier.writer == NULL || earlier_write_segment(&earlier, dir, arena, err);
 	if (ok && earlier.writer != NULL)
 		earlier_print("imported the history of %s since %s from the scheduler inputs on %s",
 			      name, CLOCK_RFC3339(earlier.first_ms),

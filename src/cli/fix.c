@@ -155,9 +155,9 @@ static bool fix_lacks_units(const struct cluster *cluster)
 /* A single reading cannot tell an aftermath from a fault, but a recorder has seen the cause. */
 static void fix_resume_incidents(struct fixing *f)
 {
-	const char *folder = recordings_find(f->settings, f->now->site, f->arena, NULL);
-	if (folder != NULL)
-		f->incidents = resume_incidents(folder, RECORDED_MS, clock_wall_ms());
+	const char *dir = recordings_find(f->settings, f->now->site, f->arena, NULL);
+	if (dir != NULL)
+		f->incidents = resume_incidents(dir, RECORDED_MS, clock_wall_ms());
 }
 
 static void fix_track_incidents(struct fixing *f)

@@ -85,13 +85,13 @@ static bool inputs_store(struct inputs *inputs, size_t index, const struct bytes
 	char file[32] = "stdin";
 	if (input->is_part || strcmp(input->word, "-") != 0)
 		snprintf(file, sizeof(file), "%s%zu", input->is_part ? "part" : "file", index + 1);
-	if (inputs->folder == NULL)
-		inputs->folder = folder_new(err);
-	if (inputs->folder == NULL ||
-	    !folder_write(inputs->folder, file, text_or(data->data, ""), data->len, err))
+	if (inputs->dir == NULL)
+		inputs->dir = folder_new(err);
+	if (inputs->dir == NULL ||
+	    !folder_write(inputs->dir, file, text_or(data->data, ""), data->len, err))
 		return false;
 	free(input->path);
-	input->path = folder_file(inputs->folder, file);
+	input->path = folder_file(inputs->dir, file);
 	return past_detect(input->path, &input->detected, err);
 }
 
@@ -246,7 +246,7 @@ void inputs_done(struct inputs *inputs)
 {
 	for (size_t i = 0; i < inputs->count; i++)
 		free(inputs->items[i].path);
-	folder_free(inputs->folder);
+	folder_free(inputs->dir);
 	vec_done(&inputs->notes);
 	vec_done(&inputs->remarks);
 	arena_free(inputs->arena);

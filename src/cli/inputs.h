@@ -30,7 +30,7 @@ struct inputs {
 	size_t count;
 	size_t word_count; /* of the words that were added */
 	unsigned kinds; /* of all */
-	struct folder *folder; /* of the copies, or NULL */
+	struct folder *dir; /* of the copies, or NULL */
 	struct arena *arena; /* for names and notes; NULL before the first file */
 	struct vec notes; /* const char *: what a conversion has left out */
 	struct vec remarks; /* const char *: the names of the lines between parts */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The subcommands of this folder, for the table in main.c. Each returns its exit status: 1 wrong usage, 128 + N ended by signal
- * N. The comments list the others. */
+/* The subcommands of this directory, for the table in main.c. Each returns its exit status: 1 wrong
+ * usage, 128 + N ended by signal N. The comments list the others. */
 
 #pragma once
 
@@ -50,7 +50,8 @@ enum check_status {
 int check_run(const struct settings *settings);
 int check_files(const struct settings *settings, struct inputs *inputs);
 
-/* Lists the events that the cluster has kept, or those in a folder or an archive. 0 done, 2 nothing could be read. */
+/* Lists the events that the cluster has kept, or those in a directory or an archive. 0 done, 2
+ * nothing could be read. */
 int events_run(const struct settings *settings);
 
 /* Records clusters. This is a process of its own, because a disk may block it. It reads sources as the console does, and saves

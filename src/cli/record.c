@@ -205,7 +205,7 @@ static struct recording_writer *record_open_scribe(const struct settings *settin
 						   struct error *err)
 {
 	const struct recording_writer_options options = {
-		.folder = path,
+		.dir = path,
 		.cluster = cluster,
 		.max_bytes = (uint64_t)settings_number(settings, OPT_KEEP_MB) * 1000 * 1000,
 		.max_age_ms = settings_ms(settings, OPT_KEEP, 0),
@@ -252,17 +252,17 @@ static void record_plan_indexing(struct recorder *recorder, size_t index)
 {
 	const struct settings *settings = recorder->settings;
 	struct recorded_cluster *cluster = &recorder->clusters[index];
-	const char *folder = cluster->path;
-	const char *const first[] = { program_self(), "report", "--format=csv", folder };
+	const char *dir = cluster->path;
+	const char *const first[] = { program_self(), "report", "--format=csv", dir };
 	struct vec files = { 0 };
-	if (first[0] == NULL || folder == NULL)
+	if (first[0] == NULL || dir == NULL)
 		return;
 	const char *const *argv =
 		settings_pass_on(settings, FOR_REPORT, settings->clusters[index].config, first,
 				 ARRAY_SIZE(first), recorder->arena);
 	cluster->indexer = request_in_background(argv, CLOCK_HOUR_MS, REPORT_MAX);
 	cluster->indexed = record_current_period();
-	if (segments_list(folder, &files, NULL) && files.count > 0) {
+	if (segments_list(dir, &files, NULL) && files.count > 0) {
 		const struct segment_file *oldest = files.items;
 		if (clock_wall_ms() - oldest->begun_ms > SEGMENTS_PERIOD_MS)
 			cluster->indexed--;
@@ -275,10 +275,10 @@ static void record_plan_indexing(struct recorder *recorder, size_t index)
 
 static void record_resume(struct recorder *recorder, size_t index)
 {
-	const char *folder = recorder->clusters[index].path;
-	if (folder != NULL)
+	const char *dir = recorder->clusters[index].path;
+	if (dir != NULL)
 		fleet_history(recorder->fleet, index)->incidents =
-			resume_incidents(folder, RESUME_MS, clock_wall_ms());
+			resume_incidents(dir, RESUME_MS, clock_wall_ms());
 }
 
 int record_run(const struct settings *settings)

@@ -20,7 +20,7 @@
 #include "history/archives/past.h"
 #include "history/timeline/timeline.h"
 
-/* Pacemaker's folder for the inputs of its scheduler. */
+/* Pacemaker's directory for the inputs of its scheduler. */
 #define SCHEDULER_INPUTS "/var/lib/pacemaker/pengine"
 
 /* The console must open soon, even if there are thousands of inputs. */

@@ -157,7 +157,7 @@ static void report_add_details(const struct settings *settings, const struct pas
 	const char *recorded = is_json ? report->account->cluster : own;
 	if (settings->clusters[0].name == NULL && recorded != NULL)
 		report->cluster = recorded;
-	/* A folder or an archive may be from any cluster. */
+	/* A directory or an archive may be from any cluster. */
 	if (settings->word_count == 0)
 		report_add_actions(
 			settings,

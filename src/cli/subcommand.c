@@ -298,7 +298,7 @@ int subcommand_main(const struct subcommand *table, int argc, char **argv)
 	password_loan_take();
 
 	struct arena *arena = arena_new();
-	catalogue_share(catalogue_folders(arena));
+	catalogue_share(catalogue_dirs(arena));
 	struct inputs inputs = { .count = 0 };
 	const int status = subcommand_dispatch(table, argc, argv, &inputs);
 	inputs_done(&inputs);

@@ -25,9 +25,9 @@
 
 struct trials {
 	struct main_loop loop;
-	struct folder *folder;
+	struct folder *dir;
 	char *path;
-	char *other; /* path of another file in the folder, or NULL */
+	char *other; /* path of another file in the directory, or NULL */
 	struct source source;
 	int64_t until_ms;
 	struct preview *preview; /* preview of the current plan; NULL: not ready */
@@ -39,14 +39,14 @@ struct trials {
 
 struct trials *trials_new(const char *cib, size_t len, int64_t limit_ms, struct error *err)
 {
-	struct folder *folder = folder_new(err);
-	if (folder == NULL || !folder_write(folder, NAME, cib, len, err)) {
-		folder_free(folder);
+	struct folder *dir = folder_new(err);
+	if (dir == NULL || !folder_write(dir, NAME, cib, len, err)) {
+		folder_free(dir);
 		return NULL;
 	}
 	struct trials *trials = xcalloc(1, sizeof(*trials));
-	trials->folder = folder;
-	trials->path = folder_file(folder, NAME);
+	trials->dir = dir;
+	trials->path = folder_file(dir, NAME);
 	trials->until_ms = clock_mono_ms() + limit_ms;
 	trials->source = (struct source){ .kind = SOURCE_CIB,
 					  .section = SECTION_PACEMAKER,
@@ -61,7 +61,7 @@ void trials_free(struct trials *trials)
 	if (trials == NULL)
 		return;
 	main_loop_done(&trials->loop);
-	folder_free(trials->folder);
+	folder_free(trials->dir);
 	free(trials->path);
 	free(trials->other);
 	free(trials);
@@ -71,8 +71,8 @@ const char *trials_file(struct trials *trials, const char *name, const char *dat
 			struct error *err)
 {
 	free(trials->other);
-	trials->other = folder_write(trials->folder, name, data, len, err)
-				? folder_file(trials->folder, name)
+	trials->other = folder_write(trials->dir, name, data, len, err)
+				? folder_file(trials->dir, name)
 				: NULL;
 	return trials->other;
 }

@@ -19,11 +19,12 @@ struct preview;
 struct review;
 struct trials;
 
-/* Saves the CIB in a private folder. After `limit_ms` there are no more previews. */
+/* Saves the CIB in a private directory. After `limit_ms` there are no more previews. */
 struct trials *trials_new(const char *cib, size_t len, int64_t limit_ms, struct error *err);
 void trials_free(struct trials *trials); /* NULL is fine */
 
-/* Writes another file into the folder. Returns its path, valid until the next call or trials_free(); NULL with `err`. */
+/* Writes another file into the directory. Returns its path, valid until the next call or
+ * trials_free(); NULL with `err`. */
 const char *trials_file(struct trials *trials, const char *name, const char *data, size_t len,
 			struct error *err);
 

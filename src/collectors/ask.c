@@ -145,17 +145,17 @@ static const char *const *by_script(const struct source *source, const char *scr
 const char *const *ask_scheduler(const struct source *source, const char *const *argv,
 				 struct arena *arena)
 {
-	return by_script(source, ASK_FOLDER_SCRIPT "CIB_shadow_dir=\"$d\" \"$@\"", argv, arena);
+	return by_script(source, ASK_DIR_SCRIPT "CIB_shadow_dir=\"$d\" \"$@\"", argv, arena);
 }
 
 const char *const *ask_scheduler_what_if(const struct source *source, const char *const *argv,
 					 struct arena *arena)
 {
 	static const char script[] =
-		ASK_FOLDER_SCRIPT "export CIB_shadow_dir=\"$d\"; \"$@\" --save-input=\"$d/lost\" "
-				  ">\"$d/said\"; s=$?; cat \"$d/said\"; [ $s = 0 ] || exit $s; "
-				  "grep -q \"<actions\" \"$d/said\" || "
-				  "\"$1\" --run --output-as=xml --xml-file=\"$d/lost\"";
+		ASK_DIR_SCRIPT "export CIB_shadow_dir=\"$d\"; \"$@\" --save-input=\"$d/lost\" "
+			       ">\"$d/said\"; s=$?; cat \"$d/said\"; [ $s = 0 ] || exit $s; "
+			       "grep -q \"<actions\" \"$d/said\" || "
+			       "\"$1\" --run --output-as=xml --xml-file=\"$d/lost\"";
 	return by_script(source, script, argv, arena);
 }
 

@@ -59,10 +59,11 @@ extern const char *const ask_helper_directories[];
 const char *const *ask_corosync(const struct source *source, const char *const *argv,
 				struct arena *arena);
 
-/* The beginning of a script of sh's. It makes a private folder, `$d`, which is removed however the script ends; one that was
- * killed leaves it, and the next takes it away. It is in memory where there is such a place, since what tools write there may
- * hold fencing passwords. The script is one line, since csh takes no others in quotes. */
-#define ASK_FOLDER_SCRIPT \
+/* The beginning of a script of sh's. It makes a private directory, `$d`, which is removed however
+ * the script ends; one that was killed leaves it, and the next takes it away. It is in memory where
+ * there is such a place, since what tools write there may hold fencing passwords. The script is one
+ * line, since csh takes no others in quotes. */
+#define ASK_DIR_SCRIPT \
 	"umask 077; b=${XDG_RUNTIME_DIR:-}; [ -w \"$b\" ] || b=/dev/shm; [ -w \"$b\" ] || " \
 	"b=/tmp; " \
 	"find \"$b\" -maxdepth 1 -name \"holter-tool-*\" -user \"$(id -u)\" -mmin +10 " \
@@ -73,7 +74,7 @@ const char *const *ask_corosync(const struct source *source, const char *const *
 	"mkdir \"$d\" || exit 1; "
 
 /* The same command for crm_simulate, which writes a copy of the whole CIB, and leaves it among the cluster's own files when
- * it is interrupted: that goes into a folder of its own. Not where it is run by sudo, which is to allow no shell. */
+ * it is interrupted: that goes into a directory of its own. Not where it is run by sudo, which is to allow no shell. */
 const char *const *ask_scheduler(const struct source *source, const char *const *argv,
 				 struct arena *arena);
 

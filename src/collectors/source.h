@@ -86,7 +86,7 @@ struct source {
 	const char *
 		absent; /* CIB: why there is none, as soon as its writer knows that; "" or NULL: it does not */
 	const char *
-		inputs; /* CIB: a folder with scheduler inputs that were saved of this cluster, or NULL */
+		inputs; /* CIB: a directory with scheduler inputs that were saved of this cluster, or NULL */
 	const struct fenced *fenced; /* CIB: of a sandbox: what was fenced there; NULL: not known */
 	bool fresh; /* FILE: this program writes it (demo), so it is as old as its reading */
 	/* The demo's HAProxy: appends the output for a question about clients. Otherwise NULL. */

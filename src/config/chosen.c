@@ -4,7 +4,7 @@
 #include "config/chosen.h"
 
 #include "base/arena.h"
-#include "base/files/folder_files.h"
+#include "base/files/dir_files.h"
 #include "base/files/whole_file.h"
 #include "base/filter.h"
 #include "base/hash.h"
@@ -202,8 +202,8 @@ uint64_t chosen_stamp(const struct choice *choice)
 	uint64_t stamp = choice->targets == NULL ? 0 : targets_stamp(choice->targets);
 	for (size_t i = 0; i < choice->file_count; i++)
 		stamp = hash_mix(stamp, whole_file_stamp(choice->files[i].path));
-	for (size_t i = 0; i < choice->folder_count; i++) {
-		const char *const *path = folder_files(choice->folders[i], ".conf", arena, &err);
+	for (size_t i = 0; i < choice->dir_count; i++) {
+		const char *const *path = dir_files(choice->dirs[i], ".conf", arena, &err);
 		for (; path != NULL && *path != NULL; path++)
 			stamp = hash_mix(stamp, whole_file_stamp(*path));
 	}

@@ -20,8 +20,8 @@ struct arena;
 struct choice {
 	const struct config_file *files; /* in the order of reading */
 	size_t file_count;
-	const char *const *folders; /* folders (`include`) whose files are among them */
-	size_t folder_count;
+	const char *const *dirs; /* directories (`include`) whose files are among them */
+	size_t dir_count;
 	const char *exec_refused_by; /* the first file with allow-exec = no, or NULL */
 	const char *const *names; /* from the user; none: all */
 	size_t name_count;

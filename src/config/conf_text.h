@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Files for libconfuse, read by us: its own reading ends the program where the path is a folder, and it
- * counts each comment as three lines (3.3), so that messages would name the wrong one. */
+/* Files for libconfuse, read by us: its own reading ends the program where the path is a directory,
+ * and it counts each comment as three lines (3.3), so that messages would name the wrong one. */
 
 #pragma once
 

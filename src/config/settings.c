@@ -9,7 +9,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
-#include "base/files/folder_files.h"
+#include "base/files/dir_files.h"
 #include "base/find_text.h"
 #include "base/num.h"
 #include "base/text.h"
@@ -88,7 +88,7 @@ struct files {
 	size_t count;
 	size_t cap;
 	const char *exec_refused_by; /* the first with allow-exec = no, or NULL */
-	struct text_list folders; /* folders whose files are in `items` */
+	struct text_list dirs; /* directories whose files are in `items` */
 };
 
 static const char *settings_user_file(struct arena *arena)
@@ -120,15 +120,15 @@ static bool settings_read_file(struct files *files, const char *path, struct are
 	return true;
 }
 
-/* Reads the files of a folder. They cannot include others: the origin of a value must be easy to find. `origin` names the
- * folder. */
-static bool settings_read_folder(struct files *files, const char *path, const char *origin,
-				 struct arena *arena, struct error *err)
+/* Reads the files of a directory. They cannot include others: the origin of a value must be easy to
+ * find. `origin` names the directory. */
+static bool settings_read_dir(struct files *files, const char *path, const char *origin,
+			      struct arena *arena, struct error *err)
 {
-	const char *const *paths = folder_files(path, ".conf", arena, err);
+	const char *const *paths = dir_files(path, ".conf", arena, err);
 	if (paths == NULL)
 		return error_prefix(err, "%s", origin);
-	settings_list_add(&files->folders, path, arena);
+	settings_list_add(&files->dirs, path, arena);
 	for (; *paths != NULL; paths++) {
 		bool missing;
 		if (!settings_read_file(files, *paths, arena, &missing, err))
@@ -157,13 +157,13 @@ static bool settings_read_files(struct files *files, const struct command_line *
 			return false;
 		}
 		const struct config_file *file = &files->items[files->count - 1];
-		const char *folder = file->values[OPT_INCLUDE];
-		if (folder != NULL && !settings_read_folder(files, user_path(folder, arena),
-							    file->origins[OPT_INCLUDE], arena, err))
+		const char *dir = file->values[OPT_INCLUDE];
+		if (dir != NULL && !settings_read_dir(files, user_path(dir, arena),
+						      file->origins[OPT_INCLUDE], arena, err))
 			return false;
 	}
-	const char *folder = line->values[OPT_INCLUDE];
-	return folder == NULL || settings_read_folder(files, folder, "--include", arena, err);
+	const char *dir = line->values[OPT_INCLUDE];
+	return dir == NULL || settings_read_dir(files, dir, "--include", arena, err);
 }
 
 static struct cluster_value settings_from_line(const char *const *items, size_t count)
@@ -224,8 +224,8 @@ static bool settings_choose_clusters(struct settings *settings, unsigned command
 	const struct choice choice = {
 		.files = files->items,
 		.file_count = files->count,
-		.folders = files->folders.items,
-		.folder_count = files->folders.count,
+		.dirs = files->dirs.items,
+		.dir_count = files->dirs.count,
 		.exec_refused_by = files->exec_refused_by,
 		.names = line->clusters.items,
 		.name_count = line->clusters.count,

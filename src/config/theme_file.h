@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Themes as files: NAME.theme in $XDG_CONFIG_HOME/holter/themes (~/.config/…), then in the folder that
- * holter was installed with. The syntax is libconfuse's; themes/default.theme explains it. */
+/* Themes as files: NAME.theme in $XDG_CONFIG_HOME/holter/themes (~/.config/…), then in the
+ * directory that holter was installed with. The syntax is libconfuse's; themes/default.theme
+ * explains it. */
 
 #pragma once
 

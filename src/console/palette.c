@@ -733,7 +733,7 @@ struct palette {
 	const void *cluster; /* that the words are from */
 	bool fresh;
 	bool is_file; /* a path is being typed */
-	bool files; /* Tab was pressed, so that its folder is read */
+	bool files; /* Tab was pressed, so that its directory is read */
 	struct palette_misses misses;
 	const struct screen *screen;
 	char error[512]; /* why the line failed; until the next key */
@@ -1092,7 +1092,7 @@ static void palette_key(struct screen *screen, const struct world *world, void *
 	if (palette_is_walking(palette, key)) {
 		bool back = key->kind == KEY_BACKTAB || key->kind == KEY_ARROW_UP;
 		const char *text = palette->prompt.text;
-		/* The only match was a folder: Tab enters it. */
+		/* The only match was a directory: Tab enters it. */
 		bool entered = !back && palette->total == 1 && palette->chosen == 1 &&
 			       text[0] != '\0' && text[strlen(text) - 1] == '/';
 		/* Names of files are read for Tab and not for each letter, since that may be slow. */

@@ -400,8 +400,8 @@ static void collect_on_done(void *user, const struct outcome *outcome)
 	struct question *question = user;
 	struct gathering *run = question->run;
 	question->job = NULL;
-	/* The exit status does not count for tar, which fails if one of its folders is missing. Pacemaker's tools also print
-	 * errors as XML. */
+	/* The exit status does not count for tar, which fails if one of its directories is missing.
+	 * Pacemaker's tools also print errors as XML. */
 	question->is_usable = question->answer.len > 0 &&
 			      !(question->what == FENCING && outcome->exit_status != 0);
 	if (question->what == BALANCER_LOADED)

@@ -68,9 +68,9 @@ static const char *haproxy_here_tcp_spec(const char *address, const char *here, 
 			    bare ? "]" : "", port, colon + 1);
 }
 
-/* Returns our SPEC for one address; NULL if the file does not show where it leads (fd@, an unknown variable). `folder`
+/* Returns our SPEC for one address; NULL if the file does not show where it leads (fd@, an unknown variable). `dir`
  * is where HAProxy was started, or NULL. */
-static const char *haproxy_here_address_spec(const char *address, const char *folder,
+static const char *haproxy_here_address_spec(const char *address, const char *dir,
 					     struct arena *arena)
 {
 	const char *here = "127.0.0.1";
@@ -89,19 +89,19 @@ static const char *haproxy_here_address_spec(const char *address, const char *fo
 		return NULL;
 	if (address[0] == '/')
 		return arena_printf(arena, "unix:%s", address);
-	if (file && folder != NULL && address[0] != '\0')
-		return arena_printf(arena, "unix:%s/%s", folder, address);
+	if (file && dir != NULL && address[0] != '\0')
+		return arena_printf(arena, "unix:%s/%s", dir, address);
 	return here == NULL || strchr(address, '@') != NULL
 		       ? NULL
 		       : haproxy_here_tcp_spec(address, here, arena);
 }
 
-static const char *haproxy_here_find_spec(const char *list, const char *folder, struct arena *arena)
+static const char *haproxy_here_find_spec(const char *list, const char *dir, struct arena *arena)
 {
 	const char *abstract = NULL;
 	char *rest = arena_strdup(arena, list);
 	for (const char *one; (one = strsep(&rest, ",")) != NULL;) {
-		const char *spec = haproxy_here_address_spec(one, folder, arena);
+		const char *spec = haproxy_here_address_spec(one, dir, arena);
 		if (spec != NULL)
 			return spec;
 		/* Abstract sockets can be reached within the same network namespace. */
@@ -127,14 +127,14 @@ static bool haproxy_here_has_value(const char *word)
 }
 
 /* Parses the words of "stats socket ADDRESS[,ADDRESS]... [PARAM]...". Takes the first address that holter
- * can connect to (an abstract one last), and the first port of a range. `folder` is where HAProxy was started, for relative paths;
+ * can connect to (an abstract one last), and the first port of a range. `dir` is where HAProxy was started, for relative paths;
  * NULL: not known. New strings live in `arena`. The forms of an address are those of `bind` in HAProxy's configuration manual. */
-static void haproxy_here_parse_socket(const char *const *words, size_t count, const char *folder,
+static void haproxy_here_parse_socket(const char *const *words, size_t count, const char *dir,
 				      struct arena *arena, struct stats_socket *out)
 {
 	*out = (struct stats_socket){
 		.address = words[2],
-		.spec = haproxy_here_find_spec(words[2], folder, arena),
+		.spec = haproxy_here_find_spec(words[2], dir, arena),
 		.rights = STATS_SOCKET_OPERATOR,
 		.process = "",
 	};
@@ -169,7 +169,7 @@ struct instance {
 	struct arena *arena;
 	struct vec *found; /* of struct haproxy_here */
 	const char *process; /* "/proc/77", or NULL */
-	const char *folder; /* where it was started, or NULL */
+	const char *dir; /* where it was started, or NULL */
 	bool apart; /* the process has a mount namespace of its own */
 	bool same_network;
 	struct vec texts; /* struct haproxy_file: its configuration */
@@ -229,11 +229,10 @@ static void haproxy_here_add_page(struct instance *in, const struct vec *files)
 }
 
 /* Returns the target of a symbolic link, or NULL. */
-static const char *haproxy_here_readlink(struct arena *arena, const char *folder, const char *name)
+static const char *haproxy_here_readlink(struct arena *arena, const char *dir, const char *name)
 {
 	char target[PATH_MAX];
-	ssize_t len =
-		readlink(arena_printf(arena, "%s/%s", folder, name), target, sizeof(target) - 1);
+	ssize_t len = readlink(arena_printf(arena, "%s/%s", dir, name), target, sizeof(target) - 1);
 	return len <= 0 ? NULL : arena_strndup(arena, target, (size_t)len);
 }
 
@@ -352,7 +351,7 @@ static struct vec haproxy_here_find_sockets(struct instance *in, const struct by
 	for (size_t i = 0; i < model->socket_count; i++) {
 		const struct haproxy_line *line = model->sockets[i];
 		struct candidate candidate = { .path = line->file };
-		haproxy_here_parse_socket(line->words, line->count, in->folder, in->arena,
+		haproxy_here_parse_socket(line->words, line->count, in->dir, in->arena,
 					  &candidate.socket);
 		VEC_PUSH(&found, struct candidate, candidate);
 		in->has_socket = true;
@@ -421,12 +420,12 @@ static int haproxy_here_compare_names(const struct dirent **a, const struct dire
 	return strcmp((*a)->d_name, (*b)->d_name);
 }
 
-/* Reads a configuration file, or all files of a folder in HAProxy's order. */
+/* Reads a configuration file, or all files of a directory in HAProxy's order. */
 static void haproxy_here_read_configuration(struct instance *in, const char *path)
 {
 	struct dirent **files;
-	if (path[0] != '/' && in->folder != NULL)
-		path = arena_printf(in->arena, "%s/%s", in->folder, path);
+	if (path[0] != '/' && in->dir != NULL)
+		path = arena_printf(in->arena, "%s/%s", in->dir, path);
 	if (path[0] == '/' && in->apart)
 		path = arena_printf(in->arena, "%s/root%s", in->process, path);
 	else if (path[0] != '/')
@@ -560,17 +559,17 @@ static void haproxy_here_read_command_line(struct instance *in)
 	const char *start = arena_take(in->arena, &line);
 	bool file = false;
 	bool files = false;
-	bool folder = false;
+	bool dir = false;
 	for (const char *word = start; word < start + len; word += strlen(word) + 1) {
-		if (folder)
-			in->folder = word[0] == '/' || in->folder == NULL
-					     ? word
-					     : arena_printf(in->arena, "%s/%s", in->folder, word);
+		if (dir)
+			in->dir = word[0] == '/' || in->dir == NULL
+					  ? word
+					  : arena_printf(in->arena, "%s/%s", in->dir, word);
 		else if ((file || files) && word[0] != '\0')
 			haproxy_here_read_configuration(in, word);
-		bool value = file || folder;
+		bool value = file || dir;
 		file = !value && !files && strcmp(word, "-f") == 0;
-		folder = !value && !files && strcmp(word, "-C") == 0;
+		dir = !value && !files && strcmp(word, "-C") == 0;
 		files = files || (!value && strcmp(word, "--") == 0);
 	}
 }
@@ -594,11 +593,11 @@ static const char *haproxy_here_final_name(struct arena *arena, const char *path
 static bool haproxy_here_has_socket(const struct instance *in, const char *inode)
 {
 	const char *wanted = arena_printf(in->arena, "socket:[%s]", inode);
-	const char *folder = arena_printf(in->arena, "%s/fd", in->process);
+	const char *directory = arena_printf(in->arena, "%s/fd", in->process);
 	bool has = false;
-	DIR *dir = opendir(folder);
+	DIR *dir = opendir(directory);
 	for (struct dirent *e; dir != NULL && !has && (e = readdir(dir)) != NULL;)
-		has = same_text(haproxy_here_readlink(in->arena, folder, e->d_name), wanted);
+		has = same_text(haproxy_here_readlink(in->arena, directory, e->d_name), wanted);
 	if (dir != NULL)
 		closedir(dir);
 	return has;
@@ -643,11 +642,11 @@ static void haproxy_here_read_process(struct instance *in, const char *proc)
 	in->same_network = !haproxy_here_has_other_namespace(in->arena, proc, in->process, "net");
 	struct haproxy_conf *variables =
 		haproxy_conf_new(in->arena, environment.data, environment.len);
-	/* After a chroot, the folder where it was started is no longer its working directory. */
+	/* After a chroot, the directory where it was started is no longer its working directory. */
 	const char *root = haproxy_here_readlink(in->arena, in->process, "root");
-	in->folder = root == NULL || strcmp(root, "/") == 0
-			     ? haproxy_here_readlink(in->arena, in->process, "cwd")
-			     : haproxy_conf_variable(variables, "PWD");
+	in->dir = root == NULL || strcmp(root, "/") == 0
+			  ? haproxy_here_readlink(in->arena, in->process, "cwd")
+			  : haproxy_conf_variable(variables, "PWD");
 	haproxy_conf_free(variables);
 	haproxy_here_read_command_line(in);
 	haproxy_here_try_sockets(in, &environment);
@@ -827,7 +826,7 @@ void haproxy_here_find_reported(const struct haproxy_report *report, struct aren
 {
 	struct instance in = { .arena = arena,
 			       .found = found,
-			       .folder = report->folder,
+			       .dir = report->dir,
 			       .apart = report->apart,
 			       .remote = true };
 	const size_t first = found->count;

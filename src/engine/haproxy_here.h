@@ -71,7 +71,7 @@ struct haproxy_report_socket {
 
 /* What another host reports of one HAProxy: a process, or the default configuration file. */
 struct haproxy_report {
-	const char *folder; /* where it was started, or NULL */
+	const char *dir; /* where it was started, or NULL */
 	bool apart; /* the process has a mount namespace of its own */
 	bool same_network; /* it has the network namespace of the host */
 	bool is_default; /* it is the default file, and no process */

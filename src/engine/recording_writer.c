@@ -248,7 +248,7 @@ struct recording_writer *recording_writer_open(const struct recording_writer_opt
 		     "program %s\ncluster %s\nhost %s\nbegun %s\n" RECORD_BEGIN_LOCK
 		     " 1\n" RECORD_BEGIN_SERIES " 1\n",
 		     PACKAGE_VERSION, options->cluster, host, clock_moment(clock_wall_ms(), begun));
-	const struct recorder_options kept = { .folder = options->folder,
+	const struct recorder_options kept = { .dir = options->dir,
 					       .about = about.data,
 					       .max_bytes = options->max_bytes,
 					       .max_age_ms = options->max_age_ms };

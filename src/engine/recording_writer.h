@@ -17,7 +17,7 @@ struct section;
 struct source;
 
 struct recording_writer_options {
-	const char *folder;
+	const char *dir;
 	const char *cluster; /* its name */
 	uint64_t max_bytes;
 	int64_t max_age_ms;

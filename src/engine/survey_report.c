@@ -184,7 +184,7 @@ static void survey_report_read_fact(struct survey_parser *p, const char *key, co
 	} else if (strcmp(key, "contained") == 0) {
 		survey_report_read_contained(p, value);
 	} else if (strcmp(key, "directory") == 0 && value[0] == '/') {
-		haproxy->folder = value;
+		haproxy->dir = value;
 	} else if (strcmp(key, "variable") == 0) {
 		bytes_append(&haproxy->environment, value, strlen(value) + 1);
 	} else if (strcmp(key, "file") == 0) {

@@ -14,7 +14,7 @@
 #include "collectors/source.h"
 #include "engine/recording_writer.h"
 
-/* The folder is usually in memory. The limit is for all clusters, but each gets the minimum. */
+/* The directory is usually in memory. The limit is for all clusters, but each gets the minimum. */
 #define BYTES_MAX ((uint64_t)32 * 1000 * 1000)
 #define BYTES_MIN ((uint64_t)1000 * 1000)
 #define AGE_MS    (7 * CLOCK_DAY_MS)
@@ -26,7 +26,7 @@ struct watched {
 	const char *cluster;
 	uint64_t max_bytes;
 	struct engine *engine;
-	struct folder *folder; /* NULL with `writer` */
+	struct folder *dir; /* NULL with `writer` */
 	struct recording_writer *writer; /* NULL: there was no document yet, or it has given up */
 	bool has_given_up;
 };
@@ -36,9 +36,9 @@ static void watched_close(struct watched *watched)
 	if (watched->writer != NULL)
 		recording_writer_detach(watched->writer);
 	recording_writer_close(watched->writer, NULL);
-	folder_free(watched->folder);
+	folder_free(watched->dir);
 	watched->writer = NULL;
-	watched->folder = NULL;
+	watched->dir = NULL;
 }
 
 static void watched_give_up(struct watched *watched, const char *reason)
@@ -51,10 +51,9 @@ static void watched_give_up(struct watched *watched, const char *reason)
 static void watched_open(struct watched *watched)
 {
 	struct error err;
-	watched->folder = folder_new(&err);
-	if (watched->folder != NULL) {
-		const struct recording_writer_options options = { .folder = folder_path(
-									  watched->folder),
+	watched->dir = folder_new(&err);
+	if (watched->dir != NULL) {
+		const struct recording_writer_options options = { .dir = folder_path(watched->dir),
 								  .cluster = watched->cluster,
 								  .max_bytes = watched->max_bytes,
 								  .max_age_ms = AGE_MS };
@@ -67,13 +66,13 @@ static void watched_open(struct watched *watched)
 	recording_writer_attach(watched->writer, watched->engine);
 }
 
-/* A recording would recreate a removed folder, which anyone may have taken meanwhile. A new one
+/* A recording would recreate a removed directory, which anyone may have taken meanwhile. A new one
  * would lack the documents that are sent only when they change. */
 static bool watched_is_open(struct watched *watched)
 {
 	if (watched == NULL || watched->writer == NULL)
 		return false;
-	if (!private_folder_is_intact(watched->folder))
+	if (!private_folder_is_intact(watched->dir))
 		watched_give_up(watched, "its directory was removed");
 	return watched->writer != NULL;
 }
@@ -136,5 +135,5 @@ const char *watched_flush(struct watched *watched)
 	if (!watched_is_open(watched))
 		return NULL;
 	recording_writer_mark(watched->writer);
-	return folder_path(watched->folder);
+	return folder_path(watched->dir);
 }

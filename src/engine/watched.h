@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Records what a console sees of one cluster, so that it can be replayed without a recorder. The
- * recording is in a private folder, and ends with the console. It causes no further polls. */
+ * recording is in a private directory, and ends with the console. It causes no further polls. */
 
 #pragma once
 

@@ -276,12 +276,12 @@ void as_root(int argc, char **argv)
 		exit(EXIT_FAILURE);
 }
 
-/* Whether the folder has this program under the name "sudo". */
-static bool as_root_is_self(const char *folder, size_t len, const struct stat *self)
+/* Whether the directory has this program under the name "sudo". */
+static bool as_root_is_self(const char *dir, size_t len, const struct stat *self)
 {
 	struct bytes path = { 0 };
 	struct stat found;
-	bytes_printf(&path, "%.*s/sudo", (int)len, folder);
+	bytes_printf(&path, "%.*s/sudo", (int)len, dir);
 	bool same = stat(path.data, &found) == 0 && found.st_dev == self->st_dev &&
 		    found.st_ino == self->st_ino;
 	bytes_done(&path);

@@ -39,5 +39,6 @@ bool as_root_needs_tty(void);
 /* For a helper that runs programs: under sudo's noexec, they would all seem to deny access. */
 void as_root_exit_if_noexec(void);
 
-/* Removes the folders that have this program under the name "sudo" from the PATH, which then leads to sudo itself. */
+/* Removes the directories that have this program under the name "sudo" from the PATH, which then
+ * leads to sudo itself. */
 void as_root_leave_path(void);

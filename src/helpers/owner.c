@@ -157,13 +157,13 @@ static bool owner_starts_container(char *unit_file)
 
 const char *owner_guess_unit(const char *container, struct arena *arena)
 {
-	static const char *const folders[] = { "/etc/systemd/system", "/run/systemd/generator",
-					       "/run/systemd/system", "/usr/lib/systemd/system" };
+	static const char *const dirs[] = { "/etc/systemd/system", "/run/systemd/generator",
+					    "/run/systemd/system", "/usr/lib/systemd/system" };
 	const char *unit;
 	for (size_t i = 0; (unit = profile_names_container_unit(container, i, arena)) != NULL;
 	     i++) {
-		for (size_t k = 0; k < ARRAY_SIZE(folders); k++) {
-			const char *path = arena_printf(arena, "%s/%s", folders[k], unit);
+		for (size_t k = 0; k < ARRAY_SIZE(dirs); k++) {
+			const char *path = arena_printf(arena, "%s/%s", dirs[k], unit);
 			/* The host's nginx.service has nothing to do with a container named nginx. */
 			if (holder_of_unit(unit) == HOLDER_NONE &&
 			    owner_starts_container(output_read_text(arena, path)))

@@ -131,16 +131,16 @@ static void machine_read_units(struct machine *machine, const char *text, size_t
 	machine->units = vec_give(&units, sizeof(const char *), arena);
 }
 
-/* The name of an agent, from its folder and file; NULL: the line has none. */
+/* The name of an agent, from its directory and file; NULL: the line has none. */
 static const char *machine_agent_name(const char *line, const char *tag, struct arena *arena)
 {
 	if (tag == NULL || tag == line || tag[-1] != ':')
 		return NULL;
 	const char *type = memrchr(line, '/', (size_t)(tag - line));
-	const char *folder = type == NULL ? NULL : memrchr(line, '/', (size_t)(type - line));
-	return folder == NULL ? NULL
-			      : arena_printf(arena, "%.*s:%.*s", (int)(type - folder - 1),
-					     folder + 1, (int)(tag - type - 2), type + 1);
+	const char *dir = type == NULL ? NULL : memrchr(line, '/', (size_t)(type - line));
+	return dir == NULL ? NULL
+			   : arena_printf(arena, "%.*s:%.*s", (int)(type - dir - 1), dir + 1,
+					  (int)(tag - type - 2), type + 1);
 }
 
 /* "/usr/lib/ocf/resource.d/heartbeat/IPaddr2:<parameter name="ip" unique="1" required="1">" */

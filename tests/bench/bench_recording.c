@@ -215,13 +215,12 @@ static void count_on(struct bytes *table, int seconds, unsigned *seed)
 	*table = out;
 }
 
-static struct recorder *begin(const char *folder)
+static struct recorder *begin(const char *dir)
 {
 	struct error err;
-	const struct recorder_options options = { .folder = folder,
-						  .about = "",
-						  .max_bytes = (uint64_t)1 << 40,
-						  .max_age_ms = INT64_MAX / 2 };
+	const struct recorder_options options = {
+		.dir = dir, .about = "", .max_bytes = (uint64_t)1 << 40, .max_age_ms = INT64_MAX / 2
+	};
 	struct recorder *recorder = recorder_open(&options, at(0), &err);
 	if (recorder == NULL)
 		die("bench_recording: %s", err.text);
@@ -234,11 +233,11 @@ static void say(struct recorder *recorder, int64_t second, enum recording_form f
 	recorder_document(recorder, at(second), form, "it", text->data, text->len);
 }
 
-static void record_days(const char *folder, const struct cluster_kind *kind, struct bytes *status,
+static void record_days(const char *dir, const struct cluster_kind *kind, struct bytes *status,
 			struct bytes *cib, struct bytes *table)
 {
 	unsigned seed = 7;
-	struct recorder *recorder = begin(folder);
+	struct recorder *recorder = begin(dir);
 	for (int64_t minute = 0; minute < (int64_t)DAYS * 1440; minute++) {
 		int due =
 			(int)((minute + 1) * kind->changes / 1440 - minute * kind->changes / 1440);
@@ -290,21 +289,21 @@ static void read_segment(const char *path, struct bytes *out)
 }
 
 /* The same days again and again, as files of their own. Returns the megabytes of all. */
-static double repeat_days(const char *folder)
+static double repeat_days(const char *dir)
 {
 	struct vec files = { 0 };
 	uint64_t sum = 0;
-	if (!segments_list(folder, &files, NULL))
-		die("bench_recording: cannot read %s", folder);
+	if (!segments_list(dir, &files, NULL))
+		die("bench_recording: cannot read %s", dir);
 	const struct segment_file *file = files.items;
 	for (size_t i = 0; i < files.count; i++) {
 		char path[256];
 		struct bytes segment = { 0 };
-		snprintf(path, sizeof(path), "%s/%s", folder, file[i].name);
+		snprintf(path, sizeof(path), "%s/%s", dir, file[i].name);
 		read_segment(path, &segment);
 		for (int turn = 0; turn < ALL_DAYS / DAYS; turn++) {
 			sum += segment.len;
-			snprintf(path, sizeof(path), "%s/%08u%s", folder,
+			snprintf(path, sizeof(path), "%s/%08u%s", dir,
 				 file[i].number + (unsigned)(turn * (int)files.count),
 				 file[i].name + 8);
 			if (turn > 0)
@@ -316,7 +315,7 @@ static double repeat_days(const char *folder)
 	return (double)sum / 1e6;
 }
 
-static double open_moments(const char *folder)
+static double open_moments(const char *dir)
 {
 	double took[OPENED];
 	unsigned seed = 3;
@@ -324,7 +323,7 @@ static double open_moments(const char *folder)
 		struct bytes text = { 0 };
 		struct error err;
 		int64_t began = clock_mono_us();
-		struct past *past = past_open(folder, &err);
+		struct past *past = past_open(dir, &err);
 		if (past == NULL ||
 		    !past_read(past, next_random(&seed) % past->document_count, &text, &err))
 			die("bench_recording: %s", err.text);
@@ -336,15 +335,15 @@ static double open_moments(const char *folder)
 }
 
 /* Milliseconds of CPU time for indexing the last days of a recording. */
-static double index_ms(const char *folder, int days)
+static double index_ms(const char *dir, int days)
 {
 	static const struct cluster_settings cluster = { .name = "it" };
 	struct error err;
 	double began = bench_cpu_ms();
-	struct past *past = past_open(folder, &err);
+	struct past *past = past_open(dir, &err);
 	if (past == NULL)
 		die("bench_recording: %s", err.text);
-	past->folder = NULL;
+	past->dir = NULL;
 	struct recording_index index = indexer_open(
 		past, &cluster, past->until_ms + 1000 - days * CLOCK_DAY_MS, past->until_ms, NULL);
 	index_done(&index);
@@ -353,15 +352,15 @@ static double index_ms(const char *folder, int days)
 }
 
 /* Milliseconds of CPU time that the program needs for a report. */
-static double program_ms(const char *holter, const char *folder, const char *since)
+static double program_ms(const char *holter, const char *dir, const char *since)
 {
 	struct rusage usage;
 	int status;
 	const pid_t child = fork();
 	if (child == 0) {
-		setenv("XDG_CACHE_HOME", folder, 1);
+		setenv("XDG_CACHE_HOME", dir, 1);
 		if (freopen("/dev/null", "w", stdout) != NULL)
-			execl(holter, holter, "report", folder, since, (char *)NULL);
+			execl(holter, holter, "report", dir, since, (char *)NULL);
 		_exit(EXIT_FAILURE);
 	}
 	if (child == -1 || wait4(child, &status, 0, &usage) != child || status != 0)
@@ -372,15 +371,15 @@ static double program_ms(const char *holter, const char *folder, const char *sin
 
 /* Removes the index of the last period, as just before the recorder writes it. Returns the megabytes
  * that 90 days of the index take. */
-static double drop_last_period(const char *folder)
+static double drop_last_period(const char *dir)
 {
 	char pattern[PATH_MAX];
 	glob_t found;
 	struct stat st;
 	double sum = 0;
-	snprintf(pattern, sizeof(pattern), "%s/index-*", folder);
+	snprintf(pattern, sizeof(pattern), "%s/index-*", dir);
 	if (glob(pattern, 0, NULL, &found) != 0)
-		die("bench_recording: %s has no index", folder);
+		die("bench_recording: %s has no index", dir);
 	for (size_t i = 0; i < found.gl_pathc && stat(found.gl_pathv[i], &st) == 0; i++)
 		sum += (double)st.st_size;
 	const double days = (double)found.gl_pathc * SEGMENTS_PERIOD_MS / CLOCK_DAY_MS;
@@ -393,10 +392,10 @@ static double drop_last_period(const char *folder)
  * Returns the megabytes of 90 such days. */
 static double record_diagnoses(const struct cluster_kind *kind)
 {
-	char folder[] = "/tmp/holter-bench-diagnoses-XXXXXX";
-	if (mkdtemp(folder) == NULL)
+	char dir[] = "/tmp/holter-bench-diagnoses-XXXXXX";
+	if (mkdtemp(dir) == NULL)
 		die("bench_recording: cannot create a directory");
-	struct recorder *recorder = begin(folder);
+	struct recorder *recorder = begin(dir);
 	struct snapshot *snapshot = big_snapshot_of(&kind->size);
 	const struct pacemaker *status = snapshot->sources[0].section->data.pacemaker;
 	struct pcmk_resource *resources = (struct pcmk_resource *)(uintptr_t)status->resources;
@@ -420,8 +419,8 @@ static double record_diagnoses(const struct cluster_kind *kind)
 	bench_cost("diagnosing a change and recording the result, CPU",
 		   (bench_cpu_ms() - began) / kind->changes);
 	recorder_close(recorder, at(DAY_S - 1), "done");
-	const double megabytes = repeat_days(folder);
-	nftw(folder, drop, 8, FTW_DEPTH | FTW_PHYS);
+	const double megabytes = repeat_days(dir);
+	nftw(dir, drop, 8, FTW_DEPTH | FTW_PHYS);
 	pace_done(&pace);
 	history_free(history);
 	snapshot_unref(snapshot);
@@ -430,17 +429,17 @@ static double record_diagnoses(const struct cluster_kind *kind)
 
 /* The month begins in the middle of a period, as it does on average. The limits in milliseconds do
  * not scale with the host. */
-static bool measure_month(const char *folder, const struct cluster_kind *kind, double recording_mb)
+static bool measure_month(const char *dir, const struct cluster_kind *kind, double recording_mb)
 {
 	static const char month[] = "--since=43380m";
 	const char *release = getenv("HOLTER_BENCH_UNINDEXED");
 	char holter[PATH_MAX];
 	char share[32];
 	snprintf(holter, sizeof(holter), "%s/holter", text_or(getenv("HOLTER_BUILDDIR"), "."));
-	const double unindexed = program_ms(holter, folder, month);
+	const double unindexed = program_ms(holter, dir, month);
 	bench_cost("indexing a month of it, as the recorder does in parts, CPU", unindexed);
 	const double percent =
-		(drop_last_period(folder) + record_diagnoses(kind)) * 100 / recording_mb;
+		(drop_last_period(dir) + record_diagnoses(kind)) * 100 / recording_mb;
 	snprintf(share, sizeof(share), "%.1f %%", percent);
 	bool ok = bench_row("the index and the diagnoses, of the recording's size", "limit 10 %",
 			    share, "", percent <= 10);
@@ -449,9 +448,9 @@ static bool measure_month(const char *folder, const struct cluster_kind *kind, d
 	double agains[REPORTS];
 	for (size_t i = 0; i < REPORTS; i++) {
 		if (i > 0)
-			drop_last_period(folder);
-		firsts[i] = program_ms(holter, folder, month);
-		agains[i] = program_ms(holter, folder, month);
+			drop_last_period(dir);
+		firsts[i] = program_ms(holter, dir, month);
+		agains[i] = program_ms(holter, dir, month);
 	}
 	const double first = bench_median(firsts, REPORTS);
 	const double again = bench_median(agains, REPORTS);
@@ -461,8 +460,8 @@ static bool measure_month(const char *folder, const struct cluster_kind *kind, d
 	ok = bench_ratio("the same report again", "limit", 500, again, again / 500, 1) && ok;
 	if (kind->changes < 1000)
 		return ok;
-	const double before = release == NULL ? unindexed : program_ms(release, folder, month);
-	const double third = program_ms(holter, folder, "--since=10d");
+	const double before = release == NULL ? unindexed : program_ms(release, dir, month);
+	const double third = program_ms(holter, dir, "--since=10d");
 	ok = bench_ratio("that first report", release == NULL ? "without an index" : "dea33d5d",
 			 before, first, first / before, 0.05) &&
 	     ok;
@@ -470,7 +469,7 @@ static bool measure_month(const char *folder, const struct cluster_kind *kind, d
 	       ok;
 }
 
-static bool measure_reports(const char *folder, const struct cluster_kind *kind,
+static bool measure_reports(const char *dir, const struct cluster_kind *kind,
 			    const struct bytes *status)
 {
 	const struct source source = { .kind = SOURCE_FILE, .section = SECTION_PACEMAKER };
@@ -480,7 +479,7 @@ static bool measure_reports(const char *folder, const struct cluster_kind *kind,
 		section_unref(collector_parse(collector_for(source.section), &source, status->data,
 					      status->len, NULL, &err));
 	double parsed = bench_cpu_ms() - began;
-	double took = index_ms(folder, 1);
+	double took = index_ms(dir, 1);
 	return bench_ratio("events and availability of a day of this recording",
 			   "each status parsed once", parsed, took, took / parsed, 0.4);
 }
@@ -497,7 +496,7 @@ static double keep_ms(struct recorder *recorder, enum recording_form form, const
 
 static bool measure(const struct cluster_kind *kind, const char *keep_at)
 {
-	char folder[] = "/tmp/holter-bench-recording-XXXXXX";
+	char dir[] = "/tmp/holter-bench-recording-XXXXXX";
 	char what[160];
 	char ours[64];
 	char limit[64];
@@ -507,7 +506,7 @@ static bool measure(const struct cluster_kind *kind, const char *keep_at)
 	struct error err;
 	struct bytes table = { 0 };
 	unsigned seed = 11;
-	if (mkdtemp(folder) == NULL)
+	if (mkdtemp(dir) == NULL)
 		die("bench_recording: no folder");
 	document_status(&status, &kind->size);
 	document_cib(&cib, &kind->size, true);
@@ -516,21 +515,21 @@ static bool measure(const struct cluster_kind *kind, const char *keep_at)
 		die("bench_recording: %s", err.text);
 	add_times(&thin);
 	document_statistics(&table, kind->servers);
-	record_days(folder, kind, &status, &thin, &table);
-	double size = repeat_days(folder);
+	record_days(dir, kind, &status, &thin, &table);
+	double size = repeat_days(dir);
 	if (keep_at != NULL)
-		exit(rename(folder, keep_at) == 0 ? EXIT_SUCCESS : EXIT_FAILURE);
+		exit(rename(dir, keep_at) == 0 ? EXIT_SUCCESS : EXIT_FAILURE);
 	snprintf(what, sizeof(what), "recording of 90 days, %s", kind->name);
 	snprintf(ours, sizeof(ours), "%.1f MB", size);
 	snprintf(limit, sizeof(limit), "limit %.0f MB", kind->most_mb);
 	bool ok = bench_row(what, limit, ours, "", size <= kind->most_mb);
 	snprintf(what, sizeof(what), "any moment of this recording, from its folder, 95 of 100");
-	ok = bench_limit(what, open_moments(folder), 200) && ok;
+	ok = bench_limit(what, open_moments(dir), 200) && ok;
 	if (kind->changes >= 1000)
-		ok = measure_reports(folder, kind, &status) && ok;
-	ok = measure_month(folder, kind, size) && ok;
+		ok = measure_reports(dir, kind, &status) && ok;
+	ok = measure_month(dir, kind, size) && ok;
 
-	struct recorder *recorder = begin(folder);
+	struct recorder *recorder = begin(dir);
 	/* Pacemaker is read each 2 s, HAProxy each 1.8 s, the CIB with each change. */
 	double share = keep_ms(recorder, RECORDING_STATUS, &status) / 20 +
 		       keep_ms(recorder, RECORDING_HAPROXY, &table) / 18 +
@@ -544,7 +543,7 @@ static bool measure(const struct cluster_kind *kind, const char *keep_at)
 	bytes_done(&cib);
 	bytes_done(&thin);
 	bytes_done(&table);
-	nftw(folder, drop, 8, FTW_DEPTH | FTW_PHYS);
+	nftw(dir, drop, 8, FTW_DEPTH | FTW_PHYS);
 	return ok;
 }
 

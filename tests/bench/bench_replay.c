@@ -61,19 +61,19 @@ static double longest_slice(const struct past *past)
 int main(void)
 {
 	static const struct big_size size = { "16x500", 16, 500, 40 };
-	char folder[] = "/tmp/holter-bench-replay-XXXXXX";
+	char dir[] = "/tmp/holter-bench-replay-XXXXXX";
 	char paths[INPUTS][64];
 	struct bytes cib = { 0 };
 	struct error err;
 	mem_keep();
-	if (mkdtemp(folder) == NULL)
+	if (mkdtemp(dir) == NULL)
 		die("bench_replay: no folder");
 	document_cib(&cib, &size, true);
 	for (int i = 0; i < INPUTS; i++) {
-		snprintf(paths[i], sizeof(paths[i]), "%s/pe-input-%d.bz2", folder, i);
+		snprintf(paths[i], sizeof(paths[i]), "%s/pe-input-%d.bz2", dir, i);
 		write_input(paths[i], &cib, i);
 	}
-	struct past *past = past_open(folder, &err);
+	struct past *past = past_open(dir, &err);
 	if (past == NULL)
 		die("bench_replay: %s", err.text);
 	past_settle(past, -1);
@@ -82,6 +82,6 @@ int main(void)
 	bytes_done(&cib);
 	for (int i = 0; i < INPUTS; i++)
 		unlink(paths[i]);
-	rmdir(folder);
+	rmdir(dir);
 	return ok ? EXIT_SUCCESS : EXIT_FAILURE;
 }

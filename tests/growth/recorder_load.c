@@ -38,17 +38,17 @@ static void recorder_load_keep(struct recorder *recorder, struct record_time now
 int recorder_load_run(char *const *words)
 {
 	struct error err;
-	char folder[PATH_MAX];
+	char dir[PATH_MAX];
 	struct record_time now = { .wall_ms = BEGUN_MS, .mono_ms = 1 };
-	snprintf(folder, sizeof(folder), "%s/recorded-XXXXXX", words[0]);
+	snprintf(dir, sizeof(dir), "%s/recorded-XXXXXX", words[0]);
 	const struct recorder_options options = {
-		.folder = mkdtemp(folder),
+		.dir = mkdtemp(dir),
 		.about = "host node1\n",
 		.max_bytes = BYTES_MAX,
 		.max_age_ms = BEGUN_MS,
 	};
-	if (options.folder == NULL)
-		die("count: cannot create %s", folder);
+	if (options.dir == NULL)
+		die("count: cannot create %s", dir);
 	struct recorder *recorder = recorder_open(&options, now, &err);
 	if (recorder == NULL)
 		die("count: %s", err.text);

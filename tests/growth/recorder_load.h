@@ -5,6 +5,7 @@
 
 #pragma once
 
-/* Records files as the answers of sources, a minute apart, and prints each name. `words`: a folder in which to make the recording, then
- * the form and the file of each answer, then NULL. Returns the exit status. */
+/* Records files as the answers of sources, a minute apart, and prints each name. `words`: a
+ * directory in which to make the recording, then the form and the file of each answer, then NULL.
+ * Returns the exit status. */
 int recorder_load_run(char *const *words);

@@ -21,8 +21,8 @@ int engine_run_setup(void **state)
 	run->arena = arena_new();
 	run->path = arena_strdup(run->arena, getenv("PATH"));
 	io_allow_ssh(run->io->io);
-	setenv("XDG_STATE_HOME", run->io->folder, 1);
-	return setenv("PATH", arena_printf(run->arena, "%s:%s", run->io->folder, run->path), 1);
+	setenv("XDG_STATE_HOME", run->io->dir, 1);
+	return setenv("PATH", arena_printf(run->arena, "%s:%s", run->io->dir, run->path), 1);
 }
 
 int engine_run_teardown(void **state)
@@ -41,7 +41,7 @@ int engine_run_teardown(void **state)
 
 const char *engine_run_write(struct engine_run *run, const char *name, const char *text)
 {
-	const char *path = arena_printf(run->arena, "%s/%s", run->io->folder, name);
+	const char *path = arena_printf(run->arena, "%s/%s", run->io->dir, name);
 	unlink(path); /* a shell may still be reading it */
 	write_file(path, text, strlen(text), 0755);
 	return path;

@@ -41,17 +41,17 @@ static void compare(const struct collector *collector, const struct source *sour
 }
 
 size_t fixture_pieces(const struct collector *collector, const struct source *source,
-		      const char *folder, void (*dump)(const struct section *, struct bytes *))
+		      const char *directory, void (*dump)(const struct section *, struct bytes *))
 {
 	char path[512];
 	size_t files = 0;
-	snprintf(path, sizeof(path), "%s/tests/fixtures/%s", getenv("HOLTER_SRCDIR"), folder);
+	snprintf(path, sizeof(path), "%s/tests/fixtures/%s", getenv("HOLTER_SRCDIR"), directory);
 	DIR *dir = opendir(path);
 	assert_non_null(dir);
 	for (const struct dirent *entry; (entry = readdir(dir)) != NULL;) {
 		if (entry->d_name[0] == '.')
 			continue;
-		snprintf(path, sizeof(path), "%s/%s", folder, entry->d_name);
+		snprintf(path, sizeof(path), "%s/%s", directory, entry->d_name);
 		compare(collector, source, path, dump);
 		files++;
 	}

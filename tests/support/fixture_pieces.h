@@ -13,5 +13,5 @@
 /* Reads each file of tests/fixtures/FOLDER whole and in pieces of several sizes, and fails the test if the dumps
  * differ. Returns the number of files. */
 size_t fixture_pieces(const struct collector *collector, const struct source *source,
-		      const char *folder,
+		      const char *dir,
 		      void (*dump)(const struct section *section, struct bytes *out));

@@ -65,8 +65,8 @@ static int setup(void **state, bool read_only)
 		log_init();
 	logging = true;
 	struct io_run *run = xcalloc(1, sizeof(*run));
-	snprintf(run->folder, sizeof(run->folder), "/tmp/holter-test-io-XXXXXX");
-	if (mkdtemp(run->folder) == NULL)
+	snprintf(run->dir, sizeof(run->dir), "/tmp/holter-test-io-XXXXXX");
+	if (mkdtemp(run->dir) == NULL)
 		return -1;
 	run->loop = qb_loop_create();
 	run->io = io_new(run->loop, read_only);
@@ -115,7 +115,7 @@ int io_run_teardown(void **state)
 	signal(SIGCHLD, SIG_DFL);
 	prctl(PR_SET_CHILD_SUBREAPER, 0);
 	qb_loop_destroy(run->loop);
-	nftw(run->folder, remove_one, 8, FTW_DEPTH | FTW_PHYS);
+	nftw(run->dir, remove_one, 8, FTW_DEPTH | FTW_PHYS);
 	free(run);
 	return 0;
 }
@@ -346,7 +346,7 @@ void run_until_idle(struct io_run *run)
 
 const char *in_folder(const struct io_run *run, const char *name, char *out, size_t size)
 {
-	int len = snprintf(out, size, "%s/%s", run->folder, name);
+	int len = snprintf(out, size, "%s/%s", run->dir, name);
 	assert_true(len > 0 && (size_t)len < size);
 	return out;
 }

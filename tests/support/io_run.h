@@ -34,7 +34,7 @@ struct io_run {
 	struct io *io;
 	struct clock_fake clock;
 	bool is_frozen;
-	char folder[64]; /* a private one, removed at the end */
+	char dir[64]; /* a private one, removed at the end */
 	bool (*until)(void *arg);
 	void *arg;
 	bool ended;
@@ -121,7 +121,7 @@ void run_until_process_is_gone(struct io_run *run, pid_t pid);
 /* Until the engine has neither jobs nor children. Skips the time from SIGTERM to SIGKILL. */
 void run_until_idle(struct io_run *run);
 
-/* "FOLDER/NAME" in a static buffer of the run's private folder. */
+/* "FOLDER/NAME" in a static buffer of the run's private directory. */
 const char *in_folder(const struct io_run *run, const char *name, char *out, size_t size);
 
 /* Writes a file, executable where `mode` says so. */

@@ -24,7 +24,7 @@ int preview_bench_set_up(void **state)
 	if (io_run_setup_read_only(&run) != 0)
 		return -1;
 	bench = (struct preview_bench){ .run = run };
-	setenv("XDG_RUNTIME_DIR", bench.run->folder, 1);
+	setenv("XDG_RUNTIME_DIR", bench.run->dir, 1);
 	bench.built.snapshot = recorded_snapshot(files, ARRAY_SIZE(files));
 	recorded_cib(bench.built.snapshot, HEALTHY "cib.xml");
 	bench.built.cluster = join_cluster_build(bench.built.snapshot, NULL, 0);

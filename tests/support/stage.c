@@ -102,7 +102,7 @@ int stage_set_up(void **state)
 	if (io_run_setup_read_only(&run) != 0)
 		return -1;
 	stage->run = run;
-	setenv("XDG_RUNTIME_DIR", stage->run->folder, 1);
+	setenv("XDG_RUNTIME_DIR", stage->run->dir, 1);
 	stage_open(stage, 1);
 	*state = stage;
 	return 0;
@@ -126,7 +126,7 @@ int stage_tear_down(void **state)
 	void *run = stage->run;
 	demo_free(stage->demo);
 	run_until_idle(stage->run);
-	int left = stage_entries(stage->run->folder) != 0;
+	int left = stage_entries(stage->run->dir) != 0;
 	bytes_done(&stage->said);
 	free(stage);
 	return io_run_teardown(&run) != 0 || left;

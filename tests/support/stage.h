@@ -45,7 +45,8 @@ struct tally {
 /* Whether the tools for a demo are installed; if not, prints that. */
 bool stage_is_possible(void);
 
-/* For cmocka: a stage with a demo that has not started; it fails where a test leaves anything in the folder. */
+/* For cmocka: a stage with a demo that has not started; it fails where a test leaves anything in
+ * the directory. */
 int stage_set_up(void **state);
 int stage_tear_down(void **state);
 
@@ -70,4 +71,4 @@ void stage_assert_membership(const struct stage *stage, size_t members, size_t l
 void stage_assert_well(const struct stage *stage); /* nothing is wrong in any layer */
 
 void stage_read_path(const struct source *source, struct bytes *out);
-size_t stage_entries(const char *path); /* in a folder */
+size_t stage_entries(const char *path); /* in a directory */

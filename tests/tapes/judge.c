@@ -57,7 +57,7 @@ static void judge_write_due_files(void)
 			continue;
 		struct error err;
 		const char *path = arena_printf(judge.tape.arena, "%s/%s", judge.home, file->name);
-		if (!owned_make_folders(path, &err) ||
+		if (!owned_make_dirs(path, &err) ||
 		    !state_write_text(path, file->content.data, file->content.len, &err))
 			die("%s", err.text);
 	}

@@ -17,7 +17,7 @@
 #include "base/text.h"
 #include "engine/stored/state.h"
 #include "support/built.h"
-#include "support/state_folder.h"
+#include "support/state_directory.h"
 #include "support/test.h"
 
 #define NOW_MS INT64_C(1764000000000)
@@ -565,7 +565,7 @@ static void what_has_just_ended_is_not_interrupted(void **state)
 }
 
 #define TEST(function) \
-	cmocka_unit_test_setup_teardown(function, state_folder_make, state_folder_remove)
+	cmocka_unit_test_setup_teardown(function, state_directory_make, state_directory_remove)
 
 int main(void)
 {

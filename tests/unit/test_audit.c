@@ -14,7 +14,7 @@
 #include "base/vec.h"
 #include "engine/stored/state.h"
 #include "history/timeline/audit_read.h"
-#include "support/state_folder.h"
+#include "support/state_directory.h"
 #include "support/test.h"
 
 #define NOW_MS INT64_C(1764000000000)
@@ -84,11 +84,11 @@ static void a_record_that_is_not_possible_is_an_error(void **state)
 	setenv("XDG_STATE_HOME", "/proc/no", 1);
 	assert_false(audit_write(&record, NOW_MS, &err));
 	assert_non_null(strstr(err.text, "cannot write the audit record: cannot create /proc/no"));
-	setenv("XDG_STATE_HOME", state_folder(), 1);
+	setenv("XDG_STATE_HOME", state_directory(), 1);
 }
 
 #define TEST(function) \
-	cmocka_unit_test_setup_teardown(function, state_folder_make, state_folder_remove)
+	cmocka_unit_test_setup_teardown(function, state_directory_make, state_directory_remove)
 
 static void add_line(struct bytes *log, const char *user, const char *command, const char *step,
 		     const char *outcome)

@@ -152,13 +152,13 @@ static size_t check_row(const struct catalogue *catalogue, const struct catalogu
 static void test_examples(void **state)
 {
 	struct arena *arena = arena_new();
-	const char *const folders[] = {
+	const char *const dirs[] = {
 		arena_printf(arena, "%s/messages", getenv("HOLTER_SRCDIR")),
 		arena_printf(arena, "%s/tests/released/messages.d", getenv("HOLTER_SRCDIR")),
 		"/nonexistent",
 		NULL,
 	};
-	const struct catalogue *catalogue = catalogue_read(folders, arena);
+	const struct catalogue *catalogue = catalogue_read(dirs, arena);
 	size_t mistakes = catalogue->errors.count;
 	for (size_t i = 0; i < catalogue->errors.count; i++)
 		printf("%s\n", catalogue->errors.items[i]);
@@ -169,18 +169,18 @@ static void test_examples(void **state)
 	arena_free(arena);
 }
 
-struct folders {
+struct directories {
 	char path[64];
 	const char *list[3];
 	char shipped[80];
 	char site[80];
 };
 
-static void write_file(const char *folder, const char *text)
+static void write_file(const char *dir, const char *text)
 {
 	char path[128];
-	mkdir(folder, 0700);
-	snprintf(path, sizeof(path), "%s/a.messages", folder);
+	mkdir(dir, 0700);
+	snprintf(path, sizeof(path), "%s/a.messages", dir);
 	FILE *file = fopen(path, "w");
 	assert_non_null(file);
 	fputs(text, file);
@@ -188,8 +188,8 @@ static void write_file(const char *folder, const char *text)
 }
 
 /* Reads a catalogue that consists of these two files. */
-static const struct catalogue *read_texts(const char *shipped, const char *site, struct folders *f,
-					  struct arena *arena)
+static const struct catalogue *read_texts(const char *shipped, const char *site,
+					  struct directories *f, struct arena *arena)
 {
 	snprintf(f->path, sizeof(f->path), "/tmp/holter-catalogue-XXXXXX");
 	assert_non_null(mkdtemp(f->path));
@@ -197,13 +197,13 @@ static const struct catalogue *read_texts(const char *shipped, const char *site,
 	snprintf(f->site, sizeof(f->site), "%s/site", f->path);
 	write_file(f->shipped, shipped);
 	write_file(f->site, site);
-	const char *const folders[] = { f->shipped, f->site, NULL };
-	const struct catalogue *catalogue = catalogue_read(folders, arena);
+	const char *const dirs[] = { f->shipped, f->site, NULL };
+	const struct catalogue *catalogue = catalogue_read(dirs, arena);
 	for (int i = 0; i < 2; i++) {
 		char path[128];
-		snprintf(path, sizeof(path), "%s/a.messages", folders[i]);
+		snprintf(path, sizeof(path), "%s/a.messages", dirs[i]);
 		unlink(path);
-		rmdir(folders[i]);
+		rmdir(dirs[i]);
 	}
 	rmdir(f->path);
 	return catalogue;
@@ -228,7 +228,7 @@ static const char *means(const struct catalogue *catalogue, const char *agent, c
 static void test_priority(void **state)
 {
 	struct arena *arena = arena_new();
-	struct folders f;
+	struct directories f;
 	const struct catalogue *c = read_texts("kind: lost\n"
 					       "means: it is lost\n"
 					       "\n"
@@ -271,7 +271,7 @@ static void test_priority(void **state)
 static void test_a_text_may_begin_with_a_level(void **state)
 {
 	struct arena *arena = arena_new();
-	struct folders f;
+	struct directories f;
 	const struct catalogue *c = read_texts("text: error: the till is counted\nmeans: x\n\n"
 					       "text: error: {} failed\nmeans: y\n",
 					       "", &f, arena);
@@ -297,7 +297,7 @@ static void test_a_text_may_begin_with_a_level(void **state)
 static void test_parts(void **state)
 {
 	struct arena *arena = arena_new();
-	struct folders f;
+	struct directories f;
 	const struct catalogue *c =
 		read_texts("text: {host}: disk {disk} has {} left\nmeans: x\n", "", &f, arena);
 	const char text[] = "srv: Disk sda has 3 MB left";
@@ -373,7 +373,7 @@ static void test_mistakes(void **state)
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct arena *arena = arena_new();
-		struct folders f;
+		struct directories f;
 		const struct catalogue *c =
 			read_texts("text: other words\nmeans: well\n", cases[i].text, &f, arena);
 		assert_int_equal(c->errors.count, 1);
@@ -388,7 +388,7 @@ static void test_mistakes(void **state)
 static void test_all_mistakes_of_a_row(void **state)
 {
 	struct arena *arena = arena_new();
-	struct folders f;
+	struct directories f;
 	const struct catalogue *c =
 		read_texts("", "txet: one good row\nmeans:\nlasts: x\n", &f, arena);
 	assert_int_equal(c->errors.count, 3);
@@ -399,7 +399,7 @@ static void test_all_mistakes_of_a_row(void **state)
 static void test_long_rows_take_linear_memory(void **state)
 {
 	struct arena *arena = arena_new();
-	struct folders f;
+	struct directories f;
 	struct bytes row = { 0 };
 	for (int i = 0; i < 20000; i++)
 		bytes_printf(&row, "text: own error %d.\nlook: ls /%d\n", i, i);
@@ -454,7 +454,7 @@ static void test_random_files(void **state)
 	for (int round = 0; round < 300; round++) {
 		enum { LINES = 40 };
 		struct arena *arena = arena_new();
-		struct folders f;
+		struct directories f;
 		struct bytes file = { 0 };
 		for (int line = 0; line < LINES; line++) {
 			const char *start = starts[(size_t)rand_r(&seed) % ARRAY_SIZE(starts)];
@@ -479,7 +479,7 @@ static void test_site_warnings(void **state)
 	static const struct lint_vocabulary vocabulary = { is_event, is_clue, check_change };
 	static const char row[] = "text: one good row\nmeans: a\n\n";
 	struct arena *arena = arena_new();
-	struct folders f;
+	struct directories f;
 	const struct catalogue *c =
 		read_texts(row, arena_printf(arena, "%s%s", row, row), &f, arena);
 	const char *misnamed = arena_printf(arena, "%s/a.conf", f.site);

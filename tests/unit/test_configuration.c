@@ -19,12 +19,12 @@
 
 #define COMMANDS 20 /* bits of FOR_ALL */
 
-static char folder[] = "/tmp/holter-configuration-XXXXXX";
+static char directory[] = "/tmp/holter-configuration-XXXXXX";
 static struct arena *arena;
 
 static const char *at(const char *name)
 {
-	return arena_printf(arena, "%s/%s", folder, name);
+	return arena_printf(arena, "%s/%s", directory, name);
 }
 
 static const char *write_file(const char *name, const char *text)
@@ -38,12 +38,12 @@ static const char *write_file(const char *name, const char *text)
 	return path;
 }
 
-static int make_folder(void **state)
+static int make_directory(void **state)
 {
-	if (mkdtemp(folder) == NULL)
+	if (mkdtemp(directory) == NULL)
 		return -1;
 	arena = arena_new();
-	setenv("XDG_CONFIG_HOME", folder, 1);
+	setenv("XDG_CONFIG_HOME", directory, 1);
 	unsetenv("SUDO_UID");
 	mkdir(at("more"), 0755);
 	write_file("more/one.conf", "cluster included {\n pacemaker = off\n}\n");
@@ -52,9 +52,9 @@ static int make_folder(void **state)
 	return 0;
 }
 
-static int remove_folder(void **state)
+static int remove_directory(void **state)
 {
-	const char *command = arena_printf(arena, "rm -rf '%s'", folder);
+	const char *command = arena_printf(arena, "rm -rf '%s'", directory);
 	int status = system(command);
 	arena_free(arena);
 	return status;
@@ -292,5 +292,5 @@ int main(void)
 		cmocka_unit_test(each_command_reads_each_key),
 		cmocka_unit_test(printed_settings_can_be_read_again),
 	};
-	return cmocka_run_group_tests(tests, make_folder, remove_folder);
+	return cmocka_run_group_tests(tests, make_directory, remove_directory);
 }

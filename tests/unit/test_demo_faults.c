@@ -93,10 +93,10 @@ static void it_can_be_freed_at_any_time(void **state)
 			demo_event(stage->demo, stage->now_ms + 1000);
 		demo_free(stage->demo);
 		run_until_idle(stage->run);
-		assert_int_equal(stage_entries(stage->run->folder), 0);
+		assert_int_equal(stage_entries(stage->run->dir), 0);
 		stage_open(stage, 1);
 	}
-	assert_int_equal(stage_entries(stage->run->folder), 1);
+	assert_int_equal(stage_entries(stage->run->dir), 1);
 }
 
 static void without_the_scheduler_the_story_leaves_pacemaker_alone(void **state)

@@ -86,7 +86,7 @@ static void a_takeover_ends_when_a_person_registers(void **state)
 	struct error err = { "" };
 	struct io_run *run = *state;
 	const struct demo_options options = { .now_ms = START_MS, .say = say };
-	setenv("XDG_RUNTIME_DIR", run->folder, 1);
+	setenv("XDG_RUNTIME_DIR", run->dir, 1);
 	struct hana_demo *demo = hana_demo_new(run->io, &options, &err);
 	if (demo == NULL)
 		fail_msg("%s", err.text);
@@ -112,7 +112,7 @@ static void a_step_that_fails_is_tried_again(void **state)
 	struct io_run *run = *state;
 	const struct demo_options options = { .now_ms = START_MS, .say = say };
 	char obstacle[300];
-	setenv("XDG_RUNTIME_DIR", run->folder, 1);
+	setenv("XDG_RUNTIME_DIR", run->dir, 1);
 	struct hana_demo *demo = hana_demo_new(run->io, &options, &err);
 	if (demo == NULL)
 		fail_msg("%s", err.text);

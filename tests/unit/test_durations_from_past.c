@@ -35,7 +35,7 @@ static void write_input(const struct io_run *run, int number, const char *operat
 
 static void learn(struct io_run *run, struct durations *durations)
 {
-	struct earlier *earlier = durations_from_inputs_new(run->io, run->folder, durations);
+	struct earlier *earlier = durations_from_inputs_new(run->io, run->dir, durations);
 	run_until(run, is_over, earlier);
 	durations_from_inputs_free(earlier);
 }
@@ -83,7 +83,7 @@ static void a_recording_has_more_durations_than_the_cib(void **state)
 	struct span span;
 	const struct transition_action start = { .work = WORK_START, .resource = "web" };
 	const struct recorder_options options = {
-		.folder = run->folder, .about = "", .max_bytes = 1 << 20, .max_age_ms = INT64_MAX
+		.dir = run->dir, .about = "", .max_bytes = 1 << 20, .max_age_ms = INT64_MAX
 	};
 	struct recorder *recorder =
 		recorder_open(&options, (struct record_time){ 1000, 1000 }, &err);
@@ -102,7 +102,7 @@ static void a_recording_has_more_durations_than_the_cib(void **state)
 				  "cib", text, (size_t)len);
 	}
 	recorder_close(recorder, (struct record_time){ 9e8, 9e8 }, "done");
-	struct recorded *recorded = durations_from_recording_new(run->folder, &durations);
+	struct recorded *recorded = durations_from_recording_new(run->dir, &durations);
 	for (size_t i = 0; i < 2 * ARRAY_SIZE(took_ms); i++)
 		durations_from_recording_continue(recorded);
 	durations_from_recording_free(recorded);

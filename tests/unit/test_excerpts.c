@@ -213,8 +213,8 @@ int main(void)
 		cmocka_unit_test(a_group_keeps_a_reason_that_not_all_members_have),
 	};
 	char path[4096];
-	const char *const folders[] = { path, NULL };
+	const char *const dirs[] = { path, NULL };
 	snprintf(path, sizeof(path), "%s/messages", getenv("HOLTER_SRCDIR"));
-	catalogue_share(folders);
+	catalogue_share(dirs);
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

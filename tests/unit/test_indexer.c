@@ -49,7 +49,7 @@ struct resource {
 };
 
 struct lab {
-	char folder[64];
+	char dir[64];
 	struct recorder *recorder;
 	unsigned seed;
 	int64_t now_ms;
@@ -164,7 +164,7 @@ static void say_haproxy(struct lab *lab)
 
 static void start_recorder(struct lab *lab)
 {
-	const struct recorder_options options = { .folder = lab->folder,
+	const struct recorder_options options = { .dir = lab->dir,
 						  .about = CLOCK_RFC3339(lab->now_ms),
 						  .max_bytes = 1 << 30,
 						  .max_age_ms = INT64_MAX / 2 };
@@ -230,14 +230,14 @@ static void record(struct lab *lab, int64_t until_ms)
 
 static void begin(struct lab *lab, unsigned seed)
 {
-	*lab = (struct lab){ .folder = "/tmp/holter-test-indexer-XXXXXX",
+	*lab = (struct lab){ .dir = "/tmp/holter-test-indexer-XXXXXX",
 			     .seed = seed,
 			     .now_ms = BEGIN_MS,
 			     .configured_ms = BEGIN_MS,
 			     .resource_count = RESOURCES };
 	for (int i = 0; i < RESOURCES; i++)
 		lab->resources[i] = (struct resource){ .node = i % 3, .changed_ms = BEGIN_MS };
-	assert_non_null(mkdtemp(lab->folder));
+	assert_non_null(mkdtemp(lab->dir));
 	record(lab, BEGIN_MS + PERIODS * PERIOD_MS);
 }
 
@@ -249,7 +249,7 @@ static int drop(const char *path, UNUSED const struct stat *st, UNUSED int kind,
 
 static void end(struct lab *lab)
 {
-	assert_int_equal(nftw(lab->folder, drop, 8, FTW_DEPTH | FTW_PHYS), 0);
+	assert_int_equal(nftw(lab->dir, drop, 8, FTW_DEPTH | FTW_PHYS), 0);
 }
 
 static void describe_span(int64_t from_ms, int64_t to_ms, const char *text, struct bytes *out)
@@ -319,7 +319,7 @@ static void read_index(const struct past *past, const struct timeline_span *span
 static struct past *open_past(const struct lab *lab)
 {
 	struct error err;
-	struct past *past = past_open(lab->folder, &err);
+	struct past *past = past_open(lab->dir, &err);
 	assert_non_null(past);
 	return past;
 }
@@ -350,7 +350,7 @@ static size_t remove_files(const struct lab *lab, const char *pattern, size_t st
 	char path[128];
 	glob_t found = { 0 };
 	size_t count = 0;
-	snprintf(path, sizeof(path), "%s/%s", lab->folder, pattern);
+	snprintf(path, sizeof(path), "%s/%s", lab->dir, pattern);
 	(void)glob(path, 0, NULL, &found);
 	for (size_t i = 0; i < found.gl_pathc; i += step)
 		count += remove(found.gl_pathv[i]) == 0;

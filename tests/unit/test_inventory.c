@@ -20,7 +20,7 @@
 #include "model/inventory/update.h"
 #include "support/judge.h"
 #include "support/site.h"
-#include "support/state_folder.h"
+#include "support/state_directory.h"
 #include "support/test.h"
 
 #define WEB        SITE_UNIT("web.service", "* 80")
@@ -295,9 +295,9 @@ int main(void)
 		cmocka_unit_test(the_oldest_items_yield_to_the_limit),
 		cmocka_unit_test(damaged_text_is_refused_or_usable),
 		cmocka_unit_test_setup_teardown(holters_share_the_file_and_rebuild_it,
-						state_folder_make, state_folder_remove),
-		cmocka_unit_test_setup_teardown(released_files_are_taken_over, state_folder_make,
-						state_folder_remove),
+						state_directory_make, state_directory_remove),
+		cmocka_unit_test_setup_teardown(released_files_are_taken_over, state_directory_make,
+						state_directory_remove),
 	};
 	arena = arena_new();
 	const int failed = cmocka_run_group_tests(tests, NULL, NULL);

@@ -109,9 +109,9 @@ static void programs_are_looked_up_on_path_and_never_here(void **state)
 	in_folder(run, "bin/holter-tool", second, sizeof(second));
 	write_file(second, script, sizeof(script) - 1, 0755);
 
-	snprintf(path, sizeof(path), ":/nowhere::%s/bin:", run->folder);
+	snprintf(path, sizeof(path), ":/nowhere::%s/bin:", run->dir);
 	setenv("PATH", path, 1);
-	assert_int_equal(chdir(run->folder), 0);
+	assert_int_equal(chdir(run->dir), 0);
 	static const char *const argv[] = { "holter-tool", NULL };
 	struct request request = {
 		.kind = REQUEST_COMMAND, .argv = argv, .timeout_ms = AMPLE_MS, .max_bytes = 100

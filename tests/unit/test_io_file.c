@@ -124,7 +124,7 @@ static void what_cannot_be_read_says_why(void **state)
 		const char *says;
 	} cases[] = {
 		{ missing, "No such file or directory" },
-		{ run->folder, "Is a directory" },
+		{ run->dir, "Is a directory" },
 		{ path, "it is a socket" },
 		{ "/dev/full", "it is a device" },
 		{ "/dev/tty", "it is a device" },

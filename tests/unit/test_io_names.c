@@ -65,7 +65,7 @@ static void start_with_getent(struct io_run *run, const char *script, struct typ
 	if (script != NULL) {
 		in_folder(run, "getent", program, sizeof(program));
 		write_file(program, script, strlen(script), 0755);
-		assert_true(asprintf(&path, "%s:%s", run->folder, saved) > 0);
+		assert_true(asprintf(&path, "%s:%s", run->dir, saved) > 0);
 		setenv("PATH", path, 1);
 	} else {
 		setenv("PATH", "/nowhere", 1);

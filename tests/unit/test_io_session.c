@@ -25,7 +25,7 @@ static const char *directories[2];
 
 static const char *path_of(const struct io_run *run, const char *name)
 {
-	return arena_printf(arena, "%s/%s", run->folder, name);
+	return arena_printf(arena, "%s/%s", run->dir, name);
 }
 
 static void fake(const struct io_run *run, const char *program, const char *script)
@@ -41,10 +41,10 @@ static int setup(void **state)
 	const struct io_run *run = *state;
 	arena = arena_new();
 	old_path = arena_strdup(arena, getenv("PATH"));
-	setenv("PATH", arena_printf(arena, "%s:%s", run->folder, old_path), 1);
+	setenv("PATH", arena_printf(arena, "%s:%s", run->dir, old_path), 1);
 	fake(run, "id", "echo 1000");
 	fake(run, "sudo", "shift; [ $1 = -l ] || exec \"$@\"");
-	directories[0] = run->folder;
+	directories[0] = run->dir;
 	io_use_readers(run->io, directories, true);
 
 	/* The images of a bundle are in BUNDLE/libexec/holter/readers. */
@@ -54,7 +54,7 @@ static int setup(void **state)
 				"b=$(realpath \"$HOLTER_BUILDDIR\"); cd %s; mkdir -p "
 				"libexec/holter/readers; "
 				"ln -s \"$b\"/readers/* libexec/holter/readers",
-				run->folder));
+				run->dir));
 	typed_answer_done(&answer);
 	setenv("HOLTER_STARTED_BY", path_of(run, "bin/holter"), 1);
 	program_begin();
@@ -294,7 +294,7 @@ static void a_silent_connection_ends_the_reader_and_its_commands(void **state)
 			     "cd %s; mkfifo in out held; exec 4<>in 5<>out; cat frame >&4; "
 			     "libexec/holter/readers/$(uname -m) holter-session 1 <&4 >&5 6>held "
 			     "& cat held; wait $!",
-			     run->folder));
+			     run->dir));
 	assert_int_equal(answer.outcome.exit_status, 128 + SIGALRM);
 	typed_answer_done(&answer);
 	bytes_done(&frame);

@@ -253,7 +253,7 @@ static void what_cannot_be_connected_says_why(void **state)
 	in_folder(run, "plain", plain, sizeof(plain));
 	write_file(plain, "", 0, 0600);
 	snprintf(file_target, sizeof(file_target), "unix:%s", plain);
-	snprintf(missing_target, sizeof(missing_target), "unix:%s/missing", run->folder);
+	snprintf(missing_target, sizeof(missing_target), "unix:%s/missing", run->dir);
 	int fd = listen_tcp("127.0.0.1", 0, 1, &port);
 	close(fd);
 	snprintf(refused_target, sizeof(refused_target), "tcp:127.0.0.1:%d", port);

@@ -31,7 +31,7 @@ static int setup(void **state)
 		return -1;
 	struct io_run *run = *state;
 	io_allow_ssh(run->io);
-	setenv("XDG_RUNTIME_DIR", run->folder, 1);
+	setenv("XDG_RUNTIME_DIR", run->dir, 1);
 	in_folder(run, "log", log_path, sizeof(log_path));
 	setenv("STAND_IN_LOG", log_path, 1);
 	snprintf(path, sizeof(path), "%s/tests/support/bin:/usr/bin:/bin", getenv("HOLTER_SRCDIR"));
@@ -264,7 +264,7 @@ static void more_than_a_connection_takes_wait(void **state)
 		 "cd %s; : >begun.$$; : >runs.$$; "
 		 "until [ $(ls begun.* | wc -l) -ge %d ]; do sleep 0.01; done; "
 		 "echo $(ls runs.* | wc -l); rm runs.$$",
-		 run->folder, SESSIONS);
+		 run->dir, SESSIONS);
 	for (size_t i = 0; i < MANY; i++) {
 		requests[i] = on_host("node1", script, argv[i]);
 		ask(run, &answers[i], &requests[i]);
@@ -286,7 +286,7 @@ static bool is_down(void *arg)
 static char *find_control(const struct io_run *run, char path[static 100])
 {
 	glob_t found;
-	snprintf(path, 100, "%s/holter-sandbox-*/*", run->folder);
+	snprintf(path, 100, "%s/holter-sandbox-*/*", run->dir);
 	assert_int_equal(glob(path, 0, NULL, &found), 0);
 	assert_int_equal(found.gl_pathc, 1);
 	snprintf(path, 100, "%s", found.gl_pathv[0]);

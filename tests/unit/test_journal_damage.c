@@ -13,7 +13,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "engine/stored/state.h"
-#include "support/state_folder.h"
+#include "support/state_directory.h"
 #include "support/test.h"
 
 #define HEADER "holter-journal 1\n"
@@ -36,7 +36,7 @@ static void assert_kept(const char *name, const char *text, size_t len)
 	char path[128];
 	struct bytes kept = { 0 };
 	struct error err;
-	snprintf(path, sizeof(path), "%s/holter/%s", state_folder(), name);
+	snprintf(path, sizeof(path), "%s/holter/%s", state_directory(), name);
 	assert_true(state_read_text(path, &kept, &err));
 	assert_int_equal(kept.len, len);
 	assert_memory_equal(kept.data, text, len);
@@ -155,7 +155,7 @@ static void what_was_kept_is_never_written_over(void **state)
 }
 
 #define TEST(function) \
-	cmocka_unit_test_setup_teardown(function, state_folder_make, state_folder_remove)
+	cmocka_unit_test_setup_teardown(function, state_directory_make, state_directory_remove)
 
 int main(void)
 {

@@ -230,9 +230,9 @@ int main(void)
 		cmocka_unit_test(test_listed_messages),
 	};
 	arena = arena_new();
-	const char *const folders[] = { arena_printf(arena, "%s/messages", getenv("HOLTER_SRCDIR")),
-					"/nonexistent", NULL };
-	catalogue = catalogue_read(folders, arena);
+	const char *const dirs[] = { arena_printf(arena, "%s/messages", getenv("HOLTER_SRCDIR")),
+				     "/nonexistent", NULL };
+	catalogue = catalogue_read(dirs, arena);
 	const int failed = cmocka_run_group_tests(tests, NULL, NULL);
 	arena_free(arena);
 	return failed;

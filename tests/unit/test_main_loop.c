@@ -28,10 +28,10 @@ static int exit_status_of(void (*scenario)(void))
 	const pid_t child = fork();
 	if (child == 0) {
 		setenv("XDG_RUNTIME_DIR", runtime, 1);
-		struct folder *folder = folder_new(NULL);
-		folder_write(folder, "cib.xml", "<cib/>", 6, NULL);
+		struct folder *dir = folder_new(NULL);
+		folder_write(dir, "cib.xml", "<cib/>", 6, NULL);
 		scenario();
-		folder_free(folder);
+		folder_free(dir);
 		_exit(EXIT_SURVIVED);
 	}
 	assert_int_equal(waitpid(child, &status, 0), child);

@@ -92,13 +92,13 @@ static void lines_with_one_meaning_are_explained_once(UNUSED void **state)
 		"2026-12-20T08:40:23+0000 n1 corosync[1]:   [QUORUM] Members[1]: 1",
 	};
 	struct nearby nearby = nearby_of(lines, ARRAY_SIZE(lines));
-	const char *const folders[] = {
+	const char *const dirs[] = {
 		arena_printf(nearby.arena, "%s/messages", getenv("HOLTER_SRCDIR")),
 		"/nonexistent",
 		NULL,
 	};
 	const struct nearby_line *items = nearby.lines.items;
-	nearby_explain(&nearby, catalogue_read(folders, nearby.arena));
+	nearby_explain(&nearby, catalogue_read(dirs, nearby.arena));
 	assert_string_equal(items[0].means, "a corosync link to a node is down");
 	assert_null(items[1].means);
 	assert_null(items[2].means);

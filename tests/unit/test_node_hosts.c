@@ -41,7 +41,7 @@ static void a_hung_host_delays_actions_but_no_reads(void **state)
 				       .host_count = ARRAY_SIZE(hosts) };
 	struct io_run *run = *state;
 	char path[4096];
-	snprintf(path, sizeof(path), "%s:%s/tests/support/bin:/usr/bin:/bin", run->folder,
+	snprintf(path, sizeof(path), "%s:%s/tests/support/bin:/usr/bin:/bin", run->dir,
 		 getenv("HOLTER_SRCDIR"));
 	setenv("PATH", path, 1);
 	put_program(run, "cibadmin", "#!/bin/sh\nexit 127\n");

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Opening a recorded past: folders of scheduler inputs, folders for each node, single documents, and damaged files. */
+/* Opening a recorded past: directories of scheduler inputs, directories for each node, single
+ * documents, and damaged files. */
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -230,7 +231,7 @@ static void test_a_failure_of_the_same_second(void **state)
 	past_free(past);
 }
 
-static void test_folders_name_their_nodes(void **state)
+static void test_directories_name_their_nodes(void **state)
 {
 	write_packed(*state, "mars/pengine/pe-input-1.bz2", CIB_AT("2000000100"));
 	write_text(*state, "venus/pacemaker.log", "a line\n");
@@ -409,7 +410,8 @@ int main(void)
 						set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_a_failure_of_the_same_second, set_up,
 						tear_down),
-		cmocka_unit_test_setup_teardown(test_folders_name_their_nodes, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(test_directories_name_their_nodes, set_up,
+						tear_down),
 		cmocka_unit_test_setup_teardown(test_a_single_cib_has_any_name, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_a_cib_in_utf_16, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_a_single_log_has_any_name, set_up, tear_down),

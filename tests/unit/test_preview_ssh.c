@@ -36,7 +36,7 @@ static void stand_in(struct preview_bench *bench, const char *tool, const char *
 	bytes_printf(&text,
 		     "#!/bin/sh\necho \"${STAND_IN_HOST:-here} %s\" >>%s/ran\n%s\n"
 		     "PATH=$TOOLS_PATH exec %s \"$@\"\n",
-		     tool, bench->run->folder, first, tool);
+		     tool, bench->run->dir, first, tool);
 	/* A tool from the preview before may still start now, and then its file cannot be written. */
 	unlink(in_folder(bench->run, tool, path, sizeof(path)));
 	write_file(path, text.data, text.len, 0700);
@@ -49,7 +49,7 @@ static void begin_host(struct preview_bench *bench)
 	char text[4096];
 	io_allow_ssh(bench->run->io);
 	snprintf(text, sizeof(text), "%s:%s/tests/support/bin:/usr/sbin:/usr/bin:/bin",
-		 bench->run->folder, getenv("HOLTER_SRCDIR"));
+		 bench->run->dir, getenv("HOLTER_SRCDIR"));
 	setenv("PATH", text, 1);
 	snprintf(text, sizeof(text), "case $* in *--query*) exec cat %s ;; esac", bench->cib);
 	stand_in(bench, "cibadmin", text);
@@ -63,7 +63,7 @@ static bool is_swept(void *user)
 {
 	const struct preview_bench *bench = user;
 	bool swept = true;
-	DIR *dir = opendir(bench->run->folder);
+	DIR *dir = opendir(bench->run->dir);
 	assert_non_null(dir);
 	for (const struct dirent *entry; (entry = readdir(dir)) != NULL;)
 		swept = swept && strncmp(entry->d_name, "holter-tool-", 12) != 0;

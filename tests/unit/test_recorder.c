@@ -59,10 +59,10 @@ static struct record_time after(int64_t ms)
 	return (struct record_time){ BEGIN_MS + ms, ms };
 }
 
-static struct recorder *open_recorder(const char *folder, uint64_t max_bytes, int64_t at_ms)
+static struct recorder *open_recorder(const char *dir, uint64_t max_bytes, int64_t at_ms)
 {
 	const struct recorder_options options = {
-		.folder = folder,
+		.dir = dir,
 		.about = "host node1\n",
 		.max_bytes = max_bytes,
 		.max_age_ms = 90 * DAY_MS,
@@ -90,11 +90,11 @@ static void assert_document(const struct past *past, size_t index, int64_t at_ms
 	bytes_done(&out);
 }
 
-static void read_counters(const void *folder, int64_t from_ms, int64_t to_ms,
+static void read_counters(const void *dir, int64_t from_ms, int64_t to_ms,
 			  const struct numbers_taker *taker)
 {
 	struct error err;
-	struct past *past = past_open(folder, &err);
+	struct past *past = past_open(dir, &err);
 	assert_non_null(past);
 	past_read_numbers(past, from_ms, to_ms, taker);
 	past_free(past);
@@ -232,10 +232,10 @@ static void test_gap(void **state)
 	past_free(past);
 }
 
-static void assert_only_gap(const char *folder, int64_t from_ms, int64_t to_ms)
+static void assert_only_gap(const char *dir, int64_t from_ms, int64_t to_ms)
 {
 	struct error err;
-	struct past *past = past_open(folder, &err);
+	struct past *past = past_open(dir, &err);
 	assert_int_equal(past->silence_count, 2); /* the second one is the end */
 	assert_null(past->silences[0].source);
 	assert_int_equal(past->silences[0].from_ms, BEGIN_MS + from_ms);
@@ -324,7 +324,7 @@ static void test_one_writer(void **state)
 {
 	struct error err;
 	struct recorder *recorder = open_recorder(*state, 1 << 20, 0);
-	const struct recorder_options options = { .folder = *state, .about = "", .max_bytes = 1 };
+	const struct recorder_options options = { .dir = *state, .about = "", .max_bytes = 1 };
 	assert_null(recorder_open(&options, after(1), &err));
 	assert_non_null(strstr(err.text, "another holter is already recording to"));
 	recorder_close(recorder, after(2), "done");
@@ -346,11 +346,11 @@ static void fill_noise(char *text, size_t len, unsigned seed)
 	text[len - 1] = '\0';
 }
 
-static uint64_t size_of(const char *folder, size_t *count)
+static uint64_t size_of(const char *dir, size_t *count)
 {
 	struct vec files = { 0 };
 	uint64_t sum = 0;
-	assert_true(segments_list(folder, &files, NULL));
+	assert_true(segments_list(dir, &files, NULL));
 	for (size_t i = 0; i < files.count; i++)
 		sum += ((struct segment_file *)files.items)[i].size;
 	*count = files.count;
@@ -661,10 +661,10 @@ static void test_sessions_for_a_graph(void **state)
 #define LIVES   100
 
 /* Writes one document after the other until it is killed, and sends the number of each one that was written. */
-static void record_until_killed(const char *folder, int64_t life, int told)
+static void record_until_killed(const char *dir, int64_t life, int told)
 {
 	char text[64];
-	struct recorder *recorder = open_recorder(folder, 1 << 28, life * LIFE_MS);
+	struct recorder *recorder = open_recorder(dir, 1 << 28, life * LIFE_MS);
 	for (int32_t i = 1; i < LIFE_MS; i++) {
 		snprintf(text, sizeof(text), "life %d, document %d", (int)life, (int)i);
 		say(recorder, life * LIFE_MS + i, RECORDING_STATUS, text);
@@ -675,7 +675,7 @@ static void record_until_killed(const char *folder, int64_t life, int told)
 }
 
 /* Kills a recorder at any point after this number of documents. Returns the number of the last one that it has sent. */
-static int32_t live_and_die(const char *folder, int64_t life, int32_t documents)
+static int32_t live_and_die(const char *dir, int64_t life, int32_t documents)
 {
 	int told[2];
 	int32_t last = 0;
@@ -685,7 +685,7 @@ static int32_t live_and_die(const char *folder, int64_t life, int32_t documents)
 	assert_int_not_equal(child, -1);
 	if (child == 0) {
 		close(told[0]);
-		record_until_killed(folder, life, told[1]);
+		record_until_killed(dir, life, told[1]);
 	}
 	close(told[1]);
 	while (read(told[0], &next, sizeof(next)) == sizeof(next)) {

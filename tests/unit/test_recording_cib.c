@@ -346,11 +346,11 @@ static bool shows_cib(const struct past *past, bool states_only)
 /* The CIB belongs to the status of that moment. A reader of a whole past needs only the states and skips it. */
 static void test_a_moment_has_its_cib(void **state UNUSED)
 {
-	char folder[] = "/tmp/holter-test-recorded-XXXXXX";
+	char dir[] = "/tmp/holter-test-recorded-XXXXXX";
 	const struct record_time time = { INT64_C(1797753600000), 1000 };
 	struct error err;
-	assert_non_null(mkdtemp(folder));
-	const struct recorder_options options = { folder, "", (uint64_t)1 << 30, INT64_MAX / 2 };
+	assert_non_null(mkdtemp(dir));
+	const struct recorder_options options = { dir, "", (uint64_t)1 << 30, INT64_MAX / 2 };
 	struct bytes status = fixture_read("lab/healthy/crm_mon.xml");
 	struct bytes text = fixture_read("lab/healthy/cib.xml");
 	struct recorder *recorder = recorder_open(&options, time, &err);
@@ -361,7 +361,7 @@ static void test_a_moment_has_its_cib(void **state UNUSED)
 	assert_true(recorder_document(recorder, time, RECORDING_CIB, "cib", NULL, 0));
 	assert_true(recorder_document(recorder, time, RECORDING_CIB, "cib", text.data, text.len));
 	assert_false(recorder_document(recorder, time, RECORDING_CIB, "cib", text.data, text.len));
-	struct past *past = past_open(folder, &err);
+	struct past *past = past_open(dir, &err);
 	assert_non_null(past);
 	assert_true(shows_cib(past, false));
 	assert_false(shows_cib(past, true));
@@ -370,14 +370,14 @@ static void test_a_moment_has_its_cib(void **state UNUSED)
 	const struct record_time later = { time.wall_ms + 5000, time.mono_ms + 5000 };
 	assert_true(recorder_document(recorder, later, RECORDING_CIB, "cib", NULL, 0));
 	assert_false(recorder_document(recorder, later, RECORDING_CIB, "cib", NULL, 0));
-	past = past_open(folder, &err);
+	past = past_open(dir, &err);
 	assert_non_null(past);
 	assert_false(shows_cib(past, false));
 	past_free(past);
 	recorder_close(recorder, later, "done");
 	bytes_done(&status);
 	bytes_done(&text);
-	assert_int_equal(nftw(folder, drop_file, 8, FTW_DEPTH | FTW_PHYS), 0);
+	assert_int_equal(nftw(dir, drop_file, 8, FTW_DEPTH | FTW_PHYS), 0);
 }
 
 static void test_other_and_incomplete_texts_are_refused(void **state UNUSED)

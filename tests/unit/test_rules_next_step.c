@@ -166,8 +166,8 @@ int main(void)
 		cmocka_unit_test(a_known_reason_is_explained),
 	};
 	char path[4096];
-	const char *const folders[] = { path, NULL };
+	const char *const dirs[] = { path, NULL };
 	snprintf(path, sizeof(path), "%s/messages", getenv("HOLTER_SRCDIR"));
-	catalogue_share(folders);
+	catalogue_share(dirs);
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

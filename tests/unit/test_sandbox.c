@@ -52,7 +52,7 @@ static int set_up(void **state)
 	if (io_run_setup_read_only(&run) != 0) /* a sandbox does not act on the cluster */
 		return -1;
 	bench->run = run;
-	setenv("XDG_RUNTIME_DIR", bench->run->folder, 1);
+	setenv("XDG_RUNTIME_DIR", bench->run->dir, 1);
 	bench->sandbox = sandbox_new(bench->run->io, NULL, &err);
 	if (bench->sandbox == NULL)
 		print_error("%s\n", err.text);
@@ -373,7 +373,7 @@ static void freeing_it_in_a_step_ends_the_step_silently(void **state)
 	bench->sandbox = NULL;
 	run_until_idle(bench->run);
 	assert_false(bench->done);
-	assert_int_equal(folder_sweep(bench->run->folder), 0);
+	assert_int_equal(folder_sweep(bench->run->dir), 0);
 }
 
 static void without_crm_simulate_a_copy_is_there_and_the_package_is_named(void **state)

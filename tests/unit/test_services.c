@@ -26,7 +26,7 @@
 #include "support/fixture.h"
 #include "support/golden.h"
 #include "support/recorded.h"
-#include "support/state_folder.h"
+#include "support/state_directory.h"
 #include "support/surface_dump.h"
 #include "support/test.h"
 #include "views/list.h"
@@ -451,11 +451,11 @@ int main(void)
 		cmocka_unit_test(a_restart_is_proved_by_checks),
 		cmocka_unit_test(a_restart_at_level_user_leaves_the_server_in_rotation),
 		cmocka_unit_test_setup_teardown(
-			a_server_goes_back_into_use_also_if_one_haproxy_fails, state_folder_make,
-			state_folder_remove),
+			a_server_goes_back_into_use_also_if_one_haproxy_fails, state_directory_make,
+			state_directory_remove),
 		cmocka_unit_test_setup_teardown(
-			a_server_goes_back_into_use_after_an_interrupted_restart, state_folder_make,
-			state_folder_remove),
+			a_server_goes_back_into_use_after_an_interrupted_restart,
+			state_directory_make, state_directory_remove),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

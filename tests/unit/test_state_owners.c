@@ -9,7 +9,7 @@
 #include "base/bytes.h"
 #include "engine/stored/owners.h"
 #include "engine/stored/state.h"
-#include "support/state_folder.h"
+#include "support/state_directory.h"
 #include "support/test.h"
 
 static struct arena *arena;
@@ -89,7 +89,7 @@ static void claims_work_after_any_damage(void **state)
 }
 
 #define STATE_TEST(name) \
-	cmocka_unit_test_setup_teardown(name, state_folder_make, state_folder_remove)
+	cmocka_unit_test_setup_teardown(name, state_directory_make, state_directory_remove)
 
 int main(void)
 {

@@ -35,9 +35,9 @@ static unsigned next_random(unsigned *seed)
 	return *seed >> 16 & 0x7FFF;
 }
 
-/* A recorder with its files in a folder of the test. */
+/* A recorder with its files in a directory of the test. */
 struct recorder {
-	char folder[64];
+	char dir[64];
 	struct writer *writer;
 	FILE *file;
 	unsigned segment;
@@ -62,7 +62,7 @@ static void append(const struct recorder *recorder, struct bytes *bytes)
 
 static void name_segment(const struct recorder *recorder, unsigned segment, char out[static 160])
 {
-	snprintf(out, 160, "%s/%08u-20261220T0835%02uZ.rec", recorder->folder, segment,
+	snprintf(out, 160, "%s/%08u-20261220T0835%02uZ.rec", recorder->dir, segment,
 		 17 + recorder->restarts);
 }
 
@@ -81,11 +81,11 @@ static void begin_segment(struct recorder *recorder)
 
 static void recorder_begin(struct recorder *recorder, unsigned seed)
 {
-	*recorder = (struct recorder){ .folder = "/tmp/holter-stream-XXXXXX",
+	*recorder = (struct recorder){ .dir = "/tmp/holter-stream-XXXXXX",
 				       .writer = writer_new(),
 				       .seed = seed,
 				       .now_ms = clock_wall_ms() };
-	assert_non_null(mkdtemp(recorder->folder));
+	assert_non_null(mkdtemp(recorder->dir));
 	begin_segment(recorder);
 }
 
@@ -97,7 +97,7 @@ static void recorder_end(struct recorder *recorder)
 		name_segment(recorder, i, path);
 		unlink(path);
 	}
-	assert_int_equal(rmdir(recorder->folder), 0);
+	assert_int_equal(rmdir(recorder->dir), 0);
 	for (size_t i = 0; i < SOURCES; i++)
 		bytes_done(&recorder->texts[i]);
 	writer_free(recorder->writer);
@@ -216,7 +216,7 @@ static void test_follows_a_recorder(UNUSED void **state)
 		recorder_begin(&recorder, seed);
 		for (unsigned i = next_random(&own) % 200; i > 0; i--)
 			go_on(&recorder);
-		struct tail *tail = tail_open(recorder.folder, &err);
+		struct tail *tail = tail_open(recorder.dir, &err);
 		struct stream *stream = stream_new();
 		struct tail_reader *reader = tail_reader_new(tail, 0, 0);
 		for (int turn = 0; turn < 60; turn++) {
@@ -256,7 +256,7 @@ static void test_follows_a_recorder_that_starts_over(UNUSED void **state)
 	recorder_begin(&recorder, 1);
 	begin_segment(&recorder);
 	say(&recorder, 0);
-	struct tail *tail = tail_open(recorder.folder, NULL);
+	struct tail *tail = tail_open(recorder.dir, NULL);
 	/* Meanwhile, an older segment is the newest. */
 	for (; recorder.segment > 0; recorder.segment--) {
 		name_segment(&recorder, recorder.segment, path);
@@ -277,13 +277,13 @@ static void test_finds_the_next_segment_after_a_backlog(UNUSED void **state)
 	struct recorder recorder;
 	struct bytes out = { 0 };
 	recorder_begin(&recorder, 1);
-	struct tail *tail = tail_open(recorder.folder, NULL);
+	struct tail *tail = tail_open(recorder.dir, NULL);
 	while (out.len < (size_t)3 << 19)
 		writer_note(recorder.writer, time_of(&recorder), RECORD_MARK, 0, NULL, 0, &out);
 	append(&recorder, &out);
 	begin_segment(&recorder);
 	say(&recorder, 0);
-	assert_int_equal(utime(recorder.folder, &(struct utimbuf){ 1, 1 }), 0);
+	assert_int_equal(utime(recorder.dir, &(struct utimbuf){ 1, 1 }), 0);
 	assert_follower_is_current(tail, &recorder);
 	tail_free(tail);
 	recorder_end(&recorder);
@@ -301,7 +301,7 @@ static void test_continues_where_a_connection_ended(UNUSED void **state)
 	while (recorder.segment == 1)
 		go_on(&recorder);
 	say(&recorder, 0);
-	struct tail *tail = tail_open(recorder.folder, &err);
+	struct tail *tail = tail_open(recorder.dir, &err);
 	struct stream *stream = stream_new();
 	struct tail_reader *reader = tail_reader_new(tail, 0, 0);
 	read_all(tail, reader, stream, &seed);
@@ -336,7 +336,7 @@ static void read_state(const struct recorder *recorder, struct bytes *out)
 	struct error err;
 	char piece[4096];
 	size_t len;
-	struct tail *tail = tail_open(recorder->folder, &err);
+	struct tail *tail = tail_open(recorder->dir, &err);
 	struct tail_reader *reader = tail_reader_new(tail, 0, 0);
 	while (tail_scan(tail) == TAIL_MORE)
 		;
@@ -466,10 +466,10 @@ static void test_other_answers_are_refused(UNUSED void **state)
 	}
 }
 
-static void count_files(const char *folder, size_t *count)
+static void count_files(const char *dir, size_t *count)
 {
 	struct vec files = { 0 };
-	assert_true(segments_list(folder, &files, NULL));
+	assert_true(segments_list(dir, &files, NULL));
 	*count = files.count;
 	vec_done(&files);
 }
@@ -489,7 +489,7 @@ static void test_the_past_arrives_whole(UNUSED void **state)
 	while (recorder.segment < 6)
 		go_on(&recorder);
 	assert_non_null(mkdtemp(target));
-	struct past_files *files = past_files_open(recorder.folder, 0, &err);
+	struct past_files *files = past_files_open(recorder.dir, 0, &err);
 	struct past_taker *taker = past_taker_new(target);
 	while ((len = past_files_read(files, piece, 1 + next_random(&seed) % sizeof(piece))) > 0)
 		assert_true(past_taker_feed(taker, piece, len, &err));
@@ -514,7 +514,7 @@ static void test_the_past_arrives_whole(UNUSED void **state)
 	recorder_end(&recorder);
 }
 
-/* A hostile name cannot lead out of the folder, and a hostile length cannot fill the disk. */
+/* A hostile name cannot lead out of the directory, and a hostile length cannot fill the disk. */
 static void test_hostile_files_are_refused(UNUSED void **state)
 {
 	static const char *const lines[] = {
@@ -539,7 +539,7 @@ static void test_hostile_files_are_refused(UNUSED void **state)
 		assert_string_not_equal(err.text, "");
 		past_taker_end(taker);
 	}
-	/* Nothing was written into the folder. */
+	/* Nothing was written into the directory. */
 	assert_int_equal(rmdir(target), 0);
 }
 
@@ -562,7 +562,7 @@ static void test_a_recorder_is_hung_only_if_its_heartbeat_is_old(UNUSED void **s
 	char lock[160];
 	recorder_begin(&recorder, 1);
 	clock_stand(recorder.now_ms);
-	struct segments *segments = segments_open(recorder.folder, 1 << 20, CLOCK_DAY_MS, NULL);
+	struct segments *segments = segments_open(recorder.dir, 1 << 20, CLOCK_DAY_MS, NULL);
 	segments_set_writing(segments, true);
 	/* An earlier release has no heartbeat. */
 	assert_false(is_idle_for_a_new_follower(&recorder));
@@ -573,7 +573,7 @@ static void test_a_recorder_is_hung_only_if_its_heartbeat_is_old(UNUSED void **s
 
 	clock_stand(CLOCK_UNKNOWN);
 	segments_close(segments);
-	snprintf(lock, sizeof(lock), "%s/lock", recorder.folder);
+	snprintf(lock, sizeof(lock), "%s/lock", recorder.dir);
 	unlink(lock);
 	recorder_end(&recorder);
 }

@@ -42,12 +42,12 @@ static size_t count_listed(void)
 static void a_called_socket_is_found_and_followed(void **state)
 {
 	struct arena *arena = arena_new();
-	char folder[] = "/tmp/holter-unix-XXXXXX";
+	char dir[] = "/tmp/holter-unix-XXXXXX";
 	struct sockaddr_un at = { .sun_family = AF_UNIX };
 	struct stat info;
-	assert_non_null(mkdtemp(folder));
+	assert_non_null(mkdtemp(dir));
 	const char *path = at.sun_path;
-	snprintf(at.sun_path, sizeof(at.sun_path), "%s/app.sock", folder);
+	snprintf(at.sun_path, sizeof(at.sun_path), "%s/app.sock", dir);
 	const int server = socket(AF_UNIX, SOCK_STREAM, 0);
 	const int client = socket(AF_UNIX, SOCK_STREAM, 0);
 	assert_int_equal(bind(server, (struct sockaddr *)&at, sizeof(at)) + listen(server, 1), 0);
@@ -70,7 +70,7 @@ static void a_called_socket_is_found_and_followed(void **state)
 	assert_int_equal(count_listed(), 1);
 	const uint64_t stamp = unix_sockets_stamp();
 	assert_int_equal(close(accepted) + close(client) + close(server), 0);
-	assert_int_equal(unlink(path) + rmdir(folder), 0);
+	assert_int_equal(unlink(path) + rmdir(dir), 0);
 	assert_int_not_equal(unix_sockets_stamp(), stamp);
 	assert_int_equal(count_listed(), 0);
 	arena_free(arena);

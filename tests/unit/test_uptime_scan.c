@@ -27,7 +27,7 @@
 #define SECOND   ((int64_t)1000)
 
 struct bench {
-	char folder[64];
+	char dir[64];
 	struct recorder *recorder;
 	int64_t marked_s;
 };
@@ -42,10 +42,9 @@ static void begin(struct bench *bench, int64_t seconds)
 	struct error err;
 	char about[32];
 	snprintf(about, sizeof(about), "begun %d\n", (int)seconds);
-	const struct recorder_options options = { .folder = bench->folder,
-						  .about = about,
-						  .max_bytes = 1 << 20,
-						  .max_age_ms = INT64_MAX / 2 };
+	const struct recorder_options options = {
+		.dir = bench->dir, .about = about, .max_bytes = 1 << 20, .max_age_ms = INT64_MAX / 2
+	};
 	bench->recorder = recorder_open(&options, after(seconds), &err);
 	assert_non_null(bench->recorder);
 	bench->marked_s = seconds;
@@ -54,9 +53,9 @@ static void begin(struct bench *bench, int64_t seconds)
 static int set_up(void **state)
 {
 	struct bench *bench = xcalloc(1, sizeof(*bench));
-	snprintf(bench->folder, sizeof(bench->folder), "/tmp/holter-test-uptime-XXXXXX");
+	snprintf(bench->dir, sizeof(bench->dir), "/tmp/holter-test-uptime-XXXXXX");
 	*state = bench;
-	return mkdtemp(bench->folder) == NULL;
+	return mkdtemp(bench->dir) == NULL;
 }
 
 static int drop(const char *path, UNUSED const struct stat *st, UNUSED int kind,
@@ -68,7 +67,7 @@ static int drop(const char *path, UNUSED const struct stat *st, UNUSED int kind,
 static int tear_down(void **state)
 {
 	struct bench *bench = *state;
-	int left = nftw(bench->folder, drop, 8, FTW_DEPTH | FTW_PHYS);
+	int left = nftw(bench->dir, drop, 8, FTW_DEPTH | FTW_PHYS);
 	free(bench);
 	return left;
 }
@@ -154,7 +153,7 @@ static void scan(const struct bench *bench, int64_t from, int64_t to, struct acc
 	static const struct cluster_settings cluster = { .name = "lab" };
 	struct error err;
 	int64_t from_ms = BEGIN_MS + from * SECOND;
-	struct past *past = past_open(bench->folder, &err);
+	struct past *past = past_open(bench->dir, &err);
 	assert_non_null(past);
 	*account = (struct account){ 0 };
 	const struct timeline_span span = { from_ms, BEGIN_MS + to * SECOND };
@@ -419,7 +418,7 @@ static void test_an_outage_may_last_until_the_end(void **state)
 	say_status(bench, 1, &(struct status){ .vip_on = "node2" });
 	say_status(bench, 100, &(struct status){ .node2 = LOST });
 	end(bench, 1000);
-	struct past *past = past_open(bench->folder, &err);
+	struct past *past = past_open(bench->dir, &err);
 	assert_int_equal(past->from_ms, BEGIN_MS + SECOND);
 	assert_int_equal(past->until_ms, BEGIN_MS + 1000 * SECOND);
 	past_free(past);

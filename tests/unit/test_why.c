@@ -338,7 +338,7 @@ static void words_of_request(const struct collector *collector, enum source_kind
 	arena_free(arena);
 }
 
-#define IN_PRIVATE_FOLDER "sh|-c|" ASK_FOLDER_SCRIPT "CIB_shadow_dir=\"$d\" \"$@\"|holter|"
+#define IN_PRIVATE_FOLDER "sh|-c|" ASK_DIR_SCRIPT "CIB_shadow_dir=\"$d\" \"$@\"|holter|"
 
 static void what_is_asked(UNUSED void **state)
 {

@@ -32,7 +32,7 @@
 
 struct earlier {
 	struct io *io;
-	const char *folder;
+	const char *dir;
 	struct durations *durations;
 	struct io_job *job; /* NULL: it is over */
 	struct request request;
@@ -86,9 +86,9 @@ static void durations_from_inputs_read_next(struct earlier *e)
 	static const struct io_callbacks callbacks = { .done = durations_from_inputs_on_done };
 	struct error err;
 	if (e->newest < 0)
-		snprintf(e->path, sizeof(e->path), "%s/pe-input.last", e->folder);
+		snprintf(e->path, sizeof(e->path), "%s/pe-input.last", e->dir);
 	else
-		snprintf(e->path, sizeof(e->path), "%s/pe-input-%lld.bz2", e->folder,
+		snprintf(e->path, sizeof(e->path), "%s/pe-input-%lld.bz2", e->dir,
 			 (long long)(e->newest - e->age));
 	e->request = (struct request){ .kind = REQUEST_FILE,
 				       .target = e->path,
@@ -99,11 +99,11 @@ static void durations_from_inputs_read_next(struct earlier *e)
 	e->job = io_start(e->io, &e->request, &callbacks, e, &err);
 }
 
-struct earlier *durations_from_inputs_new(struct io *io, const char *folder,
+struct earlier *durations_from_inputs_new(struct io *io, const char *dir,
 					  struct durations *durations)
 {
 	struct earlier *e = xcalloc(1, sizeof(*e));
-	*e = (struct earlier){ .io = io, .folder = folder, .durations = durations, .newest = -1 };
+	*e = (struct earlier){ .io = io, .dir = dir, .durations = durations, .newest = -1 };
 	durations_from_inputs_read_next(e);
 	return e;
 }
@@ -127,16 +127,16 @@ void durations_from_inputs_free(struct earlier *e)
 
 struct recorded {
 	struct durations *durations;
-	char folder[PATH_MAX];
+	char dir[PATH_MAX];
 	struct vec files; /* struct segment_file that were not read yet */
 };
 
-struct recorded *durations_from_recording_new(const char *folder, struct durations *durations)
+struct recorded *durations_from_recording_new(const char *dir, struct durations *durations)
 {
 	struct recorded *recorded = xcalloc(1, sizeof(*recorded));
 	recorded->durations = durations;
-	if (folder != NULL && segments_find(folder, recorded->folder))
-		segments_list(recorded->folder, &recorded->files, NULL);
+	if (dir != NULL && segments_find(dir, recorded->dir))
+		segments_list(recorded->dir, &recorded->files, NULL);
 	return recorded;
 }
 
@@ -181,7 +181,7 @@ void durations_from_recording_continue(struct recorded *recorded)
 			vec_last(&recorded->files, sizeof(struct segment_file));
 		char path[PATH_MAX + sizeof(file->name)];
 		struct error unread;
-		snprintf(path, sizeof(path), "%s/%s", recorded->folder, file->name);
+		snprintf(path, sizeof(path), "%s/%s", recorded->dir, file->name);
 		numbers_read_segment(path, 0, INT64_MAX, &taker, &unread);
 		recorded->files.count--;
 	}

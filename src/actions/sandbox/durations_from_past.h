@@ -13,19 +13,19 @@ struct earlier;
 struct io;
 struct recorded;
 
-#define EARLIER_FOLDER "/var/lib/pacemaker/pengine"
+#define EARLIER_DIR "/var/lib/pacemaker/pengine"
 
 /* From Pacemaker's saved scheduler inputs: reads the newest, then one that is twice as old each time. All arguments are
  * borrowed. */
-struct earlier *durations_from_inputs_new(struct io *io, const char *folder,
+struct earlier *durations_from_inputs_new(struct io *io, const char *dir,
 					  struct durations *durations);
 bool durations_from_inputs_is_done(const struct earlier *earlier);
 
 /* NULL is fine */
 void durations_from_inputs_free(struct earlier *earlier);
 
-/* From the cluster's recording, the newest days first. `folder` may be NULL: there is none. All arguments are borrowed. */
-struct recorded *durations_from_recording_new(const char *folder, struct durations *durations);
+/* From the cluster's recording, the newest days first. `dir` may be NULL: there is none. All arguments are borrowed. */
+struct recorded *durations_from_recording_new(const char *dir, struct durations *durations);
 void durations_from_recording_free(struct recorded *recorded); /* NULL is fine */
 
 /* Reads for a few milliseconds. Call it after each start of another program, to use the time in which that runs. */

@@ -819,7 +819,7 @@ static bool comes_back(const struct step *step)
 static bool begin(struct preview_job *job, const struct source *source,
 		  const struct cluster *cluster, struct error *err)
 {
-	const char *inputs = source->kind == SOURCE_LOCAL ? EARLIER_FOLDER : source->inputs;
+	const char *inputs = source->kind == SOURCE_LOCAL ? EARLIER_DIR : source->inputs;
 	/* The scheduler names what changes only: who leads, and goes on, is known by what runs now. */
 	if (cluster->pacemaker == NULL)
 		return error_set(err,

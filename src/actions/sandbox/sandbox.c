@@ -57,7 +57,7 @@ struct sandbox *sandbox_new(struct io *io, const char *host, struct error *err)
 	sandbox->cib_path = folder_file(folder, TOOL_CIB);
 	sandbox->tool = (struct tool){
 		.io = io,
-		.folder = folder,
+		.dir = folder,
 		.host = host == NULL ? NULL : xstrdup(host),
 	};
 	return sandbox;

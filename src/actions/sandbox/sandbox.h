@@ -53,18 +53,20 @@ typedef void (*sandbox_done_fn)(void *user, const struct sandbox_result *result)
  * and daemons would have said beside it can be added there. */
 typedef void (*sandbox_adapt_fn)(void *user, struct xml_edit *cib);
 
-/* A new sandbox in a private folder, without a CIB yet. `io` is borrowed and outlives it. The tools are those of `host`
- * ("[USER@]HOST", over ssh), or where it is NULL those of this machine. Fails where no folder can be made. That
- * the tools are not installed is told by the first step. */
+/* A new sandbox in a private directory, without a CIB yet. `io` is borrowed and outlives it. The
+ * tools are those of `host` ("[USER@]HOST", over ssh), or where it is NULL those of this machine.
+ * Fails where no directory can be made. That the tools are not installed is told by the first
+ * step. */
 struct sandbox *sandbox_new(struct io *io, const char *host, struct error *err);
 
-/* Gives up a step that is under way, without a call of its `done`, and removes the folder. NULL is fine. */
+/* Gives up a step that is under way, without a call of its `done`, and removes the directory. NULL
+ * is fine. */
 void sandbox_free(struct sandbox *sandbox);
 
 /* Path of the CIB, for CIB_file and `cib:PATH`. */
 const char *sandbox_cib_path(const struct sandbox *sandbox);
 
-/* The folder, for files beside the CIB. */
+/* The directory, for files beside the CIB. */
 struct folder *sandbox_folder(const struct sandbox *sandbox);
 
 /* Replaces the CIB by a text or a file that is read at once, packed or not. It must be XML with a <cib>,

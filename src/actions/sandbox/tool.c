@@ -57,13 +57,13 @@ const struct transition *tool_graph_take(struct folder *folder, struct arena *ar
 /* What runs a tool on a host: "sh -c SCRIPT holter WRITTEN TOOL ARG…", the copy on standard input. It prints how long the
  * tool's output is, the output, and the file that was written. */
 static const char script[] =
-	ASK_FOLDER_SCRIPT "cd \"$d\" && cat >" TOOL_CIB " || exit 1; "
-			  "w=$1; shift; "
-			  "CIB_shadow= CIB_shadow_dir=\"$d\" CIB_file=\"$d/" TOOL_CIB
-			  "\" TMPDIR=\"$d\" \"$@\" >output </dev/null; s=$?; "
-			  "wc -c <output; cat output; "
-			  "if [ \"$s\" -eq 0 ] && [ \"$w\" != - ]; then cat \"$w\"; fi; "
-			  "exit \"$s\"";
+	ASK_DIR_SCRIPT "cd \"$d\" && cat >" TOOL_CIB " || exit 1; "
+		       "w=$1; shift; "
+		       "CIB_shadow= CIB_shadow_dir=\"$d\" CIB_file=\"$d/" TOOL_CIB
+		       "\" TMPDIR=\"$d\" \"$@\" >output </dev/null; s=$?; "
+		       "wc -c <output; cat output; "
+		       "if [ \"$s\" -eq 0 ] && [ \"$w\" != - ]; then cat \"$w\"; fi; "
+		       "exit \"$s\"";
 
 static struct arena *arena_of(struct tool *tool)
 {
@@ -76,7 +76,7 @@ const char *tool_path(struct tool *tool, const char *name)
 {
 	return tool->host != NULL
 		       ? name
-		       : arena_printf(arena_of(tool), "%s/%s", folder_path(tool->folder), name);
+		       : arena_printf(arena_of(tool), "%s/%s", folder_path(tool->dir), name);
 }
 
 /* Takes an answer from a host apart. */
@@ -92,7 +92,7 @@ static bool take_answer(struct tool *tool, bool good, struct error *err)
 	const char *file = end + 1 + len;
 	size_t size = tool->answer.len - (size_t)(file - text);
 	return !good || tool->written == NULL ||
-	       folder_write(tool->folder, tool->written, file, size, err);
+	       folder_write(tool->dir, tool->written, file, size, err);
 }
 
 /* Before Pacemaker 2.1, crm_simulate prints only text. False if XML was not asked for. */
@@ -137,9 +137,9 @@ static void prepare_here(struct tool *tool, const char *const *argv)
 	const char **env = arena_array(arena_of(tool), 5, sizeof(*env));
 	env[0] = "CIB_shadow="; /* a shadow CIB of the user's would be used in the place of ours */
 	env[1] = arena_printf(tool->arena, "CIB_file=%s", tool_path(tool, TOOL_CIB));
-	env[2] = arena_printf(tool->arena, "TMPDIR=%s", folder_path(tool->folder));
+	env[2] = arena_printf(tool->arena, "TMPDIR=%s", folder_path(tool->dir));
 	/* crm_simulate writes a copy of the CIB there, and leaves it when it is interrupted. */
-	env[3] = arena_printf(tool->arena, "CIB_shadow_dir=%s", folder_path(tool->folder));
+	env[3] = arena_printf(tool->arena, "CIB_shadow_dir=%s", folder_path(tool->dir));
 	tool->request.argv = argv;
 	tool->request.env = env;
 }
@@ -156,7 +156,7 @@ static bool prepare_there(struct tool *tool, const char *const *argv, struct err
 	words[3] = "holter";
 	words[4] = tool->written == NULL ? "-" : tool->written;
 	memcpy(words + 5, argv, count * sizeof(*words));
-	if (!folder_read(tool->folder, TOOL_CIB, FILE_MAX, &tool->copy, err))
+	if (!folder_read(tool->dir, TOOL_CIB, FILE_MAX, &tool->copy, err))
 		return false;
 	tool->request.argv = words;
 	tool->request.host = tool->host;

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Pacemaker's own tools at work on a copy of a CIB: here, or on the host that the CIB is of, so that the cluster's own
- * versions work on it. What a tool is given there goes with it, and what it made comes back with its answer: the folder
- * that it works in is made and removed by the same command, however that ends, and nothing stays on the host between
- * two tools. Inside of src/actions/sandbox. */
+/* Pacemaker's own tools at work on a copy of a CIB: here, or on the host that the CIB is of, so
+ * that the cluster's own versions work on it. What a tool is given there goes with it, and what it
+ * made comes back with its answer: the directory that it works in is made and removed by the same
+ * command, however that ends, and nothing stays on the host between two tools. Inside of
+ * src/actions/sandbox. */
 
 #pragma once
 
@@ -18,20 +19,20 @@ struct folder;
 struct io;
 struct io_job;
 
-/* The names of a copy in its folder, and of what a tool may be told to write. */
+/* The names of a copy in its directory, and of what a tool may be told to write. */
 #define TOOL_CIB   "cib.xml"
 #define TOOL_NEXT  "next.xml"
 #define TOOL_GRAPH "graph.xml"
 
 /* Called once from the loop, when the tool has ended: what it printed is `tool->output`, and on success the file that it
- * wrote is in the folder here. The next one may be started then. */
+ * wrote is in the directory here. The next one may be started then. */
 struct tool;
 typedef void (*tool_done_fn)(void *user, const struct outcome *outcome);
 
 /* One tool after the other. Zeroed, but for the first three. */
 struct tool {
 	struct io *io; /* borrowed */
-	struct folder *folder; /* here, with the copy in it; borrowed */
+	struct folder *dir; /* here, with the copy in it; borrowed */
 	char *host; /* "[USER@]HOST", or NULL: here */
 
 	struct io_job *job; /* NULL: none is at work */
@@ -87,8 +88,8 @@ struct transition;
 /* The words for it, for a run that writes TOOL_GRAPH. `settles`: it also makes TOOL_NEXT, which the copy becomes by that. */
 const char *const *tool_graph_words(struct tool *tool, bool settles, struct arena *arena);
 
-/* Takes TOOL_GRAPH out of the folder. NULL: it cannot be read, and the log says why. */
-const struct transition *tool_graph_take(struct folder *folder, struct arena *arena);
+/* Takes TOOL_GRAPH out of the directory. NULL: it cannot be read, and the log says why. */
+const struct transition *tool_graph_take(struct folder *dir, struct arena *arena);
 
 /* Why crm_simulate has failed, as one clean line; "" if it gives no reason. Returns `out`. */
 char *tool_scheduler_error(const struct tool *tool, const struct outcome *outcome, char *out,

@@ -66,9 +66,9 @@ static void listeners_list_own(const char *proc, int64_t pid, const struct vec *
 	char target[64];
 	uint64_t inode;
 	snprintf(path, sizeof(path), "%s/%" PRId64 "/fd", proc, pid);
-	DIR *folder = opendir(path);
-	for (struct dirent *e; folder != NULL && (e = readdir(folder)) != NULL;) {
-		ssize_t len = readlinkat(dirfd(folder), e->d_name, target, sizeof(target) - 1);
+	DIR *dir = opendir(path);
+	for (struct dirent *e; dir != NULL && (e = readdir(dir)) != NULL;) {
+		ssize_t len = readlinkat(dirfd(dir), e->d_name, target, sizeof(target) - 1);
 		if (len <= 0)
 			continue;
 		target[len] = '\0';
@@ -79,8 +79,8 @@ static void listeners_list_own(const char *proc, int64_t pid, const struct vec *
 				VEC_PUSH(found, struct listener, *one);
 		}
 	}
-	if (folder != NULL)
-		closedir(folder);
+	if (dir != NULL)
+		closedir(dir);
 }
 
 struct identity {
@@ -153,12 +153,12 @@ bool listeners_find_rival(const char *proc, int64_t pid, struct listeners_rival 
 	bool is_found = false;
 	listeners_read(proc, "tcp", &listeners);
 	listeners_read(proc, "tcp6", &listeners);
-	DIR *folder = listeners_have_shared(&listeners) ? opendir(proc) : NULL;
-	for (struct dirent *e; !is_found && folder != NULL && (e = readdir(folder)) != NULL;)
+	DIR *dir = listeners_have_shared(&listeners) ? opendir(proc) : NULL;
+	for (struct dirent *e; !is_found && dir != NULL && (e = readdir(dir)) != NULL;)
 		is_found = num_i64(e->d_name, 1, INT32_MAX, &other) &&
 			   listeners_is_rival(proc, pid, other, &listeners, rival);
-	if (folder != NULL)
-		closedir(folder);
+	if (dir != NULL)
+		closedir(dir);
 	vec_done(&listeners);
 	return is_found;
 }

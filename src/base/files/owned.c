@@ -15,24 +15,25 @@
 #include "base/log.h"
 
 /* Whether this is the only name of an open file. */
-static bool owned_is_only_name(int fd, int folder, const char *name)
+static bool owned_is_only_name(int fd, int dir, const char *name)
 {
 	struct stat file;
 	struct stat named;
-	return fstat(fd, &file) == 0 && fstatat(folder, name, &named, AT_SYMLINK_NOFOLLOW) == 0 &&
+	return fstat(fd, &file) == 0 && fstatat(dir, name, &named, AT_SYMLINK_NOFOLLOW) == 0 &&
 	       file.st_dev == named.st_dev && file.st_ino == named.st_ino &&
 	       (S_ISDIR(file.st_mode) || file.st_nlink == 1);
 }
 
-void owned_set_owner(int fd, int folder, const char *path)
+void owned_set_owner(int fd, int dir, const char *path)
 {
 	char copy[PATH_MAX];
 	struct stat st;
 	if (geteuid() != 0 || snprintf(copy, sizeof(copy), "%s", path) >= (int)sizeof(copy))
 		return;
 	const char *slash = strrchr(path, '/');
-	int parent = openat(folder, dirname(copy), O_PATH | O_DIRECTORY | O_CLOEXEC);
-	/* The path may lead elsewhere by now: users only get files that are in a folder of theirs. */
+	int parent = openat(dir, dirname(copy), O_PATH | O_DIRECTORY | O_CLOEXEC);
+	/* The path may lead elsewhere by now: users only get files that are in a directory of
+	 * theirs. */
 	if (parent != -1 && owned_is_only_name(fd, parent, slash == NULL ? path : slash + 1) &&
 	    fstat(parent, &st) == 0 && st.st_uid != 0 && fchown(fd, st.st_uid, st.st_gid) != 0)
 		log_warning("cannot change the owner of %s: %s", path, strerror(errno));
@@ -40,18 +41,18 @@ void owned_set_owner(int fd, int folder, const char *path)
 		close(parent);
 }
 
-int owned_open(int folder, const char *path, int flags)
+int owned_open(int dir, const char *path, int flags)
 {
 	flags |= O_CREAT | O_CLOEXEC | O_NONBLOCK | O_NOCTTY;
-	int fd = openat(folder, path, flags | O_EXCL, 0600);
+	int fd = openat(dir, path, flags | O_EXCL, 0600);
 	if (fd != -1)
-		owned_set_owner(fd, folder, path);
+		owned_set_owner(fd, dir, path);
 	else if (errno == EEXIST && (flags & O_EXCL) == 0)
-		fd = openat(folder, path, flags, 0600);
+		fd = openat(dir, path, flags, 0600);
 	return fd;
 }
 
-static bool owned_make_folder(const char *path)
+static bool owned_make_dir(const char *path)
 {
 	if (mkdir(path, 0700) == -1)
 		return errno == EEXIST;
@@ -63,15 +64,15 @@ static bool owned_make_folder(const char *path)
 	return true;
 }
 
-bool owned_make_folders(const char *path, struct error *err)
+bool owned_make_dirs(const char *path, struct error *err)
 {
-	char folder[PATH_MAX];
-	if (snprintf(folder, sizeof(folder), "%s", path) >= (int)sizeof(folder))
+	char dir[PATH_MAX];
+	if (snprintf(dir, sizeof(dir), "%s", path) >= (int)sizeof(dir))
 		return error_set(err, "cannot write %s: %s", path, strerror(ENAMETOOLONG));
-	for (char *slash = strchr(folder + 1, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
+	for (char *slash = strchr(dir + 1, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
 		*slash = '\0';
-		if (!owned_make_folder(folder))
-			return error_set(err, "cannot create %s: %s", folder, strerror(errno));
+		if (!owned_make_dir(dir))
+			return error_set(err, "cannot create %s: %s", dir, strerror(errno));
 		*slash = '/';
 	}
 	return true;

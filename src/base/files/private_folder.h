@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A private folder for copies of a CIB, which hold fencing passwords, and for sockets of ssh's: mode 0700, in
+/* A private directory for copies of a CIB, which hold fencing passwords, and for sockets of ssh's: mode 0700, in
  * $XDG_RUNTIME_DIR where that is usable, else /dev/shm, else /tmp. Its owner holds a lock on it for its life, so that what
  * a killed process left behind is known by its missing lock, whatever became of its process id. */
 
@@ -15,7 +15,7 @@
 struct bytes;
 struct folder;
 
-/* Removes what dead processes of this user left behind, then makes a new folder. */
+/* Removes what dead processes of this user left behind, then makes a new directory. */
 struct folder *folder_new(struct error *err);
 
 /* Whether its path still leads to it, and it is still private. logind removes the runtime directory
@@ -25,10 +25,10 @@ bool private_folder_is_intact(const struct folder *folder);
 /* Unless `*folder` is intact, replaces it with an empty one, which has another path. */
 bool private_folder_renew(struct folder **folder, struct error *err);
 
-/* Removes the folder with the files in it. NULL is fine. */
+/* Removes the directory with the files in it. NULL is fine. */
 void folder_free(struct folder *folder);
 
-/* Removes all folders of this process, which ends: safe in a signal handler. */
+/* Removes all directories of this process, which ends: safe in a signal handler. */
 void folder_abandon_all(void);
 
 /* Its absolute path, valid until folder_free(). */
@@ -48,5 +48,5 @@ bool folder_read(const struct folder *folder, const char *name, size_t max, stru
 /* Removes a file; one that is not there is fine. */
 void folder_remove(const struct folder *folder, const char *name);
 
-/* Removes the folders of dead processes of this user in `base`. Returns how many. */
+/* Removes the directories of dead processes of this user in `base`. Returns how many. */
 size_t folder_sweep(const char *base);

@@ -41,12 +41,12 @@ static bool whole_file_find_target(const char *path, char target[PATH_MAX])
 		if (len <= 0)
 			return true;
 		link[len] = '\0';
-		/* A relative link begins at its own folder. */
+		/* A relative link begins at its own directory. */
 		const char *slash = link[0] == '/' ? NULL : strrchr(target, '/');
-		size_t folder = slash == NULL ? 0 : (size_t)(slash - target) + 1;
-		if (folder + (size_t)len >= PATH_MAX)
+		size_t dir = slash == NULL ? 0 : (size_t)(slash - target) + 1;
+		if (dir + (size_t)len >= PATH_MAX)
 			return false;
-		memcpy(target + folder, link, (size_t)len + 1);
+		memcpy(target + dir, link, (size_t)len + 1);
 	}
 	return true;
 }
@@ -199,10 +199,10 @@ static bool whole_file_read_fd(int fd, size_t max, struct bytes *out)
 	}
 }
 
-bool whole_file_read_at(int folder, const char *name, size_t max, struct bytes *out)
+bool whole_file_read_at(int dir, const char *name, size_t max, struct bytes *out)
 {
 	/* O_NONBLOCK: otherwise, opening a named pipe without a writer would block forever. */
-	int fd = openat(folder, name, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	int fd = openat(dir, name, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
 	struct stat st;
 	if (fd == -1)
 		return false;

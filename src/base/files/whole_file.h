@@ -46,5 +46,5 @@ bool whole_file_read(const char *path, size_t max, struct bytes *out, struct err
 /* A hash that changes when the file changes or disappears. */
 uint64_t whole_file_stamp(const char *path);
 
-/* whole_file_read() for a file in an open folder. False with errno. */
-bool whole_file_read_at(int folder, const char *name, size_t max, struct bytes *out);
+/* whole_file_read() for a file in an open directory. False with errno. */
+bool whole_file_read_at(int dir, const char *name, size_t max, struct bytes *out);

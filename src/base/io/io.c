@@ -90,7 +90,7 @@ void io_free(struct io *io)
 	session_free_all(io);
 	ssh_free(io);
 	children_finish(io);
-	folder_free(io->folder);
+	folder_free(io->dir);
 	http_free(io->http);
 	signal_watch_free(io->sigchld);
 	work_done(io);

@@ -205,7 +205,7 @@ static const char lost_directory[] = "the directory for ssh's sockets was remove
 
 static bool ssh_has_directory(const struct link *link)
 {
-	const struct folder *folder = link->io->folder;
+	const struct folder *folder = link->io->dir;
 	return link->own_control != NULL && private_folder_is_intact(folder) &&
 	       text_has_prefix(link->own_control, folder_path(folder));
 }
@@ -225,7 +225,7 @@ static bool ssh_has_sockets(const struct link *link)
 static const char *ssh_name_socket(struct link *link)
 {
 	struct io *io = link->io;
-	return arena_printf(link->arena, "%s/%zu", folder_path(io->folder), ++io->folder_files);
+	return arena_printf(link->arena, "%s/%zu", folder_path(io->dir), ++io->dir_files);
 }
 
 /* Gives a link that is down a place for its sockets. */
@@ -233,7 +233,7 @@ static bool ssh_provide_directory(struct link *link, struct error *err)
 {
 	if (ssh_has_directory(link))
 		return true;
-	if (!private_folder_renew(&link->io->folder, err))
+	if (!private_folder_renew(&link->io->dir, err))
 		return false;
 	link->control = link->own_control = ssh_name_socket(link);
 	for (struct forward *each = link->forwards; each != NULL; each = each->next)

@@ -32,7 +32,7 @@
  * which clears PR_SET_PDEATHSIG. */
 static const char watch_script[] = "echo; read -r line; kill $SSH_AGENT_PID";
 
-static struct folder *folder;
+static struct folder *dir;
 static pid_t watcher; /* 0: this process has started no agent */
 static int watcher_input = -1;
 static int key_count = -1; /* -1: not counted yet */
@@ -71,8 +71,8 @@ static void ssh_agent_stop(void)
 	if (watcher != 0)
 		TEMP_FAILURE_RETRY(waitpid(watcher, NULL, 0));
 	watcher = 0;
-	folder_free(folder);
-	folder = NULL;
+	folder_free(dir);
+	dir = NULL;
 }
 
 static bool ssh_agent_spawn(const char *path, struct error *err)
@@ -105,8 +105,8 @@ static void ssh_agent_start(void)
 	if (!is_registered)
 		atexit(ssh_agent_stop);
 	is_registered = true;
-	folder = folder_new(&err);
-	char *path = folder == NULL ? NULL : folder_file(folder, "agent");
+	dir = folder_new(&err);
+	char *path = dir == NULL ? NULL : folder_file(dir, "agent");
 	if (path != NULL && ssh_agent_spawn(path, &err))
 		setenv(CHILD_AGENT_VARIABLE, path, 1);
 	else

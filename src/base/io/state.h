@@ -52,8 +52,8 @@ struct io {
 	struct child *children; /* of jobs, and those that are being ended */
 	struct http *http; /* NULL until the first HTTP request */
 	bool allows_ssh;
-	struct folder *folder; /* for ssh's sockets; NULL until the first connection */
-	size_t folder_files; /* names that were given out in it */
+	struct folder *dir; /* for ssh's sockets; NULL until the first connection */
+	size_t dir_files; /* names that were given out in it */
 	TAILQ_HEAD(works, work) works; /* under way, the next first (base/io/work.h) */
 	struct watch
 		work_watch; /* of a descriptor that is always ready; unused while there is no work */

@@ -61,8 +61,8 @@ static void days_before_put_primitive(struct bytes *out, const struct xml_elemen
 	bytes_done(&agent);
 }
 
-bool days_before_write(const struct folder *folder, const struct xml_edit *cib,
-		       struct random random, int64_t at_ms, struct error *err)
+bool days_before_write(const struct folder *dir, const struct xml_edit *cib, struct random random,
+		       int64_t at_ms, struct error *err)
 {
 	const struct xml_element *root = xml_edit_root(cib);
 	const struct xml_element *primitive = NULL;
@@ -79,8 +79,8 @@ bool days_before_write(const struct folder *folder, const struct xml_edit *cib,
 				 at_ms);
 	bytes_append_string(&out, "</lrm_resources></lrm></node_state></status></cib>\n");
 	/* pe-input.last has the number of the next input: this one is 0. */
-	bool ok = folder_write(folder, "pe-input-0.bz2", out.data, out.len, err) &&
-		  folder_write(folder, "pe-input.last", "1", 1, err);
+	bool ok = folder_write(dir, "pe-input-0.bz2", out.data, out.len, err) &&
+		  folder_write(dir, "pe-input.last", "1", 1, err);
 	bytes_done(&out);
 	return ok;
 }

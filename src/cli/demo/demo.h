@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* `holter demo`: a cluster to look at without a cluster. Files in a private folder (a CIB, each controller's
- * reports, what corosync's tools print) are read by the ordinary collectors; Pacemaker's scheduler works
- * on the CIB, and a story of failures and recoveries, the same for the same seed, happens to it. Everything
- * heals within a few events.
+/* `holter demo`: a cluster to look at without a cluster. Files in a private directory (a CIB, each
+ * controller's reports, what corosync's tools print) are read by the ordinary collectors;
+ * Pacemaker's scheduler works on the CIB, and a story of failures and recoveries, the same for the
+ * same seed, happens to it. Everything heals within a few events.
  *
- * The caller owns time: it calls demo_tick() about once a second and demo_event() when the next event of the
- * story is due. All calls return at once; the scheduler runs on the loop of `io`. */
+ * The caller owns time: it calls demo_tick() about once a second and demo_event() when the next
+ * event of the story is due. All calls return at once; the scheduler runs on the loop of `io`. */
 
 #pragma once
 

@@ -203,12 +203,12 @@ static void demo_hosts_write_network(const struct demo *demo, size_t node, struc
 static bool demo_hosts_save(const struct demo *demo, const char *prefix, size_t node,
 			    const struct bytes *text, struct error *err)
 {
-	const struct folder *folder = sandbox_folder(demo->sandbox);
+	const struct folder *dir = sandbox_folder(demo->sandbox);
 	char name[64];
 	snprintf(name, sizeof(name), "%s%s", prefix, demo->nodes[node].name);
 	if (text->len > 0)
-		return folder_write(folder, name, text->data, text->len, err);
-	folder_remove(folder, name);
+		return folder_write(dir, name, text->data, text->len, err);
+	folder_remove(dir, name);
 	return true;
 }
 

@@ -22,11 +22,11 @@ struct demo_recorder {
 	bool has_status;
 };
 
-struct demo_recorder *demo_recorder_open(const struct demo *demo, const char *folder,
+struct demo_recorder *demo_recorder_open(const struct demo *demo, const char *dir,
 					 struct record_time now, struct error *err)
 {
 	const struct recorder_options options = {
-		.folder = folder,
+		.dir = dir,
 		.about = "program " PACKAGE_VERSION "\ncluster overcloud\nhost controller-0\n",
 		.max_bytes = UINT64_MAX,
 		.max_age_ms = MAX_AGE_MS,

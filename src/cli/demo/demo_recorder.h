@@ -13,9 +13,9 @@
 struct demo;
 struct demo_recorder;
 
-/* Continues the recording in this folder, or begins one. NULL with `err` if it cannot be written. The demo is
- * borrowed, and must have started. */
-struct demo_recorder *demo_recorder_open(const struct demo *demo, const char *folder,
+/* Continues the recording in this directory, or begins one. NULL with `err` if it cannot be
+ * written. The demo is borrowed, and must have started. */
+struct demo_recorder *demo_recorder_open(const struct demo *demo, const char *dir,
 					 struct record_time now, struct error *err);
 void demo_recorder_close(struct demo_recorder *recorder, struct record_time now); /* NULL is fine */
 

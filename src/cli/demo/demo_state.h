@@ -198,8 +198,8 @@ void demo_say_step(const struct demo *demo, const struct demo_step *step);
  * operations take. */
 
 /* Writes one start, stop, promotion and demotion of each resource of `cib`. */
-bool days_before_write(const struct folder *folder, const struct xml_edit *cib,
-		       struct random random, int64_t at_ms, struct error *err);
+bool days_before_write(const struct folder *dir, const struct xml_edit *cib, struct random random,
+		       int64_t at_ms, struct error *err);
 
 /* How long an operation of this name takes in the demo, in milliseconds. */
 int64_t days_before_duration(struct random *random, const char *operation);

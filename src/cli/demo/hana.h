@@ -22,7 +22,7 @@ struct io;
 struct step;
 
 /* `options` is copied; `io` is borrowed and outlives the demo. NULL with `err` if Pacemaker's command line tools are
- * not installed or no folder can be made. `options.changed` is first called when the cluster runs. */
+ * not installed or no directory can be made. `options.changed` is first called when the cluster runs. */
 struct hana_demo *hana_demo_new(struct io *io, const struct demo_options *options,
 				struct error *err);
 void hana_demo_free(struct hana_demo *demo); /* NULL is fine */

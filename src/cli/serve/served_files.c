@@ -24,7 +24,7 @@ static int served_files_open_routes(const char *name)
 	struct error err;
 	struct arena *arena = arena_new();
 	const char *path = state_path(".routes-", name, arena, &err);
-	const int fd = path != NULL && owned_make_folders(path, &err)
+	const int fd = path != NULL && owned_make_dirs(path, &err)
 			       ? owned_open(AT_FDCWD, path, O_RDONLY)
 			       : -1;
 	arena_free(arena);

@@ -31,7 +31,7 @@
 
 /* The recording of a cluster. */
 struct recording {
-	char *folder;
+	char *dir;
 	struct tail *tail;
 	size_t readers;
 	LIST_ENTRY(recording) entry;
@@ -73,7 +73,7 @@ void streams_free(struct streams *streams)
 	     at = next) {
 		next = LIST_NEXT(at, entry);
 		tail_free(at->tail);
-		free(at->folder);
+		free(at->dir);
 		free(at);
 	}
 	timer_stop(&streams->timer);
@@ -138,19 +138,19 @@ static const char *streams_path_cluster(const struct streams *streams, const cha
 	return fleet_name(streams->fleet, 0);
 }
 
-static struct recording *streams_find_recording(struct streams *streams, const char *folder)
+static struct recording *streams_find_recording(struct streams *streams, const char *dir)
 {
 	struct error err;
 	struct recording *recording;
 	LIST_FOREACH (recording, &streams->recordings, entry) {
-		if (strcmp(recording->folder, folder) == 0)
+		if (strcmp(recording->dir, dir) == 0)
 			return recording;
 	}
-	struct tail *tail = tail_open(folder, &err);
+	struct tail *tail = tail_open(dir, &err);
 	if (tail == NULL)
 		return NULL;
 	recording = xcalloc(1, sizeof(*recording));
-	*recording = (struct recording){ .folder = xstrdup(folder), .tail = tail };
+	*recording = (struct recording){ .dir = xstrdup(dir), .tail = tail };
 	LIST_INSERT_HEAD(&streams->recordings, recording, entry);
 	return recording;
 }
@@ -194,17 +194,17 @@ static struct listener *streams_open_recording(struct streams *streams,
 		site = *fleet_site(streams->fleet, 0);
 	/* A server may read only HAProxy's counters, which do not show whose they are. */
 	site.is_implied = site.name == NULL && !site_has_parts(&site);
-	const char *folder = recordings_find_or_default(streams->settings, &site, arena, &err);
-	struct listener listener = {
-		.recording = folder == NULL ? NULL : streams_find_recording(streams, folder)
-	};
+	const char *dir = recordings_find_or_default(streams->settings, &site, arena, &err);
+	struct listener listener = { .recording = dir == NULL
+							  ? NULL
+							  : streams_find_recording(streams, dir) };
 	arena_free(arena);
 	if (listener.recording == NULL)
 		return error_null(why,
 				  "no readable recording of %.100s (systemctl start holter-record)",
 				  cluster);
 	if (num_i64(query->since, 0, CLOCK_END_MS, &since_ms)) {
-		listener.past = past_files_open(listener.recording->folder, since_ms, why);
+		listener.past = past_files_open(listener.recording->dir, since_ms, why);
 		if (listener.past == NULL)
 			return NULL;
 	} else {

@@ -77,7 +77,7 @@ static bool unique_is_either_tied(const struct review *review, const struct cib_
 }
 
 /* Whether two resources may manage the same thing: they replace each other on purpose, are parts of one file system on one node, or export
- * one folder to different clients. */
+ * one directory to different clients. */
 static bool unique_may_share(const struct review *review, const struct cib_resource *a,
 			     const struct cib_resource *b, const struct managed *managed)
 {

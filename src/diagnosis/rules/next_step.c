@@ -40,7 +40,7 @@ static const char *next_step_parameter_with_path(const struct step_names *names)
 	const struct cib_pair *found = NULL;
 	for (size_t i = 0; cib != NULL && names->reason != NULL && i < cib->parameters.count; i++) {
 		const struct cib_pair *pair = &cib->parameters.items[i];
-		/* A folder can be a parameter, and a file in it another one. */
+		/* A directory can be a parameter, and a file in it another one. */
 		if (pair->value != NULL && pair->value[0] == '/' && pair->value[1] != '\0' &&
 		    (found == NULL || strlen(pair->value) > strlen(found->value)) &&
 		    strstr(names->reason, pair->value) != NULL)

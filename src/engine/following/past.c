@@ -22,7 +22,7 @@
 /* A recording and its files, which are removed with it. */
 struct fetched {
 	void *recording; /* of past_store_recording */
-	struct folder *folder;
+	struct folder *dir;
 };
 
 static bool past_fetched_read(void *user, size_t number, struct bytes *out, struct error *err)
@@ -74,7 +74,7 @@ static void past_fetched_free(void *user)
 {
 	struct fetched *fetched = user;
 	past_store_recording.free(fetched->recording);
-	folder_free(fetched->folder);
+	folder_free(fetched->dir);
 	free(fetched);
 }
 
@@ -90,15 +90,15 @@ static const struct past_store store = {
 	.watched = true,
 };
 
-/* Takes ownership of the folder. */
-static struct past *past_open_folder(struct folder *folder, struct error *err)
+/* Takes ownership of the directory. */
+static struct past *past_open_dir(struct folder *dir, struct error *err)
 {
 	struct past_list list = { .arena = arena_new() };
-	void *recording = past_store_recording.open(folder_path(folder), &list, err);
+	void *recording = past_store_recording.open(folder_path(dir), &list, err);
 	if (recording != NULL && list.documents.count > 0) {
 		struct fetched *fetched = xcalloc(1, sizeof(*fetched));
-		*fetched = (struct fetched){ recording, folder };
-		list.folder = NULL;
+		*fetched = (struct fetched){ recording, dir };
+		list.dir = NULL;
 		return past_make(&store, fetched, &list);
 	}
 	if (recording != NULL) {
@@ -109,7 +109,7 @@ static struct past *past_open_folder(struct folder *folder, struct error *err)
 	vec_done(&list.notes);
 	vec_done(&list.silences);
 	arena_free(list.arena);
-	folder_free(folder);
+	folder_free(dir);
 	return NULL;
 }
 
@@ -158,18 +158,18 @@ static void past_fetch(struct fetching *fetching, int64_t since_ms)
 
 struct past *past_read_followed(const struct follow *follow, int64_t since_ms, struct error *err)
 {
-	struct folder *folder = folder_new(err);
+	struct folder *dir = folder_new(err);
 	struct fetching fetching = { .follow = follow };
-	if (folder == NULL)
+	if (dir == NULL)
 		return NULL;
-	fetching.taker = past_taker_new(folder_path(folder));
+	fetching.taker = past_taker_new(folder_path(dir));
 	past_fetch(&fetching, MAX(since_ms, 0));
 	bool whole = past_taker_end(fetching.taker);
 	bytes_done(&fetching.words);
 	if (fetching.error.text[0] == '\0' && !whole)
 		error_set(&fetching.error, "the connection was closed");
 	if (fetching.error.text[0] == '\0')
-		return past_open_folder(folder, err);
-	folder_free(folder);
+		return past_open_dir(dir, err);
+	folder_free(dir);
 	return error_null(err, "%s: %s", follow->host, fetching.error.text);
 }

@@ -12,5 +12,6 @@
 struct follow;
 struct past;
 
-/* Runs a loop of its own. The files are in a private folder until past_free(). NULL with `err` on failure. */
+/* Runs a loop of its own. The files are in a private directory until past_free(). NULL with `err`
+ * on failure. */
 struct past *past_read_followed(const struct follow *follow, int64_t since_ms, struct error *err);

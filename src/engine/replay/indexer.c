@@ -30,7 +30,7 @@
 struct indexer {
 	const struct past *past;
 	struct cluster_settings cluster;
-	struct index_files files; /* without a folder, nothing is stored */
+	struct index_files files; /* without a directory, nothing is stored */
 	struct assumed_zone assumed;
 	/* These go on from one period to the next. */
 	struct uptime_scan *scan;
@@ -80,15 +80,15 @@ static struct index_files indexer_find_files(const struct past *past,
 {
 	const char *program = program_self();
 	if (program == NULL || past->until_ms - past->from_ms < SEGMENTS_PERIOD_MS)
-		return (struct index_files){ .folder = NULL };
-	return (struct index_files){ past->folder, indexer_hash_settings(cluster),
+		return (struct index_files){ .dir = NULL };
+	return (struct index_files){ past->dir, indexer_hash_settings(cluster),
 				     whole_file_stamp(program) };
 }
 
 static bool indexer_load(struct indexer *x, struct index_period *period)
 {
 	const struct bytes *zone = &period->parts[INDEX_ZONE];
-	if (x->files.folder == NULL || !index_file_read(&x->files, period))
+	if (x->files.dir == NULL || !index_file_read(&x->files, period))
 		return false;
 	if (zone->len == 0 || strcmp(zone->data, time_zones_use(&x->assumed)->name) == 0)
 		return true;
@@ -131,12 +131,12 @@ static void indexer_build(struct indexer *x, struct index_period *period)
 	period->parts[INDEX_INCIDENTS] = index_incidents_write(x->past, period);
 	if (said->assumed.is_used)
 		bytes_append_string(&period->parts[INDEX_ZONE], said->assumed.zone->name);
-	if (x->files.folder == NULL || indexer_has_damage(x))
+	if (x->files.dir == NULL || indexer_has_damage(x))
 		return;
 	if (index_file_write(&x->files, period, &err))
 		return;
 	log_info("the index is not stored: %s", err.text);
-	x->files.folder = NULL;
+	x->files.dir = NULL;
 }
 
 struct recording_index indexer_open(const struct past *past, const struct cluster_settings *cluster,

@@ -43,7 +43,7 @@ struct replay {
 	struct simulation simulation;
 	int64_t at_ms;
 
-	struct folder *folder;
+	struct folder *dir;
 	struct replay_state *replay_state;
 	struct replay_logs *logs; /* NULL: there are none */
 	struct vec notes; /* struct error */
@@ -84,8 +84,9 @@ static void replay_set_clock(struct bytes *cib, int64_t at_ms)
 	*cib = text;
 }
 
-/* Writes a document, as it would have been at `so_ms`, to the folder where its collector reads it. A scheduler input stays packed, since
- * unpacking a large one takes a moment: Pacemaker's tools know it by its name. NULL with `err`. */
+/* Writes a document, as it would have been at `so_ms`, to the directory where its collector reads
+ * it. A scheduler input stays packed, since unpacking a large one takes a moment: Pacemaker's tools
+ * know it by its name. NULL with `err`. */
 static const char *replay_write_document(struct replay *replay, size_t document, int64_t so_ms,
 					 const char *name, struct error *err)
 {
@@ -101,9 +102,9 @@ static const char *replay_write_document(struct replay *replay, size_t document,
 	}
 	if (ok && replay->past->documents[document].form == PAST_CONFIGURATION)
 		replay_set_clock(&text, replay->at_ms);
-	ok = ok && folder_write(replay->folder, name, text_or(text.data, ""), text.len, err);
+	ok = ok && folder_write(replay->dir, name, text_or(text.data, ""), text.len, err);
 	bytes_done(&text);
-	return ok ? arena_printf(replay->arena, "%s/%s", folder_path(replay->folder), name) : NULL;
+	return ok ? arena_printf(replay->arena, "%s/%s", folder_path(replay->dir), name) : NULL;
 }
 
 /* A source as it was at the moment: its last document, or why there is none. */
@@ -143,9 +144,9 @@ static const char *replay_write_logs(struct replay *replay)
 	if (replay->logs == NULL)
 		return NULL;
 	replay_logs_append(replay->logs, replay->at_ms, LOGS_SIZE, &text);
-	bool ok = folder_write(replay->folder, "logs", text_or(text.data, ""), text.len, &err);
+	bool ok = folder_write(replay->dir, "logs", text_or(text.data, ""), text.len, &err);
 	bytes_done(&text);
-	return ok ? arena_printf(replay->arena, "%s/logs", folder_path(replay->folder)) : NULL;
+	return ok ? arena_printf(replay->arena, "%s/logs", folder_path(replay->dir)) : NULL;
 }
 
 static const char *replay_write_mounts(struct replay *replay)
@@ -183,7 +184,7 @@ static void replay_make_network(struct replay *replay)
 static void replay_make_cluster(struct replay *replay)
 {
 	/* If this fails, so does each write, which gives the reason. */
-	private_folder_renew(&replay->folder, NULL);
+	private_folder_renew(&replay->dir, NULL);
 	replay_state_go_to(replay->replay_state, replay->at_ms);
 	arena_free(replay->last_arena);
 	replay->last_arena = replay->arena;
@@ -248,8 +249,8 @@ static bool replay_start(void *user, struct io *io, void (*news)(void *news_user
 			 struct error *err)
 {
 	struct replay *replay = user;
-	replay->folder = folder_new(err);
-	if (replay->folder == NULL)
+	replay->dir = folder_new(err);
+	if (replay->dir == NULL)
 		return false;
 	replay->news = news;
 	replay->news_user = news_user;
@@ -276,8 +277,8 @@ static void replay_stop(void *user)
 	replay->earlier = NULL;
 	work_end(replay->work);
 	replay->work = NULL;
-	folder_free(replay->folder);
-	replay->folder = NULL;
+	folder_free(replay->dir);
+	replay->dir = NULL;
 	clock_stand(CLOCK_UNKNOWN);
 }
 

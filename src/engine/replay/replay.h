@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Shows a past in the console, as a simulation (engine/simulation.h): the documents of one moment are in a private folder, where the
- * ordinary collectors read them, and the clock stands still at that moment. Meanwhile the whole past is scanned. */
+/* Shows a past in the console, as a simulation (engine/simulation.h): the documents of one moment
+ * are in a private directory, where the ordinary collectors read them, and the clock stands still
+ * at that moment. Meanwhile the whole past is scanned. */
 
 #pragma once
 

@@ -33,16 +33,16 @@ static bool resume_read(const struct past *past, int64_t pause_max_ms, int64_t n
 	return true;
 }
 
-struct live_incidents *resume_incidents(const char *folder, int64_t pause_max_ms, int64_t now_ms)
+struct live_incidents *resume_incidents(const char *dir, int64_t pause_max_ms, int64_t now_ms)
 {
 	struct error ignored;
 	struct vec files = { 0 };
 	struct live_incidents *all = NULL;
-	bool is_done = !segments_list(folder, &files, &ignored);
+	bool is_done = !segments_list(dir, &files, &ignored);
 	for (size_t i = 1; !is_done && i <= files.count && i <= SEGMENTS_TRIED; i++) {
 		const struct segment_file *items = files.items;
 		struct bytes path = { 0 };
-		bytes_printf(&path, "%s/%s", folder, items[files.count - i].name);
+		bytes_printf(&path, "%s/%s", dir, items[files.count - i].name);
 		struct past *past = past_open(path.data, &ignored);
 		is_done = past != NULL && resume_read(past, pause_max_ms, now_ms, &all);
 		past_free(past);

@@ -11,4 +11,4 @@ struct live_incidents;
 
 /* A reference to the incidents at the end of a recording, for history.incidents. NULL if none was
  * open, or the recording ended more than `pause_max_ms` ago. */
-struct live_incidents *resume_incidents(const char *folder, int64_t pause_max_ms, int64_t now_ms);
+struct live_incidents *resume_incidents(const char *dir, int64_t pause_max_ms, int64_t now_ms);

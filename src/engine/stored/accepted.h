@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Accepted findings of a review, with the reason: kept for each cluster in the state folder, in the file
+/* Accepted findings of a review, with the reason: kept for each cluster in the state directory, in the file
  * "accepted-CLUSTER". Each line has, with a tab between them: accepted, the code, the subject ("" for all), the end in
  * milliseconds (0: for good), the person, and the reason. Other lines stay as they are. */
 

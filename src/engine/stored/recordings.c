@@ -14,12 +14,12 @@
 #include "engine/stored/state.h"
 #include "history/recording/segments.h"
 
-/* The folder of the recording service in contrib. */
+/* The directory of the recording service in contrib. */
 #define SERVICE "/var/lib/holter"
 
-static const char *recordings_below(const char *folder, const char *cluster, struct arena *arena)
+static const char *recordings_below(const char *dir, const char *cluster, struct arena *arena)
 {
-	return arena_printf(arena, "%s/%s", folder, state_file_name(cluster, arena));
+	return arena_printf(arena, "%s/%s", dir, state_file_name(cluster, arena));
 }
 
 static struct owners_slot recordings_slot(const char *directory)

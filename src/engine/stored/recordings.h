@@ -13,7 +13,7 @@ struct settings;
 struct site_id;
 
 /* Returns where the recording of a cluster is written: below --recordings, else for root below /var/lib/holter, else in
- * the user's state folder. NULL with `err` if there is no place for it. */
+ * the user's state directory. NULL with `err` if there is no place for it. */
 const char *recordings_path(const struct settings *settings, const struct site_id *site,
 			    struct arena *arena, struct error *err);
 

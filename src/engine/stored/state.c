@@ -150,7 +150,7 @@ static bool state_is_current(int fd, const char *path)
 int state_lock_within(const char *path, int64_t limit_ms, struct error *err)
 {
 	errno = 0;
-	if (!owned_make_folders(path, err))
+	if (!owned_make_dirs(path, err))
 		return -1;
 	for (int64_t until_ms = clock_mono_ms() + limit_ms; clock_mono_ms() < until_ms;) {
 		int fd = owned_open(AT_FDCWD, path, O_RDONLY);
@@ -189,7 +189,7 @@ bool state_hold(const char *path, int *lock)
 	char name[PATH_MAX];
 	*lock = -1;
 	if (snprintf(name, sizeof(name), "%s.lock", path) >= (int)sizeof(name) ||
-	    !owned_make_folders(name, &err))
+	    !owned_make_dirs(name, &err))
 		return true;
 	int fd = owned_open(AT_FDCWD, name, O_RDONLY);
 	if (fd == -1)
@@ -226,7 +226,7 @@ static bool state_put_text(const char *path, const char *text, size_t len, enum 
 			   struct error *err)
 {
 	struct whole_file file;
-	if (!owned_make_folders(path, err) || !whole_file_begin(&file, path, err))
+	if (!owned_make_dirs(path, err) || !whole_file_begin(&file, path, err))
 		return false;
 	owned_set_owner(fileno(file.out), AT_FDCWD, file.part);
 	fwrite(text, 1, len, file.out);

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Files that are kept between runs: what a check remembers (--state), and below $XDG_STATE_HOME/holter (else
- * ~/.local/state/holter) what a person has acknowledged and done. What is made here belongs to whoever has the folder
- * (base/files/owned.h). */
+/* Files that are kept between runs: what a check remembers (--state), and below
+ * $XDG_STATE_HOME/holter (else ~/.local/state/holter) what a person has acknowledged and done. What
+ * is made here belongs to whoever has the directory (base/files/owned.h). */
 
 #pragma once
 
@@ -27,7 +27,7 @@ const char *state_path(const char *name, const char *cluster, struct arena *aren
 /* From now on there is no such place, so this process leaves no files. */
 void state_turn_off(void);
 
-/* The name of a cluster as a file or folder may have it. */
+/* The name of a cluster as a file or directory may have it. */
 const char *state_file_name(const char *cluster, struct arena *arena);
 
 /* How long to wait for a lock: others write a file within milliseconds. */
@@ -64,7 +64,7 @@ struct state_part {
 };
 
 /* Writes these clusters' parts of a file, and leaves the others in it as they are. It is written whole or not at all (mode
- * 0600), its folder is made where that is missing. The caller has it locked. `brief`: a loss of power may take it. */
+ * 0600), its directory is made where that is missing. The caller has it locked. `brief`: a loss of power may take it. */
 bool state_write(const char *path, const struct state_part *parts, size_t count, bool brief,
 		 struct error *err);
 

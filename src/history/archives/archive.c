@@ -173,7 +173,8 @@ static enum member archive_classify_name(const struct reading *r, const char *na
 			   name);
 		return MEMBER_NONE;
 	}
-	/* Files at the top and one level below are preferred, as in a folder; "home/ana/night.txt" may be all that there is. */
+	/* Files at the top and one level below are preferred, as in a directory;
+	 * "home/ana/night.txt" may be all that there is. */
 	bool is_deep = slash != NULL && strchr(slash + 1, '/') != NULL;
 	size_t most = is_deep ? UNNAMED_MAX / 2 : UNNAMED_MAX;
 	if (r->depth == 0 && r->state->unnamed.count < most &&

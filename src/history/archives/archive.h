@@ -33,7 +33,8 @@ bool archive_keep_tar(struct archive_state *state, struct past_list *list, const
 bool archive_keep_file(struct archive_state *state, struct past_list *list, const char *prefix,
 		       const char *path, struct error *err);
 
-/* Length of the top folder's name with its "/" if all files are in one, else 0: that folder is no node's. */
+/* Length of the top directory's name with its "/" if all files are in one, else 0: that directory
+ * is no node's. */
 size_t archive_top_length(const struct archive_state *state);
 
 /* Adds the documents of all files; ignores the first `top` bytes of each path. Call it only once. */

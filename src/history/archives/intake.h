@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Lists the documents in the files of a folder or an archive. A file can hold several: a report of supportconfig contains the
- * CIB, logs and configurations, and crm report appends the XML of crm_mon to its text. */
+/* Lists the documents in the files of a directory or an archive. A file can hold several: a report
+ * of supportconfig contains the CIB, logs and configurations, and crm report appends the XML of
+ * crm_mon to its text. */
 
 #pragma once
 
@@ -55,7 +56,7 @@ bool intake_read_piece(const struct intake_piece *piece, bool packed, const char
 
 /* Files with unknown names: their contents determine their type. Pure. */
 
-/* Maximum of such files that are checked in a folder or an archive. */
+/* Maximum of such files that are checked in a directory or an archive. */
 #define UNNAMED_MAX 64
 
 /* Notes how many were beyond that limit, if any. */

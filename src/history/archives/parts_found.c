@@ -81,7 +81,7 @@ static const struct row {
 	{ "holter-audit.log", PAST_ACTIONS, false },
 };
 
-/* Folders inside a node's folder: their names are not the node's. */
+/* Directories inside a node's directory: their names are not the node's. */
 static const char *const inner[] = { "pengine",    "scheduler",    "cib",       "pacemaker",
 				     "corosync",   "cluster",      "haproxy",   "log",
 				     "crm_report", "var",          "lib",       "etc",
@@ -93,7 +93,8 @@ static const char *const inner[] = { "pengine",    "scheduler",    "cib",       
 static const char *const beside[] = { ".sig",          ".dot",          ".info",
 				      "_--disk-usage", "_--list-boots", "_--verify" };
 
-/* sos keeps only the end of a long log, and puts its folders into the name: "var.log.pacemaker.pacemaker.log.tailed". */
+/* sos keeps only the end of a long log, and puts its directories into the name:
+ * "var.log.pacemaker.pacemaker.log.tailed". */
 static const char tailed[] = ".tailed";
 
 static bool part_is_inner(const char *name, size_t len)
@@ -105,7 +106,8 @@ static bool part_is_inner(const char *name, size_t len)
 	return false;
 }
 
-/* Length of a folder's name without the end of an archive's: "node1.tar.gz" in a larger archive is of node1. */
+/* Length of a directory's name without the end of an archive's: "node1.tar.gz" in a larger archive
+ * is of node1. */
 static size_t part_node_len(const char *name, size_t len)
 {
 	static const char *const ends[] = { ".gz",  ".bz2", ".xz",  ".zst", ".tar",
@@ -118,7 +120,8 @@ static size_t part_node_len(const char *name, size_t len)
 	return len;
 }
 
-/* The node's folder is the innermost folder that is not in `inner`. A name with a blank, "logs of node1", is no node's. */
+/* The node's directory is the innermost directory that is not in `inner`. A name with a blank,
+ * "logs of node1", is no node's. */
 static void part_find_node(const char *path, const char *name, struct part *part)
 {
 	const char *end = name;

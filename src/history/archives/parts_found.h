@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Recognises the useful files of a folder or an archive by their names: those of Pacemaker's own folders and of the archives of
- * crmsh, Pacemaker, sos and supportutils. Pure. */
+/* Recognises the useful files of a directory or an archive by their names: those of Pacemaker's own
+ * directories and of the archives of crmsh, Pacemaker, sos and supportutils. Pure. */
 
 #pragma once
 
@@ -23,7 +23,8 @@ struct part {
 	const char *name; /* part of the path: the file's own name */
 };
 
-/* Whether a file is useful; fills `part`. `path` is relative to the opened folder, with "/" between its parts. */
+/* Whether a file is useful; fills `part`. `path` is relative to the opened directory, with "/"
+ * between its parts. */
 bool part_recognise(const char *path, struct part *part);
 
 /* The first element of a document. */

@@ -79,7 +79,7 @@ static const struct past_store *past_find_store(const char *path, struct error *
 		if ((stores[i]->kind & detected.kinds) != 0)
 			return stores[i];
 	}
-	return &past_store_folder;
+	return &past_store_directory;
 }
 
 /* If the next state comes later than PAST_HOLDS_MS, a state is taken to hold only this long. */
@@ -180,7 +180,7 @@ struct past *past_make(const struct past_store *store, void *state, struct past_
 		vec_give(&list->documents, sizeof(struct past_document), list->arena);
 	opened->past.watched = store->watched;
 	opened->past.cluster = list->cluster;
-	opened->past.folder = list->folder;
+	opened->past.dir = list->dir;
 	vec_sort(&list->silences, sizeof(struct past_silence), past_compare_beginnings);
 	opened->past.silence_count = list->silences.count;
 	opened->past.silences = vec_give(&list->silences, sizeof(struct past_silence), list->arena);
@@ -199,11 +199,11 @@ struct past *past_open_all(const char *const *paths, size_t count, struct error 
 {
 	const char *path = paths[0];
 	const struct past_store *store =
-		count > 1 ? &past_store_folder : past_find_store(path, err);
+		count > 1 ? &past_store_directory : past_find_store(path, err);
 	if (store == NULL)
 		return NULL;
 	struct past_list list = { .arena = arena_new() };
-	void *state = count > 1 ? folder_open_all(paths, count, &list, err)
+	void *state = count > 1 ? directory_open_all(paths, count, &list, err)
 				: store->open(path, &list, err);
 	if (state != NULL && list.documents.count == 0) {
 		const char **notes = list.notes.items;

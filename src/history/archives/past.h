@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The past of a cluster from any kind of store: folders of scheduler inputs, a folder for each node, support archives,
- * recordings. A kind of store is a file of this folder and a row in list.h. */
+/* The past of a cluster from any kind of store: directories of scheduler inputs, a directory for
+ * each node, support archives, recordings. A kind of store is a file of this directory and a row in
+ * list.h. */
 
 #pragma once
 
@@ -33,7 +34,7 @@ struct past {
 	 * until the next one, but no longer than a day. */
 	bool watched;
 	const char *cluster; /* recorded name of the cluster; NULL: unknown */
-	const char *folder; /* of a recording's segments and index; NULL: it has none to keep */
+	const char *dir; /* of a recording's segments and index; NULL: it has none to keep */
 	const struct past_silence *silences; /* by start */
 	size_t silence_count;
 	const char *const *notes; /* sentences about missing or unreadable data */
@@ -41,7 +42,8 @@ struct past {
 	size_t late_note_count; /* the last so many only say that a log begins late */
 };
 
-/* Opens a folder, an archive or a single document. NULL with `err` if it contains nothing readable. */
+/* Opens a directory, an archive or a single document. NULL with `err` if it contains nothing
+ * readable. */
 struct past *past_open(const char *path, struct error *err);
 
 /* Opens one or more paths as one past. A recording or a JSON snapshot must be the only one. */

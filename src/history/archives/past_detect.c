@@ -35,9 +35,9 @@ bool past_detect(const char *path, struct detected *detected, struct error *err)
 	if (stat(path, &st) == -1)
 		return error_set(err, "cannot open %s: %s", path, strerror(errno));
 	if (S_ISDIR(st.st_mode)) {
-		char folder[PATH_MAX];
+		char dir[PATH_MAX];
 		*detected =
-			detect_known(segments_find(path, folder) ? FILE_RECORDING : FILE_DIRECTORY);
+			detect_known(segments_find(path, dir) ? FILE_RECORDING : FILE_DIRECTORY);
 		return true;
 	}
 	if (!S_ISREG(st.st_mode))

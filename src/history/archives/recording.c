@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reads recordings of `holter record`: the folder of a cluster, the folder above it if it has only one cluster, or one
- * segment. */
+/* Reads recordings of `holter record`: the directory of a cluster, the directory above it if it has
+ * only one cluster, or one segment. */
 
 #include <dirent.h>
 #include <errno.h>
@@ -515,15 +515,15 @@ static void recording_list_segments(struct recording *recording, struct past_lis
 		recording_list_segment(recording, list, i);
 }
 
-/* Reads the segments of a folder. Adds a note for each unreadable one. */
-static bool recording_add_folder(struct recording *recording, struct past_list *list,
-				 const char *folder, struct error *err)
+/* Reads the segments of a directory. Adds a note for each unreadable one. */
+static bool recording_add_dir(struct recording *recording, struct past_list *list, const char *dir,
+			      struct error *err)
 {
 	struct vec files = { 0 };
-	bool ok = segments_list(folder, &files, err);
+	bool ok = segments_list(dir, &files, err);
 	const struct segment_file *file = files.items;
 	uint32_t number = 0;
-	list->folder = arena_strdup(list->arena, folder);
+	list->dir = arena_strdup(list->arena, dir);
 	for (size_t i = 0; ok && i < files.count; i++) {
 		char path[PATH_MAX];
 		struct error own;
@@ -532,7 +532,7 @@ static bool recording_add_folder(struct recording *recording, struct past_list *
 			continue;
 		const bool follows_hole = file[i].number != number + 1;
 		number = file[i].number;
-		int len = snprintf(path, sizeof(path), "%s/%s", folder, file[i].name);
+		int len = snprintf(path, sizeof(path), "%s/%s", dir, file[i].name);
 		if (len < 0 || (size_t)len >= sizeof(path))
 			store_note(list, "%s: path too long", file[i].name);
 		else if (!recording_add_segment(recording, list, path, follows_hole, &own))
@@ -544,17 +544,17 @@ static bool recording_add_folder(struct recording *recording, struct past_list *
 
 static void *recording_open(const char *path, struct past_list *list, struct error *err)
 {
-	char folder[PATH_MAX];
+	char dir[PATH_MAX];
 	struct recording *recording = xcalloc(1, sizeof(*recording));
 	recording->seen_ms = CLOCK_UNKNOWN;
 	recording->retimer = retime_new();
-	const bool is_folder = segments_find(path, folder);
-	bool ok = is_folder ? recording_add_folder(recording, list, folder, err)
+	const bool is_folder = segments_find(path, dir);
+	bool ok = is_folder ? recording_add_dir(recording, list, dir, err)
 			    : recording_add_segment(recording, list, path, false, err);
 	recording_list_segments(recording, list);
 	const bool locks = record_find_value(recording->recorder.data, RECORD_BEGIN_LOCK) != NULL;
 	recording_note_gaps(list);
-	recording_end_silences(recording, list, is_folder && locks && segments_is_idle(folder));
+	recording_end_silences(recording, list, is_folder && locks && segments_is_idle(dir));
 	if (ok)
 		return recording;
 	recording_free(recording);

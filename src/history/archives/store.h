@@ -26,7 +26,7 @@ struct past_list {
 	struct vec notes; /* const char * */
 	struct vec silences; /* struct past_silence */
 	const char *cluster; /* see struct past */
-	const char *folder; /* see struct past */
+	const char *dir; /* see struct past */
 	int64_t collected_ms; /* of the newest sosreport, within a time zone; 0: there is none */
 	int64_t until_ms; /* end of a recording; 0: the last document is the end */
 };

@@ -61,7 +61,7 @@ static bool index_file_unpack(struct codec *body, struct index_period *period)
 
 bool index_file_read(const struct index_files *files, struct index_period *period)
 {
-	struct bytes path = segments_index_path(files->folder, period->from_ms, files->settings);
+	struct bytes path = segments_index_path(files->dir, period->from_ms, files->settings);
 	struct bytes file = { 0 };
 	struct codec body = { .in = &file };
 	if (whole_file_read_at(AT_FDCWD, path.data, RECORD_RAW_MAX, &file))
@@ -94,7 +94,7 @@ static struct bytes index_file_pack(const struct index_period *period)
 bool index_file_write(const struct index_files *files, const struct index_period *period,
 		      struct error *err)
 {
-	struct bytes path = segments_index_path(files->folder, period->from_ms, files->settings);
+	struct bytes path = segments_index_path(files->dir, period->from_ms, files->settings);
 	struct whole_file file;
 	/* A recording from elsewhere may have a link by this name, which must not be followed. */
 	bool ok = unlink(path.data) == 0 || errno == ENOENT ||

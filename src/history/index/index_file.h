@@ -9,7 +9,7 @@
 #include "history/index/index.h"
 
 struct index_files {
-	const char *folder;
+	const char *dir;
 	uint32_t settings; /* a hash of those that affect the diagnosis; each has its own files */
 	uint64_t program; /* identifies the build, since another one may diagnose differently */
 };

@@ -24,7 +24,7 @@
 #define LINE_MAX_LEN ((size_t)128)
 
 struct past_files {
-	char *folder;
+	char *dir;
 	struct vec files; /* struct segment_file */
 	size_t next;
 	int fd; /* -1: the next file comes */
@@ -34,12 +34,12 @@ struct past_files {
 	size_t line_at;
 };
 
-struct past_files *past_files_open(const char *folder, int64_t since_ms, struct error *err)
+struct past_files *past_files_open(const char *dir, int64_t since_ms, struct error *err)
 {
 	struct past_files *past = xcalloc(1, sizeof(*past));
-	past->folder = xstrdup(folder);
+	past->dir = xstrdup(dir);
 	past->fd = -1;
-	if (!segments_list(folder, &past->files, err)) {
+	if (!segments_list(dir, &past->files, err)) {
 		past_files_free(past);
 		return NULL;
 	}
@@ -60,7 +60,7 @@ void past_files_free(struct past_files *past)
 	if (past->fd != -1)
 		close(past->fd);
 	vec_done(&past->files);
-	free(past->folder);
+	free(past->dir);
 	free(past);
 }
 
@@ -74,7 +74,7 @@ static bool past_files_begin_file(struct past_files *past)
 	while (past->fd == -1 && past->next < past->files.count) {
 		const struct segment_file *file = &files[past->next++];
 		char path[PATH_MAX];
-		snprintf(path, sizeof(path), "%s/%s", past->folder, file->name);
+		snprintf(path, sizeof(path), "%s/%s", past->dir, file->name);
 		past->fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
 		past->left = file->size;
 		past->line_at = 0;
@@ -103,17 +103,17 @@ size_t past_files_read(struct past_files *past, char *out, size_t len)
 }
 
 struct past_taker {
-	const char *folder;
+	const char *dir;
 	struct bytes line;
 	int fd; /* -1: a line comes next */
 	uint64_t left; /* bytes left of this file */
 	uint64_t total;
 };
 
-struct past_taker *past_taker_new(const char *folder)
+struct past_taker *past_taker_new(const char *dir)
 {
 	struct past_taker *taker = xcalloc(1, sizeof(*taker));
-	taker->folder = folder;
+	taker->dir = dir;
 	taker->fd = -1;
 	return taker;
 }
@@ -126,7 +126,8 @@ static void past_files_end_file(struct past_taker *taker)
 	}
 }
 
-/* Takes the line "00000012-20261220T083517Z.rec 123456". No other characters are allowed in a name, so it cannot lead out of the folder. */
+/* Takes the line "00000012-20261220T083517Z.rec 123456". No other characters are allowed in a name,
+ * so it cannot lead out of the directory. */
 static bool past_files_parse_line(struct past_taker *taker, struct error *err)
 {
 	char path[PATH_MAX];
@@ -142,7 +143,7 @@ static bool past_files_parse_line(struct past_taker *taker, struct error *err)
 				 " MiB: request a shorter period with --since",
 				 PAST_FILES_MAX >> 20);
 	*blank = '\0';
-	snprintf(path, sizeof(path), "%s/%s", taker->folder, taker->line.data);
+	snprintf(path, sizeof(path), "%s/%s", taker->dir, taker->line.data);
 	taker->fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (taker->fd == -1)
 		return error_set(err, "cannot write %s: %s", path, strerror(errno));
@@ -166,7 +167,7 @@ bool past_taker_feed(struct past_taker *taker, const char *data, size_t len, str
 		int error = owned_write(taker->fd, data, piece);
 		taker->left -= piece;
 		if (error != 0)
-			return error_set(err, "cannot write to %s: %s", taker->folder,
+			return error_set(err, "cannot write to %s: %s", taker->dir,
 					 strerror(error));
 		data += piece;
 		len -= piece;

@@ -214,7 +214,7 @@ struct recorder *recorder_open(const struct recorder_options *options, struct re
 			       struct error *err)
 {
 	struct segments *segments =
-		segments_open(options->folder, options->max_bytes, options->max_age_ms, err);
+		segments_open(options->dir, options->max_bytes, options->max_age_ms, err);
 	if (segments == NULL)
 		return NULL;
 	struct recorder *recorder = xcalloc(1, sizeof(*recorder));

@@ -18,7 +18,7 @@ struct recorder;
 struct server_states;
 
 struct recorder_options {
-	const char *folder; /* of the cluster */
+	const char *dir; /* of the cluster */
 	const char *about; /* text of a segment's BEGIN: the recorder and its cluster */
 	uint64_t max_bytes;
 	int64_t max_age_ms;

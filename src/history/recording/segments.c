@@ -31,8 +31,8 @@
 #define SEGMENTS_KEPT 8
 
 struct segments {
-	char *folder;
-	int folder_fd;
+	char *dir;
+	int dir_fd;
 	int lock;
 	struct distress distress;
 	uint64_t max_bytes;
@@ -66,11 +66,11 @@ static int segments_compare(const void *a, const void *b)
 	return (x->number > y->number) - (x->number < y->number);
 }
 
-bool segments_list(const char *folder, struct vec *files, struct error *err)
+bool segments_list(const char *directory, struct vec *files, struct error *err)
 {
-	DIR *dir = opendir(folder);
+	DIR *dir = opendir(directory);
 	if (dir == NULL)
-		return error_set(err, "cannot read %s: %s", folder, strerror(errno));
+		return error_set(err, "cannot read %s: %s", directory, strerror(errno));
 	const struct dirent *entry;
 	while ((entry = readdir(dir)) != NULL) {
 		struct stat st;
@@ -92,10 +92,10 @@ bool segments_list(const char *folder, struct vec *files, struct error *err)
 	return true;
 }
 
-static bool segments_has(const char *folder)
+static bool segments_has(const char *dir)
 {
 	struct vec files = { 0 };
-	bool has = segments_list(folder, &files, NULL) && files.count > 0;
+	bool has = segments_list(dir, &files, NULL) && files.count > 0;
 	vec_done(&files);
 	return has;
 }
@@ -141,35 +141,35 @@ size_t segments_read_file(void *user, uint64_t offset, void *out, size_t len)
 	return done;
 }
 
-/* Opens and locks the folder, which is made if it is missing. */
-static bool segments_lock_folder(struct segments *segments, struct error *err)
+/* Opens and locks the directory, which is made if it is missing. */
+static bool segments_lock_dir(struct segments *segments, struct error *err)
 {
 	char path[PATH_MAX];
-	const char *folder = segments->folder;
-	if (snprintf(path, sizeof(path), "%s/", folder) >= (int)sizeof(path))
+	const char *dir = segments->dir;
+	if (snprintf(path, sizeof(path), "%s/", dir) >= (int)sizeof(path))
 		return error_set(err, "directory name too long");
-	if (!owned_make_folders(path, err))
+	if (!owned_make_dirs(path, err))
 		return false;
-	segments->folder_fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (segments->folder_fd == -1)
-		return error_set(err, "cannot open %s: %s", folder, strerror(errno));
-	segments->lock = owned_open(segments->folder_fd, "lock", O_RDWR | O_NOFOLLOW);
+	segments->dir_fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (segments->dir_fd == -1)
+		return error_set(err, "cannot open %s: %s", dir, strerror(errno));
+	segments->lock = owned_open(segments->dir_fd, "lock", O_RDWR | O_NOFOLLOW);
 	if (segments->lock == -1)
-		return error_set(err, "cannot write to %s: %s", folder, strerror(errno));
+		return error_set(err, "cannot write to %s: %s", dir, strerror(errno));
 	if (flock(segments->lock, LOCK_EX | LOCK_NB) == 0)
 		return true;
 	return errno == EWOULDBLOCK
-		       ? error_set(err, "another holter is already recording to %s", folder)
-		       : error_set(err, "cannot lock %s/lock: %s", folder, strerror(errno));
+		       ? error_set(err, "another holter is already recording to %s", dir)
+		       : error_set(err, "cannot lock %s/lock: %s", dir, strerror(errno));
 }
 
 static void segments_unlock(struct segments *segments)
 {
 	if (segments->lock != -1)
 		close(segments->lock);
-	if (segments->folder_fd != -1)
-		close(segments->folder_fd);
-	segments->lock = segments->folder_fd = -1;
+	if (segments->dir_fd != -1)
+		close(segments->dir_fd);
+	segments->lock = segments->dir_fd = -1;
 }
 
 /* Takes the directory that has the path now. Numbers never go back: followers resume by them. */
@@ -178,7 +178,7 @@ static bool segments_attach(struct segments *segments, struct error *err)
 	struct vec files = { 0 };
 	segments_unlock(segments);
 	const bool ok =
-		segments_lock_folder(segments, err) && segments_list(segments->folder, &files, err);
+		segments_lock_dir(segments, err) && segments_list(segments->dir, &files, err);
 	VEC_FOREACH (const struct segment_file, file, &files)
 		segments->number = MAX(segments->number, file->number);
 	vec_done(&files);
@@ -193,7 +193,7 @@ static bool segments_is_unlinked(const struct segments *segments, int fd, const 
 	char path[PATH_MAX];
 	struct stat opened;
 	struct stat named;
-	snprintf(path, sizeof(path), "%s/%s", segments->folder, name);
+	snprintf(path, sizeof(path), "%s/%s", segments->dir, name);
 	if (stat(path, &named) == -1 || fstat(fd, &opened) == -1)
 		return errno == ENOENT || errno == ENOTDIR || errno == ESTALE;
 	return opened.st_dev != named.st_dev || opened.st_ino != named.st_ino;
@@ -207,7 +207,7 @@ bool segments_is_removed(const struct segments *segments)
 bool segments_is_empty(const struct segments *segments)
 {
 	struct vec files = { 0 };
-	const bool is_empty = !segments_list(segments->folder, &files, NULL) || files.count == 0;
+	const bool is_empty = !segments_list(segments->dir, &files, NULL) || files.count == 0;
 	vec_done(&files);
 	return is_empty;
 }
@@ -217,12 +217,12 @@ bool segments_is_locked(const struct segments *segments)
 	return segments->lock != -1 && !segments_is_unlinked(segments, segments->lock, "lock");
 }
 
-struct segments *segments_open(const char *folder, uint64_t max_bytes, int64_t max_age_ms,
+struct segments *segments_open(const char *dir, uint64_t max_bytes, int64_t max_age_ms,
 			       struct error *err)
 {
 	struct segments *segments = xcalloc(1, sizeof(*segments));
-	segments->folder = xstrdup(folder);
-	segments->folder_fd = -1;
+	segments->dir = xstrdup(dir);
+	segments->dir_fd = -1;
 	segments->lock = -1;
 	segments->fd = -1;
 	segments->max_bytes = max_bytes;
@@ -251,22 +251,22 @@ void segments_close(struct segments *segments)
 	syncer_free(segments->syncer);
 	segments_unlock(segments);
 	distress_clear(&segments->distress);
-	free(segments->folder);
+	free(segments->dir);
 	free(segments);
 }
 
 static bool segments_remove_file(const struct segments *segments, const struct segment_file *file)
 {
-	if (unlinkat(segments->folder_fd, file->name, 0) == 0)
+	if (unlinkat(segments->dir_fd, file->name, 0) == 0)
 		return true;
-	log_warning("cannot remove %s/%s: %s", segments->folder, file->name, strerror(errno));
+	log_warning("cannot remove %s/%s: %s", segments->dir, file->name, strerror(errno));
 	return false;
 }
 
-struct bytes segments_index_path(const char *folder, int64_t from_ms, uint32_t settings)
+struct bytes segments_index_path(const char *dir, int64_t from_ms, uint32_t settings)
 {
 	struct bytes path = { 0 };
-	bytes_printf(&path, "%s/index-%" PRId64 "-%08" PRIx32, folder, from_ms / 1000, settings);
+	bytes_printf(&path, "%s/index-%" PRId64 "-%08" PRIx32, dir, from_ms / 1000, settings);
 	return path;
 }
 
@@ -274,7 +274,7 @@ struct bytes segments_index_path(const char *folder, int64_t from_ms, uint32_t s
 static uint64_t segments_trim_index(const struct segments *segments, int64_t until_ms)
 {
 	uint64_t sum = 0;
-	DIR *dir = opendir(segments->folder);
+	DIR *dir = opendir(segments->dir);
 	if (dir == NULL)
 		return 0;
 	for (const struct dirent *entry; (entry = readdir(dir)) != NULL;) {
@@ -284,8 +284,8 @@ static uint64_t segments_trim_index(const struct segments *segments, int64_t unt
 		if (sscanf(entry->d_name, "index-%12" SCNd64 "-%8" SCNx32, &from_s, &settings) != 2)
 			continue;
 		if (from_s * 1000 + SEGMENTS_PERIOD_MS <= until_ms)
-			(void)unlinkat(segments->folder_fd, entry->d_name, 0);
-		else if (fstatat(segments->folder_fd, entry->d_name, &st, AT_SYMLINK_NOFOLLOW) == 0)
+			(void)unlinkat(segments->dir_fd, entry->d_name, 0);
+		else if (fstatat(segments->dir_fd, entry->d_name, &st, AT_SYMLINK_NOFOLLOW) == 0)
 			sum += (uint64_t)st.st_size;
 	}
 	closedir(dir);
@@ -296,7 +296,7 @@ static uint64_t segments_trim_index(const struct segments *segments, int64_t unt
 static uint64_t segments_sweep_index(const struct segments *segments)
 {
 	struct vec files = { 0 };
-	int64_t oldest_ms = segments_list(segments->folder, &files, NULL) ? INT64_MAX : 0;
+	int64_t oldest_ms = segments_list(segments->dir, &files, NULL) ? INT64_MAX : 0;
 	VEC_FOREACH (const struct segment_file, file, &files)
 		oldest_ms = MIN(oldest_ms, file->begun_ms);
 	vec_done(&files);
@@ -311,7 +311,7 @@ static int64_t *segments_find_ages(const struct segments *segments, const struct
 	int64_t *ages = xcalloc(files->count + 1, sizeof(*ages));
 	struct age_walk walk = { .at = now };
 	for (size_t i = files->count; i-- > 0;) {
-		int fd = openat(segments->folder_fd, file[i].name,
+		int fd = openat(segments->dir_fd, file[i].name,
 				O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
 		if (fd == -1) {
 			ages[i] = walk.age_ms;
@@ -336,7 +336,7 @@ static size_t segments_clean_up(const struct segments *segments, uint64_t room,
 	/* The index counts, but can be rebuilt: it never displaces much of the recording. */
 	uint64_t sum =
 		room + MIN(segments_sweep_index(segments), segments->max_bytes / SEGMENTS_KEPT);
-	if (!segments_list(segments->folder, &files, &err))
+	if (!segments_list(segments->dir, &files, &err))
 		log_warning("%s", err.text);
 	int64_t *ages = segments_find_ages(segments, &files, now);
 	VEC_FOREACH (const struct segment_file, file, &files)
@@ -377,15 +377,15 @@ bool segments_begin(struct segments *segments, struct record_time now, struct er
 	gmtime_r(&seconds, &utc);
 	size_t len = (size_t)snprintf(name, sizeof(name), "%08u-", segments->number + 1);
 	strftime(name + len, sizeof(name) - len, "%Y%m%dT%H%M%SZ.rec", &utc);
-	int fd = owned_open(segments->folder_fd, name, O_WRONLY | O_EXCL | O_APPEND | O_NOFOLLOW);
+	int fd = owned_open(segments->dir_fd, name, O_WRONLY | O_EXCL | O_APPEND | O_NOFOLLOW);
 	if (fd == -1)
-		return error_set(err, "cannot write to %s: %s", segments->folder, strerror(errno));
+		return error_set(err, "cannot write to %s: %s", segments->dir, strerror(errno));
 	segments->fd = fd;
 	segments->number++;
 	segments->size = 0;
 	segments->begun_ms = now.wall_ms;
 	memcpy(segments->name, name, sizeof(name));
-	syncer_flush(segments->syncer, segments->folder_fd);
+	syncer_flush(segments->syncer, segments->dir_fd);
 	return true;
 }
 
@@ -408,7 +408,7 @@ bool segments_write(struct segments *segments, struct record_time now, const cha
 		bool full = why == ENOSPC || why == EDQUOT;
 		if (full && segments_clean_up(segments, 0, now, 1) > 0)
 			continue;
-		return error_set(err, "cannot write to %s: %s", segments->folder, strerror(why));
+		return error_set(err, "cannot write to %s: %s", segments->dir, strerror(why));
 	}
 	segments->size += len;
 	return true;
@@ -421,7 +421,7 @@ static void segments_lock_byte(const struct segments *segments, off_t byte, bool
 {
 	struct flock range = { .l_type = locked ? F_WRLCK : F_UNLCK, .l_start = byte, .l_len = 1 };
 	if (segments->lock != -1 && fcntl(segments->lock, F_OFD_SETLK, &range) == -1)
-		log_warning("cannot lock %s/lock: %s", segments->folder, strerror(errno));
+		log_warning("cannot lock %s/lock: %s", segments->dir, strerror(errno));
 }
 
 void segments_set_writing(struct segments *segments, bool writing)
@@ -431,15 +431,15 @@ void segments_set_writing(struct segments *segments, bool writing)
 	if (writing)
 		distress_clear(&segments->distress);
 	else
-		distress_raise(&segments->distress, segments->folder);
+		distress_raise(&segments->distress, segments->dir);
 }
 
 /* The lock on a byte, whose type is -1 if it is unknown. */
-static struct flock segments_test_byte(const char *folder, off_t byte)
+static struct flock segments_test_byte(const char *dir, off_t byte)
 {
 	char path[PATH_MAX];
 	struct flock range = { .l_type = F_RDLCK, .l_start = byte, .l_len = 1 };
-	snprintf(path, sizeof(path), "%s/lock", folder);
+	snprintf(path, sizeof(path), "%s/lock", dir);
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK | O_NOCTTY);
 	if (fd == -1 || fcntl(fd, F_OFD_GETLK, &range) == -1)
 		range.l_type = -1;
@@ -448,19 +448,19 @@ static struct flock segments_test_byte(const char *folder, off_t byte)
 	return range;
 }
 
-bool segments_is_idle(const char *folder)
+bool segments_is_idle(const char *dir)
 {
-	const struct flock range = segments_test_byte(folder, BYTE_WRITING);
+	const struct flock range = segments_test_byte(dir, BYTE_WRITING);
 	if (range.l_type == -1)
-		return distress_is_raised(folder);
+		return distress_is_raised(dir);
 	return range.l_type == F_UNLCK;
 }
 
-bool segments_is_failing(const char *folder)
+bool segments_is_failing(const char *dir)
 {
-	const struct flock range = segments_test_byte(folder, BYTE_FAILING);
+	const struct flock range = segments_test_byte(dir, BYTE_FAILING);
 	if (range.l_type == -1)
-		return distress_is_raised(folder);
+		return distress_is_raised(dir);
 	/* On NFS, flock(2) shows as a lock on the whole file. */
 	return range.l_type == F_WRLCK && range.l_start == BYTE_FAILING;
 }
@@ -479,9 +479,9 @@ void segments_beat(struct segments *segments, int64_t wall_ms)
 		fcntl(segments->lock, F_OFD_SETLK, &excess);
 }
 
-static int64_t segments_last_beat_ms(const char *folder)
+static int64_t segments_last_beat_ms(const char *dir)
 {
-	const struct flock beat = segments_test_byte(folder, BYTE_BEAT);
+	const struct flock beat = segments_test_byte(dir, BYTE_BEAT);
 	if (beat.l_type != F_WRLCK || beat.l_start != BYTE_BEAT || beat.l_len > CLOCK_END_MS / 1000)
 		return CLOCK_UNKNOWN;
 	return (int64_t)beat.l_len * 1000;
@@ -498,10 +498,10 @@ bool segments_is_watched(const struct segments_watch *watch)
 
 /* A heartbeat that is seen to change needs no wall clock, so a clock step raises no alarm. Only the
  * first check, which must answer at once, goes by the wall clock. */
-int64_t segments_silence_ms(struct segments_watch *watch, const char *folder)
+int64_t segments_silence_ms(struct segments_watch *watch, const char *dir)
 {
 	const int64_t now_ms = clock_mono_ms();
-	const int64_t beat_ms = segments_last_beat_ms(folder);
+	const int64_t beat_ms = segments_last_beat_ms(dir);
 	if (!segments_is_watched(watch))
 		watch->beat_mono_ms = now_ms - llabs(clock_wall_ms() - beat_ms);
 	else if (beat_ms != watch->beat_ms)
@@ -515,6 +515,6 @@ bool segments_sync(struct segments *segments)
 {
 	int failure = syncer_failure(segments->syncer);
 	if (failure != 0)
-		log_warning("%s: %s", segments->folder, strerror(failure));
+		log_warning("%s: %s", segments->dir, strerror(failure));
 	return segments->fd == -1 || syncer_flush(segments->syncer, segments->fd);
 }

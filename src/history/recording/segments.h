@@ -22,23 +22,25 @@ struct segments;
 struct vec;
 
 struct segment_file {
-	char name[48]; /* in the folder */
+	char name[48]; /* in the directory */
 	uint32_t number;
 	uint64_t size;
 	int64_t begun_ms; /* from its name */
 };
 
-/* Fills `files` (of struct segment_file) with the segments of a folder, the oldest first. False with `err` if it cannot be read. */
-bool segments_list(const char *folder, struct vec *files, struct error *err);
+/* Fills `files` (of struct segment_file) with the segments of a directory, the oldest first. False
+ * with `err` if it cannot be read. */
+bool segments_list(const char *dir, struct vec *files, struct error *err);
 
-/* Finds the folder with segments: this one, or the only one below it that has some. */
+/* Finds the directory with segments: this one, or the only one below it that has some. */
 bool segments_find(const char *path, char out[static PATH_MAX]);
 
 /* The read function of a reader's input: `user` is the open segment's file (int *). */
 size_t segments_read_file(void *user, uint64_t offset, void *out, size_t len);
 
-/* Opens a folder to write to, which is made if it is missing (mode 0700). NULL with `err` if that fails, or another process writes there. */
-struct segments *segments_open(const char *folder, uint64_t max_bytes, int64_t max_age_ms,
+/* Opens a directory to write to, which is made if it is missing (mode 0700). NULL with `err` if
+ * that fails, or another process writes there. */
+struct segments *segments_open(const char *dir, uint64_t max_bytes, int64_t max_age_ms,
 			       struct error *err);
 void segments_close(struct segments *segments); /* NULL is fine */
 
@@ -66,10 +68,10 @@ void segments_set_writing(struct segments *segments, bool writing);
 
 /* Whether the directory has a lock file or a failing recorder, and no process shows that it writes
  * there. Recorders without RECORD_BEGIN_LOCK never show it. */
-bool segments_is_idle(const char *folder);
+bool segments_is_idle(const char *dir);
 
 /* Whether a running recorder shows that it cannot write to the directory. */
-bool segments_is_failing(const char *folder);
+bool segments_is_failing(const char *dir);
 
 /* Shows other processes that the writer is not hung. Call it each second. */
 void segments_beat(struct segments *segments, int64_t wall_ms);
@@ -82,7 +84,7 @@ struct segments_watch {
 };
 
 /* The time since the last heartbeat; -1 without a writer, or for a release that has none. */
-int64_t segments_silence_ms(struct segments_watch *watch, const char *folder);
+int64_t segments_silence_ms(struct segments_watch *watch, const char *dir);
 
 /* Whether that was checked within the last two seconds. */
 bool segments_is_watched(const struct segments_watch *watch);
@@ -91,4 +93,4 @@ bool segments_is_watched(const struct segments_watch *watch);
 bool segments_sync(struct segments *segments);
 
 /* The index's file for a period. The writer removes it with the segments of that time. */
-struct bytes segments_index_path(const char *folder, int64_t from_ms, uint32_t settings);
+struct bytes segments_index_path(const char *dir, int64_t from_ms, uint32_t settings);

@@ -14,8 +14,8 @@ struct syncer *syncer_new(void);
 /* Waits until all is done. NULL is fine. */
 void syncer_free(struct syncer *syncer);
 
-/* Flushes the present content of a file or folder; `fd` may be closed after the call. False if the disk is too far
- * behind: try again later. */
+/* Flushes the present content of a file or directory; `fd` may be closed after the call. False if
+ * the disk is too far behind: try again later. */
 bool syncer_flush(struct syncer *syncer, int fd);
 
 /* Returns the errno of a failed flush, once; 0: there was none. */

@@ -61,8 +61,8 @@ struct segment {
 };
 
 struct tail {
-	char *folder;
-	struct timespec changed; /* time of the folder's last change when it was listed */
+	char *dir;
+	struct timespec changed; /* time of the directory's last change when it was listed */
 	struct segment *last;
 	struct segment *before; /* for readers that come back, or NULL */
 	bool idle; /* at the last scan, no recorder was writing */
@@ -113,11 +113,11 @@ static size_t tail_read_at(const struct segment *segment, uint64_t at, void *out
 	return segments_read_file(&fd, at, out, len);
 }
 
-static struct segment *tail_segment_open(const char *folder, const struct segment_file *file,
+static struct segment *tail_segment_open(const char *dir, const struct segment_file *file,
 					 struct error *err)
 {
 	char path[PATH_MAX];
-	snprintf(path, sizeof(path), "%s/%s", folder, file->name);
+	snprintf(path, sizeof(path), "%s/%s", dir, file->name);
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
 	if (fd == -1)
 		return error_null(err, "cannot open %s: %s", path, strerror(errno));
@@ -200,13 +200,13 @@ static struct segment *tail_find_newer(struct tail *tail, struct error *err)
 {
 	struct vec files = { 0 };
 	struct segment *found = NULL;
-	bool ok = segments_list(tail->folder, &files, err);
+	bool ok = segments_list(tail->dir, &files, err);
 	const struct segment_file *file = files.items;
 	size_t end = ok ? files.count : 0;
 	while (end > 0 && file[end - 1].size < RECORDING_HEAD_LEN)
 		end--;
 	if (end > 0 && tail_is_new(tail, &file[end - 1]))
-		found = tail_segment_open(tail->folder, &file[end - 1], err);
+		found = tail_segment_open(tail->dir, &file[end - 1], err);
 	files.count = end;
 	if (found != NULL)
 		found->listed = files;
@@ -215,11 +215,11 @@ static struct segment *tail_find_newer(struct tail *tail, struct error *err)
 	return found;
 }
 
-struct tail *tail_open(const char *folder, struct error *err)
+struct tail *tail_open(const char *dir, struct error *err)
 {
 	struct tail *tail = xcalloc(1, sizeof(*tail));
 	struct error why = { "" };
-	tail->folder = xstrdup(folder);
+	tail->dir = xstrdup(dir);
 	tail->last = tail_find_newer(tail, &why);
 	if (tail->last != NULL)
 		return tail;
@@ -234,16 +234,17 @@ void tail_free(struct tail *tail)
 		return;
 	tail_segment_unref(tail->before);
 	tail_segment_unref(tail->last);
-	free(tail->folder);
+	free(tail->dir);
 	free(tail);
 }
 
-/* Whether the folder has changed. True also for some seconds after that, since a new file is empty at first. */
+/* Whether the directory has changed. True also for some seconds after that, since a new file is
+ * empty at first. */
 static bool tail_has_changed(struct tail *tail)
 {
 	struct stat st;
-	if (stat(tail->folder, &st) == -1 || (st.st_mtim.tv_sec == tail->changed.tv_sec &&
-					      st.st_mtim.tv_nsec == tail->changed.tv_nsec))
+	if (stat(tail->dir, &st) == -1 || (st.st_mtim.tv_sec == tail->changed.tv_sec &&
+					   st.st_mtim.tv_nsec == tail->changed.tv_nsec))
 		return false;
 	int64_t age_s = clock_wall_ms() / 1000 - st.st_mtim.tv_sec;
 	if (age_s > 2 || age_s < -2)
@@ -257,8 +258,8 @@ enum tail_news tail_scan(struct tail *tail)
 	const uint64_t before = last->scanner.at;
 	struct error err;
 	const bool was_idle = tail->idle;
-	tail->idle = segments_silence_ms(&tail->watch, tail->folder) > HUNG_MS ||
-		     segments_is_idle(tail->folder);
+	tail->idle = segments_silence_ms(&tail->watch, tail->dir) > HUNG_MS ||
+		     segments_is_idle(tail->dir);
 	/* Look for a newer segment first: if there is one, the last one is complete. */
 	struct segment *newer = tail_has_changed(tail) ? tail_find_newer(tail, &err) : NULL;
 	if (tail_segment_scan(last)) {

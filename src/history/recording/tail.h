@@ -14,8 +14,8 @@
 struct tail;
 struct tail_reader;
 
-/* `folder` is that of the cluster. NULL with `err` if it has no recording. */
-struct tail *tail_open(const char *folder, struct error *err);
+/* `dir` is that of the cluster. NULL with `err` if it has no recording. */
+struct tail *tail_open(const char *dir, struct error *err);
 void tail_free(struct tail *tail); /* after its readers; NULL is fine */
 
 enum tail_news {

@@ -262,7 +262,7 @@ static bool log_clues_check_old_device(struct finder *f, const struct log_piece 
 	return !log_is(p[6], "0") && log_clues_set_device(f, p[0], p[3], p[4]);
 }
 
-/* The program of a command, without its folder. */
+/* The program of a command, without its directory. */
 static struct log_piece log_clues_program(struct log_piece command)
 {
 	const struct log_piece name = log_before(command, " ");

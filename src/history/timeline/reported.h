@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The reports of each source about the past: operations on resources, and other events. The readers of this folder add to
- * it; merge.c and operations.c make events from the reports of all sources. */
+/* The reports of each source about the past: operations on resources, and other events. The readers
+ * of this directory add to it; merge.c and operations.c make events from the reports of all
+ * sources. */
 
 #pragma once
 

@@ -15,7 +15,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/files/decode.h"
-#include "base/files/folder_files.h"
+#include "base/files/dir_files.h"
 #include "base/files/whole_file.h"
 #include "base/log.h"
 #include "base/map.h"
@@ -440,21 +440,21 @@ static void catalogue_inherit(struct catalogue_row *rows, size_t count, struct v
 	map_done(&kinds);
 }
 
-const struct catalogue *catalogue_read(const char *const *folders, struct arena *arena)
+const struct catalogue *catalogue_read(const char *const *dirs, struct arena *arena)
 {
 	struct catalogue *catalogue = arena_alloc(arena, sizeof(*catalogue));
 	struct vec rows = { 0 };
 	struct vec errors = { 0 };
-	for (; *folders != NULL; folders++) {
+	for (; *dirs != NULL; dirs++) {
 		struct error err;
-		catalogue->site_directory = arena_strdup(arena, *folders);
-		if (access(*folders, F_OK) != 0)
+		catalogue->site_directory = arena_strdup(arena, *dirs);
+		if (access(*dirs, F_OK) != 0)
 			continue;
-		const char *const *paths = folder_files(*folders, ENDING, arena, &err);
+		const char *const *paths = dir_files(*dirs, ENDING, arena, &err);
 		if (paths == NULL)
 			VEC_PUSH(&errors, const char *, arena_strdup(arena, err.text));
 		for (; paths != NULL && *paths != NULL; paths++)
-			catalogue_read_file(*paths, folders[1] == NULL, &rows, &errors, arena);
+			catalogue_read_file(*paths, dirs[1] == NULL, &rows, &errors, arena);
 	}
 	catalogue->count = rows.count;
 	struct catalogue_row *all = vec_give(&rows, sizeof(*all), arena);
@@ -913,11 +913,11 @@ const char *catalogue_text_of(const struct catalogue *catalogue, const struct ca
 	return NULL;
 }
 
-static const char *const *shared_folders;
+static const char *const *shared_dirs;
 
-void catalogue_share(const char *const *folders)
+void catalogue_share(const char *const *dirs)
 {
-	shared_folders = folders;
+	shared_dirs = dirs;
 }
 
 const struct catalogue *catalogue_shared(void)
@@ -928,7 +928,7 @@ const struct catalogue *catalogue_shared(void)
 	if (shared != NULL)
 		return shared;
 	arena = arena_new();
-	shared = catalogue_read(shared_folders == NULL ? none : shared_folders, arena);
+	shared = catalogue_read(shared_dirs == NULL ? none : shared_dirs, arena);
 	for (size_t i = 0; i < shared->errors.count; i++)
 		log_warning("%s", shared->errors.items[i]);
 	return shared;

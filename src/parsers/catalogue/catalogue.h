@@ -27,9 +27,10 @@ struct catalogue {
 	const struct catalogue_index *index;
 };
 
-/* Reads the rows of all files NAME.messages in these folders, up to a NULL. The last folder is the site's: its rows have
- * priority. A folder that does not exist is empty. The catalogue is in the arena. */
-const struct catalogue *catalogue_read(const char *const *folders, struct arena *arena);
+/* Reads the rows of all files NAME.messages in these directories, up to a NULL. The last directory
+ * is the site's: its rows have priority. A directory that does not exist is empty. The catalogue is
+ * in the arena. */
+const struct catalogue *catalogue_read(const char *const *dirs, struct arena *arena);
 
 /* Fewer fixed characters do not identify a message of an agent for which the row was not written … */
 #define CATALOGUE_DISTINCT 16
@@ -93,11 +94,12 @@ static inline const struct catalogue_row *catalogue_steps_row(const struct catal
 const char *catalogue_text_of(const struct catalogue *catalogue, const struct catalogue_row *row,
 			      const char *message);
 
-/* The folders of this program for catalogue_read(): its own, which is next to it where it was built, and the site's. */
-const char *const *catalogue_folders(struct arena *arena);
+/* The directories of this program for catalogue_read(): its own, which is next to it where it was
+ * built, and the site's. */
+const char *const *catalogue_dirs(struct arena *arena);
 
-/* Sets the folders of catalogue_shared(), which are borrowed. Without any it is empty. */
-void catalogue_share(const char *const *folders);
+/* Sets the directories of catalogue_shared(), which are borrowed. Without any it is empty. */
+void catalogue_share(const char *const *dirs);
 
 /* One catalogue for the process. It is read on its first use: most clusters do not need it. */
 const struct catalogue *catalogue_shared(void);

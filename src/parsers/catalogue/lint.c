@@ -10,7 +10,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
-#include "base/files/folder_files.h"
+#include "base/files/dir_files.h"
 #include "base/map.h"
 #include "base/num.h"
 #include "base/text.h"
@@ -452,7 +452,7 @@ static void lint_file_names(struct lint *lint, const char *directory)
 		"*.[Mm]essage", "*.Messages", "*.MESSAGES", "*.msg", "*.conf", "*.txt",
 	};
 	struct error err;
-	const char *const *paths = folder_files(directory, "", lint->arena, &err);
+	const char *const *paths = dir_files(directory, "", lint->arena, &err);
 	for (; paths != NULL && *paths != NULL; paths++) {
 		const char *name = *paths + strlen(directory) + 1;
 		bool is_misnamed = strchr(name, '.') == NULL;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Internal to this folder: the nodes and resources while their status is computed. Each step reads the results of
+/* Internal to this directory: the nodes and resources while their status is computed. Each step reads the results of
  * earlier ones, so their order (cib_status.c) matters. Everything is in one arena, which is freed at the end; only the
  * model of output.c remains. The rules are Pacemaker's. They differ between versions: `feature_set` of the document
  * decides. If a document has too little information, the states that depend on it are marked doubtful and never

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "support/state_folder.h"
+#include "support/state_directory.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,16 +9,16 @@
 
 #include "base/attr.h"
 
-static char folder[64];
+static char directory[64];
 
-int state_folder_make(void **state)
+int state_directory_make(void **state)
 {
 	(void)state;
-	snprintf(folder, sizeof(folder), "/tmp/holter-state-XXXXXX");
-	return mkdtemp(folder) == NULL || setenv("XDG_STATE_HOME", folder, 1) != 0;
+	snprintf(directory, sizeof(directory), "/tmp/holter-state-XXXXXX");
+	return mkdtemp(directory) == NULL || setenv("XDG_STATE_HOME", directory, 1) != 0;
 }
 
-int state_folder_remove(void **state)
+int state_directory_remove(void **state)
 {
 	static const char *const names[] = {
 		"audit.log",          "journal-lab",   "journal-lab.lock",   "journal-a%2Fb",
@@ -27,15 +27,15 @@ int state_folder_remove(void **state)
 	char path[128];
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
-		snprintf(path, sizeof(path), "%s/holter/%s", folder, names[i]);
+		snprintf(path, sizeof(path), "%s/holter/%s", directory, names[i]);
 		unlink(path);
 	}
-	snprintf(path, sizeof(path), "%s/holter", folder);
+	snprintf(path, sizeof(path), "%s/holter", directory);
 	rmdir(path);
-	return rmdir(folder);
+	return rmdir(directory);
 }
 
-const char *state_folder(void)
+const char *state_directory(void)
 {
-	return folder;
+	return directory;
 }

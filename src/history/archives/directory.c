@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reads a folder with cluster files or support archives, or a single such file. Follows links only inside the folder. */
+/* Reads a directory with cluster files or support archives, or a single such file. Follows links
+ * only inside the directory. */
 
 #include <dirent.h>
 #include <errno.h>
@@ -28,8 +29,8 @@
 /* An unpacked sosreport has some ten thousand files. */
 #define FILES_MAX 200000
 #define DEPTH_MAX 16
-/* Logs often have arbitrary names: such files are checked by their contents. Those here and one level below (a folder per node) are
- * preferred. */
+/* Logs often have arbitrary names: such files are checked by their contents. Those here and one
+ * level below (a directory per node) are preferred. */
 #define OTHERS_DEPTH 1
 /* Documents in archives are numbered from here. */
 #define ARCHIVED (SIZE_MAX / 2)
@@ -38,27 +39,27 @@
 /* … as long as they fit into this much memory. */
 #define UNPACKED_MAX ((size_t)32 << 20)
 
-struct folder_file {
+struct directory_file {
 	const char *path;
 	const char *unpacked; /* its contents, or NULL */
 	size_t len;
 };
 
-struct folder_state {
+struct directory_state {
 	struct arena *arena; /* the list's */
 	char *top; /* real path of the directory that is being listed */
 	struct intake intake;
-	struct vec files; /* struct folder_file, indexed by file number */
+	struct vec files; /* struct directory_file, indexed by file number */
 	size_t unpacked_room; /* what is left of UNPACKED_MAX */
-	struct archive_state *archives; /* those in the folder itself; NULL: none */
+	struct archive_state *archives; /* those in the directory itself; NULL: none */
 	struct vec others; /* const char *: files with unknown names */
 	size_t others_skipped; /* beyond the limit */
 	size_t seen;
 };
 
 /* Keeps a packed file unpacked, if it is whole and there is room. A failed attempt uses up room, too, because it has taken time. */
-static void folder_keep_unpacked(struct folder_state *state, const struct bytes *packed,
-				 struct folder_file *file)
+static void directory_keep_unpacked(struct directory_state *state, const struct bytes *packed,
+				    struct directory_file *file)
 {
 	const struct unpack_kind *kind = unpack_detect(packed->data, packed->len);
 	if (kind == NULL || state->unpacked_room < UNPACKED_FILE_MAX)
@@ -74,8 +75,8 @@ static void folder_keep_unpacked(struct folder_state *state, const struct bytes 
 }
 
 /* Adds a file. Reads it if its time is in its contents, because copying changes the time of the file. */
-static void folder_add_file(struct folder_state *state, const char *path, const struct part *part,
-			    const struct stat *st)
+static void directory_add_file(struct directory_state *state, const char *path,
+			       const struct part *part, const struct stat *st)
 {
 	struct bytes bytes = { 0 };
 	struct error err;
@@ -83,9 +84,9 @@ static void folder_add_file(struct folder_state *state, const char *path, const 
 		store_note(state->intake.list, "%s", err.text);
 		return;
 	}
-	struct folder_file kept = { .path = arena_strdup(state->arena, path) };
+	struct directory_file kept = { .path = arena_strdup(state->arena, path) };
 	if (part->form == PAST_CIB && bytes.len > 0)
-		folder_keep_unpacked(state, &bytes, &kept);
+		directory_keep_unpacked(state, &bytes, &kept);
 	const struct intake_file file = {
 		.part = *part,
 		.number = state->files.count,
@@ -93,13 +94,13 @@ static void folder_add_file(struct folder_state *state, const char *path, const 
 		.data = kept.unpacked != NULL ? kept.unpacked : bytes.data,
 		.len = kept.unpacked != NULL ? kept.len : bytes.len,
 	};
-	VEC_PUSH(&state->files, struct folder_file, kept);
+	VEC_PUSH(&state->files, struct directory_file, kept);
 	intake_add_file(&state->intake, &file);
 	bytes_done(&bytes);
 }
 
-/* Whether a path is inside the folder after all links are resolved. */
-static bool folder_is_inside(const struct folder_state *state, const char *path)
+/* Whether a path is inside the directory after all links are resolved. */
+static bool directory_is_inside(const struct directory_state *state, const char *path)
 {
 	char real[PATH_MAX];
 	size_t len = strlen(state->top);
@@ -107,25 +108,27 @@ static bool folder_is_inside(const struct folder_state *state, const char *path)
 	       (real[len] == '/' || strcmp(state->top, "/") == 0);
 }
 
-static const char *folder_file_name(const char *path)
+static const char *directory_file_name(const char *path)
 {
 	const char *slash = strrchr(path, '/');
 	return slash == NULL ? path : slash + 1;
 }
 
-/* Adds an archive as if it were unpacked into a folder of its name: each host may have sent its own. */
-static void folder_add_archive(struct folder_state *state, struct past_list *list, const char *path)
+/* Adds an archive as if it were unpacked into a directory of its name: each host may have sent its
+ * own. */
+static void directory_add_archive(struct directory_state *state, struct past_list *list,
+				  const char *path)
 {
 	struct error err;
 	if (state->archives == NULL)
 		state->archives = archive_state_new();
-	const char *name = folder_file_name(path);
+	const char *name = directory_file_name(path);
 	if (!archive_keep_file(state->archives, list, arena_printf(state->arena, "%s/", name), path,
 			       &err))
 		store_note(list, "%s", err.text);
 }
 
-static void folder_list_archives(struct folder_state *state, struct past_list *list)
+static void directory_list_archives(struct directory_state *state, struct past_list *list)
 {
 	size_t own = list->documents.count;
 	if (state->archives == NULL)
@@ -137,12 +140,12 @@ static void folder_list_archives(struct folder_state *state, struct past_list *l
 }
 
 /* Takes a file whose name is not that of a document. */
-static void folder_add_other(struct folder_state *state, struct past_list *list, const char *path,
-			     int depth)
+static void directory_add_other(struct directory_state *state, struct past_list *list,
+				const char *path, int depth)
 {
 	const bool is_archive = archive_is_named(path);
 	if (is_archive && depth == 0)
-		folder_add_archive(state, list, path);
+		directory_add_archive(state, list, path);
 	else if (is_archive)
 		store_note(list, "skipped %s: archives in subdirectories are not read", path);
 	else if (state->others.count < (depth <= OTHERS_DEPTH ? UNNAMED_MAX : UNNAMED_MAX / 2))
@@ -151,27 +154,27 @@ static void folder_add_other(struct folder_state *state, struct past_list *list,
 		state->others_skipped++;
 }
 
-static void folder_walk(struct folder_state *state, struct past_list *list, const char *path,
-			int depth);
+static void directory_walk(struct directory_state *state, struct past_list *list, const char *path,
+			   int depth);
 
-static void folder_add_entry(struct folder_state *state, struct past_list *list, const char *path,
-			     int depth)
+static void directory_add_entry(struct directory_state *state, struct past_list *list,
+				const char *path, int depth)
 {
 	struct stat st;
 	struct part part;
 	if (lstat(path, &st) == -1)
 		return;
 	if (S_ISDIR(st.st_mode)) {
-		folder_walk(state, list, path, depth + 1);
+		directory_walk(state, list, path, depth + 1);
 		return;
 	}
 	if (!part_recognise(path + strlen(state->top) + (strcmp(state->top, "/") != 0), &part)) {
 		if (S_ISREG(st.st_mode) && st.st_size > 0)
-			folder_add_other(state, list, path, depth);
+			directory_add_other(state, list, path, depth);
 		return;
 	}
 	if (S_ISLNK(st.st_mode)) {
-		if (!folder_is_inside(state, path)) {
+		if (!directory_is_inside(state, path)) {
 			store_note(list, "skipped %s: the link points outside the directory", path);
 			return;
 		}
@@ -179,11 +182,11 @@ static void folder_add_entry(struct folder_state *state, struct past_list *list,
 			return;
 	}
 	if (S_ISREG(st.st_mode) && st.st_size > 0)
-		folder_add_file(state, path, &part, &st);
+		directory_add_file(state, path, &part, &st);
 }
 
-static void folder_walk(struct folder_state *state, struct past_list *list, const char *path,
-			int depth)
+static void directory_walk(struct directory_state *state, struct past_list *list, const char *path,
+			   int depth)
 {
 	if (depth > DEPTH_MAX) {
 		store_note(list, "skipped %s: more than %d directories deep", path, DEPTH_MAX);
@@ -207,12 +210,12 @@ static void folder_walk(struct folder_state *state, struct past_list *list, cons
 		const char *slash = strcmp(path, "/") == 0 ? "" : "/";
 		if (snprintf(below, sizeof(below), "%s%s%s", path, slash, entry->d_name) <
 		    (int)sizeof(below))
-			folder_add_entry(state, list, below, depth);
+			directory_add_entry(state, list, below, depth);
 	}
 	closedir(dir);
 }
 
-static bool folder_begins_as_text(const char *path)
+static bool directory_begins_as_text(const char *path)
 {
 	char head[DETECT_TEXT_HEAD];
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
@@ -223,7 +226,7 @@ static bool folder_begins_as_text(const char *path)
 }
 
 /* Adds the useful files among those with unknown names. */
-static void folder_list_others(struct folder_state *state, struct past_list *list)
+static void directory_list_others(struct directory_state *state, struct past_list *list)
 {
 	const struct unnamed_known known = intake_find_known(list);
 	intake_note_skipped(list, state->others_skipped);
@@ -232,7 +235,7 @@ static void folder_list_others(struct folder_state *state, struct past_list *lis
 		struct bytes bytes = { 0 };
 		struct part part = { .name = strrchr(*path, '/') + 1 };
 		struct error err;
-		if (stat(*path, &st) == -1 || !folder_begins_as_text(*path))
+		if (stat(*path, &st) == -1 || !directory_begins_as_text(*path))
 			continue;
 		const bool is_read = whole_file_read(*path, PAST_DOCUMENT_MAX, &bytes, &err);
 		if (!is_read)
@@ -241,17 +244,18 @@ static void folder_list_others(struct folder_state *state, struct past_list *lis
 								bytes.len, &part.form);
 		bytes_done(&bytes);
 		if (wanted)
-			folder_add_file(state, *path, &part, &st);
+			directory_add_file(state, *path, &part, &st);
 	}
 }
 
 /* Adds a file that the user has named, if it has a known name or one of the `wanted` kinds. */
-static bool folder_add_document(struct folder_state *state, const char *path,
-				const struct detected *detected, unsigned wanted, struct error *err)
+static bool directory_add_document(struct directory_state *state, const char *path,
+				   const struct detected *detected, unsigned wanted,
+				   struct error *err)
 {
 	struct stat st;
 	struct part part;
-	const char *name = folder_file_name(path);
+	const char *name = directory_file_name(path);
 	if (stat(path, &st) == -1)
 		return error_set(err, "cannot open %s: %s", path, strerror(errno));
 	const bool is_named = part_recognise(name, &part) && !part.is_date &&
@@ -268,12 +272,12 @@ static bool folder_add_document(struct folder_state *state, const char *path,
 		part.node = path;
 		part.node_len = strlen(path);
 	}
-	folder_add_file(state, path, &part, &st);
+	directory_add_file(state, path, &part, &st);
 	return true;
 }
 
-static bool folder_add_path(struct folder_state *state, const char *path, unsigned wanted,
-			    struct error *err)
+static bool directory_add_path(struct directory_state *state, const char *path, unsigned wanted,
+			       struct error *err)
 {
 	struct detected detected;
 	if (!past_detect(path, &detected, err))
@@ -282,22 +286,22 @@ static bool folder_add_path(struct folder_state *state, const char *path, unsign
 		return error_set(err, "%s is %s, which cannot be combined with other files", path,
 				 detected.what);
 	if (detected.kinds == FILE_ARCHIVE) {
-		folder_add_archive(state, state->intake.list, path);
+		directory_add_archive(state, state->intake.list, path);
 		return true;
 	}
 	if (detected.kinds != FILE_DIRECTORY)
-		return folder_add_document(state, path, &detected, wanted, err);
+		return directory_add_document(state, path, &detected, wanted, err);
 	free(state->top);
 	state->top = realpath(path, NULL);
 	if (state->top == NULL)
 		return error_set(err, "cannot open %s: %s", path, strerror(errno));
-	folder_walk(state, state->intake.list, state->top, 0);
+	directory_walk(state, state->intake.list, state->top, 0);
 	return true;
 }
 
-static void folder_state_free(void *user)
+static void directory_state_free(void *user)
 {
-	struct folder_state *state = user;
+	struct directory_state *state = user;
 	vec_done(&state->files);
 	vec_done(&state->others);
 	intake_done(&state->intake);
@@ -307,32 +311,32 @@ static void folder_state_free(void *user)
 	free(state);
 }
 
-void *folder_open_all(const char *const *paths, size_t count, struct past_list *list,
-		      struct error *err)
+void *directory_open_all(const char *const *paths, size_t count, struct past_list *list,
+			 struct error *err)
 {
 	const unsigned wanted = count == 1 ? INTAKE_DATED : FILES_STATE | FILE_LOG;
-	struct folder_state *state = xcalloc(1, sizeof(*state));
+	struct directory_state *state = xcalloc(1, sizeof(*state));
 	state->arena = list->arena;
 	state->intake.list = list;
 	state->unpacked_room = UNPACKED_MAX;
 	for (size_t i = 0; i < count; i++) {
-		if (!folder_add_path(state, paths[i], wanted, err)) {
-			folder_state_free(state);
+		if (!directory_add_path(state, paths[i], wanted, err)) {
+			directory_state_free(state);
 			return NULL;
 		}
 	}
-	folder_list_archives(state, list);
-	folder_list_others(state, list);
+	directory_list_archives(state, list);
+	directory_list_others(state, list);
 	return state;
 }
 
-static void *folder_open(const char *path, struct past_list *list, struct error *err)
+static void *directory_open(const char *path, struct past_list *list, struct error *err)
 {
-	return folder_open_all(&path, 1, list, err);
+	return directory_open_all(&path, 1, list, err);
 }
 
-static bool folder_read_piece(const struct folder_state *state, size_t number, bool packed,
-			      struct bytes *out, struct error *err)
+static bool directory_read_piece(const struct directory_state *state, size_t number, bool packed,
+				 struct bytes *out, struct error *err)
 {
 	if (number >= ARCHIVED && packed)
 		return archive_read_packed(state->archives, number - ARCHIVED, out, err);
@@ -340,8 +344,8 @@ static bool folder_read_piece(const struct folder_state *state, size_t number, b
 		return archive_read_document(state->archives, number - ARCHIVED, out, err);
 	const struct intake_piece *piece =
 		(const struct intake_piece *)state->intake.pieces.items + number;
-	const struct folder_file *file =
-		(const struct folder_file *)state->files.items + piece->file;
+	const struct directory_file *file =
+		(const struct directory_file *)state->files.items + piece->file;
 	const char *path = file->path;
 	if (file->unpacked != NULL)
 		return intake_read_piece(piece, packed, file->unpacked, file->len, out, err) ||
@@ -355,19 +359,20 @@ static bool folder_read_piece(const struct folder_state *state, size_t number, b
 	return ok;
 }
 
-static bool folder_read_document(void *state, size_t number, struct bytes *out, struct error *err)
+static bool directory_read_document(void *state, size_t number, struct bytes *out,
+				    struct error *err)
 {
-	return folder_read_piece(state, number, false, out, err);
+	return directory_read_piece(state, number, false, out, err);
 }
 
-static bool folder_read_packed(void *state, size_t number, struct bytes *out, struct error *err)
+static bool directory_read_packed(void *state, size_t number, struct bytes *out, struct error *err)
 {
-	return folder_read_piece(state, number, true, out, err);
+	return directory_read_piece(state, number, true, out, err);
 }
 
-const struct past_store past_store_folder = {
-	.open = folder_open,
-	.read = folder_read_document,
-	.read_packed = folder_read_packed,
-	.free = folder_state_free,
+const struct past_store past_store_directory = {
+	.open = directory_open,
+	.read = directory_read_document,
+	.read_packed = directory_read_packed,
+	.free = directory_state_free,
 };

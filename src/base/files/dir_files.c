@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "base/files/folder_files.h"
+#include "base/files/dir_files.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -10,7 +10,7 @@
 
 #include "base/arena.h"
 
-static bool folder_files_has_ending(const char *name, const char *ending)
+static bool dir_files_has_ending(const char *name, const char *ending)
 {
 	size_t len = strlen(name);
 	size_t end = strlen(ending);
@@ -18,27 +18,27 @@ static bool folder_files_has_ending(const char *name, const char *ending)
 }
 
 /* The order must be the same in each locale. */
-static int folder_files_compare(const struct dirent **a, const struct dirent **b)
+static int dir_files_compare(const struct dirent **a, const struct dirent **b)
 {
 	return strcmp((*a)->d_name, (*b)->d_name);
 }
 
-const char *const *folder_files(const char *path, const char *ending, struct arena *arena,
-				struct error *err)
+const char *const *dir_files(const char *path, const char *ending, struct arena *arena,
+			     struct error *err)
 {
 	struct dirent **entries;
 	size_t used = 0;
-	int count = scandir(path, &entries, NULL, folder_files_compare);
+	int count = scandir(path, &entries, NULL, dir_files_compare);
 	if (count < 0)
 		return error_null(err, "cannot read directory %s: %s", path, strerror(errno));
 	const char **paths = arena_array(arena, (size_t)count + 1, sizeof(*paths));
 	for (int i = 0; i < count; i++) {
-		if (folder_files_has_ending(entries[i]->d_name, ending))
+		if (dir_files_has_ending(entries[i]->d_name, ending))
 			paths[used++] = arena_printf(arena, "%s/%s", path, entries[i]->d_name);
 		free(entries[i]);
 	}
 	free(entries);
-	if (used > FOLDER_FILES_MAX)
-		return error_null(err, "%s has more than %d files", path, FOLDER_FILES_MAX);
+	if (used > DIR_FILES_MAX)
+		return error_null(err, "%s has more than %d files", path, DIR_FILES_MAX);
 	return paths;
 }
