@@ -74,7 +74,7 @@ static void agent_query_ended(void *user, const struct outcome *outcome)
 	query->job = NULL;
 	if (!collector_outcome_check(outcome, 0, &err) ||
 	    !agent_query_parse(text_or(query->answer.data, ""), query->out, query->arena, &err))
-		query->out->trouble = arena_strdup(query->arena, err.text);
+		query->out->error = arena_strdup(query->arena, err.text);
 	query->done(query->user);
 }
 
@@ -99,7 +99,7 @@ struct agent_query *agent_query_start(struct io *io, const struct source *source
 	}
 	if (query->job != NULL)
 		return query;
-	out->trouble = arena_strdup(arena, err.text);
+	out->error = arena_strdup(arena, err.text);
 	agent_query_free(query);
 	return NULL;
 }

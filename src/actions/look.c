@@ -27,7 +27,7 @@ struct look {
 	struct request request;
 	struct io_job *job; /* NULL: it has ended */
 	struct bytes text;
-	char trouble[1024];
+	char error[1024];
 };
 
 static void look_done(void *user, const struct outcome *outcome)
@@ -35,12 +35,12 @@ static void look_done(void *user, const struct outcome *outcome)
 	struct look *look = user;
 	look->job = NULL;
 	if (outcome->transport != TRANSPORT_OK)
-		text_clean(outcome->reason, look->trouble, sizeof(look->trouble));
+		text_clean(outcome->reason, look->error, sizeof(look->error));
 	else if (outcome->stderr_text[0] != '\0')
-		text_one_line(outcome->stderr_text, strlen(outcome->stderr_text), look->trouble,
-			      sizeof(look->trouble));
+		text_one_line(outcome->stderr_text, strlen(outcome->stderr_text), look->error,
+			      sizeof(look->error));
 	else if (outcome->exit_status > 0)
-		snprintf(look->trouble, sizeof(look->trouble), "Exited with status %d.",
+		snprintf(look->error, sizeof(look->error), "Exited with status %d.",
 			 outcome->exit_status);
 	look->options.ended(look->options.user);
 }
@@ -115,7 +115,7 @@ const char *look_text(const struct look *look, size_t *len)
 	return text_or(look->text.data, "");
 }
 
-const char *look_trouble(const struct look *look)
+const char *look_error(const struct look *look)
 {
-	return look->trouble[0] == '\0' ? NULL : look->trouble;
+	return look->error[0] == '\0' ? NULL : look->error;
 }

@@ -36,4 +36,4 @@ bool look_is_running(const struct look *look);
 const char *look_text(const struct look *look, size_t *len);
 
 /* Returns the error in one line, or NULL if there is none. */
-const char *look_trouble(const struct look *look);
+const char *look_error(const struct look *look);

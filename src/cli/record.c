@@ -119,15 +119,15 @@ static void record_on_changed(void *user)
 	}
 }
 
-/* Reports trouble once: a disk may be full for a whole night. */
-static void record_report_trouble(struct recorder *recorder, size_t index)
+/* Reports an error once: a disk may be full for a whole night. */
+static void record_report_error(struct recorder *recorder, size_t index)
 {
-	const char *trouble = recording_writer_trouble(recorder->clusters[index].writer);
-	if ((trouble != NULL) == recorder->clusters[index].troubled)
+	const char *error = recording_writer_error(recorder->clusters[index].writer);
+	if ((error != NULL) == recorder->clusters[index].troubled)
 		return;
-	recorder->clusters[index].troubled = trouble != NULL;
+	recorder->clusters[index].troubled = error != NULL;
 	fprintf(stderr, "holter: %s: %s\n", fleet_name(recorder->fleet, index),
-		trouble != NULL ? trouble : "recording continues");
+		error != NULL ? error : "recording continues");
 }
 
 static int64_t record_current_period(void)
@@ -170,7 +170,7 @@ static void record_tick(void *user)
 	for (size_t i = 0; i < recorder->count; i++) {
 		recording_writer_tick(recorder->clusters[i].writer);
 		record_restore_names(&recorder->clusters[i]);
-		record_report_trouble(recorder, i);
+		record_report_error(recorder, i);
 		record_index_if_due(recorder, &recorder->clusters[i]);
 	}
 	if (now_ms - recorder->discovered_ms >= DISCOVERY_MS) {

@@ -87,7 +87,7 @@ static void next_step_write(void *user, struct page *page, UNUSED bool ascii)
 {
 	const struct next_step_output *output = user;
 	struct arena *arena = arena_new();
-	const char *trouble = look_trouble(output->look);
+	const char *error = look_error(output->look);
 	char clean[4096];
 	const size_t len = output->text.len;
 	const char *text = text_or(output->text.data, "");
@@ -101,8 +101,8 @@ static void next_step_write(void *user, struct page *page, UNUSED bool ascii)
 	arena_free(arena);
 	if (look_is_running(output->look))
 		page_add(page, ROLE_DIM, 0, "Running...");
-	else if (trouble != NULL)
-		page_add(page, ROLE_WARNING, 0, trouble);
+	else if (error != NULL)
+		page_add(page, ROLE_WARNING, 0, error);
 	else if (len == 0)
 		page_add(page, ROLE_DIM, 0, "No output.");
 }

@@ -114,10 +114,10 @@ void screen_frame(const struct world *world, const struct view *view, struct are
 	/* The frame of a view of all clusters is about the worst one. */
 	const struct world_cluster *wc =
 		of_all ? &world->clusters[world_worst(world)] : view_cluster(world);
-	int room = width - (world->clock_trouble != NULL ? text_width(world->clock_trouble) : 0);
+	int room = width - (world->clock_warning != NULL ? text_width(world->clock_warning) : 0);
 	enum clock_form form = room < WIDE_CLOCK ? CLOCK_SECONDS : CLOCK_DATE;
 	int64_t held_s = world->held_for_ms / 1000;
-	chrome->clock_trouble = world->clock_trouble;
+	chrome->clock_warning = world->clock_warning;
 	if (!world->slow_link || world->past != NULL)
 		chrome->clock =
 			arena_strdup(arena, CLOCK_LOCAL(world->now_ms + world->held_for_ms, form));

@@ -693,7 +693,7 @@ struct world fleet_world(const struct fleet *fleet)
 		.count = fleet->count,
 		.worst_first = fleet->worst_first,
 		.listing = fleet->listing,
-		.list_trouble = fleet->list_trouble[0] == '\0' ? NULL : fleet->list_trouble,
+		.list_error = fleet->list_trouble[0] == '\0' ? NULL : fleet->list_trouble,
 		.group_by = settings_text(fleet->settings, OPT_GROUP_BY),
 		.current = fleet->current,
 		.now_ms = fleet_shown_ms(fleet, now_ms),

@@ -65,7 +65,7 @@ void fleet_discover(struct fleet *fleet);
 enum fleet_lists {
 	LISTS_SAME = 0,
 	LISTS_TAKEN,
-	LISTS_REFUSED, /* something is wrong with them (world.list_trouble); the clusters are those of before */
+	LISTS_REFUSED, /* something is wrong with them (world.list_error); the clusters are those of before */
 };
 enum fleet_lists fleet_look_at_lists(struct fleet *fleet);
 

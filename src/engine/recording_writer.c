@@ -232,9 +232,9 @@ void recording_writer_mark(struct recording_writer *writer)
 	recorder_mark(writer->recorder, recording_writer_now());
 }
 
-const char *recording_writer_trouble(const struct recording_writer *writer)
+const char *recording_writer_error(const struct recording_writer *writer)
 {
-	return recorder_trouble(writer->recorder);
+	return recorder_error(writer->recorder);
 }
 
 struct recording_writer *recording_writer_open(const struct recording_writer_options *options,

@@ -49,4 +49,4 @@ void recording_writer_tick(struct recording_writer *writer);
 void recording_writer_mark(struct recording_writer *writer);
 
 /* Why the last record could not be written; NULL: it was. */
-const char *recording_writer_trouble(const struct recording_writer *writer);
+const char *recording_writer_error(const struct recording_writer *writer);

@@ -60,7 +60,7 @@ struct survey_host {
 	struct vec instances; /* const char *: their names */
 	struct arena *argv_arena;
 	struct vec unreadable; /* const char *: the names of what else was found */
-	struct error trouble; /* why none is read, as last passed on */
+	struct error error; /* why none is read, as last passed on */
 };
 
 struct survey {
@@ -119,12 +119,12 @@ static struct source survey_placeholder(const struct survey_host *host, const ch
 }
 
 /* Passes on why no HAProxy is read on a host. Once one is, its own source reports its failures. */
-static void survey_note_trouble(struct survey_host *host, struct discovered item)
+static void survey_note_error(struct survey_host *host, struct discovered item)
 {
 	const struct survey_options *options = &host->survey->options;
-	if (host->sources.count > 0 || strcmp(host->trouble.text, item.reason) == 0)
+	if (host->sources.count > 0 || strcmp(host->error.text, item.reason) == 0)
 		return;
-	error_set(&host->trouble, "%s", item.reason);
+	error_set(&host->error, "%s", item.reason);
 	item.source = survey_placeholder(host, host_name(host->name));
 	item.has_keepalived = host->has_keepalived;
 	options->found(options->user, &item);
@@ -354,7 +354,7 @@ static void survey_take_haproxy(struct survey_host *host, const struct survey_re
 	struct arena *arena = arena_new();
 	survey_update_sources(host, report, arena);
 	if (host->sources.count == 0)
-		survey_note_trouble(host, survey_explain(host, report));
+		survey_note_error(host, survey_explain(host, report));
 	else
 		survey_update_unreadable(host, report, arena);
 	arena_free(arena);
@@ -431,10 +431,9 @@ static void survey_end_wait(struct survey_host *host, const char *failure)
 	host->answered = true;
 	/* A host that is known to have no HAProxy does not get one by failing. */
 	if (failure != NULL && host->is_listed && host->survey->finds_haproxy && !host->reported)
-		survey_note_trouble(host,
-				    (struct discovered){ .reason = failure,
-							 .expected = true,
-							 .is_own_fault = host->is_own_fault });
+		survey_note_error(host, (struct discovered){ .reason = failure,
+							     .expected = true,
+							     .is_own_fault = host->is_own_fault });
 	if (host->is_listed)
 		survey_settle(host->survey);
 	query_publish(host->survey->scheduler);

@@ -203,7 +203,7 @@ void keepalived_watch_report(struct keepalived_watch *w, const struct ifaddrs *i
 		adverts_judge(&w->adverts, holds ? w->moved_ms + v->advert_ms : 0, v, arena);
 		if (!keepalived_watch_is_up(interfaces, v->interface)) {
 			v->state = VRRP_FAULT;
-			v->trouble = VRRP_INTERFACE_DOWN;
+			v->fault_reason = VRRP_INTERFACE_DOWN;
 			v->lacks_interface = if_nametoindex(v->interface) == 0;
 			v->heard = TRI_UNKNOWN;
 		} else if (holds && v->heard == TRI_FALSE) {
@@ -226,7 +226,7 @@ bool keepalived_watch_is_incomplete(const struct keepalived_watch *w,
 		return false;
 	for (size_t i = 0; i < facts->instance_count; i++) {
 		const struct vrrp_instance *v = &facts->instances[i];
-		if (v->heard != TRI_UNKNOWN || v->trouble == VRRP_INTERFACE_DOWN)
+		if (v->heard != TRI_UNKNOWN || v->fault_reason == VRRP_INTERFACE_DOWN)
 			continue;
 		if (keepalived_watch_holds(facts, v)
 			    ? w->alone && listened_ms <= v->advert_ms * 11 / 10

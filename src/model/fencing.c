@@ -222,19 +222,19 @@ const char *fencing_obstacle_text(enum fencing_obstacle obstacle, const char *no
 }
 
 static int8_t fencing_works(const struct fencing *fencing, const struct fencing_device *device,
-			    const char *node, const char **trouble)
+			    const char *node, const char **fault)
 {
 	const enum fencing_obstacle obstacle = fencing_examine(fencing, device, node).obstacle;
-	*trouble = fencing_obstacle_text(obstacle, node);
+	*fault = fencing_obstacle_text(obstacle, node);
 	if (obstacle == FENCING_DEVICE_FAILED)
 		return TRI_UNKNOWN;
 	return tri_of(obstacle == FENCING_NO_OBSTACLE);
 }
 
-int8_t fencing_device_works(const struct cluster *cluster, size_t device, const char **trouble)
+int8_t fencing_device_works(const struct cluster *cluster, size_t device, const char **fault)
 {
 	const struct fencing_device found = { cluster->resources[device].cib, device };
-	return fencing_works(&(const struct fencing){ .cluster = cluster }, &found, NULL, trouble);
+	return fencing_works(&(const struct fencing){ .cluster = cluster }, &found, NULL, fault);
 }
 
 static bool fencing_is_id(const char *known, const char *id, size_t len)
@@ -257,15 +257,15 @@ static int8_t fencing_id_works(const struct fencing *fencing, const char *id, si
 			       const char *node, bool *has_failed)
 {
 	int8_t works = TRI_UNKNOWN;
-	const char *trouble = NULL;
+	const char *fault = NULL;
 	for (size_t i = 0; i < fencing->count && works != TRI_TRUE; i++) {
 		const struct fencing_device *device = &fencing->devices[i];
 		if (fencing_is_id(device->cib->id, id, len))
 			works = cib_can_fence(device->cib, node) == TRI_FALSE
 					? TRI_FALSE
-					: fencing_works(fencing, device, node, &trouble);
+					: fencing_works(fencing, device, node, &fault);
 	}
-	*has_failed = *has_failed || (works == TRI_UNKNOWN && trouble != NULL);
+	*has_failed = *has_failed || (works == TRI_UNKNOWN && fault != NULL);
 	return works == TRI_UNKNOWN && !fencing_is_known(fencing, id, len) ? TRI_FALSE : works;
 }
 
@@ -392,7 +392,7 @@ static bool fencing_cover_by_level(const struct fencing *fencing, const char *no
 	return true;
 }
 
-const char *fencing_level_trouble(const struct fencing_cover *cover, struct arena *arena)
+const char *fencing_level_fault(const struct fencing_cover *cover, struct arena *arena)
 {
 	return arena_printf(arena, "%s; a device in level %s is unusable",
 			    cover->is_ambiguous
@@ -409,23 +409,23 @@ struct fencing_cover fencing_cover(const struct fencing *fencing, const char *no
 		return cover;
 	for (size_t i = 0; i < fencing->count; i++) {
 		const struct fencing_device *device = &fencing->devices[i];
-		const char *trouble;
+		const char *fault;
 		int8_t covers = cib_can_fence(device->cib, node);
 		if (covers == TRI_FALSE)
 			continue;
-		int8_t works = fencing_works(fencing, device, node, &trouble);
-		enum hope hope = fencing_hope(trouble == NULL ? covers : works, trouble != NULL);
+		int8_t works = fencing_works(fencing, device, node, &fault);
+		enum hope hope = fencing_hope(fault == NULL ? covers : works, fault != NULL);
 		cover.devices++;
 		if (hope < best)
 			continue;
 		best = hope;
-		cover.fenceable = trouble == NULL ? covers : works;
+		cover.fenceable = fault == NULL ? covers : works;
 		cover.doubtful = hope == HOPE_DOUBTFUL;
 		cover.device = device->cib->id;
-		cover.trouble = trouble;
-		cover.runs = trouble == NULL ? device : NULL;
+		cover.fault = fault;
+		cover.runs = fault == NULL ? device : NULL;
 		cover.answer_ms =
-			trouble == NULL ? fencing_last_answer_ms(fencing, device) : CLOCK_UNKNOWN;
+			fault == NULL ? fencing_last_answer_ms(fencing, device) : CLOCK_UNKNOWN;
 	}
 	return cover;
 }
@@ -555,16 +555,16 @@ static struct fencing_answer fencing_answer_devices(const struct fencing *fencin
 							"cib: %zu fence devices, none for %s",
 							fencing->count, node));
 	if (cover.is_ambiguous || (cover.fenceable == TRI_FALSE && cover.by_level))
-		return fencing_make_answer(cover.fenceable, fencing_level_trouble(&cover, arena),
+		return fencing_make_answer(cover.fenceable, fencing_level_fault(&cover, arena),
 					   arena_printf(arena, "cib: %zu level%s for %s",
 							cover.devices,
 							cover.devices == 1 ? "" : "s", node));
 	if (cover.fenceable == TRI_FALSE)
 		return fencing_make_answer(
-			TRI_FALSE, arena_printf(arena, "%s %s", cover.device, cover.trouble),
+			TRI_FALSE, arena_printf(arena, "%s %s", cover.device, cover.fault),
 			arena_printf(arena, "cib: %zu device%s for %s; pacemaker: %s %s",
 				     cover.devices, cover.devices == 1 ? "" : "s", node,
-				     cover.device, cover.trouble));
+				     cover.device, cover.fault));
 	struct fencing_answer answer = fencing_answer_best(fencing, &cover, node);
 	answer.last_answer_ms = cover.answer_ms;
 	return answer;
@@ -633,9 +633,9 @@ static bool fencing_is_by_sbd(const struct fencing *fencing, const char *node)
 	size_t others = 0;
 	for (size_t i = 0; i < fencing->count; i++) {
 		const struct cib_resource *device = fencing->devices[i].cib;
-		const char *trouble;
+		const char *fault;
 		if (cib_can_fence(device, node) == TRI_FALSE ||
-		    fencing_works(fencing, &fencing->devices[i], node, &trouble) != TRI_TRUE)
+		    fencing_works(fencing, &fencing->devices[i], node, &fault) != TRI_TRUE)
 			continue;
 		*(fencing_is_sbd(device) ? &by_sbd : &others) += 1;
 	}
@@ -662,14 +662,14 @@ static void fencing_add_devices(const struct fencing *fencing, const char *node,
 		const struct fencing_device *device = &fencing->devices[i];
 		if (cib_can_fence(device->cib, node) == TRI_FALSE)
 			continue;
-		const char *trouble;
+		const char *fault;
 		int64_t answered = fencing_last_answer_ms(fencing, device);
-		fencing_fact(facts, "device", fencing_works(fencing, device, node, &trouble),
+		fencing_fact(facts, "device", fencing_works(fencing, device, node, &fault),
 			     answered, "%s%s", device->cib->id, answered < 0 ? "" : " responded");
 	}
 }
 
-const char *fencing_sbd_trouble(const struct fencing *fencing, const char *node)
+const char *fencing_sbd_fault(const struct fencing *fencing, const char *node)
 {
 	struct fencing_facts facts = { .arena = fencing->arena };
 	if (fencing->cluster->snapshot->tool_count == 0 || !fencing_is_by_sbd(fencing, node))
@@ -687,7 +687,7 @@ struct fencing_answer fencing_of_node(const struct fencing *fencing,
 		return answer;
 	fencing_add_devices(fencing, node->name, &facts);
 	fencing_facts_sbd(&facts, fencing->cluster, node->name);
-	const char *why = fencing_sbd_trouble(fencing, node->name);
+	const char *why = fencing_sbd_fault(fencing, node->name);
 	if (why != NULL && answer.works != TRI_FALSE) {
 		answer.works = TRI_FALSE;
 		answer.text = why;

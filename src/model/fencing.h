@@ -115,7 +115,7 @@ struct fencing_cover {
 	bool by_level; /* the devices are from a topology */
 	const char *device; /* the best device, or the devices of the best level */
 	/* why that device cannot be used: "is disabled"; NULL: it can, or there is a topology */
-	const char *trouble;
+	const char *fault;
 	const struct fencing_device *runs; /* the best device if it can be used, or NULL */
 	int64_t answer_ms; /* last answer of the best device or level; -1: not known */
 };
@@ -138,8 +138,8 @@ struct fencing fencing_find(const struct cluster *cluster, const struct cib *cib
 struct fencing fencing_find_configured(const struct cluster *cluster, struct arena *arena);
 
 /* Whether a device, an index into cluster.resources, can be used for any node; TRI_UNKNOWN if it has
- * failed everywhere. Sets `trouble` to what is wrong, "is disabled", or NULL. */
-int8_t fencing_device_works(const struct cluster *cluster, size_t device, const char **trouble);
+ * failed everywhere. Sets `fault` to what is wrong, "is disabled", or NULL. */
+int8_t fencing_device_works(const struct cluster *cluster, size_t device, const char **fault);
 
 /* The devices of a node, for rules, pages and reports. */
 struct fencing_cover fencing_cover(const struct fencing *fencing, const char *node);
@@ -160,11 +160,11 @@ struct fencing_block fencing_find_block(const struct fencing *fencing, const cha
 const char *fencing_obstacle_text(enum fencing_obstacle obstacle, const char *node);
 
 /* The reason for a cover by levels that is unusable or ambiguous. */
-const char *fencing_level_trouble(const struct fencing_cover *cover, struct arena *arena);
+const char *fencing_level_fault(const struct fencing_cover *cover, struct arena *arena);
 
 /* If only SBD can fence a node, returns why it could not do so now, by the data on its devices. NULL: it could, or
  * that is not known. */
-const char *fencing_sbd_trouble(const struct fencing *fencing, const char *node);
+const char *fencing_sbd_fault(const struct fencing *fencing, const char *node);
 
 /* Whether the nodes' own watchdogs fence, so that no device is needed (diskless SBD). */
 bool fencing_by_watchdog(const struct cib *cib);

@@ -346,8 +346,8 @@ static void html_report_put_time(FILE *out, const struct world *world)
 			   text_or(wc->demo_text, "DEMO"));
 	fprintf(out, "<time>%s UTC</time></p>\n</header>\n<main>\n",
 		CLOCK_LOCAL(world->now_ms, CLOCK_STAMP));
-	if (world->list_trouble != NULL)
-		html_textf(out, "%s; keeping the previous list of clusters", world->list_trouble);
+	if (world->list_error != NULL)
+		html_textf(out, "%s; keeping the previous list of clusters", world->list_error);
 }
 
 /* Writes the link back to all clusters, with the number of others that are critical. */

@@ -60,12 +60,12 @@ int chrome_draw_clock(const struct chrome *chrome, struct surface *surface, int 
 		end -= clock + 2;
 		surface_text(surface, line, end + 1, y, clock, ROLE_TITLE, chrome->clock);
 	}
-	if (chrome->clock_trouble != NULL) {
-		int width = text_width(chrome->clock_trouble) + 2;
+	if (chrome->clock_warning != NULL) {
+		int width = text_width(chrome->clock_warning) + 2;
 		struct rect trouble = { end - width, y, width, 1 };
 		surface_fill(surface, rect_cut(trouble, line), ROLE_BANNER_WARNING);
 		surface_text(surface, line, trouble.x + 1, y, -1, ROLE_BANNER_WARNING,
-			     chrome->clock_trouble);
+			     chrome->clock_warning);
 		end = trouble.x;
 	}
 	return end;

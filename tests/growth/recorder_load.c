@@ -29,7 +29,7 @@ static void recorder_load_keep(struct recorder *recorder, struct record_time now
 	if (!whole_file_read(path, BYTES_MAX, &text, &err))
 		die("count: %s", err.text);
 	if (!recorder_document(recorder, now, form, label, text.data, text.len) ||
-	    recorder_trouble(recorder) != NULL)
+	    recorder_error(recorder) != NULL)
 		die("count: %s was not recorded", path);
 	puts(path);
 	bytes_done(&text);

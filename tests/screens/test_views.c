@@ -360,7 +360,7 @@ static void lines_in_special_cases(void **state)
 		if (!shown_has(f, cases[i].line, cases[i].text))
 			fail_msg("%s lacks \"%s\"", cases[i].view, cases[i].text);
 	}
-	f->w.world.clock_trouble = "clock set back 3m";
+	f->w.world.clock_warning = "clock set back 3m";
 	screen_resize(f->screen, 80, 24);
 	assert_true(shown_has(f, 0, "clock set back 3m"));
 }

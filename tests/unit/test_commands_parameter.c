@@ -90,7 +90,7 @@ static void the_metadata_decides_what_a_name_means(void **state)
 {
 	static const char *const names[] = { "port", "priority", NULL };
 	static const struct agent_parameters listed = { .agent = "ocf:x:sql", .names = names };
-	static const struct agent_parameters missing = { .agent = "ocf:x:sql", .trouble = "gone" };
+	static const struct agent_parameters missing = { .agent = "ocf:x:sql", .error = "gone" };
 	static const struct {
 		const struct agent_parameters *agent;
 		const char *name;

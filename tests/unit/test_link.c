@@ -88,9 +88,9 @@ static void a_turn_lasts_until_the_state_is_parsed(void **state)
 	run_until(run, have_state, streams);
 	/* This server is like an earlier release. */
 	assert_false(stream_has_heartbeat(streams[0]));
-	assert_null(link_trouble(links[AT_ONCE]));
+	assert_null(link_error(links[AT_ONCE]));
 	link_end_turn(links[0]);
-	assert_non_null(link_trouble(links[AT_ONCE]));
+	assert_non_null(link_error(links[AT_ONCE]));
 
 	for (size_t i = 0; i < ARRAY_SIZE(links); i++) {
 		link_free(links[i]);

@@ -831,11 +831,11 @@ static void assert_planned(const struct judged *judged, const char *name, const 
 	plan_free(plan);
 }
 
-#define WEIGHTED(keepalived, haproxy, priority, weight, trouble) \
+#define WEIGHTED(keepalived, haproxy, priority, weight, fault_reason) \
 	"host\tlb1\t" keepalived "\t" haproxy "\t\t\nvrrp\tshop\teth0\t51\t" priority \
-	"\t1000\t7\t1\t" weight "\t0\nvip\t192.0.2.100\nstate\tFAULT\t" trouble "\t\t-1\t\n"
-#define RANKED(keepalived, haproxy, priority, trouble) \
-	WEIGHTED(keepalived, haproxy, priority, "0", trouble)
+	"\t1000\t7\t1\t" weight "\t0\nvip\t192.0.2.100\nstate\tFAULT\t" fault_reason "\t\t-1\t\n"
+#define RANKED(keepalived, haproxy, priority, fault_reason) \
+	WEIGHTED(keepalived, haproxy, priority, "0", fault_reason)
 
 static void the_restart_of_a_backup_warns_that_it_takes_the_vip(void **state)
 {

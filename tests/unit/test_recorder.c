@@ -432,7 +432,7 @@ static void test_removed_files_are_replaced(void **state)
 		snprintf(path, sizeof(path), "%s/%s", (const char *)*state, names[i]);
 		assert_int_equal(nftw(path, drop, 8, FTW_DEPTH | FTW_PHYS), 0);
 		recorder_tick(recorder, after(2000 + (int64_t)i * 1000));
-		assert_null(recorder_trouble(recorder));
+		assert_null(recorder_error(recorder));
 		assert_null(recorder_open(&second, after(0), &err));
 		struct past *past = past_open(*state, &err);
 		assert_non_null(past);

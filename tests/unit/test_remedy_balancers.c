@@ -23,11 +23,11 @@
 #define VRRP(id, priority, password, nopreempt) \
 	"vrrp\tshop\teth0\t" id "\t" priority "\t1000\t" password "\t1\t0\t" nopreempt \
 	"\nvip\t" VIP "\n"
-#define LOWER          VRRP("51", "90", "7", "0")
-#define HIGHER         VRRP("51", "110", "7", "0")
-#define FAULT(trouble) "state\tFAULT\t" trouble "\t\t-1\t\n"
-#define SERVING_LB2    HEALTHY("lb2") HOLDS VRRP("51", "100", "7", "0")
-#define STOPS(program) "stopped\t" program "\t1763999991000\nstopped\t" program "\t1763999997000\n"
+#define LOWER               VRRP("51", "90", "7", "0")
+#define HIGHER              VRRP("51", "110", "7", "0")
+#define FAULT(fault_reason) "state\tFAULT\t" fault_reason "\t\t-1\t\n"
+#define SERVING_LB2         HEALTHY("lb2") HOLDS VRRP("51", "100", "7", "0")
+#define STOPS(program)      "stopped\t" program "\t1763999991000\nstopped\t" program "\t1763999997000\n"
 
 struct row {
 	const char *lb1; /* its network document */

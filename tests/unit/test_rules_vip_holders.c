@@ -25,10 +25,10 @@
 /* `tracking`: the number of scripts, their weight, and nopreempt. */
 #define INSTANCE(id, password, tracking) \
 	"vrrp\tshop\teth0\t" id "\t100\t1000\t" password "\t" tracking "\nvip\t" VIP "\n"
-#define VRRP                  INSTANCE("51", "7", "1\t0\t0")
-#define STATE(state, trouble) "state\t" state "\t" trouble "\talive\t0\t\n"
-#define MASTER                STATE("MASTER", "none")
-#define BACKUP                STATE("BACKUP", "none")
+#define VRRP                       INSTANCE("51", "7", "1\t0\t0")
+#define STATE(state, fault_reason) "state\t" state "\t" fault_reason "\talive\t0\t\n"
+#define MASTER                     STATE("MASTER", "none")
+#define BACKUP                     STATE("BACKUP", "none")
 
 /* Takes the builder. The HAProxy of lb1 is the last source. */
 static struct snapshot *with_hosts(struct builder *b, const char *lb1, const char *lb2)

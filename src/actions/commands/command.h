@@ -66,7 +66,7 @@ struct agent_parameters {
 	const char *const *names; /* ends with NULL; NULL: the metadata is unavailable */
 	const struct agent_action *actions;
 	size_t action_count;
-	const char *trouble; /* why it is unavailable */
+	const char *error; /* why it is unavailable */
 	const struct agent_parameters *next;
 };
 

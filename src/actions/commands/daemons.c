@@ -308,7 +308,7 @@ static void daemons_note_preemption(const struct command_input *input, struct pl
 	for (size_t i = 0; i < network->vip_count; i++) {
 		const struct network_vip *vip = &network->vips[i];
 		const struct vrrp_instance *own = network_find_vrrp(host->facts, vip->address);
-		if (own == NULL || own->trouble == VRRP_INTERFACE_DOWN ||
+		if (own == NULL || own->fault_reason == VRRP_INTERFACE_DOWN ||
 		    !network_would_take(vip, host->name) ||
 		    (!has_haproxy && daemons_is_held_back(vip, own)))
 			continue;

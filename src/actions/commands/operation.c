@@ -435,7 +435,7 @@ static void operation_advise(const struct command_input *input, struct plan *pla
 	if (agent == NULL)
 		plan->unread_agent = arena_strdup(plan->arena, name);
 	else if (agent->names == NULL)
-		plan_note_add(plan, "the metadata of %s is unavailable (%s)", name, agent->trouble);
+		plan_note_add(plan, "the metadata of %s is unavailable (%s)", name, agent->error);
 	if (!is_timeout || advice == NULL || value_ms(edit->value, 0) >= advice->timeout_ms)
 		return;
 	long long seconds = advice->timeout_ms / 1000;

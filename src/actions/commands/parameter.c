@@ -246,10 +246,10 @@ static void parameter_add_notes(const struct command_input *input, struct plan *
 		plan_warn(plan,
 			  "cannot check whether %s has a parameter %s: its metadata is unavailable "
 			  "(%s)",
-			  r->agent, p->name, agent->trouble);
+			  r->agent, p->name, agent->error);
 	else if (agent->names == NULL)
 		plan_note_add(plan, "the metadata of %s is unavailable (%s)", r->agent,
-			      agent->trouble);
+			      agent->error);
 	else if (ambiguous && !p->is_meta)
 		plan_note_add(plan,
 			      "this sets the agent's parameter %s; for the meta attribute of the "

@@ -391,7 +391,7 @@ JUDGE(conditions_judge_instances_run)
 
 /* Returns what is wrong with a server, "is not up"; NULL: nothing. One that has left maintenance
  * is "UP 1/3" until it passes a check. */
-static const char *conditions_server_trouble(const struct path *path, size_t row)
+static const char *conditions_server_fault(const struct path *path, size_t row)
 {
 	const struct cluster_proxy *server = &path->cluster->proxies[row];
 	const enum hop_fault fault = path_server_fault(path, row);
@@ -412,10 +412,10 @@ JUDGE(conditions_judge_servers_up)
 		if (proxy->row->state == HAP_STATE_MAINT || proxy->row->state == HAP_STATE_DRAIN ||
 		    conditions_moves(c, proxy))
 			continue;
-		const char *trouble = conditions_server_trouble(view->path, node->servers[i]);
-		if (trouble != NULL) {
+		const char *fault = conditions_server_fault(view->path, node->servers[i]);
+		if (fault != NULL) {
 			deny(out, "server %s/%s %s (HAProxy %s)", proxy->row->proxy,
-			     proxy->row->name, trouble, proxy->instance);
+			     proxy->row->name, fault, proxy->instance);
 			return;
 		}
 	}
@@ -519,9 +519,9 @@ JUDGE(conditions_judge_serves)
 	if (!lookup_rows(c, HAP_SERVER, subject, &rows, &err))
 		doubt(out, "%s", err.text);
 	VEC_FOREACH (const size_t, index, &rows) {
-		const char *trouble = conditions_server_trouble(view->path, *index);
-		if (trouble != NULL)
-			deny(out, "%s %s (HAProxy %s)", subject, trouble,
+		const char *fault = conditions_server_fault(view->path, *index);
+		if (fault != NULL)
+			deny(out, "%s %s (HAProxy %s)", subject, fault,
 			     c->proxies[*index].instance);
 	}
 	vec_done(&rows);

@@ -79,7 +79,7 @@ static struct world service_world(void *user)
 	struct world world = fleet_world(service->fleet);
 	if (service_check_clock(service))
 		world = fleet_world(service->fleet);
-	world.clock_trouble = clock_watch_words(&service->clock, service->clock_words);
+	world.clock_warning = clock_watch_words(&service->clock, service->clock_words);
 	return world;
 }
 

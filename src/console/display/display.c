@@ -149,7 +149,7 @@ static struct world look(struct display *display)
 	struct world world = fleet_world(display->fleet);
 	if (look_at_clock(display))
 		world = fleet_world(display->fleet);
-	world.clock_trouble = clock_watch_words(&display->clock, display->clock_words);
+	world.clock_warning = clock_watch_words(&display->clock, display->clock_words);
 	return world;
 }
 
@@ -442,7 +442,7 @@ static void look_at_lists(struct display *display)
 		if (theme_choice_cluster(&display->theme, NULL, &err))
 			apply_theme(display);
 		return;
-	case LISTS_REFUSED: say(display, fleet_world(display->fleet).list_trouble); return;
+	case LISTS_REFUSED: say(display, fleet_world(display->fleet).list_error); return;
 	}
 }
 

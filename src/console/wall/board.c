@@ -147,7 +147,7 @@ static void draw_inner(struct board *board, const struct cycle_scene *scene, int
 					 .ascii = scene->ascii,
 					 .matrix = scene->matrix,
 					 .round = board->cycle.round };
-	const char *trouble = scene->world->list_trouble;
+	const char *trouble = scene->world->list_error;
 	struct frame frame = {
 		.turn = arena_printf(scene->arena, "%s%s%s", page->title,
 				     page->title[0] == '\0' ? "" : "  ",

@@ -20,7 +20,7 @@ static void draw_title(const struct frame *frame, const struct picture *picture,
 		.clock = picture->world->slow_link ? NULL
 						   : clock_local(picture->world->now_ms, CLOCK_DATE,
 								 clock, sizeof(clock)),
-		.clock_trouble = picture->world->clock_trouble,
+		.clock_warning = picture->world->clock_warning,
 	};
 	surface_fill(surface, (struct rect){ 0, 0, surface->width, 1 }, ROLE_TITLE);
 	const int end = chrome_draw_clock(&chrome, surface, 0);

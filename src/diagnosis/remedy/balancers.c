@@ -267,7 +267,7 @@ static void balancers_put_member_repair(struct remedy_finder *f, const struct ne
 		step->unit = daemon == NULL ? NULL : daemon->unit;
 		if (network_member_serves(m) || network_may_preempt(f->cluster, host))
 			step->risk = REMEDY_RISK_STOPS;
-	} else if (m->vrrp->state == VRRP_FAULT && faulty->trouble == VRRP_INTERFACE_DOWN) {
+	} else if (m->vrrp->state == VRRP_FAULT && faulty->fault_reason == VRRP_INTERFACE_DOWN) {
 		remedy_repair(f, MANUAL_REPAIR_LINK, host->name, host->name, "bring up %s on %s",
 			      text_or(faulty->interface, "the VRRP interface"), host->name);
 	} else if (m->vrrp->state == VRRP_FAULT && !network_is_haproxy_down(host) &&
@@ -286,7 +286,8 @@ static bool balancers_holders_differ(const struct network_vip *vip)
 			continue;
 		if (first == NULL)
 			first = vrrp;
-		if (vrrp->router_id != first->router_id || vrrp->trouble == VRRP_WRONG_PASSWORD ||
+		if (vrrp->router_id != first->router_id ||
+		    vrrp->fault_reason == VRRP_WRONG_PASSWORD ||
 		    vrrp->password_digest != first->password_digest)
 			return true;
 	}

@@ -22,7 +22,7 @@ struct useless {
 	size_t devices;
 	size_t failed; /* but still used */
 	const char *device; /* one that has failed, else any */
-	const char *trouble;
+	const char *fault;
 	bool disabled; /* all are */
 };
 
@@ -33,10 +33,10 @@ static bool configuration_find_useless(struct rule_context *ctx, struct useless 
 	*found = (struct useless){ .disabled = true };
 	for (size_t i = 0; i < ctx->pacemaker->resource_count; i++) {
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
-		const char *trouble;
+		const char *fault;
 		if (!pcmk_is_leaf(r) || r->id == NULL || !pacemaker_is_fence_device(r))
 			continue;
-		int8_t works = fencing_device_works(ctx->cluster, i, &trouble);
+		int8_t works = fencing_device_works(ctx->cluster, i, &fault);
 		if (works == TRI_TRUE)
 			return false;
 		/* The instances of a clone are one device. */
@@ -47,7 +47,7 @@ static bool configuration_find_useless(struct rule_context *ctx, struct useless 
 		last = r->id;
 		if (found->failed == 0 || works == TRI_UNKNOWN) {
 			found->device = r->id;
-			found->trouble = trouble;
+			found->fault = fault;
 		}
 	}
 	return found->devices > 0;
@@ -57,7 +57,7 @@ static struct statement configuration_describe_useless(struct rule_context *ctx,
 						       const struct useless *found)
 {
 	struct statement statement = { .name = found->device,
-				       .state = found->trouble,
+				       .state = found->fault,
 				       .is_effect = true,
 				       .why = "no node can be fenced" };
 	if (found->failed == 1) {
@@ -73,7 +73,7 @@ static struct statement configuration_describe_useless(struct rule_context *ctx,
 		statement.name = NULL;
 		statement.state =
 			rules_text(ctx, "none of the %zu fence devices is usable", found->devices);
-		statement.then = rules_words(ctx, found->device, " ", found->trouble);
+		statement.then = rules_words(ctx, found->device, " ", found->fault);
 	}
 	return statement;
 }
@@ -100,11 +100,11 @@ static bool configuration_none_works(struct rule_context *ctx)
 	p->has_no_effect = true;
 	rules_concern(ctx, p, THING_RESOURCE, found.device);
 	p->evidence = rules_text(ctx, "pacemaker: %zu stonith resources; %s %s", found.devices,
-				 found.device, found.trouble);
+				 found.device, found.fault);
 	p->advice.first = rules_look(ctx, "stonith_admin", "--list-registered");
 	if (found.failed == 0)
 		configuration_mark_lost_nodes(ctx, p,
-					      rules_words(ctx, found.device, " ", found.trouble));
+					      rules_words(ctx, found.device, " ", found.fault));
 	return true;
 }
 
@@ -130,9 +130,9 @@ static struct statement configuration_describe_cover(struct rule_context *ctx,
 		statement.why = rules_words(ctx, "a device in fencing level ", cover->device,
 					    " has failed on every eligible node");
 	} else if (cover->device != NULL && cover->by_level) {
-		statement.why = fencing_level_trouble(cover, ctx->arena);
+		statement.why = fencing_level_fault(cover, ctx->arena);
 	} else if (cover->device != NULL) {
-		statement.why = rules_words(ctx, cover->device, " ", text_or(cover->trouble, ""));
+		statement.why = rules_words(ctx, cover->device, " ", text_or(cover->fault, ""));
 	} else if (!cover->doubtful) {
 		statement.why = "no fence device covers it";
 		statement.whys = "no fence device covers them";

@@ -168,14 +168,14 @@ static bool haproxy_process_lasts(const struct rule_context *ctx, const struct h
 }
 
 /* What only the history of a process shows. */
-static const struct process_trouble {
+static const struct process_fault {
 	enum problem_code code;
 	enum verb verb;
 	const char *state;
 	const char *why;
 	const char *step;
 	const char *look[3]; /* the command that precedes the step, or none */
-} process_troubles[] = {
+} process_faults[] = {
 	{ PROBLEM_HAPROXY_WAS_FULL,
 	  VERB_COLON,
 	  "new clients recently had to wait",
@@ -219,26 +219,26 @@ static const struct process_trouble {
 static struct problem *haproxy_process_add(struct rule_context *ctx, const char *name,
 					   int64_t since_ms, const char *evidence)
 {
-	const struct process_trouble *trouble = process_troubles;
-	while (trouble->code != ctx->rule->id)
-		trouble++;
+	const struct process_fault *fault = process_faults;
+	while (fault->code != ctx->rule->id)
+		fault++;
 	struct problem *p = rules_add_haproxy(ctx, name);
 	if (p == NULL)
 		return NULL;
 	p->said = (struct statement){ .kind = "HAProxy",
-				      .kinds = trouble->verb == VERB_COLON ? "HAProxy" : NULL,
+				      .kinds = fault->verb == VERB_COLON ? "HAProxy" : NULL,
 				      .name = name,
-				      .verb = trouble->verb,
-				      .state = trouble->state,
-				      .is_effect = trouble->verb != VERB_COLON,
-				      .why = trouble->why };
+				      .verb = fault->verb,
+				      .state = fault->state,
+				      .is_effect = fault->verb != VERB_COLON,
+				      .why = fault->why };
 	p->evidence = rules_words(ctx, "haproxy:", name, ": ", evidence);
 	size_t words = 0;
-	while (trouble->look[words] != NULL)
+	while (fault->look[words] != NULL)
 		words++;
 	if (words > 0)
-		p->advice.first = proxy_views_look(ctx, name, trouble->look, words);
-	p->advice.then = rules_ask(ctx, trouble->step);
+		p->advice.first = proxy_views_look(ctx, name, fault->look, words);
+	p->advice.then = rules_ask(ctx, fault->step);
 	p->since_ms = since_ms;
 	return p;
 }

@@ -123,7 +123,7 @@ void sbd_check_node(struct rule_context *ctx, const struct fencing *fencing, con
 	const struct cluster_node *known = cluster_node_find(ctx->cluster, node);
 	if (known->pcmk->online != TRI_TRUE)
 		return;
-	const char *why = fencing_sbd_trouble(fencing, node);
+	const char *why = fencing_sbd_fault(fencing, node);
 	const struct sbd_loss loss = rules_sbd_find_loss(ctx->cluster, node);
 	if (why == NULL && same_text(loss.node, node))
 		rules_sbd_add_loss(ctx, loss);

@@ -103,10 +103,10 @@ static struct statement vip_holders_why_unable(struct rule_context *ctx,
 		said.state = "in FAULT";
 		if (network_is_haproxy_down(m->host))
 			said.reason = "HAProxy is down";
-		else if (faulty->trouble == VRRP_SCRIPT_FAILED)
+		else if (faulty->fault_reason == VRRP_SCRIPT_FAILED)
 			said.reason = rules_words(ctx, "script ", text_or(faulty->script, "?"),
 						  " failed");
-		else if (faulty->trouble == VRRP_INTERFACE_DOWN)
+		else if (faulty->fault_reason == VRRP_INTERFACE_DOWN)
 			said.reason = rules_words(ctx, text_or(faulty->interface, "its interface"),
 						  " is down");
 	}
@@ -159,7 +159,7 @@ static const char *vip_holders_fault_key(struct rule_context *ctx, const struct 
 	const char *part = "";
 	if (m->vrrp != NULL && m->host->facts->keepalived == PROCESS_RUNNING) {
 		const struct vrrp_instance *faulty = network_find_faulty(m);
-		part = faulty->trouble == VRRP_INTERFACE_DOWN ? faulty->interface : faulty->script;
+		part = faulty->fault_reason == VRRP_INTERFACE_DOWN ? faulty->interface : faulty->script;
 		part = text_or(part, text_or(faulty->group, faulty->name));
 	}
 	return rules_words(ctx, "keepalived@", m->host->name, "/", part, "\n");
@@ -282,7 +282,7 @@ static const char *vip_holders_why_both(struct rule_context *ctx, const struct n
 		return rules_text(ctx, "virtual_router_id differs (%" PRId64 " and %" PRId64 ")",
 				  m->vrrp->router_id, other->vrrp->router_id);
 	if (m->vrrp->password_digest != other->vrrp->password_digest ||
-	    m->vrrp->trouble == VRRP_WRONG_PASSWORD)
+	    m->vrrp->fault_reason == VRRP_WRONG_PASSWORD)
 		return "their VRRP passwords differ";
 	if (m->vrrp->state == VRRP_BACKUP || m->vrrp->state == VRRP_FAULT)
 		return rules_words(ctx, "keepalived is not the master on ", m->host->name);

@@ -149,7 +149,7 @@ static struct shown_source *follower_find(struct follower *follower,
 /* Whether HAProxy's counters have come, or cannot come. */
 static bool follower_counts_are_answered(const struct follower *follower)
 {
-	return follower->counts == NULL || link_trouble(follower->counts) != NULL ||
+	return follower->counts == NULL || link_error(follower->counts) != NULL ||
 	       stream_caught_up(follower->answers) > 0;
 }
 
@@ -158,7 +158,7 @@ static struct stream *follower_find_stream(const struct follower *follower,
 					   const struct shown_source *shown, size_t *index)
 {
 	bool counted = shown->source.section == SECTION_HAPROXY && shown->index != SIZE_MAX &&
-		       follower->counts != NULL && link_trouble(follower->counts) == NULL;
+		       follower->counts != NULL && link_error(follower->counts) == NULL;
 	for (size_t i = 0; counted && i < stream_source_count(follower->answers); i++) {
 		const struct stream_source source = stream_source(follower->answers, i);
 		if (source.form != RECORDING_ANSWER || source.version == 0 || source.lost != NULL ||
@@ -172,14 +172,14 @@ static struct stream *follower_find_stream(const struct follower *follower,
 }
 
 /* Returns why there is no data of any source; NULL: there is. */
-static const char *follower_find_trouble(const struct follower *follower, int64_t now_ms,
-					 char out[static 256])
+static const char *follower_find_error(const struct follower *follower, int64_t now_ms,
+				       char out[static 256])
 {
 	const char *host = follower->options.cluster->follow->host;
-	const char *trouble = link_trouble(follower->link);
+	const char *error = link_error(follower->link);
 	int64_t seen_ms = stream_seen_ms(follower->stream) + follower->ahead_ms;
-	if (trouble != NULL)
-		return trouble;
+	if (error != NULL)
+		return error;
 	if (follower->given_up)
 		return follower->given_up_why;
 	if (follower->caught_up == 0 || now_ms - seen_ms <= SILENT_MS)
@@ -309,7 +309,7 @@ bool follower_copy_diagnosis(const struct follower *follower, struct bytes *copy
 static void follower_update(struct follower *follower)
 {
 	char words[256];
-	const char *silence = follower_find_trouble(follower, clock_wall_ms(), words);
+	const char *silence = follower_find_error(follower, clock_wall_ms(), words);
 	VEC_FOREACH (struct shown_source, shown, &follower->sources)
 		follower_update_status(follower, shown, silence);
 	follower->silent = silence != NULL;
@@ -324,7 +324,7 @@ void follower_tick(struct follower *follower)
 	link_tick(follower->link);
 	if (follower->counts != NULL)
 		link_tick(follower->counts);
-	if (!follower->silent && follower_find_trouble(follower, clock_wall_ms(), words) != NULL)
+	if (!follower->silent && follower_find_error(follower, clock_wall_ms(), words) != NULL)
 		follower_update(follower);
 }
 
@@ -539,7 +539,7 @@ static void follower_on_data(void *user)
 	}
 	follower->caught_up = caught_up;
 	follower->changes = changes;
-	if (link_trouble(follower->link) != NULL || caught_up == 0) {
+	if (link_error(follower->link) != NULL || caught_up == 0) {
 		follower_update(follower);
 		return;
 	}
@@ -661,7 +661,7 @@ void follower_give_up(struct follower *follower, const char *reason)
 
 bool follower_is_answered(const struct follower *follower)
 {
-	bool failed = follower->given_up || link_trouble(follower->link) != NULL;
+	bool failed = follower->given_up || link_error(follower->link) != NULL;
 	return follower->work == NULL &&
 	       (failed || (follower->caught_up > 0 && follower_counts_are_answered(follower)));
 }

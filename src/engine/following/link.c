@@ -86,7 +86,7 @@ struct link {
 	unsigned failures; /* in a row */
 	bool is_own_fault; /* this host caused the last one */
 	int64_t due_ms; /* the next attempt; monotonic */
-	char trouble[256];
+	char error[256];
 	enum stage stage;
 	int64_t begun_ms; /* when its turn came; monotonic */
 	TAILQ_ENTRY(link) entry; /* in the queue */
@@ -138,9 +138,9 @@ static int64_t link_pause_ms(const struct link *link)
 
 static void link_fail(struct link *link, const char *why, bool is_own_fault)
 {
-	char trouble[sizeof(link->trouble)];
-	snprintf(trouble, sizeof(trouble), "%s: %s", link->options.follow->host, why);
-	text_clean(trouble, link->trouble, sizeof(link->trouble));
+	char error[sizeof(link->error)];
+	snprintf(error, sizeof(error), "%s: %s", link->options.follow->host, why);
+	text_clean(error, link->error, sizeof(link->error));
 	log_info("%s: %s", link->options.target, why);
 	link->job = NULL;
 	link_leave_queue(link);
@@ -200,7 +200,7 @@ static bool link_on_data(void *user, const char *data, size_t len)
 	if (stream_has_heartbeat(stream))
 		link->request.timeout_ms = HEARTBEAT_SILENCE_MS;
 	link->failures = 0;
-	link->trouble[0] = '\0';
+	link->error[0] = '\0';
 	link->options.changed(link->options.user);
 	/* The callback may have stopped this link. */
 	link_connect_next();
@@ -275,12 +275,12 @@ void link_stop(struct link *link)
 	link->stopped = true;
 }
 
-const char *link_trouble(const struct link *link)
+const char *link_error(const struct link *link)
 {
-	return link->trouble[0] == '\0' ? NULL : link->trouble;
+	return link->error[0] == '\0' ? NULL : link->error;
 }
 
 const char *link_own_fault(const struct link *link)
 {
-	return link->is_own_fault ? link_trouble(link) : NULL;
+	return link->is_own_fault ? link_error(link) : NULL;
 }

@@ -43,7 +43,7 @@ void link_tick(struct link *link);
 void link_stop(struct link *link);
 
 /* Why there is no connection; NULL: there is one, or the first one is being made. */
-const char *link_trouble(const struct link *link);
+const char *link_error(const struct link *link);
 
 /* Requests to a host that sends a recording, and its errors. */
 
@@ -57,5 +57,5 @@ struct request link_request(const struct follow *follow, const char *target);
 void link_set_error(const struct follow *follow, int status, const char *text, size_t len,
 		    struct error *out);
 
-/* As link_trouble(), but only if this host is the cause. */
+/* As link_error(), but only if this host is the cause. */
 const char *link_own_fault(const struct link *link);

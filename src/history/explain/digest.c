@@ -404,7 +404,7 @@ static bool digest_add_unmarked(struct digest *digest, const struct paste_line *
 }
 
 /* Whether a line that the catalogue does not have is a warning or an error. Without a level, only its words can show that. */
-static bool digest_is_trouble(struct digest *digest, const struct item *item, enum log_level level)
+static bool digest_is_fault(struct digest *digest, const struct item *item, enum log_level level)
 {
 	if (item->meaning.found.row != NULL && item->meaning.found.row->role == CATALOGUE_ROUTINE)
 		return false;
@@ -435,7 +435,7 @@ static void digest_read(struct digest *digest, const struct paste_line *line)
 	const char *gist = digest_gist(digest, &item.meaning);
 	if (item.has_word && item.word.text.len == 0)
 		return;
-	if (gist == NULL && !digest_is_trouble(digest, &item, parts->level))
+	if (gist == NULL && !digest_is_fault(digest, &item, parts->level))
 		return;
 	const size_t index = digest_add_message(digest, &item, gist);
 	if (item.has_word)

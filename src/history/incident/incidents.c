@@ -101,7 +101,7 @@ static int incident_rank(const struct timeline_event *event)
 }
 
 /* Lower ranks can be effects of planned work, which takes servers and links down. */
-#define RANK_OF_TROUBLE 3
+#define RANK_OF_FAULT 3
 /* A node was fenced, or worse. */
 #define RANK_OF_FENCING 7
 /* Requests that fail while every server is up. */
@@ -247,7 +247,7 @@ static bool incident_lacks_event(const struct timeline *t, const struct account 
 	    incident_is_of_resource(t, outage))
 		return false;
 	const size_t trigger = incident_find_trigger(t, outage->from_ms);
-	return trigger == TIMELINE_NO_CAUSE || incident_rank(&t->events[trigger]) < RANK_OF_TROUBLE;
+	return trigger == TIMELINE_NO_CAUSE || incident_rank(&t->events[trigger]) < RANK_OF_FAULT;
 }
 
 void incidents_add_service_events(struct timeline *timeline, const struct account *states)
@@ -387,14 +387,14 @@ static void incident_attach_episodes(struct finder *f)
 }
 
 /* Where a recorder saw no incident there is none, unless harm was done between its polls. */
-static bool incident_is_trouble(const struct finder *f, const struct episode *episode)
+static bool incident_is_fault(const struct finder *f, const struct episode *episode)
 {
 	const struct timeline_event *root = &f->timeline->events[episode->root];
 	if (episode->from_ms == INT64_MAX)
 		return false;
 	if (episode->entry != ATTACH_NONE || episode->missed)
 		return true;
-	if (episode->rank < (timeline_event_is_work(root) ? RANK_OF_TROUBLE : 1))
+	if (episode->rank < (timeline_event_is_work(root) ? RANK_OF_FAULT : 1))
 		return false;
 	return !ledger_covers(f->ledger, root->at_ms) || episode->has_outage ||
 	       episode->rank >= RANK_OF_FENCING || root->failures.lost_ms >= ACCOUNT_FAILURES_MS;
@@ -562,7 +562,7 @@ static void incident_add_episode(struct finder *f, struct vec *open, struct epis
 	incident->shown = severity_worse(incident->shown, episode->shown);
 	incident->planned = incident->planned &&
 			    timeline_event_is_work(&f->timeline->events[episode->root]) &&
-			    episode->rank < RANK_OF_TROUBLE;
+			    episode->rank < RANK_OF_FAULT;
 }
 
 /* Makes incidents from episodes that overlap and have one cause. The gravest of them names the incident. */
@@ -571,7 +571,7 @@ static void incident_group(struct finder *f)
 	struct vec wrong = { 0 };
 	struct vec open = { 0 };
 	for (size_t i = 0; i < f->timeline->count; i++) {
-		if (incident_is_trouble(f, &f->episodes[i]))
+		if (incident_is_fault(f, &f->episodes[i]))
 			VEC_PUSH(&wrong, struct episode *, &f->episodes[i]);
 	}
 	vec_sort(&wrong, sizeof(struct episode *), incident_by_beginning);
@@ -747,7 +747,7 @@ static struct map incident_find_hit(const struct finder *f, const struct inciden
 		/* Reporters of a server or link that is down are not hit. But if only links are down, both ends are. */
 		bool is_hit = event->kind == TIMELINE_LINK_DOWN
 				      ? f->timeline->events[incident->main].kind == event->kind
-				      : incident_rank(event) >= RANK_OF_TROUBLE &&
+				      : incident_rank(event) >= RANK_OF_FAULT &&
 						event->kind != TIMELINE_BACKEND_DOWN;
 		if (is_hit && event->node != NULL)
 			map_add(&hit, event->node, i);

@@ -66,7 +66,7 @@ struct recorder {
 		latest; /* of all calls: a CIB comes with the earlier time of its status */
 	struct record_time ticked;
 	struct recorder_gap gap;
-	struct error trouble; /* "": none */
+	struct error error; /* "": none */
 };
 
 static void recorder_put_number(struct recorder *recorder, struct record_time now,
@@ -121,21 +121,21 @@ static void recorder_begin_segment(struct recorder *recorder)
 		bytes_reset(&recorder->out);
 	}
 	if (ok) {
-		if (recorder_trouble(recorder) != NULL)
+		if (recorder_error(recorder) != NULL)
 			log_notice("recording continues");
 		if (recorder->gap.step_ms != 0)
 			writer_set_clock(recorder->writer, recorder->latest);
 		recorder->begun_ms = recorder->latest.mono_ms;
 		recorder->requests.is_overtaken = true;
 		recorder->gap = (struct recorder_gap){ .open = false };
-		recorder->trouble = (struct error){ "" };
+		recorder->error = (struct error){ "" };
 		recorder->unsynced = true;
 	} else {
-		if (recorder_trouble(recorder) == NULL)
+		if (recorder_error(recorder) == NULL)
 			log_error("%s", err.text);
 		recorder_open_gap(recorder);
 		recorder->gap.tried_ms = recorder->latest.mono_ms;
-		recorder->trouble = err;
+		recorder->error = err;
 	}
 	segments_set_writing(recorder->segments, ok);
 }
@@ -229,7 +229,7 @@ struct recorder *recorder_open(const struct recorder_options *options, struct re
 	if (!recorder->gap.open)
 		return recorder;
 	if (err != NULL)
-		*err = recorder->trouble;
+		*err = recorder->error;
 	recorder_close(recorder, now, NULL);
 	return NULL;
 }
@@ -504,7 +504,7 @@ void recorder_tick(struct recorder *recorder, struct record_time now)
 	segments_beat(recorder->segments, now.wall_ms);
 }
 
-const char *recorder_trouble(const struct recorder *recorder)
+const char *recorder_error(const struct recorder *recorder)
 {
-	return recorder->trouble.text[0] == '\0' ? NULL : recorder->trouble.text;
+	return recorder->error.text[0] == '\0' ? NULL : recorder->error.text;
 }

@@ -72,7 +72,7 @@ void recorder_tick(struct recorder *recorder, struct record_time now);
 void recorder_mark(struct recorder *recorder, struct record_time now);
 
 /* Why the last record could not be written; NULL: it was. */
-const char *recorder_trouble(const struct recorder *recorder);
+const char *recorder_error(const struct recorder *recorder);
 
 /* Sets the addresses of the servers of a HAProxy whose statistics lack them. */
 void recorder_set_addresses(struct recorder *recorder, const char *name,

@@ -147,7 +147,7 @@ static bool log_clues_check_signal(struct finder *f, const struct log_piece *p)
 }
 
 /* XFS logs successes, too. */
-static bool log_clues_is_trouble(struct finder *f, const struct log_piece *p)
+static bool log_clues_is_fault(struct finder *f, const struct log_piece *p)
 {
 	static const char *const words[] = { "rror", "orrupt", "hut down", "hutting down", NULL };
 	log_clues_note(f, log_piece_of("XFS")); /* not an error of the disk itself */
@@ -464,7 +464,7 @@ static const struct row {
 	{ CLUE_DISK, "kernel", " error, dev {},", "I/O errors on disk {1}", log_clues_check_disk },
 	{ CLUE_DISK, "kernel", "Buffer I/O error on dev{-} {},", "I/O errors on disk {1}",
 	  log_clues_check_disk },
-	{ CLUE_DISK, "kernel", "XFS ({}): {}", "file system errors on {1}", log_clues_is_trouble },
+	{ CLUE_DISK, "kernel", "XFS ({}): {}", "file system errors on {1}", log_clues_is_fault },
 	{ CLUE_NETWORK, "systemd-networkd", "{}: Lost carrier",
 	  "its network interface {1} lost carrier", log_clues_is_host_card },
 	{ CLUE_NETWORK, "NetworkManager", "(reason 'carrier-changed'", "its network link was down",

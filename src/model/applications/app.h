@@ -83,7 +83,7 @@ struct app {
 	const char *primary_address; /* see struct application */
 	bool alone; /* no second copy is expected */
 	const char *design; /* a configured limit, which is no fault: "asynchronous"; or NULL */
-	const char *trouble; /* a fault outside of the nodes: a third site, a host; or NULL */
+	const char *fault; /* a fault outside of the nodes: a third site, a host; or NULL */
 	const char *doubt; /* a report that the serving node lacks; or NULL */
 	const char *frail; /* for equal members: how the loss of one affects the others; or NULL */
 	struct advice advice;

@@ -152,7 +152,7 @@ static void conclude_set(struct application *out, enum application_class class, 
 
 static const char *conclude_first_bad(const struct app *a)
 {
-	return text_or(conclude_app_notes(a, COPY_BAD), a->trouble);
+	return text_or(conclude_app_notes(a, COPY_BAD), a->fault);
 }
 
 /* The notes of unknown copies, with those of bad ones before them. */
@@ -205,7 +205,7 @@ static void conclude_covered(const struct app *a, const struct tally *t, struct 
 	if (t->copies[COPY_UNKNOWN] > 0 || a->doubt != NULL) {
 		const char *notes = text_or(conclude_app_notes(a, COPY_UNKNOWN), a->doubt);
 		conclude_set(out, APPLICATION_UNKNOWN, app_text(a, "%s; %s", who, notes), NULL);
-	} else if (t->copies[COPY_BAD] > 0 || a->trouble != NULL) {
+	} else if (t->copies[COPY_BAD] > 0 || a->fault != NULL) {
 		conclude_set(out, APPLICATION_DEGRADED,
 			     app_text(a, "%s, but %s", who, conclude_first_bad(a)), NULL);
 	} else if (a->design != NULL || equals != a->kind->equals) {

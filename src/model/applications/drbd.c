@@ -346,11 +346,11 @@ static void drbd_judge_primary(const struct drbd *d, struct app_node *n)
 	else if (is_cut && drbd_is_second_primary(a, n))
 		app_set(n, APPLICATION_PRIMARY, COPY_BAD, fault);
 	else if (fault != NULL && !is_cut)
-		a->trouble = app_text(a, "%s, so it is serving data from a peer's disk", fault);
+		a->fault = app_text(a, "%s, so it is serving data from a peer's disk", fault);
 	else if (!scored)
 		a->doubt = app_text(a, "%s is not reporting whether its data is up to date", name);
 	else if (score <= d->resync)
-		a->trouble = app_text(a, "%s is serving data from a peer's disk", name);
+		a->fault = app_text(a, "%s is serving data from a peer's disk", name);
 }
 
 static void drbd_judge_node(const struct drbd *d, struct app_node *n, bool down)

@@ -168,10 +168,10 @@ static void galera_judge(struct app *a)
 		a->frail = "if either fails, the other stops too";
 	if (app_leader(a) != NULL || begins || a->running == 0)
 		return;
-	a->trouble = app_text(a, "no node can bootstrap until %s reports its last commit", silent);
+	a->fault = app_text(a, "no node can bootstrap until %s reports its last commit", silent);
 	a->advice.first = app_look(a, NULL, "crm_resource", "--why", "-r", a->id);
 	if (app_count(a, COPY_BUSY) == 0)
-		app_set_verdict(a, APPLICATION_NOT_SERVED, "not available on any node", a->trouble);
+		app_set_verdict(a, APPLICATION_NOT_SERVED, "not available on any node", a->fault);
 }
 
 const struct application_kind galera_application = {

@@ -411,8 +411,8 @@ static void hana_find_third_site(const struct hana *h)
 			continue;
 		const char *site = pair->name + strlen(prefix);
 		if (hana_count_nodes(h, site) == 0)
-			h->a->trouble = app_text(
-				h->a, "site %s (outside the cluster) is out of sync", site);
+			h->a->fault = app_text(h->a, "site %s (outside the cluster) is out of sync",
+					       site);
 	}
 }
 

@@ -26,7 +26,7 @@ static void rabbitmq_judge(struct app *a)
 	}
 	/* With rabbitmq-server-ha, the other nodes join the promoted one. */
 	if (a->promotable && app_leader(a) == NULL)
-		a->trouble = "no node is promoted, so no other node can join";
+		a->fault = "no node is promoted, so no other node can join";
 	app_show_with(a, "rabbitmqctl", "cluster_status");
 }
 

@@ -26,8 +26,8 @@
 /* The words of each enumeration, in its order. The first one also stands for a word of a later version. */
 static const char *const process_words[] = { "unknown", "running", "suspended", "stopped" };
 static const char *const state_words[] = { "unknown", "BACKUP", "MASTER", "FAULT" };
-static const char *const trouble_words[] = { "none", "script", "interface", "password",
-					     "not-heard" };
+static const char *const fault_reason_words[] = { "none", "script", "interface", "password",
+						  "not-heard" };
 static const char *const ignoring_words[] = { "none",  "undefined",  "unused",
 					      "owner", "sync-group", "lone-weight" };
 static const char *const listener_words[] = { "unknown", "running", "suspended", "stopped",
@@ -194,8 +194,8 @@ static const struct schema_line instance_lines[] = {
 	{ SCHEMA_LINE("unresolved", TEXT(unresolved)) },
 	{ SCHEMA_FLAG("dropping", is_dropping) },
 	{ SCHEMA_FLAG("lacks-interface", lacks_interface) },
-	{ SCHEMA_LINE("state", WORD(state, state_words), WORD(trouble, trouble_words), TEXT(script),
-		      TRI(heard), TEXT(advertiser)),
+	{ SCHEMA_LINE("state", WORD(state, state_words), WORD(fault_reason, fault_reason_words),
+		      TEXT(script), TRI(heard), TEXT(advertiser)),
 	  .is_mandatory = true },
 	{ .key = NULL },
 };

@@ -35,9 +35,9 @@ const char *facts_process_word(enum network_process process); /* "running" */
 
 enum vrrp_state { VRRP_UNKNOWN = 0, VRRP_BACKUP, VRRP_MASTER, VRRP_FAULT };
 
-/* The last trouble that keepalived logged about an instance. */
-enum vrrp_trouble {
-	VRRP_NO_TROUBLE = 0,
+/* The last reason for FAULT that keepalived logged about an instance. */
+enum vrrp_fault_reason {
+	VRRP_NO_FAULT_REASON = 0,
 	VRRP_SCRIPT_FAILED,
 	VRRP_INTERFACE_DOWN,
 	VRRP_WRONG_PASSWORD,
@@ -82,7 +82,7 @@ struct vrrp_instance {
 	struct names programs; /* of the tracked scripts */
 
 	enum vrrp_state state; /* from the log */
-	enum vrrp_trouble trouble;
+	enum vrrp_fault_reason fault_reason;
 	const char *script; /* of VRRP_SCRIPT_FAILED */
 	bool lacks_interface; /* with VRRP_INTERFACE_DOWN: the host has none of that name */
 	bool is_dropping; /* the firewall has keepalived's drop rule for its first address */

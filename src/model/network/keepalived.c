@@ -26,7 +26,7 @@ static void keepalived_forget(struct log_reader *r)
 	r->failed_script = NULL;
 	for (size_t i = 0; i < r->count; i++) {
 		r->instances[i].state = VRRP_UNKNOWN;
-		r->instances[i].trouble = VRRP_NO_TROUBLE;
+		r->instances[i].fault_reason = VRRP_NO_FAULT_REASON;
 	}
 }
 
@@ -53,11 +53,11 @@ static void keepalived_read_event(struct vrrp_instance *instance, const char *re
 	if (state != VRRP_UNKNOWN)
 		instance->state = state;
 	if (state == VRRP_MASTER || state == VRRP_BACKUP)
-		instance->trouble = VRRP_NO_TROUBLE;
+		instance->fault_reason = VRRP_NO_FAULT_REASON;
 	else if (strstr(rest, "invalid passwd") != NULL)
-		instance->trouble = VRRP_WRONG_PASSWORD;
+		instance->fault_reason = VRRP_WRONG_PASSWORD;
 	else if (strstr(rest, "with lower priority") != NULL)
-		instance->trouble = VRRP_NOT_HEARD;
+		instance->fault_reason = VRRP_NOT_HEARD;
 }
 
 /* "VRRP_Group(all) Syncing instances to FAULT state". A backup logs no line of its own for that. */
@@ -110,8 +110,9 @@ void keepalived_read_log(const char *text, struct vrrp_instance *instances, size
 		/* If a script fails from the start, keepalived logs no state. */
 		if (instance->state == VRRP_UNKNOWN && instance->weight == 0)
 			instance->state = VRRP_FAULT;
-		if (instance->state == VRRP_FAULT || instance->trouble == VRRP_NO_TROUBLE) {
-			instance->trouble = VRRP_SCRIPT_FAILED;
+		if (instance->state == VRRP_FAULT ||
+		    instance->fault_reason == VRRP_NO_FAULT_REASON) {
+			instance->fault_reason = VRRP_SCRIPT_FAILED;
 			instance->script = r.failed_script;
 		}
 	}

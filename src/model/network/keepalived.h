@@ -26,7 +26,7 @@ struct keepalived_conf {
 struct keepalived_conf keepalived_read_conf(const struct keepalived_input *input,
 					    struct arena *arena);
 
-/* Sets the state and the trouble of each instance from the end of a log. */
+/* Sets the state and the fault reason of each instance from the end of a log. */
 void keepalived_read_log(const char *text, struct vrrp_instance *instances, size_t count,
 			 struct arena *arena);
 

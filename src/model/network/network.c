@@ -741,7 +741,8 @@ const struct network_vip *network_find_vip(const struct cluster *cluster, const 
 
 static bool network_has_own_fault(const struct vrrp_instance *vrrp)
 {
-	return vrrp->trouble == VRRP_SCRIPT_FAILED || vrrp->trouble == VRRP_INTERFACE_DOWN;
+	return vrrp->fault_reason == VRRP_SCRIPT_FAILED ||
+	       vrrp->fault_reason == VRRP_INTERFACE_DOWN;
 }
 
 const struct vrrp_instance *network_find_faulty(const struct network_member *member)

@@ -107,7 +107,7 @@ bool network_has_dormant_vip(const struct cluster *cluster, const struct network
 const struct vrrp_instance *network_find_vrrp(const struct network_facts *facts,
 					      const char *address);
 
-/* The instance whose trouble puts a member in FAULT: its own, or another of its sync group. */
+/* The instance whose fault puts a member in FAULT: its own, or another of its sync group. */
 const struct vrrp_instance *network_find_faulty(const struct network_member *member);
 
 /* A host's keepalived, also if it is down; or NULL. */

@@ -211,7 +211,7 @@ static enum catalogue_role catalogue_role(const char *kind)
 		if (same_text(kind, kinds[role]))
 			return (enum catalogue_role)role;
 	}
-	return CATALOGUE_TROUBLE;
+	return CATALOGUE_FAULT;
 }
 
 static void catalogue_keep_row(struct reader *r)
@@ -848,7 +848,7 @@ static const struct catalogue_row *catalogue_find_cause(const struct catalogue *
 {
 	const struct catalogue_row *row = found->row;
 	char text[CAUSE_MAX_BYTES];
-	if (row->role != CATALOGUE_TROUBLE || row->is_sites || said->is_request || said->only_clues)
+	if (row->role != CATALOGUE_FAULT || row->is_sites || said->is_request || said->only_clues)
 		return NULL;
 	snprintf(text, sizeof(text), "%.*s", (int)MIN(said->len, sizeof(text) - 1), said->text);
 	const enum reason_kind kind = catalogue_classify(row, text);

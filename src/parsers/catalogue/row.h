@@ -59,7 +59,7 @@ struct catalogue_line {
 
 /* The kinds that code treats specially. */
 enum catalogue_role {
-	CATALOGUE_TROUBLE = 0,
+	CATALOGUE_FAULT = 0,
 	CATALOGUE_HARMLESS, /* it only looks like trouble */
 	CATALOGUE_ROUTINE, /* an exception from a wider row: nothing to report */
 	CATALOGUE_SUSPECT, /* words that suggest an error, but do not identify a message */
