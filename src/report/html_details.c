@@ -11,8 +11,8 @@
 #include "model/problem.h"
 #include "report/html.h"
 #include "report/html_parts.h"
-#include "report/problems/concern.h"
 #include "report/problems/problem_card.h"
+#include "report/problems/related_problems.h"
 #include "report/tables/list.h"
 #include "report/tables/table.h"
 #include "report/text_table.h"
@@ -61,18 +61,20 @@ static const char *html_details_application(const struct world_cluster *wc, cons
 	return a == NULL ? NULL : a->resource;
 }
 
-static const enum concern *html_details_concerns(const struct world_cluster *wc,
-						 const struct html_thing *thing, enum mark mark,
-						 struct arena *arena)
+static const enum problem_relation *html_details_relations(const struct world_cluster *wc,
+							   const struct html_thing *thing,
+							   enum mark mark, struct arena *arena)
 {
 	switch (thing->kind) {
-	case HTML_NODE: return concern_of_node(wc, &wc->cluster->nodes[thing->row], arena);
-	case HTML_RESOURCE: return concern_of_resource(wc, thing->row, arena);
-	case HTML_SERVICE: return concern_of_service(wc, &wc->cluster->services[thing->row], arena);
-	case HTML_SERVER: return concern_of_proxy(wc, proxies_row_index(wc, thing->row), arena);
+	case HTML_NODE: return related_problems_of_node(wc, &wc->cluster->nodes[thing->row], arena);
+	case HTML_RESOURCE: return related_problems_of_resource(wc, thing->row, arena);
+	case HTML_SERVICE:
+		return related_problems_of_service(wc, &wc->cluster->services[thing->row], arena);
+	case HTML_SERVER:
+		return related_problems_of_proxy(wc, proxies_row_index(wc, thing->row), arena);
 	default:
-		return concern_of_thing(wc, THING_RESOURCE,
-					html_details_application(wc, thing->name), mark, arena);
+		return related_problems_of_thing(
+			wc, THING_RESOURCE, html_details_application(wc, thing->name), mark, arena);
 	}
 }
 
@@ -82,12 +84,12 @@ static void html_details_put_problems(FILE *out, const struct world_cluster *wc,
 {
 	const struct problems *problems = wc->problems;
 	struct arena *arena = arena_new();
-	const enum concern *concerns = html_details_concerns(wc, thing, mark, arena);
+	const enum problem_relation *relations = html_details_relations(wc, thing, mark, arena);
 	struct map commands = { 0 };
 	size_t count = 0;
 	for (size_t i = 0; problems != NULL && i < problems->count && count < PROBLEMS_MOST; i++) {
 		const struct problem *problem = &problems->items[i];
-		if (concerns[i] == CONCERN_NONE)
+		if (relations[i] == RELATED_NONE)
 			continue;
 		fputs(count++ == 0 ? "<ul><li>" : "<li>", out);
 		html_mark(out, mark_of_severity(problem->severity));

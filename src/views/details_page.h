@@ -16,7 +16,7 @@
 #include "model/subject.h"
 #include "model/why.h"
 #include "model/world.h"
-#include "report/problems/concern.h"
+#include "report/problems/related_problems.h"
 #include "report/tables/table.h"
 #include "ui/page.h"
 
@@ -124,9 +124,9 @@ void details_steps(struct details *d, size_t index);
 
 void details_observations(struct details *d, struct observations all);
 
-/* The section of problems: those that name a thing, or those that report/problems/concern.h has chosen. */
+/* The section of problems: those that name a thing, or those that report/problems/related_problems.h has chosen. */
 void details_problems(struct details *d, const char *name);
-void details_problems_of(struct details *d, const enum concern *concerns);
+void details_problems_of(struct details *d, const enum problem_relation *relations);
 
 void details_events(struct details *d, const char *name);
 void details_logs(struct details *d, const char *name);

@@ -14,8 +14,8 @@
 #include "model/pacemaker.h"
 #include "model/problem.h"
 #include "report/problems/about.h"
-#include "report/problems/concern.h"
 #include "report/problems/problem_card.h"
+#include "report/problems/related_problems.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
 #include "report/tables/words.h"
@@ -58,11 +58,11 @@ static const struct problem *finding_first_of_path(const struct world_cluster *w
 	if (service == PATH_NONE)
 		return NULL;
 	struct arena *arena = arena_new();
-	const enum concern *concerns = concern_of_path(wc, service, arena);
+	const enum problem_relation *relations = related_problems_of_path(wc, service, arena);
 	const struct problem *found = NULL;
 	for (size_t i = 0; i < wc->problems->count && found == NULL; i++) {
 		const struct problem *problem = &wc->problems->items[i];
-		if (concerns[i] != CONCERN_NONE && (!command || problem_command(problem) != NULL))
+		if (relations[i] != RELATED_NONE && (!command || problem_command(problem) != NULL))
 			found = problem_with_steps(problem);
 	}
 	arena_free(arena);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "report/problems/concern.h"
+#include "report/problems/related_problems.h"
 
 #include <string.h>
 
@@ -29,24 +29,25 @@ static const enum problem_code source_codes[] = {
 	PROBLEM_PACEMAKER_NOT_RUNNING_HERE, PROBLEM_HOLTER_CANNOT_POLL,  PROBLEM_NONE
 };
 
-struct concerns {
+struct related_search {
 	const struct cluster *cluster;
 	const struct problem *problems;
 	size_t count;
-	enum concern *of;
+	enum problem_relation *of;
 };
 
-static struct concerns concern_begin(const struct world_cluster *wc, struct arena *arena)
+static struct related_search related_begin(const struct world_cluster *wc, struct arena *arena)
 {
 	const size_t count = wc->problems == NULL ? 0 : wc->problems->count;
-	return (struct concerns){ .cluster = wc->cluster,
-				  .problems = count == 0 ? NULL : wc->problems->items,
-				  .count = count,
-				  .of = arena_array(arena, count + 1, sizeof(enum concern)) };
+	return (struct related_search){ .cluster = wc->cluster,
+					.problems = count == 0 ? NULL : wc->problems->items,
+					.count = count,
+					.of = arena_array(arena, count + 1,
+							  sizeof(enum problem_relation)) };
 }
 
 /* Whether a thing is the one of this kind and name, or a part of it: a server is part of its backend, and on its node. */
-static bool concern_belongs_to(const struct thing *thing, enum thing_kind kind, const char *name)
+static bool related_belongs_to(const struct thing *thing, enum thing_kind kind, const char *name)
 {
 	switch (kind) {
 	case THING_NODE: return subject_thing_is(thing, kind, name) || same_text(thing->node, name);
@@ -57,27 +58,28 @@ static bool concern_belongs_to(const struct thing *thing, enum thing_kind kind, 
 	}
 }
 
-static void concern_add_thing(const struct concerns *c, enum thing_kind kind, const char *name)
+static void related_add_thing(const struct related_search *c, enum thing_kind kind,
+			      const char *name)
 {
 	const struct thing *thing;
 	for (size_t i = 0; i < c->count; i++) {
 		for (size_t k = 0; (thing = problem_thing(&c->problems[i], k)) != NULL; k++) {
-			if (concern_belongs_to(thing, kind, name))
-				c->of[i] = CONCERN_OWN;
+			if (related_belongs_to(thing, kind, name))
+				c->of[i] = RELATED_OWN;
 		}
 	}
 }
 
 /* Adds the first cause of a problem, or the problem itself if it has none. */
-static void concern_add_root(const struct concerns *c, size_t i)
+static void related_add_root(const struct related_search *c, size_t i)
 {
 	while (c->problems[i].cause != PROBLEM_NO_CAUSE)
 		i = c->problems[i].cause;
-	if (c->of[i] == CONCERN_NONE)
-		c->of[i] = CONCERN_CAUSE;
+	if (c->of[i] == RELATED_NONE)
+		c->of[i] = RELATED_CAUSE;
 }
 
-static bool concern_has_code(const struct problem *problem, const enum problem_code *codes)
+static bool related_has_code(const struct problem *problem, const enum problem_code *codes)
 {
 	while (*codes != PROBLEM_NONE && *codes != problem->id)
 		codes++;
@@ -85,152 +87,158 @@ static bool concern_has_code(const struct problem *problem, const enum problem_c
 }
 
 /* Adds the first causes of the problems with one of these codes. The codes imply the kind of `name`; NULL: any. */
-static void concern_add_codes(const struct concerns *c, const enum problem_code *codes,
+static void related_add_codes(const struct related_search *c, const enum problem_code *codes,
 			      const char *name)
 {
 	for (size_t i = 0; i < c->count; i++) {
-		if (concern_has_code(&c->problems[i], codes) &&
+		if (related_has_code(&c->problems[i], codes) &&
 		    (name == NULL || same_text(c->problems[i].about.name, name)))
-			concern_add_root(c, i);
+			related_add_root(c, i);
 	}
 }
 
-static void concern_add_code(const struct concerns *c, enum problem_code code, const char *name)
+static void related_add_code(const struct related_search *c, enum problem_code code,
+			     const char *name)
 {
-	concern_add_codes(c, (const enum problem_code[]){ code, PROBLEM_NONE }, name);
+	related_add_codes(c, (const enum problem_code[]){ code, PROBLEM_NONE }, name);
 }
 
 /* Adds the causes of what was found, if the thing is wrong. `otherwise` has the codes that explain it if nothing was found, or is NULL. */
-static const enum concern *concern_end(const struct concerns *c, enum mark mark,
-				       const enum problem_code *otherwise)
+static const enum problem_relation *related_end(const struct related_search *c, enum mark mark,
+						const enum problem_code *otherwise)
 {
 	bool is_explained = false;
 	if (mark < MARK_UNKNOWN)
 		return c->of;
 	for (size_t i = 0; i < c->count; i++) {
-		if (c->of[i] == CONCERN_NONE || c->problems[i].severity <= SEVERITY_INFO)
+		if (c->of[i] == RELATED_NONE || c->problems[i].severity <= SEVERITY_INFO)
 			continue;
-		concern_add_root(c, i);
+		related_add_root(c, i);
 		is_explained = true;
 	}
 	if (!is_explained && otherwise != NULL)
-		concern_add_codes(c, otherwise, NULL);
+		related_add_codes(c, otherwise, NULL);
 	return c->of;
 }
 
-const enum concern *concern_of_name(const struct world_cluster *wc, const char *name,
-				    enum mark mark, struct arena *arena)
+const enum problem_relation *related_problems_of_name(const struct world_cluster *wc,
+						      const char *name, enum mark mark,
+						      struct arena *arena)
 {
-	const struct concerns c = concern_begin(wc, arena);
+	const struct related_search c = related_begin(wc, arena);
 	const struct thing *thing;
 	for (size_t i = 0; i < c.count; i++) {
 		if (same_text(c.problems[i].subject, name))
-			c.of[i] = CONCERN_OWN;
+			c.of[i] = RELATED_OWN;
 		for (size_t k = 0; (thing = problem_thing(&c.problems[i], k)) != NULL; k++) {
 			if (same_text(thing->name, name) || same_text(thing->node, name) ||
 			    same_text(thing->proxy, name))
-				c.of[i] = CONCERN_OWN;
+				c.of[i] = RELATED_OWN;
 		}
 	}
-	return concern_end(&c, mark, NULL);
+	return related_end(&c, mark, NULL);
 }
 
-const enum concern *concern_of_thing(const struct world_cluster *wc, enum thing_kind kind,
-				     const char *name, enum mark mark, struct arena *arena)
+const enum problem_relation *related_problems_of_thing(const struct world_cluster *wc,
+						       enum thing_kind kind, const char *name,
+						       enum mark mark, struct arena *arena)
 {
-	const struct concerns c = concern_begin(wc, arena);
-	concern_add_thing(&c, kind, name);
-	return concern_end(&c, mark, NULL);
+	const struct related_search c = related_begin(wc, arena);
+	related_add_thing(&c, kind, name);
+	return related_end(&c, mark, NULL);
 }
 
-const enum concern *concern_of_source(const struct world_cluster *wc, const char *name,
-				      enum mark mark, struct arena *arena)
+const enum problem_relation *related_problems_of_source(const struct world_cluster *wc,
+							const char *name, enum mark mark,
+							struct arena *arena)
 {
-	const struct concerns c = concern_begin(wc, arena);
-	concern_add_thing(&c, THING_SOURCE, name);
-	return concern_end(&c, mark, source_codes);
+	const struct related_search c = related_begin(wc, arena);
+	related_add_thing(&c, THING_SOURCE, name);
+	return related_end(&c, mark, source_codes);
 }
 
-const enum concern *concern_of_node(const struct world_cluster *wc, const struct cluster_node *node,
-				    struct arena *arena)
+const enum problem_relation *related_problems_of_node(const struct world_cluster *wc,
+						      const struct cluster_node *node,
+						      struct arena *arena)
 {
-	const struct concerns c = concern_begin(wc, arena);
-	concern_add_thing(&c, THING_NODE, node->name);
+	const struct related_search c = related_begin(wc, arena);
+	related_add_thing(&c, THING_NODE, node->name);
 	if (c.cluster->pacemaker == NULL) {
-		concern_add_codes(&c, source_codes, NULL);
-		concern_add_code(&c, PROBLEM_SOURCE_FAILED, "pacemaker");
+		related_add_codes(&c, source_codes, NULL);
+		related_add_code(&c, PROBLEM_SOURCE_FAILED, "pacemaker");
 	}
-	return concern_end(&c, nodes_table.mark(wc, (size_t)(node - c.cluster->nodes)),
+	return related_end(&c, nodes_table.mark(wc, (size_t)(node - c.cluster->nodes)),
 			   cluster_codes);
 }
 
-const enum concern *concern_of_fencing(const struct world_cluster *wc, const char *target,
-				       enum mark mark, struct arena *arena)
+const enum problem_relation *related_problems_of_fencing(const struct world_cluster *wc,
+							 const char *target, enum mark mark,
+							 struct arena *arena)
 {
-	const struct concerns c = concern_begin(wc, arena);
+	const struct related_search c = related_begin(wc, arena);
 	for (size_t i = 0; i < c.count; i++) {
 		if (subject_thing_is(&c.problems[i].about, THING_NODE, target))
-			c.of[i] = CONCERN_OWN;
+			c.of[i] = RELATED_OWN;
 	}
-	return concern_end(&c, mark, NULL);
+	return related_end(&c, mark, NULL);
 }
 
-static void concern_add_resource(const struct concerns *c, size_t index)
+static void related_add_resource(const struct related_search *c, size_t index)
 {
 	for (size_t i = 0; i < c->count; i++) {
 		if (words_resource_has_problem(c->cluster, index, &c->problems[i]))
-			c->of[i] = CONCERN_OWN;
+			c->of[i] = RELATED_OWN;
 	}
 }
 
 /* Adds why Pacemaker does not know the state of a leaf, or does not manage it. */
-static void concern_add_place(const struct concerns *c, size_t index)
+static void related_add_place(const struct related_search *c, size_t index)
 {
 	const struct cluster_resource *resource = &c->cluster->resources[index];
 	const struct pcmk_resource *r = resource->pcmk;
 	if (!pcmk_is_leaf(r) || (!resource->last_known && r->managed != TRI_FALSE))
 		return;
 	for (uint32_t n = 0; n < r->node_count; n++)
-		concern_add_codes(c, node_codes, r->nodes[n]);
+		related_add_codes(c, node_codes, r->nodes[n]);
 	if (r->managed == TRI_FALSE)
-		concern_add_code(c, PROBLEM_MAINTENANCE_MODE, NULL);
+		related_add_code(c, PROBLEM_MAINTENANCE_MODE, NULL);
 }
 
-const enum concern *concern_of_resource(const struct world_cluster *wc, size_t index,
-					struct arena *arena)
+const enum problem_relation *related_problems_of_resource(const struct world_cluster *wc,
+							  size_t index, struct arena *arena)
 {
-	const struct concerns c = concern_begin(wc, arena);
+	const struct related_search c = related_begin(wc, arena);
 	const struct cluster_resource *resources = c.cluster->resources;
 	const struct pcmk_resource *r = resources[index].pcmk;
 	const enum mark mark = words_resource_mark(wc, index);
 	const size_t end = resource_end(c.cluster, index);
 	/* A replica has only a number, and problems name its bundle. */
 	const bool is_replica = r->kind == PCMK_REPLICA && r->parent >= 0;
-	concern_add_thing(&c, THING_RESOURCE, is_replica ? resources[r->parent].pcmk->id : r->id);
+	related_add_thing(&c, THING_RESOURCE, is_replica ? resources[r->parent].pcmk->id : r->id);
 	for (size_t i = index + 1; r->kind == PCMK_GROUP && i < end; i++)
-		concern_add_thing(&c, THING_RESOURCE, resources[i].pcmk->id);
+		related_add_thing(&c, THING_RESOURCE, resources[i].pcmk->id);
 	if (mark < MARK_UNKNOWN)
 		return c.of;
 	for (size_t i = index; i < end; i++) {
-		concern_add_resource(&c, i);
-		concern_add_place(&c, i);
+		related_add_resource(&c, i);
+		related_add_place(&c, i);
 	}
 	for (int32_t above = r->parent; above >= 0; above = resources[above].pcmk->parent)
-		concern_add_resource(&c, (size_t)above);
-	return concern_end(&c, mark, cluster_codes);
+		related_add_resource(&c, (size_t)above);
+	return related_end(&c, mark, cluster_codes);
 }
 
 /* Adds that the HAProxy of this name takes no more connections. */
-static void concern_add_full(const struct concerns *c, const char *instance)
+static void related_add_full(const struct related_search *c, const char *instance)
 {
 	const struct snapshot *snapshot = c->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		if (same_text(snapshot->sources[i].instance, instance))
-			concern_add_code(c, PROBLEM_HAPROXY_FULL, snapshot->sources[i].name);
+			related_add_code(c, PROBLEM_HAPROXY_FULL, snapshot->sources[i].name);
 	}
 }
 
-static bool concern_is_down_address(const struct cluster_resource *r)
+static bool related_is_down_address(const struct cluster_resource *r)
 {
 	const bool is_address =
 		(r->cib != NULL && r->cib->address != NULL) || cib_is_address_agent(r->pcmk->agent);
@@ -239,18 +247,18 @@ static bool concern_is_down_address(const struct cluster_resource *r)
 }
 
 /* Whether a problem is about an address that is down, about the group around it, its node, or the whole cluster. */
-static bool concern_explains_address(const struct cluster *cluster, const struct problem *problem)
+static bool related_explains_address(const struct cluster *cluster, const struct problem *problem)
 {
 	const bool is_of_all = problem->id == PROBLEM_MAINTENANCE_MODE;
 	for (size_t i = 0; is_of_all && i < cluster->resource_count; i++) {
-		if (concern_is_down_address(&cluster->resources[i]))
+		if (related_is_down_address(&cluster->resources[i]))
 			return true;
 	}
-	const struct cluster_node *node = concern_has_code(problem, node_codes)
+	const struct cluster_node *node = related_has_code(problem, node_codes)
 						  ? cluster_node_find(cluster, problem->about.name)
 						  : NULL;
 	for (size_t i = 0; node != NULL && i < node->instances; i++) {
-		if (concern_is_down_address(
+		if (related_is_down_address(
 			    &cluster->resources[cluster->placed[node->first_placed + i]]))
 			return true;
 	}
@@ -258,50 +266,51 @@ static bool concern_explains_address(const struct cluster *cluster, const struct
 	if (first == CLUSTER_NONE || !words_resource_has_problem(cluster, first, problem))
 		return false;
 	for (size_t i = first, end = resource_end(cluster, first); i < end; i++) {
-		if (concern_is_down_address(&cluster->resources[i]))
+		if (related_is_down_address(&cluster->resources[i]))
 			return true;
 	}
 	return false;
 }
 
 /* Adds why the virtual addresses that are down do not run. */
-static void concern_add_addresses(const struct concerns *c)
+static void related_add_addresses(const struct related_search *c)
 {
 	for (size_t i = 0; i < c->count; i++) {
-		if (concern_explains_address(c->cluster, &c->problems[i]))
-			concern_add_root(c, i);
+		if (related_explains_address(c->cluster, &c->problems[i]))
+			related_add_root(c, i);
 	}
 }
 
 /* Adds that the node of a server is gone. A server without checks has no problem of its own then. */
-static void concern_add_server(const struct concerns *c, const struct cluster_proxy *server)
+static void related_add_server(const struct related_search *c, const struct cluster_proxy *server)
 {
 	if (server->node != CLUSTER_NONE && node_is_away(&c->cluster->nodes[server->node]))
-		concern_add_codes(c, node_codes, c->cluster->nodes[server->node].name);
+		related_add_codes(c, node_codes, c->cluster->nodes[server->node].name);
 }
 
-const enum concern *concern_of_service(const struct world_cluster *wc,
-				       const struct cluster_service *service, struct arena *arena)
+const enum problem_relation *related_problems_of_service(const struct world_cluster *wc,
+							 const struct cluster_service *service,
+							 struct arena *arena)
 {
-	const struct concerns c = concern_begin(wc, arena);
+	const struct related_search c = related_begin(wc, arena);
 	const enum mark mark = service_mark(wc, service);
 	const enum reach reach = service_reach(wc, service);
-	concern_add_thing(&c, THING_FRONTEND, service->name);
-	concern_add_thing(&c, THING_BACKEND, service->backend);
+	related_add_thing(&c, THING_FRONTEND, service->name);
+	related_add_thing(&c, THING_BACKEND, service->backend);
 	if (reach == REACH_FULL)
-		concern_add_full(&c, service->instance);
+		related_add_full(&c, service->instance);
 	else if (reach == REACH_UNSEEN)
-		concern_add_code(&c, PROBLEM_NO_QUORUM, NULL);
+		related_add_code(&c, PROBLEM_NO_QUORUM, NULL);
 	else if (reach != REACH_WELL)
-		concern_add_addresses(&c);
+		related_add_addresses(&c);
 	for (size_t i = 0; mark >= MARK_UNKNOWN && i < service->servers_total; i++)
-		concern_add_server(&c, &c.cluster->proxies[service->first_server + i]);
-	return concern_end(&c, mark, NULL);
+		related_add_server(&c, &c.cluster->proxies[service->first_server + i]);
+	return related_end(&c, mark, NULL);
 }
 
 /* Whether a problem is about a root cause: its hop, an instance of its resource, or any service
  * that it takes down. */
-static bool concern_is_at_root(const struct problem *problem, const struct path *path,
+static bool related_is_at_root(const struct problem *problem, const struct path *path,
 			       uint32_t root)
 {
 	const struct hop *hop = path_hop(path, root);
@@ -313,42 +322,43 @@ static bool concern_is_at_root(const struct problem *problem, const struct path 
 	       subject_is_of_resource(&problem->about, hop->name);
 }
 
-const enum concern *concern_of_path(const struct world_cluster *wc, uint32_t service,
-				    struct arena *arena)
+const enum problem_relation *related_problems_of_path(const struct world_cluster *wc,
+						      uint32_t service, struct arena *arena)
 {
 	const struct path *path = wc->problems->path;
 	const struct hop *hop = path_hop(path, service);
 	const struct cluster_service *backend = service_status_backend(path, service);
-	const struct concerns c = concern_begin(wc, arena);
+	const struct related_search c = related_begin(wc, arena);
 	if (backend != NULL)
-		memcpy(c.of, concern_of_service(wc, backend, arena), c.count * sizeof(*c.of));
+		memcpy(c.of, related_problems_of_service(wc, backend, arena),
+		       c.count * sizeof(*c.of));
 	else
-		concern_add_thing(&c, THING_RESOURCE, hop->name);
+		related_add_thing(&c, THING_RESOURCE, hop->name);
 	for (size_t i = 0; hop->state != HOP_OK && i < c.count; i++) {
 		const struct problem *p = &c.problems[i];
-		if (p->hop == service || concern_is_at_root(p, path, hop->root) ||
+		if (p->hop == service || related_is_at_root(p, path, hop->root) ||
 		    same_text(p->about.proxy, hop->name))
-			concern_add_root(&c, i);
+			related_add_root(&c, i);
 	}
-	return concern_end(&c, service_status_of(wc, service).mark,
+	return related_end(&c, service_status_of(wc, service).mark,
 			   backend == NULL ? cluster_codes : NULL);
 }
 
-const enum concern *concern_of_proxy(const struct world_cluster *wc, size_t index,
-				     struct arena *arena)
+const enum problem_relation *related_problems_of_proxy(const struct world_cluster *wc, size_t index,
+						       struct arena *arena)
 {
-	const struct concerns c = concern_begin(wc, arena);
+	const struct related_search c = related_begin(wc, arena);
 	const struct cluster_proxy *proxy = &c.cluster->proxies[index];
 	const struct hap_row *row = proxy->row;
 	const enum mark mark = proxy->mark;
 	if (row->type == HAP_SERVER || row->type == HAP_LISTENER)
-		concern_add_thing(&c, row->type == HAP_SERVER ? THING_SERVER : THING_LISTENER,
+		related_add_thing(&c, row->type == HAP_SERVER ? THING_SERVER : THING_LISTENER,
 				  arena_printf(arena, "%s/%s", row->proxy, row->name));
 	else
-		concern_add_thing(&c, THING_FRONTEND, row->proxy);
+		related_add_thing(&c, THING_FRONTEND, row->proxy);
 	if (mark >= MARK_UNKNOWN && row->type == HAP_SERVER)
-		concern_add_server(&c, proxy);
+		related_add_server(&c, proxy);
 	else if (mark >= MARK_UNKNOWN)
-		concern_add_full(&c, proxy->instance);
-	return concern_end(&c, mark, NULL);
+		related_add_full(&c, proxy->instance);
+	return related_end(&c, mark, NULL);
 }
