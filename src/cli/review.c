@@ -384,12 +384,13 @@ static void review_add_host_verdicts(struct review *review, const struct network
 {
 	for (size_t i = 0; i < network->host_count; i++) {
 		const struct network_host *host = &network->hosts[i];
-		const struct complaint refusal = { .daemon = CONF_HAPROXY,
-						   .grade = COMPLAINT_REFUSAL,
-						   .text = host->facts->haproxy_error };
+		const struct conf_message refusal = { .daemon = CONF_HAPROXY,
+						      .grade = CONF_MESSAGE_REFUSAL,
+						      .text = host->facts->haproxy_error };
 		if (refusal.text != NULL)
-			review_add_complaint(review, &refusal,
-					     arena_printf(arena, "haproxy -c on %s", host->name));
+			review_add_conf_message(
+				review, &refusal,
+				arena_printf(arena, "haproxy -c on %s", host->name));
 	}
 }
 
@@ -634,12 +635,13 @@ static int review_add_file(struct review *review, const struct settings *setting
 		return 0;
 	}
 	if (ok && !review_conf_add(review, &conf, review_deadline_ms(settings), &err))
-		review_add_complaint(review,
-				     &(struct complaint){ .daemon = conf.daemon,
-							  .grade = COMPLAINT_REFUSAL,
-							  .text = err.text },
-				     arena_printf(settings->arena, "%s: its syntax",
-						  text_or(label, conf_daemons[conf.daemon].file)));
+		review_add_conf_message(
+			review,
+			&(struct conf_message){ .daemon = conf.daemon,
+						.grade = CONF_MESSAGE_REFUSAL,
+						.text = err.text },
+			arena_printf(settings->arena, "%s: its syntax",
+				     text_or(label, conf_daemons[conf.daemon].file)));
 	review_conf_done(&conf);
 	if (!ok)
 		return error_tell(&err, EXIT_NOT_READ);

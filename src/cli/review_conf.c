@@ -45,7 +45,7 @@ struct conf_work {
 	struct damage damage;
 	bool is_pasted; /* the original has visible text that `text` lacks */
 	const char *part; /* its name, if it is one of several files; else NULL */
-	struct vec files; /* struct complaint_file, if it is several files in one */
+	struct vec files; /* struct conf_message_file, if it is several files in one */
 	bool may_lack_files; /* which define what it refers to */
 	bool lacks_newline; /* at its end, and that is its only damage */
 	bool is_outdated; /* it is written for an older version than this host's */
@@ -69,12 +69,12 @@ static void PRINTF_LIKE(3, 4)
 		review_note_limit(w->review, note);
 }
 
-static void review_conf_complain(const struct conf_work *w, const struct complaint *complaint,
+static void review_conf_complain(const struct conf_work *w, const struct conf_message *message,
 				 const char *source)
 {
 	if (w->conf->name != NULL)
 		source = arena_printf(w->arena, "%s, %s", w->conf->name, source);
-	review_add_complaint(w->review, complaint, source);
+	review_add_conf_message(w->review, message, source);
 }
 
 /* Whether a line outside of keepalived's blocks is a statement, or continues one. */
@@ -178,20 +178,20 @@ static struct conf_work review_conf_begin(struct review *review, const struct re
 static void review_conf_end(struct conf_work *w, bool is_refused)
 {
 	const struct conf_daemon_names *names = &conf_daemons[w->conf->daemon];
-	struct complaint complaint = { .daemon = w->conf->daemon,
-				       .grade = COMPLAINT_DAMAGE,
-				       .file = w->part,
-				       .line = w->damage.line,
-				       .text = w->damage.what };
+	struct conf_message message = { .daemon = w->conf->daemon,
+					.grade = CONF_MESSAGE_DAMAGE,
+					.file = w->part,
+					.line = w->damage.line,
+					.text = w->damage.what };
 	if (is_refused) {
 		/* HAProxy needs the last newline only since 2.3. */
-		complaint.grade =
-			w->lacks_newline && w->is_outdated ? COMPLAINT_OUTDATED : COMPLAINT_REFUSAL;
-		complaint.text = arena_printf(w->arena, "it has %s", w->damage.what);
-		review_conf_complain(w, &complaint,
+		message.grade = w->lacks_newline && w->is_outdated ? CONF_MESSAGE_OUTDATED
+								   : CONF_MESSAGE_REFUSAL;
+		message.text = arena_printf(w->arena, "it has %s", w->damage.what);
+		review_conf_complain(w, &message,
 				     arena_printf(w->arena, "%s of this host", names->check));
 	} else if (w->damage.what != NULL) {
-		review_conf_complain(w, &complaint, names->file);
+		review_conf_complain(w, &message, names->file);
 	}
 	bytes_done(&w->original);
 	bytes_done(&w->text);
@@ -210,7 +210,7 @@ static bool review_conf_parse(const struct conf_work *w, struct error *err)
 }
 
 /* Appends "2-3, 9" or "a.cfg 2-3, 9, b.cfg 4". */
-static void review_conf_put_withheld(const struct complaints *all, struct bytes *out)
+static void review_conf_put_withheld(const struct conf_messages *all, struct bytes *out)
 {
 	const size_t *numbers = all->withheld.items;
 	const size_t count = all->withheld.count;
@@ -219,7 +219,7 @@ static void review_conf_put_withheld(const struct complaints *all, struct bytes 
 	for (size_t named = 0; i < count && named < LINES_NAMED; i++, named++) {
 		const size_t first = i;
 		size_t line = numbers[first];
-		const char *file = complaints_locate(all, &line);
+		const char *file = conf_messages_locate(all, &line);
 		while (i + 1 < count && numbers[i + 1] == numbers[i] + 1)
 			i++;
 		bytes_append_string(out, first == 0 ? "" : ", ");
@@ -234,7 +234,7 @@ static void review_conf_put_withheld(const struct complaints *all, struct bytes 
 		bytes_printf(out, " and %zu more", count - i);
 }
 
-static void review_conf_note_withheld(const struct conf_work *w, const struct complaints *all,
+static void review_conf_note_withheld(const struct conf_work *w, const struct conf_messages *all,
 				      enum conf_note kind)
 {
 	struct bytes lines = { 0 };
@@ -292,29 +292,29 @@ static enum conf_note review_conf_gap(const struct conf_work *w)
 	return review_conf_is_judged_there(w->conf) ? NOTE_LIMIT : NOTE_GAP;
 }
 
-static bool review_conf_is_undecided(const struct conf_work *w, const struct complaints *all,
-				     const struct complaint *complaint)
+static bool review_conf_is_undecided(const struct conf_work *w, const struct conf_messages *all,
+				     const struct conf_message *message)
 {
-	if (complaint->grade == COMPLAINT_WARNING)
+	if (message->grade == CONF_MESSAGE_WARNING)
 		return all->is_partial || all->is_other_version;
-	if (complaint->grade == COMPLAINT_REFUSAL || complaint->grade == COMPLAINT_UNKNOWN_WORD)
+	if (message->grade == CONF_MESSAGE_REFUSAL || message->grade == CONF_MESSAGE_UNKNOWN_WORD)
 		return all->is_partial || all->is_other_version ||
 		       review_conf_is_judged_there(w->conf) ||
-		       (w->may_lack_files && complaint->is_reference);
-	return complaint->grade == COMPLAINT_UNDECIDED;
+		       (w->may_lack_files && message->is_reference);
+	return message->grade == CONF_MESSAGE_UNDECIDED;
 }
 
 /* keepalived can report one mistake in several messages: why it rejects a value, and what it uses
  * instead. */
-static void review_conf_merge_warnings(struct complaints *all)
+static void review_conf_merge_warnings(struct conf_messages *all)
 {
-	struct complaint *items = all->items.items;
+	struct conf_message *items = all->items.items;
 	size_t count = 0;
 	for (size_t i = 0; i < all->items.count; i++) {
-		const struct complaint said = items[i];
-		struct complaint *last = count == 0 ? NULL : &items[count - 1];
+		const struct conf_message said = items[i];
+		struct conf_message *last = count == 0 ? NULL : &items[count - 1];
 		if (last != NULL && said.line > 0 && said.line == last->line &&
-		    said.grade == COMPLAINT_WARNING && last->grade == COMPLAINT_WARNING &&
+		    said.grade == CONF_MESSAGE_WARNING && last->grade == CONF_MESSAGE_WARNING &&
 		    said.repeats == last->repeats && strlen(last->text) < MERGED_TEXT_MAX)
 			last->text = arena_printf(all->arena, "%s; %s", last->text, said.text);
 		else
@@ -324,8 +324,8 @@ static void review_conf_merge_warnings(struct complaints *all)
 }
 
 /* Reports the first of the lines that only an older version accepts. */
-static void review_conf_report_outdated(struct conf_work *w, const struct complaints *all,
-					const struct complaint *first, const char *source)
+static void review_conf_report_outdated(struct conf_work *w, const struct conf_messages *all,
+					const struct conf_message *first, const char *source)
 {
 	const char *name = conf_daemons[all->daemon].name;
 	w->is_outdated = true;
@@ -340,7 +340,7 @@ static void review_conf_report_outdated(struct conf_work *w, const struct compla
 	review_set_refuser(w->review, name);
 }
 
-static void review_conf_doubt(const struct conf_work *w, const struct complaint *said,
+static void review_conf_doubt(const struct conf_work *w, const struct conf_message *said,
 			      const char *source)
 {
 	review_conf_complain(w, said, source);
@@ -350,19 +350,19 @@ static void review_conf_doubt(const struct conf_work *w, const struct complaint 
 }
 
 /* A daemon stops early at what it cannot decide, so that always gets a note. */
-static void review_conf_report(struct conf_work *w, const struct complaints *all)
+static void review_conf_report(struct conf_work *w, const struct conf_messages *all)
 {
 	const char *source =
 		arena_printf(w->arena, "%s of this host", conf_daemons[all->daemon].check);
-	struct complaint outdated = { .text = NULL };
+	struct conf_message outdated = { .text = NULL };
 	if (all->version != NULL)
 		source = arena_printf(w->arena, "%s (%s)", source, all->version);
-	VEC_FOREACH (const struct complaint, item, &all->items) {
-		struct complaint said = *item;
-		said.file = complaints_locate(all, &said.line);
-		if (said.grade == COMPLAINT_UNKNOWN_WORD && all->is_same_version)
-			said.grade = COMPLAINT_REFUSAL;
-		if (said.grade == COMPLAINT_UNPROVEN)
+	VEC_FOREACH (const struct conf_message, item, &all->items) {
+		struct conf_message said = *item;
+		said.file = conf_messages_locate(all, &said.line);
+		if (said.grade == CONF_MESSAGE_UNKNOWN_WORD && all->is_same_version)
+			said.grade = CONF_MESSAGE_REFUSAL;
+		if (said.grade == CONF_MESSAGE_UNPROVEN)
 			review_conf_note(w, review_conf_gap(w),
 					 "%s stopped at what the unchecked lines may resolve: %s",
 					 source, said.text);
@@ -371,9 +371,9 @@ static void review_conf_report(struct conf_work *w, const struct complaints *all
 				w, review_conf_gap(w),
 				"%s stopped at what may need another file, host or version: %s",
 				source, said.text);
-		else if (said.grade == COMPLAINT_UNKNOWN_WORD)
+		else if (said.grade == CONF_MESSAGE_UNKNOWN_WORD)
 			review_conf_doubt(w, &said, source);
-		else if (said.grade != COMPLAINT_OUTDATED)
+		else if (said.grade != CONF_MESSAGE_OUTDATED)
 			review_conf_complain(w, &said, source);
 		else if (outdated.text == NULL)
 			outdated = said;
@@ -386,15 +386,15 @@ static void review_conf_report(struct conf_work *w, const struct complaints *all
 
 /* Whether the daemon refuses more in the original bytes than `all` that it found in the text. */
 static bool review_conf_judge_damage(const struct conf_work *w, struct trials *trials,
-				     struct complaints *all)
+				     struct conf_messages *all)
 {
 	struct error err;
 	const size_t known = all->items.count;
 	if (w->damage.what == NULL || !review_daemon_judge(trials, &w->original, all, &err))
 		return false;
-	const struct complaint *items = all->items.items;
+	const struct conf_message *items = all->items.items;
 	for (size_t i = known; i < all->items.count; i++) {
-		if (items[i].grade == COMPLAINT_REFUSAL &&
+		if (items[i].grade == CONF_MESSAGE_REFUSAL &&
 		    !review_conf_is_undecided(w, all, &items[i]))
 			return true;
 	}
@@ -405,7 +405,9 @@ static bool review_conf_judge_damage(const struct conf_work *w, struct trials *t
 static bool review_conf_judge(struct conf_work *w, int64_t until_ms)
 {
 	struct error err;
-	struct complaints all = { .daemon = w->conf->daemon, .arena = w->arena, .files = w->files };
+	struct conf_messages all = { .daemon = w->conf->daemon,
+				     .arena = w->arena,
+				     .files = w->files };
 	struct trials *trials = NULL;
 	bool is_refused = false;
 	if (all.daemon != CONF_COROSYNC || review_is_one_conf(w->text.data, w->text.len))
@@ -429,7 +431,7 @@ static bool review_conf_judge(struct conf_work *w, int64_t until_ms)
 				 conf_daemons[all.daemon].check, err.text);
 	}
 	trials_free(trials);
-	complaints_done(&all);
+	conf_messages_done(&all);
 	return is_refused;
 }
 
@@ -453,7 +455,7 @@ bool review_conf_add(struct review *review, const struct review_conf *conf, int6
 static bool review_conf_judge_part(const struct conf_work *w, int64_t until_ms)
 {
 	struct error err;
-	struct complaints all = { .daemon = CONF_HAPROXY, .arena = w->arena };
+	struct conf_messages all = { .daemon = CONF_HAPROXY, .arena = w->arena };
 	if (w->damage.what == NULL)
 		return false;
 	struct trials *trials = trials_new("", 0, until_ms - clock_mono_ms(), &err);
@@ -461,7 +463,7 @@ static bool review_conf_judge_part(const struct conf_work *w, int64_t until_ms)
 				review_daemon_judge(trials, &w->text, &all, &err) &&
 				review_conf_judge_damage(w, trials, &all);
 	trials_free(trials);
-	complaints_done(&all);
+	conf_messages_done(&all);
 	return is_refused;
 }
 
@@ -473,7 +475,7 @@ static struct conf_work review_conf_join(const struct conf_work *parts, size_t c
 				   .arena = arena_new() };
 	size_t line = 1;
 	for (const struct conf_work *part = parts; part < parts + count; part++) {
-		VEC_ADD(&whole.files, struct complaint_file, part->part, line);
+		VEC_ADD(&whole.files, struct conf_message_file, part->part, line);
 		bytes_append(&whole.original, part->text.data, part->text.len);
 		for (size_t i = 0; i < part->text.len; i++)
 			line += part->text.data[i] == '\n';
@@ -486,7 +488,7 @@ static void review_conf_judge_tls(const struct conf_work *w, const struct haprox
 	if (review_conf_is_judged_there(w->conf) || haproxy_model_is_fragment(model))
 		return;
 	struct vec refusals = haproxy_tls_find_refusals(model, w->arena);
-	VEC_FOREACH (struct complaint, said, &refusals) {
+	VEC_FOREACH (struct conf_message, said, &refusals) {
 		if (w->files.count == 0)
 			said->file = NULL;
 		review_conf_complain(w, said, "TLS options");

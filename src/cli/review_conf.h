@@ -11,7 +11,7 @@
 
 #include "base/bytes.h"
 #include "base/error.h"
-#include "parsers/sanitize/complaints.h"
+#include "parsers/sanitize/conf_messages.h"
 
 struct network_facts;
 struct review;

@@ -13,7 +13,7 @@
 #include "cli/trials.h"
 #include "model/network/keepalived.h"
 #include "model/tri.h"
-#include "parsers/sanitize/complaints.h"
+#include "parsers/sanitize/conf_messages.h"
 #include "parsers/sanitize/corosync_lines.h"
 #include "parsers/sanitize/haproxy_cfg.h"
 #include "parsers/sanitize/haproxy_typos.h"
@@ -30,7 +30,7 @@
 struct daemon_run {
 	const char *words[3]; /* in front of the path */
 	const char *option; /* after it, or NULL */
-	const char *only; /* see complaints_read() */
+	const char *only; /* see conf_messages_read() */
 	unsigned verdicts; /* the exit statuses of a completed check */
 	const char *suffix; /* that the copy has, so the known good file needs it too; or NULL */
 };
@@ -39,14 +39,14 @@ struct daemon_attempt {
 	struct trials *trials;
 	const struct daemon_run *run;
 	const struct bytes *copy;
-	struct complaints *all;
+	struct conf_messages *all;
 	struct error *err;
 	const char *path; /* of the copy */
 	const char *output; /* about the copy */
 	int status; /* likewise */
 };
 
-static void review_daemon_list_keywords(struct trials *trials, struct complaints *all)
+static void review_daemon_list_keywords(struct trials *trials, struct conf_messages *all)
 {
 	static const char *const argv[] = { "haproxy", "-dKacl,cfg,cnv,smp", "-q", "-c",
 					    "-f",      "/dev/null",          NULL };
@@ -102,7 +102,8 @@ static int8_t review_daemon_try(void *user, const char *known_good)
 }
 
 static bool review_daemon_run(struct trials *trials, const struct daemon_run *run,
-			      const struct bytes *copy, struct complaints *all, struct error *err)
+			      const struct bytes *copy, struct conf_messages *all,
+			      struct error *err)
 {
 	struct daemon_attempt attempt = {
 		.trials = trials, .run = run, .copy = copy, .all = all, .err = err
@@ -111,14 +112,14 @@ static bool review_daemon_run(struct trials *trials, const struct daemon_run *ru
 		return false;
 	if (all->daemon == CONF_HAPROXY && attempt.status == 1 && all->known_words == NULL)
 		review_daemon_list_keywords(trials, all);
-	complaints_read(all, attempt.output, attempt.path, run->only);
+	conf_messages_read(all, attempt.output, attempt.path, run->only);
 	return true;
 }
 
 /* HAProxy validates nothing after a line that it cannot parse. If that line may be right for another
  * version or host, it gets the copy again without it. */
 static bool review_daemon_haproxy(struct trials *trials, const struct bytes *file,
-				  struct complaints *all, struct error *err)
+				  struct conf_messages *all, struct error *err)
 {
 	/* 2: the file has no listener. */
 	struct daemon_run run = { .words = { "haproxy", "-c", "-f" },
@@ -126,7 +127,7 @@ static bool review_daemon_haproxy(struct trials *trials, const struct bytes *fil
 				  .verdicts = STATUS(0) | STATUS(1) | STATUS(2) };
 	struct haproxy_cfg cfg = { .has_preamble = false };
 	haproxy_cfg_copy(&cfg, file->data, file->len);
-	complaints_compare(all, file->data, cfg.checked.data);
+	conf_messages_compare(all, file->data, cfg.checked.data);
 	all->copy = &cfg;
 	all->has_gaps = cfg.first_gap > 0;
 	all->is_refused = false;
@@ -149,7 +150,7 @@ static bool review_daemon_haproxy(struct trials *trials, const struct bytes *fil
 }
 
 static bool review_daemon_keepalived(struct trials *trials, const struct bytes *file,
-				     struct complaints *all, struct error *err)
+				     struct conf_messages *all, struct error *err)
 {
 	struct keepalived_input input = { .file.text = file->data };
 	const struct names ids = keepalived_lines_expand(&input, all->arena).ids;
@@ -161,7 +162,7 @@ static bool review_daemon_keepalived(struct trials *trials, const struct bytes *
 	};
 	struct bytes copy = { 0 };
 	const enum keepalived_copy kind = keepalived_conf_copy(file->data, file->len, &copy);
-	complaints_compare(all, file->data, copy.data);
+	conf_messages_compare(all, file->data, copy.data);
 	all->is_partial =
 		kind == KEEPALIVED_PARTIAL || keepalived_read_conf(&input, all->arena).is_template;
 	const bool ok = kind == KEEPALIVED_UNSAFE
@@ -175,7 +176,7 @@ static bool review_daemon_keepalived(struct trials *trials, const struct bytes *
 /* The last value of a key counts, so lines below the file can make this host its first node, and
  * replace its key, log and directory. */
 static bool review_daemon_corosync(struct trials *trials, const struct bytes *file,
-				   struct complaints *all, struct error *err)
+				   struct conf_messages *all, struct error *err)
 {
 	struct daemon_run run = { .words = { "corosync", "-t", "-c" },
 				  .verdicts = STATUS(0) | STATUS(7) | STATUS(8) };
@@ -193,13 +194,13 @@ static bool review_daemon_corosync(struct trials *trials, const struct bytes *fi
 				  "logging.to_stderr: yes\n",
 				  host.nodename);
 	bytes_append_string(&copy, run.suffix);
-	complaints_compare(all, file->data, copy.data);
+	conf_messages_compare(all, file->data, copy.data);
 	const bool ok = review_daemon_run(trials, &run, &copy, all, err);
 	bytes_done(&copy);
 	return ok;
 }
 
-bool review_daemon_judge(struct trials *trials, const struct bytes *file, struct complaints *all,
+bool review_daemon_judge(struct trials *trials, const struct bytes *file, struct conf_messages *all,
 			 struct error *err)
 {
 	if (all->daemon == CONF_HAPROXY)
@@ -217,7 +218,7 @@ static size_t review_daemon_series_len(const char *version)
 }
 
 void review_daemon_compare_version(struct trials *trials, const char *package,
-				   struct complaints *all)
+				   struct conf_messages *all)
 {
 	struct outcome outcome;
 	struct bytes output = { 0 };

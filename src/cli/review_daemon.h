@@ -11,14 +11,14 @@
 #include "base/error.h"
 
 struct bytes;
-struct complaints;
+struct conf_messages;
 struct trials;
 
-/* Adds the complaints of `all->daemon`. False with `err` if it gave no verdict. */
-bool review_daemon_judge(struct trials *trials, const struct bytes *file, struct complaints *all,
+/* Adds the messages of `all->daemon`. False with `err` if it gave no verdict. */
+bool review_daemon_judge(struct trials *trials, const struct bytes *file, struct conf_messages *all,
 			 struct error *err);
 
 /* Sets `all->version`, and whether its release series differs from that of a package's version,
  * such as "1:2.2.7-1". */
 void review_daemon_compare_version(struct trials *trials, const char *package,
-				   struct complaints *all);
+				   struct conf_messages *all);

@@ -11,7 +11,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "parsers/sanitize/complaints.h"
+#include "parsers/sanitize/conf_messages.h"
 #include "parsers/sanitize/crm_show.h"
 #include "parsers/sanitize/damage.h"
 #include "parsers/sanitize/haproxy_cfg.h"
@@ -216,7 +216,7 @@ static void damage_is_found_on_its_line(UNUSED void **state)
 	}
 }
 
-static void complaints_lack_the_path_and_are_listed_once(UNUSED void **state)
+static void conf_messages_lack_the_path_and_are_listed_once(UNUSED void **state)
 {
 	static const char *const pieces[] = {
 		"\n[ALERT] (7) : ", "\nparser error: ", "(", "[",       "/tmp/f", ":",
@@ -225,19 +225,20 @@ static void complaints_lack_the_path_and_are_listed_once(UNUSED void **state)
 	unsigned seed = 5;
 	for (int round = 0; round < ROUNDS; round++) {
 		struct bytes text = { 0 };
-		struct complaints all = { .daemon = (enum conf_daemon)(round % CONF_DAEMON_COUNT),
-					  .arena = arena_new() };
+		struct conf_messages all = { .daemon =
+						     (enum conf_daemon)(round % CONF_DAEMON_COUNT),
+					     .arena = arena_new() };
 		bytes_append_string(&text,
 				    "haproxy version is 2.6.1\nparse error\n[ALERT] (7) : a");
 		shuffle_into(&text, pieces, ARRAY_SIZE(pieces), &seed);
-		complaints_read(&all, text.data, "/tmp/f", NULL);
+		conf_messages_read(&all, text.data, "/tmp/f", NULL);
 		const size_t count = all.items.count;
 		assert_true(count > 0);
-		complaints_read(&all, text.data, "/tmp/f", NULL);
+		conf_messages_read(&all, text.data, "/tmp/f", NULL);
 		assert_int_equal(all.items.count, count);
-		VEC_FOREACH (const struct complaint, complaint, &all.items)
-			assert_null(strstr(complaint->text, "/tmp/f"));
-		complaints_done(&all);
+		VEC_FOREACH (const struct conf_message, message, &all.items)
+			assert_null(strstr(message->text, "/tmp/f"));
+		conf_messages_done(&all);
 		arena_free(all.arena);
 		bytes_done(&text);
 	}
@@ -281,7 +282,7 @@ int main(void)
 		cmocka_unit_test(parameters_cannot_spell_an_include),
 		cmocka_unit_test(harmless_lines_keep_their_bytes),
 		cmocka_unit_test(damage_is_found_on_its_line),
-		cmocka_unit_test(complaints_lack_the_path_and_are_listed_once),
+		cmocka_unit_test(conf_messages_lack_the_path_and_are_listed_once),
 		cmocka_unit_test(a_keyword_is_newer_only_before_its_release),
 		cmocka_unit_test(a_comment_or_the_next_line_makes_no_line_newer),
 		cmocka_unit_test(a_value_survives_the_encoding),

@@ -20,7 +20,7 @@
 #include "model/profile_agents.h"
 #include "parsers/corosync_conf.h"
 #include "parsers/machine.h"
-#include "parsers/sanitize/complaints.h"
+#include "parsers/sanitize/conf_messages.h"
 
 struct review;
 
@@ -40,8 +40,8 @@ struct review_check {
 	bool suits_excerpt; /* its findings hold whatever other resources and constraints exist */
 };
 
-struct review_complaint {
-	struct complaint complaint;
+struct review_conf_message {
+	struct conf_message conf_message;
 	const char *source;
 };
 
@@ -53,7 +53,7 @@ struct review {
 	struct vec machines; /* struct machine: each node's data about itself */
 	int64_t now_ms; /* time of the reviewed state, or CLOCK_UNKNOWN */
 	struct vec trials; /* struct review_trial */
-	struct vec complaints; /* struct review_complaint */
+	struct vec conf_messages; /* struct review_conf_message */
 	struct map complained; /* their indexes, by what they say */
 	struct vec keepalived_files; /* of keepalived_files.c, as the next */
 	struct vec offered_files;

@@ -382,6 +382,6 @@ void corosync_check_refused(struct review *review)
 		if (review->findings.count == before && !(*conf)->is_running)
 			corosync_check_file(review, *conf);
 	}
-	/* corosync stops at its first complaint, which would repeat one of those. */
+	/* corosync stops at its first error, which would repeat one of those. */
 	verdicts_report_refusals(review, CONF_COROSYNC, review->findings.count == before);
 }

@@ -149,22 +149,22 @@ void review_add_trial(struct review *review, const struct review_trial *trial)
 	added->reason = arena_strdup(review->arena, trial->reason);
 }
 
-void review_add_complaint(struct review *review, const struct complaint *complaint,
-			  const char *source)
+void review_add_conf_message(struct review *review, const struct conf_message *message,
+			     const char *source)
 {
-	const char *key = arena_printf(review->arena, "%d %d %s %zu %s", (int)complaint->daemon,
-				       (int)complaint->grade, text_or(complaint->file, ""),
-				       complaint->line, complaint->text);
-	const size_t at = map_add_or_get(&review->complained, key, review->complaints.count);
-	if (at < review->complaints.count) {
-		((struct review_complaint *)review->complaints.items)[at].complaint.repeats +=
-			1 + complaint->repeats;
+	const char *key = arena_printf(review->arena, "%d %d %s %zu %s", (int)message->daemon,
+				       (int)message->grade, text_or(message->file, ""),
+				       message->line, message->text);
+	const size_t at = map_add_or_get(&review->complained, key, review->conf_messages.count);
+	if (at < review->conf_messages.count) {
+		((struct review_conf_message *)review->conf_messages.items)[at]
+			.conf_message.repeats += 1 + message->repeats;
 		return;
 	}
-	struct review_complaint *added = vec_push(&review->complaints, sizeof(*added));
-	added->complaint = *complaint;
-	added->complaint.text = arena_strdup(review->arena, complaint->text);
-	added->complaint.file = arena_strdup(review->arena, complaint->file);
+	struct review_conf_message *added = vec_push(&review->conf_messages, sizeof(*added));
+	added->conf_message = *message;
+	added->conf_message.text = arena_strdup(review->arena, message->text);
+	added->conf_message.file = arena_strdup(review->arena, message->file);
 	added->source = arena_strdup(review->arena, source);
 }
 
@@ -392,7 +392,7 @@ static void review_drop(struct review *review)
 	vec_done(&review->confs);
 	vec_done(&review->machines);
 	vec_done(&review->trials);
-	vec_done(&review->complaints);
+	vec_done(&review->conf_messages);
 	map_done(&review->complained);
 	vec_done(&review->keepalived_files);
 	vec_done(&review->offered_files);

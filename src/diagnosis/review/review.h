@@ -16,7 +16,7 @@
 #include "model/problem.h"
 #include "parsers/machine.h"
 
-struct complaint;
+struct conf_message;
 struct review;
 
 /* Begins a review of a cluster, which is borrowed until the end. `now_ms` is the time of its state, or CLOCK_UNKNOWN. */
@@ -49,9 +49,9 @@ void review_add_certificate(struct review *review, const char *host,
 /* Adds a trial, with copies of its texts. Those of one node must follow one another. */
 void review_add_trial(struct review *review, const struct review_trial *trial);
 
-/* Adds a complaint about a file, with copies of its texts. `source` begins the evidence. */
-void review_add_complaint(struct review *review, const struct complaint *complaint,
-			  const char *source);
+/* Adds a message about a file, with copies of its texts. `source` begins the evidence. */
+void review_add_conf_message(struct review *review, const struct conf_message *message,
+			     const char *source);
 
 /* Adds a saved file of keepalived. `name` and the absolute `path` may be NULL. */
 void review_add_keepalived(struct review *review, const char *name, const char *path,

@@ -5,10 +5,10 @@
 
 #include "diagnosis/review/list.h"
 
-static struct finding *verdicts_add(struct review *review, const struct review_complaint *said,
+static struct finding *verdicts_add(struct review *review, const struct review_conf_message *said,
 				    const char *who, const char *verb)
 {
-	const struct complaint *c = &said->complaint;
+	const struct conf_message *c = &said->conf_message;
 	const char *subject = c->daemon == CONF_COROSYNC ? "syntax" : conf_daemons[c->daemon].file;
 	const char *evidence = said->source;
 	if (c->file != NULL)
@@ -24,9 +24,9 @@ static struct finding *verdicts_add(struct review *review, const struct review_c
 	finding->evidence = evidence;
 	finding->remedy = review_text(review, "correct it, then run %s on its host",
 				      conf_daemons[c->daemon].check);
-	if (c->grade == COMPLAINT_REMARK || c->grade == COMPLAINT_OUTDATED)
+	if (c->grade == CONF_MESSAGE_REMARK || c->grade == CONF_MESSAGE_OUTDATED)
 		finding->severity = SEVERITY_INFO;
-	if (c->grade == COMPLAINT_UNKNOWN_WORD)
+	if (c->grade == CONF_MESSAGE_UNKNOWN_WORD)
 		finding->severity = SEVERITY_WARNING;
 	return finding;
 }
@@ -34,15 +34,16 @@ static struct finding *verdicts_add(struct review *review, const struct review_c
 void verdicts_report_refusals(struct review *review, enum conf_daemon daemon, bool quoted)
 {
 	const char *name = conf_daemons[daemon].name;
-	VEC_FOREACH (const struct review_complaint, said, &review->complaints) {
-		if (said->complaint.daemon != daemon || (said->complaint.is_quoted && !quoted))
+	VEC_FOREACH (const struct review_conf_message, said, &review->conf_messages) {
+		if (said->conf_message.daemon != daemon ||
+		    (said->conf_message.is_quoted && !quoted))
 			continue;
-		if (said->complaint.grade == COMPLAINT_REFUSAL)
+		if (said->conf_message.grade == CONF_MESSAGE_REFUSAL)
 			verdicts_add(review, said, name, "refuses the file:");
-		else if (said->complaint.grade == COMPLAINT_UNKNOWN_WORD)
+		else if (said->conf_message.grade == CONF_MESSAGE_UNKNOWN_WORD)
 			verdicts_add(review, said, name, "may refuse the file:")->effect =
 				"only a newer version that knows this word starts with this file";
-		else if (said->complaint.grade == COMPLAINT_OUTDATED)
+		else if (said->conf_message.grade == CONF_MESSAGE_OUTDATED)
 			verdicts_add(review, said, name, "no longer accepts the file:")->effect =
 				"only an older version starts with this file";
 	}
@@ -60,18 +61,18 @@ void verdicts_check_keepalived(struct review *review)
 
 void verdicts_check_damage(struct review *review)
 {
-	VEC_FOREACH (const struct review_complaint, said, &review->complaints) {
-		if (said->complaint.grade == COMPLAINT_DAMAGE)
-			verdicts_add(review, said, conf_daemons[said->complaint.daemon].file,
+	VEC_FOREACH (const struct review_conf_message, said, &review->conf_messages) {
+		if (said->conf_message.grade == CONF_MESSAGE_DAMAGE)
+			verdicts_add(review, said, conf_daemons[said->conf_message.daemon].file,
 				     "has");
 	}
 }
 
 void verdicts_check_warnings(struct review *review)
 {
-	VEC_FOREACH (const struct review_complaint, said, &review->complaints) {
-		const struct complaint *c = &said->complaint;
-		if (c->grade == COMPLAINT_WARNING || c->grade == COMPLAINT_REMARK)
+	VEC_FOREACH (const struct review_conf_message, said, &review->conf_messages) {
+		const struct conf_message *c = &said->conf_message;
+		if (c->grade == CONF_MESSAGE_WARNING || c->grade == CONF_MESSAGE_REMARK)
 			verdicts_add(review, said, conf_daemons[c->daemon].name, "warns:");
 	}
 }

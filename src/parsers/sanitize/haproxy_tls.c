@@ -8,25 +8,25 @@
 #include "base/arena.h"
 #include "base/text.h"
 #include "parsers/haproxy_model.h"
-#include "parsers/sanitize/complaints.h"
+#include "parsers/sanitize/conf_messages.h"
 
-static void haproxy_tls_complain(struct complaint *said, const struct haproxy_line *line,
+static void haproxy_tls_complain(struct conf_message *said, const struct haproxy_line *line,
 				 const char *text)
 {
 	if (said->text != NULL) {
 		said->repeats++;
 		return;
 	}
-	*said = (struct complaint){ .daemon = CONF_HAPROXY,
-				    .grade = COMPLAINT_REFUSAL,
-				    .file = line->file,
-				    .line = line->number,
-				    .text = text };
+	*said = (struct conf_message){ .daemon = CONF_HAPROXY,
+				       .grade = CONF_MESSAGE_REFUSAL,
+				       .file = line->file,
+				       .line = line->number,
+				       .text = text };
 }
 
 static void haproxy_tls_judge_servers(const struct haproxy_model *model,
 				      const struct haproxy_proxy *proxy, struct arena *arena,
-				      struct complaint *said)
+				      struct conf_message *said)
 {
 	for (size_t i = 0; i < proxy->server_count; i++) {
 		const struct haproxy_server *server = &proxy->servers[i];
@@ -50,7 +50,7 @@ static bool haproxy_tls_lacks_certificate(const struct haproxy_bind *bind)
 }
 
 static void haproxy_tls_judge_binds(const struct haproxy_proxy *proxy, struct arena *arena,
-				    struct complaint *said)
+				    struct conf_message *said)
 {
 	for (size_t i = 0; i < proxy->section.line_count; i++) {
 		if (strcmp(proxy->section.lines[i].words[0], "ssl-f-use") == 0)
@@ -68,8 +68,8 @@ static void haproxy_tls_judge_binds(const struct haproxy_proxy *proxy, struct ar
 
 struct vec haproxy_tls_find_refusals(const struct haproxy_model *model, struct arena *arena)
 {
-	struct complaint servers = { .text = NULL };
-	struct complaint binds = { .text = NULL };
+	struct conf_message servers = { .text = NULL };
+	struct conf_message binds = { .text = NULL };
 	struct vec found = { 0 };
 	for (size_t i = 0; i < model->proxy_count; i++) {
 		const struct haproxy_proxy *proxy = &model->proxies[i];
@@ -81,8 +81,8 @@ struct vec haproxy_tls_find_refusals(const struct haproxy_model *model, struct a
 			haproxy_tls_judge_binds(proxy, arena, &binds);
 	}
 	if (binds.text != NULL)
-		VEC_PUSH(&found, struct complaint, binds);
+		VEC_PUSH(&found, struct conf_message, binds);
 	if (servers.text != NULL)
-		VEC_PUSH(&found, struct complaint, servers);
+		VEC_PUSH(&found, struct conf_message, servers);
 	return found;
 }

@@ -11,5 +11,5 @@
 struct arena;
 struct haproxy_model;
 
-/* Returns a struct complaint for the first mistake of each kind. The caller calls vec_done(). */
+/* Returns a struct conf_message for the first mistake of each kind. The caller calls vec_done(). */
 struct vec haproxy_tls_find_refusals(const struct haproxy_model *model, struct arena *arena);

@@ -8,7 +8,7 @@
 
 #include <stdint.h>
 
-#include "parsers/sanitize/complaints.h"
+#include "parsers/sanitize/conf_messages.h"
 
 /* Has the daemon check the file in question, or else the text `known_good` in its place. Returns
  * TRI_TRUE if it accepts that, TRI_FALSE if it rejects it, and TRI_UNKNOWN if it did not finish. */

@@ -25,21 +25,21 @@ struct conf_daemon_names {
 
 extern const struct conf_daemon_names conf_daemons[CONF_DAEMON_COUNT];
 
-enum complaint_grade {
-	COMPLAINT_REFUSAL,
-	COMPLAINT_WARNING, /* the daemon starts, but does not do what the file says */
-	COMPLAINT_REMARK, /* a warning without consequences */
-	COMPLAINT_OUTDATED, /* an older version accepts it */
-	COMPLAINT_UNDECIDED, /* it may be right on the file's own host, or for a newer version */
-	COMPLAINT_UNKNOWN_WORD, /* a refusal, unless the file is for a newer version */
-	COMPLAINT_UNPROVEN, /* what the copy leaves out may have caused it */
-	COMPLAINT_DAMAGE, /* of damage.h, if the daemon does not refuse it */
-	COMPLAINT_NOISE, /* never listed */
+enum conf_message_grade {
+	CONF_MESSAGE_REFUSAL,
+	CONF_MESSAGE_WARNING, /* the daemon starts, but does not do what the file says */
+	CONF_MESSAGE_REMARK, /* a warning without consequences */
+	CONF_MESSAGE_OUTDATED, /* an older version accepts it */
+	CONF_MESSAGE_UNDECIDED, /* it may be right on the file's own host, or for a newer version */
+	CONF_MESSAGE_UNKNOWN_WORD, /* a refusal, unless the file is for a newer version */
+	CONF_MESSAGE_UNPROVEN, /* what the copy leaves out may have caused it */
+	CONF_MESSAGE_DAMAGE, /* of damage.h, if the daemon does not refuse it */
+	CONF_MESSAGE_NOISE, /* never listed */
 };
 
-struct complaint {
+struct conf_message {
 	enum conf_daemon daemon;
-	enum complaint_grade grade;
+	enum conf_message_grade grade;
 	const char *file; /* which of several the line is in, or NULL */
 	size_t line; /* 0: it names none */
 	const char *text;
@@ -49,17 +49,17 @@ struct complaint {
 };
 
 /* One of several files that the daemon gets as one text. */
-struct complaint_file {
+struct conf_message_file {
 	const char *name;
 	size_t first_line;
 };
 
 /* Set `daemon` and `arena`, and zero the rest. */
-struct complaints {
+struct conf_messages {
 	enum conf_daemon daemon;
 	struct arena *arena;
 	const char *version; /* NULL: the output does not have it */
-	struct vec items; /* struct complaint */
+	struct vec items; /* struct conf_message */
 	struct map seen;
 	struct map newer_acls; /* the names of those that only a newer HAProxy can define */
 	struct map newer_sections; /* by line number: the unknown words that may begin one */
@@ -67,27 +67,27 @@ struct complaints {
 		*known_words; /* see haproxy_typos.h; NULL: each unknown word is a refusal */
 	struct vec lines; /* const char *: where each line of the file begins */
 	struct vec withheld; /* size_t: the lines that the daemon did not get as they are */
-	struct vec files; /* struct complaint_file, borrowed; empty if there is only one */
+	struct vec files; /* struct conf_message_file, borrowed; empty if there is only one */
 	const struct haproxy_cfg *copy; /* that the output is about, or NULL */
 	struct vec excused; /* size_t: the lines that it stopped at, which may be right elsewhere */
 	bool is_refused; /* it has also stopped at one that is wrong anywhere */
 	bool has_gaps; /* `withheld` has more than references to the file's host */
-	bool is_partial; /* what it did not get may resolve any complaint */
+	bool is_partial; /* what it did not get may resolve any message */
 	bool is_other_version; /* than the one on the file's own host */
 	bool is_same_version; /* both are false if that is unknown */
 };
 
 /* Adds the new messages in the output for a file at `path`. `only` is a text that they must
  * contain, or NULL. */
-void complaints_read(struct complaints *all, const char *output, const char *path,
-		     const char *only);
+void conf_messages_read(struct conf_messages *all, const char *output, const char *path,
+			const char *only);
 
 /* Sets `lines`, and `withheld` to those that differ in the copy, except for comments. `file`
  * must stay valid while its messages are read. */
-void complaints_compare(struct complaints *all, const char *file, const char *copy);
+void conf_messages_compare(struct conf_messages *all, const char *file, const char *copy);
 
 /* The name of the file that has a line of the text, and the line's number there. NULL if there is
  * only one file. */
-const char *complaints_locate(const struct complaints *all, size_t *line);
+const char *conf_messages_locate(const struct conf_messages *all, size_t *line);
 
-void complaints_done(struct complaints *all);
+void conf_messages_done(struct conf_messages *all);
