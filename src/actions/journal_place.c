@@ -14,7 +14,7 @@
 #include "base/text.h"
 #include "engine/engine.h"
 #include "model/network/passive.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 static const struct source *source_of(const struct engine *engine, const char *instance)
 {
@@ -142,7 +142,8 @@ static bool journal_place_is_vacant(const struct journal_place *noted,
 		named.instance = text_or(source->instance, named.host);
 		if (source->section_kind == SECTION_HAPROXY &&
 		    has_common_host(noted->hosts, named.host) &&
-		    (sight_of(source) == SIGHT_ABSENT || sight_found_nothing(&source->status))) {
+		    (visibility_of(source) == VISIBILITY_ABSENT ||
+		     visibility_found_nothing(&source->status))) {
 			const size_t node = cluster_source_node(cluster, &named);
 			return node != CLUSTER_NONE && !passive_is_active(cluster, node);
 		}

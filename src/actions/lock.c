@@ -24,8 +24,8 @@
 #include "engine/engine.h"
 #include "engine/stored/state.h"
 #include "model/cluster.h"
-#include "model/sight.h"
 #include "model/snapshot.h"
+#include "model/visibility.h"
 
 #define RETRY_MS ((int64_t)250)
 
@@ -76,7 +76,7 @@ bool action_lock_has_cluster(const struct engine *engine)
 	const struct snapshot *snapshot = engine_world(engine).snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		if (snapshot->sources[i].section_kind == SECTION_PACEMAKER)
-			return !sight_has_failed(&snapshot->sources[i]);
+			return !visibility_has_failed(&snapshot->sources[i]);
 	}
 	return false;
 }

@@ -20,8 +20,8 @@
 #include "engine/node_hosts.h"
 #include "engine/simulation.h"
 #include "model/cluster.h"
-#include "model/sight.h"
 #include "model/snapshot.h"
+#include "model/visibility.h"
 
 #define FOREVER_MS ((int64_t)24 * 3600 * 1000)
 #define ANSWER_MAX ((size_t)1 << 20)
@@ -251,31 +251,31 @@ bool action_answer(const struct step *step, const struct outcome *outcome, const
 
 static bool request_is_source_read(const struct snapshot_source *source, int64_t since_mono_ms)
 {
-	if (sight_of(source) == SIGHT_AWAITED)
+	if (visibility_of(source) == VISIBILITY_AWAITED)
 		return false;
-	if (!sight_expects_data(source) || source->status.pushed)
+	if (!visibility_expects_data(source) || source->status.pushed)
 		return true;
 	/* A source that failed before it was located, as on a dead host, is never polled. */
-	if (sight_has_failed(source) && source->status.tried_mono_ms == CLOCK_UNKNOWN)
+	if (visibility_has_failed(source) && source->status.tried_mono_ms == CLOCK_UNKNOWN)
 		return true;
 	/* The action may be what gets clients away from a hung HAProxy. */
-	if (source->section_kind == SECTION_HAPROXY && sight_has_failed(source) &&
+	if (source->section_kind == SECTION_HAPROXY && visibility_has_failed(source) &&
 	    source->status.failure == FAILURE_LATE)
 		return true;
 	if (source->status.tried_mono_ms < since_mono_ms)
 		return false;
 	/* Reading a document again does not make it newer. */
 	int64_t begun_ms = source->section == NULL ? -1 : source->section->begun_mono_ms;
-	return sight_has_failed(source) || begun_ms < 0 ||
+	return visibility_has_failed(source) || begun_ms < 0 ||
 	       section_is_since(source->section, since_mono_ms, 0);
 }
 
 static bool request_awaits_cib(const struct snapshot *snapshot, int64_t since_mono_ms)
 {
-	const struct snapshot_source cib = sight_cib(snapshot);
+	const struct snapshot_source cib = visibility_cib(snapshot);
 	bool read = snapshot->cib != NULL && snapshot->cib->begun_mono_ms >= since_mono_ms;
-	return sight_expects_data(&cib) && !read &&
-	       !(sight_has_failed(&cib) && cib.status.tried_mono_ms >= since_mono_ms);
+	return visibility_expects_data(&cib) && !read &&
+	       !(visibility_has_failed(&cib) && cib.status.tried_mono_ms >= since_mono_ms);
 }
 
 /* Only DRBD's own state shows at once that a promotion would lose data. */
@@ -297,9 +297,10 @@ bool action_is_read_since(const struct engine *engine, int64_t since_mono_ms)
 		const struct snapshot_source *source = &wc.snapshot->sources[i];
 		if (!request_is_source_read(source, since_mono_ms))
 			return false;
-		pacemaker = pacemaker || (source->section_kind == SECTION_PACEMAKER &&
-					  source->section != NULL && !sight_has_failed(source) &&
-					  sight_expects_data(source) && !source->status.pushed);
+		pacemaker =
+			pacemaker || (source->section_kind == SECTION_PACEMAKER &&
+				      source->section != NULL && !visibility_has_failed(source) &&
+				      visibility_expects_data(source) && !source->status.pushed);
 	}
 	return !(pacemaker && request_awaits_cib(wc.snapshot, since_mono_ms)) &&
 	       engine_has_server_states(engine) && engine_has_services(engine) &&

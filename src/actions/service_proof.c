@@ -24,7 +24,7 @@
 #include "model/network/passive.h"
 #include "model/problem.h"
 #include "model/purpose.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 #define READ_EACH_MS 500
 #define NAMED        3
@@ -80,7 +80,7 @@ struct service_proof {
 	const char *held; /* a service that an operator keeps down, and how; or NULL */
 	const char *unseen; /* as in the result */
 	const char *blind; /* why the services of the resources that change are unknown, or NULL */
-	bool awaits_sight; /* the reason is that no HAProxy was in sight, which the action may change */
+	bool awaits_visibility; /* the reason is that no HAProxy was in sight, which the action may change */
 	struct vec started; /* const char *: the resources that the action starts */
 };
 
@@ -345,9 +345,9 @@ static bool service_proof_is_blind(const struct cluster *c)
 		const struct snapshot_source *source = &c->snapshot->sources[i];
 		if (source->section_kind != SECTION_HAPROXY)
 			continue;
-		if (sight_of(source) == SIGHT_SEEN)
+		if (visibility_of(source) == VISIBILITY_SEEN)
 			return false;
-		is_expected |= sight_is_lost(source);
+		is_expected |= visibility_is_lost(source);
 	}
 	return is_expected;
 }
@@ -355,8 +355,8 @@ static bool service_proof_is_blind(const struct cluster *c)
 static void service_proof_note_blindness(struct service_proof *proof, const struct cluster *c,
 					 const struct preview *preview)
 {
-	proof->awaits_sight = preview->changes.count > 0 && service_proof_is_blind(c);
-	if (proof->awaits_sight)
+	proof->awaits_visibility = preview->changes.count > 0 && service_proof_is_blind(c);
+	if (proof->awaits_visibility)
 		proof->blind =
 			"holter could not read HAProxy, so it has checked only the resources";
 	else if (c->service_count == 0)
@@ -366,7 +366,7 @@ static void service_proof_note_blindness(struct service_proof *proof, const stru
 /* Takes on the services of the first HAProxy that comes into sight. */
 static void service_proof_add_sighted(struct service_proof *proof, const struct path *path)
 {
-	proof->awaits_sight = false;
+	proof->awaits_visibility = false;
 	proof->blind = NULL;
 	VEC_FOREACH (const char *, id, &proof->started)
 		service_proof_add_resource(proof, path, *id, true);
@@ -707,7 +707,7 @@ static bool service_proof_awaits_haproxy(const struct service_proof *proof, cons
 		return false;
 	for (size_t i = 0; i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &c->snapshot->sources[i];
-		if (source->instance != NULL && sight_of(source) != SIGHT_SEEN &&
+		if (source->instance != NULL && visibility_of(source) != VISIBILITY_SEEN &&
 		    (c->balancer_count == 0 ||
 		     passive_is_active(c, cluster_source_node(c, source))))
 			return true;
@@ -844,10 +844,10 @@ static void service_proof_tick(void *user)
 	const char *why = NULL;
 	enum proof_verdict worst = service_proof_judge_evacuated(proof, path->cluster, &why);
 	service_proof_follow(proof, path);
-	if (proof->awaits_sight && !service_proof_is_blind(path->cluster) &&
+	if (proof->awaits_visibility && !service_proof_is_blind(path->cluster) &&
 	    path->cluster->service_count > 0)
 		service_proof_add_sighted(proof, path);
-	if (proof->awaits_sight && service_proof_awaits_haproxy(proof, path->cluster))
+	if (proof->awaits_visibility && service_proof_awaits_haproxy(proof, path->cluster))
 		worst = MAX(worst, PROOF_PENDING);
 	proof->held = proof->lost;
 	proof->unseen = proof->blind;

@@ -24,8 +24,8 @@
 #include "engine/engine.h"
 #include "model/lock_wire.h"
 #include "model/network/network.h"
-#include "model/sight.h"
 #include "model/snapshot.h"
+#include "model/visibility.h"
 
 #define START_WAIT_MS ((int64_t)10000)
 
@@ -151,9 +151,9 @@ static void socket_locks_add(struct socket_locks *locks, const struct source *so
 static bool socket_locks_is_reached(const struct snapshot_source *source)
 {
 	const struct fetch_status *status = &source->status;
-	if (sight_has_failed(source))
+	if (visibility_has_failed(source))
 		return status->failure != FAILURE_SSH && status->failure != FAILURE_LATE;
-	return sight_is_current(source) || !sight_expects_data(source);
+	return visibility_is_current(source) || !visibility_expects_data(source);
 }
 
 /* A restart on one load balancer is safe only while nobody restarts its partner. A dead host must

@@ -11,7 +11,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/saying.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 /* The source of a node's HAProxy; NULL if it has none, or several. */
 static const struct snapshot_source *successors_find_source(const struct cluster *c,
@@ -34,7 +34,7 @@ static const struct snapshot_source *successors_find_source(const struct cluster
 static const struct snapshot_source *successors_find_seen(const struct cluster *c, const char *node)
 {
 	const struct snapshot_source *source = successors_find_source(c, node);
-	return source != NULL && sight_of(source) == SIGHT_SEEN ? source : NULL;
+	return source != NULL && visibility_of(source) == VISIBILITY_SEEN ? source : NULL;
 }
 
 /* The HAProxy whose settings a new one gets: that of its node, else preferably one with a VIP. */
@@ -79,7 +79,7 @@ static void successors_add_node(struct plan *plan, struct preview *preview, cons
 	/* A command that renews one HAProxy has its own steps. */
 	if (from == NULL || (to != NULL && same_text(to->instance, plan->renews)))
 		return;
-	if (to == NULL || sight_of(to) == SIGHT_OUT_OF_REACH ||
+	if (to == NULL || visibility_of(to) == VISIBILITY_OUT_OF_REACH ||
 	    text_is_among(below_admin->items, below_admin->count, from->instance) ||
 	    !carry_over_add(c, plan, from, to))
 		successors_warn(plan, preview, c, from,

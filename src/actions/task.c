@@ -27,8 +27,8 @@
 #include "engine/engine.h"
 #include "engine/stored/owners.h"
 #include "model/cluster.h"
-#include "model/sight.h"
 #include "model/snapshot.h"
+#include "model/visibility.h"
 
 /* How long a confirmed action waits for its sources to be read again. After that it goes by the CIB alone, which the preview reads. */
 #define REREAD_MS      ((int64_t)5000)
@@ -125,7 +125,8 @@ static bool task_is_read(const struct plan *plan, const struct cluster *cluster,
 	const struct snapshot *snapshot = cluster->snapshot;
 	for (size_t i = 0; preview_asks(plan) && i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind == SECTION_PACEMAKER && sight_of(source) == SIGHT_AWAITED)
+		if (source->section_kind == SECTION_PACEMAKER &&
+		    visibility_of(source) == VISIBILITY_AWAITED)
 			return error_set(err, "Pacemaker has not responded yet");
 	}
 	return true;

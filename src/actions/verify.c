@@ -21,8 +21,8 @@
 #include "collectors/collector.h"
 #include "engine/engine.h"
 #include "model/bundle.h"
-#include "model/sight.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 #include "parsers/simulate.h"
 
 /* The cluster is read every half second, or as often as its size allows. The scheduler is asked only after a while,
@@ -78,7 +78,7 @@ bool action_has_data_since(const struct snapshot *snapshot, const struct conditi
 			continue;
 		/* A condition on every HAProxy does not wait for one that is absent or dead. */
 		if (wanted == SECTION_HAPROXY && c->instance == NULL &&
-		    (!sight_expects_data(source) || sight_has_failed(source)))
+		    (!visibility_expects_data(source) || visibility_has_failed(source)))
 			continue;
 		if (!section_is_since(source->section, since_mono_ms, since_ms))
 			return false;
@@ -346,7 +346,7 @@ static const struct snapshot_source *verify_find_unreached(const struct snapshot
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind == kind && same_or_none(source->instance, c->instance) &&
-		    sight_of(source) == SIGHT_OUT_OF_REACH)
+		    visibility_of(source) == VISIBILITY_OUT_OF_REACH)
 			return source;
 	}
 	return NULL;

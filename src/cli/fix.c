@@ -37,8 +37,8 @@
 #include "model/problem.h"
 #include "model/reason.h"
 #include "model/remedy.h"
-#include "model/sight.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 
 enum fix_status {
 	FIX_HEALED = 0,
@@ -146,7 +146,7 @@ static bool fix_lacks_units(const struct cluster *cluster)
 	const struct snapshot *snapshot = cluster == NULL ? NULL : cluster->snapshot;
 	for (size_t i = 0; snapshot != NULL && i < snapshot->service_count; i++) {
 		const struct snapshot_source *units = &snapshot->services[i];
-		if (sight_has_failed(units) && units->status.failure == FAILURE_LATE)
+		if (visibility_has_failed(units) && units->status.failure == FAILURE_LATE)
 			return true;
 	}
 	return false;
@@ -196,7 +196,7 @@ static size_t fix_count_seen(const struct fixing *f)
 {
 	size_t seen = 0;
 	for (size_t i = 0; i < f->now->snapshot->source_count; i++)
-		seen += sight_of(&f->now->snapshot->sources[i]) == SIGHT_SEEN;
+		seen += visibility_of(&f->now->snapshot->sources[i]) == VISIBILITY_SEEN;
 	return seen;
 }
 
@@ -544,10 +544,10 @@ static bool fix_list_unread(const struct fixing *f)
 	const struct login_gap gap = login_find_gap(f->now->problems, arena);
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (!sight_is_lost(source) || source->status.failure == FAILURE_PAGE_ELSEWHERE)
+		if (!visibility_is_lost(source) || source->status.failure == FAILURE_PAGE_ELSEWHERE)
 			continue;
 		has_unread = true;
-		if (gap.barrier == BARRIER_NONE || sight_barrier(source) == BARRIER_NONE)
+		if (gap.barrier == BARRIER_NONE || visibility_barrier(source) == BARRIER_NONE)
 			fix_say("Not checked: %s cannot be read: %s", source->name,
 				source->status.reason);
 	}

@@ -42,9 +42,9 @@
 #include "engine/fleet.h"
 #include "model/cluster.h"
 #include "model/node_tools.h"
-#include "model/sight.h"
 #include "model/snapshot.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 
 enum {
 	EXIT_NO = 1,
@@ -674,7 +674,7 @@ static bool job_waits_for_tools(struct leading *l)
 	bool wants = (l->verb == NULL || job_is_recover(l->settings)) &&
 		     now_ms - l->sources_ms < TOOLS_MS && node_tools_are_wanted(snapshot);
 	for (size_t i = 0; wants && i < snapshot->tool_count; i++) {
-		if (sight_of(&snapshot->tools[i]) == SIGHT_AWAITED)
+		if (visibility_of(&snapshot->tools[i]) == VISIBILITY_AWAITED)
 			return true;
 	}
 	return wants && snapshot->tool_count == 0;

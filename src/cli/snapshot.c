@@ -15,7 +15,7 @@
 #include "base/text.h"
 #include "config/settings.h"
 #include "engine/read_once.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 #include "report/report.h"
 #include "report/table_report.h"
 
@@ -33,8 +33,8 @@ static int snapshot_exit_status(const struct world *world)
 		const struct snapshot *snapshot = world->clusters[c].snapshot;
 		for (size_t i = 0; i < snapshot->source_count; i++) {
 			const struct snapshot_source *source = &snapshot->sources[i];
-			asked += sight_expects_data(source);
-			read += sight_is_current(source) || sight_is_stale(source);
+			asked += visibility_expects_data(source);
+			read += visibility_is_current(source) || visibility_is_stale(source);
 		}
 	}
 	if (read == 0)

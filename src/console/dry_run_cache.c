@@ -13,8 +13,8 @@
 #include "diagnosis/path/graph.h"
 #include "engine/engine.h"
 #include "model/loss.h"
-#include "model/sight.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 
 /* Between the starts of two previews. It doubles for as long as the cluster keeps changing. */
 #define PAUSE_MS 2000
@@ -82,7 +82,7 @@ static uint64_t dry_run_cache_hash_state(const struct path *path, const struct s
 	uint64_t key = hash_mix(loss_key(cluster), cluster->cib != NULL);
 	key = hash_mix(hash_mix(key, path->services.count), path->entries.count);
 	for (size_t i = 0; i < newest->source_count; i++)
-		key = hash_mix(key, sight_of(&newest->sources[i]));
+		key = hash_mix(key, visibility_of(&newest->sources[i]));
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		const struct hap_row *row = cluster->proxies[i].row;
 		if (row->type == HAP_SERVER)
@@ -151,9 +151,9 @@ const struct dry_run_result *dry_run_cache_update(struct dry_run_cache *cache,
 		dry_run_cache_drop(cache);
 		cache->started_ms = CLOCK_UNKNOWN;
 	}
-	const struct snapshot_source cib = sight_cib(wc.snapshot);
+	const struct snapshot_source cib = visibility_cib(wc.snapshot);
 	if (path == NULL || world_awaited(&wc) != NULL ||
-	    (path->cluster->pacemaker != NULL && sight_of(&cib) == SIGHT_AWAITED))
+	    (path->cluster->pacemaker != NULL && visibility_of(&cib) == VISIBILITY_AWAITED))
 		return NULL;
 	const uint64_t inputs =
 		hash_mix(hash_mix(0, wc.snapshot->seq), path->cluster->snapshot->seq);

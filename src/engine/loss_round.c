@@ -19,7 +19,7 @@
 #include "model/cluster.h"
 #include "model/join/join.h"
 #include "model/loss.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 /* A larger round would only load a node until its time is up. The work is nodes times resources. */
 #define NODES_MAX 16
@@ -178,13 +178,14 @@ static void loss_round_begin(struct loss_round *round, struct snapshot *snapshot
 static const struct snapshot_source *loss_round_find_status(const struct snapshot *snapshot)
 {
 	const struct snapshot_source *status = NULL;
-	if (!sight_has_current_cib(snapshot))
+	if (!visibility_has_current_cib(snapshot))
 		return NULL;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind == SECTION_COROSYNC && sight_of(source) == SIGHT_AWAITED)
+		if (source->section_kind == SECTION_COROSYNC &&
+		    visibility_of(source) == VISIBILITY_AWAITED)
 			return NULL;
-		if (source->section_kind == SECTION_PACEMAKER && sight_is_current(source))
+		if (source->section_kind == SECTION_PACEMAKER && visibility_is_current(source))
 			status = source;
 	}
 	return status;

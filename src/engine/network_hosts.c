@@ -22,7 +22,7 @@
 #include "model/cluster.h"
 #include "model/inventory/recall.h"
 #include "model/network/network.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 /* Each host takes a connection and a process. Those with a HAProxy have this limit to themselves. */
 #define HOSTS_MAX 16
@@ -387,7 +387,7 @@ static bool network_hosts_awaits_survey(const struct snapshot *snapshot, const c
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (same_text(source->host, login) && sight_of(source) == SIGHT_AWAITED &&
+		if (same_text(source->host, login) && visibility_of(source) == VISIBILITY_AWAITED &&
 		    same_text(source->kind, source_kind_name(SOURCE_OFF)))
 			return true;
 	}

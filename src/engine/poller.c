@@ -11,7 +11,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "engine/poller_private.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 /* Never more than half of the time is spent reading. */
 #define COST 2
@@ -169,7 +169,7 @@ void poller_set_passive(struct poller *poller, bool is_passive, bool is_unused)
 		poller->is_unused = is_unused;
 	if (is_passive == (poller->passive == PASSIVE_YES))
 		return;
-	if (!sight_found_nothing(&poller->status)) {
+	if (!visibility_found_nothing(&poller->status)) {
 		poller->passive = PASSIVE_NO;
 		return;
 	}
@@ -190,7 +190,7 @@ void poller_set_passive(struct poller *poller, bool is_passive, bool is_unused)
 static struct fetch_status poller_published_status(const struct poller *poller)
 {
 	struct fetch_status status = poller->status;
-	if (poller->passive == PASSIVE_NO || !sight_found_nothing(&status))
+	if (poller->passive == PASSIVE_NO || !visibility_found_nothing(&status))
 		return status;
 	status.state = FETCH_OFF;
 	status.failure = poller->is_unused ? FAILURE_OTHER : FAILURE_PASSIVE;

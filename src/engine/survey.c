@@ -22,7 +22,7 @@
 #include "model/bundle.h"
 #include "model/cluster.h"
 #include "model/network/passive.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 #define ANSWER_MAX ((size_t)4 << 20)
 
@@ -698,7 +698,7 @@ void survey_find_started(struct survey *survey, const struct cluster *cluster)
 	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
 		if (source->instance == NULL || source->section != NULL ||
-		    sight_of(source) == SIGHT_OUT_OF_REACH ||
+		    visibility_of(source) == VISIBILITY_OUT_OF_REACH ||
 		    !passive_is_active(cluster, cluster_source_node(cluster, source)))
 			continue;
 		VEC_FOREACH (struct survey_host *, host, &survey->hosts) {

@@ -46,7 +46,7 @@
 #define CPU_BURST_MS INT64_C(10000)
 
 /* One socket, or keepalived without any. */
-struct daemon_sighting {
+struct found_daemon {
 	struct network_daemon daemon;
 	struct network_socket socket; /* without an address: none */
 	int64_t pid;
@@ -54,7 +54,7 @@ struct daemon_sighting {
 
 struct daemon_search {
 	struct arena *arena;
-	struct vec sightings;
+	struct vec found;
 	struct vec pid_files; /* const char * */
 	bool has_pid_files;
 };
@@ -110,35 +110,35 @@ static struct network_daemon daemon_watch_describe(struct daemon_search *s,
 	return daemon;
 }
 
-static const struct daemon_sighting *daemon_watch_find_sighting(const struct daemon_search *s,
-								int64_t pid)
+static const struct found_daemon *daemon_watch_find_daemon(const struct daemon_search *s,
+							   int64_t pid)
 {
-	VEC_FOREACH (const struct daemon_sighting, sighting, &s->sightings) {
-		if (pid != 0 && sighting->pid == pid)
-			return sighting;
+	VEC_FOREACH (const struct found_daemon, daemon, &s->found) {
+		if (pid != 0 && daemon->pid == pid)
+			return daemon;
 	}
 	return NULL;
 }
 
 static void daemon_watch_add_socket(struct daemon_search *s, const struct listener *listener)
 {
-	struct daemon_sighting one = { .pid = owner_find_process(listener) };
+	struct found_daemon one = { .pid = owner_find_process(listener) };
 	if (!owner_read_socket(listener, s->arena, &one.socket) &&
 	    !endpoints_read(listener->address, s->arena, &one.socket.at))
 		return;
-	const struct daemon_sighting *sibling = daemon_watch_find_sighting(s, one.pid);
+	const struct found_daemon *sibling = daemon_watch_find_daemon(s, one.pid);
 	one.daemon = sibling != NULL ? sibling->daemon : daemon_watch_describe(s, listener);
-	VEC_PUSH(&s->sightings, struct daemon_sighting, one);
+	VEC_PUSH(&s->found, struct found_daemon, one);
 }
 
 static void daemon_watch_add_keepalived(struct daemon_search *s,
 					const struct daemon_process *process)
 {
 	const struct listener owned = owner_of_process(process->pid, s->arena);
-	struct daemon_sighting one = { .daemon = daemon_watch_describe(s, &owned),
-				       .pid = process->pid };
+	struct found_daemon one = { .daemon = daemon_watch_describe(s, &owned),
+				    .pid = process->pid };
 	one.daemon.program = "keepalived"; /* whatever its process_name is */
-	VEC_PUSH(&s->sightings, struct daemon_sighting, one);
+	VEC_PUSH(&s->found, struct found_daemon, one);
 }
 
 static const char *daemon_watch_first(const struct names *names)
@@ -168,8 +168,8 @@ static int daemon_watch_by_identity(const void *a, const void *b)
 
 static int daemon_watch_by_socket(const void *a, const void *b)
 {
-	const struct daemon_sighting *x = a;
-	const struct daemon_sighting *y = b;
+	const struct found_daemon *x = a;
+	const struct found_daemon *y = b;
 	int order = daemon_watch_by_identity(&x->daemon, &y->daemon);
 	if (order == 0)
 		order = num_cmp(&x->socket.at.port, &y->socket.at.port);
@@ -181,10 +181,10 @@ static int daemon_watch_by_socket(const void *a, const void *b)
 
 static void daemon_watch_group(struct daemon_search *s, struct daemon_watch *found)
 {
-	vec_sort(&s->sightings, sizeof(struct daemon_sighting), daemon_watch_by_socket);
-	struct network_socket *next = arena_array(s->arena, s->sightings.count, sizeof(*next));
+	vec_sort(&s->found, sizeof(struct found_daemon), daemon_watch_by_socket);
+	struct network_socket *next = arena_array(s->arena, s->found.count, sizeof(*next));
 	struct network_daemon *daemon = NULL;
-	VEC_FOREACH (const struct daemon_sighting, one, &s->sightings) {
+	VEC_FOREACH (const struct found_daemon, one, &s->found) {
 		if (daemon == NULL || daemon_watch_by_identity(daemon, &one->daemon) != 0) {
 			VEC_PUSH(&found->pids, int64_t, one->pid);
 			daemon = vec_push(&found->daemons, sizeof(*daemon));
@@ -245,7 +245,7 @@ static bool daemon_watch_search(struct daemon_watch *watch, const struct daemon_
 	vec_done(&found.daemons);
 	vec_done(&found.pids);
 	vec_done(&listeners);
-	vec_done(&s.sightings);
+	vec_done(&s.found);
 	vec_done(&s.pid_files);
 	arena_free(s.arena);
 	return is_complete;

@@ -4,11 +4,11 @@
 #include "model/daemon.h"
 
 #include "base/text.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 bool daemon_is_not_running(const struct snapshot_source *source)
 {
-	return sight_has_failed(source) && snapshot_may_be_stopped(source->status.failure);
+	return visibility_has_failed(source) && snapshot_may_be_stopped(source->status.failure);
 }
 
 const struct snapshot_source *daemon_find_stopped_pacemaker(const struct snapshot *snapshot)

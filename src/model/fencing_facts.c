@@ -19,9 +19,9 @@
 #include "model/cluster.h"
 #include "model/node_tools.h"
 #include "model/pacemaker.h"
-#include "model/sight.h"
 #include "model/snapshot.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 
 /* A booth site sends at least every half term, which is some minutes. */
 #define SITE_LOST_MS INT64_C(900000)
@@ -45,7 +45,7 @@ void fencing_fact(struct fencing_facts *facts, const char *what, int8_t good, in
 static const struct node_tools *fencing_sbd_current_tools(const struct snapshot *snapshot, size_t i)
 {
 	const struct snapshot_source *source = &snapshot->tools[i];
-	if (source->section == NULL || sight_has_failed(source))
+	if (source->section == NULL || visibility_has_failed(source))
 		return NULL;
 	return source->section->data.tools;
 }

@@ -9,8 +9,8 @@
 #include "model/corosync.h"
 #include "model/node_tools.h"
 #include "model/pacemaker.h"
-#include "model/sight.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 
 static bool isolation_sees(const struct totem_state *totem, int64_t id)
 {
@@ -27,7 +27,7 @@ static const struct node_tools *isolation_find_side(const struct snapshot *snaps
 {
 	for (size_t i = 0; i < snapshot->tool_count; i++) {
 		const struct snapshot_source *source = &snapshot->tools[i];
-		if (source->section == NULL || !sight_is_current(source))
+		if (source->section == NULL || !visibility_is_current(source))
 			continue;
 		const struct node_tools *tools = source->section->data.tools;
 		if (tools->totem != NULL && isolation_sees(tools->totem, with) &&

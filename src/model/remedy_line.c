@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/remedy.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 /* The operands follow a subcommand and a name, as in "do set-parameter". */
 #define FIRST_OPERAND 2
@@ -48,7 +48,7 @@ static bool remedy_shows_holter(const struct snapshot *snapshot, const struct re
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind == SECTION_PACEMAKER)
-			return source->is_live && sight_of(source) == SIGHT_SEEN;
+			return source->is_live && visibility_of(source) == VISIBILITY_SEEN;
 	}
 	return false;
 }

@@ -9,7 +9,7 @@
 #include "base/attr.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 #include "report/tables/verdict.h"
 #include "ui/keymap.h"
 #include "ui/page.h"
@@ -40,7 +40,7 @@ void parts_missing(const struct world_cluster *wc, enum section_kind kind, struc
 		if (off)
 			page_addf(&page, ROLE_DIM, 0, "%s is not monitored: %s.", names[kind],
 				  source->status.reason);
-		else if (sight_barrier(source) != BARRIER_NONE)
+		else if (visibility_barrier(source) != BARRIER_NONE)
 			page_addf(&page, ROLE_DIM, 0, "%s is not monitored.", source->name);
 		else if (source->status.state == FETCH_FAILED)
 			page_addf(&page, ROLE_CRITICAL_TEXT, 0, "holter cannot read %s: %s",

@@ -45,19 +45,19 @@ struct expect_bounds expect_bounds(const struct story *story)
 }
 
 /* The sources that holter has read since they became readable, or has had the time to. */
-static uint32_t *expect_find_sight(const struct trace *trace)
+static uint32_t *expect_find_visibility(const struct trace *trace)
 {
-	uint32_t *sight = xcalloc((size_t)trace->length_s + 1, sizeof(*sight));
+	uint32_t *visibility = xcalloc((size_t)trace->length_s + 1, sizeof(*visibility));
 	for (int source = 0; source < TRACE_SOURCES; source++) {
 		for (int at_s = 0, waited_s = 0; at_s < trace->length_s; at_s++) {
 			const struct trace_second *now = &trace->seconds[at_s];
 			waited_s = story_has(now->readable, source) ? waited_s + 1 : 0;
 			if (story_has(now->read, source))
 				waited_s = RETRY_S;
-			sight[at_s] |= (uint32_t)(waited_s >= RETRY_S) << source;
+			visibility[at_s] |= (uint32_t)(waited_s >= RETRY_S) << source;
 		}
 	}
-	return sight;
+	return visibility;
 }
 
 /* An unbroken period in which a condition holds. */
@@ -104,7 +104,7 @@ static bool expect_is_no_robot(const struct story_service *service, const struct
 	       service->rate * length_s >= FAILED_LEAST + 2 * sqrt(knocks * length_s);
 }
 
-static void expect_alarms(const struct trace *trace, const uint32_t *sight, int service,
+static void expect_alarms(const struct trace *trace, const uint32_t *visibility, int service,
 			  struct expectation *all)
 {
 	const struct expect_bounds bounds = expect_bounds(trace->story);
@@ -116,7 +116,7 @@ static void expect_alarms(const struct trace *trace, const uint32_t *sight, int 
 	int uncounted = 0, earlier = 0, waiting_s = 0; /* requests that have yet to time out */
 	for (int at_s = 0, down_s = 0; at_s < trace->length_s; at_s++) {
 		const struct truth *truth = trace_truth(trace, at_s, service);
-		const bool is_seen = story_has(sight[at_s], expect_source(truth));
+		const bool is_seen = story_has(visibility[at_s], expect_source(truth));
 		/* A reload discards the failures since the last poll, and those still to come. */
 		const bool is_counted = is_seen && truth->entry >= 0 &&
 					!story_has(trace->seconds[at_s].kinds, STORY_RELOAD);
@@ -220,7 +220,7 @@ static int expect_count_served(double usual)
 	return limit >= 1 ? SERVED_LEAST : expect_count_telling(usual, limit);
 }
 
-static void expect_recoveries(const struct trace *trace, const uint32_t *sight, int service,
+static void expect_recoveries(const struct trace *trace, const uint32_t *visibility, int service,
 			      struct expectation *all)
 {
 	const int recover_s = expect_bounds(trace->story).recover_s;
@@ -233,10 +233,10 @@ static void expect_recoveries(const struct trace *trace, const uint32_t *sight, 
 		const struct truth *truth = trace_truth(trace, at_s, service);
 		const bool is_faulty =
 			truth->most_risk > 0 || truth->has_no_server || waiting_s > 0;
-		const bool is_clear =
-			!is_faulty && trace->seconds[at_s].has_screen &&
-			story_has(sight[at_s], expect_source(truth)) &&
-			(!trace->story->has_cluster || story_has(sight[at_s], TRACE_PACEMAKER));
+		const bool is_clear = !is_faulty && trace->seconds[at_s].has_screen &&
+				      story_has(visibility[at_s], expect_source(truth)) &&
+				      (!trace->story->has_cluster ||
+				       story_has(visibility[at_s], TRACE_PACEMAKER));
 		waiting_s = MAX(waiting_s - 1, truth->traffic.waiting_s);
 		has_failed = has_failed || is_faulty;
 		if (is_faulty)
@@ -260,21 +260,21 @@ static void expect_recoveries(const struct trace *trace, const uint32_t *sight, 
 struct expectation *expect_all(const struct trace *trace)
 {
 	struct expectation *all = xcalloc((size_t)trace->length_s + 1, sizeof(*all));
-	uint32_t *sight = expect_find_sight(trace);
+	uint32_t *visibility = expect_find_visibility(trace);
 	bool has_names = false;
 	for (int at_s = 0; at_s < trace->length_s; at_s++) {
 		const struct trace_second *now = &trace->seconds[at_s];
 		has_names = has_names || (now->read & ~(1U << TRACE_PACEMAKER)) != 0;
 		all[at_s].has_names = has_names;
 		has_names = has_names && !story_has(now->kinds, STORY_RESTART);
-		all[at_s].is_in_sight =
-			sight[at_s] == (trace->story->has_cluster ? (1U << TRACE_SOURCES) - 1 : 1);
+		all[at_s].is_in_sight = visibility[at_s] ==
+					(trace->story->has_cluster ? (1U << TRACE_SOURCES) - 1 : 1);
 	}
 	for (int service = 0; service < trace->story->service_count; service++) {
-		expect_alarms(trace, sight, service, all);
+		expect_alarms(trace, visibility, service, all);
 		expect_holds(trace, service, all);
-		expect_recoveries(trace, sight, service, all);
+		expect_recoveries(trace, visibility, service, all);
 	}
-	free(sight);
+	free(visibility);
 	return all;
 }

@@ -310,7 +310,7 @@ static void notify_without_services(void)
 	problems->path = path;
 }
 
-static void notify_without_sight(void)
+static void notify_without_visibility(void)
 {
 	VEC_FOREACH (const uint32_t, service, &problems->path->services)
 		path_hop(problems->path, *service)->state = HOP_UNKNOWN;
@@ -340,7 +340,8 @@ static void client_impact_cuts_the_delay_of_a_warning_short(void **state)
 
 static void only_a_service_that_is_seen_to_work_is_served_again(void **state)
 {
-	void (*const looks[])(void) = { notify, notify_without_services, notify_without_sight };
+	void (*const looks[])(void) = { notify, notify_without_services,
+					notify_without_visibility };
 	for (size_t i = 0; i < ARRAY_SIZE(looks); i++) {
 		assert_true(load("", 0));
 		after_look = notify;

@@ -16,14 +16,14 @@
 #include "helpers/unix_sockets.h"
 #include "support/test.h"
 
-struct sighting {
+struct socket_search {
 	const char *path;
 	uint32_t inode;
 };
 
 static void note_client(void *user, const char *path, uint32_t inode)
 {
-	struct sighting *wanted = user;
+	struct socket_search *wanted = user;
 	if (strcmp(path, wanted->path) == 0)
 		wanted->inode = inode;
 }
@@ -54,7 +54,7 @@ static void a_called_socket_is_found_and_followed(void **state)
 	assert_int_equal(connect(client, (struct sockaddr *)&at, sizeof(at)), 0);
 	const int accepted = accept(server, NULL, NULL);
 
-	struct sighting seen = { path, 0 };
+	struct socket_search seen = { path, 0 };
 	unix_sockets_visit_clients(note_client, &seen);
 	assert_int_equal(fstat(client, &info), 0);
 	assert_int_equal(seen.inode, info.st_ino);

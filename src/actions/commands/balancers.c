@@ -12,7 +12,7 @@
 #include "base/same.h"
 #include "model/network/passive.h"
 #include "model/placement/place.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 /* The processes of one HAProxy start within this many seconds. */
 #define START_SLACK_S 5
@@ -41,7 +41,7 @@ static void balancers_warn_if_unread(const struct cluster *cluster,
 				     const struct snapshot_source *source,
 				     const struct cluster_node *returns, struct plan *plan)
 {
-	if (source->section_kind != SECTION_HAPROXY || !sight_has_failed(source) ||
+	if (source->section_kind != SECTION_HAPROXY || !visibility_has_failed(source) ||
 	    passive_explains(cluster, source))
 		return;
 	/* The error is left out: it varies from poll to poll, and a warning that changes must be confirmed again. */
@@ -64,7 +64,7 @@ bool balancers_is_passive(const struct cluster *cluster, const char *instance)
 	/* A local socket is found, and named, only while its HAProxy runs. */
 	if (source == NULL)
 		return cluster->balancer_count > 0 && cluster->instance_count == 0;
-	if (sight_of(source) == SIGHT_ABSENT && cluster->balancer_count > 0)
+	if (visibility_of(source) == VISIBILITY_ABSENT && cluster->balancer_count > 0)
 		return !passive_is_active(cluster, cluster_source_node(cluster, source));
 	return passive_explains(cluster, source);
 }
@@ -87,7 +87,7 @@ bool balancers_is_in_standby(const struct cluster *cluster, const char *instance
 static bool balancers_is_overdue(const struct cluster *cluster,
 				 const struct snapshot_source *source)
 {
-	return sight_of(source) == SIGHT_OVERDUE &&
+	return visibility_of(source) == VISIBILITY_OVERDUE &&
 	       passive_is_active(cluster, cluster_source_node(cluster, source));
 }
 
@@ -95,7 +95,7 @@ const char *balancers_lost(const struct cluster *cluster, const struct cluster_n
 {
 	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
-		if (source->section_kind == SECTION_HAPROXY && sight_has_failed(source) &&
+		if (source->section_kind == SECTION_HAPROXY && visibility_has_failed(source) &&
 		    (source->section != NULL || balancers_is_overdue(cluster, source)) &&
 		    !balancers_restarts_with(cluster, source->instance, returns))
 			return source->instance;

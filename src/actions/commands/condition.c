@@ -13,8 +13,8 @@
 #include "model/bundle.h"
 #include "model/names.h"
 #include "model/network/old_sessions.h"
-#include "model/sight.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 
 /* Whether a resource has this id, whatever its instance's number. */
 static bool has_id(const char *id, const char *wanted)
@@ -477,7 +477,7 @@ static int8_t judge_answers(const struct snapshot *snapshot, const char *instanc
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->instance != NULL && strcmp(source->instance, instance) == 0)
-			return tri_of(sight_of(source) == SIGHT_SEEN);
+			return tri_of(visibility_of(source) == VISIBILITY_SEEN);
 	}
 	return TRI_UNKNOWN;
 }

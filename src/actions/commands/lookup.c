@@ -13,8 +13,8 @@
 #include "base/text.h"
 #include "model/bundle.h"
 #include "model/names.h"
-#include "model/sight.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 
 /* The most names that a mistyped one is compared with. */
 #define SIMILAR_MAX 512
@@ -152,7 +152,7 @@ static bool refuse_unread(const struct cluster *cluster, enum section_kind kind,
 {
 	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
-		if (source->section_kind == kind && sight_barrier(source) != BARRIER_NONE)
+		if (source->section_kind == kind && visibility_barrier(source) != BARRIER_NONE)
 			return error_set(err, "%s is unavailable: %s; %s", what,
 					 barrier_cause(source->barrier),
 					 barrier_advice(source->barrier));

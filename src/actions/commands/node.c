@@ -17,8 +17,8 @@
 #include "model/loss.h"
 #include "model/network/liveness.h"
 #include "model/pacemaker.h"
-#include "model/sight.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 
 /* Where the configuration does not say it. */
 #define STONITH_TIMEOUT_MS ((int64_t)60000)
@@ -146,7 +146,7 @@ static bool answers(const struct cluster *cluster, const struct cluster_node *no
 {
 	for (size_t i = 0; i < cluster->snapshot->opinion_count; i++) {
 		const struct snapshot_source *opinion = &cluster->snapshot->opinions[i];
-		if (opinion->host != NULL && sight_is_current(opinion) &&
+		if (opinion->host != NULL && visibility_is_current(opinion) &&
 		    strcmp(host_name(opinion->host), node->name) == 0)
 			return true;
 	}

@@ -12,7 +12,7 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 #define TAKEN_BACK "this was an undo; run the original action again instead"
 
@@ -218,7 +218,7 @@ void plan_date(struct plan *plan, const struct cluster *cluster)
 	plan->data_ms = -1;
 	for (size_t i = 0; cluster != NULL && i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
-		if (sight_is_lost(source))
+		if (visibility_is_lost(source))
 			bytes_printf(&unread, "%s%s", unread.len == 0 ? "" : ", ", source->name);
 		int64_t ms = source->section == NULL ? -1 : source->status.confirmed_ms;
 		if (ms < 0 || (plan->data_ms >= 0 && plan->data_ms <= ms))

@@ -22,8 +22,8 @@
 #include "model/cluster.h"
 #include "model/names.h"
 #include "model/profile_agents.h"
-#include "model/sight.h"
 #include "model/snapshot.h"
+#include "model/visibility.h"
 
 /* The most services in a text. */
 #define NAMED 3
@@ -300,7 +300,8 @@ static struct rotation *measured_find_rotations(const struct measured *w,
 			continue;
 		const struct snapshot_source *source = FIND_BY(
 			snapshot->sources, snapshot->source_count, instance, backend->instance);
-		if (source == NULL || source->section == NULL || sight_of(source) != SIGHT_SEEN)
+		if (source == NULL || source->section == NULL ||
+		    visibility_of(source) != VISIBILITY_SEEN)
 			continue;
 		const int64_t begun_ms = source->section->begun_mono_ms;
 		all[service].read = (struct window){ begun_ms < 0 ? now_ms : begun_ms, now_ms };

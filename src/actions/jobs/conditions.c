@@ -29,8 +29,8 @@
 #include "model/placement/pending.h"
 #include "model/placement/place.h"
 #include "model/remedy.h"
-#include "model/sight.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 
 /* A condition has a name and at most one more word. */
 #define CONDITION_SIZE 512
@@ -181,7 +181,8 @@ static bool conditions_moves(const struct cluster *c, const struct cluster_proxy
 
 /* What holter has not seen is not up. An HAProxy that is out of reach, or that leaves with the
  * node, matters only if no other one lists the servers. */
-static void conditions_judge_sight(const struct cluster *c, size_t node, struct job_verdict *out)
+static void conditions_judge_visibility(const struct cluster *c, size_t node,
+					struct job_verdict *out)
 {
 	const struct snapshot_source *unread = NULL;
 	bool is_any_seen = false;
@@ -189,10 +190,11 @@ static void conditions_judge_sight(const struct cluster *c, size_t node, struct 
 		const struct snapshot_source *source = &c->snapshot->sources[i];
 		if (source->section_kind != SECTION_HAPROXY)
 			continue;
-		is_any_seen |= sight_of(source) == SIGHT_SEEN;
-		if (!sight_has_failed(source) || passive_explains(c, source))
+		is_any_seen |= visibility_of(source) == VISIBILITY_SEEN;
+		if (!visibility_has_failed(source) || passive_explains(c, source))
 			continue;
-		if (sight_of(source) == SIGHT_OVERDUE && cluster_source_node(c, source) != node &&
+		if (visibility_of(source) == VISIBILITY_OVERDUE &&
+		    cluster_source_node(c, source) != node &&
 		    passive_is_active(c, cluster_source_node(c, source))) {
 			deny(out, "HAProxy %s is not responding", source->instance);
 			return;
@@ -222,7 +224,7 @@ JUDGE(conditions_judge_servers_elsewhere)
 {
 	const struct cluster *c = view->cluster;
 	size_t at = (size_t)(node - c->nodes);
-	conditions_judge_sight(c, at, out);
+	conditions_judge_visibility(c, at, out);
 	for (size_t i = 0; i < c->service_count; i++) {
 		const struct cluster_service *service = &c->services[i];
 		size_t here = 0;

@@ -25,8 +25,8 @@
 #include "model/bundle.h"
 #include "model/names.h"
 #include "model/placement/place.h"
-#include "model/sight.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 
 #define NAMED        3 /* resources in a list */
 #define DESTINATIONS 3
@@ -103,10 +103,10 @@ static const char *dry_run_find_stale(const struct snapshot *snapshot, bool need
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind == SECTION_HAPROXY) {
-			needs_haproxy = needs_haproxy && !sight_is_current(source);
+			needs_haproxy = needs_haproxy && !visibility_is_current(source);
 			unread = "no HAProxy has current data";
-		} else if (sight_was_ever_seen(source) &&
-			   (sight_is_lost(source) || sight_is_stale(source))) {
+		} else if (visibility_was_ever_seen(source) &&
+			   (visibility_is_lost(source) || visibility_is_stale(source))) {
 			return arena_printf(arena, "the data from %s is stale", source->name);
 		}
 	}

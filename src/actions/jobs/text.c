@@ -18,9 +18,9 @@
 #include "base/shell.h"
 #include "base/text.h"
 #include "model/cluster.h"
-#include "model/sight.h"
 #include "model/snapshot.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 
 #define LINE_SIZE 4096
 
@@ -187,7 +187,7 @@ void job_unread_lines(const struct cluster *cluster, struct arena *arena, struct
 {
 	for (size_t i = 0; cluster != NULL && i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
-		if (sight_has_failed(source))
+		if (visibility_has_failed(source))
 			job_text_add(lines, arena, "Note: could not read %s: %s", source->name,
 				     source->status.reason);
 	}

@@ -13,7 +13,7 @@
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/network/network.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 #define RENEWAL_NAMED 10
 
@@ -238,7 +238,7 @@ const struct renewed_row *renewal_judge(struct preview *preview, const struct pl
 		const struct snapshot_source *source = &c->snapshot->sources[i];
 		/* The changes of one that is down are lost already. */
 		if (source->section_kind != SECTION_HAPROXY || source->section == NULL ||
-		    sight_of(source) != SIGHT_SEEN)
+		    visibility_of(source) != VISIBILITY_SEEN)
 			continue;
 		const size_t node = cluster_source_node(c, source);
 		if (same_text(plan->renews, source->instance) ||

@@ -16,8 +16,8 @@
 #include "model/inventory/reports.h"
 #include "model/network/facts.h"
 #include "model/pacemaker.h"
-#include "model/sight.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 
 /* sudo reads its files in name order, and the last matching rule counts. */
 #define SUDOERS_FILE "/etc/sudoers.d/zz-holter"
@@ -199,7 +199,7 @@ static bool checks_judge_poll(struct checker *c, const struct snapshot_source *s
 {
 	const struct fetch_status *status = &source->status;
 	/* A late source has responded before, which proves the access. */
-	if (sight_of(source) == SIGHT_SEEN || sight_is_stale(source))
+	if (visibility_of(source) == VISIBILITY_SEEN || visibility_is_stale(source))
 		return true;
 	const bool may_be_denied =
 		snapshot_was_denied(status) || status->failure == FAILURE_MAYBE_DENIED;
@@ -237,7 +237,7 @@ static void checks_pacemaker(struct checker *c, const struct snapshot_source *so
 	checks_begin(c, ABILITY_PACEMAKER, NULL);
 	if (!checks_judge_poll(c, source, ACCESS_ROLE_READ))
 		return;
-	const struct snapshot_source cib = sight_cib(c->host->snapshot);
+	const struct snapshot_source cib = visibility_cib(c->host->snapshot);
 	checks_begin(c, ABILITY_CIB, NULL);
 	checks_judge_poll(c, &cib, ACCESS_ROLE_READ);
 	if (c->access == NULL || !c->host->has_live_pacemaker)
@@ -300,7 +300,7 @@ static void checks_haproxy(struct checker *c, const struct snapshot_source *sour
 {
 	checks_begin(c, ABILITY_HAPROXY, source->instance);
 	/* No role helps to find a socket. */
-	if (!socket->is_socket && sight_has_failed(source)) {
+	if (!socket->is_socket && visibility_has_failed(source)) {
 		checks_fail(c, source->status.reason);
 		if (snapshot_was_denied(&source->status))
 			checks_blame_sudo(c);
@@ -324,7 +324,7 @@ static void checks_sources(struct checker *c)
 	bool has_haproxy = false;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (!sight_expects_data(source))
+		if (!visibility_expects_data(source))
 			continue;
 		if (source->section_kind == SECTION_PACEMAKER) {
 			checks_pacemaker(c, source);

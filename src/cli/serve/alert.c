@@ -16,7 +16,7 @@
 #include "diagnosis/path/graph.h"
 #include "model/cluster.h"
 #include "model/reason.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 #include "model/world.h"
 
 /* What is still found this long after a source was lost does not depend on fresh data from it. */
@@ -33,19 +33,19 @@ static bool alert_is_all_read(const struct snapshot *snapshot)
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (sight_expects_data(source) && !sight_was_ever_seen(source))
+		if (visibility_expects_data(source) && !visibility_was_ever_seen(source))
 			return false;
 	}
 	return true;
 }
 
 /* Nothing was found with a source that has never been read, so nothing vanishes with it. */
-static bool alert_is_loss_of_sight(const struct snapshot *snapshot, const struct problem *p)
+static bool alert_is_loss_of_visibility(const struct snapshot *snapshot, const struct problem *p)
 {
 	if (p->kind != PROBLEM_UNREAD)
 		return false;
 	const struct snapshot_source *source = snapshot_source_find(snapshot, p->subject, 0);
-	return source == NULL || sight_was_ever_seen(source);
+	return source == NULL || visibility_was_ever_seen(source);
 }
 
 struct alert_index alert_index_make(const struct world_cluster *wc, int64_t now_ms)
@@ -77,7 +77,7 @@ struct alert_index alert_index_make(const struct world_cluster *wc, int64_t now_
 		map_add(p->cause == PROBLEM_NO_CAUSE ? &index.roots : &index.related,
 			alert_key(p->code, p->subject, index.arena), p->incident - 1);
 		if (p->acked_until_ms == 0 && !incident->is_acked &&
-		    alert_is_loss_of_sight(wc->cluster->snapshot, p))
+		    alert_is_loss_of_visibility(wc->cluster->snapshot, p))
 			VEC_ADD(&index.unread, size_t, i);
 	}
 	return index;

@@ -22,7 +22,7 @@
 #include "engine/fleet.h"
 #include "history/recording/normalize.h"
 #include "history/recording/writer.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 #define TICK_MS ((int64_t)1000)
 
@@ -138,7 +138,7 @@ static void counters_on_changed(void *user)
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind != SECTION_HAPROXY ||
-		    (!sight_has_failed(source) && !snapshot_lacks_stats(&source->status)))
+		    (!visibility_has_failed(source) && !snapshot_lacks_stats(&source->status)))
 			continue;
 		uint16_t number = counters_source_number(counted, source->name);
 		if (number == 0 || ((bool *)counted->lost.items)[number])

@@ -24,7 +24,7 @@
 #include "config/settings.h"
 #include "console/display/theme_choice.h"
 #include "engine/fleet.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 #include "ui/keymap.h"
 #include "ui/term.h"
 
@@ -480,7 +480,7 @@ static bool display_has_login_line(const struct display *display)
 		return false;
 	const struct snapshot *snapshot = world.clusters[world.current].snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
-		if (sight_barrier(&snapshot->sources[i]) != BARRIER_NONE)
+		if (visibility_barrier(&snapshot->sources[i]) != BARRIER_NONE)
 			return true;
 	}
 	return false;

@@ -7,7 +7,7 @@
 
 #include "base/clock.h"
 #include "model/action_note.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 #include "report/problems/planned.h"
 #include "report/tables/table.h"
 #include "report/tables/verdict.h"
@@ -39,7 +39,7 @@ static bool wall_state_is_blind(const struct world_cluster *wc, int64_t now_ms, 
 	int64_t newest_ms = CLOCK_UNKNOWN;
 	for (size_t i = 0; i < wc->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &wc->snapshot->sources[i];
-		if (sight_of(source) == SIGHT_ABSENT)
+		if (visibility_of(source) == VISIBILITY_ABSENT)
 			continue;
 		if (!source_is_lost(source, now_ms))
 			return false;

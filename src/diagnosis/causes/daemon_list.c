@@ -21,10 +21,10 @@
 #include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/server_state.h"
-#include "model/sight.h"
 #include "model/snapshot.h"
 #include "model/tri.h"
 #include "model/units/services.h"
+#include "model/visibility.h"
 
 #define MEMBERS_MAX 1024
 /* For a problem of the whole cluster, so many nodes' corosync and Pacemaker are examined. */
@@ -384,7 +384,7 @@ static void daemon_list_add_offline_stack(struct daemon_list_search *s, const ch
 		return;
 	for (size_t i = 0; i < snapshot->network_count; i++) {
 		const struct snapshot_source *source = &snapshot->network[i];
-		if (source->section == NULL || source->host == NULL || sight_is_lost(source))
+		if (source->section == NULL || source->host == NULL || visibility_is_lost(source))
 			continue;
 		const struct link_host host = { .name = name,
 						.facts = source->section->data.network };

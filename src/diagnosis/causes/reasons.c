@@ -18,11 +18,11 @@
 #include "model/cluster.h"
 #include "model/network/liveness.h"
 #include "model/network/network.h"
-#include "model/sight.h"
 #include "model/snapshot.h"
 #include "model/units/error_text.h"
 #include "model/units/services.h"
 #include "model/units/triage.h"
+#include "model/visibility.h"
 
 /* The servers of one problem that are compared. */
 #define SERVERS_MOST 8
@@ -304,7 +304,7 @@ static const struct reason *reasons_explain_gap(const struct causes *causes,
 			      : services_inquiry_source(snapshot, reason->node);
 	if (source == NULL) {
 		reason->gap = REASON_GAP_NO_LOGIN;
-	} else if (sight_has_failed(source)) {
+	} else if (visibility_has_failed(source)) {
 		reason->gap = REASON_GAP_FAILED;
 		reason->gap_detail = arena_strdup(causes->arena, source->status.reason);
 	} else if (reason->unit == NULL) {

@@ -14,8 +14,8 @@
 #include "base/text.h"
 #include "diagnosis/changes/diff_common.h"
 #include "model/action_note.h"
-#include "model/sight.h"
 #include "model/subject.h"
+#include "model/visibility.h"
 
 static void diff_sources(struct diff *d)
 {
@@ -24,26 +24,26 @@ static void diff_sources(struct diff *d)
 		const struct snapshot_source *before =
 			snapshot_source_find(d->before->snapshot, now->name, i);
 		if (before == NULL || before->status.state == now->status.state ||
-		    sight_of(before) == SIGHT_AWAITED)
+		    visibility_of(before) == VISIBILITY_AWAITED)
 			continue;
 		char state[EVENT_SUBJECT_SIZE + 32];
 		struct statement said = { .name = "holter", .state = state };
-		if (sight_has_failed(now)) {
+		if (visibility_has_failed(now)) {
 			said.verb = VERB_CANNOT;
 			snprintf(state, sizeof(state), "read %s", now->name);
 			said.why = now->status.reason[0] == '\0' ? "reason unknown"
 								 : now->status.reason;
-		} else if (sight_is_stale(now)) {
+		} else if (visibility_is_stale(now)) {
 			said.verb = VERB_HAS;
 			snprintf(state, sizeof(state), "no recent data from %s", now->name);
-		} else if (sight_is_current(now)) {
+		} else if (visibility_is_current(now)) {
 			said.verb = VERB_CAN;
 			snprintf(state, sizeof(state), "read %s again", now->name);
 		} else {
 			continue;
 		}
 		event_add_statement(d->out, EVENT_SOURCE,
-				    sight_is_current(now) ? SEVERITY_OK : SEVERITY_WARNING,
+				    visibility_is_current(now) ? SEVERITY_OK : SEVERITY_WARNING,
 				    now->name, &said)
 			->change = true;
 	}

@@ -11,7 +11,7 @@
 #include "diagnosis/changes/diff_common.h"
 #include "diagnosis/changes/process.h"
 #include "diagnosis/wording/role_change.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 /* A source that has failed is polled again within this time. */
 #define RETRY_S 30
@@ -294,7 +294,7 @@ void diff_instances(struct diff *d)
 		d->instances[d->instance_count++] = (struct diff_instance){
 			.name = text_or(source->instance, source->name),
 			.before = before,
-			.was_unreadable = old != NULL && sight_has_failed(old),
+			.was_unreadable = old != NULL && visibility_has_failed(old),
 			.now = now,
 			.first = rows,
 			.pairs = arena_array(d->arena, now->row_count, sizeof(struct hap_row *)),

@@ -20,7 +20,7 @@
 #include "diagnosis/changes/process.h"
 #include "model/cluster.h"
 #include "model/live_incident.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 /* An instance of HAProxy in the cluster that is observed. */
 struct seen_instance {
@@ -254,7 +254,7 @@ static bool history_is_replaced(const struct observation *o, const struct histor
 	const int64_t uptime_s = seen->signs.is.uptime_s;
 	if (uptime_s < 0 || (seen->read_ms - former->read_ms) / 1000 + 1 < uptime_s)
 		return false;
-	return o->cluster->balancer_count == 1 || source == NULL || !sight_is_current(source);
+	return o->cluster->balancer_count == 1 || source == NULL || !visibility_is_current(source);
 }
 
 /* A drain belongs to its server. Gives a new process's row the state that other HAProxys had while
@@ -610,7 +610,7 @@ static bool history_awaits_haproxy(const struct snapshot *snapshot)
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		if (snapshot->sources[i].section_kind == SECTION_HAPROXY &&
-		    sight_of(&snapshot->sources[i]) == SIGHT_AWAITED)
+		    visibility_of(&snapshot->sources[i]) == VISIBILITY_AWAITED)
 			return true;
 	}
 	return false;

@@ -8,7 +8,7 @@
 #include "diagnosis/changes/courses.h"
 #include "diagnosis/incidents/update.h"
 #include "diagnosis/path/impact.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 #define HOLD_MIN_MS 4000
 
@@ -22,7 +22,7 @@ int64_t levels_hold_ms(const struct snapshot *snapshot)
 	int64_t hold_ms = HOLD_MIN_MS;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind == SECTION_HAPROXY && sight_is_current(source))
+		if (source->section_kind == SECTION_HAPROXY && visibility_is_current(source))
 			hold_ms = MAX(hold_ms, source->status.interval_ms * 3 / 2);
 	}
 	return hold_ms;
@@ -33,9 +33,9 @@ bool levels_is_blind(const struct snapshot *snapshot, enum section_kind kind)
 	bool has_source = false;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind != kind || !sight_expects_data(source))
+		if (source->section_kind != kind || !visibility_expects_data(source))
 			continue;
-		if (sight_is_current(source))
+		if (visibility_is_current(source))
 			return false;
 		has_source = true;
 	}
@@ -85,10 +85,10 @@ static bool levels_has_lost_route(const struct path *path, uint32_t route)
 		return false;
 	const uint32_t source = path_hop(path, haproxy)->at;
 	return source != PATH_NONE &&
-	       sight_was_ever_seen(&path->cluster->snapshot->sources[source]);
+	       visibility_was_ever_seen(&path->cluster->snapshot->sources[source]);
 }
 
-static bool levels_has_lost_sight(const struct path *path, uint32_t service)
+static bool levels_has_lost_visibility(const struct path *path, uint32_t service)
 {
 	const struct hop *hop = path_hop(path, service);
 	if (hop->state == HOP_DOWN && hop->mark == MARK_UNKNOWN)
@@ -107,7 +107,7 @@ static bool levels_has_lost_sight(const struct path *path, uint32_t service)
 bool levels_is_served(const struct path *path, const char *name)
 {
 	const uint32_t service = path_service(path, name);
-	if (service == PATH_NONE || levels_has_lost_sight(path, service))
+	if (service == PATH_NONE || levels_has_lost_visibility(path, service))
 		return false;
 	const struct hop *hop = path_hop(path, service);
 	return !path_impact_is_hit(hop) && hop->state != HOP_UNKNOWN && hop->mark != MARK_UNKNOWN;
@@ -126,7 +126,7 @@ static bool levels_is_unseen(const struct path *path, const struct service_level
 	if (level->is_by_pacemaker && !has_successes &&
 	    levels_is_blind(snapshot, SECTION_PACEMAKER))
 		return true;
-	return levels_has_lost_sight(path, service);
+	return levels_has_lost_visibility(path, service);
 }
 
 /* Adds a level, unless its service already has one that is as high. */

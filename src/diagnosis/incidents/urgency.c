@@ -19,7 +19,7 @@ static enum urgency_harm urgency_find_harm(const struct live_incident *incident,
 	if (incident->phase == LIVE_FAILING && incident->severity == SEVERITY_CRITICAL &&
 	    live_incident_count_hit(incident) == 0 && !is_node_alone)
 		return URGENCY_OUTAGE;
-	return incident->place.depth == DEPTH_VIEW ? URGENCY_LOST_SIGHT : URGENCY_FAULT;
+	return incident->place.depth == DEPTH_VIEW ? URGENCY_LOST_VISIBILITY : URGENCY_FAULT;
 }
 
 /* The worst root cause that is worth a message, or NULL. */

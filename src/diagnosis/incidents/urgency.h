@@ -9,7 +9,7 @@
 #include "model/live_incident.h"
 
 /* Ranks incidents of the same severity. Files store these numbers. */
-enum urgency_harm { URGENCY_LOST_SIGHT, URGENCY_FAULT, URGENCY_OUTAGE };
+enum urgency_harm { URGENCY_LOST_VISIBILITY, URGENCY_FAULT, URGENCY_OUTAGE };
 
 struct urgency_level {
 	enum severity severity;

@@ -19,7 +19,7 @@
 #include "model/network/network.h"
 #include "model/placement/place.h"
 #include "model/profile_names.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 /* Without Pacemaker's current view of the cluster, nobody knows where its VIPs are. */
 static const struct pacemaker *build_current_status(const struct cluster *c)
@@ -31,7 +31,7 @@ static const struct pacemaker *build_current_status(const struct cluster *c)
 	for (size_t i = 0; c->pacemaker != NULL && i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &c->snapshot->sources[i];
 		if (source->section_kind == SECTION_PACEMAKER && source->section != NULL)
-			return sight_has_failed(source) || pcmk_is_starting(c->pacemaker)
+			return visibility_has_failed(source) || pcmk_is_starting(c->pacemaker)
 				       ? NULL
 				       : c->pacemaker;
 	}

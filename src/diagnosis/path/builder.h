@@ -10,8 +10,8 @@
 
 #include "diagnosis/path/graph.h"
 #include "model/cluster.h"
-#include "model/sight.h"
 #include "model/snapshot.h"
+#include "model/visibility.h"
 
 struct network_proxy;
 
@@ -130,7 +130,7 @@ static inline bool path_is_readable(const struct path_builder *b, size_t instanc
 {
 	const struct snapshot *snapshot = b->cluster->snapshot;
 	const struct snapshot_source *source = &snapshot->sources[b->instance_sources[instance]];
-	return !sight_is_lost(source);
+	return !visibility_is_lost(source);
 }
 
 /* Whether an unreadable HAProxy may still be running, with a configuration as new as that of the

@@ -23,9 +23,9 @@
 #include "model/network/facts.h"
 #include "model/network/network.h"
 #include "model/roles.h"
-#include "model/sight.h"
 #include "model/units/services.h"
 #include "model/units/triage.h"
+#include "model/visibility.h"
 
 void path_find_balancers(struct path_builder *b)
 {
@@ -48,7 +48,7 @@ void path_find_balancers(struct path_builder *b)
 			instance = instances++;
 			b->instance_sources[instance] = i;
 			node = c->instances[instance].node;
-		} else if (sight_expects_data(source)) {
+		} else if (visibility_expects_data(source)) {
 			node = cluster_source_node(c, source);
 		}
 		if (node != CLUSTER_NONE && b->balancers[node].instance == CLUSTER_NONE)
@@ -72,7 +72,7 @@ static bool path_haproxy_has_response(const struct snapshot_source *sources, siz
 		const struct fetch_status *status = &sources[i].status;
 		/* One more heartbeat arrives after packets to a host have stopped getting through. */
 		const int64_t unproven_ms = status->pushed ? status->interval_ms : 0;
-		if (sight_is_current(&sources[i]) &&
+		if (visibility_is_current(&sources[i]) &&
 		    snapshot_is_outlasted(haproxy, status->confirmed_ms - unproven_ms) &&
 		    (same_text(sources[i].host, haproxy->host) || same_text(sources[i].name, node)))
 			return true;
@@ -159,7 +159,7 @@ static void path_haproxy_judge_holder(struct path_builder *b, struct hop *hop,
 		hop->fault = FAULT_STARTING;
 	else if (was_read && leaf->role == PCMK_ROLE_STOPPING)
 		hop->fault = FAULT_STOPPING;
-	else if (source != NULL && sight_is_lost(source))
+	else if (source != NULL && visibility_is_lost(source))
 		path_haproxy_judge_unreadable(b, hop, source);
 	else
 		hop->fault = FAULT_NOT_MONITORED;

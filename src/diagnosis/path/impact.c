@@ -7,7 +7,7 @@
 #include "base/same.h"
 #include "diagnosis/path/needs.h"
 #include "model/cib.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 void path_impact_add_name(struct arena *arena, struct impact_list *list, const char *name)
 {
@@ -307,7 +307,7 @@ static bool path_impact_has_failed_haproxy(const struct snapshot *snapshot)
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		if (snapshot->sources[i].section_kind == SECTION_HAPROXY &&
-		    sight_has_failed(&snapshot->sources[i]))
+		    visibility_has_failed(&snapshot->sources[i]))
 			return true;
 	}
 	return false;
@@ -373,7 +373,7 @@ static bool path_impact_is_suspect(const struct path *path, const struct hop *se
 	       (node != NULL && node->unclean == TRI_TRUE && node->online == TRI_FALSE);
 }
 
-static bool path_impact_has_lost_sight(const struct path *path, uint32_t service)
+static bool path_impact_has_lost_visibility(const struct path *path, uint32_t service)
 {
 	PATH_FOREACH_LINK (route, path, service) {
 		if (path_has_fault(path, path_needed(path, route->to, HOP_HAPROXY),
@@ -386,7 +386,7 @@ static bool path_impact_has_lost_sight(const struct path *path, uint32_t service
 bool path_impact_is_in_doubt(const struct path *path)
 {
 	VEC_FOREACH (const uint32_t, service, &path->services) {
-		if (path_impact_has_lost_sight(path, *service) ||
+		if (path_impact_has_lost_visibility(path, *service) ||
 		    path_impact_has_server(path, *service, path_impact_is_suspect))
 			return true;
 	}

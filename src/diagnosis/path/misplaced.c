@@ -10,7 +10,7 @@
 #include "model/names.h"
 #include "model/network/network.h"
 #include "model/profile_agents.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 /* The id of the outermost resource around one, or NULL for CLUSTER_NONE. */
 static const char *misplaced_whole(const struct cluster *c, size_t resource)
@@ -233,7 +233,7 @@ void path_find_misplaced(struct path_builder *b)
 	VEC_FOREACH (const struct path_entry, entry, &b->path->entries)
 		misplaced_judge_holder(b, entry);
 	if (b->pacemaker == NULL || b->cluster->cib == NULL ||
-	    !sight_has_current_cib(b->cluster->snapshot))
+	    !visibility_has_current_cib(b->cluster->snapshot))
 		return;
 	if (b->cluster->balancer_count > 0)
 		misplaced_find_alone(b);

@@ -14,7 +14,7 @@
 #include "diagnosis/path/needs.h"
 #include "model/inventory/vips.h"
 #include "model/names.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 static enum hop_fault network_holding_fault(const struct network_vip *vip)
 {
@@ -178,7 +178,7 @@ static enum hop_fault network_process_fault(const struct network_host *host)
 		return FAULT_STOPPED;
 	/* Each poll through sudo starts programs, which a busy host delays. Only a timeout counts. */
 	if (host->facts->haproxy == PROCESS_RUNNING && host->haproxy != NULL &&
-	    host->haproxy->status.by_sudo && sight_is_stale(host->haproxy))
+	    host->haproxy->status.by_sudo && visibility_is_stale(host->haproxy))
 		return FAULT_UNREADABLE;
 	return FAULT_NOT_RESPONDING;
 }

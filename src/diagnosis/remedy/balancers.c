@@ -14,14 +14,14 @@
 #include "model/network/network.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 /* Reloads one HAProxy, or with NULL each one that responds. */
 static void balancers_put_reloads(struct remedy_finder *f, const char *instance)
 {
 	const struct network *network = network_of(f->cluster);
 	for (size_t i = 0; i < network->host_count; i++) {
 		const struct snapshot_source *haproxy = network->hosts[i].haproxy;
-		if (haproxy != NULL && sight_is_current(haproxy) &&
+		if (haproxy != NULL && visibility_is_current(haproxy) &&
 		    (instance == NULL || same_text(haproxy->instance, instance)))
 			remedy_do(f, DO_HAPROXY_RELOAD, network->hosts[i].name);
 	}
@@ -110,7 +110,7 @@ void remedy_for_hung_haproxy(struct remedy_finder *f)
 		return;
 	/* A move breaks all connections, and a busy HAProxy is late on its socket too. */
 	if (host != NULL && host->facts->haproxy == PROCESS_RUNNING && host->haproxy != NULL &&
-	    sight_is_stale(host->haproxy)) {
+	    visibility_is_stale(host->haproxy)) {
 		remedy_await(f, GOAL_PROBLEM_GONE, NULL,
 			     "wait until HAProxy responds or the query times out");
 		return;

@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "diagnosis/remedy/finder.h"
 #include "diagnosis/remedy/inspection.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 static void fallback_ask(struct remedy_finder *f, const char *text)
 {
@@ -22,7 +22,7 @@ static const struct snapshot_source *fallback_find_source(const struct remedy_fi
 	if (f->problem->about.kind == THING_SOURCE)
 		return snapshot_source_find(snapshot, f->problem->about.name, 0);
 	for (size_t i = 0; i < snapshot->source_count; i++) {
-		if (sight_expects_data(&snapshot->sources[i]))
+		if (visibility_expects_data(&snapshot->sources[i]))
 			return &snapshot->sources[i];
 	}
 	return NULL;
@@ -32,11 +32,11 @@ static void fallback_for_source(struct remedy_finder *f)
 {
 	const struct snapshot_source *source = fallback_find_source(f);
 	if (source != NULL && text_is_choice("file|cib", source->kind)) {
-		const char *what = sight_is_stale(source) ? "newer" : "complete, readable";
+		const char *what = visibility_is_stale(source) ? "newer" : "complete, readable";
 		fallback_ask(f, remedy_text(f, "give holter a %s file for %s", what, source->name));
 		return;
 	}
-	if (source != NULL && sight_is_stale(source))
+	if (source != NULL && visibility_is_stale(source))
 		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait for %s to respond", source->name);
 	remedy_put(f, remedy_act(f->arena, DO_DOCTOR, NULL, 0));
 }

@@ -16,8 +16,8 @@
 #include "model/isolation.h"
 #include "model/network/liveness.h"
 #include "model/pacemaker.h"
-#include "model/sight.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 
 /* The node that the current problem is about, if it runs corosync itself; else NULL. */
 static const struct cluster_node *nodes_find_member(const struct remedy_finder *f, const char *name)
@@ -74,7 +74,7 @@ static bool nodes_lacks_login(const struct cluster *c, const char *host)
 	const struct cluster_node *node = cluster_node_find(c, host);
 	for (size_t i = 0; i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &c->snapshot->sources[i];
-		if (!barrier_is_ssh(sight_barrier(source)))
+		if (!barrier_is_ssh(visibility_barrier(source)))
 			continue;
 		const char *name = host_name(source->host);
 		if (same_text(name, host) || (node != NULL && cluster_node_find(c, name) == node))

@@ -385,11 +385,11 @@ void rule_backend_down(struct rule_context *ctx)
 	for (size_t i = 0; i < ctx->cluster->service_count; i++) {
 		const struct cluster_service *s = &ctx->cluster->services[i];
 		if (roles_is_on_fallback(s))
-			proxy_views_sight(ctx, &ctx->haproxy.backends_down, s->backend,
+			proxy_views_group(ctx, &ctx->haproxy.backends_down, s->backend,
 					  s->backend_row);
 	}
 	for (size_t i = 0; i < ctx->haproxy.backends_down.count; i++) {
-		const struct sighting *s = &ctx->haproxy.backends_down.items[i];
+		const struct row_group *s = &ctx->haproxy.backends_down.items[i];
 		struct problem *p = proxy_views_add_row(ctx, s->row);
 		if (p == NULL)
 			continue;
@@ -556,8 +556,8 @@ static const struct statement *backends_still_up(struct rule_context *ctx,
 static void backends_add_degraded(struct rule_context *ctx, const struct cluster_service *s,
 				  struct down_servers down)
 {
-	const struct sighting *most = proxy_views_sight_most(ctx, &ctx->run.sightings, s->backend,
-							     s->backend_row, down.count);
+	const struct row_group *most = proxy_views_group_most(ctx, &ctx->run.row_groups, s->backend,
+							      s->backend_row, down.count);
 	struct problem *p = most == NULL ? NULL : backends_problem(ctx, s);
 	if (p == NULL)
 		return;
@@ -629,8 +629,8 @@ static bool backends_is_alone(const struct rule_context *ctx, const struct clust
 /* As for lost servers, only the HAProxies with the most servers out of use count. */
 static void backends_add_margin(struct rule_context *ctx, const struct cluster_service *s)
 {
-	const struct sighting *most =
-		proxy_views_sight_most(ctx, &ctx->run.sightings, s->backend, s->backend_row,
+	const struct row_group *most =
+		proxy_views_group_most(ctx, &ctx->run.row_groups, s->backend, s->backend_row,
 				       backends_count_servers(ctx, s));
 	struct problem *p = most == NULL ? NULL : backends_problem(ctx, s);
 	if (p == NULL)

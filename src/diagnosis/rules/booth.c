@@ -8,7 +8,7 @@
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
 #include "model/node_tools.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 /* For booth's retries, and its times, which are whole seconds. */
 #define SLACK_MS 5000
@@ -18,7 +18,7 @@ static const struct section *booth_find_section(const struct snapshot *snapshot)
 {
 	for (size_t i = 0; i < snapshot->tool_count; i++) {
 		const struct snapshot_source *source = &snapshot->tools[i];
-		if (source->section != NULL && sight_is_current(source) &&
+		if (source->section != NULL && visibility_is_current(source) &&
 		    source->section->data.tools->ticket_count > 0)
 			return source->section;
 	}

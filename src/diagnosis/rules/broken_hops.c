@@ -14,7 +14,7 @@
 #include "diagnosis/rules/vip.h"
 #include "model/network/network.h"
 #include "model/remedy.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 /* A route on which a hop has a fault. */
 struct broken_route {
@@ -77,7 +77,7 @@ static void broken_hops_report_haproxy(struct rule_context *ctx, const struct br
 	p->evidence =
 		rules_words(ctx, source->name, ": state=", fetch_state_name(source->status.state),
 			    source->status.reason[0] == '\0' ? "" : ", ", source->status.reason);
-	if (sight_is_current(source))
+	if (visibility_is_current(source))
 		p->evidence = rules_words(ctx, node, ": the haproxy process is suspended");
 	grade_by_hop(p, ctx->path, route->hop);
 	if (hop->suspected) {

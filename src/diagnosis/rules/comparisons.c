@@ -25,8 +25,8 @@
 #include "diagnosis/wording/unchecked.h"
 #include "model/names.h"
 #include "model/network/network.h"
-#include "model/sight.h"
 #include "model/units/triage.h"
+#include "model/visibility.h"
 
 #define NAMED_MAX 3
 
@@ -256,7 +256,7 @@ static bool comparisons_is_current(const struct rule_context *ctx, const char *i
 		FIND_BY(snapshot->sources, snapshot->source_count, instance, instance);
 	/* Its host reports a suspended HAProxy before the next poll of it times out. */
 	const struct network_host *host = network_find_host(ctx->cluster, instance);
-	return source != NULL && sight_is_current(source) &&
+	return source != NULL && visibility_is_current(source) &&
 	       (host == NULL || host->facts->haproxy != PROCESS_SUSPENDED);
 }
 
@@ -322,7 +322,7 @@ static bool comparisons_is_read_since(const struct rule_context *ctx,
 	const int64_t ago_ms = clock_span_ms(down->row->numbers[HAP_LASTCHG]);
 	for (size_t i = 0; own != NULL && i < snapshot->source_count; i++) {
 		const struct snapshot_source *other = &snapshot->sources[i];
-		if (other->section_kind == SECTION_HAPROXY && sight_is_current(other) &&
+		if (other->section_kind == SECTION_HAPROXY && visibility_is_current(other) &&
 		    other->status.confirmed_ms < own->status.confirmed_ms - ago_ms)
 			return false;
 	}
@@ -435,7 +435,7 @@ static void comparisons_add_unreachable(struct rule_context *ctx, const struct u
 		hops_attach(ctx, p, hops_get(ctx, HOP_SERVER, all->names[i]));
 }
 
-/* The sightings of one HAProxy follow each other. */
+/* The row groups of one HAProxy follow each other. */
 void rule_server_unreachable(struct rule_context *ctx)
 {
 	const struct cluster_proxy *rows = ctx->cluster->proxies;
@@ -445,7 +445,7 @@ void rule_server_unreachable(struct rule_context *ctx)
 	struct unreachable all = { .names = arena_array(ctx->scratch, ctx->haproxy.down.count,
 							sizeof(char *)) };
 	for (size_t i = 0; i < ctx->haproxy.down.count; i++) {
-		const struct sighting *down = &ctx->haproxy.down.items[i];
+		const struct row_group *down = &ctx->haproxy.down.items[i];
 		if (down->count == 1 && views[i].up_count > 0 && !views[i].is_returning &&
 		    comparisons_is_shared_and_down(ctx, down->row)) {
 			all.first = all.count == 0 ? i : all.first;
@@ -670,7 +670,7 @@ void rule_traffic_stopped(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
 	/* The clients may have moved to a HAProxy that is not monitored. */
-	if (!ctx->haproxy_now || !sight_has_all(c->snapshot, SECTION_HAPROXY) ||
+	if (!ctx->haproxy_now || !visibility_has_all(c->snapshot, SECTION_HAPROXY) ||
 	    unchecked_count_haproxies(c) > 0)
 		return;
 	struct silence *silences = arena_array(ctx->scratch, c->service_count, sizeof(*silences));

@@ -13,8 +13,8 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "model/bundle.h"
-#include "model/sight.h"
 #include "model/units/log_step.h"
+#include "model/visibility.h"
 
 void rules_concern(struct rule_context *ctx, struct problem *p, enum thing_kind kind,
 		   const char *name)
@@ -205,7 +205,7 @@ bool rules_was_reported(const struct rule_context *ctx, enum problem_code code, 
 
 const struct cib *rules_cib(const struct rule_context *ctx)
 {
-	return sight_has_current_cib(ctx->cluster->snapshot) ? ctx->cluster->cib : NULL;
+	return visibility_has_current_cib(ctx->cluster->snapshot) ? ctx->cluster->cib : NULL;
 }
 
 void rules_hold_problem(struct rule_context *ctx, const char *subject)

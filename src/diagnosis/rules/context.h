@@ -27,18 +27,18 @@ struct fencing;
 struct path_builder;
 
 /* Servers, or backends, of one name that have the same state in several instances. */
-struct sighting {
+struct row_group {
 	const char *subject;
 	size_t row; /* of the first: index into cluster.proxies */
 	size_t count; /* instances that report it */
 	const char *instances; /* their names, the first few */
 	const char *reason; /* why a server is out of use, if all of them say the same; else "" */
-	size_t amount; /* that proxy_views_sight_most() compares */
+	size_t amount; /* that proxy_views_group_most() compares */
 };
 
-struct sightings {
+struct row_groups {
 	struct map subjects;
-	struct sighting *items;
+	struct row_group *items;
 	size_t count;
 	size_t cap;
 };
@@ -77,14 +77,14 @@ struct rule_resources {
 
 /* What the HAProxy instances report, and the problems about it. */
 struct rule_haproxy {
-	struct sightings down; /* servers */
-	struct sightings maint;
-	struct sightings drain;
-	struct sightings backends_down;
-	struct sightings near; /* their limit of sessions */
-	struct sightings full;
-	struct sightings closed; /* frontends */
-	struct sightings
+	struct row_groups down; /* servers */
+	struct row_groups maint;
+	struct row_groups drain;
+	struct row_groups backends_down;
+	struct row_groups near; /* their limit of sessions */
+	struct row_groups full;
+	struct row_groups closed; /* frontends */
+	struct row_groups
 		free_slots; /* by backend; `count` is that of its servers without an address */
 	struct map outdated; /* the instances that no longer respond */
 	struct map current; /* if there are any: the backends and frontends of the others */
@@ -100,7 +100,7 @@ struct rule_run {
 	size_t omitted; /* problems beyond the limit */
 	struct map subjects; /* of its problems */
 	struct map servers; /* its problems by "backend/server", if it needs them */
-	struct sightings sightings; /* if it merges the reports of several HAProxys itself */
+	struct row_groups row_groups; /* if it merges the reports of several HAProxys itself */
 	void *state; /* of a type that only the rule knows, in `scratch`; NULL at first */
 };
 

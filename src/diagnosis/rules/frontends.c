@@ -20,7 +20,7 @@ static const char *frontends_row_kind(const struct hap_row *row)
 }
 
 /* `effect`: what users notice, or NULL. */
-static void frontends_add_limit(struct rule_context *ctx, const struct sighting *s,
+static void frontends_add_limit(struct rule_context *ctx, const struct row_group *s,
 				const char *state, const char *effect)
 {
 	const struct hap_row *row = proxy_views_row(ctx, s);
@@ -54,7 +54,7 @@ void rule_frontend_full(struct rule_context *ctx)
 void rule_frontend_closed(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->haproxy.closed.count; i++) {
-		const struct sighting *s = &ctx->haproxy.closed.items[i];
+		const struct row_group *s = &ctx->haproxy.closed.items[i];
 		const struct hap_row *row = proxy_views_row(ctx, s);
 		struct problem *p = proxy_views_add_row(ctx, s->row);
 		if (p == NULL)
@@ -79,7 +79,7 @@ void rule_frontend_closed(struct rule_context *ctx)
 }
 
 /* The requests that wait in the queue of a full server or of its backend; NULL: none. */
-static const char *frontends_queue_words(struct rule_context *ctx, const struct sighting *s)
+static const char *frontends_queue_words(struct rule_context *ctx, const struct row_group *s)
 {
 	size_t service = proxy_views_service(ctx, s->row);
 	const struct hap_row *row = proxy_views_row(ctx, s);
@@ -97,7 +97,7 @@ static const char *frontends_queue_words(struct rule_context *ctx, const struct 
 void rule_sessions_near(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->haproxy.near.count; i++) {
-		const struct sighting *s = &ctx->haproxy.near.items[i];
+		const struct row_group *s = &ctx->haproxy.near.items[i];
 		if (proxy_views_row(ctx, s)->type == HAP_SERVER &&
 		    !rules_settles(ctx, s->subject, ctx->limits->queue_ms))
 			continue;

@@ -27,7 +27,7 @@
 #include "model/opinion.h"
 #include "model/placement/recovery.h"
 #include "model/saying.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 static const char *nodes_tri_word(int8_t value)
 {
@@ -246,7 +246,7 @@ static const struct opinion *nodes_find_silent(const struct rule_context *ctx, s
 	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	for (size_t k = 0; k < snapshot->opinion_count; k++) {
 		const struct snapshot_source *source = &snapshot->opinions[k];
-		if (sight_is_current(source) && source->section != NULL &&
+		if (visibility_is_current(source) && source->section != NULL &&
 		    source->section->data.opinion->corosync == NULL &&
 		    map_get(&ctx->cluster->names, source->name) == i)
 			return source->section->data.opinion;

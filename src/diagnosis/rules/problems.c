@@ -32,7 +32,7 @@
 #include "diagnosis/wording/sentence.h"
 #include "model/bundle.h"
 #include "model/resource_problems.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 #define RULE(find_, code_, severity_, kind_, brief_, help_, ...) \
 	{ \
@@ -102,7 +102,7 @@ static bool are_balancers_current(const struct snapshot *snapshot)
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind == SECTION_HAPROXY && source->section != NULL &&
-		    !sight_is_current(source))
+		    !visibility_is_current(source))
 			return false;
 	}
 	return true;
@@ -117,7 +117,7 @@ static int64_t status_ms(const struct cluster *cluster, int64_t now_ms)
 		if (source->section_kind != SECTION_PACEMAKER || source->section == NULL)
 			continue;
 		bool saved = strcmp(source->kind, "file") == 0 || strcmp(source->kind, "cib") == 0;
-		return saved || !sight_is_current(source)
+		return saved || !visibility_is_current(source)
 			       ? cluster->pacemaker->summary.last_update.ms
 			       : now_ms;
 	}
@@ -152,17 +152,17 @@ static void problems_clear_run(struct rule_run *run)
 {
 	map_done(&run->subjects);
 	map_done(&run->servers);
-	map_done(&run->sightings.subjects);
+	map_done(&run->row_groups.subjects);
 	*run = (struct rule_run){ 0 };
 }
 
 /* Gives back all but the problems. */
 static void judgement_free(struct rule_context *ctx)
 {
-	struct sightings *sightings[] = { &ctx->haproxy.down,  &ctx->haproxy.maint,
-					  &ctx->haproxy.drain, &ctx->haproxy.backends_down,
-					  &ctx->haproxy.near,  &ctx->haproxy.full,
-					  &ctx->haproxy.closed };
+	struct row_groups *sightings[] = { &ctx->haproxy.down,  &ctx->haproxy.maint,
+					   &ctx->haproxy.drain, &ctx->haproxy.backends_down,
+					   &ctx->haproxy.near,  &ctx->haproxy.full,
+					   &ctx->haproxy.closed };
 	for (size_t i = 0; i < ARRAY_SIZE(sightings); i++)
 		map_done(&sightings[i]->subjects);
 	problems_clear_run(&ctx->run);

@@ -19,9 +19,9 @@
 #include "model/inventory/links.h"
 #include "model/network/network.h"
 #include "model/placement/place.h"
-#include "model/sight.h"
 #include "model/units/services.h"
 #include "model/units/triage.h"
+#include "model/visibility.h"
 
 /* Instances that a text names before it only counts. */
 #define INSTANCES_NAMED 3
@@ -38,10 +38,10 @@ static const char *proxy_views_reason(struct rule_context *ctx, size_t row)
 	return reason[0] == '\0' ? "" : arena_strdup(ctx->arena, reason); /* a problem keeps it */
 }
 
-static struct sighting proxy_views_first_sighting(struct rule_context *ctx, const char *subject,
-						  size_t row)
+static struct row_group proxy_views_first_row_group(struct rule_context *ctx, const char *subject,
+						    size_t row)
 {
-	return (struct sighting){
+	return (struct row_group){
 		.subject = subject,
 		.row = row,
 		.count = 1,
@@ -56,10 +56,10 @@ static int64_t proxy_views_find_latest_ms(const struct snapshot *snapshot)
 	int64_t latest_ms = 0;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->instance != NULL && sight_was_ever_seen(source))
-			latest_ms =
-				MAX(latest_ms, sight_is_lost(source) ? source->status.confirmed_ms
-								     : INT64_MAX);
+		if (source->instance != NULL && visibility_was_ever_seen(source))
+			latest_ms = MAX(latest_ms, visibility_is_lost(source)
+							   ? source->status.confirmed_ms
+							   : INT64_MAX);
 	}
 	return latest_ms;
 }
@@ -72,7 +72,7 @@ void proxy_views_find_outdated(struct rule_context *ctx)
 	const int64_t latest_ms = proxy_views_find_latest_ms(c->snapshot);
 	for (size_t i = 0; i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &c->snapshot->sources[i];
-		if (source->instance != NULL && sight_is_lost(source) &&
+		if (source->instance != NULL && visibility_is_lost(source) &&
 		    source->status.confirmed_ms < latest_ms - LOST_TOGETHER_MS)
 			map_add(&ctx->haproxy.outdated, source->instance, i);
 	}
@@ -98,22 +98,21 @@ static bool proxy_views_have_same_reason(const struct cluster_proxy *a,
 	       (a->row->numbers[HAP_UWEIGHT] == 0) == (b->row->numbers[HAP_UWEIGHT] == 0);
 }
 
-void proxy_views_sight(struct rule_context *ctx, struct sightings *sightings, const char *subject,
+void proxy_views_group(struct rule_context *ctx, struct row_groups *groups, const char *subject,
 		       size_t row)
 {
 	const char *instance = ctx->cluster->proxies[row].instance;
-	size_t known = map_get(&sightings->subjects, subject);
+	size_t known = map_get(&groups->subjects, subject);
 	if (proxy_views_is_outdated(ctx, &ctx->cluster->proxies[row]))
 		return;
 	if (known == MAP_NONE) {
-		sightings->items = arena_grow(ctx->scratch, sightings->items, sightings->count,
-					      &sightings->cap, sizeof(*sightings->items));
-		map_add(&sightings->subjects, subject, sightings->count);
-		sightings->items[sightings->count++] =
-			proxy_views_first_sighting(ctx, subject, row);
+		groups->items = arena_grow(ctx->scratch, groups->items, groups->count, &groups->cap,
+					   sizeof(*groups->items));
+		map_add(&groups->subjects, subject, groups->count);
+		groups->items[groups->count++] = proxy_views_first_row_group(ctx, subject, row);
 		return;
 	}
-	struct sighting *s = &sightings->items[known];
+	struct row_group *s = &groups->items[known];
 	if (s->count < INSTANCES_NAMED)
 		s->instances = arena_printf(ctx->scratch, "%s, %s", s->instances, instance);
 	else if (s->count == INSTANCES_NAMED)
@@ -124,26 +123,26 @@ void proxy_views_sight(struct rule_context *ctx, struct sightings *sightings, co
 	s->count++;
 }
 
-const struct sighting *proxy_views_sight_most(struct rule_context *ctx, struct sightings *sightings,
-					      const char *subject, size_t row, size_t amount)
+const struct row_group *proxy_views_group_most(struct rule_context *ctx, struct row_groups *groups,
+					       const char *subject, size_t row, size_t amount)
 {
-	size_t known = map_get(&sightings->subjects, subject);
+	size_t known = map_get(&groups->subjects, subject);
 	if (proxy_views_is_outdated(ctx, &ctx->cluster->proxies[row]) ||
-	    (known != MAP_NONE && amount < sightings->items[known].amount))
+	    (known != MAP_NONE && amount < groups->items[known].amount))
 		return NULL;
-	if (known != MAP_NONE && amount > sightings->items[known].amount)
-		sightings->items[known] = proxy_views_first_sighting(ctx, subject, row);
+	if (known != MAP_NONE && amount > groups->items[known].amount)
+		groups->items[known] = proxy_views_first_row_group(ctx, subject, row);
 	else
-		proxy_views_sight(ctx, sightings, subject, row);
-	struct sighting *s = &sightings->items[map_get(&sightings->subjects, subject)];
+		proxy_views_group(ctx, groups, subject, row);
+	struct row_group *s = &groups->items[map_get(&groups->subjects, subject)];
 	s->amount = amount;
 	return s;
 }
 
-const char *proxy_views_seen_in(struct rule_context *ctx, const struct sighting *sighting)
+const char *proxy_views_seen_in(struct rule_context *ctx, const struct row_group *group)
 {
-	return sighting->count < ctx->cluster->instance_count
-		       ? rules_words(ctx, "seen by HAProxy ", sighting->instances)
+	return group->count < ctx->cluster->instance_count
+		       ? rules_words(ctx, "seen by HAProxy ", group->instances)
 		       : NULL;
 }
 
@@ -448,31 +447,30 @@ size_t proxy_views_free_slots(const struct rule_context *ctx, const char *backen
 	return count > 1 ? count : 0;
 }
 
-static void proxy_views_sight_server(struct rule_context *ctx, const struct hap_row *row, size_t at)
+static void proxy_views_group_server(struct rule_context *ctx, const struct hap_row *row, size_t at)
 {
-	struct sightings *sightings =
-		row->state == HAP_STATE_DOWN    ? &ctx->haproxy.down
-		: row->state == HAP_STATE_MAINT ? &ctx->haproxy.maint
-		: row->state == HAP_STATE_DRAIN || row->state == HAP_STATE_NOLB
-			? &ctx->haproxy.drain
-			: NULL;
-	if (sightings == NULL)
+	struct row_groups *groups = row->state == HAP_STATE_DOWN    ? &ctx->haproxy.down
+				    : row->state == HAP_STATE_MAINT ? &ctx->haproxy.maint
+				    : row->state == HAP_STATE_DRAIN || row->state == HAP_STATE_NOLB
+					    ? &ctx->haproxy.drain
+					    : NULL;
+	if (groups == NULL)
 		return;
 	const char *subject = proxy_views_server_subject(ctx, row);
 	/* Counts each slot once, however many HAProxies report it. */
 	if (hap_has_no_address(row) && map_get(&ctx->haproxy.maint.subjects, subject) == MAP_NONE)
-		proxy_views_sight(ctx, &ctx->haproxy.free_slots, row->proxy, at);
-	proxy_views_sight(ctx, sightings, subject, at);
+		proxy_views_group(ctx, &ctx->haproxy.free_slots, row->proxy, at);
+	proxy_views_group(ctx, groups, subject, at);
 }
 
-static void proxy_views_sight_limit(struct rule_context *ctx, const struct hap_row *row, size_t at)
+static void proxy_views_group_limit(struct rule_context *ctx, const struct hap_row *row, size_t at)
 {
 	const bool full = haproxy_is_at_limit(row);
 	if (!full && !hap_is_near_limit(row))
 		return;
 	const char *subject =
 		row->type == HAP_FRONTEND ? row->proxy : proxy_views_server_subject(ctx, row);
-	proxy_views_sight(ctx, full ? &ctx->haproxy.full : &ctx->haproxy.near, subject, at);
+	proxy_views_group(ctx, full ? &ctx->haproxy.full : &ctx->haproxy.near, subject, at);
 }
 
 void proxy_views_prepare(struct rule_context *ctx)
@@ -484,13 +482,13 @@ void proxy_views_prepare(struct rule_context *ctx)
 		if (row->proxy[0] == '\0' || row->name[0] == '\0')
 			continue;
 		if (row->type == HAP_SERVER)
-			proxy_views_sight_server(ctx, row, i);
+			proxy_views_group_server(ctx, row, i);
 		else if (row->type == HAP_BACKEND && row->state == HAP_STATE_DOWN)
-			proxy_views_sight(ctx, &ctx->haproxy.backends_down, row->proxy, i);
+			proxy_views_group(ctx, &ctx->haproxy.backends_down, row->proxy, i);
 		else if (row->type == HAP_FRONTEND &&
 			 (row->state == HAP_STATE_PAUSED || row->state == HAP_STATE_STOPPED))
-			proxy_views_sight(ctx, &ctx->haproxy.closed, row->proxy, i);
-		proxy_views_sight_limit(ctx, row, i);
+			proxy_views_group(ctx, &ctx->haproxy.closed, row->proxy, i);
+		proxy_views_group_limit(ctx, row, i);
 	}
 }
 

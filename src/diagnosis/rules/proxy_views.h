@@ -21,23 +21,23 @@ const struct remedy_step *proxy_views_clients_step(struct rule_context *ctx, con
 void proxy_views_prepare(struct rule_context *ctx);
 
 /* Notes that an instance reports the state of a server or backend. */
-void proxy_views_sight(struct rule_context *ctx, struct sightings *sightings, const char *subject,
+void proxy_views_group(struct rule_context *ctx, struct row_groups *groups, const char *subject,
 		       size_t row);
 
 /* The same, but only for the instances with the highest amount so far: a higher one starts anew, and a lower one is ignored
  * and returns NULL. The result is valid until the next call. */
-const struct sighting *proxy_views_sight_most(struct rule_context *ctx, struct sightings *sightings,
-					      const char *subject, size_t row, size_t amount);
+const struct row_group *proxy_views_group_most(struct rule_context *ctx, struct row_groups *groups,
+					       const char *subject, size_t row, size_t amount);
 
 /* The row in the first instance that reports it. */
 static inline const struct hap_row *proxy_views_row(const struct rule_context *ctx,
-						    const struct sighting *s)
+						    const struct row_group *s)
 {
 	return ctx->cluster->proxies[s->row].row;
 }
 
 /* "seen by HAProxy ctl1, ctl2"; NULL if all instances see it. */
-const char *proxy_views_seen_in(struct rule_context *ctx, const struct sighting *sighting);
+const char *proxy_views_seen_in(struct rule_context *ctx, const struct row_group *group);
 
 /* " in node1's HAProxy" if only that one of several was read, else "". */
 const char *proxy_views_only_here(struct rule_context *ctx);

@@ -233,7 +233,7 @@ void rule_server_started(struct rule_context *ctx)
 	const struct cluster *c = ctx->cluster;
 	size_t count = ctx->pacemaker_now ? ctx->haproxy.down.count : 0;
 	for (size_t i; slices_next(&ctx->slices, count, &i);) {
-		const struct sighting *s = &ctx->haproxy.down.items[i];
+		const struct row_group *s = &ctx->haproxy.down.items[i];
 		size_t resource = links_resource_of(c, &c->proxies[s->row]);
 		size_t node = c->proxies[s->row].node;
 		if (resource == CLUSTER_NONE || node == CLUSTER_NONE ||
@@ -287,7 +287,7 @@ static const char *const standby_reasons[] = {
 void rule_server_down(struct rule_context *ctx)
 {
 	for (size_t i; slices_next(&ctx->slices, ctx->haproxy.down.count, &i);) {
-		const struct sighting *s = &ctx->haproxy.down.items[i];
+		const struct row_group *s = &ctx->haproxy.down.items[i];
 		const struct hap_row *row = proxy_views_row(ctx, s);
 		if (roles_is_confirmed_replica(ctx->cluster, &ctx->cluster->proxies[s->row]))
 			continue;
@@ -376,7 +376,7 @@ void rule_server_standby(struct rule_context *ctx)
 }
 
 /* Why a server is out of use, or NULL if that is not known. */
-static const char *servers_idle_reason(struct rule_context *ctx, const struct sighting *s)
+static const char *servers_idle_reason(struct rule_context *ctx, const struct row_group *s)
 {
 	const struct hap_row *row = proxy_views_row(ctx, s);
 	const char *other = servers_tracked(ctx, row);
@@ -387,11 +387,11 @@ static const char *servers_idle_reason(struct rule_context *ctx, const struct si
 	return other == NULL || other[0] == '\0' ? NULL : rules_words(ctx, "tracks ", other);
 }
 
-static void servers_add_idle(struct rule_context *ctx, const struct sightings *sightings,
+static void servers_add_idle(struct rule_context *ctx, const struct row_groups *groups,
 			     const char *state)
 {
-	for (size_t i; slices_next(&ctx->slices, sightings->count, &i);) {
-		const struct sighting *s = &sightings->items[i];
+	for (size_t i; slices_next(&ctx->slices, groups->count, &i);) {
+		const struct row_group *s = &groups->items[i];
 		const struct hap_row *row = proxy_views_row(ctx, s);
 		const char *other = servers_tracked(ctx, row);
 		bool is_free_slot =
@@ -414,7 +414,7 @@ static void servers_add_idle(struct rule_context *ctx, const struct sightings *s
 void rule_server_no_address(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->haproxy.free_slots.count; i++) {
-		const struct sighting *slots = &ctx->haproxy.free_slots.items[i];
+		const struct row_group *slots = &ctx->haproxy.free_slots.items[i];
 		const struct hap_row *row = ctx->cluster->proxies[slots->row].row;
 		const struct thing backend = { .kind = THING_BACKEND,
 					       .name = row->proxy,

@@ -15,7 +15,7 @@
 #include "model/mounts/mounts.h"
 #include "model/network/network.h"
 #include "model/node_tools.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 /* Whether another problem says that a host is down, or cannot be read. */
 static bool silence_is_reported(const struct rule_context *ctx, const char *host)
@@ -26,9 +26,9 @@ static bool silence_is_reported(const struct rule_context *ctx, const char *host
 	bool is_any_read = false;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		is_any_read = is_any_read || sight_is_current(source);
+		is_any_read = is_any_read || visibility_is_current(source);
 		if (source->instance != NULL && host_is_same(source->instance, host) &&
-		    (sight_has_failed(source) || sight_is_stale(source)))
+		    (visibility_has_failed(source) || visibility_is_stale(source)))
 			return true;
 	}
 	return !is_any_read || (pcmk != NULL && pcmk->online != TRI_TRUE);
@@ -131,14 +131,14 @@ void rule_source_silent(struct rule_context *ctx)
 	const bool needs_tools = s->tool_count > 0 && node_tools_are_wanted(s);
 	for (size_t i = 0; needs_tools && i < s->tool_count; i++) {
 		const struct snapshot_source *tools = &s->tools[i];
-		const bool is_cut = tools->section != NULL && (sight_has_failed(tools) ||
+		const bool is_cut = tools->section != NULL && (visibility_has_failed(tools) ||
 							       tools->section->data.tools->is_late);
 		if (is_cut || snapshot_is_silent(tools))
 			silence_add(ctx, tools->name, "storage and fencing", tools->status.reason);
 	}
 	for (size_t i = 0; i < s->source_count; i++) {
 		const struct snapshot_source *source = &s->sources[i];
-		if (source->owes_certificates && sight_is_current(source))
+		if (source->owes_certificates && visibility_is_current(source))
 			silence_add_at(ctx, source->name, source->instance, "the certificates", "");
 		/* rule_source_stale() gives a slow Pacemaker some time, but most rules need it now. */
 		if (snapshot_is_silent(source) && silence_would_end_alarm(ctx))

@@ -18,7 +18,7 @@
 #include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/network/passive.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 static const char *sources_reason(const struct snapshot_source *source)
 {
@@ -57,9 +57,9 @@ static const struct snapshot_source *sources_all_failed(const struct snapshot *s
 	*count = 0;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (sight_of(source) == SIGHT_ABSENT)
+		if (visibility_of(source) == VISIBILITY_ABSENT)
 			continue;
-		if (!sight_has_failed(source))
+		if (!visibility_has_failed(source))
 			return NULL;
 		if ((*count)++ == 0)
 			first = source;
@@ -82,7 +82,7 @@ static bool sources_is_pacemaker_denied(const struct snapshot *snapshot)
 static bool sources_is_denied(const struct snapshot *snapshot, const struct snapshot_source *source)
 {
 	return snapshot_was_denied(&source->status) ||
-	       (sight_has_failed(source) && source->status.failure == FAILURE_MAYBE_DENIED &&
+	       (visibility_has_failed(source) && source->status.failure == FAILURE_MAYBE_DENIED &&
 		sources_is_pacemaker_denied(snapshot));
 }
 
@@ -128,7 +128,7 @@ static enum barrier sources_shared_barrier(const struct snapshot *snapshot,
 					   const struct snapshot_source *first)
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {
-		if (sight_has_failed(&snapshot->sources[i]) &&
+		if (visibility_has_failed(&snapshot->sources[i]) &&
 		    snapshot->sources[i].barrier != first->barrier)
 			return BARRIER_NONE;
 	}
@@ -140,7 +140,7 @@ static bool sources_are_barred(const struct snapshot *snapshot)
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (sight_has_failed(source) && sight_barrier(source) == BARRIER_NONE)
+		if (visibility_has_failed(source) && visibility_barrier(source) == BARRIER_NONE)
 			return false;
 	}
 	return true;
@@ -211,7 +211,7 @@ void rule_cluster_unreachable(struct rule_context *ctx)
 		p->said.then = barrier_advice(barrier);
 	} else if (sources_may_lack_sudo(first)) {
 		p->said.then = sources_permission_advice(ctx, first);
-	} else if (failed > 1 && sight_reaches_no_host(ctx->cluster->snapshot)) {
+	} else if (failed > 1 && visibility_reaches_no_host(ctx->cluster->snapshot)) {
 		p->said.why = "ssh fails for every host";
 		p->said.reason = sources_reason(first);
 	}
@@ -350,7 +350,8 @@ void rule_source_failed(struct rule_context *ctx)
 		const struct snapshot_source *source = &snapshot->sources[i];
 		bool pacemaker = source->section_kind == SECTION_PACEMAKER;
 		bool corosync = source->section_kind == SECTION_COROSYNC;
-		if (!sight_has_failed(source) || (pacemaker && daemon_is_not_running(source)) ||
+		if (!visibility_has_failed(source) ||
+		    (pacemaker && daemon_is_not_running(source)) ||
 		    (corosync && rules_has(ctx, PROBLEM_COROSYNC_DOWN) &&
 		     daemon_is_not_running(source)))
 			continue;
@@ -367,8 +368,8 @@ void rule_source_failed(struct rule_context *ctx)
 		p->advice.first = sources_daemon_step(ctx, source);
 		const struct network_host *host = network_find_host(ctx->cluster, source->instance);
 		const bool is_stopped = host != NULL && host->facts->haproxy == PROCESS_STOPPED &&
-					!barrier_is_ssh(sight_barrier(source));
-		p->is_barred = sight_barrier(source) != BARRIER_NONE && !is_stopped &&
+					!barrier_is_ssh(visibility_barrier(source));
+		p->is_barred = visibility_barrier(source) != BARRIER_NONE && !is_stopped &&
 			       !snapshot_failed_here(&source->status);
 		if (snapshot_failed_here(&source->status)) {
 			grade_note(p, GRADE_UNCHECKED);
@@ -379,7 +380,7 @@ void rule_source_failed(struct rule_context *ctx)
 			grade_note(p, GRADE_UNCHECKED);
 			p->said.reason = "permission denied";
 			p->said.why = sources_permission_advice(ctx, source);
-		} else if (barrier_is_ssh(sight_barrier(source))) {
+		} else if (barrier_is_ssh(visibility_barrier(source))) {
 			sources_explain_login(ctx, p, source);
 		} else if (p->is_barred || sources_may_lack_sudo(source)) {
 			p->said.then = sources_permission_advice(ctx, source);
@@ -485,7 +486,7 @@ void rule_source_empty(struct rule_context *ctx)
 	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section == NULL || sight_has_failed(source))
+		if (source->section == NULL || visibility_has_failed(source))
 			continue;
 		bool nothing = sources_is_empty(source->section);
 		if (!nothing && !sources_has_only_links(ctx, source->section))
@@ -539,7 +540,7 @@ void rule_source_stale(struct rule_context *ctx)
 	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (!sight_is_stale(source))
+		if (!visibility_is_stale(source))
 			continue;
 		/* On a busy node, crm_mon can take longer than three intervals. The status line shows the age meanwhile. */
 		if (source->section_kind == SECTION_PACEMAKER && snapshot_is_silent(source) &&

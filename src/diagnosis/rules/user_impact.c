@@ -16,8 +16,8 @@
 #include "diagnosis/rules/service_path.h"
 #include "diagnosis/wording/unchecked.h"
 #include "model/live_incident.h"
-#include "model/sight.h"
 #include "model/snapshot.h"
+#include "model/visibility.h"
 
 #define NAMED_MAX 8
 
@@ -59,7 +59,7 @@ static bool user_impact_is_balancer_awaited(const struct snapshot *snapshot)
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind == SECTION_HAPROXY && source->section == NULL &&
-		    sight_of(source) == SIGHT_AWAITED)
+		    visibility_of(source) == VISIBILITY_AWAITED)
 			return true;
 	}
 	return false;

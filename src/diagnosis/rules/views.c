@@ -14,7 +14,7 @@
 #include "diagnosis/rules/list.h"
 #include "model/isolation.h"
 #include "model/opinion.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 #define WORDS_SIZE 512
 
@@ -57,7 +57,7 @@ static size_t find_camps(const struct rule_context *ctx, const struct aspect *as
 	for (size_t i = 0; i < snapshot->opinion_count; i++) {
 		const struct snapshot_source *source = &snapshot->opinions[i];
 		char scratch[WORDS_SIZE];
-		if (source->section == NULL || !sight_is_current(source))
+		if (source->section == NULL || !visibility_is_current(source))
 			continue;
 		const struct opinion *opinion = source->section->data.opinion;
 		const char *words = opinion_describe(ctx->cluster, opinion, aspect->topic, scratch,
@@ -93,7 +93,7 @@ static bool views_are_confirmed_since(const struct snapshot *snapshot, int64_t s
 {
 	for (size_t i = 0; i < snapshot->opinion_count; i++) {
 		const struct fetch_status *status = &snapshot->opinions[i].status;
-		if (sight_is_current(&snapshot->opinions[i]) && status->confirmed_ms > 0 &&
+		if (visibility_is_current(&snapshot->opinions[i]) && status->confirmed_ms > 0 &&
 		    status->confirmed_ms < since_ms)
 			return false;
 	}

@@ -10,7 +10,7 @@
 #include "diagnosis/path/graph.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/cluster.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 #define HOSTS_NAMED 3
 
@@ -22,7 +22,7 @@ static const char *const daemons[] = {
 
 static bool login_is_barred(const struct problems *problems, const struct snapshot_source *source)
 {
-	for (size_t i = 0; sight_barrier(source) != BARRIER_NONE && i < problems->count; i++) {
+	for (size_t i = 0; visibility_barrier(source) != BARRIER_NONE && i < problems->count; i++) {
 		const struct problem *p = &problems->items[i];
 		if (p->is_barred && (p->about.kind == THING_CLUSTER ||
 				     subject_thing_is(&p->about, THING_SOURCE, source->name)))
@@ -35,7 +35,7 @@ static bool login_sees_kind(const struct snapshot *snapshot, enum section_kind k
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind == kind && sight_of(source) == SIGHT_SEEN)
+		if (source->section_kind == kind && visibility_of(source) == VISIBILITY_SEEN)
 			return true;
 	}
 	return false;
@@ -80,7 +80,8 @@ static void login_put_words(struct login_gap *gap, const struct problems *proble
 				  barrier_is_ssh(gap->barrier) ? "Not logged in to" : "No sudo on",
 				  saying_list(&hosts, HOSTS_NAMED, arena));
 	if (gap->total != NULL)
-		gap->effect = sight_has_nothing(snapshot) ? "" : ", so all data shown may be stale";
+		gap->effect =
+			visibility_has_nothing(snapshot) ? "" : ", so all data shown may be stale";
 	else
 		gap->effect = arena_printf(arena, ", so %s %s %s not monitored",
 					   hosts.count == 1 ? "its" : "their",

@@ -15,7 +15,7 @@ struct arena;
 
 /* Zero-initialise. */
 struct clocks {
-	struct vec sights; /* struct clock_sight */
+	struct vec samples; /* struct clock_sample */
 	struct vec marks; /* struct clock_mark */
 };
 
@@ -23,8 +23,8 @@ void clocks_done(struct clocks *clocks);
 
 /* Notes an action of a node at `at_ms` by its own clock that happened between `from_ms` (INT64_MIN: no limit) and `to_ms` by
  * the cluster's. Nodes are compared by their pointers. */
-void clocks_add_sight(struct clocks *clocks, const char *node, int64_t at_ms, int64_t from_ms,
-		      int64_t to_ms);
+void clocks_add_sample(struct clocks *clocks, const char *node, int64_t at_ms, int64_t from_ms,
+		       int64_t to_ms);
 
 /* Notes the time of an event that happened on several nodes at once, by the clock of one of them. */
 void clocks_add_mark(struct clocks *clocks, const char *what, const char *node, int64_t at_ms);

@@ -107,7 +107,7 @@ static void ledger_update(struct ledger *ledger, const struct ledger_entry *entr
 
 void ledger_note(struct ledger *ledger, int64_t at_ms, const struct vec *entries)
 {
-	bool has_sight = entries != NULL;
+	bool has_visibility = entries != NULL;
 	VEC_FOREACH (const size_t, index, &ledger->open) {
 		ledger_at(ledger, *index)->to_ms = at_ms;
 		ledger_at(ledger, *index)->is_cut = true;
@@ -117,9 +117,9 @@ void ledger_note(struct ledger *ledger, int64_t at_ms, const struct vec *entries
 		const struct ledger_entry *entry = (const struct ledger_entry *)entries->items + i;
 		ledger_update(ledger, entry, at_ms);
 		if (entry->depth == DEPTH_VIEW && entry->to_ms == CLOCK_UNKNOWN)
-			has_sight = false;
+			has_visibility = false;
 	}
-	if (has_sight != (ledger->watched.count % 2 == 1))
+	if (has_visibility != (ledger->watched.count % 2 == 1))
 		VEC_PUSH(&ledger->watched, int64_t, at_ms);
 }
 

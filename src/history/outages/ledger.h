@@ -38,7 +38,7 @@ struct ledger_entry {
 /* Zero-initialize it. It borrows the texts of its entries. */
 struct ledger {
 	struct vec entries; /* struct ledger_entry; by time after ledger_end() */
-	struct vec watched; /* int64_t: when a recorder gained and lost full sight, in turn */
+	struct vec watched; /* int64_t: when a recorder gained and lost full visibility, in turn */
 	struct vec open; /* size_t: the entries of the last moment that were not over */
 	struct map latest; /* by id */
 	struct arena *arena; /* for the lists of names, or NULL */

@@ -7,7 +7,7 @@
 #include "diagnosis/path/build.h"
 #include "model/cluster.h"
 #include "model/network/network.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 /* The cluster nodes in the last status. */
 struct members {
@@ -65,7 +65,7 @@ static bool sample_stopped_has_survivor(const struct cluster *cluster)
 	for (size_t i = 0; cluster->balancer_count > 0 && i < cluster->snapshot->source_count;
 	     i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
-		if (source->section_kind == SECTION_HAPROXY && sight_is_current(source))
+		if (source->section_kind == SECTION_HAPROXY && visibility_is_current(source))
 			return true;
 	}
 	return false;

@@ -16,7 +16,7 @@
 #include "history/outages/sample_stopped.h"
 #include "model/bundle.h"
 #include "model/cluster.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 static struct sample_thing *sample_add(struct sample *sample, enum account_kind kind,
 				       const char *name)
@@ -39,9 +39,9 @@ static void sample_read_sources(struct sample *sample, const struct snapshot *sn
 		if (source->section_kind == SECTION_HAPROXY && snapshot_is_silent(source))
 			summary->hung_ms = MAX(summary->hung_ms, source->status.confirmed_ms);
 		if (source->section_kind == SECTION_HAPROXY && source->section == NULL &&
-		    sight_has_failed(source))
+		    visibility_has_failed(source))
 			summary->lacks_backends = true;
-		if (source->section_kind == SECTION_PACEMAKER && sight_has_failed(source))
+		if (source->section_kind == SECTION_PACEMAKER && visibility_has_failed(source))
 			summary->unheard = account_format_silence(
 				arena_alloc(sample->arena, ACCOUNT_CAUSE_SIZE), source->name,
 				source->status.reason);
@@ -337,7 +337,7 @@ static void sample_count_tables(struct sample *sample, const struct cluster *clu
 	}
 	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
-		if (source->instance != NULL && sight_has_failed(source))
+		if (source->instance != NULL && visibility_has_failed(source))
 			map_add(&failed, source->instance, i);
 	}
 	for (size_t i = 0; i < cluster->service_count; i++) {

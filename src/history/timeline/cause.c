@@ -22,7 +22,7 @@
 /* The cluster reacts to a changed configuration within this time. */
 #define CHANGE_MS 5000
 /* HAProxy notices the loss of a node this much before or after the cluster. */
-#define SIGHT_MS 15000
+#define HAPROXY_LAG_MS 15000
 /* A fenced node is back within this time. */
 #define BOOT_MS ((int64_t)30 * 60 * 1000)
 /* A lost node may wait this long for a person to confirm that it is off. */
@@ -85,14 +85,14 @@ static bool cause_is_action(enum timeline_kind kind)
 static size_t cause_first_near(const struct finder *f, size_t at)
 {
 	size_t i = at;
-	while (i > 0 && f->events[at].at_ms - f->events[i - 1].at_ms <= SIGHT_MS)
+	while (i > 0 && f->events[at].at_ms - f->events[i - 1].at_ms <= HAPROXY_LAG_MS)
 		i--;
 	return i;
 }
 
 static bool cause_is_near(const struct finder *f, size_t at, size_t i)
 {
-	return i < f->count && f->events[i].at_ms - f->events[at].at_ms <= SIGHT_MS;
+	return i < f->count && f->events[i].at_ms - f->events[at].at_ms <= HAPROXY_LAG_MS;
 }
 
 /* Finds an event of the kind and node shortly before or after `at`. */
@@ -224,7 +224,7 @@ static bool cause_takes_server(const struct timeline_event *event,
 static size_t cause_first_suspect(struct finder *f, size_t at, const char *key)
 {
 	size_t i = map_get(&f->first_suspects, key);
-	while (i != MAP_NONE && f->events[at].at_ms - f->events[i].at_ms > SIGHT_MS)
+	while (i != MAP_NONE && f->events[at].at_ms - f->events[i].at_ms > HAPROXY_LAG_MS)
 		i = f->next_suspect[i];
 	map_set(&f->first_suspects, key, i);
 	return i;
@@ -248,7 +248,7 @@ static size_t cause_find_earlier_report(struct finder *f, size_t at)
 	const struct timeline_event *event = &f->events[at];
 	const size_t last = f->earlier[at];
 	if (last == TIMELINE_NO_CAUSE || f->events[last].kind != TIMELINE_SERVER_DOWN ||
-	    event->at_ms - f->events[last].at_ms <= SIGHT_MS)
+	    event->at_ms - f->events[last].at_ms <= HAPROXY_LAG_MS)
 		return TIMELINE_NO_CAUSE;
 	for (size_t i = cause_first_suspect(f, at, SUSPECTED_STARTS); cause_is_near(f, at, i);
 	     i = f->next_suspect[i]) {
@@ -294,7 +294,7 @@ static size_t cause_find_backend(const struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
 	for (size_t i = f->earlier_in_backend[at];
-	     i != MAP_NONE && event->at_ms - f->events[i].at_ms <= SIGHT_MS;
+	     i != MAP_NONE && event->at_ms - f->events[i].at_ms <= HAPROXY_LAG_MS;
 	     i = f->earlier_in_backend[i]) {
 		const struct timeline_event *before = &f->events[i];
 		if (KIND_IN(before->kind,

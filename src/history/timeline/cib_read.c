@@ -163,9 +163,9 @@ static void cib_read_check_clock(const struct cib_reader *r,
 		     cib_read_is_here(&r->now, r->node);
 	if (dc == r->node || r->now.at_ms == CLOCK_UNKNOWN)
 		return;
-	clocks_add_sight(&r->said->clocks, r->node, began_ms,
-			 since ? r->last.at_ms - CLOCK_SECOND_MS : INT64_MIN,
-			 r->now.at_ms + CLOCK_SECOND_MS);
+	clocks_add_sample(&r->said->clocks, r->node, began_ms,
+			  since ? r->last.at_ms - CLOCK_SECOND_MS : INT64_MIN,
+			  r->now.at_ms + CLOCK_SECOND_MS);
 }
 
 static void cib_read_operation(void *user, const struct status_entry *entry,

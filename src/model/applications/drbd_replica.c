@@ -14,8 +14,8 @@
 #include "model/applications/app.h"
 #include "model/node_tools.h"
 #include "model/pacemaker.h"
-#include "model/sight.h"
 #include "model/snapshot.h"
+#include "model/visibility.h"
 
 /* What drbdsetup printed about the resource on one node. */
 struct report {
@@ -33,7 +33,7 @@ static bool drbd_replica_is_running(const struct app_node *n)
 static bool drbd_replica_read_report(const struct app *a, const struct snapshot_source *source,
 				     struct report *out)
 {
-	if (source->section == NULL || !sight_is_current(source))
+	if (source->section == NULL || !visibility_is_current(source))
 		return false;
 	const struct node_tools *tools = source->section->data.tools;
 	*out = (struct report){

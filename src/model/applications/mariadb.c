@@ -15,8 +15,8 @@
 #include "base/text.h"
 #include "model/applications/app.h"
 #include "model/node_tools.h"
-#include "model/sight.h"
 #include "model/snapshot.h"
+#include "model/visibility.h"
 
 /* The standbys need some monitors to compare. */
 #define ELECTED_MS INT64_C(60000)
@@ -48,7 +48,7 @@ static const struct mariadb_replica *mariadb_find_replica(const struct app *a,
 	const char *socket = text_or(app_parameter(a, "socket"), "");
 	for (size_t i = 0; leader != NULL && i < snapshot->tool_count; i++) {
 		const struct snapshot_source *source = &snapshot->tools[i];
-		if (source->section == NULL || !sight_is_current(source))
+		if (source->section == NULL || !visibility_is_current(source))
 			continue;
 		const struct node_tools *tools = source->section->data.tools;
 		const struct mariadb_replica *replica =

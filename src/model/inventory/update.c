@@ -15,9 +15,9 @@
 #include "model/inventory/links.h"
 #include "model/names.h"
 #include "model/network/network.h"
-#include "model/sight.h"
 #include "model/units/managed.h"
 #include "model/units/services.h"
+#include "model/visibility.h"
 
 /* What nothing expects may only be restarting for this long. */
 #define GRACE_MS CLOCK_MINUTE_MS
@@ -43,9 +43,9 @@ static bool update_is_live(const struct snapshot *snapshot, enum section_kind ki
 	bool is_live = false;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind != kind || !sight_expects_data(source))
+		if (source->section_kind != kind || !visibility_expects_data(source))
 			continue;
-		if (!sight_is_current(source) || text_is_choice("file|cib", source->kind))
+		if (!visibility_is_current(source) || text_is_choice("file|cib", source->kind))
 			return false;
 		is_live = true;
 	}

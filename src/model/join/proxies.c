@@ -9,7 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "model/join/steps.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 /* How far a server is looked for beyond where it should be. */
 #define STATES_AHEAD 256
@@ -304,7 +304,7 @@ bool join_proxies(struct cluster_join *join)
 		return false;
 	const struct snapshot_source *source = &join->cluster->snapshot->sources[join->source];
 	const char *instance = source->instance == NULL ? source->name : source->instance;
-	const bool is_stale = sight_is_lost(source);
+	const bool is_stale = visibility_is_lost(source);
 	if (join->cursor == 0) {
 		const char *host = haproxy->info == NULL ? NULL : haproxy->info->node;
 		join->instance_node = name_index_find(&join->node_names, host);

@@ -11,7 +11,7 @@
 #include "model/network/managers.h"
 #include "model/profile.h"
 #include "model/roles.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 
 static struct application_node replicated_judge_server(const struct cluster *c,
 						       const struct cluster_proxy *server)
@@ -130,7 +130,7 @@ static bool replicated_is_current(const struct snapshot *snapshot, const char *i
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (same_text(source->instance, instance))
-			return !sight_is_lost(source);
+			return !visibility_is_lost(source);
 	}
 	return true;
 }

@@ -15,9 +15,9 @@
 #include "model/haproxy.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
-#include "model/sight.h"
 #include "model/snapshot.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 
 struct liveness_search {
 	const struct cluster *cluster;
@@ -63,7 +63,7 @@ static bool liveness_is_outdated(const struct cluster *c, enum section_kind kind
 	for (size_t i = 0; i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &c->snapshot->sources[i];
 		if (source->section_kind == kind && same_or_none(source->instance, instance))
-			return sight_has_failed(source);
+			return visibility_has_failed(source);
 	}
 	return false;
 }
@@ -98,9 +98,9 @@ static void liveness_check_ssh(struct liveness_search *s, const struct snapshot_
 		const bool is_outdated = success == WITNESS_REPORT && s->has_failed &&
 					 s->silent_since_ms > 0 &&
 					 status->confirmed_ms <= s->silent_since_ms;
-		if (sight_is_current(source) && !is_outdated)
+		if (visibility_is_current(source) && !is_outdated)
 			liveness_add(s, success);
-		if (!sight_has_failed(source) || snapshot_failed_here(status))
+		if (!visibility_has_failed(source) || snapshot_failed_here(status))
 			continue;
 		s->has_failed = true;
 		/* These fail over, so their error may be another host's. */
@@ -162,7 +162,7 @@ static bool liveness_is_missing_balancer(const struct liveness_search *s)
 	bool is_missing = false;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind != SECTION_HAPROXY || !sight_expects_data(source) ||
+		if (source->section_kind != SECTION_HAPROXY || !visibility_expects_data(source) ||
 		    network_find_host(s->cluster, source->instance) != NULL)
 			continue;
 		if (!liveness_matches(s, source->host))

@@ -22,8 +22,8 @@
 #include "model/opinion.h"
 #include "model/profile.h"
 #include "model/profile_agents.h"
-#include "model/sight.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 
 /* The time between a host's heartbeats, with and without keepalived (helpers/network_answer.c). */
 #define VRRP_HEARTBEAT_MS 1000
@@ -46,7 +46,7 @@ struct network_join {
 
 static const struct network_facts *network_current_facts(const struct snapshot_source *source)
 {
-	if (source->section == NULL || !sight_is_current(source))
+	if (source->section == NULL || !visibility_is_current(source))
 		return NULL;
 	return source->section->data.network;
 }
@@ -87,7 +87,7 @@ static bool network_has_outlived_corosync(const struct cluster *cluster, size_t 
 	const struct snapshot *snapshot = cluster->snapshot;
 	const struct snapshot_source *source = FIND_BY(snapshot->opinions, snapshot->opinion_count,
 						       name, cluster->nodes[node].name);
-	return source != NULL && sight_is_current(source) && source->section != NULL &&
+	return source != NULL && visibility_is_current(source) && source->section != NULL &&
 	       source->section->data.opinion->corosync == NULL;
 }
 
@@ -172,7 +172,7 @@ static bool network_needs_haproxy(const struct network_join *join, const struct 
 {
 	const struct network_facts *facts = host->facts;
 	if (join->cluster->balancer_count > 0 ||
-	    (host->haproxy != NULL && sight_was_ever_seen(host->haproxy)))
+	    (host->haproxy != NULL && visibility_was_ever_seen(host->haproxy)))
 		return true;
 	if (facts->has_haproxy_sample)
 		return false;
@@ -354,7 +354,7 @@ static size_t network_count_covered(const struct network_join *join)
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind != SECTION_HAPROXY || source->instance == NULL ||
-		    sight_of(source) == SIGHT_ABSENT)
+		    visibility_of(source) == VISIBILITY_ABSENT)
 			continue;
 		bool has_host = false;
 		for (size_t k = 0; k < network->host_count && !has_host; k++)
@@ -393,7 +393,7 @@ static bool network_is_abandoned(const struct network_join *join, const struct n
 	}
 	return unable >= 2 && unable == vip->member_count &&
 	       MAX(unable, network_count_covered(join)) >=
-		       sight_count_haproxies(join->cluster->snapshot);
+		       visibility_count_haproxies(join->cluster->snapshot);
 }
 
 static enum network_holding network_judge(const struct network_join *join, struct network_vip *vip)
@@ -846,7 +846,7 @@ bool network_is_haproxy_down(const struct network_host *host)
 	    snapshot_failed_here(&host->haproxy->status))
 		return false;
 	if (host->facts->haproxy == PROCESS_STOPPED)
-		return sight_has_failed(host->haproxy);
+		return visibility_has_failed(host->haproxy);
 	/* It is running, or unknown for lack of a haproxy.cfg. If its socket only refuses holter, it may still serve. */
 	return snapshot_is_unresponsive(host->haproxy) &&
 	       snapshot_is_outlasted(host->haproxy, network_reached_ms(host));

@@ -9,8 +9,8 @@
 #include "base/same.h"
 #include "model/cluster.h"
 #include "model/network/network.h"
-#include "model/sight.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 
 /* A host has noticed a new process by then. Its PID proves that sooner, except in a container. */
 #define NOTICED_S 15
@@ -25,7 +25,7 @@ static const struct hap_info *old_sessions_find_info(const struct cluster *clust
 	const struct snapshot *snapshot = cluster->snapshot;
 	const struct snapshot_source *source =
 		FIND_BY(snapshot->sources, snapshot->source_count, instance, instance);
-	if (source == NULL || source->section == NULL || sight_has_failed(source) ||
+	if (source == NULL || source->section == NULL || visibility_has_failed(source) ||
 	    same_text(source->kind, "file"))
 		return NULL;
 	return source->section->data.haproxy->info;

@@ -10,8 +10,8 @@
 #include "model/cluster.h"
 #include "model/network/network.h"
 #include "model/profile_agents.h"
-#include "model/sight.h"
 #include "model/tri.h"
+#include "model/visibility.h"
 
 /* What Pacemaker does with its HAProxy instances, as seen from one node. */
 struct passive_placement {
@@ -59,7 +59,8 @@ static bool passive_has_other_haproxy(const struct cluster *c, const struct snap
 		return true;
 	for (size_t i = 0; i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *other = &c->snapshot->sources[i];
-		if (other != source && other->instance != NULL && sight_of(other) != SIGHT_ABSENT &&
+		if (other != source && other->instance != NULL &&
+		    visibility_of(other) != VISIBILITY_ABSENT &&
 		    same_or_none(other->host, source->host) &&
 		    cluster_source_node(c, other) == node)
 			return true;
@@ -72,7 +73,8 @@ static bool passive_has_successor(const struct snapshot *snapshot)
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *other = &snapshot->sources[i];
-		if (other->section_kind == SECTION_HAPROXY && sight_of(other) == SIGHT_SEEN)
+		if (other->section_kind == SECTION_HAPROXY &&
+		    visibility_of(other) == VISIBILITY_SEEN)
 			return true;
 	}
 	return snapshot_instances(snapshot) == 1;
@@ -91,8 +93,8 @@ static bool passive_keeps_node(const struct cluster *c, const struct snapshot_so
 
 bool passive_is_unused(const struct cluster *c, const struct snapshot_source *source)
 {
-	if (source->instance == NULL ||
-	    !(sight_of(source) == SIGHT_ABSENT || sight_found_nothing(&source->status)))
+	if (source->instance == NULL || !(visibility_of(source) == VISIBILITY_ABSENT ||
+					  visibility_found_nothing(&source->status)))
 		return false;
 	const struct network_host *host = network_find_host(c, source->instance);
 	return host != NULL && host->facts->is_haproxy_unused;
@@ -104,7 +106,7 @@ bool passive_explains(const struct cluster *c, const struct snapshot_source *sou
 		return true;
 	const bool was_passive = snapshot_is_passive(&source->status);
 	if (source->section_kind != SECTION_HAPROXY || c->balancer_count == 0 ||
-	    !(was_passive || sight_found_nothing(&source->status)))
+	    !(was_passive || visibility_found_nothing(&source->status)))
 		return false;
 	const size_t node = cluster_source_node(c, source);
 	if (node == CLUSTER_NONE || c->nodes[node].pcmk == NULL ||

@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* The nodes on which Pacemaker does not run HAProxy. Only the join shows them. The engine then
- * publishes their sources as absent (model/sight.h), with FAILURE_PASSIVE. An HAProxy that is merely
+ * publishes their sources as absent (model/visibility.h), with FAILURE_PASSIVE. An HAProxy that is merely
  * installed is absent too, but without a failure. Pure. */
 
 #pragma once

@@ -7,10 +7,10 @@
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/remedy.h"
-#include "model/sight.h"
 #include "model/snapshot.h"
 #include "model/units/managed.h"
 #include "model/units/services.h"
+#include "model/visibility.h"
 
 static bool restartable_stops_pacemaker(const struct node_service *service)
 {
@@ -25,7 +25,7 @@ static bool restartable_expects_status(const struct cluster *cluster)
 {
 	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
-		if (source->section_kind == SECTION_PACEMAKER && sight_expects_data(source))
+		if (source->section_kind == SECTION_PACEMAKER && visibility_expects_data(source))
 			return true;
 	}
 	return false;

@@ -8,7 +8,7 @@
 #include "diagnosis/wording/counted.h"
 #include "diagnosis/wording/login.h"
 #include "diagnosis/wording/sentence.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 #include "report/problems/planned.h"
 #include "report/tables/verdict.h"
 
@@ -31,7 +31,7 @@ static void status_head_add_lost(struct status_head *head, const struct world_cl
 	/* Without any data, the card has said why, and nothing can look current. */
 	const bool is_said = head->first.cause != NULL &&
 			     head->first.cause->id == PROBLEM_CLUSTER_UNREACHABLE &&
-			     sight_has_nothing(wc->snapshot);
+			     visibility_has_nothing(wc->snapshot);
 	if (is_said || verdict_sole_cause(wc) != NULL ||
 	    planned_covers_sources(head->planned, wc, now_ms))
 		return;

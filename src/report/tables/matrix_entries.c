@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "diagnosis/path/vip_uses.h"
 #include "model/network/network.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 #include "report/tables/matrix_builder.h"
 #include "report/tables/table.h"
 
@@ -122,7 +122,7 @@ static void matrix_entries_add_instance(struct matrix_builder *b,
 					const struct snapshot_source *source)
 {
 	const size_t node = cluster_source_node(b->cluster, source);
-	const bool is_read = source->section != NULL && !sight_is_lost(source) &&
+	const bool is_read = source->section != NULL && !visibility_is_lost(source) &&
 			     !b->matrix->origin.is_haproxy_late;
 	struct matrix_cell cell = { .ref = { SUBJECT_NODE, (uint32_t)node },
 				    .column = matrix_column_of(b, node),
@@ -133,7 +133,7 @@ static void matrix_entries_add_instance(struct matrix_builder *b,
 		return;
 	if (!is_read) {
 		cell.mark = MARK_UNKNOWN;
-		cell.word = sight_of(source) == SIGHT_AWAITED ? "reading" : "unreadable";
+		cell.word = visibility_of(source) == VISIBILITY_AWAITED ? "reading" : "unreadable";
 	}
 	if (known == NULL || known->mark == MARK_OK)
 		matrix_put(b, cell);

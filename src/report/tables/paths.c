@@ -11,7 +11,7 @@
 #include "diagnosis/changes/history.h"
 #include "model/problem.h"
 #include "model/roles.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
 #include "report/tables/service_status.h"
@@ -226,7 +226,7 @@ static bool paths_is_count_stale(const struct world_cluster *wc, size_t row)
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (same_text(source->instance, paths_instance(wc, row)))
-			return sight_is_lost(source);
+			return visibility_is_lost(source);
 	}
 	return false;
 }

@@ -5,7 +5,7 @@
 
 #include "base/attr.h"
 #include "base/short_names.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
 #include "report/tables/table.h"
@@ -29,7 +29,7 @@ static enum mark mark(const struct world_cluster *wc, size_t row)
 	_Static_assert(ARRAY_SIZE(of) == FETCH_STATE_COUNT, "each state has its mark");
 	const struct snapshot_source *source = source_at(wc, row);
 	assert(source->status.state < FETCH_STATE_COUNT);
-	return snapshot_was_denied(&source->status) || sight_barrier(source) != BARRIER_NONE
+	return snapshot_was_denied(&source->status) || visibility_barrier(source) != BARRIER_NONE
 		       ? MARK_UNKNOWN
 		       : of[source->status.state];
 }

@@ -21,7 +21,7 @@
 #include "diagnosis/wording/sentence.h"
 #include "model/day.h"
 #include "model/problem.h"
-#include "model/sight.h"
+#include "model/visibility.h"
 #include "report/tables/words.h"
 
 #define LIVE_SLACK_MS 2000 /* a reading takes its time, and so does a frame */
@@ -49,7 +49,7 @@ enum mark source_mark(const struct snapshot_source *source, int64_t now_ms)
 	if (is_overdue(&source->status, fetch_age_ms(&source->status, now_ms)))
 		return MARK_WARNING;
 	if (snapshot_was_denied(&source->status) || snapshot_failed_here(&source->status) ||
-	    sight_barrier(source) != BARRIER_NONE)
+	    visibility_barrier(source) != BARRIER_NONE)
 		return MARK_UNKNOWN;
 	return of[source->status.state];
 }
@@ -58,7 +58,8 @@ static const char *state_words(const struct snapshot_source *source, int64_t now
 			       size_t size)
 {
 	const struct fetch_status *status = &source->status;
-	const bool is_denied = snapshot_was_denied(status) || sight_barrier(source) != BARRIER_NONE;
+	const bool is_denied =
+		snapshot_was_denied(status) || visibility_barrier(source) != BARRIER_NONE;
 	const char *failed = is_denied ? "denied" : "unreadable";
 	char age[32];
 	int64_t age_ms = fetch_age_ms(status, now_ms);
@@ -518,11 +519,11 @@ static const struct problem *verdict_find_problem(const struct problems *problem
 
 const struct problem *verdict_sole_cause(const struct world_cluster *wc)
 {
-	if (wc->problems == NULL || !sight_has_nothing(wc->snapshot))
+	if (wc->problems == NULL || !visibility_has_nothing(wc->snapshot))
 		return NULL;
 	const struct problem *p = verdict_find_problem(wc->problems, PROBLEM_CLUSTER_UNREACHABLE);
 	if (p != NULL)
-		return p->is_barred || sight_reaches_no_host(wc->snapshot) ? p : NULL;
+		return p->is_barred || visibility_reaches_no_host(wc->snapshot) ? p : NULL;
 	return verdict_find_problem(wc->problems, PROBLEM_PERMISSION_DENIED);
 }
 
@@ -545,7 +546,7 @@ bool verdict_has_unexplained_loss(const struct world_cluster *wc, int64_t now_ms
 {
 	for (size_t i = 0; i < wc->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &wc->snapshot->sources[i];
-		if (source_is_lost(source, now_ms) && sight_barrier(source) == BARRIER_NONE &&
+		if (source_is_lost(source, now_ms) && visibility_barrier(source) == BARRIER_NONE &&
 		    source->status.state != FETCH_FAILED &&
 		    !verdict_names_source(wc->problems, source))
 			return true;
@@ -565,7 +566,7 @@ const struct statement *verdict_lost_saying(const struct world_cluster *wc, int6
 	const struct snapshot_source *first = NULL;
 	for (size_t i = 0; i < wc->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &wc->snapshot->sources[i];
-		asked += sight_of(source) != SIGHT_ABSENT;
+		asked += visibility_of(source) != VISIBILITY_ABSENT;
 		seen = seen || source->section != NULL;
 		if (!source_is_lost(source, now_ms))
 			continue;
