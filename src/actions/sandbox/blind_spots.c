@@ -25,7 +25,7 @@ static const char *const gap_reasons[] = {
 	[GAP_RESOURCE] = "no single resource matches its process",
 };
 
-static bool blind_spots_is_balancer(const struct wiring *w, const struct track *track)
+static bool blind_spots_is_balancer(const struct traffic_model *w, const struct track *track)
 {
 	for (size_t i = 0; i < w->cluster->balancer_count; i++) {
 		if (schedule_first(&w->schedule, w->cluster->balancers[i]) ==
@@ -35,7 +35,7 @@ static bool blind_spots_is_balancer(const struct wiring *w, const struct track *
 	return false;
 }
 
-static bool blind_spots_may_serve(const struct wiring *w, const struct track *track)
+static bool blind_spots_may_serve(const struct traffic_model *w, const struct track *track)
 {
 	if (track->leaf == CLUSTER_NONE)
 		return false;
@@ -67,7 +67,7 @@ static bool blind_spots_knows_addresses(const struct cluster *c, const struct tr
 	return false;
 }
 
-void blind_spots_init(struct blind_spots *spots, const struct wiring *w, struct arena *arena)
+void blind_spots_init(struct blind_spots *spots, const struct traffic_model *w, struct arena *arena)
 {
 	*spots = (struct blind_spots){ .w = w, .arena = arena };
 	VEC_FOREACH (const struct track *, track, &w->schedule.tracks) {
@@ -122,13 +122,13 @@ static bool blind_spots_may_stop(const struct blind_spots *spots, const struct s
 static void blind_spots_check_haproxy(struct blind_spots *spots,
 				      const struct cluster_service *backend, bool is_routed)
 {
-	const struct wiring *w = spots->w;
-	const struct wired_haproxy *haproxy = wiring_haproxy_of(w, backend);
+	const struct traffic_model *w = spots->w;
+	const struct modeled_haproxy *haproxy = traffic_model_haproxy_of(w, backend);
 	const struct track *track = schedule_find(&w->schedule, haproxy->leaf, haproxy->host);
 	if (haproxy->host == NULL)
 		return;
-	if (!is_routed &&
-	    ((track != NULL && track->stops) || !wiring_is_running(w, haproxy, TICK_RESTARTING)))
+	if (!is_routed && ((track != NULL && track->stops) ||
+			   !traffic_model_is_running(w, haproxy, TICK_RESTARTING)))
 		blind_spots_add(spots, backend->shared_name,
 				"holter could not see whether clients use HAProxy on %s",
 				haproxy->host);
@@ -141,7 +141,7 @@ static void blind_spots_check_haproxy(struct blind_spots *spots,
 }
 
 static void blind_spots_check_calls(struct blind_spots *spots, const char *service,
-				    const struct wired_server *server)
+				    const struct modeled_server *server)
 {
 	const struct hap_row *row = server->proxy->row;
 	if (server->link.listener == NULL)
@@ -165,19 +165,19 @@ static void blind_spots_check_calls(struct blind_spots *spots, const char *servi
 void blind_spots_check_backend(struct blind_spots *spots, const struct cluster_service *backend,
 			       bool is_routed)
 {
-	const struct wiring *w = spots->w;
+	const struct traffic_model *w = spots->w;
 	const size_t last = w->schedule.ticks.count - 1;
-	WIRING_FOREACH_SERVER (server, w, backend) {
+	TRAFFIC_MODEL_FOREACH_SERVER (server, w, backend) {
 		const struct hap_row *row = server->proxy->row;
 		if (row->state == HAP_STATE_NO_CHECK && server->serves &&
-		    server->taken == TAKEN_NOT && wiring_is_alive(w, server, TICK_BEFORE) &&
-		    !wiring_is_alive(w, server, last))
+		    server->taken == TAKEN_NOT && traffic_model_is_alive(w, server, TICK_BEFORE) &&
+		    !traffic_model_is_alive(w, server, last))
 			blind_spots_add(
 				spots, backend->shared_name,
 				"server %s/%s stops, but stays in rotation without a health check",
 				row->proxy, row->name);
 		if (server->leaf == CLUSTER_NONE && server->serves &&
-		    !wiring_is_lost(w, server, last) &&
+		    !traffic_model_is_lost(w, server, last) &&
 		    blind_spots_may_stop(spots, &server->link, server->host))
 			blind_spots_add(spots, backend->shared_name,
 					"holter could not see what runs server %s/%s (%s)",
@@ -188,7 +188,8 @@ void blind_spots_check_backend(struct blind_spots *spots, const struct cluster_s
 }
 
 /* A leaf on a VIP's host that may accept its clients, and stops; or CLUSTER_NONE. */
-static size_t blind_spots_find_listener(const struct wiring *w, const struct cluster_vip *vip)
+static size_t blind_spots_find_listener(const struct traffic_model *w,
+					const struct cluster_vip *vip)
 {
 	const struct cluster *c = w->cluster;
 	const struct link_host *host = links_host_of_node(c, vip->node);
@@ -210,7 +211,7 @@ static size_t blind_spots_find_listener(const struct wiring *w, const struct clu
 
 void blind_spots_check_vips(struct blind_spots *spots)
 {
-	const struct wiring *w = spots->w;
+	const struct traffic_model *w = spots->w;
 	const struct cluster *c = w->cluster;
 	bool *is_routed = arena_array(w->arena, c->vip_count, sizeof(*is_routed));
 	VEC_FOREACH (const struct path_entry, entry, &w->path->entries) {

@@ -6,11 +6,11 @@
 
 #pragma once
 
-#include "actions/sandbox/wiring.h"
+#include "actions/sandbox/traffic_model.h"
 #include "base/attr.h"
 
 struct blind_spots {
-	const struct wiring *w;
+	const struct traffic_model *w;
 	struct arena *arena; /* of the result */
 	struct vec stops; /* const struct track *: what stops and may listen, sorted by host */
 	struct map hosts; /* to the first of their stops */
@@ -21,7 +21,8 @@ struct blind_spots {
 	bool has_unknown_address; /* something stops that may be a server on no known host */
 };
 
-void blind_spots_init(struct blind_spots *spots, const struct wiring *w, struct arena *arena);
+void blind_spots_init(struct blind_spots *spots, const struct traffic_model *w,
+		      struct arena *arena);
 
 /* Names a service that may share a predicted outage. That leaves the downtime known. */
 void blind_spots_name(struct blind_spots *spots, const char *service);

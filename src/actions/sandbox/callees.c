@@ -37,7 +37,7 @@ static bool callees_is_working(const struct cluster *c, const struct link_listen
 }
 
 /* False unless the call leads to a working daemon on a node. */
-static bool callees_resolve(const struct wiring *w, const struct link_host *from,
+static bool callees_resolve(const struct traffic_model *w, const struct link_host *from,
 			    const struct network_call *call, struct callee *out)
 {
 	const struct cluster *c = w->cluster;
@@ -69,7 +69,8 @@ static bool callees_resolve(const struct wiring *w, const struct link_host *from
 }
 
 /* Hosts report one peer per port, so a client of one clone instance is taken to know the others. */
-static bool callees_responds(const struct wiring *w, const struct callee *callee, size_t tick)
+static bool callees_responds(const struct traffic_model *w, const struct callee *callee,
+			     size_t tick)
 {
 	const struct schedule *s = &w->schedule;
 	const struct network_endpoint *to = &callee->call->to;
@@ -79,7 +80,7 @@ static bool callees_responds(const struct wiring *w, const struct callee *callee
 	if (host == NULL)
 		return false;
 	if (leaf == CLUSTER_NONE)
-		return !wiring_refuses(w, host, to->address, to->port);
+		return !traffic_model_refuses(w, host, to->address, to->port);
 	if (schedule_state(s, leaf, host, tick) >= callee->needs)
 		return true;
 	if (callee->is_pinned)
@@ -92,7 +93,7 @@ static bool callees_responds(const struct wiring *w, const struct callee *callee
 	return false;
 }
 
-static void callees_add(const struct wiring *w, struct callee_loss loss,
+static void callees_add(const struct traffic_model *w, struct callee_loss loss,
 			const struct callee_loss **list)
 {
 	loss.next = *list;
@@ -100,7 +101,7 @@ static void callees_add(const struct wiring *w, struct callee_loss loss,
 }
 
 /* Tries a callee whenever a resource changes, and in the end. */
-static void callees_watch(const struct wiring *w, const struct callee *callee, size_t leaf,
+static void callees_watch(const struct traffic_model *w, const struct callee *callee, size_t leaf,
 			  const struct callee_loss **list)
 {
 	if (leaf == CLUSTER_NONE)
@@ -124,7 +125,7 @@ static void callees_watch(const struct wiring *w, const struct callee *callee, s
 }
 
 /* A daemon outside Pacemaker has no track of its own, but stops with its host. */
-static void callees_watch_host(const struct wiring *w, const struct callee *callee,
+static void callees_watch_host(const struct traffic_model *w, const struct callee *callee,
 			       const struct callee_loss **list)
 {
 	if (callee->owner->leaf != CLUSTER_NONE || callee->vip != CLUSTER_NONE)
@@ -143,8 +144,9 @@ static bool callees_has_unknown_resource(const struct link_owner *owner)
 					       (daemon->unit == NULL && daemon->container == NULL));
 }
 
-static const struct callee_loss *
-callees_check_host(const struct wiring *w, const struct link_host *host, const struct map *stopping)
+static const struct callee_loss *callees_check_host(const struct traffic_model *w,
+						    const struct link_host *host,
+						    const struct map *stopping)
 {
 	const struct callee_loss *list = NULL;
 	const size_t last = w->schedule.ticks.count - 1;
@@ -164,7 +166,8 @@ callees_check_host(const struct wiring *w, const struct link_host *host, const s
 	return list;
 }
 
-const struct callee_loss **callees_find_losses(const struct wiring *w, const struct map *stopping)
+const struct callee_loss **callees_find_losses(const struct traffic_model *w,
+					       const struct map *stopping)
 {
 	const struct links *links = w->cluster->links;
 	if (links == NULL)
@@ -175,8 +178,8 @@ const struct callee_loss **callees_find_losses(const struct wiring *w, const str
 	return lists;
 }
 
-bool callees_affects(const struct wiring *w, const struct callee_loss *loss,
-		     const struct wired_server *server)
+bool callees_affects(const struct traffic_model *w, const struct callee_loss *loss,
+		     const struct modeled_server *server)
 {
 	const struct link_listener *own = server->link.listener;
 	const struct network_endpoint *to = &loss->call->to;
@@ -184,5 +187,6 @@ bool callees_affects(const struct wiring *w, const struct callee_loss *loss,
 	const struct link_listener *peer =
 		links_find_listener(server->link.host, own->socket.at.address, to->port);
 	return facts_accepts(&loss->call->from, own->socket.at.address, own->socket.at.port) &&
-	       (peer == NULL || peer->owner != own->owner) && wiring_serves(w, server, loss->tick);
+	       (peer == NULL || peer->owner != own->owner) &&
+	       traffic_model_serves(w, server, loss->tick);
 }

@@ -6,7 +6,7 @@
 
 #pragma once
 
-#include "actions/sandbox/wiring.h"
+#include "actions/sandbox/traffic_model.h"
 
 struct callee_loss {
 	const struct network_call *call;
@@ -18,8 +18,9 @@ struct callee_loss {
 
 /* Returns a list for each of links.hosts, of the calls that it makes. `stopping` has the names of
  * the hosts on which a resource stops. */
-const struct callee_loss **callees_find_losses(const struct wiring *w, const struct map *stopping);
+const struct callee_loss **callees_find_losses(const struct traffic_model *w,
+					       const struct map *stopping);
 
 /* Whether a server with a listener on that host makes the call, and has clients at that time. */
-bool callees_affects(const struct wiring *w, const struct callee_loss *loss,
-		     const struct wired_server *server);
+bool callees_affects(const struct traffic_model *w, const struct callee_loss *loss,
+		     const struct modeled_server *server);

@@ -7,7 +7,7 @@
 #include <sys/param.h>
 
 #include "actions/sandbox/blind_spots.h"
-#include "actions/sandbox/wiring.h"
+#include "actions/sandbox/traffic_model.h"
 #include "base/same.h"
 #include "diagnosis/path/needs.h"
 #include "model/inventory/vips.h"
@@ -18,7 +18,7 @@
 /* A service's backend in one HAProxy. */
 struct twin {
 	const struct cluster_service *backend;
-	const struct wired_haproxy *haproxy;
+	const struct modeled_haproxy *haproxy;
 	struct twin *next;
 	bool is_used; /* clients get there at some tick */
 	bool is_used_last;
@@ -43,7 +43,7 @@ struct judged_service {
 };
 
 struct judge {
-	struct wiring w;
+	struct traffic_model w;
 	struct blind_spots blind;
 	struct arena *arena; /* of the result */
 	const struct forecast *forecast; /* or NULL */
@@ -60,11 +60,11 @@ struct judge {
 
 static bool traffic_has_server(const struct judge *j, const struct twin *twin, size_t tick)
 {
-	WIRING_FOREACH_SERVER (server, &j->w, twin->backend) {
-		if (wiring_serves(&j->w, server, tick))
+	TRAFFIC_MODEL_FOREACH_SERVER (server, &j->w, twin->backend) {
+		if (traffic_model_serves(&j->w, server, tick))
 			return true;
 	}
-	return wiring_count_new(&j->w, twin->backend, tick) > 0;
+	return traffic_model_count_new(&j->w, twin->backend, tick) > 0;
 }
 
 static bool traffic_use(const struct judge *j, struct twin *twin, size_t tick)
@@ -80,7 +80,7 @@ static bool traffic_try_any(const struct judge *j, const struct judged_service *
 {
 	bool works = false;
 	for (struct twin *twin = s->twins; twin != NULL; twin = twin->next) {
-		if (stands_in || wiring_is_running(&j->w, twin->haproxy, tick))
+		if (stands_in || traffic_model_is_running(&j->w, twin->haproxy, tick))
 			works |= traffic_use(j, twin, tick) && twin->haproxy->is_readable;
 	}
 	return works;
@@ -93,14 +93,14 @@ static bool traffic_try(struct judge *j, const struct judged_service *s, const s
 		return false;
 	if (e->vip == PATH_NONE)
 		return traffic_try_any(j, s, false, tick);
-	const char *host = wiring_holder(&j->w, e->vip, tick);
+	const char *host = traffic_model_holder(&j->w, e->vip, tick);
 	if (host == NULL)
 		return false;
 	for (struct twin *twin = s->twins; twin != NULL; twin = twin->next) {
 		if (twin->haproxy->is_readable && same_text(twin->haproxy->host, host))
-			return wiring_is_running(&j->w, twin->haproxy, tick) &&
+			return traffic_model_is_running(&j->w, twin->haproxy, tick) &&
 			       (e->port == 0 ||
-				!wiring_refuses(&j->w, host, e->address, e->port)) &&
+				!traffic_model_refuses(&j->w, host, e->address, e->port)) &&
 			       traffic_use(j, twin, tick);
 	}
 	/* Its HAProxy lacks this backend. */
@@ -108,9 +108,9 @@ static bool traffic_try(struct judge *j, const struct judged_service *s, const s
 		if (j->w.haproxys[i].is_readable && same_text(j->w.haproxys[i].host, host))
 			return false;
 	}
-	const int8_t has_haproxy = wiring_has_haproxy(&j->w, host, tick);
+	const int8_t has_haproxy = traffic_model_has_haproxy(&j->w, host, tick);
 	if (has_haproxy == TRI_UNKNOWN && host[0] != '\0' &&
-	    !same_text(host, wiring_holder(&j->w, e->vip, TICK_BEFORE)))
+	    !same_text(host, traffic_model_holder(&j->w, e->vip, TICK_BEFORE)))
 		blind_spots_add(&j->blind, s->name,
 				"holter could not see whether HAProxy runs on %s", host);
 	return has_haproxy != TRI_FALSE && traffic_try_any(j, s, true, tick);
@@ -140,7 +140,7 @@ static bool traffic_closes(const struct judge *j, uint32_t route)
 {
 	const uint32_t hop = path_needed(j->w.path, route, HOP_FRONTEND);
 	return hop != PATH_NONE &&
-	       wiring_closes(&j->w, &j->w.cluster->proxies[path_hop(j->w.path, hop)->at]);
+	       traffic_model_closes(&j->w, &j->w.cluster->proxies[path_hop(j->w.path, hop)->at]);
 }
 
 static void traffic_add_entrance(struct judge *j, struct judged_service *s, struct entrance e)
@@ -150,11 +150,11 @@ static void traffic_add_entrance(struct judge *j, struct judged_service *s, stru
 		return;
 	if (e.vip != PATH_NONE && path_hop(j->w.path, e.vip)->at != PATH_NONE) {
 		const int64_t port = (int64_t)map_get(&j->w.ports, s->name);
-		const char *holder = wiring_holder(&j->w, e.vip, TICK_BEFORE);
+		const char *holder = traffic_model_holder(&j->w, e.vip, TICK_BEFORE);
 		e.address = c->vips[path_hop(j->w.path, e.vip)->at].address;
 		if (port > 0 &&
 		    links_find_listener(links_find_host(c, holder), e.address, port) != NULL &&
-		    !wiring_refuses(&j->w, holder, e.address, port))
+		    !traffic_model_refuses(&j->w, holder, e.address, port))
 			e.port = port;
 	}
 	VEC_PUSH(&s->entrances, struct entrance, e);
@@ -234,12 +234,12 @@ static void traffic_find_ticks(const struct judge *j, struct judged_service *s)
 	VEC_PUSH(&s->ticks, size_t, j->last);
 	VEC_FOREACH (const struct entrance, e, &s->entrances) {
 		if (e->vip != PATH_NONE)
-			traffic_follow(j, s, wiring_vip_leaf(&j->w, e->vip),
+			traffic_follow(j, s, traffic_model_vip_leaf(&j->w, e->vip),
 				       c->balancer_count > 0 ? c->balancers[0] : CLUSTER_NONE);
 	}
 	for (const struct twin *twin = s->twins; twin != NULL; twin = twin->next) {
 		traffic_watch(j, s, twin->haproxy->leaf, twin->haproxy->host);
-		WIRING_FOREACH_SERVER (server, &j->w, twin->backend) {
+		TRAFFIC_MODEL_FOREACH_SERVER (server, &j->w, twin->backend) {
 			traffic_watch(j, s, server->leaf, server->host);
 			if (server->check_leaf != CLUSTER_NONE)
 				traffic_watch(j, s, server->check_leaf, server->host);
@@ -332,17 +332,17 @@ static bool traffic_lags(const struct judge *j, const struct judged_service *s,
 {
 	const struct cluster_service *backend = twin->backend;
 	const size_t *end = vec_end(&s->ticks, sizeof(*end));
-	WIRING_FOREACH_SERVER (server, &j->w, backend) {
+	TRAFFIC_MODEL_FOREACH_SERVER (server, &j->w, backend) {
 		const size_t *tick = s->ticks.items;
 		if (!server->serves || server->taken != TAKEN_NOT ||
-		    !wiring_is_alive(&j->w, server, TICK_BEFORE))
+		    !traffic_model_is_alive(&j->w, server, TICK_BEFORE))
 			continue;
-		while (tick < end && wiring_is_alive(&j->w, server, *tick))
+		while (tick < end && traffic_model_is_alive(&j->w, server, *tick))
 			tick++;
 		if (tick == end || !traffic_has_server(j, twin, *tick))
 			continue;
 		const struct network_proxy *conf =
-			wiring_find_conf(twin->haproxy, backend->backend);
+			traffic_model_find_conf(twin->haproxy, backend->backend);
 		if (traffic_is_exposed(backend, conf, server->proxy->row))
 			return true;
 	}
@@ -352,8 +352,8 @@ static bool traffic_lags(const struct judge *j, const struct judged_service *s,
 /* Whether a backend ends up only with servers that nobody has seen working. */
 static bool traffic_is_untried(const struct judge *j, const struct twin *twin)
 {
-	WIRING_FOREACH_SERVER (server, &j->w, twin->backend) {
-		if (server->is_kept == TRI_TRUE && wiring_serves(&j->w, server, j->last))
+	TRAFFIC_MODEL_FOREACH_SERVER (server, &j->w, twin->backend) {
+		if (server->is_kept == TRI_TRUE && traffic_model_serves(&j->w, server, j->last))
 			return false;
 	}
 	return traffic_has_server(j, twin, j->last);
@@ -515,9 +515,10 @@ static void traffic_judge_services(struct judge *j)
 	j->twins = arena_array(j->w.arena, c->service_count, sizeof(*j->twins));
 	for (size_t i = c->service_count; i-- > 0;) {
 		const size_t next = map_get(&firsts, c->services[i].shared_name);
-		j->twins[i] = (struct twin){ .backend = &c->services[i],
-					     .haproxy = wiring_haproxy_of(&j->w, &c->services[i]),
-					     .next = next == MAP_NONE ? NULL : &j->twins[next] };
+		j->twins[i] =
+			(struct twin){ .backend = &c->services[i],
+				       .haproxy = traffic_model_haproxy_of(&j->w, &c->services[i]),
+				       .next = next == MAP_NONE ? NULL : &j->twins[next] };
 		map_set(&firsts, c->services[i].shared_name, i);
 	}
 	for (size_t i = 0; i < c->service_count; i++) {
@@ -545,7 +546,7 @@ static void traffic_run(struct judge *j)
 	struct traffic_impact *out = &j->out;
 	j->last = j->w.schedule.ticks.count - 1;
 	j->knows_binds = links_have_all_confs(j->w.cluster);
-	wiring_connect(&j->w);
+	traffic_model_connect(&j->w);
 	blind_spots_init(&j->blind, &j->w, j->arena);
 	traffic_judge_services(j);
 	traffic_follow_needs(j);
@@ -567,22 +568,22 @@ static void traffic_count_servers(const struct judge *j, const struct twin *twin
 				  struct preview *preview)
 {
 	struct preview_backend found = { .is_idle = twin->is_idle };
-	size_t won = wiring_count_new(&j->w, twin->backend, j->last);
+	size_t won = traffic_model_count_new(&j->w, twin->backend, j->last);
 	size_t active_lost = 0;
 	size_t active_left = 0;
-	WIRING_FOREACH_SERVER (server, &j->w, twin->backend) {
+	TRAFFIC_MODEL_FOREACH_SERVER (server, &j->w, twin->backend) {
 		const struct hap_row *row = server->proxy->row;
-		if (server->taken != TAKEN_NOT || wiring_is_lost(&j->w, server, j->last)) {
+		if (server->taken != TAKEN_NOT || traffic_model_is_lost(&j->w, server, j->last)) {
 			const bool was_used = hap_gets_clients(row) &&
 					      (server->taken != TAKEN_NOT ||
-					       wiring_is_alive(&j->w, server, TICK_BEFORE));
+					       traffic_model_is_alive(&j->w, server, TICK_BEFORE));
 			found.lost += was_used;
 			active_lost += was_used && !hap_is_backup(row);
 		} else if (server->serves) {
 			found.left++;
 			active_left += !hap_is_backup(row);
 		} else {
-			won += wiring_serves(&j->w, server, j->last);
+			won += traffic_model_serves(&j->w, server, j->last);
 		}
 	}
 	if (won >= found.lost)
@@ -645,7 +646,7 @@ void traffic_judge(struct preview *preview, const struct plan *plan, const struc
 	const bool stands_in =
 		c->instance_count == 1 && preview->balancers.count > 0 && !preview->no_balancer;
 	for (size_t i = 0; i < c->service_count; i++) {
-		if (stands_in || wiring_is_running(&j.w, j.twins[i].haproxy, j.last))
+		if (stands_in || traffic_model_is_running(&j.w, j.twins[i].haproxy, j.last))
 			traffic_count_servers(&j, &j.twins[i], preview);
 	}
 	if (j.out.count > 0 && j.out.outages[0].lasts)

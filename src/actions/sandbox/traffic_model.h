@@ -21,7 +21,7 @@ enum taken {
 };
 
 /* Leaves are indices into cluster.resources, or CLUSTER_NONE. */
-struct wired_server {
+struct modeled_server {
 	const struct cluster_proxy *proxy;
 	struct server_link link;
 	const char *host; /* NULL: unknown */
@@ -29,7 +29,7 @@ struct wired_server {
 	size_t leaf; /* that runs it */
 	size_t check_leaf; /* that responds to its health check */
 	enum run_state needs; /* of `leaf` */
-	const struct wired_server *tracked; /* or NULL */
+	const struct modeled_server *tracked; /* or NULL */
 	enum taken taken;
 	bool needs_replica; /* it fails its check once it is promoted */
 	bool serves; /* before the action */
@@ -37,7 +37,7 @@ struct wired_server {
 	int8_t is_kept; /* it still works in a new HAProxy process: TRI_* */
 };
 
-struct wired_haproxy {
+struct modeled_haproxy {
 	const char *name;
 	const char *host; /* NULL: unknown */
 	size_t leaf;
@@ -47,57 +47,64 @@ struct wired_haproxy {
 	struct map conf_names; /* to their indices */
 };
 
-struct wiring {
+struct traffic_model {
 	const struct cluster *cluster;
 	const struct path *path;
 	const struct plan *plan;
 	const struct renewed_row *renewed; /* per cluster.proxies, or NULL */
 	struct arena *arena;
 	struct schedule schedule;
-	struct wired_server *servers; /* per cluster.proxies */
-	struct wired_haproxy *haproxys; /* per cluster.instances */
+	struct modeled_server *servers; /* per cluster.proxies */
+	struct modeled_haproxy *haproxys; /* per cluster.instances */
 	bool *runs_haproxy; /* per links.hosts, before the action */
 	struct map ports; /* backends, to the first port that leads to them */
 	struct map closed; /* "INSTANCE FRONTEND" of each that the plan disables */
 };
 
-#define WIRING_FOREACH_SERVER(server, w, s) \
-	for (struct wired_server *server = &(w)->servers[(s)->first_server]; \
+#define TRAFFIC_MODEL_FOREACH_SERVER(server, w, s) \
+	for (struct modeled_server *server = &(w)->servers[(s)->first_server]; \
 	     server < &(w)->servers[(s)->first_server + (s)->servers_total]; server++)
 
 /* Sets the members after `schedule` from the others. */
-void wiring_connect(struct wiring *w);
+void traffic_model_connect(struct traffic_model *w);
 
 /* Whether the daemon behind a server accepts requests. */
-bool wiring_is_alive(const struct wiring *w, const struct wired_server *server, size_t tick);
+bool traffic_model_is_alive(const struct traffic_model *w, const struct modeled_server *server,
+			    size_t tick);
 
 /* Whether a server that was in rotation has left it, or will once its health check notices. */
-bool wiring_is_lost(const struct wiring *w, const struct wired_server *server, size_t tick);
+bool traffic_model_is_lost(const struct traffic_model *w, const struct modeled_server *server,
+			   size_t tick);
 
 /* Whether a server gets clients and serves them. */
-bool wiring_serves(const struct wiring *w, const struct wired_server *server, size_t tick);
+bool traffic_model_serves(const struct traffic_model *w, const struct modeled_server *server,
+			  size_t tick);
 
 /* How many servers a new HAProxy process has added to a backend. */
-size_t wiring_count_new(const struct wiring *w, const struct cluster_service *backend, size_t tick);
+size_t traffic_model_count_new(const struct traffic_model *w, const struct cluster_service *backend,
+			       size_t tick);
 
-const struct wired_haproxy *wiring_haproxy_of(const struct wiring *w,
-					      const struct cluster_service *backend);
-bool wiring_is_running(const struct wiring *w, const struct wired_haproxy *haproxy, size_t tick);
+const struct modeled_haproxy *traffic_model_haproxy_of(const struct traffic_model *w,
+						       const struct cluster_service *backend);
+bool traffic_model_is_running(const struct traffic_model *w, const struct modeled_haproxy *haproxy,
+			      size_t tick);
 
 /* A section of its haproxy.cfg, or NULL. */
-const struct network_proxy *wiring_find_conf(const struct wired_haproxy *haproxy, const char *name);
+const struct network_proxy *traffic_model_find_conf(const struct modeled_haproxy *haproxy,
+						    const char *name);
 
 /* Whether the plan disables a frontend. */
-bool wiring_closes(const struct wiring *w, const struct cluster_proxy *frontend);
+bool traffic_model_closes(const struct traffic_model *w, const struct cluster_proxy *frontend);
 
 /* Whether a host on which holter reads no HAProxy runs one: TRI_*. */
-int8_t wiring_has_haproxy(const struct wiring *w, const char *host, size_t tick);
+int8_t traffic_model_has_haproxy(const struct traffic_model *w, const char *host, size_t tick);
 
 /* Whether a host is known to have no listener for an address and port. */
-bool wiring_refuses(const struct wiring *w, const char *host, const char *address, int64_t port);
+bool traffic_model_refuses(const struct traffic_model *w, const char *host, const char *address,
+			   int64_t port);
 
 /* The resource of a VIP's hop, or CLUSTER_NONE. */
-size_t wiring_vip_leaf(const struct wiring *w, uint32_t vip);
+size_t traffic_model_vip_leaf(const struct traffic_model *w, uint32_t vip);
 
 /* The host that holds a VIP's hop. NULL: none; "": it is unknown. */
-const char *wiring_holder(const struct wiring *w, uint32_t vip, size_t tick);
+const char *traffic_model_holder(const struct traffic_model *w, uint32_t vip, size_t tick);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "actions/sandbox/wiring.h"
+#include "actions/sandbox/traffic_model.h"
 
 #include <string.h>
 
@@ -18,8 +18,8 @@
 #define TRACKED_MAX 64
 
 /* `host` may be NULL. */
-static const char *wiring_name_host(const struct cluster *c, size_t node,
-				    const struct network_host *host)
+static const char *traffic_model_name_host(const struct cluster *c, size_t node,
+					   const struct network_host *host)
 {
 	if (node == CLUSTER_NONE && host != NULL)
 		node = host->node;
@@ -29,15 +29,16 @@ static const char *wiring_name_host(const struct cluster *c, size_t node,
 }
 
 /* Of a group, the last member starts last and stops first. */
-static size_t wiring_leaf_of(const struct cluster *c, const struct server_link *link)
+static size_t traffic_model_leaf_of(const struct cluster *c, const struct server_link *link)
 {
 	if (link->leaf != CLUSTER_NONE || link->resource == CLUSTER_NONE)
 		return link->leaf;
 	return pcmk_subtree_end(c->pacemaker, link->resource) - 1;
 }
 
-static const struct cluster_vip *wiring_find_vip(const struct cluster *c, const struct map *vips,
-						 const struct hap_row *server)
+static const struct cluster_vip *traffic_model_find_vip(const struct cluster *c,
+							const struct map *vips,
+							const struct hap_row *server)
 {
 	char address[NAMES_MAX];
 	char key[ADDRESS_KEY_SIZE];
@@ -49,7 +50,7 @@ static const struct cluster_vip *wiring_find_vip(const struct cluster *c, const 
 }
 
 /* A server at another address works if its host has a listener there. */
-static int8_t wiring_is_kept(const struct wiring *w, size_t row)
+static int8_t traffic_model_is_kept(const struct traffic_model *w, size_t row)
 {
 	const struct cluster *c = w->cluster;
 	const struct renewed_row *renewed = w->renewed == NULL ? NULL : &w->renewed[row];
@@ -70,30 +71,30 @@ static int8_t wiring_is_kept(const struct wiring *w, size_t row)
 								      : NULL;
 	if (host == NULL)
 		return TRI_UNKNOWN;
-	if (wiring_refuses(w, host, to->address, to->port))
+	if (traffic_model_refuses(w, host, to->address, to->port))
 		return TRI_FALSE;
 	const struct link_listener *listener =
 		links_find_listener(links_find_host(c, host), to->address, to->port);
 	return listener != NULL && listener->item == NULL ? kept : TRI_UNKNOWN;
 }
 
-static struct wired_server wiring_link_server(const struct wiring *w, const struct map *vips,
-					      size_t row)
+static struct modeled_server traffic_model_link_server(const struct traffic_model *w,
+						       const struct map *vips, size_t row)
 {
 	const struct cluster *c = w->cluster;
 	struct server_link check;
-	struct wired_server server = {
+	struct modeled_server server = {
 		.proxy = &c->proxies[row],
 		.link = links_of_server(c, &c->proxies[row]),
-		.vip = wiring_find_vip(c, vips, c->proxies[row].row),
+		.vip = traffic_model_find_vip(c, vips, c->proxies[row].row),
 		.check_leaf = CLUSTER_NONE,
 		.needs = STATE_STARTED,
 		.serves = path_does_serve(w->path, row) != TRI_FALSE,
-		.is_kept = wiring_is_kept(w, row),
+		.is_kept = traffic_model_is_kept(w, row),
 	};
-	server.host =
-		wiring_name_host(c, server.vip != NULL ? server.vip->node : server.link.node, NULL);
-	server.leaf = wiring_leaf_of(c, &server.link);
+	server.host = traffic_model_name_host(
+		c, server.vip != NULL ? server.vip->node : server.link.node, NULL);
+	server.leaf = traffic_model_leaf_of(c, &server.link);
 	if (server.vip == NULL && links_of_check(c, server.proxy, &check))
 		server.check_leaf = check.leaf;
 	/* A server that works without its supposed resource is not run by it. */
@@ -106,12 +107,13 @@ static struct wired_server wiring_link_server(const struct wiring *w, const stru
 }
 
 /* If the instances of only one role pass the health check, it is a check for that role. */
-static void wiring_find_role(const struct wiring *w, const struct cluster_service *backend)
+static void traffic_model_find_role(const struct traffic_model *w,
+				    const struct cluster_service *backend)
 {
 	bool has_primary = false;
 	bool has_other = false;
 	bool rejects_primary = false;
-	WIRING_FOREACH_SERVER (server, w, backend) {
+	TRAFFIC_MODEL_FOREACH_SERVER (server, w, backend) {
 		if (server->leaf == CLUSTER_NONE)
 			continue;
 		const bool is_primary = schedule_state(&w->schedule, server->leaf, server->host,
@@ -120,7 +122,7 @@ static void wiring_find_role(const struct wiring *w, const struct cluster_servic
 		has_other |= !is_primary && server->serves;
 		rejects_primary |= is_primary && server->proxy->row->state == HAP_STATE_DOWN;
 	}
-	WIRING_FOREACH_SERVER (server, w, backend) {
+	TRAFFIC_MODEL_FOREACH_SERVER (server, w, backend) {
 		if (has_primary && !has_other && server->leaf != CLUSTER_NONE)
 			server->needs = STATE_PROMOTED;
 		server->needs_replica = rejects_primary && has_other && !has_primary;
@@ -128,8 +130,9 @@ static void wiring_find_role(const struct wiring *w, const struct cluster_servic
 }
 
 /* `name` is "BACKEND/SERVER", or NULL. */
-static struct wired_server *wiring_find_server(const struct wiring *w, const struct map *servers,
-					       const char *instance, const char *name)
+static struct modeled_server *traffic_model_find_server(const struct traffic_model *w,
+							const struct map *servers,
+							const char *instance, const char *name)
 {
 	if (name == NULL)
 		return NULL;
@@ -137,16 +140,17 @@ static struct wired_server *wiring_find_server(const struct wiring *w, const str
 	return row == MAP_NONE ? NULL : &w->servers[row];
 }
 
-static void wiring_take_out(struct wired_server *server, bool by_weight)
+static void traffic_model_take_out(struct modeled_server *server, bool by_weight)
 {
 	if (server != NULL && server->taken != TAKEN_WITH_OTHERS)
 		server->taken = by_weight ? TAKEN_ALONE : TAKEN_WITH_OTHERS;
 }
 
-static void wiring_note_restart(const struct wiring *w, const struct step_change *restart)
+static void traffic_model_note_restart(const struct traffic_model *w,
+				       const struct step_change *restart)
 {
 	for (size_t i = 0; i < w->cluster->proxy_count; i++) {
-		struct wired_server *server = &w->servers[i];
+		struct modeled_server *server = &w->servers[i];
 		const struct link_owner *owner = server->link.owner;
 		const bool is_its =
 			owner != NULL && (same_text(owner->daemon->unit, restart->name) ||
@@ -157,24 +161,26 @@ static void wiring_note_restart(const struct wiring *w, const struct step_change
 	}
 }
 
-static void wiring_read_plan(const struct wiring *w, const struct map *servers)
+static void traffic_model_read_plan(const struct traffic_model *w, const struct map *servers)
 {
 	VEC_FOREACH (const struct step, step, &w->plan->steps) {
-		wiring_take_out(wiring_find_server(w, servers, step->instance, step->idles),
-				step->change.kind == CHANGE_SERVER_WEIGHT);
+		traffic_model_take_out(
+			traffic_model_find_server(w, servers, step->instance, step->idles),
+			step->change.kind == CHANGE_SERVER_WEIGHT);
 		if (step->change.kind == CHANGE_SERVICE)
-			wiring_note_restart(w, &step->change);
+			traffic_model_note_restart(w, &step->change);
 	}
 	VEC_FOREACH (const struct condition, c, &w->plan->expected) {
 		const bool by_weight = c->kind == CONDITION_WEIGHT && c->number == 0;
 		if (!by_weight && (c->kind != CONDITION_SERVER || c->state == HAP_STATE_UP))
 			continue;
 		const char *name = arena_printf(w->arena, "%s/%s", c->place, c->name);
-		wiring_take_out(wiring_find_server(w, servers, c->instance, name), by_weight);
+		traffic_model_take_out(traffic_model_find_server(w, servers, c->instance, name),
+				       by_weight);
 	}
 }
 
-static void wiring_connect_servers(struct wiring *w)
+static void traffic_model_connect_servers(struct traffic_model *w)
 {
 	const struct cluster *c = w->cluster;
 	struct map vips = { 0 };
@@ -189,23 +195,24 @@ static void wiring_connect_servers(struct wiring *w)
 		const struct cluster_proxy *p = &c->proxies[i];
 		if (p->row->type != HAP_SERVER)
 			continue;
-		w->servers[i] = wiring_link_server(w, &vips, i);
+		w->servers[i] = traffic_model_link_server(w, &vips, i);
 		map_add(&servers,
 			arena_printf(w->arena, "%s %s/%s", p->instance, p->row->proxy,
 				     p->row->name),
 			i);
 	}
 	for (size_t i = 0; i < c->proxy_count; i++)
-		w->servers[i].tracked = wiring_find_server(w, &servers, c->proxies[i].instance,
-							   c->proxies[i].row->texts[HAP_TRACKED]);
+		w->servers[i].tracked = traffic_model_find_server(
+			w, &servers, c->proxies[i].instance, c->proxies[i].row->texts[HAP_TRACKED]);
 	for (size_t i = 0; i < c->service_count; i++)
-		wiring_find_role(w, &c->services[i]);
-	wiring_read_plan(w, &servers);
+		traffic_model_find_role(w, &c->services[i]);
+	traffic_model_read_plan(w, &servers);
 	map_done(&servers);
 	map_done(&vips);
 }
 
-static void wiring_index_confs(const struct wiring *w, struct wired_haproxy *haproxy)
+static void traffic_model_index_confs(const struct traffic_model *w,
+				      struct modeled_haproxy *haproxy)
 {
 	const struct network_host *host = network_find_host(w->cluster, haproxy->name);
 	if (host == NULL)
@@ -216,7 +223,7 @@ static void wiring_index_confs(const struct wiring *w, struct wired_haproxy *hap
 	map_give(&haproxy->conf_names, w->arena);
 }
 
-static void wiring_index_ports(struct wiring *w)
+static void traffic_model_index_ports(struct traffic_model *w)
 {
 	const struct network *network = network_of(w->cluster);
 	for (size_t i = 0; i < network->host_count; i++) {
@@ -231,7 +238,7 @@ static void wiring_index_ports(struct wiring *w)
 	map_give(&w->ports, w->arena);
 }
 
-static void wiring_index_closed(struct wiring *w)
+static void traffic_model_index_closed(struct traffic_model *w)
 {
 	VEC_FOREACH (const struct step, step, &w->plan->steps) {
 		if (step->change.kind == CHANGE_FRONTEND && !step->change.on)
@@ -242,7 +249,7 @@ static void wiring_index_closed(struct wiring *w)
 	map_give(&w->closed, w->arena);
 }
 
-static void wiring_index_hosts(struct wiring *w)
+static void traffic_model_index_hosts(struct traffic_model *w)
 {
 	const struct links *links = w->cluster->links;
 	if (links == NULL)
@@ -255,40 +262,43 @@ static void wiring_index_hosts(struct wiring *w)
 	}
 }
 
-void wiring_connect(struct wiring *w)
+void traffic_model_connect(struct traffic_model *w)
 {
 	const struct cluster *c = w->cluster;
-	wiring_connect_servers(w);
+	traffic_model_connect_servers(w);
 	w->haproxys = arena_array(w->arena, c->instance_count, sizeof(*w->haproxys));
 	for (size_t i = 0; i < c->instance_count; i++) {
 		const struct cluster_instance *read = &c->instances[i];
-		w->haproxys[i] = (struct wired_haproxy){
+		w->haproxys[i] = (struct modeled_haproxy){
 			.name = read->name,
-			.host = wiring_name_host(c, read->node, network_find_host(c, read->name)),
+			.host = traffic_model_name_host(c, read->node,
+							network_find_host(c, read->name)),
 			.leaf = read->node == CLUSTER_NONE ? CLUSTER_NONE : read->resource,
 			.is_readable = !server_is_awaited(c, read->name),
 			.link = links_of_instance(c, read->name),
 		};
-		wiring_index_confs(w, &w->haproxys[i]);
+		traffic_model_index_confs(w, &w->haproxys[i]);
 	}
-	wiring_index_ports(w);
-	wiring_index_closed(w);
-	wiring_index_hosts(w);
+	traffic_model_index_ports(w);
+	traffic_model_index_closed(w);
+	traffic_model_index_hosts(w);
 }
 
-const struct network_proxy *wiring_find_conf(const struct wired_haproxy *haproxy, const char *name)
+const struct network_proxy *traffic_model_find_conf(const struct modeled_haproxy *haproxy,
+						    const char *name)
 {
 	const size_t at = map_get(&haproxy->conf_names, name);
 	return at == MAP_NONE ? NULL : &haproxy->confs[at];
 }
 
-bool wiring_closes(const struct wiring *w, const struct cluster_proxy *frontend)
+bool traffic_model_closes(const struct traffic_model *w, const struct cluster_proxy *frontend)
 {
 	const char *key = arena_printf(w->arena, "%s %s", frontend->instance, frontend->row->proxy);
 	return map_get(&w->closed, key) != MAP_NONE;
 }
 
-bool wiring_refuses(const struct wiring *w, const char *host, const char *address, int64_t port)
+bool traffic_model_refuses(const struct traffic_model *w, const char *host, const char *address,
+			   int64_t port)
 {
 	const struct link_host *known = links_find_host(w->cluster, host);
 	const struct link_listener *listener = links_find_listener(known, address, port);
@@ -296,7 +306,8 @@ bool wiring_refuses(const struct wiring *w, const char *host, const char *addres
 	       (listener == NULL || links_is_missing(listener));
 }
 
-bool wiring_is_alive(const struct wiring *w, const struct wired_server *server, size_t tick)
+bool traffic_model_is_alive(const struct traffic_model *w, const struct modeled_server *server,
+			    size_t tick)
 {
 	const char *host = server->host;
 	if (server->is_restarted && tick == TICK_RESTARTING)
@@ -306,7 +317,7 @@ bool wiring_is_alive(const struct wiring *w, const struct wired_server *server, 
 		if (host == NULL)
 			return false;
 		if (server->link.gap == GAP_NONE && server->leaf == CLUSTER_NONE)
-			return !wiring_refuses(
+			return !traffic_model_refuses(
 				w, host, server->vip->address,
 				names_address_port(server->proxy->row->texts[HAP_ADDR]));
 	}
@@ -318,30 +329,32 @@ bool wiring_is_alive(const struct wiring *w, const struct wired_server *server, 
 	return schedule_state(&w->schedule, server->leaf, host, tick) >= server->needs;
 }
 
-static bool wiring_passes_check(const struct wiring *w, const struct wired_server *server,
-				size_t tick)
+static bool traffic_model_passes_check(const struct traffic_model *w,
+				       const struct modeled_server *server, size_t tick)
 {
 	if (server->needs_replica &&
 	    schedule_state(&w->schedule, server->leaf, server->host, tick) == STATE_PROMOTED)
 		return false;
-	return wiring_is_alive(w, server, tick) &&
+	return traffic_model_is_alive(w, server, tick) &&
 	       (server->check_leaf == CLUSTER_NONE ||
 		schedule_state(&w->schedule, server->check_leaf, server->host, tick) !=
 			STATE_STOPPED);
 }
 
 /* What a new HAProxy process lacks stays lost, so it is enough to count it in the end. */
-static bool wiring_is_renewed(const struct wiring *w, size_t tick)
+static bool traffic_model_is_renewed(const struct traffic_model *w, size_t tick)
 {
 	return w->renewed != NULL && tick == w->schedule.ticks.count - 1;
 }
 
-size_t wiring_count_new(const struct wiring *w, const struct cluster_service *backend, size_t tick)
+size_t traffic_model_count_new(const struct traffic_model *w, const struct cluster_service *backend,
+			       size_t tick)
 {
-	return wiring_is_renewed(w, tick) ? w->renewed[backend->backend_row].new_servers : 0;
+	return traffic_model_is_renewed(w, tick) ? w->renewed[backend->backend_row].new_servers : 0;
 }
 
-bool wiring_is_lost(const struct wiring *w, const struct wired_server *server, size_t tick)
+bool traffic_model_is_lost(const struct traffic_model *w, const struct modeled_server *server,
+			   size_t tick)
 {
 	if (tick == TICK_BEFORE)
 		return false;
@@ -349,40 +362,43 @@ bool wiring_is_lost(const struct wiring *w, const struct wired_server *server, s
 		return true;
 	for (int i = 0; server != NULL && i < TRACKED_MAX; i++, server = server->tracked) {
 		if ((server->taken == TAKEN_WITH_OTHERS && !server->is_restarted) ||
-		    (server->is_kept == TRI_FALSE && wiring_is_renewed(w, tick)) ||
-		    !wiring_passes_check(w, server, tick))
+		    (server->is_kept == TRI_FALSE && traffic_model_is_renewed(w, tick)) ||
+		    !traffic_model_passes_check(w, server, tick))
 			return true;
 	}
 	return false;
 }
 
-bool wiring_serves(const struct wiring *w, const struct wired_server *server, size_t tick)
+bool traffic_model_serves(const struct traffic_model *w, const struct modeled_server *server,
+			  size_t tick)
 {
 	if (server->serves)
-		return !wiring_is_lost(w, server, tick);
+		return !traffic_model_is_lost(w, server, tick);
 	/* A passive server comes up once its resource arrives. */
 	return tick != TICK_BEFORE && server->proxy->row->state == HAP_STATE_DOWN &&
-	       !wiring_passes_check(w, server, TICK_BEFORE) && !wiring_is_lost(w, server, tick) &&
+	       !traffic_model_passes_check(w, server, TICK_BEFORE) &&
+	       !traffic_model_is_lost(w, server, tick) &&
 	       (server->proxy->state == NULL || !server_is_drained(server->proxy->state));
 }
 
-const struct wired_haproxy *wiring_haproxy_of(const struct wiring *w,
-					      const struct cluster_service *backend)
+const struct modeled_haproxy *traffic_model_haproxy_of(const struct traffic_model *w,
+						       const struct cluster_service *backend)
 {
-	const struct wired_haproxy *haproxy = w->haproxys;
+	const struct modeled_haproxy *haproxy = w->haproxys;
 	while (strcmp(haproxy->name, backend->instance) != 0)
 		haproxy++;
 	return haproxy;
 }
 
-bool wiring_is_running(const struct wiring *w, const struct wired_haproxy *haproxy, size_t tick)
+bool traffic_model_is_running(const struct traffic_model *w, const struct modeled_haproxy *haproxy,
+			      size_t tick)
 {
 	if (tick == TICK_RESTARTING && same_text(w->plan->restarts_haproxy, haproxy->name))
 		return false;
 	return schedule_state(&w->schedule, haproxy->leaf, haproxy->host, tick) != STATE_STOPPED;
 }
 
-int8_t wiring_has_haproxy(const struct wiring *w, const char *host, size_t tick)
+int8_t traffic_model_has_haproxy(const struct traffic_model *w, const char *host, size_t tick)
 {
 	const struct cluster *c = w->cluster;
 	const struct link_host *known = links_find_host(c, host);
@@ -399,7 +415,7 @@ int8_t wiring_has_haproxy(const struct wiring *w, const char *host, size_t tick)
 	return tri_of(w->runs_haproxy[known - c->links->hosts]);
 }
 
-size_t wiring_vip_leaf(const struct wiring *w, uint32_t vip)
+size_t traffic_model_vip_leaf(const struct traffic_model *w, uint32_t vip)
 {
 	const uint32_t resource = path_needed(w->path, vip, HOP_RESOURCE);
 	if (path_hop(w->path, vip)->at != PATH_NONE)
@@ -408,21 +424,23 @@ size_t wiring_vip_leaf(const struct wiring *w, uint32_t vip)
 }
 
 /* Its name, if its keepalived would keep a VIP. What that tracks is taken to be HAProxy. */
-static const char *wiring_find_fit(const struct wiring *w, const struct network_host *host,
-				   const char *address, size_t tick)
+static const char *traffic_model_find_fit(const struct traffic_model *w,
+					  const struct network_host *host, const char *address,
+					  size_t tick)
 {
-	const char *name = text_or(wiring_name_host(w->cluster, host->node, NULL), host->name);
+	const char *name =
+		text_or(traffic_model_name_host(w->cluster, host->node, NULL), host->name);
 	const struct vrrp_instance *vrrp = network_find_vrrp(host->facts, address);
 	if (vrrp != NULL && vrrp->tracked > 0 && w->cluster->balancer_count > 0 &&
-	    wiring_has_haproxy(w, name, tick) == TRI_FALSE)
+	    traffic_model_has_haproxy(w, name, tick) == TRI_FALSE)
 		return NULL;
 	return schedule_state(&w->schedule, CLUSTER_NONE, name, tick) == STATE_STOPPED ? NULL
 										       : name;
 }
 
-const char *wiring_holder(const struct wiring *w, uint32_t vip, size_t tick)
+const char *traffic_model_holder(const struct traffic_model *w, uint32_t vip, size_t tick)
 {
-	const size_t leaf = wiring_vip_leaf(w, vip);
+	const size_t leaf = traffic_model_vip_leaf(w, vip);
 	if (leaf != CLUSTER_NONE)
 		return schedule_holder(&w->schedule, leaf, tick);
 	const struct network_vip *seen = network_find_vip(w->cluster, path_hop(w->path, vip)->name);
@@ -432,11 +450,11 @@ const char *wiring_holder(const struct wiring *w, uint32_t vip, size_t tick)
 	    (same_text(w->plan->restarts_keepalived, seen->holder->name) ||
 	     network_would_take(seen, w->plan->preempts)))
 		return NULL;
-	const char *host = wiring_find_fit(w, seen->holder, seen->address, tick);
+	const char *host = traffic_model_find_fit(w, seen->holder, seen->address, tick);
 	/* A backup takes over at a time that is not simulated. */
 	if (tick < w->schedule.ticks.count - 1)
 		return host;
 	for (size_t i = 0; host == NULL && i < seen->member_count; i++)
-		host = wiring_find_fit(w, seen->members[i].host, seen->address, tick);
+		host = traffic_model_find_fit(w, seen->members[i].host, seen->address, tick);
 	return host;
 }
