@@ -254,7 +254,8 @@ static void service_proof_add_previewed(struct service_proof *proof, const struc
 	}
 }
 
-/* A backend belongs to a service by its own name, or by the one that it shares with its twins. */
+/* A backend belongs to a service by its own name, or by the one that it shares with its
+ * duplicates. */
 static void service_proof_find_backends(struct service_proof *proof, const struct cluster *c)
 {
 	VEC_FOREACH (struct proven_service, service, &proof->services)

@@ -245,7 +245,7 @@ static void a_server_at_a_vip_is_explained_by_its_holder(void **state)
 
 #define LISTEN(name, port) "proxy " name "   0 -1\nbind 10.0.0.9 " port "\n"
 
-static struct builder *build_twins(void)
+static struct builder *build_duplicates(void)
 {
 	struct builder *b = begin(VIP_CIB);
 	site_resource(b, NULL, "ip", "ocf:heartbeat:IPaddr2", "n1");
@@ -258,7 +258,8 @@ static struct builder *build_twins(void)
 static void backends_with_the_same_addresses_are_one_service(void **state)
 {
 	const char *n1 = "address 10.0.0.9\n" LISTEN("a", "80");
-	struct judged j = judge_snapshot(site_snapshot(build_twins(), n1, LISTEN("b", "80"), NULL));
+	struct judged j =
+		judge_snapshot(site_snapshot(build_duplicates(), n1, LISTEN("b", "80"), NULL));
 	assert_string_equal(j.cluster->services[1].shared_name, "a");
 	assert_int_equal(judged_find(&j, "backend-down", "b")->cause,
 			 judged_index(&j, "backend-down", "a"));
@@ -268,16 +269,16 @@ static void backends_with_the_same_addresses_are_one_service(void **state)
 	judged_done(&j);
 
 	struct inventory known = { .count = 0 };
-	site_learn(&known, site_join(build_twins(), n1, LISTEN("b", "80"), NULL), 0, arena);
-	struct cluster *c = site_join(build_twins(), n1, NULL, &known);
+	site_learn(&known, site_join(build_duplicates(), n1, LISTEN("b", "80"), NULL), 0, arena);
+	struct cluster *c = site_join(build_duplicates(), n1, NULL, &known);
 	assert_string_equal(c->services[1].shared_name, "a");
 	cluster_free(c);
-	struct builder *both = build_twins();
+	struct builder *both = build_duplicates();
 	site_backend(both, "a", "10.0.0.7:81", NULL);
 	c = site_join(both, n1, NULL, &known);
 	assert_string_equal(c->services[1].shared_name, "b");
 	cluster_free(c);
-	c = site_join(build_twins(), n1, LISTEN("b", "81"), &known);
+	c = site_join(build_duplicates(), n1, LISTEN("b", "81"), &known);
 	assert_string_equal(c->services[1].shared_name, "b");
 	cluster_free(c);
 }

@@ -46,7 +46,7 @@ struct preview_backend {
 	const char *instance;
 	const char *node; /* where that HAProxy runs; NULL: unknown */
 	const char *backend;
-	const char *service; /* the name that it shares with its twins */
+	const char *service; /* the name that it shares with its duplicates */
 	size_t lost;
 	size_t left; /* in use afterwards */
 	bool on_backup; /* only backup servers are, and were not needed before */
@@ -77,7 +77,7 @@ struct preview_address {
 	const char *to; /* NULL: it is on none afterwards */
 };
 
-/* What clients lose (traffic.h). Twin backends are one service, under their shared name. */
+/* What clients lose (traffic.h). Duplicate backends are one service, under their shared name. */
 struct traffic_impact {
 	const struct interruption *outages; /* lasting ones first, then the longest */
 	size_t count;

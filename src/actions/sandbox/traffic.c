@@ -16,10 +16,10 @@
 #include "model/tri.h"
 
 /* A service's backend in one HAProxy. */
-struct twin {
+struct backend_copy {
 	const struct cluster_service *backend;
 	const struct modeled_haproxy *haproxy;
-	struct twin *next;
+	struct backend_copy *next;
 	bool is_used; /* clients get there at some tick */
 	bool is_used_last;
 	bool is_idle; /* in the end, other HAProxys serve all clients */
@@ -36,7 +36,7 @@ struct entrance {
 
 struct judged_service {
 	const char *name;
-	struct twin *twins;
+	struct backend_copy *copies;
 	struct vec entrances; /* struct entrance: those that work before the action */
 	struct vec ticks; /* size_t, sorted: where its state can change */
 	struct vec stopping; /* size_t: the leaves on its routes that change */
@@ -51,27 +51,27 @@ struct judge {
 	size_t first; /* earlier outages are ignored */
 	size_t last;
 	bool knows_binds;
-	struct twin *twins; /* per cluster.services */
+	struct backend_copy *copies; /* per cluster.services */
 	struct vec outages; /* struct interruption */
 	struct traffic_impact out;
 };
 
 /* One service at one tick. */
 
-static bool traffic_has_server(const struct judge *j, const struct twin *twin, size_t tick)
+static bool traffic_has_server(const struct judge *j, const struct backend_copy *copy, size_t tick)
 {
-	TRAFFIC_MODEL_FOREACH_SERVER (server, &j->w, twin->backend) {
+	TRAFFIC_MODEL_FOREACH_SERVER (server, &j->w, copy->backend) {
 		if (traffic_model_serves(&j->w, server, tick))
 			return true;
 	}
-	return traffic_model_count_new(&j->w, twin->backend, tick) > 0;
+	return traffic_model_count_new(&j->w, copy->backend, tick) > 0;
 }
 
-static bool traffic_use(const struct judge *j, struct twin *twin, size_t tick)
+static bool traffic_use(const struct judge *j, struct backend_copy *copy, size_t tick)
 {
-	twin->is_used = true;
-	twin->is_used_last |= tick == j->last;
-	return traffic_has_server(j, twin, tick);
+	copy->is_used = true;
+	copy->is_used_last |= tick == j->last;
+	return traffic_has_server(j, copy, tick);
 }
 
 /* The HAProxys of a site have the same servers, so any stands in for one that is not read. */
@@ -79,9 +79,9 @@ static bool traffic_try_any(const struct judge *j, const struct judged_service *
 			    size_t tick)
 {
 	bool works = false;
-	for (struct twin *twin = s->twins; twin != NULL; twin = twin->next) {
-		if (stands_in || traffic_model_is_running(&j->w, twin->haproxy, tick))
-			works |= traffic_use(j, twin, tick) && twin->haproxy->is_readable;
+	for (struct backend_copy *copy = s->copies; copy != NULL; copy = copy->next) {
+		if (stands_in || traffic_model_is_running(&j->w, copy->haproxy, tick))
+			works |= traffic_use(j, copy, tick) && copy->haproxy->is_readable;
 	}
 	return works;
 }
@@ -96,12 +96,12 @@ static bool traffic_try(struct judge *j, const struct judged_service *s, const s
 	const char *host = traffic_model_holder(&j->w, e->vip, tick);
 	if (host == NULL)
 		return false;
-	for (struct twin *twin = s->twins; twin != NULL; twin = twin->next) {
-		if (twin->haproxy->is_readable && same_text(twin->haproxy->host, host))
-			return traffic_model_is_running(&j->w, twin->haproxy, tick) &&
+	for (struct backend_copy *copy = s->copies; copy != NULL; copy = copy->next) {
+		if (copy->haproxy->is_readable && same_text(copy->haproxy->host, host))
+			return traffic_model_is_running(&j->w, copy->haproxy, tick) &&
 			       (e->port == 0 ||
 				!traffic_model_refuses(&j->w, host, e->address, e->port)) &&
-			       traffic_use(j, twin, tick);
+			       traffic_use(j, copy, tick);
 	}
 	/* Its HAProxy lacks this backend. */
 	for (size_t i = 0; i < j->w.cluster->instance_count; i++) {
@@ -186,7 +186,7 @@ static bool traffic_find_entrances(struct judge *j, struct judged_service *s, ui
 		(struct entrance){ .vip = PATH_NONE, .is_certain = true, .is_closed = is_closed });
 	/* An HAProxy on no known host may be the cluster's own, read through a VIP. */
 	VEC_FOREACH (const struct path_entry, entry, &path->entries) {
-		if (s->twins->haproxy->host == NULL &&
+		if (s->copies->haproxy->host == NULL &&
 		    path->cluster->unjoined.instances == path->cluster->instance_count)
 			traffic_add_entrance(j, s, (struct entrance){ .vip = entry->vip });
 	}
@@ -237,9 +237,9 @@ static void traffic_find_ticks(const struct judge *j, struct judged_service *s)
 			traffic_follow(j, s, traffic_model_vip_leaf(&j->w, e->vip),
 				       c->balancer_count > 0 ? c->balancers[0] : CLUSTER_NONE);
 	}
-	for (const struct twin *twin = s->twins; twin != NULL; twin = twin->next) {
-		traffic_watch(j, s, twin->haproxy->leaf, twin->haproxy->host);
-		TRAFFIC_MODEL_FOREACH_SERVER (server, &j->w, twin->backend) {
+	for (const struct backend_copy *copy = s->copies; copy != NULL; copy = copy->next) {
+		traffic_watch(j, s, copy->haproxy->leaf, copy->haproxy->host);
+		TRAFFIC_MODEL_FOREACH_SERVER (server, &j->w, copy->backend) {
 			traffic_watch(j, s, server->leaf, server->host);
 			if (server->check_leaf != CLUSTER_NONE)
 				traffic_watch(j, s, server->check_leaf, server->host);
@@ -271,9 +271,9 @@ static void traffic_add_gap(const struct judge *j, const struct judged_service *
 			    likely_ms, MAX(end->at.most_ms - begin->at.most_ms, likely_ms) };
 	if (from < j->first || (gap.most_ms == 0 && !end->is_untimed))
 		return;
-	if (!traffic_has_server(j, s->twins, to - 1) && s->twins->backend->servers_total > 0) {
+	if (!traffic_has_server(j, s->copies, to - 1) && s->copies->backend->servers_total > 0) {
 		const int64_t *row =
-			j->w.servers[s->twins->backend->first_server].proxy->row->numbers;
+			j->w.servers[s->copies->backend->first_server].proxy->row->numbers;
 		const int64_t fall = row[HAP_CHECK_FALL];
 		const int64_t rise = row[HAP_CHECK_RISE];
 		gap.likely_ms += forecast_checks_ms(fall, rise, gap.likely_ms, PACE_LIKELY);
@@ -328,9 +328,9 @@ static bool traffic_is_exposed(const struct cluster_service *backend,
 
 /* Whether a server stops without a drain, while others could have served its clients. */
 static bool traffic_lags(const struct judge *j, const struct judged_service *s,
-			 const struct twin *twin)
+			 const struct backend_copy *copy)
 {
-	const struct cluster_service *backend = twin->backend;
+	const struct cluster_service *backend = copy->backend;
 	const size_t *end = vec_end(&s->ticks, sizeof(*end));
 	TRAFFIC_MODEL_FOREACH_SERVER (server, &j->w, backend) {
 		const size_t *tick = s->ticks.items;
@@ -339,10 +339,10 @@ static bool traffic_lags(const struct judge *j, const struct judged_service *s,
 			continue;
 		while (tick < end && traffic_model_is_alive(&j->w, server, *tick))
 			tick++;
-		if (tick == end || !traffic_has_server(j, twin, *tick))
+		if (tick == end || !traffic_has_server(j, copy, *tick))
 			continue;
 		const struct network_proxy *conf =
-			traffic_model_find_conf(twin->haproxy, backend->backend);
+			traffic_model_find_conf(copy->haproxy, backend->backend);
 		if (traffic_is_exposed(backend, conf, server->proxy->row))
 			return true;
 	}
@@ -350,13 +350,13 @@ static bool traffic_lags(const struct judge *j, const struct judged_service *s,
 }
 
 /* Whether a backend ends up only with servers that nobody has seen working. */
-static bool traffic_is_untried(const struct judge *j, const struct twin *twin)
+static bool traffic_is_untried(const struct judge *j, const struct backend_copy *copy)
 {
-	TRAFFIC_MODEL_FOREACH_SERVER (server, &j->w, twin->backend) {
+	TRAFFIC_MODEL_FOREACH_SERVER (server, &j->w, copy->backend) {
 		if (server->is_kept == TRI_TRUE && traffic_model_serves(&j->w, server, j->last))
 			return false;
 	}
-	return traffic_has_server(j, twin, j->last);
+	return traffic_has_server(j, copy, j->last);
 }
 
 static void traffic_add_outage(struct judge *j, const struct interruption *outage)
@@ -382,13 +382,13 @@ static void traffic_note_resources(struct judge *j, const struct judged_service 
 	}
 }
 
-static void traffic_judge_service(struct judge *j, struct twin *twins)
+static void traffic_judge_service(struct judge *j, struct backend_copy *copies)
 {
-	const uint32_t hop = path_service(j->w.path, twins->backend->backend);
+	const uint32_t hop = path_service(j->w.path, copies->backend->backend);
 	if (hop == PATH_NONE || path_hop(j->w.path, hop)->at == PATH_NONE)
 		return;
-	struct judged_service s = { .name = arena_strdup(j->arena, twins->backend->shared_name),
-				    .twins = twins };
+	struct judged_service s = { .name = arena_strdup(j->arena, copies->backend->shared_name),
+				    .copies = copies };
 	const bool has_vip = traffic_find_entrances(j, &s, hop);
 	traffic_find_ticks(j, &s);
 	const struct interruption outage = traffic_replay(j, &s);
@@ -396,18 +396,18 @@ static void traffic_judge_service(struct judge *j, struct twin *twins)
 		traffic_add_outage(j, &outage);
 		traffic_note_resources(j, &s);
 	}
-	for (struct twin *twin = twins; twin != NULL && !outage.lasts; twin = twin->next) {
-		twin->is_idle = has_vip && s.entrances.count > 0 && !twin->is_used_last &&
-				twin->haproxy->host != NULL;
-		if (!twin->is_used)
+	for (struct backend_copy *copy = copies; copy != NULL && !outage.lasts; copy = copy->next) {
+		copy->is_idle = has_vip && s.entrances.count > 0 && !copy->is_used_last &&
+				copy->haproxy->host != NULL;
+		if (!copy->is_used)
 			continue;
-		if (j->w.renewed != NULL && twin->is_used_last && traffic_is_untried(j, twin))
+		if (j->w.renewed != NULL && copy->is_used_last && traffic_is_untried(j, copy))
 			blind_spots_add(&j->blind, s.name,
 					"haproxy.cfg has no server for %s that is known to work",
 					s.name);
-		if (traffic_lags(j, &s, twin))
+		if (traffic_lags(j, &s, copy))
 			map_add(&j->out.lagging, s.name, 0);
-		blind_spots_check_backend(&j->blind, twin->backend, has_vip || outage.count > 0);
+		blind_spots_check_backend(&j->blind, copy->backend, has_vip || outage.count > 0);
 	}
 	vec_done(&s.entrances);
 	vec_done(&s.ticks);
@@ -512,18 +512,19 @@ static void traffic_judge_services(struct judge *j)
 {
 	const struct cluster *c = j->w.cluster;
 	struct map firsts = { 0 };
-	j->twins = arena_array(j->w.arena, c->service_count, sizeof(*j->twins));
+	j->copies = arena_array(j->w.arena, c->service_count, sizeof(*j->copies));
 	for (size_t i = c->service_count; i-- > 0;) {
 		const size_t next = map_get(&firsts, c->services[i].shared_name);
-		j->twins[i] =
-			(struct twin){ .backend = &c->services[i],
-				       .haproxy = traffic_model_haproxy_of(&j->w, &c->services[i]),
-				       .next = next == MAP_NONE ? NULL : &j->twins[next] };
+		j->copies[i] =
+			(struct backend_copy){ .backend = &c->services[i],
+					       .haproxy = traffic_model_haproxy_of(&j->w,
+										   &c->services[i]),
+					       .next = next == MAP_NONE ? NULL : &j->copies[next] };
 		map_set(&firsts, c->services[i].shared_name, i);
 	}
 	for (size_t i = 0; i < c->service_count; i++) {
 		if (map_get(&firsts, c->services[i].shared_name) == i)
-			traffic_judge_service(j, &j->twins[i]);
+			traffic_judge_service(j, &j->copies[i]);
 	}
 	map_done(&firsts);
 }
@@ -564,14 +565,14 @@ static void traffic_run(struct judge *j)
 }
 
 /* Backup servers get requests once no other server does. */
-static void traffic_count_servers(const struct judge *j, const struct twin *twin,
+static void traffic_count_servers(const struct judge *j, const struct backend_copy *copy,
 				  struct preview *preview)
 {
-	struct preview_backend found = { .is_idle = twin->is_idle };
-	size_t won = traffic_model_count_new(&j->w, twin->backend, j->last);
+	struct preview_backend found = { .is_idle = copy->is_idle };
+	size_t won = traffic_model_count_new(&j->w, copy->backend, j->last);
 	size_t active_lost = 0;
 	size_t active_left = 0;
-	TRAFFIC_MODEL_FOREACH_SERVER (server, &j->w, twin->backend) {
+	TRAFFIC_MODEL_FOREACH_SERVER (server, &j->w, copy->backend) {
 		const struct hap_row *row = server->proxy->row;
 		if (server->taken != TAKEN_NOT || traffic_model_is_lost(&j->w, server, j->last)) {
 			const bool was_used = hap_gets_clients(row) &&
@@ -591,10 +592,10 @@ static void traffic_count_servers(const struct judge *j, const struct twin *twin
 	found.on_backup = active_lost > won && active_left == 0 && found.left > 0;
 	found.lost -= won;
 	found.left += won;
-	found.instance = arena_strdup(j->arena, twin->backend->instance);
-	found.node = arena_strdup(j->arena, twin->haproxy->host);
-	found.backend = arena_strdup(j->arena, twin->backend->backend);
-	found.service = arena_strdup(j->arena, twin->backend->shared_name);
+	found.instance = arena_strdup(j->arena, copy->backend->instance);
+	found.node = arena_strdup(j->arena, copy->haproxy->host);
+	found.backend = arena_strdup(j->arena, copy->backend->backend);
+	found.service = arena_strdup(j->arena, copy->backend->shared_name);
 	VEC_PUSH(&preview->backends, struct preview_backend, found);
 }
 
@@ -646,8 +647,8 @@ void traffic_judge(struct preview *preview, const struct plan *plan, const struc
 	const bool stands_in =
 		c->instance_count == 1 && preview->balancers.count > 0 && !preview->no_balancer;
 	for (size_t i = 0; i < c->service_count; i++) {
-		if (stands_in || traffic_model_is_running(&j.w, j.twins[i].haproxy, j.last))
-			traffic_count_servers(&j, &j.twins[i], preview);
+		if (stands_in || traffic_model_is_running(&j.w, j.copies[i].haproxy, j.last))
+			traffic_count_servers(&j, &j.copies[i], preview);
 	}
 	if (j.out.count > 0 && j.out.outages[0].lasts)
 		traffic_find_dependents(&j, preview);

@@ -269,17 +269,17 @@ static bool history_inherit_drain(struct history_row *row, const struct observat
 	for (size_t i = 0; i < o->history->instances.count; i++) {
 		const struct history_instance *other = o->history->instances.items[i];
 		char *key = history_row_key(other->name, now);
-		const struct history_row *twin = keyed_find(&o->history->rows, key);
+		const struct history_row *counterpart = keyed_find(&o->history->rows, key);
 		free(key);
-		if (twin == NULL || twin->read_ms <= latest_ms)
+		if (counterpart == NULL || counterpart->read_ms <= latest_ms)
 			continue;
-		const bool was_readied =
-			twin->readied_ms > row->read_ms && !history_is_idle(twin->state);
-		if (!was_readied && !history_is_replaced(o, twin, seen))
+		const bool was_readied = counterpart->readied_ms > row->read_ms &&
+					 !history_is_idle(counterpart->state);
+		if (!was_readied && !history_is_replaced(o, counterpart, seen))
 			continue;
-		latest_ms = twin->read_ms;
-		if (history_is_idle(twin->state))
-			row->state = twin->state;
+		latest_ms = counterpart->read_ms;
+		if (history_is_idle(counterpart->state))
+			row->state = counterpart->state;
 		else if (history_is_idle(row->state))
 			row->state = HAP_STATE_UNKNOWN;
 	}
@@ -293,10 +293,10 @@ static void history_withdraw_lost_drains(const struct observation *o, const stru
 	for (size_t i = 0; i < o->history->instances.count; i++) {
 		const struct history_instance *other = o->history->instances.items[i];
 		char *key = history_row_key(other->name, server);
-		struct history_row *twin = keyed_find(&o->history->rows, key);
+		struct history_row *counterpart = keyed_find(&o->history->rows, key);
 		free(key);
-		if (twin != NULL)
-			twin->drain_lost_ms = -1;
+		if (counterpart != NULL)
+			counterpart->drain_lost_ms = -1;
 	}
 }
 

@@ -122,8 +122,8 @@ static bool claim_is_elsewhere(const struct live_incident *incident, const char 
 {
 	const struct thing *own = &incident->place.at;
 	for (size_t i = 0; i < incident->touched.count; i++) {
-		const struct thing *twin = &incident->touched.items[i];
-		if (claim_is_same_daemon(own, twin) && same_text(twin->node, node))
+		const struct thing *other = &incident->touched.items[i];
+		if (claim_is_same_daemon(own, other) && same_text(other->node, node))
 			return false;
 	}
 	return own->node != NULL && node != NULL && !same_text(own->node, node);

@@ -45,7 +45,7 @@ bool levels_is_blind(const struct snapshot *snapshot, enum section_kind kind)
 const char *levels_name(const struct path *path, uint32_t service)
 {
 	const char *name = path_hop(path, service)->name;
-	return path_impact_is_twin(path, service) ? path_impact_shared_name(path, name) : name;
+	return path_impact_is_duplicate(path, service) ? path_impact_shared_name(path, name) : name;
 }
 
 static bool levels_is_by_pacemaker(const struct path *path, uint32_t service)

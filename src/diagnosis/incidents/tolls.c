@@ -339,7 +339,7 @@ void tolls_count(struct incident_update *update)
 		path->services.count > 0 && all->level_count == 0 && !path_impact_is_in_doubt(path);
 	VEC_FOREACH (const uint32_t, index, &path->services) {
 		const struct hop *service = path_hop(path, *index);
-		all->service_count += !path_impact_is_twin(path, *index);
+		all->service_count += !path_impact_is_duplicate(path, *index);
 		if (path_impact_is_hit(service) || service->state == HOP_UNKNOWN ||
 		    service->mark == MARK_UNKNOWN)
 			all->are_all_served = false;

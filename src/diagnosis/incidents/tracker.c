@@ -62,8 +62,8 @@ static void tracker_note_effects(const struct incident_update *update, struct in
 	const size_t end = problem_effects_end(problems, it->lead);
 	it->touched.cap = it->touched.count; /* adding one must copy the last state's array */
 	for (const struct incident_root *root = draft->first; root != NULL; root = root->next) {
-		const bool is_twin = claim_is_same_daemon(&it->place.at, &root->place.at);
-		if ((root->place.at.kind == THING_UNIT || is_twin) &&
+		const bool is_duplicate = claim_is_same_daemon(&it->place.at, &root->place.at);
+		if ((root->place.at.kind == THING_UNIT || is_duplicate) &&
 		    it->touched.count < TOUCHED_MAX)
 			tracker_touch(&it->touched, root->place.at, update->scratch);
 	}

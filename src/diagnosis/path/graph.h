@@ -208,8 +208,8 @@ struct path_listener {
 /* A VIP of Pacemaker that is up, but on a node without its HAProxy, or on two nodes. */
 struct path_misplaced {
 	size_t vip; /* index into cluster.vips */
-	size_t twin; /* the one that has its address on another node, or CLUSTER_NONE */
-	uint32_t hop; /* that has the fault: the twin, or else the HAProxy */
+	size_t duplicate; /* the one that has its address on another node, or CLUSTER_NONE */
+	uint32_t hop; /* that has the fault: the duplicate, or else the HAProxy */
 	const struct cib_constraint *tie; /* to HAProxy; NULL: a group or a frontend ties them */
 	bool inferred; /* that its clients need HAProxy */
 };

@@ -76,7 +76,7 @@ const char *path_impact_shared_name(const struct path *path, const char *name)
 	return path->cluster->services[path_hop(path, service)->at].shared_name;
 }
 
-bool path_impact_is_twin(const struct path *path, uint32_t service)
+bool path_impact_is_duplicate(const struct path *path, uint32_t service)
 {
 	const char *name = path_hop(path, service)->name;
 	const char *shared = path_impact_shared_name(path, name);
@@ -139,7 +139,7 @@ struct impact path_impact_find_unreachable(const struct path *path, const struct
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const struct hop *hop = path_hop(path, *service);
 		const enum reach reach = path_impact_reach(path, *service, down_vips);
-		if (path_impact_is_twin(path, *service))
+		if (path_impact_is_duplicate(path, *service))
 			continue;
 		all += hop->at != PATH_NONE;
 		if (reach == REACH_WELL)
@@ -176,7 +176,8 @@ struct impact path_impact_of_needs(const struct path *path, struct arena *arena)
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const uint32_t need = path_failed_need(path, *service);
 		if (need == PATH_NONE || path_hop(path, need)->state != HOP_DOWN ||
-		    (first != PATH_NONE && need != first) || path_impact_is_twin(path, *service))
+		    (first != PATH_NONE && need != first) ||
+		    path_impact_is_duplicate(path, *service))
 			continue;
 		first = need;
 		path_impact_add_name(arena, &hit, path_hop(path, *service)->name);
@@ -236,7 +237,7 @@ struct impact path_impact_of_unchecked(const struct path *path, struct arena *ar
 	struct impact impact = { .kind = IMPACT_UNKNOWN };
 	struct impact_list hit = { 0 };
 	VEC_FOREACH (const uint32_t, service, &path->services) {
-		if (path_impact_is_twin(path, *service))
+		if (path_impact_is_duplicate(path, *service))
 			continue;
 		PATH_FOREACH_LINK (route, path, *service) {
 			if (path_impact_note_unchecked(

@@ -68,7 +68,7 @@ bool path_impact_passes(const struct path *path, uint32_t service, const char *h
 const char *path_impact_shared_name(const struct path *path, const char *name);
 
 /* Whether a service's hop repeats another one under such a name, so that an impact omits it. */
-bool path_impact_is_twin(const struct path *path, uint32_t service);
+bool path_impact_is_duplicate(const struct path *path, uint32_t service);
 
 /* Whether clients of a service are known to fail. */
 static inline bool path_impact_is_hit(const struct hop *service)

@@ -106,7 +106,7 @@ static void misplaced_add_alone(struct path_builder *b, size_t vip, const struct
 		return;
 	struct path_misplaced found = {
 		.vip = vip,
-		.twin = CLUSTER_NONE,
+		.duplicate = CLUSTER_NONE,
 		.hop = path_add_holder(b, path_hop(b->path, path_add_vip(b, vip))->node),
 		.tie = tie == MAP_NONE ? NULL : &c->cib->constraints[tie],
 	};
@@ -140,7 +140,7 @@ static void misplaced_find_alone(struct path_builder *b)
 	map_done(&ties);
 }
 
-static void misplaced_find_twins(struct path_builder *b)
+static void misplaced_find_duplicates(struct path_builder *b)
 {
 	const struct cluster *c = b->cluster;
 	struct map owners = { 0 };
@@ -158,7 +158,7 @@ static void misplaced_find_twins(struct path_builder *b)
 		const uint32_t hop = path_add_vip(b, first);
 		if (path_hop(b->path, hop)->fault == FAULT_NONE)
 			path_hop(b->path, hop)->fault = FAULT_SHARED;
-		VEC_ADD(&b->path->misplaced, struct path_misplaced, .vip = i, .twin = first,
+		VEC_ADD(&b->path->misplaced, struct path_misplaced, .vip = i, .duplicate = first,
 			.hop = hop);
 	}
 	map_done(&owners);
@@ -237,5 +237,5 @@ void path_find_misplaced(struct path_builder *b)
 		return;
 	if (b->cluster->balancer_count > 0)
 		misplaced_find_alone(b);
-	misplaced_find_twins(b);
+	misplaced_find_duplicates(b);
 }

@@ -51,7 +51,7 @@ static void vip_uses_add_services(struct path *path, bool with_one_route)
 		size_t routes = 0;
 		PATH_FOREACH_LINK (link, path, *service)
 			routes += path_hop(path, link->to)->kind == HOP_ROUTE;
-		if ((routes == 1) == with_one_route && !path_impact_is_twin(path, *service))
+		if ((routes == 1) == with_one_route && !path_impact_is_duplicate(path, *service))
 			vip_uses_add_service(path, *service);
 	}
 }

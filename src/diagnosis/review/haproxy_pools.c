@@ -202,17 +202,17 @@ static void haproxy_pools_judge_addresses(struct haproxy_walk *walk,
 		    haproxy_pools_is_masked(server->address) || !haproxy_pools_is_member(server) ||
 		    (server->options & HAPROXY_SERVER_RESOLVERS) != 0)
 			continue;
-		const struct haproxy_server *twin = &proxy->servers[map_add_or_get(
+		const struct haproxy_server *original = &proxy->servers[map_add_or_get(
 			&known, haproxy_pools_describe(server, review->arena), i)];
-		if (twin == server)
+		if (original == server)
 			continue;
 		const struct haproxy_risk risk = {
 			.subject = review_text(review, "%s/%s", proxy->name, server->name),
 			.text = review_text(review, "servers %s and %s of %s have the same address",
-					    twin->name, server->name, proxy->name),
+					    original->name, server->name, proxy->name),
 			.line = server->line,
 			.evidence = review_text(review, "%s is also on line %zu", server->address,
-						twin->line->number),
+						original->line->number),
 			.remedy = "correct the address or remove the server, then reload HAProxy",
 			.is_minor = !haproxy_pools_is_used(walk, proxy),
 		};

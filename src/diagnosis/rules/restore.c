@@ -21,10 +21,10 @@ static const char *restore_key(struct rule_context *ctx, const struct problem *p
 	return arena_printf(ctx->scratch, "%s:%s", p->code, p->subject);
 }
 
-/* `twin`: the same problem as the rules have found it, or NULL. */
+/* `counterpart`: the same problem as the rules have found it, or NULL. */
 static struct problem restore_problem(struct rule_context *ctx,
 				      const struct diagnosed_problem *recorded,
-				      const struct problem *twin)
+				      const struct problem *counterpart)
 {
 	struct problem p = recorded->problem;
 	p.text = sentence_whole(&p.said, ctx->arena);
@@ -38,30 +38,30 @@ static struct problem restore_problem(struct rule_context *ctx,
 		p.acked_until_ms = ack->until_ms;
 		p.acked_by = arena_strdup(ctx->arena, ack->by);
 	}
-	if (twin == NULL) {
+	if (counterpart == NULL) {
 		remedy_find_fallback(ctx->remedies, &p);
 		return p;
 	}
 	/* A follower's own figures are newer. */
-	if (!ctx->acks->is_replay && twin->severity == p.severity && p.said.all > 0 &&
-	    twin->said.all > 0) {
-		p.said = twin->said;
-		p.text = twin->text;
-		p.evidence = twin->evidence;
+	if (!ctx->acks->is_replay && counterpart->severity == p.severity && p.said.all > 0 &&
+	    counterpart->said.all > 0) {
+		p.said = counterpart->said;
+		p.text = counterpart->text;
+		p.evidence = counterpart->evidence;
 	}
-	p.facts = twin->facts;
-	p.hop = twin->hop;
-	p.aliases = twin->aliases;
-	p.alias_count = twin->alias_count;
-	p.steps = problem_with_steps(twin)->steps;
-	p.advice = twin->advice;
-	p.excerpts = twin->excerpts;
-	p.excerpt_count = twin->excerpt_count;
-	p.change = twin->change;
-	p.acked_until_ms = twin->acked_until_ms;
-	p.acked_by = twin->acked_by;
-	if (twin->reason != NULL && twin->reason->kind == recorded->reason.kind)
-		p.reason = twin->reason;
+	p.facts = counterpart->facts;
+	p.hop = counterpart->hop;
+	p.aliases = counterpart->aliases;
+	p.alias_count = counterpart->alias_count;
+	p.steps = problem_with_steps(counterpart)->steps;
+	p.advice = counterpart->advice;
+	p.excerpts = counterpart->excerpts;
+	p.excerpt_count = counterpart->excerpt_count;
+	p.change = counterpart->change;
+	p.acked_until_ms = counterpart->acked_until_ms;
+	p.acked_by = counterpart->acked_by;
+	if (counterpart->reason != NULL && counterpart->reason->kind == recorded->reason.kind)
+		p.reason = counterpart->reason;
 	return p;
 }
 
@@ -69,17 +69,18 @@ static struct problem restore_problem(struct rule_context *ctx,
 static void restore_problems(struct rule_context *ctx, const struct diagnosis *diagnosis,
 			     const struct problems *found)
 {
-	struct map twins = { 0 };
+	struct map counterparts = { 0 };
 	for (size_t i = 0; i < found->count; i++)
-		map_add(&twins, restore_key(ctx, &found->items[i]), i);
+		map_add(&counterparts, restore_key(ctx, &found->items[i]), i);
 	ctx->items = arena_array(ctx->scratch, diagnosis->problems.count, sizeof(*ctx->items));
 	ctx->count = 0;
 	VEC_FOREACH (const struct diagnosed_problem, recorded, &diagnosis->problems) {
-		const size_t twin = map_get(&twins, restore_key(ctx, &recorded->problem));
+		const size_t counterpart =
+			map_get(&counterparts, restore_key(ctx, &recorded->problem));
 		ctx->items[ctx->count++] = restore_problem(
-			ctx, recorded, twin == MAP_NONE ? NULL : &found->items[twin]);
+			ctx, recorded, counterpart == MAP_NONE ? NULL : &found->items[counterpart]);
 	}
-	map_done(&twins);
+	map_done(&counterparts);
 }
 
 /* Whether only this process can find a problem: a recorder neither simulates nor notifies. */

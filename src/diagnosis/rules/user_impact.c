@@ -136,7 +136,8 @@ static struct names user_impact_find_backends(struct rule_context *ctx, bool are
 			continue;
 		const struct cluster_service *s =
 			&ctx->cluster->services[path_hop(ctx->path, backend)->at];
-		if ((s->servers_up > 0) == are_checked && !path_impact_is_twin(ctx->path, *service))
+		if ((s->servers_up > 0) == are_checked &&
+		    !path_impact_is_duplicate(ctx->path, *service))
 			path_impact_add_name(ctx->arena, &names, s->name);
 	}
 	return path_impact_names(&names);

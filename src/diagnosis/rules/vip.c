@@ -290,7 +290,7 @@ static void vip_add_without_proxy(struct rule_context *ctx, const struct path_mi
 void rule_vip_without_proxy(struct rule_context *ctx)
 {
 	VEC_FOREACH (const struct path_misplaced, found, &ctx->path->misplaced) {
-		if (found->twin == CLUSTER_NONE)
+		if (found->duplicate == CLUSTER_NONE)
 			vip_add_without_proxy(ctx, found);
 	}
 	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries) {
@@ -304,7 +304,7 @@ void rule_vip_without_proxy(struct rule_context *ctx)
 static void vip_add_duplicate(struct rule_context *ctx, const struct path_misplaced *found)
 {
 	const struct cluster *c = ctx->cluster;
-	const struct cluster_vip *first = &c->vips[found->twin];
+	const struct cluster_vip *first = &c->vips[found->duplicate];
 	const struct cluster_vip *vip = &c->vips[found->vip];
 	struct problem *p = rules_add(ctx, THING_RESOURCE, vip->id);
 	if (p == NULL)
@@ -331,7 +331,7 @@ static void vip_add_duplicate(struct rule_context *ctx, const struct path_mispla
 void rule_address_twice(struct rule_context *ctx)
 {
 	VEC_FOREACH (const struct path_misplaced, found, &ctx->path->misplaced) {
-		if (found->twin != CLUSTER_NONE)
+		if (found->duplicate != CLUSTER_NONE)
 			vip_add_duplicate(ctx, found);
 	}
 }

@@ -30,7 +30,7 @@ enum inventory_kind {
 	INVENTORY_LISTENER,
 	INVENTORY_DAEMON, /* one without sockets: keepalived */
 	INVENTORY_CALL,
-	INVENTORY_TWIN, /* a backend that another HAProxy has under another name */
+	INVENTORY_DUPLICATE, /* a backend that another HAProxy has under another name */
 	INVENTORY_BACKEND, /* "INSTANCE BACKEND", or only "BACKEND" if it was imported */
 	INVENTORY_BASELINE, /* the traits of a daemon from when it worked */
 };
@@ -66,7 +66,7 @@ struct inventory_item {
 
 	struct network_call call;
 	struct demand demand; /* of a backend */
-	const char *shared_name; /* of a twin: see cluster_service */
+	const char *shared_name; /* of a duplicate: see cluster_service */
 	struct traits traits; /* of a baseline */
 };
 

@@ -35,7 +35,7 @@ struct update {
 	int64_t now_ms;
 	bool knows_cib; /* it is live and current, so what it lacks was deleted */
 	bool knows_servers; /* likewise of all HAProxys */
-	bool knows_twins;
+	bool knows_duplicates;
 };
 
 static bool update_is_live(const struct snapshot *snapshot, enum section_kind kind)
@@ -349,11 +349,11 @@ static void update_see_vip(struct update *u, const struct network_vip *vip)
 	}
 }
 
-static void update_see_twins(struct update *u)
+static void update_see_duplicates(struct update *u)
 {
-	for (size_t i = 0; u->knows_twins && i < u->cluster->service_count; i++) {
+	for (size_t i = 0; u->knows_duplicates && i < u->cluster->service_count; i++) {
 		const struct cluster_service *s = &u->cluster->services[i];
-		const struct inventory_item item = { .kind = INVENTORY_TWIN,
+		const struct inventory_item item = { .kind = INVENTORY_DUPLICATE,
 						     .host = "",
 						     .name = s->backend,
 						     .shared_name = s->shared_name };
@@ -409,7 +409,7 @@ static enum presence update_judge_unseen(const struct update *u, const struct in
 			  FIND_BY(c->vips, c->vip_count, address, item->name) == NULL;
 	else if (item->kind == INVENTORY_CALL && facts != NULL)
 		is_gone = u->now_ms - item->call.day * CLOCK_DAY_MS > CALL_KEPT_MS;
-	else if (item->kind == INVENTORY_TWIN && u->knows_twins && u->knows_servers)
+	else if (item->kind == INVENTORY_DUPLICATE && u->knows_duplicates && u->knows_servers)
 		is_gone = true;
 	else if (item->kind == INVENTORY_BASELINE)
 		is_gone = is_gone || age_ms > UNMONITORED_KEPT_MS;
@@ -431,7 +431,7 @@ struct inventory inventory_update(const struct inventory *last, const struct clu
 			     !cluster_lacks_quorum(cluster) &&
 			     update_is_live(snapshot, SECTION_PACEMAKER),
 		.knows_servers = update_is_live(snapshot, SECTION_HAPROXY),
-		.knows_twins = cluster->instance_count > 1 && links_have_all_confs(cluster),
+		.knows_duplicates = cluster->instance_count > 1 && links_have_all_confs(cluster),
 	};
 	VEC_FOREACH (struct inventory_item, item, &u.draft.items) {
 		item->is_seen = false;
@@ -442,7 +442,7 @@ struct inventory inventory_update(const struct inventory *last, const struct clu
 		update_host(&u, &cluster->links->hosts[i]);
 	for (size_t i = 0; i < network->vip_count; i++)
 		update_see_vip(&u, &network->vips[i]);
-	update_see_twins(&u);
+	update_see_duplicates(&u);
 	INVENTORY_FOREACH(before, last)
 	{
 		struct inventory_item *item = inventory_find(&u.draft, before);

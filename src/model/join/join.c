@@ -93,8 +93,8 @@ static bool (*const steps[])(struct cluster_join *join) = {
 	join_linked_services,
 	join_linked_instances,
 	join_vip_traits,
-	join_twins,
-	join_twins_recall,
+	join_duplicates,
+	join_duplicates_recall,
 	join_unjoined,
 	join_profiles,
 	join_purposes,
@@ -195,7 +195,7 @@ static void join_free(struct cluster_join *join)
 	map_done(&join->cib_hosts);
 	map_done(&join->node_reported);
 	map_done(&join->owner_texts);
-	map_done(&join->twins);
+	map_done(&join->duplicates);
 	vec_done(&join->backend_names);
 	vec_done(&join->owners);
 	vec_done(&join->owner_keys);

@@ -22,15 +22,16 @@
 #define BACKENDS_MAX 16
 
 /* The servers of one HAProxy that have the same address and port. */
-struct twins {
+struct duplicates {
 	uint32_t rows[BACKENDS_MAX];
 	size_t count; /* may exceed BACKENDS_MAX */
 };
 
 struct standbys {
 	struct cluster_join *join;
-	struct map addresses; /* of the backends with a declining server or a detour, to `twins` */
-	struct vec twins;
+	struct map
+		addresses; /* of the backends with a declining server or a detour, to `duplicates` */
+	struct vec duplicates;
 };
 
 #define SERVER_FOREACH(server, join, s) \
@@ -57,11 +58,11 @@ static bool standbys_any_declines(const struct cluster_join *join, const struct 
 	return false;
 }
 
-static struct twins *standbys_find_twins(const struct standbys *all,
-					 const struct cluster_proxy *server)
+static struct duplicates *standbys_find_duplicates(const struct standbys *all,
+						   const struct cluster_proxy *server)
 {
 	const size_t at = map_get(&all->addresses, server->row->texts[HAP_ADDR]);
-	return at == MAP_NONE ? NULL : (struct twins *)all->twins.items + at;
+	return at == MAP_NONE ? NULL : (struct duplicates *)all->duplicates.items + at;
 }
 
 static void standbys_index(struct standbys *all, const struct cluster_service *first,
@@ -74,57 +75,57 @@ static void standbys_index(struct standbys *all, const struct cluster_service *f
 		SERVER_FOREACH (server, all->join, s) {
 			const char *address = server->row->texts[HAP_ADDR];
 			if (names_address_port(address) > 0 &&
-			    map_add(&all->addresses, address, all->twins.count))
-				VEC_ADD(&all->twins, struct twins, .count = 0);
+			    map_add(&all->addresses, address, all->duplicates.count))
+				VEC_ADD(&all->duplicates, struct duplicates, .count = 0);
 		}
 	}
-	for (const struct cluster_service *s = first; all->twins.count > 0 && s < end; s++) {
+	for (const struct cluster_service *s = first; all->duplicates.count > 0 && s < end; s++) {
 		SERVER_FOREACH (server, all->join, s) {
-			struct twins *twins = standbys_find_twins(all, server);
-			if (twins != NULL && twins->count++ < BACKENDS_MAX)
-				twins->rows[twins->count - 1] =
+			struct duplicates *duplicates = standbys_find_duplicates(all, server);
+			if (duplicates != NULL && duplicates->count++ < BACKENDS_MAX)
+				duplicates->rows[duplicates->count - 1] =
 					(uint32_t)(server - all->join->proxies);
 		}
 	}
 }
 
 /* The nth server with this one's address, itself included; NULL after the last. */
-static const struct cluster_proxy *standbys_twin(const struct standbys *all,
-						 const struct cluster_proxy *server, size_t n)
+static const struct cluster_proxy *standbys_duplicate(const struct standbys *all,
+						      const struct cluster_proxy *server, size_t n)
 {
-	const struct twins *twins = standbys_find_twins(all, server);
-	if (twins == NULL || twins->count > BACKENDS_MAX || n >= twins->count)
+	const struct duplicates *duplicates = standbys_find_duplicates(all, server);
+	if (duplicates == NULL || duplicates->count > BACKENDS_MAX || n >= duplicates->count)
 		return NULL;
-	return &all->join->proxies[twins->rows[n]];
+	return &all->join->proxies[duplicates->rows[n]];
 }
 
 /* Notes the backends that share an UP server with this one. The others may select another role. */
 static void standbys_find_overlaps(const struct standbys *all, const struct cluster_service *s,
 				   struct map *overlaps)
 {
-	const struct cluster_proxy *twin;
+	const struct cluster_proxy *duplicate;
 	SERVER_FOREACH (server, all->join, s) {
 		if (server->row->state != HAP_STATE_UP)
 			continue;
-		for (size_t n = 0; (twin = standbys_twin(all, server, n)) != NULL; n++) {
-			if (twin->row->state == HAP_STATE_UP)
-				map_add(overlaps, twin->row->proxy, 0);
+		for (size_t n = 0; (duplicate = standbys_duplicate(all, server, n)) != NULL; n++) {
+			if (duplicate->row->state == HAP_STATE_UP)
+				map_add(overlaps, duplicate->row->proxy, 0);
 		}
 	}
 }
 
-/* Whether being UP as `twin` in the backend `other` explains why a server declines in `s`. */
+/* Whether being UP as `duplicate` in the backend `other` explains why a server declines in `s`. */
 static bool standbys_is_other_role(const struct cluster_service *s,
-				   const struct cluster_service *other, const struct hap_row *twin,
-				   const struct map *overlaps)
+				   const struct cluster_service *other,
+				   const struct hap_row *duplicate, const struct map *overlaps)
 {
 	if (standbys_has_role_check(s) && standbys_has_role_check(other))
 		return s->purpose == PURPOSE_REPLICAS || other->purpose == PURPOSE_REPLICAS;
 	if (s->servers_up > 0 && map_get(overlaps, other->backend) == MAP_NONE)
 		return true;
 	/* One backend is for the primary, and the other for every working server. */
-	return same_text(twin->texts[HAP_MODE], "tcp") && !s->is_http && s->servers_up == 1 &&
-	       !standbys_selects(s, PURPOSE_REPLICAS) && twin->numbers[HAP_CHECK_CODE] == 200;
+	return same_text(duplicate->texts[HAP_MODE], "tcp") && !s->is_http && s->servers_up == 1 &&
+	       !standbys_selects(s, PURPOSE_REPLICAS) && duplicate->numbers[HAP_CHECK_CODE] == 200;
 }
 
 /* Whether a server declines as the standby of a backend that only seems to select a primary. */
@@ -163,17 +164,17 @@ static enum standby standbys_judge_role(const struct standbys *all, const struct
 					const struct cluster_proxy *server,
 					const struct map *overlaps)
 {
-	const struct cluster_proxy *twin;
+	const struct cluster_proxy *duplicate;
 	const int8_t listens = service_listens(all->join->cluster, server);
 	bool fails_elsewhere = false;
-	for (size_t n = 0; (twin = standbys_twin(all, server, n)) != NULL; n++) {
-		const struct cluster_service *other = &all->join->services[twin->service - 1];
+	for (size_t n = 0; (duplicate = standbys_duplicate(all, server, n)) != NULL; n++) {
+		const struct cluster_service *other = &all->join->services[duplicate->service - 1];
 		if (other == s || (other->purpose == PURPOSE_UNUSED && listens == TRI_TRUE))
 			continue;
-		if (twin->row->state == HAP_STATE_UP &&
-		    standbys_is_other_role(s, other, twin->row, overlaps))
+		if (duplicate->row->state == HAP_STATE_UP &&
+		    standbys_is_other_role(s, other, duplicate->row, overlaps))
 			return STANDBY_ROLE;
-		if (twin->row->state == HAP_STATE_DOWN && !roles_passes(twin->row) &&
+		if (duplicate->row->state == HAP_STATE_DOWN && !roles_passes(duplicate->row) &&
 		    !standbys_selects(other, s->purpose))
 			fails_elsewhere = true;
 	}
@@ -191,17 +192,17 @@ static enum standby standbys_judge_role(const struct standbys *all, const struct
  * of them as the only server there. */
 static bool standbys_is_vacant_role(const struct standbys *all, const struct cluster_service *s)
 {
-	const struct cluster_proxy *twin;
+	const struct cluster_proxy *duplicate;
 	bool has_primary = false;
 	if (s->purpose != PURPOSE_POOL || s->servers_total < 2)
 		return false;
 	SERVER_FOREACH (server, all->join, s) {
 		bool works = false;
-		for (size_t n = 0; (twin = standbys_twin(all, server, n)) != NULL; n++) {
-			if (twin->row->state != HAP_STATE_UP)
+		for (size_t n = 0; (duplicate = standbys_duplicate(all, server, n)) != NULL; n++) {
+			if (duplicate->row->state != HAP_STATE_UP)
 				continue;
 			works = true;
-			has_primary |= all->join->services[twin->service - 1].servers_up == 1;
+			has_primary |= all->join->services[duplicate->service - 1].servers_up == 1;
 		}
 		if (!works || !roles_declines(s, server->row))
 			return false;
@@ -374,16 +375,17 @@ static void standbys_mark_detached(struct cluster_join *join, const struct clust
  * for a primary, and any unknown check may select one. */
 static void standbys_find_detour(const struct standbys *all, struct cluster_service *s)
 {
-	const struct cluster_proxy *twin;
+	const struct cluster_proxy *duplicate;
 	if (s->detour == NULL ||
 	    !(s->purpose == PURPOSE_REPLICAS || standbys_selects(s, PURPOSE_POOL)))
 		return;
 	SERVER_FOREACH (server, all->join, s) {
-		for (size_t n = 0; (twin = standbys_twin(all, server, n)) != NULL; n++) {
-			if (twin->row->state != HAP_STATE_UP || !hap_gets_clients(twin->row) ||
-			    !same_text(twin->row->proxy, s->detour))
+		for (size_t n = 0; (duplicate = standbys_duplicate(all, server, n)) != NULL; n++) {
+			if (duplicate->row->state != HAP_STATE_UP ||
+			    !hap_gets_clients(duplicate->row) ||
+			    !same_text(duplicate->row->proxy, s->detour))
 				continue;
-			s->detour_server = (uint32_t)(twin - all->join->proxies) + 1;
+			s->detour_server = (uint32_t)(duplicate - all->join->proxies) + 1;
 			all->join->proxies[s->backend_row].mark = MARK_WARNING;
 			return;
 		}
@@ -461,6 +463,6 @@ bool join_standbys(struct cluster_join *join)
 			standbys_find(&all, s);
 	}
 	map_done(&all.addresses);
-	vec_done(&all.twins);
+	vec_done(&all.duplicates);
 	return true;
 }

@@ -202,7 +202,8 @@ struct cluster_join {
 	struct vec owners; /* struct join_owner */
 	struct vec owner_keys; /* struct owner_key of owners.c */
 	struct map owner_texts; /* to the last of those */
-	struct map twins; /* the hashes of a backend's addresses to the first service with them */
+	struct map
+		duplicates; /* the hashes of a backend's addresses to the first service with them */
 
 	struct merge_search {
 		struct merged_row *rows; /* the cluster's */
@@ -304,9 +305,9 @@ bool join_linked_instances(struct cluster_join *join);
 /* vip_traits.c */
 bool join_vip_traits(struct cluster_join *join);
 
-/* twins.c */
-bool join_twins(struct cluster_join *join);
-bool join_twins_recall(struct cluster_join *join);
+/* duplicates.c */
+bool join_duplicates(struct cluster_join *join);
+bool join_duplicates_recall(struct cluster_join *join);
 
 /* profiles.c */
 bool join_profiles(struct cluster_join *join);
