@@ -9,7 +9,7 @@
 
 struct daemon_fault_hops {
 	struct path_builder *builder;
-	struct vec duties;
+	struct vec serving_roles;
 	size_t *hit; /* per cluster.services: how many of its active servers fail */
 	bool *is_hit; /* per cluster.proxies */
 };
@@ -31,11 +31,11 @@ static bool daemon_fault_hops_count_hit(struct daemon_fault_hops *all, size_t ro
 	const struct cluster *c = all->builder->cluster;
 	const size_t service = c->proxies[row].service - 1;
 	size_t active = 0;
-	if (all->is_hit[row] || !duties_is_active(&c->proxies[row]))
+	if (all->is_hit[row] || !serving_roles_is_active(&c->proxies[row]))
 		return false;
 	all->is_hit[row] = true;
 	SERVICE_FOREACH_SERVER (server, c, &c->services[service])
-		active += duties_is_active(server);
+		active += serving_roles_is_active(server);
 	return ++all->hit[service] == active;
 }
 
@@ -47,7 +47,7 @@ static void daemon_fault_hops_link_server(struct daemon_fault_hops *all,
 	const struct cluster_service *s = &path->cluster->services[server->service - 1];
 	const uint32_t backend = path_backend(path, server->service - 1);
 	const uint32_t hop = path_server(path, row);
-	const bool is_declining = duties_is_declining(server);
+	const bool is_declining = serving_roles_is_declining(server);
 	if (hop == PATH_NONE || (!is_declining && !hap_gets_clients(server->row)) ||
 	    (s->purpose == PURPOSE_REPLICAS && daemon_faults_has(a, DAEMON_FAULT_HITS_WRITERS)))
 		return;
@@ -66,7 +66,7 @@ static void daemon_fault_hops_link_server(struct daemon_fault_hops *all,
 	}
 }
 
-static void daemon_fault_hops_add(struct daemon_fault_hops *all, const struct duty *duty,
+static void daemon_fault_hops_add(struct daemon_fault_hops *all, const struct serving_role *role,
 				  struct daemon_fault *a)
 {
 	struct path *path = all->builder->path;
@@ -77,12 +77,13 @@ static void daemon_fault_hops_add(struct daemon_fault_hops *all, const struct du
 	if (a->is_grave &&
 	    (a->kind->reason == REASON_FLOW_CONTROL || a->kind->reason == REASON_DONOR))
 		path_hop(path, a->hop)->fault = FAULT_NO_WRITES;
-	path_hop(path, a->hop)->suspected = duty->is_inferred;
+	path_hop(path, a->hop)->suspected = role->is_inferred;
 	if (a->kind->fault == FAULT_NONE)
 		return;
 	daemon_fault_hops_link_resource(all->builder, a, spreads);
-	VEC_FOREACH (const struct duty, peer, &all->duties) {
-		if (peer != duty && !(spreads && duties_are_peers(path->cluster, duty, peer)))
+	VEC_FOREACH (const struct serving_role, peer, &all->serving_roles) {
+		if (peer != role &&
+		    !(spreads && serving_roles_are_peers(path->cluster, role, peer)))
 			continue;
 		VEC_FOREACH (const size_t, row, &peer->servers)
 			daemon_fault_hops_link_server(all, a, *row);
@@ -97,17 +98,17 @@ static void daemon_fault_hops_add(struct daemon_fault_hops *all, const struct du
 
 void path_link_daemon_faults(struct path_builder *b)
 {
-	struct daemon_fault_hops all = { .builder = b, .duties = duties_find(b) };
+	struct daemon_fault_hops all = { .builder = b, .serving_roles = serving_roles_find(b) };
 	struct vec *faults = &b->path->daemon_faults;
-	if (all.duties.count == 0)
+	if (all.serving_roles.count == 0)
 		return;
 	all.hit = arena_array(b->scratch, b->cluster->service_count, sizeof(*all.hit));
 	all.is_hit = arena_array(b->scratch, b->cluster->proxy_count, sizeof(*all.is_hit));
-	VEC_FOREACH (const struct duty, duty, &all.duties) {
+	VEC_FOREACH (const struct serving_role, role, &all.serving_roles) {
 		const size_t first = faults->count;
-		daemon_faults_find(b->cluster, &all.duties, duty, faults);
+		daemon_faults_find(b->cluster, &all.serving_roles, role, faults);
 		for (size_t i = first; i < faults->count; i++)
-			daemon_fault_hops_add(&all, duty, (struct daemon_fault *)faults->items + i);
+			daemon_fault_hops_add(&all, role, (struct daemon_fault *)faults->items + i);
 	}
-	duties_done(&all.duties);
+	serving_roles_done(&all.serving_roles);
 }

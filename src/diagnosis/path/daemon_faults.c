@@ -159,7 +159,7 @@ static const struct daemon_fault_kind disks[] = {
 /* What the servers of a database have among them. */
 struct daemon_faults_peers {
 	size_t first;
-	const struct duty *primary; /* another one that accepts writes, or NULL */
+	const struct serving_role *primary; /* another one that accepts writes, or NULL */
 	int64_t paused_percent;
 	int64_t most_lost; /* members that one of them is cut off from */
 	bool has_source; /* one may be the primary, writable or not */
@@ -170,31 +170,32 @@ struct daemon_faults_peers {
 	bool has_throttler;
 };
 
-static bool daemon_faults_are_all_reported(const struct cluster *c, const struct duty *duty)
+static bool daemon_faults_are_all_reported(const struct cluster *c, const struct serving_role *role)
 {
-	if (duty->server == CLUSTER_NONE)
+	if (role->server == CLUSTER_NONE)
 		return network_of(c)->unreported.count == 0;
-	SERVICE_FOREACH_SERVER (server, c, &c->services[c->proxies[duty->server].service - 1]) {
+	SERVICE_FOREACH_SERVER (server, c, &c->services[c->proxies[role->server].service - 1]) {
 		if (reports_of_server(c, server).report == NULL)
 			return false;
 	}
 	return true;
 }
 
-static struct daemon_faults_peers
-daemon_faults_survey(const struct cluster *c, const struct vec *duties, const struct duty *duty)
+static struct daemon_faults_peers daemon_faults_survey(const struct cluster *c,
+						       const struct vec *roles,
+						       const struct serving_role *role)
 {
-	const struct duty *all = duties->items;
-	struct daemon_faults_peers peers = { .first = (size_t)(duty - all) };
-	peers.is_complete = daemon_faults_are_all_reported(c, duty);
-	for (size_t i = 0; duty->store.report != NULL && i < duties->count; i++) {
+	const struct serving_role *all = roles->items;
+	struct daemon_faults_peers peers = { .first = (size_t)(role - all) };
+	peers.is_complete = daemon_faults_are_all_reported(c, role);
+	for (size_t i = 0; role->store.report != NULL && i < roles->count; i++) {
 		const struct store_report *report = all[i].store.report;
 		if (report == NULL)
 			continue;
 		/* Nothing links a promoted replica to its former primary anymore. */
-		peers.has_rival |= &all[i] != duty && duties_is_writable(report) &&
-				   same_text(report->profile, duty->store.report->profile);
-		if (all[i].level == DUTY_NONE || !duties_are_peers(c, duty, &all[i]))
+		peers.has_rival |= &all[i] != role && serving_roles_is_writable(report) &&
+				   same_text(report->profile, role->store.report->profile);
+		if (all[i].level == SERVING_ROLE_NONE || !serving_roles_are_peers(c, role, &all[i]))
 			continue;
 		const struct store_condition *pause = reports_condition(report, STORE_FLOW_CONTROL);
 		if (pause != NULL)
@@ -204,19 +205,20 @@ daemon_faults_survey(const struct cluster *c, const struct vec *duties, const st
 			peers.most_lost = MAX(peers.most_lost, split->figure);
 		peers.first = MIN(peers.first, i);
 		peers.has_upstream |= report->role == STORE_MEMBER && report->upstream != NULL;
-		peers.has_writer |= all[i].level == DUTY_WRITER;
+		peers.has_writer |= all[i].level == SERVING_ROLE_WRITER;
 		peers.has_throttler |= reports_condition(report, STORE_THROTTLING) != NULL;
-		if (&all[i] == duty)
+		if (&all[i] == role)
 			continue;
-		peers.has_source |= report->role != STORE_REPLICA || duties_is_writable(report);
-		if (report->role == STORE_PRIMARY && duties_is_writable(report) &&
-		    (peers.primary == NULL || all[i].level == DUTY_WRITER))
+		peers.has_source |=
+			report->role != STORE_REPLICA || serving_roles_is_writable(report);
+		if (report->role == STORE_PRIMARY && serving_roles_is_writable(report) &&
+		    (peers.primary == NULL || all[i].level == SERVING_ROLE_WRITER))
 			peers.primary = &all[i];
 	}
 	return peers;
 }
 
-static bool daemon_faults_is_expected(const struct duty *duty,
+static bool daemon_faults_is_expected(const struct serving_role *role,
 				      const struct daemon_faults_peers *peers,
 				      enum store_condition_kind condition)
 {
@@ -224,31 +226,32 @@ static bool daemon_faults_is_expected(const struct duty *duty,
 		return peers->has_throttler;
 	/* Both sides report a partition, and the smaller one stands for it. */
 	if (condition == STORE_PARTITIONED)
-		return reports_condition(duty->store.report, condition)->figure < peers->most_lost;
+		return reports_condition(role->store.report, condition)->figure < peers->most_lost;
 	if (condition != STORE_READ_ONLY)
 		return false;
 	return peers->has_upstream ||
-	       duty->level <
-		       (duty->store.report->role == STORE_MEMBER ? DUTY_STANDBY : DUTY_WRITER);
+	       role->level < (role->store.report->role == STORE_MEMBER ? SERVING_ROLE_STANDBY
+								       : SERVING_ROLE_WRITER);
 }
 
 static const struct daemon_fault_kind *
-daemon_faults_judge_service(const struct duty *duty, const struct daemon_faults_peers *peers)
+daemon_faults_judge_service(const struct serving_role *role,
+			    const struct daemon_faults_peers *peers)
 {
-	const struct store_report *report = duty->store.report;
-	if (duty->level == DUTY_WRITER && report->role == STORE_REPLICA &&
-	    !duties_is_writable(report))
+	const struct store_report *report = role->store.report;
+	if (role->level == SERVING_ROLE_WRITER && report->role == STORE_REPLICA &&
+	    !serving_roles_is_writable(report))
 		return &misdirected;
 	for (size_t i = 0; i < ARRAY_SIZE(conditions); i++) {
 		if (reports_condition(report, conditions[i].condition) != NULL &&
-		    !daemon_faults_is_expected(duty, peers, conditions[i].condition))
+		    !daemon_faults_is_expected(role, peers, conditions[i].condition))
 			return &conditions[i];
 	}
 	return NULL;
 }
 
 /* Whether another problem says that a replica has lost its primary, or the connection to it. */
-static bool daemon_faults_is_loss_known(const struct cluster *c, const struct duty *replica,
+static bool daemon_faults_is_loss_known(const struct cluster *c, const struct serving_role *replica,
 					const struct daemon_faults_peers *peers)
 {
 	if (replica->is_unpromoted && !census_take_peers(c, replica->leaf).serves)
@@ -266,50 +269,52 @@ static bool daemon_faults_is_loss_known(const struct cluster *c, const struct du
 }
 
 /* If both get writes, HAProxy's checks or Pacemaker show that. */
-static bool daemon_faults_is_second_primary(const struct cluster *c, const struct duty *duty,
-					    const struct duty *other)
+static bool daemon_faults_is_second_primary(const struct cluster *c,
+					    const struct serving_role *role,
+					    const struct serving_role *other)
 {
-	if (other == NULL || other->level != DUTY_WRITER || duty->level == DUTY_WRITER ||
-	    !duties_is_writable(duty->store.report))
+	if (other == NULL || other->level != SERVING_ROLE_WRITER ||
+	    role->level == SERVING_ROLE_WRITER || !serving_roles_is_writable(role->store.report))
 		return false;
-	return duty->is_unpromoted ||
-	       (duty->server != CLUSTER_NONE &&
-		purpose_selects_role(c->services[c->proxies[duty->server].service - 1].purpose));
+	return role->is_unpromoted ||
+	       (role->server != CLUSTER_NONE &&
+		purpose_selects_role(c->services[c->proxies[role->server].service - 1].purpose));
 }
 
 static const struct daemon_fault_kind *
-daemon_faults_judge_replication(const struct cluster *c, const struct duty *duty,
+daemon_faults_judge_replication(const struct cluster *c, const struct serving_role *role,
 				const struct daemon_faults_peers *peers)
 {
-	const struct store_report *report = duty->store.report;
+	const struct store_report *report = role->store.report;
 	if (report->role == STORE_PRIMARY)
-		return daemon_faults_is_second_primary(c, duty, peers->primary) ? &second_primary
+		return daemon_faults_is_second_primary(c, role, peers->primary) ? &second_primary
 										: NULL;
 	const bool is_stopped = reports_condition(report, STORE_REPLICATION_STOPPED) != NULL;
-	if ((!is_stopped && !reports_is_behind(reports_lag(c, duty->store))) ||
-	    daemon_faults_is_loss_known(c, duty, peers))
+	if ((!is_stopped && !reports_is_behind(reports_lag(c, role->store))) ||
+	    daemon_faults_is_loss_known(c, role, peers))
 		return NULL;
 	return is_stopped ? &detached : &lagging;
 }
 
 /* A file system that the cluster mounts has its own problems. */
 static const struct daemon_fault_kind *daemon_faults_judge_disk(const struct cluster *c,
-								const struct duty *duty)
+								const struct serving_role *role)
 {
 	const struct section *section = c->snapshot->mounts;
-	if (duty->owner == NULL || duty->owner->daemon->unwritable_mount == NULL)
+	if (role->owner == NULL || role->owner->daemon->unwritable_mount == NULL)
 		return NULL;
-	const struct network_daemon *daemon = duty->owner->daemon;
+	const struct network_daemon *daemon = role->owner->daemon;
 	for (size_t i = 0; section != NULL && i < section->data.mounts->count; i++) {
 		const struct mount *mount = &section->data.mounts->items[i];
-		if (mounts_is_unwritable(mount) && same_text(mount->node, duty->store.host->name) &&
+		if (mounts_is_unwritable(mount) && same_text(mount->node, role->store.host->name) &&
 		    same_text(mount->directory, daemon->unwritable_mount))
 			return NULL;
 	}
 	return &disks[daemon->unwritable];
 }
 
-static bool daemon_faults_hits_clients(const struct daemon_fault *a, const struct duty *duty,
+static bool daemon_faults_hits_clients(const struct daemon_fault *a,
+				       const struct serving_role *role,
 				       const struct daemon_faults_peers *peers)
 {
 	if (a->kind->fault == FAULT_NONE)
@@ -321,8 +326,8 @@ static bool daemon_faults_hits_clients(const struct daemon_fault *a, const struc
 	if (daemon_faults_has(a, DAEMON_FAULT_HITS_ALL_MEMBERS) ||
 	    a->kind->condition == STORE_PARTITIONED)
 		return peers->has_writer;
-	return duty->level == DUTY_WRITER ||
-	       (duty->has_clients && !daemon_faults_has(a, DAEMON_FAULT_HITS_WRITERS));
+	return role->level == SERVING_ROLE_WRITER ||
+	       (role->has_clients && !daemon_faults_has(a, DAEMON_FAULT_HITS_WRITERS));
 }
 
 bool daemon_faults_may_pass(const struct daemon_fault *a)
@@ -331,26 +336,27 @@ bool daemon_faults_may_pass(const struct daemon_fault *a)
 	       (a->kind->condition != STORE_READ_ONLY || a->store.report->role != STORE_MEMBER);
 }
 
-static void daemon_faults_add(const struct daemon_fault_kind *kind, const struct duty *duty,
+static void daemon_faults_add(const struct daemon_fault_kind *kind,
+			      const struct serving_role *serving_role,
 			      const struct daemon_faults_peers *peers, struct vec *out)
 {
 	if (kind == NULL)
 		return;
 	struct daemon_fault a = {
 		.kind = kind,
-		.store = duty->store,
-		.daemon = duty->owner == NULL ? NULL : duty->owner->daemon,
+		.store = serving_role->store,
+		.daemon = serving_role->owner == NULL ? NULL : serving_role->owner->daemon,
 		.primary = peers->primary == NULL ? NULL : peers->primary->store.host->name,
 		.database = peers->first,
-		.leaf = duty->leaf,
-		.server = duty->server,
+		.leaf = serving_role->leaf,
+		.server = serving_role->server,
 		.hop = PATH_NONE,
 	};
-	if (duty->is_changing && daemon_faults_may_pass(&a) &&
+	if (serving_role->is_changing && daemon_faults_may_pass(&a) &&
 	    !daemon_faults_has(&a, DAEMON_FAULT_OK_IN_BACKUP))
 		return;
 	if (kind->condition != STORE_CONDITION_UNKNOWN)
-		a.condition = reports_condition(duty->store.report, kind->condition);
+		a.condition = reports_condition(serving_role->store.report, kind->condition);
 	int64_t figure = a.condition == NULL ? 0 : a.condition->figure;
 	if (kind->reason == REASON_FLOW_CONTROL)
 		figure = peers->paused_percent;
@@ -358,29 +364,30 @@ static void daemon_faults_add(const struct daemon_fault_kind *kind, const struct
 		a.store.report == NULL ? STORE_ROLE_UNKNOWN : a.store.report->role;
 	a.may_write = role == STORE_MEMBER || (role == STORE_PRIMARY && peers->is_complete &&
 					       !peers->has_source && !peers->has_rival);
-	a.hits_clients = daemon_faults_hits_clients(&a, duty, peers);
-	a.is_grave = a.hits_clients && !duty->is_inferred &&
-		     (figure >= kind->grave_from ||
-		      reports_condition(duty->store.report, STORE_CONNECTIONS_FULL) != NULL);
+	a.hits_clients = daemon_faults_hits_clients(&a, serving_role, peers);
+	a.is_grave =
+		a.hits_clients && !serving_role->is_inferred &&
+		(figure >= kind->grave_from ||
+		 reports_condition(serving_role->store.report, STORE_CONNECTIONS_FULL) != NULL);
 	VEC_PUSH(out, struct daemon_fault, a);
 }
 
-void daemon_faults_find(const struct cluster *c, const struct vec *duties, const struct duty *duty,
-			struct vec *out)
+void daemon_faults_find(const struct cluster *c, const struct vec *roles,
+			const struct serving_role *role, struct vec *out)
 {
-	if (duty->level == DUTY_NONE)
+	if (role->level == SERVING_ROLE_NONE)
 		return;
-	const struct daemon_faults_peers peers = daemon_faults_survey(c, duties, duty);
+	const struct daemon_faults_peers peers = daemon_faults_survey(c, roles, role);
 	const struct daemon_fault_kind *service = NULL;
-	if (duty->store.report != NULL) {
-		service = daemon_faults_judge_service(duty, &peers);
-		daemon_faults_add(service, duty, &peers, out);
+	if (role->store.report != NULL) {
+		service = daemon_faults_judge_service(role, &peers);
+		daemon_faults_add(service, role, &peers, out);
 		if (service != &misdirected)
-			daemon_faults_add(daemon_faults_judge_replication(c, duty, &peers), duty,
+			daemon_faults_add(daemon_faults_judge_replication(c, role, &peers), role,
 					  &peers, out);
 	}
 	if (service == NULL || (service->traits & DAEMON_FAULT_FROM_DISK) == 0)
-		daemon_faults_add(daemon_faults_judge_disk(c, duty), duty, &peers, out);
+		daemon_faults_add(daemon_faults_judge_disk(c, role), role, &peers, out);
 }
 
 const char *daemon_faults_name(const struct daemon_fault *a)

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What is wrong with a daemon that is running: a condition that a database reports, a role that does
- * not fit its duty, or a file system that refuses its writes. Pure. */
+/* What is wrong with a daemon that is running: a condition that a database reports, a role that
+ * does not fit how clients use it, or a file system that refuses its writes. Pure. */
 
 #pragma once
 
-#include "diagnosis/path/duties.h"
+#include "diagnosis/path/serving_roles.h"
 #include "model/problem.h"
 #include "model/reason.h"
 
@@ -38,7 +38,7 @@ struct daemon_fault {
 	const struct network_daemon *daemon; /* or NULL */
 	const char *primary; /* the host of another server that accepts writes, or NULL */
 	size_t database; /* the same number for all servers of one */
-	size_t leaf; /* as in struct duty */
+	size_t leaf; /* as in struct serving_role */
 	size_t server;
 	uint32_t hop;
 	bool hits_clients;
@@ -51,8 +51,8 @@ struct daemon_fault {
 };
 
 /* Appends the faults of a daemon, at most one for each problem code. They have no hops yet. */
-void daemon_faults_find(const struct cluster *cluster, const struct vec *duties,
-			const struct duty *duty, struct vec *out);
+void daemon_faults_find(const struct cluster *cluster, const struct vec *roles,
+			const struct serving_role *role, struct vec *out);
 
 static inline bool daemon_faults_has(const struct daemon_fault *fault,
 				     enum daemon_fault_trait trait)

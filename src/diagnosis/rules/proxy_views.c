@@ -267,7 +267,8 @@ static uint32_t proxy_views_find_daemon_fault(const struct rule_context *ctx, si
 {
 	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
 	VEC_FOREACH (const struct daemon_fault, a, &ctx->path->daemon_faults) {
-		if (path_has_fault(ctx->path, a->hop, FAULT_NONE) || !duties_is_declining(server))
+		if (path_has_fault(ctx->path, a->hop, FAULT_NONE) ||
+		    !serving_roles_is_declining(server))
 			continue;
 		/* As the workers of its callers fill up, their checks fail one by one. */
 		if (callers_is_linked(ctx->path, path_service(ctx->path, server->row->proxy),

@@ -241,7 +241,7 @@ static bool unhealthy_is_needed(const struct path *path, uint32_t service,
 	return service == own &&
 	       (a->hits_clients ||
 		(a->kind->fault == FAULT_NO_DISK && !a->daemon->is_only_log_unwritable &&
-		 duties_is_active(&path->cluster->proxies[a->server])));
+		 serving_roles_is_active(&path->cluster->proxies[a->server])));
 }
 
 /* Slow requests break no hop, and a daemon that only delays them is not down. */

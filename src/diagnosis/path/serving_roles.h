@@ -11,39 +11,41 @@
 
 struct path_builder;
 
-enum duty_level {
-	DUTY_NONE = 0, /* it is not on the path */
-	DUTY_READER,
-	DUTY_STANDBY,
-	DUTY_WRITER,
+enum serving_role_level {
+	SERVING_ROLE_NONE = 0, /* it is not on the path */
+	SERVING_ROLE_READER,
+	SERVING_ROLE_STANDBY,
+	SERVING_ROLE_WRITER,
 };
 
-struct duty {
+struct serving_role {
 	struct hosted_store store; /* its report is NULL for other daemons */
 	const struct link_owner *owner; /* or NULL */
 	size_t leaf; /* its resource: index into cluster.resources, or CLUSTER_NONE */
-	size_t server; /* the one with its highest duty: index into cluster.proxies, or CLUSTER_NONE */
+	size_t server; /* the one with its highest serving role: index into cluster.proxies, or CLUSTER_NONE */
 	struct vec servers; /* size_t: all of them that are on a route */
 	struct vec callers; /* uint32_t: the hops of the services that reach it without HAProxy */
-	enum duty_level level;
+	enum serving_role_level level;
 	bool has_clients;
 	bool is_inferred; /* only a VIP on its host suggests that it has any */
 	bool is_unpromoted;
 	bool is_changing; /* Pacemaker is working on its resource */
 };
 
-/* A struct duty for each database and broker, and for each daemon that cannot write its files. */
-struct vec duties_find(const struct path_builder *b);
-void duties_done(struct vec *duties);
+/* A struct serving_role for each database and broker, and for each daemon that cannot write its
+ * files. */
+struct vec serving_roles_find(const struct path_builder *b);
+void serving_roles_done(struct vec *roles);
 
 /* Whether both belong to one database. A daemon is its own peer. */
-bool duties_are_peers(const struct cluster *cluster, const struct duty *a, const struct duty *b);
+bool serving_roles_are_peers(const struct cluster *cluster, const struct serving_role *a,
+			     const struct serving_role *b);
 
 /* Whether HAProxy sends new clients to a server. */
-bool duties_is_active(const struct cluster_proxy *server);
+bool serving_roles_is_active(const struct cluster_proxy *server);
 
 /* Whether a server is DOWN although it accepts the connections of its health check. */
-bool duties_is_declining(const struct cluster_proxy *server);
+bool serving_roles_is_declining(const struct cluster_proxy *server);
 
 /* Whether its role and its settings let a database accept writes. */
-bool duties_is_writable(const struct store_report *report);
+bool serving_roles_is_writable(const struct store_report *report);
