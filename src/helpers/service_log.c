@@ -169,59 +169,59 @@ static size_t service_log_match(const struct owner *owner, struct arena *arena,
 }
 
 /* Moves the lines that were read into the search. */
-static void service_log_add(struct novelty *novelty, const char *source, struct log_read *log,
+static void service_log_add(struct log_ranking *ranking, const char *source, struct log_read *log,
 			    const struct log_agent *agent)
 {
-	novelty_add_lines(novelty, source, &log->lines, agent);
+	log_ranking_add_lines(ranking, source, &log->lines, agent);
 	vec_done(&log->lines);
 }
 
 /* What a resource's agent has logged, and what the programs that it ran have printed. */
-static void service_log_read_agent(const struct service_asked *asked, struct novelty *novelty)
+static void service_log_read_agent(const struct service_asked *asked, struct log_ranking *ranking)
 {
 	const char *const paths[] = { asked->agent_log, LOG_ACCESS_PACEMAKER,
 				      LOG_ACCESS_OLD_PACEMAKER };
 	const char *const facility = "SYSLOG_FACILITY=3";
 	const struct log_agent agent = { asked->resource, asked->action, asked->fence_agent };
-	struct log_read log = { .arena = novelty->arena, .from_ms = novelty->healthy_ms };
-	const size_t found = novelty->records;
+	struct log_read log = { .arena = ranking->arena, .from_ms = ranking->healthy_ms };
+	const size_t found = ranking->records;
 	for (size_t i = 0; i < ARRAY_SIZE(paths); i++) {
 		if (paths[i] == NULL)
 			continue;
 		log_read_file(&log, log_access_open(paths[i]));
-		service_log_add(novelty, paths[i], &log, &agent);
+		service_log_add(ranking, paths[i], &log, &agent);
 	}
 	/* Without a log file, and from a bundle, agents reach only syslog: the facility daemon. */
-	if (novelty->records == found && !log_access_is_limited()) {
+	if (ranking->records == found && !log_access_is_limited()) {
 		log_read_journal(&log, (struct names){ &facility, 1 });
-		service_log_add(novelty, asked->resource, &log, &agent);
+		service_log_add(ranking, asked->resource, &log, &agent);
 	}
 }
 
 void service_log_read(const struct service_asked *asked, const struct owner *owner,
-		      enum service_claim claim, struct novelty *novelty)
+		      enum service_claim claim, struct log_ranking *ranking)
 {
-	struct arena *arena = novelty->arena;
+	struct arena *arena = ranking->arena;
 	const struct owner open = service_log_restrict(owner, claim, arena);
-	struct log_read log = { .arena = arena, .from_ms = novelty->healthy_ms };
+	struct log_read log = { .arena = arena, .from_ms = ranking->healthy_ms };
 	const char *matches[MATCHES_MAX];
 	const size_t count = service_log_match(&open, arena, matches);
 	struct log_read journal = log;
 	if (count > 0)
 		log_read_journal(&journal, (struct names){ matches, count });
-	novelty_skip_earlier_runs(novelty, &journal.lines);
+	log_ranking_skip_earlier_runs(ranking, &journal.lines);
 	for (size_t i = 0; i < asked->log_count; i++) {
 		log_read_path(&log, asked->logs[i]);
-		service_log_add(novelty, asked->logs[i], &log, NULL);
+		service_log_add(ranking, asked->logs[i], &log, NULL);
 	}
-	service_log_add(novelty, text_or(open.container, open.unit), &journal, NULL);
+	service_log_add(ranking, text_or(open.container, open.unit), &journal, NULL);
 	if (open.engine != NULL && open.container != NULL) {
 		log_read_container(&log, open.engine, open.container);
-		service_log_add(novelty, open.container, &log, NULL);
+		service_log_add(ranking, open.container, &log, NULL);
 	}
 	if (asked->resource != NULL)
-		service_log_read_agent(asked, novelty);
-	novelty_rank(novelty);
+		service_log_read_agent(asked, ranking);
+	log_ranking_finish(ranking);
 }
 
 /* If nobody knows since when a service fails, only errors from this long ago are usual. */
@@ -241,16 +241,16 @@ const char *service_log_find_reason(const struct service_asked *asked, const str
 				    struct arena *arena)
 {
 	char line[LOG_REASON_SIZE];
-	struct novelty novelty = {
+	struct log_ranking ranking = {
 		.arena = arena,
 		.healthy_ms = MIN(service_log_find_healthy(asked), since_ms),
 		.from_ms = since_ms,
 		.until_ms = until_ms == 0 ? clock_wall_ms() : until_ms,
 	};
-	service_log_read(asked, owner, claim, &novelty);
+	service_log_read(asked, owner, claim, &ranking);
 	/* systemd reports that a unit has failed, and not why; but it opens a socket unit's port. */
-	const struct novelty_kind *best = novelty_find_reason(
-		&novelty, unit_name_is_socket(owner->unit) ? VOICE_SYSTEMD : VOICE_AGENT,
+	const struct log_ranking_kind *best = log_ranking_find_reason(
+		&ranking, unit_name_is_socket(owner->unit) ? VOICE_SYSTEMD : VOICE_AGENT,
 		claim != CLAIM_LISTENS);
 	if (best == NULL)
 		return NULL;

@@ -8,7 +8,7 @@
 #include <stdint.h>
 
 #include "helpers/service_asked.h"
-#include "model/units/novelty.h"
+#include "model/units/log_ranking.h"
 
 struct arena;
 
@@ -31,4 +31,4 @@ const char *service_log_find_reason(const struct service_asked *asked, const str
 /* Reads and ranks the files in `asked`, the owner's journal and output, and the messages of the
  * resource's agent. */
 void service_log_read(const struct service_asked *asked, const struct owner *owner,
-		      enum service_claim claim, struct novelty *novelty);
+		      enum service_claim claim, struct log_ranking *ranking);

@@ -145,8 +145,8 @@ static int64_t trait_logs_find_onset(const struct trait_target *t, int64_t skew_
 	return clock_wall_ms() - clock_mono_ms() + ended_us / 1000;
 }
 
-static struct quote trait_logs_quote(const struct novelty *novelty, const struct novelty_kind *kind,
-				     struct arena *arena)
+static struct quote trait_logs_quote(const struct log_ranking *ranking,
+				     const struct log_ranking_kind *kind, struct arena *arena)
 {
 	char text[QUOTE_SIZE];
 	const char *message = error_text_message(kind->record.text);
@@ -157,28 +157,28 @@ static struct quote trait_logs_quote(const struct novelty *novelty, const struct
 			       .count = kind->count,
 			       .kind = kind->id,
 			       .score = kind->score,
-			       .is_of_failed_start = novelty->has_failed_to_start };
+			       .is_of_failed_start = ranking->has_failed_to_start };
 }
 
 /* The search has an arena of its own, which holds all the lines. */
-static void trait_logs_report(const struct novelty *novelty, struct arena *arena,
+static void trait_logs_report(const struct log_ranking *ranking, struct arena *arena,
 			      struct trait_daemon *report)
 {
 	struct quote *quotes = arena_array(arena, QUOTES_MAX, sizeof(*quotes));
 	size_t *usual = arena_array(arena, TRAIT_LIST_MAX, sizeof(*usual));
-	report->onset_ms = novelty->onset_ms;
+	report->onset_ms = ranking->onset_ms;
 	report->quotes.items = quotes;
 	report->usual_kinds = usual;
-	report->reload_count = novelty->reload_count;
+	report->reload_count = ranking->reload_count;
 	report->reloads_s =
-		arena_copy(arena, novelty->reloads_s, novelty->reload_count, sizeof(int64_t));
-	VEC_FOREACH (const struct novelty_kind, kind, &novelty->kinds) {
+		arena_copy(arena, ranking->reloads_s, ranking->reload_count, sizeof(int64_t));
+	VEC_FOREACH (const struct log_ranking_kind, kind, &ranking->kinds) {
 		if (kind->is_last_error)
 			report->last_kind = kind->id;
 		if (kind->is_usual && report->usual_count < TRAIT_LIST_MAX)
 			usual[report->usual_count++] = kind->id;
 		if (!kind->is_usual && kind->score > 0 && report->quotes.count < QUOTES_MAX)
-			quotes[report->quotes.count++] = trait_logs_quote(novelty, kind, arena);
+			quotes[report->quotes.count++] = trait_logs_quote(ranking, kind, arena);
 	}
 }
 
@@ -196,16 +196,16 @@ void trait_logs_examine(const struct trait_target *t, int64_t skew_ms, struct tr
 				   .mounts = remote_mounts_read(getpid(), t->arena),
 				   .from_ms = from_ms,
 				   .asked = { .resource = t->daemon.resource } };
-	struct novelty novelty = { .arena = arena_new(),
-				   .healthy_ms = from_ms,
-				   .from_ms = MAX(from_ms, t->worked_ms + skew_ms),
-				   .until_ms = now_ms,
-				   .onset_ms = onset_ms == 0 ? now_ms : onset_ms };
+	struct log_ranking ranking = { .arena = arena_new(),
+				       .healthy_ms = from_ms,
+				       .from_ms = MAX(from_ms, t->worked_ms + skew_ms),
+				       .until_ms = now_ms,
+				       .onset_ms = onset_ms == 0 ? now_ms : onset_ms };
 	if (t->agent_log != NULL && trait_logs_is_local(&logs, t->agent_log))
 		logs.asked.agent_log = t->agent_log;
 	trait_logs_find_files(&logs, t, &report->traits);
-	service_log_read(&logs.asked, &owner, CLAIM_NONE, &novelty);
-	trait_logs_report(&novelty, t->arena, report);
+	service_log_read(&logs.asked, &owner, CLAIM_NONE, &ranking);
+	trait_logs_report(&ranking, t->arena, report);
 	report->is_undated = onset_ms == 0;
-	arena_free(novelty.arena);
+	arena_free(ranking.arena);
 }

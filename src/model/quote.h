@@ -12,7 +12,7 @@
 /* The most kinds that a daemon reports, and that a problem keeps. */
 #define QUOTES_MAX 12
 
-/* The score of a plain record, and what each higher level and novelty add. */
+/* The score of a plain record, and what each higher level and being new add. */
 #define QUOTE_SCORE_PLAIN       100
 #define QUOTE_SCORE_STEP        10
 #define QUOTE_SCORE_NEW         15 /* so a new complaint outweighs an error of each failed start */
@@ -24,7 +24,7 @@ struct quote {
 	const char *source; /* a file, unit or container */
 	int64_t first_ms; /* by the clock of its node */
 	size_t count;
-	size_t kind; /* this and the score are from model/units/novelty.h */
+	size_t kind; /* this and the score are from model/units/log_ranking.h */
 	size_t score;
 	const char *host; /* NULL in a host's own report */
 	bool is_of_failed_start; /* its daemon has tried to start, and could not */

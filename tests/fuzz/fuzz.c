@@ -80,8 +80,8 @@
 #include "model/network/facts.h"
 #include "model/network/keepalived.h"
 #include "model/quote.h"
+#include "model/units/log_ranking.h"
 #include "model/units/log_select.h"
-#include "model/units/novelty.h"
 #include "model/world.h"
 #include "parsers/corosync_conf.h"
 #include "parsers/declared.h"
@@ -1030,10 +1030,10 @@ static void feed_log_search(const char *data, size_t len)
 	log_select(&search, &lines, 0, CLOCK_END_MS, arena, &(struct log_picks){ .count = 0 });
 	const int64_t from_ms =
 		lines.count == 0 ? 0 : ((struct excerpt_line *)lines.items)[lines.count / 2].at_ms;
-	struct novelty novelty = { arena, from_ms, from_ms, .until_ms = CLOCK_END_MS };
-	novelty_add_lines(&novelty, "", &lines,
-			  len % 2 == 0 ? &(struct log_agent){ .resource = "batch" } : NULL);
-	novelty_rank(&novelty);
+	struct log_ranking novelty = { arena, from_ms, from_ms, .until_ms = CLOCK_END_MS };
+	log_ranking_add_lines(&novelty, "", &lines,
+			      len % 2 == 0 ? &(struct log_agent){ .resource = "batch" } : NULL);
+	log_ranking_finish(&novelty);
 	vec_done(&lines);
 	arena_free(arena);
 }
@@ -1043,19 +1043,20 @@ static void feed_log_search(const char *data, size_t len)
 
 static void rank_records(struct vec *lines, const struct log_agent *agent, struct arena *arena)
 {
-	struct novelty novelty = { arena, FAULT_MS, FAULT_MS, FAULT_MS + CLOCK_DAY_MS,
-				   .onset_ms = FAULT_MS + CLOCK_MINUTE_MS };
+	struct log_ranking novelty = { arena, FAULT_MS, FAULT_MS, FAULT_MS + CLOCK_DAY_MS,
+				       .onset_ms = FAULT_MS + CLOCK_MINUTE_MS };
 	size_t records = 0;
-	novelty_add_lines(&novelty, "a.log", lines, agent);
-	novelty_rank(&novelty);
-	VEC_FOREACH (const struct novelty_kind, kind, &novelty.kinds) {
+	log_ranking_add_lines(&novelty, "a.log", lines, agent);
+	log_ranking_finish(&novelty);
+	VEC_FOREACH (const struct log_ranking_kind, kind, &novelty.kinds) {
 		records += kind->count;
 		if (kind->score > (size_t)2 * QUOTE_SCORE_PLAIN)
 			fail("a score is out of range");
 	}
 	if (agent == NULL && records > lines->count)
 		fail("a log has more records than lines");
-	const struct novelty_kind *reason = novelty_find_reason(&novelty, VOICE_AGENT, true);
+	const struct log_ranking_kind *reason =
+		log_ranking_find_reason(&novelty, VOICE_AGENT, true);
 	if (reason != NULL && reason->count == 0)
 		fail("a reason is from before the fault");
 }

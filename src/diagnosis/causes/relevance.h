@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Decides which log lines are about a problem. Novelty finds the decisive line, but also whatever
- * else is unusual: another service's fault, an earlier incident, or an ordinary stop. Pure. */
+/* Decides which log lines are about a problem. The ranking finds the decisive line, but also
+ * whatever else is unusual: another service's fault, an earlier incident, or an ordinary stop.
+ * Pure. */
 
 #pragma once
 

@@ -9,7 +9,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "model/logged_request.h"
-#include "model/units/novelty.h"
+#include "model/units/log_ranking.h"
 
 struct log_selection {
 	const struct log_search *search;
@@ -91,11 +91,11 @@ static void log_select_pick(struct log_picks *picks, int64_t at_ms, const char *
 		picks->lines[picks->count++] = (struct excerpt_line){ at_ms, text };
 }
 
-static void log_select_pick_kinds(const struct log_search *search, const struct novelty *novelty,
-				  struct log_picks *picks)
+static void log_select_pick_kinds(const struct log_search *search,
+				  const struct log_ranking *ranking, struct log_picks *picks)
 {
-	const bool has_error = novelty_find_reason(novelty, VOICE_SYSTEMD, false) != NULL;
-	VEC_FOREACH (const struct novelty_kind, kind, &novelty->kinds) {
+	const bool has_error = log_ranking_find_reason(ranking, VOICE_SYSTEMD, false) != NULL;
+	VEC_FOREACH (const struct log_ranking_kind, kind, &ranking->kinds) {
 		/* A pattern can ask for chatter. */
 		if (kind->count == 0 || (kind->score == 0 && search->patterns.count == 0) ||
 		    (has_error && kind->rank == ERROR_RANK_NONE))
@@ -108,14 +108,14 @@ static void log_select_pick_kinds(const struct log_search *search, const struct 
 }
 
 /* Failed requests are no evidence of a cause, but a step can ask which they are. */
-static void log_select_pick_requests(const struct vec *records, const struct novelty *novelty,
+static void log_select_pick_requests(const struct vec *records, const struct log_ranking *ranking,
 				     struct log_picks *picks)
 {
 	const struct log_record *all = records->items;
 	for (size_t i = records->count; i-- > 0 && picks->count < EXCERPT_LINES_MAX;) {
-		if (all[i].at_ms < novelty->from_ms || all[i].at_ms > novelty->until_ms)
+		if (all[i].at_ms < ranking->from_ms || all[i].at_ms > ranking->until_ms)
 			continue;
-		const char *text = log_select_shorten_request(all[i].text, novelty->arena);
+		const char *text = log_select_shorten_request(all[i].text, ranking->arena);
 		if (text != NULL && *text != '\0')
 			log_select_pick(picks, all[i].at_ms, text);
 	}
@@ -125,13 +125,13 @@ void log_select(const struct log_search *search, const struct vec *lines, int64_
 		int64_t until_ms, struct arena *arena, struct log_picks *picks)
 {
 	*picks = (struct log_picks){ .count = 0 };
-	struct novelty novelty = {
+	struct log_ranking ranking = {
 		.arena = arena, .healthy_ms = from_ms, .from_ms = from_ms, .until_ms = until_ms
 	};
 	struct vec records = log_select_filter(search, lines, arena);
-	novelty_add(&novelty, log_search_source(search), &records);
-	novelty_rank(&novelty);
-	log_select_pick_kinds(search, &novelty, picks);
-	log_select_pick_requests(&records, &novelty, picks);
+	log_ranking_add(&ranking, log_search_source(search), &records);
+	log_ranking_finish(&ranking);
+	log_select_pick_kinds(search, &ranking, picks);
+	log_select_pick_requests(&records, &ranking, picks);
 	vec_done(&records);
 }

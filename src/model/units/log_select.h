@@ -15,7 +15,7 @@ struct log_picks {
 	bool has_usual; /* matches were left out because the log had them before, too */
 };
 
-/* Picks the matches between two times that model/units/novelty.h ranks highest. `lines` has struct
+/* Picks the matches between two times that model/units/log_ranking.h ranks highest. `lines` has struct
  * excerpt_line, the oldest first, and should begin earlier. */
 void log_select(const struct log_search *search, const struct vec *lines, int64_t from_ms,
 		int64_t until_ms, struct arena *arena, struct log_picks *picks);

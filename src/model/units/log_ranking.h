@@ -11,9 +11,9 @@
 #include "model/units/error_text.h"
 #include "model/units/log_record.h"
 
-#define NOVELTY_RELOADS_MAX 16
+#define LOG_RANKING_RELOADS_MAX 16
 
-struct novelty_kind {
+struct log_ranking_kind {
 	size_t id; /* the same on each host */
 	const char *source;
 	/* The rest is about the time of the fault. */
@@ -40,7 +40,7 @@ struct novelty_kind {
 };
 
 /* The caller sets the first members, and zeroes the rest. */
-struct novelty {
+struct log_ranking {
 	struct arena *arena;
 	int64_t healthy_ms; /* until then, the daemon worked */
 	int64_t from_ms; /* from then on, a record can explain the fault */
@@ -49,9 +49,9 @@ struct novelty {
 
 	bool has_failed_to_start; /* at the last attempt that systemd has logged */
 	int64_t exited_ms; /* the last failed exit that systemd has logged; 0: none */
-	int64_t reloads_s[NOVELTY_RELOADS_MAX]; /* the latest ones, in any order */
+	int64_t reloads_s[LOG_RANKING_RELOADS_MAX]; /* the latest ones, in any order */
 	size_t reload_count;
-	struct vec kinds; /* struct novelty_kind */
+	struct vec kinds; /* struct log_ranking_kind */
 	struct map indices; /* of the kinds */
 	struct map variants; /* for a shape: how many kinds of it preceded the fault */
 	size_t records;
@@ -60,19 +60,19 @@ struct novelty {
 /* Call this first, with the lines of the daemon's journal. If it has been started anew and has
  * worked before the fault, moves `from_ms` to that start: earlier records are of an earlier fault.
  * If the onset is unknown, a crash right before that start may be the fault, and is kept. */
-void novelty_skip_earlier_runs(struct novelty *novelty, const struct vec *lines);
+void log_ranking_skip_earlier_runs(struct log_ranking *ranking, const struct vec *lines);
 
 /* Adds one log's struct log_record, the oldest first. Those without a time belong to the fault. */
-void novelty_add(struct novelty *novelty, const char *source, const struct vec *records);
+void log_ranking_add(struct log_ranking *ranking, const char *source, const struct vec *records);
 
 /* The same for its lines, as log_record_split() takes them. */
-void novelty_add_lines(struct novelty *novelty, const char *source, const struct vec *lines,
-		       const struct log_agent *agent);
+void log_ranking_add_lines(struct log_ranking *ranking, const char *source, const struct vec *lines,
+			   const struct log_agent *agent);
 
 /* Ends the search. Sorts `kinds`, the best first, and moves them into the arena. */
-void novelty_rank(struct novelty *novelty);
+void log_ranking_finish(struct log_ranking *ranking);
 
 /* After that: the clearest error up to this voice, or NULL. A daemon that has ended may have done
  * so before, so if it has only usual errors, those count. */
-const struct novelty_kind *novelty_find_reason(const struct novelty *novelty,
-					       enum log_voice farthest, bool has_ended);
+const struct log_ranking_kind *log_ranking_find_reason(const struct log_ranking *ranking,
+						       enum log_voice farthest, bool has_ended);

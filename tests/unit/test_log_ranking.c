@@ -10,7 +10,7 @@
 #include "base/hash.h"
 #include "base/text.h"
 #include "helpers/log_text.h"
-#include "model/units/novelty.h"
+#include "model/units/log_ranking.h"
 #include "support/test.h"
 
 /* 2026-12-31T11:00:00Z */
@@ -21,17 +21,17 @@ static struct arena *arena;
 static void assert_reason_since(int64_t from_ms, const struct log_agent *agent, enum log_form form,
 				const char *text, const char *expected)
 {
-	struct novelty novelty = { arena, from_ms, from_ms, .until_ms = CLOCK_END_MS };
+	struct log_ranking ranking = { arena, from_ms, from_ms, .until_ms = CLOCK_END_MS };
 	struct log_text log = { .rest = arena_strdup(arena, text),
 				.form = form,
 				.near_ms = from_ms };
 	struct vec lines = { 0 };
 	while (log_text_next(&log))
 		VEC_ADD(&lines, struct excerpt_line, log.at_ms, log.line);
-	novelty_skip_earlier_runs(&novelty, &lines);
-	novelty_add_lines(&novelty, "a.log", &lines, agent);
-	novelty_rank(&novelty);
-	const struct novelty_kind *best = novelty_find_reason(&novelty, VOICE_AGENT, true);
+	log_ranking_skip_earlier_runs(&ranking, &lines);
+	log_ranking_add_lines(&ranking, "a.log", &lines, agent);
+	log_ranking_finish(&ranking);
+	const struct log_ranking_kind *best = log_ranking_find_reason(&ranking, VOICE_AGENT, true);
 	assert_string_equal(best == NULL ? "" : best->record.text, expected);
 	vec_done(&lines);
 }
@@ -180,13 +180,13 @@ static void repeat(struct vec *lines, int from_s, int until_s, int step_s, const
 /* The messages that are worth showing, the best first. Frees the lines. */
 static const char *rank(struct vec *lines)
 {
-	struct novelty novelty = { arena, FROM_MS, FROM_MS, FROM_MS + 90000,
-				   .onset_ms = FROM_MS + 60000 };
+	struct log_ranking ranking = { arena, FROM_MS, FROM_MS, FROM_MS + 90000,
+				       .onset_ms = FROM_MS + 60000 };
 	struct bytes text = { 0 };
-	novelty_skip_earlier_runs(&novelty, lines);
-	novelty_add_lines(&novelty, "a.log", lines, NULL);
-	novelty_rank(&novelty);
-	VEC_FOREACH (const struct novelty_kind, kind, &novelty.kinds) {
+	log_ranking_skip_earlier_runs(&ranking, lines);
+	log_ranking_add_lines(&ranking, "a.log", lines, NULL);
+	log_ranking_finish(&ranking);
+	VEC_FOREACH (const struct log_ranking_kind, kind, &ranking.kinds) {
 		if (!kind->is_usual && kind->score > 0)
 			bytes_printf(&text, "%s%s", text.len > 0 ? "|" : "",
 				     error_text_message(kind->record.text));
@@ -235,13 +235,13 @@ static void the_last_error_before_an_exit_is_never_usual(UNUSED void **state)
 static void in_a_young_log_the_frequent_error_is_the_reason(UNUSED void **state)
 {
 	for (int until_s = 2; until_s <= 20; until_s += 18) {
-		struct novelty novelty = { arena, FROM_MS, FROM_MS, .until_ms = CLOCK_END_MS };
+		struct log_ranking ranking = { arena, FROM_MS, FROM_MS, .until_ms = CLOCK_END_MS };
 		struct vec lines = { 0 };
 		repeat(&lines, 1, 1, 1, "ERROR open /a.png: No such file or directory");
 		repeat(&lines, 2, until_s, 1, "ERROR the header is big");
-		novelty_add_lines(&novelty, "a.log", &lines, NULL);
-		novelty_rank(&novelty);
-		assert_int_equal(novelty_find_reason(&novelty, VOICE_AGENT, false)->count,
+		log_ranking_add_lines(&ranking, "a.log", &lines, NULL);
+		log_ranking_finish(&ranking);
+		assert_int_equal(log_ranking_find_reason(&ranking, VOICE_AGENT, false)->count,
 				 until_s - 1);
 		vec_done(&lines);
 	}
@@ -364,14 +364,15 @@ static void a_restart_keeps_the_crash_if_the_onset_is_unknown(UNUSED void **stat
 		{ "a[7]: giving up", "systemd[1]: Stopped a.", 90, false },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct novelty novelty = { arena, FROM_MS, FROM_MS, FROM_MS + 90000,
-					   .onset_ms = FROM_MS + rows[i].onset_s * INT64_C(1000) };
+		struct log_ranking ranking = { arena, FROM_MS, FROM_MS, FROM_MS + 90000,
+					       .onset_ms =
+						       FROM_MS + rows[i].onset_s * INT64_C(1000) };
 		struct vec lines = { 0 };
 		repeat(&lines, 20, 20, 1, rows[i].first);
 		repeat(&lines, 21, 21, 1, rows[i].second);
 		repeat(&lines, 30, 30, 1, "systemd[1]: Started a.");
-		novelty_skip_earlier_runs(&novelty, &lines);
-		assert_int_equal(novelty.from_ms, FROM_MS + (rows[i].is_kept ? 0 : 30000));
+		log_ranking_skip_earlier_runs(&ranking, &lines);
+		assert_int_equal(ranking.from_ms, FROM_MS + (rows[i].is_kept ? 0 : 30000));
 		vec_done(&lines);
 	}
 }
@@ -405,13 +406,13 @@ static void an_early_exit_is_a_failed_start_whatever_the_units_type(UNUSED void 
 		{ 80, EXITED "1/FAILURE", false },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct novelty novelty = { arena, FROM_MS, FROM_MS, .until_ms = CLOCK_END_MS };
+		struct log_ranking ranking = { arena, FROM_MS, FROM_MS, .until_ms = CLOCK_END_MS };
 		struct vec lines = { 0 };
 		repeat(&lines, 0, 0, 1, "systemd[1]: Started a.");
 		repeat(&lines, rows[i].after_s, rows[i].after_s, 1, rows[i].line);
-		novelty_add_lines(&novelty, "a.service", &lines, NULL);
-		novelty_rank(&novelty);
-		assert_int_equal(novelty.has_failed_to_start, rows[i].has_failed);
+		log_ranking_add_lines(&ranking, "a.service", &lines, NULL);
+		log_ranking_finish(&ranking);
+		assert_int_equal(ranking.has_failed_to_start, rows[i].has_failed);
 		vec_done(&lines);
 	}
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "model/units/novelty.h"
+#include "model/units/log_ranking.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -53,7 +53,7 @@ static const int voice_scores[VOICE_COUNT] = {
 
 /* Drops a client's data, and replaces each word that has a digit. `is_loose`: also paths and what
  * is in quotes. */
-static const char *novelty_make_shape(const char *text, bool is_loose, struct bytes *out)
+static const char *log_ranking_make_shape(const char *text, bool is_loose, struct bytes *out)
 {
 	bytes_reset(out);
 	bytes_append_string(out, "");
@@ -74,14 +74,14 @@ static const char *novelty_make_shape(const char *text, bool is_loose, struct by
 	return out->data;
 }
 
-static size_t novelty_hash(const struct bytes *shape)
+static size_t log_ranking_hash(const struct bytes *shape)
 {
 	return hash_bytes(shape->data, shape->len) & INT32_MAX;
 }
 
 /* The state within one log. */
-struct novelty_pass {
-	struct novelty *novelty;
+struct log_ranking_pass {
+	struct log_ranking *ranking;
 	const char *source;
 	struct bytes shape;
 	int64_t start_ms;
@@ -95,55 +95,58 @@ struct novelty_pass {
 	const struct log_record *end;
 };
 
-static struct novelty_kind *novelty_get_kind(struct novelty_pass *pass, const char *text)
+static struct log_ranking_kind *log_ranking_get_kind(struct log_ranking_pass *pass,
+						     const char *text)
 {
-	struct novelty *n = pass->novelty;
-	size_t index = map_get(&n->indices, novelty_make_shape(text, false, &pass->shape));
+	struct log_ranking *n = pass->ranking;
+	size_t index = map_get(&n->indices, log_ranking_make_shape(text, false, &pass->shape));
 	if (index == MAP_NONE) {
 		index = n->kinds.count;
 		map_add(&n->indices, arena_strdup(n->arena, pass->shape.data), index);
 		/* An ID leaves the host, so it must not confirm a guess at a secret. */
-		novelty_make_shape(log_privacy_mask(text, n->arena), false, &pass->shape);
-		VEC_ADD(&n->kinds, struct novelty_kind, .id = novelty_hash(&pass->shape),
+		log_ranking_make_shape(log_privacy_mask(text, n->arena), false, &pass->shape);
+		VEC_ADD(&n->kinds, struct log_ranking_kind, .id = log_ranking_hash(&pass->shape),
 			.source = pass->source, .log_start_ms = pass->start_ms);
 	}
-	return (struct novelty_kind *)n->kinds.items + index;
+	return (struct log_ranking_kind *)n->kinds.items + index;
 }
 
 /* Leaves the loose shape in `shape`. */
-static size_t novelty_count_variants(const struct novelty *n, const char *text, struct bytes *shape)
+static size_t log_ranking_count_variants(const struct log_ranking *n, const char *text,
+					 struct bytes *shape)
 {
-	const size_t count = map_get(&n->variants, novelty_make_shape(text, true, shape));
+	const size_t count = map_get(&n->variants, log_ranking_make_shape(text, true, shape));
 	return count == MAP_NONE ? 0 : count;
 }
 
-static bool novelty_is_failed_exit(const struct log_record *record)
+static bool log_ranking_is_failed_exit(const struct log_record *record)
 {
 	return record->voice == VOICE_SYSTEMD &&
 	       strstr(record->text, "process exited, code=exited") != NULL;
 }
 
 /* Whether systemd logs a failed exit right after a record, or with it. */
-static bool novelty_precedes_failure(struct novelty_pass *pass, const struct log_record *record)
+static bool log_ranking_precedes_failure(struct log_ranking_pass *pass,
+					 const struct log_record *record)
 {
 	if (pass->failure == NULL || pass->failure < record) {
 		pass->failure = record;
-		while (pass->failure < pass->end && !novelty_is_failed_exit(pass->failure))
+		while (pass->failure < pass->end && !log_ranking_is_failed_exit(pass->failure))
 			pass->failure++;
 	}
 	return pass->failure < pass->end && pass->failure->at_ms - record->at_ms <= OCCASION_MS;
 }
 
-static void novelty_add_earlier(struct novelty_pass *pass, const struct log_record *record)
+static void log_ranking_add_earlier(struct log_ranking_pass *pass, const struct log_record *record)
 {
-	struct novelty *n = pass->novelty;
-	struct novelty_kind *kind = novelty_get_kind(pass, record->text);
+	struct log_ranking *n = pass->ranking;
+	struct log_ranking_kind *kind = log_ranking_get_kind(pass, record->text);
 	if (kind->earlier++ == 0) {
-		const size_t count = novelty_count_variants(n, record->text, &pass->shape);
+		const size_t count = log_ranking_count_variants(n, record->text, &pass->shape);
 		map_set(&n->variants, arena_strdup(n->arena, pass->shape.data), count + 1);
 	}
 	/* A daemon that keeps failing in the same way has not worked with that error. */
-	if (novelty_precedes_failure(pass, record))
+	if (log_ranking_precedes_failure(pass, record))
 		return;
 	if (record->at_ms - kind->occasion_ms >= OCCASION_MS) {
 		kind->occasions++;
@@ -152,13 +155,14 @@ static void novelty_add_earlier(struct novelty_pass *pass, const struct log_reco
 }
 
 /* Only a journal with a failed exit can show that. */
-static void novelty_note_survival(struct novelty_pass *pass, const struct log_record *record)
+static void log_ranking_note_survival(struct log_ranking_pass *pass,
+				      const struct log_record *record)
 {
-	if (!novelty_precedes_failure(pass, record) && pass->failure < pass->end)
-		novelty_get_kind(pass, record->text)->is_survived = true;
+	if (!log_ranking_precedes_failure(pass, record) && pass->failure < pass->end)
+		log_ranking_get_kind(pass, record->text)->is_survived = true;
 }
 
-static enum error_rank novelty_rank_record(const struct log_record *record)
+static enum error_rank log_ranking_rank_record(const struct log_record *record)
 {
 	const enum error_rank rank = error_text_rank(record->text);
 	/* It needs no level: it went to stderr during an action. */
@@ -168,14 +172,14 @@ static enum error_rank novelty_rank_record(const struct log_record *record)
 }
 
 /* Also before the fault, whose first second can have the end of the previous run. */
-static void novelty_follow_stop(struct novelty_pass *pass, const struct log_record *record)
+static void log_ranking_follow_stop(struct log_ranking_pass *pass, const struct log_record *record)
 {
 	if (record->voice != VOICE_SYSTEMD ||
 	    !text_has_prefix_of("Stopping |Stopped |Starting |Started ", record->text))
 		return;
 	pass->is_stopping = text_has_prefix(record->text, "Stopping ");
 	/* systemd logs a stop after it has sent the signal, so the first reaction can come earlier. */
-	VEC_FOREACH (struct novelty_kind, kind, &pass->novelty->kinds)
+	VEC_FOREACH (struct log_ranking_kind, kind, &pass->ranking->kinds)
 		kind->is_at_stop |= pass->is_stopping && kind->source == pass->source &&
 				    kind->count > 0 && kind->first_ms >= record->at_ms - BURST_MS;
 	pass->begun_ms = text_has_prefix(record->text, "Start") ? record->at_ms : 0;
@@ -183,13 +187,13 @@ static void novelty_follow_stop(struct novelty_pass *pass, const struct log_reco
 }
 
 /* systemd's messages show what the daemon's own were about. */
-static void novelty_follow_unit(struct novelty_pass *pass, const struct log_record *record)
+static void log_ranking_follow_unit(struct log_ranking_pass *pass, const struct log_record *record)
 {
-	struct novelty *n = pass->novelty;
+	struct log_ranking *n = pass->ranking;
 	const char *text = record->text;
 	if (text_has_prefix_of("Failed to start |Started ", text))
 		n->has_failed_to_start = text_has_prefix(text, "Failed");
-	if (pass->is_stopping || !novelty_is_failed_exit(record))
+	if (pass->is_stopping || !log_ranking_is_failed_exit(record))
 		return;
 	/* The statuses are those of a shell or JVM that was killed. */
 	if (strstr(text, "status=137") == NULL && strstr(text, "status=143") == NULL) {
@@ -200,25 +204,25 @@ static void novelty_follow_unit(struct novelty_pass *pass, const struct log_reco
 	}
 	if (pass->last == 0)
 		return;
-	struct novelty_kind *last = (struct novelty_kind *)n->kinds.items + pass->last - 1;
+	struct log_ranking_kind *last = (struct log_ranking_kind *)n->kinds.items + pass->last - 1;
 	last->is_last = record->at_ms - last->record.at_ms <= OCCASION_MS;
 }
 
-static void novelty_add_current(struct novelty_pass *pass, const struct log_record *record)
+static void log_ranking_add_current(struct log_ranking_pass *pass, const struct log_record *record)
 {
-	struct novelty *n = pass->novelty;
-	struct novelty_kind *kind = novelty_get_kind(pass, record->text);
+	struct log_ranking *n = pass->ranking;
+	struct log_ranking_kind *kind = log_ranking_get_kind(pass, record->text);
 	const bool is_first = kind->count++ == 0;
 	const bool is_in_burst = record->at_ms - pass->error_ms <= BURST_MS;
 	if (is_first) {
 		kind->first_ms = record->at_ms;
-		kind->rank = novelty_rank_record(record);
+		kind->rank = log_ranking_rank_record(record);
 		kind->follows_error = is_in_burst && pass->details > 0;
 	}
 	if (record->voice == VOICE_SYSTEMD)
-		novelty_follow_unit(pass, record);
+		log_ranking_follow_unit(pass, record);
 	else
-		pass->last = (size_t)(kind - (struct novelty_kind *)n->kinds.items) + 1;
+		pass->last = (size_t)(kind - (struct log_ranking_kind *)n->kinds.items) + 1;
 	kind->is_of_stop = pass->is_stopping && (is_first || kind->is_of_stop || kind->is_at_stop);
 	kind->is_at_stop = false;
 	if (is_first || record->voice <= kind->record.voice)
@@ -238,12 +242,12 @@ static void novelty_add_current(struct novelty_pass *pass, const struct log_reco
 }
 
 /* In the words of systemd, PostgreSQL, PgBouncer, keepalived and most others. */
-static void novelty_note_reload(struct novelty *n, const struct log_record *record)
+static void log_ranking_note_reload(struct log_ranking *n, const struct log_record *record)
 {
 	size_t oldest = 0;
 	if (strstr(record->text, "eloading") == NULL && strstr(record->text, "SIGHUP") == NULL)
 		return;
-	if (n->reload_count < NOVELTY_RELOADS_MAX)
+	if (n->reload_count < LOG_RANKING_RELOADS_MAX)
 		n->reload_count++;
 	for (size_t i = 1; i < n->reload_count; i++) {
 		if (n->reloads_s[i] < n->reloads_s[oldest])
@@ -252,43 +256,45 @@ static void novelty_note_reload(struct novelty *n, const struct log_record *reco
 	n->reloads_s[oldest] = MAX(n->reloads_s[oldest], record->at_ms / 1000);
 }
 
-void novelty_add(struct novelty *n, const char *source, const struct vec *records)
+void log_ranking_add(struct log_ranking *n, const char *source, const struct vec *records)
 {
 	if (records->count == 0)
 		return;
 	const struct log_record *all = records->items;
-	struct novelty_pass pass = { .novelty = n, .source = source, .end = all + records->count };
+	struct log_ranking_pass pass = { .ranking = n,
+					 .source = source,
+					 .end = all + records->count };
 	VEC_FOREACH (const struct log_record, record, records) {
 		const int64_t at_ms = record->at_ms;
 		if (pass.start_ms == 0)
 			pass.start_ms = at_ms;
 		if (at_ms > n->until_ms || log_privacy_is_request(record->text, n->arena))
 			continue;
-		novelty_follow_stop(&pass, record);
-		novelty_note_reload(n, record);
+		log_ranking_follow_stop(&pass, record);
+		log_ranking_note_reload(n, record);
 		if (at_ms == 0 || at_ms / 1000 >= n->from_ms / 1000) {
-			novelty_add_current(&pass, record);
+			log_ranking_add_current(&pass, record);
 			continue;
 		}
-		novelty_note_survival(&pass, record);
+		log_ranking_note_survival(&pass, record);
 		if (at_ms < n->healthy_ms)
-			novelty_add_earlier(&pass, record);
+			log_ranking_add_earlier(&pass, record);
 	}
 	bytes_done(&pass.shape);
 }
 
-void novelty_add_lines(struct novelty *n, const char *source, const struct vec *lines,
-		       const struct log_agent *agent)
+void log_ranking_add_lines(struct log_ranking *n, const char *source, const struct vec *lines,
+			   const struct log_agent *agent)
 {
 	struct vec records = { 0 };
 	log_record_split(lines, agent, n->arena, &records);
-	novelty_add(n, source, &records);
+	log_ranking_add(n, source, &records);
 	vec_done(&records);
 }
 
 /* Whether a run went on after systemd's "Started", for long enough that checks would have failed. */
-static bool novelty_has_worked(const struct novelty *n, const struct log_record *started,
-			       const struct log_record *end)
+static bool log_ranking_has_worked(const struct log_ranking *n, const struct log_record *started,
+				   const struct log_record *end)
 {
 	for (const struct log_record *next = started + 1;
 	     next < end && next->at_ms - started->at_ms < OCCASION_MS; next++) {
@@ -299,12 +305,12 @@ static bool novelty_has_worked(const struct novelty *n, const struct log_record 
 }
 
 /* An onset that nobody saw is given as 0, or as the end of the search. */
-static bool novelty_knows_onset(const struct novelty *n)
+static bool log_ranking_knows_onset(const struct log_ranking *n)
 {
 	return n->onset_ms != 0 && n->onset_ms < n->until_ms;
 }
 
-void novelty_skip_earlier_runs(struct novelty *n, const struct vec *lines)
+void log_ranking_skip_earlier_runs(struct log_ranking *n, const struct vec *lines)
 {
 	struct vec records = { 0 };
 	int64_t starting_ms = 0;
@@ -315,15 +321,15 @@ void novelty_skip_earlier_runs(struct novelty *n, const struct vec *lines)
 	for (size_t i = 0; i < records.count; i++) {
 		if (all[i].voice != VOICE_SYSTEMD)
 			continue;
-		const bool has_failed = novelty_is_failed_exit(&all[i]) ||
+		const bool has_failed = log_ranking_is_failed_exit(&all[i]) ||
 					strstr(all[i].text, "Failed with result") != NULL;
 		is_stopping |= text_has_prefix(all[i].text, "Stopping ");
 		may_follow_fault |= strstr(all[i].text, "Scheduled restart job") != NULL ||
-				    (has_failed && !is_stopping && !novelty_knows_onset(n));
+				    (has_failed && !is_stopping && !log_ranking_knows_onset(n));
 		if (text_has_prefix(all[i].text, "Starting "))
 			starting_ms = all[i].at_ms;
 		if (text_has_prefix(all[i].text, "Started ") && !may_follow_fault &&
-		    novelty_has_worked(n, &all[i], all + records.count))
+		    log_ranking_has_worked(n, &all[i], all + records.count))
 			n->from_ms = MAX(n->from_ms, starting_ms == 0 ? all[i].at_ms : starting_ms);
 		if (text_has_prefix_of("Started |Failed to start ", all[i].text)) {
 			starting_ms = 0;
@@ -333,13 +339,13 @@ void novelty_skip_earlier_runs(struct novelty *n, const struct vec *lines)
 	vec_done(&records);
 }
 
-static bool novelty_is_usual(const struct novelty *n, const struct novelty_kind *kind,
-			     struct bytes *shape)
+static bool log_ranking_is_usual(const struct log_ranking *n, const struct log_ranking_kind *kind,
+				 struct bytes *shape)
 {
 	const bool is_repeated = kind->count >= USUAL_OCCASIONS;
 	if (kind->occasions < USUAL_OCCASIONS)
 		return kind->count > 0 && !is_repeated &&
-		       novelty_count_variants(n, kind->record.text, shape) >= USUAL_VARIANTS;
+		       log_ranking_count_variants(n, kind->record.text, shape) >= USUAL_VARIANTS;
 	const double before = (double)kind->earlier /
 			      (double)MAX(n->healthy_ms - kind->log_start_ms, OCCASION_MS);
 	const double now = (double)kind->count / (double)MAX(n->until_ms - n->from_ms, OCCASION_MS);
@@ -347,7 +353,7 @@ static bool novelty_is_usual(const struct novelty *n, const struct novelty_kind 
 }
 
 /* In steps of QUOTE_SCORE_STEP: a warning has 1, a complaint 2, an error 3 to 5, and chatter -1. */
-static int novelty_grade(const struct novelty_kind *kind)
+static int log_ranking_grade(const struct log_ranking_kind *kind)
 {
 	const char *text = kind->record.text;
 	if (kind->rank != ERROR_RANK_NONE)
@@ -360,7 +366,7 @@ static int novelty_grade(const struct novelty_kind *kind)
 	return (is_complaint ? 2 : 0) + error_text_is_warning(text);
 }
 
-static int novelty_score_words(const struct novelty_kind *kind)
+static int log_ranking_score_words(const struct log_ranking_kind *kind)
 {
 	const char *message = error_text_message(kind->record.text);
 	int score = 0;
@@ -376,7 +382,7 @@ static int novelty_score_words(const struct novelty_kind *kind)
 	return score;
 }
 
-static int novelty_score_time(const struct novelty *n, const struct novelty_kind *kind)
+static int log_ranking_score_time(const struct log_ranking *n, const struct log_ranking_kind *kind)
 {
 	int score = kind->count > 1 && n->onset_ms != 0 ? SCORE_REPEATED : 0;
 	for (int64_t ms = n->onset_ms - kind->first_ms; ms > NOTICED_MS; ms /= 2)
@@ -385,30 +391,31 @@ static int novelty_score_time(const struct novelty *n, const struct novelty_kind
 }
 
 /* How the last run ended does not explain why the next one cannot begin. */
-static bool novelty_is_superseded(const struct novelty *n, const struct novelty_kind *kind)
+static bool log_ranking_is_superseded(const struct log_ranking *n,
+				      const struct log_ranking_kind *kind)
 {
 	return (kind->is_of_stop || kind->is_at_stop) && n->has_failed_to_start;
 }
 
-static size_t novelty_score(const struct novelty *n, const struct novelty_kind *kind)
+static size_t log_ranking_score(const struct log_ranking *n, const struct log_ranking_kind *kind)
 {
-	const int grade = novelty_grade(kind);
+	const int grade = log_ranking_grade(kind);
 	if (grade < 0 || *error_text_message(kind->record.text) == '\0')
 		return 0;
-	if (novelty_is_superseded(n, kind))
+	if (log_ranking_is_superseded(n, kind))
 		return 0;
 	const int score = QUOTE_SCORE_PLAIN + grade * QUOTE_SCORE_STEP +
-			  voice_scores[kind->record.voice] + novelty_score_words(kind) +
-			  novelty_score_time(n, kind) + (kind->is_of_stop ? SCORE_STOP : 0) +
+			  voice_scores[kind->record.voice] + log_ranking_score_words(kind) +
+			  log_ranking_score_time(n, kind) + (kind->is_of_stop ? SCORE_STOP : 0) +
 			  (grade == 0 && kind->follows_error ? SCORE_DETAIL : 0);
 	return (size_t)score;
 }
 
 /* A program that gives up logs the cause first, and then its consequences. */
-static int novelty_compare(const void *left, const void *right)
+static int log_ranking_compare(const void *left, const void *right)
 {
-	const struct novelty_kind *a = left;
-	const struct novelty_kind *b = right;
+	const struct log_ranking_kind *a = left;
+	const struct log_ranking_kind *b = right;
 	if (a->is_usual != b->is_usual)
 		return a->is_usual - b->is_usual;
 	if (a->score != b->score)
@@ -419,10 +426,10 @@ static int novelty_compare(const void *left, const void *right)
 }
 
 /* It can be in another log than systemd's report of the exit. */
-static void novelty_mark_last_error(struct novelty *n)
+static void log_ranking_mark_last_error(struct log_ranking *n)
 {
-	struct novelty_kind *last = NULL;
-	VEC_FOREACH (struct novelty_kind, kind, &n->kinds) {
+	struct log_ranking_kind *last = NULL;
+	VEC_FOREACH (struct log_ranking_kind, kind, &n->kinds) {
 		const int64_t lead_ms = n->exited_ms - kind->record.at_ms;
 		if (n->exited_ms != 0 && kind->rank != ERROR_RANK_NONE &&
 		    kind->record.voice == VOICE_DAEMON && lead_ms >= 0 && lead_ms <= BURST_MS &&
@@ -433,12 +440,12 @@ static void novelty_mark_last_error(struct novelty *n)
 		last->is_last_error = true;
 }
 
-void novelty_rank(struct novelty *n)
+void log_ranking_finish(struct log_ranking *n)
 {
 	struct bytes shape = { 0 };
-	novelty_mark_last_error(n);
-	VEC_FOREACH (struct novelty_kind, kind, &n->kinds) {
-		kind->is_usual = novelty_is_usual(n, kind, &shape);
+	log_ranking_mark_last_error(n);
+	VEC_FOREACH (struct log_ranking_kind, kind, &n->kinds) {
+		kind->is_usual = log_ranking_is_usual(n, kind, &shape);
 		if (kind->is_usual && kind->is_last_error) {
 			kind->is_usual = false;
 			kind->first_ms = kind->record.at_ms;
@@ -446,11 +453,11 @@ void novelty_rank(struct novelty *n)
 		if (kind->count == 0)
 			continue;
 		kind->record.text = log_privacy_mask(kind->record.text, n->arena);
-		kind->score = novelty_score(n, kind);
+		kind->score = log_ranking_score(n, kind);
 	}
-	vec_sort(&n->kinds, sizeof(struct novelty_kind), novelty_compare);
+	vec_sort(&n->kinds, sizeof(struct log_ranking_kind), log_ranking_compare);
 	const size_t count = n->kinds.count;
-	void *items = vec_give(&n->kinds, sizeof(struct novelty_kind), n->arena);
+	void *items = vec_give(&n->kinds, sizeof(struct log_ranking_kind), n->arena);
 	n->kinds = (struct vec){ .items = items, .count = count };
 	bytes_done(&shape);
 	map_done(&n->indices);
@@ -458,35 +465,36 @@ void novelty_rank(struct novelty *n)
 }
 
 /* Many daemons complain at each start, also at those that succeed. */
-static bool novelty_is_harmless(const struct novelty *n, const struct novelty_kind *kind)
+static bool log_ranking_is_harmless(const struct log_ranking *n,
+				    const struct log_ranking_kind *kind)
 {
-	return kind->is_of_stop || novelty_is_superseded(n, kind) ||
+	return kind->is_of_stop || log_ranking_is_superseded(n, kind) ||
 	       (n->has_failed_to_start && kind->rank == ERROR_RANK_WEAK && kind->is_survived &&
 		!kind->is_last);
 }
 
 /* A young log does not show what is usual. But a running daemon's fault hits many requests. */
-static bool novelty_outnumbers(const struct novelty *n, const struct novelty_kind *kind,
-			       const struct novelty_kind *other)
+static bool log_ranking_outnumbers(const struct log_ranking *n, const struct log_ranking_kind *kind,
+				   const struct log_ranking_kind *other)
 {
 	return other->log_start_ms > n->healthy_ms - USUAL_OCCASIONS * OCCASION_MS &&
 	       kind->rank == other->rank && kind->count >= DOMINANCE_FACTOR * other->count;
 }
 
-const struct novelty_kind *novelty_find_reason(const struct novelty *n, enum log_voice farthest,
-					       bool has_ended)
+const struct log_ranking_kind *log_ranking_find_reason(const struct log_ranking *n,
+						       enum log_voice farthest, bool has_ended)
 {
-	const struct novelty_kind *best = NULL;
-	VEC_FOREACH (const struct novelty_kind, kind, &n->kinds) {
+	const struct log_ranking_kind *best = NULL;
+	VEC_FOREACH (const struct log_ranking_kind, kind, &n->kinds) {
 		if (kind->is_usual && (!has_ended || (best != NULL && !best->is_usual)))
 			break;
 		/* An agent has a level for each of its own messages. */
 		const enum error_rank least =
 			kind->record.voice == VOICE_AGENT ? ERROR_RANK_STRONG : ERROR_RANK_WEAK;
-		if (kind->rank >= least && !novelty_is_harmless(n, kind) &&
+		if (kind->rank >= least && !log_ranking_is_harmless(n, kind) &&
 		    kind->record.voice <= farthest &&
 		    (best == NULL || kind->rank > best->rank ||
-		     (!has_ended && novelty_outnumbers(n, kind, best))))
+		     (!has_ended && log_ranking_outnumbers(n, kind, best))))
 			best = kind;
 	}
 	return best;
