@@ -323,7 +323,7 @@ void announce_begin(struct announcement *a, void (*done)(void *user), void *user
 
 /* Notes what the predicted outages have cost. No log shows that, since only HAProxy knows which
  * services need a resource. If one is still down, their length is unknown. */
-static void announce_read_tolls(struct action_note *note, const struct live_incidents *all,
+static void announce_read_costs(struct action_note *note, const struct live_incidents *all,
 				struct arena *arena)
 {
 	const char *counted = "";
@@ -332,18 +332,18 @@ static void announce_read_tolls(struct action_note *note, const struct live_inci
 		const struct live_incident *incident = &all->items[i];
 		if (incident->merged_into != NULL || incident->seen_ms < note->id)
 			continue;
-		for (size_t k = 0; k < incident->toll_count; k++) {
-			const struct live_toll *toll = &incident->tolls[k];
-			if (!toll->was_down || !action_note_has(note->services, "", toll->service))
+		for (size_t k = 0; k < incident->cost_count; k++) {
+			const struct service_cost *cost = &incident->costs[k];
+			if (!cost->was_down || !action_note_has(note->services, "", cost->service))
 				continue;
-			if (toll->is_failing) {
+			if (cost->is_failing) {
 				note->down_ms = 0;
 				return;
 			}
-			note->down_ms = MAX(note->down_ms, toll->failing_ms);
-			if (action_note_has(counted, "", toll->service))
+			note->down_ms = MAX(note->down_ms, cost->failing_ms);
+			if (action_note_has(counted, "", cost->service))
 				continue;
-			announce_add(&counted, "", toll->service, arena);
+			announce_add(&counted, "", cost->service, arena);
 			if (++note->down_count <= ACTION_NOTE_NAMED)
 				note->down = counted;
 		}
@@ -357,7 +357,7 @@ void announce_end(struct announcement *a, enum note_outcome outcome, int64_t too
 	a->user = user;
 	a->note.outcome = outcome;
 	a->note.took_ms = took_ms;
-	announce_read_tolls(&a->note, live_incident_list(engine_world(a->engine).problems),
+	announce_read_costs(&a->note, live_incident_list(engine_world(a->engine).problems),
 			    a->arena);
 	if (a->is_written)
 		announce_write(a, ACTION_NOTE_ENDED, action_note_format_end(&a->note, a->arena),

@@ -184,10 +184,10 @@ void live_incident_detach(struct live_incident *incident, struct arena *arena)
 	incident->down = live_incident_copy_names(incident->down, arena);
 	incident->failing = live_incident_copy_names(incident->failing, arena);
 	incident->members = live_incident_copy_names(incident->members, arena);
-	incident->tolls =
-		arena_copy(arena, incident->tolls, incident->toll_count, sizeof(struct live_toll));
-	for (size_t i = 0; i < incident->toll_count; i++)
-		incident->tolls[i].service = arena_strdup(arena, incident->tolls[i].service);
+	incident->costs = arena_copy(arena, incident->costs, incident->cost_count,
+				     sizeof(struct service_cost));
+	for (size_t i = 0; i < incident->cost_count; i++)
+		incident->costs[i].service = arena_strdup(arena, incident->costs[i].service);
 	incident->stages = arena_copy(arena, incident->stages, incident->stage_count,
 				      sizeof(struct live_stage));
 	for (size_t i = 0; i < incident->stage_count; i++) {
@@ -322,7 +322,7 @@ const struct live_incident *live_incident_last_ended(const struct problems *prob
 		const bool was_fault = !live_incident_in_hindsight(incident).place.is_standing ||
 				       incident->cause.over;
 		if (incident->merged_into == NULL && !live_incident_is_withdrawn(incident) &&
-		    ((was_fault && !incident->cause.is_barred) || incident->toll_count > 0))
+		    ((was_fault && !incident->cause.is_barred) || incident->cost_count > 0))
 			return incident;
 	}
 	return NULL;
@@ -336,7 +336,7 @@ const struct live_incident *live_incident_earlier_outage(const struct problems *
 	size_t count = 0;
 	for (const struct live_incident *it = last + 1; it < all->items + all->count; it++) {
 		/* A brief outage can end before its services are counted. */
-		const bool was_outage = it->toll_count > 0 || (it->peak == SEVERITY_CRITICAL &&
+		const bool was_outage = it->cost_count > 0 || (it->peak == SEVERITY_CRITICAL &&
 							       it->place.depth > DEPTH_MARGIN);
 		if (it->merged_into != NULL || !was_outage || live_incident_is_withdrawn(it))
 			continue;

@@ -91,7 +91,7 @@ struct live_state {
 };
 
 /* What an incident has cost one service. */
-struct live_toll {
+struct service_cost {
 	const char *service;
 	bool was_down; /* else only some of its requests failed */
 	bool is_failing; /* at the last update */
@@ -150,8 +150,8 @@ struct live_incident {
 
 	struct names down; /* services, while it is failing */
 	struct names failing; /* services that lose some requests, or are probably down */
-	struct live_toll *tolls; /* of each service that was among those */
-	size_t toll_count;
+	struct service_cost *costs; /* of each service that was among those */
+	size_t cost_count;
 
 	bool is_from_start; /* holter's first look found it */
 	int64_t began_ms; /* -1: before holter looked */

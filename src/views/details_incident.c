@@ -31,10 +31,10 @@ static void details_incident_add_times(struct details *d, const struct live_inci
 		details_rowf(d, "relapses", ROLE_TEXT, "%u", incident->relapses);
 }
 
-static void details_incident_add_toll(struct details *d, const struct live_toll *toll)
+static void details_incident_add_cost(struct details *d, const struct service_cost *cost)
 {
-	details_row(d, toll->service, ROLE_TEXT, headline_toll(toll, d->arena));
-	details_link(d, SUBJECT_PATH, toll->service);
+	details_row(d, cost->service, ROLE_TEXT, headline_service_cost(cost, d->arena));
+	details_link(d, SUBJECT_PATH, cost->service);
 }
 
 void details_incident(struct details *d, const struct subject *subject)
@@ -65,9 +65,9 @@ void details_incident(struct details *d, const struct subject *subject)
 		details_link_row(d, &problems_table, incident->roots[i]);
 	}
 	details_section(d, "Impact", "as seen by holter");
-	for (size_t i = 0; i < incident->toll_count; i++)
-		details_incident_add_toll(d, &incident->tolls[i]);
-	if (incident->toll_count == 0)
+	for (size_t i = 0; i < incident->cost_count; i++)
+		details_incident_add_cost(d, &incident->costs[i]);
+	if (incident->cost_count == 0)
 		details_say(d, ROLE_DIM, "No service was seen to fail.");
 	details_incident_add_times(d, incident);
 }

@@ -397,14 +397,14 @@ static void its_predicted_outage_is_no_second_line_in_the_history(void **state)
 	for (int64_t down_ms = 8000; down_ms <= 48000; down_ms += 40000) {
 		struct noted n;
 		noted_begin(&n, NOTE_DONE);
-		struct live_toll toll = { .service = "shop",
-					  .was_down = true,
-					  .failing_ms = down_ms };
+		struct service_cost cost = { .service = "shop",
+					     .was_down = true,
+					     .failing_ms = down_ms };
 		n.incident.id = "web";
 		n.incident.peak = SEVERITY_CRITICAL;
 		n.incident.place.depth = DEPTH_DAEMON;
-		n.incident.tolls = &toll;
-		n.incident.toll_count = 1;
+		n.incident.costs = &cost;
+		n.incident.cost_count = 1;
 		struct events *events = events_new();
 		event_summaries_follow(events, n.wc.cluster, &n.problems, BEGUN + 9000);
 		const size_t count = event_rows_count(events);

@@ -192,8 +192,8 @@ static void assert_all_were_counted(size_t incidents)
 	int64_t counted = 0;
 	assert_int_equal(all->count, incidents);
 	for (size_t i = 0; i < all->count; i++) {
-		assert_int_equal(all->items[i].toll_count, 1);
-		counted += all->items[i].tolls[0].failed_requests;
+		assert_int_equal(all->items[i].cost_count, 1);
+		counted += all->items[i].costs[0].failed_requests;
 	}
 	assert_int_equal(counted, watch.failed);
 }

@@ -102,9 +102,9 @@ static void an_ended_incident_says_what_it_has_cost(void **state)
 	site_open(&s);
 	struct live_incident *web = site_fail(&s, "web", DEPTH_DAEMON);
 	site_poll(&s, NULL, SEVERITY_OK, 23);
-	struct live_toll toll = { .service = "shop", .was_down = true, .failing_ms = 23000 };
-	web->tolls = &toll;
-	web->toll_count = 1;
+	struct service_cost cost = { .service = "shop", .was_down = true, .failing_ms = 23000 };
+	web->costs = &cost;
+	web->cost_count = 1;
 	web->phase = LIVE_OVER;
 	web->ended_ms = s.now_ms;
 	site_poll(&s, NULL, SEVERITY_OK, 0);
@@ -122,9 +122,9 @@ static void assert_node_summary(bool is_lost, int down_s, enum severity severity
 	struct site s;
 	site_open(&s);
 	struct live_incident *node = site_fail(&s, "n2", DEPTH_NODE);
-	struct live_toll toll = { .service = "shop",
-				  .was_down = true,
-				  .failing_ms = down_s * 1000 };
+	struct service_cost cost = { .service = "shop",
+				     .was_down = true,
+				     .failing_ms = down_s * 1000 };
 	node->has_main_cause = true;
 	node->main_cause = (struct problem){
 		.id = PROBLEM_NODE_OFFLINE,
@@ -142,8 +142,8 @@ static void assert_node_summary(bool is_lost, int down_s, enum severity severity
 	node->place.is_passing = true;
 	node->phase = LIVE_RECOVERING;
 	node->peak = SEVERITY_CRITICAL;
-	node->tolls = &toll;
-	node->toll_count = down_s > 0;
+	node->costs = &cost;
+	node->cost_count = down_s > 0;
 	site_poll(&s, NULL, SEVERITY_OK, 0);
 	assert_string_equal(event_rows_at(s.events, 0).event->text, text);
 	assert_int_equal(event_rows_at(s.events, 0).event->severity, severity);

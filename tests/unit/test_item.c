@@ -165,11 +165,11 @@ static void the_summary_follows_the_end(void **state)
 	pass(5);
 	assert_has(status_line(INT_MAX), "OK  no problems");
 	struct live_incident *last = shown.w.problems->incidents->items;
-	struct live_toll toll = {
+	struct service_cost cost = {
 		.service = "nova_api", .was_down = true, .failing_ms = 8000, .failed_requests = 31
 	};
-	last->tolls = &toll;
-	last->toll_count = 1;
+	last->costs = &cost;
+	last->cost_count = 1;
 	assert_everywhere(" ctl3 was lost; nova_api was down for 8s");
 	shown_press(&shown, "Enter");
 	const char *at = assert_has(console(), "ctl3 is UNCLEAN");
@@ -177,7 +177,7 @@ static void the_summary_follows_the_end(void **state)
 	assert_has(at, "ended");
 
 	shown_press(&shown, "Esc");
-	toll = (struct live_toll){ .service = "nova_api", .failed_requests = 3 };
+	cost = (struct service_cost){ .service = "nova_api", .failed_requests = 3 };
 	shown_press(&shown, "Enter");
 	assert_has(console(), "degraded; 3 requests failed");
 }

@@ -224,14 +224,14 @@ static void a_first_look_dates_a_fault_by_its_health_checks(UNUSED void **state)
 
 static void only_its_own_recovery_shows_when_a_service_worked(UNUSED void **state)
 {
-	struct live_toll toll = { .service = "shop" };
+	struct service_cost cost = { .service = "shop" };
 	struct live_incident it = { .cause.about = { THING_RESOURCE, "db", NULL, NULL },
 				    .ended_ms = AGO(40) };
 	const struct live_incidents all = { .items = &it, .count = 1 };
 	const struct problem p = { .about = shop };
 	assert_int_equal(relevance_worked_ms(&all, &p, AGO(5)), 0);
-	it.tolls = &toll;
-	it.toll_count = 1;
+	it.costs = &cost;
+	it.cost_count = 1;
 	assert_int_equal(relevance_worked_ms(&all, &p, AGO(5)), AGO(40));
 	/* The next fault may have begun while the recovery was being confirmed. */
 	assert_int_equal(relevance_worked_ms(&all, &p, AGO(38)), AGO(48));
@@ -287,8 +287,8 @@ static size_t count_requests(const struct causes *causes, size_t cause)
 
 static void a_victims_requests_are_no_evidence(UNUSED void **state)
 {
-	struct live_toll toll = { .service = "shop" };
-	struct live_incident it = { .cause.about = shop, .tolls = &toll, .toll_count = 1 };
+	struct service_cost cost = { .service = "shop" };
+	struct live_incident it = { .cause.about = shop, .costs = &cost, .cost_count = 1 };
 	struct live_incidents all = { .items = &it, .count = 1, .open_count = 1 };
 	const struct history history = { .incidents = &all };
 	struct cluster *cluster = builder_join(make_site(), NULL, 0);

@@ -926,10 +926,10 @@ static void a_lost_login_does_not_join_two_outages(void **state)
 	services_hit = 0;
 	SEE(10, login);
 	const struct live_incident *last = item_last_incident(problems);
-	assert_int_equal(last->tolls[0].failing_ms, 23000);
+	assert_int_equal(last->costs[0].failing_ms, 23000);
 	const struct live_incident *earlier = live_incident_earlier_outage(problems, last);
 	assert_string_equal(earlier->id, id);
-	assert_int_equal(earlier->tolls[0].failing_ms, 27000);
+	assert_int_equal(earlier->costs[0].failing_ms, 27000);
 	assert_null(live_incident_earlier_outage(problems, earlier));
 }
 
@@ -948,9 +948,9 @@ static void only_outages_within_a_minute_are_one_incident(void **state)
 	assert_string_equal(only()->id, id);
 	CALM(10);
 	const struct live_incident *last = item_last_incident(problems);
-	assert_int_equal(last->tolls[0].failing_ms, 7000);
+	assert_int_equal(last->costs[0].failing_ms, 7000);
 	assert_int_equal(last->ended_ms - last->began_ms, 7000);
-	assert_int_equal(live_incident_earlier_outage(problems, last)->tolls[0].failing_ms, 20000);
+	assert_int_equal(live_incident_earlier_outage(problems, last)->costs[0].failing_ms, 20000);
 }
 
 static void an_unrelated_line_does_not_replace_the_decisive_one(void **state)

@@ -248,8 +248,8 @@ static void notification_filter_note_presence(const struct look *look, struct al
 static bool notification_filter_has_outage_left(const struct look *look,
 						const struct live_incident *incident)
 {
-	for (size_t i = 0; i < incident->toll_count; i++) {
-		if (map_get(&look->index.services, incident->tolls[i].service) != MAP_NONE)
+	for (size_t i = 0; i < incident->cost_count; i++) {
+		if (map_get(&look->index.services, incident->costs[i].service) != MAP_NONE)
 			return true;
 	}
 	return false;
@@ -265,16 +265,16 @@ static void notification_filter_sum_up(const struct look *look, struct alert *al
 		shown.ended_ms = alert->gone_ms;
 	if (alert->follows_another || alert->was_handed_over) {
 		shown.began_ms = alert->message.since_ms;
-		shown.toll_count = 0;
+		shown.cost_count = 0;
 	}
 	if (alert->has_gaps) {
 		shown.began_ms = -1;
-		shown.toll_count = 0;
+		shown.cost_count = 0;
 	}
 	const bool has_outage_left = notification_filter_has_outage_left(look, incident);
 	if (has_outage_left) {
 		shown.began_ms = shown.ended_ms = -1;
-		shown.toll_count = 0;
+		shown.cost_count = 0;
 	}
 	const char *text = headline_summary(&shown, arena);
 	if (has_outage_left)

@@ -67,8 +67,8 @@ int64_t relevance_onset_ms(const struct cluster *c, const struct problem *p, int
 
 static bool relevance_has_hit(const struct live_incident *incident, const char *service)
 {
-	for (size_t i = 0; i < incident->toll_count; i++) {
-		if (same_text(incident->tolls[i].service, service))
+	for (size_t i = 0; i < incident->cost_count; i++) {
+		if (same_text(incident->costs[i].service, service))
 			return true;
 	}
 	return false;

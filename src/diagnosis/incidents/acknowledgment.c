@@ -86,7 +86,7 @@ static void acknowledgment_limit(const struct incident_update *update, struct li
 		known->is_ahead = acknowledgment_is_ahead(update, it, root);
 		known->severity = severity_worse(known->severity, severity);
 		known->percent = MAX(known->percent, percent);
-		known->services = MAX(it->toll_count, live_incident_count_hit(it));
+		known->services = MAX(it->cost_count, live_incident_count_hit(it));
 	}
 	const bool fails_more = known->percent > 0 &&
 				percent >= MAX(2 * known->percent, known->percent + WORSE_POINTS);

@@ -110,8 +110,8 @@ static bool claim_reaches(const struct path *path, const struct live_incident *i
 		return true;
 	if (at->kind != THING_BACKEND)
 		return false;
-	for (size_t i = 0; !has_left && i < incident->toll_count; i++) {
-		if (same_text(incident->tolls[i].service, at->name))
+	for (size_t i = 0; !has_left && i < incident->cost_count; i++) {
+		if (same_text(incident->costs[i].service, at->name))
 			return true;
 	}
 	return claim_search(path, path_service(path, at->name), &incident->place.at, 0, &tried);

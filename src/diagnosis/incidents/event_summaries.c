@@ -79,11 +79,12 @@ static struct event event_summaries_make(const struct summary_context *t, const 
 					 const char *subject, struct event_incident parts,
 					 const struct live_incident *incident)
 {
-	const size_t count = incident->toll_count;
+	const size_t count = incident->cost_count;
 	parts.outage_count = MIN(count, EVENT_OUTAGES_MAX);
 	for (size_t i = 0; i < parts.outage_count; i++)
-		parts.outages[i] = arena_printf(t->arena, "%s: %s", incident->tolls[i].service,
-						headline_toll(&incident->tolls[i], t->arena));
+		parts.outages[i] =
+			arena_printf(t->arena, "%s: %s", incident->costs[i].service,
+				     headline_service_cost(&incident->costs[i], t->arena));
 	if (count > EVENT_OUTAGES_MAX)
 		parts.outages[EVENT_OUTAGES_MAX - 1] =
 			arena_printf(t->arena, "and %zu more", count - EVENT_OUTAGES_MAX + 1);
@@ -117,8 +118,8 @@ static bool event_summaries_put(struct events *events, const char *id, struct ev
 static enum severity event_summaries_severity(const struct live_incident *incident)
 {
 	bool is_planned = headline_is_clean_stop(incident) && incident->phase < LIVE_FAILING;
-	for (size_t i = 0; i < incident->toll_count; i++)
-		is_planned = is_planned && incident->tolls[i].failing_ms < MOVE_MS;
+	for (size_t i = 0; i < incident->cost_count; i++)
+		is_planned = is_planned && incident->costs[i].failing_ms < MOVE_MS;
 	return is_planned ? MIN(incident->peak, SEVERITY_WARNING) : incident->peak;
 }
 
@@ -147,7 +148,7 @@ static const char *event_summaries_in_past(const struct summary_context *t,
 					   const struct live_incident *incident)
 {
 	const struct live_incident main = live_incident_in_hindsight(incident);
-	const bool is_reboot = headline_is_clean_stop(incident) && incident->toll_count == 0 &&
+	const bool is_reboot = headline_is_clean_stop(incident) && incident->cost_count == 0 &&
 			       main.cause.said.also.count == 0;
 	const int64_t away_ms = is_reboot ? event_summaries_away_ms(t->events, main.place.at.name,
 								    incident->seen_ms - SLACK_MS)
@@ -165,7 +166,7 @@ static struct event event_summaries_of_incident(const struct summary_context *t,
 {
 	const bool is_over = incident->phase == LIVE_OVER;
 	const bool is_past = is_over ||
-			     (incident->toll_count > 0 && incident->phase < LIVE_FAILING) ||
+			     (incident->cost_count > 0 && incident->phase < LIVE_FAILING) ||
 			     headline_is_outdated(incident) || headline_is_clean_stop(incident) ||
 			     incident->cause.id == PROBLEM_NODE_RECOVERING;
 	const struct live_incident main = live_incident_in_hindsight(incident);
@@ -190,16 +191,16 @@ static const char *event_summaries_cost(struct action_note note, const struct li
 {
 	note.down_ms = note.down_count = 0;
 	note.down = "";
-	for (size_t i = 0; i < outage->toll_count; i++) {
-		const struct live_toll *toll = &outage->tolls[i];
-		if (!toll->was_down && toll->failing_ms > 0)
+	for (size_t i = 0; i < outage->cost_count; i++) {
+		const struct service_cost *cost = &outage->costs[i];
+		if (!cost->was_down && cost->failing_ms > 0)
 			return headline_cost(outage, arena);
-		if (!toll->was_down)
+		if (!cost->was_down)
 			continue;
-		note.down_ms = MAX(note.down_ms, MAX(toll->failing_ms, 1));
-		if (!action_note_has(note.down, "", toll->service))
+		note.down_ms = MAX(note.down_ms, MAX(cost->failing_ms, 1));
+		if (!action_note_has(note.down, "", cost->service))
 			note.down = arena_printf(arena, "%s%s%s", note.down,
-						 note.down_count++ == 0 ? "" : " ", toll->service);
+						 note.down_count++ == 0 ? "" : " ", cost->service);
 	}
 	return note.down_ms == 0 ? ""
 				 : arena_printf(arena, "; %s", action_note_impact(&note, arena));
@@ -208,16 +209,16 @@ static const char *event_summaries_cost(struct action_note note, const struct li
 static struct event event_summaries_of_action(const struct summary_context *t,
 					      const struct action_note *action)
 {
-	struct vec tolls = { 0 };
+	struct vec costs = { 0 };
 	for (size_t i = 0; i < t->all->count; i++) {
 		const struct live_incident *incident = &t->all->items[i];
 		if (incident->merged_into != NULL ||
 		    !predicted_has_incident(action, t->cluster, incident))
 			continue;
-		for (size_t k = 0; k < incident->toll_count; k++)
-			VEC_PUSH(&tolls, struct live_toll, incident->tolls[k]);
+		for (size_t k = 0; k < incident->cost_count; k++)
+			VEC_PUSH(&costs, struct service_cost, incident->costs[k]);
 	}
-	const struct live_incident outage = { .tolls = tolls.items, .toll_count = tolls.count };
+	const struct live_incident outage = { .costs = costs.items, .cost_count = costs.count };
 	const bool is_running = action->outcome == NOTE_OPEN &&
 				t->now_ms <= action->id + action_note_span_ms(action);
 	const char *text = arena_printf(t->arena, "%s%s%s",
@@ -230,7 +231,7 @@ static struct event event_summaries_of_action(const struct summary_context *t,
 	struct event summary = event_summaries_make(
 		t, event_summaries_action_id(t, action), text_or(action->node, ""),
 		(struct event_incident){ .headline = text, .reason = "" }, &outage);
-	vec_done(&tolls);
+	vec_done(&costs);
 	event_set_statement(&summary, &(struct statement){ .state = command });
 	summary.logged = TIMELINE_ACTION;
 	summary.wall_ms = MIN(action->id, t->now_ms);
@@ -299,8 +300,8 @@ static enum event_fit event_summaries_fit(const struct event *event,
 	bool is_about = event_summaries_is_about(event, &incident->place.at);
 	for (size_t i = 0; i < incident->touched.count && !is_about; i++)
 		is_about = event_summaries_is_about(event, &incident->touched.items[i]);
-	for (size_t i = 0; i < incident->toll_count && !is_about; i++)
-		is_about = event_concerns(event, incident->tolls[i].service);
+	for (size_t i = 0; i < incident->cost_count && !is_about; i++)
+		is_about = event_concerns(event, incident->costs[i].service);
 	if (is_about)
 		return FIT_BY_SUBJECT;
 	const bool is_turn = at_ms <= incident->seen_ms + SLACK_MS ||

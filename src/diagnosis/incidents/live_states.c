@@ -49,12 +49,12 @@ static void live_states_collect(const struct live_incidents *all,
 		VEC_PUSH(out, struct live_state, live_states_of_cause(incident));
 	for (size_t i = 0; i < live_incident_count_hit(incident); i++)
 		VEC_PUSH(out, struct live_state, live_states_of_service(all, incident, i));
-	for (size_t i = 0; i < incident->toll_count; i++) {
-		const struct live_toll *toll = &incident->tolls[i];
+	for (size_t i = 0; i < incident->cost_count; i++) {
+		const struct service_cost *cost = &incident->costs[i];
 		const struct live_state state = { .kind = THING_BACKEND,
-						  .name = toll->service,
+						  .name = cost->service,
 						  .outage = OUTAGE_OVER };
-		if (toll->was_listed || toll->was_down || toll->failing_ms > 0)
+		if (cost->was_listed || cost->was_down || cost->failing_ms > 0)
 			VEC_PUSH(out, struct live_state, state);
 	}
 }

@@ -346,7 +346,7 @@ static void ownership_merge(struct incident_update *update, struct incident_draf
 		ownership_add(update, whole, root);
 	}
 	if (was_symptom) {
-		tolls_merge(&whole->it, &part->it, update->scratch);
+		costs_merge(&whole->it, &part->it, update->scratch);
 		whole->it.severity = severity_worse(whole->it.severity, part->it.severity);
 		whole->it.peak = severity_worse(whole->it.peak, part->it.peak);
 	}

@@ -345,7 +345,7 @@ static bool phases_are_clients_served(const struct incident_update *update,
 				      const struct incident_draft *draft)
 {
 	const struct live_incident *it = &draft->it;
-	return !draft->does_harm && tolls_are_served(update, draft) &&
+	return !draft->does_harm && costs_are_served(update, draft) &&
 	       !incident_is_failing(update, draft, it->place.at.name) &&
 	       !incident_is_failing(update, draft, text_or(it->cause.said.name, ""));
 }

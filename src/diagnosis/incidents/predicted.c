@@ -117,9 +117,9 @@ bool predicted_has_cost(const struct action_note *note, const struct live_incide
 	if (began_ms >= 0 && (began_ms < note->id - PREDICTED_SLACK_MS ||
 			      began_ms > note->id + action_note_span_ms(note) + PREDICTED_SLACK_MS))
 		return false;
-	for (size_t i = 0; i < incident->toll_count; i++) {
-		if (!action_note_has(note->services, "", incident->tolls[i].service) ||
-		    incident->tolls[i].failing_ms > predicted_downtime_ms(note))
+	for (size_t i = 0; i < incident->cost_count; i++) {
+		if (!action_note_has(note->services, "", incident->costs[i].service) ||
+		    incident->costs[i].failing_ms > predicted_downtime_ms(note))
 			return false;
 	}
 	for (size_t i = 0; i < live_incident_count_hit(incident); i++) {

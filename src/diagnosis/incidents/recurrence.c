@@ -48,6 +48,6 @@ void recurrence_close_earlier(struct incident_update *update, struct incident_dr
 	it->began_ms = it->rose_ms = update->now_ms;
 	it->is_from_start = it->has_main_cause = false;
 	it->peak = it->severity;
-	it->toll_count = it->outage_count = it->relapses = 0;
+	it->cost_count = it->outage_count = it->relapses = 0;
 	it->outage_ms = it->served_ms = -1;
 }

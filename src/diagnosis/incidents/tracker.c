@@ -143,7 +143,7 @@ static int tracker_compare(const void *left, const void *right)
 		/* An outage that is only held must not hide one that continues. */
 		a->it.phase == LIVE_FAILING ? a->it.is_served - b->it.is_served : 0,
 		a->it.is_acked - b->it.is_acked,
-		(int64_t)b->it.toll_count - (int64_t)a->it.toll_count,
+		(int64_t)b->it.cost_count - (int64_t)a->it.cost_count,
 		/* Risks are found as the sources answer, so their age means little. */
 		a->it.phase == LIVE_STANDING ? 0 : b->it.seen_ms - a->it.seen_ms,
 		(a->it.lead > b->it.lead) - (a->it.lead < b->it.lead),
@@ -206,7 +206,7 @@ void tracker_update(struct problems *problems, struct problem *items, const stru
 	ownership_assign(&update);
 	if (tracker_number(&update))
 		group_similar_find(problems, problems->arena);
-	tolls_count(&update);
+	costs_count(&update);
 	for (size_t i = 0; i < update.count; i++) {
 		phases_advance(&update, &update.drafts[i]);
 		tracker_list_roots(&update, &update.drafts[i]);

@@ -97,12 +97,12 @@ struct incident_draft *opening_for_root(struct incident_update *update,
 struct incident_draft *opening_for_level(struct incident_update *update,
 					 const struct service_level *level);
 
-/* tolls.c: finds the services that each incident hits, and adds up what it has cost them. */
-void tolls_count(struct incident_update *update);
-void tolls_merge(struct live_incident *into, const struct live_incident *from, struct arena *arena);
+/* costs.c: finds the services that each incident hits, and adds up what it has cost them. */
+void costs_count(struct incident_update *update);
+void costs_merge(struct live_incident *into, const struct live_incident *from, struct arena *arena);
 
-/* tolls.c: whether each service that an incident has hit is served, whatever else may affect it. */
-bool tolls_are_served(const struct incident_update *update, const struct incident_draft *draft);
+/* costs.c: whether each service that an incident has hit is served, whatever else may affect it. */
+bool costs_are_served(const struct incident_update *update, const struct incident_draft *draft);
 
 /* recurrence.c: notes when an incident turns to failing, and back. */
 void recurrence_follow(const struct incident_update *update, struct live_incident *it);

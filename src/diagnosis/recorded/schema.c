@@ -268,7 +268,7 @@ const struct schema schema_diagnosis = {
 };
 
 /* Keeps sums from overflowing. */
-#define TOLL_MAX ((int64_t)1 << 44)
+#define COST_MAX ((int64_t)1 << 44)
 
 #define SCHEMA_OWNER struct live_ack
 static const struct schema_line ack_lines[] = {
@@ -299,9 +299,9 @@ static const struct schema_line incident_lines[] = {
 	{ SCHEMA_NAMES("member", it.members), .is_essential = true },
 	{ SCHEMA_NAMES("down", it.down), .is_essential = true },
 	{ SCHEMA_NAMES("failing", it.failing), .is_essential = true },
-	{ SCHEMA_LIST("toll", it.tolls, it.toll_count, NAME(service), BOOL(was_down),
-		      BOOL(is_failing), RANGE(failing_ms, 0, TOLL_MAX, 0),
-		      RANGE(failed_requests, 0, TOLL_MAX, 0)) },
+	{ SCHEMA_LIST("toll", it.costs, it.cost_count, NAME(service), BOOL(was_down),
+		      BOOL(is_failing), RANGE(failing_ms, 0, COST_MAX, 0),
+		      RANGE(failed_requests, 0, COST_MAX, 0)) },
 	{ SCHEMA_LIST("touched", it.touched.items, it.touched.count, THING_FIELDS) },
 	{ SCHEMA_LIST("stage", it.stages, it.stage_count, WORD(code, codes), NAME(subject),
 		      WORD(severity, severities), COUNT(harm), WORD(place.depth, depths),

@@ -305,19 +305,19 @@ static struct statement headline_in_past(struct statement said, bool is_over, st
 }
 
 /* The longest time and all requests. `count` gets the number of services that were seen to fail. */
-static struct live_toll headline_sum_tolls(const struct live_incident *incident, size_t *count)
+static struct service_cost headline_sum_costs(const struct live_incident *incident, size_t *count)
 {
-	struct live_toll sum = { .was_down = true };
+	struct service_cost sum = { .was_down = true };
 	*count = 0;
-	for (size_t i = 0; i < incident->toll_count; i++) {
-		const struct live_toll *toll = &incident->tolls[i];
-		sum.failed_requests += toll->failed_requests;
-		if (toll->failing_ms == 0 && !toll->was_down)
+	for (size_t i = 0; i < incident->cost_count; i++) {
+		const struct service_cost *cost = &incident->costs[i];
+		sum.failed_requests += cost->failed_requests;
+		if (cost->failing_ms == 0 && !cost->was_down)
 			continue;
 		++*count;
-		sum.service = toll->service;
-		sum.was_down = sum.was_down && toll->was_down;
-		sum.failing_ms = MAX(sum.failing_ms, toll->failing_ms);
+		sum.service = cost->service;
+		sum.was_down = sum.was_down && cost->was_down;
+		sum.failing_ms = MAX(sum.failing_ms, cost->failing_ms);
 	}
 	return sum;
 }
@@ -330,7 +330,7 @@ static void headline_add_duration(struct bytes *out, const char *words, int64_t 
 const char *headline_cost(const struct live_incident *incident, struct arena *arena)
 {
 	size_t count;
-	const struct live_toll sum = headline_sum_tolls(incident, &count);
+	const struct service_cost sum = headline_sum_costs(incident, &count);
 	const char *state = sum.was_down ? "down" : "failing";
 	struct bytes out = { 0 };
 	if (count == 0)
@@ -373,7 +373,7 @@ const char *headline_summary(const struct live_incident *incident, struct arena 
 			     incident->merged_into == NULL;
 	const struct statement said = headline_event(&past, is_over, arena);
 	size_t count;
-	const struct live_toll sum = headline_sum_tolls(incident, &count);
+	const struct service_cost sum = headline_sum_costs(incident, &count);
 	const bool is_named = same_text(sum.service, said.name) &&
 			      past.place.depth <= DEPTH_SERVERS && said.verb == VERB_WAS &&
 			      said.place == NULL;
@@ -397,18 +397,18 @@ const char *headline_summary(const struct live_incident *incident, struct arena 
 	return arena_take(arena, &out);
 }
 
-const char *headline_toll(const struct live_toll *toll, struct arena *arena)
+const char *headline_service_cost(const struct service_cost *cost, struct arena *arena)
 {
 	struct bytes text = { 0 };
 	/* A service can lose a few requests without ever being seen to fail. */
-	if (toll->failing_ms > 0 || toll->was_down || toll->is_failing)
-		bytes_printf(&text, "%s for %s%s", toll->was_down ? "down" : "failing",
-			     CLOCK_DURATION(MAX((toll->failing_ms + 500) / 1000, 1) * 1000),
-			     toll->is_failing ? " so far" : "");
+	if (cost->failing_ms > 0 || cost->was_down || cost->is_failing)
+		bytes_printf(&text, "%s for %s%s", cost->was_down ? "down" : "failing",
+			     CLOCK_DURATION(MAX((cost->failing_ms + 500) / 1000, 1) * 1000),
+			     cost->is_failing ? " so far" : "");
 	else
 		bytes_append_string(&text, "degraded");
-	if (toll->failed_requests > 0)
-		bytes_printf(&text, "; %" PRId64 " request%s failed", toll->failed_requests,
-			     toll->failed_requests == 1 ? "" : "s");
+	if (cost->failed_requests > 0)
+		bytes_printf(&text, "; %" PRId64 " request%s failed", cost->failed_requests,
+			     cost->failed_requests == 1 ? "" : "s");
 	return arena_take(arena, &text);
 }

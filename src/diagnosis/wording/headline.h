@@ -40,7 +40,7 @@ bool headline_is_clean_stop(const struct live_incident *incident);
 const char *headline_summary(const struct live_incident *incident, struct arena *arena);
 
 /* "down for 8s; 75 requests failed" */
-const char *headline_toll(const struct live_toll *toll, struct arena *arena);
+const char *headline_service_cost(const struct service_cost *cost, struct arena *arena);
 
 /* "; 11 services were down for up to 8s", or "" if none was seen to fail. */
 const char *headline_cost(const struct live_incident *incident, struct arena *arena);

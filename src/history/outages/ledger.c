@@ -27,11 +27,11 @@ struct ledger_entry ledger_describe(const struct live_incident *incident, struct
 					    .began_ms = CLOCK_UNKNOWN };
 	const struct statement *said = &past.cause.said;
 	const char **touched = arena_array(arena, incident->touched.count, sizeof(*touched));
-	const char **services = arena_array(arena, incident->toll_count, sizeof(*services));
+	const char **services = arena_array(arena, incident->cost_count, sizeof(*services));
 	for (size_t i = 0; i < incident->touched.count; i++)
 		touched[i] = incident->touched.items[i].name;
-	for (size_t i = 0; i < incident->toll_count; i++)
-		services[i] = incident->tolls[i].service;
+	for (size_t i = 0; i < incident->cost_count; i++)
+		services[i] = incident->costs[i].service;
 	return (struct ledger_entry){
 		.id = incident->id,
 		.merged_into = incident->merged_into,
@@ -44,7 +44,7 @@ struct ledger_entry ledger_describe(const struct live_incident *incident, struct
 		.name = past.place.at.name,
 		.node = past.place.at.node,
 		.touched = { touched, incident->touched.count },
-		.services = { services, incident->toll_count },
+		.services = { services, incident->cost_count },
 		.quotes = past.cause.quotes,
 		.differences = past.cause.differences,
 		.difference_count = past.cause.difference_count,

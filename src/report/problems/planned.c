@@ -38,7 +38,7 @@ bool planned_covers(const struct action_note *note, const struct world_cluster *
 	/* What remains after the action is a problem like any other. */
 	if (note->outcome != NOTE_OPEN &&
 	    (incident == NULL || item->is_standing || (item->is_current && !incident->is_served) ||
-	     (incident->toll_count == 0 && item->is_current)))
+	     (incident->cost_count == 0 && item->is_current)))
 		return false;
 	if (item->lead == PROBLEM_NO_CAUSE)
 		return predicted_has_problem(note, wc->cluster, item->cause);
@@ -140,7 +140,7 @@ static const char *planned_progress(const struct action_note *note, const struct
 		if (incident == NULL || !planned_covers(note, wc, &item))
 			continue;
 		const int64_t ms = planned_down_ms(note, incident, now_ms);
-		was_down = was_down || incident->toll_count > 0;
+		was_down = was_down || incident->cost_count > 0;
 		down_ms = MAX(down_ms, ms);
 		for (size_t i = 0; ms >= 0 && i < live_incident_count_hit(incident); i++)
 			VEC_PUSH(&hit, const char *, live_incident_hit(incident, i));
@@ -204,13 +204,13 @@ const char *planned_summary(const struct world_cluster *wc, const struct live_in
 		    !predicted_has_incident(note, wc->cluster, incident))
 			continue;
 		const char **services =
-			arena_array(arena, incident->toll_count + 1, sizeof(*services));
+			arena_array(arena, incident->cost_count + 1, sizeof(*services));
 		int64_t down_ms = 0;
-		for (size_t k = 0; k < incident->toll_count; k++) {
-			services[k] = incident->tolls[k].service;
-			down_ms = MAX(down_ms, incident->tolls[k].failing_ms);
+		for (size_t k = 0; k < incident->cost_count; k++) {
+			services[k] = incident->costs[k].service;
+			down_ms = MAX(down_ms, incident->costs[k].failing_ms);
 		}
-		const struct names names = { services, incident->toll_count };
+		const struct names names = { services, incident->cost_count };
 		const char *said = arena_printf(
 			arena, "%s %s%s", CLOCK_LOCAL(incident->began_ms, CLOCK_MINUTES),
 			action_note_deed(note, arena), action_note_reason(note, arena));
