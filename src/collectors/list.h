@@ -18,7 +18,7 @@
 	X(scores_collector) \
 	X(log_collector) \
 	X(journal_collector) \
-	X(around_collector) \
+	X(log_window_collector) \
 	X(loss_collector) \
 	X(opinion_collector) \
 	X(server_states_collector) \

@@ -291,7 +291,7 @@ static const char *section_name(enum section_kind section)
 		[SECTION_SCORES] = "scores",
 		[SECTION_LOG] = "log",
 		[SECTION_JOURNAL] = "journal",
-		[SECTION_AROUND] = "around",
+		[SECTION_LOG_WINDOW] = "around",
 		[SECTION_LOSS] = "loss",
 		[SECTION_OPINION] = "opinion",
 		[SECTION_SERVER_STATES] = "server-states",

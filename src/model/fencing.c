@@ -692,7 +692,7 @@ struct fencing_answer fencing_of_node(const struct fencing *fencing,
 		answer.works = TRI_FALSE;
 		answer.text = why;
 	}
-	fencing_facts_around(&facts, fencing->cluster, node->name);
+	fencing_facts_for_node(&facts, fencing->cluster, node->name);
 	answer.facts = facts.items;
 	answer.fact_count = facts.count;
 	return answer;

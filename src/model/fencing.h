@@ -67,8 +67,8 @@ const char *fencing_facts_sbd(struct fencing_facts *facts, const struct cluster 
 			      const char *node);
 
 /* Adds the node's watchdog, its quorum device, and the tickets with booth's sites. */
-void fencing_facts_around(struct fencing_facts *facts, const struct cluster *cluster,
-			  const char *node);
+void fencing_facts_for_node(struct fencing_facts *facts, const struct cluster *cluster,
+			    const char *node);
 
 /* A fencing device of the CIB. */
 struct fencing_device {

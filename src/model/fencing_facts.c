@@ -255,8 +255,8 @@ static void fencing_facts_add_tickets(struct fencing_facts *facts, const struct 
 	}
 }
 
-void fencing_facts_around(struct fencing_facts *facts, const struct cluster *cluster,
-			  const char *node)
+void fencing_facts_for_node(struct fencing_facts *facts, const struct cluster *cluster,
+			    const char *node)
 {
 	const struct node_tools *tools = node_tools_find(cluster->snapshot, node);
 	if (tools != NULL && tools->watchdog != NULL)

@@ -47,7 +47,7 @@ enum section_kind {
 	SECTION_SCORES,
 	SECTION_LOG,
 	SECTION_JOURNAL,
-	SECTION_AROUND,
+	SECTION_LOG_WINDOW,
 	/* In the background, about one node: see model/loss.h. */
 	SECTION_LOSS,
 	/* What a node says of the cluster. */

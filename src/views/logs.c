@@ -198,19 +198,19 @@ static size_t logs_needs(const struct world *world, void *state, struct need nee
 	for (int first = 1; first >= 0; first--) {
 		for (size_t i = 0; i < wc->snapshot->opinion_count && count < NEEDS_MAX; i++) {
 			if (logs_is_failed_node(s, wc, &opinions[i]) == first)
-				needs[count++] = (struct need){ .kind = SECTION_AROUND,
+				needs[count++] = (struct need){ .kind = SECTION_LOG_WINDOW,
 								.subject = s->window,
 								.host = opinions[i].host };
 		}
 	}
 	if (count == 0)
-		needs[count++] = (struct need){ .kind = SECTION_AROUND, .subject = s->window };
+		needs[count++] = (struct need){ .kind = SECTION_LOG_WINDOW, .subject = s->window };
 	return count;
 }
 
 static bool logs_is_answer(const struct logs *s, const struct asked *asked)
 {
-	return asked->kind == SECTION_AROUND && strcmp(asked->subject, s->window) == 0;
+	return asked->kind == SECTION_LOG_WINDOW && strcmp(asked->subject, s->window) == 0;
 }
 
 /* Merges the answers, if they have changed. */

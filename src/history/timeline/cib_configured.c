@@ -164,11 +164,11 @@ static bool cib_configured_has_members(int word)
 }
 
 /* Lists the resources in another one, in the order in which those of a group start. */
-static void cib_configured_list_members(struct bytes *out, const struct element *around,
+static void cib_configured_list_members(struct bytes *out, const struct element *parent,
 					struct configured_hash *hash)
 {
 	const char *link = " ";
-	for (const struct element *e = around->child; e != NULL; e = e->next) {
+	for (const struct element *e = parent->child; e != NULL; e = e->next) {
 		if (e->word != SW_PRIMITIVE && e->word != SW_GROUP)
 			continue;
 		const char *id = element_get(e, SW_ID);
@@ -347,13 +347,13 @@ static void cib_configured_add_element(struct reading *r, const struct element *
 }
 
 static void cib_configured_add_children(struct reading *r, const struct element *parent,
-					const struct frame *around)
+					const struct frame *enclosing)
 {
 	for (const struct element *e = parent->child; e != NULL; e = e->next) {
-		struct frame frame = *around;
+		struct frame frame = *enclosing;
 		if (e->word == SW_NVPAIR && element_get(e, SW_NAME) != NULL &&
 		    element_get(e, SW_ID) != NULL) {
-			cib_configured_add_pair(r, e, around);
+			cib_configured_add_pair(r, e, enclosing);
 		} else if (!cib_configured_is_part(e)) {
 			cib_configured_add_element(r, e, &frame);
 			cib_configured_add_children(r, e, &frame);

@@ -154,7 +154,7 @@ static void log_changes_read_added(struct log_changes *changes, struct reported 
 				   struct log_piece text, struct log_piece path)
 {
 	const char *xml = memchr(text.s, '<', text.len);
-	struct configured_item item = changes->around;
+	struct configured_item item = changes->parent;
 	if (path.s != NULL) {
 		item = (struct configured_item){ .parent = -1 };
 		log_changes_read_path(said, path, &item);
@@ -163,7 +163,7 @@ static void log_changes_read_added(struct log_changes *changes, struct reported 
 	if (xml == NULL || changes->goes_with_it ||
 	    !log_changes_read_element(said, log_span(xml, text.s + text.len), &item))
 		return;
-	changes->around = item;
+	changes->parent = item;
 	if (path.s != NULL)
 		changes->is_back = same_text(item.id, changes->replaced);
 	if (log_changes_is_shell(&item))

@@ -55,7 +55,7 @@ void log_boots_read_line(struct log_boots *boots, struct reported *said,
  * author. Zero-initialise. */
 struct log_changes {
 	struct configured_change change; /* changes whose author was not logged yet */
-	struct configured_item around; /* last added; the next lines can be in it */
+	struct configured_item parent; /* last added; the next lines can be in it */
 	bool goes_with_it; /* … and are not listed besides it */
 	/* The set that was deleted last, and may be added again with other contents; NULL: none. */
 	const char *replaced;

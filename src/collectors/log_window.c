@@ -56,7 +56,7 @@ struct parser {
 };
 
 /* Reads the subject of the source: "@SECONDS-@SECONDS", since 1970. */
-static bool around_read_window(const char *subject, int64_t *from, int64_t *to)
+static bool log_window_read_range(const char *subject, int64_t *from, int64_t *to)
 {
 	const char *end = strstr(subject, "-@");
 	return subject[0] == '@' && end != NULL &&
@@ -64,8 +64,8 @@ static bool around_read_window(const char *subject, int64_t *from, int64_t *to)
 	       num_i64(end + 2, 0, INT64_MAX, to);
 }
 
-static bool around_ask_journal(const struct source *source, int64_t from, int64_t to,
-			       struct arena *arena, struct request *request, struct error *err)
+static bool log_window_ask_journal(const struct source *source, int64_t from, int64_t to,
+				   struct arena *arena, struct request *request, struct error *err)
 {
 	const char *const argv[] = {
 		"journalctl",
@@ -85,14 +85,14 @@ static bool around_ask_journal(const struct source *source, int64_t from, int64_
 			request, err);
 }
 
-static bool around_keeps_log(const struct source *source)
+static bool log_window_keeps_log(const struct source *source)
 {
 	return source->log == NULL || strcmp(source->log, "none") != 0;
 }
 
 /* sudo allows no shell that could look for the log. */
-static bool around_ask_log(const struct source *source, struct arena *arena,
-			   struct request *request, struct error *err)
+static bool log_window_ask_log(const struct source *source, struct arena *arena,
+			       struct request *request, struct error *err)
 {
 	const char *path = text_or(source->log, "");
 	const char *const found[] = { "sh", "-c", FIND_LOG, "holter", path, NULL };
@@ -106,12 +106,12 @@ static bool around_ask_log(const struct source *source, struct arena *arena,
 	return ask_tool(source, argv, arena, request, err);
 }
 
-static size_t around_request(const struct source *source, struct arena *arena,
-			     struct request requests[COLLECTOR_REQUESTS_MAX], struct error *err)
+static size_t log_window_request(const struct source *source, struct arena *arena,
+				 struct request requests[COLLECTOR_REQUESTS_MAX], struct error *err)
 {
 	int64_t from;
 	int64_t to;
-	if (source->subject == NULL || !around_read_window(source->subject, &from, &to))
+	if (source->subject == NULL || !log_window_read_range(source->subject, &from, &to))
 		return error_set(err, "no time range was given");
 	if (source_has_past_log(source)) {
 		requests[0].kind = REQUEST_FILE;
@@ -121,14 +121,14 @@ static size_t around_request(const struct source *source, struct arena *arena,
 	}
 	if (source->kind == SOURCE_CIB)
 		return error_set(err, "a CIB file has no log");
-	if (!around_ask_journal(source, from, to, arena, &requests[OF_JOURNAL], err))
+	if (!log_window_ask_journal(source, from, to, arena, &requests[OF_JOURNAL], err))
 		return 0;
-	if (source->dialect == JOURNAL || !around_keeps_log(source))
+	if (source->dialect == JOURNAL || !log_window_keeps_log(source))
 		return 1;
-	return around_ask_log(source, arena, &requests[OF_LOG], err) ? 2 : 0;
+	return log_window_ask_log(source, arena, &requests[OF_LOG], err) ? 2 : 0;
 }
 
-static void *around_begin(const struct source *source)
+static void *log_window_begin(const struct source *source)
 {
 	struct parser *parser = xcalloc(1, sizeof(*parser));
 	parser->source = source;
@@ -136,7 +136,7 @@ static void *around_begin(const struct source *source)
 }
 
 /* Leaves out the changes of the CIB and lines of priority info and debug: six sevenths of Pacemaker's own log. */
-static bool around_is_wanted(const struct bytes *line)
+static bool log_window_is_wanted(const struct bytes *line)
 {
 	return line->len > 0 && !log_is_cib(line->data, line->len) &&
 	       memmem(line->data, line->len, " info: ", 7) == NULL &&
@@ -144,11 +144,11 @@ static bool around_is_wanted(const struct bytes *line)
 	       memmem(line->data, line->len, "debug: ", 7) == NULL;
 }
 
-static void around_end_line(struct parser *parser)
+static void log_window_end_line(struct parser *parser)
 {
 	char masked[LINE_MAX_BYTES + 16];
 	struct bytes *line = &parser->line;
-	if (around_is_wanted(line)) {
+	if (log_window_is_wanted(line)) {
 		bytes_replace_nul(line);
 		const struct kept_line kept = {
 			.text = xstrdup(
@@ -167,7 +167,7 @@ static void around_end_line(struct parser *parser)
 	bytes_reset(line);
 }
 
-static bool around_feed(void *user, const char *data, size_t len, UNUSED struct error *err)
+static bool log_window_feed(void *user, const char *data, size_t len, UNUSED struct error *err)
 {
 	struct parser *parser = user;
 	const char *begin = data;
@@ -175,14 +175,14 @@ static bool around_feed(void *user, const char *data, size_t len, UNUSED struct 
 	parser->bytes += len;
 	while (bytes_take_line(&parser->line, LINE_MAX_BYTES, &data, &len)) {
 		parser->line_end = before + (size_t)(data - begin);
-		around_end_line(parser);
+		log_window_end_line(parser);
 	}
 	parser->line_end = parser->bytes;
 	return true;
 }
 
 /* Whether this user may not read the journal. journalctl reports that and exits with 0, or finds no file that it may open. */
-static bool around_is_refused(const struct outcome *outcome)
+static bool log_window_is_refused(const struct outcome *outcome)
 {
 	static const char *const words[] = { "insufficient permissions", "not seeing messages",
 					     "No journal files", "Permission denied" };
@@ -194,7 +194,7 @@ static bool around_is_refused(const struct outcome *outcome)
 }
 
 /* Whether a line is from one of Pacemaker's programs, under any of their names, or from an agent. */
-static bool around_is_of_pacemaker(const char *line)
+static bool log_window_is_of_pacemaker(const char *line)
 {
 	static const char *const programs[] = { " pacemaker-", " pacemakerd[", " crmd[",
 						" lrmd[",      " pengine[",    " attrd[",
@@ -213,41 +213,42 @@ struct part {
 	const char *where;
 };
 
-static bool around_has_pacemaker(const struct parser *parser, size_t to)
+static bool log_window_has_pacemaker(const struct parser *parser, size_t to)
 {
 	VEC_FOREACH (const struct kept_line, line, &parser->lines) {
-		if (line->end <= to && around_is_of_pacemaker(line->text))
+		if (line->end <= to && log_window_is_of_pacemaker(line->text))
 			return true;
 	}
 	return false;
 }
 
 /* Uses the log only if Pacemaker has written nothing into the journal, so that no line is there twice. */
-static bool around_choose(const struct parser *parser, const struct outcome *outcomes, size_t count,
-			  struct part *part, struct error *err)
+static bool log_window_choose(const struct parser *parser, const struct outcome *outcomes,
+			      size_t count, struct part *part, struct error *err)
 {
 	const struct source *source = parser->source;
 	*part = (struct part){ 0, SIZE_MAX, "the logs in the opened files" };
 	if (source_has_past_log(source))
 		return collector_outcome_check(&outcomes[0], 0, err);
 	size_t journal_end = outcomes[OF_JOURNAL].bytes;
-	bool journal = !around_is_refused(&outcomes[OF_JOURNAL]) &&
+	bool journal = !log_window_is_refused(&outcomes[OF_JOURNAL]) &&
 		       collector_outcome_check(&outcomes[OF_JOURNAL], 0, err);
 	*part = (struct part){ 0, journal_end, "the journal" };
-	if (journal && (around_has_pacemaker(parser, journal_end) || !around_keeps_log(source)))
+	if (journal &&
+	    (log_window_has_pacemaker(parser, journal_end) || !log_window_keeps_log(source)))
 		return true;
 	if (count == 1)
 		return error_set(err, journal ? "Pacemaker has logged nothing to the journal"
 					      : "this user cannot read the journal");
 	if (!collector_outcome_check(&outcomes[OF_LOG], 0, err) &&
-	    (!journal || around_is_refused(&outcomes[OF_LOG])))
+	    (!journal || log_window_is_refused(&outcomes[OF_LOG])))
 		return error_prefix(err, "tail");
 	*part = (struct part){ journal ? 0 : journal_end + 1, SIZE_MAX,
 			       journal ? "the journal and Pacemaker's log" : "Pacemaker's log" };
 	return true;
 }
 
-static struct section *around_make(const struct parser *parser, const struct part *part)
+static struct section *log_window_make(const struct parser *parser, const struct part *part)
 {
 	struct arena *arena = arena_new();
 	struct log *log = arena_alloc(arena, sizeof(*log));
@@ -268,21 +269,21 @@ static struct section *around_make(const struct parser *parser, const struct par
 		.bytes = parser->bytes,
 		.cut = parser->found > LINES_MAX,
 	};
-	struct section *section = section_new(SECTION_AROUND, arena);
+	struct section *section = section_new(SECTION_LOG_WINDOW, arena);
 	section->data.log = log;
 	return section;
 }
 
-static struct section *around_end(void *user, const struct outcome *outcomes, size_t count,
-				  struct error *err)
+static struct section *log_window_end(void *user, const struct outcome *outcomes, size_t count,
+				      struct error *err)
 {
 	struct parser *parser = user;
 	struct section *section = NULL;
 	struct part part;
 	if (outcomes != NULL && count > 0) {
-		around_end_line(parser);
-		if (around_choose(parser, outcomes, count, &part, err))
-			section = around_make(parser, &part);
+		log_window_end_line(parser);
+		if (log_window_choose(parser, outcomes, count, &part, err))
+			section = log_window_make(parser, &part);
 	}
 	VEC_FOREACH (struct kept_line, line, &parser->lines)
 		free(line->text);
@@ -293,24 +294,24 @@ static struct section *around_end(void *user, const struct outcome *outcomes, si
 }
 
 /* If the journal is of no use, the log is read, too. */
-static int around_next_dialect(const struct source *source, const struct outcome *outcomes,
-			       size_t count)
+static int log_window_next_dialect(const struct source *source, const struct outcome *outcomes,
+				   size_t count)
 {
-	return source->dialect == JOURNAL && count == 1 && around_keeps_log(source) &&
+	return source->dialect == JOURNAL && count == 1 && log_window_keeps_log(source) &&
 			       outcomes[OF_JOURNAL].transport == TRANSPORT_OK
 		       ? JOURNAL_AND_LOG
 		       : -1;
 }
 
-const struct collector around_collector = {
+const struct collector log_window_collector = {
 	.name = "around",
-	.section = SECTION_AROUND,
+	.section = SECTION_LOG_WINDOW,
 	.interval_ms = INTERVAL_MS,
 	.timeout_ms = TIMEOUT_MS,
 	.max_bytes = MAX_BYTES,
-	.request = around_request,
-	.parse_begin = around_begin,
-	.parse_feed = around_feed,
-	.parse_end = around_end,
-	.next_dialect = around_next_dialect,
+	.request = log_window_request,
+	.parse_begin = log_window_begin,
+	.parse_feed = log_window_feed,
+	.parse_end = log_window_end,
+	.next_dialect = log_window_next_dialect,
 };
