@@ -20,7 +20,7 @@ void cluster_free(struct cluster *cluster)
 	snapshot_unref(cluster->snapshot);
 	map_done(&cluster->names);
 	map_done(&cluster->resource_ids);
-	map_done(&cluster->ties_of);
+	map_done(&cluster->hard_constraints_of);
 	map_done(&cluster->bans_of);
 	map_done(&cluster->claims_of);
 	map_done(&cluster->bars_of);

@@ -237,8 +237,8 @@ struct cluster_counts {
 };
 
 /* What a constraint asks of a resource without any choice: to run only where others are, or only where they are not. */
-struct cluster_tie {
-	const char *of; /* the key in ties_of */
+struct hard_constraint {
+	const char *of; /* the key in hard_constraints_of */
 	const char *const *with; /* ids of the others */
 	size_t with_count;
 	enum pcmk_role
@@ -336,8 +336,8 @@ struct cluster {
 	const struct network *network; /* NULL: no host or probe reports; see network_of() */
 	const struct links *links; /* NULL: no host reports or is remembered */
 	const struct roster *roster; /* NULL: no database or broker reports; see roster_of() */
-	const struct cluster_tie *ties;
-	size_t tie_count;
+	const struct hard_constraint *hard_constraints;
+	size_t hard_constraint_count;
 	const struct cluster_ban *bans;
 	const struct cluster_claim *claims;
 	const struct cluster_bar *bars;
@@ -351,7 +351,7 @@ struct cluster {
 	struct map names; /* node names to indices */
 	struct map resource_ids; /* to the first resource of an id */
 	struct map
-		ties_of; /* ids of resources to the last of their ties; cluster_promoted_key() for those of being promoted */
+		hard_constraints_of; /* ids of resources to the last of their hard constraints; cluster_promoted_key() for those of being promoted */
 	struct map bans_of; /* the same of the others */
 	struct map claims_of;
 	struct map

@@ -87,14 +87,16 @@ static void service_add_parts(struct used_services *s, const struct cluster *clu
 static void service_add_companions(struct used_services *s, const struct cluster *cluster,
 				   const char *id)
 {
-	for (size_t i = map_get(&cluster->ties_of, id); i != MAP_NONE;
-	     i = cluster->ties[i].next == 0 ? MAP_NONE : cluster->ties[i].next - 1) {
-		const struct cluster_tie *tie = &cluster->ties[i];
-		for (size_t k = 0; !tie->apart && !tie->order && k < tie->with_count; k++) {
-			size_t with = cluster_resource_first(cluster, tie->with[k]);
+	for (size_t i = map_get(&cluster->hard_constraints_of, id); i != MAP_NONE;
+	     i = cluster->hard_constraints[i].next == 0 ? MAP_NONE
+							: cluster->hard_constraints[i].next - 1) {
+		const struct hard_constraint *constraint = &cluster->hard_constraints[i];
+		for (size_t k = 0;
+		     !constraint->apart && !constraint->order && k < constraint->with_count; k++) {
+			size_t with = cluster_resource_first(cluster, constraint->with[k]);
 			if (with != CLUSTER_NONE)
-				service_add_parts(s, cluster, with, tie->role == PCMK_ROLE_PROMOTED,
-						  false);
+				service_add_parts(s, cluster, with,
+						  constraint->role == PCMK_ROLE_PROMOTED, false);
 		}
 	}
 }

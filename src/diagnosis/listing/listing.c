@@ -210,7 +210,7 @@ static void listing_append_bond(struct bytes *out, const struct bond *bond)
 	}
 }
 
-static const char *listing_ties(const struct dependency *d, struct arena *arena)
+static const char *listing_dependency_note(const struct dependency *d, struct arena *arena)
 {
 	struct bytes text = { 0 };
 	if (d->group != NULL)
@@ -235,13 +235,14 @@ static void listing_tree(struct writer *w, const struct cib_resource *root,
 			bytes_append_string(&branches, is_open[level] ? "│  " : "   ");
 		bytes_append_string(&branches, d->is_last ? "└─" : "├─");
 		is_open[d->depth] = !d->is_last;
-		listing_add(w, (struct listing_line){ .kind = LISTING_ROW,
-						      .indent = STEP,
-						      .text_indent = STEP + 3 * (d->depth + 1),
-						      .label = arena_take(w->c.arena, &branches),
-						      .text = d->resource->id,
-						      .note = listing_ties(d, w->c.arena),
-						      .resource = d->resource->id });
+		listing_add(w,
+			    (struct listing_line){ .kind = LISTING_ROW,
+						   .indent = STEP,
+						   .text_indent = STEP + 3 * (d->depth + 1),
+						   .label = arena_take(w->c.arena, &branches),
+						   .text = d->resource->id,
+						   .note = listing_dependency_note(d, w->c.arena),
+						   .resource = d->resource->id });
 	}
 }
 

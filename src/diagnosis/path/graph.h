@@ -210,7 +210,8 @@ struct path_misplaced {
 	size_t vip; /* index into cluster.vips */
 	size_t duplicate; /* the one that has its address on another node, or CLUSTER_NONE */
 	uint32_t hop; /* that has the fault: the duplicate, or else the HAProxy */
-	const struct cib_constraint *tie; /* to HAProxy; NULL: a group or a frontend ties them */
+	const struct cib_constraint
+		*constraint; /* to HAProxy; NULL: a group or a frontend ties them */
 	bool inferred; /* that its clients need HAProxy */
 };
 

@@ -23,17 +23,17 @@ static const char *misplaced_whole(const struct cluster *c, size_t resource)
 }
 
 /* If a constraint names one of `balancers`, maps all that it names to its index. */
-static void misplaced_note_tie(const struct cluster *c, size_t index, const struct map *balancers,
-			       struct map *ties)
+static void misplaced_note_constraint(const struct cluster *c, size_t index,
+				      const struct map *balancers, struct map *constraints)
 {
-	const struct cib_constraint *tie = &c->cib->constraints[index];
+	const struct cib_constraint *constraint = &c->cib->constraints[index];
 	struct vec ids = { 0 };
 	bool has_balancer = false;
-	VEC_PUSH(&ids, const char *, tie->resource);
-	VEC_PUSH(&ids, const char *, tie->with);
-	for (size_t s = 0; s < tie->set_count; s++) {
-		for (size_t i = 0; i < tie->sets[s].resource_count; i++)
-			VEC_PUSH(&ids, const char *, tie->sets[s].resources[i]);
+	VEC_PUSH(&ids, const char *, constraint->resource);
+	VEC_PUSH(&ids, const char *, constraint->with);
+	for (size_t s = 0; s < constraint->set_count; s++) {
+		for (size_t i = 0; i < constraint->sets[s].resource_count; i++)
+			VEC_PUSH(&ids, const char *, constraint->sets[s].resources[i]);
 	}
 	VEC_FOREACH (const char *, id, &ids) {
 		*id = misplaced_whole(c, cluster_resource_first(c, *id));
@@ -41,31 +41,31 @@ static void misplaced_note_tie(const struct cluster *c, size_t index, const stru
 	}
 	VEC_FOREACH (const char *, id, &ids) {
 		if (has_balancer && *id != NULL && map_get(balancers, *id) == MAP_NONE &&
-		    (tie->kind == CIB_COLOCATION || map_get(ties, *id) == MAP_NONE))
-			map_set(ties, *id, index);
+		    (constraint->kind == CIB_COLOCATION || map_get(constraints, *id) == MAP_NONE))
+			map_set(constraints, *id, index);
 	}
 	vec_done(&ids);
 }
 
 /* The colocation, or else the order, that ties each outermost resource to HAProxy. Unlike
- * cluster.ties, these include the optional ones, which let the two part. */
-static struct map misplaced_find_ties(const struct cluster *c)
+ * cluster.hard_constraints, these include the optional ones, which let the two part. */
+static struct map misplaced_find_constraints(const struct cluster *c)
 {
 	struct map balancers = { 0 };
-	struct map ties = { 0 };
+	struct map constraints = { 0 };
 	for (size_t i = 0; i < c->balancer_count; i++) {
 		const char *id = misplaced_whole(c, c->balancers[i]);
 		if (id != NULL)
 			map_add(&balancers, id, i);
 	}
 	for (size_t i = 0; i < c->cib->constraint_count; i++) {
-		const struct cib_constraint *tie = &c->cib->constraints[i];
-		if ((tie->kind == CIB_COLOCATION || tie->kind == CIB_ORDER) &&
-		    (tie->score == NULL || tie->score[0] != '-'))
-			misplaced_note_tie(c, i, &balancers, &ties);
+		const struct cib_constraint *constraint = &c->cib->constraints[i];
+		if ((constraint->kind == CIB_COLOCATION || constraint->kind == CIB_ORDER) &&
+		    (constraint->score == NULL || constraint->score[0] != '-'))
+			misplaced_note_constraint(c, i, &balancers, &constraints);
 	}
 	map_done(&balancers);
-	return ties;
+	return constraints;
 }
 
 /* Whether a VIP is up on a node where Pacemaker has no working HAProxy, and none responds. */
@@ -97,21 +97,21 @@ static bool misplaced_is_bound(const struct network *network, size_t vip)
 	return false;
 }
 
-static void misplaced_add_alone(struct path_builder *b, size_t vip, const struct map *ties)
+static void misplaced_add_alone(struct path_builder *b, size_t vip, const struct map *constraints)
 {
 	const struct cluster *c = b->cluster;
 	const char *whole = misplaced_whole(c, c->vips[vip].resource);
-	const size_t tie = map_get(ties, whole);
-	if (tie == MAP_NONE && !b->is_entry[vip])
+	const size_t constraint = map_get(constraints, whole);
+	if (constraint == MAP_NONE && !b->is_entry[vip])
 		return;
 	struct path_misplaced found = {
 		.vip = vip,
 		.duplicate = CLUSTER_NONE,
 		.hop = path_add_holder(b, path_hop(b->path, path_add_vip(b, vip))->node),
-		.tie = tie == MAP_NONE ? NULL : &c->cib->constraints[tie],
+		.constraint = constraint == MAP_NONE ? NULL : &c->cib->constraints[constraint],
 	};
 	/* An order alone may also mean that HAProxy's servers are behind the VIP. */
-	found.inferred = !b->is_entry[vip] && c->cib->constraints[tie].kind == CIB_ORDER &&
+	found.inferred = !b->is_entry[vip] && c->cib->constraints[constraint].kind == CIB_ORDER &&
 			 !misplaced_is_bound(network_of(c), vip);
 	VEC_PUSH(&b->path->misplaced, struct path_misplaced, found);
 
@@ -120,7 +120,7 @@ static void misplaced_add_alone(struct path_builder *b, size_t vip, const struct
 	if (service == PATH_NONE || found.inferred ||
 	    (b->is_entry[vip] && path_hop(b->path, service)->at != PATH_NONE))
 		return;
-	if (tie != MAP_NONE || !vips_has(c, c->vips[vip].address, VIP_CLAIMED))
+	if (constraint != MAP_NONE || !vips_has(c, c->vips[vip].address, VIP_CLAIMED))
 		path_need(b->path, service, LINK_ALL, found.hop);
 }
 
@@ -132,12 +132,12 @@ static void misplaced_find_alone(struct path_builder *b)
 		vip++;
 	if (vip == c->vip_count)
 		return;
-	struct map ties = misplaced_find_ties(c);
+	struct map constraints = misplaced_find_constraints(c);
 	for (; vip < c->vip_count; vip++) {
 		if (misplaced_is_alone(b, vip))
-			misplaced_add_alone(b, vip, &ties);
+			misplaced_add_alone(b, vip, &constraints);
 	}
-	map_done(&ties);
+	map_done(&constraints);
 }
 
 static void misplaced_find_duplicates(struct path_builder *b)

@@ -229,24 +229,25 @@ void path_add_applications(struct path_builder *b)
 	}
 }
 
-/* The constraints of a resource by its own id, one after the other; NULL behind the last. `tie` NULL: the first. */
-static const struct cluster_tie *resources_next_tie(const struct path_builder *b, size_t resource,
-						    const struct cluster_tie *tie)
+/* The constraints of a resource by its own id, one after the other; NULL behind the last. `constraint` NULL: the first. */
+static const struct hard_constraint *
+resources_next_constraint(const struct path_builder *b, size_t resource,
+			  const struct hard_constraint *constraint)
 {
 	const struct cluster *c = b->cluster;
-	if (tie != NULL)
-		return tie->next == 0 ? NULL : &c->ties[tie->next - 1];
-	const size_t first = map_get(&c->ties_of, b->pacemaker->resources[resource].id);
-	return first == MAP_NONE ? NULL : &c->ties[first];
+	if (constraint != NULL)
+		return constraint->next == 0 ? NULL : &c->hard_constraints[constraint->next - 1];
+	const size_t first = map_get(&c->hard_constraints_of, b->pacemaker->resources[resource].id);
+	return first == MAP_NONE ? NULL : &c->hard_constraints[first];
 }
 
-static void resources_link_ties(struct path_builder *b, uint32_t hop, enum link_kind kind,
-				size_t resource)
+static void resources_link_constraints(struct path_builder *b, uint32_t hop, enum link_kind kind,
+				       size_t resource)
 {
-	for (const struct cluster_tie *tie = NULL;
-	     (tie = resources_next_tie(b, resource, tie)) != NULL;) {
-		for (size_t k = 0; !tie->apart && k < tie->with_count; k++) {
-			const size_t with = cluster_resource_first(b->cluster, tie->with[k]);
+	for (const struct hard_constraint *constraint = NULL;
+	     (constraint = resources_next_constraint(b, resource, constraint)) != NULL;) {
+		for (size_t k = 0; !constraint->apart && k < constraint->with_count; k++) {
+			const size_t with = cluster_resource_first(b->cluster, constraint->with[k]);
 			path_need(b->path, hop, kind, path_add_resource(b, with));
 		}
 	}
@@ -261,9 +262,9 @@ void path_follow_constraints(struct path_builder *b)
 		const int32_t group = b->pacemaker->resources[resource].parent;
 		if (group >= 0 && resource > (size_t)group + 1)
 			path_need(b->path, hop, LINK_CAUSE, path_add_resource(b, resource - 1));
-		resources_link_ties(b, hop, LINK_CAUSE, resource);
+		resources_link_constraints(b, hop, LINK_CAUSE, resource);
 		if (group >= 0)
-			resources_link_ties(b, hop, LINK_CAUSE, (size_t)group);
+			resources_link_constraints(b, hop, LINK_CAUSE, (size_t)group);
 	}
 }
 
@@ -402,12 +403,12 @@ static size_t resources_find_primary(const struct path_builder *b, size_t vip_re
 	size_t clone = CLUSTER_NONE;
 	if (b->pacemaker->resources[vip_resource].parent >= 0)
 		return CLUSTER_NONE;
-	for (const struct cluster_tie *tie = NULL;
-	     (tie = resources_next_tie(b, vip_resource, tie)) != NULL;) {
-		if (!tie->order)
+	for (const struct hard_constraint *constraint = NULL;
+	     (constraint = resources_next_constraint(b, vip_resource, constraint)) != NULL;) {
+		if (!constraint->order)
 			return CLUSTER_NONE;
-		if (tie->role == PCMK_ROLE_PROMOTED && tie->with_count == 1)
-			clone = cluster_resource_first(b->cluster, tie->with[0]);
+		if (constraint->role == PCMK_ROLE_PROMOTED && constraint->with_count == 1)
+			clone = cluster_resource_first(b->cluster, constraint->with[0]);
 	}
 	return clone == CLUSTER_NONE ? clone : pcmk_unit(b->pacemaker, clone);
 }
@@ -456,16 +457,16 @@ void path_add_direct_service(struct path_builder *b, size_t vip)
 	path_need(b->path, service, LINK_ALL, address);
 	if (whole != resource)
 		path_need(b->path, service, LINK_ALL, path_add_resource(b, whole));
-	resources_link_ties(b, service, LINK_ALL, whole);
+	resources_link_constraints(b, service, LINK_ALL, whole);
 	resources_check_primary(b, address, resource);
 }
 
 static void resources_link_follower(struct path_builder *b, size_t resource,
-				    const struct cluster_tie *tie)
+				    const struct hard_constraint *constraint)
 {
-	if (tie->apart || tie->order || tie->with_count != 1)
+	if (constraint->apart || constraint->order || constraint->with_count != 1)
 		return;
-	const uint32_t service = path_service(b->path, tie->with[0]);
+	const uint32_t service = path_service(b->path, constraint->with[0]);
 	if (service == PATH_NONE || path_hop(b->path, service)->at != PATH_NONE)
 		return;
 	const struct profile *profile = profile_of_agent(b->pacemaker->resources[resource].agent);
@@ -475,12 +476,13 @@ static void resources_link_follower(struct path_builder *b, size_t resource,
 
 void path_link_followers(struct path_builder *b)
 {
-	if (b->pacemaker == NULL || b->cluster->vip_count == 0 || b->cluster->ties_of.used == 0)
+	if (b->pacemaker == NULL || b->cluster->vip_count == 0 ||
+	    b->cluster->hard_constraints_of.used == 0)
 		return;
 	for (size_t i = 0; i < b->pacemaker->resource_count;
 	     i = pcmk_subtree_end(b->pacemaker, i)) {
-		for (const struct cluster_tie *tie = NULL;
-		     (tie = resources_next_tie(b, i, tie)) != NULL;)
-			resources_link_follower(b, i, tie);
+		for (const struct hard_constraint *constraint = NULL;
+		     (constraint = resources_next_constraint(b, i, constraint)) != NULL;)
+			resources_link_follower(b, i, constraint);
 	}
 }

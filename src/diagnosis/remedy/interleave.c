@@ -82,7 +82,7 @@ static void interleave_prepare(struct remedy_finder *f, struct remedy_step *step
 void remedy_guard_clones(struct remedy_finder *f)
 {
 	const struct remedy steps = f->problem->steps;
-	if (f->cluster->tie_count == 0 || f->cluster->pacemaker == NULL)
+	if (f->cluster->hard_constraint_count == 0 || f->cluster->pacemaker == NULL)
 		return;
 	f->problem->steps = (struct remedy){ 0 };
 	for (size_t i = 0; i < steps.count; i++) {

@@ -110,41 +110,42 @@ static const char **experiments_find_nodes(struct review *review, const struct p
 	return nodes;
 }
 
-/* How constraints tie a resource to a clone. The last one that applies counts. */
-enum experiment_tie {
-	TIE_NONE = 0, /* it has no colocations or orders at all */
-	TIE_OTHER, /* only to other resources, or to the clone's start */
-	TIE_PRIMARY, /* it is meant to be with the promoted instance */
-	TIE_REPLICA, /* it is meant to be elsewhere */
+/* How constraints couple a resource to a clone. The last one that applies counts. */
+enum experiment_coupling {
+	COUPLING_NONE = 0, /* it has no colocations or orders at all */
+	COUPLING_OTHER, /* only to other resources, or to the clone's start */
+	COUPLING_PRIMARY, /* it is meant to be with the promoted instance */
+	COUPLING_REPLICA, /* it is meant to be elsewhere */
 };
 
-static void experiments_tie(const struct review *review, const struct bond *bond, uint32_t clone,
-			    bool is_order, uint8_t *ties)
+static void experiments_coupling(const struct review *review, const struct bond *bond,
+				 uint32_t clone, bool is_order, uint8_t *couplings)
 {
 	uint32_t tops[] = { review->tops[bond->first], review->tops[bond->then] };
 	const char *roles[] = { bond->first_role, bond->then_role };
 	for (size_t side = 0; side < 2; side++) {
 		enum pcmk_role role = value_role_named(roles[side]);
-		enum experiment_tie tie = TIE_OTHER;
+		enum experiment_coupling coupling = COUPLING_OTHER;
 		if (tops[side] == clone && !is_order &&
 		    (bond->score < 0 || role == PCMK_ROLE_UNPROMOTED))
-			tie = TIE_REPLICA;
+			coupling = COUPLING_REPLICA;
 		else if (tops[side] == clone && role == PCMK_ROLE_PROMOTED)
-			tie = TIE_PRIMARY;
-		if (tie > ties[tops[!side]])
-			ties[tops[!side]] = (uint8_t)tie;
+			coupling = COUPLING_PRIMARY;
+		if (coupling > couplings[tops[!side]])
+			couplings[tops[!side]] = (uint8_t)coupling;
 	}
 }
 
-/* By outermost resource: enum experiment_tie. */
-static const uint8_t *experiments_find_ties(struct review *review, uint32_t clone)
+/* By outermost resource: enum experiment_coupling. */
+static const uint8_t *experiments_find_couplings(struct review *review, uint32_t clone)
 {
-	uint8_t *ties = arena_array(review->arena, review->cib->resource_count, 1);
+	uint8_t *couplings = arena_array(review->arena, review->cib->resource_count, 1);
 	for (size_t i = 0; i < review->colocations.count; i++)
-		experiments_tie(review, &review->colocations.items[i], clone, false, ties);
+		experiments_coupling(review, &review->colocations.items[i], clone, false,
+				     couplings);
 	for (size_t i = 0; i < review->orders.count; i++)
-		experiments_tie(review, &review->orders.items[i], clone, true, ties);
-	return ties;
+		experiments_coupling(review, &review->orders.items[i], clone, true, couplings);
+	return couplings;
 }
 
 static bool experiments_is_vip(const struct review *review, uint32_t i)
@@ -157,7 +158,7 @@ static bool experiments_is_vip(const struct review *review, uint32_t i)
 /* The running VIPs (uint32_t) that should lead to the primary: those tied to its role, or else a database's only VIP if it has no constraints. */
 static struct vec experiments_find_vips(struct review *review, uint32_t clone)
 {
-	const uint8_t *ties = experiments_find_ties(review, clone);
+	const uint8_t *couplings = experiments_find_couplings(review, clone);
 	struct vec vips = { 0 };
 	uint32_t last = 0;
 	size_t count = 0;
@@ -166,10 +167,10 @@ static struct vec experiments_find_vips(struct review *review, uint32_t clone)
 			continue;
 		last = i;
 		count++;
-		if (ties[review->tops[i]] == TIE_PRIMARY)
+		if (couplings[review->tops[i]] == COUPLING_PRIMARY)
 			VEC_PUSH(&vips, uint32_t, i);
 	}
-	if (count == 1 && review->tops[last] == last && ties[last] == TIE_NONE &&
+	if (count == 1 && review->tops[last] == last && couplings[last] == COUPLING_NONE &&
 	    clones_find_primary(review, clone) != NULL)
 		VEC_PUSH(&vips, uint32_t, last);
 	return vips;
@@ -218,7 +219,7 @@ static bool experiments_is_essential(const struct cib_resource *r)
 /* Fails each resource that is beside a primary. */
 static void experiments_plan_failures(struct review *review, uint32_t clone, bool minor)
 {
-	const uint8_t *ties = experiments_find_ties(review, clone);
+	const uint8_t *couplings = experiments_find_couplings(review, clone);
 	const char *node = review->settled[clone];
 	/* Whatever is on DRBD is the service that it is there for. */
 	if (!minor && clones_find_primary(review, clone) == NULL)
@@ -228,7 +229,8 @@ static void experiments_plan_failures(struct review *review, uint32_t clone, boo
 		bool is_there = review_find_clone(review, r) != NULL
 					? review->settled[i] != NULL
 					: same_text(review->settled[i], node);
-		if (r->kind != CIB_PRIMITIVE || !is_there || ties[review->tops[i]] == TIE_NONE ||
+		if (r->kind != CIB_PRIMITIVE || !is_there ||
+		    couplings[review->tops[i]] == COUPLING_NONE ||
 		    review_is_promotable(review, r) || cib_is_fencing(r) ||
 		    experiments_is_essential(r) || experiments_is_minor(r) != minor)
 			continue;

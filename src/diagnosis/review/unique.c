@@ -57,12 +57,14 @@ static bool unique_is_tied(const struct review *review, const struct cib_resourc
 	const struct cluster *cluster = review->cluster;
 	const struct cib *cib = review->cib;
 	for (; a != NULL; a = a->parent < 0 ? NULL : &cib->resources[a->parent]) {
-		size_t at = map_get(&cluster->ties_of, a->id);
-		for (; at != MAP_NONE; at = (size_t)cluster->ties[at].next - 1) {
-			const struct cluster_tie *tie = &cluster->ties[at];
-			for (size_t i = 0;
-			     tie->apart == apart && !tie->order && i < tie->with_count; i++) {
-				if (cib_is_within(cib, b, cib_resource_find(cib, tie->with[i])))
+		size_t at = map_get(&cluster->hard_constraints_of, a->id);
+		for (; at != MAP_NONE; at = (size_t)cluster->hard_constraints[at].next - 1) {
+			const struct hard_constraint *constraint = &cluster->hard_constraints[at];
+			for (size_t i = 0; constraint->apart == apart && !constraint->order &&
+					   i < constraint->with_count;
+			     i++) {
+				if (cib_is_within(cib, b,
+						  cib_resource_find(cib, constraint->with[i])))
 					return true;
 			}
 		}

@@ -23,7 +23,7 @@
 /* So many running resources are searched for the link between a stopped one and its cause. */
 #define CHAIN_MAX 16
 
-/* The start of a resource, by its key in cluster.ties_of. A promotion follows its own start. */
+/* The start of a resource, by its key in cluster.hard_constraints_of. A promotion follows its own start. */
 static uint32_t dependencies_start(struct rule_context *ctx, const char *key)
 {
 	const uint32_t hop = hops_get(ctx, HOP_START, key);
@@ -41,22 +41,25 @@ static uint32_t dependencies_start_as(struct rule_context *ctx, const char *id, 
 	return dependencies_start(ctx, is_promoted ? cluster_promoted_key(ctx->arena, id) : id);
 }
 
-static const char *dependencies_set_key(struct rule_context *ctx, const struct cluster_tie *tie)
+static const char *dependencies_set_key(struct rule_context *ctx,
+					const struct hard_constraint *constraint)
 {
-	return arena_printf(ctx->arena, "%p %zu %d", (const void *)tie->with, tie->with_count,
-			    tie->role);
+	return arena_printf(ctx->arena, "%p %zu %d", (const void *)constraint->with,
+			    constraint->with_count, constraint->role);
 }
 
-/* The ties of a resource set share one hop for all that they follow, which keeps the cost linear. */
-static uint32_t dependencies_followed(struct rule_context *ctx, const struct cluster_tie *tie)
+/* The hard constraints of a resource set share one hop for all that they follow, which keeps the
+ * cost linear. */
+static uint32_t dependencies_followed(struct rule_context *ctx,
+				      const struct hard_constraint *constraint)
 {
-	const bool is_promoted = tie->role == PCMK_ROLE_PROMOTED;
-	if (tie->with_count == 1)
-		return dependencies_start_as(ctx, tie->with[0], is_promoted);
+	const bool is_promoted = constraint->role == PCMK_ROLE_PROMOTED;
+	if (constraint->with_count == 1)
+		return dependencies_start_as(ctx, constraint->with[0], is_promoted);
 	const size_t known = ctx->path->hops.count;
-	const uint32_t set = hops_get(ctx, HOP_START, dependencies_set_key(ctx, tie));
-	for (size_t i = 0; set == known && i < tie->with_count; i++)
-		path_relate(ctx->path, dependencies_start_as(ctx, tie->with[i], is_promoted),
+	const uint32_t set = hops_get(ctx, HOP_START, dependencies_set_key(ctx, constraint));
+	for (size_t i = 0; set == known && i < constraint->with_count; i++)
+		path_relate(ctx->path, dependencies_start_as(ctx, constraint->with[i], is_promoted),
 			    ENABLES, set);
 	return set;
 }
@@ -158,11 +161,11 @@ void dependencies_prepare_waiting(struct rule_context *ctx)
 					   ctx->families[PROBLEM_TICKET_NOT_GRANTED].end ==
 				   0)
 		return;
-	for (size_t i = 0; i < ctx->cluster->tie_count; i++) {
-		const struct cluster_tie *tie = &ctx->cluster->ties[i];
-		if (!tie->apart && tie->role != PCMK_ROLE_UNPROMOTED)
-			path_relate(ctx->path, dependencies_followed(ctx, tie), ENABLES,
-				    dependencies_start(ctx, tie->of));
+	for (size_t i = 0; i < ctx->cluster->hard_constraint_count; i++) {
+		const struct hard_constraint *constraint = &ctx->cluster->hard_constraints[i];
+		if (!constraint->apart && constraint->role != PCMK_ROLE_UNPROMOTED)
+			path_relate(ctx->path, dependencies_followed(ctx, constraint), ENABLES,
+				    dependencies_start(ctx, constraint->of));
 	}
 	for (uint32_t i = 0; i < ctx->path->hops.count; i++) {
 		const struct hop *hop = path_hop(ctx->path, i);
@@ -216,16 +219,16 @@ struct culprits {
 };
 
 static struct culprits dependencies_find_culprits(struct rule_context *ctx,
-						  const struct cluster_tie *tie)
+						  const struct hard_constraint *constraint)
 {
 	struct culprits found = { 0 };
 	enum severity worst = SEVERITY_OK;
 	int64_t last_ms = -1;
-	for (size_t k = 0; k < tie->with_count; k++) {
-		const char *id = tie->with[k];
+	for (size_t k = 0; k < constraint->with_count; k++) {
+		const char *id = constraint->with[k];
 		const size_t at = cluster_resource_first(ctx->cluster, id);
-		if (at == CLUSTER_NONE ||
-		    (tie->role == PCMK_ROLE_PROMOTED && census_take(ctx->cluster, at).promoted > 0))
+		if (at == CLUSTER_NONE || (constraint->role == PCMK_ROLE_PROMOTED &&
+					   census_take(ctx->cluster, at).promoted > 0))
 			continue;
 		const size_t down = hops_on(ctx, HOP_RESOURCE, id, ANY_RESOURCE_DOWN);
 		if (down != PROBLEM_NO_CAUSE && ctx->items[down].severity > worst) {
@@ -251,22 +254,23 @@ struct set_cache {
 	struct vec culprits;
 };
 
-static void dependencies_follow_tie(struct rule_context *ctx, struct set_cache *sets,
-				    const struct problem *p, size_t waiting,
-				    const struct cluster_tie *tie)
+static void dependencies_follow_constraint(struct rule_context *ctx, struct set_cache *sets,
+					   const struct problem *p, size_t waiting,
+					   const struct hard_constraint *constraint)
 {
-	if (tie->with_count == 1) {
-		dependencies_follow(ctx, p, waiting, tie->with[0], tie->role);
+	if (constraint->with_count == 1) {
+		dependencies_follow(ctx, p, waiting, constraint->with[0], constraint->role);
 		return;
 	}
-	const size_t at =
-		map_add_or_get(&sets->keys, dependencies_set_key(ctx, tie), sets->culprits.count);
+	const size_t at = map_add_or_get(&sets->keys, dependencies_set_key(ctx, constraint),
+					 sets->culprits.count);
 	if (at == sets->culprits.count)
-		VEC_PUSH(&sets->culprits, struct culprits, dependencies_find_culprits(ctx, tie));
+		VEC_PUSH(&sets->culprits, struct culprits,
+			 dependencies_find_culprits(ctx, constraint));
 	const struct culprits *found = (const struct culprits *)sets->culprits.items + at;
-	dependencies_follow(ctx, p, waiting, found->down, tie->role);
-	dependencies_follow(ctx, p, waiting, found->unpromoted, tie->role);
-	dependencies_follow(ctx, p, waiting, found->restarted, tie->role);
+	dependencies_follow(ctx, p, waiting, found->down, constraint->role);
+	dependencies_follow(ctx, p, waiting, found->unpromoted, constraint->role);
+	dependencies_follow(ctx, p, waiting, found->restarted, constraint->role);
 }
 
 /* Pacemaker stops a chain from its end, so a resource that it has yet to stop can be the link to one
@@ -278,24 +282,25 @@ static bool dependencies_may_be_link(const struct rule_context *ctx, const char 
 	       !hops_has(ctx, HOP_RESOURCE, id, ANY_RESOURCE_DOWN);
 }
 
-/* `key` is that of resource `waiting` in cluster.ties_of. The nearest resources come first. */
-static void dependencies_follow_ties(struct rule_context *ctx, struct set_cache *sets,
-				     const struct problem *p, size_t waiting, const char *key)
+/* `key` is that of resource `waiting` in cluster.hard_constraints_of. The nearest resources come first. */
+static void dependencies_follow_constraints(struct rule_context *ctx, struct set_cache *sets,
+					    const struct problem *p, size_t waiting,
+					    const char *key)
 {
 	const struct cluster *c = ctx->cluster;
 	const char *chain[CHAIN_MAX] = { key };
 	size_t count = 1;
 	for (size_t k = 0; k < count; k++) {
-		for (size_t i = map_get(&c->ties_of, chain[k]) + 1; i != 0;
-		     i = c->ties[i - 1].next) {
-			const struct cluster_tie *tie = &c->ties[i - 1];
-			if (tie->apart || tie->role == PCMK_ROLE_UNPROMOTED)
+		for (size_t i = map_get(&c->hard_constraints_of, chain[k]) + 1; i != 0;
+		     i = c->hard_constraints[i - 1].next) {
+			const struct hard_constraint *constraint = &c->hard_constraints[i - 1];
+			if (constraint->apart || constraint->role == PCMK_ROLE_UNPROMOTED)
 				continue;
-			dependencies_follow_tie(ctx, sets, p, waiting, tie);
-			if (count < CHAIN_MAX && tie->with_count == 1 &&
-			    !text_is_among(chain, count, tie->with[0]) &&
-			    dependencies_may_be_link(ctx, tie->with[0]))
-				chain[count++] = tie->with[0];
+			dependencies_follow_constraint(ctx, sets, p, waiting, constraint);
+			if (count < CHAIN_MAX && constraint->with_count == 1 &&
+			    !text_is_among(chain, count, constraint->with[0]) &&
+			    dependencies_may_be_link(ctx, constraint->with[0]))
+				chain[count++] = constraint->with[0];
 		}
 	}
 }
@@ -312,7 +317,7 @@ static void dependencies_follow_all(struct rule_context *ctx, struct set_cache *
 	const struct problem *p = &ctx->items[problem];
 	const char *key =
 		p->id == PROBLEM_RESOURCE_STOPPED ? id : cluster_promoted_key(ctx->scratch, id);
-	dependencies_follow_ties(ctx, sets, p, waiting, key);
+	dependencies_follow_constraints(ctx, sets, p, waiting, key);
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	if (resource_facts_first_member(ctx, waiting) < waiting &&
 	    dependencies_is_in_order(c, (size_t)all[waiting].parent))

@@ -95,11 +95,13 @@ static void transitions_relate_followed(struct rule_context *ctx, const struct p
 					const struct departure *left)
 {
 	const struct cluster *c = ctx->cluster;
-	for (size_t i = map_get(&c->ties_of, p->about.name) + 1; i != 0; i = c->ties[i - 1].next) {
-		const struct cluster_tie *tie = &c->ties[i - 1];
-		if (tie->apart || tie->with_count != 1 || tie->role == PCMK_ROLE_PROMOTED)
+	for (size_t i = map_get(&c->hard_constraints_of, p->about.name) + 1; i != 0;
+	     i = c->hard_constraints[i - 1].next) {
+		const struct hard_constraint *constraint = &c->hard_constraints[i - 1];
+		if (constraint->apart || constraint->with_count != 1 ||
+		    constraint->role == PCMK_ROLE_PROMOTED)
 			continue;
-		const size_t followed = cluster_resource_first(c, tie->with[0]);
+		const size_t followed = cluster_resource_first(c, constraint->with[0]);
 		if (followed != CLUSTER_NONE && c->resources[followed].pcmk->kind != PCMK_GROUP)
 			transitions_relate_members(ctx, p->hop, followed, left);
 	}

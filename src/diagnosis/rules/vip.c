@@ -238,9 +238,9 @@ static const char *vip_tie_words(struct rule_context *ctx, const struct path_mis
 {
 	const struct cluster_vip *vip = &ctx->cluster->vips[found->vip];
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	if (found->tie != NULL)
-		return rules_words(ctx, cib_constraint_kind_name(found->tie->kind), " ",
-				   text_or(found->tie->id, "?"));
+	if (found->constraint != NULL)
+		return rules_words(ctx, cib_constraint_kind_name(found->constraint->kind), " ",
+				   text_or(found->constraint->id, "?"));
 	if (vip->proxy_count > 0)
 		return rules_words(ctx, "frontend ",
 				   ctx->cluster->proxies[vip->proxies[0]].row->proxy);

@@ -45,18 +45,19 @@ static void backlog_need_unit(struct pacemaker_work *work, struct needs *needs, 
 		needs->are_blocked = true;
 }
 
-static void backlog_need_tie(struct pacemaker_work *work, struct needs *needs,
-			     const struct cluster_tie *tie)
+static void backlog_need_constraint(struct pacemaker_work *work, struct needs *needs,
+				    const struct hard_constraint *constraint)
 {
 	const struct pacemaker *pacemaker = work->cluster->pacemaker;
-	for (size_t i = 0; !tie->apart && i < tie->with_count && needs->count < SEARCH_MAX; i++) {
-		const size_t needed = cluster_resource_first(work->cluster, tie->with[i]);
+	for (size_t i = 0;
+	     !constraint->apart && i < constraint->with_count && needs->count < SEARCH_MAX; i++) {
+		const size_t needed = cluster_resource_first(work->cluster, constraint->with[i]);
 		/* The last member of a group needs all others. */
 		if (needed != CLUSTER_NONE)
 			backlog_need_unit(
 				work, needs,
 				pcmk_unit(pacemaker, pcmk_subtree_end(pacemaker, needed) - 1),
-				tie->role);
+				constraint->role);
 	}
 }
 
@@ -70,9 +71,9 @@ static struct needs backlog_find_needs(struct pacemaker_work *work, size_t unit,
 				  PCMK_ROLE_STARTED);
 	for (int32_t up = (int32_t)pcmk_subtree_end(c->pacemaker, unit) - 1; up >= 0;
 	     up = all[up].parent) {
-		for (size_t i = map_get(&c->ties_of, all[up].id) + 1; i != 0;
-		     i = c->ties[i - 1].next)
-			backlog_need_tie(work, &needs, &c->ties[i - 1]);
+		for (size_t i = map_get(&c->hard_constraints_of, all[up].id) + 1; i != 0;
+		     i = c->hard_constraints[i - 1].next)
+			backlog_need_constraint(work, &needs, &c->hard_constraints[i - 1]);
 	}
 	return needs;
 }

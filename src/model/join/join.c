@@ -79,7 +79,7 @@ static bool (*const steps[])(struct cluster_join *join) = {
 	join_leaves,
 	join_instances,
 	join_ports,
-	join_ties,
+	join_hard_constraints,
 	join_locations,
 	join_room,
 	join_set_results,

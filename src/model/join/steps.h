@@ -180,9 +180,9 @@ struct cluster_join {
 	uint32_t *listener_heads; /* by port: the last of them, plus 1; NULL: there are none */
 	size_t listener_count;
 
-	struct cluster_tie *ties;
-	size_t tie_count;
-	size_t tie_cap;
+	struct hard_constraint *hard_constraints;
+	size_t hard_constraint_count;
+	size_t hard_constraint_cap;
 
 	struct cluster_ban *bans;
 	struct cluster_claim *claims;
@@ -328,7 +328,7 @@ bool join_standbys(struct cluster_join *join);
 bool join_merge(struct cluster_join *join);
 
 /* colocation.c */
-bool join_ties(struct cluster_join *join);
+bool join_hard_constraints(struct cluster_join *join);
 
 /* counts.c: adding up what the contract counts. */
 void counts_unknown(struct cluster_counts *counts);

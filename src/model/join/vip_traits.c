@@ -166,13 +166,14 @@ static const bool *vip_traits_find_companions(struct cluster_join *join)
 {
 	const struct cluster *c = join->cluster;
 	bool *is_companion = arena_array(join->scratch, c->resource_count, sizeof(bool));
-	for (size_t i = 0; i < c->tie_count; i++) {
-		const struct cluster_tie *tie = &c->ties[i];
-		if (tie->apart || (tie->order && tie->role != PCMK_ROLE_PROMOTED))
+	for (size_t i = 0; i < c->hard_constraint_count; i++) {
+		const struct hard_constraint *constraint = &c->hard_constraints[i];
+		if (constraint->apart ||
+		    (constraint->order && constraint->role != PCMK_ROLE_PROMOTED))
 			continue;
-		const size_t own = cluster_resource_first(c, tie->of);
-		for (size_t k = 0; k < tie->with_count; k++) {
-			const size_t with = cluster_resource_first(c, tie->with[k]);
+		const size_t own = cluster_resource_first(c, constraint->of);
+		for (size_t k = 0; k < constraint->with_count; k++) {
+			const size_t with = cluster_resource_first(c, constraint->with[k]);
 			if (own != CLUSTER_NONE)
 				is_companion[own] |= vip_traits_is_application(c, with);
 			if (with != CLUSTER_NONE)

@@ -11,7 +11,7 @@
 #include "model/placement/question.h"
 
 /* Bounds the search along constraints, which can form cycles. */
-#define TIES_TRIED 200
+#define HARD_CONSTRAINTS_TRIED 200
 
 /* The clone or bundle of a resource, or CLUSTER_NONE. */
 static size_t clone_order_find_clone(const struct cluster *c, const char *id)
@@ -38,7 +38,7 @@ static bool clone_order_lacks_instance(const struct pacemaker *pacemaker, size_t
 static bool clone_order_starts_on(const struct cluster *c, size_t clone, const char *node,
 				  const struct placement_repair *repair, unsigned *tried)
 {
-	if (clone == CLUSTER_NONE || ++*tried > TIES_TRIED ||
+	if (clone == CLUSTER_NONE || ++*tried > HARD_CONSTRAINTS_TRIED ||
 	    placement_role(c, clone, node) != PCMK_ROLE_STOPPED ||
 	    !clone_order_lacks_instance(c->pacemaker, clone))
 		return false;
@@ -49,10 +49,11 @@ static bool clone_order_starts_on(const struct cluster *c, size_t clone, const c
 		return true;
 	int32_t up = (int32_t)clone;
 	uint32_t next = 0;
-	for (const struct cluster_tie *tie; (tie = placement_next_tie(c, &up, &next)) != NULL;) {
-		for (size_t i = 0; !tie->apart && i < tie->with_count; i++) {
-			if (clone_order_starts_on(c, clone_order_find_clone(c, tie->with[i]), node,
-						  repair, tried))
+	for (const struct hard_constraint *constraint;
+	     (constraint = placement_next_hard_constraint(c, &up, &next)) != NULL;) {
+		for (size_t i = 0; !constraint->apart && i < constraint->with_count; i++) {
+			if (clone_order_starts_on(c, clone_order_find_clone(c, constraint->with[i]),
+						  node, repair, tried))
 				return true;
 		}
 	}
@@ -108,13 +109,14 @@ bool placement_is_restarted_by(const struct cluster *c, size_t clone,
 		return false;
 	int32_t up = (int32_t)clone;
 	uint32_t next = 0;
-	for (const struct cluster_tie *tie; (tie = placement_next_tie(c, &up, &next)) != NULL;) {
-		if (!tie->order)
+	for (const struct hard_constraint *constraint;
+	     (constraint = placement_next_hard_constraint(c, &up, &next)) != NULL;) {
+		if (!constraint->order)
 			continue;
-		for (size_t i = 0; i < tie->with_count; i++) {
-			const size_t first = clone_order_find_clone(c, tie->with[i]);
+		for (size_t i = 0; i < constraint->with_count; i++) {
+			const size_t first = clone_order_find_clone(c, constraint->with[i]);
 			if (first != CLUSTER_NONE &&
-			    placement_order_restarts(tie->constraint, tie->role,
+			    placement_order_restarts(constraint->constraint, constraint->role,
 						     c->resources[first].cib, cib) &&
 			    clone_order_gains_instance(c, first, repair))
 				return true;
@@ -143,14 +145,15 @@ bool placement_can_interleave(const struct cluster *c, size_t clone)
 		return false;
 	int32_t up = (int32_t)clone;
 	uint32_t next = 0;
-	for (const struct cluster_tie *tie; (tie = placement_next_tie(c, &up, &next)) != NULL;) {
-		for (size_t i = 0; tie->order && i < tie->with_count; i++) {
+	for (const struct hard_constraint *constraint;
+	     (constraint = placement_next_hard_constraint(c, &up, &next)) != NULL;) {
+		for (size_t i = 0; constraint->order && i < constraint->with_count; i++) {
 			/* A tag in a set can stand for any clone. */
-			if (cluster_resource_first(c, tie->with[i]) == CLUSTER_NONE)
+			if (cluster_resource_first(c, constraint->with[i]) == CLUSTER_NONE)
 				return false;
-			const size_t first = clone_order_find_clone(c, tie->with[i]);
+			const size_t first = clone_order_find_clone(c, constraint->with[i]);
 			if (first != CLUSTER_NONE &&
-			    !clone_order_is_paired(c, clone, first, tie->role))
+			    !clone_order_is_paired(c, clone, first, constraint->role))
 				return false;
 		}
 	}

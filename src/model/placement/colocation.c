@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reasons from colocation and order constraints (cluster.ties): other resources keep one off a node. */
+/* Reasons from colocation and order constraints (cluster.hard_constraints): other resources keep
+ * one off a node. */
 
 #include "base/num.h"
 #include "model/cluster.h"
@@ -11,14 +12,14 @@
 #include "model/placement/preference.h"
 #include "model/placement/question.h"
 
-const struct cluster_tie *placement_next_tie(const struct cluster *cluster, int32_t *up,
-					     uint32_t *next)
+const struct hard_constraint *placement_next_hard_constraint(const struct cluster *cluster,
+							     int32_t *up, uint32_t *next)
 {
-	if (!placement_find_list(cluster, &cluster->ties_of, up, next))
+	if (!placement_find_list(cluster, &cluster->hard_constraints_of, up, next))
 		return NULL;
-	const struct cluster_tie *tie = &cluster->ties[*next - 1];
-	*next = tie->next;
-	return tie;
+	const struct hard_constraint *constraint = &cluster->hard_constraints[*next - 1];
+	*next = constraint->next;
+	return constraint;
 }
 
 bool placement_has_role(const struct cluster *cluster, size_t i, const char *node,
@@ -40,14 +41,15 @@ int64_t placement_clone_min(const struct cluster *cluster, size_t i)
 /* Whether an order applies on each node separately: both are clones, the later one is interleaved, and clone-min is not set or the order is
  * of a set. */
 static bool colocation_is_ordered_by_node(const struct cluster *cluster,
-					  const struct cluster_tie *tie, size_t later, size_t first)
+					  const struct hard_constraint *constraint, size_t later,
+					  size_t first)
 {
 	const struct pacemaker *pacemaker = cluster->pacemaker;
 	const struct cib_resource *clone = cluster->resources[later].cib;
 	return pacemaker->resources[later].kind == PCMK_CLONE && clone != NULL &&
 	       value_true(cib_value(&clone->meta, "interleave")) &&
 	       pacemaker->resources[pcmk_unit(pacemaker, first)].kind == PCMK_CLONE &&
-	       (tie->of_set || placement_clone_min(cluster, first) == 0);
+	       (constraint->of_set || placement_clone_min(cluster, first) == 0);
 }
 
 /* How a constraint can keep a resource off a node. */
@@ -96,26 +98,28 @@ static bool colocation_has_too_few(const struct cluster *cluster, size_t i)
 	return running < least;
 }
 
-static bool colocation_conflicts(const struct cluster *cluster, const struct cluster_tie *tie,
-				 size_t unit, size_t with, const char *node, enum conflict conflict)
+static bool colocation_conflicts(const struct cluster *cluster,
+				 const struct hard_constraint *constraint, size_t unit, size_t with,
+				 const char *node, enum conflict conflict)
 {
 	/* For the role Unpromoted, any instance elsewhere counts. */
 	enum pcmk_role elsewhere =
-		tie->role == PCMK_ROLE_UNPROMOTED ? PCMK_ROLE_STARTED : tie->role;
-	bool by_node = !tie->order || colocation_is_ordered_by_node(cluster, tie, unit, with);
-	if (tie->apart != (conflict == CONFLICT_APART || conflict == CONFLICT_RIVAL) ||
+		constraint->role == PCMK_ROLE_UNPROMOTED ? PCMK_ROLE_STARTED : constraint->role;
+	bool by_node = !constraint->order ||
+		       colocation_is_ordered_by_node(cluster, constraint, unit, with);
+	if (constraint->apart != (conflict == CONFLICT_APART || conflict == CONFLICT_RIVAL) ||
 	    by_node == (conflict == CONFLICT_TOO_EARLY || conflict == CONFLICT_TOO_FEW))
 		return false;
 	switch (conflict) {
-	case CONFLICT_APART: return placement_has_role(cluster, with, node, tie->role);
+	case CONFLICT_APART: return placement_has_role(cluster, with, node, constraint->role);
 	case CONFLICT_ELSEWHERE:
-		return !placement_has_role(cluster, with, node, tie->role) &&
+		return !placement_has_role(cluster, with, node, constraint->role) &&
 		       placement_has_role(cluster, with, NULL, elsewhere);
-	case CONFLICT_ALONE: return !placement_has_role(cluster, with, node, tie->role);
+	case CONFLICT_ALONE: return !placement_has_role(cluster, with, node, constraint->role);
 	case CONFLICT_TOO_EARLY:
-		return !placement_has_role(cluster, with, NULL, tie->role) ||
+		return !placement_has_role(cluster, with, NULL, constraint->role) ||
 		       !colocation_has_started(placement_role(cluster, with, NULL));
-	case CONFLICT_TOO_FEW: return !tie->of_set && colocation_has_too_few(cluster, with);
+	case CONFLICT_TOO_FEW: return !constraint->of_set && colocation_has_too_few(cluster, with);
 	case CONFLICT_RIVAL: return colocation_can_still_start(cluster, with, node);
 	}
 	return false;
@@ -141,15 +145,15 @@ static size_t colocation_find_blocker(const struct cluster *cluster, size_t i, c
 	size_t unit = pcmk_unit(cluster->pacemaker, i);
 	int32_t up = (int32_t)i;
 	uint32_t next = 0;
-	const struct cluster_tie *tie;
-	while ((tie = placement_next_tie(cluster, &up, &next)) != NULL) {
-		for (size_t k = 0; k < tie->with_count; k++) {
-			size_t with = cluster_resource_first(cluster, tie->with[k]);
+	const struct hard_constraint *constraint;
+	while ((constraint = placement_next_hard_constraint(cluster, &up, &next)) != NULL) {
+		for (size_t k = 0; k < constraint->with_count; k++) {
+			size_t with = cluster_resource_first(cluster, constraint->with[k]);
 			if (with == CLUSTER_NONE || pcmk_unit(cluster->pacemaker, with) == unit)
 				continue;
 			if (conflict == CONFLICT_ALONE || conflict == CONFLICT_TOO_EARLY)
 				with = colocation_needed_part(cluster, with);
-			if (colocation_conflicts(cluster, tie, unit, with, node, conflict))
+			if (colocation_conflicts(cluster, constraint, unit, with, node, conflict))
 				return with;
 		}
 	}
@@ -234,10 +238,11 @@ static bool colocation_is_tied_to(const struct cluster *cluster, size_t i, size_
 {
 	int32_t up = (int32_t)i;
 	uint32_t next = 0;
-	const struct cluster_tie *tie;
-	while ((tie = placement_next_tie(cluster, &up, &next)) != NULL) {
-		for (size_t k = 0; !tie->apart && !tie->order && k < tie->with_count; k++) {
-			size_t with = cluster_resource_first(cluster, tie->with[k]);
+	const struct hard_constraint *constraint;
+	while ((constraint = placement_next_hard_constraint(cluster, &up, &next)) != NULL) {
+		for (size_t k = 0;
+		     !constraint->apart && !constraint->order && k < constraint->with_count; k++) {
+			size_t with = cluster_resource_first(cluster, constraint->with[k]);
 			if (with != CLUSTER_NONE && colocation_outermost(cluster, with) == whole)
 				return true;
 		}

@@ -56,11 +56,12 @@ static void dependency_follow_orders(struct search *s, size_t leaf, size_t step)
 	const struct cluster *cluster = s->cluster;
 	int32_t up = (int32_t)leaf;
 	uint32_t next = 0;
-	const struct cluster_tie *tie;
-	while ((tie = placement_next_tie(cluster, &up, &next)) != NULL) {
-		for (size_t k = 0; tie->order && k < tie->with_count && !dependency_is_full(s);
+	const struct hard_constraint *constraint;
+	while ((constraint = placement_next_hard_constraint(cluster, &up, &next)) != NULL) {
+		for (size_t k = 0;
+		     constraint->order && k < constraint->with_count && !dependency_is_full(s);
 		     k++) {
-			size_t with = cluster_resource_first(cluster, tie->with[k]);
+			size_t with = cluster_resource_first(cluster, constraint->with[k]);
 			size_t end = with == CLUSTER_NONE
 					     ? 0
 					     : pcmk_subtree_end(cluster->pacemaker, with);
@@ -139,6 +140,7 @@ static bool dependency_find_cycle(const struct cluster *cluster, size_t leaf, bo
 
 bool placement_find_circle(const struct cluster *cluster, size_t leaf, struct place_circle *circle)
 {
-	return cluster->ties_of.used > 0 && (dependency_find_cycle(cluster, leaf, false, circle) ||
-					     dependency_find_cycle(cluster, leaf, true, circle));
+	return cluster->hard_constraints_of.used > 0 &&
+	       (dependency_find_cycle(cluster, leaf, false, circle) ||
+		dependency_find_cycle(cluster, leaf, true, circle));
 }

@@ -43,9 +43,9 @@ bool placement_has_role(const struct cluster *cluster, size_t i, const char *nod
 /* clone-min: how many instances must run before what is ordered after the clone starts; or 0. */
 int64_t placement_clone_min(const struct cluster *cluster, size_t i);
 
-/* The next tie of a resource or its parents, as placement_next_claim(). */
-const struct cluster_tie *placement_next_tie(const struct cluster *cluster, int32_t *up,
-					     uint32_t *next);
+/* The next hard constraint of a resource or its parents, as placement_next_claim(). */
+const struct hard_constraint *placement_next_hard_constraint(const struct cluster *cluster,
+							     int32_t *up, uint32_t *next);
 
 /* Each sets only the details of its reason in `place`, and may rely on what the reasons before it have ruled out. */
 #define X(reason, find, ...) bool find(const struct question *q, struct place *place);

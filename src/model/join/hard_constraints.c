@@ -12,35 +12,38 @@
 #include "model/pacemaker.h"
 
 /* `role`: the one in which the resource is tied. Only started and promoted resources are tied, and only to such. */
-static void ties_add(struct cluster_join *join, const char *id, enum pcmk_role role,
-		     struct cluster_tie tie)
+static void hard_constraints_add(struct cluster_join *join, const char *id, enum pcmk_role role,
+				 struct hard_constraint constraint)
 {
-	if (id == NULL || tie.with_count == 0 || tie.role < PCMK_ROLE_STARTED ||
+	if (id == NULL || constraint.with_count == 0 || constraint.role < PCMK_ROLE_STARTED ||
 	    (role != PCMK_ROLE_STARTED && role != PCMK_ROLE_PROMOTED))
 		return;
 	if (role == PCMK_ROLE_PROMOTED)
 		id = cluster_promoted_key(join->arena, id);
-	tie.of = id;
-	tie.next = join_link(&join->cluster->ties_of, id, join->tie_count);
-	join->ties =
-		arena_grow(join->arena, join->ties, join->tie_count, &join->tie_cap, sizeof(tie));
-	join->ties[join->tie_count++] = tie;
+	constraint.of = id;
+	constraint.next =
+		join_link(&join->cluster->hard_constraints_of, id, join->hard_constraint_count);
+	join->hard_constraints =
+		arena_grow(join->arena, join->hard_constraints, join->hard_constraint_count,
+			   &join->hard_constraint_cap, sizeof(constraint));
+	join->hard_constraints[join->hard_constraint_count++] = constraint;
 }
 
-static void ties_add_named(struct cluster_join *join, const char *const *id, enum pcmk_role role,
-			   const char *const *with, struct cluster_tie tie)
+static void hard_constraints_add_named(struct cluster_join *join, const char *const *id,
+				       enum pcmk_role role, const char *const *with,
+				       struct hard_constraint constraint)
 {
 	size_t count;
 	const char *const *needing = cib_expand(&join->cluster->cib->tags, id, &count);
-	tie.with = cib_expand(&join->cluster->cib->tags, with, &tie.with_count);
+	constraint.with = cib_expand(&join->cluster->cib->tags, with, &constraint.with_count);
 	for (size_t i = 0; i < count; i++)
-		ties_add(join, needing[i], role, tie);
+		hard_constraints_add(join, needing[i], role, constraint);
 }
 
 /* The role in which an order ties its second resource. If it has no second action, that is the first one; a resource that cannot be
  * promoted is started then. Interleaved instances do not wait for the one on their node that is never promoted. */
-static enum pcmk_role ties_second_role(const struct cluster_join *join,
-				       const struct cib_constraint *c)
+static enum pcmk_role hard_constraints_second_role(const struct cluster_join *join,
+						   const struct cib_constraint *c)
 {
 	const struct cluster *cluster = join->cluster;
 	enum pcmk_role role = value_role_named(c->with_role == NULL ? c->role : c->with_role);
@@ -58,61 +61,65 @@ static enum pcmk_role ties_second_role(const struct cluster_join *join,
 		       : PCMK_ROLE_STARTED;
 }
 
-static void ties_add_pair(struct cluster_join *join, const struct cib_constraint *c)
+static void hard_constraints_add_pair(struct cluster_join *join, const struct cib_constraint *c)
 {
 	int together = pcmk_infinity(c->score);
 	if (c->kind == CIB_COLOCATION && together != 0) {
-		const struct cluster_tie tie = { .role = value_role_named(c->with_role),
-						 .apart = together < 0 };
-		ties_add_named(join, &c->resource, value_role_named(c->role), &c->with, tie);
+		const struct hard_constraint constraint = { .role = value_role_named(c->with_role),
+							    .apart = together < 0 };
+		hard_constraints_add_named(join, &c->resource, value_role_named(c->role), &c->with,
+					   constraint);
 	} else if (c->kind == CIB_ORDER && cib_is_mandatory(c->score)) {
-		const struct cluster_tie tie = { .role = value_role_named(c->role),
-						 .order = true,
-						 .constraint = c };
-		ties_add_named(join, &c->with, ties_second_role(join, c), &c->resource, tie);
+		const struct hard_constraint constraint = { .role = value_role_named(c->role),
+							    .order = true,
+							    .constraint = c };
+		hard_constraints_add_named(join, &c->with, hard_constraints_second_role(join, c),
+					   &c->resource, constraint);
 	}
 }
 
 /* A set of a colocation needs the next set; a set of an order needs the one before it. */
-static void ties_add_sets(struct cluster_join *join, const struct cib_constraint *c)
+static void hard_constraints_add_sets(struct cluster_join *join, const struct cib_constraint *c)
 {
 	bool order = c->kind == CIB_ORDER;
 	for (size_t s = 0; s < c->set_count; s++) {
 		const struct cib_set *set = &c->sets[s];
 		int together = pcmk_infinity(set->score == NULL ? c->score : set->score);
 		enum pcmk_role role = value_role_named(order ? set->action : set->role);
-		struct cluster_tie tie = { .role = role,
-					   .apart = !order && together < 0,
-					   .order = order,
-					   .constraint = c,
-					   .of_set = true };
+		struct hard_constraint constraint = { .role = role,
+						      .apart = !order && together < 0,
+						      .order = order,
+						      .constraint = c,
+						      .of_set = true };
 		if ((order ? !cib_is_mandatory(c->score) : together == 0))
 			continue;
 		/* Ties the members of a sequential set: each to the one before it, or away from all before it. */
 		for (size_t i = 1; i < set->resource_count && set->sequential != TRI_FALSE; i++) {
-			tie.with = tie.apart ? set->resources : &set->resources[i - 1];
-			tie.with_count = tie.apart ? i : 1;
-			ties_add(join, set->resources[i], tie.role, tie);
+			constraint.with =
+				constraint.apart ? set->resources : &set->resources[i - 1];
+			constraint.with_count = constraint.apart ? i : 1;
+			hard_constraints_add(join, set->resources[i], constraint.role, constraint);
 		}
 		const struct cib_set *needed =
 			order ? (s > 0 ? &c->sets[s - 1] : NULL)
 			      : (s + 1 < c->set_count ? &c->sets[s + 1] : NULL);
 		if (needed == NULL || (order && needed->require_all == TRI_FALSE))
 			continue;
-		tie.role = value_role_named(order ? needed->action : needed->role);
+		constraint.role = value_role_named(order ? needed->action : needed->role);
 		/* Ties the members of a set to those of another one. In sequential sets, the first member needs the last one of the other set. */
 		bool all = needed->sequential == TRI_FALSE;
 		size_t count = set->sequential == TRI_FALSE ? set->resource_count : 1;
 		if (needed->resource_count == 0)
 			continue;
-		tie.with = all ? needed->resources : &needed->resources[needed->resource_count - 1];
-		tie.with_count = all ? needed->resource_count : 1;
+		constraint.with =
+			all ? needed->resources : &needed->resources[needed->resource_count - 1];
+		constraint.with_count = all ? needed->resource_count : 1;
 		for (size_t i = 0; i < count && i < set->resource_count; i++)
-			ties_add(join, set->resources[i], role, tie);
+			hard_constraints_add(join, set->resources[i], role, constraint);
 	}
 }
 
-bool join_ties(struct cluster_join *join)
+bool join_hard_constraints(struct cluster_join *join)
 {
 	const struct cib *cib = join->cluster->cib;
 	size_t count = cib == NULL ? 0 : cib->constraint_count;
@@ -121,11 +128,11 @@ bool join_ties(struct cluster_join *join)
 		if (c->kind != CIB_COLOCATION && c->kind != CIB_ORDER)
 			continue;
 		if (c->resource != NULL && c->with != NULL)
-			ties_add_pair(join, c);
+			hard_constraints_add_pair(join, c);
 		else
-			ties_add_sets(join, c);
+			hard_constraints_add_sets(join, c);
 	}
-	join->cluster->ties = join->ties;
-	join->cluster->tie_count = join->tie_count;
+	join->cluster->hard_constraints = join->hard_constraints;
+	join->cluster->hard_constraint_count = join->hard_constraint_count;
 	return join->cursor < count;
 }
