@@ -115,7 +115,7 @@ static int serve_clusters(const struct settings *settings, const struct simulati
 	struct error err;
 	struct bytes pem[2] = { 0 };
 	struct arena *arena = arena_new();
-	log_to_errors("cli/serve/messenger.c");
+	log_to_errors("cli/serve/hook_runner.c");
 	bool ok = serve_with_options(settings, simulation, arena, pem, &err);
 	bytes_done(&pem[0]);
 	bytes_done(&pem[1]);

@@ -13,7 +13,7 @@
 #include "base/io/main_loop.h"
 #include "base/mem.h"
 #include "base/same.h"
-#include "cli/serve/messenger.h"
+#include "cli/serve/hook_runner.h"
 #include "collectors/source.h"
 #include "engine/read_once.h"
 #include "engine/source_log.h"
@@ -29,7 +29,7 @@
 
 __typeof__(io_start) __wrap_io_start;
 __typeof__(main_loop_run) __wrap_main_loop_run;
-__typeof__(messenger_run) __wrap_messenger_run, __real_messenger_run;
+__typeof__(hook_runner_run) __wrap_hook_runner_run, __real_hook_runner_run;
 __typeof__(read_once_run) __wrap_read_once_run, __real_read_once_run;
 __typeof__(recordings_find) __wrap_recordings_find;
 __typeof__(source_log_update) __wrap_source_log_update;
@@ -151,10 +151,10 @@ struct source __wrap_source_for_tools(const struct source *source)
 }
 
 /* The screen can change between the notifier's look and the end of that second. */
-void __wrap_messenger_run(struct messenger *m, const struct world_cluster *wc, int64_t now_ms)
+void __wrap_hook_runner_run(struct hook_runner *m, const struct world_cluster *wc, int64_t now_ms)
 {
 	play.trace->notifier_outage = trace_find_outage(play.trace, wc);
-	__real_messenger_run(m, wc, now_ms);
+	__real_hook_runner_run(m, wc, now_ms);
 }
 
 /* Keeps standard error for what is unexpected. */

@@ -13,7 +13,7 @@
 #include "base/io/timer.h"
 #include "base/map.h"
 #include "base/mem.h"
-#include "cli/serve/messenger.h"
+#include "cli/serve/hook_runner.h"
 #include "cli/serve/outages_file.h"
 #include "cli/serve/pages.h"
 #include "cli/serve/served_files.h"
@@ -42,9 +42,9 @@ struct service {
 	struct clock_watch clock;
 	char clock_words[CLOCK_WATCH_SIZE];
 	bool settled; /* each source has answered or failed once */
-	struct messenger_options messages; /* `argv` is NULL without on-problem */
-	struct messenger **messengers; /* one for each cluster */
-	size_t messenger_count;
+	struct hook_runner_options messages; /* `argv` is NULL without on-problem */
+	struct hook_runner **hook_runners; /* one for each cluster */
+	size_t hook_runner_count;
 	int64_t look_ms; /* pause between two checks for messages */
 	struct timer tick_timer;
 	struct timer discovery_timer;
@@ -113,44 +113,44 @@ static void service_messages_due(void *data)
 		return;
 	const struct world world = service_world(service);
 	for (size_t i = 0; i < world.count; i++) {
-		messenger_run(service->messengers[i], &world.clusters[i], world.now_ms);
+		hook_runner_run(service->hook_runners[i], &world.clusters[i], world.now_ms);
 		engine_set_fault(fleet_engine(service->fleet, i), OWN_NOTIFY,
-				 messenger_fault(service->messengers[i]));
+				 hook_runner_fault(service->hook_runners[i]));
 	}
 }
 
-static void service_drop_messengers(struct service *service)
+static void service_drop_hook_runners(struct service *service)
 {
-	for (size_t i = 0; i < service->messenger_count; i++)
-		messenger_free(service->messengers[i]);
-	free(service->messengers);
+	for (size_t i = 0; i < service->hook_runner_count; i++)
+		hook_runner_free(service->hook_runners[i]);
+	free(service->hook_runners);
 }
 
-/* Makes a messenger for each cluster, and keeps those that exist. */
-static void service_make_messengers(struct service *service)
+/* Makes a hook runner for each cluster, and keeps those that exist. */
+static void service_make_hook_runners(struct service *service)
 {
 	const size_t count = fleet_count(service->fleet);
-	struct messenger **messengers = xcalloc(count, sizeof(struct messenger *));
+	struct hook_runner **runners = xcalloc(count, sizeof(struct hook_runner *));
 	struct map before = { 0 };
-	for (size_t i = 0; i < service->messenger_count; i++)
-		map_add(&before, messenger_cluster(service->messengers[i]), i);
+	for (size_t i = 0; i < service->hook_runner_count; i++)
+		map_add(&before, hook_runner_cluster(service->hook_runners[i]), i);
 	for (size_t i = 0; i < count; i++) {
 		const char *name = fleet_name(service->fleet, i);
 		const size_t at = map_get(&before, name);
 		if (at == MAP_NONE) {
-			messengers[i] =
-				messenger_new(&service->messages, name,
-					      served_files_name(&service->files, SERVED_MESSAGES,
-								service->fleet, i));
+			runners[i] =
+				hook_runner_new(&service->messages, name,
+						served_files_name(&service->files, SERVED_MESSAGES,
+								  service->fleet, i));
 		} else {
-			messengers[i] = service->messengers[at];
-			service->messengers[at] = NULL;
+			runners[i] = service->hook_runners[at];
+			service->hook_runners[at] = NULL;
 		}
 	}
 	map_done(&before);
-	service_drop_messengers(service);
-	service->messengers = messengers;
-	service->messenger_count = count;
+	service_drop_hook_runners(service);
+	service->hook_runners = runners;
+	service->hook_runner_count = count;
 }
 
 /* Routine work, such as restarting a server, is over by then. */
@@ -166,9 +166,9 @@ static void service_begin_messages(struct service *service, const struct setting
 	const int64_t warning_ms =
 		settings_is_given(settings, OPT_ON_PROBLEM_AFTER) ? settle_ms : WARNING_DELAY_MS;
 	service->messages =
-		(struct messenger_options){ service->loop.io, command, settle_ms, warning_ms };
+		(struct hook_runner_options){ service->loop.io, command, settle_ms, warning_ms };
 	service->look_ms = MAX(look_ms, LOOK_LEAST_MS);
-	service_make_messengers(service);
+	service_make_hook_runners(service);
 	service_messages_due(service);
 }
 
@@ -181,7 +181,7 @@ static void service_tick(void *data)
 	source_log_update(&service->source_log, service->fleet);
 	if (fleet_look_at_lists(service->fleet) == LISTS_TAKEN) {
 		if (service->messages.argv != NULL)
-			service_make_messengers(service);
+			service_make_hook_runners(service);
 		streams_clusters_changed(service->streams);
 	}
 	/* HAProxy's counters of followed clusters are read only while their pages are read. A single cluster is always open. */
@@ -255,7 +255,7 @@ bool service_run(const struct settings *settings, const struct service_options *
 				      service.fleet);
 		service_begin_messages(&service, settings, options->on_problem);
 		service_loop(&service, simulation != NULL);
-		service_drop_messengers(&service);
+		service_drop_hook_runners(&service);
 	}
 	server_free(service.server);
 	streams_free(service.streams);

@@ -5,7 +5,7 @@
 
 #include <stdlib.h>
 
-#include "cli/serve/messenger.h"
+#include "cli/serve/hook_runner.h"
 #include "model/cluster.h"
 #include "model/live_incident.h"
 #include "model/world.h"
@@ -13,7 +13,7 @@
 #include "support/test.h"
 
 static struct fake_io *fake;
-static struct messenger *messenger;
+static struct hook_runner *hook_runner;
 
 static int setup(void **state)
 {
@@ -21,14 +21,14 @@ static int setup(void **state)
 	/* No queue is stored. */
 	setenv("XDG_STATE_HOME", "/dev/null", 1);
 	fake = fake_io_new();
-	messenger = messenger_new(&(struct messenger_options){ fake_io_get(fake), argv, 0, 0 },
-				  "lab", "lab");
+	hook_runner = hook_runner_new(
+		&(struct hook_runner_options){ fake_io_get(fake), argv, 0, 0 }, "lab", "lab");
 	return 0;
 }
 
 static int teardown(void **state)
 {
-	messenger_free(messenger);
+	hook_runner_free(hook_runner);
 	fake_io_free(fake);
 	return 0;
 }
@@ -62,7 +62,7 @@ static void report(size_t count)
 	const struct world_cluster wc = { .snapshot = &snapshot,
 					  .cluster = &cluster,
 					  .problems = &problems };
-	messenger_run(messenger, &wc, FAKE_IO_START_MS);
+	hook_runner_run(hook_runner, &wc, FAKE_IO_START_MS);
 }
 
 static void a_backlog_is_sent_oldest_first(void **state)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "cli/serve/messenger.h"
+#include "cli/serve/hook_runner.h"
 
 #include <limits.h>
 #include <stdio.h>
@@ -44,7 +44,7 @@
 
 /* One run of the command. */
 struct delivery {
-	struct messenger *messenger;
+	struct hook_runner *hook_runner;
 	struct io_job *job;
 	struct request request;
 	struct arena *environment;
@@ -53,8 +53,8 @@ struct delivery {
 	bool is_slow;
 };
 
-struct messenger {
-	struct messenger_options options;
+struct hook_runner {
+	struct hook_runner_options options;
 	const char *cluster;
 	struct arena *arena;
 	bool sends; /* this process sends the messages, and no other */
@@ -73,7 +73,7 @@ struct messenger {
 
 /* State file. */
 
-static void messenger_load(struct messenger *m)
+static void hook_runner_load(struct hook_runner *m)
 {
 	struct error err;
 	struct bytes text = { 0 };
@@ -90,7 +90,7 @@ static void messenger_load(struct messenger *m)
 
 /* Restores the lock and the file if they were removed. If another process has taken the new lock
  * first, it reports the problems from now on, and this one only empties its queue. */
-static void messenger_restore_files(struct messenger *m)
+static void hook_runner_restore_files(struct hook_runner *m)
 {
 	if (!m->sends || m->path == NULL)
 		return;
@@ -106,7 +106,7 @@ static void messenger_restore_files(struct messenger *m)
 
 /* Whether this process sends the messages. If another one does, this one takes over when that ends, with the messages that are
  * left, so that each is sent once. */
-static bool messenger_take_over(struct messenger *m)
+static bool hook_runner_take_over(struct hook_runner *m)
 {
 	if (m->sends)
 		return true;
@@ -119,7 +119,7 @@ static bool messenger_take_over(struct messenger *m)
 		return false;
 	}
 	if (m->path != NULL)
-		messenger_load(m);
+		hook_runner_load(m);
 	if (m->yields)
 		log_warning(
 			"on-problem: this holter serve is now sending notifications for cluster %s",
@@ -129,7 +129,7 @@ static bool messenger_take_over(struct messenger *m)
 	return true;
 }
 
-static void messenger_save(struct messenger *m)
+static void hook_runner_save(struct hook_runner *m)
 {
 	struct error err = { "out of memory" };
 	char *text = NULL;
@@ -149,8 +149,8 @@ static void messenger_save(struct messenger *m)
 /* Delivering. */
 
 /* Only the log gets the command's standard error, which may show a webhook's secret URL. */
-static void messenger_fail(struct messenger *m, struct waiting *waiting,
-			   const struct outcome *outcome)
+static void hook_runner_fail(struct hook_runner *m, struct waiting *waiting,
+			     const struct outcome *outcome)
 {
 	const char *command = m->options.argv[0];
 	if (outcome->transport != TRANSPORT_OK)
@@ -169,7 +169,7 @@ static void messenger_fail(struct messenger *m, struct waiting *waiting,
 		    m->waiting.count, CLOCK_DURATION(pause_ms));
 }
 
-static void messenger_end_delivery(struct messenger *m, struct waiting *waiting)
+static void hook_runner_end_delivery(struct hook_runner *m, struct waiting *waiting)
 {
 	struct delivery *delivery = waiting->delivery;
 	if (delivery == NULL)
@@ -184,40 +184,40 @@ static void messenger_end_delivery(struct messenger *m, struct waiting *waiting)
 	waiting->delivery = NULL;
 }
 
-static void messenger_deliver(struct messenger *m);
+static void hook_runner_deliver(struct hook_runner *m);
 
-static void messenger_done(void *user, const struct outcome *outcome)
+static void hook_runner_done(void *user, const struct outcome *outcome)
 {
 	struct delivery *delivery = user;
-	struct messenger *m = delivery->messenger;
+	struct hook_runner *m = delivery->hook_runner;
 	size_t at = 0;
 	while (m->waiting.items[at].delivery != delivery)
 		at++;
 	delivery->job = NULL;
-	messenger_end_delivery(m, &m->waiting.items[at]);
+	hook_runner_end_delivery(m, &m->waiting.items[at]);
 	m->changed = true;
 	if (outcome->transport == TRANSPORT_OK && outcome->exit_status == 0) {
 		messages_file_waiting_remove(&m->waiting, at);
-		messenger_save(m);
+		hook_runner_save(m);
 		/* The command works again. */
 		for (size_t i = 0; i < m->waiting.count; i++)
 			m->waiting.items[i].due_ms = 0;
 	} else {
-		messenger_fail(m, &m->waiting.items[at], outcome);
+		hook_runner_fail(m, &m->waiting.items[at], outcome);
 	}
-	messenger_deliver(m);
+	hook_runner_deliver(m);
 }
 
-static void messenger_on_slow(void *user)
+static void hook_runner_on_slow(void *user)
 {
 	struct delivery *delivery = user;
 	delivery->is_slow = true;
-	delivery->messenger->slow++;
-	messenger_deliver(delivery->messenger);
+	delivery->hook_runner->slow++;
+	hook_runner_deliver(delivery->hook_runner);
 }
 
 /* Whether an older message about the same problem has to be sent first. */
-static bool messenger_is_behind(const struct waiting_list *list, size_t index)
+static bool hook_runner_is_behind(const struct waiting_list *list, size_t index)
 {
 	for (size_t i = 0; i < index; i++) {
 		if (message_has_same_problem(&list->items[i].message, &list->items[index].message))
@@ -227,7 +227,7 @@ static bool messenger_is_behind(const struct waiting_list *list, size_t index)
 }
 
 /* Of the messages that can start now, returns the oldest new one, else the oldest, or NULL. */
-static struct waiting *messenger_find_next(const struct messenger *m)
+static struct waiting *hook_runner_find_next(const struct hook_runner *m)
 {
 	const int64_t now_ms = clock_mono_ms();
 	struct waiting *next = NULL;
@@ -239,7 +239,7 @@ static struct waiting *messenger_find_next(const struct messenger *m)
 		    (each->failures > 0 && m->running >= RETRYING_MAX))
 			continue;
 		const bool is_new = each->failures == 0;
-		if ((!is_new && next != NULL) || messenger_is_behind(&m->waiting, i))
+		if ((!is_new && next != NULL) || hook_runner_is_behind(&m->waiting, i))
 			continue;
 		if (is_new)
 			return each;
@@ -248,13 +248,13 @@ static struct waiting *messenger_find_next(const struct messenger *m)
 	return next;
 }
 
-static void messenger_start_delivery(struct messenger *m, struct waiting *waiting)
+static void hook_runner_start_delivery(struct hook_runner *m, struct waiting *waiting)
 {
-	static const struct io_callbacks callbacks = { .done = messenger_done };
+	static const struct io_callbacks callbacks = { .done = hook_runner_done };
 	struct error err;
 	size_t len;
 	struct delivery *delivery = xcalloc(1, sizeof(*delivery));
-	delivery->messenger = m;
+	delivery->hook_runner = m;
 	delivery->environment = arena_new();
 	FILE *out = open_memstream(&delivery->payload, &len);
 	if (out == NULL)
@@ -275,27 +275,27 @@ static void messenger_start_delivery(struct messenger *m, struct waiting *waitin
 	waiting->delivery = delivery;
 	m->running++;
 	timer_start(m->options.io, &delivery->patience, m->slow == 0 ? SLOW_MS : HEAD_START_MS,
-		    messenger_on_slow, delivery);
+		    hook_runner_on_slow, delivery);
 	delivery->job = io_start(m->options.io, &delivery->request, &callbacks, delivery, &err);
 	if (delivery->job == NULL) {
 		struct outcome outcome = { .transport = TRANSPORT_FAILED };
 		snprintf(outcome.reason, sizeof(outcome.reason), "%.255s", err.text);
-		messenger_fail(m, waiting, &outcome);
-		messenger_end_delivery(m, waiting);
+		hook_runner_fail(m, waiting, &outcome);
+		hook_runner_end_delivery(m, waiting);
 	}
 }
 
-static void messenger_deliver(struct messenger *m)
+static void hook_runner_deliver(struct hook_runner *m)
 {
-	for (struct waiting *next; (next = messenger_find_next(m)) != NULL;)
-		messenger_start_delivery(m, next);
+	for (struct waiting *next; (next = hook_runner_find_next(m)) != NULL;)
+		hook_runner_start_delivery(m, next);
 }
 
-/* The messenger. */
+/* The hook runner. */
 
-static void messenger_add_message(void *user, const struct message *message)
+static void hook_runner_add_message(void *user, const struct message *message)
 {
-	struct messenger *m = user;
+	struct hook_runner *m = user;
 	struct message copy = message_copy(message);
 	m->changed = true;
 	if (m->waiting.count >= WAITING_MAX) {
@@ -309,29 +309,29 @@ static void messenger_add_message(void *user, const struct message *message)
 	messages_waiting_add(&m->waiting, &copy, 0);
 }
 
-static void messenger_queue_changes(struct messenger *m, const struct world_cluster *wc,
-				    int64_t now_ms)
+static void hook_runner_queue_changes(struct hook_runner *m, const struct world_cluster *wc,
+				      int64_t now_ms)
 {
 	m->filter.cluster = text_or(wc->name, m->cluster);
 	notification_filter_clock_set(&m->filter, clock_was_set(&m->ahead_ms));
-	if (notification_filter_run(&m->filter, wc, now_ms, messenger_add_message, m))
+	if (notification_filter_run(&m->filter, wc, now_ms, hook_runner_add_message, m))
 		m->changed = true;
 }
 
-void messenger_run(struct messenger *m, const struct world_cluster *wc, int64_t now_ms)
+void hook_runner_run(struct hook_runner *m, const struct world_cluster *wc, int64_t now_ms)
 {
-	messenger_restore_files(m);
-	if (wc->problems != NULL && messenger_take_over(m))
-		messenger_queue_changes(m, wc, now_ms);
-	messenger_save(m);
-	messenger_deliver(m);
+	hook_runner_restore_files(m);
+	if (wc->problems != NULL && hook_runner_take_over(m))
+		hook_runner_queue_changes(m, wc, now_ms);
+	hook_runner_save(m);
+	hook_runner_deliver(m);
 }
 
-struct messenger *messenger_new(const struct messenger_options *options, const char *cluster,
-				const char *state_name)
+struct hook_runner *hook_runner_new(const struct hook_runner_options *options, const char *cluster,
+				    const char *state_name)
 {
 	struct error err;
-	struct messenger *m = xcalloc(1, sizeof(*m));
+	struct hook_runner *m = xcalloc(1, sizeof(*m));
 	m->options = *options;
 	m->arena = arena_new();
 	m->filter.cluster = m->cluster = arena_strdup(m->arena, cluster);
@@ -345,14 +345,14 @@ struct messenger *messenger_new(const struct messenger_options *options, const c
 	return m;
 }
 
-void messenger_free(struct messenger *m)
+void hook_runner_free(struct hook_runner *m)
 {
 	if (m == NULL)
 		return;
 	for (size_t i = 0; i < m->waiting.count; i++)
-		messenger_end_delivery(m, &m->waiting.items[i]);
+		hook_runner_end_delivery(m, &m->waiting.items[i]);
 	m->changed = m->sends;
-	messenger_save(m);
+	hook_runner_save(m);
 	state_unlock(m->lock);
 	notification_filter_done(&m->filter);
 	messages_file_waiting_done(&m->waiting);
@@ -360,12 +360,12 @@ void messenger_free(struct messenger *m)
 	free(m);
 }
 
-const char *messenger_cluster(const struct messenger *m)
+const char *hook_runner_cluster(const struct hook_runner *m)
 {
 	return m->cluster;
 }
 
-const char *messenger_fault(const struct messenger *m)
+const char *hook_runner_fault(const struct hook_runner *m)
 {
 	for (size_t i = 0; m->failure.text[0] != '\0' && i < m->waiting.count; i++) {
 		if (m->waiting.items[i].failures > 0)
