@@ -153,8 +153,8 @@ static void configuration_emit_tree(struct emitter *e, const char *key,
 		emit_number(e, "depth", d->depth);
 		emit_text(e, "group", d->group == NULL ? NULL : d->group->id);
 		emit_open(e, "constraints", '[', true);
-		for (size_t k = 0; k < d->bond_count; k++)
-			emit_text(e, NULL, d->bonds[k].constraint->id);
+		for (size_t k = 0; k < d->pair_count; k++)
+			emit_text(e, NULL, d->pairs[k].constraint->id);
 		emit_close(e);
 		emit_truth(e, "cut", tri_of(d->is_cut));
 	}

@@ -18,7 +18,7 @@
 #include "base/text.h"
 #include "model/bundle.h"
 #include "model/pacemaker.h"
-#include "model/placement/bond.h"
+#include "model/placement/constraint_pair.h"
 #include "model/tri.h"
 
 #define PROBE_LIMIT_MS ((int64_t)120000)
@@ -467,11 +467,12 @@ static void resource_find_restarts(const struct cluster *cluster, struct plan *p
 	if (cluster->cib == NULL)
 		return;
 	struct arena *scratch = arena_new();
-	const struct bonds orders = bond_expand(cluster->cib, CIB_ORDER, scratch);
+	const struct constraint_pairs orders =
+		constraint_pair_expand(cluster->cib, CIB_ORDER, scratch);
 	struct map failed = { 0 };
 	resource_list_failed(cluster, &failed);
 	for (size_t i = 0; i < orders.count; i++) {
-		const struct bond *order = &orders.items[i];
+		const struct constraint_pair *order = &orders.items[i];
 		const char *group = cluster->cib->resources[order->first].id;
 		const char *then = cluster->cib->resources[order->then].id;
 		const struct condition managed = { .kind = CONDITION_MANAGED,

@@ -6,9 +6,9 @@
 #include "base/arena.h"
 #include "base/vec.h"
 
-/* A bond, seen from the resource at one of its ends. */
+/* A constraint pair, seen from the resource at one of its ends. */
 struct edge {
-	const struct bond *bond;
+	const struct constraint_pair *pair;
 	uint32_t near;
 	uint32_t far;
 	struct edge *next; /* of the same outermost resource */
@@ -27,23 +27,23 @@ struct walk {
 
 struct child {
 	struct dependency item;
-	struct vec bonds; /* struct bond */
+	struct vec pairs; /* struct constraint_pair */
 	bool is_new; /* it is nowhere else in the tree */
 };
 
 static void depends_index(struct walk *w, enum cib_constraint_kind kind)
 {
-	const struct bonds bonds = bond_expand(w->cib, kind, w->arena);
+	const struct constraint_pairs pairs = constraint_pair_expand(w->cib, kind, w->arena);
 	const struct cib_resource *all = w->cib->resources;
-	struct edge *edges = arena_array(w->arena, bonds.count, sizeof(*edges));
+	struct edge *edges = arena_array(w->arena, pairs.count, sizeof(*edges));
 	/* `first` is the dependent resource of a colocation, `then` that of an order. */
 	bool from_first = (kind == CIB_COLOCATION) == (w->direction == DEPENDS_ON);
-	for (size_t i = bonds.count; i-- > 0;) {
-		const struct bond *bond = &bonds.items[i];
+	for (size_t i = pairs.count; i-- > 0;) {
+		const struct constraint_pair *pair = &pairs.items[i];
 		struct edge *edge = &edges[i];
-		edge->bond = bond;
-		edge->near = from_first ? bond->first : bond->then;
-		edge->far = from_first ? bond->then : bond->first;
+		edge->pair = pair;
+		edge->near = from_first ? pair->first : pair->then;
+		edge->far = from_first ? pair->then : pair->first;
 		struct edge **head = &w->edges[cib_top(w->cib, &all[edge->near]) - all];
 		edge->next = *head;
 		*head = edge;
@@ -80,7 +80,7 @@ static void depends_add_members(struct walk *w, const struct cib_resource *r, st
 }
 
 /* The constraints of a group, clone or bundle hold for its members, and those of a member hold up the whole. */
-static void depends_add_bonds(struct walk *w, const struct cib_resource *r, struct vec *children)
+static void depends_add_pairs(struct walk *w, const struct cib_resource *r, struct vec *children)
 {
 	const struct cib *cib = w->cib;
 	for (struct edge *edge = w->edges[cib_top(cib, r) - cib->resources]; edge != NULL;
@@ -91,7 +91,8 @@ static void depends_add_bonds(struct walk *w, const struct cib_resource *r, stru
 		    cib_is_within(cib, &cib->resources[edge->far], r))
 			continue;
 		edge->is_listed = true;
-		VEC_PUSH(&depends_child(w, children, edge->far)->bonds, struct bond, *edge->bond);
+		VEC_PUSH(&depends_child(w, children, edge->far)->pairs, struct constraint_pair,
+			 *edge->pair);
 	}
 }
 
@@ -100,7 +101,7 @@ static void depends_walk(struct walk *w, const struct cib_resource *r, int depth
 	struct vec children = { 0 };
 	size_t done = 0;
 	depends_add_members(w, r, &children);
-	depends_add_bonds(w, r, &children);
+	depends_add_pairs(w, r, &children);
 	VEC_FOREACH (const struct child, child, &children)
 		w->child_of[child->item.resource - w->cib->resources] = 0;
 	VEC_FOREACH (struct child, child, &children) {
@@ -108,8 +109,8 @@ static void depends_walk(struct walk *w, const struct cib_resource *r, int depth
 		item.depth = depth;
 		item.is_last = ++done == children.count;
 		item.is_cut = child->is_new && depth + 1 == DEPENDS_DEPTH_MAX;
-		item.bond_count = child->bonds.count;
-		item.bonds = vec_give(&child->bonds, sizeof(struct bond), w->arena);
+		item.pair_count = child->pairs.count;
+		item.pairs = vec_give(&child->pairs, sizeof(struct constraint_pair), w->arena);
 		VEC_PUSH(&w->tree, struct dependency, item);
 		if (child->is_new && !item.is_cut)
 			depends_walk(w, item.resource, depth + 1);

@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "model/placement/bond.h"
+#include "model/placement/constraint_pair.h"
 
 enum depends_direction { DEPENDS_ON, DEPENDS_NEEDED_BY };
 
@@ -19,8 +19,8 @@ struct dependency {
 	bool is_last; /* of its siblings */
 	bool is_cut; /* the tree is too deep to go on here */
 	const struct cib_resource *group; /* that ties it to its parent in the tree, or NULL */
-	const struct bond *bonds; /* that do */
-	size_t bond_count;
+	const struct constraint_pair *pairs; /* that do */
+	size_t pair_count;
 };
 
 #define DEPENDS_DEPTH_MAX 12
@@ -30,6 +30,7 @@ struct dependencies {
 	size_t count;
 };
 
-/* Each bond is in the tree once, and a resource has children only in one place: so a cycle ends, too. */
+/* Each constraint pair is in the tree once, and a resource has children only in one place: so a
+ * cycle ends, too. */
 struct dependencies depends_tree(const struct cib *cib, const struct cib_resource *root,
 				 enum depends_direction direction, struct arena *arena);

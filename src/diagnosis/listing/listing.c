@@ -188,25 +188,25 @@ static void listing_resources(struct writer *w, const struct selection *s, bool 
 /* Dependencies. */
 
 /* "promote then start (db-first)", "with Promoted, score 100 (near-db)" */
-static void listing_append_bond(struct bytes *out, const struct bond *bond)
+static void listing_append_pair(struct bytes *out, const struct constraint_pair *pair)
 {
-	const struct cib_constraint *c = bond->constraint;
+	const struct cib_constraint *c = pair->constraint;
 	if (out->len > 0)
 		bytes_append_string(out, "; ");
 	if (c->kind == CIB_ORDER) {
-		bytes_append_string(out, bond->score == 0 ? "optional order" : "order");
-		const char *first = text_or(bond->first_role, "start");
-		const char *then = text_or(bond->then_role, first);
+		bytes_append_string(out, pair->score == 0 ? "optional order" : "order");
+		const char *first = text_or(pair->first_role, "start");
+		const char *then = text_or(pair->then_role, first);
 		if (strcmp(first, "start") != 0 || strcmp(then, "start") != 0)
 			bytes_printf(out, " %s then %s", first, then);
 	} else {
-		bytes_append_string(out, bond->score < 0 ? "anti-colocation" : "colocation");
-		if (bond->first_role != NULL)
-			bytes_printf(out, " of %s", bond->first_role);
-		if (bond->then_role != NULL)
-			bytes_printf(out, " with %s", bond->then_role);
-		if (bond->score > -PCMK_INFINITY && bond->score < PCMK_INFINITY)
-			bytes_printf(out, ", score %d", bond->score);
+		bytes_append_string(out, pair->score < 0 ? "anti-colocation" : "colocation");
+		if (pair->first_role != NULL)
+			bytes_printf(out, " of %s", pair->first_role);
+		if (pair->then_role != NULL)
+			bytes_printf(out, " with %s", pair->then_role);
+		if (pair->score > -PCMK_INFINITY && pair->score < PCMK_INFINITY)
+			bytes_printf(out, ", score %d", pair->score);
 	}
 }
 
@@ -215,8 +215,8 @@ static const char *listing_dependency_note(const struct dependency *d, struct ar
 	struct bytes text = { 0 };
 	if (d->group != NULL)
 		bytes_printf(&text, "group %s", d->group->id);
-	for (size_t i = 0; i < d->bond_count; i++)
-		listing_append_bond(&text, &d->bonds[i]);
+	for (size_t i = 0; i < d->pair_count; i++)
+		listing_append_pair(&text, &d->pairs[i]);
 	if (d->is_cut)
 		bytes_printf(&text, "; for the rest, see %s", d->resource->id);
 	return arena_take(arena, &text);

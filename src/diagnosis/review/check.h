@@ -15,7 +15,7 @@
 #include "base/vec.h"
 #include "diagnosis/review/finding.h"
 #include "model/cluster.h"
-#include "model/placement/bond.h"
+#include "model/placement/constraint_pair.h"
 #include "model/problem.h"
 #include "model/profile_agents.h"
 #include "parsers/corosync_conf.h"
@@ -88,9 +88,9 @@ struct review {
 	const char **nodes; /* of review_nodes(); NULL: not listed yet */
 	struct map node_names; /* the same in lower case */
 
-	/* Set by bonds_find(): */
-	struct bonds colocations;
-	struct bonds orders;
+	/* Set by constraint_paths_find(): */
+	struct constraint_pairs colocations;
+	struct constraint_pairs orders;
 	uint32_t *edges; /* by resource: the last order that begins there, index into `orders` */
 	uint32_t *next_edge; /* by order: the previous one that begins at the same resource */
 	uint32_t *together; /* by resource: another one that is kept on the same node */
@@ -270,18 +270,18 @@ const char *fix_command_escape(struct review *review, const char *text);
 /* The constraints between resources as pairs: sets, tags and templates are expanded. */
 
 /* Expands all constraints of the CIB into the fields of struct review. */
-void bonds_find(struct review *review);
+void constraint_paths_find(struct review *review);
 
 /* Sets `tops`, by resource, to 1 for the outermost resources around those that an id in a
  * constraint names. */
-void bonds_mark_named(const struct review *review, const char *id, uint8_t *tops);
+void constraint_paths_mark_named(const struct review *review, const char *id, uint8_t *tops);
 
 /* Whether orders lead from one resource to the other, directly or through others; members of one group count as ordered. True if the search
  * is given up after very many steps, so that no missing order is reported by mistake. */
-bool bonds_has_path(struct review *review, uint32_t from, uint32_t to);
+bool constraint_paths_exist(struct review *review, uint32_t from, uint32_t to);
 
 /* Marks two resources as kept on one node. */
-void bonds_join(struct review *review, uint32_t a, uint32_t b);
+void constraint_paths_join(struct review *review, uint32_t a, uint32_t b);
 
 /* Whether colocations keep two resources on one node, directly or through others. */
-bool bonds_keep_together(const struct review *review, uint32_t a, uint32_t b);
+bool constraint_paths_keep_together(const struct review *review, uint32_t a, uint32_t b);

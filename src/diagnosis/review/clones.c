@@ -25,10 +25,10 @@ void check_not_interleaved(struct review *review)
 {
 	const struct cib_resource *reported = NULL;
 	for (size_t i = 0; review->member_count > 1 && i < review->orders.count; i++) {
-		const struct bond *bond = &review->orders.items[i];
-		const struct cib_resource *first = review_resource(review, bond->first);
-		const struct cib_resource *then = review_resource(review, bond->then);
-		if (!placement_order_restarts(bond->constraint, value_role_named(bond->first_role),
+		const struct constraint_pair *pair = &review->orders.items[i];
+		const struct cib_resource *first = review_resource(review, pair->first);
+		const struct cib_resource *then = review_resource(review, pair->then);
+		if (!placement_order_restarts(pair->constraint, value_role_named(pair->first_role),
 					      first, then) ||
 		    clones_is_single(first) || clones_is_single(then) || then == reported)
 			continue;
@@ -38,7 +38,7 @@ void check_not_interleaved(struct review *review)
 				   then->id, first->id);
 		finding->evidence = review_text(
 			review, "cib: order constraint %s; interleave is not true for %s",
-			review_id(bond->constraint->id), then->id);
+			review_id(pair->constraint->id), then->id);
 		finding->effect = review_text(
 			review, "if one node leaves or rejoins, %s restarts on all nodes",
 			then->id);
@@ -139,21 +139,21 @@ static const struct cib_resource *clones_find_mount(const struct review *review,
 void check_order_before_promotion(struct review *review)
 {
 	for (size_t i = 0; i < review->orders.count; i++) {
-		const struct bond *bond = &review->orders.items[i];
-		const struct cib_resource *drbd = clones_find_drbd(review, bond->first);
-		const struct cib_resource *mount = clones_find_mount(review, bond->then);
-		if (bond->score == 0 || drbd == NULL || mount == NULL ||
+		const struct constraint_pair *pair = &review->orders.items[i];
+		const struct cib_resource *drbd = clones_find_drbd(review, pair->first);
+		const struct cib_resource *mount = clones_find_mount(review, pair->then);
+		if (pair->score == 0 || drbd == NULL || mount == NULL ||
 		    !review_is_promoted_once(review, drbd) ||
-		    (bond->first_role != NULL && strcasecmp(bond->first_role, "start") != 0))
+		    (pair->first_role != NULL && strcasecmp(pair->first_role, "start") != 0))
 			continue;
-		const char *id = bond->constraint->id;
+		const char *id = pair->constraint->id;
 		struct finding *finding =
 			review_add(review, id, "%s waits for %s to start, not to be promoted",
 				   mount->id, drbd->id);
 		finding->evidence =
 			review_text(review, "cib: first-action of %s is %s", review_id(id),
-				    text_or(bond->first_role, "not set"));
-		if (bond->constraint->set_count == 0)
+				    text_or(pair->first_role, "not set"));
+		if (pair->constraint->set_count == 0)
 			finding->command =
 				fix_command_both(review,
 						 fix_command_attribute(review, "rsc_order", id,
@@ -166,11 +166,12 @@ void check_order_before_promotion(struct review *review)
 }
 
 /* Reports a resource that may run where the device is not promoted. `role`: the attribute that is missing. */
-static struct finding *clones_report_unpromoted(struct review *review, const struct bond *bond,
+static struct finding *clones_report_unpromoted(struct review *review,
+						const struct constraint_pair *pair,
 						const struct cib_resource *mount,
 						const struct cib_resource *drbd, const char *role)
 {
-	const struct cib_constraint *c = bond->constraint;
+	const struct cib_constraint *c = pair->constraint;
 	struct finding *finding =
 		review_add(review, c->id, "%s can run on a node where %s is not promoted",
 			   mount->id, drbd->id);
@@ -207,25 +208,25 @@ static const struct cib_resource *clones_find_address(const struct review *revie
 /* An address for readers may run with any instance, but one address at least must run with the promoted one. */
 static void clones_check_addresses(struct review *review)
 {
-	const struct bonds *all = &review->colocations;
+	const struct constraint_pairs *all = &review->colocations;
 	uint8_t *is_led_to = arena_array(review->arena, review->cib->resource_count, 1);
 	for (size_t i = 0; i < all->count; i++)
 		is_led_to[all->items[i].then] |= value_is_promoted(all->items[i].then_role);
 	for (size_t i = 0; i < all->count; i++) {
-		const struct bond *bond = &all->items[i];
-		if (bond->score <= 0 || bond->then_role != NULL || is_led_to[bond->then] != 0)
+		const struct constraint_pair *pair = &all->items[i];
+		if (pair->score <= 0 || pair->then_role != NULL || is_led_to[pair->then] != 0)
 			continue;
-		const struct cib_resource *primary = clones_find_primary(review, bond->then);
-		const struct cib_resource *address = clones_find_address(review, bond->first);
+		const struct cib_resource *primary = clones_find_primary(review, pair->then);
+		const struct cib_resource *address = clones_find_address(review, pair->first);
 		if (primary == NULL || address == NULL)
 			continue;
 		struct finding *finding =
-			clones_report_unpromoted(review, bond, address, primary, "with-rsc-role");
-		is_led_to[bond->then] = true;
+			clones_report_unpromoted(review, pair, address, primary, "with-rsc-role");
+		is_led_to[pair->then] = true;
 		finding->severity = SEVERITY_WARNING;
 		finding->evidence = review_text(
 			review, "cib: no VIP is colocated with the %s role of %s",
-			fix_command_promoted(review), review_resource(review, bond->then)->id);
+			fix_command_promoted(review), review_resource(review, pair->then)->id);
 		finding->effect = "clients reach an instance that rejects writes";
 	}
 }
@@ -236,21 +237,21 @@ void check_with_unpromoted(struct review *review)
 {
 	clones_check_addresses(review);
 	for (size_t i = 0; i < review->colocations.count; i++) {
-		const struct bond *bond = &review->colocations.items[i];
-		const struct cib_resource *drbd = clones_find_drbd(review, bond->then);
-		const struct cib_resource *mount = clones_find_mount(review, bond->first);
-		const char *role = bond->then_role;
+		const struct constraint_pair *pair = &review->colocations.items[i];
+		const struct cib_resource *drbd = clones_find_drbd(review, pair->then);
+		const struct cib_resource *mount = clones_find_mount(review, pair->first);
+		const char *role = pair->then_role;
 		bool turned = drbd == NULL;
 		if (turned) {
-			drbd = clones_find_drbd(review, bond->first);
-			mount = clones_find_mount(review, bond->then);
-			role = bond->first_role;
+			drbd = clones_find_drbd(review, pair->first);
+			mount = clones_find_mount(review, pair->then);
+			role = pair->first_role;
 		}
-		if (bond->score != PCMK_INFINITY || drbd == NULL || mount == NULL || role != NULL ||
+		if (pair->score != PCMK_INFINITY || drbd == NULL || mount == NULL || role != NULL ||
 		    !review_is_promoted_once(review, drbd) ||
-		    (turned && !bonds_has_path(review, bond->first, bond->then)))
+		    (turned && !constraint_paths_exist(review, pair->first, pair->then)))
 			continue;
-		clones_report_unpromoted(review, bond, mount, drbd,
+		clones_report_unpromoted(review, pair, mount, drbd,
 					 turned ? "rsc-role" : "with-rsc-role");
 	}
 }
@@ -267,10 +268,10 @@ static const char *clones_sap_instance(const struct cib_resource *resource)
 static bool clones_are_apart(const struct review *review, uint32_t a, uint32_t b)
 {
 	for (size_t i = 0; i < review->colocations.count; i++) {
-		const struct bond *bond = &review->colocations.items[i];
-		uint32_t first = review->tops[bond->first];
-		uint32_t then = review->tops[bond->then];
-		if (bond->score < 0 && ((first == review->tops[a] && then == review->tops[b]) ||
+		const struct constraint_pair *pair = &review->colocations.items[i];
+		uint32_t first = review->tops[pair->first];
+		uint32_t then = review->tops[pair->then];
+		if (pair->score < 0 && ((first == review->tops[a] && then == review->tops[b]) ||
 					(first == review->tops[b] && then == review->tops[a])))
 			return true;
 	}

@@ -16,16 +16,16 @@
 #include "diagnosis/review/list.h"
 #include "model/pacemaker.h"
 
-static bool constraints_is_plain(const struct bond *bond)
+static bool constraints_is_plain(const struct constraint_pair *pair)
 {
-	return bond->first_role == NULL && bond->then_role == NULL;
+	return pair->first_role == NULL && pair->then_role == NULL;
 }
 
 /* Sorts by the two resources, in either direction, then by descending score. */
 static int constraints_by_pair(const void *a, const void *b)
 {
-	const struct bond *x = *(const struct bond *const *)a;
-	const struct bond *y = *(const struct bond *const *)b;
+	const struct constraint_pair *x = *(const struct constraint_pair *const *)a;
+	const struct constraint_pair *y = *(const struct constraint_pair *const *)b;
 	if (MIN(x->first, x->then) != MIN(y->first, y->then))
 		return MIN(x->first, x->then) < MIN(y->first, y->then) ? -1 : 1;
 	if (MAX(x->first, x->then) != MAX(y->first, y->then))
@@ -35,7 +35,8 @@ static int constraints_by_pair(const void *a, const void *b)
 	return x < y ? -1 : x > y;
 }
 
-static bool constraints_is_same_pair(const struct bond *a, const struct bond *b)
+static bool constraints_is_same_pair(const struct constraint_pair *a,
+				     const struct constraint_pair *b)
 {
 	return (a->first == b->first && a->then == b->then) ||
 	       (a->first == b->then && a->then == b->first);
@@ -43,8 +44,9 @@ static bool constraints_is_same_pair(const struct bond *a, const struct bond *b)
 
 void check_constraints_contradict(struct review *review)
 {
-	const struct bonds *all = &review->colocations;
-	const struct bond **sorted = arena_array(review->arena, all->count, sizeof(*sorted));
+	const struct constraint_pairs *all = &review->colocations;
+	const struct constraint_pair **sorted =
+		arena_array(review->arena, all->count, sizeof(*sorted));
 	size_t count = 0;
 	for (size_t i = 0; i < all->count; i++) {
 		if (constraints_is_plain(&all->items[i]) &&
@@ -54,8 +56,8 @@ void check_constraints_contradict(struct review *review)
 	if (count > 1)
 		qsort(sorted, count, sizeof(*sorted), constraints_by_pair);
 	for (size_t i = 1; i < count; i++) {
-		const struct bond *must = sorted[i - 1];
-		const struct bond *forbidden = sorted[i];
+		const struct constraint_pair *must = sorted[i - 1];
+		const struct constraint_pair *forbidden = sorted[i];
 		if (!constraints_is_same_pair(must, forbidden) || must->score < 0 ||
 		    forbidden->score > 0)
 			continue;
@@ -73,34 +75,34 @@ void check_constraints_contradict(struct review *review)
 }
 
 /* Whether an order delays a start until the other resource has started. */
-static bool constraints_delays_start(const struct bond *bond)
+static bool constraints_delays_start(const struct constraint_pair *pair)
 {
-	return bond->score > 0 && value_same(text_or(bond->first_role, "start"), "start") &&
-	       value_same(text_or(bond->then_role, "start"), "start");
+	return pair->score > 0 && value_same(text_or(pair->first_role, "start"), "start") &&
+	       value_same(text_or(pair->then_role, "start"), "start");
 }
 
 enum visit { NOT_SEEN = 0, UNDER_WAY, SEEN };
 
 /* A search for circles in the orders. */
 struct walk {
-	const struct bond **out; /* sorted by `first` */
+	const struct constraint_pair **out; /* sorted by `first` */
 	size_t count;
 	size_t *first; /* by resource: its first order in `out`, or SIZE_MAX */
 	uint8_t *state; /* by resource: enum visit */
-	struct vec path; /* const struct bond *: the orders that led here */
+	struct vec path; /* const struct constraint_pair *: the orders that led here */
 };
 
 static int constraints_by_first(const void *a, const void *b)
 {
-	const struct bond *x = *(const struct bond *const *)a;
-	const struct bond *y = *(const struct bond *const *)b;
+	const struct constraint_pair *x = *(const struct constraint_pair *const *)a;
+	const struct constraint_pair *y = *(const struct constraint_pair *const *)b;
 	return x->first != y->first ? (x->first < y->first ? -1 : 1) : x < y ? -1 : x > y;
 }
 
 static void constraints_report_circle(struct review *review, const struct walk *walk,
-				      const struct bond *last)
+				      const struct constraint_pair *last)
 {
-	const struct bond *const *path = walk->path.items;
+	const struct constraint_pair *const *path = walk->path.items;
 	size_t begin = walk->path.count;
 	const char *names[5];
 	size_t count = 0;
@@ -129,23 +131,24 @@ static void constraints_walk_from(struct review *review, struct walk *walk, uint
 	VEC_PUSH(&next, size_t, walk->first[here]);
 	while (next.count > 0) {
 		size_t *place = vec_last(&next, sizeof(size_t));
-		const struct bond *bond = *place < walk->count ? walk->out[*place] : NULL;
-		if (bond == NULL || bond->first != here) {
+		const struct constraint_pair *pair =
+			*place < walk->count ? walk->out[*place] : NULL;
+		if (pair == NULL || pair->first != here) {
 			walk->state[here] = SEEN;
 			next.count--;
-			const struct bond *const *path = walk->path.items;
+			const struct constraint_pair *const *path = walk->path.items;
 			if (walk->path.count > 0)
 				here = path[--walk->path.count]->first;
 			continue;
 		}
 		(*place)++;
-		if (walk->state[bond->then] == UNDER_WAY)
-			constraints_report_circle(review, walk, bond);
-		if (walk->state[bond->then] != NOT_SEEN)
+		if (walk->state[pair->then] == UNDER_WAY)
+			constraints_report_circle(review, walk, pair);
+		if (walk->state[pair->then] != NOT_SEEN)
 			continue;
-		here = bond->then;
+		here = pair->then;
 		walk->state[here] = UNDER_WAY;
-		VEC_PUSH(&walk->path, const struct bond *, bond);
+		VEC_PUSH(&walk->path, const struct constraint_pair *, pair);
 		VEC_PUSH(&next, size_t, walk->first[here]);
 	}
 	vec_done(&next);
@@ -234,24 +237,25 @@ static uint32_t *constraints_map_addresses(const struct review *review)
 	for (size_t i = 0; i < count; i++)
 		passages[i] = NOTHING;
 	for (size_t i = 0; i < review->colocations.count; i++) {
-		const struct bond *bond = &review->colocations.items[i];
-		if (bond->score == PCMK_INFINITY &&
-		    constraints_find_member(review, bond->first, true) == NULL &&
-		    constraints_find_member(review, bond->first, false) == NULL)
-			passages[bond->first] = bond->then;
+		const struct constraint_pair *pair = &review->colocations.items[i];
+		if (pair->score == PCMK_INFINITY &&
+		    constraints_find_member(review, pair->first, true) == NULL &&
+		    constraints_find_member(review, pair->first, false) == NULL)
+			passages[pair->first] = pair->then;
 	}
 	return passages;
 }
 
-static void constraints_check_pair(struct review *review, const struct bond *bond, uint32_t first,
-				   uint32_t then)
+static void constraints_check_pair(struct review *review, const struct constraint_pair *pair,
+				   uint32_t first, uint32_t then)
 {
 	const struct cib_resource *storage = constraints_find_member(review, first, true);
 	const struct cib_resource *user = constraints_find_member(review, then, false);
 	if (storage == NULL || user == NULL ||
 	    constraints_layer(storage) >= constraints_layer(user) ||
 	    constraints_have_own_storage(review, first, then) ||
-	    bonds_has_path(review, first, then) || bonds_has_path(review, then, first))
+	    constraint_paths_exist(review, first, then) ||
+	    constraint_paths_exist(review, then, first))
 		return;
 	const char *before = fix_command_escape(review, cib_top(review->cib, storage)->id);
 	const char *after = fix_command_escape(review, cib_top(review->cib, user)->id);
@@ -259,7 +263,7 @@ static void constraints_check_pair(struct review *review, const struct bond *bon
 	struct finding *finding = review_add(
 		review, user->id, "no order constraint starts %s before %s", storage->id, user->id);
 	finding->evidence = review_text(review, "cib: %s keeps them on the same node",
-					review_id(bond->constraint->id));
+					review_id(pair->constraint->id));
 	const char *xml = arena_printf(
 		review->arena, "<rsc_order id=\"order-%s-%s\" first=\"%s\" %sthen=\"%s\"/>", before,
 		after, before, promote ? "first-action=\"promote\" then-action=\"start\" " : "",
@@ -275,17 +279,17 @@ void check_together_without_order(struct review *review)
 	const uint32_t *passages = constraints_map_addresses(review);
 	struct map seen = { 0 };
 	for (size_t i = 0; i < review->colocations.count; i++) {
-		const struct bond *bond = &review->colocations.items[i];
-		uint32_t with = bond->then;
+		const struct constraint_pair *pair = &review->colocations.items[i];
+		uint32_t with = pair->then;
 		for (int n = 0; n < PASSAGES_MOST && passages[with] != NOTHING; n++)
 			with = passages[with];
-		if (bond->score != PCMK_INFINITY || with == bond->first ||
-		    !map_add(&seen, review_text(review, "%u %u", bond->first, with), i))
+		if (pair->score != PCMK_INFINITY || with == pair->first ||
+		    !map_add(&seen, review_text(review, "%u %u", pair->first, with), i))
 			continue;
 		/* Storage that runs with an address need not belong to the service behind that address. */
-		if (with == bond->then)
-			constraints_check_pair(review, bond, bond->first, with);
-		constraints_check_pair(review, bond, with, bond->first);
+		if (with == pair->then)
+			constraints_check_pair(review, pair, pair->first, with);
+		constraints_check_pair(review, pair, with, pair->first);
 	}
 	map_done(&seen);
 }
@@ -307,12 +311,12 @@ static const struct cib_resource *constraints_find_address(const struct review *
 }
 
 /* The order between these actions of a database and of its address, or NULL. */
-static const struct bond *constraints_find_order(const struct review *review,
-						 const struct bond *with, const char *first,
-						 const char *then)
+static const struct constraint_pair *constraints_find_order(const struct review *review,
+							    const struct constraint_pair *with,
+							    const char *first, const char *then)
 {
 	for (size_t i = 0; i < review->orders.count; i++) {
-		const struct bond *o = &review->orders.items[i];
+		const struct constraint_pair *o = &review->orders.items[i];
 		if (o->first == with->then && o->then == with->first &&
 		    value_same(o->first_role, first) &&
 		    value_same(text_or(o->then_role, then), then))
@@ -326,7 +330,7 @@ static const struct bond *constraints_find_order(const struct review *review,
 void check_address_stops_first(struct review *review)
 {
 	for (size_t i = 0; i < review->colocations.count; i++) {
-		const struct bond *with = &review->colocations.items[i];
+		const struct constraint_pair *with = &review->colocations.items[i];
 		const struct cib_resource *database =
 			review_find_inside(review, with->then, AGENT_FOLLOWS_VIP);
 		const struct cib_resource *address =
@@ -336,7 +340,8 @@ void check_address_stops_first(struct review *review)
 		if (address == NULL ||
 		    constraints_find_order(review, with, "demote", "stop") != NULL)
 			continue;
-		const struct bond *start = constraints_find_order(review, with, "promote", "start");
+		const struct constraint_pair *start =
+			constraints_find_order(review, with, "promote", "start");
 		const char *first =
 			fix_command_escape(review, review_resource(review, with->then)->id);
 		const char *then =
@@ -375,31 +380,32 @@ static bool constraints_is_local(const struct review *review, const struct cib_r
 }
 
 /* Whether an order waits for the promotion of a device that is promoted on one node only. */
-static bool constraints_delays_until_promotion(const struct review *review, const struct bond *bond,
+static bool constraints_delays_until_promotion(const struct review *review,
+					       const struct constraint_pair *pair,
 					       const struct cib_resource *storage)
 {
-	return storage != NULL && constraints_layer(storage) == 0 && bond->score > 0 &&
-	       value_same(bond->first_role, "promote") && review_is_promotable(review, storage) &&
+	return storage != NULL && constraints_layer(storage) == 0 && pair->score > 0 &&
+	       value_same(pair->first_role, "promote") && review_is_promotable(review, storage) &&
 	       review_is_promoted_once(review, storage);
 }
 
 void check_ordered_but_apart(struct review *review)
 {
 	for (size_t i = 0; review->member_count > 1 && i < review->orders.count; i++) {
-		const struct bond *bond = &review->orders.items[i];
+		const struct constraint_pair *pair = &review->orders.items[i];
 		const struct cib_resource *storage =
-			constraints_find_member(review, bond->first, true);
+			constraints_find_member(review, pair->first, true);
 		const struct cib_resource *user =
-			constraints_find_member(review, bond->then, false);
-		bool promotes = constraints_delays_until_promotion(review, bond, storage);
+			constraints_find_member(review, pair->then, false);
+		bool promotes = constraints_delays_until_promotion(review, pair, storage);
 		if ((!promotes &&
-		     (!constraints_delays_start(bond) || !constraints_is_local(review, storage))) ||
-		    user == NULL || constraints_has_service(review, bond->first) ||
+		     (!constraints_delays_start(pair) || !constraints_is_local(review, storage))) ||
+		    user == NULL || constraints_has_service(review, pair->first) ||
 		    review_find_clone(review, user) != NULL ||
-		    bonds_keep_together(review, bond->first, bond->then))
+		    constraint_paths_keep_together(review, pair->first, pair->then))
 			continue;
 		/* Assume the missing colocation from here on, so that its consequences are not reported, too. */
-		bonds_join(review, bond->first, bond->then);
+		constraint_paths_join(review, pair->first, pair->then);
 		const char *with = fix_command_escape(review, cib_top(review->cib, storage)->id);
 		const char *id = fix_command_escape(review, cib_top(review->cib, user)->id);
 		struct finding *finding = review_add(
@@ -407,7 +413,7 @@ void check_ordered_but_apart(struct review *review)
 			user->id, storage->id);
 		finding->evidence =
 			review_text(review, "cib: order constraint %s has no matching colocation",
-				    review_id(bond->constraint->id));
+				    review_id(pair->constraint->id));
 		const char *xml = arena_printf(
 			review->arena,
 			"<rsc_colocation id=\"with-%s-%s\" rsc=\"%s\" with-rsc=\"%s\" "
@@ -422,18 +428,18 @@ void check_colocation_no_effect(struct review *review)
 {
 	const struct cib_constraint *last = NULL;
 	for (size_t i = 0; i < review->colocations.count; i++) {
-		const struct bond *bond = &review->colocations.items[i];
-		if (bond->score != 0 || bond->constraint == last)
+		const struct constraint_pair *pair = &review->colocations.items[i];
+		if (pair->score != 0 || pair->constraint == last)
 			continue;
-		last = bond->constraint;
+		last = pair->constraint;
 		struct finding *finding =
 			review_add(review, last->id, "colocation constraint %s has no effect",
 				   review_id(last->id));
 		finding->evidence = review_text(
 			review, "cib: %s%s; it applies to %s and %s",
 			last->score == NULL ? "it has no score" : "its score is ",
-			text_or(last->score, ""), review_resource(review, bond->first)->id,
-			review_resource(review, bond->then)->id);
+			text_or(last->score, ""), review_resource(review, pair->first)->id,
+			review_resource(review, pair->then)->id);
 		fix_command_constraint(review, finding, "give it a score",
 				       fix_command_attribute(review, "rsc_colocation", last->id,
 							     "score", "INFINITY"));
@@ -442,25 +448,25 @@ void check_colocation_no_effect(struct review *review)
 
 void check_constraint_in_group(struct review *review)
 {
-	const struct bonds *const lists[] = { &review->orders, &review->colocations };
+	const struct constraint_pairs *const lists[] = { &review->orders, &review->colocations };
 	for (size_t n = 0; n < ARRAY_SIZE(lists); n++) {
 		for (size_t i = 0; i < lists[n]->count; i++) {
-			const struct bond *bond = &lists[n]->items[i];
-			const struct cib_resource *a = review_resource(review, bond->first);
-			const struct cib_resource *b = review_resource(review, bond->then);
+			const struct constraint_pair *pair = &lists[n]->items[i];
+			const struct cib_resource *a = review_resource(review, pair->first);
+			const struct cib_resource *b = review_resource(review, pair->then);
 			if (a->parent < 0 || a->parent != b->parent ||
 			    review->cib->resources[a->parent].kind != CIB_GROUP ||
-			    !constraints_is_plain(bond))
+			    !constraints_is_plain(pair))
 				continue;
-			struct finding *finding = review_add(review, bond->constraint->id,
+			struct finding *finding = review_add(review, pair->constraint->id,
 							     "constraint %s is redundant",
-							     review_id(bond->constraint->id));
+							     review_id(pair->constraint->id));
 			finding->evidence =
 				review_text(review, "cib: %s and %s are both in group %s", a->id,
 					    b->id, review->cib->resources[a->parent].id);
 			finding->command =
 				fix_command_delete(review, n == 0 ? "rsc_order" : "rsc_colocation",
-						   bond->constraint->id);
+						   pair->constraint->id);
 		}
 	}
 }
@@ -549,7 +555,7 @@ static void constraints_find_banned(struct review *review, size_t left)
 		const struct cib_constraint *c = &cib->constraints[i];
 		named.count = 0;
 		if (constraints_is_ban(c))
-			bond_add_named(review->cib, c->resource, &named);
+			constraint_pair_add_named(review->cib, c->resource, &named);
 		VEC_FOREACH (const uint32_t, resource, &named)
 			VEC_ADD(&bans, struct ban, *resource, c);
 	}
@@ -576,10 +582,11 @@ static bool constraints_find_allowed(const struct review *review, uint8_t *allow
 		if (c->pattern != NULL)
 			return false;
 		if (c->resource != NULL)
-			bonds_mark_named(review, c->resource, allowed);
+			constraint_paths_mark_named(review, c->resource, allowed);
 		for (size_t s = 0; s < c->set_count; s++) {
 			for (size_t k = 0; k < c->sets[s].resource_count; k++)
-				bonds_mark_named(review, c->sets[s].resources[k], allowed);
+				constraint_paths_mark_named(review, c->sets[s].resources[k],
+							    allowed);
 		}
 	}
 	/* A resource that runs with another one may be allowed by the constraint of that one. */

@@ -25,7 +25,7 @@ struct planned {
 	struct experiment experiment;
 	enum experiment_kind kind;
 	uint32_t resource; /* SWITCHOVER: the clone. FAILURE: the primitive that fails */
-	const struct bond *bond; /* RETURN: the anti-colocation */
+	const struct constraint_pair *pair; /* RETURN: the anti-colocation */
 	const char **after; /* as `settled` of the review; NULL: it was not run */
 };
 
@@ -38,11 +38,11 @@ static bool experiments_has_primary(const struct review *review, uint32_t i)
 }
 
 /* Whether a colocation keeps two single resources apart only if it outweighs their stickiness. */
-static bool experiments_is_apart(const struct review *review, const struct bond *bond)
+static bool experiments_is_apart(const struct review *review, const struct constraint_pair *pair)
 {
-	return bond->score < 0 && bond->score > -PCMK_INFINITY &&
-	       review_find_clone(review, review_resource(review, bond->first)) == NULL &&
-	       review_find_clone(review, review_resource(review, bond->then)) == NULL;
+	return pair->score < 0 && pair->score > -PCMK_INFINITY &&
+	       review_find_clone(review, review_resource(review, pair->first)) == NULL &&
+	       review_find_clone(review, review_resource(review, pair->then)) == NULL;
 }
 
 bool experiments_are_useful(struct review *review)
@@ -118,16 +118,16 @@ enum experiment_coupling {
 	COUPLING_REPLICA, /* it is meant to be elsewhere */
 };
 
-static void experiments_coupling(const struct review *review, const struct bond *bond,
+static void experiments_coupling(const struct review *review, const struct constraint_pair *pair,
 				 uint32_t clone, bool is_order, uint8_t *couplings)
 {
-	uint32_t tops[] = { review->tops[bond->first], review->tops[bond->then] };
-	const char *roles[] = { bond->first_role, bond->then_role };
+	uint32_t tops[] = { review->tops[pair->first], review->tops[pair->then] };
+	const char *roles[] = { pair->first_role, pair->then_role };
 	for (size_t side = 0; side < 2; side++) {
 		enum pcmk_role role = value_role_named(roles[side]);
 		enum experiment_coupling coupling = COUPLING_OTHER;
 		if (tops[side] == clone && !is_order &&
-		    (bond->score < 0 || role == PCMK_ROLE_UNPROMOTED))
+		    (pair->score < 0 || role == PCMK_ROLE_UNPROMOTED))
 			coupling = COUPLING_REPLICA;
 		else if (tops[side] == clone && role == PCMK_ROLE_PROMOTED)
 			coupling = COUPLING_PRIMARY;
@@ -194,13 +194,13 @@ static void experiments_plan_switchover(struct review *review, uint32_t clone)
 		.resource = clone, .experiment = experiments_of_attributes(review, &attributes));
 }
 
-static void experiments_plan_return(struct review *review, const struct bond *bond)
+static void experiments_plan_return(struct review *review, const struct constraint_pair *pair)
 {
-	const char *nodes[] = { review->settled[bond->then], review->settled[bond->first] };
+	const char *nodes[] = { review->settled[pair->then], review->settled[pair->first] };
 	for (size_t i = 0; nodes[0] != NULL && nodes[1] != NULL && i < 2; i++) {
 		if (strcmp(nodes[0], nodes[1]) != 0)
 			VEC_ADD(&review->experiments, struct planned, .kind = EXPERIMENT_RETURN,
-				.bond = bond, .experiment.lost = nodes[i]);
+				.pair = pair, .experiment.lost = nodes[i]);
 	}
 }
 
@@ -286,14 +286,14 @@ void experiments_observe(struct review *review, size_t i, const struct pacemaker
 }
 
 /* The colocation of a resource with a clone, or NULL. */
-static const struct bond *experiments_find_colocation(const struct review *review,
-						      uint32_t resource, uint32_t clone)
+static const struct constraint_pair *experiments_find_colocation(const struct review *review,
+								 uint32_t resource, uint32_t clone)
 {
 	for (size_t i = 0; i < review->colocations.count; i++) {
-		const struct bond *bond = &review->colocations.items[i];
-		if (review->tops[bond->first] == review->tops[resource] &&
-		    review->tops[bond->then] == clone)
-			return bond;
+		const struct constraint_pair *pair = &review->colocations.items[i];
+		if (review->tops[pair->first] == review->tops[resource] &&
+		    review->tops[pair->then] == clone)
+			return pair;
 	}
 	return NULL;
 }
@@ -301,11 +301,11 @@ static const struct bond *experiments_find_colocation(const struct review *revie
 static void experiments_advise_vip(struct review *review, struct finding *finding, uint32_t vip,
 				   uint32_t clone)
 {
-	const struct bond *bond = experiments_find_colocation(review, vip, clone);
+	const struct constraint_pair *pair = experiments_find_colocation(review, vip, clone);
 	const char *top =
 		fix_command_escape(review, review_resource(review, review->tops[vip])->id);
 	const char *with = fix_command_escape(review, review_resource(review, clone)->id);
-	if (bond == NULL) {
+	if (pair == NULL) {
 		finding->command = fix_command_add_constraint(
 			review,
 			arena_printf(review->arena,
@@ -314,12 +314,12 @@ static void experiments_advise_vip(struct review *review, struct finding *findin
 				     top, with, top, with, fix_command_promoted(review)));
 		return;
 	}
-	const char *id = bond->constraint->id;
-	bool is_plain = bond->constraint->set_count == 0;
-	if (is_plain && value_is_promoted(bond->first_role))
+	const char *id = pair->constraint->id;
+	bool is_plain = pair->constraint->set_count == 0;
+	if (is_plain && value_is_promoted(pair->first_role))
 		finding->command =
 			fix_command_attribute(review, "rsc_colocation", id, "rsc-role", "Started");
-	else if (is_plain && bond->score < PCMK_INFINITY)
+	else if (is_plain && pair->score < PCMK_INFINITY)
 		finding->command =
 			fix_command_attribute(review, "rsc_colocation", id, "score", "INFINITY");
 	if (finding->command == NULL)
@@ -357,16 +357,16 @@ static void experiments_judge_vip(struct review *review, const struct planned *p
 				  uint32_t vip)
 {
 	const uint32_t clone = planned->resource;
-	const struct bond *bond = experiments_find_colocation(review, vip, clone);
+	const struct constraint_pair *pair = experiments_find_colocation(review, vip, clone);
 	bool is_apart_now = !same_text(review->settled[vip], review->settled[clone]);
 	const char *const *nodes = is_apart_now ? review->settled : planned->after;
 	/* check_with_unpromoted() reports a colocation without a role. */
-	if (same_text(nodes[vip], nodes[clone]) || (bond != NULL && bond->then_role == NULL))
+	if (same_text(nodes[vip], nodes[clone]) || (pair != NULL && pair->then_role == NULL))
 		return;
 	const char *id = review_resource(review, vip)->id;
 	const char *primary = review_resource(review, clone)->id;
 	/* No agent runs in a simulation, so the attributes are not those of a real switchover. */
-	if (bond == NULL && experiments_is_placed_by_attribute(review, vip)) {
+	if (pair == NULL && experiments_is_placed_by_attribute(review, vip)) {
 		experiments_skip(review,
 				 review_text(review, "node attributes decide where %s runs", id),
 				 primary);
@@ -441,26 +441,26 @@ void experiments_check_failure(struct review *review)
 void experiments_check_return(struct review *review)
 {
 	VEC_FOREACH (const struct planned, planned, &review->experiments) {
-		const struct bond *bond = planned->bond;
+		const struct constraint_pair *pair = planned->pair;
 		if (planned->kind != EXPERIMENT_RETURN || planned->after == NULL ||
-		    !same_text(planned->after[bond->first], planned->after[bond->then]) ||
-		    review_is_reported(review, review->check->code, bond->constraint->id))
+		    !same_text(planned->after[pair->first], planned->after[pair->then]) ||
+		    review_is_reported(review, review->check->code, pair->constraint->id))
 			continue;
-		const char *first = review_resource(review, bond->first)->id;
+		const char *first = review_resource(review, pair->first)->id;
 		const char *lost = planned->experiment.lost;
 		struct finding *finding = review_add(
-			review, bond->constraint->id, "%s and %s stay on one node after %s rejoins",
-			first, review_resource(review, bond->then)->id, lost);
+			review, pair->constraint->id, "%s and %s stay on one node after %s rejoins",
+			first, review_resource(review, pair->then)->id, lost);
 		finding->evidence = review_text(
 			review, "scheduler: both remain on %s, despite the score %d of %s",
-			planned->after[bond->first], (int)bond->score,
-			review_id(bond->constraint->id));
+			planned->after[pair->first], (int)pair->score,
+			review_id(pair->constraint->id));
 		finding->remedy = review_text(review,
 					      "keep the total stickiness and location scores of %s "
 					      "below %d, or make the score more negative",
-					      first, (int)-bond->score);
-		if (bond->score > APART_SCORE &&
-		    review_find_inside(review, review->tops[bond->first], AGENT_SAP_INSTANCE) ==
+					      first, (int)-pair->score);
+		if (pair->score > APART_SCORE &&
+		    review_find_inside(review, review->tops[pair->first], AGENT_SAP_INSTANCE) ==
 			    NULL)
 			finding->severity = SEVERITY_INFO;
 	}

@@ -246,7 +246,7 @@ void review_prepare(struct review *review)
 	if (cib == NULL || review->members != NULL)
 		return;
 	review_place_resources(review);
-	bonds_find(review);
+	constraint_paths_find(review);
 	review->members =
 		arena_array(review->arena, cib->node_count, sizeof(const struct cib_node *));
 	for (size_t i = 0; i < cib->node_count; i++) {

@@ -129,7 +129,7 @@ void check_same_value_twice(struct review *review)
 	for (size_t i = 0; i < cib->constraint_count; i++) {
 		if (cib->constraints[i].kind == CIB_LOCATION &&
 		    cib->constraints[i].resource != NULL)
-			bonds_mark_named(review, cib->constraints[i].resource, located);
+			constraint_paths_mark_named(review, cib->constraints[i].resource, located);
 	}
 	struct map users = { 0 };
 	for (size_t i = 0; i < review->cib->resource_count; i++) {

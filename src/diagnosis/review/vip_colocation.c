@@ -12,9 +12,9 @@
 static bool vip_colocation_may_follow(const struct review *review, uint32_t top)
 {
 	for (size_t i = 0; i < review->colocations.count; i++) {
-		const struct bond *bond = &review->colocations.items[i];
-		if (bond->score > 0 &&
-		    (review->tops[bond->first] == top || review->tops[bond->then] == top))
+		const struct constraint_pair *pair = &review->colocations.items[i];
+		if (pair->score > 0 &&
+		    (review->tops[pair->first] == top || review->tops[pair->then] == top))
 			return true;
 	}
 	for (size_t i = 0; i < review->cib->constraint_count; i++) {

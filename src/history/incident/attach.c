@@ -24,7 +24,14 @@
 #define CANDIDATES_MAX 64
 
 /* What an event has in common with an incident. */
-enum bond { BOND_NONE, BOND_TIME, BOND_EFFECT, BOND_PLACE, BOND_SUBJECT, BOND_COUNT };
+enum overlap {
+	OVERLAP_NONE,
+	OVERLAP_TIME,
+	OVERLAP_EFFECT,
+	OVERLAP_PLACE,
+	OVERLAP_SUBJECT,
+	OVERLAP_COUNT
+};
 
 static bool attach_is_among(struct names names, const struct timeline_event *event)
 {
@@ -44,24 +51,24 @@ static bool attach_is_on_node(const struct timeline_event *event, const char *no
 	return same_text(timeline_event_place(event), node) || same_text(event->peer, node);
 }
 
-static enum bond attach_find_bond(const struct ledger_entry *entry,
-				  const struct timeline_event *event)
+static enum overlap attach_find_overlap(const struct ledger_entry *entry,
+					const struct timeline_event *event)
 {
 	const bool is_here = entry->node == NULL || attach_is_on_node(event, entry->node);
 	const bool is_named = attach_is_among((struct names){ &entry->name, 1 }, event);
 	/* What happens while holter cannot see is another matter. */
 	if (entry->depth == DEPTH_VIEW)
-		return attach_is_among(entry->services, event) ? BOND_EFFECT : BOND_NONE;
+		return attach_is_among(entry->services, event) ? OVERLAP_EFFECT : OVERLAP_NONE;
 	if (same_text(event->subject, entry->subject))
-		return BOND_SUBJECT;
+		return OVERLAP_SUBJECT;
 	if ((is_named && is_here) ||
 	    (entry->depth == DEPTH_CLUSTER && timeline_event_stops_cluster(event)))
-		return BOND_PLACE;
+		return OVERLAP_PLACE;
 	if (is_named || (is_here && entry->depth >= DEPTH_HOST) ||
 	    attach_is_among(entry->touched, event) || attach_is_among(entry->services, event))
-		return BOND_EFFECT;
+		return OVERLAP_EFFECT;
 	const bool is_timely = llabs(event->at_ms - entry->from_ms) <= LAG_MS;
-	return is_timely && event->severity >= SEVERITY_WARNING ? BOND_TIME : BOND_NONE;
+	return is_timely && event->severity >= SEVERITY_WARNING ? OVERLAP_TIME : OVERLAP_NONE;
 }
 
 /* Planned work can lead to an incident, but is no part of one that had begun before. */
@@ -70,7 +77,7 @@ static bool attach_is_in_time(const struct ledger_entry *entry, const struct tim
 	if (timeline_event_is_work(root))
 		return root->at_ms - root->within_ms <= entry->from_ms + CLOCKS_MS;
 	return root->kind == TIMELINE_CLIENTS_FAILED || root->at_ms >= entry->from_ms - LAG_MS ||
-	       attach_find_bond(entry, root) >= BOND_PLACE;
+	       attach_find_overlap(entry, root) >= OVERLAP_PLACE;
 }
 
 /* The higher, the better a story fits; 0: not at all. Only what it took down counts. */
@@ -78,7 +85,7 @@ static unsigned attach_score(const struct timeline *t, const struct stories *sto
 			     const struct ledger_entry *entry)
 {
 	const struct timeline_event *first = &t->events[root];
-	enum bond best = BOND_NONE;
+	enum overlap best = OVERLAP_NONE;
 	if (!attach_is_in_time(entry, first))
 		return 0;
 	for (size_t at = root; at != TIMELINE_NO_CAUSE;
@@ -87,12 +94,13 @@ static unsigned attach_score(const struct timeline *t, const struct stories *sto
 		const bool is_loss =
 			event->severity >= SEVERITY_WARNING ||
 			KIND_IN(event->kind, KIND(STOP) | KIND(DEMOTE) | KIND(PACEMAKER_STOPPED));
-		const enum bond bond = is_loss ? attach_find_bond(entry, event) : BOND_NONE;
+		const enum overlap overlap =
+			is_loss ? attach_find_overlap(entry, event) : OVERLAP_NONE;
 		if (!timeline_event_is_work(first) ||
-		    (bond > BOND_TIME && event->at_ms >= entry->from_ms - LAG_MS))
-			best = MAX(best, bond);
+		    (overlap > OVERLAP_TIME && event->at_ms >= entry->from_ms - LAG_MS))
+			best = MAX(best, overlap);
 	}
-	return best == BOND_NONE ? 0 : attach_find_bond(entry, first) * BOND_COUNT + best;
+	return best == OVERLAP_NONE ? 0 : attach_find_overlap(entry, first) * OVERLAP_COUNT + best;
 }
 
 /* The entries that the next events can belong to. */

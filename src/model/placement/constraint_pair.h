@@ -13,7 +13,7 @@
 struct vec;
 
 /* A colocation: `first` runs with `then`. An order: `first` comes before `then`. Both are indices into cib.resources. */
-struct bond {
+struct constraint_pair {
 	const struct cib_constraint *constraint;
 	uint32_t first;
 	uint32_t then;
@@ -22,13 +22,14 @@ struct bond {
 	int32_t score; /* of an order: 1 if it is mandatory, else 0 */
 };
 
-struct bonds {
-	const struct bond *items;
+struct constraint_pairs {
+	const struct constraint_pair *items;
 	size_t count;
 };
 
-/* The bonds of all colocations, or of all orders. */
-struct bonds bond_expand(const struct cib *cib, enum cib_constraint_kind kind, struct arena *arena);
+/* The pairs of all colocations, or of all orders. */
+struct constraint_pairs constraint_pair_expand(const struct cib *cib, enum cib_constraint_kind kind,
+					       struct arena *arena);
 
 /* Adds the index (uint32_t) of every resource that an id in a constraint names. */
-void bond_add_named(const struct cib *cib, const char *id, struct vec *resources);
+void constraint_pair_add_named(const struct cib *cib, const char *id, struct vec *resources);

@@ -13,16 +13,16 @@
 
 #define NO_EDGE UINT32_MAX
 
-void bonds_mark_named(const struct review *review, const char *id, uint8_t *tops)
+void constraint_paths_mark_named(const struct review *review, const char *id, uint8_t *tops)
 {
 	struct vec named = { 0 };
-	bond_add_named(review->cib, id, &named);
+	constraint_pair_add_named(review->cib, id, &named);
 	VEC_FOREACH (const uint32_t, resource, &named)
 		tops[review->tops[*resource]] = 1;
 	vec_done(&named);
 }
 
-static uint32_t bonds_root(uint32_t *together, uint32_t at)
+static uint32_t constraint_paths_root(uint32_t *together, uint32_t at)
 {
 	while (together[at] != at) {
 		together[at] = together[together[at]];
@@ -32,11 +32,11 @@ static uint32_t bonds_root(uint32_t *together, uint32_t at)
 }
 
 /* Also lists the orders that begin at each outermost resource, and joins those that colocations keep on one node. */
-void bonds_find(struct review *review)
+void constraint_paths_find(struct review *review)
 {
 	size_t count = review->cib->resource_count;
-	review->colocations = bond_expand(review->cib, CIB_COLOCATION, review->arena);
-	review->orders = bond_expand(review->cib, CIB_ORDER, review->arena);
+	review->colocations = constraint_pair_expand(review->cib, CIB_COLOCATION, review->arena);
+	review->orders = constraint_pair_expand(review->cib, CIB_ORDER, review->arena);
 	review->edges = arena_array(review->arena, count, sizeof(uint32_t));
 	review->next_edge = arena_array(review->arena, review->orders.count, sizeof(uint32_t));
 	review->together = arena_array(review->arena, count, sizeof(uint32_t));
@@ -51,13 +51,13 @@ void bonds_find(struct review *review)
 		review->edges[from] = i;
 	}
 	for (size_t i = 0; i < review->colocations.count; i++) {
-		const struct bond *bond = &review->colocations.items[i];
-		if (bond->score > 0)
-			bonds_join(review, bond->first, bond->then);
+		const struct constraint_pair *pair = &review->colocations.items[i];
+		if (pair->score > 0)
+			constraint_paths_join(review, pair->first, pair->then);
 	}
 }
 
-bool bonds_has_path(struct review *review, uint32_t from, uint32_t to)
+bool constraint_paths_exist(struct review *review, uint32_t from, uint32_t to)
 {
 	struct vec todo = { 0 };
 	bool found = false;
@@ -80,14 +80,14 @@ bool bonds_has_path(struct review *review, uint32_t from, uint32_t to)
 	return found;
 }
 
-void bonds_join(struct review *review, uint32_t a, uint32_t b)
+void constraint_paths_join(struct review *review, uint32_t a, uint32_t b)
 {
-	a = bonds_root(review->together, review->tops[a]);
-	review->together[a] = bonds_root(review->together, review->tops[b]);
+	a = constraint_paths_root(review->together, review->tops[a]);
+	review->together[a] = constraint_paths_root(review->together, review->tops[b]);
 }
 
-bool bonds_keep_together(const struct review *review, uint32_t a, uint32_t b)
+bool constraint_paths_keep_together(const struct review *review, uint32_t a, uint32_t b)
 {
-	return bonds_root(review->together, review->tops[a]) ==
-	       bonds_root(review->together, review->tops[b]);
+	return constraint_paths_root(review->together, review->tops[a]) ==
+	       constraint_paths_root(review->together, review->tops[b]);
 }
