@@ -27,7 +27,7 @@
 #include "engine/stored/inventory_file.h"
 #include "model/cluster.h"
 #include "model/network/network.h"
-#include "model/traits/contrast.h"
+#include "model/traits/daemon_diff.h"
 #include "model/traits/daemon_logs.h"
 #include "model/traits/effect.h"
 #include "model/traits/trait_documents.h"
@@ -234,33 +234,33 @@ static void trait_watch_compare(struct trait_update *u, const struct problem *pr
 	const struct inventory_item *baseline = trait_watch_baseline(u, m);
 	const struct trait_daemon *report = trait_watch_find_report(u, m);
 	struct bytes *question = trait_watch_hear(u, m, DAEMON_LOG_FAILING);
-	struct contrast contrast = { .host = m->host,
-				     .daemon = inventory_daemon_name(&m->daemon),
-				     .now = trait_watch_current(u, m),
-				     .report = report,
-				     .lag_ms = trait_watch_lag_ms(u, problem, m),
-				     .responds = trait_watch_responds(problem, m) };
+	struct daemon_diff diff = { .host = m->host,
+				    .daemon = inventory_daemon_name(&m->daemon),
+				    .now = trait_watch_current(u, m),
+				    .report = report,
+				    .lag_ms = trait_watch_lag_ms(u, problem, m),
+				    .responds = trait_watch_responds(problem, m) };
 	struct map peers = { 0 }; /* each HAProxy lists them again */
 	if (baseline != NULL) {
-		contrast.baseline = &baseline->traits;
-		trait_watch_ask_files(contrast.baseline, NULL, question);
+		diff.baseline = &baseline->traits;
+		trait_watch_ask_files(diff.baseline, NULL, question);
 	}
 	VEC_FOREACH (const struct daemon_list_member, peer, &u->daemon_list.members) {
-		if (peers.used == CONTRAST_PEERS_MAX || !daemon_list_is_peer(m, peer) ||
+		if (peers.used == DAEMON_DIFF_PEERS_MAX || !daemon_list_is_peer(m, peer) ||
 		    !map_add(&peers, arena_printf(u->arena, "%s %s", peer->host, peer->key), 0))
 			continue;
 		const struct traits *traits = trait_watch_current(u, peer);
 		trait_watch_hear(u, peer, DAEMON_LOG_PEER);
 		if (traits == NULL || trait_find(traits, TRAIT_STARTED, "") == NULL)
 			continue;
-		if (baseline == NULL && contrast.peer_count == 0 && same_text(peer->key, m->key))
+		if (baseline == NULL && diff.peer_count == 0 && same_text(peer->key, m->key))
 			trait_watch_ask_files(traits, peer->host, question);
-		contrast.has_own_port |= peer->port != m->port;
-		contrast.peers[contrast.peer_count++] = traits;
+		diff.has_own_port |= peer->port != m->port;
+		diff.peers[diff.peer_count++] = traits;
 	}
 	map_done(&peers);
 	if (!m->is_guessed)
-		contrast_find(&contrast, differences);
+		daemon_diff_find(&diff, differences);
 }
 
 /* Each HAProxy lists a daemon again. */
@@ -312,7 +312,7 @@ static struct problem_differences trait_watch_examine(struct trait_update *u, si
 			trait_watch_hear(u, m, DAEMON_LOG_NEIGHBOR);
 	}
 	map_done(&seen);
-	contrast_select(&found);
+	daemon_diff_select(&found);
 	struct problem_differences result = { problem->code, problem->subject, NULL, found.count,
 					      trait_watch_merge_quotes(u) };
 	result.items = vec_give(&found, sizeof(struct difference), u->arena);
@@ -367,7 +367,7 @@ static bool trait_watch_remember(struct trait_update *u, const struct daemon_lis
 	if (is_recent && (age_ms < CONFIRM_MS || last->seen_ms > now_ms - age_ms))
 		return false;
 	const struct traits *former = last == NULL ? NULL : &last->traits;
-	if (!contrast_renew_baseline(former, now, u->arena, &next.traits) && is_recent)
+	if (!daemon_diff_renew_baseline(former, now, u->arena, &next.traits) && is_recent)
 		return false;
 	inventory_put(&u->inventory, &next);
 	return true;

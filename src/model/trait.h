@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* A trait is one comparable fact about a daemon, such as a limit or the owner of its log. If a
- * daemon fails, holter shows which traits differ (model/traits/contrast.h). */
+ * daemon fails, holter shows which traits differ (model/traits/daemon_diff.h). */
 
 #pragma once
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "model/traits/contrast.h"
+#include "model/traits/daemon_diff.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -19,45 +19,45 @@
 #define RECENT_MS (15 * CLOCK_MINUTE_MS)
 #define EDIT_MS   2000
 
-static int64_t contrast_number(const struct trait *trait)
+static int64_t daemon_diff_number(const struct trait *trait)
 {
 	int64_t number = 0;
 	num_i64(trait->value, 0, INT32_MAX, &number);
 	return number;
 }
 
-static bool contrast_is_gauge(enum trait_kind kind)
+static bool daemon_diff_is_gauge(enum trait_kind kind)
 {
 	return kind == TRAIT_SPACE || kind == TRAIT_INODES || kind == TRAIT_USAGE ||
 	       kind == TRAIT_PROCESSES;
 }
 
 /* A gauge always drifts, so it counts only once it has lost half of what the good one has left. */
-static bool contrast_is_worse(const struct trait *now, const struct trait *good)
+static bool daemon_diff_is_worse(const struct trait *now, const struct trait *good)
 {
-	const int64_t is = contrast_number(now);
-	const int64_t was = contrast_number(good);
+	const int64_t is = daemon_diff_number(now);
+	const int64_t was = daemon_diff_number(good);
 	if (now->kind == TRAIT_PROCESSES)
 		return is * 2 <= was;
 	return is >= NEARLY_FULL_PERCENT && (100 - is) * 2 < 100 - was;
 }
 
-static bool contrast_has_changed(const struct trait *now, const struct trait *before)
+static bool daemon_diff_has_changed(const struct trait *now, const struct trait *before)
 {
-	if (contrast_is_gauge(now->kind))
-		return contrast_is_worse(now, before);
+	if (daemon_diff_is_gauge(now->kind))
+		return daemon_diff_is_worse(now, before);
 	if (now->kind == TRAIT_CONTENT && (*now->value == '\0' || *before->value == '\0'))
 		return now->modified_ms != before->modified_ms;
 	return !same_text(now->value, before->value);
 }
 
-static const char *contrast_shape(const struct trait *trait)
+static const char *daemon_diff_shape(const struct trait *trait)
 {
 	return text_or(trait->shape, trait->value);
 }
 
 /* The peers' value, if they all have one, agree on it, and differ from `now`. Else NULL. */
-static const char *contrast_with_peers(const struct contrast *c, const struct trait *now)
+static const char *daemon_diff_with_peers(const struct daemon_diff *c, const struct trait *now)
 {
 	const struct trait *first = NULL;
 	/* It takes two peers to show that a file has nothing of its own host in it. */
@@ -71,19 +71,19 @@ static const char *contrast_with_peers(const struct contrast *c, const struct tr
 			return NULL;
 		if (first == NULL)
 			first = peer;
-		if (contrast_is_gauge(now->kind)) {
-			if (!contrast_is_worse(now, peer))
+		if (daemon_diff_is_gauge(now->kind)) {
+			if (!daemon_diff_is_worse(now, peer))
 				return NULL;
-		} else if (same_text(contrast_shape(peer), contrast_shape(now)) ||
-			   !same_text(contrast_shape(peer), contrast_shape(first))) {
+		} else if (same_text(daemon_diff_shape(peer), daemon_diff_shape(now)) ||
+			   !same_text(daemon_diff_shape(peer), daemon_diff_shape(first))) {
 			return NULL;
 		}
 	}
-	return first == NULL ? NULL : contrast_shape(first);
+	return first == NULL ? NULL : daemon_diff_shape(first);
 }
 
 /* When the last modification before the fault was made; 0: none is recent. */
-static int64_t contrast_find_last_edit(const struct contrast *c)
+static int64_t daemon_diff_find_last_edit(const struct daemon_diff *c)
 {
 	int64_t last_ms = 0;
 	const int64_t onset_ms = c->report == NULL ? 0 : c->report->onset_ms;
@@ -98,7 +98,7 @@ static int64_t contrast_find_last_edit(const struct contrast *c)
 }
 
 /* A directory's digest is followed by that of the entry which was modified last. */
-static const char *contrast_name(const struct traits *traits, size_t index)
+static const char *daemon_diff_name(const struct traits *traits, size_t index)
 {
 	const struct trait *trait = &traits->items[index];
 	const struct trait *next = trait + 1;
@@ -110,17 +110,17 @@ static const char *contrast_name(const struct traits *traits, size_t index)
 }
 
 /* A running daemon may not notice that its files have changed, until it loads them again. */
-static bool contrast_is_read_at_start(enum trait_kind kind)
+static bool daemon_diff_is_read_at_start(enum trait_kind kind)
 {
 	return kind == TRAIT_FILE || kind == TRAIT_CONTENT || kind == TRAIT_DROP_INS ||
 	       kind == TRAIT_SETTING;
 }
 
 /* `now`: the trait of `d`, or the directory entry that it is named after. */
-static bool contrast_may_be_cause(const struct contrast *c, const struct difference *d,
-				  const struct trait *now, bool was_known)
+static bool daemon_diff_may_be_cause(const struct daemon_diff *c, const struct difference *d,
+				     const struct trait *now, bool was_known)
 {
-	if (c->report == NULL || !contrast_is_read_at_start(d->kind) ||
+	if (c->report == NULL || !daemon_diff_is_read_at_start(d->kind) ||
 	    same_text(d->value, TRAIT_HUNG) || effect_is_complained_of(&c->report->quotes, d->name))
 		return true;
 	const bool runs = trait_find(c->now, TRAIT_STARTED, "") != NULL;
@@ -136,9 +136,9 @@ static bool contrast_may_be_cause(const struct contrast *c, const struct differe
 	return !runs || effect_precedes_fault(c->report, now, c->lag_ms);
 }
 
-void contrast_find(const struct contrast *c, struct vec *out)
+void daemon_diff_find(const struct daemon_diff *c, struct vec *out)
 {
-	const int64_t edit_ms = contrast_find_last_edit(c);
+	const int64_t edit_ms = daemon_diff_find_last_edit(c);
 	for (size_t i = 0; c->now != NULL && i < c->now->count; i++) {
 		const struct trait *now = &c->now->items[i];
 		if (now->kind == TRAIT_OTHER || now->kind == TRAIT_STARTED)
@@ -149,20 +149,20 @@ void contrast_find(const struct contrast *c, struct vec *out)
 					.kind = now->kind,
 					.name = now->name,
 					.value = now->value,
-					.on_peers = contrast_with_peers(c, now),
+					.on_peers = daemon_diff_with_peers(c, now),
 					.modified_ms = now->modified_ms };
-		if (before != NULL && contrast_has_changed(now, before))
+		if (before != NULL && daemon_diff_has_changed(now, before))
 			d.before = *before->value == '\0' ? "unknown" : before->value;
 		if (d.on_peers != NULL)
 			d.peer_count = c->peer_count;
 		const bool is_recent = c->baseline == NULL && edit_ms != 0 &&
 				       llabs(now->modified_ms - edit_ms) <= EDIT_MS;
 		if (d.before != NULL || is_recent)
-			d.name = contrast_name(c->now, i);
+			d.name = daemon_diff_name(c->now, i);
 		if (d.before == NULL && d.on_peers == NULL && !is_recent)
 			continue;
-		if (!contrast_may_be_cause(c, &d, trait_find(c->now, d.kind, d.name),
-					   before != NULL)) {
+		if (!daemon_diff_may_be_cause(c, &d, trait_find(c->now, d.kind, d.name),
+					      before != NULL)) {
 			if (d.before == NULL || d.modified_ms == 0 || effect_is_log(d.name))
 				continue;
 			d.before = d.on_peers = NULL;
@@ -173,7 +173,7 @@ void contrast_find(const struct contrast *c, struct vec *out)
 }
 
 /* A change is better evidence than a difference from the peers, and that is better than a time. */
-static int contrast_weakness(const struct difference *d)
+static int daemon_diff_weakness(const struct difference *d)
 {
 	if (d->before != NULL)
 		return 0;
@@ -181,11 +181,11 @@ static int contrast_weakness(const struct difference *d)
 }
 
 /* By name, a directory comes before its files. */
-static int contrast_by_rank(const void *first, const void *second)
+static int daemon_diff_by_rank(const void *first, const void *second)
 {
 	const struct difference *a = first;
 	const struct difference *b = second;
-	int order = contrast_weakness(a) - contrast_weakness(b);
+	int order = daemon_diff_weakness(a) - daemon_diff_weakness(b);
 	if (order == 0)
 		order = (int)a->kind - (int)b->kind;
 	if (order == 0)
@@ -196,8 +196,8 @@ static int contrast_by_rank(const void *first, const void *second)
 }
 
 /* The same on another host, or the same for a file as for its directory. */
-static bool contrast_is_repeated(const struct difference *d, const struct difference *shown,
-				 size_t count)
+static bool daemon_diff_is_repeated(const struct difference *d, const struct difference *shown,
+				    size_t count)
 {
 	for (size_t i = 0; i < count; i++) {
 		if (shown[i].kind != d->kind || !text_has_prefix(d->name, shown[i].name))
@@ -209,21 +209,21 @@ static bool contrast_is_repeated(const struct difference *d, const struct differ
 	return false;
 }
 
-void contrast_select(struct vec *differences)
+void daemon_diff_select(struct vec *differences)
 {
 	struct difference *all = differences->items;
 	size_t count = 0;
-	vec_sort(differences, sizeof(*all), contrast_by_rank);
-	for (size_t i = 0; i < differences->count && count < CONTRAST_SHOWN_MAX; i++) {
-		if (contrast_weakness(&all[i]) == contrast_weakness(&all[0]) &&
-		    !contrast_is_repeated(&all[i], all, count))
+	vec_sort(differences, sizeof(*all), daemon_diff_by_rank);
+	for (size_t i = 0; i < differences->count && count < DAEMON_DIFF_SHOWN_MAX; i++) {
+		if (daemon_diff_weakness(&all[i]) == daemon_diff_weakness(&all[0]) &&
+		    !daemon_diff_is_repeated(&all[i], all, count))
 			all[count++] = all[i];
 	}
 	differences->count = count;
 }
 
 /* Adds the kinds that could not be examined when the baseline was taken. Returns whether it did. */
-static bool contrast_fill_gaps(struct vec *baseline, const struct traits *now)
+static bool daemon_diff_fill_gaps(struct vec *baseline, const struct traits *now)
 {
 	bool has_kind[TRAIT_KIND_COUNT] = { false };
 	const size_t count = baseline->count;
@@ -236,13 +236,14 @@ static bool contrast_fill_gaps(struct vec *baseline, const struct traits *now)
 	return baseline->count > count;
 }
 
-bool contrast_renew_baseline(const struct traits *last, const struct traits *now,
-			     struct arena *arena, struct traits *out)
+bool daemon_diff_renew_baseline(const struct traits *last, const struct traits *now,
+				struct arena *arena, struct traits *out)
 {
 	const struct trait *started = trait_find(now, TRAIT_STARTED, "");
 	const struct trait *last_started = trait_find(last, TRAIT_STARTED, "");
 	*out = *now;
-	if (started == NULL || last_started == NULL || contrast_has_changed(started, last_started))
+	if (started == NULL || last_started == NULL ||
+	    daemon_diff_has_changed(started, last_started))
 		return true;
 	struct vec next = { 0 };
 	bool differs = false;
@@ -250,14 +251,14 @@ bool contrast_renew_baseline(const struct traits *last, const struct traits *now
 		const struct trait *old = &last->items[i];
 		const struct trait *trait = trait_find(now, old->kind, old->name);
 		if (trait == NULL ||
-		    (contrast_is_read_at_start(trait->kind) && !effect_is_loaded(now, trait)))
+		    (daemon_diff_is_read_at_start(trait->kind) && !effect_is_loaded(now, trait)))
 			trait = old;
-		else if (contrast_has_changed(trait, old) || contrast_has_changed(old, trait))
+		else if (daemon_diff_has_changed(trait, old) || daemon_diff_has_changed(old, trait))
 			differs = true;
 		if (!same_text(trait->value, TRAIT_HUNG))
 			VEC_PUSH(&next, struct trait, *trait);
 	}
-	differs = contrast_fill_gaps(&next, now) || differs;
+	differs = daemon_diff_fill_gaps(&next, now) || differs;
 	out->count = next.count;
 	out->items = vec_give(&next, sizeof(struct trait), arena);
 	return differs;

@@ -13,15 +13,15 @@
 
 struct trait_daemon;
 
-#define CONTRAST_PEERS_MAX 4
-#define CONTRAST_SHOWN_MAX 3
+#define DAEMON_DIFF_PEERS_MAX 4
+#define DAEMON_DIFF_SHOWN_MAX 3
 
-struct contrast {
+struct daemon_diff {
 	const char *host;
 	const char *daemon;
 	const struct traits *now; /* or NULL, as the next one */
 	const struct traits *baseline;
-	const struct traits *peers[CONTRAST_PEERS_MAX];
+	const struct traits *peers[DAEMON_DIFF_PEERS_MAX];
 	size_t peer_count;
 	const struct trait_daemon *report; /* that `now` is from, or NULL */
 	int64_t lag_ms; /* the most from its last successful check to the onset; 0: unknown */
@@ -32,13 +32,13 @@ struct contrast {
 /* Appends struct difference, with borrowed strings. Without a baseline, the file that was modified
  * last counts, too, if that was shortly before the fault. A change that did not lead to the fault
  * is reduced to its time, like that file. */
-void contrast_find(const struct contrast *contrast, struct vec *out);
+void daemon_diff_find(const struct daemon_diff *diff, struct vec *out);
 
 /* Keeps the most telling differences, each once. A daemon has worked in spite of what only
  * distinguishes it from its peers, so that is dropped if anything has changed. */
-void contrast_select(struct vec *differences);
+void daemon_diff_select(struct vec *differences);
 
 /* The next baseline, from a working daemon's traits. `last` may be NULL. Returns whether it differs
  * by more than ordinary drift. */
-bool contrast_renew_baseline(const struct traits *last, const struct traits *now,
-			     struct arena *arena, struct traits *out);
+bool daemon_diff_renew_baseline(const struct traits *last, const struct traits *now,
+				struct arena *arena, struct traits *out);

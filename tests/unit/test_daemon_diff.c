@@ -13,7 +13,7 @@
 #include "base/text.h"
 #include "diagnosis/causes/daemon_list.h"
 #include "diagnosis/wording/observations.h"
-#include "model/traits/contrast.h"
+#include "model/traits/daemon_diff.h"
 #include "model/traits/daemon_logs.h"
 #include "model/traits/effect.h"
 #include "model/traits/trait_documents.h"
@@ -35,7 +35,7 @@ static const struct traits *make(const char *run, enum trait_kind kind, const ch
 
 static const char *describe(struct vec *found)
 {
-	contrast_select(found);
+	daemon_diff_select(found);
 	const char *text = trait_describe_differences(found->items, found->count, arena);
 	vec_done(found);
 	return text == NULL ? "" : text + strlen("d on n1: ");
@@ -65,16 +65,16 @@ static void drift_and_disagreeing_peers_are_no_difference(void **state)
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		const enum trait_kind kind = cases[i].kind;
-		struct contrast c = { .host = "n1",
-				      .daemon = "d",
-				      .now = make("1", kind, cases[i].now),
-				      .baseline = make("2", kind, cases[i].before),
-				      .peers = { make("3", kind, cases[i].first),
-						 make("3", kind, cases[i].second) } };
+		struct daemon_diff c = { .host = "n1",
+					 .daemon = "d",
+					 .now = make("1", kind, cases[i].now),
+					 .baseline = make("2", kind, cases[i].before),
+					 .peers = { make("3", kind, cases[i].first),
+						    make("3", kind, cases[i].second) } };
 		struct vec found = { 0 };
 		while (c.peers[c.peer_count] != NULL)
 			c.peer_count++;
-		contrast_find(&c, &found);
+		daemon_diff_find(&c, &found);
 		assert_string_equal(describe(&found), cases[i].text);
 	}
 }
@@ -93,7 +93,8 @@ static void a_change_hides_what_is_older_or_implied(void **state)
 static bool renews(enum trait_kind kind, const char *run, const char *value)
 {
 	struct traits next;
-	return contrast_renew_baseline(make("1", kind, "10"), make(run, kind, value), arena, &next);
+	return daemon_diff_renew_baseline(make("1", kind, "10"), make(run, kind, value), arena,
+					  &next);
 }
 
 static void a_restart_proves_a_file(void **state)
@@ -204,10 +205,10 @@ static void a_change_is_on_the_card_only_if_the_fault_followed_its_effect(void *
 						     .reloads_s = &reload_s,
 						     .reload_count = e->logged_reload != 0 };
 		struct vec found = { 0 };
-		contrast_find(&(struct contrast){ "n1", "d", &report.traits, &baseline,
-						  .report = &report, .responds = e->responds,
-						  .lag_ms = e->lag * INT64_C(1000) },
-			      &found);
+		daemon_diff_find(&(struct daemon_diff){ "n1", "d", &report.traits, &baseline,
+							.report = &report, .responds = e->responds,
+							.lag_ms = e->lag * INT64_C(1000) },
+				 &found);
 		const struct problem p = { .differences = found.items,
 					   .difference_count = found.count };
 		if (observations_best(&p, 0, arena).count != e->is_blamed)
@@ -227,9 +228,9 @@ static void a_reload_proves_the_files_that_it_has_read(void **state)
 	const struct traits pending =
 		edit_traits(&(struct edit){ "/a.conf", 100, .forked = 190 }, "new");
 	struct traits next;
-	assert_true(contrast_renew_baseline(&last, &loaded, arena, &next));
+	assert_true(daemon_diff_renew_baseline(&last, &loaded, arena, &next));
 	assert_string_equal(next.items[0].value, "new");
-	assert_false(contrast_renew_baseline(&last, &pending, arena, &next));
+	assert_false(daemon_diff_renew_baseline(&last, &pending, arena, &next));
 	assert_string_equal(next.items[0].value, "old");
 }
 
@@ -251,12 +252,12 @@ static void an_incomplete_baseline_is_completed_without_a_restart(void **state)
 	const struct traits *now = make("1", TRAIT_FILE, "x");
 	const struct traits *hung = make("1", TRAIT_FILE, TRAIT_HUNG);
 	struct traits next;
-	assert_true(contrast_renew_baseline(make("1", TRAIT_LIMIT, "9"), now, arena, &next));
+	assert_true(daemon_diff_renew_baseline(make("1", TRAIT_LIMIT, "9"), now, arena, &next));
 	assert_int_equal(next.count, 3);
-	assert_true(contrast_renew_baseline(hung, now, arena, &next));
+	assert_true(daemon_diff_renew_baseline(hung, now, arena, &next));
 	assert_string_equal(trait_find(&next, TRAIT_FILE, "/a")->value, "x");
-	assert_false(contrast_renew_baseline(now, hung, arena, &next));
-	assert_false(contrast_renew_baseline(hung, hung, arena, &next));
+	assert_false(daemon_diff_renew_baseline(now, hung, arena, &next));
+	assert_false(daemon_diff_renew_baseline(hung, hung, arena, &next));
 }
 
 static void damaged_documents_are_refused_or_usable(void **state)
@@ -284,7 +285,8 @@ static void damaged_documents_are_refused_or_usable(void **state)
 		if (traits != NULL && traits->count > 0) {
 			const struct traits *read = &traits->daemons->traits;
 			struct vec none = { 0 };
-			contrast_find(&(struct contrast){ .now = read, .baseline = read }, &none);
+			daemon_diff_find(&(struct daemon_diff){ .now = read, .baseline = read },
+					 &none);
 			assert_int_equal(none.count, 0);
 		}
 		if (found != NULL && found->count > 0 && found->problems->count > 0)
