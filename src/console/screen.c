@@ -16,7 +16,7 @@
 #include "console/last_activity.h"
 #include "console/palette.h"
 #include "console/screen_parts.h"
-#include "model/inventory/roster.h"
+#include "model/inventory/datastore_list.h"
 #include "model/live_incident.h"
 #include "model/world.h"
 #include "report/problems/about.h"
@@ -352,7 +352,7 @@ static void screen_update_tabs(struct screen *screen, const struct world *world)
 		trail_here(&screen->trail)->view = view_find("overview");
 	screen_lead_to_worst(screen, world);
 	screen->is_haproxy_only = wc != NULL && snapshot_is_haproxy_only(wc->snapshot);
-	screen->has_applications = wc != NULL && roster_has_any(wc->cluster);
+	screen->has_applications = wc != NULL && datastore_list_has_any(wc->cluster);
 }
 
 const struct surface *screen_draw(struct screen *screen, const struct world *world)

@@ -26,7 +26,7 @@
 struct links;
 struct network;
 struct profile;
-struct roster;
+struct datastore_list;
 
 #define CLUSTER_NONE ((size_t)-1)
 
@@ -335,7 +335,8 @@ struct cluster {
 	size_t application_count;
 	const struct network *network; /* NULL: no host or probe reports; see network_of() */
 	const struct links *links; /* NULL: no host reports or is remembered */
-	const struct roster *roster; /* NULL: no database or broker reports; see roster_of() */
+	const struct datastore_list
+		*datastore_list; /* NULL: no database or broker reports; see datastore_list_of() */
 	const struct hard_constraint *hard_constraints;
 	size_t hard_constraint_count;
 	const struct cluster_ban *bans;

@@ -3,7 +3,7 @@
 
 /* What each database and broker says about itself. */
 
-#include "model/inventory/roster.h"
+#include "model/inventory/datastore_list.h"
 #include "model/stores/store_words.h"
 #include "report/json.h"
 #include "report/json_elements.h"
@@ -18,7 +18,7 @@ static void json_stores_emit_store(struct emitter *e, const struct cluster *clus
 				   struct hosted_store store)
 {
 	const struct store_report *report = store.report;
-	const struct store_lag lag = roster_measure_lag(cluster, store);
+	const struct store_lag lag = datastore_list_measure_lag(cluster, store);
 	emit_open(e, NULL, '{', false);
 	emit_text(e, "product", report->profile);
 	emit_text(e, "node", store.host->name);
@@ -42,7 +42,7 @@ static void json_stores_emit_store(struct emitter *e, const struct cluster *clus
 
 void json_stores_emit(struct emitter *e, const struct cluster *cluster)
 {
-	if (cluster->roster == NULL)
+	if (cluster->datastore_list == NULL)
 		return;
 	emit_open(e, "databases", '[', false);
 	REPORTS_FOREACH (store, cluster)

@@ -3,7 +3,7 @@
 
 /* The view of applications: each database and storage with its nodes, and details of the selected row. */
 
-#include "model/inventory/roster.h"
+#include "model/inventory/datastore_list.h"
 #include "report/tables/list.h"
 #include "views/details.h"
 #include "views/list.h"
@@ -19,7 +19,7 @@ static void applications_draw(const struct world *world, void *state, struct sur
 {
 	const struct world_cluster *wc = view_cluster(world);
 	if (wc == NULL || wc->cluster == NULL ||
-	    (wc->cluster->pacemaker == NULL && !roster_has_any(wc->cluster))) {
+	    (wc->cluster->pacemaker == NULL && !datastore_list_has_any(wc->cluster))) {
 		parts_missing(wc, SECTION_PACEMAKER, surface, rect);
 		return;
 	}

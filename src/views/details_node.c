@@ -421,12 +421,12 @@ static void add_applications(struct details *d, const char *node)
 /* Those that belong to no application. */
 static void details_node_add_stores(struct details *d, const char *node)
 {
-	const struct roster *roster = roster_of(d->cluster);
+	const struct datastore_list *roster = datastore_list_of(d->cluster);
 	size_t shown = 0;
 	for (size_t i = 0; i < roster->other_count; i++) {
-		const struct roster_group *group = &roster->others[i];
+		const struct datastore_list_group *group = &roster->others[i];
 		for (size_t k = 0; k < group->count; k++) {
-			const struct roster_member *member = &group->members[k];
+			const struct datastore_list_member *member = &group->members[k];
 			if (strcmp(member->node, node) != 0)
 				continue;
 			if (shown++ == 0)

@@ -10,7 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/vip_uses.h"
-#include "model/inventory/roster.h"
+#include "model/inventory/datastore_list.h"
 #include "model/mounts/mounts.h"
 #include "model/remedy.h"
 #include "model/tri.h"
@@ -241,7 +241,8 @@ static void add_application(struct details *d, size_t index)
 			const struct application_node *part = &a->nodes[n];
 			if (part->role == APPLICATION_NONE)
 				continue;
-			const struct roster_member *member = roster_find(cluster, a, part->node);
+			const struct datastore_list_member *member =
+				datastore_list_find(cluster, a, part->node);
 			details_rowf(d, part->node, ROLE_TEXT, "%s%s%s%s%s%s%s",
 				     application_role_word(part->role),
 				     part->site == NULL ? "" : ", site ", text_or(part->site, ""),

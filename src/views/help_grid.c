@@ -9,7 +9,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/text.h"
-#include "model/inventory/roster.h"
+#include "model/inventory/datastore_list.h"
 #include "ui/keymap.h"
 #include "views/view.h"
 
@@ -107,7 +107,7 @@ static void help_grid_put_binding(struct help_grid *grid, const struct world *wo
 static bool help_grid_has_digit(const struct world *world, const struct view *view)
 {
 	const struct world_cluster *wc = view_cluster(world);
-	const bool has_applications = wc != NULL && roster_has_any(wc->cluster);
+	const bool has_applications = wc != NULL && datastore_list_has_any(wc->cluster);
 	return view->digit >= '0' && view->digit <= '9' && (!view->several || world->count > 1) &&
 	       (!view->of_applications || has_applications);
 }

@@ -22,8 +22,8 @@
 #include "diagnosis/path/impact.h"
 #include "model/cluster.h"
 #include "model/fencing.h"
+#include "model/inventory/datastore_list.h"
 #include "model/inventory/links.h"
-#include "model/inventory/roster.h"
 #include "model/loss.h"
 #include "model/network/passive.h"
 #include "model/placement/pending.h"
@@ -353,7 +353,8 @@ JUDGE(conditions_judge_copies_in_sync)
 	for (size_t i = 0; i < c->application_count && out->holds != TRI_FALSE; i++) {
 		const struct application *a = &c->applications[i];
 		const struct application_node *on = application_on(a, subject);
-		const char *staleness = roster_staleness(roster_find(c, a, subject));
+		const char *staleness =
+			datastore_list_staleness(datastore_list_find(c, a, subject));
 		if (staleness != NULL && on->copy == COPY_READY)
 			deny(out, "the %s replica on %s is %s", a->title, subject, staleness);
 		if (on == NULL || on->copy == COPY_NONE || on->copy == COPY_SERVES ||

@@ -15,7 +15,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
-#include "model/inventory/roster.h"
+#include "model/inventory/datastore_list.h"
 #include "model/names.h"
 
 /* Compares a second preview of a plan with the one that was confirmed. */
@@ -302,8 +302,8 @@ static bool preview_better_promotes_stale(const struct cluster *cluster,
 				action->resource);
 		const struct application_node *part =
 			a == NULL ? NULL : application_on(a, action->node);
-		if (part != NULL && (!part->current ||
-				     roster_staleness(roster_find(cluster, a, part->node)) != NULL))
+		if (part != NULL && (!part->current || datastore_list_staleness(datastore_list_find(
+							       cluster, a, part->node)) != NULL))
 			return true;
 	}
 	return false;

@@ -17,8 +17,8 @@
 #include "diagnosis/path/build.h"
 #include "model/bundle.h"
 #include "model/cluster.h"
+#include "model/inventory/datastore_list.h"
 #include "model/inventory/former_primary.h"
-#include "model/inventory/roster.h"
 #include "model/names.h"
 #include "model/network/passive.h"
 #include "model/tri.h"
@@ -388,16 +388,16 @@ static void preview_judge_replicas(struct preview *preview, const struct cluster
 				   const struct application *a, const struct place_set *now,
 				   const struct condition *end)
 {
-	const struct roster_group *group = roster_group_of(cluster, a);
+	const struct datastore_list_group *group = datastore_list_group_of(cluster, a);
 	bool is_served = false;
 	for (size_t i = 0; i < a->part_count; i++)
 		is_served = is_served || a->nodes[a->parts[i]].copy == COPY_SERVES;
 	for (size_t i = 0; i < group->count; i++) {
-		const struct roster_member *replica = &group->members[i];
+		const struct datastore_list_member *replica = &group->members[i];
 		if (place_set_has(now, replica->node) ||
 		    !preview_judge_promotes(preview, a, end, replica->node))
 			continue;
-		const char *staleness = roster_staleness(replica);
+		const char *staleness = datastore_list_staleness(replica);
 		if (staleness == NULL || (!is_served && !replica->is_behind)) {
 			if (replica->lag_text != NULL)
 				warn(preview, "%s is promoted on %s, which is %s", a->title,

@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "model/application.h"
 #include "model/cluster.h"
-#include "model/inventory/roster.h"
+#include "model/inventory/datastore_list.h"
 #include "model/mounts/mounts.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
@@ -96,7 +96,7 @@ static bool unchecked_lacks_master(const struct cluster *cluster)
 /* A server that is down has nothing to report. */
 static bool unchecked_lacks_server(const struct cluster *cluster, const struct cluster_service *s)
 {
-	if (cluster->roster == NULL)
+	if (cluster->datastore_list == NULL)
 		return true;
 	SERVICE_FOREACH_SERVER (server, cluster, s) {
 		const enum hap_state state = server->row->state;
@@ -112,10 +112,10 @@ static bool unchecked_lacks_part(const struct cluster *cluster, const struct app
 	for (size_t i = 0; i < a->part_count; i++) {
 		const struct application_node *part = &a->nodes[a->parts[i]];
 		if (application_copy_mark(part->copy) == MARK_OK &&
-		    roster_find(cluster, a, part->node) == NULL)
+		    datastore_list_find(cluster, a, part->node) == NULL)
 			return true;
 	}
-	return cluster->roster == NULL;
+	return cluster->datastore_list == NULL;
 }
 
 /* Finds the databases and brokers that run, and of which no host has a report. */

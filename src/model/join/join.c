@@ -10,7 +10,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/mem.h"
-#include "model/inventory/roster.h"
+#include "model/inventory/datastore_list.h"
 #include "model/join/steps.h"
 #include "model/network/network.h"
 #include "model/network/observed.h"
@@ -48,7 +48,7 @@ static bool join_applications(struct cluster_join *join)
 
 static bool join_roster(struct cluster_join *join)
 {
-	join->cluster->roster = roster_join(join->cluster);
+	join->cluster->datastore_list = datastore_list_join(join->cluster);
 	return false;
 }
 

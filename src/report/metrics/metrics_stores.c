@@ -4,7 +4,7 @@
 /* What each database and broker says about itself. */
 
 #include "base/attr.h"
-#include "model/inventory/roster.h"
+#include "model/inventory/datastore_list.h"
 #include "model/stores/store_words.h"
 #include "report/metrics/metric_family.h"
 
@@ -47,15 +47,15 @@ static void metrics_stores_put_conditions(struct metrics *m, const struct world_
 static void metrics_stores_put_seconds(struct metrics *m, const struct world_cluster *wc)
 {
 	REPORTS_FOREACH (store, wc->cluster)
-		metrics_stores_put(m, store, roster_measure_lag(wc->cluster, store).seconds, NULL,
-				   NULL);
+		metrics_stores_put(m, store, datastore_list_measure_lag(wc->cluster, store).seconds,
+				   NULL, NULL);
 }
 
 static void metrics_stores_put_bytes(struct metrics *m, const struct world_cluster *wc)
 {
 	REPORTS_FOREACH (store, wc->cluster)
-		metrics_stores_put(m, store, roster_measure_lag(wc->cluster, store).bytes, NULL,
-				   NULL);
+		metrics_stores_put(m, store, datastore_list_measure_lag(wc->cluster, store).bytes,
+				   NULL, NULL);
 }
 
 void metrics_stores(struct metrics *m)

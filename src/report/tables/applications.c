@@ -17,12 +17,13 @@
 #include "report/tables/words.h"
 #include "report/tables/words_store.h"
 
-/* A row: an application or one of its nodes, or else a group of the roster or one of its members. */
+/* A row: an application or one of its nodes, or else a group of the datastore list or one of its
+ * members. */
 struct place {
 	const struct application *application; /* NULL: it has `group` */
 	const struct application_node *node; /* NULL: the application itself */
-	const struct roster_group *group;
-	const struct roster_member *member; /* what the node's server reports, or NULL */
+	const struct datastore_list_group *group;
+	const struct datastore_list_member *member; /* what the node's server reports, or NULL */
 };
 
 static size_t applications_count_known(const struct cluster *cluster)
@@ -37,16 +38,16 @@ static size_t applications_count(const struct world_cluster *wc)
 {
 	if (wc->cluster == NULL)
 		return 0;
-	const struct roster *roster = roster_of(wc->cluster);
+	const struct datastore_list *list = datastore_list_of(wc->cluster);
 	size_t count = applications_count_known(wc->cluster);
-	for (size_t i = 0; i < roster->other_count; i++)
-		count += 1 + roster->others[i].count;
+	for (size_t i = 0; i < list->other_count; i++)
+		count += 1 + list->others[i].count;
 	return count;
 }
 
-static struct place applications_find_other(const struct roster *roster, size_t row)
+static struct place applications_find_other(const struct datastore_list *list, size_t row)
 {
-	const struct roster_group *group = roster->others;
+	const struct datastore_list_group *group = list->others;
 	for (; row > group->count; group++)
 		row -= 1 + group->count;
 	return (struct place){ .group = group,
@@ -58,7 +59,7 @@ static struct place applications_find_place(const struct world_cluster *wc, size
 	assert(row < applications_count(wc));
 	const size_t known = applications_count_known(wc->cluster);
 	if (row >= known)
-		return applications_find_other(roster_of(wc->cluster), row - known);
+		return applications_find_other(datastore_list_of(wc->cluster), row - known);
 	const struct application *all = wc->cluster->applications;
 	size_t low = 0;
 	size_t high = wc->cluster->application_count;
@@ -75,7 +76,7 @@ static struct place applications_find_place(const struct world_cluster *wc, size
 	const struct application_node *node = &a->nodes[a->parts[row - a->first_row - 1]];
 	return (struct place){ .application = a,
 			       .node = node,
-			       .member = roster_find(wc->cluster, a, node->node) };
+			       .member = datastore_list_find(wc->cluster, a, node->node) };
 }
 
 /* NULL for a heading. */
@@ -109,7 +110,7 @@ static void applications_subject(const struct world_cluster *wc, size_t row, str
 {
 	const struct place place = applications_find_place(wc, row);
 	if (place.group != NULL) {
-		const struct roster_member *member = place.member;
+		const struct datastore_list_member *member = place.member;
 		if (member == NULL)
 			member = words_store_of_group(wc, place.group).member;
 		*out = (struct subject){ .kind = SUBJECT_NONE };

@@ -192,7 +192,7 @@ static void matrix_resources_add_failures(struct matrix_builder *b, size_t top)
 static const char *matrix_resources_copy_word(const struct matrix_builder *b,
 					      const struct application *a,
 					      const struct application_node *part,
-					      const struct roster_member *member)
+					      const struct datastore_list_member *member)
 {
 	struct store_standing reported = { .mark = MARK_NONE };
 	if (member != NULL)
@@ -236,7 +236,7 @@ static void matrix_resources_add_application(struct matrix_builder *b, const str
 		struct matrix_cell *cell = matrix_resources_find_copy(b, part);
 		if (cell == NULL || cell->mark != MARK_OK)
 			continue;
-		const struct roster_member *member = roster_find(c, a, part->node);
+		const struct datastore_list_member *member = datastore_list_find(c, a, part->node);
 		const enum mark mark = words_store_part_mark(b->wc, part, member);
 		cell->mark = mark > MARK_OFF ? mark : MARK_OK;
 		cell->word = matrix_resources_copy_word(b, a, part, member);

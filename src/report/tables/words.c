@@ -203,7 +203,7 @@ static struct store_standing words_application_find_fault(const struct world_clu
 							  const struct application *a)
 {
 	const struct store_standing reported =
-		words_store_of_group(wc, roster_group_of(wc->cluster, a));
+		words_store_of_group(wc, datastore_list_group_of(wc->cluster, a));
 	if (reported.text != NULL && mark_severity(reported.mark) > application_severity(a))
 		return reported;
 	if (words_application_is_read_only(wc, a))

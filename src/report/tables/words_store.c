@@ -21,7 +21,7 @@ static const struct daemon_fault *words_store_find_daemon_fault(const struct pro
 }
 
 struct store_standing words_store_of_member(const struct world_cluster *wc,
-					    const struct roster_member *member)
+					    const struct datastore_list_member *member)
 {
 	const struct store_report *report = member->store.report;
 	const struct daemon_fault *fault = words_store_find_daemon_fault(wc->problems, report);
@@ -43,7 +43,7 @@ struct store_standing words_store_of_member(const struct world_cluster *wc,
 }
 
 struct store_standing words_store_of_group(const struct world_cluster *wc,
-					   const struct roster_group *group)
+					   const struct datastore_list_group *group)
 {
 	struct store_standing worst = { 0 };
 	for (size_t i = 0; i < group->count; i++) {
@@ -56,7 +56,7 @@ struct store_standing words_store_of_group(const struct world_cluster *wc,
 }
 
 enum mark words_store_part_mark(const struct world_cluster *wc, const struct application_node *part,
-				const struct roster_member *member)
+				const struct datastore_list_member *member)
 {
 	const struct daemon_fault *fault =
 		member == NULL ? NULL

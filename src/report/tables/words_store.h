@@ -5,21 +5,22 @@
 
 #pragma once
 
-#include "model/inventory/roster.h"
+#include "model/inventory/datastore_list.h"
 #include "model/world.h"
 
 struct store_standing {
-	const struct roster_member *member; /* of a group: the worst one; NULL if it is empty */
+	const struct datastore_list_member
+		*member; /* of a group: the worst one; NULL if it is empty */
 	enum mark mark;
 	const char *state; /* "OK", "not checked", "impaired" */
 	const char *text; /* "disk alarm on db1"; NULL: nothing is wrong */
 };
 
 struct store_standing words_store_of_member(const struct world_cluster *wc,
-					    const struct roster_member *member);
+					    const struct datastore_list_member *member);
 struct store_standing words_store_of_group(const struct world_cluster *wc,
-					   const struct roster_group *group);
+					   const struct datastore_list_group *group);
 
 /* The worse of what Pacemaker or HAProxy and the server itself say. `member` may be NULL. */
 enum mark words_store_part_mark(const struct world_cluster *wc, const struct application_node *part,
-				const struct roster_member *member);
+				const struct datastore_list_member *member);

@@ -9,7 +9,7 @@
 
 #include "model/inventory/reports.h"
 
-struct roster_member {
+struct datastore_list_member {
 	const char *node;
 	struct hosted_store store;
 	bool is_behind; /* by reports_is_behind() */
@@ -18,38 +18,40 @@ struct roster_member {
 	const char *details; /* the same without a mere role: "checked" */
 };
 
-struct roster_group {
+struct datastore_list_group {
 	const char *key; /* "MySQL:3306"; NULL for an application's group, as is the title */
 	const char *title; /* "Galera :3306" */
-	struct roster_member *members;
+	struct datastore_list_member *members;
 	size_t count;
 	size_t cap;
 };
 
-struct roster {
-	const struct roster_group *of_applications; /* parallel to cluster.applications */
-	struct roster_group *others;
+struct datastore_list {
+	const struct datastore_list_group *of_applications; /* parallel to cluster.applications */
+	struct datastore_list_group *others;
 	size_t other_count;
 	size_t other_cap;
 };
 
 /* Builds it in the cluster's arena. NULL if nothing reports. */
-const struct roster *roster_join(const struct cluster *cluster);
+const struct datastore_list *datastore_list_join(const struct cluster *cluster);
 
 /* These two return an empty one in place of NULL. */
-const struct roster *roster_of(const struct cluster *cluster);
-const struct roster_group *roster_group_of(const struct cluster *cluster,
-					   const struct application *application);
+const struct datastore_list *datastore_list_of(const struct cluster *cluster);
+const struct datastore_list_group *datastore_list_group_of(const struct cluster *cluster,
+							   const struct application *application);
 
 /* NULL if the application's server on this node does not report. */
-const struct roster_member *roster_find(const struct cluster *cluster,
-					const struct application *application, const char *node);
+const struct datastore_list_member *datastore_list_find(const struct cluster *cluster,
+							const struct application *application,
+							const char *node);
 
 /* Whether there is an application, or anything that reports. `cluster` may be NULL. */
-bool roster_has_any(const struct cluster *cluster);
+bool datastore_list_has_any(const struct cluster *cluster);
 
 /* What a replica is if it is far from current: "not replicating" or "40s behind". Else NULL, also for NULL. */
-const char *roster_staleness(const struct roster_member *member);
+const char *datastore_list_staleness(const struct datastore_list_member *member);
 
 /* reports_lag() with -1 for what is unknown, so that 0 means a replica that is seen to keep up. */
-struct store_lag roster_measure_lag(const struct cluster *cluster, struct hosted_store store);
+struct store_lag datastore_list_measure_lag(const struct cluster *cluster,
+					    struct hosted_store store);
