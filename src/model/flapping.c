@@ -21,7 +21,7 @@ static const struct {
 	[FLAPPING_DROPS] = { 2, 30000, 60000 },
 	[FLAPPING_PROBES] = { 2, 15000, 15000 },
 	/* One restart can cause two: when the server stops, and when it returns. */
-	[FLAPPING_LAPSES] = { 3, 60000, 10000 },
+	[FLAPPING_INTERMITTENT_FAILURES] = { 3, 60000, 10000 },
 	[FLAPPING_ALERTS] = { FLAPPING_FAILURES, CLOCK_HOUR_MS, CLOCK_HOUR_MS },
 };
 

@@ -21,7 +21,7 @@ enum flapping_kind {
 	FLAPPING_CHANGES, /* of state, two for each outage */
 	FLAPPING_DROPS, /* of a link or a host */
 	FLAPPING_PROBES, /* failed attempts */
-	FLAPPING_LAPSES, /* failed or slow checks and connections of a server in rotation */
+	FLAPPING_INTERMITTENT_FAILURES, /* failed or slow checks and connections of a server in rotation */
 	FLAPPING_ALERTS, /* about anything but an outage */
 };
 

@@ -131,7 +131,7 @@ static void a_server_that_alone_needs_retries_is_reported_until_they_end(void **
 	site_done(&s);
 }
 
-static void a_node_whose_servers_all_have_lapses_is_their_cause(void **state)
+static void a_node_whose_servers_all_have_intermittent_failures_is_their_cause(void **state)
 {
 	struct site s;
 	site_begin(&s);
@@ -287,7 +287,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_server_that_alone_needs_retries_is_reported_until_they_end),
-		cmocka_unit_test(a_node_whose_servers_all_have_lapses_is_their_cause),
+		cmocka_unit_test(
+			a_node_whose_servers_all_have_intermittent_failures_is_their_cause),
 		cmocka_unit_test(one_restart_is_no_instability_but_two_are),
 		cmocka_unit_test(evenly_spread_retries_are_no_alarm),
 		cmocka_unit_test(a_slow_server_shows_by_its_backlog),

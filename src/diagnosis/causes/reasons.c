@@ -69,7 +69,7 @@ static bool reasons_is_failing(const struct problem *p, const struct cluster_pro
 static struct reason reasons_triage_server(const struct causes *causes, size_t row)
 {
 	const struct cluster *c = causes->cluster;
-	const struct lapses *series = unstable_find(causes->history, c, row);
+	const struct intermittent_failures *series = unstable_find(causes->history, c, row);
 	struct reason reason = triage_server(c, &c->proxies[row], causes->now_ms, causes->arena);
 	const size_t node = c->proxies[row].node;
 	/* What a lost node last said about its port no longer holds. */
@@ -146,12 +146,13 @@ static bool reasons_triage_node(const struct causes *causes, const struct proble
 {
 	const struct cluster *c = causes->cluster;
 	const struct cluster_node *node = cluster_node_find(c, p->about.name);
-	const struct lapses *series = NULL;
+	const struct intermittent_failures *series = NULL;
 	unsigned symptoms = 0;
 	for (size_t i = 0; node != NULL && i < node->server_count; i++) {
-		const struct lapses *own = unstable_find(causes->history, c, node->servers[i]);
+		const struct intermittent_failures *own =
+			unstable_find(causes->history, c, node->servers[i]);
 		symptoms |= own->symptoms;
-		if (lapses_are_flapping(own))
+		if (intermittent_failures_are_flapping(own))
 			series = own;
 	}
 	*out = (struct reason){ .node = p->about.name };

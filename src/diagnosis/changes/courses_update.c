@@ -243,7 +243,7 @@ static void courses_clear_servers(struct history_row *const *rows, size_t count)
 		rows[i]->trail.is_cleared = true;
 		rows[i]->trail.blame = 0;
 		if (rows[i]->trail.keeps_up)
-			lapses_merge(&rows[i]->lapses);
+			intermittent_merge(&rows[i]->intermittent);
 		outliers_clear(rows[i]->peer, false);
 	}
 }

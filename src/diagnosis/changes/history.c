@@ -355,7 +355,7 @@ static void history_row_read(struct history_row *row, const struct hap_row *now,
 	for (int64_t i = 0; i < downs; i++)
 		flapping_add(&row->downs, now_ms);
 	if (now->type == HAP_SERVER) {
-		lapses_add(&row->lapses, now, downs, elapsed);
+		intermittent_add(&row->intermittent, now, downs, elapsed);
 		lag_add(&row->lag, now, elapsed);
 	}
 	if (row->sessions == NULL) {

@@ -17,9 +17,9 @@
 #include "base/map.h"
 #include "base/vec.h"
 #include "diagnosis/changes/courses.h"
+#include "diagnosis/changes/intermittent_failures.h"
 #include "diagnosis/changes/keyed.h"
 #include "diagnosis/changes/lag.h"
-#include "diagnosis/changes/lapses.h"
 #include "diagnosis/changes/nodes.h"
 #include "diagnosis/changes/old_values.h"
 #include "diagnosis/changes/temp_change.h"
@@ -62,7 +62,7 @@ struct history_row {
 	struct course_part course; /* likewise */
 	struct course_server trail; /* the same of a server */
 	struct served_silence silence; /* of a server */
-	struct lapses lapses; /* of a server; they are not saved */
+	struct intermittent_failures intermittent; /* of a server; they are not saved */
 	struct lag lag; /* likewise */
 	struct outlier_server *peer; /* of a server; NULL: it has not been compared with others */
 	bool was_busy; /* a backend had new sessions at the last reading */

@@ -6,7 +6,7 @@
 #include "diagnosis/changes/history.h"
 #include "model/cluster.h"
 
-/* A single reading waits this long for another lapse. */
+/* A single reading waits this long for another intermittent failure. */
 #define AWAITED_MS 4000
 
 static const struct history_row *unstable_row(const struct history *history,
@@ -18,10 +18,10 @@ static const struct history_row *unstable_row(const struct history *history,
 	return kept == NULL ? &unread : kept;
 }
 
-const struct lapses *unstable_find(const struct history *history, const struct cluster *cluster,
-				   size_t row)
+const struct intermittent_failures *unstable_find(const struct history *history,
+						  const struct cluster *cluster, size_t row)
 {
-	return &unstable_row(history, cluster, row)->lapses;
+	return &unstable_row(history, cluster, row)->intermittent;
 }
 
 /* The other servers that get clients. */
@@ -46,14 +46,14 @@ static struct unstable_peers unstable_compare(const struct history *history,
 			continue;
 		const struct history_row *peer = unstable_row(history, cluster, i);
 		peers.count++;
-		peers.steadier += lapses_is_steadier(&peer->lapses, &own->lapses);
+		peers.steadier += intermittent_is_steadier(&peer->intermittent, &own->intermittent);
 		peers.quicker += lag_is_quicker(&peer->lag, other->row, &own->lag);
 	}
 	return peers;
 }
 
-size_t unstable_count_lapses(const struct history *history, const struct cluster *cluster,
-			     size_t row)
+size_t unstable_count_intermittent_failures(const struct history *history,
+					    const struct cluster *cluster, size_t row)
 {
 	const size_t count = unstable_find(history, cluster, row)->count;
 	if (count == 0 || cluster->proxies[row].spare)
@@ -64,10 +64,10 @@ size_t unstable_count_lapses(const struct history *history, const struct cluster
 
 bool unstable_flaps(const struct history *history, const struct cluster *cluster, size_t row)
 {
-	const struct lapses *lapses = unstable_find(history, cluster, row);
+	const struct intermittent_failures *failures = unstable_find(history, cluster, row);
 	/* The first test spares a healthy server the cache misses of the second. */
-	return lapses->count > 0 && lapses_are_flapping(lapses) &&
-	       unstable_count_lapses(history, cluster, row) > 0;
+	return failures->count > 0 && intermittent_failures_are_flapping(failures) &&
+	       unstable_count_intermittent_failures(history, cluster, row) > 0;
 }
 
 bool unstable_lags(const struct history *history, const struct cluster *cluster, size_t row)
@@ -80,8 +80,9 @@ bool unstable_lags(const struct history *history, const struct cluster *cluster,
 
 bool unstable_is_undecided(const struct history *history, const struct cluster *cluster, size_t row)
 {
-	const struct lapses *lapses = unstable_find(history, cluster, row);
-	return lapses_quiet_ms(lapses) < AWAITED_MS && !lapses_are_flapping(lapses) &&
+	const struct intermittent_failures *failures = unstable_find(history, cluster, row);
+	return intermittent_quiet_ms(failures) < AWAITED_MS &&
+	       !intermittent_failures_are_flapping(failures) &&
 	       hap_gets_clients(cluster->proxies[row].row) &&
-	       unstable_count_lapses(history, cluster, row) > 0;
+	       unstable_count_intermittent_failures(history, cluster, row) > 0;
 }

@@ -1,27 +1,29 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Compares the lapses and the lag of a server with those of the others in its backend. */
+/* Compares the intermittent failures and the lag of a server with those of the others in its
+ * backend. */
 #pragma once
 
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "diagnosis/changes/lapses.h"
+#include "diagnosis/changes/intermittent_failures.h"
 
 struct cluster;
 struct history;
 
-/* The lapses of cluster->proxies[row]; 0 unless at least half of its peers are steadier. */
-size_t unstable_count_lapses(const struct history *history, const struct cluster *cluster,
-			     size_t row);
+/* The intermittent failures of cluster->proxies[row]; 0 unless at least half of its peers are
+ * steadier. */
+size_t unstable_count_intermittent_failures(const struct history *history,
+					    const struct cluster *cluster, size_t row);
 
-/* Whether it has such lapses, and they amount to flapping. */
+/* Whether it has such intermittent failures, and they amount to flapping. */
 bool unstable_flaps(const struct history *history, const struct cluster *cluster, size_t row);
 
 /* Its readings, which are empty without a history. */
-const struct lapses *unstable_find(const struct history *history, const struct cluster *cluster,
-				   size_t row);
+const struct intermittent_failures *unstable_find(const struct history *history,
+						  const struct cluster *cluster, size_t row);
 
 /* Whether it lags, and none of its peers does. */
 bool unstable_lags(const struct history *history, const struct cluster *cluster, size_t row);

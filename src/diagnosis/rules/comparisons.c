@@ -95,10 +95,10 @@ static void comparisons_add_outlier(struct rule_context *ctx, size_t row, int64_
 					   f->peers.failed, f->peers.all);
 }
 
-static const char *comparisons_lapse_evidence(struct rule_context *ctx, size_t row)
+static const char *comparisons_intermittent_failure_evidence(struct rule_context *ctx, size_t row)
 {
 	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
-	const struct lapses *series = unstable_find(ctx->acks, ctx->cluster, row);
+	const struct intermittent_failures *series = unstable_find(ctx->acks, ctx->cluster, row);
 	return rules_text(
 		ctx,
 		"haproxy:%s: %s/%s failed or stalled %zu times, and went down %zu times, in %s",
@@ -111,15 +111,16 @@ static void comparisons_check_stability(struct rule_context *ctx, size_t row)
 {
 	const struct cluster *c = ctx->cluster;
 	const struct history_row *kept = history_proxy(ctx->acks, c, row);
-	if (kept == NULL || kept->lapses.downs.count > 0 || !unstable_flaps(ctx->acks, c, row) ||
-	    !hap_gets_clients(c->proxies[row].row))
+	if (kept == NULL || kept->intermittent.downs.count > 0 ||
+	    !unstable_flaps(ctx->acks, c, row) || !hap_gets_clients(c->proxies[row].row))
 		return;
 	struct problem *p = comparisons_add_server(ctx, row, "failing intermittently");
 	if (p == NULL)
 		return;
-	p->said.why = rules_text(ctx, "checks or connections failed or stalled %zu times in %s",
-				 kept->lapses.count, CLOCK_DURATION(kept->lapses.series_ms));
-	p->evidence = comparisons_lapse_evidence(ctx, row);
+	p->said.why =
+		rules_text(ctx, "checks or connections failed or stalled %zu times in %s",
+			   kept->intermittent.count, CLOCK_DURATION(kept->intermittent.series_ms));
+	p->evidence = comparisons_intermittent_failure_evidence(ctx, row);
 }
 
 static void comparisons_add_lagging(struct rule_context *ctx, size_t row)
@@ -187,7 +188,8 @@ void rule_server_outlier(struct rule_context *ctx)
 
 /* The servers of one node against their peers. */
 
-/* Whether most of the servers that one HAProxy uses on a node have lapses, and several do. */
+/* Whether most of the servers that one HAProxy uses on a node have intermittent failures, and
+ * several do. */
 static bool comparisons_is_node_unstable(const struct rule_context *ctx,
 					 const struct cluster_node *node, const char *instance)
 {
@@ -200,7 +202,8 @@ static bool comparisons_is_node_unstable(const struct rule_context *ctx,
 		    (!hap_gets_clients(server->row) && server->row->state != HAP_STATE_DOWN))
 			continue;
 		used++;
-		suspects += unstable_count_lapses(ctx->acks, ctx->cluster, node->servers[i]) > 1 ||
+		suspects += unstable_count_intermittent_failures(ctx->acks, ctx->cluster,
+								 node->servers[i]) > 1 ||
 			    unstable_flaps(ctx->acks, ctx->cluster, node->servers[i]);
 	}
 	return suspects >= 2 && suspects * 2 > used;
@@ -228,7 +231,7 @@ static void comparisons_check_node(struct rule_context *ctx, size_t n)
 			.why = "its servers keep failing checks or connections, unlike their peers",
 			.whys = "their servers keep failing checks or connections",
 		};
-		p->evidence = comparisons_lapse_evidence(ctx, row);
+		p->evidence = comparisons_intermittent_failure_evidence(ctx, row);
 		p->haproxy = checked;
 		p->advice.first = rules_look_on(ctx, node->name, "uptime");
 		return;

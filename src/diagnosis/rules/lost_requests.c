@@ -248,7 +248,8 @@ static bool lost_requests_has_failed_over(const struct rule_context *ctx,
 			continue;
 		const struct history_row *kept =
 			history_proxy(ctx->acks, c, (size_t)(server - c->proxies));
-		const int64_t clean_ms = MAX(quiet_ms, kept == NULL ? 0 : kept->lapses.clean_ms);
+		const int64_t clean_ms =
+			MAX(quiet_ms, kept == NULL ? 0 : kept->intermittent.clean_ms);
 		const int64_t up_s = numbers[HAP_LASTCHG];
 		if (clean_ms < span_ms && (up_s < 0 || clean_ms / 1000 <= up_s))
 			return false;

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What counts as a lapse of one server, and when it lags. */
+/* What counts as an intermittent failure of one server, and when it lags. */
 
 #include "base/attr.h"
+#include "diagnosis/changes/intermittent_failures.h"
 #include "diagnosis/changes/lag.h"
-#include "diagnosis/changes/lapses.h"
 #include "support/test.h"
 
 static struct hap_row server_with(int64_t requests)
@@ -15,7 +15,7 @@ static struct hap_row server_with(int64_t requests)
 	return row;
 }
 
-static void a_first_reading_has_a_lapse_only_if_it_is_recent(void **state)
+static void a_first_reading_has_an_intermittent_failure_only_if_it_is_recent(void **state)
 {
 	static const struct {
 		const char *status;
@@ -26,25 +26,25 @@ static void a_first_reading_has_a_lapse_only_if_it_is_recent(void **state)
 		{ "UP", 9, 1, 5, 1 }, { "UP", 0, 600, 1500, 1 }, { "UP 1/3", 0, 600, 5, 1 },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct lapses lapses = { 0 };
+		struct intermittent_failures failures = { 0 };
 		struct hap_row row = server_with(100);
 		row.status = rows[i].status;
 		row.numbers[HAP_CHKDOWN] = row.numbers[HAP_CHKFAIL] = rows[i].downs;
 		row.numbers[HAP_LASTCHG] = rows[i].changed_s;
 		row.numbers[HAP_CHECK_DURATION] = rows[i].check_ms;
-		lapses_add(&lapses, &row, 0, -1);
-		assert_int_equal(lapses.count, rows[i].count);
+		intermittent_add(&failures, &row, 0, -1);
+		assert_int_equal(failures.count, rows[i].count);
 	}
 }
 
 /* One letter for each reading of an idle server. "." good, "f" a check has failed, "F" it is still failing, "d" down, "s" a new slow
  * check, "S" the same one again, "?" a check is running. */
-static struct lapses lapses_of(const char *readings)
+static struct intermittent_failures intermittent_failures_of(const char *readings)
 {
-	struct lapses lapses = { 0 };
+	struct intermittent_failures failures = { 0 };
 	struct hap_row row = server_with(100);
 	int64_t slow_ms = 1500;
-	lapses_add(&lapses, &row, 0, -1);
+	intermittent_add(&failures, &row, 0, -1);
 	for (const char *letter = readings; *letter != '\0'; letter++) {
 		const int64_t downs = *letter == 'd' && row.state == HAP_STATE_UP;
 		row.numbers[HAP_CHKFAIL] += *letter == 'f';
@@ -54,12 +54,12 @@ static struct lapses lapses_of(const char *readings)
 		row.numbers[HAP_CHECK_DURATION] = *letter == 's' || *letter == 'S' ? slow_ms : 5;
 		if (*letter == '?')
 			row.numbers[HAP_CHECK_DURATION] = -1;
-		lapses_add(&lapses, &row, downs, 2000);
+		intermittent_add(&failures, &row, downs, 2000);
 	}
-	return lapses;
+	return failures;
 }
 
-static void lapses_are_separate_only_if_the_server_worked_in_between(void **state)
+static void intermittent_failures_are_separate_only_if_the_server_worked_in_between(void **state)
 {
 	static const struct {
 		const char *readings;
@@ -72,22 +72,24 @@ static void lapses_are_separate_only_if_the_server_worked_in_between(void **stat
 		{ "f.f......f", 1, false },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		const struct lapses lapses = lapses_of(rows[i].readings);
-		if (lapses.count != rows[i].count || lapses_are_flapping(&lapses) != rows[i].flaps)
+		const struct intermittent_failures failures =
+			intermittent_failures_of(rows[i].readings);
+		if (failures.count != rows[i].count ||
+		    intermittent_failures_are_flapping(&failures) != rows[i].flaps)
 			fail_msg("%s", rows[i].readings);
 	}
 }
 
-static void a_peer_is_steadier_only_without_a_lapse_during_the_series(void **state)
+static void a_peer_is_steadier_only_without_an_intermittent_failure_during_the_series(void **state)
 {
-	const struct lapses own = lapses_of("....f.f.f");
-	const struct lapses before = lapses_of(".f.......");
-	const struct lapses during = lapses_of(".....f...");
-	assert_true(lapses_is_steadier(&before, &own));
-	assert_false(lapses_is_steadier(&during, &own));
+	const struct intermittent_failures own = intermittent_failures_of("....f.f.f");
+	const struct intermittent_failures before = intermittent_failures_of(".f.......");
+	const struct intermittent_failures during = intermittent_failures_of(".....f...");
+	assert_true(intermittent_is_steadier(&before, &own));
+	assert_false(intermittent_is_steadier(&during, &own));
 }
 
-static void retries_are_a_lapse_unless_they_are_few_or_usual(void **state)
+static void retries_are_an_intermittent_failure_unless_they_are_few_or_usual(void **state)
 {
 	static const struct {
 		int64_t requests_before, retries_before, retries_of_100;
@@ -99,14 +101,14 @@ static void retries_are_a_lapse_unless_they_are_few_or_usual(void **state)
 		{ 100, 1, 10, 1 },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct lapses lapses = { 0 };
+		struct intermittent_failures failures = { 0 };
 		struct hap_row row = server_with(rows[i].requests_before);
 		row.numbers[HAP_WRETR] = rows[i].retries_before;
-		lapses_add(&lapses, &row, 0, -1);
+		intermittent_add(&failures, &row, 0, -1);
 		row = server_with(rows[i].requests_before + 100);
 		row.numbers[HAP_WRETR] = rows[i].retries_before + rows[i].retries_of_100;
-		lapses_add(&lapses, &row, 0, 2000);
-		assert_int_equal(lapses.count, rows[i].count);
+		intermittent_add(&failures, &row, 0, 2000);
+		assert_int_equal(failures.count, rows[i].count);
 	}
 }
 
@@ -129,28 +131,30 @@ static void a_server_lags_until_its_backlog_has_drained(void **state)
 	}
 }
 
-static void a_long_poll_that_times_out_is_no_lapse(void **state)
+static void a_long_poll_that_times_out_is_no_intermittent_failure(void **state)
 {
-	struct lapses lapses = { 0 };
+	struct intermittent_failures failures = { 0 };
 	struct hap_row row = server_with(100);
-	lapses_add(&lapses, &row, 0, -1);
+	intermittent_add(&failures, &row, 0, -1);
 	row.numbers[HAP_ERESP]++;
-	lapses_add(&lapses, &row, 0, 2000);
-	assert_int_equal(lapses.count, 0);
+	intermittent_add(&failures, &row, 0, 2000);
+	assert_int_equal(failures.count, 0);
 	row.numbers[HAP_ECON]++;
-	lapses_add(&lapses, &row, 0, 2000);
-	assert_int_equal(lapses.count, 1);
+	intermittent_add(&failures, &row, 0, 2000);
+	assert_int_equal(failures.count, 1);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_first_reading_has_a_lapse_only_if_it_is_recent),
-		cmocka_unit_test(lapses_are_separate_only_if_the_server_worked_in_between),
-		cmocka_unit_test(a_peer_is_steadier_only_without_a_lapse_during_the_series),
-		cmocka_unit_test(retries_are_a_lapse_unless_they_are_few_or_usual),
+		cmocka_unit_test(a_first_reading_has_an_intermittent_failure_only_if_it_is_recent),
+		cmocka_unit_test(
+			intermittent_failures_are_separate_only_if_the_server_worked_in_between),
+		cmocka_unit_test(
+			a_peer_is_steadier_only_without_an_intermittent_failure_during_the_series),
+		cmocka_unit_test(retries_are_an_intermittent_failure_unless_they_are_few_or_usual),
 		cmocka_unit_test(a_server_lags_until_its_backlog_has_drained),
-		cmocka_unit_test(a_long_poll_that_times_out_is_no_lapse),
+		cmocka_unit_test(a_long_poll_that_times_out_is_no_intermittent_failure),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

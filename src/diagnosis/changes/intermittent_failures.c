@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "diagnosis/changes/lapses.h"
+#include "diagnosis/changes/intermittent_failures.h"
 
 #include <sys/param.h>
 
@@ -26,9 +26,9 @@
 /* A first reading takes a server that came up so recently for one that has just lapsed. */
 #define RETURNED_S 3
 
-static struct lapse_counts lapses_read(const struct hap_row *row)
+static struct intermittent_counts intermittent_read(const struct hap_row *row)
 {
-	struct lapse_counts counts = {
+	struct intermittent_counts counts = {
 		.failed_checks = requests_clamp(row->numbers[HAP_CHKFAIL]),
 		.check_ms = requests_clamp(row->numbers[HAP_CHECK_DURATION]),
 		.connect_ms = requests_clamp(row->numbers[HAP_CTIME]),
@@ -45,13 +45,13 @@ static struct lapse_counts lapses_read(const struct hap_row *row)
 }
 
 /* It is still up, and its last checks have failed. */
-static bool lapses_is_failing(const struct hap_row *row)
+static bool intermittent_is_failing(const struct hap_row *row)
 {
 	return row->state == HAP_STATE_UP && hap_is_turning(row);
 }
 
-static void lapses_note_symptoms(struct lapses *s, const struct hap_row *row,
-				 const struct lapse_counts *now)
+static void intermittent_note_symptoms(struct intermittent_failures *s, const struct hap_row *row,
+				       const struct intermittent_counts *now)
 {
 	const char *check = row->texts[HAP_CHECK_STATUS];
 	if (now->retried > s->last.retried || same_text(check, "L4CON"))
@@ -68,27 +68,27 @@ static void lapses_note_symptoms(struct lapses *s, const struct hap_row *row,
 }
 
 /* Counters say nothing of when they grew, so a first reading has only the present to go by. */
-static void lapses_begin(struct lapses *s, const struct hap_row *row,
-			 const struct lapse_counts *now)
+static void intermittent_begin(struct intermittent_failures *s, const struct hap_row *row,
+			       const struct intermittent_counts *now)
 {
 	const int64_t since_s = row->numbers[HAP_LASTCHG];
 	const bool has_changed = row->numbers[HAP_CHKDOWN] > 0 && row->numbers[HAP_CHKFAIL] != 0 &&
 				 since_s >= 0 && since_s <= RETURNED_S;
-	*s = (struct lapses){ .last = *now, .has_last = true };
-	s->was_bad = has_changed || lapses_is_failing(row) || now->check_ms >= SLOW_CHECK_MS;
+	*s = (struct intermittent_failures){ .last = *now, .has_last = true };
+	s->was_bad = has_changed || intermittent_is_failing(row) || now->check_ms >= SLOW_CHECK_MS;
 	if (!s->was_bad)
 		return;
 	flapping_add(&s->times, 0);
 	s->count = 1;
 	if (has_changed)
 		flapping_add(&s->downs, 0);
-	lapses_note_symptoms(s, row, now);
+	intermittent_note_symptoms(s, row, now);
 }
 
-static void lapses_compare(struct lapses *s, const struct hap_row *row,
-			   const struct lapse_counts *now, int64_t downs)
+static void intermittent_compare(struct intermittent_failures *s, const struct hap_row *row,
+				 const struct intermittent_counts *now, int64_t downs)
 {
-	const struct lapse_counts *last = &s->last;
+	const struct intermittent_counts *last = &s->last;
 	const int64_t answered = now->answered - last->answered;
 	const int64_t failed = now->failed + now->retried - last->failed - last->retried;
 	const bool fails_usually = last->begun >= USUAL_LEAST &&
@@ -97,7 +97,7 @@ static void lapses_compare(struct lapses *s, const struct hap_row *row,
 				  failed * 100 >= FAILED_PERCENT * (now->begun - last->begun);
 	const bool passes_slowly = now->check_ms >= SLOW_CHECK_MS &&
 				   now->check_ms != last->check_ms && row->state == HAP_STATE_UP &&
-				   !lapses_is_failing(row);
+				   !intermittent_is_failing(row);
 	const bool is_bad = has_failures || passes_slowly ||
 			    now->failed_checks > last->failed_checks || downs > 0;
 	/* A server that rejects one check after another is on its way down. */
@@ -116,16 +116,16 @@ static void lapses_compare(struct lapses *s, const struct hap_row *row,
 	for (int64_t i = 0; i < downs; i++)
 		flapping_add(&s->downs, s->now_ms);
 	if (s->count > 0)
-		lapses_note_symptoms(s, row, now);
-	s->was_bad = is_bad || lapses_is_failing(row) || row->state == HAP_STATE_DOWN;
+		intermittent_note_symptoms(s, row, now);
+	s->was_bad = is_bad || intermittent_is_failing(row) || row->state == HAP_STATE_DOWN;
 }
 
-static void lapses_advance(struct lapses *s, int64_t elapsed_ms)
+static void intermittent_advance(struct intermittent_failures *s, int64_t elapsed_ms)
 {
 	s->now_ms += elapsed_ms;
 	s->series_ms += elapsed_ms;
 	s->clean_ms += elapsed_ms;
-	if (flapping_count(&s->times, FLAPPING_LAPSES, s->now_ms) > 0)
+	if (flapping_count(&s->times, FLAPPING_INTERMITTENT_FAILURES, s->now_ms) > 0)
 		return;
 	s->count = 0;
 	s->series_ms = 0;
@@ -133,21 +133,22 @@ static void lapses_advance(struct lapses *s, int64_t elapsed_ms)
 	s->downs.count = 0;
 }
 
-void lapses_add(struct lapses *s, const struct hap_row *server, int64_t downs, int64_t elapsed_ms)
+void intermittent_add(struct intermittent_failures *s, const struct hap_row *server, int64_t downs,
+		      int64_t elapsed_ms)
 {
-	struct lapse_counts now = lapses_read(server);
+	struct intermittent_counts now = intermittent_read(server);
 	if (!s->has_last || elapsed_ms < 0 || now.begun < s->last.begun) {
-		lapses_begin(s, server, &now);
+		intermittent_begin(s, server, &now);
 		return;
 	}
-	lapses_advance(s, MIN(elapsed_ms, CLOCK_DAY_MS));
-	lapses_compare(s, server, &now, downs);
+	intermittent_advance(s, MIN(elapsed_ms, CLOCK_DAY_MS));
+	intermittent_compare(s, server, &now, downs);
 	if (now.check_ms < 0)
 		now.check_ms = s->last.check_ms;
 	s->last = now;
 }
 
-void lapses_merge(struct lapses *s)
+void intermittent_merge(struct intermittent_failures *s)
 {
 	if (s->count == 0)
 		return;
@@ -155,19 +156,20 @@ void lapses_merge(struct lapses *s)
 	s->times = (struct flapping){ 1, { flapping_last_ms(&s->times) } };
 }
 
-bool lapses_are_flapping(const struct lapses *s)
+bool intermittent_failures_are_flapping(const struct intermittent_failures *s)
 {
-	return flapping_holds(&s->times, FLAPPING_LAPSES, s->now_ms) ||
+	return flapping_holds(&s->times, FLAPPING_INTERMITTENT_FAILURES, s->now_ms) ||
 	       flapping_holds(&s->downs, FLAPPING_DROPS, s->now_ms);
 }
 
-int64_t lapses_quiet_ms(const struct lapses *s)
+int64_t intermittent_quiet_ms(const struct intermittent_failures *s)
 {
 	return s->times.count == 0 ? INT64_MAX : s->now_ms - flapping_last_ms(&s->times);
 }
 
-bool lapses_is_steadier(const struct lapses *peer, const struct lapses *own)
+bool intermittent_is_steadier(const struct intermittent_failures *peer,
+			      const struct intermittent_failures *own)
 {
 	return peer->has_last && peer->last.check_ms < QUICK_CHECK_MS &&
-	       lapses_quiet_ms(peer) > own->series_ms;
+	       intermittent_quiet_ms(peer) > own->series_ms;
 }
