@@ -124,18 +124,18 @@ static void past_outages_add_failures(struct past_outages *outages)
 	}
 }
 
-static void past_outages_read_ledger(struct past_outages *outages,
-				     const struct recording_index *index, int64_t since_ms)
+static void past_outages_read_incident_log(struct past_outages *outages,
+					   const struct recording_index *index, int64_t since_ms)
 {
 	if (index->past == NULL)
 		return;
-	index_incidents_read(index, &outages->ledger);
+	index_incidents_read(index, &outages->incident_log);
 	/* The logs of a live cluster go on after its recorder has stopped. */
 	if (index != &outages->index && outages->to_ms - index->past->until_ms > UNRECORDED_MS)
-		ledger_note(&outages->ledger, index->past->until_ms, NULL);
+		incident_log_note(&outages->incident_log, index->past->until_ms, NULL);
 	since_ms = MAX(since_ms, index->past->from_ms);
-	ledger_end(&outages->ledger, since_ms, outages->to_ms);
-	attach_add_events(outages->timeline, &outages->ledger, since_ms);
+	incident_log_end(&outages->incident_log, since_ms, outages->to_ms);
+	attach_add_events(outages->timeline, &outages->incident_log, since_ms);
 }
 
 /* `recorded`: a recording of the same time, for its incidents and services; or NULL. */
@@ -154,11 +154,11 @@ static struct past_outages past_outages_make(struct past *past, const struct pas
 	account_causes_assign(&outages.account);
 	cluster_stops_add_events(outages.timeline, &outages.account);
 	incidents_add_service_events(outages.timeline, services);
-	past_outages_read_ledger(&outages, recorded == NULL ? &outages.index : &recorded->index,
-				 span->since_ms);
+	past_outages_read_incident_log(
+		&outages, recorded == NULL ? &outages.index : &recorded->index, span->since_ms);
 	outages.incidents =
 		incidents_make(outages.timeline, now_ms == CLOCK_UNKNOWN ? end_ms : outages.to_ms,
-			       &outages.account, services, &outages.ledger);
+			       &outages.account, services, &outages.incident_log);
 	account_correct(&outages.account, &outages.incidents.account, span->since_ms);
 	past_outages_add_failures(&outages);
 	account_causes_assign(&outages.account);
@@ -182,7 +182,7 @@ struct past_outages past_outages_read_live(struct past *past, struct past *recor
 	struct past_outages recorded = past_outages_read(recording, cluster, span, CLOCK_UNKNOWN);
 	incidents_done(&recorded.incidents);
 	timeline_free(recorded.timeline);
-	ledger_done(&recorded.ledger);
+	incident_log_done(&recorded.incident_log);
 	struct past_outages outages = past_outages_make(past, &recorded, cluster, span, now_ms);
 	outages.recorded = recorded.account;
 	outages.index = recorded.index;
@@ -208,7 +208,7 @@ struct past_outages past_outages_read_events(struct past *past,
 	outages.timeline = timeline_make(past, span, clock_shown_zone(), NULL);
 	outages.to_ms = timeline_end_ms(outages.timeline, clock_wall_ms());
 	outages.incidents = incidents_make(outages.timeline, outages.to_ms, &outages.account,
-					   &outages.account, &outages.ledger);
+					   &outages.account, &outages.incident_log);
 	if (!outages.timeline->has_removals || outages.incidents.count == 0)
 		return outages;
 	/* Only the states show which of these incidents a removal has ended. */
@@ -255,7 +255,7 @@ void past_outages_done(struct past_outages *outages)
 	timeline_free(outages->timeline);
 	account_done(&outages->account);
 	account_done(&outages->recorded);
-	ledger_done(&outages->ledger);
+	incident_log_done(&outages->incident_log);
 	index_done(&outages->index);
 }
 

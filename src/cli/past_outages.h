@@ -11,7 +11,7 @@
 #include "history/incident/incidents.h"
 #include "history/index/index.h"
 #include "history/outages/account.h"
-#include "history/outages/ledger.h"
+#include "history/outages/incident_log.h"
 #include "history/timeline/timeline.h"
 
 struct cluster_settings;
@@ -20,7 +20,7 @@ struct settings;
 
 struct past_outages {
 	struct recording_index index; /* empty without a recording */
-	struct ledger ledger; /* likewise */
+	struct incident_log incident_log; /* likewise */
 	struct timeline *timeline;
 	struct incidents incidents;
 	struct account

@@ -17,7 +17,7 @@
 #include "history/incident/client_errors.h"
 #include "history/incident/fold.h"
 #include "history/incident/incidents.h"
-#include "history/outages/ledger.h"
+#include "history/outages/incident_log.h"
 #include "history/timeline/timeline.h"
 #include "model/cluster_log.h"
 #include "model/profile_names.h"
@@ -223,7 +223,7 @@ static void incident_put_persons(struct report_doc *doc, const struct incident_r
 	}
 }
 
-static void incident_put_recorded(struct report_doc *doc, const struct ledger_entry *entry)
+static void incident_put_recorded(struct report_doc *doc, const struct incident_log_entry *entry)
 {
 	const struct problem cause = { .quotes = entry->quotes,
 				       .differences = entry->differences,
@@ -556,9 +556,9 @@ static void incident_emit_failed(struct emitter *e, const struct incident_report
 	emit_close(e);
 }
 
-static void incident_emit_recorded(struct emitter *e, const struct ledger_entry *entry)
+static void incident_emit_recorded(struct emitter *e, const struct incident_log_entry *entry)
 {
-	static const struct ledger_entry none;
+	static const struct incident_log_entry none;
 	if (entry == NULL)
 		entry = &none;
 	emit_text(e, "id", entry->id);

@@ -66,7 +66,7 @@
 #include "helpers/stores/redis_cli.h"
 #include "helpers/stores/redis_conf.h"
 #include "history/archives/past.h"
-#include "history/outages/ledger.h"
+#include "history/outages/incident_log.h"
 #include "history/recording/cib.h"
 #include "history/recording/normalize.h"
 #include "history/recording/reader.h"
@@ -525,7 +525,7 @@ static void feed_diagnosis(const char *data, size_t len)
 	struct live_incidents *all = stored_read(&text);
 	for (size_t i = 0; all != NULL && i < all->count; i++) {
 		headline_text(all, &all->items[i], arena);
-		ledger_describe(&all->items[i], arena);
+		incident_log_describe(&all->items[i], arena);
 	}
 	live_incidents_unref(all);
 	bytes_done(&text);

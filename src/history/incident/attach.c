@@ -51,7 +51,7 @@ static bool attach_is_on_node(const struct timeline_event *event, const char *no
 	return same_text(timeline_event_place(event), node) || same_text(event->peer, node);
 }
 
-static enum overlap attach_find_overlap(const struct ledger_entry *entry,
+static enum overlap attach_find_overlap(const struct incident_log_entry *entry,
 					const struct timeline_event *event)
 {
 	const bool is_here = entry->node == NULL || attach_is_on_node(event, entry->node);
@@ -72,7 +72,8 @@ static enum overlap attach_find_overlap(const struct ledger_entry *entry,
 }
 
 /* Planned work can lead to an incident, but is no part of one that had begun before. */
-static bool attach_is_in_time(const struct ledger_entry *entry, const struct timeline_event *root)
+static bool attach_is_in_time(const struct incident_log_entry *entry,
+			      const struct timeline_event *root)
 {
 	if (timeline_event_is_work(root))
 		return root->at_ms - root->within_ms <= entry->from_ms + CLOCKS_MS;
@@ -82,7 +83,7 @@ static bool attach_is_in_time(const struct ledger_entry *entry, const struct tim
 
 /* The higher, the better a story fits; 0: not at all. Only what it took down counts. */
 static unsigned attach_score(const struct timeline *t, const struct stories *stories, size_t root,
-			     const struct ledger_entry *entry)
+			     const struct incident_log_entry *entry)
 {
 	const struct timeline_event *first = &t->events[root];
 	enum overlap best = OVERLAP_NONE;
@@ -107,22 +108,25 @@ static unsigned attach_score(const struct timeline *t, const struct stories *sto
 struct candidates {
 	size_t items[CANDIDATES_MAX];
 	size_t count;
-	size_t next; /* in the ledger */
+	size_t next; /* in the incident log */
 };
 
-static void attach_advance(struct candidates *open, const struct ledger *ledger, int64_t at_ms)
+static void attach_advance(struct candidates *open, const struct incident_log *incident_log,
+			   int64_t at_ms)
 {
 	size_t kept = 0;
 	for (size_t i = 0; i < open->count; i++) {
-		if (ledger_until_ms(ledger_at(ledger, open->items[i])) + CLOCKS_MS >= at_ms)
+		if (incident_log_until_ms(incident_log_at(incident_log, open->items[i])) +
+			    CLOCKS_MS >=
+		    at_ms)
 			open->items[kept++] = open->items[i];
 	}
 	open->count = kept;
-	for (; open->next < ledger->entries.count; open->next++) {
-		const struct ledger_entry *entry = ledger_at(ledger, open->next);
+	for (; open->next < incident_log->entries.count; open->next++) {
+		const struct incident_log_entry *entry = incident_log_at(incident_log, open->next);
 		if (entry->from_ms - SLOW_LAG_MS > at_ms)
 			return;
-		if (ledger_until_ms(entry) + CLOCKS_MS < at_ms)
+		if (incident_log_until_ms(entry) + CLOCKS_MS < at_ms)
 			continue;
 		if (open->count == CANDIDATES_MAX)
 			memmove(open->items, open->items + 1, --open->count * sizeof(*open->items));
@@ -132,12 +136,13 @@ static void attach_advance(struct candidates *open, const struct ledger *ledger,
 
 /* Of those that fit equally well, the last one that has begun. */
 static size_t attach_choose(const struct timeline *t, const struct stories *stories, size_t root,
-			    const struct ledger *ledger, const struct candidates *open)
+			    const struct incident_log *incident_log, const struct candidates *open)
 {
 	size_t best = ATTACH_NONE;
 	unsigned best_score = 0;
 	for (size_t i = 0; i < open->count; i++) {
-		const struct ledger_entry *entry = ledger_at(ledger, open->items[i]);
+		const struct incident_log_entry *entry =
+			incident_log_at(incident_log, open->items[i]);
 		const unsigned score = attach_score(t, stories, root, entry);
 		const bool has_begun = entry->from_ms <= t->events[root].at_ms + CLOCKS_MS;
 		if (score > best_score || (score > 0 && score == best_score && has_begun)) {
@@ -149,30 +154,31 @@ static size_t attach_choose(const struct timeline *t, const struct stories *stor
 }
 
 size_t *attach_stories(const struct timeline *timeline, const struct stories *stories,
-		       const struct ledger *ledger)
+		       const struct incident_log *incident_log)
 {
 	size_t *entries = xcalloc(timeline->count, sizeof(*entries));
 	struct candidates open = { .count = 0 };
 	for (size_t i = 0; i < timeline->count; i++) {
 		const struct timeline_event *event = &timeline->events[i];
-		attach_advance(&open, ledger, event->at_ms);
+		attach_advance(&open, incident_log, event->at_ms);
 		if (event->kind == TIMELINE_PROBLEM)
 			entries[i] = event->entry;
 		else if (stories->roots[i] == i)
-			entries[i] = attach_choose(timeline, stories, i, ledger, &open);
+			entries[i] = attach_choose(timeline, stories, i, incident_log, &open);
 		else
 			entries[i] = ATTACH_NONE;
 	}
 	return entries;
 }
 
-void attach_add_events(struct timeline *timeline, const struct ledger *ledger, int64_t since_ms)
+void attach_add_events(struct timeline *timeline, const struct incident_log *incident_log,
+		       int64_t since_ms)
 {
-	if (ledger->entries.count == 0)
+	if (incident_log->entries.count == 0)
 		return;
 	struct stories stories = story_make_all(timeline);
-	size_t *entries = attach_stories(timeline, &stories, ledger);
-	bool *has_story = xcalloc(ledger->entries.count, sizeof(*has_story));
+	size_t *entries = attach_stories(timeline, &stories, incident_log);
+	bool *has_story = xcalloc(incident_log->entries.count, sizeof(*has_story));
 	struct vec added = { 0 };
 	/* Failed requests are only a symptom. */
 	for (size_t i = 0; i < timeline->count; i++) {
@@ -180,8 +186,8 @@ void attach_add_events(struct timeline *timeline, const struct ledger *ledger, i
 		    timeline->events[i].kind != TIMELINE_CLIENTS_FAILED)
 			has_story[entries[i]] = true;
 	}
-	for (size_t i = 0; i < ledger->entries.count; i++) {
-		const struct ledger_entry *entry = ledger_at(ledger, i);
+	for (size_t i = 0; i < incident_log->entries.count; i++) {
+		const struct incident_log_entry *entry = incident_log_at(incident_log, i);
 		const int64_t at_ms = MAX(entry->from_ms, since_ms);
 		if (!has_story[i])
 			VEC_ADD(&added, struct timeline_event, .at_ms = at_ms, .began_ms = at_ms,

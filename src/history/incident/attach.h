@@ -5,16 +5,17 @@
 
 #pragma once
 
-#include "history/outages/ledger.h"
+#include "history/outages/incident_log.h"
 
 struct stories;
 struct timeline;
 
 #define ATTACH_NONE ((size_t)-1)
 
-/* By the root of each story: its entry in the ledger, or ATTACH_NONE. The caller frees it. */
+/* By the root of each story: its entry in the incident log, or ATTACH_NONE. The caller frees it. */
 size_t *attach_stories(const struct timeline *timeline, const struct stories *stories,
-		       const struct ledger *ledger);
+		       const struct incident_log *incident_log);
 
 /* Adds an event for each entry that has no story, at `since_ms` at the earliest. */
-void attach_add_events(struct timeline *timeline, const struct ledger *ledger, int64_t since_ms);
+void attach_add_events(struct timeline *timeline, const struct incident_log *incident_log,
+		       int64_t since_ms);

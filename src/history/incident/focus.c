@@ -10,7 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "history/incident/incidents.h"
-#include "history/outages/ledger.h"
+#include "history/outages/incident_log.h"
 #include "history/timeline/timeline.h"
 #include "model/names.h"
 

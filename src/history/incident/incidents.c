@@ -48,7 +48,7 @@ struct episode {
 	bool missed; /* something was unavailable for long, or still is */
 	bool has_outage; /* however short */
 	size_t root;
-	size_t entry; /* in the ledger, or ATTACH_NONE */
+	size_t entry; /* in the incident log, or ATTACH_NONE */
 	size_t incident;
 };
 
@@ -63,7 +63,7 @@ struct finder {
 	const struct timeline *timeline;
 	struct incidents *incidents;
 	const struct account *services; /* the states of their paths */
-	const struct ledger *ledger;
+	const struct incident_log *incident_log;
 	size_t *recorded; /* by its entries: the incident plus 1, or 0 */
 	/* By backend: of the events so far, the one that keeps it or a server down for longest. */
 	struct map weakened;
@@ -372,7 +372,7 @@ static void incident_add_outages(struct finder *f)
 
 static void incident_attach_episodes(struct finder *f)
 {
-	size_t *entries = attach_stories(f->timeline, &f->incidents->stories, f->ledger);
+	size_t *entries = attach_stories(f->timeline, &f->incidents->stories, f->incident_log);
 	for (size_t i = 0; i < f->timeline->count; i++) {
 		struct episode *episode = &f->episodes[i];
 		/* In an incident, failures that an outage explains would count a second time. */
@@ -381,7 +381,8 @@ static void incident_attach_episodes(struct finder *f)
 		episode->entry = is_counted ? ATTACH_NONE : entries[i];
 		if (episode->entry != ATTACH_NONE)
 			episode->from_ms =
-				MIN(episode->from_ms, ledger_at(f->ledger, entries[i])->from_ms);
+				MIN(episode->from_ms,
+				    incident_log_at(f->incident_log, entries[i])->from_ms);
 	}
 	free(entries);
 }
@@ -396,7 +397,7 @@ static bool incident_is_fault(const struct finder *f, const struct episode *epis
 		return true;
 	if (episode->rank < (timeline_event_is_work(root) ? RANK_OF_FAULT : 1))
 		return false;
-	return !ledger_covers(f->ledger, root->at_ms) || episode->has_outage ||
+	return !incident_log_covers(f->incident_log, root->at_ms) || episode->has_outage ||
 	       episode->rank >= RANK_OF_FENCING || root->failures.lost_ms >= ACCOUNT_FAILURES_MS;
 }
 
@@ -548,7 +549,7 @@ static void incident_add_episode(struct finder *f, struct vec *open, struct epis
 	struct incident *incident = (struct incident *)found->items + episode->incident;
 	if (episode->entry != ATTACH_NONE) {
 		f->recorded[episode->entry] = episode->incident + 1;
-		incident->recorded = ledger_at(f->ledger, episode->entry);
+		incident->recorded = incident_log_at(f->incident_log, episode->entry);
 	}
 	if (episode->rank > of->rank) {
 		of->rank = episode->rank;
@@ -611,7 +612,7 @@ static void incident_assign_events(struct finder *f)
 /* The recorder knows better than the events how bad it was, and when it was over. */
 static void incident_apply_recorded(struct incident *incident)
 {
-	const struct ledger_entry *entry = incident->recorded;
+	const struct incident_log_entry *entry = incident->recorded;
 	if (entry == NULL)
 		return;
 	incident->shown = entry->peak;
@@ -941,7 +942,7 @@ static void incident_explain_outages(struct incidents *incidents)
 
 struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 				const struct account *states, const struct account *services,
-				const struct ledger *ledger)
+				const struct incident_log *incident_log)
 {
 	struct incidents incidents = { .timeline = timeline,
 				       .stories = story_make_all(timeline),
@@ -951,8 +952,9 @@ struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 		.timeline = timeline,
 		.incidents = &incidents,
 		.services = services,
-		.ledger = ledger,
-		.recorded = arena_array(incidents.arena, ledger->entries.count, sizeof(size_t)),
+		.incident_log = incident_log,
+		.recorded =
+			arena_array(incidents.arena, incident_log->entries.count, sizeof(size_t)),
 		.episodes = xcalloc(timeline->count, sizeof(*f.episodes)),
 	};
 	still_missing_find(timeline, &states->removals, incidents.back);

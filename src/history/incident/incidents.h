@@ -17,8 +17,8 @@
 #include "model/severity.h"
 
 struct arena;
-struct ledger;
-struct ledger_entry;
+struct incident_log;
+struct incident_log_entry;
 struct timeline;
 struct timeline_event;
 
@@ -51,7 +51,7 @@ struct incident_reason {
 };
 
 struct incident {
-	const struct ledger_entry *recorded; /* NULL: it was put together from events */
+	const struct incident_log_entry *recorded; /* NULL: it was put together from events */
 	int64_t from_ms;
 	int64_t to_ms; /* when everything was back; CLOCK_UNKNOWN: it is not over */
 	enum severity severity; /* for scripts */
@@ -98,10 +98,10 @@ void cluster_stops_find_ends(const struct timeline *timeline, const struct accou
 
 /* Finds the incidents. `now_ms` is when the timeline ends. `states`: the outages that the states of the same time show. `services`: the
  * same, or those of a recording of that time, which knows the services better. Each entry of
- * `ledger` becomes one incident, after attach_add_events(). All are borrowed. Ends with incidents_done(). */
+ * `incident_log` becomes one incident, after attach_add_events(). All are borrowed. Ends with incidents_done(). */
 struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 				const struct account *states, const struct account *services,
-				const struct ledger *ledger);
+				const struct incident_log *incident_log);
 void incidents_done(struct incidents *incidents);
 
 /* Gives each of `missed` to the incident of its event, and merges those of one thing. */

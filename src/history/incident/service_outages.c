@@ -11,7 +11,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "history/incident/incidents.h"
-#include "history/outages/ledger.h"
+#include "history/outages/incident_log.h"
 #include "history/timeline/sorted.h"
 #include "history/timeline/timeline.h"
 
@@ -41,9 +41,9 @@ static size_t service_outages_find_recorded(const struct incidents *incidents, c
 	size_t found = TIMELINE_NO_CAUSE;
 	for (size_t i = end; i-- > 0 && end - i <= RECORDED_TRIED;) {
 		const struct incident *incident = &incidents->items[i];
-		const struct ledger_entry *entry = incident->recorded;
+		const struct incident_log_entry *entry = incident->recorded;
 		if (entry == NULL || incident->planned != outage->planned ||
-		    ledger_until_ms(entry) <= outage->from_ms ||
+		    incident_log_until_ms(entry) <= outage->from_ms ||
 		    !text_is_among(entry->services.items, entry->services.count, service))
 			continue;
 		found = incident->main;

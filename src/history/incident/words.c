@@ -17,7 +17,7 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "history/outages/ledger.h"
+#include "history/outages/incident_log.h"
 #include "history/timeline/sorted.h"
 #include "history/timeline/timeline.h"
 #include "model/action_note.h"
@@ -448,7 +448,7 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 {
 	char why[1024];
 	char back[64];
-	const struct ledger_entry *entry = incident->recorded;
+	const struct incident_log_entry *entry = incident->recorded;
 	/* Outages have the figures of the availability report, which are more exact than polls. */
 	if (entry != NULL && entry->summary != NULL && words_lacks_recorded_outages(incident))
 		words_recorded(entry->summary, entry->why, out, size);

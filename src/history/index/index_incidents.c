@@ -8,7 +8,7 @@
 #include "diagnosis/recorded/stored.h"
 #include "history/archives/past.h"
 #include "history/index/codec.h"
-#include "history/outages/ledger.h"
+#include "history/outages/incident_log.h"
 #include "model/trait.h"
 
 static struct names index_incidents_code_names(struct codec *c, struct names names,
@@ -41,7 +41,7 @@ static void index_incidents_code_quotes(struct codec *c, struct quotes *quotes, 
 	quotes->items = vec_give(&all, sizeof(struct quote), arena);
 }
 
-static void index_incidents_code_differences(struct codec *c, struct ledger_entry *e,
+static void index_incidents_code_differences(struct codec *c, struct incident_log_entry *e,
 					     struct arena *arena)
 {
 	struct vec all = { 0 };
@@ -62,7 +62,7 @@ static void index_incidents_code_differences(struct codec *c, struct ledger_entr
 	e->differences = vec_give(&all, sizeof(struct difference), arena);
 }
 
-static void index_incidents_code(struct codec *c, struct ledger_entry *e, struct arena *arena)
+static void index_incidents_code(struct codec *c, struct incident_log_entry *e, struct arena *arena)
 {
 	const char **const names[] = { &e->id, &e->code, &e->subject, &e->what, &e->name };
 	const char **const texts[] = { &e->merged_into, &e->why, &e->summary, &e->node };
@@ -95,7 +95,7 @@ static void index_incidents_add(struct codec *c, const struct past *past, size_t
 	codec_flag(c, all != NULL);
 	live_incidents_clock_set(all, past->documents[document].moved_ms);
 	for (size_t i = 0; all != NULL && i < all->count; i++) {
-		struct ledger_entry entry = ledger_describe(&all->items[i], all->arena);
+		struct incident_log_entry entry = incident_log_describe(&all->items[i], all->arena);
 		codec_flag(c, true);
 		index_incidents_code(c, &entry, all->arena);
 	}
@@ -116,26 +116,26 @@ struct bytes index_incidents_write(const struct past *past, const struct index_p
 	return codec_take(&c);
 }
 
-static void index_incidents_read_moment(struct codec *c, struct ledger *ledger)
+static void index_incidents_read_moment(struct codec *c, struct incident_log *incident_log)
 {
 	struct vec entries = { 0 };
 	const int64_t at_ms = codec_time(c, 0);
 	const bool has_list = codec_flag(c, false);
 	while (codec_flag(c, false))
-		index_incidents_code(c, vec_add(&entries, sizeof(struct ledger_entry)),
-				     ledger->arena);
+		index_incidents_code(c, vec_add(&entries, sizeof(struct incident_log_entry)),
+				     incident_log->arena);
 	if (!c->is_damaged)
-		ledger_note(ledger, at_ms, has_list ? &entries : NULL);
+		incident_log_note(incident_log, at_ms, has_list ? &entries : NULL);
 	vec_done(&entries);
 }
 
-void index_incidents_read(const struct recording_index *index, struct ledger *ledger)
+void index_incidents_read(const struct recording_index *index, struct incident_log *incident_log)
 {
-	ledger->arena = arena_new();
+	incident_log->arena = arena_new();
 	VEC_FOREACH (const struct index_period, period, &index->periods) {
 		struct codec c = { .in = &period->parts[INDEX_INCIDENTS] };
 		while (codec_has_more(&c))
-			index_incidents_read_moment(&c, ledger);
+			index_incidents_read_moment(&c, incident_log);
 		codec_done(&c);
 	}
 }

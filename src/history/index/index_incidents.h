@@ -7,9 +7,9 @@
 
 #include "history/index/index.h"
 
-struct ledger;
+struct incident_log;
 
 struct bytes index_incidents_write(const struct past *past, const struct index_period *period);
 
-/* Notes each diagnosis in the ledger, which then borrows from the index. */
-void index_incidents_read(const struct recording_index *index, struct ledger *ledger);
+/* Notes each diagnosis in the incident log, which then borrows from the index. */
+void index_incidents_read(const struct recording_index *index, struct incident_log *incident_log);

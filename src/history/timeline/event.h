@@ -85,7 +85,7 @@ struct timeline_event {
 	uint32_t source; /* the document with the most exact report */
 	uint32_t source_count; /* the number of reports */
 	struct log_quote raw; /* the line of that document, with its secrets: secret_mask_line() */
-	size_t entry; /* PROBLEM: its incident in the ledger (history/outages/ledger.h) */
+	size_t entry; /* PROBLEM: its incident in the incident log (history/outages/incident_log.h) */
 	size_t cause; /* index of another event, or TIMELINE_NO_CAUSE */
 	char id[20]; /* the same for the same event each time */
 };

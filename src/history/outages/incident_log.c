@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "history/outages/ledger.h"
+#include "history/outages/incident_log.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -19,7 +19,8 @@
 /* A fault that is this much older than the one that absorbed it was no symptom of that. */
 #define SYMPTOM_MS 15000
 
-struct ledger_entry ledger_describe(const struct live_incident *incident, struct arena *arena)
+struct incident_log_entry incident_log_describe(const struct live_incident *incident,
+						struct arena *arena)
 {
 	const struct live_incident past = live_incident_in_hindsight(incident);
 	const struct live_incident bare = { .cause = past.cause,
@@ -32,7 +33,7 @@ struct ledger_entry ledger_describe(const struct live_incident *incident, struct
 		touched[i] = incident->touched.items[i].name;
 	for (size_t i = 0; i < incident->cost_count; i++)
 		services[i] = incident->costs[i].service;
-	return (struct ledger_entry){
+	return (struct incident_log_entry){
 		.id = incident->id,
 		.merged_into = incident->merged_into,
 		.code = past.cause.code,
@@ -59,111 +60,114 @@ struct ledger_entry ledger_describe(const struct live_incident *incident, struct
 }
 
 /* MAP_NONE if it is new. */
-static size_t ledger_find(const struct ledger *ledger, const struct ledger_entry *entry,
-			  int64_t at_ms)
+static size_t incident_log_find(const struct incident_log *incident_log,
+				const struct incident_log_entry *entry, int64_t at_ms)
 {
-	const size_t index = map_get(&ledger->latest, entry->id);
+	const size_t index = map_get(&incident_log->latest, entry->id);
 	if (index == MAP_NONE)
 		return MAP_NONE;
-	const struct ledger_entry *known = ledger_at(ledger, index);
+	const struct incident_log_entry *known = incident_log_at(incident_log, index);
 	const bool continues = entry->to_ms != CLOCK_UNKNOWN || known->to_ms == at_ms ||
 			       llabs(known->seen_ms - entry->seen_ms) < SEEN_WITHIN_MS;
 	return continues ? index : MAP_NONE;
 }
 
 /* Whether an open incident was only the first symptom of the planned work that it now turns into. */
-static bool ledger_was_planned(const struct ledger_entry *known, const struct ledger_entry *work,
-			       int64_t at_ms)
+static bool incident_log_was_planned(const struct incident_log_entry *known,
+				     const struct incident_log_entry *work, int64_t at_ms)
 {
 	return known->is_cut && known->depth <= DEPTH_SERVERS && work->depth > known->depth &&
 	       at_ms - known->seen_ms < SYMPTOM_MS;
 }
 
-static void ledger_update(struct ledger *ledger, const struct ledger_entry *entry, int64_t at_ms)
+static void incident_log_update(struct incident_log *incident_log,
+				const struct incident_log_entry *entry, int64_t at_ms)
 {
-	size_t index = ledger_find(ledger, entry, at_ms);
+	size_t index = incident_log_find(incident_log, entry, at_ms);
 	/* A fault ends when only a risk or planned work is left of it. */
 	if (entry->is_standing) {
 		if (index == MAP_NONE)
 			return;
-		struct ledger_entry *known = ledger_at(ledger, index);
-		known->is_withdrawn |= ledger_was_planned(known, entry, at_ms);
+		struct incident_log_entry *known = incident_log_at(incident_log, index);
+		known->is_withdrawn |= incident_log_was_planned(known, entry, at_ms);
 		known->is_cut = false;
 		return;
 	}
 	if (index == MAP_NONE) {
-		index = ledger->entries.count;
-		vec_add(&ledger->entries, sizeof(*entry));
-		map_set(&ledger->latest, entry->id, index);
+		index = incident_log->entries.count;
+		vec_add(&incident_log->entries, sizeof(*entry));
+		map_set(&incident_log->latest, entry->id, index);
 	}
-	struct ledger_entry *kept = ledger_at(ledger, index);
+	struct incident_log_entry *kept = incident_log_at(incident_log, index);
 	*kept = *entry;
 	/* A diagnosis is dated by the document that led to it, with which the recording may end. */
 	kept->from_ms = MIN(kept->from_ms, at_ms);
 	kept->to_ms = MIN(kept->to_ms, at_ms);
 	if (entry->to_ms == CLOCK_UNKNOWN)
-		VEC_PUSH(&ledger->open, size_t, index);
+		VEC_PUSH(&incident_log->open, size_t, index);
 }
 
-void ledger_note(struct ledger *ledger, int64_t at_ms, const struct vec *entries)
+void incident_log_note(struct incident_log *incident_log, int64_t at_ms, const struct vec *entries)
 {
 	bool has_visibility = entries != NULL;
-	VEC_FOREACH (const size_t, index, &ledger->open) {
-		ledger_at(ledger, *index)->to_ms = at_ms;
-		ledger_at(ledger, *index)->is_cut = true;
+	VEC_FOREACH (const size_t, index, &incident_log->open) {
+		incident_log_at(incident_log, *index)->to_ms = at_ms;
+		incident_log_at(incident_log, *index)->is_cut = true;
 	}
-	ledger->open.count = 0;
+	incident_log->open.count = 0;
 	for (size_t i = 0; entries != NULL && i < entries->count; i++) {
-		const struct ledger_entry *entry = (const struct ledger_entry *)entries->items + i;
-		ledger_update(ledger, entry, at_ms);
+		const struct incident_log_entry *entry =
+			(const struct incident_log_entry *)entries->items + i;
+		incident_log_update(incident_log, entry, at_ms);
 		if (entry->depth == DEPTH_VIEW && entry->to_ms == CLOCK_UNKNOWN)
 			has_visibility = false;
 	}
-	if (has_visibility != (ledger->watched.count % 2 == 1))
-		VEC_PUSH(&ledger->watched, int64_t, at_ms);
+	if (has_visibility != (incident_log->watched.count % 2 == 1))
+		VEC_PUSH(&incident_log->watched, int64_t, at_ms);
 }
 
-static bool ledger_is_part(const struct ledger *ledger, const struct ledger_entry *entry)
+static bool incident_log_is_part(const struct incident_log *incident_log,
+				 const struct incident_log_entry *entry)
 {
 	if (entry->merged_into == NULL)
 		return false;
-	const size_t whole = map_get(&ledger->latest, entry->merged_into);
+	const size_t whole = map_get(&incident_log->latest, entry->merged_into);
 	const int64_t whole_ms =
-		whole == MAP_NONE ? entry->to_ms : ledger_at(ledger, whole)->seen_ms;
+		whole == MAP_NONE ? entry->to_ms : incident_log_at(incident_log, whole)->seen_ms;
 	return whole_ms - entry->seen_ms < SYMPTOM_MS;
 }
 
-static int ledger_compare(const void *left, const void *right)
+static int incident_log_compare(const void *left, const void *right)
 {
-	const struct ledger_entry *a = left;
-	const struct ledger_entry *b = right;
+	const struct incident_log_entry *a = left;
+	const struct incident_log_entry *b = right;
 	return a->from_ms != b->from_ms ? num_cmp(&a->from_ms, &b->from_ms) : strcmp(a->id, b->id);
 }
 
-void ledger_end(struct ledger *ledger, int64_t from_ms, int64_t to_ms)
+void incident_log_end(struct incident_log *incident_log, int64_t from_ms, int64_t to_ms)
 {
 	struct vec kept = { 0 };
-	VEC_FOREACH (struct ledger_entry, entry, &ledger->entries) {
-		if (entry->is_withdrawn || ledger_is_part(ledger, entry) ||
-		    entry->from_ms > to_ms || ledger_until_ms(entry) < from_ms)
+	VEC_FOREACH (struct incident_log_entry, entry, &incident_log->entries) {
+		if (entry->is_withdrawn || incident_log_is_part(incident_log, entry) ||
+		    entry->from_ms > to_ms || incident_log_until_ms(entry) < from_ms)
 			continue;
-		entry->from_ms = MIN(entry->from_ms, ledger_until_ms(entry));
+		entry->from_ms = MIN(entry->from_ms, incident_log_until_ms(entry));
 		if (entry->to_ms > to_ms) {
 			entry->to_ms = CLOCK_UNKNOWN;
 			entry->summary = NULL;
 		}
-		VEC_PUSH(&kept, struct ledger_entry, *entry);
+		VEC_PUSH(&kept, struct incident_log_entry, *entry);
 	}
-	vec_sort(&kept, sizeof(struct ledger_entry), ledger_compare);
-	vec_done(&ledger->entries);
-	ledger->entries = kept;
+	vec_sort(&kept, sizeof(struct incident_log_entry), incident_log_compare);
+	vec_done(&incident_log->entries);
+	incident_log->entries = kept;
 }
 
-bool ledger_covers(const struct ledger *ledger, int64_t at_ms)
+bool incident_log_covers(const struct incident_log *incident_log, int64_t at_ms)
 {
-	const int64_t *turns = ledger->watched.items;
+	const int64_t *turns = incident_log->watched.items;
 	size_t passed = 0;
-	for (size_t end = ledger->watched.count; passed < end;) {
+	for (size_t end = incident_log->watched.count; passed < end;) {
 		const size_t middle = passed + (end - passed) / 2;
 		if (turns[middle] <= at_ms)
 			passed = middle + 1;
@@ -173,11 +177,11 @@ bool ledger_covers(const struct ledger *ledger, int64_t at_ms)
 	return passed % 2 == 1;
 }
 
-void ledger_done(struct ledger *ledger)
+void incident_log_done(struct incident_log *incident_log)
 {
-	vec_done(&ledger->entries);
-	vec_done(&ledger->watched);
-	vec_done(&ledger->open);
-	map_done(&ledger->latest);
-	arena_free(ledger->arena);
+	vec_done(&incident_log->entries);
+	vec_done(&incident_log->watched);
+	vec_done(&incident_log->open);
+	map_done(&incident_log->latest);
+	arena_free(incident_log->arena);
 }

@@ -10,7 +10,7 @@
 #include "base/vec.h"
 #include "model/live_incident.h"
 
-struct ledger_entry {
+struct incident_log_entry {
 	const char *id;
 	const char *merged_into; /* or NULL */
 	const char *code; /* of its cause */
@@ -36,8 +36,8 @@ struct ledger_entry {
 };
 
 /* Zero-initialize it. It borrows the texts of its entries. */
-struct ledger {
-	struct vec entries; /* struct ledger_entry; by time after ledger_end() */
+struct incident_log {
+	struct vec entries; /* struct incident_log_entry; by time after incident_log_end() */
 	struct vec watched; /* int64_t: when a recorder gained and lost full visibility, in turn */
 	struct vec open; /* size_t: the entries of the last moment that were not over */
 	struct map latest; /* by id */
@@ -45,25 +45,27 @@ struct ledger {
 };
 
 /* It borrows from the incident and the arena. */
-struct ledger_entry ledger_describe(const struct live_incident *incident, struct arena *arena);
+struct incident_log_entry incident_log_describe(const struct live_incident *incident,
+						struct arena *arena);
 
-/* Adds the next diagnosis, with its incidents (struct ledger_entry); NULL if it has no list. */
-void ledger_note(struct ledger *ledger, int64_t at_ms, const struct vec *entries);
+/* Adds the next diagnosis, with its incidents (struct incident_log_entry); NULL if it has no list. */
+void incident_log_note(struct incident_log *incident_log, int64_t at_ms, const struct vec *entries);
 
 /* Keeps the entries of a span that are no part of another. */
-void ledger_end(struct ledger *ledger, int64_t from_ms, int64_t to_ms);
+void incident_log_end(struct incident_log *incident_log, int64_t from_ms, int64_t to_ms);
 
 /* Whether a recorder would have seen an incident that began then. */
-bool ledger_covers(const struct ledger *ledger, int64_t at_ms);
+bool incident_log_covers(const struct incident_log *incident_log, int64_t at_ms);
 
-void ledger_done(struct ledger *ledger);
+void incident_log_done(struct incident_log *incident_log);
 
-static inline struct ledger_entry *ledger_at(const struct ledger *ledger, size_t index)
+static inline struct incident_log_entry *incident_log_at(const struct incident_log *incident_log,
+							 size_t index)
 {
-	return (struct ledger_entry *)ledger->entries.items + index;
+	return (struct incident_log_entry *)incident_log->entries.items + index;
 }
 
-static inline int64_t ledger_until_ms(const struct ledger_entry *entry)
+static inline int64_t incident_log_until_ms(const struct incident_log_entry *entry)
 {
 	return entry->to_ms < 0 ? CLOCK_END_MS : entry->to_ms;
 }
