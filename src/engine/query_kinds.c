@@ -37,7 +37,7 @@ const struct query_kind query_kinds[QUERY_COUNT] = {
 		.interval_ms = MINUTES(10), .retry_ms = SECONDS(30), .retry_max_ms = MINUTES(10) },
 	/* In an outage, the query above takes longer with each server that is down. This one is
 	 * about the cause, so it must neither wait for that nor time out with it. */
-	[QUERY_INQUIRIES] = { "failure reasons", QUERY_FACTS, .once_runs = 3, .running_max = 4,
+	[QUERY_EVIDENCE_QUERIES] = { "failure reasons", QUERY_FACTS, .once_runs = 3, .running_max = 4,
 		.timeout_ms = SECONDS(15), .once_timeout_ms = SECONDS(5),
 		.interval_ms = SECONDS(30), .retry_ms = SECONDS(30), .retry_max_ms = MINUTES(10) },
 	[QUERY_LISTENERS] = { NULL, QUERY_BACKGROUND, .running_max = 4,

@@ -65,7 +65,7 @@ struct services_node {
 	const char *name; /* in the arena, as a snapshot may live longer than the list of nodes */
 	const char *host; /* for ssh, in the arena; NULL: this host */
 	char *subject; /* of the question under way, or the last one */
-	/* A hash of its inquiries, and of its servers that are down or suspect; 0: none. */
+	/* A hash of its evidence queries, and of its servers that are down or suspect; 0: none. */
 	uint64_t down;
 	bool is_inquired; /* it is in the lane `inquired` */
 };
@@ -76,13 +76,13 @@ struct services_asked {
 	struct query_scheduler *scheduler;
 	struct arena *arena;
 	struct query_lane *nodes;
-	struct query_lane *inquired; /* of the nodes that have inquiries */
+	struct query_lane *inquired; /* of the nodes that have evidence queries */
 	bool is_listed; /* `nodes` was made for the current value of `wanted` */
 	struct arena *suspects_arena;
 	struct suspect suspects[SUSPECTS_MAX];
 	size_t suspect_count;
-	struct inquiry inquiries[CAUSES_EXAMINED_MOST + SEARCHES_MAX];
-	size_t inquiry_count;
+	struct evidence_query evidence_queries[CAUSES_EXAMINED_MOST + SEARCHES_MAX];
+	size_t evidence_query_count;
 };
 
 static void services_prepare(void *owner);
@@ -172,7 +172,7 @@ struct services_asked *services_new(const struct services_options *options,
 				       &ops, asked);
 	asked->arena = arena_new();
 	if (!options->all) {
-		asked->inquired = query_open_lane(scheduler, QUERY_INQUIRIES, &ops, asked);
+		asked->inquired = query_open_lane(scheduler, QUERY_EVIDENCE_QUERIES, &ops, asked);
 		return asked;
 	}
 	const char *const *host;
@@ -212,19 +212,20 @@ static bool services_has_wanted(const struct services_asked *asked, const struct
 	return false;
 }
 
-static void services_find_inquiries(struct services_asked *asked, const struct cluster *cluster,
-				    const struct problems *problems)
+static void services_find_evidence_queries(struct services_asked *asked,
+					   const struct cluster *cluster,
+					   const struct problems *problems)
 {
 	struct arena *arena = asked->suspects_arena;
-	asked->inquiry_count = 0;
-	for (size_t i = 0; i < problems->count && asked->inquiry_count < CAUSES_EXAMINED_MOST;
-	     i++) {
-		struct inquiry found;
-		if (causes_find_inquiry(cluster, &problems->items[i], arena, &found))
-			asked->inquiries[asked->inquiry_count++] =
-				(struct inquiry){ .node = arena_strdup(arena, found.node),
-						  .question = found.question,
-						  .is_of_port = found.is_of_port };
+	asked->evidence_query_count = 0;
+	for (size_t i = 0;
+	     i < problems->count && asked->evidence_query_count < CAUSES_EXAMINED_MOST; i++) {
+		struct evidence_query found;
+		if (causes_find_evidence_query(cluster, &problems->items[i], arena, &found))
+			asked->evidence_queries[asked->evidence_query_count++] =
+				(struct evidence_query){ .node = arena_strdup(arena, found.node),
+							 .question = found.question,
+							 .is_of_port = found.is_of_port };
 	}
 }
 
@@ -239,7 +240,8 @@ static const char *services_name_here(const struct services_asked *asked,
 	return arena_strdup(asked->suspects_arena, node == NULL ? here.nodename : node->name);
 }
 
-/* Adds the searches of logs for root causes, or for effects, until there are `most` inquiries. */
+/* Adds the searches of logs for root causes, or for effects, until there are `most` evidence
+ * queries. */
 static void services_find_searches(struct services_asked *asked, const struct cluster *cluster,
 				   const struct problems *problems, bool of_roots, size_t most)
 {
@@ -248,16 +250,18 @@ static void services_find_searches(struct services_asked *asked, const struct cl
 		const struct problem *p = &problems->items[i];
 		if ((p->cause == PROBLEM_NO_CAUSE) != of_roots)
 			continue;
-		for (size_t k = 0; k < p->excerpt_count && asked->inquiry_count < most; k++) {
+		for (size_t k = 0; k < p->excerpt_count && asked->evidence_query_count < most;
+		     k++) {
 			const struct excerpt *excerpt = &p->excerpts[k];
 			const char *node = excerpt->node == NULL
 						   ? services_name_here(asked, cluster)
 						   : arena_strdup(arena, excerpt->node);
 			if (node != NULL)
-				asked->inquiries[asked->inquiry_count++] = (struct inquiry){
-					.node = node,
-					.question = arena_strdup(arena, excerpt->question)
-				};
+				asked->evidence_queries[asked->evidence_query_count++] =
+					(struct evidence_query){
+						.node = node,
+						.question = arena_strdup(arena, excerpt->question)
+					};
 		}
 	}
 }
@@ -269,8 +273,8 @@ void services_suspect(struct services_asked *asked, const struct cluster *cluste
 		return;
 	arena_free(asked->suspects_arena);
 	asked->suspects_arena = arena_new();
-	services_find_inquiries(asked, cluster, problems);
-	const size_t most = asked->inquiry_count + SEARCHES_MAX;
+	services_find_evidence_queries(asked, cluster, problems);
+	const size_t most = asked->evidence_query_count + SEARCHES_MAX;
 	services_find_searches(asked, cluster, problems, true, most);
 	services_find_searches(asked, cluster, problems, false, most);
 	asked->suspect_count = 0;
@@ -389,12 +393,13 @@ static void services_append_server(const struct services_asked *asked,
 }
 
 /* A saved answer is one file for everything. */
-static bool services_is_separate(const struct services_asked *asked, const struct inquiry *inquiry)
+static bool services_is_separate(const struct services_asked *asked,
+				 const struct evidence_query *query)
 {
-	return !inquiry->is_of_port && asked->options.cluster->services == NULL;
+	return !query->is_of_port && asked->options.cluster->services == NULL;
 }
 
-/* The question about all servers of a node, or about its inquiries. NULL: it is empty. */
+/* The question about all servers of a node, or about its evidence queries. NULL: it is empty. */
 static char *services_question(const struct services_asked *asked, const struct cluster *cluster,
 			       const struct services_node *to)
 {
@@ -411,11 +416,11 @@ static char *services_question(const struct services_asked *asked, const struct 
 			services_append_server(asked, cluster, server, &question);
 		}
 	}
-	for (size_t i = 0; i < asked->inquiry_count; i++) {
-		const struct inquiry *inquiry = &asked->inquiries[i];
-		if (same_text(inquiry->node, to->name) &&
-		    services_is_separate(asked, inquiry) == to->is_inquired)
-			services_begin_line(&question, inquiry->question);
+	for (size_t i = 0; i < asked->evidence_query_count; i++) {
+		const struct evidence_query *query = &asked->evidence_queries[i];
+		if (same_text(query->node, to->name) &&
+		    services_is_separate(asked, query) == to->is_inquired)
+			services_begin_line(&question, query->question);
 	}
 	/* Earlier helpers skip an unknown word, but reject an argument without an address. */
 	if (question.text.len > 0 && asked->scheduler->timeout_ms > 0)
@@ -484,9 +489,9 @@ static bool services_has_question(const struct services_asked *asked, const stru
 				  const char *name)
 {
 	const struct cluster_node *node = cluster_node_find(cluster, name);
-	for (size_t i = 0; i < asked->inquiry_count; i++) {
-		const struct inquiry *inquiry = &asked->inquiries[i];
-		if (same_text(inquiry->node, name) && !services_is_separate(asked, inquiry))
+	for (size_t i = 0; i < asked->evidence_query_count; i++) {
+		const struct evidence_query *query = &asked->evidence_queries[i];
+		if (same_text(query->node, name) && !services_is_separate(asked, query))
 			return true;
 	}
 	for (size_t i = 0; node != NULL && i < node->server_count; i++) {
@@ -590,26 +595,26 @@ static struct services_node *services_get_inquired(const struct services_asked *
 }
 
 /* A node without servers is added when there is something to ask it. */
-static void services_follow_inquiries(const struct services_asked *asked, const char *here)
+static void services_follow_evidence_queries(const struct services_asked *asked, const char *here)
 {
 	QUERY_FOREACH (struct services_node, node, asked->inquired)
 		node->down = 0;
-	for (size_t i = 0; i < asked->inquiry_count; i++) {
-		const struct inquiry *inquiry = &asked->inquiries[i];
+	for (size_t i = 0; i < asked->evidence_query_count; i++) {
+		const struct evidence_query *query = &asked->evidence_queries[i];
 		const char *host;
-		if (!services_find_host(asked, here, inquiry->node, &host) &&
-		    query_find(asked->nodes, inquiry->node) == NULL)
+		if (!services_find_host(asked, here, query->node, &host) &&
+		    query_find(asked->nodes, query->node) == NULL)
 			continue;
-		struct services_node *node = services_get_node(asked, inquiry->node, host);
-		if (services_is_separate(asked, inquiry))
+		struct services_node *node = services_get_node(asked, query->node, host);
+		if (services_is_separate(asked, query))
 			node = services_get_inquired(asked, node);
-		node->down = hash_text(node->down, inquiry->question) | 1;
+		node->down = hash_text(node->down, query->question) | 1;
 	}
 }
 
-/* An answer goes with its inquiries, or it would explain the next failure. A one-shot command keeps
- * the query, which counts its runs. */
-static void services_want_inquiries(const struct services_asked *asked)
+/* An answer goes with its evidence queries, or it would explain the next failure. A one-shot
+ * command keeps the query, which counts its runs. */
+static void services_want_evidence_queries(const struct services_asked *asked)
 {
 	const bool is_idle = asked->options.idle && asked->wanted == NULL;
 	QUERY_FOREACH (struct services_node, node, asked->inquired)
@@ -629,12 +634,12 @@ static void services_joined(void *user, const struct cluster *cluster)
 	const char *here = asked->options.here && uname(&own) == 0 ? own.nodename : NULL;
 	services_follow_nodes(asked, here, cluster);
 	services_follow_servers(asked, cluster);
-	services_follow_inquiries(asked, here);
+	services_follow_evidence_queries(asked, here);
 	query_sweep(asked->nodes);
 	asked->is_listed = true;
 	QUERY_FOREACH (struct services_node, node, asked->nodes)
 		services_want_node(node, cluster);
-	services_want_inquiries(asked);
+	services_want_evidence_queries(asked);
 }
 
 void services_want(struct services_asked *asked, const char *word)

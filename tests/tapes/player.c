@@ -320,7 +320,7 @@ void player_begin(const struct tape *tape, void (*notify)(const char *input, siz
 		struct player_track *track =
 			player_get_track(question_of(&call->request, player.arena));
 		VEC_PUSH(&track->calls, const struct tape_call *, call);
-		const char *second = question_of_inquiries(&call->request, player.arena);
+		const char *second = question_of_evidence_queries(&call->request, player.arena);
 		if (second == NULL)
 			continue;
 		track = player_get_track(second);

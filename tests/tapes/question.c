@@ -14,7 +14,7 @@
 /* Marks a quick poll of crm_mon. Timing decides which polls are quick. */
 #define QUICK_OPTION "--exclude="
 
-#define INQUIRIES " inquiries"
+#define EVIDENCE_QUERIES " inquiries"
 
 static const char *question_program(const char *path)
 {
@@ -55,7 +55,7 @@ static void question_add(struct bytes *out, const char *word, size_t len)
 	}
 }
 
-static bool question_is_inquiry(const char *word)
+static bool question_is_evidence_query(const char *word)
 {
 	return text_has_prefix_of("resource:|unit:|log:", word);
 }
@@ -64,8 +64,8 @@ static bool question_is_inquiry(const char *word)
  * "discovered" is a hint too. */
 static void question_add_helper(struct bytes *out, const char *const *words)
 {
-	if (*words != NULL && question_is_inquiry(*words))
-		bytes_append_string(out, INQUIRIES);
+	if (*words != NULL && question_is_evidence_query(*words))
+		bytes_append_string(out, EVIDENCE_QUERIES);
 	for (; *words != NULL; words++) {
 		if (strpbrk(*words, ":= ") == NULL && !same_text(*words, "discovered"))
 			question_add(out, *words, strlen(*words));
@@ -129,15 +129,15 @@ const char *question_of(const struct request *request, struct arena *arena)
 	return arena_take(arena, &text);
 }
 
-const char *question_of_inquiries(const struct request *request, struct arena *arena)
+const char *question_of_evidence_queries(const struct request *request, struct arena *arena)
 {
 	const char *const *words = request->reader != NULL ? request->reader : request->argv;
 	if (words == NULL || !same_text(question_program(words[0]), "holter-service-ask"))
 		return NULL;
 	for (size_t i = 1; words[i] != NULL; i++) {
-		if (question_is_inquiry(words[i]))
+		if (question_is_evidence_query(words[i]))
 			return i == 1 ? NULL
-				      : arena_printf(arena, "%s" INQUIRIES,
+				      : arena_printf(arena, "%s" EVIDENCE_QUERIES,
 						     question_of(request, arena));
 	}
 	return NULL;

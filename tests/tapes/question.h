@@ -12,9 +12,9 @@ struct arena;
 /* One line, without the times, paths and hints that differ between runs. */
 const char *question_of(const struct request *request, struct arena *arena);
 
-/* An older tape has one query for a node's servers and its inquiries. For such a request, the
- * question of the inquiries, which it answers too; else NULL. */
-const char *question_of_inquiries(const struct request *request, struct arena *arena);
+/* An older tape has one query for a node's servers and its evidence queries. For such a request,
+ * the question of the evidence queries, which it answers too; else NULL. */
+const char *question_of_evidence_queries(const struct request *request, struct arena *arena);
 
 /* Of two requests with one question, whether the taped one has asked for all that is needed. */
 bool question_is_covered(const struct request *request, const struct request *taped);

@@ -51,12 +51,12 @@ static const char *answer(const char *question, const char *lines)
 			    question, lines);
 }
 
-static struct inquiry inquiry_of(const struct judged *judged)
+static struct evidence_query evidence_query_of(const struct judged *judged)
 {
-	struct inquiry inquiry;
-	assert_true(
-		causes_find_inquiry(judged->cluster, failed(judged), remedies_arena(), &inquiry));
-	return inquiry;
+	struct evidence_query query;
+	assert_true(causes_find_evidence_query(judged->cluster, failed(judged), remedies_arena(),
+					       &query));
+	return query;
 }
 
 static void the_lines_of_a_log_replace_the_step_that_prints_it(UNUSED void **state)
@@ -99,8 +99,8 @@ static void a_daemons_error_replaces_the_reading_of_its_agents_summary(UNUSED vo
 	static const char summary[] =
 		"local node <a> is started, but not in primary mode. Unknown state.";
 	struct judged before = judge_failure(agent, summary, NULL);
-	struct judged after =
-		judge_failure(agent, summary, answer(inquiry_of(&before).key, "said " DENIED "\n"));
+	struct judged after = judge_failure(
+		agent, summary, answer(evidence_query_of(&before).key, "said " DENIED "\n"));
 	const struct problem *p = failed(&after);
 	assert_mentions(failed(&before)->text, "primary component");
 	assert_mentions(p->text, "Access denied");
@@ -126,8 +126,8 @@ static void each_class_of_resource_has_its_log_searched(UNUSED void **state)
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct judged judged = judge_failure(rows[i][0], NULL, NULL);
-		assert_mentions(inquiry_of(&judged).question, rows[i][1]);
-		assert_null(strstr(inquiry_of(&judged).question, "unit=/"));
+		assert_mentions(evidence_query_of(&judged).question, rows[i][1]);
+		assert_null(strstr(evidence_query_of(&judged).question, "unit=/"));
 		judged_done(&judged);
 	}
 }
@@ -158,7 +158,7 @@ static void a_log_parameter_names_a_file_on_the_host(UNUSED void **state)
 		builder_failure(b, "db", "monitor", "node1", 7, 1);
 		builder_cib(b, is_bundled ? bundled : "<resources>" DB "</resources>");
 		struct judged judged = judge_snapshot(builder_snapshot(b));
-		assert_mentions(inquiry_of(&judged).question,
+		assert_mentions(evidence_query_of(&judged).question,
 				is_bundled ? " log=/var/log/containers/db/db.log"
 					   : " log=/var/log/mysql/db.log");
 		judged_done(&judged);
@@ -171,9 +171,10 @@ static void a_host_that_was_not_examined_says_why(UNUSED void **state)
 	const char *const rows[][2] = {
 		{ NULL, "not examined (it is not among the configured hosts)" },
 		{ "", "not examined (it has not reported on this yet)" },
-		{ answer(inquiry_of(&unasked).key, ""),
+		{ answer(evidence_query_of(&unasked).key, ""),
 		  "not examined (reading its logs needs root)" },
-		{ answer(inquiry_of(&unasked).key, "healthy log\n"), "the log does not say why" },
+		{ answer(evidence_query_of(&unasked).key, "healthy log\n"),
+		  "the log does not say why" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct judged judged = judge_failure("ocf:site:db", NULL, rows[i][0]);

@@ -722,7 +722,7 @@ static void a_read_only_database_is_not_shown_as_ok(void **state)
 static void the_node_of_a_probed_vip_is_examined(void **state)
 {
 	struct arena *arena = arena_new();
-	struct inquiry inquiry;
+	struct evidence_query query;
 	struct snapshot *snapshot = replication_new((struct replication){ 0 });
 	remedies_add_network(snapshot, NETWORK_PROBES, PROBE("192.0.2.5", "timed out"));
 	remedies_add_units(
@@ -732,8 +732,8 @@ static void the_node_of_a_probed_vip_is_examined(void **state)
 	const struct problem *p =
 		assert_judged(&judged, PROBLEM_PROBE_FAILED, SEVERITY_CRITICAL, "/srv is full");
 	assert_steps(p, "free-space");
-	assert_true(causes_find_inquiry(judged.cluster, p, arena, &inquiry));
-	assert_string_equal(inquiry.question, "192.0.2.5:5432 ago=10");
+	assert_true(causes_find_evidence_query(judged.cluster, p, arena, &query));
+	assert_string_equal(query.question, "192.0.2.5:5432 ago=10");
 	judged_done(&judged);
 	arena_free(arena);
 }

@@ -61,7 +61,7 @@ void causes_add_excerpts(const struct causes *causes);
 const char *causes_mask_line(const struct cluster *cluster, const char *line, struct arena *arena);
 
 /* A question to a node about a failed resource, or a unit without a server. */
-struct inquiry {
+struct evidence_query {
 	const char *node;
 	const char *name; /* of the resource or unit */
 	const char *key; /* under which the node reports it (model/units/service_wire.h) */
@@ -72,10 +72,10 @@ struct inquiry {
 	bool is_of_port; /* it is like the question about a server */
 };
 
-/* inquiry.c: appends to a query of traits where a resource's program may have its files and logs. */
+/* evidence_query.c: appends to a query of traits where a resource's program may have its files and logs. */
 void causes_append_hints(const struct cluster *cluster, size_t resource, struct arena *arena,
 			 struct bytes *question);
 
 /* False if no node can add to a problem. The texts are in `arena` or the cluster. */
-bool causes_find_inquiry(const struct cluster *cluster, const struct problem *problem,
-			 struct arena *arena, struct inquiry *out);
+bool causes_find_evidence_query(const struct cluster *cluster, const struct problem *problem,
+				struct arena *arena, struct evidence_query *out);

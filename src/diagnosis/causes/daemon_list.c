@@ -266,13 +266,14 @@ static bool daemon_list_is_about_haproxy(const struct cluster *cluster, const st
 }
 
 static bool daemon_list_is_about(const struct cluster *cluster, const struct problem *p,
-				 const struct inquiry *inquiry, const struct daemon_list_member *m)
+				 const struct evidence_query *query,
+				 const struct daemon_list_member *m)
 {
 	if (m->job == DAEMON_LIST_HAPROXY)
 		return daemon_list_is_about_haproxy(cluster, p, m);
 	if (m->server == NULL)
-		return m->is_down && same_text(m->group, inquiry->name) &&
-		       (same_text(m->host, inquiry->node) || p->about.node == NULL);
+		return m->is_down && same_text(m->group, query->name) &&
+		       (same_text(m->host, query->node) || p->about.node == NULL);
 	if (p->id == PROBLEM_NODE_SERVERS_DOWN)
 		return m->is_down && same_text(m->host, p->about.name);
 	if (p->about.kind == THING_SERVER)
@@ -282,12 +283,12 @@ static bool daemon_list_is_about(const struct cluster *cluster, const struct pro
 
 /* A resource that has failed may run nowhere, or elsewhere. */
 static void daemon_list_add_failures(struct daemon_list_search *s, const struct problem *p,
-				     const struct inquiry *inquiry)
+				     const struct evidence_query *query)
 {
 	const struct pacemaker *pacemaker = s->cluster->pacemaker;
-	const struct thing resource = { .kind = THING_RESOURCE, .name = inquiry->name };
-	const size_t leaf = cluster_resource_first(s->cluster, inquiry->name);
-	daemon_list_add_resource(s, leaf, inquiry->node, true, inquiry->from_ms);
+	const struct thing resource = { .kind = THING_RESOURCE, .name = query->name };
+	const size_t leaf = cluster_resource_first(s->cluster, query->name);
+	daemon_list_add_resource(s, leaf, query->node, true, query->from_ms);
 	if (leaf == CLUSTER_NONE || p->about.node != NULL || p->cause != PROBLEM_NO_CAUSE)
 		return;
 	for (size_t i = 0; i < pacemaker->failure_count; i++) {
@@ -419,19 +420,19 @@ static void daemon_list_add_stacks(struct daemon_list_search *s, const struct pr
 /* Marks the members that a problem is about. False if there is none. */
 static bool daemon_list_mark(struct daemon_list_search *s, const struct problem *p, uint32_t bit)
 {
-	struct inquiry inquiry = { .node = NULL };
+	struct evidence_query query = { .node = NULL };
 	bool is_found = false;
 	if (p->severity < SEVERITY_UNKNOWN || (p->over && !causes_wants_differences(p)))
 		return false;
 	if (p->id == PROBLEM_RESOURCE_DEAD)
-		inquiry =
-			(struct inquiry){ .node = daemon_list_find_node(p), .name = p->about.name };
+		query = (struct evidence_query){ .node = daemon_list_find_node(p),
+						 .name = p->about.name };
 	else
-		causes_find_inquiry(s->cluster, p, s->arena, &inquiry);
-	if (inquiry.node != NULL)
-		daemon_list_add_failures(s, p, &inquiry);
+		causes_find_evidence_query(s->cluster, p, s->arena, &query);
+	if (query.node != NULL)
+		daemon_list_add_failures(s, p, &query);
 	VEC_FOREACH (struct daemon_list_member, member, &s->daemon_list.members) {
-		if (daemon_list_is_about(s->cluster, p, &inquiry, member)) {
+		if (daemon_list_is_about(s->cluster, p, &query, member)) {
 			member->works = false;
 			member->problems |= bit;
 			is_found = true;

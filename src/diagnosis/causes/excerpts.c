@@ -66,8 +66,8 @@ static void excerpts_set_time(const struct causes *causes, const struct problem 
 			      struct excerpt *excerpt)
 {
 	const int64_t onset_ms = relevance_onset_ms(causes->cluster, p, causes->now_ms);
-	struct inquiry failure;
-	if (causes_find_inquiry(causes->cluster, p, causes->scratch, &failure) &&
+	struct evidence_query failure;
+	if (causes_find_evidence_query(causes->cluster, p, causes->scratch, &failure) &&
 	    failure.until_ms != 0 && same_text(failure.node, excerpt->node)) {
 		excerpt->from_ms = failure.from_ms;
 		excerpt->until_ms = failure.until_ms;

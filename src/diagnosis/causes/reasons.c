@@ -115,28 +115,27 @@ static bool reasons_triage_servers(const struct causes *causes, const struct pro
 	return count > 0;
 }
 
-static bool reasons_triage_inquiry(const struct causes *causes, const struct problem *p,
-				   struct reason *out)
+static bool reasons_triage_evidence_query(const struct causes *causes, const struct problem *p,
+					  struct reason *out)
 {
-	struct inquiry inquiry;
-	if (!causes_find_inquiry(causes->cluster, p, causes->arena, &inquiry))
+	struct evidence_query query;
+	if (!causes_find_evidence_query(causes->cluster, p, causes->arena, &query))
 		return false;
-	const struct node_service *unit =
-		service_reported(causes->cluster, inquiry.node, inquiry.key);
-	*out = (struct reason){ .node = inquiry.node };
+	const struct node_service *unit = service_reported(causes->cluster, query.node, query.key);
+	*out = (struct reason){ .node = query.node };
 	if (unit != NULL)
-		*out = triage_unit(unit, inquiry.node, causes->now_ms, causes->arena);
-	out->name = inquiry.name;
-	out->overrules_agent = inquiry.exit_reason != NULL &&
-			       error_text_overrules(out->log_line, inquiry.exit_reason);
-	if (out->kind == REASON_UNKNOWN && *text_or(inquiry.exit_reason, "") != '\0')
+		*out = triage_unit(unit, query.node, causes->now_ms, causes->arena);
+	out->name = query.name;
+	out->overrules_agent =
+		query.exit_reason != NULL && error_text_overrules(out->log_line, query.exit_reason);
+	if (out->kind == REASON_UNKNOWN && *text_or(query.exit_reason, "") != '\0')
 		out->kind = REASON_ERROR;
 	/* The rule has quoted the exit reason, which the agent has also logged. */
-	if (same_text(out->text, inquiry.exit_reason))
+	if (same_text(out->text, query.exit_reason))
 		out->text = NULL;
 	/* It may be starting on another node by now. */
 	if (out->text != NULL && p->under_way)
-		out->text = arena_printf(causes->arena, "%s: %s", inquiry.node, out->text);
+		out->text = arena_printf(causes->arena, "%s: %s", query.node, out->text);
 	return true;
 }
 
@@ -225,7 +224,7 @@ static bool reasons_triage(const struct causes *causes, const struct problem *p,
 	if (reasons_is_of_node(p))
 		return reasons_triage_node(causes, p, out);
 	if (!causes_wants_log(p) && !reasons_is_of_checks(p))
-		return reasons_triage_inquiry(causes, p, out);
+		return reasons_triage_evidence_query(causes, p, out);
 	if (p->id != PROBLEM_PROBE_FAILED)
 		return reasons_triage_servers(causes, p, out);
 	/* A probe has the server's own response. */
@@ -235,7 +234,7 @@ static bool reasons_triage(const struct causes *causes, const struct problem *p,
 				.name = p->about.proxy };
 	if (out->kind == REASON_UNKNOWN && !reasons_triage_refusal(causes, p, out) &&
 	    !reasons_triage_servers(causes, p, out))
-		reasons_triage_inquiry(causes, p, out);
+		reasons_triage_evidence_query(causes, p, out);
 	return true;
 }
 
@@ -302,7 +301,7 @@ static const struct reason *reasons_explain_gap(const struct causes *causes,
 	const bool is_of_servers = p->about.proxy != NULL || reasons_is_of_node(p);
 	const struct snapshot_source *source =
 		is_of_servers ? services_source(snapshot, reason->node)
-			      : services_inquiry_source(snapshot, reason->node);
+			      : services_evidence_query_source(snapshot, reason->node);
 	if (source == NULL) {
 		reason->gap = REASON_GAP_NO_LOGIN;
 	} else if (visibility_has_failed(source)) {

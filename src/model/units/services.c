@@ -24,8 +24,8 @@ const struct snapshot_source *services_source(const struct snapshot *snapshot, c
 	return FIND_BY(snapshot->services, snapshot->service_count, name, node);
 }
 
-const struct snapshot_source *services_inquiry_source(const struct snapshot *snapshot,
-						      const char *node)
+const struct snapshot_source *services_evidence_query_source(const struct snapshot *snapshot,
+							     const char *node)
 {
 	for (size_t i = snapshot->service_count; i-- > 0;) {
 		if (same_text(snapshot->services[i].name, node))

@@ -145,8 +145,8 @@ const char *service_ask_log(const struct node_service *service, struct arena *ar
 const struct snapshot_source *services_source(const struct snapshot *snapshot, const char *node);
 
 /* The same for its report on failed resources, units and logs. */
-const struct snapshot_source *services_inquiry_source(const struct snapshot *snapshot,
-						      const char *node);
+const struct snapshot_source *services_evidence_query_source(const struct snapshot *snapshot,
+							     const char *node);
 
 /* Why a node has not reported its services; NULL: it has. */
 const char *service_missing_reason(const struct snapshot_source *source);

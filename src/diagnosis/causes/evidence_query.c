@@ -29,8 +29,8 @@
 #define PROBED_S 10
 
 /* The latest failure within the resource of a problem, or NULL. */
-static const struct pcmk_failure *inquiry_find_failure(const struct cluster *c,
-						       const struct problem *p)
+static const struct pcmk_failure *evidence_query_find_failure(const struct cluster *c,
+							      const struct problem *p)
 {
 	const size_t first = cluster_resource_first(c, subject_resource(&p->about));
 	const struct pcmk_failure *latest = NULL;
@@ -54,7 +54,7 @@ static const struct pcmk_failure *inquiry_find_failure(const struct cluster *c,
 }
 
 /* The unit that Pacemaker starts for a resource, or that systemd makes of its init script. */
-static const char *inquiry_find_resource_unit(const char *agent, struct arena *arena)
+static const char *evidence_query_find_resource_unit(const char *agent, struct arena *arena)
 {
 	if (!text_has_prefix_of("systemd:|service:|lsb:", agent))
 		return NULL;
@@ -69,8 +69,8 @@ static const char *inquiry_find_resource_unit(const char *agent, struct arena *a
 }
 
 /* A path in a bundle's container as its host has it, or NULL. */
-static const char *inquiry_find_host_path(const struct cib_storage *storage, const char *path,
-					  struct arena *arena)
+static const char *evidence_query_find_host_path(const struct cib_storage *storage,
+						 const char *path, struct arena *arena)
 {
 	for (size_t i = 0; path != NULL && i < storage->volume_count; i++) {
 		const struct cib_volume *volume = &storage->volumes[i];
@@ -82,8 +82,8 @@ static const char *inquiry_find_host_path(const struct cib_storage *storage, con
 }
 
 /* Adds where the resource's own program logs. */
-static void inquiry_add_logs(const struct cluster *c, size_t resource, const char *id,
-			     struct arena *arena, struct bytes *question)
+static void evidence_query_add_logs(const struct cluster *c, size_t resource, const char *id,
+				    struct arena *arena, struct bytes *question)
 {
 	const char *agent = text_or(c->resources[resource].pcmk->agent, "");
 	const struct cib_resource *cib = c->resources[resource].cib;
@@ -91,7 +91,7 @@ static void inquiry_add_logs(const struct cluster *c, size_t resource, const cha
 		cib == NULL ? &(struct cib_pairs){ 0 } : &cib->parameters;
 	const char *log = text_or(cib_value(parameters, "log"), cib_value(parameters, "logfile"));
 	const char *type = strrchr(agent, ':');
-	service_ask_word(question, "unit", inquiry_find_resource_unit(agent, arena));
+	service_ask_word(question, "unit", evidence_query_find_resource_unit(agent, arena));
 	if (text_has_prefix(agent, "stonith:"))
 		service_ask_word(question, "fence-agent", type + 1);
 	if (text_has_prefix(agent, "ocf:") && text_is_choice("podman|docker", type + 1)) {
@@ -107,14 +107,15 @@ static void inquiry_add_logs(const struct cluster *c, size_t resource, const cha
 	const struct cib_resource *bundle = c->resources[replica.bundle].cib;
 	if (bundle == NULL || bundle->storage == NULL)
 		return;
-	service_ask_word(question, "log", inquiry_find_host_path(bundle->storage, log, arena));
+	service_ask_word(question, "log",
+			 evidence_query_find_host_path(bundle->storage, log, arena));
 	if (replica.container == resource)
 		service_ask_word(question, "log", bundle->storage->log);
 	else if (replica.inner == resource)
 		service_ask_word(question, "agent-log", bundle->storage->log);
 }
 
-static void inquiry_append_line(struct bytes *question, const char *key, const char *value)
+static void evidence_query_append_line(struct bytes *question, const char *key, const char *value)
 {
 	if (value != NULL && strpbrk(value, " \n") == NULL)
 		bytes_printf(question, "\n%s=%s", key, value);
@@ -132,23 +133,24 @@ void causes_append_hints(const struct cluster *c, size_t resource, struct arena 
 	    c->resources[replica.bundle].cib != NULL)
 		storage = c->resources[replica.bundle].cib->storage;
 	if (storage != NULL)
-		inquiry_append_line(question, replica.container == resource ? "hint" : "agent-log",
-				    storage->log);
-	inquiry_append_line(question, "hint", strrchr(r->pcmk->agent, ':') + 1);
+		evidence_query_append_line(question,
+					   replica.container == resource ? "hint" : "agent-log",
+					   storage->log);
+	evidence_query_append_line(question, "hint", strrchr(r->pcmk->agent, ':') + 1);
 	for (size_t i = 0; r->cib != NULL && i < r->cib->parameters.count; i++) {
 		const char *path = text_or(r->cib->parameters.items[i].value, "");
 		if (path[0] == '/')
-			inquiry_append_line(question, "hint",
-					    storage == NULL
-						    ? path
-						    : inquiry_find_host_path(storage, path, arena));
+			evidence_query_append_line(question, "hint",
+						   storage == NULL ? path
+								   : evidence_query_find_host_path(
+									     storage, path, arena));
 	}
 }
 
-static bool inquiry_for_resource(const struct cluster *c, const struct problem *p,
-				 struct arena *arena, struct inquiry *out)
+static bool evidence_query_for_resource(const struct cluster *c, const struct problem *p,
+					struct arena *arena, struct evidence_query *out)
 {
-	const struct pcmk_failure *f = inquiry_find_failure(c, p);
+	const struct pcmk_failure *f = evidence_query_find_failure(c, p);
 	if (f == NULL)
 		return false;
 	const char *id = arena_strndup(arena, f->resource, strcspn(f->resource, ": \n"));
@@ -163,23 +165,23 @@ static bool inquiry_for_resource(const struct cluster *c, const struct problem *
 		     (at_ms + took_ms) / 1000);
 	service_ask_word(&question, "resource", id);
 	service_ask_word(&question, "action", f->task);
-	inquiry_add_logs(c, cluster_resource_first(c, f->resource), id, arena, &question);
+	evidence_query_add_logs(c, cluster_resource_first(c, f->resource), id, arena, &question);
 	/* Pacemaker itself writes the exit reason of a timeout, and that of a systemd unit. */
 	const bool is_generic =
 		pacemaker_has_timed_out(f) || text_is_choice("failed|inactive", f->exit_reason);
-	*out = (struct inquiry){ .node = bundle_host(c, f->node),
-				 .name = id,
-				 .key = key,
-				 .question = arena_take(arena, &question),
-				 .exit_reason = is_generic ? NULL : f->exit_reason,
-				 .from_ms = from_ms,
-				 .until_ms = at_ms + took_ms };
+	*out = (struct evidence_query){ .node = bundle_host(c, f->node),
+					.name = id,
+					.key = key,
+					.question = arena_take(arena, &question),
+					.exit_reason = is_generic ? NULL : f->exit_reason,
+					.from_ms = from_ms,
+					.until_ms = at_ms + took_ms };
 	return true;
 }
 
 /* The full name of the listening unit that has this short one, or NULL. */
-static const char *inquiry_find_listener(const struct network_facts *facts, const char *name,
-					 struct arena *arena)
+static const char *evidence_query_find_listener(const struct network_facts *facts, const char *name,
+						struct arena *arena)
 {
 	for (size_t i = 0; i < facts->listener_count; i++) {
 		const struct node_service service = { .unit = facts->listeners[i].name };
@@ -190,38 +192,39 @@ static const char *inquiry_find_listener(const struct network_facts *facts, cons
 }
 
 /* The unit of a problem if it is down on this host, else NULL. */
-static const char *inquiry_find_unit(const struct problem *p, const struct network_host *host,
-				     struct arena *arena)
+static const char *evidence_query_find_unit(const struct problem *p,
+					    const struct network_host *host, struct arena *arena)
 {
 	if (p->id == PROBLEM_UNIT_DOWN)
 		return same_text(host->name, p->about.name)
-			       ? inquiry_find_listener(host->facts, p->unit, arena)
+			       ? evidence_query_find_listener(host->facts, p->unit, arena)
 			       : NULL;
 	if (host->facts->keepalived == PROCESS_STOPPED && host->facts->expects_keepalived)
 		return "keepalived.service";
 	return NULL;
 }
 
-static bool inquiry_for_unit(const struct cluster *c, const struct problem *p, struct arena *arena,
-			     struct inquiry *out)
+static bool evidence_query_for_unit(const struct cluster *c, const struct problem *p,
+				    struct arena *arena, struct evidence_query *out)
 {
 	const struct network *network = network_of(c);
 	for (size_t i = 0; i < network->host_count; i++) {
 		const struct network_host *host = &network->hosts[i];
-		const char *unit = inquiry_find_unit(p, host, arena);
+		const char *unit = evidence_query_find_unit(p, host, arena);
 		if (unit == NULL || !same_text(text_or(p->about.node, host->name), host->name))
 			continue;
 		const char *key = arena_printf(arena, "unit:%s", unit);
-		*out = (struct inquiry){ host->name, unit, key,
-					 .question = arena_printf(arena, "%s unit=%s", key, unit) };
+		*out = (struct evidence_query){ host->name, unit, key,
+						.question = arena_printf(arena, "%s unit=%s", key,
+									 unit) };
 		return service_can_ask(key);
 	}
 	return false;
 }
 
 /* A service without HAProxy is whatever listens on the probed port of its VIP's node. */
-static bool inquiry_for_probe(const struct cluster *c, const struct problem *p, struct arena *arena,
-			      struct inquiry *out)
+static bool evidence_query_for_probe(const struct cluster *c, const struct problem *p,
+				     struct arena *arena, struct evidence_query *out)
 {
 	const struct network_probe *probe =
 		network_find_failed_probe(network_of(c), p->about.proxy);
@@ -235,14 +238,14 @@ static bool inquiry_for_probe(const struct cluster *c, const struct problem *p, 
 		return false;
 	const char *key = arena_printf(arena, strchr(to.address, ':') == NULL ? "%s:%d" : "[%s]:%d",
 				       to.address, (int)to.port);
-	*out = (struct inquiry){ c->nodes[vip->node].name, probe->service, key,
-				 .question = arena_printf(arena, "%s ago=%d", key, PROBED_S),
-				 .is_of_port = true };
+	*out = (struct evidence_query){ c->nodes[vip->node].name, probe->service, key,
+					.question = arena_printf(arena, "%s ago=%d", key, PROBED_S),
+					.is_of_port = true };
 	return true;
 }
 
-bool causes_find_inquiry(const struct cluster *cluster, const struct problem *problem,
-			 struct arena *arena, struct inquiry *out)
+bool causes_find_evidence_query(const struct cluster *cluster, const struct problem *problem,
+				struct arena *arena, struct evidence_query *out)
 {
 	if (problem->severity < SEVERITY_WARNING)
 		return false;
@@ -252,12 +255,13 @@ bool causes_find_inquiry(const struct cluster *cluster, const struct problem *pr
 	case PROBLEM_FAIL_COUNT_BAN:
 	case PROBLEM_RESOURCE_FAILED:
 	case PROBLEM_RESOURCE_LOOPING:
-	case PROBLEM_RESOURCE_STOPPED: return inquiry_for_resource(cluster, problem, arena, out);
-	case PROBLEM_PROBE_FAILED: return inquiry_for_probe(cluster, problem, arena, out);
+	case PROBLEM_RESOURCE_STOPPED:
+		return evidence_query_for_resource(cluster, problem, arena, out);
+	case PROBLEM_PROBE_FAILED: return evidence_query_for_probe(cluster, problem, arena, out);
 	case PROBLEM_UNIT_DOWN:
 	case PROBLEM_VIP_SHARED:
 	case PROBLEM_VIP_UNHELD:
-	case PROBLEM_VRRP_FAULT: return inquiry_for_unit(cluster, problem, arena, out);
+	case PROBLEM_VRRP_FAULT: return evidence_query_for_unit(cluster, problem, arena, out);
 	default: return false;
 	}
 }
