@@ -231,7 +231,7 @@ static void service_proof_note_lost(struct service_proof *proof,
 	}
 	if (lost.count > 0)
 		proof->lost = arena_printf(proof->arena, "this leaves %s down",
-					   saying_list(&lost, NAMED, proof->arena));
+					   statement_list_names(&lost, NAMED, proof->arena));
 }
 
 static void service_proof_add_previewed(struct service_proof *proof, const struct path *path,

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "base/error.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 struct arena;
 struct engine;

@@ -10,7 +10,7 @@
 #include "base/attr.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "model/saying.h"
+#include "model/statement.h"
 #include "model/visibility.h"
 
 /* The source of a node's HAProxy; NULL if it has none, or several. */

@@ -115,9 +115,9 @@ static void summary_add_weaker(const struct plan *plan, const struct preview *pr
 			names[count++] = items[i].service;
 	}
 	map_done(&counted);
-	const char *whose = count > 2
-				    ? arena_printf(plan->arena, "%zu services", count)
-				    : saying_list(&(struct names){ names, count }, 2, plan->arena);
+	const char *whose =
+		count > 2 ? arena_printf(plan->arena, "%zu services", count)
+			  : statement_list_names(&(struct names){ names, count }, 2, plan->arena);
 	if (count > 0 && same)
 		parts->items[parts->count++] =
 			arena_printf(plan->arena, "HAProxy keeps %zu of %zu servers for %s",
@@ -173,8 +173,8 @@ const char *summary_outages(const struct traffic_impact *traffic, size_t *at, si
 	char time[96];
 	for (; *at < traffic->count && interruption_is_alike(first, &traffic->outages[*at]); ++*at)
 		VEC_PUSH(&services, const char *, traffic->outages[*at].service);
-	const char *who =
-		saying_list(&(struct names){ services.items, services.count }, most, arena);
+	const char *who = statement_list_names(&(struct names){ services.items, services.count },
+					       most, arena);
 	const char *verb = services.count == 1 ? "is" : "are";
 	const char *state = first->is_partial ? "partly down" : "down";
 	vec_done(&services);
@@ -240,7 +240,7 @@ static const char *summary_lags(const struct plan *plan, const struct preview *p
 	if (names.count == 0)
 		return NULL;
 	return arena_printf(plan->arena, "requests to %s can fail",
-			    saying_list(&names, NAMED, plan->arena));
+			    statement_list_names(&names, NAMED, plan->arena));
 }
 
 /* Appends the second of two interruptions to the `text` of the first, without repeating the verb. */
@@ -415,7 +415,7 @@ const char *summary_text(const struct plan *plan, const struct preview *preview,
 	if (unnamed.count == 0)
 		return text;
 	return arena_printf(plan->arena, "%s; %s may be affected", text,
-			    saying_list(&unnamed, NAMED, plan->arena));
+			    statement_list_names(&unnamed, NAMED, plan->arena));
 }
 
 static const char *summary_list(const struct interruption *items, size_t count, struct arena *arena)
@@ -423,7 +423,8 @@ static const char *summary_list(const struct interruption *items, size_t count, 
 	const char **names = arena_array(arena, count, sizeof(*names));
 	for (size_t i = 0; i < count; i++)
 		names[i] = items[i].service;
-	return saying_list(&(struct names){ .items = names, .count = count }, NAMED, arena);
+	return statement_list_names(&(struct names){ .items = names, .count = count }, NAMED,
+				    arena);
 }
 
 const char *summary_downtime(const struct plan *plan, const struct preview *preview,

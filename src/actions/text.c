@@ -23,7 +23,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 #define LINE_SIZE 1024
 
@@ -319,7 +319,7 @@ static void text_add_dependents(const struct plan *plan, const struct preview *p
 	}
 	if (needs == NULL)
 		return;
-	const char *who = saying_list(&names, names.count, plan->arena);
+	const char *who = statement_list_names(&names, names.count, plan->arena);
 	if (probable)
 		text_add(plan, lines, SEVERITY_WARNING, "  may fail without %s: %s", needs, who);
 	else

@@ -18,7 +18,7 @@
 #include "diagnosis/review/review.h"
 #include "model/network/facts.h"
 #include "model/network/keepalived_lines.h"
-#include "model/saying.h"
+#include "model/statement.h"
 #include "parsers/haproxy_model.h"
 #include "parsers/sanitize/damage.h"
 #include "parsers/sanitize/haproxy_cfg.h"
@@ -507,8 +507,8 @@ static void review_conf_note_unjudged(const struct conf_work *w, const struct ha
 		review_conf_note(
 			w, NOTE_GAP,
 			"checks skipped for %s: a condition, variable or placeholder is unresolved",
-			saying_list(&(struct names){ names.items, names.count }, PROXIES_NAMED,
-				    w->arena));
+			statement_list_names(&(struct names){ names.items, names.count },
+					     PROXIES_NAMED, w->arena));
 	vec_done(&names);
 	if (haproxy_model_is_fragment(model))
 		review_conf_note(w, NOTE_GAP,

@@ -39,8 +39,8 @@
 #include "model/haproxy.h"
 #include "model/inventory/recall.h"
 #include "model/network/network.h"
-#include "model/saying.h"
 #include "model/snapshot.h"
+#include "model/statement.h"
 #include "model/units/services.h"
 
 /* Limit for one answer, in bytes. */
@@ -708,7 +708,7 @@ static void collect_note_barrier(const struct gathering *run, enum barrier barri
 				 arena_printf(run->arena, "%s %s: %s; %s",
 					      barrier_is_ssh(barrier) ? "not logged in to"
 								      : "no root access to",
-					      saying_list(&names, NAMED_MAX, run->arena),
+					      statement_list_names(&names, NAMED_MAX, run->arena),
 					      barrier_cause(barrier), barrier_advice(barrier)));
 	vec_done(&nodes);
 }

@@ -9,7 +9,7 @@
 #include <stddef.h>
 
 #include "config/dialect.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 struct arena;
 struct haproxy_here;

@@ -8,7 +8,7 @@
 
 #include <stdint.h>
 
-#include "model/saying.h"
+#include "model/statement.h"
 
 struct arena;
 struct daemon_process;

@@ -9,7 +9,7 @@
 #include <stdint.h>
 
 #include "base/vec.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 struct arena;
 

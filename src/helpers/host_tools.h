@@ -6,7 +6,7 @@
 
 #include <stdbool.h>
 
-#include "model/saying.h"
+#include "model/statement.h"
 
 struct arena;
 

@@ -7,7 +7,7 @@
 #pragma once
 
 #include "base/vec.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 /* The caller sets the first two members, and frees the lines. */
 struct log_read {

@@ -11,7 +11,7 @@
 #include <stdint.h>
 
 #include "base/vec.h"
-#include "model/saying.h"
+#include "model/statement.h"
 #include "model/units/holders.h"
 
 struct arena;

@@ -10,7 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "model/saying.h"
+#include "model/statement.h"
 
 /* An application that is neither STATELESS nor DATA may hold data, like one without a profile. */
 enum profile_trait {

@@ -10,7 +10,7 @@
 #include <stddef.h>
 
 #include "base/attr.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 struct arena;
 struct cluster;

@@ -9,7 +9,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/text.h"
-#include "model/saying.h"
+#include "model/statement.h"
 #include "report/html_links.h"
 #include "report/tables/matrix.h"
 
@@ -146,7 +146,7 @@ static const char *node_grid_describe_rest(const struct node_grid *g)
 		nodes[MAX(matrix->columns[matrix->columns_ranked[i]].mark, MARK_OK)]++;
 	if (failing.count > 0)
 		bytes_printf(&text, "%zu more failing: %s", failing.count,
-			     saying_list(&failing, NAMED_MOST, g->arena));
+			     statement_list_names(&failing, NAMED_MOST, g->arena));
 	node_grid_append_counts(&text, rows, "row");
 	node_grid_append_counts(&text, nodes, "node");
 	return text.len == 0 ? NULL : arena_take(g->arena, &text);

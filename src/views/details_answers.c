@@ -177,8 +177,8 @@ static void details_answer_find_vips(struct endpoints *all, const struct path *p
 static void details_answer_add_address(struct endpoints *all)
 {
 	const struct vec *known = all->texts.count > 0 ? &all->texts : &all->vips;
-	const char *list = saying_list(&(struct names){ known->items, known->count },
-				       ADDRESSES_NAMED, all->d->arena);
+	const char *list = statement_list_names(&(struct names){ known->items, known->count },
+						ADDRESSES_NAMED, all->d->arena);
 	if (known->count == 0)
 		details_row(all->d, "address", ROLE_TEXT,
 			    "Unknown: holter has seen no bind line or VIP for it.");
@@ -245,7 +245,7 @@ static const char *details_answer_symptoms(struct details *d, const struct clust
 					: counts[k] == 1 ? "server "
 							 : "servers ",
 					counts[k] == 1 ? "is" : "are", symptoms[k]);
-	return saying_list(&list, list.count, d->arena);
+	return statement_list_names(&list, list.count, d->arena);
 }
 
 /* What was observed at the root of a service's state; NULL if no hop has a fault. */

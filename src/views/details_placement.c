@@ -99,7 +99,7 @@ static const char *details_placement_stopped(struct details *d, const struct can
 	if (all->open.count > 0)
 		return arena_printf(
 			d->arena, "Unknown: holter found nothing that keeps it off %s; see Scores.",
-			saying_list(&all->open, NAMED, d->arena));
+			statement_list_names(&all->open, NAMED, d->arena));
 	if (all->barred_count == 0)
 		return "No node can run this kind of resource.";
 	switch (all->is_unanimous ? all->first.reason : PLACE_OPEN) {
@@ -284,7 +284,7 @@ static void details_placement_add_clone(struct details *d, size_t unit,
 					const struct candidates *all)
 {
 	const struct cluster *cluster = d->cluster;
-	const char *nodes = saying_list(&all->running, NAMED, d->arena);
+	const char *nodes = statement_list_names(&all->running, NAMED, d->arena);
 	const struct resource_sum sum = resource_sum(cluster, unit);
 	if (all->open.count == 0)
 		details_rowf(d, "why here", ROLE_TEXT, "It runs on every node that can run it: %s.",
@@ -297,7 +297,7 @@ static void details_placement_add_clone(struct details *d, size_t unit,
 	else
 		details_rowf(d, "why here", ROLE_TEXT,
 			     "It runs on %s. holter found nothing that keeps it off %s.", nodes,
-			     saying_list(&all->open, NAMED, d->arena));
+			     statement_list_names(&all->open, NAMED, d->arena));
 	if (all->barred_count > 0)
 		details_rowf(d, "", ROLE_TEXT, "%s.", details_placement_barred(d, all));
 	if (!cluster_is_promotable(cluster, unit))
@@ -321,7 +321,7 @@ static void details_placement_add_clone(struct details *d, size_t unit,
 		details_row(d, "", ROLE_TEXT, "Every running instance is promoted.");
 	else
 		details_rowf(d, "", ROLE_TEXT, "Its promotion score was highest on %s.",
-			     saying_list(&promoted, NAMED, d->arena));
+			     statement_list_names(&promoted, NAMED, d->arena));
 }
 
 static void details_placement_add_cost(struct details *d, size_t index, size_t unit,
@@ -356,7 +356,7 @@ static void details_placement_add_targets(struct details *d, const struct cib_re
 	}
 	if (targets.count > 0)
 		details_rowf(d, "fences", ROLE_TEXT, "It is configured to fence %s.",
-			     saying_list(&targets, NAMED, d->arena));
+			     statement_list_names(&targets, NAMED, d->arena));
 	else
 		details_row(d, "fences", ROLE_TEXT,
 			    is_dynamic ? "Only the device knows which nodes it can fence."
@@ -414,7 +414,7 @@ static void details_placement_add_running(struct details *d, size_t index, size_
 	if (whole->kind <= PCMK_GROUP && all.running.count > 1) {
 		details_rowf(d, "state", ROLE_WARNING,
 			     "It is active on %s, but belongs on one node.",
-			     saying_list(&all.running, NAMED, d->arena));
+			     statement_list_names(&all.running, NAMED, d->arena));
 		return;
 	}
 	/* The instances of a clone are independent, and the members of a group are not. */

@@ -9,8 +9,8 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/names.h"
-#include "model/saying.h"
 #include "model/server_state.h"
+#include "model/statement.h"
 
 /* A large configuration takes long to load. */
 #define NEW_PROCESS_MS ((int64_t)60000)
@@ -91,7 +91,7 @@ const char *carry_over_describe_loss(const struct cluster *cluster, const struct
 	const char *text = NULL;
 	if (lost.count > 0)
 		text = arena_printf(arena, "%s may get clients again",
-				    saying_list(&names, SERVERS_NAMED, arena));
+				    statement_list_names(&names, SERVERS_NAMED, arena));
 	vec_done(&lost);
 	return text;
 }
@@ -113,7 +113,7 @@ const char *carry_over_describe_weights(const struct cluster *cluster, const cha
 	const char *text = NULL;
 	if (lost.count > 0)
 		text = arena_printf(arena, "the weight of %s may be reset",
-				    saying_list(&names, SERVERS_NAMED, arena));
+				    statement_list_names(&names, SERVERS_NAMED, arena));
 	vec_done(&lost);
 	return text;
 }

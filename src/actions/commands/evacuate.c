@@ -14,7 +14,7 @@
 #include "actions/commands/settings.h"
 #include "base/attr.h"
 #include "model/inventory/links.h"
-#include "model/saying.h"
+#include "model/statement.h"
 #include "model/tri.h"
 
 /* How long sessions are given to end, and resources to leave. */
@@ -91,8 +91,8 @@ static bool evacuate_warn_of_level(const struct cluster *cluster, struct plan *p
 			"HAProxy's socket is missing or at level user, so nothing is drained: when "
 			"the servers stop, their sessions are dropped, and requests to %s can fail "
 			"until the health checks notice",
-			saying_list(&(struct names){ backends.items, backends.count },
-				    BACKENDS_NAMED, plan->arena));
+			statement_list_names(&(struct names){ backends.items, backends.count },
+					     BACKENDS_NAMED, plan->arena));
 	map_done(&seen);
 	vec_done(&backends);
 	return read_only == node->server_count;

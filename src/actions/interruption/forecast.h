@@ -13,7 +13,7 @@
 #include "actions/interruption/durations.h"
 #include "actions/interruption/order_words.h"
 #include "actions/interruption/pace.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 struct arena;
 struct cluster;

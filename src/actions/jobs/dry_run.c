@@ -297,7 +297,7 @@ static const char *dry_run_describe_moves(struct vec *all, struct arena *arena)
 		if (shown++ < DESTINATIONS)
 			text = arena_printf(arena, "%s%s%s %s %s", text_or(text, ""),
 					    text == NULL ? "" : "; ",
-					    saying_list(&ids, NAMED, arena),
+					    statement_list_names(&ids, NAMED, arena),
 					    verbs[to->is_promotion][ids.count > 1], to->node);
 		else
 			more += ids.count;
@@ -336,7 +336,7 @@ static void dry_run_add_losses(struct dry_run_result *result, const struct path 
 	if (names.count > 0)
 		dry_run_add_caveat(result,
 				   arena_printf(arena, "Requests to %s are already failing",
-						saying_list(&names, NAMED, arena)),
+						statement_list_names(&names, NAMED, arena)),
 				   arena);
 }
 

@@ -9,8 +9,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "model/saying.h"
 #include "model/severity.h"
+#include "model/statement.h"
 #include "model/subject.h"
 
 struct arena;

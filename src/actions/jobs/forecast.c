@@ -25,7 +25,7 @@
 #include "engine/engine.h"
 #include "model/cluster.h"
 #include "model/placement/place.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 /* Most services that job_forecast_total() names. */
 #define NAMED 3
@@ -170,7 +170,7 @@ static const char *job_forecast_name_all(const struct job_forecast *f, const cha
 	if (names.count <= VERDICT_NAMED)
 		return verdict;
 	return arena_printf(f->arena, "%s. Interrupted: %s", verdict,
-			    saying_list(&names, LISTED, f->arena));
+			    statement_list_names(&names, LISTED, f->arena));
 }
 
 /* Gives `then` the outages of one transition of the tour. It borrows all of them. */
@@ -236,7 +236,8 @@ static const char *job_forecast_add_failovers(struct job_forecast *f, const char
 	if (again.count > 0)
 		text = arena_printf(
 			f->arena, "%s. If promoted here by then, %s will fail over again", text,
-			saying_list(&(struct names){ again.items, again.count }, NAMED, f->arena));
+			statement_list_names(&(struct names){ again.items, again.count }, NAMED,
+					     f->arena));
 	vec_done(&again);
 	for (size_t i = 0; i < own->count; i++) {
 		if (own->items[i].leader)

@@ -11,7 +11,7 @@
 #include "base/text.h"
 #include "model/bundle.h"
 #include "model/cluster.h"
-#include "model/saying.h"
+#include "model/statement.h"
 #include "model/tri.h"
 
 /* Any other node's rank is its number of promoted instances: Galera has one on each node. */
@@ -62,8 +62,8 @@ const char *job_order_reason(const struct cluster *cluster, const char *node, st
 	}
 	if (ids.count == 0)
 		return is_dc ? "DC" : "no promoted resources";
-	const char *promoted =
-		saying_list(&(struct names){ ids.items, ids.count }, PROMOTED_NAMED, arena);
+	const char *promoted = statement_list_names(&(struct names){ ids.items, ids.count },
+						    PROMOTED_NAMED, arena);
 	const char *reason = arena_printf(arena, "%spromoted: %s", is_dc ? "DC; " : "", promoted);
 	vec_done(&ids);
 	return reason;

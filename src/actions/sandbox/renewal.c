@@ -86,7 +86,7 @@ static void renewal_warn(const struct renewal *r, const struct vec *items, enum 
 		 const char *,
 		 arena_printf(preview->arena, "%s %s%s: %s", r->title, kinds[kind].effect,
 			      may_be_saved ? ", unless its server-state-file is saved first" : "",
-			      saying_list(&names, RENEWAL_NAMED, preview->arena)));
+			      statement_list_names(&names, RENEWAL_NAMED, preview->arena)));
 	preview->drift_count += names.count;
 	preview->reroutes |= kinds[kind].is_routing && !r->is_edited;
 }
@@ -165,7 +165,8 @@ static void renewal_add_notes(const struct renewal *r, const struct network_fact
 			 arena_printf(arena,
 				      "%s has backends whose servers could not be compared "
 				      "with haproxy.cfg: %s",
-				      r->title, saying_list(unknown, RENEWAL_NAMED, arena)));
+				      r->title,
+				      statement_list_names(unknown, RENEWAL_NAMED, arena)));
 	if (differs && r->is_edited)
 		VEC_PUSH(&r->preview->notes, const char *,
 			 arena_printf(arena,

@@ -490,8 +490,8 @@ static void checks_restart(struct checker *c)
 		items[names.count++] = "keepalived";
 	if (checks_begin_action(c, ABILITY_RESTART, NULL))
 		checks_has_reader(c, ACCESS_ROLE_ACT);
-	c->check->title =
-		arena_printf(c->arena, "restart %s", saying_list(&names, names.count, c->arena));
+	c->check->title = arena_printf(c->arena, "restart %s",
+				       statement_list_names(&names, names.count, c->arena));
 }
 
 static void checks_lock(struct checker *c)

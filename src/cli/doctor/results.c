@@ -152,8 +152,8 @@ static void results_add_name(struct vec *names, const char *name)
 
 static const char *results_take_list(struct vec *list, struct arena *arena)
 {
-	const char *text =
-		saying_list(&(struct names){ list->items, list->count }, list->count, arena);
+	const char *text = statement_list_names(&(struct names){ list->items, list->count },
+						list->count, arena);
 	vec_done(list);
 	return text;
 }
@@ -219,7 +219,8 @@ void results_print(const struct doctor_host *hosts, size_t count, FILE *out)
 		}
 		if (groups++ > 0)
 			sheet_end(&sheet);
-		results_print_host(&sheet, &hosts[i], saying_list(&alike, alike.count, arena));
+		results_print_host(&sheet, &hosts[i],
+				   statement_list_names(&alike, alike.count, arena));
 	}
 	arena_free(arena);
 }

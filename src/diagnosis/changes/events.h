@@ -13,8 +13,8 @@
 #include "base/ring.h"
 #include "base/vec.h"
 #include "diagnosis/wording/change.h"
-#include "model/saying.h"
 #include "model/severity.h"
+#include "model/statement.h"
 
 struct old_values;
 struct history;

@@ -21,7 +21,7 @@
 
 #include "base/map.h"
 #include "base/vec.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 struct cib_constraint;
 struct cluster;

@@ -53,7 +53,7 @@ const char *review_text(struct review *review, const char *fmt, ...)
 
 const char *review_names(struct review *review, const char *const *names, size_t count)
 {
-	return saying_list(&(struct names){ names, count }, NAMED_MOST, review->arena);
+	return statement_list_names(&(struct names){ names, count }, NAMED_MOST, review->arena);
 }
 
 const char *review_time(struct review *review, int64_t ms)

@@ -407,10 +407,10 @@ static void comparisons_add_unreachable(struct rule_context *ctx, const struct u
 	struct problem *p = rules_add_balancer(ctx, server->instance);
 	if (p == NULL)
 		return;
-	const char *servers =
-		saying_list(&(struct names){ all->names, all->count }, NAMED_MAX, ctx->arena);
-	const char *others =
-		saying_list(&(struct names){ view->up, view->up_count }, NAMED_MAX, ctx->arena);
+	const char *servers = statement_list_names(&(struct names){ all->names, all->count },
+						   NAMED_MAX, ctx->arena);
+	const char *others = statement_list_names(&(struct names){ view->up, view->up_count },
+						  NAMED_MAX, ctx->arena);
 	p->said = (struct statement){
 		.kind = "HAProxy",
 		.name = server->instance,

@@ -19,7 +19,7 @@
 #include "model/network/network.h"
 #include "model/profile.h"
 #include "model/remedy.h"
-#include "model/saying.h"
+#include "model/statement.h"
 #include "model/tri.h"
 #include "model/units/error_text.h"
 #include "model/units/services.h"
@@ -181,7 +181,7 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 	p->said.is_effect = true;
 	if (callers.count > 0)
 		p->said.why = rules_words(ctx, "it is used by ",
-					  saying_list(&callers, NAMED_MAX, ctx->arena));
+					  statement_list_names(&callers, NAMED_MAX, ctx->arena));
 	else if (profile_of_manager(first->listener->name) != NULL)
 		p->said.why = "automatic failover depends on it";
 	else if (state == LISTENER_SUSPENDED)

@@ -146,7 +146,7 @@ static void lost_requests_blame_unpublished(struct rule_context *ctx, const char
 	if (names.count > 0) {
 		p->said.why = rules_words(ctx, "the rules skip the unpublished ",
 					  names.count == 1 ? "backend " : "backends ",
-					  saying_list(&names, 3, ctx->arena));
+					  statement_list_names(&names, 3, ctx->arena));
 		p->advice.then = rules_ask(
 			ctx,
 			server_facts_publish_step(ctx, names.count == 1 ? names.items[0] : "NAME"));

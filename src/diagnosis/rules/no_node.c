@@ -505,7 +505,7 @@ static const char *no_node_circle_words(struct rule_context *ctx, struct problem
 		return rules_words(ctx, "it is waiting for ", names[1],
 				   ", which would also run on its guest ", circle.guest);
 	const struct names all = { names, circle.count + 1 };
-	return rules_words(ctx, saying_list(&all, PLACE_CIRCLE_MOST + 1, ctx->arena),
+	return rules_words(ctx, statement_list_names(&all, PLACE_CIRCLE_MOST + 1, ctx->arena),
 			   " are waiting for each other");
 }
 

@@ -26,7 +26,7 @@
 #include "model/node_tools.h"
 #include "model/opinion.h"
 #include "model/placement/recovery.h"
-#include "model/saying.h"
+#include "model/statement.h"
 #include "model/visibility.h"
 
 static const char *nodes_tri_word(int8_t value)
@@ -424,7 +424,7 @@ static const char *nodes_left_alone(struct rule_context *ctx, struct problem *p,
 	if (left.count == 0)
 		return NULL;
 	ctx->impact.may_run_unseen = true;
-	return rules_words(ctx, "unknown whether ", saying_list(&left, 2, ctx->arena),
+	return rules_words(ctx, "unknown whether ", statement_list_names(&left, 2, ctx->arena),
 			   left.count == 1 ? " is still running there"
 					   : " are still running there");
 }

@@ -23,7 +23,7 @@
 #include "model/network/network.h"
 #include "model/profile.h"
 #include "model/roles.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 #define NAMED_MAX 3
 
@@ -86,7 +86,7 @@ static struct problem *purposes_add_writers(struct rule_context *ctx,
 	struct problem *p = proxy_views_add_row(ctx, s->backend_row);
 	if (p == NULL)
 		return NULL;
-	const char *names = saying_list(&writers, NAMED_MAX, ctx->arena);
+	const char *names = statement_list_names(&writers, NAMED_MAX, ctx->arena);
 	p->said = (struct statement){ .kind = "backend",
 				      .name = s->backend,
 				      .verb = VERB_IS,
@@ -176,7 +176,7 @@ static void purposes_check_primaries(struct rule_context *ctx, const struct clus
 		p->said.verb = VERB_HAS;
 		p->said.state = rules_text(ctx, "%zu active servers", up.count);
 		p->said.why = rules_words(
-			ctx, saying_list(&up, NAMED_MAX, ctx->arena),
+			ctx, statement_list_names(&up, NAMED_MAX, ctx->arena),
 			" pass a health check that probably only the primary should pass");
 		p->advice.then = rules_ask(
 			ctx, rules_words(ctx, "check their roles, then declare backend = {\"",

@@ -300,10 +300,11 @@ void rule_resource_multiple(struct rule_context *ctx)
 			.state = "active on multiple nodes",
 			.why = r->node_count == 0
 				       ? NULL
-				       : rules_words(ctx, "it is running on ",
-						     saying_list(&(struct names){ r->nodes,
-										  r->node_count },
-								 NODES_NAMED, ctx->arena))
+				       : rules_words(
+						 ctx, "it is running on ",
+						 statement_list_names(
+							 &(struct names){ r->nodes, r->node_count },
+							 NODES_NAMED, ctx->arena))
 		};
 		for (uint32_t n = 0; n < r->node_count; n++)
 			rules_concern(ctx, p, THING_NODE, r->nodes[n]);

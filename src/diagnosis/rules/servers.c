@@ -17,7 +17,7 @@
 #include "model/inventory/links.h"
 #include "model/placement/place.h"
 #include "model/roles.h"
-#include "model/saying.h"
+#include "model/statement.h"
 #include "model/units/log_step.h"
 #include "model/units/services.h"
 #include "model/units/triage.h"
@@ -123,7 +123,7 @@ static const char *servers_ports_words(struct rule_context *ctx, const struct cl
 		return NULL;
 	const struct names names = { ports, count };
 	return rules_words(ctx, count == 1 ? "port " : "ports ",
-			   saying_list(&names, count, ctx->arena));
+			   statement_list_names(&names, count, ctx->arena));
 }
 
 /* Nothing listens on a port that refuses connections. The journal of systemd shows which unit has failed or was stopped

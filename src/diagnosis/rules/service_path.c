@@ -19,7 +19,7 @@
 #include "model/inventory/links.h"
 #include "model/network/network.h"
 #include "model/placement/place.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 /* Only these resources can be down, so the path need not look at the others. */
 static void service_path_watch_resources(struct rule_context *ctx)
@@ -268,7 +268,7 @@ static bool service_path_mark_diverted(struct rule_context *ctx, size_t index)
 	if (names.count == 0 || p->id != PROBLEM_BACKEND_WITHOUT_SERVERS)
 		return names.count > 0;
 	p->said.why = rules_words(ctx, "it has no servers, and gets the requests for ",
-				  saying_list(&names, DEPENDENTS_NAMED, ctx->arena));
+				  statement_list_names(&names, DEPENDENTS_NAMED, ctx->arena));
 	if (!proxy_views_show_rule(ctx, p))
 		p->advice.then = rules_ask(
 			ctx,
@@ -478,8 +478,9 @@ static void service_path_name_dependents(struct rule_context *ctx, struct proble
 		state = dependents->is_counted ? " failing, probably as a result"
 					       : " probably failing as a result";
 	p->service = names.items[0];
-	p->said.then = rules_words(ctx, saying_list(&names, DEPENDENTS_NAMED, ctx->scratch),
-				   names.count == 1 ? " is" : " are", state);
+	p->said.then =
+		rules_words(ctx, statement_list_names(&names, DEPENDENTS_NAMED, ctx->scratch),
+			    names.count == 1 ? " is" : " are", state);
 }
 
 /* Gives each root cause the services that it takes down. */

@@ -306,8 +306,8 @@ static void unhealthy_summarize(struct rule_context *ctx, const struct problem *
 	const struct store_condition *condition = group->lead->condition;
 	const char *state =
 		condition == NULL ? p->said.state : condition_text_label(condition->kind);
-	const char *summary =
-		rules_words(ctx, state, " on ", saying_list(&group->hosts, NAMED_MAX, ctx->arena));
+	const char *summary = rules_words(
+		ctx, state, " on ", statement_list_names(&group->hosts, NAMED_MAX, ctx->arena));
 	for (size_t i = 0; i < group->count; i++) {
 		struct daemon_fault *a = &all[group->items[i] - all];
 		a->mark = mark_of_severity(p->severity);

@@ -22,7 +22,7 @@
 #include "model/inventory/links.h"
 #include "model/inventory/vips.h"
 #include "model/network/network.h"
-#include "model/saying.h"
+#include "model/statement.h"
 #include "model/tool.h"
 #include "model/units/log_step.h"
 #include "model/units/stateful.h"
@@ -214,9 +214,10 @@ static void vip_holders_add_abandoned(struct rule_context *ctx, const struct net
 	grade_by_hop(p, ctx->path, p->hop);
 	p->said.state = "not on any host";
 	if (!vip->keepalived) {
-		p->said.why = rules_words(ctx, "HAProxy listens on it for ",
-					  saying_list(&vip->frontends, NAMED_MAX, ctx->arena),
-					  ", but no resource has this address");
+		p->said.why =
+			rules_words(ctx, "HAProxy listens on it for ",
+				    statement_list_names(&vip->frontends, NAMED_MAX, ctx->arena),
+				    ", but no resource has this address");
 		p->advice.then = rules_ask(
 			ctx, "compare the VIP resources' ip parameter with the bind lines in "
 			     "haproxy.cfg");

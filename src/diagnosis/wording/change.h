@@ -10,8 +10,8 @@
 #include <stdint.h>
 
 #include "model/pacemaker.h"
-#include "model/saying.h"
 #include "model/severity.h"
+#include "model/statement.h"
 
 struct arena;
 struct hap_row;

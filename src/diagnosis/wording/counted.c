@@ -12,7 +12,7 @@
 #include "diagnosis/wording/unread.h"
 #include "model/merged.h"
 #include "model/network/network.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 void counted_running(struct bytes *out, const struct cluster_counts *counts)
 {
@@ -177,7 +177,7 @@ static const char *counted_name_standbys(const struct cluster *cluster, struct a
 	}
 	map_done(&seen);
 	return arena_printf(arena, "presumed standbys of %s",
-			    saying_list(&backends, HOSTS_NAMED, arena));
+			    statement_list_names(&backends, HOSTS_NAMED, arena));
 }
 
 const char *counted_unchecked(const struct cluster *cluster, const struct problems *problems,
@@ -192,9 +192,9 @@ const char *counted_unchecked(const struct cluster *cluster, const struct proble
 		    counted_is_explained(cluster, part))
 			continue;
 		if (part == UNCHECKED_KEEPALIVED)
-			name = arena_printf(
-				arena, "keepalived on %s",
-				saying_list(&network_of(cluster)->unreported, HOSTS_NAMED, arena));
+			name = arena_printf(arena, "keepalived on %s",
+					    statement_list_names(&network_of(cluster)->unreported,
+								 HOSTS_NAMED, arena));
 		else if (part == UNCHECKED_STANDBYS)
 			name = counted_name_standbys(cluster, arena);
 		else if (part == UNCHECKED_HAPROXY && found.reads_idle)
@@ -209,7 +209,8 @@ const char *counted_unchecked(const struct cluster *cluster, const struct proble
 	if (names.count == 0)
 		return unread;
 	return arena_printf(arena, "%s%s%s not checked", text_or(unread, ""),
-			    unread == NULL ? "" : "; ", saying_list(&names, names.count, arena));
+			    unread == NULL ? "" : "; ",
+			    statement_list_names(&names, names.count, arena));
 }
 
 const char *counted_blind_spots(const struct cluster *cluster, struct arena *arena)

@@ -17,16 +17,16 @@
 const char *impact_names(const struct names *names, struct arena *arena)
 {
 	size_t named = MIN(names->count, NAMES_MOST / strlen("a, "));
-	const char *words = saying_list(names, named, arena);
+	const char *words = statement_list_names(names, named, arena);
 	while (strlen(words) > NAMES_MOST && named > 1)
-		words = saying_list(names, --named, arena);
+		words = statement_list_names(names, --named, arena);
 	return words;
 }
 
 static bool impact_names_fit(const struct names *names, struct arena *arena)
 {
 	return names->count <= NAMES_MOST &&
-	       strlen(saying_list(names, names->count, arena)) <= NAMES_MOST;
+	       strlen(statement_list_names(names, names->count, arena)) <= NAMES_MOST;
 }
 
 const char *impact_count_services(const struct impact *impact, struct arena *arena)
@@ -108,7 +108,7 @@ static const char *impact_partition(const struct impact *impact, struct arena *a
 	return arena_printf(arena, "outage unknown: %s is %s; check on %s", impact->node,
 			    impact->kind == IMPACT_PARTITION_STOPPING ? "stopping its services"
 								      : "not serving",
-			    saying_list(unseen, unseen->count > 2 ? 1 : 2, arena));
+			    statement_list_names(unseen, unseen->count > 2 ? 1 : 2, arena));
 }
 
 /* A backend is down in the HAProxys that were read, and others were not. */
@@ -275,7 +275,7 @@ const char *impact_short(const struct impact *impact, struct arena *arena)
 	case IMPACT_BACKEND_DOWN:
 		return impact->certainty == IMPACT_LIKELY ? "probably unavailable" : NULL;
 	case IMPACT_REQUESTS_FAIL:
-		return impact_losing(impact, saying_list(&impact->hit, 1, arena),
+		return impact_losing(impact, statement_list_names(&impact->hit, 1, arena),
 				     "; wait for HAProxy", arena);
 	case IMPACT_PRIMARY_UP:
 		return impact->risk == RISK_OF_NO_FAILOVER ? "primary up, no failover"

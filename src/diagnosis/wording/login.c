@@ -78,14 +78,14 @@ static void login_put_words(struct login_gap *gap, const struct problems *proble
 	}
 	gap->where = arena_printf(arena, "%s %s",
 				  barrier_is_ssh(gap->barrier) ? "Not logged in to" : "No sudo on",
-				  saying_list(&hosts, HOSTS_NAMED, arena));
+				  statement_list_names(&hosts, HOSTS_NAMED, arena));
 	if (gap->total != NULL)
 		gap->effect =
 			visibility_has_nothing(snapshot) ? "" : ", so all data shown may be stale";
 	else
 		gap->effect = arena_printf(arena, ", so %s %s %s not monitored",
 					   hosts.count == 1 ? "its" : "their",
-					   saying_list(&unread, unread.count, arena),
+					   statement_list_names(&unread, unread.count, arena),
 					   unread.count == 1 ? "is" : "are");
 }
 

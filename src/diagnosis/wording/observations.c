@@ -63,8 +63,8 @@ static void observations_add_quote(struct observer *o, const struct quote *same,
 		times += same[i].count;
 	}
 	bytes_printf(&text, "%s %s: %s", observations_time(o, first_ms),
-		     saying_list(&(struct names){ hosts, count }, o->wants_all ? count : HOSTS_MAX,
-				 o->arena),
+		     statement_list_names(&(struct names){ hosts, count },
+					  o->wants_all ? count : HOSTS_MAX, o->arena),
 		     same->text);
 	if (o->wants_all && times > count)
 		bytes_printf(&text, " (%zu times in %s)", times, same->source);

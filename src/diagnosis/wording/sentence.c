@@ -46,40 +46,41 @@ static void sentence_append(struct bytes *out, const char *separator, const char
 	bytes_append_string(out, words);
 }
 
-static void sentence_add_head(struct bytes *out, const struct statement *saying, size_t named)
+static void sentence_add_head(struct bytes *out, const struct statement *statement, size_t named)
 {
-	bool several = saying->also.count > 0;
-	const char *verb = verbs[saying->verb][several];
-	if (several && saying->kinds != NULL)
-		bytes_append_string(out, saying->kinds);
-	else if (several && saying->kind != NULL && !saying->either)
-		bytes_printf(out, "%ss", saying->kind);
-	else if (saying->kind != NULL)
-		bytes_append_string(out, saying->kind);
+	bool several = statement->also.count > 0;
+	const char *verb = verbs[statement->verb][several];
+	if (several && statement->kinds != NULL)
+		bytes_append_string(out, statement->kinds);
+	else if (several && statement->kind != NULL && !statement->either)
+		bytes_printf(out, "%ss", statement->kind);
+	else if (statement->kind != NULL)
+		bytes_append_string(out, statement->kind);
 	if (out->len > 0)
 		bytes_append_string(out, " ");
-	if (saying->name != NULL)
-		saying_append_list(out, saying->name, &saying->also, named,
-				   saying->either ? " or " : " and ");
+	if (statement->name != NULL)
+		statement_append_names(out, statement->name, &statement->also, named,
+				       statement->either ? " or " : " and ");
 	if (verb[0] != '\0')
-		sentence_append(out, saying->verb == VERB_COLON ? "" : " ", verb);
-	const char *state = several && saying->states != NULL ? saying->states : saying->state;
-	if (saying->all > 0)
+		sentence_append(out, statement->verb == VERB_COLON ? "" : " ", verb);
+	const char *state =
+		several && statement->states != NULL ? statement->states : statement->state;
+	if (statement->all > 0)
 		bytes_printf(out, "%s%" PRId64 " of %" PRId64, out->len == 0 ? "" : " ",
-			     saying->some, saying->all);
+			     statement->some, statement->all);
 	if (state != NULL && state[0] != '\0')
 		sentence_append(out, " ", state);
-	if (saying->each && several)
+	if (statement->each && several)
 		bytes_append_string(out, " each");
-	if (saying->from != NULL)
-		bytes_printf(out, " from %s", saying->from);
-	if (saying->place == NULL)
+	if (statement->from != NULL)
+		bytes_printf(out, " from %s", statement->from);
+	if (statement->place == NULL)
 		return;
-	bytes_append_string(out, saying->from != NULL || saying->to_place ? " to " : " on ");
-	if (named < NAMED_MOST && named <= saying->also_on.count)
-		bytes_printf(out, "%zu nodes", saying->also_on.count + 1);
+	bytes_append_string(out, statement->from != NULL || statement->to_place ? " to " : " on ");
+	if (named < NAMED_MOST && named <= statement->also_on.count)
+		bytes_printf(out, "%zu nodes", statement->also_on.count + 1);
 	else
-		saying_append_list(out, saying->place, &saying->also_on, named, " and ");
+		statement_append_names(out, statement->place, &statement->also_on, named, " and ");
 }
 
 static bool sentence_has_text(const char *text)
@@ -88,114 +89,117 @@ static bool sentence_has_text(const char *text)
 }
 
 /* Adds the optional parts, without a separator if nothing is before them. */
-static void sentence_add_parts(struct bytes *out, const struct statement *saying,
+static void sentence_add_parts(struct bytes *out, const struct statement *statement,
 			       const struct form *form)
 {
-	const char *why =
-		saying->also.count > 0 && saying->whys != NULL ? saying->whys : saying->why;
-	if ((form->parts & PART_REASON) != 0 && sentence_has_text(saying->reason)) {
+	const char *why = statement->also.count > 0 && statement->whys != NULL ? statement->whys
+									       : statement->why;
+	if ((form->parts & PART_REASON) != 0 && sentence_has_text(statement->reason)) {
 		bytes_append_string(out, " (");
-		bytes_append_string(out, saying->reason);
+		bytes_append_string(out, statement->reason);
 		bytes_append_string(out, ")");
 	}
 	/* A second colon would be hard to read. */
-	const char *before_why = saying->verb == VERB_COLON ? "; " : ": ";
+	const char *before_why = statement->verb == VERB_COLON ? "; " : ": ";
 	if ((form->parts & PART_WHY) != 0 && sentence_has_text(why))
 		sentence_append(out, before_why, why);
-	if ((form->parts & PART_MISSED) != 0 && saying->missed.count > 0) {
+	if ((form->parts & PART_MISSED) != 0 && statement->missed.count > 0) {
 		bytes_append_string(out, out->len == 0 ? "" : "; ");
-		saying_append_list(out, NULL, &saying->missed, form->named, " and ");
-		bytes_printf(out, " %s %sdown", verbs[VERB_IS][saying->missed.count > 1],
-			     saying->is_down ? "also " : "");
+		statement_append_names(out, NULL, &statement->missed, form->named, " and ");
+		bytes_printf(out, " %s %sdown", verbs[VERB_IS][statement->missed.count > 1],
+			     statement->is_down ? "also " : "");
 	}
-	if ((form->parts & PART_THEN) != 0 && sentence_has_text(saying->then))
-		sentence_append(out, "; ", saying->then);
+	if ((form->parts & PART_THEN) != 0 && sentence_has_text(statement->then))
+		sentence_append(out, "; ", statement->then);
 }
 
-static const char *sentence_make(const struct statement *saying, const struct form *form,
+static const char *sentence_make(const struct statement *statement, const struct form *form,
 				 struct arena *arena)
 {
 	struct bytes out = { 0 };
-	sentence_add_head(&out, saying, form->named);
-	sentence_add_parts(&out, saying, form);
+	sentence_add_head(&out, statement, form->named);
+	sentence_add_parts(&out, statement, form);
 	return arena_take(arena, &out);
 }
 
 static const struct form whole = { PARTS_ALL, NAMED_MOST };
 static const struct form own = { PARTS_ALL & ~(unsigned)PART_REASON, NAMED_MOST };
 
-static void sentence_add_reason(struct bytes *out, const struct statement *saying)
+static void sentence_add_reason(struct bytes *out, const struct statement *statement)
 {
-	if (sentence_has_text(saying->reason))
-		sentence_append(out, "; reason: ", saying->reason);
+	if (sentence_has_text(statement->reason))
+		sentence_append(out, "; reason: ", statement->reason);
 }
 
-const char *sentence_whole(const struct statement *saying, struct arena *arena)
+const char *sentence_whole(const struct statement *statement, struct arena *arena)
 {
-	return sentence_make(saying, &whole, arena);
+	return sentence_make(statement, &whole, arena);
 }
 
-const char *sentence_alert(const struct statement *saying, const char *impact, struct arena *arena)
+const char *sentence_alert(const struct statement *statement, const char *impact,
+			   struct arena *arena)
 {
 	struct bytes out = { 0 };
-	sentence_add_head(&out, saying, own.named);
-	sentence_add_parts(&out, saying, &own);
+	sentence_add_head(&out, statement, own.named);
+	sentence_add_parts(&out, statement, &own);
 	if (impact != NULL)
 		sentence_append(&out, "; ", impact);
-	sentence_add_reason(&out, saying);
+	sentence_add_reason(&out, statement);
 	return arena_take(arena, &out);
 }
 
-char *sentence_print(const struct statement *saying, char *out, size_t size)
+char *sentence_print(const struct statement *statement, char *out, size_t size)
 {
 	struct bytes words = { 0 };
-	sentence_add_head(&words, saying, whole.named);
-	sentence_add_parts(&words, saying, &whole);
+	sentence_add_head(&words, statement, whole.named);
+	sentence_add_parts(&words, statement, &whole);
 	snprintf(out, size, "%s", words.len == 0 ? "" : words.data);
 	text_trim_partial(out);
 	bytes_done(&words);
 	return out;
 }
 
-const char *sentence_head(const struct statement *saying, struct arena *arena)
+const char *sentence_head(const struct statement *statement, struct arena *arena)
 {
 	const struct form head = { 0, NAMED_MOST };
-	return sentence_make(saying, &head, arena);
+	return sentence_make(statement, &head, arena);
 }
 
-const char *sentence_head_within(const struct statement *saying, int columns, struct arena *arena)
+const char *sentence_head_within(const struct statement *statement, int columns,
+				 struct arena *arena)
 {
 	struct form head = { 0, NAMED_MOST };
-	const char *words = sentence_make(saying, &head, arena);
+	const char *words = sentence_make(statement, &head, arena);
 	while (text_width(words) > columns && --head.named > 0)
-		words = sentence_make(saying, &head, arena);
+		words = sentence_make(statement, &head, arena);
 	return words;
 }
 
-const char *sentence_rest(const struct statement *saying, struct arena *arena)
+const char *sentence_rest(const struct statement *statement, struct arena *arena)
 {
 	struct bytes out = { 0 };
-	sentence_add_parts(&out, saying, &own);
-	sentence_add_reason(&out, saying);
+	sentence_add_parts(&out, statement, &own);
+	sentence_add_reason(&out, statement);
 	return arena_take(arena, &out);
 }
 
 /* The shortest statement with its name cut in the middle, since names differ at their ends. */
-static const char *sentence_with_short_name(const struct statement *saying, int columns,
+static const char *sentence_with_short_name(const struct statement *statement, int columns,
 					    struct arena *arena)
 {
-	struct statement shorter = *saying;
-	const char *head = sentence_head(saying, arena);
-	if (saying->name == NULL || text_width(head) <= columns)
+	struct statement shorter = *statement;
+	const char *head = sentence_head(statement, arena);
+	if (statement->name == NULL || text_width(head) <= columns)
 		return head;
-	int room = text_width(saying->name) - (text_width(head) - columns);
-	size_t size = strlen(saying->name) + sizeof("…");
+	int room = text_width(statement->name) - (text_width(head) - columns);
+	size_t size = strlen(statement->name) + sizeof("…");
 	char *name = arena_alloc(arena, size);
-	shorter.name = text_shorten(saying->name, MAX(room, SHORT_NAME_LEAST), false, name, size);
+	shorter.name =
+		text_shorten(statement->name, MAX(room, SHORT_NAME_LEAST), false, name, size);
 	return sentence_head(&shorter, arena);
 }
 
-const char *sentence_within(const struct statement *saying, int columns, struct arena *arena)
+const char *sentence_within(const struct statement *statement, int columns, struct arena *arena)
 {
 	/* The least important part is left out first, and as a whole: half a reason says nothing, or something else. */
 	static const unsigned fewer[] = { PARTS_ALL,
@@ -206,17 +210,17 @@ const char *sentence_within(const struct statement *saying, int columns, struct 
 					  0 };
 	for (size_t i = 0; i < ARRAY_SIZE(fewer); i++) {
 		struct form form = { fewer[i], NAMED_MOST };
-		const char *words = sentence_make(saying, &form, arena);
+		const char *words = sentence_make(statement, &form, arena);
 		if (text_width(words) <= columns)
 			return words;
 		/* Fewer names are better than none. */
 		while (fewer[i] <= PART_MISSED && --form.named > 0) {
-			words = sentence_make(saying, &form, arena);
+			words = sentence_make(statement, &form, arena);
 			if (text_width(words) <= columns)
 				return words;
 		}
 	}
-	return sentence_with_short_name(saying, columns, arena);
+	return sentence_with_short_name(statement, columns, arena);
 }
 
 enum likeness sentence_compare(const struct statement *a, const struct statement *b)

@@ -10,30 +10,32 @@
 #include <stddef.h>
 
 #include "base/arena.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 /* "node3 is unclean: it must be fenced; down: web-ip and batch" */
-const char *sentence_whole(const struct statement *saying, struct arena *arena);
+const char *sentence_whole(const struct statement *statement, struct arena *arena);
 
 /* The one line of an alert. holter's own words come first, then `impact`, which may be NULL, and the
  * reason is last, since it may be a daemon's text of any length. */
-const char *sentence_alert(const struct statement *saying, const char *impact, struct arena *arena);
+const char *sentence_alert(const struct statement *statement, const char *impact,
+			   struct arena *arena);
 
 /* The whole sentence, cut to a buffer; returns the buffer. */
-char *sentence_print(const struct statement *saying, char *out, size_t size);
+char *sentence_print(const struct statement *statement, char *out, size_t size);
 
 /* The same with the parts that fit into this many columns, the most important ones first. Only the shortest statement can be
  * longer. */
-const char *sentence_within(const struct statement *saying, int columns, struct arena *arena);
+const char *sentence_within(const struct statement *statement, int columns, struct arena *arena);
 
 /* The shortest statement: "node3 is unclean". */
-const char *sentence_head(const struct statement *saying, struct arena *arena);
+const char *sentence_head(const struct statement *statement, struct arena *arena);
 
 /* The same with shorter lists, if it does not fit. No name is cut, so it can still be longer. */
-const char *sentence_head_within(const struct statement *saying, int columns, struct arena *arena);
+const char *sentence_head_within(const struct statement *statement, int columns,
+				 struct arena *arena);
 
 /* The rest of an alert's line: "it must be fenced; down: web-ip and batch"; "" if there is none. */
-const char *sentence_rest(const struct statement *saying, struct arena *arena);
+const char *sentence_rest(const struct statement *statement, struct arena *arena);
 
 /* How two similar statements differ. */
 enum likeness { UNLIKE, ALIKE_BUT_FOR_NAME, ALIKE_BUT_FOR_PLACE };

@@ -55,7 +55,7 @@ static void unread_append_clause(struct bytes *out, const struct network *networ
 	if (hosts.count > 0)
 		bytes_printf(out, "%s%s and units on %s not checked: %s", out->len > 0 ? "; " : "",
 			     has_keepalived ? "keepalived" : "VIPs",
-			     saying_list(&hosts, HOSTS_NAMED, arena),
+			     statement_list_names(&hosts, HOSTS_NAMED, arena),
 			     unread_reason(state, detail, arena));
 }
 
@@ -70,7 +70,7 @@ static void unread_append_denied(struct bytes *out, const struct network *networ
 	}
 	if (hosts.count > 0)
 		bytes_printf(out, "keepalived on %s not checked: needs the sudo role HOLTER_READ",
-			     saying_list(&hosts, HOSTS_NAMED, arena));
+			     statement_list_names(&hosts, HOSTS_NAMED, arena));
 }
 
 static void unread_append_dormant(struct bytes *out, const struct cluster *cluster,
@@ -85,7 +85,8 @@ static void unread_append_dormant(struct bytes *out, const struct cluster *clust
 	}
 	if (hosts.count > 0)
 		bytes_printf(out, "%skeepalived on %s not checked: it is stopped and not enabled",
-			     out->len > 0 ? "; " : "", saying_list(&hosts, HOSTS_NAMED, arena));
+			     out->len > 0 ? "; " : "",
+			     statement_list_names(&hosts, HOSTS_NAMED, arena));
 }
 
 static void unread_append_limit(struct bytes *out, const struct network *network,
@@ -109,7 +110,7 @@ static void unread_append_limit(struct bytes *out, const struct network *network
 	}
 	if (hosts.count > 0)
 		bytes_printf(out, "%s%s on %s not checked: %s", out->len > 0 ? "; " : "",
-			     words[limit].part, saying_list(&hosts, HOSTS_NAMED, arena),
+			     words[limit].part, statement_list_names(&hosts, HOSTS_NAMED, arena),
 			     words[limit].reason);
 }
 
@@ -130,7 +131,7 @@ static void unread_append_stopped_confs(struct bytes *out, const struct cluster 
 	}
 	if (hosts.count > 0)
 		bytes_printf(out, "%shaproxy.cfg on %s not checked", out->len > 0 ? "; " : "",
-			     saying_list(&hosts, HOSTS_NAMED, arena));
+			     statement_list_names(&hosts, HOSTS_NAMED, arena));
 }
 
 static void unread_append_stores(struct bytes *out, const struct cluster *cluster,
@@ -146,7 +147,7 @@ static void unread_append_stores(struct bytes *out, const struct cluster *cluste
 	const struct names names = { labels.items, labels.count };
 	if (names.count > 0)
 		bytes_printf(out, "%s%s %s", out->len > 0 ? "; " : "",
-			     saying_list(&names, PRODUCTS_NAMED, arena),
+			     statement_list_names(&names, PRODUCTS_NAMED, arena),
 			     store_words_coverage(access));
 	vec_done(&labels);
 	map_done(&seen);
@@ -171,7 +172,7 @@ static void unread_append_exposed(struct bytes *out, const struct snapshot *snap
 		bytes_printf(out, "%s%s on %s: it can block a failover", out->len > 0 ? "; " : "",
 			     is_by_rule ? "replace the sudo rule with HOLTER_READ"
 					: "upgrade the node package",
-			     saying_list(&hosts, HOSTS_NAMED, arena));
+			     statement_list_names(&hosts, HOSTS_NAMED, arena));
 }
 
 const char *unread_describe(const struct cluster *cluster, struct arena *arena)

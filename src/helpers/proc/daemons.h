@@ -9,7 +9,7 @@
 #include <sys/types.h>
 
 #include "base/vec.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 struct arena;
 struct bytes;

@@ -12,7 +12,7 @@
 
 #include "base/bytes.h"
 #include "base/vec.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 struct arena;
 

@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "model/saying.h"
+#include "model/statement.h"
 
 struct arena;
 

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "model/saying.h"
+#include "model/statement.h"
 
 struct arena;
 struct store_link;

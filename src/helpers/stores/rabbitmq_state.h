@@ -10,7 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "model/saying.h"
+#include "model/statement.h"
 
 /* More peers, and longer names, are left out. */
 #define RABBITMQ_PEERS_MAX 16

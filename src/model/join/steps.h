@@ -15,7 +15,7 @@
 #include "model/applications/find.h"
 #include "model/cluster.h"
 #include "model/names.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 /* Items that a step handles before it looks at the clock again: some tens of microseconds. */
 #define JOIN_SLICE 128

@@ -13,7 +13,7 @@
 
 #include "base/error.h"
 #include "base/reader_state.h"
-#include "model/saying.h"
+#include "model/statement.h"
 #include "model/stores/store.h"
 #include "model/units/holders.h"
 #include "model/units/stops.h"

@@ -11,7 +11,7 @@
 
 #include "model/pacemaker.h"
 #include "model/placement/list.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 struct cib_expression;
 struct cib_rule;

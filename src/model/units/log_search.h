@@ -11,7 +11,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "model/saying.h"
+#include "model/statement.h"
 
 struct arena;
 

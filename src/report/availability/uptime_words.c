@@ -14,7 +14,7 @@
 #include "base/clock.h"
 #include "history/incident/incidents.h"
 #include "history/outages/account.h"
-#include "model/saying.h"
+#include "model/statement.h"
 
 #define NAMED_MOST 3
 
@@ -194,7 +194,7 @@ static void uptime_words_add_target(struct bytes *text, const struct services *s
 		return;
 	}
 	bytes_printf(text, "The %s target was missed by %s", target,
-		     saying_list(&missed, NAMED_MOST, arena));
+		     statement_list_names(&missed, NAMED_MOST, arena));
 	if (by_plan == missed.count)
 		bytes_append_string(text, ", but only because of planned downtime");
 	else if (by_plan > 0)

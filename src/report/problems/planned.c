@@ -146,7 +146,7 @@ static const char *planned_progress(const struct action_note *note, const struct
 			VEC_PUSH(&hit, const char *, live_incident_hit(incident, i));
 	}
 	const struct names names = { hit.items, hit.count };
-	const char *who = hit.count <= named ? saying_list(&names, named, arena)
+	const char *who = hit.count <= named ? statement_list_names(&names, named, arena)
 					     : arena_printf(arena, "%zu service%s", hit.count,
 							    hit.count == 1 ? "" : "s");
 	vec_done(&hit);
@@ -217,7 +217,7 @@ const char *planned_summary(const struct world_cluster *wc, const struct live_in
 		if (names.count == 0)
 			return said;
 		return arena_printf(arena, "%s; %s down for %s, as planned", said,
-				    saying_list(&names, NAMED_MOST, arena),
+				    statement_list_names(&names, NAMED_MOST, arena),
 				    planned_time(down_ms, 500, arena));
 	}
 	/* The cluster keeps only the last note of a login. */

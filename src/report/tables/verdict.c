@@ -384,10 +384,11 @@ struct verdict verdict_of_all(const struct world *world, struct arena *arena)
 	}
 	bool well = mark_severity(worst.mark) < SEVERITY_INFO;
 	worst.first.cause = NULL;
-	worst.text = well && all.count == world->count
-			     ? arena_printf(arena, "all %zu clusters", world->count)
-			     : arena_printf(arena, "%zu of %zu clusters: %s", all.count,
-					    world->count, saying_list(&all, NAMED_MOST, arena));
+	worst.text =
+		well && all.count == world->count
+			? arena_printf(arena, "all %zu clusters", world->count)
+			: arena_printf(arena, "%zu of %zu clusters: %s", all.count, world->count,
+				       statement_list_names(&all, NAMED_MOST, arena));
 	if (mark_severity(worst.mark) <= SEVERITY_INFO)
 		worst.text =
 			verdict_qualify(worst.text, counted_unchecked_of_all(world, arena), arena);

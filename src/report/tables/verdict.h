@@ -12,7 +12,7 @@
 
 #include "base/arena.h"
 #include "diagnosis/wording/item.h"
-#include "model/saying.h"
+#include "model/statement.h"
 #include "model/world.h"
 #include "report/tables/table.h"
 

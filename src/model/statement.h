@@ -51,11 +51,11 @@ struct names {
 };
 
 /* "a", "a and b", "a, b and 3 more"; "" for none. */
-const char *saying_list(const struct names *names, size_t most, struct arena *arena);
+const char *statement_list_names(const struct names *names, size_t most, struct arena *arena);
 
 /* The same with a name in front, which may be NULL, and with `last` in place of " and ". */
-void saying_append_list(struct bytes *out, const char *first, const struct names *others,
-			size_t most, const char *last);
+void statement_append_names(struct bytes *out, const char *first, const struct names *others,
+			    size_t most, const char *last);
 
 /* A sentence is "KIND NAME VERB STATE on PLACE (REASON): WHY; MISSED are down; THEN", or "… from FROM to PLACE …". All but the state may
  * be missing. */

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "model/saying.h"
+#include "model/statement.h"
 
 #include "base/arena.h"
 #include "base/bytes.h"
 
-void saying_append_list(struct bytes *out, const char *first, const struct names *others,
-			size_t most, const char *last)
+void statement_append_names(struct bytes *out, const char *first, const struct names *others,
+			    size_t most, const char *last)
 {
 	const size_t leading = first != NULL;
 	const size_t count = leading + others->count;
@@ -22,9 +22,9 @@ void saying_append_list(struct bytes *out, const char *first, const struct names
 		bytes_printf(out, "%s%zu more", last, count - named);
 }
 
-const char *saying_list(const struct names *names, size_t most, struct arena *arena)
+const char *statement_list_names(const struct names *names, size_t most, struct arena *arena)
 {
 	struct bytes out = { 0 };
-	saying_append_list(&out, NULL, names, most, " and ");
+	statement_append_names(&out, NULL, names, most, " and ");
 	return arena_take(arena, &out);
 }
