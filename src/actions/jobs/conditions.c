@@ -17,9 +17,9 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "diagnosis/path/census.h"
 #include "diagnosis/path/haproxy.h"
 #include "diagnosis/path/impact.h"
+#include "diagnosis/path/resource_health.h"
 #include "model/cluster.h"
 #include "model/fencing.h"
 #include "model/inventory/datastore_list.h"
@@ -285,7 +285,7 @@ JUDGE(conditions_judge_served)
 		const struct pcmk_resource *r = c->resources[i].pcmk;
 		bool cloned = c->resources[lookup_outermost(c, i)].pcmk->kind > PCMK_GROUP;
 		bool is_whole = cloned ? r->parent < 0 : pcmk_is_leaf(r);
-		if (is_whole && census_take(c, i).running == 0 &&
+		if (is_whole && resource_health_of(c, i).running == 0 &&
 		    conditions_is_taken_elsewhere(c, i, node)) {
 			deny(out, "%s is not running yet", r->id);
 			return;

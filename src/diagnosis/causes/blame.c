@@ -18,7 +18,7 @@
 #include "diagnosis/causes/revert.h"
 #include "diagnosis/causes/words.h"
 #include "diagnosis/changes/history.h"
-#include "diagnosis/path/census.h"
+#include "diagnosis/path/resource_health.h"
 #include "model/application.h"
 #include "model/cib_option.h"
 #include "model/cluster.h"
@@ -216,8 +216,8 @@ static bool blame_is_order_met(const struct cluster *cluster, const struct cib_c
 	if (first == CLUSTER_NONE ||
 	    !text_is_choice("start|promote", text_or(order->role, "start")))
 		return false;
-	const struct census census = census_take(cluster, first);
-	return census.serves && census.running == census.count;
+	const struct resource_health health = resource_health_of(cluster, first);
+	return health.serves && health.running == health.count;
 }
 
 /* Whether a constraint cannot be what keeps the problem's resource down. */

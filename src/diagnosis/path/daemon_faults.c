@@ -8,7 +8,7 @@
 #include "base/attr.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "diagnosis/path/census.h"
+#include "diagnosis/path/resource_health.h"
 #include "model/inventory/links.h"
 #include "model/mounts/mounts.h"
 #include "model/profile.h"
@@ -254,7 +254,7 @@ daemon_faults_judge_service(const struct serving_role *role,
 static bool daemon_faults_is_loss_known(const struct cluster *c, const struct serving_role *replica,
 					const struct daemon_faults_peers *peers)
 {
-	if (replica->is_unpromoted && !census_take_peers(c, replica->leaf).serves)
+	if (replica->is_unpromoted && !resource_health_of_peers(c, replica->leaf).serves)
 		return true;
 	VEC_FOREACH (const size_t, row, &replica->servers) {
 		if (c->proxies[*row].is_detached)

@@ -15,8 +15,8 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/builder.h"
-#include "diagnosis/path/census.h"
 #include "diagnosis/path/impact.h"
+#include "diagnosis/path/resource_health.h"
 #include "model/application.h"
 #include "model/inventory/links.h"
 #include "model/inventory/reports.h"
@@ -209,7 +209,7 @@ static bool path_haproxy_may_run(const struct path_builder *b, size_t node)
 	if (b->pacemaker == NULL || c->balancer_count == 0)
 		return true;
 	const size_t leaf = b->balancers[node].leaf;
-	return leaf != CLUSTER_NONE && census_take(c, leaf).running > 0;
+	return leaf != CLUSTER_NONE && resource_health_of(c, leaf).running > 0;
 }
 
 bool path_may_have_reloaded(const struct path_builder *b, size_t instance, size_t holder)

@@ -7,7 +7,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/builder.h"
-#include "diagnosis/path/census.h"
+#include "diagnosis/path/resource_health.h"
 #include "model/application.h"
 #include "model/bundle.h"
 #include "model/inventory/dead.h"
@@ -73,7 +73,7 @@ uint32_t path_add_node(struct path_builder *b, size_t node)
 }
 
 static enum hop_fault resources_resource_fault(const struct path_builder *b, size_t resource,
-					       const struct census *all)
+					       const struct resource_health *all)
 {
 	const struct pcmk_resource *r = &b->pacemaker->resources[resource];
 	if (all->running > 0)
@@ -126,7 +126,7 @@ static uint32_t resources_add_instances(struct path_builder *b, size_t resource)
 {
 	if (b->resource_hops[resource] != 0)
 		return b->resource_hops[resource] - 1;
-	const struct census all = census_take(b->cluster, resource);
+	const struct resource_health all = resource_health_of(b->cluster, resource);
 	const enum hop_fault fault = resources_resource_fault(b, resource, &all);
 	const bool has_one_node = all.running <= 1 || all.promoted == 1;
 	const uint32_t hop =
@@ -191,7 +191,7 @@ void path_add_watched(struct path_builder *b)
 		if (seen[*unit] || b->resource_hops[*unit] != 0)
 			continue;
 		seen[*unit] = true;
-		if (!census_take(b->cluster, *unit).serves)
+		if (!resource_health_of(b->cluster, *unit).serves)
 			resources_add_instances(b, *unit);
 	}
 }
@@ -204,7 +204,7 @@ static enum hop_fault resources_application_fault(const struct application *a)
 		return FAULT_UNPROTECTED;
 	for (size_t i = 0; a->class == APPLICATION_TRANSITIONAL && i < a->part_count; i++) {
 		if (a->nodes[a->parts[i]].role == APPLICATION_PROMOTING)
-			return census_is_serving(a) ? FAULT_NONE : FAULT_TAKEOVER;
+			return resource_health_is_serving(a) ? FAULT_NONE : FAULT_TAKEOVER;
 	}
 	return FAULT_NONE;
 }

@@ -11,7 +11,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
-#include "diagnosis/path/census.h"
+#include "diagnosis/path/resource_health.h"
 #include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "model/pacemaker.h"
@@ -198,7 +198,7 @@ static void dependencies_follow(struct rule_context *ctx, const struct problem *
 	if (hop == PATH_NONE || followed == CLUSTER_NONE)
 		return;
 	if (role == PCMK_ROLE_PROMOTED) {
-		if (census_take(ctx->cluster, followed).promoted == 0)
+		if (resource_health_of(ctx->cluster, followed).promoted == 0)
 			path_relate(ctx->path, p->hop, FOLLOWS | FOLLOWS_PRIMARY, hop);
 		return;
 	}
@@ -228,7 +228,7 @@ static struct culprits dependencies_find_culprits(struct rule_context *ctx,
 		const char *id = constraint->with[k];
 		const size_t at = cluster_resource_first(ctx->cluster, id);
 		if (at == CLUSTER_NONE || (constraint->role == PCMK_ROLE_PROMOTED &&
-					   census_take(ctx->cluster, at).promoted > 0))
+					   resource_health_of(ctx->cluster, at).promoted > 0))
 			continue;
 		const size_t down = hops_on(ctx, HOP_RESOURCE, id, ANY_RESOURCE_DOWN);
 		if (down != PROBLEM_NO_CAUSE && ctx->items[down].severity > worst) {

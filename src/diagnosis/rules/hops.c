@@ -5,7 +5,7 @@
 
 #include "base/arena.h"
 #include "base/text.h"
-#include "diagnosis/path/census.h"
+#include "diagnosis/path/resource_health.h"
 #include "model/names.h"
 
 /* The instances of a clone ("web:1") share a hop. */
@@ -141,7 +141,7 @@ static uint32_t hops_get_broken_instance(struct rule_context *ctx, const char *r
 	     i++) {
 		if (c->resources[i].head == head)
 			path_hop(ctx->path, hop)->fault =
-				census_find_fault(c, pcmk_unit(c->pacemaker, i));
+				resource_health_find_fault(c, pcmk_unit(c->pacemaker, i));
 	}
 	return hop;
 }

@@ -10,7 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
-#include "diagnosis/path/census.h"
+#include "diagnosis/path/resource_health.h"
 #include "model/bundle.h"
 #include "model/fencing.h"
 #include "model/names.h"
@@ -487,7 +487,7 @@ bool resource_facts_other_replica_serves(const struct rule_context *ctx, size_t 
 {
 	struct replica own;
 	return bundle_replica(ctx->pacemaker, leaf, &own) &&
-	       census_take(ctx->cluster, own.bundle).serves;
+	       resource_health_of(ctx->cluster, own.bundle).serves;
 }
 
 bool resource_facts_is_unseen_replica(const struct rule_context *ctx, size_t leaf)

@@ -9,10 +9,10 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/build.h"
-#include "diagnosis/path/census.h"
 #include "diagnosis/path/daemon_faults.h"
 #include "diagnosis/path/impact.h"
 #include "diagnosis/path/needs.h"
+#include "diagnosis/path/resource_health.h"
 #include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "model/daemon.h"
@@ -131,7 +131,7 @@ static bool service_path_do_peers_serve(struct rule_context *ctx, size_t leaf)
 	if (uses == 0 || (uses & USE_UNSERVED) != 0 || cluster_is_promotable(c, unit) ||
 	    ctx->pacemaker->resources[leaf].blocked == TRI_TRUE)
 		return false;
-	return uses == USE_SOME || census_take_peers(c, leaf).serves;
+	return uses == USE_SOME || resource_health_of_peers(c, leaf).serves;
 }
 
 const char *service_path_find_stray_vip(const struct rule_context *ctx, size_t leaf)

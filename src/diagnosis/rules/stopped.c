@@ -11,7 +11,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
-#include "diagnosis/path/census.h"
+#include "diagnosis/path/resource_health.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/dependencies.h"
 #include "diagnosis/rules/hops.h"
@@ -531,9 +531,9 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 	p->was_lost = true;
 	p->under_way = true;
 	const size_t unit = pcmk_unit(ctx->pacemaker, i);
-	const bool is_served = census_take(ctx->cluster, unit).promoted > 0 ||
+	const bool is_served = resource_health_of(ctx->cluster, unit).promoted > 0 ||
 			       resource_facts_other_replica_serves(ctx, i);
-	const bool has_peer = census_take_peers(ctx->cluster, i).serves;
+	const bool has_peer = resource_health_of_peers(ctx->cluster, i).serves;
 	if (is_served)
 		grade_note(p, GRADE_SERVED);
 	else if (has_peer)

@@ -6,8 +6,8 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "diagnosis/path/census.h"
 #include "diagnosis/path/impact.h"
+#include "diagnosis/path/resource_health.h"
 #include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/down_resources.h"
@@ -307,8 +307,9 @@ static struct impact user_impact_of_instance(struct rule_context *ctx, struct im
 {
 	const char *id = impact.hit.items[0];
 	const size_t unit = cluster_resource_first(ctx->cluster, id);
-	const struct census left =
-		unit == CLUSTER_NONE ? (struct census){ 0 } : census_take(ctx->cluster, unit);
+	const struct resource_health left = unit == CLUSTER_NONE
+						    ? (struct resource_health){ 0 }
+						    : resource_health_of(ctx->cluster, unit);
 	impact.kind = IMPACT_CLONE_UP;
 	if (left.promoted == 0 || left.node == NULL)
 		return impact;

@@ -16,7 +16,7 @@
 #define ROUNDING_S 3
 
 /* A backend's rows at one poll. */
-struct role_census {
+struct role_counts {
 	const struct hap_row *backend;
 	const struct hap_row *primaries[2];
 	int count; /* of primaries */
@@ -112,24 +112,24 @@ static bool role_change_may_be_former(const struct hap_row *row, int64_t outage_
 	return outage_s <= 0 || llabs(role_change_out_s(row) - outage_s) <= ROUNDING_S;
 }
 
-static struct role_census role_change_count(const struct haproxy *table, const struct hap_row *row,
+static struct role_counts role_change_count(const struct haproxy *table, const struct hap_row *row,
 					    int64_t outage_s)
 {
 	const struct hap_row *end = table->rows + table->row_count;
-	struct role_census census = { 0 };
+	struct role_counts health = { 0 };
 	while (row > table->rows && row[-1].type == HAP_SERVER)
 		row--;
 	for (; row < end && row->type == HAP_SERVER; row++) {
 		if (role_change_is_primary(row))
-			census.primaries[census.count++ > 0] = row;
+			health.primaries[health.count++ > 0] = row;
 		else if (role_change_may_be_former(row, outage_s) &&
-			 (census.former == NULL ||
-			  role_change_out_s(row) < role_change_out_s(census.former)))
-			census.former = row;
+			 (health.former == NULL ||
+			  role_change_out_s(row) < role_change_out_s(health.former)))
+			health.former = row;
 	}
 	if (row < end && row->type == HAP_BACKEND)
-		census.backend = row;
-	return census;
+		health.backend = row;
+	return health;
 }
 
 static struct role_change role_change_switchover(const struct hap_row *from,
@@ -147,23 +147,23 @@ static struct role_change role_change_switchover(const struct hap_row *from,
 }
 
 /* The backend had several primaries. If the newer one remains, that was a switchover. */
-static struct role_change role_change_end_overlap(const struct role_census *census,
+static struct role_change role_change_end_overlap(const struct role_counts *health,
 						  const struct role_tally *tally,
 						  struct arena *arena)
 {
 	const struct role_turn demoted = tally->demoted;
 	const bool is_certain = tally->service->purpose_basis >= BASIS_OBSERVED;
-	const struct hap_row *primary = census->primaries[0];
-	if (census->backend->state == HAP_STATE_DOWN)
+	const struct hap_row *primary = health->primaries[0];
+	if (health->backend->state == HAP_STATE_DOWN)
 		return (struct role_change){ 0 };
 	if (primary == NULL || role_change_is_untested(demoted.server))
-		return (struct role_change){ .row = census->backend, .kind = TIMELINE_BACKEND_UP };
+		return (struct role_change){ .row = health->backend, .kind = TIMELINE_BACKEND_UP };
 	const int64_t up_s = primary->numbers[HAP_LASTCHG];
 	if (up_s + FIRST_CHECKS_S <= demoted.former_s)
 		return role_change_switchover(demoted.server, primary,
 					      is_certain ? "two primaries" : "both in rotation",
 					      up_s - role_change_out_s(demoted.server), arena);
-	return (struct role_change){ .row = census->backend,
+	return (struct role_change){ .row = health->backend,
 				     .kind = TIMELINE_BACKEND_UP,
 				     .text = arena_printf(arena, "%s is the only %s again",
 							  primary->name,
@@ -198,7 +198,7 @@ struct role_change role_change_conclude(struct role_tally *tally, const struct h
 	*tally = (struct role_tally){ 0 };
 	if (turns.service == NULL)
 		return none;
-	const struct role_census now = role_change_count(
+	const struct role_counts now = role_change_count(
 		table, demoted != NULL ? demoted : turns.promoted.server, turns.outage_s);
 	const bool had_several = now.count - turns.gain > 1;
 	if (now.backend == NULL || (now.count > 1 && had_several))

@@ -9,7 +9,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "diagnosis/path/census.h"
+#include "diagnosis/path/resource_health.h"
 #include "history/outages/account.h"
 #include "history/outages/sample_hosts.h"
 #include "history/outages/sample_services.h"
@@ -182,7 +182,8 @@ static void sample_list_bans(const struct pacemaker *pacemaker, size_t index, st
 }
 
 static void sample_explain_resource(struct sample_thing *thing, const struct cluster *cluster,
-				    size_t head, const struct census *census, struct arena *arena)
+				    size_t head, const struct resource_health *health,
+				    struct arena *arena)
 {
 	const struct pacemaker *pacemaker = cluster->pacemaker;
 	struct vec facts = { 0 };
@@ -191,18 +192,18 @@ static void sample_explain_resource(struct sample_thing *thing, const struct clu
 		thing->cause = "it was disabled";
 		return;
 	}
-	if (sample_hosts_is_node_across(cluster, census->lost_on)) {
+	if (sample_hosts_is_node_across(cluster, health->lost_on)) {
 		thing->state = ACCOUNT_UNKNOWN;
 		thing->cause = "it was on the other side of a partition";
 		return;
 	}
 	thing->state = ACCOUNT_MOVED;
-	thing->place = census->lost_on;
-	if (census->failed_on != NULL) {
+	thing->place = health->lost_on;
+	if (health->failed_on != NULL) {
 		thing->state = ACCOUNT_DOWN;
-		thing->cause = arena_printf(arena, "it failed on %s", census->failed_on);
+		thing->cause = arena_printf(arena, "it failed on %s", health->failed_on);
 	}
-	sample_list_failures(pacemaker, pacemaker->resources[head].id, census->failed_on, arena,
+	sample_list_failures(pacemaker, pacemaker->resources[head].id, health->failed_on, arena,
 			     &facts);
 	sample_list_bans(pacemaker, head, &facts);
 	thing->fact_count = facts.count;
@@ -211,17 +212,17 @@ static void sample_explain_resource(struct sample_thing *thing, const struct clu
 
 static struct sample_thing *sample_add_instances(struct sample *sample,
 						 const struct cluster *cluster, size_t head,
-						 const char *name, struct census census)
+						 const char *name, struct resource_health health)
 {
 	struct sample_thing *thing = sample_add(sample, ACCOUNT_RESOURCE, name);
 	/* account_align() adds the time that a start or stop takes, from the operations. */
-	const bool is_moving = census.transition != FAULT_NONE &&
+	const bool is_moving = health.transition != FAULT_NONE &&
 			       !cluster_is_promotable(cluster, pcmk_unit(cluster->pacemaker, head));
-	if (!census.serves && !is_moving)
-		sample_explain_resource(thing, cluster, head, &census, sample->arena);
-	else if (census.promoted == 1 || census.count == 1)
-		thing->place = census.node;
-	if (!census.serves && is_moving && census.transition == FAULT_STOPPING)
+	if (!health.serves && !is_moving)
+		sample_explain_resource(thing, cluster, head, &health, sample->arena);
+	else if (health.promoted == 1 || health.count == 1)
+		thing->place = health.node;
+	if (!health.serves && is_moving && health.transition == FAULT_STOPPING)
 		sample_stopped_anticipate(cluster, thing);
 	sample_stopped_apply(cluster, sample->summary.stop, head, thing);
 	return thing;
@@ -240,15 +241,15 @@ static void sample_add_resource(struct sample *sample, const struct cluster *clu
 	}
 	if (!bundle_replica(pacemaker, head, &replica) || replica.container != head) {
 		sample_add_instances(sample, cluster, head, r->id,
-				     census_take_peers(cluster, head));
+				     resource_health_of_peers(cluster, head));
 		return;
 	}
 	/* Without an inner resource, the containers of a bundle are its instances. */
 	if ((size_t)r->parent == replica.bundle + 1)
 		sample_add_instances(sample, cluster, head, replica.name,
-				     census_take_peers(cluster, head));
-	struct sample_thing *container =
-		sample_add_instances(sample, cluster, head, r->id, census_take(cluster, head));
+				     resource_health_of_peers(cluster, head));
+	struct sample_thing *container = sample_add_instances(sample, cluster, head, r->id,
+							      resource_health_of(cluster, head));
 	container->traits |= SAMPLE_CONTAINER;
 	container->resource = replica.name;
 }
@@ -257,7 +258,8 @@ static enum account_state sample_application_state(const struct application *app
 {
 	if (application->class == APPLICATION_UNKNOWN)
 		return ACCOUNT_UNKNOWN;
-	if (census_is_serving(application) && application->class != APPLICATION_TWO_PRIMARIES)
+	if (resource_health_is_serving(application) &&
+	    application->class != APPLICATION_TWO_PRIMARIES)
 		return ACCOUNT_UP;
 	if (application->class == APPLICATION_PLANNED ||
 	    application->class == APPLICATION_BY_DESIGN)

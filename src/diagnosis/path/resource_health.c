@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "diagnosis/path/census.h"
+#include "diagnosis/path/resource_health.h"
 
 #include "model/application.h"
 #include "model/bundle.h"
 #include "model/cluster.h"
 
 /* Pacemaker keeps listing an unmanaged resource as running after its guest has stopped. */
-static bool census_is_lost(const struct cluster *c, size_t leaf, const char *node)
+static bool resource_health_is_lost(const struct cluster *c, size_t leaf, const char *node)
 {
 	if (c->resources[leaf].is_lost)
 		return true;
@@ -20,7 +20,7 @@ static bool census_is_lost(const struct cluster *c, size_t leaf, const char *nod
 	return container != CLUSTER_NONE && !pcmk_is_running(&c->pacemaker->resources[container]);
 }
 
-static void census_add(struct census *all, const struct cluster *c, size_t leaf)
+static void resource_health_add(struct resource_health *all, const struct cluster *c, size_t leaf)
 {
 	const struct pcmk_resource *r = &c->pacemaker->resources[leaf];
 	all->count++;
@@ -32,7 +32,7 @@ static void census_add(struct census *all, const struct cluster *c, size_t leaf)
 	if (r->failed == TRI_TRUE && r->failure_ignored != TRI_TRUE) {
 		all->failed = true;
 		all->failed_on = node;
-	} else if (census_is_lost(c, leaf, node)) {
+	} else if (resource_health_is_lost(c, leaf, node)) {
 		all->lost_on = host;
 	} else if (r->role == PCMK_ROLE_STARTING || r->role == PCMK_ROLE_STOPPING) {
 		all->transition = r->role == PCMK_ROLE_STARTING ? FAULT_STARTING : FAULT_STOPPING;
@@ -49,52 +49,53 @@ static void census_add(struct census *all, const struct cluster *c, size_t leaf)
 }
 
 /* `head`: counts only the leaves that have its id; CLUSTER_NONE: all. */
-static struct census census_count(const struct cluster *c, size_t resource, size_t head)
+static struct resource_health resource_health_count(const struct cluster *c, size_t resource,
+						    size_t head)
 {
-	struct census all = { 0 };
+	struct resource_health all = { 0 };
 	const size_t end = pcmk_subtree_end(c->pacemaker, resource);
 	for (size_t i = resource; i < end; i++) {
 		if (pcmk_is_leaf(&c->pacemaker->resources[i]) &&
 		    (head == CLUSTER_NONE || c->resources[i].head == head) &&
 		    !bundle_is_support(c->pacemaker, i))
-			census_add(&all, c, i);
+			resource_health_add(&all, c, i);
 	}
 	all.serves = all.promoted > 0 || (all.running > 0 && !cluster_is_promotable(c, resource));
 	return all;
 }
 
-struct census census_take(const struct cluster *cluster, size_t resource)
+struct resource_health resource_health_of(const struct cluster *cluster, size_t resource)
 {
-	return census_count(cluster, resource, CLUSTER_NONE);
+	return resource_health_count(cluster, resource, CLUSTER_NONE);
 }
 
-struct census census_take_peers(const struct cluster *cluster, size_t leaf)
+struct resource_health resource_health_of_peers(const struct cluster *cluster, size_t leaf)
 {
 	const size_t unit = pcmk_unit(cluster->pacemaker, leaf);
 	/* Each container has an id of its own. */
 	if (cluster->pacemaker->resources[unit].kind == PCMK_BUNDLE)
-		return census_take(cluster, unit);
-	return census_count(cluster, unit, cluster->resources[leaf].head);
+		return resource_health_of(cluster, unit);
+	return resource_health_count(cluster, unit, cluster->resources[leaf].head);
 }
 
-enum hop_fault census_find_fault(const struct cluster *cluster, size_t resource)
+enum hop_fault resource_health_find_fault(const struct cluster *cluster, size_t resource)
 {
 	const size_t end = pcmk_subtree_end(cluster->pacemaker, resource);
 	for (size_t i = resource; i < end; i++) {
 		const struct pcmk_resource *r = &cluster->pacemaker->resources[i];
-		struct census one = { 0 };
+		struct resource_health one = { 0 };
 		if (!pcmk_is_leaf(r))
 			continue;
-		census_add(&one, cluster, i);
+		resource_health_add(&one, cluster, i);
 		if (one.failed)
 			return FAULT_FAILED;
 		if (one.running == 0)
 			return one.transition != FAULT_NONE ? one.transition : FAULT_STOPPED;
 	}
-	return census_take(cluster, resource).serves ? FAULT_NONE : FAULT_NOT_PROMOTED;
+	return resource_health_of(cluster, resource).serves ? FAULT_NONE : FAULT_NOT_PROMOTED;
 }
 
-bool census_is_serving(const struct application *application)
+bool resource_health_is_serving(const struct application *application)
 {
 	for (size_t i = 0; i < application->node_count; i++) {
 		if (application->nodes[i].copy == COPY_SERVES)

@@ -12,7 +12,7 @@ struct application;
 
 /* The instances of a resource, without the parts of a bundle that only carry them. The nodes are
  * hosts, or NULL. */
-struct census {
+struct resource_health {
 	size_t count;
 	size_t running; /* without those that have failed, are lost, or are starting or stopping */
 	size_t promoted;
@@ -26,14 +26,14 @@ struct census {
 };
 
 /* Counts the leaves of a primitive, clone or bundle (index into cluster.resources). */
-struct census census_take(const struct cluster *cluster, size_t resource);
+struct resource_health resource_health_of(const struct cluster *cluster, size_t resource);
 
 /* Counts a leaf and its peers in its clone or bundle, but not the other members of a group. */
-struct census census_take_peers(const struct cluster *cluster, size_t leaf);
+struct resource_health resource_health_of_peers(const struct cluster *cluster, size_t leaf);
 
 /* The fault of the first instance of a resource that does not work, even if others serve. The parts
  * of a bundle count, too. */
-enum hop_fault census_find_fault(const struct cluster *cluster, size_t resource);
+enum hop_fault resource_health_find_fault(const struct cluster *cluster, size_t resource);
 
 /* Whether any copy of an application serves. */
-bool census_is_serving(const struct application *application);
+bool resource_health_is_serving(const struct application *application);

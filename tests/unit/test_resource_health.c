@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "diagnosis/path/census.h"
+#include "diagnosis/path/resource_health.h"
 #include "model/cluster.h"
 #include "support/plane.h"
 #include "support/test.h"
@@ -14,7 +14,8 @@ static void an_unclean_node_serves_while_it_is_online(void **state)
 			plane_lose(&p, 0);
 		p.nodes[0]->unclean = TRI_TRUE;
 		struct cluster *c = builder_join(p.b, NULL, 0);
-		const struct census all = census_take_peers(c, cluster_resource_first(c, "galera"));
+		const struct resource_health all =
+			resource_health_of_peers(c, cluster_resource_first(c, "galera"));
 		assert_int_equal(all.count, 3);
 		assert_int_equal(all.running, 2 + is_online);
 		assert_int_equal(all.serves, is_online);
@@ -33,8 +34,8 @@ static void the_members_of_a_cloned_group_are_no_peers(void **state)
 		    PCMK_ROLE_STARTED, "node1");
 	builder_resource(b, group, PCMK_PRIMITIVE, "fs", "ocf:heartbeat:Dummy");
 	struct cluster *c = builder_join(b, NULL, 0);
-	assert_true(census_take_peers(c, cluster_resource_first(c, "dlm")).serves);
-	assert_false(census_take_peers(c, cluster_resource_first(c, "fs")).serves);
+	assert_true(resource_health_of_peers(c, cluster_resource_first(c, "dlm")).serves);
+	assert_false(resource_health_of_peers(c, cluster_resource_first(c, "fs")).serves);
 	cluster_free(c);
 }
 
