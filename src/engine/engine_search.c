@@ -20,7 +20,7 @@
 #include "engine/engine.h"
 #include "engine/engine_private.h"
 #include "engine/poller.h"
-#include "engine/succession.h"
+#include "engine/rediscovery.h"
 #include "model/page_wire.h"
 
 /* sudo logs each query, so only a start or a reload of HAProxy brings one sooner. */
@@ -70,7 +70,7 @@ static void engine_find_again(struct engine *engine, const struct discovery *dis
 	}
 }
 
-/* A new search of this host, as succession.h applies it. */
+/* A new search of this host, as rediscovery.h applies it. */
 struct engine_search {
 	struct engine *engine;
 	const struct discovery *discovery;
@@ -114,7 +114,7 @@ static void engine_retire_here(void *user, size_t index)
 			    .name = old->name,
 			    .instance = old->instance,
 			    .spec = "off" },
-		.reason = SUCCESSION_RETIRED,
+		.reason = REDISCOVERY_RETIRED,
 	};
 	engine_put_poller(engine, index, &item);
 	engine_poller_changed(engine);
@@ -122,15 +122,15 @@ static void engine_retire_here(void *user, size_t index)
 
 static bool engine_update_here(struct engine *engine, const struct discovery *discovery)
 {
-	static const struct succession_ops ops = { engine_add_here, engine_replace_here,
-						   engine_retire_here };
+	static const struct rediscovery_ops ops = { engine_add_here, engine_replace_here,
+						    engine_retire_here };
 	const struct haproxy_here *const *here = engine->found_here.items;
-	struct succession_source *known = xcalloc(engine->pollers.count + 1, sizeof(*known));
+	struct rediscovery_source *known = xcalloc(engine->pollers.count + 1, sizeof(*known));
 	for (size_t i = 0; i < engine->pollers.count; i++) {
 		if (here[i] == NULL)
 			continue;
 		const char *file = here[i]->origin.file;
-		known[i] = (struct succession_source){
+		known[i] = (struct rediscovery_source){
 			.spec = here[i]->spec,
 			.origin = here[i]->origin,
 			.is_failing =
@@ -139,13 +139,13 @@ static bool engine_update_here(struct engine *engine, const struct discovery *di
 				file != NULL && access(file, F_OK) == -1 && errno == ENOENT,
 		};
 	}
-	const struct succession succession = { .known = known,
-					       .known_count = engine->pollers.count,
-					       .found = discovery->haproxy,
-					       .found_count = discovery->haproxy_count,
-					       .keeps_one = true };
+	const struct rediscovery rediscovery = { .known = known,
+						 .known_count = engine->pollers.count,
+						 .found = discovery->haproxy,
+						 .found_count = discovery->haproxy_count,
+						 .keeps_one = true };
 	struct engine_search search = { .engine = engine, .discovery = discovery };
-	succession_run(&succession, &ops, &search);
+	rediscovery_run(&rediscovery, &ops, &search);
 	free(known);
 	return search.is_borrowed;
 }

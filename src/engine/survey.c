@@ -17,7 +17,7 @@
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "engine/haproxy_here.h"
-#include "engine/succession.h"
+#include "engine/rediscovery.h"
 #include "engine/survey_report.h"
 #include "model/bundle.h"
 #include "model/cluster.h"
@@ -56,7 +56,7 @@ struct survey_host {
 	bool has_pcs_0_10;
 	enum dialect dialect;
 
-	struct vec sources; /* struct succession_source */
+	struct vec sources; /* struct rediscovery_source */
 	struct vec instances; /* const char *: their names */
 	struct arena *argv_arena;
 	struct vec unreadable; /* const char *: the names of what else was found */
@@ -138,7 +138,7 @@ static bool survey_has_reader(const struct survey_host *host)
 
 static bool survey_has_socket(const struct survey_host *host)
 {
-	VEC_FOREACH (const struct succession_source, source, &host->sources) {
+	VEC_FOREACH (const struct rediscovery_source, source, &host->sources) {
 		if (source->spec != NULL && !haproxy_here_is_page(source->spec))
 			return true;
 	}
@@ -150,9 +150,9 @@ static bool survey_reports_socket(const struct survey_report *report)
 	return haproxy_here_knows_socket(report->haproxy, report->haproxy_count);
 }
 
-static struct succession_source *survey_source(const struct survey_host *host, size_t index)
+static struct rediscovery_source *survey_source(const struct survey_host *host, size_t index)
 {
-	return (struct succession_source *)host->sources.items + index;
+	return (struct rediscovery_source *)host->sources.items + index;
 }
 
 static const char *survey_instance(const struct survey_host *host, size_t index)
@@ -173,7 +173,7 @@ static bool survey_claim_name(struct survey_host *host, const char *instance, si
 		if (strcmp(survey_instance(host, *index), instance) == 0)
 			return survey_source(host, *index)->spec == NULL;
 	}
-	vec_add(&host->sources, sizeof(struct succession_source));
+	vec_add(&host->sources, sizeof(struct rediscovery_source));
 	VEC_PUSH(&host->instances, const char *, instance);
 	return true;
 }
@@ -185,7 +185,7 @@ static void survey_set_source(void *user, size_t index, const struct haproxy_her
 	const char *instance = survey_instance(host, index);
 	const char *spec = arena_strdup(survey->arena, found->spec);
 	const bool is_sudoer = host->sudo == SUDO_WORKS || survey_has_reader(host);
-	*survey_source(host, index) = (struct succession_source){
+	*survey_source(host, index) = (struct rediscovery_source){
 		.spec = spec,
 		.origin = { arena_strdup(survey->arena, found->origin.file), found->origin.is_apart,
 			    found->origin.is_unused },
@@ -246,15 +246,15 @@ static void survey_turn_off(const struct survey_host *host, const char *instance
 static void survey_retire_source(void *user, size_t index)
 {
 	const struct survey_host *host = user;
-	*survey_source(host, index) = (struct succession_source){ .spec = NULL };
-	survey_turn_off(host, survey_instance(host, index), SUCCESSION_RETIRED);
+	*survey_source(host, index) = (struct rediscovery_source){ .spec = NULL };
+	survey_turn_off(host, survey_instance(host, index), REDISCOVERY_RETIRED);
 }
 
 static void survey_update_sources(struct survey_host *host, const struct survey_report *report,
 				  struct arena *arena)
 {
-	static const struct succession_ops ops = { survey_add_source, survey_set_source,
-						   survey_retire_source };
+	static const struct rediscovery_ops ops = { survey_add_source, survey_set_source,
+						    survey_retire_source };
 	struct vec found = { 0 };
 	for (size_t i = 0; i < report->haproxy_count; i++) {
 		if (text_is_clean(text_or(report->haproxy[i].spec, "")))
@@ -266,7 +266,7 @@ static void survey_update_sources(struct survey_host *host, const struct survey_
 			.spec = arena_printf(arena, "unix:%s", report->volume_socket));
 
 	/* A copy, because the callbacks change the list. */
-	struct succession_source *known = arena_array(arena, host->sources.count, sizeof(*known));
+	struct rediscovery_source *known = arena_array(arena, host->sources.count, sizeof(*known));
 	for (size_t i = 0; i < host->sources.count; i++) {
 		known[i] = *survey_source(host, i);
 		known[i].is_file_removed =
@@ -274,20 +274,20 @@ static void survey_update_sources(struct survey_host *host, const struct survey_
 			text_is_among(report->removed.items, report->removed.count,
 				      known[i].origin.file);
 	}
-	const struct succession succession = {
+	const struct rediscovery rediscovery = {
 		.known = known,
 		.known_count = host->sources.count,
 		.found = found.items,
 		.found_count = found.count,
 		.keeps_one = host->has_keepalived || host->has_pacemaker,
 	};
-	succession_run(&succession, &ops, host);
+	rediscovery_run(&rediscovery, &ops, host);
 	vec_done(&found);
 }
 
 static bool survey_knows_file(const struct survey_host *host, const char *file)
 {
-	VEC_FOREACH (const struct succession_source, source, &host->sources) {
+	VEC_FOREACH (const struct rediscovery_source, source, &host->sources) {
 		if (same_text(source->origin.file, file))
 			return true;
 	}
@@ -516,7 +516,7 @@ static void survey_on_answer(void *user, const struct outcome *outcome)
 /* Has the script check whether the files of failing sources still exist. */
 static void survey_add_files(struct survey_host *host)
 {
-	VEC_FOREACH (const struct succession_source, source, &host->sources) {
+	VEC_FOREACH (const struct rediscovery_source, source, &host->sources) {
 		if (!source->is_failing || source->origin.file == NULL)
 			continue;
 		VEC_PUSH(&host->argv, const char *,
@@ -662,7 +662,7 @@ static void survey_follow_source(const struct survey *survey, const struct snaps
 		struct survey_host *host = *each;
 		/* A source borrows both names. */
 		for (size_t i = 0; host->name == polled->host && i < host->sources.count; i++) {
-			struct succession_source *source = survey_source(host, i);
+			struct rediscovery_source *source = survey_source(host, i);
 			if (survey_instance(host, i) != polled->instance)
 				continue;
 			if (is_failing && !source->is_failing)

@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Asks hosts what they have (survey_report.h). For a cluster with `host` this is what `auto` means: it finds every HAProxy, now and when
- * one is started or changed later (succession.h), and notices that no host has Pacemaker or corosync. For commands it finds the dialect of the nodes.
+ * one is started or changed later (rediscovery.h), and notices that no host has Pacemaker or corosync. For commands it finds the dialect of the nodes.
  *
  * Each query passes the cluster's gate, and so does every request to a HAProxy that it finds: a host of another cluster contributes
  * nothing. */

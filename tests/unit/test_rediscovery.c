@@ -2,13 +2,13 @@
 /* Copyright The holter authors */
 
 #include "base/text.h"
-#include "engine/succession.h"
+#include "engine/rediscovery.h"
 #include "support/test.h"
 
 #define KNOWN(...) \
-	.known = (struct succession_source[]){ __VA_ARGS__ }, \
-	.known_count = sizeof((struct succession_source[]){ __VA_ARGS__ }) / \
-		       sizeof(struct succession_source)
+	.known = (struct rediscovery_source[]){ __VA_ARGS__ }, \
+	.known_count = sizeof((struct rediscovery_source[]){ __VA_ARGS__ }) / \
+		       sizeof(struct rediscovery_source)
 #define FOUND(...) \
 	.found = (struct haproxy_here[]){ __VA_ARGS__ }, \
 	.found_count = \
@@ -33,16 +33,16 @@ static void on_retire(void *user, size_t known)
 	bytes_printf(user, "-%zu", known);
 }
 
-static void assert_changes(const char *expected, const struct succession *s)
+static void assert_changes(const char *expected, const struct rediscovery *s)
 {
-	static const struct succession_ops ops = { on_add, on_replace, on_retire };
+	static const struct rediscovery_ops ops = { on_add, on_replace, on_retire };
 	struct bytes changes = { 0 };
-	succession_run(s, &ops, &changes);
+	rediscovery_run(s, &ops, &changes);
 	assert_string_equal(text_or(changes.data, ""), expected);
 	bytes_done(&changes);
 }
 
-#define EXPECT(changes, ...) assert_changes(changes, &(struct succession){ __VA_ARGS__ })
+#define EXPECT(changes, ...) assert_changes(changes, &(struct rediscovery){ __VA_ARGS__ })
 
 static void a_moved_socket_is_replaced_once_it_is_loaded(UNUSED void **state)
 {

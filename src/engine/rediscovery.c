@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "engine/succession.h"
+#include "engine/rediscovery.h"
 
 #include <stdlib.h>
 
@@ -9,14 +9,14 @@
 #include "base/same.h"
 #include "base/text.h"
 
-static bool succession_is_same_origin(const struct haproxy_origin *a,
-				      const struct haproxy_origin *b)
+static bool rediscovery_is_same_origin(const struct haproxy_origin *a,
+				       const struct haproxy_origin *b)
 {
 	return a->is_apart == b->is_apart && same_text(a->file, b->file);
 }
 
 /* Whether one of the first `count` findings has this spec, and is to be read. */
-static bool succession_is_wanted(const struct succession *s, size_t count, const char *spec)
+static bool rediscovery_is_wanted(const struct rediscovery *s, size_t count, const char *spec)
 {
 	if (haproxy_here_is_page(spec) && haproxy_here_has_sockets(s->found, s->found_count))
 		return false;
@@ -27,20 +27,20 @@ static bool succession_is_wanted(const struct succession *s, size_t count, const
 	return false;
 }
 
-static bool succession_is_new(const struct succession *s, size_t at)
+static bool rediscovery_is_new(const struct rediscovery *s, size_t at)
 {
 	const char *spec = s->found[at].spec;
 	for (size_t i = 0; i < s->known_count; i++) {
 		if (same_text(s->known[i].spec, spec))
 			return false;
 	}
-	return succession_is_wanted(s, at + 1, spec) && !succession_is_wanted(s, at, spec);
+	return rediscovery_is_wanted(s, at + 1, spec) && !rediscovery_is_wanted(s, at, spec);
 }
 
 /* Whether a source's file was never in use, is gone, or declares no socket. In a container, a path
  * proves neither of the last two. */
-static bool succession_is_undeclared(const struct succession *s,
-				     const struct succession_source *known)
+static bool rediscovery_is_undeclared(const struct rediscovery *s,
+				      const struct rediscovery_source *known)
 {
 	if (known->origin.is_unused)
 		return true;
@@ -48,45 +48,45 @@ static bool succession_is_undeclared(const struct succession *s,
 		return false;
 	for (size_t i = 0; !haproxy_here_is_page(known->spec) && i < s->found_count; i++) {
 		if (haproxy_here_is_page(s->found[i].spec) &&
-		    succession_is_same_origin(&s->found[i].origin, &known->origin))
+		    rediscovery_is_same_origin(&s->found[i].origin, &known->origin))
 			return true;
 	}
 	return known->is_file_removed;
 }
 
 /* The missing source that a finding continues, preferably from the same file; or `known_count`. */
-static size_t succession_find_predecessor(const struct succession *s, const bool *is_missing,
-					  const struct haproxy_here *found)
+static size_t rediscovery_find_predecessor(const struct rediscovery *s, const bool *is_missing,
+					   const struct haproxy_here *found)
 {
 	size_t other = s->known_count;
 	for (size_t i = 0; i < s->known_count; i++) {
-		const struct succession_source *known = &s->known[i];
+		const struct rediscovery_source *known = &s->known[i];
 		if (!is_missing[i])
 			continue;
-		if (succession_is_same_origin(&known->origin, &found->origin))
+		if (rediscovery_is_same_origin(&known->origin, &found->origin))
 			return i;
 		if (other == s->known_count &&
-		    (haproxy_here_is_page(known->spec) || succession_is_undeclared(s, known)))
+		    (haproxy_here_is_page(known->spec) || rediscovery_is_undeclared(s, known)))
 			other = i;
 	}
 	return other;
 }
 
-void succession_run(const struct succession *s, const struct succession_ops *ops, void *user)
+void rediscovery_run(const struct rediscovery *s, const struct rediscovery_ops *ops, void *user)
 {
 	bool *is_missing = xcalloc(s->known_count + 1, sizeof(*is_missing));
 	size_t active = 0;
 	for (size_t i = 0; i < s->known_count; i++) {
 		const char *spec = s->known[i].spec;
-		is_missing[i] = spec != NULL && !succession_is_wanted(s, s->found_count, spec);
+		is_missing[i] = spec != NULL && !rediscovery_is_wanted(s, s->found_count, spec);
 		active += spec != NULL;
 	}
 
 	for (size_t i = 0; i < s->found_count; i++) {
 		const struct haproxy_here *found = &s->found[i];
-		if (!succession_is_new(s, i))
+		if (!rediscovery_is_new(s, i))
 			continue;
-		const size_t old = succession_find_predecessor(s, is_missing, found);
+		const size_t old = rediscovery_find_predecessor(s, is_missing, found);
 		if (old < s->known_count) {
 			is_missing[old] = false;
 			/* Otherwise, the file was edited but not loaded yet. A port gives no sign. */
@@ -102,7 +102,7 @@ void succession_run(const struct succession *s, const struct succession_ops *ops
 
 	for (size_t i = 0; i < s->known_count && (active > 1 || !s->keeps_one); i++) {
 		if (is_missing[i] && s->known[i].is_failing &&
-		    succession_is_undeclared(s, &s->known[i])) {
+		    rediscovery_is_undeclared(s, &s->known[i])) {
 			ops->retire(user, i);
 			active--;
 		}

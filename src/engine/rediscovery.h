@@ -10,7 +10,7 @@
 
 #include "engine/haproxy_here.h"
 
-struct succession_source {
+struct rediscovery_source {
 	const char *spec; /* as in struct haproxy_here; NULL: it is retired */
 	struct haproxy_origin origin;
 	bool is_failing;
@@ -18,21 +18,21 @@ struct succession_source {
 };
 
 /* `known` is an index into the sources. */
-struct succession_ops {
+struct rediscovery_ops {
 	void (*add)(void *user, const struct haproxy_here *found);
 	void (*replace)(void *user, size_t known, const struct haproxy_here *found);
 	void (*retire)(void *user, size_t known);
 };
 
-struct succession {
-	const struct succession_source *known;
+struct rediscovery {
+	const struct rediscovery_source *known;
 	size_t known_count;
 	const struct haproxy_here *found;
 	size_t found_count;
 	bool keeps_one; /* the host can hold a VIP, which needs an HAProxy */
 };
 
-#define SUCCESSION_RETIRED "its stats socket was removed from the configuration"
+#define REDISCOVERY_RETIRED "its stats socket was removed from the configuration"
 
 /* Sockets that cannot be read are left to the caller. A page is used only for lack of any socket. */
-void succession_run(const struct succession *s, const struct succession_ops *ops, void *user);
+void rediscovery_run(const struct rediscovery *s, const struct rediscovery_ops *ops, void *user);
