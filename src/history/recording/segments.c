@@ -23,8 +23,8 @@
 #include "base/mem.h"
 #include "base/vec.h"
 #include "history/recording/age.h"
-#include "history/recording/distress.h"
 #include "history/recording/syncer.h"
+#include "history/recording/write_error_flag.h"
 
 /* Limits for a segment: its size, and its part of all that is kept, since the oldest is removed as a whole. */
 #define SEGMENT_BYTES ((uint64_t)16 << 20)
@@ -34,7 +34,7 @@ struct segments {
 	char *dir;
 	int dir_fd;
 	int lock;
-	struct distress distress;
+	struct write_error_flag write_error_flag;
 	uint64_t max_bytes;
 	int64_t max_age_ms;
 	uint32_t number; /* of the last segment */
@@ -250,7 +250,7 @@ void segments_close(struct segments *segments)
 	segments_close_file(segments);
 	syncer_free(segments->syncer);
 	segments_unlock(segments);
-	distress_clear(&segments->distress);
+	write_error_flag_clear(&segments->write_error_flag);
 	free(segments->dir);
 	free(segments);
 }
@@ -429,9 +429,9 @@ void segments_set_writing(struct segments *segments, bool writing)
 	segments_lock_byte(segments, BYTE_WRITING, writing);
 	segments_lock_byte(segments, BYTE_FAILING, !writing);
 	if (writing)
-		distress_clear(&segments->distress);
+		write_error_flag_clear(&segments->write_error_flag);
 	else
-		distress_raise(&segments->distress, segments->dir);
+		write_error_flag_raise(&segments->write_error_flag, segments->dir);
 }
 
 /* The lock on a byte, whose type is -1 if it is unknown. */
@@ -452,7 +452,7 @@ bool segments_is_idle(const char *dir)
 {
 	const struct flock range = segments_test_byte(dir, BYTE_WRITING);
 	if (range.l_type == -1)
-		return distress_is_raised(dir);
+		return write_error_flag_is_raised(dir);
 	return range.l_type == F_UNLCK;
 }
 
@@ -460,7 +460,7 @@ bool segments_is_failing(const char *dir)
 {
 	const struct flock range = segments_test_byte(dir, BYTE_FAILING);
 	if (range.l_type == -1)
-		return distress_is_raised(dir);
+		return write_error_flag_is_raised(dir);
 	/* On NFS, flock(2) shows as a lock on the whole file. */
 	return range.l_type == F_WRLCK && range.l_start == BYTE_FAILING;
 }

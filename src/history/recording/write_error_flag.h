@@ -15,13 +15,13 @@
 #include "base/vec.h"
 
 /* Zero at first. */
-struct distress {
+struct write_error_flag {
 	struct vec fds; /* int: the locked directories */
 };
 
 /* Repeat it while the fault lasts, since directories come and go. */
-void distress_raise(struct distress *distress, const char *path);
-void distress_clear(struct distress *distress);
+void write_error_flag_raise(struct write_error_flag *flag, const char *path);
+void write_error_flag_clear(struct write_error_flag *flag);
 
 /* By the nearest directory above `path` that this user can read. */
-bool distress_is_raised(const char *path);
+bool write_error_flag_is_raised(const char *path);
