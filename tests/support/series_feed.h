@@ -8,11 +8,11 @@
 #include "diagnosis/requests/request_series.h"
 
 /* Call it after each reading. */
-static inline void series_feed(struct request_series *series, const struct served_side *side)
+static inline void series_feed(struct request_series *series, const struct served_proxy *served)
 {
-	const struct request_increase more = request_series_count(side, 0);
-	series->type = side->proxy->row->type;
-	if (side->readings->previous.ms < 0)
+	const struct request_increase more = request_series_count(served, 0);
+	series->type = served->proxy->row->type;
+	if (served->readings->previous.ms < 0)
 		request_series_seed(series, &more, JUDGE_PERIODIC);
 	else
 		request_series_add(series, &more, JUDGE_PERIODIC);

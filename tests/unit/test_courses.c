@@ -204,9 +204,9 @@ static void an_outage_ends_with_the_first_good_poll(void **state)
 	for (size_t outages = 1; outages <= 2; outages++) {
 		assert_int_equal(PLAY(100, ALL(100)), SEVERITY_CRITICAL);
 		assert_int_equal(PLAY(1, ALL(0)), SEVERITY_OK);
-		const struct served_side side =
-			history_side(watch.history, watch.built.cluster, SERVERS);
-		assert_int_equal(requests_account(&side).failed, 0);
+		const struct served_proxy served =
+			history_served_proxy(watch.history, watch.built.cluster, SERVERS);
+		assert_int_equal(requests_account(&served).failed, 0);
 		assert_int_equal(PLAY(80, ALL(0)), SEVERITY_OK);
 		assert_all_were_counted(outages);
 	}

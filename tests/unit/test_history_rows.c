@@ -100,7 +100,7 @@ static void check_segments(bool by_file)
 		int64_t at_ms = NOW + moments[i].at_s * 1000;
 		struct cluster *cluster = answering(moments[i].well, moments[i].errors, at_ms);
 		history_observe(h, cluster, at_ms);
-		const struct judge *judges[] = { history_side(h, cluster, 1).series->tracks,
+		const struct judge *judges[] = { history_served_proxy(h, cluster, 1).series->tracks,
 						 history_proxy(h, cluster, 0)->trail.judge };
 		for (size_t k = 0; k < (i == 0 ? 1 : 2); k++) {
 			const struct judge_sum sum = judge_segment(judges[k]);

@@ -47,17 +47,17 @@ static void shop_read(struct shop *shop, int64_t ms, bool comparable)
 	for (size_t i = 0; i < SERVERS; i++)
 		requests_add_server(&shop->readings, &shop->silences[i], &shop->rows[i],
 				    comparable);
-	series_feed(&shop->series, &(struct served_side){ .proxy = &shop->proxies[SERVERS],
-							  .servers = SERVERS,
-							  .readings = &shop->readings });
+	series_feed(&shop->series, &(struct served_proxy){ .proxy = &shop->proxies[SERVERS],
+							   .servers = SERVERS,
+							   .readings = &shop->readings });
 }
 
 static struct requests_account shop_account(struct shop *shop)
 {
-	const struct served_side side = { .proxy = &shop->proxies[SERVERS],
-					  .servers = SERVERS,
-					  .readings = &shop->readings };
-	return requests_account(&side);
+	const struct served_proxy served = { .proxy = &shop->proxies[SERVERS],
+					     .servers = SERVERS,
+					     .readings = &shop->readings };
+	return requests_account(&served);
 }
 
 static void count(struct shop *shop, size_t row, enum hap_number number, int64_t more)
@@ -152,9 +152,9 @@ static void test_the_usual_errors_are_no_problem(UNUSED void **state)
 
 static int64_t shop_slow(struct shop *shop)
 {
-	const struct served_side side = { .proxy = &shop->proxies[SERVERS],
-					  .readings = &shop->readings };
-	return requests_level(requests_way_find(PROBLEM_ANSWERS_SLOW), &side);
+	const struct served_proxy served = { .proxy = &shop->proxies[SERVERS],
+					     .readings = &shop->readings };
+	return requests_level(requests_way_find(PROBLEM_ANSWERS_SLOW), &served);
 }
 
 static void test_slow_connections_end_before_their_average_does(UNUSED void **state)
@@ -168,16 +168,16 @@ static void test_slow_connections_end_before_their_average_does(UNUSED void **st
 	struct shop shop;
 	shop_open(&shop);
 	int64_t *numbers = shop.rows[SERVERS].numbers;
-	const struct served_side side = { .proxy = &shop.proxies[SERVERS],
-					  .readings = &shop.readings };
+	const struct served_proxy served = { .proxy = &shop.proxies[SERVERS],
+					     .readings = &shop.readings };
 	for (size_t i = 0; i < ARRAY_SIZE(polls); i++) {
 		numbers[HAP_REQ_TOT] = numbers[HAP_STOT] = polls[i].connections;
 		numbers[HAP_CTIME] = polls[i].mean_ms;
-		const struct served_counts now = requests_count(side.proxy, SERVERS, 0);
+		const struct served_counts now = requests_count(served.proxy, SERVERS, 0);
 		requests_note_delay(&shop.readings, &now, false, true);
 		shop_read(&shop, 2000 * (int64_t)(i + 1), true);
 		assert_int_equal(
-			requests_level(requests_way_find(PROBLEM_CONNECTIONS_SLOW), &side) > 0,
+			requests_level(requests_way_find(PROBLEM_CONNECTIONS_SLOW), &served) > 0,
 			polls[i].is_slow);
 	}
 }
@@ -241,11 +241,11 @@ static void shop_serve(struct shop *shop, int64_t minute, int64_t good, int64_t 
 
 static int64_t shop_lost(struct shop *shop, enum problem_code code)
 {
-	const struct served_side side = { .proxy = &shop->proxies[SERVERS],
-					  .servers = SERVERS,
-					  .readings = &shop->readings };
+	const struct served_proxy served = { .proxy = &shop->proxies[SERVERS],
+					     .servers = SERVERS,
+					     .readings = &shop->readings };
 	if (code == PROBLEM_ANSWERS_STOPPED)
-		return requests_count_hanging(&side).lost;
+		return requests_count_hanging(&served).lost;
 	return request_series_loss(&shop->series, requests_way_find(code)).lost;
 }
 
@@ -502,9 +502,9 @@ static void test_refused_connections_were_not_accepted(void **state)
 {
 	struct shop shop;
 	shop_open(&shop);
-	const struct served_side side = { .proxy = &shop.proxies[SERVERS],
-					  .servers = SERVERS,
-					  .readings = &shop.readings };
+	const struct served_proxy served = { .proxy = &shop.proxies[SERVERS],
+					     .servers = SERVERS,
+					     .readings = &shop.readings };
 	shop.rows[SERVERS].numbers[HAP_HRSP_5XX] = -1;
 	count(&shop, SERVERS, HAP_BOUT, 1000);
 	shop_read(&shop, 0, true);
@@ -512,7 +512,7 @@ static void test_refused_connections_were_not_accepted(void **state)
 	count(&shop, SERVERS, HAP_BIN, 3000);
 	count(&shop, SERVERS, HAP_ECON, 20);
 	shop_read(&shop, 5000, true);
-	assert_int_equal(requests_count_lost(requests_way_find(PROBLEM_CONNECTIONS_CLOSED), &side,
+	assert_int_equal(requests_count_lost(requests_way_find(PROBLEM_CONNECTIONS_CLOSED), &served,
 					     &shop.readings.first),
 			 10);
 }

@@ -697,8 +697,8 @@ static struct served_loss lose(enum problem_code code, enum requests_count count
 		now.of[second < 0 ? SERVED_GOOD : counter] += second < 0 ? 10 : rate;
 		requests_add(&readings, &now, true);
 		series_feed(&series,
-			    &(struct served_side){ .proxy = &(struct cluster_proxy){ .row = &row },
-						   .readings = &readings });
+			    &(struct served_proxy){ .proxy = &(struct cluster_proxy){ .row = &row },
+						    .readings = &readings });
 	}
 	return request_series_loss(&series, requests_way_find(code));
 }

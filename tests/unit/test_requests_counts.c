@@ -24,19 +24,19 @@ static void cleared_counters_begin_a_new_count(void **state)
 	};
 	const struct cluster_proxy proxy = { .row = &row };
 	struct served_readings readings = requests_readings_none();
-	const struct served_side side = { .proxy = &proxy, .readings = &readings };
+	const struct served_proxy served = { .proxy = &proxy, .readings = &readings };
 	row.numbers[HAP_REQ_TOT] = 1000;
 	row.numbers[HAP_HRSP_5XX] = 100;
 	read_row(&readings, &proxy, 1000);
 	row.numbers[HAP_REQ_TOT] = row.numbers[HAP_HRSP_5XX] = 0;
 	read_row(&readings, &proxy, 2000);
-	assert_int_equal(requests_account(&side).span_ms, -1);
+	assert_int_equal(requests_account(&served).span_ms, -1);
 
 	row.numbers[HAP_REQ_TOT] = 40;
 	row.numbers[HAP_HRSP_5XX] = 30;
 	read_row(&readings, &proxy, 12000);
-	assert_int_equal(requests_account(&side).all, 40);
-	assert_int_equal(requests_account(&side).failed, 30);
+	assert_int_equal(requests_account(&served).all, 40);
+	assert_int_equal(requests_account(&served).failed, 30);
 }
 
 /* A rule can deny a request with a status of 5xx. */
@@ -47,13 +47,13 @@ static void denied_requests_are_no_errors_of_the_frontend(void **state)
 	};
 	const struct cluster_proxy proxy = { .row = &row };
 	struct served_readings readings = requests_readings_none();
-	const struct served_side side = { .proxy = &proxy, .readings = &readings };
+	const struct served_proxy served = { .proxy = &proxy, .readings = &readings };
 	read_row(&readings, &proxy, 1000);
 	row.numbers[HAP_REQ_TOT] = 100;
 	row.numbers[HAP_HRSP_5XX] = 30;
 	row.numbers[HAP_DREQ] = 25;
 	read_row(&readings, &proxy, 11000);
-	assert_int_equal(requests_account(&side).failed, 5);
+	assert_int_equal(requests_account(&served).failed, 5);
 	assert_int_equal(requests_count_errors(&readings.previous, &readings.last), 5);
 }
 
@@ -83,7 +83,7 @@ struct backend {
 	struct hap_row rows[2];
 	struct cluster_proxy proxies[2];
 	struct served_readings readings;
-	struct served_side side;
+	struct served_proxy served;
 	struct request_series series;
 };
 
@@ -92,8 +92,8 @@ static void backend_read(struct backend *b, int64_t ms, bool comparable)
 	const struct served_counts counts = requests_count(&b->proxies[1], 1, ms);
 	requests_note_delay(&b->readings, &counts, false, comparable);
 	requests_add(&b->readings, &counts, comparable);
-	series_feed(&b->series, &b->side);
-	b->side.delay = b->series.delay;
+	series_feed(&b->series, &b->served);
+	b->served.delay = b->series.delay;
 }
 
 /* It has answered 100 requests in 20ms each, and is read at 1s. */
@@ -104,7 +104,7 @@ static int64_t *backend_open(struct backend *b)
 			  { .type = HAP_BACKEND, .state = HAP_STATE_UP } },
 		.proxies = { { .row = &b->rows[0] }, { .row = &b->rows[1] } },
 		.readings = requests_readings_none(),
-		.side = { .proxy = &b->proxies[1], .servers = 1, .readings = &b->readings },
+		.served = { .proxy = &b->proxies[1], .servers = 1, .readings = &b->readings },
 	};
 	int64_t *numbers = b->rows[1].numbers;
 	numbers[HAP_REQ_TOT] = numbers[HAP_STOT] = numbers[HAP_HRSP_2XX] = 100;
@@ -134,7 +134,7 @@ static void refused_requests_get_their_reason_from_the_state_of_the_backend(void
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct backend b;
 		int64_t *numbers = backend_open(&b);
-		b.side.servers = rows[i].servers;
+		b.served.servers = rows[i].servers;
 		b.rows[1].state = rows[i].state;
 		numbers[HAP_LASTCHG] = rows[i].changed_s;
 		numbers[HAP_REQ_TOT] += 30;
@@ -191,7 +191,7 @@ static void a_few_bad_requests_need_another_reading(void **state)
 		numbers[rows[i].number] += rows[i].more;
 		numbers[HAP_RATE] = rows[i].rate;
 		backend_read(&b, 3000, true);
-		assert_int_equal(requests_are_undecided(&b.side), rows[i].is_undecided);
+		assert_int_equal(requests_are_undecided(&b.served), rows[i].is_undecided);
 	}
 }
 
@@ -204,13 +204,13 @@ static void a_delay_lasts_through_an_idle_reading_until_responses_are_quick(void
 	numbers[HAP_REQ_TOT] = 110;
 	numbers[HAP_RTIME] = 290;
 	backend_read(&b, 5000, true);
-	assert_in_range(requests_level(slow, &b.side), 2900, 3100);
+	assert_in_range(requests_level(slow, &b.served), 2900, 3100);
 	backend_read(&b, 7000, true);
-	assert_in_range(requests_level(slow, &b.side), 2900, 3100);
+	assert_in_range(requests_level(slow, &b.served), 2900, 3100);
 	numbers[HAP_REQ_TOT] = 120;
 	numbers[HAP_RTIME] = 268;
 	backend_read(&b, 9000, true);
-	assert_int_equal(requests_level(slow, &b.side), -1);
+	assert_int_equal(requests_level(slow, &b.served), -1);
 }
 
 static void a_delay_lasts_through_a_reload(void **state)
@@ -224,7 +224,7 @@ static void a_delay_lasts_through_a_reload(void **state)
 	for (int64_t poll = 0; poll < 10; poll++) {
 		numbers[HAP_REQ_TOT] = numbers[HAP_STOT] = 5 * poll;
 		backend_read(&b, 7000 + 2000 * poll, poll > 0);
-		assert_in_range(requests_level(requests_way_find(PROBLEM_ANSWERS_SLOW), &b.side),
+		assert_in_range(requests_level(requests_way_find(PROBLEM_ANSWERS_SLOW), &b.served),
 				2900, 3100);
 	}
 }
@@ -285,9 +285,9 @@ static void a_long_time_in_the_queue_counts_only_if_there_was_a_queue(void **sta
 	const struct served_way *way = requests_way_find(PROBLEM_QUEUE_SLOW);
 	struct backend b;
 	backend_open(&b)[HAP_QTIME] = 1500;
-	assert_int_equal(requests_level(way, &b.side), -1);
+	assert_int_equal(requests_level(way, &b.served), -1);
 	b.rows[0].numbers[HAP_QMAX] = 3;
-	assert_int_equal(requests_level(way, &b.side), 1500);
+	assert_int_equal(requests_level(way, &b.served), 1500);
 }
 
 static void a_few_slow_responses_need_another_reading(void **state)
@@ -300,10 +300,10 @@ static void a_few_slow_responses_need_another_reading(void **state)
 		numbers[HAP_REQ_TOT] += 5;
 		numbers[HAP_RTIME] += 140;
 		backend_read(&b, 1000 + reading * 2000, true);
-		assert_int_equal(requests_are_undecided(&b.side), reading == 1);
-		assert_int_equal(requests_level(requests_way_find(PROBLEM_ANSWERS_SLOW), &b.side) >
-					 0,
-				 reading > 1);
+		assert_int_equal(requests_are_undecided(&b.served), reading == 1);
+		assert_int_equal(
+			requests_level(requests_way_find(PROBLEM_ANSWERS_SLOW), &b.served) > 0,
+			reading > 1);
 	}
 }
 
@@ -319,12 +319,12 @@ static void a_slow_mean_counts_only_while_the_backend_is_in_use(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct backend b;
 		int64_t *numbers = backend_open(&b);
-		b.side.readings = NULL;
+		b.served.readings = NULL;
 		numbers[HAP_SCUR] = rows[i].open;
 		numbers[HAP_RATE] = rows[i].rate;
 		numbers[HAP_LASTSESS] = rows[i].idle_s;
 		numbers[HAP_RTIME] = rows[i].mean_ms;
-		assert_int_equal(requests_level(requests_way_find(PROBLEM_ANSWERS_SLOW), &b.side),
+		assert_int_equal(requests_level(requests_way_find(PROBLEM_ANSWERS_SLOW), &b.served),
 				 rows[i].level);
 	}
 }

@@ -145,11 +145,11 @@ static void courses_drop_timeouts(struct history_row *own, struct served_silence
 	r->timeouts += ended;
 }
 
-/* `rows` begins with the side's servers. */
-static void courses_read_servers(struct history_row *const *rows, const struct served_side *side,
+/* `rows` begins with the proxy's servers. */
+static void courses_read_servers(struct history_row *const *rows, const struct served_proxy *served,
 				 const struct course_reading *reading, enum judge_pace pace)
 {
-	struct history_row *own = rows[side->servers];
+	struct history_row *own = rows[served->servers];
 	const struct served_readings *r = own->served;
 	const int64_t elapsed_ms =
 		reading->is_comparable && r->previous.ms >= 0 ? r->last.ms - r->previous.ms : -1;
@@ -157,12 +157,12 @@ static void courses_read_servers(struct history_row *const *rows, const struct s
 	const bool is_refilling =
 		courses_note_refill(own, has_moved || reading->is_reloaded, elapsed_ms);
 	const bool is_left = courses_is_standby(own) && r->quiet_ms[SERVED_BEGUN] >= LEFT_MS;
-	own->served->is_timing_out = requests_are_timing_out(side, own->course.backlog.hung > 0);
-	own->served->output = requests_find_output(side);
+	own->served->is_timing_out = requests_are_timing_out(served, own->course.backlog.hung > 0);
+	own->served->output = requests_find_output(served);
 	int64_t stranded = 0;
-	for (size_t i = 0; i < side->servers; i++) {
+	for (size_t i = 0; i < served->servers; i++) {
 		struct history_row *server = rows[i];
-		const struct hap_row *row = (side->proxy - side->servers)[i].row;
+		const struct hap_row *row = (served->proxy - served->servers)[i].row;
 		courses_read_server(&server->trail, row, elapsed_ms, pace);
 		courses_drop_timeouts(own, &server->silence, row);
 		if (pace != JUDGE_CONTINUOUS) {
@@ -189,19 +189,20 @@ static void courses_read_servers(struct history_row *const *rows, const struct s
 	own->course.backlog.stragglers = MAX(own->course.backlog.stragglers, stranded);
 }
 
-static void courses_compare_servers(struct history_row *const *rows, const struct served_side *side,
-				    bool is_alone, enum judge_pace pace)
+static void courses_compare_servers(struct history_row *const *rows,
+				    const struct served_proxy *served, bool is_alone,
+				    enum judge_pace pace)
 {
-	if (!outliers_are_comparable(side->proxy, side->servers))
+	if (!outliers_are_comparable(served->proxy, served->servers))
 		return;
-	const struct request_series *series = &rows[side->servers]->course.whole->series;
-	const struct served_readings *r = side->readings;
+	const struct request_series *series = &rows[served->servers]->course.whole->series;
+	const struct served_readings *r = served->readings;
 	struct outlier_server *kept[PEERS_MAX];
-	for (size_t i = 0; i < side->servers; i++)
+	for (size_t i = 0; i < served->servers; i++)
 		kept[i] = history_row_peer(rows[i]);
 	/* In a single run, the bad server's own errors would pass for the usual ones. */
 	const double usual = pace == JUDGE_ONCE ? 0 : judge_usual(series->tracks);
-	const struct outlier_group group = { side->proxy - side->servers, kept, side->servers,
+	const struct outlier_group group = { served->proxy - served->servers, kept, served->servers,
 					     MAX(usual, series->tolerated) };
 	outliers_add(&group, is_alone || r->previous.ms < 0 ? -1 : r->last.ms - r->previous.ms,
 		     r->previous.of[SERVED_BEGUN] == 0);
@@ -209,14 +210,14 @@ static void courses_compare_servers(struct history_row *const *rows, const struc
 
 /* The state of the servers can prove an end sooner than requests, of which there may be few. */
 static bool courses_is_cause_gone(struct course *course, struct history_row *const *rows,
-				  const struct served_side *side)
+				  const struct served_proxy *served)
 {
 	double cleared = 0;
 	double leaving = 0;
 	double staying = 0;
 	bool has_server = false;
-	for (size_t i = 0; i < side->servers; i++) {
-		const struct hap_row *row = (side->proxy - side->servers)[i].row;
+	for (size_t i = 0; i < served->servers; i++) {
+		const struct hap_row *row = (served->proxy - served->servers)[i].row;
 		has_server |= hap_gets_clients(row) && !hap_is_turning(row);
 		if (rows[i]->trail.is_cleared)
 			cleared += rows[i]->trail.blame;
@@ -304,33 +305,34 @@ static void courses_count_returned(struct course *course, const struct served_re
 }
 
 static struct request_increase courses_count(struct course *course, const struct cluster *cluster,
-					     const struct served_side *side,
+					     const struct served_proxy *served,
 					     const struct course_reading *reading)
 {
-	const struct served_readings *r = side->readings;
-	struct request_increase more = request_series_count(side, reading->astray);
+	const struct served_readings *r = served->readings;
+	struct request_increase more = request_series_count(served, reading->astray);
 	courses_count_returned(course, r, reading->unrelayed, &more);
 	const struct network_proxy *conf = NULL;
 	if (!course->series.was_brief && requests_increase(&r->previous, &r->last, SERVED_CUT) > 0)
-		conf = network_find_proxy(cluster, side->proxy->instance, course->name);
-	request_series_excuse_streams(&course->series, &more, side->proxy->row,
+		conf = network_find_proxy(cluster, served->proxy->instance, course->name);
+	request_series_excuse_streams(&course->series, &more, served->proxy->row,
 				      conf == NULL ? 0 : conf->idle_ms);
 	return more;
 }
 
 /* A robot's errors can also come in a row on one server, but then its peers get their share. */
-static bool courses_has_bad_server(struct history_row *const *rows, const struct served_side *side)
+static bool courses_has_bad_server(struct history_row *const *rows,
+				   const struct served_proxy *served)
 {
 	double worst = 0;
 	double others = 0;
 	size_t peers = 0;
-	for (size_t i = 0; i < side->servers; i++) {
+	for (size_t i = 0; i < served->servers; i++) {
 		const struct course_server *server = &rows[i]->trail;
 		if (server->judge != NULL && server->judge->is_total) {
 			worst = MAX(worst, server->losses);
 			continue;
 		}
-		const struct hap_row *row = (side->proxy - side->servers)[i].row;
+		const struct hap_row *row = (served->proxy - served->servers)[i].row;
 		others += server->losses;
 		peers += hap_gets_clients(row) && row->numbers[HAP_BCK] <= 0;
 	}
@@ -338,24 +340,24 @@ static bool courses_has_bad_server(struct history_row *const *rows, const struct
 }
 
 /* Adds an increase to the round, with what the open requests and the servers say about it. */
-static void courses_add_increase(struct history_row *const *rows, const struct served_side *side,
+static void courses_add_increase(struct history_row *const *rows, const struct served_proxy *served,
 				 struct request_increase *more,
 				 const struct course_reading *reading)
 {
-	struct history_row *own = rows[side->servers];
+	struct history_row *own = rows[served->servers];
 	struct course *course = own->course.whole;
 	const bool is_alarmed = judge_is_alarmed(course->series.tracks);
 	const int64_t ended = request_series_failed(more);
 	const int64_t timeouts = own->course.backlog.hung > 0 ? own->served->timeouts : 0;
 	courses_tally(own, MAX(ended, timeouts), more->all);
-	request_series_count_hung(more, side, &own->course.backlog);
+	request_series_count_hung(more, served, &own->course.backlog);
 	const int64_t failed = request_series_failed(more);
 	if (!is_alarmed && ended > 2 * failed)
-		courses_clear_servers(rows, side->servers);
+		courses_clear_servers(rows, served->servers);
 	/* A new process takes some seconds to show that a hang continues. */
 	if (is_alarmed && requests_way_at(course->series.dominant)->of == SERVED_HANGING)
 		more->is_hanging |= reading->is_reloaded || own->served->is_waiting;
-	more->has_bad_server = failed > 0 && courses_has_bad_server(rows, side);
+	more->has_bad_server = failed > 0 && courses_has_bad_server(rows, served);
 	if (more->all > failed)
 		course->signs.served_ms = MAX(course->signs.served_ms, own->read_ms);
 	if (failed > 0 || (!is_alarmed && own->served->quiet_ms[SERVED_RETRIED] == 0))
@@ -395,12 +397,12 @@ static void courses_seed_blanks(struct course *course, const struct request_incr
 }
 
 /* Takes the usual shares from the counters of the previous reading. */
-static void courses_seed(struct course *course, const struct served_side *side, int64_t uptime_ms,
-			 enum judge_pace pace)
+static void courses_seed(struct course *course, const struct served_proxy *served,
+			 int64_t uptime_ms, enum judge_pace pace)
 {
 	const struct served_readings earlier = { .previous.ms = -1,
-						 .last = side->readings->previous };
-	struct served_side then = *side;
+						 .last = served->readings->previous };
+	struct served_proxy then = *served;
 	then.readings = &earlier;
 	struct request_increase totals = request_series_count(&then, SERVED_MOST);
 	courses_count_returned(course, &earlier, SERVED_MOST, &totals);
@@ -428,7 +430,7 @@ static void courses_note_reload(struct course_signs *signs, int64_t read_ms)
 }
 
 /* A frontend is judged without the errors of its backends, but its requests did end in them. */
-static void courses_tally_relayed(struct course *course, const struct served_side *frontend,
+static void courses_tally_relayed(struct course *course, const struct served_proxy *frontend,
 				  const struct request_increase *own)
 {
 	const struct request_increase all = request_series_count(frontend, SERVED_MOST);
@@ -489,10 +491,10 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 	}
 	struct served_readings *r = own->served;
 	const struct cluster_proxy *proxy = &cluster->proxies[index];
-	const struct served_side side = { .proxy = proxy,
-					  .servers = requests_count_servers(proxy, index),
-					  .readings = r };
-	struct history_row *const *rows = &history->by_proxy[index - side.servers];
+	const struct served_proxy served = { .proxy = proxy,
+					     .servers = requests_count_servers(proxy, index),
+					     .readings = r };
+	struct history_row *const *rows = &history->by_proxy[index - served.servers];
 	/* A saved response has nothing to do with one that was read earlier. */
 	const bool is_alone = reading->is_file && history->single && r->next.ms == r->last.ms &&
 			      r->previous.of[SERVED_REQUESTS] == 0;
@@ -519,18 +521,18 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 		course->series.tolerated =
 			purpose_find_tolerated(cluster->snapshot->purposes,
 					       cluster->snapshot->purpose_count, course->name);
-	courses_compare_servers(rows, &side, is_alone, courses_pace(history));
-	courses_read_servers(rows, &side, reading, courses_pace(history));
+	courses_compare_servers(rows, &served, is_alone, courses_pace(history));
+	courses_read_servers(rows, &served, reading, courses_pace(history));
 
-	struct request_increase more = courses_count(course, cluster, &side, reading);
+	struct request_increase more = courses_count(course, cluster, &served, reading);
 	if (r->previous.ms >= 0) {
 		/* An earlier release's file has the counters, but no series. */
 		if (course->seen_ms == 0 || own->type == HAP_FRONTEND)
-			courses_seed(course, &side, reading->uptime_ms - more.ms,
+			courses_seed(course, &served, reading->uptime_ms - more.ms,
 				     courses_pace(history));
 		if (own->type == HAP_FRONTEND)
-			courses_tally_relayed(course, &side, &more);
-		courses_add_increase(rows, &side, &more, reading);
+			courses_tally_relayed(course, &served, &more);
+		courses_add_increase(rows, &served, &more, reading);
 		return;
 	}
 	more.ms = MAX(reading->uptime_ms, 0);
@@ -544,7 +546,7 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 	if (has_refused)
 		more = courses_take_refusals(&more, gap_ms);
 	if (is_new || has_refused || (r->never_succeeded && course->seen_ms == 0))
-		courses_add_increase(rows, &side, &more, reading);
+		courses_add_increase(rows, &served, &more, reading);
 	else if (failures->count == 0 && failures->past.all == 0 &&
 		 course->series.tracks[REQUEST_REFUSALS].count == 0)
 		request_series_seed(&course->series, &more, courses_pace(history));
@@ -649,26 +651,26 @@ void courses_judge(struct history *history, const struct cluster *cluster, size_
 	struct history_row *own = history->by_proxy[index];
 	struct course *course = own->course.whole;
 	const struct cluster_proxy *proxy = &cluster->proxies[index];
-	const struct served_side side = { .proxy = proxy,
-					  .servers = requests_count_servers(proxy, index) };
+	const struct served_proxy served = { .proxy = proxy,
+					     .servers = requests_count_servers(proxy, index) };
 	if (course->round_ms > 0 && course->awaited_turn != history->turn)
-		courses_end_round(history, course, cluster, side.servers > 0 ? proxy : NULL);
-	if (own->type == HAP_BACKEND && side.servers == 0 && diversions_is_left(history, course))
+		courses_end_round(history, course, cluster, served.servers > 0 ? proxy : NULL);
+	if (own->type == HAP_BACKEND && served.servers == 0 && diversions_is_left(history, course))
 		courses_end_alarm(&course->series);
-	diversions_note_sink(history, course, cluster, proxy, side.servers > 0,
-			     side.servers == 0 && courses_is_error_page(cluster, course));
+	diversions_note_sink(history, course, cluster, proxy, served.servers > 0,
+			     served.servers == 0 && courses_is_error_page(cluster, course));
 	if (!history->is_continuous || course->round_ms > 0 || own->served == NULL)
 		return;
 	const struct judge *failures = course->series.tracks;
-	struct history_row *const *rows = &history->by_proxy[index - side.servers];
+	struct history_row *const *rows = &history->by_proxy[index - served.servers];
 	struct served_readings *r = own->served;
 	/* A new process takes its servers for up until it has checked them. */
 	if (course->witness == hash_text(1, own->instance) && requests_span_ms(r) > 0 &&
-	    courses_is_cause_gone(course, rows, &side)) {
+	    courses_is_cause_gone(course, rows, &served)) {
 		courses_end_alarm(&course->series);
 		course->witness = 0;
 		/* Their failures must not also account for those that follow on other servers. */
-		for (size_t i = 0; i < side.servers; i++) {
+		for (size_t i = 0; i < served.servers; i++) {
 			if (rows[i]->trail.is_cleared)
 				rows[i]->trail.blame = 0;
 		}
@@ -678,7 +680,7 @@ void courses_judge(struct history *history, const struct cluster *cluster, size_
 	if (failures->level == own->course.level)
 		return;
 	if (own->course.level >= SEVERITY_WARNING && !judge_is_alarmed(failures))
-		courses_clear_servers(rows, side.servers);
+		courses_clear_servers(rows, served.servers);
 	r->changed = failures->count == 0 ? r->last : r->previous;
 	own->course.level = failures->level;
 }

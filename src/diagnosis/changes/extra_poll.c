@@ -48,7 +48,7 @@ static bool extra_poll_has_looked_twice(const struct served_readings *r)
 
 /* Clients that are all waiting send nothing new, so the rate can be 0. A tunnel or a stream has had
  * its response. */
-static bool extra_poll_awaits_responses(const struct served_side *backend)
+static bool extra_poll_awaits_responses(const struct served_proxy *backend)
 {
 	const int64_t *numbers = backend->proxy->row->numbers;
 	const struct served_readings *readings = backend->readings;
@@ -71,7 +71,7 @@ static bool extra_poll_awaits_responses(const struct served_side *backend)
 }
 
 /* Once TCP sessions time out as fast as they begin, their number no longer grows. */
-static bool extra_poll_may_time_out(const struct served_side *backend)
+static bool extra_poll_may_time_out(const struct served_proxy *backend)
 {
 	const int64_t *numbers = backend->proxy->row->numbers;
 	return backend->readings != NULL && !backend->readings->was_sending &&
@@ -81,7 +81,7 @@ static bool extra_poll_may_time_out(const struct served_side *backend)
 	       !requests_count_hanging(backend).is_total;
 }
 
-static bool extra_poll_awaits_bytes(const struct served_side *backend)
+static bool extra_poll_awaits_bytes(const struct served_proxy *backend)
 {
 	const int64_t *numbers = backend->proxy->row->numbers;
 	const struct served_readings *r = backend->readings;
@@ -99,7 +99,7 @@ static bool extra_poll_awaits_bytes(const struct served_side *backend)
 	return quiet_ms < SERVED_PAUSE_MS || r->quiet_ms[SERVED_LEFT] < quiet_ms;
 }
 
-bool extra_poll_for_silence(const struct served_side *backend)
+bool extra_poll_for_silence(const struct served_proxy *backend)
 {
 	const int64_t *numbers = backend->proxy->row->numbers;
 	const struct served_readings *r = backend->readings;
@@ -108,14 +108,14 @@ bool extra_poll_for_silence(const struct served_side *backend)
 	       numbers[HAP_SCUR] >= WAITING_LEAST && numbers[HAP_BOUT] > 0;
 }
 
-bool extra_poll_for_requests(const struct served_side *backend)
+bool extra_poll_for_requests(const struct served_proxy *backend)
 {
 	return requests_are_undecided(backend) || extra_poll_awaits_responses(backend) ||
 	       extra_poll_awaits_bytes(backend);
 }
 
 /* Whether this run has yet to see a critical share. The fault may have ended since the last. */
-static bool extra_poll_is_unconfirmed(const struct served_side *backend)
+static bool extra_poll_is_unconfirmed(const struct served_proxy *backend)
 {
 	const struct judge *judge = backend->series->tracks;
 	const struct served_readings *r = backend->readings;
@@ -132,9 +132,10 @@ static bool extra_poll_for_servers(const struct history *history, const struct c
 	struct outlier_server *readings[PEERS_MAX];
 	if (cluster->proxies[service->backend_row].row->numbers[HAP_RATE] <= 0)
 		return false;
-	const struct served_side side = history_side(history, cluster, service->backend_row);
-	if (side.series != NULL &&
-	    (judge_is_undecided(side.series->tracks) || extra_poll_is_unconfirmed(&side)))
+	const struct served_proxy served =
+		history_served_proxy(history, cluster, service->backend_row);
+	if (served.series != NULL &&
+	    (judge_is_undecided(served.series->tracks) || extra_poll_is_unconfirmed(&served)))
 		return true;
 	const struct outlier_group group = history_peers(history, cluster, service, readings);
 	for (size_t i = 0; i < group.count; i++) {
@@ -155,14 +156,14 @@ static bool extra_poll_for_frontends(const struct history *history, const struct
 		if (cluster->proxies[i].service != 0 ||
 		    !extra_poll_is_busy_frontend(cluster->proxies[i].row))
 			continue;
-		const struct served_side side = history_side(history, cluster, i);
-		if (side.series == NULL)
+		const struct served_proxy served = history_served_proxy(history, cluster, i);
+		if (served.series == NULL)
 			continue;
-		if (judge_may_turn_total(&side.series->tracks[REQUEST_REFUSALS]))
+		if (judge_may_turn_total(&served.series->tracks[REQUEST_REFUSALS]))
 			return true;
 		for (size_t k = 1; k < REQUEST_TRACKS; k++) {
-			if (judge_is_alarmed(&side.series->tracks[k]) &&
-			    !extra_poll_has_looked_twice(side.readings))
+			if (judge_is_alarmed(&served.series->tracks[k]) &&
+			    !extra_poll_has_looked_twice(served.readings))
 				return true;
 		}
 	}
@@ -197,7 +198,7 @@ static bool extra_poll_for_accept_queues(const struct cluster *cluster)
 }
 
 /* Whether a maintenance page may have been switched off since the last run. */
-static bool extra_poll_for_page(const struct history *history, const struct served_side *backend)
+static bool extra_poll_for_page(const struct history *history, const struct served_proxy *backend)
 {
 	if (backend->series == NULL || backend->servers > 0 ||
 	    !diversions_is_sink(history, backend->proxy->row->proxy) || !history->sink.has_takers)
@@ -211,11 +212,12 @@ bool extra_poll_for_traffic(const struct history *history, const struct cluster 
 {
 	for (size_t i = 0; i < cluster->service_count; i++) {
 		const struct cluster_service *service = &cluster->services[i];
-		const struct served_side side =
-			history_side(history, cluster, service->backend_row);
-		if (extra_poll_for_requests(&side) || extra_poll_for_page(history, &side) ||
+		const struct served_proxy served =
+			history_served_proxy(history, cluster, service->backend_row);
+		if (extra_poll_for_requests(&served) || extra_poll_for_page(history, &served) ||
 		    extra_poll_for_servers(history, cluster, service) ||
-		    (extra_poll_may_time_out(&side) && !extra_poll_has_looked_twice(side.readings)))
+		    (extra_poll_may_time_out(&served) &&
+		     !extra_poll_has_looked_twice(served.readings)))
 			return true;
 	}
 	return extra_poll_for_frontends(history, cluster) || extra_poll_for_accept_queues(cluster);

@@ -10,17 +10,17 @@
 
 struct cluster;
 struct history;
-struct served_side;
+struct served_proxy;
 
 /* Whether an HAProxy is in use of which only the totals since its start are known. */
 bool extra_poll_lacks_counts(const struct history *history, const struct cluster *cluster);
 
 /* Whether a backend's TCP sessions have only ended without a byte, as both those of a hung server
  * and a pool's spare connections do. Until bytes go out, holter cannot tell which. */
-bool extra_poll_for_silence(const struct served_side *backend);
+bool extra_poll_for_silence(const struct served_proxy *backend);
 
 /* Whether a backend's requests are waiting or failing, and it is too early to judge them. */
-bool extra_poll_for_requests(const struct served_side *backend);
+bool extra_poll_for_requests(const struct served_proxy *backend);
 
 /* The same for any backend; or a server stands out, or its accept queue is full. */
 bool extra_poll_for_traffic(const struct history *history, const struct cluster *cluster);

@@ -42,7 +42,7 @@ struct seen_instance {
 };
 
 /* A frontend or backend in the cluster that is observed. */
-struct seen_side {
+struct seen_proxy {
 	size_t index; /* in cluster.proxies */
 	const struct seen_instance *instance;
 };
@@ -53,7 +53,7 @@ struct observation {
 	struct history_moment moment;
 	struct slices slices;
 	struct vec instances; /* of struct seen_instance, in the order of the rows */
-	struct vec sides; /* struct seen_side */
+	struct vec proxies; /* struct seen_proxy */
 	size_t begun; /* number of instances whose rows are being read or were read */
 };
 
@@ -581,7 +581,7 @@ static void history_rows_read(struct observation *o)
 		if (proxy->service != 0 ||
 		    (proxy->row->type != HAP_FRONTEND && proxy->row->type != HAP_BACKEND))
 			continue;
-		VEC_ADD(&o->sides, struct seen_side, i, seen);
+		VEC_ADD(&o->proxies, struct seen_proxy, i, seen);
 		if (seen->is_new)
 			history_read_served(&o->history->by_proxy[i], proxy, i - seen->first, seen);
 	}
@@ -589,9 +589,9 @@ static void history_rows_read(struct observation *o)
 
 static void history_add_courses(struct observation *o)
 {
-	const struct seen_side *sides = o->sides.items;
-	for (size_t i; slices_next(&o->slices, o->sides.count, &i);) {
-		const struct seen_instance *seen = sides[i].instance;
+	const struct seen_proxy *proxies = o->proxies.items;
+	for (size_t i; slices_next(&o->slices, o->proxies.count, &i);) {
+		const struct seen_instance *seen = proxies[i].instance;
 		/* HAProxy keeps counting while it prints its rows, which evens out over some polls. */
 		const struct course_reading reading = {
 			.is_comparable = seen->comparable,
@@ -602,7 +602,8 @@ static void history_add_courses(struct observation *o)
 			.astray = MAX(MIN(seen->astray, seen->recent_astray), 0),
 			.unrelayed = MAX(seen->unrelayed, 0),
 		};
-		courses_add(o->history, o->cluster, sides[i].index, seen->is_new ? &reading : NULL);
+		courses_add(o->history, o->cluster, proxies[i].index,
+			    seen->is_new ? &reading : NULL);
 	}
 }
 
@@ -617,13 +618,13 @@ static bool history_awaits_haproxy(const struct snapshot *snapshot)
 }
 
 /* A one-shot command judges the increases of all HAProxys together. Returns whether it is done. */
-static bool history_judge_sides(struct observation *o, bool has_servers)
+static bool history_judge_proxies(struct observation *o, bool has_servers)
 {
-	const struct seen_side *sides = o->sides.items;
+	const struct seen_proxy *proxies = o->proxies.items;
 	if (!o->history->is_continuous && history_awaits_haproxy(o->cluster->snapshot))
 		return false;
-	for (size_t i; slices_next(&o->slices, o->sides.count, &i);) {
-		const size_t index = sides[i].index;
+	for (size_t i; slices_next(&o->slices, o->proxies.count, &i);) {
+		const size_t index = proxies[i].index;
 		if ((requests_count_servers(&o->cluster->proxies[index], index) > 0) == has_servers)
 			courses_judge(o->history, o->cluster, index);
 	}
@@ -633,12 +634,12 @@ static bool history_judge_sides(struct observation *o, bool has_servers)
 /* These come first, because the services are charged with their outages. */
 static void history_judge_sinks(struct observation *o)
 {
-	history_judge_sides(o, false);
+	history_judge_proxies(o, false);
 }
 
 static void history_judge_courses(struct observation *o)
 {
-	if (!history_judge_sides(o, true) || o->sides.count == 0)
+	if (!history_judge_proxies(o, true) || o->proxies.count == 0)
 		return;
 	courses_judge_strays(o->history, o->cluster);
 	courses_sweep(o->history);
@@ -674,26 +675,26 @@ const struct history_row *history_proxy(const struct history *history,
 	return history_row_find(history, instance, proxy->row);
 }
 
-struct served_side history_side(const struct history *history, const struct cluster *cluster,
-				size_t index)
+struct served_proxy history_served_proxy(const struct history *history,
+					 const struct cluster *cluster, size_t index)
 {
 	const struct history_row *row =
 		history == NULL ? NULL : history_proxy(history, cluster, index);
-	struct served_side side = {
+	struct served_proxy served = {
 		.proxy = &cluster->proxies[index],
 		.servers = requests_count_servers(&cluster->proxies[index], index),
 	};
 	if (row == NULL || row->served == NULL)
-		return side;
-	side.readings = row->served;
-	side.is_current = history->is_continuous;
+		return served;
+	served.readings = row->served;
+	served.is_current = history->is_continuous;
 	if (row->course.whole != NULL) {
-		side.series = &row->course.whole->series;
-		side.level = side.series->tracks->level;
-		side.delay = side.series->delay;
-		side.usual = judge_usual(side.series->tracks);
+		served.series = &row->course.whole->series;
+		served.level = served.series->tracks->level;
+		served.delay = served.series->delay;
+		served.usual = judge_usual(served.series->tracks);
 	}
-	return side;
+	return served;
 }
 
 struct outlier_group history_peers(const struct history *history, const struct cluster *cluster,
@@ -871,7 +872,7 @@ bool history_observe_step(struct observation *o, int64_t budget_us)
 void history_observe_end(struct observation *o)
 {
 	vec_done(&o->instances);
-	vec_done(&o->sides);
+	vec_done(&o->proxies);
 	free(o);
 }
 

@@ -236,8 +236,8 @@ const struct history_row *history_row_find(const struct history *history, const 
 char *history_row_key(const char *instance, const struct hap_row *row);
 
 /* A frontend or backend of the cluster, with the readings of its counters. `history` may be NULL. */
-struct served_side history_side(const struct history *history, const struct cluster *cluster,
-				size_t index);
+struct served_proxy history_served_proxy(const struct history *history,
+					 const struct cluster *cluster, size_t index);
 
 /* The servers of a backend with their readings, which are put into `readings`; none if they have not been compared. */
 struct outlier_group history_peers(const struct history *history, const struct cluster *cluster,

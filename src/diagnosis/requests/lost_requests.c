@@ -291,10 +291,10 @@ const struct served_way *requests_way_at(size_t index)
 
 #define LOST_LEAST 10
 
-static bool lost_requests_applies(const struct served_way *way, const struct served_side *side,
+static bool lost_requests_applies(const struct served_way *way, const struct served_proxy *served,
 				  int64_t span_ms)
 {
-	const struct hap_row *row = side->proxy->row;
+	const struct hap_row *row = served->proxy->row;
 	/* HAProxy's start also counts as a change of state, and its time is in whole seconds. */
 	const int64_t changed_s = row->numbers[HAP_LASTCHG];
 	const int64_t within_s = span_ms / 1000 + (row->numbers[HAP_CHKDOWN] > 0 ? 1 : -1);
@@ -305,9 +305,9 @@ static bool lost_requests_applies(const struct served_way *way, const struct ser
 	case SERVED_ASTRAY:
 	case SERVED_HANGING: return true;
 	case SERVED_OF_HTTP: return row->numbers[HAP_HRSP_5XX] >= 0;
-	case SERVED_WITH_SERVERS: return side->servers > 0 && !was_down;
-	case SERVED_AFTER_DOWN: return side->servers > 0 && was_down;
-	case SERVED_WITHOUT_SERVERS: return side->servers == 0;
+	case SERVED_WITH_SERVERS: return served->servers > 0 && !was_down;
+	case SERVED_AFTER_DOWN: return served->servers > 0 && was_down;
+	case SERVED_WITHOUT_SERVERS: return served->servers == 0;
 	case SERVED_MUTE: return row->numbers[HAP_HRSP_5XX] < 0;
 	}
 	return false;
@@ -325,10 +325,11 @@ static bool lost_requests_answers_by_protocol(const struct hap_row *server)
 
 /* Whether servers that have never answered should. A server that only collects, such as a log server, never does: its clients close
  * their connections, and it closes them, too. A server that hangs does not, until HAProxy ends them. */
-static bool lost_requests_should_answer(const struct served_side *side, int64_t cut, int64_t ended)
+static bool lost_requests_should_answer(const struct served_proxy *served, int64_t cut,
+					int64_t ended)
 {
-	for (size_t i = 1; i <= side->servers; i++) {
-		if (lost_requests_answers_by_protocol(side->proxy[-(ptrdiff_t)i].row))
+	for (size_t i = 1; i <= served->servers; i++) {
+		if (lost_requests_answers_by_protocol(served->proxy[-(ptrdiff_t)i].row))
 			return true;
 	}
 	return cut * 10 >= ended * 9;
@@ -337,10 +338,10 @@ static bool lost_requests_should_answer(const struct served_side *side, int64_t 
 /* Other balancers knock once or twice a second, and send nothing. */
 #define KNOCKS_A_SECOND 2
 
-static int64_t lost_requests_count_mute(const struct served_side *side,
+static int64_t lost_requests_count_mute(const struct served_proxy *served,
 					const struct served_counts *before, int64_t silent)
 {
-	const struct served_readings *r = side->readings;
+	const struct served_readings *r = served->readings;
 	const struct served_counts *now = &r->last;
 	const int64_t got = requests_increase(before, now, SERVED_BYTES_IN);
 	const int64_t ended = requests_increase(before, now, SERVED_BEGUN) +
@@ -357,7 +358,7 @@ static int64_t lost_requests_count_mute(const struct served_side *side,
 	if (now->of[SERVED_BYTES_OUT] > 0)
 		return got >= SERVED_QUESTION_BYTES * ended ? ended : silent;
 	const int64_t cut = requests_increase(before, now, SERVED_CUT);
-	return lost_requests_should_answer(side, cut, ended) ? silent : 0;
+	return lost_requests_should_answer(served, cut, ended) ? silent : 0;
 }
 
 /* While the usual time of an answer is not known, a shorter wait may be long polling. */
@@ -366,20 +367,20 @@ static int64_t lost_requests_count_mute(const struct served_side *side,
 #define IDLE_MS 15000
 
 /* Whether so many TCP sessions usually end that each server in use would have ended some in this time. Those of a pool do not. */
-static bool lost_requests_should_end(const struct served_side *side, int64_t span_ms)
+static bool lost_requests_should_end(const struct served_proxy *served, int64_t span_ms)
 {
-	const struct served_readings *readings = side->readings;
+	const struct served_readings *readings = served->readings;
 	const int64_t idle_ms = readings->quiet_ms[SERVED_GOOD] - span_ms;
 	if (idle_ms >= IDLE_MS && span_ms < POLLING_MS)
 		return false;
-	const int64_t up_s = side->proxy->row->numbers[HAP_LASTCHG];
+	const int64_t up_s = served->proxy->row->numbers[HAP_LASTCHG];
 	int64_t rate = MAX(readings->last.of[SERVED_USUAL_GOOD], readings->success_rate);
 	if (rate < 0 && up_s > 0)
 		rate = readings->last.of[SERVED_GOOD] / up_s * 1000 +
 		       readings->last.of[SERVED_GOOD] % up_s * 1000 / up_s;
 	int64_t used = 0;
-	for (size_t i = 1; i <= side->servers; i++)
-		used += side->proxy[-(ptrdiff_t)i].row->numbers[HAP_SCUR] > 0;
+	for (size_t i = 1; i <= served->servers; i++)
+		used += served->proxy[-(ptrdiff_t)i].row->numbers[HAP_SCUR] > 0;
 	return rate >= LOST_LEAST * 1000000 * MAX(used, 1) / span_ms;
 }
 
@@ -391,10 +392,10 @@ static int64_t lost_requests_since_success(const struct served_readings *reading
 
 _Static_assert(HAP_LONG_MS <= SERVED_DELAY_MS, "each command reads the ttime_max of a timeout");
 
-enum served_ending requests_find_ending(const struct served_side *side)
+enum served_ending requests_find_ending(const struct served_proxy *served)
 {
-	const struct served_counts *before = &side->readings->previous;
-	const struct served_counts *now = &side->readings->last;
+	const struct served_counts *before = &served->readings->previous;
+	const struct served_counts *now = &served->readings->last;
 	if (now->of[SERVED_ERRORS] >= 0 || before->ms < 0 || before->of[SERVED_SESSION_MS] < 0 ||
 	    requests_increase(before, now, SERVED_BYTES_OUT) > 0)
 		return SERVED_ENDED_WELL;
@@ -405,7 +406,7 @@ enum served_ending requests_find_ending(const struct served_side *side)
 	if (ms < 0)
 		return SERVED_NONE_ENDED;
 	/* HAProxy leaves some port checks out of the mean. A timeout raises it, until all are equal. */
-	const int64_t longest_ms = hap_number(side->proxy->row, HAP_TTIME_MAX);
+	const int64_t longest_ms = hap_number(served->proxy->row, HAP_TTIME_MAX);
 	const bool is_long = mean_ms > before->of[SERVED_SESSION_MS] ||
 			     requests_increase(before, now, SERVED_CUT) > 0 ||
 			     (longest_ms > 0 && mean_ms >= longest_ms - longest_ms / 10);
@@ -414,59 +415,60 @@ enum served_ending requests_find_ending(const struct served_side *side)
 
 /* Whether a silent session has waited for its server. Otherwise it may be the spare connection of
  * a pool. Those do not pile up at a service whose sessions have been brief. */
-static bool lost_requests_expects_bytes(const struct served_side *side)
+static bool lost_requests_expects_bytes(const struct served_proxy *served)
 {
-	for (size_t i = 1; i <= side->servers; i++) {
-		const char *address = side->proxy[-(ptrdiff_t)i].row->texts[HAP_ADDR];
+	for (size_t i = 1; i <= served->servers; i++) {
+		const char *address = served->proxy[-(ptrdiff_t)i].row->texts[HAP_ADDR];
 		if (profile_has(profile_of_port(names_address_port(address)), PROFILE_GREETS))
 			return true;
 	}
-	const struct served_counts *first = &side->readings->first;
-	return requests_more(side->readings, SERVED_OPEN) >= JUDGE_TOTAL_LEAST &&
+	const struct served_counts *first = &served->readings->first;
+	return requests_more(served->readings, SERVED_OPEN) >= JUDGE_TOTAL_LEAST &&
 	       requests_count_answered(first) >= LOST_LEAST && first->of[SERVED_BYTES_OUT] > 0 &&
 	       first->of[SERVED_SESSION_MS] >= 0 && first->of[SERVED_SESSION_MS] < SERVED_DELAY_MS;
 }
 
-bool requests_are_timing_out(const struct served_side *side, bool was_hanging)
+bool requests_are_timing_out(const struct served_proxy *served, bool was_hanging)
 {
-	const struct served_readings *r = side->readings;
-	const enum served_ending ending = requests_find_ending(side);
+	const struct served_readings *r = served->readings;
+	const enum served_ending ending = requests_find_ending(served);
 	if (ending == SERVED_NONE_ENDED)
 		return r->is_timing_out && r->quiet_ms[SERVED_SESSION_MS] < POLLING_MS;
 	return ending == SERVED_ENDED_SILENT &&
-	       (was_hanging || r->is_timing_out || lost_requests_expects_bytes(side));
+	       (was_hanging || r->is_timing_out || lost_requests_expects_bytes(served));
 }
 
-enum served_output requests_find_output(const struct served_side *side)
+enum served_output requests_find_output(const struct served_proxy *served)
 {
-	const struct served_readings *r = side->readings;
+	const struct served_readings *r = served->readings;
 	if (r->previous.ms < 0)
 		return SERVED_OUTPUT_UNSEEN;
 	if (requests_increase(&r->previous, &r->last, SERVED_BYTES_OUT) > 0)
 		return SERVED_OUTPUT_SEEN;
-	if (r->output == SERVED_OUTPUT_UNSEEN && requests_find_ending(side) == SERVED_ENDED_SILENT)
+	if (r->output == SERVED_OUTPUT_UNSEEN &&
+	    requests_find_ending(served) == SERVED_ENDED_SILENT)
 		return SERVED_OUTPUT_DOUBTED;
 	return r->output;
 }
 
-struct served_loss requests_count_hanging(const struct served_side *side)
+struct served_loss requests_count_hanging(const struct served_proxy *served)
 {
-	const int64_t *numbers = side->proxy->row->numbers;
-	const struct served_counts *last = &side->readings->last;
-	struct served_loss silent = side->readings->silent;
+	const int64_t *numbers = served->proxy->row->numbers;
+	const struct served_counts *last = &served->readings->last;
+	struct served_loss silent = served->readings->silent;
 	bool tcp = numbers[HAP_HRSP_5XX] < 0;
 	if (silent.lost == 0)
 		return silent;
 	/* A server counts each attempt to connect, and its backend only the request. */
-	silent.lost = MIN(silent.lost + side->readings->joining, MAX(silent.all, 0));
+	silent.lost = MIN(silent.lost + served->readings->joining, MAX(silent.all, 0));
 	/* With little traffic, requests time out before enough of them wait at once. */
-	const int64_t aborts = lost_requests_since_success(side->readings, SERVED_LEFT) +
-			       lost_requests_since_success(side->readings, SERVED_CUT);
-	int64_t timeouts = side->readings->is_timing_out ? aborts : 0;
+	const int64_t aborts = lost_requests_since_success(served->readings, SERVED_LEFT) +
+			       lost_requests_since_success(served->readings, SERVED_CUT);
+	int64_t timeouts = served->readings->is_timing_out ? aborts : 0;
 	if (!tcp)
-		timeouts = lost_requests_since_success(side->readings, SERVED_UNANSWERED);
+		timeouts = lost_requests_since_success(served->readings, SERVED_UNANSWERED);
 	silent.is_total = silent.lost + timeouts >= JUDGE_TOTAL_LEAST &&
-			  last->ms - side->readings->success.ms >= SERVED_PAUSE_MS;
+			  last->ms - served->readings->success.ms >= SERVED_PAUSE_MS;
 	/* The requests of the last second are not counted as lost yet. */
 	if (silent.is_total)
 		silent.all = silent.lost;
@@ -477,11 +479,11 @@ struct served_loss requests_count_hanging(const struct served_side *side)
 	    (!tcp || aborts == 0))
 		usual_ms = mean_ms;
 	const bool are_many = silent.is_total || silent.lost >= LOST_LEAST;
-	if (are_many && side->readings->is_timing_out)
+	if (are_many && served->readings->is_timing_out)
 		return silent;
 	const bool hangs = usual_ms < 0 ? silent.span_ms >= POLLING_MS
 					: are_many && usual_ms <= silent.span_ms / 10;
-	return hangs && (!tcp || lost_requests_should_end(side, silent.span_ms))
+	return hangs && (!tcp || lost_requests_should_end(served, silent.span_ms))
 		       ? silent
 		       : (struct served_loss){ 0 };
 }
@@ -508,16 +510,16 @@ static int64_t lost_requests_count_released(const struct served_counts *before,
 	return MAX(MIN(excess, before->of[SERVED_DENIED]), 0);
 }
 
-int64_t requests_count_lost(const struct served_way *way, const struct served_side *side,
+int64_t requests_count_lost(const struct served_way *way, const struct served_proxy *served,
 			    const struct served_counts *before)
 {
-	const struct served_counts *now = &side->readings->last;
-	if (!lost_requests_applies(way, side, now->ms - MAX(before->ms, 0)))
+	const struct served_counts *now = &served->readings->last;
+	if (!lost_requests_applies(way, served, now->ms - MAX(before->ms, 0)))
 		return 0;
 	int64_t lost = lost_requests_add_up(way->lost, before, now) -
 		       lost_requests_add_up(way->but, before, now);
 	if (way->of == SERVED_MUTE)
-		lost = lost_requests_count_mute(side, before, lost);
+		lost = lost_requests_count_mute(served, before, lost);
 	if (way->code == PROBLEM_NO_BACKEND)
 		lost -= lost_requests_count_released(before, now);
 	/* When a queue first fills up, the sum gains all of its server's earlier errors. */
@@ -563,20 +565,20 @@ void requests_note_delay(struct served_readings *readings, const struct served_c
 		readings->quick_responses = MIN(readings->quick_responses + requests, SERVED_MOST);
 }
 
-bool requests_are_undecided(const struct served_side *side)
+bool requests_are_undecided(const struct served_proxy *served)
 {
-	const struct served_readings *r = side->readings;
-	if (r == NULL || requests_span_ms(r) < 0 || side->proxy->row->numbers[HAP_RATE] <= 0)
+	const struct served_readings *r = served->readings;
+	if (r == NULL || requests_span_ms(r) < 0 || served->proxy->row->numbers[HAP_RATE] <= 0)
 		return false;
-	if (r->is_stalled && requests_count_hanging(side).lost == 0)
+	if (r->is_stalled && requests_count_hanging(served).lost == 0)
 		return true;
-	if (side->delay.requests > 0 && side->delay.requests < DELAY_LEAST)
+	if (served->delay.requests > 0 && served->delay.requests < DELAY_LEAST)
 		return true;
 	const int64_t failed = MAX(lost_requests_since_success(r, SERVED_ERRORS),
 				   lost_requests_since_success(r, SERVED_UNCONNECTED));
-	const bool are_waiting = side->servers > 0 &&
+	const bool are_waiting = served->servers > 0 &&
 				 lost_requests_since_success(r, SERVED_OPEN) > 0 &&
-				 !requests_count_hanging(side).is_total;
+				 !requests_count_hanging(served).is_total;
 	return r->success.ms >= 0 && (are_waiting || (failed > 0 && failed < LOST_LEAST));
 }
 
@@ -602,41 +604,41 @@ static bool lost_requests_is_used(const struct hap_row *row)
 }
 
 /* HAProxy's time in a queue includes the first attempt of a request that is sent once more. */
-static bool lost_requests_had_queue(const struct served_side *side)
+static bool lost_requests_had_queue(const struct served_proxy *served)
 {
 	size_t i = 0;
-	while (i <= side->servers && side->proxy[-(ptrdiff_t)i].row->numbers[HAP_QMAX] == 0)
+	while (i <= served->servers && served->proxy[-(ptrdiff_t)i].row->numbers[HAP_QMAX] == 0)
 		i++;
-	return i <= side->servers;
+	return i <= served->servers;
 }
 
 /* HAProxy's average is of its last requests, however old they are. This is the mean of those between two readings, or -1. */
-static int64_t lost_requests_recent_ms(const struct served_side *side)
+static int64_t lost_requests_recent_ms(const struct served_proxy *served)
 {
-	const struct served_readings *r = side->readings;
+	const struct served_readings *r = served->readings;
 	if (r == NULL || requests_span_ms(r) < 0 || r->first.of[SERVED_MEAN_MS] < 0)
 		return -1;
 	return requests_response_ms(&r->first, &r->last);
 }
 
-int64_t requests_slow_mean_ms(const struct served_side *side)
+int64_t requests_slow_mean_ms(const struct served_proxy *served)
 {
-	const int64_t recent_ms = lost_requests_recent_ms(side);
+	const int64_t recent_ms = lost_requests_recent_ms(served);
 	return recent_ms >= SERVED_DELAY_MS ? recent_ms : -1;
 }
 
 static bool lost_requests_is_quick_again(const struct served_way *way,
-					 const struct served_side *side)
+					 const struct served_proxy *served)
 {
 	if (way->level == HAP_CTIME)
-		return side->readings != NULL && side->readings->quick_connects >= QUICK_LEAST;
+		return served->readings != NULL && served->readings->quick_connects >= QUICK_LEAST;
 	/* A periodic check still reports what was slow between its runs. */
-	if (side->is_current && way->level == HAP_QTIME)
-		return side->readings->unqueued >= QUICK_LEAST;
-	if (side->is_current && way->level == HAP_RTIME && side->readings != NULL &&
-	    side->readings->quick_responses >= QUICK_LEAST)
+	if (served->is_current && way->level == HAP_QTIME)
+		return served->readings->unqueued >= QUICK_LEAST;
+	if (served->is_current && way->level == HAP_RTIME && served->readings != NULL &&
+	    served->readings->quick_responses >= QUICK_LEAST)
 		return true;
-	const int64_t recent_ms = way->level == HAP_RTIME ? lost_requests_recent_ms(side) : -1;
+	const int64_t recent_ms = way->level == HAP_RTIME ? lost_requests_recent_ms(served) : -1;
 	return recent_ms >= 0 && recent_ms < way->most / 2;
 }
 
@@ -645,28 +647,28 @@ int64_t requests_saturated_rate(int64_t limit)
 	return limit < 10 ? limit : limit - 1;
 }
 
-int64_t requests_level(const struct served_way *way, const struct served_side *side)
+int64_t requests_level(const struct served_way *way, const struct served_proxy *served)
 {
-	const struct hap_row *row = side->proxy->row;
+	const struct hap_row *row = served->proxy->row;
 	bool is_mean = way->limit == 0;
-	if (way->level == HAP_RTIME && row->type == way->type && side->readings != NULL &&
-	    side->delay.requests >= DELAY_LEAST && side->readings->quick_responses == 0 &&
+	if (way->level == HAP_RTIME && row->type == way->type && served->readings != NULL &&
+	    served->delay.requests >= DELAY_LEAST && served->readings->quick_responses == 0 &&
 	    lost_requests_is_used(row))
-		return side->delay.ms;
+		return served->delay.ms;
 	if (way->level == 0 || row->type != way->type ||
 	    (is_mean && (row->numbers[HAP_STOT] < LOST_LEAST || !lost_requests_is_used(row))) ||
-	    (way->level == HAP_QTIME && !lost_requests_had_queue(side)) ||
-	    lost_requests_is_quick_again(way, side))
+	    (way->level == HAP_QTIME && !lost_requests_had_queue(served)) ||
+	    lost_requests_is_quick_again(way, served))
 		return -1;
 	int64_t most = is_mean ? way->most : hap_number(row, way->limit);
 	int64_t level = hap_number(row, way->level);
 	if (way->level == HAP_RATE && level >= requests_saturated_rate(most))
 		level = MAX(level, most);
 	int64_t usual = 0;
-	if (way->usual != 0 && side->readings != NULL && side->readings->last.ms >= 0) {
-		usual = side->readings->last.of[way->usual];
+	if (way->usual != 0 && served->readings != NULL && served->readings->last.ms >= 0) {
+		usual = served->readings->last.of[way->usual];
 	} else if (way->usual != 0) {
-		const struct served_counts counts = requests_count(side->proxy, 0, 0);
+		const struct served_counts counts = requests_count(served->proxy, 0, 0);
 		usual = requests_first_usual(&counts);
 	}
 	return most > 0 && level >= most && usual >= 0 && level / 2 >= usual ? level : -1;

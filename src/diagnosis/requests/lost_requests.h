@@ -79,7 +79,7 @@ const struct served_way *requests_way_find(enum problem_code code); /* or NULL *
 const struct served_way *requests_way_at(size_t index); /* NULL after the last one */
 
 /* A frontend or backend with its readings. */
-struct served_side {
+struct served_proxy {
 	const struct cluster_proxy *proxy;
 	size_t servers; /* of a backend: their rows come before it */
 	const struct served_readings *readings; /* NULL: there are none */
@@ -92,7 +92,7 @@ struct served_side {
 
 /* The requests lost in one way between a reading and the last one. A frontend's include those that
  * its backends lost. */
-int64_t requests_count_lost(const struct served_way *way, const struct served_side *side,
+int64_t requests_count_lost(const struct served_way *way, const struct served_proxy *served,
 			    const struct served_counts *before);
 
 /* How TCP sessions have ended since the previous reading. */
@@ -101,22 +101,22 @@ enum served_ending {
 	SERVED_NONE_ENDED,
 	SERVED_ENDED_SILENT, /* after seconds, and without a byte out */
 };
-enum served_ending requests_find_ending(const struct served_side *side);
+enum served_ending requests_find_ending(const struct served_proxy *served);
 
 /* The new value of `is_timing_out` in the readings. */
-bool requests_are_timing_out(const struct served_side *side, bool was_hanging);
+bool requests_are_timing_out(const struct served_proxy *served, bool was_hanging);
 
 /* The new value of `output` in the readings. */
-enum served_output requests_find_output(const struct served_side *side);
+enum served_output requests_find_output(const struct served_proxy *served);
 
 /* The requests that are waiting for silent servers, if a response usually takes far less time. */
-struct served_loss requests_count_hanging(const struct served_side *side);
+struct served_loss requests_count_hanging(const struct served_proxy *served);
 
 /* The 5xx between two readings, except those of the proxy's own rules and pages. */
 int64_t requests_count_errors(const struct served_counts *before, const struct served_counts *now);
 
 /* Whether requests are failing, waiting or slow, but too few so far to be sure: another reading will decide. */
-bool requests_are_undecided(const struct served_side *side);
+bool requests_are_undecided(const struct served_proxy *served);
 
 /* Counts the requests that have not had to wait. Call it before requests_add(). */
 void requests_note_delay(struct served_readings *readings, const struct served_counts *now,
@@ -126,11 +126,11 @@ void requests_note_delay(struct served_readings *readings, const struct served_c
 enum severity requests_loss_severity(const struct served_loss *loss);
 
 /* For a way that one reading shows: the number that has reached its limit, or -1. */
-int64_t requests_level(const struct served_way *way, const struct served_side *side);
+int64_t requests_level(const struct served_way *way, const struct served_proxy *served);
 
 /* The lowest rate that counts as being at this limit. HAProxy's rates are estimates, and are often
  * one short while clients wait. Below 10 per second, one is too large a share to allow. */
 int64_t requests_saturated_rate(int64_t limit);
 
 /* The mean time of a backend's responses between its first and last reading, if that is seconds; else -1. */
-int64_t requests_slow_mean_ms(const struct served_side *side);
+int64_t requests_slow_mean_ms(const struct served_proxy *served);

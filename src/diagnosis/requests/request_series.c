@@ -57,32 +57,32 @@ static int64_t request_series_shift_upgrades(const struct served_counts *before,
 	return MIN(requests_increase(before, now, SERVED_UPGRADED), MAX(begun, 0)) - ended;
 }
 
-struct request_increase request_series_count(const struct served_side *side, int64_t astray)
+struct request_increase request_series_count(const struct served_proxy *served, int64_t astray)
 {
-	const struct served_counts *before = &side->readings->previous;
-	const struct served_counts *now = &side->readings->last;
+	const struct served_counts *before = &served->readings->previous;
+	const struct served_counts *now = &served->readings->last;
 	const int64_t denied = now->of[SERVED_DENIED];
 	struct request_increase more = {
 		.ms = before->ms < 0 ? 0 : now->ms - before->ms,
 		.all = requests_increase(before, now, SERVED_REQUESTS),
 		.handshakes = requests_increase(before, now, SERVED_TLS),
 		/* A rule that responds with a 5xx is a maintenance page. */
-		.denies_all = side->readings->never_succeeded && denied >= DENIED_LEAST &&
+		.denies_all = served->readings->never_succeeded && denied >= DENIED_LEAST &&
 			      now->of[SERVED_ERRORS] * 2 < denied,
 	};
 	const struct served_way *way = requests_way_at(0);
 	for (size_t i = 0; i < SERVED_WAYS; i++, way++) {
-		if (way->type != side->proxy->row->type)
+		if (way->type != served->proxy->row->type)
 			continue;
-		const int64_t lost = requests_count_lost(way, side, before);
+		const int64_t lost = requests_count_lost(way, served, before);
 		more.lost[i] = way->of == SERVED_ASTRAY ? MIN(lost, astray) : lost;
 	}
 	for (enum requests_count early = SERVED_TURNED_AWAY; early <= SERVED_HTTP2_REQUESTS;
 	     early++)
 		more.all += requests_increase(before, now, early);
-	if (side->proxy->row->type == HAP_FRONTEND)
+	if (served->proxy->row->type == HAP_FRONTEND)
 		more.all += requests_increase(before, now, SERVED_DROPPED);
-	else if (side->servers > 0)
+	else if (served->servers > 0)
 		more.all = MAX(more.all + request_series_shift_upgrades(before, now), 0);
 	const int64_t open = MAX(now->of[SERVED_OPEN], 0);
 	const int64_t begun = requests_increase(before, now, SERVED_BEGUN);
@@ -117,11 +117,11 @@ static int64_t request_series_drop_late(struct request_increase *more, int64_t m
 	return dropped;
 }
 
-void request_series_count_hung(struct request_increase *more, const struct served_side *side,
+void request_series_count_hung(struct request_increase *more, const struct served_proxy *served,
 			       struct request_backlog *backlog)
 {
-	const struct served_readings *r = side->readings;
-	const struct served_loss hanging = requests_count_hanging(side);
+	const struct served_readings *r = served->readings;
+	const struct served_loss hanging = requests_count_hanging(served);
 	const int64_t open = MAX(r->last.of[SERVED_OPEN], 0);
 	const int64_t caught = hanging.lost > 0 ? backlog->hung : backlog->stragglers - open;
 	const int64_t late = request_series_drop_late(more, caught);

@@ -61,12 +61,12 @@ struct request_series {
 	struct series usual_shares;
 };
 
-/* The increase of a side's last reading. `astray`: the errors of its HAProxy's frontends that no
+/* The increase of a proxy's last reading. `astray`: the errors of its HAProxy's frontends that no
  * backend has counted. */
-struct request_increase request_series_count(const struct served_side *side, int64_t astray);
+struct request_increase request_series_count(const struct served_proxy *served, int64_t astray);
 
 /* Counts hanging requests as failed now, and not again when they time out. */
-void request_series_count_hung(struct request_increase *increase, const struct served_side *side,
+void request_series_count_hung(struct request_increase *increase, const struct served_proxy *served,
 			       struct request_backlog *backlog);
 
 /* Leaves out streams that a timeout has ended. `timeout_ms` is 0 if it is unknown. */

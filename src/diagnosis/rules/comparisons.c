@@ -156,8 +156,9 @@ static bool comparisons_is_backed_up(const struct rule_context *ctx,
 			 other[HAP_LASTSESS] >= 0 && other[HAP_LASTSESS] <= *waited_ms / 1000;
 	}
 	/* While enough requests keep coming, the rule on unanswered requests reports them. */
-	const struct served_side side = history_side(ctx->acks, ctx->cluster, s->backend_row);
-	return peers > 0 && (side.readings == NULL || requests_count_hanging(&side).lost == 0);
+	const struct served_proxy served =
+		history_served_proxy(ctx->acks, ctx->cluster, s->backend_row);
+	return peers > 0 && (served.readings == NULL || requests_count_hanging(&served).lost == 0);
 }
 
 void rule_server_outlier(struct rule_context *ctx)
@@ -653,11 +654,12 @@ static void comparisons_check_steady(struct rule_context *ctx, struct silence si
 	if (silence.idle_s < STOPPED_LEAST_S || silence.idle_s > STOPPED_MOST_S ||
 	    service == PATH_NONE || path_hop(ctx->path, service)->state != HOP_OK)
 		return;
-	const struct served_side side = history_side(ctx->acks, ctx->cluster, s->backend_row);
-	if (side.series != NULL && judge_is_alarmed(side.series->tracks))
+	const struct served_proxy served =
+		history_served_proxy(ctx->acks, ctx->cluster, s->backend_row);
+	if (served.series != NULL && judge_is_alarmed(served.series->tracks))
 		return;
-	if (side.readings != NULL && side.readings->last.of[SERVED_USUAL_GOOD] > 0)
-		silence.rate = (double)side.readings->last.of[SERVED_USUAL_GOOD] / 1000;
+	if (served.readings != NULL && served.readings->last.of[SERVED_USUAL_GOOD] > 0)
+		silence.rate = (double)served.readings->last.of[SERVED_USUAL_GOOD] / 1000;
 	struct problem *p =
 		silence.rate < STEADY_RATE ? NULL : comparisons_add_stopped(ctx, &silence);
 	if (p == NULL)
@@ -701,26 +703,26 @@ void rule_traffic_stopped(struct rule_context *ctx)
 
 void rule_idle_timeout(struct rule_context *ctx)
 {
-	for (size_t i = 0; network_of(ctx->cluster)->host_count > 0 && i < ctx->haproxy.side_count;
+	for (size_t i = 0; network_of(ctx->cluster)->host_count > 0 && i < ctx->haproxy.proxy_count;
 	     i++) {
-		const struct served_side *side = &ctx->haproxy.sides[i];
-		const struct hap_row *row = side->proxy->row;
+		const struct served_proxy *served = &ctx->haproxy.proxies[i];
+		const struct hap_row *row = served->proxy->row;
 		if (row->type != HAP_BACKEND || row->numbers[HAP_HRSP_5XX] >= 0 ||
-		    side->readings == NULL)
+		    served->readings == NULL)
 			continue;
-		int64_t all = requests_more(side->readings, SERVED_BEGUN);
-		int64_t cut = requests_more(side->readings, SERVED_LEFT) +
-			      requests_more(side->readings, SERVED_CUT);
+		int64_t all = requests_more(served->readings, SERVED_BEGUN);
+		int64_t cut = requests_more(served->readings, SERVED_LEFT) +
+			      requests_more(served->readings, SERVED_CUT);
 		const struct network_proxy *proxy =
 			cut < CUT_LEAST || cut * 2 < all
 				? NULL
-				: network_find_proxy(ctx->cluster, side->proxy->instance,
+				: network_find_proxy(ctx->cluster, served->proxy->instance,
 						     row->proxy);
 		/* Sessions that last as long as the timeout have probably ended by it. */
 		if (proxy == NULL || proxy->idle_ms <= 0 ||
 		    row->numbers[HAP_TTIME] < proxy->idle_ms - proxy->idle_ms / 10)
 			continue;
-		struct problem *p = proxy_views_add_proxy(ctx, side->proxy);
+		struct problem *p = proxy_views_add_proxy(ctx, served->proxy);
 		if (p == NULL)
 			continue;
 		p->of_clients = true;
@@ -731,7 +733,7 @@ void rule_idle_timeout(struct rule_context *ctx)
 			.why = rules_words(ctx, "HAProxy's timeout is ",
 					   CLOCK_DURATION(proxy->idle_ms)),
 		};
-		p->evidence = proxy_views_evidence(ctx, side->proxy, "aborted", cut, all);
+		p->evidence = proxy_views_evidence(ctx, served->proxy, "aborted", cut, all);
 		p->advice.then = rules_ask(
 			ctx, "if clients keep a connection pool, raise timeout client and timeout "
 			     "server above its idle time");

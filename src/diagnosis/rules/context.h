@@ -88,9 +88,9 @@ struct rule_haproxy {
 		free_slots; /* by backend; `count` is that of its servers without an address */
 	struct map outdated; /* the instances that no longer respond */
 	struct map current; /* if there are any: the backends and frontends of the others */
-	struct served_side *sides; /* frontends and backends */
-	size_t side_count;
-	size_t side_cap;
+	struct served_proxy *proxies; /* frontends and backends */
+	size_t proxy_count;
+	size_t proxy_cap;
 };
 
 /* What the current rule keeps between its slices. It is cleared for the next rule. */

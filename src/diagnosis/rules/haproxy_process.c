@@ -89,15 +89,15 @@ static int64_t haproxy_process_count_dropped(const struct rule_context *ctx, con
 {
 	struct served_loss loss = { 0 };
 	int64_t peak = 0;
-	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
-		const struct served_side *side = &ctx->haproxy.sides[i];
-		if (side->readings == NULL || side->readings->last.of[SERVED_TLS] <= 0 ||
-		    side->proxy->row->type != HAP_FRONTEND ||
-		    !same_text(side->proxy->instance, instance))
+	for (size_t i = 0; i < ctx->haproxy.proxy_count; i++) {
+		const struct served_proxy *served = &ctx->haproxy.proxies[i];
+		if (served->readings == NULL || served->readings->last.of[SERVED_TLS] <= 0 ||
+		    served->proxy->row->type != HAP_FRONTEND ||
+		    !same_text(served->proxy->instance, instance))
 			continue;
-		peak += side->readings->last.of[SERVED_SESSIONS_PEAK];
-		loss.lost += requests_more(side->readings, SERVED_DROPPED);
-		loss.all += requests_more(side->readings, SERVED_BEGUN);
+		peak += served->readings->last.of[SERVED_SESSIONS_PEAK];
+		loss.lost += requests_more(served->readings, SERVED_DROPPED);
+		loss.all += requests_more(served->readings, SERVED_BEGUN);
 	}
 	loss.all += loss.lost;
 	return peak >= limit / 2 && requests_loss_severity(&loss) != SEVERITY_OK ? loss.lost : 0;

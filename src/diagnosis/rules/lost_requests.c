@@ -33,11 +33,11 @@ void lost_requests_prepare(struct rule_context *ctx)
 		enum hap_type type = ctx->cluster->proxies[i].row->type;
 		if (type != HAP_FRONTEND && type != HAP_BACKEND)
 			continue;
-		ctx->haproxy.sides =
-			arena_grow(ctx->scratch, ctx->haproxy.sides, ctx->haproxy.side_count,
-				   &ctx->haproxy.side_cap, sizeof(*ctx->haproxy.sides));
-		ctx->haproxy.sides[ctx->haproxy.side_count++] =
-			history_side(ctx->acks, ctx->cluster, i);
+		ctx->haproxy.proxies =
+			arena_grow(ctx->scratch, ctx->haproxy.proxies, ctx->haproxy.proxy_count,
+				   &ctx->haproxy.proxy_cap, sizeof(*ctx->haproxy.proxies));
+		ctx->haproxy.proxies[ctx->haproxy.proxy_count++] =
+			history_served_proxy(ctx->acks, ctx->cluster, i);
 	}
 }
 
@@ -87,12 +87,12 @@ static const char *lost_requests_log_pattern(const struct served_way *way,
 /* The command that finds these requests in HAProxy's log, which has the page, the server and the reason of each. */
 static const struct remedy_step *lost_requests_log_step(struct rule_context *ctx,
 							const struct served_way *way,
-							const struct served_side *side)
+							const struct served_proxy *served)
 {
-	const struct hap_row *row = side->proxy->row;
+	const struct hap_row *row = served->proxy->row;
 	const char *pattern =
 		rules_words(ctx, " ", row->proxy, "/", lost_requests_log_pattern(way, row));
-	size_t node = lost_requests_node(ctx, side->proxy->instance);
+	size_t node = lost_requests_node(ctx, served->proxy->instance);
 	const struct log_search search = { .form = LOG_JOURNAL,
 					   .identifiers = LOG_SEARCH_ONE("haproxy"),
 					   .patterns = LOG_SEARCH_ONE(pattern),
@@ -156,10 +156,11 @@ static void lost_requests_blame_unpublished(struct rule_context *ctx, const char
 
 static struct problem *lost_requests_add_problem(struct rule_context *ctx,
 						 const struct served_way *way,
-						 const struct served_side *side, const char *state)
+						 const struct served_proxy *served,
+						 const char *state)
 {
-	const struct hap_row *row = side->proxy->row;
-	struct problem *p = proxy_views_add_proxy(ctx, side->proxy);
+	const struct hap_row *row = served->proxy->row;
+	struct problem *p = proxy_views_add_proxy(ctx, served->proxy);
 	if (p == NULL)
 		return NULL;
 	p->of_clients = true;
@@ -168,7 +169,7 @@ static struct problem *lost_requests_add_problem(struct rule_context *ctx,
 	};
 	p->advice.then = rules_ask(ctx, way->step);
 	if (way->step == NULL && lost_requests_shows_in_log(way))
-		p->advice.first = lost_requests_log_step(ctx, way, side);
+		p->advice.first = lost_requests_log_step(ctx, way, served);
 	/* A client checks the certificate's name after the handshake, and then sends nothing. */
 	const bool may_be_name =
 		way->code == PROBLEM_REQUESTS_BROKEN && hap_number(row, HAP_TLS_SESSIONS) > 0;
@@ -176,21 +177,21 @@ static struct problem *lost_requests_add_problem(struct rule_context *ctx,
 		p->said.why = "clients rejected the certificate's name, or their requests were "
 			      "oversized or invalid";
 	if (way->code == PROBLEM_TLS_REFUSED || may_be_name)
-		p->advice.first = lost_requests_handshake_step(ctx, side->proxy);
+		p->advice.first = lost_requests_handshake_step(ctx, served->proxy);
 	if (way->code == PROBLEM_NO_BACKEND)
-		lost_requests_blame_unpublished(ctx, side->proxy->instance, p);
+		lost_requests_blame_unpublished(ctx, served->proxy->instance, p);
 	return p;
 }
 
 /* Names the server that is silent, or says how many are. */
-static void lost_requests_add_silent(struct rule_context *ctx, const struct served_side *side,
+static void lost_requests_add_silent(struct rule_context *ctx, const struct served_proxy *served,
 				     struct problem *p)
 {
 	size_t silent = 0;
 	size_t last = 0;
 	size_t others = 0; /* that can answer */
-	for (size_t i = 1; i <= side->servers; i++) {
-		size_t row = (size_t)(side->proxy - ctx->cluster->proxies) - i;
+	for (size_t i = 1; i <= served->servers; i++) {
+		size_t row = (size_t)(served->proxy - ctx->cluster->proxies) - i;
 		const struct history_row *kept = history_proxy(ctx->acks, ctx->cluster, row);
 		if (kept == NULL || kept->silence.ms < 0 ||
 		    kept->read_ms - kept->silence.ms < SERVED_PAUSE_MS) {
@@ -203,7 +204,7 @@ static void lost_requests_add_silent(struct rule_context *ctx, const struct serv
 	if (silent > 1 && others > 0)
 		p->said.why = rules_text(
 			ctx, "%zu of %zu servers accept them but have stopped responding", silent,
-			side->servers);
+			served->servers);
 	if (silent != 1)
 		return;
 	const struct hap_row *server = ctx->cluster->proxies[last].row;
@@ -216,11 +217,11 @@ static void lost_requests_add_silent(struct rule_context *ctx, const struct serv
 	server_facts_add_unit(ctx, p, last);
 }
 
-/* The backend of a side if it selects a role, else NULL. Its row follows those of its servers. */
+/* The backend of a proxy if it selects a role, else NULL. Its row follows those of its servers. */
 static const struct cluster_service *lost_requests_find_roles(const struct cluster *c,
-							      const struct served_side *side)
+							      const struct served_proxy *served)
 {
-	const size_t service = side->servers == 0 ? 0 : side->proxy[-1].service;
+	const size_t service = served->servers == 0 ? 0 : served->proxy[-1].service;
 	return service != 0 && roles_are_known(&c->services[service - 1])
 		       ? &c->services[service - 1]
 		       : NULL;
@@ -230,11 +231,11 @@ static const struct cluster_service *lost_requests_find_roles(const struct clust
  * a restart. Pooled clients then open too few new ones to prove that they succeed. */
 static bool lost_requests_has_failed_over(const struct rule_context *ctx,
 					  const struct served_way *way,
-					  const struct served_side *side, int64_t span_ms)
+					  const struct served_proxy *served, int64_t span_ms)
 {
 	const struct cluster *c = ctx->cluster;
-	const struct cluster_service *s = lost_requests_find_roles(c, side);
-	const uint32_t *quiet = side->readings->quiet_ms;
+	const struct cluster_service *s = lost_requests_find_roles(c, served);
+	const uint32_t *quiet = served->readings->quiet_ms;
 	const bool is_back = way->code == PROBLEM_BACKEND_WAS_DOWN && quiet[way->lost[0]] > 0;
 	if (s == NULL || !(is_back || way->code == PROBLEM_SERVERS_REFUSE ||
 			   way->code == PROBLEM_CONNECTIONS_RETRIED))
@@ -258,8 +259,8 @@ static bool lost_requests_has_failed_over(const struct rule_context *ctx,
 }
 
 /* Restates the problem of an error page, unless it gets most requests. Returns whether it did. */
-static bool lost_requests_excuse_strays(struct rule_context *ctx, const struct served_side *backend,
-					struct problem *p)
+static bool lost_requests_excuse_strays(struct rule_context *ctx,
+					const struct served_proxy *backend, struct problem *p)
 {
 	const struct cluster *c = ctx->cluster;
 	const struct cluster_service *s =
@@ -292,11 +293,11 @@ static bool lost_requests_excuse_strays(struct rule_context *ctx, const struct s
 }
 
 static const char *lost_requests_unit_words(const struct served_way *way,
-					    const struct served_side *side)
+					    const struct served_proxy *served)
 {
 	if (way->code == PROBLEM_TLS_REFUSED)
 		return "TLS handshakes";
-	return side->proxy->row->numbers[HAP_HRSP_5XX] < 0 ? "connections" : "requests";
+	return served->proxy->row->numbers[HAP_HRSP_5XX] < 0 ? "connections" : "requests";
 }
 
 /* Whether most of a frontend's denials are its own error responses. `r` may be NULL. */
@@ -311,32 +312,32 @@ static bool lost_requests_are_returned(const struct served_readings *r)
 /* NULL if there is nothing more to say about the problem. */
 static struct problem *lost_requests_add_loss(struct rule_context *ctx,
 					      const struct served_way *way,
-					      const struct served_side *side,
+					      const struct served_proxy *served,
 					      const struct served_loss *loss)
 {
 	struct problem *p = lost_requests_add_problem(
-		ctx, way, side,
-		rules_text(ctx, "%s %s in the last %s", lost_requests_unit_words(way, side),
+		ctx, way, served,
+		rules_text(ctx, "%s %s in the last %s", lost_requests_unit_words(way, served),
 			   requests_fate_words(way->fate),
 			   lost_requests_span_words(ctx, loss->span_ms)));
 	if (p == NULL)
 		return NULL;
-	p->evidence = proxy_views_evidence(ctx, side->proxy, requests_fate_words(way->fate),
+	p->evidence = proxy_views_evidence(ctx, served->proxy, requests_fate_words(way->fate),
 					   loss->lost, loss->all);
 	p->said.some = loss->lost;
 	p->said.all = loss->all;
-	if (way->of == SERVED_WITHOUT_SERVERS && lost_requests_excuse_strays(ctx, side, p))
+	if (way->of == SERVED_WITHOUT_SERVERS && lost_requests_excuse_strays(ctx, served, p))
 		return NULL;
 	if (way->of == SERVED_WITHOUT_SERVERS)
 		proxy_views_show_rule(ctx, p);
-	if (way->code == PROBLEM_REQUESTS_DENIED && lost_requests_are_returned(side->readings)) {
+	if (way->code == PROBLEM_REQUESTS_DENIED && lost_requests_are_returned(served->readings)) {
 		p->said.why = "an \"http-request return\" rule sent far more 5xx than usual";
 		p->advice.then = rules_ask(
 			ctx, "check the frontend's \"http-request return\" rules and their maps");
 	}
-	for (size_t i = 1; i <= side->servers && loss->level != SEVERITY_INFO; i++)
+	for (size_t i = 1; i <= served->servers && loss->level != SEVERITY_INFO; i++)
 		path_relate(ctx->path, p->hop, SERVED_BY,
-			    hops_node(ctx, side->proxy[-(ptrdiff_t)i].node));
+			    hops_node(ctx, served->proxy[-(ptrdiff_t)i].node));
 	return p;
 }
 
@@ -346,16 +347,16 @@ static struct problem *lost_requests_add_loss(struct rule_context *ctx,
 /* The frontend was full between two readings, and is not full now. */
 void rule_frontend_was_full(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
-		const struct served_side *side = &ctx->haproxy.sides[i];
-		const int64_t *numbers = side->proxy->row->numbers;
+	for (size_t i = 0; i < ctx->haproxy.proxy_count; i++) {
+		const struct served_proxy *served = &ctx->haproxy.proxies[i];
+		const int64_t *numbers = served->proxy->row->numbers;
 		int64_t limit = numbers[HAP_SLIM];
-		if (side->proxy->row->type != HAP_FRONTEND || side->readings == NULL ||
-		    requests_span_ms(side->readings) > SERVED_OLD_MS || limit <= 0 ||
+		if (served->proxy->row->type != HAP_FRONTEND || served->readings == NULL ||
+		    requests_span_ms(served->readings) > SERVED_OLD_MS || limit <= 0 ||
 		    numbers[HAP_SMAX] < limit || numbers[HAP_SCUR] >= limit ||
-		    requests_more(side->readings, SERVED_SESSIONS_PEAK) == 0)
+		    requests_more(served->readings, SERVED_SESSIONS_PEAK) == 0)
 			continue;
-		struct problem *p = proxy_views_add_proxy(ctx, side->proxy);
+		struct problem *p = proxy_views_add_proxy(ctx, served->proxy);
 		if (p == NULL)
 			continue;
 		p->of_clients = true;
@@ -369,14 +370,14 @@ void rule_frontend_was_full(struct rule_context *ctx)
 			.verb = VERB_COLON,
 			.state = rules_words(
 				ctx, "new clients had to wait in the last ",
-				lost_requests_span_words(ctx, requests_span_ms(side->readings))),
+				lost_requests_span_words(ctx, requests_span_ms(served->readings))),
 			.why = rules_text(ctx, "all %" PRId64 " sessions were in use", limit),
 		};
 		p->evidence = rules_text(
 			ctx,
 			"haproxy:%s: the session peak of %s/FRONTEND rose to its limit, %" PRId64,
-			side->proxy->instance, p->subject, limit);
-		p->advice.first = proxy_views_clients_step(ctx, side->proxy->instance);
+			served->proxy->instance, p->subject, limit);
+		p->advice.first = proxy_views_clients_step(ctx, served->proxy->instance);
 		p->advice.then = rules_ask(
 			ctx, "if the traffic is legitimate, raise this frontend's maxconn");
 	}
@@ -395,25 +396,25 @@ static bool lost_requests_has_level(const struct request_series *series)
 static bool lost_requests_is_uncounted(const struct rule_context *ctx)
 {
 	bool any = false;
-	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
-		if (ctx->haproxy.sides[i].readings != NULL &&
-		    requests_span_ms(ctx->haproxy.sides[i].readings) >= 0)
+	for (size_t i = 0; i < ctx->haproxy.proxy_count; i++) {
+		if (ctx->haproxy.proxies[i].readings != NULL &&
+		    requests_span_ms(ctx->haproxy.proxies[i].readings) >= 0)
 			return false;
-		if (lost_requests_has_level(ctx->haproxy.sides[i].series))
+		if (lost_requests_has_level(ctx->haproxy.proxies[i].series))
 			return false;
-		any = any || ctx->haproxy.sides[i].proxy->row->numbers[HAP_STOT] != 0;
+		any = any || ctx->haproxy.proxies[i].proxy->row->numbers[HAP_STOT] != 0;
 	}
 	return any;
 }
 
 static void lost_requests_add_recorded(struct rule_context *ctx, struct served_way way,
-				       const struct served_side *side,
+				       const struct served_proxy *served,
 				       const struct history_loss *recorded)
 {
 	const struct served_loss *loss = &recorded->loss;
 	if (recorded->code == NULL)
 		way.why = "the recording does not say why";
-	struct problem *p = lost_requests_add_problem(ctx, &way, side,
+	struct problem *p = lost_requests_add_problem(ctx, &way, served,
 						      rules_text(ctx, "requests %s within %s",
 								 requests_fate_words(way.fate),
 								 CLOCK_DURATION(loss->span_ms)));
@@ -438,30 +439,31 @@ static void lost_requests_replay(struct rule_context *ctx, const struct served_w
 		    requests_loss_severity(&losses[i].loss) != SEVERITY_OK)
 			map_add(&wanted, losses[i].proxy, i);
 	}
-	for (size_t i = ctx->haproxy.side_count; i-- > 0;) {
-		const struct served_side *side = &ctx->haproxy.sides[i];
-		const struct hap_row *row = side->proxy->row;
+	for (size_t i = ctx->haproxy.proxy_count; i-- > 0;) {
+		const struct served_proxy *served = &ctx->haproxy.proxies[i];
+		const struct hap_row *row = served->proxy->row;
 		const size_t at = map_get(&wanted, row->proxy);
-		if (at == MAP_NONE || proxy_views_is_outdated(ctx, side->proxy) ||
+		if (at == MAP_NONE || proxy_views_is_outdated(ctx, served->proxy) ||
 		    (losses[at].code != NULL && row->type != way->type))
 			continue;
 		map_set(&wanted, row->proxy, MAP_NONE);
 		if (row->type == HAP_FRONTEND ||
-		    (side->servers > 0 && row->state != HAP_STATE_DOWN))
-			lost_requests_add_recorded(ctx, *way, side, &losses[at]);
+		    (served->servers > 0 && row->state != HAP_STATE_DOWN))
+			lost_requests_add_recorded(ctx, *way, served, &losses[at]);
 	}
 	map_done(&wanted);
 }
 
 static void lost_requests_mark_over(struct rule_context *ctx, struct problem *p,
-				    const struct served_side *side, int64_t span_ms, int64_t age_ms)
+				    const struct served_proxy *served, int64_t span_ms,
+				    int64_t age_ms)
 {
 	p->over = true;
-	p->since_ms = side->readings->last.ms - age_ms;
+	p->since_ms = served->readings->last.ms - age_ms;
 	p->said.then = "this has stopped";
 	grade_note(p, GRADE_RECOVERED);
 	/* Each switchover loses some requests, and a completed one leaves nothing to fix. */
-	const struct cluster_service *s = lost_requests_find_roles(ctx->cluster, side);
+	const struct cluster_service *s = lost_requests_find_roles(ctx->cluster, served);
 	if (s != NULL && roles_have_switched(ctx->cluster, s, span_ms / 1000))
 		grade_note(p, GRADE_HARMLESS);
 }
@@ -471,21 +473,22 @@ static void lost_requests_mark_over(struct rule_context *ctx, struct problem *p,
 
 /* Only a periodic check reports a recovery. A running holter has it in its incident. */
 static void lost_requests_add_past(struct rule_context *ctx, const struct served_way *way,
-				   const struct served_side *side, const struct judge *judge)
+				   const struct served_proxy *served, const struct judge *judge)
 {
 	const bool is_failure = way->surge.least == 0;
 	const bool has_expired = judge->count == 0 && judge->idle_ms >= CLOCK_MINUTE_MS;
-	if (judge->past.failed == 0 || (is_failure && way != requests_way_at(side->series->past)) ||
+	if (judge->past.failed == 0 ||
+	    (is_failure && way != requests_way_at(served->series->past)) ||
 	    judge->past_age_ms >= (has_expired ? EXPIRED_MS : CLOCK_MINUTE_MS) ||
-	    (side->is_current && !has_expired))
+	    (served->is_current && !has_expired))
 		return;
 	const struct served_loss loss = { .lost = judge->past.failed,
 					  .all = judge->past.all + judge_segment(judge).all,
 					  .span_ms = judge->past.ms + judge->past_age_ms };
-	struct problem *p = lost_requests_add_loss(ctx, way, side, &loss);
+	struct problem *p = lost_requests_add_loss(ctx, way, served, &loss);
 	if (p == NULL)
 		return;
-	lost_requests_mark_over(ctx, p, side, loss.span_ms, judge->past_age_ms);
+	lost_requests_mark_over(ctx, p, served, loss.span_ms, judge->past_age_ms);
 	if (has_expired) {
 		p->said.then = "no requests since";
 		p->has_no_effect = true;
@@ -496,13 +499,14 @@ static void lost_requests_add_past(struct rule_context *ctx, const struct served
 }
 
 /* "31% fail, usually 2%"; NULL if usually none does. */
-static const char *lost_requests_compare(struct rule_context *ctx, const struct served_side *side,
+static const char *lost_requests_compare(struct rule_context *ctx,
+					 const struct served_proxy *served,
 					 const struct served_loss *loss)
 {
 	const double percent = 100.0 * (double)loss->lost / (double)MAX(loss->all, 1);
 	const char *now = rules_text(ctx, percent < 10 ? "%.2g%% fail" : "%.0f%% fail", percent);
-	if (side->series->tolerated > 0)
-		return rules_text(ctx, "%s, %g%% tolerated", now, side->series->tolerated * 100);
+	if (served->series->tolerated > 0)
+		return rules_text(ctx, "%s, %g%% tolerated", now, served->series->tolerated * 100);
 	if (loss->usual == 0)
 		return NULL;
 	return rules_text(ctx, "%s, usually %.2g%%", now, (double)loss->usual / 10);
@@ -525,7 +529,7 @@ static void lost_requests_mark_steady(struct rule_context *ctx, struct problem *
 /* A page is switched on within a poll, in which its service has still had requests. The next poll
  * shows which service is down, and that would be a second message. It may be late, or never come. */
 static bool lost_requests_is_premature(const struct rule_context *ctx,
-				       const struct served_side *page)
+				       const struct served_proxy *page)
 {
 	if (!ctx->acks->is_continuous || page->readings == NULL ||
 	    ctx->now_ms - page->readings->previous.ms > 2 * SERVED_PAUSE_MS ||
@@ -533,8 +537,8 @@ static bool lost_requests_is_premature(const struct rule_context *ctx,
 	    judge_segment(page->series->tracks).ms >
 		    page->readings->last.ms - page->readings->previous.ms)
 		return false;
-	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
-		const struct request_series *series = ctx->haproxy.sides[i].series;
+	for (size_t i = 0; i < ctx->haproxy.proxy_count; i++) {
+		const struct request_series *series = ctx->haproxy.proxies[i].series;
 		if (series != NULL && request_series_is_diverted(series))
 			return false;
 	}
@@ -542,17 +546,17 @@ static bool lost_requests_is_premature(const struct rule_context *ctx,
 }
 
 static void lost_requests_add_verdict(struct rule_context *ctx, const struct served_way *way,
-				      const struct served_side *side, const struct judge *judge)
+				      const struct served_proxy *served, const struct judge *judge)
 {
-	const struct served_loss loss = request_series_loss(side->series, way);
+	const struct served_loss loss = request_series_loss(served->series, way);
 	if (loss.level == SEVERITY_OK) {
-		if (way->surge.least == 0 || side->series->refusal == 0)
-			lost_requests_add_past(ctx, way, side, judge);
+		if (way->surge.least == 0 || served->series->refusal == 0)
+			lost_requests_add_past(ctx, way, served, judge);
 		return;
 	}
-	if (way->of == SERVED_WITHOUT_SERVERS && lost_requests_is_premature(ctx, side))
+	if (way->of == SERVED_WITHOUT_SERVERS && lost_requests_is_premature(ctx, served))
 		return;
-	struct problem *p = lost_requests_add_loss(ctx, way, side, &loss);
+	struct problem *p = lost_requests_add_loss(ctx, way, served, &loss);
 	if (p == NULL)
 		return;
 	if (loss.level == SEVERITY_INFO) {
@@ -560,61 +564,61 @@ static void lost_requests_add_verdict(struct rule_context *ctx, const struct ser
 		return;
 	}
 	if (way->surge.least == 0)
-		p->said.then = lost_requests_compare(ctx, side, &loss);
-	if (!side->is_current && lost_requests_has_failed_over(ctx, way, side, loss.span_ms)) {
-		lost_requests_mark_over(ctx, p, side, loss.span_ms,
-					side->readings->quiet_ms[way->lost[0]]);
+		p->said.then = lost_requests_compare(ctx, served, &loss);
+	if (!served->is_current && lost_requests_has_failed_over(ctx, way, served, loss.span_ms)) {
+		lost_requests_mark_over(ctx, p, served, loss.span_ms,
+					served->readings->quiet_ms[way->lost[0]]);
 		return;
 	}
-	if (side->series->is_failing_over && way->is_of_server && !loss.is_total)
+	if (served->series->is_failing_over && way->is_of_server && !loss.is_total)
 		grade_note(p, GRADE_PARTIAL);
 	/* A stray success does not end a frontend's outage. */
 	if (way->type == HAP_FRONTEND && loss.level == SEVERITY_CRITICAL)
 		p->kind = PROBLEM_LOSS;
 	service_path_count_loss(ctx, p, &loss);
 	if (way->of == SERVED_HANGING)
-		lost_requests_add_silent(ctx, side, p);
+		lost_requests_add_silent(ctx, served, p);
 }
 
-static bool lost_requests_has_lost(const struct served_way *way, const struct served_side *side)
+static bool lost_requests_has_lost(const struct served_way *way, const struct served_proxy *served)
 {
 	if (way->of == SERVED_HANGING)
-		return side->readings->silent.lost > 0;
-	return requests_count_lost(way, side, &side->readings->first) > 0;
+		return served->readings->silent.lost > 0;
+	return requests_count_lost(way, served, &served->readings->first) > 0;
 }
 
 static const struct judge *lost_requests_judge(const struct served_way *way,
-					       const struct served_side *side)
+					       const struct served_proxy *served)
 {
-	return &side->series->tracks[request_series_verdict(side->series, way)];
+	return &served->series->tracks[request_series_verdict(served->series, way)];
 }
 
 /* An ACME client listens only during a renewal, and scanners try its path at any time. */
 static bool lost_requests_is_between_renewals(const struct cluster *c, const struct served_way *way,
-					      const struct served_side *side)
+					      const struct served_proxy *served)
 {
 	return (way->code == PROBLEM_SERVERS_REFUSE || way->code == PROBLEM_CONNECTIONS_RETRIED) &&
-	       side->servers > 0 && side->proxy[-1].service != 0 &&
-	       c->services[side->proxy[-1].service - 1].is_acme;
+	       served->servers > 0 && served->proxy[-1].service != 0 &&
+	       c->services[served->proxy[-1].service - 1].is_acme;
 }
 
 /* Adds a notice if a backend's sessions have changed in this way, and nothing fails. */
 static void lost_requests_add_length(struct rule_context *ctx, const struct served_way *way,
-				     const struct served_side *side, enum session_change change)
+				     const struct served_proxy *served, enum session_change change)
 {
-	const struct hap_row *row = side->proxy->row;
-	if (row->type != HAP_BACKEND || side->series == NULL || side->level != SEVERITY_OK ||
-	    session_length_change(&side->series->sessions) != change)
+	const struct hap_row *row = served->proxy->row;
+	if (row->type != HAP_BACKEND || served->series == NULL || served->level != SEVERITY_OK ||
+	    session_length_change(&served->series->sessions) != change)
 		return;
 	/* HTTP has a response time instead. */
 	if (change == SESSIONS_LONGER && row->numbers[HAP_HRSP_5XX] >= 0)
 		return;
-	const struct session_length *length = &side->series->sessions;
+	const struct session_length *length = &served->series->sessions;
 	const int64_t ms = session_length_mean_ms(length->recent);
 	const char *state = change == SESSIONS_LONGER
 				    ? rules_words(ctx, "sessions are lasting ", CLOCK_DURATION(ms))
 				    : "sessions are ending early";
-	struct problem *p = lost_requests_add_problem(ctx, way, side, state);
+	struct problem *p = lost_requests_add_problem(ctx, way, served, state);
 	if (p == NULL)
 		return;
 	grade_note(p, GRADE_HARMLESS);
@@ -624,7 +628,7 @@ static void lost_requests_add_length(struct rule_context *ctx, const struct serv
 		change == SESSIONS_LONGER ? "sessions lasted longer" : "sessions ended early";
 	p->said.why = rules_words(ctx, "they lasted ",
 				  CLOCK_DURATION(session_length_mean_ms(length->usual)), " before");
-	p->evidence = rules_words(ctx, "haproxy:", side->proxy->instance, ": by scur and stot, ",
+	p->evidence = rules_words(ctx, "haproxy:", served->proxy->instance, ": by scur and stot, ",
 				  row->proxy, "'s mean session length has changed tenfold");
 }
 
@@ -642,106 +646,107 @@ void rule_requests_lost(struct rule_context *ctx)
 		rules_skip(ctx);
 		return;
 	}
-	const struct served_side *sides = ctx->haproxy.sides;
+	const struct served_proxy *proxies = ctx->haproxy.proxies;
 	struct vec chosen = { 0 };
-	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
-		const struct request_series *series = sides[i].series;
+	for (size_t i = 0; i < ctx->haproxy.proxy_count; i++) {
+		const struct request_series *series = proxies[i].series;
 		if (series == NULL || series->type != way->type)
 			continue;
-		const struct judge *judge = lost_requests_judge(way, &sides[i]);
+		const struct judge *judge = lost_requests_judge(way, &proxies[i]);
 		if ((judge->level == SEVERITY_OK && judge->past.failed == 0) ||
-		    proxy_views_is_outdated(ctx, sides[i].proxy) ||
-		    lost_requests_is_between_renewals(ctx->cluster, way, &sides[i]))
+		    proxy_views_is_outdated(ctx, proxies[i].proxy) ||
+		    lost_requests_is_between_renewals(ctx->cluster, way, &proxies[i]))
 			continue;
-		const size_t at =
-			map_add_or_get(&ctx->run.servers, sides[i].proxy->row->proxy, chosen.count);
+		const size_t at = map_add_or_get(&ctx->run.servers, proxies[i].proxy->row->proxy,
+						 chosen.count);
 		size_t *indexes = chosen.items;
 		if (indexes == NULL || at == chosen.count)
 			VEC_PUSH(&chosen, size_t, i);
-		else if (!lost_requests_has_lost(way, &sides[indexes[at]]) &&
-			 lost_requests_has_lost(way, &sides[i]))
+		else if (!lost_requests_has_lost(way, &proxies[indexes[at]]) &&
+			 lost_requests_has_lost(way, &proxies[i]))
 			indexes[at] = i;
 	}
 	VEC_FOREACH (const size_t, i, &chosen)
-		lost_requests_add_verdict(ctx, way, &sides[*i],
-					  lost_requests_judge(way, &sides[*i]));
+		lost_requests_add_verdict(ctx, way, &proxies[*i],
+					  lost_requests_judge(way, &proxies[*i]));
 	vec_done(&chosen);
-	for (size_t i = 0; way->code == PROBLEM_ANSWERS_CUT && i < ctx->haproxy.side_count; i++)
-		lost_requests_add_length(ctx, way, &sides[i], SESSIONS_SHORTER);
+	for (size_t i = 0; way->code == PROBLEM_ANSWERS_CUT && i < ctx->haproxy.proxy_count; i++)
+		lost_requests_add_length(ctx, way, &proxies[i], SESSIONS_SHORTER);
 }
 
 /* A single reading does not know how quick responses were before. A probe that times out shows that clients do not wait for them. */
 static int64_t lost_requests_too_slow_ms(const struct rule_context *ctx,
 					 const struct served_way *way,
-					 const struct served_side *side)
+					 const struct served_proxy *served)
 {
 	const struct network *network = network_of(ctx->cluster);
 	for (size_t i = 0; way->level == HAP_RTIME && i < network->probe_count; i++) {
-		if (network->probes[i].has_timed_out && side->proxy->row->type == way->type &&
-		    same_text(network->probes[i].service, side->proxy->row->proxy))
-			return requests_slow_mean_ms(side);
+		if (network->probes[i].has_timed_out && served->proxy->row->type == way->type &&
+		    same_text(network->probes[i].service, served->proxy->row->proxy))
+			return requests_slow_mean_ms(served);
 	}
 	return -1;
 }
 
-static bool lost_requests_is_polling(const struct served_side *side)
+static bool lost_requests_is_polling(const struct served_proxy *served)
 {
-	const struct served_counts now = requests_count(side->proxy, 0, 0);
-	const bool has_history = side->readings != NULL && side->readings->last.ms >= 0;
-	return side->proxy->is_timed &&
-	       requests_were_always_slow(has_history ? &side->readings->last : &now);
+	const struct served_counts now = requests_count(served->proxy, 0, 0);
+	const bool has_history = served->readings != NULL && served->readings->last.ms >= 0;
+	return served->proxy->is_timed &&
+	       requests_were_always_slow(has_history ? &served->readings->last : &now);
 }
 
 /* Adds a notice if responses are far slower than before, although no client has to wait long. */
 static void lost_requests_add_lag(struct rule_context *ctx, const struct served_way *way,
-				  const struct served_side *side)
+				  const struct served_proxy *served)
 {
-	const int64_t ms = side->series == NULL ? -1 : request_series_lag_ms(side->series);
+	const int64_t ms = served->series == NULL ? -1 : request_series_lag_ms(served->series);
 	struct problem *p = ms < 0 ? NULL
 				   : lost_requests_add_problem(
-					     ctx, way, side,
+					     ctx, way, served,
 					     rules_words(ctx, way->around[0], CLOCK_DURATION(ms)));
 	if (p == NULL)
 		return;
 	grade_note(p, GRADE_HARMLESS);
 	p->has_no_effect = true;
 	p->said.past = way->past;
-	p->said.then = rules_words(ctx, "they took ", CLOCK_DURATION(side->series->lag.before_ms),
+	p->said.then = rules_words(ctx, "they took ", CLOCK_DURATION(served->series->lag.before_ms),
 				   " before");
-	p->evidence = rules_words(ctx, "haproxy:", side->proxy->instance, ": the average rtime of ",
-				  side->proxy->row->proxy, " has risen tenfold");
+	p->evidence =
+		rules_words(ctx, "haproxy:", served->proxy->instance, ": the average rtime of ",
+			    served->proxy->row->proxy, " has risen tenfold");
 }
 
 void rule_clients_wait(struct rule_context *ctx)
 {
 	const struct served_way *way = requests_way_find(ctx->rule->id);
-	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
-		const struct hap_row *row = ctx->haproxy.sides[i].proxy->row;
-		int64_t level = requests_level(way, &ctx->haproxy.sides[i]);
+	for (size_t i = 0; i < ctx->haproxy.proxy_count; i++) {
+		const struct hap_row *row = ctx->haproxy.proxies[i].proxy->row;
+		int64_t level = requests_level(way, &ctx->haproxy.proxies[i]);
 		if (level < 0)
-			level = lost_requests_too_slow_ms(ctx, way, &ctx->haproxy.sides[i]);
+			level = lost_requests_too_slow_ms(ctx, way, &ctx->haproxy.proxies[i]);
 		if (level < 0)
 			continue;
 		const char *value = way->limit == 0 ? CLOCK_DURATION(level)
 						    : rules_text(ctx, "%" PRId64, level);
 		struct problem *p = lost_requests_add_problem(
-			ctx, way, &ctx->haproxy.sides[i],
+			ctx, way, &ctx->haproxy.proxies[i],
 			rules_words(ctx, way->around[0], value, way->around[1]));
 		if (p == NULL)
 			continue;
 		p->said.past = way->past;
-		if (way->level == HAP_RTIME && lost_requests_is_polling(&ctx->haproxy.sides[i]) &&
-		    lost_requests_too_slow_ms(ctx, way, &ctx->haproxy.sides[i]) < 0) {
+		if (way->level == HAP_RTIME && lost_requests_is_polling(&ctx->haproxy.proxies[i]) &&
+		    lost_requests_too_slow_ms(ctx, way, &ctx->haproxy.proxies[i]) < 0) {
 			grade_note(p, GRADE_HARMLESS);
 			p->said.why = "probably long polling, since all take equally long";
 		}
-		p->evidence = rules_words(ctx, "haproxy:", ctx->haproxy.sides[i].proxy->instance,
+		p->evidence = rules_words(ctx, "haproxy:", ctx->haproxy.proxies[i].proxy->instance,
 					  ": ", row->proxy, "/", row->name,
 					  way->limit == 0 ? " has a recent average " : " has a ",
 					  hap_number_column(way->level), " of ", value);
 	}
-	for (size_t i = 0; way->level == HAP_RTIME && i < ctx->haproxy.side_count; i++) {
-		lost_requests_add_lag(ctx, way, &ctx->haproxy.sides[i]);
-		lost_requests_add_length(ctx, way, &ctx->haproxy.sides[i], SESSIONS_LONGER);
+	for (size_t i = 0; way->level == HAP_RTIME && i < ctx->haproxy.proxy_count; i++) {
+		lost_requests_add_lag(ctx, way, &ctx->haproxy.proxies[i]);
+		lost_requests_add_length(ctx, way, &ctx->haproxy.proxies[i], SESSIONS_LONGER);
 	}
 }

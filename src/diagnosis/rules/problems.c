@@ -480,8 +480,8 @@ static bool problems_has_open_requests(const struct rule_context *ctx)
 {
 	/* A running holter decides the other suspicions within seconds. */
 	const bool is_single = ctx->history == NULL;
-	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
-		const struct served_side *side = &ctx->haproxy.sides[i];
+	for (size_t i = 0; i < ctx->haproxy.proxy_count; i++) {
+		const struct served_proxy *side = &ctx->haproxy.proxies[i];
 		if (side->servers > 0 &&
 		    (extra_poll_for_silence(side) || (is_single && extra_poll_for_requests(side))))
 			return true;

@@ -272,11 +272,11 @@ void rule_backend_unknown(struct rule_context *ctx)
 
 static bool purposes_is_refusing(const struct rule_context *ctx, const char *frontend)
 {
-	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
-		const struct request_series *series = ctx->haproxy.sides[i].series;
+	for (size_t i = 0; i < ctx->haproxy.proxy_count; i++) {
+		const struct request_series *series = ctx->haproxy.proxies[i].series;
 		if (series == NULL ||
 		    requests_way_at(series->dominant)->code != PROBLEM_NO_BACKEND ||
-		    !same_text(ctx->haproxy.sides[i].proxy->row->proxy, frontend))
+		    !same_text(ctx->haproxy.proxies[i].proxy->row->proxy, frontend))
 			continue;
 		const struct judge *judge = series->tracks;
 		const struct judge_sum sum = judge_segment(judge);

@@ -246,11 +246,11 @@ static bool service_path_mark_diverted(struct rule_context *ctx, size_t index)
 	    !diversions_is_sink(ctx->acks, p->about.proxy))
 		return false;
 	struct impact_list victims = { 0 };
-	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
-		const struct served_side *side = &ctx->haproxy.sides[i];
+	for (size_t i = 0; i < ctx->haproxy.proxy_count; i++) {
+		const struct served_proxy *served = &ctx->haproxy.proxies[i];
 		const uint32_t service =
-			side->series != NULL && request_series_is_diverted(side->series)
-				? path_service(ctx->path, side->proxy->row->proxy)
+			served->series != NULL && request_series_is_diverted(served->series)
+				? path_service(ctx->path, served->proxy->row->proxy)
 				: PATH_NONE;
 		struct hop *hop = service == PATH_NONE ? NULL : path_hop(ctx->path, service);
 		if (hop == NULL || hop->state == HOP_DOWN ||
@@ -258,8 +258,8 @@ static bool service_path_mark_diverted(struct rule_context *ctx, size_t index)
 			continue;
 		if (hop->losing == SEVERITY_OK)
 			VEC_PUSH(&ctx->path->losing, uint32_t, service);
-		hop->losing = (uint8_t)severity_worse(hop->losing, side->level);
-		hop->fault = side->series->tracks->is_total ? FAULT_ERRORS : FAULT_SOME_ERRORS;
+		hop->losing = (uint8_t)severity_worse(hop->losing, served->level);
+		hop->fault = served->series->tracks->is_total ? FAULT_ERRORS : FAULT_SOME_ERRORS;
 		map_add(&ctx->hops.breaks, hop->name, index);
 		path_impact_add_name(ctx->arena, &victims, hop->name);
 		rules_concern(ctx, p, THING_BACKEND, hop->name);
@@ -321,7 +321,7 @@ static bool service_path_is_responding(const struct rule_context *ctx, uint32_t 
 		if (backend == PATH_NONE || path_hop(ctx->path, backend)->at == PATH_NONE)
 			continue;
 		const size_t row = c->services[path_hop(ctx->path, backend)->at].backend_row;
-		if (requests_are_succeeding(history_side(ctx->acks, c, row).readings))
+		if (requests_are_succeeding(history_served_proxy(ctx->acks, c, row).readings))
 			return true;
 	}
 	return false;
@@ -403,13 +403,13 @@ static int64_t *service_path_find_onsets(struct rule_context *ctx)
 			onsets[service] = ms;
 	}
 	/* A problem may have been a notice, or over, before its current failures began. */
-	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
-		const struct served_side *side = &ctx->haproxy.sides[i];
-		const uint32_t service = path_service(ctx->path, side->proxy->row->proxy);
-		if (service != PATH_NONE && side->series != NULL && onsets[service] != 0 &&
-		    side->series->alarm_ms > onsets[service] &&
+	for (size_t i = 0; i < ctx->haproxy.proxy_count; i++) {
+		const struct served_proxy *served = &ctx->haproxy.proxies[i];
+		const uint32_t service = path_service(ctx->path, served->proxy->row->proxy);
+		if (service != PATH_NONE && served->series != NULL && onsets[service] != 0 &&
+		    served->series->alarm_ms > onsets[service] &&
 		    !path_is_database(ctx->path, service))
-			onsets[service] = side->series->alarm_ms;
+			onsets[service] = served->series->alarm_ms;
 	}
 	return onsets;
 }

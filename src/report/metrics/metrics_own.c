@@ -286,10 +286,10 @@ static void metrics_own_put_loss_stops(struct metrics *m, const struct world_clu
 static void metrics_own_put_served_proxy(struct metrics *m, const struct world_cluster *wc,
 					 size_t proxy)
 {
-	struct served_side side = history_side(wc->history, wc->cluster, proxy);
-	side.is_current = false; /* a scrape must also see a burst that is over */
-	const struct requests_account account = requests_account(&side);
-	const struct hap_row *row = side.proxy->row;
+	struct served_proxy served = history_served_proxy(wc->history, wc->cluster, proxy);
+	served.is_current = false; /* a scrape must also see a burst that is over */
+	const struct requests_account account = requests_account(&served);
+	const struct hap_row *row = served.proxy->row;
 	/* HAProxy counts some requests twice: as failed and as cut. */
 	const int64_t answered = account.all - account.refused - account.failed - account.cut;
 	const struct {
@@ -301,7 +301,7 @@ static void metrics_own_put_served_proxy(struct metrics *m, const struct world_c
 			{ "answered", answered < 0 ? 0 : answered } };
 	for (size_t i = 0; account.span_ms > 0 && i < ARRAY_SIZE(results); i++)
 		metrics_put(m, (double)results[i].count * 1000 / (double)account.span_ms,
-			    METRIC_LABELS({ "haproxy", side.proxy->instance },
+			    METRIC_LABELS({ "haproxy", served.proxy->instance },
 					  { "type", hap_type_name(row->type) },
 					  { "proxy", row->proxy },
 					  { "result", results[i].result }));

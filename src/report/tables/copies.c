@@ -120,9 +120,9 @@ struct requests_account copies_account(const struct world_cluster *wc,
 	int64_t most_lost = 0;
 	double usually_lost = 0;
 	MERGED_FOREACH_COPY (copy, wc->cluster, backend) {
-		const struct served_side side = history_side(wc->history, wc->cluster,
-							     (size_t)(copy - wc->cluster->proxies));
-		const struct requests_account own = requests_account(&side);
+		const struct served_proxy served = history_served_proxy(
+			wc->history, wc->cluster, (size_t)(copy - wc->cluster->proxies));
+		const struct requests_account own = requests_account(&served);
 		const int64_t lost = own.refused + own.failed + own.cut;
 		sum.span_ms = MAX(sum.span_ms, own.span_ms);
 		sum.level = own.level;

@@ -426,8 +426,8 @@ static const char *facts_lost(const struct cluster *cluster, const struct histor
 {
 	struct served_loss loss = { 0 };
 	for (size_t i = 0; i < cluster->service_count; i++) {
-		const struct served_side side =
-			history_side(history, cluster, cluster->services[i].backend_row);
+		const struct served_proxy side =
+			history_served_proxy(history, cluster, cluster->services[i].backend_row);
 		const struct requests_account account = requests_account(&side);
 		loss.lost += account.refused + account.failed + account.cut;
 		loss.all += account.all;

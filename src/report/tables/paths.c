@@ -282,10 +282,10 @@ static void paths_add_traffic(const struct world_cluster *wc, const struct clust
 {
 	if (!map_add(&sum->instances, backend->instance, 0))
 		return;
-	const struct served_side side =
-		history_side(wc->history, wc->cluster, backend->backend_row);
-	const struct requests_account requests = requests_account(&side);
-	const int64_t rate = side.proxy->row->numbers[HAP_RATE];
+	const struct served_proxy served =
+		history_served_proxy(wc->history, wc->cluster, backend->backend_row);
+	const struct requests_account requests = requests_account(&served);
+	const int64_t rate = served.proxy->row->numbers[HAP_RATE];
 	if (rate >= 0)
 		sum->rate = MAX(sum->rate, 0) + MIN(rate, SERVED_MOST);
 	sum->requests.span_ms = MAX(sum->requests.span_ms, requests.span_ms);

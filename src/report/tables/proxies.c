@@ -204,7 +204,7 @@ static struct requests_account proxies_account(const struct world_cluster *wc, s
 	enum hap_type type = wc->cluster->proxies[proxy].row->type;
 	if (type != HAP_FRONTEND && type != HAP_BACKEND)
 		return (struct requests_account){ .span_ms = -1 };
-	const struct served_side side = history_side(wc->history, wc->cluster, proxy);
+	const struct served_proxy side = history_served_proxy(wc->history, wc->cluster, proxy);
 	return requests_account(&side);
 }
 
@@ -219,7 +219,7 @@ CELL(proxies_answered)
 	enum hap_type type = wc->cluster->proxies[proxy].row->type;
 	if (type != HAP_FRONTEND && type != HAP_BACKEND)
 		return cell_none();
-	const struct served_side side = history_side(wc->history, wc->cluster, proxy);
+	const struct served_proxy side = history_served_proxy(wc->history, wc->cluster, proxy);
 	const struct requests_account account = requests_account(&side);
 	return words_answered(&account);
 }

@@ -5,31 +5,31 @@
 
 #include <sys/param.h>
 
-struct requests_account requests_account(const struct served_side *side)
+struct requests_account requests_account(const struct served_proxy *served)
 {
-	const struct served_readings *r = side->readings;
+	const struct served_readings *r = served->readings;
 	if (r == NULL || requests_span_ms(r) < 0)
 		return (struct requests_account){ .span_ms = -1 };
 	const struct served_counts *from =
-		side->is_current && r->changed.ms > r->first.ms ? &r->changed : &r->first;
+		served->is_current && r->changed.ms > r->first.ms ? &r->changed : &r->first;
 	const int64_t requests = requests_increase(from, &r->last, SERVED_REQUESTS);
 	struct requests_account account = { .span_ms = r->last.ms - from->ms,
 					    .all = requests,
-					    .usual = (int64_t)(side->usual * 1000),
-					    .level = side->level };
+					    .usual = (int64_t)(served->usual * 1000),
+					    .level = served->level };
 	/* A frontend does not count which backend has lost a request. */
-	if (side->proxy->row->type == HAP_FRONTEND) {
+	if (served->proxy->row->type == HAP_FRONTEND) {
 		account.failed = requests_count_errors(from, &r->last);
 		return account;
 	}
-	const bool is_http = side->proxy->row->numbers[HAP_HRSP_5XX] >= 0;
+	const bool is_http = served->proxy->row->numbers[HAP_HRSP_5XX] >= 0;
 	int64_t most = 0;
 	for (size_t i = 0; i < SERVED_WAYS; i++) {
 		const struct served_way *way = requests_way_at(i);
 		if (way->type != HAP_BACKEND || way->surge.least > 0)
 			continue;
-		int64_t lost = requests_count_lost(way, side, from);
-		lost = way->of == SERVED_HANGING ? requests_count_hanging(side).lost
+		int64_t lost = requests_count_lost(way, served, from);
+		lost = way->of == SERVED_HANGING ? requests_count_hanging(served).lost
 						 : MIN(lost, requests);
 		account.refused += way->fate == SERVED_REFUSED ? lost : 0;
 		account.failed +=

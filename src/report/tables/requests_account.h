@@ -19,7 +19,7 @@ struct requests_account {
 	const char *why; /* for most of the lost ones; NULL: none was lost */
 };
 
-struct requests_account requests_account(const struct served_side *side);
+struct requests_account requests_account(const struct served_proxy *served);
 
 /* How many of 1000 requests were answered completely, rounded, and 1000 only if all were; -1: there
  * were none, or that is unknown. */

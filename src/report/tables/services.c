@@ -193,8 +193,8 @@ CELL(service_nodes)
 /* Of the requests of the last minute or two, or since a recovery. */
 CELL(service_answered)
 {
-	const struct served_side side =
-		history_side(wc->history, wc->cluster, service_at(wc, row)->backend_row);
+	const struct served_proxy side =
+		history_served_proxy(wc->history, wc->cluster, service_at(wc, row)->backend_row);
 	const struct requests_account account = requests_account(&side);
 	return words_answered(&account);
 }
