@@ -58,7 +58,7 @@ struct frame_row {
 #define FRAMES_SERVICES_MOST 32
 
 /* Whether the last frame showed something, and until when any did; 0: never. */
-struct frames_spell {
+struct frames_period {
 	bool holds;
 	int64_t last_ms;
 };
@@ -67,9 +67,9 @@ struct frames_spell {
 struct frames_ages {
 	char statement[400];
 	int64_t stated_ms;
-	struct frames_spell up[FRAMES_SERVICES_MOST];
-	struct frames_spell served[FRAMES_SERVICES_MOST];
-	struct frames_spell hit; /* any service */
+	struct frames_period up[FRAMES_SERVICES_MOST];
+	struct frames_period served[FRAMES_SERVICES_MOST];
+	struct frames_period hit; /* any service */
 	unsigned outage_count;
 	int64_t outage_ms; /* when the last one may have begun */
 	bool is_counted; /* a tile has shown it */

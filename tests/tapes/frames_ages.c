@@ -82,13 +82,13 @@ static bool frames_ages_agree(const struct frame *all, int64_t age_ms)
 }
 
 /* Whether a statement about a service's outage is older than the last sign that it was untrue. */
-static bool frames_ages_is_too_old(struct frames_spell *spell, bool is_untrue, bool is_stated,
+static bool frames_ages_is_too_old(struct frames_period *period, bool is_untrue, bool is_stated,
 				   int64_t age_ms, int64_t now_ms)
 {
-	if (spell->holds || is_untrue)
-		spell->last_ms = now_ms;
-	spell->holds = is_untrue;
-	return is_stated && spell->last_ms > 0 && age_ms > now_ms - spell->last_ms + LATE_MS;
+	if (period->holds || is_untrue)
+		period->last_ms = now_ms;
+	period->holds = is_untrue;
+	return is_stated && period->last_ms > 0 && age_ms > now_ms - period->last_ms + LATE_MS;
 }
 
 /* The grid's rows say when a service last had a server, and when it was last not in an outage. */
@@ -134,7 +134,7 @@ static bool frames_ages_was_reset(struct frames_ages *ages, const char *statemen
 static void frames_ages_note_outages(struct frames_ages *ages, bool is_hit, bool is_certain,
 				     int64_t now_ms)
 {
-	struct frames_spell *hit = &ages->hit;
+	struct frames_period *hit = &ages->hit;
 	if (is_hit && !hit->holds && now_ms - hit->last_ms > APART_MS) {
 		ages->is_counted = false;
 		ages->outage_ms = now_ms;

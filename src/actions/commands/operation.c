@@ -104,8 +104,8 @@ static bool operation_refuse_missing(const struct cib_resource *r, const char *w
 }
 
 /* The schema accepts only one spelling of a boolean, a role or on-fail, and the new names of roles only from version 3.7 on. */
-static const char *operation_spell(const struct cib *cib, const char *name, const char *value,
-				   struct arena *arena)
+static const char *operation_normalize(const struct cib *cib, const char *name, const char *value,
+				       struct arena *arena)
 {
 	if (value == NULL)
 		return NULL;
@@ -173,7 +173,7 @@ static bool operation_read_attribute(const struct command_input *input, struct e
 	if (input->command->arguments[2].kind != ARGUMENT_ASSIGNMENT)
 		return true;
 	edit->name = strsep(&rest, "=");
-	edit->value = operation_spell(input->cluster->cib, edit->name, rest, arena);
+	edit->value = operation_normalize(input->cluster->cib, edit->name, rest, arena);
 	return (rest != NULL && rest[0] != '\0') ||
 	       error_set(err, "expected NAME=VALUE, such as timeout=60s");
 }
@@ -191,7 +191,7 @@ static bool operation_find(const struct command_input *input, struct edit *edit,
 	if ((by_id == NULL && !operation_read_selector(input->values[1], &s, arena, err)) ||
 	    !operation_select(edit, input->values[1], &s, arena, err))
 		return false;
-	s.role = operation_spell(input->cluster->cib, "role", s.role, arena);
+	s.role = operation_normalize(input->cluster->cib, "role", s.role, arena);
 	const struct cib_operation *op = edit->before;
 	if (op == NULL && edit->value == NULL)
 		return operation_refuse_missing(edit->owner, input->values[1], err);

@@ -438,17 +438,17 @@ static void history_update_tally(struct history_tally *tally, const struct hap_i
 }
 
 /* HAProxy connects to a missing peer again and again, and the attempts count only while they last. */
-#define SPELL_APART_MS ((int64_t)300000)
+#define PERIOD_APART_MS ((int64_t)300000)
 
-static void history_update_spell(struct history_spell *spell, bool found,
-				 const struct seen_instance *seen)
+static void history_update_period(struct history_period *period, bool found,
+				  const struct seen_instance *seen)
 {
-	if (!seen->comparable || seen->read_ms - spell->to_ms > SPELL_APART_MS)
-		*spell = (struct history_spell){ -1, -1 };
+	if (!seen->comparable || seen->read_ms - period->to_ms > PERIOD_APART_MS)
+		*period = (struct history_period){ -1, -1 };
 	if (!found)
 		return;
-	spell->from_ms = spell->from_ms < 0 ? seen->read_ms : spell->from_ms;
-	spell->to_ms = seen->read_ms;
+	period->from_ms = period->from_ms < 0 ? seen->read_ms : period->from_ms;
+	period->to_ms = seen->read_ms;
 }
 
 #define BUSY_IDLE_PERCENT 10
@@ -461,12 +461,12 @@ static void history_update_strain(struct history_instance *kept, const struct ha
 		return;
 	bool busy = info->idle_percent >= 0 && info->idle_percent < BUSY_IDLE_PERCENT;
 	if (!busy)
-		kept->busy = (struct history_spell){ -1, -1 };
-	history_update_spell(&kept->busy, busy, seen);
-	history_update_spell(&kept->apart,
-			     info->numbers[HAP_PROCESS_ACTIVEPEERS] >
-				     info->numbers[HAP_PROCESS_CONNECTEDPEERS],
-			     seen);
+		kept->busy = (struct history_period){ -1, -1 };
+	history_update_period(&kept->busy, busy, seen);
+	history_update_period(&kept->apart,
+			      info->numbers[HAP_PROCESS_ACTIVEPEERS] >
+				      info->numbers[HAP_PROCESS_CONNECTEDPEERS],
+			      seen);
 }
 
 /* Whether an HAProxy went down with its node after its last reading. That is no news of its own. */

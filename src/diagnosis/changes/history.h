@@ -95,7 +95,7 @@ struct history_instance {
 	struct history_tally unresolved; /* names whose address was not found */
 	struct history_tally memory; /* times that it had none left */
 	/* Findings of one reading after the other. */
-	struct history_spell {
+	struct history_period {
 		int64_t from_ms; /* -1: not found */
 		int64_t to_ms; /* when it was found last */
 	} busy, apart; /* its threads have no rest; a peer does not answer */

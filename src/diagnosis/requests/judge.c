@@ -60,10 +60,11 @@
 #define FLOOD_BEFORE_MS (5 * CLOCK_MINUTE_MS)
 #define FALSE_START_MS  (10 * CLOCK_MINUTE_MS)
 
-/* A scan touches two blocks at most. A spell is a fault once it has gone on for so long after its first. */
-#define BLOCK_MS       30000
-#define SPELL_TOTAL_MS (3 * BLOCK_MS)
-#define SPELL_MS       (5 * BLOCK_MS)
+/* A scan touches two blocks at most. An episode is a fault once it has gone on for so long after
+ * its first. */
+#define BLOCK_MS         30000
+#define EPISODE_TOTAL_MS (3 * BLOCK_MS)
+#define EPISODE_MS       (5 * BLOCK_MS)
 
 /* Failures per ms that port checks hardly exceed: beside an earlier rate, and without one. */
 #define KNOCK_RATE      0.002
@@ -443,8 +444,8 @@ static bool judge_is_frequent(const struct judge *j, struct judge_sum sum)
 }
 
 /* Clients may be too few to be missed, or retry until they succeed. Only time tells that from a scan. */
-static void judge_time_spell(struct judge *j, struct judge_sum increase,
-			     const struct judge_policy *p)
+static void judge_time_episode(struct judge *j, struct judge_sum increase,
+			       const struct judge_policy *p)
 {
 	if (!p->surge.needs_only_dip)
 		return;
@@ -453,42 +454,43 @@ static void judge_time_spell(struct judge *j, struct judge_sum increase,
 		return;
 	const bool goes_on = judge_is_frequent(j, j->block) &&
 			     200 * judge_ratio(j->block) >= (double)p->surge.percent;
-	j->spell =
-		goes_on && j->has_spell ? judge_plus(j->spell, j->block) : (struct judge_sum){ 0 };
-	j->has_spell = goes_on;
+	j->episode = goes_on && j->has_episode ? judge_plus(j->episode, j->block)
+					       : (struct judge_sum){ 0 };
+	j->has_episode = goes_on;
 	j->block = (struct judge_sum){ 0 };
 }
 
-static bool judge_is_spell(const struct judge *j, struct judge_sum sum,
-			   const struct judge_policy *p)
+static bool judge_is_episode(const struct judge *j, struct judge_sum sum,
+			     const struct judge_policy *p)
 {
 	return p->surge.needs_only_dip && judge_is_frequent(j, sum) &&
 	       100 * judge_ratio(sum) >= (double)p->surge.percent;
 }
 
-/* A check does not save its spell, so it takes the segment after the interval of the onset. */
-static struct judge_sum judge_find_spell(const struct judge *j, const struct judge_policy *p)
+/* A check does not save its episode, so it takes the segment after the interval of the onset. */
+static struct judge_sum judge_find_episode(const struct judge *j, const struct judge_policy *p)
 {
 	const struct judge_sum sum =
-		p->pace == JUDGE_CONTINUOUS ? j->spell : judge_range(j, 1, j->count);
-	if (!judge_is_spell(j, sum, p))
+		p->pace == JUDGE_CONTINUOUS ? j->episode : judge_range(j, 1, j->count);
+	if (!judge_is_episode(j, sum, p))
 		return (struct judge_sum){ 0 };
 	/* Once all slices are in use, later intervals are merged into the first. */
 	return p->pace != JUDGE_CONTINUOUS && j->count == JUDGE_SLICES ? judge_range(j, 0, j->count)
 								       : sum;
 }
 
-/* Whether a spell has no success, where there have been some. A check cannot wait for a scan's end. */
-static bool judge_is_total_spell(const struct judge *j, struct judge_sum streak,
-				 struct judge_sum increase, const struct judge_policy *p)
+/* Whether an episode has no success, where there have been some. A check cannot wait for a scan's
+ * end. */
+static bool judge_is_total_episode(const struct judge *j, struct judge_sum streak,
+				   struct judge_sum increase, const struct judge_policy *p)
 {
-	struct judge_sum sum = j->spell;
+	struct judge_sum sum = j->episode;
 	if (p->pace != JUDGE_CONTINUOUS)
 		sum = increase.failed >= p->surge.least ? increase : streak;
-	else if (sum.ms < SPELL_TOTAL_MS || j->block.failed < j->block.all)
+	else if (sum.ms < EPISODE_TOTAL_MS || j->block.failed < j->block.all)
 		return false;
 	return streak.failed >= p->surge.least && sum.failed == sum.all &&
-	       judge_is_spell(j, sum, p) && judge_has_succeeded(j);
+	       judge_is_episode(j, sum, p) && judge_has_succeeded(j);
 }
 
 /* A slower poll counts against the time of a flood, and a success ends it. */
@@ -522,7 +524,7 @@ static bool judge_is_total(const struct judge *j, struct judge_sum increase,
 		return false;
 	return p->surge.least == 0 || j->is_total ||
 	       (p->is_barren && (j->flood_ms >= FLOOD_MS || judge_is_false_start(j))) ||
-	       judge_is_total_spell(j, streak, increase, p) ||
+	       judge_is_total_episode(j, streak, increase, p) ||
 	       judge_replaces_successes(j, streak, p, false);
 }
 
@@ -557,7 +559,7 @@ static enum severity judge_prove_surge(const struct judge *j, const struct judge
 				       const struct judge_limits *l)
 {
 	const struct judge_sum sum = judge_segment(j);
-	if (judge_find_spell(j, p).ms >= SPELL_MS && sum.failed >= p->surge.least &&
+	if (judge_find_episode(j, p).ms >= EPISODE_MS && sum.failed >= p->surge.least &&
 	    100 * judge_ratio(sum) >= (double)p->surge.percent)
 		return SEVERITY_WARNING;
 	const int64_t earlier = j->past_age_ms < CLOCK_MINUTE_MS ? j->past.failed : 0;
@@ -782,7 +784,7 @@ void judge_add(struct judge *j, struct judge_sum increase, const struct judge_po
 	if (p->has_knocks && p->pace == JUDGE_CONTINUOUS && j->idle_ms == 0 &&
 	    missed >= RISE_EVIDENCE && !judge_is_alarmed(j))
 		judge_remove(j, judge_find_streak(j), j->count);
-	judge_time_spell(j, increase, p);
+	judge_time_episode(j, increase, p);
 	j->past_age_ms += increase.ms;
 	judge_time_high_share(j, increase, p);
 	judge_time_flood(j, increase, p);
@@ -821,7 +823,7 @@ void judge_add(struct judge *j, struct judge_sum increase, const struct judge_po
 	const bool is_odd = p->has_knocks ? judge_has_onset(j) || is_undecided ||
 						    judge_may_hide_fault(j, increase, p)
 					  : judge_ratio(increase) >= TOTAL_SHARE;
-	if (!judge_is_alarmed(j) && !is_odd && judge_find_spell(j, p).ms == 0) {
+	if (!judge_is_alarmed(j) && !is_odd && judge_find_episode(j, p).ms == 0) {
 		const double kept = RECENT_MS / (RECENT_MS + (double)increase.ms);
 		j->recent_good = j->recent_good * kept + (double)(increase.all - increase.failed);
 		if (p->has_knocks)
@@ -844,8 +846,8 @@ void judge_close(struct judge *j)
 	}
 	judge_cut(j, j->count);
 	j->level = SEVERITY_OK;
-	j->is_total = j->has_spell = false;
-	j->spell = (struct judge_sum){ 0 };
+	j->is_total = j->has_episode = false;
+	j->episode = (struct judge_sum){ 0 };
 	j->flood_ms = 0;
 }
 

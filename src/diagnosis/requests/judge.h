@@ -74,8 +74,8 @@ struct judge {
 	int64_t flood_ms; /* for which requests have failed fast, without any success */
 	struct judge_sum block; /* the latest polls, until they are long enough to show a rate */
 	struct judge_sum
-		spell; /* the last blocks with unusually many failures, without the first */
-	bool has_spell;
+		episode; /* the last blocks with unusually many failures, without the first */
+	bool has_episode;
 	int64_t idle_ms; /* since the last request, other than the usual knocks */
 	int64_t idle_knocks; /* in that time */
 	double recent_good; /* successes in `recent_ms`; older ones weigh less */

@@ -160,11 +160,11 @@ static bool haproxy_process_has_grown(const struct rule_context *ctx,
 }
 
 /* Whether something was found for this long, until now. */
-static bool haproxy_process_lasts(const struct rule_context *ctx, const struct history_spell *spell,
-				  int64_t least_ms)
+static bool haproxy_process_lasts(const struct rule_context *ctx,
+				  const struct history_period *period, int64_t least_ms)
 {
-	return spell->from_ms >= 0 && spell->to_ms - spell->from_ms >= least_ms &&
-	       ctx->now_ms - spell->to_ms < PASSED_MS;
+	return period->from_ms >= 0 && period->to_ms - period->from_ms >= least_ms &&
+	       ctx->now_ms - period->to_ms < PASSED_MS;
 }
 
 /* What only the history of a process shows. */

@@ -27,7 +27,7 @@
 enum { LINE_WORD, LINE_IDENTITY, LINE_TIME, LINE_NODES };
 enum { NODE_NAME, NODE_NAMES, NODE_STOPS, NODE_ENDS_QUORUM, NODE_FIELDS };
 
-static const char *losses_file_spell(uint64_t identity, struct arena *arena)
+static const char *losses_file_format_identity(uint64_t identity, struct arena *arena)
 {
 	return arena_printf(arena, "%016" PRIx64, identity);
 }
@@ -90,7 +90,7 @@ void losses_file_read(uint64_t identity, struct losses *losses)
 {
 	struct arena *arena = arena_new();
 	struct fields line = { 0 };
-	const char *wanted = losses_file_spell(identity, arena);
+	const char *wanted = losses_file_format_identity(identity, arena);
 	char *rest = losses_file_load(arena);
 	for (const char *next; (next = strsep(&rest, "\n")) != NULL;) {
 		const int64_t made_ms = losses_file_parse(next, &line);
@@ -126,7 +126,7 @@ void losses_file_write(uint64_t identity, const struct losses *losses)
 	struct arena *arena = arena_new();
 	struct bytes text = { 0 };
 	struct fields line = { 0 };
-	const char *own = losses_file_spell(identity, arena);
+	const char *own = losses_file_format_identity(identity, arena);
 	FIELDS_PUT(&text, NULL, "holter-losses", "1");
 	losses_file_put_round(&text, own, losses);
 	char *rest = losses_file_load(arena);
