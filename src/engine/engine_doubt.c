@@ -49,7 +49,7 @@ bool engine_is_in_doubt(const struct engine *engine, bool is_first_look)
 		return true;
 	/* Otherwise an outage would only be reported later. */
 	return joiner_problems(engine->joiner)->verdict != SEVERITY_CRITICAL &&
-	       (engine_doubts_views(engine) || extra_poll_for_stores(cluster));
+	       (engine_doubts_views(engine) || extra_poll_for_datastores(cluster));
 }
 
 /* The hosts report their changes by themselves. */

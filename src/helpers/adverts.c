@@ -12,7 +12,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/text.h"
-#include "helpers/stores/unprivileged.h"
+#include "helpers/datastores/unprivileged.h"
 #include "model/tri.h"
 
 #define VRRP_PROTOCOL 112

@@ -17,11 +17,11 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "helpers/daemon_files.h"
+#include "helpers/datastore_watch.h"
 #include "helpers/proc/host_path.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/proc/process.h"
 #include "helpers/proc/remote_mounts.h"
-#include "helpers/store_watch.h"
 
 #define CHECK_MS 4000
 
@@ -198,7 +198,7 @@ static struct disk_writer *disk_watch_find(const struct disk_watch *watch, int64
 }
 
 void disk_watch_refresh(struct disk_watch *watch, const struct vec *pids,
-			const struct store_watch *stores)
+			const struct datastore_watch *datastores)
 {
 	struct vec writers = { 0 };
 	if (clock_mono_ms() < watch->due_ms)
@@ -213,7 +213,7 @@ void disk_watch_refresh(struct disk_watch *watch, const struct vec *pids,
 		if (known != NULL)
 			*known = blank;
 		disk_watch_update(vec_last(&writers, sizeof(blank)),
-				  store_watch_needs_directory(stores, *pid));
+				  datastore_watch_needs_directory(datastores, *pid));
 	}
 	VEC_FOREACH (const struct disk_writer, gone, &watch->writers)
 		arena_free(gone->arena);

@@ -11,7 +11,7 @@
 #include "base/vec.h"
 #include "model/network/facts.h"
 
-struct store_watch;
+struct datastore_watch;
 
 /* Zero-initialize it. */
 struct disk_watch {
@@ -21,7 +21,7 @@ struct disk_watch {
 
 /* Checks these processes (int64_t; 0 is skipped) if that is due. */
 void disk_watch_refresh(struct disk_watch *watch, const struct vec *pids,
-			const struct store_watch *stores);
+			const struct datastore_watch *datastores);
 
 /* Sets the daemon's `unwritable` members, which are valid until the next refresh. */
 void disk_watch_report(const struct disk_watch *watch, int64_t pid, struct network_daemon *daemon);

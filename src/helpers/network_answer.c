@@ -61,7 +61,7 @@ static bool network_answer_read_arguments(struct network_watch *w)
 		else if (strcmp(word, "alone") == 0)
 			w->keepalived.alone = true;
 		else if (strcmp(word, "database-login") == 0)
-			w->services.stores.may_log_in = true;
+			w->services.datastores.may_log_in = true;
 		else if (text_has_prefix(word, "timeout="))
 			deadline_set_timeout(word + strlen("timeout="));
 		else if (text_has_prefix(word, "daemon="))

@@ -9,8 +9,8 @@
 #include "base/arena.h"
 #include "base/num.h"
 #include "base/text.h"
+#include "helpers/datastores/redis_conf.h"
 #include "helpers/proc/output_read.h"
-#include "helpers/stores/redis_conf.h"
 #include "helpers/unit_show.h"
 
 #define GROUPS_MAX 32

@@ -7,12 +7,12 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "helpers/datastore_servers.h"
 #include "helpers/owner.h"
 #include "helpers/owner_cache.h"
 #include "helpers/proc/deadline.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/socket_list.h"
-#include "helpers/store_servers.h"
 
 /* Listeners and connections are sampled often at first, and after a listener has exited. */
 #define SAMPLE_FIRST_MS 2000
@@ -27,9 +27,9 @@
 #define SAMPLE_VRRP_LIMIT_MS 1200
 
 /* A single check waits 5s for the first document, unless it has --timeout. */
-#define SAMPLE_FIRST_LIMIT_MS 3000
-#define STORES_FIRST_LIMIT_MS 3500
-#define STORES_LEAST_WAIT_MS  300
+#define SAMPLE_FIRST_LIMIT_MS     3000
+#define DATASTORES_FIRST_LIMIT_MS 3500
+#define DATASTORES_LEAST_WAIT_MS  300
 
 static void service_watch_limit_sample(const struct service_watch *w, int64_t limit_ms)
 {
@@ -60,15 +60,15 @@ static void service_watch_find_key_ports(struct service_watch *w, const struct n
 	vec_done(&listeners);
 }
 
-static void service_watch_search_stores(struct service_watch *w)
+static void service_watch_search_datastores(struct service_watch *w)
 {
 	const struct vec *listeners = owner_cache_last_list();
-	if (listeners == NULL || w->stores_searched_ms == w->inventory.searched_ms)
+	if (listeners == NULL || w->datastores_searched_ms == w->inventory.searched_ms)
 		return;
-	w->stores_searched_ms = w->inventory.searched_ms;
-	if (store_servers_need_root(listeners))
+	w->datastores_searched_ms = w->inventory.searched_ms;
+	if (datastore_servers_need_root(listeners))
 		host_scan_as_root(w->scan);
-	store_watch_search(&w->stores, listeners);
+	datastore_watch_search(&w->datastores, listeners);
 }
 
 /* Calls only explain a fault, so a busy host's first document does not wait for them. */
@@ -97,9 +97,9 @@ void service_watch_report(struct service_watch *w, struct arena *arena, struct n
 	if (owner_cache_needs_root())
 		host_scan_as_root(w->scan);
 	const bool is_first = w->sampled_ms == 0;
-	const int64_t stores_ms = deadline_scale_ms(STORES_FIRST_LIMIT_MS);
-	service_watch_search_stores(w);
-	store_watch_refresh(&w->stores, 0);
+	const int64_t datastores_ms = deadline_scale_ms(DATASTORES_FIRST_LIMIT_MS);
+	service_watch_search_datastores(w);
+	datastore_watch_refresh(&w->datastores, 0);
 	if (has_changed)
 		listener_watch_search(&w->listeners);
 	if (begun_ms - w->sampled_ms >= pause_ms ||
@@ -116,10 +116,11 @@ void service_watch_report(struct service_watch *w, struct arena *arena, struct n
 		w->sample_pause_ms = SAMPLE_FIRST_MS;
 	output_limit_programs(0);
 	if (is_first)
-		store_watch_refresh(&w->stores, MAX(w->scan->begun_ms + stores_ms,
-						    clock_mono_ms() + STORES_LEAST_WAIT_MS));
-	store_watch_report(&w->stores, arena, facts);
-	disk_watch_refresh(&w->disks, &w->inventory.pids, &w->stores);
+		datastore_watch_refresh(&w->datastores,
+					MAX(w->scan->begun_ms + datastores_ms,
+					    clock_mono_ms() + DATASTORES_LEAST_WAIT_MS));
+	datastore_watch_report(&w->datastores, arena, facts);
+	disk_watch_refresh(&w->disks, &w->inventory.pids, &w->datastores);
 	daemon_watch_report(&w->inventory, &w->disks, arena, facts);
 	facts->keys.ports = w->key_ports.items;
 	facts->keys.port_count = w->key_ports.count;

@@ -11,10 +11,10 @@
 
 #include "helpers/calls.h"
 #include "helpers/daemon_watch.h"
+#include "helpers/datastore_watch.h"
 #include "helpers/disk_watch.h"
 #include "helpers/host_scan.h"
 #include "helpers/listener_watch.h"
-#include "helpers/store_watch.h"
 
 /* Set the first member, and zero the rest. */
 struct service_watch {
@@ -22,8 +22,8 @@ struct service_watch {
 	struct calls calls;
 	struct daemon_watch inventory;
 	struct listener_watch listeners;
-	struct store_watch stores;
-	int64_t stores_searched_ms; /* inventory.searched_ms at that time */
+	struct datastore_watch datastores;
+	int64_t datastores_searched_ms; /* inventory.searched_ms at that time */
 	struct disk_watch disks;
 	struct vec key_ports; /* uint16_t: see network_keys.ports */
 	int64_t sampled_ms; /* monotonic, as all times below; 0: not yet */

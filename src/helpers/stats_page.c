@@ -20,9 +20,9 @@
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/text.h"
+#include "helpers/datastores/unprivileged.h"
 #include "helpers/haproxy_process.h"
 #include "helpers/stats_socket.h"
-#include "helpers/stores/unprivileged.h"
 #include "model/network/tcp_table.h"
 #include "model/page_wire.h"
 

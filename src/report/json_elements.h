@@ -36,7 +36,7 @@ void emit_problem(struct emitter *e, const struct rated_problem *rated);
 
 /* The key "applications". */
 void json_applications_emit(struct emitter *e, const struct cluster *cluster);
-void json_stores_emit(struct emitter *e, const struct cluster *cluster);
+void json_datastores_emit(struct emitter *e, const struct cluster *cluster);
 
 /* The key "path"; `path` may be NULL. */
 struct path;

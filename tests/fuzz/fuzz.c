@@ -51,20 +51,20 @@
 #include "diagnosis/rules/problems.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/sentence.h"
+#include "helpers/datastores/erlang_term.h"
+#include "helpers/datastores/link.h"
+#include "helpers/datastores/mysql_batch.h"
+#include "helpers/datastores/mysql_logins.h"
+#include "helpers/datastores/mysql_wire.h"
+#include "helpers/datastores/pgpass.h"
+#include "helpers/datastores/postgresql_wire.h"
+#include "helpers/datastores/rabbitmq_state.h"
+#include "helpers/datastores/redis.h"
+#include "helpers/datastores/redis_cli.h"
+#include "helpers/datastores/redis_conf.h"
 #include "helpers/log_read.h"
 #include "helpers/log_text.h"
 #include "helpers/sentinel_conf.h"
-#include "helpers/stores/erlang_term.h"
-#include "helpers/stores/link.h"
-#include "helpers/stores/mysql_batch.h"
-#include "helpers/stores/mysql_logins.h"
-#include "helpers/stores/mysql_wire.h"
-#include "helpers/stores/pgpass.h"
-#include "helpers/stores/postgresql_wire.h"
-#include "helpers/stores/rabbitmq_state.h"
-#include "helpers/stores/redis.h"
-#include "helpers/stores/redis_cli.h"
-#include "helpers/stores/redis_conf.h"
 #include "history/archives/past.h"
 #include "history/outages/incident_log.h"
 #include "history/recording/cib.h"
@@ -782,12 +782,12 @@ static void feed_settled(const char *data, size_t len)
 }
 
 /* Opens a link on which a server has sent this and no more. Returns the server's end. */
-static int open_link(struct store_link *link, const char *data, size_t len)
+static int open_link(struct datastore_link *link, const char *data, size_t len)
 {
 	int ends[2];
 	if (socketpair(AF_UNIX, SOCK_STREAM, 0, ends) == -1)
 		die("cannot create a socket");
-	*link = (struct store_link){ .fd = ends[0] };
+	*link = (struct datastore_link){ .fd = ends[0] };
 	link_begin(link, 60000);
 	send(ends[1], data, len, MSG_DONTWAIT);
 	shutdown(ends[1], SHUT_RDWR);
@@ -803,7 +803,7 @@ static void check_result(enum sql_outcome outcome, const struct sql_table *table
 /* MariaDB's client sends the same as its server, and psql an empty startup message. */
 static void relay_logins(const char *data, size_t len, struct arena *arena)
 {
-	struct store_link links[4];
+	struct datastore_link links[4];
 	struct mysql_greeting greeting;
 	const int peers[] = { open_link(&links[0], data, len), open_link(&links[1], data, len),
 			      open_link(&links[2], data, len),
@@ -821,7 +821,7 @@ static void relay_logins(const char *data, size_t len, struct arena *arena)
 static void read_clients(const char *data, size_t len, struct arena *arena)
 {
 	struct login_client client = { .link.fd = -1 };
-	struct store_link server = { .fd = -1 };
+	struct datastore_link server = { .fd = -1 };
 	struct sql_table table;
 	link_begin(&server, 60000);
 	close(open_link(&client.streams, data, len));
@@ -837,8 +837,8 @@ static void read_clients(const char *data, size_t len, struct arena *arena)
 static void feed_sql(const char *data, size_t len)
 {
 	struct arena *arena = arena_new();
-	struct store_link mysql;
-	struct store_link postgresql;
+	struct datastore_link mysql;
+	struct datastore_link postgresql;
 	struct sql_table table;
 	const int servers[] = { open_link(&mysql, data, len), open_link(&postgresql, data, len) };
 	if (mysql_wire_read_greeting(&mysql, arena, &(struct mysql_greeting){ 0 }) == SQL_OK)
@@ -855,9 +855,9 @@ static void feed_sql(const char *data, size_t len)
 	mysql_logins_parse_options(arena_strndup(arena, data, len));
 	mysql_logins_parse_variables(arena_strndup(arena, data, len));
 	const struct network_socket socket = { { "127.0.0.1", 5432 }, FAMILY_IPV4 };
-	const struct store_target target = { .root = "/dev/null",
-					     .sockets = &socket,
-					     .socket_count = 1 };
+	const struct datastore_target target = { .root = "/dev/null",
+						 .sockets = &socket,
+						 .socket_count = 1 };
 	pgpass_find(arena_strndup(arena, data, len), &target, "database", "user", arena);
 	relay_logins(data, len, arena);
 	read_clients(data, len, arena);
@@ -866,9 +866,9 @@ static void feed_sql(const char *data, size_t len)
 
 static void ask_redis(const char *data, size_t len, void *memory, struct arena *arena)
 {
-	struct store_link link;
+	struct datastore_link link;
 	const int server = open_link(&link, data, len);
-	redis_query(&(struct store_poll){ .link = &link, .memory = memory, .arena = arena });
+	redis_query(&(struct datastore_poll){ .link = &link, .memory = memory, .arena = arena });
 	link_close(&link);
 	close(server);
 }

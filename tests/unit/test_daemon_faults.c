@@ -385,7 +385,7 @@ static void a_server_on_the_loopback_counts_only_if_it_is_used(void **state)
 			      SITE_DAEMON("", "127.0.0.1 6379") "store Redis 127.0.0.1 6379 "
 								"needs-login unknown\n",
 			      "");
-		assert_int_equal(reports_next(judged.cluster, &(struct hosted_store){ 0 }),
+		assert_int_equal(reports_next(judged.cluster, &(struct hosted_datastore){ 0 }),
 				 is_used);
 		judged_done(&judged);
 	}

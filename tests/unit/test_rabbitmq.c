@@ -10,9 +10,9 @@
 #include <unistd.h>
 
 #include "base/arena.h"
-#include "helpers/stores/erlang_term.h"
-#include "helpers/stores/rabbitmq_log.h"
-#include "helpers/stores/target.h"
+#include "helpers/datastores/erlang_term.h"
+#include "helpers/datastores/rabbitmq_log.h"
+#include "helpers/datastores/target.h"
 #include "support/fixture.h"
 #include "support/test.h"
 
@@ -82,7 +82,7 @@ static const char *summary(const struct rabbitmq_state *broker)
 
 static const char *follow(void)
 {
-	const struct store_target self = { .pid = getpid(), .uid = geteuid(), .root = "" };
+	const struct datastore_target self = { .pid = getpid(), .uid = geteuid(), .root = "" };
 	rabbitmq_log_follow(&followed, &self, arena);
 	return summary(&followed.state);
 }

@@ -10,9 +10,9 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "helpers/datastores/redis.h"
+#include "helpers/datastores/redis_conf.h"
 #include "helpers/sentinel_conf.h"
-#include "helpers/stores/redis.h"
-#include "helpers/stores/redis_conf.h"
 #include "support/fixture.h"
 #include "support/test.h"
 
@@ -39,12 +39,12 @@ static int tear_down(void **state)
 }
 
 /* One poll, 4s after the last. */
-static struct store_report ask(const char *reply, size_t len)
+static struct datastore_report ask(const char *reply, size_t len)
 {
 	int ends[2];
 	assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM, 0, ends), 0);
-	struct store_link link = { .fd = ends[0] };
-	struct store_poll poll = { .link = &link, .memory = memory, .arena = arena };
+	struct datastore_link link = { .fd = ends[0] };
+	struct datastore_poll poll = { .link = &link, .memory = memory, .arena = arena };
 	fake.mono_us += 4000000;
 	link_begin(&link, 2000);
 	assert_int_equal(write(ends[1], reply, len), len);
@@ -55,7 +55,7 @@ static struct store_report ask(const char *reply, size_t len)
 	return poll.report;
 }
 
-static struct store_report ask_with(const char *role, const char *lines)
+static struct datastore_report ask_with(const char *role, const char *lines)
 {
 	struct bytes real = fixture_read(arena_printf(arena, "redis/%s.reply", role));
 	const char *info = arena_printf(arena, "\n%s%s", lines, strchr(real.data, '\n'));
@@ -64,12 +64,13 @@ static struct store_report ask_with(const char *role, const char *lines)
 	return ask(reply, strlen(reply));
 }
 
-static enum store_condition_kind condition_with(const char *role, const char *lines)
+static enum datastore_condition_kind condition_with(const char *role, const char *lines)
 {
-	const struct store_report report = ask_with(role, lines);
-	assert_int_equal(report.access, STORE_CHECKED);
+	const struct datastore_report report = ask_with(role, lines);
+	assert_int_equal(report.access, DATASTORE_CHECKED);
 	assert_in_range(report.condition_count, 0, 1);
-	return report.condition_count == 0 ? STORE_CONDITION_UNKNOWN : report.conditions[0].kind;
+	return report.condition_count == 0 ? DATASTORE_CONDITION_UNKNOWN
+					   : report.conditions[0].kind;
 }
 
 static void one_poll_shows_each_condition(void **state)
@@ -77,26 +78,27 @@ static void one_poll_shows_each_condition(void **state)
 	static const struct {
 		const char *role;
 		const char *lines;
-		enum store_condition_kind expected;
+		enum datastore_condition_kind expected;
 	} cases[] = {
 		{ "primary", "", 0 },
-		{ "primary", "maxmemory:9", STORE_OUT_OF_MEMORY },
+		{ "primary", "maxmemory:9", DATASTORE_OUT_OF_MEMORY },
 		{ "replica", "maxmemory:9", 0 },
 		{ "primary", "maxmemory:9\nmaxmemory_policy:allkeys-lru", 0 },
-		{ "primary", "maxmemory:9\nmaxmemory_policy:volatile-lru", STORE_OUT_OF_MEMORY },
+		{ "primary", "maxmemory:9\nmaxmemory_policy:volatile-lru",
+		  DATASTORE_OUT_OF_MEMORY },
 		{ "primary", "maxmemory:9\nmaxmemory_policy:volatile-lru\ndb1:keys=1,expires=1",
 		  0 },
 		{ "primary", LIMIT "used_memory:99990000", 0 },
 		{ "primary", LIMIT "used_memory:99990000\nerrorstat_OOM:count=1",
-		  STORE_OUT_OF_MEMORY },
+		  DATASTORE_OUT_OF_MEMORY },
 		{ "primary", LIMIT "used_memory:100000001\nmem_not_counted_for_evict:9", 0 },
-		{ "primary", "aof_enabled:1\naof_last_write_status:err", STORE_CANNOT_SAVE },
+		{ "primary", "aof_enabled:1\naof_last_write_status:err", DATASTORE_CANNOT_SAVE },
 		{ "primary", "maxclients:1", 0 },
 		{ "replica", "master_link_status:down\nmaster_link_down_since_seconds:1700000000",
 		  0 },
 		{ "replica",
 		  "master_link_status:down\nmaster_link_down_since_seconds:9\nuptime_in_seconds:60",
-		  STORE_REPLICATION_STOPPED },
+		  DATASTORE_REPLICATION_STOPPED },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		memset(memory, 0, redis_asker.memory_size);
@@ -112,19 +114,19 @@ static void refusals_near_the_limit_count_while_they_are_recent(void **state)
 	for (int i = 0; i < 4; i++)
 		assert_int_equal(condition_with("primary", LIMIT
 						"used_memory:95000000\nerrorstat_OOM:count=2"),
-				 i < 3 ? STORE_OUT_OF_MEMORY : 0);
+				 i < 3 ? DATASTORE_OUT_OF_MEMORY : 0);
 }
 
 static void a_new_link_has_time_to_come_up(void **state)
 {
 	for (int i = 0; i < 3; i++)
 		assert_int_equal(condition_with("replica", "master_link_status:down"),
-				 i < 2 ? 0 : STORE_REPLICATION_STOPPED);
+				 i < 2 ? 0 : DATASTORE_REPLICATION_STOPPED);
 	assert_int_equal(
 		condition_with("replica", "master_link_status:down\nmaster_sync_in_progress:1"), 0);
 }
 
-static struct store_lag lag_at(int written, int acknowledged)
+static struct datastore_lag lag_at(int written, int acknowledged)
 {
 	const char *lines = arena_printf(
 		arena, "master_repl_offset:%d\nslave0:ip=::1,port=1,state=online,offset=%d,lag=1",
@@ -148,7 +150,7 @@ static void a_cut_or_damaged_reply_raises_no_alarm(void **state)
 	unsigned seed = 104;
 	for (int i = 0; i < 500; i++) {
 		const size_t at = (size_t)rand_r(&seed) % real.len;
-		assert_int_not_equal(ask(real.data, at).access, STORE_CHECKED);
+		assert_int_not_equal(ask(real.data, at).access, DATASTORE_CHECKED);
 		char *damaged = arena_strdup(arena, real.data);
 		damaged[at] = "\0\xff-x$"[rand_r(&seed) % 5];
 		assert_int_equal(ask(damaged, real.len).condition_count, 0);

@@ -9,16 +9,16 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
-#include "helpers/stores/link.h"
-#include "helpers/stores/mysql_logins.h"
-#include "helpers/stores/mysql_wire.h"
-#include "helpers/stores/pgpass.h"
-#include "helpers/stores/postgresql_wire.h"
-#include "helpers/stores/trend.h"
+#include "helpers/datastores/link.h"
+#include "helpers/datastores/mysql_logins.h"
+#include "helpers/datastores/mysql_wire.h"
+#include "helpers/datastores/pgpass.h"
+#include "helpers/datastores/postgresql_wire.h"
+#include "helpers/datastores/trend.h"
 #include "model/network/mysql_protocol.h"
 #include "support/test.h"
 
-typedef enum sql_outcome query_fn(struct store_link *, const char *, struct arena *,
+typedef enum sql_outcome query_fn(struct datastore_link *, const char *, struct arena *,
 				  struct sql_table *);
 
 static struct arena *arena;
@@ -42,7 +42,7 @@ static enum sql_outcome respond(query_fn *query, const char *data, size_t len,
 {
 	int ends[2];
 	assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM, 0, ends), 0);
-	struct store_link link = { .fd = ends[0] };
+	struct datastore_link link = { .fd = ends[0] };
 	link_begin(&link, 60000);
 	assert_int_equal(write(ends[1], data, len), len);
 	shutdown(ends[1], SHUT_WR);
@@ -148,7 +148,9 @@ static void test_pgpass_yields_only_this_servers_password(void **state)
 					      "#*:*:*:*",        ":*:*:*",
 					      "/none:*:*:*",     "" };
 	const struct network_socket socket = { { "192.0.2.1", 5432 }, FAMILY_IPV4 };
-	const struct store_target target = { .root = "", .sockets = &socket, .socket_count = 1 };
+	const struct datastore_target target = { .root = "",
+						 .sockets = &socket,
+						 .socket_count = 1 };
 	for (int round = 0; round < 500; round++) {
 		const char *password = pick_text("a:\\ *#", 1 + pick(9));
 		struct bytes text = { 0 };
@@ -189,7 +191,7 @@ static void test_lag_is_a_close_lower_bound(void **state)
 		struct trend_log log = { 0 };
 		for (int64_t now = 4000; now <= 12000; now += 4)
 			trend_extend_log(&log, now, now - behind, now * 1000);
-		const struct store_lag lag = trend_measure_lag(&log, 12000 - behind, 12000000);
+		const struct datastore_lag lag = trend_measure_lag(&log, 12000 - behind, 12000000);
 		assert_in_range(behind - lag.seconds, 0, 4 + behind / 20);
 		assert_int_equal(lag.bytes, behind > 4 ? behind : 0);
 		assert_int_equal(

@@ -7,7 +7,7 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "helpers/stores/unprivileged.h"
+#include "helpers/datastores/unprivileged.h"
 #include "support/test.h"
 
 static bool describe(const void *input, struct bytes *out)

@@ -131,23 +131,24 @@ static void demo_hosts_add_apis(struct network_facts *facts, struct network_daem
 }
 
 /* Redis has the role that Pacemaker gave it. */
-static enum store_role demo_hosts_store_role(const struct pcmk_resource *leaf)
+static enum datastore_role demo_hosts_datastore_role(const struct pcmk_resource *leaf)
 {
 	if (!profile_has(profile_of_agent(leaf->agent), PROFILE_STREAMS))
-		return STORE_MEMBER;
-	return leaf->role == PCMK_ROLE_PROMOTED ? STORE_PRIMARY : STORE_REPLICA;
+		return DATASTORE_MEMBER;
+	return leaf->role == PCMK_ROLE_PROMOTED ? DATASTORE_PRIMARY : DATASTORE_REPLICA;
 }
 
 static void demo_hosts_add_daemons(const struct demo *demo, size_t node,
 				   struct network_facts *facts, struct arena *arena)
 {
 	static const char *const resources[] = { "galera", "rabbitmq", "redis" };
-	static const struct store_condition read_only = { .kind = STORE_READ_ONLY,
-							  .subject = "read_only" };
-	struct store_report *stores = arena_array(arena, ARRAY_SIZE(resources), sizeof(*stores));
+	static const struct datastore_condition read_only = { .kind = DATASTORE_READ_ONLY,
+							      .subject = "read_only" };
+	struct datastore_report *datastores =
+		arena_array(arena, ARRAY_SIZE(resources), sizeof(*datastores));
 	struct network_daemon *daemons = arena_array(
 		arena, balancer_service_count() + ARRAY_SIZE(resources), sizeof(*daemons));
-	facts->stores = stores;
+	facts->datastores = datastores;
 	facts->daemons = daemons;
 	demo_hosts_add_apis(facts, daemons, arena);
 	for (size_t i = 0; i < ARRAY_SIZE(resources); i++) {
@@ -168,12 +169,12 @@ static void demo_hosts_add_daemons(const struct demo *demo, size_t node,
 			.sockets = demo_hosts_listen(facts, profile->ports[0], arena),
 			.socket_count = MEMBERSHIP_LINKS,
 		};
-		stores[facts->store_count++] = (struct store_report){
+		datastores[facts->datastore_count++] = (struct datastore_report){
 			.profile = profile->name,
 			.address = facts->addresses.items[0],
 			.port = profile->ports[0],
-			.access = STORE_CHECKED,
-			.role = demo_hosts_store_role(leaf),
+			.access = DATASTORE_CHECKED,
+			.role = demo_hosts_datastore_role(leaf),
 			.conditions = &read_only,
 			.condition_count = is_galera && demo->read_only,
 		};

@@ -436,27 +436,27 @@ static void checks_offer_login(struct checker *c)
 	checks_add_fix(c, FIX_HOLTER_CONF, "database-login = yes");
 }
 
-static void checks_database(struct checker *c, const struct store_report *report)
+static void checks_database(struct checker *c, const struct datastore_report *report)
 {
 	checks_begin(c, ABILITY_DATABASE, NULL);
 	c->check->title = arena_printf(c->arena, "check %s on port %" PRId64, reports_label(report),
 				       report->port);
 	switch (report->access) {
-	case STORE_CHECKED: break;
-	case STORE_PARTLY_CHECKED:
+	case DATASTORE_CHECKED: break;
+	case DATASTORE_PARTLY_CHECKED:
 		checks_doubt(c, "only part of its state is visible");
 		/* The cookie shows what a broker's log lacks. No password adds to an SQL login. */
 		if (profile_of_name(report->profile) == profile_of_unit("rabbitmq-server"))
 			checks_offer_login(c);
 		break;
-	case STORE_NEEDS_LOGIN:
+	case DATASTORE_NEEDS_LOGIN:
 		checks_fail(c, "it requires a login, and database-login is off");
 		checks_offer_login(c);
 		break;
-	case STORE_NO_CREDENTIALS:
+	case DATASTORE_NO_CREDENTIALS:
 		checks_fail(c, "no credentials were found; holter-sources(7) lists the places");
 		break;
-	case STORE_LOGIN_DENIED:
+	case DATASTORE_LOGIN_DENIED:
 		c->check->warning =
 			"Correct the credentials first: another failure can lock the account.";
 		checks_fail(
@@ -464,13 +464,14 @@ static void checks_database(struct checker *c, const struct store_report *report
 			"the login was denied, and the server's log has the reason; holter retries "
 			"a rejected password only after this fix, and other refusals "
 			"automatically");
-		checks_add_fix(c, FIX_AS_ROOT, "rm -rf " STORE_DENIALS " " STORE_USER_DENIALS "*");
+		checks_add_fix(c, FIX_AS_ROOT,
+			       "rm -rf " DATASTORE_DENIALS " " DATASTORE_USER_DENIALS "*");
 		break;
-	case STORE_NEEDS_ROOT:
+	case DATASTORE_NEEDS_ROOT:
 		if (!checks_lacks_role(c, ACCESS_ROLE_READ))
 			checks_fail(c, "the node reader is not running as root");
 		break;
-	case STORE_UNSUPPORTED:
+	case DATASTORE_UNSUPPORTED:
 		checks_fail(c, "it accepts no connection that holter supports, or the client "
 			       "for a password login (mariadb, mysql or psql) is missing");
 		break;
@@ -558,8 +559,8 @@ void checks_run(struct doctor_host *host, struct arena *arena)
 		checks_package(&c);
 		checks_units(&c);
 		checks_balancer(&c);
-		REPORTS_FOREACH (store, host->cluster)
-			checks_database(&c, store.report);
+		REPORTS_FOREACH (datastore, host->cluster)
+			checks_database(&c, datastore.report);
 		checks_restart(&c);
 		checks_lock(&c);
 	} else if (host->error != NULL) {

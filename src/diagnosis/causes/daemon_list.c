@@ -486,7 +486,7 @@ static bool daemon_list_is_inner(const struct daemon_list_search *s, const struc
 	       same_text(other->host, link->host->name) &&
 	       other->called->owner != other->called->owner->host->haproxy &&
 	       facts_socket_accepts(&other->called->socket, to->address, to->port) &&
-	       !chain_is_to_store(network_of(s->cluster), link);
+	       !chain_is_to_datastore(network_of(s->cluster), link);
 }
 
 /* An inner daemon is a part of the server, so its files count, too. The others are neighbors. HAProxy

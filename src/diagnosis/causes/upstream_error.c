@@ -60,7 +60,7 @@ void upstream_error_find(const struct causes *causes, const struct problem *p,
 	CHAIN_FOREACH (link, &chain) {
 		const struct network_endpoint *to = &link->call->to;
 		const bool is_inner = endpoints_is_local(to) && same_text(link->host->name, node) &&
-				      !chain_is_to_store(network, link);
+				      !chain_is_to_datastore(network, link);
 		/* What the working servers use, too, does not explain why only some fail. */
 		if (!is_inner && !do_all_fail)
 			continue;

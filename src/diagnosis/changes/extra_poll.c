@@ -223,10 +223,10 @@ bool extra_poll_for_traffic(const struct history *history, const struct cluster 
 	return extra_poll_for_frontends(history, cluster) || extra_poll_for_accept_queues(cluster);
 }
 
-bool extra_poll_for_stores(const struct cluster *cluster)
+bool extra_poll_for_datastores(const struct cluster *cluster)
 {
-	REPORTS_FOREACH (store, cluster) {
-		if (store.report->is_undecided)
+	REPORTS_FOREACH (datastore, cluster) {
+		if (datastore.report->is_undecided)
 			return true;
 	}
 	return false;

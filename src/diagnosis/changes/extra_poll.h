@@ -26,4 +26,4 @@ bool extra_poll_for_requests(const struct served_proxy *backend);
 bool extra_poll_for_traffic(const struct history *history, const struct cluster *cluster);
 
 /* Whether a host is still examining a database. */
-bool extra_poll_for_stores(const struct cluster *cluster);
+bool extra_poll_for_datastores(const struct cluster *cluster);

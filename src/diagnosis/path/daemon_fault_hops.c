@@ -21,7 +21,7 @@ static void daemon_fault_hops_link_resource(struct path_builder *b, const struct
 		return;
 	const uint32_t resource = b->resource_hops[pcmk_unit(b->pacemaker, a->leaf)] - 1;
 	if (resource != PATH_NONE &&
-	    (is_whole || path_hop(b->path, resource)->node == a->store.host->node))
+	    (is_whole || path_hop(b->path, resource)->node == a->datastore.host->node))
 		path_need(b->path, resource, LINK_ALL, a->hop);
 }
 
@@ -71,7 +71,8 @@ static void daemon_fault_hops_add(struct daemon_fault_hops *all, const struct se
 {
 	struct path *path = all->builder->path;
 	const bool spreads = daemon_faults_has(a, DAEMON_FAULT_HITS_ALL_MEMBERS);
-	a->hop = path_add(path, HOP_UNIT, daemon_faults_name(a), a->server, a->store.host->node);
+	a->hop =
+		path_add(path, HOP_UNIT, daemon_faults_name(a), a->server, a->datastore.host->node);
 	path_hop(path, a->hop)->fault = a->kind->fault;
 	/* Unlike a session's lock, these hold up every write. */
 	if (a->is_grave &&

@@ -19,58 +19,58 @@
 /* The first one that a server has counts, so a lock precedes the connections that pile up. */
 static const struct daemon_fault_kind conditions[] = {
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
-	  .condition = STORE_UNRESPONSIVE,
+	  .condition = DATASTORE_UNRESPONSIVE,
 	  .reason = REASON_NO_RESPONSE,
 	  .fault = FAULT_NO_WRITES,
 	  .traits = DAEMON_FAULT_FROM_PEERS },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
-	  .condition = STORE_NO_MAJORITY,
+	  .condition = DATASTORE_NO_MAJORITY,
 	  .reason = REASON_NO_MAJORITY,
 	  .fault = FAULT_NO_WRITES,
 	  .traits = DAEMON_FAULT_FROM_PEERS },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
-	  .condition = STORE_NON_PRIMARY,
+	  .condition = DATASTORE_NON_PRIMARY,
 	  .reason = REASON_PARTITIONED,
 	  .fault = FAULT_NO_WRITES,
 	  .traits = DAEMON_FAULT_FROM_PEERS },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
-	  .condition = STORE_REJECTING,
+	  .condition = DATASTORE_REJECTING,
 	  .reason = REASON_REJECTING,
 	  .fault = FAULT_NO_WRITES },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
-	  .condition = STORE_DISK_ALARM,
+	  .condition = DATASTORE_DISK_ALARM,
 	  .reason = REASON_DISK_ALARM,
 	  .fault = FAULT_NO_WRITES,
 	  .traits = DAEMON_FAULT_HITS_ALL_MEMBERS | DAEMON_FAULT_FROM_DISK,
 	  .state = "blocking publishers" },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
-	  .condition = STORE_MEMORY_ALARM,
+	  .condition = DATASTORE_MEMORY_ALARM,
 	  .reason = REASON_MEMORY_ALARM,
 	  .fault = FAULT_NO_WRITES,
 	  .traits = DAEMON_FAULT_HITS_ALL_MEMBERS,
 	  .state = "blocking publishers" },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
-	  .condition = STORE_PARTITIONED,
+	  .condition = DATASTORE_PARTITIONED,
 	  .reason = REASON_PARTITIONED,
 	  .fault = FAULT_SOME_ERRORS,
 	  .traits = DAEMON_FAULT_FROM_PEERS },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
-	  .condition = STORE_READ_ONLY,
+	  .condition = DATASTORE_READ_ONLY,
 	  .reason = REASON_READ_ONLY,
 	  .fault = FAULT_NO_WRITES,
 	  .traits = DAEMON_FAULT_HITS_WRITERS | DAEMON_FAULT_TRANSIENT },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
-	  .condition = STORE_CANNOT_SAVE,
+	  .condition = DATASTORE_CANNOT_SAVE,
 	  .reason = REASON_CANNOT_SAVE,
 	  .fault = FAULT_NO_WRITES,
 	  .traits = DAEMON_FAULT_HITS_WRITERS | DAEMON_FAULT_FROM_DISK },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
-	  .condition = STORE_OUT_OF_MEMORY,
+	  .condition = DATASTORE_OUT_OF_MEMORY,
 	  .reason = REASON_NO_MEMORY,
 	  .fault = FAULT_NO_WRITES,
 	  .traits = DAEMON_FAULT_HITS_WRITERS },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
-	  .condition = STORE_THROTTLING,
+	  .condition = DATASTORE_THROTTLING,
 	  .reason = REASON_FLOW_CONTROL,
 	  .fault = FAULT_SLOW_WRITES,
 	  .traits = DAEMON_FAULT_HITS_WRITERS | DAEMON_FAULT_HITS_ALL_MEMBERS |
@@ -79,34 +79,34 @@ static const struct daemon_fault_kind conditions[] = {
 	  .cause = "flow control for the member",
 	  .grave_from = PAUSED_PERCENT },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
-	  .condition = STORE_FLOW_CONTROL,
+	  .condition = DATASTORE_FLOW_CONTROL,
 	  .reason = REASON_FLOW_CONTROL,
 	  .fault = FAULT_SLOW_WRITES,
 	  .traits = DAEMON_FAULT_HITS_WRITERS | DAEMON_FAULT_FROM_PEERS | DAEMON_FAULT_TRANSIENT,
 	  .grave_from = PAUSED_PERCENT },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
-	  .condition = STORE_BLOCKED,
+	  .condition = DATASTORE_BLOCKED,
 	  .reason = REASON_LOCKED,
 	  .fault = FAULT_SLOW_WRITES,
 	  .grave_from = WAITING_SESSIONS },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
-	  .condition = STORE_CONNECTIONS_FULL,
+	  .condition = DATASTORE_CONNECTIONS_FULL,
 	  .reason = REASON_CONNECTIONS_FULL,
 	  .fault = FAULT_NO_WRITES },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
-	  .condition = STORE_DATABASE_FULL,
+	  .condition = DATASTORE_DATABASE_FULL,
 	  .reason = REASON_CONNECTIONS_FULL,
 	  .fault = FAULT_SOME_ERRORS,
 	  .grave_from = INT64_MAX }, /* a pool may need no more */
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
-	  .condition = STORE_DONOR,
+	  .condition = DATASTORE_DONOR,
 	  .reason = REASON_DONOR,
 	  .fault = FAULT_SLOW_WRITES,
 	  .traits = DAEMON_FAULT_HITS_WRITERS | DAEMON_FAULT_TRANSIENT | DAEMON_FAULT_OK_IN_BACKUP,
 	  .state = "a donor or desynced",
 	  .grave_from = WAITING_SESSIONS }, /* most state transfers do not block it */
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
-	  .condition = STORE_SAVE_FAILING,
+	  .condition = DATASTORE_SAVE_FAILING,
 	  .reason = REASON_CANNOT_SAVE,
 	  .traits = DAEMON_FAULT_FROM_DISK },
 };
@@ -123,7 +123,7 @@ static const struct daemon_fault_kind second_primary = { .code = PROBLEM_TWO_PRI
 							 .traits = DAEMON_FAULT_TRANSIENT,
 							 .state = "a second primary" };
 static const struct daemon_fault_kind detached = { .code = PROBLEM_REPLICA_BEHIND,
-						   .condition = STORE_REPLICATION_STOPPED,
+						   .condition = DATASTORE_REPLICATION_STOPPED,
 						   .reason = REASON_DETACHED,
 						   .traits = DAEMON_FAULT_TRANSIENT |
 							     DAEMON_FAULT_FROM_PEERS };
@@ -188,30 +188,32 @@ static struct daemon_faults_peers daemon_faults_survey(const struct cluster *c,
 	const struct serving_role *all = roles->items;
 	struct daemon_faults_peers peers = { .first = (size_t)(role - all) };
 	peers.is_complete = daemon_faults_are_all_reported(c, role);
-	for (size_t i = 0; role->store.report != NULL && i < roles->count; i++) {
-		const struct store_report *report = all[i].store.report;
+	for (size_t i = 0; role->datastore.report != NULL && i < roles->count; i++) {
+		const struct datastore_report *report = all[i].datastore.report;
 		if (report == NULL)
 			continue;
 		/* Nothing links a promoted replica to its former primary anymore. */
 		peers.has_rival |= &all[i] != role && serving_roles_is_writable(report) &&
-				   same_text(report->profile, role->store.report->profile);
+				   same_text(report->profile, role->datastore.report->profile);
 		if (all[i].level == SERVING_ROLE_NONE || !serving_roles_are_peers(c, role, &all[i]))
 			continue;
-		const struct store_condition *pause = reports_condition(report, STORE_FLOW_CONTROL);
+		const struct datastore_condition *pause =
+			reports_condition(report, DATASTORE_FLOW_CONTROL);
 		if (pause != NULL)
 			peers.paused_percent = MAX(peers.paused_percent, pause->figure);
-		const struct store_condition *split = reports_condition(report, STORE_PARTITIONED);
+		const struct datastore_condition *split =
+			reports_condition(report, DATASTORE_PARTITIONED);
 		if (split != NULL)
 			peers.most_lost = MAX(peers.most_lost, split->figure);
 		peers.first = MIN(peers.first, i);
-		peers.has_upstream |= report->role == STORE_MEMBER && report->upstream != NULL;
+		peers.has_upstream |= report->role == DATASTORE_MEMBER && report->upstream != NULL;
 		peers.has_writer |= all[i].level == SERVING_ROLE_WRITER;
-		peers.has_throttler |= reports_condition(report, STORE_THROTTLING) != NULL;
+		peers.has_throttler |= reports_condition(report, DATASTORE_THROTTLING) != NULL;
 		if (&all[i] == role)
 			continue;
 		peers.has_source |=
-			report->role != STORE_REPLICA || serving_roles_is_writable(report);
-		if (report->role == STORE_PRIMARY && serving_roles_is_writable(report) &&
+			report->role != DATASTORE_REPLICA || serving_roles_is_writable(report);
+		if (report->role == DATASTORE_PRIMARY && serving_roles_is_writable(report) &&
 		    (peers.primary == NULL || all[i].level == SERVING_ROLE_WRITER))
 			peers.primary = &all[i];
 	}
@@ -220,26 +222,28 @@ static struct daemon_faults_peers daemon_faults_survey(const struct cluster *c,
 
 static bool daemon_faults_is_expected(const struct serving_role *role,
 				      const struct daemon_faults_peers *peers,
-				      enum store_condition_kind condition)
+				      enum datastore_condition_kind condition)
 {
-	if (condition == STORE_FLOW_CONTROL)
+	if (condition == DATASTORE_FLOW_CONTROL)
 		return peers->has_throttler;
 	/* Both sides report a partition, and the smaller one stands for it. */
-	if (condition == STORE_PARTITIONED)
-		return reports_condition(role->store.report, condition)->figure < peers->most_lost;
-	if (condition != STORE_READ_ONLY)
+	if (condition == DATASTORE_PARTITIONED)
+		return reports_condition(role->datastore.report, condition)->figure <
+		       peers->most_lost;
+	if (condition != DATASTORE_READ_ONLY)
 		return false;
 	return peers->has_upstream ||
-	       role->level < (role->store.report->role == STORE_MEMBER ? SERVING_ROLE_STANDBY
-								       : SERVING_ROLE_WRITER);
+	       role->level < (role->datastore.report->role == DATASTORE_MEMBER
+				      ? SERVING_ROLE_STANDBY
+				      : SERVING_ROLE_WRITER);
 }
 
 static const struct daemon_fault_kind *
 daemon_faults_judge_service(const struct serving_role *role,
 			    const struct daemon_faults_peers *peers)
 {
-	const struct store_report *report = role->store.report;
-	if (role->level == SERVING_ROLE_WRITER && report->role == STORE_REPLICA &&
+	const struct datastore_report *report = role->datastore.report;
+	if (role->level == SERVING_ROLE_WRITER && report->role == DATASTORE_REPLICA &&
 	    !serving_roles_is_writable(report))
 		return &misdirected;
 	for (size_t i = 0; i < ARRAY_SIZE(conditions); i++) {
@@ -274,7 +278,8 @@ static bool daemon_faults_is_second_primary(const struct cluster *c,
 					    const struct serving_role *other)
 {
 	if (other == NULL || other->level != SERVING_ROLE_WRITER ||
-	    role->level == SERVING_ROLE_WRITER || !serving_roles_is_writable(role->store.report))
+	    role->level == SERVING_ROLE_WRITER ||
+	    !serving_roles_is_writable(role->datastore.report))
 		return false;
 	return role->is_unpromoted ||
 	       (role->server != CLUSTER_NONE &&
@@ -285,12 +290,12 @@ static const struct daemon_fault_kind *
 daemon_faults_judge_replication(const struct cluster *c, const struct serving_role *role,
 				const struct daemon_faults_peers *peers)
 {
-	const struct store_report *report = role->store.report;
-	if (report->role == STORE_PRIMARY)
+	const struct datastore_report *report = role->datastore.report;
+	if (report->role == DATASTORE_PRIMARY)
 		return daemon_faults_is_second_primary(c, role, peers->primary) ? &second_primary
 										: NULL;
-	const bool is_stopped = reports_condition(report, STORE_REPLICATION_STOPPED) != NULL;
-	if ((!is_stopped && !reports_is_behind(reports_lag(c, role->store))) ||
+	const bool is_stopped = reports_condition(report, DATASTORE_REPLICATION_STOPPED) != NULL;
+	if ((!is_stopped && !reports_is_behind(reports_lag(c, role->datastore))) ||
 	    daemon_faults_is_loss_known(c, role, peers))
 		return NULL;
 	return is_stopped ? &detached : &lagging;
@@ -306,7 +311,8 @@ static const struct daemon_fault_kind *daemon_faults_judge_disk(const struct clu
 	const struct network_daemon *daemon = role->owner->daemon;
 	for (size_t i = 0; section != NULL && i < section->data.mounts->count; i++) {
 		const struct mount *mount = &section->data.mounts->items[i];
-		if (mounts_is_unwritable(mount) && same_text(mount->node, role->store.host->name) &&
+		if (mounts_is_unwritable(mount) &&
+		    same_text(mount->node, role->datastore.host->name) &&
 		    same_text(mount->directory, daemon->unwritable_mount))
 			return NULL;
 	}
@@ -321,10 +327,11 @@ static bool daemon_faults_hits_clients(const struct daemon_fault *a,
 		return false;
 	/* Any other daemon may serve without writing. */
 	if (a->kind->fault == FAULT_NO_DISK &&
-	    (a->daemon->is_only_log_unwritable || !reports_has(a->store.report, PROFILE_DATABASE)))
+	    (a->daemon->is_only_log_unwritable ||
+	     !reports_has(a->datastore.report, PROFILE_DATABASE)))
 		return false;
 	if (daemon_faults_has(a, DAEMON_FAULT_HITS_ALL_MEMBERS) ||
-	    a->kind->condition == STORE_PARTITIONED)
+	    a->kind->condition == DATASTORE_PARTITIONED)
 		return peers->has_writer;
 	return role->level == SERVING_ROLE_WRITER ||
 	       (role->has_clients && !daemon_faults_has(a, DAEMON_FAULT_HITS_WRITERS));
@@ -333,7 +340,8 @@ static bool daemon_faults_hits_clients(const struct daemon_fault *a,
 bool daemon_faults_may_pass(const struct daemon_fault *a)
 {
 	return daemon_faults_has(a, DAEMON_FAULT_TRANSIENT) &&
-	       (a->kind->condition != STORE_READ_ONLY || a->store.report->role != STORE_MEMBER);
+	       (a->kind->condition != DATASTORE_READ_ONLY ||
+		a->datastore.report->role != DATASTORE_MEMBER);
 }
 
 static void daemon_faults_add(const struct daemon_fault_kind *kind,
@@ -344,9 +352,9 @@ static void daemon_faults_add(const struct daemon_fault_kind *kind,
 		return;
 	struct daemon_fault a = {
 		.kind = kind,
-		.store = serving_role->store,
+		.datastore = serving_role->datastore,
 		.daemon = serving_role->owner == NULL ? NULL : serving_role->owner->daemon,
-		.primary = peers->primary == NULL ? NULL : peers->primary->store.host->name,
+		.primary = peers->primary == NULL ? NULL : peers->primary->datastore.host->name,
 		.database = peers->first,
 		.leaf = serving_role->leaf,
 		.server = serving_role->server,
@@ -355,20 +363,21 @@ static void daemon_faults_add(const struct daemon_fault_kind *kind,
 	if (serving_role->is_changing && daemon_faults_may_pass(&a) &&
 	    !daemon_faults_has(&a, DAEMON_FAULT_OK_IN_BACKUP))
 		return;
-	if (kind->condition != STORE_CONDITION_UNKNOWN)
-		a.condition = reports_condition(serving_role->store.report, kind->condition);
+	if (kind->condition != DATASTORE_CONDITION_UNKNOWN)
+		a.condition = reports_condition(serving_role->datastore.report, kind->condition);
 	int64_t figure = a.condition == NULL ? 0 : a.condition->figure;
 	if (kind->reason == REASON_FLOW_CONTROL)
 		figure = peers->paused_percent;
-	const enum store_role role =
-		a.store.report == NULL ? STORE_ROLE_UNKNOWN : a.store.report->role;
-	a.may_write = role == STORE_MEMBER || (role == STORE_PRIMARY && peers->is_complete &&
-					       !peers->has_source && !peers->has_rival);
+	const enum datastore_role role =
+		a.datastore.report == NULL ? DATASTORE_ROLE_UNKNOWN : a.datastore.report->role;
+	a.may_write =
+		role == DATASTORE_MEMBER || (role == DATASTORE_PRIMARY && peers->is_complete &&
+					     !peers->has_source && !peers->has_rival);
 	a.hits_clients = daemon_faults_hits_clients(&a, serving_role, peers);
-	a.is_grave =
-		a.hits_clients && !serving_role->is_inferred &&
-		(figure >= kind->grave_from ||
-		 reports_condition(serving_role->store.report, STORE_CONNECTIONS_FULL) != NULL);
+	a.is_grave = a.hits_clients && !serving_role->is_inferred &&
+		     (figure >= kind->grave_from ||
+		      reports_condition(serving_role->datastore.report,
+					DATASTORE_CONNECTIONS_FULL) != NULL);
 	VEC_PUSH(out, struct daemon_fault, a);
 }
 
@@ -379,7 +388,7 @@ void daemon_faults_find(const struct cluster *c, const struct vec *roles,
 		return;
 	const struct daemon_faults_peers peers = daemon_faults_survey(c, roles, role);
 	const struct daemon_fault_kind *service = NULL;
-	if (role->store.report != NULL) {
+	if (role->datastore.report != NULL) {
 		service = daemon_faults_judge_service(role, &peers);
 		daemon_faults_add(service, role, &peers, out);
 		if (service != &misdirected)
@@ -392,8 +401,8 @@ void daemon_faults_find(const struct cluster *c, const struct vec *roles,
 
 const char *daemon_faults_name(const struct daemon_fault *a)
 {
-	if (a->store.report != NULL)
-		return reports_label(a->store.report);
+	if (a->datastore.report != NULL)
+		return reports_label(a->datastore.report);
 	return text_or(a->daemon->container, text_or(a->daemon->program, "a daemon"));
 }
 

@@ -24,7 +24,7 @@ struct daemon_fault_kind {
 	enum reason_kind reason;
 	enum hop_fault fault; /* FAULT_NONE: clients do not notice it */
 	unsigned traits;
-	enum store_condition_kind condition; /* if that shows it */
+	enum datastore_condition_kind condition; /* if that shows it */
 	const char *state; /* follows "NAME is"; NULL: the condition's label */
 	const char *
 		cause; /* with DAEMON_FAULT_HITS_ALL_MEMBERS: what precedes "on HOST"; NULL: that label */
@@ -33,8 +33,8 @@ struct daemon_fault_kind {
 
 struct daemon_fault {
 	const struct daemon_fault_kind *kind;
-	struct hosted_store store; /* its report is NULL for other daemons */
-	const struct store_condition *condition; /* or NULL */
+	struct hosted_datastore datastore; /* its report is NULL for other daemons */
+	const struct datastore_condition *condition; /* or NULL */
 	const struct network_daemon *daemon; /* or NULL */
 	const char *primary; /* the host of another server that accepts writes, or NULL */
 	size_t database; /* the same number for all servers of one */

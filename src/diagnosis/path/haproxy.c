@@ -341,8 +341,8 @@ static uint32_t path_haproxy_add_read_only(struct path_builder *b, const struct 
 		if (row->state != HAP_STATE_DOWN || row->numbers[HAP_CHECK_CODE] != 503)
 			return PATH_NONE;
 		/* The server itself knows better. */
-		const struct store_report *report = reports_of_server(c, &c->proxies[i]).report;
-		if (report != NULL && report->access == STORE_CHECKED)
+		const struct datastore_report *report = reports_of_server(c, &c->proxies[i]).report;
+		if (report != NULL && report->access == DATASTORE_CHECKED)
 			return PATH_NONE;
 	}
 	const uint32_t hop =

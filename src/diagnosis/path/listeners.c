@@ -56,17 +56,17 @@ static bool listeners_is_closed(const struct cluster *c, const struct network_ho
 	if (!listeners_may_be_closed(host->facts, listener))
 		return false;
 	const struct network_host *peer = NULL;
-	const struct store_report *own = NULL;
-	REPORTS_FOREACH (store, c) {
-		if (store.host != host && store.report->port != listener->at.port)
+	const struct datastore_report *own = NULL;
+	REPORTS_FOREACH (datastore, c) {
+		if (datastore.host != host && datastore.report->port != listener->at.port)
 			continue;
-		const struct link_owner *owner = reports_owner(c, store);
+		const struct link_owner *owner = reports_owner(c, datastore);
 		if (owner == NULL || !same_text(owner->daemon->unit, listener->name))
 			continue;
-		if (store.host == host)
-			own = store.report;
+		if (datastore.host == host)
+			own = datastore.report;
 		else
-			peer = store.host;
+			peer = datastore.host;
 	}
 	return peer != NULL && (own == NULL || listeners_is_port_open(peer->facts, own->port));
 }

@@ -26,38 +26,38 @@ bool serving_roles_is_declining(const struct cluster_proxy *server)
 }
 
 /* Two MySQL servers can replicate from each other. */
-bool serving_roles_is_writable(const struct store_report *report)
+bool serving_roles_is_writable(const struct datastore_report *report)
 {
-	return reports_condition(report, STORE_READ_ONLY) == NULL &&
-	       (report->role != STORE_REPLICA || reports_has(report, PROFILE_MYSQL_PROTOCOL));
+	return reports_condition(report, DATASTORE_READ_ONLY) == NULL &&
+	       (report->role != DATASTORE_REPLICA || reports_has(report, PROFILE_MYSQL_PROTOCOL));
 }
 
 /* A login without privileges sees read_only, but not the role. */
-static bool serving_roles_may_be_replica(const struct store_report *report)
+static bool serving_roles_may_be_replica(const struct datastore_report *report)
 {
-	return report != NULL && report->role != STORE_PRIMARY && report->role != STORE_MEMBER &&
-	       !serving_roles_is_writable(report);
+	return report != NULL && report->role != DATASTORE_PRIMARY &&
+	       report->role != DATASTORE_MEMBER && !serving_roles_is_writable(report);
 }
 
 /* An upstream that is a host name says too little to rule a source out. */
 static bool serving_roles_may_replicate(const struct serving_role *copy,
 					const struct serving_role *source)
 {
-	const struct store_report *report = copy->store.report;
+	const struct datastore_report *report = copy->datastore.report;
 	char key[ADDRESS_KEY_SIZE];
-	if (report->role == STORE_MEMBER)
-		return source->store.report->role == STORE_MEMBER;
-	return report->role == STORE_REPLICA &&
+	if (report->role == DATASTORE_MEMBER)
+		return source->datastore.report->role == DATASTORE_MEMBER;
+	return report->role == DATASTORE_REPLICA &&
 	       (report->upstream == NULL || !address_key(report->upstream, key) ||
-		facts_has_address(&source->store.host->facts->addresses, report->upstream));
+		facts_has_address(&source->datastore.host->facts->addresses, report->upstream));
 }
 
 bool serving_roles_are_peers(const struct cluster *c, const struct serving_role *a,
 			     const struct serving_role *b)
 {
-	if (a->store.report == NULL || b->store.report == NULL)
+	if (a->datastore.report == NULL || b->datastore.report == NULL)
 		return a == b;
-	if (!same_text(a->store.report->profile, b->store.report->profile))
+	if (!same_text(a->datastore.report->profile, b->datastore.report->profile))
 		return false;
 	if (a->leaf != CLUSTER_NONE && b->leaf != CLUSTER_NONE)
 		return pcmk_unit(c->pacemaker, a->leaf) == pcmk_unit(c->pacemaker, b->leaf);
@@ -68,19 +68,20 @@ bool serving_roles_are_peers(const struct cluster *c, const struct serving_role 
 		}
 	}
 	/* Members behind different backends are different clusters. */
-	if (a->servers.count > 0 && b->servers.count > 0 && a->store.report->role == STORE_MEMBER)
+	if (a->servers.count > 0 && b->servers.count > 0 &&
+	    a->datastore.report->role == DATASTORE_MEMBER)
 		return false;
-	return a->store.report->port == b->store.report->port &&
+	return a->datastore.report->port == b->datastore.report->port &&
 	       (a == b || serving_roles_may_replicate(a, b) || serving_roles_may_replicate(b, a));
 }
 
-static void serving_roles_add(struct vec *all, struct hosted_store store,
+static void serving_roles_add(struct vec *all, struct hosted_datastore datastore,
 			      const struct link_owner *owner)
 {
 	if (owner != NULL && owner->state > LISTENER_RUNNING)
 		return;
-	VEC_ADD(all, struct serving_role, .store = store, .owner = owner, .server = CLUSTER_NONE,
-		.leaf = owner == NULL ? CLUSTER_NONE : owner->leaf);
+	VEC_ADD(all, struct serving_role, .datastore = datastore, .owner = owner,
+		.server = CLUSTER_NONE, .leaf = owner == NULL ? CLUSTER_NONE : owner->leaf);
 }
 
 static struct serving_role *serving_roles_of_owner(const struct vec *all,
@@ -101,7 +102,7 @@ static void serving_roles_add_unwritable(const struct cluster *c, struct vec *al
 		const struct link_owner *owner = linked->listeners[i].owner;
 		if (linked->listeners[i].item == NULL && owner->daemon->unwritable_mount != NULL &&
 		    serving_roles_of_owner(all, owner) == NULL)
-			serving_roles_add(all, (struct hosted_store){ .host = host }, owner);
+			serving_roles_add(all, (struct hosted_datastore){ .host = host }, owner);
 	}
 }
 
@@ -114,8 +115,8 @@ static void serving_roles_note_server(const struct cluster *c, struct vec *all, 
 		serving_roles_of_owner(all, links_observe_server(c, server).owner);
 	/* A database's other ports, such as RabbitMQ's management page, get no writes. */
 	if (role == NULL ||
-	    (role->store.report != NULL &&
-	     role->store.report->port != names_address_port(server->row->texts[HAP_ADDR])))
+	    (role->datastore.report != NULL &&
+	     role->datastore.report->port != names_address_port(server->row->texts[HAP_ADDR])))
 		return;
 	VEC_PUSH(&role->servers, size_t, row);
 	role->has_clients |= serving_roles_is_active(server);
@@ -129,7 +130,7 @@ static const struct serving_role *serving_roles_find_primary(const struct cluste
 	const struct serving_role *found = NULL;
 	VEC_FOREACH (const struct serving_role, peer, all) {
 		if (serving_roles_are_peers(c, peer, replica) &&
-		    !serving_roles_may_be_replica(peer->store.report) &&
+		    !serving_roles_may_be_replica(peer->datastore.report) &&
 		    (found == NULL || peer->has_clients))
 			found = peer;
 	}
@@ -145,7 +146,7 @@ static bool serving_roles_expects_primary(const struct cluster *c, const struct 
 	/* The leader of a standby site passes the check for the primary. */
 	if (s->purpose == PURPOSE_PRIMARY)
 		return primary != NULL || s->purpose_reason != BECAUSE_CHECK ||
-		       replica->store.report->role != STORE_REPLICA;
+		       replica->datastore.report->role != DATASTORE_REPLICA;
 	return s->backups > 0 && s->servers_total - s->backups <= 1 &&
 	       (primary == NULL || !primary->has_clients);
 }
@@ -158,7 +159,7 @@ static enum serving_role_level serving_roles_rate_server(const struct cluster *c
 	const struct cluster_service *s = &c->services[server->service - 1];
 	if (s->purpose == PURPOSE_REPLICAS)
 		return SERVING_ROLE_READER;
-	if (serving_roles_may_be_replica(role->store.report)) {
+	if (serving_roles_may_be_replica(role->datastore.report)) {
 		const bool is_chosen = serving_roles_is_active(server) && !server->failing;
 		return is_chosen && serving_roles_expects_primary(c, all, role, s)
 			       ? SERVING_ROLE_WRITER
@@ -189,10 +190,10 @@ static void serving_roles_rate_servers(const struct cluster *c, const struct vec
 /* An agent that starts its server through su leaves no trace of the resource in the process. */
 static size_t serving_roles_find_leaf(const struct cluster *c, const struct serving_role *role)
 {
-	for (size_t i = 0; role->store.report != NULL && i < c->application_count; i++) {
+	for (size_t i = 0; role->datastore.report != NULL && i < c->application_count; i++) {
 		const struct application *a = &c->applications[i];
-		if (reports_of_resource(c, a->unit, role->store.host->name).report ==
-		    role->store.report)
+		if (reports_of_resource(c, a->unit, role->datastore.host->name).report ==
+		    role->datastore.report)
 			return cluster_resource_first(c, a->resource);
 	}
 	return CLUSTER_NONE;
@@ -201,17 +202,17 @@ static size_t serving_roles_find_leaf(const struct cluster *c, const struct serv
 static void serving_roles_rate_resource(const struct cluster *c, struct serving_role *role)
 {
 	const size_t unit = pcmk_unit(c->pacemaker, role->leaf);
-	const struct store_report *report = role->store.report;
+	const struct datastore_report *report = role->datastore.report;
 	bool is_promoted = false;
 	for (size_t i = unit, end = pcmk_subtree_end(c->pacemaker, unit); i < end; i++) {
 		const struct pcmk_resource *r = &c->pacemaker->resources[i];
 		if (!pcmk_is_leaf(r))
 			continue;
 		role->is_changing |= pcmk_is_under_way(r);
-		is_promoted |=
-			r->role == PCMK_ROLE_PROMOTED && bundle_is_on(c, r, role->store.host->name);
+		is_promoted |= r->role == PCMK_ROLE_PROMOTED &&
+			       bundle_is_on(c, r, role->datastore.host->name);
 	}
-	if (!cluster_is_promotable(c, unit) || (report != NULL && report->role == STORE_MEMBER))
+	if (!cluster_is_promotable(c, unit) || (report != NULL && report->role == DATASTORE_MEMBER))
 		return;
 	role->is_unpromoted = !is_promoted;
 	role->level = is_promoted ? SERVING_ROLE_WRITER : SERVING_ROLE_READER;
@@ -224,7 +225,7 @@ static bool serving_roles_accepts(const struct serving_role *role, const struct 
 				  const struct network_endpoint *to)
 {
 	if (role->owner == NULL || to->address == NULL ||
-	    (role->store.report != NULL && role->store.report->port != to->port &&
+	    (role->datastore.report != NULL && role->datastore.report->port != to->port &&
 	     !endpoints_is_path(to)))
 		return false;
 	const struct link_listener *listener =
@@ -232,8 +233,8 @@ static bool serving_roles_accepts(const struct serving_role *role, const struct 
 	if (listener == NULL || listener->owner != role->owner)
 		return false;
 	if (endpoints_is_local(to))
-		return from == role->store.host;
-	return facts_has_address(&role->store.host->facts->addresses, to->address);
+		return from == role->datastore.host;
+	return facts_has_address(&role->datastore.host->facts->addresses, to->address);
 }
 
 /* The members of a database connect to each other, at the port on which they listen. */
@@ -267,9 +268,9 @@ static const char *serving_roles_find_vip(const struct path_builder *b,
 					  const struct serving_role *role)
 {
 	const struct network *network = network_of(b->cluster);
-	for (size_t i = 0; role->store.report != NULL && i < network->vip_count; i++) {
+	for (size_t i = 0; role->datastore.report != NULL && i < network->vip_count; i++) {
 		const struct network_vip *vip = &network->vips[i];
-		const struct network_endpoint at = { vip->address, role->store.report->port };
+		const struct network_endpoint at = { vip->address, role->datastore.report->port };
 		if (vip->frontends.count == 0 && serving_roles_accepts(role, NULL, &at))
 			return vip->address;
 	}
@@ -279,7 +280,7 @@ static const char *serving_roles_find_vip(const struct path_builder *b,
 /* For a daemon that neither HAProxy nor a promotion gives a role. */
 static void serving_roles_rate_direct(const struct path_builder *b, struct serving_role *role)
 {
-	const struct store_report *report = role->store.report;
+	const struct datastore_report *report = role->datastore.report;
 	const bool is_haproxy = role->owner != NULL && role->owner->host->haproxy == role->owner;
 	if (role->leaf == CLUSTER_NONE && role->callers.count == 0 && !is_haproxy) {
 		const char *vip = serving_roles_find_vip(b, role);
@@ -296,13 +297,14 @@ static void serving_roles_rate_direct(const struct path_builder *b, struct servi
 static void serving_roles_inherit(const struct cluster *c, const struct vec *all,
 				  struct serving_role *role)
 {
-	const struct store_report *report = role->store.report;
-	if (report == NULL || (report->role != STORE_MEMBER && report->role != STORE_REPLICA))
+	const struct datastore_report *report = role->datastore.report;
+	if (report == NULL ||
+	    (report->role != DATASTORE_MEMBER && report->role != DATASTORE_REPLICA))
 		return;
 	VEC_FOREACH (const struct serving_role, peer, all) {
 		if (peer->level == SERVING_ROLE_WRITER && serving_roles_are_peers(c, role, peer))
-			role->level = report->role == STORE_MEMBER ? SERVING_ROLE_STANDBY
-								   : SERVING_ROLE_READER;
+			role->level = report->role == DATASTORE_MEMBER ? SERVING_ROLE_STANDBY
+								       : SERVING_ROLE_READER;
 	}
 }
 
@@ -326,15 +328,15 @@ struct vec serving_roles_find(const struct path_builder *b)
 	const struct cluster *c = b->cluster;
 	const struct network *network = network_of(c);
 	struct vec all = { 0 };
-	REPORTS_FOREACH (store, c)
-		serving_roles_add(&all, store, reports_owner(c, store));
-	const size_t store_count = all.count;
+	REPORTS_FOREACH (datastore, c)
+		serving_roles_add(&all, datastore, reports_owner(c, datastore));
+	const size_t datastore_count = all.count;
 	for (size_t i = 0; i < network->host_count; i++)
 		serving_roles_add_unwritable(c, &all, &network->hosts[i]);
 	for (size_t i = 0; all.count > 0 && i < c->service_count; i++) {
 		const struct cluster_service *s = &c->services[i];
 		if (path_backend(b->path, i) == PATH_NONE ||
-		    (s->is_http && all.count == store_count))
+		    (s->is_http && all.count == datastore_count))
 			continue;
 		for (size_t k = 0; k < s->servers_total; k++)
 			serving_roles_note_server(c, &all, s->first_server + k);

@@ -19,7 +19,7 @@ enum serving_role_level {
 };
 
 struct serving_role {
-	struct hosted_store store; /* its report is NULL for other daemons */
+	struct hosted_datastore datastore; /* its report is NULL for other daemons */
 	const struct link_owner *owner; /* or NULL */
 	size_t leaf; /* its resource: index into cluster.resources, or CLUSTER_NONE */
 	size_t server; /* the one with its highest serving role: index into cluster.proxies, or CLUSTER_NONE */
@@ -48,4 +48,4 @@ bool serving_roles_is_active(const struct cluster_proxy *server);
 bool serving_roles_is_declining(const struct cluster_proxy *server);
 
 /* Whether its role and its settings let a database accept writes. */
-bool serving_roles_is_writable(const struct store_report *report);
+bool serving_roles_is_writable(const struct datastore_report *report);

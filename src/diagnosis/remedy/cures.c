@@ -242,11 +242,11 @@ static void cures_append(struct cure_line *line, const char *const *words, size_
 /* The command that reaches a server from its host, up to the statement. */
 static struct cure_line cures_client(const struct daemon_fault *a, struct arena *arena)
 {
-	const struct store_report *report = a->store.report;
+	const struct datastore_report *report = a->datastore.report;
 	const struct network_daemon *daemon =
 		a->daemon == NULL ? &(struct network_daemon){ 0 } : a->daemon;
-	const char *port = arena_printf(arena, "%" PRId64, store_local_port(report));
-	const char *address = store_local_address(report);
+	const char *port = arena_printf(arena, "%" PRId64, datastore_local_port(report));
+	const char *address = datastore_local_address(report);
 	const bool is_postgresql = same_text(report->profile, "PostgreSQL");
 	struct cure_line line = { .count = 0 };
 	if (daemon->container != NULL && text_is_choice("podman|docker", daemon->engine))
@@ -265,7 +265,8 @@ static struct cure_line cures_client(const struct daemon_fault *a, struct arena 
 		/* Only the socket lets root in without a password. */
 		if (report->socket != NULL)
 			APPEND(&line, "-S", report->socket);
-		else if (store_local_port(report) != profile_with(PROFILE_MYSQL_PROTOCOL)->ports[0])
+		else if (datastore_local_port(report) !=
+			 profile_with(PROFILE_MYSQL_PROTOCOL)->ports[0])
 			APPEND(&line, "-h", address, "-P", port);
 		APPEND(&line, "-e");
 	} else if (same_text(report->profile, "Redis")) {
@@ -281,7 +282,7 @@ static struct cure_line cures_client(const struct daemon_fault *a, struct arena 
 static struct remedy_step cures_ask(const struct daemon_fault *a, const char *text,
 				    struct arena *arena)
 {
-	const char *host = a->store.host->name;
+	const char *host = a->datastore.host->name;
 	struct remedy_step step = remedy_manual(MANUAL_REPAIR_DATABASE, daemon_faults_name(a), host,
 						arena_printf(arena, "on %s, %s", host, text));
 	step.goal = GOAL_PROBLEM_GONE;
@@ -291,7 +292,7 @@ static struct remedy_step cures_ask(const struct daemon_fault *a, const char *te
 static struct remedy_step cures_command(const struct daemon_fault *a, const struct cure *cure,
 					struct arena *arena)
 {
-	const char *host = a->store.host->name;
+	const char *host = a->datastore.host->name;
 	const char *text = arena_printf(arena, "on %s, %s", host,
 					text_or(cure->text, "show the state of replication"));
 	struct cure_line line = cures_client(a, arena);
@@ -306,7 +307,7 @@ static struct remedy_step cures_command(const struct daemon_fault *a, const stru
 		cure->form == CURE_LOOK
 			? remedy_inspect(arena, host, text, line.words, line.count)
 			: remedy_run(arena, risk, host, text, line.words, line.count);
-	if (same_text(a->store.report->profile, "Redis"))
+	if (same_text(a->datastore.report->profile, "Redis"))
 		step.note = "a password needs the askpass option";
 	return step;
 }
@@ -314,7 +315,7 @@ static struct remedy_step cures_command(const struct daemon_fault *a, const stru
 static bool cures_fits(const struct daemon_fault *a, const struct cure *cure)
 {
 	if (cure->reason != a->kind->reason ||
-	    (cure->profile != NULL && !same_text(cure->profile, a->store.report->profile)))
+	    (cure->profile != NULL && !same_text(cure->profile, a->datastore.report->profile)))
 		return false;
 	if (cure->form == CURE_END_SESSION)
 		return a->condition->session > 0;
@@ -326,7 +327,7 @@ static bool cures_fits(const struct daemon_fault *a, const struct cure *cure)
 
 static void cures_add_disk(const struct daemon_fault *a, struct remedy *steps, struct arena *arena)
 {
-	const char *host = a->store.host->name;
+	const char *host = a->datastore.host->name;
 	const char *mount = daemon_faults_mount(a);
 	const enum unwritable state = a->daemon->unwritable;
 	struct remedy_step repair;
@@ -378,12 +379,12 @@ void cures_add(const struct daemon_fault *a, struct remedy *steps, struct arena 
 {
 	if (daemon_faults_mount(a) != NULL)
 		cures_add_disk(a, steps, arena);
-	if (a->store.report == NULL)
+	if (a->datastore.report == NULL)
 		return;
 	const char *role_text = cures_role_text(a, arena);
 	for (size_t i = 0; i < ARRAY_SIZE(replication_looks); i++) {
 		if ((role_text != NULL || a->kind->code == PROBLEM_REPLICA_BEHIND) &&
-		    same_text(replication_looks[i].profile, a->store.report->profile))
+		    same_text(replication_looks[i].profile, a->datastore.report->profile))
 			remedy_add(steps, arena, cures_command(a, &replication_looks[i], arena));
 	}
 	if (role_text != NULL)

@@ -79,18 +79,19 @@ static const struct network_daemon *destination_find_listening(const struct netw
 }
 
 /* The server on this port; for port 0, the application's only one. Or NULL. */
-static const struct store_report *destination_find_store(const struct network_facts *facts,
-							 const struct profile *profile,
-							 int64_t port)
+static const struct datastore_report *destination_find_datastore(const struct network_facts *facts,
+								 const struct profile *profile,
+								 int64_t port)
 {
-	const struct store_report *found = NULL;
-	for (size_t i = 0; i < facts->store_count; i++) {
-		const struct store_report *store = &facts->stores[i];
-		if (!same_text(store->profile, profile->name) || (port != 0 && store->port != port))
+	const struct datastore_report *found = NULL;
+	for (size_t i = 0; i < facts->datastore_count; i++) {
+		const struct datastore_report *datastore = &facts->datastores[i];
+		if (!same_text(datastore->profile, profile->name) ||
+		    (port != 0 && datastore->port != port))
 			continue;
 		if (found != NULL)
 			return NULL;
-		found = store;
+		found = datastore;
 	}
 	return found;
 }
@@ -106,17 +107,17 @@ static void destination_join_server(const struct network_facts *facts, struct re
 	int64_t port = 0;
 	if (port_at != 0 && !num_i64(step->words.items[port_at], 1, UINT16_MAX, &port))
 		return;
-	const struct store_report *store = destination_find_store(facts, profile, port);
+	const struct datastore_report *datastore = destination_find_datastore(facts, profile, port);
 	const struct network_daemon *daemon =
-		destination_find_listening(facts, store == NULL ? port : store->port);
+		destination_find_listening(facts, datastore == NULL ? port : datastore->port);
 	if (!destination_is_container(daemon))
 		return;
-	if (store != NULL && store->inner_address != NULL) {
+	if (datastore != NULL && datastore->inner_address != NULL) {
 		destination_set_word(step, destination_find_value(&step->words, "-h"),
-				     store_local_address(store), arena);
-		destination_set_word(step, port_at,
-				     arena_printf(arena, "%" PRId64, store_local_port(store)),
-				     arena);
+				     datastore_local_address(datastore), arena);
+		destination_set_word(
+			step, port_at,
+			arena_printf(arena, "%" PRId64, datastore_local_port(datastore)), arena);
 	}
 	remedy_enter_container(step, daemon->engine, daemon->container, arena);
 }

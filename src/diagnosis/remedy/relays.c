@@ -64,7 +64,7 @@ static const struct network_daemon *relays_find_awaited(const struct remedy_find
 		const struct network_endpoint *to = &link->call->to;
 		if (link->call->from.port != chain.links[0].call->from.port)
 			break;
-		if (!chain_arrives(link, link->host) || chain_is_to_store(network, link) ||
+		if (!chain_arrives(link, link->host) || chain_is_to_datastore(network, link) ||
 		    !relays_is_gateway(f, server, reason, to))
 			continue;
 		const struct network_daemon *daemon = chain_find_daemon(link->host, to);
@@ -100,7 +100,7 @@ static const struct chain_link *relays_find_database_call(const struct network *
 							  const struct chain *chain)
 {
 	for (size_t i = chain->count; i-- > 0;) {
-		if (chain_is_to_store(network, &chain->links[i]))
+		if (chain_is_to_datastore(network, &chain->links[i]))
 			return &chain->links[i];
 	}
 	return NULL;

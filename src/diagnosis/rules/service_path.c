@@ -419,7 +419,7 @@ static uint32_t service_path_find_unhealthy(const struct path *path)
 {
 	VEC_FOREACH (const struct daemon_fault, a, &path->daemon_faults) {
 		if (a->is_grave && path_has_fault(path, a->hop, FAULT_NO_WRITES) &&
-		    !reports_has(a->store.report, PROFILE_IN_MEMORY))
+		    !reports_has(a->datastore.report, PROFILE_IN_MEMORY))
 			return a->hop;
 	}
 	return PATH_NONE;

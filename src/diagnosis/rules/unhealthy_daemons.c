@@ -17,7 +17,7 @@
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/rules/service_path.h"
 #include "model/bundle.h"
-#include "model/stores/condition_text.h"
+#include "model/datastores/condition_text.h"
 #include "model/units/services.h"
 
 #define NAMED_MAX 3
@@ -42,7 +42,7 @@ static bool unhealthy_are_alike(const struct daemon_fault *a, const struct daemo
 	if (a->kind != b->kind)
 		return false;
 	if (a->kind->code == PROBLEM_DAEMON_CANNOT_WRITE)
-		return a->store.host == b->store.host &&
+		return a->datastore.host == b->datastore.host &&
 		       same_text(daemon_faults_mount(a), daemon_faults_mount(b));
 	return a->database == b->database;
 }
@@ -66,8 +66,8 @@ static struct unhealthy_group unhealthy_gather(struct rule_context *ctx, size_t 
 			continue;
 		is_taken[i] = true;
 		group.items[group.count++] = a;
-		if (!text_is_among(hosts, group.hosts.count, a->store.host->name))
-			hosts[group.hosts.count++] = a->store.host->name;
+		if (!text_is_among(hosts, group.hosts.count, a->datastore.host->name))
+			hosts[group.hosts.count++] = a->datastore.host->name;
 		if (!text_is_among(daemons, group.daemons.count, daemon_faults_name(a)))
 			daemons[group.daemons.count++] = daemon_faults_name(a);
 		if (a->hits_clients + a->is_grave > group.lead->hits_clients + group.lead->is_grave)
@@ -99,7 +99,7 @@ static const char *unhealthy_part(struct rule_context *ctx, const struct daemon_
 {
 	if (a->server != CLUSTER_NONE)
 		return proxy_views_server_subject(ctx, ctx->cluster->proxies[a->server].row);
-	return rules_words(ctx, unhealthy_whole(ctx, a), "@", a->store.host->name);
+	return rules_words(ctx, unhealthy_whole(ctx, a), "@", a->datastore.host->name);
 }
 
 /* A report can be older than a switchover, and those of several hosts arrive one by one. */
@@ -121,7 +121,7 @@ static bool unhealthy_is_confirmed(struct rule_context *ctx, const struct unheal
 		rules_hold_for(ctx, (struct thing){ .kind = group->hosts.count > 1 ? THING_BACKEND
 										   : THING_SERVER,
 						    .name = whole,
-						    .node = lead->store.host->name,
+						    .node = lead->datastore.host->name,
 						    .proxy = whole });
 	return false;
 }
@@ -131,7 +131,7 @@ static struct problem *unhealthy_add_problem(struct rule_context *ctx,
 {
 	const struct daemon_fault *a = group->lead;
 	const char *whole = unhealthy_whole(ctx, a);
-	const char *host = a->store.host->name;
+	const char *host = a->datastore.host->name;
 	const bool is_whole = group->hosts.count > 1 && rules_added(ctx, whole) == NULL;
 	if (a->server != CLUSTER_NONE) {
 		const size_t backend =
@@ -157,7 +157,8 @@ static const char *unhealthy_detail(struct rule_context *ctx, const struct daemo
 		return condition_text_detail(a->condition, ctx->arena);
 	if (a->kind->reason == REASON_LAGGING)
 		return rules_words(
-			ctx, condition_text_lag(reports_lag(ctx->cluster, a->store), ctx->arena),
+			ctx,
+			condition_text_lag(reports_lag(ctx->cluster, a->datastore), ctx->arena),
 			" behind");
 	return a->primary == NULL ? NULL : rules_words(ctx, "the primary is ", a->primary);
 }
@@ -190,7 +191,7 @@ static void unhealthy_add_reason(struct rule_context *ctx, struct problem *p,
 				 const struct unhealthy_group *group)
 {
 	const struct daemon_fault *a = group->lead;
-	const char *host = a->store.host->name;
+	const char *host = a->datastore.host->name;
 	const char *detail = unhealthy_detail(ctx, a);
 	const struct reason reason = { .kind = a->kind->reason,
 				       .subject = daemon_faults_mount(a),
@@ -198,9 +199,9 @@ static void unhealthy_add_reason(struct rule_context *ctx, struct problem *p,
 				       .name = daemon_faults_name(a) };
 	p->reason = arena_copy(ctx->arena, &reason, 1, sizeof(reason));
 	p->evidence = rules_words(ctx, host, ": ", reason.name);
-	if (a->store.report != NULL)
+	if (a->datastore.report != NULL)
 		p->evidence =
-			rules_text(ctx, "%s port=%" PRId64, p->evidence, a->store.report->port);
+			rules_text(ctx, "%s port=%" PRId64, p->evidence, a->datastore.report->port);
 	p->evidence = rules_words(ctx, p->evidence, " state=", reason_kind_word(reason.kind));
 	if (detail != NULL)
 		p->evidence = rules_words(ctx, p->evidence, " (", detail, ")");
@@ -268,7 +269,7 @@ static void unhealthy_relate_peers(struct rule_context *ctx, const struct proble
 {
 	/* If no session blocks them, commits may be waiting for a standby. */
 	const bool awaits_standby =
-		a->kind->condition == STORE_BLOCKED && a->condition->session == 0;
+		a->kind->condition == DATASTORE_BLOCKED && a->condition->session == 0;
 	if (!awaits_standby && !daemon_faults_has(a, DAEMON_FAULT_FROM_PEERS))
 		return;
 	if (awaits_standby || a->kind->code == PROBLEM_REPLICA_BEHIND)
@@ -284,7 +285,7 @@ static void unhealthy_attach(struct rule_context *ctx, struct problem *p,
 			     const struct daemon_fault *a)
 {
 	const char *resource = unhealthy_resource(ctx, a);
-	const char *host = a->store.host->name;
+	const char *host = a->datastore.host->name;
 	rules_concern(ctx, p, THING_NODE, host);
 	hops_attach(ctx, p, a->hop);
 	unhealthy_relate_services(ctx, a);
@@ -303,7 +304,7 @@ static void unhealthy_summarize(struct rule_context *ctx, const struct problem *
 				const struct unhealthy_group *group)
 {
 	struct daemon_fault *all = ctx->path->daemon_faults.items;
-	const struct store_condition *condition = group->lead->condition;
+	const struct datastore_condition *condition = group->lead->condition;
 	const char *state =
 		condition == NULL ? p->said.state : condition_text_label(condition->kind);
 	const char *summary = rules_words(
@@ -330,7 +331,7 @@ static void unhealthy_report(struct rule_context *ctx, const struct unhealthy_gr
 	cures_add(group->lead, &p->steps, ctx->arena);
 	for (size_t i = 0; i < group->count; i++) {
 		unhealthy_attach(ctx, p, group->items[i]);
-		if (group->items[i]->store.host != group->lead->store.host)
+		if (group->items[i]->datastore.host != group->lead->datastore.host)
 			cures_add(group->items[i], &p->steps, ctx->arena);
 	}
 }

@@ -143,14 +143,14 @@ static void unchecked_find_unreported(const struct cluster *cluster, bool *parts
 	}
 }
 
-static void unchecked_find_stores(const struct cluster *cluster, struct unchecked *found)
+static void unchecked_find_datastores(const struct cluster *cluster, struct unchecked *found)
 {
 	unchecked_find_unreported(cluster, found->parts);
-	REPORTS_FOREACH (store, cluster) {
-		const bool is_read = store.report->access == STORE_CHECKED;
-		if (is_read && !store.report->is_undecided)
+	REPORTS_FOREACH (datastore, cluster) {
+		const bool is_read = datastore.report->access == DATASTORE_CHECKED;
+		if (is_read && !datastore.report->is_undecided)
 			continue;
-		const bool is_broker = profile_of_name(store.report->profile) ==
+		const bool is_broker = profile_of_name(datastore.report->profile) ==
 				       profile_of_unit("rabbitmq-server");
 		const enum unchecked_part part = is_broker ? UNCHECKED_RABBITMQ : UNCHECKED_WRITES;
 		if (!found->parts[part] || is_read)
@@ -270,7 +270,7 @@ struct unchecked unchecked_find(const struct cluster *cluster, const struct prob
 	found.parts[UNCHECKED_STANDBYS] = cluster->has_assumed_standbys;
 	found.parts[UNCHECKED_CERTIFICATES] = unchecked_has_certificates(cluster->snapshot);
 	found.parts[UNCHECKED_REPLICATION] = unchecked_has_replication(cluster);
-	unchecked_find_stores(cluster, &found);
+	unchecked_find_datastores(cluster, &found);
 	if (problems != NULL)
 		unchecked_find_skipped(cluster, problems, found.parts);
 	found.parts[UNCHECKED_UNITS] =

@@ -7,10 +7,10 @@
 #include "base/bytes.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "model/datastores/datastore_words.h"
 #include "model/inventory/reports.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
-#include "model/stores/store_words.h"
 
 #define HOSTS_NAMED    3
 #define PRODUCTS_NAMED 4
@@ -98,7 +98,7 @@ static void unread_append_limit(struct bytes *out, const struct network *network
 	} words[FACTS_LIMIT_COUNT] = {
 		[FACTS_LIMIT_SEARCH] = { "some daemons", "the search timed out" },
 		[FACTS_LIMIT_LISTENERS] = { "some daemons", "too many listeners" },
-		[FACTS_LIMIT_STORES] = { "some databases", "too many servers" },
+		[FACTS_LIMIT_DATASTORES] = { "some databases", "too many servers" },
 		[FACTS_LIMIT_FILES] = { "some open files", "too many descriptors" },
 		[FACTS_LIMIT_CALLS] = { "service dependencies", "too many connections" },
 	};
@@ -134,21 +134,22 @@ static void unread_append_stopped_confs(struct bytes *out, const struct cluster 
 			     statement_list_names(&hosts, HOSTS_NAMED, arena));
 }
 
-static void unread_append_stores(struct bytes *out, const struct cluster *cluster,
-				 enum store_access access, struct arena *arena)
+static void unread_append_datastores(struct bytes *out, const struct cluster *cluster,
+				     enum datastore_access access, struct arena *arena)
 {
 	struct map seen = { 0 };
 	struct vec labels = { 0 };
-	REPORTS_FOREACH (store, cluster) {
-		if (store.report->access == access && map_add(&seen, store.report->profile, 0))
+	REPORTS_FOREACH (datastore, cluster) {
+		if (datastore.report->access == access &&
+		    map_add(&seen, datastore.report->profile, 0))
 			*(const char **)vec_push(&labels, sizeof(const char *)) =
-				reports_label(store.report);
+				reports_label(datastore.report);
 	}
 	const struct names names = { labels.items, labels.count };
 	if (names.count > 0)
 		bytes_printf(out, "%s%s %s", out->len > 0 ? "; " : "",
 			     statement_list_names(&names, PRODUCTS_NAMED, arena),
-			     store_words_coverage(access));
+			     datastore_words_coverage(access));
 	vec_done(&labels);
 	map_done(&seen);
 }
@@ -192,9 +193,9 @@ const char *unread_describe(const struct cluster *cluster, struct arena *arena)
 	if (cluster->snapshot->has_unwatched_hosts)
 		bytes_printf(&text, "%ssome daemons not checked: too many hosts",
 			     text.len > 0 ? "; " : "");
-	for (enum store_access access = 0; access < STORE_ACCESS_COUNT; access++) {
-		if (access != STORE_CHECKED)
-			unread_append_stores(&text, cluster, access, arena);
+	for (enum datastore_access access = 0; access < DATASTORE_ACCESS_COUNT; access++) {
+		if (access != DATASTORE_CHECKED)
+			unread_append_datastores(&text, cluster, access, arena);
 	}
 	unread_append_exposed(&text, cluster->snapshot, false, arena);
 	unread_append_exposed(&text, cluster->snapshot, true, arena);

@@ -8,8 +8,8 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/find_text.h"
-#include "model/stores/condition_text.h"
-#include "model/stores/store_words.h"
+#include "model/datastores/condition_text.h"
+#include "model/datastores/datastore_words.h"
 
 static void datastore_list_append(struct bytes *text, const char *part)
 {
@@ -20,11 +20,11 @@ static void datastore_list_append(struct bytes *text, const char *part)
 static const char *datastore_list_describe(const struct datastore_list_member *member,
 					   bool with_role, struct arena *arena)
 {
-	const struct store_report *report = member->store.report;
+	const struct datastore_report *report = member->datastore.report;
 	struct bytes text = { 0 };
-	const bool has_upstream = report->role == STORE_REPLICA && report->upstream != NULL;
-	if (has_upstream || (with_role && report->role != STORE_ROLE_UNKNOWN))
-		datastore_list_append(&text, store_words_role(report->role));
+	const bool has_upstream = report->role == DATASTORE_REPLICA && report->upstream != NULL;
+	if (has_upstream || (with_role && report->role != DATASTORE_ROLE_UNKNOWN))
+		datastore_list_append(&text, datastore_words_role(report->role));
 	if (has_upstream)
 		bytes_printf(&text, " of %s", report->upstream);
 	datastore_list_append(&text, member->lag_text);
@@ -35,19 +35,19 @@ static const char *datastore_list_describe(const struct datastore_list_member *m
 			bytes_printf(&text, " (%s)", detail);
 	}
 	const bool has_findings = member->lag_text != NULL || report->condition_count > 0;
-	if (report->access != STORE_CHECKED || !has_findings)
-		datastore_list_append(&text, store_words_coverage(report->access));
+	if (report->access != DATASTORE_CHECKED || !has_findings)
+		datastore_list_append(&text, datastore_words_coverage(report->access));
 	return arena_take(arena, &text);
 }
 
 static void datastore_list_add(const struct cluster *cluster, struct datastore_list_group *group,
-			       const char *node, struct hosted_store store)
+			       const char *node, struct hosted_datastore datastore)
 {
 	struct arena *arena = cluster->arena;
-	const struct store_lag lag = reports_lag(cluster, store);
+	const struct datastore_lag lag = reports_lag(cluster, datastore);
 	const char *amount = condition_text_lag(lag, arena);
 	struct datastore_list_member member = { .node = node,
-						.store = store,
+						.datastore = datastore,
 						.is_behind = reports_is_behind(lag) };
 	if (amount != NULL)
 		member.lag_text = arena_printf(arena, "%s behind", amount);
@@ -58,10 +58,10 @@ static void datastore_list_add(const struct cluster *cluster, struct datastore_l
 	group->members[group->count++] = member;
 }
 
-static const char *datastore_list_identify(struct hosted_store store, struct arena *arena)
+static const char *datastore_list_identify(struct hosted_datastore datastore, struct arena *arena)
 {
-	return arena_printf(arena, "%s %s %" PRId64, store.host->name, store.report->address,
-			    store.report->port);
+	return arena_printf(arena, "%s %s %" PRId64, datastore.host->name,
+			    datastore.report->address, datastore.report->port);
 }
 
 static struct datastore_list_group datastore_list_gather(const struct cluster *cluster,
@@ -71,20 +71,20 @@ static struct datastore_list_group datastore_list_gather(const struct cluster *c
 	struct datastore_list_group group = { 0 };
 	for (size_t i = 0; i < a->part_count; i++) {
 		const char *node = a->nodes[a->parts[i]].node;
-		const struct hosted_store store = reports_of_application(cluster, a, node);
-		if (store.report == NULL)
+		const struct hosted_datastore datastore = reports_of_application(cluster, a, node);
+		if (datastore.report == NULL)
 			continue;
-		datastore_list_add(cluster, &group, node, store);
-		map_add(listed, datastore_list_identify(store, cluster->arena), 0);
+		datastore_list_add(cluster, &group, node, datastore);
+		map_add(listed, datastore_list_identify(datastore, cluster->arena), 0);
 	}
 	return group;
 }
 
 static void datastore_list_add_other(const struct cluster *cluster, struct datastore_list *list,
-				     struct map *keys, struct hosted_store store)
+				     struct map *keys, struct hosted_datastore datastore)
 {
 	struct arena *arena = cluster->arena;
-	const struct store_report *report = store.report;
+	const struct datastore_report *report = datastore.report;
 	const char *key = arena_printf(arena, "%s:%" PRId64, report->profile, report->port);
 	if (map_add(keys, key, list->other_count)) {
 		list->others = arena_grow(arena, list->others, list->other_count, &list->other_cap,
@@ -93,15 +93,15 @@ static void datastore_list_add_other(const struct cluster *cluster, struct datas
 	}
 	struct datastore_list_group *group = &list->others[map_get(keys, key)];
 	/* Only a server that was checked is known to be Galera. */
-	if (group->title == NULL || report->role == STORE_MEMBER)
+	if (group->title == NULL || report->role == DATASTORE_MEMBER)
 		group->title =
 			arena_printf(arena, "%s :%" PRId64, reports_label(report), report->port);
-	datastore_list_add(cluster, group, store.host->name, store);
+	datastore_list_add(cluster, group, datastore.host->name, datastore);
 }
 
 const struct datastore_list *datastore_list_join(const struct cluster *cluster)
 {
-	struct hosted_store first = { 0 };
+	struct hosted_datastore first = { 0 };
 	if (!reports_next(cluster, &first))
 		return NULL;
 	struct datastore_list *list = arena_alloc(cluster->arena, sizeof(*list));
@@ -112,9 +112,9 @@ const struct datastore_list *datastore_list_join(const struct cluster *cluster)
 	for (size_t i = 0; i < cluster->application_count; i++)
 		groups[i] = datastore_list_gather(cluster, &cluster->applications[i], &listed);
 	list->of_applications = groups;
-	REPORTS_FOREACH (store, cluster) {
-		if (map_add(&listed, datastore_list_identify(store, cluster->arena), 0))
-			datastore_list_add_other(cluster, list, &keys, store);
+	REPORTS_FOREACH (datastore, cluster) {
+		if (map_add(&listed, datastore_list_identify(datastore, cluster->arena), 0))
+			datastore_list_add_other(cluster, list, &keys, datastore);
 	}
 	map_done(&listed);
 	map_done(&keys);
@@ -154,20 +154,21 @@ const char *datastore_list_staleness(const struct datastore_list_member *member)
 {
 	if (member == NULL)
 		return NULL;
-	if (reports_condition(member->store.report, STORE_REPLICATION_STOPPED) != NULL)
-		return condition_text_label(STORE_REPLICATION_STOPPED);
+	if (reports_condition(member->datastore.report, DATASTORE_REPLICATION_STOPPED) != NULL)
+		return condition_text_label(DATASTORE_REPLICATION_STOPPED);
 	return member->is_behind ? member->lag_text : NULL;
 }
 
-struct store_lag datastore_list_measure_lag(const struct cluster *cluster,
-					    struct hosted_store store)
+struct datastore_lag datastore_list_measure_lag(const struct cluster *cluster,
+						struct hosted_datastore datastore)
 {
-	const struct store_report *report = store.report;
-	const struct store_lag lag = reports_lag(cluster, store);
-	const bool follows = report->access == STORE_CHECKED && report->role == STORE_REPLICA &&
-			     reports_condition(report, STORE_REPLICATION_STOPPED) == NULL;
+	const struct datastore_report *report = datastore.report;
+	const struct datastore_lag lag = reports_lag(cluster, datastore);
+	const bool follows = report->access == DATASTORE_CHECKED &&
+			     report->role == DATASTORE_REPLICA &&
+			     reports_condition(report, DATASTORE_REPLICATION_STOPPED) == NULL;
 	if (follows && lag.seconds == 0 && lag.bytes == 0)
 		return lag;
-	return (struct store_lag){ lag.seconds > 0 ? lag.seconds : -1,
-				   lag.bytes > 0 ? lag.bytes : -1 };
+	return (struct datastore_lag){ lag.seconds > 0 ? lag.seconds : -1,
+				       lag.bytes > 0 ? lag.bytes : -1 };
 }

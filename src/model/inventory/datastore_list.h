@@ -11,7 +11,7 @@
 
 struct datastore_list_member {
 	const char *node;
-	struct hosted_store store;
+	struct hosted_datastore datastore;
 	bool is_behind; /* by reports_is_behind() */
 	const char *lag_text; /* "40s behind", or NULL */
 	const char *text; /* "replica of db1, 40s behind, read-only"; never NULL */
@@ -53,5 +53,5 @@ bool datastore_list_has_any(const struct cluster *cluster);
 const char *datastore_list_staleness(const struct datastore_list_member *member);
 
 /* reports_lag() with -1 for what is unknown, so that 0 means a replica that is seen to keep up. */
-struct store_lag datastore_list_measure_lag(const struct cluster *cluster,
-					    struct hosted_store store);
+struct datastore_lag datastore_list_measure_lag(const struct cluster *cluster,
+						struct hosted_datastore datastore);

@@ -9,14 +9,14 @@
 #include "model/units/services.h"
 #include "model/units/stateful.h"
 
-static bool former_primary_is_successor(const struct store_report *report)
+static bool former_primary_is_successor(const struct datastore_report *report)
 {
-	if (report == NULL || reports_condition(report, STORE_READ_ONLY) != NULL)
+	if (report == NULL || reports_condition(report, DATASTORE_READ_ONLY) != NULL)
 		return false;
 	/* STOP SLAVE alone promotes a writable replica, which then still names its source. */
-	return report->role == STORE_PRIMARY ||
-	       (report->role == STORE_REPLICA && reports_has(report, PROFILE_MYSQL_PROTOCOL) &&
-		reports_condition(report, STORE_REPLICATION_STOPPED) != NULL);
+	return report->role == DATASTORE_PRIMARY ||
+	       (report->role == DATASTORE_REPLICA && reports_has(report, PROFILE_MYSQL_PROTOCOL) &&
+		reports_condition(report, DATASTORE_REPLICATION_STOPPED) != NULL);
 }
 
 bool former_primary_is_server(const struct cluster *c, const struct cluster_proxy *server)
@@ -48,9 +48,10 @@ bool former_primary_is_unit(const struct cluster *c, const char *host, const cha
 	if (profile == NULL || profile_of_manager(unit) != NULL ||
 	    stateful_is_declared_safe(c, unit))
 		return false;
-	REPORTS_FOREACH (store, c) {
-		if (same_text(store.report->profile, profile->name) &&
-		    !same_text(store.host->name, host) && former_primary_is_successor(store.report))
+	REPORTS_FOREACH (datastore, c) {
+		if (same_text(datastore.report->profile, profile->name) &&
+		    !same_text(datastore.host->name, host) &&
+		    former_primary_is_successor(datastore.report))
 			return true;
 	}
 	return false;

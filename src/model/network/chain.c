@@ -14,29 +14,29 @@ bool chain_arrives(const struct chain_link *link, const struct network_host *hos
 				      : facts_has_address(&host->facts->addresses, to->address);
 }
 
-static bool chain_is_store(const struct network_facts *facts, const struct network_endpoint *at)
+static bool chain_is_datastore(const struct network_facts *facts, const struct network_endpoint *at)
 {
 	for (size_t i = 0; i < facts->daemon_count; i++) {
 		const struct network_daemon *daemon = &facts->daemons[i];
 		bool accepts = false;
-		bool is_store = false;
+		bool is_datastore = false;
 		for (size_t k = 0; k < daemon->socket_count; k++) {
 			const struct network_endpoint *own = &daemon->sockets[k].at;
 			accepts |= facts_accepts(own, at->address, at->port);
-			for (size_t s = 0; s < facts->store_count; s++)
-				is_store |= facts->stores[s].port == own->port;
+			for (size_t s = 0; s < facts->datastore_count; s++)
+				is_datastore |= facts->datastores[s].port == own->port;
 		}
-		if (accepts && is_store)
+		if (accepts && is_datastore)
 			return true;
 	}
 	return false;
 }
 
-bool chain_is_to_store(const struct network *network, const struct chain_link *link)
+bool chain_is_to_datastore(const struct network *network, const struct chain_link *link)
 {
 	for (size_t i = 0; i < network->host_count; i++) {
 		if (chain_arrives(link, &network->hosts[i]) &&
-		    chain_is_store(network->hosts[i].facts, &link->call->to))
+		    chain_is_datastore(network->hosts[i].facts, &link->call->to))
 			return true;
 	}
 	return false;
@@ -48,7 +48,7 @@ static bool chain_continues(const struct chain_link *first, const struct chain_l
 	const struct network_endpoint *to = &first->call->to;
 	return to->port == next->call->from.port &&
 	       facts_accepts(&next->call->from, to->address, to->port) &&
-	       chain_arrives(first, next->host) && !chain_is_store(next->host->facts, to);
+	       chain_arrives(first, next->host) && !chain_is_datastore(next->host->facts, to);
 }
 
 static void chain_add(struct chain *chain, struct chain_link link)

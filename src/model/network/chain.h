@@ -41,7 +41,7 @@ void chain_trace(const struct network *network, struct chain_link last, struct c
 bool chain_arrives(const struct chain_link *link, const struct network_host *host);
 
 /* Whether it goes to a database or broker. */
-bool chain_is_to_store(const struct network *network, const struct chain_link *link);
+bool chain_is_to_datastore(const struct network *network, const struct chain_link *link);
 
 /* The daemon that listens at an endpoint of a host, or NULL. */
 const struct network_daemon *chain_find_daemon(const struct network_host *host,

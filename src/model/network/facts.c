@@ -46,9 +46,9 @@ _Static_assert(ARRAY_SIZE(reader_words) == READER_FAILED + 1, "each state has it
 static const char *const unwritable_words[] = { "unknown", "full", "no-inodes", "read-only" };
 
 #define X(id, word) word,
-static const char *const access_words[] = { STORE_ACCESSES(X) };
-static const char *const role_words[] = { STORE_ROLES(X) };
-static const char *const condition_words[] = { STORE_CONDITIONS(X) };
+static const char *const access_words[] = { DATASTORE_ACCESSES(X) };
+static const char *const role_words[] = { DATASTORE_ROLES(X) };
+static const char *const condition_words[] = { DATASTORE_CONDITIONS(X) };
 #undef X
 
 const char *facts_reader_word(enum reader_state state)
@@ -270,8 +270,8 @@ static const struct schema_line daemon_lines[] = {
 };
 #undef SCHEMA_OWNER
 
-#define SCHEMA_OWNER struct store_report
-static const struct schema_line store_lines[] = {
+#define SCHEMA_OWNER struct datastore_report
+static const struct schema_line datastore_lines[] = {
 	{ SCHEMA_LINE("upstream", TEXT(upstream)) },
 	{ SCHEMA_LINE("lag-seconds", COUNT(lag.seconds)) },
 	{ SCHEMA_LINE("lag-bytes", RANGE(lag.bytes, 0, INT64_MAX, 0)) },
@@ -395,15 +395,15 @@ static const struct schema_line host_lines[] = {
 	{ SCHEMA_FLAG("all-sockets", has_all_sockets) },
 	{ SCHEMA_FLAG("search-late", reached[FACTS_LIMIT_SEARCH]) },
 	{ SCHEMA_FLAG("unwatched-listeners", reached[FACTS_LIMIT_LISTENERS]) },
-	{ SCHEMA_FLAG("unwatched-stores", reached[FACTS_LIMIT_STORES]) },
+	{ SCHEMA_FLAG("unwatched-stores", reached[FACTS_LIMIT_DATASTORES]) },
 	{ SCHEMA_FLAG("unwatched-files", reached[FACTS_LIMIT_FILES]) },
 	{ SCHEMA_FLAG("unsampled-calls", reached[FACTS_LIMIT_CALLS]) },
 	{ SCHEMA_NAMES("full-queue", full_queues) },
 	{ SCHEMA_LIST("daemon", daemons, daemon_count, TEXT(program), WORD(state, listener_words)),
 	  .lines = daemon_lines },
-	{ SCHEMA_LIST("store", stores, store_count, NAME(profile), NAME(address), COUNT(port),
-		      WORD(access, access_words), WORD(role, role_words)),
-	  .lines = store_lines },
+	{ SCHEMA_LIST("store", datastores, datastore_count, NAME(profile), NAME(address),
+		      COUNT(port), WORD(access, access_words), WORD(role, role_words)),
+	  .lines = datastore_lines },
 	{ SCHEMA_LIST("probe", probes, probe_count, NAME(url), TEXT(service), TRI(works),
 		      TEXT(reason)),
 	  .lines = probe_lines, .is_unlimited = true },

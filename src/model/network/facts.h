@@ -13,8 +13,8 @@
 
 #include "base/error.h"
 #include "base/reader_state.h"
+#include "model/datastores/datastore.h"
 #include "model/statement.h"
-#include "model/stores/store.h"
 #include "model/units/holders.h"
 #include "model/units/stops.h"
 
@@ -283,7 +283,7 @@ enum network_program { EDIT_HAPROXY = 0, EDIT_KEEPALIVED };
 enum facts_limit {
 	FACTS_LIMIT_SEARCH, /* the time to search for daemons */
 	FACTS_LIMIT_LISTENERS,
-	FACTS_LIMIT_STORES,
+	FACTS_LIMIT_DATASTORES,
 	FACTS_LIMIT_FILES, /* that a daemon has open */
 	FACTS_LIMIT_CALLS, /* the connections that the first document can wait for */
 	FACTS_LIMIT_COUNT,
@@ -389,8 +389,8 @@ struct network_facts {
 	bool has_plain_arguments; /* it would, but the site's sudo rule allows no split arguments */
 	bool reached[FACTS_LIMIT_COUNT];
 	struct names full_queues; /* "ADDRESS:PORT" of those whose accept queue was full */
-	const struct store_report *stores;
-	size_t store_count;
+	const struct datastore_report *datastores;
+	size_t datastore_count;
 
 	const struct network_probe *probes;
 	size_t probe_count;

@@ -97,4 +97,4 @@ void metrics_haproxy_process(struct metrics *m);
 void metrics_haproxy(struct metrics *m);
 void metrics_haproxy_tables(struct metrics *m);
 void metrics_own(struct metrics *m);
-void metrics_stores(struct metrics *m);
+void metrics_datastores(struct metrics *m);

@@ -13,7 +13,7 @@ static bool metrics_write(const struct world *world, FILE *out, bool open, struc
 {
 	struct metrics m = { .out = out, .world = world, .open = open };
 	metrics_own(&m);
-	metrics_stores(&m);
+	metrics_datastores(&m);
 	metrics_pacemaker(&m);
 	metrics_corosync(&m);
 	metrics_tools(&m);

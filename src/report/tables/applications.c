@@ -9,13 +9,13 @@
 
 #include "base/attr.h"
 #include "base/text.h"
+#include "model/datastores/datastore_words.h"
 #include "model/problem.h"
-#include "model/stores/store_words.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
 #include "report/tables/table.h"
 #include "report/tables/words.h"
-#include "report/tables/words_store.h"
+#include "report/tables/words_datastore.h"
 
 /* A row: an application or one of its nodes, or else a group of the datastore list or one of its
  * members. */
@@ -95,7 +95,7 @@ static const char *applications_key(const struct world_cluster *wc, size_t row, 
 		return place.group != NULL ? place.group->key : place.application->resource;
 	if (place.group != NULL)
 		snprintf(scratch, SCRATCH_SIZE, "%s@%s/%s", place.group->key, node,
-			 place.member->store.report->address);
+			 place.member->datastore.report->address);
 	else
 		snprintf(scratch, SCRATCH_SIZE, "%s@%s", place.application->resource, node);
 	return scratch;
@@ -112,9 +112,9 @@ static void applications_subject(const struct world_cluster *wc, size_t row, str
 	if (place.group != NULL) {
 		const struct datastore_list_member *member = place.member;
 		if (member == NULL)
-			member = words_store_of_group(wc, place.group).member;
+			member = words_datastore_of_group(wc, place.group).member;
 		*out = (struct subject){ .kind = SUBJECT_NONE };
-		if (member->store.host->node != CLUSTER_NONE)
+		if (member->datastore.host->node != CLUSTER_NONE)
 			subject_set(out, SUBJECT_NODE, member->node);
 		return;
 	}
@@ -136,11 +136,11 @@ static enum mark applications_mark(const struct world_cluster *wc, size_t row)
 {
 	const struct place place = applications_find_place(wc, row);
 	if (place.node != NULL)
-		return words_store_part_mark(wc, place.node, place.member);
+		return words_datastore_part_mark(wc, place.node, place.member);
 	if (place.member != NULL)
-		return words_store_of_member(wc, place.member).mark;
+		return words_datastore_of_member(wc, place.member).mark;
 	if (place.group != NULL)
-		return words_store_of_group(wc, place.group).mark;
+		return words_datastore_of_group(wc, place.group).mark;
 	return words_application_mark(wc, place.application);
 }
 
@@ -157,9 +157,9 @@ CELL(applications_get_role)
 	if (place.node != NULL)
 		return cell_text(application_role_word(place.node->role));
 	if (place.member != NULL)
-		return cell_text(store_words_role(place.member->store.report->role));
+		return cell_text(datastore_words_role(place.member->datastore.report->role));
 	if (place.group != NULL)
-		return cell_text(words_store_of_group(wc, place.group).state);
+		return cell_text(words_datastore_of_group(wc, place.group).state);
 	return cell_text(words_application_state(wc, place.application));
 }
 
@@ -186,12 +186,13 @@ CELL(applications_get_takeover)
 /* The role has a column of its own, so the server's is added only if it differs. */
 static const char *applications_describe_member(struct place place)
 {
-	static const enum store_role expected[APPLICATION_ROLE_COUNT] = {
-		[APPLICATION_PRIMARY] = STORE_PRIMARY,
-		[APPLICATION_SECONDARY] = STORE_REPLICA,
-		[APPLICATION_MEMBER] = STORE_MEMBER,
+	static const enum datastore_role expected[APPLICATION_ROLE_COUNT] = {
+		[APPLICATION_PRIMARY] = DATASTORE_PRIMARY,
+		[APPLICATION_SECONDARY] = DATASTORE_REPLICA,
+		[APPLICATION_MEMBER] = DATASTORE_MEMBER,
 	};
-	if (place.node == NULL || expected[place.node->role] == place.member->store.report->role)
+	if (place.node == NULL ||
+	    expected[place.node->role] == place.member->datastore.report->role)
 		return place.member->details;
 	return place.member->text;
 }
@@ -210,7 +211,7 @@ CELL(applications_get_text)
 	if (place.node != NULL)
 		return cell_text(note);
 	if (place.group != NULL)
-		return cell_text(words_store_of_group(wc, place.group).text);
+		return cell_text(words_datastore_of_group(wc, place.group).text);
 	return cell_text(words_application_text(wc, place.application));
 }
 

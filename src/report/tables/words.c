@@ -20,7 +20,7 @@
 #include "model/roles.h"
 #include "model/world.h"
 #include "report/tables/cell.h"
-#include "report/tables/words_store.h"
+#include "report/tables/words_datastore.h"
 
 struct state {
 	const char *word;
@@ -199,18 +199,18 @@ static bool words_application_is_read_only(const struct world_cluster *wc,
 }
 
 /* A fault that Pacemaker misses: one that the servers report, or else that the path infers. */
-static struct store_standing words_application_find_fault(const struct world_cluster *wc,
-							  const struct application *a)
+static struct datastore_standing words_application_find_fault(const struct world_cluster *wc,
+							      const struct application *a)
 {
-	const struct store_standing reported =
-		words_store_of_group(wc, datastore_list_group_of(wc->cluster, a));
+	const struct datastore_standing reported =
+		words_datastore_of_group(wc, datastore_list_group_of(wc->cluster, a));
 	if (reported.text != NULL && mark_severity(reported.mark) > application_severity(a))
 		return reported;
 	if (words_application_is_read_only(wc, a))
-		return (struct store_standing){ .mark = MARK_CRITICAL,
-						.state = path_fault_word(FAULT_READ_ONLY),
-						.text = "probably read-only or not synced" };
-	return (struct store_standing){ 0 };
+		return (struct datastore_standing){ .mark = MARK_CRITICAL,
+						    .state = path_fault_word(FAULT_READ_ONLY),
+						    .text = "probably read-only or not synced" };
+	return (struct datastore_standing){ 0 };
 }
 
 const char *words_application_fault(const struct world_cluster *wc, const struct application *a)

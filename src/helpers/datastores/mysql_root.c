@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/datastores/mysql_root.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "helpers/datastores/target.h"
+#include "helpers/proc/host_path.h"
+
+/* The accounts are near the start of the data dictionary. */
+#define SEARCH_MAX ((size_t)64 << 20)
+
+/* A read ends at a line of /proc/PID/maps or at an InnoDB page, so it splits no word. */
+static bool mysql_root_file_has(const char *path, const char *word)
+{
+	char block[65536];
+	bool is_found = false;
+	const int fd = open(path, O_RDONLY | O_CLOEXEC);
+	if (fd == -1)
+		return false;
+	for (size_t total = 0; !is_found && total < SEARCH_MAX;) {
+		const ssize_t len = read(fd, block, sizeof(block));
+		if (len <= 0)
+			break;
+		is_found = memmem(block, (size_t)len, word, strlen(word)) != NULL;
+		total += (size_t)len;
+	}
+	close(fd);
+	return is_found;
+}
+
+/* The word is a key in mysql.user's column User_attributes. */
+bool mysql_root_may_lock_out(const struct datastore_target *target, struct arena *arena)
+{
+	struct stat info;
+	const int file =
+		host_path_open(target->root, target_absolute(target, "mysql.ibd", arena), arena);
+	if (file == -1)
+		return errno != ENOENT;
+	const bool has_lockout = fstat(file, &info) == -1 || !S_ISREG(info.st_mode) ||
+				 info.st_uid != target->uid || (size_t)info.st_size > SEARCH_MAX ||
+				 mysql_root_file_has(arena_printf(arena, "/proc/self/fd/%d", file),
+						     "Password_locking");
+	close(file);
+	return has_lockout;
+}
+
+bool mysql_root_may_use_socket(const struct datastore_target *target, struct arena *arena)
+{
+	return mysql_root_file_has(arena_printf(arena, "/proc/%d/maps", (int)target->pid),
+				   "/auth_socket.so") &&
+	       !mysql_root_may_lock_out(target, arena);
+}
