@@ -170,8 +170,9 @@ static bool action_dialog_has_better(const struct act_dialog *d)
 /* "Evacuate instead: …". It says what the command does, since the advice may be out of sight. */
 static const char *action_dialog_better_label(const struct act_dialog *d)
 {
-	char *label = arena_printf(d->task->plan->arena, "%s instead: %s",
-				   d->task->preview->better_command, d->task->preview->better_way);
+	char *label =
+		arena_printf(d->task->plan->arena, "%s instead: %s",
+			     d->task->preview->better_command, d->task->preview->better_label);
 	label[0] = (char)toupper((unsigned char)label[0]);
 	return label;
 }

@@ -105,7 +105,7 @@ static struct way way_of(const struct act_choices *choices, const struct command
 			 size_t index)
 {
 	/* The phrases are about one thing. */
-	const char *ways = choices->subject_count > 1 ? NULL : command->ways;
+	const char *ways = choices->subject_count > 1 ? NULL : command->letter_labels;
 	const char *note = choice_word(choices->arena, ways, index);
 	return (struct way){ command->letters[index], note != NULL ? note : command->help };
 }

@@ -512,9 +512,9 @@ static void console_go_to_moment(struct console *console, const struct world *wo
 {
 	struct error err;
 	int64_t ms;
-	enum past_way way = screen_wanted_moment(console->screen, &ms);
+	enum past_seek seek = screen_wanted_moment(console->screen, &ms);
 	bool ok = world->past == NULL ? console_open_past(console, world, ms, &err)
-				      : display_go(console->display, way, ms, &err);
+				      : display_go(console->display, seek, ms, &err);
 	if (!ok)
 		screen_message(console->screen, "%s", err.text);
 }

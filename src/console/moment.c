@@ -25,10 +25,10 @@ static void moment_draw(UNUSED const struct world *world, void *state, struct su
 	prompt_draw_last(state, surface, "@", HINT);
 }
 
-static void moment_request(struct screen *screen, enum past_way way, int64_t ms)
+static void moment_request(struct screen *screen, enum past_seek seek, int64_t ms)
 {
 	screen->wanted = SCREEN_GO;
-	screen->wanted_way = way;
+	screen->wanted_seek = seek;
 	screen->wanted_ms = ms;
 }
 

@@ -642,8 +642,8 @@ const char *screen_wanted_text(const struct screen *screen)
 	return screen->wanted_text;
 }
 
-enum past_way screen_wanted_moment(const struct screen *screen, int64_t *ms)
+enum past_seek screen_wanted_moment(const struct screen *screen, int64_t *ms)
 {
 	*ms = screen->wanted_ms;
-	return screen->wanted_way;
+	return screen->wanted_seek;
 }

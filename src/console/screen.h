@@ -33,7 +33,7 @@ enum screen_action screen_key(struct screen *screen, const struct world *world,
 const char *screen_wanted_theme(const struct screen *screen);
 size_t screen_wanted_cluster(const struct screen *screen);
 const char *screen_wanted_text(const struct screen *screen);
-enum past_way screen_wanted_moment(const struct screen *screen, int64_t *ms);
+enum past_seek screen_wanted_moment(const struct screen *screen, int64_t *ms);
 
 /* Sets the actor, which is borrowed; NULL: none, and the keys for actions do nothing. */
 void screen_set_actor(struct screen *screen, const struct actor *actor);

@@ -54,7 +54,7 @@ struct screen {
 	char wanted_theme[SCREEN_THEME_SIZE];
 	size_t wanted_cluster;
 	char *wanted_text;
-	enum past_way wanted_way;
+	enum past_seek wanted_seek;
 	int64_t wanted_ms;
 	bool several; /* there are several clusters */
 	bool led_to_list; /* the console itself has opened the list of clusters */

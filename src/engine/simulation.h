@@ -19,7 +19,7 @@ struct step;
 struct world_past;
 
 /* The moment of the past to go to. */
-enum past_way {
+enum past_seek {
 	PAST_TO = 0, /* the given time */
 	PAST_BEFORE, /* the previous change */
 	PAST_AFTER,
@@ -31,7 +31,7 @@ enum past_way {
 /* Further functions of a simulation of the past. Its documents are read once, and the clock stands at their moment. */
 struct simulation_past {
 	/* Goes to another moment, which changes cluster(). False with `err` if there is none. */
-	bool (*go)(void *user, enum past_way way, int64_t ms, struct error *err);
+	bool (*go)(void *user, enum past_seek seek, int64_t ms, struct error *err);
 	/* Returns the history up to this moment, for the rules. The caller owns it. */
 	struct history *(*history)(void *user);
 	/* Returns the facts about this moment for the screen, and the events up to then. Valid until the loop runs

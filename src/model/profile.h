@@ -36,7 +36,7 @@ struct profile_step {
 	bool is_inspection;
 };
 
-#define PROFILE_WAY_STEPS 2
+#define PROFILE_METHOD_STEPS 2
 
 /* What fails an application over without Pacemaker. */
 struct profile_manager {
@@ -50,7 +50,7 @@ struct profile_manager {
 	const char *status_note; /* or NULL */
 	/* The ways to get a primary if there is none. The first whose names are all known applies, so
 	 * the last one has no command. Its text is a hint in parentheses. */
-	struct profile_step promote[3][PROFILE_WAY_STEPS];
+	struct profile_step promote[3][PROFILE_METHOD_STEPS];
 	const char *demote; /* how an operator turns a second primary into a replica */
 	int check_port; /* where it responds to health checks by default; 0: the server does that */
 };

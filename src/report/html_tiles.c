@@ -39,7 +39,7 @@ struct html_tiles {
 	const struct html_links *links;
 	enum html_kind kind;
 	struct tile_set set;
-	const char **ways; /* for each tile its mark and state as a key; NULL: nothing is wrong */
+	const char **states; /* for each tile its mark and state as a key; NULL: nothing is wrong */
 	struct map alike; /* such a key → number of tiles */
 };
 
@@ -51,14 +51,14 @@ static bool html_tiles_is_wrong(const struct tile *tile)
 static void html_tiles_count_alike(struct html_tiles *tiles, struct arena *arena)
 {
 	const struct tile_set *set = &tiles->set;
-	tiles->ways = arena_array(arena, set->count, sizeof(*tiles->ways));
+	tiles->states = arena_array(arena, set->count, sizeof(*tiles->states));
 	for (size_t i = 0; i < set->count; i++) {
 		if (!html_tiles_is_wrong(&set->items[i]))
 			continue;
-		tiles->ways[i] =
+		tiles->states[i] =
 			arena_printf(arena, "%d %s", set->items[i].mark, set->items[i].word);
-		const size_t count = map_get(&tiles->alike, tiles->ways[i]);
-		map_set(&tiles->alike, tiles->ways[i], count == MAP_NONE ? 1 : count + 1);
+		const size_t count = map_get(&tiles->alike, tiles->states[i]);
+		map_set(&tiles->alike, tiles->states[i], count == MAP_NONE ? 1 : count + 1);
 	}
 	map_give(&tiles->alike, arena);
 }
@@ -66,13 +66,13 @@ static void html_tiles_count_alike(struct html_tiles *tiles, struct arena *arena
 /* Returns how many tiles have the same state as this one if they share a tile; else 0. */
 static size_t html_tiles_alike(const struct html_tiles *tiles, size_t index)
 {
-	const size_t count = map_get(&tiles->alike, tiles->ways[index]);
+	const size_t count = map_get(&tiles->alike, tiles->states[index]);
 	return count != MAP_NONE && count >= ALIKE_LEAST ? count : 0;
 }
 
 static bool html_tiles_is_like(const struct html_tiles *tiles, size_t index, size_t other)
 {
-	return same_text(tiles->ways[index], tiles->ways[other]);
+	return same_text(tiles->states[index], tiles->states[other]);
 }
 
 /* Things that are OK have no symbol. */
@@ -166,7 +166,7 @@ static size_t html_tiles_put_part(struct html_tiles *tiles, enum html_tiles_part
 		const size_t alike = html_tiles_alike(tiles, i);
 		if (part != TILES_ALL && html_tiles_is_wrong(tile) != (part == TILES_WRONG))
 			continue;
-		if (alike > 0 && !map_add(&put, tiles->ways[i], i))
+		if (alike > 0 && !map_add(&put, tiles->states[i], i))
 			continue;
 		if (alike > 0)
 			html_tiles_put_alike(tiles, i, alike);

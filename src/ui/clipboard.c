@@ -18,7 +18,7 @@ static bool clipboard_is_set(const char *value)
 	return value != NULL && value[0] != '\0';
 }
 
-enum clipboard_way clipboard_way(const char *term, const char *tmux, const char *sty)
+enum clipboard_mode clipboard_mode(const char *term, const char *tmux, const char *sty)
 {
 	if (!clipboard_is_set(term) || text_has_prefix(term, "linux"))
 		return CLIPBOARD_NONE;
@@ -50,15 +50,15 @@ static void clipboard_add_for_screen(struct bytes *out, const struct bytes *sequ
 	}
 }
 
-bool clipboard_write(enum clipboard_way way, const char *text, struct bytes *out)
+bool clipboard_write(enum clipboard_mode mode, const char *text, struct bytes *out)
 {
-	if (way == CLIPBOARD_NONE || strlen(text) > CLIPBOARD_MAX)
+	if (mode == CLIPBOARD_NONE || strlen(text) > CLIPBOARD_MAX)
 		return false;
 	struct bytes sequence = { 0 };
 	bytes_append_string(&sequence, ESCAPE "]52;c;");
 	bytes_append_base64(&sequence, text);
 	bytes_append_string(&sequence, "\a");
-	switch (way) {
+	switch (mode) {
 	case CLIPBOARD_TMUX: clipboard_add_for_tmux(out, &sequence); break;
 	case CLIPBOARD_SCREEN: clipboard_add_for_screen(out, &sequence); break;
 	default: bytes_append(out, sequence.data, sequence.len); break;

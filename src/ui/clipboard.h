@@ -14,7 +14,7 @@
 #define CLIPBOARD_MAX 56000
 
 /* The program between holter and the terminal, which needs a special form to pass the sequence on. */
-enum clipboard_way {
+enum clipboard_mode {
 	CLIPBOARD_DIRECT = 0,
 	CLIPBOARD_TMUX,
 	CLIPBOARD_SCREEN,
@@ -22,7 +22,7 @@ enum clipboard_way {
 };
 
 /* From the environment: TERM, TMUX, STY; each may be NULL. */
-enum clipboard_way clipboard_way(const char *term, const char *tmux, const char *sty);
+enum clipboard_mode clipboard_mode(const char *term, const char *tmux, const char *sty);
 
 /* Appends the bytes to send. False, with nothing appended, if the text is too long or there is no clipboard. */
-bool clipboard_write(enum clipboard_way way, const char *text, struct bytes *out);
+bool clipboard_write(enum clipboard_mode mode, const char *text, struct bytes *out);

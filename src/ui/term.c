@@ -447,7 +447,7 @@ void term_bell(struct terminal *term)
 bool term_copy(struct terminal *term, const char *text)
 {
 	struct bytes bytes = { 0 };
-	enum clipboard_way way = clipboard_way(getenv("TERM"), getenv("TMUX"), getenv("STY"));
+	enum clipboard_mode way = clipboard_mode(getenv("TERM"), getenv("TMUX"), getenv("STY"));
 	bool ok = clipboard_write(way, text, &bytes);
 	if (ok)
 		frames_write(&term->frames, bytes.data, bytes.len);

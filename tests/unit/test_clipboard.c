@@ -8,10 +8,10 @@
 #include "support/test.h"
 #include "ui/clipboard.h"
 
-static void assert_written(enum clipboard_way way, const char *text, const char *wanted)
+static void assert_written(enum clipboard_mode mode, const char *text, const char *wanted)
 {
 	struct bytes out = { 0 };
-	assert_true(clipboard_write(way, text, &out));
+	assert_true(clipboard_write(mode, text, &out));
 	assert_string_equal(out.data, wanted);
 	bytes_done(&out);
 }
@@ -76,7 +76,7 @@ static void the_environment_shows_tmux_and_screen(UNUSED void **state)
 		const char *term;
 		const char *tmux;
 		const char *sty;
-		enum clipboard_way way;
+		enum clipboard_mode mode;
 	} cases[] = {
 		{ "xterm-256color", NULL, NULL, CLIPBOARD_DIRECT },
 		{ "xterm-256color", "", "", CLIPBOARD_DIRECT },
@@ -88,8 +88,8 @@ static void the_environment_shows_tmux_and_screen(UNUSED void **state)
 		{ NULL, NULL, NULL, CLIPBOARD_NONE },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++)
-		assert_int_equal(clipboard_way(cases[i].term, cases[i].tmux, cases[i].sty),
-				 cases[i].way);
+		assert_int_equal(clipboard_mode(cases[i].term, cases[i].tmux, cases[i].sty),
+				 cases[i].mode);
 }
 
 int main(void)

@@ -38,8 +38,8 @@ static void each_way_has_a_letter(void **state)
 	for (size_t i = 0; i < command_count(); i++) {
 		const struct command *command = command_at(i);
 		assert_int_equal(strlen(command->letters), count_ways(command));
-		if (command->ways != NULL || count_ways(command) > 1)
-			assert_int_equal(count_words(command->ways), count_ways(command));
+		if (command->letter_labels != NULL || count_ways(command) > 1)
+			assert_int_equal(count_words(command->letter_labels), count_ways(command));
 		for (const char *letter = command->letters; *letter != '\0'; letter++) {
 			assert_true(islower((unsigned char)*letter));
 			/* These move in a menu. */

@@ -154,7 +154,7 @@ static int64_t shop_slow(struct shop *shop)
 {
 	const struct served_proxy served = { .proxy = &shop->proxies[SERVERS],
 					     .readings = &shop->readings };
-	return requests_level(requests_way_find(PROBLEM_ANSWERS_SLOW), &served);
+	return requests_level(requests_mode_find(PROBLEM_ANSWERS_SLOW), &served);
 }
 
 static void test_slow_connections_end_before_their_average_does(UNUSED void **state)
@@ -177,7 +177,7 @@ static void test_slow_connections_end_before_their_average_does(UNUSED void **st
 		requests_note_delay(&shop.readings, &now, false, true);
 		shop_read(&shop, 2000 * (int64_t)(i + 1), true);
 		assert_int_equal(
-			requests_level(requests_way_find(PROBLEM_CONNECTIONS_SLOW), &served) > 0,
+			requests_level(requests_mode_find(PROBLEM_CONNECTIONS_SLOW), &served) > 0,
 			polls[i].is_slow);
 	}
 }
@@ -246,7 +246,7 @@ static int64_t shop_lost(struct shop *shop, enum problem_code code)
 					     .readings = &shop->readings };
 	if (code == PROBLEM_ANSWERS_STOPPED)
 		return requests_count_hanging(&served).lost;
-	return request_series_loss(&shop->series, requests_way_find(code)).lost;
+	return request_series_loss(&shop->series, requests_mode_find(code)).lost;
 }
 
 static void test_a_missing_page_is_a_problem_and_a_robot_is_none(UNUSED void **state)
@@ -512,8 +512,8 @@ static void test_refused_connections_were_not_accepted(void **state)
 	count(&shop, SERVERS, HAP_BIN, 3000);
 	count(&shop, SERVERS, HAP_ECON, 20);
 	shop_read(&shop, 5000, true);
-	assert_int_equal(requests_count_lost(requests_way_find(PROBLEM_CONNECTIONS_CLOSED), &served,
-					     &shop.readings.first),
+	assert_int_equal(requests_count_lost(requests_mode_find(PROBLEM_CONNECTIONS_CLOSED),
+					     &served, &shop.readings.first),
 			 10);
 }
 

@@ -700,7 +700,7 @@ static struct served_loss lose(enum problem_code code, enum requests_count count
 			    &(struct served_proxy){ .proxy = &(struct cluster_proxy){ .row = &row },
 						    .readings = &readings });
 	}
-	return request_series_loss(&series, requests_way_find(code));
+	return request_series_loss(&series, requests_mode_find(code));
 }
 
 static void an_outage_is_not_diluted_by_the_time_before_it(void **state)

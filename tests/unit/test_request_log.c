@@ -59,7 +59,7 @@ static struct recorder begin(enum problem_code code)
 	static char key[] = "proxy:web";
 	return (struct recorder){ .course = { .key = key,
 					      .name = strchr(key, ':') + 1,
-					      .series.type = requests_way_find(code)->type },
+					      .series.type = requests_mode_find(code)->type },
 				  .arena = arena_new() };
 }
 

@@ -142,7 +142,7 @@ static void refused_requests_get_their_reason_from_the_state_of_the_backend(void
 		backend_read(&b, 11000, true);
 		for (size_t k = 0; k < ARRAY_SIZE(codes); k++)
 			assert_int_equal(
-				request_series_loss(&b.series, requests_way_find(codes[k])).lost,
+				request_series_loss(&b.series, requests_mode_find(codes[k])).lost,
 				codes[k] == rows[i].code ? 30 : 0);
 	}
 }
@@ -197,7 +197,7 @@ static void a_few_bad_requests_need_another_reading(void **state)
 
 static void a_delay_lasts_through_an_idle_reading_until_responses_are_quick(void **state)
 {
-	const struct served_way *slow = requests_way_find(PROBLEM_ANSWERS_SLOW);
+	const struct failure_mode *slow = requests_mode_find(PROBLEM_ANSWERS_SLOW);
 	struct backend b;
 	int64_t *numbers = backend_open(&b);
 	/* Ten responses of 3s raise the mean of 110 to 290ms. */
@@ -224,7 +224,7 @@ static void a_delay_lasts_through_a_reload(void **state)
 	for (int64_t poll = 0; poll < 10; poll++) {
 		numbers[HAP_REQ_TOT] = numbers[HAP_STOT] = 5 * poll;
 		backend_read(&b, 7000 + 2000 * poll, poll > 0);
-		assert_in_range(requests_level(requests_way_find(PROBLEM_ANSWERS_SLOW), &b.served),
+		assert_in_range(requests_level(requests_mode_find(PROBLEM_ANSWERS_SLOW), &b.served),
 				2900, 3100);
 	}
 }
@@ -251,7 +251,7 @@ static void a_loss_is_total_if_nearly_all_requests_have_failed_for_two_seconds(v
 		numbers[HAP_ECON] += rows[i].refused;
 		backend_read(&b, 31000 + rows[i].after_ms, true);
 		const struct served_loss loss =
-			request_series_loss(&b.series, requests_way_find(PROBLEM_QUEUE_TIMEOUT));
+			request_series_loss(&b.series, requests_mode_find(PROBLEM_QUEUE_TIMEOUT));
 		assert_int_equal(judge_segment(b.series.tracks).failed, rows[i].refused);
 		assert_int_equal(loss.is_total, rows[i].is_total);
 		assert_int_equal(loss.level, rows[i].level);
@@ -282,12 +282,12 @@ static void a_loss_is_total_only_if_it_is_in_each_haproxy_with_requests(void **s
 /* HAProxy counts the first attempt of a retried request as time in the queue. */
 static void a_long_time_in_the_queue_counts_only_if_there_was_a_queue(void **state)
 {
-	const struct served_way *way = requests_way_find(PROBLEM_QUEUE_SLOW);
+	const struct failure_mode *mode = requests_mode_find(PROBLEM_QUEUE_SLOW);
 	struct backend b;
 	backend_open(&b)[HAP_QTIME] = 1500;
-	assert_int_equal(requests_level(way, &b.served), -1);
+	assert_int_equal(requests_level(mode, &b.served), -1);
 	b.rows[0].numbers[HAP_QMAX] = 3;
-	assert_int_equal(requests_level(way, &b.served), 1500);
+	assert_int_equal(requests_level(mode, &b.served), 1500);
 }
 
 static void a_few_slow_responses_need_another_reading(void **state)
@@ -302,7 +302,7 @@ static void a_few_slow_responses_need_another_reading(void **state)
 		backend_read(&b, 1000 + reading * 2000, true);
 		assert_int_equal(requests_are_undecided(&b.served), reading == 1);
 		assert_int_equal(
-			requests_level(requests_way_find(PROBLEM_ANSWERS_SLOW), &b.served) > 0,
+			requests_level(requests_mode_find(PROBLEM_ANSWERS_SLOW), &b.served) > 0,
 			reading > 1);
 	}
 }
@@ -324,8 +324,9 @@ static void a_slow_mean_counts_only_while_the_backend_is_in_use(void **state)
 		numbers[HAP_RATE] = rows[i].rate;
 		numbers[HAP_LASTSESS] = rows[i].idle_s;
 		numbers[HAP_RTIME] = rows[i].mean_ms;
-		assert_int_equal(requests_level(requests_way_find(PROBLEM_ANSWERS_SLOW), &b.served),
-				 rows[i].level);
+		assert_int_equal(
+			requests_level(requests_mode_find(PROBLEM_ANSWERS_SLOW), &b.served),
+			rows[i].level);
 	}
 }
 
@@ -343,7 +344,7 @@ static void client_errors_after_a_reload_are_compared_only_with_recent_successes
 		numbers[HAP_REQ_TOT] = numbers[HAP_HRSP_4XX] = 30;
 		backend_read(&b, reload_ms + 3000, true);
 		assert_int_equal(
-			request_series_loss(&b.series, requests_way_find(PROBLEM_CLIENT_ERRORS))
+			request_series_loss(&b.series, requests_mode_find(PROBLEM_CLIENT_ERRORS))
 				.is_total,
 			is_recent);
 	}
@@ -364,7 +365,7 @@ static void tcp_sessions_without_a_response_are_lost_if_they_sent_a_request(void
 		numbers[HAP_BIN] += 40 * rows[i].bytes_each;
 		backend_read(&b, 12000, true);
 		const struct served_loss loss = request_series_loss(
-			&b.series, requests_way_find(PROBLEM_CONNECTIONS_CLOSED));
+			&b.series, requests_mode_find(PROBLEM_CONNECTIONS_CLOSED));
 		assert_int_equal(loss.lost, rows[i].lost);
 		assert_int_equal(loss.is_total, rows[i].lost > 0);
 	}

@@ -289,7 +289,7 @@ static void a_day_of_knocks_and_scans_is_calm(void **state)
 	static const double knocks[] = { 0, 0.1, 0.5, 1.5 };
 	for (int i = 0; i < 20; i++) {
 		struct judge_policy policy = {
-			.has_knocks = true, .surge = requests_way_find(PROBLEM_TLS_REFUSED)->surge
+			.has_knocks = true, .surge = requests_mode_find(PROBLEM_TLS_REFUSED)->surge
 		};
 		const struct backend clients = { .rate = pow(10, i % 5 - 2) };
 		struct judge judge = { 0 };
@@ -355,7 +355,7 @@ static void failed_handshakes_count_if_they_last(void **state)
 		const struct judge_policy policy = {
 			.pace = rows[i].pace,
 			.has_knocks = true,
-			.surge = requests_way_find(PROBLEM_TLS_REFUSED)->surge,
+			.surge = requests_mode_find(PROBLEM_TLS_REFUSED)->surge,
 		};
 		const int64_t knocks = 1440 * rows[i].knocks;
 		struct judge judge = { 0 };

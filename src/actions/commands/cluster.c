@@ -172,7 +172,7 @@ static const struct command commands[] = {
 		.letters = "mo",
 		.help = "Enable or disable cluster-wide maintenance mode",
 		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "on|off" } },
-		.ways = "Enable maintenance mode|Disable maintenance mode",
+		.letter_labels = "Enable maintenance mode|Disable maintenance mode",
 		.risk = RISK_LOW,
 		.killable = true,
 		.applies = can_maintenance_mode,
@@ -185,7 +185,7 @@ static const struct command commands[] = {
 		.letters = "fx",
 		.help = "Enable or disable fencing",
 		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "on|off" } },
-		.ways = "Enable fencing|Disable fencing",
+		.letter_labels = "Enable fencing|Disable fencing",
 		.risk = RISK_STOPS,
 		.killable = true,
 		.applies = can_fencing,
@@ -198,7 +198,8 @@ static const struct command commands[] = {
 		.help = "Grant or revoke a ticket at this site, or put it in standby",
 		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "grant|revoke|standby" },
 			       { .kind = ARGUMENT_TICKET } },
-		.ways = "Grant it to this site|Revoke it from this site|Put it in standby at this "
+		.letter_labels =
+			"Grant it to this site|Revoke it from this site|Put it in standby at this "
 			"site",
 		.risk = RISK_DATA,
 		.sentence = "no other site holds it",

@@ -109,7 +109,7 @@ struct command {
 	 * such a thing. */
 	const char *letters;
 	/* What it does there to one thing, a phrase for each letter, split by "|"; NULL: as `help` says. */
-	const char *ways;
+	const char *letter_labels;
 	const char *help; /* one phrase */
 	struct argument arguments[COMMAND_ARGUMENTS_MAX];
 	unsigned options; /* COMMAND_… */

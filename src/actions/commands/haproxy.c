@@ -649,8 +649,8 @@ static const struct command commands[] = {
 		.help = "Override a server's health until its next check",
 		.arguments = { { .kind = ARGUMENT_SERVER },
 			       { .kind = ARGUMENT_CHOICE, .choices = "up|stopping|down" } },
-		.ways = "Mark it up until its next check|Mark it stopping until its next "
-			"check|Mark it down until its next check",
+		.letter_labels = "Mark it up until its next check|Mark it stopping until its next "
+				 "check|Mark it down until its next check",
 		.risk = RISK_LOW,
 		.killable = true,
 		.applies = can_health,

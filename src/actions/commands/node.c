@@ -412,7 +412,7 @@ static const struct command commands[] = {
 		.help = "Enable or disable maintenance mode on a node",
 		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "on|off" },
 			       { .kind = ARGUMENT_NODE } },
-		.ways = "Put it in maintenance|Take it out of maintenance",
+		.letter_labels = "Put it in maintenance|Take it out of maintenance",
 		.risk = RISK_LOW,
 		.killable = true,
 		.applies = can_maintenance,

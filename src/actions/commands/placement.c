@@ -323,7 +323,7 @@ static bool is_other(const struct cluster *cluster, const struct place_target *t
 static void add_others(const struct cluster *cluster, struct plan *plan, struct step *step,
 		       const struct place_target *target, const char *chosen, const char *lifetime)
 {
-	struct other_way *others = arena_array(plan->arena, OTHERS_MAX, sizeof(*others));
+	struct plan_alternative *others = arena_array(plan->arena, OTHERS_MAX, sizeof(*others));
 	int32_t running[OTHERS_MAX];
 	size_t count = 0;
 	for (size_t i = 0; i < cluster->node_count; i++) {
@@ -735,7 +735,7 @@ static const struct command commands[] = {
 		.arguments = { { .kind = ARGUMENT_RESOURCE },
 			       { .kind = ARGUMENT_NODE, .optional = true } },
 		.options = COMMAND_LIFETIME | COMMAND_KEEP,
-		.ways = "Move it away from its current node",
+		.letter_labels = "Move it away from its current node",
 		.risk = RISK_STOPS,
 		.killable = true,
 		.applies = can_move,
@@ -749,7 +749,7 @@ static const struct command commands[] = {
 		.arguments = { { .kind = ARGUMENT_RESOURCE },
 			       { .kind = ARGUMENT_NODE, .optional = true } },
 		.options = COMMAND_LIFETIME,
-		.ways = "Ban it from its current node",
+		.letter_labels = "Ban it from its current node",
 		.risk = RISK_STOPS,
 		.killable = true,
 		.applies = can_ban,

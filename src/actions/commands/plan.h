@@ -49,7 +49,7 @@ enum trial {
 };
 
 /* A step as it would be for another node. */
-struct other_way {
+struct plan_alternative {
 	const char *node;
 	const char *const *argv;
 };
@@ -74,7 +74,7 @@ struct step {
 	const char *const *trial_erased;
 	bool turns_quorum; /* FENCE, REBOOT: quorum ends with the node; RETURN: it is back with it */
 
-	const struct other_way
+	const struct plan_alternative
 		*others; /* TOOL: a preview compares it with these; NULL: with none */
 	size_t other_count;
 

@@ -22,12 +22,12 @@ static const struct job *recover_job(enum recovery_kind kind)
 }
 
 /* Whether all words name the resource of a recovery, a node that is part of it, or its `choice`. */
-static bool recover_fits(const struct recovery *due, const struct job_recovery *way,
+static bool recover_fits(const struct recovery *due, const struct job_recovery *recovery,
 			 const char *const *words, size_t count)
 {
 	for (size_t i = 0; i < count; i++) {
 		const char *word = words[i];
-		if (!same_text(way->choice, word) && !same_text(due->resource, word) &&
+		if (!same_text(recovery->choice, word) && !same_text(due->resource, word) &&
 		    !same_text(due->node, word) &&
 		    !(due->kind == RECOVERY_DRBD && strcmp(due->other, word) == 0))
 			return false;
@@ -35,9 +35,9 @@ static bool recover_fits(const struct recovery *due, const struct job_recovery *
 	return true;
 }
 
-/* The first recovery that is needed and fits the words. `way` NULL: of any kind. NULL with `err` if there is none. */
+/* The first recovery that is needed and fits the words. `recovery` NULL: of any kind. NULL with `err` if there is none. */
 static const struct recovery *recover_find_due(const struct cluster *cluster,
-					       const struct job_recovery *way,
+					       const struct job_recovery *recovery,
 					       const char *const *words, size_t count,
 					       struct arena *arena, struct error *err)
 {
@@ -49,7 +49,7 @@ static const struct recovery *recover_find_due(const struct cluster *cluster,
 	for (size_t i = 0; i < found.count; i++) {
 		const struct recovery *due = &found.items[i];
 		const struct job *job = recover_job(due->kind);
-		if (job != NULL && (way == NULL || way == job->recovery) &&
+		if (job != NULL && (recovery == NULL || recovery == job->recovery) &&
 		    recover_fits(due, job->recovery, words, count))
 			return due;
 	}
@@ -82,11 +82,11 @@ const struct job *recover_choose(const struct cluster *cluster, const char *cons
 	return job;
 }
 
-bool recover_set_parameters(const struct job_recovery *way, const struct cluster *cluster,
+bool recover_set_parameters(const struct job_recovery *recovery, const struct cluster *cluster,
 			    const char *resource, struct job_values *values, struct error *err)
 {
-	for (size_t i = 0; i < way->parameter_count; i++) {
-		const struct recover_parameter *p = &way->parameters[i];
+	for (size_t i = 0; i < recovery->parameter_count; i++) {
+		const struct recover_parameter *p = &recovery->parameters[i];
 		const struct cib_resource *cib = lookup_cib(cluster, resource);
 		if (cib == NULL)
 			return error_set(err, "the configuration of %s is unavailable", resource);
@@ -120,12 +120,12 @@ static bool recover_set_node(const struct recovery *due, const char *const *word
 		due->why, due->node, due->other);
 }
 
-bool recover_begin(const struct job_recovery *way, const struct cluster *cluster,
+bool recover_begin(const struct job_recovery *recovery, const struct cluster *cluster,
 		   const char *const *words, size_t count, struct job_values *values,
 		   struct error *err)
 {
 	struct arena *arena = arena_new();
-	const struct recovery *due = recover_find_due(cluster, way, words, count, arena, err);
+	const struct recovery *due = recover_find_due(cluster, recovery, words, count, arena, err);
 	if (due == NULL) {
 		arena_free(arena);
 		return false;
@@ -135,11 +135,11 @@ bool recover_begin(const struct job_recovery *way, const struct cluster *cluster
 	job_value_set(values, "why", due->why);
 	job_value_set(values, JOB_NODE, due->node);
 	job_value_set(values, "other", due->other);
-	if (way->choice != NULL && text_is_among(words, count, way->choice))
+	if (recovery->choice != NULL && text_is_among(words, count, recovery->choice))
 		job_value_set(values, "chosen", "yes");
-	bool ok = (!way->names_node || recover_set_node(due, words, count, values, err)) &&
-		  recover_set_parameters(way, cluster, due->resource, values, err) &&
-		  (way->prepare == NULL || way->prepare(cluster, due, values, err));
+	bool ok = (!recovery->names_node || recover_set_node(due, words, count, values, err)) &&
+		  recover_set_parameters(recovery, cluster, due->resource, values, err) &&
+		  (recovery->prepare == NULL || recovery->prepare(cluster, due, values, err));
 	arena_free(arena);
 	return ok;
 }

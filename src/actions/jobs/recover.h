@@ -41,12 +41,12 @@ const struct job *recover_choose(const struct cluster *cluster, const char *cons
 				 size_t count, struct error *err);
 
 /* Sets the values of a recovery's stages, for job_state_begin(). False with `err` if the cluster does not need this recovery. */
-bool recover_begin(const struct job_recovery *way, const struct cluster *cluster,
+bool recover_begin(const struct job_recovery *recovery, const struct cluster *cluster,
 		   const char *const *words, size_t count, struct job_values *values,
 		   struct error *err);
 
 /* Sets the values that are parameters of the resource. False with `err` if a required one is missing. */
-bool recover_set_parameters(const struct job_recovery *way, const struct cluster *cluster,
+bool recover_set_parameters(const struct job_recovery *recovery, const struct cluster *cluster,
 			    const char *resource, struct job_values *values, struct error *err);
 
 /* Lists the recoveries that the cluster needs, a line each with the command that begins it, in `lines` (of const char *); not cleaned. */

@@ -23,7 +23,7 @@ struct others {
 
 static void alternatives_try_next(struct others *o);
 
-static const struct other_way *alternatives_current(const struct others *o)
+static const struct plan_alternative *alternatives_current(const struct others *o)
 {
 	return &o->options.step->others[o->next - 1];
 }

@@ -145,7 +145,7 @@ struct preview {
 	const char *better_gain; /* … and why: "batch is then not interrupted" */
 	const char *
 		better_command; /* a command that costs less, too: "evacuate"; NULL: there is none */
-	const char *better_way; /* … and what it does, for a button */
+	const char *better_label; /* … and what it does, for a button */
 	bool no_balancer; /* Pacemaker runs HAProxy, and nowhere afterwards */
 	bool ends_quorum;
 	bool is_last; /* the loss of one more node would end it */

@@ -264,7 +264,7 @@ static void preview_better_evacuate_first(struct preview *preview, const char *c
 		arena_printf(preview->arena, "evacuate %s instead%s", node,
 			     interrupts && !fences ? " (sessions finish, same outage)" : "");
 	preview->better_command = "evacuate";
-	preview->better_way = fences ? "drain clients first" : "drain, then standby";
+	preview->better_label = fences ? "drain clients first" : "drain, then standby";
 	preview->better_gain = fences ? "drain its clients while it is still up, then fence it"
 				      : "evacuate lets open sessions finish; standby drops them";
 }

@@ -82,8 +82,8 @@ struct link {
 	bool wants_input; /* the user could get past it */
 	const char *doing;
 	enum link_state state;
-	enum ssh_way way;
-	enum ssh_way own_way; /* which this ssh supports */
+	enum ssh_mode way;
+	enum ssh_mode own_way; /* which this ssh supports */
 	bool has_control; /* `own_control` existed when the connection came up */
 	bool greets; /* its shell says something before each answer */
 	struct request settings; /* asks where the person's own master is */
@@ -474,11 +474,11 @@ static void master_done(void *user, const struct outcome *outcome)
 	if (ssh_is_own_fault(outcome)) {
 		ssh_fail_queue_here(link, reason);
 		link_down(link, reason);
-	} else if (connecting && link->way == SSH_WAY_OWN &&
+	} else if (connecting && link->way == SSH_MODE_OWN &&
 		   strstr(outcome->stderr_text, "Bad configuration option") != NULL) {
-		link->own_way = SSH_WAY_OLD;
+		link->own_way = SSH_MODE_OLD;
 		link_connect(link, NULL);
-	} else if (connecting && link->way == SSH_WAY_THEIRS) {
+	} else if (connecting && link->way == SSH_MODE_THEIRS) {
 		ssh_miss_master(link);
 	} else if (connecting && ssh_error_find_barrier(outcome->stderr_text) != BARRIER_NONE) {
 		ssh_note_refusal(link, outcome->stderr_text, reason);
@@ -543,7 +543,7 @@ static void link_connect(struct link *link, const char *control)
 		link->control = link->own_control;
 		host_access_of(link->host)->ssh.has_changed_key = false;
 	} else {
-		link->way = SSH_WAY_THEIRS;
+		link->way = SSH_MODE_THEIRS;
 		link->control = arena_strdup(link->words, control);
 	}
 	/* A master that was killed has left its socket there, and the next one would hold no connection. */

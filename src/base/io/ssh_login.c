@@ -40,7 +40,7 @@ struct master {
 static struct master *masters;
 static struct folder *sockets;
 
-const char *const *ssh_login_environment(enum ssh_way way, const char *extra, struct arena *arena)
+const char *const *ssh_login_environment(enum ssh_mode mode, const char *extra, struct arena *arena)
 {
 	const char **variables = arena_array(arena, 6, sizeof(*variables));
 	size_t count = 0;
@@ -54,7 +54,7 @@ const char *const *ssh_login_environment(enum ssh_way way, const char *extra, st
 	variables[count++] = "SSH_ASKPASS_REQUIRE=force";
 	variables[count++] = ASKPASS_VARIABLE "=1";
 	/* Before OpenSSH 8.4, only a display turns askpass on. */
-	if (way == SSH_WAY_OLD && getenv("DISPLAY") == NULL)
+	if (mode == SSH_MODE_OLD && getenv("DISPLAY") == NULL)
 		variables[count] = "DISPLAY=none";
 	return variables;
 }
@@ -180,7 +180,7 @@ static bool ssh_login_run(struct io *io, struct master *master, const char *cons
 	return is_up;
 }
 
-const char *ssh_login_ask(struct io *io, enum ssh_way way, const char *host,
+const char *ssh_login_ask(struct io *io, enum ssh_mode mode, const char *host,
 			  const struct ssh_settings *settings, struct outcome *end)
 {
 	static unsigned count;
@@ -196,7 +196,7 @@ const char *ssh_login_ask(struct io *io, enum ssh_way way, const char *host,
 
 	tty_prompt_begin(true);
 	ssh_agent_provide(settings);
-	const char *const *argv = ssh_master_argv(way, SSH_ASKS_USER, host, master->control,
+	const char *const *argv = ssh_master_argv(mode, SSH_ASKS_USER, host, master->control,
 						  ssh_agent_socket(settings), arena);
 	const char *const env[] = { ssh_agent_variable(settings, arena), NULL };
 	tty_prompt_print("[holter] logging in to %s\n", host);

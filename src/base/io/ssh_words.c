@@ -74,7 +74,7 @@ static void ssh_words_append(struct vec *argv, const char *const *words)
 		VEC_PUSH(argv, const char *, *words);
 }
 
-const char *const *ssh_master_argv(enum ssh_way way, enum ssh_asks asks, const char *host,
+const char *const *ssh_master_argv(enum ssh_mode way, enum ssh_asks asks, const char *host,
 				   const char *control, const char *agent, struct arena *arena)
 {
 	/* Against what would keep the master from running a command, or from holding the connection. */
@@ -88,7 +88,7 @@ const char *const *ssh_master_argv(enum ssh_way way, enum ssh_asks asks, const c
 				       "-oLogLevel=ERROR" },
 		[SSH_ASKS_USER] = { "-oLogLevel=INFO" },
 	};
-	if (way == SSH_WAY_THEIRS)
+	if (way == SSH_MODE_THEIRS)
 		return through_theirs(host, control, arena);
 	const char *const first[] = { "ssh", "-M", "-S", escape(control, "", arena), NULL };
 	const char *const last[] = {
@@ -109,7 +109,7 @@ const char *const *ssh_master_argv(enum ssh_way way, enum ssh_asks asks, const c
 	};
 	struct vec argv = { 0 };
 	ssh_words_append(&argv, first);
-	if (way == SSH_WAY_OWN)
+	if (way == SSH_MODE_OWN)
 		ssh_words_append(&argv, plain_session);
 	ssh_words_append(&argv, input[asks]);
 	if (agent != NULL) {

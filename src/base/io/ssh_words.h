@@ -20,10 +20,10 @@ struct arena;
 extern const char ssh_mark[];
 
 /* What a connection is made by. */
-enum ssh_way {
-	SSH_WAY_OWN = 0, /* a master of ours */
-	SSH_WAY_OLD, /* the same, with an ssh before 8.7: it does not know all options that a person may have set */
-	SSH_WAY_THEIRS, /* the master that the person has open already */
+enum ssh_mode {
+	SSH_MODE_OWN = 0, /* a master of ours */
+	SSH_MODE_OLD, /* the same, with an ssh before 8.7: it does not know all options that a person may have set */
+	SSH_MODE_THEIRS, /* the master that the person has open already */
 };
 
 /* What a master does if the login needs input. */
@@ -35,7 +35,7 @@ enum ssh_asks {
 
 /* The master: it holds the connection until its standard input ends, and prints the mark and an empty frame once it
  * stands. `agent` is the socket of holter's own agent, or NULL. */
-const char *const *ssh_master_argv(enum ssh_way way, enum ssh_asks asks, const char *host,
+const char *const *ssh_master_argv(enum ssh_mode mode, enum ssh_asks asks, const char *host,
 				   const char *control, const char *agent, struct arena *arena);
 
 /* From the user's configuration for a host. */

@@ -155,10 +155,12 @@ static void checks_fail_by_default(struct checker *c, enum fetch_failure failure
 /* Adds the alternative to a role to a failed check. */
 static void checks_offer_password(struct checker *c)
 {
-	const char *way = "the sudo password works instead, on a terminal and with send-reader";
+	const char *alternative =
+		"the sudo password works instead, on a terminal and with send-reader";
 	if (c->host->login == NULL)
-		way = arena_printf(c->arena, "\"%s\" works instead", program_sudo_command());
-	checks_fail(c, arena_printf(c->arena, "%s; %s", c->check->reason, way));
+		alternative =
+			arena_printf(c->arena, "\"%s\" works instead", program_sudo_command());
+	checks_fail(c, arena_printf(c->arena, "%s; %s", c->check->reason, alternative));
 }
 
 /* Whether the login lacks a sudo role. If so, the check fails with what would grant it. */

@@ -203,7 +203,7 @@ void display_log_in(struct display *display)
 	display_refresh(display);
 }
 
-bool display_go(struct display *display, enum past_way way, int64_t ms, struct error *err)
+bool display_go(struct display *display, enum past_seek way, int64_t ms, struct error *err)
 {
 	const struct simulation *simulation = display->simulation;
 	if (simulation == NULL || simulation->past == NULL)

@@ -66,7 +66,7 @@ void display_refresh(struct display *display);
 void display_log_in(struct display *display);
 
 /* Shows another moment of the past that is shown. False with `err` where there is none. */
-bool display_go(struct display *display, enum past_way way, int64_t ms, struct error *err);
+bool display_go(struct display *display, enum past_seek seek, int64_t ms, struct error *err);
 
 /* Gives the terminal to another holter, with these words, until it ends; reading goes on. `back` is called with its exit status and
  * what it wrote to standard error when the terminal is ours again, and with `user`. False with `err` where it cannot be started.

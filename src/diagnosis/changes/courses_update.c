@@ -226,13 +226,13 @@ static bool courses_is_cause_gone(struct course *course, struct history_row *con
 		else
 			staying += rows[i]->trail.blame;
 	}
-	const struct served_way *way = requests_way_at(course->series.latest);
+	const struct failure_mode *mode = requests_mode_at(course->series.latest);
 	course->series.is_failing_over = has_server && leaving > BLAME_TIMES * staying;
 	if (!has_server || course->is_hanging)
 		return false;
-	if (way->of == SERVED_AFTER_DOWN)
+	if (mode->of == SERVED_AFTER_DOWN)
 		return !course->has_failed;
-	const bool is_of_server = way->is_of_server || way->of == SERVED_HANGING;
+	const bool is_of_server = mode->is_of_server || mode->of == SERVED_HANGING;
 	return (is_of_server || !judge_is_alarmed(course->series.tracks)) &&
 	       cleared > BLAME_TIMES * (staying + leaving);
 }
@@ -355,7 +355,7 @@ static void courses_add_increase(struct history_row *const *rows, const struct s
 	if (!is_alarmed && ended > 2 * failed)
 		courses_clear_servers(rows, served->servers);
 	/* A new process takes some seconds to show that a hang continues. */
-	if (is_alarmed && requests_way_at(course->series.dominant)->of == SERVED_HANGING)
+	if (is_alarmed && requests_mode_at(course->series.dominant)->of == SERVED_HANGING)
 		more->is_hanging |= reading->is_reloaded || own->served->is_waiting;
 	more->has_bad_server = failed > 0 && courses_has_bad_server(rows, served);
 	if (more->all > failed)
@@ -457,7 +457,7 @@ static struct request_increase courses_take_refusals(const struct request_increa
 	struct request_increase more = { .ms = ms,
 					 .all = llround(part * (double)totals->all),
 					 .handshakes = llround(part * (double)totals->handshakes) };
-	for (size_t i = 0; i < SERVED_WAYS; i++)
+	for (size_t i = 0; i < FAILURE_MODE_COUNT; i++)
 		more.lost[i] = llround(part * (double)totals->lost[i]);
 	return more;
 }
@@ -559,10 +559,10 @@ static void courses_end_alarm(struct request_series *series)
 {
 	judge_close(series->tracks);
 	request_series_retire_name(series);
-	for (size_t i = 0; i < SERVED_WAYS; i++) {
-		const struct served_way *way = requests_way_at(i);
-		if (way->is_of_server && way->surge.least > 0)
-			judge_close(&series->tracks[request_series_track(way)]);
+	for (size_t i = 0; i < FAILURE_MODE_COUNT; i++) {
+		const struct failure_mode *mode = requests_mode_at(i);
+		if (mode->is_of_server && mode->surge.least > 0)
+			judge_close(&series->tracks[request_series_track(mode)]);
 	}
 }
 

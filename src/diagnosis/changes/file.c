@@ -229,8 +229,8 @@ static void file_save_course(struct writing *w, const struct course *item)
 	file_begin_line(w, "series");
 	file_put_text(w, item->name);
 	file_put_word(w, types, (int)series->type);
-	file_put_text(w, problem_code_name(requests_way_at(series->dominant)->code));
-	file_put_text(w, problem_code_name(requests_way_at(series->past)->code));
+	file_put_text(w, problem_code_name(requests_mode_at(series->dominant)->code));
+	file_put_text(w, problem_code_name(requests_mode_at(series->past)->code));
 	COURSE(PUT)
 	file_save_delay(w, &series->delay);
 	const int tracks = series->type == HAP_FRONTEND ? REQUEST_TRACKS : REQUEST_BACKEND_TRACKS;
@@ -616,11 +616,12 @@ static bool file_read_judge(struct reading *r, size_t first, struct judge *out)
 	return true;
 }
 
-/* The index of a way. A later release's is read as the first, until new failures rename it. */
-static size_t file_read_way(const char *code)
+/* The index of a failure mode. A later release's is read as the first, until new failures rename
+ * it. */
+static size_t file_read_failure_mode(const char *code)
 {
-	for (size_t i = 0; requests_way_at(i)->surge.least == 0; i++) {
-		if (strcmp(code, problem_code_name(requests_way_at(i)->code)) == 0)
+	for (size_t i = 0; requests_mode_at(i)->surge.least == 0; i++) {
+		if (strcmp(code, problem_code_name(requests_mode_at(i)->code)) == 0)
 			return i;
 	}
 	return 0;
@@ -636,8 +637,8 @@ static bool file_read_series(struct reading *r)
 		return false;
 	struct course *item = courses_get(r->history, (enum hap_type)type, r->line.items[1]);
 	COURSE(SET)
-	item->series.dominant = item->series.latest = file_read_way(r->line.items[3]);
-	item->series.past = file_read_way(r->line.items[4]);
+	item->series.dominant = item->series.latest = file_read_failure_mode(r->line.items[3]);
+	item->series.past = file_read_failure_mode(r->line.items[4]);
 	r->course = item;
 	return true;
 }
@@ -971,7 +972,7 @@ static void file_inherit_tls_alarm(struct history *history, const struct history
 	    !history_was_reported(history, problem_code_name(PROBLEM_TLS_REFUSED), row->proxy))
 		return;
 	const struct history_instance *instance = history_instance(history, row->instance);
-	const size_t track = request_series_track(requests_way_find(PROBLEM_TLS_REFUSED));
+	const size_t track = request_series_track(requests_mode_find(PROBLEM_TLS_REFUSED));
 	struct judge *tracks = courses_get(history, HAP_FRONTEND, row->proxy)->series.tracks;
 	if (instance == NULL || !file_is_blank(&tracks[REQUEST_REFUSALS]) ||
 	    requests_more(r, SERVED_TLS_FAILED) <= judge_segment(&tracks[track]).failed)

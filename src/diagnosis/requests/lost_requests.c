@@ -12,7 +12,7 @@
 
 /* HAProxy counts a request that got no server as a connection error of the backend alone, and one that a server refused as
  * an error of both. If the client left while it waited, that also counts as a client abort. */
-static const struct served_way ways[] = {
+static const struct failure_mode modes[] = {
 	{
 		.code = PROBLEM_QUEUE_TIMEOUT,
 		.type = HAP_BACKEND,
@@ -273,26 +273,26 @@ static const struct served_way ways[] = {
 		.why = "the servers are slow",
 	},
 };
-_Static_assert(ARRAY_SIZE(ways) == SERVED_WAYS + 4, "all but the four levels are counted");
+_Static_assert(ARRAY_SIZE(modes) == FAILURE_MODE_COUNT + 4, "all but the four levels are counted");
 
-const struct served_way *requests_way_find(enum problem_code code)
+const struct failure_mode *requests_mode_find(enum problem_code code)
 {
-	for (size_t i = 0; i < ARRAY_SIZE(ways); i++) {
-		if (ways[i].code == code)
-			return &ways[i];
+	for (size_t i = 0; i < ARRAY_SIZE(modes); i++) {
+		if (modes[i].code == code)
+			return &modes[i];
 	}
 	return NULL;
 }
 
-const struct served_way *requests_way_at(size_t index)
+const struct failure_mode *requests_mode_at(size_t index)
 {
-	return index < ARRAY_SIZE(ways) ? &ways[index] : NULL;
+	return index < ARRAY_SIZE(modes) ? &modes[index] : NULL;
 }
 
 #define LOST_LEAST 10
 
-static bool lost_requests_applies(const struct served_way *way, const struct served_proxy *served,
-				  int64_t span_ms)
+static bool lost_requests_applies(const struct failure_mode *mode,
+				  const struct served_proxy *served, int64_t span_ms)
 {
 	const struct hap_row *row = served->proxy->row;
 	/* HAProxy's start also counts as a change of state, and its time is in whole seconds. */
@@ -300,7 +300,7 @@ static bool lost_requests_applies(const struct served_way *way, const struct ser
 	const int64_t within_s = span_ms / 1000 + (row->numbers[HAP_CHKDOWN] > 0 ? 1 : -1);
 	const bool was_down =
 		row->state == HAP_STATE_DOWN || (changed_s >= 0 && changed_s <= within_s);
-	switch (way->of) {
+	switch (mode->of) {
 	case SERVED_ANY:
 	case SERVED_ASTRAY:
 	case SERVED_HANGING: return true;
@@ -510,20 +510,20 @@ static int64_t lost_requests_count_released(const struct served_counts *before,
 	return MAX(MIN(excess, before->of[SERVED_DENIED]), 0);
 }
 
-int64_t requests_count_lost(const struct served_way *way, const struct served_proxy *served,
+int64_t requests_count_lost(const struct failure_mode *mode, const struct served_proxy *served,
 			    const struct served_counts *before)
 {
 	const struct served_counts *now = &served->readings->last;
-	if (!lost_requests_applies(way, served, now->ms - MAX(before->ms, 0)))
+	if (!lost_requests_applies(mode, served, now->ms - MAX(before->ms, 0)))
 		return 0;
-	int64_t lost = lost_requests_add_up(way->lost, before, now) -
-		       lost_requests_add_up(way->but, before, now);
-	if (way->of == SERVED_MUTE)
+	int64_t lost = lost_requests_add_up(mode->lost, before, now) -
+		       lost_requests_add_up(mode->but, before, now);
+	if (mode->of == SERVED_MUTE)
 		lost = lost_requests_count_mute(served, before, lost);
-	if (way->code == PROBLEM_NO_BACKEND)
+	if (mode->code == PROBLEM_NO_BACKEND)
 		lost -= lost_requests_count_released(before, now);
 	/* When a queue first fills up, the sum gains all of its server's earlier errors. */
-	if (way->lost[0] == SERVED_QUEUES_FULL)
+	if (mode->lost[0] == SERVED_QUEUES_FULL)
 		lost = MIN(lost, requests_increase(before, now, SERVED_SERVERS_UNCONNECTED));
 	return MAX(lost, 0);
 }
@@ -627,19 +627,19 @@ int64_t requests_slow_mean_ms(const struct served_proxy *served)
 	return recent_ms >= SERVED_DELAY_MS ? recent_ms : -1;
 }
 
-static bool lost_requests_is_quick_again(const struct served_way *way,
+static bool lost_requests_is_quick_again(const struct failure_mode *mode,
 					 const struct served_proxy *served)
 {
-	if (way->level == HAP_CTIME)
+	if (mode->level == HAP_CTIME)
 		return served->readings != NULL && served->readings->quick_connects >= QUICK_LEAST;
 	/* A periodic check still reports what was slow between its runs. */
-	if (served->is_current && way->level == HAP_QTIME)
+	if (served->is_current && mode->level == HAP_QTIME)
 		return served->readings->unqueued >= QUICK_LEAST;
-	if (served->is_current && way->level == HAP_RTIME && served->readings != NULL &&
+	if (served->is_current && mode->level == HAP_RTIME && served->readings != NULL &&
 	    served->readings->quick_responses >= QUICK_LEAST)
 		return true;
-	const int64_t recent_ms = way->level == HAP_RTIME ? lost_requests_recent_ms(served) : -1;
-	return recent_ms >= 0 && recent_ms < way->most / 2;
+	const int64_t recent_ms = mode->level == HAP_RTIME ? lost_requests_recent_ms(served) : -1;
+	return recent_ms >= 0 && recent_ms < mode->most / 2;
 }
 
 int64_t requests_saturated_rate(int64_t limit)
@@ -647,27 +647,27 @@ int64_t requests_saturated_rate(int64_t limit)
 	return limit < 10 ? limit : limit - 1;
 }
 
-int64_t requests_level(const struct served_way *way, const struct served_proxy *served)
+int64_t requests_level(const struct failure_mode *mode, const struct served_proxy *served)
 {
 	const struct hap_row *row = served->proxy->row;
-	bool is_mean = way->limit == 0;
-	if (way->level == HAP_RTIME && row->type == way->type && served->readings != NULL &&
+	bool is_mean = mode->limit == 0;
+	if (mode->level == HAP_RTIME && row->type == mode->type && served->readings != NULL &&
 	    served->delay.requests >= DELAY_LEAST && served->readings->quick_responses == 0 &&
 	    lost_requests_is_used(row))
 		return served->delay.ms;
-	if (way->level == 0 || row->type != way->type ||
+	if (mode->level == 0 || row->type != mode->type ||
 	    (is_mean && (row->numbers[HAP_STOT] < LOST_LEAST || !lost_requests_is_used(row))) ||
-	    (way->level == HAP_QTIME && !lost_requests_had_queue(served)) ||
-	    lost_requests_is_quick_again(way, served))
+	    (mode->level == HAP_QTIME && !lost_requests_had_queue(served)) ||
+	    lost_requests_is_quick_again(mode, served))
 		return -1;
-	int64_t most = is_mean ? way->most : hap_number(row, way->limit);
-	int64_t level = hap_number(row, way->level);
-	if (way->level == HAP_RATE && level >= requests_saturated_rate(most))
+	int64_t most = is_mean ? mode->most : hap_number(row, mode->limit);
+	int64_t level = hap_number(row, mode->level);
+	if (mode->level == HAP_RATE && level >= requests_saturated_rate(most))
 		level = MAX(level, most);
 	int64_t usual = 0;
-	if (way->usual != 0 && served->readings != NULL && served->readings->last.ms >= 0) {
-		usual = served->readings->last.of[way->usual];
-	} else if (way->usual != 0) {
+	if (mode->usual != 0 && served->readings != NULL && served->readings->last.ms >= 0) {
+		usual = served->readings->last.of[mode->usual];
+	} else if (mode->usual != 0) {
 		const struct served_counts counts = requests_count(served->proxy, 0, 0);
 		usual = requests_first_usual(&counts);
 	}

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The ways in which clients of HAProxy lose requests or wait, as data. */
+/* The failure modes: how clients of HAProxy lose requests or wait, as data. */
 
 #pragma once
 
@@ -23,7 +23,7 @@ struct request_series;
 /* The longest list of counters. SERVED_REQUESTS ends a shorter one. */
 #define SERVED_TERMS 4
 
-/* The frontends or backends to which a way applies. */
+/* The frontends or backends to which a failure mode applies. */
 enum served_of {
 	SERVED_ANY = 0,
 	SERVED_OF_HTTP,
@@ -50,7 +50,7 @@ enum served_fate {
 /* "refused" */
 const char *requests_fate_words(enum served_fate fate);
 
-struct served_way {
+struct failure_mode {
 	enum problem_code code;
 	enum hap_type type; /* frontend or backend */
 	enum served_of of;
@@ -61,7 +61,8 @@ struct served_way {
 	bool is_of_server; /* HAProxy also counts them for the server that had them */
 	bool can_be_late; /* they may be counted at a timeout, after the fault has ended */
 	struct judge_surge surge; /* of an outcome that is no failure in itself */
-	/* Or seen in one reading: a number has reached a limit. `level` 0: this way is counted. */
+	/* Or seen in one reading: a number has reached a limit. `level` 0: this failure mode is
+	 * counted. */
 	enum hap_number level;
 	enum hap_number limit; /* 0: the limit is `most` */
 	int64_t most;
@@ -72,11 +73,12 @@ struct served_way {
 	const char *step; /* what follows from these counters alone, or NULL */
 };
 
-/* The number of ways that are counted. They come first, and the failures before the surges. */
-#define SERVED_WAYS 24
+/* The number of failure modes that are counted. They come first, and the failures before the
+ * surges. */
+#define FAILURE_MODE_COUNT 24
 
-const struct served_way *requests_way_find(enum problem_code code); /* or NULL */
-const struct served_way *requests_way_at(size_t index); /* NULL after the last one */
+const struct failure_mode *requests_mode_find(enum problem_code code); /* or NULL */
+const struct failure_mode *requests_mode_at(size_t index); /* NULL after the last one */
 
 /* A frontend or backend with its readings. */
 struct served_proxy {
@@ -90,9 +92,9 @@ struct served_proxy {
 	bool is_current; /* its account leaves out what came before the last change of level */
 };
 
-/* The requests lost in one way between a reading and the last one. A frontend's include those that
- * its backends lost. */
-int64_t requests_count_lost(const struct served_way *way, const struct served_proxy *served,
+/* The requests lost in one failure mode between a reading and the last one. A frontend's include
+ * those that its backends lost. */
+int64_t requests_count_lost(const struct failure_mode *mode, const struct served_proxy *served,
 			    const struct served_counts *before);
 
 /* How TCP sessions have ended since the previous reading. */
@@ -125,8 +127,8 @@ void requests_note_delay(struct served_readings *readings, const struct served_c
 /* The level of a loss. One that belongs to no series is judged alone. */
 enum severity requests_loss_severity(const struct served_loss *loss);
 
-/* For a way that one reading shows: the number that has reached its limit, or -1. */
-int64_t requests_level(const struct served_way *way, const struct served_proxy *served);
+/* For a failure mode that one reading shows: the number that has reached its limit, or -1. */
+int64_t requests_level(const struct failure_mode *mode, const struct served_proxy *served);
 
 /* The lowest rate that counts as being at this limit. HAProxy's rates are estimates, and are often
  * one short while clients wait. Below 10 per second, one is too large a share to allow. */

@@ -34,14 +34,14 @@ static const struct judge_surge refusals = {
 
 size_t request_series_index(enum problem_code code)
 {
-	return (size_t)(requests_way_find(code) - requests_way_at(0));
+	return (size_t)(requests_mode_find(code) - requests_mode_at(0));
 }
 
 int64_t request_series_failed(const struct request_increase *increase)
 {
 	int64_t failed = 0;
-	for (size_t i = 0; i < SERVED_WAYS; i++) {
-		if (increase->lost[i] > 0 && requests_way_at(i)->surge.least == 0)
+	for (size_t i = 0; i < FAILURE_MODE_COUNT; i++) {
+		if (increase->lost[i] > 0 && requests_mode_at(i)->surge.least == 0)
 			failed += increase->lost[i];
 	}
 	return failed;
@@ -70,12 +70,12 @@ struct request_increase request_series_count(const struct served_proxy *served, 
 		.denies_all = served->readings->never_succeeded && denied >= DENIED_LEAST &&
 			      now->of[SERVED_ERRORS] * 2 < denied,
 	};
-	const struct served_way *way = requests_way_at(0);
-	for (size_t i = 0; i < SERVED_WAYS; i++, way++) {
-		if (way->type != served->proxy->row->type)
+	const struct failure_mode *mode = requests_mode_at(0);
+	for (size_t i = 0; i < FAILURE_MODE_COUNT; i++, mode++) {
+		if (mode->type != served->proxy->row->type)
 			continue;
-		const int64_t lost = requests_count_lost(way, served, before);
-		more.lost[i] = way->of == SERVED_ASTRAY ? MIN(lost, astray) : lost;
+		const int64_t lost = requests_count_lost(mode, served, before);
+		more.lost[i] = mode->of == SERVED_ASTRAY ? MIN(lost, astray) : lost;
 	}
 	for (enum requests_count early = SERVED_TURNED_AWAY; early <= SERVED_HTTP2_REQUESTS;
 	     early++)
@@ -107,8 +107,8 @@ struct request_increase request_series_count(const struct served_proxy *served, 
 static int64_t request_series_drop_late(struct request_increase *more, int64_t most)
 {
 	int64_t dropped = 0;
-	for (size_t i = 0; i < SERVED_WAYS && dropped < most; i++) {
-		if (!requests_way_at(i)->can_be_late)
+	for (size_t i = 0; i < FAILURE_MODE_COUNT && dropped < most; i++) {
+		if (!requests_mode_at(i)->can_be_late)
 			continue;
 		const int64_t late = MIN(more->lost[i], most - dropped);
 		more->lost[i] -= late;
@@ -161,7 +161,7 @@ void request_series_merge(struct request_increase *round, const struct request_i
 	round->counted_ms = MAX(round->counted_ms, more->counted_ms);
 	round->all = MIN(round->all + more->all, SERVED_MOST);
 	round->handshakes = MIN(round->handshakes + more->handshakes, SERVED_MOST);
-	for (size_t i = 0; i < SERVED_WAYS; i++)
+	for (size_t i = 0; i < FAILURE_MODE_COUNT; i++)
 		round->lost[i] = MIN(round->lost[i] + more->lost[i], SERVED_MOST);
 	if (more->timing.ms >= round->timing.ms)
 		round->timing = more->timing;
@@ -173,25 +173,27 @@ void request_series_merge(struct request_increase *round, const struct request_i
 	round->denies_all |= more->denies_all;
 }
 
-size_t request_series_track(const struct served_way *way)
+size_t request_series_track(const struct failure_mode *mode)
 {
 	size_t track = 0;
-	for (const struct served_way *w = requests_way_at(0); way->surge.least > 0 && w <= way; w++)
-		track += w->type == way->type && w->surge.least > 0;
+	for (const struct failure_mode *w = requests_mode_at(0); mode->surge.least > 0 && w <= mode;
+	     w++)
+		track += w->type == mode->type && w->surge.least > 0;
 	return track;
 }
 
-static bool request_series_is_refusal(const struct served_way *way)
+static bool request_series_is_refusal(const struct failure_mode *mode)
 {
-	return way->type == HAP_FRONTEND && way->surge.least > 0;
+	return mode->type == HAP_FRONTEND && mode->surge.least > 0;
 }
 
-size_t request_series_verdict(const struct request_series *s, const struct served_way *way)
+size_t request_series_verdict(const struct request_series *s, const struct failure_mode *mode)
 {
-	const size_t own = request_series_track(way);
+	const size_t own = request_series_track(mode);
 	const bool is_worse = s->tracks[REQUEST_REFUSALS].level > s->tracks[own].level;
-	return s->refusal != 0 && way == requests_way_at(s->refusal) && is_worse ? REQUEST_REFUSALS
-										 : own;
+	return s->refusal != 0 && mode == requests_mode_at(s->refusal) && is_worse
+		       ? REQUEST_REFUSALS
+		       : own;
 }
 
 /* The successes that a reload has discarded are not missing. */
@@ -201,11 +203,11 @@ static int64_t request_series_counted_ms(const struct request_increase *more)
 }
 
 /* Handshakes are compared with each other: requests go on over open connections and other ports. */
-static struct judge_sum request_series_sum_surge(const struct request_increase *more, size_t way)
+static struct judge_sum request_series_sum_surge(const struct request_increase *more, size_t mode)
 {
-	const int64_t lost = more->lost[way];
+	const int64_t lost = more->lost[mode];
 	const int64_t ms = request_series_counted_ms(more);
-	if (requests_way_at(way)->code == PROBLEM_TLS_REFUSED)
+	if (requests_mode_at(mode)->code == PROBLEM_TLS_REFUSED)
 		return (struct judge_sum){ lost, lost + more->handshakes, ms };
 	return (struct judge_sum){ MIN(lost, more->all), more->all, ms };
 }
@@ -214,8 +216,8 @@ static struct judge_sum request_series_sum_refusals(const struct request_increas
 {
 	const int64_t all = more->all + more->lost[request_series_index(PROBLEM_TLS_REFUSED)];
 	int64_t refused = 0;
-	for (size_t i = 0; i < SERVED_WAYS; i++)
-		refused += request_series_is_refusal(requests_way_at(i)) ? more->lost[i] : 0;
+	for (size_t i = 0; i < FAILURE_MODE_COUNT; i++)
+		refused += request_series_is_refusal(requests_mode_at(i)) ? more->lost[i] : 0;
 	return (struct judge_sum){ MIN(refused, all), all, request_series_counted_ms(more) };
 }
 
@@ -224,9 +226,9 @@ struct judge_sum request_series_sum(const struct request_increase *more, enum ha
 {
 	if (track == REQUEST_REFUSALS)
 		return request_series_sum_refusals(more);
-	for (size_t i = 0; track > 0 && i < SERVED_WAYS; i++) {
-		if (requests_way_at(i)->type == type &&
-		    request_series_track(requests_way_at(i)) == track)
+	for (size_t i = 0; track > 0 && i < FAILURE_MODE_COUNT; i++) {
+		if (requests_mode_at(i)->type == type &&
+		    request_series_track(requests_mode_at(i)) == track)
 			return request_series_sum_surge(more, i);
 	}
 	const int64_t failed = request_series_failed(more);
@@ -252,18 +254,18 @@ static void request_series_feed(struct request_series *s, const struct request_i
 			     s->dominant == request_series_index(PROBLEM_APPLICATION_ERRORS),
 		     .has_bad_server = more->has_bad_server,
 		     .is_hanging = more->is_hanging });
-	const struct served_way *way = requests_way_at(0);
-	for (size_t i = 0; i < SERVED_WAYS; i++, way++) {
-		if (way->type != s->type || way->surge.least == 0)
+	const struct failure_mode *mode = requests_mode_at(0);
+	for (size_t i = 0; i < FAILURE_MODE_COUNT; i++, mode++) {
+		if (mode->type != s->type || mode->surge.least == 0)
 			continue;
 		struct judge_policy policy = {
 			.pace = pace,
 			.has_knocks = is_frontend,
 			.is_barren =
-				way->code == PROBLEM_TLS_REFUSED && refused.failed == refused.all,
-			.surge = way->surge,
+				mode->code == PROBLEM_TLS_REFUSED && refused.failed == refused.all,
+			.surge = mode->surge,
 		};
-		if (way->code == PROBLEM_REQUESTS_DENIED && more->denies_all)
+		if (mode->code == PROBLEM_REQUESTS_DENIED && more->denies_all)
 			policy.surge.least = 0;
 		feed(track++, request_series_sum_surge(more, i), &policy);
 	}
@@ -288,9 +290,9 @@ static void request_series_name(struct request_series *s, const struct request_i
 	const float age =
 		is_alarmed ? (float)failed / NAMING_FAILURES : (float)round->ms / NAMING_MS;
 	size_t heaviest = s->dominant;
-	for (size_t i = 0; i < SERVED_WAYS; i++)
+	for (size_t i = 0; i < FAILURE_MODE_COUNT; i++)
 		s->weights[i] /= 1 + age;
-	for (size_t i = 0; failed > 0 && requests_way_at(i)->surge.least == 0; i++) {
+	for (size_t i = 0; failed > 0 && requests_mode_at(i)->surge.least == 0; i++) {
 		s->weights[i] += (float)round->lost[i];
 		if (s->weights[i] > s->weights[heaviest])
 			heaviest = i;
@@ -301,7 +303,8 @@ static void request_series_name(struct request_series *s, const struct request_i
 		s->dominant = heaviest;
 }
 
-/* Refusals are named after the way whose rate has risen most, until another's has twice as much. */
+/* Refusals are named after the failure mode whose rate has risen most, until another's has twice as
+ * much. */
 static void request_series_name_refusals(struct request_series *s)
 {
 	if (!judge_is_alarmed(&s->tracks[REQUEST_REFUSALS])) {
@@ -310,10 +313,10 @@ static void request_series_name_refusals(struct request_series *s)
 	}
 	const size_t named = s->refusal;
 	double most = 0;
-	for (size_t i = 0; i < SERVED_WAYS; i++) {
-		if (!request_series_is_refusal(requests_way_at(i)))
+	for (size_t i = 0; i < FAILURE_MODE_COUNT; i++) {
+		if (!request_series_is_refusal(requests_mode_at(i)))
 			continue;
-		const struct judge *judge = &s->tracks[request_series_track(requests_way_at(i))];
+		const struct judge *judge = &s->tracks[request_series_track(requests_mode_at(i))];
 		const struct judge_sum sum = judge_segment(judge);
 		const double rate = (double)sum.failed / (double)MAX(sum.ms, 1);
 		const double earlier = judge->recent_failed / MAX(judge->recent_ms, 1);
@@ -328,7 +331,7 @@ static void request_series_name_refusals(struct request_series *s)
 bool request_series_is_diverted(const struct request_series *s)
 {
 	return judge_is_alarmed(s->tracks) &&
-	       requests_way_at(s->dominant)->code == PROBLEM_TRAFFIC_STOPPED;
+	       requests_mode_at(s->dominant)->code == PROBLEM_TRAFFIC_STOPPED;
 }
 
 void request_series_retire_name(struct request_series *s)
@@ -383,14 +386,15 @@ void request_series_add(struct request_series *s, const struct request_increase 
 	series_push(&s->usual_shares, (int64_t)(judge_usual(s->tracks) * 1000));
 }
 
-struct served_loss request_series_loss(const struct request_series *s, const struct served_way *way)
+struct served_loss request_series_loss(const struct request_series *s,
+				       const struct failure_mode *mode)
 {
-	const struct judge *judge = &s->tracks[request_series_verdict(s, way)];
-	const bool is_part = request_series_is_refusal(way) && s->refusal != 0 &&
-			     way != requests_way_at(s->refusal) &&
+	const struct judge *judge = &s->tracks[request_series_verdict(s, mode)];
+	const bool is_part = request_series_is_refusal(mode) && s->refusal != 0 &&
+			     mode != requests_mode_at(s->refusal) &&
 			     judge->level <= s->tracks[REQUEST_REFUSALS].level;
 	if (judge->level == SEVERITY_OK || is_part ||
-	    (judge == s->tracks && way != requests_way_at(s->dominant)))
+	    (judge == s->tracks && mode != requests_mode_at(s->dominant)))
 		return (struct served_loss){ 0 };
 	const struct judge_sum sum = judge_segment(judge);
 	return (struct served_loss){ .lost = sum.failed,

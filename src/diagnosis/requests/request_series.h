@@ -10,9 +10,9 @@
 #include "diagnosis/requests/session_length.h"
 #include "model/series.h"
 
-/* The first track has all kinds of failure together, and each of the next has one way with a surge.
- * A frontend's last track has all of its surges, since one fault can show as several of them. Files
- * keep this order. */
+/* The first track has all kinds of failure together, and each of the next has one failure mode with
+ * a surge. A frontend's last track has all of its surges, since one fault can show as several of
+ * them. Files keep this order. */
 #define REQUEST_TRACKS         7
 #define REQUEST_BACKEND_TRACKS 5
 #define REQUEST_REFUSALS       (REQUEST_TRACKS - 1)
@@ -22,7 +22,7 @@ struct request_increase {
 	int64_t counted_ms; /* the part of `ms` after a reload of a frontend; 0: all of it */
 	int64_t all; /* without failed handshakes */
 	int64_t handshakes; /* completed ones */
-	int64_t lost[SERVED_WAYS]; /* by the index of the way */
+	int64_t lost[FAILURE_MODE_COUNT]; /* by the index of the failure mode */
 	struct served_delay
 		timing; /* the responses of the slowest HAProxy, whether delayed or not */
 	struct session_sum sessions; /* without its `ms` */
@@ -42,13 +42,13 @@ struct request_backlog {
 struct request_series {
 	enum hap_type type;
 	struct judge tracks[REQUEST_TRACKS];
-	/* Indexes of the ways that dominate the failures: now, in the last round that had any, and
-	 * in the last alarm. */
+	/* Indexes of the failure modes that dominate the failures: now, in the last round that had
+	 * any, and in the last alarm. */
 	size_t dominant;
 	size_t latest;
 	size_t past;
-	size_t refusal; /* the way that names the alarm of REQUEST_REFUSALS; 0: none */
-	float weights[SERVED_WAYS];
+	size_t refusal; /* the failure mode that names the alarm of REQUEST_REFUSALS; 0: none */
+	float weights[FAILURE_MODE_COUNT];
 	double tolerated; /* as in struct judge_policy */
 	int64_t response_ms; /* the usual response time; -1: unknown */
 	struct served_delay delay;
@@ -93,17 +93,17 @@ int64_t request_series_lag_ms(const struct request_series *series);
 /* Whether its alarm is about requests that were lost before they reached it. */
 bool request_series_is_diverted(const struct request_series *series);
 
-/* The index of a way, and that of the track that counts it. */
+/* The index of a failure mode, and that of the track that counts it. */
 size_t request_series_index(enum problem_code code);
-size_t request_series_track(const struct served_way *way);
+size_t request_series_track(const struct failure_mode *mode);
 
-/* The track that speaks for a way now. */
-size_t request_series_verdict(const struct request_series *series, const struct served_way *way);
+/* The track that speaks for a failure mode now. */
+size_t request_series_verdict(const struct request_series *series, const struct failure_mode *mode);
 
 /* What a track counts of an increase. */
 struct judge_sum request_series_sum(const struct request_increase *increase, enum hap_type type,
 				    size_t track);
 
-/* The current loss, if it has a level and this way names it; else none. */
+/* The current loss, if it has a level and this failure mode names it; else none. */
 struct served_loss request_series_loss(const struct request_series *series,
-				       const struct served_way *way);
+				       const struct failure_mode *mode);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Rules on requests that clients of HAProxy lose: one for each way in which that happens (diagnosis/requests/lost_requests.h). */
+/* Rules on requests that clients of HAProxy lose: one for each failure mode (diagnosis/requests/lost_requests.h). */
 
 #include <inttypes.h>
 #include <string.h>
@@ -66,32 +66,32 @@ static size_t lost_requests_node(const struct rule_context *ctx, const char *ins
 }
 
 /* Requests that are only slow or abandoned have no status to search for. */
-static bool lost_requests_shows_in_log(const struct served_way *way)
+static bool lost_requests_shows_in_log(const struct failure_mode *mode)
 {
-	return way->level == 0 && way->fate != SERVED_WAITING && way->fate != SERVED_GIVEN_UP &&
-	       way->fate != SERVED_DELAYED;
+	return mode->level == 0 && mode->fate != SERVED_WAITING && mode->fate != SERVED_GIVEN_UP &&
+	       mode->fate != SERVED_DELAYED;
 }
 
 /* What follows "BACKEND/" in the log line of such a request. A truncated response keeps its status,
  * so only the termination state shows it. */
-static const char *lost_requests_log_pattern(const struct served_way *way,
+static const char *lost_requests_log_pattern(const struct failure_mode *mode,
 					     const struct hap_row *row)
 {
 	if (row->numbers[HAP_HRSP_5XX] < 0)
 		return "";
-	if (way->fate == SERVED_CUT_OFF)
+	if (mode->fate == SERVED_CUT_OFF)
 		return ".* [Ss]D";
-	return way->fate == SERVED_BLAMED_CLIENT ? "[^ ]+ [^ ]+ 4" : "[^ ]+ [^ ]+ 5";
+	return mode->fate == SERVED_BLAMED_CLIENT ? "[^ ]+ [^ ]+ 4" : "[^ ]+ [^ ]+ 5";
 }
 
 /* The command that finds these requests in HAProxy's log, which has the page, the server and the reason of each. */
 static const struct remedy_step *lost_requests_log_step(struct rule_context *ctx,
-							const struct served_way *way,
+							const struct failure_mode *mode,
 							const struct served_proxy *served)
 {
 	const struct hap_row *row = served->proxy->row;
 	const char *pattern =
-		rules_words(ctx, " ", row->proxy, "/", lost_requests_log_pattern(way, row));
+		rules_words(ctx, " ", row->proxy, "/", lost_requests_log_pattern(mode, row));
 	size_t node = lost_requests_node(ctx, served->proxy->instance);
 	const struct log_search search = { .form = LOG_JOURNAL,
 					   .identifiers = LOG_SEARCH_ONE("haproxy"),
@@ -155,7 +155,7 @@ static void lost_requests_blame_unpublished(struct rule_context *ctx, const char
 }
 
 static struct problem *lost_requests_add_problem(struct rule_context *ctx,
-						 const struct served_way *way,
+						 const struct failure_mode *mode,
 						 const struct served_proxy *served,
 						 const char *state)
 {
@@ -165,20 +165,20 @@ static struct problem *lost_requests_add_problem(struct rule_context *ctx,
 		return NULL;
 	p->of_clients = true;
 	p->said = (struct statement){
-		.name = row->proxy, .verb = VERB_COLON, .state = state, .why = way->why
+		.name = row->proxy, .verb = VERB_COLON, .state = state, .why = mode->why
 	};
-	p->advice.then = rules_ask(ctx, way->step);
-	if (way->step == NULL && lost_requests_shows_in_log(way))
-		p->advice.first = lost_requests_log_step(ctx, way, served);
+	p->advice.then = rules_ask(ctx, mode->step);
+	if (mode->step == NULL && lost_requests_shows_in_log(mode))
+		p->advice.first = lost_requests_log_step(ctx, mode, served);
 	/* A client checks the certificate's name after the handshake, and then sends nothing. */
 	const bool may_be_name =
-		way->code == PROBLEM_REQUESTS_BROKEN && hap_number(row, HAP_TLS_SESSIONS) > 0;
+		mode->code == PROBLEM_REQUESTS_BROKEN && hap_number(row, HAP_TLS_SESSIONS) > 0;
 	if (may_be_name)
 		p->said.why = "clients rejected the certificate's name, or their requests were "
 			      "oversized or invalid";
-	if (way->code == PROBLEM_TLS_REFUSED || may_be_name)
+	if (mode->code == PROBLEM_TLS_REFUSED || may_be_name)
 		p->advice.first = lost_requests_handshake_step(ctx, served->proxy);
-	if (way->code == PROBLEM_NO_BACKEND)
+	if (mode->code == PROBLEM_NO_BACKEND)
 		lost_requests_blame_unpublished(ctx, served->proxy->instance, p);
 	return p;
 }
@@ -230,15 +230,15 @@ static const struct cluster_service *lost_requests_find_roles(const struct clust
 /* Whether the failed connections all went to servers that have since left the rotation, if only for
  * a restart. Pooled clients then open too few new ones to prove that they succeed. */
 static bool lost_requests_has_failed_over(const struct rule_context *ctx,
-					  const struct served_way *way,
+					  const struct failure_mode *mode,
 					  const struct served_proxy *served, int64_t span_ms)
 {
 	const struct cluster *c = ctx->cluster;
 	const struct cluster_service *s = lost_requests_find_roles(c, served);
 	const uint32_t *quiet = served->readings->quiet_ms;
-	const bool is_back = way->code == PROBLEM_BACKEND_WAS_DOWN && quiet[way->lost[0]] > 0;
-	if (s == NULL || !(is_back || way->code == PROBLEM_SERVERS_REFUSE ||
-			   way->code == PROBLEM_CONNECTIONS_RETRIED))
+	const bool is_back = mode->code == PROBLEM_BACKEND_WAS_DOWN && quiet[mode->lost[0]] > 0;
+	if (s == NULL || !(is_back || mode->code == PROBLEM_SERVERS_REFUSE ||
+			   mode->code == PROBLEM_CONNECTIONS_RETRIED))
 		return false;
 	/* Unlike a server's own time, this one is known with a state file, too. */
 	const int64_t quiet_ms = MIN(quiet[SERVED_SERVERS_UNCONNECTED], quiet[SERVED_RETRIED]);
@@ -292,10 +292,10 @@ static bool lost_requests_excuse_strays(struct rule_context *ctx,
 	return true;
 }
 
-static const char *lost_requests_unit_words(const struct served_way *way,
+static const char *lost_requests_unit_words(const struct failure_mode *mode,
 					    const struct served_proxy *served)
 {
-	if (way->code == PROBLEM_TLS_REFUSED)
+	if (mode->code == PROBLEM_TLS_REFUSED)
 		return "TLS handshakes";
 	return served->proxy->row->numbers[HAP_HRSP_5XX] < 0 ? "connections" : "requests";
 }
@@ -311,26 +311,26 @@ static bool lost_requests_are_returned(const struct served_readings *r)
 
 /* NULL if there is nothing more to say about the problem. */
 static struct problem *lost_requests_add_loss(struct rule_context *ctx,
-					      const struct served_way *way,
+					      const struct failure_mode *mode,
 					      const struct served_proxy *served,
 					      const struct served_loss *loss)
 {
 	struct problem *p = lost_requests_add_problem(
-		ctx, way, served,
-		rules_text(ctx, "%s %s in the last %s", lost_requests_unit_words(way, served),
-			   requests_fate_words(way->fate),
+		ctx, mode, served,
+		rules_text(ctx, "%s %s in the last %s", lost_requests_unit_words(mode, served),
+			   requests_fate_words(mode->fate),
 			   lost_requests_span_words(ctx, loss->span_ms)));
 	if (p == NULL)
 		return NULL;
-	p->evidence = proxy_views_evidence(ctx, served->proxy, requests_fate_words(way->fate),
+	p->evidence = proxy_views_evidence(ctx, served->proxy, requests_fate_words(mode->fate),
 					   loss->lost, loss->all);
 	p->said.some = loss->lost;
 	p->said.all = loss->all;
-	if (way->of == SERVED_WITHOUT_SERVERS && lost_requests_excuse_strays(ctx, served, p))
+	if (mode->of == SERVED_WITHOUT_SERVERS && lost_requests_excuse_strays(ctx, served, p))
 		return NULL;
-	if (way->of == SERVED_WITHOUT_SERVERS)
+	if (mode->of == SERVED_WITHOUT_SERVERS)
 		proxy_views_show_rule(ctx, p);
-	if (way->code == PROBLEM_REQUESTS_DENIED && lost_requests_are_returned(served->readings)) {
+	if (mode->code == PROBLEM_REQUESTS_DENIED && lost_requests_are_returned(served->readings)) {
 		p->said.why = "an \"http-request return\" rule sent far more 5xx than usual";
 		p->advice.then = rules_ask(
 			ctx, "check the frontend's \"http-request return\" rules and their maps");
@@ -407,16 +407,16 @@ static bool lost_requests_is_uncounted(const struct rule_context *ctx)
 	return any;
 }
 
-static void lost_requests_add_recorded(struct rule_context *ctx, struct served_way way,
+static void lost_requests_add_recorded(struct rule_context *ctx, struct failure_mode mode,
 				       const struct served_proxy *served,
 				       const struct history_loss *recorded)
 {
 	const struct served_loss *loss = &recorded->loss;
 	if (recorded->code == NULL)
-		way.why = "the recording does not say why";
-	struct problem *p = lost_requests_add_problem(ctx, &way, served,
+		mode.why = "the recording does not say why";
+	struct problem *p = lost_requests_add_problem(ctx, &mode, served,
 						      rules_text(ctx, "requests %s within %s",
-								 requests_fate_words(way.fate),
+								 requests_fate_words(mode.fate),
 								 CLOCK_DURATION(loss->span_ms)));
 	if (p == NULL)
 		return;
@@ -428,14 +428,14 @@ static void lost_requests_add_recorded(struct rule_context *ctx, struct served_w
 
 /* A backend that is down or has no servers needs no second problem. Its row follows that of a
  * frontend with the same name. */
-static void lost_requests_replay(struct rule_context *ctx, const struct served_way *way)
+static void lost_requests_replay(struct rule_context *ctx, const struct failure_mode *mode)
 {
 	const struct history_loss *losses = ctx->acks->losses.items;
 	struct map wanted = { 0 };
 	for (size_t i = 0; i < ctx->acks->losses.count; i++) {
 		const char *code =
 			text_or(losses[i].code, problem_code_name(PROBLEM_ANSWERS_MISSING));
-		if (same_text(code, problem_code_name(way->code)) &&
+		if (same_text(code, problem_code_name(mode->code)) &&
 		    requests_loss_severity(&losses[i].loss) != SEVERITY_OK)
 			map_add(&wanted, losses[i].proxy, i);
 	}
@@ -444,12 +444,12 @@ static void lost_requests_replay(struct rule_context *ctx, const struct served_w
 		const struct hap_row *row = served->proxy->row;
 		const size_t at = map_get(&wanted, row->proxy);
 		if (at == MAP_NONE || proxy_views_is_outdated(ctx, served->proxy) ||
-		    (losses[at].code != NULL && row->type != way->type))
+		    (losses[at].code != NULL && row->type != mode->type))
 			continue;
 		map_set(&wanted, row->proxy, MAP_NONE);
 		if (row->type == HAP_FRONTEND ||
 		    (served->servers > 0 && row->state != HAP_STATE_DOWN))
-			lost_requests_add_recorded(ctx, *way, served, &losses[at]);
+			lost_requests_add_recorded(ctx, *mode, served, &losses[at]);
 	}
 	map_done(&wanted);
 }
@@ -472,20 +472,20 @@ static void lost_requests_mark_over(struct rule_context *ctx, struct problem *p,
 #define EXPIRED_MS (5 * CLOCK_MINUTE_MS)
 
 /* Only a periodic check reports a recovery. A running holter has it in its incident. */
-static void lost_requests_add_past(struct rule_context *ctx, const struct served_way *way,
+static void lost_requests_add_past(struct rule_context *ctx, const struct failure_mode *mode,
 				   const struct served_proxy *served, const struct judge *judge)
 {
-	const bool is_failure = way->surge.least == 0;
+	const bool is_failure = mode->surge.least == 0;
 	const bool has_expired = judge->count == 0 && judge->idle_ms >= CLOCK_MINUTE_MS;
 	if (judge->past.failed == 0 ||
-	    (is_failure && way != requests_way_at(served->series->past)) ||
+	    (is_failure && mode != requests_mode_at(served->series->past)) ||
 	    judge->past_age_ms >= (has_expired ? EXPIRED_MS : CLOCK_MINUTE_MS) ||
 	    (served->is_current && !has_expired))
 		return;
 	const struct served_loss loss = { .lost = judge->past.failed,
 					  .all = judge->past.all + judge_segment(judge).all,
 					  .span_ms = judge->past.ms + judge->past_age_ms };
-	struct problem *p = lost_requests_add_loss(ctx, way, served, &loss);
+	struct problem *p = lost_requests_add_loss(ctx, mode, served, &loss);
 	if (p == NULL)
 		return;
 	lost_requests_mark_over(ctx, p, served, loss.span_ms, judge->past_age_ms);
@@ -514,12 +514,12 @@ static const char *lost_requests_compare(struct rule_context *ctx,
 
 /* A notice can stand for months, so its text must not change with each poll. */
 static void lost_requests_mark_steady(struct rule_context *ctx, struct problem *p,
-				      const struct served_way *way)
+				      const struct failure_mode *mode)
 {
 	p->said.some = (p->said.some * 100 + p->said.all / 2) / MAX(p->said.all, 1);
 	p->said.all = 100;
 	p->said.state =
-		rules_words(ctx, "requests ", requests_fate_words(way->fate), " on average");
+		rules_words(ctx, "requests ", requests_fate_words(mode->fate), " on average");
 	p->evidence = "HAProxy's counters since this share last changed";
 	p->kind = PROBLEM_SIGN;
 	p->has_no_effect = true;
@@ -545,65 +545,68 @@ static bool lost_requests_is_premature(const struct rule_context *ctx,
 	return true;
 }
 
-static void lost_requests_add_verdict(struct rule_context *ctx, const struct served_way *way,
+static void lost_requests_add_verdict(struct rule_context *ctx, const struct failure_mode *mode,
 				      const struct served_proxy *served, const struct judge *judge)
 {
-	const struct served_loss loss = request_series_loss(served->series, way);
+	const struct served_loss loss = request_series_loss(served->series, mode);
 	if (loss.level == SEVERITY_OK) {
-		if (way->surge.least == 0 || served->series->refusal == 0)
-			lost_requests_add_past(ctx, way, served, judge);
+		if (mode->surge.least == 0 || served->series->refusal == 0)
+			lost_requests_add_past(ctx, mode, served, judge);
 		return;
 	}
-	if (way->of == SERVED_WITHOUT_SERVERS && lost_requests_is_premature(ctx, served))
+	if (mode->of == SERVED_WITHOUT_SERVERS && lost_requests_is_premature(ctx, served))
 		return;
-	struct problem *p = lost_requests_add_loss(ctx, way, served, &loss);
+	struct problem *p = lost_requests_add_loss(ctx, mode, served, &loss);
 	if (p == NULL)
 		return;
 	if (loss.level == SEVERITY_INFO) {
-		lost_requests_mark_steady(ctx, p, way);
+		lost_requests_mark_steady(ctx, p, mode);
 		return;
 	}
-	if (way->surge.least == 0)
+	if (mode->surge.least == 0)
 		p->said.then = lost_requests_compare(ctx, served, &loss);
-	if (!served->is_current && lost_requests_has_failed_over(ctx, way, served, loss.span_ms)) {
+	if (!served->is_current && lost_requests_has_failed_over(ctx, mode, served, loss.span_ms)) {
 		lost_requests_mark_over(ctx, p, served, loss.span_ms,
-					served->readings->quiet_ms[way->lost[0]]);
+					served->readings->quiet_ms[mode->lost[0]]);
 		return;
 	}
-	if (served->series->is_failing_over && way->is_of_server && !loss.is_total)
+	if (served->series->is_failing_over && mode->is_of_server && !loss.is_total)
 		grade_note(p, GRADE_PARTIAL);
 	/* A stray success does not end a frontend's outage. */
-	if (way->type == HAP_FRONTEND && loss.level == SEVERITY_CRITICAL)
+	if (mode->type == HAP_FRONTEND && loss.level == SEVERITY_CRITICAL)
 		p->kind = PROBLEM_LOSS;
 	service_path_count_loss(ctx, p, &loss);
-	if (way->of == SERVED_HANGING)
+	if (mode->of == SERVED_HANGING)
 		lost_requests_add_silent(ctx, served, p);
 }
 
-static bool lost_requests_has_lost(const struct served_way *way, const struct served_proxy *served)
+static bool lost_requests_has_lost(const struct failure_mode *mode,
+				   const struct served_proxy *served)
 {
-	if (way->of == SERVED_HANGING)
+	if (mode->of == SERVED_HANGING)
 		return served->readings->silent.lost > 0;
-	return requests_count_lost(way, served, &served->readings->first) > 0;
+	return requests_count_lost(mode, served, &served->readings->first) > 0;
 }
 
-static const struct judge *lost_requests_judge(const struct served_way *way,
+static const struct judge *lost_requests_judge(const struct failure_mode *mode,
 					       const struct served_proxy *served)
 {
-	return &served->series->tracks[request_series_verdict(served->series, way)];
+	return &served->series->tracks[request_series_verdict(served->series, mode)];
 }
 
 /* An ACME client listens only during a renewal, and scanners try its path at any time. */
-static bool lost_requests_is_between_renewals(const struct cluster *c, const struct served_way *way,
+static bool lost_requests_is_between_renewals(const struct cluster *c,
+					      const struct failure_mode *mode,
 					      const struct served_proxy *served)
 {
-	return (way->code == PROBLEM_SERVERS_REFUSE || way->code == PROBLEM_CONNECTIONS_RETRIED) &&
+	return (mode->code == PROBLEM_SERVERS_REFUSE ||
+		mode->code == PROBLEM_CONNECTIONS_RETRIED) &&
 	       served->servers > 0 && served->proxy[-1].service != 0 &&
 	       c->services[served->proxy[-1].service - 1].is_acme;
 }
 
 /* Adds a notice if a backend's sessions have changed in this way, and nothing fails. */
-static void lost_requests_add_length(struct rule_context *ctx, const struct served_way *way,
+static void lost_requests_add_length(struct rule_context *ctx, const struct failure_mode *mode,
 				     const struct served_proxy *served, enum session_change change)
 {
 	const struct hap_row *row = served->proxy->row;
@@ -618,7 +621,7 @@ static void lost_requests_add_length(struct rule_context *ctx, const struct serv
 	const char *state = change == SESSIONS_LONGER
 				    ? rules_words(ctx, "sessions are lasting ", CLOCK_DURATION(ms))
 				    : "sessions are ending early";
-	struct problem *p = lost_requests_add_problem(ctx, way, served, state);
+	struct problem *p = lost_requests_add_problem(ctx, mode, served, state);
 	if (p == NULL)
 		return;
 	grade_note(p, GRADE_HARMLESS);
@@ -635,9 +638,9 @@ static void lost_requests_add_length(struct rule_context *ctx, const struct serv
 /* Reports each series once, for a HAProxy that has recently lost requests if there is one. */
 void rule_requests_lost(struct rule_context *ctx)
 {
-	const struct served_way *way = requests_way_find(ctx->rule->id);
+	const struct failure_mode *mode = requests_mode_find(ctx->rule->id);
 	if (ctx->acks != NULL && ctx->acks->losses.count > 0) {
-		lost_requests_replay(ctx, way);
+		lost_requests_replay(ctx, mode);
 		return;
 	}
 	if (lost_requests_is_uncounted(ctx)) {
@@ -650,38 +653,38 @@ void rule_requests_lost(struct rule_context *ctx)
 	struct vec chosen = { 0 };
 	for (size_t i = 0; i < ctx->haproxy.proxy_count; i++) {
 		const struct request_series *series = proxies[i].series;
-		if (series == NULL || series->type != way->type)
+		if (series == NULL || series->type != mode->type)
 			continue;
-		const struct judge *judge = lost_requests_judge(way, &proxies[i]);
+		const struct judge *judge = lost_requests_judge(mode, &proxies[i]);
 		if ((judge->level == SEVERITY_OK && judge->past.failed == 0) ||
 		    proxy_views_is_outdated(ctx, proxies[i].proxy) ||
-		    lost_requests_is_between_renewals(ctx->cluster, way, &proxies[i]))
+		    lost_requests_is_between_renewals(ctx->cluster, mode, &proxies[i]))
 			continue;
 		const size_t at = map_add_or_get(&ctx->run.servers, proxies[i].proxy->row->proxy,
 						 chosen.count);
 		size_t *indexes = chosen.items;
 		if (indexes == NULL || at == chosen.count)
 			VEC_PUSH(&chosen, size_t, i);
-		else if (!lost_requests_has_lost(way, &proxies[indexes[at]]) &&
-			 lost_requests_has_lost(way, &proxies[i]))
+		else if (!lost_requests_has_lost(mode, &proxies[indexes[at]]) &&
+			 lost_requests_has_lost(mode, &proxies[i]))
 			indexes[at] = i;
 	}
 	VEC_FOREACH (const size_t, i, &chosen)
-		lost_requests_add_verdict(ctx, way, &proxies[*i],
-					  lost_requests_judge(way, &proxies[*i]));
+		lost_requests_add_verdict(ctx, mode, &proxies[*i],
+					  lost_requests_judge(mode, &proxies[*i]));
 	vec_done(&chosen);
-	for (size_t i = 0; way->code == PROBLEM_ANSWERS_CUT && i < ctx->haproxy.proxy_count; i++)
-		lost_requests_add_length(ctx, way, &proxies[i], SESSIONS_SHORTER);
+	for (size_t i = 0; mode->code == PROBLEM_ANSWERS_CUT && i < ctx->haproxy.proxy_count; i++)
+		lost_requests_add_length(ctx, mode, &proxies[i], SESSIONS_SHORTER);
 }
 
 /* A single reading does not know how quick responses were before. A probe that times out shows that clients do not wait for them. */
 static int64_t lost_requests_too_slow_ms(const struct rule_context *ctx,
-					 const struct served_way *way,
+					 const struct failure_mode *mode,
 					 const struct served_proxy *served)
 {
 	const struct network *network = network_of(ctx->cluster);
-	for (size_t i = 0; way->level == HAP_RTIME && i < network->probe_count; i++) {
-		if (network->probes[i].has_timed_out && served->proxy->row->type == way->type &&
+	for (size_t i = 0; mode->level == HAP_RTIME && i < network->probe_count; i++) {
+		if (network->probes[i].has_timed_out && served->proxy->row->type == mode->type &&
 		    same_text(network->probes[i].service, served->proxy->row->proxy))
 			return requests_slow_mean_ms(served);
 	}
@@ -697,19 +700,19 @@ static bool lost_requests_is_polling(const struct served_proxy *served)
 }
 
 /* Adds a notice if responses are far slower than before, although no client has to wait long. */
-static void lost_requests_add_lag(struct rule_context *ctx, const struct served_way *way,
+static void lost_requests_add_lag(struct rule_context *ctx, const struct failure_mode *mode,
 				  const struct served_proxy *served)
 {
 	const int64_t ms = served->series == NULL ? -1 : request_series_lag_ms(served->series);
 	struct problem *p = ms < 0 ? NULL
 				   : lost_requests_add_problem(
-					     ctx, way, served,
-					     rules_words(ctx, way->around[0], CLOCK_DURATION(ms)));
+					     ctx, mode, served,
+					     rules_words(ctx, mode->around[0], CLOCK_DURATION(ms)));
 	if (p == NULL)
 		return;
 	grade_note(p, GRADE_HARMLESS);
 	p->has_no_effect = true;
-	p->said.past = way->past;
+	p->said.past = mode->past;
 	p->said.then = rules_words(ctx, "they took ", CLOCK_DURATION(served->series->lag.before_ms),
 				   " before");
 	p->evidence =
@@ -719,34 +722,35 @@ static void lost_requests_add_lag(struct rule_context *ctx, const struct served_
 
 void rule_clients_wait(struct rule_context *ctx)
 {
-	const struct served_way *way = requests_way_find(ctx->rule->id);
+	const struct failure_mode *mode = requests_mode_find(ctx->rule->id);
 	for (size_t i = 0; i < ctx->haproxy.proxy_count; i++) {
 		const struct hap_row *row = ctx->haproxy.proxies[i].proxy->row;
-		int64_t level = requests_level(way, &ctx->haproxy.proxies[i]);
+		int64_t level = requests_level(mode, &ctx->haproxy.proxies[i]);
 		if (level < 0)
-			level = lost_requests_too_slow_ms(ctx, way, &ctx->haproxy.proxies[i]);
+			level = lost_requests_too_slow_ms(ctx, mode, &ctx->haproxy.proxies[i]);
 		if (level < 0)
 			continue;
-		const char *value = way->limit == 0 ? CLOCK_DURATION(level)
-						    : rules_text(ctx, "%" PRId64, level);
+		const char *value = mode->limit == 0 ? CLOCK_DURATION(level)
+						     : rules_text(ctx, "%" PRId64, level);
 		struct problem *p = lost_requests_add_problem(
-			ctx, way, &ctx->haproxy.proxies[i],
-			rules_words(ctx, way->around[0], value, way->around[1]));
+			ctx, mode, &ctx->haproxy.proxies[i],
+			rules_words(ctx, mode->around[0], value, mode->around[1]));
 		if (p == NULL)
 			continue;
-		p->said.past = way->past;
-		if (way->level == HAP_RTIME && lost_requests_is_polling(&ctx->haproxy.proxies[i]) &&
-		    lost_requests_too_slow_ms(ctx, way, &ctx->haproxy.proxies[i]) < 0) {
+		p->said.past = mode->past;
+		if (mode->level == HAP_RTIME &&
+		    lost_requests_is_polling(&ctx->haproxy.proxies[i]) &&
+		    lost_requests_too_slow_ms(ctx, mode, &ctx->haproxy.proxies[i]) < 0) {
 			grade_note(p, GRADE_HARMLESS);
 			p->said.why = "probably long polling, since all take equally long";
 		}
 		p->evidence = rules_words(ctx, "haproxy:", ctx->haproxy.proxies[i].proxy->instance,
 					  ": ", row->proxy, "/", row->name,
-					  way->limit == 0 ? " has a recent average " : " has a ",
-					  hap_number_column(way->level), " of ", value);
+					  mode->limit == 0 ? " has a recent average " : " has a ",
+					  hap_number_column(mode->level), " of ", value);
 	}
-	for (size_t i = 0; way->level == HAP_RTIME && i < ctx->haproxy.proxy_count; i++) {
-		lost_requests_add_lag(ctx, way, &ctx->haproxy.proxies[i]);
-		lost_requests_add_length(ctx, way, &ctx->haproxy.proxies[i], SESSIONS_LONGER);
+	for (size_t i = 0; mode->level == HAP_RTIME && i < ctx->haproxy.proxy_count; i++) {
+		lost_requests_add_lag(ctx, mode, &ctx->haproxy.proxies[i]);
+		lost_requests_add_length(ctx, mode, &ctx->haproxy.proxies[i], SESSIONS_LONGER);
 	}
 }

@@ -501,12 +501,12 @@ bool proxy_views_show_rule(struct rule_context *ctx, struct problem *p)
 		return false;
 	const struct network_rule *rule = &conf->rule;
 	const char *key = rule->key == NULL ? "" : rules_words(ctx, " ", rule->key);
-	const char *way = rule->condition == NULL
-				  ? rules_words(ctx, "a use_backend rule of ", rule->frontend)
-				  : rules_words(ctx, "\"use_backend ... ", rule->condition,
-						"\" of ", rule->frontend);
+	const char *route = rule->condition == NULL
+				    ? rules_words(ctx, "a use_backend rule of ", rule->frontend)
+				    : rules_words(ctx, "\"use_backend ... ", rule->condition,
+						  "\" of ", rule->frontend);
 	if (rule->entry > 0)
-		way = rules_text(ctx, "the entry%s at %s:%" PRId64, key, rule->map, rule->entry);
+		route = rules_text(ctx, "the entry%s at %s:%" PRId64, key, rule->map, rule->entry);
 	const char *lookup =
 		rule->entry > 0 || rule->map == NULL
 			? ""
@@ -515,7 +515,7 @@ bool proxy_views_show_rule(struct rule_context *ctx, struct problem *p)
 	const char *others =
 		rule->others == 0 ? ""
 				  : rules_text(ctx, " (1 of %" PRId64 " routes)", rule->others + 1);
-	p->said.why = rules_words(ctx, p->said.why, "; ", way, " leads to it", lookup, others);
+	p->said.why = rules_words(ctx, p->said.why, "; ", route, " leads to it", lookup, others);
 	/* "set map" changes an entry without its file. */
 	p->advice.then = rules_ask(
 		ctx, rule->map == NULL ? rules_words(ctx, "check that rule of ", rule->frontend,

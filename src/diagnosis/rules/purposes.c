@@ -275,7 +275,7 @@ static bool purposes_is_refusing(const struct rule_context *ctx, const char *fro
 	for (size_t i = 0; i < ctx->haproxy.proxy_count; i++) {
 		const struct request_series *series = ctx->haproxy.proxies[i].series;
 		if (series == NULL ||
-		    requests_way_at(series->dominant)->code != PROBLEM_NO_BACKEND ||
+		    requests_mode_at(series->dominant)->code != PROBLEM_NO_BACKEND ||
 		    !same_text(ctx->haproxy.proxies[i].proxy->row->proxy, frontend))
 			continue;
 		const struct judge *judge = series->tracks;

@@ -342,24 +342,24 @@ static int64_t replay_end_of_second(const struct replay *replay, int64_t at_ms)
 									    : end_ms;
 }
 
-static bool replay_go(void *user, enum past_way way, int64_t ms, struct error *err)
+static bool replay_go(void *user, enum past_seek seek, int64_t ms, struct error *err)
 {
 	struct replay *replay = user;
 	int64_t to_ms = ms;
-	bool red = way == PAST_RED_BEFORE || way == PAST_RED_AFTER;
-	if (red && !replay_find_critical(replay, way == PAST_RED_BEFORE, &to_ms, err))
+	bool red = seek == PAST_RED_BEFORE || seek == PAST_RED_AFTER;
+	if (red && !replay_find_critical(replay, seek == PAST_RED_BEFORE, &to_ms, err))
 		return false;
-	if (way == PAST_TO && ms == CLOCK_UNKNOWN)
+	if (seek == PAST_TO && ms == CLOCK_UNKNOWN)
 		to_ms = replay->world.to_ms;
-	else if (way == PAST_TO)
+	else if (seek == PAST_TO)
 		to_ms = replay_end_of_second(replay, ms);
-	else if (way == PAST_BY)
+	else if (seek == PAST_BY)
 		to_ms = replay->at_ms + ms;
 	else if (!red)
-		to_ms = replay_next_change(replay, way == PAST_BEFORE);
+		to_ms = replay_next_change(replay, seek == PAST_BEFORE);
 	if (to_ms == CLOCK_UNKNOWN)
 		return error_set(err, "there is no change %s this moment",
-				 way == PAST_BEFORE ? "before" : "after");
+				 seek == PAST_BEFORE ? "before" : "after");
 	if (to_ms < replay->world.from_ms)
 		return error_set(err, "the data begins at %s%s",
 				 CLOCK_LOCAL(replay->world.from_ms, CLOCK_STAMP),

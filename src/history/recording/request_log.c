@@ -137,13 +137,15 @@ static void request_log_extend(struct logged_proxy *proxy, struct judge_sum roun
 	proxy->later = 0;
 }
 
-/* The way that names the verdict. A surge, such as of denials, counts once it is an outage. */
-static size_t request_log_find_way(const struct request_series *series)
+/* The failure mode that names the verdict. A surge, such as of denials, counts once it is an
+ * outage. */
+static size_t request_log_find_failure_mode(const struct request_series *series)
 {
-	for (size_t i = 0; i < SERVED_WAYS && series->tracks->level != SEVERITY_CRITICAL; i++) {
-		const struct served_way *way = requests_way_at(i);
-		if (way->type == series->type && way->surge.least > 0 &&
-		    request_series_loss(series, way).level == SEVERITY_CRITICAL)
+	for (size_t i = 0; i < FAILURE_MODE_COUNT && series->tracks->level != SEVERITY_CRITICAL;
+	     i++) {
+		const struct failure_mode *mode = requests_mode_at(i);
+		if (mode->type == series->type && mode->surge.least > 0 &&
+		    request_series_loss(series, mode).level == SEVERITY_CRITICAL)
 			return i;
 	}
 	return series->dominant;
@@ -153,8 +155,8 @@ static void request_log_follow(struct logged_proxy *proxy, const struct course *
 			       int64_t now_ms)
 {
 	const struct request_increase *round = &course->round;
-	const size_t way = request_log_find_way(&course->series);
-	const size_t track = request_series_verdict(&course->series, requests_way_at(way));
+	const size_t mode = request_log_find_failure_mode(&course->series);
+	const size_t track = request_series_verdict(&course->series, requests_mode_at(mode));
 	const struct judge *judge = &course->series.tracks[track];
 	const enum severity level = judge_is_alarmed(judge) ? judge->level : SEVERITY_OK;
 	struct failed_requests *open = &proxy->open;
@@ -178,7 +180,7 @@ static void request_log_follow(struct logged_proxy *proxy, const struct course *
 	if (level > open->level)
 		request_log_raise(proxy, judge, now_ms);
 	open->level = level;
-	open->code = problem_code_name(requests_way_at(way)->code);
+	open->code = problem_code_name(requests_mode_at(mode)->code);
 	proxy->haproxy = track == 0 && course->witness != 0 ? course->witness : course->carrier;
 }
 

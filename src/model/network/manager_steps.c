@@ -184,25 +184,25 @@ static struct remedy_step manager_steps_ask(const struct cluster_service *s, con
 	return step;
 }
 
-/* False, without adding any step, if a command of this way cannot be filled in. */
-static bool manager_steps_add_way(const struct cluster *c, const struct cluster_service *s,
-				  const struct profile_step *way, struct remedy *steps,
-				  struct arena *arena)
+/* False, without adding any step, if a command of this method cannot be filled in. */
+static bool manager_steps_add_method(const struct cluster *c, const struct cluster_service *s,
+				     const struct profile_step *method, struct remedy *steps,
+				     struct arena *arena)
 {
 	const size_t before = steps->count;
-	for (size_t i = 0; i < PROFILE_WAY_STEPS && way[i].text != NULL; i++) {
-		if (way[i].command == NULL) {
-			remedy_add(steps, arena, manager_steps_ask(s, way[i].text, arena));
+	for (size_t i = 0; i < PROFILE_METHOD_STEPS && method[i].text != NULL; i++) {
+		if (method[i].command == NULL) {
+			remedy_add(steps, arena, manager_steps_ask(s, method[i].text, arena));
 			continue;
 		}
 		const struct remedy_step *filled =
-			manager_steps_fill(c, s, way[i].text, way[i].command, arena);
+			manager_steps_fill(c, s, method[i].text, method[i].command, arena);
 		if (filled == NULL) {
 			steps->count = before;
 			return false;
 		}
 		struct remedy_step step = *filled;
-		if (!way[i].is_inspection) {
+		if (!method[i].is_inspection) {
 			step.kind = REMEDY_MANUAL;
 			step.task = MANUAL_REPAIR_DATABASE;
 			step.subject = s->backend;
@@ -224,7 +224,7 @@ void manager_steps_add_promotion(const struct cluster *c, const struct cluster_s
 			   manager_steps_ask(s, "with the application's own tools", arena));
 		return;
 	}
-	size_t way = 0;
-	while (!manager_steps_add_way(c, s, manager->promote[way], steps, arena))
-		way++;
+	size_t method = 0;
+	while (!manager_steps_add_method(c, s, manager->promote[method], steps, arena))
+		method++;
 }

@@ -122,7 +122,7 @@ static bool nodes_judge_with_fencing(const struct st_cluster *cluster, struct st
 
 /* Reads the attributes below an element, which may be NULL. */
 static void nodes_read_attributes(struct st_cluster *cluster, const struct element *element,
-				  struct st_node *node, enum sets_way way)
+				  struct st_node *node, enum sets_precedence precedence)
 {
 	struct pairs *all = &node->attributes;
 	struct st_question question = { 0 };
@@ -131,7 +131,7 @@ static void nodes_read_attributes(struct st_cluster *cluster, const struct eleme
 	list_pairs_set(all, "#uname", node->name, cluster->arena);
 	list_pairs_set(all, "#id", node->id, cluster->arena);
 	list_pairs_set(all, "#is_dc", node->is_dc ? "true" : "false", cluster->arena);
-	sets_read(cluster, element, SW_INSTANCE_ATTRIBUTES, &question, way, all);
+	sets_read(cluster, element, SW_INSTANCE_ATTRIBUTES, &question, precedence, all);
 	node->is_doubtful |= question.is_doubtful;
 
 	const char *site = text_or(list_get(all, "site-name"), name);

@@ -22,7 +22,8 @@ int32_t sets_score(const struct st_health *health, const char *s)
 }
 
 static void sets_read_pair(struct st_cluster *cluster, const struct element *pair,
-			   struct st_question *question, enum sets_way way, struct pairs *out)
+			   struct st_question *question, enum sets_precedence precedence,
+			   struct pairs *out)
 {
 	const struct element *real = element_follow(pair);
 	question->is_doubtful |= real == NULL;
@@ -34,7 +35,7 @@ static void sets_read_pair(struct st_cluster *cluster, const struct element *pai
 	if (value_same(value, "#default")) {
 		if (is_there)
 			list_pairs_set(out, name, NULL, cluster->arena);
-	} else if (!is_there || way == SETS_LAST_WINS) {
+	} else if (!is_there || precedence == SETS_LAST_WINS) {
 		list_pairs_set(out, name, value, cluster->arena);
 	}
 }
@@ -89,11 +90,11 @@ int8_t sets_hold(const struct st_cluster *cluster, const struct element *element
 }
 
 void sets_read(struct st_cluster *cluster, const struct element *element, int kind,
-	       struct st_question *question, enum sets_way way, struct pairs *out)
+	       struct st_question *question, enum sets_precedence precedence, struct pairs *out)
 {
 	if (element_child(element, kind) == NULL)
 		return;
-	if (way == SETS_LAST_WINS && cluster->features >= CIB_FEATURES(3, 20, 0)) {
+	if (precedence == SETS_LAST_WINS && cluster->features >= CIB_FEATURES(3, 20, 0)) {
 		/* Since Pacemaker 3.0, the first of these sets wins, and replaces the values in `out`. */
 		struct pairs own = { 0 };
 		sets_read(cluster, element, kind, question, SETS_FIRST_WINS, &own);
@@ -113,7 +114,7 @@ void sets_read(struct st_cluster *cluster, const struct element *element, int ki
 		     pair = element_next(pair)) {
 			const char *name = element_get(pair, SW_NAME);
 			if (holds == TRI_TRUE)
-				sets_read_pair(cluster, pair, question, way, out);
+				sets_read_pair(cluster, pair, question, precedence, out);
 			else if (holds == TRI_UNKNOWN)
 				question->is_doubtful |= name == NULL || sets_affects_state(name);
 		}

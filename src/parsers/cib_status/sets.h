@@ -26,14 +26,14 @@ struct st_question {
 int8_t sets_hold(const struct st_cluster *cluster, const struct element *element,
 		 const struct st_question *question);
 
-enum sets_way {
+enum sets_precedence {
 	SETS_FIRST_WINS = 0, /* and values that are in `out` already stay */
 	SETS_LAST_WINS,
 };
 
 /* Reads the sets of a kind (SW_META_ATTRIBUTES …) below an element into `out`. `element` may be NULL. */
 void sets_read(struct st_cluster *cluster, const struct element *element, int kind,
-	       struct st_question *question, enum sets_way way, struct pairs *out);
+	       struct st_question *question, enum sets_precedence precedence, struct pairs *out);
 
 /* Whether a set has a rule, and so may apply to some resources only. */
 bool sets_have_rules(const struct element *element, int kind);

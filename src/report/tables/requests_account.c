@@ -24,22 +24,22 @@ struct requests_account requests_account(const struct served_proxy *served)
 	}
 	const bool is_http = served->proxy->row->numbers[HAP_HRSP_5XX] >= 0;
 	int64_t most = 0;
-	for (size_t i = 0; i < SERVED_WAYS; i++) {
-		const struct served_way *way = requests_way_at(i);
-		if (way->type != HAP_BACKEND || way->surge.least > 0)
+	for (size_t i = 0; i < FAILURE_MODE_COUNT; i++) {
+		const struct failure_mode *mode = requests_mode_at(i);
+		if (mode->type != HAP_BACKEND || mode->surge.least > 0)
 			continue;
-		int64_t lost = requests_count_lost(way, served, from);
-		lost = way->of == SERVED_HANGING ? requests_count_hanging(served).lost
-						 : MIN(lost, requests);
-		account.refused += way->fate == SERVED_REFUSED ? lost : 0;
+		int64_t lost = requests_count_lost(mode, served, from);
+		lost = mode->of == SERVED_HANGING ? requests_count_hanging(served).lost
+						  : MIN(lost, requests);
+		account.refused += mode->fate == SERVED_REFUSED ? lost : 0;
 		account.failed +=
-			way->fate == SERVED_FAILED || way->fate == SERVED_WAITING ? lost : 0;
+			mode->fate == SERVED_FAILED || mode->fate == SERVED_WAITING ? lost : 0;
 		/* A request by HTTP counts when it ends. */
-		account.all += way->fate == SERVED_WAITING && is_http ? lost : 0;
-		account.cut += way->fate >= SERVED_CUT_OFF ? lost : 0;
+		account.all += mode->fate == SERVED_WAITING && is_http ? lost : 0;
+		account.cut += mode->fate >= SERVED_CUT_OFF ? lost : 0;
 		if (lost > most) {
 			most = lost;
-			account.why = way->why;
+			account.why = mode->why;
 		}
 	}
 	return account;
