@@ -68,7 +68,7 @@ static void announce_add_change(struct action_note *note, const struct step_chan
 	case CHANGE_NODE_ATTRIBUTE:
 	case CHANGE_META:
 	case CHANGE_PARAMETER:
-		announce_add(list, arena_printf(arena, "%s@", change->name), change->thing, arena);
+		announce_add(list, arena_printf(arena, "%s@", change->name), change->entity, arena);
 		break;
 	case CHANGE_PROPERTY:
 	case CHANGE_OPERATION:
@@ -77,11 +77,11 @@ static void announce_add_change(struct action_note *note, const struct step_chan
 	case CHANGE_CONSTRAIN:
 	case CHANGE_UNCONSTRAIN: announce_add(list, "", change->name, arena); break;
 	case CHANGE_PACEMAKER:
-		announce_add(list, ACTION_NOTE_PACEMAKER, change->thing, arena);
+		announce_add(list, ACTION_NOTE_PACEMAKER, change->entity, arena);
 		break;
 	case CHANGE_SERVER_STATE:
 	case CHANGE_SERVER_HEALTH:
-		announce_add(list, arena_printf(arena, ACTION_NOTE_SERVER "%s/", change->thing),
+		announce_add(list, arena_printf(arena, ACTION_NOTE_SERVER "%s/", change->entity),
 			     change->name, arena);
 		break;
 	default: break;
@@ -100,7 +100,7 @@ static void announce_hide_value(struct action_note *note, const struct plan *pla
 	    !secret_is_pair(change->name, strlen(change->name), value, strlen(value)))
 		return;
 	note->command = arena_printf(arena, "%s %s %s", plan->command->name,
-				     text_or(change->thing, "cluster"), change->name);
+				     text_or(change->entity, "cluster"), change->name);
 	note->verb = ACTION_OTHER;
 }
 

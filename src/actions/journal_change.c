@@ -36,25 +36,25 @@ static const char *journal_change_option(const char *const *argv, const char *op
 static struct step_change journal_change_of_attribute(const char *const *argv)
 {
 	struct step_change change = { .kind = CHANGE_NODE_ATTRIBUTE,
-				      .thing = journal_change_option(argv, "--node="),
+				      .entity = journal_change_option(argv, "--node="),
 				      .name = journal_change_option(argv, "--name="),
 				      .value = journal_change_option(argv, "--update="),
 				      .transient = journal_change_has(argv, "--lifetime=reboot") };
 	if (change.name == NULL || (change.value == NULL && !journal_change_has(argv, "--delete")))
 		return unknown;
-	if (change.thing == NULL)
+	if (change.entity == NULL)
 		change.kind = CHANGE_PROPERTY;
 	return change;
 }
 
 static struct step_change journal_change_of_resource(const char *const *argv, struct arena *arena)
 {
-	struct step_change change = { .thing = journal_change_option(argv, "--resource=") };
-	if (change.thing == NULL)
+	struct step_change change = { .entity = journal_change_option(argv, "--resource=") };
+	if (change.entity == NULL)
 		return unknown;
 	if (journal_change_has(argv, "--move")) {
 		change.kind = CHANGE_PREFER;
-		change.name = arena_printf(arena, PREFER "%s", change.thing);
+		change.name = arena_printf(arena, PREFER "%s", change.entity);
 		change.value = journal_change_option(argv, "--node=");
 		change.promoted = journal_change_has(argv, "--master");
 		return change.value == NULL ? unknown : change;
@@ -76,7 +76,7 @@ static struct step_change journal_change_of_location(const struct xml_element *l
 	const char *score = xml_edit_get(rule == NULL ? location : rule, "score");
 	const struct step_change change = {
 		.kind = value_score(score) < 0 ? CHANGE_BAN : CHANGE_PREFER,
-		.thing = xml_edit_get(location, "rsc"),
+		.entity = xml_edit_get(location, "rsc"),
 		.name = xml_edit_get(location, "id"),
 		.value =
 			node == NULL ? xml_edit_get(location, "node") : xml_edit_get(node, "value"),
@@ -84,7 +84,7 @@ static struct step_change journal_change_of_location(const struct xml_element *l
 		.expires = rule != NULL && xml_edit_child(rule, "date_expression") != NULL,
 		.as_xml = true,
 	};
-	return change.thing == NULL || change.value == NULL ? unknown : change;
+	return change.entity == NULL || change.value == NULL ? unknown : change;
 }
 
 static struct step_change journal_change_of_constraint(const char *const *argv,
@@ -116,7 +116,7 @@ static struct step_change journal_change_of_op(const char *resource, const struc
 				.value = text_or(xml_edit_get(op, name), ""));
 	}
 	struct step_change change = { .kind = CHANGE_OPERATION,
-				      .thing = resource,
+				      .entity = resource,
 				      .name = xml_edit_get(op, "id"),
 				      .on = creates,
 				      .attributes.count = pairs.count,
@@ -136,7 +136,7 @@ static struct step_change journal_change_of_xpath(const char *xpath, struct aren
 	    !same_text(parts[2], "]/operations/op[@id=") || !same_text(parts[4], "]"))
 		return unknown;
 	return (struct step_change){ .kind = CHANGE_OPERATION,
-				     .thing = parts[1],
+				     .entity = parts[1],
 				     .name = parts[3] };
 }
 
@@ -160,7 +160,7 @@ static struct step_change journal_change_of_cibadmin(const char *const *argv, st
 					      xml_edit_walk(root, NULL, "op"), true, arena);
 	else
 		change = journal_change_of_op(
-			change.thing, strcmp(element, "op") == 0 ? root : NULL, false, arena);
+			change.entity, strcmp(element, "op") == 0 ? root : NULL, false, arena);
 	change = step_change_copy(&change, arena);
 	xml_edit_free(xml);
 	return change;
@@ -182,7 +182,7 @@ static struct step_change journal_change_of_ticket(const char *const *argv)
 	for (size_t i = 0; ticket != NULL && i < ARRAY_SIZE(options); i++) {
 		if (journal_change_has(argv, options[i].option))
 			return (struct step_change){ .kind = options[i].kind,
-						     .thing = ticket,
+						     .entity = ticket,
 						     .on = options[i].on };
 	}
 	return unknown;
@@ -195,7 +195,7 @@ static struct step_change journal_change_of_ssh(const char *const *argv)
 	    !text_is_choice("start|stop", argv[3]) || !same_text(argv[4], "pacemaker"))
 		return unknown;
 	return (struct step_change){ .kind = CHANGE_PACEMAKER,
-				     .thing = argv[1],
+				     .entity = argv[1],
 				     .on = strcmp(argv[3], "start") == 0 };
 }
 
@@ -203,7 +203,7 @@ static struct step_change journal_change_of_ssh(const char *const *argv)
 static struct step_change journal_change_of_server(char *server, const char *what,
 						   const char *value)
 {
-	struct step_change change = { .thing = strsep(&server, "/") };
+	struct step_change change = { .entity = strsep(&server, "/") };
 	change.name = server;
 	if (server == NULL || !text_is_choice("state|health|weight", what))
 		return unknown;
@@ -229,7 +229,7 @@ static struct step_change journal_change_of_line(char *line)
 	if (count == 3 && text_is_choice("enable|disable", words[0]) &&
 	    same_text(words[1], "frontend"))
 		return (struct step_change){ .kind = CHANGE_FRONTEND,
-					     .thing = words[2],
+					     .entity = words[2],
 					     .on = same_text(words[0], "enable") };
 	return unknown;
 }

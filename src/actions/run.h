@@ -41,7 +41,7 @@ struct action_result {
 	enum action_outcome outcome;
 	const char *text; /* the reason for a person, or "" */
 	const char *measured; /* how long services were interrupted, in a sentence, or NULL */
-	const char *kept; /* the things that were left in place, and why; or NULL */
+	const char *kept; /* the entities that were left in place, and why; or NULL */
 	size_t steps_done;
 	/* With RUN_DIFFERENT: the action itself has worked, but a service does not, for another reason. */
 	bool service_down;

@@ -20,7 +20,7 @@
 struct parts {
 	const char *items[8];
 	size_t count;
-	size_t things; /* the sum of the numbers in the items */
+	size_t entities; /* the sum of the numbers in the items */
 };
 
 static const char *summary_join_parts(const struct parts *parts, struct arena *arena)
@@ -39,7 +39,7 @@ static const char *summary_join_parts(const struct parts *parts, struct arena *a
 static void summary_count_part(struct parts *parts, const struct plan *plan, size_t count,
 			       const char *one, const char *many)
 {
-	parts->things += count;
+	parts->entities += count;
 	if (count > 0)
 		parts->items[parts->count++] =
 			arena_printf(plan->arena, "%zu %s", count, count == 1 ? one : many);
@@ -303,7 +303,7 @@ static void summary_find_changes(const struct plan *plan, const struct preview *
 static const char *summary_outage(const struct plan *plan, const struct preview *preview,
 				  const struct parts *parts)
 {
-	bool one = parts->count == 1 && parts->things == 1;
+	bool one = parts->count == 1 && parts->entities == 1;
 	const bool has_services = preview->traffic.count > 0;
 	return arena_printf(plan->arena, "OUTAGE: %s%s%s%s%s%s",
 			    has_services ? summary_services(plan, preview) : "",

@@ -60,11 +60,11 @@ static bool temp_change_notes_is_reported(const struct problems *problems, const
 {
 	for (size_t i = 0; problems != NULL && i < problems->count; i++) {
 		const struct problem *p = &problems->items[i];
-		const struct thing *thing;
+		const struct entity *entity;
 		for (size_t k = 0; p->severity >= SEVERITY_WARNING && !p->over &&
-				   (thing = problem_thing(p, k)) != NULL;
+				   (entity = problem_entity(p, k)) != NULL;
 		     k++) {
-			if (subject_thing_is(thing, THING_SERVER, server))
+			if (subject_thing_is(entity, ENTITY_SERVER, server))
 				return true;
 		}
 	}
@@ -141,7 +141,7 @@ static void temp_change_notes_add_server(struct temp_change_notes *notes,
 {
 	const struct step_change *change = &plan_step(notes->plan, index)->change;
 	const struct cluster *c = world->cluster;
-	const char *name = arena_printf(notes->arena, "%s/%s", change->thing, change->name);
+	const char *name = arena_printf(notes->arena, "%s/%s", change->entity, change->name);
 	struct note note = { index,
 			     NOTE_ENDS,
 			     { .subject = name, .kind = temp_change_notes_kind(change) } };
@@ -171,7 +171,7 @@ static void temp_change_notes_add_restart(struct temp_change_notes *notes, const
 					  size_t index)
 {
 	const struct step_change *change = &plan_step(notes->plan, index)->change;
-	const struct cluster_node *node = cluster_node_find(c, change->thing);
+	const struct cluster_node *node = cluster_node_find(c, change->entity);
 	for (size_t i = 0; node != NULL && i < node->server_count; i++) {
 		const struct cluster_proxy *server = &c->proxies[node->servers[i]];
 		const struct node_service *service = service_behind(c, server);
@@ -207,7 +207,7 @@ static void temp_change_notes_add_constraint(struct temp_change_notes *notes,
 	    temp_change_notes_is_removed_later(notes->plan, index)) {
 		const bool avoids_haproxy = change->kind == CHANGE_BAN &&
 					    same_text(notes->plan->command->name, "move") &&
-					    vip_ban_is_due(c, change->thing, change->value);
+					    vip_ban_is_due(c, change->entity, change->value);
 		note.kind = NOTE_BEGINS;
 		note.temp_change.reason =
 			avoids_haproxy ? TEMP_CHANGE_HAPROXY_DOWN : TEMP_CHANGE_UNFINISHED;

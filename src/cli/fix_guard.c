@@ -121,7 +121,7 @@ bool fix_guard_is_harmless(const struct task *task, const struct remedy_step *st
 		if (planned->carries_over && planned->change.kind == CHANGE_SERVER_STATE)
 			return error_set(
 				err, "%s/%s is out of rotation, and may get clients for a moment",
-				planned->change.thing, planned->change.name);
+				planned->change.entity, planned->change.name);
 		if (planned->idles != NULL && step->goal == GOAL_SERVER_UP &&
 		    !fix_guard_is_dead(engine_cluster(task->options.engine), planned->idles))
 			return error_set(err, "%s is up", planned->idles);

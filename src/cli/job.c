@@ -413,15 +413,16 @@ static void job_forecast(struct leading *l)
 	const char *todo = job_value(values, JOB_TODO);
 	/* A job for one resource has no list of nodes. */
 	bool each = todo != NULL || job->recovery != NULL;
-	const char *things = each ? todo : job_value(values, "resource");
+	const char *entities = each ? todo : job_value(values, "resource");
 	size_t stage = 0;
 	while (stage < job->stage_count && !job_is_certain(&job->stages[stage], values, each))
 		stage++;
 	/* Includes the node of the current round, if the command has not run there yet. */
 	const char *node = job_value(values, JOB_NODE);
 	if (todo != NULL && node != NULL && l->state.stage <= stage)
-		things = todo[0] == '\0' ? node : arena_printf(l->arena, "%s %s", node, todo);
-	if (things == NULL || things[0] == '\0' || stage == job->stage_count || job_is_json(l)) {
+		entities = todo[0] == '\0' ? node : arena_printf(l->arena, "%s %s", node, todo);
+	if (entities == NULL || entities[0] == '\0' || stage == job->stage_count ||
+	    job_is_json(l)) {
 		job_confirm(l);
 		return;
 	}
@@ -430,14 +431,14 @@ static void job_forecast(struct leading *l)
 		.engine = l->engine,
 		.command = each ? job->stages[stage].words
 				: job_values_fill(job->stages[stage].words, values, l->arena, NULL),
-		.fixes = todo == NULL ? NULL : job_compute_fixes(l, things),
+		.fixes = todo == NULL ? NULL : job_compute_fixes(l, entities),
 		.returns = each,
 		.foreseen = job_print_foreseen,
 		.done = job_forecast_done,
 		.user = l,
 	};
 	job_print(l, "Expected impact:");
-	l->forecast = job_forecast_new(&options, things);
+	l->forecast = job_forecast_new(&options, entities);
 	job_forecast_start(l->forecast);
 }
 

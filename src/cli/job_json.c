@@ -62,7 +62,7 @@ static void job_json_write_proofs(struct emitter *e, const struct cluster *clust
 		proof_list(cluster, clock_wall_ms(), &list);
 	const struct proved *items = list.items;
 	for (size_t i = json_list(e, "proved"); json_next(e, &i, list.count);) {
-		emit_text(e, items[i].kind == PROOF_NODE ? "node" : "resource", items[i].thing);
+		emit_text(e, items[i].kind == PROOF_NODE ? "node" : "resource", items[i].entity);
 		emit_time(e, "failover", items[i].failover.ms);
 		emit_text(e, "interrupted", items[i].failover.text);
 		if (items[i].kind == PROOF_NODE)

@@ -242,10 +242,10 @@ void past_outages_count_requests(struct past_outages *outages,
 					     .user = outages };
 	past_requests_read(&requests, outages->from_ms - REQUEST_LOG_LATE_MS,
 			   outages->to_ms + REQUEST_LOG_LATE_MS, &taker);
-	VEC_FOREACH (struct account_thing, thing, &outages->account.things) {
-		thing->requests = MAX(thing->requests, thing->failed);
-		thing->tolerated = purpose_find_tolerated(cluster->purposes, cluster->purpose_count,
-							  thing->name);
+	VEC_FOREACH (struct account_entity, entity, &outages->account.entities) {
+		entity->requests = MAX(entity->requests, entity->failed);
+		entity->tolerated = purpose_find_tolerated(cluster->purposes,
+							   cluster->purpose_count, entity->name);
 	}
 }
 

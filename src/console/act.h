@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Actions from the console: menus of what can be done with the selected things, and dialogs that preview, confirm and follow an action, or
- * undo it. The screen passes keys and subjects (console/actor.h). An action continues while its dialog is closed. */
+/* Actions from the console: menus of what can be done with the selected entities, and dialogs that
+ * preview, confirm and follow an action, or undo it. The screen passes keys and subjects
+ * (console/actor.h). An action continues while its dialog is closed. */
 
 #pragma once
 
@@ -35,7 +36,7 @@ bool act_may_quit(struct console_actions *act, const struct world *world);
 /* The key for the next step of a problem. A command that only reads runs where the problem says, and its output is shown; one that changes
  * something opens its preview, or its job. */
 
-/* Whether the selected thing has a problem whose next step a key can run. */
+/* Whether the selected entity has a problem whose next step a key can run. */
 bool next_step_exists(const struct console_actions *act, const struct world *world,
 		      const struct subject *selected);
 

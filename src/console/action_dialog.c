@@ -159,7 +159,7 @@ static bool action_dialog_has_arrived(const struct act_dialog *d)
 	       !d->forbidden && action_dialog_has_left_constraint(d->task);
 }
 
-/* Whether the preview knows a command that does the same to this one thing and interrupts less. */
+/* Whether the preview knows a command that does the same to this one entity and interrupts less. */
 static bool action_dialog_has_better(const struct act_dialog *d)
 {
 	const struct preview *preview = d->task->preview;
@@ -359,7 +359,7 @@ static void action_dialog_on_done(void *user, const struct action_result *result
 		act->unseen = d;
 }
 
-/* Replaces this dialog by one for another command on the same thing. */
+/* Replaces this dialog by one for another command on the same entity. */
 static void action_dialog_begin_instead(struct act_dialog *d, struct screen *screen,
 					const struct world *world, const char *name)
 {
@@ -489,7 +489,7 @@ bool action_dialog_begin(struct console_actions *act, const struct world *world,
 	if (!command_read(command, words, count, &input, err))
 		return false;
 	const char **names = xcalloc(target_count + 1, sizeof(*names));
-	/* The names of several marked things replace the target's word. */
+	/* The names of several marked entities replace the target's word. */
 	for (size_t i = 0; i < target_count && target_count > 1; i++)
 		names[input.target_count++] = targets[i].key;
 	input.targets = names;

@@ -104,8 +104,9 @@ struct act_dialog {
 	struct dialog_layer *layer; /* NULL: not shown */
 };
 
-/* Plans a command for the world's current cluster and shows it. `words` are its arguments; for several things, `targets` replaces the
- * target's word. Returns false with `err` if it cannot be planned. */
+/* Plans a command for the world's current cluster and shows it. `words` are its arguments; for
+ * several entities, `targets` replaces the target's word. Returns false with `err` if it cannot be
+ * planned. */
 bool action_dialog_begin(struct console_actions *act, const struct world *world,
 			 const struct command *command, const char *const *words, size_t count,
 			 const struct subject *targets, size_t target_count, struct error *err);
@@ -148,7 +149,7 @@ void manual_step_open(struct console_actions *act, const struct world *world,
 /* action_page.c: writes the page of an action's dialog (`user`), from the preview to the end. */
 void action_page_write(void *user, struct page *page, bool ascii);
 
-/* action_menu.c: shows the commands for things of this kind that can be planned now. */
+/* action_menu.c: shows the commands for entities of this kind that can be planned now. */
 void act_menu(struct console_actions *act, const struct world *world,
 	      const struct subject *subjects, size_t count);
 

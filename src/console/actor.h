@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The interface between the screen and the actions. The screen knows no commands of the cluster: it passes keys and words with the things
- * that they are about, and the actor answers with menus and dialogs (console/screen_box.h). */
+/* The interface between the screen and the actions. The screen knows no commands of the cluster: it
+ * passes keys and words with the entities that they are about, and the actor answers with menus and
+ * dialogs (console/screen_box.h). */
 
 #pragma once
 
@@ -21,17 +22,20 @@ struct problem;
 struct screen;
 
 struct actor {
-	/* BINDING_NEXT_STEP comes with the selected thing; BINDING_MENU, BINDING_UNDO and BINDING_WHAT_IF with the marked
-	 * things, or else the selected one. `count` 0: nothing is selected. The subjects are borrowed until it returns. */
+	/* BINDING_NEXT_STEP comes with the selected entity; BINDING_MENU, BINDING_UNDO and
+	 * BINDING_WHAT_IF with the marked entities, or else the selected one. `count` 0: nothing is
+	 * selected. The subjects are borrowed until it returns. */
 	void (*act)(void *user, struct screen *screen, const struct world *world,
 		    enum binding binding, const struct subject *subjects, size_t count);
-	/* Called for each frame: whether the action is possible with the selected thing (NULL: none). May be NULL: it always is. */
+	/* Called for each frame: whether the action is possible with the selected entity (NULL:
+	 * none). May be NULL: it always is. */
 	bool (*may)(void *user, const struct world *world, enum binding binding,
 		    const struct subject *selected);
 	/* Called for each frame: writes which action is running, unless an open dialog shows it. Returns false if there is none. May be
 	 * NULL. */
 	bool (*under_way)(void *user, char *out, size_t size);
-	/* Called for a key that is no action's, with the same things. Returns false if it means nothing. May be NULL. */
+	/* Called for a key that is no action's, with the same entities. Returns false if it means
+	 * nothing. May be NULL. */
 	bool (*press)(void *user, struct screen *screen, const struct world *world,
 		      const struct key *key, const struct subject *subjects, size_t count);
 	/* The next command of a problem in the site's dialect, in the arena; NULL: it has no equivalent. May be NULL. */

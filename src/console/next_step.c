@@ -53,7 +53,7 @@ struct next_step_output {
 /* Among more problems, the search takes longer than a frame may: the key is offered, and says if there is no step. */
 #define PROBLEMS_SEARCHED 100
 
-/* The worst problem of the selected thing that has steps, or the cause of one that has none. */
+/* The worst problem of the selected entity that has steps, or the cause of one that has none. */
 static const struct problem *next_step_problem(const struct world *world,
 					       const struct subject *selected)
 {

@@ -36,7 +36,7 @@ struct palette_word {
 	char text[PROMPT_SIZE]; /* for the line */
 	char note[160]; /* its description */
 	int score;
-	const struct table *table; /* of a thing: tells it from others of that name; else NULL */
+	const struct table *table; /* of an entity: tells it from others of that name; else NULL */
 	bool is_line; /* a suggestion, which replaces the whole line */
 	bool needs_review; /* Enter only puts it into the line: see palette_offer_suggestions() */
 };
@@ -48,7 +48,7 @@ enum {
 	SCORE_SYNONYM_PREFIX = 2 * FUZZY_HOLDS + FUZZY_HOLDS / 2,
 	PENALTY_TERM = 1, /* so that a name wins over an equal term */
 	PENALTY_WRITES = 1, /* for a command that writes a file */
-	PENALTY_RELATED = FUZZY_HOLDS / 3, /* for a term that does not identify its thing */
+	PENALTY_RELATED = FUZZY_HOLDS / 3, /* for a term that does not identify its entity */
 };
 
 #define PALETTE_WORDS_MAX 64
@@ -150,10 +150,10 @@ static void palette_offer(struct choice *choice, const char *text, const char *n
 		palette_write_note(word, note);
 }
 
-/* The best match of a thing so far. */
+/* The best match of an entity so far. */
 struct palette_match {
 	const char *typed;
-	bool needs_own; /* an argument must not become a thing that is only related to it */
+	bool needs_own; /* an argument must not become an entity that is only related to it */
 	int score;
 	bool needs_equal; /* a term, since its name holds the text already, or the text is a port */
 	bool is_equal; /* the term that matches */
@@ -242,8 +242,8 @@ static bool *palette_misses_of(struct palette_misses *misses, const struct table
 	return flags->items;
 }
 
-static void palette_offer_things(struct choice *choice, const struct world_cluster *wc,
-				 const struct table *table)
+static void palette_offer_entities(struct choice *choice, const struct world_cluster *wc,
+				   const struct table *table)
 {
 	char name[SCRATCH_SIZE];
 	struct palette_match match = { .needs_own = !choice->first };
@@ -272,11 +272,11 @@ static void palette_offer_things(struct choice *choice, const struct world_clust
 			proxy = &wc->cluster->proxies[at];
 			kind = hap_type_name(proxy->row->type);
 		}
-		const char *thing = proxy != NULL ? palette_proxy_name(proxy->row, name)
-						  : palette_thing_name(table, wc, row, name);
-		const bool is_meant = meant != NULL && strcmp(meant, thing) == 0;
-		palette_begin_match(&match, choice->is_port ? "" : thing,
-				    is_meant ? thing : choice->typed);
+		const char *entity = proxy != NULL ? palette_proxy_name(proxy->row, name)
+						   : palette_thing_name(table, wc, row, name);
+		const bool is_meant = meant != NULL && strcmp(meant, entity) == 0;
+		palette_begin_match(&match, choice->is_port ? "" : entity,
+				    is_meant ? entity : choice->typed);
 		match.needs_equal |= choice->is_port;
 		const bool needs_terms = !choice->skips_terms && palette_needs_terms(&match);
 		if (needs_terms && proxy != NULL)
@@ -287,12 +287,12 @@ static void palette_offer_things(struct choice *choice, const struct world_clust
 			misses[row] = match.score == FUZZY_NONE;
 		if (match.score == FUZZY_NONE)
 			continue;
-		struct palette_word *word = palette_offer_match(choice, thing, kind, &match);
+		struct palette_word *word = palette_offer_match(choice, entity, kind, &match);
 		if (word == NULL || !choice->first)
 			continue;
-		word->is_line = palette_is_command(choice->actor, thing);
+		word->is_line = palette_is_command(choice->actor, entity);
 		if (word->is_line)
-			snprintf(word->text, sizeof(word->text), "details %s", thing);
+			snprintf(word->text, sizeof(word->text), "details %s", entity);
 		else
 			word->table = table;
 	}
@@ -522,14 +522,14 @@ static void palette_offer_argument(struct choice *choice, const struct screen *s
 	switch (argument) {
 	case PALETTE_VIEW: palette_offer_views(choice, screen); break;
 	case PALETTE_CLUSTER: palette_offer_clusters(choice, world); break;
-	case PALETTE_NODE: palette_offer_things(choice, wc, &nodes_table); break;
-	case PALETTE_RESOURCE: palette_offer_things(choice, wc, &resources_table); break;
-	case PALETTE_SERVER: palette_offer_things(choice, wc, &proxies_table); break;
-	case PALETTE_THING:
-		palette_offer_things(choice, wc, &nodes_table);
-		palette_offer_things(choice, wc, &resources_table);
-		palette_offer_things(choice, wc, &paths_table);
-		palette_offer_things(choice, wc, &proxies_table);
+	case PALETTE_NODE: palette_offer_entities(choice, wc, &nodes_table); break;
+	case PALETTE_RESOURCE: palette_offer_entities(choice, wc, &resources_table); break;
+	case PALETTE_SERVER: palette_offer_entities(choice, wc, &proxies_table); break;
+	case PALETTE_ENTITY:
+		palette_offer_entities(choice, wc, &nodes_table);
+		palette_offer_entities(choice, wc, &resources_table);
+		palette_offer_entities(choice, wc, &paths_table);
+		palette_offer_entities(choice, wc, &proxies_table);
 		break;
 	case PALETTE_PROBLEM: palette_offer_problems(choice, wc); break;
 	case PALETTE_DURATION: palette_offer_durations(choice, world->now_ms); break;
@@ -563,14 +563,14 @@ static void palette_offer_pages(struct choice *choice, const struct screen *scre
 		choice->misses = NULL;
 		choice->typed = text;
 	}
-	/* Without any text every thing would match, which is no help. */
+	/* Without any text every entity would match, which is no help. */
 	if (choice->typed[0] != '\0')
-		palette_offer_argument(choice, screen, world, PALETTE_THING);
+		palette_offer_argument(choice, screen, world, PALETTE_ENTITY);
 	if (number > 0 && choice->total == choice->scattered) {
 		choice->typed = port;
 		choice->misses = NULL;
 		choice->is_port = true;
-		palette_offer_argument(choice, screen, world, PALETTE_THING);
+		palette_offer_argument(choice, screen, world, PALETTE_ENTITY);
 	}
 	choice->typed = before.typed;
 	choice->misses = before.misses;
@@ -612,13 +612,13 @@ static bool palette_is_question(const char *line, size_t len, enum binding *bind
 static void palette_offer_names(struct choice *choice, const struct world_cluster *wc)
 {
 	choice->skips_terms = true;
-	palette_offer_things(choice, wc, &nodes_table);
-	palette_offer_things(choice, wc, &resources_table);
-	palette_offer_things(choice, wc,
-			     strchr(choice->typed, '/') == NULL ? &paths_table : &proxies_table);
+	palette_offer_entities(choice, wc, &nodes_table);
+	palette_offer_entities(choice, wc, &resources_table);
+	palette_offer_entities(choice, wc,
+			       strchr(choice->typed, '/') == NULL ? &paths_table : &proxies_table);
 }
 
-/* Commands come before views, and views before things: of equal matches the first stays first. */
+/* Commands come before views, and views before entities: of equal matches the first stays first. */
 static void palette_offer_first_words(struct choice *choice, const struct screen *screen,
 				      const struct world *world)
 {
@@ -983,7 +983,7 @@ static bool palette_takes_first(const struct palette *palette, const struct worl
 	       typed.argument != PALETTE_ASSIGNMENT;
 }
 
-/* Opens the page of the chosen thing, whose name others may have, too. */
+/* Opens the page of the chosen entity, whose name others may have, too. */
 static bool palette_open_chosen(struct screen *screen, const struct world *world,
 				const struct palette_word *word)
 {

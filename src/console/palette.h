@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The palette: a line for commands, views and things by name, with the matches above it. */
+/* The palette: a line for commands, views and entities by name, with the matches above it. */
 
 #pragma once
 

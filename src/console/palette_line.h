@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A line of the palette: its commands, the names of things, and running it. */
+/* A line of the palette: its commands, the names of entities, and running it. */
 
 #pragma once
 
@@ -31,7 +31,7 @@ enum palette_argument {
 	PALETTE_OPERATION, /* of the resource in the argument before */
 	PALETTE_ASSIGNMENT, /* "NAME=VALUE" for the operation in the argument before */
 	PALETTE_CONSTRAINT,
-	PALETTE_THING, /* a node, resource, service or server */
+	PALETTE_ENTITY, /* a node, resource, service or server */
 	PALETTE_PROBLEM, /* "CODE:SUBJECT" */
 	PALETTE_DURATION,
 	PALETTE_COLUMN, /* of the table that is shown */
@@ -67,22 +67,22 @@ const struct palette_verb *palette_verb_find(const struct actor *actor, const ch
 /* The type of an argument by its index, from 0. */
 enum palette_argument palette_argument(const struct palette_verb *verb, size_t index);
 
-/* Whether a line with only this word does something else than open the thing of this name. */
+/* Whether a line with only this word does something else than open the entity of this name. */
 bool palette_is_command(const struct actor *actor, const char *name);
 
-/* The name that a thing has in a line. `scratch` has SCRATCH_SIZE bytes. */
+/* The name that an entity has in a line. `scratch` has SCRATCH_SIZE bytes. */
 const char *palette_thing_name(const struct table *table, const struct world_cluster *wc,
 			       size_t row, char *scratch);
 
-/* Finds a table's thing by the name that it has in a line. */
+/* Finds a table's entity by the name that it has in a line. */
 bool palette_find_in(const struct world_cluster *wc, const struct table *table, const char *name,
 		     struct subject *out);
 
 /* Finds the node, resource, server or service of this name, in that order. */
 bool palette_find_thing(const struct world_cluster *wc, const char *name, struct subject *out);
 
-/* Runs a line: a command with its arguments, the name of a key's action, a view, a cluster, or a thing, whose details are shown. Returns
- * false with `err` if it is none of these, or fails. */
+/* Runs a line: a command with its arguments, the name of a key's action, a view, a cluster, or an
+ * entity, whose details are shown. Returns false with `err` if it is none of these, or fails. */
 bool palette_run(struct screen *screen, const struct world *world, const char *line,
 		 struct error *err);
 

@@ -394,7 +394,7 @@ const struct surface *screen_draw(struct screen *screen, const struct world *wor
 	return &screen->surface;
 }
 
-/* Closes one thing. A general view stays: after one Esc too many, the next key must not act on another thing than the visible one. */
+/* Closes one layer. A general view stays: after one Esc too many, the next key must not act on anything but the visible entity. */
 static void screen_peel(struct screen *screen, const struct world *world)
 {
 	char back[KEY_NAME_SIZE];
@@ -418,7 +418,8 @@ static void screen_toggle_help(struct screen *screen)
 		screen_step(screen, trail_back);
 }
 
-/* Collects the things that are marked, or else selected. Actions are for things, so problems and events are replaced by theirs. */
+/* Collects the entities that are marked, or else selected. Actions are for entities, so problems
+ * and events are replaced by theirs. */
 static void screen_collect_subjects(struct screen *screen, const struct world *world,
 				    struct vec *subjects)
 {
@@ -432,11 +433,11 @@ static void screen_collect_subjects(struct screen *screen, const struct world *w
 	}
 	if (wc == NULL)
 		return;
-	struct vec things = { 0 };
+	struct vec entities = { 0 };
 	for (size_t i = 0; i < subjects->count; i++)
-		subjects_about(wc, (const struct subject *)subjects->items + i, &things);
+		subjects_about(wc, (const struct subject *)subjects->items + i, &entities);
 	vec_done(subjects);
-	*subjects = things;
+	*subjects = entities;
 }
 
 static void screen_act(struct screen *screen, const struct world *world, enum binding binding)

@@ -16,8 +16,8 @@ struct chrome;
 struct key;
 struct screen;
 
-/* copy.c: requests to copy the next command for the selected thing's problem, or all that is known about the problem. Reports what is
- * copied, or that there is nothing. */
+/* copy.c: requests to copy the next command for the selected entity's problem, or all that is known
+ * about the problem. Reports what is copied, or that there is nothing. */
 void copy_screen(struct screen *screen, const struct world *world, bool command);
 
 /* find.c: asks for a filter of the table, or a word to search the text for. Returns false if there is neither. */

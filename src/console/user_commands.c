@@ -31,7 +31,7 @@ const struct own_command *user_command_find(const struct own_command *commands, 
 	return NULL;
 }
 
-/* Returns the command's words for one thing; NULL with `err` on failure. */
+/* Returns the command's words for one entity; NULL with `err` on failure. */
 static const char *const *user_command_words(const struct own_command *command,
 					     const struct cluster *cluster,
 					     const struct subject *subject, struct arena *arena,

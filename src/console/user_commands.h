@@ -19,12 +19,12 @@ struct world;
 const struct own_command *user_command_find(const struct own_command *commands, size_t count,
 					    const struct key *key);
 
-/* Whether the command can run for these things now. */
+/* Whether the command can run for these entities now. */
 bool user_command_is_possible(const struct console_actions *act, const struct world *world,
 			      const struct own_command *command, const struct subject *subjects,
 			      size_t count);
 
-/* Shows the plan, which runs the command for each of the things, or reports why it cannot run. */
+/* Shows the plan, which runs the command for each of the entities, or reports why it cannot run. */
 void user_command_begin(struct console_actions *act, const struct world *world,
 			const struct own_command *command, const struct subject *subjects,
 			size_t count);

@@ -72,7 +72,7 @@ static void day_summary_add_spans(struct day_spans *spans, const json_t *list, e
 	}
 }
 
-static void day_summary_add_thing(struct day *day, const json_t *item, struct arena *arena)
+static void day_summary_add_entity(struct day *day, const json_t *item, struct arena *arena)
 {
 	const json_t *down = json_object_get(item, "interruptions");
 	const json_t *unknown = json_object_get(item, "unknown");
@@ -81,16 +81,16 @@ static void day_summary_add_thing(struct day *day, const json_t *item, struct ar
 	/* A bundle stands for its containers. */
 	if (kind == NULL || name == NULL || day_summary_text(item, "bundle") != NULL)
 		return;
-	struct day_thing *thing = &day->things[day->thing_count++];
-	thing->kind = arena_strdup(arena, kind);
-	thing->name = arena_strdup(arena, name);
-	thing->spans.items = arena_array(arena, json_array_size(down) + json_array_size(unknown),
-					 sizeof(struct day_span));
-	day_summary_add_spans(&thing->spans, down, DAY_DOWN, arena);
-	day_summary_add_spans(&thing->spans, unknown, DAY_UNKNOWN, arena);
-	thing->known_ms = json_integer_value(json_object_get(item, "recorded_ms"));
+	struct day_entity *entity = &day->entities[day->entity_count++];
+	entity->kind = arena_strdup(arena, kind);
+	entity->name = arena_strdup(arena, name);
+	entity->spans.items = arena_array(arena, json_array_size(down) + json_array_size(unknown),
+					  sizeof(struct day_span));
+	day_summary_add_spans(&entity->spans, down, DAY_DOWN, arena);
+	day_summary_add_spans(&entity->spans, unknown, DAY_UNKNOWN, arena);
+	entity->known_ms = json_integer_value(json_object_get(item, "recorded_ms"));
 	const json_t *ppm = json_object_get(item, "available_ppm");
-	thing->available_ppm = json_is_integer(ppm) ? json_integer_value(ppm) : -1;
+	entity->available_ppm = json_is_integer(ppm) ? json_integer_value(ppm) : -1;
 }
 
 static void day_summary_read_sessions(struct day *day, const json_t *list, struct arena *arena)
@@ -117,7 +117,7 @@ static void day_summary_read_sessions(struct day *day, const json_t *list, struc
 struct day *day_summary_read(const char *text, size_t len, int64_t length_ms, struct arena *arena)
 {
 	json_t *report = json_loadb(text, len, 0, NULL);
-	const json_t *things = json_object_get(report, "things");
+	const json_t *entities = json_object_get(report, "things");
 	struct day *day = arena_alloc(arena, sizeof(*day));
 	size_t index;
 	const json_t *item;
@@ -127,8 +127,8 @@ struct day *day_summary_read(const char *text, size_t len, int64_t length_ms, st
 		json_decref(report);
 		return NULL;
 	}
-	day->things = arena_array(arena, json_array_size(things), sizeof(*day->things));
-	json_array_foreach(things, index, item) day_summary_add_thing(day, item, arena);
+	day->entities = arena_array(arena, json_array_size(entities), sizeof(*day->entities));
+	json_array_foreach(entities, index, item) day_summary_add_entity(day, item, arena);
 	/* Adds the time before the recording began as unknown. */
 	const json_t *not_recorded = json_object_get(report, "not_recorded");
 	const bool has_from = day_summary_time(report, "from", &day->from_ms);

@@ -286,7 +286,7 @@ void services_suspect(struct services_asked *asked, const struct cluster *cluste
 		asked->suspects[asked->suspect_count++] = (struct suspect){
 			arena_strdup(asked->suspects_arena, p->about.proxy),
 			arena_strdup(asked->suspects_arena,
-				     p->about.kind == THING_SERVER ? p->about.name : NULL),
+				     p->about.kind == ENTITY_SERVER ? p->about.name : NULL),
 			p->since_ms,
 			relevance_errors_from_ms(problems->incidents, p),
 		};

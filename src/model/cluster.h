@@ -57,9 +57,9 @@ struct cluster_node {
 struct cluster_resource {
 	const struct pcmk_resource *pcmk;
 	const struct cib_resource *cib; /* as it is configured; NULL: not known */
-	/* Unique path that stays with the thing: "web/vip"; an instance of an anonymous clone is named by
-	 * the node it is on, "galera-clone/galera@node1", or where it is on none by its number among
-	 * those, "galera-clone/galera#1". */
+	/* Unique path that stays with the entity: "web/vip"; an instance of an anonymous clone is
+	 * named by the node it is on, "galera-clone/galera@node1", or where it is on none by its
+	 * number among those, "galera-clone/galera#1". */
 	const char *key;
 	const struct pcmk_history *const
 		*fail_counts; /* of leaves; those with a fail count above 0 */

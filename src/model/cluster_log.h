@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The log lines about one thing, and how lines are matched. */
+/* The log lines about one entity, and how lines are matched. */
 
 #pragma once
 
@@ -22,8 +22,9 @@ struct log {
 	bool cut; /* only the end of the log was searched */
 };
 
-/* Whether a log line names a thing. Longer names that contain its name do not count, except those that Pacemaker
- * derives from it ("vip_monitor_10000", "fail-count-vip", "vip:0", "cli-ban-vip-on-ctl1"). */
+/* Whether a log line names an entity. Longer names that contain its name do not count, except those
+ * that Pacemaker derives from it ("vip_monitor_10000", "fail-count-vip", "vip:0",
+ * "cli-ban-vip-on-ctl1"). */
 bool log_names(const char *line, size_t len, const char *name);
 
 /* Whether Pacemaker logs a piece of its CIB in this line. It writes several such lines for each change, which the CIB

@@ -9,19 +9,19 @@
 #include <string.h>
 #include <sys/param.h>
 
-const struct day_thing *day_find(const struct day *day, const char *kind, const char *name)
+const struct day_entity *day_find(const struct day *day, const char *kind, const char *name)
 {
-	for (size_t i = 0; day != NULL && kind != NULL && i < day->thing_count; i++) {
-		const struct day_thing *thing = &day->things[i];
-		if (strcmp(thing->kind, kind) == 0 && strcmp(thing->name, name) == 0)
-			return thing;
+	for (size_t i = 0; day != NULL && kind != NULL && i < day->entity_count; i++) {
+		const struct day_entity *entity = &day->entities[i];
+		if (strcmp(entity->kind, kind) == 0 && strcmp(entity->name, name) == 0)
+			return entity;
 	}
 	return NULL;
 }
 
-const char *day_availability(const struct day_thing *thing, char out[static 32])
+const char *day_availability(const struct day_entity *entity, char out[static 32])
 {
-	const int64_t ppm = thing->available_ppm;
+	const int64_t ppm = entity->available_ppm;
 	out[0] = '\0';
 	if (ppm == 1000000)
 		snprintf(out, 32, "100%%");
@@ -58,7 +58,7 @@ static void day_add_spans(struct day_bar *bar, const struct day_spans *spans)
 	}
 }
 
-/* A thing may be newer than the recording: counts all but its last `known_ms` as unknown. */
+/* An entity may be newer than the recording: counts all but its last `known_ms` as unknown. */
 static void day_add_before(struct day_bar *bar, int64_t known_ms)
 {
 	for (int i = bar->count; i-- > 0;) {
@@ -70,7 +70,7 @@ static void day_add_before(struct day_bar *bar, int64_t known_ms)
 	}
 }
 
-void day_fill_bar(struct day_bar *bar, const struct day *day, const struct day_thing *thing)
+void day_fill_bar(struct day_bar *bar, const struct day *day, const struct day_entity *entity)
 {
 	for (int i = 0; i < bar->count; i++) {
 		const int64_t begin_ms = bar->first_ms + i * bar->step_ms;
@@ -78,8 +78,8 @@ void day_fill_bar(struct day_bar *bar, const struct day *day, const struct day_t
 		bar->pieces[i].length_ms = MAX(end_ms - MAX(begin_ms, bar->from_ms), 0);
 	}
 	day_add_spans(bar, &day->not_recorded);
-	day_add_spans(bar, &thing->spans);
-	day_add_before(bar, thing->known_ms);
+	day_add_spans(bar, &entity->spans);
+	day_add_before(bar, entity->known_ms);
 }
 
 enum day_state day_piece_state(const struct day_piece *piece)

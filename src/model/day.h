@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Data of a recording besides the states: the outages of each thing in the last day or month, and HAProxy's counters. */
+/* Data of a recording besides the states: the outages of each entity in the last day or month, and
+ * HAProxy's counters. */
 
 #pragma once
 
@@ -34,8 +35,8 @@ struct day_spans {
 	size_t count;
 };
 
-/* The thing was available outside of these spans. */
-struct day_thing {
+/* The entity was available outside of these spans. */
+struct day_entity {
 	const char *kind; /* as in holter-report/1: "service", "application", "node", "resource" */
 	const char *name;
 	struct day_spans spans;
@@ -54,8 +55,8 @@ struct day {
 	int64_t to_ms; /* its end */
 	int64_t length_ms; /* CLOCK_DAY_MS or DAY_MONTH_MS */
 	struct day_spans not_recorded; /* nothing was recorded */
-	struct day_thing *things;
-	size_t thing_count;
+	struct day_entity *entities;
+	size_t entity_count;
 	int64_t from_ms; /* start of `sessions`, since the recording may be younger than the day */
 	struct day_sessions *sessions; /* by name */
 	size_t session_count;
@@ -67,10 +68,10 @@ static inline int64_t day_span_ms(const struct day_span *span)
 }
 
 /* NULL if it was not recorded. `day` and `kind` may be NULL. */
-const struct day_thing *day_find(const struct day *day, const char *kind, const char *name);
+const struct day_entity *day_find(const struct day *day, const char *kind, const char *name);
 
 /* "99.985%", "100%"; "" if it is unknown. Returns `out`. */
-const char *day_availability(const struct day_thing *thing, char out[static 32]);
+const char *day_availability(const struct day_entity *entity, char out[static 32]);
 
 struct day_piece {
 	int64_t ms[DAY_STATE_COUNT];
@@ -90,10 +91,10 @@ struct day_bar {
 };
 
 /* Fills the zeroed pieces of a bar whose other members are set. */
-void day_fill_bar(struct day_bar *bar, const struct day *day, const struct day_thing *thing);
+void day_fill_bar(struct day_bar *bar, const struct day *day, const struct day_entity *entity);
 
 /* The state of the worst interruption, DAY_UNKNOWN if most of the piece is unknown, or
- * DAY_STATE_COUNT if the thing was available. */
+ * DAY_STATE_COUNT if the entity was available. */
 enum day_state day_piece_state(const struct day_piece *piece);
 
 /* HAProxy's counters and their columns: X(enumerator, column). */

@@ -71,12 +71,12 @@ static struct names live_incident_copy_names(struct names names, struct arena *a
 	return (struct names){ items, names.count };
 }
 
-static struct thing live_incident_copy_thing(struct thing thing, struct arena *arena)
+static struct entity live_incident_copy_entity(struct entity entity, struct arena *arena)
 {
-	thing.name = arena_strdup(arena, thing.name);
-	thing.node = arena_strdup(arena, thing.node);
-	thing.proxy = arena_strdup(arena, thing.proxy);
-	return thing;
+	entity.name = arena_strdup(arena, entity.name);
+	entity.node = arena_strdup(arena, entity.node);
+	entity.proxy = arena_strdup(arena, entity.proxy);
+	return entity;
 }
 
 static struct statement live_incident_copy_statement(struct statement said, struct arena *arena)
@@ -142,7 +142,7 @@ static struct problem live_incident_copy_cause(const struct problem *p, struct a
 	return (struct problem){
 		.severity = p->severity,
 		.id = p->id,
-		.about = live_incident_copy_thing(p->about, arena),
+		.about = live_incident_copy_entity(p->about, arena),
 		.service = arena_strdup(arena, p->service),
 		.node = arena_strdup(arena, p->node),
 		.code = arena_strdup(arena, text_or(p->code, problem_code_name(p->id))),
@@ -171,15 +171,15 @@ static struct problem live_incident_copy_cause(const struct problem *p, struct a
 
 void live_incident_detach(struct live_incident *incident, struct arena *arena)
 {
-	const struct things touched = incident->touched;
+	const struct entities touched = incident->touched;
 	incident->id = arena_strdup(arena, incident->id);
 	incident->merged_into = arena_strdup(arena, incident->merged_into);
 	incident->cause = live_incident_copy_cause(&incident->cause, arena);
 	if (incident->has_main_cause) {
 		incident->main_cause = live_incident_copy_cause(&incident->main_cause, arena);
-		incident->main_place.at = live_incident_copy_thing(incident->main_place.at, arena);
+		incident->main_place.at = live_incident_copy_entity(incident->main_place.at, arena);
 	}
-	incident->place.at = live_incident_copy_thing(incident->place.at, arena);
+	incident->place.at = live_incident_copy_entity(incident->place.at, arena);
 	incident->roots = arena_copy(arena, incident->roots, incident->root_count, sizeof(size_t));
 	incident->down = live_incident_copy_names(incident->down, arena);
 	incident->failing = live_incident_copy_names(incident->failing, arena);
@@ -193,14 +193,14 @@ void live_incident_detach(struct live_incident *incident, struct arena *arena)
 	for (size_t i = 0; i < incident->stage_count; i++) {
 		struct live_stage *stage = &incident->stages[i];
 		stage->subject = arena_strdup(arena, stage->subject);
-		stage->place.at = live_incident_copy_thing(stage->place.at, arena);
+		stage->place.at = live_incident_copy_entity(stage->place.at, arena);
 	}
 	incident->acks =
 		arena_copy(arena, incident->acks, incident->ack_count, sizeof(struct live_ack));
-	incident->touched = (struct things){ 0 };
+	incident->touched = (struct entities){ 0 };
 	for (size_t i = 0; i < touched.count; i++)
 		subject_add_thing(&incident->touched,
-				  live_incident_copy_thing(touched.items[i], arena), arena);
+				  live_incident_copy_entity(touched.items[i], arena), arena);
 }
 
 struct live_incident live_incident_in_hindsight(const struct live_incident *incident)
@@ -254,8 +254,8 @@ int live_incidents_compare_states(const void *left, const void *right)
 	return a->kind != b->kind ? (int)a->kind - (int)b->kind : strcmp(a->name, b->name);
 }
 
-const struct live_state *live_incidents_state(const struct problems *problems, enum thing_kind kind,
-					      const char *name)
+const struct live_state *live_incidents_state(const struct problems *problems,
+					      enum entity_kind kind, const char *name)
 {
 	static const struct live_state unaffected;
 	const struct live_incidents *all = live_incident_list(problems);

@@ -37,9 +37,9 @@ enum fault_depth { FAULT_DEPTHS(X) FAULT_DEPTH_COUNT };
 /* Where a root cause lies, whatever its code. */
 struct fault_place {
 	enum fault_depth depth;
-	/* A whole clone, group or bundle, a service (THING_BACKEND), a node, and so on. Its node is
+	/* A whole clone, group or bundle, a service (ENTITY_BACKEND), a node, and so on. Its node is
 	 * the only one that has the fault, or NULL. */
-	struct thing at;
+	struct entity at;
 	bool is_standing; /* a risk or planned work */
 	bool is_explained; /* its reason or the change behind it is known */
 	bool is_primary; /* it failed by itself, and not for lack of something else */
@@ -83,7 +83,7 @@ static inline bool live_incident_is_counted(enum live_outage outage)
 
 /* The state of a service, resource or node in the open incidents (incidents/live_states.h). */
 struct live_state {
-	enum thing_kind kind;
+	enum entity_kind kind;
 	const char *name;
 	enum severity severity;
 	enum live_outage outage;
@@ -164,7 +164,7 @@ struct live_incident {
 
 	/* The rest is the tracker's memory. */
 	struct names members; /* "CODE:SUBJECT" of each root */
-	struct things touched; /* the places of its effects so far */
+	struct entities touched; /* the places of its effects so far */
 	struct live_stage *stages; /* whose acknowledgments apply, the latest first */
 	size_t stage_count;
 	struct live_ack *acks; /* of this user */
@@ -256,9 +256,9 @@ const struct service_level *live_incidents_level(const struct live_incidents *al
 						 const char *service);
 
 /* Never NULL: what no incident is about has a state of zeros. `problems` and `name` may be NULL.
- * A service is a THING_BACKEND, under its name in the levels. */
-const struct live_state *live_incidents_state(const struct problems *problems, enum thing_kind kind,
-					      const char *name);
+ * A service is an ENTITY_BACKEND, under its name in the levels. */
+const struct live_state *live_incidents_state(const struct problems *problems,
+					      enum entity_kind kind, const char *name);
 
 /* The order of the states, for qsort(). */
 int live_incidents_compare_states(const void *left, const void *right);

@@ -28,7 +28,7 @@ enum placeholder { PLACEHOLDERS(X) PLACEHOLDER_COUNT };
 #undef X
 
 struct placeholder_values {
-	const char *of[PLACEHOLDER_COUNT]; /* NULL: the thing has none */
+	const char *of[PLACEHOLDER_COUNT]; /* NULL: the entity has none */
 };
 
 /* False with `err` if a word has an unknown placeholder. */

@@ -17,9 +17,9 @@ static void resource_problems_note_down(struct map *down, const struct problem *
 	if (p->about.node == NULL && subject_resource(&p->about) != NULL)
 		map_add(down, subject_resource(&p->about), 0);
 	for (size_t i = 0; i < p->down.count; i++) {
-		const struct thing *thing = &p->down.items[i];
-		if (thing->kind == THING_RESOURCE && thing->name != NULL)
-			map_add(down, thing->name, 0);
+		const struct entity *entity = &p->down.items[i];
+		if (entity->kind == ENTITY_RESOURCE && entity->name != NULL)
+			map_add(down, entity->name, 0);
 	}
 }
 

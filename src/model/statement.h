@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A statement about a thing, in parts, so that no code has to parse a sentence. diagnosis/wording/sentence.h joins as many parts
- * as there is room for, and puts several things into one sentence if the same is true of each. */
+/* A statement about an entity, in parts, so that no code has to parse a sentence.
+ * diagnosis/wording/sentence.h joins as many parts as there is room for, and puts several entities
+ * into one sentence if the same is true of each. */
 
 #pragma once
 
@@ -13,7 +14,7 @@
 struct arena;
 struct bytes;
 
-/* X(enumerator, of one thing, of several) */
+/* X(enumerator, of one entity, of several) */
 #define VERBS(X) \
 	X(VERB_NONE, "", "") \
 	X(VERB_COLON, ":", ":") /* the state is a sentence of its own */ \
@@ -61,13 +62,13 @@ void statement_append_names(struct bytes *out, const char *first, const struct n
  * be missing. */
 struct statement {
 	const char *kind; /* a noun, if the name does not make it clear: "backend" */
-	const char *kinds; /* `kind` for several things; NULL: with an "s" */
+	const char *kinds; /* `kind` for several entities; NULL: with an "s" */
 	const char *name;
 	enum verb verb;
-	const char *state; /* must fit several things, too: "down", not "down on its node" */
+	const char *state; /* must fit several entities, too: "down", not "down on its node" */
 	const char *states; /* plural of `state` if that has a verb, or NULL */
 	const char *past; /* what remains true of a `state` with a verb once it is over, or NULL */
-	int64_t some; /* "SOME of ALL STATE"; added up for several things */
+	int64_t some; /* "SOME of ALL STATE"; added up for several entities */
 	int64_t all; /* 0: the state has no numbers */
 	const char *from; /* a node that it has left or may not use */
 	const char *place; /* a node */
@@ -75,14 +76,14 @@ struct statement {
 	/* as written by an agent or a tool: never changed, and only cut at its end */
 	const char *reason;
 	const char *why;
-	const char *whys; /* `why` for several things; NULL: `why` fits them, too */
+	const char *whys; /* `why` for several entities; NULL: `why` fits them, too */
 	bool is_effect; /* `why` says what follows from it, and not what causes it */
 	bool is_dated; /* the state says how long it has lasted, so no age follows */
-	struct names missed; /* things that are down for users because of this */
-	bool is_down; /* the thing itself is down, so `missed` are "also" down */
+	struct names missed; /* entities that are down for users because of this */
+	bool is_down; /* the entity itself is down, so `missed` are "also" down */
 	const char *then; /* a further fact */
 	bool either; /* one of them is enough: "losing node1 or node2 would …" */
-	bool each; /* the numbers are for each thing: "have lost 1 of 3 servers each" */
-	struct names also; /* other things with the same statement */
+	bool each; /* the numbers are for each entity: "have lost 1 of 3 servers each" */
+	struct names also; /* other entities with the same statement */
 	struct names also_on; /* other nodes with the same statement */
 };

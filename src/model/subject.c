@@ -77,18 +77,18 @@ const char *subject_of_link(const char *node, int id, struct arena *arena)
 	return arena_printf(arena, "%s/link%d", node, id);
 }
 
-bool subject_thing_is(const struct thing *thing, enum thing_kind kind, const char *name)
+bool subject_thing_is(const struct entity *thing, enum entity_kind kind, const char *name)
 {
 	return thing->kind == kind && name != NULL && same_text(thing->name, name);
 }
 
-const char *subject_resource(const struct thing *thing)
+const char *subject_resource(const struct entity *thing)
 {
-	return thing->kind == THING_RESOURCE || thing->kind == THING_APPLICATION ? thing->name
-										 : NULL;
+	return thing->kind == ENTITY_RESOURCE || thing->kind == ENTITY_APPLICATION ? thing->name
+										   : NULL;
 }
 
-bool subject_is_of_resource(const struct thing *thing, const char *id)
+bool subject_is_of_resource(const struct entity *thing, const char *id)
 {
 	const char *own = subject_resource(thing);
 	if (own == NULL || id == NULL)
@@ -97,12 +97,12 @@ bool subject_is_of_resource(const struct thing *thing, const char *id)
 	return strncmp(own, id, len) == 0 && (own[len] == '\0' || name_base_len(own) == len);
 }
 
-const char *subject_node(const struct thing *thing)
+const char *subject_node(const struct entity *thing)
 {
-	return thing->kind == THING_NODE ? thing->name : NULL;
+	return thing->kind == ENTITY_NODE ? thing->name : NULL;
 }
 
-void subject_add_thing(struct things *things, struct thing thing, struct arena *arena)
+void subject_add_thing(struct entities *things, struct entity thing, struct arena *arena)
 {
 	if (thing.name == NULL)
 		return;

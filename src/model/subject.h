@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What a row, a page or a command is about: the thing's kind, and the key by which it is found again in the
- * next cluster. A value to copy about; that the thing is still there is for whoever looks it up to see. */
+/* What a row, a page or a command is about: the entity's kind, and the key by which it is found
+ * again in the next cluster. A value to copy about; that the entity is still there is for whoever
+ * looks it up to see. */
 
 #pragma once
 
@@ -13,7 +14,7 @@ struct arena;
 
 #define SUBJECT_KEY_SIZE 256
 
-/* X(enumerator, word, key). The key is the one that the table of such things gives a row. */
+/* X(enumerator, word, key). The key is the one that the table of such entities gives a row. */
 #define SUBJECTS(X) \
 	X(SUBJECT_CLUSTER, "cluster", "none") \
 	X(SUBJECT_NODE, "node", "cluster_node.name") \
@@ -45,8 +46,8 @@ struct subject {
 	bool is_merged; /* a backend or server that also stands for its copies in other HAProxys */
 };
 
-/* The thing with this key; nothing where the key is NULL or too long, since half a key names another thing.
- * False then. */
+/* The entity with this key; nothing where the key is NULL or too long, since half a key names
+ * another entity. False then. */
 bool subject_set(struct subject *subject, enum subject_kind kind, const char *key);
 
 /* Writes the key of a problem. */
@@ -65,53 +66,53 @@ const char *subject_word(enum subject_kind kind);
 const char *subject_text(const struct subject *subject, char *out, size_t size);
 
 /* A part of a cluster, by kind and name: a node, a group and a backend may all have the same name. Unlike a subject, which is one
- * row of a table, a thing covers all instances of a clone, and a server in every HAProxy. */
-enum thing_kind {
-	THING_CLUSTER = 0, /* has no name */
-	THING_NODE,
-	THING_RESOURCE, /* by its id */
-	THING_APPLICATION, /* by the id of its resource */
-	THING_TICKET,
-	THING_LINK, /* of corosync: "node2/link0" */
-	THING_SOURCE, /* snapshot_source.name */
-	THING_HAPROXY, /* a process: cluster_instance.name */
-	THING_CERTIFICATE, /* by its file */
-	THING_FRONTEND,
-	THING_BACKEND,
-	THING_SERVER, /* "nova_api/ctl2" */
-	THING_LISTENER, /* "nova_api/sock-1" */
-	THING_VIP, /* by its address, if it is no resource */
-	THING_UNIT, /* or a container; the place of a fault, and never the subject of a problem */
+ * row of a table, an entity covers all instances of a clone, and a server in every HAProxy. */
+enum entity_kind {
+	ENTITY_CLUSTER = 0, /* has no name */
+	ENTITY_NODE,
+	ENTITY_RESOURCE, /* by its id */
+	ENTITY_APPLICATION, /* by the id of its resource */
+	ENTITY_TICKET,
+	ENTITY_LINK, /* of corosync: "node2/link0" */
+	ENTITY_SOURCE, /* snapshot_source.name */
+	ENTITY_HAPROXY, /* a process: cluster_instance.name */
+	ENTITY_CERTIFICATE, /* by its file */
+	ENTITY_FRONTEND,
+	ENTITY_BACKEND,
+	ENTITY_SERVER, /* "nova_api/ctl2" */
+	ENTITY_LISTENER, /* "nova_api/sock-1" */
+	ENTITY_VIP, /* by its address, if it is no resource */
+	ENTITY_UNIT, /* or a container; the place of a fault, and never the subject of a problem */
 };
 
 /* Borrows its strings. */
-struct thing {
-	enum thing_kind kind;
+struct entity {
+	enum entity_kind kind;
 	const char *name;
 	const char *
 		node; /* where a server, a link, a HAProxy or one instance of a resource is; or NULL */
 	const char *proxy; /* the frontend or backend that it is, or is part of; or NULL */
 };
 
-struct things {
-	struct thing *items;
+struct entities {
+	struct entity *items;
 	size_t count;
 	size_t cap;
 };
 
-/* The name of a THING_LINK. `node` may be NULL. */
+/* The name of an ENTITY_LINK. `node` may be NULL. */
 const char *subject_of_link(const char *node, int id, struct arena *arena);
 
-bool subject_thing_is(const struct thing *thing, enum thing_kind kind, const char *name);
+bool subject_thing_is(const struct entity *entity, enum entity_kind kind, const char *name);
 
-/* The id of the resource that a thing is, or whose application it is; else NULL. */
-const char *subject_resource(const struct thing *thing);
+/* The id of the resource that an entity is, or whose application it is; else NULL. */
+const char *subject_resource(const struct entity *entity);
 
-/* Whether a thing is this resource, its application, or one of its instances ("web:1"). */
-bool subject_is_of_resource(const struct thing *thing, const char *id);
+/* Whether an entity is this resource, its application, or one of its instances ("web:1"). */
+bool subject_is_of_resource(const struct entity *entity, const char *id);
 
-/* The name of the node that a thing is, else NULL. */
-const char *subject_node(const struct thing *thing);
+/* The name of the node that an entity is, else NULL. */
+const char *subject_node(const struct entity *entity);
 
-/* Appends a thing, unless it has no name. */
-void subject_add_thing(struct things *things, struct thing thing, struct arena *arena);
+/* Appends an entity, unless it has no name. */
+void subject_add_thing(struct entities *entities, struct entity entity, struct arena *arena);

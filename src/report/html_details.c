@@ -33,17 +33,17 @@ static const char *const columns[][COLUMNS_MOST + 1] = {
 			  "weight", "instance", "lost_why" },
 	[HTML_APPLICATION] = { "role", "site", "sync", "takeover", "since", "text" },
 };
-_Static_assert(ARRAY_SIZE(columns) == HTML_THING_COUNT, "each kind has its columns");
+_Static_assert(ARRAY_SIZE(columns) == HTML_ENTITY_COUNT, "each kind has its columns");
 
 static void html_details_put_columns(FILE *out, const struct html_links *links,
-				     const struct world_cluster *wc, const struct html_thing *thing,
-				     int64_t now_ms)
+				     const struct world_cluster *wc,
+				     const struct html_entity *entity, int64_t now_ms)
 {
 	char scratch[SCRATCH_SIZE];
 	char buffer[FIELD_TEXT_SIZE];
-	for (const char *const *name = columns[thing->kind]; *name != NULL; name++) {
-		const struct column *column = table_column(thing->table, *name);
-		const struct field field = column->get(wc, thing->row, now_ms, scratch);
+	for (const char *const *name = columns[entity->kind]; *name != NULL; name++) {
+		const struct column *column = table_column(entity->table, *name);
+		const struct field field = column->get(wc, entity->row, now_ms, scratch);
 		const char *text = field.type == FIELD_NONE ? "" : field_text(&field, buffer);
 		if (text[0] == '\0')
 			continue;
@@ -62,29 +62,31 @@ static const char *html_details_application(const struct world_cluster *wc, cons
 }
 
 static const enum problem_relation *html_details_relations(const struct world_cluster *wc,
-							   const struct html_thing *thing,
+							   const struct html_entity *entity,
 							   enum mark mark, struct arena *arena)
 {
-	switch (thing->kind) {
-	case HTML_NODE: return related_problems_of_node(wc, &wc->cluster->nodes[thing->row], arena);
-	case HTML_RESOURCE: return related_problems_of_resource(wc, thing->row, arena);
+	switch (entity->kind) {
+	case HTML_NODE:
+		return related_problems_of_node(wc, &wc->cluster->nodes[entity->row], arena);
+	case HTML_RESOURCE: return related_problems_of_resource(wc, entity->row, arena);
 	case HTML_SERVICE:
-		return related_problems_of_service(wc, &wc->cluster->services[thing->row], arena);
+		return related_problems_of_service(wc, &wc->cluster->services[entity->row], arena);
 	case HTML_SERVER:
-		return related_problems_of_proxy(wc, proxies_row_index(wc, thing->row), arena);
+		return related_problems_of_proxy(wc, proxies_row_index(wc, entity->row), arena);
 	default:
-		return related_problems_of_thing(
-			wc, THING_RESOURCE, html_details_application(wc, thing->name), mark, arena);
+		return related_problems_of_entity(wc, ENTITY_RESOURCE,
+						  html_details_application(wc, entity->name), mark,
+						  arena);
 	}
 }
 
-/* Writes the problems that give the thing its mark, each with its next step. */
+/* Writes the problems that give the entity its mark, each with its next step. */
 static void html_details_put_problems(FILE *out, const struct world_cluster *wc,
-				      const struct html_thing *thing, enum mark mark)
+				      const struct html_entity *entity, enum mark mark)
 {
 	const struct problems *problems = wc->problems;
 	struct arena *arena = arena_new();
-	const enum problem_relation *relations = html_details_relations(wc, thing, mark, arena);
+	const enum problem_relation *relations = html_details_relations(wc, entity, mark, arena);
 	struct map commands = { 0 };
 	size_t count = 0;
 	for (size_t i = 0; problems != NULL && i < problems->count && count < PROBLEMS_MOST; i++) {
@@ -149,33 +151,33 @@ static void html_details_put_servers(FILE *out, const struct html_links *links,
 }
 
 static void html_details_put(FILE *out, const struct html_links *links,
-			     const struct world_cluster *wc, const struct html_thing *thing,
+			     const struct world_cluster *wc, const struct html_entity *entity,
 			     int64_t now_ms)
 {
-	const enum mark mark = thing->table->mark(wc, thing->row);
+	const enum mark mark = entity->table->mark(wc, entity->row);
 	fprintf(out, "<article id=\"%s\" class=\"%s\"><a class=\"close\" href=\"#-\">Close</a><h3>",
-		thing->place + 1, html_class(mark));
+		entity->place + 1, html_class(mark));
 	html_mark(out, mark);
 	/* This is where a node's real name can be looked up. */
 	struct short_names *names = short_names_suspend();
-	html_text(out, thing->name);
+	html_text(out, entity->name);
 	short_names_resume(names);
-	fprintf(out, " <span class=\"dim\">%s</span></h3>\n", thing->word);
+	fprintf(out, " <span class=\"dim\">%s</span></h3>\n", entity->word);
 	if (mark_is_wrong(mark))
-		html_details_put_problems(out, wc, thing, mark);
+		html_details_put_problems(out, wc, entity, mark);
 	fputs("<dl>", out);
-	html_details_put_columns(out, links, wc, thing, now_ms);
-	if (thing->kind == HTML_NODE)
-		html_details_put_resources(out, links, wc, thing->name);
-	if (thing->kind == HTML_SERVICE)
-		html_details_put_servers(out, links, wc->cluster, thing->row);
-	if (thing->kind == HTML_SERVICE && mark_is_wrong(mark)) {
+	html_details_put_columns(out, links, wc, entity, now_ms);
+	if (entity->kind == HTML_NODE)
+		html_details_put_resources(out, links, wc, entity->name);
+	if (entity->kind == HTML_SERVICE)
+		html_details_put_servers(out, links, wc->cluster, entity->row);
+	if (entity->kind == HTML_SERVICE && mark_is_wrong(mark)) {
 		struct arena *arena = arena_new();
-		html_path(out, wc, thing->name, arena);
+		html_path(out, wc, entity->name, arena);
 		arena_free(arena);
 	}
 	fputs("</dl>", out);
-	html_month_list(out, wc->month, links, thing->word, thing->name);
+	html_month_list(out, wc->month, links, entity->word, entity->name);
 	fputs("</article>\n", out);
 }
 
@@ -183,5 +185,5 @@ void html_details(FILE *out, const struct html_links *links, const struct world_
 		  int64_t now_ms)
 {
 	for (size_t i = 0; i < links->count; i++)
-		html_details_put(out, links, wc, &links->things[i], now_ms);
+		html_details_put(out, links, wc, &links->entities[i], now_ms);
 }

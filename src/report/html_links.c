@@ -22,8 +22,8 @@
 #include "report/tables/table.h"
 #include "report/text_table.h"
 
-/* Most things of a kind that have details. */
-#define THINGS_MOST 100
+/* Most entities of a kind that have details. */
+#define ENTITIES_MOST 100
 
 #define WORD_SIZE 256
 
@@ -51,9 +51,10 @@ static const struct html_links_kind {
 	[HTML_SERVER] = { "server", &proxies_table, html_links_is_server },
 	[HTML_APPLICATION] = { "application", &applications_table, html_links_is_application },
 };
-_Static_assert(ARRAY_SIZE(kinds) == HTML_THING_COUNT, "each kind has its table");
+_Static_assert(ARRAY_SIZE(kinds) == HTML_ENTITY_COUNT, "each kind has its table");
 
-/* Returns the name of a thing; for a server "nova_api/ctl2", since its first cell is only "ctl2". */
+/* Returns the name of an entity; for a server "nova_api/ctl2", since its first cell is only
+ * "ctl2". */
 static const char *html_links_name(const struct world_cluster *wc, enum html_kind kind, size_t row,
 				   struct arena *arena)
 {
@@ -77,7 +78,7 @@ static void html_links_add(struct html_links *links, const struct world_cluster 
 		return;
 	map_add(&links->names[kind], name, links->count);
 	map_add(&links->words, name, links->count);
-	links->things[links->count++] = (struct html_thing){
+	links->entities[links->count++] = (struct html_entity){
 		.kind = kind,
 		.table = of->table,
 		.row = row,
@@ -88,13 +89,13 @@ static void html_links_add(struct html_links *links, const struct world_cluster 
 	};
 }
 
-/* Adds the things that are wrong, or the others, while there is room. */
+/* Adds the entities that are wrong, or the others, while there is room. */
 static void html_links_add_some(struct html_links *links, const struct world_cluster *wc,
 				enum html_kind kind, bool wrong, size_t page, struct arena *arena)
 {
 	const struct html_links_kind *of = &kinds[kind];
 	const size_t rows = of->table->count(wc);
-	const size_t end = (kind + 1) * THINGS_MOST;
+	const size_t end = (kind + 1) * ENTITIES_MOST;
 	for (size_t row = 0; row < rows && links->count < end; row++) {
 		if (mark_is_wrong(of->table->mark(wc, row)) == wrong &&
 		    (of->has == NULL || of->has(wc, row)))
@@ -106,10 +107,11 @@ struct html_links *html_links_make(const struct world_cluster *wc, size_t page, 
 				   struct arena *arena)
 {
 	struct html_links *links = arena_alloc(arena, sizeof(*links));
-	links->things = arena_array(arena, HTML_THING_COUNT * THINGS_MOST, sizeof(*links->things));
+	links->entities =
+		arena_array(arena, HTML_ENTITY_COUNT * ENTITIES_MOST, sizeof(*links->entities));
 	links->served = served;
 	links->cluster = wc->cluster;
-	for (enum html_kind kind = 0; kind < HTML_THING_COUNT; kind++) {
+	for (enum html_kind kind = 0; kind < HTML_ENTITY_COUNT; kind++) {
 		html_links_add_some(links, wc, kind, true, page, arena);
 		html_links_add_some(links, wc, kind, false, page, arena);
 		map_give(&links->names[kind], arena);
@@ -122,8 +124,8 @@ const char *html_links_row_place(const struct html_links *links, const struct ta
 				 size_t row)
 {
 	for (size_t i = 0; links != NULL && i < links->count; i++) {
-		if (links->things[i].table == table && links->things[i].row == row)
-			return links->things[i].place;
+		if (links->entities[i].table == table && links->entities[i].row == row)
+			return links->entities[i].place;
 	}
 	return NULL;
 }
@@ -132,15 +134,15 @@ struct html_links *html_links_to_clusters(const struct world *world, const char 
 					  struct arena *arena)
 {
 	struct html_links *links = arena_alloc(arena, sizeof(*links));
-	links->things = arena_array(arena, world->count, sizeof(*links->things));
+	links->entities = arena_array(arena, world->count, sizeof(*links->entities));
 	links->count = world->count;
 	for (size_t i = 0; i < world->count; i++) {
-		links->things[i] = (struct html_thing){
+		links->entities[i] = (struct html_entity){
 			.kind = HTML_CLUSTER,
 			.name = world->clusters[i].name,
 			.place = places[i],
 		};
-		map_add(&links->words, links->things[i].name, i);
+		map_add(&links->words, links->entities[i].name, i);
 	}
 	map_give(&links->words, arena);
 	return links;
@@ -154,18 +156,18 @@ bool html_incident(FILE *out, const struct html_links *links, int64_t at_ms)
 	return true;
 }
 
-const struct html_thing *html_links_find(const struct html_links *links, enum html_kind kind,
-					 const char *name)
+const struct html_entity *html_links_find(const struct html_links *links, enum html_kind kind,
+					  const char *name)
 {
 	const size_t at = links == NULL ? MAP_NONE : map_get(&links->names[kind], name);
-	return at == MAP_NONE ? NULL : &links->things[at];
+	return at == MAP_NONE ? NULL : &links->entities[at];
 }
 
 static void html_links_allow(struct html_links *narrow, enum html_kind kind, const char *name)
 {
-	const struct html_thing *thing = html_links_find(narrow, kind, name);
-	if (thing != NULL)
-		map_add(&narrow->named, thing->name, (size_t)(thing - narrow->things));
+	const struct html_entity *entity = html_links_find(narrow, kind, name);
+	if (entity != NULL)
+		map_add(&narrow->named, entity->name, (size_t)(entity - narrow->entities));
 }
 
 /* The rows of an anonymous clone have no instance number: "web" for "web:1". */
@@ -179,26 +181,26 @@ static void html_links_allow_resource(struct html_links *narrow, const char *id)
 	html_links_allow(narrow, HTML_RESOURCE, base);
 }
 
-static void html_links_allow_thing(struct html_links *narrow, const struct thing *thing)
+static void html_links_allow_entity(struct html_links *narrow, const struct entity *entity)
 {
 	const struct cluster *c = narrow->cluster;
-	if (thing->kind == THING_APPLICATION) {
+	if (entity->kind == ENTITY_APPLICATION) {
 		const struct application *a =
-			FIND_BY(c->applications, c->application_count, resource, thing->name);
+			FIND_BY(c->applications, c->application_count, resource, entity->name);
 		html_links_allow(narrow, HTML_APPLICATION, a == NULL ? NULL : a->title);
 	}
-	html_links_allow(narrow, HTML_NODE, subject_node(thing));
-	html_links_allow_resource(narrow, subject_resource(thing));
-	html_links_allow(narrow, HTML_SERVER, thing->kind == THING_SERVER ? thing->name : NULL);
-	html_links_allow(narrow, HTML_SERVICE, thing->proxy);
-	html_links_allow(narrow, HTML_NODE, thing->node);
+	html_links_allow(narrow, HTML_NODE, subject_node(entity));
+	html_links_allow_resource(narrow, subject_resource(entity));
+	html_links_allow(narrow, HTML_SERVER, entity->kind == ENTITY_SERVER ? entity->name : NULL);
+	html_links_allow(narrow, HTML_SERVICE, entity->proxy);
+	html_links_allow(narrow, HTML_NODE, entity->node);
 }
 
 static void html_links_allow_problem(struct html_links *narrow, const struct problem *problem)
 {
-	const struct thing *thing;
-	for (size_t i = 0; (thing = problem_thing(problem, i)) != NULL; i++)
-		html_links_allow_thing(narrow, thing);
+	const struct entity *entity;
+	for (size_t i = 0; (entity = problem_entity(problem, i)) != NULL; i++)
+		html_links_allow_entity(narrow, entity);
 }
 
 static struct html_links *html_links_narrow(const struct html_links *links, struct arena *arena)
@@ -269,9 +271,9 @@ static bool html_links_is_clear(const char *name)
 	return name[letters] != '\0';
 }
 
-/* Returns the thing that a word names, or NULL. `whole`: the word is all of the text. */
-static const struct html_thing *html_links_find_word(const struct html_links *links,
-						     const char *text, size_t len, bool whole)
+/* Returns the entity that a word names, or NULL. `whole`: the word is all of the text. */
+static const struct html_entity *html_links_find_word(const struct html_links *links,
+						      const char *text, size_t len, bool whole)
 {
 	char word[WORD_SIZE];
 	if (len == 0 || len >= sizeof(word))
@@ -280,28 +282,28 @@ static const struct html_thing *html_links_find_word(const struct html_links *li
 	word[len] = '\0';
 	size_t at = map_get(&links->named, word);
 	if (at != MAP_NONE)
-		return &links->things[at];
+		return &links->entities[at];
 	at = map_get(&links->words, word);
-	const struct html_thing *thing = at == MAP_NONE ? NULL : &links->things[at];
-	if (thing == NULL || (whole && thing->kind == HTML_CLUSTER))
-		return thing;
+	const struct html_entity *entity = at == MAP_NONE ? NULL : &links->entities[at];
+	if (entity == NULL || (whole && entity->kind == HTML_CLUSTER))
+		return entity;
 	/* A sentence does not tell which is meant if a resource and a service have this name. */
-	if (thing->kind == HTML_RESOURCE && html_links_find(links, HTML_SERVICE, word) != NULL)
+	if (entity->kind == HTML_RESOURCE && html_links_find(links, HTML_SERVICE, word) != NULL)
 		return NULL;
-	return html_links_is_clear(word) ? thing : NULL;
+	return html_links_is_clear(word) ? entity : NULL;
 }
 
-/* Writes a part of a text, as a link if `thing` is not NULL. Only the whole text shows which names stay long. */
+/* Writes a part of a text, as a link if `entity` is not NULL. Only the whole text shows which names stay long. */
 static void html_links_put_part(FILE *out, const char *text, const char *from, const char *end,
-				const struct html_thing *thing)
+				const struct html_entity *entity)
 {
 	struct bytes part = { 0 };
 	if (from == end)
 		return;
 	short_names_append_part(text, from, end, &part);
 	struct short_names *names = short_names_suspend();
-	if (thing != NULL)
-		html_link(out, thing->place, part.data);
+	if (entity != NULL)
+		html_link(out, entity->place, part.data);
 	else
 		html_text(out, part.data);
 	short_names_resume(names);
@@ -317,22 +319,22 @@ void html_linked(FILE *out, const struct html_links *links, const char *text)
 		html_text(out, text);
 		return;
 	}
-	const struct html_thing *thing = html_links_find_word(links, text, strlen(text), true);
-	if (thing != NULL) {
-		html_link(out, thing->place, thing->name);
+	const struct html_entity *entity = html_links_find_word(links, text, strlen(text), true);
+	if (entity != NULL) {
+		html_link(out, entity->place, entity->name);
 		return;
 	}
 	for (const char *at = text; *at != '\0'; at += *at != '\0') {
 		/* Tries "web/n1" first, which is a server, then "web" alone, which also finds the name in "web:". */
 		size_t len = strcspn(at, around);
-		thing = html_links_find_word(links, at, len, false);
-		if (thing == NULL) {
+		entity = html_links_find_word(links, at, len, false);
+		if (entity == NULL) {
 			len = strcspn(at, within);
-			thing = html_links_find_word(links, at, len, false);
+			entity = html_links_find_word(links, at, len, false);
 		}
-		if (thing != NULL) {
+		if (entity != NULL) {
 			html_links_put_part(out, text, written, at, NULL);
-			html_links_put_part(out, text, at, at + len, thing);
+			html_links_put_part(out, text, at, at + len, entity);
 			written = at + len;
 		}
 		at += len;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The things of a cluster that have details on its page, and the links to them. Pure. */
+/* The entities of a cluster that have details on its page, and the links to them. Pure. */
 
 #pragma once
 
@@ -25,12 +25,12 @@ enum html_kind {
 	HTML_SERVICE,
 	HTML_SERVER,
 	HTML_APPLICATION,
-	HTML_THING_COUNT,
-	HTML_CLUSTER = HTML_THING_COUNT, /* links to its own page, or to its part of this one */
+	HTML_ENTITY_COUNT,
+	HTML_CLUSTER = HTML_ENTITY_COUNT, /* links to its own page, or to its part of this one */
 	HTML_KIND_COUNT
 };
 
-struct html_thing {
+struct html_entity {
 	enum html_kind kind;
 	const struct table *table;
 	size_t row;
@@ -40,23 +40,23 @@ struct html_thing {
 };
 
 struct html_links {
-	struct html_thing *things;
+	struct html_entity *entities;
 	size_t count;
 	bool served; /* the page comes from a server, which has a page for each incident */
-	/* Name → index into `things`. If several have the name: `names` has the worst of each kind, `words` that of the first kind. */
+	/* Name → index into `entities`. If several have the name: `names` has the worst of each kind, `words` that of the first kind. */
 	struct map names[HTML_KIND_COUNT];
 	struct map words;
-	struct map named; /* the same for the things that the text is known to be about */
+	struct map named; /* the same for the entities that the text is known to be about */
 	const struct cluster *cluster; /* NULL: these are links to clusters */
 };
 
-/* Finds the things that have details: of very many, the worst. `page` is the cluster's number on the page, from 0. All memory
- * is the arena's. */
+/* Finds the entities that have details: of very many, the worst. `page` is the cluster's number on
+ * the page, from 0. All memory is the arena's. */
 struct html_links *html_links_make(const struct world_cluster *wc, size_t page, bool served,
 				   struct arena *arena);
 
 /* The links for the sentence of an item, for those of its effects, and for that of an event: they
- * also cover the things that these concern and whose names are ordinary words. NULL for NULL. */
+ * also cover the entities that these concern and whose names are ordinary words. NULL for NULL. */
 const struct html_links *html_links_of_problem(const struct html_links *links,
 					       const struct item *item, struct arena *arena);
 const struct html_links *html_links_of_effects(const struct html_links *links,
@@ -75,14 +75,15 @@ struct html_links *html_links_to_clusters(const struct world *world, const char 
 /* Begins a link to the incident at this time. Returns false, and writes nothing, if there is no page for it. */
 bool html_incident(FILE *out, const struct html_links *links, int64_t at_ms);
 
-/* Returns the thing of this name, or NULL. `links` may be NULL. */
-const struct html_thing *html_links_find(const struct html_links *links, enum html_kind kind,
-					 const char *name);
+/* Returns the entity of this name, or NULL. `links` may be NULL. */
+const struct html_entity *html_links_find(const struct html_links *links, enum html_kind kind,
+					  const char *name);
 
 /* Writes text as html_text() does, with a link for each name in it that is no ordinary word. `links` and `text` may be NULL. */
 void html_linked(FILE *out, const struct html_links *links, const char *text);
 
-/* The same for the name of a thing of this kind, or a list of such names, whatever they look like. */
+/* The same for the name of an entity of this kind, or a list of such names, whatever they look
+ * like. */
 void html_linked_names(FILE *out, const struct html_links *links, enum html_kind kind,
 		       const char *text);
 
@@ -90,6 +91,6 @@ void html_linked_names(FILE *out, const struct html_links *links, enum html_kind
 void html_linked_cell(FILE *out, const struct html_links *links, const char *column,
 		      const char *text);
 
-/* Writes the details of all things. The page shows only those that a link has opened. */
+/* Writes the details of all entities. The page shows only those that a link has opened. */
 void html_details(FILE *out, const struct html_links *links, const struct world_cluster *wc,
 		  int64_t now_ms);

@@ -99,26 +99,26 @@ static const char *html_month_period(int64_t known_ms, char out[32])
 	return out;
 }
 
-static int64_t html_month_longest(const struct day_thing *thing, enum day_state state)
+static int64_t html_month_longest(const struct day_entity *entity, enum day_state state)
 {
 	int64_t longest_ms = 0;
-	for (size_t i = 0; i < thing->spans.count; i++) {
-		const struct day_span *span = &thing->spans.items[i];
+	for (size_t i = 0; i < entity->spans.count; i++) {
+		const struct day_span *span = &entity->spans.items[i];
 		if (span->state == state && day_span_ms(span) > longest_ms)
 			longest_ms = day_span_ms(span);
 	}
 	return longest_ms;
 }
 
-static void html_month_put_numbers(FILE *out, const struct day_thing *thing)
+static void html_month_put_numbers(FILE *out, const struct day_entity *entity)
 {
-	const int64_t down_ms = html_month_longest(thing, DAY_DOWN);
-	const int64_t planned_ms = html_month_longest(thing, DAY_PLANNED);
+	const int64_t down_ms = html_month_longest(entity, DAY_DOWN);
+	const int64_t planned_ms = html_month_longest(entity, DAY_PLANNED);
 	char text[32];
-	if (thing->available_ppm < 0)
+	if (entity->available_ppm < 0)
 		return;
-	fprintf(out, "<p>%s", day_availability(thing, text));
-	fprintf(out, " over %s", html_month_period(thing->known_ms, text));
+	fprintf(out, "<p>%s", day_availability(entity, text));
+	fprintf(out, " over %s", html_month_period(entity->known_ms, text));
 	if (down_ms > 0)
 		fprintf(out, ", longest outage %s", CLOCK_DURATION(down_ms));
 	else if (planned_ms > 0)
@@ -129,11 +129,11 @@ static void html_month_put_numbers(FILE *out, const struct day_thing *thing)
 void html_month(FILE *out, const struct day *month, const struct html_links *links,
 		const char *kind, const char *name)
 {
-	const struct day_thing *thing = day_find(month, kind, name);
-	if (thing == NULL)
+	const struct day_entity *entity = day_find(month, kind, name);
+	if (entity == NULL)
 		return;
 	struct day_bar bar = html_month_make_bar(month);
-	day_fill_bar(&bar, month, thing);
+	day_fill_bar(&bar, month, entity);
 	/* One dashed line draws all good pieces. */
 	fprintf(out,
 		"<svg class=\"month\" viewBox=\"0 0 %d %d\" preserveAspectRatio=\"none\" "
@@ -142,13 +142,13 @@ void html_month(FILE *out, const struct day *month, const struct html_links *lin
 	for (int i = 0; i < bar.count;)
 		i = html_month_put_piece(out, links, &bar, i);
 	fputs("</svg>", out);
-	html_month_put_numbers(out, thing);
+	html_month_put_numbers(out, entity);
 }
 
 int64_t html_month_ppm(const struct day *month, const char *kind, const char *name)
 {
-	const struct day_thing *thing = day_find(month, kind, name);
-	return thing == NULL ? -1 : thing->available_ppm;
+	const struct day_entity *entity = day_find(month, kind, name);
+	return entity == NULL ? -1 : entity->available_ppm;
 }
 
 void html_month_legend(FILE *out, const struct day *month)
@@ -165,10 +165,10 @@ void html_month_legend(FILE *out, const struct day *month)
 void html_month_list(FILE *out, const struct day *month, const struct html_links *links,
 		     const char *kind, const char *name)
 {
-	const struct day_thing *thing = day_find(month, kind, name);
+	const struct day_entity *entity = day_find(month, kind, name);
 	size_t count = 0;
-	for (size_t i = thing == NULL ? 0 : thing->spans.count; i-- > 0 && count < LISTED_MOST;) {
-		const struct day_span *span = &thing->spans.items[i];
+	for (size_t i = entity == NULL ? 0 : entity->spans.count; i-- > 0 && count < LISTED_MOST;) {
+		const struct day_span *span = &entity->spans.items[i];
 		if (span->state == DAY_UNKNOWN)
 			continue;
 		fputs(count++ == 0 ? "<h4>Interruptions</h4><ul><li>" : "<li>", out);

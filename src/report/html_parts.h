@@ -23,7 +23,7 @@ void html_now(FILE *out, const struct world_cluster *wc, const struct html_links
 void html_now_several(FILE *out, const struct world *world, size_t worst, const char *place,
 		      struct arena *arena);
 
-/* The state of each thing of a kind, as tiles. */
+/* The state of each entity of a kind, as tiles. */
 void html_tiles(FILE *out, const struct world_cluster *wc, const struct html_links *links,
 		enum html_kind kind, int64_t now_ms, struct arena *arena);
 
@@ -31,15 +31,16 @@ void html_tiles(FILE *out, const struct world_cluster *wc, const struct html_lin
 void html_cluster_tiles(FILE *out, const struct world *world, const size_t *order,
 			const char *const *places, struct arena *arena);
 
-/* The recorded part of a thing's last 30 days: a bar (SVG), its availability and the longest outage. A piece with an
- * interruption links to its incident. Writes nothing if `month` or `kind` is NULL, or the recording does not know the thing. */
+/* The recorded part of an entity's last 30 days: a bar (SVG), its availability and the longest
+ * outage. A piece with an interruption links to its incident. Writes nothing if `month` or `kind`
+ * is NULL, or the recording does not know the entity. */
 void html_month(FILE *out, const struct day *month, const struct html_links *links,
 		const char *kind, const char *name);
 
-/* The availability of a thing in millionths; -1: unknown. */
+/* The availability of an entity in millionths; -1: unknown. */
 int64_t html_month_ppm(const struct day *month, const char *kind, const char *name);
 
-/* The interruptions of a thing, newest first. */
+/* The interruptions of an entity, newest first. */
 void html_month_list(FILE *out, const struct day *month, const struct html_links *links,
 		     const char *kind, const char *name);
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The page's tiles, which show the state of each thing at a glance. */
+/* The page's tiles, which show the state of each entity at a glance. */
 
 #include "report/html_parts.h"
 
@@ -11,10 +11,12 @@
 #include "report/html_links.h"
 #include "report/tables/tile.h"
 
-/* If there are more things, those that are not OK come first, and the ones without room are counted. */
+/* If there are more entities, those that are not OK come first, and the ones without room are
+ * counted. */
 #define TILES_MOST 24
 
-/* From this number on, things that are wrong in the same way share a tile: most often they have one cause. */
+/* From this number on, entities that are wrong in the same way share a tile: most often they have
+ * one cause. */
 #define ALIKE_LEAST 4
 
 static const struct html_tiles_kind {
@@ -23,7 +25,7 @@ static const struct html_tiles_kind {
 	const char *recorded; /* the kind in a recording; NULL: not recorded */
 	struct tile_set (*make)(const struct world_cluster *wc, int64_t now_ms,
 				struct arena *arena);
-	bool folds; /* things that are OK are folded */
+	bool folds; /* entities that are OK are folded */
 } kinds[] = {
 	[HTML_NODE] = { "Nodes", "nodes", "node", tile_nodes, false },
 	[HTML_SERVICE] = { "Services", "services", "service", tile_services, false },
@@ -75,7 +77,7 @@ static bool html_tiles_is_like(const struct html_tiles *tiles, size_t index, siz
 	return same_text(tiles->states[index], tiles->states[other]);
 }
 
-/* Things that are OK have no symbol. */
+/* Entities that are OK have no symbol. */
 static void html_tiles_put_sign(FILE *out, const struct tile *tile)
 {
 	if (tile->mark != MARK_OK)
@@ -84,12 +86,12 @@ static void html_tiles_put_sign(FILE *out, const struct tile *tile)
 
 static void html_tiles_put(const struct html_tiles *tiles, const struct tile *tile)
 {
-	const struct html_thing *thing = html_links_find(tiles->links, tiles->kind, tile->name);
+	const struct html_entity *entity = html_links_find(tiles->links, tiles->kind, tile->name);
 	FILE *out = tiles->out;
 	fprintf(out, "<li class=\"tile %s%s\">", html_class(tile->mark), tile->old ? " old" : "");
 	html_tiles_put_sign(out, tile);
-	if (thing != NULL)
-		html_link(out, thing->place, tile->name);
+	if (entity != NULL)
+		html_link(out, entity->place, tile->name);
 	else
 		html_between(out, "<b>", tile->name, "</b>");
 	html_between(out, " <span class=\"is\">", tile->word, "</span>");
@@ -99,7 +101,7 @@ static void html_tiles_put(const struct html_tiles *tiles, const struct tile *ti
 	fputs("</li>\n", out);
 }
 
-/* Writes the month of the least available of the things that share a tile. */
+/* Writes the month of the least available of the entities that share a tile. */
 static void html_tiles_put_least(const struct html_tiles *tiles, size_t first)
 {
 	const struct day *month = tiles->wc->month;
@@ -123,7 +125,7 @@ static void html_tiles_put_least(const struct html_tiles *tiles, size_t first)
 		html_between(tiles->out, "<p>", least->name, " has the lowest availability</p>");
 }
 
-/* Ends a list of tiles with the number of things that had no room. */
+/* Ends a list of tiles with the number of entities that had no room. */
 static void html_tiles_end(FILE *out, size_t left_out, const char *end)
 {
 	if (left_out > 0)
@@ -131,7 +133,7 @@ static void html_tiles_end(FILE *out, size_t left_out, const char *end)
 	fprintf(out, "</ul>%s", end);
 }
 
-/* Writes one tile for all things in the same state. */
+/* Writes one tile for all entities in the same state. */
 static void html_tiles_put_alike(const struct html_tiles *tiles, size_t first, size_t count)
 {
 	const struct tile *tile = &tiles->set.items[first];
@@ -156,7 +158,7 @@ static void html_tiles_put_alike(const struct html_tiles *tiles, size_t first, s
 
 enum html_tiles_part { TILES_ALL, TILES_WRONG, TILES_WELL };
 
-/* Writes a part of the tiles while there is room. Returns how many things they stand for. */
+/* Writes a part of the tiles while there is room. Returns how many entities they stand for. */
 static size_t html_tiles_put_part(struct html_tiles *tiles, enum html_tiles_part part, size_t room)
 {
 	struct map put = { 0 };
@@ -192,7 +194,7 @@ static void html_tiles_put_all(struct html_tiles *tiles)
 	html_tiles_end(tiles->out, count - shown, "</section>\n");
 }
 
-/* Writes the things that are wrong, and the others folded. */
+/* Writes the entities that are wrong, and the others folded. */
 static void html_tiles_put_folded(struct html_tiles *tiles)
 {
 	size_t wrong = 0;

@@ -106,7 +106,8 @@ static const char *incident_describe_loss(struct report_doc *doc,
 					 failed);
 }
 
-/* Returns a few sentences: the event and its reason, the unavailable things, the end, and the effects. */
+/* Returns a few sentences: the event and its reason, the unavailable entities, the end, and the
+ * effects. */
 static const char *incident_summary(struct report_doc *doc, const struct incident_report *report,
 				    const struct incident *incident)
 {
@@ -411,7 +412,8 @@ static void incident_put_hardware(struct report_doc *doc, const struct logins *l
 	}
 }
 
-/* Writes the things that were not back at the end of the logs. Without a configuration, only the events show them. */
+/* Writes the entities that were not back at the end of the logs. Without a configuration, only the
+ * events show them. */
 static void incident_put_missing(struct report_doc *doc, const struct incident_report *report,
 				 const struct incident *incident)
 {

@@ -56,9 +56,9 @@ static void node_grid_put_nodes(const struct node_grid *g, struct grid *grid)
 
 static const char *node_grid_find_link(const struct html_links *links, const struct matrix_row *row)
 {
-	const struct html_thing *thing = html_links_find(
+	const struct html_entity *entity = html_links_find(
 		links, row->kind == MATRIX_SERVICE ? HTML_SERVICE : HTML_RESOURCE, row->name);
-	return thing == NULL ? NULL : thing->place;
+	return entity == NULL ? NULL : entity->place;
 }
 
 /* What follows a row's name in parentheses, or NULL. A resource can have the name of a service. */

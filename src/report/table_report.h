@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* One table for a spreadsheet: a row for each thing of each cluster, in columns with stable names. */
+/* One table for a spreadsheet: a row for each entity of each cluster, in columns with stable
+ * names. */
 
 #pragma once
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A page with everything that is known of one thing; for a resource, also why it runs where it does or does not. Data
- * that the readings lack is asked for while the page is shown. */
+/* A page with everything that is known of one entity; for a resource, also why it runs where it
+ * does or does not. Data that the readings lack is asked for while the page is shown. */
 
 #pragma once
 
@@ -12,8 +12,8 @@
 void details_beside(struct table_pane *pane, const struct world_cluster *wc, int64_t now_ms,
 		    struct surface *surface, struct rect rect, struct rect table);
 
-/* Draws the beginning of a thing's page below the first line of `rect`, if there is room. It omits problems, which
- * are listed above it. */
+/* Draws the beginning of an entity's page below the first line of `rect`, if there is room. It
+ * omits problems, which are listed above it. */
 void details_below(const struct subject *subject, const struct world_cluster *wc, int64_t now_ms,
 		   struct surface *surface, struct rect rect);
 

@@ -167,18 +167,18 @@ static void details_hops_add_path(struct hop_walk *walk, uint32_t service)
 
 static void details_hops_add_outages(struct details *d, const char *name)
 {
-	const struct day_thing *thing = day_find(d->wc->day, "service", name);
+	const struct day_entity *entity = day_find(d->wc->day, "service", name);
 	char text[32];
 	size_t count = 0;
-	if (thing == NULL || thing->available_ppm < 0)
+	if (entity == NULL || entity->available_ppm < 0)
 		return;
 	details_section(d, "Last 24 hours",
 			arena_printf(d->arena, "recording, as of %s",
 				     CLOCK_LOCAL(d->wc->day->to_ms, CLOCK_MINUTES)));
-	details_rowf(d, "availability", ROLE_TEXT, "%s over %s", day_availability(thing, text),
-		     CLOCK_DURATION(thing->known_ms));
-	for (size_t i = thing->spans.count; i-- > 0;) {
-		const struct day_span *span = &thing->spans.items[i];
+	details_rowf(d, "availability", ROLE_TEXT, "%s over %s", day_availability(entity, text),
+		     CLOCK_DURATION(entity->known_ms));
+	for (size_t i = entity->spans.count; i-- > 0;) {
+		const struct day_span *span = &entity->spans.items[i];
 		if (span->state == DAY_UNKNOWN || count++ >= OUTAGES_MAX)
 			continue;
 		details_rowf(d, span->state == DAY_PLANNED ? "planned" : "outage", ROLE_TEXT,

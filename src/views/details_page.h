@@ -50,12 +50,12 @@ struct details {
 
 /* details_page.c */
 
-/* The first line: how the thing stands, what it is and how it is called. */
+/* The first line: how the entity stands, what it is and how it is called. */
 void details_title(struct details *d, enum mark mark, const char *name, const char *fmt, ...)
 	PRINTF_LIKE(4, 5);
 
-/* The way to a thing, for a title: "Resources › haproxy-clone › haproxy › ctl2" of "haproxy-clone/haproxy@ctl2". Returns
- * `out`. */
+/* The way to an entity, for a title: "Resources › haproxy-clone › haproxy › ctl2" of
+ * "haproxy-clone/haproxy@ctl2". Returns `out`. */
 const char *details_way(const char *view, const char *key, char *out, size_t size);
 
 /* A section's title, with what says so behind it. Of a brief page the section before is taken back where it said
@@ -91,7 +91,7 @@ void details_card(struct details *d, enum mark mark, enum role role, const char 
 /* A sentence by itself, and one that is not important. */
 void details_say(struct details *d, enum role role, const char *fmt, ...) PRINTF_LIKE(3, 4);
 
-/* What was added last leads to this thing. */
+/* What was added last leads to this entity. */
 void details_link(struct details *d, enum subject_kind kind, const char *key);
 void details_link_resource(struct details *d, const char *id); /* the first of this id */
 void details_link_row(struct details *d, const struct table *table, size_t row);
@@ -117,14 +117,15 @@ void details_columns(struct details *d, const struct table *table, size_t row);
  * where it was not read. */
 bool details_section_cib(struct details *d, const char *title);
 
-/* details_common.c: what names a thing. */
+/* details_common.c: what names an entity. */
 
 /* The command of the problem with this index, and the steps that follow it or stand in its place. */
 void details_steps(struct details *d, size_t index);
 
 void details_observations(struct details *d, struct observations all);
 
-/* The section of problems: those that name a thing, or those that report/problems/related_problems.h has chosen. */
+/* The section of problems: those that name an entity, or those that
+ * report/problems/related_problems.h has chosen. */
 void details_problems(struct details *d, const char *name);
 void details_problems_of(struct details *d, const enum problem_relation *relations);
 

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The view of logs: the lines of all reachable nodes around the failure of one thing, by time, with the agents' own
- * messages first. For a server of HAProxy, the log of its unit or container. */
+/* The view of logs: the lines of all reachable nodes around the failure of one entity, by time,
+ * with the agents' own messages first. For a server of HAProxy, the log of its unit or
+ * container. */
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -97,26 +98,26 @@ static void logs_set_failure(struct logs *s, const struct pcmk_failure *f)
 }
 
 /* The name of a node, or the ID of a resource; "" for anything else. */
-static const char *logs_name(const struct cluster *c, const struct subject *thing)
+static const char *logs_name(const struct cluster *c, const struct subject *entity)
 {
-	if (thing->kind != SUBJECT_RESOURCE)
-		return thing->kind == SUBJECT_NODE ? thing->key : "";
+	if (entity->kind != SUBJECT_RESOURCE)
+		return entity->kind == SUBJECT_NODE ? entity->key : "";
 	const struct cluster_resource *r =
-		FIND_BY(c->resources, c->resource_count, key, thing->key);
+		FIND_BY(c->resources, c->resource_count, key, entity->key);
 	return r == NULL ? "" : text_or(r->pcmk->id, "");
 }
 
-/* The last failure of this thing, or on this node, or NULL. */
+/* The last failure of this entity, or on this node, or NULL. */
 static const struct pcmk_failure *logs_last_failure(const struct cluster *c,
-						    const struct subject *thing)
+						    const struct subject *entity)
 {
 	const struct pacemaker *pacemaker = c->pacemaker;
-	const struct thing resource = { .kind = THING_RESOURCE, .name = logs_name(c, thing) };
+	const struct entity resource = { .kind = ENTITY_RESOURCE, .name = logs_name(c, entity) };
 	const struct pcmk_failure *last = NULL;
 	for (size_t i = 0; pacemaker != NULL && i < pacemaker->failure_count; i++) {
 		const struct pcmk_failure *f = &pacemaker->failures[i];
-		bool same = thing->kind == SUBJECT_NODE
-				    ? same_text(f->node, thing->key)
+		bool same = entity->kind == SUBJECT_NODE
+				    ? same_text(f->node, entity->key)
 				    : subject_is_of_resource(&resource, f->resource);
 		if (same && f->last_change.ms >= 0 &&
 		    (last == NULL || f->last_change.ms > last->last_change.ms))
@@ -129,23 +130,23 @@ static const struct pcmk_failure *logs_last_failure(const struct cluster *c,
 static bool logs_find_failure(struct logs *s, const struct world_cluster *wc)
 {
 	const struct pacemaker *pacemaker = wc->cluster->pacemaker;
-	struct vec things = { 0 };
+	struct vec entities = { 0 };
 	size_t row = s->subject.kind == SUBJECT_FAILURE ? logs_row(wc, &s->subject, &failures_table)
 							: SIZE_MAX;
 	if (row != SIZE_MAX) {
 		logs_set_failure(s, &pacemaker->failures[row]);
 		return true;
 	}
-	subjects_about(wc, &s->subject, &things);
-	const struct subject *items = things.items;
-	for (size_t i = 0; i < things.count && s->moment_ms < 0; i++) {
+	subjects_about(wc, &s->subject, &entities);
+	const struct subject *items = entities.items;
+	for (size_t i = 0; i < entities.count && s->moment_ms < 0; i++) {
 		const struct pcmk_failure *failure = logs_last_failure(wc->cluster, &items[i]);
 		if (failure != NULL)
 			logs_set_failure(s, failure);
 		else if (items[i].kind == SUBJECT_NODE)
 			s->moment_ms = pcmk_fenced_ms(pacemaker, items[i].key, INT64_MAX);
 	}
-	vec_done(&things);
+	vec_done(&entities);
 	return s->moment_ms >= 0;
 }
 

@@ -24,12 +24,12 @@
 bool logs_service_find(const struct world_cluster *wc, const struct subject *subject,
 		       struct logs_service *out)
 {
-	struct vec things = { 0 };
+	struct vec entities = { 0 };
 	const struct cluster *cluster = wc->cluster;
 	*out = (struct logs_service){ .service = NULL };
-	subjects_about(wc, subject, &things);
-	const struct subject *items = things.items;
-	for (size_t i = 0; i < things.count && out->service == NULL; i++) {
+	subjects_about(wc, subject, &entities);
+	const struct subject *items = entities.items;
+	for (size_t i = 0; i < entities.count && out->service == NULL; i++) {
 		size_t row = items[i].kind == SUBJECT_PROXY
 				     ? table_find_subject(&proxies_table, wc, &items[i])
 				     : SIZE_MAX;
@@ -42,7 +42,7 @@ bool logs_service_find(const struct world_cluster *wc, const struct subject *sub
 		out->service = service;
 		out->node = services_source(cluster->snapshot, cluster->nodes[proxy->node].name);
 	}
-	vec_done(&things);
+	vec_done(&entities);
 	return out->service != NULL;
 }
 

@@ -133,7 +133,7 @@ void matrix_pane_draw(struct matrix_pane *pane, const struct world_cluster *wc, 
 		matrix_pane_draw_selection(pane, surface);
 }
 
-/* A second click opens what is selected. One on a fold selects the next thing in it. */
+/* A second click opens what is selected. One on a fold selects the next entity in it. */
 static enum view_result matrix_pane_click(struct matrix_pane *pane, const struct key *key)
 {
 	const struct matrix_layout *layout = &pane->layout;

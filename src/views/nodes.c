@@ -150,7 +150,7 @@ static void add_problems(struct page *page, const struct problems *problems, con
 	for (size_t i = 0; problems != NULL && i < problems->count && shown < PROBLEMS_MAX; i++) {
 		const struct problem *problem = &problems->items[i];
 		struct bytes text = { 0 };
-		if (!subject_thing_is(&problem->about, THING_NODE, node))
+		if (!subject_thing_is(&problem->about, ENTITY_NODE, node))
 			continue;
 		bytes_append_string(&text, problem->text);
 		page_pair(page, ROLE_DIM, LABEL_INDENT, shown++ == 0 ? "problems" : "",

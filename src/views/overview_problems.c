@@ -87,7 +87,7 @@ static void overview_problems_push_item(struct overview_problems *state, const s
 static bool overview_problems_is_covered(const struct item *notice)
 {
 	const struct live_state *service =
-		live_incidents_state(notice->problems, THING_BACKEND, notice->cause->about.proxy);
+		live_incidents_state(notice->problems, ENTITY_BACKEND, notice->cause->about.proxy);
 	return service->severity > SEVERITY_INFO && !notice->cause->by_person;
 }
 

@@ -53,7 +53,7 @@ enum view_result parts_panes_key(const struct world *world, void *state, const s
 /* Draws a page that does not scroll, and that it goes on where it does. */
 void parts_page(struct page *page, struct surface *surface, struct rect rect);
 
-/* Lines from which the page of a thing is worth its place. */
+/* Lines from which the page of an entity is worth its place. */
 #define PARTS_DETAILS_LEAST 9
 
 /* The place of a view's table: all of the rectangle, or its first lines where all rows need so few that there is room

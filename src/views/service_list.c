@@ -45,15 +45,15 @@ static void service_list_draw_strip(const struct world_cluster *wc, size_t row, 
 				    int pieces, struct surface *surface, struct rect line)
 {
 	char scratch[SCRATCH_SIZE];
-	const struct day_thing *thing =
+	const struct day_entity *entity =
 		day_find(wc->day, "service", paths_table.key(wc, row, scratch));
-	if (thing == NULL)
+	if (entity == NULL)
 		return;
 	struct day_bar bar = { .from_ms = now_ms - CLOCK_DAY_MS,
 			       .first_ms = now_ms - CLOCK_DAY_MS,
 			       .step_ms = CLOCK_DAY_MS / pieces,
 			       .count = pieces };
-	day_fill_bar(&bar, wc->day, thing);
+	day_fill_bar(&bar, wc->day, entity);
 	/* The summary lags, and must not contradict an outage that has begun since. */
 	const bool is_outdated = bar.pieces[pieces - 1].worst == NULL &&
 				 paths_table.is_down(wc, row) &&
@@ -69,7 +69,7 @@ static void service_list_draw_strip(const struct world_cluster *wc, size_t row, 
 	}
 	if (line.width > pieces && !is_outdated)
 		surface_fit_right(surface, line, line.x + pieces, line.y, PERCENT_WIDTH, ROLE_DIM,
-				  day_availability(thing, scratch));
+				  day_availability(entity, scratch));
 }
 
 void service_list_draw(struct table_pane *pane, const struct world_cluster *wc, int64_t now_ms,

@@ -76,7 +76,7 @@ struct view {
 	size_t (*needs)(const struct world *world, void *state, struct need needs[NEEDS_MAX]);
 	/* Whether it has looked at a part only, so as not to hold up a key: it is drawn again soon, and goes on then. May be NULL. */
 	bool (*is_unfinished)(const void *state);
-	/* How many things it shows that went wrong, for its tab. May be NULL. */
+	/* How many entities it shows that went wrong, for its tab. May be NULL. */
 	size_t (*count)(const struct world *world);
 	/* Called when the program ends. May be NULL. */
 	void (*done)(void *state);

@@ -181,12 +181,12 @@ static void actions_on_a_row_are_for_its_root_cause(void **state)
 		show_site(*state, (struct site){ .billing_stopped = true, .server_down = true });
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct subject row;
-		struct vec things = { 0 };
+		struct vec entities = { 0 };
 		subject_set(&row, SUBJECT_PATH, cases[i][0]);
-		subjects_about(&built.wc, &row, &things);
-		assert_int_equal(things.count, 1);
-		assert_string_equal(((const struct subject *)things.items)->key, cases[i][1]);
-		vec_done(&things);
+		subjects_about(&built.wc, &row, &entities);
+		assert_int_equal(entities.count, 1);
+		assert_string_equal(((const struct subject *)entities.items)->key, cases[i][1]);
+		vec_done(&entities);
 	}
 	built_done(&built);
 }
@@ -206,13 +206,13 @@ static void a_working_probe_has_a_page_and_the_actions_of_its_service(void **sta
 	const struct path *path = built.wc.problems->path;
 	const struct subject probe = paths_hop_subject(
 		&built.wc, path_needed(path, path_service(path, "web"), HOP_PROBE));
-	struct vec things = { 0 };
+	struct vec entities = { 0 };
 	screen_details(f->screen, &probe);
 	assert_shows(f, "Services › probe http://192.0.2.5/  ok");
 	assert_shows(f, "succeeded");
-	subjects_about(&built.wc, &probe, &things);
-	assert_string_equal(((const struct subject *)things.items)->key, "n1 web");
-	vec_done(&things);
+	subjects_about(&built.wc, &probe, &entities);
+	assert_string_equal(((const struct subject *)entities.items)->key, "n1 web");
+	vec_done(&entities);
 	built_done(&built);
 }
 
@@ -249,13 +249,14 @@ static void a_recording_adds_the_last_day(void **state)
 		{ now_ms - 15 * hour_ms, now_ms - 15 * hour_ms + 2000, DAY_PLANNED, "" },
 		{ now_ms - 7 * hour_ms, now_ms - 7 * hour_ms + 8000, DAY_DOWN, "n2 was lost" },
 	};
-	struct day_thing things[] = {
+	struct day_entity entities[] = {
 		{ "service", "web", { spans, 2 }, 20 * hour_ms, 999861 },
 		{ "service", "billing", { NULL, 0 }, 8 * hour_ms, 1000000 },
 	};
-	const struct day day = {
-		.to_ms = now_ms, .not_recorded = { &gap, 1 }, .things = things, .thing_count = 2
-	};
+	const struct day day = { .to_ms = now_ms,
+				 .not_recorded = { &gap, 1 },
+				 .entities = entities,
+				 .entity_count = 2 };
 	struct built built = show_site(f, (struct site){ .billing_stopped = true });
 	f->w.wc.day = &day;
 	assert_shows(f, " ·▁▄▁█▁");

@@ -28,7 +28,7 @@ static const struct problem_held *held; /* or NULL */
 static size_t services_hit; /* so many are down because of the first problem */
 static enum mark services_mark; /* of those */
 
-static inline struct problem make(enum problem_code id, struct thing about)
+static inline struct problem make(enum problem_code id, struct entity about)
 {
 	const struct problem_rule *rule = problem_rule_of(id);
 	return (struct problem){
@@ -47,19 +47,19 @@ static inline struct problem make(enum problem_code id, struct thing about)
 
 static inline struct problem on_node(enum problem_code id, const char *node)
 {
-	return make(id, (struct thing){ THING_NODE, node, NULL, NULL });
+	return make(id, (struct entity){ ENTITY_NODE, node, NULL, NULL });
 }
 
 static inline struct problem server_down(const char *backend, const char *node)
 {
 	const char *name = arena_printf(scene.arena, "%s/%s", backend, node);
-	return make(PROBLEM_SERVER_DOWN, (struct thing){ THING_SERVER, name, node, backend });
+	return make(PROBLEM_SERVER_DOWN, (struct entity){ ENTITY_SERVER, name, node, backend });
 }
 
 static inline struct problem errors(const char *backend)
 {
 	struct problem p = make(PROBLEM_APPLICATION_ERRORS,
-				(struct thing){ THING_BACKEND, backend, NULL, backend });
+				(struct entity){ ENTITY_BACKEND, backend, NULL, backend });
 	p.of_clients = true;
 	return p;
 }

@@ -180,15 +180,15 @@ static bool frames_hides_cause(const struct frame *frame, const struct live_inci
 	    headline_is_outdated(incident) || incident->place.depth <= DEPTH_MARGIN ||
 	    incident->severity < SEVERITY_WARNING)
 		return false;
-	const struct thing *at = &incident->place.at;
+	const struct entity *at = &incident->place.at;
 	char node[FRAMES_NAME_SIZE];
 	switch (at->kind) {
-	case THING_NODE:
+	case ENTITY_NODE:
 		frames_names_expect(at->name, node);
 		return frame->has_grid ? frames_has_healthy_column(frame, node)
 				       : frames_has_healthy_node(frame, node);
-	case THING_RESOURCE:
-	case THING_BACKEND: return frames_looks_healthy(frames_find_row(frame, at->name));
+	case ENTITY_RESOURCE:
+	case ENTITY_BACKEND: return frames_looks_healthy(frames_find_row(frame, at->name));
 	default: return false; /* it has no row of its own name */
 	}
 }

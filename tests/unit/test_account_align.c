@@ -9,15 +9,15 @@
 
 #define BEGIN_MS 100000
 
-static struct account_thing *add_thing(struct account *account, enum account_kind kind,
-				       const char *name, const struct account_outage *outages,
-				       size_t count)
+static struct account_entity *add_entity(struct account *account, enum account_kind kind,
+					 const char *name, const struct account_outage *outages,
+					 size_t count)
 {
 	account_add(account, kind, name);
-	struct account_thing *thing = account_thing_at(account, account->things.count - 1);
+	struct account_entity *entity = account_entity_at(account, account->entities.count - 1);
 	for (size_t i = 0; i < count && outages[i].to_ms > 0; i++)
-		VEC_PUSH(&thing->outages, struct account_outage, outages[i]);
-	return thing;
+		VEC_PUSH(&entity->outages, struct account_outage, outages[i]);
+	return entity;
 }
 
 /* An outage that ends at 0 is none. `needed_ms`: when the need was last seen; 0: there is none. */
@@ -25,8 +25,8 @@ static const struct vec *align(struct account *account, struct account_outage vi
 			       const struct account_outage *web, size_t count, int64_t needed_ms)
 {
 	*account = (struct account){ .begun_ms = BEGIN_MS };
-	add_thing(account, ACCOUNT_RESOURCE, "vip", &vip, 1);
-	struct account_thing *service = add_thing(account, ACCOUNT_SERVICE, "web", web, count);
+	add_entity(account, ACCOUNT_RESOURCE, "vip", &vip, 1);
+	struct account_entity *service = add_entity(account, ACCOUNT_SERVICE, "web", web, count);
 	if (needed_ms > 0)
 		VEC_ADD(&service->needs, struct account_need, .seen_ms = needed_ms);
 	account_align(account, service);
@@ -97,10 +97,10 @@ static void a_late_status_is_corrected_by_the_times_of_the_resource(void **state
 static void a_systemd_unit_serves_before_pacemaker_has_checked_it(void **state)
 {
 	struct account account = { .begun_ms = BEGIN_MS };
-	add_thing(&account, ACCOUNT_RESOURCE, "app", &(struct account_outage){ SPAN(1000, 1030) },
-		  1);
-	struct account_thing *web =
-		add_thing(&account, ACCOUNT_SERVICE, "web", &(struct account_outage){ LATE }, 1);
+	add_entity(&account, ACCOUNT_RESOURCE, "app", &(struct account_outage){ SPAN(1000, 1030) },
+		   1);
+	struct account_entity *web =
+		add_entity(&account, ACCOUNT_SERVICE, "web", &(struct account_outage){ LATE }, 1);
 	VEC_ADD(&web->needs, struct account_need, .seen_ms = 1030000, .is_systemd = true);
 	account_align(&account, web);
 	assert_int_equal(account_lost_ms(web, false), 28500);

@@ -40,12 +40,12 @@ static struct account account_of(enum account_kind kind, struct span span, const
 static const struct account_outage *only_outage(const struct account *account,
 						enum account_kind kind)
 {
-	const struct account_thing *web = account_find(account, kind, "web");
+	const struct account_entity *web = account_find(account, kind, "web");
 	assert_in_range(web->outages.count, 0, 1);
 	return web->outages.count == 0 ? NULL : web->outages.items;
 }
 
-static void an_outage_of_events_is_dropped_if_a_recorder_saw_the_thing_work(void **state)
+static void an_outage_of_events_is_dropped_if_a_recorder_saw_the_entity_work(void **state)
 {
 	static const struct {
 		const char *what;
@@ -185,7 +185,7 @@ static void events_give_the_exact_times_unless_they_show_only_a_part(void **stat
 		account_complete(&events, &states, &states);
 		account_correct(&states, &events, 60000);
 		const struct account_outage *outage = only_outage(&states, cases[i].kind);
-		const struct account_thing *web = account_find(&states, cases[i].kind, "web");
+		const struct account_entity *web = account_find(&states, cases[i].kind, "web");
 		assert_non_null(outage);
 		assert_int_equal(outage->from_ms, cases[i].from_s * 1000);
 		assert_int_equal(outage->to_ms, cases[i].to_s * 1000);
@@ -213,7 +213,7 @@ static void failed_requests_add_only_the_time_that_no_outage_covers(void **state
 		struct account states = account_of(ACCOUNT_SERVICE, cases[i].seen, "seen");
 		account_add_failures(&states, "web", 500000, 560000, 40000, false,
 				     "requests failed");
-		const struct account_thing *web = account_find(&states, ACCOUNT_SERVICE, "web");
+		const struct account_entity *web = account_find(&states, ACCOUNT_SERVICE, "web");
 		assert_int_equal(account_lost_ms(web, false), cases[i].lost_s * 1000);
 		assert_int_equal(web->up_ms, (END_S - BEGIN_S - cases[i].lost_s) * 1000);
 		account_done(&states);
@@ -228,7 +228,7 @@ static void a_restart_between_two_statuses_is_an_outage_of_its_service(void **st
 	set(&states, ACCOUNT_SERVICE, BEGIN_S, ACCOUNT_UP, NULL);
 	account_find_or_add(&states, ACCOUNT_SERVICE, "web")->is_direct = true;
 	account_end(&states, END_S * INT64_C(1000));
-	struct account_thing *service = account_thing_at(&states, 1);
+	struct account_entity *service = account_entity_at(&states, 1);
 	VEC_ADD(&service->needs, struct account_need, .seen_ms = END_S * INT64_C(1000));
 	account_correct(&states, &events, 0);
 	assert_int_equal(account_lost_ms(service, false), 8000);
@@ -247,7 +247,7 @@ static void add_outage(struct account *account, enum account_kind kind,
 {
 	account_add(account, kind, "web");
 	if (outage.to_ms > 0)
-		VEC_PUSH(&account_thing_at(account, account->things.count - 1)->outages,
+		VEC_PUSH(&account_entity_at(account, account->entities.count - 1)->outages,
 			 struct account_outage, outage);
 }
 
@@ -275,7 +275,7 @@ static void the_times_without_an_instance_and_without_a_primary_count_once(void 
 		struct account events = account_with(rows[i].stopped);
 		add_outage(&events, ACCOUNT_PROMOTED, rows[i].unpromoted);
 		account_correct(&states, &events, 0);
-		assert_int_equal(account_lost_ms(account_thing_at(&states, 0), false),
+		assert_int_equal(account_lost_ms(account_entity_at(&states, 0), false),
 				 rows[i].lost_s * 1000);
 		account_done(&events);
 		account_done(&states);
@@ -375,7 +375,7 @@ static void an_open_outage_lasts_through_a_gap_in_the_states(void **state)
 	add_outage(&states, ACCOUNT_RESOURCE, (struct account_outage){ SPAN(300, 350) });
 	add_outage(&states, ACCOUNT_RESOURCE, (struct account_outage){ SPAN(400, 450) });
 	account_complete(&events, &states, &states);
-	assert_int_equal(account_lost_ms(account_thing_at(&events, 0), false), 150000);
+	assert_int_equal(account_lost_ms(account_entity_at(&events, 0), false), 150000);
 	account_done(&events);
 	account_done(&states);
 }
@@ -395,7 +395,7 @@ static void only_a_recorded_service_and_its_events_have_the_same_clock(void **st
 		const struct account states = { .recorded = rows[i].is_recorded };
 		struct account events =
 			account_of(rows[i].kind, (struct span){ 200, 210, ACCOUNT_DOWN }, "logged");
-		assert_int_equal(account_has_outage(&states, account_thing_at(&events, 0), &seen),
+		assert_int_equal(account_has_outage(&states, account_entity_at(&events, 0), &seen),
 				 rows[i].is_same);
 		account_done(&events);
 	}
@@ -407,7 +407,7 @@ static void a_service_that_only_a_log_has_was_up_except_for_its_outages(void **s
 	struct account events =
 		account_of(ACCOUNT_SERVICE, (struct span){ 200, 260, ACCOUNT_DOWN }, "logged");
 	account_correct(&states, &events, 0);
-	const struct account_thing *web = account_find(&states, ACCOUNT_SERVICE, "web");
+	const struct account_entity *web = account_find(&states, ACCOUNT_SERVICE, "web");
 	assert_non_null(web);
 	assert_int_equal(web->up_ms, 840000);
 	account_done(&events);
@@ -425,7 +425,7 @@ static void only_a_recorder_is_exact_enough_to_show_that_an_outage_was_5s_longer
 		states.recorded = i % 2 == 0;
 		account_complete(&events, &(struct account){ 0 }, &states);
 		account_correct(&states, &events, 0);
-		assert_int_equal(account_lost_ms(account_thing_at(&states, 0), false),
+		assert_int_equal(account_lost_ms(account_entity_at(&states, 0), false),
 				 states.recorded ? 65000 : 60000);
 		account_done(&events);
 		account_done(&states);
@@ -440,7 +440,7 @@ static void a_second_outage_does_not_backdate_one_that_a_host_saw_begin(void **s
 	add_outage(&states, ACCOUNT_SERVICE,
 		   (struct account_outage){ SPAN(200, 225), .of_halt = true });
 	add_outage(&states, ACCOUNT_SERVICE, (struct account_outage){ SPAN(226, 236) });
-	struct account_thing *service = account_thing_at(&states, 1);
+	struct account_entity *service = account_entity_at(&states, 1);
 	VEC_ADD(&service->needs, struct account_need, .seen_ms = END_S * INT64_C(1000));
 	account_align(&states, service);
 	assert_int_equal(account_lost_ms(service, false), 37000);
@@ -450,7 +450,7 @@ static void a_second_outage_does_not_backdate_one_that_a_host_saw_begin(void **s
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(an_outage_of_events_is_dropped_if_a_recorder_saw_the_thing_work),
+		cmocka_unit_test(an_outage_of_events_is_dropped_if_a_recorder_saw_the_entity_work),
 		cmocka_unit_test(the_states_give_an_open_outage_its_end_and_its_cause),
 		cmocka_unit_test(events_give_the_exact_times_unless_they_show_only_a_part),
 		cmocka_unit_test(failed_requests_add_only_the_time_that_no_outage_covers),

@@ -134,9 +134,9 @@ struct outage_row {
 static void assert_outage(enum account_kind kind, const char *name, const struct outage_row *row)
 {
 	struct account account = account_of(row->states, ARRAY_SIZE(row->states));
-	const struct account_thing *thing = account_find(&account, kind, name);
-	assert_int_equal(thing->outages.count, 1);
-	const struct account_outage *outage = thing->outages.items;
+	const struct account_entity *entity = account_find(&account, kind, name);
+	assert_int_equal(entity->outages.count, 1);
+	const struct account_outage *outage = entity->outages.items;
 	if (outage->planned != row->is_planned || strstr(outage->cause, row->cause) == NULL)
 		fail_msg("expected \"%s\", got \"%s\" with planned=%d", row->cause, outage->cause,
 			 outage->planned);
@@ -211,11 +211,11 @@ static void a_change_of_node_is_a_failover_only_after_an_unplanned_outage(void *
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct account account = account_of(rows[i].states, ARRAY_SIZE(rows[i].states));
-		const struct account_thing *thing =
+		const struct account_entity *entity =
 			account_find(&account, ACCOUNT_RESOURCE, rows[i].resource);
-		assert_int_equal(thing->outages.count, rows[i].outages);
-		assert_int_equal(thing->failovers, rows[i].failovers);
-		assert_int_equal(thing->moves, rows[i].moves);
+		assert_int_equal(entity->outages.count, rows[i].outages);
+		assert_int_equal(entity->failovers, rows[i].failovers);
+		assert_int_equal(entity->moves, rows[i].moves);
 		account_done(&account);
 	}
 }
@@ -224,7 +224,7 @@ static void the_time_without_a_status_is_unknown_and_does_not_end_an_outage(void
 {
 	static const unsigned states[] = { HEALTHY, FAILED, UNREADABLE, UNREADABLE, HEALTHY };
 	struct account account = account_of(states, ARRAY_SIZE(states));
-	const struct account_thing *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
 	assert_int_equal(vip->up_ms, 2 * STEP_MS);
 	assert_int_equal(account_lost_ms(vip, false), STEP_MS);
 	assert_int_equal(account_unknown_ms(&account, vip), 2 * STEP_MS);
@@ -279,10 +279,10 @@ static void an_application_is_up_while_exactly_one_primary_serves(void **state)
 		cluster.applications = &store;
 		cluster.application_count = 1;
 		account_update(&account, &cluster, BUILDER_NOW_MS);
-		const struct account_thing *thing =
+		const struct account_entity *entity =
 			account_find(&account, ACCOUNT_APPLICATION, "Store");
-		assert_int_equal(thing->state, rows[i].state);
-		assert_int_equal(same_text(thing->place, "oak"), rows[i].state == ACCOUNT_UP);
+		assert_int_equal(entity->state, rows[i].state);
+		assert_int_equal(same_text(entity->place, "oak"), rows[i].state == ACCOUNT_UP);
 		account_done(&account);
 	}
 	cluster_free(joined);

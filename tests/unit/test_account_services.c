@@ -119,7 +119,7 @@ static void a_minute_of_a_fault_is_lost_planned_or_unknown(void **state)
 	for (size_t i = 0; i < 2 * ARRAY_SIZE(rows); i++) {
 		const size_t row = i / 2;
 		struct account account = account_of(rows[row].faults, i % 2 == 0);
-		const struct account_thing *web = account_find(&account, ACCOUNT_SERVICE, "web");
+		const struct account_entity *web = account_find(&account, ACCOUNT_SERVICE, "web");
 		assert_non_null(web);
 		assert_false(web->is_direct);
 		assert_int_equal(account_lost_ms(web, false), rows[row].lost * MINUTE_MS);
@@ -145,13 +145,13 @@ static void a_service_without_haproxy_is_only_in_the_account_of_a_recording(void
 	account_done(&account);
 
 	account = account_of(faults, true);
-	const struct account_thing *db = account_find(&account, ACCOUNT_SERVICE, "db");
+	const struct account_entity *db = account_find(&account, ACCOUNT_SERVICE, "db");
 	assert_non_null(db);
 	assert_true(db->is_direct);
 	assert_int_equal(account_lost_ms(db, false), MINUTE_MS);
 	assert_int_equal(db->needs.count, 1);
 	const struct account_need *need = db->needs.items;
-	assert_string_equal(account_thing_at(&account, need->resource)->name, "db");
+	assert_string_equal(account_entity_at(&account, need->resource)->name, "db");
 	account_done(&account);
 }
 
@@ -181,7 +181,7 @@ static void an_outage_begins_with_its_fault_and_is_marked_if_no_log_has_it(void 
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct account account = account_of(rows[i].faults, true);
-		const struct account_thing *web = account_find(&account, ACCOUNT_SERVICE, "web");
+		const struct account_entity *web = account_find(&account, ACCOUNT_SERVICE, "web");
 		const struct account_outage *outage = web->outages.items;
 		assert_int_equal(web->outages.count, 1);
 		if (strstr(outage->cause, rows[i].cause) == NULL)
@@ -216,7 +216,7 @@ static void the_next_state_may_end_an_outage_or_put_it_in_the_logs(void **state)
 		look(&account, 0, (struct faults){ 0 });
 		look(&account, 1, rows[i].first);
 		look(&account, 2, rows[i].then);
-		const struct account_thing *web = account_find(&account, ACCOUNT_SERVICE, "web");
+		const struct account_entity *web = account_find(&account, ACCOUNT_SERVICE, "web");
 		const struct account_outage *outage = web->outages.items;
 		assert_int_equal(web->outages.count, 1);
 		assert_int_equal(outage->open, rows[i].is_open);
@@ -258,10 +258,10 @@ static void without_a_vip_any_haproxy_that_has_a_server_will_do(void **state)
 static void a_service_remembers_only_the_resources_that_it_cannot_do_without(void **state)
 {
 	struct account account = account_of((struct faults){ .server = "DOWN" }, true);
-	const struct account_thing *web = account_find(&account, ACCOUNT_SERVICE, "web");
+	const struct account_entity *web = account_find(&account, ACCOUNT_SERVICE, "web");
 	const struct account_need *need = web->needs.items;
 	assert_int_equal(web->needs.count, 1);
-	assert_string_equal(account_thing_at(&account, need->resource)->name, "front");
+	assert_string_equal(account_entity_at(&account, need->resource)->name, "front");
 	assert_int_equal(need->only_vip_ms, BUILDER_NOW_MS);
 	assert_int_equal(need->seen_ms, BUILDER_NOW_MS + 2 * MINUTE_MS);
 	account_done(&account);
@@ -305,7 +305,7 @@ a_service_without_haproxy_has_the_cause_of_its_resource_and_always_knows_its_nee
 {
 	struct account account =
 		account_of((struct faults){ .stopped = "db", .is_disabled = true }, true);
-	const struct account_thing *db = account_find(&account, ACCOUNT_SERVICE, "db");
+	const struct account_entity *db = account_find(&account, ACCOUNT_SERVICE, "db");
 	assert_string_equal(((const struct account_outage *)db->outages.items)->cause,
 			    "db was down: it was disabled");
 	assert_int_equal(((const struct account_need *)db->needs.items)->seen_ms,

@@ -205,7 +205,7 @@ static void noted_begin(struct noted *n, enum note_outcome outcome)
 	n->built = built_new(b);
 	n->items[0] = (struct problem){ .id = PROBLEM_RESOURCE_STOPPED,
 					.severity = SEVERITY_CRITICAL,
-					.about = { .kind = THING_RESOURCE, .name = "web" },
+					.about = { .kind = ENTITY_RESOURCE, .name = "web" },
 					.subject = "web",
 					.since_ms = BEGUN + 1000,
 					.incident = 1,
@@ -378,7 +378,7 @@ static void a_standby_is_the_operators_only_if_the_action_made_it(void **state)
 	noted_begin(&n, NOTE_DONE);
 	n.items[0].id = PROBLEM_NODE_STANDBY;
 	n.items[0].by_person = true;
-	n.items[0].about = (struct thing){ .kind = THING_NODE, .name = "n2" };
+	n.items[0].about = (struct entity){ .kind = ENTITY_NODE, .name = "n2" };
 	assert_string_equal(author_words(&n.wc, 0, n.arena),
 			    "oper with holter: move web n2 (\"new disk\")");
 	assert_true(author_find(&n.wc, 0, n.arena).is_intended);

@@ -211,7 +211,7 @@ static const char *confirmation_of(const struct plan *plan)
 static const char *change_text(const struct step_change *c, struct arena *arena)
 {
 	return arena_printf(arena, "%d %s %s %s %d%d%d %d %lld", (int)c->kind,
-			    text_or(c->thing, "-"), text_or(c->name, "-"), text_or(c->value, "-"),
+			    text_or(c->entity, "-"), text_or(c->name, "-"), text_or(c->value, "-"),
 			    c->on, c->promoted, c->expires, (int)c->state, (long long)c->weight);
 }
 

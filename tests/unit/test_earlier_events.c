@@ -248,7 +248,7 @@ static void test_a_new_failure_has_the_logs_read(void **state)
 	const struct cluster_settings cluster = { 0 };
 	const struct problem failed = {
 		.id = PROBLEM_FAILED_ACTION,
-		.about = { .kind = THING_RESOURCE, .name = "vip", .node = "n1" },
+		.about = { .kind = ENTITY_RESOURCE, .name = "vip", .node = "n1" },
 		.code = "failed-action",
 		.subject = "vip@n1",
 		.lacks_reason = true
@@ -360,10 +360,10 @@ static void test_the_day_summary_has_each_interruption(void **state)
 	assert_int_equal(day->not_recorded.items[0].from_ms, day->to_ms - CLOCK_DAY_MS);
 	assert_int_equal(day->not_recorded.items[0].to_ms - day->not_recorded.items[0].from_ms,
 			 3600 * 1000);
-	assert_int_equal(day->thing_count, 1);
-	assert_string_equal(day->things[0].name, "venus");
-	assert_int_equal(day->things[0].spans.count, 1);
-	assert_int_equal(day->things[0].spans.items[0].state, DAY_PLANNED);
+	assert_int_equal(day->entity_count, 1);
+	assert_string_equal(day->entities[0].name, "venus");
+	assert_int_equal(day->entities[0].spans.count, 1);
+	assert_int_equal(day->entities[0].spans.items[0].state, DAY_PLANNED);
 	assert_int_equal(day->session_count, 1);
 	assert_string_equal(day->sessions[0].service, "web");
 	assert_int_equal(day->sessions[0].counts[0], 12);
@@ -408,9 +408,9 @@ static void count_summary(void *user)
 	++*(int *)user;
 }
 
-#define REPORT(things) \
-	"{\"schema\": \"holter-report/1\", \"to\": \"2026-03-02T10:00:00Z\", \"things\": [" things \
-	"]}"
+#define REPORT(entities) \
+	"{\"schema\": \"holter-report/1\", \"to\": \"2026-03-02T10:00:00Z\", \"things\": " \
+	"[" entities "]}"
 
 static void test_summaries_take_turns_and_follow_a_change(UNUSED void **state)
 {
@@ -446,7 +446,7 @@ static void test_summaries_take_turns_and_follow_a_change(UNUSED void **state)
 		fake_io_advance(fake, 1000);
 	}
 	assert_int_equal(count, 5);
-	assert_int_equal(day_summary_get(summaries[1])->thing_count, 1);
+	assert_int_equal(day_summary_get(summaries[1])->entity_count, 1);
 	for (size_t i = 1; i < ARRAY_SIZE(summaries); i++)
 		day_summary_free(summaries[i]);
 	fake_io_free(fake);

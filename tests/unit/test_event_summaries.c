@@ -34,7 +34,7 @@ static struct live_incident *site_fail(struct site *s, const char *name, enum fa
 		.severity = SEVERITY_WARNING,
 		.peak = SEVERITY_WARNING,
 		.cause = { .text = "it has failed", .said = { .name = name, .verb = VERB_FAILED } },
-		.place = { .depth = depth, .at = { .kind = THING_RESOURCE, .name = name } },
+		.place = { .depth = depth, .at = { .kind = ENTITY_RESOURCE, .name = name } },
 		.began_ms = s->now_ms,
 		.seen_ms = s->now_ms,
 		.ended_ms = -1,
@@ -132,7 +132,7 @@ static void assert_node_summary(bool is_lost, int down_s, enum severity severity
 		.said = { .name = "n2", .verb = VERB_IS, .state = "offline" },
 	};
 	node->main_place = (struct fault_place){ .depth = DEPTH_NODE,
-						 .at = { THING_NODE, "n2", "n2", NULL },
+						 .at = { ENTITY_NODE, "n2", "n2", NULL },
 						 .is_standing = !is_lost,
 						 .is_lost_node = is_lost };
 	node->cause = (struct problem){

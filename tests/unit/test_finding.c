@@ -18,7 +18,7 @@ static struct remedy_step unstandby = { STEP_SHOWN("pcs node unstandby n1") };
 static const struct problem items[] = {
 	{ .severity = SEVERITY_CRITICAL,
 	  .id = PROBLEM_NODE_UNCLEAN,
-	  .about = { .kind = THING_NODE, .name = "n1" },
+	  .about = { .kind = ENTITY_NODE, .name = "n1" },
 	  .code = "node-unclean",
 	  .subject = "n1",
 	  .text = "n1 is unclean",
@@ -27,7 +27,7 @@ static const struct problem items[] = {
 	  .cause = PROBLEM_NO_CAUSE },
 	{ .severity = SEVERITY_WARNING,
 	  .id = PROBLEM_RESOURCE_STOPPED,
-	  .about = { .kind = THING_RESOURCE, .name = "vip" },
+	  .about = { .kind = ENTITY_RESOURCE, .name = "vip" },
 	  .code = "resource-stopped",
 	  .subject = "vip",
 	  .text = "vip is stopped\033[31m",
@@ -37,7 +37,7 @@ static const struct problem items[] = {
 	  .cause = 0 },
 	{ .severity = SEVERITY_WARNING,
 	  .id = PROBLEM_NODE_STANDBY,
-	  .about = { .kind = THING_NODE, .name = "n1" },
+	  .about = { .kind = ENTITY_NODE, .name = "n1" },
 	  .code = "node-standby",
 	  .subject = "n1",
 	  .text = "n1 is in standby",
@@ -64,7 +64,7 @@ static const struct problem *find(const struct built *built, enum subject_kind k
 	return finding_worst_problem(&built->wc, &subject, command);
 }
 
-static void a_thing_has_its_gravest_problem(UNUSED void **state)
+static void an_entity_has_its_gravest_problem(UNUSED void **state)
 {
 	struct built built = two_nodes();
 	assert_ptr_equal(find(&built, SUBJECT_NODE, "n1", false), &items[0]);
@@ -147,7 +147,7 @@ static void a_logged_error_of_an_agent_is_the_reason(UNUSED void **state)
 	const struct problem failed = {
 		.severity = SEVERITY_CRITICAL,
 		.id = PROBLEM_FAILED_ACTION,
-		.about = { .kind = THING_RESOURCE, .name = "vip", .node = "n1" },
+		.about = { .kind = ENTITY_RESOURCE, .name = "vip", .node = "n1" },
 		.code = "failed-action",
 		.subject = "vip@n1",
 		.text = "vip failed on n1 (start: error)",
@@ -183,7 +183,7 @@ static void a_logged_error_of_an_agent_is_the_reason(UNUSED void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_thing_has_its_gravest_problem),
+		cmocka_unit_test(an_entity_has_its_gravest_problem),
 		cmocka_unit_test(a_finding_has_its_cause_effects_and_next_step),
 		cmocka_unit_test(a_story_from_the_logs_is_the_reason),
 		cmocka_unit_test(a_logged_error_of_an_agent_is_the_reason),

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* On the web page a word is a link only where it names the thing. */
+/* On the web page a word is a link only where it names the entity. */
 
 #include <stdlib.h>
 #include <string.h>

@@ -27,11 +27,12 @@ static struct day_span span(const char *from, int64_t length_ms, enum day_state 
 	return (struct day_span){ moment(from), moment(from) + length_ms, state, "" };
 }
 
-/* The bar of a thing that was recorded for `known_ms`, up to 10:00 on 31 March. The caller frees it. */
+/* The bar of an entity that was recorded for `known_ms`, up to 10:00 on 31 March. The caller frees
+ * it. */
 static char *bar_since(int64_t from_ms, struct day_span *spans, size_t count, int64_t known_ms,
 		       int64_t ppm)
 {
-	struct day_thing thing = {
+	struct day_entity entity = {
 		.kind = "service",
 		.name = "web",
 		.spans = { spans, count },
@@ -42,8 +43,8 @@ static char *bar_since(int64_t from_ms, struct day_span *spans, size_t count, in
 		.to_ms = moment("2026-03-31T10:00:00Z"),
 		.length_ms = DAY_MONTH_MS,
 		.from_ms = from_ms,
-		.things = &thing,
-		.thing_count = 1,
+		.entities = &entity,
+		.entity_count = 1,
 	};
 	const struct html_links links = { .served = true };
 	char *text = NULL;
@@ -86,7 +87,7 @@ static void a_day_shows_an_outage_before_planned_interruptions(void **state)
 	free(bar);
 }
 
-static void days_before_the_first_record_of_a_thing_are_unknown(void **state)
+static void days_before_the_first_record_of_an_entity_are_unknown(void **state)
 {
 	char *bar = bar_of(NULL, 0, 5 * CLOCK_DAY_MS, 1000000);
 	assert_non_null(strstr(bar, "<title>Mon 02 Mar to Wed 25 Mar: no data</title>"));
@@ -108,7 +109,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_short_recording_fills_the_bar),
 		cmocka_unit_test(a_day_shows_an_outage_before_planned_interruptions),
-		cmocka_unit_test(days_before_the_first_record_of_a_thing_are_unknown),
+		cmocka_unit_test(days_before_the_first_record_of_an_entity_are_unknown),
 		cmocka_unit_test(a_mostly_unknown_day_is_not_good),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -259,21 +259,21 @@ static void describe_span(int64_t from_ms, int64_t to_ms, const char *text, stru
 
 static void describe(const struct past_outages *outages, struct bytes *out)
 {
-	VEC_FOREACH (const struct account_thing, thing, &outages->account.things) {
-		bytes_printf(out, "%zu %zu ", thing->moves, thing->failovers);
-		describe_span(thing->up_ms, thing->known_ms, thing->key, out);
-		describe_span(thing->seen_from_ms, thing->seen_to_ms, text_or(thing->place, ""),
+	VEC_FOREACH (const struct account_entity, entity, &outages->account.entities) {
+		bytes_printf(out, "%zu %zu ", entity->moves, entity->failovers);
+		describe_span(entity->up_ms, entity->known_ms, entity->key, out);
+		describe_span(entity->seen_from_ms, entity->seen_to_ms, text_or(entity->place, ""),
 			      out);
-		VEC_FOREACH (const struct account_outage, outage, &thing->outages) {
+		VEC_FOREACH (const struct account_outage, outage, &entity->outages) {
 			bytes_printf(out, "%d%d%d ", outage->planned, outage->open,
 				     outage->guessed);
 			describe_span(outage->from_ms, outage->to_ms, outage->cause, out);
 		}
-		VEC_FOREACH (const struct account_unknown, span, &thing->unknown)
+		VEC_FOREACH (const struct account_unknown, span, &entity->unknown)
 			describe_span(span->from_ms, span->to_ms, span->cause, out);
-		VEC_FOREACH (const struct account_need, need, &thing->needs)
+		VEC_FOREACH (const struct account_need, need, &entity->needs)
 			describe_span(0, 0,
-				      account_thing_at(&outages->account, need->resource)->key,
+				      account_entity_at(&outages->account, need->resource)->key,
 				      out);
 	}
 	VEC_FOREACH (const struct account_unknown, span, &outages->account.blind)
@@ -409,8 +409,8 @@ static void assert_in_bounds(const struct recording_index *index, int64_t to_ms)
 	}
 	index_transitions_read(index, BEGIN_MS, to_ms, &account);
 	account_end(&account, to_ms);
-	VEC_FOREACH (const struct account_thing, thing, &account.things)
-		assert_in_range(thing->up_ms, 0, thing->known_ms);
+	VEC_FOREACH (const struct account_entity, entity, &account.entities)
+		assert_in_range(entity->up_ms, 0, entity->known_ms);
 	struct vec sessions = numbers_read_sessions(&counters, BEGIN_MS, to_ms, said.arena);
 	vec_done(&sessions);
 	vec_done(&notes);

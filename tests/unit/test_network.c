@@ -995,7 +995,7 @@ static void an_outage_lasts_until_its_probe_works_again(void **state)
 		judged_done(&judged);
 	}
 	account_end(&account, BUILDER_NOW_MS + 60000);
-	const struct account_thing *shop = account_find(&account, ACCOUNT_SERVICE, "shop");
+	const struct account_entity *shop = account_find(&account, ACCOUNT_SERVICE, "shop");
 	assert_int_equal(shop->outages.count, 1);
 	assert_false(((const struct account_outage *)shop->outages.items)->open);
 	assert_int_equal(account_lost_ms(shop, false), 20000);
@@ -1062,7 +1062,7 @@ static void an_outage_does_not_reach_back_to_when_a_stray_vip_served(void **stat
 	}
 	account_end(&account, BUILDER_NOW_MS + 70000);
 	account_correct(&account, &events, 0);
-	const struct account_thing *shop = account_find(&account, ACCOUNT_SERVICE, "shop");
+	const struct account_entity *shop = account_find(&account, ACCOUNT_SERVICE, "shop");
 	assert_int_equal(account_lost_ms(shop, false) + account_lost_ms(shop, true), 10000);
 	account_done(&account);
 }

@@ -74,8 +74,8 @@ static struct problem stopped(const char *node)
 
 static struct problem unread(enum problem_code id, const char *source)
 {
-	return make(id, (struct thing){ .kind = source[0] == '\0' ? THING_CLUSTER : THING_SOURCE,
-					.name = source });
+	return make(id, (struct entity){ .kind = source[0] == '\0' ? ENTITY_CLUSTER : ENTITY_SOURCE,
+					 .name = source });
 }
 
 static char *save(size_t *len)
@@ -235,7 +235,7 @@ static void a_restart_does_not_take_an_outage_for_a_wider_one(void **state)
 
 static struct problem failure(enum problem_code id)
 {
-	struct problem p = make(id, (struct thing){ THING_RESOURCE, "db", "ctl2", NULL });
+	struct problem p = make(id, (struct entity){ ENTITY_RESOURCE, "db", "ctl2", NULL });
 	p.over = id == PROBLEM_FAILED_ACTION_OLD;
 	p.severity = p.over ? SEVERITY_WARNING : SEVERITY_CRITICAL;
 	return p;
@@ -367,7 +367,7 @@ static void a_hook_gets_backend_down_after_failing_requests(void **state)
 
 static void a_second_fault_that_prolongs_an_outage_is_told_once(void **state)
 {
-	const struct thing haproxy = { THING_RESOURCE, "haproxy", "ctl1", NULL };
+	const struct entity haproxy = { ENTITY_RESOURCE, "haproxy", "ctl1", NULL };
 	const struct problem stopped =
 		because(make(PROBLEM_RESOURCE_STOPPED, haproxy), REASON_CONFIG);
 	const struct problem failed =

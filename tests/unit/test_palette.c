@@ -362,7 +362,7 @@ static void set_echo(struct shown *f)
 		names[i] = is_job ? "job" : command_at(i)->name;
 		all[i] = (struct palette_verb){ .name = names[i],
 						.arguments = { is_job ? PALETTE_TEXT
-								      : PALETTE_THING },
+								      : PALETTE_ENTITY },
 						.repeats = !is_job,
 						.help = "",
 						.run = echo,

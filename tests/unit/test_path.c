@@ -514,7 +514,7 @@ static void apis_that_fail_with_their_database_are_one_problem(void **state)
 	built_done(&built);
 }
 
-static void a_database_is_never_the_only_thing_affected(void **state)
+static void a_database_is_never_the_only_entity_affected(void **state)
 {
 	struct built built = build(&(struct topology){
 		.node_count = 3, .service_count = 3, .damage = BACKEND_CUT_OFF });
@@ -661,7 +661,7 @@ static void the_downtime_of_a_service_is_that_of_its_path(void **state)
 			built_done(&built);
 		}
 		account_end(&account, BUILDER_NOW_MS + 180000);
-		const struct account_thing *mysql =
+		const struct account_entity *mysql =
 			account_find(&account, ACCOUNT_SERVICE, "mysql");
 		assert_int_equal(account_lost_ms(mysql, rows[i].planned), rows[i].lost_ms);
 		assert_int_equal(mysql->up_ms, 180000 - rows[i].lost_ms);
@@ -727,7 +727,7 @@ static void the_outage_of_a_backend_is_timed_by_the_resource_behind_it(void **st
 	account_update(&account, built.cluster, BUILDER_NOW_MS);
 	const struct account_need *need =
 		vec_last(&account_find(&account, ACCOUNT_SERVICE, "mysql")->needs, sizeof(*need));
-	assert_string_equal(account_thing_at(&account, need->resource)->name, "mysql");
+	assert_string_equal(account_entity_at(&account, need->resource)->name, "mysql");
 	account_done(&account);
 	built_done(&built);
 }
@@ -891,7 +891,7 @@ int main(void)
 		cmocka_unit_test(a_moving_vip_is_not_blamed_on_a_server_behind_it),
 		cmocka_unit_test(a_long_cycle_of_needs_is_solved),
 		cmocka_unit_test(apis_that_fail_with_their_database_are_one_problem),
-		cmocka_unit_test(a_database_is_never_the_only_thing_affected),
+		cmocka_unit_test(a_database_is_never_the_only_entity_affected),
 		cmocka_unit_test(a_hung_haproxy_takes_the_services_of_its_vip_down),
 		cmocka_unit_test(a_host_that_does_not_answer_is_no_reason_to_move_its_vip),
 		cmocka_unit_test(an_idle_haproxy_says_nothing_of_the_one_in_use),

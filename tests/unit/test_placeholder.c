@@ -20,7 +20,8 @@ static struct built world(void)
 	return built_new(b);
 }
 
-/* Checks the result of filling in a word for a thing; NULL: it fails with `refusal` in the error. */
+/* Checks the result of filling in a word for an entity; NULL: it fails with `refusal` in the
+ * error. */
 static void check(enum subject_kind kind, const char *key, const char *word, const char *wanted,
 		  const char *refusal)
 {
@@ -42,7 +43,7 @@ static void check(enum subject_kind kind, const char *key, const char *word, con
 	built_done(&built);
 }
 
-static void a_thing_has_its_values(UNUSED void **state)
+static void an_entity_has_its_values(UNUSED void **state)
 {
 	check(SUBJECT_NODE, "n1", "root@{node}", "root@n1", NULL);
 	check(SUBJECT_NODE, "a b; c", "{node}", "a b; c", NULL);
@@ -74,7 +75,7 @@ static void words_are_checked(UNUSED void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_thing_has_its_values),
+		cmocka_unit_test(an_entity_has_its_values),
 		cmocka_unit_test(missing_and_unsafe_values_are_refused),
 		cmocka_unit_test(words_are_checked),
 	};

@@ -29,7 +29,7 @@
 #define SHOP_DOWN "Server shop/s2 is DOWN, reason: Layer4 connection problem"
 #define WIKI_DOWN "backend 'wiki' has no server available!"
 
-static const struct thing shop = { THING_BACKEND, "shop", NULL, "shop" };
+static const struct entity shop = { ENTITY_BACKEND, "shop", NULL, "shop" };
 
 /* shop has lost s2, and wiki is up. */
 static struct builder *make_site(void)
@@ -114,11 +114,11 @@ static void a_node_that_was_stopped_may_still_fail_to_start(UNUSED void **state)
 static void a_line_must_not_name_another_subject(UNUSED void **state)
 {
 #define PCMK "/var/log/pacemaker/pacemaker.log"
-	const struct thing s2 = { THING_SERVER, "shop/s2", NULL, "shop" };
-	const struct thing proxy = { .kind = THING_RESOURCE, .name = "proxy" };
-	const struct thing n2 = { .kind = THING_NODE, .name = "n2" };
+	const struct entity s2 = { ENTITY_SERVER, "shop/s2", NULL, "shop" };
+	const struct entity proxy = { .kind = ENTITY_RESOURCE, .name = "proxy" };
+	const struct entity n2 = { .kind = ENTITY_NODE, .name = "n2" };
 	const struct {
-		struct thing about;
+		struct entity about;
 		struct mention line;
 		bool is_of_other;
 	} rows[] = {
@@ -225,7 +225,7 @@ static void a_first_look_dates_a_fault_by_its_health_checks(UNUSED void **state)
 static void only_its_own_recovery_shows_when_a_service_worked(UNUSED void **state)
 {
 	struct service_cost cost = { .service = "shop" };
-	struct live_incident it = { .cause.about = { THING_RESOURCE, "db", NULL, NULL },
+	struct live_incident it = { .cause.about = { ENTITY_RESOURCE, "db", NULL, NULL },
 				    .ended_ms = AGO(40) };
 	const struct live_incidents all = { .items = &it, .count = 1 };
 	const struct problem p = { .about = shop };
@@ -296,7 +296,7 @@ static void a_victims_requests_are_no_evidence(UNUSED void **state)
 	causes.history = &history;
 	assert_int_equal(count_requests(&causes, PROBLEM_NO_CAUSE), 1);
 	assert_int_equal(count_requests(&causes, 0), 0);
-	it.cause.about = (struct thing){ .kind = THING_RESOURCE, .name = "db" };
+	it.cause.about = (struct entity){ .kind = ENTITY_RESOURCE, .name = "db" };
 	assert_int_equal(count_requests(&causes, PROBLEM_NO_CAUSE), 0);
 	cluster_free(cluster);
 }

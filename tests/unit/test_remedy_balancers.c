@@ -54,7 +54,7 @@ static void assert_rows(struct problem problem, const struct row *rows, size_t c
 	}
 }
 
-static struct problem about(enum problem_code id, enum thing_kind kind, const char *name)
+static struct problem about(enum problem_code id, enum entity_kind kind, const char *name)
 {
 	return (struct problem){ .id = id,
 				 .severity = SEVERITY_WARNING,
@@ -79,7 +79,7 @@ static void a_haproxy_is_restarted_unattended_only_if_it_takes_no_vip(void **sta
 		{ HOST("lb1", "running", "stopped", "") LOWER STOPS("haproxy"),
 		  "stop-interference haproxy on lb1; haproxy-restart lb1" },
 	};
-	assert_rows(about(PROBLEM_HAPROXY_DOWN, THING_HAPROXY, "lb1"), rows, ARRAY_SIZE(rows));
+	assert_rows(about(PROBLEM_HAPROXY_DOWN, ENTITY_HAPROXY, "lb1"), rows, ARRAY_SIZE(rows));
 }
 
 static void the_source_of_a_dead_haproxy_has_its_steps(void **state)
@@ -90,12 +90,12 @@ static void the_source_of_a_dead_haproxy_has_its_steps(void **state)
 	snapshot->sources[0].status.state = FETCH_FAILED;
 	remedies_add_network(snapshot, "network:lb1", HOST("lb1", "running", "stopped", "") LOWER);
 	struct cluster *cluster = recorded_cluster(snapshot);
-	struct problem root = about(PROBLEM_HAPROXY_DOWN, THING_HAPROXY, "lb1");
+	struct problem root = about(PROBLEM_HAPROXY_DOWN, ENTITY_HAPROXY, "lb1");
 	const struct quote quote = { "no file", "haproxy.service", BUILDER_NOW_MS, .host = "lb1",
 				     .is_of_failed_start = true };
 	root.quotes = (struct quotes){ &quote, 1 };
 	assert_remedy_below(cluster, root,
-			    about(PROBLEM_SOURCE_FAILED, THING_SOURCE, "haproxy:lb1"),
+			    about(PROBLEM_SOURCE_FAILED, ENTITY_SOURCE, "haproxy:lb1"),
 			    "fix-file haproxy.service on lb1; haproxy-restart lb1");
 	cluster_free(cluster);
 }
@@ -108,7 +108,7 @@ static void a_fixed_configuration_is_reloaded_unless_haproxy_is_down(void **stat
 		{ HOST("lb1", "running", "stopped", "unknown keyword"),
 		  "fix-file; haproxy-restart lb1; !haproxy-reload" },
 	};
-	assert_rows(about(PROBLEM_HAPROXY_CONF_INVALID, THING_HAPROXY, "lb1"), rows,
+	assert_rows(about(PROBLEM_HAPROXY_CONF_INVALID, ENTITY_HAPROXY, "lb1"), rows,
 		    ARRAY_SIZE(rows));
 }
 
@@ -119,7 +119,7 @@ static void a_changed_limit_is_reloaded_by_each_haproxy_that_responds(void **sta
 		{ HOST("lb1", "running", "stopped", ""),
 		  "!haproxy-reload lb1; haproxy-reload lb2" },
 	};
-	struct problem full = about(PROBLEM_FRONTEND_FULL, THING_FRONTEND, "shop");
+	struct problem full = about(PROBLEM_FRONTEND_FULL, ENTITY_FRONTEND, "shop");
 	assert_rows(full, rows, ARRAY_SIZE(rows));
 	full.over = true;
 	assert_rows(full, &(struct row){ HEALTHY("lb1"), "wait; !fix-file; !haproxy-reload" }, 1);
@@ -127,9 +127,9 @@ static void a_changed_limit_is_reloaded_by_each_haproxy_that_responds(void **sta
 
 static void only_the_haproxy_with_a_closed_frontend_is_reloaded(void **state)
 {
-	assert_rows(about(PROBLEM_FRONTEND_CLOSED, THING_FRONTEND, "shop"),
+	assert_rows(about(PROBLEM_FRONTEND_CLOSED, ENTITY_FRONTEND, "shop"),
 		    &(struct row){ HEALTHY("lb1"), "haproxy-reload lb1; !haproxy-reload lb2" }, 1);
-	assert_rows(about(PROBLEM_FRONTEND_CLOSED, THING_FRONTEND, "api"),
+	assert_rows(about(PROBLEM_FRONTEND_CLOSED, ENTITY_FRONTEND, "api"),
 		    &(struct row){ HEALTHY("lb1"), "!haproxy-reload" }, 1);
 }
 
@@ -154,7 +154,7 @@ static void a_vrrp_fault_is_repaired_by_its_cause(void **state)
 		{ HOST("lb1", "suspended", "running", "") LOWER,
 		  "keepalived-restart lb1 (unattended)" },
 	};
-	assert_rows(about(PROBLEM_VRRP_FAULT, THING_VIP, VIP), rows, ARRAY_SIZE(rows));
+	assert_rows(about(PROBLEM_VRRP_FAULT, ENTITY_VIP, VIP), rows, ARRAY_SIZE(rows));
 }
 
 static void a_stopped_daemon_is_left_alone_even_while_clients_fail(void **state)
@@ -166,7 +166,7 @@ static void a_stopped_daemon_is_left_alone_even_while_clients_fail(void **state)
 		{ HOST("lb1", "stopped", "suspended", "") HOLDS LOWER,
 		  "keepalived-restart lb1 (unattended)" },
 	};
-	struct problem outage = about(PROBLEM_VIP_UNHELD, THING_VIP, VIP);
+	struct problem outage = about(PROBLEM_VIP_UNHELD, ENTITY_VIP, VIP);
 	outage.severity = SEVERITY_CRITICAL;
 	outage.kind = PROBLEM_LOSS;
 	assert_rows(outage, rows, ARRAY_SIZE(rows));
@@ -192,7 +192,7 @@ static void two_holders_differ_in_their_configuration_or_do_not_hear_each_other(
 	};
 	struct arena *arena = arena_new();
 	const struct remedy_step look = REMEDY_LOOK(arena, "lb1", "look", "ip", "address");
-	struct problem shared = about(PROBLEM_VIP_SHARED, THING_VIP, VIP);
+	struct problem shared = about(PROBLEM_VIP_SHARED, ENTITY_VIP, VIP);
 	assert_rows(shared, rows, ARRAY_SIZE(rows));
 	shared.advice.first = &look;
 	assert_rows(shared, &(struct row){ HEALTHY("lb1") HOLDS LOWER, "inspect; unblock-traffic" },
@@ -237,7 +237,7 @@ static void only_its_own_vips_are_moved_from_a_hung_haproxy(void **state)
 {
 	struct pcmk_resource *near;
 	struct cluster *cluster = builder_join(with_pacemaker(&near), NULL, 0);
-	struct problem hung = about(PROBLEM_HAPROXY_NOT_RESPONDING, THING_HAPROXY, "oak");
+	struct problem hung = about(PROBLEM_HAPROXY_NOT_RESPONDING, ENTITY_HAPROXY, "oak");
 	hung.about.node = "oak";
 	assert_remedy(cluster, hung, "move near; haproxy-restart oak (stops); !move far; !move db");
 	hung.advice.first = STEP_LOOK(NULL, "ping", "-c", "3", "oak");
@@ -266,7 +266,7 @@ static void a_missing_vip_is_probed_again_after_the_maintenance_that_hides_it(vo
 		remedies_add_network(snapshot, "network:elm",
 				     HOST("elm", "unknown", "running", ""));
 		struct cluster *cluster = recorded_cluster(snapshot);
-		assert_remedy(cluster, about(PROBLEM_VIP_UNHELD, THING_RESOURCE, "near"),
+		assert_remedy(cluster, about(PROBLEM_VIP_UNHELD, ENTITY_RESOURCE, "near"),
 			      rows[i].expected);
 		cluster_free(cluster);
 	}
@@ -279,7 +279,7 @@ static void a_second_copy_of_a_vip_is_removed_where_pacemaker_does_not_run_it(vo
 	remedies_add_network(snapshot, "network:oak", HOST("oak", "unknown", "running", "") HOLDS);
 	remedies_add_network(snapshot, "network:elm", HOST("elm", "unknown", "running", "") HOLDS);
 	struct cluster *cluster = recorded_cluster(snapshot);
-	assert_remedy(cluster, about(PROBLEM_VIP_SHARED, THING_RESOURCE, "near"),
+	assert_remedy(cluster, about(PROBLEM_VIP_SHARED, ENTITY_RESOURCE, "near"),
 		      "refresh near elm (stops); run-command ssh elm ip address flush to " VIP
 		      "; !refresh near oak; !run-command ssh oak");
 	cluster_free(cluster);
@@ -292,9 +292,9 @@ static void an_unreadable_haproxy_is_restarted_only_if_its_host_says_that_it_is_
 		  "haproxy-restart lb1; !haproxy-restart lb2" },
 		{ HEALTHY("lb1"), "!haproxy-restart; !power-on" },
 	};
-	assert_rows(about(PROBLEM_SOURCE_FAILED, THING_SOURCE, "haproxy:lb1"), rows,
+	assert_rows(about(PROBLEM_SOURCE_FAILED, ENTITY_SOURCE, "haproxy:lb1"), rows,
 		    ARRAY_SIZE(rows));
-	assert_rows(about(PROBLEM_CLUSTER_UNREACHABLE, THING_CLUSTER, NULL), rows,
+	assert_rows(about(PROBLEM_CLUSTER_UNREACHABLE, ENTITY_CLUSTER, NULL), rows,
 		    ARRAY_SIZE(rows));
 }
 
@@ -310,9 +310,9 @@ static void what_keeps_stopping_a_daemon_is_ended_before_its_restart(void **stat
 		HEALTHY("lb1") LOWER STOPS("keepalived"),
 		"stop-interference keepalived on lb1; !keepalived-restart"
 	};
-	assert_rows(about(PROBLEM_STOPPED_REPEATEDLY, THING_HAPROXY, "lb1"), haproxy,
+	assert_rows(about(PROBLEM_STOPPED_REPEATEDLY, ENTITY_HAPROXY, "lb1"), haproxy,
 		    ARRAY_SIZE(haproxy));
-	assert_rows(about(PROBLEM_STOPPED_REPEATEDLY, THING_VIP, VIP), &keepalived, 1);
+	assert_rows(about(PROBLEM_STOPPED_REPEATEDLY, ENTITY_VIP, VIP), &keepalived, 1);
 }
 
 static void a_missing_backend_is_added_only_where_it_is_missing(void **state)
@@ -322,7 +322,7 @@ static void a_missing_backend_is_added_only_where_it_is_missing(void **state)
 	builder_haproxy(b, "oak");
 	builder_haproxy(b, "elm");
 	struct cluster *cluster = builder_join(b, NULL, 0);
-	struct problem missing = about(PROBLEM_BACKEND_MISSING, THING_BACKEND, "shop");
+	struct problem missing = about(PROBLEM_BACKEND_MISSING, ENTITY_BACKEND, "shop");
 	missing.about.node = "oak";
 	missing.advice.first = STEP_DO(DO_MOVE, "near");
 	assert_remedy(cluster, missing,
@@ -335,7 +335,7 @@ static void a_vip_without_haproxy_is_moved(void **state)
 {
 	struct pcmk_resource *near;
 	struct cluster *cluster = builder_join(with_pacemaker(&near), NULL, 0);
-	assert_remedy(cluster, about(PROBLEM_VIP_WITHOUT_PROXY, THING_RESOURCE, "near"),
+	assert_remedy(cluster, about(PROBLEM_VIP_WITHOUT_PROXY, ENTITY_RESOURCE, "near"),
 		      "move near; !move far");
 	cluster_free(cluster);
 }
@@ -361,7 +361,7 @@ static void a_host_is_powered_on_only_if_nothing_of_it_responds(void **state)
 		if (rows[i].reports_units)
 			remedies_add_units(snapshot, "lb1", "");
 		struct cluster *cluster = recorded_cluster(snapshot);
-		assert_remedy(cluster, about(PROBLEM_SOURCE_FAILED, THING_SOURCE, "haproxy:lb1"),
+		assert_remedy(cluster, about(PROBLEM_SOURCE_FAILED, ENTITY_SOURCE, "haproxy:lb1"),
 			      rows[i].expected);
 		cluster_free(cluster);
 	}
@@ -402,7 +402,7 @@ static void a_host_that_only_holter_has_lost_is_not_powered_on(void **state)
 		snprintf(document, sizeof(document), HEALTHY("lb2") "%s", rows[i].lb2);
 		remedies_add_network(snapshot, "network:lb2", document);
 		struct cluster *cluster = recorded_cluster(snapshot);
-		assert_remedy(cluster, about(PROBLEM_SOURCE_FAILED, THING_SOURCE, "haproxy:lb1"),
+		assert_remedy(cluster, about(PROBLEM_SOURCE_FAILED, ENTITY_SOURCE, "haproxy:lb1"),
 			      rows[i].expected);
 		cluster_free(cluster);
 	}
@@ -437,7 +437,7 @@ static void a_vip_is_not_moved_from_a_haproxy_that_may_only_be_busy(void **state
 		{ FETCH_FAILED, HOST("oak", "unknown", "stopped", ""),
 		  "move near (low); !haproxy-restart" },
 	};
-	struct problem hung = about(PROBLEM_HAPROXY_NOT_RESPONDING, THING_HAPROXY, "oak");
+	struct problem hung = about(PROBLEM_HAPROXY_NOT_RESPONDING, ENTITY_HAPROXY, "oak");
 	hung.about.node = "oak";
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct cluster *cluster = with_oak(rows[i].haproxy, rows[i].oak);
@@ -478,7 +478,7 @@ static void a_bind_address_is_given_to_a_vip_only_if_just_one_is_unused(void **s
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct cluster *cluster = with_oak(FETCH_OK, rows[i].oak);
-		assert_remedy(cluster, about(PROBLEM_VIP_UNHELD, THING_VIP, "192.0.2.7"),
+		assert_remedy(cluster, about(PROBLEM_VIP_UNHELD, ENTITY_VIP, "192.0.2.7"),
 			      rows[i].expected);
 		cluster_free(cluster);
 	}
@@ -487,7 +487,7 @@ static void a_bind_address_is_given_to_a_vip_only_if_just_one_is_unused(void **s
 static void a_limit_of_one_process_is_fixed_in_its_file_and_reloaded_only_there(void **state)
 {
 	assert_rows(
-		about(PROBLEM_HAPROXY_FULL, THING_SOURCE, "haproxy:lb1"),
+		about(PROBLEM_HAPROXY_FULL, ENTITY_SOURCE, "haproxy:lb1"),
 		&(struct row){ "host\tlb1\trunning\trunning\t/srv/lb.cfg\t\n",
 			       "fix-file /srv/lb.cfg; haproxy-reload lb1; !haproxy-reload lb2" },
 		1);
@@ -495,7 +495,7 @@ static void a_limit_of_one_process_is_fixed_in_its_file_and_reloaded_only_there(
 
 static void a_vrrp_fault_is_repaired_only_on_its_own_host(void **state)
 {
-	struct problem fault = about(PROBLEM_VRRP_FAULT, THING_VIP, VIP);
+	struct problem fault = about(PROBLEM_VRRP_FAULT, ENTITY_VIP, VIP);
 	fault.node = "lb2";
 	assert_rows(fault,
 		    &(struct row){ HEALTHY("lb1") LOWER FAULT("interface"),
@@ -505,7 +505,7 @@ static void a_vrrp_fault_is_repaired_only_on_its_own_host(void **state)
 
 static void a_limit_from_the_socket_is_reloaded_away_but_not_unattended(void **state)
 {
-	assert_rows(about(PROBLEM_HAPROXY_LIMITED, THING_SOURCE, "haproxy:lb1"),
+	assert_rows(about(PROBLEM_HAPROXY_LIMITED, ENTITY_SOURCE, "haproxy:lb1"),
 		    &(struct row){ "host\tlb1\trunning\trunning\t/srv/lb.cfg\t\nsets-no-limit\n",
 				   "haproxy-reload lb1 (low); fix-file" },
 		    1);

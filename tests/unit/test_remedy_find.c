@@ -150,7 +150,7 @@ static void the_command_of_a_problem_is_its_first_step_and_the_next_action_follo
 {
 	struct arena *arena = arena_new();
 	struct problem looping = { .id = PROBLEM_RESOURCE_LOOPING,
-				   .about = { THING_RESOURCE, "vip", .node = "node1" },
+				   .about = { ENTITY_RESOURCE, "vip", .node = "node1" },
 				   .cause = PROBLEM_NO_CAUSE };
 	struct problem near = looping;
 	struct problem looked = looping;
@@ -257,7 +257,7 @@ static void the_short_form_says_whether_a_manual_step_is_a_condition_or_a_fallba
 	struct arena *arena = arena_new();
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct problem looping = { .id = PROBLEM_RESOURCE_LOOPING,
-					   .about = { THING_RESOURCE, "vip", .node = "node1" },
+					   .about = { ENTITY_RESOURCE, "vip", .node = "node1" },
 					   .cause = PROBLEM_NO_CAUSE,
 					   .advice.first =
 						   advice_note(arena, "helps", rows[i].first) };
@@ -288,7 +288,7 @@ static void every_problem_above_a_notice_has_a_step(void **state)
 {
 	struct cluster *cluster = recorded_cluster(builder_snapshot(plane_new().b));
 	for (enum problem_code id = PROBLEM_NONE + 1; id < PROBLEM_CODE_COUNT; id++) {
-		for (enum thing_kind kind = THING_CLUSTER; kind <= THING_VIP; kind++) {
+		for (enum entity_kind kind = ENTITY_CLUSTER; kind <= ENTITY_VIP; kind++) {
 			const struct problem problem = { .id = id,
 							 .severity = SEVERITY_WARNING,
 							 .about = { kind, "web", "node1", "web" } };

@@ -21,7 +21,7 @@ static struct problem about_node3(enum problem_code id)
 {
 	return (struct problem){ .id = id,
 				 .severity = SEVERITY_CRITICAL,
-				 .about = { .kind = THING_NODE, .name = "node3" },
+				 .about = { .kind = ENTITY_NODE, .name = "node3" },
 				 .advice.first = STEP_LOOK(NULL, "crm_mon", "-1") };
 }
 
@@ -193,7 +193,7 @@ static void a_link_is_checked_only_if_nothing_else_explains_it(void **state)
 {
 	struct cluster *cluster = builder_join(plane_new().b, NULL, 0);
 	const struct problem link = { .id = PROBLEM_LINK_DOWN,
-				      .about = { THING_LINK, "node3/link1", .node = "node3" } };
+				      .about = { ENTITY_LINK, "node3/link1", .node = "node3" } };
 	assert_remedy(cluster, link, "repair-link node3/link1 on node3; unblock-traffic");
 	assert_remedy(cluster, about_node3(PROBLEM_LINK_ALL_DOWN), "wait; repair-link");
 	assert_remedy_below(cluster, about_node3(PROBLEM_NODE_OFFLINE), link,
@@ -292,7 +292,7 @@ static void a_clone_is_interleaved_before_a_cleanup_restarts_it(void **state)
 		const struct problem banned = {
 			.id = PROBLEM_FAIL_COUNT_BAN,
 			.severity = SEVERITY_WARNING,
-			.about = { .kind = THING_RESOURCE, .name = rows[i][0], .node = "node3" },
+			.about = { .kind = ENTITY_RESOURCE, .name = rows[i][0], .node = "node3" },
 			.advice.first = STEP_DO(DO_CLEANUP, rows[i][0], "node3")
 		};
 		assert_plane(&p, banned, rows[i][1]);

@@ -20,7 +20,7 @@ static struct problem about_vip(enum problem_code id)
 {
 	return (struct problem){ .id = id,
 				 .severity = SEVERITY_WARNING,
-				 .about = { THING_RESOURCE, "vip", .node = "node1" } };
+				 .about = { ENTITY_RESOURCE, "vip", .node = "node1" } };
 }
 
 static struct problem with_cleanup(enum problem_code id)

@@ -78,7 +78,7 @@ static struct problem about_oak(enum problem_code id)
 				 .severity = SEVERITY_WARNING,
 				 .kind = PROBLEM_LESS,
 				 .haproxy = "lb",
-				 .about = { THING_SERVER, "web/oak", "oak", "web" } };
+				 .about = { ENTITY_SERVER, "web/oak", "oak", "web" } };
 }
 
 static struct problem about_web(enum problem_code id)
@@ -88,7 +88,7 @@ static struct problem about_web(enum problem_code id)
 				 .kind = PROBLEM_LOSS,
 				 .of_clients = true,
 				 .haproxy = "lb",
-				 .about = { THING_BACKEND, "web", .proxy = "web" } };
+				 .about = { ENTITY_BACKEND, "web", .proxy = "web" } };
 }
 
 static void a_unit_is_restarted_unattended_only_if_nothing_that_works_is_hit(void **state)
@@ -252,7 +252,7 @@ static void a_server_that_another_haproxy_reaches_is_not_restarted(void **state)
 		add_server(site.b, "oak", rows[i].other_address, rows[i].other_status, NULL);
 		builder_row(site.b, HAP_BACKEND, "web", "BACKEND", "UP");
 		struct problem problem = about_oak(PROBLEM_NODE_SERVERS_DOWN);
-		problem.about = (struct thing){ .kind = THING_NODE, .name = "oak" };
+		problem.about = (struct entity){ .kind = ENTITY_NODE, .name = "oak" };
 		assert_site(site.b, rows[i].units, problem, rows[i].expected);
 	}
 }
@@ -505,10 +505,10 @@ static void a_haproxy_that_alone_misses_a_server_has_a_firewall_or_another_addre
 		{ "192.0.2.1:80", "unblock-traffic web/oak on lb; fix-file; !service-restart" },
 		{ "192.0.2.1:81", "fix-file /etc/haproxy/haproxy.cfg on lb; !unblock-traffic" },
 	};
-	struct thing server = about_oak(PROBLEM_SERVER_DOWN).about;
+	struct entity server = about_oak(PROBLEM_SERVER_DOWN).about;
 	const struct problem unreachable = { .id = PROBLEM_SERVER_UNREACHABLE,
 					     .severity = SEVERITY_WARNING,
-					     .about = { .kind = THING_HAPROXY, .name = "lb" },
+					     .about = { .kind = ENTITY_HAPROXY, .name = "lb" },
 					     .also = { .items = &server, .count = 1 },
 					     .haproxy = "lb" };
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
@@ -532,7 +532,7 @@ static void a_database_is_restarted_only_if_it_has_failed(void **state)
 		  "service-restart mysql/oak; !repair-database" },
 	};
 	struct problem down = about_oak(PROBLEM_SERVER_DOWN);
-	down.about = (struct thing){ THING_SERVER, "mysql/oak", "oak", "mysql" };
+	down.about = (struct entity){ ENTITY_SERVER, "mysql/oak", "oak", "mysql" };
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct builder *b = builder_members("oak", NULL);
 		builder_haproxy(b, "lb");
@@ -593,7 +593,7 @@ static void a_resource_whose_probe_fails_is_restarted_unless_it_is_unmanaged(voi
 				     rows[i].reason, rows[i].is_unreached ? "unreached\n" : ""));
 		struct cluster *cluster = recorded_cluster(snapshot);
 		struct problem failed = about_web(PROBLEM_PROBE_FAILED);
-		failed.about = (struct thing){ THING_BACKEND, "app", .proxy = "app" };
+		failed.about = (struct entity){ ENTITY_BACKEND, "app", .proxy = "app" };
 		assert_remedy(cluster, failed, rows[i].expected);
 		cluster_free(cluster);
 	}
@@ -672,17 +672,17 @@ static void lost_requests_are_fixed_where_another_problem_has_found_the_fault(vo
 		{ PROBLEM_SERVER_UNREACHABLE, false, "lb2", "wait; !unblock-traffic" },
 	};
 	struct cluster *cluster = with_database("UP", "");
-	struct thing server = about_oak(PROBLEM_NONE).about;
+	struct entity server = about_oak(PROBLEM_NONE).about;
 	struct problem errors = about_web(PROBLEM_APPLICATION_ERRORS);
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct problem other = about_oak(rows[i].id);
 		other.over = rows[i].is_over;
 		other.haproxy = rows[i].haproxy;
-		other.also = (struct things){ .items = &server, .count = 1 };
+		other.also = (struct entities){ .items = &server, .count = 1 };
 		assert_remedy_below(cluster, other, errors, rows[i].expected);
 	}
 	errors.kind = PROBLEM_LESS;
-	errors.also = (struct things){ .items = &server, .count = 1 };
+	errors.also = (struct entities){ .items = &server, .count = 1 };
 	assert_remedy(cluster, errors, "service-restart web/oak (low); !wait");
 	cluster_free(cluster);
 }

@@ -10,14 +10,14 @@
 
 static void problems_are_found_by_resource(void **state)
 {
-	struct thing lost = { .kind = THING_RESOURCE, .name = "mail" };
+	struct entity lost = { .kind = ENTITY_RESOURCE, .name = "mail" };
 	const struct problem items[] = {
-		{ .severity = SEVERITY_CRITICAL, .about = { THING_RESOURCE, "web", "n1", NULL } },
+		{ .severity = SEVERITY_CRITICAL, .about = { ENTITY_RESOURCE, "web", "n1", NULL } },
 		{ .severity = SEVERITY_CRITICAL,
-		  .about = { .kind = THING_NODE, .name = "web" },
+		  .about = { .kind = ENTITY_NODE, .name = "web" },
 		  .down = { .items = &lost, .count = 1 } },
 		{ .severity = SEVERITY_WARNING,
-		  .about = { .kind = THING_RESOURCE, .name = "web" } },
+		  .about = { .kind = ENTITY_RESOURCE, .name = "web" } },
 	};
 	struct problems all = { .arena = arena_new(), .items = items, .count = ARRAY_SIZE(items) };
 	resource_problems_index(&all);

@@ -174,7 +174,7 @@ static int64_t assert_outages_so_far(struct host *h, int64_t within_ms)
 		indexer_open(past, &cluster, past->from_ms, past->until_ms, NULL);
 	index_transitions_read(&index, past->from_ms, past->until_ms, &account);
 	account_end(&account, past->until_ms);
-	const struct account_thing *web = account_find(&account, ACCOUNT_SERVICE, "web");
+	const struct account_entity *web = account_find(&account, ACCOUNT_SERVICE, "web");
 	assert_non_null(web);
 	if (web->outages.count != h->outages.count)
 		fail_msg("seed %u: %zu of %zu outages", h->seed, web->outages.count,

@@ -152,7 +152,7 @@ static void a_slow_start_is_downtime(void **state)
 		account_update(&account, cluster, BUILDER_NOW_MS + move[i].at_s * 1000);
 		cluster_free(cluster);
 	}
-	const struct account_thing *shop = account_find(&account, ACCOUNT_SERVICE, "shop");
+	const struct account_entity *shop = account_find(&account, ACCOUNT_SERVICE, "shop");
 	assert_int_equal(shop->outages.count, 1);
 	assert_int_equal(account_lost_ms(shop, false), 59000);
 	account_done(&account);
@@ -172,10 +172,10 @@ static void a_slow_restart_is_downtime_though_no_status_shows_it_stopped(void **
 		account_update(&account, cluster, BUILDER_NOW_MS + restart[i].at_s * 1000);
 		cluster_free(cluster);
 	}
-	struct account_thing *app = account_find_or_add(&account, ACCOUNT_RESOURCE, "app");
+	struct account_entity *app = account_find_or_add(&account, ACCOUNT_RESOURCE, "app");
 	VEC_ADD(&app->outages, struct account_outage, .from_ms = BUILDER_NOW_MS + 10000,
 		.to_ms = BUILDER_NOW_MS + 70000, .planned = true, .cause = "ann restarted it");
-	struct account_thing *shop = account_find_or_add(&account, ACCOUNT_SERVICE, "shop");
+	struct account_entity *shop = account_find_or_add(&account, ACCOUNT_SERVICE, "shop");
 	account_align(&account, shop);
 	assert_int_equal(shop->outages.count, 1);
 	const struct account_outage *outage = shop->outages.items;

@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Sentences are built from parts, so that each fits its room as a whole thought, and one sentence can be about several
- * things with the same state. */
+ * entities with the same state. */
 
 #include <string.h>
 
@@ -106,7 +106,7 @@ static struct statement degraded(const char *name)
 				   .each = true };
 }
 
-static void statements_on_several_things_are_one_sentence(void **state)
+static void statements_on_several_entities_are_one_sentence(void **state)
 {
 	struct arena *arena = *state;
 	const struct statement many[] = { degraded("a"), degraded("b"), degraded("c"),
@@ -126,7 +126,7 @@ static void statements_on_several_things_are_one_sentence(void **state)
 			    "services a, b, c, d and 3 more have lost 1 of 3 servers each");
 }
 
-static void numbers_of_several_things_are_added_up(void **state)
+static void numbers_of_several_entities_are_added_up(void **state)
 {
 	struct arena *arena = *state;
 	const struct statement all[] = {
@@ -165,7 +165,7 @@ static void statements_on_several_nodes_are_one_sentence(void **state)
 	assert_string_equal(sentence_whole(&said, arena),
 			    "db cannot start on n1 and n2 (/srv has no room, and is read-only: see "
 			    "(8))");
-	/* Different reasons are left out, because each is that of one thing only. */
+	/* Different reasons are left out, because each is that of one entity only. */
 	said = sentence_merge(all, 3, ALIKE_BUT_FOR_PLACE, arena);
 	assert_string_equal(sentence_whole(&said, arena), "db cannot start on n1, n2 and n3");
 	/* A reason that only adds words to another one: the common part is used. */
@@ -211,7 +211,7 @@ static void reasons_of_one_kind_are_one_thought(void **state)
 	assert_string_equal(sentence_join(reasons, 0, 1, arena), "");
 }
 
-static void other_things_are_not_put_together(void **state)
+static void other_entities_are_not_put_together(void **state)
 {
 	struct statement other = failed;
 	other.name = "web";
@@ -243,14 +243,15 @@ int main(void)
 		cmocka_unit_test_setup_teardown(a_part_without_room_is_left_out_as_a_whole, begin,
 						end),
 		cmocka_unit_test_setup_teardown(a_long_name_is_cut_in_its_middle, begin, end),
-		cmocka_unit_test_setup_teardown(statements_on_several_things_are_one_sentence,
+		cmocka_unit_test_setup_teardown(statements_on_several_entities_are_one_sentence,
 						begin, end),
-		cmocka_unit_test_setup_teardown(numbers_of_several_things_are_added_up, begin, end),
+		cmocka_unit_test_setup_teardown(numbers_of_several_entities_are_added_up, begin,
+						end),
 		cmocka_unit_test_setup_teardown(statements_on_several_nodes_are_one_sentence, begin,
 						end),
 		cmocka_unit_test_setup_teardown(merged_statements_are_in_the_plural, begin, end),
 		cmocka_unit_test_setup_teardown(reasons_of_one_kind_are_one_thought, begin, end),
-		cmocka_unit_test(other_things_are_not_put_together),
+		cmocka_unit_test(other_entities_are_not_put_together),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -224,7 +224,7 @@ static bool restore_reaches_peer(int64_t started_ms)
 	const struct step ready = {
 		.kind = STEP_SOCKET,
 		.instance = "n1",
-		.change = { .kind = CHANGE_SERVER_STATE, .thing = "web", .name = "n1" }
+		.change = { .kind = CHANGE_SERVER_STATE, .entity = "web", .name = "n1" }
 	};
 	struct error err;
 	const struct command_input input = { .cluster = cluster,

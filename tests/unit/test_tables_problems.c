@@ -30,7 +30,7 @@
 static const struct problem lost = {
 	.severity = SEVERITY_CRITICAL,
 	.id = PROBLEM_NODE_UNCLEAN,
-	.about = { .kind = THING_NODE, .name = "ctl2" },
+	.about = { .kind = ENTITY_NODE, .name = "ctl2" },
 	.code = "node-unclean",
 	.subject = "ctl2",
 	.kind = PROBLEM_RISK,
@@ -86,7 +86,8 @@ static void problems_of_one_kind_are_one_line(void **state)
 	arena_free(arena);
 }
 
-/* Effects that users notice come before other signs of the cause, and equal effects on several things share a line. */
+/* Effects that users notice come before other signs of the cause, and equal effects on several
+ * entities share a line. */
 static void effects_on_users_are_listed_first(void **state)
 {
 	struct arena *arena = arena_new();
@@ -145,14 +146,14 @@ static void an_effect_that_repeats_its_cause_is_recognised(void **state)
 		{ .severity = SEVERITY_CRITICAL,
 		  .id = PROBLEM_RESOURCE_FAILED,
 		  .node = "ctl1",
-		  .about = { .kind = THING_RESOURCE, .name = "db" },
+		  .about = { .kind = ENTITY_RESOURCE, .name = "db" },
 		  .code = "resource-failed",
 		  .subject = "db",
 		  .said = { .name = "db", .verb = VERB_HAS, .state = "failed", .place = "ctl1" },
 		  .cause = PROBLEM_NO_CAUSE },
 		{ .severity = SEVERITY_WARNING,
 		  .id = PROBLEM_FAILED_ACTION,
-		  .about = { .kind = THING_RESOURCE, .name = "db", .node = "ctl1" },
+		  .about = { .kind = ENTITY_RESOURCE, .name = "db", .node = "ctl1" },
 		  .code = "failed-action",
 		  .subject = "db",
 		  .said = { .name = "db",
@@ -161,7 +162,7 @@ static void an_effect_that_repeats_its_cause_is_recognised(void **state)
 			    .reason = "monitor: not running" } },
 		{ .severity = SEVERITY_WARNING,
 		  .id = PROBLEM_FAILED_ACTION,
-		  .about = { .kind = THING_RESOURCE, .name = "mail" },
+		  .about = { .kind = ENTITY_RESOURCE, .name = "mail" },
 		  .code = "failed-action",
 		  .subject = "mail",
 		  .said = { .name = "mail",
@@ -254,8 +255,8 @@ static void a_problem_names_the_author_of_its_change(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct problem item = { .severity = SEVERITY_WARNING,
 					.id = cases[i].code,
-					.about = { .kind = cases[i].haproxy == NULL ? THING_NODE
-										    : THING_SERVER,
+					.about = { .kind = cases[i].haproxy == NULL ? ENTITY_NODE
+										    : ENTITY_SERVER,
 						   .name = "ctl2" },
 					.subject = "ctl2",
 					.text = "ctl2 is in standby",
@@ -311,7 +312,7 @@ static void a_suggested_ssh_command_has_only_names_of_hosts(void **state)
 		events_add(events, &list, NULL, 1000000);
 		struct problem item = { .severity = SEVERITY_WARNING,
 					.id = seen ? PROBLEM_NODE_STANDBY : PROBLEM_NODE_OFFLINE,
-					.about = { .kind = THING_NODE, .name = cases[i].subject },
+					.about = { .kind = ENTITY_NODE, .name = cases[i].subject },
 					.subject = cases[i].subject,
 					.since_ms = 1000000,
 					.cause = PROBLEM_NO_CAUSE };
@@ -328,8 +329,8 @@ static void a_suggested_ssh_command_has_only_names_of_hosts(void **state)
 	arena_free(arena);
 }
 
-/* The author of a change from before the first reading is known from the logs of the nodes. A change of another thing does
- * not count. */
+/* The author of a change from before the first reading is known from the logs of the nodes. A
+ * change of another entity does not count. */
 static void the_author_of_an_earlier_change_is_in_the_logs(void **state)
 {
 	static const struct {
@@ -368,15 +369,15 @@ static void the_author_of_an_earlier_change_is_in_the_logs(void **state)
 	events_add_past(events, &past, &cover);
 	event_list_done(&past);
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
-		struct problem item = {
-			.severity = SEVERITY_WARNING,
-			.id = cases[i].code,
-			.about = { .kind = cases[i].subject[0] == '\0' ? THING_CLUSTER : THING_NODE,
-				   .name = cases[i].subject },
-			.subject = cases[i].subject,
-			.since_ms = -1,
-			.cause = PROBLEM_NO_CAUSE
-		};
+		struct problem item = { .severity = SEVERITY_WARNING,
+					.id = cases[i].code,
+					.about = { .kind = cases[i].subject[0] == '\0'
+								   ? ENTITY_CLUSTER
+								   : ENTITY_NODE,
+						   .name = cases[i].subject },
+					.subject = cases[i].subject,
+					.since_ms = -1,
+					.cause = PROBLEM_NO_CAUSE };
 		struct problems problems = { .items = &item, .count = 1 };
 		problems_find_leftovers(&problems, arena);
 		const struct snapshot snapshot = { .refs = 1 };
@@ -535,7 +536,7 @@ static void the_timeline_shows_when_each_problem_began(void **state)
 	clock_stand(CLOCK_UNKNOWN);
 }
 
-/* The page of the selected thing below the list of problems does not repeat them. */
+/* The page of the selected entity below the list of problems does not repeat them. */
 static void the_overview_shows_each_problem_once(void **state)
 {
 	struct shown *f = *state;

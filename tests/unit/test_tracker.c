@@ -63,10 +63,10 @@ static void an_aftermath_has_no_step_after_its_wait(void **state)
 
 static void a_stopped_haproxy_still_explains_its_silent_socket_after_its_start(void **state)
 {
-	const struct thing socket = { THING_SOURCE, "haproxy:ctl2", "ctl2", NULL };
+	const struct entity socket = { ENTITY_SOURCE, "haproxy:ctl2", "ctl2", NULL };
 	const struct problem silent = make(PROBLEM_SOURCE_FAILED, socket);
-	const struct problem stopped =
-		make(PROBLEM_HAPROXY_DOWN, (struct thing){ THING_HAPROXY, "haproxy", NULL, NULL });
+	const struct problem stopped = make(
+		PROBLEM_HAPROXY_DOWN, (struct entity){ ENTITY_HAPROXY, "haproxy", NULL, NULL });
 	SEE(30, stopped, effect(silent));
 	const char *id = only_id();
 	SEE(2, silent);
@@ -75,8 +75,9 @@ static void a_stopped_haproxy_still_explains_its_silent_socket_after_its_start(v
 
 static void a_missing_login_keeps_no_incident_open_and_is_no_item(void **state)
 {
-	struct problem unread = make(PROBLEM_SOURCE_FAILED,
-				     (struct thing){ THING_SOURCE, "haproxy:ctl2", "ctl2", NULL });
+	struct problem unread =
+		make(PROBLEM_SOURCE_FAILED,
+		     (struct entity){ ENTITY_SOURCE, "haproxy:ctl2", "ctl2", NULL });
 	SEE(30, on_node(PROBLEM_NODE_OFFLINE, "ctl2"), effect(unread));
 	const char *id = only_id();
 	SEE(10, unread);
@@ -97,8 +98,9 @@ static void a_missing_login_keeps_no_incident_open_and_is_no_item(void **state)
 
 static void a_login_leaves_nothing_behind(void **state)
 {
-	struct problem unread = make(PROBLEM_SOURCE_FAILED,
-				     (struct thing){ THING_SOURCE, "haproxy:ctl2", "ctl2", NULL });
+	struct problem unread =
+		make(PROBLEM_SOURCE_FAILED,
+		     (struct entity){ ENTITY_SOURCE, "haproxy:ctl2", "ctl2", NULL });
 	unread.is_barred = true;
 	CALM(5);
 	SEE(60, unread);
@@ -131,7 +133,7 @@ static struct problem unit_fails(const char *unit, const char *node)
 static struct problem haproxy_down(const char *node, enum severity severity)
 {
 	struct problem p =
-		make(PROBLEM_HAPROXY_DOWN, (struct thing){ THING_HAPROXY, node, node, NULL });
+		make(PROBLEM_HAPROXY_DOWN, (struct entity){ ENTITY_HAPROXY, node, node, NULL });
 	p.severity = severity;
 	return p;
 }
@@ -150,7 +152,7 @@ static void a_daemon_that_fails_on_two_nodes_within_seconds_is_one_fault(void **
 
 static void a_daemon_that_was_an_effect_is_part_of_the_aftermath(void **state)
 {
-	const struct thing database = { THING_RESOURCE, "galera", NULL, NULL };
+	const struct entity database = { ENTITY_RESOURCE, "galera", NULL, NULL };
 	const struct problem api = unit_fails("httpd", "ctl2");
 	SEE(30, make(PROBLEM_RESOURCE_STOPPED, database), effect(api));
 	SEE(5, api);
@@ -192,7 +194,7 @@ static void a_returning_node_does_not_explain_a_full_disk(void **state)
 
 static void the_servers_of_a_repaired_daemon_may_repeat_its_reason(void **state)
 {
-	const struct thing daemon = { THING_RESOURCE, "neutron-server", "ctl2", NULL };
+	const struct entity daemon = { ENTITY_RESOURCE, "neutron-server", "ctl2", NULL };
 	const struct problem failed = because(make(PROBLEM_RESOURCE_FAILED, daemon), REASON_CONFIG);
 	const struct problem down = server_down("neutron", "ctl2");
 	SEE(30, failed, effect(down));
@@ -244,7 +246,7 @@ static void a_node_loss_does_not_continue_an_old_fault(void **state)
 static void a_start_that_times_out_continues_the_wait_for_it(void **state)
 {
 	const struct problem starting = because(server_down("neutron", "ctl2"), REASON_STARTING);
-	const struct thing daemon = { THING_RESOURCE, "neutron-server", "ctl2", NULL };
+	const struct entity daemon = { ENTITY_RESOURCE, "neutron-server", "ctl2", NULL };
 	SEE(40, starting);
 	const char *id = only_id();
 	SEE(1, make(PROBLEM_RESOURCE_FAILED, daemon), effect(starting));
@@ -264,7 +266,8 @@ static void margins_that_are_lost_together_are_one_fault(void **state)
 
 static struct problem vip_unreachable(const char *node)
 {
-	return make(PROBLEM_VIP_UNREACHABLE, (struct thing){ THING_VIP, "192.0.2.9", node, NULL });
+	return make(PROBLEM_VIP_UNREACHABLE,
+		    (struct entity){ ENTITY_VIP, "192.0.2.9", node, NULL });
 }
 
 static void a_vip_takes_its_outage_along(void **state)
@@ -282,7 +285,7 @@ static void a_cleanup_ends_nothing_before_the_start_has(void **state)
 	struct running_transition starting = { 0 };
 	map_add(&starting.resources, "db", 0);
 	SEE(30,
-	    make(PROBLEM_RESOURCE_FAILED, (struct thing){ THING_RESOURCE, "db", "ctl2", NULL }));
+	    make(PROBLEM_RESOURCE_FAILED, (struct entity){ ENTITY_RESOURCE, "db", "ctl2", NULL }));
 	transition = &starting;
 	CALM(50);
 	assert_string_equal(headline(), "db is recovering");
@@ -305,8 +308,8 @@ static void a_risk_that_remains_does_not_keep_a_node_loss_open(void **state)
 
 static void a_clean_stop_is_the_cause_of_the_moves_before_it(void **state)
 {
-	struct problem moving =
-		make(PROBLEM_RESOURCE_STOPPED, (struct thing){ THING_RESOURCE, "vip", NULL, NULL });
+	struct problem moving = make(PROBLEM_RESOURCE_STOPPED,
+				     (struct entity){ ENTITY_RESOURCE, "vip", NULL, NULL });
 	moving.under_way = true;
 	struct problem stopping = on_node(PROBLEM_NODE_OFFLINE, "ctl2");
 	stopping.severity = SEVERITY_WARNING;
@@ -338,11 +341,11 @@ static void a_stopped_fence_device_is_no_outage(void **state)
 {
 	struct problem lost = on_node(PROBLEM_NODE_OFFLINE, "ctl2");
 	subject_add_thing(&lost.down,
-			  (struct thing){ .kind = THING_RESOURCE, .name = "fence-ctl1" },
+			  (struct entity){ .kind = ENTITY_RESOURCE, .name = "fence-ctl1" },
 			  scene.arena);
 	SEE(1, lost);
 	assert_int_equal(only()->phase, LIVE_CONTAINED);
-	subject_add_thing(&lost.down, (struct thing){ .kind = THING_RESOURCE, .name = "mail" },
+	subject_add_thing(&lost.down, (struct entity){ .kind = ENTITY_RESOURCE, .name = "mail" },
 			  scene.arena);
 	SEE(1, lost);
 	assert_int_equal(only()->phase, LIVE_FAILING);
@@ -351,7 +354,7 @@ static void a_stopped_fence_device_is_no_outage(void **state)
 static void what_starts_after_the_services_are_back_is_a_recovery(void **state)
 {
 	struct problem down = make(PROBLEM_RESOURCE_STOPPED,
-				   (struct thing){ THING_RESOURCE, "galera", NULL, NULL });
+				   (struct entity){ ENTITY_RESOURCE, "galera", NULL, NULL });
 	services_hit = 1;
 	SEE(30, down);
 	down.under_way = true;
@@ -376,7 +379,7 @@ static void retries_give_way_to_failing_requests(void **state)
 static void a_milder_last_moment_is_not_the_summary(void **state)
 {
 	struct problem down = make(PROBLEM_BACKEND_DOWN,
-				   (struct thing){ THING_BACKEND, "neutron", NULL, "neutron" });
+				   (struct entity){ ENTITY_BACKEND, "neutron", NULL, "neutron" });
 	down.said.state = "down";
 	SEE(20, down);
 	down.severity = SEVERITY_WARNING;
@@ -409,7 +412,7 @@ static const char *summary(void)
 
 static struct problem on_resource(enum problem_code id, const char *name, enum severity severity)
 {
-	struct problem p = make(id, (struct thing){ THING_RESOURCE, name, NULL, NULL });
+	struct problem p = make(id, (struct entity){ ENTITY_RESOURCE, name, NULL, NULL });
 	p.severity = severity;
 	return p;
 }
@@ -442,12 +445,12 @@ static void a_pending_finding_keeps_the_incident_of_its_resource_open(void **sta
 	SEE(10, on_resource(PROBLEM_RESOURCE_FAILED, "db", SEVERITY_WARNING));
 	held = &(struct problem_held){ PROBLEM_REPLICATION_DEGRADED,
 				       "db",
-				       { .kind = THING_RESOURCE, .name = "db" } };
+				       { .kind = ENTITY_RESOURCE, .name = "db" } };
 	CALM(10);
 	assert_int_equal(only()->severity, SEVERITY_WARNING);
 	held = &(struct problem_held){ PROBLEM_REPLICATION_DEGRADED,
 				       "mail",
-				       { .kind = THING_RESOURCE, .name = "mail" } };
+				       { .kind = ENTITY_RESOURCE, .name = "mail" } };
 	CALM(1);
 	assert_null(live_incident_first(problems));
 }
@@ -490,7 +493,7 @@ static void the_ban_that_ends_an_outage_is_not_its_cause(void **state)
 static void a_daemon_owns_its_aftermath_on_each_node_where_it_failed(void **state)
 {
 	const struct problem fault =
-		make(PROBLEM_VRRP_FAULT, (struct thing){ THING_VIP, "192.0.2.9", "ctl2", NULL });
+		make(PROBLEM_VRRP_FAULT, (struct entity){ ENTITY_VIP, "192.0.2.9", "ctl2", NULL });
 	SEE(30, haproxy_down("ctl1", SEVERITY_CRITICAL), haproxy_down("ctl2", SEVERITY_WARNING));
 	SEE(1, fault);
 	assert_int_equal(problems->incidents->open_count, 1);
@@ -552,7 +555,7 @@ static void the_ban_of_a_running_repair_is_no_second_incident(void **state)
 {
 	const struct problem down = haproxy_down("ctl1", SEVERITY_CRITICAL);
 	struct problem ban = make(PROBLEM_LEFTOVER_CONSTRAINT,
-				  (struct thing){ THING_VIP, "192.0.2.9", "ctl1", NULL });
+				  (struct entity){ ENTITY_VIP, "192.0.2.9", "ctl1", NULL });
 	ban.facts = GRADE_PLANNED | GRADE_HARMLESS;
 	ban.severity = SEVERITY_INFO;
 	SEE(30, down);
@@ -563,8 +566,9 @@ static void the_ban_of_a_running_repair_is_no_second_incident(void **state)
 static void a_reason_does_not_pass_to_a_server_on_another_node(void **state)
 {
 	static const struct reason known = { REASON_CONFIG, .node = "ctl1" };
-	struct problem degraded = make(PROBLEM_BACKEND_DEGRADED,
-				       (struct thing){ THING_BACKEND, "neutron", NULL, "neutron" });
+	struct problem degraded =
+		make(PROBLEM_BACKEND_DEGRADED,
+		     (struct entity){ ENTITY_BACKEND, "neutron", NULL, "neutron" });
 	degraded.reason = &known;
 	degraded.said.why = "its unit on ctl1 has failed";
 	SEE(5, degraded);
@@ -642,7 +646,7 @@ static void a_flapping_fault_is_one_incident(void **state)
 
 static void a_standing_risk_hides_nothing(void **state)
 {
-	const struct problem risk = make(PROBLEM_STONITH_DISABLED, (struct thing){ .name = "" });
+	const struct problem risk = make(PROBLEM_STONITH_DISABLED, (struct entity){ .name = "" });
 	SEE(1, risk);
 	assert_int_equal(only()->phase, LIVE_STANDING);
 	SEE(1, risk, server_down("neutron", "ctl2"));
@@ -653,7 +657,7 @@ static void a_standing_risk_hides_nothing(void **state)
 static struct problem no_socket(const char *source)
 {
 	struct problem p =
-		make(PROBLEM_NO_STATS_SOCKET, (struct thing){ THING_SOURCE, source, NULL, NULL });
+		make(PROBLEM_NO_STATS_SOCKET, (struct entity){ ENTITY_SOURCE, source, NULL, NULL });
 	p.said.why = "no stats socket was found";
 	return p;
 }
@@ -672,8 +676,8 @@ static void a_risk_that_a_fault_has_masked_returns_to_its_incident(void **state)
 
 static void losing_sight_of_hosts_is_one_incident(void **state)
 {
-	const struct thing first = { THING_SOURCE, "haproxy:ctl1", "ctl1", NULL };
-	const struct thing second = { THING_SOURCE, "haproxy:ctl2", "ctl2", NULL };
+	const struct entity first = { ENTITY_SOURCE, "haproxy:ctl1", "ctl1", NULL };
+	const struct entity second = { ENTITY_SOURCE, "haproxy:ctl2", "ctl2", NULL };
 	SEE(30, make(PROBLEM_SOURCE_STALE, first));
 	const char *id = only_id();
 	SEE(30, make(PROBLEM_SOURCE_FAILED, first), make(PROBLEM_SOURCE_STALE, second));
@@ -719,7 +723,7 @@ static void a_repaired_node_leaves_the_headline_at_once(void **state)
 
 static void a_backend_with_a_new_primary_is_not_down(void **state)
 {
-	const struct thing backend = errors("mysql").about;
+	const struct entity backend = errors("mysql").about;
 	SEE(3, because(make(PROBLEM_BACKEND_DOWN, backend), REASON_STARTING));
 	SEE(6, make(PROBLEM_BACKEND_DEGRADED, backend));
 	assert_string_equal(headline(), "mysql is backend-degraded");
@@ -727,7 +731,7 @@ static void a_backend_with_a_new_primary_is_not_down(void **state)
 
 static void a_link_has_recovered_after_two_readings(void **state)
 {
-	SEE(5, make(PROBLEM_LINK_DOWN, (struct thing){ THING_LINK, "ctl2/link1", "ctl2", NULL }));
+	SEE(5, make(PROBLEM_LINK_DOWN, (struct entity){ ENTITY_LINK, "ctl2/link1", "ctl2", NULL }));
 	CALM(6);
 	assert_int_equal(only()->severity, SEVERITY_WARNING);
 	CALM(1);
@@ -815,8 +819,9 @@ static void nothing_is_recovering_while_its_clients_fail(void **state)
 
 static void lost_sight_ends_no_outage(void **state)
 {
-	const struct problem stale = make(
-		PROBLEM_SOURCE_STALE, (struct thing){ .kind = THING_SOURCE, .name = "pacemaker" });
+	const struct problem stale =
+		make(PROBLEM_SOURCE_STALE,
+		     (struct entity){ .kind = ENTITY_SOURCE, .name = "pacemaker" });
 	services_hit = 1;
 	SEE(30, on_resource(PROBLEM_RESOURCE_DEAD, "db", SEVERITY_CRITICAL));
 	services_mark = MARK_UNKNOWN;
@@ -830,7 +835,7 @@ static void lost_sight_ends_no_outage(void **state)
 
 static void regained_access_makes_no_aftermath(void **state)
 {
-	SEE(30, make(PROBLEM_COROSYNC_DOWN, (struct thing){ .kind = THING_CLUSTER, .name = "" }));
+	SEE(30, make(PROBLEM_COROSYNC_DOWN, (struct entity){ .kind = ENTITY_CLUSTER, .name = "" }));
 	SEE(6, server_down("neutron", "ctl2"));
 	assert_false(only()->is_waiting);
 	assert_int_equal(only()->cause.id, PROBLEM_SERVER_DOWN);
@@ -914,7 +919,7 @@ static void a_lost_login_does_not_join_two_outages(void **state)
 {
 	const struct problem login =
 		make(PROBLEM_SOURCE_FAILED,
-		     (struct thing){ THING_SOURCE, "haproxy:ctl2", "ctl2", NULL });
+		     (struct entity){ ENTITY_SOURCE, "haproxy:ctl2", "ctl2", NULL });
 	fail_for(27, on_node(PROBLEM_NODE_UNCLEAN, "ctl2"));
 	const char *id = only_id();
 	SEE(50, login);

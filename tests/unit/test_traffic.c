@@ -331,7 +331,7 @@ static void fix_gives_a_drained_server_no_clients(void **state)
 	assert_non_null(strstr(err.text, "may get clients again"));
 	task.successors.loses_drains = false;
 	VEC_ADD(&plan->steps, struct step, .kind = STEP_SOCKET, .carries_over = true,
-		.change = { .kind = CHANGE_SERVER_STATE, .thing = "shop", .name = "s1" });
+		.change = { .kind = CHANGE_SERVER_STATE, .entity = "shop", .name = "s1" });
 	assert_false(fix_guard_is_harmless(&task, &(struct remedy_step){ 0 }, &err));
 	assert_non_null(strstr(err.text, "shop/s1 is out of rotation"));
 }

@@ -15,9 +15,9 @@
 
 #define END_S INT64_C(1100)
 
-/* Adds a thing that is observed for 1000s, and is in this state for the last `last_s` of them. */
-static void add_thing(struct account *account, enum account_kind kind, const char *name,
-		      enum account_state state, int64_t last_s)
+/* Adds an entity that is observed for 1000s, and is in this state for the last `last_s` of them. */
+static void add_entity(struct account *account, enum account_kind kind, const char *name,
+		       enum account_state state, int64_t last_s)
 {
 	account_set_time(account, (END_S - 1000) * 1000, 0);
 	account_set(account, kind, name, ACCOUNT_UP, NULL, NULL);
@@ -47,8 +47,8 @@ static void planned_downtime_counts_against_the_target_but_is_pointed_out(void *
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct account account = { 0 };
 		char text[48];
-		add_thing(&account, ACCOUNT_SERVICE, "web", rows[i].state, rows[i].last_s);
-		const struct account_thing *web = account_thing_at(&account, 0);
+		add_entity(&account, ACCOUNT_SERVICE, "web", rows[i].state, rows[i].last_s);
+		const struct account_entity *web = account_entity_at(&account, 0);
 		const struct uptime_budget budget = uptime_find_budget(web, rows[i].target_ppm);
 		assert_string_equal(uptime_available(web, text), rows[i].available);
 		assert_int_equal(budget.met, rows[i].met);
@@ -62,7 +62,7 @@ static void assert_services(const struct account *account, const char *const *na
 			    size_t expected)
 {
 	size_t count;
-	const struct account_thing **list = uptime_list_services(account, &count);
+	const struct account_entity **list = uptime_list_services(account, &count);
 	assert_int_equal(count, expected);
 	for (size_t i = 0; i < expected; i++)
 		assert_string_equal(list[i]->name, names[i]);
@@ -72,14 +72,14 @@ static void assert_services(const struct account *account, const char *const *na
 static void the_least_available_service_is_first_and_resources_stand_in_for_none(void **state)
 {
 	struct account account = { 0 };
-	add_thing(&account, ACCOUNT_NODE, "oak", ACCOUNT_DOWN, 500);
-	add_thing(&account, ACCOUNT_RESOURCE, "vip", ACCOUNT_UP, 0);
+	add_entity(&account, ACCOUNT_NODE, "oak", ACCOUNT_DOWN, 500);
+	add_entity(&account, ACCOUNT_RESOURCE, "vip", ACCOUNT_UP, 0);
 	assert_services(&account, (const char *[]){ "vip" }, 1);
 
-	add_thing(&account, ACCOUNT_SERVICE, "admin", ACCOUNT_UNKNOWN, 1000);
-	add_thing(&account, ACCOUNT_SERVICE, "mail", ACCOUNT_UP, 0);
-	add_thing(&account, ACCOUNT_SERVICE, "api", ACCOUNT_UP, 0);
-	add_thing(&account, ACCOUNT_SERVICE, "web", ACCOUNT_DOWN, 10);
+	add_entity(&account, ACCOUNT_SERVICE, "admin", ACCOUNT_UNKNOWN, 1000);
+	add_entity(&account, ACCOUNT_SERVICE, "mail", ACCOUNT_UP, 0);
+	add_entity(&account, ACCOUNT_SERVICE, "api", ACCOUNT_UP, 0);
+	add_entity(&account, ACCOUNT_SERVICE, "web", ACCOUNT_DOWN, 10);
 	account_set(&account, ACCOUNT_SERVICE, "never-seen", ACCOUNT_UNKNOWN, NULL, NULL);
 	assert_services(&account, (const char *[]){ "web", "api", "mail", "admin" }, 4);
 	account_done(&account);
@@ -97,10 +97,10 @@ static void periods_are_in_the_order_of_time_and_then_of_the_report(void **state
 		{ PERIOD_UNKNOWN | PERIOD_NOT_RECORDED, 2, { "api", "nothing was recorded" } },
 	};
 	struct account account = { 0 };
-	add_thing(&account, ACCOUNT_RESOURCE, "vip", ACCOUNT_DOWN, 10);
-	add_thing(&account, ACCOUNT_SERVICE, "web", ACCOUNT_DOWN, 10);
-	add_thing(&account, ACCOUNT_NODE, "oak", ACCOUNT_DOWN, 20);
-	add_thing(&account, ACCOUNT_SERVICE, "api", ACCOUNT_UNKNOWN, 30);
+	add_entity(&account, ACCOUNT_RESOURCE, "vip", ACCOUNT_DOWN, 10);
+	add_entity(&account, ACCOUNT_SERVICE, "web", ACCOUNT_DOWN, 10);
+	add_entity(&account, ACCOUNT_NODE, "oak", ACCOUNT_DOWN, 20);
+	add_entity(&account, ACCOUNT_SERVICE, "api", ACCOUNT_UNKNOWN, 30);
 	VEC_ADD(&account.silent, struct account_unknown, .from_ms = (END_S - 10) * 1000,
 		.to_ms = END_S * 1000, .cause = "timed out");
 	account_blind(&account, END_S * 1000);

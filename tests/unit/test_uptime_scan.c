@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The account of a recording: how long each thing was well, why it was not, and the unrecorded time. */
+/* The account of a recording: how long each entity was well, why it was not, and the unrecorded
+ * time. */
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -165,12 +166,12 @@ static void scan(const struct bench *bench, int64_t from, int64_t to, struct acc
 	past_free(past);
 }
 
-static void assert_interruption(const struct account_thing *thing, size_t index, int64_t from,
+static void assert_interruption(const struct account_entity *entity, size_t index, int64_t from,
 				int64_t to, bool planned, const char *cause)
 {
-	assert_non_null(thing);
-	assert_true(index < thing->outages.count);
-	const struct account_outage *what = (struct account_outage *)thing->outages.items + index;
+	assert_non_null(entity);
+	assert_true(index < entity->outages.count);
+	const struct account_outage *what = (struct account_outage *)entity->outages.items + index;
 	assert_int_equal(what->from_ms, BEGIN_MS + from * SECOND);
 	assert_int_equal(what->to_ms, BEGIN_MS + to * SECOND);
 	assert_int_equal(what->planned, planned);
@@ -221,7 +222,7 @@ static void test_planned_and_unplanned(void **state)
 	end(bench, 1001);
 	scan(bench, 1, 1001, &account);
 
-	const struct account_thing *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
 	assert_interruption(vip, 0, 100, 107, false, "node2 was lost");
 	assert_interruption(vip, 1, 300, 330, true, "it was disabled");
 	assert_interruption(vip, 2, 400, 402, true, "node2 was put in standby");
@@ -230,7 +231,7 @@ static void test_planned_and_unplanned(void **state)
 	assert_int_equal(vip->up_ms, (1000 - 7 - 30 - 2) * SECOND);
 	assert_int_equal(vip->failovers, 1);
 	assert_int_equal(vip->moves, 2);
-	const struct account_thing *node2 = account_find(&account, ACCOUNT_NODE, "node2");
+	const struct account_entity *node2 = account_find(&account, ACCOUNT_NODE, "node2");
 	assert_interruption(node2, 0, 100, 200, false, "node2 was lost");
 	assert_interruption(node2, 1, 400, 1001, true, "node2 was put in standby");
 	assert_int_equal(account.blind.count, 0);
@@ -248,7 +249,7 @@ static void test_lost_and_not_fenced(void **state)
 	say_status(bench, 300, &(struct status){ .node2 = GONE, .vip_on = "node1" });
 	end(bench, 400);
 	scan(bench, 1, 400, &account);
-	const struct account_thing *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
 	assert_interruption(vip, 0, 100, 300, false, "node2 was lost");
 	assert_int_equal(vip->outages.count, 1);
 	account_done(&account);
@@ -269,10 +270,10 @@ static void test_the_view_of_a_starting_node_is_no_outage(void **state)
 	say_status(bench, 110, &(struct status){ .vip_on = "node2" });
 	end(bench, 400);
 	scan(bench, 1, 400, &account);
-	const struct account_thing *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
 	assert_int_equal(vip->outages.count, 0);
 	assert_int_equal(vip->known_ms, (399 - 10) * SECOND);
-	const struct account_thing *node2 = account_find(&account, ACCOUNT_NODE, "node2");
+	const struct account_entity *node2 = account_find(&account, ACCOUNT_NODE, "node2");
 	assert_int_equal(node2->outages.count, 0);
 	assert_null(account_find(&account, ACCOUNT_NODE, "n2"));
 	account_done(&account);
@@ -297,7 +298,7 @@ static void test_an_old_failure_is_no_cause(void **state)
 	say_status(bench, 302, &(struct status){ .vip_on = "node2", .more = failed });
 	end(bench, 400);
 	scan(bench, 1, 400, &account);
-	const struct account_thing *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
 	assert_interruption(vip, 0, 100, 101, false, "monitor failed on node1: not running");
 	assert_interruption(vip, 1, 300, 302, false,
 			    "the cluster stopped or moved it without an operator request");
@@ -423,7 +424,7 @@ static void test_an_outage_may_last_until_the_end(void **state)
 	assert_int_equal(past->until_ms, BEGIN_MS + 1000 * SECOND);
 	past_free(past);
 	scan(bench, 1, 1000, &account);
-	const struct account_thing *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
 	assert_interruption(vip, 0, 100, 1000, false, "node2 was lost");
 	assert_true(((struct account_outage *)vip->outages.items)->open);
 	account_done(&account);
@@ -446,7 +447,7 @@ static void test_a_node_that_is_cut_off_knows_nothing_of_the_others(void **state
 	say_status(bench, 160, &(struct status){ .vip_on = "node1" });
 	end(bench, 1000);
 	scan(bench, 1, 1000, &account);
-	const struct account_thing *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
 	assert_int_equal(vip->outages.count, 1);
 	assert_interruption(vip, 0, 100, 107, false, "node2 was lost");
 	account_done(&account);
@@ -463,7 +464,7 @@ static void test_nobody_misses_what_was_removed(void **state)
 	say_status(bench, 130, &(struct status){ .instead = "mail", .vip_on = "node2" });
 	end(bench, 1000);
 	scan(bench, 1, 1000, &account);
-	const struct account_thing *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
 	assert_interruption(vip, 0, 100, 130, true, "it was disabled");
 	assert_false(((struct account_outage *)vip->outages.items)->open);
 	account_done(&account);
@@ -482,7 +483,7 @@ static void test_services(void **state)
 	say_servers(bench, 90, "UP", "MAINT");
 	end(bench, 101);
 	scan(bench, 1, 101, &account);
-	const struct account_thing *web = account_find(&account, ACCOUNT_SERVICE, "web");
+	const struct account_entity *web = account_find(&account, ACCOUNT_SERVICE, "web");
 	assert_interruption(web, 0, 20, 61, false, "no server was left; b: refused");
 	assert_interruption(web, 1, 80, 90, true, "all servers were in maintenance or draining");
 	assert_int_equal(web->up_ms, 49 * SECOND);
@@ -516,7 +517,7 @@ static void test_a_silent_haproxy(void **state)
 		      "No route to host");
 	end(bench, 101);
 	scan(bench, 1, 101, &account);
-	const struct account_thing *web = account_find(&account, ACCOUNT_SERVICE, "web");
+	const struct account_entity *web = account_find(&account, ACCOUNT_SERVICE, "web");
 	assert_int_equal(web->known_ms, 19 * SECOND);
 	assert_int_equal(account_unknown_ms(&account, web), 81 * SECOND);
 	const struct account_unknown *unknown = web->unknown.items;
@@ -554,7 +555,7 @@ static void test_not_recorded(void **state)
 	say_status(bench, 1300, &(struct status){ .vip_on = "node1" });
 	end(bench, 1400);
 	scan(bench, 0, 2000, &account);
-	const struct account_thing *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
 	assert_int_equal(vip->outages.count, 0);
 	assert_int_equal(vip->known_ms, (100 + 100 + 100) * SECOND);
 	assert_int_equal(account.blind.count, 2);
@@ -588,7 +589,7 @@ static void test_each_outage_has_its_own_cause(UNUSED void **state)
 	account_end(&events, 60000);
 	account_complete(&events, &states, &states);
 	account_correct(&states, &events, 0);
-	const struct account_thing *vip = account_find(&states, ACCOUNT_RESOURCE, "vip");
+	const struct account_entity *vip = account_find(&states, ACCOUNT_RESOURCE, "vip");
 	const struct account_outage *outages = vip->outages.items;
 	assert_int_equal(vip->outages.count, 2);
 	assert_string_equal(outages[0].cause, "it was disabled");
@@ -615,7 +616,7 @@ static void test_an_outage_in_unrecorded_time(UNUSED void **state)
 	set(&events, 82000, ACCOUNT_UP, NULL);
 	account_end(&events, 101000);
 	account_correct(&states, &events, 0);
-	const struct account_thing *vip = account_find(&states, ACCOUNT_RESOURCE, "vip");
+	const struct account_entity *vip = account_find(&states, ACCOUNT_RESOURCE, "vip");
 	assert_int_equal(account_lost_ms(vip, false), 66000);
 	assert_int_equal(vip->known_ms, 40000);
 	assert_int_equal(vip->up_ms, 40000 - 5000 - 1000);
@@ -653,7 +654,7 @@ static void test_an_application_has_the_times_of_its_resource(UNUSED void **stat
 	}
 	account_end(&events, 300000);
 	account_correct(&states, &events, 0);
-	const struct account_thing *db = account_find(&states, ACCOUNT_APPLICATION, "db");
+	const struct account_entity *db = account_find(&states, ACCOUNT_APPLICATION, "db");
 	assert_int_equal(db->outages.count, 2);
 	assert_int_equal(account_lost_ms(db, false), 14000 + 60000);
 	assert_int_equal(db->up_ms, db->known_ms - 14000 - 60000);

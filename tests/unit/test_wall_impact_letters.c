@@ -239,7 +239,7 @@ static void an_outage_has_its_cause_in_block_letters_rather_than_its_backend(voi
 {
 	struct problem cause = { .id = PROBLEM_BACKEND_DOWN,
 				 .kind = PROBLEM_LOSS,
-				 .about = { .kind = THING_BACKEND, .proxy = "mysql" },
+				 .about = { .kind = ENTITY_BACKEND, .proxy = "mysql" },
 				 .said = { .name = "Galera",
 					   .verb = VERB_IS,
 					   .state = "read-only",

@@ -94,7 +94,7 @@ static void a_node_is_as_grave_as_the_problem_about_it(void **state)
 	struct built built = built_new(b);
 	struct arena *arena = arena_new();
 	struct problem problem = { .severity = SEVERITY_CRITICAL,
-				   .about = { .kind = THING_NODE, .name = "there" },
+				   .about = { .kind = ENTITY_NODE, .name = "there" },
 				   .subject = "there" };
 	const struct problems problems = { .items = &problem, .count = 1 };
 	assert_int_equal(tile_nodes(&built.wc, 0, arena).items[1].mark, MARK_WARNING);
@@ -104,7 +104,7 @@ static void a_node_is_as_grave_as_the_problem_about_it(void **state)
 	assert_int_equal(nodes_table.mark(&built.wc, 1), MARK_CRITICAL);
 	assert_int_equal(layers_table.mark(&built.wc, 1), MARK_CRITICAL);
 	/* A backend may have the name of a node. */
-	problem.about.kind = THING_BACKEND;
+	problem.about.kind = ENTITY_BACKEND;
 	assert_int_equal(nodes_table.mark(&built.wc, 1), MARK_WARNING);
 	built.wc.problems = NULL;
 	arena_free(arena);

@@ -57,7 +57,7 @@ static bool assess_enables_fencing(const struct cluster *cluster, const struct s
 static struct condition assess_placement(const struct step_change *change)
 {
 	return (struct condition){ .kind = CONDITION_ON_NODE,
-				   .name = change->thing,
+				   .name = change->entity,
 				   .place = change->value,
 				   .wanted = change->kind == CHANGE_PREFER,
 				   .as_promoted = change->promoted };
@@ -67,7 +67,7 @@ static struct condition assess_placement(const struct step_change *change)
 static bool assess_is_placed(const struct cluster *cluster, const struct step_change *change,
 			     struct arena *arena)
 {
-	size_t index = lookup_resource_id(cluster, change->thing);
+	size_t index = lookup_resource_id(cluster, change->entity);
 	struct place_set nodes = { 0 };
 	if (index != CLUSTER_NONE)
 		lookup_nodes(cluster, index, change->promoted, arena, &nodes);
@@ -117,8 +117,8 @@ static enum risk assess_risk(const struct plan *plan, const struct cluster *clus
 				       value_true(change->value));
 	case CHANGE_META:
 		return assess_stops_if(assess_meta_can_stop(change) &&
-				       assess_is_running(cluster, change->thing));
-	case CHANGE_PARAMETER: return assess_stops_if(assess_is_running(cluster, change->thing));
+				       assess_is_running(cluster, change->entity));
+	case CHANGE_PARAMETER: return assess_stops_if(assess_is_running(cluster, change->entity));
 	case CHANGE_PREFER:
 	case CHANGE_BAN: return assess_constraint_risk(plan, cluster, change);
 	/* Tickets exist to keep two sites from running the same resources. */
@@ -192,7 +192,7 @@ static void assess_expect_stored(struct plan *plan, const struct cluster *cluste
 				 enum condition_kind kind, const struct step_change *change)
 {
 	const struct condition stored = {
-		.kind = kind, .name = change->thing, .place = change->name, .value = change->value
+		.kind = kind, .name = change->entity, .place = change->name, .value = change->value
 	};
 	if (cluster->cib != NULL)
 		assess_expect(plan, &stored);
@@ -201,7 +201,7 @@ static void assess_expect_stored(struct plan *plan, const struct cluster *cluste
 static void assess_node_attribute(struct plan *plan, const struct cluster *cluster,
 				  const struct step_change *change)
 {
-	const char *node = change->thing;
+	const char *node = change->entity;
 	bool on = false;
 	if (!text_is_choice("standby|maintenance", change->name)) {
 		assess_expect_stored(plan, cluster, CONDITION_NODE_ATTRIBUTE, change);
@@ -234,8 +234,8 @@ static const char *assess_role_owner(const struct plan *plan, const struct clust
 		id = plan->target;
 	VEC_FOREACH (const struct step, step, &plan->steps) {
 		if (step_change_is(&step->change, CHANGE_META, NULL, "target-role") &&
-		    lookup_is_within(cluster, id, step->change.thing))
-			id = step->change.thing;
+		    lookup_is_within(cluster, id, step->change.entity))
+			id = step->change.entity;
 	}
 	return id;
 }
@@ -243,7 +243,7 @@ static const char *assess_role_owner(const struct plan *plan, const struct clust
 static void assess_target_role(struct plan *plan, const struct cluster *cluster,
 			       const struct step_change *change)
 {
-	const char *id = assess_role_owner(plan, cluster, change->thing);
+	const char *id = assess_role_owner(plan, cluster, change->entity);
 	size_t index = lookup_resource_id(cluster, id);
 	bool stops = value_role(change->value) == PCMK_ROLE_STOPPED;
 	if (lookup_cib(cluster, id) != NULL)
@@ -263,14 +263,14 @@ static void assess_target_role(struct plan *plan, const struct cluster *cluster,
 static void assess_resource_maintenance(struct plan *plan, const struct cluster *cluster,
 					const struct step_change *change)
 {
-	const struct cib_resource *r = lookup_cib(cluster, change->thing);
+	const struct cib_resource *r = lookup_cib(cluster, change->entity);
 	if (value_true(change->value)) {
 		plan->lasting = arena_printf(plan->arena,
 					     "%s will not be monitored or recovered: if it fails, "
 					     "it stays down until you end maintenance",
-					     lookup_is_within(cluster, change->thing, plan->target)
+					     lookup_is_within(cluster, change->entity, plan->target)
 						     ? plan->target
-						     : change->thing);
+						     : change->entity);
 	} else if (r != NULL && value_true(cib_value(&r->meta, "maintenance"))) {
 		plan->unseen = true;
 		plan_note_add(plan, UNMONITORED);
@@ -297,7 +297,7 @@ static void assess_expect_altered(struct plan *plan, const struct cib_pairs *nam
 	for (size_t i = 0; i < names->count; i++) {
 		const char *name = names->items[i].name;
 		const struct condition stored = { .kind = CONDITION_OPERATION,
-						  .name = change->thing,
+						  .name = change->entity,
 						  .operation = change->name,
 						  .place = arena_strdup(plan->arena, name),
 						  .value = cib_value(&change->attributes, name) };
@@ -310,7 +310,7 @@ static void assess_operation(struct plan *plan, const struct cluster *cluster,
 			     const struct step_change *change)
 {
 	const struct cib_operation *op =
-		cib_operation_find(lookup_cib(cluster, change->thing), change->name);
+		cib_operation_find(lookup_cib(cluster, change->entity), change->name);
 	size_t known = plan->expected.count;
 	if (op != NULL && change->attributes.count > 0) {
 		assess_expect_altered(plan, &change->attributes, &op->attributes, change);
@@ -325,7 +325,7 @@ static void assess_operation(struct plan *plan, const struct cluster *cluster,
 	if (plan->expected.count == known)
 		assess_expect(plan, &(struct condition){
 					    .kind = CONDITION_OPERATION,
-					    .name = change->thing,
+					    .name = change->entity,
 					    .operation = change->name,
 					    .place = "name",
 					    .value = cib_value(&change->attributes, "name") });
@@ -370,13 +370,13 @@ static void assess_outcome(struct plan *plan, const struct cluster *cluster,
 			assess_expect_flag(plan, CONDITION_CONSTRAINT, change->name, false);
 		break;
 	case CHANGE_TICKET:
-		assess_expect_flag(plan, CONDITION_TICKET, change->thing, change->on);
+		assess_expect_flag(plan, CONDITION_TICKET, change->entity, change->on);
 		break;
 	case CHANGE_TICKET_STANDBY:
-		assess_expect_flag(plan, CONDITION_TICKET_STANDBY, change->thing, change->on);
+		assess_expect_flag(plan, CONDITION_TICKET_STANDBY, change->entity, change->on);
 		break;
 	case CHANGE_PACEMAKER:
-		assess_expect_flag(plan, CONDITION_ONLINE, change->thing, change->on);
+		assess_expect_flag(plan, CONDITION_ONLINE, change->entity, change->on);
 		if (!change->on)
 			plan->slack_ms = STOP_SLACK_MS;
 		break;

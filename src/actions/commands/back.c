@@ -47,7 +47,7 @@ static bool add_move_back(struct plan *plan, const struct step *steps, size_t le
 		return false;
 	const struct step_change move = step_change_copy(&steps->change, plan->arena);
 	const struct condition there = { .kind = CONDITION_ON_NODE,
-					 .name = move.thing,
+					 .name = move.entity,
 					 .place = arena_strdup(plan->arena,
 							       bundle_host(cluster, move.value)),
 					 .wanted = true,
@@ -189,9 +189,9 @@ static void back_check_balancers(struct plan *plan, const struct cluster *cluste
 		if (!step_change_is(change, CHANGE_NODE_ATTRIBUTE, NULL, "standby"))
 			continue;
 		if (value_true(change->value))
-			leaving = change->thing;
+			leaving = change->entity;
 		else
-			returning = cluster_node_find(cluster, change->thing);
+			returning = cluster_node_find(cluster, change->entity);
 	}
 	balancers_warn_unread_receivers(cluster, returning, plan);
 	if (sends && returning == NULL)
@@ -205,8 +205,8 @@ static const char *back_target(const struct plan *plan, const struct cluster *cl
 		const struct step_change *change = &step->change;
 		if (step->kind == STEP_SOCKET && change->name != NULL)
 			return change->name;
-		if (change->thing != NULL)
-			return change->thing;
+		if (change->entity != NULL)
+			return change->entity;
 	}
 	return arena_strdup(plan->arena, cluster->name);
 }

@@ -156,7 +156,7 @@ static void carry_over_add_state(const struct cluster *c, struct plan *plan, con
 {
 	struct step_change change = server_portable_change(c, CHANGE_SERVER_STATE, server);
 	change.state = state;
-	const char *text = arena_printf(plan->arena, "keep %s/%s %s", change.thing, change.name,
+	const char *text = arena_printf(plan->arena, "keep %s/%s %s", change.entity, change.name,
 					carry_over_word(state));
 	carry_over_add_step(plan, instance, &change, text)->many =
 		"keep servers drained or in maintenance";
@@ -170,7 +170,7 @@ static void carry_over_add_weight(const struct cluster *c, struct plan *plan, co
 	struct step *step =
 		carry_over_add_step(plan, instance, &change,
 				    arena_printf(plan->arena, "keep %s/%s at weight %" PRId64,
-						 change.thing, change.name, change.weight));
+						 change.entity, change.name, change.weight));
 	step->many = "keep the weights of servers";
 	step->configured_weight = server->state->initial_weight;
 }

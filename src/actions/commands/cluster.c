@@ -82,17 +82,17 @@ static const char *cluster_ticket_text(struct plan *plan, const struct step_chan
 		return arena_printf(plan->arena,
 				    change->on ? "grant ticket %s to this site"
 					       : "revoke ticket %s from this site",
-				    change->thing);
+				    change->entity);
 	return arena_printf(plan->arena,
 			    change->on ? "put ticket %s in standby"
 				       : "take ticket %s out of standby",
-			    change->thing);
+			    change->entity);
 }
 
 static void set_ticket(struct plan *plan, enum step_change_kind kind, const char *id, bool on)
 {
-	const struct step_change change = { .kind = kind, .thing = id, .on = on };
-	const struct step_change undo = { .kind = kind, .thing = id, .on = !on };
+	const struct step_change change = { .kind = kind, .entity = id, .on = on };
+	const struct step_change undo = { .kind = kind, .entity = id, .on = !on };
 	const char *ticket = option_word(plan, "ticket", id);
 	struct step *step = plan_tool(plan, cluster_ticket_text(plan, &change), "crm_ticket",
 				      ticket, cluster_ticket_option(&change), "--force", NULL);

@@ -75,8 +75,8 @@ struct command_input {
 	const struct command *command;
 	const char
 		*values[COMMAND_ARGUMENTS_MAX]; /* in the order of its arguments; NULL: not given */
-	/* The things that were marked, where there are several: each takes the place of the target in `values`, and
-	 * one plan does all. */
+	/* The entities that were marked, where there are several: each takes the place of the
+	 * target in `values`, and one plan does all. */
 	const char *const *targets;
 	size_t target_count;
 	/* The steps that take the last evacuation of this node back, where it is on record, else NULL: a server that is in
@@ -106,9 +106,10 @@ struct command {
 	 * imply the word of a CHOICE: "unmaintenance=off". They only find the command, and never run it. */
 	const char *synonyms;
 	/* Its key in the action menu, or one for each word of its CHOICE: always the same, and that of no other command on
-	 * such a thing. */
+	 * such an entity. */
 	const char *letters;
-	/* What it does there to one thing, a phrase for each letter, split by "|"; NULL: as `help` says. */
+	/* What it does there to one entity, a phrase for each letter, split by "|"; NULL: as `help`
+	 * says. */
 	const char *letter_labels;
 	const char *help; /* one phrase */
 	struct argument arguments[COMMAND_ARGUMENTS_MAX];

@@ -88,7 +88,7 @@ struct step_change constraint_change(const struct cib_constraint *c)
 {
 	return (struct step_change){
 		.kind = value_score(c->score) < 0 ? CHANGE_BAN : CHANGE_PREFER,
-		.thing = c->resource,
+		.entity = c->resource,
 		.name = c->id,
 		.value = c->node,
 		.promoted = value_is_promoted(c->role),

@@ -515,8 +515,10 @@ static bool health_row(const struct command_input *input, struct plan *plan,
 static void set_frontend(struct plan *plan, const struct cluster_proxy *proxy, bool enabled)
 {
 	const char *name = proxy->row->proxy;
-	const struct step_change change = { .kind = CHANGE_FRONTEND, .thing = name, .on = enabled };
-	const struct step_change undo = { .kind = CHANGE_FRONTEND, .thing = name, .on = !enabled };
+	const struct step_change change = { .kind = CHANGE_FRONTEND,
+					    .entity = name,
+					    .on = enabled };
+	const struct step_change undo = { .kind = CHANGE_FRONTEND, .entity = name, .on = !enabled };
 	struct step *step = plan_haproxy(
 		plan,
 		arena_printf(plan->arena, "%s frontend %s", enabled ? "enable" : "disable", name),

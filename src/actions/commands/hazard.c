@@ -112,7 +112,7 @@ static void hazard_warn_operation(struct plan *plan, const struct cib_resource *
 	     value_is_promoted(cib_value(after, "role")) != value_is_promoted(op->role)))
 		plan_warn(plan,
 			  "Pacemaker will not detect failures of %s%s: this is its only monitor",
-			  change->thing,
+			  change->entity,
 			  value_is_promoted(op->role) ? " in the Promoted role" : "");
 	if (on_fail == NULL || (op != NULL && same_text(op->on_fail, on_fail)))
 		return;
@@ -120,10 +120,10 @@ static void hazard_warn_operation(struct plan *plan, const struct cib_resource *
 		plan_warn(plan,
 			  "after a failed stop, %s can start on another node while it is still "
 			  "running",
-			  change->thing);
+			  change->entity);
 	else if (strcmp(on_fail, "ignore") == 0)
 		plan_warn(plan, "Pacemaker will not recover %s when this operation fails",
-			  change->thing);
+			  change->entity);
 	else if (strcmp(on_fail, "fence") == 0)
 		plan_note_add(plan, "a single failure of this operation will get the node fenced");
 }
@@ -186,11 +186,11 @@ void hazard_warn(struct plan *plan, const struct cluster *cluster, const struct 
 	if (c != NULL)
 		hazard_warn_constraint(plan, c);
 	if (change->kind == CHANGE_PACEMAKER && change->on &&
-	    fencing_was_skipped(cluster, change->thing))
+	    fencing_was_skipped(cluster, change->entity))
 		plan_warn(plan,
 			  "%s was not fenced: unless it has rebooted, resources may still run "
 			  "there, and Pacemaker may then restart or stop them on all nodes",
-			  change->thing);
+			  change->entity);
 	if (change->kind == CHANGE_OPERATION)
-		hazard_warn_operation(plan, lookup_cib(cluster, change->thing), change);
+		hazard_warn_operation(plan, lookup_cib(cluster, change->entity), change);
 }

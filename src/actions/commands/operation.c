@@ -381,13 +381,13 @@ static const char *const *operation_words(struct plan *plan, const struct step_c
 	argv[1] = change->attributes.count == 0 ? "--delete" : "--replace";
 	argv[2] = arena_printf(plan->arena,
 			       "--xpath=//primitive[@id=\"%s\"]/operations/op[@id=\"%s\"]",
-			       change->thing, change->name);
+			       change->entity, change->name);
 	if (change->attributes.count == 0)
 		return argv;
 	if (change->on) {
 		argv[1] = "--modify";
 		argv[2] = "--scope=resources";
-		bytes_printf(&xml, "<primitive id=\"%s\"><operations>", change->thing);
+		bytes_printf(&xml, "<primitive id=\"%s\"><operations>", change->entity);
 	}
 	operation_append(&xml, change, inner_xml);
 	if (change->on)
@@ -456,7 +456,7 @@ static bool operation_plan(const struct command_input *input, struct plan *plan,
 	const struct cib_operation *op = edit.before;
 	const char *inner_xml = op == NULL ? NULL : op->inner_xml;
 	const struct step_change change = { .kind = CHANGE_OPERATION,
-					    .thing = edit.owner->id,
+					    .entity = edit.owner->id,
 					    .name = edit.id,
 					    .on = op == NULL,
 					    .attributes = edit.after,

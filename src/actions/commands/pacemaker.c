@@ -53,8 +53,8 @@ static void pacemaker_change(const struct command_input *input, struct plan *pla
 {
 	static const char *const verbs[] = { "stop", "start" };
 	const char *name = plan->target = arena_strdup(plan->arena, input->values[0]);
-	const struct step_change change = { .kind = CHANGE_PACEMAKER, .thing = name, .on = run };
-	const struct step_change undo = { .kind = CHANGE_PACEMAKER, .thing = name, .on = !run };
+	const struct step_change change = { .kind = CHANGE_PACEMAKER, .entity = name, .on = run };
+	const struct step_change undo = { .kind = CHANGE_PACEMAKER, .entity = name, .on = !run };
 	plan_summarize(plan, run ? ACTION_START : ACTION_STOP, "Pacemaker on %s", name);
 	struct step *step =
 		plan_tool(plan, arena_printf(plan->arena, "%s Pacemaker on %s", verbs[run], name),

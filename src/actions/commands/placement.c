@@ -265,7 +265,7 @@ static void undo_move(const struct command_input *input, struct plan *plan, stru
 		return;
 	}
 	const struct step_change back = { .kind = CHANGE_PREFER,
-					  .thing = target->id,
+					  .entity = target->id,
 					  .name = arena_printf(plan->arena, PREFER "%s",
 							       target->id),
 					  .value = from,

@@ -162,10 +162,10 @@ void plan_set_change(struct step *step, const struct step_change *change, struct
 	step->change = step_change_copy(change, arena);
 	if (change->kind == CHANGE_PARAMETER) {
 		step->trial = TRIAL_PARAMETER;
-		step->trial_resource = step->change.thing;
+		step->trial_resource = step->change.entity;
 	} else if (change->kind == CHANGE_PACEMAKER) {
 		step->trial = change->on ? TRIAL_RETURN : TRIAL_LEAVE;
-		step->trial_node = step->change.thing;
+		step->trial_node = step->change.entity;
 	}
 }
 

@@ -123,7 +123,7 @@ static bool is_setting_of(const struct command_input *input, const struct step *
 			  const char *id)
 {
 	return step->change.kind == CHANGE_META &&
-	       lookup_is_within(input->cluster, step->change.thing, id);
+	       lookup_is_within(input->cluster, step->change.entity, id);
 }
 
 /* Adds the steps that give back the roles which an interrupted restart took away. Returns how many. */

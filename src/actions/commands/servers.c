@@ -44,7 +44,7 @@ struct condition server_condition(struct plan *plan, enum condition_kind kind,
 struct step_change server_change(enum step_change_kind kind, const struct cluster_proxy *proxy)
 {
 	return (struct step_change){ .kind = kind,
-				     .thing = proxy->row->proxy,
+				     .entity = proxy->row->proxy,
 				     .name = proxy->row->name };
 }
 
@@ -96,8 +96,8 @@ static const char *server_find_backend(const struct cluster *cluster, const char
 		const struct cluster_proxy *server = &cluster->proxies[i];
 		if (server->row->type != HAP_SERVER || !same_text(server->instance, instance))
 			continue;
-		if (same_text(server->row->proxy, change->thing))
-			return change->thing;
+		if (same_text(server->row->proxy, change->entity))
+			return change->entity;
 		if (change->pool != 0 && same_text(server->row->texts[HAP_ADDR], change->value) &&
 		    server_pool(cluster, server) == change->pool)
 			renamed = server->row->proxy;
@@ -132,7 +132,7 @@ const struct cluster_proxy *server_find_changed(const struct cluster *cluster, c
 void server_redirect(struct step *step, const struct cluster_proxy *server, struct arena *arena)
 {
 	step->instance = arena_strdup(arena, server->instance);
-	step->change.thing = arena_strdup(arena, server->row->proxy);
+	step->change.entity = arena_strdup(arena, server->row->proxy);
 	step->change.name = arena_strdup(arena, server->row->name);
 	step->line = step_change_line(&step->change, arena);
 }
@@ -145,7 +145,7 @@ static void server_undo(struct plan *plan, struct step *step, enum step_change_k
 	undo.state = state;
 	plan_undo_socket(plan, step,
 			 arena_printf(plan->arena, "restore the previous state of %s/%s",
-				      undo.thing, undo.name),
+				      undo.entity, undo.name),
 			 &undo);
 }
 

@@ -264,7 +264,7 @@ static struct step *service_add_restart(struct plan *plan, const struct service_
 	const char *const restart[] = { "systemctl", "restart", "--", s->unit, NULL };
 	const char *const container[] = { s->engine, "restart", "--", s->container, NULL };
 	const struct step_change change = { .kind = CHANGE_SERVICE,
-					    .thing = target->node->name,
+					    .entity = target->node->name,
 					    .name = service_unit_name(s) };
 	struct step *step = service_add_tool(plan, target,
 					     arena_printf(plan->arena, "restart %s on %s",

@@ -56,13 +56,13 @@ static const char *const *settings_resource_words(const struct cluster *cluster,
 	argv[n++] = "crm_resource";
 	if (change->kind == CHANGE_META)
 		argv[n++] = "--meta";
-	argv[n++] = option_word(plan, "resource", change->thing);
+	argv[n++] = option_word(plan, "resource", change->entity);
 	argv[n++] = option_word(plan, change->value == NULL ? "delete-parameter" : "set-parameter",
 				change->name);
 	if (change->value != NULL)
 		argv[n++] = option_word(plan, "parameter-value", change->value);
 	/* Without it crm_resource changes members, or a clone's primitive, in the place of what is named. */
-	if (has_relatives(cluster, change->thing))
+	if (has_relatives(cluster, change->entity))
 		argv[n++] = "--force";
 	return argv;
 }
@@ -75,7 +75,7 @@ static const char *const *settings_words(const struct cluster *cluster, struct p
 	const char **argv = arena_array(plan->arena, 6, sizeof(*argv));
 	bool of_node = change->kind == CHANGE_NODE_ATTRIBUTE;
 	argv[0] = "crm_attribute";
-	argv[1] = of_node ? option_word(plan, "node", change->thing) : "--type=crm_config";
+	argv[1] = of_node ? option_word(plan, "node", change->entity) : "--type=crm_config";
 	argv[2] = option_word(plan, "name", change->name);
 	argv[3] = change->value == NULL ? "--delete" : option_word(plan, "update", change->value);
 	argv[4] = of_node ? "--lifetime=forever" : NULL;
@@ -89,8 +89,8 @@ static const char *settings_undo_text(struct plan *plan, const struct step_chang
 	if (undo->kind == CHANGE_PROPERTY)
 		return arena_printf(plan->arena, "reset %s to %s", undo->name, undo->value);
 	if (undo->value == NULL)
-		return arena_printf(plan->arena, "remove %s from %s", undo->name, undo->thing);
-	return arena_printf(plan->arena, "reset %s of %s to %s", undo->name, undo->thing,
+		return arena_printf(plan->arena, "remove %s from %s", undo->name, undo->entity);
+	return arena_printf(plan->arena, "reset %s of %s to %s", undo->name, undo->entity,
 			    undo->value);
 }
 
@@ -124,7 +124,7 @@ struct step *set_meta(const struct command_input *input, struct plan *plan, cons
 		      const char *id, const char *name, const char *value)
 {
 	const struct step_change change = {
-		.kind = CHANGE_META, .thing = id, .name = name, .value = value
+		.kind = CHANGE_META, .entity = id, .name = name, .value = value
 	};
 	return settings_apply(input->cluster, plan, text, NULL, &change,
 			      own_meta(input->cluster, id, name));
@@ -135,7 +135,7 @@ struct step *settings_set_parameter(const struct command_input *input, struct pl
 				    const char *value)
 {
 	const struct step_change change = {
-		.kind = CHANGE_PARAMETER, .thing = id, .name = name, .value = value
+		.kind = CHANGE_PARAMETER, .entity = id, .name = name, .value = value
 	};
 	return settings_apply(input->cluster, plan, text, NULL, &change,
 			      settings_own_parameter(input->cluster, id, name));
@@ -146,7 +146,7 @@ struct step *set_node_attribute(const struct command_input *input, struct plan *
 				const char *value)
 {
 	const struct step_change change = {
-		.kind = CHANGE_NODE_ATTRIBUTE, .thing = node, .name = name, .value = value
+		.kind = CHANGE_NODE_ATTRIBUTE, .entity = node, .name = name, .value = value
 	};
 	return settings_apply(input->cluster, plan, text, NULL, &change,
 			      own_node_attribute(input->cluster, node, name));
@@ -166,7 +166,7 @@ void settings_delete_transient(struct plan *plan, const char *text, const char *
 			       const char *name, const char *earlier)
 {
 	struct step_change change = {
-		.kind = CHANGE_NODE_ATTRIBUTE, .thing = node, .name = name, .transient = true
+		.kind = CHANGE_NODE_ATTRIBUTE, .entity = node, .name = name, .transient = true
 	};
 	const char *node_word = option_word(plan, "node", node);
 	const char *name_word = option_word(plan, "name", name);

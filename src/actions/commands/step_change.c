@@ -24,7 +24,7 @@ static const struct {
 struct step_change step_change_copy(const struct step_change *change, struct arena *arena)
 {
 	struct step_change copy = *change;
-	copy.thing = arena_strdup(arena, change->thing);
+	copy.entity = arena_strdup(arena, change->entity);
 	copy.name = arena_strdup(arena, change->name);
 	copy.value = arena_strdup(arena, change->value);
 	copy.lifetime = arena_strdup(arena, change->lifetime);
@@ -37,10 +37,10 @@ struct step_change step_change_copy(const struct step_change *change, struct are
 	return copy;
 }
 
-bool step_change_is(const struct step_change *change, enum step_change_kind kind, const char *thing,
-		    const char *name)
+bool step_change_is(const struct step_change *change, enum step_change_kind kind,
+		    const char *entity, const char *name)
 {
-	return change->kind == kind && (thing == NULL || same_text(change->thing, thing)) &&
+	return change->kind == kind && (entity == NULL || same_text(change->entity, entity)) &&
 	       (name == NULL || same_text(change->name, name));
 }
 
@@ -59,14 +59,14 @@ bool step_change_overlaps(const struct step_change *a, const struct step_change 
 {
 	if (step_change_is_of_constraint(a) && step_change_is_of_constraint(b))
 		return same_text(a->name, b->name);
-	return a->kind != CHANGE_OTHER && step_change_is(b, a->kind, a->thing, a->name);
+	return a->kind != CHANGE_OTHER && step_change_is(b, a->kind, a->entity, a->name);
 }
 
 bool step_change_haproxy_result(const struct step_change *change, const char *instance,
 				struct condition *out)
 {
 	*out = (struct condition){ .instance = instance,
-				   .place = change->thing,
+				   .place = change->entity,
 				   .name = change->name };
 	switch (change->kind) {
 	case CHANGE_SERVER_STATE:
@@ -81,7 +81,7 @@ bool step_change_haproxy_result(const struct step_change *change, const char *in
 		return change->weight >= 0;
 	case CHANGE_FRONTEND:
 		out->kind = CONDITION_FRONTEND;
-		out->name = change->thing;
+		out->name = change->entity;
 		out->wanted = change->on;
 		return true;
 	default: return false;
@@ -110,11 +110,11 @@ const char *step_change_line(const struct step_change *change, struct arena *are
 {
 	if (change->kind == CHANGE_FRONTEND)
 		return arena_printf(arena, "%s frontend %s", change->on ? "enable" : "disable",
-				    change->thing);
+				    change->entity);
 	if (change->kind == CHANGE_SERVER_WEIGHT)
-		return arena_printf(arena, "set server %s/%s weight %lld", change->thing,
+		return arena_printf(arena, "set server %s/%s weight %lld", change->entity,
 				    change->name, (long long)change->weight);
-	return arena_printf(arena, "set server %s/%s %s %s", change->thing, change->name,
+	return arena_printf(arena, "set server %s/%s %s %s", change->entity, change->name,
 			    change->kind == CHANGE_SERVER_STATE ? "state" : "health",
 			    step_change_state_word(change->kind, change->state));
 }

@@ -15,28 +15,28 @@ enum step_change_kind {
 	CHANGE_OTHER =
 		0, /* none of the following: the command states the risk and the expected outcome */
 	CHANGE_PROPERTY, /* cluster property `name` becomes `value` */
-	CHANGE_NODE_ATTRIBUTE, /* attribute `name` of node `thing` becomes `value` */
-	CHANGE_META, /* meta attribute `name` of resource `thing` becomes `value` */
-	CHANGE_PARAMETER, /* instance attribute `name` of resource `thing` becomes `value` */
-	CHANGE_OPERATION, /* the operation with id `name` of resource `thing` gets exactly `attributes`, and is
+	CHANGE_NODE_ATTRIBUTE, /* attribute `name` of node `entity` becomes `value` */
+	CHANGE_META, /* meta attribute `name` of resource `entity` becomes `value` */
+	CHANGE_PARAMETER, /* instance attribute `name` of resource `entity` becomes `value` */
+	CHANGE_OPERATION, /* the operation with id `name` of resource `entity` gets exactly `attributes`, and is
 			   * created if `on`; without attributes it is deleted */
-	CHANGE_PREFER, /* constraint `name` pins resource `thing` to node `value` */
-	CHANGE_BAN, /* constraint `name` bans resource `thing` from node `value` */
+	CHANGE_PREFER, /* constraint `name` pins resource `entity` to node `value` */
+	CHANGE_BAN, /* constraint `name` bans resource `entity` from node `value` */
 	CHANGE_CONSTRAIN, /* any other constraint `name` is restored */
 	CHANGE_UNCONSTRAIN, /* constraint `name` is deleted */
-	CHANGE_TICKET, /* ticket `thing` is granted (`on`) or revoked */
-	CHANGE_TICKET_STANDBY, /* ticket `thing` enters (`on`) or leaves standby */
-	CHANGE_PACEMAKER, /* Pacemaker starts (`on`) or stops on node `thing` */
-	CHANGE_SERVER_STATE, /* server `name` of backend `thing` gets `state`: UP (ready), DRAIN or MAINT */
+	CHANGE_TICKET, /* ticket `entity` is granted (`on`) or revoked */
+	CHANGE_TICKET_STANDBY, /* ticket `entity` enters (`on`) or leaves standby */
+	CHANGE_PACEMAKER, /* Pacemaker starts (`on`) or stops on node `entity` */
+	CHANGE_SERVER_STATE, /* server `name` of backend `entity` gets `state`: UP (ready), DRAIN or MAINT */
 	CHANGE_SERVER_HEALTH, /* the same for its health: UP, NOLB (stopping) or DOWN */
 	CHANGE_SERVER_WEIGHT, /* it gets `weight`; -1: HAProxy computes it from a percentage */
-	CHANGE_FRONTEND, /* frontend `thing` is enabled (`on`) or disabled */
-	CHANGE_SERVICE, /* unit or container `name` on node `thing` is restarted */
+	CHANGE_FRONTEND, /* frontend `entity` is enabled (`on`) or disabled */
+	CHANGE_SERVICE, /* unit or container `name` on node `entity` is restarted */
 };
 
 struct step_change {
 	enum step_change_kind kind;
-	const char *thing;
+	const char *entity;
 	const char *name;
 	const char *value; /* NULL: the setting is deleted; of a server: its address, or NULL */
 	bool on;
@@ -73,9 +73,9 @@ struct step_call {
 /* A copy whose strings live in `arena`. */
 struct step_change step_change_copy(const struct step_change *change, struct arena *arena);
 
-/* Whether it is of this kind, thing and name. NULL matches any thing or name. */
-bool step_change_is(const struct step_change *change, enum step_change_kind kind, const char *thing,
-		    const char *name);
+/* Whether it is of this kind, entity and name. NULL matches any entity or name. */
+bool step_change_is(const struct step_change *change, enum step_change_kind kind,
+		    const char *entity, const char *name);
 
 /* Whether it is PREFER or BAN. */
 bool step_change_constrains(const struct step_change *change);

@@ -17,7 +17,7 @@ static const char *const *crm_attribute_command(const struct shell_step *step, c
 						const char *command)
 {
 	const struct step_change *change = step->change;
-	return CRM(level, command, change->thing, change->value == NULL ? "delete" : "set",
+	return CRM(level, command, change->entity, change->value == NULL ? "delete" : "set",
 		   change->name, change->value);
 }
 
@@ -37,9 +37,9 @@ static const char *const *crm_node_attribute(const struct shell_step *step)
 	if (change->transient)
 		return crm_attribute_command(step, "node", "status-attr");
 	if (strcmp(change->name, "standby") == 0)
-		return CRM("node", on ? "standby" : "online", change->thing);
+		return CRM("node", on ? "standby" : "online", change->entity);
 	if (strcmp(change->name, "maintenance") == 0)
-		return CRM("node", on ? "maintenance" : "ready", change->thing);
+		return CRM("node", on ? "maintenance" : "ready", change->entity);
 	return crm_attribute_command(step, "node", "attribute");
 }
 
@@ -57,7 +57,7 @@ static bool crm_is_wrapped(const struct shell_step *step)
 /* The verb that has the effect of this change of a meta attribute, or NULL. */
 static const char *const *crm_meta_verb(const struct shell_step *step)
 {
-	const char *id = step->change->thing;
+	const char *id = step->change->entity;
 	const char *name = step->change->name;
 	const char *value = step->change->value;
 	/* The default value would override an inherited one. */
@@ -96,7 +96,7 @@ static const char *const *crm_operation(const struct shell_step *step)
 	const struct cib_pairs *attributes = &step->change->attributes;
 	const struct cib_operation *old = step->resource == NULL ? NULL : shells_operation(step);
 	const struct cib_pair *changed = NULL;
-	if (old == NULL || strchr(step->change->thing, '.') != NULL ||
+	if (old == NULL || strchr(step->change->entity, '.') != NULL ||
 	    shells_operation_is_ambiguous(step, false))
 		return NULL;
 	for (size_t i = 0; i < old->attributes.count; i++) {
@@ -114,7 +114,7 @@ static const char *const *crm_operation(const struct shell_step *step)
 	if (changed == NULL || !crm_takes_value(changed->value))
 		return NULL;
 	return CRM("configure", "set",
-		   arena_printf(step->arena, "%s.%s.%s", step->change->thing, old->name,
+		   arena_printf(step->arena, "%s.%s.%s", step->change->entity, old->name,
 				changed->name),
 		   changed->value);
 }
@@ -137,15 +137,15 @@ static const char *const *crm_change(const struct shell_step *step)
 		/* It cannot limit these to the Promoted role. */
 		if (change->promoted)
 			return NULL;
-		return CRM("resource", change->kind == CHANGE_BAN ? "ban" : "move", change->thing,
+		return CRM("resource", change->kind == CHANGE_BAN ? "ban" : "move", change->entity,
 			   change->value, change->lifetime);
 	case CHANGE_OPERATION: return crm_operation(step);
 	case CHANGE_UNCONSTRAIN: return CRM("configure", "delete", change->name);
 	case CHANGE_TICKET:
 		return CRM("--force", "site", "ticket", change->on ? "grant" : "revoke",
-			   change->thing);
+			   change->entity);
 	case CHANGE_TICKET_STANDBY:
-		return CRM("site", "ticket", change->on ? "standby" : "activate", change->thing);
+		return CRM("site", "ticket", change->on ? "standby" : "activate", change->entity);
 	default: return NULL;
 	}
 }

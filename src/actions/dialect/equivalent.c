@@ -28,7 +28,7 @@ static bool equivalent_is_plain(const char *name)
 static bool equivalent_is_expressible(const struct step *step)
 {
 	const struct step_change *change = &step->change;
-	if (!equivalent_is_plain(change->thing) || !equivalent_is_plain(change->name) ||
+	if (!equivalent_is_plain(change->entity) || !equivalent_is_plain(change->name) ||
 	    !equivalent_is_plain(step->call.resource) || !equivalent_is_plain(step->call.node))
 		return false;
 	if (step_change_constrains(change))
@@ -58,7 +58,7 @@ const char *const *equivalent_argv(const struct equivalents *in, const struct st
 	if (dialect == DIALECT_PACEMAKER || step->kind != STEP_TOOL ||
 	    !equivalent_is_expressible(step))
 		return NULL;
-	const char *id = text_or(step->call.resource, step->change.thing);
+	const char *id = text_or(step->call.resource, step->change.entity);
 	const struct cib *cib = in->cluster == NULL ? NULL : in->cluster->cib;
 	const struct shell_step asked = {
 		.arena = arena,

@@ -31,11 +31,11 @@ static const char *const *pcs_node_attribute(const struct shell_step *step)
 	if (text_is_choice("standby|maintenance", change->name)) {
 		if (change->value == NULL)
 			return PCS("node", arena_printf(step->arena, "un%s", change->name),
-				   change->thing);
+				   change->entity);
 		if (value_true(change->value))
-			return PCS("node", change->name, change->thing);
+			return PCS("node", change->name, change->entity);
 	}
-	return PCS("node", "attribute", change->thing, shells_pair(step));
+	return PCS("node", "attribute", change->entity, shells_pair(step));
 }
 
 /* The verb that makes exactly this change of a meta attribute, or NULL. */
@@ -60,7 +60,7 @@ static const char *pcs_meta_verb(const struct shell_step *step)
 
 static const char *const *pcs_meta(const struct shell_step *step)
 {
-	const char *id = step->change->thing;
+	const char *id = step->change->entity;
 	/* pcs has `cluster node add-guest` for the attributes of guest nodes, and refuses to set them directly. */
 	if (step->resource == NULL || step->resource->kind == CIB_TEMPLATE ||
 	    text_has_prefix(step->change->name, "remote-"))
@@ -85,7 +85,7 @@ static const char *const *pcs_place(const struct shell_step *step)
 	const bool is_old = step->dialect == DIALECT_PCS_0_10;
 	const char *move = is_old ? "move" : "move-with-constraint";
 	const char *promoted = is_old ? "--master" : "--promoted";
-	return PCS("resource", change->kind == CHANGE_BAN ? "ban" : move, change->thing,
+	return PCS("resource", change->kind == CHANGE_BAN ? "ban" : move, change->entity,
 		   change->value, change->promoted ? promoted : NULL, lifetime);
 }
 
@@ -106,7 +106,7 @@ static const char *const *pcs_operation(const struct shell_step *step)
 	const char *const head[] = { "pcs",
 				     pcs_family(step),
 				     "update",
-				     change->thing,
+				     change->entity,
 				     "op",
 				     cib_value(attributes, "name"),
 				     arena_printf(step->arena, "id=%s", change->name) };
@@ -137,7 +137,7 @@ static const char *const *pcs_change(const struct shell_step *step)
 		if (step->resource == NULL || step->resource->kind != CIB_PRIMITIVE ||
 		    step->resource->template_id != NULL)
 			return NULL;
-		return PCS(pcs_family(step), "update", change->thing, shells_pair(step));
+		return PCS(pcs_family(step), "update", change->entity, shells_pair(step));
 	case CHANGE_PREFER:
 	case CHANGE_BAN: return pcs_place(step);
 	case CHANGE_OPERATION: return pcs_operation(step);

@@ -126,11 +126,11 @@ static struct seen_service measured_service(const struct measured *w, size_t ser
 {
 	const struct used_service *services = w->services.services.items;
 	struct seen_service seen = { .name = services[service].name };
-	const struct account_thing *thing = account_find(&w->account, ACCOUNT_SERVICE, seen.name);
-	if (thing == NULL)
+	const struct account_entity *entity = account_find(&w->account, ACCOUNT_SERVICE, seen.name);
+	if (entity == NULL)
 		return seen;
-	const struct account_range lost = account_lost_range(thing);
-	seen.gone = thing->state == ACCOUNT_DOWN;
+	const struct account_range lost = account_lost_range(entity);
+	seen.gone = entity->state == ACCOUNT_DOWN;
 	seen.total = (struct span){ .least_ms = lost.least_ms,
 				    .likely_ms = (lost.least_ms + lost.most_ms) / 2,
 				    .most_ms = lost.most_ms };
@@ -223,7 +223,7 @@ static bool measured_has_new_stop(const struct measured *w, const struct pcmk_hi
 
 /* Whether a service that has served on a node is seen to have stopped or failed there. */
 static bool measured_has_stopped(const struct measured *w, const struct cluster *cluster,
-				 const struct account_thing *seen)
+				 const struct account_entity *seen)
 {
 	const struct pacemaker *p = cluster->pacemaker;
 	size_t node = seen->place == NULL ? MAP_NONE : map_get(&cluster->names, seen->place);
@@ -353,10 +353,10 @@ static struct window measured_find_end(const struct comeback *back)
 /* Updates the end of a service's last interruption. */
 static void measured_correct_end(struct measured *w, const char *name, const struct comeback *back)
 {
-	struct account_thing *thing = account_find_or_add(&w->account, ACCOUNT_SERVICE, name);
-	if (thing->state != ACCOUNT_UP || thing->outages.count == 0)
+	struct account_entity *entity = account_find_or_add(&w->account, ACCOUNT_SERVICE, name);
+	if (entity->state != ACCOUNT_UP || entity->outages.count == 0)
 		return;
-	struct account_outage *last = vec_last(&thing->outages, sizeof(*last));
+	struct account_outage *last = vec_last(&entity->outages, sizeof(*last));
 	const struct window end = measured_find_end(back);
 	last->to_ms = MAX(end.to_ms, last->from_ms);
 	last->to_within_ms = end.to_ms - end.from_ms;
@@ -385,7 +385,8 @@ void measured_update(struct measured *w, const struct cluster *cluster, int64_t 
 	account_set_time(&w->account, window.to_ms, window.to_ms - window.from_ms);
 	for (size_t i = 0; i < w->services.services.count; i++) {
 		const char *name = services[i].name;
-		const struct account_thing *seen = account_find(&w->account, ACCOUNT_SERVICE, name);
+		const struct account_entity *seen =
+			account_find(&w->account, ACCOUNT_SERVICE, name);
 		struct comeback *back = &w->comebacks[i];
 		const bool is_up = nodes[i] != NULL;
 		/* A service that has not served yet is not interrupted. */

@@ -29,12 +29,12 @@ static const char *const words[PROOF_KIND_COUNT] = {
 };
 
 /* The name and id of a pair. False if the thing has characters that an id cannot have. */
-static bool proof_pair_name(enum proof_kind kind, const char *thing, char out[static NAME_SIZE])
+static bool proof_pair_name(enum proof_kind kind, const char *entity, char out[static NAME_SIZE])
 {
 	static const char good[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 				   "0123456789._-";
-	int len = snprintf(out, NAME_SIZE, PROOF_PREFIX "%s-%s", words[kind], thing);
-	return thing[strspn(thing, good)] == '\0' && len < NAME_SIZE;
+	int len = snprintf(out, NAME_SIZE, PROOF_PREFIX "%s-%s", words[kind], entity);
+	return entity[strspn(entity, good)] == '\0' && len < NAME_SIZE;
 }
 
 /* "1790000000000 web was interrupted for 3.8 s". */
@@ -50,20 +50,20 @@ static struct proof proof_read(const char *value, int64_t now_ms)
 }
 
 /* `cib` may be NULL. Damaged records and those with a future time are ignored. */
-static struct proof proof_find(const struct cib *cib, enum proof_kind kind, const char *thing,
+static struct proof proof_find(const struct cib *cib, enum proof_kind kind, const char *entity,
 			       int64_t now_ms)
 {
 	char name[NAME_SIZE];
-	bool named = cib != NULL && proof_pair_name(kind, thing, name);
+	bool named = cib != NULL && proof_pair_name(kind, entity, name);
 	return proof_read(named ? cib_value(&cib->job, name) : NULL, now_ms);
 }
 
-void proof_write(struct bytes *xml, enum proof_kind kind, const char *thing, int64_t now_ms,
+void proof_write(struct bytes *xml, enum proof_kind kind, const char *entity, int64_t now_ms,
 		 const char *text)
 {
 	char name[NAME_SIZE];
 	char value[LINE_SIZE];
-	if (!proof_pair_name(kind, thing, name))
+	if (!proof_pair_name(kind, entity, name))
 		return;
 	snprintf(value, sizeof(value), "%lld%s%s", (long long)now_ms, text == NULL ? "" : " ",
 		 text_or(text, ""));
@@ -138,7 +138,7 @@ static void proof_add_others(const struct cluster *cluster, int64_t now_ms, stru
 			text_has_prefix(pair->name, prefix) ? pair->name + strlen(prefix) : NULL;
 		const struct proved proved = {
 			.kind = PROOF_RESOURCE,
-			.thing = id,
+			.entity = id,
 			.failover = proof_read(pair->value, now_ms),
 			.check = { .ms = -1 },
 		};
@@ -155,7 +155,7 @@ void proof_list(const struct cluster *cluster, int64_t now_ms, struct vec *out)
 		const struct cluster_node *node = &cluster->nodes[i];
 		const struct proved proved = {
 			.kind = PROOF_NODE,
-			.thing = node->name,
+			.entity = node->name,
 			.failover = proof_find(cluster->cib, PROOF_NODE, node->name, now_ms),
 			.check = proof_find(cluster->cib, PROOF_CHECK, node->name, now_ms),
 		};
@@ -166,7 +166,7 @@ void proof_list(const struct cluster *cluster, int64_t now_ms, struct vec *out)
 		const char *id = proof_resource(cluster, i);
 		if (id == NULL || proof_is_listed(cluster, id, i))
 			continue;
-		VEC_ADD(out, struct proved, .kind = PROOF_RESOURCE, .thing = id,
+		VEC_ADD(out, struct proved, .kind = PROOF_RESOURCE, .entity = id,
 			.failover = proof_find(cluster->cib, PROOF_RESOURCE, id, now_ms),
 			.check.ms = -1);
 	}
@@ -191,7 +191,7 @@ void proof_lines(const struct cluster *cluster, int64_t now_ms, struct arena *ar
 	proof_list(cluster, now_ms, &list);
 	VEC_FOREACH (const struct proved, p, &list) {
 		const char *line = arena_printf(
-			arena, "%s: failover %s%s%s", p->thing,
+			arena, "%s: failover %s%s%s", p->entity,
 			proof_text(&p->failover, now_ms, arena),
 			p->kind == PROOF_NODE ? "; check " : "",
 			p->kind == PROOF_NODE ? proof_text(&p->check, now_ms, arena) : "");

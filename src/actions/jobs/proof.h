@@ -33,7 +33,7 @@ struct proof {
 };
 
 /* Appends a record as XML for the property set; `text` may be NULL. Appends nothing if the name cannot be part of an id. */
-void proof_write(struct bytes *xml, enum proof_kind kind, const char *thing, int64_t now_ms,
+void proof_write(struct bytes *xml, enum proof_kind kind, const char *entity, int64_t now_ms,
 		 const char *text);
 
 /* The resources that run or are promoted on this node alone: names with blanks between them, in the arena. */
@@ -46,7 +46,7 @@ const char *proof_moved(const struct cluster *cluster, const char *resources, co
 /* The list for a person: members, then databases and storage, then other resources with a record. */
 struct proved {
 	enum proof_kind kind; /* PROOF_NODE or PROOF_RESOURCE */
-	const char *thing; /* its name; a resource's id */
+	const char *entity; /* its name; a resource's id */
 	struct proof failover;
 	struct proof check; /* PROOF_NODE only */
 };

@@ -190,7 +190,7 @@ static void runner_prove(struct job_run *run)
 	struct error err;
 	struct bytes proofs = { 0 };
 	const struct job_values *values = &run->state.values;
-	const char *thing = stage_text(run, stage_now(run)->words);
+	const char *entity = stage_text(run, stage_now(run)->words);
 	const char *away = job_value(values, "away");
 	const char *back = job_value(values, "back");
 	const char *moved = job_value(values, "moved");
@@ -204,10 +204,10 @@ static void runner_prove(struct job_run *run)
 						       .user = run };
 	run->prover = job_state_file_new(&prover);
 	run->begun = true;
-	stage_report(run, "%s failed over and back:", thing);
+	stage_report(run, "%s failed over and back:", entity);
 	stage_report(run, "  away: %s", text_or(away, "not measured"));
 	stage_report(run, "  back: %s", text_or(back, "not measured"));
-	proof_write(&proofs, stage_node(run) == NULL ? PROOF_RESOURCE : PROOF_NODE, thing, now_ms,
+	proof_write(&proofs, stage_node(run) == NULL ? PROOF_RESOURCE : PROOF_NODE, entity, now_ms,
 		    away);
 	char *rest = arena_strdup(run->arena, moved);
 	for (const char *name; (name = strsep(&rest, " ")) != NULL;)

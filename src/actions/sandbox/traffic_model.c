@@ -157,7 +157,7 @@ static void traffic_model_note_restart(const struct traffic_model *w,
 					  same_text(owner->daemon->container, restart->name));
 		/* The steps before a restart drain its servers, and those after it restore them. */
 		server->is_restarted |= server->taken != TAKEN_NOT ||
-					(is_its && same_text(server->host, restart->thing));
+					(is_its && same_text(server->host, restart->entity));
 	}
 }
 
@@ -243,7 +243,8 @@ static void traffic_model_index_closed(struct traffic_model *w)
 	VEC_FOREACH (const struct step, step, &w->plan->steps) {
 		if (step->change.kind == CHANGE_FRONTEND && !step->change.on)
 			map_add(&w->closed,
-				arena_printf(w->arena, "%s %s", step->instance, step->change.thing),
+				arena_printf(w->arena, "%s %s", step->instance,
+					     step->change.entity),
 				0);
 	}
 	map_give(&w->closed, w->arena);

@@ -279,7 +279,7 @@ static void end_order(struct demo *demo, const char *why)
 	const struct step_change *change = &demo->order->change;
 	if (why[0] == '\0' && step_change_is(change, CHANGE_NODE_ATTRIBUTE, NULL, "standby") &&
 	    !same_text(change->value, "on"))
-		demo_repair(demo, STORY_STANDBY, change->thing);
+		demo_repair(demo, STORY_STANDBY, change->entity);
 	snprintf(demo->order_error.text, sizeof(demo->order_error.text), "%s", why);
 	demo_hosts_update(demo);
 	refresh_files(demo);

@@ -152,7 +152,7 @@ bool demo_service_order(struct demo *demo, const struct step *step)
 	for (size_t s = 0; s < balancer_service_count(); s++) {
 		snprintf(unit, sizeof(unit), DEMO_UNIT, balancer_service(s)->name);
 		for (size_t n = 0; n < DEMO_NODES && strcmp(unit, step->change.name) == 0; n++) {
-			if (strcmp(demo->nodes[n].name, step->change.thing) != 0)
+			if (strcmp(demo->nodes[n].name, step->change.entity) != 0)
 				continue;
 			demo->server_failed[s][n] = false;
 			demo->service_since_ms[s][n] = demo->now_ms;

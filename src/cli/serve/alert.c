@@ -299,7 +299,7 @@ static bool alert_is_hidden_by(const struct alert *alert, const struct problem *
 	/* A later fault was found without that source, so its end is real. */
 	if (blind_ms <= alert->present_ms)
 		return false;
-	if (unread->about.kind == THING_CLUSTER)
+	if (unread->about.kind == ENTITY_CLUSTER)
 		return true;
 	if (incident->place.depth != DEPTH_VIEW && incident->place.at.node != NULL &&
 	    alert_hash_node(incident) != alert->node)

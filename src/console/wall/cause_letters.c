@@ -25,9 +25,9 @@ static const char *cause_letters_service(const struct problem *problem,
 					 const struct problem_rule *rule, size_t others,
 					 struct arena *arena)
 {
-	const bool is_backend = problem->about.kind == THING_BACKEND;
+	const bool is_backend = problem->about.kind == ENTITY_BACKEND;
 	if (rule->brief_state != NULL || problem->about.proxy == NULL ||
-	    (!is_backend && problem->about.kind != THING_SERVER))
+	    (!is_backend && problem->about.kind != ENTITY_SERVER))
 		return NULL;
 	const char *more = others > 0 && is_backend ? arena_printf(arena, " +%zu", others) : "";
 	return arena_printf(arena, "%s%s %s", problem->about.proxy, more,

@@ -61,7 +61,7 @@ static const char *front_count_failing(const struct item *item, struct arena *ar
 	const size_t count = live_incident_count_hit(incident);
 	const char *word = "FAILING";
 	for (size_t i = 0; i < count; i++) {
-		if (live_incidents_state(item->problems, THING_BACKEND,
+		if (live_incidents_state(item->problems, ENTITY_BACKEND,
 					 live_incident_hit(incident, i))
 			    ->outage == OUTAGE_RECOVERING)
 			word = "AFFECTED";

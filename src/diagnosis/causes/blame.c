@@ -42,7 +42,7 @@
 /* How well a change explains a problem. */
 enum fit {
 	FIT_NONE = 0,
-	FIT_IF_RECENT, /* it concerns the same thing */
+	FIT_IF_RECENT, /* it concerns the same entity */
 	FIT_NAMED, /* the failure points to it, so its age does not matter */
 };
 
@@ -403,7 +403,7 @@ static bool blame_is_runtime_in_effect(const struct cluster *cluster, const stru
 /* Whether a problem is about the way of requests through HAProxy. */
 static bool blame_is_of_haproxy(const struct problem *p)
 {
-	return p->about.proxy != NULL || p->about.kind == THING_HAPROXY ||
+	return p->about.proxy != NULL || p->about.kind == ENTITY_HAPROXY ||
 	       p->id == PROBLEM_NODE_SERVERS_DOWN || blame_is_unreached(p);
 }
 
@@ -604,9 +604,9 @@ static void blame_find_edits(const struct suspects *s, struct vec *changes)
 	struct arena *arena = s->causes->arena;
 	const char *note = NULL;
 	/* One HAProxy does not read the files of another. */
-	const struct thing *about = &s->problem->about;
+	const struct entity *about = &s->problem->about;
 	const struct network_host *only =
-		about->kind == THING_HAPROXY ? network_find_host(s->cluster, about->name) : NULL;
+		about->kind == ENTITY_HAPROXY ? network_find_host(s->cluster, about->name) : NULL;
 	for (size_t i = 0; i < network->host_count; i++) {
 		const struct network_facts *facts = network->hosts[i].facts;
 		if (only != NULL && only != &network->hosts[i])
@@ -733,8 +733,8 @@ static bool blame_has_set(const struct cluster *cluster, const struct problem *p
 	if (!text_is_choice(names, f->name))
 		return false;
 	switch (p->about.kind) {
-	case THING_CLUSTER: return f->kind == OLD_VALUE_PROPERTY;
-	case THING_NODE:
+	case ENTITY_CLUSTER: return f->kind == OLD_VALUE_PROPERTY;
+	case ENTITY_NODE:
 		return f->kind == OLD_VALUE_NODE_ATTRIBUTE && same_text(f->owner, p->about.name);
 	default:
 		return f->kind == OLD_VALUE_META &&

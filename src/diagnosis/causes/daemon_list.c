@@ -276,7 +276,7 @@ static bool daemon_list_is_about(const struct cluster *cluster, const struct pro
 		       (same_text(m->host, query->node) || p->about.node == NULL);
 	if (p->id == PROBLEM_NODE_SERVERS_DOWN)
 		return m->is_down && same_text(m->host, p->about.name);
-	if (p->about.kind == THING_SERVER)
+	if (p->about.kind == ENTITY_SERVER)
 		return hap_is_called(m->server->row, p->about.name);
 	return same_text(m->group, p->about.proxy) && (m->is_down || causes_wants_log(p));
 }
@@ -286,7 +286,7 @@ static void daemon_list_add_failures(struct daemon_list_search *s, const struct 
 				     const struct evidence_query *query)
 {
 	const struct pacemaker *pacemaker = s->cluster->pacemaker;
-	const struct thing resource = { .kind = THING_RESOURCE, .name = query->name };
+	const struct entity resource = { .kind = ENTITY_RESOURCE, .name = query->name };
 	const size_t leaf = cluster_resource_first(s->cluster, query->name);
 	daemon_list_add_resource(s, leaf, query->node, true, query->from_ms);
 	if (leaf == CLUSTER_NONE || p->about.node != NULL || p->cause != PROBLEM_NO_CAUSE)
@@ -301,7 +301,7 @@ static void daemon_list_add_failures(struct daemon_list_search *s, const struct 
 
 static const char *daemon_list_find_node(const struct problem *p)
 {
-	return p->about.kind == THING_NODE ? p->about.name : text_or(p->about.node, p->node);
+	return p->about.kind == ENTITY_NODE ? p->about.name : text_or(p->about.node, p->node);
 }
 
 static bool daemon_list_is_within(const struct cluster *cluster, size_t leaf, const char *id)
@@ -320,18 +320,18 @@ static bool daemon_list_is_at(const struct cluster *cluster, const struct proble
 	if (p->unit != NULL)
 		return text_has_prefix(text_or(m->key, ""), p->unit);
 	switch (p->about.kind) {
-	case THING_RESOURCE:
-	case THING_APPLICATION:
+	case ENTITY_RESOURCE:
+	case ENTITY_APPLICATION:
 		return m->job == DAEMON_LIST_RESOURCE &&
 		       daemon_list_is_within(cluster, m->leaf, p->about.name);
-	case THING_VIP: return same_text(m->daemon.program, "keepalived");
-	case THING_BACKEND:
+	case ENTITY_VIP: return same_text(m->daemon.program, "keepalived");
+	case ENTITY_BACKEND:
 		return m->job == DAEMON_LIST_HAPROXY ||
 		       (m->job == DAEMON_LIST_SERVER && same_text(m->group, p->about.proxy));
-	case THING_HAPROXY:
-	case THING_CERTIFICATE:
-	case THING_FRONTEND:
-	case THING_LISTENER: return m->job == DAEMON_LIST_HAPROXY;
+	case ENTITY_HAPROXY:
+	case ENTITY_CERTIFICATE:
+	case ENTITY_FRONTEND:
+	case ENTITY_LISTENER: return m->job == DAEMON_LIST_HAPROXY;
 	default: return m->job == DAEMON_LIST_SERVER && same_text(m->group, p->service);
 	}
 }

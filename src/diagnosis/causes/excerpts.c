@@ -73,7 +73,7 @@ static void excerpts_set_time(const struct causes *causes, const struct problem 
 		excerpt->until_ms = failure.until_ms;
 	} else if (onset_ms > 0) {
 		excerpt->from_ms = onset_ms - onset_ms % KNOWN_STEP_MS -
-				   (p->about.kind == THING_NODE ? FENCED_MS : NOTICED_MS);
+				   (p->about.kind == ENTITY_NODE ? FENCED_MS : NOTICED_MS);
 	} else {
 		excerpt->from_ms =
 			causes->now_ms - causes->now_ms % UNKNOWN_STEP_MS - UNKNOWN_STEP_MS;

@@ -50,7 +50,7 @@ static bool mentions_next(struct mentions_word *word, struct arena *arena)
 static bool mentions_is_own_server(const struct cluster *c, const struct problem *p,
 				   const char *name)
 {
-	if (p->about.kind == THING_SERVER)
+	if (p->about.kind == ENTITY_SERVER)
 		return same_text(name, p->about.name);
 	for (size_t i = 0; i < c->odd_proxy_count; i++) {
 		if (hap_is_called(c->proxies[c->odd_proxies[i]].row, name))
@@ -85,7 +85,7 @@ static bool mentions_is_other_proxy(const struct cluster *c, const struct proble
 	const bool is_server = unit != NULL && same_text(unit->unit, line->source);
 	if (p->about.proxy != NULL && mentions_has_own_backend(c, p, line->text, arena))
 		return false;
-	if (!is_server && (p->about.kind == THING_BACKEND || p->about.kind == THING_SERVER))
+	if (!is_server && (p->about.kind == ENTITY_BACKEND || p->about.kind == ENTITY_SERVER))
 		return true;
 	return text_has_prefix_of("Server |Backup Server |Health check for ", line->text) ||
 	       strstr(line->text, " has no server available") != NULL;
@@ -116,11 +116,11 @@ static size_t mentions_find_resource(const struct cluster *c, const struct menti
 static enum mentions_whose mentions_judge_resource(const struct cluster *c, const struct problem *p,
 						   size_t resource)
 {
-	const struct thing *thing;
+	const struct entity *entity;
 	if (text_has_prefix(text_or(c->resources[resource].pcmk->agent, ""), "stonith:"))
 		return MENTIONS_NONE;
-	for (size_t i = 0; (thing = problem_thing(p, i)) != NULL; i++) {
-		const size_t own = cluster_resource_first(c, subject_resource(thing));
+	for (size_t i = 0; (entity = problem_entity(p, i)) != NULL; i++) {
+		const size_t own = cluster_resource_first(c, subject_resource(entity));
 		if (mentions_find_top(c, own) == mentions_find_top(c, resource))
 			return MENTIONS_OWN;
 	}

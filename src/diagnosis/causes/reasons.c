@@ -58,7 +58,7 @@ static bool reasons_is_of_checks(const struct problem *p)
 
 static bool reasons_is_failing(const struct problem *p, const struct cluster_proxy *server)
 {
-	if (p->about.kind == THING_SERVER && !hap_is_called(server->row, p->about.name))
+	if (p->about.kind == ENTITY_SERVER && !hap_is_called(server->row, p->about.name))
 		return false;
 	if (reasons_is_of_checks(p))
 		return server->row->state == HAP_STATE_DOWN && server->standby == STANDBY_NONE;

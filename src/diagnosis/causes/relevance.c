@@ -76,7 +76,7 @@ static bool relevance_has_hit(const struct live_incident *incident, const char *
 
 static bool relevance_is_caused_at(const struct live_incident *incident, const struct problem *p)
 {
-	const struct thing *at = &incident->cause.about;
+	const struct entity *at = &incident->cause.about;
 	return same_text(at->proxy, p->about.proxy) ||
 	       subject_thing_is(at, p->about.kind, p->about.name);
 }

@@ -54,7 +54,8 @@ void upstream_error_find(const struct causes *causes, const struct problem *p,
 {
 	const struct network *network = network_of(causes->cluster);
 	const char *node = causes->cluster->nodes[server->node].name;
-	const bool do_all_fail = p->about.kind != THING_SERVER && p->id != PROBLEM_BACKEND_DEGRADED;
+	const bool do_all_fail =
+		p->about.kind != ENTITY_SERVER && p->id != PROBLEM_BACKEND_DEGRADED;
 	struct chain chain;
 	chain_follow_address(network, node, server->row->texts[HAP_ADDR], &chain);
 	CHAIN_FOREACH (link, &chain) {

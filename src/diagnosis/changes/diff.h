@@ -14,8 +14,8 @@
 
 struct diff;
 
-/* Begins to compare two clusters: an event is added to `out` for each thing that is not as it was. All are borrowed
- * until the end. Things are matched by their names and keys. Pure; time that grows with the size of the clusters. What
+/* Begins to compare two clusters: an event is added to `out` for each entity that is not as it was. All are borrowed
+ * until the end. Entities are matched by their names and keys. Pure; time that grows with the size of the clusters. What
  * one of them does not know is not compared: a source that was never read before gives no events for what it says, and
  * one that was away gives what has changed meanwhile, since its last good data is kept. Of many changes of resources, or
  * of one HAProxy, the first are told and the rest counted. */

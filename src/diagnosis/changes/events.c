@@ -18,7 +18,7 @@
 #include "diagnosis/wording/sentence.h"
 #include "model/problem.h"
 
-/* Events of one thing within this time are compared, and at most this many. */
+/* Events of one entity within this time are compared, and at most this many. */
 #define TOGETHER_MS  60000
 #define TOGETHER_MAX 256
 
@@ -180,7 +180,7 @@ struct statement event_statement(const struct event *event)
 
 static void event_set_text(struct event *event, const struct statement *said)
 {
-	/* A statement on several things is similar to no other. */
+	/* A statement on several entities is similar to no other. */
 	if (said->also.count + said->also_on.count == 0)
 		event_set_statement(event, said);
 	sentence_print(said, event->text, sizeof(event->text));
@@ -284,12 +284,12 @@ bool event_concerns(const struct event *event, const char *name)
 		return event->subject[0] == '\0';
 	char owner[EVENT_SUBJECT_SIZE];
 	const struct statement said = event_statement(event);
-	const char *const things[] = { event->subject,      event_owner(event, owner),
-				       event_member(event), event->place,
-				       said.name,           said.from,
-				       said.place };
-	for (size_t i = 0; i < ARRAY_SIZE(things); i++) {
-		if (same_text(things[i], name))
+	const char *const entities[] = { event->subject,      event_owner(event, owner),
+					 event_member(event), event->place,
+					 said.name,           said.from,
+					 said.place };
+	for (size_t i = 0; i < ARRAY_SIZE(entities); i++) {
+		if (same_text(entities[i], name))
 			return true;
 	}
 	for (size_t i = 1; i <= event->instance_count; i++) {
@@ -518,21 +518,21 @@ static void event_merge_outage(struct events *events, const struct event *switch
 		ring_remove(&events->ring, events->ring.count - 1 - index);
 }
 
-/* Reports once that a thing changes all the time. Only changes of HAProxy's servers get a lower severity from then on: a
- * node that is lost for the sixth time is lost. */
+/* Reports once that an entity changes all the time. Only changes of HAProxy's servers get a lower
+ * severity from then on: a node that is lost for the sixth time is lost. */
 static void event_check_flapping(struct events *events, struct event *event,
 				 struct history *history, int64_t now_ms)
 {
 	if (!event->change || history == NULL || event_is_probed_again(events, event))
 		return;
 	/* Each HAProxy has its own view, and the replicas of a bundle share a subject. */
-	char thing[EVENT_SUBJECT_SIZE + EVENT_INSTANCE_SIZE + 2];
+	char entity[EVENT_SUBJECT_SIZE + EVENT_INSTANCE_SIZE + 2];
 	bool proxy = event->kind == EVENT_PROXY;
-	snprintf(thing, sizeof(thing), "%c%s %s",
+	snprintf(entity, sizeof(entity), "%c%s %s",
 		 event_is_placing(event) ? 'a' + EVENT_RESOURCE : 'a' + (int)event->kind,
 		 event->subject, proxy ? event->place : event->guest);
 	bool first;
-	if (!history_flapped(history, thing, now_ms, &first))
+	if (!history_flapped(history, entity, now_ms, &first))
 		return;
 	if (proxy && event->severity < SEVERITY_CRITICAL)
 		event->severity = SEVERITY_INFO;

@@ -29,7 +29,7 @@ struct problem;
 #define EVENT_PIECES_SIZE   384
 #define EVENT_OUTAGES_MAX   4
 
-/* The type of the thing that an event is about. Only events on the same thing are merged. */
+/* The type of the entity that an event is about. Only events on the same entity are merged. */
 enum event_kind {
 	EVENT_CLUSTER = 0,
 	EVENT_SOURCE,
@@ -96,7 +96,7 @@ const char *event_owner(const struct event *event, char out[static EVENT_SUBJECT
 /* The rest: an instance's node, a server's name or "link0"; else NULL. */
 const char *event_member(const struct event *event);
 
-/* Whether an event is about the thing with this name or a part of it, or has happened there.
+/* Whether an event is about the entity with this name or a part of it, or has happened there.
  * "" is the cluster. */
 bool event_concerns(const struct event *event, const char *name);
 
@@ -199,10 +199,11 @@ struct events *events_copy(const struct events *events); /* NULL stays NULL */
 struct events *events_until(const struct events *events, int64_t wall_ms);
 void events_free(struct events *events); /* NULL is fine */
 
-/* Adds the events of a comparison and merges related ones, also with those of earlier comparisons: a stop and a start a
- * short while later are a move or a restart, and the same report of several HAProxy instances on a server is one event,
- * which names them if its text names one. A thing that changes its state too often is reported once as flapping; further
- * changes of such a HAProxy server have severity info. */
+/* Adds the events of a comparison and merges related ones, also with those of earlier comparisons:
+ * a stop and a start a short while later are a move or a restart, and the same report of several
+ * HAProxy instances on a server is one event, which names them if its text names one. An entity
+ * that changes its state too often is reported once as flapping; further changes of such a HAProxy
+ * server have severity info. */
 void events_add(struct events *events, const struct event_list *list, struct history *history,
 		int64_t now_ms);
 

@@ -135,7 +135,7 @@ struct history_loss {
 	struct served_loss loss;
 };
 
-/* How often a thing has changed its state recently. */
+/* How often an entity has changed its state recently. */
 struct history_flap {
 	char *key;
 	struct flapping changes;
@@ -247,8 +247,8 @@ struct outlier_group history_peers(const struct history *history, const struct c
 /* The process of this instance, or NULL. */
 const struct history_instance *history_instance(const struct history *history, const char *name);
 
-/* Notes that a thing changed its state. True if it is flapping; `first` is set if that is new. */
-bool history_flapped(struct history *history, const char *thing, int64_t now_ms, bool *first);
+/* Notes that an entity changed its state. True if it is flapping; `first` is set if that is new. */
+bool history_flapped(struct history *history, const char *entity, int64_t now_ms, bool *first);
 
 /* Acknowledges a problem until a time; `subject` NULL means every subject. Replaces an earlier acknowledgement with the same
  * key, and deletes it if `until_ms` is past. */

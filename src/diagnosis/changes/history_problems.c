@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The part of a history on problems: since when each exists, who has acknowledged it, and which things flap. */
+/* The part of a history on problems: since when each exists, who has acknowledged it, and which
+ * entities flap. */
 
 #include "diagnosis/changes/history.h"
 
@@ -136,13 +137,13 @@ static void history_sweep_flaps(struct history *history, int64_t now_ms)
 	keyed_compact(flaps);
 }
 
-bool history_flapped(struct history *history, const char *thing, int64_t now_ms, bool *first)
+bool history_flapped(struct history *history, const char *entity, int64_t now_ms, bool *first)
 {
 	struct keyed *flaps = &history->flaps;
-	struct history_flap *flap = keyed_find(flaps, thing);
+	struct history_flap *flap = keyed_find(flaps, entity);
 	if (flap == NULL) {
 		history_sweep_flaps(history, now_ms);
-		flap = keyed_add(flaps, xstrdup(thing), sizeof(*flap));
+		flap = keyed_add(flaps, xstrdup(entity), sizeof(*flap));
 	}
 	const bool was_flapping = flapping_holds(&flap->changes, FLAPPING_CHANGES, now_ms);
 	flapping_add(&flap->changes, now_ms);

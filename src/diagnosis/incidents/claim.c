@@ -20,17 +20,17 @@ bool claim_is_same_place(const struct fault_place *a, const struct fault_place *
 		return b->depth == a->depth;
 	if (a->depth >= DEPTH_HOST && b->depth >= DEPTH_HOST)
 		return same_text(a->at.node, b->at.node);
-	if (a->at.kind == THING_NODE || a->at.kind == THING_CLUSTER)
+	if (a->at.kind == ENTITY_NODE || a->at.kind == ENTITY_CLUSTER)
 		return a->depth == DEPTH_FRONT && b->depth == DEPTH_FRONT &&
 		       fault_place_overlaps(&a->at, &b->at);
 	return fault_place_overlaps(&a->at, &b->at);
 }
 
-bool claim_is_same_daemon(const struct thing *a, const struct thing *b)
+bool claim_is_same_daemon(const struct entity *a, const struct entity *b)
 {
-	if (a->kind == THING_HAPROXY)
-		return b->kind == THING_HAPROXY;
-	return (a->kind == THING_RESOURCE || a->kind == THING_UNIT) &&
+	if (a->kind == ENTITY_HAPROXY)
+		return b->kind == ENTITY_HAPROXY;
+	return (a->kind == ENTITY_RESOURCE || a->kind == ENTITY_UNIT) &&
 	       subject_thing_is(b, a->kind, a->name);
 }
 
@@ -40,18 +40,18 @@ bool claim_is_own_view(const struct fault_place *lost, const struct problem *p)
 	       same_text(p->said.name, lost->at.node);
 }
 
-static bool claim_is_hop_of(const struct path *path, const struct hop *hop, const struct thing *at)
+static bool claim_is_hop_of(const struct path *path, const struct hop *hop, const struct entity *at)
 {
-	struct thing thing = { .kind = THING_RESOURCE, .name = hop->name };
+	struct entity entity = { .kind = ENTITY_RESOURCE, .name = hop->name };
 	if (hop->kind == HOP_SERVICE)
-		thing.proxy = hop->name;
+		entity.proxy = hop->name;
 	else if (hop->kind != HOP_RESOURCE)
 		return false;
-	thing = fault_place_whole(path, &thing);
-	return fault_place_overlaps(&thing, at);
+	entity = fault_place_whole(path, &entity);
+	return fault_place_overlaps(&entity, at);
 }
 
-static bool claim_search(const struct path *path, uint32_t hop, const struct thing *at,
+static bool claim_search(const struct path *path, uint32_t hop, const struct entity *at,
 			 unsigned depth, unsigned *tried)
 {
 	if (hop == PATH_NONE || depth > LINKS_DEEP || ++*tried > HOPS_TRIED)
@@ -65,7 +65,7 @@ static bool claim_search(const struct path *path, uint32_t hop, const struct thi
 	return false;
 }
 
-static bool claim_has_touched(const struct live_incident *incident, const struct thing *at)
+static bool claim_has_touched(const struct live_incident *incident, const struct entity *at)
 {
 	for (size_t i = 0; i < incident->touched.count; i++) {
 		if (fault_place_overlaps(&incident->touched.items[i], at))
@@ -76,14 +76,14 @@ static bool claim_has_touched(const struct live_incident *incident, const struct
 
 /* Whether the incident has involved this unit on any node, or any unit on this node. The members of
  * a database disturb each other, as in a switchover. */
-static bool claim_has_involved(const struct live_incident *incident, const struct thing *at)
+static bool claim_has_involved(const struct live_incident *incident, const struct entity *at)
 {
 	for (size_t i = 0; i < incident->touched.count; i++) {
-		const struct thing *unit = &incident->touched.items[i];
-		if (unit->kind != THING_UNIT)
+		const struct entity *unit = &incident->touched.items[i];
+		if (unit->kind != ENTITY_UNIT)
 			continue;
-		if (at->kind == THING_UNIT ? claim_is_same_daemon(unit, at)
-					   : same_text(unit->node, at->node))
+		if (at->kind == ENTITY_UNIT ? claim_is_same_daemon(unit, at)
+					    : same_text(unit->node, at->node))
 			return true;
 	}
 	return false;
@@ -98,17 +98,18 @@ static bool claim_has_hit(const struct live_incident *incident, const char *serv
 	return false;
 }
 
-/* Whether a thing needs the incident's place, or has failed because of it before. */
+/* Whether an entity needs the incident's place, or has failed because of it before. */
 static bool claim_reaches(const struct path *path, const struct live_incident *incident,
-			  const struct thing *at)
+			  const struct entity *at)
 {
 	unsigned tried = 0;
 	/* Failed requests cause nothing, so a service that is served again has left their incident. */
-	const bool has_left = at->kind == THING_BACKEND && incident->place.depth == DEPTH_CLIENTS &&
+	const bool has_left = at->kind == ENTITY_BACKEND &&
+			      incident->place.depth == DEPTH_CLIENTS &&
 			      incident->phase == LIVE_FAILING && !claim_has_hit(incident, at->name);
 	if (!has_left && claim_has_touched(incident, at))
 		return true;
-	if (at->kind != THING_BACKEND)
+	if (at->kind != ENTITY_BACKEND)
 		return false;
 	for (size_t i = 0; !has_left && i < incident->cost_count; i++) {
 		if (same_text(incident->costs[i].service, at->name))
@@ -120,9 +121,9 @@ static bool claim_reaches(const struct path *path, const struct live_incident *i
 /* Whether a node is known to be none of those on which the incident's daemon has failed. */
 static bool claim_is_elsewhere(const struct live_incident *incident, const char *node)
 {
-	const struct thing *own = &incident->place.at;
+	const struct entity *own = &incident->place.at;
 	for (size_t i = 0; i < incident->touched.count; i++) {
-		const struct thing *other = &incident->touched.items[i];
+		const struct entity *other = &incident->touched.items[i];
 		if (claim_is_same_daemon(own, other) && same_text(other->node, node))
 			return false;
 	}
@@ -172,7 +173,7 @@ static bool claim_spreads_to(const struct path *path, const struct live_incident
 				claim_reaches(path, incident, &other->at));
 		/* Pacemaker may restart all HAProxys, and they may be all that holter reads. */
 		if (other->depth == DEPTH_VIEW)
-			return path->cluster->under_way > 0 || other->at.kind == THING_CLUSTER ||
+			return path->cluster->under_way > 0 || other->at.kind == ENTITY_CLUSTER ||
 			       claim_has_touched(incident, &other->at);
 		if (other->depth == DEPTH_FRONT)
 			return !is_elsewhere || other->is_passing;
@@ -180,7 +181,7 @@ static bool claim_spreads_to(const struct path *path, const struct live_incident
 		       (other->is_passing && claim_reaches(path, incident, &other->at));
 	}
 	const bool is_involved = claim_has_involved(incident, &other->at);
-	if (other->at.kind == THING_UNIT)
+	if (other->at.kind == ENTITY_UNIT)
 		return is_involved;
 	if (is_elsewhere && !is_involved && !other->is_passing && other->depth != DEPTH_CLIENTS)
 		return false;
@@ -201,16 +202,16 @@ bool claim_explains(const struct path *path, const struct live_incident *inciden
 	    (is_timely && claim_is_same_daemon(&own->at, &other->at)))
 		return true;
 	/* A VIP can take its outage along to another node. */
-	if (incident->phase == LIVE_FAILING && own->at.kind == THING_VIP &&
-	    subject_thing_is(&other->at, THING_VIP, own->at.name) && !other->is_standing)
+	if (incident->phase == LIVE_FAILING && own->at.kind == ENTITY_VIP &&
+	    subject_thing_is(&other->at, ENTITY_VIP, own->at.name) && !other->is_standing)
 		return true;
 	if (other->is_primary || (other->is_standing && other->depth != DEPTH_MARGIN))
 		return false;
 	if (own->depth >= DEPTH_NODE && other->depth == DEPTH_MARGIN && !own->is_standing)
 		return true;
 	/* When a host is reconnected, its HAProxy finds the servers of all others again. */
-	if ((own->depth >= DEPTH_HOST || own->at.kind == THING_LINK) &&
-	    other->at.kind == THING_NODE && other->depth == DEPTH_SERVERS && other->is_passing)
+	if ((own->depth >= DEPTH_HOST || own->at.kind == ENTITY_LINK) &&
+	    other->at.kind == ENTITY_NODE && other->depth == DEPTH_SERVERS && other->is_passing)
 		return true;
 	if (own->depth >= DEPTH_HOST && same_text(own->at.node, other->at.node))
 		return own->depth == DEPTH_NODE || other->depth <= DEPTH_SERVERS || is_timely;

@@ -19,7 +19,7 @@ bool claim_is_same_place(const struct fault_place *a, const struct fault_place *
 
 /* Whether both are one resource, unit or HAProxy, on any nodes. A deployment breaks a daemon
  * everywhere within seconds, and Pacemaker tries a broken resource on one node after another. */
-bool claim_is_same_daemon(const struct thing *a, const struct thing *b);
+bool claim_is_same_daemon(const struct entity *a, const struct entity *b);
 
 /* Whether a problem is only a lost node's own view: it has no quorum until it has rejoined. */
 bool claim_is_own_view(const struct fault_place *lost, const struct problem *p);

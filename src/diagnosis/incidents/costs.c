@@ -287,9 +287,9 @@ static void costs_add_requests(const struct incident_update *update)
 	}
 }
 
-static bool costs_is_fence_device(const struct cluster *c, const struct thing *thing)
+static bool costs_is_fence_device(const struct cluster *c, const struct entity *entity)
 {
-	const size_t at = cluster_resource_first(c, subject_resource(thing));
+	const size_t at = cluster_resource_first(c, subject_resource(entity));
 	return at != CLUSTER_NONE && pacemaker_is_fence_device(c->resources[at].pcmk);
 }
 

@@ -280,11 +280,11 @@ static bool event_summaries_update(const struct summary_context *t,
 	return true;
 }
 
-static bool event_summaries_is_about(const struct event *event, const struct thing *thing)
+static bool event_summaries_is_about(const struct event *event, const struct entity *entity)
 {
-	return (thing->name != NULL && event_concerns(event, thing->name)) ||
-	       (thing->node != NULL && event->kind != EVENT_PROXY &&
-		event_concerns(event, thing->node));
+	return (entity->name != NULL && event_concerns(event, entity->name)) ||
+	       (entity->node != NULL && event->kind != EVENT_PROXY &&
+		event_concerns(event, entity->node));
 }
 
 enum event_fit { FIT_NONE, FIT_BY_TIME, FIT_BY_SUBJECT };

@@ -22,42 +22,43 @@ static size_t fault_place_find_balancer(const struct cluster *c)
 										    : CLUSTER_NONE;
 }
 
-struct thing fault_place_whole(const struct path *path, const struct thing *thing)
+struct entity fault_place_whole(const struct path *path, const struct entity *entity)
 {
 	const struct cluster *c = path->cluster;
-	struct thing whole = { thing->kind, text_or(thing->name, ""), bundle_host(c, thing->node),
-			       NULL };
+	struct entity whole = { entity->kind, text_or(entity->name, ""),
+				bundle_host(c, entity->node), NULL };
 	struct replica replica;
-	size_t resource = cluster_resource_first(c, subject_resource(thing));
-	if (thing->kind == THING_HAPROXY)
+	size_t resource = cluster_resource_first(c, subject_resource(entity));
+	if (entity->kind == ENTITY_HAPROXY)
 		resource = fault_place_find_balancer(c);
-	if (thing->proxy != NULL) {
-		whole.kind = THING_BACKEND;
-		whole.name = path_impact_shared_name(path, thing->proxy);
-		if (thing->kind != THING_SERVER)
+	if (entity->proxy != NULL) {
+		whole.kind = ENTITY_BACKEND;
+		whole.name = path_impact_shared_name(path, entity->proxy);
+		if (entity->kind != ENTITY_SERVER)
 			whole.node = NULL;
 	} else if (resource != CLUSTER_NONE) {
 		size_t top = resource;
 		while (c->pacemaker->resources[top].parent >= 0)
 			top = (size_t)c->pacemaker->resources[top].parent;
-		whole.kind = THING_RESOURCE;
+		whole.kind = ENTITY_RESOURCE;
 		whole.name = text_or(c->pacemaker->resources[top].id, whole.name);
-	} else if (thing->kind == THING_NODE && bundle_replica_of_node(c, thing->name, &replica)) {
-		whole.kind = THING_RESOURCE;
+	} else if (entity->kind == ENTITY_NODE &&
+		   bundle_replica_of_node(c, entity->name, &replica)) {
+		whole.kind = ENTITY_RESOURCE;
 		whole.name = text_or(c->pacemaker->resources[replica.bundle].id, whole.name);
 		whole.node = replica.host;
-	} else if (thing->kind == THING_NODE) {
-		whole.node = thing->name;
+	} else if (entity->kind == ENTITY_NODE) {
+		whole.node = entity->name;
 	}
 	return whole;
 }
 
-struct thing fault_place_subject(const struct path *path, const struct problem *p)
+struct entity fault_place_subject(const struct path *path, const struct problem *p)
 {
-	const struct thing whole = fault_place_whole(path, &p->about);
+	const struct entity whole = fault_place_whole(path, &p->about);
 	if (p->unit == NULL)
 		return whole;
-	return (struct thing){ THING_UNIT, p->unit, whole.node, NULL };
+	return (struct entity){ ENTITY_UNIT, p->unit, whole.node, NULL };
 }
 
 /* Whether a resource is HAProxy, or a VIP in front of it. */
@@ -78,17 +79,17 @@ static bool fault_place_is_front(const struct path *path, const struct problem *
 
 static enum fault_depth fault_place_depth_by_subject(const struct path *path,
 						     const struct problem *p,
-						     const struct thing *whole)
+						     const struct entity *whole)
 {
-	if (p->about.kind == THING_HAPROXY)
+	if (p->about.kind == ENTITY_HAPROXY)
 		return DEPTH_FRONT;
 	switch (whole->kind) {
-	case THING_CLUSTER: return DEPTH_CLUSTER;
-	case THING_NODE: return DEPTH_NODE;
-	case THING_SOURCE: return DEPTH_VIEW;
-	case THING_BACKEND: return p->about.kind == THING_FRONTEND ? DEPTH_FRONT : DEPTH_SERVERS;
-	case THING_CERTIFICATE:
-	case THING_VIP: return DEPTH_FRONT;
+	case ENTITY_CLUSTER: return DEPTH_CLUSTER;
+	case ENTITY_NODE: return DEPTH_NODE;
+	case ENTITY_SOURCE: return DEPTH_VIEW;
+	case ENTITY_BACKEND: return p->about.kind == ENTITY_FRONTEND ? DEPTH_FRONT : DEPTH_SERVERS;
+	case ENTITY_CERTIFICATE:
+	case ENTITY_VIP: return DEPTH_FRONT;
 	default: return fault_place_is_front(path, p) ? DEPTH_FRONT : DEPTH_DAEMON;
 	}
 }
@@ -100,7 +101,7 @@ static bool fault_place_is_hung_haproxy(const struct cluster *c, const struct pr
 	for (size_t i = 0; i < network->host_count; i++) {
 		const struct network_host *host = &network->hosts[i];
 		if (host->haproxy != NULL &&
-		    subject_thing_is(&p->about, THING_SOURCE, host->haproxy->name))
+		    subject_thing_is(&p->about, ENTITY_SOURCE, host->haproxy->name))
 			return host->facts->haproxy == PROCESS_SUSPENDED;
 	}
 	return false;
@@ -108,7 +109,7 @@ static bool fault_place_is_hung_haproxy(const struct cluster *c, const struct pr
 
 /* The subject decides, except for the codes that it says too little about. */
 static enum fault_depth fault_place_depth(const struct path *path, const struct problem *p,
-					  const struct thing *whole)
+					  const struct entity *whole)
 {
 	switch (p->id) {
 	case PROBLEM_CLOCK_DIFFERS:
@@ -283,7 +284,7 @@ struct fault_place fault_place_of(const struct problems *problems, size_t root)
 	const struct path *path = problems->path;
 	const struct problem *p = &problems->items[root];
 	const enum reason_kind reason = p->reason == NULL ? REASON_UNKNOWN : p->reason->kind;
-	/* A transition has no place but that of the first thing that waits for it. */
+	/* A transition has no place but that of the first entity that waits for it. */
 	const bool is_transition = p->id == PROBLEM_TRANSITION_RUNNING &&
 				   problem_effects_end(problems, root) > root + 1;
 	const struct problem *located = is_transition ? p + 1 : p;
@@ -305,7 +306,7 @@ struct fault_place fault_place_of(const struct problems *problems, size_t root)
 			   p->id == PROBLEM_HAPROXY_CONF_INVALID || fault_place_endangers_data(p);
 	place.is_passing = !place.is_standing && fault_place_is_passing(problems, root, &place);
 	/* A link that has effects is the host's own network, and is their reason. */
-	if (p->about.kind == THING_LINK && problem_effects_end(problems, root) > root + 1) {
+	if (p->about.kind == ENTITY_LINK && problem_effects_end(problems, root) > root + 1) {
 		place.depth = DEPTH_HOST;
 		place.is_explained = true;
 	}
@@ -317,7 +318,7 @@ struct fault_place fault_place_of(const struct problems *problems, size_t root)
 	return place;
 }
 
-bool fault_place_overlaps(const struct thing *a, const struct thing *b)
+bool fault_place_overlaps(const struct entity *a, const struct entity *b)
 {
 	return a->kind == b->kind && same_text(a->name, b->name) &&
 	       (a->node == NULL || b->node == NULL || same_text(a->node, b->node));

@@ -18,7 +18,7 @@ static struct live_state live_states_of_service(const struct live_incidents *all
 	/* Without a level, it is behind a silent node, or listed until its recovery has lasted. */
 	const bool is_better =
 		level != NULL ? live_incident_is_improving(level) : incident->better_ms >= 0;
-	struct live_state state = { .kind = THING_BACKEND,
+	struct live_state state = { .kind = ENTITY_BACKEND,
 				    .name = name,
 				    .severity =
 					    level != NULL ? level->severity : incident->severity,
@@ -30,10 +30,10 @@ static struct live_state live_states_of_service(const struct live_incidents *all
 
 static struct live_state live_states_of_cause(const struct live_incident *incident)
 {
-	const struct thing *at = &incident->place.at;
+	const struct entity *at = &incident->place.at;
 	const enum severity severity = MIN(incident->cause.severity, incident->severity);
 	return (struct live_state){
-		.kind = at->kind == THING_APPLICATION ? THING_RESOURCE : at->kind,
+		.kind = at->kind == ENTITY_APPLICATION ? ENTITY_RESOURCE : at->kind,
 		.name = at->name,
 		.severity = headline_is_outdated(incident) ? SEVERITY_OK : severity,
 		.is_cause = true,
@@ -51,7 +51,7 @@ static void live_states_collect(const struct live_incidents *all,
 		VEC_PUSH(out, struct live_state, live_states_of_service(all, incident, i));
 	for (size_t i = 0; i < incident->cost_count; i++) {
 		const struct service_cost *cost = &incident->costs[i];
-		const struct live_state state = { .kind = THING_BACKEND,
+		const struct live_state state = { .kind = ENTITY_BACKEND,
 						  .name = cost->service,
 						  .outage = OUTAGE_OVER };
 		if (cost->was_listed || cost->was_down || cost->failing_ms > 0)

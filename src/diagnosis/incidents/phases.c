@@ -201,7 +201,7 @@ static bool phases_awaits_reason(const struct problem *now, const struct problem
 /* One server's unit explains nothing about another, while a resource takes its fault along. */
 static bool phases_is_elsewhere(const struct problem *now, const struct problem *known)
 {
-	return now->about.kind == THING_SERVER && now->about.node != NULL &&
+	return now->about.kind == ENTITY_SERVER && now->about.node != NULL &&
 	       known->reason != NULL && known->reason->node != NULL &&
 	       !same_text(now->about.node, known->reason->node);
 }
@@ -368,7 +368,7 @@ static void phases_explain(const struct incident_update *update, struct incident
 	else if (it->cause_gone_ms < 0)
 		it->active_ms = it->cause_gone_ms = update->now_ms;
 	/* A second outage is a fault of its own, unless it is the restart that repairs the first. */
-	const bool is_restart = it->main_place.at.kind == THING_UNIT &&
+	const bool is_restart = it->main_place.at.kind == ENTITY_UNIT &&
 				claim_is_same_place(&it->main_place, &it->place);
 	const bool has_risen = it->cause.severity > (is_restart ? it->peak : it->severity) &&
 			       !it->place.is_passing && it->cause_gone_ms < 0;
@@ -395,19 +395,19 @@ static enum live_phase phases_observe(const struct incident_update *update,
 	return it->place.is_standing ? LIVE_STANDING : LIVE_CONTAINED;
 }
 
-/* Whether Pacemaker is working on a thing, or a rule is waiting to see whether a finding about it
+/* Whether Pacemaker is working on an entity, or a rule is waiting to see whether a finding about it
  * lasts. After a cleanup, nothing else shows that a start is about to time out again. */
-static bool phases_is_unsettled(const struct problems *problems, const struct thing *at)
+static bool phases_is_unsettled(const struct problems *problems, const struct entity *at)
 {
-	if (at->kind == THING_RESOURCE && problems->transition != NULL &&
+	if (at->kind == ENTITY_RESOURCE && problems->transition != NULL &&
 	    map_get(&problems->transition->resources, at->name) != MAP_NONE)
 		return true;
-	if (at->kind != THING_RESOURCE && at->kind != THING_BACKEND)
+	if (at->kind != ENTITY_RESOURCE && at->kind != ENTITY_BACKEND)
 		return false;
 	for (size_t i = 0; i < problems->held_count; i++) {
 		if (problems->held[i].about.name == NULL)
 			continue;
-		const struct thing held =
+		const struct entity held =
 			fault_place_whole(problems->path, &problems->held[i].about);
 		if (fault_place_overlaps(&held, at))
 			return true;
@@ -427,7 +427,7 @@ static int64_t phases_hold_ms(const struct incident_update *update,
 	/* A setting without effects has no aftermath. */
 	if (!update->is_continuous || (it->phase == LIVE_STANDING && it->touched.count <= 1))
 		return 0;
-	if (it->place.at.kind == THING_LINK && it->place.depth < DEPTH_HOST)
+	if (it->place.at.kind == ENTITY_LINK && it->place.depth < DEPTH_HOST)
 		return MAX(update->hold_ms, LINK_HOLD_MS);
 	return update->hold_ms;
 }

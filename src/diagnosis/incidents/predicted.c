@@ -61,11 +61,11 @@ bool predicted_has_source(const struct action_note *note, const struct cluster *
 
 /* A preview names primitives, and a problem may be about the group or clone around them. */
 static bool predicted_has_resource(const struct action_note *note, const struct pacemaker *status,
-				   const struct thing *thing)
+				   const struct entity *entity)
 {
 	const struct pcmk_resource *all = status->resources;
 	for (size_t i = 0; i < status->resource_count; i++) {
-		if (!same_text(all[i].id, thing->name))
+		if (!same_text(all[i].id, entity->name))
 			continue;
 		for (size_t k = i;
 		     k < status->resource_count && (k == i || all[k].depth > all[i].depth); k++) {
@@ -79,24 +79,25 @@ static bool predicted_has_resource(const struct action_note *note, const struct 
 bool predicted_has_problem(const struct action_note *note, const struct cluster *cluster,
 			   const struct problem *p)
 {
-	const struct thing *about = &p->about;
+	const struct entity *about = &p->about;
 	const bool is_of_service = action_note_has(note->services, "", about->proxy);
 	if (is_of_service && p->kind == PROBLEM_LOSS &&
-	    (about->kind == THING_BACKEND || about->kind == THING_FRONTEND))
+	    (about->kind == ENTITY_BACKEND || about->kind == ENTITY_FRONTEND))
 		return true;
 	if (!predicted_is_absence(p->id))
 		return false;
 	if (action_note_has(note->changed, "", p->subject))
 		return true;
 	switch (about->kind) {
-	case THING_CLUSTER: return p->id == PROBLEM_TRANSITION_RUNNING;
-	case THING_SOURCE:
+	case ENTITY_CLUSTER: return p->id == PROBLEM_TRANSITION_RUNNING;
+	case ENTITY_SOURCE:
 		return predicted_has_source(
 			note, cluster, snapshot_source_find(cluster->snapshot, about->name, 0));
-	case THING_HAPROXY: return action_note_has(note->effects, ACTION_NOTE_HAPROXY, about->node);
-	case THING_RESOURCE:
-	case THING_APPLICATION: return predicted_has_resource(note, cluster->pacemaker, about);
-	case THING_SERVER:
+	case ENTITY_HAPROXY:
+		return action_note_has(note->effects, ACTION_NOTE_HAPROXY, about->node);
+	case ENTITY_RESOURCE:
+	case ENTITY_APPLICATION: return predicted_has_resource(note, cluster->pacemaker, about);
+	case ENTITY_SERVER:
 		return action_note_has(note->changed, ACTION_NOTE_SERVER, about->name) ||
 		       (action_note_has(note->effects, "", about->proxy) &&
 			action_note_has(note->effects, ACTION_NOTE_SERVERS, about->node));

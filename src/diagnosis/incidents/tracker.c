@@ -43,7 +43,7 @@ static bool tracker_number(const struct incident_update *update)
 	return is_split;
 }
 
-static void tracker_touch(struct things *touched, struct thing at, struct arena *arena)
+static void tracker_touch(struct entities *touched, struct entity at, struct arena *arena)
 {
 	for (size_t i = 0; i < touched->count; i++) {
 		if (fault_place_overlaps(&touched->items[i], &at))
@@ -63,7 +63,7 @@ static void tracker_note_effects(const struct incident_update *update, struct in
 	it->touched.cap = it->touched.count; /* adding one must copy the last state's array */
 	for (const struct incident_root *root = draft->first; root != NULL; root = root->next) {
 		const bool is_duplicate = claim_is_same_daemon(&it->place.at, &root->place.at);
-		if ((root->place.at.kind == THING_UNIT || is_duplicate) &&
+		if ((root->place.at.kind == ENTITY_UNIT || is_duplicate) &&
 		    it->touched.count < TOUCHED_MAX)
 			tracker_touch(&it->touched, root->place.at, update->scratch);
 	}

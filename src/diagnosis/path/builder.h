@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What the files that build the path share. Each function returns the hop of a thing, and adds it first if it is new.
+/* What the files that build the path share. Each function returns the hop of an entity, and adds it first if it is new.
  *
  * They read where resources run from Pacemaker's status, and not from what the join derived from it: a scan of a recording
  * updates the status in place. */

@@ -76,7 +76,7 @@
 	"other|listeners|suspended|mount|space|inodes|user|file|limit|usage|content|drop-ins|" \
 	"setting|processes|started"
 
-#define RELEASED_THINGS \
+#define RELEASED_ENTITIES \
 	"cluster|node|resource|application|ticket|link|source|haproxy|certificate|frontend|" \
 	"backend|server|listener|vip|unit"
 

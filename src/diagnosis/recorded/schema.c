@@ -32,22 +32,22 @@ static const char *const severities[] = {
 	[SEVERITY_CRITICAL] = "critical",
 };
 
-static const char *const things[] = {
-	[THING_CLUSTER] = "cluster",
-	[THING_NODE] = "node",
-	[THING_RESOURCE] = "resource",
-	[THING_APPLICATION] = "application",
-	[THING_TICKET] = "ticket",
-	[THING_LINK] = "link",
-	[THING_SOURCE] = "source",
-	[THING_HAPROXY] = "haproxy",
-	[THING_CERTIFICATE] = "certificate",
-	[THING_FRONTEND] = "frontend",
-	[THING_BACKEND] = "backend",
-	[THING_SERVER] = "server",
-	[THING_LISTENER] = "listener",
-	[THING_VIP] = "vip",
-	[THING_UNIT] = "unit",
+static const char *const entities[] = {
+	[ENTITY_CLUSTER] = "cluster",
+	[ENTITY_NODE] = "node",
+	[ENTITY_RESOURCE] = "resource",
+	[ENTITY_APPLICATION] = "application",
+	[ENTITY_TICKET] = "ticket",
+	[ENTITY_LINK] = "link",
+	[ENTITY_SOURCE] = "source",
+	[ENTITY_HAPROXY] = "haproxy",
+	[ENTITY_CERTIFICATE] = "certificate",
+	[ENTITY_FRONTEND] = "frontend",
+	[ENTITY_BACKEND] = "backend",
+	[ENTITY_SERVER] = "server",
+	[ENTITY_LISTENER] = "listener",
+	[ENTITY_VIP] = "vip",
+	[ENTITY_UNIT] = "unit",
 };
 
 static const char *const bases[] = {
@@ -114,7 +114,7 @@ static const struct schema_vocabulary vocabularies[] = {
 	{ depths, DEPTH_DAEMON, RELEASED_DEPTHS },
 	{ verbs, VERB_NONE, RELEASED_VERBS },
 	{ trait_words, TRAIT_OTHER, RELEASED_TRAIT_WORDS },
-	{ things, THING_CLUSTER, RELEASED_THINGS },
+	{ entities, ENTITY_CLUSTER, RELEASED_ENTITIES },
 	{ bases, BASIS_INFERRED, RELEASED_BASES },
 	{ meanings, PROBLEM_DOUBT, RELEASED_MEANINGS },
 	{ reaches, REACH_UNSURE, RELEASED_REACHES },
@@ -130,7 +130,7 @@ static const struct schema_vocabulary vocabularies[] = {
 #define NAMES(key, names)  { SCHEMA_NAMES(key, names) }
 /* clang-format on */
 
-#define THING_FIELDS WORD(kind, things), NAME(name), TEXT(node), TEXT(proxy)
+#define ENTITY_FIELDS WORD(kind, entities), NAME(name), TEXT(node), TEXT(proxy)
 
 /* NOLINTBEGIN(bugprone-macro-parentheses): `s` is part of a member designator */
 #define STATEMENT(s, later_verb) \
@@ -163,11 +163,11 @@ static const struct schema_line problem_lines[] = {
 	  .is_essential = true },
 	DETAIL("meaning", WORD(problem.kind, meanings)),
 	DETAIL("basis", WORD(problem.basis, bases)),
-	{ SCHEMA_LINE("about", WORD(problem.about.kind, things), NAME(problem.about.name),
+	{ SCHEMA_LINE("about", WORD(problem.about.kind, entities), NAME(problem.about.name),
 		      TEXT(problem.about.node), TEXT(problem.about.proxy)),
 	  .is_mandatory = true },
-	{ SCHEMA_LIST("also", problem.also.items, problem.also.count, THING_FIELDS) },
-	{ SCHEMA_LIST("down", problem.down.items, problem.down.count, THING_FIELDS) },
+	{ SCHEMA_LIST("also", problem.also.items, problem.also.count, ENTITY_FIELDS) },
+	{ SCHEMA_LIST("down", problem.down.items, problem.down.count, ENTITY_FIELDS) },
 	DETAIL("breaks", NAME(problem.service)),
 	DETAIL("node", NAME(problem.node)),
 	DETAIL("haproxy", NAME(problem.haproxy)),
@@ -288,7 +288,7 @@ static const struct schema_line incident_lines[] = {
 	FACT("is-waiting", BOOL(it.is_waiting)),
 	FACT("is-cause-over", BOOL(it.is_cause_over)),
 	FACT("depth", WORD(it.place.depth, depths)),
-	{ SCHEMA_LINE("at", WORD(it.place.at.kind, things), NAME(it.place.at.name),
+	{ SCHEMA_LINE("at", WORD(it.place.at.kind, entities), NAME(it.place.at.name),
 		      TEXT(it.place.at.node)),
 	  .is_mandatory = true },
 	FACT("is-standing", BOOL(it.place.is_standing)),
@@ -302,13 +302,13 @@ static const struct schema_line incident_lines[] = {
 	{ SCHEMA_LIST("toll", it.costs, it.cost_count, NAME(service), BOOL(was_down),
 		      BOOL(is_failing), RANGE(failing_ms, 0, COST_MAX, 0),
 		      RANGE(failed_requests, 0, COST_MAX, 0)) },
-	{ SCHEMA_LIST("touched", it.touched.items, it.touched.count, THING_FIELDS) },
+	{ SCHEMA_LIST("touched", it.touched.items, it.touched.count, ENTITY_FIELDS) },
 	{ SCHEMA_LIST("stage", it.stages, it.stage_count, WORD(code, codes), NAME(subject),
 		      WORD(severity, severities), COUNT(harm), WORD(place.depth, depths),
-		      BOOL(place.is_standing), WORD(place.at.kind, things), NAME(place.at.name),
+		      BOOL(place.is_standing), WORD(place.at.kind, entities), NAME(place.at.name),
 		      TEXT(place.at.node)) },
 	{ SCHEMA_LIST("main-at", main_places, main_place_count, WORD(depth, depths),
-		      WORD(at.kind, things), NAME(at.name), TEXT(at.node), BOOL(is_standing),
+		      WORD(at.kind, entities), NAME(at.name), TEXT(at.node), BOOL(is_standing),
 		      BOOL(is_explained), BOOL(is_primary), BOOL(is_passing), BOOL(is_lost_node)),
 	  .is_essential = true },
 	DETAIL("began", TIME(it.began_ms)),

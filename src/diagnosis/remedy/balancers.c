@@ -143,7 +143,7 @@ void remedy_for_haproxy_setting(struct remedy_finder *f)
 {
 	const struct problem *p = f->problem;
 	const struct snapshot_source *source =
-		p->about.kind == THING_SOURCE
+		p->about.kind == ENTITY_SOURCE
 			? snapshot_source_find(f->cluster->snapshot, p->about.name, 0)
 			: NULL;
 	if (p->over)
@@ -199,7 +199,7 @@ void remedy_for_expired_certificate(struct remedy_finder *f)
 void remedy_for_missing_backend(struct remedy_finder *f)
 {
 	const struct cluster *c = f->cluster;
-	const struct thing *about = &f->problem->about;
+	const struct entity *about = &f->problem->about;
 	const size_t node = map_get(&c->names, about->node);
 	if (f->advice.count > 0 && f->advice.items[0].kind == REMEDY_ACT)
 		remedy_put(f, f->advice.items[0]);
@@ -360,8 +360,8 @@ static void balancers_put_address_fix(struct remedy_finder *f, const struct netw
 static const struct network_vip *balancers_find_vip(const struct remedy_finder *f)
 {
 	const struct cluster *c = f->cluster;
-	const struct thing *about = &f->problem->about;
-	const struct cluster_vip *own = about->kind == THING_RESOURCE
+	const struct entity *about = &f->problem->about;
+	const struct cluster_vip *own = about->kind == ENTITY_RESOURCE
 						? FIND_BY(c->vips, c->vip_count, id, about->name)
 						: NULL;
 	return network_find_vip(c, own == NULL ? about->name : own->address);
@@ -370,7 +370,7 @@ static const struct network_vip *balancers_find_vip(const struct remedy_finder *
 void remedy_for_repeated_stops(struct remedy_finder *f)
 {
 	const struct problem *p = f->problem;
-	if (p->about.kind == THING_HAPROXY) {
+	if (p->about.kind == ENTITY_HAPROXY) {
 		const struct network_host *host = network_find_host(f->cluster, p->about.name);
 		if (host != NULL && network_is_haproxy_down(host))
 			balancers_put_haproxy_restart(f, host);

@@ -66,9 +66,9 @@ static struct members bootstrap_list_nodes(const struct remedy_finder *f, size_t
 static struct members bootstrap_list_members(const struct remedy_finder *f)
 {
 	const struct cluster *c = f->cluster;
-	const struct thing *about = &f->problem->about;
+	const struct entity *about = &f->problem->about;
 	size_t resource = CLUSTER_NONE;
-	if (about->kind == THING_RESOURCE)
+	if (about->kind == ENTITY_RESOURCE)
 		resource = cluster_resource_first(c, about->name);
 	if (resource != CLUSTER_NONE)
 		resource = pcmk_unit(c->pacemaker, resource);

@@ -82,13 +82,13 @@ enum remedy_server_rating evidence_server_rating(const struct remedy_finder *f,
 {
 	for (size_t i = 0; i < f->suspect_count; i++) {
 		const struct problem *p = f->suspects[i];
-		if (p->about.kind == THING_SERVER && hap_is_called(row, p->about.name))
+		if (p->about.kind == ENTITY_SERVER && hap_is_called(row, p->about.name))
 			return p->id == PROBLEM_SERVER_FAILS_REQUESTS ? SERVER_RATING_FAILING
 								      : SERVER_RATING_OUTLIER;
 	}
 	for (size_t i = 0; i < f->problem->also.count; i++) {
-		const struct thing *thing = &f->problem->also.items[i];
-		if (thing->kind == THING_SERVER && hap_is_called(row, thing->name))
+		const struct entity *entity = &f->problem->also.items[i];
+		if (entity->kind == ENTITY_SERVER && hap_is_called(row, entity->name))
 			return SERVER_RATING_FAILING;
 	}
 	return SERVER_RATING_NONE;
@@ -104,7 +104,7 @@ static bool evidence_shares_failures(const struct remedy_finder *f, const struct
 {
 	for (size_t i = 0; i < f->suspect_count; i++) {
 		const struct problem *p = f->suspects[i];
-		if (p->about.kind != THING_BACKEND || p->severity < SEVERITY_WARNING ||
+		if (p->about.kind != ENTITY_BACKEND || p->severity < SEVERITY_WARNING ||
 		    !same_text(p->about.proxy, row->proxy))
 			continue;
 		if (evidence_sign(p) == SIGN_ERRORS ? evidence_has_errors(row)

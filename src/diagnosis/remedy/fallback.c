@@ -11,7 +11,7 @@
 
 static void fallback_ask(struct remedy_finder *f, const char *text)
 {
-	const struct thing *about = &f->problem->about;
+	const struct entity *about = &f->problem->about;
 	remedy_ask(f, MANUAL_OTHER, about->name, about->node, text)->goal = GOAL_PROBLEM_GONE;
 }
 
@@ -19,7 +19,7 @@ static void fallback_ask(struct remedy_finder *f, const char *text)
 static const struct snapshot_source *fallback_find_source(const struct remedy_finder *f)
 {
 	const struct snapshot *snapshot = f->cluster->snapshot;
-	if (f->problem->about.kind == THING_SOURCE)
+	if (f->problem->about.kind == ENTITY_SOURCE)
 		return snapshot_source_find(snapshot, f->problem->about.name, 0);
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		if (visibility_expects_data(&snapshot->sources[i]))
@@ -54,7 +54,7 @@ static void fallback_for_resource(struct remedy_finder *f, const char *name)
 
 static void fallback_for_subject(struct remedy_finder *f)
 {
-	const struct thing *about = &f->problem->about;
+	const struct entity *about = &f->problem->about;
 	const char *name = text_or(about->name, "");
 	if (f->problem->reason != NULL) {
 		remedy_put_log(f, f->problem->reason);
@@ -63,33 +63,33 @@ static void fallback_for_subject(struct remedy_finder *f)
 			return;
 	}
 	switch (about->kind) {
-	case THING_SOURCE: fallback_for_source(f); return;
-	case THING_RESOURCE:
-	case THING_APPLICATION: fallback_for_resource(f, name); return;
-	case THING_SERVER:
+	case ENTITY_SOURCE: fallback_for_source(f); return;
+	case ENTITY_RESOURCE:
+	case ENTITY_APPLICATION: fallback_for_resource(f, name); return;
+	case ENTITY_SERVER:
 		fallback_ask(f, remedy_text(f, "check the service behind %s, and its log", name));
 		return;
-	case THING_BACKEND:
+	case ENTITY_BACKEND:
 		fallback_ask(f, remedy_text(f, "check the servers of %s, and their logs", name));
 		return;
-	case THING_HAPROXY:
-	case THING_CERTIFICATE:
-	case THING_FRONTEND:
-	case THING_LISTENER:
+	case ENTITY_HAPROXY:
+	case ENTITY_CERTIFICATE:
+	case ENTITY_FRONTEND:
+	case ENTITY_LISTENER:
 		fallback_ask(f, remedy_text(f, "look for %s in HAProxy's log", name));
 		return;
-	case THING_VIP:
-	case THING_UNIT:
+	case ENTITY_VIP:
+	case ENTITY_UNIT:
 		fallback_ask(f, remedy_text(f, "look for %s in the logs of its hosts", name));
 		return;
-	case THING_NODE:
+	case ENTITY_NODE:
 		fallback_ask(f, remedy_text(f, "check that %s is running, and read its log", name));
 		return;
-	case THING_LINK:
-	case THING_TICKET:
+	case ENTITY_LINK:
+	case ENTITY_TICKET:
 		fallback_ask(f, remedy_text(f, "look for %s in the cluster's logs", name));
 		return;
-	case THING_CLUSTER: fallback_ask(f, "read the logs of Pacemaker and corosync"); return;
+	case ENTITY_CLUSTER: fallback_ask(f, "read the logs of Pacemaker and corosync"); return;
 	}
 }
 

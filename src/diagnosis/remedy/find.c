@@ -417,7 +417,7 @@ static void find_adopt_steps(struct remedy_finder *f, size_t root)
 	f->problem = p;
 	const struct problem *worst = &f->problems[effect];
 	/* The scheduler's scores say nothing about a resource whose turn has not come. */
-	if (worst->about.kind == THING_RESOURCE && worst->steps.count == 1 &&
+	if (worst->about.kind == ENTITY_RESOURCE && worst->steps.count == 1 &&
 	    worst->steps.items[0].kind != REMEDY_ACT)
 		return;
 	find_copy_steps(f, worst);

@@ -267,7 +267,7 @@ void remedy_for_connectivity(struct remedy_finder *f)
 static const char *resources_find_mount_point(const struct remedy_finder *f)
 {
 	const struct section *section = f->cluster->snapshot->mounts;
-	const struct thing *about = &f->problem->about;
+	const struct entity *about = &f->problem->about;
 	for (size_t i = 0; section != NULL && i < section->data.mounts->count; i++) {
 		const struct mount *mount = &section->data.mounts->items[i];
 		if (same_text(mount->resource, about->name) && same_text(mount->node, about->node))

@@ -540,8 +540,8 @@ static void services_survey_server(struct remedy_finder *f, uint32_t index,
 {
 	const struct hop *hop = path_hop(f->path, index);
 	const struct cluster_proxy *proxy = &f->cluster->proxies[hop->at];
-	const struct thing *about = &f->problem->about;
-	if (about->kind == THING_SERVER && !hap_is_called(proxy->row, about->name))
+	const struct entity *about = &f->problem->about;
+	if (about->kind == ENTITY_SERVER && !hap_is_called(proxy->row, about->name))
 		return;
 	s->total++;
 	if (hop->fault == FAULT_OUT_OF_ROTATION) {
@@ -574,7 +574,7 @@ static bool services_put_all_back(struct remedy_finder *f, const struct service_
 {
 	const char *backend = f->problem->about.proxy;
 	const char *all = arena_printf(f->arena, "%s/*", backend);
-	if (f->problem->about.kind != THING_BACKEND || s->total < 2 ||
+	if (f->problem->about.kind != ENTITY_BACKEND || s->total < 2 ||
 	    s->idle + s->weightless < s->total)
 		return false;
 	if (s->idle > 0)
@@ -779,7 +779,7 @@ static bool services_put_cut_off_repair(struct remedy_finder *f)
 {
 	const struct problem *p = f->problem;
 	for (size_t i = 0; i < f->cut_off_count; i++) {
-		const struct thing *server = problem_thing(f->cut_off[i], 1);
+		const struct entity *server = problem_entity(f->cut_off[i], 1);
 		if (server == NULL || !same_text(server->proxy, p->about.proxy) ||
 		    !same_text(f->cut_off[i]->haproxy, p->haproxy))
 			continue;
@@ -810,7 +810,7 @@ void remedy_for_service(struct remedy_finder *f)
 	if (service == PATH_NONE && p->id == PROBLEM_PROBE_FAILED)
 		service = services_find_probed(f);
 	if (service == PATH_NONE ||
-	    (p->kind != PROBLEM_LOSS && p->kind != PROBLEM_LESS && p->about.kind != THING_SERVER))
+	    (p->kind != PROBLEM_LOSS && p->kind != PROBLEM_LESS && p->about.kind != ENTITY_SERVER))
 		return;
 	const uint32_t backend = services_find_backend(f->path, service);
 	if (backend == PATH_NONE) {
@@ -854,7 +854,7 @@ void remedy_for_service(struct remedy_finder *f)
 
 /* The first row of the server that the problem is about in this state, or NULL. */
 static const struct cluster_proxy *
-services_find_row(const struct remedy_finder *f, const struct thing *about, enum hap_state state)
+services_find_row(const struct remedy_finder *f, const struct entity *about, enum hap_state state)
 {
 	const struct cluster *c = f->cluster;
 	const struct cluster_node *node = cluster_node_find(c, about->node);
@@ -890,7 +890,7 @@ void remedy_for_unreachable_server(struct remedy_finder *f)
 	const struct cluster *c = f->cluster;
 	const struct problem *p = f->problem;
 	/* The problem is about a HAProxy, and concerns the first of the servers. */
-	const struct thing *server = problem_thing(p, 1);
+	const struct entity *server = problem_entity(p, 1);
 	if (server == NULL)
 		return;
 	const struct cluster_proxy *down = services_find_row(f, server, HAP_STATE_DOWN);

@@ -79,7 +79,7 @@ static void actions_explain_standby(struct rule_context *ctx, const struct probl
 	struct problem *standby = &ctx->items[hops_on_node(ctx, node, PROBLEM_NODE_STANDBY)];
 	standby->said.state = rules_words(ctx, "in standby after a failure of ", f->resource);
 	standby->said.states = "in standby after failures";
-	rules_concern(ctx, standby, THING_RESOURCE, f->resource);
+	rules_concern(ctx, standby, ENTITY_RESOURCE, f->resource);
 	hops_attach(ctx, p, standby->hop);
 }
 
@@ -291,7 +291,7 @@ static const char *actions_fencing_evidence(struct rule_context *ctx, const stru
 
 static void actions_add_fencing_failed(struct rule_context *ctx, const struct pcmk_fencing *f)
 {
-	struct problem *p = rules_add(ctx, THING_NODE, f->target);
+	struct problem *p = rules_add(ctx, ENTITY_NODE, f->target);
 	if (p == NULL)
 		return;
 	const struct cluster_node *node = cluster_node_find(ctx->cluster, f->target);
@@ -358,7 +358,7 @@ void rule_fencing_pending(struct rule_context *ctx)
 		const struct pcmk_fencing *f = &ctx->pacemaker->fencing[i];
 		if (f->target == NULL || f->outcome != PCMK_FENCING_PENDING)
 			continue;
-		struct problem *p = rules_add(ctx, THING_NODE, f->target);
+		struct problem *p = rules_add(ctx, ENTITY_NODE, f->target);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -422,7 +422,7 @@ void rule_ticket(struct rule_context *ctx)
 		bool standby = ticket->standby == TRI_TRUE;
 		if (ticket->id == NULL || (granted && !standby))
 			continue;
-		struct problem *p = rules_add(ctx, THING_TICKET, ticket->id);
+		struct problem *p = rules_add(ctx, ENTITY_TICKET, ticket->id);
 		if (p == NULL)
 			continue;
 		const char *loss = losses[actions_without_ticket(ctx, ticket->id, granted)];
@@ -455,7 +455,7 @@ void rule_ticket_expired(struct rule_context *ctx)
 		if (ticket->id == NULL || ticket->expires_ms <= 0 || ticket->expires_ms >= now_ms ||
 		    hops_has(ctx, HOP_TICKET, ticket->id, PROBLEM_TICKET_NOT_GRANTED))
 			continue;
-		struct problem *p = rules_add(ctx, THING_TICKET, ticket->id);
+		struct problem *p = rules_add(ctx, ENTITY_TICKET, ticket->id);
 		if (p == NULL)
 			continue;
 		const char *age = CLOCK_DURATION(now_ms - ticket->expires_ms);

@@ -26,7 +26,7 @@ static void rules_add_grow(struct rule_context *ctx)
 	ctx->items = arena_adopt(ctx->scratch, items, ctx->cap * sizeof(*items));
 }
 
-struct problem *rules_add_about(struct rule_context *ctx, const char *subject, struct thing about)
+struct problem *rules_add_about(struct rule_context *ctx, const char *subject, struct entity about)
 {
 	if (!map_add(&ctx->run.subjects, subject, ctx->count))
 		return NULL;
@@ -58,14 +58,14 @@ struct problem *rules_add_about(struct rule_context *ctx, const char *subject, s
 	return problem;
 }
 
-struct problem *rules_add(struct rule_context *ctx, enum thing_kind kind, const char *name)
+struct problem *rules_add(struct rule_context *ctx, enum entity_kind kind, const char *name)
 {
-	return rules_add_about(ctx, name, (struct thing){ .kind = kind, .name = name });
+	return rules_add_about(ctx, name, (struct entity){ .kind = kind, .name = name });
 }
 
 struct problem *rules_add_on_node(struct rule_context *ctx, const char *resource, const char *node)
 {
-	const struct thing about = { .kind = THING_RESOURCE, .name = resource, .node = node };
+	const struct entity about = { .kind = ENTITY_RESOURCE, .name = resource, .node = node };
 	return rules_add_about(ctx, arena_printf(ctx->arena, "%s@%s", resource, text_or(node, "?")),
 			       about);
 }
@@ -80,7 +80,7 @@ static const char *rules_add_haproxy_node(const struct cluster *c, const char *i
 	return found == NULL || found->node == CLUSTER_NONE ? NULL : c->nodes[found->node].name;
 }
 
-static struct problem *rules_add_of_haproxy(struct rule_context *ctx, enum thing_kind kind,
+static struct problem *rules_add_of_haproxy(struct rule_context *ctx, enum entity_kind kind,
 					    const char *name, const char *instance)
 {
 	struct problem *p = rules_add(ctx, kind, name);
@@ -94,19 +94,19 @@ static struct problem *rules_add_of_haproxy(struct rule_context *ctx, enum thing
 
 struct problem *rules_add_source(struct rule_context *ctx, const struct snapshot_source *source)
 {
-	return rules_add_of_haproxy(ctx, THING_SOURCE, source->name, source->instance);
+	return rules_add_of_haproxy(ctx, ENTITY_SOURCE, source->name, source->instance);
 }
 
 struct problem *rules_add_haproxy(struct rule_context *ctx, const char *instance)
 {
-	return rules_add_of_haproxy(ctx, THING_HAPROXY, instance, instance);
+	return rules_add_of_haproxy(ctx, ENTITY_HAPROXY, instance, instance);
 }
 
 struct problem *rules_add_balancer(struct rule_context *ctx, const char *instance)
 {
-	const struct thing about = { .kind = THING_HAPROXY,
-				     .name = instance,
-				     .node = rules_add_haproxy_node(ctx->cluster, instance) };
+	const struct entity about = { .kind = ENTITY_HAPROXY,
+				      .name = instance,
+				      .node = rules_add_haproxy_node(ctx->cluster, instance) };
 	struct problem *p = rules_add_about(
 		ctx, arena_printf(ctx->arena, "haproxy:%s", text_or(instance, "?")), about);
 	if (p != NULL)

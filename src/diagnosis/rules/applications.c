@@ -90,7 +90,7 @@ static const char *applications_brief(struct rule_context *ctx, const struct app
 static struct problem *applications_add(struct rule_context *ctx, const struct application *a,
 					const char *state)
 {
-	struct problem *p = rules_add(ctx, THING_APPLICATION, a->resource);
+	struct problem *p = rules_add(ctx, ENTITY_APPLICATION, a->resource);
 	if (p == NULL)
 		return NULL;
 	p->said = (struct statement){
@@ -102,7 +102,7 @@ static struct problem *applications_add(struct rule_context *ctx, const struct a
 	p->brief = applications_brief(ctx, a);
 	for (size_t i = 0; i < a->node_count; i++) {
 		if (a->nodes[i].role != APPLICATION_NONE)
-			rules_concern(ctx, p, THING_NODE, a->nodes[i].node);
+			rules_concern(ctx, p, ENTITY_NODE, a->nodes[i].node);
 	}
 	const struct remedy_step *job = resource_facts_recovery_step(ctx, a->resource, NULL);
 	/* The job asks before it deletes data, and waits until all is well. */
@@ -152,7 +152,7 @@ static bool applications_settles(struct rule_context *ctx, const struct applicat
 {
 	if (rules_settles(ctx, a->resource, ctx->limits->stopped_ms))
 		return true;
-	rules_hold_for(ctx, (struct thing){ .kind = THING_RESOURCE, .name = a->resource });
+	rules_hold_for(ctx, (struct entity){ .kind = ENTITY_RESOURCE, .name = a->resource });
 	return false;
 }
 
@@ -238,7 +238,7 @@ void rule_storage_waits(struct rule_context *ctx)
 		struct problem *p =
 			directory == NULL
 				? NULL
-				: rules_add(ctx, THING_RESOURCE,
+				: rules_add(ctx, ENTITY_RESOURCE,
 					    resource_facts_id(&ctx->pacemaker->resources[i]));
 		if (p == NULL)
 			continue;
@@ -252,7 +252,7 @@ void rule_storage_waits(struct rule_context *ctx)
 					 p->subject, event);
 		p->advice.first = rules_look(ctx, "dlm_tool", "ls");
 		if (fencing)
-			rules_concern(ctx, p, THING_NODE, ctx->cluster->nodes[lost].name);
+			rules_concern(ctx, p, ENTITY_NODE, ctx->cluster->nodes[lost].name);
 	}
 }
 

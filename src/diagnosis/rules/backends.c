@@ -241,7 +241,7 @@ static void backends_blame_read_only(struct rule_context *ctx, struct problem *p
 		const struct reason reason = { .kind = REASON_NOT_READY, .name = said.name };
 		p->reason = arena_copy(ctx->arena, &reason, 1, sizeof(reason));
 	}
-	rules_concern(ctx, p, THING_RESOURCE,
+	rules_concern(ctx, p, ENTITY_RESOURCE,
 		      resource_facts_id(&ctx->pacemaker->resources[path_hop(ctx->path, root)->at]));
 }
 

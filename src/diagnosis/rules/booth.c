@@ -41,7 +41,7 @@ static void booth_check_peer(struct rule_context *ctx, const struct booth_ticket
 	    at_ms - peer->heard.ms <= ticket->expires.ms - at_ms + SLACK_MS)
 		return;
 	struct problem *p = rules_add_about(
-		ctx, peer->address, (struct thing){ .kind = THING_TICKET, .name = ticket->name });
+		ctx, peer->address, (struct entity){ .kind = ENTITY_TICKET, .name = ticket->name });
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .kind = rules_words(ctx, "booth ", peer->kind),

@@ -112,7 +112,7 @@ static void broken_hops_report_missing(struct rule_context *ctx, const struct br
 	const char *name = path_hop(ctx->path, route->hop)->name;
 	const char *vip = path_hop(ctx->path, route->vip)->name;
 	const char *node = path_node_name(ctx->path, route->hop);
-	const struct thing about = { THING_BACKEND, name, node, name };
+	const struct entity about = { ENTITY_BACKEND, name, node, name };
 	/* HAProxys are reloaded one after the other. */
 	struct problem *p = rules_settles(ctx, name, ctx->limits->reload_ms)
 				    ? rules_add_about(ctx, name, about)
@@ -182,8 +182,9 @@ void rule_vip_on_replica(struct rule_context *ctx)
 		if (last == NULL)
 			continue;
 		const uint32_t primary = last->to;
-		struct problem *p =
-			interrupted_is_noticed(ctx, id) ? rules_add(ctx, THING_RESOURCE, id) : NULL;
+		struct problem *p = interrupted_is_noticed(ctx, id)
+					    ? rules_add(ctx, ENTITY_RESOURCE, id)
+					    : NULL;
 		if (p == NULL)
 			continue;
 		const char *clone = path_hop(ctx->path, primary)->name;
@@ -203,7 +204,7 @@ void rule_vip_on_replica(struct rule_context *ctx)
 				   "pacemaker: %s is promoted on %s; cib: %s is meant for the "
 				   "primary, and no colocation keeps it there",
 				   clone, text_or(node, "other nodes"), id);
-		rules_concern(ctx, p, THING_RESOURCE, clone);
+		rules_concern(ctx, p, ENTITY_RESOURCE, clone);
 		hops_attach(ctx, p, vip);
 		grade_by_hop(p, ctx->path, vip);
 		const struct cib_constraint *wrong = broken_hops_find_misplacement(ctx, id, clone);
@@ -241,7 +242,7 @@ static void broken_hops_report_unreached(struct rule_context *ctx, uint32_t vip,
 	const struct cluster_vip *own = &ctx->cluster->vips[path_hop(ctx->path, vip)->at];
 	const char *node = path_node_name(ctx->path, vip);
 	const char *probed = network_probe_address(failed, ctx->scratch);
-	struct problem *p = rules_add(ctx, THING_RESOURCE, own->id);
+	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, own->id);
 	if (p == NULL)
 		return;
 	p->node = node;
@@ -360,7 +361,7 @@ static void broken_hops_report_blocked(struct rule_context *ctx, uint32_t route,
 	if (is_used && probe->is_refused &&
 	    !network_is_probe_diverted(ctx->cluster, probe, ctx->scratch))
 		return;
-	struct problem *p = rules_add(ctx, THING_VIP, address);
+	struct problem *p = rules_add(ctx, ENTITY_VIP, address);
 	if (p != NULL)
 		broken_hops_explain_blocked(ctx, p, probe, path_node_name(ctx->path, vip));
 	else
@@ -371,7 +372,7 @@ static void broken_hops_report_blocked(struct rule_context *ctx, uint32_t route,
 	path_hop(ctx->path, broken)->fault = FAULT_UNREACHABLE;
 	hops_attach(ctx, p, broken);
 	grade_by_hop(p, ctx->path, broken);
-	rules_concern(ctx, p, THING_BACKEND, probe->service);
+	rules_concern(ctx, p, ENTITY_BACKEND, probe->service);
 }
 
 /* An open frontend refuses nothing, so a refusal at its address comes from somewhere else. */

@@ -349,7 +349,7 @@ static size_t causality_search(const struct rule_context *ctx, const struct prob
 	if ((row->relations & IN_CLUSTER) != 0 && cause == PROBLEM_NO_CAUSE)
 		cause = causality_search_hop(ctx, p, row, hops_lookup(ctx, HOP_CLUSTER, ""));
 	for (size_t i = 0; (row->relations & NAMED) != 0 && i < p->also.count; i++) {
-		const struct thing *named = &p->also.items[i];
+		const struct entity *named = &p->also.items[i];
 		if (cause == PROBLEM_NO_CAUSE)
 			cause = causality_search_hop(
 				ctx, p, row, hops_lookup(ctx, hops_kind_of(named), named->name));

@@ -221,7 +221,7 @@ static void comparisons_check_node(struct rule_context *ctx, size_t n)
 			continue;
 		checked = c->proxies[row].instance;
 		struct problem *p = comparisons_is_node_unstable(ctx, node, checked)
-					    ? rules_add(ctx, THING_NODE, node->name)
+					    ? rules_add(ctx, ENTITY_NODE, node->name)
 					    : NULL;
 		if (p == NULL)
 			continue;
@@ -614,7 +614,7 @@ static void comparisons_check_vip(struct rule_context *ctx, const struct silence
 	p->advice.first = rules_look(ctx, "crm_resource", "--query-xml", "--resource", vip->id);
 	p->advice.then =
 		rules_ask(ctx, "check that clients use this address and can reach that node");
-	rules_concern(ctx, p, THING_RESOURCE, vip->id);
+	rules_concern(ctx, p, ENTITY_RESOURCE, vip->id);
 }
 
 /* A reload resets the counters, so only the history has the rate before it. */

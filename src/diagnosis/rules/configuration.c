@@ -93,12 +93,12 @@ static bool configuration_none_works(struct rule_context *ctx)
 	struct useless found;
 	if (!configuration_find_useless(ctx, &found))
 		return false;
-	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return true;
 	p->said = configuration_describe_useless(ctx, &found);
 	p->has_no_effect = true;
-	rules_concern(ctx, p, THING_RESOURCE, found.device);
+	rules_concern(ctx, p, ENTITY_RESOURCE, found.device);
 	p->evidence = rules_text(ctx, "pacemaker: %zu stonith resources; %s %s", found.devices,
 				 found.device, found.fault);
 	p->advice.first = rules_look(ctx, "stonith_admin", "--list-registered");
@@ -148,11 +148,11 @@ static void configuration_check_node(struct rule_context *ctx, const struct fenc
 		sbd_check_node(ctx, fencing, node);
 		return;
 	}
-	struct problem *p = rules_add(ctx, THING_NODE, node);
+	struct problem *p = rules_add(ctx, ENTITY_NODE, node);
 	if (p == NULL)
 		return;
 	p->said = configuration_describe_cover(ctx, &cover, node);
-	rules_concern(ctx, p, THING_RESOURCE, cover.device);
+	rules_concern(ctx, p, ENTITY_RESOURCE, cover.device);
 	p->evidence = rules_text(ctx, "cib: %zu %s for %s; pacemaker: none %s", cover.devices,
 				 fencing->cib->level_count > 0 ? "fence devices or levels"
 							       : "fence devices",
@@ -166,7 +166,7 @@ static void configuration_check_node(struct rule_context *ctx, const struct fenc
 /* Reports that no fencing device is configured, and nothing else fences. `cib` is NULL for a status text. */
 static void configuration_none_configured(struct rule_context *ctx, const struct cib *cib)
 {
-	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
 	bool watchdog = cib != NULL && fencing_misses_watchdog(cib);
@@ -314,7 +314,7 @@ static const char *configuration_place_words(struct rule_context *ctx, struct pr
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[leaf];
 		if (!pcmk_is_leaf(r) || !pcmk_is_running(r) || r->node_count != 1)
 			continue;
-		rules_concern(ctx, p, THING_NODE, r->nodes[0]);
+		rules_concern(ctx, p, ENTITY_NODE, r->nodes[0]);
 		return rules_words(ctx, "it is running on ", r->nodes[0]);
 	}
 	return "it is not running";
@@ -350,7 +350,7 @@ static void configuration_add_ban(struct rule_context *ctx, const struct pcmk_ba
 				  const struct cib_constraint *constraint)
 {
 	struct problem *p = rules_add_about(
-		ctx, ban->id, (struct thing){ .kind = THING_RESOURCE, .name = ban->resource });
+		ctx, ban->id, (struct entity){ .kind = ENTITY_RESOURCE, .name = ban->resource });
 	if (p == NULL)
 		return;
 	p->node = ban->node;
@@ -378,7 +378,7 @@ static void configuration_add_constraint(struct rule_context *ctx, const struct 
 {
 	bool ban = text_has_prefix(c->id, "cli-ban-");
 	struct problem *p = rules_add_about(
-		ctx, c->id, (struct thing){ .kind = THING_RESOURCE, .name = c->resource });
+		ctx, c->id, (struct entity){ .kind = ENTITY_RESOURCE, .name = c->resource });
 	if (p == NULL)
 		return;
 	p->node = c->node;

@@ -16,15 +16,15 @@
 #include "model/units/log_step.h"
 #include "model/visibility.h"
 
-void rules_concern(struct rule_context *ctx, struct problem *p, enum thing_kind kind,
+void rules_concern(struct rule_context *ctx, struct problem *p, enum entity_kind kind,
 		   const char *name)
 {
-	subject_add_thing(&p->also, (struct thing){ .kind = kind, .name = name }, ctx->arena);
+	subject_add_thing(&p->also, (struct entity){ .kind = kind, .name = name }, ctx->arena);
 }
 
 void rules_concern_subject_of(struct rule_context *ctx, struct problem *p, size_t other)
 {
-	if (other != PROBLEM_NO_CAUSE && ctx->items[other].about.kind != THING_CLUSTER)
+	if (other != PROBLEM_NO_CAUSE && ctx->items[other].about.kind != ENTITY_CLUSTER)
 		subject_add_thing(&p->also, ctx->items[other].about, ctx->arena);
 }
 
@@ -216,7 +216,7 @@ void rules_hold_problem(struct rule_context *ctx, const char *subject)
 		(struct problem_held){ .id = ctx->rule->id, .subject = subject };
 }
 
-void rules_hold_for(struct rule_context *ctx, struct thing about)
+void rules_hold_for(struct rule_context *ctx, struct entity about)
 {
 	assert(ctx->held_count > 0);
 	ctx->held[ctx->held_count - 1].about = about;

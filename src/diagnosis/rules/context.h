@@ -151,12 +151,12 @@ struct rule_context {
 	struct rule_haproxy haproxy;
 };
 
-/* Adds a problem of the current rule about a thing, with its severity and nothing else; NULL if the rule has reached its limit,
- * or has one on this subject. Valid until the next call. */
-struct problem *rules_add(struct rule_context *ctx, enum thing_kind kind, const char *name);
+/* Adds a problem of the current rule about an entity, with its severity and nothing else; NULL if
+ * the rule has reached its limit, or has one on this subject. Valid until the next call. */
+struct problem *rules_add(struct rule_context *ctx, enum entity_kind kind, const char *name);
 
-/* The same, if the subject in reports is not just the name of the thing. */
-struct problem *rules_add_about(struct rule_context *ctx, const char *subject, struct thing about);
+/* The same, if the subject in reports is not just the name of the entity. */
+struct problem *rules_add_about(struct rule_context *ctx, const char *subject, struct entity about);
 
 /* The same about a resource on a node, which may be unknown (NULL): "galera@node2". */
 struct problem *rules_add_on_node(struct rule_context *ctx, const char *resource, const char *node);
@@ -168,12 +168,12 @@ struct problem *rules_add_haproxy(struct rule_context *ctx, const char *instance
 /* The same with the subject "haproxy:node1", which cannot be mistaken for the node. */
 struct problem *rules_add_balancer(struct rule_context *ctx, const char *instance);
 
-/* Notes another thing that a problem concerns: the thing's page lists the problem, and the web page links its name. A NULL name
- * is ignored. */
-void rules_concern(struct rule_context *ctx, struct problem *p, enum thing_kind kind,
+/* Notes another entity that a problem concerns: the entity's page lists the problem, and the web
+ * page links its name. A NULL name is ignored. */
+void rules_concern(struct rule_context *ctx, struct problem *p, enum entity_kind kind,
 		   const char *name);
 
-/* The same for the thing that another problem, which may be PROBLEM_NO_CAUSE, is about. */
+/* The same for the entity that another problem, which may be PROBLEM_NO_CAUSE, is about. */
 void rules_concern_subject_of(struct rule_context *ctx, struct problem *p, size_t other);
 
 /* The current rule's problem on this subject, or NULL. Valid until the next rules_add(). */
@@ -274,7 +274,7 @@ bool rules_looks_again(const struct rule_context *ctx, int64_t within_ms);
 void rules_hold_problem(struct rule_context *ctx, const char *subject);
 
 /* Notes what the finding held back last is about. Call it when rules_lasts() or rules_settles() returns false. */
-void rules_hold_for(struct rule_context *ctx, struct thing about);
+void rules_hold_for(struct rule_context *ctx, struct entity about);
 
 /* Whether a node is only the remnant of a removed remote node. */
 bool rules_is_trace(const struct rule_context *ctx, size_t i);

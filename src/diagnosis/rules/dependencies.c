@@ -350,7 +350,7 @@ static void dependencies_follow_change(struct rule_context *ctx, size_t stopped,
 				      .state = "running yet",
 				      .why = rules_words(ctx, a->title, " must be available first"),
 				      .then = a->text };
-	rules_concern(ctx, p, THING_APPLICATION, a->resource);
+	rules_concern(ctx, p, ENTITY_APPLICATION, a->resource);
 	hops_relate(ctx, p->hop, NEEDS, HOP_APPLICATION, a->resource);
 	for (size_t i = 0; i < a->node_count; i++) {
 		if (a->nodes[i].role == APPLICATION_OFFLINE)
@@ -463,7 +463,7 @@ bool dependencies_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit
 	if (cause == PROBLEM_NO_CAUSE)
 		return false;
 	const char *id = resource_facts_id(&ctx->pacemaker->resources[unit]);
-	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
+	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, id);
 	if (p == NULL)
 		return true;
 	const struct problem *why = &ctx->items[cause];

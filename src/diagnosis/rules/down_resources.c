@@ -17,7 +17,7 @@
 
 struct naming {
 	struct impact_list list;
-	struct things *things; /* gets the named resources, or NULL */
+	struct entities *entities; /* gets the named resources, or NULL */
 };
 
 const char *down_resources_address(const struct rule_context *ctx, size_t i)
@@ -36,9 +36,10 @@ static void down_resources_add_name(struct rule_context *ctx, struct naming *nam
 		return;
 	bool named = address == NULL || strstr(id, address) != NULL;
 	map_add(&ctx->impact.named_down, id, i);
-	if (naming->things != NULL)
-		subject_add_thing(naming->things,
-				  (struct thing){ .kind = THING_RESOURCE, .name = id }, ctx->arena);
+	if (naming->entities != NULL)
+		subject_add_thing(naming->entities,
+				  (struct entity){ .kind = ENTITY_RESOURCE, .name = id },
+				  ctx->arena);
 	path_impact_add_name(ctx->arena, &naming->list,
 			     named ? id : rules_words(ctx, id, " ", address));
 }
@@ -66,7 +67,7 @@ static void down_resources_name_held_up(struct rule_context *ctx, const struct c
 	size_t first = hops_on(ctx, HOP_FENCING, "", PROBLEM_NODE_UNCLEAN);
 	if (node->pcmk->unclean != TRI_TRUE ||
 	    (first != PROBLEM_NO_CAUSE &&
-	     !subject_thing_is(&ctx->items[first].about, THING_NODE, node->name)))
+	     !subject_thing_is(&ctx->items[first].about, ENTITY_NODE, node->name)))
 		return;
 	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
 		size_t i = ctx->resources.abnormal[k];
@@ -80,9 +81,9 @@ static void down_resources_name_held_up(struct rule_context *ctx, const struct c
 }
 
 struct names down_resources_of_node(struct rule_context *ctx, const struct cluster_node *node,
-				    struct things *things)
+				    struct entities *entities)
 {
-	struct naming naming = { .things = things };
+	struct naming naming = { .entities = entities };
 	/* If an unclean node is online, resources that could be stopped are elsewhere, and all others keep running. */
 	if (node->pcmk->online != TRI_TRUE) {
 		down_resources_name_lost(ctx, node, &naming, true);
@@ -94,9 +95,9 @@ struct names down_resources_of_node(struct rule_context *ctx, const struct clust
 
 struct names down_resources_primaries_lost_with(struct rule_context *ctx,
 						const struct cluster_node *node,
-						struct things *things)
+						struct entities *entities)
 {
-	struct naming naming = { .things = things };
+	struct naming naming = { .entities = entities };
 	for (size_t k = 0; k < node->instances; k++) {
 		size_t i = ctx->cluster->placed[node->first_placed + k];
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
@@ -137,9 +138,9 @@ static void down_resources_name_moving(struct rule_context *ctx, struct naming *
 }
 
 /* Without a history there is no next check, and each of them is reported as a problem. */
-struct names down_resources_moving(struct rule_context *ctx, struct things *things)
+struct names down_resources_moving(struct rule_context *ctx, struct entities *entities)
 {
-	struct naming naming = { .things = things };
+	struct naming naming = { .entities = entities };
 	if (ctx->history != NULL) {
 		down_resources_name_moving(ctx, &naming, true);
 		down_resources_name_moving(ctx, &naming, false);
@@ -150,7 +151,7 @@ struct names down_resources_moving(struct rule_context *ctx, struct things *thin
 /* Whether a problem reports that its subject is down everywhere. */
 static bool down_resources_is_down(const struct rule_context *ctx, const struct problem *p)
 {
-	if (p->severity != SEVERITY_CRITICAL || p->about.kind == THING_CLUSTER)
+	if (p->severity != SEVERITY_CRITICAL || p->about.kind == ENTITY_CLUSTER)
 		return false;
 	/* A resource of unknown state, since its node or container is lost, serves nobody either. Single instances do not
 	 * count. */

@@ -10,7 +10,7 @@
 static void expiry_add(struct rule_context *ctx, const char *instance,
 		       const struct expired_certificate *certificate)
 {
-	struct problem *p = rules_add(ctx, THING_CERTIFICATE, rules_words(ctx, certificate->file));
+	struct problem *p = rules_add(ctx, ENTITY_CERTIFICATE, rules_words(ctx, certificate->file));
 	if (p == NULL)
 		return;
 	p->said = (struct statement){

@@ -135,7 +135,7 @@ void guests_describe_offline(struct rule_context *ctx, struct problem *p, size_t
 	else if (resource != CLUSTER_NONE && guests_is_guest(node->pcmk))
 		guests_explain_container(ctx, p, resource);
 	if (resource != CLUSTER_NONE)
-		rules_concern(ctx, p, THING_RESOURCE, ctx->pacemaker->resources[resource].id);
+		rules_concern(ctx, p, ENTITY_RESOURCE, ctx->pacemaker->resources[resource].id);
 	p->advice.first = guests_why_step(ctx, resource);
 	if (!guests_is_guest(node->pcmk) && !on_purpose && resource != CLUSTER_NONE)
 		guests_explain_connection(ctx, p, node->name, resource);

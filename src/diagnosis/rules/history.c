@@ -56,7 +56,7 @@ static void history_check_writer(struct rule_context *ctx, const struct cluster_
 {
 	const bool is_unseen = rules_is_joining(ctx, node) && ctx->pacemaker->is_text &&
 			       node->pcmk->online == TRI_FALSE;
-	struct problem *p = is_unseen ? rules_add(ctx, THING_NODE, node->name) : NULL;
+	struct problem *p = is_unseen ? rules_add(ctx, ENTITY_NODE, node->name) : NULL;
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = node->name,
@@ -77,7 +77,7 @@ void rule_node_pending_long(struct rule_context *ctx)
 			rules_is_joining(ctx, node) ? history_joining_since_ms(ctx, node) : -1;
 		if (seen < 0)
 			history_check_writer(ctx, node);
-		struct problem *p = seen < 0 ? NULL : rules_add(ctx, THING_NODE, node->name);
+		struct problem *p = seen < 0 ? NULL : rules_add(ctx, ENTITY_NODE, node->name);
 		if (p == NULL)
 			continue;
 		const char *age = CLOCK_DURATION(

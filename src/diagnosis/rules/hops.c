@@ -98,34 +98,34 @@ void hops_relate(struct rule_context *ctx, uint32_t from, enum relation relation
 	path_relate(ctx->path, from, relation, hops_get(ctx, kind, name));
 }
 
-enum hop_kind hops_kind_of(const struct thing *thing)
+enum hop_kind hops_kind_of(const struct entity *entity)
 {
-	switch (thing->kind) {
-	case THING_CLUSTER: return HOP_CLUSTER;
-	case THING_NODE: return HOP_NODE;
-	case THING_RESOURCE: return HOP_RESOURCE;
-	case THING_APPLICATION: return HOP_APPLICATION;
-	case THING_TICKET: return HOP_TICKET;
-	case THING_HAPROXY: return HOP_HAPROXY;
-	case THING_FRONTEND:
-	case THING_LISTENER: return HOP_FRONTEND;
-	case THING_BACKEND: return HOP_BACKEND;
-	case THING_SERVER: return HOP_SERVER;
-	case THING_VIP: return HOP_VIP;
-	case THING_SOURCE: return HOP_SOURCE;
+	switch (entity->kind) {
+	case ENTITY_CLUSTER: return HOP_CLUSTER;
+	case ENTITY_NODE: return HOP_NODE;
+	case ENTITY_RESOURCE: return HOP_RESOURCE;
+	case ENTITY_APPLICATION: return HOP_APPLICATION;
+	case ENTITY_TICKET: return HOP_TICKET;
+	case ENTITY_HAPROXY: return HOP_HAPROXY;
+	case ENTITY_FRONTEND:
+	case ENTITY_LISTENER: return HOP_FRONTEND;
+	case ENTITY_BACKEND: return HOP_BACKEND;
+	case ENTITY_SERVER: return HOP_SERVER;
+	case ENTITY_VIP: return HOP_VIP;
+	case ENTITY_SOURCE: return HOP_SOURCE;
 	default: return HOP_OTHER;
 	}
 }
 
 static uint32_t hops_get_own(struct rule_context *ctx, const struct problem *p)
 {
-	const struct thing *about = &p->about;
+	const struct entity *about = &p->about;
 	if (p->id == PROBLEM_RESOURCE_NOT_PROMOTED)
 		return hops_get(ctx, HOP_PROMOTION, about->name);
-	if (about->kind == THING_RESOURCE && about->node != NULL)
+	if (about->kind == ENTITY_RESOURCE && about->node != NULL)
 		return hops_get_instance(ctx, about->name, about->node);
 	/* The subject of a VIP includes the host, if it is about one. */
-	if (about->kind == THING_VIP)
+	if (about->kind == ENTITY_VIP)
 		return hops_get(ctx, HOP_VIP, p->subject);
 	return hops_get(ctx, hops_kind_of(about), text_or(about->name, ""));
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Attaches problems to the hops of the path. rules_add() does so for a problem's subject. A thing
+/* Attaches problems to the hops of the path. rules_add() does so for a problem's subject. An entity
  * that no service needs gets its hop only now, so a healthy cluster pays nothing. */
 
 #pragma once
@@ -52,7 +52,7 @@ _Static_assert(ANY_SLOW_REQUESTS <= UINT8_MAX, "a code fits in a byte");
 /* Indexes the solved path, before the rules. */
 void hops_prepare(struct rule_context *ctx);
 
-/* The hop of a thing, which is added if it is new; PATH_NONE if `name` is NULL. The cluster, its
+/* The hop of an entity, which is added if it is new; PATH_NONE if `name` is NULL. The cluster, its
  * quorum and its fencing have the name "". */
 uint32_t hops_get(struct rule_context *ctx, enum hop_kind kind, const char *name);
 uint32_t hops_get_instance(struct rule_context *ctx, const char *resource, const char *node);
@@ -60,8 +60,8 @@ uint32_t hops_get_instance(struct rule_context *ctx, const char *resource, const
 /* The same without adding it. */
 uint32_t hops_lookup(const struct rule_context *ctx, enum hop_kind kind, const char *name);
 
-/* The kind of hop that a thing has. */
-enum hop_kind hops_kind_of(const struct thing *thing);
+/* The kind of hop that an entity has. */
+enum hop_kind hops_kind_of(const struct entity *entity);
 
 /* Gives a new problem the hop of its subject, and relates that to what is around it. */
 void hops_place(struct rule_context *ctx, struct problem *p);
@@ -75,13 +75,13 @@ void hops_attach_resource(struct rule_context *ctx, const struct problem *p, siz
 /* The same for the HAProxy of a node, if a VIP leads there. */
 void hops_attach_holder(struct rule_context *ctx, const struct problem *p, size_t node);
 
-/* Relates a hop to that of a thing. Does nothing if `name` is NULL. */
+/* Relates a hop to that of an entity. Does nothing if `name` is NULL. */
 void hops_relate(struct rule_context *ctx, uint32_t from, enum relation relation,
 		 enum hop_kind kind, const char *name);
 
-/* The first problem with one of these codes at a hop, a thing or a node (index into cluster.nodes),
- * or PROBLEM_NO_CAUSE. Those without an effect do not count. PATH_NONE, NULL and CLUSTER_NONE have
- * none. */
+/* The first problem with one of these codes at a hop, an entity or a node (index into
+ * cluster.nodes), or PROBLEM_NO_CAUSE. Those without an effect do not count. PATH_NONE, NULL and
+ * CLUSTER_NONE have none. */
 size_t hops_at(const struct rule_context *ctx, uint32_t hop, const uint8_t *codes);
 #define hops_on(ctx, kind, name, ...) hops_at(ctx, hops_lookup(ctx, kind, name), CODES(__VA_ARGS__))
 #define hops_on_node(ctx, node, ...)  hops_at(ctx, hops_node(ctx, node), CODES(__VA_ARGS__))

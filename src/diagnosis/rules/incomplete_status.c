@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Rules on sources that do not list all the things that they count: a page that was saved with its DOWN servers hidden, or
- * the status of a single node or resource, looks as if all were well. */
+/* Rules on sources that do not list all the entities that they count: a page that was saved with
+ * its DOWN servers hidden, or the status of a single node or resource, looks as if all were
+ * well. */
 
 #include <string.h>
 
@@ -91,7 +92,7 @@ static int64_t incomplete_status_count_running(const struct pacemaker *p)
 static bool incomplete_status_check_nodes_only(struct rule_context *ctx, const struct pacemaker *p)
 {
 	int64_t running = p->resource_count > 0 ? 0 : incomplete_status_count_running(p);
-	struct problem *problem = running == 0 ? NULL : rules_add(ctx, THING_CLUSTER, "");
+	struct problem *problem = running == 0 ? NULL : rules_add(ctx, ENTITY_CLUSTER, "");
 	if (problem == NULL)
 		return running > 0;
 	problem->said = (struct statement){
@@ -133,7 +134,7 @@ static void incomplete_status_check_omitted(struct rule_context *ctx, const stru
 		missing = missing == NULL ? parts[i].words
 					  : rules_words(ctx, missing, between, parts[i].words);
 	}
-	struct problem *problem = missing == NULL ? NULL : rules_add(ctx, THING_CLUSTER, "");
+	struct problem *problem = missing == NULL ? NULL : rules_add(ctx, ENTITY_CLUSTER, "");
 	if (problem == NULL)
 		return;
 	problem->said = (struct statement){
@@ -166,7 +167,7 @@ void rule_status_partial(struct rule_context *ctx)
 		incomplete_status_check_omitted(ctx, p);
 		return;
 	}
-	struct problem *problem = rules_add(ctx, THING_CLUSTER, "");
+	struct problem *problem = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (problem == NULL)
 		return;
 	problem->said = (struct statement){

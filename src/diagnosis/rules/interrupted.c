@@ -26,7 +26,7 @@ static void interrupted_add(struct rule_context *ctx, uint32_t root, const char 
 {
 	const struct hop *hop = path_hop(ctx->path, root);
 	struct problem *p = rules_add_about(
-		ctx, subject, (struct thing){ .kind = THING_RESOURCE, .name = hop->name });
+		ctx, subject, (struct entity){ .kind = ENTITY_RESOURCE, .name = hop->name });
 	if (p == NULL)
 		return;
 	p->said = path_statement(ctx->path, root);

@@ -20,7 +20,7 @@ void rule_job(struct rule_context *ctx)
 {
 	const struct cib *cib = rules_cib(ctx);
 	const char *name = cib == NULL ? NULL : cib_value(&cib->job, "holter-job-name");
-	struct problem *p = name == NULL ? NULL : rules_add(ctx, THING_CLUSTER, "");
+	struct problem *p = name == NULL ? NULL : rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
 	const char *by = cib_value(&cib->job, "holter-job-by");
@@ -38,7 +38,7 @@ void rule_job(struct rule_context *ctx)
 		.why = stopped != NULL ? stopped : by,
 	};
 	p->evidence = rules_text(ctx, "pacemaker: cluster_property_set %s", CIB_JOB_SET);
-	rules_concern(ctx, p, THING_NODE, node);
+	rules_concern(ctx, p, ENTITY_NODE, node);
 	p->advice.first = rules_show(ctx, DO_JOB_SHOW);
 }
 

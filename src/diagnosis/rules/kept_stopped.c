@@ -133,7 +133,7 @@ void rule_target_role_stopped(struct rule_context *ctx)
 		size_t whole = kept_stopped_disabled_whole(ctx, i);
 		done = pcmk_subtree_end(ctx->pacemaker, whole);
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[whole];
-		struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_id(r));
+		struct problem *p = rules_add(ctx, ENTITY_RESOURCE, resource_facts_id(r));
 		if (p == NULL)
 			continue;
 		const char *address = kept_stopped_missed_address(ctx, whole, done);
@@ -179,7 +179,7 @@ void rule_target_role_unpromoted(struct rule_context *ctx)
 		size_t whole = resource_facts_whole(ctx->pacemaker, i, pcmk_is_told_to_follow);
 		done = pcmk_subtree_end(ctx->pacemaker, whole);
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[whole];
-		struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_id(r));
+		struct problem *p = rules_add(ctx, ENTITY_RESOURCE, resource_facts_id(r));
 		if (p == NULL)
 			continue;
 		bool leads = placement_role(ctx->cluster, whole, NULL) == PCMK_ROLE_PROMOTED;
@@ -265,7 +265,7 @@ static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, s
 	const char *failed = resource_facts_base(ctx, ctx->pacemaker->resources[leaf].id);
 	const struct pcmk_failure *failure = resource_facts_failure(ctx, failed, NULL);
 	bool all = rules_has(ctx, PROBLEM_MAINTENANCE_MODE);
-	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
+	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, id);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
@@ -339,7 +339,7 @@ void rule_shutdown_lock(struct rule_context *ctx)
 		size_t whole = resource_facts_whole(ctx->pacemaker, i, kept_stopped_is_locked);
 		done = pcmk_subtree_end(ctx->pacemaker, whole);
 		const char *id = resource_facts_id(&ctx->pacemaker->resources[whole]);
-		struct problem *p = rules_add(ctx, THING_RESOURCE, id);
+		struct problem *p = rules_add(ctx, ENTITY_RESOURCE, id);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -355,7 +355,7 @@ void rule_shutdown_lock(struct rule_context *ctx)
 		p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped locked_to=%s",
 					 resource_facts_id(leaf), leaf->locked_to);
 		p->advice.first = rules_refresh(ctx, leaf->id, leaf->locked_to);
-		rules_concern(ctx, p, THING_NODE, leaf->locked_to);
+		rules_concern(ctx, p, ENTITY_NODE, leaf->locked_to);
 		hops_attach_resource(ctx, p, i);
 	}
 }
@@ -375,7 +375,7 @@ void rule_resource_disabled(struct rule_context *ctx)
 				 !pcmk_is_running(&ctx->pacemaker->resources[l]);
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[whole];
 		const char *id = resource_facts_id(r);
-		struct problem *p = count == 0 ? NULL : rules_add(ctx, THING_RESOURCE, id);
+		struct problem *p = count == 0 ? NULL : rules_add(ctx, ENTITY_RESOURCE, id);
 		if (p == NULL)
 			continue;
 		/* A backend often has the name of the group that serves it, and is up. */

@@ -73,14 +73,14 @@ static struct problem *listeners_add_problem(struct rule_context *ctx,
 	}
 	if (first->resource != CLUSTER_NONE)
 		return is_alone ? rules_add_on_node(ctx, name, host)
-				: rules_add(ctx, THING_RESOURCE, name);
+				: rules_add(ctx, ENTITY_RESOURCE, name);
 	const char *subject = is_alone ? rules_words(ctx, name, "@", host) : name;
 	/* The last of several hosts has waited already, under their common subject. */
 	const bool is_known = ctx->history != NULL && rules_was_reported(ctx, ctx->rule->id, name);
 	if (first->listener->state != LISTENER_SUSPENDED && !is_known &&
 	    !rules_settles(ctx, subject, RESTART_MS))
 		return NULL;
-	return rules_add_about(ctx, subject, (struct thing){ .kind = THING_NODE, .name = host });
+	return rules_add_about(ctx, subject, (struct entity){ .kind = ENTITY_NODE, .name = host });
 }
 
 /* The services that have connections to a listener. */
@@ -167,8 +167,8 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 		return;
 	const struct names callers = listeners_find_callers(ctx, first->hop);
 	for (size_t i = 0; i < hosts.count; i++)
-		rules_concern(ctx, p, THING_NODE, hosts.items[i]);
-	if (p->about.kind == THING_NODE)
+		rules_concern(ctx, p, ENTITY_NODE, hosts.items[i]);
+	if (p->about.kind == ENTITY_NODE)
 		p->unit = listeners_name(ctx, first);
 	p->said = (struct statement){
 		.kind = first->resource == CLUSTER_NONE ? "unit" : NULL,
@@ -194,7 +194,7 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 					 first->host->name, first->listener->name,
 					 first->listener->at.port);
 	for (size_t i = 0; i < callers.count; i++)
-		rules_concern(ctx, p, THING_BACKEND, callers.items[i]);
+		rules_concern(ctx, p, ENTITY_BACKEND, callers.items[i]);
 	VEC_FOREACH (const struct path_listener, broken, &ctx->path->listeners) {
 		if (!listeners_are_alike(broken, first))
 			continue;
@@ -207,7 +207,7 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 			listeners_add_step(ctx, p, broken);
 		}
 		hops_attach(ctx, p, broken->hop);
-		if (p->about.kind != THING_RESOURCE)
+		if (p->about.kind != ENTITY_RESOURCE)
 			continue;
 		hops_attach(ctx, p, hops_get(ctx, HOP_RESOURCE, p->about.name));
 		hops_attach(ctx, p, hops_get(ctx, HOP_APPLICATION, p->about.name));

@@ -33,7 +33,7 @@ void rule_corosync_loopback(struct rule_context *ctx)
 		ctx->corosync == NULL ? NULL : corosync_local_node(ctx->corosync);
 	const char *address = here == NULL ? NULL : loopback_address(here);
 	struct problem *p = address != NULL && loopback_is_alone(ctx->corosync)
-				    ? rules_add(ctx, THING_CLUSTER, "")
+				    ? rules_add(ctx, ENTITY_CLUSTER, "")
 				    : NULL;
 	if (p == NULL)
 		return;

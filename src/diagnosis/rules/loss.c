@@ -58,7 +58,7 @@ void rule_node_loss(struct rule_context *ctx)
 		if (loss->stops > 0 && loss_is_valid(ctx, loss) &&
 		    (current || loss_is_kept(ctx, loss)) &&
 		    (loss->ends_quorum || !loss_awaits_successor(ctx->cluster, loss->node)))
-			p = rules_add(ctx, THING_NODE, loss->node);
+			p = rules_add(ctx, ENTITY_NODE, loss->node);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){

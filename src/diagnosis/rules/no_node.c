@@ -336,10 +336,10 @@ const char *no_node_words(struct rule_context *ctx, struct problem *p, size_t i,
 		count++;
 		if (p == NULL)
 			continue;
-		rules_concern(ctx, p, THING_NODE, ctx->cluster->nodes[n].name);
+		rules_concern(ctx, p, ENTITY_NODE, ctx->cluster->nodes[n].name);
 		if (blocker.lonely || blocker.place.reason == PLACE_APART ||
 		    blocker.place.reason == PLACE_TOO_FEW)
-			rules_concern(ctx, p, THING_RESOURCE, blocker.place.what);
+			rules_concern(ctx, p, ENTITY_RESOURCE, blocker.place.what);
 	}
 	if (count == 0)
 		return "no node can run it now";
@@ -403,7 +403,7 @@ const char *no_node_explain_held(struct rule_context *ctx, struct problem *p, si
 	if (!no_node_is_held(place.reason))
 		return NULL;
 	const struct no_place why = { .held = place.reason, .held_on = n };
-	rules_concern(ctx, p, THING_NODE, ctx->cluster->nodes[n].name);
+	rules_concern(ctx, p, ENTITY_NODE, ctx->cluster->nodes[n].name);
 	p->advice.first = advice_or(no_node_step(ctx, &why, p->subject), p->advice.first);
 	if (place.opt_in != NULL)
 		p->advice.then = rules_do(ctx, DO_SET_ATTRIBUTE, ctx->cluster->nodes[n].name,
@@ -495,9 +495,9 @@ static const char *no_node_circle_words(struct rule_context *ctx, struct problem
 		return NULL;
 	for (size_t k = 0; k < circle.count; k++) {
 		names[k + 1] = resource_facts_unit_id(ctx, circle.others[k]);
-		rules_concern(ctx, p, THING_RESOURCE, names[k + 1]);
+		rules_concern(ctx, p, ENTITY_RESOURCE, names[k + 1]);
 	}
-	rules_concern(ctx, p, THING_NODE, circle.guest);
+	rules_concern(ctx, p, ENTITY_NODE, circle.guest);
 	if (circle.on_guest && circle.count == 1)
 		return rules_words(ctx, "it is assigned to guest ", circle.guest, ", but ",
 				   names[1], " is waiting for it");

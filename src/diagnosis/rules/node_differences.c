@@ -35,7 +35,7 @@ static void node_differences_add_clock(struct rule_context *ctx, const struct cl
 	int64_t off_ms =
 		strcmp(name, quorum_name_here(ctx)) == 0 ? 0 : node_differences_clock_ms(ctx, node);
 	struct problem *p = off_ms > CLOCK_OFF_MS || off_ms < -CLOCK_OFF_MS
-				    ? rules_add(ctx, THING_NODE, name)
+				    ? rules_add(ctx, ENTITY_NODE, name)
 				    : NULL;
 	if (p == NULL)
 		return;
@@ -92,11 +92,11 @@ static void node_differences_add_feature_set(struct rule_context *ctx, const str
 					     const struct cluster_node *b)
 {
 	const char *set = b->pcmk->feature_set;
-	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
-	rules_concern(ctx, p, THING_NODE, a->name);
-	rules_concern(ctx, p, THING_NODE, b->name);
+	rules_concern(ctx, p, ENTITY_NODE, a->name);
+	rules_concern(ctx, p, ENTITY_NODE, b->name);
 	if (node_differences_is_unreported(set)) {
 		grade_note(p, GRADE_HARMLESS);
 		p->said = (struct statement){ .name = b->name,

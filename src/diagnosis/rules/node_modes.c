@@ -22,7 +22,7 @@ void rule_node_standby(struct rule_context *ctx)
 		bool by_failure = node->pcmk->standby_onfail == TRI_TRUE;
 		if (!by_failure && node->pcmk->standby != TRI_TRUE)
 			continue;
-		struct problem *p = rules_add(ctx, THING_NODE, node->name);
+		struct problem *p = rules_add(ctx, ENTITY_NODE, node->name);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .name = node->name,
@@ -105,7 +105,7 @@ void rule_node_maintenance(struct rule_context *ctx)
 		const struct cluster_node *node = &ctx->cluster->nodes[i];
 		if (node->pcmk == NULL || node->pcmk->maintenance != TRI_TRUE)
 			continue;
-		struct problem *p = rules_add(ctx, THING_NODE, node->name);
+		struct problem *p = rules_add(ctx, ENTITY_NODE, node->name);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .name = node->name,
@@ -136,7 +136,7 @@ void rule_node_pending(struct rule_context *ctx)
 		const struct cluster_node *node = &ctx->cluster->nodes[i];
 		if (!rules_is_joining(ctx, node))
 			continue;
-		struct problem *p = rules_add(ctx, THING_NODE, node->name);
+		struct problem *p = rules_add(ctx, ENTITY_NODE, node->name);
 		if (p == NULL)
 			continue;
 		p->said =
@@ -156,7 +156,7 @@ void rule_node_health(struct rule_context *ctx)
 		const struct cluster_node *node = &ctx->cluster->nodes[i];
 		if (node->pcmk == NULL || !text_is_choice("red|yellow", node->pcmk->health))
 			continue;
-		struct problem *p = rules_add(ctx, THING_NODE, node->name);
+		struct problem *p = rules_add(ctx, ENTITY_NODE, node->name);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .name = node->name,

@@ -153,7 +153,7 @@ static const struct pcmk_failure *nodes_find_fatal(struct rule_context *ctx, str
 	else if (ctx->acks != NULL)
 		f = nodes_fatal_failure(&ctx->acks->nodes, ctx->cluster, node->name);
 	if (f != NULL)
-		rules_concern(ctx, p, THING_RESOURCE, arena_strdup(ctx->arena, f->resource));
+		rules_concern(ctx, p, ENTITY_RESOURCE, arena_strdup(ctx->arena, f->resource));
 	return f;
 }
 
@@ -298,7 +298,7 @@ static void nodes_explain_corosync(struct rule_context *ctx, struct problem *p, 
 static void nodes_add_unclean(struct rule_context *ctx, size_t i)
 {
 	const struct cluster_node *node = &ctx->cluster->nodes[i];
-	struct problem *p = rules_add(ctx, THING_NODE, node->name);
+	struct problem *p = rules_add(ctx, ENTITY_NODE, node->name);
 	if (p == NULL)
 		return;
 	p->evidence = nodes_evidence(ctx, node);
@@ -529,7 +529,7 @@ static bool nodes_was_just_fenced(const struct rule_context *ctx, const struct c
 static void nodes_add_without_pacemaker(struct rule_context *ctx, size_t i)
 {
 	const struct cluster_node *node = &ctx->cluster->nodes[i];
-	struct problem *p = rules_add(ctx, THING_NODE, node->name);
+	struct problem *p = rules_add(ctx, ENTITY_NODE, node->name);
 	if (p == NULL)
 		return;
 	grade_note(p, GRADE_UNCONFIRMED);
@@ -626,7 +626,7 @@ static void nodes_explain_leftover(struct rule_context *ctx, struct problem *p,
 static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 {
 	const struct cluster_node *node = &ctx->cluster->nodes[i];
-	struct problem *p = rules_add(ctx, THING_NODE, node->name);
+	struct problem *p = rules_add(ctx, ENTITY_NODE, node->name);
 	if (p == NULL)
 		return;
 	if (node->pcmk == NULL) { /* corosync cannot tell left from lost */
@@ -675,7 +675,7 @@ static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)
 {
 	const struct cluster_node *node = &ctx->cluster->nodes[i];
 	struct problem *p =
-		guests_is_missed(ctx, i) ? rules_add(ctx, THING_NODE, node->name) : NULL;
+		guests_is_missed(ctx, i) ? rules_add(ctx, ENTITY_NODE, node->name) : NULL;
 	if (p == NULL)
 		return;
 	p->evidence = nodes_evidence(ctx, node);
@@ -687,7 +687,7 @@ static void nodes_check_host(struct rule_context *ctx, size_t i)
 {
 	if (!path_has_fault(ctx->path, hops_node(ctx, i), FAULT_OFFLINE))
 		return;
-	struct problem *p = rules_add(ctx, THING_NODE, ctx->cluster->nodes[i].name);
+	struct problem *p = rules_add(ctx, ENTITY_NODE, ctx->cluster->nodes[i].name);
 	if (p == NULL)
 		return;
 	grade_note(p, GRADE_UNCONFIRMED);

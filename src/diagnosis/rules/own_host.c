@@ -9,7 +9,7 @@
 static void own_host_add(struct rule_context *ctx, enum own_task task, const char *what)
 {
 	const struct own_fault *fault = &ctx->cluster->snapshot->own_faults[task];
-	struct problem *p = fault->is_present ? rules_add(ctx, THING_CLUSTER, "") : NULL;
+	struct problem *p = fault->is_present ? rules_add(ctx, ENTITY_CLUSTER, "") : NULL;
 	if (p == NULL)
 		return;
 	p->said = (struct statement){

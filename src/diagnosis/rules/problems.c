@@ -193,7 +193,7 @@ static void end_rule(struct rule_context *ctx)
 		return;
 	size_t kept = ctx->run.omitted;
 	ctx->run.added = 0; /* room for one more */
-	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
 	p->has_no_effect = true;
@@ -328,7 +328,7 @@ static void problems_name_replica(struct rule_context *ctx, struct problem *p)
 		p->said.name = label;
 	if (host != node) {
 		p->said.place = host;
-		rules_concern(ctx, p, THING_NODE, host);
+		rules_concern(ctx, p, ENTITY_NODE, host);
 	}
 }
 
@@ -347,10 +347,10 @@ static void problems_locate(struct rule_context *ctx)
 	for (size_t i = 0; i < ctx->count; i++) {
 		struct problem *p = &ctx->items[i];
 		if (cluster_node_find(ctx->cluster, p->node) != NULL)
-			rules_concern(ctx, p, THING_NODE, p->node);
-		if (p->about.kind == THING_RESOURCE && ctx->cluster->counts.support.nodes > 0)
+			rules_concern(ctx, p, ENTITY_NODE, p->node);
+		if (p->about.kind == ENTITY_RESOURCE && ctx->cluster->counts.support.nodes > 0)
 			problems_name_replica(ctx, p);
-		if (p->about.kind == THING_NODE)
+		if (p->about.kind == ENTITY_NODE)
 			problems_add_aliases(ctx, p);
 	}
 }

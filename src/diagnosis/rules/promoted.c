@@ -205,7 +205,7 @@ static void promoted_add_not(struct rule_context *ctx, size_t unit, size_t leaf)
 	if (ticket == PROBLEM_NO_CAUSE && !has_no_node &&
 	    resource_facts_may_be_moving(ctx, id, failure))
 		return;
-	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
+	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, id);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = id,
@@ -244,7 +244,7 @@ static void promoted_add_left_unpromoted(struct rule_context *ctx, size_t unit, 
 	/* Nobody has configured that: the resource is blocked until its failure is cleaned up. */
 	if (cause == PROBLEM_NO_CAUSE && follower->blocked == TRI_TRUE)
 		cause = hops_on(ctx, HOP_RESOURCE, follower->id, ANY_RESOURCE_DOWN);
-	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
+	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, id);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = id,
@@ -292,7 +292,7 @@ static void promoted_add_too_few(struct rule_context *ctx, size_t unit,
 	const struct pcmk_failure *failure = promoted_promotion_failure(ctx, leaders->follower);
 	if (resource_facts_may_be_moving(ctx, id, failure))
 		return;
-	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
+	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, id);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){

@@ -209,19 +209,19 @@ const char *proxy_views_server_subject(struct rule_context *ctx, const struct ha
 	return proxy_views_name_server(row, ctx->arena);
 }
 
-static struct thing proxy_views_thing(struct rule_context *ctx, const struct cluster_proxy *proxy)
+static struct entity proxy_views_entity(struct rule_context *ctx, const struct cluster_proxy *proxy)
 {
 	const struct hap_row *row = proxy->row;
-	struct thing thing = { .name = row->proxy, .proxy = row->proxy };
+	struct entity entity = { .name = row->proxy, .proxy = row->proxy };
 	if (row->type == HAP_FRONTEND || row->type == HAP_BACKEND) {
-		thing.kind = row->type == HAP_FRONTEND ? THING_FRONTEND : THING_BACKEND;
-		return thing;
+		entity.kind = row->type == HAP_FRONTEND ? ENTITY_FRONTEND : ENTITY_BACKEND;
+		return entity;
 	}
-	thing.kind = row->type == HAP_SERVER ? THING_SERVER : THING_LISTENER;
-	thing.name = proxy_views_server_subject(ctx, row);
+	entity.kind = row->type == HAP_SERVER ? ENTITY_SERVER : ENTITY_LISTENER;
+	entity.name = proxy_views_server_subject(ctx, row);
 	if (proxy->node != CLUSTER_NONE)
-		thing.node = ctx->cluster->nodes[proxy->node].name;
-	return thing;
+		entity.node = ctx->cluster->nodes[proxy->node].name;
+	return entity;
 }
 
 static bool proxy_views_has_failed_on(const struct cluster *c, size_t resource, const char *node)
@@ -289,7 +289,7 @@ struct problem *proxy_views_add_proxy(struct rule_context *ctx, const struct clu
 {
 	if (proxy_views_is_outdated(ctx, proxy))
 		return NULL;
-	const struct thing about = proxy_views_thing(ctx, proxy);
+	const struct entity about = proxy_views_entity(ctx, proxy);
 	const size_t row = (size_t)(proxy - ctx->cluster->proxies);
 	if (path_server(ctx->path, row) != PATH_NONE)
 		map_add(&ctx->hops.named[HOP_SERVER], about.name, path_server(ctx->path, row));
@@ -298,9 +298,9 @@ struct problem *proxy_views_add_proxy(struct rule_context *ctx, const struct clu
 		return NULL;
 	p->haproxy = proxy->instance;
 	path_relate(ctx->path, p->hop, RUNS_IN, proxy_views_find_daemon_fault(ctx, row));
-	if (about.kind == THING_SERVER)
+	if (about.kind == ENTITY_SERVER)
 		hops_relate(ctx, p->hop, NEEDS, HOP_RESOURCE, proxy_views_find_stopped(ctx, row));
-	else if (about.kind != THING_BACKEND)
+	else if (about.kind != ENTITY_BACKEND)
 		hops_relate(ctx, p->hop, PART_OF, HOP_HAPROXY, proxy->instance);
 	return p;
 }
@@ -312,7 +312,7 @@ struct problem *proxy_views_add_row(struct rule_context *ctx, size_t row)
 
 void proxy_views_concern_server(struct rule_context *ctx, struct problem *p, size_t row)
 {
-	subject_add_thing(&p->also, proxy_views_thing(ctx, &ctx->cluster->proxies[row]),
+	subject_add_thing(&p->also, proxy_views_entity(ctx, &ctx->cluster->proxies[row]),
 			  ctx->arena);
 }
 

@@ -251,7 +251,7 @@ void rule_backend_unknown(struct rule_context *ctx)
 		struct problem *p =
 			map_get(&declared, name) == MAP_NONE && strpbrk(name, "*?") == NULL
 				? rules_add_about(ctx, name,
-						  (struct thing){ .kind = THING_CLUSTER })
+						  (struct entity){ .kind = ENTITY_CLUSTER })
 				: NULL;
 		if (p == NULL)
 			continue;
@@ -289,9 +289,9 @@ static bool purposes_is_refusing(const struct rule_context *ctx, const char *fro
 static void purposes_add_dead_end(struct rule_context *ctx, const struct network_host *host,
 				  const struct network_dead_end *entry)
 {
-	const struct thing frontend = { .kind = THING_FRONTEND,
-					.name = entry->frontend,
-					.proxy = entry->frontend };
+	const struct entity frontend = { .kind = ENTITY_FRONTEND,
+					 .name = entry->frontend,
+					 .proxy = entry->frontend };
 	struct problem *p = rules_add_about(ctx, entry->frontend, frontend);
 	if (p == NULL)
 		return;

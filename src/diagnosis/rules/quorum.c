@@ -40,7 +40,7 @@ void rule_no_dc(struct rule_context *ctx)
 	}
 	if (!live)
 		return;
-	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = "the cluster",
@@ -142,7 +142,7 @@ const char *quorum_name_here(const struct rule_context *ctx)
 
 void quorum_concern_here(struct rule_context *ctx, struct problem *p)
 {
-	rules_concern(ctx, p, THING_NODE, quorum_here(ctx));
+	rules_concern(ctx, p, ENTITY_NODE, quorum_here(ctx));
 }
 
 /* The address of a link that is down, or NULL: a ping shows whether the network works. */
@@ -348,7 +348,7 @@ void rule_no_quorum(struct rule_context *ctx)
 	bool lasts = !ctx->starting || (corosync_waits_for_all(ctx->corosync) &&
 					rules_settles(ctx, "", ctx->limits->stopped_ms));
 	struct problem *p =
-		(pacemaker || corosync) && lasts ? rules_add(ctx, THING_CLUSTER, "") : NULL;
+		(pacemaker || corosync) && lasts ? rules_add(ctx, ENTITY_CLUSTER, "") : NULL;
 	if (p == NULL)
 		return;
 	const char *policy =
@@ -359,8 +359,8 @@ void rule_no_quorum(struct rule_context *ctx)
 	const struct unseen unseen = quorum_find_unseen(ctx);
 	p->said = quorum_describe_loss(ctx, policy, &unseen);
 	quorum_concern_here(ctx, p);
-	rules_concern(ctx, p, THING_NODE, unseen.first);
-	rules_concern(ctx, p, THING_NODE, unseen.second);
+	rules_concern(ctx, p, ENTITY_NODE, unseen.first);
+	rules_concern(ctx, p, ENTITY_NODE, unseen.second);
 	if (unseen.seen == 1 && unseen.first != NULL && quorum_here(ctx) != NULL)
 		p->brief = rules_words(ctx, quorum_here(ctx), ": NO QUORUM");
 	if (corosync && ctx->corosync->total_votes >= 0 && ctx->corosync->quorum >= 0)
@@ -423,7 +423,7 @@ void rule_qdevice_lost(struct rule_context *ctx)
 	/* A joining node registers the device a moment later. */
 	if (without != NULL && !rules_lasts(ctx, "", ctx->limits->differ_ms))
 		return;
-	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
 	if (without != NULL) {
@@ -466,7 +466,7 @@ void rule_votes_missing(struct rule_context *ctx)
 	if (c == NULL || c->total_votes < 0 || c->expected_votes < 0 ||
 	    c->total_votes >= c->expected_votes || !corosync_votes_add_up(c))
 		return;
-	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
 	int32_t missing = c->expected_votes - c->total_votes;
@@ -497,13 +497,13 @@ void rule_quorum_margin(struct rule_context *ctx)
 	if (same_text(policy, "ignore") || members < 2 || ending == 0 || c->quorum <= 0 ||
 	    !corosync_votes_add_up(c))
 		return;
-	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
 	const char *which;
 	if (ending == 1) {
 		which = "it";
-		rules_concern(ctx, p, THING_NODE, quorum_name(ctx, last));
+		rules_concern(ctx, p, ENTITY_NODE, quorum_name(ctx, last));
 		p->said.state = rules_words(ctx, "quorum depends on ", quorum_name(ctx, last));
 	} else if (c->total_votes == c->quorum) {
 		which = "one more node";
@@ -584,7 +584,7 @@ static const struct peer_links *quorum_count_links(struct rule_context *ctx)
 static void quorum_add_cut_off(struct rule_context *ctx)
 {
 	const char *name = quorum_here(ctx);
-	struct problem *p = name == NULL ? NULL : rules_add(ctx, THING_NODE, name);
+	struct problem *p = name == NULL ? NULL : rules_add(ctx, ENTITY_NODE, name);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = name,
@@ -616,7 +616,7 @@ void rule_link_all_down(struct rule_context *ctx)
 		if (links[i].down == 0 || links[i].up > 0)
 			continue;
 		size_t node = quorum_find_node(ctx, &c->nodes[i]);
-		struct problem *p = rules_add(ctx, THING_NODE, ctx->cluster->nodes[node].name);
+		struct problem *p = rules_add(ctx, ENTITY_NODE, ctx->cluster->nodes[node].name);
 		if (p == NULL)
 			continue;
 		if (quorum_is_between_states(ctx->cluster->nodes[node].pcmk))
@@ -642,7 +642,7 @@ static void quorum_add_link(struct rule_context *ctx, const struct coro_link *li
 {
 	const char *subject = subject_of_link(to, link->id, ctx->arena);
 	struct problem *p = rules_add_about(
-		ctx, subject, (struct thing){ .kind = THING_LINK, .name = subject, .node = to });
+		ctx, subject, (struct entity){ .kind = ENTITY_LINK, .name = subject, .node = to });
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
@@ -672,7 +672,8 @@ static void quorum_add_own_link(struct rule_context *ctx, const struct coro_link
 	const char *name = quorum_here(ctx);
 	const char *subject = subject_of_link(text_or(name, "here"), link->id, ctx->arena);
 	struct problem *p = rules_add_about(
-		ctx, subject, (struct thing){ .kind = THING_LINK, .name = subject, .node = name });
+		ctx, subject,
+		(struct entity){ .kind = ENTITY_LINK, .name = subject, .node = name });
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = rules_text(ctx, "link %d on %s", link->id,
@@ -689,7 +690,8 @@ static void quorum_add_flapping_link(struct rule_context *ctx, int32_t id, const
 {
 	const char *subject = subject_of_link(node, id, ctx->arena);
 	struct problem *p = rules_add_about(
-		ctx, subject, (struct thing){ .kind = THING_LINK, .name = subject, .node = node });
+		ctx, subject,
+		(struct entity){ .kind = ENTITY_LINK, .name = subject, .node = node });
 	struct problem *down = p == NULL ? rules_added(ctx, subject) : NULL;
 	if (down != NULL)
 		down->said.then = "it is flapping";
@@ -800,7 +802,7 @@ static void quorum_add_difference(struct rule_context *ctx, const char *name, co
 {
 	if (!rules_lasts(ctx, name, ctx->limits->differ_ms))
 		return;
-	struct problem *p = rules_add(ctx, THING_NODE, name);
+	struct problem *p = rules_add(ctx, ENTITY_NODE, name);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = name,

@@ -41,7 +41,7 @@ static void repeated_stops_add_haproxy(struct rule_context *ctx, const struct ne
 static void repeated_stops_add_keepalived(struct rule_context *ctx, const struct network_vip *vip,
 					  const struct network_host *host)
 {
-	const struct thing about = { .kind = THING_VIP, .name = vip->address };
+	const struct entity about = { .kind = ENTITY_VIP, .name = vip->address };
 	struct problem *p =
 		rules_add_about(ctx, rules_words(ctx, vip->address, "@", host->name), about);
 	if (p == NULL)

@@ -81,8 +81,8 @@ const char *resource_facts_instance(struct rule_context *ctx, size_t i)
 struct problem *resource_facts_add_leaf(struct rule_context *ctx, size_t i)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
-	const struct thing about = {
-		.kind = THING_RESOURCE,
+	const struct entity about = {
+		.kind = ENTITY_RESOURCE,
 		.name = resource_facts_id(r),
 		.node = pcmk_unit(ctx->pacemaker, i) == i ? NULL : resource_facts_node_of(r),
 	};
@@ -479,7 +479,7 @@ bool resource_facts_may_be_moving(struct rule_context *ctx, const char *subject,
 	if (failure != NULL || resource_facts_was_down(ctx, subject) ||
 	    rules_settles(ctx, subject, ctx->limits->stopped_ms))
 		return false;
-	rules_hold_for(ctx, (struct thing){ .kind = THING_RESOURCE, .name = subject });
+	rules_hold_for(ctx, (struct entity){ .kind = ENTITY_RESOURCE, .name = subject });
 	return true;
 }
 

@@ -291,7 +291,7 @@ void rule_resource_multiple(struct rule_context *ctx)
 		if (cluster_active_count(ctx->cluster, i) < 2 || r->role == PCMK_ROLE_MIGRATING ||
 		    r->by_node == TRI_TRUE)
 			continue;
-		struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_id(r));
+		struct problem *p = rules_add(ctx, ENTITY_RESOURCE, resource_facts_id(r));
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -307,7 +307,7 @@ void rule_resource_multiple(struct rule_context *ctx)
 							 NODES_NAMED, ctx->arena))
 		};
 		for (uint32_t n = 0; n < r->node_count; n++)
-			rules_concern(ctx, p, THING_NODE, r->nodes[n]);
+			rules_concern(ctx, p, ENTITY_NODE, r->nodes[n]);
 		p->evidence = rules_text(ctx, "pacemaker: %s nodes_running_on=%d",
 					 resource_facts_id(r), r->nodes_running_on);
 		p->advice.first = rules_look(ctx, "crm_resource", "--locate", "-r", r->id);
@@ -339,7 +339,7 @@ static size_t resources_maintained_node(const struct rule_context *ctx,
 static void resources_add_unmanaged_count(struct rule_context *ctx, size_t count, const char *node)
 {
 	struct problem *p = count == 0 ? NULL
-				       : rules_add(ctx, node == NULL ? THING_CLUSTER : THING_NODE,
+				       : rules_add(ctx, node == NULL ? ENTITY_CLUSTER : ENTITY_NODE,
 						   text_or(node, ""));
 	if (p == NULL)
 		return;
@@ -388,7 +388,7 @@ static void resources_follow_container(struct rule_context *ctx, struct problem 
 static void resources_add_unmanaged(struct rule_context *ctx, size_t whole)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[whole];
-	struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_id(r));
+	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, resource_facts_id(r));
 	if (p == NULL)
 		return;
 	bool maintenance = resource_facts_is_in_maintenance(ctx, whole);
@@ -453,7 +453,7 @@ void rule_resource_orphaned(struct rule_context *ctx)
 		if (r->orphaned != TRI_TRUE ||
 		    pcmk_is_spare(ctx->pacemaker, ctx->resources.abnormal[k]))
 			continue;
-		struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_id(r));
+		struct problem *p = rules_add(ctx, ENTITY_RESOURCE, resource_facts_id(r));
 		if (p == NULL)
 			continue;
 		bool runs = pcmk_is_running(r);

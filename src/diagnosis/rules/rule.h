@@ -33,7 +33,8 @@ struct problem_rule {
 	enum severity severity;
 	enum problem_kind kind;
 	const char *brief; /* in capitals: at most 16, which fit on a row of 80 columns */
-	/* Optional variants of "NODE LOST": what follows a name ("LOST"), and the form for several things ("NODES LOST"). */
+	/* Optional variants of "NODE LOST": what follows a name ("LOST"), and the form for several
+	 * entities ("NODES LOST"). */
 	const char *brief_state;
 	const char *brief_plural;
 	const char *help;

@@ -81,7 +81,7 @@ static void rules_sbd_name_message(struct rule_context *ctx, struct problem *p,
 /* The kernel logs why: a device that went offline, failed paths, a lost iSCSI session. */
 static void rules_sbd_offer_look(struct rule_context *ctx, struct problem *p, struct sbd_loss loss)
 {
-	rules_concern(ctx, p, THING_NODE, same_text(loss.node, p->about.name) ? NULL : loss.node);
+	rules_concern(ctx, p, ENTITY_NODE, same_text(loss.node, p->about.name) ? NULL : loss.node);
 	p->advice.first = log_step_advise(ctx->arena, loss.node, &log_step_kernel_warnings);
 	p->advice.then =
 		rules_if(ctx, "restore the device, then verify it",
@@ -106,7 +106,7 @@ static struct sbd_loss rules_sbd_find_loss(const struct cluster *cluster, const 
 /* The node can still be fenced, through the other SBD devices or by another fence device. */
 static void rules_sbd_add_loss(struct rule_context *ctx, struct sbd_loss loss)
 {
-	struct problem *p = rules_add(ctx, THING_NODE, loss.node);
+	struct problem *p = rules_add(ctx, ENTITY_NODE, loss.node);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
@@ -127,7 +127,7 @@ void sbd_check_node(struct rule_context *ctx, const struct fencing *fencing, con
 	const struct sbd_loss loss = rules_sbd_find_loss(ctx->cluster, node);
 	if (why == NULL && same_text(loss.node, node))
 		rules_sbd_add_loss(ctx, loss);
-	struct problem *p = why == NULL ? NULL : rules_add(ctx, THING_NODE, node);
+	struct problem *p = why == NULL ? NULL : rules_add(ctx, ENTITY_NODE, node);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){

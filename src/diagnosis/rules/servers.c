@@ -185,7 +185,7 @@ static void servers_check_node(struct rule_context *ctx, const struct node_serve
 	size_t checked = servers_count_checked(ctx, node, down);
 	const struct hap_row *row = ctx->cluster->proxies[down->first].row;
 	struct problem *p =
-		checked < 2 * down->count ? rules_add(ctx, THING_NODE, node->name) : NULL;
+		checked < 2 * down->count ? rules_add(ctx, ENTITY_NODE, node->name) : NULL;
 	if (p == NULL)
 		return;
 	const char *check = down->alike ? proxy_views_check_words(ctx, row) : "";
@@ -262,7 +262,7 @@ void rule_server_started(struct rule_context *ctx)
 		};
 		p->evidence = rules_words(ctx, server_facts_evidence(ctx, s->row),
 					  "; pacemaker: ", id, " role=", pcmk_role_name(role));
-		rules_concern(ctx, p, THING_RESOURCE, id);
+		rules_concern(ctx, p, ENTITY_RESOURCE, id);
 		p->advice.first = rules_look(ctx, "crm_resource", "--locate", "-r", id);
 		p->since_ms = server_facts_since_ms(ctx, row);
 	}
@@ -416,9 +416,9 @@ void rule_server_no_address(struct rule_context *ctx)
 	for (size_t i = 0; i < ctx->haproxy.free_slots.count; i++) {
 		const struct row_group *slots = &ctx->haproxy.free_slots.items[i];
 		const struct hap_row *row = ctx->cluster->proxies[slots->row].row;
-		const struct thing backend = { .kind = THING_BACKEND,
-					       .name = row->proxy,
-					       .proxy = row->proxy };
+		const struct entity backend = { .kind = ENTITY_BACKEND,
+						.name = row->proxy,
+						.proxy = row->proxy };
 		struct problem *p =
 			slots->count < 2 ? NULL : rules_add_about(ctx, row->proxy, backend);
 		if (p == NULL)

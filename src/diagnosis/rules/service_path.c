@@ -199,7 +199,7 @@ uint32_t service_path_hop_of(struct rule_context *ctx, const struct problem *p)
 static bool service_path_is_of_strays(const struct rule_context *ctx, const struct problem *p)
 {
 	const struct cluster *c = ctx->cluster;
-	if (!p->of_clients || p->about.proxy == NULL || p->about.kind == THING_FRONTEND ||
+	if (!p->of_clients || p->about.proxy == NULL || p->about.kind == ENTITY_FRONTEND ||
 	    path_service(ctx->path, p->about.proxy) != PATH_NONE)
 		return false;
 	const struct cluster_service *s =
@@ -262,7 +262,7 @@ static bool service_path_mark_diverted(struct rule_context *ctx, size_t index)
 		hop->fault = served->series->tracks->is_total ? FAULT_ERRORS : FAULT_SOME_ERRORS;
 		map_add(&ctx->hops.breaks, hop->name, index);
 		path_impact_add_name(ctx->arena, &victims, hop->name);
-		rules_concern(ctx, p, THING_BACKEND, hop->name);
+		rules_concern(ctx, p, ENTITY_BACKEND, hop->name);
 	}
 	const struct names names = path_impact_names(&victims);
 	if (names.count == 0 || p->id != PROBLEM_BACKEND_WITHOUT_SERVERS)
@@ -282,13 +282,13 @@ static bool service_path_mark_diverted(struct rule_context *ctx, size_t index)
 static bool service_path_mark_errors(struct rule_context *ctx, const struct problem *p)
 {
 	const bool fails_all =
-		p->id == PROBLEM_SERVER_FAILS_REQUESTS && p->about.kind != THING_SERVER;
+		p->id == PROBLEM_SERVER_FAILS_REQUESTS && p->about.kind != ENTITY_SERVER;
 	const bool is_outlier = p->id == PROBLEM_SERVER_OUTLIER || p->id == PROBLEM_KEYS_DIFFER;
 	if (p->severity < SEVERITY_WARNING ||
 	    !(service_path_loses_requests(p) || fails_all || is_outlier))
 		return false;
 	const uint32_t service = path_service(ctx->path, p->about.proxy);
-	if (service != PATH_NONE && p->about.kind == THING_SERVER) {
+	if (service != PATH_NONE && p->about.kind == ENTITY_SERVER) {
 		const bool is_in_rotation =
 			service_path_mark_server(ctx->path, service, p->about.name,
 						 is_outlier ? FAULT_SOME_ERRORS : FAULT_ERRORS);
@@ -472,7 +472,7 @@ static void service_path_name_dependents(struct rule_context *ctx, struct proble
 {
 	const struct names names = path_impact_names(&dependents->names);
 	for (size_t i = 0; i < names.count; i++)
-		rules_concern(ctx, p, THING_BACKEND, names.items[i]);
+		rules_concern(ctx, p, ENTITY_BACKEND, names.items[i]);
 	const char *state = " failing as a result";
 	if (dependents->probable)
 		state = dependents->is_counted ? " failing, probably as a result"

@@ -36,7 +36,7 @@ void service_path_count_loss(struct rule_context *ctx, struct problem *problem,
 static inline bool service_path_loses_requests(const struct problem *problem)
 {
 	return problem->kind == PROBLEM_LOSS && !problem->over &&
-	       (problem->of_clients || problem->about.kind == THING_SERVER);
+	       (problem->of_clients || problem->about.kind == ENTITY_SERVER);
 }
 
 /* Whether a service fails as one does that lacks its database: clients reach it, it runs, and it

@@ -57,7 +57,7 @@ static void silence_add_at(struct rule_context *ctx, const char *host, const cha
 	    (silence_has_alarm(ctx) && silence_is_reported(ctx, host)) ||
 	    (!silence_would_end_alarm(ctx) && !rules_settles(ctx, host, ctx->limits->unread_ms)))
 		return;
-	struct problem *p = rules_add(ctx, THING_SOURCE, host);
+	struct problem *p = rules_add(ctx, ENTITY_SOURCE, host);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = "holter",

@@ -153,7 +153,7 @@ void rule_permission_denied(struct rule_context *ctx)
 	const struct snapshot_source *first = sources_all_failed(snapshot, &failed);
 	if (first == NULL || !snapshot_was_denied(&first->status))
 		return;
-	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = "holter",
@@ -191,7 +191,7 @@ void rule_cluster_unreachable(struct rule_context *ctx)
 	    snapshot_cannot_poll(ctx->cluster->snapshot) ||
 	    (first->section_kind == SECTION_HAPROXY && sources_is_vip_known(ctx->cluster)))
 		return;
-	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
 	const bool is_file = failed == 1 && text_is_choice("file|cib", first->kind);
@@ -235,7 +235,7 @@ static void sources_add_not_running(struct rule_context *ctx, enum section_kind 
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind != kind || !daemon_is_not_running(source))
 			continue;
-		struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+		struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 		if (p == NULL)
 			return;
 		p->said = (struct statement){ .name = name,
@@ -427,7 +427,7 @@ void rule_configuration_unread(struct rule_context *ctx)
 		why = snapshot_cib_error(snapshot, &snapshot->sources[i]);
 	if (why == NULL || !rules_settles(ctx, "", ctx->limits->unread_ms))
 		return;
-	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
@@ -564,7 +564,7 @@ void rule_source_stale(struct rule_context *ctx)
 
 void rule_cluster_starting(struct rule_context *ctx)
 {
-	struct problem *p = ctx->starting ? rules_add(ctx, THING_CLUSTER, "") : NULL;
+	struct problem *p = ctx->starting ? rules_add(ctx, ENTITY_CLUSTER, "") : NULL;
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = "the cluster",
@@ -582,7 +582,7 @@ void rule_cluster_starting(struct rule_context *ctx)
 static void sources_add_option(struct rule_context *ctx, const char *option, const char *value,
 			       const struct statement *statement, struct remedy_step reset)
 {
-	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
 	p->said = *statement;

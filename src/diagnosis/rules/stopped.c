@@ -165,7 +165,7 @@ static const char *stopped_start_failed_on(struct rule_context *ctx, struct prob
 		if (failed && count < ARRAY_SIZE(nodes))
 			nodes[count] = node->name;
 		if (failed)
-			rules_concern(ctx, p, THING_NODE, node->name);
+			rules_concern(ctx, p, ENTITY_NODE, node->name);
 		count += failed;
 	}
 	if (count > ARRAY_SIZE(nodes))
@@ -235,7 +235,7 @@ static void stopped_relate(struct rule_context *ctx, struct problem *p, bool fai
 static void stopped_describe_wait(struct rule_context *ctx, struct problem *p, size_t needed)
 {
 	p->said.why = no_node_follows_words(ctx, needed);
-	rules_concern(ctx, p, THING_RESOURCE, ctx->pacemaker->resources[needed].id);
+	rules_concern(ctx, p, ENTITY_RESOURCE, ctx->pacemaker->resources[needed].id);
 	p->under_way = true;
 	p->advice.first = NULL;
 }
@@ -285,7 +285,7 @@ static void stopped_add(struct rule_context *ctx, size_t i)
 	    !interrupted_is_vip_lost(ctx, i) &&
 	    resource_facts_may_be_moving(ctx, resource_facts_id(r), failure))
 		return;
-	struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_id(r));
+	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, resource_facts_id(r));
 	if (p == NULL)
 		return;
 	resource_facts_grade_fence_device(p, r);
@@ -368,7 +368,7 @@ static void stopped_describe_replica(struct rule_context *ctx, struct problem *p
 	if (partial->has_incomplete_part && replica.host != NULL) {
 		p->said.why = rules_words(ctx, resource_facts_base(ctx, replica.name),
 					  " is down on ", replica.host);
-		rules_concern(ctx, p, THING_NODE, replica.host);
+		rules_concern(ctx, p, ENTITY_NODE, replica.host);
 		hops_relate(ctx, p->hop, PLACED_ON, HOP_NODE, replica.host);
 	}
 	if (!has_failed)
@@ -385,7 +385,7 @@ static void stopped_describe_missing(struct rule_context *ctx, struct problem *p
 	p->still_runs = true;
 	if (partial->has_incomplete_part) {
 		const struct pcmk_resource *leaf = &ctx->pacemaker->resources[partial->leaf];
-		rules_concern(ctx, p, THING_RESOURCE, leaf->id);
+		rules_concern(ctx, p, ENTITY_RESOURCE, leaf->id);
 		const char *hold = reason == NULL ? stopped_find_hold(ctx, p, partial->leaf) : NULL;
 		p->said = (struct statement){ .name = p->subject,
 					      .verb = VERB_IS,
@@ -444,7 +444,7 @@ static void stopped_add_unit(struct rule_context *ctx, const struct partial *par
 			   no_node_can_take(ctx, partial->leaf, PLACE_RUNNING, &nowhere);
 	if (!has_no_node && resource_facts_may_be_moving(ctx, resource_facts_id(unit), failure))
 		return;
-	struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_id(unit));
+	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, resource_facts_id(unit));
 	if (p == NULL)
 		return;
 	const char *why = stopped_find_reason(ctx, p, failed, failure, node);
@@ -491,7 +491,7 @@ static bool stopped_add_lasting(struct rule_context *ctx, size_t i)
 	    lasts_ms / 2 <=
 		    awaited_timeout_ms(ctx->cluster->cib, r->cib, moves[r->pcmk->role].task))
 		return false;
-	struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_unit_id(ctx, i));
+	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, resource_facts_unit_id(ctx, i));
 	if (p == NULL)
 		return true;
 	p->node = resource_facts_node_of(r->pcmk);
@@ -520,7 +520,7 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 	if ((work == NULL || !work->is_awaited) &&
 	    (ctx->history == NULL || !rules_was_reported(ctx, ctx->rule->id, id)))
 		return;
-	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
+	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, id);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = id,
@@ -576,7 +576,7 @@ static void stopped_add_lost(struct rule_context *ctx, size_t n)
 		size_t i = ctx->cluster->placed[node->first_placed + k];
 		const char *id = resource_facts_unit_id(ctx, i);
 		struct problem *p =
-			stopped_is_lost_whole(ctx, i) ? rules_add(ctx, THING_RESOURCE, id) : NULL;
+			stopped_is_lost_whole(ctx, i) ? rules_add(ctx, ENTITY_RESOURCE, id) : NULL;
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .name = id,
@@ -585,7 +585,7 @@ static void stopped_add_lost(struct rule_context *ctx, size_t n)
 		p->evidence = rules_text(ctx, "pacemaker: %s is on %s, which is %s", id, node->name,
 					 node->pcmk->unclean == TRI_TRUE ? "unclean" : "offline");
 		p->was_lost = true;
-		rules_concern(ctx, p, THING_NODE, node->name);
+		rules_concern(ctx, p, ENTITY_NODE, node->name);
 		p->advice.first = ctx->items[cause].advice.first;
 		path_relate(ctx->path, p->hop, PLACED_ON, hops_node(ctx, n));
 		hops_attach_resource(ctx, p, i);

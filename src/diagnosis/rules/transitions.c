@@ -30,7 +30,8 @@
 /* The resource of a problem that only says that it is down everywhere, without a failure; else CLUSTER_NONE. */
 static size_t transitions_find_waiting(const struct rule_context *ctx, const struct problem *p)
 {
-	if (p->id != PROBLEM_RESOURCE_STOPPED || p->still_runs || p->about.kind != THING_RESOURCE ||
+	if (p->id != PROBLEM_RESOURCE_STOPPED || p->still_runs ||
+	    p->about.kind != ENTITY_RESOURCE ||
 	    resource_facts_failure(ctx, p->about.name, NULL) != NULL)
 		return CLUSTER_NONE;
 	return cluster_resource_first(ctx->cluster, p->about.name);
@@ -273,7 +274,7 @@ static void transitions_check_node(struct rule_context *ctx, const struct cluste
 		first++;
 	if (first == ctx->count && !is_trigger && !rules_is_joining(ctx, node))
 		return;
-	struct problem *p = rules_add(ctx, THING_NODE, node->name);
+	struct problem *p = rules_add(ctx, ENTITY_NODE, node->name);
 	if (p == NULL)
 		return;
 	transitions_describe_comeback(ctx, p, &back);

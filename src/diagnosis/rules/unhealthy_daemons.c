@@ -118,11 +118,11 @@ static bool unhealthy_is_confirmed(struct rule_context *ctx, const struct unheal
 	if (is_confirmed || rules_settles(ctx, key, SETTLE_MS))
 		return true;
 	if (lead->server != CLUSTER_NONE)
-		rules_hold_for(ctx, (struct thing){ .kind = group->hosts.count > 1 ? THING_BACKEND
-										   : THING_SERVER,
-						    .name = whole,
-						    .node = lead->datastore.host->name,
-						    .proxy = whole });
+		rules_hold_for(ctx, (struct entity){ .kind = group->hosts.count > 1 ? ENTITY_BACKEND
+										    : ENTITY_SERVER,
+						     .name = whole,
+						     .node = lead->datastore.host->name,
+						     .proxy = whole });
 	return false;
 }
 
@@ -139,10 +139,10 @@ static struct problem *unhealthy_add_problem(struct rule_context *ctx,
 		return proxy_views_add_row(ctx, is_whole ? backend : a->server);
 	}
 	if (a->leaf != CLUSTER_NONE)
-		return is_whole ? rules_add(ctx, THING_RESOURCE, whole)
+		return is_whole ? rules_add(ctx, ENTITY_RESOURCE, whole)
 				: rules_add_on_node(ctx, whole, host);
 	struct problem *p = rules_add_about(ctx, is_whole ? whole : unhealthy_part(ctx, a),
-					    (struct thing){ .kind = THING_NODE, .name = host });
+					    (struct entity){ .kind = ENTITY_NODE, .name = host });
 	if (p != NULL)
 		p->unit = whole;
 	return p;
@@ -286,7 +286,7 @@ static void unhealthy_attach(struct rule_context *ctx, struct problem *p,
 {
 	const char *resource = unhealthy_resource(ctx, a);
 	const char *host = a->datastore.host->name;
-	rules_concern(ctx, p, THING_NODE, host);
+	rules_concern(ctx, p, ENTITY_NODE, host);
 	hops_attach(ctx, p, a->hop);
 	unhealthy_relate_services(ctx, a);
 	if (resource == NULL)
@@ -325,8 +325,8 @@ static void unhealthy_report(struct rule_context *ctx, const struct unhealthy_gr
 	unhealthy_add_reason(ctx, p, group);
 	unhealthy_grade(ctx, p, group->lead);
 	unhealthy_summarize(ctx, p, group);
-	if (p->about.kind != THING_RESOURCE)
-		rules_concern(ctx, p, THING_RESOURCE, unhealthy_resource(ctx, group->lead));
+	if (p->about.kind != ENTITY_RESOURCE)
+		rules_concern(ctx, p, ENTITY_RESOURCE, unhealthy_resource(ctx, group->lead));
 	unhealthy_relate_peers(ctx, p, group->lead);
 	cures_add(group->lead, &p->steps, ctx->arena);
 	for (size_t i = 0; i < group->count; i++) {

@@ -114,7 +114,7 @@ static struct loss_list user_impact_find_losses(const struct rule_context *ctx,
 		const struct problem *p = &ctx->items[i];
 		if (p->kind != PROBLEM_LOSS || p->severity < SEVERITY_WARNING || p->over)
 			continue;
-		if (!service_path_loses_requests(p) && p->about.kind != THING_CLUSTER &&
+		if (!service_path_loses_requests(p) && p->about.kind != ENTITY_CLUSTER &&
 		    !resource_facts_is_connection(ctx, subject_resource(&p->about)))
 			user_impact_add_loss(
 				ctx, &losses,

@@ -124,7 +124,7 @@ static void views_concern_isolated(struct rule_context *ctx, struct problem *p)
 	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
 		const struct cluster_node *node = &ctx->cluster->nodes[i];
 		if (isolation_of(ctx->cluster, node).kind > ISOLATION_UNEXPLAINED)
-			rules_concern(ctx, p, THING_NODE, node->name);
+			rules_concern(ctx, p, ENTITY_NODE, node->name);
 	}
 }
 
@@ -142,7 +142,7 @@ void rule_views_differ(struct rule_context *ctx)
 		struct problem *p = NULL;
 		if (count > 1 && has_lasted(ctx, aspect, split))
 			p = rules_add_about(ctx, aspect->subject,
-					    (struct thing){ .kind = THING_CLUSTER });
+					    (struct entity){ .kind = ENTITY_CLUSTER });
 		if (p != NULL) {
 			p->said.state = aspect->text;
 			p->evidence = evidence(ctx, camps, count);

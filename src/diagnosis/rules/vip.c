@@ -64,8 +64,8 @@ void vip_share_fault(struct rule_context *ctx, const struct problem *p, const ch
 static struct problem *vip_add_held(struct rule_context *ctx, const struct network_vip *vip,
 				    uint32_t hop)
 {
-	struct problem *p = vip->vip == CLUSTER_NONE ? rules_add(ctx, THING_VIP, vip->address)
-						     : rules_add(ctx, THING_RESOURCE,
+	struct problem *p = vip->vip == CLUSTER_NONE ? rules_add(ctx, ENTITY_VIP, vip->address)
+						     : rules_add(ctx, ENTITY_RESOURCE,
 								 ctx->cluster->vips[vip->vip].id);
 	if (p == NULL)
 		return NULL;
@@ -148,7 +148,7 @@ static const struct hap_row *vip_find_cut_off_server(const struct rule_context *
 static struct problem *vip_suspect(struct rule_context *ctx, const struct cluster_vip *vip,
 				   uint32_t hop, const struct hap_row *server)
 {
-	struct problem *p = rules_add(ctx, THING_RESOURCE, vip->id);
+	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, vip->id);
 	if (p == NULL)
 		return NULL;
 	p->node = ctx->cluster->nodes[vip->node].name;
@@ -260,7 +260,7 @@ static void vip_add_without_proxy(struct rule_context *ctx, const struct path_mi
 	if (source != PATH_NONE && c->snapshot->sources[source].section != NULL &&
 	    !rules_settles(ctx, vip->id, ctx->limits->stopped_ms))
 		return;
-	struct problem *p = rules_add(ctx, THING_RESOURCE, vip->id);
+	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, vip->id);
 	if (p == NULL)
 		return;
 	const char *node = path_node_name(ctx->path, found->hop);
@@ -306,7 +306,7 @@ static void vip_add_duplicate(struct rule_context *ctx, const struct path_mispla
 	const struct cluster *c = ctx->cluster;
 	const struct cluster_vip *first = &c->vips[found->duplicate];
 	const struct cluster_vip *vip = &c->vips[found->vip];
-	struct problem *p = rules_add(ctx, THING_RESOURCE, vip->id);
+	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, vip->id);
 	if (p == NULL)
 		return;
 	const char **also = arena_alloc(ctx->arena, sizeof(*also));
@@ -319,8 +319,8 @@ static void vip_add_duplicate(struct rule_context *ctx, const struct path_mispla
 				      .also_on = { also, 1 },
 				      .is_effect = true,
 				      .why = "clients reach either node at random" };
-	rules_concern(ctx, p, THING_NODE, c->nodes[first->node].name);
-	rules_concern(ctx, p, THING_NODE, *also);
+	rules_concern(ctx, p, ENTITY_NODE, c->nodes[first->node].name);
+	rules_concern(ctx, p, ENTITY_NODE, *also);
 	p->evidence = rules_text(ctx, "pacemaker: %s on %s, %s on %s; cib: both have this address",
 				 first->id, c->nodes[first->node].name, vip->id, *also);
 	p->advice.first = rules_look(ctx, "crm_resource", "--query-xml", "--resource", vip->id);

@@ -67,10 +67,10 @@ static const char *vip_holders_evidence(struct rule_context *ctx, const struct n
 static struct problem *vip_holders_add(struct rule_context *ctx, const struct network_vip *vip,
 				       const char *subject)
 {
-	struct thing about = { .kind = THING_VIP, .name = vip->address };
+	struct entity about = { .kind = ENTITY_VIP, .name = vip->address };
 	if (vip->vip != CLUSTER_NONE)
-		about = (struct thing){ .kind = THING_RESOURCE,
-					.name = ctx->cluster->vips[vip->vip].id };
+		about = (struct entity){ .kind = ENTITY_RESOURCE,
+					 .name = ctx->cluster->vips[vip->vip].id };
 	struct problem *p = rules_add_about(ctx, subject, about);
 	if (p == NULL)
 		return NULL;
@@ -78,7 +78,7 @@ static struct problem *vip_holders_add(struct rule_context *ctx, const struct ne
 	p->evidence = vip_holders_evidence(ctx, vip);
 	hops_attach(ctx, p, hops_get(ctx, HOP_VIP, subject));
 	for (size_t i = 0; i < vip->frontends.count; i++)
-		rules_concern(ctx, p, THING_FRONTEND, vip->frontends.items[i]);
+		rules_concern(ctx, p, ENTITY_FRONTEND, vip->frontends.items[i]);
 	return p;
 }
 
@@ -340,7 +340,7 @@ static void vip_holders_add_shared(struct rule_context *ctx, const struct networ
 	p->said.place = names[0];
 	p->said.also_on = (struct names){ names + 1, count - 1 };
 	for (size_t i = 0; i < count; i++)
-		rules_concern(ctx, p, THING_NODE, names[i]);
+		rules_concern(ctx, p, ENTITY_NODE, names[i]);
 	vip_holders_explain_shared(ctx, vip, holders, p);
 }
 
@@ -375,7 +375,7 @@ static void vip_holders_add_haproxy_down(struct rule_context *ctx, const struct 
 	p->evidence = vip_holders_evidence(ctx, vip);
 	p->advice.first = rules_run(ctx, REMEDY_RISK_STOPS, host->login, "systemctl", "restart",
 				    facts_haproxy_unit(host->facts));
-	rules_concern(ctx, p, THING_VIP, vip->address);
+	rules_concern(ctx, p, ENTITY_VIP, vip->address);
 	if (m->holds) {
 		grade_by_hop(p, ctx->path, p->hop);
 		p->said.is_effect = true;
@@ -651,9 +651,9 @@ void rule_probe_failed(struct rule_context *ctx)
 		const struct network_probe *probe = &network->probes[i];
 		if ((probe->works == TRI_TRUE && !probe->is_intermittent) || probe->reason == NULL)
 			continue;
-		const struct thing about = { .kind = THING_BACKEND,
-					     .name = probe->service,
-					     .proxy = probe->service };
+		const struct entity about = { .kind = ENTITY_BACKEND,
+					      .name = probe->service,
+					      .proxy = probe->service };
 		struct problem *p = rules_add_about(ctx, probe->service, about);
 		if (p == NULL)
 			continue;

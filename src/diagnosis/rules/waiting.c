@@ -82,7 +82,7 @@ static void waiting_add_transition(struct rule_context *ctx)
 {
 	const struct running_transition *t = ctx->work.transition;
 	const char *trigger = activity_trigger(&t->trigger, ctx->arena);
-	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
 	p->said = (struct statement){

@@ -17,7 +17,7 @@ struct age age_of_problem(const struct problems *problems, size_t index)
 		return age;
 	/* It has lost so many servers since the last of them went down. */
 	for (size_t i = index + 1, end = problem_effects_end(problems, index); i < end; i++) {
-		if (items[i].about.kind == THING_SERVER && !items[i].of_clients)
+		if (items[i].about.kind == ENTITY_SERVER && !items[i].of_clients)
 			age.since_ms = MAX(age.since_ms, items[i].since_ms);
 	}
 	return age;
@@ -46,7 +46,7 @@ struct age age_of_incident(const struct live_incident *incident)
 	const bool has_grown =
 		incident->phase == LIVE_FAILING && incident->severity == SEVERITY_CRITICAL &&
 		(incident->outage_ms > incident->seen_ms || !incident->is_from_start);
-	if (has_grown && incident->place.at.kind == THING_BACKEND && headline_is_general(incident))
+	if (has_grown && incident->place.at.kind == ENTITY_BACKEND && headline_is_general(incident))
 		age.since_ms = MAX(age.since_ms, incident->outage_ms);
 	return age;
 }

@@ -40,18 +40,18 @@ enum timeline_kind change_kind_find(const char *name)
 	return kind;
 }
 
-struct statement change_statement(enum timeline_kind kind, const char *thing)
+struct statement change_statement(enum timeline_kind kind, const char *entity)
 {
 	const char *noun = rows[kind].noun;
 	/* "Pacemaker started on node1" */
 	bool on_node = kind == TIMELINE_PACEMAKER_STARTED || kind == TIMELINE_PACEMAKER_STOPPED;
-	bool alone = thing == NULL || on_node;
+	bool alone = entity == NULL || on_node;
 	return (struct statement){
 		.kind = alone ? NULL : noun,
-		.name = alone ? noun : thing,
+		.name = alone ? noun : entity,
 		.verb = rows[kind].verb,
 		.state = rows[kind].state,
-		.place = on_node ? thing : NULL,
+		.place = on_node ? entity : NULL,
 	};
 }
 

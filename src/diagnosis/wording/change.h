@@ -81,9 +81,9 @@ enum severity change_kind_severity(enum timeline_kind kind);
 /* The kind with this name; TIMELINE_KIND_COUNT: there is none. */
 enum timeline_kind change_kind_find(const char *name);
 
-/* The statement for such a change: "node2 was lost", "server web/node2 is down". `thing` NULL: the noun is the subject,
+/* The statement for such a change: "node2 was lost", "server web/node2 is down". `entity` NULL: the noun is the subject,
  * "quorum lost". */
-struct statement change_statement(enum timeline_kind kind, const char *thing);
+struct statement change_statement(enum timeline_kind kind, const char *entity);
 
 /* The functions below classify one state; diagnosis/wording/compare.h compares two. */
 

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What differs between two states of a node, a resource, the cluster's summary, or a row of HAProxy. The console and `holter diff`
- * (diagnosis/changes/diff.h) and the timeline (history/timeline/state_read.h) both take their changes from here. Each pairs the things itself, because the
- * console works in slices on a joined cluster and the timeline on single documents, and chooses what to report:
- * tests/cli/test_both_ways.py lists how their choices differ. */
+/* What differs between two states of a node, a resource, the cluster's summary, or a row of
+ * HAProxy. The console and `holter diff` (diagnosis/changes/diff.h) and the timeline
+ * (history/timeline/state_read.h) both take their changes from here. Each pairs the entities
+ * itself, because the console works in slices on a joined cluster and the timeline on single
+ * documents, and chooses what to report: tests/cli/test_both_ways.py lists how their choices
+ * differ. */
 
 #pragma once
 

@@ -88,11 +88,12 @@ static struct statement headline_generalize(const struct live_incident *incident
 		said.verb = VERB_FAILED;
 		said.state = "";
 	}
-	if (is_single && place->at.kind == THING_UNIT && place->depth == DEPTH_SERVERS) {
+	if (is_single && place->at.kind == ENTITY_UNIT && place->depth == DEPTH_SERVERS) {
 		said.verb = VERB_IS;
 		said.state = "unhealthy";
 	}
-	if (place->at.kind != THING_BACKEND || place->is_standing || !headline_is_symptom(incident))
+	if (place->at.kind != ENTITY_BACKEND || place->is_standing ||
+	    !headline_is_symptom(incident))
 		return said;
 	const bool is_failing = incident->phase == LIVE_FAILING;
 	const bool is_outage = is_failing && incident->severity == SEVERITY_CRITICAL;

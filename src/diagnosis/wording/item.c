@@ -206,7 +206,7 @@ static bool item_has_own_title(const struct item *item)
 {
 	const struct live_incident *incident = item->incident;
 	return incident != NULL && !item->is_recovering &&
-	       incident->place.at.kind == THING_BACKEND && headline_is_general(incident);
+	       incident->place.at.kind == ENTITY_BACKEND && headline_is_general(incident);
 }
 
 const char *item_title_below_headline(const struct item *item, const struct statement *said,

@@ -65,7 +65,7 @@ static void item_impact_append(struct bytes *out, const struct item *item, enum 
 	struct names services = { items, 0 };
 	for (size_t i = 0; i < all; i++) {
 		const char *name = live_incident_hit(item->incident, i);
-		if (live_incidents_state(item->problems, THING_BACKEND, name)->outage == outage)
+		if (live_incidents_state(item->problems, ENTITY_BACKEND, name)->outage == outage)
 			items[services.count++] = name;
 	}
 	const bool is_said = all == 1 && same_text(items[0], item->cause->said.name) &&
@@ -100,7 +100,7 @@ static const char *item_impact_bound(const struct item *item, const struct impac
 		       : NULL;
 }
 
-/* Whether the title is about the thing that makes the services unreachable. */
+/* Whether the title is about the entity that makes the services unreachable. */
 static bool item_impact_is_cause_said(const struct item *item, const struct impact *impact)
 {
 	const char *name = item_statement(item).name;
@@ -120,7 +120,7 @@ static bool item_impact_needs_states(const struct item *item, const struct impac
 	const size_t count = item->incident == NULL ? 0 : live_incident_count_hit(item->incident);
 	for (size_t i = 0; i < count; i++) {
 		const char *name = live_incident_hit(item->incident, i);
-		if (live_incidents_state(item->problems, THING_BACKEND, name)->outage ==
+		if (live_incidents_state(item->problems, ENTITY_BACKEND, name)->outage ==
 		    OUTAGE_RECOVERING)
 			return true;
 	}
@@ -157,11 +157,11 @@ static bool item_impact_has_states(const struct item *item, const struct impact 
 	       (is_bound && item->incident != NULL && live_incident_count_hit(item->incident) > 0);
 }
 
-/* A statement has labels for things: "backend web", "vip 192.0.2.1". */
+/* A statement has labels for entities: "backend web", "vip 192.0.2.1". */
 static void item_impact_add_labels(struct map *set, const struct item *item,
 				   const struct names *missed)
 {
-	const struct things *down = &item->cause->down;
+	const struct entities *down = &item->cause->down;
 	for (size_t i = 0; down->count == missed->count && i < down->count; i++) {
 		if (down->items[i].name != NULL && map_get(set, down->items[i].name) != MAP_NONE)
 			map_set(set, missed->items[i], i);

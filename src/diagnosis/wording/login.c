@@ -24,8 +24,8 @@ static bool login_is_barred(const struct problems *problems, const struct snapsh
 {
 	for (size_t i = 0; visibility_barrier(source) != BARRIER_NONE && i < problems->count; i++) {
 		const struct problem *p = &problems->items[i];
-		if (p->is_barred && (p->about.kind == THING_CLUSTER ||
-				     subject_thing_is(&p->about, THING_SOURCE, source->name)))
+		if (p->is_barred && (p->about.kind == ENTITY_CLUSTER ||
+				     subject_thing_is(&p->about, ENTITY_SOURCE, source->name)))
 			return true;
 	}
 	return false;
@@ -108,7 +108,7 @@ struct login_gap login_find_gap(const struct problems *problems, struct arena *a
 	if (gap.barrier == BARRIER_NONE)
 		return gap;
 	for (size_t i = 0; i < problems->count; i++) {
-		if (problems->items[i].is_barred && problems->items[i].about.kind == THING_CLUSTER)
+		if (problems->items[i].is_barred && problems->items[i].about.kind == ENTITY_CLUSTER)
 			gap.total = &problems->items[i];
 	}
 	if (arena != NULL)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Makes sentences of statements: as long as there is room for, each complete, and one for several things with the same
+/* Makes sentences of statements: as long as there is room for, each complete, and one for several entities with the same
  * state. The texts are in the arena. Names and reasons are as their source wrote them: the caller cleans them before it prints
  * them. */
 
@@ -46,7 +46,7 @@ enum likeness sentence_compare(const struct statement *a, const struct statement
 struct statement sentence_merge(const struct statement *const *all, size_t count,
 				enum likeness likeness, struct arena *arena);
 
-/* Short statements on several things, with one for all that are similar: "ant and bee are in standby; cat is offline". After
- * `most` of them the rest is counted. */
+/* Short statements on several entities, with one for all that are similar: "ant and bee are in
+ * standby; cat is offline". After `most` of them the rest is counted. */
 const char *sentence_join(const struct statement *all, size_t count, size_t most,
 			  struct arena *arena);

@@ -15,7 +15,7 @@
 #define PAUSE_MS 10000
 /* An event can join one of this many groups. */
 #define OPEN_MAX 16
-/* At most this many things are named; more are counted. */
+/* At most this many entities are named; more are counted. */
 #define NAMED_MAX 3
 
 /* Events of one kind and place. */
@@ -23,7 +23,7 @@ struct group {
 	const struct timeline_event *first;
 	int64_t last_ms;
 	enum severity severity;
-	size_t count; /* of different things */
+	size_t count; /* of different entities */
 	size_t times; /* how often the first of them occurs */
 	const char *names[NAMED_MAX];
 };
@@ -49,7 +49,7 @@ static const char *fold_words(enum timeline_kind kind)
 	return words[kind];
 }
 
-/* Whether several nodes can report the same thing, such as a server or link. */
+/* Whether several nodes can report the same entity, such as a server or link. */
 static bool fold_is_seen_by_several(enum timeline_kind kind)
 {
 	return KIND_IN(kind, KIND(SERVER_DOWN) | KIND(SERVER_UP) | KIND(BACKEND_DOWN) |
@@ -93,7 +93,7 @@ static void fold_add(struct vec *groups, const struct timeline_event *event)
 	if (group->count > 0 && fold_is_seen_by_several(event->kind) &&
 	    !same_text(group->first->node, event->node))
 		return;
-	/* Repeated failures are counted, but a thing that stops twice is one thing. */
+	/* Repeated failures are counted, but an entity that stops twice is one entity. */
 	group->times += event->subject == NULL || same_text(group->first->subject, event->subject);
 	if (event->kind != TIMELINE_FAILURE && event->kind != TIMELINE_FENCING_FAILED &&
 	    fold_is_named(group, name))

@@ -253,7 +253,7 @@ static bool incident_lacks_event(const struct timeline *t, const struct account 
 void incidents_add_service_events(struct timeline *timeline, const struct account *states)
 {
 	struct vec added = { 0 };
-	VEC_FOREACH (const struct account_thing, service, &states->things) {
+	VEC_FOREACH (const struct account_entity, service, &states->entities) {
 		VEC_FOREACH (const struct account_outage, outage, &service->outages) {
 			if (!incident_lacks_event(timeline, states, outage))
 				continue;
@@ -285,10 +285,10 @@ static size_t incident_find_beginning(const struct timeline *t, const struct acc
 /* Events do not show which HAProxy the clients use, or what a service needs. Adds the outages that only its path shows. */
 static void incident_add_path_outages(struct finder *f)
 {
-	VEC_FOREACH (const struct account_thing, service, &f->services->things) {
+	VEC_FOREACH (const struct account_entity, service, &f->services->entities) {
 		if (service->kind != ACCOUNT_SERVICE)
 			continue;
-		const struct account_thing *by_events =
+		const struct account_entity *by_events =
 			account_find(&f->incidents->account, ACCOUNT_SERVICE, service->name);
 		VEC_FOREACH (const struct account_outage, o, &service->outages) {
 			if (incident_is_of_resource(f->timeline, o) ||
@@ -308,8 +308,8 @@ static void incident_add_path_outages(struct finder *f)
 }
 
 /* Marks the episodes in which a resource was down during an outage of a service that needs it. `resource` may be NULL. */
-static void incident_mark_needed(struct finder *f, const struct account_thing *service,
-				 const struct account_thing *resource)
+static void incident_mark_needed(struct finder *f, const struct account_entity *service,
+				 const struct account_entity *resource)
 {
 	if (resource == NULL)
 		return;
@@ -325,9 +325,9 @@ static void incident_mark_needed(struct finder *f, const struct account_thing *s
 static void incident_mark_services(struct finder *f)
 {
 	const struct account *events = &f->incidents->account;
-	VEC_FOREACH (const struct account_thing, service, &f->services->things) {
+	VEC_FOREACH (const struct account_entity, service, &f->services->entities) {
 		VEC_FOREACH (const struct account_need, need, &service->needs) {
-			const char *id = account_thing_at(f->services, need->resource)->name;
+			const char *id = account_entity_at(f->services, need->resource)->name;
 			incident_mark_needed(f, service,
 					     account_find(events, ACCOUNT_RESOURCE, id));
 			incident_mark_needed(f, service,
@@ -339,15 +339,15 @@ static void incident_mark_services(struct finder *f)
 /* Lists the outages of the account, each on its own. */
 static void incident_list_outages(struct finder *f)
 {
-	VEC_FOREACH (const struct account_thing, thing, &f->incidents->account.things) {
-		if (thing->kind == ACCOUNT_NODE || thing->bundle != NULL)
+	VEC_FOREACH (const struct account_entity, entity, &f->incidents->account.entities) {
+		if (entity->kind == ACCOUNT_NODE || entity->bundle != NULL)
 			continue;
-		VEC_FOREACH (struct account_outage, o, &thing->outages) {
+		VEC_FOREACH (struct account_outage, o, &entity->outages) {
 			/* The resource may have run on a node without logs. */
 			o->at_most = f->timeline->partial && o->from_within_ms != -1 &&
-				     thing->kind != ACCOUNT_SERVICE;
-			VEC_ADD(&f->incidents->missed, struct outage, .kind = thing->kind,
-				.name = thing->name, .from_ms = o->from_ms,
+				     entity->kind != ACCOUNT_SERVICE;
+			VEC_ADD(&f->incidents->missed, struct outage, .kind = entity->kind,
+				.name = entity->name, .from_ms = o->from_ms,
 				.to_ms = o->open ? CLOCK_UNKNOWN : o->to_ms,
 				.lost_ms = o->to_ms - o->from_ms, .times = 1,
 				.within_ms = o->from_within_ms, .cause = o->cause,
@@ -442,7 +442,7 @@ static bool incident_has_same_reason(const struct timeline_event *a, const struc
 	       clue_reasons_equal(&a->reasons, &b->reasons);
 }
 
-/* Whether two things that went wrong at one time have one cause, judging by their kinds. Several nodes that are lost at once do, such as a
+/* Whether two failures at one time have one cause, judging by their kinds. Several nodes that are lost at once do, such as a
  * power cut; so do servers of HAProxy, which go down with their node. */
 static bool incident_has_same_cause(const struct timeline_event *a, const struct timeline_event *b)
 {
@@ -505,7 +505,7 @@ static struct grouped *incident_find_open(const struct finder *f, const struct v
 static struct grouped *incident_find_ongoing(const struct finder *f, const struct vec *open,
 					     const struct timeline_event *root)
 {
-	const struct account_thing *service =
+	const struct account_entity *service =
 		account_find(f->services, ACCOUNT_SERVICE, incident_weakened_backend(root));
 	if (service == NULL || timeline_event_is_work(root))
 		return NULL;
@@ -630,7 +630,7 @@ static int incident_by_kind(const struct outage *x, const struct outage *y)
 	return (int)x->kind - (int)y->kind;
 }
 
-static int incident_by_thing(const void *a, const void *b)
+static int incident_by_entity(const void *a, const void *b)
 {
 	const struct outage *x = a;
 	const struct outage *y = b;
@@ -648,12 +648,12 @@ static int incident_by_length(const void *a, const void *b)
 	return order != 0 ? order : (x->lost_ms < y->lost_ms) - (x->lost_ms > y->lost_ms);
 }
 
-/* Merges the outages of one thing in one incident, and drops those that are in none. */
+/* Merges the outages of one entity in one incident, and drops those that are in none. */
 static void incident_merge_outages(struct vec *missed)
 {
 	struct outage *items = missed->items;
 	size_t kept = 0;
-	vec_sort(missed, sizeof(*items), incident_by_thing);
+	vec_sort(missed, sizeof(*items), incident_by_entity);
 	for (size_t i = 0; i < missed->count && items[i].incident != INCIDENT_NONE; i++) {
 		struct outage *last = kept == 0 ? NULL : &items[kept - 1];
 		if (last == NULL || last->incident != items[i].incident ||
@@ -672,8 +672,8 @@ static void incident_merge_outages(struct vec *missed)
 static size_t incident_count_services(const struct account *states)
 {
 	size_t count = 0;
-	VEC_FOREACH (const struct account_thing, thing, &states->things)
-		count += thing->kind == ACCOUNT_SERVICE && !thing->is_direct;
+	VEC_FOREACH (const struct account_entity, entity, &states->entities)
+		count += entity->kind == ACCOUNT_SERVICE && !entity->is_direct;
 	return count;
 }
 
@@ -926,8 +926,8 @@ static void incident_explain(const struct finder *f, struct incident *incident)
 static void incident_explain_outages(struct incidents *incidents)
 {
 	const struct timeline_event *events = incidents->timeline->events;
-	VEC_FOREACH (const struct account_thing, thing, &incidents->account.things) {
-		VEC_FOREACH (struct account_outage, outage, &thing->outages) {
+	VEC_FOREACH (const struct account_entity, entity, &incidents->account.entities) {
+		VEC_FOREACH (struct account_outage, outage, &entity->outages) {
 			size_t incident = incidents->of[outage->event];
 			size_t root = incidents->stories.roots[outage->event];
 			bool is_lost = events[outage->event].kind == TIMELINE_NODE_LOST;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The incidents of a time line: their times, the unavailable things, the reasons, and whether they are over. All
- * reports about incidents are made from this table. Pure. */
+/* The incidents of a time line: their times, the unavailable entities, the reasons, and whether
+ * they are over. All reports about incidents are made from this table. Pure. */
 
 #pragma once
 
@@ -22,7 +22,7 @@ struct incident_log_entry;
 struct timeline;
 struct timeline_event;
 
-/* All outages of one thing in an incident. */
+/* All outages of one entity in an incident. */
 struct outage {
 	enum account_kind kind; /* ACCOUNT_SERVICE, ACCOUNT_RESOURCE or ACCOUNT_PROMOTED */
 	const char *name;
@@ -104,7 +104,7 @@ struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 				const struct incident_log *incident_log);
 void incidents_done(struct incidents *incidents);
 
-/* Gives each of `missed` to the incident of its event, and merges those of one thing. */
+/* Gives each of `missed` to the incident of its event, and merges those of one entity. */
 void incidents_assign_outages(struct incidents *incidents);
 
 /* In service_outages.c: replaces the outages of services by those of a recording's final account,
@@ -115,8 +115,9 @@ void service_outages_assign(struct incidents *incidents, const struct account *a
  * tell which failures the cluster ignores. Scripts get event->severity. */
 enum severity incident_event_severity(const struct timeline_event *event);
 
-/* In still_missing.c: sets for each event when the thing that it made unavailable was back or removed. CLOCK_UNKNOWN: it is still
- * missing; 0: the event made nothing unavailable. `back` has room for all events. */
+/* In still_missing.c: sets for each event when the entity that it made unavailable was back or
+ * removed. CLOCK_UNKNOWN: it is still missing; 0: the event made nothing unavailable. `back` has
+ * room for all events. */
 void still_missing_find(const struct timeline *timeline, const struct removals *removals,
 			int64_t *back);
 
@@ -146,7 +147,8 @@ char *incident_what(const struct incidents *incidents, const struct incident *in
 char *incident_effects(const struct incidents *incidents, const struct incident *incident,
 		       char *out, size_t size);
 
-/* The unavailable things, the longest outage first: "web down for 34s and mail down for 3s"; "" if there are none. */
+/* The unavailable entities, the longest outage first: "web down for 34s and mail down for 3s"; ""
+ * if there are none. */
 char *incident_missed(const struct incident *incident, char *out, size_t size);
 
 /* At most this many outages are named; one more item counts the others. */

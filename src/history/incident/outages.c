@@ -34,7 +34,7 @@ enum state { STATE_UNKNOWN = 0, STATE_OFF, STATE_FAILED, STATE_RUNS };
 
 /* A resource on a node, or a backend in one HAProxy. */
 struct place {
-	size_t thing;
+	size_t entity;
 	const char *node;
 	enum state state;
 	bool promoted;
@@ -42,12 +42,12 @@ struct place {
 	bool returns_promoted;
 	bool role_known; /* also before its first promotion or demotion */
 	size_t next; /* the next place on the same node, or MAP_NONE */
-	size_t sibling; /* the next place of the same thing, or MAP_NONE */
+	size_t sibling; /* the next place of the same entity, or MAP_NONE */
 	bool has_companion; /* it is an address, and in the list of its companion */
 	size_t next_address; /* the next place in that list, or MAP_NONE */
 };
 
-struct thing {
+struct entity {
 	const char *name;
 	const char *unit; /* the outermost group or clone around it, or its name */
 	const char *companion; /* of an address: see struct timeline_event */
@@ -71,9 +71,9 @@ struct walk {
 	size_t stop; /* the last event of such a stop, or TIMELINE_NO_CAUSE */
 	struct account *account;
 	struct arena *arena; /* for the keys */
-	struct vec things;
+	struct vec entities;
 	struct vec places;
-	struct map thing_places; /* by name */
+	struct map entity_places; /* by name */
 	struct map place_places; /* by name and node */
 	struct map nodes; /* by node: its first place */
 	size_t loss; /* the event that `sign_ms` is of, or TIMELINE_NO_CAUSE */
@@ -83,9 +83,9 @@ struct walk {
 		within_ms; /* by event: outages_within_ms(); a lost node begins thousands of outages */
 };
 
-static struct thing *outages_thing_at(struct walk *w, size_t at)
+static struct entity *outages_entity_at(struct walk *w, size_t at)
 {
-	return (struct thing *)w->things.items + at;
+	return (struct entity *)w->entities.items + at;
 }
 
 static struct place *outages_place_at(struct walk *w, size_t at)
@@ -93,45 +93,45 @@ static struct place *outages_place_at(struct walk *w, size_t at)
 	return (struct place *)w->places.items + at;
 }
 
-static const char *outages_thing_key(const struct walk *w, const char *name, bool backend)
+static const char *outages_entity_key(const struct walk *w, const char *name, bool backend)
 {
 	return arena_printf(w->arena, "%d %s", backend, name);
 }
 
 /* `event`: of a resource; NULL for a backend, which can have the same name. */
-static size_t outages_find_thing(struct walk *w, const char *name,
-				 const struct timeline_event *event)
+static size_t outages_find_entity(struct walk *w, const char *name,
+				  const struct timeline_event *event)
 {
 	const bool backend = event == NULL;
-	const char *key = outages_thing_key(w, name, backend);
-	size_t at = map_add_or_get(&w->thing_places, key, w->things.count);
-	if (at == w->things.count)
-		VEC_ADD(&w->things, struct thing, .events_since_ms = INT64_MAX,
+	const char *key = outages_entity_key(w, name, backend);
+	size_t at = map_add_or_get(&w->entity_places, key, w->entities.count);
+	if (at == w->entities.count)
+		VEC_ADD(&w->entities, struct entity, .events_since_ms = INT64_MAX,
 			.first_place = MAP_NONE, .earlier_place = MAP_NONE);
-	struct thing *thing = outages_thing_at(w, at);
-	thing->name = name;
-	thing->backend = backend;
+	struct entity *entity = outages_entity_at(w, at);
+	entity->name = name;
+	entity->backend = backend;
 	if (event != NULL) {
-		thing->unit = text_or(event->unit, name);
-		thing->companion = event->companion;
-		thing->cloned = (event->traits & TIMELINE_CLONED) != 0;
+		entity->unit = text_or(event->unit, name);
+		entity->companion = event->companion;
+		entity->cloned = (event->traits & TIMELINE_CLONED) != 0;
 	}
 	return at;
 }
 
-static size_t outages_find_place(struct walk *w, size_t thing, const char *node)
+static size_t outages_find_place(struct walk *w, size_t entity, const char *node)
 {
-	const char *key = arena_printf(w->arena, "%zu %s", thing, node);
+	const char *key = arena_printf(w->arena, "%zu %s", entity, node);
 	size_t at = map_add_or_get(&w->place_places, key, w->places.count);
 	if (at == w->places.count) {
-		VEC_ADD(&w->places, struct place, .thing = thing, .node = node,
+		VEC_ADD(&w->places, struct place, .entity = entity, .node = node,
 			.next = map_get(&w->nodes, node),
-			.sibling = outages_thing_at(w, thing)->first_place);
-		outages_thing_at(w, thing)->first_place = at;
+			.sibling = outages_entity_at(w, entity)->first_place);
+		outages_entity_at(w, entity)->first_place = at;
 		map_set(&w->nodes, node, at);
 	}
 	struct place *place = outages_place_at(w, at);
-	const char *companion = outages_thing_at(w, thing)->companion;
+	const char *companion = outages_entity_at(w, entity)->companion;
 	if (companion != NULL && !place->has_companion) {
 		place->has_companion = true;
 		place->next_address = map_get(&w->companions, companion);
@@ -161,7 +161,7 @@ static int64_t outages_within_ms(const struct timeline *t, size_t event)
 
 static bool outages_is_down(const struct walk *w, enum account_kind kind, const char *name)
 {
-	const struct account_thing *known = account_find(w->account, kind, name);
+	const struct account_entity *known = account_find(w->account, kind, name);
 	return known != NULL && known->state >= ACCOUNT_PLANNED;
 }
 
@@ -229,11 +229,11 @@ static void outages_end(struct walk *w, enum account_kind kind, const char *name
 static void outages_set_addresses(struct walk *w, const struct place *companion, size_t event,
 				  int64_t at_ms)
 {
-	const char *unit = outages_thing_at(w, companion->thing)->unit;
+	const char *unit = outages_entity_at(w, companion->entity)->unit;
 	for (size_t i = map_get(&w->companions, unit); i != MAP_NONE;
 	     i = outages_place_at(w, i)->next_address) {
 		const struct place *place = outages_place_at(w, i);
-		struct thing *address = outages_thing_at(w, place->thing);
+		struct entity *address = outages_entity_at(w, place->entity);
 		if (place->state != STATE_RUNS || !same_text(place->node, companion->node) ||
 		    !same_text(address->companion, unit))
 			continue;
@@ -249,7 +249,7 @@ static void outages_set_addresses(struct walk *w, const struct place *companion,
 static void outages_set(struct walk *w, size_t at, enum state state, size_t event, int64_t at_ms)
 {
 	struct place *place = outages_place_at(w, at);
-	struct thing *t = outages_thing_at(w, place->thing);
+	struct entity *t = outages_entity_at(w, place->entity);
 	bool ran = place->state == STATE_RUNS;
 	place->state = state;
 	place->returns = false;
@@ -279,7 +279,7 @@ static void outages_set_promoted(struct walk *w, size_t at, bool promoted, size_
 				 int64_t at_ms)
 {
 	struct place *place = outages_place_at(w, at);
-	struct thing *t = outages_thing_at(w, place->thing);
+	struct entity *t = outages_entity_at(w, place->entity);
 	place->returns_promoted = promoted;
 	if (place->promoted == promoted)
 		return;
@@ -298,11 +298,11 @@ static bool outages_is_used(const struct timeline_event *event)
 	       (event->traits & (TIMELINE_DEVICE | TIMELINE_CONNECTION)) == 0;
 }
 
-typedef void outages_step_fn(struct walk *w, size_t event, size_t thing);
+typedef void outages_step_fn(struct walk *w, size_t event, size_t entity);
 
-/* Calls `step` for each thing that an event of a resource is about. A container is an instance of
+/* Calls `step` for each entity that an event of a resource is about. A container is an instance of
  * its bundle, and can have a row of its own as well. */
-static void outages_each_thing(struct walk *w, size_t at, outages_step_fn *step)
+static void outages_each_entity(struct walk *w, size_t at, outages_step_fn *step)
 {
 	const struct timeline_event *event = &w->timeline->events[at];
 	const char *name = event->resource;
@@ -311,15 +311,15 @@ static void outages_each_thing(struct walk *w, size_t at, outages_step_fn *step)
 	const bool is_part = event->unit != NULL && (event->traits & TIMELINE_CLONED) != 0 &&
 			     name_is_of_bundle(name, strlen(name), event->unit);
 	if (is_part)
-		step(w, at, outages_find_thing(w, event->unit, event));
+		step(w, at, outages_find_entity(w, event->unit, event));
 	if (!is_part || account_find(w->states, ACCOUNT_RESOURCE, name) != NULL)
-		step(w, at, outages_find_thing(w, name, event));
+		step(w, at, outages_find_entity(w, name, event));
 }
 
 /* The place of the backend that an event of HAProxy is about: "web" for the server "web/node3". */
 static size_t outages_find_backend(struct walk *w, const struct timeline_event *event)
 {
-	return outages_find_place(w, outages_find_thing(w, event->backend, NULL), event->node);
+	return outages_find_place(w, outages_find_entity(w, event->backend, NULL), event->node);
 }
 
 /* Concludes the earlier state of a backend on a node from its first event there. */
@@ -329,17 +329,17 @@ static void outages_infer_backend(struct walk *w, const struct timeline_event *e
 	if (event->kind >= TIMELINE_SERVER_DOWN && event->kind <= TIMELINE_BACKEND_DOWN &&
 	    event->kind != TIMELINE_SERVER_UP && event->node != NULL) {
 		struct place *place = outages_place_at(w, outages_find_backend(w, event));
-		outages_thing_at(w, place->thing)->running += place->state == STATE_UNKNOWN;
+		outages_entity_at(w, place->entity)->running += place->state == STATE_UNKNOWN;
 		place->state = STATE_RUNS;
 	}
 }
 
 /* The same for a resource. */
-static void outages_infer_resource(struct walk *w, size_t at, size_t thing)
+static void outages_infer_resource(struct walk *w, size_t at, size_t entity)
 {
 	const struct timeline_event *event = &w->timeline->events[at];
-	struct place *place = outages_place_at(w, outages_find_place(w, thing, event->node));
-	struct thing *t = outages_thing_at(w, thing);
+	struct place *place = outages_place_at(w, outages_find_place(w, entity, event->node));
+	struct entity *t = outages_entity_at(w, entity);
 	/* A resource that is demoted first was promoted before, whatever had failed there. */
 	bool demoted =
 		event->kind == TIMELINE_DEMOTE || (event->traits & TIMELINE_NOT_DEMOTED) != 0;
@@ -373,9 +373,9 @@ static void outages_infer_earlier(struct walk *w)
 		if (event->companion == NULL || outages_is_unlisted(w->states, event->resource) ||
 		    (event->kind != TIMELINE_START && event->kind != TIMELINE_STOP))
 			continue;
-		size_t thing = outages_find_thing(w, event->resource, event);
-		size_t place = outages_find_place(w, thing, event->node);
-		struct thing *address = outages_thing_at(w, thing);
+		size_t entity = outages_find_entity(w, event->resource, event);
+		size_t place = outages_find_place(w, entity, event->node);
+		struct entity *address = outages_entity_at(w, entity);
 		if (address->earlier_place != MAP_NONE)
 			outages_place_at(w, address->earlier_place)->state = STATE_OFF;
 		address->earlier_place = place;
@@ -399,7 +399,7 @@ static size_t outages_find_loss(const struct timeline *t, size_t at)
 }
 
 /* A resource that is started or promoted because a node was lost was on that node, unless it is somewhere else. */
-static void outages_infer_from_loss(struct walk *w, const struct thing *t, size_t at,
+static void outages_infer_from_loss(struct walk *w, const struct entity *t, size_t at,
 				    enum account_kind kind)
 {
 	bool anywhere = kind == ACCOUNT_PROMOTED ? t->promoted > 0 : t->running > 0 || t->cloned;
@@ -418,11 +418,11 @@ static int64_t outages_gone_ms(const struct timeline_event *event)
 	return takes_time ? event->began_ms : event->at_ms;
 }
 
-static void outages_apply_resource(struct walk *w, size_t at, size_t thing)
+static void outages_apply_resource(struct walk *w, size_t at, size_t entity)
 {
 	const struct timeline_event *event = &w->timeline->events[at];
-	size_t place = outages_find_place(w, thing, event->node);
-	const struct thing *t = outages_thing_at(w, thing);
+	size_t place = outages_find_place(w, entity, event->node);
+	const struct entity *t = outages_entity_at(w, entity);
 	int64_t gone_ms = outages_gone_ms(event);
 	switch (event->kind) {
 	case TIMELINE_START:
@@ -457,7 +457,7 @@ static void outages_set_backend(struct walk *w, size_t at, enum state state, siz
 				int64_t at_ms)
 {
 	struct place *place = outages_place_at(w, at);
-	struct thing *t = outages_thing_at(w, place->thing);
+	struct entity *t = outages_entity_at(w, place->entity);
 	t->running -= place->state == STATE_RUNS;
 	t->running += state == STATE_RUNS;
 	t->failed -= place->state == STATE_FAILED;
@@ -515,7 +515,7 @@ static void outages_apply_loss(struct walk *w, size_t at)
 	     i = outages_place_at(w, i)->next) {
 		struct place *place = outages_place_at(w, i);
 		const struct place before = *place;
-		if (outages_thing_at(w, place->thing)->backend) {
+		if (outages_entity_at(w, place->entity)->backend) {
 			outages_set_backend(w, i, STATE_UNKNOWN, at, event->at_ms);
 			continue;
 		}
@@ -557,7 +557,7 @@ static void outages_apply(struct walk *w, size_t at)
 		outages_set_backend(w, outages_find_backend(w, event), STATE_RUNS, at,
 				    event->at_ms);
 	else
-		outages_each_thing(w, at, outages_apply_resource);
+		outages_each_entity(w, at, outages_apply_resource);
 }
 
 /* A lost node is down until it is back, whatever events it has meanwhile. */
@@ -586,10 +586,10 @@ static void outages_cut(struct walk *w, enum account_kind kind, const struct rem
 static void outages_remove(struct walk *w, const struct removal *removal)
 {
 	const bool backend = removal->kind == ACCOUNT_SERVICE;
-	const size_t at = map_get(&w->thing_places, outages_thing_key(w, removal->name, backend));
+	const size_t at = map_get(&w->entity_places, outages_entity_key(w, removal->name, backend));
 	if (at == MAP_NONE)
 		return;
-	struct thing *t = outages_thing_at(w, at);
+	struct entity *t = outages_entity_at(w, at);
 	for (size_t i = t->first_place; i != MAP_NONE; i = outages_place_at(w, i)->sibling) {
 		struct place *place = outages_place_at(w, i);
 		place->state = STATE_OFF;
@@ -615,9 +615,9 @@ static void outages_apply_removals(struct walk *w, int64_t until_ms)
 }
 
 /* A cluster stop erases the last operations, so only the states show what went down with it. */
-static void outages_stop_resource(struct walk *w, const struct thing *t, int64_t at_ms)
+static void outages_stop_resource(struct walk *w, const struct entity *t, int64_t at_ms)
 {
-	const struct account_thing *known = account_find(w->states, ACCOUNT_RESOURCE, t->name);
+	const struct account_entity *known = account_find(w->states, ACCOUNT_RESOURCE, t->name);
 	if (t->backend || known == NULL)
 		return;
 	const struct account_outage *seen = account_begun_by(
@@ -639,12 +639,12 @@ static void outages_apply_stops(struct walk *w, int64_t until_ms)
 		return;
 	for (; w->stopped < w->states->stopped.count && periods[w->stopped].from_ms < until_ms;
 	     w->stopped++) {
-		VEC_FOREACH (const struct thing, thing, &w->things)
-			outages_stop_resource(w, thing, periods[w->stopped].from_ms);
+		VEC_FOREACH (const struct entity, entity, &w->entities)
+			outages_stop_resource(w, entity, periods[w->stopped].from_ms);
 	}
 }
 
-static void outages_conclude(struct walk *w, const struct thing *t)
+static void outages_conclude(struct walk *w, const struct entity *t)
 {
 	/* The cluster did not react to the last failed monitor: nothing was unavailable. */
 	if (t->doubtful)
@@ -678,7 +678,7 @@ void outages_find(const struct timeline *timeline, const struct account *states,
 	for (size_t i = 0; i < timeline->count; i++) {
 		w.within_ms[i] = outages_within_ms(timeline, i);
 		outages_infer_backend(&w, &timeline->events[i]);
-		outages_each_thing(&w, i, outages_infer_resource);
+		outages_each_entity(&w, i, outages_infer_resource);
 	}
 	for (size_t i = 0; i < timeline->count; i++) {
 		outages_apply_stops(&w, timeline->events[i].at_ms);
@@ -688,12 +688,12 @@ void outages_find(const struct timeline *timeline, const struct account *states,
 	}
 	outages_apply_stops(&w, INT64_MAX);
 	outages_apply_removals(&w, INT64_MAX);
-	VEC_FOREACH (const struct thing, thing, &w.things)
-		outages_conclude(&w, thing);
+	VEC_FOREACH (const struct entity, entity, &w.entities)
+		outages_conclude(&w, entity);
 	account_end(account, now_ms);
-	vec_done(&w.things);
+	vec_done(&w.entities);
 	vec_done(&w.places);
-	map_done(&w.thing_places);
+	map_done(&w.entity_places);
 	map_done(&w.place_places);
 	map_done(&w.nodes);
 	map_done(&w.companions);

@@ -53,14 +53,14 @@ static size_t service_outages_find_recorded(const struct incidents *incidents, c
 	return found;
 }
 
-/* The event of an incident that took a thing down during an outage; or TIMELINE_NO_CAUSE. */
+/* The event of an incident that took an entity down during an outage; or TIMELINE_NO_CAUSE. */
 static size_t service_outages_find_shared(const struct incidents *incidents, enum account_kind kind,
 					  const char *name, const struct account_outage *outage)
 {
-	const struct account_thing *thing = account_find(&incidents->account, kind, name);
-	if (thing == NULL)
+	const struct account_entity *entity = account_find(&incidents->account, kind, name);
+	if (entity == NULL)
 		return TIMELINE_NO_CAUSE;
-	ACCOUNT_FOREACH_DURING (down, &thing->outages, outage->from_ms + 1,
+	ACCOUNT_FOREACH_DURING (down, &entity->outages, outage->from_ms + 1,
 				MIN(outage->to_ms, outage->from_ms + AFTER_MS)) {
 		if (incidents->of[down->event] != INCIDENT_NONE)
 			return down->event;
@@ -97,7 +97,7 @@ static size_t service_outages_find_near(const struct incidents *incidents, const
 /* The event that ties an outage to its incident, or TIMELINE_NO_CAUSE. */
 static size_t service_outages_find_event(const struct incidents *incidents,
 					 const struct account *account,
-					 const struct account_thing *service,
+					 const struct account_entity *service,
 					 const struct account_outage *outage)
 {
 	const size_t recorded = service_outages_find_recorded(incidents, service->name, outage);
@@ -109,7 +109,7 @@ static size_t service_outages_find_event(const struct incidents *incidents,
 	size_t first =
 		service_outages_find_shared(incidents, ACCOUNT_SERVICE, service->name, outage);
 	VEC_FOREACH (const struct account_need, need, &service->needs) {
-		const char *id = account_thing_at(account, need->resource)->name;
+		const char *id = account_entity_at(account, need->resource)->name;
 		const size_t stopped =
 			service_outages_find_shared(incidents, ACCOUNT_RESOURCE, id, outage);
 		const size_t demoted =
@@ -128,10 +128,10 @@ static void service_outages_drop_replaced(struct vec *missed, const struct accou
 	size_t kept = 0;
 	for (size_t i = 0; i < missed->count; i++) {
 		const struct outage *old = &items[i];
-		const struct account_thing *thing = account_find(account, old->kind, old->name);
-		if (thing == NULL || old->kind != ACCOUNT_SERVICE ||
-		    account_begun_by(&thing->outages,
-				     account_first_until(&thing->outages, old->from_ms),
+		const struct account_entity *entity = account_find(account, old->kind, old->name);
+		if (entity == NULL || old->kind != ACCOUNT_SERVICE ||
+		    account_begun_by(&entity->outages,
+				     account_first_until(&entity->outages, old->from_ms),
 				     old->from_ms + old->lost_ms) == NULL)
 			items[kept++] = *old;
 	}
@@ -139,7 +139,7 @@ static void service_outages_drop_replaced(struct vec *missed, const struct accou
 }
 
 static void service_outages_add(struct incidents *incidents, const struct account *account,
-				const struct account_thing *service)
+				const struct account_entity *service)
 {
 	size_t event = TIMELINE_NO_CAUSE;
 	int64_t ended_ms = 0;
@@ -186,9 +186,9 @@ static void service_outages_extend(struct incidents *incidents)
 void service_outages_assign(struct incidents *incidents, const struct account *account)
 {
 	service_outages_drop_replaced(&incidents->missed, account);
-	VEC_FOREACH (const struct account_thing, thing, &account->things) {
-		if (thing->kind == ACCOUNT_SERVICE)
-			service_outages_add(incidents, account, thing);
+	VEC_FOREACH (const struct account_entity, entity, &account->entities) {
+		if (entity->kind == ACCOUNT_SERVICE)
+			service_outages_add(incidents, account, entity);
 	}
 	incidents_assign_outages(incidents);
 	service_outages_extend(incidents);

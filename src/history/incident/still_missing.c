@@ -21,11 +21,11 @@ struct walk {
 	const struct timeline *timeline;
 	const struct removals *removals;
 	struct arena *arena; /* for the keys */
-	struct map away; /* by thing: the event that took it away; MAP_NONE: it is back */
+	struct map away; /* by entity: the event that took it away; MAP_NONE: it is back */
 	int64_t *back;
 };
 
-/* The thing that an event makes unavailable or brings back. */
+/* The entity that an event makes unavailable or brings back. */
 struct change {
 	const char *what; /* NULL: nothing */
 	bool away;
@@ -105,7 +105,7 @@ static void still_missing_find_instances(struct walk *w)
 	map_done(&nodes);
 }
 
-/* Ends the absence that an event began, at the latest when this thing was removed. */
+/* Ends the absence that an event began, at the latest when this entity was removed. */
 static void still_missing_end_with(const struct walk *w, size_t at, enum account_kind kind,
 				   const char *name)
 {

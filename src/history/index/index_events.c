@@ -58,20 +58,20 @@ static void index_events_code_operation(struct codec *c, struct reported_operati
 	o->reason = codec_text(c, o->reason);
 }
 
-static void index_events_code_resource(struct codec *c, struct reported_thing *thing)
+static void index_events_code_resource(struct codec *c, struct reported_entity *entity)
 {
-	thing->name = codec_name(c, thing->name);
-	thing->traits = (unsigned)codec_number(c, thing->traits, 0, UINT32_MAX);
-	thing->unit = codec_text(c, thing->unit);
-	thing->agent = codec_text(c, thing->agent);
-	thing->companion = codec_text(c, thing->companion);
+	entity->name = codec_name(c, entity->name);
+	entity->traits = (unsigned)codec_number(c, entity->traits, 0, UINT32_MAX);
+	entity->unit = codec_text(c, entity->unit);
+	entity->agent = codec_text(c, entity->agent);
+	entity->companion = codec_text(c, entity->companion);
 }
 
 struct events_mark index_events_begin(struct reported *said)
 {
-	VEC_FOREACH (struct reported_thing, thing, &said->things) {
-		thing->is_learned = false;
-		thing->companion = NULL;
+	VEC_FOREACH (struct reported_entity, entity, &said->entities) {
+		entity->is_learned = false;
+		entity->companion = NULL;
 	}
 	said->assumed.is_used = false;
 	return (struct events_mark){ said->events.count, said->operations.count };
@@ -91,11 +91,11 @@ struct bytes index_events_write(struct reported *said, struct events_mark mark,
 		codec_int(&c, ITEM_OPERATION);
 		index_events_code_operation(&c, &operations[i], period);
 	}
-	VEC_FOREACH (struct reported_thing, thing, &said->things) {
-		if (!thing->is_learned && thing->companion == NULL)
+	VEC_FOREACH (struct reported_entity, entity, &said->entities) {
+		if (!entity->is_learned && entity->companion == NULL)
 			continue;
 		codec_int(&c, ITEM_RESOURCE);
-		index_events_code_resource(&c, thing);
+		index_events_code_resource(&c, entity);
 	}
 	VEC_FOREACH (const char *const, id, &said->node_keys) {
 		codec_int(&c, ITEM_NODE);
@@ -132,11 +132,12 @@ static void index_events_read_item(struct events_reader *r)
 		if (!c->is_damaged && operation.source >= r->first_wanted)
 			VEC_PUSH(&r->said->operations, struct reported_operation, operation);
 	} else if (kind == ITEM_RESOURCE) {
-		struct reported_thing thing = { 0 };
-		index_events_code_resource(c, &thing);
-		reported_learn_resource(r->said, thing.name, thing.unit, thing.agent, thing.traits);
-		if (thing.companion != NULL)
-			reported_learn_companion(r->said, thing.name, thing.companion);
+		struct reported_entity entity = { 0 };
+		index_events_code_resource(c, &entity);
+		reported_learn_resource(r->said, entity.name, entity.unit, entity.agent,
+					entity.traits);
+		if (entity.companion != NULL)
+			reported_learn_companion(r->said, entity.name, entity.companion);
 	} else if (kind == ITEM_NODE) {
 		const char *id = codec_text(c, NULL);
 		reported_learn_node(r->said, id, codec_text(c, NULL));

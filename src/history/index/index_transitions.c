@@ -30,7 +30,7 @@ static void index_transitions_code_summary(struct codec *c, struct sample_summar
 	s->hung_ms = codec_ms(c, s->hung_ms);
 }
 
-static void index_transitions_code_thing(struct codec *c, struct sample_thing *t)
+static void index_transitions_code_entity(struct codec *c, struct sample_entity *t)
 {
 	t->kind = (enum account_kind)codec_number(c, t->kind, 0, ACCOUNT_RESOURCE);
 	t->name = codec_name(c, t->name);
@@ -54,14 +54,14 @@ static void index_transitions_code_fact(struct codec *c, struct sample_fact *fac
 	fact->at_ms = codec_ms(c, fact->at_ms);
 }
 
-static bool index_transitions_write_thing(void *user, const struct sample_thing *changed)
+static bool index_transitions_write_entity(void *user, const struct sample_entity *changed)
 {
 	struct codec *c = user;
-	struct sample_thing thing = *changed;
+	struct sample_entity entity = *changed;
 	codec_flag(c, true);
-	index_transitions_code_thing(c, &thing);
-	for (size_t i = 0; i < thing.fact_count; i++) {
-		struct sample_fact fact = thing.facts[i];
+	index_transitions_code_entity(c, &entity);
+	for (size_t i = 0; i < entity.fact_count; i++) {
+		struct sample_fact fact = entity.facts[i];
 		codec_flag(c, true);
 		index_transitions_code_fact(c, &fact);
 	}
@@ -85,7 +85,7 @@ void index_transitions_write(struct transitions_writer *writer, const struct sam
 	index_transitions_code_summary(c, &summary);
 	sample_table_update(writer->table, sample);
 	for (enum account_kind kind = 0; kind < ACCOUNT_KIND_COUNT; kind++)
-		sample_table_drain(writer->table, kind, index_transitions_write_thing, c);
+		sample_table_drain(writer->table, kind, index_transitions_write_entity, c);
 	codec_flag(c, false);
 }
 
@@ -109,15 +109,15 @@ struct playback {
 static void index_transitions_read_sample(struct codec *c, struct sample *sample)
 {
 	index_transitions_code_summary(c, &sample->summary);
-	sample->things.count = 0;
+	sample->entities.count = 0;
 	while (codec_flag(c, false)) {
-		struct sample_thing *thing = vec_add(&sample->things, sizeof(*thing));
+		struct sample_entity *entity = vec_add(&sample->entities, sizeof(*entity));
 		struct vec facts = { 0 };
-		index_transitions_code_thing(c, thing);
+		index_transitions_code_entity(c, entity);
 		while (codec_flag(c, false))
 			index_transitions_code_fact(c, vec_add(&facts, sizeof(struct sample_fact)));
-		thing->fact_count = facts.count;
-		thing->facts = vec_give(&facts, sizeof(struct sample_fact), sample->arena);
+		entity->fact_count = facts.count;
+		entity->facts = vec_give(&facts, sizeof(struct sample_fact), sample->arena);
 	}
 }
 

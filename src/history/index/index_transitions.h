@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* The recorded diagnosis: a period's first sample (history/outages/sample.h), and then each change
- * of a thing's state or cause. Pure. */
+ * of an entity's state or cause. Pure. */
 
 #pragma once
 

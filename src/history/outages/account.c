@@ -24,16 +24,16 @@ const char *account_kind_word(enum account_kind kind)
 
 void account_done(struct account *account)
 {
-	VEC_FOREACH (struct account_thing, thing, &account->things) {
-		free(thing->key);
-		free(thing->place);
-		free(thing->resource);
-		vec_done(&thing->outages);
-		vec_done(&thing->needs);
-		vec_done(&thing->causes);
-		vec_done(&thing->unknown);
+	VEC_FOREACH (struct account_entity, entity, &account->entities) {
+		free(entity->key);
+		free(entity->place);
+		free(entity->resource);
+		vec_done(&entity->outages);
+		vec_done(&entity->needs);
+		vec_done(&entity->causes);
+		vec_done(&entity->unknown);
 	}
-	vec_done(&account->things);
+	vec_done(&account->entities);
 	vec_done(&account->blind);
 	vec_done(&account->silent);
 	vec_done(&account->stops);
@@ -44,46 +44,46 @@ void account_done(struct account *account)
 		map_done(&account->names[i]);
 }
 
-const struct account_thing *account_find(const struct account *account, enum account_kind kind,
-					 const char *name)
-{
-	size_t index = map_get(&account->names[kind], text_or(name, ACCOUNT_NO_NAME));
-	return index == MAP_NONE ? NULL : (struct account_thing *)account->things.items + index;
-}
-
-struct account_thing *account_find_or_add(struct account *account, enum account_kind kind,
+const struct account_entity *account_find(const struct account *account, enum account_kind kind,
 					  const char *name)
 {
+	size_t index = map_get(&account->names[kind], text_or(name, ACCOUNT_NO_NAME));
+	return index == MAP_NONE ? NULL : (struct account_entity *)account->entities.items + index;
+}
+
+struct account_entity *account_find_or_add(struct account *account, enum account_kind kind,
+					   const char *name)
+{
 	name = text_or(name, ACCOUNT_NO_NAME);
-	struct account_thing *things = account->things.items;
+	struct account_entity *entities = account->entities.items;
 	const size_t index = map_get(&account->names[kind], name);
 	if (index != MAP_NONE)
-		return &things[index];
+		return &entities[index];
 	struct bytes key = { 0 };
 	bytes_printf(&key, "%s:%s", account_kind_word(kind), name);
-	struct account_thing *thing = vec_add(&account->things, sizeof(*thing));
-	thing->kind = kind;
-	thing->events_since_ms = INT64_MAX;
-	thing->key = key.data;
-	thing->name = strchr(key.data, ':') + 1;
-	map_add(&account->names[kind], thing->name, account->things.count - 1);
-	return thing;
+	struct account_entity *entity = vec_add(&account->entities, sizeof(*entity));
+	entity->kind = kind;
+	entity->events_since_ms = INT64_MAX;
+	entity->key = key.data;
+	entity->name = strchr(key.data, ':') + 1;
+	map_add(&account->names[kind], entity->name, account->entities.count - 1);
+	return entity;
 }
 
 void account_add(struct account *account, enum account_kind kind, const char *name)
 {
-	size_t count = account->things.count;
-	struct account_thing *thing = account_find_or_add(account, kind, name);
-	if (account->things.count > count)
-		thing->known_ms = thing->up_ms = account->looked_ms - account->begun_ms;
+	size_t count = account->entities.count;
+	struct account_entity *entity = account_find_or_add(account, kind, name);
+	if (account->entities.count > count)
+		entity->known_ms = entity->up_ms = account->looked_ms - account->begun_ms;
 }
 
 void account_set_events_since(struct account *account, enum account_kind kind, const char *name,
 			      int64_t since_ms)
 {
-	struct account_thing *thing = account_find_or_add(account, kind, name);
-	thing->partial = since_ms == INT64_MAX;
-	thing->events_since_ms = MIN(thing->events_since_ms, since_ms);
+	struct account_entity *entity = account_find_or_add(account, kind, name);
+	entity->partial = since_ms == INT64_MAX;
+	entity->events_since_ms = MIN(entity->events_since_ms, since_ms);
 }
 
 static bool account_is_interrupted(enum account_state state)
@@ -91,20 +91,20 @@ static bool account_is_interrupted(enum account_state state)
 	return state >= ACCOUNT_PLANNED;
 }
 
-/* Begins and ends the times in which the state of a thing is unknown, though it is there. */
-static void account_note_unknown(struct account_thing *thing, bool unknown, const char *cause,
+/* Begins and ends the times in which the state of an entity is unknown, though it is there. */
+static void account_note_unknown(struct account_entity *entity, bool unknown, const char *cause,
 				 int64_t now_ms)
 {
-	if (thing->in_unknown) {
-		struct account_unknown *last = vec_last(&thing->unknown, sizeof(*last));
+	if (entity->in_unknown) {
+		struct account_unknown *last = vec_last(&entity->unknown, sizeof(*last));
 		last->to_ms = now_ms;
 	}
-	if (unknown && !thing->in_unknown) {
-		struct account_unknown *begun = vec_add(&thing->unknown, sizeof(*begun));
+	if (unknown && !entity->in_unknown) {
+		struct account_unknown *begun = vec_add(&entity->unknown, sizeof(*begun));
 		begun->from_ms = begun->to_ms = now_ms;
 		snprintf(begun->cause, sizeof(begun->cause), "%s", cause);
 	}
-	thing->in_unknown = unknown;
+	entity->in_unknown = unknown;
 }
 
 /* The cause of an outage can be seen this much later than its beginning. */
@@ -119,37 +119,37 @@ static bool account_is_explained(const struct account_outage *last, enum account
 		now_ms - last->from_ms <= EXPLAINED_MS);
 }
 
-static void account_set_state(const struct account *account, struct account_thing *thing,
+static void account_set_state(const struct account *account, struct account_entity *entity,
 			      enum account_state state, const char *cause)
 {
-	int64_t now_ms = MAX(account->looked_ms, thing->since_ms);
+	int64_t now_ms = MAX(account->looked_ms, entity->since_ms);
 	struct account_outage *last =
-		thing->outages.count == 0 ? NULL : vec_last(&thing->outages, sizeof(*last));
-	bool was = last != NULL && account_is_interrupted(thing->state);
+		entity->outages.count == 0 ? NULL : vec_last(&entity->outages, sizeof(*last));
+	bool was = last != NULL && account_is_interrupted(entity->state);
 	bool is = account_is_interrupted(state);
-	/* Whether a thing is down again that has not worked since its last outage. */
+	/* Whether an entity is down again that has not worked since its last outage. */
 	bool begins = is && !was &&
 		      !(last != NULL && !last->until_removal &&
 			now_ms - last->to_ms < account->works_ms &&
 			(state == ACCOUNT_DOWN || !last->planned));
-	if (thing->state != ACCOUNT_UNKNOWN) {
-		if (thing->seen_to_ms == 0)
-			thing->seen_from_ms = thing->since_ms;
-		thing->seen_to_ms = now_ms;
-		thing->known_ms += now_ms - thing->since_ms;
+	if (entity->state != ACCOUNT_UNKNOWN) {
+		if (entity->seen_to_ms == 0)
+			entity->seen_from_ms = entity->since_ms;
+		entity->seen_to_ms = now_ms;
+		entity->known_ms += now_ms - entity->since_ms;
 	}
-	if (thing->state == ACCOUNT_UP)
-		thing->up_ms += now_ms - thing->since_ms;
-	thing->since_ms = now_ms;
-	thing->state = state;
+	if (entity->state == ACCOUNT_UP)
+		entity->up_ms += now_ms - entity->since_ms;
+	entity->since_ms = now_ms;
+	entity->state = state;
 	if (was) {
-		if ((thing->traits & SAMPLE_UNREACHED) == 0)
+		if ((entity->traits & SAMPLE_UNREACHED) == 0)
 			last->reached_ms += now_ms - last->to_ms;
 		last->to_ms = now_ms;
 		last->to_within_ms = account->within_ms;
 		last->open = state != ACCOUNT_UP;
 	} else if (begins) {
-		last = vec_add(&thing->outages, sizeof(*last));
+		last = vec_add(&entity->outages, sizeof(*last));
 		last->from_ms = last->to_ms = now_ms;
 		last->from_within_ms = account->within_ms;
 		last->open = true;
@@ -183,34 +183,34 @@ size_t account_first_until(const struct vec *outages, int64_t at_ms)
 struct account_outage *account_current_outage(struct account *account, enum account_kind kind,
 					      const char *name)
 {
-	const struct account_thing *thing = account_find(account, kind, name);
-	if (thing == NULL || !account_is_interrupted(thing->state) || thing->outages.count == 0)
+	const struct account_entity *entity = account_find(account, kind, name);
+	if (entity == NULL || !account_is_interrupted(entity->state) || entity->outages.count == 0)
 		return NULL;
-	return vec_last(&thing->outages, sizeof(struct account_outage));
+	return vec_last(&entity->outages, sizeof(struct account_outage));
 }
 
 void account_take_back(struct account *account, enum account_kind kind, const char *name)
 {
-	struct account_thing *thing = account_find_or_add(account, kind, name);
-	if (!account_is_interrupted(thing->state))
+	struct account_entity *entity = account_find_or_add(account, kind, name);
+	if (!account_is_interrupted(entity->state))
 		return;
-	thing->outages.count--;
-	thing->state = ACCOUNT_UNKNOWN;
+	entity->outages.count--;
+	entity->state = ACCOUNT_UNKNOWN;
 }
 
 /* Counts a change of the node: as a failover if something was wrong, else as a move. */
-static void account_note_place(struct account_thing *thing, const char *place, bool interrupted)
+static void account_note_place(struct account_entity *entity, const char *place, bool interrupted)
 {
-	if (place == NULL || same_text(place, thing->place))
+	if (place == NULL || same_text(place, entity->place))
 		return;
 	const struct account_outage *last =
-		interrupted ? vec_last(&thing->outages, sizeof(*last)) : NULL;
-	if (thing->place != NULL && last != NULL && !last->planned)
-		thing->failovers++;
-	else if (thing->place != NULL)
-		thing->moves++;
-	free(thing->place);
-	thing->place = xstrdup(place);
+		interrupted ? vec_last(&entity->outages, sizeof(*last)) : NULL;
+	if (entity->place != NULL && last != NULL && !last->planned)
+		entity->failovers++;
+	else if (entity->place != NULL)
+		entity->moves++;
+	free(entity->place);
+	entity->place = xstrdup(place);
 }
 
 void account_set_time(struct account *account, int64_t at_ms, int64_t within_ms)
@@ -222,29 +222,29 @@ void account_set_time(struct account *account, int64_t at_ms, int64_t within_ms)
 void account_set(struct account *account, enum account_kind kind, const char *name,
 		 enum account_state state, const char *cause, const char *place)
 {
-	struct account_thing *thing = account_find_or_add(account, kind, name);
-	bool interrupted = account_is_interrupted(thing->state);
-	account_note_unknown(thing, state == ACCOUNT_UNKNOWN && cause != NULL, cause,
+	struct account_entity *entity = account_find_or_add(account, kind, name);
+	bool interrupted = account_is_interrupted(entity->state);
+	account_note_unknown(entity, state == ACCOUNT_UNKNOWN && cause != NULL, cause,
 			     account->looked_ms);
-	if (state != thing->state || account_is_interrupted(state))
-		account_set_state(account, thing, state, cause);
+	if (state != entity->state || account_is_interrupted(state))
+		account_set_state(account, entity, state, cause);
 	if (state == ACCOUNT_UP)
-		account_note_place(thing, place, interrupted);
+		account_note_place(entity, place, interrupted);
 }
 
 void account_set_resource(struct account *account, const char *application, const char *resource)
 {
 	size_t index = map_get(&account->names[ACCOUNT_APPLICATION],
 			       text_or(application, ACCOUNT_NO_NAME));
-	struct account_thing *things = account->things.items;
-	if (index != MAP_NONE && things[index].resource == NULL)
-		things[index].resource = xstrdup(resource);
+	struct account_entity *entities = account->entities.items;
+	if (index != MAP_NONE && entities[index].resource == NULL)
+		entities[index].resource = xstrdup(resource);
 }
 
-void account_end_thing(const struct account *account, struct account_thing *thing)
+void account_end_entity(const struct account *account, struct account_entity *entity)
 {
-	account_note_unknown(thing, false, NULL, account->looked_ms);
-	account_set_state(account, thing, ACCOUNT_UNKNOWN, NULL);
+	account_note_unknown(entity, false, NULL, account->looked_ms);
+	account_set_state(account, entity, ACCOUNT_UNKNOWN, NULL);
 }
 
 static int64_t account_sum_ms(const struct vec *unknown)
@@ -291,22 +291,22 @@ int64_t account_blind_ms(const struct account *account)
 	return account_sum_ms(&account->blind);
 }
 
-int64_t account_unknown_ms(const struct account *account, const struct account_thing *thing)
+int64_t account_unknown_ms(const struct account *account, const struct account_entity *entity)
 {
-	return account_sum_ms(&account->blind) + account_sum_ms(&thing->unknown);
+	return account_sum_ms(&account->blind) + account_sum_ms(&entity->unknown);
 }
 
-int64_t account_lost_ms(const struct account_thing *thing, bool planned)
+int64_t account_lost_ms(const struct account_entity *entity, bool planned)
 {
 	int64_t sum = 0;
-	VEC_FOREACH (const struct account_outage, outage, &thing->outages) {
+	VEC_FOREACH (const struct account_outage, outage, &entity->outages) {
 		if (outage->planned == planned)
 			sum += outage->to_ms - outage->from_ms;
 	}
 	return sum;
 }
 
-int64_t account_unreached_ms(const struct account_thing *service)
+int64_t account_unreached_ms(const struct account_entity *service)
 {
 	int64_t sum = 0;
 	VEC_FOREACH (const struct account_outage, outage, &service->outages) {
@@ -316,10 +316,10 @@ int64_t account_unreached_ms(const struct account_thing *service)
 	return sum;
 }
 
-struct account_range account_lost_range(const struct account_thing *thing)
+struct account_range account_lost_range(const struct account_entity *entity)
 {
 	struct account_range sum = { 0, 0 };
-	VEC_FOREACH (const struct account_outage, o, &thing->outages) {
+	VEC_FOREACH (const struct account_outage, o, &entity->outages) {
 		int64_t least_ms = o->to_ms - o->to_within_ms - o->from_ms;
 		if (o->open)
 			continue;

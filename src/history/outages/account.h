@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The account of outages: which things did not work, from when to when, and why. States of a cluster, events, an action
+/* The account of outages: which entities did not work, from when to when, and why. States of a cluster, events, an action
  * under way and a simulated transition each fill one. Time in which nobody looked, or the source did not answer, is neither
  * good nor bad: it is reported as unknown. Pure. */
 
@@ -35,9 +35,9 @@ struct account_outage {
 	int64_t to_within_ms; /* … and ended this much earlier */
 	bool planned; /* all of it */
 	bool open; /* it was not over when its state was last known */
-	bool until_removal; /* … which was when the thing was removed from the configuration */
+	bool until_removal; /* … which was when the entity was removed from the configuration */
 	bool unexplained; /* the states show no cause */
-	bool guessed; /* the cause is the last thing that happened before */
+	bool guessed; /* the cause is the last event before */
 	bool at_most; /* the resource may have run on a node without logs; a service had other VIPs */
 	bool of_resource; /* a service was down because a VIP or another resource was */
 	bool is_unlogged; /* … because of a fault that no event reports, such as a hung HAProxy */
@@ -66,13 +66,13 @@ struct account_outage {
 /* A resource that a service needed when it was down, or at any time if it has no HAProxy
  * or this is its only VIP. */
 struct account_need {
-	size_t resource; /* index of account.things */
+	size_t resource; /* index of account.entities */
 	int64_t seen_ms; /* for the last time; INT64_MAX: it still does */
 	bool is_systemd;
 	int64_t only_vip_ms; /* since when it is the only VIP that leads to the service; else 0 */
 };
 
-struct account_thing {
+struct account_entity {
 	enum account_kind kind;
 	char *key; /* "resource:vip" */
 	const char *name; /* in the key */
@@ -99,7 +99,7 @@ struct account_thing {
 	unsigned traits; /* of a service at the last look: enum sample_trait */
 	int64_t signs_ms[ACCOUNT_SIGNS]; /* since when it has had each sign among them */
 	const char *holder; /* the last `place` in its samples, or NULL */
-	struct sample_thing
+	struct sample_entity
 		claim; /* a state that only the diagnosis has, and that is not noted yet */
 	int64_t claim_ms; /* since when; 0: there is none */
 	uint32_t tables; /* as in the last sample in which a responding HAProxy listed it */
@@ -107,21 +107,21 @@ struct account_thing {
 	bool partial; /* events are of some of its instances: only the states can confirm an outage */
 };
 
-/* Whether an outage lasts until the thing's data ends, and not merely until a gap in it. */
-static inline bool account_is_ongoing(const struct account_thing *thing,
+/* Whether an outage lasts until the entity's data ends, and not merely until a gap in it. */
+static inline bool account_is_ongoing(const struct account_entity *entity,
 				      const struct account_outage *outage)
 {
-	return outage->open && outage->to_ms >= thing->seen_to_ms;
+	return outage->open && outage->to_ms >= entity->seen_to_ms;
 }
 
 /* A recorder restarts within this time. */
 #define ACCOUNT_RESTART_MS 15000
 
-/* Whether only a short gap in the data separates one of a thing's outages from the one before. */
-static inline bool account_is_continued(const struct account_thing *thing,
+/* Whether only a short gap in the data separates one of an entity's outages from the one before. */
+static inline bool account_is_continued(const struct account_entity *entity,
 					const struct account_outage *outage)
 {
-	if (outage == thing->outages.items)
+	if (outage == entity->outages.items)
 		return false;
 	const struct account_outage *last = outage - 1;
 	return last->open && last->planned == outage->planned &&
@@ -146,8 +146,8 @@ struct account_stop {
 
 /* Zero-initialise. */
 struct account {
-	struct vec things; /* struct account_thing, in the order of their appearance */
-	struct map names[ACCOUNT_KIND_COUNT]; /* from names to indexes of `things` */
+	struct vec entities; /* struct account_entity, in the order of their appearance */
+	struct map names[ACCOUNT_KIND_COUNT]; /* from names to indexes of `entities` */
 	struct vec blind; /* struct account_unknown, without causes: nobody looked */
 	/* struct account_unknown: when sources did not answer; only a scan of past data adds them. */
 	struct vec silent;
@@ -165,7 +165,7 @@ struct account {
 	int64_t looked_ms;
 	/* a change that is seen by then happened at most this much earlier; or -1 */
 	int64_t within_ms;
-	int64_t works_ms; /* a thing that is up for less than this does not work yet; 0: it does */
+	int64_t works_ms; /* an entity that is up for less than this does not work yet; 0: it does */
 	int64_t hung_ms; /* the latest time since which a HAProxy was silent at the last look */
 	size_t event; /* the number of the event that is noted next, for its caller */
 	bool lists_resources; /* a sample has listed all of them */
@@ -177,7 +177,8 @@ struct account {
 
 void account_done(struct account *account);
 
-/* Notes the state of a cluster from a moment on. If a source has failed then, the state of its things is unknown. */
+/* Notes the state of a cluster from a moment on. If a source has failed then, the state of its
+ * entities is unknown. */
 void account_update(struct account *account, const struct cluster *cluster, int64_t at_ms);
 
 /* The same in two steps, from samples (sample.h). A look notes all that was loaded before it, which
@@ -196,10 +197,11 @@ char *account_format_silence(char out[static ACCOUNT_CAUSE_SIZE], const char *so
 			     const char *reason);
 
 /* Sets the time of the states that are noted next. They had changed at most `within_ms` earlier; -1: unknown. A time before
- * the last change of a thing counts as the time of that change. */
+ * the last change of an entity counts as the time of that change. */
 void account_set_time(struct account *account, int64_t at_ms, int64_t within_ms);
 
-/* Sets the state of a thing. `cause` is for people; NULL if the thing is up, or unknown because it is not there. `place` may be NULL. */
+/* Sets the state of an entity. `cause` is for people; NULL if the entity is up, or unknown because
+ * it is not there. `place` may be NULL. */
 void account_set(struct account *account, enum account_kind kind, const char *name,
 		 enum account_state state, const char *cause, const char *place);
 
@@ -223,12 +225,12 @@ static inline struct account_outage *account_begun_by(const struct vec *outages,
 		     outages, (size_t)(outage - (struct account_outage *)(outages)->items) + 1, \
 		     to_ms))
 
-static inline struct account_thing *account_thing_at(const struct account *account, size_t index)
+static inline struct account_entity *account_entity_at(const struct account *account, size_t index)
 {
-	return (struct account_thing *)account->things.items + index;
+	return (struct account_entity *)account->entities.items + index;
 }
 
-/* The outage that a thing is in, to add details to it; NULL if it is in none. */
+/* The outage that an entity is in, to add details to it; NULL if it is in none. */
 struct account_outage *account_current_outage(struct account *account, enum account_kind kind,
 					      const char *name);
 
@@ -247,16 +249,17 @@ void account_add_requests(struct account *account, const char *service, int64_t 
 /* Notes which resource runs an application: it has no events of its own. */
 void account_set_resource(struct account *account, const char *application, const char *resource);
 
-/* Notes that a thing is not observed from now on. */
-void account_end_thing(const struct account *account, struct account_thing *thing);
+/* Notes that an entity is not observed from now on. */
+void account_end_entity(const struct account *account, struct account_entity *entity);
 
-/* Takes back that a thing is down: nothing came of the failure. */
+/* Takes back that an entity is down: nothing came of the failure. */
 void account_take_back(struct account *account, enum account_kind kind, const char *name);
 
-/* Adds a thing that is in no state, such as a backend of HAProxy if there is only a log: it was up, except for outages by events. */
+/* Adds an entity that is in no state, such as a backend of HAProxy if there is only a log: it was
+ * up, except for outages by events. */
 void account_add(struct account *account, enum account_kind kind, const char *name);
 
-/* Notes that events contain all outages of a thing since `since_ms`, or earlier if that was noted; INT64_MAX: they are only of some of
+/* Notes that events contain all outages of an entity since `since_ms`, or earlier if that was noted; INT64_MAX: they are only of some of
  * its instances. Other outages in the states do not count, because nobody noticed them, for example while a daemon of Pacemaker was restarted. */
 void account_set_events_since(struct account *account, enum account_kind kind, const char *name,
 			      int64_t since_ms);
@@ -266,41 +269,43 @@ void account_set_events_since(struct account *account, enum account_kind kind, c
 void account_complete(struct account *events, const struct account *others,
 		      const struct account *services);
 
-/* Whether an outage of the states is one that these events of a thing, which may be NULL, have as well. */
-bool account_has_outage(const struct account *states, const struct account_thing *by_events,
+/* Whether an outage of the states is one that these events of an entity, which may be NULL, have as
+ * well. */
+bool account_has_outage(const struct account *states, const struct account_entity *by_events,
 			const struct account_outage *seen);
 
-/* Corrects the outages found in states by those of events, which know the exact times, and also outages that were too short
- * to be seen. A thing that was down at the first look had gone down earlier, but not before `from_ms`. An application gets the
- * outages of its resource, where the states show the same for both. */
+/* Corrects the outages found in states by those of events, which know the exact times, and also
+ * outages that were too short to be seen. An entity that was down at the first look had gone down
+ * earlier, but not before `from_ms`. An application gets the outages of its resource, where the
+ * states show the same for both. */
 void account_correct(struct account *account, const struct account *events, int64_t from_ms);
 
 /* Gives the outages of a service the times and causes of the resources that it needed, which are corrected already. */
-void account_align(const struct account *account, struct account_thing *service);
+void account_align(const struct account *account, struct account_entity *service);
 
 /* Returns NULL if there is none. */
-const struct account_thing *account_find(const struct account *account, enum account_kind kind,
-					 const char *name);
-
-/* A new thing is in an unknown state. The pointer is valid until the next one is added. */
-struct account_thing *account_find_or_add(struct account *account, enum account_kind kind,
+const struct account_entity *account_find(const struct account *account, enum account_kind kind,
 					  const char *name);
 
+/* A new entity is in an unknown state. The pointer is valid until the next one is added. */
+struct account_entity *account_find_or_add(struct account *account, enum account_kind kind,
+					   const char *name);
+
 /* Sum of its outages. */
-int64_t account_lost_ms(const struct account_thing *thing, bool planned);
+int64_t account_lost_ms(const struct account_entity *entity, bool planned);
 
 /* How long the clients of a service could not reach its backend, so that HAProxy counted no request. */
-int64_t account_unreached_ms(const struct account_thing *service);
+int64_t account_unreached_ms(const struct account_entity *service);
 
 /* The sum of the outages that are over, as exactly as it is known. */
 struct account_range {
 	int64_t least_ms;
 	int64_t most_ms;
 };
-struct account_range account_lost_range(const struct account_thing *thing);
+struct account_range account_lost_range(const struct account_entity *entity);
 
-/* The time for which the state of a thing is unknown, in the whole time that is reported. */
-int64_t account_unknown_ms(const struct account *account, const struct account_thing *thing);
+/* The time for which the state of an entity is unknown, in the whole time that is reported. */
+int64_t account_unknown_ms(const struct account *account, const struct account_entity *entity);
 
 /* Appends the parts of a span that are outside of `cuts`, a sorted list of the same type. */
 void account_subtract(const struct account_unknown *span, const struct vec *cuts, struct vec *kept);

@@ -22,14 +22,14 @@
 
 /* The outages of the resources of a service, during one of its own. */
 struct behind {
-	const struct account_thing *resource; /* that went down first; NULL: none did */
+	const struct account_entity *resource; /* that went down first; NULL: none did */
 	const struct account_outage *first;
 	int64_t to_ms; /* when the last one was back; INT64_MAX: it was not */
 	bool planned; /* all of them */
 };
 
 static struct behind account_align_find(const struct account *account,
-					const struct account_thing *service,
+					const struct account_entity *service,
 					const struct account_outage *outage)
 {
 	struct behind behind = { .planned = true };
@@ -38,7 +38,7 @@ static struct behind account_align_find(const struct account *account,
 	VEC_FOREACH (const struct account_need, need, &service->needs) {
 		if (need->seen_ms < outage->from_ms)
 			continue;
-		const struct account_thing *resource = account_thing_at(account, need->resource);
+		const struct account_entity *resource = account_entity_at(account, need->resource);
 		ACCOUNT_FOREACH_DURING (down, &resource->outages, from_ms, to_ms) {
 			if (behind.first == NULL || down->from_ms < behind.first->from_ms) {
 				behind.resource = resource;
@@ -169,7 +169,7 @@ static int account_align_order(const void *a, const void *b)
 }
 
 /* Whether an outage of a resource has passed between two statuses, as a restart can, while a service that needs it seemed to be up. */
-static bool account_align_is_missed(const struct account_thing *service,
+static bool account_align_is_missed(const struct account_entity *service,
 				    const struct account_need *need,
 				    const struct account_outage *down)
 {
@@ -183,11 +183,11 @@ static bool account_align_is_missed(const struct account_thing *service,
 	       account_begun_by(&service->outages, first, down->to_ms + SLACK_MS) == NULL;
 }
 
-static void account_align_add_missed(const struct account *account, struct account_thing *service)
+static void account_align_add_missed(const struct account *account, struct account_entity *service)
 {
 	struct vec missed = { 0 };
 	VEC_FOREACH (const struct account_need, need, &service->needs) {
-		const struct account_thing *resource = account_thing_at(account, need->resource);
+		const struct account_entity *resource = account_entity_at(account, need->resource);
 		VEC_FOREACH (const struct account_outage, down, &resource->outages) {
 			if (!account_align_is_missed(service, need, down))
 				continue;
@@ -206,7 +206,7 @@ static void account_align_add_missed(const struct account *account, struct accou
 	vec_done(&missed);
 }
 
-void account_align(const struct account *account, struct account_thing *service)
+void account_align(const struct account *account, struct account_entity *service)
 {
 	if (service->kind != ACCOUNT_SERVICE)
 		return;

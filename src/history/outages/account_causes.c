@@ -32,7 +32,7 @@ static void account_causes_end_sentence(struct held_cause *held, int64_t at_ms)
 	held->current = NULL;
 }
 
-void account_causes_note(struct account_thing *service, const struct sample_thing *sample,
+void account_causes_note(struct account_entity *service, const struct sample_entity *sample,
 			 int64_t at_ms)
 {
 	const char *sentence = sample == NULL ? NULL : sample->root_cause;
@@ -69,11 +69,11 @@ static void account_causes_offer(const struct held_cause *held, struct account_o
 
 void account_causes_assign(struct account *account)
 {
-	VEC_FOREACH (struct account_thing, thing, &account->things) {
-		VEC_FOREACH (struct account_outage, outage, &thing->outages)
+	VEC_FOREACH (struct account_entity, entity, &account->entities) {
+		VEC_FOREACH (struct account_outage, outage, &entity->outages)
 			outage->diagnosed_ms = 0;
-		VEC_FOREACH (const struct held_cause, held, &thing->causes) {
-			ACCOUNT_FOREACH_DURING (outage, &thing->outages, held->from_ms - LAG_MS,
+		VEC_FOREACH (const struct held_cause, held, &entity->causes) {
+			ACCOUNT_FOREACH_DURING (outage, &entity->outages, held->from_ms - LAG_MS,
 						held->to_ms)
 				account_causes_offer(held, outage);
 		}

@@ -9,7 +9,7 @@
 #include "history/outages/sample.h"
 
 /* Notes the root cause that a service has from `at_ms` on. NULL: none. */
-void account_causes_note(struct account_thing *service, const struct sample_thing *sample,
+void account_causes_note(struct account_entity *service, const struct sample_entity *sample,
 			 int64_t at_ms);
 
 /* Gives each outage the root cause that held longest during it, unless that was for less than a

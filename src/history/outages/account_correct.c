@@ -25,23 +25,24 @@ static int account_outage_order(const void *a, const void *b)
 	return (x->from_ms > y->from_ms) - (x->from_ms < y->from_ms);
 }
 
-static void account_outages_add(struct vec *to, const struct account_thing *thing)
+static void account_outages_add(struct vec *to, const struct account_entity *entity)
 {
-	if (thing == NULL)
+	if (entity == NULL)
 		return;
-	VEC_FOREACH (const struct account_outage, outage, &thing->outages)
+	VEC_FOREACH (const struct account_outage, outage, &entity->outages)
 		VEC_PUSH(to, struct account_outage, *outage);
 }
 
-/* Lists the outages of a thing by events. Without a promoted instance, a resource is down, too: overlapping outages are merged. */
+/* Lists the outages of an entity by events. Without a promoted instance, a resource is down, too:
+ * overlapping outages are merged. */
 static struct vec account_list_by_events(const struct account *events,
-					 const struct account_thing *thing)
+					 const struct account_entity *entity)
 {
 	struct vec logged = { 0 };
 	size_t kept = 0;
-	account_outages_add(&logged, account_find(events, thing->kind, thing->name));
-	if (thing->kind == ACCOUNT_RESOURCE)
-		account_outages_add(&logged, account_find(events, ACCOUNT_PROMOTED, thing->name));
+	account_outages_add(&logged, account_find(events, entity->kind, entity->name));
+	if (entity->kind == ACCOUNT_RESOURCE)
+		account_outages_add(&logged, account_find(events, ACCOUNT_PROMOTED, entity->name));
 	vec_sort(&logged, sizeof(struct account_outage), account_outage_order);
 	struct account_outage *items = logged.items;
 	for (size_t i = 0; i < logged.count; i++) {
@@ -86,7 +87,7 @@ static int64_t account_slack_ms(const struct account *states, enum account_kind 
 	return states->recorded && kind == ACCOUNT_SERVICE ? 0 : SLACK_MS;
 }
 
-bool account_has_outage(const struct account *states, const struct account_thing *by_events,
+bool account_has_outage(const struct account *states, const struct account_entity *by_events,
 			const struct account_outage *seen)
 {
 	return by_events != NULL && account_is_logged(&by_events->outages, seen,
@@ -94,11 +95,11 @@ bool account_has_outage(const struct account *states, const struct account_thing
 }
 
 /* The sum of the outages in the states that overlap one of events. */
-static int64_t account_seen_around_ms(const struct account_thing *thing,
+static int64_t account_seen_around_ms(const struct account_entity *entity,
 				      const struct account_outage *logged)
 {
 	int64_t sum = 0;
-	ACCOUNT_FOREACH_DURING (seen, &thing->outages, logged->from_ms - SLACK_MS,
+	ACCOUNT_FOREACH_DURING (seen, &entity->outages, logged->from_ms - SLACK_MS,
 				account_reach_ms(logged, SLACK_MS)) {
 		sum += seen->to_ms - seen->from_ms;
 	}
@@ -108,9 +109,9 @@ static int64_t account_seen_around_ms(const struct account_thing *thing,
 /* Lists the outages by events that an application shares with its resource, which must not be corrected yet. Where the states differ,
  * they count: a database can serve without a promotion, and be down with one. */
 static struct vec account_list_shared(const struct account *states, const struct account *events,
-				      const struct account_thing *application)
+				      const struct account_entity *application)
 {
-	const struct account_thing *resource =
+	const struct account_entity *resource =
 		account_find(states, ACCOUNT_RESOURCE, application->resource);
 	if (resource == NULL)
 		return (struct vec){ 0 };
@@ -138,49 +139,50 @@ static int64_t account_overlap_ms(const struct account_outage *outage, const str
 	return sum;
 }
 
-/* The part of an outage in which the states do not show the thing. */
-static int64_t account_unseen_ms(const struct account *states, const struct account_thing *thing,
+/* The part of an outage in which the states do not show the entity. */
+static int64_t account_unseen_ms(const struct account *states, const struct account_entity *entity,
 				 const struct account_outage *outage)
 {
 	/* Nothing is unknown of a service that only logs have. */
-	return thing->known_ms == states->looked_ms - states->begun_ms
+	return entity->known_ms == states->looked_ms - states->begun_ms
 		       ? 0
 		       : account_overlap_ms(outage, &states->blind) +
-				 account_overlap_ms(outage, &thing->unknown);
+				 account_overlap_ms(outage, &entity->unknown);
 }
 
-/* The sum of all outages, as far as the states show the thing. */
-static int64_t account_seen_lost_ms(const struct account *states, const struct account_thing *thing)
+/* The sum of all outages, as far as the states show the entity. */
+static int64_t account_seen_lost_ms(const struct account *states,
+				    const struct account_entity *entity)
 {
-	int64_t sum = account_lost_ms(thing, true) + account_lost_ms(thing, false);
-	VEC_FOREACH (const struct account_outage, outage, &thing->outages)
-		sum -= account_unseen_ms(states, thing, outage);
+	int64_t sum = account_lost_ms(entity, true) + account_lost_ms(entity, false);
+	VEC_FOREACH (const struct account_outage, outage, &entity->outages)
+		sum -= account_unseen_ms(states, entity, outage);
 	return sum;
 }
 
 /* Whether the outage is none: a resource that returns without a start was never down, only not visible. `known`: its events, or NULL. */
-static bool account_was_unseen(const struct account *events, const struct account_thing *thing,
-			       const struct account_thing *known,
+static bool account_was_unseen(const struct account *events, const struct account_entity *entity,
+			       const struct account_entity *known,
 			       const struct account_outage *outage)
 {
 	bool started = known != NULL && known->events_since_ms >= outage->from_ms &&
 		       (known->events_since_ms == INT64_MAX ||
 			known->events_since_ms <= outage->to_ms + SLACK_MS);
-	return thing->kind == ACCOUNT_RESOURCE && events->events_since_ms != 0 &&
+	return entity->kind == ACCOUNT_RESOURCE && events->events_since_ms != 0 &&
 	       outage->from_ms >= events->events_since_ms && !outage->open && !started &&
 	       (outage->unexplained || outage->guessed);
 }
 
 /* Completes an outage of an event by the states: how long an open one lasted, when one began that was noticed late, and why. */
-static void account_complete_outage(const struct account_thing *thing,
+static void account_complete_outage(const struct account_entity *entity,
 				    struct account_outage *logged)
 {
 	logged->unexplained = true;
-	if (thing == NULL || thing->outages.count == 0)
+	if (entity == NULL || entity->outages.count == 0)
 		return;
-	const struct account_outage *like = thing->outages.items;
-	const struct account_outage *end = like + thing->outages.count;
-	like += account_first_until(&thing->outages, logged->from_ms - SLACK_MS);
+	const struct account_outage *like = entity->outages.items;
+	const struct account_outage *end = like + entity->outages.count;
+	like += account_first_until(&entity->outages, logged->from_ms - SLACK_MS);
 	/* A state can show an outage for some seconds more, until the next one has begun. */
 	while (like != end && like->to_ms < logged->from_ms &&
 	       logged->from_ms - like->from_ms > SLACK_MS)
@@ -207,47 +209,48 @@ static void account_complete_outage(const struct account_thing *thing,
 }
 
 /* Whether a resource's node was lost only to a partition without quorum, and it was up afterward. */
-static bool account_was_across(const struct account_thing *thing,
+static bool account_was_across(const struct account_entity *entity,
 			       const struct account_outage *logged)
 {
-	VEC_FOREACH (const struct account_unknown, span, &thing->unknown) {
+	VEC_FOREACH (const struct account_unknown, span, &entity->unknown) {
 		if (span->is_across && span->from_ms - SEEN_MS <= logged->from_ms &&
 		    logged->from_ms < span->to_ms)
-			return account_begun_by(&thing->outages,
-						account_first_until(&thing->outages, span->to_ms),
+			return account_begun_by(&entity->outages,
+						account_first_until(&entity->outages, span->to_ms),
 						span->to_ms) == NULL;
 	}
 	return false;
 }
 
-/* Whether something was up all the time: an event is about one HAProxy or instance, and the states are of all of them. `thing`: in the
+/* Whether something was up all the time: an event is about one HAProxy or instance, and the states are of all of them. `entity`: in the
  * states, or NULL. */
-static bool account_was_served(const struct account *states, const struct account_thing *thing,
+static bool account_was_served(const struct account *states, const struct account_entity *entity,
 			       const struct account_outage *logged, bool partial)
 {
-	if (thing == NULL)
+	if (entity == NULL)
 		return partial;
-	if (logged->sign_ms != 0 && account_was_across(thing, logged))
+	if (logged->sign_ms != 0 && account_was_across(entity, logged))
 		return true;
-	/* A cleanup has erased the start that ended it: the thing was up when the recording began. */
-	const struct account_outage *first = thing->outages.items;
+	/* A cleanup has erased the start that ended it: the entity was up when the recording
+	 * began. */
+	const struct account_outage *first = entity->outages.items;
 	if (states->recorded && logged->open && logged->from_ms < states->begun_ms &&
-	    thing->up_ms > 0 && (thing->outages.count == 0 || first->from_ms > states->begun_ms))
+	    entity->up_ms > 0 && (entity->outages.count == 0 || first->from_ms > states->begun_ms))
 		return true;
-	if (account_begun_by(&thing->outages,
-			     account_first_until(&thing->outages, logged->from_ms - SLACK_MS),
+	if (account_begun_by(&entity->outages,
+			     account_first_until(&entity->outages, logged->from_ms - SLACK_MS),
 			     account_reach_ms(logged, SLACK_MS)) != NULL)
 		return false;
-	if (partial || !states->recorded || thing->kind != ACCOUNT_SERVICE ||
+	if (partial || !states->recorded || entity->kind != ACCOUNT_SERVICE ||
 	    logged->to_ms - logged->from_ms < SLACK_MS || logged->from_ms < states->begun_ms)
 		return partial;
-	return thing->seen_from_ms <= logged->from_ms && logged->to_ms <= thing->seen_to_ms &&
-	       account_unseen_ms(states, thing, logged) == 0;
+	return entity->seen_from_ms <= logged->from_ms && logged->to_ms <= entity->seen_to_ms &&
+	       account_unseen_ms(states, entity, logged) == 0;
 }
 
 /* Events only show the backends of a service, and cannot tell which HAProxy its clients use. Whether the outage of one is a part of a
  * longer outage of the path, or outlasts it because the clients have moved to another HAProxy. `service`: in the states, or NULL. */
-static bool account_is_part(const struct account *states, const struct account_thing *service,
+static bool account_is_part(const struct account *states, const struct account_entity *service,
 			    const struct account_outage *logged)
 {
 	if (service == NULL || service->kind != ACCOUNT_SERVICE)
@@ -269,7 +272,7 @@ static bool account_is_part(const struct account *states, const struct account_t
 
 /* A cleanup can erase the start that ended an outage, which then seems to last until the end of a
  * later one. Moves the earlier ones from `logged` to `parts`. `resource`: in a recorder's states. */
-static void account_split_erased(const struct account_thing *resource,
+static void account_split_erased(const struct account_entity *resource,
 				 struct account_outage *logged, struct vec *parts)
 {
 	const struct account_outage *last = NULL;
@@ -288,13 +291,13 @@ static void account_split_erased(const struct account_thing *resource,
 
 /* Whether an outage that rests on the states of a stopped cluster outlasts them. Pacemaker keeps
  * only the last start, so the resource may have been up long before. */
-static bool account_outlasts_stop(const struct account_thing *thing,
+static bool account_outlasts_stop(const struct account_entity *entity,
 				  const struct account_outage *logged)
 {
-	if (thing == NULL || !logged->spans_stop)
+	if (entity == NULL || !logged->spans_stop)
 		return false;
 	const struct account_outage *seen = account_begun_by(
-		&thing->outages, account_first_until(&thing->outages, logged->from_ms + 1),
+		&entity->outages, account_first_until(&entity->outages, logged->from_ms + 1),
 		logged->from_ms);
 	return seen != NULL && seen->open && (logged->open || logged->to_ms > seen->to_ms);
 }
@@ -302,35 +305,35 @@ static bool account_outlasts_stop(const struct account_thing *thing,
 void account_complete(struct account *events, const struct account *others,
 		      const struct account *services)
 {
-	VEC_FOREACH (struct account_thing, thing, &events->things) {
-		const struct account *states = thing->kind == ACCOUNT_SERVICE ? services : others;
+	VEC_FOREACH (struct account_entity, entity, &events->entities) {
+		const struct account *states = entity->kind == ACCOUNT_SERVICE ? services : others;
 		/* A resource is down, too, while it has no promoted instance. */
 		enum account_kind kind =
-			thing->kind == ACCOUNT_PROMOTED ? ACCOUNT_RESOURCE : thing->kind;
-		const struct account_thing *like = account_find(states, kind, thing->name);
+			entity->kind == ACCOUNT_PROMOTED ? ACCOUNT_RESOURCE : entity->kind;
+		const struct account_entity *like = account_find(states, kind, entity->name);
 		const bool is_recorded = states->recorded && like != NULL;
 		struct vec kept = { 0 };
 		/* In scheduler inputs, a container's events do not count for its bundle. */
-		if (like != NULL && thing->partial)
-			thing->bundle = like->bundle;
-		VEC_FOREACH (struct account_outage, logged, &thing->outages) {
-			if (account_was_served(states, like, logged, thing->partial) ||
+		if (like != NULL && entity->partial)
+			entity->bundle = like->bundle;
+		VEC_FOREACH (struct account_outage, logged, &entity->outages) {
+			if (account_was_served(states, like, logged, entity->partial) ||
 			    account_is_part(states, like, logged) ||
 			    account_outlasts_stop(like, logged))
 				continue;
-			if (is_recorded && thing->kind == ACCOUNT_RESOURCE && !logged->open)
+			if (is_recorded && entity->kind == ACCOUNT_RESOURCE && !logged->open)
 				account_split_erased(like, logged, &kept);
 			account_complete_outage(like, logged);
 			logged->open = logged->open && !logged->until_removal;
 			VEC_PUSH(&kept, struct account_outage, *logged);
 		}
-		vec_done(&thing->outages);
-		thing->outages = kept;
+		vec_done(&entity->outages);
+		entity->outages = kept;
 	}
 }
 
 /* Adds an outage of events, as far as it is in the reported time. */
-static void account_add_by_event(const struct account *account, struct account_thing *thing,
+static void account_add_by_event(const struct account *account, struct account_entity *entity,
 				 const struct account_outage *logged, int64_t from_ms)
 {
 	struct account_outage outage = *logged;
@@ -338,7 +341,7 @@ static void account_add_by_event(const struct account *account, struct account_t
 	if (outage.open || outage.to_ms > account->looked_ms)
 		outage.to_ms = account->looked_ms;
 	if (outage.to_ms > outage.from_ms && outage.to_ms > account->begun_ms)
-		VEC_PUSH(&thing->outages, struct account_outage, outage);
+		VEC_PUSH(&entity->outages, struct account_outage, outage);
 }
 
 /* Events may show only the restart after a stop of the cluster. */
@@ -355,71 +358,72 @@ static void account_extend_to_stop(const struct vec *logged, const struct accoun
 
 /* An outage that is listed must count, also where events have extended it over a time without
  * states. One whose end nothing shows lasts only as long as the states do. */
-static void account_reconcile_unknown(const struct account *account, struct account_thing *thing)
+static void account_reconcile_unknown(const struct account *account, struct account_entity *entity)
 {
-	if (thing->unknown.count == 0)
+	if (entity->unknown.count == 0)
 		return;
 	struct vec down = { 0 };
-	VEC_FOREACH (struct account_outage, outage, &thing->outages) {
+	VEC_FOREACH (struct account_outage, outage, &entity->outages) {
 		if (outage->open)
-			outage->to_ms = MAX(outage->from_ms, MIN(outage->to_ms, thing->seen_to_ms));
+			outage->to_ms =
+				MAX(outage->from_ms, MIN(outage->to_ms, entity->seen_to_ms));
 		VEC_ADD(&down, struct account_unknown, .from_ms = outage->from_ms,
 			.to_ms = outage->to_ms);
 	}
-	const int64_t before_ms = account_unknown_ms(account, thing);
+	const int64_t before_ms = account_unknown_ms(account, entity);
 	struct vec unknown = { 0 };
-	VEC_FOREACH (const struct account_unknown, span, &thing->unknown)
+	VEC_FOREACH (const struct account_unknown, span, &entity->unknown)
 		account_subtract(span, &down, &unknown);
-	vec_done(&thing->unknown);
+	vec_done(&entity->unknown);
 	vec_done(&down);
-	thing->unknown = unknown;
-	thing->known_ms += before_ms - account_unknown_ms(account, thing);
+	entity->unknown = unknown;
+	entity->known_ms += before_ms - account_unknown_ms(account, entity);
 }
 
-static void account_thing_correct(const struct account *account, struct account_thing *thing,
-				  const struct account *events, int64_t from_ms)
+static void account_entity_correct(const struct account *account, struct account_entity *entity,
+				   const struct account *events, int64_t from_ms)
 {
-	const struct account_thing *known = account_find(events, thing->kind, thing->name);
-	struct vec logged = thing->kind == ACCOUNT_APPLICATION
-				    ? account_list_shared(account, events, thing)
-				    : account_list_by_events(events, thing);
-	struct vec seen = thing->outages;
-	int64_t lost_ms = account_seen_lost_ms(account, thing);
+	const struct account_entity *known = account_find(events, entity->kind, entity->name);
+	struct vec logged = entity->kind == ACCOUNT_APPLICATION
+				    ? account_list_shared(account, events, entity)
+				    : account_list_by_events(events, entity);
+	struct vec seen = entity->outages;
+	int64_t lost_ms = account_seen_lost_ms(account, entity);
 	VEC_FOREACH (const struct account_outage, outage, &seen) {
 		if (outage->spans_stop)
 			account_extend_to_stop(&logged, outage);
 	}
-	thing->outages = (struct vec){ 0 };
+	entity->outages = (struct vec){ 0 };
 	VEC_FOREACH (const struct account_outage, exact, &logged)
-		account_add_by_event(account, thing, exact, from_ms);
+		account_add_by_event(account, entity, exact, from_ms);
 	VEC_FOREACH (const struct account_outage, outage, &seen) {
 		/* Events do not show that a person keeps a node away, for example in standby. */
 		bool is_covered = known != NULL &&
 				  outage->from_ms + SLACK_MS >= known->events_since_ms &&
-				  (thing->kind != ACCOUNT_NODE || !outage->planned);
-		is_covered = is_covered || account_was_unseen(events, thing, known, outage);
+				  (entity->kind != ACCOUNT_NODE || !outage->planned);
+		is_covered = is_covered || account_was_unseen(events, entity, known, outage);
 		if ((!is_covered || outage->spans_stop) &&
-		    !account_is_logged(&logged, outage, account_slack_ms(account, thing->kind)))
-			VEC_PUSH(&thing->outages, struct account_outage, *outage);
+		    !account_is_logged(&logged, outage, account_slack_ms(account, entity->kind)))
+			VEC_PUSH(&entity->outages, struct account_outage, *outage);
 	}
-	vec_sort(&thing->outages, sizeof(struct account_outage), account_outage_order);
-	account_align(account, thing);
-	lost_ms -= account_seen_lost_ms(account, thing);
-	const struct account_outage *first = thing->outages.items;
-	if (thing->outages.count > 0 && first->from_ms < account->begun_ms) {
-		thing->known_ms += account->begun_ms - first->from_ms;
+	vec_sort(&entity->outages, sizeof(struct account_outage), account_outage_order);
+	account_align(account, entity);
+	lost_ms -= account_seen_lost_ms(account, entity);
+	const struct account_outage *first = entity->outages.items;
+	if (entity->outages.count > 0 && first->from_ms < account->begun_ms) {
+		entity->known_ms += account->begun_ms - first->from_ms;
 		lost_ms += account->begun_ms - first->from_ms;
 	}
-	int64_t up_ms = MAX(thing->up_ms + lost_ms, 0);
-	thing->up_ms = MIN(up_ms, thing->known_ms);
-	account_reconcile_unknown(account, thing);
+	int64_t up_ms = MAX(entity->up_ms + lost_ms, 0);
+	entity->up_ms = MIN(up_ms, entity->known_ms);
+	account_reconcile_unknown(account, entity);
 	vec_done(&seen);
 	vec_done(&logged);
 }
 
 void account_correct(struct account *account, const struct account *events, int64_t from_ms)
 {
-	VEC_FOREACH (const struct account_thing, by_events, &events->things) {
+	VEC_FOREACH (const struct account_entity, by_events, &events->entities) {
 		if (by_events->kind == ACCOUNT_SERVICE)
 			account_add(account, ACCOUNT_SERVICE, by_events->name);
 	}
@@ -427,26 +431,26 @@ void account_correct(struct account *account, const struct account *events, int6
 	static const enum account_kind order[] = { ACCOUNT_APPLICATION, ACCOUNT_NODE,
 						   ACCOUNT_RESOURCE, ACCOUNT_SERVICE };
 	for (size_t i = 0; i < ARRAY_SIZE(order); i++) {
-		VEC_FOREACH (struct account_thing, thing, &account->things) {
-			if (thing->kind == order[i])
-				account_thing_correct(account, thing, events, from_ms);
+		VEC_FOREACH (struct account_entity, entity, &account->entities) {
+			if (entity->kind == order[i])
+				account_entity_correct(account, entity, events, from_ms);
 		}
 	}
 }
 
-/* Adds an outage that no event reports, at a time when the thing has none. */
-static struct account_outage *account_add_unlogged(struct account_thing *thing, int64_t from_ms,
+/* Adds an outage that no event reports, at a time when the entity has none. */
+static struct account_outage *account_add_unlogged(struct account_entity *entity, int64_t from_ms,
 						   int64_t to_ms, const char *cause)
 {
-	const size_t at = account_first_until(&thing->outages, from_ms + 1);
-	vec_push(&thing->outages, sizeof(struct account_outage));
-	struct account_outage *added = (struct account_outage *)thing->outages.items + at;
-	memmove(added + 1, added, (thing->outages.count - 1 - at) * sizeof(*added));
+	const size_t at = account_first_until(&entity->outages, from_ms + 1);
+	vec_push(&entity->outages, sizeof(struct account_outage));
+	struct account_outage *added = (struct account_outage *)entity->outages.items + at;
+	memmove(added + 1, added, (entity->outages.count - 1 - at) * sizeof(*added));
 	*added = (struct account_outage){
 		.from_ms = from_ms, .to_ms = to_ms, .from_within_ms = SEEN_MS, .is_unlogged = true
 	};
 	snprintf(added->cause, sizeof(added->cause), "%s", cause);
-	thing->up_ms = MAX(thing->up_ms - (to_ms - from_ms), 0);
+	entity->up_ms = MAX(entity->up_ms - (to_ms - from_ms), 0);
 	return added;
 }
 
@@ -456,9 +460,9 @@ void account_add_requests(struct account *account, const char *service, int64_t 
 	const size_t index = map_get(&account->names[ACCOUNT_SERVICE], service);
 	if (index == MAP_NONE)
 		return;
-	struct account_thing *thing = account_thing_at(account, index);
-	thing->requests += MIN(requests, INT64_MAX - thing->requests);
-	thing->failed += MIN(failed, INT64_MAX - thing->failed);
+	struct account_entity *entity = account_entity_at(account, index);
+	entity->requests += MIN(requests, INT64_MAX - entity->requests);
+	entity->failed += MIN(failed, INT64_MAX - entity->failed);
 }
 
 void account_add_failures(struct account *account, const char *service, int64_t from_ms,
@@ -467,8 +471,8 @@ void account_add_failures(struct account *account, const char *service, int64_t 
 	const size_t index = map_get(&account->names[ACCOUNT_SERVICE], service);
 	if (index == MAP_NONE)
 		return;
-	struct account_thing *thing = account_thing_at(account, index);
-	ACCOUNT_FOREACH_DURING (outage, &thing->outages, from_ms - SLACK_MS, to_ms + SLACK_MS) {
+	struct account_entity *entity = account_entity_at(account, index);
+	ACCOUNT_FOREACH_DURING (outage, &entity->outages, from_ms - SLACK_MS, to_ms + SLACK_MS) {
 		lost_ms -= MIN(outage->to_ms, to_ms + SLACK_MS) -
 			   MAX(outage->from_ms, from_ms - SLACK_MS);
 	}
@@ -476,11 +480,11 @@ void account_add_failures(struct account *account, const char *service, int64_t 
 	const int64_t end_ms = MIN(to_ms, account->looked_ms);
 	const int64_t first_ms = begin_ms;
 	/* Requests fail before a health check notices. */
-	ACCOUNT_FOREACH_DURING (outage, &thing->outages, first_ms, end_ms) {
+	ACCOUNT_FOREACH_DURING (outage, &entity->outages, first_ms, end_ms) {
 		const int64_t earlier_ms = MAX(MIN(lost_ms, outage->from_ms - begin_ms), 0);
 		outage->from_ms -= earlier_ms;
 		outage->reached_ms += earlier_ms;
-		thing->up_ms = MAX(thing->up_ms - earlier_ms, 0);
+		entity->up_ms = MAX(entity->up_ms - earlier_ms, 0);
 		lost_ms -= earlier_ms;
 		begin_ms = outage->to_ms;
 	}
@@ -488,7 +492,7 @@ void account_add_failures(struct account *account, const char *service, int64_t 
 	if (lost_ms < ACCOUNT_FAILURES_MS)
 		return;
 	struct account_outage *added =
-		account_add_unlogged(thing, begin_ms, begin_ms + lost_ms, cause);
+		account_add_unlogged(entity, begin_ms, begin_ms + lost_ms, cause);
 	added->planned = planned;
 	added->counts_len = strlen(added->cause);
 }

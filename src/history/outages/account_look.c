@@ -81,16 +81,16 @@ static void account_read_failure(struct look *look)
 }
 
 /* Whether a node that looks stopped was lost before, or fenced since it was up. */
-static bool account_is_lost(const struct account_thing *known, const struct sample_thing *node)
+static bool account_is_lost(const struct account_entity *known, const struct sample_entity *node)
 {
 	if ((node->traits & SAMPLE_OFFLINE) == 0 || known->state == ACCOUNT_UNKNOWN)
 		return false;
 	return known->state == ACCOUNT_DOWN || node->since_ms >= MAX(known->since_ms - 1000, 0);
 }
 
-static void account_read_node(struct look *look, const struct sample_thing *node)
+static void account_read_node(struct look *look, const struct sample_entity *node)
 {
-	const struct account_thing *known =
+	const struct account_entity *known =
 		account_find_or_add(look->account, ACCOUNT_NODE, node->name);
 	const enum account_state before = known->state;
 	enum account_state state = node->state;
@@ -112,7 +112,7 @@ static void account_read_node(struct look *look, const struct sample_thing *node
 }
 
 /* Older failures are of an earlier outage: Pacemaker repairs some within a second, and continues to show them. */
-static int64_t account_failing_since(const struct account_thing *known)
+static int64_t account_failing_since(const struct account_entity *known)
 {
 	if (known == NULL)
 		return INT64_MAX;
@@ -124,7 +124,7 @@ static int64_t account_failing_since(const struct account_thing *known)
 }
 
 /* The failure of a resource since a time, or NULL. */
-static const char *account_find_failure(const struct sample_thing *resource, int64_t since_ms)
+static const char *account_find_failure(const struct sample_entity *resource, int64_t since_ms)
 {
 	for (size_t i = 0; i < resource->fact_count; i++) {
 		const struct sample_fact *fact = &resource->facts[i];
@@ -136,7 +136,7 @@ static const char *account_find_failure(const struct sample_thing *resource, int
 }
 
 /* Returns `node` if the resource is banned from it; for NULL, any such node. Else NULL. */
-static const char *account_find_ban(const struct sample_thing *resource, const char *node)
+static const char *account_find_ban(const struct sample_entity *resource, const char *node)
 {
 	for (size_t i = 0; i < resource->fact_count; i++) {
 		const struct sample_fact *fact = &resource->facts[i];
@@ -147,8 +147,8 @@ static const char *account_find_ban(const struct sample_thing *resource, const c
 }
 
 /* Finds why a resource does not run that has not failed, and whose node is there. */
-static enum account_state account_why_moved(struct look *look, const struct sample_thing *resource,
-					    const struct account_thing *known)
+static enum account_state account_why_moved(struct look *look, const struct sample_entity *resource,
+					    const struct account_entity *known)
 {
 	const char *ban = account_find_ban(resource, known == NULL ? NULL : known->place);
 	const struct account_outage *last = known == NULL || known->state < ACCOUNT_PLANNED
@@ -185,13 +185,13 @@ static enum account_state account_why_moved(struct look *look, const struct samp
 }
 
 /* Finds why a resource that should run does not, from its last known place. */
-static enum account_state account_why_not(struct look *look, const struct sample_thing *resource,
+static enum account_state account_why_not(struct look *look, const struct sample_entity *resource,
 					  const char **cause)
 {
-	const struct account_thing *known =
+	const struct account_entity *known =
 		account_find(look->account, ACCOUNT_RESOURCE, resource->name);
 	const char *place = text_or(resource->place, known == NULL ? NULL : known->place);
-	const struct account_thing *node =
+	const struct account_entity *node =
 		place == NULL ? NULL : account_find(look->account, ACCOUNT_NODE, place);
 	*cause = text_or(account_find_failure(resource, account_failing_since(known)),
 			 resource->cause);
@@ -207,7 +207,7 @@ static enum account_state account_why_not(struct look *look, const struct sample
 	return account_why_moved(look, resource, known);
 }
 
-static void account_read_resource(struct look *look, const struct sample_thing *resource)
+static void account_read_resource(struct look *look, const struct sample_entity *resource)
 {
 	enum account_state state = resource->state;
 	const char *cause = resource->cause;
@@ -215,54 +215,55 @@ static void account_read_resource(struct look *look, const struct sample_thing *
 		state = account_why_not(look, resource, &cause);
 	account_set(look->account, ACCOUNT_RESOURCE, resource->name, state, cause, resource->place);
 	look->account->guesses = false;
-	struct account_thing *thing =
+	struct account_entity *entity =
 		account_find_or_add(look->account, ACCOUNT_RESOURCE, resource->name);
 	if ((resource->traits & SAMPLE_CONTAINER) != 0)
-		thing->bundle = resource->resource;
+		entity->bundle = resource->resource;
 	if (state != ACCOUNT_UNKNOWN || cause == NULL)
 		return;
-	struct account_unknown *span = vec_last(&thing->unknown, sizeof(*span));
+	struct account_unknown *span = vec_last(&entity->unknown, sizeof(*span));
 	span->is_across = true;
 }
 
-/* Whether a thing that is gone was removed from the configuration, and is not merely unreported. */
-static bool account_is_removed(const struct look *look, const struct sample_thing *gone)
+/* Whether an entity that is gone was removed from the configuration, and is not merely
+ * unreported. */
+static bool account_is_removed(const struct look *look, const struct sample_entity *gone)
 {
 	if (gone->kind != ACCOUNT_SERVICE)
 		return look->summary->lists_resources;
-	const struct account_thing *known = account_find(look->account, gone->kind, gone->name);
+	const struct account_entity *known = account_find(look->account, gone->kind, gone->name);
 	if (known != NULL && known->is_direct)
 		return look->summary->unheard == NULL;
 	return !look->summary->lacks_backends;
 }
 
-static void account_forget(const struct look *look, const struct sample_thing *gone,
+static void account_forget(const struct look *look, const struct sample_entity *gone,
 			   bool is_removed)
 {
 	struct account *account = look->account;
 	if (account_find(account, gone->kind, gone->name) == NULL)
 		return;
-	struct account_thing *thing = account_find_or_add(account, gone->kind, gone->name);
+	struct account_entity *entity = account_find_or_add(account, gone->kind, gone->name);
 	const char *cause = NULL;
 	if (gone->kind == ACCOUNT_SERVICE)
-		account_services_end(account, thing);
-	const bool needs_status = gone->kind != ACCOUNT_SERVICE || thing->is_direct;
-	if (needs_status && (thing->state != ACCOUNT_UNKNOWN || thing->in_unknown))
+		account_services_end(account, entity);
+	const bool needs_status = gone->kind != ACCOUNT_SERVICE || entity->is_direct;
+	if (needs_status && (entity->state != ACCOUNT_UNKNOWN || entity->in_unknown))
 		cause = look->summary->unheard;
 	account_set(account, gone->kind, gone->name, ACCOUNT_UNKNOWN, cause, NULL);
 	if (!is_removed)
 		return;
 	/* A new resource of the same name has not moved from there. */
-	free(thing->place);
-	thing->place = NULL;
-	if (thing->outages.count > 0) {
-		struct account_outage *last = vec_last(&thing->outages, sizeof(*last));
+	free(entity->place);
+	entity->place = NULL;
+	if (entity->outages.count > 0) {
+		struct account_outage *last = vec_last(&entity->outages, sizeof(*last));
 		last->open = false;
 	}
 }
 
 /* Returns whether it may still be configured. */
-static bool account_read_gone(const struct look *look, const struct sample_thing *gone)
+static bool account_read_gone(const struct look *look, const struct sample_entity *gone)
 {
 	struct removals *removals = &look->account->removals;
 	if (removals_find(removals, gone->kind, gone->name, look->at_ms) != NULL)
@@ -276,15 +277,15 @@ static bool account_read_gone(const struct look *look, const struct sample_thing
 
 /* Whether the responding HAProxys have dropped a backend that a failed one still lists. If they
  * never had it, it is down with that one. */
-static bool account_is_leftover(const struct account *account, const struct sample_thing *service)
+static bool account_is_leftover(const struct account *account, const struct sample_entity *service)
 {
 	if ((service->traits & SAMPLE_OUTDATED) == 0)
 		return false;
-	const struct account_thing *known = account_find(account, service->kind, service->name);
+	const struct account_entity *known = account_find(account, service->kind, service->name);
 	return known != NULL && service->tables < known->tables;
 }
 
-static void account_read_service(struct account *account, const struct sample_thing *service)
+static void account_read_service(struct account *account, const struct sample_entity *service)
 {
 	account_services_read(account, service);
 	if ((service->traits & SAMPLE_OUTDATED) == 0 &&
@@ -294,30 +295,30 @@ static void account_read_service(struct account *account, const struct sample_th
 }
 
 /* Returns whether to read it at the next look, too: the cause of an outage depends on the time, and
- * on other things. */
-static bool account_read_thing(void *user, const struct sample_thing *thing)
+ * on other entities. */
+static bool account_read_entity(void *user, const struct sample_entity *entity)
 {
 	struct look *look = user;
-	if ((thing->traits & SAMPLE_GONE) != 0 || account_is_leftover(look->account, thing))
-		return account_read_gone(look, thing);
-	removals_end(&look->account->removals, thing->kind, thing->name, look->at_ms);
-	if ((thing->traits & SAMPLE_UNUSED) != 0)
-		account_services_forget_unused(look->account, thing->name);
-	if ((thing->traits & (SAMPLE_PART | SAMPLE_UNUSED)) != 0) {
-		account_forget(look, thing, false);
+	if ((entity->traits & SAMPLE_GONE) != 0 || account_is_leftover(look->account, entity))
+		return account_read_gone(look, entity);
+	removals_end(&look->account->removals, entity->kind, entity->name, look->at_ms);
+	if ((entity->traits & SAMPLE_UNUSED) != 0)
+		account_services_forget_unused(look->account, entity->name);
+	if ((entity->traits & (SAMPLE_PART | SAMPLE_UNUSED)) != 0) {
+		account_forget(look, entity, false);
 		return false;
 	}
-	switch (thing->kind) {
-	case ACCOUNT_NODE: account_read_node(look, thing); break;
-	case ACCOUNT_RESOURCE: account_read_resource(look, thing); break;
-	case ACCOUNT_SERVICE: account_read_service(look->account, thing); break;
+	switch (entity->kind) {
+	case ACCOUNT_NODE: account_read_node(look, entity); break;
+	case ACCOUNT_RESOURCE: account_read_resource(look, entity); break;
+	case ACCOUNT_SERVICE: account_read_service(look->account, entity); break;
 	default:
-		account_set(look->account, thing->kind, thing->name, thing->state, thing->cause,
-			    thing->place);
-		if (thing->resource != NULL)
-			account_set_resource(look->account, thing->name, thing->resource);
+		account_set(look->account, entity->kind, entity->name, entity->state, entity->cause,
+			    entity->place);
+		if (entity->resource != NULL)
+			account_set_resource(look->account, entity->name, entity->resource);
 	}
-	return thing->state != ACCOUNT_UP || (thing->traits & SAMPLE_IN_TRANSITION) != 0;
+	return entity->state != ACCOUNT_UP || (entity->traits & SAMPLE_IN_TRANSITION) != 0;
 }
 
 /* A node without quorum that the others have lost knows nothing of them. */
@@ -325,7 +326,7 @@ static bool account_is_cut_off(const struct account *account, const struct sampl
 {
 	if (!summary->lacks_quorum)
 		return false;
-	const struct account_thing *dc = account_find(account, ACCOUNT_NODE, summary->dc);
+	const struct account_entity *dc = account_find(account, ACCOUNT_NODE, summary->dc);
 	return dc != NULL && dc->state == ACCOUNT_DOWN;
 }
 
@@ -345,10 +346,10 @@ static void account_note_stop(struct account *account, bool is_stopped, int64_t 
 static int64_t account_find_shutdown_ms(const struct account *account)
 {
 	int64_t last_ms = account->begun_ms;
-	VEC_FOREACH (const struct account_thing, thing, &account->things) {
-		if (thing->kind != ACCOUNT_NODE || thing->state < ACCOUNT_PLANNED)
+	VEC_FOREACH (const struct account_entity, entity, &account->entities) {
+		if (entity->kind != ACCOUNT_NODE || entity->state < ACCOUNT_PLANNED)
 			continue;
-		const struct account_outage *outage = vec_last(&thing->outages, sizeof(*outage));
+		const struct account_outage *outage = vec_last(&entity->outages, sizeof(*outage));
 		last_ms = MAX(last_ms, outage->from_ms);
 	}
 	return last_ms;
@@ -404,12 +405,12 @@ void account_look(struct account *account, int64_t at_ms)
 		account->cluster = summary->cluster;
 	/* Causes come before their effects. */
 	account_read_change(&look);
-	sample_table_drain(samples, ACCOUNT_NODE, account_read_thing, &look);
+	sample_table_drain(samples, ACCOUNT_NODE, account_read_entity, &look);
 	account_read_stop(&look);
 	account_read_failure(&look);
-	sample_table_drain(samples, ACCOUNT_RESOURCE, account_read_thing, &look);
-	sample_table_drain(samples, ACCOUNT_APPLICATION, account_read_thing, &look);
-	sample_table_drain(samples, ACCOUNT_SERVICE, account_read_thing, &look);
+	sample_table_drain(samples, ACCOUNT_RESOURCE, account_read_entity, &look);
+	sample_table_drain(samples, ACCOUNT_APPLICATION, account_read_entity, &look);
+	sample_table_drain(samples, ACCOUNT_SERVICE, account_read_entity, &look);
 	account->lists_resources = account->lists_resources || summary->lists_resources;
 	account->hung_ms = summary->hung_ms;
 	account->sampled_ms = at_ms;
@@ -427,9 +428,9 @@ void account_end(struct account *account, int64_t at_ms)
 {
 	account_set_time(account, at_ms, 0);
 	account_note_stop(account, false, at_ms);
-	VEC_FOREACH (struct account_thing, thing, &account->things) {
-		account_services_end(account, thing);
-		account_end_thing(account, thing);
+	VEC_FOREACH (struct account_entity, entity, &account->entities) {
+		account_services_end(account, entity);
+		account_end_entity(account, entity);
 	}
 	if (account->is_blind) {
 		struct account_unknown *span = vec_last(&account->blind, sizeof(*span));

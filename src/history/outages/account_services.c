@@ -23,7 +23,7 @@
 
 /* The sample of a service, completed from the account. */
 struct entry {
-	const struct sample_thing *sample;
+	const struct sample_entity *sample;
 	enum account_state state;
 	unsigned traits; /* enum sample_trait */
 	bool guessed;
@@ -35,7 +35,7 @@ static bool account_services_has(const struct entry *entry, unsigned traits)
 	return (entry->traits & traits) != 0;
 }
 
-/* Takes the state of a thing's current outage, and returns its cause. NULL: it is in none. */
+/* Takes the state of an entity's current outage, and returns its cause. NULL: it is in none. */
 static const char *account_services_adopt(struct account *account, enum account_kind kind,
 					  const char *name, struct entry *entry)
 {
@@ -50,17 +50,17 @@ static const char *account_services_adopt(struct account *account, enum account_
 /* When a host is reachable again, its HAProxy stays silent until the next poll gets through. That
  * is not the reason if the host reports it as halted, or if only the diagnosis was in doubt. */
 static bool account_services_is_still_unheard(const struct account *account,
-					      const struct sample_thing *sample)
+					      const struct sample_entity *sample)
 {
 	if (sample->since_ms <= 0 || sample->since_ms > account->hung_ms ||
 	    (sample->traits & SAMPLE_HALTED) != 0)
 		return false;
-	const struct account_thing *known = account_find(account, ACCOUNT_SERVICE, sample->name);
+	const struct account_entity *known = account_find(account, ACCOUNT_SERVICE, sample->name);
 	return known != NULL && known->in_unknown && (known->traits & SAMPLE_ONLY_DIAGNOSED) == 0;
 }
 
 static struct entry account_services_complete(struct account *account,
-					      const struct sample_thing *sample)
+					      const struct sample_entity *sample)
 {
 	struct entry entry = { .sample = sample,
 			       .state = sample->state,
@@ -88,13 +88,13 @@ static struct entry account_services_complete(struct account *account,
 
 /* When the first of the signs that this sample confirms appeared; INT64_MAX: there is none. */
 static int64_t account_services_sign_ms(const struct account *account,
-					const struct account_thing *thing,
-					const struct sample_thing *sample)
+					const struct account_entity *entity,
+					const struct sample_entity *sample)
 {
 	int64_t first_ms = INT64_MAX;
 	for (size_t i = 0; i < ACCOUNT_SIGNS; i++) {
-		const int64_t sign_ms = thing->signs_ms[i];
-		if ((thing->traits & sample->traits & SAMPLE_SIGN(i)) != 0 &&
+		const int64_t sign_ms = entity->signs_ms[i];
+		if ((entity->traits & sample->traits & SAMPLE_SIGN(i)) != 0 &&
 		    sign_ms > account->begun_ms && account->looked_ms - sign_ms <= SIGN_MS)
 			first_ms = MIN(first_ms, sign_ms);
 	}
@@ -102,47 +102,47 @@ static int64_t account_services_sign_ms(const struct account *account,
 }
 
 /* Whether a service is being watched, and is in no outage. */
-static bool account_services_may_be_up(const struct account_thing *thing)
+static bool account_services_may_be_up(const struct account_entity *entity)
 {
-	return thing->state == ACCOUNT_UP || thing->in_unknown;
+	return entity->state == ACCOUNT_UP || entity->in_unknown;
 }
 
 /* Polls of a dead host time out before the cluster notices its loss. Takes back the periods of
  * unknown state and the uptime that were counted since the sign. */
-static void account_services_rewind(struct account_thing *thing, int64_t sign_ms)
+static void account_services_rewind(struct account_entity *entity, int64_t sign_ms)
 {
-	if (sign_ms > thing->since_ms)
+	if (sign_ms > entity->since_ms)
 		return;
-	int64_t up_ms = thing->since_ms - sign_ms;
-	for (; thing->unknown.count > 0; thing->unknown.count--) {
-		struct account_unknown *last = vec_last(&thing->unknown, sizeof(*last));
+	int64_t up_ms = entity->since_ms - sign_ms;
+	for (; entity->unknown.count > 0; entity->unknown.count--) {
+		struct account_unknown *last = vec_last(&entity->unknown, sizeof(*last));
 		const int64_t from_ms = MAX(last->from_ms, sign_ms);
-		const int64_t to_ms = MIN(last->to_ms, thing->since_ms);
+		const int64_t to_ms = MIN(last->to_ms, entity->since_ms);
 		up_ms -= MAX(to_ms - from_ms, 0);
 		if (last->from_ms < sign_ms) {
 			last->to_ms = MIN(last->to_ms, sign_ms);
 			break;
 		}
 	}
-	thing->known_ms -= up_ms;
-	thing->up_ms -= up_ms;
-	thing->since_ms = sign_ms;
-	thing->in_unknown = false;
+	entity->known_ms -= up_ms;
+	entity->up_ms -= up_ms;
+	entity->since_ms = sign_ms;
+	entity->in_unknown = false;
 }
 
 /* Sets the account's time to the beginning of the entry's state. An HAProxy that was known to hang
  * takes a service down only when the VIP comes to it. */
-static void account_services_backdate(struct account *account, struct account_thing *thing,
+static void account_services_backdate(struct account *account, struct account_entity *entity,
 				      const struct entry *entry)
 {
-	const struct sample_thing *sample = entry->sample;
+	const struct sample_entity *sample = entry->sample;
 	const int64_t at_ms = account->looked_ms;
 	int64_t since_ms = sample->since_ms > account->hung_ms ? sample->since_ms : at_ms;
 	if (sample->lasted_ms > 0)
 		since_ms = at_ms - sample->lasted_ms;
-	if (account_services_may_be_up(thing) && entry->state > ACCOUNT_UP) {
-		const int64_t sign_ms = account_services_sign_ms(account, thing, sample);
-		account_services_rewind(thing, sign_ms);
+	if (account_services_may_be_up(entity) && entry->state > ACCOUNT_UP) {
+		const int64_t sign_ms = account_services_sign_ms(account, entity, sample);
+		account_services_rewind(entity, sign_ms);
 		since_ms = MIN(since_ms, sign_ms);
 	}
 	account_set_time(account, since_ms > account->begun_ms ? MIN(since_ms, at_ms) : at_ms, -1);
@@ -172,69 +172,69 @@ static void account_services_continue(struct account_outage *outage, const struc
 
 /* Turns a short outage that has ended without any evidence but a timeout into a time of unknown
  * state. */
-static void account_services_retract_late(struct account *account, struct account_thing *thing,
+static void account_services_retract_late(struct account *account, struct account_entity *entity,
 					  int64_t from_ms)
 {
 	const int64_t at_ms = account->looked_ms;
 	if (at_ms - from_ms >= LATE_MS)
 		return;
-	thing->known_ms -= thing->since_ms - from_ms;
-	account_take_back(account, ACCOUNT_SERVICE, thing->name);
+	entity->known_ms -= entity->since_ms - from_ms;
+	account_take_back(account, ACCOUNT_SERVICE, entity->name);
 	account_set_time(account, from_ms, -1);
-	account_set(account, ACCOUNT_SERVICE, thing->name, ACCOUNT_UNKNOWN,
+	account_set(account, ACCOUNT_SERVICE, entity->name, ACCOUNT_UNKNOWN,
 		    "HAProxy was running, but a poll timed out", NULL);
 	account_set_time(account, at_ms, -1);
 }
 
 /* No source reports the failover of keepalived from a dead host as a fault: the host falls silent,
  * and then another one has its VIP. */
-static void account_services_note_takeover(struct account *account, struct account_thing *thing,
-					   const struct sample_thing *sample)
+static void account_services_note_takeover(struct account *account, struct account_entity *entity,
+					   const struct sample_entity *sample)
 {
 	const int64_t at_ms = account->looked_ms;
-	const int64_t silent_ms = thing->signs_ms[0]; /* SAMPLE_HOLDER_SILENT is the first */
+	const int64_t silent_ms = entity->signs_ms[0]; /* SAMPLE_HOLDER_SILENT is the first */
 	char cause[ACCOUNT_CAUSE_SIZE];
-	if ((thing->traits & SAMPLE_HOLDER_SILENT) == 0 || thing->state != ACCOUNT_UP ||
-	    at_ms - silent_ms > TAKEOVER_MS || thing->holder == NULL || sample->place == NULL ||
-	    strcmp(thing->holder, sample->place) == 0)
+	if ((entity->traits & SAMPLE_HOLDER_SILENT) == 0 || entity->state != ACCOUNT_UP ||
+	    at_ms - silent_ms > TAKEOVER_MS || entity->holder == NULL || sample->place == NULL ||
+	    strcmp(entity->holder, sample->place) == 0)
 		return;
 	snprintf(cause, sizeof(cause), "%.60s stopped responding; its VIP failed over to %.60s",
-		 thing->holder, sample->place);
+		 entity->holder, sample->place);
 	account_set_time(account, silent_ms, -1);
-	account_set(account, ACCOUNT_SERVICE, thing->name, ACCOUNT_DOWN, cause, NULL);
+	account_set(account, ACCOUNT_SERVICE, entity->name, ACCOUNT_DOWN, cause, NULL);
 	account_set_time(account, at_ms, -1);
-	struct account_outage *outage = vec_last(&thing->outages, sizeof(*outage));
+	struct account_outage *outage = vec_last(&entity->outages, sizeof(*outage));
 	outage->is_unlogged = outage->is_unreached = true;
-	thing->traits |= SAMPLE_UNREACHED; /* which the last sample could not know */
+	entity->traits |= SAMPLE_UNREACHED; /* which the last sample could not know */
 }
 
 /* Ends an outage before the HAProxy that now serves has been read: the VIP is back, or the process. */
-static void account_services_end_early(struct account *account, const struct account_thing *thing,
+static void account_services_end_early(struct account *account, const struct account_entity *entity,
 				       const struct account_outage *outage, struct entry *entry)
 {
 	const bool has_vip = (outage->of_resource || outage->of_vip) &&
 			     account_services_has(entry, SAMPLE_HAS_VIP);
-	const bool runs_again = (thing->traits & SAMPLE_HALTED) != 0 &&
+	const bool runs_again = (entity->traits & SAMPLE_HALTED) != 0 &&
 				account_services_has(entry, SAMPLE_ONLY_LATE) &&
 				outage->haproxy == entry->sample->haproxy;
 	if (!has_vip && !runs_again)
 		return;
-	account_set(account, ACCOUNT_SERVICE, thing->name, ACCOUNT_UP, NULL, NULL);
+	account_set(account, ACCOUNT_SERVICE, entity->name, ACCOUNT_UP, NULL, NULL);
 	entry->state = ACCOUNT_UNKNOWN;
 }
 
 /* Ends the current outage where planned work meets a diagnosed fault, so that neither counts as the
  * other. Returns whether it did. */
-static bool account_services_split(struct account *account, const struct account_thing *thing,
+static bool account_services_split(struct account *account, const struct account_entity *entity,
 				   const struct entry *entry)
 {
-	const char *name = thing->name;
+	const char *name = entity->name;
 	struct account_outage *outage = account_current_outage(account, ACCOUNT_SERVICE, name);
 	if (outage == NULL)
 		return false;
 	const bool work_begins =
 		outage->of_diagnosis && entry->state == ACCOUNT_PLANNED &&
-		(thing->traits & (SAMPLE_ONLY_DIAGNOSED | SAMPLE_IN_TRANSITION)) != 0;
+		(entity->traits & (SAMPLE_ONLY_DIAGNOSED | SAMPLE_IN_TRANSITION)) != 0;
 	const bool work_ends = outage->planned && entry->state == ACCOUNT_DOWN &&
 			       account_services_has(entry, SAMPLE_ONLY_DIAGNOSED);
 	if (!work_begins && !work_ends)
@@ -248,19 +248,19 @@ static bool account_services_split(struct account *account, const struct account
 
 /* Returns the outage that the service is in, or NULL. */
 static struct account_outage *
-account_services_note(struct account *account, struct account_thing *thing, struct entry *entry)
+account_services_note(struct account *account, struct account_entity *entity, struct entry *entry)
 {
 	const char *name = entry->sample->name;
 	const int64_t at_ms = account->looked_ms;
-	const bool is_apart = account_services_split(account, thing, entry);
+	const bool is_apart = account_services_split(account, entity, entry);
 	struct account_outage *outage = account_current_outage(account, ACCOUNT_SERVICE, name);
 	const bool begins = outage == NULL;
 	if (begins)
-		account_services_backdate(account, thing, entry);
+		account_services_backdate(account, entity, entry);
 	else if (outage->is_only_late && entry->state <= ACCOUNT_UP)
-		account_services_retract_late(account, thing, outage->from_ms);
+		account_services_retract_late(account, entity, outage->from_ms);
 	else
-		account_services_end_early(account, thing, outage, entry);
+		account_services_end_early(account, entity, outage, entry);
 	account->guesses = entry->guessed;
 	account_set(account, ACCOUNT_SERVICE, name, entry->state, entry->cause, NULL);
 	account->guesses = false;
@@ -289,7 +289,7 @@ static void account_services_note_need(const struct account *account,
 {
 	const size_t index = map_get(&account->names[ACCOUNT_RESOURCE], fact->text);
 	struct account_need *need = NULL;
-	if (index == MAP_NONE || account_thing_at(account, index)->bundle != NULL)
+	if (index == MAP_NONE || account_entity_at(account, index)->bundle != NULL)
 		return;
 	VEC_FOREACH (struct account_need, known, needs) {
 		if (known->resource == index)
@@ -305,21 +305,22 @@ static void account_services_note_need(const struct account *account,
 }
 
 /* A sign does not reach back across an outage or a gap in the recording. */
-static void account_services_remember(struct account_thing *thing,
-				      const struct sample_thing *sample, int64_t at_ms,
+static void account_services_remember(struct account_entity *entity,
+				      const struct sample_entity *sample, int64_t at_ms,
 				      bool keeps_signs)
 {
 	for (size_t i = 0; i < ACCOUNT_SIGNS; i++) {
-		if ((thing->traits & SAMPLE_SIGN(i)) == 0 || !keeps_signs)
-			thing->signs_ms[i] = at_ms;
+		if ((entity->traits & SAMPLE_SIGN(i)) == 0 || !keeps_signs)
+			entity->signs_ms[i] = at_ms;
 	}
-	thing->traits = sample->traits;
-	thing->holder = text_or(sample->place, thing->holder);
-	thing->is_direct = thing->is_direct || (sample->traits & SAMPLE_DIRECT) != 0;
+	entity->traits = sample->traits;
+	entity->holder = text_or(sample->place, entity->holder);
+	entity->is_direct = entity->is_direct || (sample->traits & SAMPLE_DIRECT) != 0;
 }
 
 /* Notes that the current needs of a service have lasted until the last complete look. */
-static void account_services_end_needs(const struct account *account, struct account_thing *service)
+static void account_services_end_needs(const struct account *account,
+				       struct account_entity *service)
 {
 	VEC_FOREACH (struct account_need, need, &service->needs) {
 		if (need->seen_ms == INT64_MAX)
@@ -327,56 +328,57 @@ static void account_services_end_needs(const struct account *account, struct acc
 	}
 }
 
-static void account_services_apply(struct account *account, struct account_thing *thing,
-				   const struct sample_thing *service)
+static void account_services_apply(struct account *account, struct account_entity *entity,
+				   const struct sample_entity *service)
 {
 	struct entry entry = account_services_complete(account, service);
-	account_services_note_takeover(account, thing, service);
-	const bool keeps_signs = account_services_may_be_up(thing);
-	struct account_outage *outage = account_services_note(account, thing, &entry);
-	if (outage != NULL && (thing->traits & SAMPLE_STRAY_VIP) != 0)
+	account_services_note_takeover(account, entity, service);
+	const bool keeps_signs = account_services_may_be_up(entity);
+	struct account_outage *outage = account_services_note(account, entity, &entry);
+	if (outage != NULL && (entity->traits & SAMPLE_STRAY_VIP) != 0)
 		outage->follows_stray = true;
-	account_services_remember(thing, service, account->looked_ms, keeps_signs);
-	account_services_end_needs(account, thing);
+	account_services_remember(entity, service, account->looked_ms, keeps_signs);
+	account_services_end_needs(account, entity);
 	for (size_t i = 0; i < service->fact_count; i++) {
 		const struct sample_fact *fact = &service->facts[i];
 		if (fact->kind == SAMPLE_ONLY_VIP ? account->recorded
-						  : outage != NULL || thing->is_direct)
-			account_services_note_need(account, fact, &thing->needs);
+						  : outage != NULL || entity->is_direct)
+			account_services_note_need(account, fact, &entity->needs);
 	}
 }
 
 /* Applies a claim from its beginning, once it has held for longer than the documents can lag. */
-static void account_services_confirm(struct account *account, struct account_thing *thing)
+static void account_services_confirm(struct account *account, struct account_entity *entity)
 {
 	const int64_t at_ms = account->looked_ms;
 	const int64_t within_ms = account->within_ms;
-	if (thing->claim_ms == 0 || at_ms - thing->claim_ms <= SKEW_MS)
+	if (entity->claim_ms == 0 || at_ms - entity->claim_ms <= SKEW_MS)
 		return;
-	account_set_time(account, thing->claim_ms, -1);
-	account_services_apply(account, thing, &thing->claim);
+	account_set_time(account, entity->claim_ms, -1);
+	account_services_apply(account, entity, &entity->claim);
 	account_set_time(account, at_ms, within_ms);
-	thing->claim_ms = 0;
+	entity->claim_ms = 0;
 }
 
-void account_services_read(struct account *account, const struct sample_thing *service)
+void account_services_read(struct account *account, const struct sample_entity *service)
 {
-	struct account_thing *thing = account_find_or_add(account, ACCOUNT_SERVICE, service->name);
-	account_causes_note(thing, service, account->looked_ms);
-	account_services_confirm(account, thing);
+	struct account_entity *entity =
+		account_find_or_add(account, ACCOUNT_SERVICE, service->name);
+	account_causes_note(entity, service, account->looked_ms);
+	account_services_confirm(account, entity);
 	const bool is_confirmed =
-		(thing->traits & SAMPLE_ONLY_DIAGNOSED) != 0 && thing->state == service->state;
+		(entity->traits & SAMPLE_ONLY_DIAGNOSED) != 0 && entity->state == service->state;
 	if ((service->traits & SAMPLE_ONLY_DIAGNOSED) == 0 || is_confirmed) {
-		thing->claim_ms = 0;
-		account_services_apply(account, thing, service);
+		entity->claim_ms = 0;
+		account_services_apply(account, entity, service);
 		return;
 	}
-	if (thing->claim_ms == 0 || thing->claim.state != service->state)
-		thing->claim_ms = account->looked_ms;
-	thing->claim = *service;
+	if (entity->claim_ms == 0 || entity->claim.state != service->state)
+		entity->claim_ms = account->looked_ms;
+	entity->claim = *service;
 }
 
-void account_services_end(struct account *account, struct account_thing *service)
+void account_services_end(struct account *account, struct account_entity *service)
 {
 	account_causes_note(service, NULL, account->looked_ms);
 	account_services_confirm(account, service);
@@ -388,15 +390,15 @@ void account_services_forget_unused(struct account *account, const char *name)
 {
 	if (account_find(account, ACCOUNT_SERVICE, name) == NULL)
 		return;
-	struct account_thing *thing = account_find_or_add(account, ACCOUNT_SERVICE, name);
+	struct account_entity *entity = account_find_or_add(account, ACCOUNT_SERVICE, name);
 	const int64_t current_ms =
-		thing->state == ACCOUNT_UNKNOWN ? 0 : account->looked_ms - thing->since_ms;
+		entity->state == ACCOUNT_UNKNOWN ? 0 : account->looked_ms - entity->since_ms;
 	/* The diagnosis calls a backend without traffic no outage, which is not the same as up. */
-	const bool has_worked = (thing->up_ms > 0 || thing->state == ACCOUNT_UP) &&
-				(thing->traits & SAMPLE_ONLY_DIAGNOSED) == 0;
-	if (has_worked || thing->outages.count > 1 || thing->known_ms + current_ms > FOUND_MS)
+	const bool has_worked = (entity->up_ms > 0 || entity->state == ACCOUNT_UP) &&
+				(entity->traits & SAMPLE_ONLY_DIAGNOSED) == 0;
+	if (has_worked || entity->outages.count > 1 || entity->known_ms + current_ms > FOUND_MS)
 		return;
-	thing->state = ACCOUNT_UNKNOWN;
-	thing->outages.count = 0;
-	thing->known_ms = thing->up_ms = thing->claim_ms = 0;
+	entity->state = ACCOUNT_UNKNOWN;
+	entity->outages.count = 0;
+	entity->known_ms = entity->up_ms = entity->claim_ms = 0;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The kinds of things that samples and accounts have, and their states. */
+/* The kinds of entities that samples and accounts have, and their states. */
 
 #pragma once
 
@@ -18,7 +18,7 @@ enum account_kind { ACCOUNT_KINDS(X) ACCOUNT_KIND_COUNT };
 #undef X
 
 enum account_state {
-	ACCOUNT_UNKNOWN = 0, /* nobody looked, or the thing is not there */
+	ACCOUNT_UNKNOWN = 0, /* nobody looked, or the entity is not there */
 	ACCOUNT_UP,
 	ACCOUNT_PLANNED, /* a person took it down */
 	ACCOUNT_MOVED, /* by the cluster, for a reason that is not known yet */

@@ -63,7 +63,7 @@ struct sample_fact {
 	int64_t at_ms; /* of a failure, or CLOCK_UNKNOWN */
 };
 
-struct sample_thing {
+struct sample_entity {
 	enum account_kind kind;
 	const char *name;
 	enum account_state state; /* ACCOUNT_MOVED: a resource is down for no visible reason */
@@ -116,7 +116,7 @@ struct sample_summary {
 /* It borrows texts from its cluster. */
 struct sample {
 	struct sample_summary summary;
-	struct vec things; /* struct sample_thing */
-	bool is_whole; /* else the things that it lacks are as in the sample before */
+	struct vec entities; /* struct sample_entity */
+	bool is_whole; /* else the entities that it lacks are as in the sample before */
 	struct arena *arena;
 };

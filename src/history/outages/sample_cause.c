@@ -34,7 +34,7 @@ static bool sample_cause_is_proof(const struct diagnosed_service *service,
 }
 
 bool sample_cause_read(const struct diagnosis *diagnosis, const struct diagnosed_service *service,
-		       struct arena *arena, struct sample_thing *out)
+		       struct arena *arena, struct sample_entity *out)
 {
 	if (service->state != HOP_DOWN || service->cause == PROBLEM_NO_CAUSE)
 		return false;

@@ -10,4 +10,4 @@
 
 /* Sets the problem and the root cause, if it has one. Returns whether that alone proves an outage. */
 bool sample_cause_read(const struct diagnosis *diagnosis, const struct diagnosed_service *service,
-		       struct arena *arena, struct sample_thing *out);
+		       struct arena *arena, struct sample_entity *out);

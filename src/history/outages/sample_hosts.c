@@ -96,7 +96,7 @@ bool sample_hosts_doubt_vips(const struct sample_hosts *hosts)
 }
 
 void sample_hosts_read_vip(const struct sample_hosts *hosts, uint32_t vip,
-			   struct sample_thing *service)
+			   struct sample_entity *service)
 {
 	const struct hop *hop = path_hop(hosts->path, vip);
 	const struct network_vip *seen = sample_hosts_find_vip(hosts, hop);

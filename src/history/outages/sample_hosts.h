@@ -28,7 +28,7 @@ bool sample_hosts_doubt_vips(const struct sample_hosts *hosts);
 
 /* Adds the traits and the place that follow from one of a service's VIPs. */
 void sample_hosts_read_vip(const struct sample_hosts *hosts, uint32_t vip,
-			   struct sample_thing *service);
+			   struct sample_entity *service);
 
 /* SAMPLE_HALTED, SAMPLE_ONLY_LATE or 0, for an HAProxy that is down. */
 unsigned sample_hosts_judge_haproxy(const struct sample_hosts *hosts, const struct hop *haproxy);

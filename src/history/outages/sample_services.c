@@ -29,7 +29,7 @@ struct sampler {
 	struct sample_hosts hosts;
 	struct arena *arena;
 	struct map down; /* the sample's resources that are not up */
-	struct sample_thing *service; /* the current one */
+	struct sample_entity *service; /* the current one */
 	struct vec needs; /* struct sample_fact, of that service */
 };
 
@@ -437,9 +437,9 @@ static void sample_services_read_diagnosis(struct sampler *s, uint32_t service)
 static void sample_services_judge(struct sampler *s, uint32_t service)
 {
 	const struct hop *hop = path_hop(s->path, service);
-	*s->service = (struct sample_thing){ .kind = ACCOUNT_SERVICE,
-					     .name = text_or(hop->name, ACCOUNT_NO_NAME),
-					     .state = ACCOUNT_UP };
+	*s->service = (struct sample_entity){ .kind = ACCOUNT_SERVICE,
+					      .name = text_or(hop->name, ACCOUNT_NO_NAME),
+					      .state = ACCOUNT_UP };
 	if (s->diagnosis != NULL)
 		sample_services_read_diagnosis(s, service);
 	else
@@ -496,23 +496,23 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster,
 	s.hosts = sample_hosts_make(s.path);
 	if (sample_hosts_doubt_vips(&s.hosts))
 		path_solve(s.path);
-	VEC_FOREACH (const struct sample_thing, thing, &sample->things) {
-		if (thing->kind == ACCOUNT_RESOURCE && thing->state != ACCOUNT_UP &&
-		    (thing->traits & SAMPLE_CONTAINER) == 0)
-			map_add(&s.down, thing->name, 0);
+	VEC_FOREACH (const struct sample_entity, entity, &sample->entities) {
+		if (entity->kind == ACCOUNT_RESOURCE && entity->state != ACCOUNT_UP &&
+		    (entity->traits & SAMPLE_CONTAINER) == 0)
+			map_add(&s.down, entity->name, 0);
 	}
 	VEC_FOREACH (const uint32_t, service, &s.path->services) {
 		/* Saved states are too far apart. Their outages come from the resources' events. */
 		if (path_hop(s.path, *service)->at == PATH_NONE && !is_recorded)
 			continue;
-		s.service = vec_push(&sample->things, sizeof(*s.service));
+		s.service = vec_push(&sample->entities, sizeof(*s.service));
 		sample_services_judge(&s, *service);
 	}
 	for (size_t i = 0; i < cluster->service_count; i++) {
 		const struct cluster_service *service = &cluster->services[i];
 		if (service->purpose == PURPOSE_UNUSED &&
 		    path_service(s.path, service->backend) == PATH_NONE)
-			VEC_ADD(&sample->things, struct sample_thing, .kind = ACCOUNT_SERVICE,
+			VEC_ADD(&sample->entities, struct sample_entity, .kind = ACCOUNT_SERVICE,
 				.name = text_or(service->backend, ACCOUNT_NO_NAME),
 				.traits = SAMPLE_UNUSED);
 	}

@@ -109,15 +109,15 @@ static bool sample_stopped_is_down(const struct cluster *cluster, enum cluster_s
 	return true;
 }
 
-static void sample_stopped_take_down(enum cluster_stop stop, struct sample_thing *thing)
+static void sample_stopped_take_down(enum cluster_stop stop, struct sample_entity *entity)
 {
 	const bool is_planned = stop != CLUSTER_STOP_UNSEEN;
-	thing->state = is_planned ? ACCOUNT_PLANNED : ACCOUNT_DOWN;
-	thing->cause = is_planned ? "the cluster was stopped" : "Pacemaker was not running";
-	thing->place = NULL;
+	entity->state = is_planned ? ACCOUNT_PLANNED : ACCOUNT_DOWN;
+	entity->cause = is_planned ? "the cluster was stopped" : "Pacemaker was not running";
+	entity->place = NULL;
 }
 
-void sample_stopped_anticipate(const struct cluster *cluster, struct sample_thing *resource)
+void sample_stopped_anticipate(const struct cluster *cluster, struct sample_entity *resource)
 {
 	const struct members members = sample_stopped_count(cluster);
 	if (members.leaving > 0 && members.staying + members.unclean == 0)
@@ -125,16 +125,16 @@ void sample_stopped_anticipate(const struct cluster *cluster, struct sample_thin
 }
 
 void sample_stopped_apply(const struct cluster *cluster, enum cluster_stop stop, size_t resource,
-			  struct sample_thing *thing)
+			  struct sample_entity *entity)
 {
-	if (stop == CLUSTER_STOP_NONE || thing->state == ACCOUNT_PLANNED ||
-	    thing->state == ACCOUNT_DOWN)
+	if (stop == CLUSTER_STOP_NONE || entity->state == ACCOUNT_PLANNED ||
+	    entity->state == ACCOUNT_DOWN)
 		return;
-	if (resource == CLUSTER_NONE || thing->state == ACCOUNT_MOVED ||
+	if (resource == CLUSTER_NONE || entity->state == ACCOUNT_MOVED ||
 	    sample_stopped_is_down(cluster, stop, pcmk_unit(cluster->pacemaker, resource)))
-		sample_stopped_take_down(stop, thing);
+		sample_stopped_take_down(stop, entity);
 	else
-		thing->traits = SAMPLE_GONE;
+		entity->traits = SAMPLE_GONE;
 }
 
 /* The stopped resource that a service or route cannot work without, or CLUSTER_NONE. */
@@ -174,11 +174,11 @@ static size_t sample_stopped_find_cause(const struct path *path, enum cluster_st
 	return resource;
 }
 
-static struct sample_thing sample_stopped_make_service(const struct hop *hop, const char *resource,
-						       struct arena *arena)
+static struct sample_entity sample_stopped_make_service(const struct hop *hop, const char *resource,
+							struct arena *arena)
 {
 	const struct sample_fact need = { .kind = SAMPLE_NEEDS, .text = resource };
-	return (struct sample_thing){
+	return (struct sample_entity){
 		.kind = ACCOUNT_SERVICE,
 		.name = arena_strdup(arena, hop->name),
 		.traits = SAMPLE_OF_RESOURCE | SAMPLE_UNREACHED |
@@ -194,10 +194,10 @@ void sample_stopped_add_services(const struct cluster *cluster, enum cluster_sto
 	if (stop == CLUSTER_STOP_NONE)
 		return;
 	struct map listed = { 0 };
-	for (size_t i = 0; i < sample->things.count; i++) {
-		const struct sample_thing *things = sample->things.items;
-		if (things[i].kind == ACCOUNT_SERVICE)
-			map_add(&listed, things[i].name, i);
+	for (size_t i = 0; i < sample->entities.count; i++) {
+		const struct sample_entity *entities = sample->entities.items;
+		if (entities[i].kind == ACCOUNT_SERVICE)
+			map_add(&listed, entities[i].name, i);
 	}
 	struct path *path = path_build_last_known(cluster);
 	VEC_FOREACH (const uint32_t, service, &path->services) {
@@ -205,14 +205,14 @@ void sample_stopped_add_services(const struct cluster *cluster, enum cluster_sto
 		const size_t resource = sample_stopped_find_cause(path, stop, *service);
 		if (resource == CLUSTER_NONE || hop->name == NULL)
 			continue;
-		struct sample_thing down = sample_stopped_make_service(
+		struct sample_entity down = sample_stopped_make_service(
 			hop, cluster->pacemaker->resources[resource].id, sample->arena);
 		sample_stopped_take_down(stop, &down);
 		const size_t at = map_get(&listed, down.name);
 		if (at == MAP_NONE)
-			VEC_PUSH(&sample->things, struct sample_thing, down);
+			VEC_PUSH(&sample->entities, struct sample_entity, down);
 		else
-			((struct sample_thing *)sample->things.items)[at] = down;
+			((struct sample_entity *)sample->entities.items)[at] = down;
 	}
 	path_free(path);
 	map_done(&listed);

@@ -22,12 +22,12 @@ enum cluster_stop sample_stopped_judge(const struct cluster *cluster, struct sto
 
 /* Takes down a resource that is stopping while the last nodes shut down: no later status will have
  * its operation. */
-void sample_stopped_anticipate(const struct cluster *cluster, struct sample_thing *resource);
+void sample_stopped_anticipate(const struct cluster *cluster, struct sample_entity *resource);
 
 /* Turns the sample of a node, resource or application in the last status into that after the stop.
  * `resource`: its index in cluster.resources; CLUSTER_NONE for a node. */
 void sample_stopped_apply(const struct cluster *cluster, enum cluster_stop stop, size_t resource,
-			  struct sample_thing *thing);
+			  struct sample_entity *entity);
 
 /* Takes down the services that need Pacemaker, and adds those that only a status lists. */
 void sample_stopped_add_services(const struct cluster *cluster, enum cluster_stop stop,

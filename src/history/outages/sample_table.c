@@ -14,16 +14,16 @@
 #include "base/same.h"
 
 struct slot {
-	struct sample_thing thing;
+	struct sample_entity entity;
 	uint64_t turn; /* of the last sample that had it */
 	bool is_pending;
 };
 
-/* The things of one kind. */
+/* The entities of one kind. */
 struct shelf {
 	struct vec slots;
 	struct map names; /* to slots */
-	size_t next; /* the likely next slot: samples list things in the same order */
+	size_t next; /* the likely next slot: samples list entities in the same order */
 	struct vec pending; /* int64_t: slots */
 	bool is_sorted;
 };
@@ -68,25 +68,25 @@ static void sample_table_make_pending(struct shelf *shelf, struct slot *slot)
 }
 
 static struct slot *sample_table_get_slot(struct sample_table *table,
-					  const struct sample_thing *thing)
+					  const struct sample_entity *entity)
 {
-	struct shelf *shelf = &table->shelves[thing->kind];
+	struct shelf *shelf = &table->shelves[entity->kind];
 	const struct slot *slots = shelf->slots.items;
 	size_t at = shelf->next;
-	if (at >= shelf->slots.count || strcmp(slots[at].thing.name, thing->name) != 0)
-		at = map_get(&shelf->names, thing->name);
+	if (at >= shelf->slots.count || strcmp(slots[at].entity.name, entity->name) != 0)
+		at = map_get(&shelf->names, entity->name);
 	if (at == MAP_NONE) {
-		const char *name = intern_string(table->texts, thing->name);
+		const char *name = intern_string(table->texts, entity->name);
 		at = shelf->slots.count;
 		map_add(&shelf->names, name, at);
 		VEC_ADD(&shelf->slots, struct slot,
-			.thing = { .kind = thing->kind, .name = name, .traits = SAMPLE_GONE });
+			.entity = { .kind = entity->kind, .name = name, .traits = SAMPLE_GONE });
 	}
 	shelf->next = at + 1;
 	return (struct slot *)shelf->slots.items + at;
 }
 
-static bool sample_table_is_same(const struct sample_thing *a, const struct sample_thing *b)
+static bool sample_table_is_same(const struct sample_entity *a, const struct sample_entity *b)
 {
 	if (a->state != b->state || a->traits != b->traits || a->fact_count != b->fact_count)
 		return false;
@@ -103,36 +103,36 @@ static bool sample_table_is_same(const struct sample_thing *a, const struct samp
 	       same_or_none(a->root_cause, b->root_cause);
 }
 
-static void sample_table_put(struct sample_table *table, struct sample_thing thing)
+static void sample_table_put(struct sample_table *table, struct sample_entity entity)
 {
-	struct slot *slot = sample_table_get_slot(table, &thing);
+	struct slot *slot = sample_table_get_slot(table, &entity);
 	slot->turn = table->turn;
-	if (sample_table_is_same(&slot->thing, &thing))
+	if (sample_table_is_same(&slot->entity, &entity))
 		return;
 	struct sample_fact *facts =
-		arena_copy(table->arena, thing.facts, thing.fact_count, sizeof(*facts));
-	for (size_t i = 0; i < thing.fact_count; i++)
+		arena_copy(table->arena, entity.facts, entity.fact_count, sizeof(*facts));
+	for (size_t i = 0; i < entity.fact_count; i++)
 		facts[i].text = intern_string(table->texts, facts[i].text);
-	thing.facts = facts;
-	thing.name = slot->thing.name;
-	thing.cause = intern_string(table->texts, thing.cause);
-	thing.problem = intern_string(table->texts, thing.problem);
-	thing.root_cause = intern_string(table->texts, thing.root_cause);
-	thing.place = intern_string(table->texts, thing.place);
-	thing.resource = intern_string(table->texts, thing.resource);
-	slot->thing = thing;
-	sample_table_make_pending(&table->shelves[thing.kind], slot);
+	entity.facts = facts;
+	entity.name = slot->entity.name;
+	entity.cause = intern_string(table->texts, entity.cause);
+	entity.problem = intern_string(table->texts, entity.problem);
+	entity.root_cause = intern_string(table->texts, entity.root_cause);
+	entity.place = intern_string(table->texts, entity.place);
+	entity.resource = intern_string(table->texts, entity.resource);
+	slot->entity = entity;
+	sample_table_make_pending(&table->shelves[entity.kind], slot);
 }
 
 static void sample_table_mark_gone(struct shelf *shelf, uint64_t turn)
 {
 	VEC_FOREACH (struct slot, slot, &shelf->slots) {
-		if (slot->turn == turn || slot->thing.traits == SAMPLE_GONE)
+		if (slot->turn == turn || slot->entity.traits == SAMPLE_GONE)
 			continue;
-		const struct sample_thing gone = { .kind = slot->thing.kind,
-						   .name = slot->thing.name,
-						   .traits = SAMPLE_GONE };
-		slot->thing = gone;
+		const struct sample_entity gone = { .kind = slot->entity.kind,
+						    .name = slot->entity.name,
+						    .traits = SAMPLE_GONE };
+		slot->entity = gone;
 		sample_table_make_pending(shelf, slot);
 	}
 }
@@ -146,8 +146,8 @@ void sample_table_update(struct sample_table *table, const struct sample *sample
 	for (size_t i = 0; i < ARRAY_SIZE(texts); i++)
 		*texts[i] = intern_string(table->texts, *texts[i]);
 	table->turn++;
-	VEC_FOREACH (const struct sample_thing, thing, &sample->things)
-		sample_table_put(table, *thing);
+	VEC_FOREACH (const struct sample_entity, entity, &sample->entities)
+		sample_table_put(table, *entity);
 	for (size_t i = 0; sample->is_whole && i < ACCOUNT_KIND_COUNT; i++)
 		sample_table_mark_gone(&table->shelves[i], table->turn);
 }
@@ -166,7 +166,7 @@ void sample_table_touch(struct sample_table *table)
 }
 
 void sample_table_drain(struct sample_table *table, enum account_kind kind,
-			bool (*visit)(void *user, const struct sample_thing *thing), void *user)
+			bool (*visit)(void *user, const struct sample_entity *entity), void *user)
 {
 	struct shelf *shelf = &table->shelves[kind];
 	int64_t *pending = shelf->pending.items;
@@ -176,7 +176,7 @@ void sample_table_drain(struct sample_table *table, enum account_kind kind,
 	shelf->is_sorted = true;
 	for (size_t i = 0; i < shelf->pending.count; i++) {
 		struct slot *slot = (struct slot *)shelf->slots.items + pending[i];
-		slot->is_pending = visit(user, &slot->thing);
+		slot->is_pending = visit(user, &slot->entity);
 		if (slot->is_pending)
 			pending[kept++] = pending[i];
 	}

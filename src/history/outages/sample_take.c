@@ -18,12 +18,12 @@
 #include "model/cluster.h"
 #include "model/visibility.h"
 
-static struct sample_thing *sample_add(struct sample *sample, enum account_kind kind,
-				       const char *name)
+static struct sample_entity *sample_add(struct sample *sample, enum account_kind kind,
+					const char *name)
 {
-	VEC_ADD(&sample->things, struct sample_thing, .kind = kind,
+	VEC_ADD(&sample->entities, struct sample_entity, .kind = kind,
 		.name = text_or(name, ACCOUNT_NO_NAME), .state = ACCOUNT_UP);
-	return vec_last(&sample->things, sizeof(struct sample_thing));
+	return vec_last(&sample->entities, sizeof(struct sample_entity));
 }
 
 static void sample_add_part(struct sample *sample, enum account_kind kind, const char *name)
@@ -137,16 +137,16 @@ static void sample_add_node(struct sample *sample, const struct pacemaker *pacem
 		return;
 	}
 	const char *predicate = "";
-	struct sample_thing *thing = sample_add(sample, ACCOUNT_NODE, node->name);
-	thing->state = sample_node_state(pacemaker, node, &predicate);
-	if (thing->state == ACCOUNT_UP)
+	struct sample_entity *entity = sample_add(sample, ACCOUNT_NODE, node->name);
+	entity->state = sample_node_state(pacemaker, node, &predicate);
+	if (entity->state == ACCOUNT_UP)
 		return;
 	/* It names the node, because the outages of its resources have the same cause. */
-	thing->cause = arena_printf(sample->arena, "%.100s %s", thing->name, predicate);
-	if (thing->state == ACCOUNT_PLANNED && node->online == TRI_FALSE &&
+	entity->cause = arena_printf(sample->arena, "%.100s %s", entity->name, predicate);
+	if (entity->state == ACCOUNT_PLANNED && node->online == TRI_FALSE &&
 	    sample_find_carrier(pacemaker, node) == SIZE_MAX) {
-		thing->traits = SAMPLE_OFFLINE;
-		thing->since_ms = pcmk_fenced_ms(pacemaker, node->name, INT64_MAX);
+		entity->traits = SAMPLE_OFFLINE;
+		entity->since_ms = pcmk_fenced_ms(pacemaker, node->name, INT64_MAX);
 	}
 }
 
@@ -181,51 +181,51 @@ static void sample_list_bans(const struct pacemaker *pacemaker, size_t index, st
 	}
 }
 
-static void sample_explain_resource(struct sample_thing *thing, const struct cluster *cluster,
+static void sample_explain_resource(struct sample_entity *entity, const struct cluster *cluster,
 				    size_t head, const struct resource_health *health,
 				    struct arena *arena)
 {
 	const struct pacemaker *pacemaker = cluster->pacemaker;
 	struct vec facts = { 0 };
 	if (pcmk_is_kept_stopped(pacemaker, head)) {
-		thing->state = ACCOUNT_PLANNED;
-		thing->cause = "it was disabled";
+		entity->state = ACCOUNT_PLANNED;
+		entity->cause = "it was disabled";
 		return;
 	}
 	if (sample_hosts_is_node_across(cluster, health->lost_on)) {
-		thing->state = ACCOUNT_UNKNOWN;
-		thing->cause = "it was on the other side of a partition";
+		entity->state = ACCOUNT_UNKNOWN;
+		entity->cause = "it was on the other side of a partition";
 		return;
 	}
-	thing->state = ACCOUNT_MOVED;
-	thing->place = health->lost_on;
+	entity->state = ACCOUNT_MOVED;
+	entity->place = health->lost_on;
 	if (health->failed_on != NULL) {
-		thing->state = ACCOUNT_DOWN;
-		thing->cause = arena_printf(arena, "it failed on %s", health->failed_on);
+		entity->state = ACCOUNT_DOWN;
+		entity->cause = arena_printf(arena, "it failed on %s", health->failed_on);
 	}
 	sample_list_failures(pacemaker, pacemaker->resources[head].id, health->failed_on, arena,
 			     &facts);
 	sample_list_bans(pacemaker, head, &facts);
-	thing->fact_count = facts.count;
-	thing->facts = vec_give(&facts, sizeof(struct sample_fact), arena);
+	entity->fact_count = facts.count;
+	entity->facts = vec_give(&facts, sizeof(struct sample_fact), arena);
 }
 
-static struct sample_thing *sample_add_instances(struct sample *sample,
-						 const struct cluster *cluster, size_t head,
-						 const char *name, struct resource_health health)
+static struct sample_entity *sample_add_instances(struct sample *sample,
+						  const struct cluster *cluster, size_t head,
+						  const char *name, struct resource_health health)
 {
-	struct sample_thing *thing = sample_add(sample, ACCOUNT_RESOURCE, name);
+	struct sample_entity *entity = sample_add(sample, ACCOUNT_RESOURCE, name);
 	/* account_align() adds the time that a start or stop takes, from the operations. */
 	const bool is_moving = health.transition != FAULT_NONE &&
 			       !cluster_is_promotable(cluster, pcmk_unit(cluster->pacemaker, head));
 	if (!health.serves && !is_moving)
-		sample_explain_resource(thing, cluster, head, &health, sample->arena);
+		sample_explain_resource(entity, cluster, head, &health, sample->arena);
 	else if (health.promoted == 1 || health.count == 1)
-		thing->place = health.node;
+		entity->place = health.node;
 	if (!health.serves && is_moving && health.transition == FAULT_STOPPING)
-		sample_stopped_anticipate(cluster, thing);
-	sample_stopped_apply(cluster, sample->summary.stop, head, thing);
-	return thing;
+		sample_stopped_anticipate(cluster, entity);
+	sample_stopped_apply(cluster, sample->summary.stop, head, entity);
+	return entity;
 }
 
 static void sample_add_resource(struct sample *sample, const struct cluster *cluster, size_t head)
@@ -248,8 +248,8 @@ static void sample_add_resource(struct sample *sample, const struct cluster *clu
 	if ((size_t)r->parent == replica.bundle + 1)
 		sample_add_instances(sample, cluster, head, replica.name,
 				     resource_health_of_peers(cluster, head));
-	struct sample_thing *container = sample_add_instances(sample, cluster, head, r->id,
-							      resource_health_of(cluster, head));
+	struct sample_entity *container = sample_add_instances(sample, cluster, head, r->id,
+							       resource_health_of(cluster, head));
 	container->traits |= SAMPLE_CONTAINER;
 	container->resource = replica.name;
 }
@@ -272,18 +272,18 @@ static void sample_add_application(struct sample *sample, const struct cluster *
 {
 	if (application->service != NULL)
 		return;
-	struct sample_thing *thing = sample_add(sample, ACCOUNT_APPLICATION,
-						text_or(application->title, application->resource));
-	thing->state = sample_application_state(application);
-	thing->resource = application->resource;
-	if (thing->state != ACCOUNT_UP)
-		thing->cause = application->text;
+	struct sample_entity *entity = sample_add(
+		sample, ACCOUNT_APPLICATION, text_or(application->title, application->resource));
+	entity->state = sample_application_state(application);
+	entity->resource = application->resource;
+	if (entity->state != ACCOUNT_UP)
+		entity->cause = application->text;
 	for (size_t i = 0; i < application->node_count; i++) {
 		if (application->nodes[i].role == APPLICATION_PRIMARY)
-			thing->place = application->nodes[i].node;
+			entity->place = application->nodes[i].node;
 	}
 	sample_stopped_apply(cluster, sample->summary.stop,
-			     cluster_resource_first(cluster, application->resource), thing);
+			     cluster_resource_first(cluster, application->resource), entity);
 }
 
 static void sample_read_status(struct sample *sample, const struct cluster *cluster)
@@ -320,7 +320,7 @@ struct sample sample_take_nodes(const struct cluster *cluster, enum cluster_stop
 		return sample;
 	for (size_t i = 0; i < pacemaker->node_count; i++)
 		sample_add_node(&sample, pacemaker, &pacemaker->nodes[i]);
-	VEC_FOREACH (struct sample_thing, node, &sample.things)
+	VEC_FOREACH (struct sample_entity, node, &sample.entities)
 		sample_stopped_apply(cluster, summary->stop, CLUSTER_NONE, node);
 	return sample;
 }
@@ -330,12 +330,12 @@ static void sample_count_tables(struct sample *sample, const struct cluster *clu
 {
 	if (cluster->instance_count < 2)
 		return;
-	struct sample_thing *things = sample->things.items;
+	struct sample_entity *entities = sample->entities.items;
 	struct map backends = { 0 };
 	struct map failed = { 0 };
-	for (size_t i = 0; i < sample->things.count; i++) {
-		if (things[i].kind == ACCOUNT_SERVICE)
-			map_add(&backends, things[i].name, i);
+	for (size_t i = 0; i < sample->entities.count; i++) {
+		if (entities[i].kind == ACCOUNT_SERVICE)
+			map_add(&backends, entities[i].name, i);
 	}
 	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
@@ -346,10 +346,10 @@ static void sample_count_tables(struct sample *sample, const struct cluster *clu
 		const size_t at = map_get(&backends, cluster->services[i].backend);
 		if (at == MAP_NONE)
 			continue;
-		if (things[at].tables++ == 0)
-			things[at].traits |= SAMPLE_OUTDATED;
+		if (entities[at].tables++ == 0)
+			entities[at].traits |= SAMPLE_OUTDATED;
 		if (map_get(&failed, cluster->services[i].instance) == MAP_NONE)
-			things[at].traits &= ~(unsigned)SAMPLE_OUTDATED;
+			entities[at].traits &= ~(unsigned)SAMPLE_OUTDATED;
 	}
 	map_done(&backends);
 	map_done(&failed);
@@ -374,6 +374,6 @@ struct sample sample_take(const struct cluster *cluster, const struct diagnosis 
 
 void sample_done(struct sample *sample)
 {
-	vec_done(&sample->things);
+	vec_done(&sample->entities);
 	arena_free(sample->arena);
 }

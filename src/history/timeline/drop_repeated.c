@@ -19,49 +19,49 @@
 /* The scheduler repeats a state that lasts every 15 minutes, and with each other decision. */
 #define AGAIN_MS ((int64_t)20 * 60 * 1000)
 
-/* Things that have a state. */
-enum thing {
-	THING_NONE = 0,
-	THING_NODE,
-	THING_QUORUM,
-	THING_DC,
-	THING_LINK,
-	THING_SERVER,
-	THING_PRIMARY,
-	THING_DAEMON,
-	THING_TWICE
+/* Entities that have a state. */
+enum entity {
+	ENTITY_NONE = 0,
+	ENTITY_NODE,
+	ENTITY_QUORUM,
+	ENTITY_DC,
+	ENTITY_LINK,
+	ENTITY_SERVER,
+	ENTITY_PRIMARY,
+	ENTITY_DAEMON,
+	ENTITY_TWICE
 };
 
-static enum thing drop_thing(enum timeline_kind kind)
+static enum entity drop_entity(enum timeline_kind kind)
 {
 	switch (kind) {
 	case TIMELINE_NODE_LOST:
 	case TIMELINE_NODE_LEFT:
-	case TIMELINE_NODE_JOINED: return THING_NODE;
+	case TIMELINE_NODE_JOINED: return ENTITY_NODE;
 	case TIMELINE_QUORUM_LOST:
-	case TIMELINE_QUORUM_GAINED: return THING_QUORUM;
-	case TIMELINE_NEW_DC: return THING_DC;
+	case TIMELINE_QUORUM_GAINED: return ENTITY_QUORUM;
+	case TIMELINE_NEW_DC: return ENTITY_DC;
 	case TIMELINE_PACEMAKER_STARTED:
-	case TIMELINE_PACEMAKER_STOPPED: return THING_DAEMON;
-	case TIMELINE_RAN_TWICE: return THING_TWICE;
+	case TIMELINE_PACEMAKER_STOPPED: return ENTITY_DAEMON;
+	case TIMELINE_RAN_TWICE: return ENTITY_TWICE;
 	case TIMELINE_LINK_DOWN:
-	case TIMELINE_LINK_UP: return THING_LINK;
+	case TIMELINE_LINK_UP: return ENTITY_LINK;
 	case TIMELINE_SERVER_DOWN:
 	case TIMELINE_SERVER_UP:
 	case TIMELINE_SERVER_MAINTENANCE:
 	case TIMELINE_SERVER_DRAIN:
 	case TIMELINE_BACKEND_DOWN:
 	case TIMELINE_TWO_PRIMARIES:
-	case TIMELINE_BACKEND_UP: return THING_SERVER;
-	case TIMELINE_SWITCHOVER: return THING_PRIMARY;
-	default: return THING_NONE;
+	case TIMELINE_BACKEND_UP: return ENTITY_SERVER;
+	case TIMELINE_SWITCHOVER: return ENTITY_PRIMARY;
+	default: return ENTITY_NONE;
 	}
 }
 
 struct sieve {
 	const struct reported *said;
 	struct timeline_event *events; /* the kept ones come first */
-	struct map lasts; /* by thing: its last kept event */
+	struct map lasts; /* by entity: its last kept event */
 	struct map gone; /* by node: the last kept event that shows its absence */
 };
 
@@ -74,16 +74,16 @@ static int drop_by_time(const void *a, const void *b)
 	return (x->kind > y->kind) - (x->kind < y->kind);
 }
 
-static const char *drop_key(const struct sieve *sieve, enum thing thing,
+static const char *drop_key(const struct sieve *sieve, enum entity entity,
 			    const struct timeline_event *event)
 {
-	if (thing == THING_QUORUM || thing == THING_DC)
-		return thing == THING_DC ? "DC" : "quorum";
+	if (entity == ENTITY_QUORUM || entity == ENTITY_DC)
+		return entity == ENTITY_DC ? "DC" : "quorum";
 	/* All HAProxys see the same switchover. */
-	if (thing == THING_PRIMARY)
-		return arena_printf(sieve->said->arena, "%d %s", (int)thing, event->backend);
-	return arena_printf(sieve->said->arena, "%d %s %s", (int)thing, text_or(event->node, ""),
-			    thing == THING_NODE || thing == THING_DAEMON ? "" : event->subject);
+	if (entity == ENTITY_PRIMARY)
+		return arena_printf(sieve->said->arena, "%d %s", (int)entity, event->backend);
+	return arena_printf(sieve->said->arena, "%d %s %s", (int)entity, text_or(event->node, ""),
+			    entity == ENTITY_NODE || entity == ENTITY_DAEMON ? "" : event->subject);
 }
 
 static bool drop_is_gone_since(const struct sieve *sieve, const char *node,
@@ -103,23 +103,23 @@ static bool drop_somebody_stayed(const struct sieve *sieve, const struct timelin
 	return false;
 }
 
-static bool drop_is_repetition(const struct sieve *sieve, enum thing thing,
+static bool drop_is_repetition(const struct sieve *sieve, enum entity entity,
 			       const struct timeline_event *last,
 			       const struct timeline_event *event)
 {
-	if (thing == THING_DC)
+	if (entity == ENTITY_DC)
 		return same_text(last->node, event->node) &&
 		       !drop_is_gone_since(sieve, event->node, last);
-	if (thing == THING_NODE && event->kind != TIMELINE_NODE_JOINED)
+	if (entity == ENTITY_NODE && event->kind != TIMELINE_NODE_JOINED)
 		return last->kind != TIMELINE_NODE_JOINED && event->at_ms - last->at_ms <= SIGHT_MS;
 	if (last->kind != event->kind || !same_or_none(last->server, event->server))
 		return false;
-	if (thing == THING_TWICE)
+	if (entity == ENTITY_TWICE)
 		return event->at_ms - last->at_ms <= AGAIN_MS;
 	/* After a power cut nothing reports a stop, so a second start is real. A stop is reported twice: when it begins, and when all
 	 * daemons have stopped. */
-	if (thing == THING_DAEMON) {
-		size_t at = map_get(&sieve->lasts, drop_key(sieve, THING_NODE, event));
+	if (entity == ENTITY_DAEMON) {
+		size_t at = map_get(&sieve->lasts, drop_key(sieve, ENTITY_NODE, event));
 		return event->kind == TIMELINE_PACEMAKER_STOPPED &&
 		       (at == MAP_NONE || sieve->events[at].kind != TIMELINE_NODE_JOINED ||
 			sieve->events[at].at_ms <= last->at_ms);
@@ -139,7 +139,7 @@ static void drop_forget_backend(struct sieve *sieve, const struct timeline_event
 	    same_text(server->backend, server->subject))
 		return;
 	backend.subject = server->backend;
-	map_set(&sieve->lasts, drop_key(sieve, THING_SERVER, &backend), MAP_NONE);
+	map_set(&sieve->lasts, drop_key(sieve, ENTITY_SERVER, &backend), MAP_NONE);
 }
 
 void drop_repeated(const struct reported *said, struct vec *events)
@@ -149,12 +149,12 @@ void drop_repeated(const struct reported *said, struct vec *events)
 	vec_sort(events, sizeof(*sieve.events), drop_by_time);
 	for (size_t i = 0; i < events->count; i++) {
 		const struct timeline_event event = sieve.events[i];
-		enum thing thing = drop_thing(event.kind);
-		const char *name = thing == THING_NONE ? NULL : drop_key(&sieve, thing, &event);
+		enum entity entity = drop_entity(event.kind);
+		const char *name = entity == ENTITY_NONE ? NULL : drop_key(&sieve, entity, &event);
 		size_t last = map_get(&sieve.lasts, name);
 		drop_forget_backend(&sieve, &event);
 		if (last != MAP_NONE &&
-		    drop_is_repetition(&sieve, thing, &sieve.events[last], &event)) {
+		    drop_is_repetition(&sieve, entity, &sieve.events[last], &event)) {
 			sieve.events[last].source_count += event.source_count;
 			continue;
 		}

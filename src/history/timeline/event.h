@@ -60,7 +60,8 @@ struct timeline_event {
 	const char *unit; /* the outermost group or clone around the resource; or NULL */
 	const char *companion; /* the resource or clone that an address must run with, or NULL */
 	unsigned traits; /* enum timeline_trait */
-	const char *subject; /* the thing that the event is about: never NULL, "" for the cluster */
+	const char
+		*subject; /* the entity that the event is about: never NULL, "" for the cluster */
 	const char *backend; /* that the subject is, or is a server of; else NULL */
 	const char *server; /* its name within the backend, if the subject is a server; else NULL */
 	const char *peer; /* LINK_DOWN, LINK_UP: the node at the other end, or NULL */

@@ -78,7 +78,7 @@ static void log_operations_add_reason(struct log_reader *r, struct reported_oper
 	const struct failure_question question = {
 		.operation = reported_task_name(operation->task),
 		.resource = operation->resource,
-		.agent = reported_thing(said, operation->resource)->agent,
+		.agent = reported_entity(said, operation->resource)->agent,
 		.node = operation->node,
 		.host = r->line->host,
 		.result = failure_words_plain(result),

@@ -42,7 +42,7 @@ static enum timeline_kind merge_class(enum timeline_kind kind)
 	return kind == TIMELINE_NODE_LEFT ? TIMELINE_NODE_LOST : kind;
 }
 
-static int merge_compare_things(const struct reported_event *a, const struct reported_event *b)
+static int merge_compare_entities(const struct reported_event *a, const struct reported_event *b)
 {
 	int x = (int)merge_class(a->kind);
 	int y = (int)merge_class(b->kind);
@@ -53,11 +53,11 @@ static int merge_compare_things(const struct reported_event *a, const struct rep
 	return order != 0 ? order : sorted_compare_names(a->subject, b->subject);
 }
 
-static int merge_by_thing_and_time(const void *a, const void *b)
+static int merge_by_entity_and_time(const void *a, const void *b)
 {
 	const struct reported_event *x = a;
 	const struct reported_event *y = b;
-	int order = merge_compare_things(x, y);
+	int order = merge_compare_entities(x, y);
 	int64_t from_x = x->at_ms - x->earlier_ms;
 	int64_t from_y = y->at_ms - y->earlier_ms;
 	return order != 0 ? order : (from_x > from_y) - (from_x < from_y);
@@ -82,7 +82,7 @@ static bool merge_was_back(const struct vec *joined, const struct reported_event
 static bool merge_is_same_event(const struct group *group, const struct reported_event *event,
 				const struct vec *joined)
 {
-	if (merge_compare_things(&group->best, event) != 0 ||
+	if (merge_compare_entities(&group->best, event) != 0 ||
 	    merge_was_back(joined, &group->best, event) ||
 	    event->at_ms - event->earlier_ms > group->to_ms + SLACK_MS ||
 	    event->at_ms + event->later_ms < group->from_ms - SLACK_MS)
@@ -152,7 +152,7 @@ static void merge_group(struct reported *said, struct vec *groups, struct vec *j
 			node_times_add(joined, event->node, event->at_ms, event->kind);
 	}
 	node_times_sort(joined);
-	vec_sort(&said->events, sizeof(struct reported_event), merge_by_thing_and_time);
+	vec_sort(&said->events, sizeof(struct reported_event), merge_by_entity_and_time);
 	VEC_FOREACH (const struct reported_event, event, &said->events) {
 		struct group *last = groups->count > 0 ? vec_last(groups, sizeof(*last)) : NULL;
 		if (last == NULL || !merge_is_same_event(last, event, joined)) {
@@ -364,7 +364,7 @@ static struct merge_past merge_find_past(const struct group *items, size_t at,
 	struct merge_past past = { 0 };
 	if (event->kind == TIMELINE_FENCING_FAILED)
 		return past;
-	if (at > 0 && merge_compare_things(&items[at - 1].best, event) == 0)
+	if (at > 0 && merge_compare_entities(&items[at - 1].best, event) == 0)
 		past.same_ms = items[at - 1].best.at_ms;
 	if (merge_class(event->kind) == TIMELINE_NODE_LOST ||
 	    event->kind == TIMELINE_PACEMAKER_STOPPED) {

@@ -65,7 +65,7 @@ struct place {
 static struct timeline_event *operations_add_event(struct place *place, enum timeline_kind kind,
 						   const struct reported_operation *o)
 {
-	const struct reported_thing thing = *reported_thing(place->said, o->resource);
+	const struct reported_entity entity = *reported_entity(place->said, o->resource);
 	struct timeline_event *event = vec_add(place->events, sizeof(*event));
 	*event = (struct timeline_event){
 		.at_ms = o->ended_ms,
@@ -76,8 +76,8 @@ static struct timeline_event *operations_add_event(struct place *place, enum tim
 		.node = o->node,
 		.resource = o->resource,
 		.subject = o->resource,
-		.unit = thing.unit,
-		.traits = thing.traits,
+		.unit = entity.unit,
+		.traits = entity.traits,
 		.decision = o->decision,
 		.source = o->source,
 		.source_count = place->reports,
@@ -89,7 +89,7 @@ static struct timeline_event *operations_add_event(struct place *place, enum tim
 		event->traits |= TIMELINE_CONNECTION;
 	if ((event->traits & TIMELINE_ADDRESS) != 0)
 		event->companion =
-			reported_thing(place->said, text_or(thing.unit, o->resource))->companion;
+			reported_entity(place->said, text_or(entity.unit, o->resource))->companion;
 	return event;
 }
 
@@ -194,7 +194,7 @@ static int64_t operations_unseen_ms(const struct place *place, const struct repo
 		int64_t *last_ms = e->watch == WATCH_ENDS ? &ended_ms : &begun_ms;
 		if ((e->node == NULL || same_text(e->node, o->node)) &&
 		    (e->resource == NULL || same_text(e->resource, o->resource) ||
-		     same_text(e->resource, reported_thing(place->said, o->resource)->unit)) &&
+		     same_text(e->resource, reported_entity(place->said, o->resource)->unit)) &&
 		    e->at_ms <= o->ended_ms && e->at_ms > *last_ms)
 			*last_ms = e->at_ms;
 	}
@@ -298,7 +298,7 @@ static void operations_note_failure(struct place *place, const struct reported_o
 		.kind = not_running ? TIMELINE_STOP : kind,
 		.node = o->node,
 		.resource = o->resource,
-		.agent = reported_thing(place->said, o->resource)->agent,
+		.agent = reported_entity(place->said, o->resource)->agent,
 		.at_ms = o->ended_ms,
 		.known = (late && operations_were_slow(place, o) ? CLUE_WAS_LATE : 0) |
 			 (operations_exit_reason(o->reason) != NULL ? CLUE_WAS_TOLD : 0),

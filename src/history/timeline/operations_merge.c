@@ -32,8 +32,8 @@ int operations_compare_places(const struct reported_operation *a,
 	return order != 0 ? order : strcmp(a->resource, b->resource);
 }
 
-static bool operations_is_same_thing(const struct reported_operation *a,
-				     const struct reported_operation *b)
+static bool operations_is_same_entity(const struct reported_operation *a,
+				      const struct reported_operation *b)
 {
 	return a->task == b->task && operations_compare_places(a, b) == 0;
 }
@@ -109,13 +109,14 @@ static bool operations_is_same(const struct operation_done *done,
 /* Between two reports of one operation there can be this many others. */
 #define BETWEEN_MAX 4
 
-/* Finds the operation that a report means, among the last of the same thing; NULL: it is a new one. */
+/* Finds the operation that a report means, among the last of the same entity; NULL: it is a new
+ * one. */
 static struct operation_done *operations_find_same(struct vec *done,
 						   const struct reported_operation *o)
 {
 	struct operation_done *items = done->items;
 	for (size_t i = done->count; i > 0 && done->count - i < BETWEEN_MAX &&
-				     operations_is_same_thing(&items[i - 1].best, o);
+				     operations_is_same_entity(&items[i - 1].best, o);
 	     i--) {
 		if (operations_is_same(&items[i - 1], o))
 			return &items[i - 1];
@@ -137,12 +138,13 @@ static bool operations_takes_request(const struct operation_done *done,
 	       llabs(done->asked_ms - request->ended_ms) <= (is_other_kind ? LATE_MS : SLACK_MS);
 }
 
-/* Finds the result of a request among those of the same thing, which end at `end`. Several logs have the same request. */
+/* Finds the result of a request among those of the same entity, which end at `end`. Several logs
+ * have the same request. */
 static bool operations_is_answered(struct operation_done *items, size_t end,
 				   const struct reported_operation *request)
 {
 	struct operation_done *answer = NULL;
-	for (size_t i = end; i > 0 && operations_is_same_thing(&items[i - 1].best, request); i--) {
+	for (size_t i = end; i > 0 && operations_is_same_entity(&items[i - 1].best, request); i--) {
 		int64_t after = items[i - 1].best.ended_ms - request->ended_ms;
 		if (after < -SLACK_MS)
 			break;
@@ -201,14 +203,15 @@ static void operations_drop_good_monitors(struct reported *said)
 static bool operations_is_same_request(const struct reported_operation *a,
 				       const struct reported_operation *b)
 {
-	return a->result == RESULT_UNKNOWN && operations_is_same_thing(a, b) &&
+	return a->result == RESULT_UNKNOWN && operations_is_same_entity(a, b) &&
 	       llabs(a->ended_ms - b->ended_ms) <=
 		       (a->initiated != b->initiated ? LATE_MS : SLACK_MS);
 }
 
-/* Whether a request has no result because its node was gone before: a node that logs requests logs results, too. Other nodes log the same
- * request, and sorting has made all requests of one thing neighbours. A stop takes no time and mostly ended before the node did, unless its
- * agent had trouble. */
+/* Whether a request has no result because its node was gone before: a node that logs requests logs
+ * results, too. Other nodes log the same request, and sorting has made all requests of one entity
+ * neighbours. A stop takes no time and mostly ended before the node did, unless its agent had
+ * trouble. */
 static bool operations_is_cut_short(const struct reported *said, size_t request)
 {
 	const struct reported_operation *all = said->operations.items;

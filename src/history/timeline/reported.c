@@ -41,8 +41,8 @@ void reported_end(struct reported *said)
 	vec_done(&said->members);
 	vec_done(&said->privates);
 	map_done(&said->node_ids);
-	map_done(&said->thing_places);
-	vec_done(&said->things);
+	map_done(&said->entity_places);
+	vec_done(&said->entities);
 	time_zones_done(&said->offsets);
 	clocks_done(&said->clocks);
 	intern_free(said->intern);
@@ -328,35 +328,35 @@ struct clue_reasons reported_reasons(const struct reported *said,
 	return reasons;
 }
 
-struct reported_thing *reported_thing(struct reported *said, const char *name)
+struct reported_entity *reported_entity(struct reported *said, const char *name)
 {
-	size_t at = map_add_or_get(&said->thing_places, name, said->things.count);
-	if (at == said->things.count)
-		VEC_ADD(&said->things, struct reported_thing, .name = name);
-	return (struct reported_thing *)said->things.items + at;
+	size_t at = map_add_or_get(&said->entity_places, name, said->entities.count);
+	if (at == said->entities.count)
+		VEC_ADD(&said->entities, struct reported_entity, .name = name);
+	return (struct reported_entity *)said->entities.items + at;
 }
 
 void reported_learn_resource(struct reported *said, const char *resource, const char *unit,
 			     const char *agent, unsigned traits)
 {
-	struct reported_thing *thing = reported_thing(said, reported_text(said, resource));
-	thing->traits = traits;
-	thing->unit = text_or(reported_text(said, unit), thing->unit);
-	thing->agent = text_or(reported_text(said, agent), thing->agent);
-	thing->is_learned = true;
+	struct reported_entity *entity = reported_entity(said, reported_text(said, resource));
+	entity->traits = traits;
+	entity->unit = text_or(reported_text(said, unit), entity->unit);
+	entity->agent = text_or(reported_text(said, agent), entity->agent);
+	entity->is_learned = true;
 }
 
 void reported_learn_companion(struct reported *said, const char *resource, const char *companion)
 {
-	struct reported_thing *thing = reported_thing(said, resource);
-	thing->companion = companion;
+	struct reported_entity *entity = reported_entity(said, resource);
+	entity->companion = companion;
 }
 
 bool reported_is_systemd(const struct reported *said, const char *resource)
 {
-	const struct reported_thing *things = said->things.items;
-	const size_t at = map_get(&said->thing_places, resource);
-	return at != MAP_NONE && text_has_prefix(text_or(things[at].agent, ""), "systemd:");
+	const struct reported_entity *entities = said->entities.items;
+	const size_t at = map_get(&said->entity_places, resource);
+	return at != MAP_NONE && text_has_prefix(text_or(entities[at].agent, ""), "systemd:");
 }
 
 static size_t reported_seen_find(const struct seen_by *heard, uint32_t source)

@@ -138,8 +138,8 @@ struct reported {
 	struct map node_ids; /* by id of a node: its index in `node_names` */
 	struct vec node_names; /* const char * */
 	struct vec node_keys; /* const char *: their ids */
-	struct map thing_places; /* by name: its index in `things` */
-	struct vec things; /* struct reported_thing */
+	struct map entity_places; /* by name: its index in `entities` */
+	struct vec entities; /* struct reported_entity */
 	struct vec members; /* const char *: corosync's nodes, without remote ones */
 	struct vec privates; /* const char *: lists of parameters that agents call private */
 };
@@ -231,7 +231,7 @@ struct clue_reasons reported_reasons(const struct reported *said,
 				     const struct clue_question *question, const char *first_error);
 
 /* A resource, group or clone in configurations and states. */
-struct reported_thing {
+struct reported_entity {
 	const char *name;
 	unsigned traits; /* enum timeline_trait */
 	bool is_learned; /* set by reported_learn_resource(); the index clears it */
@@ -240,8 +240,8 @@ struct reported_thing {
 	const char *companion; /* with which it must run on a node, or NULL */
 };
 
-/* Finds a thing by its name. One that is new has no fields yet. Valid until the next call. */
-struct reported_thing *reported_thing(struct reported *said, const char *name);
+/* Finds an entity by its name. One that is new has no fields yet. Valid until the next call. */
+struct reported_entity *reported_entity(struct reported *said, const char *name);
 
 /* Notes a resource; the names are copied. NULL: `unit` or `agent` stays as it was. */
 void reported_learn_resource(struct reported *said, const char *resource, const char *unit,

@@ -22,7 +22,7 @@
 /* Something that happens this often for the same reason is a loop. */
 #define LOOP_TIMES 3
 
-/* At most this many things are named; more are counted. */
+/* At most this many entities are named; more are counted. */
 #define NAMED_MAX 2
 /* Events that are this close together can belong together. */
 #define TOGETHER_MS 10000
@@ -78,7 +78,7 @@ static enum company story_company(enum timeline_kind kind)
 	}
 }
 
-static bool story_is_one_thing(const struct timeline_event *a, const struct timeline_event *b)
+static bool story_is_one_entity(const struct timeline_event *a, const struct timeline_event *b)
 {
 	enum company company = story_company(a->kind);
 	if (company == ALONE || company != story_company(b->kind))
@@ -101,7 +101,7 @@ static size_t story_find_company(const struct timeline *t, const size_t *roots, 
 		return at;
 	for (size_t i = at; i-- > 0 && event->at_ms - t->events[i].at_ms <= TOGETHER_MS;) {
 		if (t->events[i].cause == TIMELINE_NO_CAUSE &&
-		    story_is_one_thing(&t->events[i], event))
+		    story_is_one_entity(&t->events[i], event))
 			return roots[i];
 	}
 	return at;

@@ -17,8 +17,8 @@
 
 static int uptime_by_kind(const void *a, const void *b)
 {
-	const struct account_thing *x = *(const struct account_thing *const *)a;
-	const struct account_thing *y = *(const struct account_thing *const *)b;
+	const struct account_entity *x = *(const struct account_entity *const *)a;
+	const struct account_entity *y = *(const struct account_entity *const *)b;
 	return x->kind != y->kind ? (x->kind < y->kind ? -1 : 1) : strcmp(x->name, y->name);
 }
 
@@ -28,18 +28,18 @@ static int uptime_by_time(const void *a, const void *b)
 	const struct uptime_period *y = b;
 	if (x->from_ms != y->from_ms)
 		return x->from_ms < y->from_ms ? -1 : 1;
-	if (x->thing == NULL || y->thing == NULL)
-		return (x->thing != NULL) - (y->thing != NULL);
-	return uptime_by_kind(&x->thing, &y->thing);
+	if (x->entity == NULL || y->entity == NULL)
+		return (x->entity != NULL) - (y->entity != NULL);
+	return uptime_by_kind(&x->entity, &y->entity);
 }
 
-static void uptime_add_outages(struct vec *list, const struct account_thing *thing)
+static void uptime_add_outages(struct vec *list, const struct account_entity *entity)
 {
-	VEC_FOREACH (const struct account_outage, outage, &thing->outages)
-		VEC_ADD(list, struct uptime_period, .thing = thing, .from_ms = outage->from_ms,
+	VEC_FOREACH (const struct account_outage, outage, &entity->outages)
+		VEC_ADD(list, struct uptime_period, .entity = entity, .from_ms = outage->from_ms,
 			.to_ms = outage->to_ms,
 			.how = outage->planned ? UPTIME_PLANNED : UPTIME_UNPLANNED,
-			.open = account_is_ongoing(thing, outage),
+			.open = account_is_ongoing(entity, outage),
 			/* The begin of a node's outage, or of the first state, is often unknown. */
 			.exactness =
 				words_exactness(MAX(outage->from_within_ms, 0), outage->at_most),
@@ -48,10 +48,10 @@ static void uptime_add_outages(struct vec *list, const struct account_thing *thi
 
 /* `cause`: NULL takes that of each span. */
 static void uptime_add_unknown(struct vec *list, const struct vec *unknown,
-			       const struct account_thing *thing, const char *cause)
+			       const struct account_entity *entity, const char *cause)
 {
 	VEC_FOREACH (const struct account_unknown, span, unknown)
-		VEC_ADD(list, struct uptime_period, .thing = thing, .from_ms = span->from_ms,
+		VEC_ADD(list, struct uptime_period, .entity = entity, .from_ms = span->from_ms,
 			.to_ms = span->to_ms, .how = UPTIME_UNKNOWN,
 			.cause = text_or(cause, span->cause));
 }
@@ -69,13 +69,13 @@ static void uptime_add_silences(struct vec *list, const struct account *account)
 struct vec uptime_list_periods(const struct account *account, unsigned kinds)
 {
 	struct vec list = { 0 };
-	VEC_FOREACH (const struct account_thing, thing, &account->things) {
-		if (thing->bundle != NULL && (kinds & PERIOD_CONTAINERS) == 0)
+	VEC_FOREACH (const struct account_entity, entity, &account->entities) {
+		if (entity->bundle != NULL && (kinds & PERIOD_CONTAINERS) == 0)
 			continue;
 		if (kinds & PERIOD_OUTAGE)
-			uptime_add_outages(&list, thing);
+			uptime_add_outages(&list, entity);
 		if (kinds & PERIOD_UNKNOWN)
-			uptime_add_unknown(&list, &thing->unknown, thing, NULL);
+			uptime_add_unknown(&list, &entity->unknown, entity, NULL);
 	}
 	if (kinds & PERIOD_NOT_RECORDED)
 		uptime_add_unknown(&list, &account->blind, NULL, "nothing was recorded");
@@ -85,23 +85,23 @@ struct vec uptime_list_periods(const struct account *account, unsigned kinds)
 	return list;
 }
 
-const struct account_thing **uptime_list_rows(const struct account *account, size_t *count)
+const struct account_entity **uptime_list_rows(const struct account *account, size_t *count)
 {
-	const struct account_thing **list =
-		xcalloc(account->things.count, sizeof(const struct account_thing *));
+	const struct account_entity **list =
+		xcalloc(account->entities.count, sizeof(const struct account_entity *));
 	*count = 0;
-	VEC_FOREACH (const struct account_thing, thing, &account->things) {
-		if (thing->known_ms > 0 || thing->outages.count > 0 || thing->unknown.count > 0)
-			list[(*count)++] = thing;
+	VEC_FOREACH (const struct account_entity, entity, &account->entities) {
+		if (entity->known_ms > 0 || entity->outages.count > 0 || entity->unknown.count > 0)
+			list[(*count)++] = entity;
 	}
 	qsort(list, *count, sizeof(*list), uptime_by_kind);
 	return list;
 }
 
-const struct account_thing **uptime_list_things(const struct account *account, size_t *count)
+const struct account_entity **uptime_list_entities(const struct account *account, size_t *count)
 {
 	size_t all;
-	const struct account_thing **list = uptime_list_rows(account, &all);
+	const struct account_entity **list = uptime_list_rows(account, &all);
 	*count = 0;
 	for (size_t i = 0; i < all; i++) {
 		if (list[i]->bundle == NULL)
@@ -110,38 +110,38 @@ const struct account_thing **uptime_list_things(const struct account *account, s
 	return list;
 }
 
-int64_t uptime_available_ppm(const struct account_thing *thing)
+int64_t uptime_available_ppm(const struct account_entity *entity)
 {
 	const int64_t all = UPTIME_ALL_PPM;
-	if (thing->known_ms <= 0)
+	if (entity->known_ms <= 0)
 		return -1;
-	int64_t ppm = (int64_t)((double)thing->up_ms / (double)thing->known_ms * (double)all);
-	return ppm == all && thing->outages.count > 0 ? all - 1 : ppm;
+	int64_t ppm = (int64_t)((double)entity->up_ms / (double)entity->known_ms * (double)all);
+	return ppm == all && entity->outages.count > 0 ? all - 1 : ppm;
 }
 
-char *uptime_available(const struct account_thing *thing, char out[static 48])
+char *uptime_available(const struct account_entity *entity, char out[static 48])
 {
-	return uptime_percent(uptime_available_ppm(thing), out);
+	return uptime_percent(uptime_available_ppm(entity), out);
 }
 
-int64_t uptime_estimate_unreached(const struct account_thing *thing)
+int64_t uptime_estimate_unreached(const struct account_entity *entity)
 {
-	const int64_t unreached_ms = account_unreached_ms(thing);
-	const int64_t reached_ms = thing->known_ms - unreached_ms;
+	const int64_t unreached_ms = account_unreached_ms(entity);
+	const int64_t reached_ms = entity->known_ms - unreached_ms;
 	if (reached_ms <= 0)
 		return 0;
-	const double count = (double)thing->requests * (double)unreached_ms / (double)reached_ms;
+	const double count = (double)entity->requests * (double)unreached_ms / (double)reached_ms;
 	/* Its sum with the counted ones must not overflow. */
-	const int64_t room = (INT64_MAX - thing->requests) / 2;
+	const int64_t room = (INT64_MAX - entity->requests) / 2;
 	return (int64_t)MIN(count, (double)room);
 }
 
-int64_t uptime_served_ppm(const struct account_thing *thing)
+int64_t uptime_served_ppm(const struct account_entity *entity)
 {
-	if (thing->requests <= 0)
+	if (entity->requests <= 0)
 		return -1;
-	const int64_t served = thing->requests - thing->failed;
-	const int64_t all = thing->requests + uptime_estimate_unreached(thing);
+	const int64_t served = entity->requests - entity->failed;
+	const int64_t all = entity->requests + uptime_estimate_unreached(entity);
 	if (served == all)
 		return UPTIME_ALL_PPM;
 	return MIN((int64_t)((double)served * UPTIME_ALL_PPM / (double)all), UPTIME_ALL_PPM - 1);
@@ -149,8 +149,8 @@ int64_t uptime_served_ppm(const struct account_thing *thing)
 
 bool uptime_has_requests(const struct account *account)
 {
-	VEC_FOREACH (const struct account_thing, thing, &account->things) {
-		if (thing->requests > 0)
+	VEC_FOREACH (const struct account_entity, entity, &account->entities) {
+		if (entity->requests > 0)
 			return true;
 	}
 	return false;
@@ -164,35 +164,35 @@ char *uptime_percent(int64_t ppm, char out[static 48])
 	return out;
 }
 
-size_t uptime_count_planned(const struct account_thing *thing, bool planned)
+size_t uptime_count_planned(const struct account_entity *entity, bool planned)
 {
 	size_t count = 0;
-	VEC_FOREACH (const struct account_outage, outage, &thing->outages)
+	VEC_FOREACH (const struct account_outage, outage, &entity->outages)
 		count += outage->planned == planned;
 	return count;
 }
 
 /* The lower of its two figures. Without data, it is above all others. */
-static uint64_t uptime_rank(const struct account_thing *thing)
+static uint64_t uptime_rank(const struct account_entity *entity)
 {
-	if (thing->known_ms <= 0)
+	if (entity->known_ms <= 0)
 		return UINT64_MAX;
-	return MIN((uint64_t)uptime_available_ppm(thing), (uint64_t)uptime_served_ppm(thing));
+	return MIN((uint64_t)uptime_available_ppm(entity), (uint64_t)uptime_served_ppm(entity));
 }
 
 static int uptime_by_availability(const void *a, const void *b)
 {
-	const uint64_t x = uptime_rank(*(const struct account_thing *const *)a);
-	const uint64_t y = uptime_rank(*(const struct account_thing *const *)b);
+	const uint64_t x = uptime_rank(*(const struct account_entity *const *)a);
+	const uint64_t y = uptime_rank(*(const struct account_entity *const *)b);
 	if (x == y)
 		return uptime_by_kind(a, b);
 	return x < y ? -1 : 1;
 }
 
-const struct account_thing **uptime_list_services(const struct account *account, size_t *count)
+const struct account_entity **uptime_list_services(const struct account *account, size_t *count)
 {
 	size_t all;
-	const struct account_thing **list = uptime_list_things(account, &all);
+	const struct account_entity **list = uptime_list_entities(account, &all);
 	const bool has_backends = all > 0 && list[0]->kind == ACCOUNT_SERVICE;
 	*count = 0;
 	for (size_t i = 0; i < all; i++) {
@@ -203,12 +203,12 @@ const struct account_thing **uptime_list_services(const struct account *account,
 	return list;
 }
 
-int64_t uptime_longest_ms(const struct account_thing *thing)
+int64_t uptime_longest_ms(const struct account_entity *entity)
 {
 	int64_t longest_ms = 0;
 	int64_t lasted_ms = 0;
-	VEC_FOREACH (const struct account_outage, outage, &thing->outages) {
-		if (!account_is_continued(thing, outage))
+	VEC_FOREACH (const struct account_outage, outage, &entity->outages) {
+		if (!account_is_continued(entity, outage))
 			lasted_ms = 0;
 		lasted_ms += outage->to_ms - outage->from_ms;
 		if (!outage->planned)
@@ -223,27 +223,27 @@ static int64_t uptime_scale(int64_t whole, int64_t ppm)
 	return whole / UPTIME_ALL_PPM * ppm + whole % UPTIME_ALL_PPM * ppm / UPTIME_ALL_PPM;
 }
 
-struct uptime_budget uptime_find_budget(const struct account_thing *thing, int64_t target_ppm)
+struct uptime_budget uptime_find_budget(const struct account_entity *entity, int64_t target_ppm)
 {
 	struct uptime_budget budget = { .met = TRI_UNKNOWN, .allowed_ms = -1, .used_ms = -1 };
-	if (target_ppm == 0 || thing->known_ms <= 0)
+	if (target_ppm == 0 || entity->known_ms <= 0)
 		return budget;
 	const int64_t down_ppm = UPTIME_ALL_PPM - target_ppm;
-	budget.allowed_ms = uptime_scale(thing->known_ms, down_ppm);
-	budget.used_ms = MAX(thing->known_ms - thing->up_ms, 0);
+	budget.allowed_ms = uptime_scale(entity->known_ms, down_ppm);
+	budget.used_ms = MAX(entity->known_ms - entity->up_ms, 0);
 	const int64_t failed_ppm =
-		MAX(down_ppm, (int64_t)(thing->tolerated * UPTIME_ALL_PPM + 0.5));
-	const int64_t unreached = uptime_estimate_unreached(thing);
-	const int64_t requests = thing->requests + unreached;
+		MAX(down_ppm, (int64_t)(entity->tolerated * UPTIME_ALL_PPM + 0.5));
+	const int64_t unreached = uptime_estimate_unreached(entity);
+	const int64_t requests = entity->requests + unreached;
 	budget.excess_failures =
-		MAX(thing->failed + unreached - uptime_scale(requests, failed_ppm), 0);
+		MAX(entity->failed + unreached - uptime_scale(requests, failed_ppm), 0);
 	budget.is_estimated = unreached > 0;
 	const bool is_met = budget.used_ms <= budget.allowed_ms && budget.excess_failures == 0;
 	budget.met = is_met ? TRI_TRUE : TRI_FALSE;
 	/* Planned downtime accounts for at most the requests of its time. */
-	const int64_t planned_ms = account_lost_ms(thing, true);
+	const int64_t planned_ms = account_lost_ms(entity, true);
 	const double planned_requests =
-		(double)requests * (double)planned_ms / (double)thing->known_ms;
+		(double)requests * (double)planned_ms / (double)entity->known_ms;
 	budget.missed_by_plan = budget.used_ms > budget.allowed_ms &&
 				budget.used_ms - planned_ms <= budget.allowed_ms &&
 				(double)budget.excess_failures <= planned_requests;

@@ -15,7 +15,7 @@
 #define UPTIME_ALL_PPM 1000000
 
 struct account;
-struct account_thing;
+struct account_entity;
 struct arena;
 struct incident;
 struct incidents;
@@ -41,9 +41,9 @@ struct uptime_report {
 	size_t note_count;
 };
 
-/* A time in which a thing was interrupted, or its state is unknown. */
+/* A time in which an entity was interrupted, or its state is unknown. */
 struct uptime_period {
-	const struct account_thing *thing; /* NULL: all things */
+	const struct account_entity *entity; /* NULL: all entities */
 	int64_t from_ms;
 	int64_t to_ms;
 	enum { UPTIME_UNPLANNED = 0, UPTIME_PLANNED, UPTIME_UNKNOWN } how;
@@ -54,7 +54,7 @@ struct uptime_period {
 
 enum {
 	PERIOD_OUTAGE = 1 << 0,
-	PERIOD_UNKNOWN = 1 << 1, /* the state of one thing */
+	PERIOD_UNKNOWN = 1 << 1, /* the state of one entity */
 	PERIOD_NOT_RECORDED = 1 << 2,
 	PERIOD_NO_ANSWER = 1 << 3, /* from a source, unless the cluster was stopped */
 	PERIOD_CONTAINERS = 1 << 4, /* also of those that a bundle stands for */
@@ -63,29 +63,30 @@ enum {
 /* Returns the periods of some kinds (PERIOD_…) in the order of time. The caller calls vec_done(). */
 struct vec uptime_list_periods(const struct account *account, unsigned kinds);
 
-/* Returns the things in the order of a report, without those that never existed. The caller frees. */
-const struct account_thing **uptime_list_rows(const struct account *account, size_t *count);
+/* Returns the entities in the order of a report, without those that never existed. The caller
+ * frees. */
+const struct account_entity **uptime_list_rows(const struct account *account, size_t *count);
 
 /* The same for people, to whom a bundle stands for its containers. */
-const struct account_thing **uptime_list_things(const struct account *account, size_t *count);
+const struct account_entity **uptime_list_entities(const struct account *account, size_t *count);
 
 /* The same for what clients use, the worst by time or by requests first: HAProxy's backends, or without any, applications and resources. */
-const struct account_thing **uptime_list_services(const struct account *account, size_t *count);
+const struct account_entity **uptime_list_services(const struct account *account, size_t *count);
 
-/* Returns the availability in millionths of the time in which the thing's state is known; -1: there is no such time. With an
- * interruption, it is never all of it. */
-int64_t uptime_available_ppm(const struct account_thing *thing);
+/* Returns the availability in millionths of the time in which the entity's state is known; -1:
+ * there is no such time. With an interruption, it is never all of it. */
+int64_t uptime_available_ppm(const struct account_entity *entity);
 
 /* The same as a percentage; "" if unknown. */
-char *uptime_available(const struct account_thing *thing, char out[static 48]);
+char *uptime_available(const struct account_entity *entity, char out[static 48]);
 
 /* An estimate of the requests that never reached a service's backend: as many as it usually got in
  * such a time. */
-int64_t uptime_estimate_unreached(const struct account_thing *thing);
+int64_t uptime_estimate_unreached(const struct account_entity *entity);
 
 /* The share of all its requests, also of those, that were served, in millionths; -1: none were
  * counted. */
-int64_t uptime_served_ppm(const struct account_thing *thing);
+int64_t uptime_served_ppm(const struct account_entity *entity);
 
 /* Millionths as a percentage; "" for -1. */
 char *uptime_percent(int64_t ppm, char out[static 48]);
@@ -93,13 +94,14 @@ char *uptime_percent(int64_t ppm, char out[static 48]);
 /* Whether the requests of any service were counted. */
 bool uptime_has_requests(const struct account *account);
 
-size_t uptime_count_planned(const struct account_thing *thing, bool planned);
+size_t uptime_count_planned(const struct account_entity *entity, bool planned);
 
 /* The longest unplanned outage; 0: there was none. */
-int64_t uptime_longest_ms(const struct account_thing *thing);
+int64_t uptime_longest_ms(const struct account_entity *entity);
 
-/* The downtime that a target allows in the time in which a thing's state is known. Planned downtime counts, as it does for the
- * availability. The share of requests served must reach the target too, unless the failures are tolerated. */
+/* The downtime that a target allows in the time in which an entity's state is known. Planned
+ * downtime counts, as it does for the availability. The share of requests served must reach the
+ * target too, unless the failures are tolerated. */
 struct uptime_budget {
 	int8_t met; /* TRI_UNKNOWN without a target or without data; the times are then -1 */
 	int64_t allowed_ms;
@@ -109,7 +111,7 @@ struct uptime_budget {
 	bool missed_by_plan; /* it would be met without the planned downtime */
 };
 
-struct uptime_budget uptime_find_budget(const struct account_thing *thing, int64_t target_ppm);
+struct uptime_budget uptime_find_budget(const struct account_entity *entity, int64_t target_ppm);
 
 /* Returns the next planned or unplanned incident from index `at` on, or NULL. */
 const struct incident *uptime_next_incident(const struct uptime_report *report, bool planned,

@@ -162,24 +162,26 @@ static void uptime_page_rect(FILE *out, enum step step, int x, int width)
 		shapes[step].class, x, shapes[step].top, width, 4 - shapes[step].top);
 }
 
-static void uptime_page_timeline(const struct uptime_page *page, const struct account_thing *thing)
+static void uptime_page_timeline(const struct uptime_page *page,
+				 const struct account_entity *entity)
 {
 	const struct uptime_report *report = page->report;
 	const struct account *account = report->account;
 	enum step steps[STEPS] = { STEP_UP };
 	VEC_FOREACH (const struct account_unknown, span, &account->blind)
 		uptime_page_mark(report, steps, span->from_ms, span->to_ms, STEP_UNKNOWN);
-	VEC_FOREACH (const struct account_unknown, span, &thing->unknown)
+	VEC_FOREACH (const struct account_unknown, span, &entity->unknown)
 		uptime_page_mark(report, steps, span->from_ms, span->to_ms, STEP_UNKNOWN);
-	VEC_FOREACH (const struct account_outage, outage, &thing->outages)
+	VEC_FOREACH (const struct account_outage, outage, &entity->outages)
 		uptime_page_mark(report, steps, outage->from_ms, outage->to_ms,
 				 outage->planned ? STEP_PLANNED : STEP_DOWN);
 	/* It may have been added or removed in the period. */
 	const int64_t step_ms = (report->to_ms - report->from_ms) / STEPS;
-	if (thing->seen_to_ms != 0 && thing->seen_from_ms - report->from_ms > step_ms)
-		uptime_page_mark(report, steps, report->from_ms, thing->seen_from_ms, STEP_UNKNOWN);
-	if (thing->seen_to_ms != 0 && report->to_ms - thing->seen_to_ms > step_ms)
-		uptime_page_mark(report, steps, thing->seen_to_ms, report->to_ms, STEP_UNKNOWN);
+	if (entity->seen_to_ms != 0 && entity->seen_from_ms - report->from_ms > step_ms)
+		uptime_page_mark(report, steps, report->from_ms, entity->seen_from_ms,
+				 STEP_UNKNOWN);
+	if (entity->seen_to_ms != 0 && report->to_ms - entity->seen_to_ms > step_ms)
+		uptime_page_mark(report, steps, entity->seen_to_ms, report->to_ms, STEP_UNKNOWN);
 	fprintf(page->out,
 		"<td class=\"bar\"><svg viewBox=\"0 0 %d 4\" preserveAspectRatio=\"none\" "
 		"role=\"img\" aria-label=\"timeline\">",
@@ -206,8 +208,8 @@ static void uptime_page_legend(const struct uptime_page *page)
 /* Services and components. */
 
 /* `last` is the HTML of further titles. */
-static void uptime_page_begin_things(const struct uptime_page *page, const char *first,
-				     const char *last)
+static void uptime_page_begin_entities(const struct uptime_page *page, const char *first,
+				       const char *last)
 {
 	const struct uptime_report *report = page->report;
 	uptime_page_begin_table(
@@ -223,25 +225,25 @@ static void uptime_page_begin_things(const struct uptime_page *page, const char 
 }
 
 /* Writes the cells behind the name. */
-static void uptime_page_figures(const struct uptime_page *page, const struct account_thing *thing)
+static void uptime_page_figures(const struct uptime_page *page, const struct account_entity *entity)
 {
-	uptime_page_cell(page, "number name", uptime_words_available(thing, page->arena));
-	uptime_page_timeline(page, thing);
-	uptime_page_duration(page, account_lost_ms(thing, false));
-	uptime_page_duration(page, uptime_longest_ms(thing));
-	uptime_page_duration(page, account_lost_ms(thing, true));
+	uptime_page_cell(page, "number name", uptime_words_available(entity, page->arena));
+	uptime_page_timeline(page, entity);
+	uptime_page_duration(page, account_lost_ms(entity, false));
+	uptime_page_duration(page, uptime_longest_ms(entity));
+	uptime_page_duration(page, account_lost_ms(entity, true));
 }
 
 static void uptime_page_service_table(const struct uptime_page *page,
-				      const struct account_thing *const *services, size_t count)
+				      const struct account_entity *const *services, size_t count)
 {
 	const int64_t target_ppm = page->report->target_ppm;
 	const bool has_requests = uptime_has_requests(page->report->account);
 	const char *served = has_requests ? "<th class=\"number\">Requests served</th>" : "";
 	const char *target =
 		target_ppm > 0 ? "<th>Target</th><th class=\"number\">Error budget</th>" : "";
-	uptime_page_begin_things(page, "Service",
-				 arena_printf(page->arena, "%s%s", served, target));
+	uptime_page_begin_entities(page, "Service",
+				   arena_printf(page->arena, "%s%s", served, target));
 	for (size_t i = 0; i < count; i++) {
 		const struct uptime_budget budget = uptime_find_budget(services[i], target_ppm);
 		fputs("<tr>", page->out);
@@ -262,7 +264,8 @@ static void uptime_page_service_table(const struct uptime_page *page,
 static void uptime_page_services(const struct uptime_page *page)
 {
 	size_t count;
-	const struct account_thing **services = uptime_list_services(page->report->account, &count);
+	const struct account_entity **services =
+		uptime_list_services(page->report->account, &count);
 	if (count > 0) {
 		fputs("<h2>Services</h2>\n", page->out);
 		uptime_page_service_table(page, services, MIN(count, SERVICES_MOST));
@@ -282,27 +285,28 @@ static void uptime_page_components(const struct uptime_page *page)
 {
 	size_t count;
 	size_t first = 0;
-	const struct account_thing **things = uptime_list_things(page->report->account, &count);
-	while (first < count && things[first]->kind == ACCOUNT_SERVICE)
+	const struct account_entity **entities =
+		uptime_list_entities(page->report->account, &count);
+	while (first < count && entities[first]->kind == ACCOUNT_SERVICE)
 		first++;
 	if (first < count) {
 		uptime_page_begin_fold(page, "Components", count - first);
-		uptime_page_begin_things(
+		uptime_page_begin_entities(
 			page, "Component",
 			"<th class=\"number\">Failovers</th><th class=\"number\">Moves</th>");
 	}
 	for (size_t i = first; i < count; i++) {
 		fprintf(page->out, "<tr><td><span class=\"dim\">%s</span> ",
-			account_kind_word(things[i]->kind));
-		html_between(page->out, "", things[i]->name, "</td>");
-		uptime_page_figures(page, things[i]);
+			account_kind_word(entities[i]->kind));
+		html_between(page->out, "", entities[i]->name, "</td>");
+		uptime_page_figures(page, entities[i]);
 		fprintf(page->out,
 			"<td class=\"number\">%zu</td><td class=\"number\">%zu</td></tr>\n",
-			things[i]->failovers, things[i]->moves);
+			entities[i]->failovers, entities[i]->moves);
 	}
 	if (first < count)
 		uptime_page_end_fold(page);
-	free(things);
+	free(entities);
 }
 
 /* Incidents. */
@@ -406,7 +410,7 @@ static void uptime_page_periods(const struct uptime_page *page, const char *titl
 				 arena_printf(page->arena, "%s%s%s", text_or(period->exactness, ""),
 					      CLOCK_DURATION(period->to_ms - period->from_ms),
 					      period->open ? ", ongoing" : ""));
-		uptime_page_cell(page, NULL, period->thing == NULL ? "-" : period->thing->name);
+		uptime_page_cell(page, NULL, period->entity == NULL ? "-" : period->entity->name);
 		uptime_page_cell(page, "prose",
 				 arena_printf(page->arena, "%s%s",
 					      period->how == UPTIME_PLANNED ? "planned: " : "",

@@ -79,8 +79,8 @@ static void uptime_add_columns(struct grid *grid, const struct grid_column *more
 static void uptime_add_bundle_column(struct grid *grid, const struct account *account)
 {
 	bool is_needed = false;
-	VEC_FOREACH (const struct account_thing, thing, &account->things)
-		is_needed = is_needed || thing->bundle != NULL;
+	VEC_FOREACH (const struct account_entity, entity, &account->entities)
+		is_needed = is_needed || entity->bundle != NULL;
 	if (is_needed)
 		uptime_add_columns(grid, &(struct grid_column){ "bundle", "Bundle", false }, 1);
 }
@@ -91,25 +91,26 @@ static void uptime_skip_to(struct grid *grid, size_t column)
 		grid_put(grid, NULL);
 }
 
-/* `thing` may be NULL. `end`: the number of columns up to "bundle". */
-static void uptime_put_bundle(struct grid *grid, const struct account_thing *thing, size_t end)
+/* `entity` may be NULL. `end`: the number of columns up to "bundle". */
+static void uptime_put_bundle(struct grid *grid, const struct account_entity *entity, size_t end)
 {
-	if (thing == NULL || thing->bundle == NULL)
+	if (entity == NULL || entity->bundle == NULL)
 		return;
 	uptime_skip_to(grid, end - 1);
-	grid_put(grid, thing->bundle);
+	grid_put(grid, entity->bundle);
 }
 
-static void uptime_put_requests(struct grid *grid, const struct account_thing *thing, size_t first)
+static void uptime_put_requests(struct grid *grid, const struct account_entity *entity,
+				size_t first)
 {
 	char percent[48];
-	if (thing->requests == 0)
+	if (entity->requests == 0)
 		return;
 	uptime_skip_to(grid, first);
-	grid_put(grid, uptime_percent(uptime_served_ppm(thing), percent));
-	grid_putf(grid, "%" PRId64, thing->requests);
-	grid_putf(grid, "%" PRId64, thing->failed);
-	grid_putf(grid, "%" PRId64, uptime_estimate_unreached(thing));
+	grid_put(grid, uptime_percent(uptime_served_ppm(entity), percent));
+	grid_putf(grid, "%" PRId64, entity->requests);
+	grid_putf(grid, "%" PRId64, entity->failed);
+	grid_putf(grid, "%" PRId64, uptime_estimate_unreached(entity));
 }
 
 static void uptime_put_seconds(struct grid *grid, int64_t ms)
@@ -146,27 +147,27 @@ static struct grid uptime_availability_grid(const void *data)
 	if (uptime_has_requests(account))
 		uptime_add_columns(&grid, request_columns, ARRAY_SIZE(request_columns));
 	size_t count;
-	const struct account_thing **things = uptime_list_rows(account, &count);
+	const struct account_entity **entities = uptime_list_rows(account, &count);
 	for (size_t i = 0; i < count; i++) {
 		char percent[48];
-		size_t unplanned = uptime_count_planned(things[i], false);
+		size_t unplanned = uptime_count_planned(entities[i], false);
 		grid_row(&grid, unplanned > 0 ? MARK_WARNING : MARK_OK);
-		grid_put(&grid, account_kind_word(things[i]->kind));
-		grid_put(&grid, things[i]->name);
-		grid_put(&grid, uptime_available(things[i], percent));
-		uptime_put_seconds(&grid, things[i]->known_ms);
-		uptime_put_seconds(&grid, account_lost_ms(things[i], false));
+		grid_put(&grid, account_kind_word(entities[i]->kind));
+		grid_put(&grid, entities[i]->name);
+		grid_put(&grid, uptime_available(entities[i], percent));
+		uptime_put_seconds(&grid, entities[i]->known_ms);
+		uptime_put_seconds(&grid, account_lost_ms(entities[i], false));
 		grid_putf(&grid, "%zu", unplanned);
-		uptime_put_seconds(&grid, account_lost_ms(things[i], true));
-		grid_putf(&grid, "%zu", uptime_count_planned(things[i], true));
-		grid_putf(&grid, "%zu", things[i]->failovers);
-		grid_putf(&grid, "%zu", things[i]->moves);
-		uptime_put_seconds(&grid, account_unknown_ms(account, things[i]));
-		uptime_put_budget(&grid, uptime_find_budget(things[i], report->target_ppm));
-		uptime_put_bundle(&grid, things[i], before_requests);
-		uptime_put_requests(&grid, things[i], before_requests);
+		uptime_put_seconds(&grid, account_lost_ms(entities[i], true));
+		grid_putf(&grid, "%zu", uptime_count_planned(entities[i], true));
+		grid_putf(&grid, "%zu", entities[i]->failovers);
+		grid_putf(&grid, "%zu", entities[i]->moves);
+		uptime_put_seconds(&grid, account_unknown_ms(account, entities[i]));
+		uptime_put_budget(&grid, uptime_find_budget(entities[i], report->target_ppm));
+		uptime_put_bundle(&grid, entities[i], before_requests);
+		uptime_put_requests(&grid, entities[i], before_requests);
 	}
-	free(things);
+	free(entities);
 	return grid;
 }
 
@@ -186,15 +187,15 @@ static struct grid uptime_interruption_grid(const void *data)
 								       PERIOD_NOT_RECORDED |
 								       PERIOD_CONTAINERS);
 	VEC_FOREACH (const struct uptime_period, period, &list) {
-		const struct account_thing *thing = period->thing;
+		const struct account_entity *entity = period->entity;
 		grid_row(&grid, marks[period->how]);
 		uptime_put_period(&grid, period);
-		grid_put(&grid, thing == NULL ? "cluster" : account_kind_word(thing->kind));
-		grid_put(&grid, thing == NULL ? report->cluster : thing->name);
+		grid_put(&grid, entity == NULL ? "cluster" : account_kind_word(entity->kind));
+		grid_put(&grid, entity == NULL ? report->cluster : entity->name);
 		grid_put(&grid, planned[period->how]);
 		grid_put(&grid, period->open ? "no" : "yes");
 		grid_put(&grid, period->cause);
-		uptime_put_bundle(&grid, thing, grid.column_count);
+		uptime_put_bundle(&grid, entity, grid.column_count);
 	}
 	vec_done(&list);
 	return grid;
@@ -240,15 +241,15 @@ static struct grid uptime_action_grid(const struct uptime_report *report)
 
 /* JSON. */
 
-static void uptime_emit_interruptions(struct emitter *e, const struct account_thing *thing)
+static void uptime_emit_interruptions(struct emitter *e, const struct account_entity *entity)
 {
-	const struct account_outage *outages = thing->outages.items;
-	for (size_t i = json_list(e, "interruptions"); json_next(e, &i, thing->outages.count);) {
+	const struct account_outage *outages = entity->outages.items;
+	for (size_t i = json_list(e, "interruptions"); json_next(e, &i, entity->outages.count);) {
 		emit_time(e, "from", outages[i].from_ms);
 		emit_time(e, "to", outages[i].to_ms);
 		emit_number(e, "ms", outages[i].to_ms - outages[i].from_ms);
 		emit_truth(e, "planned", outages[i].planned);
-		emit_truth(e, "over", !account_is_ongoing(thing, &outages[i]));
+		emit_truth(e, "over", !account_is_ongoing(entity, &outages[i]));
 		emit_truth(e, "at_most", outages[i].at_most);
 		emit_number(e, "within_ms", outages[i].from_within_ms);
 		emit_text(e, "cause", outages[i].cause);
@@ -266,31 +267,31 @@ static void uptime_emit_unknown(struct emitter *e, const char *key, const struct
 	}
 }
 
-static void uptime_emit_thing(struct emitter *e, const struct uptime_report *report,
-			      const struct account_thing *thing)
+static void uptime_emit_entity(struct emitter *e, const struct uptime_report *report,
+			       const struct account_entity *entity)
 {
-	const struct uptime_budget budget = uptime_find_budget(thing, report->target_ppm);
+	const struct uptime_budget budget = uptime_find_budget(entity, report->target_ppm);
 	emit_open(e, NULL, '{', false);
-	emit_text(e, "kind", account_kind_word(thing->kind));
-	emit_text(e, "name", thing->name);
-	if (thing->bundle != NULL)
-		emit_text(e, "bundle", thing->bundle);
-	emit_number(e, "available_ppm", uptime_available_ppm(thing));
-	if (thing->requests > 0) {
-		emit_number(e, "served_ppm", uptime_served_ppm(thing));
-		emit_number(e, "requests", thing->requests);
-		emit_number(e, "requests_failed", thing->failed);
-		emit_number(e, "requests_unreached", uptime_estimate_unreached(thing));
+	emit_text(e, "kind", account_kind_word(entity->kind));
+	emit_text(e, "name", entity->name);
+	if (entity->bundle != NULL)
+		emit_text(e, "bundle", entity->bundle);
+	emit_number(e, "available_ppm", uptime_available_ppm(entity));
+	if (entity->requests > 0) {
+		emit_number(e, "served_ppm", uptime_served_ppm(entity));
+		emit_number(e, "requests", entity->requests);
+		emit_number(e, "requests_failed", entity->failed);
+		emit_number(e, "requests_unreached", uptime_estimate_unreached(entity));
 	}
-	emit_number(e, "recorded_ms", thing->known_ms);
-	emit_number(e, "up_ms", thing->up_ms);
-	emit_number(e, "unplanned_ms", account_lost_ms(thing, false));
-	emit_number(e, "planned_ms", account_lost_ms(thing, true));
-	emit_number(e, "failovers", (int64_t)thing->failovers);
-	emit_number(e, "moves", (int64_t)thing->moves);
-	uptime_emit_interruptions(e, thing);
-	emit_number(e, "unknown_ms", account_unknown_ms(report->account, thing));
-	uptime_emit_unknown(e, "unknown", &thing->unknown);
+	emit_number(e, "recorded_ms", entity->known_ms);
+	emit_number(e, "up_ms", entity->up_ms);
+	emit_number(e, "unplanned_ms", account_lost_ms(entity, false));
+	emit_number(e, "planned_ms", account_lost_ms(entity, true));
+	emit_number(e, "failovers", (int64_t)entity->failovers);
+	emit_number(e, "moves", (int64_t)entity->moves);
+	uptime_emit_interruptions(e, entity);
+	emit_number(e, "unknown_ms", account_unknown_ms(report->account, entity));
+	uptime_emit_unknown(e, "unknown", &entity->unknown);
 	if (report->target_ppm > 0) {
 		emit_truth(e, "target_met", budget.met);
 		emit_number(e, "budget_ms", budget.allowed_ms);
@@ -333,7 +334,7 @@ static void uptime_json(struct emitter *e, const void *data)
 {
 	const struct uptime_report *report = data;
 	size_t count;
-	const struct account_thing **things = uptime_list_rows(report->account, &count);
+	const struct account_entity **entities = uptime_list_rows(report->account, &count);
 	const struct account_unknown *span = report->account->blind.items;
 	emit_text(e, "cluster", report->cluster);
 	emit_time(e, "from", report->from_ms);
@@ -347,7 +348,7 @@ static void uptime_json(struct emitter *e, const void *data)
 	}
 	emit_open(e, "things", '[', false);
 	for (size_t i = 0; i < count; i++)
-		uptime_emit_thing(e, report, things[i]);
+		uptime_emit_entity(e, report, entities[i]);
 	emit_close(e);
 	grid_emit(e, "incidents", uptime_incident_grid(report));
 	grid_emit(e, "actions", uptime_action_grid(report));
@@ -356,7 +357,7 @@ static void uptime_json(struct emitter *e, const void *data)
 	uptime_emit_unknown(e, "not_answered", &report->account->silent);
 	emit_texts(e, "notes", report->notes, report->note_count);
 	timeline_emit_zone(e, report->timeline);
-	free(things);
+	free(entities);
 }
 
 bool uptime_report_write(const struct uptime_report *report, const char *format, const char *table,

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The availability of each thing, as text, JSON (schema holter-report/1, doc/formats/holter-report-1.md), CSV and HTML. */
+/* The availability of each entity, as text, JSON (schema holter-report/1,
+ * doc/formats/holter-report-1.md), CSV and HTML. */
 
 #pragma once
 

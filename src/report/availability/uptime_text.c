@@ -28,20 +28,22 @@
 #define TICKET_SERVICES_MOST  20
 #define TICKET_INCIDENTS_MOST 10
 
-/* Things that were only unknown for a while have their own lines if a kind has at most this many; else they are counted. */
+/* Entities that were only unknown for a while have their own lines if a kind has at most this many;
+ * else they are counted. */
 #define UNKNOWN_NAMED_MAX 5
 
-static bool uptime_is_eventful(const struct account_thing *thing)
+static bool uptime_is_eventful(const struct account_entity *entity)
 {
-	return thing->outages.count > 0 || thing->failovers + thing->moves > 0;
+	return entity->outages.count > 0 || entity->failovers + entity->moves > 0;
 }
 
-/* Whether a thing has a line of its own. `names_unknown`: for each kind, whether things that were only unknown for a while have one. */
-static bool uptime_has_line(const struct account_thing *thing,
+/* Whether an entity has a line of its own. `names_unknown`: for each kind, whether entities that
+ * were only unknown for a while have one. */
+static bool uptime_has_line(const struct account_entity *entity,
 			    const bool names_unknown[ACCOUNT_KIND_COUNT])
 {
-	return uptime_is_eventful(thing) ||
-	       (thing->unknown.count > 0 && names_unknown[thing->kind]);
+	return uptime_is_eventful(entity) ||
+	       (entity->unknown.count > 0 && names_unknown[entity->kind]);
 }
 
 static char *uptime_shown_name(const char *name, char out[static 256])
@@ -53,32 +55,32 @@ static char *uptime_shown_name(const char *name, char out[static 256])
 }
 
 /* "-", "4 s", or "2 min in 3" for several interruptions. */
-static const char *uptime_lost_text(struct report_doc *doc, const struct account_thing *thing,
+static const char *uptime_lost_text(struct report_doc *doc, const struct account_entity *entity,
 				    bool planned)
 {
-	size_t count = uptime_count_planned(thing, planned);
-	const char *span = CLOCK_DURATION(account_lost_ms(thing, planned));
+	size_t count = uptime_count_planned(entity, planned);
+	const char *span = CLOCK_DURATION(account_lost_ms(entity, planned));
 	return count > 1 ? report_doc_text(doc, "%s (%zu times)", span, count)
 			 : report_doc_text(doc, "%s", count == 0 ? "-" : span);
 }
 
-static void uptime_put_thing(struct report_doc *doc, const struct account *account,
-			     const struct account_thing *thing, int columns)
+static void uptime_put_entity(struct report_doc *doc, const struct account *account,
+			      const struct account_entity *entity, int columns)
 {
 	char name[256];
 	char percent[48];
-	int64_t unknown_ms = account_unknown_ms(account, thing);
-	uptime_shown_name(thing->name, name);
+	int64_t unknown_ms = account_unknown_ms(account, entity);
+	uptime_shown_name(entity->name, name);
 	const char *unknown = unknown_ms > 0 ? CLOCK_DURATION(unknown_ms) : "-";
-	uptime_available(thing, percent);
+	uptime_available(entity, percent);
 	report_doc_line(doc, 0, "%-12s %s%*s %9s%s  %-18s  %-18s  %-12s  %9zu  %5zu",
-			account_kind_word(thing->kind), name, columns - text_width(name), "",
+			account_kind_word(entity->kind), name, columns - text_width(name), "",
 			percent[0] == '\0' ? "?" : percent, percent[0] == '\0' ? " " : "%",
-			uptime_lost_text(doc, thing, false), uptime_lost_text(doc, thing, true),
-			unknown, thing->failovers, thing->moves);
+			uptime_lost_text(doc, entity, false), uptime_lost_text(doc, entity, true),
+			unknown, entity->failovers, entity->moves);
 }
 
-/* Writes one line for the things of a kind that have none of their own. */
+/* Writes one line for the entities of a kind that have none of their own. */
 static void uptime_put_others(struct report_doc *doc, enum account_kind kind, size_t others,
 			      bool any_listed, int64_t unknown_ms)
 {
@@ -92,22 +94,22 @@ static void uptime_put_components(struct report_doc *doc, const struct account *
 {
 	size_t count;
 	bool names_unknown[ACCOUNT_KIND_COUNT];
-	const struct account_thing **all = uptime_list_things(account, &count);
-	const struct account_thing **things = all;
-	for (; count > 0 && things[0]->kind == ACCOUNT_SERVICE; count--)
-		things++;
+	const struct account_entity **all = uptime_list_entities(account, &count);
+	const struct account_entity **entities = all;
+	for (; count > 0 && entities[0]->kind == ACCOUNT_SERVICE; count--)
+		entities++;
 	size_t of_kind[ACCOUNT_KIND_COUNT] = { 0 };
 	for (size_t i = 0; i < count; i++)
-		of_kind[things[i]->kind] +=
-			!uptime_is_eventful(things[i]) && things[i]->unknown.count > 0;
+		of_kind[entities[i]->kind] +=
+			!uptime_is_eventful(entities[i]) && entities[i]->unknown.count > 0;
 	for (size_t kind = 0; kind < ACCOUNT_KIND_COUNT; kind++)
 		names_unknown[kind] = of_kind[kind] <= UNKNOWN_NAMED_MAX;
 	int columns = 8; /* width of the column of names */
 	for (size_t i = 0; i < count; i++) {
 		char name[256];
-		if (!uptime_has_line(things[i], names_unknown))
+		if (!uptime_has_line(entities[i], names_unknown))
 			continue;
-		int width = text_width(uptime_shown_name(things[i]->name, name));
+		int width = text_width(uptime_shown_name(entities[i]->name, name));
 		columns = MAX(columns, width);
 	}
 	report_doc_part(doc, "Components", NULL);
@@ -119,17 +121,18 @@ static void uptime_put_components(struct report_doc *doc, const struct account *
 	for (size_t first = 0, end; first < count; first = end) {
 		size_t others = 0;
 		int64_t unknown_ms = 0;
-		for (end = first; end < count && things[end]->kind == things[first]->kind; end++) {
-			int64_t own_ms = account_unknown_ms(account, things[end]);
-			if (uptime_has_line(things[end], names_unknown)) {
-				uptime_put_thing(doc, account, things[end], columns);
+		for (end = first; end < count && entities[end]->kind == entities[first]->kind;
+		     end++) {
+			int64_t own_ms = account_unknown_ms(account, entities[end]);
+			if (uptime_has_line(entities[end], names_unknown)) {
+				uptime_put_entity(doc, account, entities[end], columns);
 				continue;
 			}
 			others++;
 			unknown_ms = MAX(own_ms, unknown_ms);
 		}
 		if (others > 0)
-			uptime_put_others(doc, things[first]->kind, others, others < end - first,
+			uptime_put_others(doc, entities[first]->kind, others, others < end - first,
 					  unknown_ms);
 	}
 	free(all);
@@ -151,7 +154,7 @@ static void uptime_put_paragraph(struct report_doc *doc, const char *rest)
 }
 
 static void uptime_put_service(struct grid *grid, const struct uptime_report *report,
-			       const struct account_thing *service, bool has_requests,
+			       const struct account_entity *service, bool has_requests,
 			       struct arena *arena)
 {
 	const struct uptime_budget budget = uptime_find_budget(service, report->target_ppm);
@@ -178,7 +181,7 @@ static void uptime_put_services(struct report_doc *doc, const struct uptime_repo
 		{ "target", "target", false },  { "budget", "error budget", false },
 	};
 	size_t count;
-	const struct account_thing **services = uptime_list_services(report->account, &count);
+	const struct account_entity **services = uptime_list_services(report->account, &count);
 	const size_t shown = doc->is_text ? count : MIN(count, TICKET_SERVICES_MOST);
 	const bool has_requests = uptime_has_requests(report->account);
 	struct grid grid = GRID("services", "Services", columns);
@@ -250,7 +253,7 @@ static void uptime_put_interruptions(struct report_doc *doc, const struct accoun
 						   CLOCK_DURATION(period->to_ms - period->from_ms));
 		report_doc_line(doc, period->from_ms, "%-12s %-9s  %s %s%s%s%s", took,
 				period->how == UPTIME_PLANNED ? "planned" : "unplanned",
-				account_kind_word(period->thing->kind), period->thing->name,
+				account_kind_word(period->entity->kind), period->entity->name,
 				period->cause[0] == '\0' ? "" : ": ", period->cause,
 				period->open ? " (ongoing when the data ends)" : "");
 	}

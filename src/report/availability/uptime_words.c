@@ -23,7 +23,7 @@ const char uptime_words_limits[] =
 	"monitor, health check or probe does. It includes the whole stop and start of a resource.";
 
 struct services {
-	const struct account_thing **items; /* the worst first */
+	const struct account_entity **items; /* the worst first */
 	size_t count;
 	size_t known; /* the first so many have data */
 };
@@ -59,9 +59,9 @@ static const char *uptime_words_share(int64_t ppm, struct arena *arena)
 	return arena_printf(arena, "%s%%", uptime_percent(ppm, percent));
 }
 
-const char *uptime_words_available(const struct account_thing *thing, struct arena *arena)
+const char *uptime_words_available(const struct account_entity *entity, struct arena *arena)
 {
-	return uptime_words_share(uptime_available_ppm(thing), arena);
+	return uptime_words_share(uptime_available_ppm(entity), arena);
 }
 
 /* Keeps two digits of the share that is missing, and never rounds up: 63%, 99.987%. */
@@ -73,12 +73,12 @@ static int64_t uptime_words_round(int64_t ppm)
 	return ppm - ppm % step;
 }
 
-const char *uptime_words_served(const struct account_thing *thing, struct arena *arena)
+const char *uptime_words_served(const struct account_entity *entity, struct arena *arena)
 {
-	const int64_t ppm = uptime_served_ppm(thing);
-	if (thing->requests == 0)
+	const int64_t ppm = uptime_served_ppm(entity);
+	if (entity->requests == 0)
 		return "-";
-	if (uptime_estimate_unreached(thing) == 0)
+	if (uptime_estimate_unreached(entity) == 0)
 		return uptime_words_share(ppm, arena);
 	return arena_printf(arena, "about %s", uptime_words_target(uptime_words_round(ppm), arena));
 }
@@ -127,7 +127,7 @@ const char *uptime_words_budget(struct uptime_budget budget, struct arena *arena
 static void uptime_words_add_range(struct bytes *text, const struct services *services,
 				   struct arena *arena)
 {
-	const struct account_thing *worst = services->items[0];
+	const struct account_entity *worst = services->items[0];
 	for (size_t i = 1; i < services->known; i++) {
 		if (uptime_available_ppm(services->items[i]) < uptime_available_ppm(worst))
 			worst = services->items[i];
@@ -149,10 +149,10 @@ static void uptime_words_add_range(struct bytes *text, const struct services *se
 static bool uptime_words_add_served(struct bytes *text, const struct services *services,
 				    struct arena *arena)
 {
-	const struct account_thing *worst = NULL;
+	const struct account_entity *worst = NULL;
 	bool is_estimated = false;
 	for (size_t i = 0; i < services->known; i++) {
-		const struct account_thing *service = services->items[i];
+		const struct account_entity *service = services->items[i];
 		is_estimated |= uptime_estimate_unreached(service) > 0;
 		if (service->requests > 0 &&
 		    (worst == NULL || uptime_served_ppm(service) < uptime_served_ppm(worst)))

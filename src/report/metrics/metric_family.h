@@ -65,7 +65,7 @@ void metrics_family(struct metrics *m, const char *name, const char *help, metri
 		    const void *of);
 void metrics_families(struct metrics *m, const struct metric_family *families, size_t count);
 
-/* Labels cost more than all the rest, so families about the same things can share them. These are
+/* Labels cost more than all the rest, so families about the same entities can share them. These are
  * the steps of metrics_family(), of which the middle two can be repeated: */
 
 /* 1. Calls `put` for each cluster, which can make subjects: sets of labels. */

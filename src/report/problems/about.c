@@ -58,7 +58,7 @@ static bool about_find_resource(const struct cluster *cluster, const char *id, c
 
 /* What a row is about. */
 struct mention {
-	struct thing thing;
+	struct entity thing;
 	const char *instance; /* the HAProxy that an event is of; "" and NULL: not known */
 	enum problem_code code;
 };
@@ -153,41 +153,41 @@ static bool add_rows(const struct world_cluster *wc, const struct mention *menti
 static bool add_things(const struct world_cluster *wc, const struct mention *mention,
 		       struct vec *out)
 {
-	const struct thing *thing = &mention->thing;
+	const struct entity *thing = &mention->thing;
 	struct subject row = { .kind = SUBJECT_CLUSTER };
 	bool found = false;
-	if (thing->kind != THING_CLUSTER && thing->name == NULL)
+	if (thing->kind != ENTITY_CLUSTER && thing->name == NULL)
 		return false;
 	switch (thing->kind) {
-	case THING_CLUSTER: found = true; break;
-	case THING_NODE:
+	case ENTITY_CLUSTER: found = true; break;
+	case ENTITY_NODE:
 		found = cluster_node_find(wc->cluster, thing->name) != NULL &&
 			subject_set(&row, SUBJECT_NODE, thing->name);
 		break;
-	case THING_RESOURCE:
-	case THING_APPLICATION:
+	case ENTITY_RESOURCE:
+	case ENTITY_APPLICATION:
 		found = about_find_resource(wc->cluster, thing->name, thing->node, &row);
 		break;
-	case THING_TICKET: found = subject_set(&row, SUBJECT_TICKET, thing->name); break;
-	case THING_SERVER: return add_rows(wc, mention, is_server, false, out);
-	case THING_FRONTEND: return add_rows(wc, mention, is_frontend, false, out);
-	case THING_BACKEND:
+	case ENTITY_TICKET: found = subject_set(&row, SUBJECT_TICKET, thing->name); break;
+	case ENTITY_SERVER: return add_rows(wc, mention, is_server, false, out);
+	case ENTITY_FRONTEND: return add_rows(wc, mention, is_frontend, false, out);
+	case ENTITY_BACKEND:
 		return add_rows(wc, mention, is_missing_in, true, out) ||
 		       add_rows(wc, mention, is_frontend, false, out);
-	case THING_LINK:
-	case THING_SOURCE:
-	case THING_HAPROXY:
-	case THING_CERTIFICATE:
-	case THING_VIP:
-	case THING_UNIT:
-	case THING_LISTENER: break;
+	case ENTITY_LINK:
+	case ENTITY_SOURCE:
+	case ENTITY_HAPROXY:
+	case ENTITY_CERTIFICATE:
+	case ENTITY_VIP:
+	case ENTITY_UNIT:
+	case ENTITY_LISTENER: break;
 	}
 	if (found)
 		add_once(out, &row);
 	return found;
 }
 
-static bool about_add_named(const struct world_cluster *wc, enum thing_kind kind, const char *name,
+static bool about_add_named(const struct world_cluster *wc, enum entity_kind kind, const char *name,
 			    struct vec *out)
 {
 	return add_things(wc, &(struct mention){ .thing = { .kind = kind, .name = name } }, out);
@@ -197,7 +197,7 @@ static bool about_add_event_resource(const struct world_cluster *wc, const struc
 				     struct vec *out)
 {
 	char id[EVENT_SUBJECT_SIZE];
-	const struct mention mention = { .thing = { .kind = THING_RESOURCE,
+	const struct mention mention = { .thing = { .kind = ENTITY_RESOURCE,
 						    .name = event_owner(event, id),
 						    .node = event_member(event) } };
 	return add_things(wc, &mention, out);
@@ -208,7 +208,7 @@ static bool about_add_event_proxy(const struct world_cluster *wc, const struct e
 {
 	const bool has_server = event_member(event) != NULL;
 	const struct mention mention = {
-		.thing = { .kind = has_server ? THING_SERVER : THING_BACKEND,
+		.thing = { .kind = has_server ? ENTITY_SERVER : ENTITY_BACKEND,
 			   .name = event->subject },
 		.instance = instance,
 	};
@@ -220,12 +220,12 @@ static bool about_add_event(const struct world_cluster *wc, const struct event *
 {
 	char node[EVENT_SUBJECT_SIZE];
 	if (event->subject[0] == '\0')
-		return about_add_named(wc, THING_CLUSTER, NULL, out);
+		return about_add_named(wc, ENTITY_CLUSTER, NULL, out);
 	switch (event->kind) {
 	case EVENT_SOURCE: return false;
 	case EVENT_NODE:
 	case EVENT_FENCING:
-	case EVENT_LINK: return about_add_named(wc, THING_NODE, event_owner(event, node), out);
+	case EVENT_LINK: return about_add_named(wc, ENTITY_NODE, event_owner(event, node), out);
 	case EVENT_RESOURCE:
 	case EVENT_STARTED:
 	case EVENT_STOPPED:
@@ -234,7 +234,7 @@ static bool about_add_event(const struct world_cluster *wc, const struct event *
 	case EVENT_FLAPPING: return about_add_event_proxy(wc, event, event->place, out);
 	default:
 		/* A change of the configuration may be about anything. */
-		return about_add_named(wc, THING_NODE, event->subject, out) ||
+		return about_add_named(wc, ENTITY_NODE, event->subject, out) ||
 		       about_add_event_resource(wc, event, out) ||
 		       about_add_event_proxy(wc, event, NULL, out);
 	}
@@ -252,10 +252,10 @@ static bool about_add_row(const struct world_cluster *wc, enum subject_kind kind
 	}
 	case SUBJECT_EVENT: return about_add_event(wc, event_rows_at(wc->events, row).event, out);
 	case SUBJECT_FAILURE:
-		return about_add_named(wc, THING_RESOURCE, pacemaker->failures[row].resource, out);
+		return about_add_named(wc, ENTITY_RESOURCE, pacemaker->failures[row].resource, out);
 	case SUBJECT_BAN:
-		return about_add_named(wc, THING_RESOURCE, pacemaker->bans[row].resource, out);
-	default: return about_add_named(wc, THING_NODE, pacemaker->fencing[row].target, out);
+		return about_add_named(wc, ENTITY_RESOURCE, pacemaker->bans[row].resource, out);
+	default: return about_add_named(wc, ENTITY_NODE, pacemaker->fencing[row].target, out);
 	}
 }
 

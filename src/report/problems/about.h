@@ -17,5 +17,5 @@ bool constraint_ends(const struct cluster *cluster, const char *id, const char *
 
 /* Adds the node, resource or servers, or the cluster, that a problem, an event, a failed action, a fencing or a ban is about: what can
  * be acted on in its place, each once in `out`, a vec of struct subject. Adds the subject itself where it is none of
- * these, its thing is not there, or it is not clear which HAProxy's server is meant. */
+ * these, its entity is not there, or it is not clear which HAProxy's server is meant. */
 void subjects_about(const struct world_cluster *wc, const struct subject *subject, struct vec *out);

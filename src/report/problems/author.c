@@ -82,7 +82,7 @@ static const char *author_changed_name(const struct problem *p, struct arena *ar
 	if (p->id == PROBLEM_LEFTOVER_CONSTRAINT)
 		return p->subject;
 	const char *option = problem_rule_of(p->id)->option;
-	if (option == NULL || p->about.kind == THING_CLUSTER)
+	if (option == NULL || p->about.kind == ENTITY_CLUSTER)
 		return option;
 	return arena_printf(arena, "%s@%s", option, p->about.name);
 }
@@ -165,7 +165,7 @@ static const char *author_noted_name(const struct problem *p, struct arena *aren
 {
 	if (p->id == PROBLEM_NODE_OFFLINE)
 		return arena_printf(arena, ACTION_NOTE_PACEMAKER "%s", p->about.name);
-	if (p->about.kind == THING_SERVER)
+	if (p->about.kind == ENTITY_SERVER)
 		return arena_printf(arena, ACTION_NOTE_SERVER "%s", p->about.name);
 	return author_changed_name(p, arena);
 }

@@ -39,11 +39,11 @@ static void finding_add_members(const struct cluster *cluster, struct vec *subje
 	}
 }
 
-static bool finding_share_thing(const struct vec *things, const struct vec *others)
+static bool finding_share_entity(const struct vec *entities, const struct vec *others)
 {
-	VEC_FOREACH (const struct subject, thing, things) {
+	VEC_FOREACH (const struct subject, entity, entities) {
 		VEC_FOREACH (const struct subject, other, others) {
-			if (subject_is_same(thing, other))
+			if (subject_is_same(entity, other))
 				return true;
 		}
 	}
@@ -99,16 +99,16 @@ const struct problem *finding_worst_problem(const struct world_cluster *wc,
 	finding_add_members(wc->cluster, &wanted);
 	for (size_t i = 0; i < problems->count; i++) {
 		const struct problem *problem = &problems->items[i];
-		struct vec things = { 0 };
+		struct vec entities = { 0 };
 		struct subject itself;
 		if (found != NULL && problem->severity <= found->severity)
 			continue;
 		table_subject(&problems_table, wc, i, &itself);
-		subjects_about(wc, &itself, &things);
-		if (finding_share_thing(&things, &wanted) &&
+		subjects_about(wc, &itself, &entities);
+		if (finding_share_entity(&entities, &wanted) &&
 		    (problem_command(problem) != NULL || !command))
 			found = problem;
-		vec_done(&things);
+		vec_done(&entities);
 	}
 	vec_done(&wanted);
 	return found;

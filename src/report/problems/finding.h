@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The problem of a thing, as text to copy into a shell, a ticket or a chat. Texts are clean, and live in the arena. */
+/* The problem of an entity, as text to copy into a shell, a ticket or a chat. Texts are clean, and
+ * live in the arena. */
 
 #pragma once
 

@@ -86,7 +86,7 @@ bool followed_repeats(const struct effect_line *followed, const struct problem *
 		return first->kind == PROBLEM_SIGN;
 	return cause->id == PROBLEM_RESOURCE_FAILED && followed->count == 1 &&
 	       first->id == PROBLEM_FAILED_ACTION &&
-	       subject_thing_is(&first->about, THING_RESOURCE, cause->about.name) &&
+	       subject_thing_is(&first->about, ENTITY_RESOURCE, cause->about.name) &&
 	       same_text(first->about.node, cause->node);
 }
 

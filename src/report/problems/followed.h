@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* What is folded below an item, its other roots and all effects, the most important first: what stops or gets weaker, then what only reports the same from another layer. Equal
- * effects on several things share a line. */
+ * effects on several entities share a line. */
 
 #pragma once
 

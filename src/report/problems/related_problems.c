@@ -46,25 +46,27 @@ static struct related_search related_begin(const struct world_cluster *wc, struc
 							  sizeof(enum problem_relation)) };
 }
 
-/* Whether a thing is the one of this kind and name, or a part of it: a server is part of its backend, and on its node. */
-static bool related_belongs_to(const struct thing *thing, enum thing_kind kind, const char *name)
+/* Whether an entity is the one of this kind and name, or a part of it: a server is part of its
+ * backend, and on its node. */
+static bool related_belongs_to(const struct entity *entity, enum entity_kind kind, const char *name)
 {
 	switch (kind) {
-	case THING_NODE: return subject_thing_is(thing, kind, name) || same_text(thing->node, name);
-	case THING_RESOURCE: return subject_is_of_resource(thing, name);
-	case THING_FRONTEND:
-	case THING_BACKEND: return same_text(thing->proxy, name);
-	default: return subject_thing_is(thing, kind, name);
+	case ENTITY_NODE:
+		return subject_thing_is(entity, kind, name) || same_text(entity->node, name);
+	case ENTITY_RESOURCE: return subject_is_of_resource(entity, name);
+	case ENTITY_FRONTEND:
+	case ENTITY_BACKEND: return same_text(entity->proxy, name);
+	default: return subject_thing_is(entity, kind, name);
 	}
 }
 
-static void related_add_thing(const struct related_search *c, enum thing_kind kind,
-			      const char *name)
+static void related_add_entity(const struct related_search *c, enum entity_kind kind,
+			       const char *name)
 {
-	const struct thing *thing;
+	const struct entity *entity;
 	for (size_t i = 0; i < c->count; i++) {
-		for (size_t k = 0; (thing = problem_thing(&c->problems[i], k)) != NULL; k++) {
-			if (related_belongs_to(thing, kind, name))
+		for (size_t k = 0; (entity = problem_entity(&c->problems[i], k)) != NULL; k++) {
+			if (related_belongs_to(entity, kind, name))
 				c->of[i] = RELATED_OWN;
 		}
 	}
@@ -103,7 +105,8 @@ static void related_add_code(const struct related_search *c, enum problem_code c
 	related_add_codes(c, (const enum problem_code[]){ code, PROBLEM_NONE }, name);
 }
 
-/* Adds the causes of what was found, if the thing is wrong. `otherwise` has the codes that explain it if nothing was found, or is NULL. */
+/* Adds the causes of what was found, if the entity is wrong. `otherwise` has the codes that explain
+ * it if nothing was found, or is NULL. */
 static const enum problem_relation *related_end(const struct related_search *c, enum mark mark,
 						const enum problem_code *otherwise)
 {
@@ -126,25 +129,25 @@ const enum problem_relation *related_problems_of_name(const struct world_cluster
 						      struct arena *arena)
 {
 	const struct related_search c = related_begin(wc, arena);
-	const struct thing *thing;
+	const struct entity *entity;
 	for (size_t i = 0; i < c.count; i++) {
 		if (same_text(c.problems[i].subject, name))
 			c.of[i] = RELATED_OWN;
-		for (size_t k = 0; (thing = problem_thing(&c.problems[i], k)) != NULL; k++) {
-			if (same_text(thing->name, name) || same_text(thing->node, name) ||
-			    same_text(thing->proxy, name))
+		for (size_t k = 0; (entity = problem_entity(&c.problems[i], k)) != NULL; k++) {
+			if (same_text(entity->name, name) || same_text(entity->node, name) ||
+			    same_text(entity->proxy, name))
 				c.of[i] = RELATED_OWN;
 		}
 	}
 	return related_end(&c, mark, NULL);
 }
 
-const enum problem_relation *related_problems_of_thing(const struct world_cluster *wc,
-						       enum thing_kind kind, const char *name,
-						       enum mark mark, struct arena *arena)
+const enum problem_relation *related_problems_of_entity(const struct world_cluster *wc,
+							enum entity_kind kind, const char *name,
+							enum mark mark, struct arena *arena)
 {
 	const struct related_search c = related_begin(wc, arena);
-	related_add_thing(&c, kind, name);
+	related_add_entity(&c, kind, name);
 	return related_end(&c, mark, NULL);
 }
 
@@ -153,7 +156,7 @@ const enum problem_relation *related_problems_of_source(const struct world_clust
 							struct arena *arena)
 {
 	const struct related_search c = related_begin(wc, arena);
-	related_add_thing(&c, THING_SOURCE, name);
+	related_add_entity(&c, ENTITY_SOURCE, name);
 	return related_end(&c, mark, source_codes);
 }
 
@@ -162,7 +165,7 @@ const enum problem_relation *related_problems_of_node(const struct world_cluster
 						      struct arena *arena)
 {
 	const struct related_search c = related_begin(wc, arena);
-	related_add_thing(&c, THING_NODE, node->name);
+	related_add_entity(&c, ENTITY_NODE, node->name);
 	if (c.cluster->pacemaker == NULL) {
 		related_add_codes(&c, source_codes, NULL);
 		related_add_code(&c, PROBLEM_SOURCE_FAILED, "pacemaker");
@@ -177,7 +180,7 @@ const enum problem_relation *related_problems_of_fencing(const struct world_clus
 {
 	const struct related_search c = related_begin(wc, arena);
 	for (size_t i = 0; i < c.count; i++) {
-		if (subject_thing_is(&c.problems[i].about, THING_NODE, target))
+		if (subject_thing_is(&c.problems[i].about, ENTITY_NODE, target))
 			c.of[i] = RELATED_OWN;
 	}
 	return related_end(&c, mark, NULL);
@@ -214,9 +217,9 @@ const enum problem_relation *related_problems_of_resource(const struct world_clu
 	const size_t end = resource_end(c.cluster, index);
 	/* A replica has only a number, and problems name its bundle. */
 	const bool is_replica = r->kind == PCMK_REPLICA && r->parent >= 0;
-	related_add_thing(&c, THING_RESOURCE, is_replica ? resources[r->parent].pcmk->id : r->id);
+	related_add_entity(&c, ENTITY_RESOURCE, is_replica ? resources[r->parent].pcmk->id : r->id);
 	for (size_t i = index + 1; r->kind == PCMK_GROUP && i < end; i++)
-		related_add_thing(&c, THING_RESOURCE, resources[i].pcmk->id);
+		related_add_entity(&c, ENTITY_RESOURCE, resources[i].pcmk->id);
 	if (mark < MARK_UNKNOWN)
 		return c.of;
 	for (size_t i = index; i < end; i++) {
@@ -295,8 +298,8 @@ const enum problem_relation *related_problems_of_service(const struct world_clus
 	const struct related_search c = related_begin(wc, arena);
 	const enum mark mark = service_mark(wc, service);
 	const enum reach reach = service_reach(wc, service);
-	related_add_thing(&c, THING_FRONTEND, service->name);
-	related_add_thing(&c, THING_BACKEND, service->backend);
+	related_add_entity(&c, ENTITY_FRONTEND, service->name);
+	related_add_entity(&c, ENTITY_BACKEND, service->backend);
 	if (reach == REACH_FULL)
 		related_add_full(&c, service->instance);
 	else if (reach == REACH_UNSEEN)
@@ -333,7 +336,7 @@ const enum problem_relation *related_problems_of_path(const struct world_cluster
 		memcpy(c.of, related_problems_of_service(wc, backend, arena),
 		       c.count * sizeof(*c.of));
 	else
-		related_add_thing(&c, THING_RESOURCE, hop->name);
+		related_add_entity(&c, ENTITY_RESOURCE, hop->name);
 	for (size_t i = 0; hop->state != HOP_OK && i < c.count; i++) {
 		const struct problem *p = &c.problems[i];
 		if (p->hop == service || related_is_at_root(p, path, hop->root) ||
@@ -352,10 +355,10 @@ const enum problem_relation *related_problems_of_proxy(const struct world_cluste
 	const struct hap_row *row = proxy->row;
 	const enum mark mark = proxy->mark;
 	if (row->type == HAP_SERVER || row->type == HAP_LISTENER)
-		related_add_thing(&c, row->type == HAP_SERVER ? THING_SERVER : THING_LISTENER,
-				  arena_printf(arena, "%s/%s", row->proxy, row->name));
+		related_add_entity(&c, row->type == HAP_SERVER ? ENTITY_SERVER : ENTITY_LISTENER,
+				   arena_printf(arena, "%s/%s", row->proxy, row->name));
 	else
-		related_add_thing(&c, THING_FRONTEND, row->proxy);
+		related_add_entity(&c, ENTITY_FRONTEND, row->proxy);
 	if (mark >= MARK_UNKNOWN && row->type == HAP_SERVER)
 		related_add_server(&c, proxy);
 	else if (mark >= MARK_UNKNOWN)

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The problems that belong on the page of a thing, for the console and the web page. A thing that is wrong often has no problem of its
- * own: its node is lost, or its HAProxy is full. */
+/* The problems that belong on the page of an entity, for the console and the web page. An entity
+ * that is wrong often has no problem of its own: its node is lost, or its HAProxy is full. */
 
 #pragma once
 
@@ -14,8 +14,8 @@
 
 enum problem_relation {
 	RELATED_NONE = 0,
-	RELATED_OWN, /* the problem is about the thing, or concerns it */
-	RELATED_CAUSE, /* it does not, but it is why the thing is marked as wrong */
+	RELATED_OWN, /* the problem is about the entity, or concerns it */
+	RELATED_CAUSE, /* it does not, but it is why the entity is marked as wrong */
 };
 
 /* Each returns one value for each of wc->problems, in the arena. A cause comes before its effects, as it does there. */
@@ -25,9 +25,9 @@ const enum problem_relation *related_problems_of_name(const struct world_cluster
 						      const char *name, enum mark mark,
 						      struct arena *arena);
 
-const enum problem_relation *related_problems_of_thing(const struct world_cluster *wc,
-						       enum thing_kind kind, const char *name,
-						       enum mark mark, struct arena *arena);
+const enum problem_relation *related_problems_of_entity(const struct world_cluster *wc,
+							enum entity_kind kind, const char *name,
+							enum mark mark, struct arena *arena);
 
 const enum problem_relation *related_problems_of_source(const struct world_cluster *wc,
 							const char *name, enum mark mark,

@@ -70,7 +70,7 @@ static bool links_peer_is_lost(const struct world_cluster *wc, const struct coro
 	for (size_t i = 0; name != NULL && wc->problems != NULL && i < wc->problems->count; i++) {
 		const struct problem *problem = &wc->problems->items[i];
 		if (problem->id == PROBLEM_LINK_ALL_DOWN &&
-		    subject_thing_is(&problem->about, THING_NODE, name))
+		    subject_thing_is(&problem->about, ENTITY_NODE, name))
 			return problem->severity == SEVERITY_CRITICAL;
 	}
 	return false;

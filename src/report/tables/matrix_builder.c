@@ -20,7 +20,7 @@ struct matrix_row *matrix_begin_row(struct matrix_builder *b, enum matrix_kind k
 	return b->row;
 }
 
-void matrix_note_cause(struct matrix_builder *b, enum thing_kind kind, const char *name)
+void matrix_note_cause(struct matrix_builder *b, enum entity_kind kind, const char *name)
 {
 	const struct live_state *state = live_incidents_state(b->wc->problems, kind, name);
 	b->row->is_cause |= state->is_cause;

@@ -41,8 +41,8 @@ struct matrix_builder {
 struct matrix_row *matrix_begin_row(struct matrix_builder *b, enum matrix_kind kind,
 				    const char *key, const char *name);
 
-/* Notes whether an incident began at this thing, which the row shows. */
-void matrix_note_cause(struct matrix_builder *b, enum thing_kind kind, const char *name);
+/* Notes whether an incident began at this entity, which the row shows. */
+void matrix_note_cause(struct matrix_builder *b, enum entity_kind kind, const char *name);
 
 /* The row's cell in a column, or NULL. */
 struct matrix_cell *matrix_find_cell(const struct matrix_builder *b, uint32_t column);

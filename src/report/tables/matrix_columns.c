@@ -54,7 +54,7 @@ static struct matrix_column matrix_columns_describe(const struct matrix_builder 
 			column.state = node_state_brief(b->cluster, node);
 	} else {
 		column.mark = mark_of_severity(
-			live_incidents_state(b->wc->problems, THING_NODE, node->name)->severity);
+			live_incidents_state(b->wc->problems, ENTITY_NODE, node->name)->severity);
 	}
 	matrix_columns_add_corosync(b, node, &column);
 	if (column.is_stale)

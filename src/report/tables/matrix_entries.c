@@ -34,7 +34,7 @@ void matrix_entries_join_vip(struct matrix_builder *b, const char *address)
 	const size_t hop = map_get(&b->vip_hops, address);
 	enum mark mark = MARK_NONE;
 	const char *word = NULL;
-	matrix_note_cause(b, THING_VIP, address);
+	matrix_note_cause(b, ENTITY_VIP, address);
 	if (hop != MAP_NONE) {
 		const struct matrix_cell fault = matrix_fault_cell(b, (uint32_t)hop);
 		mark = fault.mark;

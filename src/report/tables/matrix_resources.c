@@ -293,7 +293,7 @@ static void matrix_resources_begin_row(struct matrix_builder *b, size_t top, con
 		matrix_begin_row(b, is_vip ? MATRIX_VIP : MATRIX_RESOURCE, r->id, name);
 	row->ref = matrix_resources_ref(top);
 	row->mark = words_resource_mark(b->wc, top);
-	matrix_note_cause(b, THING_RESOURCE, r->id);
+	matrix_note_cause(b, ENTITY_RESOURCE, r->id);
 	if (address != NULL && !is_named_so)
 		row->alias = arena_strdup(b->matrix->arena, address);
 }

@@ -173,7 +173,7 @@ static void matrix_services_rate(struct matrix_builder *b, uint32_t service)
 	const bool is_worst = status.mark >= row->mark;
 	row->mark = MAX(row->mark, status.mark);
 	row->outage = MAX(row->outage, status.outage);
-	matrix_note_cause(b, THING_BACKEND, path_impact_shared_name(b->path, hop->name));
+	matrix_note_cause(b, ENTITY_BACKEND, path_impact_shared_name(b->path, hop->name));
 	if (row->cell_count == 0 && row->state != NULL)
 		return;
 	/* The cells show how it is degraded. */

@@ -38,7 +38,7 @@ static void paths_find_problem(const struct world_cluster *wc, uint32_t hop, str
 		const struct problem *p = &wc->problems->items[i];
 		const uint32_t service = path_service(path, text_or(p->service, p->about.proxy));
 		if (p->hop == hop ||
-		    subject_thing_is(&p->about, THING_VIP, path_hop(path, hop)->name) ||
+		    subject_thing_is(&p->about, ENTITY_VIP, path_hop(path, hop)->name) ||
 		    (service != PATH_NONE && path_root_cause(path, service) == hop))
 			table_subject(&problems_table, wc, i, out);
 	}

@@ -95,7 +95,7 @@ struct service_status service_status_of(const struct world_cluster *wc, uint32_t
 	const struct path *path = wc->problems->path;
 	const struct hop *hop = path_hop(path, service);
 	const struct live_state *state = live_incidents_state(
-		wc->problems, THING_BACKEND, path_impact_shared_name(path, hop->name));
+		wc->problems, ENTITY_BACKEND, path_impact_shared_name(path, hop->name));
 	enum mark mark = service_status_path_mark(wc, service);
 	struct service_status status = { .outage = state->outage,
 					 .released_word =

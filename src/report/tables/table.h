@@ -91,14 +91,14 @@ struct table {
 	const struct column *(*name_column)(const char *name);
 	/* Rows there are now; 0 where the data was never read. */
 	size_t (*count)(const struct world_cluster *wc);
-	/* A row's key, which stays the same while the thing lives: the selection follows it. Borrowed
-	 * from the model or standing in `scratch`, as in a getter. */
+	/* A row's key, which stays the same while the entity lives: the selection follows it.
+	 * Borrowed from the model or standing in `scratch`, as in a getter. */
 	const char *(*key)(const struct world_cluster *wc, size_t row, char *scratch);
 	/* What a row is called where it does not stand below another, for who looks for that; NULL: as its cells say. */
 	const char *(*full_name)(const struct world_cluster *wc, size_t row, char *scratch);
 	/* What a filter finds a row by besides, though no cell shows it all, one after the other up to NULL. May be NULL. */
 	const char *(*also)(const struct world_cluster *wc, size_t row, size_t which);
-	bool newest_first; /* the first row is the newest thing */
+	bool newest_first; /* the first row is the newest item */
 	bool of_world; /* its rows are not of the one cluster alone, which says nothing of when they change */
 	/* A row's depth in a tree, or NULL for a flat table. A row's children follow it. */
 	int (*depth)(const struct world_cluster *wc, size_t row);
@@ -107,9 +107,11 @@ struct table {
 			  size_t row); /* the same for some, or NULL */
 	/* Whether the console shows a row only on request, or to a filter; or NULL. */
 	bool (*hides_row)(const struct world_cluster *wc, size_t row);
-	/* What its rows are about: the thing of this kind with the row's key, where `subject` is NULL. */
+	/* What its rows are about: the entity of this kind with the row's key, where `subject` is
+	 * NULL. */
 	enum subject_kind kind;
-	/* Says it where rows are about different kinds of things, or their keys are not those of the things. */
+	/* Says it where rows are about different kinds of entities, or their keys are not those of
+	 * the entities. */
 	void (*subject)(const struct world_cluster *wc, size_t row, struct subject *out);
 	/* How the whole row stands. */
 	enum mark (*mark)(const struct world_cluster *wc, size_t row);

@@ -109,7 +109,7 @@ static void tile_add_service(const struct world_cluster *wc, size_t index, int64
 	if (service->servers_total > 0 && summary == NULL && service->purpose != PURPOSE_UNUSED &&
 	    service_reach(wc, service) == REACH_WELL && !words_service_is_unchecked(wc, service) &&
 	    words_service_losing(wc, service) < SEVERITY_WARNING &&
-	    live_incidents_state(wc->problems, THING_BACKEND, service->shared_name)->outage !=
+	    live_incidents_state(wc->problems, ENTITY_BACKEND, service->shared_name)->outage !=
 		    OUTAGE_RECOVERING)
 		tile->word = arena_printf(arena, "%s %zu/%zu", tile->word, service_up(wc, service),
 					  service->servers_total);

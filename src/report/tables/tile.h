@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The state of each thing as a name, a word and a short text, for the tiles of the wall and of a web page. The texts live in the arena of
- * the call, or are borrowed from the cluster. */
+/* The state of each entity as a name, a word and a short text, for the tiles of the wall and of a
+ * web page. The texts live in the arena of the call, or are borrowed from the cluster. */
 
 #pragma once
 
@@ -33,8 +33,8 @@ struct tile_set {
 	size_t count;
 };
 
-/* The things of a cluster; none if `wc` is NULL. There is one service for each backend of HAProxy, however many instances have it, and one
- * resource for each that is in no other one. */
+/* The entities of a cluster; none if `wc` is NULL. There is one service for each backend of
+ * HAProxy, however many instances have it, and one resource for each that is in no other one. */
 struct tile_set tile_nodes(const struct world_cluster *wc, int64_t now_ms, struct arena *arena);
 struct tile_set tile_services(const struct world_cluster *wc, int64_t now_ms, struct arena *arena);
 struct tile_set tile_resources(const struct world_cluster *wc, int64_t now_ms, struct arena *arena);

@@ -438,7 +438,7 @@ static bool is_lost_with_worst(const struct problems *problems,
 	size_t at = 0;
 	while (problems != NULL && at < problems->count &&
 	       (problems->items[at].id != PROBLEM_SOURCE_FAILED ||
-		!subject_thing_is(&problems->items[at].about, THING_SOURCE, source->name)))
+		!subject_thing_is(&problems->items[at].about, ENTITY_SOURCE, source->name)))
 		at++;
 	if (problems == NULL || at == problems->count || snapshot_was_denied(&source->status))
 		return false;
@@ -537,7 +537,7 @@ static bool verdict_names_source(const struct problems *problems,
 		return false;
 	ITEM_FOREACH_ROOT (root, &first) {
 		if (item_covers(&first, root) &&
-		    subject_thing_is(&problems->items[root].about, THING_SOURCE, source->name))
+		    subject_thing_is(&problems->items[root].about, ENTITY_SOURCE, source->name))
 			return true;
 	}
 	return false;

@@ -157,12 +157,12 @@ enum mark words_node_mark(const struct world_cluster *wc, const struct cluster_n
 	for (size_t i = 0; mark == MARK_WARNING && i < count && i < JUDGED_MOST; i++) {
 		const struct problem *problem = &wc->problems->items[i];
 		if (problem->severity == SEVERITY_CRITICAL &&
-		    subject_thing_is(&problem->about, THING_NODE, node->name))
+		    subject_thing_is(&problem->about, ENTITY_NODE, node->name))
 			mark = MARK_CRITICAL;
 	}
 	return MAX(mark,
 		   mark_of_severity(
-			   live_incidents_state(wc->problems, THING_NODE, node->name)->severity));
+			   live_incidents_state(wc->problems, ENTITY_NODE, node->name)->severity));
 }
 
 bool words_application_is_held(const struct world_cluster *wc, const struct application *a)
@@ -170,7 +170,7 @@ bool words_application_is_held(const struct world_cluster *wc, const struct appl
 	const struct problems *problems = wc->problems;
 	bool is_down = problems != NULL && application_severity(a) == SEVERITY_CRITICAL;
 	for (size_t i = 0; is_down && i < problems->held_count; i++) {
-		if (subject_thing_is(&problems->held[i].about, THING_RESOURCE, a->resource))
+		if (subject_thing_is(&problems->held[i].about, ENTITY_RESOURCE, a->resource))
 			return true;
 	}
 	return false;
@@ -490,7 +490,7 @@ enum mark service_mark(const struct world_cluster *wc, const struct cluster_serv
 {
 	const struct hop *hop = words_service_hop(wc, service);
 	const struct live_state *state =
-		live_incidents_state(wc->problems, THING_BACKEND, service->shared_name);
+		live_incidents_state(wc->problems, ENTITY_BACKEND, service->shared_name);
 	enum mark mark = hop == NULL ? wc->cluster->proxies[service->backend_row].mark
 				     : (enum mark)hop->mark;
 	if (hop != NULL && mark == MARK_OK && words_service_count_failing(wc->cluster, service) > 0)
@@ -549,7 +549,7 @@ const char *words_service_outage(const struct world_cluster *wc,
 				 const struct cluster_service *service)
 {
 	const enum live_outage outage =
-		live_incidents_state(wc->problems, THING_BACKEND, service->shared_name)->outage;
+		live_incidents_state(wc->problems, ENTITY_BACKEND, service->shared_name)->outage;
 	if (!live_incident_is_counted(outage) || service->purpose == PURPOSE_UNUSED ||
 	    roles_is_on_fallback(service) || service_reach(wc, service) != REACH_WELL ||
 	    wc->cluster->proxies[service->backend_row].row->state != HAP_STATE_UP)
@@ -567,7 +567,7 @@ const char *service_word(const struct world_cluster *wc, const struct cluster_se
 {
 	const char *word = words_service_current(wc, service);
 	const enum live_outage outage =
-		live_incidents_state(wc->problems, THING_BACKEND, service->shared_name)->outage;
+		live_incidents_state(wc->problems, ENTITY_BACKEND, service->shared_name)->outage;
 	/* The rules are still waiting to see whether this outage lasts. */
 	if (word == reaches[REACH_NONE] && !live_incident_is_counted(outage) &&
 	    service_mark(wc, service) < MARK_CRITICAL)

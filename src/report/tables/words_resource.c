@@ -258,7 +258,7 @@ bool words_resource_has_problem(const struct cluster *cluster, size_t index,
 {
 	const struct cluster_resource *r = &cluster->resources[index];
 	const char *place = text_or(problem->about.node, problem->node);
-	if (!subject_thing_is(&problem->about, THING_RESOURCE, r->pcmk->id))
+	if (!subject_thing_is(&problem->about, ENTITY_RESOURCE, r->pcmk->id))
 		return false;
 	if (place == NULL)
 		return true;
@@ -314,7 +314,7 @@ enum mark words_resource_mark(const struct world_cluster *wc, size_t index)
 		mark = MARK_CRITICAL;
 	/* An incident is about a whole clone, group or bundle. */
 	const struct live_state *state =
-		live_incidents_state(wc->problems, THING_RESOURCE, r->parent < 0 ? r->id : NULL);
+		live_incidents_state(wc->problems, ENTITY_RESOURCE, r->parent < 0 ? r->id : NULL);
 	return words_limit_mark(wc, MAX(mark, mark_of_severity(state->severity)));
 }
 
