@@ -58,8 +58,8 @@ struct action_lock {
 bool action_lock_is_needed(const struct plan *plan)
 {
 	VEC_FOREACH (const struct step, step, &plan->steps) {
-		bool harmless = step->kind == STEP_WAIT || step->tells || step->silent != NULL ||
-				step->trial == TRIAL_CONFIRM;
+		bool harmless = step->kind == STEP_WAIT || step->shows_output ||
+				step->silent != NULL || step->trial == TRIAL_CONFIRM;
 		if (!harmless)
 			return true;
 	}

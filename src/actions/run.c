@@ -438,7 +438,7 @@ static void run_tool_done(void *user, const struct outcome *outcome)
 	}
 	if (err.text[0] != '\0')
 		run_report(run, "%s", err.text);
-	if (step->tells)
+	if (step->shows_output)
 		run_report_output(run);
 	if (step->question != NULL) {
 		struct condition *learned = vec_push(&run->learned, sizeof(*learned));

@@ -118,10 +118,10 @@ int snapshot_batch_show(const struct settings *settings, const struct simulation
 	struct form form = { 0 };
 	struct read_once *reading = NULL;
 	if (snapshot_choose_form(settings, &form, &err)) {
-		bool has_events = form.table == NULL ? form.format->tells_events
+		bool has_events = form.table == NULL ? form.format->includes_events
 						     : table_report_has_events(form.table);
 		options.recalls = simulation == NULL && has_events;
-		options.tells_day = options.recalls && form.table == NULL;
+		options.wants_day = options.recalls && form.table == NULL;
 		options.exports = form.format->is_metrics;
 		options.explains_fencing = simulation == NULL && !options.exports;
 		reading = read_once_run(settings, &options, &err);

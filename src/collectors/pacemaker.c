@@ -197,7 +197,7 @@ struct parser {
 /* A single reading does not wait for crm_mon, which lets the scheduler look at all resources. */
 static bool pacemaker_has_single(const struct source *source)
 {
-	return source->kind == SOURCE_LOCAL && source->tells_status && source->helper != NULL &&
+	return source->kind == SOURCE_LOCAL && source->provides_status && source->helper != NULL &&
 	       !source->sudo;
 }
 

@@ -55,7 +55,7 @@ struct source {
 	const char
 		*helper; /* LOCAL, SSH and UNIX: path of the helper, or its bare name: look for it;
 			 * NULL: do without */
-	bool tells_status; /* Pacemaker, LOCAL: the helper can stand for crm_mon, which is this machine's own and nobody's script */
+	bool provides_status; /* Pacemaker, LOCAL: the helper can stand for crm_mon, which is this machine's own and nobody's script */
 	bool sudo; /* Pacemaker, corosync, LOCAL and SSH: the tools run by `sudo -n`. HAProxy: asked by the helper */
 	/* HAProxy: the path of its socket at level admin, if `target` has a lower level; or NULL.
 	 * It needs sudo, which a login that only polls may lack. */

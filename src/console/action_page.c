@@ -274,7 +274,7 @@ static void action_page_progress(const struct act_dialog *d, struct page *page, 
 		page_add(page, ROLE_STRONG, 0, line);
 	page_gap(page);
 	action_page_checklist(d, page, ascii);
-	if (!plan_step(d->task->plan, 0)->tells || last[0] == '\0')
+	if (!plan_step(d->task->plan, 0)->shows_output || last[0] == '\0')
 		return;
 	page_gap(page);
 	for (const char *at = d->progress.data; *at != '\0'; at += strcspn(at, "\n") + 1) {

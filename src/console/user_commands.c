@@ -81,7 +81,7 @@ static struct plan *user_command_plan(const struct own_command *command,
 	VEC_FOREACH (struct step, step, &plan->steps) {
 		step->trial = TRIAL_NOTHING;
 		step->from_here = true;
-		step->tells = true;
+		step->shows_output = true;
 		step->undo_reason = own_row.not_undoable;
 	}
 out:

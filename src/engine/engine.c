@@ -142,9 +142,9 @@ static void engine_start_summaries(struct engine *engine)
 {
 	if (engine->options.recording == NULL)
 		return;
-	if (engine->options.tells_day && engine->day == NULL)
+	if (engine->options.wants_day && engine->day == NULL)
 		engine->day = engine_start_summary(engine, CLOCK_DAY_MS);
-	if (engine->options.tells_month && engine->month == NULL &&
+	if (engine->options.wants_month && engine->month == NULL &&
 	    (engine->is_open || engine->options.once))
 		engine->month = engine_start_summary(engine, DAY_MONTH_MS);
 }

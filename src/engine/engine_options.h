@@ -19,8 +19,8 @@ struct engine_options {
 	bool recalls; /* the events begin with the last day, as far as the nodes tell of it */
 	bool explains_fencing; /* a single reading searches the logs after a recent fencing */
 	bool patient; /* … and with two days more: a page is read by who was away for a while, and nobody waits for it */
-	bool tells_day; /* how each entity was in the last day, where there is a recording */
-	bool tells_month; /* … and in the last 30 days, while the cluster is open */
+	bool wants_day; /* how each entity was in the last day, where there is a recording */
+	bool wants_month; /* … and in the last 30 days, while the cluster is open */
 	const char *recording; /* of the cluster, which a fleet finds; or NULL */
 	const char *const *report_options; /* with a recording: see engine_report_options() */
 	bool still; /* … of a past: what is worked out of it beside that is still asked for */

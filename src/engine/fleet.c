@@ -115,7 +115,7 @@ static void fleet_check_recorder(const struct member *member)
 static bool fleet_uses_recording(const struct fleet *fleet, const struct member *member)
 {
 	return member->settings->follow == NULL && fleet->simulation == NULL &&
-	       (fleet->options.tells_day || fleet->options.acts);
+	       (fleet->options.wants_day || fleet->options.acts);
 }
 
 static const char *fleet_find_recording(const struct fleet *fleet, const struct member *member,
@@ -335,7 +335,7 @@ static void fleet_check_recording(struct fleet *fleet)
 	const struct simulation *simulation = fleet->simulation;
 	struct engine *engine = fleet->members[0].engine;
 	if (simulation == NULL || simulation->recording == NULL ||
-	    !(fleet->options.recalls || fleet->options.tells_day) ||
+	    !(fleet->options.recalls || fleet->options.wants_day) ||
 	    engine_recording(engine) != NULL)
 		return;
 	const char *path = simulation->recording(simulation->user);

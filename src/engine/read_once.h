@@ -33,7 +33,7 @@ struct read_once_options {
 	bool exports; /* also ask for data that only metrics need */
 	bool explains_fencing; /* wait some seconds for the logs after a recent fencing */
 	bool recalls; /* wait some seconds for the events of the last day */
-	bool tells_day; /* and for the summary of that day, if there is a recording */
+	bool wants_day; /* and for the summary of that day, if there is a recording */
 };
 
 /* The time that the sources get; -1: their own limits. */

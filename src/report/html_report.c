@@ -438,7 +438,7 @@ static bool html_report_write_html(const struct world *world, FILE *out, struct 
 
 const struct report_format html_report = {
 	.name = "html",
-	.tells_events = true,
+	.includes_events = true,
 	.write = html_report_write_html,
 	.write_content = report_doc_write_html,
 };

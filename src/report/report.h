@@ -38,7 +38,7 @@ struct report_content {
 /* A format has one or more of the functions. */
 struct report_format {
 	const char *name; /* --format=NAME */
-	bool tells_events; /* what has changed lately is in it: worth some seconds to find out */
+	bool includes_events; /* what has changed lately is in it: worth some seconds to find out */
 	bool is_metrics; /* what only metrics tell is in it */
 	/* Writes the whole world. False with `err` where writing failed; `out` is then useless. */
 	bool (*write)(const struct world *world, FILE *out, struct error *err);

@@ -153,7 +153,7 @@ static void tools_and_sockets_are_found(void **state)
 	assert_int_equal(found.items[0].source.kind, SOURCE_LOCAL);
 	assert_null(found.items[0].reason);
 	/* this crm_mon is a script of the administrator */
-	assert_false(found.items[0].source.tells_status);
+	assert_false(found.items[0].source.provides_status);
 	assert_int_equal(found.items[1].source.kind, SOURCE_LOCAL);
 	assert_string_equal(found.items[1].source.helper, "/opt/helper");
 	assert_int_equal(found.items[2].source.kind, SOURCE_UNIX);

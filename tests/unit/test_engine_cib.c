@@ -68,7 +68,7 @@ static void read_with_helper(struct engine_run *run, const char *helper, int64_t
 	struct source source = engine_run_parse(run, SECTION_PACEMAKER, "local");
 	source.helper = engine_run_write(
 		run, "helper", arena_printf(run->arena, "#!/bin/sh\ncd ${0%%/*}\n%s\n", helper));
-	source.tells_status = true;
+	source.provides_status = true;
 	const struct snapshot *snapshot = engine_run_read(run, source).snapshot;
 	assert_int_equal(snapshot->sources[0].status.state, FETCH_OK);
 	assert_int_equal(snapshot->cib_status.state, FETCH_OK);

@@ -402,7 +402,7 @@ static void crm_mon_is_used_if_the_helper_has_no_status(void **state)
 	struct outcome ended = { .exit_status = 1 };
 	source.helper = "/opt/helper";
 	assert_false(c->has_single(&source));
-	source.tells_status = true;
+	source.provides_status = true;
 	assert_true(c->has_single(&source));
 	source.dialect = COLLECTOR_SINGLE;
 	assert_int_equal(c->request(&source, arena, r, &err), 1);

@@ -116,7 +116,7 @@ static void crm_mon_replaces_a_silent_cib_watcher(void **state)
 	fake_io_reply(fake->io, "crm_mon", (struct fake_reply){ .output = GOOD });
 	struct source *source = fake_engine_add(fake, SECTION_PACEMAKER, "local");
 	source->helper = WATCHER;
-	source->tells_status = true;
+	source->provides_status = true;
 	fake->options.once = true;
 	fake_engine_start(fake);
 	assert_int_equal(fake_io_count(fake->io, "crm_mon"), 0);
@@ -142,7 +142,7 @@ static void a_cib_watcher_that_prints_once_is_not_restarted_in_a_loop(void **sta
 	fake_io_reply(fake->io, "crm_mon", (struct fake_reply){ GOOD, .delay_ms = 1500 });
 	struct source *source = fake_engine_add(fake, SECTION_PACEMAKER, "local");
 	source->helper = WATCHER;
-	source->tells_status = true;
+	source->provides_status = true;
 	fake_engine_start(fake);
 	for (int i = 0; i < 300; i++)
 		fake_io_advance(fake->io, SECOND_MS);

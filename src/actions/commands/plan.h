@@ -82,7 +82,7 @@ struct step {
 		silent; /* TOOL: it asks this node over ssh, which must not answer: else the plan ends there */
 	bool from_here; /* TOOL: run on this host, also where the cluster is read over ssh */
 	const char *host; /* … or over ssh on this one, which need not be in the cluster; or NULL */
-	bool tells; /* TOOL: what it prints is wanted */
+	bool shows_output; /* TOOL: what it prints is wanted */
 
 	const char *instance; /* SOCKET: whose */
 	const char *line; /* SOCKET: without a newline */

@@ -47,7 +47,7 @@ struct job_stage {
 	const char *on; /* RUN: the node. ASK: where to log in and type `shows`, or NULL */
 	/* RUN: the values that its last output sets by "NAME=VALUE": "follows diverged". "": the output is shown to a person. NULL: it is
 	 * ignored. DO: the value that gets the duration of the interruption. */
-	const char *tells;
+	const char *outputs;
 	/* ASK: a command line that a person may type; or NULL */
 	const char *shows;
 	/* ASK without `until`: the sentence that a person types to confirm, since data can be lost: "discard the data of {node}". --yes

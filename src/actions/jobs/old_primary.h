@@ -36,14 +36,14 @@ extern const char old_primary_copy[];
 	  .text = "compare the data on {node} with {other}" where, \
 	  .words = old_primary_compare, \
 	  .on = "{node}", \
-	  .tells = "follows rewinds diverged at fork", \
+	  .outputs = "follows rewinds diverged at fork", \
 	  .given = OLD_PRIMARY, \
 	  .limit_ms = CLOCK_MINUTE_MS }, \
 	{ .kind = JOB_RUN, \
 	  .text = "rewind {node} or resync it from {other}, if only the end of its WAL differs", \
 	  .words = old_primary_rewind, \
 	  .on = "{node}", \
-	  .tells = "", \
+	  .outputs = "", \
 	  .given = "rewinds", \
 	  .limit_ms = 24 * CLOCK_HOUR_MS }, \
 	{ .kind = JOB_ASK, \
@@ -55,7 +55,7 @@ extern const char old_primary_copy[];
 	  .text = "copy the data from {other} to {node}, if it has diverged", \
 	  .words = old_primary_copy, \
 	  .on = "{node}", \
-	  .tells = "", \
+	  .outputs = "", \
 	  .given = "diverged", \
 	  .limit_ms = 24 * CLOCK_HOUR_MS }, \
 	{ .kind = JOB_RUN, \

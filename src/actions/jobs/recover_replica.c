@@ -59,7 +59,7 @@ static const struct job_stage mysql_stages[] = {
 	  .words =
 		  "sh -c 'mysql -e \"SHOW SLAVE STATUS\\\\G\" | grep -E \"Running|Error\" || true'",
 	  .on = "{node}",
-	  .tells = "",
+	  .outputs = "",
 	  .limit_ms = CLOCK_MINUTE_MS },
 	{ .kind = JOB_ASK,
 	  .text = "copy the data from {other} to {node}",

@@ -51,7 +51,7 @@ static void runner_reset_round(struct job_run *run)
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
 		job_value_set(&run->state.values, names[i], NULL);
 	for (size_t i = 0; i < run->job->stage_count; i++) {
-		char *rest = arena_strdup(run->arena, run->job->stages[i].tells);
+		char *rest = arena_strdup(run->arena, run->job->stages[i].outputs);
 		for (const char *name; (name = strsep(&rest, " ")) != NULL;)
 			job_value_set(&run->state.values, name, NULL);
 	}

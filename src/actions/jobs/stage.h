@@ -64,7 +64,7 @@ struct job_run {
 
 	struct task *task;
 	bool task_over; /* free the task at the next tick */
-	/* the resources that the round's node served before the command, if `tells` is set; or NULL */
+	/* the resources that the round's node served before the command, if `outputs` is set; or NULL */
 	const char *served;
 	struct job_state_file *prover; /* writes the record of a PROVE */
 

@@ -144,10 +144,10 @@ static void stage_do_set_measured(struct job_run *run, const char *measured)
 {
 	struct job_values *values = &run->state.values;
 	const char *node = stage_node(run);
-	const char *tells = stage_now(run)->tells;
-	if (tells == NULL)
+	const char *outputs = stage_now(run)->outputs;
+	if (outputs == NULL)
 		return;
-	job_value_set(values, tells, stage_do_interrupted_text(run, measured));
+	job_value_set(values, outputs, stage_do_interrupted_text(run, measured));
 	const char *moved = node == NULL || run->served == NULL
 				    ? ""
 				    : proof_moved(engine_cluster(run->options.engine), run->served,
@@ -223,7 +223,7 @@ void stage_do(struct job_run *run)
 		stage_do_skip_if_done(run, err.text);
 		return;
 	}
-	if (stage_now(run)->tells != NULL && stage_node(run) != NULL)
+	if (stage_now(run)->outputs != NULL && stage_node(run) != NULL)
 		run->served = proof_served(engine_cluster(run->options.engine), stage_node(run),
 					   run->lasting);
 	run->at = AT_TASK;

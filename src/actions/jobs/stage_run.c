@@ -97,11 +97,11 @@ static bool stage_run_is_plain(const char *value)
 				   "0123456789/.:_+-")] == '\0';
 }
 
-/* Reads the values that `tells` names from the output. False if none was found: the next stages depend on them. `tells` "": shows the
+/* Reads the values that `outputs` names from the output. False if none was found: the next stages depend on them. `outputs` "": shows the
  * output. */
 static bool stage_run_read_values(struct job_run *run)
 {
-	const char *names = stage_now(run)->tells;
+	const char *names = stage_now(run)->outputs;
 	if (names == NULL)
 		return true;
 	size_t found = 0;
@@ -140,7 +140,7 @@ static void stage_run_judge_program(struct job_run *run, const char *node)
 		stage_stop_late(
 			run, arena_printf(run->arena, "the command on %s is still running", node));
 	else if (answer->program == JOB_PROGRAM_RUNS)
-		stage_report_wait(run, answer->output[0] == '\0' || stage_now(run)->tells != NULL
+		stage_report_wait(run, answer->output[0] == '\0' || stage_now(run)->outputs != NULL
 					       ? "the command is running"
 					       : answer->output);
 	else

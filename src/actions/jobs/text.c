@@ -155,7 +155,7 @@ static bool job_text_is_undecided(const struct job *job, const struct job_state 
 	const char *given = job->stages[at].given;
 	for (size_t i = 0; given != NULL && i < at; i++) {
 		if (!job_skips_stage(&job->stages[i], &state->values) &&
-		    text_has_word(job->stages[i].tells, given))
+		    text_has_word(job->stages[i].outputs, given))
 			return true;
 	}
 	return false;

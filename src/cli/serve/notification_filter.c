@@ -599,10 +599,10 @@ static bool notification_filter_needs_operator(struct alert *alert, const struct
 	       news->cause->id != PROBLEM_RESOURCE_FAILED;
 }
 
-/* Tells the new cause of a flapping alert, which no longer holds back the incident's end. */
-static void notification_filter_tell_cause(const struct look *look, size_t at,
-					   const struct urgency *news,
-					   const struct coverage *coverage, int64_t since_ms)
+/* Reports the new cause of a flapping alert, which no longer holds back the incident's end. */
+static void notification_filter_report_cause(const struct look *look, size_t at,
+					     const struct urgency *news,
+					     const struct coverage *coverage, int64_t since_ms)
 {
 	struct notification_filter *filter = look->filter;
 	struct alert *namesake = notification_filter_find_namesake(look, news->cause);
@@ -643,7 +643,7 @@ static void notification_filter_report_change(const struct look *look, size_t at
 		return;
 	alert->changed_ms = -1;
 	if (has_new_cause)
-		notification_filter_tell_cause(look, at, news, coverage, since_ms);
+		notification_filter_report_cause(look, at, news, coverage, since_ms);
 	else
 		notification_filter_worsen(look, alert, news, false);
 }

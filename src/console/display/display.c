@@ -601,7 +601,7 @@ static bool begin(struct display *display, const struct settings *settings)
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, -1),
 		.recalls = owner->recalls && has_past,
 		.keeps_watched = owner->recalls && simulation == NULL,
-		.tells_day = has_past,
+		.wants_day = has_past,
 		.acts = !owner->read_only && !settings_is_read_only(settings),
 		.changed = changed,
 		.renewed = renewed,

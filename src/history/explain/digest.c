@@ -281,8 +281,9 @@ static void digest_take_words(struct digest *digest, struct digest_entry *story,
 }
 
 /* Completes a story with what one report of its failure adds. */
-static void digest_tell(struct digest *digest, const struct item *item, struct digest_entry *story,
-			const struct failure_answer *answer, const char *exit_reason)
+static void digest_add_report(struct digest *digest, const struct item *item,
+			      struct digest_entry *story, const struct failure_answer *answer,
+			      const char *exit_reason)
 {
 	struct log_meaning cause;
 	digest_take_words(digest, story, answer->first);
@@ -370,7 +371,7 @@ static void digest_add_failure(struct digest *digest, const struct item *item)
 			return;
 	}
 	if (story != NULL)
-		digest_tell(digest, item, story, &answer, exit_reason);
+		digest_add_report(digest, item, story, &answer, exit_reason);
 }
 
 /* Returns false if the line gets no entry: it is a request, is not from a log, or is one too many. */
