@@ -107,14 +107,14 @@ bool recording_writer_take_document(struct recording_writer *writer, const struc
 	return writer->has_cib;
 }
 
-static void recording_writer_on_round(void *user, const struct course *course)
+static void recording_writer_on_round(void *user, const struct request_meter *meter)
 {
-	recorder_round(user, recording_writer_now(), course);
+	recorder_round(user, recording_writer_now(), meter);
 }
 
-static void recording_writer_on_drop(void *user, const struct course *course)
+static void recording_writer_on_drop(void *user, const struct request_meter *meter)
 {
-	recorder_forget_course(user, course);
+	recorder_forget_meter(user, meter);
 }
 
 /* A diagnosis gets the time of the document that led to it, so that a replay shows both together.
@@ -265,14 +265,14 @@ struct recording_writer *recording_writer_open(const struct recording_writer_opt
 void recording_writer_attach(struct recording_writer *writer, struct engine *engine)
 {
 	writer->engine = engine;
-	engine_history(engine)->course_tap =
-		(struct course_tap){ recording_writer_on_round, recording_writer_on_drop,
-				     writer->recorder };
+	engine_history(engine)->meter_tap =
+		(struct request_meter_tap){ recording_writer_on_round, recording_writer_on_drop,
+					    writer->recorder };
 }
 
 void recording_writer_detach(struct recording_writer *writer)
 {
-	engine_history(writer->engine)->course_tap = (struct course_tap){ 0 };
+	engine_history(writer->engine)->meter_tap = (struct request_meter_tap){ 0 };
 }
 
 void recording_writer_close(struct recording_writer *writer, const char *reason)

@@ -14,7 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "actions/interruption/course.h"
+#include "actions/interruption/graph_run.h"
 #include "actions/interruption/transition.h"
 #include "actions/jobs/job.h"
 #include "actions/jobs/remote_program.h"
@@ -550,8 +550,8 @@ static void feed_transition(const char *data, size_t len)
 	struct transition t;
 	if (transition_parse(data, len, arena, &t, &err)) {
 		struct taking *takings = arena_array(arena, t.count + 1, sizeof(*takings));
-		struct course_step *steps = arena_array(arena, t.count + 1, sizeof(*steps));
-		if (course_run(&t, takings, MOMENT_NOW, steps).ms < 0)
+		struct graph_run_step *steps = arena_array(arena, t.count + 1, sizeof(*steps));
+		if (graph_run(&t, takings, MOMENT_NOW, steps).ms < 0)
 			fail("it ends before it begins");
 	} else if (err.text[0] == '\0') {
 		fail("it is refused without a word");

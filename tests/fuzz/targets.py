@@ -57,7 +57,7 @@ TARGETS = [
     Target("diagnosis", "diagnosis", ["diagnosis/*"], ["diagnosis/recorded/diagnosis_read.c", "diagnosis/recorded/stored.c"], 60),
     Target("sql", "sql", ["sql/*"], ["helpers/datastores/*sql_wire.c", "helpers/datastores/mysql_logins.c"], 60),
     Target("simulate", "simulate", ["simulate/*"], ["parsers/simulate.c"], 90),
-    Target("transition", "transition", ["transition/*"], ["actions/interruption/transition.c", "actions/interruption/course.c"], 95),
+    Target("transition", "transition", ["transition/*"], ["actions/interruption/transition.c", "actions/interruption/graph_run.c"], 95),
     Target("why", "why", ["lab/why/why-*"], ["collectors/why.c"], 54),
     Target("constraints", "constraints", ["lab/why/constraints-*"], ["collectors/why.c"], 44),
     Target("scores", "scores", ["lab/why/scores*"], ["collectors/scores.c"], 85),

@@ -610,7 +610,7 @@ static void the_samples_of_an_earlier_release_continue_its_alarm(void **state)
 		struct history *back = NULL;
 		struct error err;
 		assert_true(file_history_load(text, strlen(text), "x", &back, &err));
-		assert_int_equal(courses_get(back, HAP_BACKEND, "app")->series.tracks->level,
+		assert_int_equal(request_meters_get(back, HAP_BACKEND, "app")->series.tracks->level,
 				 before == 0 ? SEVERITY_WARNING : SEVERITY_OK);
 		history_free(back);
 	}
@@ -621,7 +621,7 @@ static void knocks_are_read_only_if_they_are_as_new_as_their_series(void **state
 {
 	for (int is_stale = 0; is_stale <= 1; is_stale++) {
 		struct history *h = history_new();
-		struct course *course = courses_get(h, HAP_FRONTEND, "www");
+		struct request_meter *course = request_meters_get(h, HAP_FRONTEND, "www");
 		course->seen_ms = 5000;
 		course->series.tracks[REQUEST_REFUSALS] =
 			(struct judge){ .usual = { 9, 9, 9000 }, .recent_failed = 9 };
@@ -632,7 +632,7 @@ static void knocks_are_read_only_if_they_are_as_new_as_their_series(void **state
 		struct history *back = NULL;
 		struct error err;
 		assert_true(file_history_load(data, len, "one\t%\n", &back, &err));
-		course = courses_get(back, HAP_FRONTEND, "www");
+		course = request_meters_get(back, HAP_FRONTEND, "www");
 		assert_int_equal(course->series.tracks[REQUEST_REFUSALS].usual.failed, 9);
 		assert_int_equal(course->series.tracks[REQUEST_REFUSALS].recent_failed,
 				 is_stale ? 0 : 9);

@@ -282,17 +282,18 @@ static void processes_that_answer_in_turn_are_no_reload(void **state)
 static void the_series_seen_longest_ago_are_dropped(void **state)
 {
 	struct history *h = history_new();
-	for (int i = 0; i <= COURSES_MAX; i++) {
+	for (int i = 0; i <= REQUEST_METERS_MAX; i++) {
 		char name[16];
 		snprintf(name, sizeof(name), "b%d", i);
-		courses_get(h, HAP_BACKEND, name)->seen_ms = i == 7 || i == 9 ? 1 : NOW - 1000;
+		request_meters_get(h, HAP_BACKEND, name)->seen_ms =
+			i == 7 || i == 9 ? 1 : NOW - 1000;
 	}
 	struct cluster *cluster = answering(10, 0, NOW);
 	history_observe(h, cluster, NOW);
-	assert_int_equal(h->courses.count, COURSES_MAX);
-	assert_null(keyed_find(&h->courses, "backend:b7"));
-	assert_null(keyed_find(&h->courses, "backend:b9"));
-	assert_non_null(keyed_find(&h->courses, "backend:api"));
+	assert_int_equal(h->meters.count, REQUEST_METERS_MAX);
+	assert_null(keyed_find(&h->meters, "backend:b7"));
+	assert_null(keyed_find(&h->meters, "backend:b9"));
+	assert_non_null(keyed_find(&h->meters, "backend:api"));
 	cluster_free(cluster);
 	history_free(h);
 }

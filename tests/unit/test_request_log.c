@@ -20,7 +20,7 @@
 #define POLL_MS 2000
 
 struct recorder {
-	struct course course;
+	struct request_meter meter;
 	struct history *history; /* takes its place if a test begins with counters */
 	struct request_log log;
 	int64_t now_ms;
@@ -39,10 +39,10 @@ static void read_back(void *user, UNUSED uint64_t haproxy, const struct bytes *t
 static void add_round(struct recorder *r, struct request_increase round)
 {
 	r->now_ms += POLL_MS;
-	r->course.round = round;
-	r->course.ended = (struct judge_sum){ request_series_failed(&round), round.all, 0 };
-	request_series_add(&r->course.series, &round, JUDGE_CONTINUOUS);
-	request_log_add(&r->log, &r->course, r->now_ms);
+	r->meter.round = round;
+	r->meter.ended = (struct judge_sum){ request_series_failed(&round), round.all, 0 };
+	request_series_add(&r->meter.series, &round, JUDGE_CONTINUOUS);
+	request_log_add(&r->log, &r->meter, r->now_ms);
 	request_log_tick(&r->log, r->now_ms, read_back, r);
 }
 
@@ -57,9 +57,9 @@ static void play(struct recorder *r, int polls, int good, int lost, enum problem
 static struct recorder begin(enum problem_code code)
 {
 	static char key[] = "proxy:web";
-	return (struct recorder){ .course = { .key = key,
-					      .name = strchr(key, ':') + 1,
-					      .series.type = requests_mode_find(code)->type },
+	return (struct recorder){ .meter = { .key = key,
+					     .name = strchr(key, ':') + 1,
+					     .series.type = requests_mode_find(code)->type },
 				  .arena = arena_new() };
 }
 
@@ -242,23 +242,23 @@ static void fill_row(struct hap_row *row, const struct counters *c)
 	numbers[HAP_HRSP_5XX] = 0;
 }
 
-static void log_round(void *user, const struct course *course)
+static void log_round(void *user, const struct request_meter *meter)
 {
 	struct recorder *r = user;
-	request_log_add(&r->log, course, r->now_ms);
+	request_log_add(&r->log, meter, r->now_ms);
 }
 
-static void log_drop(void *user, const struct course *course)
+static void log_drop(void *user, const struct request_meter *meter)
 {
 	struct recorder *r = user;
-	request_log_forget(&r->log, course);
+	request_log_forget(&r->log, meter);
 }
 
 static void begin_polls(struct recorder *r)
 {
 	*r = (struct recorder){ .history = history_new(), .arena = arena_new() };
 	r->history->is_continuous = true;
-	r->history->course_tap = (struct course_tap){ log_round, log_drop, r };
+	r->history->meter_tap = (struct request_meter_tap){ log_round, log_drop, r };
 }
 
 static struct builder *begin_poll(struct recorder *r, int at_s)
@@ -476,11 +476,11 @@ static void strays_count_from_before_their_error_page_was_known(UNUSED void **st
 	static char key[] = "frontend:web/unknown";
 	struct recorder r = begin(PROBLEM_NO_BACKEND);
 	play(&r, 6, 15, 0, PROBLEM_NO_BACKEND);
-	r.course = (struct course){ .key = key,
-				    .name = strchr(key, ':') + 1,
-				    .error_page = strchr(key, '/') + 1,
-				    .rounds = 1,
-				    .series.type = HAP_FRONTEND };
+	r.meter = (struct request_meter){ .key = key,
+					  .name = strchr(key, ':') + 1,
+					  .error_page = strchr(key, '/') + 1,
+					  .rounds = 1,
+					  .series.type = HAP_FRONTEND };
 	struct request_increase round = { .ms = 6 * POLL_MS, .all = 90 };
 	round.lost[request_series_index(PROBLEM_NO_BACKEND)] = 60;
 	add_round(&r, round);
@@ -518,7 +518,7 @@ static void each_request_is_counted_once(UNUSED void **state)
 /* Each backend exists for three polls, and serves ten requests in the last. */
 static void backends_that_come_and_go_are_counted_but_not_kept(UNUSED void **state)
 {
-	enum { BACKENDS = 250, GENERATIONS = COURSES_MAX / BACKENDS + 4 };
+	enum { BACKENDS = 250, GENERATIONS = REQUEST_METERS_MAX / BACKENDS + 4 };
 	struct recorder r;
 	begin_polls(&r);
 	for (int poll = 0; poll < 3 * GENERATIONS; poll++) {
@@ -529,7 +529,7 @@ static void backends_that_come_and_go_are_counted_but_not_kept(UNUSED void **sta
 				 &(struct counters){ .served = poll % 3 == 2 ? 10 : 0 });
 		}
 		end_poll(&r, b);
-		assert_in_range(r.log.proxies.count, 0, COURSES_MAX);
+		assert_in_range(r.log.proxies.count, 0, REQUEST_METERS_MAX);
 	}
 	int64_t ended = 0;
 	request_log_end(&r.log, r.now_ms, read_back, &r);
@@ -600,7 +600,7 @@ static void a_forgotten_backend_leaves_its_alarm_and_counts(UNUSED void **state)
 	int64_t failed = 0;
 	play(&r, 10, 15, 0, PROBLEM_APPLICATION_ERRORS);
 	play(&r, 5, 0, 10, PROBLEM_APPLICATION_ERRORS);
-	request_log_forget(&r.log, &r.course);
+	request_log_forget(&r.log, &r.meter);
 	request_log_tick(&r.log, r.now_ms, read_back, &r);
 	assert_int_equal(r.log.proxies.count, 0);
 	assert_int_equal(sum_alarms(&r, SEVERITY_CRITICAL).failed, 50);

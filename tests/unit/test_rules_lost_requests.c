@@ -432,7 +432,8 @@ static void an_upgrade_keeps_a_tls_outage(void **state)
 	for (int64_t failed = 0; failed <= 360; failed += 360) {
 		struct shop s = { .has_tls = true };
 		shop_open(&s);
-		struct judge *tracks = courses_get(s.history, HAP_FRONTEND, "shop")->series.tracks;
+		struct judge *tracks =
+			request_meters_get(s.history, HAP_FRONTEND, "shop")->series.tracks;
 		for (size_t i = REQUEST_BACKEND_TRACKS; i < REQUEST_TRACKS; i++)
 			tracks[i] = (struct judge){ 0 };
 		s.numbers[FRONTEND][HAP_TLS_FAILURES] += failed / 6;
@@ -510,8 +511,8 @@ static void a_service_is_down_if_its_traffic_falls_when_an_outage_in_front_begin
 			      is_down ? "gets the requests for shop"
 				      : "the backend has no servers");
 		assert_service(&s, rows[i].state, HOP_SERVICE);
-		assert_in_range(courses_count_failed(s.history, "shop").total, is_down ? 119 : 0,
-				is_down ? 120 : 0);
+		assert_in_range(request_meters_count_failed(s.history, "shop").total,
+				is_down ? 119 : 0, is_down ? 120 : 0);
 		shop_close(&s);
 	}
 }
@@ -701,7 +702,7 @@ static void a_page_raises_its_alarm_together_with_its_service(void **state)
 		const enum severity first = rows[i][0] < 21 ? SEVERITY_CRITICAL : SEVERITY_OK;
 		assert_judged(&s.judged, PROBLEM_BACKEND_WITHOUT_SERVERS, first, NULL);
 		assert_int_equal(
-			courses_find(s.history, HAP_BACKEND, "shop")->series.tracks->level ==
+			request_meters_find(s.history, HAP_BACKEND, "shop")->series.tracks->level ==
 				SEVERITY_CRITICAL,
 			first == SEVERITY_CRITICAL);
 		shop_divert(&s, 1, rows[i][1], 42);
@@ -788,7 +789,7 @@ static void a_backend_that_is_left_recovers_only_if_its_frontend_serves_more(voi
 		shop_apologize(&s, 30, MAX(rows[i].before, 12), 0);
 		shop_apologize(&s, 10, rows[i].before, 12);
 		const struct judge *judge =
-			courses_find(s.history, HAP_BACKEND, "page")->series.tracks;
+			request_meters_find(s.history, HAP_BACKEND, "page")->series.tracks;
 		assert_int_equal(judge->level, SEVERITY_CRITICAL);
 		assert_service(&s, rows[i].before == 0 ? HOP_DOWN : HOP_OK, HOP_SERVICE);
 		shop_intercept(&s, 10, rows[i].after, HAP_HRSP_5XX, rows[i].refused);

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "actions/interruption/course.h"
+#include "actions/interruption/graph_run.h"
 #include "actions/interruption/transition.h"
 #include "base/arena.h"
 #include "base/attr.h"
@@ -97,14 +97,14 @@ static void write_graph(struct bytes *text, uint32_t *seed, unsigned count, bool
 
 /* No action begins before the end of those that it waits for, and no more of them run at a time than the batch limit
  * allows. */
-static void check_course(const struct transition *t, uint32_t *seed, bool all_run)
+static void check_graph_run(const struct transition *t, uint32_t *seed, bool all_run)
 {
 	struct arena *arena = arena_new();
 	struct taking *takings = arena_array(arena, t->count + 1, sizeof(*takings));
-	struct course_step *steps = arena_array(arena, t->count + 1, sizeof(*steps));
+	struct graph_run_step *steps = arena_array(arena, t->count + 1, sizeof(*steps));
 	for (size_t i = 0; i < t->count; i++)
 		takings[i].ms = t->actions[i].joins ? 0 : 1 + next_random(seed) % 50;
-	int64_t end_ms = course_run(t, takings, (struct moment){ 5, -1 }, steps).ms;
+	int64_t end_ms = graph_run(t, takings, (struct moment){ 5, -1 }, steps).ms;
 	for (size_t i = 0; i < t->count; i++) {
 		const struct transition_action *a = &t->actions[i];
 		assert_true(steps[i].ran || !all_run);
@@ -136,7 +136,7 @@ static void any_graph_runs_in_its_order(void **state)
 		write_graph(&text, &seed, i % 40, circles);
 		const struct transition t = read_graph(arena, text.data, text.len);
 		assert_int_equal(t.count, i % 40);
-		check_course(&t, &seed, !circles);
+		check_graph_run(&t, &seed, !circles);
 		/* A part of a graph is refused. */
 		struct transition part;
 		assert_false(transition_parse(text.data, next_random(&seed) % text.len, arena,

@@ -55,7 +55,7 @@ static const char *order_find_service(const struct used_services *services, cons
 
 /* Merges the members of a group on one node into one deed. */
 static void order_add_deed(struct deeds *deeds, const char *name, const struct transition_action *a,
-			   const struct course_step *step)
+			   const struct graph_run_step *step)
 {
 	const char *node = bundle_host(deeds->cluster, a->node);
 	const char *key =

@@ -40,8 +40,8 @@ struct run_transition *pace_run_all(const struct forecast_input *input, enum pac
 	now.ms = input->lost_count > 0 ? pace_pick(&input->notice, pace) : 0;
 	for (size_t i = 0; i < input->transition_count; i++) {
 		const struct transition *t = input->transitions[i];
-		struct course_step *steps = arena_array(arena, t->count + 1, sizeof(*steps));
-		now = course_run(t, pace_estimate(input, t, pace, arena), now, steps);
+		struct graph_run_step *steps = arena_array(arena, t->count + 1, sizeof(*steps));
+		now = graph_run(t, pace_estimate(input, t, pace, arena), now, steps);
 		now.ms += pace_pick(&between, pace);
 		runs[i] = (struct run_transition){ t, steps };
 	}

@@ -5,8 +5,8 @@
 
 #pragma once
 
-#include "actions/interruption/course.h"
 #include "actions/interruption/durations.h"
+#include "actions/interruption/graph_run.h"
 
 struct arena;
 struct cluster;

@@ -41,7 +41,7 @@ static void cache_hits_divide(struct history *history, const struct cluster *clu
 	const struct network_proxy *conf = network_find_proxy(cluster, frontend->instance, name);
 	const char *usual = conf != NULL && conf->backend != NULL ? conf->backend : name;
 	struct vec others = { 0 };
-	struct course *first = NULL;
+	struct request_meter *first = NULL;
 	double of_first = 0;
 	double of_others = 0;
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
@@ -50,7 +50,7 @@ static void cache_hits_divide(struct history *history, const struct cluster *clu
 			continue;
 		const double requests = cache_hits_read(proxy, HAP_STOT);
 		if (same_text(proxy->row->proxy, usual)) {
-			first = courses_get(history, HAP_BACKEND, usual);
+			first = request_meters_get(history, HAP_BACKEND, usual);
 			of_first = requests;
 		} else if (requests > 0 && cache_hits_may_be_routed(cluster, proxy)) {
 			VEC_PUSH(&others, size_t, i);
@@ -67,7 +67,7 @@ static void cache_hits_divide(struct history *history, const struct cluster *clu
 	}
 	VEC_FOREACH (const size_t, at, &others) {
 		const struct cluster_proxy *proxy = &cluster->proxies[*at];
-		courses_get(history, HAP_BACKEND, proxy->row->proxy)->cached +=
+		request_meters_get(history, HAP_BACKEND, proxy->row->proxy)->cached +=
 			hits * cache_hits_read(proxy, HAP_STOT) / of_others;
 	}
 	vec_done(&others);
@@ -79,8 +79,8 @@ void cache_hits_credit(struct history *history, const struct cluster *cluster, s
 	struct history_row *own = history->by_proxy[index];
 	const struct cluster_proxy *frontend = &cluster->proxies[index];
 	const int64_t total = requests_clamp(hap_number(frontend->row, HAP_CACHE_HITS));
-	const int64_t hits = total - (is_new ? 0 : own->course.cache_hits);
-	own->course.cache_hits = total;
+	const int64_t hits = total - (is_new ? 0 : own->meter.cache_hits);
+	own->meter.cache_hits = total;
 	if (hits > 0 && (is_new || own->served->previous.ms >= 0))
 		cache_hits_divide(history, cluster, frontend, (double)hits);
 }

@@ -12,7 +12,7 @@
 
 struct cluster;
 struct cluster_proxy;
-struct course;
+struct request_meter;
 struct history;
 
 #define DIVERSION_INSTANCES 16
@@ -20,7 +20,7 @@ struct history;
 /* The sink whose outage began last. Zero-initialize it. */
 struct diversion_sink {
 	uint64_t name; /* a hash */
-	const void *course; /* only to compare; NULL: there is none */
+	const void *meter; /* only to compare; NULL: there is none */
 	uint64_t turn; /* the last observation that had its outage */
 	uint64_t
 		onset_turn; /* the last one in which any frontend may have been about to have one */
@@ -44,7 +44,7 @@ struct diversion_lull {
 
 /* What a backend's frontend has served beside the backend's alarm. Zero-initialize it. */
 struct diversion_exit {
-	const struct course *frontend; /* NULL: unknown */
+	const struct request_meter *frontend; /* NULL: unknown */
 	int64_t counted; /* its `successes` when the backend last had a request */
 	int64_t idle_ms; /* since then */
 	double ms; /* the time before that; older rounds weigh less */
@@ -54,22 +54,22 @@ struct diversion_exit {
 
 /* Whether an alarmed backend with servers gets no more requests, and its frontend serves about as
  * many more than before. Call it once per round, before that is judged. */
-bool diversions_follow_exit(const struct history *history, struct course *backend);
+bool diversions_follow_exit(const struct history *history, struct request_meter *backend);
 
 /* Whether a backend without servers is the sink, gets no more requests, and services get them. */
-bool diversions_is_left(const struct history *history, const struct course *page);
+bool diversions_is_left(const struct history *history, const struct request_meter *page);
 
 /* Call it after a frontend or backend has been judged. */
-void diversions_note_sink(struct history *history, struct course *course,
+void diversions_note_sink(struct history *history, struct request_meter *meter,
 			  const struct cluster *cluster, const struct cluster_proxy *proxy,
 			  bool has_servers, bool is_error_page);
 
 /* Call it before a service's round is judged. Returns whether its first charge is in the round. */
-bool diversions_charge(struct history *history, struct course *service,
+bool diversions_charge(struct history *history, struct request_meter *service,
 		       const struct cluster *cluster, const struct cluster_proxy *proxy);
 
 /* Whether a frontend that may lead to a service has begun to refuse all of its clients. */
-bool diversions_may_cut_off(const struct history *history, const struct course *service);
+bool diversions_may_cut_off(const struct history *history, const struct request_meter *service);
 
 /* `history` may be NULL. */
 bool diversions_is_sink(const struct history *history, const char *proxy);

@@ -41,7 +41,7 @@ static const struct judge *diversions_find_outage(const struct request_series *s
 
 static bool diversions_has_sink(const struct history *history)
 {
-	return history->sink.course != NULL && history->sink.turn + 1 >= history->turn;
+	return history->sink.meter != NULL && history->sink.turn + 1 >= history->turn;
 }
 
 bool diversions_is_sink(const struct history *history, const char *proxy)
@@ -50,38 +50,39 @@ bool diversions_is_sink(const struct history *history, const char *proxy)
 	       history->sink.name == hash_text(1, proxy);
 }
 
-bool diversions_may_cut_off(const struct history *history, const struct course *service)
+bool diversions_may_cut_off(const struct history *history, const struct request_meter *service)
 {
 	/* A listen section's clients pass no other frontend. */
-	const struct course *own = courses_find(history, HAP_FRONTEND, service->name);
+	const struct request_meter *own = request_meters_find(history, HAP_FRONTEND, service->name);
 	if (own != NULL)
 		return judge_has_onset(&own->series.tracks[REQUEST_REFUSALS]);
 	return history->sink.onset_turn > 0 && history->sink.onset_turn + 1 >= history->turn;
 }
 
-bool diversions_is_left(const struct history *history, const struct course *page)
+bool diversions_is_left(const struct history *history, const struct request_meter *page)
 {
 	const struct judge *judge = page->series.tracks;
 	const struct judge_sum sum = judge_segment(judge);
 	const double rate = (double)sum.all / (double)MAX(sum.ms - judge->idle_ms, 1);
-	return history->sink.course == page && history->sink.has_takers &&
+	return history->sink.meter == page && history->sink.has_takers &&
 	       judge->idle_ms >= LEFT_MS && rate * (double)judge->idle_ms >= MISSING_LEAST;
 }
 
 /* The frontend whose errors in the last round come closest to a backend's, or NULL. */
-static const struct course *diversions_find_frontend(const struct history *history, int64_t failed)
+static const struct request_meter *diversions_find_frontend(const struct history *history,
+							    int64_t failed)
 {
-	const struct course *best = NULL;
-	for (size_t i = 0; i < history->courses.count; i++) {
-		const struct course *course = history->courses.items[i];
-		if (course->turn == history->turn && 2 * course->errors >= failed &&
-		    (best == NULL || llabs(course->errors - failed) < llabs(best->errors - failed)))
-			best = course;
+	const struct request_meter *best = NULL;
+	for (size_t i = 0; i < history->meters.count; i++) {
+		const struct request_meter *meter = history->meters.items[i];
+		if (meter->turn == history->turn && 2 * meter->errors >= failed &&
+		    (best == NULL || llabs(meter->errors - failed) < llabs(best->errors - failed)))
+			best = meter;
 	}
 	return best;
 }
 
-bool diversions_follow_exit(const struct history *history, struct course *backend)
+bool diversions_follow_exit(const struct history *history, struct request_meter *backend)
 {
 	struct diversion_exit *e = &backend->exit;
 	const struct request_increase *round = &backend->round;
@@ -155,43 +156,43 @@ static bool diversions_is_behind(const struct diversion_sink *sink, const struct
 }
 
 /* Whether a backend with servers is like a page: holter has seen it idle, and then only fail. */
-static bool diversions_is_sudden(const struct course *backend, const struct judge *outage)
+static bool diversions_is_sudden(const struct request_meter *backend, const struct judge *outage)
 {
 	return outage == backend->series.tracks && outage->is_total && outage->usual.all == 0 &&
 	       outage->recent_good < 1 && outage->recent_ms >= LEFT_MS;
 }
 
-void diversions_note_sink(struct history *history, struct course *course,
+void diversions_note_sink(struct history *history, struct request_meter *meter,
 			  const struct cluster *cluster, const struct cluster_proxy *proxy,
 			  bool has_servers, bool is_error_page)
 {
 	struct diversion_sink *sink = &history->sink;
-	const struct judge *refusals = &course->series.tracks[REQUEST_REFUSALS];
+	const struct judge *refusals = &meter->series.tracks[REQUEST_REFUSALS];
 	if (!judge_is_alarmed(refusals) && judge_has_onset(refusals))
 		sink->onset_turn = history->turn;
 	const struct judge *outage = diversions_find_outage(
-		is_error_page ? courses_find_strays(history, course->name) : &course->series);
-	if (outage == NULL || (has_servers && !diversions_is_sudden(course, outage))) {
-		if (sink->course == course)
-			sink->course = NULL;
+		is_error_page ? request_meters_find_strays(history, meter->name) : &meter->series);
+	if (outage == NULL || (has_servers && !diversions_is_sudden(meter, outage))) {
+		if (sink->meter == meter)
+			sink->meter = NULL;
 		return;
 	}
 	const int64_t span_ms = judge_segment(outage).ms;
-	if (sink->course != course && diversions_has_sink(history) && sink->span_ms <= span_ms)
+	if (sink->meter != meter && diversions_has_sink(history) && sink->span_ms <= span_ms)
 		return;
-	if (sink->course != course && history->is_continuous)
+	if (sink->meter != meter && history->is_continuous)
 		sink->has_takers = false;
-	if (sink->course != course)
+	if (sink->meter != meter)
 		memset(sink->instances, 0, sizeof(sink->instances));
 	const uint64_t instance = hash_text(1, proxy->instance);
 	sink->instances[diversions_find_instance(sink, instance)] = instance;
 	sink->is_tcp = diversions_is_tcp(proxy);
-	sink->name = hash_text(1, course->name);
-	sink->course = course;
+	sink->name = hash_text(1, meter->name);
+	sink->meter = meter;
 	sink->has_servers = has_servers;
-	sink->is_frontend = course->series.type == HAP_FRONTEND;
+	sink->is_frontend = meter->series.type == HAP_FRONTEND;
 	const struct network_proxy *conf =
-		sink->is_frontend ? network_find_proxy(cluster, proxy->instance, course->name)
+		sink->is_frontend ? network_find_proxy(cluster, proxy->instance, meter->name)
 				  : NULL;
 	sink->backend = conf == NULL ? 0 : hash_text(1, text_or(conf->backend, ""));
 	sink->turn = history->turn;
@@ -199,7 +200,7 @@ void diversions_note_sink(struct history *history, struct course *course,
 }
 
 /* Returns whether the round belongs to a lull. */
-static bool diversions_follow_lull(struct course *service)
+static bool diversions_follow_lull(struct request_meter *service)
 {
 	struct diversion_lull *lull = &service->lull;
 	const struct judge *judge = service->series.tracks;
@@ -216,7 +217,7 @@ static bool diversions_follow_lull(struct course *service)
 }
 
 /* Whether neither chance nor a reload, which discards the counts of a poll, explains a lull. */
-static bool diversions_is_proven(const struct course *service)
+static bool diversions_is_proven(const struct request_meter *service)
 {
 	const struct diversion_lull *lull = &service->lull;
 	const double expected = lull->rate * (double)lull->ms;
@@ -228,14 +229,14 @@ static bool diversions_is_proven(const struct course *service)
 	       service->series.tracks->recent_good >= MISSING_LEAST;
 }
 
-static bool diversions_is_victim(const struct history *history, const struct course *service)
+static bool diversions_is_victim(const struct history *history, const struct request_meter *service)
 {
 	const struct diversion_lull *lull = &service->lull;
 	if (lull->is_charged || request_series_is_diverted(&service->series))
 		return true;
 	/* A listen section's clients pass no other frontend. */
 	if (history->sink.is_frontend && !diversions_is_sink(history, service->name) &&
-	    courses_find(history, HAP_FRONTEND, service->name) != NULL)
+	    request_meters_find(history, HAP_FRONTEND, service->name) != NULL)
 		return false;
 	/* Either may have been judged a round earlier, and a round has both states. */
 	const double slack_ms = 2 * (double)service->round.ms;
@@ -244,7 +245,7 @@ static bool diversions_is_victim(const struct history *history, const struct cou
 	       early_ms <= slack_ms + EARLY_GAPS / lull->rate && -early_ms <= slack_ms + LATE_MS;
 }
 
-bool diversions_charge(struct history *history, struct course *service,
+bool diversions_charge(struct history *history, struct request_meter *service,
 		       const struct cluster *cluster, const struct cluster_proxy *proxy)
 {
 	struct diversion_lull *lull = &service->lull;

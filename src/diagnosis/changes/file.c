@@ -76,7 +76,7 @@ static const struct word levels[] = {
 #define ROW(X)        COUNTERS(X) X(queue) X(queue_rising) X(drain_lost_ms)
 #define DRAINED(X)    X(drained_ms) X(readied_ms)
 #define TRAIL(X)      X(trail.failures) X(trail.lost) X(trail.served)
-#define COURSE(X)     X(seen_ms) X(series.alarm_ms) X(series.response_ms) X(series.was_brief)
+#define METER(X)      X(seen_ms) X(series.alarm_ms) X(series.response_ms) X(series.was_brief)
 #define JUDGE(X)      X(is_total) X(past_age_ms) X(idle_ms) X(recent_good) X(recent_ms)
 #define SILENCE(X)    X(silence.ms) X(silence.begun) X(silence.answered) X(silence.all)
 
@@ -210,7 +210,7 @@ static bool file_is_blank(const struct judge *judge)
 	return judge->count == 0 && judge->usual.all + judge->past.all == 0;
 }
 
-static void file_save_knocks(struct writing *w, const struct course *item)
+static void file_save_knocks(struct writing *w, const struct request_meter *item)
 {
 	if (item->series.tracks[REQUEST_REFUSALS].recent_failed < 1)
 		return;
@@ -221,7 +221,7 @@ static void file_save_knocks(struct writing *w, const struct course *item)
 		file_put_number(w, (int64_t)(item->series.tracks[i].recent_failed + 0.5));
 }
 
-static void file_save_course(struct writing *w, const struct course *item)
+static void file_save_meter(struct writing *w, const struct request_meter *item)
 {
 	const struct request_series *series = &item->series;
 	if (file_is_blank(series->tracks) && file_is_blank(&series->tracks[REQUEST_REFUSALS]))
@@ -231,7 +231,7 @@ static void file_save_course(struct writing *w, const struct course *item)
 	file_put_word(w, types, (int)series->type);
 	file_put_text(w, problem_code_name(requests_mode_at(series->dominant)->code));
 	file_put_text(w, problem_code_name(requests_mode_at(series->past)->code));
-	COURSE(PUT)
+	METER(PUT)
 	file_save_delay(w, &series->delay);
 	const int tracks = series->type == HAP_FRONTEND ? REQUEST_TRACKS : REQUEST_BACKEND_TRACKS;
 	for (int i = 0; i < tracks; i++) {
@@ -298,7 +298,7 @@ static void file_save_served(struct writing *w, const struct history_row *row)
 	if (row->served->last.ms < 0)
 		return;
 	file_begin_row(w, "latest", row);
-	file_put_number(w, row->course.backlog.hung);
+	file_put_number(w, row->meter.backlog.hung);
 	file_put_number(w, row->served->last.ms);
 	for (size_t n = 0; n < SERVED_COUNT; n++)
 		file_put_number(w, row->served->last.of[n]);
@@ -389,8 +389,8 @@ bool file_history_save(const struct history *history, const char *cluster, FILE 
 		file_save_silence(&w, rows->items[i]);
 	for (size_t i = 0; i < rows->count; i++)
 		file_save_peer(&w, rows->items[i]);
-	for (size_t i = 0; i < history->courses.count; i++)
-		file_save_course(&w, history->courses.items[i]);
+	for (size_t i = 0; i < history->meters.count; i++)
+		file_save_meter(&w, history->meters.items[i]);
 	VEC_FOREACH (char *const, line, &history->kept)
 		file_begin_line(&w, *line);
 	fprintf(out, "\nend\t%zu\n", w.lines);
@@ -402,7 +402,7 @@ struct reading {
 	struct fields line; /* the current one */
 	int64_t numbers[PEER_NUMBERS]; /* numbers of the line: no line has more */
 	struct history_row *row; /* the last one */
-	struct course *course; /* likewise */
+	struct request_meter *meter; /* likewise */
 	struct bytes incidents; /* their lines */
 	bool wanted; /* the lines belong to the cluster that is asked for */
 	size_t lines; /* read for it */
@@ -631,15 +631,16 @@ static bool file_read_series(struct reading *r)
 {
 	const int64_t *n = file_read_numbers(r, 5, 4);
 	int type;
-	r->course = NULL;
+	r->meter = NULL;
 	if (n == NULL || n[0] < 0 || n[0] >= CLOCK_END_MS ||
 	    !file_read_word(r->line.items[2], types, ARRAY_SIZE(types), &type))
 		return false;
-	struct course *item = courses_get(r->history, (enum hap_type)type, r->line.items[1]);
-	COURSE(SET)
+	struct request_meter *item =
+		request_meters_get(r->history, (enum hap_type)type, r->line.items[1]);
+	METER(SET)
 	item->series.dominant = item->series.latest = file_read_failure_mode(r->line.items[3]);
 	item->series.past = file_read_failure_mode(r->line.items[4]);
-	r->course = item;
+	r->meter = item;
 	return true;
 }
 
@@ -661,13 +662,14 @@ static bool file_read_answers(struct reading *r)
 	struct judge judge = { 0 };
 	judge_seed(&judge, before, &policy);
 	judge_add(&judge, more, &policy);
-	struct course *course =
-		judge_is_alarmed(&judge) ? courses_get(r->history, HAP_BACKEND, row->proxy) : NULL;
-	if (course == NULL || course->seen_ms != 0)
+	struct request_meter *meter =
+		judge_is_alarmed(&judge) ? request_meters_get(r->history, HAP_BACKEND, row->proxy)
+					 : NULL;
+	if (meter == NULL || meter->seen_ms != 0)
 		return true;
-	course->seen_ms = row->read_ms;
-	course->series.tracks[0] = judge;
-	course->series.dominant = course->series.latest =
+	meter->seen_ms = row->read_ms;
+	meter->series.tracks[0] = judge;
+	meter->series.dominant = meter->series.latest =
 		request_series_index(PROBLEM_APPLICATION_ERRORS);
 	return true;
 }
@@ -675,9 +677,9 @@ static bool file_read_answers(struct reading *r)
 static bool file_read_track(struct reading *r)
 {
 	const int64_t *n = file_read_counts(r, 1, 1);
-	if (n == NULL || r->course == NULL)
+	if (n == NULL || r->meter == NULL)
 		return false;
-	return *n >= REQUEST_TRACKS || file_read_judge(r, 2, &r->course->series.tracks[*n]);
+	return *n >= REQUEST_TRACKS || file_read_judge(r, 2, &r->meter->series.tracks[*n]);
 }
 
 /* An earlier release keeps this line unchanged, so it counts only if it is as new as its series. */
@@ -687,11 +689,11 @@ static bool file_read_knocks(struct reading *r)
 	const int64_t *n = count == 0 ? NULL : file_read_counts(r, 2, 1 + count);
 	if (n == NULL)
 		return false;
-	if (r->course == NULL || r->course->series.type != HAP_FRONTEND ||
-	    r->course->seen_ms != n[0] || strcmp(r->course->name, r->line.items[1]) != 0)
+	if (r->meter == NULL || r->meter->series.type != HAP_FRONTEND ||
+	    r->meter->seen_ms != n[0] || strcmp(r->meter->name, r->line.items[1]) != 0)
 		return true;
 	for (size_t i = 0; i < count; i++)
-		r->course->series.tracks[i].recent_failed = (double)n[1 + i];
+		r->meter->series.tracks[i].recent_failed = (double)n[1 + i];
 	return true;
 }
 
@@ -724,7 +726,7 @@ static bool file_read_latest(struct reading *r)
 	requests_bound(&last);
 	if (row->served != NULL && last.ms >= row->served->last.ms) {
 		row->served->last = last;
-		row->course.backlog.hung = n[0];
+		row->meter.backlog.hung = n[0];
 	}
 	return true;
 }
@@ -801,9 +803,9 @@ static bool file_read_outlier_sums(struct reading *r)
 static bool file_read_delay(struct reading *r)
 {
 	const int64_t *n = file_read_counts(r, 1, 4);
-	if (n == NULL || r->course == NULL)
+	if (n == NULL || r->meter == NULL)
 		return false;
-	struct served_delay *item = &r->course->series.delay;
+	struct served_delay *item = &r->meter->series.delay;
 	DELAY(SET)
 	return true;
 }
@@ -973,7 +975,7 @@ static void file_inherit_tls_alarm(struct history *history, const struct history
 		return;
 	const struct history_instance *instance = history_instance(history, row->instance);
 	const size_t track = request_series_track(requests_mode_find(PROBLEM_TLS_REFUSED));
-	struct judge *tracks = courses_get(history, HAP_FRONTEND, row->proxy)->series.tracks;
+	struct judge *tracks = request_meters_get(history, HAP_FRONTEND, row->proxy)->series.tracks;
 	if (instance == NULL || !file_is_blank(&tracks[REQUEST_REFUSALS]) ||
 	    requests_more(r, SERVED_TLS_FAILED) <= judge_segment(&tracks[track]).failed)
 		return;

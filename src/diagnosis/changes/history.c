@@ -38,7 +38,7 @@ struct seen_instance {
 	/* The errors of its frontends less those of its backends: in this poll, and recently. */
 	int64_t astray;
 	int64_t recent_astray;
-	int64_t unrelayed; /* as in struct course_reading */
+	int64_t unrelayed; /* as in struct request_meter_reading */
 };
 
 /* A frontend or backend in the cluster that is observed. */
@@ -97,9 +97,9 @@ static void history_row_copy(struct history *to, const struct history_row *row)
 	copy->name = key + (row->name - row->key);
 	copy->served = history_copy_bytes(row->served, sizeof(*row->served));
 	copy->trail.judge = history_copy_bytes(row->trail.judge, sizeof(*row->trail.judge));
-	if (row->course.whole != NULL) {
-		copy->course.whole = courses_get(to, row->type, row->proxy);
-		copy->course.whole->series = row->course.whole->series;
+	if (row->meter.whole != NULL) {
+		copy->meter.whole = request_meters_get(to, row->type, row->proxy);
+		copy->meter.whole->series = row->meter.whole->series;
 	}
 	copy->peer = NULL;
 	copy->sessions = history_copy_bytes(row->sessions, sizeof(*row->sessions));
@@ -587,13 +587,13 @@ static void history_rows_read(struct observation *o)
 	}
 }
 
-static void history_add_courses(struct observation *o)
+static void history_add_meters(struct observation *o)
 {
 	const struct seen_proxy *proxies = o->proxies.items;
 	for (size_t i; slices_next(&o->slices, o->proxies.count, &i);) {
 		const struct seen_instance *seen = proxies[i].instance;
 		/* HAProxy keeps counting while it prints its rows, which evens out over some polls. */
-		const struct course_reading reading = {
+		const struct request_meter_reading reading = {
 			.is_comparable = seen->comparable,
 			.is_reloaded = seen->reloaded,
 			.is_file = seen->is_file,
@@ -602,8 +602,8 @@ static void history_add_courses(struct observation *o)
 			.astray = MAX(MIN(seen->astray, seen->recent_astray), 0),
 			.unrelayed = MAX(seen->unrelayed, 0),
 		};
-		courses_add(o->history, o->cluster, proxies[i].index,
-			    seen->is_new ? &reading : NULL);
+		request_meters_add(o->history, o->cluster, proxies[i].index,
+				   seen->is_new ? &reading : NULL);
 	}
 }
 
@@ -626,7 +626,7 @@ static bool history_judge_proxies(struct observation *o, bool has_servers)
 	for (size_t i; slices_next(&o->slices, o->proxies.count, &i);) {
 		const size_t index = proxies[i].index;
 		if ((requests_count_servers(&o->cluster->proxies[index], index) > 0) == has_servers)
-			courses_judge(o->history, o->cluster, index);
+			request_meters_judge(o->history, o->cluster, index);
 	}
 	return o->slices.at == 0;
 }
@@ -637,12 +637,12 @@ static void history_judge_sinks(struct observation *o)
 	history_judge_proxies(o, false);
 }
 
-static void history_judge_courses(struct observation *o)
+static void history_judge_meters(struct observation *o)
 {
 	if (!history_judge_proxies(o, true) || o->proxies.count == 0)
 		return;
-	courses_judge_strays(o->history, o->cluster);
-	courses_sweep(o->history);
+	request_meters_judge_strays(o->history, o->cluster);
+	request_meters_sweep(o->history);
 }
 
 /* Drops rows that no longer exist, once they are as many as the others. */
@@ -688,8 +688,8 @@ struct served_proxy history_served_proxy(const struct history *history,
 		return served;
 	served.readings = row->served;
 	served.is_current = history->is_continuous;
-	if (row->course.whole != NULL) {
-		served.series = &row->course.whole->series;
+	if (row->meter.whole != NULL) {
+		served.series = &row->meter.whole->series;
 		served.level = served.series->tracks->level;
 		served.delay = served.series->delay;
 		served.usual = judge_usual(served.series->tracks);
@@ -735,7 +735,7 @@ void history_free(struct history *history)
 	for (size_t i = 0; i < history->rows.count; i++)
 		history_row_done(history->rows.items[i]);
 	keyed_done(&history->rows);
-	keyed_done(&history->courses);
+	keyed_done(&history->meters);
 	free(history->by_proxy);
 	snapshot_unref(history->indexed);
 	keyed_done(&history->instances);
@@ -767,9 +767,8 @@ static void history_observe_operations(struct observation *o)
 
 /* In this order: each step uses the results of those before. */
 static void (*const steps[])(struct observation *o) = {
-	history_observe_nodes, history_observe_operations, history_rows_find,
-	history_rows_read,     history_add_courses,        history_judge_sinks,
-	history_judge_courses, history_rows_sweep,
+	history_observe_nodes, history_observe_operations, history_rows_find,    history_rows_read,
+	history_add_meters,    history_judge_sinks,        history_judge_meters, history_rows_sweep,
 };
 
 static void history_run_step(void *work, size_t step)
@@ -791,7 +790,7 @@ static void history_shift_row(struct history_row *row, int64_t by_ms)
 	history_shift(&row->readied_ms, by_ms);
 	for (size_t i = 0; i < row->downs.count; i++)
 		history_shift(&row->downs.at_ms[i], by_ms);
-	row->course.due_ms = 0;
+	row->meter.due_ms = 0;
 	history_shift(&row->silence.ms, by_ms);
 	if (row->served == NULL)
 		return;
@@ -804,12 +803,12 @@ static void history_shift_row(struct history_row *row, int64_t by_ms)
 		history_shift(&row->served->changed.ms, by_ms);
 }
 
-static void history_shift_course(struct course *course, int64_t by_ms)
+static void history_shift_meter(struct request_meter *meter, int64_t by_ms)
 {
-	int64_t *const times[] = { &course->seen_ms,         &course->series.alarm_ms,
-				   &course->signs.served_ms, &course->signs.failed_ms,
-				   &course->signs.read_ms,   &course->signs.reloaded_ms,
-				   &course->round_ms };
+	int64_t *const times[] = { &meter->seen_ms,         &meter->series.alarm_ms,
+				   &meter->signs.served_ms, &meter->signs.failed_ms,
+				   &meter->signs.read_ms,   &meter->signs.reloaded_ms,
+				   &meter->round_ms };
 	for (size_t i = 0; i < ARRAY_SIZE(times); i++) {
 		if (*times[i] > 0)
 			history_shift(times[i], by_ms);
@@ -825,8 +824,8 @@ void history_clock_set(struct history *history, int64_t by_ms)
 	nodes_set_clock(&history->nodes, by_ms);
 	for (size_t i = 0; i < history->rows.count; i++)
 		history_shift_row(history->rows.items[i], by_ms);
-	for (size_t i = 0; i < history->courses.count; i++)
-		history_shift_course(history->courses.items[i], by_ms);
+	for (size_t i = 0; i < history->meters.count; i++)
+		history_shift_meter(history->meters.items[i], by_ms);
 	for (size_t i = 0; i < history->instances.count; i++) {
 		struct history_instance *instance = history->instances.items[i];
 		history_shift(&instance->confirmed_ms, by_ms);

@@ -16,12 +16,12 @@
 #include "base/error.h"
 #include "base/map.h"
 #include "base/vec.h"
-#include "diagnosis/changes/courses.h"
 #include "diagnosis/changes/intermittent_failures.h"
 #include "diagnosis/changes/keyed.h"
 #include "diagnosis/changes/lag.h"
 #include "diagnosis/changes/nodes.h"
 #include "diagnosis/changes/old_values.h"
+#include "diagnosis/changes/request_meters.h"
 #include "diagnosis/changes/temp_change.h"
 #include "diagnosis/requests/counts.h"
 #include "diagnosis/requests/lost_requests.h"
@@ -59,8 +59,8 @@ struct history_row {
 	int64_t drain_lost_ms; /* when a reload ended its drain or maintenance; -1: none did */
 	bool was_maint; /* which of the two that was */
 	struct served_readings *served; /* of a frontend or backend; NULL: not read yet */
-	struct course_part course; /* likewise */
-	struct course_server trail; /* the same of a server */
+	struct request_meter_part meter; /* likewise */
+	struct request_meter_server trail; /* the same of a server */
 	struct served_silence silence; /* of a server */
 	struct intermittent_failures intermittent; /* of a server; they are not saved */
 	struct lag lag; /* likewise */
@@ -161,8 +161,8 @@ struct history {
 	size_t proxy_count;
 	struct snapshot *indexed; /* a reference to that cluster's, once `by_proxy` is complete */
 	struct keyed instances; /* struct history_instance */
-	struct keyed courses; /* struct course */
-	struct course_tap course_tap;
+	struct keyed meters; /* struct request_meter */
+	struct request_meter_tap meter_tap;
 	struct diversion_sink sink;
 	struct history_nodes nodes;
 	struct old_values old_values;

@@ -130,7 +130,7 @@ static void costs_charge_service(struct incident_update *update, uint32_t index,
 		if (level->better_ms < 0 && !level->is_unseen && map_add(charged, name, 0))
 			costs_charge(update, draft, level);
 	} else if (costs_is_recent(update, draft) &&
-		   courses_count_failed(update->history, service->name).recent >=
+		   request_meters_count_failed(update->history, service->name).recent >=
 			   UNREPORTED_LEAST) {
 		costs_list(&draft->unreported, name, update->scratch);
 	}
@@ -232,7 +232,7 @@ static void costs_charge_silent_node(struct incident_update *update, struct inci
 
 /* The failed requests of one service, and the cost that gets the new ones. */
 struct cost_account {
-	struct course_tally failed;
+	struct request_meter_tally failed;
 	int64_t counted; /* by any incident */
 	struct service_cost *payer; /* or NULL */
 };
@@ -266,11 +266,11 @@ static void costs_add_requests(const struct incident_update *update)
 	struct cost_account *accounts =
 		arena_array(update->scratch, path->hops.count, sizeof(*accounts));
 	VEC_FOREACH (const uint32_t, index, &path->services) {
-		const struct course_tally failed =
-			courses_count_failed(update->history, path_hop(path, *index)->name);
+		const struct request_meter_tally failed =
+			request_meters_count_failed(update->history, path_hop(path, *index)->name);
 		if (failed.total == 0)
 			continue;
-		struct course_tally *sum =
+		struct request_meter_tally *sum =
 			&accounts[path_service(path, levels_name(path, *index))].failed;
 		sum->total += failed.total;
 		sum->recent += failed.recent;

@@ -5,7 +5,7 @@
 
 #include <sys/param.h>
 
-#include "diagnosis/changes/courses.h"
+#include "diagnosis/changes/request_meters.h"
 #include "diagnosis/incidents/update.h"
 #include "diagnosis/path/impact.h"
 #include "model/visibility.h"
@@ -153,7 +153,8 @@ static bool levels_is_still_down(const struct problems *problems, const struct s
 /* For a level that is no longer observed: returns whether it still holds. */
 static bool levels_hold(const struct incident_update *update, struct service_level *level)
 {
-	const struct course_signs *signs = courses_find_signs(update->history, level->service);
+	const struct request_meter_signs *signs =
+		request_meters_find_signs(update->history, level->service);
 	const int64_t now_ms = update->now_ms;
 	const bool has_successes = now_ms - signs->served_ms <= 2 * update->hold_ms;
 	/* Only a success shows that a frontend's new failures are not this service's clients. */

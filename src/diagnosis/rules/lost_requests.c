@@ -267,7 +267,7 @@ static bool lost_requests_excuse_strays(struct rule_context *ctx,
 		FIND_BY(c->services, c->service_count, backend, backend->proxy->row->proxy);
 	if (s == NULL || s->purpose != PURPOSE_ERROR_PAGE)
 		return false;
-	const struct request_series *series = courses_find_strays(ctx->acks, s->backend);
+	const struct request_series *series = request_meters_find_strays(ctx->acks, s->backend);
 	if (series == NULL && s->purpose_basis == BASIS_DECLARED) {
 		grade_note(p, GRADE_HARMLESS);
 		p->said.why = "holter.conf declares it an error page";

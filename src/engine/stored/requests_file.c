@@ -30,10 +30,10 @@ struct requests_file {
 static uint64_t requests_file_hash_alarms(const struct history *history)
 {
 	uint64_t hash = 0;
-	for (size_t i = 0; i < history->courses.count; i++) {
-		const struct course *course = history->courses.items[i];
+	for (size_t i = 0; i < history->meters.count; i++) {
+		const struct request_meter *meter = history->meters.items[i];
 		for (size_t k = 0; k < REQUEST_TRACKS; k++) {
-			const struct judge *track = &course->series.tracks[k];
+			const struct judge *track = &meter->series.tracks[k];
 			if (judge_is_alarmed(track))
 				hash = hash_mix(hash + i * REQUEST_TRACKS + k, track->level);
 		}
@@ -68,8 +68,8 @@ struct requests_file *requests_file_open(const struct cluster_settings *settings
 	/* What is damaged is learned again. */
 	struct history *saved;
 	state_read(file->path, owners_find(&file->slot, &file->site, arena), &saved, &err);
-	history->courses = saved->courses;
-	saved->courses = (struct keyed){ 0 };
+	history->meters = saved->meters;
+	saved->meters = (struct keyed){ 0 };
 	history_free(saved);
 	file->alarms = requests_file_hash_alarms(history);
 	return file;
@@ -80,11 +80,11 @@ static void requests_file_save(struct requests_file *file, const struct history 
 			       const struct site_id *site)
 {
 	struct error err;
-	const struct history series = { .single = true, .courses = history->courses };
+	const struct history series = { .single = true, .meters = history->meters };
 	bool has_requests = false;
-	for (size_t i = 0; i < history->courses.count && !has_requests; i++) {
-		const struct course *course = history->courses.items[i];
-		has_requests = course->signs.served_ms > 0 || course->failed > 0;
+	for (size_t i = 0; i < history->meters.count && !has_requests; i++) {
+		const struct request_meter *meter = history->meters.items[i];
+		has_requests = meter->signs.served_ms > 0 || meter->failed > 0;
 	}
 	site_update(&file->site, site);
 	if (has_requests || file->alarms != 0) {

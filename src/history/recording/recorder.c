@@ -15,7 +15,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/vec.h"
-#include "diagnosis/changes/courses.h"
+#include "diagnosis/changes/request_meters.h"
 #include "history/recording/cib.h"
 #include "history/recording/fencings.h"
 #include "history/recording/haproxy_state.h"
@@ -197,17 +197,18 @@ static void recorder_put_requests(void *user, uint64_t haproxy, const struct byt
 		recorder_put_numbers(recorder, recorder->ticked, found, text);
 }
 
-void recorder_round(struct recorder *recorder, struct record_time now, const struct course *course)
+void recorder_round(struct recorder *recorder, struct record_time now,
+		    const struct request_meter *meter)
 {
 	/* A busy host judges a poll late. Any other age comes from a step of the wall clock. */
-	const int64_t age_ms = now.wall_ms - course->seen_ms;
-	request_log_add(&recorder->requests, course,
+	const int64_t age_ms = now.wall_ms - meter->seen_ms;
+	request_log_add(&recorder->requests, meter,
 			now.mono_ms - (age_ms > 0 && age_ms < JUDGED_MS ? age_ms : 0));
 }
 
-void recorder_forget_course(struct recorder *recorder, const struct course *course)
+void recorder_forget_meter(struct recorder *recorder, const struct request_meter *meter)
 {
-	request_log_forget(&recorder->requests, course);
+	request_log_forget(&recorder->requests, meter);
 }
 
 struct recorder *recorder_open(const struct recorder_options *options, struct record_time now,

@@ -13,7 +13,7 @@
 #include "history/recording/normalize.h"
 #include "history/recording/writer.h"
 
-struct course;
+struct request_meter;
 struct recorder;
 struct server_states;
 
@@ -36,10 +36,11 @@ bool recorder_document(struct recorder *recorder, struct record_time now, enum r
 		       const char *name, const char *text, size_t len);
 
 /* Takes a judged round of requests. A recorder that calls this has RECORD_BEGIN_SERIES. */
-void recorder_round(struct recorder *recorder, struct record_time now, const struct course *course);
+void recorder_round(struct recorder *recorder, struct record_time now,
+		    const struct request_meter *meter);
 
 /* See request_log_forget(). */
-void recorder_forget_course(struct recorder *recorder, const struct course *course);
+void recorder_forget_meter(struct recorder *recorder, const struct request_meter *meter);
 
 /* A source does not answer, for this reason. */
 void recorder_lost(struct recorder *recorder, struct record_time now, enum recording_form form,

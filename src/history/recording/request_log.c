@@ -8,7 +8,7 @@
 
 #include "base/bytes.h"
 #include "base/mem.h"
-#include "diagnosis/changes/courses.h"
+#include "diagnosis/changes/request_meters.h"
 #include "history/recording/request_lines.h"
 #include "history/recording/traffic.h"
 
@@ -36,20 +36,21 @@ struct logged_proxy {
 	char name[];
 };
 
-static struct logged_proxy *request_log_get(struct request_log *log, const struct course *course)
+static struct logged_proxy *request_log_get(struct request_log *log,
+					    const struct request_meter *meter)
 {
-	struct logged_proxy *proxy = keyed_find(&log->proxies, course->key);
+	struct logged_proxy *proxy = keyed_find(&log->proxies, meter->key);
 	if (proxy != NULL)
 		return proxy;
 	/* Strays are recorded as failures of their frontend. */
-	size_t length = strlen(course->name);
-	if (course->error_page != NULL)
-		length -= strlen(course->error_page) + 1;
-	proxy = keyed_add(&log->proxies, xstrdup(course->key), sizeof(*proxy) + length + 1);
-	proxy->open.proxy = memcpy(proxy->name, course->name, length);
+	size_t length = strlen(meter->name);
+	if (meter->error_page != NULL)
+		length -= strlen(meter->error_page) + 1;
+	proxy = keyed_add(&log->proxies, xstrdup(meter->key), sizeof(*proxy) + length + 1);
+	proxy->open.proxy = memcpy(proxy->name, meter->name, length);
 	/* The alarm of one that returns must not reach back over its absence. New strays were not
 	 * absent: their first round has waited for haproxy.cfg. */
-	const bool has_waited = course->error_page != NULL && course->rounds == 1;
+	const bool has_waited = meter->error_page != NULL && meter->rounds == 1;
 	proxy->open.from_ms = proxy->open.to_ms =
 		MAX(has_waited ? 0 : log->counted_ms, log->begun_ms);
 	return proxy;
@@ -151,13 +152,13 @@ static size_t request_log_find_failure_mode(const struct request_series *series)
 	return series->dominant;
 }
 
-static void request_log_follow(struct logged_proxy *proxy, const struct course *course,
+static void request_log_follow(struct logged_proxy *proxy, const struct request_meter *meter,
 			       int64_t now_ms)
 {
-	const struct request_increase *round = &course->round;
-	const size_t mode = request_log_find_failure_mode(&course->series);
-	const size_t track = request_series_verdict(&course->series, requests_mode_at(mode));
-	const struct judge *judge = &course->series.tracks[track];
+	const struct request_increase *round = &meter->round;
+	const size_t mode = request_log_find_failure_mode(&meter->series);
+	const size_t track = request_series_verdict(&meter->series, requests_mode_at(mode));
+	const struct judge *judge = &meter->series.tracks[track];
 	const enum severity level = judge_is_alarmed(judge) ? judge->level : SEVERITY_OK;
 	struct failed_requests *open = &proxy->open;
 	const bool follows_gap = now_ms - round->ms - proxy->seen_ms > QUIET_MS;
@@ -169,11 +170,11 @@ static void request_log_follow(struct logged_proxy *proxy, const struct course *
 	}
 	if (level == SEVERITY_OK)
 		return;
-	const struct judge_sum sum = request_series_sum(round, course->series.type, track);
+	const struct judge_sum sum = request_series_sum(round, meter->series.type, track);
 	/* An outcome such as a 4xx counts as served, unless it is the outage. */
-	if (track != 0 && course->series.type == HAP_BACKEND && level == SEVERITY_CRITICAL) {
+	if (track != 0 && meter->series.type == HAP_BACKEND && level == SEVERITY_CRITICAL) {
 		const int64_t lost = level > open->level ? judge_segment(judge).failed : sum.failed;
-		proxy->ended.failed += MAX(lost - course->ended.failed, 0);
+		proxy->ended.failed += MAX(lost - meter->ended.failed, 0);
 	}
 	if (open->level != SEVERITY_OK)
 		request_log_extend(proxy, sum, round->is_hanging, now_ms);
@@ -181,27 +182,27 @@ static void request_log_follow(struct logged_proxy *proxy, const struct course *
 		request_log_raise(proxy, judge, now_ms);
 	open->level = level;
 	open->code = problem_code_name(requests_mode_at(mode)->code);
-	proxy->haproxy = track == 0 && course->witness != 0 ? course->witness : course->carrier;
+	proxy->haproxy = track == 0 && meter->witness != 0 ? meter->witness : meter->carrier;
 }
 
-void request_log_add(struct request_log *log, const struct course *course, int64_t read_ms)
+void request_log_add(struct request_log *log, const struct request_meter *meter, int64_t read_ms)
 {
-	struct logged_proxy *proxy = request_log_get(log, course);
+	struct logged_proxy *proxy = request_log_get(log, meter);
 	const int64_t now_ms = MAX(read_ms, MAX(proxy->seen_ms, proxy->open.to_ms));
 	/* A first round can have requests from before the recording. */
-	if (course->series.type == HAP_BACKEND && proxy->seen_ms != 0) {
-		proxy->ended.all = MIN(proxy->ended.all + course->ended.all, SERVED_MOST);
-		proxy->ended.failed = MIN(proxy->ended.failed + course->ended.failed, SERVED_MOST);
+	if (meter->series.type == HAP_BACKEND && proxy->seen_ms != 0) {
+		proxy->ended.all = MIN(proxy->ended.all + meter->ended.all, SERVED_MOST);
+		proxy->ended.failed = MIN(proxy->ended.failed + meter->ended.failed, SERVED_MOST);
 	}
-	request_log_follow(proxy, course, now_ms);
+	request_log_follow(proxy, meter, now_ms);
 	proxy->seen_ms = now_ms;
-	proxy->is_hanging = course->round.is_hanging;
+	proxy->is_hanging = meter->round.is_hanging;
 	proxy->is_forgotten = false;
 }
 
-void request_log_forget(struct request_log *log, const struct course *course)
+void request_log_forget(struct request_log *log, const struct request_meter *meter)
 {
-	struct logged_proxy *proxy = keyed_find(&log->proxies, course->key);
+	struct logged_proxy *proxy = keyed_find(&log->proxies, meter->key);
 	if (proxy == NULL)
 		return;
 	request_log_close_part(proxy);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Collects what a recording stores of the request series (diagnosis/changes/courses.h): each
+/* Collects what a recording stores of the request series (diagnosis/changes/request_meters.h): each
  * backend's counts, and the times in which the judge had an alarm. It judges nothing itself. Pure,
  * and all times are monotonic. */
 
@@ -14,7 +14,7 @@
 #include "diagnosis/changes/keyed.h"
 
 struct bytes;
-struct course;
+struct request_meter;
 
 /* A request is recorded within this time. */
 #define REQUEST_LOG_LATE_MS (15 * CLOCK_MINUTE_MS)
@@ -31,15 +31,15 @@ struct request_log {
 	struct keyed proxies;
 };
 
-/* `haproxy`: a hash of the one that it is about, as in struct course; 0: all of them. */
+/* `haproxy`: a hash of the one that it is about, as in struct request_meter; 0: all of them. */
 typedef void request_log_write_fn(void *user, uint64_t haproxy, const struct bytes *text);
 
 /* `read_ms`: when the round's counters were read, which is the time that the judge goes by. */
-void request_log_add(struct request_log *log, const struct course *course, int64_t read_ms);
+void request_log_add(struct request_log *log, const struct request_meter *meter, int64_t read_ms);
 
-/* For a course that is dropped. The next tick writes all that is left of it, so the log is no
- * larger than the list of courses. */
-void request_log_forget(struct request_log *log, const struct course *course);
+/* For a meter that is dropped. The next tick writes all that is left of it, so the log is no
+ * larger than the list of meters. */
+void request_log_forget(struct request_log *log, const struct request_meter *meter);
 
 /* Writes the records that are due. Call it each second. */
 void request_log_tick(struct request_log *log, int64_t now_ms, request_log_write_fn *write,

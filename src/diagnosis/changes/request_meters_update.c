@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The functions of courses.h, which need the whole history. */
+/* The functions of request_meters.h, which need the whole history. */
 
 #include <math.h>
 #include <stdlib.h>
@@ -45,7 +45,7 @@
 /* Unless another share is declared, since scanners get an error page all day. */
 #define STRAYS_TOLERATED 0.2
 
-static enum judge_pace courses_pace(const struct history *history)
+static enum judge_pace request_meters_pace(const struct history *history)
 {
 	if (history->is_continuous)
 		return JUDGE_CONTINUOUS;
@@ -53,12 +53,12 @@ static enum judge_pace courses_pace(const struct history *history)
 }
 
 /* `elapsed_ms` is negative if the last poll was of another process. */
-static void courses_read_server(struct course_server *s, const struct hap_row *row,
-				int64_t elapsed_ms, enum judge_pace pace)
+static void request_meters_read_server(struct request_meter_server *s, const struct hap_row *row,
+				       int64_t elapsed_ms, enum judge_pace pace)
 {
 	const int64_t *numbers = row->numbers;
 	const int64_t errors = requests_clamp(numbers[HAP_HRSP_5XX]);
-	const struct course_server before = *s;
+	const struct request_meter_server before = *s;
 	s->is_read = true;
 	s->begun = requests_clamp(numbers[HAP_STOT]);
 	s->lost = errors + requests_clamp(hap_unanswered(row));
@@ -96,46 +96,46 @@ static void courses_read_server(struct course_server *s, const struct hap_row *r
 }
 
 /* Whether requests have stopped coming, and another HAProxy has served some since. */
-static bool courses_has_moved(const struct history_row *own)
+static bool request_meters_has_moved(const struct history_row *own)
 {
 	const struct served_readings *r = own->served;
 	const int64_t idle_ms = MIN(r->quiet_ms[SERVED_BEGUN], r->quiet_ms[SERVED_REQUESTS]);
 	const double rate = (double)requests_more(r, SERVED_BEGUN) /
 			    (double)MAX(requests_span_ms(r) - idle_ms, 1);
 	return idle_ms >= DESERTED_MS && rate * (double)idle_ms >= DESERTED_LEAST &&
-	       own->course.whole->signs.served_ms > r->last.ms - idle_ms;
+	       own->meter.whole->signs.served_ms > r->last.ms - idle_ms;
 }
 
 /* Whether only another HAProxy has had requests. They may have moved before holter's start. */
-static bool courses_is_standby(const struct history_row *own)
+static bool request_meters_is_standby(const struct history_row *own)
 {
 	const struct served_readings *r = own->served;
 	return requests_span_ms(r) > 0 && requests_more(r, SERVED_BEGUN) == 0 &&
 	       requests_more(r, SERVED_REQUESTS) == 0 &&
-	       own->course.whole->signs.served_ms > r->last.ms - requests_span_ms(r);
+	       own->meter.whole->signs.served_ms > r->last.ms - requests_span_ms(r);
 }
 
 /* Whether new TCP sessions may be those of pools that reconnect. */
-static bool courses_note_refill(struct history_row *own, bool is_emptied, int64_t elapsed_ms)
+static bool request_meters_note_refill(struct history_row *own, bool is_emptied, int64_t elapsed_ms)
 {
 	const struct served_readings *r = own->served;
 	if (is_emptied)
-		own->course.refill_ms = REFILL_MS;
+		own->meter.refill_ms = REFILL_MS;
 	else if (r->last.of[SERVED_OPEN] > 0 || r->quiet_ms[SERVED_BEGUN] == 0)
-		own->course.refill_ms = MAX(own->course.refill_ms - MAX(elapsed_ms, 0), 0);
-	return r->last.of[SERVED_ERRORS] < 0 && own->course.refill_ms > 0;
+		own->meter.refill_ms = MAX(own->meter.refill_ms - MAX(elapsed_ms, 0), 0);
+	return r->last.of[SERVED_ERRORS] < 0 && own->meter.refill_ms > 0;
 }
 
 /* A TCP session that ends while no byte goes out has timed out. It leaves a hang, but is no response
  * that could end it. */
-static void courses_drop_timeouts(struct history_row *own, struct served_silence *silence,
-				  const struct hap_row *server)
+static void request_meters_drop_timeouts(struct history_row *own, struct served_silence *silence,
+					 const struct hap_row *server)
 {
 	const int64_t *numbers = server->numbers;
 	const int64_t ended = requests_clamp(numbers[HAP_STOT]) -
 			      requests_clamp(numbers[HAP_SCUR]) - silence->answered;
 	struct served_readings *r = own->served;
-	if (numbers[HAP_HRSP_5XX] >= 0 || (own->course.backlog.hung == 0 && !r->is_timing_out) ||
+	if (numbers[HAP_HRSP_5XX] >= 0 || (own->meter.backlog.hung == 0 && !r->is_timing_out) ||
 	    silence->ms < 0 || r->quiet_ms[SERVED_BYTES_OUT] == 0 || ended <= 0)
 		return;
 	/* Unless they are known to have waited, they may be port checks beside an idle pool. */
@@ -146,56 +146,58 @@ static void courses_drop_timeouts(struct history_row *own, struct served_silence
 }
 
 /* `rows` begins with the proxy's servers. */
-static void courses_read_servers(struct history_row *const *rows, const struct served_proxy *served,
-				 const struct course_reading *reading, enum judge_pace pace)
+static void request_meters_read_servers(struct history_row *const *rows,
+					const struct served_proxy *served,
+					const struct request_meter_reading *reading,
+					enum judge_pace pace)
 {
 	struct history_row *own = rows[served->servers];
 	const struct served_readings *r = own->served;
 	const int64_t elapsed_ms =
 		reading->is_comparable && r->previous.ms >= 0 ? r->last.ms - r->previous.ms : -1;
-	const bool has_moved = courses_has_moved(own);
+	const bool has_moved = request_meters_has_moved(own);
 	const bool is_refilling =
-		courses_note_refill(own, has_moved || reading->is_reloaded, elapsed_ms);
-	const bool is_left = courses_is_standby(own) && r->quiet_ms[SERVED_BEGUN] >= LEFT_MS;
-	own->served->is_timing_out = requests_are_timing_out(served, own->course.backlog.hung > 0);
+		request_meters_note_refill(own, has_moved || reading->is_reloaded, elapsed_ms);
+	const bool is_left = request_meters_is_standby(own) && r->quiet_ms[SERVED_BEGUN] >= LEFT_MS;
+	own->served->is_timing_out = requests_are_timing_out(served, own->meter.backlog.hung > 0);
 	own->served->output = requests_find_output(served);
 	int64_t stranded = 0;
 	for (size_t i = 0; i < served->servers; i++) {
 		struct history_row *server = rows[i];
 		const struct hap_row *row = (served->proxy - served->servers)[i].row;
-		courses_read_server(&server->trail, row, elapsed_ms, pace);
-		courses_drop_timeouts(own, &server->silence, row);
+		request_meters_read_server(&server->trail, row, elapsed_ms, pace);
+		request_meters_drop_timeouts(own, &server->silence, row);
 		if (pace != JUDGE_CONTINUOUS) {
 			requests_add_server(own->served, &server->silence, row,
 					    reading->is_comparable);
 			continue;
 		}
 		const bool is_used = !has_moved && hap_gets_clients(row);
-		const bool was_silent = own->course.backlog.hung > 0 &&
+		const bool was_silent = own->meter.backlog.hung > 0 &&
 					r->previous.ms - server->silence.ms >= SERVED_PAUSE_MS;
 		if (was_silent) {
-			server->trail.blame += (double)own->course.backlog.hung;
+			server->trail.blame += (double)own->meter.backlog.hung;
 			server->trail.is_cleared = !is_used || server->trail.keeps_up;
 		}
 		requests_add_server(own->served, &server->silence, row,
 				    elapsed_ms >= 0 && is_used && !is_refilling &&
 					    !server->trail.keeps_up);
-		server->trail.is_cleared |= has_moved || courses_is_standby(own);
+		server->trail.is_cleared |= has_moved || request_meters_is_standby(own);
 		if (!is_used || is_left)
 			outliers_clear(server->peer, true);
 		if (row->state == HAP_STATE_DOWN)
 			stranded += requests_clamp(row->numbers[HAP_SCUR]);
 	}
-	own->course.backlog.stragglers = MAX(own->course.backlog.stragglers, stranded);
+	own->meter.backlog.stragglers = MAX(own->meter.backlog.stragglers, stranded);
 }
 
-static void courses_compare_servers(struct history_row *const *rows,
-				    const struct served_proxy *served, bool is_alone,
-				    enum judge_pace pace)
+static void request_meters_compare_servers(struct history_row *const *rows,
+					   const struct served_proxy *served, bool is_alone,
+					   enum judge_pace pace)
 {
 	if (!outliers_are_comparable(served->proxy, served->servers))
 		return;
-	const struct request_series *series = &rows[served->servers]->course.whole->series;
+	const struct request_series *series = &rows[served->servers]->meter.whole->series;
 	const struct served_readings *r = served->readings;
 	struct outlier_server *kept[PEERS_MAX];
 	for (size_t i = 0; i < served->servers; i++)
@@ -209,8 +211,9 @@ static void courses_compare_servers(struct history_row *const *rows,
 }
 
 /* The state of the servers can prove an end sooner than requests, of which there may be few. */
-static bool courses_is_cause_gone(struct course *course, struct history_row *const *rows,
-				  const struct served_proxy *served)
+static bool request_meters_is_cause_gone(struct request_meter *meter,
+					 struct history_row *const *rows,
+					 const struct served_proxy *served)
 {
 	double cleared = 0;
 	double leaving = 0;
@@ -226,19 +229,19 @@ static bool courses_is_cause_gone(struct course *course, struct history_row *con
 		else
 			staying += rows[i]->trail.blame;
 	}
-	const struct failure_mode *mode = requests_mode_at(course->series.latest);
-	course->series.is_failing_over = has_server && leaving > BLAME_TIMES * staying;
-	if (!has_server || course->is_hanging)
+	const struct failure_mode *mode = requests_mode_at(meter->series.latest);
+	meter->series.is_failing_over = has_server && leaving > BLAME_TIMES * staying;
+	if (!has_server || meter->is_hanging)
 		return false;
 	if (mode->of == SERVED_AFTER_DOWN)
-		return !course->has_failed;
+		return !meter->has_failed;
 	const bool is_of_server = mode->is_of_server || mode->of == SERVED_HANGING;
-	return (is_of_server || !judge_is_alarmed(course->series.tracks)) &&
+	return (is_of_server || !judge_is_alarmed(meter->series.tracks)) &&
 	       cleared > BLAME_TIMES * (staying + leaving);
 }
 
 /* Takes the servers' failures so far for history. */
-static void courses_clear_servers(struct history_row *const *rows, size_t count)
+static void request_meters_clear_servers(struct history_row *const *rows, size_t count)
 {
 	for (size_t i = 0; i < count; i++) {
 		rows[i]->trail.is_cleared = true;
@@ -250,7 +253,7 @@ static void courses_clear_servers(struct history_row *const *rows, size_t count)
 }
 
 /* If most aborts come before a response, those after a 2xx are the ends of streams. */
-static int64_t courses_count_given_up(const struct served_readings *r, int64_t all)
+static int64_t request_meters_count_given_up(const struct served_readings *r, int64_t all)
 {
 	const int64_t aborts = requests_increase(&r->previous, &r->last, SERVED_LEFT);
 	const int64_t unanswered = all - requests_increase(&r->previous, &r->last, SERVED_GOOD);
@@ -258,24 +261,25 @@ static int64_t courses_count_given_up(const struct served_readings *r, int64_t a
 }
 
 /* Clients abort some requests at any time, so those count only during a fault. */
-static void courses_tally(struct history_row *own, int64_t failed, int64_t all)
+static void request_meters_tally(struct history_row *own, int64_t failed, int64_t all)
 {
-	struct course *course = own->course.whole;
+	struct request_meter *meter = own->meter.whole;
 	const struct served_readings *r = own->served;
-	if (r->last.of[SERVED_ERRORS] >= 0 && own->course.backlog.stragglers > 0)
-		failed = MAX(failed, courses_count_given_up(r, all));
-	course->failed = requests_clamp(course->failed + failed);
-	if (all > course->ended.all)
-		course->carrier = hash_text(1, own->instance);
-	course->ended.all = requests_clamp(course->ended.all + all);
-	course->ended.failed = requests_clamp(course->ended.failed + failed);
-	course->recent += (double)failed;
+	if (r->last.of[SERVED_ERRORS] >= 0 && own->meter.backlog.stragglers > 0)
+		failed = MAX(failed, request_meters_count_given_up(r, all));
+	meter->failed = requests_clamp(meter->failed + failed);
+	if (all > meter->ended.all)
+		meter->carrier = hash_text(1, own->instance);
+	meter->ended.all = requests_clamp(meter->ended.all + all);
+	meter->ended.failed = requests_clamp(meter->ended.failed + failed);
+	meter->recent += (double)failed;
 	if (failed > 0)
-		course->clean_ms = 0;
+		meter->clean_ms = 0;
 }
 
 /* A HAProxy that has had too few requests takes the usual response time from the others. */
-static void courses_share_response_time(struct request_series *series, struct served_readings *r)
+static void request_meters_share_response_time(struct request_series *series,
+					       struct served_readings *r)
 {
 	if (series->response_ms >= 0 && (r->previous.ms < 0 || r->last.of[SERVED_USUAL_MS] < 0))
 		r->next.of[SERVED_USUAL_MS] = r->last.of[SERVED_USUAL_MS] = series->response_ms;
@@ -285,17 +289,18 @@ static void courses_share_response_time(struct request_series *series, struct se
 
 /* A 5xx of "http-request return" is a denial, but HAProxy counts it only as intercepted, like a
  * redirect, a cache hit or the response of a monitor-uri. A monitor that fails turns no client away. */
-static void courses_count_returned(struct course *course, const struct served_readings *r,
-				   int64_t unrelayed, struct request_increase *more)
+static void request_meters_count_returned(struct request_meter *meter,
+					  const struct served_readings *r, int64_t unrelayed,
+					  struct request_increase *more)
 {
 	const int64_t *total = r->last.of;
-	if (course->series.type != HAP_FRONTEND)
+	if (meter->series.type != HAP_FRONTEND)
 		return;
 	if (total[SERVED_GOOD] > 0)
-		course->answers_itself =
+		meter->answers_itself =
 			total[SERVED_OWN_PAGES] - total[SERVED_ERRORS] - total[SERVED_REDIRECTED] >=
 			total[SERVED_GOOD] - total[SERVED_GOOD] / 10;
-	if (course->answers_itself)
+	if (meter->answers_itself)
 		return;
 	const int64_t own = requests_increase(&r->previous, &r->last, SERVED_OWN_PAGES) -
 			    requests_increase(&r->previous, &r->last, SERVED_REDIRECTED);
@@ -304,30 +309,31 @@ static void courses_count_returned(struct course *course, const struct served_re
 		MAX(MIN(own, MIN(errors, unrelayed)), 0);
 }
 
-static struct request_increase courses_count(struct course *course, const struct cluster *cluster,
-					     const struct served_proxy *served,
-					     const struct course_reading *reading)
+static struct request_increase request_meters_count(struct request_meter *meter,
+						    const struct cluster *cluster,
+						    const struct served_proxy *served,
+						    const struct request_meter_reading *reading)
 {
 	const struct served_readings *r = served->readings;
 	struct request_increase more = request_series_count(served, reading->astray);
-	courses_count_returned(course, r, reading->unrelayed, &more);
+	request_meters_count_returned(meter, r, reading->unrelayed, &more);
 	const struct network_proxy *conf = NULL;
-	if (!course->series.was_brief && requests_increase(&r->previous, &r->last, SERVED_CUT) > 0)
-		conf = network_find_proxy(cluster, served->proxy->instance, course->name);
-	request_series_excuse_streams(&course->series, &more, served->proxy->row,
+	if (!meter->series.was_brief && requests_increase(&r->previous, &r->last, SERVED_CUT) > 0)
+		conf = network_find_proxy(cluster, served->proxy->instance, meter->name);
+	request_series_excuse_streams(&meter->series, &more, served->proxy->row,
 				      conf == NULL ? 0 : conf->idle_ms);
 	return more;
 }
 
 /* A robot's errors can also come in a row on one server, but then its peers get their share. */
-static bool courses_has_bad_server(struct history_row *const *rows,
-				   const struct served_proxy *served)
+static bool request_meters_has_bad_server(struct history_row *const *rows,
+					  const struct served_proxy *served)
 {
 	double worst = 0;
 	double others = 0;
 	size_t peers = 0;
 	for (size_t i = 0; i < served->servers; i++) {
-		const struct course_server *server = &rows[i]->trail;
+		const struct request_meter_server *server = &rows[i]->trail;
 		if (server->judge != NULL && server->judge->is_total) {
 			worst = MAX(worst, server->losses);
 			continue;
@@ -340,55 +346,56 @@ static bool courses_has_bad_server(struct history_row *const *rows,
 }
 
 /* Adds an increase to the round, with what the open requests and the servers say about it. */
-static void courses_add_increase(struct history_row *const *rows, const struct served_proxy *served,
-				 struct request_increase *more,
-				 const struct course_reading *reading)
+static void request_meters_add_increase(struct history_row *const *rows,
+					const struct served_proxy *served,
+					struct request_increase *more,
+					const struct request_meter_reading *reading)
 {
 	struct history_row *own = rows[served->servers];
-	struct course *course = own->course.whole;
-	const bool is_alarmed = judge_is_alarmed(course->series.tracks);
+	struct request_meter *meter = own->meter.whole;
+	const bool is_alarmed = judge_is_alarmed(meter->series.tracks);
 	const int64_t ended = request_series_failed(more);
-	const int64_t timeouts = own->course.backlog.hung > 0 ? own->served->timeouts : 0;
-	courses_tally(own, MAX(ended, timeouts), more->all);
-	request_series_count_hung(more, served, &own->course.backlog);
+	const int64_t timeouts = own->meter.backlog.hung > 0 ? own->served->timeouts : 0;
+	request_meters_tally(own, MAX(ended, timeouts), more->all);
+	request_series_count_hung(more, served, &own->meter.backlog);
 	const int64_t failed = request_series_failed(more);
 	if (!is_alarmed && ended > 2 * failed)
-		courses_clear_servers(rows, served->servers);
+		request_meters_clear_servers(rows, served->servers);
 	/* A new process takes some seconds to show that a hang continues. */
-	if (is_alarmed && requests_mode_at(course->series.dominant)->of == SERVED_HANGING)
+	if (is_alarmed && requests_mode_at(meter->series.dominant)->of == SERVED_HANGING)
 		more->is_hanging |= reading->is_reloaded || own->served->is_waiting;
-	more->has_bad_server = failed > 0 && courses_has_bad_server(rows, served);
+	more->has_bad_server = failed > 0 && request_meters_has_bad_server(rows, served);
 	if (more->all > failed)
-		course->signs.served_ms = MAX(course->signs.served_ms, own->read_ms);
+		meter->signs.served_ms = MAX(meter->signs.served_ms, own->read_ms);
 	if (failed > 0 || (!is_alarmed && own->served->quiet_ms[SERVED_RETRIED] == 0))
-		course->witness = hash_text(1, own->instance);
+		meter->witness = hash_text(1, own->instance);
 	/* After lost access, an increase covers many intervals. */
 	const int64_t next_ms = reading->interval_ms > 0 ? reading->interval_ms : more->ms;
 	const bool has_clients =
 		more->all + more->lost[request_series_index(PROBLEM_TLS_REFUSED)] > 0;
 	if (has_clients || more->is_hanging || more->is_waiting)
-		own->course.due_ms = own->read_ms + 2 * MIN(next_ms, more->ms);
+		own->meter.due_ms = own->read_ms + 2 * MIN(next_ms, more->ms);
 	/* HAProxy's uptime is in whole seconds. */
 	if (has_clients && own->type == HAP_FRONTEND)
 		more->counted_ms = reading->is_reloaded && reading->uptime_ms >= 0
 					   ? reading->uptime_ms + CLOCK_SECOND_MS / 2
 					   : more->ms;
-	request_series_merge(&course->round, more);
+	request_series_merge(&meter->round, more);
 }
 
-static bool courses_is_blank(const struct judge *judge)
+static bool request_meters_is_blank(const struct judge *judge)
 {
 	return judge->count == 0 && judge->usual.ms + judge->usual.all + judge->past.all == 0;
 }
 
 /* An earlier release's file has a frontend's series without its last tracks. */
-static void courses_seed_blanks(struct course *course, const struct request_increase *totals,
-				enum judge_pace pace)
+static void request_meters_seed_blanks(struct request_meter *meter,
+				       const struct request_increase *totals, enum judge_pace pace)
 {
-	struct request_series *series = &course->series;
+	struct request_series *series = &meter->series;
 	for (size_t i = REQUEST_BACKEND_TRACKS; series->type == HAP_FRONTEND && i < REQUEST_TRACKS;
 	     i++) {
-		if (!courses_is_blank(&series->tracks[i]))
+		if (!request_meters_is_blank(&series->tracks[i]))
 			continue;
 		struct request_series seeded = { .type = HAP_FRONTEND };
 		request_series_seed(&seeded, totals, pace);
@@ -397,32 +404,32 @@ static void courses_seed_blanks(struct course *course, const struct request_incr
 }
 
 /* Takes the usual shares from the counters of the previous reading. */
-static void courses_seed(struct course *course, const struct served_proxy *served,
-			 int64_t uptime_ms, enum judge_pace pace)
+static void request_meters_seed(struct request_meter *meter, const struct served_proxy *served,
+				int64_t uptime_ms, enum judge_pace pace)
 {
 	const struct served_readings earlier = { .previous.ms = -1,
 						 .last = served->readings->previous };
 	struct served_proxy then = *served;
 	then.readings = &earlier;
 	struct request_increase totals = request_series_count(&then, SERVED_MOST);
-	courses_count_returned(course, &earlier, SERVED_MOST, &totals);
+	request_meters_count_returned(meter, &earlier, SERVED_MOST, &totals);
 	totals.ms = MAX(uptime_ms, 0);
-	if (course->seen_ms == 0)
-		request_series_seed(&course->series, &totals, pace);
+	if (meter->seen_ms == 0)
+		request_series_seed(&meter->series, &totals, pace);
 	else
-		courses_seed_blanks(course, &totals, pace);
+		request_meters_seed_blanks(meter, &totals, pace);
 }
 
 /* Requests that hang in a former process time out unseen. TCP counts a session when it begins. */
-static void courses_drop_backlog(struct history_row *own)
+static void request_meters_drop_backlog(struct history_row *own)
 {
-	const int64_t hung = own->course.backlog.hung;
-	own->course.backlog = (struct request_backlog){ 0 };
-	courses_tally(own, hung, own->served->last.of[SERVED_ERRORS] >= 0 ? hung : 0);
+	const int64_t hung = own->meter.backlog.hung;
+	own->meter.backlog = (struct request_backlog){ 0 };
+	request_meters_tally(own, hung, own->served->last.of[SERVED_ERRORS] >= 0 ? hung : 0);
 }
 
 /* The outcome of waiting requests is lost with their process, which is no sign of a recovery. */
-static void courses_note_reload(struct course_signs *signs, int64_t read_ms)
+static void request_meters_note_reload(struct request_meter_signs *signs, int64_t read_ms)
 {
 	signs->reloaded_ms = read_ms;
 	if (signs->is_waiting)
@@ -430,28 +437,28 @@ static void courses_note_reload(struct course_signs *signs, int64_t read_ms)
 }
 
 /* A frontend is judged without the errors of its backends, but its requests did end in them. */
-static void courses_tally_relayed(struct course *course, const struct served_proxy *frontend,
-				  const struct request_increase *own)
+static void request_meters_tally_relayed(struct request_meter *meter,
+					 const struct served_proxy *frontend,
+					 const struct request_increase *own)
 {
 	const struct request_increase all = request_series_count(frontend, SERVED_MOST);
 	/* TCP has no error responses, so any session may have failed. */
 	const int64_t errors = frontend->readings->last.of[SERVED_ERRORS] < 0
 				       ? all.all
 				       : request_series_failed(&all) - request_series_failed(own);
-	course->relayed =
-		judge_plus(course->relayed, (struct judge_sum){ errors, all.all, all.ms });
+	meter->relayed = judge_plus(meter->relayed, (struct judge_sum){ errors, all.all, all.ms });
 	const struct served_readings *r = frontend->readings;
 	if (r->last.of[SERVED_ERRORS] < 0)
 		return;
-	course->errors = requests_clamp((course->round.ms > 0 ? course->errors : 0) + errors);
-	course->successes = requests_clamp(
-		course->successes + requests_increase(&r->previous, &r->last, SERVED_GOOD) +
+	meter->errors = requests_clamp((meter->round.ms > 0 ? meter->errors : 0) + errors);
+	meter->successes = requests_clamp(
+		meter->successes + requests_increase(&r->previous, &r->last, SERVED_GOOD) +
 		requests_increase(&r->previous, &r->last, SERVED_REDIRECTED));
 }
 
 /* The part of a frontend's refusals that falls into the last `ms`, if they have come evenly. */
-static struct request_increase courses_take_refusals(const struct request_increase *totals,
-						     int64_t ms)
+static struct request_increase request_meters_take_refusals(const struct request_increase *totals,
+							    int64_t ms)
 {
 	const double part = MIN((double)ms / (double)MAX(totals->ms, 1), 1);
 	struct request_increase more = { .ms = ms,
@@ -463,30 +470,31 @@ static struct request_increase courses_take_refusals(const struct request_increa
 }
 
 /* Whether a frontend's process has had no success, but has refused clients since the last round. */
-static bool courses_has_only_refused(const struct course *course, const struct served_readings *r,
-				     const struct request_increase *totals)
+static bool request_meters_has_only_refused(const struct request_meter *meter,
+					    const struct served_readings *r,
+					    const struct request_increase *totals)
 {
-	return course->series.type == HAP_FRONTEND && r->never_succeeded &&
-	       r->last.ms > course->seen_ms && r->last.ms - course->seen_ms <= totals->ms &&
+	return meter->series.type == HAP_FRONTEND && r->never_succeeded &&
+	       r->last.ms > meter->seen_ms && r->last.ms - meter->seen_ms <= totals->ms &&
 	       request_series_sum(totals, HAP_FRONTEND, REQUEST_REFUSALS).failed >=
 		       JUDGE_TOTAL_LEAST;
 }
 
-void courses_add(struct history *history, const struct cluster *cluster, size_t index,
-		 const struct course_reading *reading)
+void request_meters_add(struct history *history, const struct cluster *cluster, size_t index,
+			const struct request_meter_reading *reading)
 {
 	struct history_row *own = history->by_proxy[index];
-	if (own->course.whole == NULL)
-		own->course.whole = courses_get(history, own->type, own->proxy);
-	struct course *course = own->course.whole;
+	if (own->meter.whole == NULL)
+		own->meter.whole = request_meters_get(history, own->type, own->proxy);
+	struct request_meter *meter = own->meter.whole;
 	/* A backend that has returned is treated like one from an earlier run. */
-	if (course->turn + 1 < history->turn && own->course.next_round == 0)
-		course->rounds = 0;
-	course->turn = history->turn;
+	if (meter->turn + 1 < history->turn && own->meter.next_round == 0)
+		meter->rounds = 0;
+	meter->turn = history->turn;
 	if (reading == NULL) {
-		if (own->course.next_round <= course->rounds &&
-		    history->observed_ms < own->course.due_ms)
-			course->awaited_turn = history->turn;
+		if (own->meter.next_round <= meter->rounds &&
+		    history->observed_ms < own->meter.due_ms)
+			meter->awaited_turn = history->turn;
 		return;
 	}
 	struct served_readings *r = own->served;
@@ -499,63 +507,63 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 	const bool is_alone = reading->is_file && history->single && r->next.ms == r->last.ms &&
 			      r->previous.of[SERVED_REQUESTS] == 0;
 	if (is_alone) {
-		course->series = (struct request_series){ .type = own->type, .response_ms = -1 };
-		course->seen_ms = 0;
+		meter->series = (struct request_series){ .type = own->type, .response_ms = -1 };
+		meter->seen_ms = 0;
 	}
 	if (!reading->is_comparable) {
-		courses_drop_backlog(own);
+		request_meters_drop_backlog(own);
 		/* A former process keeps the long sessions. */
-		course->series.sessions = (struct session_length){ 0 };
+		meter->series.sessions = (struct session_length){ 0 };
 	}
-	if (reading->is_reloaded || course->rounds == 0)
-		courses_note_reload(&course->signs, own->read_ms);
+	if (reading->is_reloaded || meter->rounds == 0)
+		request_meters_note_reload(&meter->signs, own->read_ms);
 	if (own->type == HAP_FRONTEND && history->is_continuous)
 		cache_hits_credit(history, cluster, index,
 				  reading->is_reloaded &&
 					  requests_fit_uptime(&r->last, reading->uptime_ms));
-	own->course.next_round = course->rounds + 1;
-	own->course.due_ms = 0;
-	course->round_ms = MAX(course->round_ms, r->last.ms);
-	courses_share_response_time(&course->series, r);
+	own->meter.next_round = meter->rounds + 1;
+	own->meter.due_ms = 0;
+	meter->round_ms = MAX(meter->round_ms, r->last.ms);
+	request_meters_share_response_time(&meter->series, r);
 	if (own->type == HAP_BACKEND)
-		course->series.tolerated =
-			purpose_find_tolerated(cluster->snapshot->purposes,
-					       cluster->snapshot->purpose_count, course->name);
-	courses_compare_servers(rows, &served, is_alone, courses_pace(history));
-	courses_read_servers(rows, &served, reading, courses_pace(history));
+		meter->series.tolerated = purpose_find_tolerated(
+			cluster->snapshot->purposes, cluster->snapshot->purpose_count, meter->name);
+	request_meters_compare_servers(rows, &served, is_alone, request_meters_pace(history));
+	request_meters_read_servers(rows, &served, reading, request_meters_pace(history));
 
-	struct request_increase more = courses_count(course, cluster, &served, reading);
+	struct request_increase more = request_meters_count(meter, cluster, &served, reading);
 	if (r->previous.ms >= 0) {
 		/* An earlier release's file has the counters, but no series. */
-		if (course->seen_ms == 0 || own->type == HAP_FRONTEND)
-			courses_seed(course, &served, reading->uptime_ms - more.ms,
-				     courses_pace(history));
+		if (meter->seen_ms == 0 || own->type == HAP_FRONTEND)
+			request_meters_seed(meter, &served, reading->uptime_ms - more.ms,
+					    request_meters_pace(history));
 		if (own->type == HAP_FRONTEND)
-			courses_tally_relayed(course, &served, &more);
-		courses_add_increase(rows, &served, &more, reading);
+			request_meters_tally_relayed(meter, &served, &more);
+		request_meters_add_increase(rows, &served, &more, reading);
 		return;
 	}
 	more.ms = MAX(reading->uptime_ms, 0);
-	const struct judge *failures = course->series.tracks;
+	const struct judge *failures = meter->series.tracks;
 	/* A process that began after the last round, as after a failover, has only new requests. */
-	const int64_t gap_ms = r->last.ms - course->seen_ms;
+	const int64_t gap_ms = r->last.ms - meter->seen_ms;
 	const bool is_new = !reading->is_file && reading->uptime_ms > 0 &&
 			    reading->uptime_ms < gap_ms && gap_ms <= SERVED_OLD_MS &&
 			    requests_fit_uptime(&r->last, reading->uptime_ms);
-	const bool has_refused = !reading->is_file && courses_has_only_refused(course, r, &more);
+	const bool has_refused =
+		!reading->is_file && request_meters_has_only_refused(meter, r, &more);
 	if (has_refused)
-		more = courses_take_refusals(&more, gap_ms);
-	if (is_new || has_refused || (r->never_succeeded && course->seen_ms == 0))
-		courses_add_increase(rows, &served, &more, reading);
+		more = request_meters_take_refusals(&more, gap_ms);
+	if (is_new || has_refused || (r->never_succeeded && meter->seen_ms == 0))
+		request_meters_add_increase(rows, &served, &more, reading);
 	else if (failures->count == 0 && failures->past.all == 0 &&
-		 course->series.tracks[REQUEST_REFUSALS].count == 0)
-		request_series_seed(&course->series, &more, courses_pace(history));
+		 meter->series.tracks[REQUEST_REFUSALS].count == 0)
+		request_series_seed(&meter->series, &more, request_meters_pace(history));
 	else
-		courses_seed_blanks(course, &more, courses_pace(history));
+		request_meters_seed_blanks(meter, &more, request_meters_pace(history));
 }
 
 /* Ends the failures, and the retries and aborts that came with them. */
-static void courses_end_alarm(struct request_series *series)
+static void request_meters_end_alarm(struct request_series *series)
 {
 	judge_close(series->tracks);
 	request_series_retire_name(series);
@@ -568,12 +576,12 @@ static void courses_end_alarm(struct request_series *series)
 
 /* A process that ended unseen has taken its counts along, so the others' say nothing about the rate
  * of that time. Returns the time that a frontend's requests of the round usually take. */
-static int64_t courses_find_counted_ms(const struct course *course)
+static int64_t request_meters_find_counted_ms(const struct request_meter *meter)
 {
-	const struct request_increase *round = &course->round;
-	const struct judge *judge = &course->series.tracks[REQUEST_REFUSALS];
+	const struct request_increase *round = &meter->round;
+	const struct judge *judge = &meter->series.tracks[REQUEST_REFUSALS];
 	const struct judge_sum sum = request_series_sum(round, HAP_FRONTEND, REQUEST_REFUSALS);
-	if (course->signs.reloaded_ms <= course->signs.read_ms || sum.ms <= TALLY_GAP_MS ||
+	if (meter->signs.reloaded_ms <= meter->signs.read_ms || sum.ms <= TALLY_GAP_MS ||
 	    judge->recent_good < 1)
 		return round->counted_ms;
 	const double ms =
@@ -582,16 +590,17 @@ static int64_t courses_find_counted_ms(const struct course *course)
 }
 
 /* `service` is the backend if that has servers, or NULL. */
-static void courses_end_round(struct history *history, struct course *course,
-			      const struct cluster *cluster, const struct cluster_proxy *service)
+static void request_meters_end_round(struct history *history, struct request_meter *meter,
+				     const struct cluster *cluster,
+				     const struct cluster_proxy *service)
 {
-	struct request_series *series = &course->series;
-	struct request_increase *round = &course->round;
-	const int64_t gap_ms = MAX(course->round_ms - course->seen_ms, 0);
+	struct request_series *series = &meter->series;
+	struct request_increase *round = &meter->round;
+	const int64_t gap_ms = MAX(meter->round_ms - meter->seen_ms, 0);
 	const bool was_alarmed = judge_is_alarmed(series->tracks);
 	/* What an earlier run saw long ago says nothing about the present. */
 	const int64_t old_ms = history->is_continuous ? RESTART_MS : SERVED_OLD_MS;
-	for (size_t i = 0; course->rounds == 0 && gap_ms > old_ms && i < REQUEST_TRACKS; i++) {
+	for (size_t i = 0; meter->rounds == 0 && gap_ms > old_ms && i < REQUEST_TRACKS; i++) {
 		judge_close(&series->tracks[i]);
 		series->tracks[i].past_age_ms = SERVED_OLD_MS;
 		series->delay.requests = 0;
@@ -599,96 +608,99 @@ static void courses_end_round(struct history *history, struct course *course,
 	/* The polls of several HAProxys cover the same time. */
 	if (!round->is_hanging)
 		round->ms = MIN(round->ms, gap_ms);
-	if (series->type == HAP_FRONTEND && history->is_continuous && course->rounds > 0)
-		round->counted_ms = courses_find_counted_ms(course);
-	const bool is_left = service != NULL && diversions_follow_exit(history, course);
+	if (series->type == HAP_FRONTEND && history->is_continuous && meter->rounds > 0)
+		round->counted_ms = request_meters_find_counted_ms(meter);
+	const bool is_left = service != NULL && diversions_follow_exit(history, meter);
 	/* The sink's judge has already waited out a burst. */
 	const bool is_proven = service != NULL &&
-			       diversions_charge(history, course, cluster, service) &&
+			       diversions_charge(history, meter, cluster, service) &&
 			       history->is_continuous;
-	request_series_add(series, round, is_proven ? JUDGE_PERIODIC : courses_pace(history));
+	request_series_add(series, round,
+			   is_proven ? JUDGE_PERIODIC : request_meters_pace(history));
 	if (is_left && judge_is_alarmed(series->tracks))
-		courses_end_alarm(series);
+		request_meters_end_alarm(series);
 	if (!was_alarmed && judge_is_alarmed(series->tracks))
-		series->alarm_ms = course->round_ms;
+		series->alarm_ms = meter->round_ms;
 	if (!judge_is_alarmed(series->tracks))
-		course->recent -= 2 * judge_usual(series->tracks) * (double)round->all;
-	if (course->clean_ms > TALLY_GAP_MS || course->recent < 0)
-		course->recent = 0;
-	course->clean_ms += round->ms;
-	course->signs.read_ms = course->seen_ms = course->round_ms;
-	course->round_ms = 0;
-	course->rounds++;
+		meter->recent -= 2 * judge_usual(series->tracks) * (double)round->all;
+	if (meter->clean_ms > TALLY_GAP_MS || meter->recent < 0)
+		meter->recent = 0;
+	meter->clean_ms += round->ms;
+	meter->signs.read_ms = meter->seen_ms = meter->round_ms;
+	meter->round_ms = 0;
+	meter->rounds++;
 	const int64_t failed = request_series_failed(round);
 	const struct judge_sum sum = { failed, MAX(round->all, failed), round->ms };
 	if (history->is_continuous && judge_is_suspect(series->tracks, sum))
-		course->signs.failed_ms = course->seen_ms;
-	course->signs.is_waiting = history->is_continuous && round->is_waiting;
-	course->signs.may_be_cut_off = history->is_continuous && service != NULL &&
-				       round->all == 0 && diversions_may_cut_off(history, course);
-	course->has_failed = failed > 0;
-	course->is_hanging = round->is_hanging;
-	const int64_t cached = (int64_t)MIN(course->cached, (double)SERVED_MOST);
-	course->cached -= (double)cached;
-	course->ended.all = requests_clamp(course->ended.all + cached);
-	if (history->course_tap.round != NULL)
-		history->course_tap.round(history->course_tap.user, course);
-	course->ended = (struct judge_sum){ 0 };
+		meter->signs.failed_ms = meter->seen_ms;
+	meter->signs.is_waiting = history->is_continuous && round->is_waiting;
+	meter->signs.may_be_cut_off = history->is_continuous && service != NULL &&
+				      round->all == 0 && diversions_may_cut_off(history, meter);
+	meter->has_failed = failed > 0;
+	meter->is_hanging = round->is_hanging;
+	const int64_t cached = (int64_t)MIN(meter->cached, (double)SERVED_MOST);
+	meter->cached -= (double)cached;
+	meter->ended.all = requests_clamp(meter->ended.all + cached);
+	if (history->meter_tap.round != NULL)
+		history->meter_tap.round(history->meter_tap.user, meter);
+	meter->ended = (struct judge_sum){ 0 };
 	*round = (struct request_increase){ 0 };
 }
 
-static bool courses_is_error_page(const struct cluster *c, const struct course *course)
+static bool request_meters_is_error_page(const struct cluster *c, const struct request_meter *meter)
 {
-	if (course->series.type != HAP_BACKEND || !judge_is_alarmed(course->series.tracks))
+	if (meter->series.type != HAP_BACKEND || !judge_is_alarmed(meter->series.tracks))
 		return false;
 	const struct cluster_service *s =
-		FIND_BY(c->services, c->service_count, backend, course->name);
+		FIND_BY(c->services, c->service_count, backend, meter->name);
 	return s != NULL && s->purpose == PURPOSE_ERROR_PAGE;
 }
 
-void courses_judge(struct history *history, const struct cluster *cluster, size_t index)
+void request_meters_judge(struct history *history, const struct cluster *cluster, size_t index)
 {
 	struct history_row *own = history->by_proxy[index];
-	struct course *course = own->course.whole;
+	struct request_meter *meter = own->meter.whole;
 	const struct cluster_proxy *proxy = &cluster->proxies[index];
 	const struct served_proxy served = { .proxy = proxy,
 					     .servers = requests_count_servers(proxy, index) };
-	if (course->round_ms > 0 && course->awaited_turn != history->turn)
-		courses_end_round(history, course, cluster, served.servers > 0 ? proxy : NULL);
-	if (own->type == HAP_BACKEND && served.servers == 0 && diversions_is_left(history, course))
-		courses_end_alarm(&course->series);
-	diversions_note_sink(history, course, cluster, proxy, served.servers > 0,
-			     served.servers == 0 && courses_is_error_page(cluster, course));
-	if (!history->is_continuous || course->round_ms > 0 || own->served == NULL)
+	if (meter->round_ms > 0 && meter->awaited_turn != history->turn)
+		request_meters_end_round(history, meter, cluster,
+					 served.servers > 0 ? proxy : NULL);
+	if (own->type == HAP_BACKEND && served.servers == 0 && diversions_is_left(history, meter))
+		request_meters_end_alarm(&meter->series);
+	diversions_note_sink(history, meter, cluster, proxy, served.servers > 0,
+			     served.servers == 0 && request_meters_is_error_page(cluster, meter));
+	if (!history->is_continuous || meter->round_ms > 0 || own->served == NULL)
 		return;
-	const struct judge *failures = course->series.tracks;
+	const struct judge *failures = meter->series.tracks;
 	struct history_row *const *rows = &history->by_proxy[index - served.servers];
 	struct served_readings *r = own->served;
 	/* A new process takes its servers for up until it has checked them. */
-	if (course->witness == hash_text(1, own->instance) && requests_span_ms(r) > 0 &&
-	    courses_is_cause_gone(course, rows, &served)) {
-		courses_end_alarm(&course->series);
-		course->witness = 0;
+	if (meter->witness == hash_text(1, own->instance) && requests_span_ms(r) > 0 &&
+	    request_meters_is_cause_gone(meter, rows, &served)) {
+		request_meters_end_alarm(&meter->series);
+		meter->witness = 0;
 		/* Their failures must not also account for those that follow on other servers. */
 		for (size_t i = 0; i < served.servers; i++) {
 			if (rows[i]->trail.is_cleared)
 				rows[i]->trail.blame = 0;
 		}
 	}
-	if (judge_is_alarmed(failures) && course->has_failed && r->success.ms < r->last.ms)
-		own->course.backlog.stragglers = requests_clamp(r->last.of[SERVED_OPEN]);
-	if (failures->level == own->course.level)
+	if (judge_is_alarmed(failures) && meter->has_failed && r->success.ms < r->last.ms)
+		own->meter.backlog.stragglers = requests_clamp(r->last.of[SERVED_OPEN]);
+	if (failures->level == own->meter.level)
 		return;
-	if (own->course.level >= SEVERITY_WARNING && !judge_is_alarmed(failures))
-		courses_clear_servers(rows, served.servers);
+	if (own->meter.level >= SEVERITY_WARNING && !judge_is_alarmed(failures))
+		request_meters_clear_servers(rows, served.servers);
 	r->changed = failures->count == 0 ? r->last : r->previous;
-	own->course.level = failures->level;
+	own->meter.level = failures->level;
 }
 
 /* The errors among a frontend's requests that remain if `usual` fails its share of the others. It
  * explains no more than it has failed since the last call. */
-static int64_t courses_count_unexplained(struct course *strays, struct judge_sum relayed,
-					 const struct course *usual)
+static int64_t request_meters_count_unexplained(struct request_meter *strays,
+						struct judge_sum relayed,
+						const struct request_meter *usual)
 {
 	if (usual == NULL)
 		return relayed.failed;
@@ -705,11 +717,12 @@ static int64_t courses_count_unexplained(struct course *strays, struct judge_sum
 
 /* It takes all requests since its last call, because haproxy.cfg may be read after the counters.
  * `usual` is the backend of the frontend's other requests, or NULL. */
-static void courses_add_strays(struct history *history, const struct course *frontend,
-			       const struct course *page, const struct course *usual)
+static void request_meters_add_strays(struct history *history, const struct request_meter *frontend,
+				      const struct request_meter *page,
+				      const struct request_meter *usual)
 {
 	char *name = keyed_join(frontend->name, '/', page->name);
-	struct course *strays = courses_get(history, HAP_FRONTEND, name);
+	struct request_meter *strays = request_meters_get(history, HAP_FRONTEND, name);
 	free(name);
 	strays->error_page = strays->name + strlen(frontend->name) + 1;
 	strays->turn = history->turn;
@@ -721,7 +734,7 @@ static void courses_add_strays(struct history *history, const struct course *fro
 	strays->relayed = frontend->relayed;
 	if (more.ms <= 0)
 		return;
-	const int64_t unexplained = courses_count_unexplained(strays, more, usual);
+	const int64_t unexplained = request_meters_count_unexplained(strays, more, usual);
 	strays->round = (struct request_increase){ .ms = more.ms, .all = more.all };
 	strays->round.lost[request_series_index(PROBLEM_NO_BACKEND)] =
 		MIN(unexplained, MAX(page->failed - strays->failed, 0));
@@ -730,13 +743,14 @@ static void courses_add_strays(struct history *history, const struct course *fro
 	strays->carrier = frontend->carrier;
 	strays->series.tolerated =
 		page->series.tolerated > 0 ? page->series.tolerated : STRAYS_TOLERATED;
-	courses_end_round(history, strays, NULL, NULL);
+	request_meters_end_round(history, strays, NULL, NULL);
 }
 
 /* Without haproxy.cfg, any frontend of the same mode may default to an error page. A rule or map of
  * any frontend may lead to a declared one, but only HTTP errors show which frontend that is. */
-static bool courses_may_lead_to(const struct cluster *cluster, const struct cluster_proxy *proxy,
-				const struct cluster_service *page)
+static bool request_meters_may_lead_to(const struct cluster *cluster,
+				       const struct cluster_proxy *proxy,
+				       const struct cluster_service *page)
 {
 	const struct hap_row *row = proxy->row;
 	if (row->type != HAP_FRONTEND)
@@ -751,95 +765,103 @@ static bool courses_may_lead_to(const struct cluster *cluster, const struct clus
 }
 
 /* The default backend, or else a listen section's own. NULL if that is the error page. */
-static const struct course *courses_find_usual(const struct history *history,
-					       const struct cluster *cluster, const char *frontend,
-					       const struct cluster_service *page)
+static const struct request_meter *request_meters_find_usual(const struct history *history,
+							     const struct cluster *cluster,
+							     const char *frontend,
+							     const struct cluster_service *page)
 {
 	const struct network_proxy *conf = network_find_proxy(cluster, page->instance, frontend);
 	const char *backend = conf != NULL && conf->backend != NULL ? conf->backend : frontend;
-	return same_text(backend, page->backend) ? NULL
-						 : courses_find(history, HAP_BACKEND, backend);
+	return same_text(backend, page->backend)
+		       ? NULL
+		       : request_meters_find(history, HAP_BACKEND, backend);
 }
 
-void courses_judge_strays(struct history *history, const struct cluster *cluster)
+void request_meters_judge_strays(struct history *history, const struct cluster *cluster)
 {
 	for (size_t i = 0; i < cluster->service_count; i++) {
 		const struct cluster_service *s = &cluster->services[i];
 		if (s->purpose != PURPOSE_ERROR_PAGE || s->servers_total > 0)
 			continue;
-		const struct course *page = courses_get(history, HAP_BACKEND, s->backend);
+		const struct request_meter *page =
+			request_meters_get(history, HAP_BACKEND, s->backend);
 		for (size_t k = 0; k < cluster->proxy_count; k++) {
 			const struct cluster_proxy *proxy = &cluster->proxies[k];
-			if (!courses_may_lead_to(cluster, proxy, s))
+			if (!request_meters_may_lead_to(cluster, proxy, s))
 				continue;
 			const char *name = proxy->row->proxy;
-			courses_add_strays(history, courses_get(history, HAP_FRONTEND, name), page,
-					   courses_find_usual(history, cluster, name, s));
+			request_meters_add_strays(
+				history, request_meters_get(history, HAP_FRONTEND, name), page,
+				request_meters_find_usual(history, cluster, name, s));
 		}
 	}
 }
 
-static int courses_compare_times(const void *a, const void *b)
+static int request_meters_compare_times(const void *a, const void *b)
 {
 	const int64_t x = *(const int64_t *)a;
 	const int64_t y = *(const int64_t *)b;
 	return (x > y) - (x < y);
 }
 
-void courses_sweep(struct history *history)
+void request_meters_sweep(struct history *history)
 {
-	struct keyed *all = &history->courses;
-	if (all->count <= COURSES_MAX)
+	struct keyed *all = &history->meters;
+	if (all->count <= REQUEST_METERS_MAX)
 		return;
 	struct vec times = { 0 };
 	for (size_t i = 0; i < all->count; i++) {
-		const struct course *course = all->items[i];
-		if (course->turn != history->turn)
-			VEC_PUSH(&times, int64_t, course->seen_ms);
+		const struct request_meter *meter = all->items[i];
+		if (meter->turn != history->turn)
+			VEC_PUSH(&times, int64_t, meter->seen_ms);
 	}
-	size_t excess = MIN(all->count - COURSES_MAX, times.count);
+	size_t excess = MIN(all->count - REQUEST_METERS_MAX, times.count);
 	if (excess == 0)
 		return;
-	qsort(times.items, times.count, sizeof(int64_t), courses_compare_times);
+	qsort(times.items, times.count, sizeof(int64_t), request_meters_compare_times);
 	const int64_t until_ms = ((const int64_t *)times.items)[excess - 1];
 	vec_done(&times);
 	for (size_t i = 0; i < history->rows.count; i++) {
 		struct history_row *row = history->rows.items[i];
 		if (row->turn != history->turn)
-			row->course.whole = NULL;
+			row->meter.whole = NULL;
 	}
 	for (size_t i = 0; i < all->count; i++) {
-		struct course *course = all->items[i];
-		if (course->exit.frontend != NULL && course->exit.frontend->turn != history->turn)
-			course->exit.frontend = NULL;
+		struct request_meter *meter = all->items[i];
+		if (meter->exit.frontend != NULL && meter->exit.frontend->turn != history->turn)
+			meter->exit.frontend = NULL;
 	}
 	for (size_t i = 0; i < all->count && excess > 0; i++) {
-		const struct course *course = all->items[i];
-		if (course->turn == history->turn || course->seen_ms > until_ms)
+		const struct request_meter *meter = all->items[i];
+		if (meter->turn == history->turn || meter->seen_ms > until_ms)
 			continue;
-		if (history->course_tap.drop != NULL)
-			history->course_tap.drop(history->course_tap.user, course);
+		if (history->meter_tap.drop != NULL)
+			history->meter_tap.drop(history->meter_tap.user, meter);
 		keyed_drop(all, i);
 		excess--;
 	}
 	keyed_compact(all);
 }
 
-const struct course_signs *courses_find_signs(const struct history *history, const char *backend)
+const struct request_meter_signs *request_meters_find_signs(const struct history *history,
+							    const char *backend)
 {
-	static const struct course_signs none;
-	const struct course *course =
-		history == NULL ? NULL : courses_find(history, HAP_BACKEND, backend);
-	return course == NULL ? &none : &course->signs;
+	static const struct request_meter_signs none;
+	const struct request_meter *meter =
+		history == NULL ? NULL : request_meters_find(history, HAP_BACKEND, backend);
+	return meter == NULL ? &none : &meter->signs;
 }
 
-struct course_tally courses_count_failed(const struct history *history, const char *backend)
+struct request_meter_tally request_meters_count_failed(const struct history *history,
+						       const char *backend)
 {
-	const struct course *course = history == NULL || !history->is_continuous
-					      ? NULL
-					      : courses_find(history, HAP_BACKEND, backend);
-	if (course == NULL)
-		return (struct course_tally){ 0 };
-	const int64_t total = course->failed + course->diverted;
-	return (struct course_tally){ total, (int64_t)MIN(course->recent + 0.5, (double)total) };
+	const struct request_meter *meter =
+		history == NULL || !history->is_continuous
+			? NULL
+			: request_meters_find(history, HAP_BACKEND, backend);
+	if (meter == NULL)
+		return (struct request_meter_tally){ 0 };
+	const int64_t total = meter->failed + meter->diverted;
+	return (struct request_meter_tally){ total,
+					     (int64_t)MIN(meter->recent + 0.5, (double)total) };
 }

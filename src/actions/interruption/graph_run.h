@@ -26,7 +26,7 @@ struct moment {
 
 #define MOMENT_NOW ((struct moment){ 0, -1 })
 
-struct course_step {
+struct graph_run_step {
 	int64_t begin_ms;
 	bool begin_guessed; /* depends on a guessed duration */
 	struct moment end;
@@ -34,11 +34,11 @@ struct course_step {
 };
 
 /* Sets the begin and the end of each action, from `begin` on. Returns the time at which all have ended. */
-struct moment course_run(const struct transition *transition, const struct taking *takings,
-			 struct moment begin, struct course_step *steps);
+struct moment graph_run(const struct transition *transition, const struct taking *takings,
+			struct moment begin, struct graph_run_step *steps);
 
 /* A transition with the times of its actions. */
 struct run_transition {
 	const struct transition *transition;
-	const struct course_step *steps;
+	const struct graph_run_step *steps;
 };

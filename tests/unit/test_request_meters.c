@@ -223,18 +223,18 @@ static void a_periodic_check_reports_what_has_ended(void **state)
 	end();
 }
 
-static void add_ended(void *user, const struct course *course)
+static void add_ended(void *user, const struct request_meter *meter)
 {
 	struct judge_sum *sum = user;
-	sum->all += course->ended.all;
-	sum->failed += course->ended.failed;
+	sum->all += meter->ended.all;
+	sum->failed += meter->ended.failed;
 }
 
 static void a_stream_that_ends_beside_a_hang_was_served(void **state)
 {
 	struct judge_sum sum = { 0 };
 	begin(4, 1);
-	watch.history->course_tap = (struct course_tap){ .round = add_ended, .user = &sum };
+	watch.history->meter_tap = (struct request_meter_tap){ .round = add_ended, .user = &sum };
 	PLAY(10, .hangs = true);
 	PLAY(5, .hangs = true, .aborts = 3, .cancels = 1);
 	assert_int_equal(sum.failed, 15);
@@ -250,7 +250,7 @@ static void requests_that_hang_at_a_reload_count_as_failed(void **state)
 {
 	struct judge_sum sum = { 0 };
 	begin(4, 1);
-	watch.history->course_tap = (struct course_tap){ .round = add_ended, .user = &sum };
+	watch.history->meter_tap = (struct request_meter_tap){ .round = add_ended, .user = &sum };
 	PLAY(10, .hangs = true);
 	assert_int_equal(sum.failed, 0);
 	memset(watch.counters, 0, sizeof(watch.counters));
@@ -269,7 +269,7 @@ static void an_idle_haproxy_does_not_hide_waiting_requests(void **state)
 	watch.rate = 0;
 	PLAY(1, ALL(0));
 	PLAY(1, .is_late = true);
-	assert_true(courses_find_signs(watch.history, "api")->is_waiting);
+	assert_true(request_meters_find_signs(watch.history, "api")->is_waiting);
 	end();
 }
 
@@ -285,7 +285,7 @@ static void tcp_sessions_that_time_out_do_not_end_a_hang(void **state)
 					 SEVERITY_CRITICAL);
 		PLAY(15, .timeouts = rate);
 		assert_int_equal(PLAY(40, ALL(0)), SEVERITY_OK);
-		assert_in_range(courses_count_failed(watch.history, "api").total,
+		assert_in_range(request_meters_count_failed(watch.history, "api").total,
 				watch.failed * 9 / 10, watch.failed);
 		end();
 	}

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Feeds HAProxy's rows to the series of their names (diagnosis/requests/request_series.h), and ends
- * an alarm early if the servers show that its cause is gone. */
+/* Request meters feed HAProxy's rows to the series of their names
+ * (diagnosis/requests/request_series.h), and end an alarm early if the servers show that its cause
+ * is gone. */
 
 #pragma once
 
@@ -12,17 +13,17 @@
 struct history;
 struct history_row;
 
-/* Beyond this many courses, those seen longest ago are dropped, but none that HAProxy still has. */
-#define COURSES_MAX 4096
+/* Beyond this many meters, those seen longest ago are dropped, but none that HAProxy still has. */
+#define REQUEST_METERS_MAX 4096
 
 /* Failed requests, across reloads. */
-struct course_tally {
+struct request_meter_tally {
 	int64_t total; /* since holter's start */
 	int64_t recent; /* of those, the ones beyond the usual since the last long pause */
 };
 
 /* What the latest requests suggest, before the judge has enough of them. A time is 0 for never. */
-struct course_signs {
+struct request_meter_signs {
 	int64_t read_ms; /* of the last round */
 	int64_t served_ms; /* of the last round with a success */
 	int64_t failed_ms; /* of the last one with an unusual share of failures */
@@ -31,13 +32,14 @@ struct course_signs {
 	bool may_be_cut_off; /* it has had no request, while a frontend has begun to refuse all */
 };
 
-/* A frontend or backend in all HAProxys. An error page fails all of its requests, so it is judged by
- * its share of each frontend's. Those strays have a course of their own, named "FRONTEND/BACKEND". */
-struct course {
+/* Measures the requests of a frontend or backend in all HAProxys. An error page fails all of its
+ * requests, so it is judged by its share of each frontend's. Those strays have a meter of their
+ * own, named "FRONTEND/BACKEND". */
+struct request_meter {
 	char *key; /* "TYPE:NAME" */
 	const char *name; /* within the key */
 	int64_t seen_ms; /* of its last round; 0: it has had none */
-	struct course_signs signs;
+	struct request_meter_signs signs;
 	uint64_t turn; /* the last observation that had it */
 	uint64_t awaited_turn; /* the last one in which a busy HAProxy was still to be read */
 	uint64_t rounds;
@@ -49,7 +51,7 @@ struct course {
 	uint64_t witness; /* a hash of the HAProxy that had the last failure */
 	bool has_failed; /* in the last round */
 	bool is_hanging; /* likewise */
-	int64_t failed; /* as in struct course_tally */
+	int64_t failed; /* as in struct request_meter_tally */
 	int64_t diverted; /* more of them, which never reached it */
 	struct diversion_lull lull;
 	struct diversion_exit exit;
@@ -65,25 +67,25 @@ struct course {
 };
 
 /* Either function may be NULL. */
-struct course_tap {
-	void (*round)(void *user, const struct course *course); /* after it has been judged */
-	void (*drop)(void *user, const struct course *course); /* see COURSES_MAX */
+struct request_meter_tap {
+	void (*round)(void *user, const struct request_meter *meter); /* after it has been judged */
+	void (*drop)(void *user, const struct request_meter *meter); /* see REQUEST_METERS_MAX */
 	void *user;
 };
 
-/* One HAProxy's part in a course. Zero-initialize it. */
-struct course_part {
-	struct course *whole; /* NULL: not read yet */
+/* One HAProxy's part in a meter. Zero-initialize it. */
+struct request_meter_part {
+	struct request_meter *whole; /* NULL: not read yet */
 	uint64_t next_round; /* the first to which it has not added */
 	int64_t due_ms; /* a round waits for it until then */
-	enum severity level; /* of the course, when this part last followed it */
+	enum severity level; /* of the meter, when this part last followed it */
 	struct request_backlog backlog;
 	int64_t cache_hits; /* a frontend's counter at the last poll */
 	int64_t refill_ms; /* for which new TCP sessions may be those of pools that reconnect */
 };
 
 /* A server in one HAProxy. Zero-initialize it. */
-struct course_server {
+struct request_meter_server {
 	int64_t failures; /* HAProxy's counters at the last poll */
 	int64_t lost; /* `failures` without retries and client aborts */
 	int64_t served;
@@ -98,7 +100,7 @@ struct course_server {
 };
 
 /* A new reading of one HAProxy. */
-struct course_reading {
+struct request_meter_reading {
 	bool is_comparable; /* its counters continue the last ones */
 	bool is_reloaded;
 	bool is_file;
@@ -108,26 +110,30 @@ struct course_reading {
 	int64_t unrelayed; /* the 5xx of its frontends that no backend has counted */
 };
 
-/* The course of a name, or NULL. */
-struct course *courses_find(const struct history *history, enum hap_type type, const char *name);
+/* The meter of a name, or NULL. */
+struct request_meter *request_meters_find(const struct history *history, enum hap_type type,
+					  const char *name);
 
-/* The course of a name, which is added if it is missing. */
-struct course *courses_get(struct history *history, enum hap_type type, const char *name);
+/* The meter of a name, which is added if it is missing. */
+struct request_meter *request_meters_get(struct history *history, enum hap_type type,
+					 const char *name);
 
 /* The steps of an observation, in order. Each is done for all frontends and backends, by their
  * index in cluster.proxies, before the next. `reading` is NULL if there is no new one. */
-void courses_add(struct history *history, const struct cluster *cluster, size_t index,
-		 const struct course_reading *reading);
-void courses_judge(struct history *history, const struct cluster *cluster, size_t index);
-void courses_judge_strays(struct history *history, const struct cluster *cluster);
-void courses_sweep(struct history *history);
+void request_meters_add(struct history *history, const struct cluster *cluster, size_t index,
+			const struct request_meter_reading *reading);
+void request_meters_judge(struct history *history, const struct cluster *cluster, size_t index);
+void request_meters_judge_strays(struct history *history, const struct cluster *cluster);
+void request_meters_sweep(struct history *history);
 
 /* The worst series of an error page's strays; NULL if no frontend can lead to it. */
-const struct request_series *courses_find_strays(const struct history *history,
-						 const char *backend);
+const struct request_series *request_meters_find_strays(const struct history *history,
+							const char *backend);
 
 /* `history` may be NULL; the result never is. */
-const struct course_signs *courses_find_signs(const struct history *history, const char *backend);
+const struct request_meter_signs *request_meters_find_signs(const struct history *history,
+							    const char *backend);
 
 /* The failed requests of a backend in all HAProxys. `history` may be NULL. */
-struct course_tally courses_count_failed(const struct history *history, const char *backend);
+struct request_meter_tally request_meters_count_failed(const struct history *history,
+						       const char *backend);
