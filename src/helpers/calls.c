@@ -172,7 +172,7 @@ static bool calls_is_caller(const struct listener *listener, struct arena *arena
 	if (!process_read(listener->pid, arena, &process))
 		return owner_is_service(&listener->owner);
 	return !same_text(process.name, "haproxy") &&
-	       holder_of_program(process.name) == HOLDER_NONE;
+	       shared_unit_of_program(process.name) == SHARED_UNIT_NONE;
 }
 
 /* The kernel identifies a control group of version 2 by its inode. */

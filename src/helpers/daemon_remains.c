@@ -66,7 +66,7 @@ static bool daemon_remains_is_same(const struct network_daemon *known,
 {
 	if (daemon->container != NULL)
 		return same_text(known->container, daemon->container);
-	if (daemon->unit != NULL && daemon->holder == HOLDER_NONE)
+	if (daemon->unit != NULL && daemon->shared_unit == SHARED_UNIT_NONE)
 		return same_text(known->unit, daemon->unit) ||
 		       text_is_among(known->aliases.items, known->aliases.count, daemon->unit);
 	return same_text(known->program, daemon->program) &&
@@ -182,7 +182,7 @@ static bool daemon_remains_judge(const struct remains *r, struct network_daemon 
 		daemon_remains_judge_container(r, daemon);
 		return true;
 	}
-	if (daemon->unit != NULL && daemon->holder == HOLDER_NONE)
+	if (daemon->unit != NULL && daemon->shared_unit == SHARED_UNIT_NONE)
 		return true;
 	if (file == NULL)
 		return false;
@@ -211,7 +211,7 @@ static void daemon_remains_add_unit(const char *unit, struct arena *arena, struc
 	if (daemon.state == LISTENER_UNKNOWN || daemon_remains_is_among(daemons, &daemon))
 		return;
 	daemon_remains_read_command(unit, arena, &daemon);
-	daemon.holder = holder_of_unit(daemon.unit);
+	daemon.shared_unit = shared_unit_of_name(daemon.unit);
 	/* Tasks and services that start on demand come and go, and others never apply to this host. */
 	const bool is_transient =
 		text_is_choice("oneshot|dbus|idle", unit_show_text(unit, "Type", arena)) ||

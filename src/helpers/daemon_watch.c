@@ -67,7 +67,7 @@ void daemon_watch_recall(struct daemon_watch *watch, const char *text)
 	if (!facts_read_recall(text, watch->arena, &daemon) || !unit_name_is_valid(daemon.unit) ||
 	    !unit_name_is_valid(daemon.container))
 		return;
-	daemon.holder = holder_of_unit(daemon.unit);
+	daemon.shared_unit = shared_unit_of_name(daemon.unit);
 	VEC_PUSH(&watch->daemons, struct network_daemon, daemon);
 	watch->remembered++;
 }
@@ -86,7 +86,7 @@ static struct network_daemon daemon_watch_describe(struct daemon_search *s,
 	if (owner_is_unit(owner->unit) && !service_is_pacemaker_unit(owner->unit)) {
 		daemon.unit = owner->unit;
 		daemon.aliases = owner->aliases;
-		daemon.holder = owner->holder;
+		daemon.shared_unit = owner->shared_unit;
 	}
 	const int64_t pid = owner_find_process(listener);
 	if (pid == 0)
@@ -101,7 +101,8 @@ static struct network_daemon daemon_watch_describe(struct daemon_search *s,
 	if (resource != NULL) {
 		daemon.resource = arena_strndup(s->arena, resource, strcspn(resource, ":"));
 		daemon.is_clustered = true;
-	} else if (owner->engine == NULL && (daemon.unit == NULL || daemon.holder != HOLDER_NONE)) {
+	} else if (owner->engine == NULL &&
+		   (daemon.unit == NULL || daemon.shared_unit != SHARED_UNIT_NONE)) {
 		if (!s->has_pid_files)
 			daemon_files_list_pid_files(s->arena, &s->pid_files);
 		s->has_pid_files = true;

@@ -107,7 +107,8 @@ static bool listener_watch_identify(const struct listener *listener, struct aren
 		out->report.name =
 			arena_strndup(arena, owner->resource, strcspn(owner->resource, ":"));
 		out->report.is_resource = true;
-	} else if (owner->unit != NULL && owner->holder == HOLDER_NONE && owner_is_service(owner)) {
+	} else if (owner->unit != NULL && owner->shared_unit == SHARED_UNIT_NONE &&
+		   owner_is_service(owner)) {
 		out->report.name = owner->unit;
 		out->is_activated = owner_has_socket_unit(owner);
 		out->is_container = owner->container != NULL;

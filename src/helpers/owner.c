@@ -19,7 +19,7 @@
 #include "helpers/proc/host_path.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/proc/process.h"
-#include "helpers/proc/socket_holders.h"
+#include "helpers/proc/socket_owners.h"
 #include "helpers/published_ports.h"
 #include "helpers/socket_list.h"
 #include "helpers/unit_processes.h"
@@ -63,16 +63,16 @@ static const char *owner_find_unit(struct arena *arena, const char *group)
 	return NULL;
 }
 
-static enum holder owner_find_holder(const char *group, const char *unit)
+static enum shared_unit owner_find_shared_unit(const char *group, const char *unit)
 {
 	if (text_has_prefix(group, "/user.slice/"))
-		return HOLDER_SESSION;
+		return SHARED_UNIT_SESSION;
 	if (text_has_prefix_of("/kubepods|/lxc", group) ||
 	    text_has_prefix_of("libpod|cri-containerd-|crio-|nerdctl-", text_or(unit, "")))
-		return HOLDER_ENGINE;
+		return SHARED_UNIT_ENGINE;
 	if (unit != NULL && !owner_is_unit(unit))
-		return HOLDER_LAUNCHER;
-	return holder_of_unit(unit);
+		return SHARED_UNIT_LAUNCHER;
+	return shared_unit_of_name(unit);
 }
 
 /* The control group of a process. Version 2 has one hierarchy; in version 1, systemd has its own. A host with both uses one of
@@ -102,7 +102,7 @@ char *owner_processes(struct arena *arena, const char *group)
 static bool owner_runs_container(struct arena *arena, const char *unit, const char *process)
 {
 	int64_t pid;
-	if (!owner_has_suffix(unit, ".service") || holder_of_unit(unit) != HOLDER_NONE ||
+	if (!owner_has_suffix(unit, ".service") || shared_unit_of_name(unit) != SHARED_UNIT_NONE ||
 	    !num_i64(process, 1, INT32_MAX, &pid))
 		return false;
 	int64_t main_pid = unit_processes_main(unit, arena);
@@ -165,7 +165,7 @@ const char *owner_guess_unit(const char *container, struct arena *arena)
 		for (size_t k = 0; k < ARRAY_SIZE(dirs); k++) {
 			const char *path = arena_printf(arena, "%s/%s", dirs[k], unit);
 			/* The host's nginx.service has nothing to do with a container named nginx. */
-			if (holder_of_unit(unit) == HOLDER_NONE &&
+			if (shared_unit_of_name(unit) == SHARED_UNIT_NONE &&
 			    owner_starts_container(output_read_text(arena, path)))
 				return unit;
 		}
@@ -226,7 +226,7 @@ static void owner_identify(struct arena *arena, struct owner *owner)
 	owner->unit = owner_find_unit(arena, owner->group);
 	if (owner_has_suffix(owner->unit, ".socket"))
 		owner->unit = owner_follow_socket(arena, owner->unit);
-	owner->holder = owner_find_holder(owner->group, owner->unit);
+	owner->shared_unit = owner_find_shared_unit(owner->group, owner->unit);
 }
 
 static struct listener owner_of_container(struct arena *arena, const char *engine, const char *name)
@@ -283,7 +283,7 @@ static void owner_publish(struct vec *listeners, const struct listener *publishe
 		if (shared)
 			listener->owner = (struct owner){ .group = "",
 							  .unit = owner->engine,
-							  .holder = HOLDER_ENGINE };
+							  .shared_unit = SHARED_UNIT_ENGINE };
 		listener->examined = true;
 		forwarded = true;
 	}
@@ -408,7 +408,7 @@ static void owner_find_processes(struct vec *listeners, struct arena *arena)
 	int64_t *pids = arena_array(arena, listeners->count, sizeof(*pids));
 	for (size_t i = 0; i < listeners->count; i++)
 		inodes[i] = all[i].inode;
-	socket_holders_find(inodes, listeners->count, pids);
+	socket_owners_find(inodes, listeners->count, pids);
 	for (size_t i = 0; i < listeners->count; i++) {
 		if (pids[i] != 0)
 			owner_set_process(&all[i], pids[i], arena);
@@ -502,12 +502,14 @@ void owner_examine(struct listener *listener, struct arena *arena)
 	if (listener->examined || owner->engine != NULL)
 		return;
 	listener->examined = true;
-	if (owner->unit != NULL && owner->holder == HOLDER_NONE && !owner_is_pacemaker(owner))
-		owner->holder = unit_processes_judge(owner->unit, owner->main_pid,
-						     owner_processes(arena, owner->group),
-						     listener->inode, arena);
+	if (owner->unit != NULL && owner->shared_unit == SHARED_UNIT_NONE &&
+	    !owner_is_pacemaker(owner))
+		owner->shared_unit = unit_processes_judge(owner->unit, owner->main_pid,
+							  owner_processes(arena, owner->group),
+							  listener->inode, arena);
 	/* su moves an agent's program out of Pacemaker's unit, into a session. */
-	if (owner->unit == NULL || owner->holder != HOLDER_NONE || owner_is_pacemaker(owner))
+	if (owner->unit == NULL || owner->shared_unit != SHARED_UNIT_NONE ||
+	    owner_is_pacemaker(owner))
 		owner->resource = process_find_resource(listener->pid, arena);
 }
 
@@ -596,14 +598,15 @@ const struct listener *owner_find(const struct vec *listeners, const char *addre
 int64_t owner_find_process(const struct listener *listener)
 {
 	const struct owner *owner = &listener->owner;
-	if (listener->pid != 0 || owner->holder != HOLDER_NONE || owner_is_pacemaker(owner))
+	if (listener->pid != 0 || owner->shared_unit != SHARED_UNIT_NONE ||
+	    owner_is_pacemaker(owner))
 		return listener->pid;
 	return owner->main_pid;
 }
 
 bool owner_is_service(const struct owner *owner)
 {
-	if (owner->holder != HOLDER_NONE && owner->holder != HOLDER_UNKNOWN)
+	if (owner->shared_unit != SHARED_UNIT_NONE && owner->shared_unit != SHARED_UNIT_UNKNOWN)
 		return false;
 	return owner_is_known(owner) && !owner_is_pacemaker(owner) &&
 	       !profile_names_has_haproxy(text_or(owner->container, owner->unit));
@@ -682,7 +685,7 @@ bool owner_guess(const char *proxy, struct arena *arena, struct owner *out)
 		line[strcspn(line, " ")] = '\0';
 		/* A package's unused unit may have the same name as a deployment's. */
 		int fit = 2 * profile_names_rate_unit(proxy, line) - is_inactive;
-		if (fit <= best || holder_of_unit(line) != HOLDER_NONE)
+		if (fit <= best || shared_unit_of_name(line) != SHARED_UNIT_NONE)
 			continue;
 		best = fit;
 		char buffer[NAMES_MAX];

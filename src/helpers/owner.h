@@ -12,7 +12,7 @@
 
 #include "base/vec.h"
 #include "model/statement.h"
-#include "model/units/holders.h"
+#include "model/units/shared_unit.h"
 
 struct arena;
 struct network_socket;
@@ -25,8 +25,8 @@ struct owner {
 	const char *engine; /* podman, docker */
 	const char *output; /* log file with the output of the container */
 	const char *resource; /* whose agent started it */
-	enum holder
-		holder; /* other than HOLDER_NONE: `unit`, which may be a scope, is not the server */
+	enum shared_unit
+		shared_unit; /* other than SHARED_UNIT_NONE: `unit`, which may be a scope, is not the server */
 	/* Of `unit`, after owner_examine_all(). */
 	struct names aliases;
 	int64_t main_pid;
@@ -55,8 +55,8 @@ bool owner_is_wildcard(const char *address);
 bool owner_read_socket(const struct listener *listener, struct arena *arena,
 		       struct network_socket *out);
 
-/* All listening and published TCP ports, as struct listener. Holders are recognized only by their names so far.
- * False if ss has failed. */
+/* All listening and published TCP ports, as struct listener. Shared units are recognized only by
+ * their names so far. False if ss has failed. */
 bool owner_list(struct arena *arena, struct vec *out);
 
 /* Checks the processes of a listener's unit: whether the unit is the server, and whether an agent started it. */

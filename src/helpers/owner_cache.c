@@ -102,7 +102,7 @@ bool owner_cache_needs_root(void)
 	VEC_FOREACH (const struct listener, listener, &cache.listeners) {
 		const struct owner *owner = &listener->owner;
 		if (owner->group[0] == '\0' || owner->engine != NULL ||
-		    owner->holder == HOLDER_ENGINE || owner_is_pacemaker(owner))
+		    owner->shared_unit == SHARED_UNIT_ENGINE || owner_is_pacemaker(owner))
 			return true;
 	}
 	return false;

@@ -286,7 +286,7 @@ static bool service_failures(int argc, char **argv)
 			service_asked_find_logs(&asked, &owner, arena);
 		bool known = owner_is_known(&owner) ||
 			     (asked.proxy != NULL && owner_guess(asked.proxy, arena, &owner));
-		if (!known || owner_is_pacemaker(&owner) || owner.holder != HOLDER_NONE)
+		if (!known || owner_is_pacemaker(&owner) || owner.shared_unit != SHARED_UNIT_NONE)
 			continue;
 		if (owner.unit != NULL)
 			service_failures_find(&asked, &owner, since_s * 1000, arena);
@@ -414,13 +414,13 @@ static void service_print_logs(struct service_asked *asked, const struct owner *
 		printf("log %s\n", asked->logs[i]);
 }
 
-/* Prints who is listening, and returns whether that is a service. A holder is not printed as a unit, so that no release offers to
- * restart it. */
+/* Prints who is listening, and returns whether that is a service. A shared unit is not printed as a
+ * unit, so that no release offers to restart it. */
 static bool service_print_listener(struct service_asked *asked, const struct owner *owner,
 				   struct arena *arena)
 {
-	if (owner->holder != HOLDER_NONE && !owner_is_pacemaker(owner)) {
-		printf("held %s %s\n", holder_word(owner->holder),
+	if (owner->shared_unit != SHARED_UNIT_NONE && !owner_is_pacemaker(owner)) {
+		printf("held %s %s\n", shared_unit_word(owner->shared_unit),
 		       text_or(owner->unit, owner->group));
 		return false;
 	}
@@ -459,7 +459,7 @@ static void service_print_firewall(const char *address, enum firewall_direction 
 /* Whether xinetd or the like has only this port, so that all of its log is about that. */
 static bool service_is_only_inetd_port(const struct listener *listener, const struct vec *listeners)
 {
-	if (!holder_is_inetd(listener->owner.unit))
+	if (!shared_unit_is_inetd(listener->owner.unit))
 		return false;
 	VEC_FOREACH (const struct listener, other, listeners) {
 		if (same_text(other->owner.unit, listener->owner.unit) &&
@@ -590,7 +590,7 @@ static enum service_tenure service_judge_tenure(const struct service_asked *aske
 		return service_has_failed(&state) ? TENURE_INTRUDER : TENURE_OWNER;
 	}
 	/* Without root, the engine may be all that is visible of the noted container. */
-	if (owner->holder == HOLDER_ENGINE && geteuid() != 0)
+	if (owner->shared_unit == SHARED_UNIT_ENGINE && geteuid() != 0)
 		return TENURE_OWNER;
 	if (!asked->down && (owner_is_pacemaker(owner) || service_is_retired(expected, arena)))
 		return TENURE_SUCCESSOR;
@@ -614,7 +614,7 @@ static bool service_names_address(const char *error, const char *address, struct
 }
 
 /* Prints who is listening on a port that an error names, as in "could not bind to [::]:80". */
-static void service_print_port_holder(const char *error, struct arena *arena)
+static void service_print_port_owner(const char *error, struct arena *arena)
 {
 	struct vec listeners = { 0 };
 	owner_list(arena, &listeners);
@@ -659,7 +659,7 @@ static void service_answer_resource(const struct service_asked *asked, struct ar
 		printf("healthy %s\n", reason_suspect_word(SUSPECT_LOG));
 	if (error_text_kind(failing.error) == REASON_PORT_TAKEN &&
 	    !same_text(state.active, "active"))
-		service_print_port_holder(failing.error, arena);
+		service_print_port_owner(failing.error, arena);
 	suspects_print(&failing, arena);
 }
 
@@ -715,7 +715,8 @@ static void service_get_rights(int argc, char **argv, const struct vec *listener
 	for (size_t i = 0; i < count && !needed; i++) {
 		const struct listener *listener = owner_find(listeners, asked[i].address, arena);
 		needed = asked[i].lines || asked[i].failing_ms != 0 || listener == NULL ||
-			 !owner_is_known(&listener->owner) || listener->owner.holder != HOLDER_NONE;
+			 !owner_is_known(&listener->owner) ||
+			 listener->owner.shared_unit != SHARED_UNIT_NONE;
 	}
 	if (needed)
 		worker_as_root(argc, argv);

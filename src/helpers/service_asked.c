@@ -64,8 +64,9 @@ bool service_asked_read(char *text, struct service_asked *out)
 		else if (text_has_prefix(word, "log=") && out->log_count < SERVICE_LOGS_MAX)
 			out->logs[out->log_count++] = value;
 	}
-	/* Earlier releases noted holders, too. */
-	if (holder_of_unit(out->noted.unit) != HOLDER_NONE && out->noted.container == NULL) {
+	/* Earlier releases noted shared units, too. */
+	if (shared_unit_of_name(out->noted.unit) != SHARED_UNIT_NONE &&
+	    out->noted.container == NULL) {
 		out->noted.unit = NULL;
 		out->log_count = 0;
 	}

@@ -48,7 +48,7 @@ static bool service_log_is_plain_unit(const struct owner *owner)
 {
 	return owner->unit != NULL && owner->container == NULL &&
 	       strpbrk(owner->unit, "*?[") == NULL && !unit_name_is_socket(owner->unit) &&
-	       !holder_is_inetd(owner->unit);
+	       !shared_unit_is_inetd(owner->unit);
 }
 
 /* Reads the journal of the unit and the container, with systemd's messages about the unit. */
@@ -154,7 +154,7 @@ static size_t service_log_match(const struct owner *owner, struct arena *arena,
 	}
 	if (owner->unit != NULL)
 		matches[count++] = arena_printf(arena, "_SYSTEMD_UNIT=%s", owner->unit);
-	if (holder_is_inetd(owner->unit)) {
+	if (shared_unit_is_inetd(owner->unit)) {
 		/* A child that cannot run its program exits before journald looks up its unit. */
 		const char *program = same_text(owner->unit, "xinetd.service") ? "xinetd" : "inetd";
 		matches[count++] = "+";

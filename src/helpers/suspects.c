@@ -250,8 +250,8 @@ void suspects_print(const struct suspects_case *failing, struct arena *arena)
 {
 	const struct owner *owner = failing->owner;
 	struct open_files files = { .are_read = false };
-	/* The control group of a holder or of Pacemaker also has unrelated programs. */
-	if (owner->holder == HOLDER_NONE &&
+	/* The control group of a shared unit or of Pacemaker also has unrelated programs. */
+	if (owner->shared_unit == SHARED_UNIT_NONE &&
 	    (owner->container != NULL || !owner_is_pacemaker(owner))) {
 		char *pids = *owner->group == '\0' ? NULL : owner_processes(arena, owner->group);
 		const char *pid;

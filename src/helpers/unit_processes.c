@@ -155,46 +155,46 @@ static bool unit_processes_serve_only(const struct vec *all, const struct unit_p
 	return true;
 }
 
-static enum holder unit_processes_decide(const char *unit, int64_t main_pid, struct vec *all,
-					 const char *inode, struct arena *arena)
+static enum shared_unit unit_processes_decide(const char *unit, int64_t main_pid, struct vec *all,
+					      const char *inode, struct arena *arena)
 {
 	const struct unit_process *first = all->items;
 	if (all->count == 1)
-		return holder_of_program(first->name);
+		return shared_unit_of_program(first->name);
 	if (main_pid == 0)
 		main_pid = unit_processes_main(unit, arena);
 	const struct unit_process *leader = unit_processes_find(all, main_pid);
-	if (leader != NULL && holder_of_program(leader->name) != HOLDER_NONE)
-		return holder_of_program(leader->name);
+	if (leader != NULL && shared_unit_of_program(leader->name) != SHARED_UNIT_NONE)
+		return shared_unit_of_program(leader->name);
 	if (leader != NULL && unit_processes_has_socket(main_pid, inode))
-		return HOLDER_NONE;
+		return SHARED_UNIT_NONE;
 	VEC_FOREACH (const struct unit_process, process, all) {
-		if (holder_of_program(process->name) != HOLDER_NONE)
-			return holder_of_program(process->name);
+		if (shared_unit_of_program(process->name) != SHARED_UNIT_NONE)
+			return shared_unit_of_program(process->name);
 	}
 	const struct unit_process *listener = unit_processes_find_listener(all, inode);
 	if (listener == NULL)
-		return unit_processes_are_one_program(all) ? HOLDER_NONE : HOLDER_UNKNOWN;
+		return unit_processes_are_one_program(all) ? SHARED_UNIT_NONE : SHARED_UNIT_UNKNOWN;
 	/* A unit made from an init script has no main process. */
 	if (main_pid != 0 && !unit_processes_descends(all, listener, main_pid))
-		return HOLDER_LAUNCHER;
-	return unit_processes_serve_only(all, listener) ? HOLDER_NONE : HOLDER_LAUNCHER;
+		return SHARED_UNIT_LAUNCHER;
+	return unit_processes_serve_only(all, listener) ? SHARED_UNIT_NONE : SHARED_UNIT_LAUNCHER;
 }
 
-enum holder unit_processes_judge(const char *unit, int64_t main_pid, char *pids, const char *inode,
-				 struct arena *arena)
+enum shared_unit unit_processes_judge(const char *unit, int64_t main_pid, char *pids,
+				      const char *inode, struct arena *arena)
 {
 	struct vec all = { 0 };
 	/* Patroni detaches its PostgreSQL, and may start it at any time. */
 	if (*pids == '\0' || profile_child_of_unit(unit) != NULL)
-		return HOLDER_NONE;
+		return SHARED_UNIT_NONE;
 	unit_processes_read(pids, arena, &all);
 	/* The mount option hidepid hides them from users. */
-	enum holder holder = all.count == 0
-				     ? HOLDER_UNKNOWN
-				     : unit_processes_decide(unit, main_pid, &all, inode, arena);
+	enum shared_unit shared_unit =
+		all.count == 0 ? SHARED_UNIT_UNKNOWN
+			       : unit_processes_decide(unit, main_pid, &all, inode, arena);
 	vec_done(&all);
-	return holder;
+	return shared_unit;
 }
 
 int64_t unit_processes_main(const char *unit, struct arena *arena)

@@ -8,14 +8,14 @@
 
 #include <stdint.h>
 
-#include "model/units/holders.h"
+#include "model/units/shared_unit.h"
 
 struct arena;
 
 /* `pids`: the processes of the socket's control group, one on each line; the text is cut. `inode`: of the listening socket, or NULL.
- * `main_pid`: 0 if unknown. Returns HOLDER_NONE if the unit is the server, or has no process to examine. */
-enum holder unit_processes_judge(const char *unit, int64_t main_pid, char *pids, const char *inode,
-				 struct arena *arena);
+ * `main_pid`: 0 if unknown. Returns SHARED_UNIT_NONE if the unit is the server, or has no process to examine. */
+enum shared_unit unit_processes_judge(const char *unit, int64_t main_pid, char *pids,
+				      const char *inode, struct arena *arena);
 
 /* The main process of a unit; 0: it has none. */
 int64_t unit_processes_main(const char *unit, struct arena *arena);

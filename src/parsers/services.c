@@ -76,7 +76,7 @@ static void services_read_fact(struct services_build *b, struct node_service *it
 		item->intruder = arena_strdup(b->arena, value);
 	} else if (strcmp(key, "held") == 0) { /* "KIND NAME" */
 		item->found = SERVICE_LISTENS;
-		item->holder = holder_parse(strsep(&value, " "));
+		item->shared_unit = shared_unit_parse(strsep(&value, " "));
 		item->held_by = arena_strdup(b->arena, text_or(value, "an unknown unit"));
 	} else if (strcmp(key, "said") == 0) {
 		item->log_reason = arena_strdup(b->arena, value);

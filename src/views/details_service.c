@@ -52,7 +52,7 @@ void details_service(struct details *d, const struct cluster_proxy *proxy)
 		    : service->found == SERVICE_LISTENS ? "listening on the server's port"
 		    : service->found == SERVICE_NOTED   ? "previously listened on the server's port"
 							: "guessed from its name");
-	if (service->pacemaker || service->holder != HOLDER_NONE)
+	if (service->pacemaker || service->shared_unit != SHARED_UNIT_NONE)
 		return;
 	const struct stamp since = { .ms = service->since_ms, .text = "" };
 	char when[96];

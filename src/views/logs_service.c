@@ -37,7 +37,8 @@ bool logs_service_find(const struct world_cluster *wc, const struct subject *sub
 			continue;
 		const struct cluster_proxy *proxy = &cluster->proxies[proxies_row_index(wc, row)];
 		const struct node_service *service = service_behind(cluster, proxy);
-		if (service == NULL || service->pacemaker || service->holder != HOLDER_NONE)
+		if (service == NULL || service->pacemaker ||
+		    service->shared_unit != SHARED_UNIT_NONE)
 			continue;
 		out->service = service;
 		out->node = services_source(cluster->snapshot, cluster->nodes[proxy->node].name);

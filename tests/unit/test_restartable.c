@@ -206,7 +206,7 @@ static void what_an_agent_manages_is_refused(UNUSED void **state)
 	check(rows, ARRAY_SIZE(rows));
 }
 
-static void a_holder_or_an_intruder_is_refused(UNUSED void **state)
+static void a_shared_unit_or_an_intruder_is_refused(UNUSED void **state)
 {
 	static const struct situation rows[] = {
 		{ "held engine docker.service\n", .answer = RESTARTABLE_HELD,
@@ -288,7 +288,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_unit_that_is_a_resource_is_refused),
 		cmocka_unit_test(what_an_agent_manages_is_refused),
-		cmocka_unit_test(a_holder_or_an_intruder_is_refused),
+		cmocka_unit_test(a_shared_unit_or_an_intruder_is_refused),
 		cmocka_unit_test(without_the_status_a_cluster_node_is_refused),
 		cmocka_unit_test(only_a_successor_replaces_a_note),
 	};

@@ -95,7 +95,7 @@ static struct haproxy_runner daemons_observe_runner(const struct cluster *c,
 		return runner;
 	const struct network_daemon *daemon = owner->daemon;
 	const char *suffix = strrchr(text_or(daemon->unit, ""), '.');
-	if (daemon->holder == HOLDER_NONE && same_text(suffix, ".service") &&
+	if (daemon->shared_unit == SHARED_UNIT_NONE && same_text(suffix, ".service") &&
 	    daemon->unit[0] != '-')
 		runner.unit = arena_strndup(arena, daemon->unit, (size_t)(suffix - daemon->unit));
 	if (text_is_choice("podman|docker", daemon->engine)) {

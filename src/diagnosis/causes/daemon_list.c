@@ -63,7 +63,7 @@ static void daemon_list_add(struct daemon_list_search *s, const struct link_host
 		return;
 	if (daemon != NULL)
 		member.daemon = *daemon;
-	if (member.daemon.holder != HOLDER_NONE)
+	if (member.daemon.shared_unit != SHARED_UNIT_NONE)
 		member.daemon.unit = NULL;
 	member.host = host->name;
 	member.key = daemon_list_key(&member.daemon, s->arena);

@@ -19,7 +19,8 @@
 
 static bool upstream_error_is_from(const struct quote *quote, const struct network_daemon *daemon)
 {
-	return (daemon->holder == HOLDER_NONE && same_text(quote->source, daemon->unit)) ||
+	return (daemon->shared_unit == SHARED_UNIT_NONE &&
+		same_text(quote->source, daemon->unit)) ||
 	       same_text(quote->source, daemon->container) ||
 	       text_is_among(daemon->logs.items, daemon->logs.count, quote->source);
 }
@@ -91,7 +92,7 @@ const struct reason *upstream_error_make_reason(const struct upstream_error *err
 	struct node_service *unit = arena_alloc(arena, sizeof(*unit));
 	struct reason *reason = arena_alloc(arena, sizeof(*reason));
 	*unit = (struct node_service){
-		.unit = daemon->holder == HOLDER_NONE ? daemon->unit : NULL,
+		.unit = daemon->shared_unit == SHARED_UNIT_NONE ? daemon->unit : NULL,
 		.container = daemon->container,
 		.engine = daemon->engine,
 		.logs = { &quote->source, quote->source[0] == '/' },

@@ -132,7 +132,7 @@ static const struct network_daemon *destination_find_renamed(const struct networ
 		const struct network_daemon *daemon = &facts->daemons[i];
 		if (!same_text(daemon->program, program))
 			continue;
-		if (found != NULL || daemon->holder != HOLDER_NONE ||
+		if (found != NULL || daemon->shared_unit != SHARED_UNIT_NONE ||
 		    same_text(daemon->unit, arena_printf(arena, "%s.service", program)))
 			return NULL;
 		found = daemon;

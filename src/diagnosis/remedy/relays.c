@@ -83,7 +83,7 @@ const struct reason *relays_find_upstream(const struct remedy_finder *f,
 		return NULL;
 	struct node_service *unit = arena_alloc(f->scratch, sizeof(*unit));
 	*unit = (struct node_service){
-		.unit = daemon->holder == HOLDER_NONE ? daemon->unit : NULL,
+		.unit = daemon->shared_unit == SHARED_UNIT_NONE ? daemon->unit : NULL,
 		.container = daemon->container,
 		.engine = daemon->engine,
 		.logs = { daemon->logs.items, daemon->logs.count },

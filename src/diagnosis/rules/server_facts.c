@@ -174,7 +174,8 @@ static void server_facts_add_launcher(struct rule_context *ctx, struct problem *
 	if (!links_is_missing(link.listener))
 		links_of_check(ctx->cluster, server, &link);
 	if (!links_is_missing(link.listener) || !links_is_down(link.owner) ||
-	    link.owner->daemon->holder != HOLDER_LAUNCHER || link.owner->daemon->unit == NULL)
+	    link.owner->daemon->shared_unit != SHARED_UNIT_LAUNCHER ||
+	    link.owner->daemon->unit == NULL)
 		return;
 	server_facts_add_cause(ctx, problem,
 			       rules_words(ctx, "the port was last served by ",

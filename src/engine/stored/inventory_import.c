@@ -58,7 +58,7 @@ static void inventory_import_note(struct inventory_draft *draft, const struct fi
 	const bool is_clustered = service_is_pacemaker_unit(texts[NOTE_UNIT]);
 	const struct network_daemon daemon = {
 		.unit = is_clustered ? NULL : texts[NOTE_UNIT],
-		.holder = holder_of_unit(texts[NOTE_UNIT]),
+		.shared_unit = shared_unit_of_name(texts[NOTE_UNIT]),
 		.container = texts[NOTE_CONTAINER],
 		.engine = texts[NOTE_ENGINE],
 		.is_clustered = is_clustered,

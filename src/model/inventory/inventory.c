@@ -27,8 +27,8 @@ static const char *const kind_words[] = { "other", "host", "vip",     "listener"
 					  "call",  "twin", "backend", "baseline" };
 static const char *const presence_words[] = { "unknown", "present", "missing", "retired" };
 static const char *const family_words[] = { "any", "ipv4", "ipv6" };
-static const char *const holder_words[HOLDER_COUNT] = { "none", "engine", "session", "launcher",
-							"unknown" };
+static const char *const shared_unit_words[SHARED_UNIT_COUNT] = { "none", "engine", "session",
+								  "launcher", "unknown" };
 
 /* The prefix keeps readers of network documents from taking these lines for a host's. */
 #define SCHEMA_OWNER struct inventory_item
@@ -41,7 +41,8 @@ static const struct schema_line item_lines[] = {
 	{ SCHEMA_LINE("item-socket", TEXT(socket.at.address), NUMBER(socket.at.port),
 		      WORD(socket.family, family_words)) },
 	{ SCHEMA_LINE("item-program", TEXT(daemon.program)) },
-	{ SCHEMA_LINE("item-unit", TEXT(daemon.unit), WORD(daemon.holder, holder_words)) },
+	{ SCHEMA_LINE("item-unit", TEXT(daemon.unit),
+		      WORD(daemon.shared_unit, shared_unit_words)) },
 	{ SCHEMA_NAMES("item-alias", daemon.aliases) },
 	{ SCHEMA_LINE("item-container", TEXT(daemon.container), TEXT(daemon.engine)) },
 	{ SCHEMA_FLAG("item-clustered", daemon.is_clustered) },
@@ -218,7 +219,7 @@ bool inventory_is_same_daemon(const struct network_daemon *a, const struct netwo
 		return same_text(a->resource, b->resource);
 	if (a->container != NULL && b->container != NULL)
 		return same_text(a->container, b->container);
-	if (a->holder == HOLDER_NONE && b->holder == HOLDER_NONE &&
+	if (a->shared_unit == SHARED_UNIT_NONE && b->shared_unit == SHARED_UNIT_NONE &&
 	    service_is_same_owner(a->unit, NULL, b->unit, NULL))
 		return true;
 	return same_or_none(inventory_daemon_name(a), inventory_daemon_name(b)) &&

@@ -62,8 +62,9 @@ static void inventory_recall_unit(struct recall_list *list, const struct invento
 	const struct network_daemon *daemon = &item->daemon;
 	const struct network_endpoint *at = &item->socket.at;
 	struct bytes text = { 0 };
-	if (daemon->unit == NULL || daemon->holder != HOLDER_NONE || daemon->resource != NULL ||
-	    strpbrk(daemon->unit, ",\n") != NULL || !inventory_recall_is_valid(at, list->arena))
+	if (daemon->unit == NULL || daemon->shared_unit != SHARED_UNIT_NONE ||
+	    daemon->resource != NULL || strpbrk(daemon->unit, ",\n") != NULL ||
+	    !inventory_recall_is_valid(at, list->arena))
 		return;
 	bytes_printf(&text, "\n%slistener=%s,%s", endpoints_is_path(at) ? "unix-" : "",
 		     daemon->unit, inventory_recall_endpoint(at, list->arena));
@@ -106,7 +107,7 @@ void inventory_recall_listener(const struct inventory_item *listener, struct byt
 	if (listener == NULL)
 		return;
 	const struct network_daemon *daemon = &listener->daemon;
-	const char *unit = daemon->holder == HOLDER_NONE ? daemon->unit : NULL;
+	const char *unit = daemon->shared_unit == SHARED_UNIT_NONE ? daemon->unit : NULL;
 	if (daemon->resource != NULL || (daemon->is_clustered && unit == NULL))
 		unit = "pacemaker.service";
 	service_ask_words(out, unit, daemon->container, daemon->engine,

@@ -99,7 +99,7 @@ static bool update_is_other_server(const struct inventory_item *former,
 				   const struct network_daemon *daemon)
 {
 	const struct network_daemon *had = &former->daemon;
-	if (had->holder != HOLDER_NONE || inventory_is_same_daemon(had, daemon))
+	if (had->shared_unit != SHARED_UNIT_NONE || inventory_is_same_daemon(had, daemon))
 		return false;
 	return had->unit != NULL || had->container != NULL ||
 	       ((had->is_clustered || had->resource != NULL) && !daemon->is_clustered);
@@ -183,7 +183,7 @@ static bool update_is_expected(const struct update *u, const struct link_listene
 	if (owner->leaf != CLUSTER_NONE || item->resource != NULL)
 		return true;
 	if (owner->setup == SETUP_UNKNOWN)
-		return item->daemon.holder == HOLDER_NONE &&
+		return item->daemon.shared_unit == SHARED_UNIT_NONE &&
 		       (item->daemon.unit != NULL || item->daemon.container != NULL);
 	return owner->setup == SETUP_REMAINS;
 }
@@ -471,8 +471,8 @@ static void update_see_service(struct update *u, const char *host,
 		.logs = { service->logs.items, service->logs.count },
 	};
 	struct network_socket socket = { .family = FAMILY_ANY };
-	if (service->found != SERVICE_LISTENS || service->holder != HOLDER_NONE ||
-	    holder_of_unit(service->unit) != HOLDER_NONE ||
+	if (service->found != SERVICE_LISTENS || service->shared_unit != SHARED_UNIT_NONE ||
+	    shared_unit_of_name(service->unit) != SHARED_UNIT_NONE ||
 	    !facts_read_endpoint(service->address, u->arena, &socket.at))
 		return;
 	struct inventory_item item = inventory_make_listener(host, &socket, &daemon, u->arena);

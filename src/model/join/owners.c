@@ -23,7 +23,7 @@
 enum evidence {
 	EVIDENCE_NONE = 0,
 	EVIDENCE_NAME, /* the only inference */
-	EVIDENCE_HOLDER, /* a unit that also runs other things */
+	EVIDENCE_SHARED_UNIT, /* a unit that also runs other things */
 	EVIDENCE_FILE, /* which two resources can share */
 	EVIDENCE_PID_FILE,
 	EVIDENCE_UNIT, /* or container */
@@ -104,7 +104,8 @@ static void owners_index_daemon(struct cluster_join *join, const struct network_
 	for (const char *at = container; (at = strpbrk(at, "-_")) != NULL; at++)
 		owners_index_prefix(join, container, (size_t)(at - container), EVIDENCE_NONE);
 	if (daemon->resource == NULL &&
-	    (daemon->unit == NULL || daemon->holder != HOLDER_NONE || daemon->is_clustered))
+	    (daemon->unit == NULL || daemon->shared_unit != SHARED_UNIT_NONE ||
+	     daemon->is_clustered))
 		owners_index_traces(join, daemon);
 }
 
@@ -132,7 +133,8 @@ static enum evidence owners_weigh(const struct cluster_resource *r, const struct
 	if (basis != BASIS_OBSERVED)
 		return basis == BASIS_INFERRED ? EVIDENCE_NAME : EVIDENCE_NONE;
 	const bool is_by_unit = !text_has_prefix(text_or(r->pcmk->agent, ""), "ocf:");
-	return is_by_unit && daemon->holder != HOLDER_NONE ? EVIDENCE_HOLDER : EVIDENCE_UNIT;
+	return is_by_unit && daemon->shared_unit != SHARED_UNIT_NONE ? EVIDENCE_SHARED_UNIT
+								     : EVIDENCE_UNIT;
 }
 
 static void owners_offer(const struct cluster *c, struct join_owner *best, size_t leaf,

@@ -36,7 +36,8 @@ static const char *const route_words[] = { "default", "conditional", "none" };
 static const char *const program_words[] = { "haproxy", "keepalived" };
 static const char *const family_words[] = { "any", "ipv4", "ipv6" };
 static const char *const setup_words[] = { "unknown", "remains", "disabled", "removed" };
-static const char *const holder_words[] = { "none", "engine", "session", "launcher", "unknown" };
+static const char *const shared_unit_words[] = { "none", "engine", "session", "launcher",
+						 "unknown" };
 static const char *const reader_words[] = { "unknown",         "installed",   "sent",
 					    "disabled",        "no-image",    "no-sudo",
 					    "sudo-requiretty", "sudo-noexec", "exec-denied",
@@ -251,7 +252,7 @@ static const struct schema_line listener_lines[] = {
 
 #define SCHEMA_OWNER struct network_daemon
 static const struct schema_line daemon_lines[] = {
-	{ SCHEMA_LINE("unit", TEXT(unit), WORD(holder, holder_words)) },
+	{ SCHEMA_LINE("unit", TEXT(unit), WORD(shared_unit, shared_unit_words)) },
 	{ SCHEMA_NAMES("alias", aliases) },
 	{ SCHEMA_LINE("container", TEXT(container), TEXT(engine)) },
 	{ SCHEMA_LINE("setup", WORD(setup, setup_words)) },

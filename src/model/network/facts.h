@@ -15,7 +15,7 @@
 #include "base/reader_state.h"
 #include "model/datastores/datastore.h"
 #include "model/statement.h"
-#include "model/units/holders.h"
+#include "model/units/shared_unit.h"
 #include "model/units/stops.h"
 
 struct arena;
@@ -218,8 +218,8 @@ struct network_daemon {
 	struct names aliases; /* the unit's other names, and the socket unit that activates it */
 	const char *container;
 	const char *engine; /* "podman" or "docker" */
-	enum holder
-		holder; /* other than HOLDER_NONE: `unit` also runs other things, as xinetd does */
+	enum shared_unit
+		shared_unit; /* other than SHARED_UNIT_NONE: `unit` also runs other things, as xinetd does */
 	enum listener_state state;
 	enum daemon_setup setup;
 

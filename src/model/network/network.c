@@ -764,7 +764,7 @@ const struct network_daemon *network_find_keepalived(const struct network_host *
 const char *network_keepalived_unit(const struct network_host *host)
 {
 	const struct network_daemon *daemon = network_find_keepalived(host);
-	if (daemon == NULL || daemon->unit == NULL || daemon->holder != HOLDER_NONE ||
+	if (daemon == NULL || daemon->unit == NULL || daemon->shared_unit != SHARED_UNIT_NONE ||
 	    same_text(daemon->unit, "keepalived.service"))
 		return "keepalived";
 	return daemon->unit;

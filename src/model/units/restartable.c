@@ -47,7 +47,7 @@ static size_t restartable_find_resource(const struct cluster *cluster,
 	return cluster->services[server->service - 1].resource;
 }
 
-/* Fills in the resource and the holder on the way. */
+/* Fills in the resource and the shared unit on the way. */
 static enum restartable_answer restartable_decide(const struct cluster *cluster,
 						  const struct cluster_proxy *server,
 						  struct restartable *out)
@@ -57,16 +57,17 @@ static enum restartable_answer restartable_decide(const struct cluster *cluster,
 		return RESTARTABLE_UNREPORTED;
 	if (service->intruder != NULL)
 		return RESTARTABLE_TAKEN;
-	/* Older helpers, old notes and guesses report a holder as the unit. */
-	out->holder =
-		service->holder != HOLDER_NONE ? service->holder : holder_of_unit(service->unit);
+	/* Older helpers, old notes and guesses report a shared unit as the unit. */
+	out->shared_unit = service->shared_unit != SHARED_UNIT_NONE
+				   ? service->shared_unit
+				   : shared_unit_of_name(service->unit);
 	/* Restarting the resource systemd:docker is no better advice than restarting docker.service. */
-	if (out->holder != HOLDER_NONE && service->unit != NULL)
+	if (out->shared_unit != SHARED_UNIT_NONE && service->unit != NULL)
 		return RESTARTABLE_HELD;
 	out->resource = restartable_find_resource(cluster, server, service);
 	if (out->resource != CLUSTER_NONE || service->pacemaker || service->controlled)
 		return RESTARTABLE_MANAGED;
-	if (out->holder != HOLDER_NONE)
+	if (out->shared_unit != SHARED_UNIT_NONE)
 		return RESTARTABLE_HELD;
 	if (service->unit == NULL && (service->container == NULL || service->engine == NULL))
 		return RESTARTABLE_UNREPORTED;
@@ -92,7 +93,7 @@ struct restartable restartable_judge(const struct cluster *cluster,
 struct restartable_names {
 	const char *server; /* BACKEND/SERVER */
 	const char *node;
-	const char *owner; /* the unit, container or holder */
+	const char *owner; /* the unit, container or shared unit */
 	const char *intruder; /* or "" */
 	const char *instead; /* the command line that helps, or NULL */
 };
@@ -149,22 +150,25 @@ static bool restartable_refuse_managed(const struct cluster *cluster, size_t res
 			 names->instead);
 }
 
-static bool restartable_refuse_held(enum holder holder, const struct restartable_names *names,
-				    struct error *err)
+static bool restartable_refuse_held(enum shared_unit shared_unit,
+				    const struct restartable_names *names, struct error *err)
 {
-	static const char *const reasons[HOLDER_COUNT] = {
-		[HOLDER_ENGINE] =
+	static const char *const reasons[SHARED_UNIT_COUNT] = {
+		[SHARED_UNIT_ENGINE] =
 			"which runs containers, and holter found no single container for the "
 			"port: restart the right one manually",
-		[HOLDER_SESSION] = "which belongs to a user's session: restart the program as that "
-				   "user, or give it a system unit",
-		[HOLDER_LAUNCHER] = "which only hosts the program: restart the program the way it "
-				    "was started, or give it its own unit",
-		[HOLDER_UNKNOWN] = "which runs several programs: holter needs root or the sudo "
-				   "rule HOLTER_READ to check which one is the server",
+		[SHARED_UNIT_SESSION] =
+			"which belongs to a user's session: restart the program as that "
+			"user, or give it a system unit",
+		[SHARED_UNIT_LAUNCHER] =
+			"which only hosts the program: restart the program the way it "
+			"was started, or give it its own unit",
+		[SHARED_UNIT_UNKNOWN] =
+			"which runs several programs: holter needs root or the sudo "
+			"rule HOLTER_READ to check which one is the server",
 	};
 	return error_set(err, "%s runs in %s on %s, %s", names->server, names->owner, names->node,
-			 reasons[holder]);
+			 reasons[shared_unit]);
 }
 
 static bool restartable_refuse(const struct cluster *cluster, const struct restartable *r,
@@ -181,7 +185,7 @@ static bool restartable_refuse(const struct cluster *cluster, const struct resta
 			names->server, names->intruder, names->node, names->owner);
 	case RESTARTABLE_MANAGED:
 		return restartable_refuse_managed(cluster, r->resource, names, err);
-	case RESTARTABLE_HELD: return restartable_refuse_held(r->holder, names, err);
+	case RESTARTABLE_HELD: return restartable_refuse_held(r->shared_unit, names, err);
 	case RESTARTABLE_HAS_DEPENDENT:
 		return error_set(
 			err, "restarting %s would also restart %s, which requires it: run %s first",

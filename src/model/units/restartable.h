@@ -10,7 +10,7 @@
 #include <stddef.h>
 
 #include "base/error.h"
-#include "model/units/holders.h"
+#include "model/units/shared_unit.h"
 
 struct cluster;
 struct cluster_proxy;
@@ -31,7 +31,7 @@ struct restartable {
 	enum restartable_answer answer;
 	const struct node_service *service; /* NULL if UNREPORTED */
 	size_t resource; /* MANAGED, HAS_DEPENDENT: index into cluster.resources, or CLUSTER_NONE */
-	enum holder holder; /* HELD */
+	enum shared_unit shared_unit; /* HELD */
 };
 
 struct restartable restartable_judge(const struct cluster *cluster,

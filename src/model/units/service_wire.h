@@ -49,7 +49,7 @@
  *   resource ID                   the resource whose agent started it
  *   controlled yes                Pacemaker has started the unit as a resource
  *   clustered yes                 Pacemaker is running on the node
- *   held KIND NAME                in place of "found": the listener is in this unit or scope, which is not the server (holders.h)
+ *   held KIND NAME                in place of "found": the listener is in this unit or scope, which is not the server (shared_unit.h)
  *   taken NAME                    this unit, scope or container is listening in place of the noted or guessed one
  *   successor yes                 the listener has replaced the noted owner for good
  *   unit NAME

@@ -11,7 +11,7 @@
 
 #include "model/excerpt.h"
 #include "model/reason.h"
-#include "model/units/holders.h"
+#include "model/units/shared_unit.h"
 #include "model/units/stops.h"
 
 struct arena;
@@ -54,7 +54,8 @@ struct node_service {
 	bool closed; /* nothing is listening on the port; false if that is unknown */
 	bool successor; /* it has replaced the noted owner of the port for good */
 	const char *resource; /* whose agent started it */
-	enum holder holder; /* other than HOLDER_NONE: it has no unit or container of its own */
+	enum shared_unit
+		shared_unit; /* other than SHARED_UNIT_NONE: it has no unit or container of its own */
 	const char *held_by; /* then: the unit or scope that contains it */
 	const char *intruder; /* the unit, scope or container that is listening in its place */
 	const char *unit;
@@ -154,7 +155,7 @@ const char *service_missing_reason(const struct snapshot_source *source);
 /* The name to show: the container, else the unit without ".service". NULL: neither is known. */
 const char *service_name(const struct node_service *service, struct arena *arena);
 
-/* The full name of its unit, container or holder. Never NULL. */
+/* The full name of its unit, container or shared unit. Never NULL. */
 const char *service_owner_name(const struct node_service *service);
 
 /* Whether a unit is Pacemaker's own, in which the programs of its agents run. NULL is fine. */

@@ -85,7 +85,8 @@ static bool triage_log(struct reason *reason)
 	const struct node_service *unit = reason->unit;
 	/* What a socket unit or xinetd starts for a connection has exited. */
 	const bool is_running = unit->found == SERVICE_LISTENS && !service_is_down(unit) &&
-				!unit_name_is_socket(unit->unit) && !holder_is_inetd(unit->held_by);
+				!unit_name_is_socket(unit->unit) &&
+				!shared_unit_is_inetd(unit->held_by);
 	if (unit->log_reason == NULL ||
 	    error_text_rank(unit->log_reason) < (is_running ? ERROR_RANK_STRONG : ERROR_RANK_WEAK))
 		return false;

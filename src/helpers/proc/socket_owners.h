@@ -11,4 +11,4 @@
 
 /* Sets each of `pids` to the oldest process with that socket, other than systemd; 0: unknown.
  * `inodes` are decimal, or NULL. It ends early if output_programs_are_late(). */
-void socket_holders_find(const char *const *inodes, size_t count, int64_t *pids);
+void socket_owners_find(const char *const *inodes, size_t count, int64_t *pids);
