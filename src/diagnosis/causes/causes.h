@@ -31,8 +31,8 @@ struct causes {
 	struct arena *scratch;
 };
 
-/* blame.c: finds the change behind each root cause, and behind each manual override. */
-void causes_blame_changes(const struct causes *causes);
+/* change_cause.c: finds the change behind each root cause, and behind each manual override. */
+void causes_find_changes(const struct causes *causes);
 
 /* Whether a change of the CIB can be behind a problem, so that earlier versions of it are worth reading. */
 bool causes_may_be_in_cib(const struct problem *problem);

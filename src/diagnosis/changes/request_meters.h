@@ -90,7 +90,7 @@ struct request_meter_server {
 	int64_t lost; /* `failures` without retries and client aborts */
 	int64_t served;
 	int64_t begun;
-	double blame; /* its failures, of which older ones weigh less */
+	double failure_score; /* its failures, of which older ones weigh less */
 	double losses; /* likewise, of `lost` */
 	bool is_read;
 	bool has_left; /* the rotation since its last failure, if only for a restart */

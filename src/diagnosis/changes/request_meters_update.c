@@ -20,9 +20,9 @@
 
 #define KEEPS_UP_LEAST 3
 
-#define BLAME_FADES_MS 10000.0
-/* Servers with this many times the blame of the others account for an alarm. */
-#define BLAME_TIMES 5
+#define FAILURE_SCORE_FADES_MS 10000.0
+/* Servers with this many times the failure score of the others account for an alarm. */
+#define FAILURE_SCORE_TIMES 5
 /* A bad server loses this many times as many requests as the average peer. */
 #define BAD_TIMES 4
 
@@ -66,14 +66,14 @@ static void request_meters_read_server(struct request_meter_server *s, const str
 	s->failures = s->lost + requests_clamp(numbers[HAP_SRV_ABRT]) +
 		      requests_clamp(numbers[HAP_WRETR]) + requests_clamp(numbers[HAP_CLI_ABRT]);
 	if (elapsed_ms < 0 || !before.is_read) {
-		s->blame = s->losses = 0;
+		s->failure_score = s->losses = 0;
 		return;
 	}
 	const int64_t failures = MAX(s->failures - before.failures, 0);
 	const int64_t lost = MAX(s->lost - before.lost, 0);
 	const int64_t served = MAX(s->served - before.served, 0);
-	const double fading = 1 + (double)elapsed_ms / BLAME_FADES_MS;
-	s->blame = s->blame / fading + (double)failures;
+	const double fading = 1 + (double)elapsed_ms / FAILURE_SCORE_FADES_MS;
+	s->failure_score = s->failure_score / fading + (double)failures;
 	s->losses = s->losses / fading + (double)lost;
 	s->has_left = !hap_gets_clients(row) || (failures == 0 && s->has_left);
 	s->is_cleared = s->has_left || (failures == 0 && s->is_cleared);
@@ -176,7 +176,7 @@ static void request_meters_read_servers(struct history_row *const *rows,
 		const bool was_silent = own->meter.backlog.hung > 0 &&
 					r->previous.ms - server->silence.ms >= SERVED_PAUSE_MS;
 		if (was_silent) {
-			server->trail.blame += (double)own->meter.backlog.hung;
+			server->trail.failure_score += (double)own->meter.backlog.hung;
 			server->trail.is_cleared = !is_used || server->trail.keeps_up;
 		}
 		requests_add_server(own->served, &server->silence, row,
@@ -223,21 +223,21 @@ static bool request_meters_is_cause_gone(struct request_meter *meter,
 		const struct hap_row *row = (served->proxy - served->servers)[i].row;
 		has_server |= hap_gets_clients(row) && !hap_is_turning(row);
 		if (rows[i]->trail.is_cleared)
-			cleared += rows[i]->trail.blame;
+			cleared += rows[i]->trail.failure_score;
 		else if (hap_is_turning(row))
-			leaving += rows[i]->trail.blame;
+			leaving += rows[i]->trail.failure_score;
 		else
-			staying += rows[i]->trail.blame;
+			staying += rows[i]->trail.failure_score;
 	}
 	const struct failure_mode *mode = requests_mode_at(meter->series.latest);
-	meter->series.is_failing_over = has_server && leaving > BLAME_TIMES * staying;
+	meter->series.is_failing_over = has_server && leaving > FAILURE_SCORE_TIMES * staying;
 	if (!has_server || meter->is_hanging)
 		return false;
 	if (mode->of == SERVED_AFTER_DOWN)
 		return !meter->has_failed;
 	const bool is_of_server = mode->is_of_server || mode->of == SERVED_HANGING;
 	return (is_of_server || !judge_is_alarmed(meter->series.tracks)) &&
-	       cleared > BLAME_TIMES * (staying + leaving);
+	       cleared > FAILURE_SCORE_TIMES * (staying + leaving);
 }
 
 /* Takes the servers' failures so far for history. */
@@ -245,7 +245,7 @@ static void request_meters_clear_servers(struct history_row *const *rows, size_t
 {
 	for (size_t i = 0; i < count; i++) {
 		rows[i]->trail.is_cleared = true;
-		rows[i]->trail.blame = 0;
+		rows[i]->trail.failure_score = 0;
 		if (rows[i]->trail.keeps_up)
 			intermittent_merge(&rows[i]->intermittent);
 		outliers_clear(rows[i]->peer, false);
@@ -683,7 +683,7 @@ void request_meters_judge(struct history *history, const struct cluster *cluster
 		/* Their failures must not also account for those that follow on other servers. */
 		for (size_t i = 0; i < served.servers; i++) {
 			if (rows[i]->trail.is_cleared)
-				rows[i]->trail.blame = 0;
+				rows[i]->trail.failure_score = 0;
 		}
 	}
 	if (judge_is_alarmed(failures) && meter->has_failed && r->success.ms < r->last.ms)

@@ -372,7 +372,7 @@ static void problems_add_causes(struct rule_context *ctx)
 {
 	const struct causes causes = problems_get_causes(ctx);
 	causes_find_reasons(&causes);
-	causes_blame_changes(&causes);
+	causes_find_changes(&causes);
 	causes_add_differences(&causes);
 	causes_deepen_reasons(&causes);
 }

@@ -77,7 +77,7 @@ static const struct {
 	{ PROBLEM_LEFTOVER_CONSTRAINT, "" },
 };
 
-static const char *blame_override_names(const struct problem *p)
+static const char *change_cause_override_names(const struct problem *p)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(overrides); i++) {
 		if (overrides[i].code == p->id)
@@ -87,7 +87,7 @@ static const char *blame_override_names(const struct problem *p)
 }
 
 /* Whether a change has set or lifted an override, for which other rules have the step. */
-static bool blame_is_override(const struct old_value *f)
+static bool change_cause_is_override(const struct old_value *f)
 {
 	if (f->kind == OLD_VALUE_CONSTRAINT)
 		return text_has_prefix(f->name, "cli-");
@@ -101,27 +101,28 @@ static bool blame_is_override(const struct old_value *f)
 /* Resources. */
 
 /* Whether the problem's resource is placed with this one: the members of a group are. */
-static bool blame_is_placed_with(const struct suspects *s, const char *id)
+static bool change_cause_is_placed_with(const struct suspects *s, const char *id)
 {
 	return cib_is_kin(s->cluster->cib, cib_top(s->cluster->cib, s->resource), id);
 }
 
 /* `id` may have the number of an instance. */
-static const struct cib_resource *blame_find_resource(const struct cluster *cluster, const char *id)
+static const struct cib_resource *change_cause_find_resource(const struct cluster *cluster,
+							     const char *id)
 {
 	const size_t index = cluster_resource_first(cluster, id);
 	return index == CLUSTER_NONE ? NULL : cluster->resources[index].cib;
 }
 
-static const struct pcmk_failure *blame_find_failure(const struct suspects *s)
+static const struct pcmk_failure *change_cause_find_failure(const struct suspects *s)
 {
 	const struct pacemaker *pacemaker = s->cluster->pacemaker;
 	const struct pcmk_failure *latest = NULL;
 	for (size_t i = 0; i < pacemaker->failure_count; i++) {
 		const struct pcmk_failure *f = &pacemaker->failures[i];
 		if ((latest == NULL || f->last_change.ms > latest->last_change.ms) &&
-		    cib_is_within(s->cluster->cib, blame_find_resource(s->cluster, f->resource),
-				  s->resource))
+		    cib_is_within(s->cluster->cib,
+				  change_cause_find_resource(s->cluster, f->resource), s->resource))
 			latest = f;
 	}
 	/* A resource that has recovered from a failure can be stopped by something else. */
@@ -132,25 +133,26 @@ static const struct pcmk_failure *blame_find_failure(const struct suspects *s)
 	return is_past ? NULL : latest;
 }
 
-static bool blame_mentions(const char *reason, const char *text)
+static bool change_cause_mentions(const char *reason, const char *text)
 {
 	/* A shorter text, such as "1", is in any message. */
 	return reason != NULL && text != NULL && strlen(text) >= 3 && strstr(reason, text) != NULL;
 }
 
 /* Whether a change can make an operation fail. */
-static enum fit blame_fit_failure(const struct suspects *s, const struct old_value *f)
+static enum fit change_cause_fit_failure(const struct suspects *s, const struct old_value *f)
 {
 	const struct pcmk_failure *failure = s->failure;
-	const struct cib_resource *failed = blame_find_resource(s->cluster, failure->resource);
+	const struct cib_resource *failed =
+		change_cause_find_resource(s->cluster, failure->resource);
 	const bool is_timeout = same_text(f->name, "timeout");
 	if (f->kind == OLD_VALUE_DEFAULT)
 		return is_timeout && pacemaker_has_timed_out(failure) ? FIT_IF_RECENT : FIT_NONE;
 	if (!cib_is_kin(s->cluster->cib, failed, f->owner))
 		return FIT_NONE;
 	if (f->kind == OLD_VALUE_PARAMETER)
-		return blame_mentions(failure->exit_reason, f->name) ||
-				       blame_mentions(failure->exit_reason, f->is)
+		return change_cause_mentions(failure->exit_reason, f->name) ||
+				       change_cause_mentions(failure->exit_reason, f->is)
 			       ? FIT_NAMED
 			       : FIT_IF_RECENT;
 	const size_t task_len = strlen(text_or(failure->task, ""));
@@ -164,30 +166,31 @@ static enum fit blame_fit_failure(const struct suspects *s, const struct old_val
 	return pacemaker_has_timed_out(failure) && !is_longer ? FIT_NAMED : FIT_NONE;
 }
 
-static bool blame_set_names(const struct suspects *s, const struct cib_set *set)
+static bool change_cause_set_names(const struct suspects *s, const struct cib_set *set)
 {
 	for (size_t i = 0; i < set->resource_count; i++) {
-		if (blame_is_placed_with(s, set->resources[i]))
+		if (change_cause_is_placed_with(s, set->resources[i]))
 			return true;
 	}
 	return false;
 }
 
-static bool blame_constraint_names(const struct suspects *s, const struct old_value *f)
+static bool change_cause_constraint_names(const struct suspects *s, const struct old_value *f)
 {
 	const struct cib *cib = s->cluster->cib;
 	size_t count = 0;
 	const char *const *ids =
 		f->owner == NULL ? NULL : cib_expand(&cib->tags, &f->owner, &count);
-	if (blame_set_names(s, &(struct cib_set){ .resources = ids, .resource_count = count }) ||
-	    blame_is_placed_with(s, f->part))
+	if (change_cause_set_names(
+		    s, &(struct cib_set){ .resources = ids, .resource_count = count }) ||
+	    change_cause_is_placed_with(s, f->part))
 		return true;
 	for (size_t i = 0; f->owner == NULL && i < cib->constraint_count; i++) {
 		const struct cib_constraint *c = &cib->constraints[i];
 		if (!same_text(c->id, f->name))
 			continue;
 		for (size_t k = 0; k < c->set_count; k++) {
-			if (blame_set_names(s, &c->sets[k]))
+			if (change_cause_set_names(s, &c->sets[k]))
 				return true;
 		}
 		return c->pattern != NULL;
@@ -196,21 +199,22 @@ static bool blame_constraint_names(const struct suspects *s, const struct old_va
 }
 
 /* An order cannot hold back the resource that it begins with. */
-static bool blame_is_only_first(const struct suspects *s, const struct cib_constraint *c)
+static bool change_cause_is_only_first(const struct suspects *s, const struct cib_constraint *c)
 {
 	for (size_t i = 0; i < c->set_count; i++) {
 		if (i == 0 && c->sets[i].sequential == TRI_FALSE)
 			continue;
 		for (size_t k = i == 0 ? 1 : 0; k < c->sets[i].resource_count; k++) {
-			if (blame_is_placed_with(s, c->sets[i].resources[k]))
+			if (change_cause_is_placed_with(s, c->sets[i].resources[k]))
 				return false;
 		}
 	}
-	return !blame_is_placed_with(s, c->with);
+	return !change_cause_is_placed_with(s, c->with);
 }
 
 /* Whether all that an order waits for has happened. */
-static bool blame_is_order_met(const struct cluster *cluster, const struct cib_constraint *order)
+static bool change_cause_is_order_met(const struct cluster *cluster,
+				      const struct cib_constraint *order)
 {
 	const size_t first = cluster_resource_first(cluster, order->resource);
 	if (first == CLUSTER_NONE ||
@@ -221,7 +225,7 @@ static bool blame_is_order_met(const struct cluster *cluster, const struct cib_c
 }
 
 /* Whether a constraint cannot be what keeps the problem's resource down. */
-static bool blame_is_no_obstacle(const struct suspects *s, const struct old_value *f)
+static bool change_cause_is_no_obstacle(const struct suspects *s, const struct old_value *f)
 {
 	const struct cib *cib = s->cluster->cib;
 	const struct cib_constraint *c =
@@ -229,8 +233,8 @@ static bool blame_is_no_obstacle(const struct suspects *s, const struct old_valu
 	if (c == NULL)
 		return false;
 	if (c->kind == CIB_ORDER)
-		return !cib_is_mandatory(c->score) || blame_is_only_first(s, c) ||
-		       blame_is_order_met(s->cluster, c);
+		return !cib_is_mandatory(c->score) || change_cause_is_only_first(s, c) ||
+		       change_cause_is_order_met(s->cluster, c);
 	/* A mere preference can misplace a VIP, and an edit can have removed a permission. */
 	if (s->problem->id == PROBLEM_VIP_ON_REPLICA ||
 	    s->problem->id == PROBLEM_VIP_WITHOUT_PROXY || f->was != NULL || c->set_count > 0 ||
@@ -238,7 +242,8 @@ static bool blame_is_no_obstacle(const struct suspects *s, const struct old_valu
 		return false;
 	if (c->kind == CIB_COLOCATION)
 		return pcmk_infinity(c->score) == 0 ||
-		       (blame_is_placed_with(s, c->with) && !blame_is_placed_with(s, c->resource));
+		       (change_cause_is_placed_with(s, c->with) &&
+			!change_cause_is_placed_with(s, c->resource));
 	return c->kind == CIB_LOCATION && c->discovery == NULL;
 }
 
@@ -250,8 +255,8 @@ static bool blame_is_no_obstacle(const struct suspects *s, const struct old_valu
 	"node-health-red|node-health-yellow|stonith-enabled|fencing-enabled"
 
 /* Whether the problem's resource is a database or storage with such a replica. */
-static bool blame_has_replica(const struct suspects *s,
-			      bool (*matches)(const struct application_node *replica))
+static bool change_cause_has_replica(const struct suspects *s,
+				     bool (*matches)(const struct application_node *replica))
 {
 	for (size_t i = 0; i < s->cluster->application_count; i++) {
 		const struct application *a = &s->cluster->applications[i];
@@ -265,29 +270,30 @@ static bool blame_has_replica(const struct suspects *s,
 	return false;
 }
 
-static bool blame_is_stale(const struct application_node *replica)
+static bool change_cause_is_stale(const struct application_node *replica)
 {
 	return replica->out_of_sync;
 }
 
 /* Whether a replica is stopped, or has the data and still may not take over. */
-static bool blame_is_held_back(const struct application_node *replica)
+static bool change_cause_is_held_back(const struct application_node *replica)
 {
 	return replica->role == APPLICATION_STOPPED ||
 	       (replica->copy == COPY_BAD && replica->current);
 }
 
 /* Whether a problem can be the scheduler's decision, unlike a full disk or a broken replication link. */
-static bool blame_is_of_placement(const struct suspects *s)
+static bool change_cause_is_of_placement(const struct suspects *s)
 {
 	if (s->problem->under_way)
 		return false;
 	/* Reverting a change of placement could promote the stale replica. */
-	if (blame_has_replica(s, blame_is_stale))
+	if (change_cause_has_replica(s, change_cause_is_stale))
 		return false;
 	switch (s->problem->id) {
 	case PROBLEM_DATA_UNPROTECTED:
-	case PROBLEM_REPLICATION_DEGRADED: return blame_has_replica(s, blame_is_held_back);
+	case PROBLEM_REPLICATION_DEGRADED:
+		return change_cause_has_replica(s, change_cause_is_held_back);
 	case PROBLEM_RESOURCE_STOPPED:
 	case PROBLEM_RESOURCE_NOT_PROMOTED:
 	case PROBLEM_PROMOTED_TOO_FEW:
@@ -299,7 +305,7 @@ static bool blame_is_of_placement(const struct suspects *s)
 }
 
 /* Whether the scheduler reads a node attribute. */
-static bool blame_is_placing_attribute(const struct cib *cib, const char *name)
+static bool change_cause_is_placing_attribute(const struct cib *cib, const char *name)
 {
 	for (size_t i = 0; i < cib->constraint_count; i++) {
 		if (same_text(cib_value(&cib->constraints[i].others, "node-attribute"), name))
@@ -310,22 +316,23 @@ static bool blame_is_placing_attribute(const struct cib *cib, const char *name)
 }
 
 /* Whether a change can keep a resource from running, or from running in the right place. */
-static bool blame_can_misplace(const struct suspects *s, const struct old_value *f)
+static bool change_cause_can_misplace(const struct suspects *s, const struct old_value *f)
 {
-	if (f->kind != OLD_VALUE_PARAMETER && !blame_is_of_placement(s))
+	if (f->kind != OLD_VALUE_PARAMETER && !change_cause_is_of_placement(s))
 		return false;
 	switch (f->kind) {
 	/* DRBD's fencing constraint is the effect of a fault, and protects the data. */
 	case OLD_VALUE_CONSTRAINT:
-		return !cib_is_drbd_fence(f->name) && blame_constraint_names(s, f) &&
-		       !blame_is_no_obstacle(s, f);
+		return !cib_is_drbd_fence(f->name) && change_cause_constraint_names(s, f) &&
+		       !change_cause_is_no_obstacle(s, f);
 	case OLD_VALUE_META:
-		return text_is_choice(PLACING_METAS, f->name) && blame_is_placed_with(s, f->owner);
+		return text_is_choice(PLACING_METAS, f->name) &&
+		       change_cause_is_placed_with(s, f->owner);
 	case OLD_VALUE_DEFAULT: return text_is_choice(PLACING_METAS, f->name);
 	case OLD_VALUE_PROPERTY: return text_is_choice(PLACING_PROPERTIES, f->name);
 	case OLD_VALUE_NODE_ATTRIBUTE:
-		return !blame_is_override(f) &&
-		       blame_is_placing_attribute(s->cluster->cib, f->name);
+		return !change_cause_is_override(f) &&
+		       change_cause_is_placing_attribute(s->cluster->cib, f->name);
 	case OLD_VALUE_PARAMETER: return cib_is_kin(s->cluster->cib, s->resource, f->owner);
 	default: return false;
 	}
@@ -333,13 +340,13 @@ static bool blame_can_misplace(const struct suspects *s, const struct old_value 
 
 /* Fencing. */
 
-static bool blame_is_about_fencing(const struct problem *p)
+static bool change_cause_is_about_fencing(const struct problem *p)
 {
 	return p->id == PROBLEM_NODE_NOT_FENCEABLE || p->id == PROBLEM_FENCING_FAILED;
 }
 
 /* A fence device is seldom used, so a mistake shows long after it was made. */
-static enum fit blame_fit_fencing(const struct suspects *s, const struct old_value *f)
+static enum fit change_cause_fit_fencing(const struct suspects *s, const struct old_value *f)
 {
 	const struct cib_resource *device = cib_resource_find(s->cluster->cib, f->owner);
 	if (f->kind != OLD_VALUE_PARAMETER || device == NULL || !cib_is_fencing(device))
@@ -352,34 +359,35 @@ static enum fit blame_fit_fencing(const struct suspects *s, const struct old_val
 /* Services. */
 
 /* Whether clients do not arrive, although everything seems to run. */
-static bool blame_is_unreached(const struct problem *p)
+static bool change_cause_is_unreached(const struct problem *p)
 {
 	return p->id == PROBLEM_PROBE_FAILED || p->id == PROBLEM_TRAFFIC_STOPPED ||
 	       p->id == PROBLEM_VIP_UNREACHABLE || p->id == PROBLEM_VIP_UNHELD;
 }
 
-static bool blame_has_proxy(const struct suspects *s, const char *name)
+static bool change_cause_has_proxy(const struct suspects *s, const char *name)
 {
 	return map_get(&s->proxies, name) != MAP_NONE;
 }
 
 /* Whether a resource is a VIP that clients miss, or runs the servers of a failing backend. */
-static bool blame_serves(const struct suspects *s, const char *id)
+static bool change_cause_serves(const struct suspects *s, const char *id)
 {
 	const struct cluster *c = s->cluster;
 	const struct cib_resource *r = cib_resource_find(c->cib, id);
 	if (r != NULL && cib_is_address_agent(r->agent))
-		return blame_is_unreached(s->problem);
+		return change_cause_is_unreached(s->problem);
 	for (size_t i = 0; i < c->service_count; i++) {
 		const struct cluster_service *service = &c->services[i];
-		if (service->resource != CLUSTER_NONE && blame_has_proxy(s, service->backend) &&
+		if (service->resource != CLUSTER_NONE &&
+		    change_cause_has_proxy(s, service->backend) &&
 		    cib_is_kin(c->cib, c->resources[service->resource].cib, id))
 			return true;
 	}
 	return false;
 }
 
-static bool blame_row_has(const struct hap_row *row, const struct old_value *f)
+static bool change_cause_row_has(const struct hap_row *row, const struct old_value *f)
 {
 	if (same_text(f->name, "address"))
 		return same_text(row->texts[HAP_ADDR], f->is);
@@ -388,27 +396,28 @@ static bool blame_row_has(const struct hap_row *row, const struct old_value *f)
 }
 
 /* Whether a runtime command is still in effect in some HAProxy. */
-static bool blame_is_runtime_in_effect(const struct cluster *cluster, const struct old_value *f)
+static bool change_cause_is_runtime_in_effect(const struct cluster *cluster,
+					      const struct old_value *f)
 {
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		const struct hap_row *row = cluster->proxies[i].row;
 		if (same_text(row->proxy, f->owner) &&
 		    (f->part == NULL ? row->type == HAP_FRONTEND : same_text(row->name, f->part)) &&
-		    blame_row_has(row, f))
+		    change_cause_row_has(row, f))
 			return true;
 	}
 	return false;
 }
 
 /* Whether a problem is about the way of requests through HAProxy. */
-static bool blame_is_of_haproxy(const struct problem *p)
+static bool change_cause_is_of_haproxy(const struct problem *p)
 {
 	return p->about.proxy != NULL || p->about.kind == ENTITY_HAPROXY ||
-	       p->id == PROBLEM_NODE_SERVERS_DOWN || blame_is_unreached(p);
+	       p->id == PROBLEM_NODE_SERVERS_DOWN || change_cause_is_unreached(p);
 }
 
 /* Whether the failing host has shown a reason that no setting of the cluster accounts for. */
-static bool blame_is_explained(const struct suspects *s)
+static bool change_cause_is_explained(const struct suspects *s)
 {
 	const struct reason *reason = s->problem->reason;
 	if (reason == NULL)
@@ -428,47 +437,50 @@ static bool blame_is_explained(const struct suspects *s)
 		break;
 	default: break;
 	}
-	return blame_is_of_haproxy(s->problem) && reason->unit != NULL &&
+	return change_cause_is_of_haproxy(s->problem) && reason->unit != NULL &&
 	       service_is_down(reason->unit);
 }
 
 /* Settings. */
 
-static enum fit blame_fit(const struct suspects *s, const struct old_value *f)
+static enum fit change_cause_fit(const struct suspects *s, const struct old_value *f)
 {
 	if (f->kind == OLD_VALUE_RUNTIME)
-		return blame_is_of_haproxy(s->problem) && blame_has_proxy(s, f->owner) &&
-				       blame_is_runtime_in_effect(s->cluster, f) &&
-				       !blame_is_explained(s)
+		return change_cause_is_of_haproxy(s->problem) &&
+				       change_cause_has_proxy(s, f->owner) &&
+				       change_cause_is_runtime_in_effect(s->cluster, f) &&
+				       !change_cause_is_explained(s)
 			       ? FIT_IF_RECENT
 			       : FIT_NONE;
-	if (s->cluster->cib == NULL || blame_is_explained(s))
+	if (s->cluster->cib == NULL || change_cause_is_explained(s))
 		return FIT_NONE;
 	/* Ruling a constraint out is faster than searching the CIB for it. */
-	if (f->kind == OLD_VALUE_CONSTRAINT && (s->resource == NULL || !blame_can_misplace(s, f)))
+	if (f->kind == OLD_VALUE_CONSTRAINT &&
+	    (s->resource == NULL || !change_cause_can_misplace(s, f)))
 		return FIT_NONE;
 	if (!old_values_is_in_effect(f, s->cluster->cib))
 		return FIT_NONE;
-	if (blame_is_about_fencing(s->problem))
-		return blame_fit_fencing(s, f);
+	if (change_cause_is_about_fencing(s->problem))
+		return change_cause_fit_fencing(s, f);
 	if (s->failure != NULL)
-		return blame_fit_failure(s, f);
-	const bool fits = s->resource != NULL
-				  ? blame_can_misplace(s, f)
-				  : f->kind == OLD_VALUE_PARAMETER && blame_serves(s, f->owner);
+		return change_cause_fit_failure(s, f);
+	const bool fits = s->resource != NULL ? change_cause_can_misplace(s, f)
+					      : f->kind == OLD_VALUE_PARAMETER &&
+							change_cause_serves(s, f->owner);
 	return fits ? FIT_IF_RECENT : FIT_NONE;
 }
 
 /* Whether a change was made at most `soon_ms` before the problem began, and at most `late_ms` after that. */
-static bool blame_is_timely(const struct suspects *s, int64_t at_ms, int64_t soon_ms,
-			    int64_t late_ms)
+static bool change_cause_is_timely(const struct suspects *s, int64_t at_ms, int64_t soon_ms,
+				   int64_t late_ms)
 {
 	if (s->onset_ms == CLOCK_UNKNOWN)
 		return s->causes->now_ms - at_ms <= MAX(soon_ms, HAPROXY_SOON_MS);
 	return at_ms <= s->onset_ms + late_ms && s->onset_ms - at_ms <= soon_ms;
 }
 
-static bool blame_is_plausible(const struct suspects *s, const struct old_value *f, enum fit fit)
+static bool change_cause_is_plausible(const struct suspects *s, const struct old_value *f,
+				      enum fit fit)
 {
 	/* All was well after this change, when this holter began to watch. */
 	if (f->is_recalled && s->was_watched && (fit != FIT_NAMED || f->is_return))
@@ -477,24 +489,25 @@ static bool blame_is_plausible(const struct suspects *s, const struct old_value 
 	if (f->is_return)
 		return (s->failure != NULL ||
 			(f->kind == OLD_VALUE_CONSTRAINT && f->was == NULL)) &&
-		       blame_is_timely(s, f->at_ms, AT_ONCE_MS, CLOCK_SECOND_MS);
+		       change_cause_is_timely(s, f->at_ms, AT_ONCE_MS, CLOCK_SECOND_MS);
 	int64_t soon_ms = f->kind == OLD_VALUE_RUNTIME ? HAPROXY_SOON_MS : CIB_SOON_MS;
 	if (fit == FIT_NAMED)
 		soon_ms = INT64_MAX;
-	return blame_is_timely(s, f->at_ms, soon_ms,
-			       s->failure != NULL && !f->is_recalled ? CLOCKS_MS : NOTICED_MS);
+	return change_cause_is_timely(s, f->at_ms, soon_ms,
+				      s->failure != NULL && !f->is_recalled ? CLOCKS_MS
+									    : NOTICED_MS);
 }
 
 /* The change that fits best, and among those the latest; or NULL. */
-static const struct old_value *blame_find_setting(const struct suspects *s)
+static const struct old_value *change_cause_find_setting(const struct suspects *s)
 {
 	const struct history *history = s->causes->history;
 	const struct old_value *best = NULL;
 	enum fit best_fit = FIT_NONE;
 	for (size_t i = 0; history != NULL && i < old_values_count(&history->old_values); i++) {
 		const struct old_value *f = old_values_at(&history->old_values, i);
-		const enum fit fit = blame_fit(s, f);
-		if (fit == FIT_NONE || fit < best_fit || !blame_is_plausible(s, f, fit) ||
+		const enum fit fit = change_cause_fit(s, f);
+		if (fit == FIT_NONE || fit < best_fit || !change_cause_is_plausible(s, f, fit) ||
 		    (best != NULL && fit == best_fit && f->at_ms < best->at_ms))
 			continue;
 		best = f;
@@ -506,33 +519,33 @@ static const struct old_value *blame_find_setting(const struct suspects *s)
 /* Files. */
 
 /* A host can have several HAProxys, and a file without what fails is another one's. */
-static bool blame_is_file_of(const struct suspects *s, const struct network_facts *facts)
+static bool change_cause_is_file_of(const struct suspects *s, const struct network_facts *facts)
 {
 	for (size_t i = 0; i < facts->proxy_count; i++) {
-		if (blame_has_proxy(s, facts->proxies[i].name))
+		if (change_cause_has_proxy(s, facts->proxies[i].name))
 			return true;
 	}
 	return facts->proxy_count == 0;
 }
 
 /* Whether a section of haproxy.cfg, such as "backend web" or "defaults", affects what fails. */
-static bool blame_is_section_of(const struct suspects *s, const struct network_facts *facts,
-				const char *section)
+static bool change_cause_is_section_of(const struct suspects *s, const struct network_facts *facts,
+				       const char *section)
 {
 	if (s->proxies.used == 0)
 		return true;
 	if (section == NULL || !text_has_prefix_of("frontend |backend |listen ", section))
-		return blame_is_file_of(s, facts);
+		return change_cause_is_file_of(s, facts);
 	const char *name = strchr(section, ' ') + 1;
 	for (size_t i = 0; i < facts->proxy_count; i++) {
 		if (same_text(facts->proxies[i].name, name) &&
-		    blame_has_proxy(s, facts->proxies[i].backend))
+		    change_cause_has_proxy(s, facts->proxies[i].backend))
 			return true;
 	}
-	return blame_has_proxy(s, name);
+	return change_cause_has_proxy(s, name);
 }
 
-static enum edit_effect blame_needed_effect(const struct problem *p)
+static enum edit_effect change_cause_needed_effect(const struct problem *p)
 {
 	switch (p->id) {
 	case PROBLEM_BACKEND_DEGRADED:
@@ -550,7 +563,7 @@ static enum edit_effect blame_needed_effect(const struct problem *p)
 }
 
 /* Whether an edited line is that of a server that passes its checks. */
-static bool blame_is_of_healthy_server(const struct suspects *s, const char *line)
+static bool change_cause_is_of_healthy_server(const struct suspects *s, const char *line)
 {
 	if (line == NULL || !text_has_prefix(line, "server "))
 		return false;
@@ -559,46 +572,47 @@ static bool blame_is_of_healthy_server(const struct suspects *s, const char *lin
 	for (size_t i = 0; i < s->cluster->odd_proxy_count; i++) {
 		const struct hap_row *row = s->cluster->proxies[s->cluster->odd_proxies[i]].row;
 		if (same_text(row->name, name) &&
-		    (s->proxies.used == 0 || blame_has_proxy(s, row->proxy)))
+		    (s->proxies.used == 0 || change_cause_has_proxy(s, row->proxy)))
 			return false;
 	}
 	return true;
 }
 
 /* Whether an edit concerns what fails, and was made shortly before. */
-static bool blame_edit_coincides(const struct suspects *s, const struct network_facts *facts,
-				 const struct network_edit *edit)
+static bool change_cause_edit_coincides(const struct suspects *s, const struct network_facts *facts,
+					const struct network_edit *edit)
 {
 	const struct problem *p = s->problem;
 	const bool is_known = edit->was != NULL || edit->is != NULL;
 	if (edit->program == EDIT_HAPROXY && !edit->is_loaded)
 		return p->id == PROBLEM_HAPROXY_CONF_INVALID && facts->haproxy_error != NULL;
 	if ((!is_known && s->was_watched) ||
-	    !blame_is_timely(s, edit->at_ms, is_known ? HAPROXY_SOON_MS : AT_ONCE_MS, NOTICED_MS))
+	    !change_cause_is_timely(s, edit->at_ms, is_known ? HAPROXY_SOON_MS : AT_ONCE_MS,
+				    NOTICED_MS))
 		return false;
 	if (edit->program == EDIT_KEEPALIVED)
 		return p->id == PROBLEM_VRRP_FAULT || p->id == PROBLEM_VIP_SHARED ||
-		       blame_is_unreached(p);
-	return blame_is_of_haproxy(p) && blame_is_section_of(s, facts, edit->section);
+		       change_cause_is_unreached(p);
+	return change_cause_is_of_haproxy(p) && change_cause_is_section_of(s, facts, edit->section);
 }
 
-static bool blame_edit_can_cause(const struct suspects *s, const struct network_edit *edit)
+static bool change_cause_edit_can_cause(const struct suspects *s, const struct network_edit *edit)
 {
 	const enum problem_code code = s->problem->id;
-	const enum edit_effect needed = blame_needed_effect(s->problem);
+	const enum edit_effect needed = change_cause_needed_effect(s->problem);
 	if (code == PROBLEM_HAPROXY_CONF_INVALID)
 		return true;
 	/* This version was running, so it did not keep HAProxy from starting. */
 	if (code == PROBLEM_HAPROXY_DOWN || code == PROBLEM_HAPROXY_NOT_RESPONDING)
 		return false;
-	if (needed == EDIT_BREAKS_CHECKS && blame_is_of_healthy_server(s, edit->is))
+	if (needed == EDIT_BREAKS_CHECKS && change_cause_is_of_healthy_server(s, edit->is))
 		return false;
-	return (edits_effects(edit) & needed) != 0 && !blame_is_explained(s);
+	return (edits_effects(edit) & needed) != 0 && !change_cause_is_explained(s);
 }
 
 /* Adds each host's first edit that can be the cause, as a struct old_value. Without any, an edit
  * that only coincides becomes a note. */
-static void blame_find_edits(const struct suspects *s, struct vec *changes)
+static void change_cause_find_edits(const struct suspects *s, struct vec *changes)
 {
 	const struct network *network = network_of(s->cluster);
 	struct arena *arena = s->causes->arena;
@@ -620,9 +634,9 @@ static void blame_find_edits(const struct suspects *s, struct vec *changes)
 							  .was = edit->was,
 							  .is = edit->is,
 							  .at_ms = edit->at_ms };
-			if (!blame_edit_coincides(s, facts, edit))
+			if (!change_cause_edit_coincides(s, facts, edit))
 				continue;
-			if (blame_edit_can_cause(s, edit)) {
+			if (change_cause_edit_can_cause(s, edit)) {
 				VEC_PUSH(changes, struct old_value, change);
 				break;
 			}
@@ -637,8 +651,8 @@ static void blame_find_edits(const struct suspects *s, struct vec *changes)
 
 /* Problems. */
 
-static void blame_name(const struct causes *causes, struct problem *p,
-		       const struct old_value *change, int64_t onset_ms)
+static void change_cause_name(const struct causes *causes, struct problem *p,
+			      const struct old_value *change, int64_t onset_ms)
 {
 	struct arena *arena = causes->arena;
 	const char *words = arena_printf(
@@ -649,61 +663,62 @@ static void blame_name(const struct causes *causes, struct problem *p,
 }
 
 /* The rule's own steps are the fallback. */
-static void blame_put_first(const struct causes *causes, struct problem *p, struct remedy *first)
+static void change_cause_put_first(const struct causes *causes, struct problem *p,
+				   struct remedy *first)
 {
 	for (size_t i = 0; i < p->steps.count; i++)
 		remedy_add(first, causes->arena, p->steps.items[i]);
 	p->steps = *first;
 }
 
-static void blame_explain(const struct suspects *s)
+static void change_cause_explain(const struct suspects *s)
 {
 	const struct causes *causes = s->causes;
 	struct problem *p = s->problem;
-	const struct old_value *setting = blame_find_setting(s);
+	const struct old_value *setting = change_cause_find_setting(s);
 	struct remedy reverts = { 0 };
 	struct vec changes = { 0 };
 	if (setting != NULL)
 		VEC_PUSH(&changes, struct old_value, *setting);
 	else
-		blame_find_edits(s, &changes);
+		change_cause_find_edits(s, &changes);
 	VEC_FOREACH (const struct old_value, found, &changes) {
 		const struct old_value *change = old_values_copy(found, causes->arena);
 		if (p->change == NULL) {
 			p->change = change;
-			blame_name(causes, p, change, s->onset_ms);
+			change_cause_name(causes, p, change, s->onset_ms);
 		}
-		if (!blame_is_override(change) && p->id != PROBLEM_HAPROXY_CONF_INVALID)
+		if (!change_cause_is_override(change) && p->id != PROBLEM_HAPROXY_CONF_INVALID)
 			revert_add_step(&reverts, s->cluster, change, causes->arena);
 	}
 	if (p->change != NULL && p->reason != NULL && p->reason->kind == REASON_UNKNOWN)
 		p->reason = NULL;
-	blame_put_first(causes, p, &reverts);
+	change_cause_put_first(causes, p, &reverts);
 	vec_done(&changes);
 }
 
-static size_t blame_root(const struct causes *causes, size_t problem)
+static size_t change_cause_root(const struct causes *causes, size_t problem)
 {
 	while (causes->problems[problem].cause != PROBLEM_NO_CAUSE)
 		problem = causes->problems[problem].cause;
 	return problem;
 }
 
-static void blame_find_resource_facts(struct suspects *s)
+static void change_cause_find_resource_facts(struct suspects *s)
 {
 	const char *id = subject_resource(&s->problem->about);
 	const size_t index = cluster_resource_first(s->cluster, id);
 	if (index == CLUSTER_NONE || s->cluster->resources[index].cib == NULL)
 		return;
 	s->resource = s->cluster->resources[index].cib;
-	s->failure = blame_find_failure(s);
+	s->failure = change_cause_find_failure(s);
 	if (s->failure != NULL && s->failure->last_change.ms != CLOCK_UNKNOWN)
 		s->onset_ms = s->failure->last_change.ms;
 	else if (s->onset_ms == CLOCK_UNKNOWN)
 		s->onset_ms = s->cluster->resources[index].since_ms;
 }
 
-static void blame_root_cause(const struct causes *causes, size_t root)
+static void change_cause_root_cause(const struct causes *causes, size_t root)
 {
 	const struct history *history = causes->history;
 	struct problem *p = &causes->problems[root];
@@ -717,16 +732,16 @@ static void blame_root_cause(const struct causes *causes, size_t root)
 	};
 	for (size_t i = 0; i < causes->count; i++) {
 		const char *proxy = causes->problems[i].about.proxy;
-		if (proxy != NULL && blame_root(causes, i) == root)
+		if (proxy != NULL && change_cause_root(causes, i) == root)
 			map_add(&s.proxies, proxy, i);
 	}
-	blame_find_resource_facts(&s);
-	blame_explain(&s);
+	change_cause_find_resource_facts(&s);
+	change_cause_explain(&s);
 	map_done(&s.proxies);
 }
 
-static bool blame_has_set(const struct cluster *cluster, const struct problem *p,
-			  const struct old_value *f, const char *names)
+static bool change_cause_has_set(const struct cluster *cluster, const struct problem *p,
+				 const struct old_value *f, const char *names)
 {
 	if (f->kind == OLD_VALUE_CONSTRAINT)
 		return p->id == PROBLEM_LEFTOVER_CONSTRAINT && same_text(f->name, p->subject);
@@ -738,13 +753,13 @@ static bool blame_has_set(const struct cluster *cluster, const struct problem *p
 		return f->kind == OLD_VALUE_NODE_ATTRIBUTE && same_text(f->owner, p->about.name);
 	default:
 		return f->kind == OLD_VALUE_META &&
-		       cib_is_kin(cluster->cib, blame_find_resource(cluster, p->about.name),
+		       cib_is_kin(cluster->cib, change_cause_find_resource(cluster, p->about.name),
 				  f->owner);
 	}
 }
 
 /* The text of an override says what was set; who set it matters there only in an outage. */
-static void blame_override(const struct causes *causes, struct problem *p, const char *names)
+static void change_cause_override(const struct causes *causes, struct problem *p, const char *names)
 {
 	const struct cib *cib = causes->cluster->cib;
 	const struct history *history = causes->history;
@@ -752,15 +767,15 @@ static void blame_override(const struct causes *causes, struct problem *p, const
 		history == NULL || cib == NULL ? 0 : old_values_count(&history->old_values);
 	for (size_t i = count; i-- > 0 && p->change == NULL;) {
 		const struct old_value *f = old_values_at(&history->old_values, i);
-		if (f->is != NULL && blame_has_set(causes->cluster, p, f, names) &&
+		if (f->is != NULL && change_cause_has_set(causes->cluster, p, f, names) &&
 		    old_values_is_in_effect(f, cib))
 			p->change = old_values_copy(f, causes->arena);
 	}
 	if (p->change != NULL && p->severity == SEVERITY_CRITICAL)
-		blame_name(causes, p, p->change, CLOCK_UNKNOWN);
+		change_cause_name(causes, p, p->change, CLOCK_UNKNOWN);
 }
 
-static bool blame_has_changes(const struct causes *causes)
+static bool change_cause_has_changes(const struct causes *causes)
 {
 	const struct network *network = network_of(causes->cluster);
 	for (size_t i = 0; i < network->host_count; i++) {
@@ -770,34 +785,36 @@ static bool blame_has_changes(const struct causes *causes)
 	return causes->history != NULL && old_values_count(&causes->history->old_values) > 0;
 }
 
-static bool blame_is_root_cause(const struct problem *p)
+static bool change_cause_is_root_cause(const struct problem *p)
 {
 	return p->cause == PROBLEM_NO_CAUSE && !p->over && p->severity >= SEVERITY_WARNING &&
 	       p->kind != PROBLEM_UNREAD && !problem_is_own_fault(p) &&
 	       p->id != PROBLEM_FAILED_ACTION_OLD && p->id != PROBLEM_STOPGAP_LEFT;
 }
 
-void causes_blame_changes(const struct causes *causes)
+void causes_find_changes(const struct causes *causes)
 {
 	size_t roots = 0;
 	size_t overridden = 0;
-	if (!blame_has_changes(causes))
+	if (!change_cause_has_changes(causes))
 		return;
 	for (size_t i = 0; i < causes->count; i++) {
 		struct problem *p = &causes->problems[i];
-		const char *names = blame_override_names(p);
+		const char *names = change_cause_override_names(p);
 		if (names != NULL && overridden++ < CAUSES_EXAMINED_MOST)
-			blame_override(causes, p, names);
-		else if (names == NULL && blame_is_root_cause(p) && roots++ < CAUSES_EXAMINED_MOST)
-			blame_root_cause(causes, i);
+			change_cause_override(causes, p, names);
+		else if (names == NULL && change_cause_is_root_cause(p) &&
+			 roots++ < CAUSES_EXAMINED_MOST)
+			change_cause_root_cause(causes, i);
 	}
 }
 
 bool causes_may_be_in_cib(const struct problem *problem)
 {
-	if (blame_override_names(problem) != NULL)
+	if (change_cause_override_names(problem) != NULL)
 		return problem->severity >= SEVERITY_WARNING;
-	return blame_is_root_cause(problem) &&
-	       (subject_resource(&problem->about) != NULL || blame_is_about_fencing(problem) ||
-		blame_is_unreached(problem) || problem->id == PROBLEM_BACKEND_DOWN);
+	return change_cause_is_root_cause(problem) &&
+	       (subject_resource(&problem->about) != NULL ||
+		change_cause_is_about_fencing(problem) || change_cause_is_unreached(problem) ||
+		problem->id == PROBLEM_BACKEND_DOWN);
 }
