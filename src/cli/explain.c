@@ -129,38 +129,38 @@ static void explain_print_steps(struct sheet *sheet, const struct digest_help *h
 	}
 }
 
-/* Prints what the other lines of a story add to it. */
-static void explain_print_parts(struct explain *explain, const struct digest_entry *story)
+/* Prints what the other lines of a summary add to it. */
+static void explain_print_parts(struct explain *explain, const struct digest_entry *summary)
 {
 	VEC_FOREACH (struct digest_entry *, at, &explain->digest->entries) {
 		struct digest_entry *part = *at;
-		if (part->story != story)
+		if (part->summary != summary)
 			continue;
 		part->is_printed = true;
-		if (part->kind == DIGEST_UNKNOWN && part->line != story->reason_line)
+		if (part->kind == DIGEST_UNKNOWN && part->line != summary->reason_line)
 			explain_print_field(&explain->sheet, "Unknown:", part->line, part->count);
-		else if (!same_text(part->help.means, story->cause.means))
+		else if (!same_text(part->help.means, summary->cause.means))
 			explain_print_field(&explain->sheet, "Also:", part->help.means, 1);
 	}
 }
 
-static void explain_print_story(struct explain *explain, const struct digest_entry *story)
+static void explain_print_summary(struct explain *explain, const struct digest_entry *summary)
 {
 	struct sheet *sheet = &explain->sheet;
-	if (story->reason_line != NULL)
-		explain_print_line(sheet, story->reason_line);
-	explain_print_line(sheet, story->line);
-	explain_print_field(sheet, "Means:", story->help.means, story->count);
-	explain_print_field(sheet, "Reason:", text_or(story->reason, "not in these lines"), 1);
-	const struct digest_help *cause = story->cause.means != NULL || story->cause.step_count > 0
-						  ? &story->cause
-						  : &story->usual;
-	if (story->reason != NULL || cause->means != NULL)
+	if (summary->reason_line != NULL)
+		explain_print_line(sheet, summary->reason_line);
+	explain_print_line(sheet, summary->line);
+	explain_print_field(sheet, "Means:", summary->help.means, summary->count);
+	explain_print_field(sheet, "Reason:", text_or(summary->reason, "not in these lines"), 1);
+	const struct digest_help *cause =
+		summary->cause.means != NULL || summary->cause.step_count > 0 ? &summary->cause
+									      : &summary->usual;
+	if (summary->reason != NULL || cause->means != NULL)
 		explain_print_field(
 			sheet, "Cause:",
 			text_or(cause->means, "unknown: holter does not know this reason"), 1);
-	explain_print_parts(explain, story);
-	explain_print_steps(sheet, cause->step_count > 0 ? cause : &story->help);
+	explain_print_parts(explain, summary);
+	explain_print_steps(sheet, cause->step_count > 0 ? cause : &summary->help);
 }
 
 /* Prints the unknown lines together, after the others. */
@@ -191,12 +191,12 @@ static void explain_print(struct explain *explain)
 		struct digest_entry *entry = *at;
 		/* A single line is explained even if it is harmless. */
 		if (entry->is_printed || entry->kind == DIGEST_UNKNOWN ||
-		    (entry->story != NULL && !entry->story->is_printed) ||
+		    (entry->summary != NULL && !entry->summary->is_printed) ||
 		    (entry->kind == DIGEST_HARMLESS && explain->digest->counts.lines > 1))
 			continue;
 		entry->is_printed = true;
-		if (entry->kind == DIGEST_STORY) {
-			explain_print_story(explain, entry);
+		if (entry->kind == DIGEST_SUMMARY) {
+			explain_print_summary(explain, entry);
 		} else {
 			explain_print_line(&explain->sheet, entry->line);
 			explain_print_field(&explain->sheet, "Means:", entry->help.means,

@@ -194,14 +194,14 @@ static void handover_add_actions(struct handover *handover, const struct setting
 }
 
 /* Adds an event and all its consequences as one line, with the worst severity among them. */
-static void handover_add_story(struct handover *handover, const struct incidents *incidents,
+static void handover_add_group(struct handover *handover, const struct incidents *incidents,
 			       size_t root)
 {
 	const struct timeline *timeline = incidents->timeline;
-	const struct stories *stories = &incidents->stories;
+	const struct event_groups *groups = &incidents->groups;
 	enum severity severity = timeline->events[root].severity;
 	char words[1024];
-	for (size_t at = stories->first[root]; at != TIMELINE_NO_CAUSE; at = stories->next[at])
+	for (size_t at = groups->first[root]; at != TIMELINE_NO_CAUSE; at = groups->next[at])
 		severity = severity_worse(severity, timeline->events[at].severity);
 	handover_add(handover,
 		     &(struct handover_item){
@@ -210,7 +210,7 @@ static void handover_add_story(struct handover *handover, const struct incidents
 			     .severity = severity,
 			     .subject = timeline->events[root].subject,
 			     .named = true,
-			     .text = story_words(timeline, stories, root, words, sizeof(words)),
+			     .text = event_group_text(timeline, groups, root, words, sizeof(words)),
 		     });
 }
 
@@ -249,8 +249,8 @@ static void handover_add_past(struct handover *handover, const struct settings *
 		const size_t of = incidents->of[i];
 		if (of != INCIDENT_NONE && incidents->items[of].main == i)
 			handover_add_incident(handover, incidents, &incidents->items[of]);
-		else if (of == INCIDENT_NONE && incidents->stories.roots[i] == i)
-			handover_add_story(handover, incidents, i);
+		else if (of == INCIDENT_NONE && incidents->groups.roots[i] == i)
+			handover_add_group(handover, incidents, i);
 	}
 	if (outages.timeline->assumed.is_used)
 		handover_note(handover, "%s", time_zones_describe(&outages.timeline->assumed));

@@ -41,7 +41,7 @@ struct past_outages past_outages_read_live(struct past *past, struct past *recor
 					   const struct cluster_settings *cluster,
 					   const struct timeline_span *span, int64_t now_ms);
 
-/* past_outages_read() for a caller that uses only the events and their stories. It does not compute the status of each scheduler input. */
+/* past_outages_read() for a caller that uses only the events and their groups. It does not compute the status of each scheduler input. */
 struct past_outages past_outages_read_events(struct past *past,
 					     const struct cluster_settings *cluster,
 					     const struct timeline_span *span, int64_t now_ms);

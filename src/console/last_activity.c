@@ -13,8 +13,8 @@
 #include "diagnosis/changes/events.h"
 #include "views/view.h"
 
-#define WORD     "looked "
-#define STORY_MS ((int64_t)3600 * 1000)
+#define WORD          "looked "
+#define GROUP_SPAN_MS ((int64_t)3600 * 1000)
 
 void last_activity_save(int64_t looked_ms, struct bytes *out)
 {
@@ -44,10 +44,11 @@ const char *last_activity_words(const struct world *world, int64_t looked_ms, st
 	if (looked_ms == CLOCK_UNKNOWN || away_ms < LOOKED_AWAY_MS || wc == NULL ||
 	    world->past != NULL)
 		return NULL;
-	/* Events from before the start are sorted by story, so that an older one may be before a newer one. */
+	/* Events from before the start are sorted by event group, so that an older one may be
+	 * before a newer one. */
 	for (size_t i = 0; i < events_count(wc->events); i++) {
 		const struct event *event = events_newest(wc->events, i);
-		if (event->wall_ms < looked_ms - STORY_MS)
+		if (event->wall_ms < looked_ms - GROUP_SPAN_MS)
 			break;
 		if (event->wall_ms <= looked_ms || event->part == EVENT_BELOW)
 			continue;

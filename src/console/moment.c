@@ -115,7 +115,7 @@ static bool moment_replay_selected(struct screen *screen, const struct world *wo
 	if (row == event_rows_count(wc->events))
 		return false;
 	const struct event *event = event_rows_at(wc->events, row).event;
-	int64_t into_ms = event->part == EVENT_STORY ? INTO_INCIDENT_MS : 0;
+	int64_t into_ms = event->part == EVENT_SUMMARY ? INTO_INCIDENT_MS : 0;
 	if (event->lasted_ms > 0)
 		into_ms = MIN(into_ms, event->lasted_ms / 2);
 	moment_replay(screen, MIN(event->wall_ms + into_ms, world->now_ms));

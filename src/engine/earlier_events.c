@@ -233,7 +233,8 @@ static enum severity earlier_events_severity(const char *word)
 	return SEVERITY_INFO;
 }
 
-/* Returns the id of the group of an event: its incident, else its story. That is the id of the group's main event. */
+/* Returns the id of the group of an event: its incident, else its first cause. That is the id of
+ * the group's main event. */
 static const char *earlier_events_group(const struct row *row)
 {
 	return row->cells[EVENTS_WIRE_INCIDENT][0] != '\0' ? row->cells[EVENTS_WIRE_INCIDENT]
@@ -245,7 +246,7 @@ static struct event *earlier_events_add(struct event_list *past, const struct ro
 {
 	const char *subject = row->cells[EVENTS_WIRE_SUBJECT];
 	enum timeline_kind kind = change_kind_find(row->cells[EVENTS_WIRE_KIND]);
-	const char *text = part != EVENT_STORY ? row->cells[EVENTS_WIRE_TEXT]
+	const char *text = part != EVENT_SUMMARY ? row->cells[EVENTS_WIRE_TEXT]
 			   : row->cells[EVENTS_WIRE_INCIDENT_TOLD][0] != '\0'
 				   ? row->cells[EVENTS_WIRE_INCIDENT_TOLD]
 				   : row->cells[EVENTS_WIRE_TOLD];
@@ -260,10 +261,10 @@ static struct event *earlier_events_add(struct event_list *past, const struct ro
 		event_set_owner(event, strcspn(subject, "/"));
 	event->is_grave = row->is_grave;
 	event->is_failed_stop = row->is_failed_stop;
-	if (part == EVENT_STORY && row->incident.headline != NULL)
+	if (part == EVENT_SUMMARY && row->incident.headline != NULL)
 		event_set_incident(event, &row->incident);
-	event->lasted_ms = part == EVENT_STORY ? row->lasted_ms : 0;
-	/* Later events may continue the story, and need its last state. The reason that an agent gives would not fit
+	event->lasted_ms = part == EVENT_SUMMARY ? row->lasted_ms : 0;
+	/* Later events may continue the group, and need its last state. The reason that an agent gives would not fit
 	 * besides. */
 	const bool is_long = kind == TIMELINE_FAILURE || kind == TIMELINE_FENCING_FAILED;
 	char why[EVENT_PARTS_SIZE - 16];
@@ -279,21 +280,21 @@ static struct event *earlier_events_add(struct event_list *past, const struct ro
 	return event;
 }
 
-/* The event list is shown from its end, and a story stands above its events. So these are added first, the newest
- * before the others. `next[i]` is the event before row i in its story. */
-static void earlier_events_add_stories(struct event_list *past, const struct rows *rows)
+/* The event list is shown from its end, and a group stands above its events. So these are added first, the newest
+ * before the others. `next[i]` is the event before row i in its group. */
+static void earlier_events_add_groups(struct event_list *past, const struct rows *rows)
 {
 	const struct row *items = rows->items.items;
 	size_t count = rows->items.count;
 	size_t first = count > RECALLED_MAX ? count - RECALLED_MAX : 0;
 	size_t *next = xcalloc(count, sizeof(*next));
-	struct map newest = { 0 }; /* by story: its newest event */
+	struct map newest = { 0 }; /* by group: its newest event */
 	for (size_t i = first; i < count; i++) {
-		const char *story = earlier_events_group(&items[i]);
-		if (strcmp(items[i].cells[EVENTS_WIRE_ID], story) == 0)
+		const char *group = earlier_events_group(&items[i]);
+		if (strcmp(items[i].cells[EVENTS_WIRE_ID], group) == 0)
 			continue;
-		next[i] = map_get(&newest, story);
-		map_set(&newest, story, i);
+		next[i] = map_get(&newest, group);
+		map_set(&newest, group, i);
 	}
 	for (size_t i = first; i < count; i++) {
 		const char *id = items[i].cells[EVENTS_WIRE_ID];
@@ -306,11 +307,11 @@ static void earlier_events_add_stories(struct event_list *past, const struct row
 				worst, earlier_events_add(past, &items[k], EVENT_BELOW)->severity);
 			is_grave = is_grave || items[k].is_grave;
 		}
-		struct event *story = earlier_events_add(past, &items[i], EVENT_STORY);
+		struct event *group = earlier_events_add(past, &items[i], EVENT_SUMMARY);
 		/* The severity of an incident is that of its worst event. An intended change is no incident. */
 		if (items[i].cells[EVENTS_WIRE_INCIDENT][0] != '\0') {
-			story->severity = severity_worse(story->severity, worst);
-			story->is_grave = is_grave;
+			group->severity = severity_worse(group->severity, worst);
+			group->is_grave = is_grave;
 		}
 	}
 	map_done(&newest);
@@ -346,7 +347,7 @@ bool earlier_events_read(const char *text, size_t len, struct event_list *past,
 	struct rows rows = earlier_events_rows_begin(arena);
 	bool ok = earlier_events_rows_feed(&rows, text, len) && rows.headed;
 	if (ok)
-		earlier_events_add_stories(past, &rows);
+		earlier_events_add_groups(past, &rows);
 	*cover = earlier_events_cover(&rows, false, "");
 	earlier_events_rows_done(&rows);
 	arena_free(arena);
@@ -369,7 +370,7 @@ static void earlier_events_ended(void *owner)
 	struct event_cover cover = { .since_ms = CLOCK_UNKNOWN, .is_partial = true };
 	const bool has_rows = earlier->remark != NULL;
 	if (has_rows) {
-		earlier_events_add_stories(&past, &earlier->rows);
+		earlier_events_add_groups(&past, &earlier->rows);
 		cover = earlier_events_cover(&earlier->rows, earlier->is_recording,
 					     earlier->remark);
 	} else {

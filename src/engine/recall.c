@@ -72,7 +72,8 @@ static void recall_on_events(void *user, const struct event_list *past, const st
 		recalled_old_values(&history->old_values, past, settings);
 	struct event_list unseen = *past;
 	for (size_t i = past->count; recall->until_ms != 0 && i-- > 0;) {
-		if (past->items[i].part == EVENT_STORY && past->items[i].wall_ms < recall->until_ms)
+		if (past->items[i].part == EVENT_SUMMARY &&
+		    past->items[i].wall_ms < recall->until_ms)
 			break;
 		unseen.count = i;
 	}

@@ -54,7 +54,7 @@ void html_charts(FILE *out, const struct world_cluster *wc);
 /* Whether there are events, or a note on the sources that would have reported them. */
 bool html_has_past(const struct world_cluster *wc);
 
-/* The events, newest first, as in `holter events`: a line for each story, with its events folded below. */
+/* The events, newest first, as in `holter events`: a line for each group, with its events folded below. */
 void html_past(FILE *out, const struct world_cluster *wc, const struct html_links *links,
 	       int64_t now_ms, struct arena *arena);
 

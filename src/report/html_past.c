@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The events on the page, each story folded into a line. */
+/* The events on the page, each group folded into a line. */
 
 #include "report/html_parts.h"
 
@@ -16,13 +16,13 @@
 #include "report/tables/table.h"
 #include "report/text_table.h"
 
-#define STORIES_MOST  60
-#define STORIES_FIRST 5 /* visible at once; the others are folded */
-#define BELOW_MOST    30 /* lines below a story */
+#define GROUPS_MOST  60
+#define GROUPS_FIRST 5 /* visible at once; the others are folded */
+#define BELOW_MOST   30 /* lines below a group */
 
-/* Events that were seen at most APART_MS apart are one story, which spans STORY_MS at most. */
-#define APART_MS ((int64_t)15000)
-#define STORY_MS ((int64_t)300000)
+/* Events that were seen at most APART_MS apart are one group, which spans GROUP_SPAN_MS at most. */
+#define APART_MS      ((int64_t)15000)
+#define GROUP_SPAN_MS ((int64_t)300000)
 
 /* Returns the sources of the events and their start, or why earlier ones are unknown: an empty list must not look as if
  * nothing had happened. */
@@ -71,23 +71,25 @@ static void html_past_put_event(FILE *out, const struct world_cluster *wc,
 	arena_free(arena);
 }
 
-/* A story: the rows from `row` to `end`, newest first. `head` is the row that sums it up. */
-struct story {
+/* A group: the rows from `row` to `end`, newest first. `head` is the row that sums it up. */
+struct event_fold {
 	size_t row;
 	size_t end;
 	size_t head;
 };
 
-/* Whether the next older event belongs to the story: it was shortly before, as the links and servers of a lost node, or has the
+/* Whether the next older event belongs to the group: it was shortly before, as the links and servers of a lost node, or has the
  * same subject, as a server that is down before it is up. */
-static bool html_past_belongs_to_story(const struct world_cluster *wc, const struct story *story)
+static bool html_past_belongs_to_group(const struct world_cluster *wc,
+				       const struct event_fold *group)
 {
-	const struct event *event = event_rows_at(wc->events, story->end).event;
-	const struct event *next = event_rows_at(wc->events, story->end - 1).event;
-	return event_rows_at(wc->events, story->end).part == EVENT_SEEN &&
+	const struct event *event = event_rows_at(wc->events, group->end).event;
+	const struct event *next = event_rows_at(wc->events, group->end - 1).event;
+	return event_rows_at(wc->events, group->end).part == EVENT_SEEN &&
 	       (next->wall_ms - event->wall_ms <= APART_MS ||
 		strcmp(next->subject, event->subject) == 0) &&
-	       event_rows_at(wc->events, story->row).event->wall_ms - event->wall_ms <= STORY_MS;
+	       event_rows_at(wc->events, group->row).event->wall_ms - event->wall_ms <=
+		       GROUP_SPAN_MS;
 }
 
 /* What holter could read is no change of the cluster. */
@@ -96,36 +98,37 @@ static bool html_past_is_own(const struct world_cluster *wc, size_t row)
 	return event_rows_at(wc->events, row).event->kind == EVENT_SOURCE;
 }
 
-/* Finds the story that begins at `row`. Of events that were seen, the head is the gravest, and of equals the earliest. */
-static struct story html_past_find_story(const struct world_cluster *wc, size_t row, size_t count)
+/* Finds the group that begins at `row`. Of events that were seen, the head is the gravest, and of equals the earliest. */
+static struct event_fold html_past_find_group(const struct world_cluster *wc, size_t row,
+					      size_t count)
 {
-	struct story story = { row, row + 1, row };
+	struct event_fold group = { row, row + 1, row };
 	if (event_rows_at(wc->events, row).part != EVENT_SEEN) {
-		while (story.end < count &&
-		       event_rows_at(wc->events, story.end).part == EVENT_BELOW)
-			story.end++;
-		return story;
+		while (group.end < count &&
+		       event_rows_at(wc->events, group.end).part == EVENT_BELOW)
+			group.end++;
+		return group;
 	}
-	for (; story.end < count && html_past_belongs_to_story(wc, &story); story.end++) {
-		if (events_table.depth(wc, story.end) == 0 && !html_past_is_own(wc, story.end) &&
-		    (html_past_is_own(wc, story.head) ||
-		     event_rows_at(wc->events, story.end).event->severity >=
-			     event_rows_at(wc->events, story.head).event->severity))
-			story.head = story.end;
+	for (; group.end < count && html_past_belongs_to_group(wc, &group); group.end++) {
+		if (events_table.depth(wc, group.end) == 0 && !html_past_is_own(wc, group.end) &&
+		    (html_past_is_own(wc, group.head) ||
+		     event_rows_at(wc->events, group.end).event->severity >=
+			     event_rows_at(wc->events, group.head).event->severity))
+			group.head = group.end;
 	}
-	return story;
+	return group;
 }
 
 /* Writes the events below the head, the oldest first. Similar events share a line, so that the rows below that are left out. */
 static void html_past_put_below(FILE *out, const struct world_cluster *wc,
-				const struct html_links *links, const struct story *story,
+				const struct html_links *links, const struct event_fold *group,
 				int64_t now_ms)
 {
-	const bool seen = event_rows_at(wc->events, story->row).part == EVENT_SEEN;
+	const bool seen = event_rows_at(wc->events, group->row).part == EVENT_SEEN;
 	size_t count = 0;
-	for (size_t i = story->row; i < story->end; i++) {
-		const size_t row = seen ? story->end - 1 - (i - story->row) : i;
-		if (row == story->head || html_past_is_own(wc, row) ||
+	for (size_t i = group->row; i < group->end; i++) {
+		const size_t row = seen ? group->end - 1 - (i - group->row) : i;
+		if (row == group->head || html_past_is_own(wc, row) ||
 		    (seen && events_table.depth(wc, row) > 0) || count++ >= BELOW_MOST)
 			continue;
 		fputs("<li>", out);
@@ -136,52 +139,52 @@ static void html_past_put_below(FILE *out, const struct world_cluster *wc,
 		fprintf(out, "<li class=\"dim\">and %zu more</li>\n", count - BELOW_MOST);
 }
 
-static bool html_past_has_below(const struct world_cluster *wc, const struct story *story)
+static bool html_past_has_below(const struct world_cluster *wc, const struct event_fold *group)
 {
-	for (size_t row = story->row; row < story->end; row++) {
-		if (row != story->head && (event_rows_at(wc->events, row).part != EVENT_SEEN ||
+	for (size_t row = group->row; row < group->end; row++) {
+		if (row != group->head && (event_rows_at(wc->events, row).part != EVENT_SEEN ||
 					   events_table.depth(wc, row) == 0))
 			return true;
 	}
 	return false;
 }
 
-static void html_past_put_story(FILE *out, const struct world_cluster *wc,
-				const struct html_links *links, const struct story *story,
+static void html_past_put_group(FILE *out, const struct world_cluster *wc,
+				const struct html_links *links, const struct event_fold *group,
 				int64_t now_ms)
 {
-	const bool folds = html_past_has_below(wc, story);
+	const bool folds = html_past_has_below(wc, group);
 	fputs(folds ? "<li><details><summary>" : "<li>", out);
-	html_past_put_event(out, wc, links, story->head, true, now_ms);
+	html_past_put_event(out, wc, links, group->head, true, now_ms);
 	if (!folds) {
 		fputs("</li>\n", out);
 		return;
 	}
 	fputs("</summary>\n<ul>\n", out);
-	html_past_put_below(out, wc, links, story, now_ms);
+	html_past_put_below(out, wc, links, group, now_ms);
 	fputs("</ul></details></li>\n", out);
 }
 
-static void html_past_put_stories(FILE *out, const struct world_cluster *wc,
-				  const struct html_links *links, int64_t now_ms)
+static void html_past_put_groups(FILE *out, const struct world_cluster *wc,
+				 const struct html_links *links, int64_t now_ms)
 {
 	const size_t count = events_table.count(wc);
 	char day[64] = "";
-	size_t stories = 0;
+	size_t groups = 0;
 	fputs("<ul class=\"past\">\n", out);
-	for (size_t row = 0; row < count && stories < STORIES_MOST;) {
-		const struct story story = html_past_find_story(wc, row, count);
-		row = story.end;
-		if (html_past_is_own(wc, story.head))
+	for (size_t row = 0; row < count && groups < GROUPS_MOST;) {
+		const struct event_fold group = html_past_find_group(wc, row, count);
+		row = group.end;
+		if (html_past_is_own(wc, group.head))
 			continue;
-		if (stories++ == STORIES_FIRST)
+		if (groups++ == GROUPS_FIRST)
 			fputs("</ul>\n<details class=\"earlier\"><summary>Earlier</summary>\n"
 			      "<ul class=\"past\">\n",
 			      out);
-		html_past_put_day(out, event_rows_at(wc->events, story.head).event->wall_ms, day);
-		html_past_put_story(out, wc, links, &story, now_ms);
+		html_past_put_day(out, event_rows_at(wc->events, group.head).event->wall_ms, day);
+		html_past_put_group(out, wc, links, &group, now_ms);
 	}
-	fputs(stories > STORIES_FIRST ? "</ul></details>\n" : "</ul>\n", out);
+	fputs(groups > GROUPS_FIRST ? "</ul></details>\n" : "</ul>\n", out);
 }
 
 bool html_has_past(const struct world_cluster *wc)
@@ -196,7 +199,7 @@ void html_past(FILE *out, const struct world_cluster *wc, const struct html_link
 	const char *note = html_past_cover_note(wc, arena);
 	fputs("<section><h2>Recent events</h2>\n", out);
 	if (events_count(wc->events) > 0)
-		html_past_put_stories(out, wc, links, now_ms);
+		html_past_put_groups(out, wc, links, now_ms);
 	if (note != NULL)
 		html_between(out, "<p class=\"dim\">", note, "</p>\n");
 	fputs("</section>\n", out);

@@ -215,7 +215,7 @@ static size_t summary_find_row(const struct world_cluster *wc, const struct subj
 	size_t row = table_find_subject(&events_table, wc, subject);
 	while (row > 0 && row < count && event_rows_at(wc->events, row).part == EVENT_BELOW)
 		row--;
-	return row < count && event_rows_at(wc->events, row).part == EVENT_STORY ? row : count;
+	return row < count && event_rows_at(wc->events, row).part == EVENT_SUMMARY ? row : count;
 }
 
 bool summary_find_incident(const struct world_cluster *wc, const struct subject *subject,

@@ -12,8 +12,8 @@
 #include "base/text.h"
 #include "diagnosis/wording/configured.h"
 #include "history/incident/incidents.h"
+#include "history/timeline/event_group.h"
 #include "history/timeline/events_wire.h"
-#include "history/timeline/story.h"
 #include "history/timeline/timeline.h"
 #include "report/doc.h"
 #include "report/grid.h"
@@ -64,17 +64,17 @@ static bool timeline_is_shown(const struct incidents *incidents, size_t at)
 	return incidents->shown == NULL || incidents->shown[at];
 }
 
-/* Writes the root of a story with a summary of all of it, and below that its other events, in order. */
-static void timeline_put_story(struct report_doc *doc, const struct incidents *incidents,
+/* Writes the root of a group with a summary of all of it, and below that its other events, in order. */
+static void timeline_put_group(struct report_doc *doc, const struct incidents *incidents,
 			       size_t root)
 {
 	const struct timeline *t = incidents->timeline;
-	const struct stories *stories = &incidents->stories;
+	const struct event_groups *groups = &incidents->groups;
 	char words[LINE_SIZE];
-	timeline_put_event(doc, t, root, incident_story_line(incidents, root, words, sizeof(words)),
+	timeline_put_event(doc, t, root, incident_group_line(incidents, root, words, sizeof(words)),
 			   false);
-	struct vec lines = story_lines(t, stories, root);
-	VEC_FOREACH (const struct story_line, line, &lines) {
+	struct vec lines = event_group_lines(t, groups, root);
+	VEC_FOREACH (const struct event_group_line, line, &lines) {
 		const char *text = t->events[line->at].text;
 		if (!timeline_is_shown(incidents, line->at))
 			continue;
@@ -115,18 +115,18 @@ static void timeline_fill_doc(struct report_doc *doc, const void *data)
 {
 	const struct incidents *incidents = data;
 	const struct timeline *t = incidents->timeline;
-	const struct stories *stories = &incidents->stories;
+	const struct event_groups *groups = &incidents->groups;
 	char day[64] = "";
 	doc->title = doc->is_text ? NULL : "Events";
 	doc->has_days = true;
 	doc->lead = "No events found.";
 	for (size_t i = 0; i < t->count; i++) {
-		if (stories->roots[i] != i || !timeline_is_shown(incidents, i))
+		if (groups->roots[i] != i || !timeline_is_shown(incidents, i))
 			continue;
 		doc->lead = NULL;
 		if (timeline_begins_day(t->events[i].at_ms, day, sizeof(day)))
 			report_doc_day(doc, day);
-		timeline_put_story(doc, incidents, i);
+		timeline_put_group(doc, incidents, i);
 	}
 	timeline_put_sources(doc, t);
 }
@@ -218,12 +218,12 @@ static void timeline_put_notes(struct grid *grid, const struct incidents *incide
 	timeline_put_settings(grid, event->settings);
 }
 
-/* For programs that fold events, the first event of a story and the main one of an incident have words for all of it. */
+/* For programs that fold events, the first event of a group and the main one of an incident have words for all of it. */
 static struct grid timeline_grid(const struct incidents *incidents, bool is_wire)
 {
 	struct grid grid = GRID("events", "Events", columns);
 	const struct timeline *t = incidents->timeline;
-	const struct stories *stories = &incidents->stories;
+	const struct event_groups *groups = &incidents->groups;
 	for (size_t i = 0; i < t->count; i++) {
 		const struct timeline_event *event = &t->events[i];
 		const struct incident *incident = incidents->of[i] == INCIDENT_NONE
@@ -245,10 +245,10 @@ static struct grid timeline_grid(const struct incidents *incidents, bool is_wire
 		grid_put(&grid,
 			 event->cause == TIMELINE_NO_CAUSE ? NULL : t->events[event->cause].id);
 		grid_putf(&grid, "%lld", (long long)event->within_ms);
-		grid_put(&grid, t->events[stories->roots[i]].id);
-		grid_put(&grid, stories->roots[i] != i
+		grid_put(&grid, t->events[groups->roots[i]].id);
+		grid_put(&grid, groups->roots[i] != i
 					? NULL
-					: incident_story_line(incidents, i, text, sizeof(text)));
+					: incident_group_line(incidents, i, text, sizeof(text)));
 		grid_put(&grid, event->changed);
 		grid_put(&grid, incident == NULL ? NULL : t->events[incident->main].id);
 		grid_put(&grid, incident == NULL || incident->main != i

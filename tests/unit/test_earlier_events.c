@@ -50,7 +50,7 @@ static void assert_event(const struct events *events, size_t index, const char *
 	assert_int_equal(events_newest(events, index)->part, part);
 }
 
-static void test_a_story_is_listed_above_its_events(void **state)
+static void test_a_group_is_listed_above_its_events(void **state)
 {
 	struct event_list past = { 0 };
 	struct event_list seen = { 0 };
@@ -64,8 +64,8 @@ static void test_a_story_is_listed_above_its_events(void **state)
 	events_add_past(events, &past, &cover);
 	assert_int_equal(events_count(events), 5);
 	assert_event(events, 0, "venus is back", EVENT_SEEN);
-	assert_event(events, 1, "x set by ada", EVENT_STORY);
-	assert_event(events, 2, "venus was lost; \"\"", EVENT_STORY);
+	assert_event(events, 1, "x set by ada", EVENT_SUMMARY);
+	assert_event(events, 2, "venus was lost; \"\"", EVENT_SUMMARY);
 	assert_event(events, 3, "shop started on mars", EVENT_BELOW);
 	assert_event(events, 4, "desk started on mars", EVENT_BELOW);
 	assert_string_equal(events_newest(events, 3)->place, "mars");
@@ -80,8 +80,8 @@ static void test_a_story_is_listed_above_its_events(void **state)
 	events_free(events);
 }
 
-/* An incident is one event, above all of its stories. */
-static void test_an_incident_is_listed_above_its_stories(void **state)
+/* An incident is one event, above all of its event groups. */
+static void test_an_incident_is_listed_above_its_groups(void **state)
 {
 	static const char incident[] = HEADER
 		"2026-03-02T10:00:00.000Z,failure,critical,venus,shop,shop,shop "
@@ -101,8 +101,8 @@ static void test_an_incident_is_listed_above_its_stories(void **state)
 	assert_true(earlier_events_read(incident, strlen(incident), &past, &cover));
 	events_add_past(events, &past, &cover);
 	assert_int_equal(events_count(events), 4);
-	assert_event(events, 0, "desk started", EVENT_STORY);
-	assert_event(events, 1, "shop ended; shop down for 3s", EVENT_STORY);
+	assert_event(events, 0, "desk started", EVENT_SUMMARY);
+	assert_event(events, 1, "shop ended; shop down for 3s", EVENT_SUMMARY);
 	assert_int_equal(events_newest(events, 1)->severity, SEVERITY_CRITICAL);
 	const struct event_incident parts = event_incident(events_newest(events, 1));
 	assert_string_equal(parts.headline, "shop ended");
@@ -456,8 +456,8 @@ int main(void)
 {
 	program_begin();
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(test_a_story_is_listed_above_its_events),
-		cmocka_unit_test(test_an_incident_is_listed_above_its_stories),
+		cmocka_unit_test(test_a_group_is_listed_above_its_events),
+		cmocka_unit_test(test_an_incident_is_listed_above_its_groups),
 		cmocka_unit_test(test_a_log_that_begins_late_is_not_missing),
 		cmocka_unit_test(test_an_empty_answer_has_a_reason),
 		cmocka_unit_test(test_a_process_that_hangs_is_the_reason),

@@ -63,7 +63,7 @@ static void assert_rows(const struct site *s, const char *expected)
 	struct bytes text = { 0 };
 	for (size_t i = 0; i < event_rows_count(s->events); i++) {
 		const struct event_row row = event_rows_at(s->events, i);
-		const bool is_summary = row.part == EVENT_STORY;
+		const bool is_summary = row.part == EVENT_SUMMARY;
 		const char *mark = row.part == EVENT_BELOW ? "." : "";
 		bytes_printf(&text, "%s%s%s%s", i == 0 ? "" : " ", is_summary ? "[" : mark,
 			     row.event->subject, is_summary ? "]" : "");

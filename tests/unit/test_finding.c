@@ -98,8 +98,9 @@ static void a_finding_has_its_cause_effects_and_next_step(UNUSED void **state)
 	built_done(&built);
 }
 
-/* A story from the logs of the last day is the reason only if it is about the same kind of problem, and that is not over. */
-static void a_story_from_the_logs_is_the_reason(UNUSED void **state)
+/* An event group from the logs of the last day is the reason only if it is about the same kind of
+ * problem, and that is not over. */
+static void a_summary_from_the_logs_is_the_reason(UNUSED void **state)
 {
 	static const struct {
 		enum timeline_kind kind;
@@ -118,18 +119,19 @@ static void a_story_from_the_logs_is_the_reason(UNUSED void **state)
 		struct event *event = event_list_add(&past, EVENT_NODE, SEVERITY_CRITICAL, "n1",
 						     "n1 was lost (its power failed)");
 		event->wall_ms = BUILDER_NOW_MS - 200000;
-		event->part = EVENT_STORY;
+		event->part = EVENT_SUMMARY;
 		event->logged = rows[i].kind;
 		event_set_statement(event,
 				    &(struct statement){ .state = "n1 was lost (its power failed)",
 							 .why = "its power failed" });
 		if (rows[i].is_over) {
 			event = event_list_add(&past, EVENT_NODE, SEVERITY_OK, "n1", "n1 joined");
-			event->part = EVENT_STORY;
+			event->part = EVENT_SUMMARY;
 			event->wall_ms = BUILDER_NOW_MS - 100000;
 		}
 		events_add_past(events, &past, &cover);
-		/* Stories that were read at the start count, and so do those that were read since then. */
+		/* Event groups that were read at the start count, and so do those that were read
+		 * since then. */
 		*(i % 2 == 0 ? &built.wc.logged : &built.wc.events) = events;
 		const char *text = finding_text(&built.wc, &items[0], BUILDER_NOW_MS, arena);
 		assert_int_equal(strstr(text, "\n"
@@ -185,7 +187,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_entity_has_its_gravest_problem),
 		cmocka_unit_test(a_finding_has_its_cause_effects_and_next_step),
-		cmocka_unit_test(a_story_from_the_logs_is_the_reason),
+		cmocka_unit_test(a_summary_from_the_logs_is_the_reason),
 		cmocka_unit_test(a_logged_error_of_an_agent_is_the_reason),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

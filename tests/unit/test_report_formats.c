@@ -147,7 +147,7 @@ static void formats_cut_links(char *page)
 	*to = '\0';
 }
 
-static void related_events_are_one_story(void **state)
+static void related_events_are_one_group(void **state)
 {
 	struct made_world made = { 0 };
 	struct event_list before = { 0 };
@@ -166,15 +166,15 @@ static void related_events_are_one_story(void **state)
 	made.clusters[0].events = events;
 	char *text = report_text(&made.world, "html");
 	formats_cut_links(text);
-	const char *story = strstr(text, "<li><details><summary>");
-	assert_non_null(story);
-	const char *end = strstr(story, "</summary>");
-	const char *below = strstr(story, "link 0 down");
-	assert_true(strstr(story, "node ctl3 UNCLEAN") < end);
-	assert_true(end < below && below < strstr(story, "web/ctl3 DOWN"));
-	assert_true(strstr(story, "web/ctl3 DOWN") < strstr(story, "web/ctl3 UP"));
-	assert_true(strstr(story, "web/ctl3 UP") < strstr(story, "</details>"));
-	assert_true(strstr(story, "</details>") < strstr(story, "node ctl3 online"));
+	const char *group = strstr(text, "<li><details><summary>");
+	assert_non_null(group);
+	const char *end = strstr(group, "</summary>");
+	const char *below = strstr(group, "link 0 down");
+	assert_true(strstr(group, "node ctl3 UNCLEAN") < end);
+	assert_true(end < below && below < strstr(group, "web/ctl3 DOWN"));
+	assert_true(strstr(group, "web/ctl3 DOWN") < strstr(group, "web/ctl3 UP"));
+	assert_true(strstr(group, "web/ctl3 UP") < strstr(group, "</details>"));
+	assert_true(strstr(group, "</details>") < strstr(group, "node ctl3 online"));
 	free(text);
 	event_list_done(&before);
 	event_list_done(&lost);
@@ -191,7 +191,7 @@ int main(void)
 		cmocka_unit_test(an_unread_cluster_is_written_as_unknown),
 		cmocka_unit_test(a_history_has_charts),
 		cmocka_unit_test(requests_are_never_fewer_than_none),
-		cmocka_unit_test(related_events_are_one_story),
+		cmocka_unit_test(related_events_are_one_group),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

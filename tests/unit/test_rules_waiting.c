@@ -62,8 +62,8 @@ static struct builder *build_chain(int64_t ago_ms, int64_t took_ms)
 }
 
 /* Checks that the first problem explains all stopped resources, and returns it. */
-static const struct problem *expect_story(const struct judged *judged, const char *code,
-					  const char *activity)
+static const struct problem *expect_summary(const struct judged *judged, const char *code,
+					    const char *activity)
 {
 	const struct problems *problems = judged->problems;
 	const size_t end = problem_effects_end(problems, 0);
@@ -83,7 +83,7 @@ static const struct problem *expect_story(const struct judged *judged, const cha
 static void a_chain_that_is_starting_is_one_outage(void **state)
 {
 	struct judged judged = judged_build(build_chain(25000, -1));
-	const struct problem *p = expect_story(&judged, "transition-running", STARTING);
+	const struct problem *p = expect_summary(&judged, "transition-running", STARTING);
 	assert_int_equal(p->severity, SEVERITY_CRITICAL);
 	assert_string_equal(p->steps.items[0].text, "wait for the start of db on n2");
 	assert_int_equal(sequence_judge_goal(judged.cluster, p, GOAL_TRANSITION_OVER, NULL),
@@ -95,8 +95,8 @@ static void a_chain_that_is_starting_is_one_outage(void **state)
 static void a_pause_is_bridged_but_ends(void **state)
 {
 	struct judged judged = judged_build(build_chain(25000, 22000));
-	expect_story(&judged, "transition-running",
-		     "Pacemaker is running a transition; 2 of about 6 actions done");
+	expect_summary(&judged, "transition-running",
+		       "Pacemaker is running a transition; 2 of about 6 actions done");
 	judged_done(&judged);
 
 	judged = judged_build(build_chain(40000, 22000));
@@ -108,9 +108,10 @@ static void a_pause_is_bridged_but_ends(void **state)
 static void an_overdue_action_gets_the_step(void **state)
 {
 	struct judged judged = judged_build(build_chain(120000, -1));
-	const struct problem *p = expect_story(&judged, "transition-running",
-					       "Pacemaker is stuck starting db on n2 (2m, usually "
-					       "20s); 1 of about 6 actions done");
+	const struct problem *p =
+		expect_summary(&judged, "transition-running",
+			       "Pacemaker is stuck starting db on n2 (2m, usually "
+			       "20s); 1 of about 6 actions done");
 	assert_string_equal(problem_command(p), "ssh n2 grep db " PCMK_LOG);
 	assert_int_equal(sequence_judge_goal(judged.cluster, p, GOAL_TRANSITION_OVER, NULL),
 			 TRI_TRUE);
@@ -123,8 +124,8 @@ static void a_lost_probe_stalls_the_starts(void **state)
 	struct builder *b = build_chain(180000, 20000);
 	record(b, "api", "n1", "probe", 180000, -1);
 	struct judged judged = judged_build(b);
-	expect_story(&judged, "transition-running",
-		     "Pacemaker is stuck probing api on n1 (for 3m); 2 of about 6 actions done");
+	expect_summary(&judged, "transition-running",
+		       "Pacemaker is stuck probing api on n1 (for 3m); 2 of about 6 actions done");
 	judged_done(&judged);
 }
 
@@ -184,7 +185,7 @@ static void a_node_that_is_back_without_a_fencing_is_the_cause(void **state)
 	nodes_history_add(&history->nodes, "n2")->came_ms = NOW - 30000;
 	struct judged judged = { .cluster = builder_join(build_chain(25000, -1), NULL, 0) };
 	judged.problems = problems_judge(judged.cluster, history, NOW, NULL);
-	const struct problem *p = expect_story(&judged, "node-recovering", STARTING);
+	const struct problem *p = expect_summary(&judged, "node-recovering", STARTING);
 	assert_int_equal(p->steps.count, 1);
 	assert_int_equal(p->steps.items[0].kind, REMEDY_WAIT);
 	judged_done(&judged);
@@ -201,9 +202,9 @@ static void a_fencing_is_awaited_and_tried_again(void **state)
 		builder_fencing(p.b, "node3", "failed")->completed.ms =
 			NOW - (is_retry ? 30000 : 86400000);
 		struct judged judged = judged_build(p.b);
-		expect_story(&judged, "node-unclean",
-			     is_retry ? "Pacemaker keeps trying to fence node3"
-				      : "Pacemaker is fencing node3");
+		expect_summary(&judged, "node-unclean",
+			       is_retry ? "Pacemaker keeps trying to fence node3"
+					: "Pacemaker is fencing node3");
 		judged_done(&judged);
 	}
 }
@@ -230,7 +231,7 @@ static void a_change_is_named_with_its_author(void **state)
 	struct judged judged = { .cluster = join_changed_chain("") };
 	old_values_compare(&history->old_values, before, judged.cluster, NOW - 25000);
 	judged.problems = problems_judge(judged.cluster, history, NOW, NULL);
-	assert_string_equal(expect_story(&judged, "transition-running", STARTING)->said.why,
+	assert_string_equal(expect_summary(&judged, "transition-running", STARTING)->said.why,
 			    "root via crm_resource on n1 changed db-clone");
 	assert_string_equal(judged.problems->transition->trigger.resource, "db-clone");
 	cluster_free(before);
@@ -256,7 +257,7 @@ static void a_change_to_a_resource_that_is_down_counts_if_it_is_timely(void **st
 						     .was_failing = true });
 		struct judged judged = { .cluster = join_changed_chain("") };
 		judged.problems = problems_judge(judged.cluster, history, NOW, NULL);
-		const struct problem *p = expect_story(&judged, "transition-running", STARTING);
+		const struct problem *p = expect_summary(&judged, "transition-running", STARTING);
 		assert_string_equal(text_or(p->said.why, ""), cases[i].why);
 		judged_done(&judged);
 		history_free(history);
@@ -270,7 +271,7 @@ static void a_standby_is_the_one_cause_of_what_it_moves(void **state)
 	builder_node(b, "n3", "3", PCMK_NODE_MEMBER)->standby = TRI_TRUE;
 	record(b, "db", "n3", "stop", 28000, 2000);
 	struct judged judged = judged_build(b);
-	const struct problem *p = expect_story(
+	const struct problem *p = expect_summary(
 		&judged, "node-standby",
 		"Pacemaker is starting db on n2 (25s, usually 20s); 2 of about 7 actions done");
 	assert_int_equal(p->steps.items[0].kind, REMEDY_WAIT);

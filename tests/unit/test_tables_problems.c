@@ -362,7 +362,7 @@ static void the_author_of_an_earlier_change_is_in_the_logs(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(told); i++) {
 		struct event *event = event_list_add(&past, EVENT_CLUSTER, SEVERITY_INFO, "",
 						     "%s; batch moved to n1", told[i].text);
-		event->part = EVENT_STORY;
+		event->part = EVENT_SUMMARY;
 		event_set_statement(event, &(struct statement){ .state = told[i].text });
 		event_set_changed(event, told[i].changed);
 	}
@@ -797,7 +797,7 @@ static void what_went_wrong_before_is_not_cut(void **state)
 					  1 });
 	/* The words of an agent make no outage. */
 	event_list_add(&list, EVENT_RESOURCE, SEVERITY_CRITICAL, "db", "db failed; x down for 9s")
-		->part = EVENT_STORY;
+		->part = EVENT_SUMMARY;
 	event_set_owner(event_list_add(&list, EVENT_PROXY, SEVERITY_WARNING, "web/n1",
 				       "server web/n1 is down"),
 			strlen("web"));

@@ -503,7 +503,7 @@ static void a_daemon_owns_its_aftermath_on_each_node_where_it_failed(void **stat
 	assert_int_equal(problems->incidents->open_count, 2);
 }
 
-static void an_aftermath_that_gets_worse_is_the_story(void **state)
+static void an_aftermath_that_gets_worse_is_the_main_cause(void **state)
 {
 	struct problem down = server_down("neutron", "ctl2");
 	SEE(10, on_node(PROBLEM_NODE_UNCLEAN, "ctl2"));
@@ -765,7 +765,7 @@ static void a_failed_start_on_a_returning_node_is_not_awaited(void **state)
 	assert_int_equal(live_incident_in_hindsight(only()).cause.id, PROBLEM_NODE_OFFLINE);
 }
 
-static void a_costly_restart_is_not_the_story(void **state)
+static void a_costly_restart_is_not_the_main_cause(void **state)
 {
 	struct problem impaired = on_node(PROBLEM_DATABASE_IMPAIRED, "ctl2");
 	struct problem down = on_node(PROBLEM_UNIT_DOWN, "ctl2");
@@ -1026,7 +1026,7 @@ int main(void)
 		TEST(equal_codes_at_one_place_do_not_take_turns),
 		TEST(the_ban_that_ends_an_outage_is_not_its_cause),
 		TEST(a_daemon_owns_its_aftermath_on_each_node_where_it_failed),
-		TEST(an_aftermath_that_gets_worse_is_the_story),
+		TEST(an_aftermath_that_gets_worse_is_the_main_cause),
 		TEST(a_lost_node_never_turns_into_a_clean_stop),
 		TEST(a_lost_host_owns_returning_servers_but_not_failing_ones),
 		TEST(the_last_node_explains_the_servers_of_the_others),
@@ -1048,7 +1048,7 @@ int main(void)
 		TEST(a_link_has_recovered_after_two_readings),
 		TEST(a_cause_does_not_turn_milder_for_one_poll),
 		TEST(a_failed_start_on_a_returning_node_is_not_awaited),
-		TEST(a_costly_restart_is_not_the_story),
+		TEST(a_costly_restart_is_not_the_main_cause),
 		TEST(an_age_begins_again_only_with_its_statement),
 		TEST(an_outage_is_not_as_old_as_the_fault_that_it_grew_out_of),
 		TEST(a_recovery_has_its_own_age),

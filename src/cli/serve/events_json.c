@@ -76,7 +76,7 @@ static void events_json_emit_id(struct emitter *e, const char *key, const struct
 struct entry {
 	const struct world_cluster *wc;
 	const struct event *event;
-	const struct event *story; /* that it is part of, or the event itself */
+	const struct event *group; /* that it is part of, or the event itself */
 	size_t number; /* keeps the order of simultaneous events */
 };
 
@@ -97,8 +97,8 @@ static void events_json_emit_event(struct emitter *e, const struct entry *entry)
 	emit_text(e, "text", event->text);
 	emit_text(e, "source", event->part == EVENT_SEEN ? "holter serve" : "holter events");
 	emit_null(e, "cause");
-	events_json_emit_id(e, "story", entry->wc, entry->story);
-	emit_text(e, "told", entry->story == event ? event->text : NULL);
+	events_json_emit_id(e, "story", entry->wc, entry->group);
+	emit_text(e, "told", entry->group == event ? event->text : NULL);
 }
 
 static int events_json_by_time(const void *a, const void *b)
@@ -115,19 +115,19 @@ static size_t events_json_count_implied(const struct world_cluster *wc)
 	return wc->events == NULL ? 0 : wc->events->implied.count;
 }
 
-/* Lists the events of a cluster, the oldest first. Events from before the start are in the order of their stories, each of
- * which is newer than the events below it. */
+/* Lists the events of a cluster, the oldest first. Events from before the start are in the order of
+ * their event groups, each of which is newer than the events below it. */
 static size_t events_json_list_events(const struct world_cluster *wc, struct entry *entries,
 				      size_t number)
 {
 	size_t count = events_count(wc->events);
-	const struct event *story = NULL;
+	const struct event *group = NULL;
 	for (size_t i = 0; i < count; i++) {
 		const struct event *event = events_newest(wc->events, i);
-		if (story == NULL || event->part != EVENT_BELOW)
-			story = event;
+		if (group == NULL || event->part != EVENT_BELOW)
+			group = event;
 		size_t at = number + count - 1 - i;
-		entries[at] = (struct entry){ wc, event, story, at };
+		entries[at] = (struct entry){ wc, event, group, at };
 	}
 	for (size_t i = 0; i < events_json_count_implied(wc); i++) {
 		const struct event *event = ring_get(&wc->events->implied, i);

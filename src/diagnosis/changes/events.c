@@ -643,6 +643,6 @@ bool event_has_hit(const struct event *event)
 
 bool event_may_have_hit(const struct event *event)
 {
-	return event->part == EVENT_STORY && event_shown_severity(event) == SEVERITY_CRITICAL &&
+	return event->part == EVENT_SUMMARY && event_shown_severity(event) == SEVERITY_CRITICAL &&
 	       !event_has_hit(event);
 }

@@ -47,9 +47,9 @@ enum event_kind {
 	EVENT_KIND_COUNT
 };
 
-/* SEEN: observed by holter. Earlier events come from logs: a STORY is one sentence on several events, which are listed BELOW
- * it. */
-enum event_part { EVENT_SEEN = 0, EVENT_STORY, EVENT_BELOW };
+/* SEEN: observed by holter. Earlier events come from logs: a SUMMARY is one sentence on several
+ * events, which are listed BELOW it. */
+enum event_part { EVENT_SEEN = 0, EVENT_SUMMARY, EVENT_BELOW };
 
 struct event {
 	int64_t wall_ms; /* when it was seen */
@@ -207,8 +207,8 @@ void events_free(struct events *events); /* NULL is fine */
 void events_add(struct events *events, const struct event_list *list, struct history *history,
 		int64_t now_ms);
 
-/* Puts the events from before the first reading in front of all others, in this order: each story after the events below
- * it. They replace those of an earlier call. */
+/* Puts the events from before the first reading in front of all others, in this order: each summary
+ * after the events below it. They replace those of an earlier call. */
 void events_add_past(struct events *events, const struct event_list *past,
 		     const struct event_cover *cover);
 
@@ -224,11 +224,11 @@ static inline size_t events_count(const struct events *events)
 /* The event at `index`, 0 being the newest. */
 const struct event *events_newest(const struct events *events, size_t index);
 
-/* The events in the order of a history: the newest story first, and its events below it in the order
- * in which they happened. An event that belongs to no story has its own row. */
+/* The events in the order of a history: the newest summary first, and its events below it in the
+ * order in which they happened. An event that belongs to no group has its own row. */
 struct event_row {
 	const struct event *event;
-	enum event_part part; /* an event that holter has seen can be below a story, too */
+	enum event_part part; /* an event that holter has seen can be below a summary, too */
 };
 
 /* Call it after any change of the events or their summaries. */

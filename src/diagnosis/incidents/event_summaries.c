@@ -94,7 +94,7 @@ static struct event event_summaries_make(const struct summary_context *t, const 
 		*event_list_add(&list, EVENT_CLUSTER, SEVERITY_INFO, subject, "%s", parts.headline);
 	event_list_done(&list);
 	event_set_incident(&summary, &parts);
-	summary.part = EVENT_STORY;
+	summary.part = EVENT_SUMMARY;
 	summary.digest = hash_text(1, id);
 	return summary;
 }
@@ -414,7 +414,7 @@ void event_summaries_follow(struct events *events, const struct cluster *cluster
 
 bool event_summaries_is_of(const struct event *event, const struct live_incident *incident)
 {
-	return event->part == EVENT_STORY && event->digest == hash_text(1, incident->id);
+	return event->part == EVENT_SUMMARY && event->digest == hash_text(1, incident->id);
 }
 
 const struct event *event_summaries_of_cause(const struct events *events,

@@ -53,6 +53,6 @@ void diagnosis_write(const struct problems *problems, enum diagnosis_detail deta
 	schema.is_brief = detail == DIAGNOSIS_FACTS;
 	bytes_append_string(out, SCHEMA_HEAD);
 	schema_write(&schema, &cluster, out);
-	stored_write(problems->incidents, schema.is_brief ? STORED_FACTS : STORED_STORY, out);
+	stored_write(problems->incidents, schema.is_brief ? STORED_FACTS : STORED_SHOWN, out);
 	diagnosis_done(&cluster);
 }

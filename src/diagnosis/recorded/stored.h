@@ -14,7 +14,7 @@ struct bytes;
 
 enum stored_detail {
 	STORED_FACTS, /* identities, phases and causes; not readable */
-	STORED_STORY, /* all that is shown, of the open ones and those that ended last */
+	STORED_SHOWN, /* all that is shown, of the open ones and those that ended last */
 	STORED_MEMORY, /* all that the tracker needs to continue, which changes with each look */
 };
 

@@ -34,8 +34,8 @@ const struct vec *replay_notes(const struct replay *replay);
  * happened. */
 void replay_begin_at(struct replay *replay, int64_t at_ms);
 
-/* Lists events as `holter events` does for this path, in incidents and stories. Otherwise they are the changes from state to state. The
- * path is borrowed. */
+/* Lists events as `holter events` does for this path, in incidents and event groups. Otherwise they
+ * are the changes from state to state. The path is borrowed. */
 void replay_set_events_path(struct replay *replay, const char *path);
 
 /* Lives as long as the replay. */

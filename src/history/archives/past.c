@@ -227,7 +227,7 @@ struct past *past_open_all(const char *const *paths, size_t count, struct error 
 /* … or after this, if a resource takes long. */
 #define SETTLED_MS 60000
 /* Inputs that are closer together belong to the same event. */
-#define STORY_MS 4000
+#define SAME_EVENT_MS 4000
 
 static bool past_is_cib(const struct past_document *document)
 {
@@ -274,7 +274,7 @@ static void past_settle_exactly(const struct past *past, size_t before, size_t a
 			past_add_settled(all, &documents[before], *time, *time);
 		vec_done(&times);
 		int64_t at_ms = past_settles_ms(&documents[before], &documents[after]);
-		if (documents[after].at_ms - documents[before].at_ms >= STORY_MS)
+		if (documents[after].at_ms - documents[before].at_ms >= SAME_EVENT_MS)
 			past_add_settled(all, &documents[before], at_ms, at_ms);
 	}
 	bytes_done(&cib);
@@ -285,12 +285,12 @@ static void past_settle_roughly(const struct past_document *before,
 				const struct past_document *after, struct vec *all)
 {
 	int64_t first_ms = past_settles_ms(before, after);
-	int64_t last_ms = after->at_ms - STORY_MS;
+	int64_t last_ms = after->at_ms - SAME_EVENT_MS;
 	if (last_ms < before->at_ms)
 		return;
 	last_ms = MIN(last_ms, before->at_ms + SETTLED_MS);
 	past_add_settled(all, before, first_ms, first_ms);
-	if (last_ms >= first_ms + STORY_MS)
+	if (last_ms >= first_ms + SAME_EVENT_MS)
 		past_add_settled(all, before, last_ms, INT64_MAX);
 }
 

@@ -196,7 +196,8 @@ static bool digest_is_near(const struct digest *digest, const struct digest_entr
 	       (entry->node == NULL || node == NULL || strcmp(entry->node, node) == 0);
 }
 
-/* Puts the scheduler's reaction, and output that comes after the result, into the story of their resource. */
+/* Puts the scheduler's reaction, and output that comes after the result, into the summary of their
+ * resource. */
 static void digest_follow(struct digest *digest, const struct item *item,
 			  struct digest_entry *entry)
 {
@@ -206,9 +207,9 @@ static void digest_follow(struct digest *digest, const struct item *item,
 	const char *key = arena_printf(
 		digest->scratch, "%s %s", entry->subject,
 		text_or(item->meaning.node == NULL && !item->has_word ? NULL : entry->node, ""));
-	struct digest_entry *story = digest_at(digest, map_get(&digest->latest, key));
-	if (story != NULL && !story->is_printed && digest_is_near(digest, story, NULL))
-		entry->story = story;
+	struct digest_entry *summary = digest_at(digest, map_get(&digest->latest, key));
+	if (summary != NULL && !summary->is_printed && digest_is_near(digest, summary, NULL))
+		entry->summary = summary;
 }
 
 /* Counts a line for the entry of its message. Returns the index of that; MAP_NONE: there are too many. */
@@ -238,81 +239,83 @@ static size_t digest_add_message(struct digest *digest, const struct item *item,
 	return index;
 }
 
-/* Takes the entries of the resource, of its unit, and of the program that gave the reason into a story. */
-static void digest_adopt(struct digest *digest, struct digest_entry *story,
+/* Takes the entries of the resource, of its unit, and of the program that gave the reason into a
+ * summary. */
+static void digest_adopt(struct digest *digest, struct digest_entry *summary,
 			 const struct failure_answer *answer)
 {
 	VEC_FOREACH (struct digest_entry *, at, &digest->entries) {
 		struct digest_entry *entry = *at;
-		if (entry->kind == DIGEST_STORY || entry->kind == DIGEST_HARMLESS ||
-		    entry->story != NULL || entry->subject == NULL || entry->is_printed)
+		if (entry->kind == DIGEST_SUMMARY || entry->kind == DIGEST_HARMLESS ||
+		    entry->summary != NULL || entry->subject == NULL || entry->is_printed)
 			continue;
 		const bool is_speaker = answer->speaker != NULL &&
 					strcmp(entry->subject, answer->speaker->name) == 0;
-		if (story->subject == NULL) {
+		if (summary->subject == NULL) {
 			if (is_speaker && digest_is_near(digest, entry, NULL))
-				entry->story = story;
+				entry->summary = summary;
 			continue;
 		}
-		const bool is_own = is_speaker || strcmp(entry->subject, story->subject) == 0 ||
+		const bool is_own = is_speaker || strcmp(entry->subject, summary->subject) == 0 ||
 				    (entry->is_of_unit &&
 				     failure_words_is_service(log_piece_of(entry->subject),
-							      story->subject, answer->agent));
-		if (is_own && digest_is_near(digest, entry, story->node))
-			entry->story = story;
+							      summary->subject, answer->agent));
+		if (is_own && digest_is_near(digest, entry, summary->node))
+			entry->summary = summary;
 	}
 }
 
 /* Takes the meaning of a line before the failure as its cause, unless it has one. */
-static void digest_take_words(struct digest *digest, struct digest_entry *story,
+static void digest_take_words(struct digest *digest, struct digest_entry *summary,
 			      const struct failure_quote *quote)
 {
 	struct digest_entry *entry = quote == NULL ? NULL : digest_at(digest, quote->tag);
 	if (entry == NULL)
 		return;
-	if (story->reason_line == NULL) {
-		story->reason = digest_quote(digest->arena, log_piece_of(quote->text));
-		story->reason_line = entry->line;
+	if (summary->reason_line == NULL) {
+		summary->reason = digest_quote(digest->arena, log_piece_of(quote->text));
+		summary->reason_line = entry->line;
 	}
-	if (story->cause.means == NULL && entry->kind == DIGEST_KNOWN)
-		story->cause = entry->help;
-	if (entry->story == NULL)
-		entry->story = story;
+	if (summary->cause.means == NULL && entry->kind == DIGEST_KNOWN)
+		summary->cause = entry->help;
+	if (entry->summary == NULL)
+		entry->summary = summary;
 }
 
-/* Completes a story with what one report of its failure adds. */
+/* Completes a summary with what one report of its failure adds. */
 static void digest_add_report(struct digest *digest, const struct item *item,
-			      struct digest_entry *story, const struct failure_answer *answer,
+			      struct digest_entry *summary, const struct failure_answer *answer,
 			      const char *exit_reason)
 {
 	struct log_meaning cause;
-	digest_take_words(digest, story, answer->first);
-	digest_take_words(digest, story, answer->reason);
-	if (exit_reason != NULL && story->exit_reason == NULL) {
-		story->exit_reason = digest_keep(digest, exit_reason);
-		story->reason = text_or(story->reason, story->exit_reason);
-		if (story->cause.means == NULL &&
+	digest_take_words(digest, summary, answer->first);
+	digest_take_words(digest, summary, answer->reason);
+	if (exit_reason != NULL && summary->exit_reason == NULL) {
+		summary->exit_reason = digest_keep(digest, exit_reason);
+		summary->reason = text_or(summary->reason, summary->exit_reason);
+		if (summary->cause.means == NULL &&
 		    log_meaning_find_exit_reason(digest->catalogue, &item->meaning, answer->agent,
 						 digest->scratch, &cause))
-			story->cause = digest_help(digest, &cause);
+			summary->cause = digest_help(digest, &cause);
 	}
-	if (story->usual.means == NULL &&
+	if (summary->usual.means == NULL &&
 	    log_meaning_find_code(digest->catalogue, &item->meaning, digest->scratch, &cause))
-		story->usual = digest_help(digest, &cause);
-	digest_adopt(digest, story, answer);
+		summary->usual = digest_help(digest, &cause);
+	digest_adopt(digest, summary, answer);
 }
 
-/* Whether a failure that has a story has happened again for another reason. */
-static bool digest_is_other(struct digest *digest, const struct digest_entry *story,
+/* Whether a failure that has a summary has happened again for another reason. */
+static bool digest_is_other(struct digest *digest, const struct digest_entry *summary,
 			    const struct failure_answer *answer, const char *exit_reason)
 {
 	const struct failure_quote *quote = answer->first != NULL ? answer->first : answer->reason;
 	const struct digest_entry *words = quote == NULL ? NULL : digest_at(digest, quote->tag);
-	if (answer->is_new && words != NULL && words->line != story->reason_line)
-		return story->reason != NULL || digest->at_ms - story->at_ms > FAILURE_OUTPUT_MS;
-	return exit_reason != NULL && story->exit_reason != NULL &&
+	if (answer->is_new && words != NULL && words->line != summary->reason_line)
+		return summary->reason != NULL ||
+		       digest->at_ms - summary->at_ms > FAILURE_OUTPUT_MS;
+	return exit_reason != NULL && summary->exit_reason != NULL &&
 	       strcmp(digest_shape(digest, log_piece_of(exit_reason)),
-		      digest_shape(digest, log_piece_of(story->exit_reason))) != 0;
+		      digest_shape(digest, log_piece_of(summary->exit_reason))) != 0;
 }
 
 static void digest_set_latest(struct digest *digest, const char *key, size_t index)
@@ -320,23 +323,24 @@ static void digest_set_latest(struct digest *digest, const char *key, size_t ind
 	map_set(&digest->latest, digest_keep(digest, key), index);
 }
 
-/* Returns a new story, which later lines find by its failure or resource; NULL: there are too many. */
-static struct digest_entry *digest_add_story(struct digest *digest, const struct item *item,
-					     const char *failure)
+/* Returns a new summary, which later lines find by its failure or resource; NULL: there are too
+ * many. */
+static struct digest_entry *digest_add_summary(struct digest *digest, const struct item *item,
+					       const char *failure)
 {
-	const size_t index = digest_add_entry(digest, item, DIGEST_STORY);
-	struct digest_entry *story = digest_at(digest, index);
-	if (story == NULL)
+	const size_t index = digest_add_entry(digest, item, DIGEST_SUMMARY);
+	struct digest_entry *summary = digest_at(digest, index);
+	if (summary == NULL)
 		return NULL;
 	digest_set_latest(digest, failure, index);
-	if (story->subject == NULL)
-		return story;
-	digest_set_latest(digest, arena_printf(digest->scratch, "%s ", story->subject), index);
-	digest_set_latest(
-		digest,
-		arena_printf(digest->scratch, "%s %s", story->subject, text_or(story->node, "")),
-		index);
-	return story;
+	if (summary->subject == NULL)
+		return summary;
+	digest_set_latest(digest, arena_printf(digest->scratch, "%s ", summary->subject), index);
+	digest_set_latest(digest,
+			  arena_printf(digest->scratch, "%s %s", summary->subject,
+				       text_or(summary->node, "")),
+			  index);
+	return summary;
 }
 
 /* Reads a report of a failed operation or fencing. Several daemons report each, and the scheduler does so again and again. */
@@ -358,20 +362,20 @@ static void digest_add_failure(struct digest *digest, const struct item *item)
 			     text_or(question.node, ""), question.operation);
 	const char *exit_reason =
 		digest_quote(digest->scratch, failure_words_exit_reason(question.result));
-	struct digest_entry *story = digest_at(digest, map_get(&digest->latest, failure));
+	struct digest_entry *summary = digest_at(digest, map_get(&digest->latest, failure));
 	struct failure_answer answer = { 0 };
-	if (story == NULL || !log_is(log_daemon(parts->program), "pacemaker-schedulerd"))
+	if (summary == NULL || !log_is(log_daemon(parts->program), "pacemaker-schedulerd"))
 		answer = failure_words_find(&digest->words, &question);
 	digest->counts.explained++;
-	if (story == NULL || digest_is_other(digest, story, &answer, exit_reason)) {
-		story = digest_add_story(digest, item, failure);
+	if (summary == NULL || digest_is_other(digest, summary, &answer, exit_reason)) {
+		summary = digest_add_summary(digest, item, failure);
 	} else {
-		digest_touch(digest, story);
-		if (!answer.is_new && (exit_reason == NULL || story->exit_reason != NULL))
+		digest_touch(digest, summary);
+		if (!answer.is_new && (exit_reason == NULL || summary->exit_reason != NULL))
 			return;
 	}
-	if (story != NULL)
-		digest_add_report(digest, item, story, &answer, exit_reason);
+	if (summary != NULL)
+		digest_add_report(digest, item, summary, &answer, exit_reason);
 }
 
 /* Returns false if the line gets no entry: it is a request, is not from a log, or is one too many. */

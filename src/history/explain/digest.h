@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Sums up the lines of a log: one entry for each distinct message, and one story for each failure, which takes in the entries that lead to
- * it and follow from it. Warnings and errors that the catalogue does not have are entries, too. Memory is limited, whatever the log. */
+/* Sums up the lines of a log: one entry for each distinct message, and one summary for each
+ * failure, which takes in the entries that lead to it and follow from it. Warnings and errors that
+ * the catalogue does not have are entries, too. Memory is limited, whatever the log. */
 
 #pragma once
 
@@ -22,7 +23,7 @@ struct catalogue_step;
 enum digest_kind {
 	DIGEST_KNOWN,
 	DIGEST_HARMLESS,
-	DIGEST_STORY,
+	DIGEST_SUMMARY,
 	DIGEST_UNKNOWN,
 	DIGEST_UNMARKED, /* unknown, and without a level */
 };
@@ -39,17 +40,17 @@ struct digest_entry {
 	const char *line; /* the first of its lines */
 	size_t count; /* of its lines */
 	struct digest_help help;
-	struct digest_entry *story; /* that it is part of, or NULL */
+	struct digest_entry *summary; /* that it is part of, or NULL */
 	bool is_printed; /* for the caller */
 
-	/* Only for a story; each can be NULL. */
+	/* Only for a summary; each can be NULL. */
 	const char *reason; /* the first specific words */
 	const char *reason_line; /* their line, unless it is `line` */
 	struct digest_help cause; /* what the reason means */
 	struct digest_help usual; /* what its exit code means */
 	const char *exit_reason;
 
-	/* For finding the story. */
+	/* For finding the summary. */
 	const char *subject; /* a resource, program or unit; or NULL */
 	const char *node; /* or NULL */
 	int64_t at_ms; /* of its last line */
@@ -69,14 +70,14 @@ struct digest_counts {
 
 struct digest {
 	struct vec entries; /* struct digest_entry *, in the order of their first lines */
-	struct vec unmarked; /* the same for DIGEST_UNMARKED, which is in no story */
+	struct vec unmarked; /* the same for DIGEST_UNMARKED, which is in no summary */
 	struct digest_counts counts;
 
 	const struct catalogue *catalogue;
 	struct arena *arena; /* for the entries */
 	struct arena *scratch; /* for the current line */
 	struct map keys; /* index of an entry, by what its lines share */
-	struct map latest; /* index of the last story, by its resource or failure */
+	struct map latest; /* index of the last summary, by its resource or failure */
 	struct map shapes; /* index into `unmarked`, by what its lines share */
 	size_t unknown_entries;
 	size_t foreign_entries; /* in `unmarked`, of programs that are not the cluster's */

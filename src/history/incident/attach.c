@@ -10,7 +10,7 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "history/timeline/story.h"
+#include "history/timeline/event_group.h"
 #include "history/timeline/timeline.h"
 #include "model/profile_names.h"
 
@@ -20,7 +20,8 @@
 #define SLOW_LAG_MS 60000
 /* Clocks of nodes differ by this much. */
 #define CLOCKS_MS 2000
-/* A story is compared with so many incidents, the latest open ones, to keep the cost linear. */
+/* An event group is compared with so many incidents, the latest open ones, to keep the cost
+ * linear. */
 #define CANDIDATES_MAX 64
 
 /* What an event has in common with an incident. */
@@ -81,16 +82,16 @@ static bool attach_is_in_time(const struct incident_log_entry *entry,
 	       attach_find_overlap(entry, root) >= OVERLAP_PLACE;
 }
 
-/* The higher, the better a story fits; 0: not at all. Only what it took down counts. */
-static unsigned attach_score(const struct timeline *t, const struct stories *stories, size_t root,
-			     const struct incident_log_entry *entry)
+/* The higher, the better an event group fits; 0: not at all. Only what it took down counts. */
+static unsigned attach_score(const struct timeline *t, const struct event_groups *groups,
+			     size_t root, const struct incident_log_entry *entry)
 {
 	const struct timeline_event *first = &t->events[root];
 	enum overlap best = OVERLAP_NONE;
 	if (!attach_is_in_time(entry, first))
 		return 0;
 	for (size_t at = root; at != TIMELINE_NO_CAUSE;
-	     at = at == root ? stories->first[root] : stories->next[at]) {
+	     at = at == root ? groups->first[root] : groups->next[at]) {
 		const struct timeline_event *event = &t->events[at];
 		const bool is_loss =
 			event->severity >= SEVERITY_WARNING ||
@@ -135,15 +136,16 @@ static void attach_advance(struct candidates *open, const struct incident_log *i
 }
 
 /* Of those that fit equally well, the last one that has begun. */
-static size_t attach_choose(const struct timeline *t, const struct stories *stories, size_t root,
-			    const struct incident_log *incident_log, const struct candidates *open)
+static size_t attach_choose(const struct timeline *t, const struct event_groups *groups,
+			    size_t root, const struct incident_log *incident_log,
+			    const struct candidates *open)
 {
 	size_t best = ATTACH_NONE;
 	unsigned best_score = 0;
 	for (size_t i = 0; i < open->count; i++) {
 		const struct incident_log_entry *entry =
 			incident_log_at(incident_log, open->items[i]);
-		const unsigned score = attach_score(t, stories, root, entry);
+		const unsigned score = attach_score(t, groups, root, entry);
 		const bool has_begun = entry->from_ms <= t->events[root].at_ms + CLOCKS_MS;
 		if (score > best_score || (score > 0 && score == best_score && has_begun)) {
 			best = open->items[i];
@@ -153,8 +155,8 @@ static size_t attach_choose(const struct timeline *t, const struct stories *stor
 	return best;
 }
 
-size_t *attach_stories(const struct timeline *timeline, const struct stories *stories,
-		       const struct incident_log *incident_log)
+size_t *attach_groups(const struct timeline *timeline, const struct event_groups *groups,
+		      const struct incident_log *incident_log)
 {
 	size_t *entries = xcalloc(timeline->count, sizeof(*entries));
 	struct candidates open = { .count = 0 };
@@ -163,8 +165,8 @@ size_t *attach_stories(const struct timeline *timeline, const struct stories *st
 		attach_advance(&open, incident_log, event->at_ms);
 		if (event->kind == TIMELINE_PROBLEM)
 			entries[i] = event->entry;
-		else if (stories->roots[i] == i)
-			entries[i] = attach_choose(timeline, stories, i, incident_log, &open);
+		else if (groups->roots[i] == i)
+			entries[i] = attach_choose(timeline, groups, i, incident_log, &open);
 		else
 			entries[i] = ATTACH_NONE;
 	}
@@ -176,29 +178,29 @@ void attach_add_events(struct timeline *timeline, const struct incident_log *inc
 {
 	if (incident_log->entries.count == 0)
 		return;
-	struct stories stories = story_make_all(timeline);
-	size_t *entries = attach_stories(timeline, &stories, incident_log);
-	bool *has_story = xcalloc(incident_log->entries.count, sizeof(*has_story));
+	struct event_groups groups = event_groups_make(timeline);
+	size_t *entries = attach_groups(timeline, &groups, incident_log);
+	bool *has_group = xcalloc(incident_log->entries.count, sizeof(*has_group));
 	struct vec added = { 0 };
 	/* Failed requests are only a symptom. */
 	for (size_t i = 0; i < timeline->count; i++) {
 		if (entries[i] != ATTACH_NONE &&
 		    timeline->events[i].kind != TIMELINE_CLIENTS_FAILED)
-			has_story[entries[i]] = true;
+			has_group[entries[i]] = true;
 	}
 	for (size_t i = 0; i < incident_log->entries.count; i++) {
 		const struct incident_log_entry *entry = incident_log_at(incident_log, i);
 		const int64_t at_ms = MAX(entry->from_ms, since_ms);
-		if (!has_story[i])
+		if (!has_group[i])
 			VEC_ADD(&added, struct timeline_event, .at_ms = at_ms, .began_ms = at_ms,
 				.kind = TIMELINE_PROBLEM,
 				.severity = MAX(entry->peak, SEVERITY_WARNING), .node = entry->node,
 				.subject = entry->subject, .text = entry->what, .source_count = 1,
 				.entry = i, .cause = TIMELINE_NO_CAUSE);
 	}
-	story_done_all(&stories);
+	event_groups_done(&groups);
 	timeline_insert(timeline, added.items, added.count);
 	vec_done(&added);
-	free(has_story);
+	free(has_group);
 	free(entries);
 }

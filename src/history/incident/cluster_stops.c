@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Makes one story of a stop and restart of the whole cluster. Its last statuses are incomplete, so
- * the stops would be blamed on whatever came before, and the first node to return lacks quorum. */
+/* Makes one event group of a stop and restart of the whole cluster. Its last statuses are
+ * incomplete, so the stops would be blamed on whatever came before, and the first node to return
+ * lacks quorum. */
 
 #include "base/same.h"
 #include "history/incident/incidents.h"

@@ -48,7 +48,7 @@ const bool *focus_events(const struct focus *focus, const struct incidents *inci
 		for (size_t at = i; at != TIMELINE_NO_CAUSE && !shown[at];
 		     at = timeline->events[at].cause)
 			shown[at] = true;
-		shown[incidents->stories.roots[i]] = true;
+		shown[incidents->groups.roots[i]] = true;
 	}
 	return shown;
 }

@@ -149,7 +149,7 @@ static bool incident_are_failures_explained(const struct finder *f, size_t at)
 }
 
 /* An operator who stops most of the nodes, or the last server, knows what happens to the quorum or the backend. */
-static int incident_rank_in_story(const struct timeline_event *event,
+static int incident_rank_in_group(const struct timeline_event *event,
 				  const struct timeline_event *root)
 {
 	if (timeline_event_is_work(root) && event->kind == TIMELINE_QUORUM_LOST)
@@ -168,9 +168,9 @@ static void incident_make_episodes(struct finder *f)
 			(struct episode){ .from_ms = INT64_MAX, .incident = INCIDENT_NONE };
 	for (size_t i = 0; i < t->count; i++) {
 		const struct timeline_event *event = &t->events[i];
-		size_t root = f->incidents->stories.roots[i];
+		size_t root = f->incidents->groups.roots[i];
 		struct episode *episode = &f->episodes[root];
-		int rank = incident_rank_in_story(event, &t->events[root]);
+		int rank = incident_rank_in_group(event, &t->events[root]);
 		incident_note_weakened(f, i);
 		int64_t end_ms = MAX(f->incidents->back[i], event->at_ms);
 		if (event->kind == TIMELINE_CLIENTS_FAILED &&
@@ -317,7 +317,7 @@ static void incident_mark_needed(struct finder *f, const struct account_entity *
 		ACCOUNT_FOREACH_DURING (down, &resource->outages, o->from_ms - CLOCKS_MS,
 					o->to_ms + CLOCKS_MS) {
 			if (MAX(down->to_ms - down->from_ms, o->to_ms - o->from_ms) >= NOTICED_MS)
-				f->episodes[f->incidents->stories.roots[down->event]].missed = true;
+				f->episodes[f->incidents->groups.roots[down->event]].missed = true;
 		}
 	}
 }
@@ -359,7 +359,7 @@ static void incident_list_outages(struct finder *f)
 static void incident_add_outages(struct finder *f)
 {
 	VEC_FOREACH (const struct outage, outage, &f->incidents->missed) {
-		struct episode *episode = &f->episodes[f->incidents->stories.roots[outage->event]];
+		struct episode *episode = &f->episodes[f->incidents->groups.roots[outage->event]];
 		int64_t ms = outage->lost_ms;
 		episode->has_outage = true;
 		episode->missed = episode->missed || (ms >= PLANNED_MS && !f->timeline->partial) ||
@@ -372,7 +372,7 @@ static void incident_add_outages(struct finder *f)
 
 static void incident_attach_episodes(struct finder *f)
 {
-	size_t *entries = attach_stories(f->timeline, &f->incidents->stories, f->incident_log);
+	size_t *entries = attach_groups(f->timeline, &f->incidents->groups, f->incident_log);
 	for (size_t i = 0; i < f->timeline->count; i++) {
 		struct episode *episode = &f->episodes[i];
 		/* In an incident, failures that an outage explains would count a second time. */
@@ -514,7 +514,7 @@ static struct grouped *incident_find_ongoing(const struct finder *f, const struc
 			incident_find_near(f->timeline, outage->from_ms, 0, KIND(SERVICE_DOWN), 0);
 		if (down == TIMELINE_NO_CAUSE)
 			continue;
-		const size_t incident = f->episodes[f->incidents->stories.roots[down]].incident;
+		const size_t incident = f->episodes[f->incidents->groups.roots[down]].incident;
 		if (incident != INCIDENT_NONE)
 			return (struct grouped *)open->items + incident;
 	}
@@ -592,7 +592,7 @@ static void incident_assign_events(struct finder *f)
 	for (size_t i = 0; i < f->incidents->found.count; i++)
 		items[i].first = INCIDENT_NONE;
 	for (size_t i = 0; i < count; i++) {
-		of[i] = f->episodes[f->incidents->stories.roots[i]].incident;
+		of[i] = f->episodes[f->incidents->groups.roots[i]].incident;
 		next[i] = INCIDENT_NONE;
 		if (items == NULL || of[i] == INCIDENT_NONE)
 			continue;
@@ -702,7 +702,7 @@ static void incident_keep_brief_outages(struct incidents *incidents)
 {
 	VEC_FOREACH (const struct outage, outage, &incidents->missed) {
 		struct outage copy = *outage;
-		copy.incident = incidents->stories.roots[outage->event];
+		copy.incident = incidents->groups.roots[outage->event];
 		if (incidents->of[outage->event] == INCIDENT_NONE &&
 		    outage->lost_ms >= NOTICED_MS && outage->to_ms != CLOCK_UNKNOWN &&
 		    timeline_event_is_work(&incidents->timeline->events[copy.incident]))
@@ -929,7 +929,7 @@ static void incident_explain_outages(struct incidents *incidents)
 	VEC_FOREACH (const struct account_entity, entity, &incidents->account.entities) {
 		VEC_FOREACH (struct account_outage, outage, &entity->outages) {
 			size_t incident = incidents->of[outage->event];
-			size_t root = incidents->stories.roots[outage->event];
+			size_t root = incidents->groups.roots[outage->event];
 			bool is_lost = events[outage->event].kind == TIMELINE_NODE_LOST;
 			if (!outage->unexplained && !(is_lost && outage->planned))
 				continue;
@@ -945,7 +945,7 @@ struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 				const struct incident_log *incident_log)
 {
 	struct incidents incidents = { .timeline = timeline,
-				       .stories = story_make_all(timeline),
+				       .groups = event_groups_make(timeline),
 				       .arena = arena_new(),
 				       .back = xcalloc(timeline->count, sizeof(*incidents.back)) };
 	struct finder f = {
@@ -990,7 +990,7 @@ void incidents_done(struct incidents *incidents)
 	vec_done(&incidents->missed);
 	vec_done(&incidents->brief);
 	vec_done(&incidents->found);
-	story_done_all(&incidents->stories);
+	event_groups_done(&incidents->groups);
 	free(incidents->of);
 	free(incidents->next);
 	free(incidents->back);

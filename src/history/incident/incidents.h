@@ -13,7 +13,7 @@
 #include "base/vec.h"
 #include "history/outages/account.h"
 #include "history/timeline/clue.h"
-#include "history/timeline/story.h"
+#include "history/timeline/event_group.h"
 #include "model/severity.h"
 
 struct arena;
@@ -70,7 +70,7 @@ struct incidents {
 	const struct timeline *timeline; /* borrowed */
 	const struct incident *items; /* by time */
 	size_t count;
-	struct stories stories;
+	struct event_groups groups;
 	size_t *of; /* by event: its incident, or INCIDENT_NONE */
 	size_t *next; /* by event: the next one of the same incident, or INCIDENT_NONE */
 	int64_t *back; /* by event: see still_missing_find() */
@@ -178,8 +178,8 @@ char *incident_headline(const struct incidents *incidents, const struct incident
 char *incident_explanation(const struct incidents *incidents, const struct incident *incident,
 			   char *out, size_t size);
 
-/* The sentence of a story. That of an operator's work ends with its impact. */
-char *incident_story_line(const struct incidents *incidents, size_t root, char *out, size_t size);
+/* The sentence of an event group. That of an operator's work ends with its impact. */
+char *incident_group_line(const struct incidents *incidents, size_t root, char *out, size_t size);
 
 /* All in one line. */
 char *incident_line(const struct incidents *incidents, const struct incident *incident, char *out,

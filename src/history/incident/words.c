@@ -87,7 +87,8 @@ char *incident_what(const struct incidents *incidents, const struct incident *in
 {
 	if (words_are_recorded(incident))
 		return words_recorded(incident->recorded->what, incident->recorded->why, out, size);
-	story_part(incidents->timeline, &incidents->stories, incident->main, STORY_ROOT, out, size);
+	event_group_part(incidents->timeline, &incidents->groups, incident->main, EVENT_GROUP_ROOT,
+			 out, size);
 	words_add_other_losses(incidents, incident, out, size);
 	return out;
 }
@@ -97,8 +98,8 @@ char *incident_headline(const struct incidents *incidents, const struct incident
 {
 	if (words_are_recorded(incident))
 		return words_recorded(incident->recorded->what, NULL, out, size);
-	story_part(incidents->timeline, &incidents->stories, incident->main, STORY_HEADLINE, out,
-		   size);
+	event_group_part(incidents->timeline, &incidents->groups, incident->main,
+			 EVENT_GROUP_HEADLINE, out, size);
 	words_add_other_losses(incidents, incident, out, size);
 	return out;
 }
@@ -106,8 +107,8 @@ char *incident_headline(const struct incidents *incidents, const struct incident
 char *incident_effects(const struct incidents *incidents, const struct incident *incident,
 		       char *out, size_t size)
 {
-	return story_part(incidents->timeline, &incidents->stories, incident->main, STORY_EFFECTS,
-			  out, size);
+	return event_group_part(incidents->timeline, &incidents->groups, incident->main,
+				EVENT_GROUP_EFFECTS, out, size);
 }
 
 char *words_outage_name(const struct outage *outage, char *out, size_t size)
@@ -220,7 +221,7 @@ void incident_list_missed(const struct incident *incident, struct incident_misse
 		snprintf(out->items[out->count++], sizeof(out->items[0]), "%s down for %s%s",
 			 words_mention_name(&items[i], name, sizeof(name)),
 			 words_exactness(outage->within_ms, outage->at_most),
-			 STORY_SECONDS(outage->lost_ms));
+			 EVENT_GROUP_SECONDS(outage->lost_ms));
 	}
 	size_t others = 0;
 	for (size_t i = out->count; i < mentions.count; i++)
@@ -248,7 +249,7 @@ char *incident_lasted(const struct incident *incident, int64_t now_ms, char *out
 {
 	bool over = incident->to_ms != CLOCK_UNKNOWN;
 	int64_t ms = (over ? incident->to_ms : now_ms) - incident->from_ms;
-	snprintf(out, size, "%s%s", STORY_SECONDS(ms), over ? "" : ", ongoing");
+	snprintf(out, size, "%s%s", EVENT_GROUP_SECONDS(ms), over ? "" : ", ongoing");
 	return out;
 }
 
@@ -371,7 +372,7 @@ static void words_add_impact(const struct timeline_event *main, const struct inc
 	arena_free(arena);
 }
 
-char *incident_story_line(const struct incidents *incidents, size_t root, char *out, size_t size)
+char *incident_group_line(const struct incidents *incidents, size_t root, char *out, size_t size)
 {
 	const struct outage key = { .incident = root };
 	const struct outage *items = incidents->brief.items;
@@ -385,11 +386,11 @@ char *incident_story_line(const struct incidents *incidents, size_t root, char *
 	const struct timeline *timeline = incidents->timeline;
 	const bool is_action = timeline->events[root].action != NULL;
 	char effects[1024];
-	story_part(timeline, &incidents->stories, root, is_action ? STORY_ROOT : STORY_WHOLE, out,
-		   size);
+	event_group_part(timeline, &incidents->groups, root,
+			 is_action ? EVENT_GROUP_ROOT : EVENT_GROUP_WHOLE, out, size);
 	words_add_impact(&timeline->events[root], &work, out, size);
-	if (is_action && story_part(timeline, &incidents->stories, root, STORY_EFFECTS, effects,
-				    sizeof(effects))[0] != '\0')
+	if (is_action && event_group_part(timeline, &incidents->groups, root, EVENT_GROUP_EFFECTS,
+					  effects, sizeof(effects))[0] != '\0')
 		words_add(out, size, "; %s", effects);
 	return out;
 }
@@ -429,8 +430,8 @@ static char *words_outage_line(const struct incidents *incidents, const struct i
 	if (!words_are_recorded(incident) && main->kind == TIMELINE_SERVER_DOWN) {
 		incident_missed(incident, out, size);
 		words_add(out, size, ": %s",
-			  story_part(incidents->timeline, &incidents->stories, incident->main,
-				     STORY_CAUSE, words, sizeof(words)));
+			  event_group_part(incidents->timeline, &incidents->groups, incident->main,
+					   EVENT_GROUP_CAUSE, words, sizeof(words)));
 		incident_why(incidents, incident, words, sizeof(words));
 	} else {
 		incident_headline(incidents, incident, out, size);
@@ -460,8 +461,8 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 		words_add(out, size, ": %s", why);
 	incident_drop_full_stop(out);
 	if (!words_are_recorded(incident) &&
-	    story_part(incidents->timeline, &incidents->stories, incident->main, STORY_ABSENCE,
-		       back, sizeof(back))[0] != '\0')
+	    event_group_part(incidents->timeline, &incidents->groups, incident->main,
+			     EVENT_GROUP_ABSENCE, back, sizeof(back))[0] != '\0')
 		words_add(out, size, "; %s", back);
 	words_add_impact(&incidents->timeline->events[incident->main], incident, out, size);
 	return out;

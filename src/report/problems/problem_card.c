@@ -74,7 +74,7 @@ static const struct event *problem_card_find_begin(const struct world_cluster *w
 						   const struct event *begin)
 {
 	int64_t well_ms = -1;
-	/* The events of a story are not in the order of time. */
+	/* The events of a group are not in the order of time. */
 	for (size_t i = 0; i < events_count(events); i++) {
 		const struct event *event = events_newest(events, i);
 		if (event->part == EVENT_SEEN || !problem_card_is_of(wc, event, problem))

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "history/timeline/story.h"
+#include "history/timeline/event_group.h"
 
 #include <stdarg.h>
 #include <stdbool.h>
@@ -41,9 +41,9 @@ struct fate {
 
 enum outcome { MOVED = 0, RESTARTED, STARTED, STOPPED, REFUSED, OUTCOME_COUNT };
 
-struct story {
+struct event_group {
 	const struct timeline_event *events;
-	const size_t *next; /* as in struct stories */
+	const size_t *next; /* as in struct event_groups */
 	const struct timeline_event *root;
 	const struct timeline_event *first; /* the earliest other event, or NULL */
 	/* the first node that was lost, left or was fenced, or NULL */
@@ -61,7 +61,7 @@ struct story {
 /* Kinds of events that belong together if several happen at once: nodes that join, servers of one host or one backend. */
 enum company { ALONE = 0, ARRIVALS, SERVERS, LINKS };
 
-static enum company story_company(enum timeline_kind kind)
+static enum company event_group_company(enum timeline_kind kind)
 {
 	switch (kind) {
 	case TIMELINE_NODE_JOINED:
@@ -78,10 +78,11 @@ static enum company story_company(enum timeline_kind kind)
 	}
 }
 
-static bool story_is_one_entity(const struct timeline_event *a, const struct timeline_event *b)
+static bool event_group_is_one_entity(const struct timeline_event *a,
+				      const struct timeline_event *b)
 {
-	enum company company = story_company(a->kind);
-	if (company == ALONE || company != story_company(b->kind))
+	enum company company = event_group_company(a->kind);
+	if (company == ALONE || company != event_group_company(b->kind))
 		return false;
 	if (company != SERVERS)
 		return true;
@@ -94,31 +95,32 @@ static bool story_is_one_entity(const struct timeline_event *a, const struct tim
 }
 
 /* The root of an event just before this one that it belongs to, or `at`. */
-static size_t story_find_company(const struct timeline *t, const size_t *roots, size_t at)
+static size_t event_group_find_company(const struct timeline *t, const size_t *roots, size_t at)
 {
 	const struct timeline_event *event = &t->events[at];
-	if (story_company(event->kind) == ALONE)
+	if (event_group_company(event->kind) == ALONE)
 		return at;
 	for (size_t i = at; i-- > 0 && event->at_ms - t->events[i].at_ms <= TOGETHER_MS;) {
 		if (t->events[i].cause == TIMELINE_NO_CAUSE &&
-		    story_is_one_entity(&t->events[i], event))
+		    event_group_is_one_entity(&t->events[i], event))
 			return roots[i];
 	}
 	return at;
 }
 
-static size_t *story_find_roots(const struct timeline *t)
+static size_t *event_group_find_roots(const struct timeline *t)
 {
 	size_t *roots = xcalloc(t->count, sizeof(*roots));
 	for (size_t i = 0; i < t->count; i++)
-		roots[i] = t->events[i].cause == TIMELINE_NO_CAUSE ? story_find_company(t, roots, i)
-								   : i;
+		roots[i] = t->events[i].cause == TIMELINE_NO_CAUSE
+				   ? event_group_find_company(t, roots, i)
+				   : i;
 	/* When nodes come, their joining describes the group best: make it the root. */
 	for (size_t i = 0; i < t->count; i++) {
 		size_t old = roots[i];
 		if (t->events[i].kind != TIMELINE_NODE_JOINED || old == i ||
 		    t->events[old].kind == TIMELINE_NODE_JOINED ||
-		    story_company(t->events[old].kind) != ARRIVALS)
+		    event_group_company(t->events[old].kind) != ARRIVALS)
 			continue;
 		roots[i] = i;
 		for (size_t k = old;
@@ -140,34 +142,34 @@ static size_t *story_find_roots(const struct timeline *t)
 	return roots;
 }
 
-struct stories story_make_all(const struct timeline *t)
+struct event_groups event_groups_make(const struct timeline *t)
 {
-	struct stories stories = {
-		.roots = story_find_roots(t),
-		.first = xcalloc(t->count, sizeof(*stories.first)),
-		.next = xcalloc(t->count, sizeof(*stories.next)),
+	struct event_groups groups = {
+		.roots = event_group_find_roots(t),
+		.first = xcalloc(t->count, sizeof(*groups.first)),
+		.next = xcalloc(t->count, sizeof(*groups.next)),
 	};
 	for (size_t i = 0; i < t->count; i++)
-		stories.first[i] = TIMELINE_NO_CAUSE;
+		groups.first[i] = TIMELINE_NO_CAUSE;
 	for (size_t i = t->count; i-- > 0;) {
-		size_t root = stories.roots[i];
-		stories.next[i] = TIMELINE_NO_CAUSE;
+		size_t root = groups.roots[i];
+		groups.next[i] = TIMELINE_NO_CAUSE;
 		if (root == i)
 			continue;
-		stories.next[i] = stories.first[root];
-		stories.first[root] = i;
+		groups.next[i] = groups.first[root];
+		groups.first[root] = i;
 	}
-	return stories;
+	return groups;
 }
 
-void story_done_all(struct stories *stories)
+void event_groups_done(struct event_groups *groups)
 {
-	free(stories->roots);
-	free(stories->first);
-	free(stories->next);
+	free(groups->roots);
+	free(groups->first);
+	free(groups->next);
 }
 
-static void PRINTF_LIKE(2, 3) story_append(struct story *s, const char *fmt, ...)
+static void PRINTF_LIKE(2, 3) event_group_append(struct event_group *s, const char *fmt, ...)
 {
 	size_t len = strlen(s->out);
 	va_list args;
@@ -176,10 +178,10 @@ static void PRINTF_LIKE(2, 3) story_append(struct story *s, const char *fmt, ...
 	va_end(args);
 }
 
-static void PRINTF_LIKE(2, 3) story_add_clause(struct story *s, const char *fmt, ...)
+static void PRINTF_LIKE(2, 3) event_group_add_clause(struct event_group *s, const char *fmt, ...)
 {
 	if (s->out[0] != '\0')
-		story_append(s, "; ");
+		event_group_append(s, "; ");
 	size_t len = strlen(s->out);
 	va_list args;
 	va_start(args, fmt);
@@ -187,15 +189,15 @@ static void PRINTF_LIKE(2, 3) story_add_clause(struct story *s, const char *fmt,
 	va_end(args);
 }
 
-/* The next event of a story by time, or NULL. The root is left out: a server can be down before the loss of its node is known. */
-static const struct timeline_event *story_after(const struct story *s,
-						const struct timeline_event *e)
+/* The next event of a group by time, or NULL. The root is left out: a server can be down before the loss of its node is known. */
+static const struct timeline_event *event_group_after(const struct event_group *s,
+						      const struct timeline_event *e)
 {
 	size_t next = s->next[e - s->events];
 	return next == TIMELINE_NO_CAUSE ? NULL : &s->events[next];
 }
 
-static struct fate *story_find_fate(struct story *s, const char *resource)
+static struct fate *event_group_find_fate(struct event_group *s, const char *resource)
 {
 	struct fate *fates = s->fates.items;
 	size_t place = map_add_or_get(&s->fate_places, resource, s->fates.count);
@@ -206,21 +208,21 @@ static struct fate *story_find_fate(struct story *s, const char *resource)
 	return fate;
 }
 
-static const struct timeline_event *story_find_gone(const struct story *s)
+static const struct timeline_event *event_group_find_gone(const struct event_group *s)
 {
 	if (KIND_IN(s->root->kind, KINDS_LOSS))
 		return s->root;
-	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+	for (const struct timeline_event *e = s->first; e != NULL; e = event_group_after(s, e)) {
 		if (KIND_IN(e->kind, KINDS_GONE) && (e->traits & TIMELINE_SUPPORT) == 0)
 			return e;
 	}
 	return NULL;
 }
 
-static const struct timeline_event *story_find_back(const struct story *s)
+static const struct timeline_event *event_group_find_back(const struct event_group *s)
 {
 	for (const struct timeline_event *e = s->first; s->gone != NULL && e != NULL;
-	     e = story_after(s, e)) {
+	     e = event_group_after(s, e)) {
 		if (e->kind == TIMELINE_NODE_JOINED && strcmp(e->node, s->gone->node) == 0)
 			return e;
 	}
@@ -228,7 +230,7 @@ static const struct timeline_event *story_find_back(const struct story *s)
 }
 
 /* Whether the root is the requested stop of a node, which has then left. */
-static bool story_is_clean_stop(const struct story *s)
+static bool event_group_is_clean_stop(const struct event_group *s)
 {
 	return KIND_IN(s->root->kind, KIND(PACEMAKER_STOPPED) | KIND(NODE_LEFT)) &&
 	       timeline_event_is_work(s->root) && s->gone != NULL &&
@@ -236,7 +238,7 @@ static bool story_is_clean_stop(const struct story *s)
 	       same_text(s->gone->node, s->root->node);
 }
 
-static void story_note_refusal(struct fate *fate, const char *node)
+static void event_group_note_refusal(struct fate *fate, const char *node)
 {
 	if (text_is_among(fate->refused, MIN(fate->refused_count, NAMED_MAX), node))
 		return;
@@ -247,7 +249,7 @@ static void story_note_refusal(struct fate *fate, const char *node)
 
 /* Whether the resource ran on the node where it stops, by the failure that is the root: after a failed migration it is stopped on both
  * nodes. */
-static bool story_failed_there(const struct story *s, const struct timeline_event *stop)
+static bool event_group_failed_there(const struct event_group *s, const struct timeline_event *stop)
 {
 	return s->root->kind == TIMELINE_FAILURE &&
 	       strcmp(s->root->resource, stop->resource) == 0 &&
@@ -255,21 +257,21 @@ static bool story_failed_there(const struct story *s, const struct timeline_even
 		       ((s->root->traits & TIMELINE_DID_NOT_START) == 0);
 }
 
-static void story_note_fate(struct story *s, const struct timeline_event *e)
+static void event_group_note_fate(struct event_group *s, const struct timeline_event *e)
 {
 	if ((e->traits & TIMELINE_SUPPORT) != 0)
 		return;
 	const char *node = timeline_event_place(e);
-	struct fate *fate = story_find_fate(s, timeline_event_name(e));
+	struct fate *fate = event_group_find_fate(s, timeline_event_name(e));
 	if (e->kind == TIMELINE_PROMOTE) {
 		fate->promoted = node;
 	} else if ((e->traits & TIMELINE_DID_NOT_STOP) != 0) {
 		fate->stuck = node;
 	} else if (e->kind == TIMELINE_FAILURE) {
-		story_note_refusal(fate, node);
+		event_group_note_refusal(fate, node);
 	} else if (e->kind == TIMELINE_STOP) {
 		if (fate->started == NULL) {
-			if (fate->stopped == NULL || story_failed_there(s, e))
+			if (fate->stopped == NULL || event_group_failed_there(s, e))
 				fate->stopped = node;
 		} else if (fate->stopped == NULL && (e->traits & TIMELINE_CLONED) == 0 &&
 			   strcmp(fate->started, node) != 0) {
@@ -289,21 +291,21 @@ static void story_note_fate(struct story *s, const struct timeline_event *e)
 }
 
 /* The connection of the node that was gone is left out: its return is reported anyway. */
-static void story_note_fates(struct story *s)
+static void event_group_note_fates(struct event_group *s)
 {
 	if (s->root->kind == TIMELINE_STOP)
-		story_note_fate(s, s->root);
-	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+		event_group_note_fate(s, s->root);
+	for (const struct timeline_event *e = s->first; e != NULL; e = event_group_after(s, e)) {
 		if ((KIND_IN(e->kind, KIND(START) | KIND(STOP) | KIND(PROMOTE)) ||
 		     (e->traits & (TIMELINE_DID_NOT_START | TIMELINE_DID_NOT_STOP)) != 0) &&
 		    (s->gone == NULL || (e->traits & TIMELINE_CONNECTION) == 0 ||
 		     strcmp(e->resource, s->gone->node) != 0))
-			story_note_fate(s, e);
+			event_group_note_fate(s, e);
 	}
 }
 
 /* OUTCOME_COUNT: nothing to report. Resources that start on a node that comes back are part of its return. */
-static enum outcome story_outcome(const struct story *s, const struct fate *fate)
+static enum outcome event_group_outcome(const struct event_group *s, const struct fate *fate)
 {
 	if (fate->started == NULL && fate->refused_count > 0)
 		return REFUSED;
@@ -315,47 +317,48 @@ static enum outcome story_outcome(const struct story *s, const struct fate *fate
 		return MOVED;
 	if (fate->stopped == NULL)
 		return s->gone != NULL ? OUTCOME_COUNT : STARTED;
-	if (story_is_clean_stop(s) && same_text(fate->stopped, s->gone->node))
+	if (event_group_is_clean_stop(s) && same_text(fate->stopped, s->gone->node))
 		return OUTCOME_COUNT;
 	return RESTARTED;
 }
 
-static void story_add_refusals(struct story *s, const struct fate *fate)
+static void event_group_add_refusals(struct event_group *s, const struct fate *fate)
 {
 	for (size_t i = 0; i < fate->refused_count && i < NAMED_MAX; i++) {
 		const char *link = i + 1 < fate->refused_count ? ", " : " and ";
-		story_append(s, "%s%s", i == 0 ? " on " : link, fate->refused[i]);
+		event_group_append(s, "%s%s", i == 0 ? " on " : link, fate->refused[i]);
 	}
 	if (fate->refused_count > NAMED_MAX)
-		story_append(s, " and %zu more", fate->refused_count - NAMED_MAX);
+		event_group_append(s, " and %zu more", fate->refused_count - NAMED_MAX);
 }
 
 /* Names the resource, unless it is still the subject of the sentence. */
-static void story_add_resource(struct story *s, const struct fate *fate, const char *word)
+static void event_group_add_resource(struct event_group *s, const struct fate *fate,
+				     const char *word)
 {
 	if (same_text(s->subject, fate->resource)) {
-		story_add_clause(s, "%s", word);
+		event_group_add_clause(s, "%s", word);
 		return;
 	}
-	story_add_clause(s, "%s %s", fate->resource, word);
+	event_group_add_clause(s, "%s %s", fate->resource, word);
 	s->subject = NULL;
 }
 
 /* If a resource does not stop, its node is fenced, or the resource stays as it is. */
-static void story_add_stuck(struct story *s)
+static void event_group_add_stuck(struct event_group *s)
 {
 	size_t count = 0;
 	VEC_FOREACH (const struct fate, fate, &s->fates) {
 		if (fate->stuck == NULL || count++ >= NAMED_MAX)
 			continue;
-		story_add_resource(s, fate, "failed to stop");
-		story_append(s, " on %s", fate->stuck);
+		event_group_add_resource(s, fate, "failed to stop");
+		event_group_append(s, " on %s", fate->stuck);
 	}
 	if (count > NAMED_MAX)
-		story_add_clause(s, "%zu more failed to stop", count - NAMED_MAX);
+		event_group_add_clause(s, "%zu more failed to stop", count - NAMED_MAX);
 }
 
-static void story_add_fates(struct story *s)
+static void event_group_add_fates(struct event_group *s)
 {
 	static const char *const words[] = { [MOVED] = "moved",
 					     [RESTARTED] = "restarted",
@@ -365,57 +368,60 @@ static void story_add_fates(struct story *s)
 	for (enum outcome outcome = MOVED; outcome < OUTCOME_COUNT; outcome++) {
 		size_t count = 0;
 		VEC_FOREACH (const struct fate, fate, &s->fates)
-			count += story_outcome(s, fate) == outcome;
+			count += event_group_outcome(s, fate) == outcome;
 		if (count > NAMED_MAX) {
-			story_add_clause(s, "%zu resources %s", count, words[outcome]);
+			event_group_add_clause(s, "%zu resources %s", count, words[outcome]);
 			s->subject = NULL;
 		}
 		VEC_FOREACH (const struct fate, fate, &s->fates) {
-			if (count > NAMED_MAX || story_outcome(s, fate) != outcome)
+			if (count > NAMED_MAX || event_group_outcome(s, fate) != outcome)
 				continue;
-			story_add_resource(s, fate, words[outcome]);
+			event_group_add_resource(s, fate, words[outcome]);
 			if (fate->started == NULL)
-				story_add_refusals(s, fate);
+				event_group_add_refusals(s, fate);
 			else if (fate->away != NULL)
-				story_append(s, " to %s%s", fate->away,
-					     same_text(fate->started, fate->stopped) ? " and back"
-										     : "");
+				event_group_append(
+					s, " to %s%s", fate->away,
+					same_text(fate->started, fate->stopped) ? " and back" : "");
 		}
 	}
 	VEC_FOREACH (const struct fate, fate, &s->fates) {
 		if (fate->promoted != NULL)
-			story_add_clause(s, "%s promoted on %s", fate->resource, fate->promoted);
+			event_group_add_clause(s, "%s promoted on %s", fate->resource,
+					       fate->promoted);
 	}
 }
 
-static void story_add_fencing(struct story *s)
+static void event_group_add_fencing(struct event_group *s)
 {
 	size_t failed = 0;
 	const struct timeline_event *e = s->first;
-	for (; e != NULL && e->kind != TIMELINE_FENCED; e = story_after(s, e))
+	for (; e != NULL && e->kind != TIMELINE_FENCED; e = event_group_after(s, e))
 		failed += e->kind == TIMELINE_FENCING_FAILED;
 	if (failed > 0)
-		story_add_clause(s, "fencing failed %zu time%s", failed, failed == 1 ? "" : "s");
+		event_group_add_clause(s, "fencing failed %zu time%s", failed,
+				       failed == 1 ? "" : "s");
 	if (e != NULL)
-		story_add_clause(s, "fenced after %s", STORY_SECONDS(e->at_ms - s->root->at_ms));
+		event_group_add_clause(s, "fenced after %s",
+				       EVENT_GROUP_SECONDS(e->at_ms - s->root->at_ms));
 }
 
 /* Without quorum a cluster starts no resources, and stops those that run. */
-static void story_add_quorum(struct story *s)
+static void event_group_add_quorum(struct event_group *s)
 {
 	const struct timeline_event *lost = s->root->kind == TIMELINE_QUORUM_LOST ? s->root : NULL;
-	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+	for (const struct timeline_event *e = s->first; e != NULL; e = event_group_after(s, e)) {
 		if (lost == NULL && e->kind == TIMELINE_QUORUM_LOST)
 			lost = e;
 		if (lost == NULL || e->kind != TIMELINE_QUORUM_GAINED)
 			continue;
 		int64_t ms = e->at_ms - lost->at_ms;
-		story_add_clause(s, lost == s->root ? "back after %s" : "no quorum for %s",
-				 STORY_SECONDS(ms));
+		event_group_add_clause(s, lost == s->root ? "back after %s" : "no quorum for %s",
+				       EVENT_GROUP_SECONDS(ms));
 		return;
 	}
 	if (lost != NULL && lost != s->root)
-		story_add_clause(s, "quorum lost");
+		event_group_add_clause(s, "quorum lost");
 }
 
 /* An outage of a server or backend, which several balancers can report. */
@@ -430,8 +436,8 @@ struct outages {
 };
 
 /* Notes that a server or backend is down, or up again after that. */
-static void story_read_outage(const struct story *s, struct outages *outages,
-			      const struct timeline_event *e, enum timeline_kind down)
+static void event_group_read_outage(const struct event_group *s, struct outages *outages,
+				    const struct timeline_event *e, enum timeline_kind down)
 {
 	const struct timeline_event *begun =
 		e->kind == down || e->cause == TIMELINE_NO_CAUSE ? e : &s->events[e->cause];
@@ -446,7 +452,7 @@ static void story_read_outage(const struct story *s, struct outages *outages,
 }
 
 /* Adds what all servers have in common: their host or their backend. */
-static void story_add_common(struct story *s, const struct outage *items, size_t count)
+static void event_group_add_common(struct event_group *s, const struct outage *items, size_t count)
 {
 	const struct timeline_event *first = items[0].down;
 	size_t of_host = 0;
@@ -456,221 +462,227 @@ static void story_add_common(struct story *s, const struct outage *items, size_t
 		of_backend += same_text(items[i].down->backend, first->backend);
 	}
 	if (of_host == count)
-		story_append(s, " on %s", first->server);
+		event_group_append(s, " on %s", first->server);
 	else if (of_backend == count)
-		story_append(s, " in %s", first->backend);
+		event_group_append(s, " in %s", first->backend);
 }
 
 /* Adds which servers or backends were down, and for how long. */
-static void story_add_proxies(struct story *s, enum timeline_kind down)
+static void event_group_add_proxies(struct event_group *s, enum timeline_kind down)
 {
 	const char *noun = down == TIMELINE_SERVER_DOWN ? "server" : "backend";
 	struct outages outages = { 0 };
 	int64_t longest = 0;
 	size_t over = 0;
 	bool is_root = s->root->kind == down;
-	story_read_outage(s, &outages, s->root, down);
-	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e))
-		story_read_outage(s, &outages, e, down);
+	event_group_read_outage(s, &outages, s->root, down);
+	for (const struct timeline_event *e = s->first; e != NULL; e = event_group_after(s, e))
+		event_group_read_outage(s, &outages, e, down);
 	const struct outage *items = outages.items.items;
 	for (size_t i = 0; i < outages.items.count; i++) {
 		longest = MAX(longest, items[i].longest_ms);
 		over += items[i].longest_ms > 0;
 	}
 	if (outages.items.count == 1)
-		story_add_clause(s, "%s %s down", noun, items[0].down->subject);
+		event_group_add_clause(s, "%s %s down", noun, items[0].down->subject);
 	else if (outages.items.count > 1) {
-		story_add_clause(s, "%zu %ss", outages.items.count, noun);
+		event_group_add_clause(s, "%zu %ss", outages.items.count, noun);
 		if (is_root)
-			story_add_common(s, items, outages.items.count);
-		story_append(s, " down");
+			event_group_add_common(s, items, outages.items.count);
+		event_group_append(s, " down");
 	}
 	if (longest >= 1000 && over == outages.items.count && !s->is_undated)
-		story_append(s, " for %s", CLOCK_DURATION(longest / 1000 * 1000));
+		event_group_append(s, " for %s", CLOCK_DURATION(longest / 1000 * 1000));
 	if (is_root && s->root->detail != NULL)
-		story_append(s, " (%s)", s->root->detail);
+		event_group_append(s, " (%s)", s->root->detail);
 	vec_done(&outages.items);
 	map_done(&outages.places);
 }
 
 /* Replaces the text of the root with all nodes that joined together. */
-static void story_add_arrivals(struct story *s)
+static void event_group_add_arrivals(struct event_group *s)
 {
 	size_t count = 1;
 	if (s->root->kind != TIMELINE_NODE_JOINED)
 		return;
-	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e))
+	for (const struct timeline_event *e = s->first; e != NULL; e = event_group_after(s, e))
 		count += e->kind == TIMELINE_NODE_JOINED;
 	if (count == 1)
 		return;
 	size_t named = 1;
 	snprintf(s->out, s->size, "%s", s->root->node);
-	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+	for (const struct timeline_event *e = s->first; e != NULL; e = event_group_after(s, e)) {
 		if (e->kind == TIMELINE_NODE_JOINED && named <= NAMED_MAX && ++named > 0)
-			story_append(s, "%s%s", named == count ? " and " : ", ", e->node);
+			event_group_append(s, "%s%s", named == count ? " and " : ", ", e->node);
 	}
 	if (count > named)
-		story_append(s, " and %zu more nodes", count - named);
-	story_append(s, " joined the cluster");
+		event_group_append(s, " and %zu more nodes", count - named);
+	event_group_append(s, " joined the cluster");
 }
 
-static void story_add_switchover(struct story *s)
+static void event_group_add_switchover(struct event_group *s)
 {
-	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+	for (const struct timeline_event *e = s->first; e != NULL; e = event_group_after(s, e)) {
 		if (e->kind != TIMELINE_SWITCHOVER)
 			continue;
-		story_add_clause(s, "%s took over after %s", e->server,
-				 STORY_SECONDS(e->at_ms - s->root->at_ms));
+		event_group_add_clause(s, "%s took over after %s", e->server,
+				       EVENT_GROUP_SECONDS(e->at_ms - s->root->at_ms));
 		return;
 	}
 }
 
-static void story_add_return(struct story *s)
+static void event_group_add_return(struct event_group *s)
 {
-	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+	for (const struct timeline_event *e = s->first; e != NULL; e = event_group_after(s, e)) {
 		if (s->root->kind != TIMELINE_LINK_DOWN || e->kind != TIMELINE_LINK_UP)
 			continue;
-		story_add_clause(s, "up again after %s", STORY_SECONDS(e->at_ms - s->root->at_ms));
+		event_group_add_clause(s, "up again after %s",
+				       EVENT_GROUP_SECONDS(e->at_ms - s->root->at_ms));
 		return;
 	}
 	if (s->back != NULL)
-		story_add_clause(s, "%sback after %s",
-				 s->gone == s->root || story_is_clean_stop(s) ? "" : "node ",
-				 STORY_SECONDS(s->back->at_ms - s->gone->at_ms));
+		event_group_add_clause(s, "%sback after %s",
+				       s->gone == s->root || event_group_is_clean_stop(s) ? ""
+											  : "node ",
+				       EVENT_GROUP_SECONDS(s->back->at_ms - s->gone->at_ms));
 }
 
-/* How often the root happened in its story. */
-static size_t story_count_again(const struct story *s)
+/* How often the root happened in its group. */
+static size_t event_group_count_again(const struct event_group *s)
 {
 	size_t times = 1;
-	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e))
+	for (const struct timeline_event *e = s->first; e != NULL; e = event_group_after(s, e))
 		times += timeline_event_repeats(e, s->root);
 	return times;
 }
 
-static struct story story_of_root(const struct timeline *timeline, const struct stories *stories,
-				  size_t root)
+static struct event_group event_group_of_root(const struct timeline *timeline,
+					      const struct event_groups *groups, size_t root)
 {
-	size_t first = stories->first[root];
-	return (struct story){
+	size_t first = groups->first[root];
+	return (struct event_group){
 		.events = timeline->events,
-		.next = stories->next,
+		.next = groups->next,
 		.root = &timeline->events[root],
 		.first = first == TIMELINE_NO_CAUSE ? NULL : &timeline->events[first],
 	};
 }
 
-struct vec story_lines(const struct timeline *timeline, const struct stories *stories, size_t root)
+struct vec event_group_lines(const struct timeline *timeline, const struct event_groups *groups,
+			     size_t root)
 {
-	const struct story s = story_of_root(timeline, stories, root);
+	const struct event_group s = event_group_of_root(timeline, groups, root);
 	struct vec lines = { 0 };
 	struct map known = { 0 };
-	bool loops = story_count_again(&s) >= LOOP_TIMES;
-	for (const struct timeline_event *e = s.first; e != NULL; e = story_after(&s, e)) {
+	bool loops = event_group_count_again(&s) >= LOOP_TIMES;
+	for (const struct timeline_event *e = s.first; e != NULL; e = event_group_after(&s, e)) {
 		if (loops && timeline_event_repeats(e, s.root))
 			continue;
 		/* Lines that would look the same are listed once. */
 		size_t same = loops ? map_add_or_get(&known, e->text, lines.count) : lines.count;
 		if (same < lines.count)
-			((struct story_line *)lines.items)[same].times++;
+			((struct event_group_line *)lines.items)[same].times++;
 		else
-			VEC_ADD(&lines, struct story_line, (size_t)(e - s.events), 1);
+			VEC_ADD(&lines, struct event_group_line, (size_t)(e - s.events), 1);
 	}
 	map_done(&known);
 	return lines;
 }
 
 /* A loop is reported once: "…, 38 times in 36 s". */
-static void story_add_loop(struct story *s)
+static void event_group_add_loop(struct event_group *s)
 {
-	size_t times = story_count_again(s);
+	size_t times = event_group_count_again(s);
 	int64_t end_ms = 0;
 	if (times < LOOP_TIMES)
 		return;
-	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+	for (const struct timeline_event *e = s->first; e != NULL; e = event_group_after(s, e)) {
 		if (timeline_event_repeats(e, s->root))
 			end_ms = e->at_ms;
 	}
 	int64_t ms = end_ms - s->root->at_ms;
-	story_append(s, ", %zu times in %s", times, STORY_SECONDS(ms));
+	event_group_append(s, ", %zu times in %s", times, EVENT_GROUP_SECONDS(ms));
 }
 
-static bool story_is_of_proxies(const struct story *s)
+static bool event_group_is_of_proxies(const struct event_group *s)
 {
 	return KIND_IN(s->root->kind, KIND(SERVER_DOWN) | KIND(BACKEND_DOWN));
 }
 
 /* Begins the sentence with the root, in these words. */
-static void story_add_root(struct story *s, const char *text)
+static void event_group_add_root(struct event_group *s, const char *text)
 {
-	if (story_is_of_proxies(s)) {
-		story_add_proxies(s, s->root->kind);
+	if (event_group_is_of_proxies(s)) {
+		event_group_add_proxies(s, s->root->kind);
 		return;
 	}
-	if (story_is_clean_stop(s) && s->back != NULL && (s->back->traits & TIMELINE_BOOTED) != 0)
-		story_append(s, "%s rebooted", s->root->node);
-	else if (story_is_clean_stop(s) && s->gone != s->root)
-		story_append(s, "%s left the cluster", s->root->node);
+	if (event_group_is_clean_stop(s) && s->back != NULL &&
+	    (s->back->traits & TIMELINE_BOOTED) != 0)
+		event_group_append(s, "%s rebooted", s->root->node);
+	else if (event_group_is_clean_stop(s) && s->gone != s->root)
+		event_group_append(s, "%s left the cluster", s->root->node);
 	else
-		story_append(s, "%s", s->root->action != NULL ? s->root->headline : text);
-	story_add_arrivals(s);
-	story_add_loop(s);
+		event_group_append(s, "%s", s->root->action != NULL ? s->root->headline : text);
+	event_group_add_arrivals(s);
+	event_group_add_loop(s);
 }
 
-static void story_add_effects(struct story *s)
+static void event_group_add_effects(struct event_group *s)
 {
 	/* For a reboot, its length is the news. */
-	if (story_is_clean_stop(s))
-		story_add_return(s);
-	if (!story_is_of_proxies(s)) {
-		story_note_fates(s);
-		story_add_quorum(s);
-		story_add_stuck(s);
-		story_add_fencing(s);
-		story_add_fates(s);
+	if (event_group_is_clean_stop(s))
+		event_group_add_return(s);
+	if (!event_group_is_of_proxies(s)) {
+		event_group_note_fates(s);
+		event_group_add_quorum(s);
+		event_group_add_stuck(s);
+		event_group_add_fencing(s);
+		event_group_add_fates(s);
 	}
 	if (!KIND_IN(s->root->kind, KIND(BACKEND_DOWN) | KIND(SWITCHOVER)))
-		story_add_proxies(s, TIMELINE_BACKEND_DOWN);
+		event_group_add_proxies(s, TIMELINE_BACKEND_DOWN);
 	if (s->root->kind != TIMELINE_SERVER_DOWN)
-		story_add_proxies(s, TIMELINE_SERVER_DOWN);
-	story_add_switchover(s);
-	if (!story_is_clean_stop(s))
-		story_add_return(s);
+		event_group_add_proxies(s, TIMELINE_SERVER_DOWN);
+	event_group_add_switchover(s);
+	if (!event_group_is_clean_stop(s))
+		event_group_add_return(s);
 	vec_done(&s->fates);
 	map_done(&s->fate_places);
 }
 
-char *story_part(const struct timeline *timeline, const struct stories *stories, size_t root,
-		 enum story_part part, char *out, size_t size)
+char *event_group_part(const struct timeline *timeline, const struct event_groups *groups,
+		       size_t root, enum event_group_part part, char *out, size_t size)
 {
-	struct story s = story_of_root(timeline, stories, root);
-	s.gone = story_find_gone(&s);
-	s.back = story_find_back(&s);
-	s.is_undated = part == STORY_CAUSE;
+	struct event_group s = event_group_of_root(timeline, groups, root);
+	s.gone = event_group_find_gone(&s);
+	s.back = event_group_find_back(&s);
+	s.is_undated = part == EVENT_GROUP_CAUSE;
 	s.out = out;
 	s.size = size;
 	out[0] = '\0';
 	switch (part) {
-	case STORY_HEADLINE: story_add_root(&s, text_or(s.root->headline, s.root->text)); break;
-	case STORY_CAUSE:
-	case STORY_ROOT: story_add_root(&s, s.root->text); break;
-	case STORY_ABSENCE:
-		if (story_is_clean_stop(&s))
-			story_add_return(&s);
+	case EVENT_GROUP_HEADLINE:
+		event_group_add_root(&s, text_or(s.root->headline, s.root->text));
 		break;
-	case STORY_EFFECTS: story_add_effects(&s); break;
-	case STORY_WHOLE:
+	case EVENT_GROUP_CAUSE:
+	case EVENT_GROUP_ROOT: event_group_add_root(&s, s.root->text); break;
+	case EVENT_GROUP_ABSENCE:
+		if (event_group_is_clean_stop(&s))
+			event_group_add_return(&s);
+		break;
+	case EVENT_GROUP_EFFECTS: event_group_add_effects(&s); break;
+	case EVENT_GROUP_WHOLE:
 		if (KIND_IN(s.root->kind, KIND(STOP) | KIND(FAILURE)))
 			s.subject = timeline_event_name(s.root);
-		story_add_root(&s, s.root->text);
-		story_add_effects(&s);
+		event_group_add_root(&s, s.root->text);
+		event_group_add_effects(&s);
 		break;
 	}
 	return out;
 }
 
-char *story_words(const struct timeline *timeline, const struct stories *stories, size_t root,
-		  char *out, size_t size)
+char *event_group_text(const struct timeline *timeline, const struct event_groups *groups,
+		       size_t root, char *out, size_t size)
 {
-	return story_part(timeline, stories, root, STORY_WHOLE, out, size);
+	return event_group_part(timeline, groups, root, EVENT_GROUP_WHOLE, out, size);
 }
