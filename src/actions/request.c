@@ -304,7 +304,7 @@ bool action_is_read_since(const struct engine *engine, int64_t since_mono_ms)
 	}
 	return !(pacemaker && request_awaits_cib(wc.snapshot, since_mono_ms)) &&
 	       engine_has_server_states(engine) && engine_has_services(engine) &&
-	       engine_has_survey(engine) && engine_has_network(engine) && wc.cluster != NULL &&
+	       engine_has_discovery(engine) && engine_has_network(engine) && wc.cluster != NULL &&
 	       wc.cluster->snapshot->data_seq == wc.snapshot->data_seq &&
 	       !request_awaits_drbd(engine, wc.cluster, since_mono_ms);
 }

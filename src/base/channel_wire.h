@@ -20,16 +20,16 @@
 #define CHANNEL_REPEAT "--repeat"
 
 /* The first arguments of holter-channel's own workers. */
-#define CHANNEL_MOUNTS "mounts"
-#define CHANNEL_PING   "ping"
-#define CHANNEL_SURVEY "survey"
+#define CHANNEL_MOUNTS    "mounts"
+#define CHANNEL_PING      "ping"
+#define CHANNEL_DISCOVERY "survey"
 
 /* With this argument, holter-channel only checks corosync.conf. If that has a mistake, it prints it
  * as its error and exits with this status, which an older package never does. */
 #define CHANNEL_CHECK_CONF   "--check-conf"
 #define CHANNEL_CONF_INVALID 8
 
-/* The output of CHANNEL_SURVEY if the last survey is still valid. */
+/* The output of CHANNEL_DISCOVERY if the last discovery report is still valid. */
 #define CHANNEL_UNCHANGED "unchanged\n"
 
 /* Longer output is split, so that parsing it delays no key. */

@@ -45,9 +45,9 @@ struct source {
 		*hosts; /* SSH: "[USER@]HOST" each, in the order in which they are tried */
 	size_t host_count;
 	const char *host; /* SSH: the one that is asked now */
-	/* It is `auto` for a cluster with `host`, so a survey of the hosts decides (engine/survey.h). SSH: it is turned off if no host has it.
+	/* It is `auto` for a cluster with `host`, so host discovery decides (engine/host_discovery.h). SSH: it is turned off if no host has it.
 	 * AUTO: it stands for the HAProxy instances on `hosts`. */
-	bool surveyed;
+	bool uses_host_discovery;
 	const char *node; /* SSH: the node that `host` must be; NULL: any of the cluster */
 	struct io_gate *
 		gate; /* of the cluster (engine/node_hosts.h), for each request to `host` or a node; or NULL */

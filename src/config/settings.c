@@ -652,8 +652,9 @@ static const char *settings_unset_value(const struct cluster_settings *cluster,
 {
 	switch (id) {
 	case CLUSTER_PACEMAKER:
-		return cluster->pacemaker.surveyed ? "auto" : cluster->pacemaker.spec;
-	case CLUSTER_COROSYNC: return cluster->corosync.surveyed ? "auto" : cluster->corosync.spec;
+		return cluster->pacemaker.uses_host_discovery ? "auto" : cluster->pacemaker.spec;
+	case CLUSTER_COROSYNC:
+		return cluster->corosync.uses_host_discovery ? "auto" : cluster->corosync.spec;
 	case CLUSTER_HAPROXY: return cluster->haproxy[0].spec;
 	default: return cluster_option_row(id)->fallback;
 	}

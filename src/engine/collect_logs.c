@@ -872,7 +872,7 @@ static bool collect_is_haproxy_here(const struct cluster_settings *cluster)
 {
 	const struct source *haproxy = cluster->haproxy;
 	return cluster->pacemaker.kind == SOURCE_OFF && cluster->haproxy_count > 0 &&
-	       !haproxy[0].surveyed &&
+	       !haproxy[0].uses_host_discovery &&
 	       (haproxy[0].kind == SOURCE_AUTO || haproxy[0].kind == SOURCE_UNIX);
 }
 

@@ -429,7 +429,7 @@ static void earlier_events_add_sources(const struct source *pacemaker,
 	const char **hosts = argv + 1;
 	for (size_t i = 0; i < cluster->haproxy_count; i++) {
 		const struct source *source = &cluster->haproxy[i];
-		if ((source->kind == SOURCE_AUTO && !source->surveyed) ||
+		if ((source->kind == SOURCE_AUTO && !source->uses_host_discovery) ||
 		    source->kind == SOURCE_UNIX || source->kind == SOURCE_TCP ||
 		    source->kind == SOURCE_SSH)
 			*hosts++ = arena_printf(arena, "--haproxy=%s", source->spec);

@@ -18,6 +18,7 @@
 #include "engine/day_summary.h"
 #include "engine/engine_private.h"
 #include "engine/following/follower.h"
+#include "engine/host_discovery.h"
 #include "engine/joiner.h"
 #include "engine/list.h"
 #include "engine/node_hosts.h"
@@ -26,7 +27,6 @@
 #include "engine/recall.h"
 #include "engine/stored/inventory_file.h"
 #include "engine/stored/requests_file.h"
-#include "engine/survey.h"
 #include "model/day.h"
 
 struct engine *engine_new(struct io *io, const struct cluster_settings *cluster,
@@ -95,7 +95,7 @@ void engine_free(struct engine *engine)
 	notifier_free(engine->notifier);
 	for (size_t i = 0; i < engine->pollers.count; i++)
 		poller_free(engine_poller(engine, i));
-	survey_free(engine->survey);
+	host_discovery_free(engine->host_discovery);
 	node_hosts_free(engine->scheduler.polling.gate);
 	timer_stop(&engine->publish_timer);
 	recall_free(engine->recall);
@@ -189,8 +189,8 @@ void engine_read_cib(struct engine *engine)
 
 void engine_read_again(struct engine *engine)
 {
-	if (engine->survey != NULL && engine_cluster(engine) != NULL)
-		survey_find_started(engine->survey, engine_cluster(engine));
+	if (engine->host_discovery != NULL && engine_cluster(engine) != NULL)
+		host_discovery_find_started(engine->host_discovery, engine_cluster(engine));
 	engine_read_cib(engine);
 	for (size_t i = 0; i < engine->pollers.count; i++)
 		poller_read_again(engine_poller(engine, i));

@@ -87,8 +87,8 @@ void engine_want_service(struct engine *engine, const char *word);
 /* True where each node that a command on a service needs to know of has said what serves there, or failed to. */
 bool engine_has_services(const struct engine *engine);
 
-/* True once the hosts have reported what they have installed (engine/survey.h), or failed to. */
-bool engine_has_survey(const struct engine *engine);
+/* True once the hosts have reported what they have installed (engine/host_discovery.h), or failed to. */
+bool engine_has_discovery(const struct engine *engine);
 
 /* The same for their addresses and listeners. */
 bool engine_has_network(const struct engine *engine);

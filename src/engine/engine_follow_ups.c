@@ -145,7 +145,8 @@ static void engine_add_inventory(struct engine *engine, const struct discovery *
 	bool has_counters = false;
 	for (size_t i = 0; i < c->haproxy_count; i++) {
 		const enum source_kind kind = c->haproxy[i].kind;
-		has_hosts |= c->haproxy[i].surveyed || kind == SOURCE_AUTO || kind == SOURCE_UNIX;
+		has_hosts |= c->haproxy[i].uses_host_discovery || kind == SOURCE_AUTO ||
+			     kind == SOURCE_UNIX;
 		has_counters |= kind != SOURCE_FILE && kind != SOURCE_OFF;
 	}
 	const bool is_live = (has_hosts || has_counters) && c->services == NULL &&

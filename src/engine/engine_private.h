@@ -51,7 +51,7 @@ struct engine {
 	struct opinions *tools; /* NULL: the nodes cannot be queried */
 	struct mounts_asked *mounts; /* NULL: not needed, or the nodes cannot be queried */
 	struct probes *probes; /* NULL: none is configured */
-	struct survey *survey; /* NULL: the cluster is followed */
+	struct host_discovery *host_discovery; /* NULL: the cluster is followed */
 	struct engine_locator *locator; /* NULL: this user has never needed one */
 	bool asks_loss; /* there is a follow-up for the loss of nodes */
 

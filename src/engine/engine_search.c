@@ -58,7 +58,7 @@ static void engine_find_again(struct engine *engine, const struct discovery *dis
 	for (size_t i = 0; i < engine->pollers.count; i++) {
 		const struct source *known = poller_get_source(engine_poller(engine, i));
 		const struct discovered *found = NULL;
-		if (known->surveyed)
+		if (known->uses_host_discovery)
 			continue;
 		for (size_t k = 0; k < discovery->count; k++) {
 			const struct source *source = &discovery->items[k].source;
@@ -240,7 +240,7 @@ static struct engine_locator *engine_new_locator(struct engine *engine, const ch
 		.placeholder = SIZE_MAX,
 	};
 	ask_helper(arena_strdup(arena, helper), words, ARRAY_SIZE(words), arena, &locator->request);
-	query_add(&engine->scheduler, &locator->query, QUERY_SURVEY, &ops, locator);
+	query_add(&engine->scheduler, &locator->query, QUERY_DISCOVERY, &ops, locator);
 	query_set_interval(&locator->query, LOCATE_MS);
 	return locator;
 }

@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Creates a poller for each source that discovery or the survey finds. */
+/* Creates a poller for each source that local or host discovery finds. */
 
 #include "base/same.h"
 #include "base/vec.h"
 #include "engine/cib_poller.h"
 #include "engine/engine.h"
 #include "engine/engine_private.h"
+#include "engine/host_discovery.h"
 #include "engine/list.h"
 #include "engine/network_hosts.h"
 #include "engine/node_hosts.h"
 #include "engine/poller.h"
-#include "engine/survey.h"
 
 size_t engine_find_slot(const struct engine *engine, const struct discovered *item)
 {
@@ -22,8 +22,8 @@ size_t engine_find_slot(const struct engine *engine, const struct discovered *it
 		if (!same_text(known->name, source->name) ||
 		    !same_or_none(known->host, source->host))
 			continue;
-		if (source->surveyed ? known->surveyed
-				     : item->here != NULL && known->kind == SOURCE_OFF)
+		if (source->uses_host_discovery ? known->uses_host_discovery
+						: item->here != NULL && known->kind == SOURCE_OFF)
 			return i;
 	}
 	return engine->pollers.count;
@@ -89,14 +89,14 @@ struct poller *engine_add_poller(struct engine *engine, const struct discovered 
 	return engine_put_poller(engine, engine_find_slot(engine, item), item);
 }
 
-static void engine_on_survey_found(void *user, const struct discovered *item)
+static void engine_on_discovery_found(void *user, const struct discovered *item)
 {
 	struct engine *engine = user;
 	poller_read(engine_add_poller(engine, item));
 	engine_poller_changed(engine);
 }
 
-static void engine_on_survey_absent(void *user, enum section_kind section, const char *reason)
+static void engine_on_discovery_absent(void *user, enum section_kind section, const char *reason)
 {
 	struct engine *engine = user;
 	if (section == SECTION_PACEMAKER) {
@@ -110,7 +110,7 @@ static void engine_on_survey_absent(void *user, enum section_kind section, const
 	}
 }
 
-static void engine_on_survey_present(void *user, enum section_kind section)
+static void engine_on_discovery_present(void *user, enum section_kind section)
 {
 	struct engine *engine = user;
 	for (size_t i = 0; i < engine->pollers.count; i++) {
@@ -125,21 +125,22 @@ static void engine_on_survey_present(void *user, enum section_kind section)
 		poller_turn_on(engine->cib.query.poller);
 }
 
-static void engine_add_survey(struct engine *engine)
+static void engine_add_discovery(struct engine *engine)
 {
-	const struct survey_options options = {
+	const struct host_discovery_options options = {
 		.cluster = engine->settings,
 		.finds_dialect = engine->options.acts && (engine->options.dialect == DIALECT_AUTO ||
 							  engine->options.dialect == DIALECT_PCS),
-		.found = engine_on_survey_found,
-		.absent = engine_on_survey_absent,
-		.present = engine_on_survey_present,
+		.found = engine_on_discovery_found,
+		.absent = engine_on_discovery_absent,
+		.present = engine_on_discovery_present,
 		.user = engine,
 	};
 	size_t count;
-	engine->survey = survey_new(&options, &engine->scheduler);
-	engine_add_follow_up(engine, &survey_follow_up, engine->survey);
-	const struct discovered *placeholders = survey_placeholders(engine->survey, &count);
+	engine->host_discovery = host_discovery_new(&options, &engine->scheduler);
+	engine_add_follow_up(engine, &host_discovery_follow_up, engine->host_discovery);
+	const struct discovered *placeholders =
+		host_discovery_placeholders(engine->host_discovery, &count);
 	for (size_t i = 0; i < count; i++)
 		engine_add_poller(engine, &placeholders[i]);
 }
@@ -162,7 +163,7 @@ void engine_add_sources(struct engine *engine, const struct discovery *discovery
 	}
 	for (size_t i = 0; i < discovery->count; i++)
 		engine_add_poller(engine, &discovery->items[i]);
-	engine_add_survey(engine);
+	engine_add_discovery(engine);
 	bool here = engine_is_asked_here(discovery);
 	if ((!options->once || options->diagnoses) && !engine_is_tapped(engine)) {
 		engine->views =

@@ -11,12 +11,12 @@
 #include "engine/engine.h"
 #include "engine/engine_private.h"
 #include "engine/following/follower.h"
+#include "engine/host_discovery.h"
 #include "engine/joiner.h"
 #include "engine/list.h"
 #include "engine/poller.h"
 #include "engine/probes.h"
 #include "engine/recall.h"
-#include "engine/survey.h"
 #include "model/problem.h"
 
 struct poller *engine_poller(const struct engine *engine, size_t index)
@@ -89,9 +89,9 @@ bool engine_has_services(const struct engine *engine)
 	return !services_are_wanted(engine->services);
 }
 
-bool engine_has_survey(const struct engine *engine)
+bool engine_has_discovery(const struct engine *engine)
 {
-	return !query_is_awaited(&engine->scheduler, QUERY_SURVEY);
+	return !query_is_awaited(&engine->scheduler, QUERY_DISCOVERY);
 }
 
 bool engine_has_network(const struct engine *engine)
@@ -101,7 +101,7 @@ bool engine_has_network(const struct engine *engine)
 
 enum dialect engine_dialect(const struct engine *engine)
 {
-	return survey_dialect(engine->survey, engine->options.dialect);
+	return host_discovery_dialect(engine->host_discovery, engine->options.dialect);
 }
 
 bool engine_has_tools(const struct engine *engine, int64_t since_mono_ms)

@@ -316,7 +316,7 @@ static struct watched_host *network_hosts_take_over(struct network_hosts *all,
 static void network_hosts_add_haproxy(struct network_hosts *all, const struct discovered *item)
 {
 	const struct source *source = &item->source;
-	const bool is_discovered = source->surveyed || item->here != NULL;
+	const bool is_discovered = source->uses_host_discovery || item->here != NULL;
 	struct watched_host *host =
 		network_hosts_add_login(all, source->instance, source->host, true);
 	if (host == NULL && is_discovered)
@@ -369,7 +369,7 @@ static void network_hosts_add_nodes(struct network_hosts *all)
 }
 
 /* Without Pacemaker, only the servers' hosts can say which addresses and units they have. They are
- * the further hosts of the configuration, and those on which the survey found no HAProxy. */
+ * the further hosts of the configuration, and those on which host discovery found no HAProxy. */
 static void network_hosts_add_servers(struct network_hosts *all, const struct snapshot *snapshot)
 {
 	if (!snapshot_is_haproxy_only(snapshot))
@@ -383,7 +383,7 @@ static void network_hosts_add_servers(struct network_hosts *all, const struct sn
 	}
 }
 
-static bool network_hosts_awaits_survey(const struct snapshot *snapshot, const char *login)
+static bool network_hosts_awaits_discovery(const struct snapshot *snapshot, const char *login)
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
@@ -400,7 +400,7 @@ static void network_hosts_defer(const struct network_hosts *all, const struct sn
 	QUERY_FOREACH (struct watched_host, host, all->hosts) {
 		if (host->query.poller == NULL)
 			query_want(&host->query,
-				   !network_hosts_awaits_survey(snapshot, host->source.host));
+				   !network_hosts_awaits_discovery(snapshot, host->source.host));
 	}
 }
 

@@ -12,7 +12,7 @@
 const struct query_kind query_kinds[QUERY_COUNT] = {
 	[QUERY_CIB] = { NULL, QUERY_FACTS, .once_runs = 1,
 		.retry_ms = SECONDS(1), .retry_max_ms = MINUTES(1) },
-	[QUERY_SURVEY] = { "discovery", QUERY_FACTS, .once_runs = 1, .timeout_ms = SECONDS(20),
+	[QUERY_DISCOVERY] = { "discovery", QUERY_FACTS, .once_runs = 1, .timeout_ms = SECONDS(20),
 		.interval_ms = MINUTES(1), .retry_ms = SECONDS(10) },
 	/* The gate runs it whenever a request needs a proof. */
 	[QUERY_IDENTITY] = { NULL, QUERY_BACKGROUND, .timeout_ms = SECONDS(18) },

@@ -202,7 +202,7 @@ void recording_writer_note_state(struct recording_writer *writer)
 			continue;
 		/* The hosts may turn out to have neither Pacemaker nor corosync. */
 		if (form != RECORDING_HAPROXY && source->section == NULL &&
-		    !engine_has_survey(writer->engine))
+		    !engine_has_discovery(writer->engine))
 			continue;
 		recording_writer_save_status(writer->recorder, form, source);
 	}

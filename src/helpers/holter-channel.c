@@ -21,11 +21,11 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "helpers/corosync_check.h"
+#include "helpers/discovery_worker.h"
 #include "helpers/frame.h"
 #include "helpers/mounts_worker.h"
 #include "helpers/proc/child.h"
 #include "helpers/reader.h"
-#include "helpers/survey_worker.h"
 #include "helpers/worker.h"
 
 #define WORKERS_MAX 32
@@ -255,8 +255,8 @@ int holter_channel_main(int argc, char **argv)
 	const char *subject = worker_is_wanted(argc, argv) ? argv[2] : NULL;
 	if (same_text(subject, CHANNEL_MOUNTS)) {
 		worker_run(mounts_worker_answer, argv + 3, OWN_LIMIT_S);
-	} else if (same_text(subject, CHANNEL_SURVEY)) {
-		worker_run(survey_worker_answer, &(struct survey_worker){ 0 }, OWN_LIMIT_S);
+	} else if (same_text(subject, CHANNEL_DISCOVERY)) {
+		worker_run(discovery_worker_answer, &(struct discovery_worker){ 0 }, OWN_LIMIT_S);
 	} else if (same_text(subject, CHANNEL_PING)) {
 		worker_run(holter_channel_answer_ping, NULL, OWN_LIMIT_S);
 	} else if (argc == 2 && same_text(argv[1], CHANNEL_CHECK_CONF)) {

@@ -58,7 +58,8 @@ bool visibility_reaches_no_host(const struct snapshot *snapshot)
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (visibility_of(source) == VISIBILITY_ABSENT)
 			continue;
-		/* Until a host has been surveyed, its HAProxy is a placeholder with an untyped error. */
+		/* Until discovery has run on a host, its HAProxy is a placeholder with an untyped
+		 * error. */
 		const bool is_ssh = source->status.failure == FAILURE_SSH;
 		const bool is_placeholder = source->host != NULL &&
 					    same_text(source->kind, "off") &&

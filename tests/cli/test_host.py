@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""--host and the key `host`, over a stand-in for ssh. tests/unit/test_survey_report.c has what is found, and the lab real hosts."""
+"""--host and the key `host`, over a stand-in for ssh. tests/unit/test_discovery_report.c has what is found, and the lab real hosts."""
 
 import json
 import os

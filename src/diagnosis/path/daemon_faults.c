@@ -181,9 +181,9 @@ static bool daemon_faults_are_all_reported(const struct cluster *c, const struct
 	return true;
 }
 
-static struct daemon_faults_peers daemon_faults_survey(const struct cluster *c,
-						       const struct vec *roles,
-						       const struct serving_role *role)
+static struct daemon_faults_peers daemon_faults_find_peers(const struct cluster *c,
+							   const struct vec *roles,
+							   const struct serving_role *role)
 {
 	const struct serving_role *all = roles->items;
 	struct daemon_faults_peers peers = { .first = (size_t)(role - all) };
@@ -386,7 +386,7 @@ void daemon_faults_find(const struct cluster *c, const struct vec *roles,
 {
 	if (role->level == SERVING_ROLE_NONE)
 		return;
-	const struct daemon_faults_peers peers = daemon_faults_survey(c, roles, role);
+	const struct daemon_faults_peers peers = daemon_faults_find_peers(c, roles, role);
 	const struct daemon_fault_kind *service = NULL;
 	if (role->datastore.report != NULL) {
 		service = daemon_faults_judge_service(role, &peers);

@@ -527,7 +527,7 @@ static uint32_t services_find_backend(const struct path *path, uint32_t service)
 }
 
 /* The servers of a backend, or the one that the problem is about, by their faults. */
-struct service_survey {
+struct service_tally {
 	struct faulty_servers faulty;
 	struct faulty_servers working; /* only with `proxy`: the rest is rarely needed */
 	size_t idle; /* taken out of rotation */
@@ -535,8 +535,7 @@ struct service_survey {
 	size_t total;
 };
 
-static void services_survey_server(struct remedy_finder *f, uint32_t index,
-				   struct service_survey *s)
+static void services_tally_server(struct remedy_finder *f, uint32_t index, struct service_tally *s)
 {
 	const struct hop *hop = path_hop(f->path, index);
 	const struct cluster_proxy *proxy = &f->cluster->proxies[hop->at];
@@ -570,7 +569,7 @@ static void services_survey_server(struct remedy_finder *f, uint32_t index,
 }
 
 /* Puts all servers of a backend back, if an operator has taken them all out. */
-static bool services_put_all_back(struct remedy_finder *f, const struct service_survey *s)
+static bool services_put_all_back(struct remedy_finder *f, const struct service_tally *s)
 {
 	const char *backend = f->problem->about.proxy;
 	const char *all = arena_printf(f->arena, "%s/*", backend);
@@ -681,13 +680,13 @@ static bool services_put_upstream_repair(struct remedy_finder *f)
 
 /* Requests fail or are slow, and no server stands out. */
 static void services_put_general_repairs(struct remedy_finder *f, uint32_t service,
-					 const struct faulty_servers *surveyed)
+					 const struct faulty_servers *tallied)
 {
 	const struct problem *p = f->problem;
 	struct faulty_servers working = { .count = 0 };
 	struct faulty_servers explained = { .count = 0 };
-	for (size_t i = 0; i < surveyed->count; i++)
-		services_add_faulty(f, &working, surveyed->items[i].proxy, true);
+	for (size_t i = 0; i < tallied->count; i++)
+		services_add_faulty(f, &working, tallied->items[i].proxy, true);
 	if (p->id != PROBLEM_PROBE_FAILED &&
 	    (working.count == 0 || !(p->of_clients || p->id == PROBLEM_SERVER_FAILS_REQUESTS)))
 		return;
@@ -820,36 +819,36 @@ void remedy_for_service(struct remedy_finder *f)
 	const uint32_t resource = path_needed(f->path, backend, HOP_RESOURCE);
 	if (resource != PATH_NONE && path_hop(f->path, resource)->state == HOP_DOWN)
 		return;
-	struct service_survey survey = { .total = 0 };
+	struct service_tally tally = { .total = 0 };
 	PATH_FOREACH_LINK (link, f->path, backend) {
 		if (path_hop(f->path, link->to)->kind == HOP_SERVER)
-			services_survey_server(f, link->to, &survey);
+			services_tally_server(f, link->to, &tally);
 	}
-	if (services_put_all_back(f, &survey))
+	if (services_put_all_back(f, &tally))
 		return;
 	const uint32_t at = path_hop(f->path, backend)->at;
-	if (survey.faulty.count > 0 && remedy_put_role_repairs(f, &f->cluster->services[at]))
+	if (tally.faulty.count > 0 && remedy_put_role_repairs(f, &f->cluster->services[at]))
 		return;
-	if (survey.faulty.count == 0) {
+	if (tally.faulty.count == 0) {
 		if (!services_put_cut_off_repair(f))
-			services_put_general_repairs(f, service, &survey.working);
+			services_put_general_repairs(f, service, &tally.working);
 		return;
 	}
 	/* A temporary change, such as a drain, comes last, unless it is all that holter can do. */
 	const bool has_temp_change =
 		remedy_advises_change(f) && f->advice.items[0].goal != GOAL_SERVER_UP;
-	const bool can_restart = services_can_restart(&survey.faulty.items[0]) &&
-				 !evidence_points_to_peer(&survey.faulty.items[0].reason);
+	const bool can_restart = services_can_restart(&tally.faulty.items[0]) &&
+				 !evidence_points_to_peer(&tally.faulty.items[0].reason);
 	if (has_temp_change && !can_restart)
 		remedy_put(f, f->advice.items[0]);
 	if (services_put_upstream_repair(f))
-		services_drop_relaying(&survey.faulty);
-	services_put_repairs(f, &survey.faulty);
+		services_drop_relaying(&tally.faulty);
+	services_put_repairs(f, &tally.faulty);
 	if (has_temp_change && can_restart)
 		remedy_put(f, f->advice.items[0]);
 	/* The other servers should have answered the probe, so there may be a second fault. */
-	if (p->id == PROBLEM_PROBE_FAILED && survey.working.count > 0)
-		services_put_general_repairs(f, service, &survey.working);
+	if (p->id == PROBLEM_PROBE_FAILED && tally.working.count > 0)
+		services_put_general_repairs(f, service, &tally.working);
 }
 
 /* The first row of the server that the problem is about in this state, or NULL. */

@@ -10,8 +10,8 @@
 #include "base/arena.h"
 #include "base/hash.h"
 #include "base/text.h"
+#include "engine/discovery_report.h"
 #include "engine/haproxy_here.h"
-#include "engine/survey_report.h"
 #include "support/test.h"
 
 #define END     "end yes\n"
@@ -21,10 +21,10 @@
 /* Each HAProxy as its spec or failure, followed by "; ". */
 static void assert_found(const char *text, const char *wanted)
 {
-	struct survey_report report;
+	struct discovery_report report;
 	struct arena *arena = arena_new();
 	const char *found = "";
-	assert_true(survey_report_parse(text, strlen(text), arena, &report));
+	assert_true(discovery_report_parse(text, strlen(text), arena, &report));
 	for (size_t i = 0; i < report.haproxy_count; i++)
 		found = arena_printf(arena, "%s%s; ", found,
 				     text_or(report.haproxy[i].spec, report.haproxy[i].failure));
@@ -70,7 +70,7 @@ static void only_the_variables_that_are_needed_leave_the_host(UNUSED void **stat
 	"line presetenv DIR \"${RUN-/run}/lb\"\nline .if defined(TOKEN) && !defined(OFF)\n" \
 	"line stats socket \"$DIR/s${NONE}\"\nline .endif\n" END
 	char sent[512] = "";
-	setenv("FILTER", survey_report_filter, 1);
+	setenv("FILTER", discovery_report_filter, 1);
 	setenv("FACTS",
 	       "variable PASSWORD=secret\nvariable RUN=/a\nvariable RUN_KEY=secret\nvariable "
 	       "TOKEN=secret\n"
@@ -128,19 +128,19 @@ static void a_damaged_report_is_refused_or_has_only_sockets(UNUSED void **state)
 	static const char whole[] = "has pcs\n" DEFAULT SOCKETS CONTAINER
 				    "variable A=b\ndirectory /d\nopen /run/s\nbound /run/s\n"
 				    "network same\ncontained /run/s /srv/s\n" END;
-	struct survey_report report;
+	struct discovery_report report;
 	uint64_t seed = 66;
 	for (size_t round = 0; round < 3000; round++) {
 		struct arena *arena = arena_new();
 		char text[sizeof(whole)];
 		if (round < sizeof(whole) - sizeof(END))
-			assert_false(survey_report_parse(whole, round, arena, &report));
+			assert_false(discovery_report_parse(whole, round, arena, &report));
 		memcpy(text, whole, sizeof(text));
 		for (int i = 0; i < 4; i++) {
 			seed = hash_mix(seed, round);
 			text[(seed >> 8) % sizeof(text)] = " \n$\0\xff\"@:"[(seed >> 40) % 8];
 		}
-		survey_report_parse(text, sizeof(text) - 1, arena, &report);
+		discovery_report_parse(text, sizeof(text) - 1, arena, &report);
 		for (size_t i = 0; i < report.haproxy_count; i++) {
 			const struct haproxy_here *found = &report.haproxy[i];
 			if (found->spec != NULL)

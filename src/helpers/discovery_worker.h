@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Spares a host the script of engine/survey_report.c, which starts dozens of processes, while its
+/* Spares a host the script of engine/discovery_report.c, which starts dozens of processes, while its
  * HAProxy processes, default configuration and UNIX sockets stay the same. */
 
 #pragma once
@@ -11,10 +11,10 @@
 #include "helpers/worker.h"
 
 /* The host when a query was last declined, just before the script ran. Zero-initialize it. */
-struct survey_worker {
+struct discovery_worker {
 	uint64_t stamp;
 	int64_t expires_ms; /* monotonic */
 };
 
-/* `user` is a struct survey_worker. Prints CHANNEL_UNCHANGED, or declines. */
-enum channel_reply survey_worker_answer(void *user, struct bytes *out);
+/* `user` is a struct discovery_worker. Prints CHANNEL_UNCHANGED, or declines. */
+enum channel_reply discovery_worker_answer(void *user, struct bytes *out);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "engine/survey_report.h"
+#include "engine/discovery_report.h"
 
 #include <string.h>
 
@@ -29,7 +29,7 @@
 	"if (e) print \"variable =\"; for (i = 1; i <= NR; i++) if (i in k) print k[i] }"
 /* clang-format on */
 
-const char survey_report_filter[] = FILTER;
+const char discovery_report_filter[] = FILTER;
 
 /* One line without an exclamation mark, for csh. Each fact is a line "KEY VALUE".
  *
@@ -38,7 +38,7 @@ const char survey_report_filter[] = FILTER;
  * pcs and crmsh manage the cluster of the system's own tools: with another crm_mon ahead of them on PATH, only a shell beside it counts.
  * Of HAProxy's configuration only the lines about stats sockets and conditions leave the host, with the variables that they use. */
 /* clang-format off */
-const char survey_report_script[] =
+const char discovery_report_script[] =
 	"exec 2>/dev/null; PATH=$PATH:/usr/sbin:/sbin; "
 	"m=$(command -v crm_mon); k=/etc/corosync/corosync.conf; "
 	SITE_PROCESS_SHELL
@@ -109,9 +109,9 @@ const char survey_report_script[] =
 	"[ -x \"$h\" ] && \"$h\" " PAGE_WIRE_TARGET " " PAGE_WIRE_LOCATE " </dev/null; echo end yes";
 /* clang-format on */
 
-struct survey_parser {
+struct discovery_parser {
 	struct arena *arena;
-	struct survey_report *report;
+	struct discovery_report *report;
 	bool has_pcs;
 	bool has_crm;
 	bool ended;
@@ -121,7 +121,7 @@ struct survey_parser {
 	struct vec found; /* struct haproxy_here */
 };
 
-static void survey_report_end_haproxy(struct survey_parser *p)
+static void discovery_report_end_haproxy(struct discovery_parser *p)
 {
 	haproxy_here_find_reported(&p->haproxy, p->arena, &p->found);
 	bytes_done(&p->haproxy.environment);
@@ -136,7 +136,7 @@ static void survey_report_end_haproxy(struct survey_parser *p)
 	p->file = NULL;
 }
 
-static void survey_report_read_tool(struct survey_parser *p, const char *name)
+static void discovery_report_read_tool(struct discovery_parser *p, const char *name)
 {
 	p->report->has_pacemaker |= strcmp(name, "pacemaker") == 0;
 	p->report->has_corosync |= strcmp(name, "corosync") == 0;
@@ -149,7 +149,7 @@ static void survey_report_read_tool(struct survey_parser *p, const char *name)
 }
 
 /* "INSIDE OUTSIDE", where the path on the host is empty if no volume has the socket. */
-static void survey_report_read_contained(struct survey_parser *p, const char *value)
+static void discovery_report_read_contained(struct discovery_parser *p, const char *value)
 {
 	char *outside = arena_strdup(p->arena, value);
 	const char *inside = strsep(&outside, " ");
@@ -158,14 +158,15 @@ static void survey_report_read_contained(struct survey_parser *p, const char *va
 	VEC_ADD(&p->haproxy.contained, struct haproxy_report_socket, inside, outside);
 }
 
-static void survey_report_read_fact(struct survey_parser *p, const char *key, const char *value)
+static void discovery_report_read_fact(struct discovery_parser *p, const char *key,
+				       const char *value)
 {
 	struct haproxy_report *haproxy = &p->haproxy;
 	p->ended = strcmp(key, "end") == 0;
 	if (strcmp(key, "has") == 0) {
-		survey_report_read_tool(p, value);
+		discovery_report_read_tool(p, value);
 	} else if (strcmp(key, "haproxy") == 0) {
-		survey_report_end_haproxy(p);
+		discovery_report_end_haproxy(p);
 		haproxy->is_default = strcmp(value, "default") == 0;
 	} else if (strcmp(key, "unused-file") == 0) {
 		haproxy->is_unused = true;
@@ -182,7 +183,7 @@ static void survey_report_read_fact(struct survey_parser *p, const char *key, co
 	} else if (strcmp(key, "network") == 0) {
 		haproxy->same_network = true;
 	} else if (strcmp(key, "contained") == 0) {
-		survey_report_read_contained(p, value);
+		discovery_report_read_contained(p, value);
 	} else if (strcmp(key, "directory") == 0 && value[0] == '/') {
 		haproxy->dir = value;
 	} else if (strcmp(key, "variable") == 0) {
@@ -203,18 +204,18 @@ static void survey_report_read_fact(struct survey_parser *p, const char *key, co
 	}
 }
 
-bool survey_report_parse(const char *text, size_t len, struct arena *arena,
-			 struct survey_report *out)
+bool discovery_report_parse(const char *text, size_t len, struct arena *arena,
+			    struct discovery_report *out)
 {
-	struct survey_parser p = { .arena = arena, .report = out };
-	*out = (struct survey_report){ .dialect = DIALECT_PACEMAKER };
+	struct discovery_parser p = { .arena = arena, .report = out };
+	*out = (struct discovery_report){ .dialect = DIALECT_PACEMAKER };
 	char *rest = arena_strndup(arena, text, len);
 	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
 		const char *key = strsep(&line, " ");
 		if (line != NULL)
-			survey_report_read_fact(&p, key, line);
+			discovery_report_read_fact(&p, key, line);
 	}
-	survey_report_end_haproxy(&p);
+	discovery_report_end_haproxy(&p);
 	if (out->volume_socket == NULL)
 		haproxy_here_take_located(arena_strndup(arena, text, len), arena, &p.found);
 	haproxy_here_drop_unused(&p.found);

@@ -17,12 +17,12 @@ struct haproxy_here;
 /* For `sh -c`. It looks for HAProxy only if its first argument is not empty. The others are
  * volumes that may have the stats socket of a container, "file=PATH" for each known file, and
  * "helper=PATH" for each place where holter-haproxy-ask may be, to search with a sudo role. */
-extern const char survey_report_script[];
+extern const char discovery_report_script[];
 
 /* The part of the script that withholds variables: an awk program for the facts of one HAProxy, with its environment first. */
-extern const char survey_report_filter[];
+extern const char discovery_report_filter[];
 
-struct survey_report {
+struct discovery_report {
 	bool has_pacemaker;
 	bool has_corosync;
 	bool has_keepalived; /* running or configured */
@@ -38,5 +38,5 @@ struct survey_report {
 };
 
 /* Parses the script's output into `arena`. False if it is incomplete. */
-bool survey_report_parse(const char *text, size_t len, struct arena *arena,
-			 struct survey_report *out);
+bool discovery_report_parse(const char *text, size_t len, struct arena *arena,
+			    struct discovery_report *out);

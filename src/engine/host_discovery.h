@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Asks hosts what they have (survey_report.h). For a cluster with `host` this is what `auto` means: it finds every HAProxy, now and when
+/* Asks hosts what they have (discovery_report.h). For a cluster with `host` this is what `auto` means: it finds every HAProxy, now and when
  * one is started or changed later (rediscovery.h), and notices that no host has Pacemaker or corosync. For commands it finds the dialect of the nodes.
  *
  * Each query passes the cluster's gate, and so does every request to a HAProxy that it finds: a host of another cluster contributes
@@ -14,14 +14,15 @@
 #include "engine/discover.h"
 #include "engine/follow_up.h"
 
-extern const struct follow_up_kind survey_follow_up;
+extern const struct follow_up_kind host_discovery_follow_up;
 struct cluster;
-struct survey;
+struct host_discovery;
 
-struct survey_options {
+struct host_discovery_options {
 	const struct cluster_settings *cluster;
 	bool finds_dialect;
-	/* A HAProxy, or why a host has none. It replaces the source of the same name and host. Its strings live as long as the survey. */
+	/* A HAProxy, or why a host has none. It replaces the source of the same name and host. Its
+	 * strings live as long as the discovery. */
 	void (*found)(void *user, const struct discovered *item);
 	/* No reachable host has Pacemaker, or corosync. */
 	void (*absent)(void *user, enum section_kind section, const char *reason);
@@ -31,17 +32,19 @@ struct survey_options {
 };
 
 /* Asks nothing yet. */
-struct survey *survey_new(const struct survey_options *options, struct query_scheduler *scheduler);
+struct host_discovery *host_discovery_new(const struct host_discovery_options *options,
+					  struct query_scheduler *scheduler);
 
 /* Not part of the follow-up: pollers borrow its strings, so it has to outlive them. NULL is fine. */
-void survey_free(struct survey *survey);
+void host_discovery_free(struct host_discovery *discovery);
 
 /* Searches at once where Pacemaker runs an HAProxy that has not been found yet. */
-void survey_find_started(struct survey *survey, const struct cluster *cluster);
+void host_discovery_find_started(struct host_discovery *discovery, const struct cluster *cluster);
 
 /* A pending source for each host whose HAProxy is looked for. */
-const struct discovered *survey_placeholders(const struct survey *survey, size_t *count);
+const struct discovered *host_discovery_placeholders(const struct host_discovery *discovery,
+						     size_t *count);
 
 /* Resolves DIALECT_AUTO and the version of pcs by the host that Pacemaker is read from. Until that
- * has reported, or if `survey` is NULL, DIALECT_AUTO means Pacemaker's own. */
-enum dialect survey_dialect(const struct survey *survey, enum dialect chosen);
+ * has reported, or if `discovery` is NULL, DIALECT_AUTO means Pacemaker's own. */
+enum dialect host_discovery_dialect(const struct host_discovery *discovery, enum dialect chosen);

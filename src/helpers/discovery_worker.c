@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "helpers/survey_worker.h"
+#include "helpers/discovery_worker.h"
 
 #include <string.h>
 #include <sys/stat.h>
@@ -16,7 +16,7 @@
 #define LISTENING " 00010000 "
 
 /* Changes with a file's content, owner or mode. */
-static uint64_t survey_worker_stamp_file(const char *path)
+static uint64_t discovery_worker_stamp_file(const char *path)
 {
 	struct stat info;
 	const uint64_t stamp = hash_text(0, path);
@@ -26,7 +26,7 @@ static uint64_t survey_worker_stamp_file(const char *path)
 			(uint64_t)info.st_ctim.tv_nsec);
 }
 
-static uint64_t survey_worker_stamp_processes(struct arena *arena)
+static uint64_t discovery_worker_stamp_processes(struct arena *arena)
 {
 	uint64_t stamp = 0;
 	struct vec processes = daemons_list_haproxy(arena);
@@ -37,7 +37,7 @@ static uint64_t survey_worker_stamp_processes(struct arena *arena)
 }
 
 /* HAProxy binds "PATH.PID.tmp" and renames it. Other programs' sockets come and go with logins. */
-static uint64_t survey_worker_stamp_sockets(struct arena *arena)
+static uint64_t discovery_worker_stamp_sockets(struct arena *arena)
 {
 	uint64_t stamp = 0;
 	char *rest = output_read_text(arena, "/proc/net/unix");
@@ -51,23 +51,23 @@ static uint64_t survey_worker_stamp_sockets(struct arena *arena)
 		dot = strrchr(path, '.');
 		if (dot != NULL)
 			*dot = '\0';
-		stamp += survey_worker_stamp_file(path);
+		stamp += discovery_worker_stamp_file(path);
 	}
 	return stamp;
 }
 
-enum channel_reply survey_worker_answer(void *user, struct bytes *out)
+enum channel_reply discovery_worker_answer(void *user, struct bytes *out)
 {
-	struct survey_worker *last = user;
+	struct discovery_worker *last = user;
 	struct arena *arena = arena_new();
-	const uint64_t stamp = survey_worker_stamp_file("/etc/haproxy/haproxy.cfg") +
-			       survey_worker_stamp_processes(arena) +
-			       survey_worker_stamp_sockets(arena);
+	const uint64_t stamp = discovery_worker_stamp_file("/etc/haproxy/haproxy.cfg") +
+			       discovery_worker_stamp_processes(arena) +
+			       discovery_worker_stamp_sockets(arena);
 	arena_free(arena);
 	if (stamp == last->stamp && clock_mono_ms() < last->expires_ms) {
 		bytes_append_string(out, CHANNEL_UNCHANGED);
 		return CHANNEL_DONE;
 	}
-	*last = (struct survey_worker){ stamp, clock_mono_ms() + CLOCK_HOUR_MS };
+	*last = (struct discovery_worker){ stamp, clock_mono_ms() + CLOCK_HOUR_MS };
 	return CHANNEL_DECLINED;
 }
