@@ -17,7 +17,7 @@
 #include "actions/lock.h"
 #include "actions/preflight.h"
 #include "actions/request.h"
-#include "actions/service_proof.h"
+#include "actions/service_verify.h"
 #include "actions/temp_change_notes.h"
 #include "actions/verify.h"
 #include "base/arena.h"
@@ -61,8 +61,9 @@ struct action_run {
 	int64_t begun_wall_ms;
 	struct preflight *preflight; /* NULL: a simulation has no hosts */
 	struct verification *verification; /* of a wait or of the outcome, or NULL */
-	struct service_proof *proof; /* follows the verification of the outcome, or NULL */
-	bool service_down; /* the proof has failed */
+	struct service_verify
+		*service_verify; /* follows the verification of the outcome, or NULL */
+	bool service_down; /* the services have failed their verification */
 	const char *unseen; /* see struct action_result */
 	struct temp_change_notes *temp_changes; /* NULL: none are kept */
 	struct announcement *announcement; /* NULL: the cluster gets no record */
@@ -645,7 +646,7 @@ static void run_note_kept(struct action_run *run, const char *text)
 				 run->kept == NULL ? "" : "; ", text);
 }
 
-static void run_proven(void *user, const struct service_proof_result *result)
+static void run_proven(void *user, const struct service_verify_result *result)
 {
 	struct action_run *run = user;
 	const char *why = result->failure;
@@ -658,13 +659,14 @@ static void run_proven(void *user, const struct service_proof_result *result)
 
 static void run_prove(struct action_run *run)
 {
-	service_proof_start(run->proof, &(struct service_proof_options){
-						.io = run->options.io,
-						.engine = run->options.engine,
-						.limit_ms = MIN(run_limit_ms(run), RUN_WAIT_MS),
-						.done = run_proven,
-						.user = run,
-					});
+	service_verify_start(run->service_verify,
+			     &(struct service_verify_options){
+				     .io = run->options.io,
+				     .engine = run->options.engine,
+				     .limit_ms = MIN(run_limit_ms(run), RUN_WAIT_MS),
+				     .done = run_proven,
+				     .user = run,
+			     });
 }
 
 static void run_outcome_holds(struct action_run *run)
@@ -672,7 +674,7 @@ static void run_outcome_holds(struct action_run *run)
 	if (!run->settling && run->options.simulation == NULL && plan_reprobes(run->options.plan)) {
 		run->settling = true;
 		run_verify(run);
-	} else if (run->proof != NULL) {
+	} else if (run->service_verify != NULL) {
 		run_prove(run);
 	} else {
 		run_finish(run, RUN_DONE, "");
@@ -893,8 +895,9 @@ static void run_note_start(struct action_run *run)
 	if (o->simulation != NULL || o->refusal != NULL || world.cluster == NULL)
 		return;
 	run->temp_changes = temp_change_notes_new(o->plan, &world);
-	if (!o->skips_proof)
-		run->proof = service_proof_new(engine_path(o->engine), o->plan, o->preview);
+	if (!o->skips_service_verify)
+		run->service_verify =
+			service_verify_new(engine_path(o->engine), o->plan, o->preview);
 }
 
 struct action_run *action_run_new(const struct action_options *options)
@@ -929,9 +932,9 @@ void action_run_update(struct action_run *run)
 		verify_update(run->verification);
 	/* A move takes seconds to test and remove its constraint, while clients are already served. */
 	const struct plan *plan = run->options.plan;
-	if (run->proof != NULL && run->step + 1 == plan->steps.count &&
+	if (run->service_verify != NULL && run->step + 1 == plan->steps.count &&
 	    plan_step(plan, run->step)->stay != NULL && engine_cluster(run->options.engine) != NULL)
-		service_proof_observe(run->proof, engine_path(run->options.engine));
+		service_verify_observe(run->service_verify, engine_path(run->options.engine));
 }
 
 bool action_run_can_stop(const struct action_run *run)
@@ -994,7 +997,7 @@ void action_run_free(struct action_run *run)
 	timer_stop(&run->timer);
 	announce_free(run->announcement);
 	preflight_free(run->preflight);
-	service_proof_free(run->proof);
+	service_verify_free(run->service_verify);
 	temp_change_notes_free(run->temp_changes);
 	verify_free(run->verification);
 	would_move_free(run->would_move);

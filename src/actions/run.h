@@ -69,7 +69,7 @@ struct action_options {
 	int64_t undo_of;
 	const struct preview *preview; /* or NULL */
 	const struct action_lock *lock; /* each step needs it; or NULL */
-	bool skips_proof; /* services need not work afterwards (actions/service_proof.h) */
+	bool skips_service_verify; /* services need not work afterwards (actions/service_verify.h) */
 	const char *refusal; /* the run only audits and reports this reason; NULL: it runs */
 
 	/* Called from the loop. `progress`: a line such as "step 2 of 5: …". `stepped`, which may be NULL: a step has worked.

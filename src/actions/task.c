@@ -142,7 +142,8 @@ bool task_command(struct task *task, const struct command_input *input, struct e
 		return error_set(err, "no cluster data yet");
 	task->plan = task_make_plan(task, err);
 	/* A job goes on to stop the host, and has warned of the requests that this costs. */
-	if (task->plan != NULL && task->plan->undrainable != NULL && !task->options.skips_proof)
+	if (task->plan != NULL && task->plan->undrainable != NULL &&
+	    !task->options.skips_service_verify)
 		return error_set(err, "%s", task->plan->undrainable);
 	return task->plan != NULL &&
 	       task_is_read(task->plan, engine_cluster(task->options.engine), err);
@@ -312,7 +313,7 @@ static bool task_can_skip_socket(const struct task *task)
 {
 	VEC_FOREACH (const struct step, step, &task->plan->steps) {
 		if (step->change.kind == CHANGE_SERVICE)
-			return !task->options.skips_proof;
+			return !task->options.skips_service_verify;
 	}
 	return task->plan->renews != NULL;
 }
@@ -594,7 +595,7 @@ static void task_start_run(struct task *task, const char *refusal)
 		.undo_of = task->undo_of,
 		.preview = task->preview,
 		.lock = task->lock,
-		.skips_proof = task->options.skips_proof,
+		.skips_service_verify = task->options.skips_service_verify,
 		.refusal = arena_strdup(task->arena, refusal),
 		.progress = task_run_progress,
 		.acted = task_run_acted,

@@ -47,7 +47,7 @@ struct task_options {
 	/* asks again if a service would be interrupted for longer; -1: no limit */
 	int64_t at_most_ms;
 	int64_t wait_ms; /* for the expected outcome; -1: the default */
-	bool skips_proof; /* as in struct action_options */
+	bool skips_service_verify; /* as in struct action_options */
 	void (*changed)(
 		void *user); /* a stage other than TASK_OVER began, or the plan was replaced */
 	/* As in struct action_options: */

@@ -13,11 +13,11 @@
 
 #include "actions/commands/command.h"
 #include "actions/jobs/consent.h"
+#include "actions/jobs/drill_record.h"
 #include "actions/jobs/dry_run.h"
 #include "actions/jobs/forecast.h"
 #include "actions/jobs/job.h"
 #include "actions/jobs/order_next.h"
-#include "actions/jobs/proof.h"
 #include "actions/jobs/recover.h"
 #include "actions/jobs/run.h"
 #include "actions/jobs/state.h"
@@ -192,7 +192,7 @@ static void job_print_cluster(struct leading *l, const struct cluster *cluster)
 	VEC_FOREACH (const char *const, line, &lines)
 		job_print(l, *line);
 	vec_done(&lines);
-	proof_lines(cluster, clock_wall_ms(), l->arena, &lines);
+	drill_record_lines(cluster, clock_wall_ms(), l->arena, &lines);
 	if (lines.count > 0)
 		puts("\nLast tested:");
 	VEC_FOREACH (const char *const, line, &lines)

@@ -8,7 +8,7 @@
 
 #include "actions/commands/lookup.h"
 #include "actions/jobs/checkup.h"
-#include "actions/jobs/proof.h"
+#include "actions/jobs/drill_record.h"
 #include "actions/jobs/state_file.h"
 #include "base/arena.h"
 #include "base/bytes.h"
@@ -88,7 +88,7 @@ static void job_check_done(void *user)
 {
 	struct checking *c = user;
 	struct error err;
-	struct bytes proofs = { 0 };
+	struct bytes records = { 0 };
 	const struct checkup_test *tests = c->tests.items;
 	if (!c->options.json)
 		job_check_print("%zu tests passed, %zu failed, %zu could not be run", c->passed,
@@ -96,13 +96,14 @@ static void job_check_done(void *user)
 	for (size_t i = 0; c->whole && i < c->tests.count; i++) {
 		bool first = i == 0 || tests[i].node != tests[i - 1].node;
 		if (first && !job_check_has_failure(c, tests[i].node))
-			proof_write(&proofs, PROOF_CHECK, tests[i].node, clock_wall_ms(), NULL);
+			drill_record_write(&records, DRILL_RECORD_CHECK, tests[i].node,
+					   clock_wall_ms(), NULL);
 	}
-	if (proofs.len == 0)
+	if (records.len == 0)
 		c->options.ended(c->options.user, job_check_exit_status(c));
-	else if (!job_state_file_prove(c->state_file, proofs.data, &err))
+	else if (!job_state_file_write_records(c->state_file, records.data, &err))
 		job_check_on_saved(c, JOB_NOT_KEPT, err.text);
-	bytes_done(&proofs);
+	bytes_done(&records);
 }
 
 struct checking *job_check_new(const struct job_check_options *options, const char *const *words,

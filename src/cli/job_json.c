@@ -6,10 +6,10 @@
 #include "cli/json.h"
 
 #include "actions/jobs/checkup.h"
+#include "actions/jobs/drill_record.h"
 #include "actions/jobs/dry_run.h"
 #include "actions/jobs/job.h"
 #include "actions/jobs/order_next.h"
-#include "actions/jobs/proof.h"
 #include "actions/jobs/state.h"
 #include "actions/jobs/text.h"
 #include "base/arena.h"
@@ -55,17 +55,18 @@ static void job_json_write_names(struct emitter *e, const char *key, const char 
 	emit_close(e);
 }
 
-static void job_json_write_proofs(struct emitter *e, const struct cluster *cluster)
+static void job_json_write_drill_records(struct emitter *e, const struct cluster *cluster)
 {
 	struct vec list = { 0 };
 	if (cluster != NULL)
-		proof_list(cluster, clock_wall_ms(), &list);
-	const struct proved *items = list.items;
+		drill_record_list(cluster, clock_wall_ms(), &list);
+	const struct drill_record_row *items = list.items;
 	for (size_t i = json_list(e, "proved"); json_next(e, &i, list.count);) {
-		emit_text(e, items[i].kind == PROOF_NODE ? "node" : "resource", items[i].entity);
+		emit_text(e, items[i].kind == DRILL_RECORD_NODE ? "node" : "resource",
+			  items[i].entity);
 		emit_time(e, "failover", items[i].failover.ms);
 		emit_text(e, "interrupted", items[i].failover.text);
-		if (items[i].kind == PROOF_NODE)
+		if (items[i].kind == DRILL_RECORD_NODE)
 			emit_time(e, "check", items[i].check.ms);
 	}
 	vec_done(&list);
@@ -93,7 +94,7 @@ void job_write_json(const struct cluster *cluster, const struct job *job,
 	job_json_write_names(&e, "done", job_value(&state->values, JOB_DONE), cluster, arena);
 	job_json_write_names(&e, "to_come", job_value(&state->values, JOB_TODO), cluster, arena);
 	job_json_write_stages(&e, job, state, arena);
-	job_json_write_proofs(&e, cluster);
+	job_json_write_drill_records(&e, cluster);
 	emit_close(&e);
 	fputc('\n', out);
 	arena_free(arena);

@@ -4,8 +4,8 @@
 /* The view of jobs: the running job with its stages, or the jobs that can be started, and when things were last
  * tested. `holter job` runs them: the console lends it the terminal (console/jobs.c). */
 
+#include "actions/jobs/drill_record.h"
 #include "actions/jobs/job.h"
-#include "actions/jobs/proof.h"
 #include "actions/jobs/recover.h"
 #include "actions/jobs/state.h"
 #include "actions/jobs/text.h"
@@ -76,7 +76,7 @@ static void jobs_add_running(struct page *page, const struct job_state *state,
 static void jobs_add_choices(struct page *page, const struct cluster *cluster, struct arena *arena)
 {
 	struct vec due = { 0 };
-	struct vec proofs = { 0 };
+	struct vec records = { 0 };
 	page_add(page, ROLE_TEXT, TEXT_INDENT, "No job is running.");
 	recover_lines(cluster, arena, &due);
 	if (due.count > 0)
@@ -94,9 +94,9 @@ static void jobs_add_choices(struct page *page, const struct cluster *cluster, s
 	}
 	page_pair(page, ROLE_COMMAND, TEXT_INDENT, "holter job check", ROLE_TEXT, HELP_INDENT,
 		  "Test agents and fence devices on each node without stopping anything");
-	proof_lines(cluster, clock_wall_ms(), arena, &proofs);
+	drill_record_lines(cluster, clock_wall_ms(), arena, &records);
 	jobs_add_section(page, "Last tested");
-	jobs_add_lines(page, ROLE_TEXT, &proofs);
+	jobs_add_lines(page, ROLE_TEXT, &records);
 }
 
 static void jobs_fill(struct page *page, const struct cluster *cluster)

@@ -27,7 +27,7 @@ enum job_stage_kind {
 	JOB_RUN,
 	JOB_ASK, /* a task or a decision for a person */
 	JOB_WAIT, /* until conditions hold */
-	/* notes in the cluster that a node or resource has failed over (proof.h); only in holter's own jobs */
+	/* notes in the cluster that a node or resource has failed over (drill_record.h); only in holter's own jobs */
 	JOB_PROVE,
 	JOB_STAGE_KIND_COUNT
 };

@@ -10,8 +10,8 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
+#include "actions/jobs/drill_record.h"
 #include "actions/jobs/order_next.h"
-#include "actions/jobs/proof.h"
 #include "actions/jobs/stage.h"
 #include "actions/jobs/state_file.h"
 #include "actions/jobs/text.h"
@@ -176,7 +176,7 @@ static void runner_work_ask(struct job_run *run)
 }
 
 /* The job continues if the record cannot be written: the failover itself has worked. */
-static void runner_on_proof_written(void *user, enum job_kept kept, const char *why)
+static void runner_on_record_written(void *user, enum job_kept kept, const char *why)
 {
 	struct job_run *run = user;
 	if (kept != JOB_KEPT)
@@ -185,10 +185,10 @@ static void runner_on_proof_written(void *user, enum job_kept kept, const char *
 		stage_next(run);
 }
 
-static void runner_prove(struct job_run *run)
+static void runner_record_failover(struct job_run *run)
 {
 	struct error err;
-	struct bytes proofs = { 0 };
+	struct bytes records = { 0 };
 	const struct job_values *values = &run->state.values;
 	const char *entity = stage_text(run, stage_now(run)->words);
 	const char *away = job_value(values, "away");
@@ -197,33 +197,37 @@ static void runner_prove(struct job_run *run)
 	int64_t now_ms = clock_wall_ms();
 	if (run->begun)
 		return;
-	const struct job_state_file_options prover = { .io = run->options.io,
-						       .engine = run->options.engine,
-						       .cluster = run->options.cluster,
-						       .done = runner_on_proof_written,
-						       .user = run };
-	run->prover = job_state_file_new(&prover);
+	const struct job_state_file_options record_file = { .io = run->options.io,
+							    .engine = run->options.engine,
+							    .cluster = run->options.cluster,
+							    .done = runner_on_record_written,
+							    .user = run };
+	run->record_file = job_state_file_new(&record_file);
 	run->begun = true;
 	stage_report(run, "%s failed over and back:", entity);
 	stage_report(run, "  away: %s", text_or(away, "not measured"));
 	stage_report(run, "  back: %s", text_or(back, "not measured"));
-	proof_write(&proofs, stage_node(run) == NULL ? PROOF_RESOURCE : PROOF_NODE, entity, now_ms,
-		    away);
+	drill_record_write(&records,
+			   stage_node(run) == NULL ? DRILL_RECORD_RESOURCE : DRILL_RECORD_NODE,
+			   entity, now_ms, away);
 	char *rest = arena_strdup(run->arena, moved);
 	for (const char *name; (name = strsep(&rest, " ")) != NULL;)
-		proof_write(&proofs, PROOF_RESOURCE, name, now_ms, NULL);
-	if (!job_state_file_prove(run->prover, text_or(proofs.data, ""), &err))
-		runner_on_proof_written(run, JOB_NOT_KEPT, err.text);
-	bytes_done(&proofs);
+		drill_record_write(&records, DRILL_RECORD_RESOURCE, name, now_ms, NULL);
+	if (!job_state_file_write_records(run->record_file, text_or(records.data, ""), &err))
+		runner_on_record_written(run, JOB_NOT_KEPT, err.text);
+	bytes_done(&records);
 }
 
 static void runner_work(struct job_run *run)
 {
 	static void (*const works[])(struct job_run * run) = {
-		[JOB_EACH] = runner_work_each, [JOB_REQUIRE] = runner_work_require,
-		[JOB_DO] = stage_do,           [JOB_RUN] = stage_run,
-		[JOB_ASK] = runner_work_ask,   [JOB_WAIT] = runner_work_wait,
-		[JOB_PROVE] = runner_prove,
+		[JOB_EACH] = runner_work_each,
+		[JOB_REQUIRE] = runner_work_require,
+		[JOB_DO] = stage_do,
+		[JOB_RUN] = stage_run,
+		[JOB_ASK] = runner_work_ask,
+		[JOB_WAIT] = runner_work_wait,
+		[JOB_PROVE] = runner_record_failover,
 	};
 	/* Notes that the node of the round was away: without ssh, this is the sign of a reboot. */
 	struct job_values *values = &run->state.values;
@@ -402,7 +406,7 @@ void job_run_free(struct job_run *run)
 	timer_stop(&run->timer);
 	task_free(run->task);
 	job_state_file_free(run->state_file);
-	job_state_file_free(run->prover);
+	job_state_file_free(run->record_file);
 	job_program_free(run->away);
 	job_state_done(&run->state);
 	arena_free(run->arena);

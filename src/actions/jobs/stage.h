@@ -66,7 +66,7 @@ struct job_run {
 	bool task_over; /* free the task at the next tick */
 	/* the resources that the round's node served before the command, if `outputs` is set; or NULL */
 	const char *served;
-	struct job_state_file *prover; /* writes the record of a PROVE */
+	struct job_state_file *record_file; /* writes the record of a PROVE */
 
 	enum job_outcome outcome;
 	const char *text;

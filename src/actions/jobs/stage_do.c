@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "actions/commands/command.h"
+#include "actions/jobs/drill_record.h"
 #include "actions/jobs/forecast.h"
-#include "actions/jobs/proof.h"
 #include "actions/run.h"
 #include "actions/sandbox/preview.h"
 #include "actions/task.h"
@@ -150,8 +150,8 @@ static void stage_do_set_measured(struct job_run *run, const char *measured)
 	job_value_set(values, outputs, stage_do_interrupted_text(run, measured));
 	const char *moved = node == NULL || run->served == NULL
 				    ? ""
-				    : proof_moved(engine_cluster(run->options.engine), run->served,
-						  node, run->arena);
+				    : drill_record_moved(engine_cluster(run->options.engine),
+							 run->served, node, run->arena);
 	if (moved[0] != '\0')
 		job_value_set(values, "moved", moved);
 }
@@ -206,7 +206,7 @@ void stage_do(struct job_run *run)
 		.engine = run->options.engine,
 		.at_most_ms = -1,
 		.wait_ms = -1,
-		.skips_proof = true, /* a job has conditions of its own */
+		.skips_service_verify = true, /* a job has conditions of its own */
 		.changed = stage_do_task_changed,
 		.progress = stage_do_task_progress,
 		.done = stage_do_task_done,
@@ -224,8 +224,8 @@ void stage_do(struct job_run *run)
 		return;
 	}
 	if (stage_now(run)->outputs != NULL && stage_node(run) != NULL)
-		run->served = proof_served(engine_cluster(run->options.engine), stage_node(run),
-					   run->lasting);
+		run->served = drill_record_served(engine_cluster(run->options.engine),
+						  stage_node(run), run->lasting);
 	run->at = AT_TASK;
 	task_preview(run->task);
 }

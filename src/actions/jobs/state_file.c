@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "actions/jobs/proof.h"
+#include "actions/jobs/drill_record.h"
 #include "actions/jobs/state.h"
 #include "actions/request.h"
 #include "base/arena.h"
@@ -30,7 +30,7 @@ struct job_state_file {
 	struct io_job *job;
 	/* the copy for this host, written after the cluster has accepted the state */
 	struct bytes copy;
-	bool proves; /* writes records of proofs, not a state */
+	bool writes_records; /* writes drill records, not a state */
 };
 
 struct job_state_file *job_state_file_new(const struct job_state_file_options *options)
@@ -86,7 +86,7 @@ static void job_state_file_on_done(void *user, const struct outcome *outcome)
 	enum job_kept kept = collector_outcome_check(outcome, 0, &err) ? JOB_KEPT
 			     : conflict                                ? JOB_KEPT_BY_OTHER
 								       : JOB_NOT_KEPT;
-	if (kept == JOB_KEPT && !file->proves)
+	if (kept == JOB_KEPT && !file->writes_records)
 		job_state_file_write_copy(file);
 	file->options.done(file->options.user, kept, err.text);
 }
@@ -112,7 +112,7 @@ static const char **state_file_prepare(struct job_state_file *file, const struct
 	arena_free(file->arena);
 	file->arena = arena_new();
 	bytes_reset(&file->copy);
-	file->proves = false;
+	file->writes_records = false;
 	const char **argv = arena_array(file->arena, 6, sizeof(*argv));
 	argv[0] = "cibadmin";
 	if (state != NULL) {
@@ -150,17 +150,18 @@ bool job_state_file_remove(struct job_state_file *file, const char *owner, struc
 	return job_state_file_start(file, argv, err);
 }
 
-bool job_state_file_prove(struct job_state_file *file, const char *proofs, struct error *err)
+bool job_state_file_write_records(struct job_state_file *file, const char *records,
+				  struct error *err)
 {
 	const char **argv = state_file_prepare(file, NULL);
-	file->proves = true;
+	file->writes_records = true;
 	argv[1] = "--modify";
 	argv[2] = "--allow-create";
 	argv[3] = "--scope=crm_config";
 	argv[4] = arena_printf(file->arena,
-			       "--xml-text=<cluster_property_set id=\"" PROOF_SET
+			       "--xml-text=<cluster_property_set id=\"" DRILL_RECORD_SET
 			       "\">%s</cluster_property_set>",
-			       proofs);
+			       records);
 	return job_state_file_start(file, argv, err);
 }
 

@@ -45,8 +45,9 @@ bool job_state_file_write(struct job_state_file *file, const struct job_state *s
 /* Removes the state that `owner` has. */
 bool job_state_file_remove(struct job_state_file *file, const char *owner, struct error *err);
 
-/* Writes records of proof_write(), and keeps those of other things. They have no owner. */
-bool job_state_file_prove(struct job_state_file *file, const char *proofs, struct error *err);
+/* Writes records of drill_record_write(), and keeps those of other things. They have no owner. */
+bool job_state_file_write_records(struct job_state_file *file, const char *records,
+				  struct error *err);
 
 /* Reads the copy on this host; the name stays NULL if there is none. */
 bool job_copy_read(const struct engine *engine, struct job_state *state, struct error *err);

@@ -41,8 +41,8 @@ bool configured_is_meaningful(const char *attribute)
 /* The name of holter's current job. */
 #define JOB_NAME "holter-job-name"
 
-/* Whether a name belongs to the notes of holter's jobs on their progress and their proofs. Only the begin and end of a job
- * are reported. */
+/* Whether a name belongs to the notes of holter's jobs on their progress and their drill records.
+ * Only the begin and end of a job are reported. */
 static bool configured_is_own_note(const char *name)
 {
 	return text_has_prefix_of("holter-proof-|holter-job-", name) && strcmp(name, JOB_NAME) != 0;

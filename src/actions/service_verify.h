@@ -13,34 +13,35 @@ struct io;
 struct path;
 struct plan;
 struct preview;
-struct service_proof;
+struct service_verify;
 
 /* Finds those services on the path as it is before the action. `preview` may be NULL. Returns NULL
  * if there are none. */
-struct service_proof *service_proof_new(const struct path *path, const struct plan *plan,
-					const struct preview *preview);
+struct service_verify *service_verify_new(const struct path *path, const struct plan *plan,
+					  const struct preview *preview);
 
 /* Each member can be NULL. */
-struct service_proof_result {
+struct service_verify_result {
 	const char *failure; /* the service that does not work, and its cause */
 	const char *unseen; /* without a failure: why a service could not be checked */
 	const char *held; /* one that only lacks what an operator has disabled */
 };
 
-struct service_proof_options {
+struct service_verify_options {
 	struct io *io;
 	struct engine *engine;
 	int64_t limit_ms; /* for starts and health checks that are still under way */
-	/* Called once from the loop. The strings live as long as the proof. */
-	void (*done)(void *user, const struct service_proof_result *result);
+	/* Called once from the loop. The strings live as long as the verification. */
+	void (*done)(void *user, const struct service_verify_result *result);
 	void *user;
 };
 
 /* Call this once the action's own conditions hold. */
-void service_proof_start(struct service_proof *proof, const struct service_proof_options *options);
+void service_verify_start(struct service_verify *verify,
+			  const struct service_verify_options *options);
 
-void service_proof_free(struct service_proof *proof); /* NULL is fine */
+void service_verify_free(struct service_verify *verify); /* NULL is fine */
 
 /* Counts responses before the start, for as long as Pacemaker is idle. Call it after each poll once
  * the remaining steps can move nothing. */
-void service_proof_observe(struct service_proof *proof, const struct path *path);
+void service_verify_observe(struct service_verify *verify, const struct path *path);

@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "actions/jobs/checkup.h"
+#include "actions/jobs/drill_record.h"
 #include "actions/jobs/job.h"
-#include "actions/jobs/proof.h"
 #include "actions/jobs/state.h"
 #include "base/arena.h"
 #include "base/attr.h"
@@ -129,12 +129,12 @@ static const char *remembered(const char *pairs, struct arena *arena)
 	struct plane p = plane_new();
 	const char *text = "";
 	builder_cib(p.b, arena_printf(arena,
-				      "<crm_config><cluster_property_set id='" PROOF_SET
+				      "<crm_config><cluster_property_set id='" DRILL_RECORD_SET
 				      "'>%s</cluster_property_set></crm_config>" RESOURCES,
 				      pairs));
 	struct cluster *cluster = builder_join(p.b, NULL, 0);
 	assert_int_equal(cluster->cib->properties.count, 0);
-	proof_lines(cluster, BUILDER_NOW_MS, arena, &lines);
+	drill_record_lines(cluster, BUILDER_NOW_MS, arena, &lines);
 	const char *const *items = lines.items;
 	for (size_t i = 0; i < lines.count; i++)
 		text = arena_printf(arena, "%s%s\n", text, items[i]);
@@ -143,16 +143,17 @@ static const char *remembered(const char *pairs, struct arena *arena)
 	return text;
 }
 
-static void a_cluster_stores_the_last_proofs(void **state)
+static void a_cluster_stores_the_last_records(void **state)
 {
 	struct arena *arena = arena_new();
 	struct bytes xml = { 0 };
 	int64_t hour_ms = 3600000;
-	proof_write(&xml, PROOF_NODE, "node1", BUILDER_NOW_MS - 2 * hour_ms, "web \"for\" <3 s");
-	proof_write(&xml, PROOF_CHECK, "node1", BUILDER_NOW_MS - hour_ms, NULL);
-	proof_write(&xml, PROOF_RESOURCE, "front", BUILDER_NOW_MS - hour_ms, NULL);
-	proof_write(&xml, PROOF_RESOURCE, "gone", BUILDER_NOW_MS - hour_ms, NULL);
-	proof_write(&xml, PROOF_RESOURCE, "b'/><a>", BUILDER_NOW_MS - hour_ms, NULL);
+	drill_record_write(&xml, DRILL_RECORD_NODE, "node1", BUILDER_NOW_MS - 2 * hour_ms,
+			   "web \"for\" <3 s");
+	drill_record_write(&xml, DRILL_RECORD_CHECK, "node1", BUILDER_NOW_MS - hour_ms, NULL);
+	drill_record_write(&xml, DRILL_RECORD_RESOURCE, "front", BUILDER_NOW_MS - hour_ms, NULL);
+	drill_record_write(&xml, DRILL_RECORD_RESOURCE, "gone", BUILDER_NOW_MS - hour_ms, NULL);
+	drill_record_write(&xml, DRILL_RECORD_RESOURCE, "b'/><a>", BUILDER_NOW_MS - hour_ms, NULL);
 	const char *text = remembered(xml.data, arena);
 	assert_non_null(strstr(text, "node1: failover 2h ago (web \"for\" <3 s); check 1h ago\n"));
 	assert_non_null(strstr(text, "node2: failover never; check never\n"));
@@ -164,7 +165,7 @@ static void a_cluster_stores_the_last_proofs(void **state)
 }
 
 /* Anybody may have written into the CIB, so only a valid time counts. */
-static void an_invalid_time_is_no_proof(void **state)
+static void an_invalid_time_is_no_record(void **state)
 {
 	static const char *const values[] = {
 		"", "yesterday", "-1", "99999999999999999999", "9999999999999", " 1", "1x"
@@ -172,15 +173,15 @@ static void an_invalid_time_is_no_proof(void **state)
 	struct arena *arena = arena_new();
 	for (size_t i = 0; i < ARRAY_SIZE(values); i++) {
 		struct bytes xml = { 0 };
-		job_state_write_pair(&xml, PROOF_PREFIX "node-node1", values[i]);
-		job_state_write_pair(&xml, PROOF_PREFIX "resource-front", values[i]);
+		job_state_write_pair(&xml, DRILL_RECORD_PREFIX "node-node1", values[i]);
+		job_state_write_pair(&xml, DRILL_RECORD_PREFIX "resource-front", values[i]);
 		const char *text = remembered(xml.data, arena);
 		if (strstr(text, "node1: failover never") == NULL || strstr(text, "front") != NULL)
 			fail_msg("'%s' is taken for a time: %s", values[i], text);
 		bytes_done(&xml);
 	}
 	struct bytes xml = { 0 };
-	job_state_write_pair(&xml, PROOF_PREFIX "node-node1", "1 \33]0;x\7");
+	job_state_write_pair(&xml, DRILL_RECORD_PREFIX "node-node1", "1 \33]0;x\7");
 	assert_null(strchr(remembered(xml.data, arena), '\33'));
 	bytes_done(&xml);
 	arena_free(arena);
@@ -193,11 +194,13 @@ static void a_resource_on_another_node_has_moved(void **state)
 	struct plane p = plane_new();
 	builder_cib(p.b, RESOURCES);
 	struct cluster *cluster = builder_join(p.b, NULL, 0);
-	assert_string_equal(proof_served(cluster, "node1", arena), "front galera-clone");
-	assert_string_equal(proof_served(cluster, "node2", arena), "");
-	assert_string_equal(proof_moved(cluster, "front galera-clone nosuch", "node1", arena), "");
-	assert_string_equal(proof_moved(cluster, "front galera-clone nosuch", "node2", arena),
-			    "front galera-clone");
+	assert_string_equal(drill_record_served(cluster, "node1", arena), "front galera-clone");
+	assert_string_equal(drill_record_served(cluster, "node2", arena), "");
+	assert_string_equal(
+		drill_record_moved(cluster, "front galera-clone nosuch", "node1", arena), "");
+	assert_string_equal(
+		drill_record_moved(cluster, "front galera-clone nosuch", "node2", arena),
+		"front galera-clone");
 	cluster_free(cluster);
 	arena_free(arena);
 }
@@ -247,8 +250,8 @@ int main(void)
 		cmocka_unit_test(a_node_is_tested_with_each_possible_resource),
 		cmocka_unit_test(a_device_gets_its_parameters_on_the_node),
 		cmocka_unit_test(the_message_of_the_agent_is_found),
-		cmocka_unit_test(a_cluster_stores_the_last_proofs),
-		cmocka_unit_test(an_invalid_time_is_no_proof),
+		cmocka_unit_test(a_cluster_stores_the_last_records),
+		cmocka_unit_test(an_invalid_time_is_no_record),
 		cmocka_unit_test(a_resource_on_another_node_has_moved),
 		cmocka_unit_test(a_drill_takes_nodes_or_one_resource),
 	};

@@ -8,7 +8,7 @@
 #include "actions/commands/plan.h"
 #include "actions/run.h"
 #include "actions/sandbox/preview.h"
-#include "actions/service_proof.h"
+#include "actions/service_verify.h"
 #include "base/arena.h"
 #include "base/text.h"
 #include "engine/simulation.h"
@@ -17,10 +17,10 @@
 
 #define LIMIT_MS 60000
 
-static struct service_proof *proof;
+static struct service_verify *verify;
 static const char *result;
 
-static void on_done(void *user, const struct service_proof_result *found)
+static void on_done(void *user, const struct service_verify_result *found)
 {
 	struct fake_engine *fake = user;
 	result = arena_strdup(fake->arena,
@@ -55,16 +55,16 @@ static void prepare(struct fake_engine *fake, int good, int errors)
 	report(fake, "UP", good, errors, errors > 0);
 	fake_engine_start(fake);
 	report(fake, "UP", good, errors, errors > 0);
-	proof = service_proof_new(engine_path(fake->engine), &plan, &preview);
-	assert_non_null(proof);
+	verify = service_verify_new(engine_path(fake->engine), &plan, &preview);
+	assert_non_null(verify);
 }
 
 static void start(struct fake_engine *fake)
 {
 	result = "pending";
-	service_proof_start(proof,
-			    &(struct service_proof_options){ fake_io_get(fake->io), fake->engine,
-							     LIMIT_MS, on_done, fake });
+	service_verify_start(verify,
+			     &(struct service_verify_options){ fake_io_get(fake->io), fake->engine,
+							       LIMIT_MS, on_done, fake });
 	fake_io_advance(fake->io, 1);
 }
 
@@ -84,7 +84,7 @@ static void interrupt(struct fake_engine *fake)
 
 static void assert_result(const char *prefix)
 {
-	service_proof_free(proof);
+	service_verify_free(verify);
 	if (!text_has_prefix(result, prefix))
 		fail_msg("%s", result);
 }
@@ -186,8 +186,8 @@ static void begin_blind(struct fake_engine *fake)
 		      (struct fake_reply){ .output = "Permission denied\n" });
 	fake_engine_start(fake);
 	fake_io_advance(fake->io, 100);
-	proof = service_proof_new(engine_path(fake->engine), &plan, &preview);
-	assert_non_null(proof);
+	verify = service_verify_new(engine_path(fake->engine), &plan, &preview);
+	assert_non_null(verify);
 }
 
 static void an_haproxy_that_comes_into_sight_verifies_its_services(void **state)
@@ -231,12 +231,12 @@ static void a_drained_server_is_no_failure_of_a_start(void **state)
 	fake_io_advance(fake->io, 2000);
 	plan_expect(&plan, &(struct condition){
 				   .kind = CONDITION_FRONTEND, .name = "web", .wanted = true });
-	proof = service_proof_new(engine_path(fake->engine), &plan, NULL);
+	verify = service_verify_new(engine_path(fake->engine), &plan, NULL);
 	vec_done(&plan.expected);
 	result = "pending";
-	service_proof_start(proof,
-			    &(struct service_proof_options){ fake_io_get(fake->io), fake->engine,
-							     LIMIT_MS, on_done, fake });
+	service_verify_start(verify,
+			     &(struct service_verify_options){ fake_io_get(fake->io), fake->engine,
+							       LIMIT_MS, on_done, fake });
 	fake_io_advance(fake->io, 1);
 	assert_result("verified");
 }
@@ -246,7 +246,7 @@ static void observe(struct fake_engine *fake, const char *last_status)
 	prepare(fake, 9, 0);
 	for (int good = 20; good <= 50; good += 10) {
 		report(fake, good == 50 ? last_status : "UP", good, 0, 5);
-		service_proof_observe(proof, engine_path(fake->engine));
+		service_verify_observe(verify, engine_path(fake->engine));
 	}
 	report(fake, "UP", 50, 0, 5);
 	start(fake);
