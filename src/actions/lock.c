@@ -59,7 +59,7 @@ bool action_lock_is_needed(const struct plan *plan)
 {
 	VEC_FOREACH (const struct step, step, &plan->steps) {
 		bool harmless = step->kind == STEP_WAIT || step->shows_output ||
-				step->silent != NULL || step->trial == TRIAL_CONFIRM;
+				step->silent != NULL || step->simulate == SIMULATE_CONFIRM;
 		if (!harmless)
 			return true;
 	}

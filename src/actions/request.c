@@ -46,8 +46,8 @@ bool action_ends_reading(const struct plan *plan, const struct source *source)
 {
 	for (size_t i = 0; i < plan->steps.count; i++) {
 		const struct step *step = plan_step(plan, i);
-		if (step->trial == TRIAL_LEAVE && source->host_count <= 1 &&
-		    request_is_source_node(source, step->trial_node))
+		if (step->simulate == SIMULATE_LEAVE && source->host_count <= 1 &&
+		    request_is_source_node(source, step->simulate_node))
 			return true;
 	}
 	return false;
@@ -64,8 +64,9 @@ const char *action_node(const struct step *step)
 {
 	if (request_is_for_node(step))
 		return step->argv[1];
-	return step->kind == STEP_TOOL && step->from_here && step->host != NULL ? step->trial_node
-										: NULL;
+	return step->kind == STEP_TOOL && step->from_here && step->host != NULL
+		       ? step->simulate_node
+		       : NULL;
 }
 
 bool action_needs_password(const struct source *haproxy)

@@ -322,7 +322,7 @@ static bool summary_has_pauses(const struct plan *plan, const struct preview *pr
 	const struct tally tally = summary_count_changes(preview);
 	/* A fenced guest takes its clients' sessions along, even if other replicas keep running. */
 	VEC_FOREACH (const struct step, step, &plan->steps) {
-		if (step->trial_erased != NULL && tally.restarted > 0)
+		if (step->simulate_erased != NULL && tally.restarted > 0)
 			return true;
 	}
 	return summary_count_cut(plan) > 0 || preview->traffic.count > 0 ||
@@ -338,9 +338,9 @@ static const char *summary_calm(const struct plan *plan, const struct preview *p
 	for (size_t i = 0; i < plan->steps.count; i++) {
 		const struct step *step = plan_step(plan, i);
 		/* Only a service that Pacemaker does not manage is restarted so. */
-		if (step->trial == TRIAL_NOTHING && step->trial_node != NULL)
+		if (step->simulate == SIMULATE_NOTHING && step->simulate_node != NULL)
 			restart = arena_printf(plan->arena, "the service restarts on %s",
-					       step->trial_node);
+					       step->simulate_node);
 	}
 	/* A unit that is resumed or started was not serving. */
 	if (restart != NULL && plan->command != NULL && plan->command->fixes)

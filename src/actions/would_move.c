@@ -134,10 +134,10 @@ static void would_move_try_again(void *data)
 
 struct would_move *would_move_new(const struct would_move_options *options)
 {
-	static const struct command trial = { .name = "try" };
+	static const struct command simulated = { .name = "try" };
 	struct would_move *would_move = xcalloc(1, sizeof(*would_move));
 	would_move->options = *options;
-	would_move->plan = plan_of_steps(&trial, options->step->text, options->step, 1, 0);
+	would_move->plan = plan_of_steps(&simulated, options->step->text, options->step, 1, 0);
 	struct step *step = vec_last(&would_move->plan->steps, sizeof(*step));
 	step->stay = options->step->stay;
 	step->may_start = options->step->may_start;

@@ -25,7 +25,7 @@
 #include "base/vec.h"
 #include "cli/chosen_past.h"
 #include "cli/json.h"
-#include "cli/trials.h"
+#include "cli/simulator.h"
 #include "config/settings.h"
 #include "diagnosis/changes/diff.h"
 #include "diagnosis/wording/configured.h"
@@ -87,7 +87,7 @@ static bool diff_has_changes(const struct preview *preview)
 }
 
 /* Simulates loading the CIB in `path`, and writes the effects on the cluster of `side`. Returns the exit status. */
-static int diff_try_load(const char *format, const struct side *side, struct trials *trials,
+static int diff_try_load(const char *format, const struct side *side, struct simulator *simulator,
 			 const char *path, struct error *err)
 {
 	char file[PATH_MAX + 16];
@@ -98,7 +98,7 @@ static int diff_try_load(const char *format, const struct side *side, struct tri
 	int status = DIFF_TROUBLE;
 	snprintf(file, sizeof(file), "--xml-file=%s", path);
 	struct plan *plan = plan_of_steps(&load, "load a configuration", &step, 1, clock_wall_ms());
-	struct preview *preview = trials_run(trials, plan, side->cluster);
+	struct preview *preview = simulator_run(simulator, plan, side->cluster);
 	if (preview == NULL) {
 		error_set(err, "the scheduler timed out");
 	} else if (!preview->ok) {
@@ -120,7 +120,7 @@ static int diff_print_effects(const char *format, const struct side sides[2], st
 	struct bytes old = { 0 };
 	struct bytes new = { 0 };
 	struct bytes loaded = { 0 };
-	struct trials *trials = NULL;
+	struct simulator *simulator = NULL;
 	const char *path = NULL;
 	if (strcmp(format, "text") != 0 && strcmp(format, "json") != 0) {
 		error_set(err, "--effects supports only the text and json formats");
@@ -129,12 +129,12 @@ static int diff_print_effects(const char *format, const struct side sides[2], st
 	if (past_read(sides[0].past, sides[0].cib, &old, err) &&
 	    past_read(sides[1].past, sides[1].cib, &new, err) &&
 	    combine_cib(&old, &new, &loaded, err))
-		trials = trials_new(old.data, old.len, TIMEOUT_MS, err);
-	if (trials != NULL)
-		path = trials_file(trials, "new.xml", loaded.data, loaded.len, err);
-	int status =
-		path == NULL ? DIFF_TROUBLE : diff_try_load(format, &sides[0], trials, path, err);
-	trials_free(trials);
+		simulator = simulator_new(old.data, old.len, TIMEOUT_MS, err);
+	if (simulator != NULL)
+		path = simulator_file(simulator, "new.xml", loaded.data, loaded.len, err);
+	int status = path == NULL ? DIFF_TROUBLE
+				  : diff_try_load(format, &sides[0], simulator, path, err);
+	simulator_free(simulator);
 	bytes_done(&old);
 	bytes_done(&new);
 	bytes_done(&loaded);

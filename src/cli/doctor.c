@@ -173,7 +173,7 @@ static void doctor_on_logs(void *user, const struct outcome *outcome)
 static void doctor_on_units(void *user, const struct outcome *outcome)
 {
 	struct doctor_query *query = user;
-	struct reader_trial *reader = &query->host->reader;
+	struct reader_check *reader = &query->host->reader;
 	struct section *section = doctor_take_services(query, outcome);
 	const char *owners[LOGS_TRIED];
 	const char *words[LOGS_TRIED];

@@ -84,8 +84,8 @@ int doctor_run(const struct settings *settings);
 int review_run(const struct settings *settings);
 int review_files(const struct settings *settings, struct inputs *inputs);
 
-/* The findings for a live cluster, which has this number in the settings. Leaves out the scheduler's trials, which take longer.
- * The caller frees the findings. */
+/* The findings for a live cluster, which has this number in the settings. Leaves out the
+ * scheduler's simulations, which take longer. The caller frees the findings. */
 struct findings *review_quickly(const struct settings *settings, size_t number,
 				const struct world_cluster *wc);
 

@@ -33,7 +33,7 @@
 #include "cli/review_includes.h"
 #include "cli/saved_cluster.h"
 #include "cli/serve/certificate.h"
-#include "cli/trials.h"
+#include "cli/simulator.h"
 #include "collectors/source.h"
 #include "config/settings.h"
 #include "diagnosis/review/review.h"
@@ -65,8 +65,8 @@ static struct plan *review_lose_and_return(const struct cluster *cluster,
 					  ARRAY_SIZE(steps), clock_wall_ms());
 	struct step *made = plan->steps.items;
 	for (size_t i = 0; i < ARRAY_SIZE(steps); i++) {
-		made[i].trial = i == 0 ? TRIAL_FENCE : TRIAL_RETURN;
-		made[i].trial_node = node->name;
+		made[i].simulate = i == 0 ? SIMULATE_FENCE : SIMULATE_RETURN;
+		made[i].simulate_node = node->name;
 		made[i].turns_quorum = loss_turns_quorum(cluster, node);
 	}
 	/* The scheduler acts before a wait. */
@@ -84,25 +84,27 @@ static void review_add_change(struct review *review, const struct preview_change
 			      const char *node)
 {
 	const struct simulated_action *a = &change->action;
-	struct review_trial trial = { .node = node, .resource = a->resource, .reason = a->reason };
+	struct review_simulation simulation = { .node = node,
+						.resource = a->resource,
+						.reason = a->reason };
 	if (change->phase == 0 && strcmp(a->action, "stop") == 0 && a->to == NULL)
-		trial.outcome = REVIEW_NOWHERE;
+		simulation.outcome = REVIEW_NOWHERE;
 	else if (change->phase > 0 && text_is_choice("restart|reload", a->action))
-		trial.outcome = REVIEW_RESTARTS;
+		simulation.outcome = REVIEW_RESTARTS;
 	else if (change->phase > 0 && text_is_choice("move|migrate", a->action))
-		trial.outcome = REVIEW_MOVES;
+		simulation.outcome = REVIEW_MOVES;
 	else
 		return;
 	if (!change->anyway)
-		review_add_trial(review, &trial);
+		review_add_simulation(review, &simulation);
 }
 
 /* False if other nodes need not be tried. */
-static bool review_try_node(struct review *review, struct trials *trials,
+static bool review_try_node(struct review *review, struct simulator *simulator,
 			    const struct cluster *cluster, const struct cluster_node *node)
 {
 	struct plan *plan = review_lose_and_return(cluster, node);
-	struct preview *preview = trials_run(trials, plan, cluster);
+	struct preview *preview = simulator_run(simulator, plan, cluster);
 	bool ok = preview != NULL && preview->ok;
 	for (size_t i = 0; ok && i < preview->changes.count; i++)
 		review_add_change(review, preview_change_at(preview, i), node->name);
@@ -124,7 +126,7 @@ static bool review_is_online_member(const struct cluster_node *node)
 }
 
 /* Simulates the loss and the return of each node. Adds the results to the review, or a note why they are unknown. */
-static void review_simulate_losses(struct review *review, struct trials *trials,
+static void review_simulate_losses(struct review *review, struct simulator *simulator,
 				   const struct cluster *cluster, int64_t until_ms)
 {
 	size_t members = 0;
@@ -137,7 +139,7 @@ static void review_simulate_losses(struct review *review, struct trials *trials,
 	for (size_t i = 0; on && i < cluster->node_count; i++) {
 		if (!review_is_online_member(&cluster->nodes[i]))
 			continue;
-		on = review_try_node(review, trials, cluster, &cluster->nodes[i]);
+		on = review_try_node(review, simulator, cluster, &cluster->nodes[i]);
 		tried += on;
 	}
 	if (!on && clock_mono_ms() >= until_ms) {
@@ -149,7 +151,7 @@ static void review_simulate_losses(struct review *review, struct trials *trials,
 	}
 }
 
-#define TRIAL_MS ((int64_t)60000)
+#define SIMULATION_MS ((int64_t)60000)
 
 static const struct command fix = { .name = "fix", .risk = RISK_LOW };
 
@@ -222,11 +224,11 @@ static bool review_read_cib(const struct past *past, struct bytes *text, struct 
 			       : past_read(past, cib, text, err);
 }
 
-static bool review_write_preview(struct plan *plan, struct trials *trials,
+static bool review_write_preview(struct plan *plan, struct simulator *simulator,
 				 const struct cluster *cluster, struct error *err)
 {
 	struct vec lines = { 0 };
-	struct preview *preview = trials_run(trials, plan, cluster);
+	struct preview *preview = simulator_run(simulator, plan, cluster);
 	if (preview == NULL)
 		return error_set(err, "the scheduler timed out");
 	preview_judge(preview, plan, cluster, NULL);
@@ -251,11 +253,12 @@ static bool review_write_effects(const char *which, const struct findings *findi
 		return error_set(err, "no command fixes %s: %s", which,
 				 text_or(finding->remedy, "see its source"));
 	struct arena *arena = arena_new();
-	struct trials *trials = trials_new(cib->data, cib->len, TRIAL_MS, err);
-	struct plan *plan = trials == NULL ? NULL : review_make_plan(finding, cluster, arena, err);
-	bool ok = plan != NULL && review_write_preview(plan, trials, cluster, err);
+	struct simulator *simulator = simulator_new(cib->data, cib->len, SIMULATION_MS, err);
+	struct plan *plan =
+		simulator == NULL ? NULL : review_make_plan(finding, cluster, arena, err);
+	bool ok = plan != NULL && review_write_preview(plan, simulator, cluster, err);
 	plan_free(plan);
-	trials_free(trials);
+	simulator_free(simulator);
 	arena_free(arena);
 	return ok;
 }
@@ -517,16 +520,17 @@ static void review_simulate(struct review *review, const struct settings *settin
 		review_note(review, arena_printf(settings->arena, "node loss was not simulated: %s",
 						 err.text));
 	bool has_cib = has_status || review_read_configuration(past, &text);
-	struct trials *trials = has_cib ? trials_new(text.data, text.len, limit_ms, &err) : NULL;
+	struct simulator *simulator =
+		has_cib ? simulator_new(text.data, text.len, limit_ms, &err) : NULL;
 	bytes_done(&text);
-	if (trials == NULL && has_cib)
+	if (simulator == NULL && has_cib)
 		review_note(review, err.text);
-	if (trials == NULL)
+	if (simulator == NULL)
 		return;
 	if (has_status)
-		review_simulate_losses(review, trials, cluster, until_ms);
-	trials_experiment(trials, review, has_status);
-	trials_free(trials);
+		review_simulate_losses(review, simulator, cluster, until_ms);
+	simulator_experiment(simulator, review, has_status);
+	simulator_free(simulator);
 }
 
 /* Time limit for reading a long past. */

@@ -14,7 +14,7 @@
 #include "base/mem.h"
 #include "base/text.h"
 #include "cli/review_daemon.h"
-#include "cli/trials.h"
+#include "cli/simulator.h"
 #include "diagnosis/review/review.h"
 #include "model/network/facts.h"
 #include "model/network/keepalived_lines.h"
@@ -385,12 +385,12 @@ static void review_conf_report(struct conf_work *w, const struct conf_messages *
 }
 
 /* Whether the daemon refuses more in the original bytes than `all` that it found in the text. */
-static bool review_conf_judge_damage(const struct conf_work *w, struct trials *trials,
+static bool review_conf_judge_damage(const struct conf_work *w, struct simulator *simulator,
 				     struct conf_messages *all)
 {
 	struct error err;
 	const size_t known = all->items.count;
-	if (w->damage.what == NULL || !review_daemon_judge(trials, &w->original, all, &err))
+	if (w->damage.what == NULL || !review_daemon_judge(simulator, &w->original, all, &err))
 		return false;
 	const struct conf_message *items = all->items.items;
 	for (size_t i = known; i < all->items.count; i++) {
@@ -408,29 +408,29 @@ static bool review_conf_judge(struct conf_work *w, int64_t until_ms)
 	struct conf_messages all = { .daemon = w->conf->daemon,
 				     .arena = w->arena,
 				     .files = w->files };
-	struct trials *trials = NULL;
+	struct simulator *simulator = NULL;
 	bool is_refused = false;
 	if (all.daemon != CONF_COROSYNC || review_is_one_conf(w->text.data, w->text.len))
-		trials = trials_new("", 0, until_ms - clock_mono_ms(), &err);
+		simulator = simulator_new("", 0, until_ms - clock_mono_ms(), &err);
 	else
 		error_set(&err, "the text is not a single, well-formed corosync.conf");
 	/* Damage would hide the other mistakes, so it is judged separately. */
 	const struct bytes *file = w->is_pasted || w->damage.what != NULL ? &w->text : &w->original;
-	if (trials != NULL && review_daemon_judge(trials, file, &all, &err)) {
+	if (simulator != NULL && review_daemon_judge(simulator, file, &all, &err)) {
 		const char *version = review_find_version(w->review, w->conf->name,
 							  conf_daemons[all.daemon].program);
 		if (version != NULL && (all.items.count > 0 || w->damage.what != NULL))
-			review_daemon_compare_version(trials, version, &all);
+			review_daemon_compare_version(simulator, version, &all);
 		if (all.daemon == CONF_KEEPALIVED)
 			review_conf_merge_warnings(&all);
 		review_conf_report(w, &all);
 		review_conf_note_withheld(w, &all, all.has_gaps ? review_conf_gap(w) : NOTE_LIMIT);
-		is_refused = review_conf_judge_damage(w, trials, &all);
+		is_refused = review_conf_judge_damage(w, simulator, &all);
 	} else {
 		review_conf_note(w, review_conf_gap(w), "%s was not run on this host: %s",
 				 conf_daemons[all.daemon].check, err.text);
 	}
-	trials_free(trials);
+	simulator_free(simulator);
 	conf_messages_done(&all);
 	return is_refused;
 }
@@ -458,11 +458,11 @@ static bool review_conf_judge_part(const struct conf_work *w, int64_t until_ms)
 	struct conf_messages all = { .daemon = CONF_HAPROXY, .arena = w->arena };
 	if (w->damage.what == NULL)
 		return false;
-	struct trials *trials = trials_new("", 0, until_ms - clock_mono_ms(), &err);
-	const bool is_refused = trials != NULL &&
-				review_daemon_judge(trials, &w->text, &all, &err) &&
-				review_conf_judge_damage(w, trials, &all);
-	trials_free(trials);
+	struct simulator *simulator = simulator_new("", 0, until_ms - clock_mono_ms(), &err);
+	const bool is_refused = simulator != NULL &&
+				review_daemon_judge(simulator, &w->text, &all, &err) &&
+				review_conf_judge_damage(w, simulator, &all);
+	simulator_free(simulator);
 	conf_messages_done(&all);
 	return is_refused;
 }

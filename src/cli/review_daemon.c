@@ -10,7 +10,7 @@
 #include "base/bytes.h"
 #include "base/io/request.h"
 #include "base/text.h"
-#include "cli/trials.h"
+#include "cli/simulator.h"
 #include "model/network/keepalived.h"
 #include "model/tri.h"
 #include "parsers/sanitize/conf_messages.h"
@@ -36,7 +36,7 @@ struct daemon_run {
 };
 
 struct daemon_attempt {
-	struct trials *trials;
+	struct simulator *simulator;
 	const struct daemon_run *run;
 	const struct bytes *copy;
 	struct conf_messages *all;
@@ -46,13 +46,13 @@ struct daemon_attempt {
 	int status; /* likewise */
 };
 
-static void review_daemon_list_keywords(struct trials *trials, struct conf_messages *all)
+static void review_daemon_list_keywords(struct simulator *simulator, struct conf_messages *all)
 {
 	static const char *const argv[] = { "haproxy", "-dKacl,cfg,cnv,smp", "-q", "-c",
 					    "-f",      "/dev/null",          NULL };
 	struct outcome outcome;
 	struct bytes output = { 0 };
-	trials_isolated(trials, argv, &outcome, &output);
+	simulator_isolated(simulator, argv, &outcome, &output);
 	all->known_words = haproxy_typos_read_known(arena_take(all->arena, &output), all->arena);
 }
 
@@ -63,13 +63,13 @@ static bool review_daemon_execute(struct daemon_attempt *attempt, const char *da
 	struct error *err = attempt->err;
 	struct outcome outcome;
 	struct bytes output = { 0 };
-	const char *path = trials_file(attempt->trials, conf_daemons[attempt->all->daemon].file,
-				       data, len, err);
+	const char *path = simulator_file(attempt->simulator,
+					  conf_daemons[attempt->all->daemon].file, data, len, err);
 	if (path == NULL)
 		return false;
 	const char *const argv[] = { run->words[0], run->words[1], run->words[2],
 				     path,          run->option,   NULL };
-	const bool has_ended = trials_isolated(attempt->trials, argv, &outcome, &output);
+	const bool has_ended = simulator_isolated(attempt->simulator, argv, &outcome, &output);
 	attempt->path = arena_strdup(arena, path);
 	attempt->output = arena_take(arena, &output);
 	if (!has_ended)
@@ -101,24 +101,24 @@ static int8_t review_daemon_try(void *user, const char *known_good)
 		      error_set(attempt->err, "it also rejects a known good file"));
 }
 
-static bool review_daemon_run(struct trials *trials, const struct daemon_run *run,
+static bool review_daemon_run(struct simulator *simulator, const struct daemon_run *run,
 			      const struct bytes *copy, struct conf_messages *all,
 			      struct error *err)
 {
 	struct daemon_attempt attempt = {
-		.trials = trials, .run = run, .copy = copy, .all = all, .err = err
+		.simulator = simulator, .run = run, .copy = copy, .all = all, .err = err
 	};
 	if (known_good_judge(all->daemon, review_daemon_try, &attempt) == TRI_UNKNOWN)
 		return false;
 	if (all->daemon == CONF_HAPROXY && attempt.status == 1 && all->known_words == NULL)
-		review_daemon_list_keywords(trials, all);
+		review_daemon_list_keywords(simulator, all);
 	conf_messages_read(all, attempt.output, attempt.path, run->only);
 	return true;
 }
 
 /* HAProxy validates nothing after a line that it cannot parse. If that line may be right for another
  * version or host, it gets the copy again without it. */
-static bool review_daemon_haproxy(struct trials *trials, const struct bytes *file,
+static bool review_daemon_haproxy(struct simulator *simulator, const struct bytes *file,
 				  struct conf_messages *all, struct error *err)
 {
 	/* 2: the file has no listener. */
@@ -132,12 +132,12 @@ static bool review_daemon_haproxy(struct trials *trials, const struct bytes *fil
 	all->has_gaps = cfg.first_gap > 0;
 	all->is_refused = false;
 	bool ok = cfg.is_template ? error_set(err, "the file is a template or an excerpt")
-				  : review_daemon_run(trials, &run, &cfg.keywords, all, err);
+				  : review_daemon_run(simulator, &run, &cfg.keywords, all, err);
 	run.only = NULL;
 	all->excused.count = 0;
 	for (int round = 1; ok; round++) {
 		const size_t known = all->excused.count;
-		ok = review_daemon_run(trials, &run, &cfg.checked, all, err);
+		ok = review_daemon_run(simulator, &run, &cfg.checked, all, err);
 		if (all->is_refused || all->excused.count == known || round == HAPROXY_ROUNDS)
 			break;
 		haproxy_cfg_done(&cfg);
@@ -149,7 +149,7 @@ static bool review_daemon_haproxy(struct trials *trials, const struct bytes *fil
 	return ok;
 }
 
-static bool review_daemon_keepalived(struct trials *trials, const struct bytes *file,
+static bool review_daemon_keepalived(struct simulator *simulator, const struct bytes *file,
 				     struct conf_messages *all, struct error *err)
 {
 	struct keepalived_input input = { .file.text = file->data };
@@ -168,14 +168,14 @@ static bool review_daemon_keepalived(struct trials *trials, const struct bytes *
 	const bool ok = kind == KEEPALIVED_UNSAFE
 				? error_set(err, "its parameters could make it read this host's "
 						 "files or environment")
-				: review_daemon_run(trials, &run, &copy, all, err);
+				: review_daemon_run(simulator, &run, &copy, all, err);
 	bytes_done(&copy);
 	return ok;
 }
 
 /* The last value of a key counts, so lines below the file can make this host its first node, and
  * replace its key, log and directory. */
-static bool review_daemon_corosync(struct trials *trials, const struct bytes *file,
+static bool review_daemon_corosync(struct simulator *simulator, const struct bytes *file,
 				   struct conf_messages *all, struct error *err)
 {
 	struct daemon_run run = { .words = { "corosync", "-t", "-c" },
@@ -195,19 +195,19 @@ static bool review_daemon_corosync(struct trials *trials, const struct bytes *fi
 				  host.nodename);
 	bytes_append_string(&copy, run.suffix);
 	conf_messages_compare(all, file->data, copy.data);
-	const bool ok = review_daemon_run(trials, &run, &copy, all, err);
+	const bool ok = review_daemon_run(simulator, &run, &copy, all, err);
 	bytes_done(&copy);
 	return ok;
 }
 
-bool review_daemon_judge(struct trials *trials, const struct bytes *file, struct conf_messages *all,
-			 struct error *err)
+bool review_daemon_judge(struct simulator *simulator, const struct bytes *file,
+			 struct conf_messages *all, struct error *err)
 {
 	if (all->daemon == CONF_HAPROXY)
-		return review_daemon_haproxy(trials, file, all, err);
+		return review_daemon_haproxy(simulator, file, all, err);
 	if (all->daemon == CONF_KEEPALIVED)
-		return review_daemon_keepalived(trials, file, all, err);
-	return review_daemon_corosync(trials, file, all, err);
+		return review_daemon_keepalived(simulator, file, all, err);
+	return review_daemon_corosync(simulator, file, all, err);
 }
 
 /* The length of "2.6" in "2.6.12". */
@@ -217,13 +217,13 @@ static size_t review_daemon_series_len(const char *version)
 	return version[major] == '.' ? major + 1 + strspn(version + major + 1, DIGITS) : major;
 }
 
-void review_daemon_compare_version(struct trials *trials, const char *package,
+void review_daemon_compare_version(struct simulator *simulator, const char *package,
 				   struct conf_messages *all)
 {
 	struct outcome outcome;
 	struct bytes output = { 0 };
 	const char *const argv[] = { conf_daemons[all->daemon].program, "-v", NULL };
-	trials_isolated(trials, argv, &outcome, &output);
+	simulator_isolated(simulator, argv, &outcome, &output);
 	const char *own = strpbrk(arena_take(all->arena, &output), DIGITS);
 	all->is_other_version = true;
 	if (own == NULL)

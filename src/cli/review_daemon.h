@@ -12,13 +12,13 @@
 
 struct bytes;
 struct conf_messages;
-struct trials;
+struct simulator;
 
 /* Adds the messages of `all->daemon`. False with `err` if it gave no verdict. */
-bool review_daemon_judge(struct trials *trials, const struct bytes *file, struct conf_messages *all,
-			 struct error *err);
+bool review_daemon_judge(struct simulator *simulator, const struct bytes *file,
+			 struct conf_messages *all, struct error *err);
 
 /* Sets `all->version`, and whether its release series differs from that of a package's version,
  * such as "1:2.2.7-1". */
-void review_daemon_compare_version(struct trials *trials, const char *package,
+void review_daemon_compare_version(struct simulator *simulator, const char *package,
 				   struct conf_messages *all);

@@ -10,7 +10,7 @@
 #include "base/files/whole_file.h"
 #include "base/text.h"
 #include "cli/inputs.h"
-#include "cli/trials.h"
+#include "cli/simulator.h"
 #include "collectors/collector.h"
 #include "parsers/pcs_config/pcs_config.h"
 #include "parsers/sanitize/crm_show.h"
@@ -48,25 +48,26 @@ static bool review_file_crm_error(const struct outcome *outcome, struct error *e
 	return false;
 }
 
-/* Lets crmsh load the encoded statements into the CIB of `trials`, and appends the result to `cib`. */
-static bool review_file_run_crm(struct trials *trials, const struct bytes *statements,
+/* Lets crmsh load the encoded statements into the CIB of `simulator`, and appends the result to `cib`. */
+static bool review_file_run_crm(struct simulator *simulator, const struct bytes *statements,
 				struct bytes *cib, struct error *err)
 {
 	struct outcome outcome;
 	struct bytes variable = { 0 };
-	const char *path = trials_file(trials, "show.txt", statements->data, statements->len, err);
+	const char *path =
+		simulator_file(simulator, "show.txt", statements->data, statements->len, err);
 	if (path == NULL)
 		return false;
-	bytes_printf(&variable, "CIB_file=%s", trials_path(trials));
+	bytes_printf(&variable, "CIB_file=%s", simulator_path(simulator));
 	const char *const argv[] = { "crm", "--force", "configure", "load", "replace", path, NULL };
 	const char *const env[] = { variable.data, NULL };
-	bool ran = trials_command(trials, argv, env, &outcome);
+	bool ran = simulator_command(simulator, argv, env, &outcome);
 	bytes_done(&variable);
 	if (!ran)
 		return error_set(err, "crmsh did not finish in time (--timeout)");
 	if (outcome.transport != TRANSPORT_OK)
 		return error_set(err, "crmsh is needed to read it (%s)", outcome.reason);
-	if (!whole_file_read(trials_path(trials), SIZE_MAX, cib, err))
+	if (!whole_file_read(simulator_path(simulator), SIZE_MAX, cib, err))
 		return false;
 	return (outcome.exit_status == 0 && cib->len > strlen(empty_cib)) ||
 	       review_file_crm_error(&outcome, err);
@@ -77,13 +78,13 @@ bool review_file_convert_crm(const struct bytes *text, int64_t limit_ms, struct 
 {
 	struct bytes statements = { 0 };
 	struct bytes encoded = { 0 };
-	struct trials *trials = NULL;
+	struct simulator *simulator = NULL;
 	if (crm_show_encode(text->data, text->len, &statements) > 0)
 		error_set(err, "it contains raw XML");
 	else
-		trials = trials_new(empty_cib, strlen(empty_cib), limit_ms, err);
-	bool ok = trials != NULL && review_file_run_crm(trials, &statements, &encoded, err);
-	trials_free(trials);
+		simulator = simulator_new(empty_cib, strlen(empty_cib), limit_ms, err);
+	bool ok = simulator != NULL && review_file_run_crm(simulator, &statements, &encoded, err);
+	simulator_free(simulator);
 	if (ok)
 		crm_show_decode(encoded.data, cib);
 	bytes_done(&statements);

@@ -582,7 +582,7 @@ void act_menu(struct console_actions *act, const struct world *world,
 /* The row of what is only supposed. */
 static const struct command what_if_command = { .name = "what-if", .risk = RISK_LOW };
 
-static struct plan *suppose(const char *summary, enum trial trial, const char *resource,
+static struct plan *suppose(const char *summary, enum step_simulation trial, const char *resource,
 			    const char *node)
 {
 	const char *const nothing[] = { "true", NULL };
@@ -590,9 +590,9 @@ static struct plan *suppose(const char *summary, enum trial trial, const char *r
 	struct plan *plan = plan_of_steps(&what_if_command, summary, &step, 1, clock_wall_ms());
 	struct step *made = plan->steps.items;
 	plan->supposed = true;
-	made->trial = trial;
-	made->trial_resource = arena_strdup(plan->arena, resource);
-	made->trial_node = arena_strdup(plan->arena, node);
+	made->simulate = trial;
+	made->simulate_resource = arena_strdup(plan->arena, resource);
+	made->simulate_node = arena_strdup(plan->arena, node);
 	return plan;
 }
 
@@ -605,7 +605,7 @@ static struct plan *lose_node(const struct cluster *cluster, const char *name, s
 	bool online = node->pcmk->online == TRI_TRUE;
 	struct plan *plan = suppose(
 		arena_printf(arena, "what if %s %s", node->name, online ? "fails" : "comes back"),
-		online ? TRIAL_FENCE : TRIAL_RETURN,
+		online ? SIMULATE_FENCE : SIMULATE_RETURN,
 		online ? lookup_loss(cluster, node, arena) : NULL, node->name);
 	struct step *step = plan->steps.items;
 	step->turns_quorum = loss_turns_quorum(cluster, node);
@@ -628,7 +628,7 @@ static struct plan *fail_resource(const struct cluster *cluster, const char *key
 	const char *id = arena_strndup(arena, r->id, strcspn(r->id, ":"));
 	struct plan *plan =
 		suppose(arena_printf(arena, "what if the %s monitor fails on %s", id, r->nodes[0]),
-			TRIAL_FAIL,
+			SIMULATE_FAIL,
 			arena_printf(arena, "%s_monitor_%lld", id,
 				     (long long)lookup_monitor_ms(cluster, id)),
 			r->nodes[0]);

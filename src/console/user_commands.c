@@ -79,7 +79,7 @@ static struct plan *user_command_plan(const struct own_command *command,
 	plan->unseen = true;
 	plan_note_add(plan, "holter cannot preview a custom command.");
 	VEC_FOREACH (struct step, step, &plan->steps) {
-		step->trial = TRIAL_NOTHING;
+		step->simulate = SIMULATE_NOTHING;
 		step->from_here = true;
 		step->shows_output = true;
 		step->undo_reason = own_row.not_undoable;

@@ -25,7 +25,7 @@
 #define NODES_MAX 16
 #define WORK_MAX  2000
 
-struct loss_trial {
+struct loss_simulation {
 	struct query query;
 	bool ends_quorum;
 	struct section *stored; /* the answer from an earlier run, or NULL; borrowed */
@@ -36,22 +36,22 @@ struct loss_round {
 	const char *host; /* of `source` */
 	const struct cluster_settings *settings;
 	struct query_scheduler *scheduler;
-	struct query_lane *trials;
+	struct query_lane *simulations;
 	uint64_t identity; /* see loss_round_identify() */
 	int64_t end_ms; /* monotonic: no simulation begins after this */
 	struct losses stored; /* from earlier runs, which may have had time for only some nodes */
 	struct losses losses; /* LOSSES_NONE: the round has not begun */
 };
 
-static struct section *loss_round_answer(const struct loss_trial *trial)
+static struct section *loss_round_answer(const struct loss_simulation *simulation)
 {
-	return trial->stored != NULL ? trial->stored : trial->query.answer;
+	return simulation->stored != NULL ? simulation->stored : simulation->query.answer;
 }
 
 static bool loss_round_is_answered(const struct loss_round *round)
 {
-	QUERY_FOREACH (const struct loss_trial, trial, round->trials) {
-		if (loss_round_answer(trial) == NULL)
+	QUERY_FOREACH (const struct loss_simulation, simulation, round->simulations) {
+		if (loss_round_answer(simulation) == NULL)
 			return false;
 	}
 	return true;
@@ -61,11 +61,11 @@ static void loss_round_take_answers(struct loss_round *round)
 {
 	struct losses *losses = &round->losses;
 	losses->made_ms = round->stored.count > 0 ? round->stored.made_ms : clock_wall_ms();
-	losses->items = xcalloc(round->trials->count, sizeof(*losses->items));
-	QUERY_FOREACH (struct loss_trial, trial, round->trials) {
-		if (loss_round_answer(trial) != NULL)
-			losses->items[losses->count++] =
-				loss_of_section(loss_round_answer(trial), trial->ends_quorum);
+	losses->items = xcalloc(round->simulations->count, sizeof(*losses->items));
+	QUERY_FOREACH (struct loss_simulation, simulation, round->simulations) {
+		if (loss_round_answer(simulation) != NULL)
+			losses->items[losses->count++] = loss_of_section(
+				loss_round_answer(simulation), simulation->ends_quorum);
 	}
 	if (losses->count == 0)
 		losses_done(losses);
@@ -78,12 +78,12 @@ static void loss_round_end(struct loss_round *round, enum losses_state state)
 {
 	round->losses.state = state;
 	loss_round_take_answers(round);
-	QUERY_FOREACH (struct query, query, round->trials)
+	QUERY_FOREACH (struct query, query, round->simulations)
 		query_want(query, 0);
 	query_publish(round->scheduler);
 }
 
-static void loss_round_trial_ended(void *owner)
+static void loss_round_simulation_ended(void *owner)
 {
 	const struct query *query = owner;
 	struct loss_round *round = query->context;
@@ -105,8 +105,8 @@ struct loss_round *loss_round_new(const struct source *pacemaker,
 				  const struct cluster_settings *settings,
 				  struct query_scheduler *scheduler)
 {
-	static const struct query_ops ops = { .ended = loss_round_trial_ended,
-					      .size = sizeof(struct loss_trial) };
+	static const struct query_ops ops = { .ended = loss_round_simulation_ended,
+					      .size = sizeof(struct loss_simulation) };
 	struct loss_round *round = xcalloc(1, sizeof(*round));
 	round->source = *pacemaker;
 	round->source.section = SECTION_LOSS;
@@ -114,7 +114,7 @@ struct loss_round *loss_round_new(const struct source *pacemaker,
 	round->source.dialect = COLLECTOR_SINGLE;
 	round->settings = settings;
 	round->scheduler = scheduler;
-	round->trials = query_open_lane(scheduler, QUERY_LOSS_ROUND, &ops, round);
+	round->simulations = query_open_lane(scheduler, QUERY_LOSS_ROUND, &ops, round);
 	round->losses = (struct losses){ .made_ms = -1, .round_ms = -1 };
 	return round;
 }
@@ -144,15 +144,15 @@ static void loss_round_simulate(struct loss_round *round, const struct cluster *
 		const struct cluster_node *node = &cluster->nodes[i];
 		if (!loss_is_possible(node->pcmk))
 			continue;
-		struct loss_trial *trial = query_new(round->trials, node->name);
+		struct loss_simulation *simulation = query_new(round->simulations, node->name);
 		struct source source = round->source;
-		source.subject = trial->query.target;
-		source.ends_quorum = trial->ends_quorum = loss_turns_quorum(cluster, node);
+		source.subject = simulation->query.target;
+		source.ends_quorum = simulation->ends_quorum = loss_turns_quorum(cluster, node);
 		const struct loss *stored =
 			FIND_BY(round->stored.items, round->stored.count, node, node->name);
-		trial->stored = stored == NULL ? NULL : stored->section;
-		query_set_source(&trial->query, &source, false);
-		query_want(&trial->query, stored == NULL);
+		simulation->stored = stored == NULL ? NULL : stored->section;
+		query_set_source(&simulation->query, &source, false);
+		query_want(&simulation->query, stored == NULL);
 	}
 }
 

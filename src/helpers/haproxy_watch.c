@@ -269,7 +269,7 @@ static void haproxy_watch_check(struct haproxy_watch *w, const struct daemon_pro
 	const char *alert;
 	if (!haproxy_check_run(&checked, master->pid != 0, arena, &alert)) {
 		/* An error stands unless a file has changed, which may have been its repair. */
-		if (h->error != NULL && h->trial.stamp != h->inputs.state.stamp) {
+		if (h->error != NULL && h->attempt.stamp != h->inputs.state.stamp) {
 			h->error = NULL;
 			h->is_judged = false;
 		}
@@ -282,12 +282,12 @@ static void haproxy_watch_check(struct haproxy_watch *w, const struct daemon_pro
 
 static bool haproxy_watch_is_check_due(const struct haproxy_watch_conf *h)
 {
-	const int64_t age_ms = clock_mono_ms() - h->trial.ended_ms;
-	if (!h->trial.is_made)
+	const int64_t age_ms = clock_mono_ms() - h->attempt.ended_ms;
+	if (!h->attempt.is_made)
 		return true;
-	if (age_ms < h->trial.pause_ms)
+	if (age_ms < h->attempt.pause_ms)
 		return false;
-	return h->trial.stamp != h->inputs.state.stamp ||
+	return h->attempt.stamp != h->inputs.state.stamp ||
 	       (h->error != NULL && age_ms >= RECHECK_MS);
 }
 
@@ -298,11 +298,11 @@ static void haproxy_watch_check_if_due(struct haproxy_watch *w, const struct dae
 	if (w->socket == NULL || !haproxy_watch_is_check_due(&w->conf))
 		return;
 	haproxy_watch_check(w, master, arena);
-	struct haproxy_watch_trial *trial = &w->conf.trial;
-	trial->ended_ms = clock_mono_ms();
-	trial->pause_ms = trial->is_made ? CHECK_COST * (trial->ended_ms - begun_ms) : 0;
-	trial->stamp = w->conf.inputs.state.stamp;
-	trial->is_made = true;
+	struct haproxy_watch_attempt *attempt = &w->conf.attempt;
+	attempt->ended_ms = clock_mono_ms();
+	attempt->pause_ms = attempt->is_made ? CHECK_COST * (attempt->ended_ms - begun_ms) : 0;
+	attempt->stamp = w->conf.inputs.state.stamp;
+	attempt->is_made = true;
 }
 
 /* HAProxy leaves its socket behind, however it exits. */

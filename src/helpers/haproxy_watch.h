@@ -18,7 +18,7 @@
 struct service_watch;
 
 /* The last attempt to run `haproxy -c`. */
-struct haproxy_watch_trial {
+struct haproxy_watch_attempt {
 	bool is_made;
 	uint64_t stamp; /* of the inputs at that time */
 	int64_t ended_ms; /* monotonic */
@@ -32,7 +32,7 @@ struct haproxy_watch_conf {
 	struct daemon_process start; /* how its last process was started */
 	int64_t changed_ms;
 	struct haproxy_inputs inputs;
-	struct haproxy_watch_trial trial;
+	struct haproxy_watch_attempt attempt;
 	bool is_judged; /* HAProxy has loaded or checked it */
 	const char *error;
 	const struct network_proxy *parsed;

@@ -202,8 +202,8 @@ static const char *confirmation_of(const struct plan *plan)
 	for (size_t i = 0; i < plan->warnings.count; i++)
 		text = arena_printf(plan->arena, "%s|%s", text, plan_warning(plan, i));
 	VEC_FOREACH (const struct step, step, &plan->steps) {
-		if (step->trial != TRIAL_SAME || step->stay != NULL)
-			text = arena_printf(plan->arena, "%s|trial %d", text, (int)step->trial);
+		if (step->simulate != SIMULATE_SAME || step->stay != NULL)
+			text = arena_printf(plan->arena, "%s|trial %d", text, (int)step->simulate);
 	}
 	return text;
 }

@@ -268,11 +268,11 @@ static void a_node_can_be_fenced_by_a_person(void **state)
 	struct stage *stage = *state;
 	struct error err;
 	const struct step reboot = { .kind = STEP_TOOL,
-				     .trial = TRIAL_REBOOT,
-				     .trial_node = "controller-1" };
+				     .simulate = SIMULATE_REBOOT,
+				     .simulate_node = "controller-1" };
 	const struct step off = { .kind = STEP_TOOL,
-				  .trial = TRIAL_FENCE,
-				  .trial_node = "controller-1" };
+				  .simulate = SIMULATE_FENCE,
+				  .simulate_node = "controller-1" };
 	stage_start(stage);
 	stage->settled = true;
 	assert_true(demo_carry(stage->demo, &off, on_ordered, stage, &err));

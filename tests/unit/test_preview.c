@@ -334,7 +334,7 @@ static void who_moves_takes_its_traffic_along(void **state)
 static void a_haproxy_that_takes_over_lacks_the_same_servers(void **state)
 {
 	static const char *there[] = { "node2" };
-	static struct step lost = { .trial = TRIAL_FENCE, .trial_node = "node1" };
+	static struct step lost = { .simulate = SIMULATE_FENCE, .simulate_node = "node1" };
 	for (size_t left = 0; left <= 1; left++) {
 		struct builder *b = builder_members("node1", "node2", NULL);
 		struct pcmk_resource *clone =
@@ -666,8 +666,8 @@ static void what_is_not_managed_is_not_recovered(void **state)
 		struct built built = built_new(b);
 		struct plan *plan = plan_of_steps(NULL, "x", NULL, 0, BUILDER_NOW_MS);
 		struct step *step = plan_tool(plan, "x", "true", NULL);
-		step->trial = TRIAL_FENCE;
-		step->trial_node = "n1";
+		step->simulate = SIMULATE_FENCE;
+		step->simulate_node = "n1";
 		struct preview *preview = xcalloc(1, sizeof(*preview));
 		preview->arena = arena_new();
 		preview_judge(preview, plan, built.cluster, NULL);

@@ -88,7 +88,7 @@ static void what_was_let_happen_is_no_command(void **state)
 {
 	const char *const argv[] = { "true", NULL };
 	struct step step = tool_step(argv);
-	step.trial = TRIAL_FENCE;
+	step.simulate = SIMULATE_FENCE;
 	check(&step, &here, "# simulated: it is done\n");
 }
 

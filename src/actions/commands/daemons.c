@@ -175,8 +175,8 @@ static struct step *daemons_add_tool(const struct command_input *input, struct p
 	struct step *step = plan_tool(plan, arena_printf(plan->arena, "%s on %s", text, host->name),
 				      argv[0], NULL);
 	step->argv = argv;
-	step->trial = TRIAL_NOTHING;
-	step->trial_node = arena_strdup(plan->arena, host->name);
+	step->simulate = SIMULATE_NOTHING;
+	step->simulate_node = arena_strdup(plan->arena, host->name);
 	step->from_here = true;
 	step->host = arena_strdup(plan->arena, host->login);
 	return step;

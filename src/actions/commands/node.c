@@ -240,9 +240,9 @@ static bool plan_fence(const struct command_input *input, struct plan *plan,
 	step->call =
 		(struct step_call){ .kind = input->off ? STEP_CALL_POWER_OFF : STEP_CALL_REBOOT,
 				    .node = name };
-	step->trial = input->off ? TRIAL_FENCE : TRIAL_REBOOT;
-	step->trial_node = name;
-	step->trial_resource = lookup_loss(input->cluster, node, plan->arena);
+	step->simulate = input->off ? SIMULATE_FENCE : SIMULATE_REBOOT;
+	step->simulate_node = name;
+	step->simulate_resource = lookup_loss(input->cluster, node, plan->arena);
 	step->turns_quorum = loss_turns_quorum(input->cluster, node);
 	const struct condition fenced = { .kind = CONDITION_FENCED,
 					  .name = name,
@@ -267,7 +267,7 @@ static void ask_node(struct plan *plan, const char *name, const char *at, bool f
 	struct step *step = plan_tool(plan, text, "ssh", "-n", "-oBatchMode=yes",
 				      "-oConnectTimeout=3", "-oControlPath=none",
 				      "-oStrictHostKeyChecking=yes", "--", at, "true", NULL);
-	step->trial = TRIAL_NOTHING;
+	step->simulate = SIMULATE_NOTHING;
 	step->silent = name;
 	step->from_here = from_here;
 }
@@ -345,8 +345,8 @@ static bool plan_confirm_fenced(const struct command_input *input, struct plan *
 		arena_printf(plan->arena, "confirm to Pacemaker that %s is powered off", name),
 		"stonith_admin", option_word(plan, "confirm", name), NULL);
 	step->call = (struct step_call){ .kind = STEP_CALL_CONFIRM, .node = name };
-	step->trial = TRIAL_CONFIRM;
-	step->trial_node = name;
+	step->simulate = SIMULATE_CONFIRM;
+	step->simulate_node = name;
 	const struct condition clean = { .kind = CONDITION_NOT_UNCLEAN, .name = name };
 	plan_expect(plan, &clean);
 	await_fencing(input->cluster, name, plan);
@@ -375,7 +375,7 @@ static bool plan_fencing_cleanup(const struct command_input *input, struct plan 
 		plan_tool(plan, "delete the fencing history", "stonith_admin", "--cleanup",
 			  option_word(plan, "history", name == NULL ? "*" : name), NULL);
 	step->call = (struct step_call){ .kind = STEP_CALL_FENCING_CLEANUP, .node = name };
-	step->trial = TRIAL_NOTHING;
+	step->simulate = SIMULATE_NOTHING;
 	plan_expect(plan, &gone);
 	return true;
 }

@@ -161,11 +161,11 @@ void plan_set_change(struct step *step, const struct step_change *change, struct
 {
 	step->change = step_change_copy(change, arena);
 	if (change->kind == CHANGE_PARAMETER) {
-		step->trial = TRIAL_PARAMETER;
-		step->trial_resource = step->change.entity;
+		step->simulate = SIMULATE_PARAMETER;
+		step->simulate_resource = step->change.entity;
 	} else if (change->kind == CHANGE_PACEMAKER) {
-		step->trial = change->on ? TRIAL_RETURN : TRIAL_LEAVE;
-		step->trial_node = step->change.entity;
+		step->simulate = change->on ? SIMULATE_RETURN : SIMULATE_LEAVE;
+		step->simulate_node = step->change.entity;
 	}
 }
 
@@ -387,7 +387,7 @@ static bool has_warning(const struct plan *plan, const char *text)
 bool plan_reprobes(const struct plan *plan)
 {
 	VEC_FOREACH (const struct step, step, &plan->steps) {
-		if (step->trial == TRIAL_FORGET)
+		if (step->simulate == SIMULATE_FORGET)
 			return true;
 	}
 	return false;

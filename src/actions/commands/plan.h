@@ -34,18 +34,18 @@ enum step_kind {
 	STEP_KIND_COUNT
 };
 
-/* How a step is tried on a copy of the CIB. */
-enum trial {
-	TRIAL_SAME = 0, /* the tool itself, on the copy */
-	TRIAL_NOTHING, /* it changes nothing of the CIB */
-	TRIAL_FENCE, /* the node fails, is fenced, and stays off */
-	TRIAL_REBOOT, /* the same, and it comes back: what it left is soon another thing */
-	TRIAL_RETURN, /* the node is back */
-	TRIAL_LEAVE, /* Pacemaker stops on the node, which is not fenced */
-	TRIAL_FAIL, /* operation `trial_resource` fails on `trial_node` */
-	TRIAL_FORGET, /* failures are taken out of the history */
-	TRIAL_PARAMETER, /* the tool itself; Pacemaker forgets the failures of `trial_resource`, whose parameters change */
-	TRIAL_CONFIRM, /* the node, which waits for its fencing, is said to be off */
+/* How a step is simulated on a copy of the CIB. */
+enum step_simulation {
+	SIMULATE_SAME = 0, /* the tool itself, on the copy */
+	SIMULATE_NOTHING, /* it changes nothing of the CIB */
+	SIMULATE_FENCE, /* the node fails, is fenced, and stays off */
+	SIMULATE_REBOOT, /* the same, and it comes back: what it left is soon another thing */
+	SIMULATE_RETURN, /* the node is back */
+	SIMULATE_LEAVE, /* Pacemaker stops on the node, which is not fenced */
+	SIMULATE_FAIL, /* operation `simulate_resource` fails on `simulate_node` */
+	SIMULATE_FORGET, /* failures are taken out of the history */
+	SIMULATE_PARAMETER, /* the tool itself; Pacemaker forgets the failures of `simulate_resource`, whose parameters change */
+	SIMULATE_CONFIRM, /* the node, which waits for its fencing, is said to be off */
 };
 
 /* A step as it would be for another node. */
@@ -65,13 +65,13 @@ struct step {
 
 	/* TOOL: NULL-terminated. "ssh NODE PROGRAM…" is for that node itself, by the connection that holter has to it. */
 	const char *const *argv;
-	enum trial trial;
+	enum step_simulation simulate;
 	/* PARAMETER; FORGET: or NULL for every one. FENCE, REBOOT: NULL, or of a node that is no member lookup_loss(). */
-	const char *trial_resource;
+	const char *simulate_resource;
 	const char *
-		trial_node; /* FENCE, REBOOT, RETURN, LEAVE, CONFIRM; FORGET: or NULL for every one */
+		simulate_node; /* FENCE, REBOOT, RETURN, LEAVE, CONFIRM; FORGET: or NULL for every one */
 	/* FORGET: resources taken for stopped until they are probed; NULL-terminated, or NULL. */
-	const char *const *trial_erased;
+	const char *const *simulate_erased;
 	bool turns_quorum; /* FENCE, REBOOT: quorum ends with the node; RETURN: it is back with it */
 
 	const struct plan_alternative

@@ -350,14 +350,16 @@ static bool resource_erases_history(const struct cluster *cluster, const struct 
 				    size_t leaf, const struct map *failed)
 {
 	const struct pcmk_resource *r = cluster->resources[leaf].pcmk;
-	if (!pcmk_is_running(r) || (step->trial_node != NULL && !pcmk_is_on(r, step->trial_node)))
+	if (!pcmk_is_running(r) ||
+	    (step->simulate_node != NULL && !pcmk_is_on(r, step->simulate_node)))
 		return false;
 	if (step->call.kind == STEP_CALL_CLEANUP && map_get(failed, r->id) == MAP_NONE)
 		return false;
-	if (step->trial_resource == NULL)
-		return step->call.kind == STEP_CALL_CLEANUP || step->trial_node != NULL;
+	if (step->simulate_resource == NULL)
+		return step->call.kind == STEP_CALL_CLEANUP || step->simulate_node != NULL;
 	const size_t whole = lookup_outermost(cluster, leaf);
-	return lookup_is_within(cluster, step->trial_resource, cluster->resources[whole].pcmk->id);
+	return lookup_is_within(cluster, step->simulate_resource,
+				cluster->resources[whole].pcmk->id);
 }
 
 /* Adds the ids of resources that have a failure on the node where they are running. */
@@ -519,8 +521,8 @@ static void resource_add_forget(const struct command_input *input, struct plan *
 				struct step step)
 {
 	const struct condition gone = { .kind = CONDITION_NO_FAILURE,
-					.name = step.trial_resource,
-					.place = step.trial_node };
+					.name = step.simulate_resource,
+					.place = step.simulate_node };
 	const size_t first = plan->steps.count;
 	struct vec guests = { 0 };
 	struct vec erased = { 0 };
@@ -529,7 +531,7 @@ static void resource_add_forget(const struct command_input *input, struct plan *
 	resource_find_restarts(input->cluster, plan, &step, &erased);
 	if (erased.count > 0) {
 		VEC_PUSH(&erased, const char *, NULL);
-		step.trial_erased = vec_give(&erased, sizeof(const char *), plan->arena);
+		step.simulate_erased = vec_give(&erased, sizeof(const char *), plan->arena);
 	}
 	const size_t settings = plan->steps.count - first;
 	step.go_on = bundle != NULL;
@@ -574,9 +576,9 @@ static void forget(const struct command_input *input, struct plan *plan, enum st
 			    (struct step){ .kind = STEP_TOOL,
 					   .text = text,
 					   .argv = argv,
-					   .trial = TRIAL_FORGET,
-					   .trial_resource = id,
-					   .trial_node = node,
+					   .simulate = SIMULATE_FORGET,
+					   .simulate_resource = id,
+					   .simulate_node = node,
 					   .call = { kind, id, node } });
 }
 

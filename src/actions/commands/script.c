@@ -86,7 +86,7 @@ static void add_command(struct bytes *line, const struct step *step,
 static bool is_supposed(const struct step *step)
 {
 	return step->kind == STEP_TOOL && step->change.kind == CHANGE_OTHER &&
-	       (step->trial == TRIAL_FAIL || step->trial == TRIAL_RETURN ||
+	       (step->simulate == SIMULATE_FAIL || step->simulate == SIMULATE_RETURN ||
 		strcmp(step->argv[0], "true") == 0);
 }
 

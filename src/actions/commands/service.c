@@ -217,8 +217,8 @@ static struct step *service_add_tool(struct plan *plan, const struct service_tar
 		argv[count++] = arena_strdup(plan->arena, *words++);
 	struct step *step = plan_tool(plan, text, argv[0], NULL);
 	step->argv = argv;
-	step->trial = TRIAL_NOTHING;
-	step->trial_node = arena_strdup(plan->arena, target->node->name);
+	step->simulate = SIMULATE_NOTHING;
+	step->simulate_node = arena_strdup(plan->arena, target->node->name);
 	step->from_here = true;
 	step->host = arena_strdup(plan->arena, target->source->host);
 	return step;
@@ -226,7 +226,7 @@ static struct step *service_add_tool(struct plan *plan, const struct service_tar
 
 /* Adds a step that needs the same rights as the restart, and stops nothing. It comes first, so that no server is taken out of use for a
  * restart that is refused. */
-static void service_add_trial(struct plan *plan, const struct service_target *target)
+static void service_add_rights_check(struct plan *plan, const struct service_target *target)
 {
 	const struct node_service *s = target->service;
 	const char *const reset[] = { "systemctl", "reset-failed", "--", s->unit, NULL };
@@ -422,7 +422,7 @@ static bool service_plan_restart(const struct command_input *input, struct plan 
 		servers[count] = &c->proxies[target.node->servers[i]];
 		count += service_has_server(input, &target, servers[count]);
 	}
-	service_add_trial(plan, &target);
+	service_add_rights_check(plan, &target);
 	for (size_t i = 0; ok && i < count; i++)
 		ok = service_disable_server(input, plan, &target, servers[i], err);
 	for (size_t i = 0; i < count; i++)

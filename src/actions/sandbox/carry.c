@@ -57,7 +57,7 @@ static void injected(void *user, const struct sandbox_result *result)
 static bool next(struct carry *carry, struct error *err)
 {
 	const struct sandbox_injection up = { .kind = SANDBOX_NODE_UP,
-					      .node = carry->step->trial_node,
+					      .node = carry->step->simulate_node,
 					      .turns_quorum = carry->step->turns_quorum };
 	carry->back = false;
 	return sandbox_inject(carry->sandbox, &up, injected, carry, err);
@@ -85,24 +85,25 @@ static bool begin(struct carry *carry, struct error *err)
 	struct sandbox_injection injection;
 	if (step->kind != STEP_TOOL)
 		return error_set(err, "HAProxy commands are not available here");
-	switch (step->trial) {
-	case TRIAL_SAME: return run_tool(carry, err);
-	case TRIAL_PARAMETER:
-		trial_forget(sandbox_cib(carry->sandbox), step->trial_resource, NULL);
+	switch (step->simulate) {
+	case SIMULATE_SAME: return run_tool(carry, err);
+	case SIMULATE_PARAMETER:
+		trial_forget(sandbox_cib(carry->sandbox), step->simulate_resource, NULL);
 		return sandbox_save(carry->sandbox, err) && run_tool(carry, err);
-	case TRIAL_NOTHING:
-	case TRIAL_CONFIRM: return error_set(err, "no fencing is pending here");
-	case TRIAL_LEAVE:
-		trial_leave(sandbox_cib(carry->sandbox), step->trial_node);
+	case SIMULATE_NOTHING:
+	case SIMULATE_CONFIRM: return error_set(err, "no fencing is pending here");
+	case SIMULATE_LEAVE:
+		trial_leave(sandbox_cib(carry->sandbox), step->simulate_node);
 		return sandbox_save(carry->sandbox, err) &&
 		       sandbox_settle(carry->sandbox, settled, carry, err);
-	case TRIAL_FORGET:
-		trial_forget(sandbox_cib(carry->sandbox), step->trial_resource, step->trial_node);
+	case SIMULATE_FORGET:
+		trial_forget(sandbox_cib(carry->sandbox), step->simulate_resource,
+			     step->simulate_node);
 		return sandbox_save(carry->sandbox, err) &&
 		       sandbox_settle(carry->sandbox, settled, carry, err);
 	default:
 		/* Others than members are back with their connection. */
-		carry->back = step->trial == TRIAL_REBOOT && step->trial_resource == NULL;
+		carry->back = step->simulate == SIMULATE_REBOOT && step->simulate_resource == NULL;
 		trial_injection(step, &injection);
 		return sandbox_inject(carry->sandbox, &injection, injected, carry, err);
 	}

@@ -383,7 +383,7 @@ static bool undo_next(struct preview_job *job)
 	const struct step *step = &job->undo[job->undone];
 	/* When the constraint of a move back is removed, all stays where it is. */
 	job->undone += back_is_move(step, job->undo_count - job->undone) ? 2 : 1;
-	bool edits_cib = step->trial == TRIAL_SAME || step->trial == TRIAL_PARAMETER;
+	bool edits_cib = step->simulate == SIMULATE_SAME || step->simulate == SIMULATE_PARAMETER;
 	return edits_cib && run(job, STAGE_UNDO, step->argv, TOOL_CIB, &err);
 }
 
@@ -447,25 +447,26 @@ static bool try_step(struct preview_job *job, const struct step *step, struct er
 		job->settles = is_here(job);
 		return ask_scheduler(job, STAGE_WAIT, err);
 	}
-	if (step->kind != STEP_TOOL || step->trial == TRIAL_NOTHING)
+	if (step->kind != STEP_TOOL || step->simulate == SIMULATE_NOTHING)
 		return false;
 	job->changed = true;
 	baseline_run_free(job->check);
 	job->check = NULL;
-	if (step->trial == TRIAL_FORGET || step->trial == TRIAL_PARAMETER) {
-		trial_forget(sandbox_cib(job->sandbox), step->trial_resource, step->trial_node);
-		trial_erase_history(sandbox_cib(job->sandbox), step->trial_erased);
-		if (!sandbox_save(job->sandbox, err) || step->trial == TRIAL_FORGET)
+	if (step->simulate == SIMULATE_FORGET || step->simulate == SIMULATE_PARAMETER) {
+		trial_forget(sandbox_cib(job->sandbox), step->simulate_resource,
+			     step->simulate_node);
+		trial_erase_history(sandbox_cib(job->sandbox), step->simulate_erased);
+		if (!sandbox_save(job->sandbox, err) || step->simulate == SIMULATE_FORGET)
 			return false;
 	}
-	if (step->trial == TRIAL_LEAVE) {
-		trial_leave(sandbox_cib(job->sandbox), step->trial_node);
+	if (step->simulate == SIMULATE_LEAVE) {
+		trial_leave(sandbox_cib(job->sandbox), step->simulate_node);
 		sandbox_save(job->sandbox, err);
 		return false;
 	}
-	if (step->trial == TRIAL_CONFIRM) {
-		trial_confirm(sandbox_cib(job->sandbox), step->trial_node);
-		placement_clear(&job->placement, step->trial_node);
+	if (step->simulate == SIMULATE_CONFIRM) {
+		trial_confirm(sandbox_cib(job->sandbox), step->simulate_node);
+		placement_clear(&job->placement, step->simulate_node);
 		sandbox_save(job->sandbox, err);
 		return false;
 	}
@@ -513,7 +514,7 @@ static bool begin_steps(struct preview_job *job, struct error *err)
 static bool confirms(const struct plan *plan)
 {
 	for (size_t i = 0; i < plan->steps.count; i++) {
-		if (plan_step(plan, i)->trial == TRIAL_CONFIRM)
+		if (plan_step(plan, i)->simulate == SIMULATE_CONFIRM)
 			return true;
 	}
 	return false;
@@ -801,7 +802,8 @@ bool preview_asks(const struct plan *plan)
 	for (size_t i = 0; i < plan->steps.count; i++) {
 		const struct step *step = plan_step(plan, i);
 		/* A person's own command may change the cluster from here. */
-		bool elsewhere = step->from_here && step->trial == TRIAL_NOTHING && !plan->unseen;
+		bool elsewhere =
+			step->from_here && step->simulate == SIMULATE_NOTHING && !plan->unseen;
 		if (step->kind == STEP_TOOL && !elsewhere)
 			return true;
 	}
@@ -811,8 +813,8 @@ bool preview_asks(const struct plan *plan)
 /* The cluster connects others than members again by itself. */
 static bool comes_back(const struct step *step)
 {
-	return step->trial == TRIAL_REBOOT || step->trial_erased != NULL ||
-	       (step->trial == TRIAL_FENCE && step->trial_resource != NULL);
+	return step->simulate == SIMULATE_REBOOT || step->simulate_erased != NULL ||
+	       (step->simulate == SIMULATE_FENCE && step->simulate_resource != NULL);
 }
 
 /* Goes on with what is there of the ground. */

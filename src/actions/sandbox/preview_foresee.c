@@ -122,10 +122,10 @@ static bool preview_foresee_fences_member(const struct plan *plan, const struct 
 {
 	for (size_t i = 0; i < plan->steps.count; i++) {
 		const struct step *step = plan_step(plan, i);
-		bool fences = step->trial == TRIAL_FENCE || step->trial == TRIAL_REBOOT;
+		bool fences = step->simulate == SIMULATE_FENCE || step->simulate == SIMULATE_REBOOT;
 		const struct cluster_node *node =
-			fences && step->trial_resource == NULL
-				? cluster_node_find(cluster, step->trial_node)
+			fences && step->simulate_resource == NULL
+				? cluster_node_find(cluster, step->simulate_node)
 				: NULL;
 		if (node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_TRUE)
 			return true;
@@ -159,8 +159,8 @@ void preview_foresee(struct preview *preview, const struct plan *plan, const str
 	const char **lost = arena_array(preview->arena, plan->steps.count + 1, sizeof(*lost));
 	for (size_t i = 0; plan->supposed && i < plan->steps.count; i++) {
 		const struct step *step = plan_step(plan, i);
-		if (step->trial == TRIAL_FENCE || step->trial == TRIAL_REBOOT)
-			lost[input.lost_count++] = step->trial_node;
+		if (step->simulate == SIMULATE_FENCE || step->simulate == SIMULATE_REBOOT)
+			lost[input.lost_count++] = step->simulate_node;
 	}
 	input.lost = lost;
 	input.fences = !plan->supposed && preview_foresee_fences_member(plan, cluster);

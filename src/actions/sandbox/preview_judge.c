@@ -35,7 +35,7 @@ static void warn(struct preview *preview, const char *fmt, ...)
 
 static bool is_loss(const struct step *step)
 {
-	return step->trial == TRIAL_FENCE || step->trial == TRIAL_REBOOT;
+	return step->simulate == SIMULATE_FENCE || step->simulate == SIMULATE_REBOOT;
 }
 
 /* A HAProxy that stops takes all its frontends along. */

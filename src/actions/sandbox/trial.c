@@ -234,15 +234,15 @@ bool trial_injection(const struct step *step, struct sandbox_injection *out)
 {
 	*out = (struct sandbox_injection){
 		.kind = SANDBOX_NODE_FAIL,
-		.node = step->trial_node,
-		.operation = step->trial_resource,
+		.node = step->simulate_node,
+		.operation = step->simulate_resource,
 		.rc = 7, /* not running */
 		.turns_quorum = step->turns_quorum,
 	};
-	if (step->trial == TRIAL_FAIL)
+	if (step->simulate == SIMULATE_FAIL)
 		out->kind = SANDBOX_OPERATION;
-	else if (step->trial == TRIAL_RETURN)
+	else if (step->simulate == SIMULATE_RETURN)
 		out->kind = SANDBOX_NODE_UP;
-	return step->trial == TRIAL_FENCE || step->trial == TRIAL_REBOOT ||
-	       step->trial == TRIAL_FAIL || step->trial == TRIAL_RETURN;
+	return step->simulate == SIMULATE_FENCE || step->simulate == SIMULATE_REBOOT ||
+	       step->simulate == SIMULATE_FAIL || step->simulate == SIMULATE_RETURN;
 }

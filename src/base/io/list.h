@@ -77,7 +77,7 @@ const char *session_detail(const struct io *io, const char *host);
 void session_free_all(struct io *io);
 
 /* Whether another host has to finish trying this host's password first. */
-bool session_awaits_trial(const struct io *io, const struct host_access *access);
+bool session_awaits_first_attempt(const struct io *io, const struct host_access *access);
 
 /* A command or stream that may have to wait for sudo. It goes on as a session_kind. */
 extern const struct job_kind sudo_kind;

@@ -107,7 +107,7 @@ bool password_is_usable(const struct password *password)
 	return password != NULL && password->text != NULL;
 }
 
-bool password_needs_trial(const struct password *password)
+bool password_needs_first_attempt(const struct password *password)
 {
 	return password_is_usable(password) && (password->state == PASSWORD_UNPROVEN ||
 						clock_mono_ms() - password->accepted_ms > PROOF_MS);

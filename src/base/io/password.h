@@ -62,7 +62,7 @@ struct password *password_find(const char *realm);
 bool password_is_usable(const struct password *password);
 
 /* Whether only one host at a time may try it, because it could be mistyped or have changed. */
-bool password_needs_trial(const struct password *password);
+bool password_needs_first_attempt(const struct password *password);
 
 /* Writes it to a stream's standard input. */
 bool password_send(const struct password *password, struct io_job *stream);

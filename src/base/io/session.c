@@ -627,11 +627,12 @@ bool session_send(struct io_job *job, const char *data, size_t len)
 	return true;
 }
 
-bool session_awaits_trial(const struct io *io, const struct host_access *access)
+bool session_awaits_first_attempt(const struct io *io, const struct host_access *access)
 {
 	const struct password *password = access->sudo.password;
 	const struct session *own = session_find(io, access->host);
-	if (!password_needs_trial(password) || (own != NULL && own->dialog.password != NULL))
+	if (!password_needs_first_attempt(password) ||
+	    (own != NULL && own->dialog.password != NULL))
 		return false;
 	for (const struct session *each = io->sessions; each != NULL; each = each->next) {
 		/* A dead host must not keep the others from a password that has worked. */

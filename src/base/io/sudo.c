@@ -250,7 +250,8 @@ static bool sudo_is_ready(struct io_job *job, bool is_from_loop)
 		sudo_start_probe(io, access, rules_script);
 		return false;
 	}
-	if (!sudo_provide_password(job, access, is_from_loop) || session_awaits_trial(io, access))
+	if (!sudo_provide_password(job, access, is_from_loop) ||
+	    session_awaits_first_attempt(io, access))
 		return false;
 	if (access->sudo.was_refused || access->sudo.shell_needs_password)
 		sudo_turn_off(job, &access->sudo);

@@ -452,7 +452,7 @@ static void carried(void *user, const struct error *err)
 
 bool demo_can(const struct step *step, struct error *err)
 {
-	return step->trial != TRIAL_FENCE ||
+	return step->simulate != SIMULATE_FENCE ||
 	       error_set(err, "the demo cannot power the node back on; omit --off");
 }
 
@@ -461,12 +461,12 @@ static bool fence(struct demo *demo, struct error *err)
 {
 	const struct step *order = demo->order;
 	size_t node = 0;
-	while (node < DEMO_NODES && strcmp(demo->nodes[node].name, order->trial_node) != 0)
+	while (node < DEMO_NODES && strcmp(demo->nodes[node].name, order->simulate_node) != 0)
 		node++;
 	if (!demo_can(order, err))
 		return false;
 	if (node == DEMO_NODES || !demo->nodes[node].member)
-		return error_set(err, "%s is already off", order->trial_node);
+		return error_set(err, "%s is already off", order->simulate_node);
 	demo->event = (struct story_event){ .kind = STORY_NODE_LOST,
 					    .node = node,
 					    .service = STORY_NONE };
@@ -478,7 +478,7 @@ static bool fence(struct demo *demo, struct error *err)
 
 static bool is_fencing(const struct step *step)
 {
-	return step->trial == TRIAL_FENCE || step->trial == TRIAL_REBOOT;
+	return step->simulate == SIMULATE_FENCE || step->simulate == SIMULATE_REBOOT;
 }
 
 /* Begins a person's step between two of the story's. */

@@ -148,7 +148,7 @@ bool demo_service_order(struct demo *demo, const struct step *step)
 	char unit[128];
 	/* The check before a restart has nothing to do here. */
 	if (step->change.kind != CHANGE_SERVICE)
-		return step->trial_node != NULL;
+		return step->simulate_node != NULL;
 	for (size_t s = 0; s < balancer_service_count(); s++) {
 		snprintf(unit, sizeof(unit), DEMO_UNIT, balancer_service(s)->name);
 		for (size_t n = 0; n < DEMO_NODES && strcmp(unit, step->change.name) == 0; n++) {

@@ -349,7 +349,7 @@ static void checks_sources(struct checker *c)
 /* Whether the login has a role, and the node reader has responded. Otherwise the check fails. */
 static bool checks_has_reader(struct checker *c, enum access_fact role)
 {
-	const struct reader_trial *reader = &c->host->reader;
+	const struct reader_check *reader = &c->host->reader;
 	if (checks_lacks_role(c, role))
 		return false;
 	if (reader->error == NULL)
@@ -499,7 +499,7 @@ static void checks_restart(struct checker *c)
 
 static void checks_lock(struct checker *c)
 {
-	const struct lock_trial *lock = &c->host->lock;
+	const struct lock_check *lock = &c->host->lock;
 	if (lock->was_tried && checks_begin_action(c, ABILITY_LOCK, NULL) && lock->error != NULL)
 		checks_fail(c, arena_printf(c->arena, "%s; actions still run, but can overlap",
 					    lock->error));

@@ -89,7 +89,7 @@ struct socket_level {
 };
 
 /* What came of running the node reader, and of reading logs with it. */
-struct reader_trial {
+struct reader_check {
 	enum reader_state state;
 	const char *detail; /* of that state */
 	const char *error; /* NULL: it has responded */
@@ -98,7 +98,7 @@ struct reader_trial {
 	bool has_log; /* it returned a line of theirs */
 };
 
-struct lock_trial {
+struct lock_check {
 	bool is_lease; /* trying that would write to the CIB */
 	bool was_tried;
 	const char *error; /* NULL: each directory could be locked */
@@ -111,8 +111,8 @@ struct doctor_host {
 	struct socket_level *levels; /* one for each of its sources */
 	const struct access *access; /* NULL: the query failed, or this machine is no node */
 	const char *error; /* of that query, or NULL */
-	struct reader_trial reader; /* valid with `access` */
-	struct lock_trial lock;
+	struct reader_check reader; /* valid with `access` */
+	struct lock_check lock;
 	enum barrier barrier;
 	bool needs_act_password; /* a role is enough for reading, but not for actions */
 	bool acts_by_password; /* and an action would ask for it */

@@ -52,7 +52,7 @@ struct review {
 	struct vec confs; /* struct corosync_conf *, of all nodes */
 	struct vec machines; /* struct machine: each node's data about itself */
 	int64_t now_ms; /* time of the reviewed state, or CLOCK_UNKNOWN */
-	struct vec trials; /* struct review_trial */
+	struct vec simulations; /* struct review_simulation */
 	struct vec conf_messages; /* struct review_conf_message */
 	struct map complained; /* their indexes, by what they say */
 	struct vec keepalived_files; /* of keepalived_files.c, as the next */

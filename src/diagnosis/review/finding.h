@@ -49,7 +49,8 @@ struct findings {
 	const char *refuser; /* a daemon that refuses its file, or NULL */
 };
 
-/* The trials of a review: on a copy of the CIB, Pacemaker's scheduler loses each node once, and gets it back. */
+/* The simulations of a review: on a copy of the CIB, Pacemaker's scheduler loses each node once,
+ * and gets it back. */
 
 enum review_outcome {
 	REVIEW_NOWHERE, /* no other node ran it while the node was lost */
@@ -57,7 +58,7 @@ enum review_outcome {
 	REVIEW_MOVES,
 };
 
-struct review_trial {
+struct review_simulation {
 	const char *node; /* the lost one */
 	const char *resource; /* may have an instance number */
 	const char *reason; /* of the scheduler, or NULL */

@@ -61,9 +61,9 @@
 	X(check_not_interleaved, "not-interleaved", SEVERITY_WARNING, \
 	  "if one node leaves or rejoins, the clone restarts on all nodes", \
 	  "Pacemaker Explained: clones, interleave") \
-	X(check_return_interrupts, "return-interrupts", SEVERITY_INFO, \
+	X(simulations_check_failback, "return-interrupts", SEVERITY_INFO, \
 	  "services go down a second time", "Pacemaker Explained: resources, stickiness") \
-	X(check_nowhere_without_node, "nowhere-without-node", SEVERITY_WARNING, \
+	X(simulations_check_failover, "nowhere-without-node", SEVERITY_WARNING, \
 	  "it stays down until this node is back", "crm_simulate --node-fail", \
 	  .problem = PROBLEM_NODE_LOSS_NOT_SURVIVED) \
 	X(check_no_monitor, "no-monitor", SEVERITY_WARNING, \

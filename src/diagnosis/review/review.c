@@ -140,13 +140,13 @@ void review_add_certificate(struct review *review, const char *host,
 	machine->has[MACHINE_CERTIFICATES] = true;
 }
 
-void review_add_trial(struct review *review, const struct review_trial *trial)
+void review_add_simulation(struct review *review, const struct review_simulation *simulation)
 {
-	struct review_trial *added = vec_push(&review->trials, sizeof(*added));
-	*added = *trial;
-	added->node = arena_strdup(review->arena, trial->node);
-	added->resource = arena_strdup(review->arena, trial->resource);
-	added->reason = arena_strdup(review->arena, trial->reason);
+	struct review_simulation *added = vec_push(&review->simulations, sizeof(*added));
+	*added = *simulation;
+	added->node = arena_strdup(review->arena, simulation->node);
+	added->resource = arena_strdup(review->arena, simulation->resource);
+	added->reason = arena_strdup(review->arena, simulation->reason);
 }
 
 void review_add_conf_message(struct review *review, const struct conf_message *message,
@@ -391,7 +391,7 @@ static void review_drop(struct review *review)
 	vec_done(&review->untried);
 	vec_done(&review->confs);
 	vec_done(&review->machines);
-	vec_done(&review->trials);
+	vec_done(&review->simulations);
 	vec_done(&review->conf_messages);
 	map_done(&review->complained);
 	vec_done(&review->keepalived_files);

@@ -46,8 +46,8 @@ const char *review_find_version(const struct review *review, const char *host, c
 void review_add_certificate(struct review *review, const char *host,
 			    const struct machine_certificate *certificate);
 
-/* Adds a trial, with copies of its texts. Those of one node must follow one another. */
-void review_add_trial(struct review *review, const struct review_trial *trial);
+/* Adds a simulation, with copies of its texts. Those of one node must follow one another. */
+void review_add_simulation(struct review *review, const struct review_simulation *simulation);
 
 /* Adds a message about a file, with copies of its texts. `source` begins the evidence. */
 void review_add_conf_message(struct review *review, const struct conf_message *message,
