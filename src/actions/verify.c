@@ -27,14 +27,14 @@
 
 /* The cluster is read every half second, or as often as its size allows. The scheduler is asked only after a while,
  * since most results come sooner. It must be idle twice: between two transitions it seems idle for a moment. */
-#define READ_EACH_MS 500
-#define HURRY_MS     50 /* for a new HAProxy process, whose drained servers are getting clients */
-#define ASK_AFTER_MS 4000
-#define ASK_EACH_MS  2000
-#define ASK_TIMEOUT  20000
-#define UNSEEN_MS    3000 /* in which another host or sudo may take over */
-#define RESTS_NEEDED 2
-#define ANSWER_MAX   ((size_t)64 << 20)
+#define READ_EACH_MS   500
+#define HURRY_MS       50 /* for a new HAProxy process, whose drained servers are getting clients */
+#define QUERY_AFTER_MS 4000
+#define QUERY_EACH_MS  2000
+#define QUERY_TIMEOUT  20000
+#define UNSEEN_MS      3000 /* in which another host or sudo may take over */
+#define RESTS_NEEDED   2
+#define ANSWER_MAX     ((size_t)64 << 20)
 
 struct verification {
 	struct verify_options options;
@@ -57,7 +57,7 @@ struct verification {
 	/* when the query began that found it idle often enough, by both clocks */
 	int64_t rested_ms;
 	int64_t rested_wall_ms;
-	bool can_ask;
+	bool can_query;
 	const char *host; /* where crm_simulate runs; NULL: here */
 	struct io_gate *gate; /* for that host */
 	bool wait_reported; /* `waits` was called */
@@ -227,7 +227,7 @@ static void verify_scheduler_done(void *user, const struct outcome *outcome)
 }
 
 /* Asks the cluster's scheduler for its remaining actions. */
-static void verify_ask_scheduler(struct verification *verification)
+static void verify_query_scheduler(struct verification *verification)
 {
 	static const struct io_callbacks callbacks = { .done = verify_scheduler_done };
 	struct error err;
@@ -239,7 +239,7 @@ static void verify_ask_scheduler(struct verification *verification)
 		.argv = verification->argv,
 		.host = verification->host,
 		.gate = verification->gate,
-		.timeout_ms = ASK_TIMEOUT,
+		.timeout_ms = QUERY_TIMEOUT,
 		.max_bytes = ANSWER_MAX,
 		.answer = &verification->answer,
 	};
@@ -387,7 +387,7 @@ static void verify_tick(void *data)
 	int64_t now = clock_mono_ms();
 	const struct cluster *cluster = engine_cluster(verification->options.engine);
 	const char *node;
-	const bool settles = verification->options.settles && verification->can_ask;
+	const bool settles = verification->options.settles && verification->can_query;
 	const bool holds = cluster != NULL && verify_all_hold(verification, cluster);
 	if (holds && !settles) {
 		verify_end(verification, VERIFY_HOLDS);
@@ -412,10 +412,10 @@ static void verify_tick(void *data)
 		verify_end(verification, holds ? VERIFY_HOLDS : VERIFY_DIFFERENT);
 		return;
 	}
-	bool late = now - verification->begun_ms >= ASK_AFTER_MS &&
-		    now - verification->asked_ms >= ASK_EACH_MS;
-	if (verification->can_ask && verification->job == NULL && (late || settles))
-		verify_ask_scheduler(verification);
+	bool late = now - verification->begun_ms >= QUERY_AFTER_MS &&
+		    now - verification->asked_ms >= QUERY_EACH_MS;
+	if (verification->can_query && verification->job == NULL && (late || settles))
+		verify_query_scheduler(verification);
 	engine_read_again(verification->options.engine);
 	const bool hurries = verify_awaits_haproxy(&verification->options);
 	verify_set_timer(verification, hurries ? HURRY_MS : READ_EACH_MS);
@@ -437,11 +437,11 @@ struct verification *verify_new(const struct verify_options *options)
 	for (size_t i = 0; i < options->count; i++)
 		verification->of_pacemaker = verification->of_pacemaker ||
 					     !condition_is_of_haproxy(options->conditions[i]);
-	verification->can_ask =
+	verification->can_query =
 		verification->of_pacemaker && source != NULL && source_is_live(source);
 	verification->host = source == NULL ? NULL : source->host;
 	verification->gate = source == NULL ? NULL : source->gate;
-	if (verification->can_ask) {
+	if (verification->can_query) {
 		struct arena *arena = verification->arena;
 		verification->argv =
 			ask_with_rights(source, ask_scheduler(source, argv, arena), arena);

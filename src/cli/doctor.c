@@ -96,9 +96,9 @@ static void doctor_on_access(void *user, const struct outcome *outcome)
 		access->has[ACCESS_SUDOER] = true;
 }
 
-static void doctor_ask(const struct doctor *doctor, struct doctor_host *host,
-		       struct socket_level *socket, struct request request,
-		       void (*done)(void *query, const struct outcome *outcome))
+static void doctor_query(const struct doctor *doctor, struct doctor_host *host,
+			 struct socket_level *socket, struct request request,
+			 void (*done)(void *query, const struct outcome *outcome))
 {
 	struct doctor_query *query = arena_alloc(doctor->arena, sizeof(*query));
 	request.host = host->login;
@@ -110,11 +110,11 @@ static void doctor_ask(const struct doctor *doctor, struct doctor_host *host,
 					.arena = doctor->arena,
 					.host = host,
 					.socket = socket };
-	read_once_ask(doctor->reading, &query->request, done, query);
+	read_once_query(doctor->reading, &query->request, done, query);
 }
 
-static void doctor_ask_haproxy(const struct doctor *doctor, struct doctor_host *host,
-			       struct socket_level *socket, const struct source *source)
+static void doctor_query_haproxy(const struct doctor *doctor, struct doctor_host *host,
+				 struct socket_level *socket, const struct source *source)
 {
 	const struct source admin = source_for_actions(source);
 	struct request level = { 0 };
@@ -122,9 +122,9 @@ static void doctor_ask_haproxy(const struct doctor *doctor, struct doctor_host *
 	socket->polled = source->target;
 	socket->by_sudo = admin.sudo;
 	ask_socket(&admin, "show cli level\n", doctor->arena, &level);
-	doctor_ask(doctor, host, socket, level, doctor_on_level);
+	doctor_query(doctor, host, socket, level, doctor_on_level);
 	ask_socket(source, "show cli sockets\n", doctor->arena, &sockets);
-	doctor_ask(doctor, host, socket, sockets, doctor_on_sockets);
+	doctor_query(doctor, host, socket, sockets, doctor_on_sockets);
 }
 
 /* Helpers beside a holter that is not installed count, but only on this machine. */
@@ -144,7 +144,7 @@ static void doctor_run_reader(const struct doctor *doctor, struct doctor_host *h
 	if (host->login == NULL)
 		helper = text_or(discover_here(doctor->arena).service_helper, helper);
 	ask_helper(helper, words, count, doctor->arena, &request);
-	doctor_ask(doctor, host, NULL, request, done);
+	doctor_query(doctor, host, NULL, request, done);
 }
 
 /* Returns the reader's response, or NULL if it has failed. */
@@ -188,7 +188,7 @@ static void doctor_on_units(void *user, const struct outcome *outcome)
 		if (count == LOGS_TRIED || text_is_among(owners, count, owner))
 			continue;
 		owners[count] = owner;
-		words[count++] = service_ask_log(service, query->arena);
+		words[count++] = service_query_log(service, query->arena);
 	}
 	section_unref(section);
 	if (count > 0)
@@ -237,7 +237,7 @@ static void doctor_try_lock(const struct doctor *doctor, struct doctor_host *hos
 	}
 	const char *const *argv = socket_locks_command(directory, source, doctor->arena);
 	const struct request request = { .argv = argv, .as_root = argv, .payload = "" };
-	doctor_ask(doctor, host, NULL, request, doctor_on_lock);
+	doctor_query(doctor, host, NULL, request, doctor_on_lock);
 }
 
 /* Where a role is enough for reading, only an action asks for the password. */
@@ -250,7 +250,7 @@ static void doctor_note_password(const struct doctor *doctor, struct doctor_host
 				 host_access_acts_by_password(host->login);
 }
 
-static void doctor_ask_host(const struct doctor *doctor, struct doctor_host *host, size_t index)
+static void doctor_query_host(const struct doctor *doctor, struct doctor_host *host, size_t index)
 {
 	const struct snapshot *snapshot = host->snapshot;
 	bool is_node = host->login != NULL;
@@ -268,17 +268,17 @@ static void doctor_ask_host(const struct doctor *doctor, struct doctor_host *hos
 					    ask_is_socket(source) && !source->is_page;
 		host->levels[i].is_page = source->is_page;
 		if (host->levels[i].is_socket && polled->section != NULL)
-			doctor_ask_haproxy(doctor, host, &host->levels[i], source);
+			doctor_query_haproxy(doctor, host, &host->levels[i], source);
 		if (polled->section != NULL || source->is_page)
 			doctor_try_lock(doctor, host, source, polled->section);
 	}
 	if (!is_node)
 		return;
 	doctor_run_reader(doctor, host, (const char *const[]){ "all" }, 1, doctor_on_units);
-	doctor_ask(doctor, host, NULL,
-		   access_request(doctor_helper_directory(host, doctor->arena),
-				  host_access_of(host->login)->sudo.rules, doctor->arena),
-		   doctor_on_access);
+	doctor_query(doctor, host, NULL,
+		     access_request(doctor_helper_directory(host, doctor->arena),
+				    host_access_of(host->login)->sudo.rules, doctor->arena),
+		     doctor_on_access);
 }
 
 static bool doctor_finds_haproxy(const struct cluster_settings *cluster)
@@ -309,7 +309,7 @@ static int doctor_examine(const struct doctor *doctor, const struct settings *sp
 	for (size_t i = 0; i < count; i++) {
 		hosts[i].snapshot = snapshot_ref(
 			read_once_world(doctor->reading).clusters[i].cluster->snapshot);
-		doctor_ask_host(doctor, &hosts[i], i);
+		doctor_query_host(doctor, &hosts[i], i);
 	}
 	read_once_wait(doctor->reading);
 

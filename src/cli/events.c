@@ -25,7 +25,7 @@ static int events_print(const struct settings *settings, struct past *past,
 	struct error err;
 	const struct cluster_settings *cluster = &settings->clusters[0];
 	const char *format = settings_text(settings, OPT_FORMAT);
-	const bool wire = getenv(EVENTS_WIRE_ASK) != NULL;
+	const bool wire = getenv(EVENTS_WIRE_VARIABLE) != NULL;
 	/* The other formats name the incident of each event. */
 	const bool is_text = !wire && strcmp(format, "text") == 0;
 	struct past_outages outages =

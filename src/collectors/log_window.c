@@ -64,8 +64,9 @@ static bool log_window_read_range(const char *subject, int64_t *from, int64_t *t
 	       num_i64(end + 2, 0, INT64_MAX, to);
 }
 
-static bool log_window_ask_journal(const struct source *source, int64_t from, int64_t to,
-				   struct arena *arena, struct request *request, struct error *err)
+static bool log_window_query_journal(const struct source *source, int64_t from, int64_t to,
+				     struct arena *arena, struct request *request,
+				     struct error *err)
 {
 	const char *const argv[] = {
 		"journalctl",
@@ -91,8 +92,8 @@ static bool log_window_keeps_log(const struct source *source)
 }
 
 /* sudo allows no shell that could look for the log. */
-static bool log_window_ask_log(const struct source *source, struct arena *arena,
-			       struct request *request, struct error *err)
+static bool log_window_query_log(const struct source *source, struct arena *arena,
+				 struct request *request, struct error *err)
 {
 	const char *path = text_or(source->log, "");
 	const char *const found[] = { "sh", "-c", FIND_LOG, "holter", path, NULL };
@@ -121,11 +122,11 @@ static size_t log_window_request(const struct source *source, struct arena *aren
 	}
 	if (source->kind == SOURCE_CIB)
 		return error_set(err, "a CIB file has no log");
-	if (!log_window_ask_journal(source, from, to, arena, &requests[OF_JOURNAL], err))
+	if (!log_window_query_journal(source, from, to, arena, &requests[OF_JOURNAL], err))
 		return 0;
 	if (source->dialect == JOURNAL || !log_window_keeps_log(source))
 		return 1;
-	return log_window_ask_log(source, arena, &requests[OF_LOG], err) ? 2 : 0;
+	return log_window_query_log(source, arena, &requests[OF_LOG], err) ? 2 : 0;
 }
 
 static void *log_window_begin(const struct source *source)

@@ -560,7 +560,7 @@ static bool pacemaker_watch(const struct source *source, struct arena *arena,
 {
 	if ((source->kind != SOURCE_LOCAL && source->kind != SOURCE_SSH) || source->helper == NULL)
 		return false;
-	static const char *const env[] = { CIB_WIRE_STATUS_ASK "=1", NULL };
+	static const char *const env[] = { CIB_WIRE_STATUS_VARIABLE "=1", NULL };
 	if (request != NULL) {
 		ask_helper(source->helper, NULL, 0, arena, request);
 		request->env = env;

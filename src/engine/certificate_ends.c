@@ -93,9 +93,9 @@ static void certificate_ends_start(void *owner)
 	struct certificate_source *from = owner;
 	const struct query_scheduler *scheduler = from->query.scheduler;
 	certificates_free(from->asked);
-	from->asked = certificates_ask(scheduler->polling.io, &from->source,
-				       query_timeout_ms(scheduler, QUERY_CERTIFICATES),
-				       certificate_ends_answered, from);
+	from->asked = certificates_query(scheduler->polling.io, &from->source,
+					 query_timeout_ms(scheduler, QUERY_CERTIFICATES),
+					 certificate_ends_answered, from);
 	if (from->asked == NULL)
 		query_end(&from->query, NULL, false);
 }

@@ -52,7 +52,7 @@ static bool certificates_send(struct certificates *c, const char *line)
 }
 
 /* Asks for the next certificates with one command line; false if none is left. */
-static bool certificates_ask_next(struct certificates *c)
+static bool certificates_query_next(struct certificates *c)
 {
 	struct bytes line = { 0 };
 	while (line.len < LINE_MOST && c->next < c->names.len) {
@@ -99,12 +99,12 @@ static void certificates_on_done(void *user, const struct outcome *outcome)
 	c->is_late = outcome->transport == TRANSPORT_TIMEOUT;
 	if (!c->listed)
 		certificates_read_names(c);
-	if (!c->whole || !certificates_ask_next(c))
+	if (!c->whole || !certificates_query_next(c))
 		c->done(c->user);
 }
 
-struct certificates *certificates_ask(struct io *io, const struct source *source,
-				      int64_t timeout_ms, void (*done)(void *user), void *user)
+struct certificates *certificates_query(struct io *io, const struct source *source,
+					int64_t timeout_ms, void (*done)(void *user), void *user)
 {
 	struct certificates *c = xcalloc(1, sizeof(*c));
 	c->io = io;

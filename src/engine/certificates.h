@@ -16,8 +16,8 @@ struct source;
 
 /* Starts to ask; NULL if that fails. `source` must be a socket (ask_is_socket()), and its strings must stay valid until
  * the end. Calls `done` once, from the loop. */
-struct certificates *certificates_ask(struct io *io, const struct source *source,
-				      int64_t timeout_ms, void (*done)(void *user), void *user);
+struct certificates *certificates_query(struct io *io, const struct source *source,
+					int64_t timeout_ms, void (*done)(void *user), void *user);
 
 /* HAProxy's descriptions of its certificates, one after the other; empty if it has none or does not report them. */
 struct bytes *certificates_text(struct certificates *certificates);

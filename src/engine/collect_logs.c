@@ -470,13 +470,13 @@ static void collect_add_servers(struct gathering *run, const struct haproxy *hap
 	struct vec *servers = &run->servers;
 	for (size_t i = 0; i < haproxy->row_count && servers->count < SERVERS_MAX; i++) {
 		const struct hap_row *row = &haproxy->rows[i];
-		if (row->type != HAP_SERVER || !service_can_ask(row->texts[HAP_ADDR]))
+		if (row->type != HAP_SERVER || !service_can_query(row->texts[HAP_ADDR]))
 			continue;
 		struct bytes text = { 0 };
 		bytes_append_string(&text, row->texts[HAP_ADDR]);
-		service_ask_word(&text, "server",
-				 arena_printf(run->arena, "%s/%s", row->proxy, row->name));
-		service_ask_word(&text, "proxy", row->proxy);
+		service_query_append(&text, "server",
+				     arena_printf(run->arena, "%s/%s", row->proxy, row->name));
+		service_query_append(&text, "proxy", row->proxy);
 		const char *server = arena_take(run->arena, &text);
 		if (!text_is_among(servers->items, servers->count, server))
 			VEC_PUSH(servers, const char *, server);
@@ -638,8 +638,8 @@ static void collect_on_table(void *user, UNUSED size_t cluster, const struct sou
 	if (run->wish != GATHER_CONFIGURATION) {
 		bytes_append(&table->text, text, len);
 	} else if (ask_is_socket(source)) {
-		table->certificates = certificates_ask(run->loop.io, source, run->timeout_ms,
-						       collect_on_certificates, run);
+		table->certificates = certificates_query(run->loop.io, source, run->timeout_ms,
+							 collect_on_certificates, run);
 		run->open += table->certificates != NULL;
 	}
 }
@@ -877,7 +877,7 @@ static bool collect_is_haproxy_here(const struct cluster_settings *cluster)
 }
 
 /* Whether HAProxy alone can answer: always about its certificates, about outages if there is no Pacemaker. */
-static bool collect_asks_haproxy(const struct cluster_settings *cluster, enum collect_wish wish)
+static bool collect_queries_haproxy(const struct cluster_settings *cluster, enum collect_wish wish)
 {
 	return wish == GATHER_CONFIGURATION ||
 	       (wish == GATHER_ALL && cluster->pacemaker.kind == SOURCE_OFF &&
@@ -889,13 +889,14 @@ static struct past *collect_run(const struct settings *settings,
 				int64_t since_ms, struct collect_site *site, struct error *err)
 {
 	const struct source *source = &cluster->pacemaker;
-	bool has_hosts = source->kind == SOURCE_AUTO || source_is_live(source) ||
-			 (collect_asks_haproxy(cluster, wish) && collect_is_haproxy_here(cluster));
+	bool has_hosts =
+		source->kind == SOURCE_AUTO || source_is_live(source) ||
+		(collect_queries_haproxy(cluster, wish) && collect_is_haproxy_here(cluster));
 	if (cluster->follow != NULL)
 		return error_null(err,
 				  "this cluster is only followed from here; run the command on %s",
 				  cluster->follow->host);
-	if (!has_hosts && !collect_asks_haproxy(cluster, wish))
+	if (!has_hosts && !collect_queries_haproxy(cluster, wish))
 		return error_null(err,
 				  "--pacemaker=%s names no host to query; pass the file as PATH",
 				  source->spec);

@@ -176,7 +176,7 @@ static void day_summary_ended(void *owner)
 		summary->options.changed(summary->options.user);
 }
 
-static void day_summary_ask(void *owner)
+static void day_summary_query(void *owner)
 {
 	static const struct io_callbacks callbacks = { .done = day_summary_on_done };
 	struct day_summary *summary = owner;
@@ -202,7 +202,7 @@ static void day_summary_ask(void *owner)
 
 struct day_summary *day_summary_new(const struct day_summary_options *options)
 {
-	static const struct query_ops ops = { .start = day_summary_ask,
+	static const struct query_ops ops = { .start = day_summary_query,
 					      .ended = day_summary_ended };
 	struct day_summary *summary = xcalloc(1, sizeof(*summary));
 	summary->options = *options;

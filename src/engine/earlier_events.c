@@ -444,7 +444,7 @@ static void earlier_events_add_sources(const struct source *pacemaker,
 /* Starts the process, unless a login is still running. */
 static void earlier_events_send(struct earlier_events *earlier)
 {
-	static const char *const env[] = { EVENTS_WIRE_ASK "=1", NULL };
+	static const char *const env[] = { EVENTS_WIRE_VARIABLE "=1", NULL };
 	static const struct io_callbacks callbacks = { .data = earlier_events_on_data,
 						       .done = earlier_events_on_done };
 	for (size_t i = 0; i < earlier->login_count; i++) {

@@ -24,15 +24,15 @@ void engine_add_follow_up(struct engine *engine, const struct follow_up_kind *ki
 static void engine_add_losses(struct engine *engine, const struct source *asked)
 {
 	const struct engine_options *options = &engine->options;
-	if (engine->asks_loss || options->brief || options->for_job)
+	if (engine->queries_loss || options->brief || options->for_job)
 		return;
 	if (!options->once || options->still) {
 		struct node_loss *node_loss = node_loss_new(asked, &engine->scheduler);
-		engine->asks_loss = node_loss != NULL;
+		engine->queries_loss = node_loss != NULL;
 		if (node_loss != NULL)
 			engine_add_follow_up(engine, &node_loss_follow_up, node_loss);
 	} else if (options->diagnoses && source_is_live(asked)) {
-		engine->asks_loss = true;
+		engine->queries_loss = true;
 		engine_add_follow_up(engine, &loss_round_follow_up,
 				     loss_round_new(asked, engine->settings, &engine->scheduler));
 	}

@@ -53,7 +53,7 @@ struct engine {
 	struct probes *probes; /* NULL: none is configured */
 	struct host_discovery *host_discovery; /* NULL: the cluster is followed */
 	struct engine_locator *locator; /* NULL: this user has never needed one */
-	bool asks_loss; /* there is a follow-up for the loss of nodes */
+	bool queries_loss; /* there is a follow-up for the loss of nodes */
 
 	struct own_fault own_faults[OWN_TASK_COUNT]; /* from engine_set_fault() */
 

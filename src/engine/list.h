@@ -105,7 +105,7 @@ struct opinions *opinions_new(const struct cluster_settings *cluster, enum secti
 void opinions_allow_peers(struct opinions *opinions);
 
 /* In a single reading: one more round, with the nodes that have responded. */
-void opinions_ask_again(struct opinions *opinions);
+void opinions_query_again(struct opinions *opinions);
 
 /* Whether enough nodes have responded since then, all have failed, or the few seconds that they get are over. True for NULL. */
 bool opinions_are_read_since(const struct opinions *opinions, int64_t since_mono_ms);

@@ -515,7 +515,8 @@ static const struct node_host *node_hosts_at_once(struct node_hosts *all,
 	return host->admitted && node_hosts_is_connected(host) ? host : NULL;
 }
 
-static void node_hosts_ask(struct io_gate *gate, struct io_job *job, const struct request *request)
+static void node_hosts_query(struct io_gate *gate, struct io_job *job,
+			     const struct request *request)
 {
 	struct node_hosts *all = (struct node_hosts *)gate;
 	const struct node_host *host = node_hosts_at_once(all, request);
@@ -563,7 +564,7 @@ struct io_gate *node_hosts_new(struct io *io, const struct cluster_settings *clu
 			       int64_t timeout_ms)
 {
 	struct node_hosts *all = xcalloc(1, sizeof(*all));
-	all->gate = (struct io_gate){ .ask = node_hosts_ask, .withdraw = node_hosts_withdraw };
+	all->gate = (struct io_gate){ .ask = node_hosts_query, .withdraw = node_hosts_withdraw };
 	all->io = io;
 	all->timeout_ms = MAX(timeout_ms, query_kinds[QUERY_IDENTITY].timeout_ms);
 	all->arena = arena_new();

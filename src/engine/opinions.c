@@ -223,7 +223,7 @@ static void opinions_begin_rounds(struct opinions *opinions, const struct snapsh
 	}
 }
 
-void opinions_ask_again(struct opinions *opinions)
+void opinions_query_again(struct opinions *opinions)
 {
 	opinions->rounds++;
 	QUERY_FOREACH (struct query, query, opinions->queries) {

@@ -43,7 +43,7 @@ struct read_once {
 	enum state_found state;
 	const char *counts; /* file with HAProxy's counters of the last run, or NULL */
 	struct arena *arena;
-	unsigned pending; /* requests of read_once_ask() */
+	unsigned pending; /* requests of read_once_query() */
 	unsigned looks_left;
 	struct error state_error; /* if `state` is not STATE_GOOD */
 };
@@ -372,8 +372,8 @@ const struct io *read_once_io(const struct read_once *reading)
 	return reading->loop.io;
 }
 
-void read_once_ask(struct read_once *reading, const struct request *request,
-		   void (*done)(void *user, const struct outcome *outcome), void *user)
+void read_once_query(struct read_once *reading, const struct request *request,
+		     void (*done)(void *user, const struct outcome *outcome), void *user)
 {
 	static const struct io_callbacks callbacks = { .done = read_once_on_answer };
 	struct error err;

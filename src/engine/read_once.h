@@ -71,6 +71,6 @@ const struct io *read_once_io(const struct read_once *reading);
 
 /* Starts one more request over the connections that are open. `done` has been called when
  * read_once_wait() returns. That also invalidates read_once_world(). */
-void read_once_ask(struct read_once *reading, const struct request *request,
-		   void (*done)(void *user, const struct outcome *outcome), void *user);
+void read_once_query(struct read_once *reading, const struct request *request,
+		     void (*done)(void *user, const struct outcome *outcome), void *user);
 void read_once_wait(struct read_once *reading);

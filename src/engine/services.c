@@ -329,7 +329,7 @@ static void services_append_port(const struct services_asked *asked, const struc
 	const struct suspect *suspect =
 		row->state == HAP_STATE_DOWN ? NULL : services_find_suspect(asked, row);
 	if (row->state == HAP_STATE_DOWN)
-		service_ask_word(out, "down", "yes");
+		service_query_append(out, "down", "yes");
 	if (row->state == HAP_STATE_DOWN && clock_span_ms(row->numbers[HAP_LASTCHG]) >= 0)
 		bytes_printf(out, " ago=%" PRId64, row->numbers[HAP_LASTCHG] + NOTICED_S);
 	if (suspect != NULL)
@@ -339,7 +339,7 @@ static void services_append_port(const struct services_asked *asked, const struc
 	if (suspect != NULL && suspect->since_ms > 0)
 		bytes_printf(out, " worked=%" PRId64,
 			     MAX(clock_wall_ms() - suspect->since_ms, 0) / 1000 + SUSPECTED_S);
-	service_ask_word(out, "proxy", name);
+	service_query_append(out, "proxy", name);
 	inventory_recall_listener(known, out);
 }
 
@@ -377,9 +377,9 @@ static void services_append_server(const struct services_asked *asked,
 		return;
 	services_append_port(asked, row, services_recall(asked, node, own), name, out);
 	if (backend != NULL && backend->is_http && services_find_suspect(asked, row) != NULL)
-		service_ask_word(out, "http", "yes");
+		service_query_append(out, "http", "yes");
 	if (server->is_detached)
-		service_ask_word(out, "detached", "yes");
+		service_query_append(out, "detached", "yes");
 	if (checked != NULL) {
 		const struct profile *profile = backend == NULL ? NULL : backend->profile;
 		if (!services_begin_line(question, checked))
@@ -389,7 +389,7 @@ static void services_append_server(const struct services_asked *asked,
 	}
 	/* Without the server's state, the check may have another port. */
 	if (server->state != NULL && triage_fails_to_connect(row))
-		service_ask_word(out, "unreached", "yes");
+		service_query_append(out, "unreached", "yes");
 }
 
 /* A saved answer is one file for everything. */
@@ -411,7 +411,7 @@ static char *services_question(const struct services_asked *asked, const struct 
 		     i++) {
 			const struct cluster_proxy *server = &cluster->proxies[node->servers[i]];
 			if ((server->row->state == HAP_STATE_DOWN) != (down == 1) ||
-			    !service_can_ask(server->row->texts[HAP_ADDR]))
+			    !service_can_query(server->row->texts[HAP_ADDR]))
 				continue;
 			services_append_server(asked, cluster, server, &question);
 		}
@@ -495,7 +495,7 @@ static bool services_has_question(const struct services_asked *asked, const stru
 			return true;
 	}
 	for (size_t i = 0; node != NULL && i < node->server_count; i++) {
-		if (service_can_ask(cluster->proxies[node->servers[i]].row->texts[HAP_ADDR]))
+		if (service_can_query(cluster->proxies[node->servers[i]].row->texts[HAP_ADDR]))
 			return true;
 	}
 	return false;

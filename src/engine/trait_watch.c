@@ -144,7 +144,8 @@ static const struct inventory_item *trait_watch_baseline(const struct trait_upda
 }
 
 /* Adds a daemon to its host's question. NULL if it is there already, or there is no room. */
-static struct bytes *trait_watch_ask(struct trait_update *u, const struct daemon_list_member *m)
+static struct bytes *trait_watch_add_query(struct trait_update *u,
+					   const struct daemon_list_member *m)
 {
 	struct trait_watch_host *host = query_find(u->watch->hosts, m->host);
 	const char *key = trait_watch_key(u, m);
@@ -160,13 +161,13 @@ static struct bytes *trait_watch_ask(struct trait_update *u, const struct daemon
 	return &host->question;
 }
 
-/* As trait_watch_ask(), and for its new log records. Notes those of the last response. */
+/* As trait_watch_add_query(), and for its new log records. Notes those of the last response. */
 static struct bytes *trait_watch_hear(struct trait_update *u, const struct daemon_list_member *m,
 				      enum daemon_log_role role)
 {
 	struct trait_watch_host *host = query_find(u->watch->hosts, m->host);
 	const struct trait_daemon *report = trait_watch_find_report(u, m);
-	struct bytes *question = trait_watch_ask(u, m);
+	struct bytes *question = trait_watch_add_query(u, m);
 	if (report != NULL)
 		VEC_ADD(&u->daemon_logs, struct daemon_log, m->host, role, report,
 			m->is_unlinked ? inventory_daemon_name(&m->daemon) : NULL);
@@ -189,8 +190,8 @@ static struct bytes *trait_watch_hear(struct trait_update *u, const struct daemo
 }
 
 /* A dead daemon cannot show which files it uses. `peer`: the host of `known`, if that is another. */
-static void trait_watch_ask_files(const struct traits *known, const char *peer,
-				  struct bytes *question)
+static void trait_watch_query_files(const struct traits *known, const char *peer,
+				    struct bytes *question)
 {
 	for (size_t i = 0; question != NULL && i < known->count; i++) {
 		const char *path = known->items[i].name;
@@ -243,7 +244,7 @@ static void trait_watch_compare(struct trait_update *u, const struct problem *pr
 	struct map peers = { 0 }; /* each HAProxy lists them again */
 	if (baseline != NULL) {
 		diff.baseline = &baseline->traits;
-		trait_watch_ask_files(diff.baseline, NULL, question);
+		trait_watch_query_files(diff.baseline, NULL, question);
 	}
 	VEC_FOREACH (const struct daemon_list_member, peer, &u->daemon_list.members) {
 		if (peers.used == DAEMON_DIFF_PEERS_MAX || !daemon_list_is_peer(m, peer) ||
@@ -254,7 +255,7 @@ static void trait_watch_compare(struct trait_update *u, const struct problem *pr
 		if (traits == NULL || trait_find(traits, TRAIT_STARTED, "") == NULL)
 			continue;
 		if (baseline == NULL && diff.peer_count == 0 && same_text(peer->key, m->key))
-			trait_watch_ask_files(traits, peer->host, question);
+			trait_watch_query_files(traits, peer->host, question);
 		diff.has_own_port |= peer->port != m->port;
 		diff.peers[diff.peer_count++] = traits;
 	}
@@ -435,7 +436,7 @@ static void trait_watch_update(struct trait_watch *watch)
 	VEC_FOREACH (const struct daemon_list_member, m, &u.daemon_list.members) {
 		if (!watch->seeks_baselines || !m->works || m->problems != 0 || m->key == NULL)
 			continue;
-		trait_watch_ask(&u, m);
+		trait_watch_add_query(&u, m);
 		has_stored = trait_watch_remember(&u, m) || has_stored;
 	}
 	QUERY_FOREACH (struct trait_watch_host, host, watch->hosts)

@@ -156,7 +156,7 @@ static void datastore_worker_judge_silence(struct datastore_worker *w, struct da
 }
 
 /* Returns the pause before the next poll. */
-static int datastore_worker_ask(struct datastore_worker *w)
+static int datastore_worker_query(struct datastore_worker *w)
 {
 	const struct datastore_report blank = datastore_worker_blank_report(w->server);
 	struct datastore_poll poll = { .target = &w->target,
@@ -217,7 +217,7 @@ static void datastore_worker_run(struct datastore_worker *w)
 	w->started_ms = clock_mono_ms();
 	for (int pause_ms = 0; poll(&parent, 1, pause_ms) <= 0 && datastore_worker_has_target(w);) {
 		alarm((unsigned)(deadline_scale_ms(WATCHDOG_MS) / 1000));
-		pause_ms = datastore_worker_ask(w);
+		pause_ms = datastore_worker_query(w);
 		alarm(0);
 	}
 }

@@ -191,7 +191,7 @@ static bool holter_cib_print_fencing(struct arena *arena, struct bytes *out)
 
 /* Asks the other daemons while the CIB is read, since connecting takes longer than their answer: a child process writes the
  * fencing history, or nothing if Pacemaker does not run. Returns the pipe to read from, or -1. */
-static int holter_cib_ask_daemons(void)
+static int holter_cib_query_daemons(void)
 {
 	int fd;
 	struct bytes out = { 0 };
@@ -230,7 +230,7 @@ static int holter_cib_print_once(cib_t *cib)
 	struct arena *arena = arena_new();
 	struct bytes out = { 0 };
 	struct bytes fencing = { 0 };
-	int others = holter_cib_ask_daemons();
+	int others = holter_cib_query_daemons();
 	struct pacemaker *model = others == -1 ? NULL : holter_cib_read_cib(cib, arena);
 	if (model == NULL || !holter_cib_read_answer(others, &fencing))
 		return EXIT_FAILURE;
@@ -658,7 +658,7 @@ int main(int argc, char **argv)
 		worker_run(holter_cib_answer, cib, QUERY_LIMIT_S);
 		_exit(EXIT_SUCCESS);
 	}
-	struct watch w = { .cib = cib, .sends_status = getenv(CIB_WIRE_STATUS_ASK) != NULL };
+	struct watch w = { .cib = cib, .sends_status = getenv(CIB_WIRE_STATUS_VARIABLE) != NULL };
 	holter_cib_report(w.sends_status ? CIB_WIRE_HELLO_STATUS : CIB_WIRE_HELLO);
 
 	if (w.cib == NULL) {

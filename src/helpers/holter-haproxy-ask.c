@@ -47,7 +47,7 @@ static enum channel_reply holter_haproxy_answer_page(void *user, struct bytes *o
 	char **argv = user;
 	struct error err;
 	worker_as_root(4, argv);
-	if (stats_page_ask(argv[3], out, &err))
+	if (stats_page_query(argv[3], out, &err))
 		return CHANNEL_DONE;
 	bytes_reset(out);
 	bytes_printf(out, PAGE_WIRE_ERROR "%s\n", err.text);
@@ -60,7 +60,7 @@ static int holter_haproxy_ask_page_once(int argc, char **argv)
 	struct error err;
 	deadline_end_when_abandoned(DEADLINE_S);
 	worker_as_root(argc, argv);
-	const bool is_answered = stats_page_ask(argv[2], &response, &err);
+	const bool is_answered = stats_page_query(argv[2], &response, &err);
 	if (is_answered)
 		frame_write(response.data, response.len);
 	else

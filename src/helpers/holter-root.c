@@ -126,7 +126,7 @@ int main(int argc, char **argv)
 	setenv("PATH", AS_ROOT_PATH, 1);
 	setenv(RIGHTS_BY_ROLE, "1", 1);
 	/* holter-cib-watch would not mask its status. */
-	unsetenv(CIB_WIRE_STATUS_ASK);
+	unsetenv(CIB_WIRE_STATUS_VARIABLE);
 	const char *refusal = holter_root_refusal(ROLE, (const char *const *)argv + 1, argc - 1,
 						  argc != given_count);
 	if (refusal != NULL) {

@@ -113,7 +113,7 @@ static bool owner_runs_container(struct arena *arena, const char *unit, const ch
 
 /* conmon, podman's monitor of a container, is an ancestor of its processes: its command line has the name and the log, its
  * control group the unit. This needs no rights, and takes 1 ms; podman takes 40. */
-static void owner_ask_conmon(struct arena *arena, struct owner *owner)
+static void owner_query_conmon(struct arena *arena, struct owner *owner)
 {
 	char *processes = owner->group[0] == '\0' ? NULL : owner_processes(arena, owner->group);
 	const char *pid = output_next_line(&processes);
@@ -135,7 +135,7 @@ static void owner_ask_conmon(struct arena *arena, struct owner *owner)
 		owner->unit = unit;
 }
 
-static void owner_ask_docker(struct arena *arena, const char *id, struct owner *owner)
+static void owner_query_docker(struct arena *arena, const char *id, struct owner *owner)
 {
 	struct bytes name = { 0 };
 	const char *const argv[] = { "docker", "inspect", "--format={{.Name}}", id, NULL };
@@ -206,9 +206,9 @@ static const char *owner_follow_socket(struct arena *arena, const char *unit)
 static void owner_identify_container(struct arena *arena, const char *id, struct owner *owner)
 {
 	if (strcmp(owner->engine, "podman") == 0)
-		owner_ask_conmon(arena, owner);
+		owner_query_conmon(arena, owner);
 	else if (owner->container == NULL)
-		owner_ask_docker(arena, arena_strndup(arena, id, OWNER_CONTAINER_ID), owner);
+		owner_query_docker(arena, arena_strndup(arena, id, OWNER_CONTAINER_ID), owner);
 	/* After a manual restart, the container is outside of its unit. */
 	if (owner->unit == NULL && owner->container != NULL)
 		owner->unit = owner_guess_unit(owner->container, arena);

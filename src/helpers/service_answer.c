@@ -168,7 +168,7 @@ static int64_t service_wall_ms(const char *monotonic_us)
 	return clock_wall_ms() - clock_mono_ms() + us / 1000;
 }
 
-static struct unit_state service_ask_unit(const char *unit, struct arena *arena)
+static struct unit_state service_query_unit(const char *unit, struct arena *arena)
 {
 	static const char properties[] =
 		"ActiveState,SubState,Result,ExecMainStatus,NRestarts,"
@@ -211,7 +211,7 @@ static struct unit_state service_ask_unit(const char *unit, struct arena *arena)
 }
 
 /* For a container without a unit. */
-static struct unit_state service_ask_container(const struct owner *owner, struct arena *arena)
+static struct unit_state service_query_container(const struct owner *owner, struct arena *arena)
 {
 	const char *const argv[] = { owner->engine, "inspect",
 				     "--format={{.State.Status}} {{.State.ExitCode}} "
@@ -239,12 +239,12 @@ static struct unit_state service_ask_container(const struct owner *owner, struct
 	return state;
 }
 
-static struct unit_state service_ask_state(const struct owner *owner, struct arena *arena)
+static struct unit_state service_query_state(const struct owner *owner, struct arena *arena)
 {
 	if (owner->unit != NULL)
-		return service_ask_unit(owner->unit, arena);
+		return service_query_unit(owner->unit, arena);
 	if (owner->engine != NULL && owner->container != NULL)
-		return service_ask_container(owner, arena);
+		return service_query_container(owner, arena);
 	return (struct unit_state){ .stops = "", .aliases = "", .since_ms = -1, .begun_ms = -1 };
 }
 
@@ -257,7 +257,7 @@ static bool service_has_failed(const struct unit_state *state)
 static void service_failures_find_exit(const struct service_asked *asked, const struct owner *owner,
 				       int64_t since_ms, struct arena *arena)
 {
-	struct unit_state state = service_ask_container(owner, arena);
+	struct unit_state state = service_query_container(owner, arena);
 	/* A person who stops a container ends it with SIGTERM: status 143. */
 	if (state.since_ms >= since_ms && state.status != NULL &&
 	    !text_is_choice("0|143", state.status))
@@ -480,7 +480,7 @@ static void service_print_held_reason(const struct service_asked *asked,
 			       arena);
 		return;
 	}
-	const struct unit_state state = service_ask_state(owner, arena);
+	const struct unit_state state = service_query_state(owner, arena);
 	service_print_reason(asked, owner, &state, listener, arena);
 }
 
@@ -494,7 +494,7 @@ static void service_answer_up(struct service_asked *asked, const struct vec *lis
 			service_print_held_reason(asked, listeners, listener, arena);
 		return;
 	}
-	const struct unit_state state = service_ask_state(owner, arena);
+	const struct unit_state state = service_query_state(owner, arena);
 	service_print_state(owner, &state, arena);
 	service_print_shares(owner, listeners, listener);
 	if (asked->is_unreached && !listener->is_backlogged && !service_has_failed(&state) &&
@@ -535,7 +535,7 @@ static void service_answer_down(const struct service_asked *asked, const struct 
 		printf("log %s\n", asked->logs[i]);
 	if (owner_is_pacemaker(owner))
 		return;
-	const struct unit_state state = service_ask_state(owner, arena);
+	const struct unit_state state = service_query_state(owner, arena);
 	service_print_state(owner, &state, arena);
 	service_print_obstacles(owner, &state, arena);
 	service_print_reason(asked, owner, &state, NULL, arena);
@@ -558,7 +558,7 @@ static bool service_is_retired(const struct owner *former, struct arena *arena)
 {
 	if (owner_is_pacemaker(former))
 		return true;
-	const struct unit_state state = service_ask_state(former, arena);
+	const struct unit_state state = service_query_state(former, arena);
 	if (former->unit == NULL)
 		return state.active == NULL;
 	return text_is_choice("not-found|masked", text_or(state.load, "")) ||
@@ -586,7 +586,7 @@ static enum service_tenure service_judge_tenure(const struct service_asked *aske
 		return TENURE_OWNER;
 	if (!noted) {
 		/* A name alone is weak evidence, unless its unit cannot start. */
-		const struct unit_state state = service_ask_state(expected, arena);
+		const struct unit_state state = service_query_state(expected, arena);
 		return service_has_failed(&state) ? TENURE_INTRUDER : TENURE_OWNER;
 	}
 	/* Without root, the engine may be all that is visible of the noted container. */
@@ -636,7 +636,7 @@ static void service_print_port_owner(const char *error, struct arena *arena)
 static void service_answer_resource(const struct service_asked *asked, struct arena *arena)
 {
 	struct owner owner = asked->noted;
-	const struct unit_state state = service_ask_state(&owner, arena);
+	const struct unit_state state = service_query_state(&owner, arena);
 	const enum service_claim claim = service_has_failed(&state) ? CLAIM_FAILED : CLAIM_NONE;
 	/* The journal knows no aliases. */
 	if (state.id != NULL && owner_is_unit(state.id))

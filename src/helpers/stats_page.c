@@ -346,7 +346,7 @@ static bool stats_page_respond(const struct haproxy_process *process, const char
 	return true;
 }
 
-bool stats_page_ask(const char *line, struct bytes *out, struct error *err)
+bool stats_page_query(const char *line, struct bytes *out, struct error *err)
 {
 	static struct haproxy_process process; /* lives until we exit */
 	if (strcmp(line, PAGE_WIRE_LOCATE) == 0) {

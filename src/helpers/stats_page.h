@@ -12,4 +12,4 @@
 /* Appends what a socket would respond to `line`; a page knows only "show info; show stat". If the
  * process does have a socket, as in a container that only root can inspect, that responds instead.
  * model/page_wire.h has the errors that holter tells apart. */
-bool stats_page_ask(const char *line, struct bytes *out, struct error *err);
+bool stats_page_query(const char *line, struct bytes *out, struct error *err);

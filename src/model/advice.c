@@ -50,7 +50,7 @@ const struct remedy_step *advice_for_resource(struct arena *arena, enum remedy_a
 		REMEDY_WORDS("crm_resource", options[action], "-r", resource, "-N", node));
 }
 
-const struct remedy_step *advice_ask(struct arena *arena, const char *text)
+const struct remedy_step *advice_manual_step(struct arena *arena, const char *text)
 {
 	if (text == NULL)
 		return NULL;
@@ -71,7 +71,7 @@ const struct remedy_step *advice_after(struct arena *arena, const char *task,
 				       const struct remedy_step *step)
 {
 	if (step == NULL)
-		return advice_ask(arena, task);
+		return advice_manual_step(arena, task);
 	struct remedy_step copy = *step;
 	copy.lead_in = task;
 	copy.is_lead_in_task = true;

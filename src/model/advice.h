@@ -30,7 +30,7 @@ const struct remedy_step *advice_for_resource(struct arena *arena, enum remedy_a
 					      const char *resource, const char *node);
 
 /* A request to the operator. */
-const struct remedy_step *advice_ask(struct arena *arena, const char *text);
+const struct remedy_step *advice_manual_step(struct arena *arena, const char *text);
 
 /* A step under a condition: "once the file is fixed". */
 const struct remedy_step *advice_if(struct arena *arena, const char *condition,

@@ -36,11 +36,11 @@
 #define CIB_WIRE_CHANGED  "changed"
 #define CIB_WIRE_LOST     "lost"
 
-#define CIB_WIRE_HELLO_STATUS "holter-cib 2"
-#define CIB_WIRE_STATUS       "status\n"
-#define CIB_WIRE_UNSURE       "unsure"
-#define CIB_WIRE_STATUS_ASK   "HOLTER_CIB_STATUS"
-#define CIB_WIRE_ONCE         "--once"
+#define CIB_WIRE_HELLO_STATUS    "holter-cib 2"
+#define CIB_WIRE_STATUS          "status\n"
+#define CIB_WIRE_UNSURE          "unsure"
+#define CIB_WIRE_STATUS_VARIABLE "HOLTER_CIB_STATUS"
+#define CIB_WIRE_ONCE            "--once"
 
 /* Prints the root element of this node's copy of the CIB, as the helper does for a channel. */
 #define CIB_WIRE_ROOT_COMMAND "cibadmin", "--query", "--local", "--xpath", "/cib", "--no-children"

@@ -54,7 +54,7 @@ size_t logs_service_need(const struct logs_service *service, const char **questi
 	if (service->service->lines.count > 0)
 		return 0;
 	struct arena *fresh = arena_new();
-	const char *wanted = service_ask_log(service->service, fresh);
+	const char *wanted = service_query_log(service->service, fresh);
 	if (*arena != NULL && strcmp(*question, wanted) == 0) {
 		arena_free(fresh);
 	} else {

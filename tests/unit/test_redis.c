@@ -55,7 +55,7 @@ static struct datastore_report ask(const char *reply, size_t len)
 	return poll.report;
 }
 
-static struct datastore_report ask_with(const char *role, const char *lines)
+static struct datastore_report query_with(const char *role, const char *lines)
 {
 	struct bytes real = fixture_read(arena_printf(arena, "redis/%s.reply", role));
 	const char *info = arena_printf(arena, "\n%s%s", lines, strchr(real.data, '\n'));
@@ -66,7 +66,7 @@ static struct datastore_report ask_with(const char *role, const char *lines)
 
 static enum datastore_condition_kind condition_with(const char *role, const char *lines)
 {
-	const struct datastore_report report = ask_with(role, lines);
+	const struct datastore_report report = query_with(role, lines);
 	assert_int_equal(report.access, DATASTORE_CHECKED);
 	assert_in_range(report.condition_count, 0, 1);
 	return report.condition_count == 0 ? DATASTORE_CONDITION_UNKNOWN
@@ -131,7 +131,7 @@ static struct datastore_lag lag_at(int written, int acknowledged)
 	const char *lines = arena_printf(
 		arena, "master_repl_offset:%d\nslave0:ip=::1,port=1,state=online,offset=%d,lag=1",
 		written, acknowledged);
-	return ask_with("primary", lines).followers[0].lag;
+	return query_with("primary", lines).followers[0].lag;
 }
 
 static void a_replica_lags_only_if_it_lacks_an_earlier_polls_writes(void **state)

@@ -150,8 +150,8 @@ static const char *const *remote_program_as_root(const char *const *argv, size_t
 				      arena);
 }
 
-bool job_program_ask(struct job_program_run *away, const char *node, const char *key,
-		     const char *boot, const char *const *program, struct error *err)
+bool job_program_query(struct job_program_run *away, const char *node, const char *key,
+		       const char *boot, const char *const *program, struct error *err)
 {
 	static const struct io_callbacks callbacks = { .done = remote_program_on_done };
 	size_t count = 0;

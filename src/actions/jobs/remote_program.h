@@ -46,8 +46,8 @@ bool job_program_is_asking(const struct job_program_run *away);
 
 /* Asks a node for its boot_id and the program of this key; the answer to an earlier question does not come any more. Starts `program`
  * (unless NULL) if it was never started and the node still has this boot. False with `err` if the question cannot be sent. */
-bool job_program_ask(struct job_program_run *away, const char *node, const char *key,
-		     const char *boot, const char *const *program, struct error *err);
+bool job_program_query(struct job_program_run *away, const char *node, const char *key,
+		       const char *boot, const char *const *program, struct error *err);
 
 /* Parses the output of a question. Pure. */
 void job_program_read(const char *text, size_t len, struct job_program_answer *out);

@@ -82,7 +82,7 @@ static void runner_work_each(struct job_run *run)
 	}
 	/* A new boot_id proves a reboot; without ssh, the node's absence has to do. */
 	if (!run->answered)
-		stage_ask_node(run, stage_node(run));
+		stage_query_node(run, stage_node(run));
 	if (!run->answered || run->at != AT_WORK)
 		return;
 	if (!run->answer.reached && runner_runs_programs(run)) {

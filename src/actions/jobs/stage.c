@@ -14,9 +14,9 @@
 #include "engine/engine.h"
 #include "model/tri.h"
 
-#define REFRESH_MS  ((int64_t)3000)
-#define KEEP_MS     ((int64_t)180000) /* how long to try to write the state: the host may be away */
-#define ASK_NODE_MS ((int64_t)5000) /* between two questions to a node over ssh */
+#define REFRESH_MS    ((int64_t)3000)
+#define KEEP_MS       ((int64_t)180000) /* how long to try to write the state: the host may be away */
+#define QUERY_NODE_MS ((int64_t)5000) /* between two questions to a node over ssh */
 
 void stage_report(struct job_run *run, const char *fmt, ...)
 {
@@ -241,15 +241,15 @@ const char *stage_program(const struct job_run *run)
 			    run->state.stage, text_or(again, ""));
 }
 
-void stage_ask_node(struct job_run *run, const char *node)
+void stage_query_node(struct job_run *run, const char *node)
 {
 	struct error err;
 	int64_t now_ms = clock_mono_ms();
 	if (run->asked_ms != 0 &&
-	    (job_program_is_asking(run->away) || now_ms - run->asked_ms < ASK_NODE_MS))
+	    (job_program_is_asking(run->away) || now_ms - run->asked_ms < QUERY_NODE_MS))
 		return;
 	run->asked_ms = now_ms;
-	if (!job_program_ask(run->away, node, stage_program(run), "", NULL, &err))
+	if (!job_program_query(run->away, node, stage_program(run), "", NULL, &err))
 		stage_stop(run, "%s", err.text);
 }
 
@@ -282,7 +282,7 @@ struct job_verdict stage_judge(struct job_run *run, const char *conditions)
 		return (struct job_verdict){ .holds = TRI_UNKNOWN };
 	bool reboots = job_conditions_have(text, "rebooted") && stage_node(run) != NULL;
 	if (reboots)
-		stage_ask_node(run, stage_node(run));
+		stage_query_node(run, stage_node(run));
 	const struct job_verdict verdict = job_conditions_judge(&view, text);
 	if (reboots && verdict.holds == TRI_TRUE)
 		job_value_set(&run->state.values, STAGE_BOOTED, view.boot);

@@ -93,7 +93,7 @@ bool stage_is_late(const struct job_run *run, int64_t limit_ms);
 
 /* Over ssh: asks the node if the last question is old enough; returns its boot_id, or NULL; returns the key of the stage's program; changes
  * that key, so that programs run once more. */
-void stage_ask_node(struct job_run *run, const char *node);
+void stage_query_node(struct job_run *run, const char *node);
 
 /* Stops the job because the last question did not reach the node. */
 void stage_stop_unreached(struct job_run *run, const char *node);

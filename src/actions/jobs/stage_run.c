@@ -71,8 +71,8 @@ static void stage_run_begin_program(struct job_run *run, const char *node)
 		.outcome = action_note_audit_word(NOTE_OPEN),
 	};
 	if (!audit_write(&record, clock_wall_ms(), &err) ||
-	    !job_program_ask(run->away, node, stage_program(run), stage_boot(run),
-			     stage_run_with_sudo(run, node, argv), &err)) {
+	    !job_program_query(run->away, node, stage_program(run), stage_boot(run),
+			       stage_run_with_sudo(run, node, argv), &err)) {
 		stage_stop(run, "%s", err.text);
 		return;
 	}
@@ -170,7 +170,7 @@ static bool stage_run_is_down(const struct job_run *run, const char *name)
 void stage_run(struct job_run *run)
 {
 	const char *node = stage_text(run, stage_now(run)->on);
-	stage_ask_node(run, node);
+	stage_query_node(run, node);
 	if (run->at != AT_WORK || !run->answered)
 		return;
 	bool rebooted = stage_run_has_rebooted(run, node);

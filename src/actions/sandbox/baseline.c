@@ -143,7 +143,7 @@ struct baseline {
 	struct io_job *job; /* reads the CIB; NULL: it has ended */
 	struct request requests[COLLECTOR_REQUESTS_MAX];
 	struct bytes cib;
-	bool asks_tools; /* for their version */
+	bool queries_tools; /* for their version */
 	bool copied;
 	struct schema schema;
 
@@ -218,7 +218,7 @@ static bool baseline_make_copy(struct baseline *baseline, struct error *err)
 static void baseline_continue(struct baseline *baseline)
 {
 	struct error err;
-	if (baseline->failed || baseline->job != NULL || baseline->asks_tools)
+	if (baseline->failed || baseline->job != NULL || baseline->queries_tools)
 		return;
 	baseline->copied = baseline_make_copy(baseline, &err);
 	if (baseline->copied)
@@ -244,7 +244,7 @@ static void baseline_cib_done(void *user, const struct outcome *outcome)
 static void baseline_tools_done(void *user, UNUSED const struct outcome *outcome)
 {
 	struct baseline *baseline = user;
-	baseline->asks_tools = false;
+	baseline->queries_tools = false;
 	baseline_continue(baseline);
 }
 
@@ -267,10 +267,10 @@ static bool baseline_start(struct baseline *baseline, const struct source *sourc
 	baseline->requests[0].max_bytes = MAX_BYTES;
 	baseline->requests[0].answer = &baseline->cib;
 	baseline->job = io_start(baseline->io, &baseline->requests[0], &callbacks, baseline, err);
-	baseline->asks_tools =
+	baseline->queries_tools =
 		baseline->job != NULL && tool_run(sandbox_tool(baseline->sandbox), empty_cib, NULL,
 						  baseline_tools_done, baseline, err);
-	return baseline->asks_tools;
+	return baseline->queries_tools;
 }
 
 struct baseline *baseline_new(struct io *io, const struct source *source)

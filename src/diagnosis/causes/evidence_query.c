@@ -91,28 +91,28 @@ static void evidence_query_add_logs(const struct cluster *c, size_t resource, co
 		cib == NULL ? &(struct cib_pairs){ 0 } : &cib->parameters;
 	const char *log = text_or(cib_value(parameters, "log"), cib_value(parameters, "logfile"));
 	const char *type = strrchr(agent, ':');
-	service_ask_word(question, "unit", evidence_query_find_resource_unit(agent, arena));
+	service_query_append(question, "unit", evidence_query_find_resource_unit(agent, arena));
 	if (text_has_prefix(agent, "stonith:"))
-		service_ask_word(question, "fence-agent", type + 1);
+		service_query_append(question, "fence-agent", type + 1);
 	if (text_has_prefix(agent, "ocf:") && text_is_choice("podman|docker", type + 1)) {
 		const char *name = text_or(cib_value(parameters, "name"), id);
-		service_ask_word(question, "container", unit_name_is_valid(name) ? name : NULL);
-		service_ask_word(question, "engine", type + 1);
+		service_query_append(question, "container", unit_name_is_valid(name) ? name : NULL);
+		service_query_append(question, "engine", type + 1);
 	}
 	struct replica replica;
 	if (!bundle_replica(c->pacemaker, resource, &replica)) {
-		service_ask_word(question, "log", log);
+		service_query_append(question, "log", log);
 		return;
 	}
 	const struct cib_resource *bundle = c->resources[replica.bundle].cib;
 	if (bundle == NULL || bundle->storage == NULL)
 		return;
-	service_ask_word(question, "log",
-			 evidence_query_find_host_path(bundle->storage, log, arena));
+	service_query_append(question, "log",
+			     evidence_query_find_host_path(bundle->storage, log, arena));
 	if (replica.container == resource)
-		service_ask_word(question, "log", bundle->storage->log);
+		service_query_append(question, "log", bundle->storage->log);
 	else if (replica.inner == resource)
-		service_ask_word(question, "agent-log", bundle->storage->log);
+		service_query_append(question, "agent-log", bundle->storage->log);
 }
 
 static void evidence_query_append_line(struct bytes *question, const char *key, const char *value)
@@ -163,8 +163,8 @@ static bool evidence_query_for_resource(const struct cluster *c, const struct pr
 	struct bytes question = { 0 };
 	bytes_printf(&question, "%s from=%" PRId64 " until=%" PRId64, key, from_ms / 1000,
 		     (at_ms + took_ms) / 1000);
-	service_ask_word(&question, "resource", id);
-	service_ask_word(&question, "action", f->task);
+	service_query_append(&question, "resource", id);
+	service_query_append(&question, "action", f->task);
 	evidence_query_add_logs(c, cluster_resource_first(c, f->resource), id, arena, &question);
 	/* Pacemaker itself writes the exit reason of a timeout, and that of a systemd unit. */
 	const bool is_generic =
@@ -217,7 +217,7 @@ static bool evidence_query_for_unit(const struct cluster *c, const struct proble
 		*out = (struct evidence_query){ host->name, unit, key,
 						.question = arena_printf(arena, "%s unit=%s", key,
 									 unit) };
-		return service_can_ask(key);
+		return service_can_query(key);
 	}
 	return false;
 }

@@ -47,8 +47,9 @@ static void balancers_put_haproxy_restart(struct remedy_finder *f, const struct 
 	if (host->facts->haproxy_error != NULL && host->haproxy != NULL)
 		remedy_put_config_fix(f, host->haproxy->instance, NULL);
 	else if (host->facts->needs_nonlocal_bind)
-		remedy_ask(f, MANUAL_FIX_FILE, "/etc/sysctl.conf", host->name,
-			   remedy_text(f, "set net.ipv4.ip_nonlocal_bind=1 on %s", host->name));
+		remedy_manual_step(
+			f, MANUAL_FIX_FILE, "/etc/sysctl.conf", host->name,
+			remedy_text(f, "set net.ipv4.ip_nonlocal_bind=1 on %s", host->name));
 	else
 		remedy_put_bind_permission(f, host);
 	/* Pacemaker has a reason, and a problem that names it. */
@@ -96,8 +97,8 @@ void remedy_for_down_haproxy(struct remedy_finder *f)
 	if (facts->haproxy_failure == NULL || facts->haproxy_error != NULL ||
 	    facts->needs_nonlocal_bind || facts->denied_port != 0 || f->cluster->balancer_count > 0)
 		return;
-	remedy_ask(f, MANUAL_FIX_FILE, "haproxy", host->name,
-		   remedy_text(f, "fix what makes HAProxy fail on %s", host->name));
+	remedy_manual_step(f, MANUAL_FIX_FILE, "haproxy", host->name,
+			   remedy_text(f, "fix what makes HAProxy fail on %s", host->name));
 	balancers_put_haproxy_restart(f, host);
 }
 

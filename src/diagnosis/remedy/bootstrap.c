@@ -202,7 +202,7 @@ bool remedy_put_bootstrap(struct remedy_finder *f)
 	if (busy != NULL) {
 		remedy_await(f, GOAL_PROBLEM_GONE, NULL,
 			     "wait until Galera has started or stopped on %s", busy->node);
-		remedy_ask(
+		remedy_manual_step(
 			f, MANUAL_OTHER, all.name, NULL,
 			"if the members only wait for each other, stop them all for a bootstrap");
 		return true;

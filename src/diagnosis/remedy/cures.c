@@ -20,7 +20,7 @@ enum cure_form {
 	CURE_RUN,
 	CURE_OPEN, /* it changes the setting that the condition names, and so lets writes in */
 	CURE_END_SESSION, /* its argument is followed by the session's ID in parentheses */
-	CURE_ASK,
+	CURE_MANUAL,
 };
 
 /* Each row that fits is a step. Its text follows "on HOST, ". */
@@ -43,7 +43,7 @@ static const struct cure {
 	  { "ALTER SYSTEM SET default_transaction_read_only = off", "-c",
 	    "SELECT pg_reload_conf()" } },
 	{ REASON_READ_ONLY,
-	  CURE_ASK,
+	  CURE_MANUAL,
 	  NULL,
 	  "turn off read-only mode, unless another server is the primary",
 	  { 0 } },
@@ -63,7 +63,7 @@ static const struct cure {
 	  "show how many replicas are connected",
 	  { "info", "replication" } },
 	{ REASON_REJECTING,
-	  CURE_ASK,
+	  CURE_MANUAL,
 	  NULL,
 	  "find out from its log why it is not ready for clients",
 	  { 0 } },
@@ -74,13 +74,13 @@ static const struct cure {
 	  "show the members that it sees",
 	  { "SHOW STATUS LIKE \"wsrep%\"" } },
 	{ REASON_PARTITIONED,
-	  CURE_ASK,
+	  CURE_MANUAL,
 	  "MySQL",
 	  "restore the connection to the other members; bootstrap only if none of them is Primary",
 	  { 0 } },
 	{ REASON_PARTITIONED, CURE_LOOK, "RabbitMQ", "show the partitions", { "cluster_status" } },
 	{ REASON_PARTITIONED,
-	  CURE_ASK,
+	  CURE_MANUAL,
 	  "RabbitMQ",
 	  "restore the connection to the other members, then restart those on the side whose "
 	  "changes can be lost",
@@ -92,7 +92,7 @@ static const struct cure {
 	  "look for a backup or a state transfer",
 	  { "SHOW PROCESSLIST" } },
 	{ REASON_DONOR,
-	  CURE_ASK,
+	  CURE_MANUAL,
 	  "MySQL",
 	  "let a backup or state transfer finish; without one, release the read lock or turn off "
 	  "wsrep_desync",
@@ -103,7 +103,7 @@ static const struct cure {
 	  "show what replication is waiting for",
 	  { "SHOW PROCESSLIST" } },
 	{ REASON_FLOW_CONTROL,
-	  CURE_ASK,
+	  CURE_MANUAL,
 	  "MySQL",
 	  "end the lock or load that is delaying replication",
 	  { 0 } },
@@ -120,7 +120,7 @@ static const struct cure {
 	  { "SELECT usename, client_addr, state, count(*) FROM pg_stat_activity GROUP BY 1, 2, "
 	    "3" } },
 	{ REASON_CONNECTIONS_FULL,
-	  CURE_ASK,
+	  CURE_MANUAL,
 	  NULL,
 	  "close the unneeded connections, or raise the limit",
 	  { 0 } },
@@ -138,17 +138,17 @@ static const struct cure {
 	  "end the blocking session, which rolls back its transaction",
 	  { "SELECT pg_terminate_backend" } },
 	{ REASON_LOCKED,
-	  CURE_ASK,
+	  CURE_MANUAL,
 	  "Redis",
 	  "let the failover finish, or end the pause with CLIENT UNPAUSE",
 	  { 0 } },
 	{ REASON_LOCKED,
-	  CURE_ASK,
+	  CURE_MANUAL,
 	  "MySQL",
 	  "end the blocking backup or transaction, or restore the replica that commits wait for",
 	  { 0 } },
 	{ REASON_LOCKED,
-	  CURE_ASK,
+	  CURE_MANUAL,
 	  "PostgreSQL",
 	  "end the blocking transaction, or restore the standby that commits wait for",
 	  { 0 } },
@@ -159,7 +159,7 @@ static const struct cure {
 	  "show the memory use and its limit",
 	  { "status" } },
 	{ REASON_MEMORY_ALARM,
-	  CURE_ASK,
+	  CURE_MANUAL,
 	  "RabbitMQ",
 	  "drain the longest queues, or raise vm_memory_high_watermark",
 	  { 0 } },
@@ -169,20 +169,24 @@ static const struct cure {
 	  "show the free space and its limit",
 	  { "status" } },
 	{ REASON_DISK_ALARM,
-	  CURE_ASK,
+	  CURE_MANUAL,
 	  "RabbitMQ",
 	  "free up space in the data directory, or lower disk_free_limit",
 	  { 0 } },
 
 	{ REASON_NO_MEMORY, CURE_LOOK, "Redis", "show the memory use", { "info", "memory" } },
-	{ REASON_NO_MEMORY, CURE_ASK, "Redis", "raise maxmemory, or delete unneeded keys", { 0 } },
+	{ REASON_NO_MEMORY,
+	  CURE_MANUAL,
+	  "Redis",
+	  "raise maxmemory, or delete unneeded keys",
+	  { 0 } },
 	{ REASON_CANNOT_SAVE,
 	  CURE_LOOK,
 	  "Redis",
 	  "show the data directory",
 	  { "config", "get", "dir" } },
 	{ REASON_CANNOT_SAVE,
-	  CURE_ASK,
+	  CURE_MANUAL,
 	  "Redis",
 	  "check the space and permissions of the data directory; a restart would lose the unsaved "
 	  "data",
@@ -190,7 +194,7 @@ static const struct cure {
 	{ REASON_CANNOT_SAVE, CURE_RUN, "Redis", "save again", { "bgsave" } },
 
 	{ REASON_NO_RESPONSE,
-	  CURE_ASK,
+	  CURE_MANUAL,
 	  NULL,
 	  "check its log, its storage and the load, and end any command that is blocking it",
 	  { 0 } },
@@ -200,18 +204,18 @@ static const struct cure {
 	  "show the running members",
 	  { "cluster_status" } },
 	{ REASON_NO_MAJORITY,
-	  CURE_ASK,
+	  CURE_MANUAL,
 	  NULL,
 	  "restore the connection to the other members, or start them",
 	  { 0 } },
 
 	{ REASON_DETACHED,
-	  CURE_ASK,
+	  CURE_MANUAL,
 	  NULL,
 	  "unless it was promoted, fix what has stopped replication, and resume it",
 	  { 0 } },
 	{ REASON_LAGGING,
-	  CURE_ASK,
+	  CURE_MANUAL,
 	  NULL,
 	  "check for paused replay, locks and a slow disk or link; do not promote it meanwhile",
 	  { 0 } },
@@ -279,8 +283,8 @@ static struct cure_line cures_client(const struct daemon_fault *a, struct arena 
 	return line;
 }
 
-static struct remedy_step cures_ask(const struct daemon_fault *a, const char *text,
-				    struct arena *arena)
+static struct remedy_step cures_manual_step(const struct daemon_fault *a, const char *text,
+					    struct arena *arena)
 {
 	const char *host = a->datastore.host->name;
 	struct remedy_step step = remedy_manual(MANUAL_REPAIR_DATABASE, daemon_faults_name(a), host,
@@ -388,13 +392,13 @@ void cures_add(const struct daemon_fault *a, struct remedy *steps, struct arena 
 			remedy_add(steps, arena, cures_command(a, &replication_looks[i], arena));
 	}
 	if (role_text != NULL)
-		remedy_add(steps, arena, cures_ask(a, role_text, arena));
+		remedy_add(steps, arena, cures_manual_step(a, role_text, arena));
 	for (const struct cure *cure = cures; cure < cures + ARRAY_SIZE(cures); cure++) {
 		if (!cures_fits(a, cure))
 			continue;
 		remedy_add(steps, arena,
-			   cure->form == CURE_ASK ? cures_ask(a, cure->text, arena)
-						  : cures_command(a, cure, arena));
+			   cure->form == CURE_MANUAL ? cures_manual_step(a, cure->text, arena)
+						     : cures_command(a, cure, arena));
 		/* The remaining rows are for a setting that is unknown. */
 		if (cure->form == CURE_OPEN)
 			return;

@@ -9,10 +9,11 @@
 #include "diagnosis/remedy/inspection.h"
 #include "model/visibility.h"
 
-static void fallback_ask(struct remedy_finder *f, const char *text)
+static void fallback_manual_step(struct remedy_finder *f, const char *text)
 {
 	const struct entity *about = &f->problem->about;
-	remedy_ask(f, MANUAL_OTHER, about->name, about->node, text)->goal = GOAL_PROBLEM_GONE;
+	remedy_manual_step(f, MANUAL_OTHER, about->name, about->node, text)->goal =
+		GOAL_PROBLEM_GONE;
 }
 
 /* The source that a problem is about, else the first one that is on; or NULL. */
@@ -33,7 +34,8 @@ static void fallback_for_source(struct remedy_finder *f)
 	const struct snapshot_source *source = fallback_find_source(f);
 	if (source != NULL && text_is_choice("file|cib", source->kind)) {
 		const char *what = visibility_is_stale(source) ? "newer" : "complete, readable";
-		fallback_ask(f, remedy_text(f, "give holter a %s file for %s", what, source->name));
+		fallback_manual_step(
+			f, remedy_text(f, "give holter a %s file for %s", what, source->name));
 		return;
 	}
 	if (source != NULL && visibility_is_stale(source))
@@ -49,7 +51,7 @@ static void fallback_for_resource(struct remedy_finder *f, const char *name)
 	    inspection_is_useful(f->cluster, &look))
 		remedy_put(f, look);
 	else
-		fallback_ask(f, remedy_text(f, "look for %s in Pacemaker's log", name));
+		fallback_manual_step(f, remedy_text(f, "look for %s in Pacemaker's log", name));
 }
 
 static void fallback_for_subject(struct remedy_finder *f)
@@ -67,29 +69,35 @@ static void fallback_for_subject(struct remedy_finder *f)
 	case ENTITY_RESOURCE:
 	case ENTITY_APPLICATION: fallback_for_resource(f, name); return;
 	case ENTITY_SERVER:
-		fallback_ask(f, remedy_text(f, "check the service behind %s, and its log", name));
+		fallback_manual_step(
+			f, remedy_text(f, "check the service behind %s, and its log", name));
 		return;
 	case ENTITY_BACKEND:
-		fallback_ask(f, remedy_text(f, "check the servers of %s, and their logs", name));
+		fallback_manual_step(
+			f, remedy_text(f, "check the servers of %s, and their logs", name));
 		return;
 	case ENTITY_HAPROXY:
 	case ENTITY_CERTIFICATE:
 	case ENTITY_FRONTEND:
 	case ENTITY_LISTENER:
-		fallback_ask(f, remedy_text(f, "look for %s in HAProxy's log", name));
+		fallback_manual_step(f, remedy_text(f, "look for %s in HAProxy's log", name));
 		return;
 	case ENTITY_VIP:
 	case ENTITY_UNIT:
-		fallback_ask(f, remedy_text(f, "look for %s in the logs of its hosts", name));
+		fallback_manual_step(f,
+				     remedy_text(f, "look for %s in the logs of its hosts", name));
 		return;
 	case ENTITY_NODE:
-		fallback_ask(f, remedy_text(f, "check that %s is running, and read its log", name));
+		fallback_manual_step(
+			f, remedy_text(f, "check that %s is running, and read its log", name));
 		return;
 	case ENTITY_LINK:
 	case ENTITY_TICKET:
-		fallback_ask(f, remedy_text(f, "look for %s in the cluster's logs", name));
+		fallback_manual_step(f, remedy_text(f, "look for %s in the cluster's logs", name));
 		return;
-	case ENTITY_CLUSTER: fallback_ask(f, "read the logs of Pacemaker and corosync"); return;
+	case ENTITY_CLUSTER:
+		fallback_manual_step(f, "read the logs of Pacemaker and corosync");
+		return;
 	}
 }
 

@@ -31,8 +31,8 @@ struct remedy_step *remedy_put(struct remedy_finder *f, struct remedy_step step)
 	return arena_copy(f->scratch, &step, 1, sizeof(step));
 }
 
-struct remedy_step *remedy_ask(struct remedy_finder *f, enum remedy_task task, const char *subject,
-			       const char *node, const char *text)
+struct remedy_step *remedy_manual_step(struct remedy_finder *f, enum remedy_task task,
+				       const char *subject, const char *node, const char *text)
 {
 	return remedy_put(f, remedy_manual(task, subject, node, text));
 }
@@ -42,7 +42,8 @@ struct remedy_step *remedy_repair(struct remedy_finder *f, enum remedy_task task
 {
 	char text[512];
 	TEXT_FORMAT(text, fmt);
-	struct remedy_step *step = remedy_ask(f, task, subject, node, arena_strdup(f->arena, text));
+	struct remedy_step *step =
+		remedy_manual_step(f, task, subject, node, arena_strdup(f->arena, text));
 	step->goal = GOAL_PROBLEM_GONE;
 	return step;
 }
@@ -66,7 +67,7 @@ void remedy_put_config_fix(struct remedy_finder *f, const char *instance, const 
 	const char *node = host == NULL ? instance : host->name;
 	if (text == NULL)
 		text = remedy_text(f, "fix %s on %s", path, text_or(node, "each load balancer"));
-	struct remedy_step *step = remedy_ask(f, MANUAL_FIX_FILE, path, node, text);
+	struct remedy_step *step = remedy_manual_step(f, MANUAL_FIX_FILE, path, node, text);
 	if (host != NULL && host->facts->haproxy_error != NULL)
 		remedy_set_goal(step, GOAL_CONFIG_VALID, host->name);
 }
@@ -87,11 +88,12 @@ void remedy_put_bind_permission(struct remedy_finder *f, const struct network_ho
 	const char *text =
 		remedy_text(f, "allow HAProxy to bind port %" PRId64 " on %s", port, host->name);
 	if (!host->facts->enforces_selinux) {
-		remedy_ask(f, MANUAL_UNBLOCK, host->name, host->name,
-			   remedy_text(f,
-				       "%s: check its unit's user and its security policy "
-				       "(for SELinux, haproxy_connect_any or semanage port)",
-				       text));
+		remedy_manual_step(
+			f, MANUAL_UNBLOCK, host->name, host->name,
+			remedy_text(f,
+				    "%s: check its unit's user and its security policy "
+				    "(for SELinux, haproxy_connect_any or semanage port)",
+				    text));
 		return;
 	}
 	text = remedy_text(f,
@@ -105,11 +107,12 @@ void remedy_put_bind_permission(struct remedy_finder *f, const struct network_ho
 
 void remedy_put_interference(struct remedy_finder *f, const char *name, const char *node)
 {
-	remedy_ask(f, MANUAL_STOP_INTERFERENCE, name, node,
-		   remedy_text(f,
-			       "find and disable what keeps stopping %s%s%s (a timer, cron job, "
-			       "script or configuration management)",
-			       name, node == NULL ? "" : " on ", text_or(node, "")));
+	remedy_manual_step(
+		f, MANUAL_STOP_INTERFERENCE, name, node,
+		remedy_text(f,
+			    "find and disable what keeps stopping %s%s%s (a timer, cron job, "
+			    "script or configuration management)",
+			    name, node == NULL ? "" : " on ", text_or(node, "")));
 }
 
 static size_t finder_count_inspections(const struct remedy_finder *f)

@@ -51,8 +51,8 @@ const char *remedy_text(struct remedy_finder *f, const char *fmt, ...) PRINTF_LI
 
 /* Each returns the added step, which is valid until the next one. */
 struct remedy_step *remedy_put(struct remedy_finder *f, struct remedy_step step);
-struct remedy_step *remedy_ask(struct remedy_finder *f, enum remedy_task task, const char *subject,
-			       const char *node, const char *text);
+struct remedy_step *remedy_manual_step(struct remedy_finder *f, enum remedy_task task,
+				       const char *subject, const char *node, const char *text);
 
 /* A manual step that should end the problem by itself. */
 struct remedy_step *remedy_repair(struct remedy_finder *f, enum remedy_task task,

@@ -36,7 +36,8 @@ static void nodes_put_power_on(struct remedy_finder *f, const char *node)
 	if (database != NULL)
 		text = remedy_text(f, "%s (%s may start there as a second primary and lose writes)",
 				   text, database);
-	remedy_set_goal(remedy_ask(f, MANUAL_POWER_ON, node, node, text), GOAL_NODE_UP, node);
+	remedy_set_goal(remedy_manual_step(f, MANUAL_POWER_ON, node, node, text), GOAL_NODE_UP,
+			node);
 }
 
 void remedy_put_link_check(struct remedy_finder *f, const char *node, const char *condition)
@@ -161,12 +162,12 @@ void remedy_for_unclean_node(struct remedy_finder *f)
 	if (can_fence && (enables || !(is_awaited || nodes_has_fencing_failed(c->pacemaker, name))))
 		remedy_await(f, GOAL_NODE_FENCED, name, "wait until %s is fenced", name);
 	if (can_fence) {
-		remedy_ask(f, MANUAL_REPAIR_FENCING, name, NULL,
-			   remedy_text(f, "repair the fence device of %s", name));
+		remedy_manual_step(f, MANUAL_REPAIR_FENCING, name, NULL,
+				   remedy_text(f, "repair the fence device of %s", name));
 		remedy_do(f, DO_FENCE, name);
 	}
-	remedy_ask(f, MANUAL_POWER_OFF, name, name,
-		   remedy_text(f, "power off %s, and VERIFY that it is off", name))
+	remedy_manual_step(f, MANUAL_POWER_OFF, name, name,
+			   remedy_text(f, "power off %s, and VERIFY that it is off", name))
 		->risk = REMEDY_RISK_STOPS;
 	if (!liveness_is_certain(liveness_of(c, name).witness))
 		remedy_do(f, DO_CONFIRM_FENCED, name);

@@ -60,9 +60,9 @@ bool remedy_put_reason_fix(struct remedy_finder *f, const struct reason *reason)
 	const bool is_fallback =
 		f->problem->steps.count > 0 && f->problem->steps.items[0].kind == REMEDY_ACT;
 	const char *place = reason->node == NULL ? "" : remedy_text(f, " on %s", reason->node);
-	remedy_ask(f, fix->task, fix->task == MANUAL_REPAIR_LINK ? reason->node : subject,
-		   reason->node,
-		   remedy_text(f, "%s %s%s%s", fix->before, subject, place, fix->after))
+	remedy_manual_step(f, fix->task, fix->task == MANUAL_REPAIR_LINK ? reason->node : subject,
+			   reason->node,
+			   remedy_text(f, "%s %s%s%s", fix->before, subject, place, fix->after))
 		->is_generic = reason->kind == REASON_ERROR && is_fallback;
 	return true;
 }

@@ -126,8 +126,9 @@ bool relays_put_primary_check(struct remedy_finder *f, const struct reason *reas
 		host = last->host->name;
 		place = remedy_text(f, " at %s", relays_name_endpoint(&last->call->to, f->scratch));
 	}
-	remedy_ask(f, MANUAL_REPAIR_DATABASE, name, host,
-		   remedy_text(f, "check that %s on %s is connected to a writable database%s", name,
-			       host, place));
+	remedy_manual_step(f, MANUAL_REPAIR_DATABASE, name, host,
+			   remedy_text(f,
+				       "check that %s on %s is connected to a writable database%s",
+				       name, host, place));
 	return true;
 }

@@ -101,9 +101,9 @@ static void resources_put_cause_fix(struct remedy_finder *f, const char *resourc
 	/* Nothing points to a file unless the resource has reported an error. */
 	const bool has_error = reason == NULL ? task != NULL : reason->kind == REASON_ERROR;
 	const char *place = node == NULL ? "" : remedy_text(f, " on %s", node);
-	remedy_ask(f, has_error ? MANUAL_FIX_FILE : MANUAL_OTHER, resource, node,
-		   task != NULL ? task
-				: remedy_text(f, "fix what makes %s fail%s", resource, place))
+	remedy_manual_step(
+		f, has_error ? MANUAL_FIX_FILE : MANUAL_OTHER, resource, node,
+		task != NULL ? task : remedy_text(f, "fix what makes %s fail%s", resource, place))
 		->is_generic = task == NULL;
 	if (task != NULL && f->problem->advice.then->task_command != NULL)
 		remedy_put(f, *f->problem->advice.then->task_command);

@@ -118,11 +118,12 @@ static void services_put_restart(struct remedy_finder *f, const struct faulty_se
 	}
 	const bool is_stopped = same_text(unit->active, "inactive");
 	if (server->stateful == STATEFUL_OVERWRITES)
-		remedy_ask(f, MANUAL_REPAIR_DATABASE, server->proxy->row->proxy, server->node,
-			   remedy_text(f,
-				       "if %s was the primary, promote a replica first: after a "
-				       "restart, the replicas would copy its old data",
-				       server->node));
+		remedy_manual_step(
+			f, MANUAL_REPAIR_DATABASE, server->proxy->row->proxy, server->node,
+			remedy_text(f,
+				    "if %s was the primary, promote a replica first: after a "
+				    "restart, the replicas would copy its old data",
+				    server->node));
 	struct remedy_step *step = remedy_do(f, DO_SERVICE_RESTART, server->name);
 	step->text =
 		remedy_text(f, "%s %s on %s", is_stopped ? "start" : "restart",
@@ -394,8 +395,8 @@ static bool services_put_manual_fix(struct remedy_finder *f, const struct faulty
 		return true;
 	}
 	if (reason.kind == REASON_LOGIN && triage_check_login_fix(row) != NULL) {
-		remedy_ask(f, MANUAL_REPAIR_DATABASE, row->proxy, NULL,
-			   triage_check_login_fix(row));
+		remedy_manual_step(f, MANUAL_REPAIR_DATABASE, row->proxy, NULL,
+				   triage_check_login_fix(row));
 		return true;
 	}
 	if (evidence_points_to_peer(&reason)) {
@@ -430,7 +431,7 @@ static void services_put_repair(struct remedy_finder *f, const struct faulty_ser
 	/* The rule may be the end of an allowlist, without which the port is open to everybody. */
 	if ((reason->kind == REASON_FILTERED || reason->kind == REASON_DETACHED) &&
 	    reason->subject != NULL)
-		remedy_ask(
+		remedy_manual_step(
 			f, MANUAL_UNBLOCK, server->name, reason->node,
 			remedy_text(f,
 				    "if this iptables rule on %s blocks %s, allow that traffic: %s",

@@ -22,7 +22,7 @@ static const struct failure_mode modes[] = {
 		.fate = SERVED_REFUSED,
 		.can_be_late = true,
 		.why = "they timed out in the queue",
-		.step = REQUESTS_ASK_QUEUE,
+		.step = REQUESTS_QUEUE_ADVICE,
 	},
 	{
 		.code = PROBLEM_QUEUE_FULL,
@@ -251,7 +251,7 @@ static const struct failure_mode modes[] = {
 		.around = { "clients are waiting ", " in the queue" },
 		.past = "clients waited in the queue",
 		.why = "the servers have reached maxconn",
-		.step = REQUESTS_ASK_QUEUE,
+		.step = REQUESTS_QUEUE_ADVICE,
 	},
 	{
 		.code = PROBLEM_CONNECTIONS_SLOW,

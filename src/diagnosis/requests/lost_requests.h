@@ -17,7 +17,7 @@
 
 struct request_series;
 
-#define REQUESTS_ASK_QUEUE \
+#define REQUESTS_QUEUE_ADVICE \
 	"raise the servers' maxconn if they have capacity, or find out why they are slow"
 
 /* The longest list of counters. SERVED_REQUESTS ends a shorter one. */

@@ -162,7 +162,8 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 		proxy_views_relate_server(ctx, p->hop, reason->row);
 	}
 	if (reason->row != CLUSTER_NONE && p->advice.first == NULL)
-		p->advice.then = rules_ask(ctx, triage_check_login_fix(all[reason->row].row));
+		p->advice.then =
+			rules_manual_step(ctx, triage_check_login_fix(all[reason->row].row));
 	if (reason->weightless > 0) {
 		p->by_person = true;
 		p->said.reason = NULL;
@@ -178,12 +179,12 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 	if (reason->nameless == reason->count) {
 		p->said.why = reason->count == 1 ? "its server's name does not resolve"
 						 : "its servers' names do not resolve";
-		p->advice.then = rules_ask(ctx, HAPROXY_ASK_NAMES);
+		p->advice.then = rules_manual_step(ctx, HAPROXY_NAMES_ADVICE);
 		return;
 	}
 	if (reason->by_agent == reason->count) {
 		p->said.why = "agent checks have disabled its servers";
-		p->advice.then = rules_ask(
+		p->advice.then = rules_manual_step(
 			ctx, "find out why the agents behind agent-port report this state");
 		return;
 	}
@@ -194,7 +195,7 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 	/* A server without an address cannot be made ready. */
 	size_t others = reason->count - reason->nameless - 1;
 	if (others > 0)
-		p->advice.then = rules_ask(
+		p->advice.then = rules_manual_step(
 			ctx, others == 1
 				     ? "repeat for the other server"
 				     : rules_text(ctx, "repeat for the other %zu servers", others));
@@ -364,7 +365,7 @@ static void backends_add_unpublished(struct rule_context *ctx, bool is_used)
 					      .state = "unpublished",
 					      .why = "the frontends' rules skip it" };
 		p->evidence = server_facts_evidence(ctx, s->backend_row);
-		p->advice.then = rules_ask(ctx, server_facts_publish_step(ctx, s->backend));
+		p->advice.then = rules_manual_step(ctx, server_facts_publish_step(ctx, s->backend));
 		if (!is_used) {
 			grade_note(p, GRADE_HARMLESS);
 			p->kind = PROBLEM_SIGN;

@@ -115,7 +115,7 @@ static void booth_explain_ticket(struct rule_context *ctx, size_t problem,
 	} else if (ticket->leader == NULL && ticket->manual) {
 		/* booth would grant it here even while a site that is cut off has it. */
 		p->advice.first = rules_look(ctx, "booth", "peers");
-		p->advice.then = rules_ask(
+		p->advice.then = rules_manual_step(
 			ctx, "this ticket is manual: grant it only after verifying at every "
 			     "other site that it is revoked there");
 	} else if (ticket->leader == NULL) {

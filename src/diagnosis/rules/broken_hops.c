@@ -89,7 +89,8 @@ static void broken_hops_report_haproxy(struct rule_context *ctx, const struct br
 				 broken_hops_move_step(ctx, route->vip));
 	} else {
 		p->advice.first = broken_hops_move_step(ctx, route->vip);
-		p->advice.then = rules_ask(ctx, rules_words(ctx, "then restart HAProxy on ", node));
+		p->advice.then =
+			rules_manual_step(ctx, rules_words(ctx, "then restart HAProxy on ", node));
 	}
 	hops_attach(ctx, p, route->hop);
 }
@@ -127,7 +128,7 @@ static void broken_hops_report_missing(struct rule_context *ctx, const struct br
 			   ctx->cluster->services[path_hop(ctx->path, route->service)->at].instance,
 			   name, node);
 	p->advice.first = broken_hops_move_step(ctx, route->vip);
-	p->advice.then = rules_ask(
+	p->advice.then = rules_manual_step(
 		ctx, rules_words(ctx, "then update haproxy.cfg on ", node, " and reload it"));
 	hops_attach(ctx, p, route->hop);
 }
@@ -213,23 +214,24 @@ void rule_vip_on_replica(struct rule_context *ctx)
 			continue;
 		}
 		p->advice.first = node == NULL ? NULL : rules_do(ctx, DO_MOVE, id, node);
-		p->advice.then =
-			rules_ask(ctx, rules_words(ctx, node == NULL ? "" : "then ", "colocate ",
-						   id, " with the promoted ", clone));
+		p->advice.then = rules_manual_step(
+			ctx, rules_words(ctx, node == NULL ? "" : "then ", "colocate ", id,
+					 " with the promoted ", clone));
 	}
 }
 
-static void broken_hops_ask(struct rule_context *ctx, struct problem *p, enum remedy_task task,
-			    const char *text)
+static void broken_hops_manual_step(struct rule_context *ctx, struct problem *p,
+				    enum remedy_task task, const char *text)
 {
 	struct remedy_step step = remedy_manual(task, p->subject, p->node, text);
 	step.goal = GOAL_PROBLEM_GONE;
 	remedy_add(&p->steps, ctx->arena, step);
 }
 
-static void broken_hops_ask_unblock(struct rule_context *ctx, struct problem *p, const char *node)
+static void broken_hops_advise_unblock(struct rule_context *ctx, struct problem *p,
+				       const char *node)
 {
-	broken_hops_ask(
+	broken_hops_manual_step(
 		ctx, p, MANUAL_UNBLOCK,
 		rules_words(ctx, "check the firewalls, routes and ARP entries between clients and ",
 			    node));
@@ -265,11 +267,11 @@ static void broken_hops_report_unreached(struct rule_context *ctx, uint32_t vip,
 		hops_attach(ctx, p, hops_get(ctx, HOP_VIP, probed));
 		p->said.place = p->node = NULL;
 		p->said.why = rules_words(ctx, own->id, " has the address ", own->address);
-		broken_hops_ask(ctx, p, MANUAL_OTHER,
-				rules_words(ctx, "check the ip parameter of ", own->id));
+		broken_hops_manual_step(ctx, p, MANUAL_OTHER,
+					rules_words(ctx, "check the ip parameter of ", own->id));
 		return;
 	}
-	broken_hops_ask_unblock(ctx, p, node);
+	broken_hops_advise_unblock(ctx, p, node);
 }
 
 /* A probe that has timed out twice would have arrived within this time. */
@@ -339,7 +341,7 @@ static void broken_hops_explain_blocked(struct rule_context *ctx, struct problem
 			    "; haproxy on ", node, ": ", probe->service, " has no new sessions");
 	if (!network_is_probe_diverted(ctx->cluster, probe, ctx->scratch)) {
 		p->said.then = "probably filtered on the way";
-		broken_hops_ask_unblock(ctx, p, node);
+		broken_hops_advise_unblock(ctx, p, node);
 		return;
 	}
 	p->said.then = rules_words(ctx, "ARP resolves it to another host, ", probe->mac);
@@ -348,7 +350,7 @@ static void broken_hops_explain_blocked(struct rule_context *ctx, struct problem
 				 rules_words(ctx, "find the host with MAC ", probe->mac,
 					     ", and remove ", p->subject,
 					     " from it unless it is a router")));
-	broken_hops_ask_unblock(ctx, p, node);
+	broken_hops_advise_unblock(ctx, p, node);
 }
 
 static void broken_hops_report_blocked(struct rule_context *ctx, uint32_t route,

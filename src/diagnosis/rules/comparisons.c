@@ -612,8 +612,8 @@ static void comparisons_check_vip(struct rule_context *ctx, const struct silence
 				  ctx->cluster->nodes[vip->node].name, " with address ",
 				  text_or(vip->address, "?"), ", which is probably the cause");
 	p->advice.first = rules_look(ctx, "crm_resource", "--query-xml", "--resource", vip->id);
-	p->advice.then =
-		rules_ask(ctx, "check that clients use this address and can reach that node");
+	p->advice.then = rules_manual_step(
+		ctx, "check that clients use this address and can reach that node");
 	rules_concern(ctx, p, ENTITY_RESOURCE, vip->id);
 }
 
@@ -637,8 +637,8 @@ static void comparisons_check_reload(struct rule_context *ctx, size_t service,
 		return;
 	p->said.why = rules_words(ctx, "traffic stopped when HAProxy ", s->instance,
 				  " was reloaded, which is probably the cause");
-	p->advice.then =
-		rules_ask(ctx, "check the frontend's bind and use_backend lines in haproxy.cfg");
+	p->advice.then = rules_manual_step(
+		ctx, "check the frontend's bind and use_backend lines in haproxy.cfg");
 }
 
 /* Traffic is steady from this many sessions a second. Its end is news for a limited time. */
@@ -667,7 +667,7 @@ static void comparisons_check_steady(struct rule_context *ctx, struct silence si
 	grade_note(p, GRADE_HARMLESS);
 	p->kind = PROBLEM_SIGN;
 	p->has_no_effect = true;
-	p->advice.then = rules_ask(
+	p->advice.then = rules_manual_step(
 		ctx, "if clients are expected, check DNS, firewalls and the frontend's rules");
 }
 
@@ -734,7 +734,7 @@ void rule_idle_timeout(struct rule_context *ctx)
 					   CLOCK_DURATION(proxy->idle_ms)),
 		};
 		p->evidence = proxy_views_evidence(ctx, served->proxy, "aborted", cut, all);
-		p->advice.then = rules_ask(
+		p->advice.then = rules_manual_step(
 			ctx, "if clients keep a connection pool, raise timeout client and timeout "
 			     "server above its idle time");
 	}

@@ -227,7 +227,7 @@ const char *rules_count(struct rule_context *ctx, size_t count);
 	advice_with_tool((ctx)->arena, (step), REMEDY_WORDS(__VA_ARGS__))
 #define rules_cleanup(ctx, id, node)   advice_for_resource((ctx)->arena, DO_CLEANUP, (id), (node))
 #define rules_refresh(ctx, id, node)   advice_for_resource((ctx)->arena, DO_REFRESH, (id), (node))
-#define rules_ask(ctx, text)           advice_ask((ctx)->arena, (text))
+#define rules_manual_step(ctx, text)   advice_manual_step((ctx)->arena, (text))
 #define rules_if(ctx, condition, step) advice_if((ctx)->arena, (condition), (step))
 #define rules_after(ctx, task, step)   advice_after((ctx)->arena, (task), (step))
 #define rules_note(ctx, note, step)    advice_note((ctx)->arena, (note), (step))

@@ -23,7 +23,8 @@ static void expiry_add(struct rule_context *ctx, const char *instance,
 		.then = rules_words(ctx, "served by HAProxy ", instance),
 	};
 	p->evidence = rules_text(ctx, "haproxy:%s: show ssl cert %s", instance, p->subject);
-	p->advice.then = rules_ask(ctx, "renew it on all load balancers, then reload HAProxy");
+	p->advice.then =
+		rules_manual_step(ctx, "renew it on all load balancers, then reload HAProxy");
 	p->haproxy = instance;
 	p->since_ms = certificate->until_ms;
 }

@@ -37,7 +37,7 @@ static void frontends_add_limit(struct rule_context *ctx, const struct row_group
 	if (p->said.then == NULL)
 		p->said.then = effect;
 	p->advice.first = proxy_views_clients_step(ctx, ctx->cluster->proxies[s->row].instance);
-	p->advice.then = rules_ask(ctx, "if the traffic is legitimate, raise maxconn");
+	p->advice.then = rules_manual_step(ctx, "if the traffic is legitimate, raise maxconn");
 	if (row->numbers[HAP_SLIM] > 0)
 		p->said.why = rules_text(ctx, "%" PRId64 " of %" PRId64 " sessions",
 					 row->numbers[HAP_SCUR], row->numbers[HAP_SLIM]);
@@ -70,8 +70,8 @@ void rule_frontend_closed(struct rule_context *ctx)
 		if (row->state == HAP_STATE_PAUSED)
 			p->advice.first = rules_do(ctx, DO_FRONTEND_ENABLE, row->proxy);
 		else
-			p->advice.then =
-				rules_ask(ctx, "it was shut down; reload HAProxy to reopen it");
+			p->advice.then = rules_manual_step(
+				ctx, "it was shut down; reload HAProxy to reopen it");
 		p->evidence = rules_text(ctx, "haproxy:%s: %s/FRONTEND status=\"%s\"",
 					 ctx->cluster->proxies[s->row].instance, row->proxy,
 					 text_or(row->status, "?"));

@@ -52,7 +52,7 @@ void rule_process_full(struct rule_context *ctx)
 					 source->name, info->connections, info->max_connections);
 		p->advice.first = rules_note(ctx, "shows which clients are holding the connections",
 					     proxy_views_clients_step(ctx, source->instance));
-		p->advice.then = rules_ask(
+		p->advice.then = rules_manual_step(
 			ctx, "raise maxconn in the global section and reload HAProxy; if one "
 			     "client holds most connections, block it");
 	}
@@ -134,8 +134,9 @@ static void haproxy_process_check_limit(struct rule_context *ctx,
 	p->evidence = rules_text(ctx, "%s: %" PRId64 " %s, %s is %" PRId64, source->name, now,
 				 limit->of, limit->setting, most);
 	p->advice.first = proxy_views_clients_step(ctx, source->instance);
-	p->advice.then = rules_ask(ctx, rules_words(ctx, "if the traffic is legitimate, raise ",
-						    limit->setting, " in the global section"));
+	p->advice.then =
+		rules_manual_step(ctx, rules_words(ctx, "if the traffic is legitimate, raise ",
+						   limit->setting, " in the global section"));
 }
 
 void rule_process_limited(struct rule_context *ctx)
@@ -212,7 +213,7 @@ static const struct process_fault {
 	  VERB_CANNOT,
 	  "resolve server names",
 	  "servers without an address get no requests",
-	  HAPROXY_ASK_NAMES,
+	  HAPROXY_NAMES_ADVICE,
 	  { 0 } },
 };
 
@@ -238,7 +239,7 @@ static struct problem *haproxy_process_add(struct rule_context *ctx, const char 
 		words++;
 	if (words > 0)
 		p->advice.first = proxy_views_look(ctx, name, fault->look, words);
-	p->advice.then = rules_ask(ctx, fault->step);
+	p->advice.then = rules_manual_step(ctx, fault->step);
 	p->since_ms = since_ms;
 	return p;
 }
@@ -407,7 +408,7 @@ static void haproxy_process_add_failing_server(struct rule_context *ctx, size_t 
 	p->evidence = proxy_views_evidence(ctx, &ctx->cluster->proxies[at], "failed", tried.failed,
 					   tried.all);
 	if (!checked)
-		p->advice.then = rules_ask(
+		p->advice.then = rules_manual_step(
 			ctx, "add \"check\" to the server line so that HAProxy detects this");
 }
 

@@ -313,7 +313,7 @@ void rule_queue_growing(struct rule_context *ctx)
 		p->evidence = rules_text(
 			ctx, "haproxy:%s: the queue of %s/%s grew in each of the last %u polls",
 			proxy->instance, proxy->row->proxy, proxy->row->name, row->queue_rising);
-		p->advice.then = rules_ask(ctx, REQUESTS_ASK_QUEUE);
+		p->advice.then = rules_manual_step(ctx, REQUESTS_QUEUE_ADVICE);
 	}
 }
 

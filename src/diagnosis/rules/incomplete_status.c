@@ -51,7 +51,7 @@ void rule_servers_hidden(struct rule_context *ctx)
 		};
 		p->evidence = rules_text(ctx, "haproxy:%s: %s/BACKEND status=\"%s\"",
 					 service->instance, row->proxy, row->status);
-		p->advice.then = rules_ask(
+		p->advice.then = rules_manual_step(
 			ctx, "read the statistics without a filter, such as \";up\" in the URL");
 	}
 }

@@ -147,7 +147,7 @@ static void lost_requests_blame_unpublished(struct rule_context *ctx, const char
 		p->said.why = rules_words(ctx, "the rules skip the unpublished ",
 					  names.count == 1 ? "backend " : "backends ",
 					  statement_list_names(&names, 3, ctx->arena));
-		p->advice.then = rules_ask(
+		p->advice.then = rules_manual_step(
 			ctx,
 			server_facts_publish_step(ctx, names.count == 1 ? names.items[0] : "NAME"));
 	}
@@ -167,7 +167,7 @@ static struct problem *lost_requests_add_problem(struct rule_context *ctx,
 	p->said = (struct statement){
 		.name = row->proxy, .verb = VERB_COLON, .state = state, .why = mode->why
 	};
-	p->advice.then = rules_ask(ctx, mode->step);
+	p->advice.then = rules_manual_step(ctx, mode->step);
 	if (mode->step == NULL && lost_requests_shows_in_log(mode))
 		p->advice.first = lost_requests_log_step(ctx, mode, served);
 	/* A client checks the certificate's name after the handshake, and then sends nothing. */
@@ -332,7 +332,7 @@ static struct problem *lost_requests_add_loss(struct rule_context *ctx,
 		proxy_views_show_rule(ctx, p);
 	if (mode->code == PROBLEM_REQUESTS_DENIED && lost_requests_are_returned(served->readings)) {
 		p->said.why = "an \"http-request return\" rule sent far more 5xx than usual";
-		p->advice.then = rules_ask(
+		p->advice.then = rules_manual_step(
 			ctx, "check the frontend's \"http-request return\" rules and their maps");
 	}
 	for (size_t i = 1; i <= served->servers && loss->level != SEVERITY_INFO; i++)
@@ -378,7 +378,7 @@ void rule_frontend_was_full(struct rule_context *ctx)
 			"haproxy:%s: the session peak of %s/FRONTEND rose to its limit, %" PRId64,
 			served->proxy->instance, p->subject, limit);
 		p->advice.first = proxy_views_clients_step(ctx, served->proxy->instance);
-		p->advice.then = rules_ask(
+		p->advice.then = rules_manual_step(
 			ctx, "if the traffic is legitimate, raise this frontend's maxconn");
 	}
 }

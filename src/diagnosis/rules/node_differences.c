@@ -115,7 +115,8 @@ static void node_differences_add_feature_set(struct rule_context *ctx, const str
 	p->evidence = rules_text(ctx, "pacemaker: %s feature_set=%s, %s feature_set=%s", a->name,
 				 a->pcmk->feature_set, b->name, set);
 	if (!node_differences_is_unreported(set))
-		p->advice.then = rules_ask(ctx, "finish upgrading Pacemaker, one node at a time");
+		p->advice.then =
+			rules_manual_step(ctx, "finish upgrading Pacemaker, one node at a time");
 }
 
 void rule_feature_set(struct rule_context *ctx)

@@ -663,7 +663,7 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 		p->advice.then =
 			rules_if(ctx, "once the cause is fixed", nodes_start_step(ctx, node->name));
 	} else {
-		p->advice.then = rules_ask(ctx, nodes_way_back(ctx, node, p));
+		p->advice.then = rules_manual_step(ctx, nodes_way_back(ctx, node, p));
 	}
 	nodes_explain_isolation(ctx, p, node);
 	nodes_offer_rebuild(ctx, p, node->name);

@@ -16,7 +16,7 @@ static void own_host_add(struct rule_context *ctx, enum own_task task, const cha
 		.name = "holter", .verb = VERB_CANNOT, .state = what, .why = fault->reason
 	};
 	p->evidence = rules_words(ctx, "holter's own host: ", fault->reason);
-	p->advice.then = rules_ask(ctx, "fix that error on the host that runs holter");
+	p->advice.then = rules_manual_step(ctx, "fix that error on the host that runs holter");
 }
 
 void rule_cannot_poll(struct rule_context *ctx)

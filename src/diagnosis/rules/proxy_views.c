@@ -517,7 +517,7 @@ bool proxy_views_show_rule(struct rule_context *ctx, struct problem *p)
 				  : rules_text(ctx, " (1 of %" PRId64 " routes)", rule->others + 1);
 	p->said.why = rules_words(ctx, p->said.why, "; ", route, " leads to it", lookup, others);
 	/* "set map" changes an entry without its file. */
-	p->advice.then = rules_ask(
+	p->advice.then = rules_manual_step(
 		ctx, rule->map == NULL ? rules_words(ctx, "check that rule of ", rule->frontend,
 						     " in haproxy.cfg")
 				       : rules_words(ctx, "check the entries that \"show map ",

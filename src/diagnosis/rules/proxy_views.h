@@ -14,7 +14,7 @@ const struct remedy_step *proxy_views_look(struct rule_context *ctx, const char 
 /* The one that shows who is connected to it. */
 const struct remedy_step *proxy_views_clients_step(struct rule_context *ctx, const char *instance);
 
-#define HAPROXY_ASK_NAMES \
+#define HAPROXY_NAMES_ADVICE \
 	"check that each name server in the resolvers section resolves these names"
 
 /* Collects the reports of the HAProxies on each server and backend; before the rules. */

@@ -109,8 +109,9 @@ static void purposes_check_failing(struct rule_context *ctx, const struct cluste
 	grade_note(p, GRADE_UNCONFIRMED);
 	p->said.why =
 		rules_words(ctx, "only ", primary, " passes the health check for the primary");
-	p->advice.then = rules_ask(ctx, "wait until HAProxy has marked the other servers down; a "
-					"lower fall or timeout check shortens this");
+	p->advice.then =
+		rules_manual_step(ctx, "wait until HAProxy has marked the other servers down; a "
+				       "lower fall or timeout check shortens this");
 }
 
 /* HAProxy can show a server this long before Pacemaker's status shows its start. */
@@ -178,7 +179,7 @@ static void purposes_check_primaries(struct rule_context *ctx, const struct clus
 		p->said.why = rules_words(
 			ctx, statement_list_names(&up, NAMED_MAX, ctx->arena),
 			" pass a health check that probably only the primary should pass");
-		p->advice.then = rules_ask(
+		p->advice.then = rules_manual_step(
 			ctx, rules_words(ctx, "check their roles, then declare backend = {\"",
 					 s->backend, "=primary\"} or \"", s->backend,
 					 "=pool\" in holter.conf"));
@@ -208,7 +209,7 @@ static void purposes_check_sessions(struct rule_context *ctx, const struct clust
 	grade_note(p, GRADE_UNCONFIRMED);
 	p->said.why = has_roles ? "sessions stayed open on a server that is not the primary"
 				: "sessions stayed open when HAProxy switched servers";
-	p->advice.then = rules_ask(
+	p->advice.then = rules_manual_step(
 		ctx,
 		rules_words(
 			ctx,

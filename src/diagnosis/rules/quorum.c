@@ -315,7 +315,7 @@ static void quorum_suggest_steps(struct rule_context *ctx, struct problem *p,
 	if (address == NULL && p->advice.first == NULL)
 		p->advice.first = rules_look(ctx, "corosync-cfgtool", "-s");
 	if (corosync_waits_for_all(ctx->corosync) && quorum_answering_node(ctx, unseen) != NULL) {
-		p->advice.then = rules_ask(ctx, "repair the network between the nodes");
+		p->advice.then = rules_manual_step(ctx, "repair the network between the nodes");
 		return;
 	}
 	if (corosync_waits_for_all(ctx->corosync)) {
@@ -662,8 +662,8 @@ static void quorum_add_link(struct rule_context *ctx, const struct coro_link *li
 	p->advice.first = link->address == NULL ? rules_look(ctx, "corosync-cfgtool", "-s")
 						: rules_look(ctx, "ping", "-c", "3", link->address);
 	if (link->address != NULL && p->advice.first != NULL)
-		p->advice.then =
-			rules_ask(ctx, "if it does not respond, check the cable and the switch");
+		p->advice.then = rules_manual_step(
+			ctx, "if it does not respond, check the cable and the switch");
 }
 
 /* A link that reaches no node is reported once, for the node that it belongs to. */

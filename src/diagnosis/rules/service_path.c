@@ -270,7 +270,7 @@ static bool service_path_mark_diverted(struct rule_context *ctx, size_t index)
 	p->said.why = rules_words(ctx, "it has no servers, and gets the requests for ",
 				  statement_list_names(&names, DEPENDENTS_NAMED, ctx->arena));
 	if (!proxy_views_show_rule(ctx, p))
-		p->advice.then = rules_ask(
+		p->advice.then = rules_manual_step(
 			ctx,
 			rules_words(ctx,
 				    "check the use_backend rules and map entries that lead to ",

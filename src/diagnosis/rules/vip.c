@@ -216,14 +216,15 @@ static void vip_add_unserved(struct rule_context *ctx, const struct network_vip 
 	p->said.state = "no listener";
 	if (host->facts->haproxy == PROCESS_RUNNING) {
 		p->said.why = "HAProxy is not listening on it there";
-		p->advice.then = rules_ask(ctx, rules_words(ctx, "bind ", vip->address,
-							    " in haproxy.cfg on ", host->name,
-							    ", and reload it"));
+		p->advice.then = rules_manual_step(ctx, rules_words(ctx, "bind ", vip->address,
+								    " in haproxy.cfg on ",
+								    host->name, ", and reload it"));
 	} else {
 		p->said.why = "HAProxy is not running there";
 		p->said.then = vip_why_stays(ctx, vip);
-		p->advice.then = rules_ask(ctx, rules_words(ctx, "start HAProxy on ", host->name,
-							    ", or keep the VIP off that host"));
+		p->advice.then =
+			rules_manual_step(ctx, rules_words(ctx, "start HAProxy on ", host->name,
+							   ", or keep the VIP off that host"));
 	}
 	if (vip->keepalived)
 		p->advice.first = rules_run(ctx, REMEDY_RISK_STOPS, host->login, "systemctl",

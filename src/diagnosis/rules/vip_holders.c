@@ -202,7 +202,7 @@ static void vip_holders_add_vanished(struct rule_context *ctx, const struct netw
 				  resource->unwatched ? " but is not monitoring it" : "");
 	p->advice.first = rules_refresh(ctx, own->id, NULL);
 	if (resource->unwatched)
-		p->advice.then = rules_ask(
+		p->advice.then = rules_manual_step(
 			ctx, "Pacemaker restores it only after the maintenance has ended");
 }
 
@@ -218,7 +218,7 @@ static void vip_holders_add_abandoned(struct rule_context *ctx, const struct net
 			rules_words(ctx, "HAProxy listens on it for ",
 				    statement_list_names(&vip->frontends, NAMED_MAX, ctx->arena),
 				    ", but no resource has this address");
-		p->advice.then = rules_ask(
+		p->advice.then = rules_manual_step(
 			ctx, "compare the VIP resources' ip parameter with the bind lines in "
 			     "haproxy.cfg");
 		return;
@@ -247,7 +247,7 @@ static void vip_holders_add_draft(struct rule_context *ctx, const struct network
 	p->kind = PROBLEM_DOUBT;
 	p->said.state = "not on any host";
 	p->said.why = "keepalived has probably not been reloaded since keepalived.conf changed";
-	p->advice.first = rules_ask(ctx, "if the change is ready, reload keepalived");
+	p->advice.first = rules_manual_step(ctx, "if the change is ready, reload keepalived");
 }
 
 void rule_vip_unheld(struct rule_context *ctx)
@@ -304,7 +304,7 @@ static void vip_holders_explain_shared(struct rule_context *ctx, const struct ne
 	}
 	if (vip->keepalived) {
 		p->said.why = "each is master, so VRRP adverts are probably blocked";
-		p->advice.then = rules_ask(
+		p->advice.then = rules_manual_step(
 			ctx, "check that the firewalls allow IP protocol 112 between them");
 		return;
 	}

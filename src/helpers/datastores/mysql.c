@@ -305,8 +305,8 @@ static void mysql_use_old_columns(struct sql_table *sources)
 	}
 }
 
-static enum datastore_access mysql_ask_replication(struct datastore_poll *poll,
-						   const struct sql_table *variables)
+static enum datastore_access mysql_query_replication(struct datastore_poll *poll,
+						     const struct sql_table *variables)
 {
 	struct mysql_memory *memory = poll->memory;
 	if (clock_mono_ms() < memory->replication_due_ms)
@@ -323,7 +323,7 @@ static enum datastore_access mysql_ask_replication(struct datastore_poll *poll,
 	return DATASTORE_CHECKED;
 }
 
-static enum datastore_access mysql_ask_state(struct datastore_poll *poll)
+static enum datastore_access mysql_query_state(struct datastore_poll *poll)
 {
 	struct mysql_memory *memory = poll->memory;
 	struct sql_table variables;
@@ -351,7 +351,7 @@ static enum datastore_access mysql_ask_state(struct datastore_poll *poll)
 	if (mysql_is_set(&variables, "wsrep_on") && mysql_is_set(&status, "wsrep_provider_name"))
 		mysql_check_galera(poll, &variables, &status);
 	mysql_check_waits(poll, &status);
-	return mysql_ask_replication(poll, &variables);
+	return mysql_query_replication(poll, &variables);
 }
 
 /* NULL if there is none. MySQL's X plug-in has another protocol. */
@@ -403,7 +403,7 @@ static enum sql_outcome mysql_talk(struct datastore_poll *poll, const struct sql
 	if (outcome != SQL_OK)
 		return outcome;
 	mysql_note_user(memory, user);
-	poll->report.access = mysql_ask_state(poll);
+	poll->report.access = mysql_query_state(poll);
 	if (poll->tls_client != NULL)
 		login_client_finish(poll->tls_client, poll->link, poll->arena);
 	else
@@ -579,7 +579,7 @@ static enum sql_outcome mysql_connect(struct datastore_poll *poll, enum datastor
 	return outcome;
 }
 
-static enum datastore_access mysql_ask(struct datastore_poll *poll)
+static enum datastore_access mysql_poll(struct datastore_poll *poll)
 {
 	if (geteuid() != 0)
 		return DATASTORE_NEEDS_ROOT;
@@ -595,4 +595,4 @@ static enum datastore_access mysql_ask(struct datastore_poll *poll)
 	return outcome == SQL_OK ? poll->report.access : sql_to_access(outcome);
 }
 
-const struct datastore_asker mysql_asker = { sizeof(struct mysql_memory), mysql_ask };
+const struct datastore_asker mysql_asker = { sizeof(struct mysql_memory), mysql_poll };

@@ -212,7 +212,7 @@ static void postgresql_check_slots(struct datastore_poll *poll,
 			     memory->max_connections);
 }
 
-static enum sql_outcome postgresql_ask_state(struct datastore_poll *poll)
+static enum sql_outcome postgresql_query_state(struct datastore_poll *poll)
 {
 	const struct postgresql_memory *memory = poll->memory;
 	const bool is_first = memory->sampled_ms == 0;
@@ -274,7 +274,7 @@ static enum sql_outcome postgresql_talk(struct datastore_poll *poll, const struc
 		return outcome;
 	outcome = postgresql_prepare(poll);
 	if (outcome == SQL_OK)
-		outcome = postgresql_ask_state(poll);
+		outcome = postgresql_query_state(poll);
 	postgresql_wire_quit(poll->link);
 	return outcome == SQL_NO_DATABASE ? SQL_REFUSED : outcome;
 }
@@ -396,7 +396,7 @@ static const char *postgresql_read_status(const struct datastore_poll *poll)
 	return text_or(rest, "");
 }
 
-static enum datastore_access postgresql_ask(struct datastore_poll *poll)
+static enum datastore_access postgresql_poll(struct datastore_poll *poll)
 {
 	const struct postgresql_memory *memory = poll->memory;
 	const struct datastore_target *target = poll->target;
@@ -425,4 +425,4 @@ static enum datastore_access postgresql_ask(struct datastore_poll *poll)
 }
 
 const struct datastore_asker postgresql_asker = { sizeof(struct postgresql_memory),
-						  postgresql_ask };
+						  postgresql_poll };

@@ -209,7 +209,7 @@ static enum datastore_access rabbitmq_query(struct datastore_poll *poll)
 	}
 }
 
-static enum datastore_access rabbitmq_ask(struct datastore_poll *poll)
+static enum datastore_access rabbitmq_poll(struct datastore_poll *poll)
 {
 	struct rabbitmq_memory *memory = poll->memory;
 	if (geteuid() != 0 && geteuid() != poll->target->uid)
@@ -224,4 +224,4 @@ static enum datastore_access rabbitmq_ask(struct datastore_poll *poll)
 	return state.coverage == RABBITMQ_UNKNOWN ? access : rabbitmq_report(poll, &state);
 }
 
-const struct datastore_asker rabbitmq_asker = { sizeof(struct rabbitmq_memory), rabbitmq_ask };
+const struct datastore_asker rabbitmq_asker = { sizeof(struct rabbitmq_memory), rabbitmq_poll };

@@ -423,7 +423,7 @@ static enum datastore_access redis_visit(struct datastore_poll *poll, const char
 	return access;
 }
 
-static enum datastore_access redis_ask_with_password(struct datastore_poll *poll)
+static enum datastore_access redis_query_with_password(struct datastore_poll *poll)
 {
 	const struct datastore_target *target = poll->target;
 	if (!target->may_log_in)
@@ -449,17 +449,17 @@ static const char *redis_name_guest(const struct datastore_poll *poll)
 	return arena_printf(poll->arena, "guest-%" PRId64, process.started);
 }
 
-static enum datastore_access redis_ask(struct datastore_poll *poll)
+static enum datastore_access redis_poll(struct datastore_poll *poll)
 {
 	const uint64_t guest = denials_key(poll->target, redis_name_guest(poll), "");
 	if (denials_forbid(guest))
-		return redis_ask_with_password(poll);
+		return redis_query_with_password(poll);
 	const enum datastore_access access = redis_visit(poll, NULL);
 	if (access != DATASTORE_NEEDS_LOGIN)
 		return access;
 	denials_note_rejection(guest);
-	return redis_ask_with_password(poll);
+	return redis_query_with_password(poll);
 }
 
 const struct datastore_asker redis_asker = { .memory_size = sizeof(struct redis_memory),
-					     .ask = redis_ask };
+					     .ask = redis_poll };

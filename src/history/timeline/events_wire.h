@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The answer of `holter events` to a holter that starts it with EVENTS_WIRE_ASK in its environment. This is no interface for users.
+/* The answer of `holter events` to a holter that starts it with EVENTS_WIRE_VARIABLE in its environment. This is no interface for users.
  *
  * The answer is the table of `holter events --format=csv` with more rows. Below a failure that is critical on screens, as its problem is:
  *
@@ -32,7 +32,7 @@
 
 #pragma once
 
-#define EVENTS_WIRE_ASK      "HOLTER_EVENTS_WIRE"
+#define EVENTS_WIRE_VARIABLE "HOLTER_EVENTS_WIRE"
 #define EVENTS_WIRE_GRAVE    "grave"
 #define EVENTS_WIRE_FATAL    "fatal"
 #define EVENTS_WIRE_ENDED    "ended"

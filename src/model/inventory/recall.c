@@ -110,6 +110,7 @@ void inventory_recall_listener(const struct inventory_item *listener, struct byt
 	const char *unit = daemon->shared_unit == SHARED_UNIT_NONE ? daemon->unit : NULL;
 	if (daemon->resource != NULL || (daemon->is_clustered && unit == NULL))
 		unit = "pacemaker.service";
-	service_ask_words(out, unit, daemon->container, daemon->engine,
-			  &(struct service_words){ daemon->logs.items, daemon->logs.count });
+	service_query_append_facts(
+		out, unit, daemon->container, daemon->engine,
+		&(struct service_words){ daemon->logs.items, daemon->logs.count });
 }

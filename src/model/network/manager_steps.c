@@ -173,8 +173,8 @@ const struct remedy_step *manager_steps_status(const struct cluster *c,
 					      manager->status, arena));
 }
 
-static struct remedy_step manager_steps_ask(const struct cluster_service *s, const char *how,
-					    struct arena *arena)
+static struct remedy_step manager_steps_manual(const struct cluster_service *s, const char *how,
+					       struct arena *arena)
 {
 	struct remedy_step step =
 		remedy_manual(MANUAL_REPAIR_DATABASE, s->backend, NULL,
@@ -192,7 +192,7 @@ static bool manager_steps_add_method(const struct cluster *c, const struct clust
 	const size_t before = steps->count;
 	for (size_t i = 0; i < PROFILE_METHOD_STEPS && method[i].text != NULL; i++) {
 		if (method[i].command == NULL) {
-			remedy_add(steps, arena, manager_steps_ask(s, method[i].text, arena));
+			remedy_add(steps, arena, manager_steps_manual(s, method[i].text, arena));
 			continue;
 		}
 		const struct remedy_step *filled =
@@ -221,7 +221,7 @@ void manager_steps_add_promotion(const struct cluster *c, const struct cluster_s
 	const struct profile_manager *manager = roles_manager(s);
 	if (manager == NULL) {
 		remedy_add(steps, arena,
-			   manager_steps_ask(s, "with the application's own tools", arena));
+			   manager_steps_manual(s, "with the application's own tools", arena));
 		return;
 	}
 	size_t method = 0;

@@ -72,7 +72,7 @@ const char *service_check_address(const struct cluster_proxy *server, struct are
 {
 	const char *address = server->row->texts[HAP_ADDR];
 	const int port = server->state == NULL ? 0 : (int)server->state->check_port;
-	if (port <= 0 || !service_can_ask(address) || port == names_address_port(address))
+	if (port <= 0 || !service_can_query(address) || port == names_address_port(address))
 		return NULL;
 	return arena_printf(arena, "%.*s:%d", (int)(strrchr(address, ':') - address), address,
 			    port);
@@ -113,36 +113,36 @@ const struct profile *service_profile(const struct node_service *service)
 	return profile == NULL ? profile_of_name(service->unit) : profile;
 }
 
-bool service_can_ask(const char *address)
+bool service_can_query(const char *address)
 {
 	return address != NULL && address[0] != '-' && strchr(address, ':') != NULL &&
 	       strpbrk(address, " \n") == NULL;
 }
 
-void service_ask_word(struct bytes *question, const char *key, const char *value)
+void service_query_append(struct bytes *question, const char *key, const char *value)
 {
 	/* A blank would end the value. */
 	if (value != NULL && value[0] != '\0' && value[0] != '-' && strpbrk(value, " \n") == NULL)
 		bytes_printf(question, " %s=%s", key, value);
 }
 
-void service_ask_words(struct bytes *question, const char *unit, const char *container,
-		       const char *engine, const struct service_words *logs)
+void service_query_append_facts(struct bytes *question, const char *unit, const char *container,
+				const char *engine, const struct service_words *logs)
 {
-	service_ask_word(question, "unit", unit);
-	service_ask_word(question, "container", container);
-	service_ask_word(question, "engine", engine);
+	service_query_append(question, "unit", unit);
+	service_query_append(question, "container", container);
+	service_query_append(question, "engine", engine);
 	for (size_t i = 0; i < logs->count; i++)
-		service_ask_word(question, "log", logs->items[i]);
+		service_query_append(question, "log", logs->items[i]);
 }
 
-const char *service_ask_log(const struct node_service *service, struct arena *arena)
+const char *service_query_log(const struct node_service *service, struct arena *arena)
 {
 	struct bytes question = { 0 };
 	bytes_append_string(&question, service->address);
-	service_ask_word(&question, "lines", "yes");
-	service_ask_words(&question, service->unit, service->container, service->engine,
-			  &service->logs);
+	service_query_append(&question, "lines", "yes");
+	service_query_append_facts(&question, service->unit, service->container, service->engine,
+				   &service->logs);
 	return arena_take(arena, &question);
 }
 

@@ -130,17 +130,17 @@ enum service_phase {
 enum service_phase service_phase(const struct node_service *service, int64_t now_ms);
 
 /* Whether the address of a server, which may be NULL, can stand in a question to a node. */
-bool service_can_ask(const char *address);
+bool service_can_query(const char *address);
 
 /* Appends " KEY=VALUE" to a question (service_wire.h); nothing if the question cannot hold the value. */
-void service_ask_word(struct bytes *question, const char *key, const char *value);
+void service_query_append(struct bytes *question, const char *key, const char *value);
 
 /* Appends the known facts about a service to a question about its server. */
-void service_ask_words(struct bytes *question, const char *unit, const char *container,
-		       const char *engine, const struct service_words *logs);
+void service_query_append_facts(struct bytes *question, const char *unit, const char *container,
+				const char *engine, const struct service_words *logs);
 
 /* The question for the end of its log. */
-const char *service_ask_log(const struct node_service *service, struct arena *arena);
+const char *service_query_log(const struct node_service *service, struct arena *arena);
 
 /* The source with a node's services, also if it has not answered; NULL: the node is not asked. */
 const struct snapshot_source *services_source(const struct snapshot *snapshot, const char *node);
