@@ -20,7 +20,7 @@
 #include "history/index/index_events.h"
 #include "history/index/index_incidents.h"
 #include "history/index/index_transitions.h"
-#include "history/outages/account_causes.h"
+#include "history/outages/availability_causes.h"
 #include "history/recording/request_log.h"
 #include "history/timeline/past_requests.h"
 #include "model/day.h"
@@ -65,7 +65,8 @@ static struct past_requests past_outages_requests(const struct past_outages *out
 				       cluster->purpose_count };
 }
 
-/* Makes the timeline and the account from a recording's index. Returns the end of the data. */
+/* Makes the timeline and the availability record from a recording's index. Returns the end of the
+ * data. */
 static int64_t past_outages_read_index(struct past_outages *outages, const struct past *past,
 				       const struct cluster_settings *cluster,
 				       const struct timeline_span *span)
@@ -84,9 +85,9 @@ static int64_t past_outages_read_index(struct past_outages *outages, const struc
 	if (outages->from_ms < past->from_ms)
 		outages->from_ms = MIN(past->from_ms, outages->to_ms);
 	index_transitions_read(&outages->index, outages->from_ms, outages->to_ms,
-			       &outages->account);
-	account_end(&outages->account, outages->to_ms);
-	uptime_scan_note_silences(past, outages->from_ms, outages->to_ms, &outages->account);
+			       &outages->availability);
+	availability_end(&outages->availability, outages->to_ms);
+	uptime_scan_note_silences(past, outages->from_ms, outages->to_ms, &outages->availability);
 	return end_ms;
 }
 
@@ -99,8 +100,8 @@ static int64_t past_outages_scan(struct past_outages *outages, const struct past
 		outages->timeline = timeline_make(past, span, clock_shown_zone(), NULL);
 		return past_outages_find_end(outages, past, span);
 	}
-	struct uptime_scan *scan =
-		uptime_scan_begin(past, cluster, span->since_ms, outages->to_ms, &outages->account);
+	struct uptime_scan *scan = uptime_scan_begin(past, cluster, span->since_ms, outages->to_ms,
+						     &outages->availability);
 	const struct state_watcher watcher = uptime_scan_watcher(scan);
 	outages->timeline = timeline_make(past, span, clock_shown_zone(), &watcher);
 	const int64_t end_ms = past_outages_find_end(outages, past, span);
@@ -118,9 +119,9 @@ static void past_outages_add_failures(struct past_outages *outages)
 			continue;
 		const bool planned =
 			incident != INCIDENT_NONE && outages->incidents.items[incident].planned;
-		account_add_failures(&outages->account, event->subject, event->at_ms,
-				     event->at_ms + event->failures.span_ms,
-				     event->failures.lost_ms, planned, event->text);
+		availability_add_failures(&outages->availability, event->subject, event->at_ms,
+					  event->at_ms + event->failures.span_ms,
+					  event->failures.lost_ms, planned, event->text);
 	}
 }
 
@@ -150,18 +151,20 @@ static struct past_outages past_outages_make(struct past *past, const struct pas
 	const int64_t end_ms = past->watched && past->from_ms != CLOCK_UNKNOWN
 				       ? past_outages_read_index(&outages, past, cluster, span)
 				       : past_outages_scan(&outages, past, cluster, span);
-	const struct account *services = recorded == NULL ? &outages.account : &recorded->account;
-	account_causes_assign(&outages.account);
-	cluster_stops_add_events(outages.timeline, &outages.account);
+	const struct availability *services =
+		recorded == NULL ? &outages.availability : &recorded->availability;
+	availability_causes_assign(&outages.availability);
+	cluster_stops_add_events(outages.timeline, &outages.availability);
 	incidents_add_service_events(outages.timeline, services);
 	past_outages_read_incident_log(
 		&outages, recorded == NULL ? &outages.index : &recorded->index, span->since_ms);
 	outages.incidents =
 		incidents_make(outages.timeline, now_ms == CLOCK_UNKNOWN ? end_ms : outages.to_ms,
-			       &outages.account, services, &outages.incident_log);
-	account_correct(&outages.account, &outages.incidents.account, span->since_ms);
+			       &outages.availability, services, &outages.incident_log);
+	availability_correct(&outages.availability, &outages.incidents.availability,
+			     span->since_ms);
 	past_outages_add_failures(&outages);
-	account_causes_assign(&outages.account);
+	availability_causes_assign(&outages.availability);
 	if (services->recorded)
 		service_outages_assign(&outages.incidents, services);
 	return outages;
@@ -184,7 +187,7 @@ struct past_outages past_outages_read_live(struct past *past, struct past *recor
 	timeline_free(recorded.timeline);
 	incident_log_done(&recorded.incident_log);
 	struct past_outages outages = past_outages_make(past, &recorded, cluster, span, now_ms);
-	outages.recorded = recorded.account;
+	outages.recorded = recorded.availability;
 	outages.index = recorded.index;
 	return outages;
 }
@@ -207,8 +210,8 @@ struct past_outages past_outages_read_events(struct past *past,
 	struct past_outages outages = { .from_ms = span->since_ms };
 	outages.timeline = timeline_make(past, span, clock_shown_zone(), NULL);
 	outages.to_ms = timeline_end_ms(outages.timeline, clock_wall_ms());
-	outages.incidents = incidents_make(outages.timeline, outages.to_ms, &outages.account,
-					   &outages.account, &outages.incident_log);
+	outages.incidents = incidents_make(outages.timeline, outages.to_ms, &outages.availability,
+					   &outages.availability, &outages.incident_log);
 	if (!outages.timeline->has_removals || outages.incidents.count == 0)
 		return outages;
 	/* Only the states show which of these incidents a removal has ended. */
@@ -228,8 +231,8 @@ static void past_outages_add_requests(void *user, UNUSED const char *haproxy,
 		return;
 	const double part = (double)within_ms / (double)(rows->to_ms - from_ms);
 	for (size_t i = 0; i < count; i++)
-		account_add_requests(
-			&outages->account, rows[i].proxy,
+		availability_add_requests(
+			&outages->availability, rows[i].proxy,
 			(int64_t)(part * (double)rows[i].counts[TRAFFIC_ENDED] + 0.5),
 			(int64_t)(part * (double)rows[i].counts[TRAFFIC_FAILED] + 0.5));
 }
@@ -242,7 +245,7 @@ void past_outages_count_requests(struct past_outages *outages,
 					     .user = outages };
 	past_requests_read(&requests, outages->from_ms - REQUEST_LOG_LATE_MS,
 			   outages->to_ms + REQUEST_LOG_LATE_MS, &taker);
-	VEC_FOREACH (struct account_entity, entity, &outages->account.entities) {
+	VEC_FOREACH (struct availability_entity, entity, &outages->availability.entities) {
 		entity->requests = MAX(entity->requests, entity->failed);
 		entity->tolerated = purpose_find_tolerated(cluster->purposes,
 							   cluster->purpose_count, entity->name);
@@ -253,8 +256,8 @@ void past_outages_done(struct past_outages *outages)
 {
 	incidents_done(&outages->incidents);
 	timeline_free(outages->timeline);
-	account_done(&outages->account);
-	account_done(&outages->recorded);
+	availability_done(&outages->availability);
+	availability_done(&outages->recorded);
 	incident_log_done(&outages->incident_log);
 	index_done(&outages->index);
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The account of a past, from its states, logs and recordings, for all commands that report outages. */
+/* The availability record of a past, from its states, logs and recordings, for all commands that
+ * report outages. */
 
 #pragma once
 
@@ -10,7 +11,7 @@
 #include "history/incident/focus.h"
 #include "history/incident/incidents.h"
 #include "history/index/index.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "history/outages/incident_log.h"
 #include "history/timeline/timeline.h"
 
@@ -23,15 +24,16 @@ struct past_outages {
 	struct incident_log incident_log; /* likewise */
 	struct timeline *timeline;
 	struct incidents incidents;
-	struct account
-		account; /* of everything that the states show, with the outages of the incidents */
-	struct account recorded; /* see past_outages_read_live() */
-	int64_t from_ms; /* the begin and end of the account */
+	struct availability
+		availability; /* of everything that the states show, with the outages of the incidents */
+	struct availability recorded; /* see past_outages_read_live() */
+	int64_t from_ms; /* the begin and end of the availability record */
 	int64_t to_ms;
 };
 
-/* Reads a span of a past. `now_ms`: the present if the past is that of a live cluster; CLOCK_UNKNOWN: the account ends with the
- * data, or with the span. Ends with past_outages_done(). */
+/* Reads a span of a past. `now_ms`: the present if the past is that of a live cluster;
+ * CLOCK_UNKNOWN: the availability record ends with the data, or with the span. Ends with
+ * past_outages_done(). */
 struct past_outages past_outages_read(struct past *past, const struct cluster_settings *cluster,
 				      const struct timeline_span *span, int64_t now_ms);
 
@@ -46,7 +48,7 @@ struct past_outages past_outages_read_events(struct past *past,
 					     const struct cluster_settings *cluster,
 					     const struct timeline_span *span, int64_t now_ms);
 
-/* Adds each service's requests to the account, if they were recorded. */
+/* Adds each service's requests to the availability record, if they were recorded. */
 void past_outages_count_requests(struct past_outages *outages,
 				 const struct cluster_settings *cluster);
 

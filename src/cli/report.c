@@ -154,7 +154,7 @@ static void report_add_details(const struct settings *settings, const struct pas
 							 settings->arena);
 	/* As released, JSON has "local" for a recording whose cluster the configuration does not name. */
 	const char *own = replay_state_cluster_name(past, settings->arena);
-	const char *recorded = is_json ? report->account->cluster : own;
+	const char *recorded = is_json ? report->availability->cluster : own;
 	if (settings->clusters[0].name == NULL && recorded != NULL)
 		report->cluster = recorded;
 	/* A directory or an archive may be from any cluster. */
@@ -185,7 +185,7 @@ static bool report_print(const struct settings *settings, const struct request *
 		.month_from_ms = request->month_from_ms,
 		.month_to_ms = request->month_to_ms,
 		.target_ppm = request->target_ppm,
-		.account = &outages.account,
+		.availability = &outages.availability,
 		.incidents = &outages.incidents,
 		.timeline = outages.timeline,
 		.notes = past->notes,

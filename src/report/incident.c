@@ -152,7 +152,7 @@ static void incident_put_missed(struct report_doc *doc, const struct incident_re
 				outage->times > 1
 					? report_doc_text(doc, " (%zu times)", outage->times)
 					: "",
-				outage->kind == ACCOUNT_SERVICE && !outage->is_recorded
+				outage->kind == AVAILABILITY_SERVICE && !outage->is_recorded
 					? ", according to HAProxy"
 					: "",
 				over ? ", until " : ", not yet recovered",
@@ -508,7 +508,8 @@ static void incident_emit_outage(struct emitter *e, const struct outage *outage)
 {
 	emit_text(e, "name", outage->name);
 	emit_text(e, "kind",
-		  outage->kind == ACCOUNT_SERVICE ? "backend" : account_kind_word(outage->kind));
+		  outage->kind == AVAILABILITY_SERVICE ? "backend"
+						       : availability_kind_word(outage->kind));
 	emit_time(e, "from", outage->from_ms);
 	emit_time(e, "to", outage->to_ms);
 	emit_number(e, "ms", outage->lost_ms);

@@ -496,9 +496,9 @@ static void a_share_of_requests_matches_their_count(void **state)
 		      { 3, 3, "0%" } };
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		char text[FIELD_TEXT_SIZE];
-		const struct requests_account account = { .all = cases[i].all,
-							  .failed = cases[i].failed };
-		const struct field share = words_answered(&account);
+		const struct request_rates rates = { .all = cases[i].all,
+						     .failed = cases[i].failed };
+		const struct field share = words_answered(&rates);
 		assert_string_equal(field_text(&share, text), cases[i].share);
 	}
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The index gives the same account and events as the documents do, wherever a span begins and however
- * its periods were built. */
+/* The index gives the same availability record and events as the documents do, wherever a span
+ * begins and however its periods were built. */
 
 #include <ftw.h>
 #include <glob.h>
@@ -259,24 +259,25 @@ static void describe_span(int64_t from_ms, int64_t to_ms, const char *text, stru
 
 static void describe(const struct past_outages *outages, struct bytes *out)
 {
-	VEC_FOREACH (const struct account_entity, entity, &outages->account.entities) {
+	VEC_FOREACH (const struct availability_entity, entity, &outages->availability.entities) {
 		bytes_printf(out, "%zu %zu ", entity->moves, entity->failovers);
 		describe_span(entity->up_ms, entity->known_ms, entity->key, out);
 		describe_span(entity->seen_from_ms, entity->seen_to_ms, text_or(entity->place, ""),
 			      out);
-		VEC_FOREACH (const struct account_outage, outage, &entity->outages) {
+		VEC_FOREACH (const struct availability_outage, outage, &entity->outages) {
 			bytes_printf(out, "%d%d%d ", outage->planned, outage->open,
 				     outage->guessed);
 			describe_span(outage->from_ms, outage->to_ms, outage->cause, out);
 		}
-		VEC_FOREACH (const struct account_unknown, span, &entity->unknown)
+		VEC_FOREACH (const struct availability_unknown, span, &entity->unknown)
 			describe_span(span->from_ms, span->to_ms, span->cause, out);
-		VEC_FOREACH (const struct account_need, need, &entity->needs)
-			describe_span(0, 0,
-				      account_entity_at(&outages->account, need->resource)->key,
-				      out);
+		VEC_FOREACH (const struct availability_need, need, &entity->needs)
+			describe_span(
+				0, 0,
+				availability_entity_at(&outages->availability, need->resource)->key,
+				out);
 	}
-	VEC_FOREACH (const struct account_unknown, span, &outages->account.blind)
+	VEC_FOREACH (const struct availability_unknown, span, &outages->availability.blind)
 		describe_span(span->from_ms, span->to_ms, "not recorded", out);
 	for (size_t i = 0; i < outages->timeline->count; i++) {
 		const struct timeline_event *event = &outages->timeline->events[i];
@@ -296,8 +297,8 @@ static void count_built(UNUSED size_t done, size_t all)
 static void read_documents(const struct past *past, const struct timeline_span *span,
 			   struct past_outages *out)
 {
-	struct uptime_scan *scan =
-		uptime_scan_begin(past, &cluster, span->since_ms, span->until_ms, &out->account);
+	struct uptime_scan *scan = uptime_scan_begin(past, &cluster, span->since_ms, span->until_ms,
+						     &out->availability);
 	const struct state_watcher watcher = uptime_scan_watcher(scan);
 	out->timeline = timeline_make(past, span, NULL, &watcher);
 	uptime_scan_end(scan, span->until_ms);
@@ -312,8 +313,8 @@ static void read_index(const struct past *past, const struct timeline_span *span
 	const struct timeline_index events = { index_events_read, &out->index, &requests };
 	out->index = indexer_open(past, &cluster, span->since_ms, span->until_ms, count_built);
 	out->timeline = timeline_make_indexed(past, span, NULL, &events);
-	index_transitions_read(&out->index, span->since_ms, span->until_ms, &out->account);
-	account_end(&out->account, span->until_ms);
+	index_transitions_read(&out->index, span->since_ms, span->until_ms, &out->availability);
+	availability_end(&out->availability, span->until_ms);
 }
 
 static struct past *open_past(const struct lab *lab)
@@ -398,7 +399,7 @@ static void test_the_index_expires_with_its_segments(UNUSED void **state)
 static void assert_in_bounds(const struct recording_index *index, int64_t to_ms)
 {
 	const struct numbers_source counters = index_counters_source(index);
-	struct account account = { 0 };
+	struct availability availability = { 0 };
 	struct reported said;
 	struct vec notes = { 0 };
 	reported_begin(&said);
@@ -407,14 +408,14 @@ static void assert_in_bounds(const struct recording_index *index, int64_t to_ms)
 		assert_true(event->source < index->past->document_count);
 		assert_true(event->kind < TIMELINE_KIND_COUNT);
 	}
-	index_transitions_read(index, BEGIN_MS, to_ms, &account);
-	account_end(&account, to_ms);
-	VEC_FOREACH (const struct account_entity, entity, &account.entities)
+	index_transitions_read(index, BEGIN_MS, to_ms, &availability);
+	availability_end(&availability, to_ms);
+	VEC_FOREACH (const struct availability_entity, entity, &availability.entities)
 		assert_in_range(entity->up_ms, 0, entity->known_ms);
 	struct vec sessions = numbers_read_sessions(&counters, BEGIN_MS, to_ms, said.arena);
 	vec_done(&sessions);
 	vec_done(&notes);
-	account_done(&account);
+	availability_done(&availability);
 	reported_end(&said);
 }
 

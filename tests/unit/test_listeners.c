@@ -18,7 +18,7 @@
 #include "diagnosis/path/graph.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/token_keys.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "model/join/join.h"
 #include "model/live_incident.h"
 #include "model/loss.h"
@@ -670,14 +670,16 @@ static int64_t api_lost_ms(const char *probes)
 {
 	struct judged judged = judge_galera(503, probes);
 	assert_int_equal(state_of(&judged, "api"), HOP_DOWN);
-	struct account account = { .recorded = true };
-	account_update(&account, judged.cluster, BUILDER_NOW_MS);
-	account_end(&account, BUILDER_NOW_MS + 60000);
-	assert_int_equal(account_lost_ms(account_find(&account, ACCOUNT_SERVICE, "galera"), false),
-			 60000);
-	const int64_t lost_ms =
-		account_lost_ms(account_find(&account, ACCOUNT_SERVICE, "api"), false);
-	account_done(&account);
+	struct availability availability = { .recorded = true };
+	availability_update(&availability, judged.cluster, BUILDER_NOW_MS);
+	availability_end(&availability, BUILDER_NOW_MS + 60000);
+	assert_int_equal(
+		availability_lost_ms(
+			availability_find(&availability, AVAILABILITY_SERVICE, "galera"), false),
+		60000);
+	const int64_t lost_ms = availability_lost_ms(
+		availability_find(&availability, AVAILABILITY_SERVICE, "api"), false);
+	availability_done(&availability);
 	judged_done(&judged);
 	return lost_ms;
 }

@@ -8,7 +8,7 @@
 
 #include "base/attr.h"
 #include "diagnosis/requests/lost_requests.h"
-#include "report/tables/requests_account.h"
+#include "report/tables/request_rates.h"
 #include "support/series_feed.h"
 #include "support/test.h"
 
@@ -52,12 +52,12 @@ static void shop_read(struct shop *shop, int64_t ms, bool comparable)
 							   .readings = &shop->readings });
 }
 
-static struct requests_account shop_account(struct shop *shop)
+static struct request_rates shop_rates(struct shop *shop)
 {
 	const struct served_proxy served = { .proxy = &shop->proxies[SERVERS],
 					     .servers = SERVERS,
 					     .readings = &shop->readings };
-	return requests_account(&served);
+	return request_rates(&served);
 }
 
 static void count(struct shop *shop, size_t row, enum hap_number number, int64_t more)
@@ -65,14 +65,14 @@ static void count(struct shop *shop, size_t row, enum hap_number number, int64_t
 	shop->rows[row].numbers[number] += more;
 }
 
-static void test_one_reading_gives_no_account(UNUSED void **state)
+static void test_one_reading_gives_no_rates(UNUSED void **state)
 {
 	struct shop shop;
 	shop_open(&shop);
 	count(&shop, SERVERS, HAP_REQ_TOT, 1000);
 	count(&shop, SERVERS, HAP_ECON, 900);
 	shop_read(&shop, 1000, true);
-	assert_int_equal(shop_account(&shop).span_ms, -1);
+	assert_int_equal(shop_rates(&shop).span_ms, -1);
 }
 
 static void test_a_long_wait_in_the_queue_is_a_refusal(UNUSED void **state)
@@ -84,13 +84,13 @@ static void test_a_long_wait_in_the_queue_is_a_refusal(UNUSED void **state)
 	count(&shop, SERVERS, HAP_ECON, 31);
 	count(&shop, SERVERS, HAP_HRSP_5XX, 31);
 	shop_read(&shop, 31000, true);
-	const struct requests_account account = shop_account(&shop);
-	assert_int_equal(account.all, 40);
-	assert_int_equal(account.refused, 31);
-	assert_int_equal(account.failed, 0);
-	assert_int_equal(account.span_ms, 30000);
-	assert_int_equal(requests_account_answered(&account), 225);
-	assert_non_null(strstr(account.why, "queue"));
+	const struct request_rates rates = shop_rates(&shop);
+	assert_int_equal(rates.all, 40);
+	assert_int_equal(rates.refused, 31);
+	assert_int_equal(rates.failed, 0);
+	assert_int_equal(rates.span_ms, 30000);
+	assert_int_equal(request_rates_answered(&rates), 225);
+	assert_non_null(strstr(rates.why, "queue"));
 }
 
 static void test_a_server_that_refuses_is_no_queue(UNUSED void **state)
@@ -102,9 +102,9 @@ static void test_a_server_that_refuses_is_no_queue(UNUSED void **state)
 	count(&shop, SERVERS, HAP_ECON, 20);
 	count(&shop, 0, HAP_ECON, 20);
 	shop_read(&shop, 31000, true);
-	const struct requests_account account = shop_account(&shop);
-	assert_int_equal(account.refused, 0);
-	assert_int_equal(account.failed, 20);
+	const struct request_rates rates = shop_rates(&shop);
+	assert_int_equal(rates.refused, 0);
+	assert_int_equal(rates.failed, 20);
 }
 
 static void test_another_process_is_not_compared(UNUSED void **state)
@@ -114,9 +114,9 @@ static void test_another_process_is_not_compared(UNUSED void **state)
 	shop_read(&shop, 1000, true);
 	count(&shop, SERVERS, HAP_REQ_TOT, 40);
 	shop_read(&shop, 2000, false);
-	assert_int_equal(shop_account(&shop).span_ms, -1);
+	assert_int_equal(shop_rates(&shop).span_ms, -1);
 	shop_read(&shop, 2000 + SERVED_OLD_MS + 1, true);
-	assert_int_equal(shop_account(&shop).span_ms, -1);
+	assert_int_equal(shop_rates(&shop).span_ms, -1);
 }
 
 static void test_old_errors_are_forgotten_in_minutes(UNUSED void **state)
@@ -129,9 +129,9 @@ static void test_old_errors_are_forgotten_in_minutes(UNUSED void **state)
 	for (int64_t second = 1; second <= 180; second++) {
 		count(&shop, SERVERS, HAP_REQ_TOT, 1);
 		shop_read(&shop, second * 1000, true);
-		assert_true(second > 59 || shop_account(&shop).refused == 100);
+		assert_true(second > 59 || shop_rates(&shop).refused == 100);
 	}
-	assert_int_equal(shop_account(&shop).refused, 0);
+	assert_int_equal(shop_rates(&shop).refused, 0);
 }
 
 static void test_the_usual_errors_are_no_problem(UNUSED void **state)
@@ -261,7 +261,7 @@ static void test_a_missing_page_is_a_problem_and_a_robot_is_none(UNUSED void **s
 		for (int64_t minute = 90; minute < 100; minute++)
 			shop_serve(&shop, minute, robot ? 700 : 100, 610);
 		assert_int_equal(shop_lost(&shop, PROBLEM_CLIENT_ERRORS), robot ? 0 : 6100);
-		assert_int_equal(shop_account(&shop).failed, 0);
+		assert_int_equal(shop_rates(&shop).failed, 0);
 	}
 }
 
@@ -334,7 +334,7 @@ static void test_an_open_connection_is_not_lost(UNUSED void **state)
 	count(&shop, SERVERS, HAP_BIN, 400);
 	count(&shop, SERVERS, HAP_BOUT, 400); /* of the other server */
 	shop_read(&shop, 31000, true);
-	assert_int_equal(shop_account(&shop).cut, 10);
+	assert_int_equal(shop_rates(&shop).cut, 10);
 }
 
 /* A log server gets data and never answers; a database that does so hangs. */
@@ -359,7 +359,7 @@ static void test_a_silent_server_hangs_unless_it_is_a_log_server(UNUSED void **s
 		shop_send(&shop, HAP_BIN, 3200);
 		count(&shop, SERVERS, HAP_SRV_ABRT, cases[i].ended_by_haproxy);
 		shop_read(&shop, 31000, true);
-		assert_int_equal(shop_account(&shop).cut, cases[i].lost);
+		assert_int_equal(shop_rates(&shop).cut, cases[i].lost);
 	}
 }
 
@@ -372,7 +372,7 @@ static void test_port_checks_are_no_lost_connections(UNUSED void **state)
 	shop_read(&shop, 1000, true);
 	shop_connect(&shop, 60, 0);
 	shop_read(&shop, 61000, true);
-	assert_int_equal(shop_account(&shop).cut, 0);
+	assert_int_equal(shop_rates(&shop).cut, 0);
 }
 
 /* A second in which requests come to a server. For TCP, a session that ends is answered. */
@@ -401,17 +401,17 @@ static void test_hanging_servers_are_noticed_early(UNUSED void **state)
 				shop_ask(&shop, i, 4, second >= 10 && i < hanging ? 0 : 4);
 			shop_read(&shop, second * 1000, true);
 			int64_t waiting = second < 14 ? 0 : (second - 9) * 4 * (int64_t)hanging;
-			assert_int_equal(shop_account(&shop).failed, waiting);
+			assert_int_equal(shop_rates(&shop).failed, waiting);
 		}
 		/* Where an answer takes 30 s, that is ordinary, … */
 		shop.rows[SERVERS].numbers[HAP_RTIME] = 30000;
-		assert_int_equal(shop_account(&shop).failed, 0);
+		assert_int_equal(shop_rates(&shop).failed, 0);
 		/* … and so it is where answers have begun and go on, as streams do. */
 		shop.rows[SERVERS].numbers[HAP_RTIME] = 20;
 		for (size_t i = 0; i < hanging; i++)
 			shop_ask(&shop, i, 0, 40);
 		shop_read(&shop, 20000, true);
-		assert_int_equal(shop_account(&shop).failed, 0);
+		assert_int_equal(shop_rates(&shop).failed, 0);
 	}
 }
 
@@ -466,11 +466,10 @@ static void test_random_counters_never_give_impossible_numbers(UNUSED void **sta
 				shop.rows[row].numbers[rand() % HAP_NUMBER_COUNT] =
 					rand() % 100 - 1;
 			shop_read(&shop, ms * 30000, rand() % 4 != 0);
-			const struct requests_account account = shop_account(&shop);
-			int64_t answered = requests_account_answered(&account);
+			const struct request_rates rates = shop_rates(&shop);
+			int64_t answered = request_rates_answered(&rates);
 			assert_true(answered >= -1 && answered <= 1000);
-			assert_true(account.refused >= 0 && account.failed >= 0 &&
-				    account.cut >= 0);
+			assert_true(rates.refused >= 0 && rates.failed >= 0 && rates.cut >= 0);
 		}
 	}
 }
@@ -521,7 +520,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_slow_connections_end_before_their_average_does),
-		cmocka_unit_test(test_one_reading_gives_no_account),
+		cmocka_unit_test(test_one_reading_gives_no_rates),
 		cmocka_unit_test(test_a_long_wait_in_the_queue_is_a_refusal),
 		cmocka_unit_test(test_a_server_that_refuses_is_no_queue),
 		cmocka_unit_test(test_another_process_is_not_compared),

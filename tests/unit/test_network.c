@@ -16,7 +16,7 @@
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/build.h"
 #include "diagnosis/wording/counted.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "model/join/join.h"
 #include "model/live_incident.h"
 #include "model/network/keepalived.h"
@@ -984,24 +984,28 @@ static void an_outage_lasts_until_its_probe_works_again(void **state)
 		"probe\thttp://192.0.2.100/\tshop\t0\ttimed out\n",
 		"probe\thttp://192.0.2.100/\tshop\t1\t\n",
 	};
-	struct account account = { .recorded = true };
+	struct availability availability = { .recorded = true };
 	for (size_t i = 0; i < ARRAY_SIZE(probes); i++) {
 		/* At first the VIP is gone, too. */
 		struct judged judged =
 			i == 1 ? judge_pair(LB1 VRRP("FAULT"), LB2 VRRP("FAULT"), probes[i])
 			       : judge_pair(LB1 HOLDS VRRP("MASTER"), LB2 VRRP("BACKUP"),
 					    probes[i]);
-		account_update(&account, judged.cluster, BUILDER_NOW_MS + (int64_t)i * 10000);
+		availability_update(&availability, judged.cluster,
+				    BUILDER_NOW_MS + (int64_t)i * 10000);
 		judged_done(&judged);
 	}
-	account_end(&account, BUILDER_NOW_MS + 60000);
-	const struct account_entity *shop = account_find(&account, ACCOUNT_SERVICE, "shop");
+	availability_end(&availability, BUILDER_NOW_MS + 60000);
+	const struct availability_entity *shop =
+		availability_find(&availability, AVAILABILITY_SERVICE, "shop");
 	assert_int_equal(shop->outages.count, 1);
-	assert_false(((const struct account_outage *)shop->outages.items)->open);
-	assert_int_equal(account_lost_ms(shop, false), 20000);
-	assert_int_equal(account_lost_ms(account_find(&account, ACCOUNT_SERVICE, "mysql"), false),
-			 10000);
-	account_done(&account);
+	assert_false(((const struct availability_outage *)shop->outages.items)->open);
+	assert_int_equal(availability_lost_ms(shop, false), 20000);
+	assert_int_equal(
+		availability_lost_ms(
+			availability_find(&availability, AVAILABILITY_SERVICE, "mysql"), false),
+		10000);
+	availability_done(&availability);
 }
 
 /* Pacemaker has failed to start the VIP of a service. */
@@ -1052,19 +1056,22 @@ static void a_vip_that_cannot_start_serves_while_a_node_has_its_address(void **s
 
 static void an_outage_does_not_reach_back_to_when_a_stray_vip_served(void **state)
 {
-	struct account account = { .recorded = true };
-	const struct account events = { 0 };
+	struct availability availability = { .recorded = true };
+	const struct availability events = { 0 };
 	for (int minute = 0; minute < 2; minute++) {
 		struct judged judged = judge_failed_vip(minute == 0 ? HOST("n1", "192.0.2.1") HOLDS
 								    : HOST("n1", "192.0.2.1"));
-		account_update(&account, judged.cluster, BUILDER_NOW_MS + minute * INT64_C(60000));
+		availability_update(&availability, judged.cluster,
+				    BUILDER_NOW_MS + minute * INT64_C(60000));
 		judged_done(&judged);
 	}
-	account_end(&account, BUILDER_NOW_MS + 70000);
-	account_correct(&account, &events, 0);
-	const struct account_entity *shop = account_find(&account, ACCOUNT_SERVICE, "shop");
-	assert_int_equal(account_lost_ms(shop, false) + account_lost_ms(shop, true), 10000);
-	account_done(&account);
+	availability_end(&availability, BUILDER_NOW_MS + 70000);
+	availability_correct(&availability, &events, 0);
+	const struct availability_entity *shop =
+		availability_find(&availability, AVAILABILITY_SERVICE, "shop");
+	assert_int_equal(availability_lost_ms(shop, false) + availability_lost_ms(shop, true),
+			 10000);
+	availability_done(&availability);
 }
 
 #define GREETING       "\x02\0\0\0\x0a\0"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The service path, and what the rules, the account and the screens derive from it. */
+/* The service path, and what the rules, the availability record and the screens derive from it. */
 
 #include <stdio.h>
 #include <string.h>
@@ -17,7 +17,7 @@
 #include "diagnosis/requests/lost_requests.h"
 #include "diagnosis/rules/problems.h"
 #include "diagnosis/wording/counted.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "model/network/network.h"
 #include "model/world.h"
 #include "report/problems/finding.h"
@@ -653,24 +653,25 @@ static void the_downtime_of_a_service_is_that_of_its_path(void **state)
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct topology t = { .node_count = 3, .service_count = 2, .node = rows[i].node };
-		struct account account = { 0 };
+		struct availability availability = { 0 };
 		for (int64_t minute = 0; minute < 3; minute++) {
 			t.damage = minute == 1 ? rows[i].damage : INTACT;
 			struct built built = build(&t);
-			account_update(&account, built.cluster, BUILDER_NOW_MS + minute * 60000);
+			availability_update(&availability, built.cluster,
+					    BUILDER_NOW_MS + minute * 60000);
 			built_done(&built);
 		}
-		account_end(&account, BUILDER_NOW_MS + 180000);
-		const struct account_entity *mysql =
-			account_find(&account, ACCOUNT_SERVICE, "mysql");
-		assert_int_equal(account_lost_ms(mysql, rows[i].planned), rows[i].lost_ms);
+		availability_end(&availability, BUILDER_NOW_MS + 180000);
+		const struct availability_entity *mysql =
+			availability_find(&availability, AVAILABILITY_SERVICE, "mysql");
+		assert_int_equal(availability_lost_ms(mysql, rows[i].planned), rows[i].lost_ms);
 		assert_int_equal(mysql->up_ms, 180000 - rows[i].lost_ms);
 
 		/* Failed requests count as far as no outage explains them. */
-		account_add_failures(&account, "mysql", BUILDER_NOW_MS + 60000,
-				     BUILDER_NOW_MS + 180000, 80000, false, "errors");
+		availability_add_failures(&availability, "mysql", BUILDER_NOW_MS + 60000,
+					  BUILDER_NOW_MS + 180000, 80000, false, "errors");
 		assert_int_equal(mysql->up_ms, 100000);
-		account_done(&account);
+		availability_done(&availability);
 	}
 }
 
@@ -723,12 +724,13 @@ static void the_outage_of_a_backend_is_timed_by_the_resource_behind_it(void **st
 {
 	struct built built = build(&(struct topology){
 		.node_count = 2, .service_count = 2, .damage = RESOURCE_DISABLED });
-	struct account account = { .recorded = true };
-	account_update(&account, built.cluster, BUILDER_NOW_MS);
-	const struct account_need *need =
-		vec_last(&account_find(&account, ACCOUNT_SERVICE, "mysql")->needs, sizeof(*need));
-	assert_string_equal(account_entity_at(&account, need->resource)->name, "mysql");
-	account_done(&account);
+	struct availability availability = { .recorded = true };
+	availability_update(&availability, built.cluster, BUILDER_NOW_MS);
+	const struct availability_need *need =
+		vec_last(&availability_find(&availability, AVAILABILITY_SERVICE, "mysql")->needs,
+			 sizeof(*need));
+	assert_string_equal(availability_entity_at(&availability, need->resource)->name, "mysql");
+	availability_done(&availability);
 	built_done(&built);
 }
 
@@ -756,14 +758,16 @@ static void a_service_without_haproxy_is_down_if_a_part_is_disabled(void **state
 {
 	for (int is_off = 0; is_off < 2; is_off++) {
 		struct built built = build_group(is_off);
-		struct account account = { .recorded = true };
+		struct availability availability = { .recorded = true };
 		assert_int_equal(built.problems->lines[SEVERITY_CRITICAL], !is_off);
-		account_update(&account, built.cluster, BUILDER_NOW_MS);
-		account_end(&account, BUILDER_NOW_MS + 60000);
+		availability_update(&availability, built.cluster, BUILDER_NOW_MS);
+		availability_end(&availability, BUILDER_NOW_MS + 60000);
 		assert_int_equal(
-			account_lost_ms(account_find(&account, ACCOUNT_SERVICE, "billing"), true),
+			availability_lost_ms(
+				availability_find(&availability, AVAILABILITY_SERVICE, "billing"),
+				true),
 			60000);
-		account_done(&account);
+		availability_done(&availability);
 		built_done(&built);
 	}
 }

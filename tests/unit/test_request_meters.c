@@ -8,7 +8,7 @@
 
 #include "diagnosis/changes/history.h"
 #include "model/live_incident.h"
-#include "report/tables/requests_account.h"
+#include "report/tables/request_rates.h"
 #include "support/built.h"
 #include "support/plane.h"
 #include "support/test.h"
@@ -206,7 +206,7 @@ static void an_outage_ends_with_the_first_good_poll(void **state)
 		assert_int_equal(PLAY(1, ALL(0)), SEVERITY_OK);
 		const struct served_proxy served =
 			history_served_proxy(watch.history, watch.built.cluster, SERVERS);
-		assert_int_equal(requests_account(&served).failed, 0);
+		assert_int_equal(request_rates(&served).failed, 0);
 		assert_int_equal(PLAY(80, ALL(0)), SEVERITY_OK);
 		assert_all_were_counted(outages);
 	}

@@ -5,7 +5,7 @@
 
 #include "base/attr.h"
 #include "diagnosis/requests/lost_requests.h"
-#include "report/tables/requests_account.h"
+#include "report/tables/request_rates.h"
 #include "support/series_feed.h"
 #include "support/test.h"
 
@@ -30,13 +30,13 @@ static void cleared_counters_begin_a_new_count(void **state)
 	read_row(&readings, &proxy, 1000);
 	row.numbers[HAP_REQ_TOT] = row.numbers[HAP_HRSP_5XX] = 0;
 	read_row(&readings, &proxy, 2000);
-	assert_int_equal(requests_account(&served).span_ms, -1);
+	assert_int_equal(request_rates(&served).span_ms, -1);
 
 	row.numbers[HAP_REQ_TOT] = 40;
 	row.numbers[HAP_HRSP_5XX] = 30;
 	read_row(&readings, &proxy, 12000);
-	assert_int_equal(requests_account(&served).all, 40);
-	assert_int_equal(requests_account(&served).failed, 30);
+	assert_int_equal(request_rates(&served).all, 40);
+	assert_int_equal(request_rates(&served).failed, 30);
 }
 
 /* A rule can deny a request with a status of 5xx. */
@@ -53,7 +53,7 @@ static void denied_requests_are_no_errors_of_the_frontend(void **state)
 	row.numbers[HAP_HRSP_5XX] = 30;
 	row.numbers[HAP_DREQ] = 25;
 	read_row(&readings, &proxy, 11000);
-	assert_int_equal(requests_account(&served).failed, 5);
+	assert_int_equal(request_rates(&served).failed, 5);
 	assert_int_equal(requests_count_errors(&readings.previous, &readings.last), 5);
 }
 

@@ -16,7 +16,7 @@
 #include "engine/replay/indexer.h"
 #include "history/archives/past.h"
 #include "history/index/index_transitions.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "history/recording/recorder.h"
 #include "support/test.h"
 
@@ -166,20 +166,21 @@ static int drop(const char *path, UNUSED const struct stat *st, UNUSED int kind,
 static int64_t assert_outages_so_far(struct host *h, int64_t within_ms)
 {
 	static const struct cluster_settings cluster = { .name = "lab" };
-	struct account account = { 0 };
+	struct availability availability = { 0 };
 	struct error err;
 	struct past *past = past_open(h->directory, &err);
 	assert_non_null(past);
 	struct recording_index index =
 		indexer_open(past, &cluster, past->from_ms, past->until_ms, NULL);
-	index_transitions_read(&index, past->from_ms, past->until_ms, &account);
-	account_end(&account, past->until_ms);
-	const struct account_entity *web = account_find(&account, ACCOUNT_SERVICE, "web");
+	index_transitions_read(&index, past->from_ms, past->until_ms, &availability);
+	availability_end(&availability, past->until_ms);
+	const struct availability_entity *web =
+		availability_find(&availability, AVAILABILITY_SERVICE, "web");
 	assert_non_null(web);
 	if (web->outages.count != h->outages.count)
 		fail_msg("seed %u: %zu of %zu outages", h->seed, web->outages.count,
 			 h->outages.count);
-	const struct account_outage *found = web->outages.items;
+	const struct availability_outage *found = web->outages.items;
 	VEC_FOREACH (const struct outage, real, &h->outages) {
 		const int64_t late_ms = found->from_ms - real->from_ms;
 		const int64_t longer_ms = found->to_ms - real->to_ms - late_ms;
@@ -193,7 +194,7 @@ static int64_t assert_outages_so_far(struct host *h, int64_t within_ms)
 	if (within_ms == 0)
 		assert_in_range(past->from_ms, BEGIN_MS, h->true_ms);
 	const int64_t known_ms = web->known_ms;
-	account_done(&account);
+	availability_done(&availability);
 	index_done(&index);
 	past_free(past);
 	return known_ms;

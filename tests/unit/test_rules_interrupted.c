@@ -5,7 +5,7 @@
 
 #include "base/attr.h"
 #include "diagnosis/changes/history.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "model/remedy.h"
 #include "support/plane.h"
 #include "support/recorded.h"
@@ -146,16 +146,17 @@ static void the_reason_of_the_move_is_the_cause(void **state)
 
 static void a_slow_start_is_downtime(void **state)
 {
-	struct account account = { .recorded = true };
+	struct availability availability = { .recorded = true };
 	for (size_t i = 0; i < ARRAY_SIZE(move); i++) {
 		struct cluster *cluster = recorded_cluster(builder_snapshot(build(&move[i])));
-		account_update(&account, cluster, BUILDER_NOW_MS + move[i].at_s * 1000);
+		availability_update(&availability, cluster, BUILDER_NOW_MS + move[i].at_s * 1000);
 		cluster_free(cluster);
 	}
-	const struct account_entity *shop = account_find(&account, ACCOUNT_SERVICE, "shop");
+	const struct availability_entity *shop =
+		availability_find(&availability, AVAILABILITY_SERVICE, "shop");
 	assert_int_equal(shop->outages.count, 1);
-	assert_int_equal(account_lost_ms(shop, false), 59000);
-	account_done(&account);
+	assert_int_equal(availability_lost_ms(shop, false), 59000);
+	availability_done(&availability);
 }
 
 static void a_slow_restart_is_downtime_though_no_status_shows_it_stopped(void **state)
@@ -166,23 +167,26 @@ static void a_slow_restart_is_downtime_though_no_status_shows_it_stopped(void **
 		{ AT(40, STARTED, STARTING, "n1") },
 		{ AT(71, STARTED, STARTED, "n1") },
 	};
-	struct account account = { .recorded = true };
+	struct availability availability = { .recorded = true };
 	for (size_t i = 0; i < ARRAY_SIZE(restart); i++) {
 		struct cluster *cluster = recorded_cluster(builder_snapshot(build(&restart[i])));
-		account_update(&account, cluster, BUILDER_NOW_MS + restart[i].at_s * 1000);
+		availability_update(&availability, cluster,
+				    BUILDER_NOW_MS + restart[i].at_s * 1000);
 		cluster_free(cluster);
 	}
-	struct account_entity *app = account_find_or_add(&account, ACCOUNT_RESOURCE, "app");
-	VEC_ADD(&app->outages, struct account_outage, .from_ms = BUILDER_NOW_MS + 10000,
+	struct availability_entity *app =
+		availability_find_or_add(&availability, AVAILABILITY_RESOURCE, "app");
+	VEC_ADD(&app->outages, struct availability_outage, .from_ms = BUILDER_NOW_MS + 10000,
 		.to_ms = BUILDER_NOW_MS + 70000, .planned = true, .cause = "ann restarted it");
-	struct account_entity *shop = account_find_or_add(&account, ACCOUNT_SERVICE, "shop");
-	account_align(&account, shop);
+	struct availability_entity *shop =
+		availability_find_or_add(&availability, AVAILABILITY_SERVICE, "shop");
+	availability_align(&availability, shop);
 	assert_int_equal(shop->outages.count, 1);
-	const struct account_outage *outage = shop->outages.items;
+	const struct availability_outage *outage = shop->outages.items;
 	assert_int_equal(outage->to_ms - outage->from_ms, 58500);
 	assert_true(outage->planned);
 	assert_string_equal(outage->cause, "app was down: ann restarted it");
-	account_done(&account);
+	availability_done(&availability);
 }
 
 int main(void)

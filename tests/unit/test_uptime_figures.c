@@ -7,7 +7,7 @@
 
 #include "base/attr.h"
 #include "history/incident/incidents.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "history/timeline/timeline.h"
 #include "model/tri.h"
 #include "report/availability/uptime_figures.h"
@@ -16,53 +16,54 @@
 #define END_S INT64_C(1100)
 
 /* Adds an entity that is observed for 1000s, and is in this state for the last `last_s` of them. */
-static void add_entity(struct account *account, enum account_kind kind, const char *name,
-		       enum account_state state, int64_t last_s)
+static void add_entity(struct availability *availability, enum availability_kind kind,
+		       const char *name, enum availability_state state, int64_t last_s)
 {
-	account_set_time(account, (END_S - 1000) * 1000, 0);
-	account_set(account, kind, name, ACCOUNT_UP, NULL, NULL);
-	account_set_time(account, (END_S - last_s) * 1000, 0);
-	account_set(account, kind, name, state, name, NULL);
-	account_end(account, END_S * 1000);
+	availability_set_time(availability, (END_S - 1000) * 1000, 0);
+	availability_set(availability, kind, name, AVAILABILITY_UP, NULL, NULL);
+	availability_set_time(availability, (END_S - last_s) * 1000, 0);
+	availability_set(availability, kind, name, state, name, NULL);
+	availability_end(availability, END_S * 1000);
 }
 
 static void planned_downtime_counts_against_the_target_but_is_pointed_out(void **state)
 {
 	static const struct {
-		enum account_state state;
+		enum availability_state state;
 		int64_t last_s, target_ppm;
 		const char *available;
 		int8_t met;
 		bool missed_by_plan;
 		int64_t longest_s;
 	} rows[] = {
-		{ ACCOUNT_UP, 0, 990000, "100.000", TRI_TRUE, false, 0 },
-		{ ACCOUNT_DOWN, 0, 990000, "99.999", TRI_TRUE, false, 0 },
-		{ ACCOUNT_DOWN, 10, 990000, "99.000", TRI_TRUE, false, 10 },
-		{ ACCOUNT_DOWN, 250, 990000, "75.000", TRI_FALSE, false, 250 },
-		{ ACCOUNT_PLANNED, 250, 990000, "75.000", TRI_FALSE, true, 0 },
-		{ ACCOUNT_DOWN, 250, 0, "75.000", TRI_UNKNOWN, false, 250 },
-		{ ACCOUNT_UNKNOWN, 1000, 990000, "", TRI_UNKNOWN, false, 0 },
+		{ AVAILABILITY_UP, 0, 990000, "100.000", TRI_TRUE, false, 0 },
+		{ AVAILABILITY_DOWN, 0, 990000, "99.999", TRI_TRUE, false, 0 },
+		{ AVAILABILITY_DOWN, 10, 990000, "99.000", TRI_TRUE, false, 10 },
+		{ AVAILABILITY_DOWN, 250, 990000, "75.000", TRI_FALSE, false, 250 },
+		{ AVAILABILITY_PLANNED, 250, 990000, "75.000", TRI_FALSE, true, 0 },
+		{ AVAILABILITY_DOWN, 250, 0, "75.000", TRI_UNKNOWN, false, 250 },
+		{ AVAILABILITY_UNKNOWN, 1000, 990000, "", TRI_UNKNOWN, false, 0 },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct account account = { 0 };
+		struct availability availability = { 0 };
 		char text[48];
-		add_entity(&account, ACCOUNT_SERVICE, "web", rows[i].state, rows[i].last_s);
-		const struct account_entity *web = account_entity_at(&account, 0);
+		add_entity(&availability, AVAILABILITY_SERVICE, "web", rows[i].state,
+			   rows[i].last_s);
+		const struct availability_entity *web = availability_entity_at(&availability, 0);
 		const struct uptime_budget budget = uptime_find_budget(web, rows[i].target_ppm);
 		assert_string_equal(uptime_available(web, text), rows[i].available);
 		assert_int_equal(budget.met, rows[i].met);
 		assert_int_equal(budget.missed_by_plan, rows[i].missed_by_plan);
 		assert_int_equal(uptime_longest_ms(web), rows[i].longest_s * 1000);
-		account_done(&account);
+		availability_done(&availability);
 	}
 }
 
-static void assert_services(const struct account *account, const char *const *names,
+static void assert_services(const struct availability *availability, const char *const *names,
 			    size_t expected)
 {
 	size_t count;
-	const struct account_entity **list = uptime_list_services(account, &count);
+	const struct availability_entity **list = uptime_list_services(availability, &count);
 	assert_int_equal(count, expected);
 	for (size_t i = 0; i < expected; i++)
 		assert_string_equal(list[i]->name, names[i]);
@@ -71,18 +72,19 @@ static void assert_services(const struct account *account, const char *const *na
 
 static void the_least_available_service_is_first_and_resources_stand_in_for_none(void **state)
 {
-	struct account account = { 0 };
-	add_entity(&account, ACCOUNT_NODE, "oak", ACCOUNT_DOWN, 500);
-	add_entity(&account, ACCOUNT_RESOURCE, "vip", ACCOUNT_UP, 0);
-	assert_services(&account, (const char *[]){ "vip" }, 1);
+	struct availability availability = { 0 };
+	add_entity(&availability, AVAILABILITY_NODE, "oak", AVAILABILITY_DOWN, 500);
+	add_entity(&availability, AVAILABILITY_RESOURCE, "vip", AVAILABILITY_UP, 0);
+	assert_services(&availability, (const char *[]){ "vip" }, 1);
 
-	add_entity(&account, ACCOUNT_SERVICE, "admin", ACCOUNT_UNKNOWN, 1000);
-	add_entity(&account, ACCOUNT_SERVICE, "mail", ACCOUNT_UP, 0);
-	add_entity(&account, ACCOUNT_SERVICE, "api", ACCOUNT_UP, 0);
-	add_entity(&account, ACCOUNT_SERVICE, "web", ACCOUNT_DOWN, 10);
-	account_set(&account, ACCOUNT_SERVICE, "never-seen", ACCOUNT_UNKNOWN, NULL, NULL);
-	assert_services(&account, (const char *[]){ "web", "api", "mail", "admin" }, 4);
-	account_done(&account);
+	add_entity(&availability, AVAILABILITY_SERVICE, "admin", AVAILABILITY_UNKNOWN, 1000);
+	add_entity(&availability, AVAILABILITY_SERVICE, "mail", AVAILABILITY_UP, 0);
+	add_entity(&availability, AVAILABILITY_SERVICE, "api", AVAILABILITY_UP, 0);
+	add_entity(&availability, AVAILABILITY_SERVICE, "web", AVAILABILITY_DOWN, 10);
+	availability_set(&availability, AVAILABILITY_SERVICE, "never-seen", AVAILABILITY_UNKNOWN,
+			 NULL, NULL);
+	assert_services(&availability, (const char *[]){ "web", "api", "mail", "admin" }, 4);
+	availability_done(&availability);
 }
 
 static void periods_are_in_the_order_of_time_and_then_of_the_report(void **state)
@@ -96,23 +98,23 @@ static void periods_are_in_the_order_of_time_and_then_of_the_report(void **state
 		{ PERIOD_OUTAGE | PERIOD_NO_ANSWER, 4, { "oak", "timed out", "web", "vip" } },
 		{ PERIOD_UNKNOWN | PERIOD_NOT_RECORDED, 2, { "api", "nothing was recorded" } },
 	};
-	struct account account = { 0 };
-	add_entity(&account, ACCOUNT_RESOURCE, "vip", ACCOUNT_DOWN, 10);
-	add_entity(&account, ACCOUNT_SERVICE, "web", ACCOUNT_DOWN, 10);
-	add_entity(&account, ACCOUNT_NODE, "oak", ACCOUNT_DOWN, 20);
-	add_entity(&account, ACCOUNT_SERVICE, "api", ACCOUNT_UNKNOWN, 30);
-	VEC_ADD(&account.silent, struct account_unknown, .from_ms = (END_S - 10) * 1000,
+	struct availability availability = { 0 };
+	add_entity(&availability, AVAILABILITY_RESOURCE, "vip", AVAILABILITY_DOWN, 10);
+	add_entity(&availability, AVAILABILITY_SERVICE, "web", AVAILABILITY_DOWN, 10);
+	add_entity(&availability, AVAILABILITY_NODE, "oak", AVAILABILITY_DOWN, 20);
+	add_entity(&availability, AVAILABILITY_SERVICE, "api", AVAILABILITY_UNKNOWN, 30);
+	VEC_ADD(&availability.silent, struct availability_unknown, .from_ms = (END_S - 10) * 1000,
 		.to_ms = END_S * 1000, .cause = "timed out");
-	account_blind(&account, END_S * 1000);
+	availability_blind(&availability, END_S * 1000);
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct vec list = uptime_list_periods(&account, rows[i].kinds);
+		struct vec list = uptime_list_periods(&availability, rows[i].kinds);
 		const struct uptime_period *periods = list.items;
 		assert_int_equal(list.count, rows[i].count);
 		for (size_t k = 0; k < rows[i].count; k++)
 			assert_string_equal(periods[k].cause, rows[i].causes[k]);
 		vec_done(&list);
 	}
-	account_done(&account);
+	availability_done(&availability);
 }
 
 static void an_incident_belongs_to_the_report_in_whose_time_it_began(void **state)

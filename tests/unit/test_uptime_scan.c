@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The account of a recording: how long each entity was well, why it was not, and the unrecorded
- * time. */
+/* The availability record of a recording: how long each entity was well, why it was not, and the
+ * unrecorded time. */
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -149,29 +149,31 @@ static void end(struct bench *bench, int64_t seconds)
 	bench->recorder = NULL;
 }
 
-static void scan(const struct bench *bench, int64_t from, int64_t to, struct account *account)
+static void scan(const struct bench *bench, int64_t from, int64_t to,
+		 struct availability *availability)
 {
 	static const struct cluster_settings cluster = { .name = "lab" };
 	struct error err;
 	int64_t from_ms = BEGIN_MS + from * SECOND;
 	struct past *past = past_open(bench->dir, &err);
 	assert_non_null(past);
-	*account = (struct account){ 0 };
+	*availability = (struct availability){ 0 };
 	const struct timeline_span span = { from_ms, BEGIN_MS + to * SECOND };
 	struct uptime_scan *beside =
-		uptime_scan_begin(past, &cluster, span.since_ms, span.until_ms, account);
+		uptime_scan_begin(past, &cluster, span.since_ms, span.until_ms, availability);
 	const struct state_watcher watcher = uptime_scan_watcher(beside);
 	timeline_free(timeline_make(past, &span, NULL, &watcher));
 	uptime_scan_end(beside, span.until_ms);
 	past_free(past);
 }
 
-static void assert_interruption(const struct account_entity *entity, size_t index, int64_t from,
-				int64_t to, bool planned, const char *cause)
+static void assert_interruption(const struct availability_entity *entity, size_t index,
+				int64_t from, int64_t to, bool planned, const char *cause)
 {
 	assert_non_null(entity);
 	assert_true(index < entity->outages.count);
-	const struct account_outage *what = (struct account_outage *)entity->outages.items + index;
+	const struct availability_outage *what =
+		(struct availability_outage *)entity->outages.items + index;
 	assert_int_equal(what->from_ms, BEGIN_MS + from * SECOND);
 	assert_int_equal(what->to_ms, BEGIN_MS + to * SECOND);
 	assert_int_equal(what->planned, planned);
@@ -208,7 +210,7 @@ static void assert_written(const struct uptime_report *report, const char *forma
 static void test_planned_and_unplanned(void **state)
 {
 	struct bench *bench = *state;
-	struct account account;
+	struct availability availability;
 	begin(bench, 0);
 	say_status(bench, 1, &(struct status){ .vip_on = "node2" });
 	say_status(bench, 100, &(struct status){ .node2 = LOST });
@@ -220,9 +222,10 @@ static void test_planned_and_unplanned(void **state)
 	say_status(bench, 400, &(struct status){ .node2 = AWAY });
 	say_status(bench, 402, &(struct status){ .node2 = AWAY, .vip_on = "node1" });
 	end(bench, 1001);
-	scan(bench, 1, 1001, &account);
+	scan(bench, 1, 1001, &availability);
 
-	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	const struct availability_entity *vip =
+		availability_find(&availability, AVAILABILITY_RESOURCE, "vip");
 	assert_interruption(vip, 0, 100, 107, false, "node2 was lost");
 	assert_interruption(vip, 1, 300, 330, true, "it was disabled");
 	assert_interruption(vip, 2, 400, 402, true, "node2 was put in standby");
@@ -231,35 +234,37 @@ static void test_planned_and_unplanned(void **state)
 	assert_int_equal(vip->up_ms, (1000 - 7 - 30 - 2) * SECOND);
 	assert_int_equal(vip->failovers, 1);
 	assert_int_equal(vip->moves, 2);
-	const struct account_entity *node2 = account_find(&account, ACCOUNT_NODE, "node2");
+	const struct availability_entity *node2 =
+		availability_find(&availability, AVAILABILITY_NODE, "node2");
 	assert_interruption(node2, 0, 100, 200, false, "node2 was lost");
 	assert_interruption(node2, 1, 400, 1001, true, "node2 was put in standby");
-	assert_int_equal(account.blind.count, 0);
-	account_done(&account);
+	assert_int_equal(availability.blind.count, 0);
+	availability_done(&availability);
 }
 
 /* Until a lost node is fenced, its resources are shown where they were, and it is unknown whether they run. */
 static void test_lost_and_not_fenced(void **state)
 {
 	struct bench *bench = *state;
-	struct account account;
+	struct availability availability;
 	begin(bench, 0);
 	say_status(bench, 1, &(struct status){ .vip_on = "node2" });
 	say_status(bench, 100, &(struct status){ .node2 = LOST, .vip_on = "node2" });
 	say_status(bench, 300, &(struct status){ .node2 = GONE, .vip_on = "node1" });
 	end(bench, 400);
-	scan(bench, 1, 400, &account);
-	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	scan(bench, 1, 400, &availability);
+	const struct availability_entity *vip =
+		availability_find(&availability, AVAILABILITY_RESOURCE, "vip");
 	assert_interruption(vip, 0, 100, 300, false, "node2 was lost");
 	assert_int_equal(vip->outages.count, 1);
-	account_done(&account);
+	availability_done(&availability);
 }
 
 /* A node that has only just started calls all others unclean, because it does not know them yet. */
 static void test_the_view_of_a_starting_node_is_no_outage(void **state)
 {
 	struct bench *bench = *state;
-	struct account account;
+	struct availability availability;
 	begin(bench, 0);
 	say_status(bench, 1, &(struct status){ .vip_on = "node2" });
 	go_on(bench, 100);
@@ -269,14 +274,16 @@ static void test_the_view_of_a_starting_node_is_no_outage(void **state)
 	bytes_done(&text);
 	say_status(bench, 110, &(struct status){ .vip_on = "node2" });
 	end(bench, 400);
-	scan(bench, 1, 400, &account);
-	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	scan(bench, 1, 400, &availability);
+	const struct availability_entity *vip =
+		availability_find(&availability, AVAILABILITY_RESOURCE, "vip");
 	assert_int_equal(vip->outages.count, 0);
 	assert_int_equal(vip->known_ms, (399 - 10) * SECOND);
-	const struct account_entity *node2 = account_find(&account, ACCOUNT_NODE, "node2");
+	const struct availability_entity *node2 =
+		availability_find(&availability, AVAILABILITY_NODE, "node2");
 	assert_int_equal(node2->outages.count, 0);
-	assert_null(account_find(&account, ACCOUNT_NODE, "n2"));
-	account_done(&account);
+	assert_null(availability_find(&availability, AVAILABILITY_NODE, "n2"));
+	availability_done(&availability);
 }
 
 /* Pacemaker still shows a failure that it has repaired within a second: it is not the cause of a later stop. */
@@ -289,7 +296,7 @@ static void test_an_old_failure_is_no_cause(void **state)
 				     "08:01:40 +00:00\" queued=\"0\" exec=\"0\" interval=\"10000\" "
 				     "task=\"monitor\"/></failures>";
 	struct bench *bench = *state;
-	struct account account;
+	struct availability availability;
 	begin(bench, 0);
 	say_status(bench, 1, &(struct status){ .vip_on = "node1" });
 	say_status(bench, 100, &(struct status){ .more = failed });
@@ -297,12 +304,13 @@ static void test_an_old_failure_is_no_cause(void **state)
 	say_status(bench, 300, &(struct status){ .more = failed });
 	say_status(bench, 302, &(struct status){ .vip_on = "node2", .more = failed });
 	end(bench, 400);
-	scan(bench, 1, 400, &account);
-	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	scan(bench, 1, 400, &availability);
+	const struct availability_entity *vip =
+		availability_find(&availability, AVAILABILITY_RESOURCE, "vip");
 	assert_interruption(vip, 0, 100, 101, false, "monitor failed on node1: not running");
 	assert_interruption(vip, 1, 300, 302, false,
 			    "the cluster stopped or moved it without an operator request");
-	account_done(&account);
+	availability_done(&availability);
 }
 
 /* An interruption is planned only if a person has caused it. */
@@ -341,7 +349,7 @@ static void test_an_interruption_by_a_person_is_planned(void **state)
 		  "failure" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct account account;
+		struct availability availability;
 		void *own = NULL;
 		assert_int_equal(set_up(&own), 0);
 		begin(own, 0);
@@ -351,10 +359,10 @@ static void test_an_interruption_by_a_person_is_planned(void **state)
 		after.vip_on = "node1";
 		say_status(own, 302, &after);
 		end(own, 400);
-		scan(own, 1, 400, &account);
-		assert_interruption(account_find(&account, ACCOUNT_RESOURCE, "vip"), 0, 300, 302,
-				    rows[i].planned, rows[i].cause);
-		account_done(&account);
+		scan(own, 1, 400, &availability);
+		assert_interruption(availability_find(&availability, AVAILABILITY_RESOURCE, "vip"),
+				    0, 300, 302, rows[i].planned, rows[i].cause);
+		availability_done(&availability);
 		assert_int_equal(tear_down(&own), 0);
 	}
 }
@@ -369,7 +377,7 @@ static void test_a_clean_stop(void **state)
 	"online=\"true\" standby=\"true\" unclean=\"false\" shutdown=\"false\" " \
 	"expected_up=\"false\""
 	struct bench *bench = *state;
-	struct account account;
+	struct availability availability;
 	begin(bench, 0);
 	say_status(bench, 1, &(struct status){ .vip_on = "node2" });
 	say_status(bench, 100, &(struct status){ .node2 = LEAVES, .vip_on = "node2" });
@@ -377,12 +385,12 @@ static void test_a_clean_stop(void **state)
 	say_status(bench, 103, &(struct status){ .node2 = LEAVES, .vip_on = "node1" });
 	say_status(bench, 120, &(struct status){ .node2 = STOPPED, .vip_on = "node1" });
 	end(bench, 400);
-	scan(bench, 1, 400, &account);
-	assert_interruption(account_find(&account, ACCOUNT_RESOURCE, "vip"), 0, 101, 103, true,
-			    "node2 was stopped");
-	assert_interruption(account_find(&account, ACCOUNT_NODE, "node2"), 0, 100, 400, true,
-			    "node2 was stopped");
-	account_done(&account);
+	scan(bench, 1, 400, &availability);
+	assert_interruption(availability_find(&availability, AVAILABILITY_RESOURCE, "vip"), 0, 101,
+			    103, true, "node2 was stopped");
+	assert_interruption(availability_find(&availability, AVAILABILITY_NODE, "node2"), 0, 100,
+			    400, true, "node2 was stopped");
+	availability_done(&availability);
 }
 
 /* The cause of a move back to a node is the reason why the node was away. */
@@ -390,7 +398,7 @@ static void test_moved_back(void **state)
 {
 	static const char *const away[] = { LOST, AWAY };
 	for (size_t i = 0; i < ARRAY_SIZE(away); i++) {
-		struct account account;
+		struct availability availability;
 		void *own = NULL;
 		assert_int_equal(set_up(&own), 0);
 		begin(own, 0);
@@ -400,11 +408,11 @@ static void test_moved_back(void **state)
 		say_status(own, 310, &(struct status){ .vip_on = NULL });
 		say_status(own, 312, &(struct status){ .vip_on = "node2" });
 		end(own, 400);
-		scan(own, 1, 400, &account);
-		assert_interruption(account_find(&account, ACCOUNT_RESOURCE, "vip"), 0, 310, 312,
-				    i == 1,
+		scan(own, 1, 400, &availability);
+		assert_interruption(availability_find(&availability, AVAILABILITY_RESOURCE, "vip"),
+				    0, 310, 312, i == 1,
 				    "the cluster stopped or moved it after node2 came back");
-		account_done(&account);
+		availability_done(&availability);
 		assert_int_equal(tear_down(&own), 0);
 	}
 }
@@ -413,7 +421,7 @@ static void test_moved_back(void **state)
 static void test_an_outage_may_last_until_the_end(void **state)
 {
 	struct bench *bench = *state;
-	struct account account;
+	struct availability availability;
 	struct error err;
 	begin(bench, 0);
 	say_status(bench, 1, &(struct status){ .vip_on = "node2" });
@@ -423,22 +431,23 @@ static void test_an_outage_may_last_until_the_end(void **state)
 	assert_int_equal(past->from_ms, BEGIN_MS + SECOND);
 	assert_int_equal(past->until_ms, BEGIN_MS + 1000 * SECOND);
 	past_free(past);
-	scan(bench, 1, 1000, &account);
-	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	scan(bench, 1, 1000, &availability);
+	const struct availability_entity *vip =
+		availability_find(&availability, AVAILABILITY_RESOURCE, "vip");
 	assert_interruption(vip, 0, 100, 1000, false, "node2 was lost");
-	assert_true(((struct account_outage *)vip->outages.items)->open);
-	account_done(&account);
-	scan(bench, 1, 100, &account);
-	assert_interruption(account_find(&account, ACCOUNT_RESOURCE, "vip"), 0, 100, 100, false,
-			    "node2 was lost");
-	account_done(&account);
+	assert_true(((struct availability_outage *)vip->outages.items)->open);
+	availability_done(&availability);
+	scan(bench, 1, 100, &availability);
+	assert_interruption(availability_find(&availability, AVAILABILITY_RESOURCE, "vip"), 0, 100,
+			    100, false, "node2 was lost");
+	availability_done(&availability);
 }
 
 /* After its fencing the node is still cut off, and reports that nothing runs. */
 static void test_a_node_that_is_cut_off_knows_nothing_of_the_others(void **state)
 {
 	struct bench *bench = *state;
-	struct account account;
+	struct availability availability;
 	begin(bench, 0);
 	say_status(bench, 1, &(struct status){ .vip_on = "node2" });
 	say_status(bench, 100, &(struct status){ .node2 = LOST });
@@ -446,34 +455,36 @@ static void test_a_node_that_is_cut_off_knows_nothing_of_the_others(void **state
 	say_status(bench, 120, &(struct status){ .cut_off = "node2" });
 	say_status(bench, 160, &(struct status){ .vip_on = "node1" });
 	end(bench, 1000);
-	scan(bench, 1, 1000, &account);
-	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	scan(bench, 1, 1000, &availability);
+	const struct availability_entity *vip =
+		availability_find(&availability, AVAILABILITY_RESOURCE, "vip");
 	assert_int_equal(vip->outages.count, 1);
 	assert_interruption(vip, 0, 100, 107, false, "node2 was lost");
-	account_done(&account);
+	availability_done(&availability);
 }
 
 /* A person stops a resource and then deletes it. */
 static void test_nobody_misses_what_was_removed(void **state)
 {
 	struct bench *bench = *state;
-	struct account account;
+	struct availability availability;
 	begin(bench, 0);
 	say_status(bench, 1, &(struct status){ .vip_on = "node2" });
 	say_status(bench, 100, &(struct status){ .disabled = true });
 	say_status(bench, 130, &(struct status){ .instead = "mail", .vip_on = "node2" });
 	end(bench, 1000);
-	scan(bench, 1, 1000, &account);
-	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	scan(bench, 1, 1000, &availability);
+	const struct availability_entity *vip =
+		availability_find(&availability, AVAILABILITY_RESOURCE, "vip");
 	assert_interruption(vip, 0, 100, 130, true, "it was disabled");
-	assert_false(((struct account_outage *)vip->outages.items)->open);
-	account_done(&account);
+	assert_false(((struct availability_outage *)vip->outages.items)->open);
+	availability_done(&availability);
 }
 
 static void test_services(void **state)
 {
 	struct bench *bench = *state;
-	struct account account;
+	struct availability availability;
 	begin(bench, 0);
 	say_servers(bench, 1, "UP", "UP");
 	say_servers(bench, 10, "UP", "DOWN");
@@ -482,51 +493,53 @@ static void test_services(void **state)
 	say_servers(bench, 80, "MAINT", "MAINT");
 	say_servers(bench, 90, "UP", "MAINT");
 	end(bench, 101);
-	scan(bench, 1, 101, &account);
-	const struct account_entity *web = account_find(&account, ACCOUNT_SERVICE, "web");
+	scan(bench, 1, 101, &availability);
+	const struct availability_entity *web =
+		availability_find(&availability, AVAILABILITY_SERVICE, "web");
 	assert_interruption(web, 0, 20, 61, false, "no server was left; b: refused");
 	assert_interruption(web, 1, 80, 90, true, "all servers were in maintenance or draining");
 	assert_int_equal(web->up_ms, 49 * SECOND);
-	account_done(&account);
+	availability_done(&availability);
 }
 
 /* A server whose name cannot be resolved any more was not disabled by a person: this outage is not planned. */
 static void test_names_that_do_not_resolve(void **state)
 {
 	struct bench *bench = *state;
-	struct account account;
+	struct availability availability;
 	begin(bench, 0);
 	say_servers(bench, 1, "UP", "UP");
 	say_servers(bench, 20, "MAINT", "MAINT (resolution)");
 	end(bench, 101);
-	scan(bench, 1, 101, &account);
-	assert_interruption(account_find(&account, ACCOUNT_SERVICE, "web"), 0, 20, 101, false,
-			    "no server was left; b: MAINT (resolution)");
-	account_done(&account);
+	scan(bench, 1, 101, &availability);
+	assert_interruption(availability_find(&availability, AVAILABILITY_SERVICE, "web"), 0, 20,
+			    101, false, "no server was left; b: MAINT (resolution)");
+	availability_done(&availability);
 }
 
 /* It is unknown whether an unreachable HAProxy still serves. That time is reported. */
 static void test_a_silent_haproxy(void **state)
 {
 	struct bench *bench = *state;
-	struct account account;
+	struct availability availability;
 	begin(bench, 0);
 	say_servers(bench, 1, "UP", "UP");
 	go_on(bench, 20);
 	recorder_lost(bench->recorder, after(20), RECORDING_HAPROXY, "haproxy:lb1",
 		      "No route to host");
 	end(bench, 101);
-	scan(bench, 1, 101, &account);
-	const struct account_entity *web = account_find(&account, ACCOUNT_SERVICE, "web");
+	scan(bench, 1, 101, &availability);
+	const struct availability_entity *web =
+		availability_find(&availability, AVAILABILITY_SERVICE, "web");
 	assert_int_equal(web->known_ms, 19 * SECOND);
-	assert_int_equal(account_unknown_ms(&account, web), 81 * SECOND);
-	const struct account_unknown *unknown = web->unknown.items;
+	assert_int_equal(availability_unknown_ms(&availability, web), 81 * SECOND);
+	const struct availability_unknown *unknown = web->unknown.items;
 	assert_string_equal(unknown->cause, "haproxy:lb1 did not respond: No route to host");
 	const struct uptime_report report = {
 		.cluster = "lab",
 		.from_ms = BEGIN_MS + SECOND,
 		.to_ms = BEGIN_MS + 101 * SECOND,
-		.account = &account,
+		.availability = &availability,
 	};
 	assert_written(&report, "text", NULL, "1m 21s");
 	assert_written(&report, "text", NULL, "haproxy:lb1 did not respond: No route to host");
@@ -537,14 +550,14 @@ static void test_a_silent_haproxy(void **state)
 	assert_written(&report, "html", NULL, "haproxy:lb1 did not respond");
 	assert_written(&report, "json", NULL, "\"unknown_ms\": 81000");
 	assert_written(&report, "json", NULL, "\"not_answered\": [");
-	account_done(&account);
+	availability_done(&availability);
 }
 
 /* Unrecorded time is neither up nor down, and a source that does not answer does not count as up. */
 static void test_not_recorded(void **state)
 {
 	struct bench *bench = *state;
-	struct account account;
+	struct availability availability;
 	begin(bench, 0);
 	say_status(bench, 0, &(struct status){ .vip_on = "node1" });
 	end(bench, 100);
@@ -554,130 +567,135 @@ static void test_not_recorded(void **state)
 	recorder_lost(bench->recorder, after(1100), RECORDING_STATUS, "pacemaker", "timed out");
 	say_status(bench, 1300, &(struct status){ .vip_on = "node1" });
 	end(bench, 1400);
-	scan(bench, 0, 2000, &account);
-	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	scan(bench, 0, 2000, &availability);
+	const struct availability_entity *vip =
+		availability_find(&availability, AVAILABILITY_RESOURCE, "vip");
 	assert_int_equal(vip->outages.count, 0);
 	assert_int_equal(vip->known_ms, (100 + 100 + 100) * SECOND);
-	assert_int_equal(account.blind.count, 2);
-	const struct account_unknown *blind = account.blind.items;
+	assert_int_equal(availability.blind.count, 2);
+	const struct availability_unknown *blind = availability.blind.items;
 	assert_int_equal(blind[0].from_ms, BEGIN_MS + 100 * SECOND);
 	assert_int_equal(blind[0].to_ms, BEGIN_MS + 1000 * SECOND);
 	assert_int_equal(blind[1].from_ms, BEGIN_MS + 1400 * SECOND);
 	assert_int_equal(blind[1].to_ms, BEGIN_MS + 2000 * SECOND);
-	account_done(&account);
+	availability_done(&availability);
 }
 
-static void set(struct account *account, int64_t at_ms, enum account_state state, const char *cause)
+static void set(struct availability *availability, int64_t at_ms, enum availability_state state,
+		const char *cause)
 {
-	account_set_time(account, at_ms, 0);
-	account_set(account, ACCOUNT_RESOURCE, "vip", state, cause, NULL);
+	availability_set_time(availability, at_ms, 0);
+	availability_set(availability, AVAILABILITY_RESOURCE, "vip", state, cause, NULL);
 }
 
 /* The states miss the end of the first outage: they still show it when the next one begins. The events have both. */
 static void test_each_outage_has_its_own_cause(UNUSED void **state)
 {
-	struct account states = { 0 };
-	struct account events = { 0 };
-	set(&states, 1000, ACCOUNT_UP, NULL);
-	set(&states, 10000, ACCOUNT_PLANNED, "it was disabled");
-	set(&states, 14000, ACCOUNT_UP, NULL);
-	account_end(&states, 60000);
-	set(&events, 10000, ACCOUNT_PLANNED, "ada had disabled it");
-	set(&events, 11000, ACCOUNT_UP, NULL);
-	set(&events, 15000, ACCOUNT_DOWN, "node2 was lost");
-	set(&events, 19000, ACCOUNT_UP, NULL);
-	account_end(&events, 60000);
-	account_complete(&events, &states, &states);
-	account_correct(&states, &events, 0);
-	const struct account_entity *vip = account_find(&states, ACCOUNT_RESOURCE, "vip");
-	const struct account_outage *outages = vip->outages.items;
+	struct availability states = { 0 };
+	struct availability events = { 0 };
+	set(&states, 1000, AVAILABILITY_UP, NULL);
+	set(&states, 10000, AVAILABILITY_PLANNED, "it was disabled");
+	set(&states, 14000, AVAILABILITY_UP, NULL);
+	availability_end(&states, 60000);
+	set(&events, 10000, AVAILABILITY_PLANNED, "ada had disabled it");
+	set(&events, 11000, AVAILABILITY_UP, NULL);
+	set(&events, 15000, AVAILABILITY_DOWN, "node2 was lost");
+	set(&events, 19000, AVAILABILITY_UP, NULL);
+	availability_end(&events, 60000);
+	availability_complete(&events, &states, &states);
+	availability_correct(&states, &events, 0);
+	const struct availability_entity *vip =
+		availability_find(&states, AVAILABILITY_RESOURCE, "vip");
+	const struct availability_outage *outages = vip->outages.items;
 	assert_int_equal(vip->outages.count, 2);
 	assert_string_equal(outages[0].cause, "it was disabled");
 	assert_string_equal(outages[1].cause, "node2 was lost");
 	assert_false(outages[1].planned);
-	assert_int_equal(account_lost_ms(vip, true), 1000);
-	assert_int_equal(account_lost_ms(vip, false), 4000);
-	account_done(&states);
-	account_done(&events);
+	assert_int_equal(availability_lost_ms(vip, true), 1000);
+	assert_int_equal(availability_lost_ms(vip, false), 4000);
+	availability_done(&states);
+	availability_done(&events);
 }
 
 /* Events show an outage that goes on while nothing is recorded: that time stays unknown. */
 static void test_an_outage_in_unrecorded_time(UNUSED void **state)
 {
-	struct account states = { 0 };
-	struct account events = { 0 };
+	struct availability states = { 0 };
+	struct availability events = { 0 };
 	states.begun_ms = 1000;
-	set(&states, 1000, ACCOUNT_UP, NULL);
-	account_blind(&states, 21000);
-	account_end(&states, 81000);
-	set(&states, 81000, ACCOUNT_UP, NULL);
-	account_end(&states, 101000);
-	set(&events, 16000, ACCOUNT_DOWN, "node2 was lost");
-	set(&events, 82000, ACCOUNT_UP, NULL);
-	account_end(&events, 101000);
-	account_correct(&states, &events, 0);
-	const struct account_entity *vip = account_find(&states, ACCOUNT_RESOURCE, "vip");
-	assert_int_equal(account_lost_ms(vip, false), 66000);
+	set(&states, 1000, AVAILABILITY_UP, NULL);
+	availability_blind(&states, 21000);
+	availability_end(&states, 81000);
+	set(&states, 81000, AVAILABILITY_UP, NULL);
+	availability_end(&states, 101000);
+	set(&events, 16000, AVAILABILITY_DOWN, "node2 was lost");
+	set(&events, 82000, AVAILABILITY_UP, NULL);
+	availability_end(&events, 101000);
+	availability_correct(&states, &events, 0);
+	const struct availability_entity *vip =
+		availability_find(&states, AVAILABILITY_RESOURCE, "vip");
+	assert_int_equal(availability_lost_ms(vip, false), 66000);
 	assert_int_equal(vip->known_ms, 40000);
 	assert_int_equal(vip->up_ms, 40000 - 5000 - 1000);
-	account_done(&states);
-	account_done(&events);
+	availability_done(&states);
+	availability_done(&events);
 }
 
 /* Sets the application db and its resource vip. */
-static void set_both(struct account *account, int64_t at_ms, enum account_state application,
-		     enum account_state resource)
+static void set_both(struct availability *availability, int64_t at_ms,
+		     enum availability_state application, enum availability_state resource)
 {
-	set(account, at_ms, resource, "it failed");
-	account_set(account, ACCOUNT_APPLICATION, "db", application, "not available on any node",
-		    NULL);
-	account_set_resource(account, "db", "vip");
+	set(availability, at_ms, resource, "it failed");
+	availability_set(availability, AVAILABILITY_APPLICATION, "db", application,
+			 "not available on any node", NULL);
+	availability_set_resource(availability, "db", "vip");
 }
 
 /* The first outage is that of the resource; the second goes on after it; the application has no part in the third. */
 static void test_an_application_has_the_times_of_its_resource(UNUSED void **state)
 {
-	struct account states = { 0 };
-	struct account events = { 0 };
-	set_both(&states, 1000, ACCOUNT_UP, ACCOUNT_UP);
-	set_both(&states, 10000, ACCOUNT_DOWN, ACCOUNT_DOWN);
-	set_both(&states, 18000, ACCOUNT_UP, ACCOUNT_UP);
-	set_both(&states, 110000, ACCOUNT_DOWN, ACCOUNT_DOWN);
-	set_both(&states, 118000, ACCOUNT_DOWN, ACCOUNT_UP);
-	set_both(&states, 170000, ACCOUNT_UP, ACCOUNT_UP);
-	set_both(&states, 210000, ACCOUNT_UP, ACCOUNT_DOWN);
-	set_both(&states, 218000, ACCOUNT_UP, ACCOUNT_UP);
-	account_end(&states, 300000);
+	struct availability states = { 0 };
+	struct availability events = { 0 };
+	set_both(&states, 1000, AVAILABILITY_UP, AVAILABILITY_UP);
+	set_both(&states, 10000, AVAILABILITY_DOWN, AVAILABILITY_DOWN);
+	set_both(&states, 18000, AVAILABILITY_UP, AVAILABILITY_UP);
+	set_both(&states, 110000, AVAILABILITY_DOWN, AVAILABILITY_DOWN);
+	set_both(&states, 118000, AVAILABILITY_DOWN, AVAILABILITY_UP);
+	set_both(&states, 170000, AVAILABILITY_UP, AVAILABILITY_UP);
+	set_both(&states, 210000, AVAILABILITY_UP, AVAILABILITY_DOWN);
+	set_both(&states, 218000, AVAILABILITY_UP, AVAILABILITY_UP);
+	availability_end(&states, 300000);
 	for (int64_t at_ms = 10000; at_ms < 300000; at_ms += 100000) {
-		set(&events, at_ms, ACCOUNT_DOWN, "node2 was lost");
-		set(&events, at_ms + 14000, ACCOUNT_UP, NULL);
+		set(&events, at_ms, AVAILABILITY_DOWN, "node2 was lost");
+		set(&events, at_ms + 14000, AVAILABILITY_UP, NULL);
 	}
-	account_end(&events, 300000);
-	account_correct(&states, &events, 0);
-	const struct account_entity *db = account_find(&states, ACCOUNT_APPLICATION, "db");
+	availability_end(&events, 300000);
+	availability_correct(&states, &events, 0);
+	const struct availability_entity *db =
+		availability_find(&states, AVAILABILITY_APPLICATION, "db");
 	assert_int_equal(db->outages.count, 2);
-	assert_int_equal(account_lost_ms(db, false), 14000 + 60000);
+	assert_int_equal(availability_lost_ms(db, false), 14000 + 60000);
 	assert_int_equal(db->up_ms, db->known_ms - 14000 - 60000);
-	account_done(&states);
-	account_done(&events);
+	availability_done(&states);
+	availability_done(&events);
 }
 
 static void test_written(void **state)
 {
 	struct bench *bench = *state;
-	struct account account;
+	struct availability availability;
 	struct error err;
 	begin(bench, 0);
 	say_servers(bench, 0, "UP", "UP");
 	say_servers(bench, 100, "DOWN", "DOWN");
 	say_servers(bench, 141, "UP", "UP");
 	end(bench, 1000);
-	scan(bench, 0, 1000, &account);
+	scan(bench, 0, 1000, &availability);
 	const struct uptime_report report = {
 		.cluster = "lab",
 		.from_ms = BEGIN_MS,
 		.to_ms = BEGIN_MS + 1000 * SECOND,
-		.account = &account,
+		.availability = &availability,
 	};
 	assert_written(
 		&report, "text", NULL,
@@ -703,7 +721,7 @@ static void test_written(void **state)
 	assert_written(&judged, "html", NULL, ">missed</td><td class=\"number\">40s over<");
 	assert_written(&judged, "csv", NULL, ",0,0,0,0.000,no,1.000,41.000\r\n");
 	assert_written(&judged, "json", NULL, "\"budget_used_ms\": 41000");
-	account_done(&account);
+	availability_done(&availability);
 }
 
 int main(void)

@@ -18,7 +18,7 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "model/cluster.h"
 #include "model/names.h"
 #include "model/profile_agents.h"
@@ -65,7 +65,7 @@ struct seen_service {
 struct measured {
 	struct arena *arena;
 	struct used_services services;
-	struct account account; /* of these services */
+	struct availability availability; /* of these services */
 	struct comeback *comebacks; /* one for each */
 	struct map earlier; /* operations that are older than the action: "vip n1 start 12" */
 	int64_t read_ms; /* when the last reading began */
@@ -126,11 +126,12 @@ static struct seen_service measured_service(const struct measured *w, size_t ser
 {
 	const struct used_service *services = w->services.services.items;
 	struct seen_service seen = { .name = services[service].name };
-	const struct account_entity *entity = account_find(&w->account, ACCOUNT_SERVICE, seen.name);
+	const struct availability_entity *entity =
+		availability_find(&w->availability, AVAILABILITY_SERVICE, seen.name);
 	if (entity == NULL)
 		return seen;
-	const struct account_range lost = account_lost_range(entity);
-	seen.gone = entity->state == ACCOUNT_DOWN;
+	const struct availability_range lost = availability_lost_range(entity);
+	seen.gone = entity->state == AVAILABILITY_DOWN;
 	seen.total = (struct span){ .least_ms = lost.least_ms,
 				    .likely_ms = (lost.least_ms + lost.most_ms) / 2,
 				    .most_ms = lost.most_ms };
@@ -223,7 +224,7 @@ static bool measured_has_new_stop(const struct measured *w, const struct pcmk_hi
 
 /* Whether a service that has served on a node is seen to have stopped or failed there. */
 static bool measured_has_stopped(const struct measured *w, const struct cluster *cluster,
-				 const struct account_entity *seen)
+				 const struct availability_entity *seen)
 {
 	const struct pacemaker *p = cluster->pacemaker;
 	size_t node = seen->place == NULL ? MAP_NONE : map_get(&cluster->names, seen->place);
@@ -353,10 +354,11 @@ static struct window measured_find_end(const struct comeback *back)
 /* Updates the end of a service's last interruption. */
 static void measured_correct_end(struct measured *w, const char *name, const struct comeback *back)
 {
-	struct account_entity *entity = account_find_or_add(&w->account, ACCOUNT_SERVICE, name);
-	if (entity->state != ACCOUNT_UP || entity->outages.count == 0)
+	struct availability_entity *entity =
+		availability_find_or_add(&w->availability, AVAILABILITY_SERVICE, name);
+	if (entity->state != AVAILABILITY_UP || entity->outages.count == 0)
 		return;
-	struct account_outage *last = vec_last(&entity->outages, sizeof(*last));
+	struct availability_outage *last = vec_last(&entity->outages, sizeof(*last));
 	const struct window end = measured_find_end(back);
 	last->to_ms = MAX(end.to_ms, last->from_ms);
 	last->to_within_ms = end.to_ms - end.from_ms;
@@ -382,21 +384,21 @@ void measured_update(struct measured *w, const struct cluster *cluster, int64_t 
 	const char **possible = measured_find_servers(w, cluster, measured_may_serve, arena);
 	const struct rotation *rotations = measured_find_rotations(w, cluster, now_ms, arena);
 	measured_note_errors(w, cluster);
-	account_set_time(&w->account, window.to_ms, window.to_ms - window.from_ms);
+	availability_set_time(&w->availability, window.to_ms, window.to_ms - window.from_ms);
 	for (size_t i = 0; i < w->services.services.count; i++) {
 		const char *name = services[i].name;
-		const struct account_entity *seen =
-			account_find(&w->account, ACCOUNT_SERVICE, name);
+		const struct availability_entity *seen =
+			availability_find(&w->availability, AVAILABILITY_SERVICE, name);
 		struct comeback *back = &w->comebacks[i];
 		const bool is_up = nodes[i] != NULL;
 		/* A service that has not served yet is not interrupted. */
 		if (!is_up &&
 		    (seen == NULL || (w->reprobes && !measured_has_stopped(w, cluster, seen))))
 			continue;
-		if (!is_up && seen->state == ACCOUNT_UP)
+		if (!is_up && seen->state == AVAILABILITY_UP)
 			*back = (struct comeback){ 0 };
-		account_set(&w->account, ACCOUNT_SERVICE, name, is_up ? ACCOUNT_UP : ACCOUNT_DOWN,
-			    NULL, nodes[i]);
+		availability_set(&w->availability, AVAILABILITY_SERVICE, name,
+				 is_up ? AVAILABILITY_UP : AVAILABILITY_DOWN, NULL, nodes[i]);
 		measured_note_rotation(back, &rotations[i]);
 		measured_note_start(back, is_up, possible[i] != NULL, window);
 		measured_correct_end(w, name, back);
@@ -435,7 +437,7 @@ void measured_free(struct measured *w)
 {
 	if (w == NULL)
 		return;
-	account_done(&w->account);
+	availability_done(&w->availability);
 	map_done(&w->earlier);
 	service_free_used(&w->services);
 	arena_free(w->arena);

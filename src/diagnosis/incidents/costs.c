@@ -231,13 +231,13 @@ static void costs_charge_silent_node(struct incident_update *update, struct inci
 }
 
 /* The failed requests of one service, and the cost that gets the new ones. */
-struct cost_account {
+struct cost_total {
 	struct request_meter_tally failed;
 	int64_t counted; /* by any incident */
 	struct service_cost *payer; /* or NULL */
 };
 
-static void costs_find_payers(const struct incident_update *update, struct cost_account *accounts)
+static void costs_find_payers(const struct incident_update *update, struct cost_total *totals)
 {
 	for (size_t i = 0; i < update->count; i++) {
 		const struct incident_draft *draft = &update->drafts[i];
@@ -247,14 +247,14 @@ static void costs_find_payers(const struct incident_update *update, struct cost_
 				path_service(update->problems->path, cost->service);
 			if (service == PATH_NONE)
 				continue;
-			struct cost_account *account = &accounts[service];
+			struct cost_total *total = &totals[service];
 			/* The totals begin again with each run of holter. */
-			if (cost->counted > account->failed.total)
+			if (cost->counted > total->failed.total)
 				cost->counted = 0;
-			account->counted = MAX(account->counted, cost->counted);
+			total->counted = MAX(total->counted, cost->counted);
 			if (cost->is_failing ||
-			    (account->payer == NULL && costs_is_recent(update, draft)))
-				account->payer = cost;
+			    (total->payer == NULL && costs_is_recent(update, draft)))
+				total->payer = cost;
 		}
 	}
 }
@@ -263,27 +263,26 @@ static void costs_find_payers(const struct incident_update *update, struct cost_
 static void costs_add_requests(const struct incident_update *update)
 {
 	const struct path *path = update->problems->path;
-	struct cost_account *accounts =
-		arena_array(update->scratch, path->hops.count, sizeof(*accounts));
+	struct cost_total *totals = arena_array(update->scratch, path->hops.count, sizeof(*totals));
 	VEC_FOREACH (const uint32_t, index, &path->services) {
 		const struct request_meter_tally failed =
 			request_meters_count_failed(update->history, path_hop(path, *index)->name);
 		if (failed.total == 0)
 			continue;
 		struct request_meter_tally *sum =
-			&accounts[path_service(path, levels_name(path, *index))].failed;
+			&totals[path_service(path, levels_name(path, *index))].failed;
 		sum->total += failed.total;
 		sum->recent += failed.recent;
 	}
-	costs_find_payers(update, accounts);
+	costs_find_payers(update, totals);
 	VEC_FOREACH (const uint32_t, index, &path->services) {
-		const struct cost_account *account = &accounts[*index];
-		struct service_cost *cost = account->payer;
+		const struct cost_total *total = &totals[*index];
+		struct service_cost *cost = total->payer;
 		if (cost == NULL)
 			continue;
-		const int64_t uncounted = account->failed.total - account->counted;
-		cost->failed_requests += MIN(uncounted, account->failed.recent);
-		cost->counted = account->failed.total;
+		const int64_t uncounted = total->failed.total - total->counted;
+		cost->failed_requests += MIN(uncounted, total->failed.recent);
+		cost->counted = total->failed.total;
 	}
 }
 

@@ -89,7 +89,7 @@ struct served_proxy {
 	enum severity level; /* of the failures in that */
 	double usual; /* their usual share */
 	struct served_delay delay; /* in that series */
-	bool is_current; /* its account leaves out what came before the last change of level */
+	bool is_current; /* its rates leave out what came before the last change of level */
 };
 
 /* The requests lost in one failure mode between a reading and the last one. A frontend's include

@@ -43,7 +43,7 @@ struct uptime_scan {
 	const struct cluster_settings *cluster;
 	struct replay_state *replay_state;
 	struct silences *silences;
-	struct account *account; /* gets the samples; or NULL */
+	struct availability *availability; /* gets the samples; or NULL */
 	struct transitions_writer *writer; /* gets them otherwise */
 	int64_t from_ms;
 	int64_t to_ms;
@@ -198,8 +198,8 @@ static enum cluster_stop uptime_scan_judge_stop(const struct uptime_scan *scan, 
 static void uptime_scan_take_sample(struct uptime_scan *scan, int64_t at_ms)
 {
 	const bool is_new = uptime_scan_join(scan);
-	if (scan->account != NULL) {
-		account_update(scan->account, scan->joined, at_ms);
+	if (scan->availability != NULL) {
+		availability_update(scan->availability, scan->joined, at_ms);
 		return;
 	}
 	const bool is_rediagnosed = uptime_scan_read_diagnosis(scan);
@@ -227,8 +227,8 @@ static void uptime_scan_read_moment(struct uptime_scan *scan, int64_t at_ms)
 	}
 	if (gap == NULL || at_ms >= scan->to_ms)
 		return;
-	if (scan->account != NULL)
-		account_blind(scan->account, at_ms);
+	if (scan->availability != NULL)
+		availability_blind(scan->availability, at_ms);
 	else
 		index_transitions_write(scan->writer, NULL, at_ms);
 }
@@ -257,7 +257,7 @@ static void uptime_scan_go(void *user, int64_t at_ms)
 	}
 }
 
-/* Whether two rows are the same in everything that the account reads. */
+/* Whether two rows are the same in everything that the availability record reads. */
 static bool uptime_scan_is_same_row(const struct hap_row *x, const struct hap_row *y)
 {
 	return x->type == y->type && x->state == y->state &&
@@ -322,17 +322,18 @@ static const struct cluster_service *uptime_scan_find_roles(void *user, const ch
 }
 
 void uptime_scan_note_silences(const struct past *past, int64_t from_ms, int64_t to_ms,
-			       struct account *account)
+			       struct availability *availability)
 {
 	for (size_t i = 0; i < past->silence_count; i++) {
 		const struct past_silence *silence = &past->silences[i];
 		if (silence->source == NULL || silence->is_harmless || silence->from_ms >= to_ms ||
 		    silence->to_ms <= from_ms)
 			continue;
-		struct account_unknown *silent = vec_add(&account->silent, sizeof(*silent));
+		struct availability_unknown *silent =
+			vec_add(&availability->silent, sizeof(*silent));
 		silent->from_ms = MAX(silence->from_ms, from_ms);
 		silent->to_ms = MIN(silence->to_ms, to_ms);
-		account_format_silence(silent->cause, silence->source, silence->reason);
+		availability_format_silence(silent->cause, silence->source, silence->reason);
 	}
 }
 
@@ -377,11 +378,11 @@ static struct uptime_scan *uptime_scan_new(const struct past *past,
 
 struct uptime_scan *uptime_scan_begin(const struct past *past,
 				      const struct cluster_settings *cluster, int64_t from_ms,
-				      int64_t to_ms, struct account *account)
+				      int64_t to_ms, struct availability *availability)
 {
 	struct uptime_scan *scan = uptime_scan_new(past, cluster, from_ms, to_ms);
-	scan->account = account;
-	account->recorded = past->watched;
+	scan->availability = availability;
+	availability->recorded = past->watched;
 	return scan;
 }
 
@@ -423,8 +424,8 @@ int64_t uptime_scan_end(struct uptime_scan *scan, int64_t to_ms)
 {
 	uptime_scan_set_end(scan, to_ms);
 	uptime_scan_read_until(scan, INT64_MAX);
-	account_end(scan->account, to_ms);
-	uptime_scan_note_silences(scan->past, scan->from_ms, to_ms, scan->account);
+	availability_end(scan->availability, to_ms);
+	uptime_scan_note_silences(scan->past, scan->from_ms, to_ms, scan->availability);
 	const int64_t from_ms = scan->from_ms;
 	uptime_scan_free(scan);
 	return from_ms;

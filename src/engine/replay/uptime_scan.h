@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Diagnoses each moment of a past, for an account or an index, while a timeline is made of it. */
+/* Diagnoses each moment of a past, for an availability record or an index, while a timeline is made
+ * of it. */
 
 #pragma once
 
 #include <stdint.h>
 
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "history/timeline/state_read.h"
 
 struct cluster_settings;
@@ -18,7 +19,7 @@ struct uptime_scan;
 /* Both times are included. All arguments are borrowed until the end. */
 struct uptime_scan *uptime_scan_begin(const struct past *past,
 				      const struct cluster_settings *cluster, int64_t from_ms,
-				      int64_t to_ms, struct account *account);
+				      int64_t to_ms, struct availability *availability);
 
 /* Lets the scan follow a time line, which reads the states for both. Without it the scan reads them itself at the end. */
 struct state_watcher uptime_scan_watcher(struct uptime_scan *scan);
@@ -40,4 +41,4 @@ const struct cluster *uptime_scan_cluster(const struct uptime_scan *scan);
 
 /* Adds the times in which a source was not responding, as uptime_scan_end() does. */
 void uptime_scan_note_silences(const struct past *past, int64_t from_ms, int64_t to_ms,
-			       struct account *account);
+			       struct availability *availability);

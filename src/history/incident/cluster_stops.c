@@ -20,7 +20,7 @@
 #define KINDS_OF_RESTART \
 	(KIND(NODE_JOINED) | KIND(NEW_DC) | KIND(QUORUM_GAINED) | KIND(START) | KIND(PROMOTE))
 
-static bool cluster_stops_is_part(const struct account_stop *stop,
+static bool cluster_stops_is_part(const struct availability_stop *stop,
 				  const struct timeline_event *event)
 {
 	if (timeline_event_stops_cluster(event) ||
@@ -44,7 +44,7 @@ static bool cluster_stops_has_own_cause(const struct timeline *t,
 	       same_text(cause->resource, event->unit) || same_text(cause->node, event->node);
 }
 
-static void cluster_stops_adopt(struct timeline *t, const struct account_stop *stop)
+static void cluster_stops_adopt(struct timeline *t, const struct availability_stop *stop)
 {
 	size_t root = timeline_first_since(t, stop->shutdown_ms);
 	while (!timeline_event_stops_cluster(&t->events[root]))
@@ -57,10 +57,10 @@ static void cluster_stops_adopt(struct timeline *t, const struct account_stop *s
 	}
 }
 
-void cluster_stops_add_events(struct timeline *timeline, const struct account *states)
+void cluster_stops_add_events(struct timeline *timeline, const struct availability *states)
 {
 	struct vec added = { 0 };
-	VEC_FOREACH (const struct account_stop, stop, &states->stops)
+	VEC_FOREACH (const struct availability_stop, stop, &states->stops)
 		VEC_ADD(&added, struct timeline_event, .at_ms = stop->shutdown_ms,
 			.began_ms = stop->shutdown_ms, .within_ms = POLL_MS,
 			.kind = TIMELINE_PACEMAKER_STOPPED, .traits = TIMELINE_ALL_NODES,
@@ -70,19 +70,19 @@ void cluster_stops_add_events(struct timeline *timeline, const struct account *s
 			.source_count = 1, .cause = TIMELINE_NO_CAUSE);
 	timeline_insert(timeline, added.items, added.count);
 	vec_done(&added);
-	VEC_FOREACH (const struct account_stop, stop, &states->stops)
+	VEC_FOREACH (const struct availability_stop, stop, &states->stops)
 		cluster_stops_adopt(timeline, stop);
 }
 
-void cluster_stops_find_ends(const struct timeline *timeline, const struct account *states,
+void cluster_stops_find_ends(const struct timeline *timeline, const struct availability *states,
 			     int64_t *back)
 {
-	const struct account_stop *stops = states->stops.items;
+	const struct availability_stop *stops = states->stops.items;
 	size_t next = 0;
 	for (size_t i = 0; i < timeline->count; i++) {
 		const struct timeline_event *event = &timeline->events[i];
 		if (timeline_event_stops_cluster(event) && next < states->stops.count) {
-			const struct account_stop *stop = &stops[next++];
+			const struct availability_stop *stop = &stops[next++];
 			back[i] = stop->is_over ? stop->to_ms : CLOCK_UNKNOWN;
 		} else if (event->kind == TIMELINE_PACEMAKER_STOPPED &&
 			   event->cause != TIMELINE_NO_CAUSE &&

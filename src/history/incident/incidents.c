@@ -62,7 +62,7 @@ struct grouped {
 struct finder {
 	const struct timeline *timeline;
 	struct incidents *incidents;
-	const struct account *services; /* the states of their paths */
+	const struct availability *services; /* the states of their paths */
 	const struct incident_log *incident_log;
 	size_t *recorded; /* by its entries: the incident plus 1, or 0 */
 	/* By backend: of the events so far, the one that keeps it or a server down for longest. */
@@ -178,7 +178,7 @@ static void incident_make_episodes(struct finder *f)
 			rank = RANK_OF_FAILURES;
 			end_ms = event->at_ms + event->failures.span_ms;
 		}
-		if (event->failures.is_exact && event->failures.lost_ms >= ACCOUNT_FAILURES_MS)
+		if (event->failures.is_exact && event->failures.lost_ms >= AVAILABILITY_FAILURES_MS)
 			episode->missed =
 				episode->missed || timeline_event_is_work(&t->events[root]);
 		episode->missed = episode->missed || timeline_event_stops_cluster(event);
@@ -226,7 +226,8 @@ static size_t incident_find_near(const struct timeline *t, int64_t at_ms, int64_
 }
 
 /* Whether the outage of a service is that of a resource, which stands for all its services. */
-static bool incident_is_of_resource(const struct timeline *t, const struct account_outage *outage)
+static bool incident_is_of_resource(const struct timeline *t,
+				    const struct availability_outage *outage)
 {
 	if (outage->of_resource && !outage->is_unlogged)
 		return true;
@@ -239,8 +240,8 @@ static bool incident_is_of_resource(const struct timeline *t, const struct accou
 }
 
 /* Whether an outage has no event that explains it. Failed requests are only its symptom. */
-static bool incident_lacks_event(const struct timeline *t, const struct account *states,
-				 const struct account_outage *outage)
+static bool incident_lacks_event(const struct timeline *t, const struct availability *states,
+				 const struct availability_outage *outage)
 {
 	if (!outage->is_unlogged || outage->from_ms <= states->begun_ms ||
 	    outage->to_ms - outage->from_ms < (outage->at_most ? SUSPECTED_MS : NOTICED_MS) ||
@@ -250,11 +251,11 @@ static bool incident_lacks_event(const struct timeline *t, const struct account 
 	return trigger == TIMELINE_NO_CAUSE || incident_rank(&t->events[trigger]) < RANK_OF_FAULT;
 }
 
-void incidents_add_service_events(struct timeline *timeline, const struct account *states)
+void incidents_add_service_events(struct timeline *timeline, const struct availability *states)
 {
 	struct vec added = { 0 };
-	VEC_FOREACH (const struct account_entity, service, &states->entities) {
-		VEC_FOREACH (const struct account_outage, outage, &service->outages) {
+	VEC_FOREACH (const struct availability_entity, service, &states->entities) {
+		VEC_FOREACH (const struct availability_outage, outage, &service->outages) {
 			if (!incident_lacks_event(timeline, states, outage))
 				continue;
 			const bool is_lag = outage->at_most && !outage->open &&
@@ -273,7 +274,8 @@ void incidents_add_service_events(struct timeline *timeline, const struct accoun
 }
 
 /* The event that an outage of a service's path belongs to, or TIMELINE_NO_CAUSE. */
-static size_t incident_find_beginning(const struct timeline *t, const struct account_outage *outage)
+static size_t incident_find_beginning(const struct timeline *t,
+				      const struct availability_outage *outage)
 {
 	const size_t trigger = incident_find_trigger(t, outage->from_ms);
 	if (trigger != TIMELINE_NO_CAUSE || !outage->planned)
@@ -285,19 +287,19 @@ static size_t incident_find_beginning(const struct timeline *t, const struct acc
 /* Events do not show which HAProxy the clients use, or what a service needs. Adds the outages that only its path shows. */
 static void incident_add_path_outages(struct finder *f)
 {
-	VEC_FOREACH (const struct account_entity, service, &f->services->entities) {
-		if (service->kind != ACCOUNT_SERVICE)
+	VEC_FOREACH (const struct availability_entity, service, &f->services->entities) {
+		if (service->kind != AVAILABILITY_SERVICE)
 			continue;
-		const struct account_entity *by_events =
-			account_find(&f->incidents->account, ACCOUNT_SERVICE, service->name);
-		VEC_FOREACH (const struct account_outage, o, &service->outages) {
+		const struct availability_entity *by_events = availability_find(
+			&f->incidents->availability, AVAILABILITY_SERVICE, service->name);
+		VEC_FOREACH (const struct availability_outage, o, &service->outages) {
 			if (incident_is_of_resource(f->timeline, o) ||
-			    account_has_outage(f->services, by_events, o))
+			    availability_has_outage(f->services, by_events, o))
 				continue;
 			const size_t event = incident_find_beginning(f->timeline, o);
 			if (event == TIMELINE_NO_CAUSE)
 				continue;
-			VEC_ADD(&f->incidents->missed, struct outage, .kind = ACCOUNT_SERVICE,
+			VEC_ADD(&f->incidents->missed, struct outage, .kind = AVAILABILITY_SERVICE,
 				.name = service->name, .from_ms = o->from_ms,
 				.to_ms = o->open ? CLOCK_UNKNOWN : o->to_ms,
 				.lost_ms = o->to_ms - o->from_ms, .times = 1,
@@ -308,14 +310,14 @@ static void incident_add_path_outages(struct finder *f)
 }
 
 /* Marks the episodes in which a resource was down during an outage of a service that needs it. `resource` may be NULL. */
-static void incident_mark_needed(struct finder *f, const struct account_entity *service,
-				 const struct account_entity *resource)
+static void incident_mark_needed(struct finder *f, const struct availability_entity *service,
+				 const struct availability_entity *resource)
 {
 	if (resource == NULL)
 		return;
-	VEC_FOREACH (const struct account_outage, o, &service->outages) {
-		ACCOUNT_FOREACH_DURING (down, &resource->outages, o->from_ms - CLOCKS_MS,
-					o->to_ms + CLOCKS_MS) {
+	VEC_FOREACH (const struct availability_outage, o, &service->outages) {
+		AVAILABILITY_FOREACH_DURING (down, &resource->outages, o->from_ms - CLOCKS_MS,
+					     o->to_ms + CLOCKS_MS) {
 			if (MAX(down->to_ms - down->from_ms, o->to_ms - o->from_ms) >= NOTICED_MS)
 				f->episodes[f->incidents->groups.roots[down->event]].missed = true;
 		}
@@ -324,28 +326,29 @@ static void incident_mark_needed(struct finder *f, const struct account_entity *
 
 static void incident_mark_services(struct finder *f)
 {
-	const struct account *events = &f->incidents->account;
-	VEC_FOREACH (const struct account_entity, service, &f->services->entities) {
-		VEC_FOREACH (const struct account_need, need, &service->needs) {
-			const char *id = account_entity_at(f->services, need->resource)->name;
+	const struct availability *events = &f->incidents->availability;
+	VEC_FOREACH (const struct availability_entity, service, &f->services->entities) {
+		VEC_FOREACH (const struct availability_need, need, &service->needs) {
+			const char *id = availability_entity_at(f->services, need->resource)->name;
 			incident_mark_needed(f, service,
-					     account_find(events, ACCOUNT_RESOURCE, id));
+					     availability_find(events, AVAILABILITY_RESOURCE, id));
 			incident_mark_needed(f, service,
-					     account_find(events, ACCOUNT_PROMOTED, id));
+					     availability_find(events, AVAILABILITY_PROMOTED, id));
 		}
 	}
 }
 
-/* Lists the outages of the account, each on its own. */
+/* Lists the outages of the availability record, each on its own. */
 static void incident_list_outages(struct finder *f)
 {
-	VEC_FOREACH (const struct account_entity, entity, &f->incidents->account.entities) {
-		if (entity->kind == ACCOUNT_NODE || entity->bundle != NULL)
+	VEC_FOREACH (const struct availability_entity, entity,
+		     &f->incidents->availability.entities) {
+		if (entity->kind == AVAILABILITY_NODE || entity->bundle != NULL)
 			continue;
-		VEC_FOREACH (struct account_outage, o, &entity->outages) {
+		VEC_FOREACH (struct availability_outage, o, &entity->outages) {
 			/* The resource may have run on a node without logs. */
 			o->at_most = f->timeline->partial && o->from_within_ms != -1 &&
-				     entity->kind != ACCOUNT_SERVICE;
+				     entity->kind != AVAILABILITY_SERVICE;
 			VEC_ADD(&f->incidents->missed, struct outage, .kind = entity->kind,
 				.name = entity->name, .from_ms = o->from_ms,
 				.to_ms = o->open ? CLOCK_UNKNOWN : o->to_ms,
@@ -363,7 +366,7 @@ static void incident_add_outages(struct finder *f)
 		int64_t ms = outage->lost_ms;
 		episode->has_outage = true;
 		episode->missed = episode->missed || (ms >= PLANNED_MS && !f->timeline->partial) ||
-				  (ms >= NOTICED_MS && outage->kind == ACCOUNT_SERVICE);
+				  (ms >= NOTICED_MS && outage->kind == AVAILABILITY_SERVICE);
 		/* An outage begins with a stop, whose event is at its end. */
 		episode->from_ms = MIN(episode->from_ms, outage->from_ms);
 		episode->to_ms = MAX(episode->to_ms, outage->from_ms + ms);
@@ -398,7 +401,8 @@ static bool incident_is_fault(const struct finder *f, const struct episode *epis
 	if (episode->rank < (timeline_event_is_work(root) ? RANK_OF_FAULT : 1))
 		return false;
 	return !incident_log_covers(f->incident_log, root->at_ms) || episode->has_outage ||
-	       episode->rank >= RANK_OF_FENCING || root->failures.lost_ms >= ACCOUNT_FAILURES_MS;
+	       episode->rank >= RANK_OF_FENCING ||
+	       root->failures.lost_ms >= AVAILABILITY_FAILURES_MS;
 }
 
 static int incident_by_beginning(const void *a, const void *b)
@@ -505,11 +509,11 @@ static struct grouped *incident_find_open(const struct finder *f, const struct v
 static struct grouped *incident_find_ongoing(const struct finder *f, const struct vec *open,
 					     const struct timeline_event *root)
 {
-	const struct account_entity *service =
-		account_find(f->services, ACCOUNT_SERVICE, incident_weakened_backend(root));
+	const struct availability_entity *service = availability_find(
+		f->services, AVAILABILITY_SERVICE, incident_weakened_backend(root));
 	if (service == NULL || timeline_event_is_work(root))
 		return NULL;
-	ACCOUNT_FOREACH_DURING (outage, &service->outages, root->at_ms, root->at_ms) {
+	AVAILABILITY_FOREACH_DURING (outage, &service->outages, root->at_ms, root->at_ms) {
 		const size_t down =
 			incident_find_near(f->timeline, outage->from_ms, 0, KIND(SERVICE_DOWN), 0);
 		if (down == TIMELINE_NO_CAUSE)
@@ -669,11 +673,11 @@ static void incident_merge_outages(struct vec *missed)
 	vec_sort(missed, sizeof(*items), incident_by_length);
 }
 
-static size_t incident_count_services(const struct account *states)
+static size_t incident_count_services(const struct availability *states)
 {
 	size_t count = 0;
-	VEC_FOREACH (const struct account_entity, entity, &states->entities)
-		count += entity->kind == ACCOUNT_SERVICE && !entity->is_direct;
+	VEC_FOREACH (const struct availability_entity, entity, &states->entities)
+		count += entity->kind == AVAILABILITY_SERVICE && !entity->is_direct;
 	return count;
 }
 
@@ -688,8 +692,9 @@ static void incident_mark_addresses(const struct timeline *timeline, size_t serv
 			map_set(&addresses, event->resource, i);
 	}
 	VEC_FOREACH (struct outage, outage, missed) {
-		size_t at = outage->kind == ACCOUNT_RESOURCE ? map_get(&addresses, outage->name)
-							     : MAP_NONE;
+		size_t at = outage->kind == AVAILABILITY_RESOURCE
+				    ? map_get(&addresses, outage->name)
+				    : MAP_NONE;
 		outage->is_address = at != MAP_NONE;
 		outage->companion = at == MAP_NONE ? NULL : timeline->events[at].companion;
 		outage->services = profile_names_has_haproxy(outage->companion) ? services : 0;
@@ -926,8 +931,8 @@ static void incident_explain(const struct finder *f, struct incident *incident)
 static void incident_explain_outages(struct incidents *incidents)
 {
 	const struct timeline_event *events = incidents->timeline->events;
-	VEC_FOREACH (const struct account_entity, entity, &incidents->account.entities) {
-		VEC_FOREACH (struct account_outage, outage, &entity->outages) {
+	VEC_FOREACH (const struct availability_entity, entity, &incidents->availability.entities) {
+		VEC_FOREACH (struct availability_outage, outage, &entity->outages) {
 			size_t incident = incidents->of[outage->event];
 			size_t root = incidents->groups.roots[outage->event];
 			bool is_lost = events[outage->event].kind == TIMELINE_NODE_LOST;
@@ -941,7 +946,8 @@ static void incident_explain_outages(struct incidents *incidents)
 }
 
 struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
-				const struct account *states, const struct account *services,
+				const struct availability *states,
+				const struct availability *services,
 				const struct incident_log *incident_log)
 {
 	struct incidents incidents = { .timeline = timeline,
@@ -959,8 +965,8 @@ struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 	};
 	still_missing_find(timeline, &states->removals, incidents.back);
 	cluster_stops_find_ends(timeline, states, incidents.back);
-	outages_find(timeline, states, incidents.back, now_ms, &incidents.account);
-	account_complete(&incidents.account, states, services);
+	outages_find(timeline, states, incidents.back, now_ms, &incidents.availability);
+	availability_complete(&incidents.availability, states, services);
 	incident_list_outages(&f);
 	incident_add_path_outages(&f);
 	incident_make_episodes(&f);
@@ -986,7 +992,7 @@ struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 
 void incidents_done(struct incidents *incidents)
 {
-	account_done(&incidents->account);
+	availability_done(&incidents->availability);
 	vec_done(&incidents->missed);
 	vec_done(&incidents->brief);
 	vec_done(&incidents->found);

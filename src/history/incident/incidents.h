@@ -11,7 +11,7 @@
 #include <stdint.h>
 
 #include "base/vec.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "history/timeline/clue.h"
 #include "history/timeline/event_group.h"
 #include "model/severity.h"
@@ -24,7 +24,8 @@ struct timeline_event;
 
 /* All outages of one entity in an incident. */
 struct outage {
-	enum account_kind kind; /* ACCOUNT_SERVICE, ACCOUNT_RESOURCE or ACCOUNT_PROMOTED */
+	enum availability_kind
+		kind; /* AVAILABILITY_SERVICE, AVAILABILITY_RESOURCE or AVAILABILITY_PROMOTED */
 	const char *name;
 	int64_t from_ms;
 	int64_t to_ms; /* CLOCK_UNKNOWN: it is not over */
@@ -76,7 +77,7 @@ struct incidents {
 	int64_t *back; /* by event: see still_missing_find() */
 	const bool *
 		shown; /* by event: whether reports list it (history/incident/focus.h); NULL: all */
-	struct account account; /* of outages, by the events and the states */
+	struct availability availability; /* by the events and the states */
 	struct vec missed; /* struct outage */
 	struct vec brief; /* the same, of work that was no incident; their `incident` is its root */
 	struct vec found;
@@ -86,30 +87,31 @@ struct incidents {
 #define INCIDENT_NONE ((size_t)-1)
 
 /* Adds an event for each outage that only the states show, such as that of a hung HAProxy, so that it becomes an incident. */
-void incidents_add_service_events(struct timeline *timeline, const struct account *states);
+void incidents_add_service_events(struct timeline *timeline, const struct availability *states);
 
 /* In cluster_stops.c: adds an event for each stop of the whole cluster, as the cause of what went
  * down and came back with it. */
-void cluster_stops_add_events(struct timeline *timeline, const struct account *states);
+void cluster_stops_add_events(struct timeline *timeline, const struct availability *states);
 
 /* Corrects the result of still_missing_find() for these events. */
-void cluster_stops_find_ends(const struct timeline *timeline, const struct account *states,
+void cluster_stops_find_ends(const struct timeline *timeline, const struct availability *states,
 			     int64_t *back);
 
 /* Finds the incidents. `now_ms` is when the timeline ends. `states`: the outages that the states of the same time show. `services`: the
  * same, or those of a recording of that time, which knows the services better. Each entry of
  * `incident_log` becomes one incident, after attach_add_events(). All are borrowed. Ends with incidents_done(). */
 struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
-				const struct account *states, const struct account *services,
+				const struct availability *states,
+				const struct availability *services,
 				const struct incident_log *incident_log);
 void incidents_done(struct incidents *incidents);
 
 /* Gives each of `missed` to the incident of its event, and merges those of one entity. */
 void incidents_assign_outages(struct incidents *incidents);
 
-/* In service_outages.c: replaces the outages of services by those of a recording's final account,
- * which is borrowed. */
-void service_outages_assign(struct incidents *incidents, const struct account *account);
+/* In service_outages.c: replaces the outages of services by those of a recording's final
+ * availability record, which is borrowed. */
+void service_outages_assign(struct incidents *incidents, const struct availability *availability);
 
 /* The severity that people are shown for an event: a failure has that of its problem, see pacemaker_failure_severity(). Logs do not
  * tell which failures the cluster ignores. Scripts get event->severity. */
@@ -125,9 +127,10 @@ void still_missing_find(const struct timeline *timeline, const struct removals *
 const struct timeline_event *incident_changed_find(const struct incidents *incidents,
 						   const struct incident *incident);
 
-/* In outages.c: fills the account from the events until `now_ms`. `back`: as in struct incidents. */
-void outages_find(const struct timeline *timeline, const struct account *states,
-		  const int64_t *back, int64_t now_ms, struct account *account);
+/* In outages.c: fills the availability record from the events until `now_ms`. `back`: as in struct
+ * incidents. */
+void outages_find(const struct timeline *timeline, const struct availability *states,
+		  const int64_t *back, int64_t now_ms, struct availability *availability);
 
 /* Loops over all events of an incident, by time. */
 #define INCIDENT_EVENTS(incidents, incident, at) \

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Fills an account of outages from the events of a time line, which show where resources run and are promoted, which backends of HAProxy
- * have a server, and which nodes are there. */
+/* Fills an availability record from the events of a time line, which show where resources run and
+ * are promoted, which backends of HAProxy have a server, and which nodes are there. */
 
 #include "history/incident/incidents.h"
 
@@ -65,11 +65,11 @@ struct entity {
 
 struct walk {
 	const struct timeline *timeline;
-	const struct account *states;
+	const struct availability *states;
 	size_t removed; /* how many of their removals have been applied */
 	size_t stopped; /* likewise, of their periods with a stopped cluster */
 	size_t stop; /* the last event of such a stop, or TIMELINE_NO_CAUSE */
-	struct account *account;
+	struct availability *availability;
 	struct arena *arena; /* for the keys */
 	struct vec entities;
 	struct vec places;
@@ -159,10 +159,10 @@ static int64_t outages_within_ms(const struct timeline *t, size_t event)
 	return begun->within_ms;
 }
 
-static bool outages_is_down(const struct walk *w, enum account_kind kind, const char *name)
+static bool outages_is_down(const struct walk *w, enum availability_kind kind, const char *name)
 {
-	const struct account_entity *known = account_find(w->account, kind, name);
-	return known != NULL && known->state >= ACCOUNT_PLANNED;
+	const struct availability_entity *known = availability_find(w->availability, kind, name);
+	return known != NULL && known->state >= AVAILABILITY_PLANNED;
 }
 
 /* When a lost node had stopped responding to corosync or to a health check; 0 for any other event. */
@@ -184,32 +184,34 @@ static int64_t outages_sign_ms(struct walk *w, size_t event)
 }
 
 /* Pacemaker stops a deleted resource as an orphan, which is no outage. */
-static bool outages_is_removed(const struct walk *w, enum account_kind kind, const char *name,
+static bool outages_is_removed(const struct walk *w, enum availability_kind kind, const char *name,
 			       int64_t at_ms)
 {
-	const struct removal *removal =
-		removals_find(&w->states->removals,
-			      kind == ACCOUNT_PROMOTED ? ACCOUNT_RESOURCE : kind, name, at_ms);
+	const struct removal *removal = removals_find(
+		&w->states->removals, kind == AVAILABILITY_PROMOTED ? AVAILABILITY_RESOURCE : kind,
+		name, at_ms);
 	return removal != NULL && removal->from_ms <= at_ms && at_ms < removal->to_ms - CREATED_MS;
 }
 
 /* The first event of an outage is the one that counts. */
-static void outages_begin(struct walk *w, enum account_kind kind, const char *name, size_t event,
-			  int64_t at_ms)
+static void outages_begin(struct walk *w, enum availability_kind kind, const char *name,
+			  size_t event, int64_t at_ms)
 {
 	const struct timeline_event *why = &w->timeline->events[event];
 	if (outages_is_down(w, kind, name) ||
 	    outages_is_removed(w, kind, name, MAX(at_ms, why->at_ms)))
 		return;
-	w->account->event = event;
+	w->availability->event = event;
 	/* If a node is lost, a resource that had just started there counts as working. */
-	w->account->works_ms = why->resource == NULL ? 0 : WORKS_MS;
-	account_set_time(w->account, at_ms,
-			 kind == ACCOUNT_NODE ? why->within_ms : w->within_ms[event]);
-	account_set(w->account, kind, name,
-		    why->severity < SEVERITY_WARNING ? ACCOUNT_PLANNED : ACCOUNT_DOWN, why->text,
-		    NULL);
-	struct account_outage *outage = account_current_outage(w->account, kind, name);
+	w->availability->works_ms = why->resource == NULL ? 0 : WORKS_MS;
+	availability_set_time(w->availability, at_ms,
+			      kind == AVAILABILITY_NODE ? why->within_ms : w->within_ms[event]);
+	availability_set(w->availability, kind, name,
+			 why->severity < SEVERITY_WARNING ? AVAILABILITY_PLANNED
+							  : AVAILABILITY_DOWN,
+			 why->text, NULL);
+	struct availability_outage *outage =
+		availability_current_outage(w->availability, kind, name);
 	if (outage != NULL && outage->event == event) {
 		outage->is_assumed = (why->traits & TIMELINE_EARLIER) != 0;
 		outage->spans_stop = event == w->stop;
@@ -217,12 +219,13 @@ static void outages_begin(struct walk *w, enum account_kind kind, const char *na
 	}
 }
 
-static void outages_end(struct walk *w, enum account_kind kind, const char *name, int64_t at_ms)
+static void outages_end(struct walk *w, enum availability_kind kind, const char *name,
+			int64_t at_ms)
 {
 	if (!outages_is_down(w, kind, name))
 		return;
-	account_set_time(w->account, at_ms, 0);
-	account_set(w->account, kind, name, ACCOUNT_UP, NULL, NULL);
+	availability_set_time(w->availability, at_ms, 0);
+	availability_set(w->availability, kind, name, AVAILABILITY_UP, NULL, NULL);
 }
 
 /* Nobody can use an address without the resource that it must run with, such as HAProxy. */
@@ -239,9 +242,9 @@ static void outages_set_addresses(struct walk *w, const struct place *companion,
 			continue;
 		address->doubtful = companion->state == STATE_FAILED;
 		if (companion->state == STATE_RUNS)
-			outages_end(w, ACCOUNT_RESOURCE, address->name, at_ms);
+			outages_end(w, AVAILABILITY_RESOURCE, address->name, at_ms);
 		else
-			outages_begin(w, ACCOUNT_RESOURCE, address->name, event, at_ms);
+			outages_begin(w, AVAILABILITY_RESOURCE, address->name, event, at_ms);
 	}
 }
 
@@ -258,17 +261,17 @@ static void outages_set(struct walk *w, size_t at, enum state state, size_t even
 		t->running += !ran;
 		t->doubtful = false;
 		t->events_since_ms = MIN(t->events_since_ms, at_ms);
-		outages_end(w, ACCOUNT_RESOURCE, t->name, at_ms);
+		outages_end(w, AVAILABILITY_RESOURCE, t->name, at_ms);
 		return;
 	}
 	t->running -= ran;
 	if (place->promoted && state != STATE_FAILED) {
 		place->promoted = false;
 		if (--t->promoted == 0)
-			outages_begin(w, ACCOUNT_PROMOTED, t->name, event, at_ms);
+			outages_begin(w, AVAILABILITY_PROMOTED, t->name, event, at_ms);
 	}
 	if (ran && t->running == 0 && !(t->cloned && t->promotes)) {
-		outages_begin(w, ACCOUNT_RESOURCE, t->name, event, at_ms);
+		outages_begin(w, AVAILABILITY_RESOURCE, t->name, event, at_ms);
 		t->doubtful = state == STATE_FAILED;
 	} else if (state == STATE_OFF) {
 		t->doubtful = false;
@@ -286,9 +289,9 @@ static void outages_set_promoted(struct walk *w, size_t at, bool promoted, size_
 	place->promoted = promoted;
 	t->promoted += promoted ? 1 : (size_t)-1;
 	if (promoted)
-		outages_end(w, ACCOUNT_PROMOTED, t->name, at_ms);
+		outages_end(w, AVAILABILITY_PROMOTED, t->name, at_ms);
 	else if (t->promoted == 0)
-		outages_begin(w, ACCOUNT_PROMOTED, t->name, event, at_ms);
+		outages_begin(w, AVAILABILITY_PROMOTED, t->name, event, at_ms);
 }
 
 /* Fencing devices and the connections to remote nodes have no users. */
@@ -312,7 +315,7 @@ static void outages_each_entity(struct walk *w, size_t at, outages_step_fn *step
 			     name_is_of_bundle(name, strlen(name), event->unit);
 	if (is_part)
 		step(w, at, outages_find_entity(w, event->unit, event));
-	if (!is_part || account_find(w->states, ACCOUNT_RESOURCE, name) != NULL)
+	if (!is_part || availability_find(w->states, AVAILABILITY_RESOURCE, name) != NULL)
 		step(w, at, outages_find_entity(w, name, event));
 }
 
@@ -360,9 +363,10 @@ static void outages_infer_resource(struct walk *w, size_t at, size_t entity)
 }
 
 /* Whether a resource was deleted before the first state. */
-static bool outages_is_unlisted(const struct account *states, const char *resource)
+static bool outages_is_unlisted(const struct availability *states, const char *resource)
 {
-	return states->lists_resources && account_find(states, ACCOUNT_RESOURCE, resource) == NULL;
+	return states->lists_resources &&
+	       availability_find(states, AVAILABILITY_RESOURCE, resource) == NULL;
 }
 
 /* Finds where addresses ran before the first event: they can have run there for weeks when their HAProxy fails. */
@@ -400,9 +404,10 @@ static size_t outages_find_loss(const struct timeline *t, size_t at)
 
 /* A resource that is started or promoted because a node was lost was on that node, unless it is somewhere else. */
 static void outages_infer_from_loss(struct walk *w, const struct entity *t, size_t at,
-				    enum account_kind kind)
+				    enum availability_kind kind)
 {
-	bool anywhere = kind == ACCOUNT_PROMOTED ? t->promoted > 0 : t->running > 0 || t->cloned;
+	bool anywhere =
+		kind == AVAILABILITY_PROMOTED ? t->promoted > 0 : t->running > 0 || t->cloned;
 	size_t loss = anywhere ? TIMELINE_NO_CAUSE : outages_find_loss(w->timeline, at);
 	if (loss != TIMELINE_NO_CAUSE)
 		outages_begin(w, kind, t->name, loss, w->timeline->events[loss].at_ms);
@@ -426,19 +431,19 @@ static void outages_apply_resource(struct walk *w, size_t at, size_t entity)
 	int64_t gone_ms = outages_gone_ms(event);
 	switch (event->kind) {
 	case TIMELINE_START:
-		outages_infer_from_loss(w, t, at, ACCOUNT_RESOURCE);
+		outages_infer_from_loss(w, t, at, AVAILABILITY_RESOURCE);
 		outages_set(w, place, STATE_RUNS, at, event->at_ms);
 		break;
 	case TIMELINE_STOP: outages_set(w, place, STATE_OFF, at, gone_ms); break;
 	case TIMELINE_PROMOTE:
-		outages_infer_from_loss(w, t, at, ACCOUNT_PROMOTED);
+		outages_infer_from_loss(w, t, at, AVAILABILITY_PROMOTED);
 		outages_set_promoted(w, place, true, at, event->at_ms);
 		break;
 	case TIMELINE_DEMOTE: outages_set_promoted(w, place, false, at, gone_ms); break;
 	case TIMELINE_FAILURE:
 		/* A resource that the cluster tries to start runs nowhere. */
 		if ((event->traits & TIMELINE_DID_NOT_START) != 0 && t->running == 0 && !t->cloned)
-			outages_begin(w, ACCOUNT_RESOURCE, t->name, at, gone_ms);
+			outages_begin(w, AVAILABILITY_RESOURCE, t->name, at, gone_ms);
 		/* After a failed demotion the role is unknown. */
 		if ((event->traits & TIMELINE_NOT_DEMOTED) != 0)
 			outages_set_promoted(w, place, false, at, gone_ms);
@@ -464,9 +469,9 @@ static void outages_set_backend(struct walk *w, size_t at, enum state state, siz
 	t->failed += state == STATE_FAILED;
 	place->state = state;
 	if (t->running == 0 && t->failed > 0)
-		outages_begin(w, ACCOUNT_SERVICE, t->name, event, at_ms);
+		outages_begin(w, AVAILABILITY_SERVICE, t->name, event, at_ms);
 	else
-		outages_end(w, ACCOUNT_SERVICE, t->name, at_ms);
+		outages_end(w, AVAILABILITY_SERVICE, t->name, at_ms);
 }
 
 static bool outages_has_log(const struct timeline *t, const char *node, int64_t from_ms,
@@ -566,26 +571,27 @@ static void outages_apply_node(struct walk *w, size_t at, int64_t back_ms)
 	const struct timeline_event *event = &w->timeline->events[at];
 	if (event->kind != TIMELINE_NODE_LOST || event->node == NULL)
 		return;
-	outages_begin(w, ACCOUNT_NODE, event->node, at, event->at_ms);
+	outages_begin(w, AVAILABILITY_NODE, event->node, at, event->at_ms);
 	if (back_ms != CLOCK_UNKNOWN)
-		outages_end(w, ACCOUNT_NODE, event->node, back_ms);
+		outages_end(w, AVAILABILITY_NODE, event->node, back_ms);
 }
 
 /* The outage stays open for now, because the states may show an earlier end. */
-static void outages_cut(struct walk *w, enum account_kind kind, const struct removal *removal)
+static void outages_cut(struct walk *w, enum availability_kind kind, const struct removal *removal)
 {
-	struct account_outage *outage = account_current_outage(w->account, kind, removal->name);
+	struct availability_outage *outage =
+		availability_current_outage(w->availability, kind, removal->name);
 	if (outage == NULL)
 		return;
 	outage->until_removal = true;
-	account_set_time(w->account, removal->from_ms, 0);
-	account_set(w->account, kind, removal->name, ACCOUNT_UNKNOWN, NULL, NULL);
+	availability_set_time(w->availability, removal->from_ms, 0);
+	availability_set(w->availability, kind, removal->name, AVAILABILITY_UNKNOWN, NULL, NULL);
 }
 
 /* Takes a resource or backend off all nodes, so that nothing that happens there affects it. */
 static void outages_remove(struct walk *w, const struct removal *removal)
 {
-	const bool backend = removal->kind == ACCOUNT_SERVICE;
+	const bool backend = removal->kind == AVAILABILITY_SERVICE;
 	const size_t at = map_get(&w->entity_places, outages_entity_key(w, removal->name, backend));
 	if (at == MAP_NONE)
 		return;
@@ -599,7 +605,7 @@ static void outages_remove(struct walk *w, const struct removal *removal)
 	t->doubtful = false;
 	outages_cut(w, removal->kind, removal);
 	if (!backend)
-		outages_cut(w, ACCOUNT_PROMOTED, removal);
+		outages_cut(w, AVAILABILITY_PROMOTED, removal);
 }
 
 static void outages_apply_removals(struct walk *w, int64_t until_ms)
@@ -609,7 +615,7 @@ static void outages_apply_removals(struct walk *w, int64_t until_ms)
 		const struct removal *removal = (const struct removal *)all->items + w->removed;
 		if (removal->from_ms > until_ms)
 			return;
-		if (removal->kind == ACCOUNT_RESOURCE || removal->kind == ACCOUNT_SERVICE)
+		if (removal->kind == AVAILABILITY_RESOURCE || removal->kind == AVAILABILITY_SERVICE)
 			outages_remove(w, removal);
 	}
 }
@@ -617,24 +623,25 @@ static void outages_apply_removals(struct walk *w, int64_t until_ms)
 /* A cluster stop erases the last operations, so only the states show what went down with it. */
 static void outages_stop_resource(struct walk *w, const struct entity *t, int64_t at_ms)
 {
-	const struct account_entity *known = account_find(w->states, ACCOUNT_RESOURCE, t->name);
+	const struct availability_entity *known =
+		availability_find(w->states, AVAILABILITY_RESOURCE, t->name);
 	if (t->backend || known == NULL)
 		return;
-	const struct account_outage *seen = account_begun_by(
-		&known->outages, account_first_until(&known->outages, at_ms + 1), at_ms);
+	const struct availability_outage *seen = availability_begun_by(
+		&known->outages, availability_first_until(&known->outages, at_ms + 1), at_ms);
 	if (seen == NULL)
 		return;
 	for (size_t i = t->first_place; i != MAP_NONE; i = outages_place_at(w, i)->sibling)
 		outages_set(w, i, STATE_OFF, w->stop, at_ms);
 	/* Only its next start can end an outage whose end the states have missed. */
 	if (seen->open && seen->from_ms == at_ms)
-		outages_begin(w, t->promotes ? ACCOUNT_PROMOTED : ACCOUNT_RESOURCE, t->name,
-			      w->stop, at_ms);
+		outages_begin(w, t->promotes ? AVAILABILITY_PROMOTED : AVAILABILITY_RESOURCE,
+			      t->name, w->stop, at_ms);
 }
 
 static void outages_apply_stops(struct walk *w, int64_t until_ms)
 {
-	const struct account_unknown *periods = w->states->stopped.items;
+	const struct availability_unknown *periods = w->states->stopped.items;
 	if (w->stop == TIMELINE_NO_CAUSE)
 		return;
 	for (; w->stopped < w->states->stopped.count && periods[w->stopped].from_ms < until_ms;
@@ -648,20 +655,22 @@ static void outages_conclude(struct walk *w, const struct entity *t)
 {
 	/* The cluster did not react to the last failed monitor: nothing was unavailable. */
 	if (t->doubtful)
-		account_take_back(w->account, ACCOUNT_RESOURCE, t->name);
+		availability_take_back(w->availability, AVAILABILITY_RESOURCE, t->name);
 	/* Not each instance of a clone has events. */
 	if (t->cloned && !t->promotes)
-		account_set_events_since(w->account, ACCOUNT_RESOURCE, t->name, INT64_MAX);
+		availability_set_events_since(w->availability, AVAILABILITY_RESOURCE, t->name,
+					      INT64_MAX);
 	else if (t->events_since_ms != INT64_MAX)
-		account_set_events_since(w->account, ACCOUNT_RESOURCE, t->name, t->events_since_ms);
+		availability_set_events_since(w->availability, AVAILABILITY_RESOURCE, t->name,
+					      t->events_since_ms);
 }
 
-void outages_find(const struct timeline *timeline, const struct account *states,
-		  const int64_t *back, int64_t now_ms, struct account *account)
+void outages_find(const struct timeline *timeline, const struct availability *states,
+		  const int64_t *back, int64_t now_ms, struct availability *availability)
 {
 	struct walk w = { .timeline = timeline,
 			  .states = states,
-			  .account = account,
+			  .availability = availability,
 			  .arena = arena_new(),
 			  .stop = TIMELINE_NO_CAUSE,
 			  .loss = TIMELINE_NO_CAUSE };
@@ -670,8 +679,9 @@ void outages_find(const struct timeline *timeline, const struct account *states,
 		const struct timeline_cover *cover = &timeline->covers[i];
 		if (cover->node == NULL)
 			continue;
-		account_set_events_since(account, ACCOUNT_NODE, cover->node, cover->from_ms);
-		account->events_since_ms = MAX(account->events_since_ms, cover->from_ms);
+		availability_set_events_since(availability, AVAILABILITY_NODE, cover->node,
+					      cover->from_ms);
+		availability->events_since_ms = MAX(availability->events_since_ms, cover->from_ms);
 	}
 	outages_infer_earlier(&w);
 	w.within_ms = arena_array(w.arena, timeline->count + 1, sizeof(*w.within_ms));
@@ -690,7 +700,7 @@ void outages_find(const struct timeline *timeline, const struct account *states,
 	outages_apply_removals(&w, INT64_MAX);
 	VEC_FOREACH (const struct entity, entity, &w.entities)
 		outages_conclude(&w, entity);
-	account_end(account, now_ms);
+	availability_end(availability, now_ms);
 	vec_done(&w.entities);
 	vec_done(&w.places);
 	map_done(&w.entity_places);

@@ -32,7 +32,7 @@ static int service_outages_compare_starts(const void *a, const void *b)
 /* The main event of the incident that the recorder blamed for an outage: the last one to begin
  * before it, or else the first one after. TIMELINE_NO_CAUSE if there is none. */
 static size_t service_outages_find_recorded(const struct incidents *incidents, const char *service,
-					    const struct account_outage *outage)
+					    const struct availability_outage *outage)
 {
 	const struct incident last = { .from_ms = MIN(outage->to_ms + BEFORE_MS,
 						      outage->from_ms + AFTER_MS) };
@@ -54,14 +54,16 @@ static size_t service_outages_find_recorded(const struct incidents *incidents, c
 }
 
 /* The event of an incident that took an entity down during an outage; or TIMELINE_NO_CAUSE. */
-static size_t service_outages_find_shared(const struct incidents *incidents, enum account_kind kind,
-					  const char *name, const struct account_outage *outage)
+static size_t service_outages_find_shared(const struct incidents *incidents,
+					  enum availability_kind kind, const char *name,
+					  const struct availability_outage *outage)
 {
-	const struct account_entity *entity = account_find(&incidents->account, kind, name);
+	const struct availability_entity *entity =
+		availability_find(&incidents->availability, kind, name);
 	if (entity == NULL)
 		return TIMELINE_NO_CAUSE;
-	ACCOUNT_FOREACH_DURING (down, &entity->outages, outage->from_ms + 1,
-				MIN(outage->to_ms, outage->from_ms + AFTER_MS)) {
+	AVAILABILITY_FOREACH_DURING (down, &entity->outages, outage->from_ms + 1,
+				     MIN(outage->to_ms, outage->from_ms + AFTER_MS)) {
 		if (incidents->of[down->event] != INCIDENT_NONE)
 			return down->event;
 	}
@@ -70,7 +72,7 @@ static size_t service_outages_find_shared(const struct incidents *incidents, enu
 
 /* The first event of an incident that is about the service, or else the one closest to the start. */
 static size_t service_outages_find_near(const struct incidents *incidents, const char *service,
-					const struct account_outage *outage)
+					const struct availability_outage *outage)
 {
 	const struct timeline *t = incidents->timeline;
 	const int64_t until_ms = outage->to_ms + SLACK_MS;
@@ -96,9 +98,9 @@ static size_t service_outages_find_near(const struct incidents *incidents, const
 
 /* The event that ties an outage to its incident, or TIMELINE_NO_CAUSE. */
 static size_t service_outages_find_event(const struct incidents *incidents,
-					 const struct account *account,
-					 const struct account_entity *service,
-					 const struct account_outage *outage)
+					 const struct availability *availability,
+					 const struct availability_entity *service,
+					 const struct availability_outage *outage)
 {
 	const size_t recorded = service_outages_find_recorded(incidents, service->name, outage);
 	if (recorded != TIMELINE_NO_CAUSE)
@@ -107,13 +109,13 @@ static size_t service_outages_find_event(const struct incidents *incidents,
 	if (outage->is_unlogged && !outage->of_vip)
 		return service_outages_find_near(incidents, service->name, outage);
 	size_t first =
-		service_outages_find_shared(incidents, ACCOUNT_SERVICE, service->name, outage);
-	VEC_FOREACH (const struct account_need, need, &service->needs) {
-		const char *id = account_entity_at(account, need->resource)->name;
+		service_outages_find_shared(incidents, AVAILABILITY_SERVICE, service->name, outage);
+	VEC_FOREACH (const struct availability_need, need, &service->needs) {
+		const char *id = availability_entity_at(availability, need->resource)->name;
 		const size_t stopped =
-			service_outages_find_shared(incidents, ACCOUNT_RESOURCE, id, outage);
+			service_outages_find_shared(incidents, AVAILABILITY_RESOURCE, id, outage);
 		const size_t demoted =
-			service_outages_find_shared(incidents, ACCOUNT_PROMOTED, id, outage);
+			service_outages_find_shared(incidents, AVAILABILITY_PROMOTED, id, outage);
 		first = MIN(first, MIN(stopped, demoted));
 	}
 	return first != TIMELINE_NO_CAUSE
@@ -122,29 +124,32 @@ static size_t service_outages_find_event(const struct incidents *incidents,
 }
 
 /* Keeps those that only logs have, such as from before the recording. */
-static void service_outages_drop_replaced(struct vec *missed, const struct account *account)
+static void service_outages_drop_replaced(struct vec *missed,
+					  const struct availability *availability)
 {
 	struct outage *items = missed->items;
 	size_t kept = 0;
 	for (size_t i = 0; i < missed->count; i++) {
 		const struct outage *old = &items[i];
-		const struct account_entity *entity = account_find(account, old->kind, old->name);
-		if (entity == NULL || old->kind != ACCOUNT_SERVICE ||
-		    account_begun_by(&entity->outages,
-				     account_first_until(&entity->outages, old->from_ms),
-				     old->from_ms + old->lost_ms) == NULL)
+		const struct availability_entity *entity =
+			availability_find(availability, old->kind, old->name);
+		if (entity == NULL || old->kind != AVAILABILITY_SERVICE ||
+		    availability_begun_by(&entity->outages,
+					  availability_first_until(&entity->outages, old->from_ms),
+					  old->from_ms + old->lost_ms) == NULL)
 			items[kept++] = *old;
 	}
 	missed->count = kept;
 }
 
-static void service_outages_add(struct incidents *incidents, const struct account *account,
-				const struct account_entity *service)
+static void service_outages_add(struct incidents *incidents,
+				const struct availability *availability,
+				const struct availability_entity *service)
 {
 	size_t event = TIMELINE_NO_CAUSE;
 	int64_t ended_ms = 0;
-	VEC_FOREACH (const struct account_outage, o, &service->outages) {
-		const size_t own = service_outages_find_event(incidents, account, service, o);
+	VEC_FOREACH (const struct availability_outage, o, &service->outages) {
+		const size_t own = service_outages_find_event(incidents, availability, service, o);
 		const size_t former = event;
 		/* One that continues another needs no event of its own. */
 		if (own != TIMELINE_NO_CAUSE || o->from_ms - ended_ms > SLACK_MS)
@@ -155,9 +160,9 @@ static void service_outages_add(struct incidents *incidents, const struct accoun
 		const bool is_same = former != TIMELINE_NO_CAUSE &&
 				     incidents->of[former] == incidents->of[event];
 		/* The end of an earlier one was only not seen. */
-		const bool is_ongoing = account_is_ongoing(service, o);
-		const size_t times = is_same && account_is_continued(service, o) ? 0 : 1;
-		VEC_ADD(&incidents->missed, struct outage, .kind = ACCOUNT_SERVICE,
+		const bool is_ongoing = availability_is_ongoing(service, o);
+		const size_t times = is_same && availability_is_continued(service, o) ? 0 : 1;
+		VEC_ADD(&incidents->missed, struct outage, .kind = AVAILABILITY_SERVICE,
 			.name = service->name, .from_ms = o->from_ms,
 			.to_ms = is_ongoing ? CLOCK_UNKNOWN : o->to_ms,
 			.lost_ms = o->to_ms - o->from_ms, .times = times,
@@ -183,12 +188,12 @@ static void service_outages_extend(struct incidents *incidents)
 	}
 }
 
-void service_outages_assign(struct incidents *incidents, const struct account *account)
+void service_outages_assign(struct incidents *incidents, const struct availability *availability)
 {
-	service_outages_drop_replaced(&incidents->missed, account);
-	VEC_FOREACH (const struct account_entity, entity, &account->entities) {
-		if (entity->kind == ACCOUNT_SERVICE)
-			service_outages_add(incidents, account, entity);
+	service_outages_drop_replaced(&incidents->missed, availability);
+	VEC_FOREACH (const struct availability_entity, entity, &availability->entities) {
+		if (entity->kind == AVAILABILITY_SERVICE)
+			service_outages_add(incidents, availability, entity);
 	}
 	incidents_assign_outages(incidents);
 	service_outages_extend(incidents);

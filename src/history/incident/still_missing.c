@@ -106,7 +106,7 @@ static void still_missing_find_instances(struct walk *w)
 }
 
 /* Ends the absence that an event began, at the latest when this entity was removed. */
-static void still_missing_end_with(const struct walk *w, size_t at, enum account_kind kind,
+static void still_missing_end_with(const struct walk *w, size_t at, enum availability_kind kind,
 				   const char *name)
 {
 	const struct timeline_event *event = &w->timeline->events[at];
@@ -122,16 +122,16 @@ static void still_missing_apply_removals(const struct walk *w, size_t at)
 {
 	const struct timeline_event *events = w->timeline->events;
 	const struct timeline_event *event = &events[at];
-	still_missing_end_with(w, at, ACCOUNT_NODE, event->node);
-	still_missing_end_with(w, at, ACCOUNT_NODE, event->peer);
+	still_missing_end_with(w, at, AVAILABILITY_NODE, event->node);
+	still_missing_end_with(w, at, AVAILABILITY_NODE, event->peer);
 	if (event->backend == NULL) {
-		still_missing_end_with(w, at, ACCOUNT_RESOURCE, event->resource);
+		still_missing_end_with(w, at, AVAILABILITY_RESOURCE, event->resource);
 		return;
 	}
-	still_missing_end_with(w, at, ACCOUNT_SERVICE, event->backend);
+	still_missing_end_with(w, at, AVAILABILITY_SERVICE, event->backend);
 	/* A server that went down with its node may be left in haproxy.cfg. */
 	if (event->cause != TIMELINE_NO_CAUSE && KIND_IN(events[event->cause].kind, KINDS_LOSS))
-		still_missing_end_with(w, at, ACCOUNT_NODE, events[event->cause].node);
+		still_missing_end_with(w, at, AVAILABILITY_NODE, events[event->cause].node);
 }
 
 void still_missing_find(const struct timeline *timeline, const struct removals *removals,

@@ -114,7 +114,7 @@ char *incident_effects(const struct incidents *incidents, const struct incident 
 char *words_outage_name(const struct outage *outage, char *out, size_t size)
 {
 	snprintf(out, size, "%s%s", outage->name,
-		 outage->kind == ACCOUNT_PROMOTED ? " primary" : "");
+		 outage->kind == AVAILABILITY_PROMOTED ? " primary" : "");
 	return out;
 }
 
@@ -137,7 +137,7 @@ struct mention {
 /* Whether a mention is of services, which people know better than resources. */
 static bool words_is_of_services(const struct mention *mention)
 {
-	return mention->outage->kind == ACCOUNT_SERVICE || mention->addresses > 1;
+	return mention->outage->kind == AVAILABILITY_SERVICE || mention->addresses > 1;
 }
 
 /* Services stand first; then the longest outage. */
@@ -170,7 +170,8 @@ static struct vec words_find_services(const struct incident *incident)
 {
 	struct vec mentions = { 0 };
 	size_t count = 0;
-	while (count < incident->outage_count && incident->outages[count].kind == ACCOUNT_SERVICE)
+	while (count < incident->outage_count &&
+	       incident->outages[count].kind == AVAILABILITY_SERVICE)
 		count++;
 	for (size_t i = 0; i < count;) {
 		const struct outage *first = &incident->outages[i];

@@ -4,7 +4,7 @@
 #include "history/index/index_transitions.h"
 
 #include "base/arena.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "history/outages/sample_table.h"
 #include "history/outages/sample_take.h"
 
@@ -32,9 +32,9 @@ static void index_transitions_code_summary(struct codec *c, struct sample_summar
 
 static void index_transitions_code_entity(struct codec *c, struct sample_entity *t)
 {
-	t->kind = (enum account_kind)codec_number(c, t->kind, 0, ACCOUNT_RESOURCE);
+	t->kind = (enum availability_kind)codec_number(c, t->kind, 0, AVAILABILITY_RESOURCE);
 	t->name = codec_name(c, t->name);
-	t->state = (enum account_state)codec_number(c, t->state, 0, ACCOUNT_DOWN);
+	t->state = (enum availability_state)codec_number(c, t->state, 0, AVAILABILITY_DOWN);
 	t->traits = (unsigned)codec_number(c, t->traits, 0, UINT32_MAX);
 	t->cause = codec_text(c, t->cause);
 	t->problem = codec_text(c, t->problem);
@@ -84,7 +84,7 @@ void index_transitions_write(struct transitions_writer *writer, const struct sam
 	struct sample_summary summary = sample->summary;
 	index_transitions_code_summary(c, &summary);
 	sample_table_update(writer->table, sample);
-	for (enum account_kind kind = 0; kind < ACCOUNT_KIND_COUNT; kind++)
+	for (enum availability_kind kind = 0; kind < AVAILABILITY_KIND_COUNT; kind++)
 		sample_table_drain(writer->table, kind, index_transitions_write_entity, c);
 	codec_flag(c, false);
 }
@@ -97,7 +97,7 @@ struct bytes index_transitions_end(struct transitions_writer *writer)
 }
 
 struct playback {
-	struct account *account;
+	struct availability *availability;
 	int64_t from_ms;
 	int64_t to_ms;
 	bool has_begun;
@@ -128,9 +128,9 @@ static void index_transitions_begin(struct playback *p)
 		return;
 	p->has_begun = true;
 	if (!p->is_in_gap || p->loaded_ms == p->from_ms)
-		account_look(p->account, p->from_ms);
+		availability_look(p->availability, p->from_ms);
 	if (p->is_in_gap && p->from_ms < p->to_ms)
-		account_blind(p->account, p->from_ms);
+		availability_blind(p->availability, p->from_ms);
 }
 
 /* `sample`: NULL for a gap. */
@@ -141,13 +141,13 @@ static void index_transitions_play(struct playback *p, const struct sample *samp
 	p->is_in_gap = sample == NULL;
 	if (p->is_in_gap) {
 		if (p->has_begun && at_ms < p->to_ms)
-			account_blind(p->account, at_ms);
+			availability_blind(p->availability, at_ms);
 		return;
 	}
-	account_load(p->account, sample);
+	availability_load(p->availability, sample);
 	p->loaded_ms = at_ms;
 	if (p->has_begun)
-		account_look(p->account, at_ms);
+		availability_look(p->availability, at_ms);
 }
 
 static void index_transitions_read_period(struct playback *p, const struct index_period *period)
@@ -169,11 +169,11 @@ static void index_transitions_read_period(struct playback *p, const struct index
 }
 
 void index_transitions_read(const struct recording_index *index, int64_t from_ms, int64_t to_ms,
-			    struct account *account)
+			    struct availability *availability)
 {
-	struct playback p = { .account = account, .from_ms = from_ms, .to_ms = to_ms };
-	account->recorded = true;
-	account_load(account, &(struct sample){ .is_whole = true });
+	struct playback p = { .availability = availability, .from_ms = from_ms, .to_ms = to_ms };
+	availability->recorded = true;
+	availability_load(availability, &(struct sample){ .is_whole = true });
 	VEC_FOREACH (const struct index_period, period, &index->periods)
 		index_transitions_read_period(&p, period);
 	index_transitions_begin(&p);

@@ -9,7 +9,7 @@
 #include "history/index/codec.h"
 #include "history/index/index.h"
 
-struct account;
+struct availability;
 struct sample;
 struct sample_table;
 
@@ -26,6 +26,6 @@ void index_transitions_write(struct transitions_writer *writer, const struct sam
 /* Returns the part, and leaves the writer ready for another period. */
 struct bytes index_transitions_end(struct transitions_writer *writer);
 
-/* Adds a span to an account. Both times are included. */
+/* Adds a span to an availability record. Both times are included. */
 void index_transitions_read(const struct recording_index *index, int64_t from_ms, int64_t to_ms,
-			    struct account *account);
+			    struct availability *availability);

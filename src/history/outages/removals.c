@@ -9,11 +9,11 @@ void removals_done(struct removals *removals)
 		vec_done(history);
 	vec_done(&removals->histories);
 	vec_done(&removals->all);
-	for (size_t i = 0; i < ACCOUNT_KIND_COUNT; i++)
+	for (size_t i = 0; i < AVAILABILITY_KIND_COUNT; i++)
 		map_done(&removals->names[i]);
 }
 
-static struct removal *removals_search(const struct removals *removals, enum account_kind kind,
+static struct removal *removals_search(const struct removals *removals, enum availability_kind kind,
 				       const char *name, int64_t at_ms)
 {
 	const size_t at = map_get(&removals->names[kind], name);
@@ -34,7 +34,7 @@ static struct removal *removals_search(const struct removals *removals, enum acc
 	return low < history->count ? &all[indexes[low]] : NULL;
 }
 
-void removals_begin(struct removals *removals, enum account_kind kind, const char *name,
+void removals_begin(struct removals *removals, enum availability_kind kind, const char *name,
 		    int64_t at_ms)
 {
 	if (removals_search(removals, kind, name, at_ms) != NULL)
@@ -47,7 +47,7 @@ void removals_begin(struct removals *removals, enum account_kind kind, const cha
 	VEC_ADD(&removals->all, struct removal, kind, name, at_ms, INT64_MAX);
 }
 
-void removals_end(struct removals *removals, enum account_kind kind, const char *name,
+void removals_end(struct removals *removals, enum availability_kind kind, const char *name,
 		  int64_t at_ms)
 {
 	struct removal *current = removals_search(removals, kind, name, at_ms);
@@ -55,7 +55,7 @@ void removals_end(struct removals *removals, enum account_kind kind, const char 
 		current->to_ms = at_ms;
 }
 
-const struct removal *removals_find(const struct removals *removals, enum account_kind kind,
+const struct removal *removals_find(const struct removals *removals, enum availability_kind kind,
 				    const char *name, int64_t at_ms)
 {
 	return removals_search(removals, kind, name, at_ms);

@@ -13,7 +13,7 @@
 #include "history/outages/kinds.h"
 
 struct removal {
-	enum account_kind kind;
+	enum availability_kind kind;
 	const char *name;
 	int64_t from_ms;
 	int64_t to_ms; /* when it was configured again; else INT64_MAX */
@@ -23,17 +23,17 @@ struct removal {
 struct removals {
 	struct vec all; /* struct removal, in the order in which they began */
 	struct vec histories; /* for each name, a struct vec of indexes into `all` */
-	struct map names[ACCOUNT_KIND_COUNT]; /* to indexes into `histories` */
+	struct map names[AVAILABILITY_KIND_COUNT]; /* to indexes into `histories` */
 };
 
 void removals_done(struct removals *removals);
 
 /* Call these in the order of time; a repeated call has no effect. `name` is borrowed. */
-void removals_begin(struct removals *removals, enum account_kind kind, const char *name,
+void removals_begin(struct removals *removals, enum availability_kind kind, const char *name,
 		    int64_t at_ms);
-void removals_end(struct removals *removals, enum account_kind kind, const char *name,
+void removals_end(struct removals *removals, enum availability_kind kind, const char *name,
 		  int64_t at_ms);
 
 /* The removal that is in effect at a time, or else the next one, or NULL. `name` may be NULL. */
-const struct removal *removals_find(const struct removals *removals, enum account_kind kind,
+const struct removal *removals_find(const struct removals *removals, enum availability_kind kind,
 				    const char *name, int64_t at_ms);

@@ -3,7 +3,7 @@
 
 /* The diagnosis of one moment: the state of each service, application, node and resource, with its
  * cause. A sample depends on nothing earlier, so the index can store its changes. Whatever takes
- * history is left to the account (account_look.c). Pure. */
+ * history is left to the availability record (availability_look.c). Pure. */
 
 #pragma once
 
@@ -18,7 +18,7 @@ struct arena;
 enum sample_trait {
 	SAMPLE_GONE = 1 << 0, /* it is no longer there */
 	SAMPLE_OFFLINE = 1 << 1, /* a node that looks stopped, as it also does once it is fenced */
-	/* Services. The first five are those of struct account_outage. */
+	/* Services. The first five are those of struct availability_outage. */
 	SAMPLE_AT_MOST = 1 << 2,
 	SAMPLE_OF_RESOURCE = 1 << 3,
 	SAMPLE_UNLOGGED = 1 << 4,
@@ -64,9 +64,10 @@ struct sample_fact {
 };
 
 struct sample_entity {
-	enum account_kind kind;
+	enum availability_kind kind;
 	const char *name;
-	enum account_state state; /* ACCOUNT_MOVED: a resource is down for no visible reason */
+	enum availability_state
+		state; /* AVAILABILITY_MOVED: a resource is down for no visible reason */
 	unsigned traits; /* enum sample_trait */
 	const char *cause; /* or NULL */
 	/* Of a service that the recorder had as down; else NULL. */
@@ -79,7 +80,7 @@ struct sample_entity {
 	const char *resource;
 	int64_t since_ms; /* when a node was fenced, or a service's HAProxy last responded */
 	int64_t lasted_ms; /* how long a service's probe has been failing; else 0 */
-	uint32_t haproxy; /* as in struct account_outage */
+	uint32_t haproxy; /* as in struct availability_outage */
 	uint32_t tables; /* how many HAProxys list a backend, responding or not */
 	const struct sample_fact *facts;
 	size_t fact_count;

@@ -18,7 +18,7 @@ static const char *sample_cause_sentence(const struct problem *root, struct aren
 		said.state = "failing requests";
 		said.states = NULL;
 	}
-	return sentence_within(&said, ACCOUNT_CAUSE_SIZE - 1, arena);
+	return sentence_within(&said, AVAILABILITY_CAUSE_SIZE - 1, arena);
 }
 
 static bool sample_cause_is_proof(const struct diagnosed_service *service,

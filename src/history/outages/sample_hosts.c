@@ -103,17 +103,17 @@ void sample_hosts_read_vip(const struct sample_hosts *hosts, uint32_t vip,
 	if (seen == NULL)
 		return;
 	const bool serves =
-		service->state == ACCOUNT_UP && (service->traits & SAMPLE_IN_TRANSITION) == 0;
+		service->state == AVAILABILITY_UP && (service->traits & SAMPLE_IN_TRANSITION) == 0;
 	if (path_is_stray(hosts->path, vip) || (serves && hop->fault == FAULT_UNREADABLE))
 		service->traits |= SAMPLE_STRAY_VIP;
 	if (seen->keepalived && seen->holder != NULL)
 		service->place = seen->holder->name;
 	if (seen->holder == NULL && hosts->has_silent_host &&
-	    (service->state <= ACCOUNT_UP || hop->state == HOP_DOWN))
+	    (service->state <= AVAILABILITY_UP || hop->state == HOP_DOWN))
 		service->traits |= SAMPLE_HOLDER_SILENT;
 	if (hop->fault == FAULT_WRONG_NODE ||
-	    (service->state == ACCOUNT_UP && seen->holding == HOLDING_ONE && seen->holder != NULL &&
-	     seen->holder->node != hop->node))
+	    (service->state == AVAILABILITY_UP && seen->holding == HOLDING_ONE &&
+	     seen->holder != NULL && seen->holder->node != hop->node))
 		service->traits |= SAMPLE_VIP_MOVED;
 }
 

@@ -11,7 +11,7 @@
 #include "diagnosis/path/build.h"
 #include "diagnosis/path/needs.h"
 #include "diagnosis/wording/sentence.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "history/outages/sample_cause.h"
 #include "history/outages/sample_hosts.h"
 #include "model/bundle.h"
@@ -58,8 +58,9 @@ static void sample_services_unknown(const struct sampler *s, uint32_t service)
 		if (path_has_fault(path, haproxy, FAULT_UNREADABLE)) {
 			const struct snapshot_source *source =
 				sample_services_source(path, haproxy);
-			cause = account_format_silence(arena_alloc(s->arena, ACCOUNT_CAUSE_SIZE),
-						       source->name, source->status.reason);
+			cause = availability_format_silence(
+				arena_alloc(s->arena, AVAILABILITY_CAUSE_SIZE), source->name,
+				source->status.reason);
 		} else if (path_needed(path, link->to, HOP_BACKEND) != PATH_NONE) {
 			return;
 		} else if (cause == NULL) {
@@ -68,7 +69,7 @@ static void sample_services_unknown(const struct sampler *s, uint32_t service)
 	}
 	if (cause == NULL)
 		return;
-	s->service->state = ACCOUNT_UNKNOWN;
+	s->service->state = AVAILABILITY_UNKNOWN;
 	s->service->cause = cause;
 	sample_services_mark(s, SAMPLE_HAS_VIP, has_vip);
 }
@@ -94,7 +95,7 @@ static bool sample_services_blame_servers(const struct sampler *s, uint32_t back
 			down = s->path->cluster->proxies[server->at].row;
 	}
 	if (down == NULL) {
-		s->service->state = ACCOUNT_PLANNED;
+		s->service->state = AVAILABILITY_PLANNED;
 		s->service->cause = "all servers were in maintenance or draining";
 	} else {
 		s->service->cause = arena_printf(s->arena, "no server was left; %s: %s", down->name,
@@ -150,7 +151,7 @@ static void sample_services_blame_hop(const struct sampler *s, uint32_t index)
 {
 	const struct hop *root = path_hop(s->path, index);
 	const struct statement said = path_statement(s->path, index);
-	char cause[ACCOUNT_CAUSE_SIZE];
+	char cause[AVAILABILITY_CAUSE_SIZE];
 	sentence_print(&said, cause, sizeof(cause));
 	s->service->cause = arena_strdup(s->arena, cause);
 	sample_services_mark(s, SAMPLE_UNLOGGED, sample_services_is_unlogged(s, index));
@@ -173,7 +174,7 @@ static void sample_services_blame_hop(const struct sampler *s, uint32_t index)
 	s->service->lasted_ms = probe->failing_ms;
 }
 
-/* A stop begins no outage, since the status does not show its reason yet: account_align() dates the
+/* A stop begins no outage, since the status does not show its reason yet: availability_align() dates the
  * outage back to it. A start does, because it can follow the stop at once. Behind HAProxy, the
  * health checks show that, unless HAProxy itself is in transition and does not respond. */
 static void sample_services_in_transition(const struct sampler *s, uint32_t broken, bool is_direct)
@@ -181,15 +182,15 @@ static void sample_services_in_transition(const struct sampler *s, uint32_t brok
 	const struct hop *root = path_hop(s->path, path_root_cause(s->path, broken));
 	const uint32_t haproxy = path_find_on_chain(s->path, broken, HOP_HAPROXY);
 	s->service->traits |= SAMPLE_IN_TRANSITION;
-	s->service->state = ACCOUNT_UP;
+	s->service->state = AVAILABILITY_UP;
 	if (path_has_fault(s->path, haproxy, FAULT_STARTING) ||
 	    path_has_fault(s->path, haproxy, FAULT_STOPPING)) {
-		s->service->state = ACCOUNT_UNKNOWN;
+		s->service->state = AVAILABILITY_UNKNOWN;
 		s->service->cause = "HAProxy was starting or stopping";
 	}
 	if (root->fault != FAULT_STARTING || !is_direct)
 		return;
-	s->service->state = ACCOUNT_DOWN;
+	s->service->state = AVAILABILITY_DOWN;
 	s->service->traits |= SAMPLE_OF_RESOURCE | SAMPLE_OF_START;
 	s->service->cause = arena_printf(s->arena, "%.100s was starting", root->name);
 }
@@ -239,7 +240,8 @@ static void sample_services_down(struct sampler *s, uint32_t broken)
 	const char *address =
 		sample_services_down_resource(s, path_needed(path, vip, HOP_RESOURCE));
 	const char *resource = sample_services_down_resource(s, root);
-	s->service->state = path_is_intended(path, broken) ? ACCOUNT_PLANNED : ACCOUNT_DOWN;
+	s->service->state =
+		path_is_intended(path, broken) ? AVAILABILITY_PLANNED : AVAILABILITY_DOWN;
 	sample_services_mark(s, SAMPLE_NO_QUORUM,
 			     sample_services_lacks_quorum(path->cluster->pacemaker));
 	const bool has_backend =
@@ -330,11 +332,11 @@ static void sample_services_read_primary(const struct sampler *s, uint32_t backe
 		    server->row->numbers[HAP_SLIM] <= 0 && failing == NULL)
 			break;
 	}
-	const bool is_failing = failing != NULL && s->service->state == ACCOUNT_UP;
+	const bool is_failing = failing != NULL && s->service->state == AVAILABILITY_UP;
 	sample_services_mark(s, SAMPLE_PRIMARY_FAILING, is_failing || hop->state == HOP_DOWN);
 	if (!is_failing || passing == NULL)
 		return;
-	s->service->state = ACCOUNT_DOWN;
+	s->service->state = AVAILABILITY_DOWN;
 	s->service->traits |= SAMPLE_AT_MOST | SAMPLE_UNLOGGED;
 	s->service->cause =
 		arena_printf(s->arena, "%.70s was still in rotation while %.70s was the primary",
@@ -346,10 +348,10 @@ static void sample_services_read_primary(const struct sampler *s, uint32_t backe
 static void sample_services_read_lost_holder(const struct sampler *s, uint32_t vip)
 {
 	const char *node = path_node_name(s->path, vip);
-	if ((s->service->traits & SAMPLE_HOLDER_SILENT) == 0 || s->service->state > ACCOUNT_UP ||
-	    map_get(&s->unlinked, node) == MAP_NONE)
+	if ((s->service->traits & SAMPLE_HOLDER_SILENT) == 0 ||
+	    s->service->state > AVAILABILITY_UP || map_get(&s->unlinked, node) == MAP_NONE)
 		return;
-	s->service->state = ACCOUNT_DOWN;
+	s->service->state = AVAILABILITY_DOWN;
 	s->service->traits |= SAMPLE_AT_MOST | SAMPLE_UNLOGGED | SAMPLE_UNREACHED;
 	s->service->cause = arena_printf(s->arena, "%.100s, which had its VIP, was lost", node);
 }
@@ -393,14 +395,14 @@ static void sample_services_describe(struct sampler *s, uint32_t service, enum h
 {
 	const enum hop_state shown = path_hop(s->path, service)->state;
 	if (sample_services_is_across(s->path, service)) {
-		s->service->state = ACCOUNT_UNKNOWN;
+		s->service->state = AVAILABILITY_UNKNOWN;
 		s->service->cause = "its VIP was on the other side of a partition";
 	} else if (shown == HOP_UNKNOWN) {
 		sample_services_unknown(s, service);
 	} else if (shown == HOP_DOWN && state == HOP_UNKNOWN) {
 		/* Like an operation, this begins no outage and ends none. */
 		s->service->traits |= SAMPLE_IN_TRANSITION;
-		s->service->state = ACCOUNT_UNKNOWN;
+		s->service->state = AVAILABILITY_UNKNOWN;
 		s->service->cause = "the recorder could not determine its state";
 		sample_services_mark(s, SAMPLE_ONLY_LATE, sample_services_is_only_late(s, service));
 	} else if (shown == HOP_DOWN && state == HOP_DOWN) {
@@ -410,7 +412,7 @@ static void sample_services_describe(struct sampler *s, uint32_t service, enum h
 	}
 	sample_services_mark(s, SAMPLE_ONLY_DIAGNOSED,
 			     shown == HOP_DOWN && state != HOP_DOWN &&
-				     s->service->state <= ACCOUNT_UP);
+				     s->service->state <= AVAILABILITY_UP);
 }
 
 static void sample_services_read_diagnosis(struct sampler *s, uint32_t service)
@@ -426,9 +428,9 @@ static void sample_services_read_diagnosis(struct sampler *s, uint32_t service)
 	const struct diagnosed_service *recorded = at == MAP_NONE ? &unlisted : &listed[at];
 	const bool is_proven = sample_cause_read(s->diagnosis, recorded, s->arena, s->service);
 	sample_services_describe(s, service, recorded->state);
-	if (!is_proven || s->service->state != ACCOUNT_UP)
+	if (!is_proven || s->service->state != AVAILABILITY_UP)
 		return;
-	s->service->state = ACCOUNT_DOWN;
+	s->service->state = AVAILABILITY_DOWN;
 	s->service->traits |= SAMPLE_ONLY_DIAGNOSED | SAMPLE_UNLOGGED;
 	sample_services_mark(s, SAMPLE_UNREACHED, recorded->reach >= REACH_FULL);
 	s->service->cause = s->service->root_cause;
@@ -437,9 +439,9 @@ static void sample_services_read_diagnosis(struct sampler *s, uint32_t service)
 static void sample_services_judge(struct sampler *s, uint32_t service)
 {
 	const struct hop *hop = path_hop(s->path, service);
-	*s->service = (struct sample_entity){ .kind = ACCOUNT_SERVICE,
-					      .name = text_or(hop->name, ACCOUNT_NO_NAME),
-					      .state = ACCOUNT_UP };
+	*s->service = (struct sample_entity){ .kind = AVAILABILITY_SERVICE,
+					      .name = text_or(hop->name, AVAILABILITY_NO_NAME),
+					      .state = AVAILABILITY_UP };
 	if (s->diagnosis != NULL)
 		sample_services_read_diagnosis(s, service);
 	else
@@ -497,7 +499,7 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster,
 	if (sample_hosts_doubt_vips(&s.hosts))
 		path_solve(s.path);
 	VEC_FOREACH (const struct sample_entity, entity, &sample->entities) {
-		if (entity->kind == ACCOUNT_RESOURCE && entity->state != ACCOUNT_UP &&
+		if (entity->kind == AVAILABILITY_RESOURCE && entity->state != AVAILABILITY_UP &&
 		    (entity->traits & SAMPLE_CONTAINER) == 0)
 			map_add(&s.down, entity->name, 0);
 	}
@@ -512,8 +514,9 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster,
 		const struct cluster_service *service = &cluster->services[i];
 		if (service->purpose == PURPOSE_UNUSED &&
 		    path_service(s.path, service->backend) == PATH_NONE)
-			VEC_ADD(&sample->entities, struct sample_entity, .kind = ACCOUNT_SERVICE,
-				.name = text_or(service->backend, ACCOUNT_NO_NAME),
+			VEC_ADD(&sample->entities, struct sample_entity,
+				.kind = AVAILABILITY_SERVICE,
+				.name = text_or(service->backend, AVAILABILITY_NO_NAME),
 				.traits = SAMPLE_UNUSED);
 	}
 	vec_done(&s.needs);

@@ -112,7 +112,7 @@ static bool sample_stopped_is_down(const struct cluster *cluster, enum cluster_s
 static void sample_stopped_take_down(enum cluster_stop stop, struct sample_entity *entity)
 {
 	const bool is_planned = stop != CLUSTER_STOP_UNSEEN;
-	entity->state = is_planned ? ACCOUNT_PLANNED : ACCOUNT_DOWN;
+	entity->state = is_planned ? AVAILABILITY_PLANNED : AVAILABILITY_DOWN;
 	entity->cause = is_planned ? "the cluster was stopped" : "Pacemaker was not running";
 	entity->place = NULL;
 }
@@ -127,10 +127,10 @@ void sample_stopped_anticipate(const struct cluster *cluster, struct sample_enti
 void sample_stopped_apply(const struct cluster *cluster, enum cluster_stop stop, size_t resource,
 			  struct sample_entity *entity)
 {
-	if (stop == CLUSTER_STOP_NONE || entity->state == ACCOUNT_PLANNED ||
-	    entity->state == ACCOUNT_DOWN)
+	if (stop == CLUSTER_STOP_NONE || entity->state == AVAILABILITY_PLANNED ||
+	    entity->state == AVAILABILITY_DOWN)
 		return;
-	if (resource == CLUSTER_NONE || entity->state == ACCOUNT_MOVED ||
+	if (resource == CLUSTER_NONE || entity->state == AVAILABILITY_MOVED ||
 	    sample_stopped_is_down(cluster, stop, pcmk_unit(cluster->pacemaker, resource)))
 		sample_stopped_take_down(stop, entity);
 	else
@@ -179,7 +179,7 @@ static struct sample_entity sample_stopped_make_service(const struct hop *hop, c
 {
 	const struct sample_fact need = { .kind = SAMPLE_NEEDS, .text = resource };
 	return (struct sample_entity){
-		.kind = ACCOUNT_SERVICE,
+		.kind = AVAILABILITY_SERVICE,
 		.name = arena_strdup(arena, hop->name),
 		.traits = SAMPLE_OF_RESOURCE | SAMPLE_UNREACHED |
 			  (hop->at == PATH_NONE ? SAMPLE_DIRECT : 0),
@@ -196,7 +196,7 @@ void sample_stopped_add_services(const struct cluster *cluster, enum cluster_sto
 	struct map listed = { 0 };
 	for (size_t i = 0; i < sample->entities.count; i++) {
 		const struct sample_entity *entities = sample->entities.items;
-		if (entities[i].kind == ACCOUNT_SERVICE)
+		if (entities[i].kind == AVAILABILITY_SERVICE)
 			map_add(&listed, entities[i].name, i);
 	}
 	struct path *path = path_build_last_known(cluster);

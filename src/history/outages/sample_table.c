@@ -30,7 +30,7 @@ struct shelf {
 
 struct sample_table {
 	struct sample_summary summary;
-	struct shelf shelves[ACCOUNT_KIND_COUNT];
+	struct shelf shelves[AVAILABILITY_KIND_COUNT];
 	uint64_t turn;
 	struct arena *arena;
 	struct intern *texts;
@@ -48,7 +48,7 @@ void sample_table_free(struct sample_table *table)
 {
 	if (table == NULL)
 		return;
-	for (size_t i = 0; i < ACCOUNT_KIND_COUNT; i++) {
+	for (size_t i = 0; i < AVAILABILITY_KIND_COUNT; i++) {
 		vec_done(&table->shelves[i].slots);
 		vec_done(&table->shelves[i].pending);
 		map_done(&table->shelves[i].names);
@@ -148,7 +148,7 @@ void sample_table_update(struct sample_table *table, const struct sample *sample
 	table->turn++;
 	VEC_FOREACH (const struct sample_entity, entity, &sample->entities)
 		sample_table_put(table, *entity);
-	for (size_t i = 0; sample->is_whole && i < ACCOUNT_KIND_COUNT; i++)
+	for (size_t i = 0; sample->is_whole && i < AVAILABILITY_KIND_COUNT; i++)
 		sample_table_mark_gone(&table->shelves[i], table->turn);
 }
 
@@ -159,13 +159,13 @@ const struct sample_summary *sample_table_summary(const struct sample_table *tab
 
 void sample_table_touch(struct sample_table *table)
 {
-	for (size_t i = 0; i < ACCOUNT_KIND_COUNT; i++) {
+	for (size_t i = 0; i < AVAILABILITY_KIND_COUNT; i++) {
 		VEC_FOREACH (struct slot, slot, &table->shelves[i].slots)
 			sample_table_make_pending(&table->shelves[i], slot);
 	}
 }
 
-void sample_table_drain(struct sample_table *table, enum account_kind kind,
+void sample_table_drain(struct sample_table *table, enum availability_kind kind,
 			bool (*visit)(void *user, const struct sample_entity *entity), void *user)
 {
 	struct shelf *shelf = &table->shelves[kind];

@@ -23,5 +23,5 @@ void sample_table_touch(struct sample_table *table);
 
 /* Visits the pending entities of a kind, in the order of their first appearance. Those for which
  * `visit` returns true stay pending. */
-void sample_table_drain(struct sample_table *table, enum account_kind kind,
+void sample_table_drain(struct sample_table *table, enum availability_kind kind,
 			bool (*visit)(void *user, const struct sample_entity *entity), void *user);

@@ -10,7 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/resource_health.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "history/outages/sample_hosts.h"
 #include "history/outages/sample_services.h"
 #include "history/outages/sample_stopped.h"
@@ -18,15 +18,15 @@
 #include "model/cluster.h"
 #include "model/visibility.h"
 
-static struct sample_entity *sample_add(struct sample *sample, enum account_kind kind,
+static struct sample_entity *sample_add(struct sample *sample, enum availability_kind kind,
 					const char *name)
 {
 	VEC_ADD(&sample->entities, struct sample_entity, .kind = kind,
-		.name = text_or(name, ACCOUNT_NO_NAME), .state = ACCOUNT_UP);
+		.name = text_or(name, AVAILABILITY_NO_NAME), .state = AVAILABILITY_UP);
 	return vec_last(&sample->entities, sizeof(struct sample_entity));
 }
 
-static void sample_add_part(struct sample *sample, enum account_kind kind, const char *name)
+static void sample_add_part(struct sample *sample, enum availability_kind kind, const char *name)
 {
 	sample_add(sample, kind, name)->traits = SAMPLE_PART;
 }
@@ -42,8 +42,8 @@ static void sample_read_sources(struct sample *sample, const struct snapshot *sn
 		    visibility_has_failed(source))
 			summary->lacks_backends = true;
 		if (source->section_kind == SECTION_PACEMAKER && visibility_has_failed(source))
-			summary->unheard = account_format_silence(
-				arena_alloc(sample->arena, ACCOUNT_CAUSE_SIZE), source->name,
+			summary->unheard = availability_format_silence(
+				arena_alloc(sample->arena, AVAILABILITY_CAUSE_SIZE), source->name,
 				source->status.reason);
 	}
 }
@@ -101,49 +101,50 @@ static bool sample_is_lost(const struct pacemaker *pacemaker, const struct pcmk_
 }
 
 /* Unless the node is up, sets what follows its name in the cause. */
-static enum account_state sample_node_state(const struct pacemaker *pacemaker,
-					    const struct pcmk_node *node, const char **predicate)
+static enum availability_state sample_node_state(const struct pacemaker *pacemaker,
+						 const struct pcmk_node *node,
+						 const char **predicate)
 {
 	if (node->unclean == TRI_TRUE || node->online == TRI_FALSE) {
 		bool lost = sample_is_lost(pacemaker, node);
 		*predicate = lost ? "was lost" : "was stopped";
-		return lost ? ACCOUNT_DOWN : ACCOUNT_PLANNED;
+		return lost ? AVAILABILITY_DOWN : AVAILABILITY_PLANNED;
 	}
 	if (node->online == TRI_UNKNOWN) {
 		*predicate = "had no known state";
-		return ACCOUNT_UNKNOWN;
+		return AVAILABILITY_UNKNOWN;
 	}
 	/* When a node is stopped, its resources leave first, then Pacemaker ends: after that it looks like a node in standby. */
 	if (node->shutdown == TRI_TRUE || pcmk_is_without_pacemaker(node)) {
 		*predicate = "was stopped";
-		return ACCOUNT_PLANNED;
+		return AVAILABILITY_PLANNED;
 	}
 	if (node->standby_onfail == TRI_TRUE) {
 		*predicate = "was put in standby after a failure";
-		return ACCOUNT_DOWN;
+		return AVAILABILITY_DOWN;
 	}
 	if (node->standby == TRI_TRUE || node->pending == TRI_TRUE) {
 		*predicate = node->standby == TRI_TRUE ? "was put in standby" : "was joining";
-		return ACCOUNT_PLANNED;
+		return AVAILABILITY_PLANNED;
 	}
-	return ACCOUNT_UP;
+	return AVAILABILITY_UP;
 }
 
 static void sample_add_node(struct sample *sample, const struct pacemaker *pacemaker,
 			    const struct pcmk_node *node)
 {
 	if (node->type == PCMK_NODE_BUNDLE) {
-		sample_add_part(sample, ACCOUNT_NODE, node->name);
+		sample_add_part(sample, AVAILABILITY_NODE, node->name);
 		return;
 	}
 	const char *predicate = "";
-	struct sample_entity *entity = sample_add(sample, ACCOUNT_NODE, node->name);
+	struct sample_entity *entity = sample_add(sample, AVAILABILITY_NODE, node->name);
 	entity->state = sample_node_state(pacemaker, node, &predicate);
-	if (entity->state == ACCOUNT_UP)
+	if (entity->state == AVAILABILITY_UP)
 		return;
 	/* It names the node, because the outages of its resources have the same cause. */
 	entity->cause = arena_printf(sample->arena, "%.100s %s", entity->name, predicate);
-	if (entity->state == ACCOUNT_PLANNED && node->online == TRI_FALSE &&
+	if (entity->state == AVAILABILITY_PLANNED && node->online == TRI_FALSE &&
 	    sample_find_carrier(pacemaker, node) == SIZE_MAX) {
 		entity->traits = SAMPLE_OFFLINE;
 		entity->since_ms = pcmk_fenced_ms(pacemaker, node->name, INT64_MAX);
@@ -188,19 +189,19 @@ static void sample_explain_resource(struct sample_entity *entity, const struct c
 	const struct pacemaker *pacemaker = cluster->pacemaker;
 	struct vec facts = { 0 };
 	if (pcmk_is_kept_stopped(pacemaker, head)) {
-		entity->state = ACCOUNT_PLANNED;
+		entity->state = AVAILABILITY_PLANNED;
 		entity->cause = "it was disabled";
 		return;
 	}
 	if (sample_hosts_is_node_across(cluster, health->lost_on)) {
-		entity->state = ACCOUNT_UNKNOWN;
+		entity->state = AVAILABILITY_UNKNOWN;
 		entity->cause = "it was on the other side of a partition";
 		return;
 	}
-	entity->state = ACCOUNT_MOVED;
+	entity->state = AVAILABILITY_MOVED;
 	entity->place = health->lost_on;
 	if (health->failed_on != NULL) {
-		entity->state = ACCOUNT_DOWN;
+		entity->state = AVAILABILITY_DOWN;
 		entity->cause = arena_printf(arena, "it failed on %s", health->failed_on);
 	}
 	sample_list_failures(pacemaker, pacemaker->resources[head].id, health->failed_on, arena,
@@ -214,8 +215,8 @@ static struct sample_entity *sample_add_instances(struct sample *sample,
 						  const struct cluster *cluster, size_t head,
 						  const char *name, struct resource_health health)
 {
-	struct sample_entity *entity = sample_add(sample, ACCOUNT_RESOURCE, name);
-	/* account_align() adds the time that a start or stop takes, from the operations. */
+	struct sample_entity *entity = sample_add(sample, AVAILABILITY_RESOURCE, name);
+	/* availability_align() adds the time that a start or stop takes, from the operations. */
 	const bool is_moving = health.transition != FAULT_NONE &&
 			       !cluster_is_promotable(cluster, pcmk_unit(cluster->pacemaker, head));
 	if (!health.serves && !is_moving)
@@ -236,7 +237,7 @@ static void sample_add_resource(struct sample *sample, const struct cluster *clu
 	if (!pcmk_is_leaf(r) || cluster->resources[head].head != head || r->orphaned == TRI_TRUE)
 		return;
 	if (bundle_is_support(pacemaker, head)) {
-		sample_add_part(sample, ACCOUNT_RESOURCE, r->id);
+		sample_add_part(sample, AVAILABILITY_RESOURCE, r->id);
 		return;
 	}
 	if (!bundle_replica(pacemaker, head, &replica) || replica.container != head) {
@@ -254,17 +255,17 @@ static void sample_add_resource(struct sample *sample, const struct cluster *clu
 	container->resource = replica.name;
 }
 
-static enum account_state sample_application_state(const struct application *application)
+static enum availability_state sample_application_state(const struct application *application)
 {
 	if (application->class == APPLICATION_UNKNOWN)
-		return ACCOUNT_UNKNOWN;
+		return AVAILABILITY_UNKNOWN;
 	if (resource_health_is_serving(application) &&
 	    application->class != APPLICATION_TWO_PRIMARIES)
-		return ACCOUNT_UP;
+		return AVAILABILITY_UP;
 	if (application->class == APPLICATION_PLANNED ||
 	    application->class == APPLICATION_BY_DESIGN)
-		return ACCOUNT_PLANNED;
-	return ACCOUNT_DOWN;
+		return AVAILABILITY_PLANNED;
+	return AVAILABILITY_DOWN;
 }
 
 static void sample_add_application(struct sample *sample, const struct cluster *cluster,
@@ -272,11 +273,12 @@ static void sample_add_application(struct sample *sample, const struct cluster *
 {
 	if (application->service != NULL)
 		return;
-	struct sample_entity *entity = sample_add(
-		sample, ACCOUNT_APPLICATION, text_or(application->title, application->resource));
+	struct sample_entity *entity =
+		sample_add(sample, AVAILABILITY_APPLICATION,
+			   text_or(application->title, application->resource));
 	entity->state = sample_application_state(application);
 	entity->resource = application->resource;
-	if (entity->state != ACCOUNT_UP)
+	if (entity->state != AVAILABILITY_UP)
 		entity->cause = application->text;
 	for (size_t i = 0; i < application->node_count; i++) {
 		if (application->nodes[i].role == APPLICATION_PRIMARY)
@@ -334,7 +336,7 @@ static void sample_count_tables(struct sample *sample, const struct cluster *clu
 	struct map backends = { 0 };
 	struct map failed = { 0 };
 	for (size_t i = 0; i < sample->entities.count; i++) {
-		if (entities[i].kind == ACCOUNT_SERVICE)
+		if (entities[i].kind == AVAILABILITY_SERVICE)
 			map_add(&backends, entities[i].name, i);
 	}
 	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {

@@ -10,7 +10,8 @@
 struct cluster;
 struct diagnosis;
 
-/* `diagnosis`: the recorded one of that moment, or NULL. `is_recorded`: as struct account has it. */
+/* `diagnosis`: the recorded one of that moment, or NULL. `is_recorded`: as struct availability has
+ * it. */
 struct sample sample_take(const struct cluster *cluster, const struct diagnosis *diagnosis,
 			  enum cluster_stop stop, bool is_recorded);
 

@@ -12,13 +12,13 @@
 #include "base/mem.h"
 #include "base/text.h"
 #include "history/incident/incidents.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "history/timeline/timeline.h"
 
 static int uptime_by_kind(const void *a, const void *b)
 {
-	const struct account_entity *x = *(const struct account_entity *const *)a;
-	const struct account_entity *y = *(const struct account_entity *const *)b;
+	const struct availability_entity *x = *(const struct availability_entity *const *)a;
+	const struct availability_entity *y = *(const struct availability_entity *const *)b;
 	return x->kind != y->kind ? (x->kind < y->kind ? -1 : 1) : strcmp(x->name, y->name);
 }
 
@@ -33,13 +33,13 @@ static int uptime_by_time(const void *a, const void *b)
 	return uptime_by_kind(&x->entity, &y->entity);
 }
 
-static void uptime_add_outages(struct vec *list, const struct account_entity *entity)
+static void uptime_add_outages(struct vec *list, const struct availability_entity *entity)
 {
-	VEC_FOREACH (const struct account_outage, outage, &entity->outages)
+	VEC_FOREACH (const struct availability_outage, outage, &entity->outages)
 		VEC_ADD(list, struct uptime_period, .entity = entity, .from_ms = outage->from_ms,
 			.to_ms = outage->to_ms,
 			.how = outage->planned ? UPTIME_PLANNED : UPTIME_UNPLANNED,
-			.open = account_is_ongoing(entity, outage),
+			.open = availability_is_ongoing(entity, outage),
 			/* The begin of a node's outage, or of the first state, is often unknown. */
 			.exactness =
 				words_exactness(MAX(outage->from_within_ms, 0), outage->at_most),
@@ -48,28 +48,28 @@ static void uptime_add_outages(struct vec *list, const struct account_entity *en
 
 /* `cause`: NULL takes that of each span. */
 static void uptime_add_unknown(struct vec *list, const struct vec *unknown,
-			       const struct account_entity *entity, const char *cause)
+			       const struct availability_entity *entity, const char *cause)
 {
-	VEC_FOREACH (const struct account_unknown, span, unknown)
+	VEC_FOREACH (const struct availability_unknown, span, unknown)
 		VEC_ADD(list, struct uptime_period, .entity = entity, .from_ms = span->from_ms,
 			.to_ms = span->to_ms, .how = UPTIME_UNKNOWN,
 			.cause = text_or(cause, span->cause));
 }
 
-static void uptime_add_silences(struct vec *list, const struct account *account)
+static void uptime_add_silences(struct vec *list, const struct availability *availability)
 {
-	VEC_FOREACH (const struct account_unknown, silence, &account->silent) {
+	VEC_FOREACH (const struct availability_unknown, silence, &availability->silent) {
 		struct vec parts = { 0 };
-		account_subtract(silence, &account->stopped, &parts);
+		availability_subtract(silence, &availability->stopped, &parts);
 		uptime_add_unknown(list, &parts, NULL, silence->cause);
 		vec_done(&parts);
 	}
 }
 
-struct vec uptime_list_periods(const struct account *account, unsigned kinds)
+struct vec uptime_list_periods(const struct availability *availability, unsigned kinds)
 {
 	struct vec list = { 0 };
-	VEC_FOREACH (const struct account_entity, entity, &account->entities) {
+	VEC_FOREACH (const struct availability_entity, entity, &availability->entities) {
 		if (entity->bundle != NULL && (kinds & PERIOD_CONTAINERS) == 0)
 			continue;
 		if (kinds & PERIOD_OUTAGE)
@@ -78,19 +78,20 @@ struct vec uptime_list_periods(const struct account *account, unsigned kinds)
 			uptime_add_unknown(&list, &entity->unknown, entity, NULL);
 	}
 	if (kinds & PERIOD_NOT_RECORDED)
-		uptime_add_unknown(&list, &account->blind, NULL, "nothing was recorded");
+		uptime_add_unknown(&list, &availability->blind, NULL, "nothing was recorded");
 	if (kinds & PERIOD_NO_ANSWER)
-		uptime_add_silences(&list, account);
+		uptime_add_silences(&list, availability);
 	vec_sort(&list, sizeof(struct uptime_period), uptime_by_time);
 	return list;
 }
 
-const struct account_entity **uptime_list_rows(const struct account *account, size_t *count)
+const struct availability_entity **uptime_list_rows(const struct availability *availability,
+						    size_t *count)
 {
-	const struct account_entity **list =
-		xcalloc(account->entities.count, sizeof(const struct account_entity *));
+	const struct availability_entity **list =
+		xcalloc(availability->entities.count, sizeof(const struct availability_entity *));
 	*count = 0;
-	VEC_FOREACH (const struct account_entity, entity, &account->entities) {
+	VEC_FOREACH (const struct availability_entity, entity, &availability->entities) {
 		if (entity->known_ms > 0 || entity->outages.count > 0 || entity->unknown.count > 0)
 			list[(*count)++] = entity;
 	}
@@ -98,10 +99,11 @@ const struct account_entity **uptime_list_rows(const struct account *account, si
 	return list;
 }
 
-const struct account_entity **uptime_list_entities(const struct account *account, size_t *count)
+const struct availability_entity **uptime_list_entities(const struct availability *availability,
+							size_t *count)
 {
 	size_t all;
-	const struct account_entity **list = uptime_list_rows(account, &all);
+	const struct availability_entity **list = uptime_list_rows(availability, &all);
 	*count = 0;
 	for (size_t i = 0; i < all; i++) {
 		if (list[i]->bundle == NULL)
@@ -110,7 +112,7 @@ const struct account_entity **uptime_list_entities(const struct account *account
 	return list;
 }
 
-int64_t uptime_available_ppm(const struct account_entity *entity)
+int64_t uptime_available_ppm(const struct availability_entity *entity)
 {
 	const int64_t all = UPTIME_ALL_PPM;
 	if (entity->known_ms <= 0)
@@ -119,14 +121,14 @@ int64_t uptime_available_ppm(const struct account_entity *entity)
 	return ppm == all && entity->outages.count > 0 ? all - 1 : ppm;
 }
 
-char *uptime_available(const struct account_entity *entity, char out[static 48])
+char *uptime_available(const struct availability_entity *entity, char out[static 48])
 {
 	return uptime_percent(uptime_available_ppm(entity), out);
 }
 
-int64_t uptime_estimate_unreached(const struct account_entity *entity)
+int64_t uptime_estimate_unreached(const struct availability_entity *entity)
 {
-	const int64_t unreached_ms = account_unreached_ms(entity);
+	const int64_t unreached_ms = availability_unreached_ms(entity);
 	const int64_t reached_ms = entity->known_ms - unreached_ms;
 	if (reached_ms <= 0)
 		return 0;
@@ -136,7 +138,7 @@ int64_t uptime_estimate_unreached(const struct account_entity *entity)
 	return (int64_t)MIN(count, (double)room);
 }
 
-int64_t uptime_served_ppm(const struct account_entity *entity)
+int64_t uptime_served_ppm(const struct availability_entity *entity)
 {
 	if (entity->requests <= 0)
 		return -1;
@@ -147,9 +149,9 @@ int64_t uptime_served_ppm(const struct account_entity *entity)
 	return MIN((int64_t)((double)served * UPTIME_ALL_PPM / (double)all), UPTIME_ALL_PPM - 1);
 }
 
-bool uptime_has_requests(const struct account *account)
+bool uptime_has_requests(const struct availability *availability)
 {
-	VEC_FOREACH (const struct account_entity, entity, &account->entities) {
+	VEC_FOREACH (const struct availability_entity, entity, &availability->entities) {
 		if (entity->requests > 0)
 			return true;
 	}
@@ -164,16 +166,16 @@ char *uptime_percent(int64_t ppm, char out[static 48])
 	return out;
 }
 
-size_t uptime_count_planned(const struct account_entity *entity, bool planned)
+size_t uptime_count_planned(const struct availability_entity *entity, bool planned)
 {
 	size_t count = 0;
-	VEC_FOREACH (const struct account_outage, outage, &entity->outages)
+	VEC_FOREACH (const struct availability_outage, outage, &entity->outages)
 		count += outage->planned == planned;
 	return count;
 }
 
 /* The lower of its two figures. Without data, it is above all others. */
-static uint64_t uptime_rank(const struct account_entity *entity)
+static uint64_t uptime_rank(const struct availability_entity *entity)
 {
 	if (entity->known_ms <= 0)
 		return UINT64_MAX;
@@ -182,33 +184,35 @@ static uint64_t uptime_rank(const struct account_entity *entity)
 
 static int uptime_by_availability(const void *a, const void *b)
 {
-	const uint64_t x = uptime_rank(*(const struct account_entity *const *)a);
-	const uint64_t y = uptime_rank(*(const struct account_entity *const *)b);
+	const uint64_t x = uptime_rank(*(const struct availability_entity *const *)a);
+	const uint64_t y = uptime_rank(*(const struct availability_entity *const *)b);
 	if (x == y)
 		return uptime_by_kind(a, b);
 	return x < y ? -1 : 1;
 }
 
-const struct account_entity **uptime_list_services(const struct account *account, size_t *count)
+const struct availability_entity **uptime_list_services(const struct availability *availability,
+							size_t *count)
 {
 	size_t all;
-	const struct account_entity **list = uptime_list_entities(account, &all);
-	const bool has_backends = all > 0 && list[0]->kind == ACCOUNT_SERVICE;
+	const struct availability_entity **list = uptime_list_entities(availability, &all);
+	const bool has_backends = all > 0 && list[0]->kind == AVAILABILITY_SERVICE;
 	*count = 0;
 	for (size_t i = 0; i < all; i++) {
-		if (has_backends ? list[i]->kind == ACCOUNT_SERVICE : list[i]->kind != ACCOUNT_NODE)
+		if (has_backends ? list[i]->kind == AVAILABILITY_SERVICE
+				 : list[i]->kind != AVAILABILITY_NODE)
 			list[(*count)++] = list[i];
 	}
 	qsort(list, *count, sizeof(*list), uptime_by_availability);
 	return list;
 }
 
-int64_t uptime_longest_ms(const struct account_entity *entity)
+int64_t uptime_longest_ms(const struct availability_entity *entity)
 {
 	int64_t longest_ms = 0;
 	int64_t lasted_ms = 0;
-	VEC_FOREACH (const struct account_outage, outage, &entity->outages) {
-		if (!account_is_continued(entity, outage))
+	VEC_FOREACH (const struct availability_outage, outage, &entity->outages) {
+		if (!availability_is_continued(entity, outage))
 			lasted_ms = 0;
 		lasted_ms += outage->to_ms - outage->from_ms;
 		if (!outage->planned)
@@ -223,7 +227,8 @@ static int64_t uptime_scale(int64_t whole, int64_t ppm)
 	return whole / UPTIME_ALL_PPM * ppm + whole % UPTIME_ALL_PPM * ppm / UPTIME_ALL_PPM;
 }
 
-struct uptime_budget uptime_find_budget(const struct account_entity *entity, int64_t target_ppm)
+struct uptime_budget uptime_find_budget(const struct availability_entity *entity,
+					int64_t target_ppm)
 {
 	struct uptime_budget budget = { .met = TRI_UNKNOWN, .allowed_ms = -1, .used_ms = -1 };
 	if (target_ppm == 0 || entity->known_ms <= 0)
@@ -241,7 +246,7 @@ struct uptime_budget uptime_find_budget(const struct account_entity *entity, int
 	const bool is_met = budget.used_ms <= budget.allowed_ms && budget.excess_failures == 0;
 	budget.met = is_met ? TRI_TRUE : TRI_FALSE;
 	/* Planned downtime accounts for at most the requests of its time. */
-	const int64_t planned_ms = account_lost_ms(entity, true);
+	const int64_t planned_ms = availability_lost_ms(entity, true);
 	const double planned_requests =
 		(double)requests * (double)planned_ms / (double)entity->known_ms;
 	budget.missed_by_plan = budget.used_ms > budget.allowed_ms &&

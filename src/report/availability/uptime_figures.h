@@ -14,8 +14,8 @@
 
 #define UPTIME_ALL_PPM 1000000
 
-struct account;
-struct account_entity;
+struct availability;
+struct availability_entity;
 struct arena;
 struct incident;
 struct incidents;
@@ -32,7 +32,7 @@ struct uptime_report {
 	int64_t month_from_ms;
 	int64_t month_to_ms;
 	int64_t target_ppm; /* the availability objective; 0: none */
-	const struct account *account; /* after account_end() */
+	const struct availability *availability; /* after availability_end() */
 	const struct incidents *incidents; /* of this time; NULL: not searched for */
 	const struct timeline *timeline; /* tells when many requests failed; or NULL */
 	struct vec actions; /* struct audit_action: the actions with holter in this time */
@@ -43,7 +43,7 @@ struct uptime_report {
 
 /* A time in which an entity was interrupted, or its state is unknown. */
 struct uptime_period {
-	const struct account_entity *entity; /* NULL: all entities */
+	const struct availability_entity *entity; /* NULL: all entities */
 	int64_t from_ms;
 	int64_t to_ms;
 	enum { UPTIME_UNPLANNED = 0, UPTIME_PLANNED, UPTIME_UNKNOWN } how;
@@ -61,43 +61,46 @@ enum {
 };
 
 /* Returns the periods of some kinds (PERIOD_…) in the order of time. The caller calls vec_done(). */
-struct vec uptime_list_periods(const struct account *account, unsigned kinds);
+struct vec uptime_list_periods(const struct availability *availability, unsigned kinds);
 
 /* Returns the entities in the order of a report, without those that never existed. The caller
  * frees. */
-const struct account_entity **uptime_list_rows(const struct account *account, size_t *count);
+const struct availability_entity **uptime_list_rows(const struct availability *availability,
+						    size_t *count);
 
 /* The same for people, to whom a bundle stands for its containers. */
-const struct account_entity **uptime_list_entities(const struct account *account, size_t *count);
+const struct availability_entity **uptime_list_entities(const struct availability *availability,
+							size_t *count);
 
 /* The same for what clients use, the worst by time or by requests first: HAProxy's backends, or without any, applications and resources. */
-const struct account_entity **uptime_list_services(const struct account *account, size_t *count);
+const struct availability_entity **uptime_list_services(const struct availability *availability,
+							size_t *count);
 
 /* Returns the availability in millionths of the time in which the entity's state is known; -1:
  * there is no such time. With an interruption, it is never all of it. */
-int64_t uptime_available_ppm(const struct account_entity *entity);
+int64_t uptime_available_ppm(const struct availability_entity *entity);
 
 /* The same as a percentage; "" if unknown. */
-char *uptime_available(const struct account_entity *entity, char out[static 48]);
+char *uptime_available(const struct availability_entity *entity, char out[static 48]);
 
 /* An estimate of the requests that never reached a service's backend: as many as it usually got in
  * such a time. */
-int64_t uptime_estimate_unreached(const struct account_entity *entity);
+int64_t uptime_estimate_unreached(const struct availability_entity *entity);
 
 /* The share of all its requests, also of those, that were served, in millionths; -1: none were
  * counted. */
-int64_t uptime_served_ppm(const struct account_entity *entity);
+int64_t uptime_served_ppm(const struct availability_entity *entity);
 
 /* Millionths as a percentage; "" for -1. */
 char *uptime_percent(int64_t ppm, char out[static 48]);
 
 /* Whether the requests of any service were counted. */
-bool uptime_has_requests(const struct account *account);
+bool uptime_has_requests(const struct availability *availability);
 
-size_t uptime_count_planned(const struct account_entity *entity, bool planned);
+size_t uptime_count_planned(const struct availability_entity *entity, bool planned);
 
 /* The longest unplanned outage; 0: there was none. */
-int64_t uptime_longest_ms(const struct account_entity *entity);
+int64_t uptime_longest_ms(const struct availability_entity *entity);
 
 /* The downtime that a target allows in the time in which an entity's state is known. Planned
  * downtime counts, as it does for the availability. The share of requests served must reach the
@@ -111,7 +114,8 @@ struct uptime_budget {
 	bool missed_by_plan; /* it would be met without the planned downtime */
 };
 
-struct uptime_budget uptime_find_budget(const struct account_entity *entity, int64_t target_ppm);
+struct uptime_budget uptime_find_budget(const struct availability_entity *entity,
+					int64_t target_ppm);
 
 /* Returns the next planned or unplanned incident from index `at` on, or NULL. */
 const struct incident *uptime_next_incident(const struct uptime_report *report, bool planned,

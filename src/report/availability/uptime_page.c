@@ -12,7 +12,7 @@
 #include "base/text.h"
 #include "base/zone.h"
 #include "history/incident/incidents.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "history/timeline/audit_read.h"
 #include "history/timeline/timeline.h"
 #include "report/availability/uptime_words.h"
@@ -163,16 +163,16 @@ static void uptime_page_rect(FILE *out, enum step step, int x, int width)
 }
 
 static void uptime_page_timeline(const struct uptime_page *page,
-				 const struct account_entity *entity)
+				 const struct availability_entity *entity)
 {
 	const struct uptime_report *report = page->report;
-	const struct account *account = report->account;
+	const struct availability *availability = report->availability;
 	enum step steps[STEPS] = { STEP_UP };
-	VEC_FOREACH (const struct account_unknown, span, &account->blind)
+	VEC_FOREACH (const struct availability_unknown, span, &availability->blind)
 		uptime_page_mark(report, steps, span->from_ms, span->to_ms, STEP_UNKNOWN);
-	VEC_FOREACH (const struct account_unknown, span, &entity->unknown)
+	VEC_FOREACH (const struct availability_unknown, span, &entity->unknown)
 		uptime_page_mark(report, steps, span->from_ms, span->to_ms, STEP_UNKNOWN);
-	VEC_FOREACH (const struct account_outage, outage, &entity->outages)
+	VEC_FOREACH (const struct availability_outage, outage, &entity->outages)
 		uptime_page_mark(report, steps, outage->from_ms, outage->to_ms,
 				 outage->planned ? STEP_PLANNED : STEP_DOWN);
 	/* It may have been added or removed in the period. */
@@ -225,20 +225,22 @@ static void uptime_page_begin_entities(const struct uptime_page *page, const cha
 }
 
 /* Writes the cells behind the name. */
-static void uptime_page_figures(const struct uptime_page *page, const struct account_entity *entity)
+static void uptime_page_figures(const struct uptime_page *page,
+				const struct availability_entity *entity)
 {
 	uptime_page_cell(page, "number name", uptime_words_available(entity, page->arena));
 	uptime_page_timeline(page, entity);
-	uptime_page_duration(page, account_lost_ms(entity, false));
+	uptime_page_duration(page, availability_lost_ms(entity, false));
 	uptime_page_duration(page, uptime_longest_ms(entity));
-	uptime_page_duration(page, account_lost_ms(entity, true));
+	uptime_page_duration(page, availability_lost_ms(entity, true));
 }
 
 static void uptime_page_service_table(const struct uptime_page *page,
-				      const struct account_entity *const *services, size_t count)
+				      const struct availability_entity *const *services,
+				      size_t count)
 {
 	const int64_t target_ppm = page->report->target_ppm;
-	const bool has_requests = uptime_has_requests(page->report->account);
+	const bool has_requests = uptime_has_requests(page->report->availability);
 	const char *served = has_requests ? "<th class=\"number\">Requests served</th>" : "";
 	const char *target =
 		target_ppm > 0 ? "<th>Target</th><th class=\"number\">Error budget</th>" : "";
@@ -264,8 +266,8 @@ static void uptime_page_service_table(const struct uptime_page *page,
 static void uptime_page_services(const struct uptime_page *page)
 {
 	size_t count;
-	const struct account_entity **services =
-		uptime_list_services(page->report->account, &count);
+	const struct availability_entity **services =
+		uptime_list_services(page->report->availability, &count);
 	if (count > 0) {
 		fputs("<h2>Services</h2>\n", page->out);
 		uptime_page_service_table(page, services, MIN(count, SERVICES_MOST));
@@ -285,9 +287,9 @@ static void uptime_page_components(const struct uptime_page *page)
 {
 	size_t count;
 	size_t first = 0;
-	const struct account_entity **entities =
-		uptime_list_entities(page->report->account, &count);
-	while (first < count && entities[first]->kind == ACCOUNT_SERVICE)
+	const struct availability_entity **entities =
+		uptime_list_entities(page->report->availability, &count);
+	while (first < count && entities[first]->kind == AVAILABILITY_SERVICE)
 		first++;
 	if (first < count) {
 		uptime_page_begin_fold(page, "Components", count - first);
@@ -297,7 +299,7 @@ static void uptime_page_components(const struct uptime_page *page)
 	}
 	for (size_t i = first; i < count; i++) {
 		fprintf(page->out, "<tr><td><span class=\"dim\">%s</span> ",
-			account_kind_word(entities[i]->kind));
+			availability_kind_word(entities[i]->kind));
 		html_between(page->out, "", entities[i]->name, "</td>");
 		uptime_page_figures(page, entities[i]);
 		fprintf(page->out,
@@ -396,7 +398,7 @@ static void uptime_page_incidents(const struct uptime_page *page, bool planned)
 
 static void uptime_page_periods(const struct uptime_page *page, const char *title, unsigned kinds)
 {
-	struct vec list = uptime_list_periods(page->report->account, kinds);
+	struct vec list = uptime_list_periods(page->report->availability, kinds);
 	if (list.count == 0)
 		return;
 	uptime_page_begin_fold(page, title, list.count);
@@ -470,7 +472,7 @@ static void uptime_page_footer(const struct uptime_page *page)
 	      "planned downtime counts against it. An incident lasts until everything has "
 	      "recovered.",
 	      page->out);
-	if (uptime_has_requests(report->account))
+	if (uptime_has_requests(report->availability))
 		fputs(" A target applies to both shares.", page->out);
 	html_between(page->out, " ", uptime_words_limits, "");
 	if (zone != NULL)

@@ -12,7 +12,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "history/incident/incidents.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "history/timeline/audit_read.h"
 #include "history/timeline/timeline.h"
 #include "model/day.h"
@@ -76,10 +76,10 @@ static void uptime_add_columns(struct grid *grid, const struct grid_column *more
 }
 
 /* Appends the column "bundle" if a row needs it, so that other reports keep their columns. */
-static void uptime_add_bundle_column(struct grid *grid, const struct account *account)
+static void uptime_add_bundle_column(struct grid *grid, const struct availability *availability)
 {
 	bool is_needed = false;
-	VEC_FOREACH (const struct account_entity, entity, &account->entities)
+	VEC_FOREACH (const struct availability_entity, entity, &availability->entities)
 		is_needed = is_needed || entity->bundle != NULL;
 	if (is_needed)
 		uptime_add_columns(grid, &(struct grid_column){ "bundle", "Bundle", false }, 1);
@@ -92,7 +92,8 @@ static void uptime_skip_to(struct grid *grid, size_t column)
 }
 
 /* `entity` may be NULL. `end`: the number of columns up to "bundle". */
-static void uptime_put_bundle(struct grid *grid, const struct account_entity *entity, size_t end)
+static void uptime_put_bundle(struct grid *grid, const struct availability_entity *entity,
+			      size_t end)
 {
 	if (entity == NULL || entity->bundle == NULL)
 		return;
@@ -100,7 +101,7 @@ static void uptime_put_bundle(struct grid *grid, const struct account_entity *en
 	grid_put(grid, entity->bundle);
 }
 
-static void uptime_put_requests(struct grid *grid, const struct account_entity *entity,
+static void uptime_put_requests(struct grid *grid, const struct availability_entity *entity,
 				size_t first)
 {
 	char percent[48];
@@ -138,31 +139,31 @@ static void uptime_put_budget(struct grid *grid, struct uptime_budget budget)
 static struct grid uptime_availability_grid(const void *data)
 {
 	const struct uptime_report *report = data;
-	const struct account *account = report->account;
+	const struct availability *availability = report->availability;
 	struct grid grid = GRID("availability", "Availability", availability_columns);
 	if (report->target_ppm == 0)
 		grid.column_count -= TARGET_COLUMNS;
-	uptime_add_bundle_column(&grid, account);
+	uptime_add_bundle_column(&grid, availability);
 	const size_t before_requests = grid.column_count;
-	if (uptime_has_requests(account))
+	if (uptime_has_requests(availability))
 		uptime_add_columns(&grid, request_columns, ARRAY_SIZE(request_columns));
 	size_t count;
-	const struct account_entity **entities = uptime_list_rows(account, &count);
+	const struct availability_entity **entities = uptime_list_rows(availability, &count);
 	for (size_t i = 0; i < count; i++) {
 		char percent[48];
 		size_t unplanned = uptime_count_planned(entities[i], false);
 		grid_row(&grid, unplanned > 0 ? MARK_WARNING : MARK_OK);
-		grid_put(&grid, account_kind_word(entities[i]->kind));
+		grid_put(&grid, availability_kind_word(entities[i]->kind));
 		grid_put(&grid, entities[i]->name);
 		grid_put(&grid, uptime_available(entities[i], percent));
 		uptime_put_seconds(&grid, entities[i]->known_ms);
-		uptime_put_seconds(&grid, account_lost_ms(entities[i], false));
+		uptime_put_seconds(&grid, availability_lost_ms(entities[i], false));
 		grid_putf(&grid, "%zu", unplanned);
-		uptime_put_seconds(&grid, account_lost_ms(entities[i], true));
+		uptime_put_seconds(&grid, availability_lost_ms(entities[i], true));
 		grid_putf(&grid, "%zu", uptime_count_planned(entities[i], true));
 		grid_putf(&grid, "%zu", entities[i]->failovers);
 		grid_putf(&grid, "%zu", entities[i]->moves);
-		uptime_put_seconds(&grid, account_unknown_ms(account, entities[i]));
+		uptime_put_seconds(&grid, availability_unknown_ms(availability, entities[i]));
 		uptime_put_budget(&grid, uptime_find_budget(entities[i], report->target_ppm));
 		uptime_put_bundle(&grid, entities[i], before_requests);
 		uptime_put_requests(&grid, entities[i], before_requests);
@@ -182,15 +183,15 @@ static struct grid uptime_interruption_grid(const void *data)
 					   [UPTIME_UNKNOWN] = MARK_UNKNOWN };
 	const struct uptime_report *report = data;
 	struct grid grid = GRID("interruptions", "Downtime", interruption_columns);
-	uptime_add_bundle_column(&grid, report->account);
-	struct vec list = uptime_list_periods(report->account, PERIOD_OUTAGE | PERIOD_UNKNOWN |
-								       PERIOD_NOT_RECORDED |
-								       PERIOD_CONTAINERS);
+	uptime_add_bundle_column(&grid, report->availability);
+	struct vec list = uptime_list_periods(report->availability, PERIOD_OUTAGE | PERIOD_UNKNOWN |
+									    PERIOD_NOT_RECORDED |
+									    PERIOD_CONTAINERS);
 	VEC_FOREACH (const struct uptime_period, period, &list) {
-		const struct account_entity *entity = period->entity;
+		const struct availability_entity *entity = period->entity;
 		grid_row(&grid, marks[period->how]);
 		uptime_put_period(&grid, period);
-		grid_put(&grid, entity == NULL ? "cluster" : account_kind_word(entity->kind));
+		grid_put(&grid, entity == NULL ? "cluster" : availability_kind_word(entity->kind));
 		grid_put(&grid, entity == NULL ? report->cluster : entity->name);
 		grid_put(&grid, planned[period->how]);
 		grid_put(&grid, period->open ? "no" : "yes");
@@ -241,15 +242,15 @@ static struct grid uptime_action_grid(const struct uptime_report *report)
 
 /* JSON. */
 
-static void uptime_emit_interruptions(struct emitter *e, const struct account_entity *entity)
+static void uptime_emit_interruptions(struct emitter *e, const struct availability_entity *entity)
 {
-	const struct account_outage *outages = entity->outages.items;
+	const struct availability_outage *outages = entity->outages.items;
 	for (size_t i = json_list(e, "interruptions"); json_next(e, &i, entity->outages.count);) {
 		emit_time(e, "from", outages[i].from_ms);
 		emit_time(e, "to", outages[i].to_ms);
 		emit_number(e, "ms", outages[i].to_ms - outages[i].from_ms);
 		emit_truth(e, "planned", outages[i].planned);
-		emit_truth(e, "over", !account_is_ongoing(entity, &outages[i]));
+		emit_truth(e, "over", !availability_is_ongoing(entity, &outages[i]));
 		emit_truth(e, "at_most", outages[i].at_most);
 		emit_number(e, "within_ms", outages[i].from_within_ms);
 		emit_text(e, "cause", outages[i].cause);
@@ -258,7 +259,7 @@ static void uptime_emit_interruptions(struct emitter *e, const struct account_en
 
 static void uptime_emit_unknown(struct emitter *e, const char *key, const struct vec *unknown)
 {
-	const struct account_unknown *items = unknown->items;
+	const struct availability_unknown *items = unknown->items;
 	for (size_t i = json_list(e, key); json_next(e, &i, unknown->count);) {
 		emit_time(e, "from", items[i].from_ms);
 		emit_time(e, "to", items[i].to_ms);
@@ -268,11 +269,11 @@ static void uptime_emit_unknown(struct emitter *e, const char *key, const struct
 }
 
 static void uptime_emit_entity(struct emitter *e, const struct uptime_report *report,
-			       const struct account_entity *entity)
+			       const struct availability_entity *entity)
 {
 	const struct uptime_budget budget = uptime_find_budget(entity, report->target_ppm);
 	emit_open(e, NULL, '{', false);
-	emit_text(e, "kind", account_kind_word(entity->kind));
+	emit_text(e, "kind", availability_kind_word(entity->kind));
 	emit_text(e, "name", entity->name);
 	if (entity->bundle != NULL)
 		emit_text(e, "bundle", entity->bundle);
@@ -285,12 +286,12 @@ static void uptime_emit_entity(struct emitter *e, const struct uptime_report *re
 	}
 	emit_number(e, "recorded_ms", entity->known_ms);
 	emit_number(e, "up_ms", entity->up_ms);
-	emit_number(e, "unplanned_ms", account_lost_ms(entity, false));
-	emit_number(e, "planned_ms", account_lost_ms(entity, true));
+	emit_number(e, "unplanned_ms", availability_lost_ms(entity, false));
+	emit_number(e, "planned_ms", availability_lost_ms(entity, true));
 	emit_number(e, "failovers", (int64_t)entity->failovers);
 	emit_number(e, "moves", (int64_t)entity->moves);
 	uptime_emit_interruptions(e, entity);
-	emit_number(e, "unknown_ms", account_unknown_ms(report->account, entity));
+	emit_number(e, "unknown_ms", availability_unknown_ms(report->availability, entity));
 	uptime_emit_unknown(e, "unknown", &entity->unknown);
 	if (report->target_ppm > 0) {
 		emit_truth(e, "target_met", budget.met);
@@ -334,15 +335,16 @@ static void uptime_json(struct emitter *e, const void *data)
 {
 	const struct uptime_report *report = data;
 	size_t count;
-	const struct account_entity **entities = uptime_list_rows(report->account, &count);
-	const struct account_unknown *span = report->account->blind.items;
+	const struct availability_entity **entities =
+		uptime_list_rows(report->availability, &count);
+	const struct availability_unknown *span = report->availability->blind.items;
 	emit_text(e, "cluster", report->cluster);
 	emit_time(e, "from", report->from_ms);
 	emit_time(e, "to", report->to_ms);
 	if (report->target_ppm > 0)
 		emit_number(e, "target_ppm", report->target_ppm);
 	for (size_t i = json_list(e, "not_recorded");
-	     json_next(e, &i, report->account->blind.count);) {
+	     json_next(e, &i, report->availability->blind.count);) {
 		emit_time(e, "from", span[i].from_ms);
 		emit_time(e, "to", span[i].to_ms);
 	}
@@ -354,7 +356,7 @@ static void uptime_json(struct emitter *e, const void *data)
 	grid_emit(e, "actions", uptime_action_grid(report));
 	uptime_emit_sessions(e, report);
 	uptime_emit_failures(e, report);
-	uptime_emit_unknown(e, "not_answered", &report->account->silent);
+	uptime_emit_unknown(e, "not_answered", &report->availability->silent);
 	emit_texts(e, "notes", report->notes, report->note_count);
 	timeline_emit_zone(e, report->timeline);
 	free(entities);

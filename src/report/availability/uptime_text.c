@@ -10,7 +10,7 @@
 #include "base/clock.h"
 #include "base/text.h"
 #include "history/incident/incidents.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "history/timeline/audit_read.h"
 #include "history/timeline/timeline.h"
 #include "report/availability/uptime_words.h"
@@ -32,15 +32,15 @@
  * else they are counted. */
 #define UNKNOWN_NAMED_MAX 5
 
-static bool uptime_is_eventful(const struct account_entity *entity)
+static bool uptime_is_eventful(const struct availability_entity *entity)
 {
 	return entity->outages.count > 0 || entity->failovers + entity->moves > 0;
 }
 
 /* Whether an entity has a line of its own. `names_unknown`: for each kind, whether entities that
  * were only unknown for a while have one. */
-static bool uptime_has_line(const struct account_entity *entity,
-			    const bool names_unknown[ACCOUNT_KIND_COUNT])
+static bool uptime_has_line(const struct availability_entity *entity,
+			    const bool names_unknown[AVAILABILITY_KIND_COUNT])
 {
 	return uptime_is_eventful(entity) ||
 	       (entity->unknown.count > 0 && names_unknown[entity->kind]);
@@ -55,54 +55,54 @@ static char *uptime_shown_name(const char *name, char out[static 256])
 }
 
 /* "-", "4 s", or "2 min in 3" for several interruptions. */
-static const char *uptime_lost_text(struct report_doc *doc, const struct account_entity *entity,
-				    bool planned)
+static const char *uptime_lost_text(struct report_doc *doc,
+				    const struct availability_entity *entity, bool planned)
 {
 	size_t count = uptime_count_planned(entity, planned);
-	const char *span = CLOCK_DURATION(account_lost_ms(entity, planned));
+	const char *span = CLOCK_DURATION(availability_lost_ms(entity, planned));
 	return count > 1 ? report_doc_text(doc, "%s (%zu times)", span, count)
 			 : report_doc_text(doc, "%s", count == 0 ? "-" : span);
 }
 
-static void uptime_put_entity(struct report_doc *doc, const struct account *account,
-			      const struct account_entity *entity, int columns)
+static void uptime_put_entity(struct report_doc *doc, const struct availability *availability,
+			      const struct availability_entity *entity, int columns)
 {
 	char name[256];
 	char percent[48];
-	int64_t unknown_ms = account_unknown_ms(account, entity);
+	int64_t unknown_ms = availability_unknown_ms(availability, entity);
 	uptime_shown_name(entity->name, name);
 	const char *unknown = unknown_ms > 0 ? CLOCK_DURATION(unknown_ms) : "-";
 	uptime_available(entity, percent);
 	report_doc_line(doc, 0, "%-12s %s%*s %9s%s  %-18s  %-18s  %-12s  %9zu  %5zu",
-			account_kind_word(entity->kind), name, columns - text_width(name), "",
+			availability_kind_word(entity->kind), name, columns - text_width(name), "",
 			percent[0] == '\0' ? "?" : percent, percent[0] == '\0' ? " " : "%",
 			uptime_lost_text(doc, entity, false), uptime_lost_text(doc, entity, true),
 			unknown, entity->failovers, entity->moves);
 }
 
 /* Writes one line for the entities of a kind that have none of their own. */
-static void uptime_put_others(struct report_doc *doc, enum account_kind kind, size_t others,
+static void uptime_put_others(struct report_doc *doc, enum availability_kind kind, size_t others,
 			      bool any_listed, int64_t unknown_ms)
 {
-	report_doc_line(doc, 0, "%-12s %zu %s: 100%% available%s%s", account_kind_word(kind),
+	report_doc_line(doc, 0, "%-12s %zu %s: 100%% available%s%s", availability_kind_word(kind),
 			others, any_listed ? "more" : "in total",
 			unknown_ms > 0 ? ", with no data for up to " : "",
 			unknown_ms > 0 ? CLOCK_DURATION(unknown_ms) : "");
 }
 
-static void uptime_put_components(struct report_doc *doc, const struct account *account)
+static void uptime_put_components(struct report_doc *doc, const struct availability *availability)
 {
 	size_t count;
-	bool names_unknown[ACCOUNT_KIND_COUNT];
-	const struct account_entity **all = uptime_list_entities(account, &count);
-	const struct account_entity **entities = all;
-	for (; count > 0 && entities[0]->kind == ACCOUNT_SERVICE; count--)
+	bool names_unknown[AVAILABILITY_KIND_COUNT];
+	const struct availability_entity **all = uptime_list_entities(availability, &count);
+	const struct availability_entity **entities = all;
+	for (; count > 0 && entities[0]->kind == AVAILABILITY_SERVICE; count--)
 		entities++;
-	size_t of_kind[ACCOUNT_KIND_COUNT] = { 0 };
+	size_t of_kind[AVAILABILITY_KIND_COUNT] = { 0 };
 	for (size_t i = 0; i < count; i++)
 		of_kind[entities[i]->kind] +=
 			!uptime_is_eventful(entities[i]) && entities[i]->unknown.count > 0;
-	for (size_t kind = 0; kind < ACCOUNT_KIND_COUNT; kind++)
+	for (size_t kind = 0; kind < AVAILABILITY_KIND_COUNT; kind++)
 		names_unknown[kind] = of_kind[kind] <= UNKNOWN_NAMED_MAX;
 	int columns = 8; /* width of the column of names */
 	for (size_t i = 0; i < count; i++) {
@@ -123,9 +123,9 @@ static void uptime_put_components(struct report_doc *doc, const struct account *
 		int64_t unknown_ms = 0;
 		for (end = first; end < count && entities[end]->kind == entities[first]->kind;
 		     end++) {
-			int64_t own_ms = account_unknown_ms(account, entities[end]);
+			int64_t own_ms = availability_unknown_ms(availability, entities[end]);
 			if (uptime_has_line(entities[end], names_unknown)) {
-				uptime_put_entity(doc, account, entities[end], columns);
+				uptime_put_entity(doc, availability, entities[end], columns);
 				continue;
 			}
 			others++;
@@ -154,7 +154,7 @@ static void uptime_put_paragraph(struct report_doc *doc, const char *rest)
 }
 
 static void uptime_put_service(struct grid *grid, const struct uptime_report *report,
-			       const struct account_entity *service, bool has_requests,
+			       const struct availability_entity *service, bool has_requests,
 			       struct arena *arena)
 {
 	const struct uptime_budget budget = uptime_find_budget(service, report->target_ppm);
@@ -163,9 +163,9 @@ static void uptime_put_service(struct grid *grid, const struct uptime_report *re
 	grid_put(grid, uptime_shown_name(service->name, name));
 	grid_put(grid, uptime_words_available(service, arena));
 	grid_put(grid, has_requests ? uptime_words_served(service, arena) : NULL);
-	grid_put(grid, uptime_words_duration(account_lost_ms(service, false), arena));
+	grid_put(grid, uptime_words_duration(availability_lost_ms(service, false), arena));
 	grid_put(grid, uptime_words_duration(uptime_longest_ms(service), arena));
-	grid_put(grid, uptime_words_duration(account_lost_ms(service, true), arena));
+	grid_put(grid, uptime_words_duration(availability_lost_ms(service, true), arena));
 	if (report->target_ppm == 0)
 		return;
 	grid_put(grid, uptime_words_met(budget));
@@ -181,9 +181,10 @@ static void uptime_put_services(struct report_doc *doc, const struct uptime_repo
 		{ "target", "target", false },  { "budget", "error budget", false },
 	};
 	size_t count;
-	const struct account_entity **services = uptime_list_services(report->account, &count);
+	const struct availability_entity **services =
+		uptime_list_services(report->availability, &count);
 	const size_t shown = doc->is_text ? count : MIN(count, TICKET_SERVICES_MOST);
-	const bool has_requests = uptime_has_requests(report->account);
+	const bool has_requests = uptime_has_requests(report->availability);
 	struct grid grid = GRID("services", "Services", columns);
 	for (size_t i = 0; i < shown; i++)
 		uptime_put_service(&grid, report, services[i], has_requests, doc->arena);
@@ -244,25 +245,26 @@ static void uptime_put_incidents(struct report_doc *doc, const struct uptime_rep
 				report->path == NULL ? "" : " ", text_or(report->path, ""));
 }
 
-static void uptime_put_interruptions(struct report_doc *doc, const struct account *account)
+static void uptime_put_interruptions(struct report_doc *doc,
+				     const struct availability *availability)
 {
-	struct vec list = uptime_list_periods(account, PERIOD_OUTAGE);
+	struct vec list = uptime_list_periods(availability, PERIOD_OUTAGE);
 	report_doc_part(doc, "Downtime", NULL);
 	VEC_FOREACH (const struct uptime_period, period, &list) {
 		const char *took = report_doc_text(doc, "%s%s", period->exactness,
 						   CLOCK_DURATION(period->to_ms - period->from_ms));
 		report_doc_line(doc, period->from_ms, "%-12s %-9s  %s %s%s%s%s", took,
 				period->how == UPTIME_PLANNED ? "planned" : "unplanned",
-				account_kind_word(period->entity->kind), period->entity->name,
+				availability_kind_word(period->entity->kind), period->entity->name,
 				period->cause[0] == '\0' ? "" : ": ", period->cause,
 				period->open ? " (ongoing when the data ends)" : "");
 	}
 	vec_done(&list);
 }
 
-static void uptime_put_silences(struct report_doc *doc, const struct account *account)
+static void uptime_put_silences(struct report_doc *doc, const struct availability *availability)
 {
-	struct vec list = uptime_list_periods(account, PERIOD_NOT_RECORDED | PERIOD_NO_ANSWER);
+	struct vec list = uptime_list_periods(availability, PERIOD_NOT_RECORDED | PERIOD_NO_ANSWER);
 	report_doc_part(doc, "No data (excluded from availability)", NULL);
 	VEC_FOREACH (const struct uptime_period, period, &list)
 		report_doc_line(doc, 0, "%s to %s  %-12s %s",
@@ -276,8 +278,8 @@ static void uptime_put_silences(struct report_doc *doc, const struct account *ac
 static void uptime_put_details(struct report_doc *doc, const struct uptime_report *report)
 {
 	const struct timeline_event *event;
-	uptime_put_components(doc, report->account);
-	uptime_put_interruptions(doc, report->account);
+	uptime_put_components(doc, report->availability);
+	uptime_put_interruptions(doc, report->availability);
 	report_doc_part(doc, "Failed requests", NULL);
 	for (size_t i = 0; (event = uptime_next_failure(report, &i)) != NULL;)
 		report_doc_line(doc, event->at_ms, "%s", event->text);
@@ -285,7 +287,7 @@ static void uptime_put_details(struct report_doc *doc, const struct uptime_repor
 	VEC_FOREACH (const struct audit_action, action, &report->actions)
 		report_doc_line(doc, action->at_ms, "%s (%s), by %s", action->command,
 				text_or(action->outcome, UPTIME_NO_OUTCOME), action->user);
-	uptime_put_silences(doc, report->account);
+	uptime_put_silences(doc, report->availability);
 	uptime_put_paragraph(doc, uptime_words_limits);
 }
 

@@ -13,7 +13,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "history/incident/incidents.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "model/statement.h"
 
 #define NAMED_MOST 3
@@ -23,7 +23,7 @@ const char uptime_words_limits[] =
 	"monitor, health check or probe does. It includes the whole stop and start of a resource.";
 
 struct services {
-	const struct account_entity **items; /* the worst first */
+	const struct availability_entity **items; /* the worst first */
 	size_t count;
 	size_t known; /* the first so many have data */
 };
@@ -59,7 +59,7 @@ static const char *uptime_words_share(int64_t ppm, struct arena *arena)
 	return arena_printf(arena, "%s%%", uptime_percent(ppm, percent));
 }
 
-const char *uptime_words_available(const struct account_entity *entity, struct arena *arena)
+const char *uptime_words_available(const struct availability_entity *entity, struct arena *arena)
 {
 	return uptime_words_share(uptime_available_ppm(entity), arena);
 }
@@ -73,7 +73,7 @@ static int64_t uptime_words_round(int64_t ppm)
 	return ppm - ppm % step;
 }
 
-const char *uptime_words_served(const struct account_entity *entity, struct arena *arena)
+const char *uptime_words_served(const struct availability_entity *entity, struct arena *arena)
 {
 	const int64_t ppm = uptime_served_ppm(entity);
 	if (entity->requests == 0)
@@ -127,7 +127,7 @@ const char *uptime_words_budget(struct uptime_budget budget, struct arena *arena
 static void uptime_words_add_range(struct bytes *text, const struct services *services,
 				   struct arena *arena)
 {
-	const struct account_entity *worst = services->items[0];
+	const struct availability_entity *worst = services->items[0];
 	for (size_t i = 1; i < services->known; i++) {
 		if (uptime_available_ppm(services->items[i]) < uptime_available_ppm(worst))
 			worst = services->items[i];
@@ -149,10 +149,10 @@ static void uptime_words_add_range(struct bytes *text, const struct services *se
 static bool uptime_words_add_served(struct bytes *text, const struct services *services,
 				    struct arena *arena)
 {
-	const struct account_entity *worst = NULL;
+	const struct availability_entity *worst = NULL;
 	bool is_estimated = false;
 	for (size_t i = 0; i < services->known; i++) {
-		const struct account_entity *service = services->items[i];
+		const struct availability_entity *service = services->items[i];
 		is_estimated |= uptime_estimate_unreached(service) > 0;
 		if (service->requests > 0 &&
 		    (worst == NULL || uptime_served_ppm(service) < uptime_served_ppm(worst)))
@@ -223,7 +223,7 @@ static void uptime_words_add_downtime(struct bytes *text, const struct services 
 	int64_t planned_ms = 0;
 	for (size_t i = 0; i < services->count; i++) {
 		const int64_t own_ms = uptime_longest_ms(services->items[i]);
-		const int64_t own_planned_ms = account_lost_ms(services->items[i], true);
+		const int64_t own_planned_ms = availability_lost_ms(services->items[i], true);
 		longest_ms = MAX(longest_ms, own_ms);
 		planned_ms = MAX(planned_ms, own_planned_ms);
 	}
@@ -243,11 +243,12 @@ static void uptime_words_add_coverage(struct bytes *text, const struct uptime_re
 					 ? report->month_to_ms - report->month_from_ms
 					 : report->to_ms - report->from_ms;
 	const int64_t recorded_ms =
-		report->to_ms - report->from_ms - account_blind_ms(report->account);
-	const int64_t blind_ms = account_blind_ms(report->account);
+		report->to_ms - report->from_ms - availability_blind_ms(report->availability);
+	const int64_t blind_ms = availability_blind_ms(report->availability);
 	int64_t unknown_ms = 0;
 	for (size_t i = 0; i < services->known; i++) {
-		const int64_t own_ms = account_unknown_ms(report->account, services->items[i]);
+		const int64_t own_ms =
+			availability_unknown_ms(report->availability, services->items[i]);
 		unknown_ms = MAX(unknown_ms, own_ms - blind_ms);
 	}
 	if (asked_ms - recorded_ms >= CLOCK_SECOND_MS)
@@ -267,7 +268,7 @@ const char *uptime_words_summary(const struct uptime_report *report, struct aren
 {
 	struct services services = { 0 };
 	struct bytes text = { 0 };
-	services.items = uptime_list_services(report->account, &services.count);
+	services.items = uptime_list_services(report->availability, &services.count);
 	while (services.known < services.count && services.items[services.known]->known_ms > 0)
 		services.known++;
 	if (services.known == 0) {

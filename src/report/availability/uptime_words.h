@@ -19,10 +19,10 @@ const char *uptime_words_period(const struct uptime_report *report, struct arena
 const char *uptime_words_summary(const struct uptime_report *report, struct arena *arena);
 
 /* "99.987%", "100%"; "no data" */
-const char *uptime_words_available(const struct account_entity *entity, struct arena *arena);
+const char *uptime_words_available(const struct availability_entity *entity, struct arena *arena);
 
 /* The same for the share of requests served; "-" if none were counted. */
-const char *uptime_words_served(const struct account_entity *entity, struct arena *arena);
+const char *uptime_words_served(const struct availability_entity *entity, struct arena *arena);
 
 /* "99.9%" */
 const char *uptime_words_target(int64_t target_ppm, struct arena *arena);

@@ -17,7 +17,7 @@
 #include "model/loss.h"
 #include "model/problem.h"
 #include "report/metrics/metric_family.h"
-#include "report/tables/requests_account.h"
+#include "report/tables/request_rates.h"
 
 static const struct problems *metrics_own_problems(const struct world_cluster *wc)
 {
@@ -288,19 +288,19 @@ static void metrics_own_put_served_proxy(struct metrics *m, const struct world_c
 {
 	struct served_proxy served = history_served_proxy(wc->history, wc->cluster, proxy);
 	served.is_current = false; /* a scrape must also see a burst that is over */
-	const struct requests_account account = requests_account(&served);
+	const struct request_rates rates = request_rates(&served);
 	const struct hap_row *row = served.proxy->row;
 	/* HAProxy counts some requests twice: as failed and as cut. */
-	const int64_t answered = account.all - account.refused - account.failed - account.cut;
+	const int64_t answered = rates.all - rates.refused - rates.failed - rates.cut;
 	const struct {
 		const char *result;
 		int64_t count;
-	} results[] = { { "refused", account.refused },
-			{ "failed", account.failed },
-			{ "cut", account.cut },
+	} results[] = { { "refused", rates.refused },
+			{ "failed", rates.failed },
+			{ "cut", rates.cut },
 			{ "answered", answered < 0 ? 0 : answered } };
-	for (size_t i = 0; account.span_ms > 0 && i < ARRAY_SIZE(results); i++)
-		metrics_put(m, (double)results[i].count * 1000 / (double)account.span_ms,
+	for (size_t i = 0; rates.span_ms > 0 && i < ARRAY_SIZE(results); i++)
+		metrics_put(m, (double)results[i].count * 1000 / (double)rates.span_ms,
 			    METRIC_LABELS({ "haproxy", served.proxy->instance },
 					  { "type", hap_type_name(row->type) },
 					  { "proxy", row->proxy },

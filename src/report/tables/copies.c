@@ -113,16 +113,15 @@ struct field copies_dissent(const struct world_cluster *wc, const struct merged_
 	return cell_text_as(scratch, SEVERITY_WARNING);
 }
 
-struct requests_account copies_account(const struct world_cluster *wc,
-				       const struct merged_row *backend)
+struct request_rates copies_rates(const struct world_cluster *wc, const struct merged_row *backend)
 {
-	struct requests_account sum = { .span_ms = -1 };
+	struct request_rates sum = { .span_ms = -1 };
 	int64_t most_lost = 0;
 	double usually_lost = 0;
 	MERGED_FOREACH_COPY (copy, wc->cluster, backend) {
 		const struct served_proxy served = history_served_proxy(
 			wc->history, wc->cluster, (size_t)(copy - wc->cluster->proxies));
-		const struct requests_account own = requests_account(&served);
+		const struct request_rates own = request_rates(&served);
 		const int64_t lost = own.refused + own.failed + own.cut;
 		sum.span_ms = MAX(sum.span_ms, own.span_ms);
 		sum.level = own.level;

@@ -8,7 +8,7 @@
 
 #include "base/vec.h"
 #include "model/merged.h"
-#include "report/tables/requests_account.h"
+#include "report/tables/request_rates.h"
 #include "report/tables/table.h"
 
 /* The backend that a row of cluster.proxies is. */
@@ -28,8 +28,7 @@ struct field copies_dissent(const struct world_cluster *wc, const struct merged_
 			    char *scratch);
 
 /* What became of the recent requests to a backend, in all instances. */
-struct requests_account copies_account(const struct world_cluster *wc,
-				       const struct merged_row *backend);
+struct request_rates copies_rates(const struct world_cluster *wc, const struct merged_row *backend);
 
 /* The sum of old_sessions_to_show(), which is negative if any is. */
 int32_t copies_old_sessions(const struct cluster *cluster, const struct merged_row *row);

@@ -428,7 +428,7 @@ static const char *facts_lost(const struct cluster *cluster, const struct histor
 	for (size_t i = 0; i < cluster->service_count; i++) {
 		const struct served_proxy side =
 			history_served_proxy(history, cluster, cluster->services[i].backend_row);
-		const struct requests_account account = requests_account(&side);
+		const struct request_rates account = request_rates(&side);
 		loss.lost += account.refused + account.failed + account.cut;
 		loss.all += account.all;
 		loss.level = MAX(loss.level, account.level);

@@ -273,7 +273,7 @@ static const char *paths_shorten_servers(const struct world_cluster *wc, size_t 
 
 struct paths_traffic {
 	int64_t rate; /* -1: unknown */
-	struct requests_account requests;
+	struct request_rates requests;
 	struct map instances; /* those that are counted: several VIPs can lead to one */
 };
 
@@ -284,7 +284,7 @@ static void paths_add_traffic(const struct world_cluster *wc, const struct clust
 		return;
 	const struct served_proxy served =
 		history_served_proxy(wc->history, wc->cluster, backend->backend_row);
-	const struct requests_account requests = requests_account(&served);
+	const struct request_rates requests = request_rates(&served);
 	const int64_t rate = served.proxy->row->numbers[HAP_RATE];
 	if (rate >= 0)
 		sum->rate = MAX(sum->rate, 0) + MIN(rate, SERVED_MOST);
@@ -316,7 +316,7 @@ CELL_IS(paths_get_rate, cell_count(paths_sum_traffic(wc, row).rate))
 CELL(paths_get_errors)
 {
 	const struct paths_traffic traffic = paths_sum_traffic(wc, row);
-	const int64_t answered = requests_account_answered(&traffic.requests);
+	const int64_t answered = request_rates_answered(&traffic.requests);
 	if (answered < 0)
 		return cell_none();
 	struct field field = cell_per_mille(1000 - answered);

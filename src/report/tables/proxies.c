@@ -198,17 +198,17 @@ CELL(get_errors)
 }
 
 /* What became of the requests that came to a frontend or backend lately. */
-static struct requests_account proxies_account(const struct world_cluster *wc, size_t row)
+static struct request_rates proxies_account(const struct world_cluster *wc, size_t row)
 {
 	size_t proxy = proxies_row_index(wc, row);
 	enum hap_type type = wc->cluster->proxies[proxy].row->type;
 	if (type != HAP_FRONTEND && type != HAP_BACKEND)
-		return (struct requests_account){ .span_ms = -1 };
+		return (struct request_rates){ .span_ms = -1 };
 	const struct served_proxy side = history_served_proxy(wc->history, wc->cluster, proxy);
-	return requests_account(&side);
+	return request_rates(&side);
 }
 
-static struct field proxies_cell_lost(const struct requests_account *account, int64_t lost)
+static struct field proxies_cell_lost(const struct request_rates *account, int64_t lost)
 {
 	return account->span_ms < 0 ? cell_none() : cell_count(lost);
 }
@@ -220,25 +220,25 @@ CELL(proxies_answered)
 	if (type != HAP_FRONTEND && type != HAP_BACKEND)
 		return cell_none();
 	const struct served_proxy side = history_served_proxy(wc->history, wc->cluster, proxy);
-	const struct requests_account account = requests_account(&side);
+	const struct request_rates account = request_rates(&side);
 	return words_answered(&account);
 }
 
 CELL(proxies_refused)
 {
-	const struct requests_account account = proxies_account(wc, row);
+	const struct request_rates account = proxies_account(wc, row);
 	return proxies_cell_lost(&account, account.refused);
 }
 
 CELL(proxies_failed)
 {
-	const struct requests_account account = proxies_account(wc, row);
+	const struct request_rates account = proxies_account(wc, row);
 	return proxies_cell_lost(&account, account.failed);
 }
 
 CELL(proxies_cut)
 {
-	const struct requests_account account = proxies_account(wc, row);
+	const struct request_rates account = proxies_account(wc, row);
 	return proxies_cell_lost(&account, account.cut);
 }
 

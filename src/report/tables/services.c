@@ -195,7 +195,7 @@ CELL(service_answered)
 {
 	const struct served_proxy side =
 		history_served_proxy(wc->history, wc->cluster, service_at(wc, row)->backend_row);
-	const struct requests_account account = requests_account(&side);
+	const struct request_rates account = request_rates(&side);
 	return words_answered(&account);
 }
 
@@ -367,7 +367,7 @@ CELL(services_merged_answered)
 {
 	if (depth(wc, row) > 0)
 		return cell_none();
-	const struct requests_account account = copies_account(wc, services_merged_at(wc, row));
+	const struct request_rates account = copies_rates(wc, services_merged_at(wc, row));
 	return words_answered(&account);
 }
 

@@ -606,9 +606,9 @@ const char *problem_otherwise_words(const struct problem *problem, const char *c
 			       : arena_printf(arena, "%s: %s", PROBLEM_OTHERWISE(problem), command);
 }
 
-struct field words_answered(const struct requests_account *account)
+struct field words_answered(const struct request_rates *account)
 {
-	struct field field = cell_per_mille(requests_account_answered(account));
+	struct field field = cell_per_mille(request_rates_answered(account));
 	if (field.type != FIELD_NONE && account->level >= SEVERITY_WARNING &&
 	    account->refused + account->failed + account->cut > 0)
 		field.severity = account->level;

@@ -15,7 +15,7 @@
 #include "base/bytes.h"
 #include "diagnosis/rules/problems.h"
 #include "model/cluster.h"
-#include "report/tables/requests_account.h"
+#include "report/tables/request_rates.h"
 #include "report/tables/table.h"
 
 #define JUDGED_MOST 64 /* problems that a row is looked for in */
@@ -250,7 +250,7 @@ const char *words_service_plain(const struct world_cluster *wc,
 				const struct cluster_service *service);
 
 /* How many of a hundred requests were answered lately; none where that is not known. */
-struct field words_answered(const struct requests_account *account);
+struct field words_answered(const struct request_rates *rates);
 
 /* Appends when the configuration was changed last, by whom, with what and where, as far as that is told. */
 void change_words(const struct pcmk_summary *summary, int64_t now_ms, struct bytes *out);

@@ -7,7 +7,7 @@
 
 #include "base/attr.h"
 #include "base/same.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "support/plane.h"
 #include "support/recorded.h"
 #include "support/test.h"
@@ -111,18 +111,18 @@ static struct cluster *cluster_with(unsigned changes, int64_t at_ms)
 }
 
 /* Each state is seen twice, which must change nothing. */
-static struct account account_of(const unsigned *states, size_t count)
+static struct availability availability_of(const unsigned *states, size_t count)
 {
-	struct account account = { 0 };
+	struct availability availability = { 0 };
 	int64_t at_ms = BUILDER_NOW_MS;
 	for (size_t i = 0; i < count; i++, at_ms += STEP_MS) {
 		struct cluster *cluster = cluster_with(states[i], at_ms);
-		account_update(&account, cluster, at_ms);
-		account_look(&account, at_ms + 100);
+		availability_update(&availability, cluster, at_ms);
+		availability_look(&availability, at_ms + 100);
 		cluster_free(cluster);
 	}
-	account_end(&account, at_ms);
-	return account;
+	availability_end(&availability, at_ms);
+	return availability;
 }
 
 struct outage_row {
@@ -131,16 +131,17 @@ struct outage_row {
 	const char *cause; /* a part of it */
 };
 
-static void assert_outage(enum account_kind kind, const char *name, const struct outage_row *row)
+static void assert_outage(enum availability_kind kind, const char *name,
+			  const struct outage_row *row)
 {
-	struct account account = account_of(row->states, ARRAY_SIZE(row->states));
-	const struct account_entity *entity = account_find(&account, kind, name);
+	struct availability availability = availability_of(row->states, ARRAY_SIZE(row->states));
+	const struct availability_entity *entity = availability_find(&availability, kind, name);
 	assert_int_equal(entity->outages.count, 1);
-	const struct account_outage *outage = entity->outages.items;
+	const struct availability_outage *outage = entity->outages.items;
 	if (outage->planned != row->is_planned || strstr(outage->cause, row->cause) == NULL)
 		fail_msg("expected \"%s\", got \"%s\" with planned=%d", row->cause, outage->cause,
 			 outage->planned);
-	account_done(&account);
+	availability_done(&availability);
 }
 
 static void a_node_is_away_as_planned_unless_it_was_lost_or_has_failed(void **state)
@@ -157,7 +158,7 @@ static void a_node_is_away_as_planned_unless_it_was_lost_or_has_failed(void **st
 		{ { STANDBY, UNCLEAN }, false, "lost" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
-		assert_outage(ACCOUNT_NODE, "node1", &rows[i]);
+		assert_outage(AVAILABILITY_NODE, "node1", &rows[i]);
 }
 
 static void a_resource_is_down_as_planned_only_if_an_operator_caused_it(void **state)
@@ -191,7 +192,7 @@ static void a_resource_is_down_as_planned_only_if_an_operator_caused_it(void **s
 		{ { STOPPED, STOPPED }, false, "not been started" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
-		assert_outage(ACCOUNT_RESOURCE, "vip", &rows[i]);
+		assert_outage(AVAILABILITY_RESOURCE, "vip", &rows[i]);
 }
 
 static void a_change_of_node_is_a_failover_only_after_an_unplanned_outage(void **state)
@@ -210,41 +211,43 @@ static void a_change_of_node_is_a_failover_only_after_an_unplanned_outage(void *
 		{ "galera", { HEALTHY, SWITCHED_OVER, HEALTHY }, 0, 0, 2 },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct account account = account_of(rows[i].states, ARRAY_SIZE(rows[i].states));
-		const struct account_entity *entity =
-			account_find(&account, ACCOUNT_RESOURCE, rows[i].resource);
+		struct availability availability =
+			availability_of(rows[i].states, ARRAY_SIZE(rows[i].states));
+		const struct availability_entity *entity =
+			availability_find(&availability, AVAILABILITY_RESOURCE, rows[i].resource);
 		assert_int_equal(entity->outages.count, rows[i].outages);
 		assert_int_equal(entity->failovers, rows[i].failovers);
 		assert_int_equal(entity->moves, rows[i].moves);
-		account_done(&account);
+		availability_done(&availability);
 	}
 }
 
 static void the_time_without_a_status_is_unknown_and_does_not_end_an_outage(void **state)
 {
 	static const unsigned states[] = { HEALTHY, FAILED, UNREADABLE, UNREADABLE, HEALTHY };
-	struct account account = account_of(states, ARRAY_SIZE(states));
-	const struct account_entity *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	struct availability availability = availability_of(states, ARRAY_SIZE(states));
+	const struct availability_entity *vip =
+		availability_find(&availability, AVAILABILITY_RESOURCE, "vip");
 	assert_int_equal(vip->up_ms, 2 * STEP_MS);
-	assert_int_equal(account_lost_ms(vip, false), STEP_MS);
-	assert_int_equal(account_unknown_ms(&account, vip), 2 * STEP_MS);
-	assert_true(((const struct account_outage *)vip->outages.items)->open);
-	account_done(&account);
+	assert_int_equal(availability_lost_ms(vip, false), STEP_MS);
+	assert_int_equal(availability_unknown_ms(&availability, vip), 2 * STEP_MS);
+	assert_true(((const struct availability_outage *)vip->outages.items)->open);
+	availability_done(&availability);
 }
 
 static void a_remote_node_is_lost_unless_its_connection_was_disabled(void **state)
 {
 	for (int is_disabled = 0; is_disabled <= 1; is_disabled++) {
-		struct account account = { 0 };
+		struct availability availability = { 0 };
 		struct plane p = plane_new();
 		builder_node(p.b, "edge", "edge", PCMK_NODE_REMOTE)->online = TRI_FALSE;
 		builder_resource(p.b, NULL, PCMK_PRIMITIVE, "edge", "ocf:pacemaker:remote")
 			->target_role = is_disabled ? "Stopped" : NULL;
 		struct cluster *cluster = builder_join(p.b, NULL, 0);
-		account_update(&account, cluster, BUILDER_NOW_MS);
-		assert_int_equal(account_find(&account, ACCOUNT_NODE, "edge")->state,
-				 is_disabled ? ACCOUNT_PLANNED : ACCOUNT_DOWN);
-		account_done(&account);
+		availability_update(&availability, cluster, BUILDER_NOW_MS);
+		assert_int_equal(availability_find(&availability, AVAILABILITY_NODE, "edge")->state,
+				 is_disabled ? AVAILABILITY_PLANNED : AVAILABILITY_DOWN);
+		availability_done(&availability);
 		cluster_free(cluster);
 	}
 }
@@ -254,19 +257,19 @@ static void an_application_is_up_while_exactly_one_primary_serves(void **state)
 	static const struct {
 		enum application_class class;
 		enum application_copy copy;
-		enum account_state state;
+		enum availability_state state;
 	} rows[] = {
-		{ APPLICATION_HEALTHY, COPY_SERVES, ACCOUNT_UP },
-		{ APPLICATION_UNPROTECTED, COPY_SERVES, ACCOUNT_UP },
-		{ APPLICATION_TWO_PRIMARIES, COPY_SERVES, ACCOUNT_DOWN },
-		{ APPLICATION_NOT_SERVED, COPY_BAD, ACCOUNT_DOWN },
-		{ APPLICATION_PLANNED, COPY_PLANNED, ACCOUNT_PLANNED },
-		{ APPLICATION_BY_DESIGN, COPY_SPARE, ACCOUNT_PLANNED },
-		{ APPLICATION_UNKNOWN, COPY_UNKNOWN, ACCOUNT_UNKNOWN },
+		{ APPLICATION_HEALTHY, COPY_SERVES, AVAILABILITY_UP },
+		{ APPLICATION_UNPROTECTED, COPY_SERVES, AVAILABILITY_UP },
+		{ APPLICATION_TWO_PRIMARIES, COPY_SERVES, AVAILABILITY_DOWN },
+		{ APPLICATION_NOT_SERVED, COPY_BAD, AVAILABILITY_DOWN },
+		{ APPLICATION_PLANNED, COPY_PLANNED, AVAILABILITY_PLANNED },
+		{ APPLICATION_BY_DESIGN, COPY_SPARE, AVAILABILITY_PLANNED },
+		{ APPLICATION_UNKNOWN, COPY_UNKNOWN, AVAILABILITY_UNKNOWN },
 	};
 	struct cluster *joined = builder_join(builder_members("oak", NULL), NULL, 0);
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct account account = { 0 };
+		struct availability availability = { 0 };
 		const struct application_node primary = { .node = "oak",
 							  .role = APPLICATION_PRIMARY,
 							  .copy = rows[i].copy };
@@ -278,12 +281,12 @@ static void an_application_is_up_while_exactly_one_primary_serves(void **state)
 		struct cluster cluster = *joined;
 		cluster.applications = &store;
 		cluster.application_count = 1;
-		account_update(&account, &cluster, BUILDER_NOW_MS);
-		const struct account_entity *entity =
-			account_find(&account, ACCOUNT_APPLICATION, "Store");
+		availability_update(&availability, &cluster, BUILDER_NOW_MS);
+		const struct availability_entity *entity =
+			availability_find(&availability, AVAILABILITY_APPLICATION, "Store");
 		assert_int_equal(entity->state, rows[i].state);
-		assert_int_equal(same_text(entity->place, "oak"), rows[i].state == ACCOUNT_UP);
-		account_done(&account);
+		assert_int_equal(same_text(entity->place, "oak"), rows[i].state == AVAILABILITY_UP);
+		availability_done(&availability);
 	}
 	cluster_free(joined);
 }
@@ -294,17 +297,17 @@ static void the_name_of_the_cluster_stays_while_corosync_is_not_read(void **stat
 	static const struct {
 		const char *reported, *expected;
 	} rows[] = { { "shop", "shop" }, { NULL, "shop" }, { "store", "store" } };
-	struct account account = { 0 };
+	struct availability availability = { 0 };
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct builder *b = builder_members("oak", NULL);
 		if (rows[i].reported != NULL)
 			builder_corosync(b)->cluster_name = rows[i].reported;
 		struct cluster *cluster = builder_join(b, NULL, 0);
-		account_update(&account, cluster, BUILDER_NOW_MS + (int64_t)i * STEP_MS);
-		assert_string_equal(account.cluster, rows[i].expected);
+		availability_update(&availability, cluster, BUILDER_NOW_MS + (int64_t)i * STEP_MS);
+		assert_string_equal(availability.cluster, rows[i].expected);
 		cluster_free(cluster);
 	}
-	account_done(&account);
+	availability_done(&availability);
 }
 
 int main(void)

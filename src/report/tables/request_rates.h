@@ -8,7 +8,7 @@
 #include "diagnosis/requests/lost_requests.h"
 
 /* The recent results of the requests to a frontend or backend. */
-struct requests_account {
+struct request_rates {
 	int64_t span_ms; /* -1: there are no two readings yet */
 	int64_t all; /* requests; for TCP, sessions */
 	int64_t refused; /* HAProxy gave them to no server */
@@ -19,8 +19,8 @@ struct requests_account {
 	const char *why; /* for most of the lost ones; NULL: none was lost */
 };
 
-struct requests_account requests_account(const struct served_proxy *served);
+struct request_rates request_rates(const struct served_proxy *served);
 
 /* How many of 1000 requests were answered completely, rounded, and 1000 only if all were; -1: there
  * were none, or that is unknown. */
-int64_t requests_account_answered(const struct requests_account *account);
+int64_t request_rates_answered(const struct request_rates *rates);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The account of outages: which entities did not work, from when to when, and why. States of a cluster, events, an action
+/* The availability record: which entities did not work, from when to when, and why. States of a cluster, events, an action
  * under way and a simulated transition each fill one. Time in which nobody looked, or the source did not answer, is neither
  * good nor bad: it is reported as unknown. Pure. */
 
@@ -21,14 +21,14 @@ struct cluster;
 struct sample_table;
 
 /* A time in which the state of something is unknown. */
-struct account_unknown {
+struct availability_unknown {
 	int64_t from_ms;
 	int64_t to_ms;
-	char cause[ACCOUNT_CAUSE_SIZE]; /* "haproxy:lb1 did not answer: No route to host" */
+	char cause[AVAILABILITY_CAUSE_SIZE]; /* "haproxy:lb1 did not answer: No route to host" */
 	bool is_across; /* a resource was on the other side of a partition */
 };
 
-struct account_outage {
+struct availability_outage {
 	int64_t from_ms;
 	int64_t to_ms;
 	int64_t from_within_ms; /* it may have begun this much earlier; -1: unknown */
@@ -59,27 +59,27 @@ struct account_outage {
 	int64_t other_fault_ms; /* when it was last seen with a cause that no resource's start ends; else 0 */
 	size_t counts_len; /* so much of the cause has the counts of failed requests */
 	int64_t diagnosed_ms; /* how long the recorder had this cause for it; 0: it had none */
-	size_t event; /* account.event when it began */
-	char cause[ACCOUNT_CAUSE_SIZE];
+	size_t event; /* availability.event when it began */
+	char cause[AVAILABILITY_CAUSE_SIZE];
 };
 
 /* A resource that a service needed when it was down, or at any time if it has no HAProxy
  * or this is its only VIP. */
-struct account_need {
-	size_t resource; /* index of account.entities */
+struct availability_need {
+	size_t resource; /* index of availability.entities */
 	int64_t seen_ms; /* for the last time; INT64_MAX: it still does */
 	bool is_systemd;
 	int64_t only_vip_ms; /* since when it is the only VIP that leads to the service; else 0 */
 };
 
-struct account_entity {
-	enum account_kind kind;
+struct availability_entity {
+	enum availability_kind kind;
 	char *key; /* "resource:vip" */
 	const char *name; /* in the key */
 	char *place; /* the only node that it runs on, or ran on last; NULL: several, or unknown */
 	char *resource; /* the one that runs an application; else NULL */
 	const char *bundle; /* of a container, and stands for it in texts and totals; else NULL */
-	enum account_state state;
+	enum availability_state state;
 	int64_t since_ms; /* of the state */
 	int64_t known_ms; /* for how long its state was known … */
 	int64_t up_ms; /* … and up */
@@ -88,16 +88,17 @@ struct account_entity {
 	double tolerated; /* the declared share of failed requests; 0: none */
 	int64_t seen_from_ms; /* the first and the last time at which it was known; 0: never */
 	int64_t seen_to_ms;
-	struct vec outages; /* struct account_outage */
-	struct vec needs; /* struct account_need */
-	struct vec causes; /* see account_causes.h */
-	struct vec unknown; /* struct account_unknown, without the times in which nobody looked */
+	struct vec outages; /* struct availability_outage */
+	struct vec needs; /* struct availability_need */
+	struct vec causes; /* see availability_causes.h */
+	struct vec
+		unknown; /* struct availability_unknown, without the times in which nobody looked */
 	bool in_unknown; /* the last of these is not over */
 	size_t failovers; /* how often it went to another node because something was wrong */
 	size_t moves; /* … and without that */
 	int64_t events_since_ms; /* events contain all its outages since then; INT64_MAX: never */
 	unsigned traits; /* of a service at the last look: enum sample_trait */
-	int64_t signs_ms[ACCOUNT_SIGNS]; /* since when it has had each sign among them */
+	int64_t signs_ms[AVAILABILITY_SIGNS]; /* since when it has had each sign among them */
 	const char *holder; /* the last `place` in its samples, or NULL */
 	struct sample_entity
 		claim; /* a state that only the diagnosis has, and that is not noted yet */
@@ -108,36 +109,36 @@ struct account_entity {
 };
 
 /* Whether an outage lasts until the entity's data ends, and not merely until a gap in it. */
-static inline bool account_is_ongoing(const struct account_entity *entity,
-				      const struct account_outage *outage)
+static inline bool availability_is_ongoing(const struct availability_entity *entity,
+					   const struct availability_outage *outage)
 {
 	return outage->open && outage->to_ms >= entity->seen_to_ms;
 }
 
 /* A recorder restarts within this time. */
-#define ACCOUNT_RESTART_MS 15000
+#define AVAILABILITY_RESTART_MS 15000
 
 /* Whether only a short gap in the data separates one of an entity's outages from the one before. */
-static inline bool account_is_continued(const struct account_entity *entity,
-					const struct account_outage *outage)
+static inline bool availability_is_continued(const struct availability_entity *entity,
+					     const struct availability_outage *outage)
 {
 	if (outage == entity->outages.items)
 		return false;
-	const struct account_outage *last = outage - 1;
+	const struct availability_outage *last = outage - 1;
 	return last->open && last->planned == outage->planned &&
-	       outage->from_ms - last->to_ms <= ACCOUNT_RESTART_MS;
+	       outage->from_ms - last->to_ms <= AVAILABILITY_RESTART_MS;
 }
 
 /* The reason for the cluster's present actions: the last action of a person, or the last failure. It counts until the
  * cluster pauses for too long. */
-struct account_trigger {
+struct availability_trigger {
 	int64_t at_ms; /* when the cluster last acted for it */
 	bool planned; /* a person did it */
-	char words[ACCOUNT_CAUSE_SIZE]; /* "" before the first */
+	char words[AVAILABILITY_CAUSE_SIZE]; /* "" before the first */
 };
 
 /* A stop of the whole cluster, including any time in which its hosts did not respond. */
-struct account_stop {
+struct availability_stop {
 	int64_t shutdown_ms; /* when its last node began to shut down */
 	int64_t to_ms;
 	bool is_planned;
@@ -145,16 +146,17 @@ struct account_stop {
 };
 
 /* Zero-initialise. */
-struct account {
-	struct vec entities; /* struct account_entity, in the order of their appearance */
-	struct map names[ACCOUNT_KIND_COUNT]; /* from names to indexes of `entities` */
-	struct vec blind; /* struct account_unknown, without causes: nobody looked */
-	/* struct account_unknown: when sources did not answer; only a scan of past data adds them. */
+struct availability {
+	struct vec entities; /* struct availability_entity, in the order of their appearance */
+	struct map names[AVAILABILITY_KIND_COUNT]; /* from names to indexes of `entities` */
+	struct vec blind; /* struct availability_unknown, without causes: nobody looked */
+	/* struct availability_unknown: when sources did not answer; only a scan of past data adds them. */
 	struct vec silent;
-	struct vec stops; /* struct account_stop */
-	struct vec stopped; /* struct account_unknown: the parts of these that hosts confirmed */
+	struct vec stops; /* struct availability_stop */
+	struct vec
+		stopped; /* struct availability_unknown: the parts of these that hosts confirmed */
 	struct removals removals;
-	struct account_trigger trigger;
+	struct availability_trigger trigger;
 	int64_t failed_ms; /* when something failed last; 0: before the first look */
 	struct sample_table *samples; /* owns the next two; NULL before the first sample */
 	const char *cluster; /* its own name, as in the log of actions; or NULL */
@@ -175,142 +177,157 @@ struct account {
 	bool guesses; /* the cause that is noted next is guessed */
 };
 
-void account_done(struct account *account);
+void availability_done(struct availability *availability);
 
 /* Notes the state of a cluster from a moment on. If a source has failed then, the state of its
  * entities is unknown. */
-void account_update(struct account *account, const struct cluster *cluster, int64_t at_ms);
+void availability_update(struct availability *availability, const struct cluster *cluster,
+			 int64_t at_ms);
 
 /* The same in two steps, from samples (sample.h). A look notes all that was loaded before it, which
  * must be at least one sample. */
-void account_load(struct account *account, const struct sample *sample);
-void account_look(struct account *account, int64_t at_ms);
+void availability_load(struct availability *availability, const struct sample *sample);
+void availability_look(struct availability *availability, int64_t at_ms);
 
 /* The cluster is not observed from this moment on, until the next update. */
-void account_blind(struct account *account, int64_t at_ms);
+void availability_blind(struct availability *availability, int64_t at_ms);
 
 /* Ends the time that is reported. */
-void account_end(struct account *account, int64_t at_ms);
+void availability_end(struct availability *availability, int64_t at_ms);
 
 /* "haproxy:lb1 did not answer: No route to host". Returns `out`. */
-char *account_format_silence(char out[static ACCOUNT_CAUSE_SIZE], const char *source,
-			     const char *reason);
+char *availability_format_silence(char out[static AVAILABILITY_CAUSE_SIZE], const char *source,
+				  const char *reason);
 
 /* Sets the time of the states that are noted next. They had changed at most `within_ms` earlier; -1: unknown. A time before
  * the last change of an entity counts as the time of that change. */
-void account_set_time(struct account *account, int64_t at_ms, int64_t within_ms);
+void availability_set_time(struct availability *availability, int64_t at_ms, int64_t within_ms);
 
 /* Sets the state of an entity. `cause` is for people; NULL if the entity is up, or unknown because
  * it is not there. `place` may be NULL. */
-void account_set(struct account *account, enum account_kind kind, const char *name,
-		 enum account_state state, const char *cause, const char *place);
+void availability_set(struct availability *availability, enum availability_kind kind,
+		      const char *name, enum availability_state state, const char *cause,
+		      const char *place);
 
 /* The index of the first of these outages, which are in order, that lasts until a time. */
-size_t account_first_until(const struct vec *outages, int64_t at_ms);
+size_t availability_first_until(const struct vec *outages, int64_t at_ms);
 
 /* The outage at an index if it has begun by a time; else NULL. */
-static inline struct account_outage *account_begun_by(const struct vec *outages, size_t index,
-						      int64_t at_ms)
+static inline struct availability_outage *availability_begun_by(const struct vec *outages,
+								size_t index, int64_t at_ms)
 {
-	struct account_outage *items = outages->items;
+	struct availability_outage *items = outages->items;
 	return index < outages->count && items[index].from_ms <= at_ms ? &items[index] : NULL;
 }
 
 /* Loops over the outages that touch a period. The body must not add or remove any. */
-#define ACCOUNT_FOREACH_DURING(outage, outages, from_ms, to_ms) \
-	for (struct account_outage *outage = \
-		     account_begun_by(outages, account_first_until(outages, from_ms), to_ms); \
+#define AVAILABILITY_FOREACH_DURING(outage, outages, from_ms, to_ms) \
+	for (struct availability_outage *outage = availability_begun_by( \
+		     outages, availability_first_until(outages, from_ms), to_ms); \
 	     outage != NULL; \
-	     outage = account_begun_by( \
-		     outages, (size_t)(outage - (struct account_outage *)(outages)->items) + 1, \
+	     outage = availability_begun_by( \
+		     outages, \
+		     (size_t)(outage - (struct availability_outage *)(outages)->items) + 1, \
 		     to_ms))
 
-static inline struct account_entity *account_entity_at(const struct account *account, size_t index)
+static inline struct availability_entity *
+availability_entity_at(const struct availability *availability, size_t index)
 {
-	return (struct account_entity *)account->entities.items + index;
+	return (struct availability_entity *)availability->entities.items + index;
 }
 
 /* The outage that an entity is in, to add details to it; NULL if it is in none. */
-struct account_outage *account_current_outage(struct account *account, enum account_kind kind,
-					      const char *name);
+struct availability_outage *availability_current_outage(struct availability *availability,
+							enum availability_kind kind,
+							const char *name);
 
 /* Failed requests that amount to less are no outage of their own. */
-#define ACCOUNT_FAILURES_MS 2000
+#define AVAILABILITY_FAILURES_MS 2000
 
 /* Adds the time for which all requests to a service would have failed, if as many had failed at once as did from `from_ms` to `to_ms`.
  * Its outages in that time are subtracted, and begin earlier by the rest. */
-void account_add_failures(struct account *account, const char *service, int64_t from_ms,
-			  int64_t to_ms, int64_t lost_ms, bool planned, const char *cause);
+void availability_add_failures(struct availability *availability, const char *service,
+			       int64_t from_ms, int64_t to_ms, int64_t lost_ms, bool planned,
+			       const char *cause);
 
 /* Does nothing for a backend that is no service. */
-void account_add_requests(struct account *account, const char *service, int64_t requests,
-			  int64_t failed);
+void availability_add_requests(struct availability *availability, const char *service,
+			       int64_t requests, int64_t failed);
 
 /* Notes which resource runs an application: it has no events of its own. */
-void account_set_resource(struct account *account, const char *application, const char *resource);
+void availability_set_resource(struct availability *availability, const char *application,
+			       const char *resource);
 
 /* Notes that an entity is not observed from now on. */
-void account_end_entity(const struct account *account, struct account_entity *entity);
+void availability_end_entity(const struct availability *availability,
+			     struct availability_entity *entity);
 
 /* Takes back that an entity is down: nothing came of the failure. */
-void account_take_back(struct account *account, enum account_kind kind, const char *name);
+void availability_take_back(struct availability *availability, enum availability_kind kind,
+			    const char *name);
 
 /* Adds an entity that is in no state, such as a backend of HAProxy if there is only a log: it was
  * up, except for outages by events. */
-void account_add(struct account *account, enum account_kind kind, const char *name);
+void availability_add(struct availability *availability, enum availability_kind kind,
+		      const char *name);
 
 /* Notes that events contain all outages of an entity since `since_ms`, or earlier if that was noted; INT64_MAX: they are only of some of
  * its instances. Other outages in the states do not count, because nobody noticed them, for example while a daemon of Pacemaker was restarted. */
-void account_set_events_since(struct account *account, enum account_kind kind, const char *name,
-			      int64_t since_ms);
+void availability_set_events_since(struct availability *availability, enum availability_kind kind,
+				   const char *name, int64_t since_ms);
 
 /* Completes the outages of events by what the states of the same time show. If these have no cause for one, it is `unexplained`. Drops
  * those of a service that another HAProxy served, and of a clone that another instance served. `services`: the states for these. */
-void account_complete(struct account *events, const struct account *others,
-		      const struct account *services);
+void availability_complete(struct availability *events, const struct availability *others,
+			   const struct availability *services);
 
 /* Whether an outage of the states is one that these events of an entity, which may be NULL, have as
  * well. */
-bool account_has_outage(const struct account *states, const struct account_entity *by_events,
-			const struct account_outage *seen);
+bool availability_has_outage(const struct availability *states,
+			     const struct availability_entity *by_events,
+			     const struct availability_outage *seen);
 
 /* Corrects the outages found in states by those of events, which know the exact times, and also
  * outages that were too short to be seen. An entity that was down at the first look had gone down
  * earlier, but not before `from_ms`. An application gets the outages of its resource, where the
  * states show the same for both. */
-void account_correct(struct account *account, const struct account *events, int64_t from_ms);
+void availability_correct(struct availability *availability, const struct availability *events,
+			  int64_t from_ms);
 
 /* Gives the outages of a service the times and causes of the resources that it needed, which are corrected already. */
-void account_align(const struct account *account, struct account_entity *service);
+void availability_align(const struct availability *availability,
+			struct availability_entity *service);
 
 /* Returns NULL if there is none. */
-const struct account_entity *account_find(const struct account *account, enum account_kind kind,
-					  const char *name);
+const struct availability_entity *availability_find(const struct availability *availability,
+						    enum availability_kind kind, const char *name);
 
 /* A new entity is in an unknown state. The pointer is valid until the next one is added. */
-struct account_entity *account_find_or_add(struct account *account, enum account_kind kind,
-					   const char *name);
+struct availability_entity *availability_find_or_add(struct availability *availability,
+						     enum availability_kind kind, const char *name);
 
 /* Sum of its outages. */
-int64_t account_lost_ms(const struct account_entity *entity, bool planned);
+int64_t availability_lost_ms(const struct availability_entity *entity, bool planned);
 
 /* How long the clients of a service could not reach its backend, so that HAProxy counted no request. */
-int64_t account_unreached_ms(const struct account_entity *service);
+int64_t availability_unreached_ms(const struct availability_entity *service);
 
 /* The sum of the outages that are over, as exactly as it is known. */
-struct account_range {
+struct availability_range {
 	int64_t least_ms;
 	int64_t most_ms;
 };
-struct account_range account_lost_range(const struct account_entity *entity);
+struct availability_range availability_lost_range(const struct availability_entity *entity);
 
 /* The time for which the state of an entity is unknown, in the whole time that is reported. */
-int64_t account_unknown_ms(const struct account *account, const struct account_entity *entity);
+int64_t availability_unknown_ms(const struct availability *availability,
+				const struct availability_entity *entity);
 
 /* Appends the parts of a span that are outside of `cuts`, a sorted list of the same type. */
-void account_subtract(const struct account_unknown *span, const struct vec *cuts, struct vec *kept);
+void availability_subtract(const struct availability_unknown *span, const struct vec *cuts,
+			   struct vec *kept);
 
 /* Sum of the times in which nobody looked. */
-int64_t account_blind_ms(const struct account *account);
+int64_t availability_blind_ms(const struct availability *availability);
 
-const char *account_kind_word(enum account_kind kind);
+const char *availability_kind_word(enum availability_kind kind);

@@ -4,32 +4,36 @@
 /* The outage of the service "web" takes its times from that of the resource "vip", which it needs. */
 
 #include "base/attr.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "support/test.h"
 
 #define BEGIN_MS 100000
 
-static struct account_entity *add_entity(struct account *account, enum account_kind kind,
-					 const char *name, const struct account_outage *outages,
-					 size_t count)
+static struct availability_entity *add_entity(struct availability *availability,
+					      enum availability_kind kind, const char *name,
+					      const struct availability_outage *outages,
+					      size_t count)
 {
-	account_add(account, kind, name);
-	struct account_entity *entity = account_entity_at(account, account->entities.count - 1);
+	availability_add(availability, kind, name);
+	struct availability_entity *entity =
+		availability_entity_at(availability, availability->entities.count - 1);
 	for (size_t i = 0; i < count && outages[i].to_ms > 0; i++)
-		VEC_PUSH(&entity->outages, struct account_outage, outages[i]);
+		VEC_PUSH(&entity->outages, struct availability_outage, outages[i]);
 	return entity;
 }
 
 /* An outage that ends at 0 is none. `needed_ms`: when the need was last seen; 0: there is none. */
-static const struct vec *align(struct account *account, struct account_outage vip,
-			       const struct account_outage *web, size_t count, int64_t needed_ms)
+static const struct vec *align(struct availability *availability, struct availability_outage vip,
+			       const struct availability_outage *web, size_t count,
+			       int64_t needed_ms)
 {
-	*account = (struct account){ .begun_ms = BEGIN_MS };
-	add_entity(account, ACCOUNT_RESOURCE, "vip", &vip, 1);
-	struct account_entity *service = add_entity(account, ACCOUNT_SERVICE, "web", web, count);
+	*availability = (struct availability){ .begun_ms = BEGIN_MS };
+	add_entity(availability, AVAILABILITY_RESOURCE, "vip", &vip, 1);
+	struct availability_entity *service =
+		add_entity(availability, AVAILABILITY_SERVICE, "web", web, count);
 	if (needed_ms > 0)
-		VEC_ADD(&service->needs, struct account_need, .seen_ms = needed_ms);
-	account_align(account, service);
+		VEC_ADD(&service->needs, struct availability_need, .seen_ms = needed_ms);
+	availability_align(availability, service);
 	return &service->outages;
 }
 
@@ -40,7 +44,7 @@ static void a_late_status_is_corrected_by_the_times_of_the_resource(void **state
 {
 	static const struct {
 		const char *what;
-		struct account_outage vip, web;
+		struct availability_outage vip, web;
 		int64_t from_s, to_s;
 	} rows[] = {
 		{ "both times", { SPAN(1000, 1030) }, { LATE }, 1000, 1030 },
@@ -82,49 +86,50 @@ static void a_late_status_is_corrected_by_the_times_of_the_resource(void **state
 		{ "before the first look", { SPAN(90, 130) }, { SPAN(105, 130) }, 100, 130 },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct account account;
+		struct availability availability;
 		const struct vec *outages =
-			align(&account, rows[i].vip, &rows[i].web, 1, INT64_MAX);
-		const struct account_outage *outage = outages->items;
+			align(&availability, rows[i].vip, &rows[i].web, 1, INT64_MAX);
+		const struct availability_outage *outage = outages->items;
 		assert_int_equal(outages->count, 1);
 		if (outage->from_ms != rows[i].from_s * 1000 ||
 		    outage->to_ms != rows[i].to_s * 1000)
 			fail_msg("%s", rows[i].what);
-		account_done(&account);
+		availability_done(&availability);
 	}
 }
 
 static void a_systemd_unit_serves_before_pacemaker_has_checked_it(void **state)
 {
-	struct account account = { .begun_ms = BEGIN_MS };
-	add_entity(&account, ACCOUNT_RESOURCE, "app", &(struct account_outage){ SPAN(1000, 1030) },
-		   1);
-	struct account_entity *web =
-		add_entity(&account, ACCOUNT_SERVICE, "web", &(struct account_outage){ LATE }, 1);
-	VEC_ADD(&web->needs, struct account_need, .seen_ms = 1030000, .is_systemd = true);
-	account_align(&account, web);
-	assert_int_equal(account_lost_ms(web, false), 28500);
-	account_done(&account);
+	struct availability availability = { .begun_ms = BEGIN_MS };
+	add_entity(&availability, AVAILABILITY_RESOURCE, "app",
+		   &(struct availability_outage){ SPAN(1000, 1030) }, 1);
+	struct availability_entity *web = add_entity(&availability, AVAILABILITY_SERVICE, "web",
+						     &(struct availability_outage){ LATE }, 1);
+	VEC_ADD(&web->needs, struct availability_need, .seen_ms = 1030000, .is_systemd = true);
+	availability_align(&availability, web);
+	assert_int_equal(availability_lost_ms(web, false), 28500);
+	availability_done(&availability);
 }
 
 static void a_resource_that_is_not_needed_changes_nothing(void **state)
 {
 	static const int64_t needed_ms[] = { 0, 500000 };
 	for (size_t i = 0; i < ARRAY_SIZE(needed_ms); i++) {
-		struct account account;
+		struct availability availability;
 		const struct vec *outages =
-			align(&account, (struct account_outage){ SPAN(1000, 1030) },
-			      &(struct account_outage){ LATE }, 1, needed_ms[i]);
+			align(&availability, (struct availability_outage){ SPAN(1000, 1030) },
+			      &(struct availability_outage){ LATE }, 1, needed_ms[i]);
 		assert_int_equal(outages->count, 1);
-		assert_int_equal(((const struct account_outage *)outages->items)->from_ms, 1005000);
-		account_done(&account);
+		assert_int_equal(((const struct availability_outage *)outages->items)->from_ms,
+				 1005000);
+		availability_done(&availability);
 	}
 }
 
 static void a_resource_that_was_only_missing_from_the_status_is_no_outage(void **state)
 {
 	static const struct {
-		struct account_outage web;
+		struct availability_outage web;
 		size_t kept;
 	} rows[] = {
 		{ { LATE, .of_resource = true, .unexplained = true }, 0 },
@@ -136,43 +141,45 @@ static void a_resource_that_was_only_missing_from_the_status_is_no_outage(void *
 		{ { LATE, .of_resource = true, .unexplained = true, .is_unlogged = true }, 1 },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct account account;
-		const struct vec *outages =
-			align(&account, (struct account_outage){ 0 }, &rows[i].web, 1, INT64_MAX);
+		struct availability availability;
+		const struct vec *outages = align(&availability, (struct availability_outage){ 0 },
+						  &rows[i].web, 1, INT64_MAX);
 		assert_int_equal(outages->count, rows[i].kept);
-		account_done(&account);
+		availability_done(&availability);
 	}
 }
 
 static void a_missing_vip_is_planned_if_its_resource_was_stopped_on_purpose(void **state)
 {
 	for (int is_planned = 0; is_planned <= 1; is_planned++) {
-		struct account account;
-		const struct account_outage vip = { SPAN(1005, 1030), .planned = is_planned };
-		const struct account_outage web = { LATE, .of_vip = true, .planned = !is_planned };
-		const struct account_outage *outage =
-			align(&account, vip, &web, 1, INT64_MAX)->items;
+		struct availability availability;
+		const struct availability_outage vip = { SPAN(1005, 1030), .planned = is_planned };
+		const struct availability_outage web = { LATE, .of_vip = true,
+							 .planned = !is_planned };
+		const struct availability_outage *outage =
+			align(&availability, vip, &web, 1, INT64_MAX)->items;
 		assert_int_equal(outage->planned, is_planned);
-		account_done(&account);
+		availability_done(&availability);
 	}
 }
 
 static void outages_that_reach_each_other_are_one_unless_the_state_was_unknown(void **state)
 {
 	for (int is_open = 0; is_open <= 1; is_open++) {
-		struct account account;
-		const struct account_outage web[] = {
+		struct availability availability;
+		const struct availability_outage web[] = {
 			{ SPAN(1000, 1010), .open = is_open, .planned = true },
 			{ SPAN(1020, 1030) },
 		};
-		const struct vec *outages = align(
-			&account, (struct account_outage){ SPAN(1000, 1030) }, web, 2, INT64_MAX);
-		const struct account_outage *last = vec_last(outages, sizeof(*last));
+		const struct vec *outages =
+			align(&availability, (struct availability_outage){ SPAN(1000, 1030) }, web,
+			      2, INT64_MAX);
+		const struct availability_outage *last = vec_last(outages, sizeof(*last));
 		assert_int_equal(outages->count, is_open ? 2 : 1);
 		assert_int_equal(last->from_ms, is_open ? 1010000 : 1000000);
 		assert_int_equal(last->to_ms, 1030000);
 		assert_false(last->planned);
-		account_done(&account);
+		availability_done(&availability);
 	}
 }
 

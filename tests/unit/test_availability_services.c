@@ -8,7 +8,7 @@
 #include "base/attr.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 #include "model/network/network.h"
 #include "support/builder.h"
 #include "support/recorded.h"
@@ -63,7 +63,7 @@ static void change_sources(struct snapshot *snapshot, const struct faults *fault
 	}
 }
 
-static void look(struct account *account, int64_t minute, struct faults faults)
+static void look(struct availability *availability, int64_t minute, struct faults faults)
 {
 	struct builder *b = builder_members("oak", "elm", NULL);
 	add_vip(b, "front", &faults);
@@ -88,18 +88,18 @@ static void look(struct account *account, int64_t minute, struct faults faults)
 	struct snapshot *snapshot = builder_snapshot(b);
 	change_sources(snapshot, &faults, BUILDER_NOW_MS + minute * MINUTE_MS);
 	struct cluster *cluster = recorded_cluster(snapshot);
-	account_update(account, cluster, BUILDER_NOW_MS + minute * MINUTE_MS);
+	availability_update(availability, cluster, BUILDER_NOW_MS + minute * MINUTE_MS);
 	cluster_free(cluster);
 }
 
-static struct account account_of(struct faults faults, bool is_recorded)
+static struct availability availability_of(struct faults faults, bool is_recorded)
 {
-	struct account account = { .recorded = is_recorded };
-	look(&account, 0, (struct faults){ 0 });
-	look(&account, 1, faults);
-	look(&account, 2, (struct faults){ 0 });
-	account_end(&account, BUILDER_NOW_MS + 3 * MINUTE_MS);
-	return account;
+	struct availability availability = { .recorded = is_recorded };
+	look(&availability, 0, (struct faults){ 0 });
+	look(&availability, 1, faults);
+	look(&availability, 2, (struct faults){ 0 });
+	availability_end(&availability, BUILDER_NOW_MS + 3 * MINUTE_MS);
+	return availability;
 }
 
 static void a_minute_of_a_fault_is_lost_planned_or_unknown(void **state)
@@ -118,41 +118,44 @@ static void a_minute_of_a_fault_is_lost_planned_or_unknown(void **state)
 	};
 	for (size_t i = 0; i < 2 * ARRAY_SIZE(rows); i++) {
 		const size_t row = i / 2;
-		struct account account = account_of(rows[row].faults, i % 2 == 0);
-		const struct account_entity *web = account_find(&account, ACCOUNT_SERVICE, "web");
+		struct availability availability = availability_of(rows[row].faults, i % 2 == 0);
+		const struct availability_entity *web =
+			availability_find(&availability, AVAILABILITY_SERVICE, "web");
 		assert_non_null(web);
 		assert_false(web->is_direct);
-		assert_int_equal(account_lost_ms(web, false), rows[row].lost * MINUTE_MS);
-		assert_int_equal(account_lost_ms(web, true), rows[row].planned * MINUTE_MS);
-		assert_int_equal(account_unknown_ms(&account, web), rows[row].unknown * MINUTE_MS);
-		VEC_FOREACH (const struct account_outage, outage, &web->outages) {
+		assert_int_equal(availability_lost_ms(web, false), rows[row].lost * MINUTE_MS);
+		assert_int_equal(availability_lost_ms(web, true), rows[row].planned * MINUTE_MS);
+		assert_int_equal(availability_unknown_ms(&availability, web),
+				 rows[row].unknown * MINUTE_MS);
+		VEC_FOREACH (const struct availability_outage, outage, &web->outages) {
 			assert_int_equal(outage->of_resource, rows[row].of_resource);
 			assert_int_equal(outage->ends_with_resource, rows[row].of_resource);
 			assert_false(outage->is_unlogged);
 			assert_false(outage->at_most);
 			assert_false(outage->open);
 		}
-		account_done(&account);
+		availability_done(&availability);
 	}
 }
 
 /* Saved states are too far apart to time it. */
-static void a_service_without_haproxy_is_only_in_the_account_of_a_recording(void **state)
+static void a_service_without_haproxy_is_only_in_the_availability_of_a_recording(void **state)
 {
 	const struct faults faults = { .stopped = "db" };
-	struct account account = account_of(faults, false);
-	assert_null(account_find(&account, ACCOUNT_SERVICE, "db"));
-	account_done(&account);
+	struct availability availability = availability_of(faults, false);
+	assert_null(availability_find(&availability, AVAILABILITY_SERVICE, "db"));
+	availability_done(&availability);
 
-	account = account_of(faults, true);
-	const struct account_entity *db = account_find(&account, ACCOUNT_SERVICE, "db");
+	availability = availability_of(faults, true);
+	const struct availability_entity *db =
+		availability_find(&availability, AVAILABILITY_SERVICE, "db");
 	assert_non_null(db);
 	assert_true(db->is_direct);
-	assert_int_equal(account_lost_ms(db, false), MINUTE_MS);
+	assert_int_equal(availability_lost_ms(db, false), MINUTE_MS);
 	assert_int_equal(db->needs.count, 1);
-	const struct account_need *need = db->needs.items;
-	assert_string_equal(account_entity_at(&account, need->resource)->name, "db");
-	account_done(&account);
+	const struct availability_need *need = db->needs.items;
+	assert_string_equal(availability_entity_at(&availability, need->resource)->name, "db");
+	availability_done(&availability);
 }
 
 static void an_outage_begins_with_its_fault_and_is_marked_if_no_log_has_it(void **state)
@@ -180,9 +183,10 @@ static void an_outage_begins_with_its_fault_and_is_marked_if_no_log_has_it(void 
 		  false },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct account account = account_of(rows[i].faults, true);
-		const struct account_entity *web = account_find(&account, ACCOUNT_SERVICE, "web");
-		const struct account_outage *outage = web->outages.items;
+		struct availability availability = availability_of(rows[i].faults, true);
+		const struct availability_entity *web =
+			availability_find(&availability, AVAILABILITY_SERVICE, "web");
+		const struct availability_outage *outage = web->outages.items;
 		assert_int_equal(web->outages.count, 1);
 		if (strstr(outage->cause, rows[i].cause) == NULL)
 			fail_msg("\"%s\" lacks \"%s\"", outage->cause, rows[i].cause);
@@ -192,7 +196,7 @@ static void an_outage_begins_with_its_fault_and_is_marked_if_no_log_has_it(void 
 		assert_int_equal(outage->of_vip, rows[i].faults.is_vip_removed);
 		assert_int_equal(outage->of_resource, rows[i].faults.stopped != NULL);
 		assert_false(outage->follows_stray);
-		account_done(&account);
+		availability_done(&availability);
 	}
 }
 
@@ -212,16 +216,17 @@ static void the_next_state_may_end_an_outage_or_put_it_in_the_logs(void **state)
 		  true },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct account account = { .recorded = true };
-		look(&account, 0, (struct faults){ 0 });
-		look(&account, 1, rows[i].first);
-		look(&account, 2, rows[i].then);
-		const struct account_entity *web = account_find(&account, ACCOUNT_SERVICE, "web");
-		const struct account_outage *outage = web->outages.items;
+		struct availability availability = { .recorded = true };
+		look(&availability, 0, (struct faults){ 0 });
+		look(&availability, 1, rows[i].first);
+		look(&availability, 2, rows[i].then);
+		const struct availability_entity *web =
+			availability_find(&availability, AVAILABILITY_SERVICE, "web");
+		const struct availability_outage *outage = web->outages.items;
 		assert_int_equal(web->outages.count, 1);
 		assert_int_equal(outage->open, rows[i].is_open);
 		assert_int_equal(outage->is_unlogged, rows[i].is_unlogged);
-		account_done(&account);
+		availability_done(&availability);
 	}
 }
 
@@ -229,15 +234,15 @@ static void without_a_vip_any_haproxy_that_has_a_server_will_do(void **state)
 {
 	static const struct {
 		const char *servers[2][2];
-		enum account_state state;
+		enum availability_state state;
 	} rows[] = {
-		{ { { "DOWN", "DOWN" }, { "UP", "UP" } }, ACCOUNT_UP },
-		{ { { "DOWN", "DOWN" }, { "UP", "DOWN" } }, ACCOUNT_UP },
-		{ { { "UP", "DOWN" }, { "UP", "DOWN" } }, ACCOUNT_UP },
-		{ { { "DOWN", "DOWN" }, { "DOWN", "DOWN" } }, ACCOUNT_DOWN },
+		{ { { "DOWN", "DOWN" }, { "UP", "UP" } }, AVAILABILITY_UP },
+		{ { { "DOWN", "DOWN" }, { "UP", "DOWN" } }, AVAILABILITY_UP },
+		{ { { "UP", "DOWN" }, { "UP", "DOWN" } }, AVAILABILITY_UP },
+		{ { { "DOWN", "DOWN" }, { "DOWN", "DOWN" } }, AVAILABILITY_DOWN },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct account account = { .recorded = true };
+		struct availability availability = { .recorded = true };
 		struct builder *b = builder_new();
 		for (size_t lb = 0; lb < 2; lb++) {
 			builder_haproxy(b, lb == 0 ? "lb1" : "lb2");
@@ -246,10 +251,11 @@ static void without_a_vip_any_haproxy_that_has_a_server_will_do(void **state)
 			builder_row(b, HAP_BACKEND, "web", "BACKEND", rows[i].servers[lb][0]);
 		}
 		struct cluster *cluster = builder_join(b, NULL, 0);
-		account_update(&account, cluster, BUILDER_NOW_MS);
-		assert_int_equal(account_find(&account, ACCOUNT_SERVICE, "web")->state,
-				 rows[i].state);
-		account_done(&account);
+		availability_update(&availability, cluster, BUILDER_NOW_MS);
+		assert_int_equal(
+			availability_find(&availability, AVAILABILITY_SERVICE, "web")->state,
+			rows[i].state);
+		availability_done(&availability);
 		cluster_free(cluster);
 	}
 }
@@ -257,14 +263,16 @@ static void without_a_vip_any_haproxy_that_has_a_server_will_do(void **state)
 /* Their operations give its outages their exact times. */
 static void a_service_remembers_only_the_resources_that_it_cannot_do_without(void **state)
 {
-	struct account account = account_of((struct faults){ .server = "DOWN" }, true);
-	const struct account_entity *web = account_find(&account, ACCOUNT_SERVICE, "web");
-	const struct account_need *need = web->needs.items;
+	struct availability availability =
+		availability_of((struct faults){ .server = "DOWN" }, true);
+	const struct availability_entity *web =
+		availability_find(&availability, AVAILABILITY_SERVICE, "web");
+	const struct availability_need *need = web->needs.items;
 	assert_int_equal(web->needs.count, 1);
-	assert_string_equal(account_entity_at(&account, need->resource)->name, "front");
+	assert_string_equal(availability_entity_at(&availability, need->resource)->name, "front");
 	assert_int_equal(need->only_vip_ms, BUILDER_NOW_MS);
 	assert_int_equal(need->seen_ms, BUILDER_NOW_MS + 2 * MINUTE_MS);
-	account_done(&account);
+	availability_done(&availability);
 }
 
 #define TWO_VIPS ADDRESS("one", "192.0.2.100") ADDRESS("two", "192.0.2.101")
@@ -277,7 +285,7 @@ static const char two_vips[] =
 
 static void an_outage_of_one_of_two_vips_is_an_upper_bound_until_both_are_down(void **state)
 {
-	struct account account = { .recorded = true };
+	struct availability availability = { .recorded = true };
 	for (int64_t down = 1; down <= 2; down++) {
 		struct builder *b = builder_members("oak", NULL);
 		add_vip(b, "one", &(struct faults){ .stopped = "one" });
@@ -290,35 +298,37 @@ static void an_outage_of_one_of_two_vips_is_an_upper_bound_until_both_are_down(v
 		builder_row(b, HAP_SERVER, "web", "a", "UP");
 		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
 		struct cluster *cluster = builder_join(b, NULL, 0);
-		account_update(&account, cluster, BUILDER_NOW_MS + down * MINUTE_MS);
-		const struct account_outage *outage =
-			account_current_outage(&account, ACCOUNT_SERVICE, "web");
+		availability_update(&availability, cluster, BUILDER_NOW_MS + down * MINUTE_MS);
+		const struct availability_outage *outage =
+			availability_current_outage(&availability, AVAILABILITY_SERVICE, "web");
 		assert_non_null(outage);
 		assert_int_equal(outage->at_most, down == 1);
 		cluster_free(cluster);
 	}
-	account_done(&account);
+	availability_done(&availability);
 }
 
 static void
 a_service_without_haproxy_has_the_cause_of_its_resource_and_always_knows_its_needs(void **state)
 {
-	struct account account =
-		account_of((struct faults){ .stopped = "db", .is_disabled = true }, true);
-	const struct account_entity *db = account_find(&account, ACCOUNT_SERVICE, "db");
-	assert_string_equal(((const struct account_outage *)db->outages.items)->cause,
+	struct availability availability =
+		availability_of((struct faults){ .stopped = "db", .is_disabled = true }, true);
+	const struct availability_entity *db =
+		availability_find(&availability, AVAILABILITY_SERVICE, "db");
+	assert_string_equal(((const struct availability_outage *)db->outages.items)->cause,
 			    "db was down: it was disabled");
-	assert_int_equal(((const struct account_need *)db->needs.items)->seen_ms,
+	assert_int_equal(((const struct availability_need *)db->needs.items)->seen_ms,
 			 BUILDER_NOW_MS + 2 * MINUTE_MS);
-	assert_int_equal(account.begun_ms, BUILDER_NOW_MS);
-	account_done(&account);
+	assert_int_equal(availability.begun_ms, BUILDER_NOW_MS);
+	availability_done(&availability);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_minute_of_a_fault_is_lost_planned_or_unknown),
-		cmocka_unit_test(a_service_without_haproxy_is_only_in_the_account_of_a_recording),
+		cmocka_unit_test(
+			a_service_without_haproxy_is_only_in_the_availability_of_a_recording),
 		cmocka_unit_test(an_outage_begins_with_its_fault_and_is_marked_if_no_log_has_it),
 		cmocka_unit_test(the_next_state_may_end_an_outage_or_put_it_in_the_logs),
 		cmocka_unit_test(without_a_vip_any_haproxy_that_has_a_server_will_do),

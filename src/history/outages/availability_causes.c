@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "history/outages/account_causes.h"
+#include "history/outages/availability_causes.h"
 
 #include <stdio.h>
 #include <sys/param.h>
@@ -22,7 +22,7 @@ struct held_cause {
 	int64_t longest_ms;
 };
 
-static void account_causes_end_sentence(struct held_cause *held, int64_t at_ms)
+static void availability_causes_end_sentence(struct held_cause *held, int64_t at_ms)
 {
 	if (held->longest == NULL || at_ms - held->to_ms >= held->longest_ms) {
 		held->longest = held->current;
@@ -32,8 +32,8 @@ static void account_causes_end_sentence(struct held_cause *held, int64_t at_ms)
 	held->current = NULL;
 }
 
-void account_causes_note(struct account_entity *service, const struct sample_entity *sample,
-			 int64_t at_ms)
+void availability_causes_note(struct availability_entity *service,
+			      const struct sample_entity *sample, int64_t at_ms)
 {
 	const char *sentence = sample == NULL ? NULL : sample->root_cause;
 	struct held_cause *last =
@@ -42,7 +42,7 @@ void account_causes_note(struct account_entity *service, const struct sample_ent
 		const bool continues =
 			sentence != NULL && same_text(last->problem, sample->problem);
 		if (!continues || !same_text(last->current, sentence))
-			account_causes_end_sentence(last, at_ms);
+			availability_causes_end_sentence(last, at_ms);
 		if (continues) {
 			last->current = sentence;
 			return;
@@ -53,7 +53,8 @@ void account_causes_note(struct account_entity *service, const struct sample_ent
 			.from_ms = at_ms, .to_ms = at_ms, .current = sentence);
 }
 
-static void account_causes_offer(const struct held_cause *held, struct account_outage *outage)
+static void availability_causes_offer(const struct held_cause *held,
+				      struct availability_outage *outage)
 {
 	const int64_t held_ms =
 		MIN(held->to_ms, outage->to_ms + LAG_MS) - MAX(held->from_ms, outage->from_ms);
@@ -67,15 +68,15 @@ static void account_causes_offer(const struct held_cause *held, struct account_o
 	text_trim_partial(outage->cause);
 }
 
-void account_causes_assign(struct account *account)
+void availability_causes_assign(struct availability *availability)
 {
-	VEC_FOREACH (struct account_entity, entity, &account->entities) {
-		VEC_FOREACH (struct account_outage, outage, &entity->outages)
+	VEC_FOREACH (struct availability_entity, entity, &availability->entities) {
+		VEC_FOREACH (struct availability_outage, outage, &entity->outages)
 			outage->diagnosed_ms = 0;
 		VEC_FOREACH (const struct held_cause, held, &entity->causes) {
-			ACCOUNT_FOREACH_DURING (outage, &entity->outages, held->from_ms - LAG_MS,
-						held->to_ms)
-				account_causes_offer(held, outage);
+			AVAILABILITY_FOREACH_DURING (outage, &entity->outages,
+						     held->from_ms - LAG_MS, held->to_ms)
+				availability_causes_offer(held, outage);
 		}
 	}
 }

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <sys/param.h>
 
-#include "history/outages/account.h"
+#include "history/outages/availability.h"
 
 /* Clocks of nodes differ by this much. */
 #define SLACK_MS 2000
@@ -22,24 +22,25 @@
 
 /* The outages of the resources of a service, during one of its own. */
 struct behind {
-	const struct account_entity *resource; /* that went down first; NULL: none did */
-	const struct account_outage *first;
+	const struct availability_entity *resource; /* that went down first; NULL: none did */
+	const struct availability_outage *first;
 	int64_t to_ms; /* when the last one was back; INT64_MAX: it was not */
 	bool planned; /* all of them */
 };
 
-static struct behind account_align_find(const struct account *account,
-					const struct account_entity *service,
-					const struct account_outage *outage)
+static struct behind availability_align_find(const struct availability *availability,
+					     const struct availability_entity *service,
+					     const struct availability_outage *outage)
 {
 	struct behind behind = { .planned = true };
 	const int64_t from_ms = outage->from_ms - SLACK_MS;
 	const int64_t to_ms = outage->to_ms + SLACK_MS;
-	VEC_FOREACH (const struct account_need, need, &service->needs) {
+	VEC_FOREACH (const struct availability_need, need, &service->needs) {
 		if (need->seen_ms < outage->from_ms)
 			continue;
-		const struct account_entity *resource = account_entity_at(account, need->resource);
-		ACCOUNT_FOREACH_DURING (down, &resource->outages, from_ms, to_ms) {
+		const struct availability_entity *resource =
+			availability_entity_at(availability, need->resource);
+		AVAILABILITY_FOREACH_DURING (down, &resource->outages, from_ms, to_ms) {
 			if (behind.first == NULL || down->from_ms < behind.first->from_ms) {
 				behind.resource = resource;
 				behind.first = down;
@@ -55,7 +56,7 @@ static struct behind account_align_find(const struct account *account,
 
 /* Whether the only evidence of an outage is that the status lacked a resource, as during a
  * refresh. */
-static bool account_align_is_only_missing(const struct account_outage *outage)
+static bool availability_align_is_only_missing(const struct availability_outage *outage)
 {
 	return outage->of_resource && outage->ends_with_resource && !outage->of_vip &&
 	       !outage->is_unlogged && !outage->spans_stop &&
@@ -64,8 +65,8 @@ static bool account_align_is_only_missing(const struct account_outage *outage)
 
 /* When the outage of a resource began for its service. A host that saw the VIP or the process go
  * knows better than the middle of a monitor's interval, or the beginning of a long stop. */
-static int64_t account_align_begin_ms(const struct account_outage *first,
-				      const struct account_outage *outage)
+static int64_t availability_align_begin_ms(const struct availability_outage *first,
+					   const struct availability_outage *outage)
 {
 	if (first->sign_ms != 0)
 		return MIN(first->sign_ms, first->from_ms);
@@ -75,10 +76,11 @@ static int64_t account_align_begin_ms(const struct account_outage *first,
 	return first->from_ms;
 }
 
-static void account_align_outage(const struct account *account, const struct behind *behind,
-				 struct account_outage *outage)
+static void availability_align_outage(const struct availability *availability,
+				      const struct behind *behind,
+				      struct availability_outage *outage)
 {
-	const struct account_outage *first = behind->first;
+	const struct availability_outage *first = behind->first;
 	/* A move to a broken HAProxy begins an outage, and only a later one ends it. */
 	const int64_t begun_ms = MAX(outage->from_ms + (outage->haproxy == 0 ? 0 : SLACK_MS),
 				     outage->other_fault_ms);
@@ -91,12 +93,12 @@ static void account_align_outage(const struct account *account, const struct beh
 		outage->open = false;
 	}
 	/* After a cleanup, the service worked until the first real stop. */
-	const bool is_after_cleanup = account_align_is_only_missing(outage) && first->planned &&
-				      first->from_ms > outage->from_ms + SLACK_MS &&
-				      first->from_ms < outage->to_ms;
+	const bool is_after_cleanup =
+		availability_align_is_only_missing(outage) && first->planned &&
+		first->from_ms > outage->from_ms + SLACK_MS && first->from_ms < outage->to_ms;
 	if (is_after_cleanup)
 		outage->from_ms = first->from_ms - MIN(MAX(first->from_within_ms, 0), SLACK_MS);
-	const int64_t from_ms = account_align_begin_ms(first, outage);
+	const int64_t from_ms = availability_align_begin_ms(first, outage);
 	if (from_ms > outage->from_ms + SLACK_MS || outage->follows_stray ||
 	    (outage->is_apart && !outage->planned))
 		return;
@@ -111,19 +113,20 @@ static void account_align_outage(const struct account *account, const struct beh
 			 behind->resource->name, is_forced ? "there was no quorum" : first->cause);
 	}
 	if (from_ms >= outage->from_ms || outage->from_ms - from_ms > STOP_MS ||
-	    outage->from_ms <= account->begun_ms)
+	    outage->from_ms <= availability->begun_ms)
 		return;
-	outage->from_ms = MAX(from_ms, account->begun_ms);
+	outage->from_ms = MAX(from_ms, availability->begun_ms);
 	outage->from_within_ms = first->from_within_ms;
 }
 
 /* Planned work can have begun before a status showed it. Takes that time from the last outage, if
  * the next one must not be merged with it. Returns whether that is so. */
-static bool account_align_keep_apart(struct vec *outages, const struct account_outage *next)
+static bool availability_align_keep_apart(struct vec *outages,
+					  const struct availability_outage *next)
 {
 	if (!next->is_apart || outages->count == 0)
 		return false;
-	struct account_outage *last = vec_last(outages, sizeof(*last));
+	struct availability_outage *last = vec_last(outages, sizeof(*last));
 	if (last->planned == next->planned)
 		return false;
 	last->to_ms = MIN(last->to_ms, next->from_ms);
@@ -133,12 +136,12 @@ static bool account_align_keep_apart(struct vec *outages, const struct account_o
 }
 
 /* Adds an outage to those that are in order, and merges those that it reaches back to. */
-static void account_align_add(struct vec *outages, struct account_outage outage)
+static void availability_align_add(struct vec *outages, struct availability_outage outage)
 {
-	const bool is_apart = account_align_keep_apart(outages, &outage);
+	const bool is_apart = availability_align_keep_apart(outages, &outage);
 	while (outages->count > 0 && !is_apart) {
-		struct account_outage last =
-			*(struct account_outage *)vec_last(outages, sizeof(last));
+		struct availability_outage last =
+			*(struct availability_outage *)vec_last(outages, sizeof(last));
 		if (last.to_ms < outage.from_ms || last.open)
 			break;
 		/* Its host saw when it began, which a monitor only estimates. */
@@ -155,43 +158,45 @@ static void account_align_add(struct vec *outages, struct account_outage outage)
 	}
 	/* After one whose end was not seen, the state was unknown. */
 	if (outages->count > 0) {
-		const struct account_outage *last = vec_last(outages, sizeof(*last));
+		const struct availability_outage *last = vec_last(outages, sizeof(*last));
 		outage.from_ms = MAX(outage.from_ms, last->to_ms);
 	}
-	VEC_PUSH(outages, struct account_outage, outage);
+	VEC_PUSH(outages, struct availability_outage, outage);
 }
 
-static int account_align_order(const void *a, const void *b)
+static int availability_align_order(const void *a, const void *b)
 {
-	const struct account_outage *x = a;
-	const struct account_outage *y = b;
+	const struct availability_outage *x = a;
+	const struct availability_outage *y = b;
 	return (x->from_ms > y->from_ms) - (x->from_ms < y->from_ms);
 }
 
 /* Whether an outage of a resource has passed between two statuses, as a restart can, while a service that needs it seemed to be up. */
-static bool account_align_is_missed(const struct account_entity *service,
-				    const struct account_need *need,
-				    const struct account_outage *down)
+static bool availability_align_is_missed(const struct availability_entity *service,
+					 const struct availability_need *need,
+					 const struct availability_outage *down)
 {
 	/* Behind HAProxy, only the failover of its VIP from a lost node can go unseen. */
 	const bool is_only_vip = need->only_vip_ms != 0 && need->only_vip_ms <= down->from_ms;
 	if (!service->is_direct && !(is_only_vip && down->sign_ms != 0))
 		return false;
-	const size_t first = account_first_until(&service->outages, down->from_ms - SLACK_MS);
+	const size_t first = availability_first_until(&service->outages, down->from_ms - SLACK_MS);
 	return !down->open && down->to_ms - down->from_ms <= LATE_MS &&
 	       down->from_ms >= service->seen_from_ms && down->to_ms <= need->seen_ms &&
-	       account_begun_by(&service->outages, first, down->to_ms + SLACK_MS) == NULL;
+	       availability_begun_by(&service->outages, first, down->to_ms + SLACK_MS) == NULL;
 }
 
-static void account_align_add_missed(const struct account *account, struct account_entity *service)
+static void availability_align_add_missed(const struct availability *availability,
+					  struct availability_entity *service)
 {
 	struct vec missed = { 0 };
-	VEC_FOREACH (const struct account_need, need, &service->needs) {
-		const struct account_entity *resource = account_entity_at(account, need->resource);
-		VEC_FOREACH (const struct account_outage, down, &resource->outages) {
-			if (!account_align_is_missed(service, need, down))
+	VEC_FOREACH (const struct availability_need, need, &service->needs) {
+		const struct availability_entity *resource =
+			availability_entity_at(availability, need->resource);
+		VEC_FOREACH (const struct availability_outage, down, &resource->outages) {
+			if (!availability_align_is_missed(service, need, down))
 				continue;
-			struct account_outage *outage = vec_add(&missed, sizeof(*outage));
+			struct availability_outage *outage = vec_add(&missed, sizeof(*outage));
 			*outage = *down;
 			outage->of_resource = outage->is_unreached = true;
 			outage->reached_ms = 0;
@@ -199,27 +204,29 @@ static void account_align_add_missed(const struct account *account, struct accou
 				 resource->name, down->cause);
 		}
 	}
-	VEC_FOREACH (const struct account_outage, outage, &missed)
-		VEC_PUSH(&service->outages, struct account_outage, *outage);
+	VEC_FOREACH (const struct availability_outage, outage, &missed)
+		VEC_PUSH(&service->outages, struct availability_outage, *outage);
 	if (missed.count > 0)
-		vec_sort(&service->outages, sizeof(struct account_outage), account_align_order);
+		vec_sort(&service->outages, sizeof(struct availability_outage),
+			 availability_align_order);
 	vec_done(&missed);
 }
 
-void account_align(const struct account *account, struct account_entity *service)
+void availability_align(const struct availability *availability,
+			struct availability_entity *service)
 {
-	if (service->kind != ACCOUNT_SERVICE)
+	if (service->kind != AVAILABILITY_SERVICE)
 		return;
-	account_align_add_missed(account, service);
+	availability_align_add_missed(availability, service);
 	struct vec aligned = { 0 };
-	VEC_FOREACH (struct account_outage, outage, &service->outages) {
-		const struct behind behind = account_align_find(account, service, outage);
+	VEC_FOREACH (struct availability_outage, outage, &service->outages) {
+		const struct behind behind = availability_align_find(availability, service, outage);
 		if (service->needs.count > 0 && behind.first == NULL &&
-		    account_align_is_only_missing(outage))
+		    availability_align_is_only_missing(outage))
 			continue;
 		if (behind.first != NULL)
-			account_align_outage(account, &behind, outage);
-		account_align_add(&aligned, *outage);
+			availability_align_outage(availability, &behind, outage);
+		availability_align_add(&aligned, *outage);
 	}
 	vec_done(&service->outages);
 	service->outages = aligned;
