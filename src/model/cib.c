@@ -253,12 +253,12 @@ bool cib_condemns(const char *value)
 
 bool cib_is_address_agent(const char *agent)
 {
-	return (profile_agents_find_ocf(agent)->traits & AGENT_ADDRESS) != 0;
+	return (profile_agents_find_ocf(agent)->flags & AGENT_ADDRESS) != 0;
 }
 
 bool cib_shares_address(const struct cib_resource *r)
 {
-	return (profile_agents_find_ocf(r->agent)->traits & AGENT_SHARES_ADDRESS) != 0;
+	return (profile_agents_find_ocf(r->agent)->flags & AGENT_SHARES_ADDRESS) != 0;
 }
 
 const char *cib_address_parameter(const struct cib_resource *r)

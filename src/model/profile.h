@@ -13,7 +13,7 @@
 #include "model/statement.h"
 
 /* An application that is neither STATELESS nor DATA may hold data, like one without a profile. */
-enum profile_trait {
+enum profile_flag {
 	PROFILE_STATELESS = 1 << 0,
 	PROFILE_DATA = 1 << 1,
 	PROFILE_IN_MEMORY = 1 << 2, /* a primary restarts with old data, which its replicas copy */
@@ -58,7 +58,7 @@ struct profile_manager {
 /* Lists have the form "a|b", and may be NULL. */
 struct profile {
 	const char *name;
-	unsigned traits;
+	unsigned flags;
 	const char *agents; /* OCF types, of any provider */
 	const char *units; /* as packaged, without version, instance and ".service" */
 	const char *helpers; /* prefixes of further units whose programs its agents run */
@@ -77,9 +77,9 @@ struct profile {
 	uint16_t ports[PROFILE_PORTS]; /* the default first */
 };
 
-static inline bool profile_has(const struct profile *profile, enum profile_trait trait)
+static inline bool profile_has(const struct profile *profile, enum profile_flag flag)
 {
-	return profile != NULL && (profile->traits & trait) != 0;
+	return profile != NULL && (profile->flags & flag) != 0;
 }
 
 /* All profiles in turn; NULL after the last. */
@@ -96,8 +96,8 @@ const struct profile *profile_of_check(const char *check);
 /* The server that a unit supervises: "PostgreSQL" for patroni.service; or NULL. */
 const char *profile_child_of_unit(const char *unit);
 
-/* The first one with a trait. */
-const struct profile *profile_with(enum profile_trait trait);
+/* The first one with a flag. */
+const struct profile *profile_with(enum profile_flag flag);
 
 /* Whether a program only wraps a server, or carries its log. */
 bool profile_is_wrapper(const char *program);

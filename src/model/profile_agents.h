@@ -10,7 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-enum agent_trait {
+enum agent_flag {
 	AGENT_ADDRESS = 1 << 0, /* it leads clients to its node */
 	AGENT_HOLDS_ADDRESS = 1 << 1, /* on the node itself; others make a cloud route it */
 	AGENT_SHARES_ADDRESS = 1 << 2, /* that of another member of its group */
@@ -50,9 +50,9 @@ enum agent_trait {
 
 #define PROFILE_PARAMETERS 2
 
-/* A trait that an agent has only if a parameter is set. */
+/* A flag that an agent has only if a parameter is set. */
 struct profile_option {
-	enum agent_trait trait;
+	enum agent_flag flag;
 	const char *parameter;
 	const char *values; /* "a|b"; NULL: any */
 };
@@ -66,7 +66,7 @@ struct profile_unique {
 struct profile_agent {
 	const char *type;
 	const char *providers; /* that publish it, as "a|b"; NULL: heartbeat */
-	unsigned traits;
+	unsigned flags;
 	bool needs_no_monitor; /* another agent monitors its processes */
 	bool starts_as_primary; /* its server accepts writes until the agent has demoted it */
 	const char *address[PROFILE_PARAMETERS]; /* the parameter with it, then its former name */
@@ -89,8 +89,8 @@ const struct profile_agent *profile_agents_find_ocf(const char *agent);
 /* The same, but only from its own publisher: a site's copy may behave differently. */
 const struct profile_agent *profile_agents_find_stock(const char *agent);
 
-/* Whether a type has one of these traits. */
-bool profile_agents_has(const char *type, unsigned traits);
+/* Whether a type has one of these flags. */
+bool profile_agents_has(const char *type, unsigned flags);
 
 /* How a file system can be mounted more than once. */
 enum profile_sharing {

@@ -9,7 +9,7 @@
 
 static const struct {
 	const char *programs;
-	unsigned traits;
+	unsigned flags;
 } tools[] = {
 	{ "cibadmin|crm_attribute|crm_failcount|crm_mon|crm_resource|crm_simulate|crm_ticket",
 	  TOOL_PACEMAKER | TOOL_NEEDS_MEMBER | TOOL_CLUSTER_WIDE | TOOL_READS_CIB_FILE },
@@ -29,10 +29,10 @@ static const struct {
 	{ "holter", TOOL_FINDS_CLUSTER | TOOL_CLUSTER_WIDE },
 };
 
-bool tool_has(const char *program, enum tool_trait trait)
+bool tool_has(const char *program, enum tool_flag flag)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(tools); i++) {
-		if ((tools[i].traits & (unsigned)trait) != 0 &&
+		if ((tools[i].flags & (unsigned)flag) != 0 &&
 		    text_is_choice(tools[i].programs, program))
 			return true;
 	}

@@ -11,7 +11,7 @@
 /* How long an inspection waits for a server that hangs, as an argument. */
 #define TOOL_TIMEOUT_S "10"
 
-enum tool_trait {
+enum tool_flag {
 	TOOL_UNPRIVILEGED = 1 << 0, /* any user can inspect with it */
 	TOOL_PACEMAKER = 1 << 1, /* the group haclient may use it, also for changes */
 	TOOL_CLUSTER_WIDE = 1 << 2, /* it shows the same on each node */
@@ -26,7 +26,7 @@ enum tool_trait {
 };
 
 /* False for an unknown program. */
-bool tool_has(const char *program, enum tool_trait trait);
+bool tool_has(const char *program, enum tool_flag flag);
 
 /* Whether a command keeps its connection open until its input ends, and has no timeout option. */
 bool tool_holds_connection(const char *const *words, size_t count);

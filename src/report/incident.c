@@ -208,7 +208,7 @@ static void incident_put_persons(struct report_doc *doc, const struct incident_r
 	for (size_t i = 0; i < t->count && count < PERSONS_MAX; i++) {
 		const struct timeline_event *event = &t->events[i];
 		if (!KIND_IN(event->kind, KIND(CONFIGURATION) | KIND(ACTION)) ||
-		    (event->traits & TIMELINE_BY_DRBD) != 0 ||
+		    (event->flags & TIMELINE_BY_DRBD) != 0 ||
 		    event->at_ms < incident->from_ms - EARLIER_MS || event->at_ms > to_ms)
 			continue;
 		report_doc_line(doc, event->at_ms, "%s", event->text);

@@ -211,7 +211,7 @@ static void timeline_put_notes(struct grid *grid, const struct incidents *incide
 {
 	if (incident_event_severity(event) > event->severity)
 		timeline_put_wire(grid, EVENTS_WIRE_GRAVE, NULL, NULL, NULL, NULL);
-	if ((event->traits & TIMELINE_DID_NOT_STOP) != 0)
+	if ((event->flags & TIMELINE_DID_NOT_STOP) != 0)
 		timeline_put_wire(grid, EVENTS_WIRE_FATAL, NULL, NULL, NULL, NULL);
 	if (incident != NULL)
 		timeline_put_incident(grid, incidents, incident);

@@ -282,7 +282,7 @@ static void describe(const struct past_outages *outages, struct bytes *out)
 	for (size_t i = 0; i < outages->timeline->count; i++) {
 		const struct timeline_event *event = &outages->timeline->events[i];
 		bytes_printf(out, "%" PRIu32 " %" PRIu32 " %u ", event->source, event->source_count,
-			     event->traits);
+			     event->flags);
 		describe_span(event->at_ms, event->within_ms, event->text, out);
 	}
 }

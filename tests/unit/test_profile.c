@@ -898,10 +898,10 @@ static void a_stock_agent_is_known_by_its_provider(void **state)
 	assert_string_equal(profile_agents_find_stock("ocf:suse:SAPHana")->type, "SAPHana");
 	assert_string_equal(profile_agents_find_stock("ocf:heartbeat:redis")->type, "redis");
 	assert_string_equal(profile_agents_find_ocf("ocf:site:redis")->type, "redis");
-	assert_int_equal(profile_agents_find_stock("ocf:site:redis")->traits, 0);
-	assert_int_equal(profile_agents_find_stock("ocf:heartbeat:drbd")->traits, 0);
-	assert_int_equal(profile_agents_find_stock("ocf:")->traits, 0);
-	assert_int_equal(profile_agents_find_ocf("systemd:redis")->traits, 0);
+	assert_int_equal(profile_agents_find_stock("ocf:site:redis")->flags, 0);
+	assert_int_equal(profile_agents_find_stock("ocf:heartbeat:drbd")->flags, 0);
+	assert_int_equal(profile_agents_find_stock("ocf:")->flags, 0);
+	assert_int_equal(profile_agents_find_ocf("systemd:redis")->flags, 0);
 }
 
 static void agents_and_units_are_recognized_by_their_whole_name(void **state)

@@ -90,7 +90,7 @@ static bool measured_may_serve(const struct pcmk_resource *r, const struct servi
 	if (r->role != PCMK_ROLE_STARTING || r->agent == NULL)
 		return measured_serves(r, use);
 	return text_has_prefix_of("systemd:|service:", r->agent) ||
-	       (profile_agents_find_stock(r->agent)->traits & AGENT_CONTAINER) != 0;
+	       (profile_agents_find_stock(r->agent)->flags & AGENT_CONTAINER) != 0;
 }
 
 typedef bool (*measured_serves_fn)(const struct pcmk_resource *r, const struct service_use *use);

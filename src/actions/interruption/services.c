@@ -58,7 +58,7 @@ static bool service_has_leader(const struct pacemaker *p, size_t unit)
 
 static bool service_is_container(const struct pcmk_resource *r)
 {
-	return (profile_agents_find_ocf(r->agent)->traits & AGENT_CONTAINER) != 0;
+	return (profile_agents_find_ocf(r->agent)->flags & AGENT_CONTAINER) != 0;
 }
 
 /* Adds the leaves of a resource as parts of the latest service. The instances of a clone are one part, as are the

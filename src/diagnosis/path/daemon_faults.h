@@ -10,7 +10,7 @@
 #include "model/problem.h"
 #include "model/reason.h"
 
-enum daemon_fault_trait {
+enum daemon_fault_flag {
 	DAEMON_FAULT_HITS_WRITERS = 1 << 0, /* reads still work */
 	DAEMON_FAULT_HITS_ALL_MEMBERS = 1 << 1, /* one member stops the writes on all */
 	DAEMON_FAULT_TRANSIENT = 1 << 2, /* it shows for a moment while roles or members change */
@@ -23,7 +23,7 @@ struct daemon_fault_kind {
 	enum problem_code code;
 	enum reason_kind reason;
 	enum hop_fault fault; /* FAULT_NONE: clients do not notice it */
-	unsigned traits;
+	unsigned flags;
 	enum datastore_condition_kind condition; /* if that shows it */
 	const char *state; /* follows "NAME is"; NULL: the condition's label */
 	const char *
@@ -54,10 +54,9 @@ struct daemon_fault {
 void daemon_faults_find(const struct cluster *cluster, const struct vec *roles,
 			const struct serving_role *role, struct vec *out);
 
-static inline bool daemon_faults_has(const struct daemon_fault *fault,
-				     enum daemon_fault_trait trait)
+static inline bool daemon_faults_has(const struct daemon_fault *fault, enum daemon_fault_flag flag)
 {
-	return (fault->kind->traits & trait) != 0;
+	return (fault->kind->flags & flag) != 0;
 }
 
 /* Whether a change of roles may explain it. Galera's members have no roles to be read-only in. */

@@ -118,25 +118,25 @@ bool review_is_agent(const struct cib_resource *resource, const char *agents)
 	return text_is_choice(agents, own);
 }
 
-bool review_has_trait(const struct cib_resource *resource, unsigned traits)
+bool review_has_flag(const struct cib_resource *resource, unsigned flags)
 {
 	const struct profile_agent *agent = profile_agents_find_stock(resource->agent);
 	for (size_t i = 0; i < PROFILE_PARAMETERS; i++) {
 		const struct profile_option *option = &agent->options[i];
-		if ((option->trait & traits) == 0)
+		if ((option->flag & flags) == 0)
 			continue;
 		const char *value = cib_value(&resource->parameters, option->parameter);
 		if (option->values == NULL ? value != NULL : text_is_choice(option->values, value))
 			return true;
 	}
-	return (agent->traits & traits) != 0;
+	return (agent->flags & flags) != 0;
 }
 
 const struct cib_resource *review_find_inside(const struct review *review, uint32_t resource,
-					      unsigned traits)
+					      unsigned flags)
 {
 	for (uint32_t i = resource; i < review->ends[resource]; i++) {
-		if (review_has_trait(review_resource(review, i), traits))
+		if (review_has_flag(review_resource(review, i), flags))
 			return review_resource(review, i);
 	}
 	return NULL;

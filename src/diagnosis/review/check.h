@@ -159,12 +159,12 @@ const char *review_nearest_name(const char *name, const char *const *known);
  * class ("stonith:fence_sbd"). */
 bool review_is_agent(const struct cib_resource *resource, const char *agents);
 
-/* Whether a resource has a stock agent with one of these traits (enum agent_trait). */
-bool review_has_trait(const struct cib_resource *resource, unsigned traits);
+/* Whether a resource has a stock agent with one of these flags (enum agent_flag). */
+bool review_has_flag(const struct cib_resource *resource, unsigned flags);
 
 /* The first such one within a resource, or NULL. */
 const struct cib_resource *review_find_inside(const struct review *review, uint32_t resource,
-					      unsigned traits);
+					      unsigned flags);
 
 /* The clone or bundle around a resource, or NULL. */
 const struct cib_resource *review_find_clone(const struct review *review,

@@ -50,7 +50,7 @@ void check_notify_missing(struct review *review)
 {
 	REVIEW_FOREACH_RESOURCE (r, review) {
 		const struct cib_resource *around = review_find_clone(review, r);
-		if (!review_has_trait(r, AGENT_NEEDS_NOTIFY) || !review_is_promotable(review, r) ||
+		if (!review_has_flag(r, AGENT_NEEDS_NOTIFY) || !review_is_promotable(review, r) ||
 		    value_true(cib_value(around->kind == CIB_CLONE ? &around->meta : &r->meta,
 					 "notify")) ||
 		    value_true(cib_value(&r->parameters, "ignore_missing_notifications")))
@@ -80,7 +80,7 @@ void clones_check_promotable(struct review *review)
 {
 	REVIEW_FOREACH_RESOURCE (r, review) {
 		const struct cib_resource *clone = review_find_clone(review, r);
-		if (!review_has_trait(r, AGENT_NEEDS_PROMOTION) || review_is_promotable(review, r))
+		if (!review_has_flag(r, AGENT_NEEDS_PROMOTION) || review_is_promotable(review, r))
 			continue;
 		if (clone == NULL)
 			clones_report_uncloned(review, r);
@@ -106,7 +106,7 @@ void check_galera_one_promoted(struct review *review)
 	for (uint32_t i = 0; review->member_count > 1 && i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
 		const struct cib_resource *clone = review_find_clone(review, r);
-		if (!review_has_trait(r, AGENT_ALL_PRIMARY) || !review_is_promotable(review, r) ||
+		if (!review_has_flag(r, AGENT_ALL_PRIMARY) || !review_is_promotable(review, r) ||
 		    clone->kind != CIB_CLONE)
 			continue;
 		const char *most = cib_value(&clone->meta, "promoted-max");
@@ -259,7 +259,7 @@ void check_with_unpromoted(struct review *review)
 static const char *clones_sap_instance(const struct cib_resource *resource)
 {
 	const char *name = cib_value(&resource->parameters, "InstanceName");
-	return review_has_trait(resource, AGENT_SAP_INSTANCE) && name != NULL && strlen(name) > 4
+	return review_has_flag(resource, AGENT_SAP_INSTANCE) && name != NULL && strlen(name) > 4
 		       ? name
 		       : NULL;
 }

@@ -213,7 +213,7 @@ static bool experiments_is_minor(const struct cib_resource *r)
 /* Whether a primary is of no use without a resource, and so is right to follow it. */
 static bool experiments_is_essential(const struct cib_resource *r)
 {
-	return cib_is_address_agent(r->agent) || review_has_trait(r, AGENT_ESSENTIAL);
+	return cib_is_address_agent(r->agent) || review_has_flag(r, AGENT_ESSENTIAL);
 }
 
 /* Fails each resource that is beside a primary. */

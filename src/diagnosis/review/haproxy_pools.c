@@ -241,7 +241,7 @@ static int haproxy_pools_port(const struct haproxy_proxy *proxy,
 /* The application that usually has a port, if it does not speak HTTP there; or NULL. */
 static const char *haproxy_pools_find_non_http(int port)
 {
-	/* The profiles of these have no trait for it, or also have a port for HTTP. */
+	/* The profiles of these have no flag for it, or also have a port for HTTP. */
 	static const int others[] = { 389, 636, 993, 2181, 5672, 6379, 9042, 11211 };
 	const struct profile *profile = port > 0 ? profile_of_port(port) : NULL;
 	bool is_other =

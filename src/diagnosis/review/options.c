@@ -44,7 +44,7 @@ void check_quorum_ignored(struct review *review)
 static const struct cib_resource *options_find_dlm(const struct review *review)
 {
 	REVIEW_FOREACH_RESOURCE (r, review) {
-		if (r->kind == CIB_PRIMITIVE && review_has_trait(r, AGENT_GRANTS_LOCKS))
+		if (r->kind == CIB_PRIMITIVE && review_has_flag(r, AGENT_GRANTS_LOCKS))
 			return r;
 	}
 	return NULL;
@@ -256,7 +256,7 @@ void check_ping_no_effect(struct review *review)
 	size_t looked = 0;
 	for (uint32_t i = 0; looked < PINGS_MOST && i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
-		if (r->kind != CIB_PRIMITIVE || !review_has_trait(r, AGENT_PINGS))
+		if (r->kind != CIB_PRIMITIVE || !review_has_flag(r, AGENT_PINGS))
 			continue;
 		const char *name = text_or(cib_value(&r->parameters, "name"), "pingd");
 		looked++;

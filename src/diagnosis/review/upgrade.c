@@ -261,7 +261,7 @@ static void upgrade_report_file_systems(struct review *review, const char *type,
 {
 	REVIEW_FOREACH_RESOURCE (r, review) {
 		const char *own = cib_value(&r->parameters, "fstype");
-		if (r->kind != CIB_PRIMITIVE || !review_has_trait(r, AGENT_FILESYSTEM) ||
+		if (r->kind != CIB_PRIMITIVE || !review_has_flag(r, AGENT_FILESYSTEM) ||
 		    !same_text(own, type))
 			continue;
 		struct finding *finding = review_add(

@@ -22,7 +22,7 @@
 static const struct timeline_event *incident_changed_before(const struct timeline *t, size_t at)
 {
 	const struct timeline_event *failure = &t->events[at];
-	const bool is_late = (failure->traits & TIMELINE_TIMED_OUT) != 0;
+	const bool is_late = (failure->flags & TIMELINE_TIMED_OUT) != 0;
 	for (size_t i = at; i-- > 0 && at - i < LOOKED_AT_MAX;) {
 		const struct timeline_event *e = &t->events[i];
 		if (!same_text(e->resource, failure->resource))
@@ -48,7 +48,7 @@ const struct timeline_event *incident_changed_find(const struct incidents *incid
 	INCIDENT_EVENTS(incidents, incident, i)
 	{
 		if (t->events[i].kind == TIMELINE_FAILURE &&
-		    (t->events[i].traits & TIMELINE_ATTEMPT) != 0)
+		    (t->events[i].flags & TIMELINE_ATTEMPT) != 0)
 			return incident_changed_before(t, i);
 	}
 	return NULL;

@@ -26,7 +26,7 @@ static bool cluster_stops_is_part(const struct availability_stop *stop,
 	if (timeline_event_stops_cluster(event) ||
 	    (event->kind == TIMELINE_STOP && event->severity >= SEVERITY_WARNING))
 		return false;
-	if (KIND_IN(event->kind, KINDS_OF_RESTART) || (event->traits & TIMELINE_EARLIER) != 0)
+	if (KIND_IN(event->kind, KINDS_OF_RESTART) || (event->flags & TIMELINE_EARLIER) != 0)
 		return event->at_ms >= stop->shutdown_ms;
 	return KIND_IN(event->kind, KINDS_OF_SHUTDOWN) && event->at_ms <= stop->to_ms;
 }
@@ -63,7 +63,7 @@ void cluster_stops_add_events(struct timeline *timeline, const struct availabili
 	VEC_FOREACH (const struct availability_stop, stop, &states->stops)
 		VEC_ADD(&added, struct timeline_event, .at_ms = stop->shutdown_ms,
 			.began_ms = stop->shutdown_ms, .within_ms = POLL_MS,
-			.kind = TIMELINE_PACEMAKER_STOPPED, .traits = TIMELINE_ALL_NODES,
+			.kind = TIMELINE_PACEMAKER_STOPPED, .flags = TIMELINE_ALL_NODES,
 			.severity = stop->is_planned ? SEVERITY_INFO : SEVERITY_CRITICAL,
 			.subject = "", .text = "Pacemaker stopped on all nodes",
 			.detail = stop->is_planned ? NULL : "no shutdown was recorded",

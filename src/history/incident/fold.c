@@ -147,7 +147,7 @@ static bool fold_is_in_part(const struct timeline_event *event, enum fold_part p
 	switch (event->kind) {
 	case TIMELINE_ACTION: return false;
 	case TIMELINE_CONFIGURATION:
-		return (event->traits & TIMELINE_BY_DRBD) != 0 && part == FOLD_CLUSTER;
+		return (event->flags & TIMELINE_BY_DRBD) != 0 && part == FOLD_CLUSTER;
 	case TIMELINE_START:
 	case TIMELINE_PROMOTE:
 	case TIMELINE_DEMOTE:

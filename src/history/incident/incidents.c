@@ -73,7 +73,7 @@ struct finder {
 enum severity incident_event_severity(const struct timeline_event *event)
 {
 	bool is_grave = event->kind == TIMELINE_FAILURE &&
-			(event->traits & (TIMELINE_DEVICE | TIMELINE_PROBED)) == 0;
+			(event->flags & (TIMELINE_DEVICE | TIMELINE_PROBED)) == 0;
 	return is_grave ? SEVERITY_CRITICAL : event->severity;
 }
 
@@ -155,7 +155,7 @@ static int incident_rank_in_group(const struct timeline_event *event,
 	if (timeline_event_is_work(root) && event->kind == TIMELINE_QUORUM_LOST)
 		return 0;
 	if (timeline_event_is_work(root) &&
-	    (event->kind == TIMELINE_BACKEND_DOWN || (event->traits & TIMELINE_CHECK_LAG) != 0))
+	    (event->kind == TIMELINE_BACKEND_DOWN || (event->flags & TIMELINE_CHECK_LAG) != 0))
 		return RANK_OF_FAILURES;
 	return incident_rank(event);
 }
@@ -212,14 +212,14 @@ static size_t incident_find_trigger(const struct timeline *t, int64_t at_ms)
 	return found;
 }
 
-/* The last event of these kinds, and with these traits, from a few seconds before a time until `later_ms` after it; or TIMELINE_NO_CAUSE. */
+/* The last event of these kinds, and with these flags, from a few seconds before a time until `later_ms` after it; or TIMELINE_NO_CAUSE. */
 static size_t incident_find_near(const struct timeline *t, int64_t at_ms, int64_t later_ms,
-				 uint64_t kinds, unsigned traits)
+				 uint64_t kinds, unsigned flags)
 {
 	size_t found = TIMELINE_NO_CAUSE;
 	for (size_t i = timeline_first_since(t, at_ms - TOGETHER_MS);
 	     i < t->count && t->events[i].at_ms <= at_ms + later_ms; i++) {
-		if (KIND_IN(t->events[i].kind, kinds) && (t->events[i].traits & traits) == traits)
+		if (KIND_IN(t->events[i].kind, kinds) && (t->events[i].flags & flags) == flags)
 			found = i;
 	}
 	return found;
@@ -261,7 +261,7 @@ void incidents_add_service_events(struct timeline *timeline, const struct availa
 			const bool is_lag = outage->at_most && !outage->open &&
 					    outage->to_ms - outage->from_ms < PLANNED_MS;
 			VEC_ADD(&added, struct timeline_event, .at_ms = outage->from_ms,
-				.traits = is_lag ? TIMELINE_CHECK_LAG : 0,
+				.flags = is_lag ? TIMELINE_CHECK_LAG : 0,
 				.began_ms = outage->from_ms, .within_ms = CLOCKS_MS / 2,
 				.kind = TIMELINE_SERVICE_DOWN, .severity = SEVERITY_CRITICAL,
 				.subject = service->name, .text = outage->cause, .source_count = 1,
@@ -688,7 +688,7 @@ static void incident_mark_addresses(const struct timeline *timeline, size_t serv
 	struct map addresses = { 0 };
 	for (size_t i = 0; i < timeline->count; i++) {
 		const struct timeline_event *event = &timeline->events[i];
-		if ((event->traits & TIMELINE_ADDRESS) != 0 && event->resource != NULL)
+		if ((event->flags & TIMELINE_ADDRESS) != 0 && event->resource != NULL)
 			map_set(&addresses, event->resource, i);
 	}
 	VEC_FOREACH (struct outage, outage, missed) {
@@ -773,13 +773,13 @@ static bool incident_explains(const struct timeline_clue *clue, const struct tim
 {
 	if (event->kind == TIMELINE_STOP && event->severity < SEVERITY_WARNING)
 		return clue->kind == CLUE_COMMAND;
-	if (clue->kind == CLUE_LOAD && (event->traits & TIMELINE_TIMED_OUT) == 0)
+	if (clue->kind == CLUE_LOAD && (event->flags & TIMELINE_TIMED_OUT) == 0)
 		return false;
 	if ((clue->kind == CLUE_KILLED && event->exit_reason != NULL) ||
 	    clue_is_other_backend(clue, event->backend))
 		return false;
 	const unsigned begins = TIMELINE_DID_NOT_START | TIMELINE_NOT_PROMOTED;
-	return clue_explains(clue, (event->traits & begins) != 0 ? TIMELINE_START : event->kind);
+	return clue_explains(clue, (event->flags & begins) != 0 ? TIMELINE_START : event->kind);
 }
 
 /* Whether the clue can be the reason for the incident. Trouble on another node at the same time is no reason; but a

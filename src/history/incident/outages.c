@@ -114,7 +114,7 @@ static size_t outages_find_entity(struct walk *w, const char *name,
 	if (event != NULL) {
 		entity->unit = text_or(event->unit, name);
 		entity->companion = event->companion;
-		entity->cloned = (event->traits & TIMELINE_CLONED) != 0;
+		entity->cloned = (event->flags & TIMELINE_CLONED) != 0;
 	}
 	return at;
 }
@@ -145,9 +145,9 @@ static size_t outages_find_place(struct walk *w, size_t entity, const char *node
 static int64_t outages_within_ms(const struct timeline *t, size_t event)
 {
 	const struct timeline_event *begun = &t->events[event];
-	if ((begun->traits & (TIMELINE_EARLIER | TIMELINE_DID_NOT_START)) != 0 ||
+	if ((begun->flags & (TIMELINE_EARLIER | TIMELINE_DID_NOT_START)) != 0 ||
 	    (begun->kind == TIMELINE_FENCED && begun->cause == TIMELINE_NO_CAUSE &&
-	     (begun->traits & TIMELINE_WANTED) == 0))
+	     (begun->flags & TIMELINE_WANTED) == 0))
 		return -1;
 	for (size_t i = event + 1; begun->kind == TIMELINE_NODE_LOST && i < t->count &&
 				   t->events[i].at_ms <= begun->at_ms + FENCING_MS;
@@ -213,7 +213,7 @@ static void outages_begin(struct walk *w, enum availability_kind kind, const cha
 	struct availability_outage *outage =
 		availability_current_outage(w->availability, kind, name);
 	if (outage != NULL && outage->event == event) {
-		outage->is_assumed = (why->traits & TIMELINE_EARLIER) != 0;
+		outage->is_assumed = (why->flags & TIMELINE_EARLIER) != 0;
 		outage->spans_stop = event == w->stop;
 		outage->sign_ms = outages_sign_ms(w, event);
 	}
@@ -298,7 +298,7 @@ static void outages_set_promoted(struct walk *w, size_t at, bool promoted, size_
 static bool outages_is_used(const struct timeline_event *event)
 {
 	return event->resource != NULL && event->node != NULL &&
-	       (event->traits & (TIMELINE_DEVICE | TIMELINE_CONNECTION)) == 0;
+	       (event->flags & (TIMELINE_DEVICE | TIMELINE_CONNECTION)) == 0;
 }
 
 typedef void outages_step_fn(struct walk *w, size_t event, size_t entity);
@@ -311,7 +311,7 @@ static void outages_each_entity(struct walk *w, size_t at, outages_step_fn *step
 	const char *name = event->resource;
 	if (event->kind > TIMELINE_FAILURE || !outages_is_used(event))
 		return;
-	const bool is_part = event->unit != NULL && (event->traits & TIMELINE_CLONED) != 0 &&
+	const bool is_part = event->unit != NULL && (event->flags & TIMELINE_CLONED) != 0 &&
 			     name_is_of_bundle(name, strlen(name), event->unit);
 	if (is_part)
 		step(w, at, outages_find_entity(w, event->unit, event));
@@ -344,10 +344,9 @@ static void outages_infer_resource(struct walk *w, size_t at, size_t entity)
 	struct place *place = outages_place_at(w, outages_find_place(w, entity, event->node));
 	struct entity *t = outages_entity_at(w, entity);
 	/* A resource that is demoted first was promoted before, whatever had failed there. */
-	bool demoted =
-		event->kind == TIMELINE_DEMOTE || (event->traits & TIMELINE_NOT_DEMOTED) != 0;
+	bool demoted = event->kind == TIMELINE_DEMOTE || (event->flags & TIMELINE_NOT_DEMOTED) != 0;
 	if (!place->role_known && (event->kind == TIMELINE_PROMOTE || demoted ||
-				   (event->traits & TIMELINE_NOT_PROMOTED) != 0)) {
+				   (event->flags & TIMELINE_NOT_PROMOTED) != 0)) {
 		place->role_known = t->promotes = true;
 		place->promoted = demoted;
 		t->promoted += demoted;
@@ -355,7 +354,7 @@ static void outages_infer_resource(struct walk *w, size_t at, size_t entity)
 	if (place->state != STATE_UNKNOWN)
 		return;
 	bool off = event->kind == TIMELINE_START ||
-		   (event->traits & (TIMELINE_DID_NOT_START | TIMELINE_PROBED)) != 0;
+		   (event->flags & (TIMELINE_DID_NOT_START | TIMELINE_PROBED)) != 0;
 	place->state = off ? STATE_OFF : STATE_RUNS;
 	t->running += !off;
 	if (!off)
@@ -395,7 +394,7 @@ static size_t outages_find_loss(const struct timeline *t, size_t at)
 	for (size_t i = 0; i < CAUSES_MAX && t->events[at].cause != TIMELINE_NO_CAUSE; i++) {
 		at = t->events[at].cause;
 		const struct timeline_event *event = &t->events[at];
-		if (KIND_IN(event->kind, KINDS_GONE) && (event->traits & TIMELINE_SERVES_ON) == 0 &&
+		if (KIND_IN(event->kind, KINDS_GONE) && (event->flags & TIMELINE_SERVES_ON) == 0 &&
 		    event->node != NULL && !same_text(event->node, node))
 			return at;
 	}
@@ -416,9 +415,9 @@ static void outages_infer_from_loss(struct walk *w, const struct entity *t, size
 /* When a resource became unavailable: at the beginning of its stop, however long that takes; but an address answers until the end. */
 static int64_t outages_gone_ms(const struct timeline_event *event)
 {
-	if (event->kind == TIMELINE_STOP && (event->traits & TIMELINE_ADDRESS) != 0)
+	if (event->kind == TIMELINE_STOP && (event->flags & TIMELINE_ADDRESS) != 0)
 		return event->at_ms;
-	bool takes_time = (event->traits & TIMELINE_ATTEMPT) != 0 ||
+	bool takes_time = (event->flags & TIMELINE_ATTEMPT) != 0 ||
 			  KIND_IN(event->kind, KIND(STOP) | KIND(DEMOTE));
 	return takes_time ? event->began_ms : event->at_ms;
 }
@@ -442,15 +441,15 @@ static void outages_apply_resource(struct walk *w, size_t at, size_t entity)
 	case TIMELINE_DEMOTE: outages_set_promoted(w, place, false, at, gone_ms); break;
 	case TIMELINE_FAILURE:
 		/* A resource that the cluster tries to start runs nowhere. */
-		if ((event->traits & TIMELINE_DID_NOT_START) != 0 && t->running == 0 && !t->cloned)
+		if ((event->flags & TIMELINE_DID_NOT_START) != 0 && t->running == 0 && !t->cloned)
 			outages_begin(w, AVAILABILITY_RESOURCE, t->name, at, gone_ms);
 		/* After a failed demotion the role is unknown. */
-		if ((event->traits & TIMELINE_NOT_DEMOTED) != 0)
+		if ((event->flags & TIMELINE_NOT_DEMOTED) != 0)
 			outages_set_promoted(w, place, false, at, gone_ms);
 		/* After a failed stop the resource is unusable; after a failed promotion or migration it still runs. */
-		bool is_stuck = (event->traits & TIMELINE_DID_NOT_STOP) != 0;
+		bool is_stuck = (event->flags & TIMELINE_DID_NOT_STOP) != 0;
 		if (outages_place_at(w, place)->state == STATE_RUNS &&
-		    (is_stuck || (event->traits & TIMELINE_ATTEMPT) == 0))
+		    (is_stuck || (event->flags & TIMELINE_ATTEMPT) == 0))
 			outages_set(w, place, is_stuck ? STATE_OFF : STATE_FAILED, at, gone_ms);
 		break;
 	default: break;
@@ -550,7 +549,7 @@ static void outages_apply(struct walk *w, size_t at)
 	const struct timeline_event *event = &w->timeline->events[at];
 	if (timeline_event_stops_cluster(event))
 		w->stop = at;
-	else if (KIND_IN(event->kind, KINDS_GONE) && (event->traits & TIMELINE_SERVES_ON) == 0)
+	else if (KIND_IN(event->kind, KINDS_GONE) && (event->flags & TIMELINE_SERVES_ON) == 0)
 		outages_apply_loss(w, at);
 	else if (event->kind == TIMELINE_NODE_JOINED)
 		outages_apply_return(w, at);

@@ -80,13 +80,13 @@ static void still_missing_find_instances(struct walk *w)
 			continue;
 		if (event->kind == TIMELINE_NODE_LOST || event->kind == TIMELINE_NODE_LEFT)
 			map_set(&nodes, event->node, i);
-		if (event->kind > TIMELINE_FAILURE || (event->traits & TIMELINE_CLONED) == 0)
+		if (event->kind > TIMELINE_FAILURE || (event->flags & TIMELINE_CLONED) == 0)
 			continue;
 		const char *what = arena_printf(w->arena, "%s %s", event->resource, event->node);
 		size_t since = map_get(&away, what);
 		size_t gone = map_get(&nodes, event->node);
 		bool ends = (event->kind == TIMELINE_STOP && event->severity >= SEVERITY_WARNING) ||
-			    (event->traits & TIMELINE_DID_NOT_START) != 0;
+			    (event->flags & TIMELINE_DID_NOT_START) != 0;
 		/* From then on the instance is missing because of its node. */
 		if (since != MAP_NONE && gone != MAP_NONE && gone > since) {
 			w->back[since] = t->events[gone].at_ms;

@@ -61,7 +61,7 @@ static void index_events_code_operation(struct codec *c, struct reported_operati
 static void index_events_code_resource(struct codec *c, struct reported_entity *entity)
 {
 	entity->name = codec_name(c, entity->name);
-	entity->traits = (unsigned)codec_number(c, entity->traits, 0, UINT32_MAX);
+	entity->flags = (unsigned)codec_number(c, entity->flags, 0, UINT32_MAX);
 	entity->unit = codec_text(c, entity->unit);
 	entity->agent = codec_text(c, entity->agent);
 	entity->companion = codec_text(c, entity->companion);
@@ -135,7 +135,7 @@ static void index_events_read_item(struct events_reader *r)
 		struct reported_entity entity = { 0 };
 		index_events_code_resource(c, &entity);
 		reported_learn_resource(r->said, entity.name, entity.unit, entity.agent,
-					entity.traits);
+					entity.flags);
 		if (entity.companion != NULL)
 			reported_learn_companion(r->said, entity.name, entity.companion);
 	} else if (kind == ITEM_NODE) {

@@ -35,7 +35,7 @@ static void index_transitions_code_entity(struct codec *c, struct sample_entity 
 	t->kind = (enum availability_kind)codec_number(c, t->kind, 0, AVAILABILITY_RESOURCE);
 	t->name = codec_name(c, t->name);
 	t->state = (enum availability_state)codec_number(c, t->state, 0, AVAILABILITY_DOWN);
-	t->traits = (unsigned)codec_number(c, t->traits, 0, UINT32_MAX);
+	t->flags = (unsigned)codec_number(c, t->flags, 0, UINT32_MAX);
 	t->cause = codec_text(c, t->cause);
 	t->problem = codec_text(c, t->problem);
 	t->root_cause = codec_text(c, t->root_cause);

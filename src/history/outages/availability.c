@@ -147,7 +147,7 @@ static void availability_set_state(const struct availability *availability,
 	entity->since_ms = now_ms;
 	entity->state = state;
 	if (was) {
-		if ((entity->traits & SAMPLE_UNREACHED) == 0)
+		if ((entity->flags & SAMPLE_UNREACHED) == 0)
 			last->reached_ms += now_ms - last->to_ms;
 		last->to_ms = now_ms;
 		last->to_within_ms = availability->within_ms;

@@ -97,7 +97,7 @@ struct availability_entity {
 	size_t failovers; /* how often it went to another node because something was wrong */
 	size_t moves; /* … and without that */
 	int64_t events_since_ms; /* events contain all its outages since then; INT64_MAX: never */
-	unsigned traits; /* of a service at the last look: enum sample_trait */
+	unsigned flags; /* of a service at the last look: enum sample_flag */
 	int64_t signs_ms[AVAILABILITY_SIGNS]; /* since when it has had each sign among them */
 	const char *holder; /* the last `place` in its samples, or NULL */
 	struct sample_entity

@@ -85,7 +85,7 @@ static void availability_read_failure(struct look *look)
 static bool availability_is_lost(const struct availability_entity *known,
 				 const struct sample_entity *node)
 {
-	if ((node->traits & SAMPLE_OFFLINE) == 0 || known->state == AVAILABILITY_UNKNOWN)
+	if ((node->flags & SAMPLE_OFFLINE) == 0 || known->state == AVAILABILITY_UNKNOWN)
 		return false;
 	return known->state == AVAILABILITY_DOWN ||
 	       node->since_ms >= MAX(known->since_ms - 1000, 0);
@@ -224,7 +224,7 @@ static void availability_read_resource(struct look *look, const struct sample_en
 	look->availability->guesses = false;
 	struct availability_entity *entity =
 		availability_find_or_add(look->availability, AVAILABILITY_RESOURCE, resource->name);
-	if ((resource->traits & SAMPLE_CONTAINER) != 0)
+	if ((resource->flags & SAMPLE_CONTAINER) != 0)
 		entity->bundle = resource->resource;
 	if (state != AVAILABILITY_UNKNOWN || cause == NULL)
 		return;
@@ -289,7 +289,7 @@ static bool availability_read_gone(const struct look *look, const struct sample_
 static bool availability_is_leftover(const struct availability *availability,
 				     const struct sample_entity *service)
 {
-	if ((service->traits & SAMPLE_OUTDATED) == 0)
+	if ((service->flags & SAMPLE_OUTDATED) == 0)
 		return false;
 	const struct availability_entity *known =
 		availability_find(availability, service->kind, service->name);
@@ -300,7 +300,7 @@ static void availability_read_service(struct availability *availability,
 				      const struct sample_entity *service)
 {
 	availability_services_read(availability, service);
-	if ((service->traits & SAMPLE_OUTDATED) == 0 &&
+	if ((service->flags & SAMPLE_OUTDATED) == 0 &&
 	    availability_find(availability, service->kind, service->name) != NULL)
 		availability_find_or_add(availability, service->kind, service->name)->tables =
 			service->tables;
@@ -311,13 +311,13 @@ static void availability_read_service(struct availability *availability,
 static bool availability_read_entity(void *user, const struct sample_entity *entity)
 {
 	struct look *look = user;
-	if ((entity->traits & SAMPLE_GONE) != 0 ||
+	if ((entity->flags & SAMPLE_GONE) != 0 ||
 	    availability_is_leftover(look->availability, entity))
 		return availability_read_gone(look, entity);
 	removals_end(&look->availability->removals, entity->kind, entity->name, look->at_ms);
-	if ((entity->traits & SAMPLE_UNUSED) != 0)
+	if ((entity->flags & SAMPLE_UNUSED) != 0)
 		availability_services_forget_unused(look->availability, entity->name);
-	if ((entity->traits & (SAMPLE_PART | SAMPLE_UNUSED)) != 0) {
+	if ((entity->flags & (SAMPLE_PART | SAMPLE_UNUSED)) != 0) {
 		availability_forget(look, entity, false);
 		return false;
 	}
@@ -332,7 +332,7 @@ static bool availability_read_entity(void *user, const struct sample_entity *ent
 			availability_set_resource(look->availability, entity->name,
 						  entity->resource);
 	}
-	return entity->state != AVAILABILITY_UP || (entity->traits & SAMPLE_IN_TRANSITION) != 0;
+	return entity->state != AVAILABILITY_UP || (entity->flags & SAMPLE_IN_TRANSITION) != 0;
 }
 
 /* A node without quorum that the others have lost knows nothing of them. */

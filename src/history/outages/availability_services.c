@@ -25,14 +25,14 @@
 struct entry {
 	const struct sample_entity *sample;
 	enum availability_state state;
-	unsigned traits; /* enum sample_trait */
+	unsigned flags; /* enum sample_flag */
 	bool guessed;
 	char cause[AVAILABILITY_CAUSE_SIZE];
 };
 
-static bool availability_services_has(const struct entry *entry, unsigned traits)
+static bool availability_services_has(const struct entry *entry, unsigned flags)
 {
-	return (entry->traits & traits) != 0;
+	return (entry->flags & flags) != 0;
 }
 
 /* Takes the state of an entity's current outage, and returns its cause. NULL: it is in none. */
@@ -55,11 +55,11 @@ static bool availability_services_is_still_unheard(const struct availability *av
 						   const struct sample_entity *sample)
 {
 	if (sample->since_ms <= 0 || sample->since_ms > availability->hung_ms ||
-	    (sample->traits & SAMPLE_HALTED) != 0)
+	    (sample->flags & SAMPLE_HALTED) != 0)
 		return false;
 	const struct availability_entity *known =
 		availability_find(availability, AVAILABILITY_SERVICE, sample->name);
-	return known != NULL && known->in_unknown && (known->traits & SAMPLE_ONLY_DIAGNOSED) == 0;
+	return known != NULL && known->in_unknown && (known->flags & SAMPLE_ONLY_DIAGNOSED) == 0;
 }
 
 static struct entry availability_services_complete(struct availability *availability,
@@ -67,8 +67,8 @@ static struct entry availability_services_complete(struct availability *availabi
 {
 	struct entry entry = { .sample = sample,
 			       .state = sample->state,
-			       .traits = sample->traits,
-			       .guessed = (sample->traits & SAMPLE_OF_START) != 0 };
+			       .flags = sample->flags,
+			       .guessed = (sample->flags & SAMPLE_OF_START) != 0 };
 	const char *cause = text_or(sample->cause, "");
 	const char *own = NULL;
 	const char *deeper = NULL;
@@ -82,7 +82,7 @@ static struct entry availability_services_complete(struct availability *availabi
 		entry.state = AVAILABILITY_UNKNOWN;
 	/* An operation prolongs an outage, which keeps its cause. */
 	if (own != NULL)
-		entry.traits &= SAMPLE_IN_TRANSITION | SAMPLE_AT_MOST | SAMPLE_ONLY_LATE;
+		entry.flags &= SAMPLE_IN_TRANSITION | SAMPLE_AT_MOST | SAMPLE_ONLY_LATE;
 	if (deeper != NULL)
 		snprintf(entry.cause, sizeof(entry.cause), "%.64s: %.130s", cause, deeper);
 	else
@@ -98,7 +98,7 @@ static int64_t availability_services_sign_ms(const struct availability *availabi
 	int64_t first_ms = INT64_MAX;
 	for (size_t i = 0; i < AVAILABILITY_SIGNS; i++) {
 		const int64_t sign_ms = entity->signs_ms[i];
-		if ((entity->traits & sample->traits & SAMPLE_SIGN(i)) != 0 &&
+		if ((entity->flags & sample->flags & SAMPLE_SIGN(i)) != 0 &&
 		    sign_ms > availability->begun_ms &&
 		    availability->looked_ms - sign_ms <= SIGN_MS)
 			first_ms = MIN(first_ms, sign_ms);
@@ -159,7 +159,7 @@ static void availability_services_continue(struct availability_outage *outage,
 					   const struct entry *entry, int64_t at_ms)
 {
 	outage->at_most = outage->at_most && availability_services_has(entry, SAMPLE_AT_MOST);
-	outage->is_unreached |= (entry->sample->traits & SAMPLE_UNREACHED) != 0;
+	outage->is_unreached |= (entry->sample->flags & SAMPLE_UNREACHED) != 0;
 	outage->is_only_late =
 		outage->is_only_late && availability_services_has(entry, SAMPLE_ONLY_LATE);
 	if (availability_services_has(entry, SAMPLE_OF_RESOURCE)) {
@@ -202,7 +202,7 @@ static void availability_services_note_takeover(struct availability *availabilit
 	const int64_t at_ms = availability->looked_ms;
 	const int64_t silent_ms = entity->signs_ms[0]; /* SAMPLE_HOLDER_SILENT is the first */
 	char cause[AVAILABILITY_CAUSE_SIZE];
-	if ((entity->traits & SAMPLE_HOLDER_SILENT) == 0 || entity->state != AVAILABILITY_UP ||
+	if ((entity->flags & SAMPLE_HOLDER_SILENT) == 0 || entity->state != AVAILABILITY_UP ||
 	    at_ms - silent_ms > TAKEOVER_MS || entity->holder == NULL || sample->place == NULL ||
 	    strcmp(entity->holder, sample->place) == 0)
 		return;
@@ -214,7 +214,7 @@ static void availability_services_note_takeover(struct availability *availabilit
 	availability_set_time(availability, at_ms, -1);
 	struct availability_outage *outage = vec_last(&entity->outages, sizeof(*outage));
 	outage->is_unlogged = outage->is_unreached = true;
-	entity->traits |= SAMPLE_UNREACHED; /* which the last sample could not know */
+	entity->flags |= SAMPLE_UNREACHED; /* which the last sample could not know */
 }
 
 /* Ends an outage before the HAProxy that now serves has been read: the VIP is back, or the process. */
@@ -225,7 +225,7 @@ static void availability_services_end_early(struct availability *availability,
 {
 	const bool has_vip = (outage->of_resource || outage->of_vip) &&
 			     availability_services_has(entry, SAMPLE_HAS_VIP);
-	const bool runs_again = (entity->traits & SAMPLE_HALTED) != 0 &&
+	const bool runs_again = (entity->flags & SAMPLE_HALTED) != 0 &&
 				availability_services_has(entry, SAMPLE_ONLY_LATE) &&
 				outage->haproxy == entry->sample->haproxy;
 	if (!has_vip && !runs_again)
@@ -248,7 +248,7 @@ static bool availability_services_split(struct availability *availability,
 		return false;
 	const bool work_begins =
 		outage->of_diagnosis && entry->state == AVAILABILITY_PLANNED &&
-		(entity->traits & (SAMPLE_ONLY_DIAGNOSED | SAMPLE_IN_TRANSITION)) != 0;
+		(entity->flags & (SAMPLE_ONLY_DIAGNOSED | SAMPLE_IN_TRANSITION)) != 0;
 	const bool work_ends = outage->planned && entry->state == AVAILABILITY_DOWN &&
 			       availability_services_has(entry, SAMPLE_ONLY_DIAGNOSED);
 	if (!work_begins && !work_ends)
@@ -327,12 +327,12 @@ static void availability_services_remember(struct availability_entity *entity,
 					   bool keeps_signs)
 {
 	for (size_t i = 0; i < AVAILABILITY_SIGNS; i++) {
-		if ((entity->traits & SAMPLE_SIGN(i)) == 0 || !keeps_signs)
+		if ((entity->flags & SAMPLE_SIGN(i)) == 0 || !keeps_signs)
 			entity->signs_ms[i] = at_ms;
 	}
-	entity->traits = sample->traits;
+	entity->flags = sample->flags;
 	entity->holder = text_or(sample->place, entity->holder);
-	entity->is_direct = entity->is_direct || (sample->traits & SAMPLE_DIRECT) != 0;
+	entity->is_direct = entity->is_direct || (sample->flags & SAMPLE_DIRECT) != 0;
 }
 
 /* Notes that the current needs of a service have lasted until the last complete look. */
@@ -354,7 +354,7 @@ static void availability_services_apply(struct availability *availability,
 	const bool keeps_signs = availability_services_may_be_up(entity);
 	struct availability_outage *outage =
 		availability_services_note(availability, entity, &entry);
-	if (outage != NULL && (entity->traits & SAMPLE_STRAY_VIP) != 0)
+	if (outage != NULL && (entity->flags & SAMPLE_STRAY_VIP) != 0)
 		outage->follows_stray = true;
 	availability_services_remember(entity, service, availability->looked_ms, keeps_signs);
 	availability_services_end_needs(availability, entity);
@@ -388,8 +388,8 @@ void availability_services_read(struct availability *availability,
 	availability_causes_note(entity, service, availability->looked_ms);
 	availability_services_confirm(availability, entity);
 	const bool is_confirmed =
-		(entity->traits & SAMPLE_ONLY_DIAGNOSED) != 0 && entity->state == service->state;
-	if ((service->traits & SAMPLE_ONLY_DIAGNOSED) == 0 || is_confirmed) {
+		(entity->flags & SAMPLE_ONLY_DIAGNOSED) != 0 && entity->state == service->state;
+	if ((service->flags & SAMPLE_ONLY_DIAGNOSED) == 0 || is_confirmed) {
 		entity->claim_ms = 0;
 		availability_services_apply(availability, entity, service);
 		return;
@@ -419,7 +419,7 @@ void availability_services_forget_unused(struct availability *availability, cons
 					   : availability->looked_ms - entity->since_ms;
 	/* The diagnosis calls a backend without traffic no outage, which is not the same as up. */
 	const bool has_worked = (entity->up_ms > 0 || entity->state == AVAILABILITY_UP) &&
-				(entity->traits & SAMPLE_ONLY_DIAGNOSED) == 0;
+				(entity->flags & SAMPLE_ONLY_DIAGNOSED) == 0;
 	if (has_worked || entity->outages.count > 1 || entity->known_ms + current_ms > FOUND_MS)
 		return;
 	entity->state = AVAILABILITY_UNKNOWN;

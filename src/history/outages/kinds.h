@@ -28,7 +28,7 @@ enum availability_state {
 
 #define AVAILABILITY_CAUSE_SIZE 200
 
-/* The number of signs in enum sample_trait. */
+/* The number of signs in enum sample_flag. */
 #define AVAILABILITY_SIGNS 3
 
 /* A damaged status can have an element without a name. */

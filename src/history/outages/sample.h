@@ -15,7 +15,7 @@
 
 struct arena;
 
-enum sample_trait {
+enum sample_flag {
 	SAMPLE_GONE = 1 << 0, /* it is no longer there */
 	SAMPLE_OFFLINE = 1 << 1, /* a node that looks stopped, as it also does once it is fenced */
 	/* Services. The first five are those of struct availability_outage. */
@@ -68,7 +68,7 @@ struct sample_entity {
 	const char *name;
 	enum availability_state
 		state; /* AVAILABILITY_MOVED: a resource is down for no visible reason */
-	unsigned traits; /* enum sample_trait */
+	unsigned flags; /* enum sample_flag */
 	const char *cause; /* or NULL */
 	/* Of a service that the recorder had as down; else NULL. */
 	const char *problem; /* the code and subject of its root cause */

@@ -103,18 +103,18 @@ void sample_hosts_read_vip(const struct sample_hosts *hosts, uint32_t vip,
 	if (seen == NULL)
 		return;
 	const bool serves =
-		service->state == AVAILABILITY_UP && (service->traits & SAMPLE_IN_TRANSITION) == 0;
+		service->state == AVAILABILITY_UP && (service->flags & SAMPLE_IN_TRANSITION) == 0;
 	if (path_is_stray(hosts->path, vip) || (serves && hop->fault == FAULT_UNREADABLE))
-		service->traits |= SAMPLE_STRAY_VIP;
+		service->flags |= SAMPLE_STRAY_VIP;
 	if (seen->keepalived && seen->holder != NULL)
 		service->place = seen->holder->name;
 	if (seen->holder == NULL && hosts->has_silent_host &&
 	    (service->state <= AVAILABILITY_UP || hop->state == HOP_DOWN))
-		service->traits |= SAMPLE_HOLDER_SILENT;
+		service->flags |= SAMPLE_HOLDER_SILENT;
 	if (hop->fault == FAULT_WRONG_NODE ||
 	    (service->state == AVAILABILITY_UP && seen->holding == HOLDING_ONE &&
 	     seen->holder != NULL && seen->holder->node != hop->node))
-		service->traits |= SAMPLE_VIP_MOVED;
+		service->flags |= SAMPLE_VIP_MOVED;
 }
 
 unsigned sample_hosts_judge_haproxy(const struct sample_hosts *hosts, const struct hop *haproxy)

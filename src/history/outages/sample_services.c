@@ -38,10 +38,10 @@ static const struct snapshot_source *sample_services_source(const struct path *p
 	return &path->cluster->snapshot->sources[path_hop(path, hop)->at];
 }
 
-static void sample_services_mark(const struct sampler *s, enum sample_trait trait, bool applies)
+static void sample_services_mark(const struct sampler *s, enum sample_flag flag, bool applies)
 {
 	if (applies)
-		s->service->traits |= trait;
+		s->service->flags |= flag;
 }
 
 /* An HAProxy that is not monitored counts as up if the rest of its route is. */
@@ -129,7 +129,7 @@ static void sample_services_blame_resource(const struct sampler *s, const char *
 					   const char *prefix, const char *name)
 {
 	s->service->resource = resource;
-	s->service->traits |= SAMPLE_OF_RESOURCE;
+	s->service->flags |= SAMPLE_OF_RESOURCE;
 	s->service->cause = arena_printf(s->arena, "%s%.50s was down", prefix, name);
 }
 
@@ -162,7 +162,7 @@ static void sample_services_blame_hop(const struct sampler *s, uint32_t index)
 	if (root->kind == HOP_HAPROXY && root->at != PATH_NONE && root->fault != FAULT_FULL) {
 		const struct snapshot_source *source = sample_services_source(s->path, index);
 		s->service->haproxy = (uint32_t)hash_text(0, source->name) | 1;
-		s->service->traits |= sample_hosts_judge_haproxy(&s->hosts, root);
+		s->service->flags |= sample_hosts_judge_haproxy(&s->hosts, root);
 		if (root->fault == FAULT_NOT_RESPONDING)
 			s->service->since_ms = source->status.confirmed_ms;
 	}
@@ -181,7 +181,7 @@ static void sample_services_in_transition(const struct sampler *s, uint32_t brok
 {
 	const struct hop *root = path_hop(s->path, path_root_cause(s->path, broken));
 	const uint32_t haproxy = path_find_on_chain(s->path, broken, HOP_HAPROXY);
-	s->service->traits |= SAMPLE_IN_TRANSITION;
+	s->service->flags |= SAMPLE_IN_TRANSITION;
 	s->service->state = AVAILABILITY_UP;
 	if (path_has_fault(s->path, haproxy, FAULT_STARTING) ||
 	    path_has_fault(s->path, haproxy, FAULT_STOPPING)) {
@@ -191,7 +191,7 @@ static void sample_services_in_transition(const struct sampler *s, uint32_t brok
 	if (root->fault != FAULT_STARTING || !is_direct)
 		return;
 	s->service->state = AVAILABILITY_DOWN;
-	s->service->traits |= SAMPLE_OF_RESOURCE | SAMPLE_OF_START;
+	s->service->flags |= SAMPLE_OF_RESOURCE | SAMPLE_OF_START;
 	s->service->cause = arena_printf(s->arena, "%.100s was starting", root->name);
 }
 
@@ -337,7 +337,7 @@ static void sample_services_read_primary(const struct sampler *s, uint32_t backe
 	if (!is_failing || passing == NULL)
 		return;
 	s->service->state = AVAILABILITY_DOWN;
-	s->service->traits |= SAMPLE_AT_MOST | SAMPLE_UNLOGGED;
+	s->service->flags |= SAMPLE_AT_MOST | SAMPLE_UNLOGGED;
 	s->service->cause =
 		arena_printf(s->arena, "%.70s was still in rotation while %.70s was the primary",
 			     failing, passing);
@@ -348,11 +348,11 @@ static void sample_services_read_primary(const struct sampler *s, uint32_t backe
 static void sample_services_read_lost_holder(const struct sampler *s, uint32_t vip)
 {
 	const char *node = path_node_name(s->path, vip);
-	if ((s->service->traits & SAMPLE_HOLDER_SILENT) == 0 ||
+	if ((s->service->flags & SAMPLE_HOLDER_SILENT) == 0 ||
 	    s->service->state > AVAILABILITY_UP || map_get(&s->unlinked, node) == MAP_NONE)
 		return;
 	s->service->state = AVAILABILITY_DOWN;
-	s->service->traits |= SAMPLE_AT_MOST | SAMPLE_UNLOGGED | SAMPLE_UNREACHED;
+	s->service->flags |= SAMPLE_AT_MOST | SAMPLE_UNLOGGED | SAMPLE_UNREACHED;
 	s->service->cause = arena_printf(s->arena, "%.100s, which had its VIP, was lost", node);
 }
 
@@ -401,7 +401,7 @@ static void sample_services_describe(struct sampler *s, uint32_t service, enum h
 		sample_services_unknown(s, service);
 	} else if (shown == HOP_DOWN && state == HOP_UNKNOWN) {
 		/* Like an operation, this begins no outage and ends none. */
-		s->service->traits |= SAMPLE_IN_TRANSITION;
+		s->service->flags |= SAMPLE_IN_TRANSITION;
 		s->service->state = AVAILABILITY_UNKNOWN;
 		s->service->cause = "the recorder could not determine its state";
 		sample_services_mark(s, SAMPLE_ONLY_LATE, sample_services_is_only_late(s, service));
@@ -431,7 +431,7 @@ static void sample_services_read_diagnosis(struct sampler *s, uint32_t service)
 	if (!is_proven || s->service->state != AVAILABILITY_UP)
 		return;
 	s->service->state = AVAILABILITY_DOWN;
-	s->service->traits |= SAMPLE_ONLY_DIAGNOSED | SAMPLE_UNLOGGED;
+	s->service->flags |= SAMPLE_ONLY_DIAGNOSED | SAMPLE_UNLOGGED;
 	sample_services_mark(s, SAMPLE_UNREACHED, recorded->reach >= REACH_FULL);
 	s->service->cause = s->service->root_cause;
 }
@@ -500,7 +500,7 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster,
 		path_solve(s.path);
 	VEC_FOREACH (const struct sample_entity, entity, &sample->entities) {
 		if (entity->kind == AVAILABILITY_RESOURCE && entity->state != AVAILABILITY_UP &&
-		    (entity->traits & SAMPLE_CONTAINER) == 0)
+		    (entity->flags & SAMPLE_CONTAINER) == 0)
 			map_add(&s.down, entity->name, 0);
 	}
 	VEC_FOREACH (const uint32_t, service, &s.path->services) {
@@ -517,7 +517,7 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster,
 			VEC_ADD(&sample->entities, struct sample_entity,
 				.kind = AVAILABILITY_SERVICE,
 				.name = text_or(service->backend, AVAILABILITY_NO_NAME),
-				.traits = SAMPLE_UNUSED);
+				.flags = SAMPLE_UNUSED);
 	}
 	vec_done(&s.needs);
 	map_done(&s.down);

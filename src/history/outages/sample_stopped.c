@@ -134,7 +134,7 @@ void sample_stopped_apply(const struct cluster *cluster, enum cluster_stop stop,
 	    sample_stopped_is_down(cluster, stop, pcmk_unit(cluster->pacemaker, resource)))
 		sample_stopped_take_down(stop, entity);
 	else
-		entity->traits = SAMPLE_GONE;
+		entity->flags = SAMPLE_GONE;
 }
 
 /* The stopped resource that a service or route cannot work without, or CLUSTER_NONE. */
@@ -181,8 +181,8 @@ static struct sample_entity sample_stopped_make_service(const struct hop *hop, c
 	return (struct sample_entity){
 		.kind = AVAILABILITY_SERVICE,
 		.name = arena_strdup(arena, hop->name),
-		.traits = SAMPLE_OF_RESOURCE | SAMPLE_UNREACHED |
-			  (hop->at == PATH_NONE ? SAMPLE_DIRECT : 0),
+		.flags = SAMPLE_OF_RESOURCE | SAMPLE_UNREACHED |
+			 (hop->at == PATH_NONE ? SAMPLE_DIRECT : 0),
 		.facts = arena_copy(arena, &need, 1, sizeof(need)),
 		.fact_count = resource != NULL,
 	};

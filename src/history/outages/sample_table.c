@@ -80,7 +80,7 @@ static struct slot *sample_table_get_slot(struct sample_table *table,
 		at = shelf->slots.count;
 		map_add(&shelf->names, name, at);
 		VEC_ADD(&shelf->slots, struct slot,
-			.entity = { .kind = entity->kind, .name = name, .traits = SAMPLE_GONE });
+			.entity = { .kind = entity->kind, .name = name, .flags = SAMPLE_GONE });
 	}
 	shelf->next = at + 1;
 	return (struct slot *)shelf->slots.items + at;
@@ -88,7 +88,7 @@ static struct slot *sample_table_get_slot(struct sample_table *table,
 
 static bool sample_table_is_same(const struct sample_entity *a, const struct sample_entity *b)
 {
-	if (a->state != b->state || a->traits != b->traits || a->fact_count != b->fact_count)
+	if (a->state != b->state || a->flags != b->flags || a->fact_count != b->fact_count)
 		return false;
 	if (a->since_ms != b->since_ms || a->lasted_ms != b->lasted_ms ||
 	    a->haproxy != b->haproxy || a->tables != b->tables)
@@ -127,11 +127,11 @@ static void sample_table_put(struct sample_table *table, struct sample_entity en
 static void sample_table_mark_gone(struct shelf *shelf, uint64_t turn)
 {
 	VEC_FOREACH (struct slot, slot, &shelf->slots) {
-		if (slot->turn == turn || slot->entity.traits == SAMPLE_GONE)
+		if (slot->turn == turn || slot->entity.flags == SAMPLE_GONE)
 			continue;
 		const struct sample_entity gone = { .kind = slot->entity.kind,
 						    .name = slot->entity.name,
-						    .traits = SAMPLE_GONE };
+						    .flags = SAMPLE_GONE };
 		slot->entity = gone;
 		sample_table_make_pending(shelf, slot);
 	}

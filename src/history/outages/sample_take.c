@@ -28,7 +28,7 @@ static struct sample_entity *sample_add(struct sample *sample, enum availability
 
 static void sample_add_part(struct sample *sample, enum availability_kind kind, const char *name)
 {
-	sample_add(sample, kind, name)->traits = SAMPLE_PART;
+	sample_add(sample, kind, name)->flags = SAMPLE_PART;
 }
 
 static void sample_read_sources(struct sample *sample, const struct snapshot *snapshot)
@@ -146,7 +146,7 @@ static void sample_add_node(struct sample *sample, const struct pacemaker *pacem
 	entity->cause = arena_printf(sample->arena, "%.100s %s", entity->name, predicate);
 	if (entity->state == AVAILABILITY_PLANNED && node->online == TRI_FALSE &&
 	    sample_find_carrier(pacemaker, node) == SIZE_MAX) {
-		entity->traits = SAMPLE_OFFLINE;
+		entity->flags = SAMPLE_OFFLINE;
 		entity->since_ms = pcmk_fenced_ms(pacemaker, node->name, INT64_MAX);
 	}
 }
@@ -251,7 +251,7 @@ static void sample_add_resource(struct sample *sample, const struct cluster *clu
 				     resource_health_of_peers(cluster, head));
 	struct sample_entity *container = sample_add_instances(sample, cluster, head, r->id,
 							       resource_health_of(cluster, head));
-	container->traits |= SAMPLE_CONTAINER;
+	container->flags |= SAMPLE_CONTAINER;
 	container->resource = replica.name;
 }
 
@@ -349,9 +349,9 @@ static void sample_count_tables(struct sample *sample, const struct cluster *clu
 		if (at == MAP_NONE)
 			continue;
 		if (entities[at].tables++ == 0)
-			entities[at].traits |= SAMPLE_OUTDATED;
+			entities[at].flags |= SAMPLE_OUTDATED;
 		if (map_get(&failed, cluster->services[i].instance) == MAP_NONE)
-			entities[at].traits &= ~(unsigned)SAMPLE_OUTDATED;
+			entities[at].flags &= ~(unsigned)SAMPLE_OUTDATED;
 	}
 	map_done(&backends);
 	map_done(&failed);

@@ -367,7 +367,7 @@ static bool cause_follows_failure(const struct finder *f, size_t trigger, size_t
 	     i = f->later[i]) {
 		const struct timeline_event *own = &f->events[i];
 		bool known = event->decision != NULL && own->decision != NULL;
-		bool acted = cause_is_action(own->kind) || (own->traits & TIMELINE_ATTEMPT) != 0;
+		bool acted = cause_is_action(own->kind) || (own->flags & TIMELINE_ATTEMPT) != 0;
 		if (acted && (known ? event->decision == own->decision
 				    : own->began_ms - event->at_ms <= TOGETHER_MS &&
 					      event->began_ms - own->at_ms <= TOGETHER_MS))
@@ -496,7 +496,7 @@ static size_t cause_find_action(struct finder *f, size_t at)
 		}
 		return f->events[decided].cause;
 	}
-	if (event->kind == TIMELINE_START && (event->traits & TIMELINE_CONNECTION) != 0) {
+	if (event->kind == TIMELINE_START && (event->flags & TIMELINE_CONNECTION) != 0) {
 		size_t gone = cause_find_before(f, at, KIND(NODE_LOST), event->resource, BOOT_MS);
 		if (gone != TIMELINE_NO_CAUSE)
 			return gone;
@@ -521,7 +521,7 @@ static size_t cause_find_failure(struct finder *f, size_t at)
 	size_t last = cause_find_last_there(f, at, FENCING_MS);
 	const struct timeline_event *before = &f->events[last == TIMELINE_NO_CAUSE ? at : last];
 	/* The connection to a remote node fails when that node is lost, and a monitor if its resource has ended. */
-	if ((event->traits & TIMELINE_CONNECTION) != 0)
+	if ((event->flags & TIMELINE_CONNECTION) != 0)
 		cause = cause_find_near(f, at, TIMELINE_NODE_LOST, event->resource);
 	else if (before->kind == TIMELINE_STOP && before->severity == SEVERITY_WARNING)
 		cause = last;
@@ -529,7 +529,7 @@ static size_t cause_find_failure(struct finder *f, size_t at)
 	if (cause == TIMELINE_NO_CAUSE && before->kind == TIMELINE_FAILURE &&
 	    event->began_ms - before->at_ms <= PAUSE_MS)
 		cause = last;
-	return cause == TIMELINE_NO_CAUSE && (event->traits & TIMELINE_ATTEMPT) != 0
+	return cause == TIMELINE_NO_CAUSE && (event->flags & TIMELINE_ATTEMPT) != 0
 		       ? cause_find_action(f, at)
 		       : cause;
 }
@@ -551,7 +551,7 @@ static size_t cause_find_unstopped(const struct finder *f, size_t at)
 			continue;
 		if (before->kind == TIMELINE_NODE_JOINED || before->kind == TIMELINE_NODE_LOST)
 			return TIMELINE_NO_CAUSE;
-		if ((before->traits & TIMELINE_DID_NOT_STOP) != 0)
+		if ((before->flags & TIMELINE_DID_NOT_STOP) != 0)
 			return i;
 	}
 	return TIMELINE_NO_CAUSE;
@@ -562,7 +562,7 @@ static size_t cause_find_unstopped(const struct finder *f, size_t at)
 static size_t cause_find_unfenced_loss(const struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
-	if ((event->traits & TIMELINE_WANTED) != 0)
+	if ((event->flags & TIMELINE_WANTED) != 0)
 		return TIMELINE_NO_CAUSE;
 	size_t last =
 		cause_find_before(f, at, KIND(NODE_LOST) | KIND(FENCED), event->node, FENCING_MS);
@@ -594,7 +594,7 @@ static size_t cause_find_loss(const struct finder *f, size_t at)
 		return fenced;
 	/* If a person wanted the fencing, nothing was wrong with the node. */
 	size_t unstopped = cause_find_unstopped(f, at);
-	return unstopped == TIMELINE_NO_CAUSE && (f->events[near].traits & TIMELINE_WANTED) != 0
+	return unstopped == TIMELINE_NO_CAUSE && (f->events[near].flags & TIMELINE_WANTED) != 0
 		       ? near
 		       : unstopped;
 }
@@ -624,7 +624,7 @@ static size_t cause_find_absence(const struct finder *f, size_t at)
 static size_t cause_find_configuration(struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
-	for (size_t i = 0; (event->traits & TIMELINE_BY_DRBD) != 0 && i < f->trigger_count; i++) {
+	for (size_t i = 0; (event->flags & TIMELINE_BY_DRBD) != 0 && i < f->trigger_count; i++) {
 		const struct trigger *trigger = &f->triggers[i];
 		if (KIND_IN(f->events[trigger->at].kind, KINDS_GONE) &&
 		    event->at_ms - trigger->acted_ms <= PAUSE_MS)
@@ -649,7 +649,7 @@ static size_t cause_find_of_event(struct finder *f, size_t at)
 		return cause;
 	case TIMELINE_NODE_LOST: return cause_find_loss(f, at);
 	case TIMELINE_NODE_LEFT:
-		if ((event->traits & TIMELINE_SUPPORT) != 0)
+		if ((event->flags & TIMELINE_SUPPORT) != 0)
 			return cause_find_action(f, at);
 		return cause_find_before(f, at, KIND(PACEMAKER_STOPPED), event->node, FENCING_MS);
 	case TIMELINE_PACEMAKER_STARTED:

@@ -247,10 +247,10 @@ static void cib_configured_learn_resource(const struct reading *r, const struct 
 	char agent[64];
 	snprintf(agent, sizeof(agent), "%s:%s", class,
 		 text_or(element_get(primitive, SW_TYPE), ""));
-	unsigned traits = (frame->cloned ? TIMELINE_CLONED : 0) |
-			  (same_text(class, "stonith") ? TIMELINE_DEVICE : 0) |
-			  (cib_is_address_agent(agent) ? TIMELINE_ADDRESS : 0);
-	reported_learn_resource(r->said, frame->owner, frame->unit, agent, traits);
+	unsigned flags = (frame->cloned ? TIMELINE_CLONED : 0) |
+			 (same_text(class, "stonith") ? TIMELINE_DEVICE : 0) |
+			 (cib_is_address_agent(agent) ? TIMELINE_ADDRESS : 0);
+	reported_learn_resource(r->said, frame->owner, frame->unit, agent, flags);
 }
 
 /* Notes the owner of an element, and of everything in it. */

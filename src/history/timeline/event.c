@@ -7,7 +7,7 @@
 
 bool timeline_event_repeats(const struct timeline_event *a, const struct timeline_event *b)
 {
-	if (a->kind != b->kind || a->severity != b->severity || a->traits != b->traits)
+	if (a->kind != b->kind || a->severity != b->severity || a->flags != b->flags)
 		return false;
 	if (!same_or_none(a->node, b->node) || !same_or_none(a->subject, b->subject))
 		return false;

@@ -16,8 +16,8 @@ struct action_note;
 
 #define TIMELINE_NO_CAUSE ((size_t)-1)
 
-/* Traits of an event, or of its resource. */
-enum timeline_trait {
+/* Flags of an event, or of its resource. */
+enum timeline_flag {
 	TIMELINE_CLONED = 1 << 0, /* it can run on several nodes at once */
 	TIMELINE_DEVICE = 1 << 1, /* the resource is a fencing device, which has no users */
 	TIMELINE_DID_NOT_START = 1 << 2, /* FAILURE: of a start, also by a migration */
@@ -59,7 +59,7 @@ struct timeline_event {
 	const char *host; /* of the node, if that is a replica's guest; or NULL */
 	const char *unit; /* the outermost group or clone around the resource; or NULL */
 	const char *companion; /* the resource or clone that an address must run with, or NULL */
-	unsigned traits; /* enum timeline_trait */
+	unsigned flags; /* enum timeline_flag */
 	const char
 		*subject; /* the entity that the event is about: never NULL, "" for the cluster */
 	const char *backend; /* that the subject is, or is a server of; else NULL */
@@ -104,7 +104,7 @@ static inline const char *timeline_event_place(const struct timeline_event *even
 
 static inline bool timeline_event_stops_cluster(const struct timeline_event *event)
 {
-	return (event->traits & TIMELINE_ALL_NODES) != 0;
+	return (event->flags & TIMELINE_ALL_NODES) != 0;
 }
 
 /* Whether an operator did it. */

@@ -213,7 +213,7 @@ static const struct timeline_event *event_group_find_gone(const struct event_gro
 	if (KIND_IN(s->root->kind, KINDS_LOSS))
 		return s->root;
 	for (const struct timeline_event *e = s->first; e != NULL; e = event_group_after(s, e)) {
-		if (KIND_IN(e->kind, KINDS_GONE) && (e->traits & TIMELINE_SUPPORT) == 0)
+		if (KIND_IN(e->kind, KINDS_GONE) && (e->flags & TIMELINE_SUPPORT) == 0)
 			return e;
 	}
 	return NULL;
@@ -254,18 +254,18 @@ static bool event_group_failed_there(const struct event_group *s, const struct t
 	return s->root->kind == TIMELINE_FAILURE &&
 	       strcmp(s->root->resource, stop->resource) == 0 &&
 	       (strcmp(s->root->node, stop->node) == 0) ==
-		       ((s->root->traits & TIMELINE_DID_NOT_START) == 0);
+		       ((s->root->flags & TIMELINE_DID_NOT_START) == 0);
 }
 
 static void event_group_note_fate(struct event_group *s, const struct timeline_event *e)
 {
-	if ((e->traits & TIMELINE_SUPPORT) != 0)
+	if ((e->flags & TIMELINE_SUPPORT) != 0)
 		return;
 	const char *node = timeline_event_place(e);
 	struct fate *fate = event_group_find_fate(s, timeline_event_name(e));
 	if (e->kind == TIMELINE_PROMOTE) {
 		fate->promoted = node;
-	} else if ((e->traits & TIMELINE_DID_NOT_STOP) != 0) {
+	} else if ((e->flags & TIMELINE_DID_NOT_STOP) != 0) {
 		fate->stuck = node;
 	} else if (e->kind == TIMELINE_FAILURE) {
 		event_group_note_refusal(fate, node);
@@ -273,7 +273,7 @@ static void event_group_note_fate(struct event_group *s, const struct timeline_e
 		if (fate->started == NULL) {
 			if (fate->stopped == NULL || event_group_failed_there(s, e))
 				fate->stopped = node;
-		} else if (fate->stopped == NULL && (e->traits & TIMELINE_CLONED) == 0 &&
+		} else if (fate->stopped == NULL && (e->flags & TIMELINE_CLONED) == 0 &&
 			   strcmp(fate->started, node) != 0) {
 			/* This stop ends a live migration. */
 			fate->stopped = node;
@@ -297,8 +297,8 @@ static void event_group_note_fates(struct event_group *s)
 		event_group_note_fate(s, s->root);
 	for (const struct timeline_event *e = s->first; e != NULL; e = event_group_after(s, e)) {
 		if ((KIND_IN(e->kind, KIND(START) | KIND(STOP) | KIND(PROMOTE)) ||
-		     (e->traits & (TIMELINE_DID_NOT_START | TIMELINE_DID_NOT_STOP)) != 0) &&
-		    (s->gone == NULL || (e->traits & TIMELINE_CONNECTION) == 0 ||
+		     (e->flags & (TIMELINE_DID_NOT_START | TIMELINE_DID_NOT_STOP)) != 0) &&
+		    (s->gone == NULL || (e->flags & TIMELINE_CONNECTION) == 0 ||
 		     strcmp(e->resource, s->gone->node) != 0))
 			event_group_note_fate(s, e);
 	}
@@ -617,7 +617,7 @@ static void event_group_add_root(struct event_group *s, const char *text)
 		return;
 	}
 	if (event_group_is_clean_stop(s) && s->back != NULL &&
-	    (s->back->traits & TIMELINE_BOOTED) != 0)
+	    (s->back->flags & TIMELINE_BOOTED) != 0)
 		event_group_append(s, "%s rebooted", s->root->node);
 	else if (event_group_is_clean_stop(s) && s->gone != s->root)
 		event_group_append(s, "%s left the cluster", s->root->node);

@@ -259,6 +259,6 @@ void log_boots_mark_returns(struct reported *said, struct timeline_event *events
 		const struct node_time *boot =
 			node_times_next(&said->boots, back->node, events[back->cause].at_ms);
 		if (boot != NULL && boot->at_ms <= back->at_ms)
-			back->traits |= TIMELINE_BOOTED;
+			back->flags |= TIMELINE_BOOTED;
 	}
 }

@@ -77,7 +77,7 @@ static struct timeline_event *operations_add_event(struct place *place, enum tim
 		.resource = o->resource,
 		.subject = o->resource,
 		.unit = entity.unit,
-		.traits = entity.traits,
+		.flags = entity.flags,
 		.decision = o->decision,
 		.source = o->source,
 		.source_count = place->reports,
@@ -86,8 +86,8 @@ static struct timeline_event *operations_add_event(struct place *place, enum tim
 	};
 	replicas_label_operation(place->replicas, event);
 	if (map_get(place->connections, o->resource) == true)
-		event->traits |= TIMELINE_CONNECTION;
-	if ((event->traits & TIMELINE_ADDRESS) != 0)
+		event->flags |= TIMELINE_CONNECTION;
+	if ((event->flags & TIMELINE_ADDRESS) != 0)
 		event->companion =
 			reported_entity(place->said, text_or(entity.unit, o->resource))->companion;
 	return event;
@@ -172,7 +172,7 @@ static void operations_note_start(struct place *place, const struct reported_ope
 		event->source_count = 1;
 		event->at_ms = event->began_ms = began;
 		event->within_ms = began - place->since_ms < 2000 ? 1000 : SLACK_MS;
-		event->traits |= TIMELINE_EARLIER;
+		event->flags |= TIMELINE_EARLIER;
 		event->text = arena_printf(place->said->arena, "%s stopped on %s for a restart",
 					   timeline_event_name(event), timeline_event_place(event));
 	}
@@ -276,7 +276,7 @@ static void operations_note_failure(struct place *place, const struct reported_o
 {
 	static const struct {
 		const char *name;
-		unsigned traits; /* of its failure */
+		unsigned flags; /* of its failure */
 	} tasks[] = {
 		[OPERATION_START] = { "start", TIMELINE_ATTEMPT | TIMELINE_DID_NOT_START },
 		[OPERATION_STOP] = { "stop", TIMELINE_ATTEMPT | TIMELINE_DID_NOT_STOP },
@@ -309,7 +309,7 @@ static void operations_note_failure(struct place *place, const struct reported_o
 		reasons = (struct clue_reasons){ 0 };
 	}
 	struct timeline_event *event = operations_add_event(place, TIMELINE_FAILURE, o);
-	event->traits |= tasks[o->task].traits | (late ? TIMELINE_TIMED_OUT : 0);
+	event->flags |= tasks[o->task].flags | (late ? TIMELINE_TIMED_OUT : 0);
 	/* The cluster recovers from any other failure without fencing. */
 	if (o->task == OPERATION_STOP)
 		event->severity = SEVERITY_CRITICAL;

@@ -102,7 +102,7 @@ void replicas_label_operation(const struct replicas *replicas, struct timeline_e
 	event->label = bundle_part_label(
 		replica->inner, is_connection ? PART_CONNECTION : PART_CONTAINER, replicas->arena);
 	if (event->kind != TIMELINE_FAILURE)
-		event->traits |= TIMELINE_SUPPORT;
+		event->flags |= TIMELINE_SUPPORT;
 }
 
 void replicas_label_guest(const struct replicas *replicas, struct timeline_event *event)
@@ -112,7 +112,7 @@ void replicas_label_guest(const struct replicas *replicas, struct timeline_event
 	    !KIND_IN(event->kind, KINDS_GONE | KIND(NODE_JOINED)))
 		return;
 	if (KIND_IN(event->kind, KIND(NODE_LEFT) | KIND(NODE_JOINED)))
-		event->traits |= TIMELINE_SUPPORT;
+		event->flags |= TIMELINE_SUPPORT;
 	event->host = replicas_host(replicas, event->node, event->at_ms);
 	if (event->host == NULL)
 		return;

@@ -25,7 +25,7 @@ struct replicas {
 struct replicas replicas_find(const struct vec *done, struct arena *arena);
 void replicas_done(struct replicas *replicas);
 
-/* Sets the label and the host of a resource's event, and its traits as a part of a replica. */
+/* Sets the label and the host of a resource's event, and its flags as a part of a replica. */
 void replicas_label_operation(const struct replicas *replicas, struct timeline_event *event);
 
 /* The same for a guest node that comes or goes, with its text. Other events stay as they are. */

@@ -337,10 +337,10 @@ struct reported_entity *reported_entity(struct reported *said, const char *name)
 }
 
 void reported_learn_resource(struct reported *said, const char *resource, const char *unit,
-			     const char *agent, unsigned traits)
+			     const char *agent, unsigned flags)
 {
 	struct reported_entity *entity = reported_entity(said, reported_text(said, resource));
-	entity->traits = traits;
+	entity->flags = flags;
 	entity->unit = text_or(reported_text(said, unit), entity->unit);
 	entity->agent = text_or(reported_text(said, agent), entity->agent);
 	entity->is_learned = true;

@@ -233,7 +233,7 @@ struct clue_reasons reported_reasons(const struct reported *said,
 /* A resource, group or clone in configurations and states. */
 struct reported_entity {
 	const char *name;
-	unsigned traits; /* enum timeline_trait */
+	unsigned flags; /* enum timeline_flag */
 	bool is_learned; /* set by reported_learn_resource(); the index clears it */
 	const char *unit; /* the outermost group or clone around it, or NULL */
 	const char *agent; /* "systemd:nginx", or NULL */
@@ -245,7 +245,7 @@ struct reported_entity *reported_entity(struct reported *said, const char *name)
 
 /* Notes a resource; the names are copied. NULL: `unit` or `agent` stays as it was. */
 void reported_learn_resource(struct reported *said, const char *resource, const char *unit,
-			     const char *agent, unsigned traits);
+			     const char *agent, unsigned flags);
 
 /* Both names must live as long as `said`. */
 void reported_learn_companion(struct reported *said, const char *resource, const char *companion);

@@ -113,7 +113,7 @@ static void respawn_mark_hung(const struct reported *said, struct vec *events)
 		if (line != NULL &&
 		    line->at_ms < respawn_find(events, TIMELINE_FENCED, node, lost_ms) &&
 		    line->at_ms < respawn_find(events, TIMELINE_NODE_JOINED, node, lost_ms))
-			event->traits |= TIMELINE_SERVES_ON;
+			event->flags |= TIMELINE_SERVES_ON;
 	}
 }
 
@@ -133,7 +133,7 @@ void respawns_merge(struct reported *said, struct vec *events)
 		VEC_FOREACH (struct timeline_event, event, events) {
 			if (event->kind == TIMELINE_NODE_LOST &&
 			    respawn_is_of(event, clue, LOSS_MS))
-				event->traits |= TIMELINE_SERVES_ON;
+				event->flags |= TIMELINE_SERVES_ON;
 		}
 	}
 	respawn_mark_hung(said, events);

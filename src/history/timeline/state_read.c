@@ -427,19 +427,19 @@ static void state_read_learn_resources(struct state_reader *r, const struct pace
 		const struct pcmk_resource *resource = &now->resources[i];
 		if (!pcmk_is_leaf(resource) || resource->id == NULL)
 			continue;
-		unsigned traits = 0;
+		unsigned flags = 0;
 		if (pacemaker_is_fence_device(resource))
-			traits = TIMELINE_DEVICE;
+			flags = TIMELINE_DEVICE;
 		else if (cib_is_address_agent(resource->agent))
-			traits = TIMELINE_ADDRESS;
+			flags = TIMELINE_ADDRESS;
 		const char *unit = NULL;
 		for (int32_t up = resource->parent; up >= 0; up = now->resources[up].parent) {
 			unit = now->resources[up].id;
 			if (now->resources[up].kind == PCMK_CLONE ||
 			    now->resources[up].kind == PCMK_BUNDLE)
-				traits |= TIMELINE_CLONED;
+				flags |= TIMELINE_CLONED;
 		}
-		reported_learn_resource(r->said, resource->id, unit, resource->agent, traits);
+		reported_learn_resource(r->said, resource->id, unit, resource->agent, flags);
 	}
 }
 

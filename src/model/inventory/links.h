@@ -65,7 +65,7 @@ struct links {
 	size_t host_count;
 	const struct link_host **node_hosts; /* for each node, or NULL */
 	struct map addresses; /* address_key() to hosts; MAP_NONE if several have it */
-	struct map vips; /* address_key() of each VIP to bits of enum vip_trait (vips.h) */
+	struct map vips; /* address_key() of each VIP to bits of enum vip_flag (vips.h) */
 };
 
 struct server_link {

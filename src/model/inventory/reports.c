@@ -195,11 +195,11 @@ const struct datastore_condition *reports_condition(const struct datastore_repor
 	return NULL;
 }
 
-bool reports_has(const struct datastore_report *report, enum profile_trait trait)
+bool reports_has(const struct datastore_report *report, enum profile_flag flag)
 {
 	for (size_t i = 0; report != NULL && profile_at(i) != NULL; i++) {
 		if (same_text(profile_at(i)->name, report->profile))
-			return profile_has(profile_at(i), trait);
+			return profile_has(profile_at(i), flag);
 	}
 	return false;
 }

@@ -51,8 +51,8 @@ bool reports_is_behind(struct datastore_lag lag);
 const struct datastore_condition *reports_condition(const struct datastore_report *report,
 						    enum datastore_condition_kind kind);
 
-/* Whether its profile has a trait. `report` may be NULL. */
-bool reports_has(const struct datastore_report *report, enum profile_trait trait);
+/* Whether its profile has a flag. `report` may be NULL. */
+bool reports_has(const struct datastore_report *report, enum profile_flag flag);
 
 /* "Galera" for a member of one, else the name of its profile. */
 const char *reports_label(const struct datastore_report *report);

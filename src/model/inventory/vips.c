@@ -11,13 +11,13 @@
 #include "model/profile_names.h"
 #include "model/tri.h"
 
-bool vips_has(const struct cluster *cluster, const char *address, unsigned traits)
+bool vips_has(const struct cluster *cluster, const char *address, unsigned flags)
 {
 	char key[ADDRESS_KEY_SIZE];
 	if (cluster->links == NULL || !address_key(address, key))
 		return false;
 	const size_t own = map_get(&cluster->links->vips, key);
-	return own != MAP_NONE && (own & traits) != 0;
+	return own != MAP_NONE && (own & flags) != 0;
 }
 
 bool vips_is_expected(const struct link_listener *listener)

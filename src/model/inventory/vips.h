@@ -9,14 +9,14 @@
 #include "model/inventory/links.h"
 
 /* What the join has found out about a VIP: the bits of its value in links.vips. */
-enum vip_trait {
+enum vip_flag {
 	VIP_BOUND = 1 << 0, /* HAProxy binds the address itself */
 	VIP_COVERED = 1 << 1, /* HAProxy binds a wildcard, on a host that can hold it */
 	VIP_CLAIMED = 1 << 2, /* it is the address of a server, a daemon or another resource */
 };
 
-/* Whether a VIP has one of these traits. False for NULL, and if no host reports. */
-bool vips_has(const struct cluster *cluster, const char *address, unsigned traits);
+/* Whether a VIP has one of these flags. False for NULL, and if no host reports. */
+bool vips_has(const struct cluster *cluster, const char *address, unsigned flags);
 
 /* Whether a listener is there, or would return with its daemon. */
 bool vips_is_expected(const struct link_listener *listener);

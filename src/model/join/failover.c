@@ -117,7 +117,7 @@ static bool failover_may_listen(const struct pcmk_resource *r)
 	if (!pcmk_is_leaf(r))
 		return r->kind == PCMK_BUNDLE;
 	return !pacemaker_is_fence_device(r) &&
-	       (profile_agents_find_ocf(r->agent)->traits & AGENTS_WITHOUT_PORT) == 0;
+	       (profile_agents_find_ocf(r->agent)->flags & AGENTS_WITHOUT_PORT) == 0;
 }
 
 static bool failover_has_resource(const struct cluster_join *join, const struct cluster_service *s,

@@ -92,7 +92,7 @@ static bool (*const steps[])(struct cluster_join *join) = {
 	join_owners,
 	join_linked_services,
 	join_linked_instances,
-	join_vip_traits,
+	join_vip_flags,
 	join_duplicates,
 	join_duplicates_recall,
 	join_unjoined,

@@ -93,7 +93,7 @@ bool join_listeners_hosts(struct cluster_join *join)
 	for (size_t i = 0; i < network->vip_count; i++)
 		listeners_add_vip(join, network->vips[i].address);
 	map_give(&links->addresses, join->arena);
-	/* Without room to spare, setting a trait would move the table. */
+	/* Without room to spare, setting a flag would move the table. */
 	map_reserve(&links->vips, 1);
 	map_give(&links->vips, join->arena);
 	if (links->host_count == 0)

@@ -302,8 +302,8 @@ bool join_owners(struct cluster_join *join);
 bool join_linked_services(struct cluster_join *join);
 bool join_linked_instances(struct cluster_join *join);
 
-/* vip_traits.c */
-bool join_vip_traits(struct cluster_join *join);
+/* vip_flags.c */
+bool join_vip_flags(struct cluster_join *join);
 
 /* duplicates.c */
 bool join_duplicates(struct cluster_join *join);

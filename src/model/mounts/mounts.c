@@ -40,7 +40,7 @@ static bool mounts_is_started_filesystem(const struct pacemaker *pacemaker,
 					 const struct pcmk_resource *r)
 {
 	if (r->role != PCMK_ROLE_STARTED || r->id == NULL ||
-	    (profile_agents_find_ocf(r->agent)->traits & AGENT_FILESYSTEM) == 0)
+	    (profile_agents_find_ocf(r->agent)->flags & AGENT_FILESYSTEM) == 0)
 		return false;
 	while (r->parent >= 0)
 		r = &pacemaker->resources[r->parent];

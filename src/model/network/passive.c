@@ -152,7 +152,7 @@ static bool passive_may_provide(const struct cluster *c, size_t leaf, size_t hap
 {
 	const struct cluster_resource *r = &c->resources[leaf];
 	if (r->pcmk->agent == NULL ||
-	    (profile_agents_find_ocf(r->pcmk->agent)->traits & AGENT_FILESYSTEM) == 0)
+	    (profile_agents_find_ocf(r->pcmk->agent)->flags & AGENT_FILESYSTEM) == 0)
 		return false;
 	const char *directory = r->cib == NULL ? NULL : cib_value(&r->cib->parameters, "directory");
 	return directory == NULL || strstr(error, directory) != NULL ||

@@ -8,10 +8,10 @@
 #include "model/cluster.h"
 #include "model/profile_agents.h"
 
-static bool dlm_has_type(const struct pcmk_resource *r, unsigned traits)
+static bool dlm_has_type(const struct pcmk_resource *r, unsigned flags)
 {
 	const char *type = r->agent == NULL ? NULL : strrchr(r->agent, ':');
-	return type != NULL && profile_agents_has(type + 1, traits);
+	return type != NULL && profile_agents_has(type + 1, flags);
 }
 
 /* Whether DLM was on a node; CLUSTER_NONE: on any. */

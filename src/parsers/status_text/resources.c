@@ -348,7 +348,7 @@ static void status_text_resources_complete(struct status_reader *reader, struct 
 static enum status_read status_text_resources_add_replica(struct status_reader *reader,
 							  struct pcmk_resource r, bool has_address)
 {
-	bool is_container = (profile_agents_find_stock(r.agent)->traits & AGENT_CONTAINER) != 0;
+	bool is_container = (profile_agents_find_stock(r.agent)->flags & AGENT_CONTAINER) != 0;
 	reader->instances += (is_container ? 0 : 2) + has_address;
 	reader->is_abridged = true;
 	status_text_resources_open(reader, status_text_resources_new(PCMK_REPLICA), 0, NULL);

@@ -14,8 +14,7 @@
 #include "model/profile_names.h"
 
 /* Ignores an address that is no VIP. */
-static void vip_traits_set(struct links *links, const char *address, enum vip_trait trait,
-			   bool is_on)
+static void vip_flags_set(struct links *links, const char *address, enum vip_flag trait, bool is_on)
 {
 	char key[ADDRESS_KEY_SIZE];
 	const size_t traits = address_key(address, key) ? map_get(&links->vips, key) : MAP_NONE;
@@ -24,7 +23,7 @@ static void vip_traits_set(struct links *links, const char *address, enum vip_tr
 }
 
 /* Nearly every HAProxy has such a page on a wildcard, which says nothing about any VIP. */
-static bool vip_traits_is_stats_port(const struct cluster *c, int64_t port)
+static bool vip_flags_is_stats_port(const struct cluster *c, int64_t port)
 {
 	const char *name = network_find_backend(network_of(c), NULL, port);
 	const struct cluster_service *s = FIND_BY(c->services, c->service_count, backend, name);
@@ -32,8 +31,8 @@ static bool vip_traits_is_stats_port(const struct cluster *c, int64_t port)
 }
 
 /* The ban that a move leaves behind is temporary, and does not count. */
-static bool vip_traits_can_hold(const struct cluster *c, const struct link_host *host,
-				const struct cluster_vip *vip)
+static bool vip_flags_can_hold(const struct cluster *c, const struct link_host *host,
+			       const struct cluster_vip *vip)
 {
 	if (host->node == CLUSTER_NONE)
 		return false;
@@ -48,30 +47,30 @@ static bool vip_traits_can_hold(const struct cluster *c, const struct link_host 
 	return true;
 }
 
-static void vip_traits_cover(struct cluster_join *join, const struct link_host *host,
-			     const struct network_socket *wildcard)
+static void vip_flags_cover(struct cluster_join *join, const struct link_host *host,
+			    const struct network_socket *wildcard)
 {
 	const struct cluster *c = join->cluster;
 	for (size_t i = 0; i < c->vip_count; i++) {
 		if (facts_socket_accepts(wildcard, c->vips[i].address, wildcard->at.port) &&
-		    vip_traits_can_hold(c, host, &c->vips[i]))
-			vip_traits_set(join->links, c->vips[i].address, VIP_COVERED, true);
+		    vip_flags_can_hold(c, host, &c->vips[i]))
+			vip_flags_set(join->links, c->vips[i].address, VIP_COVERED, true);
 	}
 	for (size_t i = 0; host->facts != NULL && i < host->facts->instance_count; i++) {
 		const struct names *addresses = &host->facts->instances[i].addresses;
 		for (size_t k = 0; k < addresses->count; k++) {
 			if (facts_socket_accepts(wildcard, addresses->items[k], wildcard->at.port))
-				vip_traits_set(join->links, addresses->items[k], VIP_COVERED, true);
+				vip_flags_set(join->links, addresses->items[k], VIP_COVERED, true);
 		}
 	}
 }
 
-static bool vip_traits_is_same_server(const struct link_listener *a, const struct link_listener *b)
+static bool vip_flags_is_same_server(const struct link_listener *a, const struct link_listener *b)
 {
 	return a->owner == b->owner && a->socket.at.port == b->socket.at.port;
 }
 
-static bool vip_traits_is_host_address(const struct links *links, const char *address)
+static bool vip_flags_is_host_address(const struct links *links, const char *address)
 {
 	char key[ADDRESS_KEY_SIZE];
 	return address_key(address, key) && !address_key_is_local(key) &&
@@ -81,19 +80,19 @@ static bool vip_traits_is_host_address(const struct links *links, const char *ad
 
 /* BIND and dnsmasq bind each address of their host in turn, which says no more than a wildcard.
  * `first` begins the listeners that a daemon has on one port. */
-static bool vip_traits_binds_all(const struct links *links, const struct link_listener *first)
+static bool vip_flags_binds_all(const struct links *links, const struct link_listener *first)
 {
 	const struct link_host *host = first->owner->host;
 	const struct link_listener *end = host->listeners + host->listener_count;
 	for (const struct link_listener *at = first;
-	     at < end && vip_traits_is_same_server(first, at); at++) {
-		if (vip_traits_is_host_address(links, at->socket.at.address))
+	     at < end && vip_flags_is_same_server(first, at); at++) {
+		if (vip_flags_is_host_address(links, at->socket.at.address))
 			return true;
 	}
 	return false;
 }
 
-static void vip_traits_read_sockets(struct cluster_join *join, const struct link_host *host)
+static void vip_flags_read_sockets(struct cluster_join *join, const struct link_host *host)
 {
 	const struct cluster *c = join->cluster;
 	bool has_covered[FAMILY_IPV6 + 1] = { false };
@@ -103,34 +102,34 @@ static void vip_traits_read_sockets(struct cluster_join *join, const struct link
 	for (size_t i = 0; i < host->listener_count; i++) {
 		const struct link_listener *listener = &host->listeners[i];
 		const struct network_socket *socket = &listener->socket;
-		if (i == 0 || !vip_traits_is_same_server(listener - 1, listener))
-			binds_all = vip_traits_binds_all(join->links, listener);
+		if (i == 0 || !vip_flags_is_same_server(listener - 1, listener))
+			binds_all = vip_flags_binds_all(join->links, listener);
 		if (!vips_is_expected(listener))
 			continue;
 		if (listener->owner != host->haproxy) {
 			if (!is_for_all && !binds_all)
-				vip_traits_set(join->links, socket->at.address, VIP_CLAIMED, true);
+				vip_flags_set(join->links, socket->at.address, VIP_CLAIMED, true);
 		} else if (!same_text(socket->at.address, "*")) {
-			vip_traits_set(join->links, socket->at.address, VIP_BOUND, true);
+			vip_flags_set(join->links, socket->at.address, VIP_BOUND, true);
 		} else if (!has_covered[socket->family] &&
-			   !vip_traits_is_stats_port(c, socket->at.port)) {
+			   !vip_flags_is_stats_port(c, socket->at.port)) {
 			has_covered[socket->family] = true;
-			vip_traits_cover(join, host, socket);
+			vip_flags_cover(join, host, socket);
 		}
 	}
 }
 
 /* For an HAProxy that holter has never seen running, and for the reports of earlier releases. */
-static void vip_traits_read_conf(struct cluster_join *join, const struct network_facts *facts)
+static void vip_flags_read_conf(struct cluster_join *join, const struct network_facts *facts)
 {
 	for (size_t i = 0; i < facts->proxy_count; i++) {
 		for (size_t k = 0; k < facts->proxies[i].bind_count; k++)
-			vip_traits_set(join->links, facts->proxies[i].binds[k].address, VIP_BOUND,
-				       true);
+			vip_flags_set(join->links, facts->proxies[i].binds[k].address, VIP_BOUND,
+				      true);
 	}
 }
 
-static void vip_traits_claim_for_servers(struct cluster_join *join)
+static void vip_flags_claim_for_servers(struct cluster_join *join)
 {
 	const struct cluster *c = join->cluster;
 	for (size_t i = 0; i < c->proxy_count; i++) {
@@ -144,12 +143,12 @@ static void vip_traits_claim_for_servers(struct cluster_join *join)
 		/* One proxy can be the server of another. */
 		const struct link_owner *owner = links_observe_server(c, server).owner;
 		if (owner == NULL || owner != owner->host->haproxy)
-			vip_traits_set(join->links, address, VIP_CLAIMED, true);
+			vip_flags_set(join->links, address, VIP_CLAIMED, true);
 	}
 }
 
 /* Whether a resource is more than an address or a group of them. So is an unknown one. */
-static bool vip_traits_is_application(const struct cluster *c, size_t resource)
+static bool vip_flags_is_application(const struct cluster *c, size_t resource)
 {
 	if (resource == CLUSTER_NONE)
 		return true;
@@ -162,7 +161,7 @@ static bool vip_traits_is_application(const struct cluster *c, size_t resource)
 }
 
 /* For each resource: whether it is colocated with an application, or starts after a promotion. */
-static const bool *vip_traits_find_companions(struct cluster_join *join)
+static const bool *vip_flags_find_companions(struct cluster_join *join)
 {
 	const struct cluster *c = join->cluster;
 	bool *is_companion = arena_array(join->scratch, c->resource_count, sizeof(bool));
@@ -175,16 +174,16 @@ static const bool *vip_traits_find_companions(struct cluster_join *join)
 		for (size_t k = 0; k < constraint->with_count; k++) {
 			const size_t with = cluster_resource_first(c, constraint->with[k]);
 			if (own != CLUSTER_NONE)
-				is_companion[own] |= vip_traits_is_application(c, with);
+				is_companion[own] |= vip_flags_is_application(c, with);
 			if (with != CLUSTER_NONE)
-				is_companion[with] |= vip_traits_is_application(c, own);
+				is_companion[with] |= vip_flags_is_application(c, own);
 		}
 	}
 	return is_companion;
 }
 
 /* An NFS server or a database on a wildcard has only its constraints to show for its VIP. */
-static void vip_traits_claim_for_resources(struct cluster_join *join)
+static void vip_flags_claim_for_resources(struct cluster_join *join)
 {
 	const struct cluster *c = join->cluster;
 	const bool *is_companion = NULL;
@@ -194,18 +193,18 @@ static void vip_traits_claim_for_resources(struct cluster_join *join)
 		    !vips_has(c, vip->address, VIP_BOUND | VIP_COVERED | VIP_CLAIMED))
 			continue;
 		if (is_companion == NULL)
-			is_companion = vip_traits_find_companions(join);
+			is_companion = vip_flags_find_companions(join);
 		const int32_t parent = c->pacemaker->resources[vip->resource].parent;
 		const size_t whole = parent < 0 ? vip->resource : (size_t)parent;
 		if (placement_is_kept_with_haproxy(c, vip))
-			vip_traits_set(join->links, vip->address, VIP_CLAIMED, false);
+			vip_flags_set(join->links, vip->address, VIP_CLAIMED, false);
 		else if (is_companion[vip->resource] || is_companion[whole] ||
-			 vip_traits_is_application(c, whole))
-			vip_traits_set(join->links, vip->address, VIP_CLAIMED, true);
+			 vip_flags_is_application(c, whole))
+			vip_flags_set(join->links, vip->address, VIP_CLAIMED, true);
 	}
 }
 
-bool join_vip_traits(struct cluster_join *join)
+bool join_vip_flags(struct cluster_join *join)
 {
 	if (join->links == NULL)
 		return false;
@@ -215,13 +214,13 @@ bool join_vip_traits(struct cluster_join *join)
 		if (listener != NULL)
 			host->haproxy = listener->owner;
 		else if (host->facts != NULL && host->facts->haproxy_conf != NULL)
-			vip_traits_read_conf(join, host->facts);
-		vip_traits_read_sockets(join, host);
+			vip_flags_read_conf(join, host->facts);
+		vip_flags_read_sockets(join, host);
 		return true;
 	}
 	if (join->links->vips.used > 0) {
-		vip_traits_claim_for_servers(join);
-		vip_traits_claim_for_resources(join);
+		vip_flags_claim_for_servers(join);
+		vip_flags_claim_for_resources(join);
 	}
 	return false;
 }
