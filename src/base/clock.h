@@ -40,8 +40,8 @@ int64_t clock_wall_ms(void);
  * asleep has not set it. */
 int64_t clock_was_set(int64_t *ahead_ms);
 
-/* The wall clock stands at this moment from now on, where a past is shown: all ages, limits and times follow it. CLOCK_UNKNOWN:
- * it runs. */
+/* The wall clock stands at this moment from now on, where a replay is shown: all ages, limits and
+ * times follow it. CLOCK_UNKNOWN: it runs. */
 void clock_stand(int64_t wall_ms);
 bool clock_stands(void);
 

@@ -11,12 +11,12 @@
 
 #include "actions/commands/lookup.h"
 #include "base/clock.h"
-#include "cli/chosen_past.h"
+#include "cli/chosen_history.h"
 #include "cli/list.h"
 #include "cli/saved_cluster.h"
 #include "config/settings.h"
 #include "engine/read_once.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 
 #define TIMEOUT_MS 10000
 
@@ -47,10 +47,10 @@ static int cli_configuration_saved(const struct settings *settings, const char *
 {
 	struct error err;
 	struct saved_cluster saved;
-	struct past *past = past_open(path, &err);
-	if (past == NULL || !saved_cluster_open(&saved, settings, past, path, &err))
+	struct saved_history *history = saved_history_open(path, &err);
+	if (history == NULL || !saved_cluster_open(&saved, settings, history, path, &err))
 		return error_tell(&err, EXIT_NOT_READ);
-	chosen_print_notes(past);
+	chosen_print_notes(history);
 	int status = cli_configuration_print(settings, saved.cluster->cib, name, path, saved.at_ms);
 	saved_cluster_close(&saved);
 	return status;

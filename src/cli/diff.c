@@ -23,14 +23,14 @@
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/vec.h"
-#include "cli/chosen_past.h"
+#include "cli/chosen_history.h"
 #include "cli/json.h"
 #include "cli/simulator.h"
 #include "config/settings.h"
 #include "diagnosis/changes/diff.h"
 #include "diagnosis/wording/configured.h"
 #include "engine/replay/replay_state.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/timeline/cib_read.h"
 #include "history/timeline/reported.h"
 #include "model/cluster.h"
@@ -44,11 +44,11 @@
 /* One of the two states. */
 struct side {
 	const char *word; /* as typed */
-	struct past *past;
+	struct saved_history *saved;
 	struct replay_state *replay_state;
 	int64_t at_ms; /* CLOCK_UNKNOWN: the data has no time */
 	struct cluster *cluster;
-	size_t cib; /* among the documents of the past; REPLAY_STATE_NONE: it has none */
+	size_t cib; /* among the documents of the saved history; REPLAY_STATE_NONE: it has none */
 };
 
 #define TIMEOUT_MS ((int64_t)60000)
@@ -126,8 +126,8 @@ static int diff_print_effects(const char *format, const struct side sides[2], st
 		error_set(err, "--effects supports only the text and json formats");
 		return DIFF_TROUBLE;
 	}
-	if (past_read(sides[0].past, sides[0].cib, &old, err) &&
-	    past_read(sides[1].past, sides[1].cib, &new, err) &&
+	if (saved_history_read(sides[0].saved, sides[0].cib, &old, err) &&
+	    saved_history_read(sides[1].saved, sides[1].cib, &new, err) &&
 	    combine_cib(&old, &new, &loaded, err))
 		simulator = simulator_new(old.data, old.len, TIMEOUT_MS, err);
 	if (simulator != NULL)
@@ -142,11 +142,11 @@ static int diff_print_effects(const char *format, const struct side sides[2], st
 }
 
 /* The first or the last comparable document, or NULL. */
-static const struct past_document *diff_find_end(const struct past *past, bool last)
+static const struct saved_document *diff_find_end(const struct saved_history *saved, bool last)
 {
-	for (size_t i = 0; i < past->document_count; i++) {
-		const struct past_document *document =
-			&past->documents[last ? past->document_count - 1 - i : i];
+	for (size_t i = 0; i < saved->document_count; i++) {
+		const struct saved_document *document =
+			&saved->documents[last ? saved->document_count - 1 - i : i];
 		if (replay_state_uses_document(document))
 			return document;
 	}
@@ -156,15 +156,15 @@ static const struct past_document *diff_find_end(const struct past *past, bool l
 static bool diff_find_time(struct side *side, const char *time, const struct settings *settings,
 			   struct error *err)
 {
-	const struct past_document *first = diff_find_end(side->past, false);
-	const struct past_document *last = diff_find_end(side->past, true);
+	const struct saved_document *first = diff_find_end(side->saved, false);
+	const struct saved_document *last = diff_find_end(side->saved, true);
 	if (first == NULL || last == NULL)
 		return error_set(err, "%s contains no cluster state", side->word);
 	side->at_ms = last->at_ms;
 	if (time == NULL)
 		return true;
 	/* A recording covers the time until its recorder ended. */
-	int64_t until_ms = MAX(side->past->until_ms, last->at_ms);
+	int64_t until_ms = MAX(side->saved->until_ms, last->at_ms);
 	if (!moment_parse(time, until_ms, settings_zone(settings), &side->at_ms, err))
 		return error_prefix(err, "%s", side->word);
 	if (side->at_ms >= first->at_ms && side->at_ms <= until_ms)
@@ -179,8 +179,8 @@ static size_t diff_find_cib(const struct side *side)
 	const struct replay_state_source *pacemaker = &side->replay_state->sources[0];
 	size_t at = pacemaker->cib != REPLAY_STATE_NONE ? pacemaker->cib : pacemaker->document;
 	bool is_cib =
-		at != REPLAY_STATE_NONE && (side->past->documents[at].form == PAST_CIB ||
-					    side->past->documents[at].form == PAST_CONFIGURATION);
+		at != REPLAY_STATE_NONE && (side->saved->documents[at].form == SAVED_CIB ||
+					    side->saved->documents[at].form == SAVED_CONFIGURATION);
 	return is_cib ? at : REPLAY_STATE_NONE;
 }
 
@@ -191,12 +191,12 @@ static bool diff_open_side(struct side *side, const char *word, const struct set
 	const char *at = strrchr(word, '@');
 	const bool timed = at != NULL && at != word && access(word, F_OK) != 0;
 	side->word = word;
-	side->past = past_open(
+	side->saved = saved_history_open(
 		timed ? arena_strndup(settings->arena, word, (size_t)(at - word)) : word, err);
-	if (side->past == NULL || !diff_find_time(side, timed ? at + 1 : NULL, settings, err))
+	if (side->saved == NULL || !diff_find_time(side, timed ? at + 1 : NULL, settings, err))
 		return false;
-	chosen_print_notes(side->past);
-	side->replay_state = replay_state_new(side->past, settings_zone(settings));
+	chosen_print_notes(side->saved);
+	side->replay_state = replay_state_new(side->saved, settings_zone(settings));
 	replay_state_go_to(side->replay_state, side->at_ms);
 	replay_state_read(side->replay_state);
 	/* An unreadable source would look unchanged. */
@@ -326,7 +326,7 @@ static bool diff_read_configured(const struct side *side, struct reported *repor
 				 struct configured *out, struct error *err)
 {
 	struct bytes text = { 0 };
-	bool ok = past_read(side->past, side->cib, &text, err) &&
+	bool ok = saved_history_read(side->saved, side->cib, &text, err) &&
 		  cib_read_configured(reported, text.data, text.len, out, err);
 	bytes_done(&text);
 	return ok || error_prefix(err, "%s", side->word);
@@ -397,7 +397,7 @@ int diff_run(const struct settings *settings)
 	for (size_t i = 0; i < 2; i++) {
 		cluster_free(sides[i].cluster);
 		replay_state_free(sides[i].replay_state);
-		past_free(sides[i].past);
+		saved_history_free(sides[i].saved);
 	}
 	return status;
 }

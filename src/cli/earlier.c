@@ -24,7 +24,7 @@
 #include "engine/stored/recordings.h"
 #include "engine/stored/site.h"
 #include "engine/stored/state.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/recording/normalize.h"
 #include "history/recording/segments.h"
 #include "history/recording/writer.h"
@@ -34,7 +34,7 @@
 enum { EXIT_NOT_TAKEN = 2 };
 
 struct earlier {
-	const struct past *past;
+	const struct saved_history *saved;
 	struct writer *writer; /* NULL: there is no document yet */
 	struct bytes out; /* the segment */
 	struct bytes steady; /* normalized text of the last document */
@@ -70,15 +70,15 @@ static bool earlier_derive_status(const struct bytes *cib, struct bytes *out)
 }
 
 /* The nodes that wrote the scheduler inputs: "mars, venus". */
-static const char *earlier_name_nodes(const struct past *past, struct arena *arena)
+static const char *earlier_name_nodes(const struct saved_history *saved, struct arena *arena)
 {
 	const char *names = NULL;
-	for (size_t i = 0; i < past->document_count; i++) {
-		const struct past_document *document = &past->documents[i];
-		bool known = document->form != PAST_CIB || document->node == NULL;
+	for (size_t i = 0; i < saved->document_count; i++) {
+		const struct saved_document *document = &saved->documents[i];
+		bool known = document->form != SAVED_CIB || document->node == NULL;
 		for (size_t k = 0; k < i && !known; k++)
-			known = past->documents[k].form == PAST_CIB &&
-				same_text(past->documents[k].node, document->node);
+			known = saved->documents[k].form == SAVED_CIB &&
+				same_text(saved->documents[k].node, document->node);
 		if (!known)
 			names = names == NULL
 					? document->node
@@ -96,7 +96,7 @@ static void earlier_begin(struct earlier *earlier, const char *cluster, int64_t 
 	writer_begin(earlier->writer, time,
 		     arena_printf(arena, "program %s\ncluster %s\nfrom scheduler inputs of %s\n",
 				  PACKAGE_VERSION, cluster,
-				  earlier_name_nodes(earlier->past, arena)),
+				  earlier_name_nodes(earlier->saved, arena)),
 		     &earlier->out);
 	earlier->source =
 		writer_source(earlier->writer, time, recording_form_word(RECORDING_STATUS),
@@ -111,13 +111,13 @@ static void earlier_add_document(struct earlier *earlier, const char *cluster, s
 	struct bytes text = { 0 };
 	struct bytes steady = { 0 };
 	struct error err;
-	if (past_read(earlier->past, index, &cib, &err) && cib.len > 0 &&
+	if (saved_history_read(earlier->saved, index, &cib, &err) && cib.len > 0 &&
 	    earlier_derive_status(&cib, &text))
 		normalize_text(RECORDING_STATUS, text.data, text.len, &steady);
 	if (steady.len > 0 && (steady.len != earlier->steady.len ||
 			       memcmp(steady.data, earlier->steady.data, steady.len) != 0)) {
 		const struct record_time time = {
-			.wall_ms = earlier->past->documents[index].at_ms,
+			.wall_ms = earlier->saved->documents[index].at_ms,
 		};
 		if (earlier->writer == NULL)
 			earlier_begin(earlier, cluster, time.wall_ms);
@@ -172,15 +172,16 @@ static bool earlier_add_cluster(const struct settings *settings,
 	int64_t until_ms = earlier_recorded_since(dir);
 	if (until_ms == CLOCK_UNKNOWN)
 		return true;
-	struct past *past = collect_past(settings, cluster, GATHER_INPUTS,
-					 until_ms - settings_ms(settings, OPT_KEEP, 0), err);
-	if (past == NULL)
+	struct saved_history *saved =
+		collect_history(settings, cluster, GATHER_INPUTS,
+				until_ms - settings_ms(settings, OPT_KEEP, 0), err);
+	if (saved == NULL)
 		return false;
-	past_settle(past, -1);
-	struct earlier earlier = { .past = past };
-	for (size_t i = 0; i < past->document_count; i++) {
-		const struct past_document *document = &past->documents[i];
-		if (document->form == PAST_CIB && document->at_ms >= 0 &&
+	saved_history_settle(saved, -1);
+	struct earlier earlier = { .saved = saved };
+	for (size_t i = 0; i < saved->document_count; i++) {
+		const struct saved_document *document = &saved->documents[i];
+		if (document->form == SAVED_CIB && document->at_ms >= 0 &&
 		    document->at_ms < until_ms)
 			earlier_add_document(&earlier, name, i);
 	}
@@ -188,13 +189,13 @@ static bool earlier_add_cluster(const struct settings *settings,
 	if (ok && earlier.writer != NULL)
 		earlier_print("imported the history of %s since %s from the scheduler inputs on %s",
 			      name, CLOCK_RFC3339(earlier.first_ms),
-			      earlier_name_nodes(past, arena));
-	for (size_t i = 0; earlier.writer == NULL && i < past->note_count; i++)
-		earlier_print("no earlier history found for %s: %s", name, past->notes[i]);
+			      earlier_name_nodes(saved, arena));
+	for (size_t i = 0; earlier.writer == NULL && i < saved->note_count; i++)
+		earlier_print("no earlier history found for %s: %s", name, saved->notes[i]);
 	writer_free(earlier.writer);
 	bytes_done(&earlier.out);
 	bytes_done(&earlier.steady);
-	past_free(past);
+	saved_history_free(saved);
 	return ok;
 }
 

@@ -10,16 +10,16 @@
 #include <string.h>
 
 #include "base/clock.h"
-#include "cli/chosen_past.h"
+#include "cli/chosen_history.h"
 #include "cli/past_outages.h"
 #include "config/settings.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/timeline/events_wire.h"
 #include "report/report.h"
 #include "report/timeline.h"
 
 /* `now_ms`: as for past_outages_read() */
-static int events_print(const struct settings *settings, struct past *past,
+static int events_print(const struct settings *settings, struct saved_history *saved,
 			const struct timeline_span *span, int64_t now_ms)
 {
 	struct error err;
@@ -29,8 +29,8 @@ static int events_print(const struct settings *settings, struct past *past,
 	/* The other formats name the incident of each event. */
 	const bool is_text = !wire && strcmp(format, "text") == 0;
 	struct past_outages outages =
-		is_text ? past_outages_read_events(past, cluster, span, now_ms)
-			: past_outages_read(past, cluster, span, now_ms);
+		is_text ? past_outages_read_events(saved, cluster, span, now_ms)
+			: past_outages_read(saved, cluster, span, now_ms);
 	const struct timeline *timeline = outages.timeline;
 	const struct focus focus = past_outages_focus(&outages, settings);
 	outages.incidents.shown = focus_events(&focus, &outages.incidents, settings->arena);
@@ -43,7 +43,7 @@ static int events_print(const struct settings *settings, struct past *past,
 	past_outages_done(&outages);
 	if (!ok)
 		return error_tell(&err, EXIT_USAGE);
-	return past->document_count == 0 || !read ? EXIT_NOT_READ : EXIT_SUCCESS;
+	return saved->document_count == 0 || !read ? EXIT_NOT_READ : EXIT_SUCCESS;
 }
 
 static bool events_read_span(const struct settings *settings, int64_t now_ms,
@@ -71,11 +71,11 @@ static int events_print_cluster(const struct settings *settings)
 	if (span.since_ms == CLOCK_UNKNOWN)
 		span.since_ms =
 			(span.until_ms == CLOCK_UNKNOWN ? now_ms : span.until_ms) - CLOCK_DAY_MS;
-	struct past *past = chosen_past(settings, span.since_ms, &err);
-	if (past == NULL)
+	struct saved_history *saved = chosen_history(settings, span.since_ms, &err);
+	if (saved == NULL)
 		return error_tell(&err, EXIT_USAGE);
-	int status = events_print(settings, past, &span, now_ms);
-	past_free(past);
+	int status = events_print(settings, saved, &span, now_ms);
+	saved_history_free(saved);
 	return status;
 }
 
@@ -83,13 +83,13 @@ static int events_print_path(const struct settings *settings, const char *path)
 {
 	struct error err;
 	struct timeline_span span;
-	struct past *past = past_open(path, &err);
-	if (past == NULL)
+	struct saved_history *saved = saved_history_open(path, &err);
+	if (saved == NULL)
 		return error_tell(&err, EXIT_NOT_READ);
-	int status = events_read_span(settings, chosen_end_ms(past), &span, &err)
-			     ? events_print(settings, past, &span, CLOCK_UNKNOWN)
+	int status = events_read_span(settings, chosen_end_ms(saved), &span, &err)
+			     ? events_print(settings, saved, &span, CLOCK_UNKNOWN)
 			     : error_tell(&err, EXIT_USAGE);
-	past_free(past);
+	saved_history_free(saved);
 	return status;
 }
 

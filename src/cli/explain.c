@@ -23,8 +23,8 @@
 #include "cli/inputs.h"
 #include "cli/pasted_status.h"
 #include "config/settings.h"
-#include "history/archives/past.h"
-#include "history/archives/past_detect.h"
+#include "history/archives/input_detect.h"
+#include "history/archives/saved_history.h"
 #include "history/explain/digest.h"
 #include "history/explain/paste.h"
 #include "parsers/catalogue/catalogue.h"
@@ -250,26 +250,26 @@ static bool explain_file(struct explain *explain, int fd, const char *name, stru
 /* Reads the logs of a support archive, and its last status. */
 static bool explain_archive(struct explain *explain, const char *path, struct error *err)
 {
-	struct past *past = past_open(path, err);
-	if (past == NULL)
+	struct saved_history *saved = saved_history_open(path, err);
+	if (saved == NULL)
 		return false;
-	for (size_t i = 0; i < past->note_count; i++)
-		sheet_line(&explain->sheet, 0, "Missing data: %s", past->notes[i]);
-	for (size_t i = 0; i < past->document_count; i++) {
-		const enum past_form form = past->documents[i].form;
+	for (size_t i = 0; i < saved->note_count; i++)
+		sheet_line(&explain->sheet, 0, "Missing data: %s", saved->notes[i]);
+	for (size_t i = 0; i < saved->document_count; i++) {
+		const enum saved_form form = saved->documents[i].form;
 		struct bytes text = { 0 };
 		struct error why;
-		if (form != PAST_LOG && form != PAST_COROSYNC_LOG && form != PAST_JOURNAL)
+		if (form != SAVED_LOG && form != SAVED_COROSYNC_LOG && form != SAVED_JOURNAL)
 			continue;
-		if (!past_read(past, i, &text, &why))
+		if (!saved_history_read(saved, i, &text, &why))
 			sheet_line(&explain->sheet, 0, "Not read completely: %s", why.text);
 		if (text.len > 0 && explain_text(explain, text.data, text.len, &why))
 			explain_end_input(explain);
 		bytes_done(&text);
 	}
 	explain_print(explain);
-	explain->has_saved_status |= pasted_status_print_saved(past, &explain->sheet);
-	past_free(past);
+	explain->has_saved_status |= pasted_status_print_saved(saved, &explain->sheet);
+	saved_history_free(saved);
 	return true;
 }
 
@@ -302,7 +302,7 @@ static bool explain_word(struct explain *explain, const char *word, struct error
 	}
 	/* This leaves a pipe unread. */
 	struct detected detected = { .kinds = FILE_UNKNOWN };
-	if (past_detect(word, &detected, NULL) && (detected.kinds & FILES_PAST) != 0)
+	if (input_detect(word, &detected, NULL) && (detected.kinds & FILES_SAVED_HISTORY) != 0)
 		return explain_archive(explain, word, err);
 	if (detected.kinds != FILE_UNKNOWN)
 		explain_name_other_kinds(word);

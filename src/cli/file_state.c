@@ -12,11 +12,11 @@
 #include "base/files/whole_file.h"
 #include "base/shell.h"
 #include "base/text.h"
-#include "cli/chosen_past.h"
+#include "cli/chosen_history.h"
 #include "cli/inputs.h"
 #include "cli/list.h"
 #include "collectors/document.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 
 /* Saved and live data never make one cluster. */
 static bool file_state_check_options(const struct settings *settings, struct error *err)
@@ -45,7 +45,7 @@ static struct section *file_state_parse(const struct input *input, enum section_
 	struct section *parsed = NULL;
 	struct bytes data = { 0 };
 	struct error err;
-	if (whole_file_read(input->path, PAST_DOCUMENT_MAX, &data, &err))
+	if (whole_file_read(input->path, SAVED_DOCUMENT_MAX, &data, &err))
 		parsed = collector_parse(collector_for(section), &source, data.data, data.len, NULL,
 					 &err);
 	bytes_done(&data);
@@ -140,22 +140,22 @@ static int file_state_show_documents(const struct settings *settings, const stru
 static int file_state_show_past(const struct settings *settings, const struct inputs *inputs,
 				cluster_display display, struct error *err)
 {
-	const unsigned kinds = FILES_PAST | FILES_STATE | FILE_LOG;
-	const struct input *first = inputs_find(inputs, FILES_PAST);
-	struct past *past =
-		inputs_accept(inputs, kinds, err) ? inputs_open_past(inputs, kinds, err) : NULL;
+	const unsigned kinds = FILES_SAVED_HISTORY | FILES_STATE | FILE_LOG;
+	const struct input *first = inputs_find(inputs, FILES_SAVED_HISTORY);
+	struct saved_history *saved =
+		inputs_accept(inputs, kinds, err) ? inputs_open_history(inputs, kinds, err) : NULL;
 	int status = -1;
-	if (past == NULL)
+	if (saved == NULL)
 		return status;
-	chosen_print_notes(past);
-	if (past->from_ms == CLOCK_UNKNOWN)
+	chosen_print_notes(saved);
+	if (saved->from_ms == CLOCK_UNKNOWN)
 		error_set(err, "%s contains no cluster status; run: holter %s %s", first->name,
-			  chosen_has_log(past) ? "events" : "review",
+			  chosen_has_log(saved) ? "events" : "review",
 			  text_or(SHELL_COMMAND(settings->arena, first->word), "FILE"));
 	else
-		status = replay_show(settings, past, inputs->count == 1 ? first->path : NULL,
+		status = replay_show(settings, saved, inputs->count == 1 ? first->path : NULL,
 				     display);
-	past_free(past);
+	saved_history_free(saved);
 	return status;
 }
 
@@ -164,7 +164,7 @@ int file_state_show(const struct settings *settings, struct inputs *inputs, clus
 {
 	if (!file_state_check_options(settings, err) || !inputs_complete(inputs, settings, err))
 		return -1;
-	if ((inputs->kinds & FILES_PAST) != 0)
+	if ((inputs->kinds & FILES_SAVED_HISTORY) != 0)
 		return file_state_show_past(settings, inputs, display, err);
 	return file_state_show_documents(settings, inputs, display, err);
 }

@@ -15,7 +15,7 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "cli/chosen_past.h"
+#include "cli/chosen_history.h"
 #include "cli/past_outages.h"
 #include "config/settings.h"
 #include "engine/collect_logs.h"
@@ -23,7 +23,7 @@
 #include "engine/replay/replay.h"
 #include "engine/stored/owners.h"
 #include "engine/stored/state.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/timeline/audit_read.h"
 #include "model/problem.h"
 #include "report/handover.h"
@@ -92,12 +92,13 @@ static void handover_read_audits(struct handover *handover, const struct setting
 	bytes_done(&text);
 	if (asked->pacemaker.kind != SOURCE_AUTO && !source_is_live(&asked->pacemaker))
 		return;
-	struct past *past = collect_past(settings, asked, GATHER_ACTIONS, handover->from_ms, &err);
-	for (size_t i = 0; past != NULL && i < past->document_count; i++) {
+	struct saved_history *saved =
+		collect_history(settings, asked, GATHER_ACTIONS, handover->from_ms, &err);
+	for (size_t i = 0; saved != NULL && i < saved->document_count; i++) {
 		size_t first = actions->count;
-		if (past->documents[i].form != PAST_ACTIONS)
+		if (saved->documents[i].form != SAVED_ACTIONS)
 			continue;
-		if (past_read(past, i, &text, &err))
+		if (saved_history_read(saved, i, &text, &err))
 			audit_read(text.data, text.len, arena, actions);
 		bytes_done(&text);
 		/* On a node itself, the cluster is called "local". */
@@ -107,10 +108,10 @@ static void handover_read_audits(struct handover *handover, const struct setting
 				items[first].cluster = handover->cluster;
 		}
 	}
-	for (size_t i = 0; past != NULL && i < past->note_count; i++)
+	for (size_t i = 0; saved != NULL && i < saved->note_count; i++)
 		handover_note(handover, "other users' actions may be incomplete: %s",
-			      past->notes[i]);
-	past_free(past);
+			      saved->notes[i]);
+	saved_history_free(saved);
 }
 
 /* Whether the journal of this user or an earlier line has this action, too: the audit file and syslog have the same lines. */
@@ -238,11 +239,11 @@ static void handover_add_incident(struct handover *handover, const struct incide
 }
 
 static void handover_add_past(struct handover *handover, const struct settings *settings,
-			      struct past *past)
+			      struct saved_history *saved)
 {
 	const struct timeline_span span = { handover->from_ms, handover->to_ms };
 	struct past_outages outages =
-		past_outages_read(past, &settings->clusters[0], &span, CLOCK_UNKNOWN);
+		past_outages_read(saved, &settings->clusters[0], &span, CLOCK_UNKNOWN);
 	const struct incidents *incidents = &outages.incidents;
 	/* An incident is one line, with everything that belongs to it. */
 	for (size_t i = 0; i < incidents->timeline->count; i++) {
@@ -255,8 +256,8 @@ static void handover_add_past(struct handover *handover, const struct settings *
 	if (outages.timeline->assumed.is_used)
 		handover_note(handover, "%s", time_zones_describe(&outages.timeline->assumed));
 	past_outages_done(&outages);
-	for (size_t i = 0; i < past->silence_count; i++) {
-		const struct past_silence *silence = &past->silences[i];
+	for (size_t i = 0; i < saved->silence_count; i++) {
+		const struct saved_silence *silence = &saved->silences[i];
 		if (!silence->is_harmless)
 			handover_silence(handover, silence->source, silence->reason,
 					 silence->from_ms, silence->to_ms);
@@ -265,19 +266,20 @@ static void handover_add_past(struct handover *handover, const struct settings *
 
 /* Opens the recording, or collects the data that the nodes have kept. NULL with `err` about the recording: users can
  * fix that. */
-static struct past *handover_read_past(const struct handover *handover,
-				       const struct settings *settings, struct error *err)
+static struct saved_history *handover_read_history(const struct handover *handover,
+						   const struct settings *settings,
+						   struct error *err)
 {
 	const struct cluster_settings *cluster = &settings->clusters[0];
 	struct error unread;
-	struct past *past = chosen_recording(settings, NULL, handover->from_ms, err);
-	if (past != NULL || cluster->follow != NULL ||
+	struct saved_history *saved = chosen_recording(settings, NULL, handover->from_ms, err);
+	if (saved != NULL || cluster->follow != NULL ||
 	    (cluster->pacemaker.kind != SOURCE_AUTO && !source_is_live(&cluster->pacemaker)))
-		return past;
-	past = chosen_past(settings, handover->from_ms, &unread);
-	if (past != NULL && past->document_count > 0)
-		return past;
-	past_free(past);
+		return saved;
+	saved = chosen_history(settings, handover->from_ms, &unread);
+	if (saved != NULL && saved->document_count > 0)
+		return saved;
+	saved_history_free(saved);
 	return NULL;
 }
 
@@ -285,15 +287,15 @@ static struct past *handover_read_past(const struct handover *handover,
 static void handover_add_recorded(struct handover *handover, const struct settings *settings)
 {
 	struct error err;
-	struct past *past = handover_read_past(handover, settings, &err);
-	for (size_t i = 0; past != NULL && i < past->note_count; i++)
-		handover_note(handover, "%s", past->notes[i]);
-	if (past != NULL)
-		handover_add_past(handover, settings, past);
+	struct saved_history *saved = handover_read_history(handover, settings, &err);
+	for (size_t i = 0; saved != NULL && i < saved->note_count; i++)
+		handover_note(handover, "%s", saved->notes[i]);
+	if (saved != NULL)
+		handover_add_past(handover, settings, saved);
 	else
 		handover_note(handover, "events are unavailable: %s", err.text);
-	handover->unknown[HANDOVER_HAPPENED] = past == NULL;
-	past_free(past);
+	handover->unknown[HANDOVER_HAPPENED] = saved == NULL;
+	saved_history_free(saved);
 }
 
 static void handover_note_unread(struct handover *handover, const char *reason)
@@ -318,16 +320,16 @@ static bool handover_add_live(struct handover *handover, const struct settings *
 
 /* The same as of the end of saved data. That may be from any cluster, so this user's journal says nothing about it. */
 static bool handover_add_saved(struct handover *handover, const struct settings *settings,
-			       struct past *past)
+			       struct saved_history *saved)
 {
 	struct error err = { "only logs were found" };
-	const struct cluster_settings like = { .name = past->cluster,
+	const struct cluster_settings like = { .name = saved->cluster,
 					       .zone = settings_zone(settings) };
 	handover->cluster = CLUSTER_UNNAMED;
-	for (size_t i = 0; i < past->note_count; i++)
-		handover_note(handover, "%s", past->notes[i]);
-	handover_add_past(handover, settings, past);
-	struct replay *replay = replay_new(past, &like, false);
+	for (size_t i = 0; i < saved->note_count; i++)
+		handover_note(handover, "%s", saved->notes[i]);
+	handover_add_past(handover, settings, saved);
+	struct replay *replay = replay_new(saved, &like, false);
 	bool read = replay_to_ms(replay) != CLOCK_UNKNOWN &&
 		    handover_add_problems(handover, settings, replay_simulation(replay), &err);
 	replay_free(replay);
@@ -340,24 +342,24 @@ static bool handover_add_saved(struct handover *handover, const struct settings 
 	return read;
 }
 
-static int64_t handover_end_ms(const struct past *past)
+static int64_t handover_end_ms(const struct saved_history *saved)
 {
-	int64_t end_ms = past->until_ms != CLOCK_UNKNOWN ? past->until_ms : chosen_end_ms(past);
+	int64_t end_ms = saved->until_ms != CLOCK_UNKNOWN ? saved->until_ms : chosen_end_ms(saved);
 	return end_ms == CLOCK_UNKNOWN ? clock_wall_ms() : end_ms;
 }
 
-/* `past`: saved data; NULL: the live cluster. */
-static int handover_print(const struct settings *settings, struct past *past)
+/* `saved`: saved data; NULL: the live cluster. */
+static int handover_print(const struct settings *settings, struct saved_history *saved)
 {
 	struct error err;
-	struct handover handover = { .to_ms = past == NULL ? clock_wall_ms()
-							   : handover_end_ms(past) };
+	struct handover handover = { .to_ms = saved == NULL ? clock_wall_ms()
+							    : handover_end_ms(saved) };
 	handover.from_ms = handover.to_ms - SHIFT_MS;
 	if (!chosen_moment(settings, OPT_SINCE, handover.to_ms, &handover.from_ms, &err))
 		return error_tell(&err, EXIT_USAGE);
 	clock_show_zone(settings_zone(settings));
-	bool read = past == NULL ? handover_add_live(&handover, settings)
-				 : handover_add_saved(&handover, settings, past);
+	bool read = saved == NULL ? handover_add_live(&handover, settings)
+				  : handover_add_saved(&handover, settings, saved);
 	bool ok = handover_write(&handover, settings_text(settings, OPT_FORMAT), stdout, &err);
 	handover_done(&handover);
 	if (!ok)
@@ -372,10 +374,10 @@ int handover_run(const struct settings *settings)
 		return error_tell(&err, EXIT_USAGE);
 	if (settings->word_count == 0)
 		return handover_print(settings, NULL);
-	struct past *past = past_open(settings->words[0], &err);
-	if (past == NULL)
+	struct saved_history *saved = saved_history_open(settings->words[0], &err);
+	if (saved == NULL)
 		return error_tell(&err, EXIT_NOT_READ);
-	int status = handover_print(settings, past);
-	past_free(past);
+	int status = handover_print(settings, saved);
+	saved_history_free(saved);
 	return status;
 }

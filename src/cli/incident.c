@@ -17,7 +17,7 @@
 #include "base/moment.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "cli/chosen_past.h"
+#include "cli/chosen_history.h"
 #include "cli/past_outages.h"
 #include "config/settings.h"
 #include "engine/read_once.h"
@@ -25,7 +25,7 @@
 #include "engine/replay/replay_state.h"
 #include "engine/stored/owners.h"
 #include "engine/stored/recordings.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/incident/client_errors.h"
 #include "history/recording/numbers.h"
 #include "model/day.h"
@@ -41,8 +41,8 @@
 struct wish {
 	const char *path; /* NULL: the cluster is read */
 	const char *time; /* NULL: the incidents are listed */
-	struct past *past;
-	struct past *recording; /* of a live cluster, besides `past`; or NULL */
+	struct saved_history *saved;
+	struct saved_history *recording; /* of a live cluster, besides `saved`; or NULL */
 	bool live; /* the data is from the live cluster, up to now */
 	int64_t now_ms;
 	int64_t since_ms;
@@ -98,29 +98,30 @@ static int incident_read_cluster(const struct settings *settings, struct wish *w
 	struct error none;
 	if (!settings_check_one_cluster(settings, err) || !incident_read_times(settings, wish, err))
 		return EXIT_USAGE;
-	wish->past = chosen_past(settings, wish->since_ms, err);
-	wish->live = wish->past != NULL && wish->past->document_count > 0;
+	wish->saved = chosen_history(settings, wish->since_ms, err);
+	wish->live = wish->saved != NULL && wish->saved->document_count > 0;
 	struct site_id site = owners_recall(&settings->clusters[0]);
 	site.is_implied &= !wish->live;
 	const char *path = recordings_find_or_default(settings, &site, settings->arena, &none);
-	struct past *recorded = path == NULL ? NULL : past_open(path, &none);
+	struct saved_history *recorded = path == NULL ? NULL : saved_history_open(path, &none);
 	if (wish->live) {
 		wish->recording = recorded;
 	} else if (recorded != NULL) {
-		past_free(wish->past);
-		wish->past = recorded;
+		saved_history_free(wish->saved);
+		wish->saved = recorded;
 	}
-	return wish->past == NULL ? EXIT_USAGE : EXIT_SUCCESS;
+	return wish->saved == NULL ? EXIT_USAGE : EXIT_SUCCESS;
 }
 
-static int incident_read_past(const struct settings *settings, struct wish *wish, struct error *err)
+static int incident_read_history(const struct settings *settings, struct wish *wish,
+				 struct error *err)
 {
 	if (wish->path == NULL)
 		return incident_read_cluster(settings, wish, err);
-	wish->past = past_open(wish->path, err);
-	if (wish->past == NULL)
+	wish->saved = saved_history_open(wish->path, err);
+	if (wish->saved == NULL)
 		return EXIT_NOT_READ;
-	wish->now_ms = chosen_end_ms(wish->past);
+	wish->now_ms = chosen_end_ms(wish->saved);
 	return incident_read_times(settings, wish, err) ? EXIT_SUCCESS : EXIT_USAGE;
 }
 
@@ -155,7 +156,7 @@ static void incident_find_problems(const struct settings *settings, const struct
 		.acks = wish->live,
 	};
 	if (!wish->live) {
-		replay = replay_new(wish->past, &like, false);
+		replay = replay_new(wish->saved, &like, false);
 		options.simulation = replay_simulation(replay);
 	}
 	const bool only_logs = replay != NULL && replay_to_ms(replay) == CLOCK_UNKNOWN;
@@ -196,8 +197,8 @@ static void incident_find_failed(const struct settings *settings, const struct w
 	const int64_t to_ms = incident->to_ms == CLOCK_UNKNOWN ? report->now_ms : incident->to_ms;
 	struct counts counts = { .arena = settings->arena };
 	const struct numbers_taker taker = { .traffic = incident_add_traffic, .user = &counts };
-	past_read_numbers(wish->recording != NULL ? wish->recording : wish->past,
-			  incident->from_ms - FAILED_BEFORE_MS, to_ms + LATE_MS, &taker);
+	saved_history_read_numbers(wish->recording != NULL ? wish->recording : wish->saved,
+				   incident->from_ms - FAILED_BEFORE_MS, to_ms + LATE_MS, &taker);
 	report->failed = client_errors_find(counts.items.items, counts.items.count,
 					    incident->from_ms, to_ms);
 	vec_done(&counts.items);
@@ -222,7 +223,7 @@ static bool incident_choose(const struct settings *settings, const struct wish *
 
 static const char *incident_name_cluster(const struct settings *settings, const struct wish *wish)
 {
-	const char *own = replay_state_cluster_name(wish->past, settings->arena);
+	const char *own = replay_state_cluster_name(wish->saved, settings->arena);
 	if (wish->path == NULL)
 		return text_or(settings->clusters[0].name, text_or(own, CLUSTER_UNNAMED));
 	/* In JSON, the name of saved data is its path. */
@@ -239,7 +240,7 @@ static int incident_print_past(const struct settings *settings, const struct wis
 	if (wish->path != NULL)
 		bytes_append_quoted(&path, wish->path);
 	struct past_outages outages =
-		past_outages_read_live(wish->past, wish->recording, &settings->clusters[0], &span,
+		past_outages_read_live(wish->saved, wish->recording, &settings->clusters[0], &span,
 				       wish->live ? wish->now_ms : CLOCK_UNKNOWN);
 	const struct timeline *timeline = outages.timeline;
 	const char *format = settings_text(settings, OPT_INCIDENT_FORMAT);
@@ -270,14 +271,14 @@ int incident_run(const struct settings *settings)
 	clock_show_zone(settings_zone(settings));
 	if (!incident_read_words(settings, &wish, &err))
 		return error_tell(&err, EXIT_USAGE);
-	int status = incident_read_past(settings, &wish, &err);
+	int status = incident_read_history(settings, &wish, &err);
 	if (status == EXIT_USAGE || status == EXIT_NOT_READ)
 		error_tell(&err, status);
 	else if (status == EXIT_SUCCESS)
 		status = incident_print_past(settings, &wish);
-	if (status == EXIT_SUCCESS && wish.past->document_count == 0)
+	if (status == EXIT_SUCCESS && wish.saved->document_count == 0)
 		status = EXIT_NOT_READ;
-	past_free(wish.past);
-	past_free(wish.recording);
+	saved_history_free(wish.saved);
+	saved_history_free(wish.recording);
 	return status;
 }

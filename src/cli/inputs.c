@@ -19,8 +19,8 @@
 #include "base/files/whole_file.h"
 #include "base/mem.h"
 #include "base/text.h"
-#include "history/archives/past.h"
-#include "history/archives/past_detect.h"
+#include "history/archives/input_detect.h"
+#include "history/archives/saved_history.h"
 #include "history/explain/digest.h"
 #include "parsers/catalogue/catalogue.h"
 #include "parsers/detect/split.h"
@@ -39,9 +39,9 @@ static bool inputs_read_stream(int fd, const char *name, struct bytes *data, str
 			continue;
 		if (len == -1)
 			return error_set(err, "cannot read %s: %s", name, strerror(errno));
-		if (data->len + (size_t)len > PAST_DOCUMENT_MAX)
+		if (data->len + (size_t)len > SAVED_DOCUMENT_MAX)
 			return error_set(err, "%s is larger than the limit of %zu MiB for a pipe",
-					 name, PAST_DOCUMENT_MAX >> 20);
+					 name, SAVED_DOCUMENT_MAX >> 20);
 		bytes_append(data, piece, (size_t)len);
 	}
 	return true;
@@ -92,7 +92,7 @@ static bool inputs_store(struct inputs *inputs, size_t index, const struct bytes
 		return false;
 	free(input->path);
 	input->path = folder_file(inputs->dir, file);
-	return past_detect(input->path, &input->detected, err);
+	return input_detect(input->path, &input->detected, err);
 }
 
 bool inputs_replace(struct inputs *inputs, size_t index, const struct bytes *data,
@@ -171,7 +171,8 @@ static bool inputs_examine(struct inputs *inputs, struct error *err)
 	size_t parts = 0;
 	bool ok = true;
 	/* The file's reader reports why it is unreadable. */
-	if ((input->detected.kinds & FILES_PAST) == 0 && inputs_read_text(input, &text, NULL))
+	if ((input->detected.kinds & FILES_SAVED_HISTORY) == 0 &&
+	    inputs_read_text(input, &text, NULL))
 		parts = split_find(text.data, text.len, &runs);
 	if (parts > 1) {
 		ok = inputs_split(inputs, text.data, &runs, parts, err);
@@ -203,7 +204,7 @@ static bool inputs_open(struct inputs *inputs, size_t index, struct error *err)
 		return inputs_copy_stream(inputs, index, STDIN_FILENO, err);
 	if (stat(input->word, &st) == -1 || !S_ISFIFO(st.st_mode)) {
 		input->path = xstrdup(input->word);
-		return past_detect(input->path, &input->detected, err);
+		return input_detect(input->path, &input->detected, err);
 	}
 	/* Opened like this, a pipe without a writer is empty instead of blocking forever. */
 	const int fd = open(input->word, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
@@ -280,7 +281,8 @@ const char *inputs_names(const struct inputs *inputs, unsigned kinds, struct are
 	return names;
 }
 
-struct past *inputs_open_past(const struct inputs *inputs, unsigned kinds, struct error *err)
+struct saved_history *inputs_open_history(const struct inputs *inputs, unsigned kinds,
+					  struct error *err)
 {
 	const char *paths[SETTINGS_WORDS_MAX] = { NULL };
 	size_t count = 0;
@@ -288,7 +290,7 @@ struct past *inputs_open_past(const struct inputs *inputs, unsigned kinds, struc
 		if ((inputs->items[i].detected.kinds & kinds) != 0)
 			paths[count++] = inputs->items[i].path;
 	}
-	return past_open_all(paths, count, err);
+	return saved_history_open_all(paths, count, err);
 }
 
 /* A status and a log can be interleaved, so they are one part. In other output, a time is no proof
@@ -330,7 +332,7 @@ const char *inputs_command(const struct inputs *inputs)
 	if ((kinds & FILES_CONF) != 0 &&
 	    (kinds & (FILES_STATUS | FILE_STATISTICS | FILE_QUORUM)) == 0)
 		return "review";
-	if ((kinds & (FILES_STATE | FILES_PAST)) == 0)
+	if ((kinds & (FILES_STATE | FILES_SAVED_HISTORY)) == 0)
 		return "explain";
 	return isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1 ? "console" : "status";
 }

@@ -60,8 +60,9 @@ const struct input *inputs_find(const struct inputs *inputs, unsigned kinds);
 /* Their names with commas between them, or NULL. */
 const char *inputs_names(const struct inputs *inputs, unsigned kinds, struct arena *arena);
 
-/* Opens them as one past; there must be at least one. NULL with `err`. */
-struct past *inputs_open_past(const struct inputs *inputs, unsigned kinds, struct error *err);
+/* Opens them as one saved history; there must be at least one. NULL with `err`. */
+struct saved_history *inputs_open_history(const struct inputs *inputs, unsigned kinds,
+					  struct error *err);
 
 /* For a command that reads these kinds: prints the command line for each other file on standard
  * error. False with `err` instead if no file is left. */

@@ -14,7 +14,7 @@ struct accepted;
 struct cluster;
 struct findings;
 struct inputs;
-struct past;
+struct saved_history;
 struct settings;
 struct world_cluster;
 struct simulation;
@@ -105,8 +105,9 @@ int accept_write(const struct settings *settings, const char *cluster);
 /* Opens the console at a moment of the past, or prints a report of it if there is no terminal. */
 int replay_run(const struct settings *settings);
 
-/* Shows a past at --at, or at its end. The console reads events from `path`, which may be NULL. */
-int replay_show(const struct settings *settings, struct past *past, const char *path,
+/* Shows a saved history at --at, or at its end. The console reads events from `path`, which may be
+ * NULL. */
+int replay_show(const struct settings *settings, struct saved_history *saved, const char *path,
 		cluster_display display);
 
 /* Compares two states of a cluster. Exit status as of diff(1). */

@@ -14,7 +14,7 @@
 #include "engine/replay/indexer.h"
 #include "engine/replay/replay_state.h"
 #include "engine/replay/uptime_scan.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/incident/attach.h"
 #include "history/index/index_counters.h"
 #include "history/index/index_events.h"
@@ -46,7 +46,8 @@ static void past_outages_show_progress(size_t done, size_t all)
 }
 
 /* Extends `to_ms`, since logs may end after the last saved state. Returns the end of the data. */
-static int64_t past_outages_find_end(struct past_outages *outages, const struct past *past,
+static int64_t past_outages_find_end(struct past_outages *outages,
+				     const struct saved_history *saved,
 				     const struct timeline_span *span)
 {
 	const bool is_open = span->until_ms == CLOCK_UNKNOWN;
@@ -55,7 +56,7 @@ static int64_t past_outages_find_end(struct past_outages *outages, const struct 
 		end_ms = outages->to_ms == CLOCK_UNKNOWN ? clock_wall_ms() : outages->to_ms;
 	outages->to_ms = MAX(outages->to_ms, end_ms);
 	/* After its last state a recorder goes on to note that nothing has changed. */
-	return past->until_ms > end_ms ? MIN(past->until_ms, outages->to_ms) : end_ms;
+	return saved->until_ms > end_ms ? MIN(saved->until_ms, outages->to_ms) : end_ms;
 }
 
 static struct past_requests past_outages_requests(const struct past_outages *outages,
@@ -67,44 +68,45 @@ static struct past_requests past_outages_requests(const struct past_outages *out
 
 /* Makes the timeline and the availability record from a recording's index. Returns the end of the
  * data. */
-static int64_t past_outages_read_index(struct past_outages *outages, const struct past *past,
+static int64_t past_outages_read_index(struct past_outages *outages,
+				       const struct saved_history *saved,
 				       const struct cluster_settings *cluster,
 				       const struct timeline_span *span)
 {
 	struct cluster_settings recorded = *cluster;
 	/* For a live cluster, `tz` only affects how times are shown. */
-	if (replay_state_find_zone(past, cluster->zone) != cluster->zone)
+	if (replay_state_find_zone(saved, cluster->zone) != cluster->zone)
 		recorded.zone = NULL;
-	outages->index =
-		indexer_open(past, &recorded, span->since_ms - TIMELINE_COUNTERS_MS, outages->to_ms,
-			     isatty(STDERR_FILENO) ? past_outages_show_progress : NULL);
+	outages->index = indexer_open(saved, &recorded, span->since_ms - TIMELINE_COUNTERS_MS,
+				      outages->to_ms,
+				      isatty(STDERR_FILENO) ? past_outages_show_progress : NULL);
 	const struct past_requests requests = past_outages_requests(outages, cluster);
 	const struct timeline_index events = { index_events_read, &outages->index, &requests };
-	outages->timeline = timeline_make_indexed(past, span, recorded.zone, &events);
-	const int64_t end_ms = past_outages_find_end(outages, past, span);
-	if (outages->from_ms < past->from_ms)
-		outages->from_ms = MIN(past->from_ms, outages->to_ms);
+	outages->timeline = timeline_make_indexed(saved, span, recorded.zone, &events);
+	const int64_t end_ms = past_outages_find_end(outages, saved, span);
+	if (outages->from_ms < saved->from_ms)
+		outages->from_ms = MIN(saved->from_ms, outages->to_ms);
 	index_transitions_read(&outages->index, outages->from_ms, outages->to_ms,
 			       &outages->availability);
 	availability_end(&outages->availability, outages->to_ms);
-	uptime_scan_note_silences(past, outages->from_ms, outages->to_ms, &outages->availability);
+	uptime_scan_note_silences(saved, outages->from_ms, outages->to_ms, &outages->availability);
 	return end_ms;
 }
 
 /* The same from logs and saved states. */
-static int64_t past_outages_scan(struct past_outages *outages, const struct past *past,
+static int64_t past_outages_scan(struct past_outages *outages, const struct saved_history *saved,
 				 const struct cluster_settings *cluster,
 				 const struct timeline_span *span)
 {
-	if (past->from_ms == CLOCK_UNKNOWN) {
-		outages->timeline = timeline_make(past, span, clock_shown_zone(), NULL);
-		return past_outages_find_end(outages, past, span);
+	if (saved->from_ms == CLOCK_UNKNOWN) {
+		outages->timeline = timeline_make(saved, span, clock_shown_zone(), NULL);
+		return past_outages_find_end(outages, saved, span);
 	}
-	struct uptime_scan *scan = uptime_scan_begin(past, cluster, span->since_ms, outages->to_ms,
+	struct uptime_scan *scan = uptime_scan_begin(saved, cluster, span->since_ms, outages->to_ms,
 						     &outages->availability);
 	const struct state_watcher watcher = uptime_scan_watcher(scan);
-	outages->timeline = timeline_make(past, span, clock_shown_zone(), &watcher);
-	const int64_t end_ms = past_outages_find_end(outages, past, span);
+	outages->timeline = timeline_make(saved, span, clock_shown_zone(), &watcher);
+	const int64_t end_ms = past_outages_find_end(outages, saved, span);
 	outages->from_ms = uptime_scan_end(scan, outages->to_ms);
 	return end_ms;
 }
@@ -128,29 +130,30 @@ static void past_outages_add_failures(struct past_outages *outages)
 static void past_outages_read_incident_log(struct past_outages *outages,
 					   const struct recording_index *index, int64_t since_ms)
 {
-	if (index->past == NULL)
+	if (index->saved == NULL)
 		return;
 	index_incidents_read(index, &outages->incident_log);
 	/* The logs of a live cluster go on after its recorder has stopped. */
-	if (index != &outages->index && outages->to_ms - index->past->until_ms > UNRECORDED_MS)
-		incident_log_note(&outages->incident_log, index->past->until_ms, NULL);
-	since_ms = MAX(since_ms, index->past->from_ms);
+	if (index != &outages->index && outages->to_ms - index->saved->until_ms > UNRECORDED_MS)
+		incident_log_note(&outages->incident_log, index->saved->until_ms, NULL);
+	since_ms = MAX(since_ms, index->saved->from_ms);
 	incident_log_end(&outages->incident_log, since_ms, outages->to_ms);
 	attach_add_events(outages->timeline, &outages->incident_log, since_ms);
 }
 
 /* `recorded`: a recording of the same time, for its incidents and services; or NULL. */
-static struct past_outages past_outages_make(struct past *past, const struct past_outages *recorded,
+static struct past_outages past_outages_make(struct saved_history *saved,
+					     const struct past_outages *recorded,
 					     const struct cluster_settings *cluster,
 					     const struct timeline_span *span, int64_t now_ms)
 {
 	struct past_outages outages = { .from_ms = span->since_ms, .to_ms = span->until_ms };
-	past_settle(past, -1);
+	saved_history_settle(saved, -1);
 	if (outages.to_ms == CLOCK_UNKNOWN)
-		outages.to_ms = now_ms != CLOCK_UNKNOWN ? now_ms : past->until_ms;
-	const int64_t end_ms = past->watched && past->from_ms != CLOCK_UNKNOWN
-				       ? past_outages_read_index(&outages, past, cluster, span)
-				       : past_outages_scan(&outages, past, cluster, span);
+		outages.to_ms = now_ms != CLOCK_UNKNOWN ? now_ms : saved->until_ms;
+	const int64_t end_ms = saved->watched && saved->from_ms != CLOCK_UNKNOWN
+				       ? past_outages_read_index(&outages, saved, cluster, span)
+				       : past_outages_scan(&outages, saved, cluster, span);
 	const struct availability *services =
 		recorded == NULL ? &outages.availability : &recorded->availability;
 	availability_causes_assign(&outages.availability);
@@ -170,45 +173,48 @@ static struct past_outages past_outages_make(struct past *past, const struct pas
 	return outages;
 }
 
-struct past_outages past_outages_read(struct past *past, const struct cluster_settings *cluster,
+struct past_outages past_outages_read(struct saved_history *saved,
+				      const struct cluster_settings *cluster,
 				      const struct timeline_span *span, int64_t now_ms)
 {
-	return past_outages_make(past, NULL, cluster, span, now_ms);
+	return past_outages_make(saved, NULL, cluster, span, now_ms);
 }
 
-struct past_outages past_outages_read_live(struct past *past, struct past *recording,
+struct past_outages past_outages_read_live(struct saved_history *saved,
+					   struct saved_history *recording,
 					   const struct cluster_settings *cluster,
 					   const struct timeline_span *span, int64_t now_ms)
 {
 	if (recording == NULL || !recording->watched || recording->until_ms <= span->since_ms)
-		return past_outages_read(past, cluster, span, now_ms);
+		return past_outages_read(saved, cluster, span, now_ms);
 	struct past_outages recorded = past_outages_read(recording, cluster, span, CLOCK_UNKNOWN);
 	incidents_done(&recorded.incidents);
 	timeline_free(recorded.timeline);
 	incident_log_done(&recorded.incident_log);
-	struct past_outages outages = past_outages_make(past, &recorded, cluster, span, now_ms);
+	struct past_outages outages = past_outages_make(saved, &recorded, cluster, span, now_ms);
 	outages.recorded = recorded.availability;
 	outages.index = recorded.index;
 	return outages;
 }
 
 /* States add only the events of services, which scheduler inputs and logs do not have. */
-static bool past_outages_may_add_events(const struct past *past)
+static bool past_outages_may_add_events(const struct saved_history *saved)
 {
-	bool may = past->watched;
-	for (size_t i = 0; !may && i < past->document_count; i++)
-		may = past_is_state(&past->documents[i]) && past->documents[i].form != PAST_CIB;
+	bool may = saved->watched;
+	for (size_t i = 0; !may && i < saved->document_count; i++)
+		may = saved_history_is_state(&saved->documents[i]) &&
+		      saved->documents[i].form != SAVED_CIB;
 	return may;
 }
 
-struct past_outages past_outages_read_events(struct past *past,
+struct past_outages past_outages_read_events(struct saved_history *saved,
 					     const struct cluster_settings *cluster,
 					     const struct timeline_span *span, int64_t now_ms)
 {
-	if (past_outages_may_add_events(past))
-		return past_outages_read(past, cluster, span, now_ms);
+	if (past_outages_may_add_events(saved))
+		return past_outages_read(saved, cluster, span, now_ms);
 	struct past_outages outages = { .from_ms = span->since_ms };
-	outages.timeline = timeline_make(past, span, clock_shown_zone(), NULL);
+	outages.timeline = timeline_make(saved, span, clock_shown_zone(), NULL);
 	outages.to_ms = timeline_end_ms(outages.timeline, clock_wall_ms());
 	outages.incidents = incidents_make(outages.timeline, outages.to_ms, &outages.availability,
 					   &outages.availability, &outages.incident_log);
@@ -216,7 +222,7 @@ struct past_outages past_outages_read_events(struct past *past,
 		return outages;
 	/* Only the states show which of these incidents a removal has ended. */
 	past_outages_done(&outages);
-	return past_outages_read(past, cluster, span, now_ms);
+	return past_outages_read(saved, cluster, span, now_ms);
 }
 
 /* A record at either end of the span counts in proportion. */
@@ -224,8 +230,8 @@ static void past_outages_add_requests(void *user, UNUSED const char *haproxy,
 				      const struct traffic *rows, size_t count)
 {
 	struct past_outages *outages = user;
-	const struct past *past = outages->index.past;
-	const int64_t from_ms = MAX(rows->from_ms, past->from_ms);
+	const struct saved_history *saved = outages->index.saved;
+	const int64_t from_ms = MAX(rows->from_ms, saved->from_ms);
 	const int64_t within_ms = MIN(rows->to_ms, outages->to_ms) - MAX(from_ms, outages->from_ms);
 	if (within_ms <= 0)
 		return;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The availability record of a past, from its states, logs and recordings, for all commands that
- * report outages. */
+/* The availability record of a saved history, from its states, logs and recordings, for all
+ * commands that report outages. */
 
 #pragma once
 
@@ -16,7 +16,7 @@
 #include "history/timeline/timeline.h"
 
 struct cluster_settings;
-struct past;
+struct saved_history;
 struct settings;
 
 struct past_outages {
@@ -31,20 +31,22 @@ struct past_outages {
 	int64_t to_ms;
 };
 
-/* Reads a span of a past. `now_ms`: the present if the past is that of a live cluster;
- * CLOCK_UNKNOWN: the availability record ends with the data, or with the span. Ends with
+/* Reads a span of a saved history. `now_ms`: the present if the saved history is that of a live
+ * cluster; CLOCK_UNKNOWN: the availability record ends with the data, or with the span. Ends with
  * past_outages_done(). */
-struct past_outages past_outages_read(struct past *past, const struct cluster_settings *cluster,
+struct past_outages past_outages_read(struct saved_history *saved,
+				      const struct cluster_settings *cluster,
 				      const struct timeline_span *span, int64_t now_ms);
 
 /* The same for the logs and scheduler inputs of a live cluster. They lack what only the service path shows, such as a hung HAProxy: the
  * incidents take that from its `recording`, which may be NULL. */
-struct past_outages past_outages_read_live(struct past *past, struct past *recording,
+struct past_outages past_outages_read_live(struct saved_history *saved,
+					   struct saved_history *recording,
 					   const struct cluster_settings *cluster,
 					   const struct timeline_span *span, int64_t now_ms);
 
 /* past_outages_read() for a caller that uses only the events and their groups. It does not compute the status of each scheduler input. */
-struct past_outages past_outages_read_events(struct past *past,
+struct past_outages past_outages_read_events(struct saved_history *saved,
 					     const struct cluster_settings *cluster,
 					     const struct timeline_span *span, int64_t now_ms);
 

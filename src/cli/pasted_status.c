@@ -49,10 +49,10 @@ static bool pasted_status_print_problems(struct snapshot *snapshot, int64_t now_
 	return has_status;
 }
 
-bool pasted_status_print_saved(struct past *past, struct sheet *sheet)
+bool pasted_status_print_saved(struct saved_history *saved, struct sheet *sheet)
 {
-	const int64_t at_ms = saved_cluster_last_ms(past);
-	struct replay_state *state = replay_state_new(past, NULL);
+	const int64_t at_ms = saved_cluster_last_ms(saved);
+	struct replay_state *state = replay_state_new(saved, NULL);
 	replay_state_go_to(state, at_ms);
 	replay_state_read(state);
 	struct snapshot *snapshot = replay_state_snapshot(state, 1);

@@ -11,7 +11,7 @@
 #include "base/bytes.h"
 #include "parsers/status_text/entries.h"
 
-struct past;
+struct saved_history;
 struct sheet;
 
 /* Zero-initialize. */
@@ -27,6 +27,6 @@ bool pasted_status_line(struct pasted_status *status, const char *line, size_t l
 bool pasted_status_print(const struct pasted_status *status, struct sheet *sheet);
 
 /* The same for the last state in an archive. */
-bool pasted_status_print_saved(struct past *past, struct sheet *sheet);
+bool pasted_status_print_saved(struct saved_history *saved, struct sheet *sheet);
 
 void pasted_status_done(struct pasted_status *status);

@@ -13,11 +13,11 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/io/password_loan.h"
-#include "cli/chosen_past.h"
+#include "cli/chosen_history.h"
 #include "config/settings.h"
 #include "console/console.h"
 #include "engine/replay/replay.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/timeline/timeline.h"
 
 /* Pacemaker's directory for the inputs of its scheduler. */
@@ -27,21 +27,21 @@
 #define SETTLE_US ((int64_t)500000)
 
 /* Whether `holter events` has an event that early: the first state and logs contain events from before. */
-static bool replay_has_events_before(const struct past *past, int64_t at_ms)
+static bool replay_has_events_before(const struct saved_history *saved, int64_t at_ms)
 {
-	const struct timeline_span span = { .since_ms = CLOCK_UNKNOWN, .until_ms = past->from_ms };
-	struct timeline *timeline = timeline_make(past, &span, clock_shown_zone(), NULL);
+	const struct timeline_span span = { .since_ms = CLOCK_UNKNOWN, .until_ms = saved->from_ms };
+	struct timeline *timeline = timeline_make(saved, &span, clock_shown_zone(), NULL);
 	bool has_earlier = timeline->count > 0 && timeline->events[0].at_ms / 1000 <= at_ms / 1000;
 	timeline_free(timeline);
 	return has_earlier;
 }
 
 /* The state before the first one is unknown: if there are older events, begins at the first state and prints a note. */
-static bool replay_begin_before(struct replay *replay, const struct past *past, int64_t at_ms,
-				struct error *err)
+static bool replay_begin_before(struct replay *replay, const struct saved_history *saved,
+				int64_t at_ms, struct error *err)
 {
 	int64_t from_ms = replay_from_ms(replay);
-	if (!replay_has_events_before(past, at_ms))
+	if (!replay_has_events_before(saved, at_ms))
 		return error_set(err, "the data begins at %s", CLOCK_LOCAL(from_ms, CLOCK_STAMP));
 	fprintf(stderr, "holter: no state is available before %s\n",
 		CLOCK_LOCAL(from_ms, CLOCK_STAMP));
@@ -50,7 +50,7 @@ static bool replay_begin_before(struct replay *replay, const struct past *past, 
 }
 
 /* Begins at the end, or at the time of --at, which may be relative to the end. */
-static bool replay_find_moment(struct replay *replay, const struct past *past,
+static bool replay_find_moment(struct replay *replay, const struct saved_history *saved,
 			       const struct settings *settings, struct error *err)
 {
 	int64_t to_ms = replay_to_ms(replay);
@@ -64,7 +64,7 @@ static bool replay_find_moment(struct replay *replay, const struct past *past,
 	if (at_ms > to_ms)
 		return error_set(err, "the data ends at %s", CLOCK_LOCAL(to_ms, CLOCK_STAMP));
 	if (at_ms / 1000 < replay_from_ms(replay) / 1000)
-		return replay_begin_before(replay, past, at_ms, err);
+		return replay_begin_before(replay, saved, at_ms, err);
 	replay_begin_at(replay, at_ms);
 	return true;
 }
@@ -77,110 +77,111 @@ static bool replay_find_moment(struct replay *replay, const struct past *past,
 /* A recorder that is running has written within this time. */
 #define RUNNING_MS (2 * CLOCK_MINUTE_MS)
 
-struct found_past {
-	struct past *past; /* NULL: none so far */
+struct found_history {
+	struct saved_history *saved; /* NULL: none so far */
 	const char *path; /* NULL: it was fetched */
 };
 
 /* Reads the time around --at from the host that records the cluster, or else from its nodes. */
-static struct past *replay_fetch_past(const struct settings *settings, struct error *err)
+static struct saved_history *replay_fetch_history(const struct settings *settings,
+						  struct error *err)
 {
 	const int64_t now_ms = clock_wall_ms();
 	int64_t at_ms = now_ms;
 	if (!chosen_moment(settings, OPT_AT, now_ms, &at_ms, err))
 		return NULL;
 	if (settings->clusters[0].follow != NULL)
-		return chosen_past(settings, MIN(now_ms - FETCHED_MS, at_ms - BEFORE_MS), err);
+		return chosen_history(settings, MIN(now_ms - FETCHED_MS, at_ms - BEFORE_MS), err);
 	if (isatty(STDOUT_FILENO) && puts("holter: reading the history from the nodes") != EOF)
 		fflush(stdout);
-	struct past *past = chosen_past(settings, at_ms - BEFORE_MS, err);
-	if (past == NULL || past->from_ms != CLOCK_UNKNOWN)
-		return past;
+	struct saved_history *saved = chosen_history(settings, at_ms - BEFORE_MS, err);
+	if (saved == NULL || saved->from_ms != CLOCK_UNKNOWN)
+		return saved;
 	error_set(err, "no saved state was found on the nodes%s%s",
-		  past->note_count > 0 ? ": " : "", past->note_count > 0 ? past->notes[0] : "");
-	past_free(past);
+		  saved->note_count > 0 ? ": " : "", saved->note_count > 0 ? saved->notes[0] : "");
+	saved_history_free(saved);
 	return NULL;
 }
 
-static bool replay_covers(const struct settings *settings, const struct past *past)
+static bool replay_covers(const struct settings *settings, const struct saved_history *saved)
 {
 	int64_t at_ms = CLOCK_UNKNOWN;
-	if (past->from_ms == CLOCK_UNKNOWN)
+	if (saved->from_ms == CLOCK_UNKNOWN)
 		return false;
-	if (!chosen_moment(settings, OPT_AT, past->until_ms, &at_ms, NULL))
-		return true; /* no other past would help */
+	if (!chosen_moment(settings, OPT_AT, saved->until_ms, &at_ms, NULL))
+		return true; /* no other saved history would help */
 	if (at_ms != CLOCK_UNKNOWN)
-		return at_ms / 1000 >= past->from_ms / 1000 && at_ms <= past->until_ms;
+		return at_ms / 1000 >= saved->from_ms / 1000 && at_ms <= saved->until_ms;
 	return settings_text(settings, OPT_WATCHED) == NULL ||
-	       clock_wall_ms() - past->until_ms < RUNNING_MS;
+	       clock_wall_ms() - saved->until_ms < RUNNING_MS;
 }
 
-/* Takes a past, which may be NULL. Returns whether it has the wanted moment. Until one does, the one
- * that begins first is kept. */
-static bool replay_offer(const struct settings *settings, struct past *past, const char *path,
-			 struct found_past *found)
+/* Takes a saved history, which may be NULL. Returns whether it has the wanted moment. Until one
+ * does, the one that begins first is kept. */
+static bool replay_offer(const struct settings *settings, struct saved_history *saved,
+			 const char *path, struct found_history *found)
 {
-	if (past == NULL)
+	if (saved == NULL)
 		return false;
-	const bool covers = replay_covers(settings, past);
+	const bool covers = replay_covers(settings, saved);
 	const bool is_better =
-		covers || found->past == NULL ||
-		(past->from_ms != CLOCK_UNKNOWN && past->from_ms < found->past->from_ms);
-	past_free(is_better ? found->past : past);
+		covers || found->saved == NULL ||
+		(saved->from_ms != CLOCK_UNKNOWN && saved->from_ms < found->saved->from_ms);
+	saved_history_free(is_better ? found->saved : saved);
 	if (is_better)
-		*found = (struct found_past){ past, path };
+		*found = (struct found_history){ saved, path };
 	return covers;
 }
 
 /* Tries the recording, what the console has watched, and what the nodes have saved. */
-static struct found_past replay_find_past(const struct settings *settings, struct error *err)
+static struct found_history replay_find_history(const struct settings *settings, struct error *err)
 {
 	const struct cluster_settings *cluster = &settings->clusters[0];
-	struct found_past found = { .path = settings->words[0] };
+	struct found_history found = { .path = settings->words[0] };
 	if (found.path != NULL || cluster->follow != NULL) {
-		found.past = found.path != NULL ? past_open(found.path, err)
-						: replay_fetch_past(settings, err);
+		found.saved = found.path != NULL ? saved_history_open(found.path, err)
+						 : replay_fetch_history(settings, err);
 		return found;
 	}
 	const char *const paths[] = { chosen_recording_path(settings, NULL, err),
 				      settings_text(settings, OPT_WATCHED) };
 	for (size_t i = 0; i < ARRAY_SIZE(paths); i++) {
 		if (paths[i] != NULL &&
-		    replay_offer(settings, past_open(paths[i], err), paths[i], &found))
+		    replay_offer(settings, saved_history_open(paths[i], err), paths[i], &found))
 			return found;
 	}
 	const enum source_kind kind = cluster->pacemaker.kind;
 	const bool is_local = (kind == SOURCE_AUTO || kind == SOURCE_LOCAL) &&
-			      (paths[0] == NULL || found.past != NULL);
-	struct past *saved = kind == SOURCE_SSH ? replay_fetch_past(settings, err)
-			     : is_local         ? past_open(SCHEDULER_INPUTS, err)
-						: NULL;
+			      (paths[0] == NULL || found.saved != NULL);
+	struct saved_history *saved = kind == SOURCE_SSH ? replay_fetch_history(settings, err)
+				      : is_local         ? saved_history_open(SCHEDULER_INPUTS, err)
+							 : NULL;
 	replay_offer(settings, saved, is_local ? SCHEDULER_INPUTS : NULL, &found);
 	/* The console's first state is no substitute for an earlier one that cannot be read. */
-	if (saved == NULL && kind == SOURCE_SSH && found.past != NULL && found.path == paths[1]) {
-		past_free(found.past);
-		found.past = NULL;
+	if (saved == NULL && kind == SOURCE_SSH && found.saved != NULL && found.path == paths[1]) {
+		saved_history_free(found.saved);
+		found.saved = NULL;
 	}
 	return found;
 }
 
-int replay_show(const struct settings *settings, struct past *past, const char *path,
+int replay_show(const struct settings *settings, struct saved_history *saved, const char *path,
 		cluster_display display)
 {
 	struct error err;
-	past_settle(past, SETTLE_US);
-	/* The settings of a cluster also apply to its own past. */
+	saved_history_settle(saved, SETTLE_US);
+	/* The settings of a cluster also apply to its own saved history. */
 	struct cluster_settings like = { .zone = settings_zone(settings) };
 	if (settings->word_count == 0)
 		like = settings->clusters[0];
-	struct replay *replay = replay_new(past, &like, settings_bool(settings, OPT_ESC_ENDS));
+	struct replay *replay = replay_new(saved, &like, settings_bool(settings, OPT_ESC_ENDS));
 	VEC_FOREACH (const struct error, note, replay_notes(replay)) {
 		if (!settings_bool(settings, OPT_ESC_ENDS))
 			error_tell(note, 0);
 	}
 	if (display == console_show)
 		replay_set_events_path(replay, path);
-	const int status = replay_find_moment(replay, past, settings, &err)
+	const int status = replay_find_moment(replay, saved, settings, &err)
 				   ? display(settings, replay_simulation(replay))
 				   : error_tell(&err, EXIT_FAILURE);
 	replay_free(replay);
@@ -191,15 +192,15 @@ int replay_run(const struct settings *settings)
 {
 	struct error err;
 	clock_show_zone(settings_zone(settings));
-	const struct found_past found = replay_find_past(settings, &err);
+	const struct found_history found = replay_find_history(settings, &err);
 	password_loan_end();
-	if (found.past == NULL)
+	if (found.saved == NULL)
 		return error_tell(&err, EXIT_FAILURE);
 	/* The live console takes the first line as the reason for a failure. */
 	if (!settings_bool(settings, OPT_ESC_ENDS))
-		chosen_print_notes(found.past);
-	const int status = replay_show(settings, found.past, found.path,
+		chosen_print_notes(found.saved);
+	const int status = replay_show(settings, found.saved, found.path,
 				       isatty(STDOUT_FILENO) ? console_show : snapshot_batch_show);
-	past_free(found.past);
+	saved_history_free(found.saved);
 	return status;
 }

@@ -18,12 +18,12 @@
 #include "base/num.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "cli/chosen_past.h"
+#include "cli/chosen_history.h"
 #include "cli/past_outages.h"
 #include "config/settings.h"
 #include "engine/replay/replay_state.h"
 #include "engine/stored/state.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/index/index_counters.h"
 #include "history/recording/numbers.h"
 #include "history/timeline/audit_read.h"
@@ -86,8 +86,8 @@ static bool report_read_target(const struct settings *settings, struct request *
 	return true;
 }
 
-static struct past *report_open_past(const struct settings *settings, const struct request *request,
-				     struct error *err)
+static struct saved_history *report_open_history(const struct settings *settings,
+						 const struct request *request, struct error *err)
 {
 	const char *path = settings->words[0]; /* or NULL */
 	int64_t now_ms = clock_wall_ms();
@@ -99,17 +99,17 @@ static struct past *report_open_past(const struct settings *settings, const stru
 
 /* The default span ends now for a recording of the cluster, and at the last state for a given path. */
 static bool report_find_span(const struct settings *settings, const struct request *request,
-			     const struct past *past, int64_t *from_ms, int64_t *to_ms,
+			     const struct saved_history *saved, int64_t *from_ms, int64_t *to_ms,
 			     struct error *err)
 {
-	int64_t now_ms = settings->word_count > 0 ? past->until_ms : clock_wall_ms();
+	int64_t now_ms = settings->word_count > 0 ? saved->until_ms : clock_wall_ms();
 	/* Logs do not show how long something was available. */
 	if (now_ms == CLOCK_UNKNOWN)
 		return error_set(err, "only logs were found: use \"holter incident\" to read them");
 	if (request->month_to_ms != 0) {
 		*from_ms = request->month_from_ms;
 		*to_ms = MIN(request->month_to_ms, now_ms);
-		return (*from_ms < *to_ms && past->from_ms < *to_ms) ||
+		return (*from_ms < *to_ms && saved->from_ms < *to_ms) ||
 		       error_set(err, "--month: nothing was recorded in %s",
 				 settings_text(settings, OPT_MONTH));
 	}
@@ -143,7 +143,7 @@ static void report_add_actions(const struct settings *settings, const char *clus
 }
 
 /* Adds the name of the cluster, its sessions and the actions of people. */
-static void report_add_details(const struct settings *settings, const struct past *past,
+static void report_add_details(const struct settings *settings, const struct saved_history *saved,
 			       const struct recording_index *index, struct uptime_report *report)
 {
 	const bool is_json = strcmp(settings_text(settings, OPT_REPORT_FORMAT), "json") == 0;
@@ -153,7 +153,7 @@ static void report_add_details(const struct settings *settings, const struct pas
 		report->sessions = numbers_read_sessions(&counters, report->from_ms, report->to_ms,
 							 settings->arena);
 	/* As released, JSON has "local" for a recording whose cluster the configuration does not name. */
-	const char *own = replay_state_cluster_name(past, settings->arena);
+	const char *own = replay_state_cluster_name(saved, settings->arena);
 	const char *recorded = is_json ? report->availability->cluster : own;
 	if (settings->clusters[0].name == NULL && recorded != NULL)
 		report->cluster = recorded;
@@ -165,7 +165,7 @@ static void report_add_details(const struct settings *settings, const struct pas
 }
 
 static bool report_print(const struct settings *settings, const struct request *request,
-			 struct past *past, struct error *err)
+			 struct saved_history *saved, struct error *err)
 {
 	const struct cluster_settings *cluster = &settings->clusters[0];
 	struct bytes path = { 0 };
@@ -175,7 +175,7 @@ static bool report_print(const struct settings *settings, const struct request *
 			 request->month_to_ms == 0;
 	const struct timeline_span span = { request->from_ms,
 					    all ? CLOCK_UNKNOWN : request->to_ms };
-	struct past_outages outages = past_outages_read(past, cluster, &span, CLOCK_UNKNOWN);
+	struct past_outages outages = past_outages_read(saved, cluster, &span, CLOCK_UNKNOWN);
 	past_outages_count_requests(&outages, cluster);
 	struct uptime_report report = {
 		.cluster = cluster_settings_name(cluster),
@@ -188,10 +188,10 @@ static bool report_print(const struct settings *settings, const struct request *
 		.availability = &outages.availability,
 		.incidents = &outages.incidents,
 		.timeline = outages.timeline,
-		.notes = past->notes,
-		.note_count = past->note_count,
+		.notes = saved->notes,
+		.note_count = saved->note_count,
 	};
-	report_add_details(settings, past, &outages.index, &report);
+	report_add_details(settings, saved, &outages.index, &report);
 	bool ok = uptime_report_write(&report, settings_text(settings, OPT_REPORT_FORMAT),
 				      settings_text(settings, OPT_TABLE), stdout, err);
 	past_outages_done(&outages);
@@ -210,12 +210,12 @@ int report_run(const struct settings *settings)
 	    !report_read_target(settings, &request, &err))
 		return error_tell(&err, EXIT_USAGE);
 	clock_show_zone(settings_zone(settings));
-	struct past *past = report_open_past(settings, &request, &err);
-	if (past == NULL)
+	struct saved_history *saved = report_open_history(settings, &request, &err);
+	if (saved == NULL)
 		return error_tell(&err, EXIT_NOT_READ);
-	const bool ok = report_find_span(settings, &request, past, &request.from_ms, &request.to_ms,
-					 &err) &&
-			report_print(settings, &request, past, &err);
-	past_free(past);
+	const bool ok = report_find_span(settings, &request, saved, &request.from_ms,
+					 &request.to_ms, &err) &&
+			report_print(settings, &request, saved, &err);
+	saved_history_free(saved);
 	return ok ? EXIT_SUCCESS : error_tell(&err, EXIT_USAGE);
 }

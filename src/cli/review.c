@@ -24,7 +24,7 @@
 #include "base/shell.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "cli/chosen_past.h"
+#include "cli/chosen_history.h"
 #include "cli/findings.h"
 #include "cli/inputs.h"
 #include "cli/review_conf.h"
@@ -43,7 +43,7 @@
 #include "engine/replay/replay_state.h"
 #include "engine/stored/accepted.h"
 #include "engine/stored/owners.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "model/cluster.h"
 #include "model/join/join.h"
 #include "model/loss.h"
@@ -216,12 +216,13 @@ static struct plan *review_make_plan(const struct finding *finding, const struct
 	return plan;
 }
 
-/* Appends the last CIB of a past, which may be NULL. False with `err` if there is none. */
-static bool review_read_cib(const struct past *past, struct bytes *text, struct error *err)
+/* Appends the last CIB of a saved history, which may be NULL. False with `err` if there is none. */
+static bool review_read_cib(const struct saved_history *saved, struct bytes *text,
+			    struct error *err)
 {
-	size_t cib = past == NULL ? SIZE_MAX : chosen_last_cib(past);
+	size_t cib = saved == NULL ? SIZE_MAX : chosen_last_cib(saved);
 	return cib == SIZE_MAX ? error_set(err, "no CIB with a status section is available")
-			       : past_read(past, cib, text, err);
+			       : saved_history_read(saved, cib, text, err);
 }
 
 static bool review_write_preview(struct plan *plan, struct simulator *simulator,
@@ -342,26 +343,26 @@ static bool review_add_named_confs(struct review *review, const struct settings 
 }
 
 /* The kind of machine data in a document; MACHINE_TEXT_COUNT: none. */
-static enum machine_text review_machine_kind(enum past_form form)
+static enum machine_text review_machine_kind(enum saved_form form)
 {
 	switch (form) {
-	case PAST_PACKAGES: return MACHINE_PACKAGES;
-	case PAST_UNITS: return MACHINE_UNITS;
-	case PAST_KERNEL: return MACHINE_KERNEL;
-	case PAST_SBD_CONF: return MACHINE_SBD;
-	case PAST_CERTIFICATES: return MACHINE_CERTIFICATES;
-	case PAST_AGENTS: return MACHINE_AGENTS;
+	case SAVED_PACKAGES: return MACHINE_PACKAGES;
+	case SAVED_UNITS: return MACHINE_UNITS;
+	case SAVED_KERNEL: return MACHINE_KERNEL;
+	case SAVED_SBD_CONF: return MACHINE_SBD;
+	case SAVED_CERTIFICATES: return MACHINE_CERTIFICATES;
+	case SAVED_AGENTS: return MACHINE_AGENTS;
 	default: return MACHINE_TEXT_COUNT;
 	}
 }
 
 /* The daemon that a document configures; CONF_DAEMON_COUNT: none. */
-static enum conf_daemon review_document_daemon(enum past_form form)
+static enum conf_daemon review_document_daemon(enum saved_form form)
 {
 	switch (form) {
-	case PAST_COROSYNC_CONF: return CONF_COROSYNC;
-	case PAST_HAPROXY_CONF: return CONF_HAPROXY;
-	case PAST_KEEPALIVED_CONF: return CONF_KEEPALIVED;
+	case SAVED_COROSYNC_CONF: return CONF_COROSYNC;
+	case SAVED_HAPROXY_CONF: return CONF_HAPROXY;
+	case SAVED_KEEPALIVED_CONF: return CONF_KEEPALIVED;
 	default: return CONF_DAEMON_COUNT;
 	}
 }
@@ -399,11 +400,11 @@ static void review_add_host_verdicts(struct review *review, const struct network
 
 /* The files of HAProxy go to `haproxy`, for review_haproxy_add(). */
 static void review_add_document(struct review *review, const struct network *network,
-				const struct past *past, size_t index, int64_t until_ms,
+				const struct saved_history *saved, size_t index, int64_t until_ms,
 				struct vec *haproxy)
 {
 	struct error err;
-	const struct past_document *document = &past->documents[index];
+	const struct saved_document *document = &saved->documents[index];
 	const enum machine_text what = review_machine_kind(document->form);
 	struct review_conf conf = { .daemon = review_document_daemon(document->form),
 				    .name = document->node,
@@ -412,9 +413,9 @@ static void review_add_document(struct review *review, const struct network *net
 	if (what == MACHINE_TEXT_COUNT && conf.daemon == CONF_DAEMON_COUNT)
 		return;
 	conf.facts = review_find_facts(network, conf.name);
-	bool ok = past_read(past, index, &conf.text, &err);
+	bool ok = saved_history_read(saved, index, &conf.text, &err);
 	const bool is_conf = ok && conf.text.len > 0 && conf.daemon != CONF_DAEMON_COUNT;
-	ok = ok && (!is_conf || past_read_packed(past, index, &conf.raw, &err));
+	ok = ok && (!is_conf || saved_history_read_packed(saved, index, &conf.raw, &err));
 	if (ok && is_conf && conf.daemon == CONF_HAPROXY) {
 		VEC_PUSH(haproxy, struct review_conf, conf);
 		return;
@@ -432,7 +433,7 @@ static void review_add_document(struct review *review, const struct network *net
 
 /* Adds the nodes' files and data, as far as readable. Consumes `haproxy`, the known files. */
 static void review_add_machines(struct review *review, const struct settings *settings,
-				const struct cluster *cluster, const struct past *past,
+				const struct cluster *cluster, const struct saved_history *saved,
 				struct vec *haproxy)
 {
 	const struct network *network = network_of(cluster);
@@ -441,26 +442,26 @@ static void review_add_machines(struct review *review, const struct settings *se
 	const int64_t until_ms = review_deadline_ms(settings);
 	review_add_host_verdicts(review, network, settings->arena);
 	/* The packages come first: they tell which version a file was written for. */
-	for (size_t i = 0; past != NULL && i < past->document_count; i++) {
-		if (past->documents[i].form == PAST_PACKAGES)
-			review_add_document(review, network, past, i, until_ms, haproxy);
+	for (size_t i = 0; saved != NULL && i < saved->document_count; i++) {
+		if (saved->documents[i].form == SAVED_PACKAGES)
+			review_add_document(review, network, saved, i, until_ms, haproxy);
 	}
-	for (size_t i = 0; past != NULL && i < past->document_count; i++) {
-		const enum past_form form = past->documents[i].form;
-		if (form != PAST_PACKAGES && (!skips_corosync || form != PAST_COROSYNC_CONF))
-			review_add_document(review, network, past, i, until_ms, haproxy);
+	for (size_t i = 0; saved != NULL && i < saved->document_count; i++) {
+		const enum saved_form form = saved->documents[i].form;
+		if (form != SAVED_PACKAGES && (!skips_corosync || form != SAVED_COROSYNC_CONF))
+			review_add_document(review, network, saved, i, until_ms, haproxy);
 	}
-	review_haproxy_add(review, haproxy, past != NULL, review_deadline_ms(settings));
+	review_haproxy_add(review, haproxy, saved != NULL, review_deadline_ms(settings));
 }
 
 /* Reads a live cluster's files. Those that an HAProxy is known to load go to `haproxy`. */
-static struct past *review_collect(const struct settings *settings,
-				   const struct cluster_settings *hosts,
-				   const struct cluster *cluster, struct vec *haproxy)
+static struct saved_history *review_collect(const struct settings *settings,
+					    const struct cluster_settings *hosts,
+					    const struct cluster *cluster, struct vec *haproxy)
 {
 	struct error err;
 	struct collect_site site = { .network = network_of(cluster), .arena = settings->arena };
-	struct past *past = collect_configuration(settings, hosts, &site, &err);
+	struct saved_history *saved = collect_configuration(settings, hosts, &site, &err);
 	VEC_FOREACH (const struct loaded_file, file, &site.haproxy_files) {
 		struct review_conf conf = { .daemon = CONF_HAPROXY,
 					    .name = file->node,
@@ -477,7 +478,7 @@ static struct past *review_collect(const struct settings *settings,
 		VEC_PUSH(haproxy, struct review_conf, conf);
 	}
 	vec_done(&site.haproxy_files);
-	return past;
+	return saved;
 }
 
 /* Adds the accepted findings of a cluster with this name; NULL: it has none. */
@@ -495,19 +496,19 @@ static void review_add_accepted(struct review *review, const char *cluster)
 }
 
 /* Appends the last CIB without a status. False if there is none. */
-static bool review_read_configuration(const struct past *past, struct bytes *text)
+static bool review_read_configuration(const struct saved_history *saved, struct bytes *text)
 {
 	struct error err;
-	for (size_t i = past == NULL ? 0 : past->document_count; i-- > 0;) {
-		if (past->documents[i].form == PAST_CONFIGURATION)
-			return past_read(past, i, text, &err);
+	for (size_t i = saved == NULL ? 0 : saved->document_count; i-- > 0;) {
+		if (saved->documents[i].form == SAVED_CONFIGURATION)
+			return saved_history_read(saved, i, text, &err);
 	}
 	return false;
 }
 
 /* Asks the scheduler: first for the loss of each node, then for the experiments, all within --timeout. */
 static void review_simulate(struct review *review, const struct settings *settings,
-			    const struct cluster *cluster, const struct past *past)
+			    const struct cluster *cluster, const struct saved_history *saved)
 {
 	struct error err;
 	struct bytes text = { 0 };
@@ -515,11 +516,11 @@ static void review_simulate(struct review *review, const struct settings *settin
 		return;
 	const int64_t limit_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS);
 	const int64_t until_ms = clock_mono_ms() + limit_ms;
-	bool has_status = review_read_cib(past, &text, &err);
+	bool has_status = review_read_cib(saved, &text, &err);
 	if (!has_status)
 		review_note(review, arena_printf(settings->arena, "node loss was not simulated: %s",
 						 err.text));
-	bool has_cib = has_status || review_read_configuration(past, &text);
+	bool has_cib = has_status || review_read_configuration(saved, &text);
 	struct simulator *simulator =
 		has_cib ? simulator_new(text.data, text.len, limit_ms, &err) : NULL;
 	bytes_done(&text);
@@ -533,22 +534,22 @@ static void review_simulate(struct review *review, const struct settings *settin
 	simulator_free(simulator);
 }
 
-/* Time limit for reading a long past. */
-#define PAST_MS 3000
+/* Time limit for reading a long saved history. */
+#define HISTORY_READ_MS 3000
 
 /* Adds how long actions took before, the newest first. */
 static void review_add_durations(struct review *review, const struct settings *settings,
-				 const struct past *past)
+				 const struct saved_history *saved)
 {
-	struct replay_state *state = replay_state_new(past, settings_zone(settings));
-	int64_t until_ms = clock_mono_ms() + PAST_MS;
+	struct replay_state *state = replay_state_new(saved, settings_zone(settings));
+	int64_t until_ms = clock_mono_ms() + HISTORY_READ_MS;
 	state->states_only = true;
 	/* The last CIB is the one under review. */
-	size_t last = chosen_last_cib(past);
+	size_t last = chosen_last_cib(saved);
 	for (size_t i = last == SIZE_MAX ? 0 : last; i-- > 0 && clock_mono_ms() < until_ms;) {
-		if (past->documents[i].form != PAST_CIB)
+		if (saved->documents[i].form != SAVED_CIB)
 			continue;
-		replay_state_go_to(state, past->documents[i].at_ms);
+		replay_state_go_to(state, saved->documents[i].at_ms);
 		replay_state_read(state);
 		if (state->sources[0].section != NULL)
 			review_add_earlier(review, state->sources[0].section->data.pacemaker);
@@ -594,7 +595,7 @@ static void review_add_equivalents(struct findings *findings, const struct setti
 }
 
 static int review_finish(struct review *review, const struct settings *settings,
-			 const struct cluster *cluster, const struct past *past,
+			 const struct cluster *cluster, const struct saved_history *saved,
 			 struct review_report *report)
 {
 	struct error err;
@@ -613,7 +614,7 @@ static int review_finish(struct review *review, const struct settings *settings,
 	if (which == NULL)
 		ok = findings_write(report, settings_text(settings, OPT_FORMAT), stdout, &err);
 	else
-		ok = review_read_cib(past, &cib, &err) &&
+		ok = review_read_cib(saved, &cib, &err) &&
 		     review_write_effects(which, findings, cluster, &cib, &err);
 	bytes_done(&cib);
 	review_findings_free(findings);
@@ -661,7 +662,7 @@ static int review_add_files(struct review *review, const struct settings *settin
 		const struct input *input = &inputs->items[i];
 		const unsigned kind = input->detected.kinds & FILES_DAEMON_CONF;
 		const char *label =
-			inputs_count(inputs, kind | FILES_PAST) > 1 ? input->name : NULL;
+			inputs_count(inputs, kind | FILES_SAVED_HISTORY) > 1 ? input->name : NULL;
 		if (kind != 0)
 			status = review_add_file(review, settings, input, label, haproxy);
 	}
@@ -677,11 +678,11 @@ static int review_add_files(struct review *review, const struct settings *settin
 	return status;
 }
 
-/* `past` has the nodes' files, or is NULL. `inputs` is NULL for a live cluster, and `haproxy` is
+/* `saved` has the nodes' files, or is NULL. `inputs` is NULL for a live cluster, and `haproxy` is
  * then from review_collect(). */
 static int review_cluster(const struct settings *settings, const struct cluster *cluster,
-			  const struct past *past, const struct inputs *inputs, struct vec haproxy,
-			  struct review_report *report)
+			  const struct saved_history *saved, const struct inputs *inputs,
+			  struct vec haproxy, struct review_report *report)
 {
 	struct error err;
 	bool named = settings_text(settings, OPT_COROSYNC_CONF) != NULL;
@@ -696,41 +697,42 @@ static int review_cluster(const struct settings *settings, const struct cluster 
 		review_cancel(review);
 		return status;
 	}
-	review_add_machines(review, settings, cluster, past, &haproxy);
+	review_add_machines(review, settings, cluster, saved, &haproxy);
 	if (inputs == NULL)
 		review_add_certificates(review, settings, cluster);
-	for (size_t i = 0; past != NULL && i < past->note_count; i++)
-		review_note(review, past->notes[i]);
+	for (size_t i = 0; saved != NULL && i < saved->note_count; i++)
+		review_note(review, saved->notes[i]);
 	review_add_accepted(review, report->acks_name);
-	if (inputs != NULL && past != NULL && past->document_count > 1)
-		review_add_durations(review, settings, past);
+	if (inputs != NULL && saved != NULL && saved->document_count > 1)
+		review_add_durations(review, settings, saved);
 	if (inputs == NULL || !inputs->has_excerpt)
-		review_simulate(review, settings, cluster, past);
-	return review_finish(review, settings, cluster, past, report);
+		review_simulate(review, settings, cluster, saved);
+	return review_finish(review, settings, cluster, saved, report);
 }
 
-/* Whether a past has a daemon's configuration and no CIB, as that of a load balancer does. */
-static bool review_has_only_confs(const struct past *past)
+/* Whether a saved history has a daemon's configuration and no CIB, as that of a load balancer
+ * does. */
+static bool review_has_only_confs(const struct saved_history *saved)
 {
 	bool has_conf = false;
-	for (size_t i = 0; i < past->document_count; i++) {
-		const enum past_form form = past->documents[i].form;
-		if (form == PAST_CIB || form == PAST_CONFIGURATION)
+	for (size_t i = 0; i < saved->document_count; i++) {
+		const enum saved_form form = saved->documents[i].form;
+		if (form == SAVED_CIB || form == SAVED_CONFIGURATION)
 			return false;
 		has_conf = has_conf || review_document_daemon(form) != CONF_DAEMON_COUNT;
 	}
 	return has_conf;
 }
 
-/* Reviews configuration files without a cluster. Frees `past`, which may be NULL. */
-static int review_alone(const struct settings *settings, struct past *past,
+/* Reviews configuration files without a cluster. Frees `saved`, which may be NULL. */
+static int review_alone(const struct settings *settings, struct saved_history *saved,
 			const struct inputs *inputs, struct review_report *report)
 {
 	struct snapshot *snapshot = snapshot_new(0);
 	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
 	const int status =
-		review_cluster(settings, cluster, past, inputs, (struct vec){ 0 }, report);
-	past_free(past);
+		review_cluster(settings, cluster, saved, inputs, (struct vec){ 0 }, report);
+	saved_history_free(saved);
 	cluster_free(cluster);
 	snapshot_unref(snapshot);
 	return status;
@@ -771,8 +773,9 @@ int review_files(const struct settings *settings, struct inputs *inputs)
 			ok = review_file_convert_pcs(inputs, i, &err);
 	}
 	/* Other states add to a CIB, but are not enough for a review. */
-	const bool has_cluster = (inputs->kinds & (FILE_CIB | FILES_PAST)) != 0;
-	const unsigned states = has_cluster ? FILES_PAST | (FILES_STATE & ~FILE_STATUS_TEXT) : 0;
+	const bool has_cluster = (inputs->kinds & (FILE_CIB | FILES_SAVED_HISTORY)) != 0;
+	const unsigned states =
+		has_cluster ? FILES_SAVED_HISTORY | (FILES_STATE & ~FILE_STATUS_TEXT) : 0;
 	if (!ok || !inputs_accept(inputs, states | FILES_DAEMON_CONF, &err))
 		return error_tell(&err, EXIT_NOT_READ);
 	struct review_report report = {
@@ -783,14 +786,14 @@ int review_files(const struct settings *settings, struct inputs *inputs)
 	if (!has_cluster)
 		return review_alone(settings, NULL, inputs, &report);
 	struct saved_cluster saved;
-	struct past *past = inputs_open_past(inputs, states, &err);
-	if (past != NULL && review_has_only_confs(past))
-		return review_alone(settings, past, inputs, &report);
-	if (past == NULL || !saved_cluster_open(&saved, settings, past, report.cluster, &err))
+	struct saved_history *history = inputs_open_history(inputs, states, &err);
+	if (history != NULL && review_has_only_confs(history))
+		return review_alone(settings, history, inputs, &report);
+	if (history == NULL || !saved_cluster_open(&saved, settings, history, report.cluster, &err))
 		return error_tell(&err, EXIT_NOT_READ);
 	report.at_ms = saved.at_ms;
-	const int status =
-		review_cluster(settings, saved.cluster, past, inputs, (struct vec){ 0 }, &report);
+	const int status = review_cluster(settings, saved.cluster, history, inputs,
+					  (struct vec){ 0 }, &report);
 	saved_cluster_close(&saved);
 	return status;
 }
@@ -802,11 +805,11 @@ struct findings *review_quickly(const struct settings *settings, size_t number,
 	struct vec haproxy = { 0 };
 	const struct review_wish wish = { .all = false };
 	struct review *review = review_new(cluster, clock_wall_ms());
-	struct past *past =
+	struct saved_history *saved =
 		review_collect(settings, &settings->clusters[number], cluster, &haproxy);
-	review_add_machines(review, settings, cluster, past, &haproxy);
+	review_add_machines(review, settings, cluster, saved, &haproxy);
 	review_add_certificates(review, settings, cluster);
-	past_free(past);
+	saved_history_free(saved);
 	review_add_accepted(review, owners_find(OWNERS_ACKS(wc->name), wc->site, settings->arena));
 	return review_end(review, &wish);
 }
@@ -835,13 +838,14 @@ int review_run(const struct settings *settings)
 		if (cluster.pacemaker.kind == SOURCE_AUTO && snapshot_is_haproxy_only(wc->snapshot))
 			cluster.pacemaker.kind = SOURCE_OFF;
 		struct vec haproxy = { 0 };
-		struct past *past = review_collect(settings, &cluster, wc->cluster, &haproxy);
+		struct saved_history *saved =
+			review_collect(settings, &cluster, wc->cluster, &haproxy);
 		struct review_report report = { .cluster = wc->name,
 						.acks_name = owners_find(OWNERS_ACKS(wc->name),
 									 wc->site, settings->arena),
 						.at_ms = world.now_ms };
-		status = review_cluster(settings, wc->cluster, past, NULL, haproxy, &report);
-		past_free(past);
+		status = review_cluster(settings, wc->cluster, saved, NULL, haproxy, &report);
+		saved_history_free(saved);
 	}
 	read_once_free(reading);
 	return status;

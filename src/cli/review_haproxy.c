@@ -181,7 +181,7 @@ static void review_haproxy_place(struct grouping *g, const struct piece *piece)
 	review_haproxy_join(last, piece);
 }
 
-static void review_haproxy_add_daemons(struct grouping *g, bool has_past, int64_t until_ms)
+static void review_haproxy_add_daemons(struct grouping *g, bool has_saved_history, int64_t until_ms)
 {
 	struct map texts = { 0 };
 	VEC_FOREACH (struct daemon_files, daemon, &g->daemons) {
@@ -191,7 +191,7 @@ static void review_haproxy_add_daemons(struct grouping *g, bool has_past, int64_
 		if (origin == PIECE_FOUND && g->daemons.count > 1)
 			head->name = review_haproxy_label(daemon->first, g->arena);
 		else if (origin == PIECE_NAMED)
-			head->name = has_past || g->daemons.count > 1 ? head->file : NULL;
+			head->name = has_saved_history || g->daemons.count > 1 ? head->file : NULL;
 		VEC_FOREACH (const struct review_conf, conf, &daemon->confs)
 			bytes_printf(&text, "%zu %s", conf->raw.len, text_or(conf->text.data, ""));
 		/* Most balancers have the same files. */
@@ -205,7 +205,8 @@ static void review_haproxy_add_daemons(struct grouping *g, bool has_past, int64_
 	map_done(&texts);
 }
 
-void review_haproxy_add(struct review *review, struct vec *confs, bool has_past, int64_t until_ms)
+void review_haproxy_add(struct review *review, struct vec *confs, bool has_saved_history,
+			int64_t until_ms)
 {
 	struct grouping g = { .review = review, .arena = arena_new() };
 	struct vec pieces = { 0 };
@@ -217,7 +218,7 @@ void review_haproxy_add(struct review *review, struct vec *confs, bool has_past,
 	vec_sort(&pieces, sizeof(struct piece), review_haproxy_by_place);
 	VEC_FOREACH (const struct piece, piece, &pieces)
 		review_haproxy_place(&g, piece);
-	review_haproxy_add_daemons(&g, has_past, until_ms);
+	review_haproxy_add_daemons(&g, has_saved_history, until_ms);
 	VEC_FOREACH (struct review_conf, conf, confs)
 		review_conf_done(conf);
 	vec_done(confs);

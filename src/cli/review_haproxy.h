@@ -13,5 +13,6 @@ struct review;
 struct vec;
 
 /* Adds and frees `confs`: struct review_conf, with the named files in the user's order. A file that
- * is skipped gets a note. `has_past`: an archive or a directory was named, too. */
-void review_haproxy_add(struct review *review, struct vec *confs, bool has_past, int64_t until_ms);
+ * is skipped gets a note. `has_saved_history`: an archive or a directory was named, too. */
+void review_haproxy_add(struct review *review, struct vec *confs, bool has_saved_history,
+			int64_t until_ms);

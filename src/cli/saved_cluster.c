@@ -4,29 +4,29 @@
 #include "cli/saved_cluster.h"
 
 #include "base/clock.h"
-#include "cli/chosen_past.h"
+#include "cli/chosen_history.h"
 #include "config/settings.h"
 #include "engine/replay/replay_state.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "model/cluster.h"
 #include "model/join/join.h"
 
 /* Time of the last state or configuration. */
-int64_t saved_cluster_last_ms(const struct past *past)
+int64_t saved_cluster_last_ms(const struct saved_history *history)
 {
-	for (size_t i = past->document_count; i-- > 0;) {
-		if (replay_state_uses_document(&past->documents[i]))
-			return past->documents[i].at_ms;
+	for (size_t i = history->document_count; i-- > 0;) {
+		if (replay_state_uses_document(&history->documents[i]))
+			return history->documents[i].at_ms;
 	}
 	return CLOCK_UNKNOWN;
 }
 
 bool saved_cluster_open(struct saved_cluster *saved, const struct settings *settings,
-			struct past *past, const char *name, struct error *err)
+			struct saved_history *history, const char *name, struct error *err)
 {
-	saved->past = past;
-	saved->replay_state = replay_state_new(saved->past, settings_zone(settings));
-	saved->at_ms = saved_cluster_last_ms(saved->past);
+	saved->history = history;
+	saved->replay_state = replay_state_new(saved->history, settings_zone(settings));
+	saved->at_ms = saved_cluster_last_ms(saved->history);
 	replay_state_go_to(saved->replay_state, saved->at_ms);
 	replay_state_read(saved->replay_state);
 	struct snapshot *snapshot = replay_state_snapshot(saved->replay_state, 1);
@@ -38,7 +38,7 @@ bool saved_cluster_open(struct saved_cluster *saved, const struct settings *sett
 		*err = saved->replay_state->cib_error;
 	else
 		error_set(err, "%s contains no Pacemaker configuration", name);
-	chosen_print_notes(past);
+	chosen_print_notes(history);
 	saved_cluster_close(saved);
 	return false;
 }
@@ -47,5 +47,5 @@ void saved_cluster_close(struct saved_cluster *saved)
 {
 	cluster_free(saved->cluster);
 	replay_state_free(saved->replay_state);
-	past_free(saved->past);
+	saved_history_free(saved->history);
 }

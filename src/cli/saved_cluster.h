@@ -13,17 +13,17 @@
 struct settings;
 
 struct saved_cluster {
-	struct past *past;
+	struct saved_history *history;
 	struct replay_state *replay_state;
 	struct cluster *cluster; /* has a CIB */
 	int64_t at_ms; /* or CLOCK_UNKNOWN */
 };
 
-/* Takes over `past`, which `name` stands for. False with `err` if it has no configuration; there
+/* Takes over `history`, which `name` stands for. False with `err` if it has no configuration; there
  * is nothing to close then. */
 bool saved_cluster_open(struct saved_cluster *saved, const struct settings *settings,
-			struct past *past, const char *name, struct error *err);
+			struct saved_history *history, const char *name, struct error *err);
 void saved_cluster_close(struct saved_cluster *saved);
 
 /* The time of the last state. */
-int64_t saved_cluster_last_ms(const struct past *past);
+int64_t saved_cluster_last_ms(const struct saved_history *history);

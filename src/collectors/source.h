@@ -73,7 +73,7 @@ struct source {
 	bool ends_quorum; /* of the loss of a node: so it does */
 	const char *
 		log; /* pacemaker local: where Pacemaker logs, or NULL: where it does by itself. FILE, CIB: a file with the logs of
-		       * that past, or NULL: it has none */
+		       * that saved history, or NULL: it has none */
 	bool quick; /* what an earlier answer tells well enough is not asked for (collector.h) */
 	bool exports; /* metrics are written of the answer: what only these tell is read, too */
 	const struct section *
@@ -93,7 +93,8 @@ struct source {
 	void (*simulate)(const void *simulation, const struct clients_question *question,
 			 int64_t now_ms, struct bytes *out);
 	const void *simulation;
-	/* FILE, CIB: when it was made, where it is the last word of a past, which is never late; 0: it is none. */
+	/* FILE, CIB: when it was made, where it is the last word of a saved history, which is never
+	 * late; 0: it is none. */
 	int64_t made_ms;
 	const char *silent; /* … and why it did not answer any more then, or NULL: it did */
 	const char *
@@ -121,7 +122,8 @@ size_t source_way(const struct source *source);
 /* Whether one of these words is this program. */
 bool source_goes_by(const struct source *source, const char *program);
 
-/* Of a past: whether its `log` is a file with what had been written by then, in all of its logs. */
+/* Of a saved history: whether its `log` is a file with what had been written by then, in all of its
+ * logs. */
 bool source_has_past_log(const struct source *source);
 
 /* Whom the tools are asked of that this source itself cannot answer: the CIB beside a FILE, else the source. */

@@ -35,7 +35,7 @@
 #include "engine/log_files.h"
 #include "engine/node_hosts.h"
 #include "engine/stored/inventory_file.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "model/haproxy.h"
 #include "model/inventory/recall.h"
 #include "model/network/network.h"
@@ -674,9 +674,9 @@ static void collect_keep_files(struct question *question, struct gathered *gathe
 	struct collect_site *site = question->run->site;
 	struct bytes *answer = &question->answer;
 	if (name != NULL)
-		past_gather_file(gathered, question->node, name, clock_wall_ms(), answer);
+		saved_history_gather_file(gathered, question->node, name, clock_wall_ms(), answer);
 	else if (question->what != BALANCER_LOADED)
-		past_gather_tar(gathered, question->node, answer->data, answer->len, err);
+		saved_history_gather_tar(gathered, question->node, answer->data, answer->len, err);
 	else if (!loaded_files_split(answer, question->node, site->arena, &site->haproxy_files))
 		error_set(err, "they are empty, or changed while they were read");
 }
@@ -704,12 +704,12 @@ static void collect_note_barrier(const struct gathering *run, enum barrier barri
 	}
 	const struct names names = { nodes.items, nodes.count };
 	if (names.count > 0)
-		past_gather_note(gathered,
-				 arena_printf(run->arena, "%s %s: %s; %s",
-					      barrier_is_ssh(barrier) ? "not logged in to"
-								      : "no root access to",
-					      statement_list_names(&names, NAMED_MAX, run->arena),
-					      barrier_cause(barrier), barrier_advice(barrier)));
+		saved_history_gather_note(
+			gathered, arena_printf(run->arena, "%s %s: %s; %s",
+					       barrier_is_ssh(barrier) ? "not logged in to"
+								       : "no root access to",
+					       statement_list_names(&names, NAMED_MAX, run->arena),
+					       barrier_cause(barrier), barrier_advice(barrier)));
 	vec_done(&nodes);
 }
 
@@ -754,7 +754,7 @@ static void collect_add_answer(struct question *question, struct gathered *gathe
 		snprintf(note, sizeof(note), "%s of %s: %s",
 			 first != NULL ? "all data" : questions[question->what].label,
 			 question->node, question->reason);
-		past_gather_note(gathered, note);
+		saved_history_gather_note(gathered, note);
 	}
 	bytes_done(&question->answer);
 }
@@ -821,10 +821,10 @@ static void collect_note_gaps(struct question *journal, struct gathered *gathere
 			names = arena_printf(run->arena, "%s, %s", names, daemons[k].name);
 			starts[k] = CLOCK_UNKNOWN;
 		}
-		past_gather_late_note(gathered,
-				      arena_printf(run->arena, "no logs from %s before %s (%s)",
-						   journal->node,
-						   CLOCK_LOCAL(start_ms, CLOCK_STAMP), names));
+		saved_history_gather_late_note(
+			gathered,
+			arena_printf(run->arena, "no logs from %s before %s (%s)", journal->node,
+				     CLOCK_LOCAL(start_ms, CLOCK_STAMP), names));
 	}
 }
 
@@ -832,24 +832,24 @@ static void collect_add_table(struct table *table, struct gathered *gathered)
 {
 	struct certificates *certificates = table->certificates;
 	if (table->text.len > 0)
-		past_gather_file(gathered, table->instance, "haproxy-stats.csv", clock_wall_ms(),
-				 &table->text);
+		saved_history_gather_file(gathered, table->instance, "haproxy-stats.csv",
+					  clock_wall_ms(), &table->text);
 	if (certificates == NULL)
 		return;
 	if (certificates_refusal(certificates) != NULL) {
 		char note[384];
 		snprintf(note, sizeof(note), "the certificates of HAProxy %s: %s", table->instance,
 			 certificates_refusal(certificates));
-		past_gather_note(gathered, note);
+		saved_history_gather_note(gathered, note);
 	}
-	past_gather_file(gathered, table->instance, "haproxy-certificates.txt", clock_wall_ms(),
-			 certificates_text(certificates));
+	saved_history_gather_file(gathered, table->instance, "haproxy-certificates.txt",
+				  clock_wall_ms(), certificates_text(certificates));
 	certificates_free(certificates);
 }
 
-static struct past *collect_end(struct gathering *run)
+static struct saved_history *collect_end(struct gathering *run)
 {
-	struct gathered *gathered = past_gather();
+	struct gathered *gathered = saved_history_gather();
 	for (enum barrier barrier = BARRIER_HOST_KEY; barrier < BARRIER_NOT_ROOT; barrier++)
 		collect_note_barrier(run, barrier, gathered);
 	for (size_t i = 0; i < run->count; i++) {
@@ -864,7 +864,7 @@ static struct past *collect_end(struct gathering *run)
 	vec_done(&run->servers);
 	inventory_file_close(run->inventory);
 	free(run->questions);
-	return past_gathered(gathered);
+	return saved_history_gathered(gathered);
 }
 
 /* Whether HAProxy runs here without Pacemaker: then its haproxy.cfg is here, too. */
@@ -884,9 +884,10 @@ static bool collect_queries_haproxy(const struct cluster_settings *cluster, enum
 		cluster->haproxy_count > 0 && cluster->haproxy[0].kind != SOURCE_OFF);
 }
 
-static struct past *collect_run(const struct settings *settings,
-				const struct cluster_settings *cluster, enum collect_wish wish,
-				int64_t since_ms, struct collect_site *site, struct error *err)
+static struct saved_history *collect_run(const struct settings *settings,
+					 const struct cluster_settings *cluster,
+					 enum collect_wish wish, int64_t since_ms,
+					 struct collect_site *site, struct error *err)
 {
 	const struct source *source = &cluster->pacemaker;
 	bool has_hosts =
@@ -920,23 +921,24 @@ static struct past *collect_run(const struct settings *settings,
 	if (run.open > 0 || run.fleet != NULL)
 		main_loop_run(&run.loop);
 	password_loan_end();
-	struct past *past = collect_end(&run);
+	struct saved_history *saved = collect_end(&run);
 	fleet_free(run.fleet);
 	node_hosts_free(run.gate);
 	main_loop_done(&run.loop);
 	arena_free(run.arena);
-	return past;
+	return saved;
 }
 
-struct past *collect_past(const struct settings *settings, const struct cluster_settings *cluster,
-			  enum collect_wish wish, int64_t since_ms, struct error *err)
+struct saved_history *collect_history(const struct settings *settings,
+				      const struct cluster_settings *cluster,
+				      enum collect_wish wish, int64_t since_ms, struct error *err)
 {
 	return collect_run(settings, cluster, wish, since_ms, NULL, err);
 }
 
-struct past *collect_configuration(const struct settings *settings,
-				   const struct cluster_settings *cluster,
-				   struct collect_site *site, struct error *err)
+struct saved_history *collect_configuration(const struct settings *settings,
+					    const struct cluster_settings *cluster,
+					    struct collect_site *site, struct error *err)
 {
 	return collect_run(settings, cluster, GATHER_CONFIGURATION, 0, site, err);
 }

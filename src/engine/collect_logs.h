@@ -14,7 +14,7 @@
 struct arena;
 struct cluster_settings;
 struct network;
-struct past;
+struct saved_history;
 struct settings;
 
 enum collect_wish {
@@ -27,8 +27,9 @@ enum collect_wish {
 
 /* Asks this machine or the hosts of the cluster's source, and its other hosts, in an event loop of its own. Adds a note for each answer
  * that did not come in time. Returns NULL with `err` if the source cannot be asked. */
-struct past *collect_past(const struct settings *settings, const struct cluster_settings *cluster,
-			  enum collect_wish wish, int64_t since_ms, struct error *err);
+struct saved_history *collect_history(const struct settings *settings,
+				      const struct cluster_settings *cluster,
+				      enum collect_wish wish, int64_t since_ms, struct error *err);
 
 struct collect_site {
 	const struct network *network; /* says which files each host's daemons load */
@@ -36,8 +37,8 @@ struct collect_site {
 	struct vec haproxy_files; /* gets struct loaded_file, by host and in HAProxy's order */
 };
 
-/* The same for GATHER_CONFIGURATION. The past has /etc/haproxy only of those hosts that have not
- * reported HAProxy's files. */
-struct past *collect_configuration(const struct settings *settings,
-				   const struct cluster_settings *cluster,
-				   struct collect_site *site, struct error *err);
+/* The same for GATHER_CONFIGURATION. The saved history has /etc/haproxy only of those hosts that
+ * have not reported HAProxy's files. */
+struct saved_history *collect_configuration(const struct settings *settings,
+					    const struct cluster_settings *cluster,
+					    struct collect_site *site, struct error *err);

@@ -23,7 +23,7 @@ struct engine_options {
 	bool wants_month; /* … and in the last 30 days, while the cluster is open */
 	const char *recording; /* of the cluster, which a fleet finds; or NULL */
 	const char *const *report_options; /* with a recording: see engine_report_options() */
-	bool still; /* … of a past: what is worked out of it beside that is still asked for */
+	bool still; /* … of a saved history: what is worked out of it beside that is still asked for */
 	bool exports; /* metrics are written of it: what only these tell is asked besides */
 	bool acts; /* commands are planned by it: what they need is asked besides */
 	bool brief; /* only until one of them is done: what the loss of a node would do interests nobody */

@@ -22,7 +22,8 @@ struct fleet *fleet_new(struct io *io, const struct settings *settings,
 			const struct simulation *simulation, const struct engine_options *options);
 void fleet_free(struct fleet *fleet); /* NULL is fine */
 
-/* Begins anew with what the simulation's cluster() is now: for a past that has gone to another moment. */
+/* Begins anew with what the simulation's cluster() is now: for a replay that has gone to another
+ * moment. */
 void fleet_renew(struct fleet *fleet);
 
 /* The calls of engine/engine.h on every engine. */

@@ -28,13 +28,13 @@ struct mounts_node {
 
 struct mounts_asked {
 	struct query_scheduler *scheduler;
-	struct source source; /* Pacemaker's, or the file of a past */
+	struct source source; /* Pacemaker's, or the file of a saved history */
 	struct section *status; /* references: what `list` was made from */
 	struct section *cib;
 	struct arena *arena; /* of `list` */
 	struct mounts list;
 	struct query_lane *nodes; /* in the order of `list` */
-	struct query recorded; /* reads the file of a past; zeroed: the cluster is live */
+	struct query recorded; /* reads the file of a saved history; zeroed: the cluster is live */
 	struct section *section; /* a reference; NULL: nothing was ever mounted */
 };
 

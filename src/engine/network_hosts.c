@@ -263,7 +263,7 @@ static struct watched_host *network_hosts_add_login(struct network_hosts *all, c
 			    : host_is_same(host_name(known), host_name(login)))
 			return NULL;
 	}
-	/* A demo or a past has no hosts. */
+	/* A demo or a saved history has no hosts. */
 	if (all->cluster->services != NULL || all->cluster->network_count > 0 ||
 	    (login == NULL && all->helper == NULL))
 		return NULL;

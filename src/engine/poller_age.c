@@ -49,7 +49,7 @@ int64_t poller_stale_ms(const struct poller *poller)
 
 bool poller_is_late(const struct poller *poller, int64_t now_wall_ms)
 {
-	/* A document of a past is valid until the next one. */
+	/* A document of a saved history is valid until the next one. */
 	return poller->source.made_ms <= 0 &&
 	       fetch_age_ms(&poller->status, now_wall_ms) > poller_stale_ms(poller);
 }

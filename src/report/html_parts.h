@@ -52,11 +52,11 @@ void html_month_legend(FILE *out, const struct day *month);
 void html_charts(FILE *out, const struct world_cluster *wc);
 
 /* Whether there are events, or a note on the sources that would have reported them. */
-bool html_has_past(const struct world_cluster *wc);
+bool html_has_events(const struct world_cluster *wc);
 
 /* The events, newest first, as in `holter events`: a line for each group, with its events folded below. */
-void html_past(FILE *out, const struct world_cluster *wc, const struct html_links *links,
-	       int64_t now_ms, struct arena *arena);
+void html_events(FILE *out, const struct world_cluster *wc, const struct html_links *links,
+		 int64_t now_ms, struct arena *arena);
 
 /* html_path.c: a term and its definition with the path of a service; nothing if that is NULL or has none. */
 void html_path(FILE *out, const struct world_cluster *wc, const char *service, struct arena *arena);

@@ -69,7 +69,7 @@ void details_section_of(struct details *d, const char *title, enum section_kind 
 /* The host at which tools and logs are asked. */
 const char *details_host(const struct details *d);
 
-/* A command to run next; of a past what would have helped then. Nothing where it is NULL. */
+/* A command to run next; of a replay what would have helped then. Nothing where it is NULL. */
 void details_command(struct details *d, const char *label, const struct remedy_step *step);
 
 /* A label and its text; nothing where that is NULL or empty. The second takes a format. */

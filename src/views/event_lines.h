@@ -31,8 +31,8 @@ struct event_lines {
 int event_lines_height(const struct event_lines *lines, const struct world_cluster *wc,
 		       int64_t now_ms);
 
-/* Draws what went wrong before a moment at which all is well: that is what somebody looks for in a past. Returns the lines that it took of the
- * rectangle. */
+/* Draws what went wrong before a moment at which all is well: that is what somebody looks for in a
+ * replay. Returns the lines that it took of the rectangle. */
 int event_lines_before(const struct world_cluster *wc, const struct world *world,
 		       struct surface *surface, struct rect rect);
 

@@ -37,7 +37,7 @@
 #include "diagnosis/recorded/pace.h"
 #include "diagnosis/rules/problems.h"
 #include "engine/replay/indexer.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/recording/cib.h"
 #include "history/recording/record.h"
 #include "history/recording/recorder.h"
@@ -323,13 +323,14 @@ static double open_moments(const char *dir)
 		struct bytes text = { 0 };
 		struct error err;
 		int64_t began = clock_mono_us();
-		struct past *past = past_open(dir, &err);
-		if (past == NULL ||
-		    !past_read(past, next_random(&seed) % past->document_count, &text, &err))
+		struct saved_history *saved = saved_history_open(dir, &err);
+		if (saved == NULL ||
+		    !saved_history_read(saved, next_random(&seed) % saved->document_count, &text,
+					&err))
 			die("bench_recording: %s", err.text);
 		took[i] = (double)(clock_mono_us() - began) / 1e3;
 		bytes_done(&text);
-		past_free(past);
+		saved_history_free(saved);
 	}
 	return bench_share(took, OPENED, 95);
 }
@@ -340,14 +341,15 @@ static double index_ms(const char *dir, int days)
 	static const struct cluster_settings cluster = { .name = "it" };
 	struct error err;
 	double began = bench_cpu_ms();
-	struct past *past = past_open(dir, &err);
-	if (past == NULL)
+	struct saved_history *saved = saved_history_open(dir, &err);
+	if (saved == NULL)
 		die("bench_recording: %s", err.text);
-	past->dir = NULL;
-	struct recording_index index = indexer_open(
-		past, &cluster, past->until_ms + 1000 - days * CLOCK_DAY_MS, past->until_ms, NULL);
+	saved->dir = NULL;
+	struct recording_index index =
+		indexer_open(saved, &cluster, saved->until_ms + 1000 - days * CLOCK_DAY_MS,
+			     saved->until_ms, NULL);
 	index_done(&index);
-	past_free(past);
+	saved_history_free(saved);
 	return bench_cpu_ms() - began;
 }
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* How long a key waits at most while the past of a large cluster is looked through: two of Pacemaker's scheduler inputs, packed as
- * it packs them. Exits 1 where a limit is missed. */
+/* How long a key waits at most while the saved history of a large cluster is looked through: two of
+ * Pacemaker's scheduler inputs, packed as it packs them. Exits 1 where a limit is missed. */
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,7 +16,7 @@
 #include "bench/bench.h"
 #include "bench/documents.h"
 #include "engine/replay/scan.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 
 #define INPUTS   2
 #define SLICE_US 500
@@ -42,10 +42,10 @@ static void write_input(const char *path, const struct bytes *cib, int number)
 }
 
 /* The longest slice in milliseconds. */
-static double longest_slice(const struct past *past)
+static double longest_slice(const struct saved_history *saved)
 {
 	const struct cluster_settings cluster = { .name = "bench" };
-	struct scan *scan = scan_new(past, &cluster, INT64_MIN, INT64_MAX);
+	struct scan *scan = scan_new(saved, &cluster, INT64_MIN, INT64_MAX);
 	double longest = 0;
 	bool more = true;
 	while (more) {
@@ -73,12 +73,12 @@ int main(void)
 		snprintf(paths[i], sizeof(paths[i]), "%s/pe-input-%d.bz2", dir, i);
 		write_input(paths[i], &cib, i);
 	}
-	struct past *past = past_open(dir, &err);
-	if (past == NULL)
+	struct saved_history *saved = saved_history_open(dir, &err);
+	if (saved == NULL)
 		die("bench_replay: %s", err.text);
-	past_settle(past, -1);
-	bool ok = bench_limit("replay, 16x500: a key waits at most", longest_slice(past), WAIT_MS);
-	past_free(past);
+	saved_history_settle(saved, -1);
+	bool ok = bench_limit("replay, 16x500: a key waits at most", longest_slice(saved), WAIT_MS);
+	saved_history_free(saved);
 	bytes_done(&cib);
 	for (int i = 0; i < INPUTS; i++)
 		unlink(paths[i]);

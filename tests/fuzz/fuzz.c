@@ -65,7 +65,7 @@
 #include "helpers/log_read.h"
 #include "helpers/log_text.h"
 #include "helpers/sentinel_conf.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/outages/incident_log.h"
 #include "history/recording/cib.h"
 #include "history/recording/normalize.h"
@@ -406,14 +406,15 @@ static void feed_events(const char *data, size_t len)
 	const struct timeline_span span = { CLOCK_UNKNOWN, CLOCK_UNKNOWN };
 	const struct cluster_settings cluster = { 0 };
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
-		struct gathered *gathered = past_gather();
+		struct gathered *gathered = saved_history_gather();
 		struct bytes copy = { 0 };
 		struct error err;
 		char *text = NULL;
 		size_t size;
 		bytes_append(&copy, data, len);
-		past_gather_file(gathered, "mars", names[i], INT64_C(1772500000000), &copy);
-		struct past *past = past_gathered(gathered);
+		saved_history_gather_file(gathered, "mars", names[i], INT64_C(1772500000000),
+					  &copy);
+		struct saved_history *past = saved_history_gathered(gathered);
 		struct past_outages outages =
 			past_outages_read(past, &cluster, &span, CLOCK_UNKNOWN);
 		for (size_t k = 0; k < ARRAY_SIZE(formats); k++) {
@@ -425,7 +426,7 @@ static void feed_events(const char *data, size_t len)
 			free(text);
 		}
 		past_outages_done(&outages);
-		past_free(past);
+		saved_history_free(past);
 	}
 }
 

@@ -283,7 +283,7 @@ static void without_any_data_there_is_one_cause_and_one_fix(void **state)
 	assert_false(shown_has(f, LINE_ANY, "--host"));
 }
 
-/* No action is possible in a past, and no age is counted from now. */
+/* No action is possible in a replay, and no age is counted from now. */
 static void a_past_is_in_the_past_tense(void **state)
 {
 	static const char *const said[] = { "HISTORY ", "WAS CRITICAL", "at that time",

@@ -20,7 +20,7 @@
 #include "config/cluster.h"
 #include "engine/replay/indexer.h"
 #include "engine/replay/uptime_scan.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/index/index_counters.h"
 #include "history/index/index_events.h"
 #include "history/index/index_transitions.h"
@@ -294,35 +294,35 @@ static void count_built(UNUSED size_t done, size_t all)
 	built = all;
 }
 
-static void read_documents(const struct past *past, const struct timeline_span *span,
+static void read_documents(const struct saved_history *saved, const struct timeline_span *span,
 			   struct past_outages *out)
 {
-	struct uptime_scan *scan = uptime_scan_begin(past, &cluster, span->since_ms, span->until_ms,
-						     &out->availability);
+	struct uptime_scan *scan = uptime_scan_begin(saved, &cluster, span->since_ms,
+						     span->until_ms, &out->availability);
 	const struct state_watcher watcher = uptime_scan_watcher(scan);
-	out->timeline = timeline_make(past, span, NULL, &watcher);
+	out->timeline = timeline_make(saved, span, NULL, &watcher);
 	uptime_scan_end(scan, span->until_ms);
 }
 
-static void read_index(const struct past *past, const struct timeline_span *span,
+static void read_index(const struct saved_history *saved, const struct timeline_span *span,
 		       struct past_outages *out)
 {
 	/* timeline_make() reads no counters. */
-	const struct recording_index empty = { .past = past };
+	const struct recording_index empty = { .saved = saved };
 	const struct past_requests requests = { .counters = index_counters_source(&empty) };
 	const struct timeline_index events = { index_events_read, &out->index, &requests };
-	out->index = indexer_open(past, &cluster, span->since_ms, span->until_ms, count_built);
-	out->timeline = timeline_make_indexed(past, span, NULL, &events);
+	out->index = indexer_open(saved, &cluster, span->since_ms, span->until_ms, count_built);
+	out->timeline = timeline_make_indexed(saved, span, NULL, &events);
 	index_transitions_read(&out->index, span->since_ms, span->until_ms, &out->availability);
 	availability_end(&out->availability, span->until_ms);
 }
 
-static struct past *open_past(const struct lab *lab)
+static struct saved_history *open_history(const struct lab *lab)
 {
 	struct error err;
-	struct past *past = past_open(lab->dir, &err);
-	assert_non_null(past);
-	return past;
+	struct saved_history *saved = saved_history_open(lab->dir, &err);
+	assert_non_null(saved);
+	return saved;
 }
 
 /* Returns how many periods had to be built. */
@@ -331,14 +331,14 @@ static size_t assert_same(struct lab *lab, int since_minute)
 	const struct timeline_span span = { BEGIN_MS + since_minute * CLOCK_MINUTE_MS,
 					    lab->now_ms };
 	struct bytes texts[2] = { { 0 } };
-	struct past *past = open_past(lab);
+	struct saved_history *saved = open_history(lab);
 	for (size_t i = 0; i < ARRAY_SIZE(texts); i++) {
 		struct past_outages outages = { 0 };
-		(i == 0 ? read_documents : read_index)(past, &span, &outages);
+		(i == 0 ? read_documents : read_index)(saved, &span, &outages);
 		describe(&outages, &texts[i]);
 		past_outages_done(&outages);
 	}
-	past_free(past);
+	saved_history_free(saved);
 	assert_string_equal(texts[0].data, texts[1].data);
 	bytes_done(&texts[0]);
 	bytes_done(&texts[1]);
@@ -405,7 +405,7 @@ static void assert_in_bounds(const struct recording_index *index, int64_t to_ms)
 	reported_begin(&said);
 	index_events_read(index, BEGIN_MS, &said, &notes);
 	VEC_FOREACH (const struct reported_event, event, &said.events) {
-		assert_true(event->source < index->past->document_count);
+		assert_true(event->source < index->saved->document_count);
 		assert_true(event->kind < TIMELINE_KIND_COUNT);
 	}
 	index_transitions_read(index, BEGIN_MS, to_ms, &availability);
@@ -424,8 +424,8 @@ static void test_random_damage_stays_in_bounds(UNUSED void **state)
 {
 	struct lab lab;
 	begin(&lab, 2);
-	struct past *past = open_past(&lab);
-	struct recording_index index = indexer_open(past, &cluster, BEGIN_MS, lab.now_ms, NULL);
+	struct saved_history *saved = open_history(&lab);
+	struct recording_index index = indexer_open(saved, &cluster, BEGIN_MS, lab.now_ms, NULL);
 	struct index_period *periods = index.periods.items;
 	for (int i = 0; i < 100 * SEEDS; i++) {
 		struct index_period *period = &periods[roll(&lab, (int)index.periods.count)];
@@ -439,7 +439,7 @@ static void test_random_damage_stays_in_bounds(UNUSED void **state)
 		*byte = intact;
 	}
 	index_done(&index);
-	past_free(past);
+	saved_history_free(saved);
 	end(&lab);
 }
 

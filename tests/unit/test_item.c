@@ -297,7 +297,7 @@ static void the_wall_and_the_page_leave_out_the_events_of_sources(void **state)
 	char *html = NULL;
 	size_t size;
 	FILE *out = open_memstream(&html, &size);
-	html_past(out, &shown.w.wc, NULL, shown.w.world.now_ms + 600000, arena);
+	html_events(out, &shown.w.wc, NULL, shown.w.world.now_ms + 600000, arena);
 	fclose(out);
 	assert_has(html, "has slipped");
 	assert_null(strstr(html, "cannot be read"));

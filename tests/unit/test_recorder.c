@@ -20,11 +20,11 @@
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "base/vec.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/recording/numbers.h"
 #include "history/recording/operations.h"
-#include "history/recording/past_files.h"
 #include "history/recording/recorder.h"
+#include "history/recording/segment_files.h"
 #include "history/recording/segments.h"
 #include "history/recording/syncer.h"
 #include "model/day.h"
@@ -79,13 +79,14 @@ static void say(struct recorder *recorder, int64_t at_ms, enum recording_form fo
 	recorder_document(recorder, after(at_ms), form, "it", text, strlen(text));
 }
 
-static void assert_document(const struct past *past, size_t index, int64_t at_ms, const char *text)
+static void assert_document(const struct saved_history *saved, size_t index, int64_t at_ms,
+			    const char *text)
 {
 	struct bytes out = { 0 };
 	struct error err;
-	assert_true(index < past->document_count);
-	assert_int_equal(past->documents[index].at_ms, BEGIN_MS + at_ms);
-	assert_true(past_read(past, index, &out, &err));
+	assert_true(index < saved->document_count);
+	assert_int_equal(saved->documents[index].at_ms, BEGIN_MS + at_ms);
+	assert_true(saved_history_read(saved, index, &out, &err));
 	assert_string_equal(out.data, text);
 	bytes_done(&out);
 }
@@ -94,10 +95,10 @@ static void read_counters(const void *dir, int64_t from_ms, int64_t to_ms,
 			  const struct numbers_taker *taker)
 {
 	struct error err;
-	struct past *past = past_open(dir, &err);
-	assert_non_null(past);
-	past_read_numbers(past, from_ms, to_ms, taker);
-	past_free(past);
+	struct saved_history *saved = saved_history_open(dir, &err);
+	assert_non_null(saved);
+	saved_history_read_numbers(saved, from_ms, to_ms, taker);
+	saved_history_free(saved);
 }
 
 #define STATUS(time, node) \
@@ -119,14 +120,14 @@ static void test_only_changed_documents_are_recorded(void **state)
 	    "Date:  Mon 08:02\nQuorate: Yes\nlink 2 0 1 0 997 2 a\n");
 	recorder_close(recorder, after(7000), "done");
 
-	struct past *past = past_open(*state, &err);
-	assert_non_null(past);
-	assert_int_equal(past->document_count, 4);
-	assert_int_equal(past->note_count, 0);
-	assert_document(past, 0, 1000, STATUS("08:00:01", "a"));
-	assert_document(past, 1, 3000, STATUS("08:00:03", "b"));
-	assert_document(past, 3, 6000, "Date:  Mon 08:02\nQuorate: Yes\nlink 2 0 1 0 997 2 a\n");
-	past_free(past);
+	struct saved_history *saved = saved_history_open(*state, &err);
+	assert_non_null(saved);
+	assert_int_equal(saved->document_count, 4);
+	assert_int_equal(saved->note_count, 0);
+	assert_document(saved, 0, 1000, STATUS("08:00:01", "a"));
+	assert_document(saved, 1, 3000, STATUS("08:00:03", "b"));
+	assert_document(saved, 3, 6000, "Date:  Mon 08:02\nQuorate: Yes\nlink 2 0 1 0 997 2 a\n");
+	saved_history_free(saved);
 }
 
 static void two_documents_of_one_millisecond_are_both_read(void **state)
@@ -137,10 +138,10 @@ static void two_documents_of_one_millisecond_are_both_read(void **state)
 	say(recorder, 1000, RECORDING_COROSYNC, "Quorate: Yes\n");
 	recorder_close(recorder, after(2000), "done");
 
-	struct past *past = past_open(*state, &err);
-	assert_non_null(past);
-	assert_document(past, 1, 1000, "Quorate: Yes\n");
-	past_free(past);
+	struct saved_history *saved = saved_history_open(*state, &err);
+	assert_non_null(saved);
+	assert_document(saved, 1, 1000, "Quorate: Yes\n");
+	saved_history_free(saved);
 }
 
 /* Each segment of a day can be read alone, and all segments together have each document once. */
@@ -155,10 +156,10 @@ static void test_days(void **state)
 		recorder_tick(recorder, after(minute * 60000));
 	}
 	recorder_close(recorder, after(3 * DAY_MS), "done");
-	struct past *past = past_open(*state, &err);
-	assert_int_equal(past->document_count, 6);
-	assert_int_equal(past->note_count, 0);
-	past_free(past);
+	struct saved_history *saved = saved_history_open(*state, &err);
+	assert_int_equal(saved->document_count, 6);
+	assert_int_equal(saved->note_count, 0);
+	saved_history_free(saved);
 
 	struct vec files = { 0 };
 	char path[256];
@@ -167,9 +168,9 @@ static void test_days(void **state)
 	snprintf(path, sizeof(path), "%s/%s", (const char *)*state,
 		 ((struct segment_file *)files.items)[1].name);
 	vec_done(&files);
-	past = past_open(path, &err);
-	assert_int_equal(past->document_count, 3);
-	past_free(past);
+	saved = saved_history_open(path, &err);
+	assert_int_equal(saved->document_count, 3);
+	saved_history_free(saved);
 }
 
 /* A recording of many days needs only a few open files at a time. */
@@ -187,13 +188,13 @@ static void test_many_segments(void **state)
 	assert_int_equal(getrlimit(RLIMIT_NOFILE, &before), 0);
 	const struct rlimit few = { 12, before.rlim_max };
 	assert_int_equal(setrlimit(RLIMIT_NOFILE, &few), 0);
-	struct past *past = past_open(*state, &err);
-	assert_non_null(past);
-	assert_int_equal(past->document_count, 89);
-	assert_document(past, 88, 88 * DAY_MS, "day 88");
-	assert_document(past, 0, 0, "day 00");
-	assert_document(past, 44, 44 * DAY_MS, "day 44");
-	past_free(past);
+	struct saved_history *saved = saved_history_open(*state, &err);
+	assert_non_null(saved);
+	assert_int_equal(saved->document_count, 89);
+	assert_document(saved, 88, 88 * DAY_MS, "day 88");
+	assert_document(saved, 0, 0, "day 00");
+	assert_document(saved, 44, 44 * DAY_MS, "day 44");
+	saved_history_free(saved);
 	assert_int_equal(setrlimit(RLIMIT_NOFILE, &before), 0);
 }
 
@@ -224,24 +225,24 @@ static void test_gap(void **state)
 	recorder = open_recorder(*state, 1 << 20, 3600000);
 	say(recorder, 3601000, RECORDING_STATUS, "two");
 	recorder_close(recorder, after(3602000), "done");
-	struct past *past = past_open(*state, &err);
-	assert_int_equal(past->note_count, 1);
+	struct saved_history *saved = saved_history_open(*state, &err);
+	assert_int_equal(saved->note_count, 1);
 	assert_string_equal(
-		past->notes[0],
+		saved->notes[0],
 		"nothing was recorded from 2026-12-20T08:00:02Z to 2026-12-20T09:00:00Z");
-	past_free(past);
+	saved_history_free(saved);
 }
 
 static void assert_only_gap(const char *dir, int64_t from_ms, int64_t to_ms)
 {
 	struct error err;
-	struct past *past = past_open(dir, &err);
-	assert_int_equal(past->silence_count, 2); /* the second one is the end */
-	assert_null(past->silences[0].source);
-	assert_int_equal(past->silences[0].from_ms, BEGIN_MS + from_ms);
-	assert_int_equal(past->silences[0].to_ms, BEGIN_MS + to_ms);
-	assert_null(past->silences[1].source);
-	past_free(past);
+	struct saved_history *saved = saved_history_open(dir, &err);
+	assert_int_equal(saved->silence_count, 2); /* the second one is the end */
+	assert_null(saved->silences[0].source);
+	assert_int_equal(saved->silences[0].from_ms, BEGIN_MS + from_ms);
+	assert_int_equal(saved->silences[0].to_ms, BEGIN_MS + to_ms);
+	assert_null(saved->silences[1].source);
+	saved_history_free(saved);
 }
 
 /* The gap lasts from the last sign of life until the new process has a document. */
@@ -295,9 +296,9 @@ static void test_recording_resumes_with_current_data(void **state)
 	assert_false(segments_is_idle(*state));
 	recorder_close(recorder, after(60000), "done");
 	assert_only_gap(*state, 20000, 23000);
-	struct past *past = past_open(*state, &err);
-	assert_document(past, past->document_count - 1, 22000, "three");
-	past_free(past);
+	struct saved_history *saved = saved_history_open(*state, &err);
+	assert_document(saved, saved->document_count - 1, 22000, "three");
+	saved_history_free(saved);
 }
 
 static void test_a_clock_that_is_set_back_in_a_gap(void **state)
@@ -312,12 +313,12 @@ static void test_a_clock_that_is_set_back_in_a_gap(void **state)
 			  RECORDING_STATUS, "it", "three", 5);
 	allow_writing(true);
 	recorder_close(recorder, (struct record_time){ BEGIN_MS - 595000, 5000 }, "done");
-	struct past *past = past_open(*state, &err);
-	assert_document(past, 0, -599000, "one");
-	assert_document(past, 1, -596000, "three");
-	assert_int_equal(past->silences[0].from_ms, BEGIN_MS - 598000);
-	assert_int_equal(past->silences[0].to_ms, BEGIN_MS - 595000);
-	past_free(past);
+	struct saved_history *saved = saved_history_open(*state, &err);
+	assert_document(saved, 0, -599000, "one");
+	assert_document(saved, 1, -596000, "three");
+	assert_int_equal(saved->silences[0].from_ms, BEGIN_MS - 598000);
+	assert_int_equal(saved->silences[0].to_ms, BEGIN_MS - 595000);
+	saved_history_free(saved);
 }
 
 static void test_one_writer(void **state)
@@ -371,10 +372,10 @@ static void test_size_is_kept(void **state)
 	recorder_close(recorder, after(200000), "done");
 	assert_true(size_of(*state, &count) <= 200000);
 	assert_true(count > 2);
-	struct past *past = past_open(*state, &err);
-	assert_true(past->document_count > 20);
-	assert_document(past, past->document_count - 1, 199000, text);
-	past_free(past);
+	struct saved_history *saved = saved_history_open(*state, &err);
+	assert_true(saved->document_count > 20);
+	assert_document(saved, saved->document_count - 1, 199000, text);
+	saved_history_free(saved);
 }
 
 /* The host boots each day, runs for 12 hours, and its clock is a year off on some days. */
@@ -414,10 +415,10 @@ static void test_a_download_begins_before_a_clock_step(void **state)
 	recorder_clock_set(recorder, (struct record_time){ BEGIN_MS + 9000 - DAY_MS, 9000 },
 			   -DAY_MS);
 	recorder_close(recorder, after(20000), "done");
-	struct past_files *files = past_files_open(*state, BEGIN_MS + 1000, NULL);
-	past_files_read(files, name, sizeof(name) - 1);
+	struct segment_files *files = segment_files_open(*state, BEGIN_MS + 1000, NULL);
+	segment_files_read(files, name, sizeof(name) - 1);
 	assert_string_equal(name, "00000001");
-	past_files_free(files);
+	segment_files_free(files);
 }
 
 static void test_removed_files_are_replaced(void **state)
@@ -434,11 +435,11 @@ static void test_removed_files_are_replaced(void **state)
 		recorder_tick(recorder, after(2000 + (int64_t)i * 1000));
 		assert_null(recorder_error(recorder));
 		assert_null(recorder_open(&second, after(0), &err));
-		struct past *past = past_open(*state, &err);
-		assert_non_null(past);
-		assert_int_equal(past->document_count, 1);
-		assert_document(past, 0, 1000, "one");
-		past_free(past);
+		struct saved_history *saved = saved_history_open(*state, &err);
+		assert_non_null(saved);
+		assert_int_equal(saved->document_count, 1);
+		assert_document(saved, 0, 1000, "one");
+		saved_history_free(saved);
 	}
 	recorder_close(recorder, after(9000), "done");
 	assert_only_gap(*state, 0, 3000);
@@ -474,11 +475,11 @@ static void test_no_room(void **state)
 	recorder_close(recorder, after(30000), "done");
 	setrlimit(RLIMIT_FSIZE, &before);
 
-	struct past *past = past_open(*state, &err);
-	assert_int_equal(past->document_count, 30);
-	assert_int_equal(past->note_count, 0);
-	assert_document(past, 29, 29000, text);
-	past_free(past);
+	struct saved_history *saved = saved_history_open(*state, &err);
+	assert_int_equal(saved->document_count, 30);
+	assert_int_equal(saved->note_count, 0);
+	assert_document(saved, 29, 29000, text);
+	saved_history_free(saved);
 }
 
 /* If nothing can be written for a while, old records stay, and no empty files pile up. */
@@ -506,10 +507,10 @@ static void test_nothing_is_written(void **state)
 	fill_noise(text, sizeof(text), 30);
 	say(recorder, 30000, RECORDING_STATUS, text);
 	recorder_close(recorder, after(31000), "done");
-	struct past *past = past_open(*state, &err);
-	assert_document(past, 0, 1000, first);
-	assert_document(past, past->document_count - 1, 30000, text);
-	past_free(past);
+	struct saved_history *saved = saved_history_open(*state, &err);
+	assert_document(saved, 0, 1000, first);
+	assert_document(saved, saved->document_count - 1, 30000, text);
+	saved_history_free(saved);
 }
 
 #define ANSWER(uptime, stot, status, changed, check) \
@@ -528,17 +529,17 @@ static void test_haproxy(void **state)
 	say(recorder, 16000, RECORDING_HAPROXY, ANSWER("7", "12", "DOWN", "1", "L4CON,,refused"));
 	say(recorder, 90000, RECORDING_HAPROXY, ANSWER("81", "12", "DOWN", "75", "L4CON,,refused"));
 	recorder_close(recorder, after(91000), "done");
-	struct past *past = past_open(*state, &err);
-	assert_int_equal(past->document_count, 2);
+	struct saved_history *saved = saved_history_open(*state, &err);
+	assert_int_equal(saved->document_count, 2);
 	struct bytes out = { 0 };
-	assert_true(past_read(past, 0, &out, &err));
+	assert_true(saved_history_read(saved, 0, &out, &err));
 	assert_non_null(strstr(out.data, "Name: HAProxy\n\n# pxname,svname,lastchg,check_status,"));
 	assert_non_null(strstr(out.data, "\nweb,n1,100,L7OK,200,\"a, b\",UP,1,"));
 	bytes_reset(&out);
-	assert_true(past_read(past, 1, &out, &err));
+	assert_true(saved_history_read(saved, 1, &out, &err));
 	assert_non_null(strstr(out.data, "\nweb,n1,1,L4CON,,refused,DOWN,1,"));
 	bytes_done(&out);
-	past_free(past);
+	saved_history_free(saved);
 }
 
 /* Sums of the numbers of some days. */
@@ -614,11 +615,11 @@ static void test_numbers(void **state)
 	assert_int_equal(some.sessions, 600);
 	assert_int_equal(some.operations, 0);
 
-	struct past *past = past_open(*state, &err);
+	struct saved_history *saved = saved_history_open(*state, &err);
 	/* One document of HAProxy and five CIBs; each further segment repeats one. */
-	assert_int_equal(past->document_count, 8);
-	assert_int_equal(past->note_count, 0);
-	past_free(past);
+	assert_int_equal(saved->document_count, 8);
+	assert_int_equal(saved->note_count, 0);
+	saved_history_free(saved);
 }
 
 /* Two HAProxys serve one backend, the second only for the first half. Before and after that, the number of sessions is
@@ -708,18 +709,18 @@ static void test_killed_a_hundred_times(void **state)
 		seed = seed * 1103515245U + 12345U;
 		last[life] = live_and_die(*state, life, (int32_t)(1 + (seed >> 16) % 60));
 	}
-	struct past *past = past_open(*state, &err);
-	assert_non_null(past);
+	struct saved_history *saved = saved_history_open(*state, &err);
+	assert_non_null(saved);
 	size_t at = 0;
 	for (int64_t life = 0; life < LIVES; life++) {
 		int64_t until_ms = BEGIN_MS + life * LIFE_MS + last[life];
-		while (at < past->document_count && past->documents[at].at_ms < until_ms)
+		while (at < saved->document_count && saved->documents[at].at_ms < until_ms)
 			at++;
 		char text[64];
 		snprintf(text, sizeof(text), "life %d, document %d", (int)life, (int)last[life]);
-		assert_document(past, at, life * LIFE_MS + last[life], text);
+		assert_document(saved, at, life * LIFE_MS + last[life], text);
 	}
-	past_free(past);
+	saved_history_free(saved);
 }
 
 int main(void)

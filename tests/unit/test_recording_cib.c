@@ -15,7 +15,7 @@
 #include "base/bytes.h"
 #include "collectors/collector.h"
 #include "engine/replay/replay_state.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/recording/cib.h"
 #include "history/recording/recorder.h"
 #include "model/cib.h"
@@ -329,9 +329,9 @@ static int drop_file(const char *path, UNUSED const struct stat *st, UNUSED int 
 }
 
 /* Whether the status at the end of a recording has its CIB. */
-static bool shows_cib(const struct past *past, bool states_only)
+static bool shows_cib(const struct saved_history *saved, bool states_only)
 {
-	struct replay_state *state = replay_state_new(past, NULL);
+	struct replay_state *state = replay_state_new(saved, NULL);
 	state->states_only = states_only;
 	replay_state_go_to(state, INT64_C(1797753700000));
 	replay_state_read(state);
@@ -343,7 +343,8 @@ static bool shows_cib(const struct past *past, bool states_only)
 	return shown;
 }
 
-/* The CIB belongs to the status of that moment. A reader of a whole past needs only the states and skips it. */
+/* The CIB belongs to the status of that moment. A reader of a whole saved history needs only the
+ * states and skips it. */
 static void test_a_moment_has_its_cib(void **state UNUSED)
 {
 	char dir[] = "/tmp/holter-test-recorded-XXXXXX";
@@ -361,19 +362,19 @@ static void test_a_moment_has_its_cib(void **state UNUSED)
 	assert_true(recorder_document(recorder, time, RECORDING_CIB, "cib", NULL, 0));
 	assert_true(recorder_document(recorder, time, RECORDING_CIB, "cib", text.data, text.len));
 	assert_false(recorder_document(recorder, time, RECORDING_CIB, "cib", text.data, text.len));
-	struct past *past = past_open(dir, &err);
-	assert_non_null(past);
-	assert_true(shows_cib(past, false));
-	assert_false(shows_cib(past, true));
-	past_free(past);
+	struct saved_history *saved = saved_history_open(dir, &err);
+	assert_non_null(saved);
+	assert_true(shows_cib(saved, false));
+	assert_false(shows_cib(saved, true));
+	saved_history_free(saved);
 	/* A CIB that could not be read hides the one before. */
 	const struct record_time later = { time.wall_ms + 5000, time.mono_ms + 5000 };
 	assert_true(recorder_document(recorder, later, RECORDING_CIB, "cib", NULL, 0));
 	assert_false(recorder_document(recorder, later, RECORDING_CIB, "cib", NULL, 0));
-	past = past_open(dir, &err);
-	assert_non_null(past);
-	assert_false(shows_cib(past, false));
-	past_free(past);
+	saved = saved_history_open(dir, &err);
+	assert_non_null(saved);
+	assert_false(shows_cib(saved, false));
+	saved_history_free(saved);
 	recorder_close(recorder, later, "done");
 	bytes_done(&status);
 	bytes_done(&text);

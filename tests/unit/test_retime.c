@@ -14,7 +14,7 @@
 #include "base/clock.h"
 #include "config/cluster.h"
 #include "engine/replay/indexer.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/index/index_transitions.h"
 #include "history/outages/availability.h"
 #include "history/recording/recorder.h"
@@ -168,12 +168,12 @@ static int64_t assert_outages_so_far(struct host *h, int64_t within_ms)
 	static const struct cluster_settings cluster = { .name = "lab" };
 	struct availability availability = { 0 };
 	struct error err;
-	struct past *past = past_open(h->directory, &err);
-	assert_non_null(past);
+	struct saved_history *saved = saved_history_open(h->directory, &err);
+	assert_non_null(saved);
 	struct recording_index index =
-		indexer_open(past, &cluster, past->from_ms, past->until_ms, NULL);
-	index_transitions_read(&index, past->from_ms, past->until_ms, &availability);
-	availability_end(&availability, past->until_ms);
+		indexer_open(saved, &cluster, saved->from_ms, saved->until_ms, NULL);
+	index_transitions_read(&index, saved->from_ms, saved->until_ms, &availability);
+	availability_end(&availability, saved->until_ms);
 	const struct availability_entity *web =
 		availability_find(&availability, AVAILABILITY_SERVICE, "web");
 	assert_non_null(web);
@@ -192,11 +192,11 @@ static int64_t assert_outages_so_far(struct host *h, int64_t within_ms)
 		found++;
 	}
 	if (within_ms == 0)
-		assert_in_range(past->from_ms, BEGIN_MS, h->true_ms);
+		assert_in_range(saved->from_ms, BEGIN_MS, h->true_ms);
 	const int64_t known_ms = web->known_ms;
 	availability_done(&availability);
 	index_done(&index);
-	past_free(past);
+	saved_history_free(saved);
 	return known_ms;
 }
 

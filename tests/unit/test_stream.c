@@ -15,8 +15,8 @@
 #include "base/clock.h"
 #include "base/files/whole_file.h"
 #include "base/vec.h"
-#include "history/recording/past_files.h"
 #include "history/recording/record.h"
+#include "history/recording/segment_files.h"
 #include "history/recording/segments.h"
 #include "history/recording/stream.h"
 #include "history/recording/tail.h"
@@ -489,12 +489,12 @@ static void test_the_past_arrives_whole(UNUSED void **state)
 	while (recorder.segment < 6)
 		go_on(&recorder);
 	assert_non_null(mkdtemp(target));
-	struct past_files *files = past_files_open(recorder.dir, 0, &err);
-	struct past_taker *taker = past_taker_new(target);
-	while ((len = past_files_read(files, piece, 1 + next_random(&seed) % sizeof(piece))) > 0)
-		assert_true(past_taker_feed(taker, piece, len, &err));
-	past_files_free(files);
-	assert_true(past_taker_end(taker));
+	struct segment_files *files = segment_files_open(recorder.dir, 0, &err);
+	struct segment_receiver *taker = segment_receiver_new(target);
+	while ((len = segment_files_read(files, piece, 1 + next_random(&seed) % sizeof(piece))) > 0)
+		assert_true(segment_receiver_feed(taker, piece, len, &err));
+	segment_files_free(files);
+	assert_true(segment_receiver_end(taker));
 	count_files(target, &count);
 	assert_int_equal(count, 6);
 	for (unsigned i = 1; i <= 6; i++) {
@@ -534,10 +534,10 @@ static void test_hostile_files_are_refused(UNUSED void **state)
 	assert_non_null(mkdtemp(target));
 	for (size_t i = 0; i < ARRAY_SIZE(lines); i++) {
 		struct error err = { "" };
-		struct past_taker *taker = past_taker_new(target);
-		assert_false(past_taker_feed(taker, lines[i], strlen(lines[i]), &err));
+		struct segment_receiver *taker = segment_receiver_new(target);
+		assert_false(segment_receiver_feed(taker, lines[i], strlen(lines[i]), &err));
 		assert_string_not_equal(err.text, "");
-		past_taker_end(taker);
+		segment_receiver_end(taker);
 	}
 	/* Nothing was written into the directory. */
 	assert_int_equal(rmdir(target), 0);

@@ -726,8 +726,8 @@ static void nothing_is_green_below_a_problem(void **state)
 	built_done(&built);
 }
 
-/* Draws the incidents of a past that became critical one, two and three hours ago, and had an outage `outage_ms` ago. `step` NULL: no
- * number of presses leads there. */
+/* Draws the incidents of a replay that became critical one, two and three hours ago, and had an
+ * outage `outage_ms` ago. `step` NULL: no number of presses leads there. */
 static void assert_step_to_outage(struct shown *f, int64_t outage_ms, const char *step)
 {
 	const int64_t hour_ms = 3600000;
@@ -778,7 +778,7 @@ static void the_past_counts_the_presses_that_lead_to_its_outage(void **state)
 	assert_step_to_outage(*state, 8000000, NULL);
 }
 
-/* What people missed stands at the end of an event, and is what somebody looks for in a past. */
+/* What people missed stands at the end of an event, and is what somebody looks for in a replay. */
 static void what_went_wrong_before_is_not_cut(void **state)
 {
 	struct shown *f = *state;

@@ -16,7 +16,7 @@
 #include "base/mem.h"
 #include "config/cluster.h"
 #include "engine/replay/uptime_scan.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/recording/recorder.h"
 #include "history/timeline/timeline.h"
 #include "report/availability/uptime_report.h"
@@ -155,16 +155,16 @@ static void scan(const struct bench *bench, int64_t from, int64_t to,
 	static const struct cluster_settings cluster = { .name = "lab" };
 	struct error err;
 	int64_t from_ms = BEGIN_MS + from * SECOND;
-	struct past *past = past_open(bench->dir, &err);
-	assert_non_null(past);
+	struct saved_history *saved = saved_history_open(bench->dir, &err);
+	assert_non_null(saved);
 	*availability = (struct availability){ 0 };
 	const struct timeline_span span = { from_ms, BEGIN_MS + to * SECOND };
 	struct uptime_scan *beside =
-		uptime_scan_begin(past, &cluster, span.since_ms, span.until_ms, availability);
+		uptime_scan_begin(saved, &cluster, span.since_ms, span.until_ms, availability);
 	const struct state_watcher watcher = uptime_scan_watcher(beside);
-	timeline_free(timeline_make(past, &span, NULL, &watcher));
+	timeline_free(timeline_make(saved, &span, NULL, &watcher));
 	uptime_scan_end(beside, span.until_ms);
-	past_free(past);
+	saved_history_free(saved);
 }
 
 static void assert_interruption(const struct availability_entity *entity, size_t index,
@@ -427,10 +427,10 @@ static void test_an_outage_may_last_until_the_end(void **state)
 	say_status(bench, 1, &(struct status){ .vip_on = "node2" });
 	say_status(bench, 100, &(struct status){ .node2 = LOST });
 	end(bench, 1000);
-	struct past *past = past_open(bench->dir, &err);
-	assert_int_equal(past->from_ms, BEGIN_MS + SECOND);
-	assert_int_equal(past->until_ms, BEGIN_MS + 1000 * SECOND);
-	past_free(past);
+	struct saved_history *saved = saved_history_open(bench->dir, &err);
+	assert_int_equal(saved->from_ms, BEGIN_MS + SECOND);
+	assert_int_equal(saved->until_ms, BEGIN_MS + 1000 * SECOND);
+	saved_history_free(saved);
 	scan(bench, 1, 1000, &availability);
 	const struct availability_entity *vip =
 		availability_find(&availability, AVAILABILITY_RESOURCE, "vip");

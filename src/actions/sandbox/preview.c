@@ -12,7 +12,7 @@
 #include "actions/interruption/transition.h"
 #include "actions/sandbox/alternatives.h"
 #include "actions/sandbox/baseline.h"
-#include "actions/sandbox/durations_from_past.h"
+#include "actions/sandbox/durations_from_history.h"
 #include "actions/sandbox/log_durations.h"
 #include "actions/sandbox/placement.h"
 #include "actions/sandbox/sandbox.h"

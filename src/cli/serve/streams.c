@@ -19,8 +19,8 @@
 #include "engine/fleet.h"
 #include "engine/stored/recordings.h"
 #include "engine/stored/site.h"
-#include "history/recording/past_files.h"
 #include "history/recording/record.h"
+#include "history/recording/segment_files.h"
 #include "history/recording/tail.h"
 
 #define RECORDING "/recording/"
@@ -53,7 +53,7 @@ struct listener {
 	LIST_ENTRY(listener) entry;
 	struct recording *recording; /* for records and files; or NULL */
 	struct tail_reader *reader;
-	struct past_files *past; /* files since a given time */
+	struct segment_files *segments; /* files since a given time */
 	struct counters_reader *counters;
 	int64_t sent_ms; /* when it was last sent something; monotonic */
 };
@@ -204,8 +204,8 @@ static struct listener *streams_open_recording(struct streams *streams,
 				  "no readable recording of %.100s (systemctl start holter-record)",
 				  cluster);
 	if (num_i64(query->since, 0, CLOCK_END_MS, &since_ms)) {
-		listener.past = past_files_open(listener.recording->dir, since_ms, why);
-		if (listener.past == NULL)
+		listener.segments = segment_files_open(listener.recording->dir, since_ms, why);
+		if (listener.segments == NULL)
 			return NULL;
 	} else {
 		/* "SEGMENT-RECORD"; any other text stands for the beginning. */
@@ -234,8 +234,8 @@ static size_t streams_read_stream(void *stream, char *out, size_t len)
 {
 	struct listener *listener = stream;
 	size_t n;
-	if (listener->past != NULL) {
-		n = past_files_read(listener->past, out, len);
+	if (listener->segments != NULL) {
+		n = segment_files_read(listener->segments, out, len);
 		return n == 0 ? SERVER_STREAM_ENDS : n;
 	}
 	n = listener->counters != NULL ? counters_reader_read(listener->counters, out, len)
@@ -253,7 +253,7 @@ static void streams_close_stream(void *stream)
 		listener->recording->readers--;
 	counters_reader_free(listener->counters);
 	tail_reader_free(listener->reader);
-	past_files_free(listener->past);
+	segment_files_free(listener->segments);
 	free(listener);
 }
 

@@ -13,7 +13,7 @@
 #include "base/program.h"
 #include "config/cluster.h"
 #include "engine/replay/uptime_scan.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/index/index_counters.h"
 #include "history/index/index_events.h"
 #include "history/index/index_file.h"
@@ -28,7 +28,7 @@
 #define LEAD_MS (2 * CLOCK_MINUTE_MS)
 
 struct indexer {
-	const struct past *past;
+	const struct saved_history *saved;
 	struct cluster_settings cluster;
 	struct index_files files; /* without a directory, nothing is stored */
 	struct assumed_zone assumed;
@@ -75,13 +75,13 @@ static uint32_t indexer_hash_settings(const struct cluster_settings *cluster)
 }
 
 /* A recording of less than a period is not worth a file. */
-static struct index_files indexer_find_files(const struct past *past,
+static struct index_files indexer_find_files(const struct saved_history *saved,
 					     const struct cluster_settings *cluster)
 {
 	const char *program = program_self();
-	if (program == NULL || past->until_ms - past->from_ms < SEGMENTS_PERIOD_MS)
+	if (program == NULL || saved->until_ms - saved->from_ms < SEGMENTS_PERIOD_MS)
 		return (struct index_files){ .dir = NULL };
-	return (struct index_files){ past->dir, indexer_hash_settings(cluster),
+	return (struct index_files){ saved->dir, indexer_hash_settings(cluster),
 				     whole_file_stamp(program) };
 }
 
@@ -101,10 +101,10 @@ static void indexer_seek(struct indexer *x, int64_t at_ms)
 	const int64_t since_ms = MAX(at_ms - LEAD_MS, 0);
 	timeline_maker_free(x->maker);
 	uptime_scan_free(x->scan);
-	x->scan = uptime_scan_begin_index(x->past, &x->cluster, since_ms, &x->transitions);
-	x->failed_reads = past_count_failed_reads(x->past);
+	x->scan = uptime_scan_begin_index(x->saved, &x->cluster, since_ms, &x->transitions);
+	x->failed_reads = saved_history_count_failed_reads(x->saved);
 	x->watcher = uptime_scan_watcher(x->scan);
-	x->maker = timeline_maker_new(x->past, since_ms, &x->watcher);
+	x->maker = timeline_maker_new(x->saved, since_ms, &x->watcher);
 	timeline_maker_read(x->maker, at_ms);
 	struct bytes lead = index_transitions_end(&x->transitions);
 	bytes_done(&lead);
@@ -114,7 +114,7 @@ static void indexer_seek(struct indexer *x, int64_t at_ms)
  * be restored from a backup, which changes no checksum. */
 static bool indexer_has_damage(const struct indexer *x)
 {
-	return past_count_failed_reads(x->past) != x->failed_reads;
+	return saved_history_count_failed_reads(x->saved) != x->failed_reads;
 }
 
 static void indexer_build(struct indexer *x, struct index_period *period)
@@ -127,8 +127,8 @@ static void indexer_build(struct indexer *x, struct index_period *period)
 	period->parts[INDEX_TRANSITIONS] = index_transitions_end(&x->transitions);
 	period->parts[INDEX_EVENTS] = index_events_write(said, mark, unreadable, period);
 	period->parts[INDEX_COUNTERS] =
-		index_counters_write(x->past, period, uptime_scan_cluster(x->scan));
-	period->parts[INDEX_INCIDENTS] = index_incidents_write(x->past, period);
+		index_counters_write(x->saved, period, uptime_scan_cluster(x->scan));
+	period->parts[INDEX_INCIDENTS] = index_incidents_write(x->saved, period);
 	if (said->assumed.is_used)
 		bytes_append_string(&period->parts[INDEX_ZONE], said->assumed.zone->name);
 	if (x->files.dir == NULL || indexer_has_damage(x))
@@ -139,14 +139,15 @@ static void indexer_build(struct indexer *x, struct index_period *period)
 	x->files.dir = NULL;
 }
 
-struct recording_index indexer_open(const struct past *past, const struct cluster_settings *cluster,
-				    int64_t from_ms, int64_t to_ms, indexer_progress_fn *progress)
+struct recording_index indexer_open(const struct saved_history *saved,
+				    const struct cluster_settings *cluster, int64_t from_ms,
+				    int64_t to_ms, indexer_progress_fn *progress)
 {
-	struct recording_index index = index_plan(past, from_ms, to_ms);
+	struct recording_index index = index_plan(saved, from_ms, to_ms);
 	struct arena *arena = arena_new();
-	struct indexer x = { .past = past,
+	struct indexer x = { .saved = saved,
 			     .cluster = *cluster,
-			     .files = indexer_find_files(past, cluster),
+			     .files = indexer_find_files(saved, cluster),
 			     .assumed = time_zones_assume(cluster->zone, arena) };
 	/* The index has the cluster's own name, so that it also serves a report on its path. */
 	x.cluster.name = NULL;

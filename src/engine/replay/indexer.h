@@ -14,5 +14,6 @@ typedef void indexer_progress_fn(size_t done, size_t all);
 
 /* New periods are also stored, if the recording is writable. `progress` may be NULL. The caller
  * calls index_done(). */
-struct recording_index indexer_open(const struct past *past, const struct cluster_settings *cluster,
-				    int64_t from_ms, int64_t to_ms, indexer_progress_fn *progress);
+struct recording_index indexer_open(const struct saved_history *saved,
+				    const struct cluster_settings *cluster, int64_t from_ms,
+				    int64_t to_ms, indexer_progress_fn *progress);

@@ -11,7 +11,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/vec.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/timeline/log_clock.h"
 #include "history/timeline/log_line.h"
 #include "history/timeline/sorted.h"
@@ -53,20 +53,20 @@ static void replay_logs_add_lines(struct replay_logs *logs, size_t begin, int64_
 	log_clock_done(&clock);
 }
 
-static void replay_logs_add(struct replay_logs *logs, const struct past *past, size_t index,
-			    struct vec *notes)
+static void replay_logs_add(struct replay_logs *logs, const struct saved_history *saved,
+			    size_t index, struct vec *notes)
 {
 	struct error err;
 	struct bytes text = { 0 };
 	size_t begin = logs->text.len;
-	if (!past_read(past, index, &text, &err))
+	if (!saved_history_read(saved, index, &text, &err))
 		VEC_PUSH(notes, struct error, err);
 	if (text.len > 0) {
 		bytes_append(&logs->text, text.data, text.len);
 		if (text.data[text.len - 1] != '\n')
 			bytes_append(&logs->text, "\n", 1);
 		/* The time of the file, with a day's margin because its zone is unknown. */
-		replay_logs_add_lines(logs, begin, past->documents[index].at_ms + CLOCK_DAY_MS);
+		replay_logs_add_lines(logs, begin, saved->documents[index].at_ms + CLOCK_DAY_MS);
 	}
 	bytes_done(&text);
 }
@@ -91,17 +91,17 @@ void replay_logs_free(struct replay_logs *logs)
 	free(logs);
 }
 
-struct replay_logs *replay_logs_new(const struct past *past, const struct zone *zone,
+struct replay_logs *replay_logs_new(const struct saved_history *saved, const struct zone *zone,
 				    struct vec *notes)
 {
 	struct replay_logs *logs = xcalloc(1, sizeof(*logs));
 	/* The journal comes first, since it mostly names its zone. */
-	static const enum past_form forms[] = { PAST_JOURNAL, PAST_LOG, PAST_COROSYNC_LOG };
+	static const enum saved_form forms[] = { SAVED_JOURNAL, SAVED_LOG, SAVED_COROSYNC_LOG };
 	logs->assumed = time_zones_assume(zone, arena_new());
 	for (size_t k = 0; k < ARRAY_SIZE(forms); k++) {
-		for (size_t i = 0; i < past->document_count; i++) {
-			if (past->documents[i].form == forms[k])
-				replay_logs_add(logs, past, i, notes);
+		for (size_t i = 0; i < saved->document_count; i++) {
+			if (saved->documents[i].form == forms[k])
+				replay_logs_add(logs, saved, i, notes);
 		}
 	}
 	if (logs->lines.count == 0) {

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The lines of all logs of a past, sorted by time, to find those that were written until a moment. */
+/* The lines of all logs of a saved history, sorted by time, to find those that were written until a
+ * moment. */
 
 #pragma once
 
@@ -9,14 +10,14 @@
 #include <stdint.h>
 
 struct bytes;
-struct past;
+struct saved_history;
 struct replay_logs;
 struct vec;
 struct zone;
 
 /* Reads the logs; NULL if there are none. `zone` is assumed if they show none; NULL: the user's.
  * `notes` (struct error) gets that assumption, and each log that is read only up to its damage. */
-struct replay_logs *replay_logs_new(const struct past *past, const struct zone *zone,
+struct replay_logs *replay_logs_new(const struct saved_history *saved, const struct zone *zone,
 				    struct vec *notes);
 void replay_logs_free(struct replay_logs *logs); /* or NULL */
 

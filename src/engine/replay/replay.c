@@ -38,7 +38,7 @@
 #define LOGS_SIZE   ((size_t)4194304)
 
 struct replay {
-	const struct past *past;
+	const struct saved_history *saved;
 	const struct cluster_settings *like;
 	struct simulation simulation;
 	int64_t at_ms;
@@ -52,7 +52,7 @@ struct replay {
 	struct cluster_settings cluster;
 
 	struct scan *scan;
-	struct work *work; /* NULL: the whole past was scanned */
+	struct work *work; /* NULL: the whole saved history was scanned */
 	void (*news)(void *user);
 	void *news_user;
 
@@ -91,16 +91,16 @@ static const char *replay_write_document(struct replay *replay, size_t document,
 					 const char *name, struct error *err)
 {
 	struct bytes text = { 0 };
-	bool ages = replay->past->documents[document].form == PAST_HAPROXY;
-	bool ok = ages ? past_read_later(replay->past, document, so_ms, &text, err)
-		       : past_read_packed(replay->past, document, &text, err);
+	bool ages = replay->saved->documents[document].form == SAVED_HAPROXY;
+	bool ok = ages ? saved_history_read_later(replay->saved, document, so_ms, &text, err)
+		       : saved_history_read_packed(replay->saved, document, &text, err);
 	if (ok && text.len > 3 && memcmp(text.data, "BZh", 3) == 0) {
 		name = arena_printf(replay->arena, "%s.bz2", name);
 	} else if (ok && text.len > 0 && unpack_detect(text.data, text.len) != NULL) {
 		bytes_reset(&text);
-		ok = past_read(replay->past, document, &text, err);
+		ok = saved_history_read(replay->saved, document, &text, err);
 	}
-	if (ok && replay->past->documents[document].form == PAST_CONFIGURATION)
+	if (ok && replay->saved->documents[document].form == SAVED_CONFIGURATION)
 		replay_set_clock(&text, replay->at_ms);
 	ok = ok && folder_write(replay->dir, name, text_or(text.data, ""), text.len, err);
 	bytes_done(&text);
@@ -123,7 +123,7 @@ static struct source replay_make_source(struct replay *replay, size_t index)
 	const char *name = arena_printf(replay->arena, "source-%zu", index);
 	source.made_ms = replay_state_confirmed_ms(replay->replay_state, from);
 	source.target = replay_write_document(replay, from->document, source.made_ms, name, &err);
-	source.spec = replay->past->documents[from->document].source;
+	source.spec = replay->saved->documents[from->document].source;
 	source.silent = replay_state_why_silent(replay->replay_state, from);
 	if (source.target == NULL) {
 		source.kind = SOURCE_OFF;
@@ -215,7 +215,7 @@ static void replay_make_cluster(struct replay *replay)
 	clock_stand(replay->at_ms);
 }
 
-/* Scans the past in slices between keys. */
+/* Scans the saved history in slices between keys. */
 static void replay_scan_more(void *user, int64_t budget_us)
 {
 	struct replay *replay = user;
@@ -282,7 +282,8 @@ static void replay_stop(void *user)
 	clock_stand(CLOCK_UNKNOWN);
 }
 
-/* The change before or after this moment. Where the past was not scanned yet, each document counts as one. CLOCK_UNKNOWN: there is none. */
+/* The change before or after this moment. Where the saved history was not scanned yet, each
+ * document counts as one. CLOCK_UNKNOWN: there is none. */
 static int64_t replay_next_change(const struct replay *replay, bool before)
 {
 	size_t count;
@@ -299,9 +300,9 @@ static int64_t replay_next_change(const struct replay *replay, bool before)
 	if (replay->work == NULL)
 		return found_ms;
 	int64_t seen_ms = count == 0 ? CLOCK_UNKNOWN : moments[count - 1].at_ms;
-	for (size_t i = 0; i < replay->past->document_count; i++) {
-		const struct past_document *document = &replay->past->documents[i];
-		if (document->at_ms <= seen_ms || !past_is_state(document))
+	for (size_t i = 0; i < replay->saved->document_count; i++) {
+		const struct saved_document *document = &replay->saved->documents[i];
+		if (document->at_ms <= seen_ms || !saved_history_is_state(document))
 			continue;
 		if (!before && document->at_ms > replay->at_ms)
 			return document->at_ms;
@@ -399,7 +400,7 @@ static struct history *replay_history(void *user)
 {
 	struct replay *replay = user;
 	struct scan *scan =
-		scan_new(replay->past, replay->like, replay->at_ms - BEFORE_MS, replay->at_ms + 1);
+		scan_new(replay->saved, replay->like, replay->at_ms - BEFORE_MS, replay->at_ms + 1);
 	if (scan_step(scan, BEFORE_BUDGET_US)) {
 		scan_skip_to(scan, replay->at_ms - SCAN_SETTLE_MS);
 		const int64_t end_us = clock_cpu_us() + LAST_BUDGET_US;
@@ -411,20 +412,21 @@ static struct history *replay_history(void *user)
 	enum severity verdict;
 	if (replay_state_read_diagnosis(replay->replay_state, &known->diagnosis, &verdict)) {
 		known->diagnosis_shift_ms =
-			replay->past->documents[replay->replay_state->diagnosis].moved_ms;
+			replay->saved->documents[replay->replay_state->diagnosis].moved_ms;
 		return known;
 	}
 	struct loss_search search = { known, replay->at_ms };
 	const struct numbers_taker taker = { .failed = replay_note_loss, .user = &search };
-	past_read_numbers(replay->past, replay->at_ms, replay->at_ms + RECORDED_MS, &taker);
+	saved_history_read_numbers(replay->saved, replay->at_ms, replay->at_ms + RECORDED_MS,
+				   &taker);
 	return known;
 }
 
 /* "not recorded from … to …" if the moment is in such a gap; else NULL. */
 static const char *replay_gap_words(struct replay *replay)
 {
-	for (size_t i = 0; i < replay->past->silence_count; i++) {
-		const struct past_silence *gap = &replay->past->silences[i];
+	for (size_t i = 0; i < replay->saved->silence_count; i++) {
+		const struct saved_silence *gap = &replay->saved->silences[i];
 		if (gap->source != NULL || gap->to_ms == INT64_MAX ||
 		    replay->at_ms <= gap->from_ms || replay->at_ms >= gap->to_ms)
 			continue;
@@ -473,10 +475,10 @@ static const struct world_past *replay_world(void *user, const struct events **e
 static const char *replay_recording(void *user)
 {
 	const struct replay *replay = user;
-	return replay->past->watched ? replay->path : NULL;
+	return replay->saved->watched ? replay->path : NULL;
 }
 
-struct replay *replay_new(const struct past *past, const struct cluster_settings *like,
+struct replay *replay_new(const struct saved_history *saved, const struct cluster_settings *like,
 			  bool has_live)
 {
 	static const struct simulation_past calls = { .go = replay_go,
@@ -485,24 +487,24 @@ struct replay *replay_new(const struct past *past, const struct cluster_settings
 						      .recording = replay_recording };
 	struct replay *replay = xcalloc(1, sizeof(*replay));
 	*replay = (struct replay){
-		.past = past,
+		.saved = saved,
 		.like = like,
 		.simulation = { .start = replay_start,
 				.cluster = replay_cluster,
 				.stop = replay_stop,
 				.past = &calls,
 				.user = replay },
-		.replay_state = replay_state_new(past, like->zone),
-		.scan = scan_new(past, like, INT64_MIN, INT64_MAX),
+		.replay_state = replay_state_new(saved, like->zone),
+		.scan = scan_new(saved, like, INT64_MIN, INT64_MAX),
 	};
-	replay->logs = replay_logs_new(past, like->zone, &replay->notes);
+	replay->logs = replay_logs_new(saved, like->zone, &replay->notes);
 	/* The last state holds for a while if a log continues. */
 	int64_t logged_ms =
 		replay->logs == NULL ? CLOCK_UNKNOWN : replay_logs_last_ms(replay->logs);
-	bool goes_on = past->until_ms != CLOCK_UNKNOWN && logged_ms > past->until_ms &&
-		       logged_ms <= past->until_ms + PAST_HOLDS_MS;
-	replay->at_ms = goes_on ? logged_ms : past->until_ms;
-	replay->world = (struct world_past){ .from_ms = past->from_ms,
+	bool goes_on = saved->until_ms != CLOCK_UNKNOWN && logged_ms > saved->until_ms &&
+		       logged_ms <= saved->until_ms + SAVED_STATE_HOLDS_MS;
+	replay->at_ms = goes_on ? logged_ms : saved->until_ms;
+	replay->world = (struct world_past){ .from_ms = saved->from_ms,
 					     .to_ms = replay->at_ms,
 					     .has_live = has_live };
 	return replay;

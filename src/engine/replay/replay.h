@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Shows a past in the console, as a simulation (engine/simulation.h): the documents of one moment
- * are in a private directory, where the ordinary collectors read them, and the clock stands still
- * at that moment. Meanwhile the whole past is scanned. */
+/* Shows a saved history in the console, as a simulation (engine/simulation.h): the documents of one
+ * moment are in a private directory, where the ordinary collectors read them, and the clock stands
+ * still at that moment. Meanwhile the whole saved history is scanned. */
 
 #pragma once
 
@@ -11,14 +11,15 @@
 #include <stdint.h>
 
 #include "engine/simulation.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 
 struct cluster_settings;
 struct replay;
 
-/* Shows the end of the past first. `like` has the known facts about the cluster besides its sources: its zone, aliases
- * and applications. All are borrowed. `has_live`: the user can return to a live console. */
-struct replay *replay_new(const struct past *past, const struct cluster_settings *like,
+/* Shows the end of the saved history first. `like` has the known facts about the cluster besides
+ * its sources: its zone, aliases and applications. All are borrowed. `has_live`: the user can
+ * return to a live console. */
+struct replay *replay_new(const struct saved_history *saved, const struct cluster_settings *like,
 			  bool has_live);
 void replay_free(struct replay *replay); /* or NULL */
 

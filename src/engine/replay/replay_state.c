@@ -20,12 +20,13 @@
 #include "collectors/collector.h"
 #include "collectors/document.h"
 #include "diagnosis/recorded/diagnosis.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/timeline/state_read.h"
 #include "model/pacemaker.h"
 
-/* The texts of a past's documents, unpacked in pieces, because a large one takes longer than a key may wait. The last ones are kept,
- * because each scheduler input is needed more than once. */
+/* The texts of a saved history's documents, unpacked in pieces, because a large one takes longer
+ * than a key may wait. The last ones are kept, because each scheduler input is needed more than
+ * once. */
 
 enum texts_state {
 	TEXTS_MORE = 0, /* call again */
@@ -49,7 +50,7 @@ struct text {
 };
 
 struct texts {
-	const struct past *past;
+	const struct saved_history *saved;
 	struct text kept[KEPT];
 	uint64_t uses;
 };
@@ -118,16 +119,16 @@ static enum texts_state replay_state_text_settle(struct texts *texts, size_t ind
 {
 	const struct bytes *before;
 	const struct bytes *after;
-	size_t first = past_neighbour(texts->past, index, -1);
+	size_t first = saved_history_neighbour(texts->saved, index, -1);
 	enum texts_state state = replay_state_texts_get(texts, first, &before, err);
 	if (state == TEXTS_READY)
-		state = replay_state_texts_get(texts, past_neighbour(texts->past, index, 1), &after,
-					       err);
+		state = replay_state_texts_get(
+			texts, saved_history_neighbour(texts->saved, index, 1), &after, err);
 	if (state != TEXTS_READY)
 		return state;
 	struct text *text = replay_state_text_find(texts, index);
 	replay_state_text_assign(texts, text, index);
-	past_write_settled(texts->past, index, before, after, &text->text);
+	saved_history_write_settled(texts->saved, index, before, after, &text->text);
 	*out = &text->text;
 	return TEXTS_READY;
 }
@@ -138,13 +139,13 @@ static enum texts_state replay_state_texts_get(struct texts *texts, size_t index
 {
 	struct text *text = replay_state_text_find(texts, index);
 	bool new = text->document != index;
-	if (new && texts->past->documents[index].settled_ms != 0)
+	if (new && texts->saved->documents[index].settled_ms != 0)
 		return replay_state_text_settle(texts, index, out, err);
 	if (new) {
 		replay_state_text_assign(texts, text, index);
-		if (past_read_packed(texts->past, index, &text->packed, &text->error)) {
+		if (saved_history_read_packed(texts->saved, index, &text->packed, &text->error)) {
 			text->error.text[0] = '\0';
-			text->decode = decode_new(PAST_DOCUMENT_MAX, replay_state_text_append,
+			text->decode = decode_new(SAVED_DOCUMENT_MAX, replay_state_text_append,
 						  &text->text);
 		}
 	}
@@ -160,24 +161,24 @@ static enum texts_state replay_state_texts_get(struct texts *texts, size_t index
 }
 
 /* The source that a form of document belongs to; SECTION_KIND_COUNT: it is no state. */
-static enum section_kind replay_state_section(enum past_form form)
+static enum section_kind replay_state_section(enum saved_form form)
 {
 	switch (form) {
-	case PAST_STATUS:
-	case PAST_CIB: return SECTION_PACEMAKER;
-	case PAST_COROSYNC: return SECTION_COROSYNC;
-	case PAST_HAPROXY: return SECTION_HAPROXY;
+	case SAVED_STATUS:
+	case SAVED_CIB: return SECTION_PACEMAKER;
+	case SAVED_COROSYNC: return SECTION_COROSYNC;
+	case SAVED_HAPROXY: return SECTION_HAPROXY;
 	default: return SECTION_KIND_COUNT;
 	}
 }
 
-bool replay_state_uses_document(const struct past_document *document)
+bool replay_state_uses_document(const struct saved_document *document)
 {
-	return document->form == PAST_CONFIGURATION || past_is_state(document);
+	return document->form == SAVED_CONFIGURATION || saved_history_is_state(document);
 }
 
 /* Names the HAProxy of a document: each node can have its own. */
-static const char *replay_state_instance(const struct past_document *document)
+static const char *replay_state_instance(const struct saved_document *document)
 {
 	static const char prefix[] = "haproxy:";
 	if (document->node == NULL && text_has_prefix(document->source, prefix))
@@ -186,7 +187,7 @@ static const char *replay_state_instance(const struct past_document *document)
 }
 
 static struct replay_state_source *replay_state_find_source(const struct replay_state *state,
-							    const struct past_document *document)
+							    const struct saved_document *document)
 {
 	enum section_kind section = replay_state_section(document->form);
 	for (size_t i = 0; i < state->source_count; i++) {
@@ -200,10 +201,11 @@ static struct replay_state_source *replay_state_find_source(const struct replay_
 }
 
 /* Why a source has no data at a moment. */
-static const char *replay_state_silence_reason(const struct past *past, enum section_kind section)
+static const char *replay_state_silence_reason(const struct saved_history *saved,
+					       enum section_kind section)
 {
-	for (size_t i = 0; i < past->document_count; i++) {
-		if (replay_state_section(past->documents[i].form) == section)
+	for (size_t i = 0; i < saved->document_count; i++) {
+		if (replay_state_section(saved->documents[i].form) == section)
 			return REPLAY_STATE_SILENT;
 	}
 	return REPLAY_STATE_NO_DATA;
@@ -224,7 +226,7 @@ static void replay_state_add(struct replay_state *state, size_t *cap, enum secti
 			    .instance = instance,
 			    .spec = "off",
 			    .zone = zone,
-			    .off_reason = replay_state_silence_reason(state->past, section) },
+			    .off_reason = replay_state_silence_reason(state->saved, section) },
 		.document = REPLAY_STATE_NONE,
 		.cib = REPLAY_STATE_NONE,
 		.read = REPLAY_STATE_NONE,
@@ -263,7 +265,7 @@ struct replay_state_reading {
 #define ZONE_TRIES 8
 
 /* The time that a status gives itself, as if it were UTC; or CLOCK_UNKNOWN. */
-static int64_t replay_state_read_zoneless_time(const struct past *past, size_t index)
+static int64_t replay_state_read_zoneless_time(const struct saved_history *saved, size_t index)
 {
 	const struct source source = {
 		.kind = SOURCE_FILE, .section = SECTION_PACEMAKER, .name = "pacemaker", .spec = ""
@@ -272,7 +274,7 @@ static int64_t replay_state_read_zoneless_time(const struct past *past, size_t i
 	struct error ignored;
 	struct section *section = NULL;
 	int64_t ms = CLOCK_UNKNOWN;
-	if (past_read(past, index, &text, &ignored) && text.len > 0)
+	if (saved_history_read(saved, index, &text, &ignored) && text.len > 0)
 		section = collector_parse(collector_for(SECTION_PACEMAKER), &source, text.data,
 					  text.len, NULL, &ignored);
 	if (section != NULL)
@@ -282,28 +284,29 @@ static int64_t replay_state_read_zoneless_time(const struct past *past, size_t i
 	return ms;
 }
 
-const struct zone *replay_state_find_zone(const struct past *past, const struct zone *configured)
+const struct zone *replay_state_find_zone(const struct saved_history *saved,
+					  const struct zone *configured)
 {
-	if (!past->watched || configured == NULL)
+	if (!saved->watched || configured == NULL)
 		return configured;
-	for (size_t i = 0, tries = 0; i < past->document_count && tries < ZONE_TRIES; i++) {
-		if (past->documents[i].form != PAST_STATUS)
+	for (size_t i = 0, tries = 0; i < saved->document_count && tries < ZONE_TRIES; i++) {
+		if (saved->documents[i].form != SAVED_STATUS)
 			continue;
-		const int64_t ms = replay_state_read_zoneless_time(past, i);
+		const int64_t ms = replay_state_read_zoneless_time(saved, i);
 		if (ms != CLOCK_UNKNOWN)
-			return state_read_is_utc(ms, past->documents[i].at_ms) ? &zone_utc
-									       : configured;
+			return state_read_is_utc(ms, saved->documents[i].at_ms) ? &zone_utc
+										: configured;
 		tries++;
 	}
 	return configured;
 }
 
-struct replay_state *replay_state_new(const struct past *past, const struct zone *zone)
+struct replay_state *replay_state_new(const struct saved_history *saved, const struct zone *zone)
 {
 	struct replay_state *state = xcalloc(1, sizeof(*state));
 	size_t cap = 0;
-	state->past = past;
-	state->silences = past_silences_new(past);
+	state->saved = saved;
+	state->silences = saved_history_silences_new(saved);
 	state->arena = arena_new();
 	state->cib_read = REPLAY_STATE_NONE;
 	state->diagnosis = REPLAY_STATE_NONE;
@@ -314,15 +317,15 @@ struct replay_state *replay_state_new(const struct past *past, const struct zone
 		.given = REPLAY_STATE_NONE,
 	};
 	state->reading = xcalloc(1, sizeof(*state->reading));
-	state->reading->texts.past = past;
+	state->reading->texts.saved = saved;
 	for (size_t i = 0; i < KEPT; i++)
 		state->reading->texts.kept[i].document = SIZE_MAX;
 	state->at_ms = CLOCK_UNKNOWN;
-	replay_state_add(state, &cap, SECTION_PACEMAKER, NULL, replay_state_find_zone(past, zone));
+	replay_state_add(state, &cap, SECTION_PACEMAKER, NULL, replay_state_find_zone(saved, zone));
 	replay_state_add(state, &cap, SECTION_COROSYNC, NULL, zone);
-	for (size_t i = 0; i < past->document_count; i++) {
-		const struct past_document *document = &past->documents[i];
-		if (!past_is_state(document))
+	for (size_t i = 0; i < saved->document_count; i++) {
+		const struct saved_document *document = &saved->documents[i];
+		if (!saved_history_is_state(document))
 			continue;
 		struct replay_state_source *from = replay_state_find_source(state, document);
 		if (from == NULL) {
@@ -353,7 +356,7 @@ void replay_state_free(struct replay_state *state)
 	for (size_t i = 0; i < KEPT; i++)
 		replay_state_text_drop(&state->reading->texts.kept[i]);
 	free(state->reading);
-	past_silences_free(state->silences);
+	saved_history_silences_free(state->silences);
 	arena_free(state->arena);
 	free(state);
 }
@@ -361,24 +364,24 @@ void replay_state_free(struct replay_state *state)
 /* Makes a document the last one of its source. */
 static void replay_state_add_document(struct replay_state *state, size_t index)
 {
-	const struct past_document *document = &state->past->documents[index];
+	const struct saved_document *document = &state->saved->documents[index];
 	struct replay_state_source *from =
-		past_is_state(document) ? replay_state_find_source(state, document) : NULL;
-	if (document->form == PAST_NETWORK)
+		saved_history_is_state(document) ? replay_state_find_source(state, document) : NULL;
+	if (document->form == SAVED_NETWORK)
 		replay_state_get_network(state, document->source)->document = index;
-	if (document->form == PAST_CONFIGURATION)
+	if (document->form == SAVED_CONFIGURATION)
 		state->configuration = index;
-	if (document->form == PAST_CONFIGURATION && !state->states_only)
+	if (document->form == SAVED_CONFIGURATION && !state->states_only)
 		state->sources[0].cib = index;
-	if (document->form == PAST_DIAGNOSIS)
+	if (document->form == SAVED_DIAGNOSIS)
 		state->diagnosis = index;
-	if (document->form == PAST_MOUNTS)
+	if (document->form == SAVED_MOUNTS)
 		state->mounts.document = index;
 	if (from == NULL)
 		return;
 	from->document = index;
-	from->source.kind = document->form == PAST_CIB ? SOURCE_CIB : SOURCE_FILE;
-	if (document->form == PAST_CIB)
+	from->source.kind = document->form == SAVED_CIB ? SOURCE_CIB : SOURCE_FILE;
+	if (document->form == SAVED_CIB)
 		from->cib = index;
 }
 
@@ -398,14 +401,15 @@ void replay_state_go_to(struct replay_state *state, int64_t at_ms)
 			from->document = REPLAY_STATE_NONE;
 	}
 	state->at_ms = at_ms;
-	while (state->next < state->past->document_count &&
-	       state->past->documents[state->next].at_ms <= at_ms)
+	while (state->next < state->saved->document_count &&
+	       state->saved->documents[state->next].at_ms <= at_ms)
 		replay_state_add_document(state, state->next++);
-	past_silences_move(state->silences, at_ms);
+	saved_history_silences_move(state->silences, at_ms);
 	for (size_t i = 0; i < state->source_count; i++) {
 		struct replay_state_source *from = &state->sources[i];
 		if (from->recorded_name != NULL)
-			from->silence = past_silences_find(state->silences, from->recorded_name);
+			from->silence =
+				saved_history_silences_find(state->silences, from->recorded_name);
 	}
 }
 
@@ -418,13 +422,13 @@ void replay_state_use_configuration(struct replay_state *state)
 int64_t replay_state_confirmed_ms(const struct replay_state *state,
 				  const struct replay_state_source *source)
 {
-	const struct past_silence *all = past_silences_find(state->silences, NULL);
+	const struct saved_silence *all = saved_history_silences_find(state->silences, NULL);
 	int64_t until_ms = state->at_ms;
 	if (source->document == REPLAY_STATE_NONE)
 		return CLOCK_UNKNOWN;
-	int64_t recorded_ms = state->past->documents[source->document].at_ms;
+	int64_t recorded_ms = state->saved->documents[source->document].at_ms;
 	/* Without a recorder, no later reading has confirmed the state. */
-	if (!state->past->watched)
+	if (!state->saved->watched)
 		return recorded_ms;
 	if (source->silence != NULL && source->silence->from_ms < until_ms)
 		until_ms = source->silence->from_ms;
@@ -473,17 +477,17 @@ static bool replay_state_read_piece(struct replay_state *replay_state, size_t in
 	if (replay_state_parse_piece(replay_state->reading, text, source, section, err))
 		return true;
 	if (*section != NULL)
-		(*section)->taken_wall_ms = replay_state->past->documents[index].at_ms;
+		(*section)->taken_wall_ms = replay_state->saved->documents[index].at_ms;
 	return false;
 }
 
 void replay_state_set_section(struct replay_state *state, size_t document, struct section *section)
 {
 	struct replay_state_source *from =
-		replay_state_find_source(state, &state->past->documents[document]);
+		replay_state_find_source(state, &state->saved->documents[document]);
 	if (from == NULL)
 		return;
-	section->taken_wall_ms = state->past->documents[document].at_ms;
+	section->taken_wall_ms = state->saved->documents[document].at_ms;
 	section_ref(section);
 	section_unref(from->given_section);
 	from->given_section = section;
@@ -493,7 +497,7 @@ void replay_state_set_section(struct replay_state *state, size_t document, struc
 struct section *replay_state_get_section(const struct replay_state *state, size_t document)
 {
 	const struct replay_state_source *from =
-		replay_state_find_source(state, &state->past->documents[document]);
+		replay_state_find_source(state, &state->saved->documents[document]);
 	return from == NULL ? NULL : from->given_section;
 }
 
@@ -605,8 +609,8 @@ static struct fetch_status replay_state_status(const struct section *section, in
 /* The state at the very start of a gap is known, and the end of a recording shows its last state. */
 static bool replay_state_is_unrecorded(const struct replay_state *state)
 {
-	const struct past_silence *gap = past_silences_find(state->silences, NULL);
-	return gap != NULL && state->past->watched && gap->from_ms != state->at_ms &&
+	const struct saved_silence *gap = saved_history_silences_find(state->silences, NULL);
+	return gap != NULL && state->saved->watched && gap->from_ms != state->at_ms &&
 	       gap->to_ms != INT64_MAX;
 }
 
@@ -631,7 +635,7 @@ bool replay_state_read_diagnosis(const struct replay_state *state, struct bytes 
 	struct diagnosis diagnosis;
 	struct error ignored;
 	if (state->diagnosis == REPLAY_STATE_NONE || replay_state_is_unrecorded(state) ||
-	    !past_read(state->past, state->diagnosis, text, &ignored))
+	    !saved_history_read(state->saved, state->diagnosis, text, &ignored))
 		return false;
 	struct arena *arena = arena_new();
 	const bool ok = diagnosis_read(text, arena, &diagnosis);
@@ -700,7 +704,7 @@ struct snapshot *replay_state_snapshot(const struct replay_state *state, uint64_
 }
 
 /* Only the configuration of the result is complete. NULL if it is unreadable. */
-static struct section *replay_state_peek_cib(const struct past *past, size_t index)
+static struct section *replay_state_peek_cib(const struct saved_history *saved, size_t index)
 {
 	const struct source source = {
 		.kind = SOURCE_CIB, .section = SECTION_CIB, .name = "cib", .spec = ""
@@ -708,7 +712,7 @@ static struct section *replay_state_peek_cib(const struct past *past, size_t ind
 	struct section *section = NULL;
 	struct bytes room = { 0 };
 	struct error ignored;
-	const struct bytes *text = past_peek(past, index, &room, &ignored);
+	const struct bytes *text = saved_history_peek(saved, index, &room, &ignored);
 	if (text != NULL && text->len > 0)
 		section = collector_parse(collector_for(SECTION_CIB), &source, text->data,
 					  text->len, NULL, &ignored);
@@ -716,20 +720,20 @@ static struct section *replay_state_peek_cib(const struct past *past, size_t ind
 	return section;
 }
 
-const char *replay_state_cluster_name(const struct past *past, struct arena *arena)
+const char *replay_state_cluster_name(const struct saved_history *saved, struct arena *arena)
 {
-	if (past->cluster != NULL || past->until_ms == CLOCK_UNKNOWN)
-		return past->cluster;
-	struct replay_state *state = replay_state_new(past, NULL);
+	if (saved->cluster != NULL || saved->until_ms == CLOCK_UNKNOWN)
+		return saved->cluster;
+	struct replay_state *state = replay_state_new(saved, NULL);
 	/* A recorded CIB takes long to restore, and corosync mostly has the name. */
-	state->states_only = past->watched;
-	replay_state_go_to(state, past->until_ms);
+	state->states_only = saved->watched;
+	replay_state_go_to(state, saved->until_ms);
 	replay_state_read(state);
 	const char *name = NULL;
 	for (size_t i = 0; i < state->source_count && name == NULL; i++)
 		name = collector_cluster_name(state->sources[i].section);
 	if (name == NULL && state->states_only && state->configuration != REPLAY_STATE_NONE)
-		state->cib = replay_state_peek_cib(past, state->configuration);
+		state->cib = replay_state_peek_cib(saved, state->configuration);
 	if (name == NULL)
 		name = collector_cluster_name(state->cib);
 	name = arena_strdup(arena, name);

@@ -12,27 +12,27 @@
 #include "base/error.h"
 #include "base/vec.h"
 #include "collectors/source.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "model/severity.h"
 #include "model/snapshot.h"
 
 struct arena;
-struct past_silence;
+struct saved_silence;
 struct silences;
 struct zone;
 
 #define REPLAY_STATE_NONE SIZE_MAX
 
-/* Why a source is off if the past has no data of it. */
+/* Why a source is off if the saved history has no data of it. */
 #define REPLAY_STATE_NO_DATA "not in the history"
-/* Why a source is silent at a moment, if the past has no reason. */
+/* Why a source is silent at a moment, if the saved history has no reason. */
 #define REPLAY_STATE_SILENT "it had not responded yet"
 
-/* A source of the past. */
+/* A source of the saved history. */
 struct replay_state_source {
 	struct source source; /* kind OFF until its first document */
 	const char *recorded_name; /* in documents and silences, or NULL */
-	const struct past_silence *silence; /* if it does not answer at the moment; else NULL */
+	const struct saved_silence *silence; /* if it does not answer at the moment; else NULL */
 	size_t document; /* the last one; REPLAY_STATE_NONE: none yet */
 	size_t cib; /* Pacemaker: the last CIB, which may be older than the status; REPLAY_STATE_NONE */
 	size_t read; /* the document of `section` */
@@ -43,7 +43,7 @@ struct replay_state_source {
 };
 
 struct replay_state {
-	const struct past *past;
+	const struct saved_history *saved;
 	struct silences *silences;
 	struct arena *arena;
 	int64_t at_ms;
@@ -51,7 +51,8 @@ struct replay_state {
 	struct replay_state_source *sources; /* Pacemaker, corosync, then each HAProxy */
 	size_t source_count;
 	struct vec network; /* struct replay_state_source: the hosts and the probes */
-	/* Reads no CIB besides a status: in a scan of the whole past that would take longer than all the rest. */
+	/* Reads no CIB besides a status: in a scan of the whole saved history that would take
+	 * longer than all the rest. */
 	bool states_only;
 	size_t configuration; /* the last CIB without a status, also if it is not read; REPLAY_STATE_NONE */
 	struct section *cib; /* Pacemaker's configuration, with the status */
@@ -63,10 +64,11 @@ struct replay_state {
 };
 
 /* Whether a document is a state, or a configuration without one. */
-bool replay_state_uses_document(const struct past_document *document);
+bool replay_state_uses_document(const struct saved_document *document);
 
-/* Starts before the first document. The past is borrowed; `zone` is for times without one; NULL: unknown. */
-struct replay_state *replay_state_new(const struct past *past, const struct zone *zone);
+/* Starts before the first document. The saved history is borrowed; `zone` is for times without one;
+ * NULL: unknown. */
+struct replay_state *replay_state_new(const struct saved_history *saved, const struct zone *zone);
 void replay_state_free(struct replay_state *state); /* or NULL */
 
 /* Goes to a moment, forward or back; reads nothing yet. */
@@ -112,9 +114,11 @@ void replay_state_read(struct replay_state *state);
  * `seq` is its number. */
 struct snapshot *replay_state_snapshot(const struct replay_state *state, uint64_t seq);
 
-/* The name of the cluster in a past, in `arena`: the one in the recorder's configuration, else its own at the end. NULL: unknown. */
-const char *replay_state_cluster_name(const struct past *past, struct arena *arena);
+/* The name of the cluster in a saved history, in `arena`: the one in the recorder's configuration,
+ * else its own at the end. NULL: unknown. */
+const char *replay_state_cluster_name(const struct saved_history *saved, struct arena *arena);
 
-/* The zone of the times in a past's statuses. That is `configured`, which may be NULL, except in a
- * recording of a live cluster: holter runs crm_mon in UTC. */
-const struct zone *replay_state_find_zone(const struct past *past, const struct zone *configured);
+/* The zone of the times in a saved history's statuses. That is `configured`, which may be NULL,
+ * except in a recording of a live cluster: holter runs crm_mon in UTC. */
+const struct zone *replay_state_find_zone(const struct saved_history *saved,
+					  const struct zone *configured);

@@ -20,18 +20,19 @@ static void scan_add_moment(struct vec *moments, int64_t at_ms, int64_t from_ms,
 		VEC_PUSH(moments, int64_t, at_ms);
 }
 
-struct vec scan_moments_find(const struct past *past, int64_t from_ms, int64_t to_ms)
+struct vec scan_moments_find(const struct saved_history *saved, int64_t from_ms, int64_t to_ms)
 {
 	struct vec moments = { 0 };
-	for (size_t i = 0; i < past->document_count; i++) {
-		if (past_is_state(&past->documents[i]) || past->documents[i].form == PAST_MOUNTS ||
-		    past->documents[i].form == PAST_NETWORK ||
-		    past->documents[i].form == PAST_DIAGNOSIS)
-			scan_add_moment(&moments, past->documents[i].at_ms, from_ms, to_ms);
+	for (size_t i = 0; i < saved->document_count; i++) {
+		if (saved_history_is_state(&saved->documents[i]) ||
+		    saved->documents[i].form == SAVED_MOUNTS ||
+		    saved->documents[i].form == SAVED_NETWORK ||
+		    saved->documents[i].form == SAVED_DIAGNOSIS)
+			scan_add_moment(&moments, saved->documents[i].at_ms, from_ms, to_ms);
 	}
-	for (size_t i = 0; i < past->silence_count; i++) {
-		scan_add_moment(&moments, past->silences[i].from_ms, from_ms, to_ms);
-		scan_add_moment(&moments, past->silences[i].to_ms, from_ms, to_ms);
+	for (size_t i = 0; i < saved->silence_count; i++) {
+		scan_add_moment(&moments, saved->silences[i].from_ms, from_ms, to_ms);
+		scan_add_moment(&moments, saved->silences[i].to_ms, from_ms, to_ms);
 	}
 	int64_t *items = moments.items;
 	size_t kept = 0;
@@ -55,7 +56,7 @@ enum step {
 };
 
 struct scan {
-	const struct past *past;
+	const struct saved_history *saved;
 	const struct cluster_settings *settings;
 	struct vec times; /* int64_t: when something can have changed */
 	size_t next; /* index of `times` */
@@ -80,18 +81,18 @@ struct scan {
 	struct vec moments; /* struct world_moment */
 };
 
-struct scan *scan_new(const struct past *past, const struct cluster_settings *cluster,
+struct scan *scan_new(const struct saved_history *saved, const struct cluster_settings *cluster,
 		      int64_t from_ms, int64_t to_ms)
 {
 	struct scan *scan = xcalloc(1, sizeof(*scan));
-	scan->past = past;
+	scan->saved = saved;
 	scan->settings = cluster;
-	scan->replay_state = replay_state_new(past, cluster->zone);
+	scan->replay_state = replay_state_new(saved, cluster->zone);
 	scan->replay_state->states_only = true;
 	scan->history = history_new();
 	scan->history->is_replay = true;
 	scan->events = events_new();
-	scan->times = scan_moments_find(past, from_ms, to_ms);
+	scan->times = scan_moments_find(saved, from_ms, to_ms);
 	scan->to_ms = to_ms;
 	scan->due_ms = INT64_MAX;
 	scan_skip_to(scan, from_ms);
@@ -101,7 +102,7 @@ struct scan *scan_new(const struct past *past, const struct cluster_settings *cl
 void scan_skip_to(struct scan *scan, int64_t at_ms)
 {
 	const int64_t *times = scan->times.items;
-	if (at_ms <= scan->past->from_ms || at_ms <= scan->replay_state->at_ms)
+	if (at_ms <= scan->saved->from_ms || at_ms <= scan->replay_state->at_ms)
 		return;
 	while (scan->next < scan->times.count && times[scan->next] < at_ms)
 		scan->next++;
@@ -134,8 +135,8 @@ void scan_free(struct scan *scan)
 /* Adds a moment for each gap in the recording: until the next document nothing is known. */
 static void scan_mark_gaps(struct scan *scan, int64_t until_ms)
 {
-	for (; scan->gap < scan->past->silence_count; scan->gap++) {
-		const struct past_silence *gap = &scan->past->silences[scan->gap];
+	for (; scan->gap < scan->saved->silence_count; scan->gap++) {
+		const struct saved_silence *gap = &scan->saved->silences[scan->gap];
 		if (gap->source != NULL)
 			continue;
 		if (gap->from_ms >= until_ms)
@@ -153,7 +154,7 @@ static int64_t scan_take_moment(struct scan *scan)
 	size_t first = scan->next;
 	scan->due_ms = INT64_MAX;
 	if (first == scan->times.count || due_ms < times[first])
-		return due_ms < scan->to_ms && due_ms <= scan->past->until_ms ? due_ms : INT64_MAX;
+		return due_ms < scan->to_ms && due_ms <= scan->saved->until_ms ? due_ms : INT64_MAX;
 	while (scan->next < scan->times.count && times[scan->next] <= times[first] + SCAN_MOMENT_MS)
 		scan->next++;
 	return times[scan->next - 1];
@@ -162,19 +163,19 @@ static int64_t scan_take_moment(struct scan *scan)
 /* Whether nothing was recorded from the moment of the replay state on. */
 static bool scan_is_in_gap(const struct scan *scan)
 {
-	return past_silences_find(scan->replay_state->silences, NULL) != NULL;
+	return saved_history_silences_find(scan->replay_state->silences, NULL) != NULL;
 }
 
 /* Whether the next state follows so soon that the current one may be a moment of a change. At the end of the data nobody
  * could tell whether it was. */
 static bool scan_is_followed_soon(const struct scan *scan)
 {
-	const struct past *past = scan->past;
+	const struct saved_history *saved = scan->saved;
 	const int64_t until_ms = scan->replay_state->at_ms + SCAN_SETTLE_MS;
 	for (size_t i = scan->replay_state->next;
-	     i < past->document_count && past->documents[i].at_ms < until_ms; i++) {
-		if (past_is_state(&past->documents[i]))
-			return until_ms <= past->until_ms;
+	     i < saved->document_count && saved->documents[i].at_ms < until_ms; i++) {
+		if (saved_history_is_state(&saved->documents[i]))
+			return until_ms <= saved->until_ms;
 	}
 	return false;
 }
@@ -184,10 +185,11 @@ static bool scan_begin_moment(struct scan *scan)
 	int64_t at_ms = scan_take_moment(scan);
 	if (at_ms == INT64_MAX)
 		return false;
-	bool was_watched = scan->past->watched && !scan_is_in_gap(scan);
+	bool was_watched = scan->saved->watched && !scan_is_in_gap(scan);
 	scan_mark_gaps(scan, at_ms);
 	replay_state_go_to(scan->replay_state, at_ms);
-	/* A past has only the changes, but the rules wait for the end of a move only if the cluster is checked often. */
+	/* A saved history has only the changes, but the rules wait for the end of a move only if
+	 * the cluster is checked often. */
 	if (was_watched || scan_is_followed_soon(scan))
 		history_confirm(scan->history, at_ms);
 	return true;

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Scans a past from change to change, as the console would have seen it: finds the worst severity of each moment, the
- * events, and a history for the rules. Works in slices, so that keys need not wait. */
+/* Scans a saved history from change to change, as the console would have seen it: finds the worst
+ * severity of each moment, the events, and a history for the rules. Works in slices, so that keys
+ * need not wait. */
 
 #pragma once
 
@@ -13,7 +14,7 @@
 #include "base/vec.h"
 #include "config/cluster.h"
 #include "diagnosis/rules/problems.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "model/world.h"
 
 struct events;
@@ -27,7 +28,7 @@ struct scan;
 #define SCAN_SETTLE_MS (problem_limits_default.stopped_ms)
 
 /* Scans from the state at `from_ms` to the last moment before `to_ms`. All arguments are borrowed. */
-struct scan *scan_new(const struct past *past, const struct cluster_settings *cluster,
+struct scan *scan_new(const struct saved_history *saved, const struct cluster_settings *cluster,
 		      int64_t from_ms, int64_t to_ms);
 void scan_free(struct scan *scan); /* or NULL */
 
@@ -45,7 +46,8 @@ const struct events *scan_events(const struct scan *scan);
 /* Hands the history over to the caller. The scan can only be freed after that. */
 struct history *scan_take_history(struct scan *scan);
 
-/* The moments of a past at which something can have changed: a source reports something, falls silent or answers again. */
+/* The moments of a saved history at which something can have changed: a source reports something,
+ * falls silent or answers again. */
 
 /* Finds those from `from_ms` on and before `to_ms`, as int64_t, sorted and unique. The caller has vec_done(). */
-struct vec scan_moments_find(const struct past *past, int64_t from_ms, int64_t to_ms);
+struct vec scan_moments_find(const struct saved_history *saved, int64_t from_ms, int64_t to_ms);

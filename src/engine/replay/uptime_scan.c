@@ -20,7 +20,7 @@
 #include "diagnosis/recorded/diagnosis.h"
 #include "engine/replay/replay_state.h"
 #include "engine/replay/scan.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/index/index.h"
 #include "history/index/index_transitions.h"
 #include "history/outages/sample_stopped.h"
@@ -39,7 +39,7 @@ struct held_diagnosis {
 
 struct uptime_scan {
 	struct map roles; /* backends to the services of `joined`: see state_watcher.find_roles */
-	const struct past *past;
+	const struct saved_history *saved;
 	const struct cluster_settings *cluster;
 	struct replay_state *replay_state;
 	struct silences *silences;
@@ -109,7 +109,7 @@ static void uptime_scan_read_configuration(struct uptime_scan *scan)
 	bool has_haproxy = false;
 	for (size_t i = 0; i < state->source_count; i++)
 		has_haproxy = has_haproxy || state->sources[i].source.section == SECTION_HAPROXY;
-	if (status == NULL || !(has_haproxy || scan->past->watched))
+	if (status == NULL || !(has_haproxy || scan->saved->watched))
 		return;
 	const char *changed = status->data.pacemaker->summary.last_change.text;
 	if (state->cib != NULL && same_or_none(changed, scan->configured))
@@ -139,7 +139,7 @@ static bool uptime_scan_read_diagnosis(struct uptime_scan *scan)
 	held->document = scan->replay_state->diagnosis;
 	held->arena = arena_new();
 	held->is_readable = held->document != REPLAY_STATE_NONE &&
-			    past_read(scan->past, held->document, &text, &ignored) &&
+			    saved_history_read(scan->saved, held->document, &text, &ignored) &&
 			    diagnosis_read(&text, held->arena, &held->parsed);
 	bytes_done(&text);
 	return true;
@@ -160,14 +160,14 @@ static const struct problem *uptime_scan_find_stopped(const struct held_diagnosi
 /* Releases up to b2b93b34 recorded the hosts' responses only as text. A silence has the first
  * ones, and a later diagnosis the current ones. */
 static struct stopped_hosts uptime_scan_parse_stopped(const struct uptime_scan *scan,
-						      const struct past_silence *silence,
+						      const struct saved_silence *silence,
 						      const struct problem *problem)
 {
 	const struct held_diagnosis *held = &scan->diagnosis;
 	struct stopped_hosts hosts = { .count = silence->stopped_hosts,
 				       .may_be_more = silence->may_be_more_stopped };
 	hosts.at_once = hosts.count > 0;
-	if (!held->is_readable || scan->past->documents[held->document].at_ms < silence->from_ms)
+	if (!held->is_readable || scan->saved->documents[held->document].at_ms < silence->from_ms)
 		return hosts;
 	if (problem == NULL)
 		return (struct stopped_hosts){ 0 };
@@ -181,7 +181,7 @@ static struct stopped_hosts uptime_scan_parse_stopped(const struct uptime_scan *
 
 static enum cluster_stop uptime_scan_judge_stop(const struct uptime_scan *scan, int64_t at_ms)
 {
-	const struct past_silence *silence = scan->replay_state->sources[0].silence;
+	const struct saved_silence *silence = scan->replay_state->sources[0].silence;
 	if (silence == NULL || silence->reason == NULL)
 		return CLUSTER_STOP_NONE;
 	const struct problem *problem = uptime_scan_find_stopped(&scan->diagnosis);
@@ -191,7 +191,7 @@ static enum cluster_stop uptime_scan_judge_stop(const struct uptime_scan *scan, 
 						.at_once = problem->stopped_at_once };
 	else
 		hosts = uptime_scan_parse_stopped(scan, silence, problem);
-	hosts.is_status_expired = at_ms >= index_find_expiry_ms(scan->past, silence);
+	hosts.is_status_expired = at_ms >= index_find_expiry_ms(scan->saved, silence);
 	return sample_stopped_judge(scan->joined, hosts);
 }
 
@@ -217,8 +217,8 @@ static void uptime_scan_take_sample(struct uptime_scan *scan, int64_t at_ms)
 /* A state from the very moment at which a gap begins still counts. */
 static void uptime_scan_read_moment(struct uptime_scan *scan, int64_t at_ms)
 {
-	past_silences_move(scan->silences, at_ms);
-	const struct past_silence *gap = past_silences_find(scan->silences, NULL);
+	saved_history_silences_move(scan->silences, at_ms);
+	const struct saved_silence *gap = saved_history_silences_find(scan->silences, NULL);
 	if (gap == NULL || gap->from_ms == at_ms) {
 		replay_state_go_to(scan->replay_state, at_ms);
 		replay_state_read(scan->replay_state);
@@ -321,11 +321,11 @@ static const struct cluster_service *uptime_scan_find_roles(void *user, const ch
 	return at == MAP_NONE ? NULL : &scan->joined->services[at];
 }
 
-void uptime_scan_note_silences(const struct past *past, int64_t from_ms, int64_t to_ms,
+void uptime_scan_note_silences(const struct saved_history *saved, int64_t from_ms, int64_t to_ms,
 			       struct availability *availability)
 {
-	for (size_t i = 0; i < past->silence_count; i++) {
-		const struct past_silence *silence = &past->silences[i];
+	for (size_t i = 0; i < saved->silence_count; i++) {
+		const struct saved_silence *silence = &saved->silences[i];
 		if (silence->source == NULL || silence->is_harmless || silence->from_ms >= to_ms ||
 		    silence->to_ms <= from_ms)
 			continue;
@@ -340,8 +340,8 @@ void uptime_scan_note_silences(const struct past *past, int64_t from_ms, int64_t
 static void uptime_scan_add_expiries(struct uptime_scan *scan)
 {
 	const size_t count = scan->moments.count;
-	for (size_t i = 0; i < scan->past->silence_count; i++) {
-		const int64_t at_ms = index_find_expiry_ms(scan->past, &scan->past->silences[i]);
+	for (size_t i = 0; i < scan->saved->silence_count; i++) {
+		const int64_t at_ms = index_find_expiry_ms(scan->saved, &scan->saved->silences[i]);
 		if (at_ms > scan->from_ms && at_ms <= scan->to_ms)
 			VEC_PUSH(&scan->moments, int64_t, at_ms);
 	}
@@ -353,44 +353,44 @@ static void uptime_scan_add_expiries(struct uptime_scan *scan)
 static void uptime_scan_set_end(struct uptime_scan *scan, int64_t to_ms)
 {
 	scan->to_ms = to_ms;
-	if (!scan->begun && scan->from_ms < scan->past->from_ms)
-		scan->from_ms = MIN(scan->past->from_ms, to_ms);
+	if (!scan->begun && scan->from_ms < scan->saved->from_ms)
+		scan->from_ms = MIN(scan->saved->from_ms, to_ms);
 	vec_done(&scan->moments);
-	scan->moments = scan_moments_find(scan->past, scan->from_ms + 1, to_ms + 1);
+	scan->moments = scan_moments_find(scan->saved, scan->from_ms + 1, to_ms + 1);
 	uptime_scan_add_expiries(scan);
 }
 
-static struct uptime_scan *uptime_scan_new(const struct past *past,
+static struct uptime_scan *uptime_scan_new(const struct saved_history *saved,
 					   const struct cluster_settings *cluster, int64_t from_ms,
 					   int64_t to_ms)
 {
 	struct uptime_scan *scan = xcalloc(1, sizeof(*scan));
-	scan->past = past;
+	scan->saved = saved;
 	scan->cluster = cluster;
-	scan->replay_state = replay_state_new(past, cluster->zone);
+	scan->replay_state = replay_state_new(saved, cluster->zone);
 	scan->replay_state->states_only = true;
-	scan->silences = past_silences_new(past);
+	scan->silences = saved_history_silences_new(saved);
 	scan->diagnosis.document = REPLAY_STATE_NONE;
 	scan->from_ms = from_ms;
 	uptime_scan_set_end(scan, to_ms);
 	return scan;
 }
 
-struct uptime_scan *uptime_scan_begin(const struct past *past,
+struct uptime_scan *uptime_scan_begin(const struct saved_history *saved,
 				      const struct cluster_settings *cluster, int64_t from_ms,
 				      int64_t to_ms, struct availability *availability)
 {
-	struct uptime_scan *scan = uptime_scan_new(past, cluster, from_ms, to_ms);
+	struct uptime_scan *scan = uptime_scan_new(saved, cluster, from_ms, to_ms);
 	scan->availability = availability;
-	availability->recorded = past->watched;
+	availability->recorded = saved->watched;
 	return scan;
 }
 
-struct uptime_scan *uptime_scan_begin_index(const struct past *past,
+struct uptime_scan *uptime_scan_begin_index(const struct saved_history *saved,
 					    const struct cluster_settings *cluster, int64_t from_ms,
 					    struct transitions_writer *writer)
 {
-	struct uptime_scan *scan = uptime_scan_new(past, cluster, from_ms, CLOCK_END_MS);
+	struct uptime_scan *scan = uptime_scan_new(saved, cluster, from_ms, CLOCK_END_MS);
 	scan->writer = writer;
 	return scan;
 }
@@ -398,7 +398,7 @@ struct uptime_scan *uptime_scan_begin_index(const struct past *past,
 void uptime_scan_begin_period(struct uptime_scan *scan, int64_t from_ms)
 {
 	const int64_t *moments = scan->moments.items;
-	scan->from_ms = MAX(from_ms, scan->past->from_ms);
+	scan->from_ms = MAX(from_ms, scan->saved->from_ms);
 	scan->begun = false;
 	scan->stale = true;
 	while (scan->next < scan->moments.count && moments[scan->next] <= scan->from_ms)
@@ -425,7 +425,7 @@ int64_t uptime_scan_end(struct uptime_scan *scan, int64_t to_ms)
 	uptime_scan_set_end(scan, to_ms);
 	uptime_scan_read_until(scan, INT64_MAX);
 	availability_end(scan->availability, to_ms);
-	uptime_scan_note_silences(scan->past, scan->from_ms, to_ms, scan->availability);
+	uptime_scan_note_silences(scan->saved, scan->from_ms, to_ms, scan->availability);
 	const int64_t from_ms = scan->from_ms;
 	uptime_scan_free(scan);
 	return from_ms;
@@ -440,7 +440,7 @@ void uptime_scan_free(struct uptime_scan *scan)
 	uptime_scan_drop_diagnosis(&scan->diagnosis);
 	cluster_free(scan->joined);
 	map_done(&scan->roles);
-	past_silences_free(scan->silences);
+	saved_history_silences_free(scan->silences);
 	replay_state_free(scan->replay_state);
 	free(scan);
 }

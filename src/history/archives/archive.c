@@ -96,7 +96,7 @@ struct reading {
 	const struct libarchive *lib;
 	struct archive *archive;
 	struct archive_state *state;
-	struct past_list *list;
+	struct saved_list *list;
 	const char *prefix; /* put in front of each name */
 	int depth; /* number of enclosing archives */
 };
@@ -252,7 +252,7 @@ void archive_keep(struct archive_state *state, const char *path, int64_t modifie
 {
 	struct part part;
 	/* Each node needs all files of its HAProxy, which are read together. */
-	const bool is_haproxy = part_recognise(path, &part) && part.form == PAST_HAPROXY_CONF;
+	const bool is_haproxy = part_recognise(path, &part) && part.form == SAVED_HAPROXY_CONF;
 	if (data->len > 0 && (is_haproxy || !archive_is_known(state, data))) {
 		state->bytes += data->len;
 		VEC_ADD(&state->files, struct kept_file, arena_strdup(state->arena, path),
@@ -331,7 +331,7 @@ size_t archive_top_length(const struct archive_state *state)
 }
 
 /* Adds the useful files among those with unknown names. */
-static void archive_list_unnamed(struct archive_state *state, struct past_list *list)
+static void archive_list_unnamed(struct archive_state *state, struct saved_list *list)
 {
 	const struct unnamed_known known = intake_find_known(list);
 	intake_note_skipped(list, state->unnamed_skipped);
@@ -354,7 +354,7 @@ static void archive_list_unnamed(struct archive_state *state, struct past_list *
 	archive_free_files(&state->unnamed);
 }
 
-void archive_add_documents(struct archive_state *state, struct past_list *list, size_t top)
+void archive_add_documents(struct archive_state *state, struct saved_list *list, size_t top)
 {
 	const struct kept_file *files = state->files.items;
 	state->intake.list = list;
@@ -424,7 +424,7 @@ struct archive_state *archive_state_new(void)
 }
 
 /* Reads the archive at `path`, or the one in `data` if `path` is NULL. */
-static bool archive_read_source(struct archive_state *state, struct past_list *list,
+static bool archive_read_source(struct archive_state *state, struct saved_list *list,
 				const char *prefix, const char *path, const char *data, size_t len,
 				struct error *err)
 {
@@ -444,20 +444,20 @@ static bool archive_read_source(struct archive_state *state, struct past_list *l
 	return opened == ARCHIVE_OK;
 }
 
-bool archive_keep_tar(struct archive_state *state, struct past_list *list, const char *prefix,
+bool archive_keep_tar(struct archive_state *state, struct saved_list *list, const char *prefix,
 		      const char *data, size_t len, struct error *err)
 {
 	return archive_read_source(state, list, prefix, NULL, data, len, err);
 }
 
-bool archive_keep_file(struct archive_state *state, struct past_list *list, const char *prefix,
+bool archive_keep_file(struct archive_state *state, struct saved_list *list, const char *prefix,
 		       const char *path, struct error *err)
 {
 	return archive_read_source(state, list, prefix, path, NULL, 0, err) ||
 	       error_prefix(err, "cannot read %s", path);
 }
 
-static void *archive_open(const char *path, struct past_list *list, struct error *err)
+static void *archive_open(const char *path, struct saved_list *list, struct error *err)
 {
 	struct archive_state *state = archive_state_new();
 	if (!archive_keep_file(state, list, "", path, err)) {
@@ -488,7 +488,7 @@ bool archive_read_packed(void *state, size_t number, struct bytes *out, struct e
 	return archive_read_piece(state, number, true, out, err);
 }
 
-const struct past_store past_store_archive = {
+const struct saved_store saved_store_archive = {
 	.kind = FILE_ARCHIVE,
 	.open = archive_open,
 	.read = archive_read_document,

@@ -21,10 +21,10 @@
 #include "base/files/whole_file.h"
 #include "base/mem.h"
 #include "history/archives/archive.h"
+#include "history/archives/input_detect.h"
 #include "history/archives/intake.h"
 #include "history/archives/list.h"
 #include "history/archives/parts_found.h"
-#include "history/archives/past_detect.h"
 
 /* An unpacked sosreport has some ten thousand files. */
 #define FILES_MAX 200000
@@ -80,12 +80,12 @@ static void directory_add_file(struct directory_state *state, const char *path,
 {
 	struct bytes bytes = { 0 };
 	struct error err;
-	if (intake_needs_data(part) && !whole_file_read(path, PAST_DOCUMENT_MAX, &bytes, &err)) {
+	if (intake_needs_data(part) && !whole_file_read(path, SAVED_DOCUMENT_MAX, &bytes, &err)) {
 		store_note(state->intake.list, "%s", err.text);
 		return;
 	}
 	struct directory_file kept = { .path = arena_strdup(state->arena, path) };
-	if (part->form == PAST_CIB && bytes.len > 0)
+	if (part->form == SAVED_CIB && bytes.len > 0)
 		directory_keep_unpacked(state, &bytes, &kept);
 	const struct intake_file file = {
 		.part = *part,
@@ -116,7 +116,7 @@ static const char *directory_file_name(const char *path)
 
 /* Adds an archive as if it were unpacked into a directory of its name: each host may have sent its
  * own. */
-static void directory_add_archive(struct directory_state *state, struct past_list *list,
+static void directory_add_archive(struct directory_state *state, struct saved_list *list,
 				  const char *path)
 {
 	struct error err;
@@ -128,19 +128,19 @@ static void directory_add_archive(struct directory_state *state, struct past_lis
 		store_note(list, "%s", err.text);
 }
 
-static void directory_list_archives(struct directory_state *state, struct past_list *list)
+static void directory_list_archives(struct directory_state *state, struct saved_list *list)
 {
 	size_t own = list->documents.count;
 	if (state->archives == NULL)
 		return;
 	archive_add_documents(state->archives, list, archive_top_length(state->archives));
-	struct past_document *documents = list->documents.items;
+	struct saved_document *documents = list->documents.items;
 	for (size_t i = own; i < list->documents.count; i++)
 		documents[i].number += ARCHIVED;
 }
 
 /* Takes a file whose name is not that of a document. */
-static void directory_add_other(struct directory_state *state, struct past_list *list,
+static void directory_add_other(struct directory_state *state, struct saved_list *list,
 				const char *path, int depth)
 {
 	const bool is_archive = archive_is_named(path);
@@ -154,10 +154,10 @@ static void directory_add_other(struct directory_state *state, struct past_list 
 		state->others_skipped++;
 }
 
-static void directory_walk(struct directory_state *state, struct past_list *list, const char *path,
+static void directory_walk(struct directory_state *state, struct saved_list *list, const char *path,
 			   int depth);
 
-static void directory_add_entry(struct directory_state *state, struct past_list *list,
+static void directory_add_entry(struct directory_state *state, struct saved_list *list,
 				const char *path, int depth)
 {
 	struct stat st;
@@ -185,7 +185,7 @@ static void directory_add_entry(struct directory_state *state, struct past_list 
 		directory_add_file(state, path, &part, &st);
 }
 
-static void directory_walk(struct directory_state *state, struct past_list *list, const char *path,
+static void directory_walk(struct directory_state *state, struct saved_list *list, const char *path,
 			   int depth)
 {
 	if (depth > DEPTH_MAX) {
@@ -226,7 +226,7 @@ static bool directory_begins_as_text(const char *path)
 }
 
 /* Adds the useful files among those with unknown names. */
-static void directory_list_others(struct directory_state *state, struct past_list *list)
+static void directory_list_others(struct directory_state *state, struct saved_list *list)
 {
 	const struct unnamed_known known = intake_find_known(list);
 	intake_note_skipped(list, state->others_skipped);
@@ -237,7 +237,7 @@ static void directory_list_others(struct directory_state *state, struct past_lis
 		struct error err;
 		if (stat(*path, &st) == -1 || !directory_begins_as_text(*path))
 			continue;
-		const bool is_read = whole_file_read(*path, PAST_DOCUMENT_MAX, &bytes, &err);
+		const bool is_read = whole_file_read(*path, SAVED_DOCUMENT_MAX, &bytes, &err);
 		if (!is_read)
 			store_note(list, "%s", err.text);
 		const bool wanted = is_read && intake_is_useful(&known, *path, bytes.data,
@@ -258,17 +258,18 @@ static bool directory_add_document(struct directory_state *state, const char *pa
 	const char *name = directory_file_name(path);
 	if (stat(path, &st) == -1)
 		return error_set(err, "cannot open %s: %s", path, strerror(errno));
-	const bool is_named = part_recognise(name, &part) && !part.is_date &&
-			      part.form != PAST_CIB && part.form != PAST_STATUS &&
-			      (part.form != PAST_HAPROXY_CONF || (detected->kinds & wanted) == 0) &&
-			      (detected->kinds & (FILE_CIB | FILE_STATUS_XML)) == 0;
+	const bool is_named =
+		part_recognise(name, &part) && !part.is_date && part.form != SAVED_CIB &&
+		part.form != SAVED_STATUS &&
+		(part.form != SAVED_HAPROXY_CONF || (detected->kinds & wanted) == 0) &&
+		(detected->kinds & (FILE_CIB | FILE_STATUS_XML)) == 0;
 	if (!is_named) {
 		part = (struct part){ .name = name };
 		if (!intake_choose_form(detected->kinds & wanted, &part.form))
 			return detect_refuse(detected, path, err);
 	}
 	/* Each file of statistics is an instance of its own. */
-	if (part.form == PAST_HAPROXY && (wanted & FILE_STATISTICS) != 0) {
+	if (part.form == SAVED_HAPROXY && (wanted & FILE_STATISTICS) != 0) {
 		part.node = path;
 		part.node_len = strlen(path);
 	}
@@ -280,7 +281,7 @@ static bool directory_add_path(struct directory_state *state, const char *path, 
 			       struct error *err)
 {
 	struct detected detected;
-	if (!past_detect(path, &detected, err))
+	if (!input_detect(path, &detected, err))
 		return false;
 	if ((detected.kinds & (FILE_RECORDING | FILE_SNAPSHOT)) != 0)
 		return error_set(err, "%s is %s, which cannot be combined with other files", path,
@@ -311,7 +312,7 @@ static void directory_state_free(void *user)
 	free(state);
 }
 
-void *directory_open_all(const char *const *paths, size_t count, struct past_list *list,
+void *directory_open_all(const char *const *paths, size_t count, struct saved_list *list,
 			 struct error *err)
 {
 	const unsigned wanted = count == 1 ? INTAKE_DATED : FILES_STATE | FILE_LOG;
@@ -330,7 +331,7 @@ void *directory_open_all(const char *const *paths, size_t count, struct past_lis
 	return state;
 }
 
-static void *directory_open(const char *path, struct past_list *list, struct error *err)
+static void *directory_open(const char *path, struct saved_list *list, struct error *err)
 {
 	return directory_open_all(&path, 1, list, err);
 }
@@ -351,7 +352,7 @@ static bool directory_read_piece(const struct directory_state *state, size_t num
 		return intake_read_piece(piece, packed, file->unpacked, file->len, out, err) ||
 		       error_prefix(err, "%s", path);
 	struct bytes bytes = { 0 };
-	bool ok = whole_file_read(path, PAST_DOCUMENT_MAX, &bytes, err) &&
+	bool ok = whole_file_read(path, SAVED_DOCUMENT_MAX, &bytes, err) &&
 		  ((!packed && intake_adopt_piece(piece, &bytes, out)) ||
 		   intake_read_piece(piece, packed, bytes.data, bytes.len, out, err) ||
 		   error_prefix(err, "%s", path));
@@ -370,7 +371,7 @@ static bool directory_read_packed(void *state, size_t number, struct bytes *out,
 	return directory_read_piece(state, number, true, out, err);
 }
 
-const struct past_store past_store_directory = {
+const struct saved_store saved_store_directory = {
 	.open = directory_open,
 	.read = directory_read_document,
 	.read_packed = directory_read_packed,

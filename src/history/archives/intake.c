@@ -18,17 +18,17 @@
 #include "history/archives/pasted.h"
 #include "parsers/exported.h"
 
-bool intake_choose_form(unsigned kinds, enum past_form *form)
+bool intake_choose_form(unsigned kinds, enum saved_form *form)
 {
 	static const struct {
 		unsigned kinds;
-		enum past_form form;
+		enum saved_form form;
 	} forms[] = {
-		{ FILE_CIB, PAST_CIB },
-		{ FILES_STATUS, PAST_STATUS },
-		{ FILE_STATISTICS, PAST_HAPROXY },
-		{ FILE_QUORUM, PAST_COROSYNC },
-		{ FILE_LOG, PAST_JOURNAL },
+		{ FILE_CIB, SAVED_CIB },
+		{ FILES_STATUS, SAVED_STATUS },
+		{ FILE_STATISTICS, SAVED_HAPROXY },
+		{ FILE_QUORUM, SAVED_COROSYNC },
+		{ FILE_LOG, SAVED_JOURNAL },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
 		if ((kinds & forms[i].kinds) != 0) {
@@ -39,9 +39,9 @@ bool intake_choose_form(unsigned kinds, enum past_form *form)
 	return false;
 }
 
-static bool intake_unnamed_is_log(enum past_form form)
+static bool intake_unnamed_is_log(enum saved_form form)
 {
-	return form == PAST_LOG || form == PAST_JOURNAL || form == PAST_COROSYNC_LOG;
+	return form == SAVED_LOG || form == SAVED_JOURNAL || form == SAVED_COROSYNC_LOG;
 }
 
 /* If there are logs with known names, only another *.log to which a cluster daemon writes is useful: reports also hold
@@ -52,7 +52,7 @@ static bool intake_unnamed_is_daemon_log(const char *path, const char *data, siz
 	struct bytes text = { 0 };
 	bool found = false;
 	if (fnmatch("*.log", path, FNM_CASEFOLD) == 0)
-		decode_whole(data, len, PAST_DOCUMENT_MAX, &text, NULL);
+		decode_whole(data, len, SAVED_DOCUMENT_MAX, &text, NULL);
 	for (size_t i = 0; i < ARRAY_SIZE(daemons) && text.len > 0; i++)
 		found = found ||
 			memmem(text.data, text.len, daemons[i], strlen(daemons[i])) != NULL;
@@ -60,18 +60,18 @@ static bool intake_unnamed_is_daemon_log(const char *path, const char *data, siz
 	return found;
 }
 
-struct unnamed_known intake_find_known(const struct past_list *list)
+struct unnamed_known intake_find_known(const struct saved_list *list)
 {
 	struct unnamed_known known = { .has_log = false };
-	VEC_FOREACH (const struct past_document, document, &list->documents) {
+	VEC_FOREACH (const struct saved_document, document, &list->documents) {
 		known.has_log = known.has_log || intake_unnamed_is_log(document->form);
-		known.has_state = known.has_state || document->form == PAST_CIB ||
-				  (document->form == PAST_STATUS && !document->is_text);
+		known.has_state = known.has_state || document->form == SAVED_CIB ||
+				  (document->form == SAVED_STATUS && !document->is_text);
 	}
 	return known;
 }
 
-void intake_note_skipped(struct past_list *list, size_t count)
+void intake_note_skipped(struct saved_list *list, size_t count)
 {
 	if (count > 0)
 		store_note(list, "too many files have unrecognized names: %zu of them %s not read",
@@ -79,12 +79,12 @@ void intake_note_skipped(struct past_list *list, size_t count)
 }
 
 bool intake_is_useful(const struct unnamed_known *known, const char *path, const char *data,
-		      size_t len, enum past_form *form)
+		      size_t len, enum saved_form *form)
 {
 	const unsigned wanted = known->has_state ? FILE_LOG : INTAKE_DATED;
 	if (!intake_choose_form(detect_data(data, len).kinds & wanted, form))
 		return false;
-	return *form != PAST_JOURNAL || !known->has_log ||
+	return *form != SAVED_JOURNAL || !known->has_log ||
 	       intake_unnamed_is_daemon_log(path, data, len);
 }
 
@@ -93,17 +93,17 @@ bool intake_is_useful(const struct unnamed_known *known, const char *path, const
 
 static const struct {
 	const char *what; /* in the section's second line */
-	enum past_form form;
+	enum saved_form form;
 } sections[] = {
-	{ "cibadmin -Q", PAST_CIB },
-	{ "crm_mon -r -1", PAST_STATUS },
-	{ "/cib.xml", PAST_CONFIGURATION },
-	{ "/corosync.conf", PAST_COROSYNC_CONF },
-	{ "/haproxy.cfg", PAST_HAPROXY_CONF },
-	{ "/pacemaker.log", PAST_LOG },
-	{ "/corosync.log", PAST_COROSYNC_LOG },
-	{ "/var/log/messages", PAST_JOURNAL },
-	{ "journalctl", PAST_JOURNAL },
+	{ "cibadmin -Q", SAVED_CIB },
+	{ "crm_mon -r -1", SAVED_STATUS },
+	{ "/cib.xml", SAVED_CONFIGURATION },
+	{ "/corosync.conf", SAVED_COROSYNC_CONF },
+	{ "/haproxy.cfg", SAVED_HAPROXY_CONF },
+	{ "/pacemaker.log", SAVED_LOG },
+	{ "/corosync.log", SAVED_COROSYNC_LOG },
+	{ "/var/log/messages", SAVED_JOURNAL },
+	{ "journalctl", SAVED_JOURNAL },
 };
 
 void intake_done(struct intake *intake)
@@ -113,16 +113,16 @@ void intake_done(struct intake *intake)
 
 bool intake_needs_data(const struct part *part)
 {
-	return part->has_sections || part->is_date || part->form == PAST_CIB ||
-	       part->form == PAST_STATUS;
+	return part->has_sections || part->is_date || part->form == SAVED_CIB ||
+	       part->form == SAVED_STATUS;
 }
 
-static void intake_add(struct intake *intake, const struct intake_file *file, enum past_form form,
+static void intake_add(struct intake *intake, const struct intake_file *file, enum saved_form form,
 		       int64_t at_ms, size_t begin, size_t len)
 {
 	const struct part *part = &file->part;
 	struct arena *arena = intake->list->arena;
-	const struct past_document document = {
+	const struct saved_document document = {
 		.at_ms = at_ms,
 		.form = form,
 		.node = part->node_len == 0 ? NULL
@@ -131,8 +131,8 @@ static void intake_add(struct intake *intake, const struct intake_file *file, en
 		.has_sos_file_time = part->is_in_sos && at_ms == file->modified_ms,
 		.number = intake->pieces.count,
 	};
-	bool is_xml = form == PAST_CIB || form == PAST_CONFIGURATION || form == PAST_STATUS ||
-		      form == PAST_FENCING;
+	bool is_xml = form == SAVED_CIB || form == SAVED_CONFIGURATION || form == SAVED_STATUS ||
+		      form == SAVED_FENCING;
 	VEC_ADD(&intake->pieces, struct intake_piece, file->number, begin, len, is_xml);
 	store_add_document(intake->list, &document);
 }
@@ -151,12 +151,12 @@ static void intake_add_cib(struct intake *intake, const struct intake_file *file
 		return;
 	}
 	if (head.execution_ms != CLOCK_UNKNOWN)
-		intake_add(intake, file, PAST_CIB, head.execution_ms, 0, SIZE_MAX);
+		intake_add(intake, file, SAVED_CIB, head.execution_ms, 0, SIZE_MAX);
 	else
 		intake_add(intake, file,
-			   part_has_status(file->data, file->len) ? PAST_CIB : PAST_CONFIGURATION,
+			   part_has_status(file->data, file->len) ? SAVED_CIB : SAVED_CONFIGURATION,
 			   file->modified_ms, 0, SIZE_MAX);
-	struct past_document *added = vec_last(&intake->list->documents, sizeof(*added));
+	struct saved_document *added = vec_last(&intake->list->documents, sizeof(*added));
 	added->version = head.version;
 	added->dc = head.dc;
 	added->inquorate = !head.quorate;
@@ -170,8 +170,8 @@ static struct pasted intake_add_status_text(struct intake *intake, const struct 
 		pasted_find(text->data + begin, MIN(len, text->len), file->modified_ms);
 	if (!pasted.has_status)
 		return pasted;
-	intake_add(intake, file, PAST_STATUS, pasted.status_ms, begin, len);
-	struct past_document *added = vec_last(&intake->list->documents, sizeof(*added));
+	intake_add(intake, file, SAVED_STATUS, pasted.status_ms, begin, len);
+	struct saved_document *added = vec_last(&intake->list->documents, sizeof(*added));
 	added->is_text = true;
 	return pasted;
 }
@@ -192,7 +192,7 @@ static void intake_add_status(struct intake *intake, const struct intake_file *f
 		size_t end = strlen(roots[i][1]);
 		if (text_has_prefix(text->data, roots[i][0]) && len > end &&
 		    memcmp(text->data + len - end, roots[i][1], end) == 0) {
-			intake_add(intake, file, PAST_STATUS,
+			intake_add(intake, file, SAVED_STATUS,
 				   part_status_ms(text->data, text->len, file->modified_ms), 0,
 				   SIZE_MAX);
 			return;
@@ -202,7 +202,7 @@ static void intake_add_status(struct intake *intake, const struct intake_file *f
 	if (!pasted.has_status)
 		store_note(intake->list, "skipped %s: it has no complete status", file->part.name);
 	if (pasted.has_log)
-		intake_add(intake, file, PAST_JOURNAL, file->modified_ms, 0, SIZE_MAX);
+		intake_add(intake, file, SAVED_JOURNAL, file->modified_ms, 0, SIZE_MAX);
 }
 
 static void intake_add_section(struct intake *intake, const struct intake_file *file,
@@ -215,7 +215,7 @@ static void intake_add_section(struct intake *intake, const struct intake_file *
 			continue;
 		size_t begin = (size_t)(line_end + 1 - text->data);
 		size_t len = (size_t)(end - line_end - 1);
-		if (sections[i].form == PAST_STATUS)
+		if (sections[i].form == SAVED_STATUS)
 			intake_add_status_text(intake, file, text, begin, len);
 		else if (len > 0)
 			intake_add(intake, file, sections[i].form, file->modified_ms, begin, len);
@@ -264,11 +264,11 @@ void intake_add_file(struct intake *intake, const struct intake_file *given)
 		intake_add(intake, file, file->part.form, file->modified_ms, 0, SIZE_MAX);
 		return;
 	}
-	if (file->part.form == PAST_CIB && !file->part.has_sections) {
+	if (file->part.form == SAVED_CIB && !file->part.has_sections) {
 		intake_add_cib(intake, file);
 		return;
 	}
-	if (!decode_whole(file->data, file->len, PAST_DOCUMENT_MAX, &text, &err))
+	if (!decode_whole(file->data, file->len, SAVED_DOCUMENT_MAX, &text, &err))
 		store_note(intake->list, "cannot read %s to the end: %s", file->part.name,
 			   err.text);
 	if (text.len > 0 && file->part.has_sections)
@@ -299,7 +299,7 @@ bool intake_read_piece(const struct intake_piece *piece, bool packed, const char
 		bytes_append(out, data, len);
 		return true;
 	}
-	bool whole = decode_whole(data, len, PAST_DOCUMENT_MAX, out, err);
+	bool whole = decode_whole(data, len, SAVED_DOCUMENT_MAX, out, err);
 	/* An incomplete last line could mean something else than the whole line. */
 	if (!whole && out->len > before) {
 		const char *newline = memrchr(out->data + before, '\n', out->len - before);

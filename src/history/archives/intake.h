@@ -22,7 +22,7 @@ struct bytes;
 
 /* The documents of a store: document.number is an index into `pieces`. Zero-initialise all but `list`. */
 struct intake {
-	struct past_list *list; /* only used while documents are added */
+	struct saved_list *list; /* only used while documents are added */
 	struct vec pieces; /* struct intake_piece */
 };
 
@@ -60,14 +60,14 @@ bool intake_read_piece(const struct intake_piece *piece, bool packed, const char
 #define UNNAMED_MAX 64
 
 /* Notes how many were beyond that limit, if any. */
-void intake_note_skipped(struct past_list *list, size_t count);
+void intake_note_skipped(struct saved_list *list, size_t count);
 
-/* The kinds of files that make a past on their own. */
+/* The kinds of files that make a saved history on their own. */
 #define INTAKE_DATED (FILE_CIB | FILES_STATUS | FILE_LOG)
 
 /* The form in which a file of these kinds is listed. False if there is none. A status is listed
  * with the log that surrounds it. */
-bool intake_choose_form(unsigned kinds, enum past_form *form);
+bool intake_choose_form(unsigned kinds, enum saved_form *form);
 
 /* The kinds of files with known names that exist. */
 struct unnamed_known {
@@ -75,12 +75,12 @@ struct unnamed_known {
 	bool has_state;
 };
 
-struct unnamed_known intake_find_known(const struct past_list *list);
+struct unnamed_known intake_find_known(const struct saved_list *list);
 
 /* Whether a file with an unknown name is useful, and its type: a state or a log if there is none yet, or the log of a cluster
  * daemon. */
 bool intake_is_useful(const struct unnamed_known *known, const char *path, const char *data,
-		      size_t len, enum past_form *form);
+		      size_t len, enum saved_form *form);
 
 /* As intake_read_piece() without a copy, for a log of 100 MB: moves the file's bytes to an empty `out`. False, and nothing has changed, if
  * the piece is not the whole file as it stands. */

@@ -7,16 +7,16 @@
 
 #include "history/archives/store.h"
 
-#define PAST_STORES(X) \
-	X(past_store_snapshot) /* JSON written by holter snapshot */ \
-	X(past_store_archive) /* a tar, packed or not */ \
-	X(past_store_recording) /* written by holter record */ \
-	X(past_store_directory) /* a directory, also with subfolders; or a single document */
+#define SAVED_STORES(X) \
+	X(saved_store_snapshot) /* JSON written by holter snapshot */ \
+	X(saved_store_archive) /* a tar, packed or not */ \
+	X(saved_store_recording) /* written by holter record */ \
+	X(saved_store_directory) /* a directory, also with subfolders; or a single document */
 
-#define X(name) extern const struct past_store name;
-PAST_STORES(X)
+#define X(name) extern const struct saved_store name;
+SAVED_STORES(X)
 #undef X
 
-/* `open` of past_store_directory for several directories, archives and documents. */
-void *directory_open_all(const char *const *paths, size_t count, struct past_list *list,
+/* `open` of saved_store_directory for several directories, archives and documents. */
+void *directory_open_all(const char *const *paths, size_t count, struct saved_list *list,
 			 struct error *err);

@@ -23,62 +23,62 @@
 /* By file name; the first match counts. */
 static const struct row {
 	const char *pattern;
-	enum past_form form;
+	enum saved_form form;
 	bool has_sections;
 } rows[] = {
-	{ "pe-input-[0-9]*", PAST_CIB, false },
-	{ "pe-warn-[0-9]*", PAST_CIB, false },
-	{ "pe-error-[0-9]*", PAST_CIB, false },
-	{ "cib.xml", PAST_CIB, false },
-	{ "cib.xml.live", PAST_CIB, false },
-	{ "ha.txt", PAST_LOG, true },
-	{ "haproxy.txt", PAST_JOURNAL, true },
-	{ "crm_mon.xml", PAST_STATUS, false },
-	{ "crm_mon.txt", PAST_STATUS, false },
-	{ "crm_mon_-1*", PAST_STATUS, false },
-	{ "crm_status", PAST_STATUS, false },
-	{ "pcs_status", PAST_STATUS, false },
-	{ "pcs_status_--full", PAST_STATUS, false },
-	{ "fencing.xml", PAST_FENCING, false },
-	{ "pacemaker.log*", PAST_LOG, false },
-	{ "ha-log*", PAST_LOG, false },
-	{ "journal*.log", PAST_JOURNAL, false },
-	{ "journal*.json", PAST_JOURNAL, false },
-	{ "journal.txt", PAST_JOURNAL, false },
-	{ "journalctl*", PAST_JOURNAL, false },
-	{ "messages*", PAST_JOURNAL, false },
-	{ "localmessages*", PAST_JOURNAL, false },
-	{ "syslog*", PAST_JOURNAL, false },
-	{ "haproxy.log*", PAST_JOURNAL, false },
-	{ "kern.log*", PAST_JOURNAL, false },
-	{ "auth.log*", PAST_JOURNAL, false },
-	{ "daemon.log*", PAST_JOURNAL, false },
-	{ "podman_logs*haproxy*", PAST_JOURNAL, false },
-	{ "docker_logs*haproxy*", PAST_JOURNAL, false },
+	{ "pe-input-[0-9]*", SAVED_CIB, false },
+	{ "pe-warn-[0-9]*", SAVED_CIB, false },
+	{ "pe-error-[0-9]*", SAVED_CIB, false },
+	{ "cib.xml", SAVED_CIB, false },
+	{ "cib.xml.live", SAVED_CIB, false },
+	{ "ha.txt", SAVED_LOG, true },
+	{ "haproxy.txt", SAVED_JOURNAL, true },
+	{ "crm_mon.xml", SAVED_STATUS, false },
+	{ "crm_mon.txt", SAVED_STATUS, false },
+	{ "crm_mon_-1*", SAVED_STATUS, false },
+	{ "crm_status", SAVED_STATUS, false },
+	{ "pcs_status", SAVED_STATUS, false },
+	{ "pcs_status_--full", SAVED_STATUS, false },
+	{ "fencing.xml", SAVED_FENCING, false },
+	{ "pacemaker.log*", SAVED_LOG, false },
+	{ "ha-log*", SAVED_LOG, false },
+	{ "journal*.log", SAVED_JOURNAL, false },
+	{ "journal*.json", SAVED_JOURNAL, false },
+	{ "journal.txt", SAVED_JOURNAL, false },
+	{ "journalctl*", SAVED_JOURNAL, false },
+	{ "messages*", SAVED_JOURNAL, false },
+	{ "localmessages*", SAVED_JOURNAL, false },
+	{ "syslog*", SAVED_JOURNAL, false },
+	{ "haproxy.log*", SAVED_JOURNAL, false },
+	{ "kern.log*", SAVED_JOURNAL, false },
+	{ "auth.log*", SAVED_JOURNAL, false },
+	{ "daemon.log*", SAVED_JOURNAL, false },
+	{ "podman_logs*haproxy*", SAVED_JOURNAL, false },
+	{ "docker_logs*haproxy*", SAVED_JOURNAL, false },
 	/* With a node's name in front */
-	{ "*[-_.]messages", PAST_JOURNAL, false },
-	{ "*[-_.]messages.txt", PAST_JOURNAL, false },
-	{ "*[-_.]syslog", PAST_JOURNAL, false },
-	{ "*[-_.]journal.txt", PAST_JOURNAL, false },
-	{ "secure", PAST_JOURNAL, false },
-	{ "secure[-.][0-9]*", PAST_JOURNAL, false },
-	{ "corosync.log*", PAST_COROSYNC_LOG, false },
-	{ "corosync.conf", PAST_COROSYNC_CONF, false },
-	{ "haproxy.cfg", PAST_HAPROXY_CONF, false },
-	{ "keepalived.conf", PAST_KEEPALIVED_CONF, false },
-	{ "installed-debs", PAST_PACKAGES, false },
-	{ "installed-rpms", PAST_PACKAGES, false },
-	{ "dpkg_-l", PAST_PACKAGES, false },
-	{ "sysinfo.txt", PAST_PACKAGES, false },
-	{ "systemctl_list-unit-files", PAST_UNITS, false },
-	{ "ip_nonlocal_bind", PAST_KERNEL, false },
-	{ "sysctl_-a", PAST_KERNEL, false },
-	{ "sbd", PAST_SBD_CONF, false },
-	{ "haproxy-certificates.txt", PAST_CERTIFICATES, false },
-	{ "ocf-parameters", PAST_AGENTS, false },
-	{ "haproxy-stats.csv", PAST_HAPROXY, false },
-	{ "haproxy_overview.txt", PAST_HAPROXY, false },
-	{ "holter-audit.log", PAST_ACTIONS, false },
+	{ "*[-_.]messages", SAVED_JOURNAL, false },
+	{ "*[-_.]messages.txt", SAVED_JOURNAL, false },
+	{ "*[-_.]syslog", SAVED_JOURNAL, false },
+	{ "*[-_.]journal.txt", SAVED_JOURNAL, false },
+	{ "secure", SAVED_JOURNAL, false },
+	{ "secure[-.][0-9]*", SAVED_JOURNAL, false },
+	{ "corosync.log*", SAVED_COROSYNC_LOG, false },
+	{ "corosync.conf", SAVED_COROSYNC_CONF, false },
+	{ "haproxy.cfg", SAVED_HAPROXY_CONF, false },
+	{ "keepalived.conf", SAVED_KEEPALIVED_CONF, false },
+	{ "installed-debs", SAVED_PACKAGES, false },
+	{ "installed-rpms", SAVED_PACKAGES, false },
+	{ "dpkg_-l", SAVED_PACKAGES, false },
+	{ "sysinfo.txt", SAVED_PACKAGES, false },
+	{ "systemctl_list-unit-files", SAVED_UNITS, false },
+	{ "ip_nonlocal_bind", SAVED_KERNEL, false },
+	{ "sysctl_-a", SAVED_KERNEL, false },
+	{ "sbd", SAVED_SBD_CONF, false },
+	{ "haproxy-certificates.txt", SAVED_CERTIFICATES, false },
+	{ "ocf-parameters", SAVED_AGENTS, false },
+	{ "haproxy-stats.csv", SAVED_HAPROXY, false },
+	{ "haproxy_overview.txt", SAVED_HAPROXY, false },
+	{ "holter-audit.log", SAVED_ACTIONS, false },
 };
 
 /* Directories inside a node's directory: their names are not the node's. */
@@ -168,7 +168,7 @@ static bool part_recognise_haproxy(const char *path, const char *name, struct pa
 		return false;
 	if (fnmatch("*.d/*", directory, 0) == 0)
 		name = directory;
-	*part = (struct part){ .form = PAST_HAPROXY_CONF, .name = name };
+	*part = (struct part){ .form = SAVED_HAPROXY_CONF, .name = name };
 	part_find_node(path, name, part);
 	return true;
 }
@@ -186,7 +186,7 @@ bool part_recognise(const char *path, struct part *part)
 	if (part_ends_with(path, ".d/keepalived.conf") || part_ends_with(path, ".d/corosync.conf"))
 		return false;
 	if (fnmatch("*sos_commands/date/date*", path, 0) == 0) {
-		*part = (struct part){ .form = PAST_FORM_COUNT, .is_date = true, .name = name };
+		*part = (struct part){ .form = SAVED_FORM_COUNT, .is_date = true, .name = name };
 		return true;
 	}
 	const struct row *row = part_find_row(name);
@@ -280,7 +280,7 @@ bool part_read_head(const char *data, size_t len, struct part_head *head, struct
 	*head = (struct part_head){ .execution_ms = CLOCK_UNKNOWN };
 	looker.reader = xml_reader_new(words, WORD_COUNT, &handler, &looker);
 	struct xml_found *found = xml_found_new(&found_handler, &looker);
-	struct decode *decode = decode_new(PAST_DOCUMENT_MAX, part_feed_text, found);
+	struct decode *decode = decode_new(SAVED_DOCUMENT_MAX, part_feed_text, found);
 	for (size_t at = 0; ok && at < len && at < HEAD_MAX; at += PIECE)
 		ok = decode_feed(decode, data + at, len - at < PIECE ? len - at : PIECE, err);
 	ok = ok && (len > HEAD_MAX || decode_end(decode, err)) && xml_found_end(found, err);
@@ -355,7 +355,7 @@ bool part_has_status(const char *data, size_t len)
 {
 	static const char mark[] = "<node_state";
 	struct bytes text = { 0 };
-	bool found = decode_whole(data, len, PAST_DOCUMENT_MAX, &text, NULL) && text.len > 0 &&
+	bool found = decode_whole(data, len, SAVED_DOCUMENT_MAX, &text, NULL) && text.len > 0 &&
 		     memmem(text.data, text.len, mark, sizeof(mark) - 1) != NULL;
 	bytes_done(&text);
 	return found;

@@ -14,7 +14,7 @@
 #include "history/archives/document.h"
 
 struct part {
-	enum past_form form;
+	enum saved_form form;
 	bool has_sections; /* a report of supportconfig: several documents */
 	bool is_date; /* no document: the time at which sos collected its report */
 	bool is_in_sos; /* the path is one that a sosreport has */

@@ -140,11 +140,11 @@ static void recording_free(void *user)
 }
 
 /* The forms that are recorded. Others are from a later version of holter. */
-static const enum past_form past_forms[] = {
-	[RECORDING_STATUS] = PAST_STATUS,       [RECORDING_COROSYNC] = PAST_COROSYNC,
-	[RECORDING_HAPROXY] = PAST_HAPROXY,     [RECORDING_CIB] = PAST_CONFIGURATION,
-	[RECORDING_MOUNTS] = PAST_MOUNTS,       [RECORDING_NETWORK] = PAST_NETWORK,
-	[RECORDING_DIAGNOSIS] = PAST_DIAGNOSIS,
+static const enum saved_form saved_forms[] = {
+	[RECORDING_STATUS] = SAVED_STATUS,       [RECORDING_COROSYNC] = SAVED_COROSYNC,
+	[RECORDING_HAPROXY] = SAVED_HAPROXY,     [RECORDING_CIB] = SAVED_CONFIGURATION,
+	[RECORDING_MOUNTS] = SAVED_MOUNTS,       [RECORDING_NETWORK] = SAVED_NETWORK,
+	[RECORDING_DIAGNOSIS] = SAVED_DIAGNOSIS,
 };
 
 /* The instance of a HAProxy source, or NULL. */
@@ -168,20 +168,21 @@ static bool recording_is_known(struct recording *recording, size_t segment,
 }
 
 /* The last gap if it lasts until `at_ms` or later, else NULL. */
-static struct past_silence *recording_find_gap(const struct recording *recording,
-					       struct past_list *list, int64_t at_ms)
+static struct saved_silence *recording_find_gap(const struct recording *recording,
+						struct saved_list *list, int64_t at_ms)
 {
 	if (recording->gap == 0)
 		return NULL;
-	struct past_silence *gap = (struct past_silence *)list->silences.items + recording->gap - 1;
+	struct saved_silence *gap =
+		(struct saved_silence *)list->silences.items + recording->gap - 1;
 	return gap->to_ms >= at_ms ? gap : NULL;
 }
 
 /* Adds a time in which nothing was recorded. Gaps that touch are one. */
-static void recording_add_gap(struct recording *recording, struct past_list *list, int64_t from_ms,
+static void recording_add_gap(struct recording *recording, struct saved_list *list, int64_t from_ms,
 			      int64_t to_ms, bool is_inferred)
 {
-	struct past_silence *last = recording_find_gap(recording, list, from_ms);
+	struct saved_silence *last = recording_find_gap(recording, list, from_ms);
 	if (from_ms >= to_ms)
 		return;
 	if (last != NULL && last->from_ms <= to_ms) {
@@ -196,7 +197,7 @@ static void recording_add_gap(struct recording *recording, struct past_list *lis
 }
 
 /* Notes the time of a record, and a gap if marks or segments are missing before it. */
-static void recording_advance(struct recording *recording, struct past_list *list, int64_t at_ms)
+static void recording_advance(struct recording *recording, struct saved_list *list, int64_t at_ms)
 {
 	if (recording->seen_ms != CLOCK_UNKNOWN && recording->from == NULL &&
 	    (recording->skipped || at_ms - recording->seen_ms >= GAP_MS))
@@ -207,7 +208,7 @@ static void recording_advance(struct recording *recording, struct past_list *lis
 }
 
 /* The time that the clock skipped is a gap, so that it lengthens no outage. */
-static void recording_skip(struct recording *recording, struct past_list *list, int64_t from_ms,
+static void recording_skip(struct recording *recording, struct saved_list *list, int64_t from_ms,
 			   int64_t to_ms)
 {
 	recording_advance(recording, list, from_ms);
@@ -216,20 +217,20 @@ static void recording_skip(struct recording *recording, struct past_list *list, 
 }
 
 /* The recorder knows better than its marks show when a gap began. */
-static void recording_read_gap(struct recording *recording, struct past_list *list, int64_t from_ms,
-			       int64_t to_ms)
+static void recording_read_gap(struct recording *recording, struct saved_list *list,
+			       int64_t from_ms, int64_t to_ms)
 {
-	struct past_silence *last = recording_find_gap(recording, list, from_ms + 1);
+	struct saved_silence *last = recording_find_gap(recording, list, from_ms + 1);
 	if (last != NULL && recording->gap_is_inferred && last->from_ms < from_ms &&
 	    from_ms - last->from_ms < GAP_MS)
 		last->from_ms = from_ms;
 	recording_add_gap(recording, list, from_ms, to_ms, false);
 }
 
-static void recording_note_gaps(struct past_list *list)
+static void recording_note_gaps(struct saved_list *list)
 {
 	size_t count = 0;
-	VEC_FOREACH (const struct past_silence, gap, &list->silences) {
+	VEC_FOREACH (const struct saved_silence, gap, &list->silences) {
 		if (gap->source == NULL && ++count <= GAP_NOTES_MAX)
 			store_note(list, "nothing was recorded from %s to %s",
 				   CLOCK_RFC3339(gap->from_ms), CLOCK_RFC3339(gap->to_ms));
@@ -268,7 +269,7 @@ static bool recording_may_hide_outage(const struct voice *voice)
 }
 
 /* Until a new recorder has heard from a source, the last document of the old one proves nothing. */
-static void recording_mark_answering(struct recording *recording, struct past_list *list,
+static void recording_mark_answering(struct recording *recording, struct saved_list *list,
 				     struct voice *voice, int64_t at_ms)
 {
 	const int64_t shortest_ms = recording_may_hide_outage(voice) ? 1 : RECORDING_START_MS;
@@ -282,7 +283,7 @@ static void recording_mark_answering(struct recording *recording, struct past_li
 }
 
 /* A source that has failed and then turns out to be retired has two silences. */
-static void recording_mark_lost(struct recording *recording, struct past_list *list,
+static void recording_mark_lost(struct recording *recording, struct saved_list *list,
 				struct voice *voice, int64_t at_ms, const char *reason)
 {
 	if (voice->reason != NULL && record_parse_off(voice->reason) != record_parse_off(reason))
@@ -300,14 +301,14 @@ static const char *recording_copy_value(const struct bytes *about, const char *n
 
 /* Call it where the next diagnosis may be missing: a record is lost, or another recorder begins,
  * which may be of a release that writes none. */
-static void recording_end_diagnosis(struct recording *recording, struct past_list *list)
+static void recording_end_diagnosis(struct recording *recording, struct saved_list *list)
 {
 	if (recording->diagnosis == NULL)
 		return;
-	const struct past_document empty = { .at_ms = recording->seen_ms + 1,
-					     .form = PAST_DIAGNOSIS,
-					     .source = recording->diagnosis,
-					     .number = recording->places.count };
+	const struct saved_document empty = { .at_ms = recording->seen_ms + 1,
+					      .form = SAVED_DIAGNOSIS,
+					      .source = recording->diagnosis,
+					      .number = recording->places.count };
 	store_add_kept(list, &empty);
 	VEC_ADD(&recording->places, struct place, .record = NO_RECORD, .form = RECORDING_DIAGNOSIS,
 		.at_ms = empty.at_ms);
@@ -315,7 +316,7 @@ static void recording_end_diagnosis(struct recording *recording, struct past_lis
 }
 
 /* Nothing was recorded between two processes, and the new one has no answers yet; the same process continues in the next segment. */
-static void recording_read_begin(struct recording *recording, struct past_list *list,
+static void recording_read_begin(struct recording *recording, struct saved_list *list,
 				 struct reader *reader, size_t index, int64_t at_ms)
 {
 	struct bytes text = { 0 };
@@ -340,7 +341,7 @@ static void recording_read_begin(struct recording *recording, struct past_list *
 }
 
 /* The last state of a segment made from scheduler inputs holds until the live recording begins: that is no gap. */
-static void recording_end_segment(struct recording *recording, struct past_list *list)
+static void recording_end_segment(struct recording *recording, struct saved_list *list)
 {
 	if (recording->from == NULL)
 		return;
@@ -351,7 +352,7 @@ static void recording_end_segment(struct recording *recording, struct past_list 
 }
 
 /* Sets the end of the recording and adds the silences that last. A running recorder wrote a mark within the last minute. */
-static void recording_end_silences(struct recording *recording, struct past_list *list,
+static void recording_end_silences(struct recording *recording, struct saved_list *list,
 				   bool is_idle)
 {
 	int64_t since_ms = clock_wall_ms() - recording->seen_ms;
@@ -379,7 +380,7 @@ static const char *recording_read_text(struct reader *reader, size_t index, stru
 }
 
 /* `voice`: of the source that the record is about, or NULL. */
-static void recording_add_note(struct recording *recording, struct past_list *list,
+static void recording_add_note(struct recording *recording, struct saved_list *list,
 			       struct reader *reader, size_t index, const struct record *record,
 			       struct voice *voice)
 {
@@ -401,13 +402,13 @@ static void recording_add_note(struct recording *recording, struct past_list *li
 		recording_mark_answering(recording, list, voice, at_ms);
 }
 
-static void recording_add_record(struct recording *recording, struct past_list *list,
+static void recording_add_record(struct recording *recording, struct saved_list *list,
 				 size_t segment, size_t index, const struct reader_record *one)
 {
 	struct reader *reader = ((struct segment **)recording->segments.items)[segment]->reader;
 	const struct record *record = &one->record;
 	const struct reader_source source = reader_source(reader, record->source);
-	const bool is_named = source.name != NULL && source.form < ARRAY_SIZE(past_forms);
+	const bool is_named = source.name != NULL && source.form < ARRAY_SIZE(saved_forms);
 	/* These belong to the status before them, and do not prove that a source answered. */
 	const bool is_extra = source.form == RECORDING_MOUNTS || source.form == RECORDING_NETWORK ||
 			      source.form == RECORDING_DIAGNOSIS;
@@ -429,10 +430,10 @@ static void recording_add_record(struct recording *recording, struct past_list *
 	}
 	if (source.form == RECORDING_DIAGNOSIS)
 		recording->diagnosis = source.name;
-	const struct past_document document = {
+	const struct saved_document document = {
 		.at_ms = record->wall_ms,
 		.moved_ms = one->moved_ms,
-		.form = past_forms[source.form],
+		.form = saved_forms[source.form],
 		.node = recording_instance(&source),
 		.source = source.name,
 		.number = recording->places.count,
@@ -444,7 +445,7 @@ static void recording_add_record(struct recording *recording, struct past_list *
 		.checksum = record->payload_sum);
 }
 
-static bool recording_add_segment(struct recording *recording, struct past_list *list,
+static bool recording_add_segment(struct recording *recording, struct saved_list *list,
 				  const char *path, bool follows_hole, struct error *err)
 {
 	struct segment *segment = arena_alloc(list->arena, sizeof(*segment));
@@ -465,7 +466,7 @@ static bool recording_add_segment(struct recording *recording, struct past_list 
 }
 
 /* Lists the contents of a segment whose times have been corrected. */
-static void recording_list_segment(struct recording *recording, struct past_list *list,
+static void recording_list_segment(struct recording *recording, struct saved_list *list,
 				   size_t number)
 {
 	size_t count;
@@ -500,7 +501,7 @@ static void recording_list_segment(struct recording *recording, struct past_list
 }
 
 /* A later segment can show that the clock of an earlier one was wrong, so all are added first. */
-static void recording_list_segments(struct recording *recording, struct past_list *list)
+static void recording_list_segments(struct recording *recording, struct saved_list *list)
 {
 	const struct record_time now = { clock_wall_ms() + clock_stands_back_ms(),
 					 clock_mono_ms() };
@@ -516,7 +517,7 @@ static void recording_list_segments(struct recording *recording, struct past_lis
 }
 
 /* Reads the segments of a directory. Adds a note for each unreadable one. */
-static bool recording_add_dir(struct recording *recording, struct past_list *list, const char *dir,
+static bool recording_add_dir(struct recording *recording, struct saved_list *list, const char *dir,
 			      struct error *err)
 {
 	struct vec files = { 0 };
@@ -542,7 +543,7 @@ static bool recording_add_dir(struct recording *recording, struct past_list *lis
 	return ok;
 }
 
-static void *recording_open(const char *path, struct past_list *list, struct error *err)
+static void *recording_open(const char *path, struct saved_list *list, struct error *err)
 {
 	char dir[PATH_MAX];
 	struct recording *recording = xcalloc(1, sizeof(*recording));
@@ -626,7 +627,7 @@ static bool recording_read_changes(void *user, size_t before, size_t number, str
 	return ok;
 }
 
-static void recording_list_checksums(void *user, past_checksum_fn *take, void *taker)
+static void recording_list_checksums(void *user, saved_checksum_fn *take, void *taker)
 {
 	const struct recording *recording = user;
 	VEC_FOREACH (const struct place, place, &recording->places)
@@ -662,7 +663,7 @@ static void recording_read_numbers(void *user, int64_t from_ms, int64_t to_ms,
 	}
 }
 
-const struct past_store past_store_recording = {
+const struct saved_store saved_store_recording = {
 	.kind = FILE_RECORDING,
 	.open = recording_open,
 	.read = recording_read,

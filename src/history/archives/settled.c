@@ -3,7 +3,7 @@
 
 /* Rebuilds the CIB at a moment between two scheduler inputs: the earlier one, with the results of operations until then. */
 
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 
 #include <string.h>
 #include <sys/param.h>

@@ -255,10 +255,10 @@ static void snapshot_put_quorum(struct bytes *out, const json_t *cluster)
 	}
 }
 
-static void snapshot_add(struct vec *texts, struct past_list *list, int64_t at_ms,
-			 enum past_form form, const char *node, struct bytes *text)
+static void snapshot_add(struct vec *texts, struct saved_list *list, int64_t at_ms,
+			 enum saved_form form, const char *node, struct bytes *text)
 {
-	const struct past_document document = {
+	const struct saved_document document = {
 		.at_ms = at_ms,
 		.form = form,
 		.node = node,
@@ -285,7 +285,7 @@ static bool snapshot_was_read(const json_t *cluster, const char *name)
 	return false;
 }
 
-static void snapshot_add_cluster(struct vec *texts, struct past_list *list, int64_t at_ms,
+static void snapshot_add_cluster(struct vec *texts, struct saved_list *list, int64_t at_ms,
 				 const json_t *cluster)
 {
 	struct bytes text = { 0 };
@@ -293,11 +293,11 @@ static void snapshot_add_cluster(struct vec *texts, struct past_list *list, int6
 	json_t *instance;
 	if (snapshot_was_read(cluster, "pacemaker")) {
 		snapshot_put_status(&text, cluster);
-		snapshot_add(texts, list, at_ms, PAST_STATUS, NULL, &text);
+		snapshot_add(texts, list, at_ms, SAVED_STATUS, NULL, &text);
 	}
 	if (snapshot_was_read(cluster, "corosync")) {
 		snapshot_put_quorum(&text, cluster);
-		snapshot_add(texts, list, at_ms, PAST_COROSYNC, NULL, &text);
+		snapshot_add(texts, list, at_ms, SAVED_COROSYNC, NULL, &text);
 	}
 	json_array_foreach(json_object_get(cluster, "instances"), i, instance)
 	{
@@ -305,20 +305,20 @@ static void snapshot_add_cluster(struct vec *texts, struct past_list *list, int6
 		if (name == NULL)
 			continue;
 		snapshot_put_table(&text, cluster, name);
-		snapshot_add(texts, list, at_ms, PAST_HAPROXY, name, &text);
+		snapshot_add(texts, list, at_ms, SAVED_HAPROXY, name, &text);
 	}
 	bytes_done(&text);
 }
 
-static void *snapshot_open(const char *path, struct past_list *list, struct error *err)
+static void *snapshot_open(const char *path, struct saved_list *list, struct error *err)
 {
 	struct bytes raw = { 0 };
 	struct bytes text = { 0 };
 	json_error_t wrong;
 	int64_t at_ms = CLOCK_UNKNOWN;
 	json_t *root = NULL;
-	if (whole_file_read(path, PAST_DOCUMENT_MAX, &raw, err) && raw.len > 0 &&
-	    decode_whole(raw.data, raw.len, PAST_DOCUMENT_MAX, &text, err)) {
+	if (whole_file_read(path, SAVED_DOCUMENT_MAX, &raw, err) && raw.len > 0 &&
+	    decode_whole(raw.data, raw.len, SAVED_DOCUMENT_MAX, &text, err)) {
 		root = json_loadb(text_or(text.data, ""), text.len, 0, &wrong);
 		const char *schema = snapshot_get_text(root, "schema");
 		if (root == NULL) {
@@ -358,7 +358,7 @@ static void snapshot_free(void *user)
 	free(user);
 }
 
-const struct past_store past_store_snapshot = {
+const struct saved_store saved_store_snapshot = {
 	.kind = FILE_SNAPSHOT,
 	.open = snapshot_open,
 	.read = snapshot_read,

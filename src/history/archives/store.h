@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The interface between past.h and the kinds of stores. */
+/* The interface between saved_history.h and the kinds of stores. */
 
 #pragma once
 
@@ -20,21 +20,21 @@ struct bytes;
 struct numbers_taker;
 
 /* The contents of a store. */
-struct past_list {
+struct saved_list {
 	struct arena *arena; /* lives as long as the store's state */
-	struct vec documents; /* struct past_document */
+	struct vec documents; /* struct saved_document */
 	struct vec notes; /* const char * */
-	struct vec silences; /* struct past_silence */
-	const char *cluster; /* see struct past */
-	const char *dir; /* see struct past */
+	struct vec silences; /* struct saved_silence */
+	const char *cluster; /* see struct saved_history */
+	const char *dir; /* see struct saved_history */
 	int64_t collected_ms; /* of the newest sosreport, within a time zone; 0: there is none */
 	int64_t until_ms; /* end of a recording; 0: the last document is the end */
 };
 
-struct past_store {
+struct saved_store {
 	enum file_kind kind; /* that it reads; the directory store takes all others */
 	/* Lists the contents with store_add_document() and store_note(). Returns the store's state, or NULL with `err`. */
-	void *(*open)(const char *path, struct past_list *list, struct error *err);
+	void *(*open)(const char *path, struct saved_list *list, struct error *err);
 	/* Appends the text of the document with this number. */
 	bool (*read)(void *state, size_t number, struct bytes *out, struct error *err);
 	/* The same for a later moment at which the state still held; NULL: the texts contain no ages. */
@@ -42,11 +42,11 @@ struct past_store {
 			   struct error *err);
 	/* The same, but packed if the store has it so; NULL: nothing is packed. */
 	bool (*read_packed)(void *state, size_t number, struct bytes *out, struct error *err);
-	/* As past_peek(), past_read_changes() and past_list_checksums() need them; NULL: the store is no recording. */
+	/* As saved_history_peek(), saved_history_read_changes() and saved_history_list_checksums() need them; NULL: the store is no recording. */
 	const struct bytes *(*peek)(void *state, size_t number, struct bytes *room,
 				    struct error *err);
 	bool (*read_changes)(void *state, size_t before, size_t number, struct bytes *out);
-	void (*list_checksums)(void *state, past_checksum_fn *take, void *user);
+	void (*list_checksums)(void *state, saved_checksum_fn *take, void *user);
 	uint64_t (*count_failed_reads)(void *state); /* likewise */
 	/* Passes the counters of this time to `taker`; NULL: the store has no numbers. */
 	void (*read_numbers)(void *state, int64_t from_ms, int64_t to_ms,
@@ -57,14 +57,14 @@ struct past_store {
 };
 
 /* Adds a document; its strings are copied. */
-void store_add_document(struct past_list *list, const struct past_document *document);
+void store_add_document(struct saved_list *list, const struct saved_document *document);
 
 /* The same without copies: strings must live as long as the list's arena. A recording has some 100,000 documents. */
-void store_add_kept(struct past_list *list, const struct past_document *document);
+void store_add_kept(struct saved_list *list, const struct saved_document *document);
 
 /* Adds a span in which `source` did not answer; NULL: nothing was recorded. `reason` may be NULL. */
-void store_add_silence(struct past_list *list, int64_t from_ms, int64_t to_ms, const char *source,
+void store_add_silence(struct saved_list *list, int64_t from_ms, int64_t to_ms, const char *source,
 		       const char *reason);
 
 /* Adds a sentence about missing data; the same one only once. */
-void store_note(struct past_list *list, const char *fmt, ...) PRINTF_LIKE(2, 3);
+void store_note(struct saved_list *list, const char *fmt, ...) PRINTF_LIKE(2, 3);

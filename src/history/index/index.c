@@ -10,7 +10,7 @@
 #include "base/hash.h"
 #include "base/num.h"
 #include "base/same.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/recording/segments.h"
 
 /* Long enough for a restart of the whole cluster. */
@@ -65,7 +65,7 @@ static void index_cut(struct vec *periods, int64_t from_ms, int64_t to_ms)
 	periods->count = kept;
 }
 
-static uint64_t index_hash_silence(const struct past_silence *silence)
+static uint64_t index_hash_silence(const struct saved_silence *silence)
 {
 	if (silence == NULL)
 		return 0;
@@ -73,34 +73,34 @@ static uint64_t index_hash_silence(const struct past_silence *silence)
 }
 
 /* `lasts`: each source's last document. */
-static void index_note_last(struct vec *lasts, const struct past_document *document)
+static void index_note_last(struct vec *lasts, const struct saved_document *document)
 {
-	VEC_FOREACH (const struct past_document *, last, lasts) {
+	VEC_FOREACH (const struct saved_document *, last, lasts) {
 		if ((*last)->form == document->form &&
 		    strcmp((*last)->source, document->source) == 0) {
 			*last = document;
 			return;
 		}
 	}
-	VEC_PUSH(lasts, const struct past_document *, document);
+	VEC_PUSH(lasts, const struct saved_document *, document);
 }
 
 /* A document counts by its time: when its segment is deleted, the next one has it in another encoding. */
 static uint64_t index_hash_start(const struct vec *lasts, const struct silences *silences)
 {
-	uint64_t sum = index_hash_silence(past_silences_find(silences, NULL));
-	VEC_FOREACH (const struct past_document *const, last, lasts) {
+	uint64_t sum = index_hash_silence(saved_history_silences_find(silences, NULL));
+	VEC_FOREACH (const struct saved_document *const, last, lasts) {
 		sum += hash_mix(hash_text(0, (*last)->source), (uint64_t)(*last)->at_ms);
-		sum += index_hash_silence(past_silences_find(silences, (*last)->source));
+		sum += index_hash_silence(saved_history_silences_find(silences, (*last)->source));
 	}
 	return sum;
 }
 
-static size_t index_find_diagnosis(const struct past *past, const struct vec *lasts)
+static size_t index_find_diagnosis(const struct saved_history *saved, const struct vec *lasts)
 {
-	VEC_FOREACH (const struct past_document *const, last, lasts) {
-		if ((*last)->form == PAST_DIAGNOSIS)
-			return (size_t)(*last - past->documents);
+	VEC_FOREACH (const struct saved_document *const, last, lasts) {
+		if ((*last)->form == SAVED_DIAGNOSIS)
+			return (size_t)(*last - saved->documents);
 	}
 	return SIZE_MAX;
 }
@@ -108,57 +108,58 @@ static size_t index_find_diagnosis(const struct past *past, const struct vec *la
 /* Gives each period its documents, and adds the state at its start to its inputs. */
 static void index_assign_documents(const struct recording_index *index)
 {
-	const struct past *past = index->past;
-	struct silences *silences = past_silences_new(past);
+	const struct saved_history *saved = index->saved;
+	struct silences *silences = saved_history_silences_new(saved);
 	struct vec lasts = { 0 };
 	size_t next = 0;
 	VEC_FOREACH (struct index_period, period, &index->periods) {
-		while (next < past->document_count && past->documents[next].at_ms < period->from_ms)
-			index_note_last(&lasts, &past->documents[next++]);
-		past_silences_move(silences, period->from_ms);
+		while (next < saved->document_count &&
+		       saved->documents[next].at_ms < period->from_ms)
+			index_note_last(&lasts, &saved->documents[next++]);
+		saved_history_silences_move(silences, period->from_ms);
 		period->inputs += index_hash_start(&lasts, silences);
 		period->first_document = next;
-		period->diagnosis = index_find_diagnosis(past, &lasts);
-		while (next < past->document_count && past->documents[next].at_ms < period->to_ms)
-			index_note_last(&lasts, &past->documents[next++]);
+		period->diagnosis = index_find_diagnosis(saved, &lasts);
+		while (next < saved->document_count && saved->documents[next].at_ms < period->to_ms)
+			index_note_last(&lasts, &saved->documents[next++]);
 		period->document_count = next - period->first_document;
 	}
 	vec_done(&lasts);
-	past_silences_free(silences);
+	saved_history_silences_free(silences);
 }
 
 /* A source reports what happened within a day at the latest, counted from the end of its silence. */
-static int64_t index_find_horizon(const struct past *past, int64_t to_ms)
+static int64_t index_find_horizon(const struct saved_history *saved, int64_t to_ms)
 {
 	int64_t heard_ms = to_ms;
-	for (size_t i = 0; i < past->silence_count; i++) {
-		const struct past_silence *silence = &past->silences[i];
+	for (size_t i = 0; i < saved->silence_count; i++) {
+		const struct saved_silence *silence = &saved->silences[i];
 		if (silence->from_ms <= to_ms + CLOCK_DAY_MS && silence->to_ms != INT64_MAX)
 			heard_ms = MAX(heard_ms, silence->to_ms);
 	}
 	return heard_ms + CLOCK_DAY_MS;
 }
 
-int64_t index_find_expiry_ms(const struct past *past, const struct past_silence *silence)
+int64_t index_find_expiry_ms(const struct saved_history *saved, const struct saved_silence *silence)
 {
 	if (!same_text(silence->source, "pacemaker") ||
-	    MIN(silence->to_ms, past->until_ms) - silence->from_ms <= STATUS_EXPIRY_MS)
+	    MIN(silence->to_ms, saved->until_ms) - silence->from_ms <= STATUS_EXPIRY_MS)
 		return INT64_MAX;
 	return silence->from_ms + STATUS_EXPIRY_MS;
 }
 
-struct recording_index index_plan(const struct past *past, int64_t from_ms, int64_t to_ms)
+struct recording_index index_plan(const struct saved_history *saved, int64_t from_ms, int64_t to_ms)
 {
-	struct recording_index index = { .past = past };
-	past_list_checksums(past, index_add_input, &index.periods);
-	for (size_t i = 0; i < past->silence_count; i++) {
-		const struct past_silence *silence = &past->silences[i];
+	struct recording_index index = { .saved = saved };
+	saved_history_list_checksums(saved, index_add_input, &index.periods);
+	for (size_t i = 0; i < saved->silence_count; i++) {
+		const struct saved_silence *silence = &saved->silences[i];
 		index_add_input(&index.periods, silence->from_ms, index_hash_silence(silence));
 		index_add_input(&index.periods, silence->to_ms, ~index_hash_silence(silence));
-		index_add_input(&index.periods, index_find_expiry_ms(past, silence), 1);
+		index_add_input(&index.periods, index_find_expiry_ms(saved, silence), 1);
 	}
 	index_merge(&index.periods);
-	index_cut(&index.periods, from_ms, index_find_horizon(past, to_ms));
+	index_cut(&index.periods, from_ms, index_find_horizon(saved, to_ms));
 	index_assign_documents(&index);
 	return index;
 }

@@ -14,8 +14,8 @@
 #include "base/bytes.h"
 #include "base/vec.h"
 
-struct past;
-struct past_silence;
+struct saved_history;
+struct saved_silence;
 
 enum index_part {
 	INDEX_ZONE, /* the name of the time zone that had to be assumed; mostly empty */
@@ -37,17 +37,19 @@ struct index_period {
 };
 
 struct recording_index {
-	const struct past *past;
+	const struct saved_history *saved;
 	struct vec
 		periods; /* struct index_period, by time; only those in which something happened */
 };
 
 /* Lists the periods that a span needs, still without their parts. */
-struct recording_index index_plan(const struct past *past, int64_t from_ms, int64_t to_ms);
+struct recording_index index_plan(const struct saved_history *saved, int64_t from_ms,
+				  int64_t to_ms);
 
 void index_clear_period(struct index_period *period);
 void index_done(struct recording_index *index);
 
 /* When the last status before a silence of Pacemaker stops counting for hosts that are not polled;
  * INT64_MAX if the silence is shorter. No record marks that moment, but it needs a sample. */
-int64_t index_find_expiry_ms(const struct past *past, const struct past_silence *silence);
+int64_t index_find_expiry_ms(const struct saved_history *saved,
+			     const struct saved_silence *silence);

@@ -3,7 +3,7 @@
 
 #include "history/index/index_counters.h"
 
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/index/codec.h"
 #include "history/recording/numbers.h"
 #include "model/cluster.h"
@@ -100,8 +100,8 @@ static void index_counters_write_burst(void *user, const char *haproxy,
 	index_counters_code_burst(&w->codec, &burst);
 }
 
-struct bytes index_counters_write(const struct past *past, const struct index_period *period,
-				  const struct cluster *cluster)
+struct bytes index_counters_write(const struct saved_history *saved,
+				  const struct index_period *period, const struct cluster *cluster)
 {
 	struct counters_writer w = { 0 };
 	const struct numbers_taker taker = { .traffic = index_counters_write_rows,
@@ -113,7 +113,7 @@ struct bytes index_counters_write(const struct past *past, const struct index_pe
 		if (service->purpose == PURPOSE_ERROR_PAGE && service->is_http)
 			map_add(&w.error_pages, service->backend, i);
 	}
-	past_read_numbers(past, period->from_ms, period->to_ms - 1, &taker);
+	saved_history_read_numbers(saved, period->from_ms, period->to_ms - 1, &taker);
 	map_done(&w.error_pages);
 	return codec_take(&w.codec);
 }

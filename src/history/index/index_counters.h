@@ -12,8 +12,8 @@
 struct cluster;
 
 /* Returns the part. `cluster`: at the end of the period, or NULL. */
-struct bytes index_counters_write(const struct past *past, const struct index_period *period,
-				  const struct cluster *cluster);
+struct bytes index_counters_write(const struct saved_history *saved,
+				  const struct index_period *period, const struct cluster *cluster);
 
 /* Borrows the index. */
 struct numbers_source index_counters_source(const struct recording_index *index);

@@ -4,7 +4,7 @@
 #include "history/index/index_events.h"
 
 #include "base/attr.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/index/codec.h"
 #include "history/timeline/reported.h"
 
@@ -155,10 +155,10 @@ void index_events_read(const void *user, int64_t since_ms, struct reported *said
 			continue;
 		for (size_t i = 0; i < period->document_count; i++) {
 			const size_t at = period->first_document + i;
-			const struct past_document *document = &index->past->documents[at];
+			const struct saved_document *document = &index->saved->documents[at];
 			if (document->at_ms < since_ms)
 				r.first_wanted = at + 1;
-			else if (past_is_state(document))
+			else if (saved_history_is_state(document))
 				reported_cover(said, NULL, document->at_ms, document->at_ms);
 		}
 		if (period->parts[INDEX_ZONE].len > 0)

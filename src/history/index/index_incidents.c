@@ -6,7 +6,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "diagnosis/recorded/stored.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/index/codec.h"
 #include "history/outages/incident_log.h"
 #include "model/trait.h"
@@ -83,17 +83,17 @@ static void index_incidents_code(struct codec *c, struct incident_log_entry *e, 
 	e->to_ms = codec_number(c, e->to_ms, CLOCK_UNKNOWN, CLOCK_END_MS);
 }
 
-static void index_incidents_add(struct codec *c, const struct past *past, size_t document,
+static void index_incidents_add(struct codec *c, const struct saved_history *saved, size_t document,
 				int64_t at_ms)
 {
 	struct error ignored;
 	struct bytes text = { 0 };
 	struct live_incidents *all =
-		past_read(past, document, &text, &ignored) ? stored_read(&text) : NULL;
+		saved_history_read(saved, document, &text, &ignored) ? stored_read(&text) : NULL;
 	bytes_done(&text);
 	codec_time(c, at_ms);
 	codec_flag(c, all != NULL);
-	live_incidents_clock_set(all, past->documents[document].moved_ms);
+	live_incidents_clock_set(all, saved->documents[document].moved_ms);
 	for (size_t i = 0; all != NULL && i < all->count; i++) {
 		struct incident_log_entry entry = incident_log_describe(&all->items[i], all->arena);
 		codec_flag(c, true);
@@ -103,15 +103,16 @@ static void index_incidents_add(struct codec *c, const struct past *past, size_t
 	live_incidents_unref(all);
 }
 
-struct bytes index_incidents_write(const struct past *past, const struct index_period *period)
+struct bytes index_incidents_write(const struct saved_history *saved,
+				   const struct index_period *period)
 {
 	struct codec c = { 0 };
 	if (period->diagnosis != SIZE_MAX)
-		index_incidents_add(&c, past, period->diagnosis, period->from_ms);
+		index_incidents_add(&c, saved, period->diagnosis, period->from_ms);
 	for (size_t i = 0; i < period->document_count; i++) {
 		const size_t at = period->first_document + i;
-		if (past->documents[at].form == PAST_DIAGNOSIS)
-			index_incidents_add(&c, past, at, past->documents[at].at_ms);
+		if (saved->documents[at].form == SAVED_DIAGNOSIS)
+			index_incidents_add(&c, saved, at, saved->documents[at].at_ms);
 	}
 	return codec_take(&c);
 }

@@ -9,7 +9,8 @@
 
 struct incident_log;
 
-struct bytes index_incidents_write(const struct past *past, const struct index_period *period);
+struct bytes index_incidents_write(const struct saved_history *saved,
+				   const struct index_period *period);
 
 /* Notes each diagnosis in the incident log, which then borrows from the index. */
 void index_incidents_read(const struct recording_index *index, struct incident_log *incident_log);

@@ -53,7 +53,7 @@ enum record_off record_parse_off(const char *text);
 /* Bytes before a record's payload. */
 #define RECORD_HEAD_SIZE 48
 
-/* Limit for an unpacked payload, the same as for a document of the past. */
+/* Limit for an unpacked payload, the same as for a document of the saved history. */
 #define RECORD_RAW_MAX ((size_t)256 << 20)
 
 /* More sources than a cluster has. */

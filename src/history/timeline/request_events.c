@@ -9,7 +9,7 @@
 
 #include "base/arena.h"
 #include "base/num.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/recording/request_lines.h"
 #include "history/timeline/past_requests.h"
 #include "history/timeline/reported.h"
@@ -70,15 +70,15 @@ static bool request_events_join(struct alarm *event, const struct alarm *next)
 	return true;
 }
 
-static void request_events_report(struct reported *said, const struct past *past,
+static void request_events_report(struct reported *said, const struct saved_history *saved,
 				  const struct alarm *alarm)
 {
 	const struct failed_requests *span = &alarm->span;
 	const int64_t span_ms = span->to_ms - span->from_ms;
 	const char *colon = strchr(alarm->haproxy, ':');
 	uint32_t source = 0;
-	while (source + 1 < past->document_count &&
-	       strcmp(past->documents[source].source, alarm->haproxy) != 0)
+	while (source + 1 < saved->document_count &&
+	       strcmp(saved->documents[source].source, alarm->haproxy) != 0)
 		source++;
 	struct reported_event *event = reported_add(
 		said, TIMELINE_CLIENTS_FAILED, span->from_ms,
@@ -94,7 +94,7 @@ static void request_events_report(struct reported *said, const struct past *past
 			     span->proxy, span->failed, of, CLOCK_DURATION(span_ms));
 }
 
-void request_events_add(struct reported *said, const struct past *past,
+void request_events_add(struct reported *said, const struct saved_history *saved,
 			const struct past_requests *requests, int64_t from_ms, int64_t to_ms)
 {
 	struct collecting c = { .said = said };
@@ -106,7 +106,7 @@ void request_events_add(struct reported *said, const struct past *past,
 		end = first + 1;
 		while (end < c.alarms.count && request_events_join(&alarms[first], &alarms[end]))
 			end++;
-		request_events_report(said, past, &alarms[first]);
+		request_events_report(said, saved, &alarms[first]);
 	}
 	vec_done(&c.alarms);
 }

@@ -16,7 +16,7 @@
 #include "base/mem.h"
 #include "base/num.h"
 #include "base/text.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/timeline/reported.h"
 #include "history/timeline/sorted.h"
 
@@ -127,12 +127,13 @@ static void rotated_list_gaps(const struct turn *turns, size_t count, struct are
 	}
 }
 
-void rotated_find_gaps(const struct reported *said, const struct past *past, struct vec *notes)
+void rotated_find_gaps(const struct reported *said, const struct saved_history *saved,
+		       struct vec *notes)
 {
 	struct turn *turns = xcalloc(said->logs.count + 1, sizeof(*turns));
 	size_t known = 0;
 	VEC_FOREACH (const struct reported_log, log, &said->logs) {
-		const struct past_document *document = &past->documents[log->source];
+		const struct saved_document *document = &saved->documents[log->source];
 		turns[known] = (struct turn){ .node = document->node,
 					      .name = document->source,
 					      .from_ms = log->from_ms,

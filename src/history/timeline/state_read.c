@@ -23,7 +23,7 @@
 #include "diagnosis/wording/compare.h"
 #include "diagnosis/wording/configured.h"
 #include "diagnosis/wording/role_change.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/timeline/event.h"
 #include "history/timeline/own_actions.h"
 #include "history/timeline/reported.h"
@@ -44,11 +44,11 @@
 #define SKEW_MS (7 * CLOCK_MINUTE_MS)
 
 struct last {
-	enum past_form form;
+	enum saved_form form;
 	const char *node; /* or NULL */
 	const char *name; /* of the source */
-	struct next_status *status; /* PAST_STATUS: its parser; else NULL */
-	struct next_haproxy table; /* PAST_HAPROXY: updates `section` */
+	struct next_status *status; /* SAVED_STATUS: its parser; else NULL */
+	struct next_haproxy table; /* SAVED_HAPROXY: updates `section` */
 	struct section *section;
 	uint32_t source; /* the document of `section` */
 	int64_t at_ms;
@@ -686,7 +686,7 @@ static size_t state_read_compare_rows(struct state_reader *r, const struct hapro
 }
 
 static const char *state_read_haproxy_node(const struct haproxy *now,
-					   const struct past_document *document)
+					   const struct saved_document *document)
 {
 	const char *colon = strchr(document->source, ':'); /* "haproxy:NAME" */
 	if (now->info != NULL && now->info->node != NULL)
@@ -695,7 +695,7 @@ static const char *state_read_haproxy_node(const struct haproxy *now,
 }
 
 static void state_read_haproxy(struct state_reader *r, const struct haproxy *before,
-			       struct section *section, const struct past_document *document)
+			       struct section *section, const struct saved_document *document)
 {
 	const struct haproxy *now = section->data.haproxy;
 	const char *node = state_read_haproxy_node(now, document);
@@ -749,7 +749,7 @@ static void state_read_corosync(struct state_reader *r, const struct corosync *b
 }
 
 static struct last *state_read_find_last(struct state_reader *r,
-					 const struct past_document *document)
+					 const struct saved_document *document)
 {
 	VEC_FOREACH (struct last, last, &r->lasts) {
 		if (last->form == document->form && strcmp(last->name, document->source) == 0 &&
@@ -785,7 +785,7 @@ void state_reader_free(struct state_reader *reader)
 }
 
 static struct source state_read_source(const struct state_reader *r,
-				       const struct past_document *document)
+				       const struct saved_document *document)
 {
 	struct source from = {
 		.kind = SOURCE_FILE,
@@ -794,9 +794,9 @@ static struct source state_read_source(const struct state_reader *r,
 		.spec = "",
 		.zone = r->zone,
 	};
-	if (document->form == PAST_COROSYNC)
+	if (document->form == SAVED_COROSYNC)
 		from.section = SECTION_COROSYNC;
-	if (document->form == PAST_HAPROXY) {
+	if (document->form == SAVED_HAPROXY) {
 		from.section = SECTION_HAPROXY;
 		from.instance = document->source;
 	}
@@ -807,7 +807,7 @@ static struct source state_read_source(const struct state_reader *r,
 static struct section *state_read_parse(struct last *last, const struct source *from,
 					const char *text, size_t len, struct error *err)
 {
-	if (last->form != PAST_STATUS)
+	if (last->form != SAVED_STATUS)
 		return collector_parse(collector_for(from->section), from, text, len, NULL, err);
 	if (last->status == NULL)
 		last->status = next_status_new();
@@ -817,7 +817,7 @@ static struct section *state_read_parse(struct last *last, const struct source *
 
 /* Makes a document the one that is being read, and the last of its source. */
 static void state_read_advance(struct state_reader *r, struct last *last,
-			       const struct past_document *document, uint32_t source,
+			       const struct saved_document *document, uint32_t source,
 			       int64_t seen_ms)
 {
 	const bool is_first = last->section == NULL;
@@ -829,15 +829,15 @@ static void state_read_advance(struct state_reader *r, struct last *last,
 	last->at_ms = document->at_ms;
 }
 
-bool state_reader_read_changes(struct state_reader *r, const struct past *past, uint32_t source,
-			       int64_t seen_ms)
+bool state_reader_read_changes(struct state_reader *r, const struct saved_history *saved,
+			       uint32_t source, int64_t seen_ms)
 {
-	const struct past_document *document = &past->documents[source];
+	const struct saved_document *document = &saved->documents[source];
 	struct last *last = state_read_find_last(r, document);
 	struct bytes changes = { 0 };
 	struct vec replaced = { 0 };
 	const bool ok = last->table.section != NULL &&
-			past_read_changes(past, last->source, source, &changes) &&
+			saved_history_read_changes(saved, last->source, source, &changes) &&
 			next_haproxy_apply(&last->table, &changes,
 					   document->at_ms / 1000 - last->at_ms / 1000, &replaced);
 	bytes_done(&changes);
@@ -875,30 +875,30 @@ static bool state_read_find_offset(const struct pacemaker *status, int64_t at_ms
 	return state_read_is_utc(local_ms, at_ms) || time_zones_offset(local_ms, at_ms, offset_ms);
 }
 
-bool state_reader_read(struct state_reader *r, const struct past_document *document,
+bool state_reader_read(struct state_reader *r, const struct saved_document *document,
 		       int64_t seen_ms, const char *text, size_t len, uint32_t source,
 		       struct error *err)
 {
 	struct last *last = state_read_find_last(r, document);
 	struct source from = state_read_source(r, document);
-	if (document->form == PAST_STATUS)
+	if (document->form == SAVED_STATUS)
 		r->changed = 0;
 	/* HAProxy has many rows: the answer before shows how much memory they need. */
-	if (document->form == PAST_HAPROXY && seen_ms != CLOCK_UNKNOWN)
+	if (document->form == SAVED_HAPROXY && seen_ms != CLOCK_UNKNOWN)
 		from.last = last->section;
 	struct section *section = state_read_parse(last, &from, text, len, err);
 	if (section == NULL)
 		return false;
-	if (document->form == PAST_HAPROXY && seen_ms != CLOCK_UNKNOWN)
+	if (document->form == SAVED_HAPROXY && seen_ms != CLOCK_UNKNOWN)
 		next_haproxy_begin(&last->table, section);
 	r->has_offset =
-		document->form == PAST_STATUS &&
+		document->form == SAVED_STATUS &&
 		state_read_find_offset(section->data.pacemaker, document->at_ms, &r->offset_ms);
-	r->is_fenced = document->form == PAST_STATUS && section->data.pacemaker->fencing_count > 0;
+	r->is_fenced = document->form == SAVED_STATUS && section->data.pacemaker->fencing_count > 0;
 	if (r->watcher != NULL)
 		r->watcher->take(r->watcher->user, source, section,
 				 last->status == NULL ? NULL : next_status_news(last->status));
-	if (document->form == PAST_STATUS && pcmk_is_starting(section->data.pacemaker)) {
+	if (document->form == SAVED_STATUS && pcmk_is_starting(section->data.pacemaker)) {
 		/* The next status would list only its changes from this one, whose operations are not read. */
 		next_status_free(last->status);
 		last->status = NULL;
@@ -908,16 +908,16 @@ bool state_reader_read(struct state_reader *r, const struct past_document *docum
 	}
 	const struct section *before = last->section;
 	state_read_advance(r, last, document, source, seen_ms);
-	if (document->form == PAST_STATUS)
+	if (document->form == SAVED_STATUS)
 		state_read_pacemaker(r, before == NULL ? NULL : before->data.pacemaker,
 				     section->data.pacemaker, next_status_news(last->status));
-	else if (document->form == PAST_COROSYNC)
+	else if (document->form == SAVED_COROSYNC)
 		state_read_corosync(r, before == NULL ? NULL : before->data.corosync,
 				    section->data.corosync);
 	else
 		state_read_haproxy(r, before == NULL ? NULL : before->data.haproxy, section,
 				   document);
-	r->has_restarted = r->has_restarted && document->form != PAST_STATUS;
+	r->has_restarted = r->has_restarted && document->form != SAVED_STATUS;
 	section_unref(last->section);
 	last->section = section;
 	return true;

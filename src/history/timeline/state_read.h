@@ -14,7 +14,7 @@
 #include "history/archives/document.h"
 
 struct configured_change;
-struct past;
+struct saved_history;
 struct reported;
 struct reported_event;
 struct state_reader;
@@ -45,14 +45,14 @@ struct state_reader *state_reader_new(struct reported *said, const struct state_
 				      const struct zone *zone);
 void state_reader_free(struct state_reader *reader); /* or NULL */
 
-/* Reads the next document (PAST_STATUS, PAST_COROSYNC or PAST_HAPROXY) of the source with this number. `seen_ms`: until then the source was
+/* Reads the next document (SAVED_STATUS, SAVED_COROSYNC or SAVED_HAPROXY) of the source with this number. `seen_ms`: until then the source was
  * read and had nothing new; CLOCK_UNKNOWN: it was not read. False with `err` if the document is damaged. */
-bool state_reader_read(struct state_reader *reader, const struct past_document *document,
+bool state_reader_read(struct state_reader *reader, const struct saved_document *document,
 		       int64_t seen_ms, const char *text, size_t len, uint32_t source,
 		       struct error *err);
 
 /* The same for a HAProxy's document of which only some rows have changed. False if it must be read whole. */
-bool state_reader_read_changes(struct state_reader *reader, const struct past *past,
+bool state_reader_read_changes(struct state_reader *reader, const struct saved_history *saved,
 			       uint32_t source, int64_t seen_ms);
 
 /* Whether the last document is a status with a fencing in it. */

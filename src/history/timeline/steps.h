@@ -12,7 +12,7 @@
 
 #include "base/error.h"
 
-struct past;
+struct saved_history;
 struct past_requests;
 struct reported;
 struct time_zones;
@@ -32,7 +32,7 @@ bool fencing_read(struct reported *said, const char *text, size_t len, uint32_t 
 void file_edits_read(struct reported *said, const char *text, size_t len, uint32_t source);
 
 /* Adds an event for each alarm of a recorded request series. */
-void request_events_add(struct reported *said, const struct past *past,
+void request_events_add(struct reported *said, const struct saved_history *saved,
 			const struct past_requests *requests, int64_t from_ms, int64_t to_ms);
 
 /* Drops the clues about machines that the cluster had reset, after their loss or for another reason: that explains their
@@ -43,7 +43,8 @@ void log_boots_settle(struct reported *said);
 void log_boots_mark_returns(struct reported *said, struct timeline_event *events, size_t count);
 
 /* Adds a sentence (const char *) to `notes` for each rotated log that is missing, so that nothing is known of its time. */
-void rotated_find_gaps(const struct reported *said, const struct past *past, struct vec *notes);
+void rotated_find_gaps(const struct reported *said, const struct saved_history *saved,
+		       struct vec *notes);
 
 /* Drops the reports of a node about the others while it was cut off: it claims that all of them were lost. */
 void partition_drop(struct reported *said);

@@ -17,7 +17,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/wording/configured.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "history/timeline/audit_read.h"
 #include "history/timeline/cib_read.h"
 #include "history/timeline/log_clock.h"
@@ -50,7 +50,7 @@ struct zone_of_node {
 };
 
 struct timeline_maker {
-	const struct past *past;
+	const struct saved_history *saved;
 	struct timeline_span span;
 	const struct state_watcher *watcher; /* or NULL */
 	const struct zone *zone; /* in which states are parsed, or NULL */
@@ -76,21 +76,21 @@ struct made {
 	struct vec corrections; /* const char * */
 };
 
-static enum turn timeline_turn(enum past_form form)
+static enum turn timeline_turn(enum saved_form form)
 {
 	switch (form) {
-	case PAST_COROSYNC_CONF: return TURN_NODELIST;
-	case PAST_CIB: return TURN_CIB;
-	case PAST_FENCING: return TURN_FENCING;
-	case PAST_STATUS:
-	case PAST_COROSYNC:
-	case PAST_HAPROXY:
-	case PAST_CONFIGURATION: return TURN_STATE;
-	case PAST_JOURNAL: return TURN_JOURNAL;
-	case PAST_LOG:
-	case PAST_COROSYNC_LOG: return TURN_LOG;
-	case PAST_ACTIONS: return TURN_ACTIONS;
-	case PAST_NETWORK: return TURN_EDITS;
+	case SAVED_COROSYNC_CONF: return TURN_NODELIST;
+	case SAVED_CIB: return TURN_CIB;
+	case SAVED_FENCING: return TURN_FENCING;
+	case SAVED_STATUS:
+	case SAVED_COROSYNC:
+	case SAVED_HAPROXY:
+	case SAVED_CONFIGURATION: return TURN_STATE;
+	case SAVED_JOURNAL: return TURN_JOURNAL;
+	case SAVED_LOG:
+	case SAVED_COROSYNC_LOG: return TURN_LOG;
+	case SAVED_ACTIONS: return TURN_ACTIONS;
+	case SAVED_NETWORK: return TURN_EDITS;
 	default: return TURN_NONE;
 	}
 }
@@ -99,7 +99,7 @@ static enum turn timeline_turn(enum past_form form)
  * compare the next one with it. */
 static bool timeline_is_wanted(const struct timeline_maker *m, size_t at)
 {
-	const struct past_document *documents = m->past->documents;
+	const struct saved_document *documents = m->saved->documents;
 	enum turn turn = timeline_turn(documents[at].form);
 	if (documents[at].settled_ms != 0)
 		return false;
@@ -108,7 +108,7 @@ static bool timeline_is_wanted(const struct timeline_maker *m, size_t at)
 		return true;
 	if (turn != TURN_CIB && turn != TURN_STATE)
 		return false;
-	for (size_t i = at + 1; i < m->past->document_count; i++) {
+	for (size_t i = at + 1; i < m->saved->document_count; i++) {
 		if (documents[i].form == documents[at].form && documents[i].settled_ms == 0 &&
 		    (turn == TURN_CIB || strcmp(documents[i].source, documents[at].source) == 0))
 			return documents[i].at_ms >= m->span.since_ms;
@@ -125,12 +125,12 @@ static void timeline_add_note(struct timeline_maker *m, const char *text)
 static void timeline_order_documents(struct timeline_maker *m)
 {
 	struct vec turns[TURN_NONE] = { { 0 } };
-	for (size_t i = 0; i < m->past->document_count; i++) {
-		const enum turn turn = timeline_turn(m->past->documents[i].form);
+	for (size_t i = 0; i < m->saved->document_count; i++) {
+		const enum turn turn = timeline_turn(m->saved->documents[i].form);
 		if (turn != TURN_NONE && timeline_is_wanted(m, i))
 			VEC_PUSH(&turns[turn], uint32_t, (uint32_t)i);
 	}
-	m->order = xcalloc(m->past->document_count, sizeof(*m->order));
+	m->order = xcalloc(m->saved->document_count, sizeof(*m->order));
 	for (enum turn turn = TURN_NODELIST; turn < TURN_NONE; turn++) {
 		VEC_FOREACH (const uint32_t, at, &turns[turn])
 			m->order[m->count++] = *at;
@@ -140,16 +140,16 @@ static void timeline_order_documents(struct timeline_maker *m)
 
 static void timeline_begin(struct timeline_maker *m, const struct zone *zone)
 {
-	const struct past *past = m->past;
+	const struct saved_history *saved = m->saved;
 	reported_begin(&m->said);
 	m->said.assumed = time_zones_assume(zone, m->said.arena);
 	if (m->watcher != NULL)
 		m->zone = m->watcher->zone;
 	m->cibs = cib_reader_new(&m->said);
 	m->states = state_reader_new(&m->said, m->watcher, m->zone);
-	m->silences = past_silences_new(past);
-	for (size_t i = 0; i < past->note_count - past->late_note_count; i++)
-		timeline_add_note(m, arena_strdup(m->said.arena, past->notes[i]));
+	m->silences = saved_history_silences_new(saved);
+	for (size_t i = 0; i < saved->note_count - saved->late_note_count; i++)
+		timeline_add_note(m, arena_strdup(m->said.arena, saved->notes[i]));
 	timeline_order_documents(m);
 }
 
@@ -165,14 +165,14 @@ static struct time_zones *timeline_node_offsets(struct timeline_maker *m, const 
 }
 
 /* "node1/messages" */
-static const char *timeline_source_name(struct arena *arena, const struct past_document *document)
+static const char *timeline_source_name(struct arena *arena, const struct saved_document *document)
 {
 	return document->node == NULL
 		       ? arena_strdup(arena, document->source)
 		       : arena_printf(arena, "%s/%s", document->node, document->source);
 }
 
-static void timeline_read_log(struct timeline_maker *m, const struct past_document *document,
+static void timeline_read_log(struct timeline_maker *m, const struct saved_document *document,
 			      uint32_t source, const struct bytes *text)
 {
 	struct log_origin origin = {
@@ -200,18 +200,18 @@ static void timeline_read_log(struct timeline_maker *m, const struct past_docume
 /* The time until which the source is known to be unchanged: a recorder reads it again and again, but not while the source is
  * silent. */
 static int64_t timeline_seen_until(const struct timeline_maker *m,
-				   const struct past_document *document)
+				   const struct saved_document *document)
 {
-	if (!m->past->watched)
+	if (!m->saved->watched)
 		return CLOCK_UNKNOWN;
-	past_silences_move(m->silences, document->at_ms - 1);
-	const struct past_silence *silence = past_silences_find(m->silences, NULL);
+	saved_history_silences_move(m->silences, document->at_ms - 1);
+	const struct saved_silence *silence = saved_history_silences_find(m->silences, NULL);
 	if (silence == NULL)
-		silence = past_silences_find(m->silences, document->source);
+		silence = saved_history_silences_find(m->silences, document->source);
 	return silence != NULL ? silence->from_ms : document->at_ms - LOOKS_MS;
 }
 
-static void timeline_cover_state(struct timeline_maker *m, const struct past_document *document)
+static void timeline_cover_state(struct timeline_maker *m, const struct saved_document *document)
 {
 	if (document->at_ms != CLOCK_UNKNOWN)
 		reported_cover(&m->said, NULL, document->at_ms, document->at_ms);
@@ -220,7 +220,7 @@ static void timeline_cover_state(struct timeline_maker *m, const struct past_doc
 static bool timeline_read_whole_state(struct timeline_maker *m, uint32_t at,
 				      const struct bytes *text, struct error *err)
 {
-	const struct past_document *document = &m->past->documents[at];
+	const struct saved_document *document = &m->saved->documents[at];
 	timeline_cover_state(m, document);
 	if (!state_reader_read(m->states, document, timeline_seen_until(m, document), text->data,
 			       text->len, at, err))
@@ -238,16 +238,16 @@ static bool timeline_read_whole_state(struct timeline_maker *m, uint32_t at,
 
 static bool timeline_read_state(struct timeline_maker *m, uint32_t at, struct error *err)
 {
-	const struct past_document *document = &m->past->documents[at];
+	const struct saved_document *document = &m->saved->documents[at];
 	struct bytes room = { 0 };
 	if (m->watcher != NULL)
 		m->watcher->go(m->watcher->user, document->at_ms);
-	if (document->form == PAST_HAPROXY &&
-	    state_reader_read_changes(m->states, m->past, at, timeline_seen_until(m, document))) {
+	if (document->form == SAVED_HAPROXY &&
+	    state_reader_read_changes(m->states, m->saved, at, timeline_seen_until(m, document))) {
 		timeline_cover_state(m, document);
 		return true;
 	}
-	const struct bytes *text = past_peek(m->past, at, &room, err);
+	const struct bytes *text = saved_history_peek(m->saved, at, &room, err);
 	const bool ok =
 		text != NULL && (text->len == 0 || timeline_read_whole_state(m, at, text, err));
 	bytes_done(&room);
@@ -258,7 +258,7 @@ static bool timeline_read_configured(struct timeline_maker *m, size_t at, struct
 				     struct error *err)
 {
 	struct bytes text = { 0 };
-	bool ok = past_read(m->past, at, &text, err) &&
+	bool ok = saved_history_read(m->saved, at, &text, err) &&
 		  cib_read_configured(&m->said, text.data, text.len, out, err);
 	bytes_done(&text);
 	return ok;
@@ -270,7 +270,7 @@ static bool timeline_read_configuration(struct timeline_maker *m, size_t at, str
 	struct configured older = { 0 };
 	struct configured newer = { 0 };
 	struct configured_change change = { .count = 0 };
-	const struct past_document *documents = m->past->documents;
+	const struct saved_document *documents = m->saved->documents;
 	size_t before = m->configuration;
 	/* A further CIB with the same time was read ahead of the status that reports its change. */
 	if (before != 0 && state_reader_changed(m->states) == NULL &&
@@ -302,7 +302,7 @@ static void timeline_read_actions(struct timeline_maker *m, uint32_t at, const s
 	audit_read(text->data, text->len, arena, &actions);
 	VEC_FOREACH (const struct audit_action, action, &actions) {
 		struct reported_event *event = reported_add(
-			&m->said, TIMELINE_ACTION, action->at_ms, m->past->documents[at].node, at);
+			&m->said, TIMELINE_ACTION, action->at_ms, m->saved->documents[at].node, at);
 		event->later_ms = 1000;
 		event->subject = action->command;
 		event->author = action->user;
@@ -315,14 +315,14 @@ static void timeline_read_actions(struct timeline_maker *m, uint32_t at, const s
 
 static bool timeline_read_document(struct timeline_maker *m, uint32_t at, struct error *err)
 {
-	const struct past_document *document = &m->past->documents[at];
+	const struct saved_document *document = &m->saved->documents[at];
 	struct bytes text = { 0 };
-	if (document->form == PAST_CONFIGURATION)
+	if (document->form == SAVED_CONFIGURATION)
 		return timeline_read_configuration(m, at, err);
 	enum turn turn = timeline_turn(document->form);
 	if (turn == TURN_STATE)
 		return timeline_read_state(m, at, err);
-	bool ok = past_read(m->past, at, &text, err);
+	bool ok = saved_history_read(m->saved, at, &text, err);
 	if (!ok && text.len > 0 && (turn == TURN_JOURNAL || turn == TURN_LOG)) {
 		timeline_add_note(m, arena_printf(m->said.arena,
 						  "%s; only the intact data was read", err->text));
@@ -433,8 +433,8 @@ static bool timeline_has_data_of(const struct timeline_maker *m, const char *nod
 		if (same_text(span->node, node))
 			return true;
 	}
-	for (size_t i = 0; i < m->past->document_count; i++) {
-		const struct past_document *document = &m->past->documents[i];
+	for (size_t i = 0; i < m->saved->document_count; i++) {
+		const struct saved_document *document = &m->saved->documents[i];
 		if (same_text(document->node, node) && timeline_turn(document->form) != TURN_NONE &&
 		    timeline_turn(document->form) != TURN_NODELIST)
 			return true;
@@ -467,7 +467,7 @@ static void timeline_free_readers(struct timeline_maker *m)
 {
 	cib_reader_free(m->cibs);
 	state_reader_free(m->states);
-	past_silences_free(m->silences);
+	saved_history_silences_free(m->silences);
 	VEC_FOREACH (struct zone_of_node, zone, &m->zones)
 		time_zones_done(&zone->offsets);
 	vec_done(&m->zones);
@@ -478,13 +478,13 @@ static struct timeline *timeline_finish(struct timeline_maker *m)
 {
 	struct made *made = xcalloc(1, sizeof(*made));
 	/* A recorder that watched the cluster all the time has seen what ran on each node. */
-	made->timeline.partial = timeline_note_absent_nodes(m) && !m->past->watched;
+	made->timeline.partial = timeline_note_absent_nodes(m) && !m->saved->watched;
 	made->timeline.has_removals = m->said.has_removals;
-	rotated_find_gaps(&m->said, m->past, &m->notes);
+	rotated_find_gaps(&m->said, m->saved, &m->notes);
 	const size_t missing = m->notes.count;
-	for (size_t i = m->past->note_count - m->past->late_note_count; i < m->past->note_count;
+	for (size_t i = m->saved->note_count - m->saved->late_note_count; i < m->saved->note_count;
 	     i++)
-		timeline_add_note(m, arena_strdup(m->said.arena, m->past->notes[i]));
+		timeline_add_note(m, arena_strdup(m->said.arena, m->saved->notes[i]));
 	made->timeline.late_note_count = m->notes.count - missing;
 	made->said = m->said;
 	made->notes = m->notes;
@@ -508,9 +508,9 @@ static struct timeline *timeline_finish(struct timeline_maker *m)
 		timeline_name_events(events + made->timeline.earlier_count, made->timeline.count);
 	}
 	const char **sources =
-		arena_array(made->said.arena, m->past->document_count, sizeof(*sources));
-	for (size_t i = 0; i < m->past->document_count; i++)
-		sources[i] = timeline_source_name(made->said.arena, &m->past->documents[i]);
+		arena_array(made->said.arena, m->saved->document_count, sizeof(*sources));
+	for (size_t i = 0; i < m->saved->document_count; i++)
+		sources[i] = timeline_source_name(made->said.arena, &m->saved->documents[i]);
 	timeline_list_clues(made, &m->span);
 	made->timeline.covers = made->said.spans.items;
 	made->timeline.cover_count = made->said.spans.count;
@@ -607,7 +607,7 @@ static void timeline_note_privates(struct timeline_maker *m)
 	struct error ignored;
 	struct configured newest = { 0 };
 	size_t i = m->count;
-	while (i > 0 && timeline_turn(m->past->documents[m->order[i - 1]].form) != TURN_CIB)
+	while (i > 0 && timeline_turn(m->saved->documents[m->order[i - 1]].form) != TURN_CIB)
 		i--;
 	if (i > 0)
 		(void)timeline_read_configured(m, m->order[i - 1], &newest, &ignored);
@@ -617,21 +617,22 @@ static void timeline_note_privates(struct timeline_maker *m)
 /* Whether a log shows its zone, by the scheduler inputs of its node. */
 static bool timeline_match_inputs(struct timeline_maker *m, size_t log)
 {
-	const struct past_document *documents = m->past->documents;
+	const struct saved_document *documents = m->saved->documents;
 	struct map saved = { 0 };
 	struct bytes text = { 0 };
 	struct error ignored;
 	bool has_inputs = false;
-	for (size_t i = 0; i < m->past->document_count; i++) {
-		const struct past_document *input = &documents[i];
-		if (input->form != PAST_CIB || input->settled_ms != 0 || input->at_ms <= 0 ||
+	for (size_t i = 0; i < m->saved->document_count; i++) {
+		const struct saved_document *input = &documents[i];
+		if (input->form != SAVED_CIB || input->settled_ms != 0 || input->at_ms <= 0 ||
 		    !text_has_prefix(input->source, "pe-") ||
 		    !same_or_none(input->node, documents[log].node))
 			continue;
 		map_set(&saved, input->source, (size_t)(input->at_ms / 1000));
 		has_inputs = true;
 	}
-	bool shows = has_inputs && past_read(m->past, log, &text, &ignored) && text.len > 0 &&
+	bool shows = has_inputs && saved_history_read(m->saved, log, &text, &ignored) &&
+		     text.len > 0 &&
 		     log_clock_match_inputs(text.data, text.len, &saved, m->said.assumed,
 					    &m->said.offsets);
 	bytes_done(&text);
@@ -645,8 +646,8 @@ static void timeline_find_log_zone(struct timeline_maker *m)
 	if (time_zones_zone(&m->said.offsets) != NULL)
 		return;
 	for (size_t i = m->count; i-- > 0;) {
-		enum past_form form = m->past->documents[m->order[i]].form;
-		if ((form == PAST_LOG || form == PAST_COROSYNC_LOG || form == PAST_JOURNAL) &&
+		enum saved_form form = m->saved->documents[m->order[i]].form;
+		if ((form == SAVED_LOG || form == SAVED_COROSYNC_LOG || form == SAVED_JOURNAL) &&
 		    timeline_match_inputs(m, m->order[i]))
 			return;
 	}
@@ -657,7 +658,7 @@ static bool timeline_is_due(const struct timeline_maker *m, enum turn turn, int6
 {
 	if (m->next == m->count)
 		return false;
-	const struct past_document *document = &m->past->documents[m->order[m->next]];
+	const struct saved_document *document = &m->saved->documents[m->order[m->next]];
 	const enum turn own = timeline_turn(document->form);
 	return own < turn || (own == turn && document->at_ms <= until_ms);
 }
@@ -670,14 +671,14 @@ static void timeline_read_until(struct timeline_maker *m, enum turn turn, int64_
 		if (timeline_read_document(m, at, &err))
 			continue;
 		timeline_add_note(m, arena_printf(m->said.arena, "cannot read %s: %s",
-						  m->past->documents[at].source, err.text));
+						  m->saved->documents[at].source, err.text));
 	}
 }
 
-struct timeline *timeline_make(const struct past *past, const struct timeline_span *span,
+struct timeline *timeline_make(const struct saved_history *saved, const struct timeline_span *span,
 			       const struct zone *zone, const struct state_watcher *watcher)
 {
-	struct timeline_maker maker = { .past = past, .span = *span, .watcher = watcher };
+	struct timeline_maker maker = { .saved = saved, .span = *span, .watcher = watcher };
 	timeline_begin(&maker, zone);
 	timeline_note_privates(&maker);
 	timeline_read_until(&maker, TURN_STATE, INT64_MAX);
@@ -686,10 +687,11 @@ struct timeline *timeline_make(const struct past *past, const struct timeline_sp
 	return timeline_finish(&maker);
 }
 
-struct timeline *timeline_make_indexed(const struct past *past, const struct timeline_span *span,
-				       const struct zone *zone, const struct timeline_index *index)
+struct timeline *timeline_make_indexed(const struct saved_history *saved,
+				       const struct timeline_span *span, const struct zone *zone,
+				       const struct timeline_index *index)
 {
-	struct timeline_maker maker = { .past = past, .span = *span, .zone = zone };
+	struct timeline_maker maker = { .saved = saved, .span = *span, .zone = zone };
 	struct vec notes = { 0 };
 	timeline_begin(&maker, zone);
 	/* The last states before the span show what ran when it began. */
@@ -701,17 +703,17 @@ struct timeline *timeline_make_indexed(const struct past *past, const struct tim
 		timeline_add_note(&maker, *note);
 	vec_done(&notes);
 	timeline_read_until(&maker, TURN_NONE, INT64_MAX);
-	request_events_add(&maker.said, past, index->requests,
+	request_events_add(&maker.said, saved, index->requests,
 			   span->since_ms - TIMELINE_COUNTERS_MS,
 			   span->until_ms == CLOCK_UNKNOWN ? INT64_MAX : span->until_ms);
 	return timeline_finish(&maker);
 }
 
-struct timeline_maker *timeline_maker_new(const struct past *past, int64_t since_ms,
+struct timeline_maker *timeline_maker_new(const struct saved_history *saved, int64_t since_ms,
 					  const struct state_watcher *watcher)
 {
 	struct timeline_maker *maker = xcalloc(1, sizeof(*maker));
-	maker->past = past;
+	maker->saved = saved;
 	maker->span = (struct timeline_span){ since_ms, CLOCK_UNKNOWN };
 	maker->watcher = watcher;
 	timeline_begin(maker, watcher->zone);

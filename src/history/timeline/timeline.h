@@ -13,7 +13,7 @@
 #include "history/clocks/time_zones.h"
 #include "history/timeline/event.h"
 
-struct past;
+struct saved_history;
 struct past_requests;
 struct reported;
 struct state_watcher;
@@ -33,7 +33,7 @@ struct timeline {
 	size_t cover_count;
 	const char *const *notes; /* what could not be read, in sentences */
 	size_t note_count;
-	size_t late_note_count; /* as in struct past */
+	size_t late_note_count; /* as in struct saved_history */
 	const char *const *corrections; /* of clocks that were wrong, in sentences */
 	size_t correction_count;
 	struct assumed_zone assumed;
@@ -51,7 +51,7 @@ size_t timeline_first_since(const struct timeline *t, int64_t at_ms);
 int64_t timeline_end_ms(const struct timeline *timeline, int64_t now_ms);
 
 /* Makes the time line of a span from all that is kept. `zone` is the cluster's, or NULL. Never NULL. */
-struct timeline *timeline_make(const struct past *past, const struct timeline_span *span,
+struct timeline *timeline_make(const struct saved_history *saved, const struct timeline_span *span,
 			       const struct zone *zone,
 			       const struct state_watcher *watcher); /* or NULL */
 
@@ -66,8 +66,9 @@ struct timeline_index {
 	const struct past_requests *requests;
 };
 
-struct timeline *timeline_make_indexed(const struct past *past, const struct timeline_span *span,
-				       const struct zone *zone, const struct timeline_index *index);
+struct timeline *timeline_make_indexed(const struct saved_history *saved,
+				       const struct timeline_span *span, const struct zone *zone,
+				       const struct timeline_index *index);
 
 /* Adds events of a kind that is concluded from the others; their texts are copied. Their causes must be events of the timeline. The
  * indexes of these change. */
@@ -79,7 +80,7 @@ void timeline_set_cause(struct timeline *timeline, size_t event, size_t cause);
 void timeline_free(struct timeline *timeline); /* or NULL */
 
 /* Reads a recording's states step by step, for its index. The arguments are borrowed. */
-struct timeline_maker *timeline_maker_new(const struct past *past, int64_t since_ms,
+struct timeline_maker *timeline_maker_new(const struct saved_history *saved, int64_t since_ms,
 					  const struct state_watcher *watcher);
 void timeline_maker_free(struct timeline_maker *maker); /* or NULL */
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Decides what a file is by its first bytes, for every command. Pure; past_detect() adds what
+/* Decides what a file is by its first bytes, for every command. Pure; input_detect() adds what
  * only a path can tell. */
 
 #pragma once
@@ -41,8 +41,8 @@ enum file_kind {
 #define FILES_STATUS (FILE_STATUS_XML | FILE_STATUS_TEXT)
 /* One source at one moment. */
 #define FILES_STATE (FILE_CIB | FILES_STATUS | FILE_STATISTICS | FILE_QUORUM)
-/* Many documents, which only past_open() reads. */
-#define FILES_PAST \
+/* Many documents, which only saved_history_open() reads. */
+#define FILES_SAVED_HISTORY \
 	(FILE_RECORDING | FILE_SNAPSHOT | FILE_ARCHIVE | FILE_DIRECTORY | FILE_SUPPORTCONFIG)
 #define FILES_DAEMON_CONF (FILE_COROSYNC_CONF | FILE_KEEPALIVED_CONF | FILE_HAPROXY_CONF)
 #define FILES_CONF        (FILES_DAEMON_CONF | FILE_PCS_CONF | FILE_CRM_CONF)

@@ -12,4 +12,4 @@
 #include "parsers/detect/detect.h"
 
 /* False with `err` if it cannot be read. Refuses devices and pipes, which could block forever. */
-bool past_detect(const char *path, struct detected *detected, struct error *err);
+bool input_detect(const char *path, struct detected *detected, struct error *err);

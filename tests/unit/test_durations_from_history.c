@@ -6,7 +6,7 @@
 #include <stdio.h>
 
 #include "actions/interruption/durations.h"
-#include "actions/sandbox/durations_from_past.h"
+#include "actions/sandbox/durations_from_history.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "history/recording/recorder.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "cli/chosen_past.h"
+#include "cli/chosen_history.h"
 
 #include <string.h>
 
@@ -10,41 +10,41 @@
 #include "base/moment.h"
 #include "config/settings.h"
 #include "engine/collect_logs.h"
-#include "engine/following/past.h"
+#include "engine/following/remote_history.h"
 #include "engine/stored/owners.h"
 #include "engine/stored/recordings.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 
-size_t chosen_last_cib(const struct past *past)
+size_t chosen_last_cib(const struct saved_history *saved)
 {
-	for (size_t i = past->document_count; i-- > 0;) {
-		if (past->documents[i].form == PAST_CIB)
+	for (size_t i = saved->document_count; i-- > 0;) {
+		if (saved->documents[i].form == SAVED_CIB)
 			return i;
 	}
 	return SIZE_MAX;
 }
 
-int64_t chosen_end_ms(const struct past *past)
+int64_t chosen_end_ms(const struct saved_history *saved)
 {
-	size_t cib = chosen_last_cib(past);
-	return past->documents[cib != SIZE_MAX ? cib : past->document_count - 1].at_ms;
+	size_t cib = chosen_last_cib(saved);
+	return saved->documents[cib != SIZE_MAX ? cib : saved->document_count - 1].at_ms;
 }
 
-bool chosen_has_log(const struct past *past)
+bool chosen_has_log(const struct saved_history *saved)
 {
-	for (size_t i = 0; i < past->document_count; i++) {
-		const enum past_form form = past->documents[i].form;
-		if (form == PAST_LOG || form == PAST_JOURNAL || form == PAST_COROSYNC_LOG)
+	for (size_t i = 0; i < saved->document_count; i++) {
+		const enum saved_form form = saved->documents[i].form;
+		if (form == SAVED_LOG || form == SAVED_JOURNAL || form == SAVED_COROSYNC_LOG)
 			return true;
 	}
 	return false;
 }
 
-void chosen_print_notes(const struct past *past)
+void chosen_print_notes(const struct saved_history *saved)
 {
-	for (size_t i = 0; i < past->note_count; i++) {
+	for (size_t i = 0; i < saved->note_count; i++) {
 		struct error note;
-		error_set(&note, "%s", past->notes[i]);
+		error_set(&note, "%s", saved->notes[i]);
 		error_tell(&note, 0);
 	}
 }
@@ -72,13 +72,14 @@ bool chosen_cluster(const struct settings *settings, size_t number,
 	return true;
 }
 
-struct past *chosen_past(const struct settings *settings, int64_t since_ms, struct error *err)
+struct saved_history *chosen_history(const struct settings *settings, int64_t since_ms,
+				     struct error *err)
 {
 	struct cluster_settings cluster;
 	if (settings->clusters[0].follow != NULL)
-		return past_read_followed(settings->clusters[0].follow, since_ms, err);
+		return remote_history_read_followed(settings->clusters[0].follow, since_ms, err);
 	return chosen_cluster(settings, 0, &cluster, err)
-		       ? collect_past(settings, &cluster, GATHER_ALL, since_ms, err)
+		       ? collect_history(settings, &cluster, GATHER_ALL, since_ms, err)
 		       : NULL;
 }
 
@@ -90,14 +91,14 @@ const char *chosen_recording_path(const struct settings *settings, const char *p
 			    : recordings_find_or_default(settings, &site, settings->arena, err);
 }
 
-struct past *chosen_recording(const struct settings *settings, const char *path, int64_t since_ms,
-			      struct error *err)
+struct saved_history *chosen_recording(const struct settings *settings, const char *path,
+				       int64_t since_ms, struct error *err)
 {
 	const struct cluster_settings *cluster = &settings->clusters[0];
 	if (path == NULL && cluster->follow != NULL)
-		return past_read_followed(cluster->follow, since_ms, err);
+		return remote_history_read_followed(cluster->follow, since_ms, err);
 	path = chosen_recording_path(settings, path, err);
-	return path == NULL ? NULL : past_open(path, err);
+	return path == NULL ? NULL : saved_history_open(path, err);
 }
 
 bool chosen_moment(const struct settings *settings, enum option_id id, int64_t now_ms,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "history/archives/past_detect.h"
+#include "history/archives/input_detect.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -17,7 +17,7 @@
 #include "history/archives/parts_found.h"
 #include "history/recording/segments.h"
 
-static struct detected past_detect_file(const char *path, const char *head, size_t len)
+static struct detected input_detect_file(const char *path, const char *head, size_t len)
 {
 	struct part part;
 	/* Also if it is damaged: opening it reports the damage. */
@@ -29,7 +29,7 @@ static struct detected past_detect_file(const char *path, const char *head, size
 	return detect_data(head, len);
 }
 
-bool past_detect(const char *path, struct detected *detected, struct error *err)
+bool input_detect(const char *path, struct detected *detected, struct error *err)
 {
 	struct stat st;
 	if (stat(path, &st) == -1)
@@ -50,7 +50,7 @@ bool past_detect(const char *path, struct detected *detected, struct error *err)
 	if (len == -1)
 		error_set(err, "cannot read %s: %s", path, strerror(errno));
 	else
-		*detected = past_detect_file(path, head, (size_t)len);
+		*detected = input_detect_file(path, head, (size_t)len);
 	free(head);
 	close(fd);
 	return len != -1;

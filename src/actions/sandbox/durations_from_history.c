@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "actions/sandbox/durations_from_past.h"
+#include "actions/sandbox/durations_from_history.h"
 
 #include <limits.h>
 #include <stdio.h>

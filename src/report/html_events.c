@@ -26,7 +26,7 @@
 
 /* Returns the sources of the events and their start, or why earlier ones are unknown: an empty list must not look as if
  * nothing had happened. */
-static const char *html_past_cover_note(const struct world_cluster *wc, struct arena *arena)
+static const char *html_events_cover_note(const struct world_cluster *wc, struct arena *arena)
 {
 	const struct event_cover *cover = wc->events == NULL ? NULL : &wc->events->cover;
 	if (cover == NULL || cover->text[0] == '\0')
@@ -40,7 +40,7 @@ static const char *html_past_cover_note(const struct world_cluster *wc, struct a
 }
 
 /* Writes the day of an event, "Tue 24 Nov", as a line of its own if the line above is of another day. */
-static void html_past_put_day(FILE *out, int64_t wall_ms, char day[static 64])
+static void html_events_put_day(FILE *out, int64_t wall_ms, char day[static 64])
 {
 	char moment[64];
 	clock_local(wall_ms, CLOCK_DATE_MINUTES, moment, sizeof(moment));
@@ -51,9 +51,9 @@ static void html_past_put_day(FILE *out, int64_t wall_ms, char day[static 64])
 	fprintf(out, "<li class=\"day\">%s</li>\n", day);
 }
 
-static void html_past_put_event(FILE *out, const struct world_cluster *wc,
-				const struct html_links *links, size_t row, bool is_head,
-				int64_t now_ms)
+static void html_events_put_event(FILE *out, const struct world_cluster *wc,
+				  const struct html_links *links, size_t row, bool is_head,
+				  int64_t now_ms)
 {
 	char scratch[SCRATCH_SIZE];
 	const struct field text =
@@ -80,8 +80,8 @@ struct event_fold {
 
 /* Whether the next older event belongs to the group: it was shortly before, as the links and servers of a lost node, or has the
  * same subject, as a server that is down before it is up. */
-static bool html_past_belongs_to_group(const struct world_cluster *wc,
-				       const struct event_fold *group)
+static bool html_events_belongs_to_group(const struct world_cluster *wc,
+					 const struct event_fold *group)
 {
 	const struct event *event = event_rows_at(wc->events, group->end).event;
 	const struct event *next = event_rows_at(wc->events, group->end - 1).event;
@@ -93,14 +93,14 @@ static bool html_past_belongs_to_group(const struct world_cluster *wc,
 }
 
 /* What holter could read is no change of the cluster. */
-static bool html_past_is_own(const struct world_cluster *wc, size_t row)
+static bool html_events_is_own(const struct world_cluster *wc, size_t row)
 {
 	return event_rows_at(wc->events, row).event->kind == EVENT_SOURCE;
 }
 
 /* Finds the group that begins at `row`. Of events that were seen, the head is the gravest, and of equals the earliest. */
-static struct event_fold html_past_find_group(const struct world_cluster *wc, size_t row,
-					      size_t count)
+static struct event_fold html_events_find_group(const struct world_cluster *wc, size_t row,
+						size_t count)
 {
 	struct event_fold group = { row, row + 1, row };
 	if (event_rows_at(wc->events, row).part != EVENT_SEEN) {
@@ -109,9 +109,9 @@ static struct event_fold html_past_find_group(const struct world_cluster *wc, si
 			group.end++;
 		return group;
 	}
-	for (; group.end < count && html_past_belongs_to_group(wc, &group); group.end++) {
-		if (events_table.depth(wc, group.end) == 0 && !html_past_is_own(wc, group.end) &&
-		    (html_past_is_own(wc, group.head) ||
+	for (; group.end < count && html_events_belongs_to_group(wc, &group); group.end++) {
+		if (events_table.depth(wc, group.end) == 0 && !html_events_is_own(wc, group.end) &&
+		    (html_events_is_own(wc, group.head) ||
 		     event_rows_at(wc->events, group.end).event->severity >=
 			     event_rows_at(wc->events, group.head).event->severity))
 			group.head = group.end;
@@ -120,26 +120,26 @@ static struct event_fold html_past_find_group(const struct world_cluster *wc, si
 }
 
 /* Writes the events below the head, the oldest first. Similar events share a line, so that the rows below that are left out. */
-static void html_past_put_below(FILE *out, const struct world_cluster *wc,
-				const struct html_links *links, const struct event_fold *group,
-				int64_t now_ms)
+static void html_events_put_below(FILE *out, const struct world_cluster *wc,
+				  const struct html_links *links, const struct event_fold *group,
+				  int64_t now_ms)
 {
 	const bool seen = event_rows_at(wc->events, group->row).part == EVENT_SEEN;
 	size_t count = 0;
 	for (size_t i = group->row; i < group->end; i++) {
 		const size_t row = seen ? group->end - 1 - (i - group->row) : i;
-		if (row == group->head || html_past_is_own(wc, row) ||
+		if (row == group->head || html_events_is_own(wc, row) ||
 		    (seen && events_table.depth(wc, row) > 0) || count++ >= BELOW_MOST)
 			continue;
 		fputs("<li>", out);
-		html_past_put_event(out, wc, links, row, false, now_ms);
+		html_events_put_event(out, wc, links, row, false, now_ms);
 		fputs("</li>\n", out);
 	}
 	if (count > BELOW_MOST)
 		fprintf(out, "<li class=\"dim\">and %zu more</li>\n", count - BELOW_MOST);
 }
 
-static bool html_past_has_below(const struct world_cluster *wc, const struct event_fold *group)
+static bool html_events_has_below(const struct world_cluster *wc, const struct event_fold *group)
 {
 	for (size_t row = group->row; row < group->end; row++) {
 		if (row != group->head && (event_rows_at(wc->events, row).part != EVENT_SEEN ||
@@ -149,57 +149,57 @@ static bool html_past_has_below(const struct world_cluster *wc, const struct eve
 	return false;
 }
 
-static void html_past_put_group(FILE *out, const struct world_cluster *wc,
-				const struct html_links *links, const struct event_fold *group,
-				int64_t now_ms)
+static void html_events_put_group(FILE *out, const struct world_cluster *wc,
+				  const struct html_links *links, const struct event_fold *group,
+				  int64_t now_ms)
 {
-	const bool folds = html_past_has_below(wc, group);
+	const bool folds = html_events_has_below(wc, group);
 	fputs(folds ? "<li><details><summary>" : "<li>", out);
-	html_past_put_event(out, wc, links, group->head, true, now_ms);
+	html_events_put_event(out, wc, links, group->head, true, now_ms);
 	if (!folds) {
 		fputs("</li>\n", out);
 		return;
 	}
 	fputs("</summary>\n<ul>\n", out);
-	html_past_put_below(out, wc, links, group, now_ms);
+	html_events_put_below(out, wc, links, group, now_ms);
 	fputs("</ul></details></li>\n", out);
 }
 
-static void html_past_put_groups(FILE *out, const struct world_cluster *wc,
-				 const struct html_links *links, int64_t now_ms)
+static void html_events_put_groups(FILE *out, const struct world_cluster *wc,
+				   const struct html_links *links, int64_t now_ms)
 {
 	const size_t count = events_table.count(wc);
 	char day[64] = "";
 	size_t groups = 0;
 	fputs("<ul class=\"past\">\n", out);
 	for (size_t row = 0; row < count && groups < GROUPS_MOST;) {
-		const struct event_fold group = html_past_find_group(wc, row, count);
+		const struct event_fold group = html_events_find_group(wc, row, count);
 		row = group.end;
-		if (html_past_is_own(wc, group.head))
+		if (html_events_is_own(wc, group.head))
 			continue;
 		if (groups++ == GROUPS_FIRST)
 			fputs("</ul>\n<details class=\"earlier\"><summary>Earlier</summary>\n"
 			      "<ul class=\"past\">\n",
 			      out);
-		html_past_put_day(out, event_rows_at(wc->events, group.head).event->wall_ms, day);
-		html_past_put_group(out, wc, links, &group, now_ms);
+		html_events_put_day(out, event_rows_at(wc->events, group.head).event->wall_ms, day);
+		html_events_put_group(out, wc, links, &group, now_ms);
 	}
 	fputs(groups > GROUPS_FIRST ? "</ul></details>\n" : "</ul>\n", out);
 }
 
-bool html_has_past(const struct world_cluster *wc)
+bool html_has_events(const struct world_cluster *wc)
 {
 	return events_count(wc->events) > 0 ||
 	       (wc->events != NULL && wc->events->cover.text[0] != '\0');
 }
 
-void html_past(FILE *out, const struct world_cluster *wc, const struct html_links *links,
-	       int64_t now_ms, struct arena *arena)
+void html_events(FILE *out, const struct world_cluster *wc, const struct html_links *links,
+		 int64_t now_ms, struct arena *arena)
 {
-	const char *note = html_past_cover_note(wc, arena);
+	const char *note = html_events_cover_note(wc, arena);
 	fputs("<section><h2>Recent events</h2>\n", out);
 	if (events_count(wc->events) > 0)
-		html_past_put_groups(out, wc, links, now_ms);
+		html_events_put_groups(out, wc, links, now_ms);
 	if (note != NULL)
 		html_between(out, "<p class=\"dim\">", note, "</p>\n");
 	fputs("</section>\n", out);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "history/recording/past_files.h"
+#include "history/recording/segment_files.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -23,7 +23,7 @@
 /* Limit for the line with a file's name and length. */
 #define LINE_MAX_LEN ((size_t)128)
 
-struct past_files {
+struct segment_files {
 	char *dir;
 	struct vec files; /* struct segment_file */
 	size_t next;
@@ -34,75 +34,77 @@ struct past_files {
 	size_t line_at;
 };
 
-struct past_files *past_files_open(const char *dir, int64_t since_ms, struct error *err)
+struct segment_files *segment_files_open(const char *dir, int64_t since_ms, struct error *err)
 {
-	struct past_files *past = xcalloc(1, sizeof(*past));
-	past->dir = xstrdup(dir);
-	past->fd = -1;
-	if (!segments_list(dir, &past->files, err)) {
-		past_files_free(past);
+	struct segment_files *sending = xcalloc(1, sizeof(*sending));
+	sending->dir = xstrdup(dir);
+	sending->fd = -1;
+	if (!segments_list(dir, &sending->files, err)) {
+		segment_files_free(sending);
 		return NULL;
 	}
-	const struct segment_file *files = past->files.items;
+	const struct segment_file *files = sending->files.items;
 	/* After a clock step, the times in the names are not in order. */
-	for (size_t i = 1; i < past->files.count; i++) {
+	for (size_t i = 1; i < sending->files.count; i++) {
 		if (files[i].begun_ms <= since_ms &&
-		    files[i].begun_ms >= files[past->next].begun_ms)
-			past->next = i;
+		    files[i].begun_ms >= files[sending->next].begun_ms)
+			sending->next = i;
 	}
-	return past;
+	return sending;
 }
 
-void past_files_free(struct past_files *past)
+void segment_files_free(struct segment_files *sending)
 {
-	if (past == NULL)
+	if (sending == NULL)
 		return;
-	if (past->fd != -1)
-		close(past->fd);
-	vec_done(&past->files);
-	free(past->dir);
-	free(past);
+	if (sending->fd != -1)
+		close(sending->fd);
+	vec_done(&sending->files);
+	free(sending->dir);
+	free(sending);
 }
 
 /* Opens the next file that still exists. False at the end. */
-static bool past_files_begin_file(struct past_files *past)
+static bool segment_files_begin_file(struct segment_files *sending)
 {
-	const struct segment_file *files = past->files.items;
-	if (past->fd != -1)
-		close(past->fd);
-	past->fd = -1;
-	while (past->fd == -1 && past->next < past->files.count) {
-		const struct segment_file *file = &files[past->next++];
+	const struct segment_file *files = sending->files.items;
+	if (sending->fd != -1)
+		close(sending->fd);
+	sending->fd = -1;
+	while (sending->fd == -1 && sending->next < sending->files.count) {
+		const struct segment_file *file = &files[sending->next++];
 		char path[PATH_MAX];
-		snprintf(path, sizeof(path), "%s/%s", past->dir, file->name);
-		past->fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
-		past->left = file->size;
-		past->line_at = 0;
-		past->line_len = (size_t)snprintf(past->line, sizeof(past->line),
-						  "%s %" PRIu64 "\n", file->name, file->size);
+		snprintf(path, sizeof(path), "%s/%s", sending->dir, file->name);
+		sending->fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+		sending->left = file->size;
+		sending->line_at = 0;
+		sending->line_len = (size_t)snprintf(sending->line, sizeof(sending->line),
+						     "%s %" PRIu64 "\n", file->name, file->size);
 	}
-	return past->fd != -1;
+	return sending->fd != -1;
 }
 
-size_t past_files_read(struct past_files *past, char *out, size_t len)
+size_t segment_files_read(struct segment_files *sending, char *out, size_t len)
 {
-	if ((past->fd == -1 || (past->left == 0 && past->line_at == past->line_len)) &&
-	    !past_files_begin_file(past))
+	if ((sending->fd == -1 || (sending->left == 0 && sending->line_at == sending->line_len)) &&
+	    !segment_files_begin_file(sending))
 		return 0;
-	if (past->line_at < past->line_len) {
-		size_t left = past->line_len - past->line_at;
+	if (sending->line_at < sending->line_len) {
+		size_t left = sending->line_len - sending->line_at;
 		len = MIN(len, left);
-		memcpy(out, past->line + past->line_at, len);
-		past->line_at += len;
+		memcpy(out, sending->line + sending->line_at, len);
+		sending->line_at += len;
 		return len;
 	}
-	const struct segment_file *file = (struct segment_file *)past->files.items + past->next - 1;
-	len = segments_read_file(&past->fd, file->size - past->left, out, MIN(past->left, len));
-	past->left -= len;
+	const struct segment_file *file =
+		(struct segment_file *)sending->files.items + sending->next - 1;
+	len = segments_read_file(&sending->fd, file->size - sending->left, out,
+				 MIN(sending->left, len));
+	sending->left -= len;
 	return len;
 }
 
-struct past_taker {
+struct segment_receiver {
 	const char *dir;
 	struct bytes line;
 	int fd; /* -1: a line comes next */
@@ -110,15 +112,15 @@ struct past_taker {
 	uint64_t total;
 };
 
-struct past_taker *past_taker_new(const char *dir)
+struct segment_receiver *segment_receiver_new(const char *dir)
 {
-	struct past_taker *taker = xcalloc(1, sizeof(*taker));
+	struct segment_receiver *taker = xcalloc(1, sizeof(*taker));
 	taker->dir = dir;
 	taker->fd = -1;
 	return taker;
 }
 
-static void past_files_end_file(struct past_taker *taker)
+static void segment_files_end_file(struct segment_receiver *taker)
 {
 	if (taker->fd != -1 && taker->left == 0) {
 		close(taker->fd);
@@ -128,7 +130,7 @@ static void past_files_end_file(struct past_taker *taker)
 
 /* Takes the line "00000012-20261220T083517Z.rec 123456". No other characters are allowed in a name,
  * so it cannot lead out of the directory. */
-static bool past_files_parse_line(struct past_taker *taker, struct error *err)
+static bool segment_files_parse_line(struct segment_receiver *taker, struct error *err)
 {
 	char path[PATH_MAX];
 	char *blank = taker->line.data == NULL ? NULL : strchr(taker->line.data, ' ');
@@ -137,11 +139,11 @@ static bool past_files_parse_line(struct past_taker *taker, struct error *err)
 	    taker->line.data + strspn(taker->line.data, "0123456789-TZ.rec") != blank ||
 	    !num_i64(blank + 1, 0, INT64_MAX, &size))
 		return error_set(err, "the response is not a recording");
-	if ((uint64_t)size > PAST_FILES_MAX - taker->total)
+	if ((uint64_t)size > SEGMENT_FILES_MAX - taker->total)
 		return error_set(err,
 				 "the requested recording is larger than %" PRIu64
 				 " MiB: request a shorter period with --since",
-				 PAST_FILES_MAX >> 20);
+				 SEGMENT_FILES_MAX >> 20);
 	*blank = '\0';
 	snprintf(path, sizeof(path), "%s/%s", taker->dir, taker->line.data);
 	taker->fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
@@ -150,17 +152,18 @@ static bool past_files_parse_line(struct past_taker *taker, struct error *err)
 	taker->left = (uint64_t)size;
 	taker->total += (uint64_t)size;
 	bytes_reset(&taker->line);
-	past_files_end_file(taker);
+	segment_files_end_file(taker);
 	return true;
 }
 
-bool past_taker_feed(struct past_taker *taker, const char *data, size_t len, struct error *err)
+bool segment_receiver_feed(struct segment_receiver *taker, const char *data, size_t len,
+			   struct error *err)
 {
 	while (len > 0) {
 		if (taker->fd == -1) {
 			if (!bytes_take_line(&taker->line, LINE_MAX_LEN, &data, &len))
 				return true;
-			if (!past_files_parse_line(taker, err))
+			if (!segment_files_parse_line(taker, err))
 				return false;
 		}
 		size_t piece = MIN(taker->left, len);
@@ -171,12 +174,12 @@ bool past_taker_feed(struct past_taker *taker, const char *data, size_t len, str
 					 strerror(error));
 		data += piece;
 		len -= piece;
-		past_files_end_file(taker);
+		segment_files_end_file(taker);
 	}
 	return true;
 }
 
-bool past_taker_end(struct past_taker *taker)
+bool segment_receiver_end(struct segment_receiver *taker)
 {
 	bool whole = taker->fd == -1 && taker->line.len == 0;
 	if (taker->fd != -1)

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Finds the past for a command: data that a live cluster has kept, a recording, a directory or an
- * archive. */
+/* Finds the saved history for a command: data that a live cluster has kept, a recording, a
+ * directory or an archive. */
 
 #pragma once
 
@@ -14,26 +14,28 @@
 #include "config/option.h"
 
 struct cluster_settings;
-struct past;
+struct saved_history;
 struct settings;
 
 /* A cluster of the settings, with the hosts of --hosts added. */
 bool chosen_cluster(const struct settings *settings, size_t number,
 		    struct cluster_settings *cluster, struct error *err);
 
-/* Collects the past of the only cluster in the settings, including --hosts, as collect_past(). */
-struct past *chosen_past(const struct settings *settings, int64_t since_ms, struct error *err);
+/* Collects the saved history of the only cluster in the settings, including --hosts, as
+ * collect_history(). */
+struct saved_history *chosen_history(const struct settings *settings, int64_t since_ms,
+				     struct error *err);
 
 /* The index of the last CIB with its status, or SIZE_MAX. */
-size_t chosen_last_cib(const struct past *past);
+size_t chosen_last_cib(const struct saved_history *saved);
 
 /* The end of the saved data: durations count back from there. */
-int64_t chosen_end_ms(const struct past *past);
+int64_t chosen_end_ms(const struct saved_history *saved);
 
-bool chosen_has_log(const struct past *past);
+bool chosen_has_log(const struct saved_history *saved);
 
 /* Prints what was cut or skipped on standard error, for output that has no place for it. */
-void chosen_print_notes(const struct past *past);
+void chosen_print_notes(const struct saved_history *saved);
 
 /* Reads a time option; durations count from `now_ms`. Without the option, `out_ms` is not changed. */
 bool chosen_moment(const struct settings *settings, enum option_id id, int64_t now_ms,
@@ -45,5 +47,5 @@ const char *chosen_recording_path(const struct settings *settings, const char *p
 				  struct error *err);
 
 /* Opens `path`, or the cluster's recording if NULL; fetches it if another host records the cluster. NULL with `err`. */
-struct past *chosen_recording(const struct settings *settings, const char *path, int64_t since_ms,
-			      struct error *err);
+struct saved_history *chosen_recording(const struct settings *settings, const char *path,
+				       int64_t since_ms, struct error *err);

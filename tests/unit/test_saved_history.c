@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Opening a recorded past: directories of scheduler inputs, directories for each node, single
+/* Opening a recorded history: directories of scheduler inputs, directories for each node, single
  * documents, and damaged files. */
 
 #include <stdio.h>
@@ -18,7 +18,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "history/archives/parts_found.h"
-#include "history/archives/past.h"
+#include "history/archives/saved_history.h"
 #include "support/test.h"
 
 #define CIB_AT(seconds) \
@@ -78,20 +78,20 @@ static void write_packed(const char *top, const char *name, const char *text)
 	write_bytes(top, name, packed, len);
 }
 
-static struct past *open_past(const char *path)
+static struct saved_history *open_history(const char *path)
 {
 	struct error err = { "" };
-	struct past *past = past_open(path, &err);
-	if (past == NULL)
+	struct saved_history *saved = saved_history_open(path, &err);
+	if (saved == NULL)
 		fail_msg("%s", err.text);
-	return past;
+	return saved;
 }
 
-static void assert_text(const struct past *past, size_t index, const char *expected)
+static void assert_text(const struct saved_history *saved, size_t index, const char *expected)
 {
 	struct error err = { "" };
 	struct bytes text = { 0 };
-	if (!past_read(past, index, &text, &err))
+	if (!saved_history_read(saved, index, &text, &err))
 		fail_msg("%s", err.text);
 	assert_string_equal(text.data, expected);
 	bytes_done(&text);
@@ -104,15 +104,15 @@ static void test_inputs_are_in_order_of_their_time(void **state)
 	write_packed(*state, "pe-input-3999.bz2", CIB_AT("2000000100"));
 	write_text(*state, "pe-warn-7", CIB_AT("2000000200"));
 	write_text(*state, "pe-input.last", "1");
-	struct past *past = open_past(*state);
-	assert_int_equal(past->document_count, 3);
-	assert_string_equal(past->documents[0].source, "pe-input-3999.bz2");
-	assert_string_equal(past->documents[1].source, "pe-warn-7");
-	assert_int_equal(past->documents[2].at_ms, INT64_C(2000000300000));
-	assert_int_equal(past->documents[2].form, PAST_CIB);
-	assert_null(past->documents[2].node);
-	assert_text(past, 2, CIB_AT("2000000300"));
-	past_free(past);
+	struct saved_history *saved = open_history(*state);
+	assert_int_equal(saved->document_count, 3);
+	assert_string_equal(saved->documents[0].source, "pe-input-3999.bz2");
+	assert_string_equal(saved->documents[1].source, "pe-warn-7");
+	assert_int_equal(saved->documents[2].at_ms, INT64_C(2000000300000));
+	assert_int_equal(saved->documents[2].form, SAVED_CIB);
+	assert_null(saved->documents[2].node);
+	assert_text(saved, 2, CIB_AT("2000000300"));
+	saved_history_free(saved);
 }
 
 /* A change and its effects can come within a second: their order is that of the CIB's versions, not of the files. */
@@ -129,13 +129,13 @@ static void test_inputs_of_one_second_are_sorted_by_version(void **state)
 		snprintf(text, sizeof(text), form, versions[i][0], versions[i][1]);
 		write_text(*state, name, text);
 	}
-	struct past *past = open_past(*state);
-	assert_int_equal(past->document_count, 4);
-	assert_string_equal(past->documents[0].source, "pe-input-3");
-	assert_string_equal(past->documents[1].source, "pe-input-1");
-	assert_string_equal(past->documents[2].source, "pe-input-2");
-	assert_string_equal(past->documents[3].source, "pe-input-0");
-	past_free(past);
+	struct saved_history *saved = open_history(*state);
+	assert_int_equal(saved->document_count, 4);
+	assert_string_equal(saved->documents[0].source, "pe-input-3");
+	assert_string_equal(saved->documents[1].source, "pe-input-1");
+	assert_string_equal(saved->documents[2].source, "pe-input-2");
+	assert_string_equal(saved->documents[3].source, "pe-input-0");
+	saved_history_free(saved);
 }
 
 #define FAILED(resource, at) \
@@ -156,16 +156,16 @@ static void test_a_repair_is_shown_at_its_own_time(void **state)
 		   STATE_AT("2000086400", "false",
 			    FAILED("web", "2000000099") STARTED("web", "2000000101")
 				    FAILED("mail", "2000086399")));
-	struct past *past = open_past(*state);
-	past_settle(past, -1);
-	assert_int_equal(past->document_count, 5);
-	assert_int_equal(past->documents[1].at_ms, INT64_C(2000000101500));
-	assert_int_equal(past->documents[1].settled_ms, INT64_C(2000000101500));
-	assert_text(past, 1,
+	struct saved_history *saved = open_history(*state);
+	saved_history_settle(saved, -1);
+	assert_int_equal(saved->document_count, 5);
+	assert_int_equal(saved->documents[1].at_ms, INT64_C(2000000101500));
+	assert_int_equal(saved->documents[1].settled_ms, INT64_C(2000000101500));
+	assert_text(saved, 1,
 		    STATE_AT("2000000100", "true",
 			     FAILED("web", "2000000099") STARTED("web", "2000000101")));
-	assert_text(past, 0, STATE_AT("2000000100", "true", FAILED("web", "2000000099")));
-	past_free(past);
+	assert_text(saved, 0, STATE_AT("2000000100", "true", FAILED("web", "2000000099")));
+	saved_history_free(saved);
 }
 
 #define RESOURCE(name, operations) \
@@ -192,14 +192,14 @@ static void test_later_operations_are_shown_at_their_own_time(void **state)
 	};
 	write_text(*state, "pe-input-1", text[0]);
 	write_text(*state, "pe-input-2", text[4]);
-	struct past *past = open_past(*state);
-	past_settle(past, -1);
-	assert_int_equal(past->document_count, 5);
-	assert_int_equal(past->documents[1].at_ms, INT64_C(2000000102000));
-	assert_int_equal(past->documents[3].at_ms, INT64_C(2000003707500));
+	struct saved_history *saved = open_history(*state);
+	saved_history_settle(saved, -1);
+	assert_int_equal(saved->document_count, 5);
+	assert_int_equal(saved->documents[1].at_ms, INT64_C(2000000102000));
+	assert_int_equal(saved->documents[3].at_ms, INT64_C(2000003707500));
 	for (size_t i = 0; i < 5; i++)
-		assert_text(past, i, text[i]);
-	past_free(past);
+		assert_text(saved, i, text[i]);
+	saved_history_free(saved);
 }
 
 /* Without the time to look into each input, an operation is shown at roughly its time, and not only a day later. */
@@ -207,14 +207,14 @@ static void test_later_operations_have_an_approximate_time(void **state)
 {
 	write_text(*state, "pe-input-1", STATE_AT("2000000100", "true", OLD));
 	write_text(*state, "pe-input-2", STATE_AT("2000086400", "true", WEB NEW LOOKED));
-	struct past *past = open_past(*state);
-	past_settle(past, 0);
-	assert_int_equal(past->document_count, 4);
-	assert_int_equal(past->documents[1].at_ms, INT64_C(2000000100000) + MINUTES / 6);
-	assert_text(past, 1, STATE_AT("2000000100", "true", WEB OLD LOOKED));
-	assert_int_equal(past->documents[2].at_ms, INT64_C(2000000100000) + MINUTES);
-	assert_text(past, 2, STATE_AT("2000000100", "true", WEB NEW LOOKED));
-	past_free(past);
+	struct saved_history *saved = open_history(*state);
+	saved_history_settle(saved, 0);
+	assert_int_equal(saved->document_count, 4);
+	assert_int_equal(saved->documents[1].at_ms, INT64_C(2000000100000) + MINUTES / 6);
+	assert_text(saved, 1, STATE_AT("2000000100", "true", WEB OLD LOOKED));
+	assert_int_equal(saved->documents[2].at_ms, INT64_C(2000000100000) + MINUTES);
+	assert_text(saved, 2, STATE_AT("2000000100", "true", WEB NEW LOOKED));
+	saved_history_free(saved);
 }
 
 /* A failure in the second of its input was the reason for that input, so it was known. */
@@ -225,23 +225,23 @@ static void test_a_failure_of_the_same_second(void **state)
 	write_text(*state, "pe-input-2",
 		   STATE_AT("2000086400", "true",
 			    FAILED("web", "2000000100") FAILED("mail", "2000000101")));
-	struct past *past = open_past(*state);
-	past_settle(past, -1);
-	assert_text(past, 1, failed);
-	past_free(past);
+	struct saved_history *saved = open_history(*state);
+	saved_history_settle(saved, -1);
+	assert_text(saved, 1, failed);
+	saved_history_free(saved);
 }
 
 static void test_directories_name_their_nodes(void **state)
 {
 	write_packed(*state, "mars/pengine/pe-input-1.bz2", CIB_AT("2000000100"));
 	write_text(*state, "venus/pacemaker.log", "a line\n");
-	struct past *past = open_past(*state);
-	assert_int_equal(past->document_count, 2);
+	struct saved_history *saved = open_history(*state);
+	assert_int_equal(saved->document_count, 2);
 	for (size_t i = 0; i < 2; i++) {
-		bool log = past->documents[i].form == PAST_LOG;
-		assert_string_equal(past->documents[i].node, log ? "venus" : "mars");
+		bool log = saved->documents[i].form == SAVED_LOG;
+		assert_string_equal(saved->documents[i].node, log ? "venus" : "mars");
 	}
-	past_free(past);
+	saved_history_free(saved);
 }
 
 static void test_a_single_cib_has_any_name(void **state)
@@ -249,10 +249,10 @@ static void test_a_single_cib_has_any_name(void **state)
 	char path[256];
 	write_text(*state, "saved", CIB_AT("2000000100"));
 	snprintf(path, sizeof(path), "%s/saved", (const char *)*state);
-	struct past *past = open_past(path);
-	assert_int_equal(past->document_count, 1);
-	assert_text(past, 0, CIB_AT("2000000100"));
-	past_free(past);
+	struct saved_history *saved = open_history(path);
+	assert_int_equal(saved->document_count, 1);
+	assert_text(saved, 0, CIB_AT("2000000100"));
+	saved_history_free(saved);
 }
 
 /* Windows saves the output of a command like this. */
@@ -266,15 +266,15 @@ static void test_a_cib_in_utf_16(void **state)
 		wide[2 + 2 * i] = text[i];
 	write_bytes(*state, "saved", wide, sizeof(wide));
 	snprintf(path, sizeof(path), "%s/saved", (const char *)*state);
-	struct past *past = open_past(path);
+	struct saved_history *saved = open_history(path);
 	struct bytes read = { 0 };
-	assert_int_equal(past->document_count, 1);
-	assert_int_equal(past->documents[0].at_ms, INT64_C(2000000100000));
-	assert_true(past_read(past, 0, &read, NULL));
+	assert_int_equal(saved->document_count, 1);
+	assert_int_equal(saved->documents[0].at_ms, INT64_C(2000000100000));
+	assert_true(saved_history_read(saved, 0, &read, NULL));
 	assert_null(strstr(read.data, "<?xml"));
 	assert_non_null(strstr(read.data, "<cib epoch"));
 	bytes_done(&read);
-	past_free(past);
+	saved_history_free(saved);
 }
 
 static void test_a_single_log_has_any_name(void **state)
@@ -282,31 +282,31 @@ static void test_a_single_log_has_any_name(void **state)
 	char path[256];
 	write_text(*state, "sent.txt", "Mar  2 10:00:01 mars crmd[7]: Quorum lost\n");
 	snprintf(path, sizeof(path), "%s/sent.txt", (const char *)*state);
-	struct past *past = open_past(path);
-	assert_int_equal(past->document_count, 1);
-	assert_int_equal(past->documents[0].form, PAST_JOURNAL);
-	past_free(past);
+	struct saved_history *saved = open_history(path);
+	assert_int_equal(saved->document_count, 1);
+	assert_int_equal(saved->documents[0].form, SAVED_JOURNAL);
+	saved_history_free(saved);
 }
 
 static void test_a_damaged_file_is_noted_and_the_rest_is_read(void **state)
 {
 	write_text(*state, "pe-input-1.bz2", "BZh51AY&SY no more");
 	write_packed(*state, "pe-input-2.bz2", CIB_AT("2000000100"));
-	struct past *past = open_past(*state);
-	assert_int_equal(past->document_count, 1);
-	assert_int_equal(past->note_count, 1);
-	assert_non_null(strstr(past->notes[0], "pe-input-1.bz2"));
-	past_free(past);
+	struct saved_history *saved = open_history(*state);
+	assert_int_equal(saved->document_count, 1);
+	assert_int_equal(saved->note_count, 1);
+	assert_non_null(strstr(saved->notes[0], "pe-input-1.bz2"));
+	saved_history_free(saved);
 }
 
 /* A time after the year 9999 is too large to calculate with. */
 static void test_a_time_that_cannot_be_is_unknown(void **state)
 {
 	write_text(*state, "pe-input-1", CIB_AT("9000000000000000"));
-	struct past *past = open_past(*state);
-	assert_int_equal(past->document_count, 1);
-	assert_int_equal(past->documents[0].at_ms, CLOCK_UNKNOWN);
-	past_free(past);
+	struct saved_history *saved = open_history(*state);
+	assert_int_equal(saved->document_count, 1);
+	assert_int_equal(saved->documents[0].at_ms, CLOCK_UNKNOWN);
+	saved_history_free(saved);
 }
 
 /* A section of a report can end after its title, and the report with it. */
@@ -315,10 +315,10 @@ static void test_sections_without_a_text(void **state)
 	write_text(*state, "ha.txt",
 		   "\n#==[ Log ]==\n# /var/log/pacemaker/pacemaker.log\na line\n"
 		   "\n#==[ Command ]==\n#==[ Command ]==");
-	struct past *past = open_past(*state);
-	assert_int_equal(past->document_count, 1);
-	assert_text(past, 0, "a line\n");
-	past_free(past);
+	struct saved_history *saved = open_history(*state);
+	assert_int_equal(saved->document_count, 1);
+	assert_text(saved, 0, "a line\n");
+	saved_history_free(saved);
 }
 
 static void test_no_link_leads_out(void **state)
@@ -331,16 +331,16 @@ static void test_no_link_leads_out(void **state)
 	snprintf(path, sizeof(path), "%s/in/pe-input-3", (const char *)*state);
 	assert_int_equal(symlink("pe-input-1", path), 0);
 	snprintf(path, sizeof(path), "%s/in", (const char *)*state);
-	struct past *past = open_past(path);
-	assert_int_equal(past->document_count, 2);
-	assert_int_equal(past->note_count, 1);
-	past_free(past);
+	struct saved_history *saved = open_history(path);
+	assert_int_equal(saved->document_count, 2);
+	assert_int_equal(saved->note_count, 1);
+	saved_history_free(saved);
 }
 
 static void assert_refused(const char *path, const char *why)
 {
 	struct error err = { "" };
-	assert_null(past_open(path, &err));
+	assert_null(saved_history_open(path, &err));
 	if (strstr(err.text, why) == NULL)
 		fail_msg("%s", err.text);
 }
