@@ -263,7 +263,7 @@ static struct grid diff_grid(const struct differences *found, bool is_for_script
 		grid_put(&grid, severity_name(event->severity));
 		grid_put(&grid, kinds[event->kind]);
 		grid_put(&grid, event->subject[0] == '\0' ? NULL : event->subject);
-		grid_put(&grid, event->place[0] == '\0' ? NULL : event->place);
+		grid_put(&grid, event->location[0] == '\0' ? NULL : event->location);
 		grid_put(&grid, event->text);
 		if (is_for_scripts)
 			grid_put(&grid, event->guest[0] == '\0' ? NULL : event->guest);

@@ -13,7 +13,7 @@
 #include "engine/engine.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/remedy.h"
 #include "model/tri.h"
 #include "model/units/services.h"

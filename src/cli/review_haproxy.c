@@ -50,7 +50,7 @@ struct grouping {
 	bool has_main; /* some file was named, or is called haproxy.cfg */
 };
 
-static int review_haproxy_by_place(const void *a, const void *b)
+static int review_haproxy_by_location(const void *a, const void *b)
 {
 	const struct piece *x = a;
 	const struct piece *y = b;
@@ -215,7 +215,7 @@ void review_haproxy_add(struct review *review, struct vec *confs, bool has_saved
 		g.has_main |= piece.origin != PIECE_FOUND;
 		VEC_PUSH(&pieces, struct piece, piece);
 	}
-	vec_sort(&pieces, sizeof(struct piece), review_haproxy_by_place);
+	vec_sort(&pieces, sizeof(struct piece), review_haproxy_by_location);
 	VEC_FOREACH (const struct piece, piece, &pieces)
 		review_haproxy_place(&g, piece);
 	review_haproxy_add_daemons(&g, has_saved_history, until_ms);

@@ -13,7 +13,7 @@
 #include "base/same.h"
 #include "collectors/collector.h"
 #include "collectors/source.h"
-#include "collectors/status_places.h"
+#include "collectors/status_spans.h"
 #include "model/pacemaker.h"
 #include "model/snapshot.h"
 #include "parsers/pacemaker_doc.h"
@@ -29,7 +29,7 @@
 
 /* An element that has changed in the next text. */
 struct changed {
-	const struct status_place *place;
+	const struct status_span *span;
 	const char *text;
 	size_t len;
 };
@@ -37,12 +37,12 @@ struct changed {
 struct next_status {
 	struct bytes text; /* of the last status */
 	struct section *section; /* NULL: there is none yet */
-	enum { PLACES_UNSEARCHED, PLACES_KNOWN, PLACES_UNUSABLE } places_state;
+	enum { SPANS_UNSEARCHED, SPANS_KNOWN, SPANS_UNUSABLE } spans_state;
 	struct pcmk_node *nodes;
 	struct pcmk_resource *resources;
 	struct pcmk_history *history;
 	struct pacemaker *model;
-	struct vec places; /* struct status_place, in the order of the text */
+	struct vec spans; /* struct status_span, in the order of the text */
 	size_t replaced; /* rows since the model was new */
 	size_t earlier_bytes; /* of the sections that `section` keeps alive */
 	struct status_news news;
@@ -61,7 +61,7 @@ void next_status_free(struct next_status *status)
 	section_unref(status->section);
 	pacemaker_doc_free(status->doc);
 	bytes_done(&status->text);
-	vec_done(&status->places);
+	vec_done(&status->spans);
 	vec_done(&status->news.histories);
 	free(status);
 }
@@ -95,21 +95,20 @@ static size_t next_status_common_len(const char *a, size_t a_len, const char *b,
 	return at;
 }
 
-/* The last place at or before this byte, or NULL. */
-static const struct status_place *next_status_find_place(const struct next_status *status,
-							 size_t at)
+/* The last span at or before this byte, or NULL. */
+static const struct status_span *next_status_find_span(const struct next_status *status, size_t at)
 {
-	const struct status_place *places = status->places.items;
+	const struct status_span *spans = status->spans.items;
 	size_t low = 0;
-	size_t high = status->places.count;
+	size_t high = status->spans.count;
 	while (low < high) {
 		size_t middle = low + (high - low) / 2;
-		if (places[middle].at <= at)
+		if (spans[middle].at <= at)
 			low = middle + 1;
 		else
 			high = middle;
 	}
-	return low == 0 ? NULL : &places[low - 1];
+	return low == 0 ? NULL : &spans[low - 1];
 }
 
 /* Finds the elements that have changed. False if there are too many, or if something else has changed. */
@@ -125,19 +124,18 @@ static bool next_status_find_changed(const struct next_status *status, const cha
 			next_status_common_len(old + at, old_len - at, text + next, len - next);
 		if (at + same == old_len && next + same == len)
 			return true;
-		const struct status_place *place = next_status_find_place(status, at + same);
-		if (*count == CHANGED_MAX || place == NULL || place->at < at)
+		const struct status_span *span = next_status_find_span(status, at + same);
+		if (*count == CHANGED_MAX || span == NULL || span->at < at)
 			return false;
-		if (at + same >= place->at + place->len)
+		if (at + same >= span->at + span->len)
 			return false;
-		const char *is = text + next + (place->at - at);
-		const struct changed one = {
-			place, is, status_places_measure(place->element, is, text + len)
-		};
+		const char *is = text + next + (span->at - at);
+		const struct changed one = { span, is,
+					     status_spans_measure(span->element, is, text + len) };
 		if (one.len == 0)
 			return false;
 		changed[*count] = one;
-		at = place->at + place->len;
+		at = span->at + span->len;
 		next = (size_t)(is - text) + one.len;
 	}
 }
@@ -169,8 +167,7 @@ static const struct pacemaker *next_status_parse(struct next_status *status,
 	struct bytes text = { 0 };
 	bytes_append_string(&text, "<pacemaker-result>");
 	for (size_t i = 0; i < count; i++)
-		status_places_wrap(changed[i].place->element, changed[i].text, changed[i].len,
-				   &text);
+		status_spans_wrap(changed[i].span->element, changed[i].text, changed[i].len, &text);
 	bytes_append_string(&text, "</pacemaker-result>");
 	if (status->doc == NULL)
 		status->doc = pacemaker_doc_new(status->section->arena, source->zone);
@@ -194,17 +191,17 @@ static bool next_status_is_container(const struct next_status *status, size_t ro
 static bool next_status_row_fits(const struct next_status *status, const struct changed *one,
 				 const struct pacemaker *model, size_t row)
 {
-	const struct status_place *place = one->place;
-	switch (place->element) {
+	const struct status_span *span = one->span;
+	switch (span->element) {
 	case STATUS_NODE:
 		return row < model->node_count &&
-		       next_status_is_same_node(status->text.data + place->at, place->len,
-						one->text, one->len);
+		       next_status_is_same_node(status->text.data + span->at, span->len, one->text,
+						one->len);
 	/* Without a history, a change of a resource's nodes is an event. The ids of a bundle's containers identify its nodes. */
 	case STATUS_RESOURCE:
 		return row < model->resource_count && status->model->has_history == TRI_TRUE &&
-		       (!next_status_is_container(status, place->row) ||
-			same_text(model->resources[row].id, status->resources[place->row].id));
+		       (!next_status_is_container(status, span->row) ||
+			same_text(model->resources[row].id, status->resources[span->row].id));
 	case STATUS_HISTORY: return row < model->history_count;
 	case STATUS_UPDATE:
 	case STATUS_ELEMENT_COUNT: break;
@@ -218,7 +215,7 @@ static bool next_status_rows_fit(const struct next_status *status, const struct 
 {
 	size_t rows[STATUS_ELEMENT_COUNT] = { 0 };
 	for (size_t i = 0; i < count; i++) {
-		enum status_element element = changed[i].place->element;
+		enum status_element element = changed[i].span->element;
 		if (!next_status_row_fits(status, &changed[i], model, rows[element]++))
 			return false;
 	}
@@ -264,25 +261,25 @@ static void next_status_replace_rows(struct next_status *status, const struct ch
 {
 	size_t rows[STATUS_ELEMENT_COUNT] = { 0 };
 	for (size_t i = 0; i < count; i++) {
-		const struct status_place *place = changed[i].place;
-		size_t row = rows[place->element]++;
-		switch (place->element) {
+		const struct status_span *span = changed[i].span;
+		size_t row = rows[span->element]++;
+		switch (span->element) {
 		case STATUS_UPDATE:
 			status->model->summary.last_update = model->summary.last_update;
 			break;
 		case STATUS_NODE:
-			status->nodes[place->row].resources_running =
+			status->nodes[span->row].resources_running =
 				model->nodes[row].resources_running;
 			break;
 		case STATUS_RESOURCE:
-			next_status_replace_resource(status, &status->resources[place->row],
+			next_status_replace_resource(status, &status->resources[span->row],
 						     &model->resources[row]);
 			break;
 		case STATUS_HISTORY: {
-			const char *node = status->history[place->row].node;
-			status->history[place->row] = model->history[row];
-			status->history[place->row].node = node;
-			VEC_PUSH(&status->news.histories, uint32_t, place->row);
+			const char *node = status->history[span->row].node;
+			status->history[span->row] = model->history[row];
+			status->history[span->row].node = node;
+			VEC_PUSH(&status->news.histories, uint32_t, span->row);
 			break;
 		}
 		case STATUS_ELEMENT_COUNT: break;
@@ -291,17 +288,17 @@ static void next_status_replace_rows(struct next_status *status, const struct ch
 	status->replaced += count;
 }
 
-/* The places after an element move by as much as it has grown. */
-static void next_status_move_places(struct next_status *status, const struct changed *changed,
-				    size_t count)
+/* The spans after an element move by as much as it has grown. */
+static void next_status_move_spans(struct next_status *status, const struct changed *changed,
+				   size_t count)
 {
 	size_t moved = 0;
 	size_t next = 0;
-	VEC_FOREACH (struct status_place, place, &status->places) {
-		place->at += moved;
-		if (next < count && changed[next].place == place) {
-			moved += changed[next].len - place->len;
-			place->len = changed[next++].len;
+	VEC_FOREACH (struct status_span, span, &status->spans) {
+		span->at += moved;
+		if (next < count && changed[next].span == span) {
+			moved += changed[next].len - span->len;
+			span->len = changed[next++].len;
 		}
 	}
 }
@@ -310,14 +307,14 @@ static void next_status_move_places(struct next_status *status, const struct cha
 static void next_status_keep_text(struct next_status *status, const struct changed *changed,
 				  size_t count, const char *text, size_t len)
 {
-	bool same_places = true;
+	bool same_spans = true;
 	for (size_t i = 0; i < count; i++)
-		same_places = same_places && changed[i].len == changed[i].place->len;
-	for (size_t i = 0; same_places && i < count; i++)
-		memcpy(status->text.data + changed[i].place->at, changed[i].text, changed[i].len);
-	if (same_places)
+		same_spans = same_spans && changed[i].len == changed[i].span->len;
+	for (size_t i = 0; same_spans && i < count; i++)
+		memcpy(status->text.data + changed[i].span->at, changed[i].text, changed[i].len);
+	if (same_spans)
 		return;
-	next_status_move_places(status, changed, count);
+	next_status_move_spans(status, changed, count);
 	bytes_reset(&status->text);
 	bytes_append(&status->text, text, len);
 }
@@ -327,13 +324,13 @@ static bool next_status_can_continue(struct next_status *status)
 {
 	if (status->section == NULL || status->replaced > REPLACED_MAX)
 		return false;
-	if (status->places_state == PLACES_UNSEARCHED) {
+	if (status->spans_state == SPANS_UNSEARCHED) {
 		const bool found =
-			status_places_find(status->text.data, status->text.len, &status->places) &&
-			status_places_number(&status->places, status->model);
-		status->places_state = found ? PLACES_KNOWN : PLACES_UNUSABLE;
+			status_spans_find(status->text.data, status->text.len, &status->spans) &&
+			status_spans_number(&status->spans, status->model);
+		status->spans_state = found ? SPANS_KNOWN : SPANS_UNUSABLE;
 	}
-	return status->places_state == PLACES_KNOWN;
+	return status->spans_state == SPANS_KNOWN;
 }
 
 /* Changes the model in place. False if rows were added or removed, or anything else has changed. */
@@ -370,33 +367,33 @@ static void next_status_set_section(struct next_status *status, struct section *
 /* Parses a text without the resources and histories that the last status has, too. NULL: it must be parsed as a whole. */
 static struct section *next_status_parse_abridged(const struct next_status *status,
 						  const struct source *source, const char *text,
-						  size_t len, struct vec *places)
+						  size_t len, struct vec *spans)
 {
-	const struct status_index earlier = { status->text.data, &status->places };
+	const struct status_index earlier = { status->text.data, &status->spans };
 	struct source from = *source;
 	struct bytes abridged = { 0 };
 	struct section *section = NULL;
 	from.earlier = status->model;
-	if (status_places_abridge(&earlier, text, len, places, &abridged))
+	if (status_spans_abridge(&earlier, text, len, spans, &abridged))
 		section = collector_parse(collector_for(SECTION_PACEMAKER), &from, abridged.data,
 					  abridged.len, NULL, NULL);
 	bytes_done(&abridged);
-	if (section != NULL && status_places_number(places, section->data.pacemaker))
+	if (section != NULL && status_spans_number(spans, section->data.pacemaker))
 		return section;
 	section_unref(section);
 	return NULL;
 }
 
-static void next_status_list_histories(struct next_status *status, const struct vec *places,
+static void next_status_list_histories(struct next_status *status, const struct vec *spans,
 				       const struct pacemaker *now)
 {
-	VEC_FOREACH (const struct status_place, place, places) {
-		if (place->element != STATUS_HISTORY)
+	VEC_FOREACH (const struct status_span, span, spans) {
+		if (span->element != STATUS_HISTORY)
 			continue;
-		if (place->earlier_row == STATUS_NO_ROW ||
-		    !same_or_none(status->history[place->earlier_row].node,
-				  now->history[place->row].node))
-			VEC_PUSH(&status->news.histories, uint32_t, place->row);
+		if (span->earlier_row == STATUS_NO_ROW ||
+		    !same_or_none(status->history[span->earlier_row].node,
+				  now->history[span->row].node))
+			VEC_PUSH(&status->news.histories, uint32_t, span->row);
 	}
 }
 
@@ -407,18 +404,18 @@ static bool next_status_share_rows(struct next_status *status, const struct sour
 	const size_t earlier_bytes = status->earlier_bytes + arena_size(status->section->arena);
 	if (earlier_bytes > EARLIER_BYTES_MAX)
 		return false;
-	struct vec places = { 0 };
-	struct section *section = next_status_parse_abridged(status, source, text, len, &places);
+	struct vec spans = { 0 };
+	struct section *section = next_status_parse_abridged(status, source, text, len, &spans);
 	if (section == NULL) {
-		vec_done(&places);
+		vec_done(&spans);
 		return false;
 	}
-	next_status_list_histories(status, &places, section->data.pacemaker);
+	next_status_list_histories(status, &spans, section->data.pacemaker);
 	section->earlier = section_ref(status->section);
 	next_status_set_section(status, section, text, len);
 	status->earlier_bytes = earlier_bytes;
-	vec_done(&status->places);
-	status->places = places;
+	vec_done(&status->spans);
+	status->spans = spans;
 	return true;
 }
 
@@ -440,7 +437,7 @@ struct section *next_status_read(struct next_status *status, const struct source
 	next_status_set_section(status, section, text, len);
 	status->news.all_histories = true;
 	status->earlier_bytes = 0;
-	status->places_state = PLACES_UNSEARCHED;
+	status->spans_state = SPANS_UNSEARCHED;
 	return section;
 }
 

@@ -82,7 +82,7 @@ static void screen_collect_tabs(const struct screen *screen, const struct world 
 				struct arena *arena, struct chrome *chrome)
 {
 	struct chrome_tab *tabs = arena_array(arena, view_count, sizeof(*tabs));
-	const struct trail_place *place = &screen->trail.items[screen->trail.at];
+	const struct trail_entry *entry = &screen->trail.items[screen->trail.at];
 	char text[SUBJECT_KEY_SIZE + 32];
 	char help[KEY_NAME_SIZE];
 	size_t count = 0;
@@ -93,7 +93,7 @@ static void screen_collect_tabs(const struct screen *screen, const struct world 
 			continue;
 		if (views[i]->open != NULL) {
 			tab.title = arena_strdup(arena,
-						 subject_text(&place->subject, text, sizeof(text)));
+						 subject_text(&entry->subject, text, sizeof(text)));
 			const char *blank = strchr(tab.title, ' ');
 			tab.brief = blank == NULL ? NULL : blank + 1;
 		}
@@ -327,10 +327,10 @@ static void screen_lead_to_worst(struct screen *screen, const struct world *worl
 	const enum severity worst = world_severity(&world->clusters[world_worst(world)]);
 	/* Many warnings come from the CIB: a cluster is not better because its CIB comes later. */
 	const bool has_cib = wc->cluster->snapshot->cib_status.state != FETCH_NEVER;
-	struct trail_place *place = trail_here(&screen->trail);
+	struct trail_entry *entry = trail_here(&screen->trail);
 	const size_t overview = view_find("overview");
 	if (!screen->led_to_list && !screen->led_to_overview)
-		screen->first_view = place->view;
+		screen->first_view = entry->view;
 	/* Before the first responses, every cluster is unknown. */
 	const enum severity least = world_awaited(wc) != NULL ? SEVERITY_WARNING : SEVERITY_UNKNOWN;
 	if (wc->problems->verdict >= least && !views[screen->first_view]->several)
@@ -339,7 +339,7 @@ static void screen_lead_to_worst(struct screen *screen, const struct world *worl
 	const bool minds_warnings = has_cib && own == overview;
 	screen->led_to_list = worst >= (minds_warnings ? SEVERITY_WARNING : SEVERITY_CRITICAL) &&
 			      wc->problems->verdict < worst;
-	place->view = screen->led_to_list ? view_find("clusters") : own;
+	entry->view = screen->led_to_list ? view_find("clusters") : own;
 }
 
 /* Updates which views have a tab. */

@@ -63,7 +63,7 @@ static void leave(struct screen *screen)
 {
 	const struct table_pane *pane = screen_pane(screen);
 	const struct page *page = screen_page(screen);
-	struct trail_place *place = trail_here(&screen->trail);
+	struct trail_entry *place = trail_here(&screen->trail);
 	free(place->row);
 	place->row = pane == NULL || !pane->list.chosen ? NULL : xstrdup(pane->list.key);
 	place->top = page == NULL ? 0 : page->top;
@@ -72,7 +72,7 @@ static void leave(struct screen *screen)
 static void arrive(struct screen *screen)
 {
 	const struct view *view = screen_view(screen);
-	const struct trail_place *place = trail_here(&screen->trail);
+	const struct trail_entry *place = trail_here(&screen->trail);
 	struct table_pane *pane = screen_pane(screen);
 	struct page *page = screen_page(screen);
 	if (view->open != NULL)

@@ -24,14 +24,14 @@ void trail_done(struct trail *trail)
 	*trail = (struct trail){ 0 };
 }
 
-struct trail_place *trail_here(struct trail *trail)
+struct trail_entry *trail_here(struct trail *trail)
 {
 	return &trail->items[trail->at];
 }
 
 bool trail_go(struct trail *trail, size_t view, const struct subject *subject)
 {
-	const struct trail_place *here = trail_here(trail);
+	const struct trail_entry *here = trail_here(trail);
 	if (here->view == view && subject_is_same(&here->subject, subject))
 		return false;
 	trail_forget(trail, trail->at + 1, trail->count);
@@ -42,7 +42,7 @@ bool trail_go(struct trail *trail, size_t view, const struct subject *subject)
 		memmove(trail->items, trail->items + 1, trail->count * sizeof(trail->items[0]));
 	}
 	trail->at = trail->count++;
-	trail->items[trail->at] = (struct trail_place){ .view = view, .subject = *subject };
+	trail->items[trail->at] = (struct trail_entry){ .view = view, .subject = *subject };
 	trail->opened++;
 	return true;
 }

@@ -12,7 +12,7 @@
 
 #define TRAIL_MAX 32
 
-struct trail_place {
+struct trail_entry {
 	size_t view; /* index into views */
 	struct subject
 		subject; /* what the view was opened for; SUBJECT_NONE for a view of everything */
@@ -22,7 +22,7 @@ struct trail_place {
 };
 
 struct trail {
-	struct trail_place items[TRAIL_MAX];
+	struct trail_entry items[TRAIL_MAX];
 	size_t count;
 	size_t at;
 	unsigned opened; /* how often another place was gone to */
@@ -33,7 +33,7 @@ void trail_init(struct trail *trail, size_t view);
 void trail_done(struct trail *trail);
 
 /* Where one is. */
-struct trail_place *trail_here(struct trail *trail);
+struct trail_entry *trail_here(struct trail *trail);
 
 /* Goes to a new place, behind which the trail ends; of one that is too long the beginning is forgotten.
  * False, and nothing done, where that is here. */

@@ -67,7 +67,7 @@ enum what {
 	AUDIT,
 	/* asked once the servers of HAProxy are known */
 	SERVICES,
-	/* replaces OF_USUAL_PLACE on a host that has reported HAProxy's files */
+	/* replaces OF_USUAL_LOCATION on a host that has reported HAProxy's files */
 	BALANCER_LOADED,
 	COROSYNC,
 	/* these and corosync.conf can be read by every user */
@@ -201,8 +201,8 @@ static const struct {
 		       "/usr/lib/ocf/resource.d" } },
 };
 
-#define OF_USUAL_PLACE (1U << BALANCER_CONF | 1U << BALANCER_PARTS)
-#define OF_BALANCER    (OF_USUAL_PLACE | 1U << BALANCER_LOADED | 1U << KEEPALIVED_CONF)
+#define OF_USUAL_LOCATION (1U << BALANCER_CONF | 1U << BALANCER_PARTS)
+#define OF_BALANCER       (OF_USUAL_LOCATION | 1U << BALANCER_LOADED | 1U << KEEPALIVED_CONF)
 #define OF_PACEMAKER \
 	(1U << INPUTS | 1U << PACEMAKER_FILES | 1U << LOG | 1U << CIB | 1U << FENCING | \
 	 1U << COROSYNC)
@@ -556,7 +556,7 @@ static void collect_add_host(struct gathering *run, const char *host, const char
 	const struct network_host *report = collect_find_report(run, host);
 	const bool knows_files = report != NULL && report->facts->haproxy_conf != NULL;
 	const unsigned asked =
-		wished[run->wish] & ~(knows_files ? OF_USUAL_PLACE : 1U << BALANCER_LOADED);
+		wished[run->wish] & ~(knows_files ? OF_USUAL_LOCATION : 1U << BALANCER_LOADED);
 	bool first = run->count == 0;
 	for (enum what what = INPUTS; what < WHAT_COUNT; what++) {
 		if ((questions[what].once && !first) || (asked & 1U << what) == 0)

@@ -275,7 +275,7 @@ static struct event *earlier_events_add(struct event_list *past, const struct ro
 		&(struct statement){ .state = is_long ? "failed" : row->cells[EVENTS_WIRE_TEXT],
 				     .why = is_long ? why : row->cells[EVENTS_WIRE_REASON] });
 	event->logged = kind;
-	event_set_place(event, row->cells[EVENTS_WIRE_NODE]);
+	event_set_location(event, row->cells[EVENTS_WIRE_NODE]);
 	event_set_changed(event, row->cells[EVENTS_WIRE_CHANGED]);
 	return event;
 }

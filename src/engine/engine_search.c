@@ -184,9 +184,9 @@ static void engine_take_located(void *owner)
 	struct engine *engine = locator->engine;
 	const bool is_first = locator->placeholder != SIZE_MAX;
 	struct arena *arena = arena_new();
-	struct discover_places places = discover_here(arena);
-	places.located = text_or(locator->answer.data, "");
-	const struct discovery discovery = discover(engine->settings, &places, arena);
+	struct discover_paths paths = discover_here(arena);
+	paths.located = text_or(locator->answer.data, "");
+	const struct discovery discovery = discover(engine->settings, &paths, arena);
 	if (is_first)
 		engine_replace_placeholder(engine, locator->placeholder, &discovery);
 	locator->placeholder = SIZE_MAX;

@@ -144,7 +144,7 @@ static void fleet_retry_recording(struct fleet *fleet, struct member *member)
 
 /* `arena` gets the discovered sources, and must live as long as the engine. */
 static void fleet_make_engine(struct fleet *fleet, size_t index,
-			      const struct discover_places *places, struct arena *arena)
+			      const struct discover_paths *places, struct arena *arena)
 {
 	struct member *member = &fleet->members[index];
 	const struct discovery found = discover(member->settings, places, arena);
@@ -177,7 +177,7 @@ static void fleet_make_engines(struct fleet *fleet, const struct cluster_setting
 {
 	const struct simulation *simulation = fleet->simulation;
 	struct arena *arena = fleet_keep_arena(fleet, arena_new());
-	const struct discover_places places = discover_here(arena);
+	const struct discover_paths places = discover_here(arena);
 	for (size_t i = 0; i < fleet->count; i++) {
 		struct member *member = &fleet->members[i];
 		member->settings =
@@ -482,7 +482,7 @@ void fleet_read_acks(struct fleet *fleet)
 void fleet_discover(struct fleet *fleet)
 {
 	struct arena *arena = arena_new();
-	const struct discover_places places = discover_here(arena);
+	const struct discover_paths places = discover_here(arena);
 	bool adopted = false;
 	for (size_t i = 0; i < fleet->count; i++) {
 		const struct discovery found = discover(fleet->members[i].settings, &places, arena);
@@ -576,7 +576,7 @@ static void fleet_replace_members(struct fleet *fleet, const struct settings *no
 		struct arena *arena = fleet->members[i].arena;
 		if (renewal->from[i] != MAP_NONE)
 			continue;
-		const struct discover_places places = discover_here(arena);
+		const struct discover_paths places = discover_here(arena);
 		fleet_make_engine(fleet, i, &places, arena);
 		engine_start(fleet->members[i].engine);
 	}

@@ -35,7 +35,7 @@ struct old_haproxy_count {
 	struct arena *scratch;
 	struct map inodes; /* of the old processes' sockets, in decimal */
 	struct map listeners; /* by old_haproxy_key() */
-	struct map places; /* the same, to indexes into `peers` */
+	struct map indexes; /* the same, to indexes into `peers` */
 	struct vec peers; /* struct network_peer */
 };
 
@@ -137,7 +137,7 @@ static bool old_haproxy_add_connection(void *user, const struct tcp_table_socket
 		return true;
 	const char *address = old_haproxy_address(one->peer_address, one->is_ipv6, arena);
 	const size_t at =
-		map_add_or_get(&count->places, old_haproxy_key(address, one->peer_port, arena),
+		map_add_or_get(&count->indexes, old_haproxy_key(address, one->peer_port, arena),
 			       count->peers.count);
 	if (at == count->peers.count)
 		VEC_ADD(&count->peers, struct network_peer, .at = { address, one->peer_port });
@@ -173,7 +173,7 @@ static void old_haproxy_count_connections(struct old_haproxy *old, const struct 
 	old->found.peers = vec_give(&count.peers, sizeof(struct network_peer), old->arena);
 	map_done(&count.inodes);
 	map_done(&count.listeners);
-	map_done(&count.places);
+	map_done(&count.indexes);
 	arena_free(count.scratch);
 }
 

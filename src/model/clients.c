@@ -25,10 +25,10 @@ static void clients_note_server(struct clients_peer *peer, const char *server)
 	peer->servers[at] = server;
 }
 
-static void clients_add_session(struct vec *peers, struct map *places,
+static void clients_add_session(struct vec *peers, struct map *indexes,
 				const struct clients_session *session)
 {
-	const size_t at = map_add_or_get(places, session->client, peers->count);
+	const size_t at = map_add_or_get(indexes, session->client, peers->count);
 	if (at >= peers->count)
 		VEC_ADD(peers, struct clients_peer, .client = session->client, .oldest_ms = -1,
 			.newest_ms = -1);
@@ -53,14 +53,14 @@ static int clients_compare_peers(const void *left, const void *right)
 static void clients_sum_sessions(struct clients *clients, struct arena *arena)
 {
 	struct vec peers = { 0 };
-	struct map places = { 0 };
+	struct map indexes = { 0 };
 	for (size_t i = 0; i < clients->answer_count; i++) {
 		const struct clients_answer *answer = &clients->answers[i];
 		for (size_t k = 0; k < answer->session_count; k++)
-			clients_add_session(&peers, &places, &answer->sessions[k]);
+			clients_add_session(&peers, &indexes, &answer->sessions[k]);
 		clients->session_count += answer->session_count;
 	}
-	map_done(&places);
+	map_done(&indexes);
 	vec_sort(&peers, sizeof(struct clients_peer), clients_compare_peers);
 	clients->peer_count = peers.count;
 	clients->peers = vec_give(&peers, sizeof(struct clients_peer), arena);
@@ -88,12 +88,12 @@ static int clients_compare_failures(const void *left, const void *right)
 	return strcmp(a->request, b->request);
 }
 
-static void clients_add_failure(struct vec *groups, struct map *places,
+static void clients_add_failure(struct vec *groups, struct map *indexes,
 				const struct clients_failure *failure, struct arena *arena)
 {
 	const char *key = arena_printf(arena, "%s %d %s %s", text_or(failure->server, ""),
 				       failure->status, failure->termination, failure->request);
-	const size_t at = map_add_or_get(places, key, groups->count);
+	const size_t at = map_add_or_get(indexes, key, groups->count);
 	if (at >= groups->count) {
 		VEC_PUSH(groups, struct clients_failure, *failure);
 		return;
@@ -106,15 +106,15 @@ static void clients_add_failure(struct vec *groups, struct map *places,
 static void clients_sum_failures(struct clients *clients, struct arena *arena)
 {
 	struct vec groups = { 0 };
-	struct map places = { 0 };
+	struct map indexes = { 0 };
 	for (size_t i = 0; i < clients->answer_count; i++) {
 		const struct clients_answer *answer = &clients->answers[i];
 		for (size_t k = 0; k < answer->failure_count; k++) {
-			clients_add_failure(&groups, &places, &answer->failures[k], arena);
+			clients_add_failure(&groups, &indexes, &answer->failures[k], arena);
 			clients->failed += answer->failures[k].count;
 		}
 	}
-	map_done(&places);
+	map_done(&indexes);
 	vec_sort(&groups, sizeof(struct clients_failure), clients_compare_failures);
 	clients->failure_count = groups.count;
 	clients->failures = vec_give(&groups, sizeof(struct clients_failure), arena);

@@ -193,11 +193,11 @@ static size_t find_by_key(struct hap_finder *f, const struct hap_row *row)
 {
 	if (f->arena == NULL) {
 		f->arena = arena_new();
-		map_reserve(&f->places, f->count);
+		map_reserve(&f->indexes, f->count);
 		for (size_t i = 0; i < f->count; i++)
-			map_add(&f->places, key_of(f->arena, &f->rows[i]), i);
+			map_add(&f->indexes, key_of(f->arena, &f->rows[i]), i);
 	}
-	return map_get(&f->places, key_of(f->arena, row));
+	return map_get(&f->indexes, key_of(f->arena, row));
 }
 
 const struct hap_row *hap_find(struct hap_finder *f, const struct hap_row *row)
@@ -213,7 +213,7 @@ const struct hap_row *hap_find(struct hap_finder *f, const struct hap_row *row)
 
 void hap_finder_done(struct hap_finder *f)
 {
-	map_done(&f->places);
+	map_done(&f->indexes);
 	arena_free(f->arena);
 	f->arena = NULL;
 }

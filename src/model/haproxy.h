@@ -293,7 +293,7 @@ struct hap_finder {
 	const struct hap_row *rows;
 	size_t count;
 	size_t next; /* is behind the last one that was found */
-	struct map places; /* by what names a row; made when one is not the next */
+	struct map indexes; /* by what names a row; made when one is not the next */
 	struct arena *arena; /* has these names */
 };
 

@@ -82,7 +82,7 @@ static struct entity live_incident_copy_entity(struct entity entity, struct aren
 static struct statement live_incident_copy_statement(struct statement said, struct arena *arena)
 {
 	const char **const texts[] = { &said.kind,   &said.kinds, &said.name, &said.state,
-				       &said.states, &said.past,  &said.from, &said.place,
+				       &said.states, &said.past,  &said.from, &said.location,
 				       &said.reason, &said.why,   &said.whys, &said.then };
 	for (size_t i = 0; i < ARRAY_SIZE(texts); i++)
 		*texts[i] = arena_strdup(arena, *texts[i]);
@@ -177,9 +177,10 @@ void live_incident_detach(struct live_incident *incident, struct arena *arena)
 	incident->cause = live_incident_copy_cause(&incident->cause, arena);
 	if (incident->has_main_cause) {
 		incident->main_cause = live_incident_copy_cause(&incident->main_cause, arena);
-		incident->main_place.at = live_incident_copy_entity(incident->main_place.at, arena);
+		incident->main_location.at =
+			live_incident_copy_entity(incident->main_location.at, arena);
 	}
-	incident->place.at = live_incident_copy_entity(incident->place.at, arena);
+	incident->location.at = live_incident_copy_entity(incident->location.at, arena);
 	incident->roots = arena_copy(arena, incident->roots, incident->root_count, sizeof(size_t));
 	incident->down = live_incident_copy_names(incident->down, arena);
 	incident->failing = live_incident_copy_names(incident->failing, arena);
@@ -193,7 +194,7 @@ void live_incident_detach(struct live_incident *incident, struct arena *arena)
 	for (size_t i = 0; i < incident->stage_count; i++) {
 		struct live_stage *stage = &incident->stages[i];
 		stage->subject = arena_strdup(arena, stage->subject);
-		stage->place.at = live_incident_copy_entity(stage->place.at, arena);
+		stage->location.at = live_incident_copy_entity(stage->location.at, arena);
 	}
 	incident->acks =
 		arena_copy(arena, incident->acks, incident->ack_count, sizeof(struct live_ack));
@@ -208,7 +209,7 @@ struct live_incident live_incident_in_hindsight(const struct live_incident *inci
 	struct live_incident copy = *incident;
 	if (copy.has_main_cause) {
 		copy.cause = copy.main_cause;
-		copy.place = copy.main_place;
+		copy.location = copy.main_location;
 	}
 	return copy;
 }
@@ -319,7 +320,7 @@ const struct live_incident *live_incident_last_ended(const struct problems *prob
 	for (size_t i = all->open_count; i < all->count; i++) {
 		const struct live_incident *incident = &all->items[i];
 		/* A fault that Pacemaker has recovered from stands until it is cleaned up. */
-		const bool was_fault = !live_incident_in_hindsight(incident).place.is_standing ||
+		const bool was_fault = !live_incident_in_hindsight(incident).location.is_standing ||
 				       incident->cause.over;
 		if (incident->merged_into == NULL && !live_incident_is_withdrawn(incident) &&
 		    ((was_fault && !incident->cause.is_barred) || incident->cost_count > 0))
@@ -337,7 +338,7 @@ const struct live_incident *live_incident_earlier_outage(const struct problems *
 	for (const struct live_incident *it = last + 1; it < all->items + all->count; it++) {
 		/* A brief outage can end before its services are counted. */
 		const bool was_outage = it->cost_count > 0 || (it->peak == SEVERITY_CRITICAL &&
-							       it->place.depth > DEPTH_MARGIN);
+							       it->location.depth > DEPTH_MARGIN);
 		if (it->merged_into != NULL || !was_outage || live_incident_is_withdrawn(it))
 			continue;
 		if (++count > EARLIER_OUTAGES || last->ended_ms - it->ended_ms > CLOCK_HOUR_MS)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A live incident is what is wrong at one place, from the first symptom until recovery. It keeps
+/* A live incident is what is wrong at one location, from the first symptom until recovery. It keeps
  * its identity while problems come and go below it. diagnosis/incidents/tracker.h finds them. */
 
 #pragma once
@@ -35,7 +35,7 @@ enum fault_depth { FAULT_DEPTHS(X) FAULT_DEPTH_COUNT };
 #undef X
 
 /* Where a root cause lies, whatever its code. */
-struct fault_place {
+struct fault_location {
 	enum fault_depth depth;
 	/* A whole clone, group or bundle, a service (ENTITY_BACKEND), a node, and so on. Its node is
 	 * the only one that has the fault, or NULL. */
@@ -105,7 +105,7 @@ struct service_cost {
 struct live_stage {
 	enum problem_code code;
 	const char *subject;
-	struct fault_place place;
+	struct fault_location location;
 	enum severity severity;
 	size_t harm; /* grows with the number of services that are hit */
 };
@@ -132,12 +132,12 @@ struct live_incident {
 	/* The best explanation so far, which may be no current problem. This copy has no steps, hop or
 	 * change, and its `said` covers all problems that share its line. */
 	struct problem cause;
-	struct fault_place place;
+	struct fault_location location;
 
 	/* An earlier cause that the current one is left over from. Invalid without the flag. */
 	bool has_main_cause;
 	struct problem main_cause;
-	struct fault_place main_place;
+	struct fault_location main_location;
 
 	/* Indices into the problems that it was found with. There may be none for a few seconds. */
 	size_t lead; /* whose steps and evidence apply, or PROBLEM_NO_CAUSE */
@@ -164,7 +164,7 @@ struct live_incident {
 
 	/* The rest is the tracker's memory. */
 	struct names members; /* "CODE:SUBJECT" of each root */
-	struct entities touched; /* the places of its effects so far */
+	struct entities touched; /* the locations of its effects so far */
 	struct live_stage *stages; /* whose acknowledgments apply, the latest first */
 	size_t stage_count;
 	struct live_ack *acks; /* of this user */

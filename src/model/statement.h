@@ -58,8 +58,8 @@ const char *statement_list_names(const struct names *names, size_t most, struct 
 void statement_append_names(struct bytes *out, const char *first, const struct names *others,
 			    size_t most, const char *last);
 
-/* A sentence is "KIND NAME VERB STATE on PLACE (REASON): WHY; MISSED are down; THEN", or "… from FROM to PLACE …". All but the state may
- * be missing. */
+/* A sentence is "KIND NAME VERB STATE on LOCATION (REASON): WHY; MISSED are down; THEN", or "… from
+ * FROM to LOCATION …". All but the state may be missing. */
 struct statement {
 	const char *kind; /* a noun, if the name does not make it clear: "backend" */
 	const char *kinds; /* `kind` for several entities; NULL: with an "s" */
@@ -71,8 +71,8 @@ struct statement {
 	int64_t some; /* "SOME of ALL STATE"; added up for several entities */
 	int64_t all; /* 0: the state has no numbers */
 	const char *from; /* a node that it has left or may not use */
-	const char *place; /* a node */
-	bool to_place; /* "to PLACE" without a `from`, too: "is pinned to node1" */
+	const char *location; /* a node */
+	bool to_location; /* "to LOCATION" without a `from`, too: "is pinned to node1" */
 	/* as written by an agent or a tool: never changed, and only cut at its end */
 	const char *reason;
 	const char *why;

@@ -82,7 +82,7 @@ enum entity_kind {
 	ENTITY_SERVER, /* "nova_api/ctl2" */
 	ENTITY_LISTENER, /* "nova_api/sock-1" */
 	ENTITY_VIP, /* by its address, if it is no resource */
-	ENTITY_UNIT, /* or a container; the place of a fault, and never the subject of a problem */
+	ENTITY_UNIT, /* or a container; the location of a fault, and never the subject of a problem */
 };
 
 /* Borrows its strings. */

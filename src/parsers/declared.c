@@ -166,7 +166,7 @@ static void declared_apply_state(struct declared_server *server, char *const *wo
 void declared_read_state(char *text, const char *name, struct declared_proxy *proxies, size_t count,
 			 struct arena *arena)
 {
-	struct map places = { 0 }; /* "BACKEND SERVER" to an index into `servers` */
+	struct map indexes = { 0 }; /* "BACKEND SERVER" to an index into `servers` */
 	struct vec servers = { 0 };
 	for (struct declared_proxy *proxy = proxies; proxy < proxies + count; proxy++) {
 		if (!same_text(proxy->state_file, name))
@@ -175,7 +175,7 @@ void declared_read_state(char *text, const char *name, struct declared_proxy *pr
 			arena_copy(arena, proxy->servers, proxy->server_count, sizeof(*copies));
 		proxy->servers = copies;
 		for (size_t i = 0; i < proxy->server_count; i++) {
-			map_add(&places, arena_printf(arena, "%s %s", proxy->name, copies[i].name),
+			map_add(&indexes, arena_printf(arena, "%s %s", proxy->name, copies[i].name),
 				servers.count);
 			VEC_PUSH(&servers, struct declared_server *, &copies[i]);
 		}
@@ -187,11 +187,11 @@ void declared_read_state(char *text, const char *name, struct declared_proxy *pr
 		if (words[STATE_ADMIN] == NULL || words[0][0] == '#')
 			continue;
 		const size_t at =
-			map_get(&places, arena_printf(arena, "%s %s", words[STATE_BACKEND],
-						      words[STATE_SERVER]));
+			map_get(&indexes, arena_printf(arena, "%s %s", words[STATE_BACKEND],
+						       words[STATE_SERVER]));
 		if (at != MAP_NONE)
 			declared_apply_state(((struct declared_server **)servers.items)[at], words);
 	}
 	vec_done(&servers);
-	map_done(&places);
+	map_done(&indexes);
 }

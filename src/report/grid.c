@@ -21,7 +21,7 @@ struct row {
 	enum mark mark;
 	const char **cells; /* [column_count]; a NULL cell is unknown */
 	enum mark *marks; /* [column_count]; NULL: no cell has its own */
-	const char *place; /* link target of the first cell; NULL: none */
+	const char *href; /* link target of the first cell; NULL: none */
 };
 
 const char *const *grid_cells(const struct grid *grid, size_t row)
@@ -67,9 +67,9 @@ enum mark grid_mark(const struct grid *grid, size_t row, size_t column)
 	return grid_cell_mark((const struct row *)grid->rows.items + row, column);
 }
 
-void grid_link_row(struct grid *grid, const char *place)
+void grid_link_row(struct grid *grid, const char *href)
 {
-	((struct row *)vec_last(&grid->rows, sizeof(struct row)))->place = place;
+	((struct row *)vec_last(&grid->rows, sizeof(struct row)))->href = href;
 }
 
 void grid_putf(struct grid *grid, const char *fmt, ...)
@@ -187,14 +187,14 @@ static bool grid_is_time(const char *text)
 }
 
 /* Writes the first cell as a link. The no-break spaces before the name indent it in a tree, and are no part of the link. */
-static void grid_put_link(FILE *out, const char *text, const char *place)
+static void grid_put_link(FILE *out, const char *text, const char *href)
 {
 	static const char space[] = "\u00A0";
 	size_t indent = 0;
 	while (strncmp(text + indent, space, strlen(space)) == 0)
 		indent += strlen(space);
 	fwrite(text, 1, indent, out);
-	html_link(out, place, text + indent);
+	html_link(out, href, text + indent);
 }
 
 /* On a narrow page each cell is a line of its own, and begins with its data-title. */
@@ -207,12 +207,12 @@ static void grid_write_html_cell(FILE *out, const struct grid *grid, const struc
 					      : "");
 	html_between(out, "", grid->columns[i].title, "\">");
 	html_mark(out, grid_cell_mark(row, i));
-	if (i > 0 || row->place == NULL || row->cells[i] == NULL)
+	if (i > 0 || row->href == NULL || row->cells[i] == NULL)
 		html_linked_cell(out, grid->links, grid->columns[i].name, row->cells[i]);
-	else if (strcmp(row->place, GRID_NO_LINK) == 0)
+	else if (strcmp(row->href, GRID_NO_LINK) == 0)
 		html_text(out, row->cells[i]);
 	else
-		grid_put_link(out, row->cells[i], row->place);
+		grid_put_link(out, row->cells[i], row->href);
 	fputs("</td>", out);
 }
 

@@ -70,7 +70,7 @@ void grid_put_marked(struct grid *grid, enum mark mark, const char *text);
 /* On a page, the first cell of the last row links to this address, which is borrowed. With NULL, the names in the cell are linked
  * as in other cells; with GRID_NO_LINK, nothing is. */
 #define GRID_NO_LINK ""
-void grid_link_row(struct grid *grid, const char *place);
+void grid_link_row(struct grid *grid, const char *href);
 
 /* Puts a time as RFC 3339; CLOCK_UNKNOWN is unknown. */
 void grid_put_time(struct grid *grid, int64_t at_ms);

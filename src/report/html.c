@@ -278,9 +278,9 @@ void html_between(FILE *out, const char *before, const char *text, const char *a
 	fputs(after, out);
 }
 
-void html_link(FILE *out, const char *place, const char *text)
+void html_link(FILE *out, const char *href, const char *text)
 {
-	fprintf(out, "<a href=\"%s\">", place);
+	fprintf(out, "<a href=\"%s\">", href);
 	html_between(out, "", text, "</a>");
 }
 

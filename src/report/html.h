@@ -27,8 +27,8 @@ void html_text(FILE *out, const char *text);
 void html_between(FILE *out, const char *before, const char *text, const char *after);
 void html_textf(FILE *out, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
-/* Writes escaped text as a link. `place` is escaped for an attribute already. */
-void html_link(FILE *out, const char *place, const char *text);
+/* Writes escaped text as a link. `href` is escaped for an attribute already. */
+void html_link(FILE *out, const char *href, const char *text);
 
 /* Writes a command that a narrow page does not break at its hyphens. On a live page it has a copy button. */
 void html_command(FILE *out, const char *command);

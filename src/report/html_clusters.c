@@ -13,13 +13,13 @@
 /* More clusters than this are shown in groups, and at most this many that are not OK have a tile of their own. */
 #define CLUSTERS_MOST 100
 
-static void html_clusters_put_tile(FILE *out, const struct tile *tile, const char *place,
+static void html_clusters_put_tile(FILE *out, const struct tile *tile, const char *href,
 				   int64_t now_ms)
 {
 	fprintf(out, "<li class=\"tile %s\">", html_class(tile->mark));
 	if (tile->mark != MARK_OK)
 		html_mark(out, tile->mark);
-	html_link(out, place, tile->name);
+	html_link(out, href, tile->name);
 	html_between(out, " <span class=\"is\">", tile->word, "");
 	if (tile->since_ms != CLOCK_UNKNOWN && now_ms - tile->since_ms >= 1000)
 		fprintf(out, " for %s", CLOCK_AGO(now_ms - tile->since_ms));
@@ -49,14 +49,14 @@ static void html_clusters_put_counts(FILE *out, const struct world *world, struc
 /* Links to the clusters in the tile of their group, without those that have a tile of their own. */
 static void html_clusters_put_members(FILE *out, const struct world *world,
 				      const struct cluster_groups *groups, size_t group,
-				      const enum mark *marks, const char *const *places)
+				      const enum mark *marks, const char *const *hrefs)
 {
 	fputs("<p>", out);
 	for (size_t i = 0; i < world->count; i++) {
 		if (groups->of[i] != group ||
 		    (marks[i] >= MARK_UNKNOWN && !groups->items[group].is_down))
 			continue;
-		html_link(out, places[i], world->clusters[i].name);
+		html_link(out, hrefs[i], world->clusters[i].name);
 		fputc('\n', out);
 	}
 	fputs("</p>", out);
@@ -64,14 +64,14 @@ static void html_clusters_put_members(FILE *out, const struct world *world,
 
 /* Writes a link to the page of this group alone. A report in a file has no other pages. */
 static void html_clusters_put_group_link(FILE *out, const struct world *world,
-					 const struct cluster_group *group, const char *place,
+					 const struct cluster_group *group, const char *href,
 					 struct arena *arena)
 {
 	const struct labels *labels = world->clusters[group->worst].labels;
 	const char *value = labels == NULL || world->group_by == NULL
 				    ? NULL
 				    : labels_value(labels, world->group_by);
-	if (value != NULL && place[0] != '#')
+	if (value != NULL && href[0] != '#')
 		fprintf(out, "<p><a href=\"?%s=%s\">Show only these</a></p>",
 			html_url_encode(world->group_by, arena), html_url_encode(value, arena));
 }
@@ -79,7 +79,7 @@ static void html_clusters_put_group_link(FILE *out, const struct world *world,
 /* Writes the groups in which most clusters are wrong, or the others. */
 static void html_clusters_put_groups(FILE *out, const struct world *world,
 				     const struct cluster_groups *groups, bool down,
-				     const enum mark *marks, const char *const *places,
+				     const enum mark *marks, const char *const *hrefs,
 				     struct arena *arena)
 {
 	for (size_t g = 0; g < groups->count; g++) {
@@ -92,15 +92,15 @@ static void html_clusters_put_groups(FILE *out, const struct world *world,
 			html_mark(out, group->mark);
 		html_between(out, "<b>", group->name, "</b> ");
 		fprintf(out, "<span class=\"is\">%s</span></summary>", groups_words(group, arena));
-		html_clusters_put_members(out, world, groups, g, marks, places);
-		html_clusters_put_group_link(out, world, group, places[0], arena);
+		html_clusters_put_members(out, world, groups, g, marks, hrefs);
+		html_clusters_put_group_link(out, world, group, hrefs[0], arena);
 		fputs("</details></li>\n", out);
 	}
 }
 
 /* For many clusters: a tile for each that is not OK, and one for each group. */
 static void html_clusters_put_many(FILE *out, const struct world *world, const size_t *order,
-				   const char *const *places, struct arena *arena)
+				   const char *const *hrefs, struct arena *arena)
 {
 	enum mark *marks = arena_array(arena, world->count, sizeof(*marks));
 	size_t put = 0;
@@ -108,32 +108,32 @@ static void html_clusters_put_many(FILE *out, const struct world *world, const s
 		marks[i] = tile_cluster(&world->clusters[i], world->now_ms, arena).mark;
 	const struct cluster_groups groups = groups_find(world, marks, arena);
 	fputs("<ul class=\"tiles told\">\n", out);
-	html_clusters_put_groups(out, world, &groups, true, marks, places, arena);
+	html_clusters_put_groups(out, world, &groups, true, marks, hrefs, arena);
 	for (size_t i = 0; i < world->count; i++) {
 		size_t at = order[i];
 		if (marks[at] < MARK_UNKNOWN || groups.items[groups.of[at]].is_down ||
 		    put++ >= CLUSTERS_MOST)
 			continue;
 		const struct tile tile = tile_cluster(&world->clusters[at], world->now_ms, arena);
-		html_clusters_put_tile(out, &tile, places[at], world->now_ms);
+		html_clusters_put_tile(out, &tile, hrefs[at], world->now_ms);
 	}
 	if (put > CLUSTERS_MOST)
 		fprintf(out, "<li class=\"tile\">and %zu more that are not OK</li>\n",
 			put - CLUSTERS_MOST);
 	fputs("</ul>\n<ul class=\"tiles\">\n", out);
-	html_clusters_put_groups(out, world, &groups, false, marks, places, arena);
+	html_clusters_put_groups(out, world, &groups, false, marks, hrefs, arena);
 	fputs("</ul></section>\n", out);
 }
 
 void html_cluster_tiles(FILE *out, const struct world *world, const size_t *order,
-			const char *const *places, struct arena *arena)
+			const char *const *hrefs, struct arena *arena)
 {
 	bool large = true; /* clusters that are OK have smaller tiles, in a list of their own */
 	fputs("<section><h2>Clusters: ", out);
 	html_clusters_put_counts(out, world, arena);
 	fputs("</h2>\n", out);
 	if (world->count > CLUSTERS_MOST || (world->count > WORLD_FEW && groups_are_named(world))) {
-		html_clusters_put_many(out, world, order, places, arena);
+		html_clusters_put_many(out, world, order, hrefs, arena);
 		return;
 	}
 	fputs("<ul class=\"tiles told\">\n", out);
@@ -144,7 +144,7 @@ void html_cluster_tiles(FILE *out, const struct world *world, const size_t *orde
 			fputs(i > 0 ? "</ul>\n<ul class=\"tiles\">\n" : "", out);
 			large = false;
 		}
-		html_clusters_put_tile(out, &tile, places[order[i]], world->now_ms);
+		html_clusters_put_tile(out, &tile, hrefs[order[i]], world->now_ms);
 	}
 	fputs("</ul></section>\n", out);
 }

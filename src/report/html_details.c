@@ -156,7 +156,7 @@ static void html_details_put(FILE *out, const struct html_links *links,
 {
 	const enum mark mark = entity->table->mark(wc, entity->row);
 	fprintf(out, "<article id=\"%s\" class=\"%s\"><a class=\"close\" href=\"#-\">Close</a><h3>",
-		entity->place + 1, html_class(mark));
+		entity->href + 1, html_class(mark));
 	html_mark(out, mark);
 	/* This is where a node's real name can be looked up. */
 	struct short_names *names = short_names_suspend();

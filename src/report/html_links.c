@@ -84,8 +84,8 @@ static void html_links_add(struct html_links *links, const struct world_cluster 
 		.row = row,
 		.word = of->word,
 		.name = name,
-		.place = page == 0 ? arena_printf(arena, "#%s%s", word, key)
-				   : arena_printf(arena, "#%zu-%s%s", page, word, key),
+		.href = page == 0 ? arena_printf(arena, "#%s%s", word, key)
+				  : arena_printf(arena, "#%zu-%s%s", page, word, key),
 	};
 }
 
@@ -120,17 +120,17 @@ struct html_links *html_links_make(const struct world_cluster *wc, size_t page, 
 	return links;
 }
 
-const char *html_links_row_place(const struct html_links *links, const struct table *table,
-				 size_t row)
+const char *html_links_row_href(const struct html_links *links, const struct table *table,
+				size_t row)
 {
 	for (size_t i = 0; links != NULL && i < links->count; i++) {
 		if (links->entities[i].table == table && links->entities[i].row == row)
-			return links->entities[i].place;
+			return links->entities[i].href;
 	}
 	return NULL;
 }
 
-struct html_links *html_links_to_clusters(const struct world *world, const char *const *places,
+struct html_links *html_links_to_clusters(const struct world *world, const char *const *hrefs,
 					  struct arena *arena)
 {
 	struct html_links *links = arena_alloc(arena, sizeof(*links));
@@ -140,7 +140,7 @@ struct html_links *html_links_to_clusters(const struct world *world, const char 
 		links->entities[i] = (struct html_entity){
 			.kind = HTML_CLUSTER,
 			.name = world->clusters[i].name,
-			.place = places[i],
+			.href = hrefs[i],
 		};
 		map_add(&links->words, links->entities[i].name, i);
 	}
@@ -255,8 +255,8 @@ const struct html_links *html_links_of_event(const struct html_links *links,
 	char owner[EVENT_SUBJECT_SIZE];
 	const char *name = event_is_of_proxy(event) ? event->subject : event_owner(event, owner);
 	html_links_allow(narrow, subjects[event->kind], arena_strdup(arena, name));
-	html_links_allow(narrow, HTML_NODE, event->place);
-	html_links_allow(narrow, HTML_NODE, said.place);
+	html_links_allow(narrow, HTML_NODE, event->location);
+	html_links_allow(narrow, HTML_NODE, said.location);
 	html_links_allow(narrow, HTML_NODE, said.from);
 	map_give(&narrow->named, arena);
 	return narrow;
@@ -303,7 +303,7 @@ static void html_links_put_part(FILE *out, const char *text, const char *from, c
 	short_names_append_part(text, from, end, &part);
 	struct short_names *names = short_names_suspend();
 	if (entity != NULL)
-		html_link(out, entity->place, part.data);
+		html_link(out, entity->href, part.data);
 	else
 		html_text(out, part.data);
 	short_names_resume(names);
@@ -321,7 +321,7 @@ void html_linked(FILE *out, const struct html_links *links, const char *text)
 	}
 	const struct html_entity *entity = html_links_find_word(links, text, strlen(text), true);
 	if (entity != NULL) {
-		html_link(out, entity->place, entity->name);
+		html_link(out, entity->href, entity->name);
 		return;
 	}
 	for (const char *at = text; *at != '\0'; at += *at != '\0') {

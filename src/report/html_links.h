@@ -36,7 +36,7 @@ struct html_entity {
 	size_t row;
 	const char *word; /* for its kind: "node" */
 	const char *name;
-	const char *place; /* link target: "#node-ctl1" */
+	const char *href; /* link target: "#node-ctl1" */
 };
 
 struct html_links {
@@ -65,11 +65,11 @@ const struct html_links *html_links_of_event(const struct html_links *links,
 					     const struct event *event, struct arena *arena);
 
 /* Returns the link target of a table's row, or NULL. */
-const char *html_links_row_place(const struct html_links *links, const struct table *table,
-				 size_t row);
+const char *html_links_row_href(const struct html_links *links, const struct table *table,
+				size_t row);
 
-/* Links the names of clusters to their entries in `places`. */
-struct html_links *html_links_to_clusters(const struct world *world, const char *const *places,
+/* Links the names of clusters to their entries in `hrefs`. */
+struct html_links *html_links_to_clusters(const struct world *world, const char *const *hrefs,
 					  struct arena *arena);
 
 /* Begins a link to the incident at this time. Returns false, and writes nothing, if there is no page for it. */

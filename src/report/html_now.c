@@ -158,7 +158,7 @@ void html_now(FILE *out, const struct world_cluster *wc, const struct html_links
 	fputs("</section>\n", out);
 }
 
-void html_now_several(FILE *out, const struct world *world, size_t worst, const char *place,
+void html_now_several(FILE *out, const struct world *world, size_t worst, const char *href,
 		      struct arena *arena)
 {
 	const struct world_cluster *wc = &world->clusters[worst];
@@ -170,7 +170,7 @@ void html_now_several(FILE *out, const struct world *world, size_t worst, const 
 		head.planned != NULL || (own.first.cause == NULL && all.mark == own.mark);
 	html_now_begin(out, is_sum ? all.mark : head.mark, is_sum ? all.word : head.state);
 	if (!is_sum || head.planned != NULL) {
-		fprintf(out, "<p class=\"whose\">Cluster <a href=\"%s\">", place);
+		fprintf(out, "<p class=\"whose\">Cluster <a href=\"%s\">", href);
 		html_between(out, "", wc->name, "</a></p>\n");
 	}
 	html_now_put_answer(out, wc, &head, is_sum ? all.text : "", NULL, world->now_ms, arena);

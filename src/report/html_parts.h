@@ -19,17 +19,17 @@ struct day;
 void html_now(FILE *out, const struct world_cluster *wc, const struct html_links *links,
 	      int64_t now_ms, const char *details, struct arena *arena);
 
-/* The same for several clusters: the worst, with a link to `place` (escaped for an attribute), or that all are OK. */
-void html_now_several(FILE *out, const struct world *world, size_t worst, const char *place,
+/* The same for several clusters: the worst, with a link to `href` (escaped for an attribute), or that all are OK. */
+void html_now_several(FILE *out, const struct world *world, size_t worst, const char *href,
 		      struct arena *arena);
 
 /* The state of each entity of a kind, as tiles. */
 void html_tiles(FILE *out, const struct world_cluster *wc, const struct html_links *links,
 		enum html_kind kind, int64_t now_ms, struct arena *arena);
 
-/* A tile for each cluster, with a link to its entry in `places` (escaped for an attribute). `order` has the clusters' indices. */
+/* A tile for each cluster, with a link to its entry in `hrefs` (escaped for an attribute). `order` has the clusters' indices. */
 void html_cluster_tiles(FILE *out, const struct world *world, const size_t *order,
-			const char *const *places, struct arena *arena);
+			const char *const *hrefs, struct arena *arena);
 
 /* The recorded part of an entity's last 30 days: a bar (SVG), its availability and the longest
  * outage. A piece with an interruption links to its incident. Writes nothing if `month` or `kind`

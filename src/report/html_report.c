@@ -194,13 +194,13 @@ static size_t html_report_put_item(FILE *out, const struct world_cluster *wc,
 }
 
 static void html_report_put_problems(FILE *out, const struct world_cluster *wc,
-				     const struct html_links *links, const char *place,
+				     const struct html_links *links, const char *href,
 				     int64_t now_ms, struct arena *arena)
 {
 	const struct problems *problems = wc->problems;
 	if (problems == NULL || problems->count == 0)
 		return;
-	fprintf(out, "<section id=\"%s\"><h2>Problems</h2>\n<ul>\n", place);
+	fprintf(out, "<section id=\"%s\"><h2>Problems</h2>\n<ul>\n", href);
 	size_t listed = 0;
 	ITEM_FOREACH (item, problems) {
 		if (listed < PROBLEMS_MOST)
@@ -271,15 +271,15 @@ static void html_report_put_cluster(FILE *out, const struct world_cluster *wc, s
 }
 
 /* Returns the link target of each cluster: in this file, or a page of its own. */
-static const char **html_report_list_places(const struct world *world, bool in_file,
-					    struct arena *arena)
+static const char **html_report_list_hrefs(const struct world *world, bool in_file,
+					   struct arena *arena)
 {
-	const char **places = arena_array(arena, world->count, sizeof(*places));
+	const char **hrefs = arena_array(arena, world->count, sizeof(*hrefs));
 	for (size_t i = 0; i < world->count; i++)
-		places[i] = in_file ? arena_printf(arena, "#cluster-%zu", i)
-				    : arena_printf(arena, "%s%s", HTML_CLUSTER_PATH,
-						   html_url_encode(world->clusters[i].name, arena));
-	return places;
+		hrefs[i] = in_file ? arena_printf(arena, "#cluster-%zu", i)
+				   : arena_printf(arena, "%s%s", HTML_CLUSTER_PATH,
+						  html_url_encode(world->clusters[i].name, arena));
+	return hrefs;
 }
 
 /* Returns the clusters' indices, the worst first, and equals in the order of the world. */
@@ -310,13 +310,13 @@ static void html_report_put_all(FILE *out, const struct world *world, bool in_fi
 		{ "name", "verdict", "quorum", "nodes", "resources", "servers", "age" },
 		100,
 	};
-	const char *const *places = html_report_list_places(world, in_file, arena);
+	const char *const *hrefs = html_report_list_hrefs(world, in_file, arena);
 	const size_t *order = html_report_by_gravity(world, arena);
 	node_names_begin(world->clusters, world->count);
-	html_now_several(out, world, order[0], places[order[0]], arena);
-	html_cluster_tiles(out, world, order, places, arena);
+	html_now_several(out, world, order[0], hrefs[order[0]], arena);
+	html_cluster_tiles(out, world, order, hrefs, arena);
 	html_report_put_table(out, &clusters, &world->clusters[0],
-			      html_links_to_clusters(world, places, arena), world->now_ms);
+			      html_links_to_clusters(world, hrefs, arena), world->now_ms);
 	short_names_end();
 }
 

@@ -91,7 +91,7 @@ static void html_tiles_put(const struct html_tiles *tiles, const struct tile *ti
 	fprintf(out, "<li class=\"tile %s%s\">", html_class(tile->mark), tile->old ? " old" : "");
 	html_tiles_put_sign(out, tile);
 	if (entity != NULL)
-		html_link(out, entity->place, tile->name);
+		html_link(out, entity->href, tile->name);
 	else
 		html_between(out, "<b>", tile->name, "</b>");
 	html_between(out, " <span class=\"is\">", tile->word, "</span>");

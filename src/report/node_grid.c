@@ -58,7 +58,7 @@ static const char *node_grid_find_link(const struct html_links *links, const str
 {
 	const struct html_entity *entity = html_links_find(
 		links, row->kind == MATRIX_SERVICE ? HTML_SERVICE : HTML_RESOURCE, row->name);
-	return entity == NULL ? NULL : entity->place;
+	return entity == NULL ? NULL : entity->href;
 }
 
 /* What follows a row's name in parentheses, or NULL. A resource can have the name of a service. */

@@ -192,16 +192,16 @@ bool table_report_write(const struct table_choice *choice, const char *format,
 }
 
 /* Returns the link target of a row's name. A frontend or backend may have the name of a resource that it has nothing to do with. */
-static const char *table_report_place(const struct html_links *links, const struct table *table,
-				      const struct world_cluster *wc, size_t row)
+static const char *table_report_href(const struct html_links *links, const struct table *table,
+				     const struct world_cluster *wc, size_t row)
 {
 	if (table != &proxies_table || table_report_is_server(wc, row))
-		return html_links_row_place(links, table, row);
+		return html_links_row_href(links, table, row);
 	const struct cluster_service *service = proxies_row_service(wc, row);
 	if (service == NULL)
 		return GRID_NO_LINK;
 	const size_t index = (size_t)(service - wc->cluster->services);
-	return text_or(html_links_row_place(links, &services_table, index), GRID_NO_LINK);
+	return text_or(html_links_row_href(links, &services_table, index), GRID_NO_LINK);
 }
 
 size_t table_grid(struct grid *grid, struct grid_column *columns, const struct table *table,
@@ -239,7 +239,7 @@ size_t table_grid(struct grid *grid, struct grid_column *columns, const struct t
 			int depth = i == 0 && table->depth != NULL ? table->depth(wc, row) : 0;
 			table_report_put_text(grid, &field, depth);
 		}
-		grid_link_row(grid, table_report_place(links, table, wc, row));
+		grid_link_row(grid, table_report_href(links, table, wc, row));
 	}
 	return rows - grid->rows.count;
 }

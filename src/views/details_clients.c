@@ -165,8 +165,8 @@ static void details_clients_add_gaps(struct details *d, const struct clients_vie
 }
 
 /* " on lb1", if there are several. */
-static const char *details_clients_place(struct details *d, const struct clients_view *view,
-					 const struct clients_answer *answer)
+static const char *details_clients_location(struct details *d, const struct clients_view *view,
+					    const struct clients_answer *answer)
 {
 	return view->names_instances ? arena_printf(d->arena, " on %s", answer->instance) : "";
 }
@@ -218,7 +218,7 @@ static void details_clients_add_logs(struct details *d, const struct clients_vie
 	for (size_t i = 0; i < view->count; i++) {
 		if (view->answers[i]->is_sample)
 			details_say(d, ROLE_DIM, "Sample: failures%s before %s were not read.",
-				    details_clients_place(d, view, view->answers[i]),
+				    details_clients_location(d, view, view->answers[i]),
 				    details_clients_time(d, view->answers[i]->from_ms));
 	}
 }
@@ -312,7 +312,7 @@ static void details_clients_add_sessions(struct details *d)
 				d, ROLE_DIM,
 				"Sample: only the first %zu sessions of all backends%s were read.",
 				view.answers[i]->scanned,
-				details_clients_place(d, &view, view.answers[i]));
+				details_clients_location(d, &view, view.answers[i]));
 	}
 	details_clients_add_gaps(d, &view);
 }
@@ -348,7 +348,7 @@ static void details_clients_add_entries(struct details *d, const struct clients_
 	for (size_t i = 0; i < table->entry_count && i < rows_max; i++)
 		details_clients_add_entry(d, &grid, &table->entries[i]);
 	details_say(d, ROLE_DIM, "%" PRId64 " of %" PRId64 " entries used%s", table->used,
-		    table->size, details_clients_place(d, view, answer));
+		    table->size, details_clients_location(d, view, answer));
 	details_clients_draw(d, &grid);
 	if (answer->is_sample)
 		details_say(d, ROLE_DIM, "Sample: only the first %zu entries were read.",

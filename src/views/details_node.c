@@ -18,7 +18,7 @@
 #include "model/bundle.h"
 #include "model/corosync.h"
 #include "model/fencing.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/topology.h"
 #include "model/tri.h"
 #include "report/tables/list.h"

@@ -141,7 +141,7 @@ void details_command(struct details *d, const char *label, const struct remedy_s
 {
 	const char *command = remedy_shown_line(d->cluster, step, d->arena);
 	char place[128];
-	const char *where = problem_card_place(d->wc, step, place, sizeof(place));
+	const char *where = problem_card_location(d->wc, step, place, sizeof(place));
 	if (command == NULL || !clock_stands())
 		details_row(d, label, d->has_command ? ROLE_KEY : ROLE_COMMAND, command);
 	else

@@ -11,7 +11,7 @@
 #include "diagnosis/listing/selection.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/bundle.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/placement/preference.h"
 #include "model/tri.h"
 #include "report/tables/words.h"
@@ -26,19 +26,19 @@ struct candidates {
 	struct names open; /* it does not run there, but could */
 	struct statement *barred; /* why each of the others cannot run it */
 	size_t barred_count;
-	struct place first; /* the reason of barred[0] */
+	struct placement_verdict first; /* the reason of barred[0] */
 	const char *partner; /* a resource that it must run with, and that some nodes lack */
 	bool is_unanimous; /* all barred nodes have the same kind of reason */
 };
 
 static void details_placement_bar(struct details *d, struct candidates *all, const char *node,
-				  const struct place *reason)
+				  const struct placement_verdict *reason)
 {
 	char state[SCRATCH_SIZE];
 	if (all->barred_count == 0)
 		all->first = *reason;
 	all->is_unanimous &= reason->reason == all->first.reason;
-	if (reason->reason == PLACE_FOLLOWS)
+	if (reason->reason == PLACEMENT_FOLLOWS)
 		all->partner = reason->what;
 	all->barred[all->barred_count++] = (struct statement){
 		.name = node,
@@ -78,12 +78,13 @@ static struct candidates details_placement_sort_nodes(struct details *d, size_t 
 			running[all.running.count++] = node;
 			continue;
 		}
-		const struct place reason = place_judge(cluster, index, n, PLACE_RUNNING);
-		const bool is_delay =
-			reason.reason == PLACE_FENCING || reason.reason == PLACE_NOT_UNFENCED;
-		if (reason.reason == PLACE_OPEN || (skips_delays && is_delay))
+		const struct placement_verdict reason =
+			placement_judge(cluster, index, n, PLACEMENT_RUNNING);
+		const bool is_delay = reason.reason == PLACEMENT_FENCING ||
+				      reason.reason == PLACEMENT_NOT_UNFENCED;
+		if (reason.reason == PLACEMENT_OPEN || (skips_delays && is_delay))
 			open[all.open.count++] = node;
-		else if (reason.reason != PLACE_NO_HOST)
+		else if (reason.reason != PLACEMENT_NO_HOST)
 			details_placement_bar(d, &all, node, &reason);
 	}
 	return all;
@@ -102,12 +103,12 @@ static const char *details_placement_stopped(struct details *d, const struct can
 			statement_list_names(&all->open, NAMED, d->arena));
 	if (all->barred_count == 0)
 		return "No node can run this kind of resource.";
-	switch (all->is_unanimous ? all->first.reason : PLACE_OPEN) {
-	case PLACE_TARGET_ROLE: return "It is disabled (target-role=Stopped).";
-	case PLACE_UNMANAGED: return "It is unmanaged, so Pacemaker does not start it.";
-	case PLACE_STOP_ALL: return "The cluster property stop-all-resources is set.";
-	case PLACE_NO_QUORUM: return "The cluster has no quorum.";
-	case PLACE_WAITS:
+	switch (all->is_unanimous ? all->first.reason : PLACEMENT_OPEN) {
+	case PLACEMENT_TARGET_ROLE: return "It is disabled (target-role=Stopped).";
+	case PLACEMENT_UNMANAGED: return "It is unmanaged, so Pacemaker does not start it.";
+	case PLACEMENT_STOP_ALL: return "The cluster property stop-all-resources is set.";
+	case PLACEMENT_NO_QUORUM: return "The cluster has no quorum.";
+	case PLACEMENT_WAITS:
 		return arena_printf(d->arena, "It is waiting for %s to start.", all->first.what);
 	default:
 		return arena_printf(d->arena, "No node can run it: %s.",
@@ -237,23 +238,24 @@ static const char *details_placement_eviction(struct details *d, size_t unit, co
 {
 	char words[SCRATCH_SIZE];
 	const size_t n = map_get(&d->cluster->names, node);
-	const struct place place = place_judge(d->cluster, unit, n, PLACE_RUNNING);
-	switch (place.reason) {
-	case PLACE_TARGET_ROLE:
+	const struct placement_verdict verdict =
+		placement_judge(d->cluster, unit, n, PLACEMENT_RUNNING);
+	switch (verdict.reason) {
+	case PLACEMENT_TARGET_ROLE:
 		return "It is still running, but is disabled (target-role=Stopped).";
-	case PLACE_STOP_ALL:
-	case PLACE_NO_TICKET:
-	case PLACE_BANNED:
-	case PLACE_NOT_LET:
-	case PLACE_FAILED:
-	case PLACE_APART:
-	case PLACE_FOLLOWS:
-	case PLACE_SHUTDOWN:
-	case PLACE_STANDBY:
-	case PLACE_STANDBY_ON_FAIL:
-	case PLACE_UNHEALTHY:
+	case PLACEMENT_STOP_ALL:
+	case PLACEMENT_NO_TICKET:
+	case PLACEMENT_BANNED:
+	case PLACEMENT_NOT_LET:
+	case PLACEMENT_FAILED:
+	case PLACEMENT_APART:
+	case PLACEMENT_FOLLOWS:
+	case PLACEMENT_SHUTDOWN:
+	case PLACEMENT_STANDBY:
+	case PLACEMENT_STANDBY_ON_FAIL:
+	case PLACEMENT_UNHEALTHY:
 		return arena_printf(d->arena, "It is still running here, although %s %s.", node,
-				    placement_describe(&place, words, sizeof(words)));
+				    placement_describe(&verdict, words, sizeof(words)));
 	default: return NULL;
 	}
 }

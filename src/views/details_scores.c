@@ -12,7 +12,7 @@
 #include "base/text.h"
 #include "model/bundle.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/tri.h"
 #include "report/tables/words.h"
 #include "views/details_page.h"
@@ -227,13 +227,13 @@ static bool is_ruled_out(const struct places *places, const char *node)
 }
 
 /* Whether nothing is wrong where this keeps a resource off a node: what runs elsewhere with what it needs need not run here. */
-static bool is_meant(const struct pcmk_resource *resource, enum place_reason reason)
+static bool is_meant(const struct pcmk_resource *resource, enum placement_reason reason)
 {
 	switch (reason) {
-	case PLACE_TARGET_ROLE:
-	case PLACE_TAKEN: return true;
-	case PLACE_FOLLOWS:
-	case PLACE_APART: return pcmk_is_running(resource);
+	case PLACEMENT_TARGET_ROLE:
+	case PLACEMENT_TAKEN: return true;
+	case PLACEMENT_FOLLOWS:
+	case PLACEMENT_APART: return pcmk_is_running(resource);
 	default: return false;
 	}
 }
@@ -245,14 +245,15 @@ static enum mark append_places(struct bytes *text, const struct details *d, size
 	size_t n = (size_t)(node - d->cluster->nodes);
 	enum mark mark = node_pacemaker_mark(d->cluster, node);
 	char words[SCRATCH_SIZE];
-	struct place place = place_judge(d->cluster, index, n, PLACE_PROMOTED);
-	while (place.reason != PLACE_OPEN) {
+	struct placement_verdict place = placement_judge(d->cluster, index, n, PLACEMENT_PROMOTED);
+	while (place.reason != PLACEMENT_OPEN) {
 		append_reason(text, "%s", placement_describe(&place, words, sizeof(words)));
 		if (mark == MARK_OK || mark == MARK_OFF)
 			mark = is_meant(d->cluster->resources[index].pcmk, place.reason)
 				       ? MARK_OFF
 				       : MARK_WARNING;
-		place = place_judge_after(d->cluster, index, n, PLACE_PROMOTED, place.reason);
+		place = placement_judge_after(d->cluster, index, n, PLACEMENT_PROMOTED,
+					      place.reason);
 	}
 	return mark;
 }

@@ -17,7 +17,7 @@ struct matrix_canvas {
 	const struct matrix *matrix;
 	const struct matrix_layout *layout;
 	struct surface *surface;
-	uint8_t *places; /* for each column: its index into layout.places */
+	uint8_t *positions; /* for each column: its index into layout.places */
 	uint32_t selected;
 	bool is_large;
 };
@@ -58,13 +58,13 @@ static void matrix_draw_emphasize(const struct matrix_canvas *canvas, struct rec
 }
 
 static void matrix_draw_heading(const struct matrix_canvas *canvas,
-				const struct matrix_place *place)
+				const struct matrix_position *position)
 {
 	const struct matrix_layout *layout = canvas->layout;
-	const struct matrix_column *column = &canvas->matrix->columns[place->column];
+	const struct matrix_column *column = &canvas->matrix->columns[position->column];
 	const enum role role = matrix_draw_word_role(column->mark, column->is_stale, ROLE_STRONG);
 	const int y = layout->rect.y;
-	int x = place->x;
+	int x = position->x;
 	if (column->state != NULL && layout->header_height > 1) {
 		matrix_draw_sign(canvas, x, y + 1, column->mark, column->is_stale);
 		matrix_draw_text(canvas, x + SPACE_SIGN, y + 1, role, column->state);
@@ -78,14 +78,14 @@ static void matrix_draw_heading(const struct matrix_canvas *canvas,
 	if (column->is_dc && layout->header_height == 1)
 		matrix_draw_text(canvas, x + 1, y, ROLE_DIM, "DC");
 	else if (column->is_dc && column->state == NULL)
-		matrix_draw_text(canvas, place->x, y + 1, ROLE_DIM, "DC");
-	matrix_draw_emphasize(canvas,
-			      (struct rect){ place->x, y, place->width, layout->header_height },
-			      column->mark, column->is_stale);
+		matrix_draw_text(canvas, position->x, y + 1, ROLE_DIM, "DC");
+	matrix_draw_emphasize(
+		canvas, (struct rect){ position->x, y, position->width, layout->header_height },
+		column->mark, column->is_stale);
 }
 
 static void matrix_draw_folded_heading(const struct matrix_canvas *canvas,
-				       const struct matrix_place *place)
+				       const struct matrix_position *position)
 {
 	const struct matrix_layout *layout = canvas->layout;
 	const size_t folded = layout->folded_columns;
@@ -93,16 +93,16 @@ static void matrix_draw_folded_heading(const struct matrix_canvas *canvas,
 	size_t wrong = 0;
 	for (size_t i = 0; i < canvas->matrix->column_count; i++) {
 		const enum mark mark = canvas->matrix->columns[i].mark;
-		if (&layout->places[canvas->places[i]] == place && mark >= MARK_UNKNOWN) {
+		if (&layout->positions[canvas->positions[i]] == position && mark >= MARK_UNKNOWN) {
 			worst = MAX(worst, mark);
 			wrong++;
 		}
 	}
-	surface_printf(canvas->surface, layout->rect, place->x, layout->rect.y,
+	surface_printf(canvas->surface, layout->rect, position->x, layout->rect.y,
 		       matrix_draw_word_role(worst, false, ROLE_DIM), "+%zu node%s", folded,
 		       folded == 1 ? "" : "s");
 	if (wrong > 0 && layout->header_height > 1)
-		surface_printf(canvas->surface, layout->rect, place->x, layout->rect.y + 1,
+		surface_printf(canvas->surface, layout->rect, position->x, layout->rect.y + 1,
 			       role_of_mark(worst), "%zu not OK", wrong);
 }
 
@@ -137,12 +137,12 @@ static void matrix_draw_gather(const struct matrix_canvas *canvas, const struct 
 	const struct matrix_cell *cells = matrix_cells(canvas->matrix, row);
 	uint32_t equals = 0; /* folded cells with the worst mark */
 	for (uint32_t i = 0; i < row->cell_count; i++) {
-		const uint8_t place = canvas->places[cells[i].column];
-		if (canvas->layout->places[place].column != MATRIX_NONE) {
-			line->cells[place] = &cells[i];
+		const uint8_t position = canvas->positions[cells[i].column];
+		if (canvas->layout->positions[position].column != MATRIX_NONE) {
+			line->cells[position] = &cells[i];
 			continue;
 		}
-		line->cells[place] = &line->folded;
+		line->cells[position] = &line->folded;
 		if (cells[i].mark > line->folded.mark) {
 			line->folded = cells[i];
 			equals = 0;
@@ -152,7 +152,8 @@ static void matrix_draw_gather(const struct matrix_canvas *canvas, const struct 
 	if (equals == 0)
 		return;
 	const char *name = canvas->matrix->columns[line->folded.column].brief;
-	const int room = canvas->layout->places[canvas->layout->place_count - 1].width - SPACE_SIGN;
+	const int room =
+		canvas->layout->positions[canvas->layout->position_count - 1].width - SPACE_SIGN;
 	snprintf(line->count, sizeof(line->count), "%u", equals);
 	line->folded.word = equals == 1 && text_width(name) <= room ? name : line->count;
 	line->folded.is_standby = line->folded.is_standby && equals == 1;
@@ -166,12 +167,13 @@ static void matrix_draw_cells(const struct matrix_canvas *canvas, const struct m
 	const struct matrix_layout *layout = canvas->layout;
 	struct matrix_line line = { .folded.mark = MARK_NONE };
 	matrix_draw_gather(canvas, row, &line);
-	for (size_t i = layout->place_count; i-- > 0;) {
-		const struct matrix_place *place = &layout->places[i];
-		const struct rect area = { place->x, y, place->width, 1 };
+	for (size_t i = layout->position_count; i-- > 0;) {
+		const struct matrix_position *position = &layout->positions[i];
+		const struct rect area = { position->x, y, position->width, 1 };
 		const struct matrix_column *column =
-			place->column == MATRIX_NONE ? NULL
-						     : &canvas->matrix->columns[place->column];
+			position->column == MATRIX_NONE
+				? NULL
+				: &canvas->matrix->columns[position->column];
 		const bool is_lost =
 			column != NULL && column->is_away && column->mark >= MARK_UNKNOWN;
 		const int gap = layout->row_step - 1;
@@ -180,14 +182,14 @@ static void matrix_draw_cells(const struct matrix_canvas *canvas, const struct m
 					      (struct rect){ area.x, y - gap, area.width, gap },
 					      column->mark, column->is_stale);
 		if (line.cells[i] != NULL) {
-			matrix_draw_cell(canvas, line.cells[i], area, end - place->x);
+			matrix_draw_cell(canvas, line.cells[i], area, end - position->x);
 		} else if (is_lost) {
-			matrix_draw_text(canvas, place->x, y, role_of_mark(column->mark), "·");
+			matrix_draw_text(canvas, position->x, y, role_of_mark(column->mark), "·");
 			matrix_draw_emphasize(canvas, area, column->mark, column->is_stale);
 		}
 		if (line.cells[i] != NULL || is_lost ||
-		    (column != NULL && place->column == canvas->selected))
-			end = place->x - 1;
+		    (column != NULL && position->column == canvas->selected))
+			end = position->x - 1;
 	}
 }
 
@@ -260,9 +262,9 @@ static void matrix_draw_append_kinds(const struct matrix_tally *tally, struct by
 }
 
 /* Whether the row at this place in the layout's order is out of sight. */
-static bool matrix_draw_is_folded(const struct matrix_layout *layout, size_t place)
+static bool matrix_draw_is_folded(const struct matrix_layout *layout, size_t position)
 {
-	return place < layout->top || place >= layout->top + layout->row_count;
+	return position < layout->top || position >= layout->top + layout->row_count;
 }
 
 /* Lists the folded rows from (x, y) to the end of the next line. A name is whole, or omitted. */
@@ -406,15 +408,15 @@ int matrix_draw(const struct matrix *matrix, const struct matrix_layout *layout,
 					      surface,  xcalloc(matrix->column_count + 1, 1),
 					      selected, is_large };
 	for (size_t i = 0; i < matrix->column_count; i++)
-		canvas.places[i] = (uint8_t)(layout->place_count - 1);
-	for (size_t i = 0; i < layout->place_count; i++) {
-		const struct matrix_place *place = &layout->places[i];
-		if (place->column == MATRIX_NONE) {
-			matrix_draw_folded_heading(&canvas, place);
+		canvas.positions[i] = (uint8_t)(layout->position_count - 1);
+	for (size_t i = 0; i < layout->position_count; i++) {
+		const struct matrix_position *position = &layout->positions[i];
+		if (position->column == MATRIX_NONE) {
+			matrix_draw_folded_heading(&canvas, position);
 			continue;
 		}
-		canvas.places[place->column] = (uint8_t)i;
-		matrix_draw_heading(&canvas, place);
+		canvas.positions[position->column] = (uint8_t)i;
+		matrix_draw_heading(&canvas, position);
 	}
 	for (size_t i = 0; i < layout->row_count; i++)
 		matrix_draw_row(&canvas, &matrix->rows[layout->rows[layout->top + i]],
@@ -422,7 +424,7 @@ int matrix_draw(const struct matrix *matrix, const struct matrix_layout *layout,
 	const int lines = layout->header_height + (int)layout->row_count * layout->row_step;
 	if (layout->fold_height > 0)
 		matrix_draw_fold(&canvas, layout->rect.y + lines);
-	free(canvas.places);
+	free(canvas.positions);
 	return MIN(lines + layout->fold_height, layout->rect.height);
 }
 

@@ -78,18 +78,18 @@ size_t matrix_layout_capacity(const struct matrix *matrix, int height)
 	return lines - (has_names || folds_failing ? 2 : 1);
 }
 
-uint32_t matrix_layout_column(const struct matrix *matrix, bool is_ranked, size_t place)
+uint32_t matrix_layout_column(const struct matrix *matrix, bool is_ranked, size_t position)
 {
-	return is_ranked ? matrix->columns_ranked[place] : (uint32_t)place;
+	return is_ranked ? matrix->columns_ranked[position] : (uint32_t)position;
 }
 
-size_t matrix_layout_place(const struct matrix *matrix, bool is_ranked, uint32_t column)
+size_t matrix_layout_position(const struct matrix *matrix, bool is_ranked, uint32_t column)
 {
-	size_t place = 0;
-	while (place < matrix->column_count &&
-	       matrix_layout_column(matrix, is_ranked, place) != column)
-		place++;
-	return place;
+	size_t position = 0;
+	while (position < matrix->column_count &&
+	       matrix_layout_column(matrix, is_ranked, position) != column)
+		position++;
+	return position;
 }
 
 int matrix_layout_label_width(const struct matrix_row *row)
@@ -154,22 +154,23 @@ static bool matrix_layout_place_columns(struct matrix_layout *layout, const stru
 	const int note = layout->note_width > 0 ? SPACE_COLUMNS + layout->note_width : 0;
 	const int room = layout->rect.width - note - (is_folded ? SPACE_COLUMNS + FOLDED_WIDTH : 0);
 	int x = SPACE_SIGN + layout->label_width;
-	layout->place_count = 0;
+	layout->position_count = 0;
 	for (size_t i = layout->left;
-	     i < matrix->column_count && layout->place_count < MATRIX_SHOWN_MOST; i++) {
+	     i < matrix->column_count && layout->position_count < MATRIX_SHOWN_MOST; i++) {
 		const uint32_t column = matrix_layout_column(matrix, is_folded, i);
 		const int width = matrix_layout_column_width(layout, matrix, column, form);
-		if (x + SPACE_COLUMNS + width > room && (!is_folded || layout->place_count > 0))
+		if (x + SPACE_COLUMNS + width > room && (!is_folded || layout->position_count > 0))
 			break;
-		layout->places[layout->place_count++] =
-			(struct matrix_place){ column, layout->rect.x + x + SPACE_COLUMNS, width };
+		layout->positions[layout->position_count++] =
+			(struct matrix_position){ column, layout->rect.x + x + SPACE_COLUMNS,
+						  width };
 		x += SPACE_COLUMNS + width;
 	}
-	layout->folded_columns = matrix->column_count - layout->place_count;
+	layout->folded_columns = matrix->column_count - layout->position_count;
 	if (is_folded && layout->folded_columns > 0) {
-		layout->places[layout->place_count++] =
-			(struct matrix_place){ MATRIX_NONE, layout->rect.x + x + SPACE_COLUMNS,
-					       FOLDED_WIDTH };
+		layout->positions[layout->position_count++] =
+			(struct matrix_position){ MATRIX_NONE, layout->rect.x + x + SPACE_COLUMNS,
+						  FOLDED_WIDTH };
 		x += SPACE_COLUMNS + FOLDED_WIDTH;
 	}
 	layout->width = x + note;
@@ -180,7 +181,7 @@ static void matrix_layout_fold_columns(struct matrix_layout *layout, const struc
 				       const struct matrix_window *window)
 {
 	const struct matrix_form *form = &matrix_forms[ARRAY_SIZE(matrix_forms) - 1];
-	const size_t wanted = matrix_layout_place(matrix, true, window->column);
+	const size_t wanted = matrix_layout_position(matrix, true, window->column);
 	matrix_layout_measure_rows(layout, matrix, form);
 	const int room = layout->rect.width - SPACE_SIGN - SPACE_COLUMNS - COLUMN_LEAST;
 	layout->label_width = MAX(MIN(layout->label_width, room), 0);
@@ -200,21 +201,21 @@ static void matrix_layout_fold_columns(struct matrix_layout *layout, const struc
 static void matrix_layout_spread(struct matrix_layout *layout, const struct matrix *matrix)
 {
 	int added = 0;
-	if (layout->place_count > 0 && layout->folded_columns == 0) {
-		struct matrix_place *last = &layout->places[layout->place_count - 1];
+	if (layout->position_count > 0 && layout->folded_columns == 0) {
+		struct matrix_position *last = &layout->positions[layout->position_count - 1];
 		const int lacking = SPACE_SIGN + matrix->aside_width - last->width;
 		if (lacking > 0 && layout->width + lacking <= layout->rect.width) {
 			last->width += lacking;
 			layout->width += lacking;
 		}
 	}
-	for (size_t i = 0; i < layout->place_count; i++) {
-		struct matrix_place *place = &layout->places[i];
+	for (size_t i = 0; i < layout->position_count; i++) {
+		struct matrix_position *position = &layout->positions[i];
 		const int share = (layout->rect.width - layout->width - added) /
-				  (int)(layout->place_count - i);
-		const int more = MAX(MIN(share, LARGE_MOST - place->width), 0);
-		place->x += added;
-		place->width += more;
+				  (int)(layout->position_count - i);
+		const int more = MAX(MIN(share, LARGE_MOST - position->width), 0);
+		position->x += added;
+		position->width += more;
 		added += more;
 	}
 	layout->width += added;

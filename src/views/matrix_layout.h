@@ -21,7 +21,7 @@ struct matrix_window {
 	bool is_large; /* for a wall: it spreads over the rectangle */
 };
 
-struct matrix_place {
+struct matrix_position {
 	uint32_t column; /* MATRIX_NONE: the folded ones */
 	int x;
 	int width; /* without the gap after it */
@@ -36,8 +36,8 @@ struct matrix_layout {
 	int row_step; /* lines from one row to the next */
 	int fold_height; /* below the rows; with 2 lines, it names the folded ones */
 	int label_width; /* after the sign */
-	struct matrix_place places[MATRIX_SHOWN_MOST + 1];
-	size_t place_count;
+	struct matrix_position positions[MATRIX_SHOWN_MOST + 1];
+	size_t position_count;
 	size_t left;
 	size_t folded_columns;
 	bool is_brief; /* the columns have their brief names */
@@ -56,8 +56,8 @@ struct matrix_layout matrix_layout_make(const struct matrix *matrix, struct rect
 					const struct matrix_window *window);
 
 /* The column at a place in the layout's order, and the reverse. */
-uint32_t matrix_layout_column(const struct matrix *matrix, bool is_ranked, size_t place);
-size_t matrix_layout_place(const struct matrix *matrix, bool is_ranked, uint32_t column);
+uint32_t matrix_layout_column(const struct matrix *matrix, bool is_ranked, size_t position);
+size_t matrix_layout_position(const struct matrix *matrix, bool is_ranked, uint32_t column);
 
 /* Of a row's name with its alias: "galera (mysql)". */
 int matrix_layout_label_width(const struct matrix_row *row);

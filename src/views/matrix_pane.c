@@ -19,18 +19,18 @@ void matrix_pane_done(struct matrix_pane *pane)
 }
 
 /* The row at a place of the list; MATRIX_NONE for the header. */
-static uint32_t matrix_pane_row(const struct matrix_pane *pane, size_t place)
+static uint32_t matrix_pane_row(const struct matrix_pane *pane, size_t position)
 {
 	const struct matrix *m = &pane->matrix;
-	if (place == 0 || place > m->row_count)
+	if (position == 0 || position > m->row_count)
 		return MATRIX_NONE;
-	return (pane->is_ranked ? m->rows_ranked : m->rows_listed)[place - 1];
+	return (pane->is_ranked ? m->rows_ranked : m->rows_listed)[position - 1];
 }
 
-static const char *matrix_pane_row_key(const void *user, size_t place, char *scratch)
+static const char *matrix_pane_row_key(const void *user, size_t position, char *scratch)
 {
 	const struct matrix_pane *pane = user;
-	const uint32_t at = matrix_pane_row(pane, place);
+	const uint32_t at = matrix_pane_row(pane, position);
 	if (at == MATRIX_NONE)
 		return "";
 	/* A resource and a backend may have one name. */
@@ -111,10 +111,10 @@ static void matrix_pane_draw_selection(const struct matrix_pane *pane, struct su
 	struct rect area = { layout->rect.x, layout->rect.y, SPACE_SIGN + layout->label_width, 1 };
 	if (pane->list.cursor > 0)
 		area.y = matrix_draw_row_y(layout, pane->list.cursor - 1 - layout->top);
-	for (size_t i = 0; column != MATRIX_NONE && i < layout->place_count; i++) {
-		if (layout->places[i].column == column) {
-			area.x = layout->places[i].x;
-			area.width = layout->places[i].width;
+	for (size_t i = 0; column != MATRIX_NONE && i < layout->position_count; i++) {
+		if (layout->positions[i].column == column) {
+			area.x = layout->positions[i].x;
+			area.width = layout->positions[i].width;
 		}
 	}
 	area = rect_cut(area, layout->rect);
@@ -145,8 +145,9 @@ static enum view_result matrix_pane_click(struct matrix_pane *pane, const struct
 		return VIEW_IGNORED;
 	const int line = key->y - layout->rect.y - layout->header_height;
 	uint32_t column = MATRIX_NONE;
-	for (size_t i = 0; i < layout->place_count && key->x >= layout->places[i].x - 1; i++) {
-		column = layout->places[i].column;
+	for (size_t i = 0; i < layout->position_count && key->x >= layout->positions[i].x - 1;
+	     i++) {
+		column = layout->positions[i].column;
 		if (column == MATRIX_NONE && m->column_count > 0)
 			column = m->columns_ranked[(layout->left + i) % m->column_count];
 	}
@@ -166,7 +167,8 @@ static enum view_result matrix_pane_step(struct matrix_pane *pane, bool is_left)
 	const bool is_ranked = matrix_pane_has_folded_columns(pane);
 	const uint32_t column = matrix_pane_column(pane);
 	/* The label is at 0, and the header has none. */
-	const size_t at = column == MATRIX_NONE ? 0 : matrix_layout_place(m, is_ranked, column) + 1;
+	const size_t at =
+		column == MATRIX_NONE ? 0 : matrix_layout_position(m, is_ranked, column) + 1;
 	const size_t first = pane->list.cursor == 0;
 	if (!pane->has_arrows || (is_left ? at <= first : at == m->column_count)) {
 		pane->has_arrows = false;

@@ -129,7 +129,7 @@ static bool overview_problems_is_quiet(const struct overview_problems *state,
 {
 	if (item->incident == NULL || item->is_first)
 		return false;
-	return item->incident->place.depth == DEPTH_MARGIN ||
+	return item->incident->location.depth == DEPTH_MARGIN ||
 	       (item->is_standing && !state->rows[0].item.is_standing);
 }
 

@@ -20,7 +20,7 @@ Target = namedtuple("Target", "name driver seeds sources floor")
 TARGETS = [
     # Their collectors mostly ask, and are not counted.
     Target("status", "status", ["pacemaker/**", "lab/*/crm_mon*.xml", "saved/status*"],
-           ["parsers/pacemaker_[adrv]*.c", "collectors/next_status.c", "collectors/status_places.c"], 94),
+           ["parsers/pacemaker_[adrv]*.c", "collectors/next_status.c", "collectors/status_spans.c"], 94),
     Target("status-text", "pacemaker", ["status-text/*"], ["parsers/status_text/*.c"], 70),
     Target("cib", "cib", ["cib/*", "configuration/*", "lab/*/cib.xml", "saved/cib*", "saved/pe-input*", "fuzz/cib-status/*"],
            ["parsers/cib*.c"], 93),

@@ -17,12 +17,12 @@
 #include "collectors/list.h"
 #include "model/cluster.h"
 #include "model/join/join.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/snapshot.h"
 #include "model/tri.h"
 
 #define X(reason, ...) #reason,
-static const char *const names[] = { "PLACE_OPEN", PLACE_REASONS(X) };
+static const char *const names[] = { "PLACE_OPEN", PLACEMENT_REASONS(X) };
 #undef X
 
 static struct section *parse(const struct collector *collector, enum section_kind kind,
@@ -68,15 +68,16 @@ static void print_places(const struct cluster *cluster, size_t i)
 	for (size_t n = 0; n < cluster->node_count; n++) {
 		char words[256];
 		const char *node = cluster->nodes[n].name;
-		struct place place = place_judge(cluster, i, n, PLACE_RUNNING);
-		struct place behind =
-			place_judge_after(cluster, i, n, PLACE_RUNNING, PLACE_TARGET_ROLE);
+		struct placement_verdict verdict =
+			placement_judge(cluster, i, n, PLACEMENT_RUNNING);
+		struct placement_verdict behind = placement_judge_after(
+			cluster, i, n, PLACEMENT_RUNNING, PLACEMENT_TARGET_ROLE);
 		/* What should stop stays where Pacemaker does nothing. */
-		if (place.reason == PLACE_TARGET_ROLE && behind.reason != PLACE_OPEN)
-			place = behind;
+		if (verdict.reason == PLACEMENT_TARGET_ROLE && behind.reason != PLACEMENT_OPEN)
+			verdict = behind;
 		printf("%s\t%s\t%s\t%s\t%s\t%s\n", r->key, pcmk_role_name(r->pcmk->role), node,
-		       pcmk_is_on(r->pcmk, node) ? "here" : "", names[place.reason],
-		       placement_describe(&place, words, sizeof(words)));
+		       pcmk_is_on(r->pcmk, node) ? "here" : "", names[verdict.reason],
+		       placement_describe(&verdict, words, sizeof(words)));
 	}
 }
 

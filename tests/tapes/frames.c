@@ -177,10 +177,10 @@ static bool frames_has_healthy_node(const struct frame *frame, const char *node)
 static bool frames_hides_cause(const struct frame *frame, const struct live_incident *incident)
 {
 	if (incident == NULL || incident->phase == LIVE_STANDING ||
-	    headline_is_outdated(incident) || incident->place.depth <= DEPTH_MARGIN ||
+	    headline_is_outdated(incident) || incident->location.depth <= DEPTH_MARGIN ||
 	    incident->severity < SEVERITY_WARNING)
 		return false;
-	const struct entity *at = &incident->place.at;
+	const struct entity *at = &incident->location.at;
 	char node[FRAMES_NAME_SIZE];
 	switch (at->kind) {
 	case ENTITY_NODE:
@@ -256,8 +256,8 @@ static bool frames_has_jumped(struct frames *frames, const struct frame *frame,
 	uint64_t places = count;
 	for (size_t i = 0; i < all->open_count; i++) {
 		const struct live_incident *it = &all->items[i];
-		places +=
-			hash_text(hash_text(it->phase == LIVE_STANDING, it->id), it->place.at.name);
+		places += hash_text(hash_text(it->phase == LIVE_STANDING, it->id),
+				    it->location.at.name);
 		/* It begins anew when its earlier outage becomes an incident that has ended. */
 		places += (uint64_t)it->began_ms;
 	}
@@ -348,7 +348,7 @@ static uint64_t frames_digest(const struct problems *problems)
 		digest = hash_mix(hash_mix(digest, it->phase), it->cause.id);
 		digest = hash_mix(hash_mix(digest, live_incident_count_hit(it)), it->is_cause_over);
 		digest = hash_text(hash_mix(digest, it->cause.said.also.count),
-				   text_or(it->place.at.node, ""));
+				   text_or(it->location.at.node, ""));
 	}
 	digest = hash_mix(digest, frames_logs_count(problems));
 	for (size_t i = 0; i < all->level_count; i++)

@@ -46,7 +46,7 @@ static void verdicts_add_incident(struct bytes *out, const struct problems *prob
 				  const struct live_incident *incident, bool has_details,
 				  struct arena *arena)
 {
-	const struct fault_place *place = &incident->place;
+	const struct fault_location *location = &incident->location;
 	bytes_printf(out, "        %s %s", incident->id, live_incident_phase_word(incident->phase));
 	if (incident->merged_into != NULL) {
 		bytes_printf(out, ": merged into %s\n", incident->merged_into);
@@ -57,8 +57,8 @@ static void verdicts_add_incident(struct bytes *out, const struct problems *prob
 		return;
 	}
 	bytes_printf(out, " %s [%s %s@%s%s]: %s\n", severity_name(incident->severity),
-		     depth_words[place->depth], text_or(place->at.name, ""),
-		     text_or(place->at.node, ""), place->is_explained ? ", explained" : "",
+		     depth_words[location->depth], text_or(location->at.name, ""),
+		     text_or(location->at.node, ""), location->is_explained ? ", explained" : "",
 		     headline_text(problems->incidents, incident, arena));
 	for (size_t i = 0; i < incident->root_count; i++) {
 		const size_t root = incident->roots[i];

@@ -116,18 +116,18 @@ static void a_problem_is_of_the_haproxy_that_has_it(void **state)
 	struct built built = built_new(b);
 	struct events *events = events_new();
 	struct event_list list = { 0 };
-	event_set_place(event_set_owner(event_list_add(&list, EVENT_PROXY, SEVERITY_INFO,
-						       "api/web1", "%s", "one"),
-					strlen("api")),
-			"lb2");
-	event_set_place(event_set_owner(event_list_add(&list, EVENT_PROXY, SEVERITY_INFO,
-						       "api/web1", "%s", "two"),
-					strlen("api")),
-			"gone");
-	event_set_place(event_set_owner(event_list_add(&list, EVENT_FLAPPING, SEVERITY_INFO,
-						       "api/web1", "%s", "x"),
-					strlen("api")),
-			"lb3");
+	event_set_location(event_set_owner(event_list_add(&list, EVENT_PROXY, SEVERITY_INFO,
+							  "api/web1", "%s", "one"),
+					   strlen("api")),
+			   "lb2");
+	event_set_location(event_set_owner(event_list_add(&list, EVENT_PROXY, SEVERITY_INFO,
+							  "api/web1", "%s", "two"),
+					   strlen("api")),
+			   "gone");
+	event_set_location(event_set_owner(event_list_add(&list, EVENT_FLAPPING, SEVERITY_INFO,
+							  "api/web1", "%s", "x"),
+					   strlen("api")),
+			   "lb3");
 	events_add(events, &list, NULL, BUILDER_NOW_MS);
 	built.wc.events = events;
 	built.wc.problems = &problems;
@@ -271,8 +271,8 @@ static void a_problem_belongs_to_the_kind_of_thing_of_its_rule(void **state)
 	struct built built = built_new(b);
 	struct events *events = events_new();
 	struct event_list list = { 0 };
-	event_set_place(event_list_add(&list, EVENT_PROXY, SEVERITY_INFO, "shop", "%s", "one"),
-			"lb");
+	event_set_location(event_list_add(&list, EVENT_PROXY, SEVERITY_INFO, "shop", "%s", "one"),
+			   "lb");
 	events_add(events, &list, NULL, BUILDER_NOW_MS);
 	built.wc.events = events;
 	built.wc.problems = &problems;

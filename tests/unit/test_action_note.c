@@ -402,7 +402,7 @@ static void its_predicted_outage_is_no_second_line_in_the_history(void **state)
 					     .failing_ms = down_ms };
 		n.incident.id = "web";
 		n.incident.peak = SEVERITY_CRITICAL;
-		n.incident.place.depth = DEPTH_DAEMON;
+		n.incident.location.depth = DEPTH_DAEMON;
 		n.incident.costs = &cost;
 		n.incident.cost_count = 1;
 		struct events *events = events_new();

@@ -285,7 +285,8 @@ static void an_application_is_up_while_exactly_one_primary_serves(void **state)
 		const struct availability_entity *entity =
 			availability_find(&availability, AVAILABILITY_APPLICATION, "Store");
 		assert_int_equal(entity->state, rows[i].state);
-		assert_int_equal(same_text(entity->place, "oak"), rows[i].state == AVAILABILITY_UP);
+		assert_int_equal(same_text(entity->location, "oak"),
+				 rows[i].state == AVAILABILITY_UP);
 		availability_done(&availability);
 	}
 	cluster_free(joined);

@@ -488,8 +488,8 @@ static void both_sides_of_a_partition_are_one_daemon(void **state)
 		judge(api_site(), RABBIT HAS("partitioned", "r2", "1") CALLS_RABBIT, RABBIT);
 	struct judged second =
 		judge(api_site(), RABBIT CALLS_RABBIT, RABBIT HAS("partitioned", "r1", "1"));
-	assert_true(claim_is_same_daemon(&live_incident_first(first.problems)->place.at,
-					 &live_incident_first(second.problems)->place.at));
+	assert_true(claim_is_same_daemon(&live_incident_first(first.problems)->location.at,
+					 &live_incident_first(second.problems)->location.at));
 	judged_done(&first);
 	judged_done(&second);
 }
@@ -518,14 +518,14 @@ static void a_broker_must_listen_where_its_peers_do(void **state)
 	assert_situations(rows, ARRAY_SIZE(rows));
 }
 
-static void a_restart_is_at_the_place_of_the_partition_that_it_repairs(void **state)
+static void a_restart_is_at_the_location_of_the_partition_that_it_repairs(void **state)
 {
 	struct judged first =
 		judge(api_site(), MQ_AT("5672") HAS("partitioned", "r2", "1") CALLS_RABBIT,
 		      MQ_AT("5672"));
 	struct judged second = judge(api_site(), MQ_PAUSED CALLS_RABBIT, MQ_AT("5672"));
-	assert_true(claim_is_same_place(&live_incident_first(first.problems)->place,
-					&live_incident_first(second.problems)->place));
+	assert_true(claim_is_same_location(&live_incident_first(first.problems)->location,
+					   &live_incident_first(second.problems)->location));
 	judged_done(&first);
 	judged_done(&second);
 }
@@ -554,7 +554,7 @@ int main(void)
 		cmocka_unit_test(no_step_starts_a_former_primary),
 		cmocka_unit_test(both_sides_of_a_partition_are_one_daemon),
 		cmocka_unit_test(a_broker_must_listen_where_its_peers_do),
-		cmocka_unit_test(a_restart_is_at_the_place_of_the_partition_that_it_repairs),
+		cmocka_unit_test(a_restart_is_at_the_location_of_the_partition_that_it_repairs),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -198,8 +198,8 @@ static void watch_begin(struct watcher *watcher, struct stage *stage, uint64_t s
 				     .arena = arena_new(),
 				     .settings = demo_settings(stage->demo),
 				     .headline = "ok" };
-	const struct discover_places places = discover_here(watcher->arena);
-	watcher->discovery = discover(&watcher->settings, &places, watcher->arena);
+	const struct discover_paths paths = discover_here(watcher->arena);
+	watcher->discovery = discover(&watcher->settings, &paths, watcher->arena);
 	watcher->engine =
 		engine_new(stage->run->io, &watcher->settings, &watcher->discovery, &options);
 	engine_start(watcher->engine);

@@ -52,9 +52,9 @@ static void write_text(const char *name, mode_t mode, const char *text)
 }
 
 /* Places in the folder, where nothing exists yet. */
-static struct discover_places places(void)
+static struct discover_paths places(void)
 {
-	return (struct discover_places){
+	return (struct discover_paths){
 		.path = at("bin"),
 		.corosync_conf = at("corosync.conf"),
 		.haproxy_cfg = at("haproxy.cfg"),
@@ -78,7 +78,7 @@ static struct cluster_settings everything_auto(void)
 
 static void an_empty_machine_has_nothing_and_says_why(void **state)
 {
-	const struct discover_places here = places();
+	const struct discover_paths here = places();
 	const struct cluster_settings cluster = everything_auto();
 	struct discovery found = discover(&cluster, &here, arena);
 	assert_int_equal(found.count, 3);
@@ -104,7 +104,7 @@ static void run_haproxy(const char *proc, const char *pid, const char *name)
 
 static void a_remote_node_with_keepalived_has_pacemaker(void **state)
 {
-	struct discover_places here = places();
+	struct discover_paths here = places();
 	const struct cluster_settings cluster = everything_auto();
 	here.corosync_conf = at("no-corosync.conf");
 	here.keepalived_conf = at("keepalived.conf");
@@ -127,7 +127,7 @@ static void a_remote_node_with_keepalived_has_pacemaker(void **state)
 
 static void tools_and_sockets_are_found(void **state)
 {
-	struct discover_places here = places();
+	struct discover_paths here = places();
 	here.corosync_helper = "/opt/helper";
 	const struct cluster_settings cluster = everything_auto();
 	mkdir(at("bin"), 0755);
@@ -165,7 +165,7 @@ static void tools_and_sockets_are_found(void **state)
 /* Its files are one configuration, of one process: the first socket with most rights is read. */
 static void a_folder_is_read_in_the_order_of_its_names(void **state)
 {
-	struct discover_places here = places();
+	struct discover_paths here = places();
 	const struct cluster_settings cluster = everything_auto();
 	here.haproxy_cfg = NULL;
 	here.proc = at("another-proc");
@@ -183,7 +183,7 @@ static void a_folder_is_read_in_the_order_of_its_names(void **state)
 
 static void sockets_of_several_processes_are_all_read(void **state)
 {
-	const struct discover_places here = places();
+	const struct discover_paths here = places();
 	const struct cluster_settings cluster = everything_auto();
 	write_text("haproxy.cfg", 0644,
 		   "global\n nbproc 2\n stats socket \"/run/a/stats\" process 1\n"
@@ -249,7 +249,7 @@ static void a_word_is_read_with_any_quotes_and_escapes(void **state)
 /* What is found of a HAProxy whose configuration has this stats socket and, before it, one that cannot be read. */
 static struct discovered haproxy_at(const char *address)
 {
-	struct discover_places here = places();
+	struct discover_paths here = places();
 	const struct cluster_settings cluster = everything_auto();
 	here.proc = at("no-proc");
 	const char *text = arena_printf(
@@ -314,7 +314,7 @@ static void words_are_read_as_haproxy_does(void **state)
 		  "/run/a\n.endif",
 		  "unix:/run/a" },
 	};
-	struct discover_places here = places();
+	struct discover_paths here = places();
 	const struct cluster_settings cluster = everything_auto();
 	here.proc = at("no-proc");
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
@@ -341,7 +341,7 @@ static void one_socket_is_chosen_by_its_rights(void **state)
 		{ "stats socket /run/a level user process 1\nstats socket /run/b level admin",
 		  "/run/b" },
 	};
-	struct discover_places here = places();
+	struct discover_paths here = places();
 	const struct cluster_settings cluster = everything_auto();
 	here.proc = at("no-proc");
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
@@ -355,7 +355,7 @@ static void one_socket_is_chosen_by_its_rights(void **state)
 /* One that we may not open, or that is not there, is of no use. */
 static void a_socket_that_can_be_opened_is_preferred(void **state)
 {
-	struct discover_places here = places();
+	struct discover_paths here = places();
 	const struct cluster_settings cluster = everything_auto();
 	here.proc = at("no-proc");
 	write_text("user.sock", 0666, "");
@@ -372,7 +372,7 @@ static void a_socket_that_can_be_opened_is_preferred(void **state)
 /* Root may open all sockets, so a child with another user asks. */
 static void another_user_gets_another_socket(void **state)
 {
-	struct discover_places here = places();
+	struct discover_paths here = places();
 	const struct cluster_settings cluster = everything_auto();
 	here.proc = at("no-proc");
 	if (geteuid() != 0) {
@@ -422,7 +422,7 @@ static void link_in(const char *below, const char *name, const char *target)
 /* The target of the socket that is found for the one process below `proc`, or NULL. */
 static const char *target_of(const char *proc)
 {
-	struct discover_places here = places();
+	struct discover_paths here = places();
 	const struct cluster_settings cluster = everything_auto();
 	here.haproxy_cfg = NULL;
 	here.proc = at(proc);
@@ -492,7 +492,7 @@ static void sockets_that_cannot_be_read_have_failed(void **state)
 {
 	static const char *const addresses[] = { "fd@7", "unix@relative", "ipv4@",
 						 "127.0.0.1:${PORT}", "127.0.0.1:99999" };
-	struct discover_places here = places();
+	struct discover_paths here = places();
 	const struct cluster_settings cluster = everything_auto();
 	here.proc = at("no-proc");
 	for (size_t i = 0; i < ARRAY_SIZE(addresses); i++) {
@@ -515,7 +515,7 @@ static void sockets_that_cannot_be_read_have_failed(void **state)
 static void a_configuration_that_cannot_be_read_is_named(void **state)
 {
 	const char *path = at("loop.cfg");
-	struct discover_places here = places();
+	struct discover_paths here = places();
 	const struct cluster_settings cluster = everything_auto();
 	link_in(".", "loop.cfg", "loop.cfg");
 	const char *line = arena_printf(arena, "haproxy%c-f%c%s", 0, 0, path);
@@ -531,7 +531,7 @@ static void a_configuration_that_cannot_be_read_is_named(void **state)
 static const char *log_of(const char *const *files, const char *spec)
 {
 	struct error err;
-	struct discover_places here = places();
+	struct discover_paths here = places();
 	struct cluster_settings cluster = everything_auto();
 	here.pacemaker_env = files;
 	assert_true(source_parse(spec, SECTION_PACEMAKER, arena, &cluster.pacemaker, &err));

@@ -68,7 +68,7 @@ static void test_a_group_is_listed_above_its_events(void **state)
 	assert_event(events, 2, "venus was lost; \"\"", EVENT_SUMMARY);
 	assert_event(events, 3, "shop started on mars", EVENT_BELOW);
 	assert_event(events, 4, "desk started on mars", EVENT_BELOW);
-	assert_string_equal(events_newest(events, 3)->place, "mars");
+	assert_string_equal(events_newest(events, 3)->location, "mars");
 	assert_false(event_is_logged(events_newest(events, 0)));
 	assert_int_equal(events_newest(events, 1)->logged, TIMELINE_CONFIGURATION);
 	assert_string_equal(events_newest(events, 1)->changed, "standby@mars x");

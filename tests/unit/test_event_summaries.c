@@ -34,7 +34,7 @@ static struct live_incident *site_fail(struct site *s, const char *name, enum fa
 		.severity = SEVERITY_WARNING,
 		.peak = SEVERITY_WARNING,
 		.cause = { .text = "it has failed", .said = { .name = name, .verb = VERB_FAILED } },
-		.place = { .depth = depth, .at = { .kind = ENTITY_RESOURCE, .name = name } },
+		.location = { .depth = depth, .at = { .kind = ENTITY_RESOURCE, .name = name } },
 		.began_ms = s->now_ms,
 		.seen_ms = s->now_ms,
 		.ended_ms = -1,
@@ -131,15 +131,15 @@ static void assert_node_summary(bool is_lost, int down_s, enum severity severity
 		.is_departure_known = !is_lost,
 		.said = { .name = "n2", .verb = VERB_IS, .state = "offline" },
 	};
-	node->main_place = (struct fault_place){ .depth = DEPTH_NODE,
-						 .at = { ENTITY_NODE, "n2", "n2", NULL },
-						 .is_standing = !is_lost,
-						 .is_lost_node = is_lost };
+	node->main_location = (struct fault_location){ .depth = DEPTH_NODE,
+						       .at = { ENTITY_NODE, "n2", "n2", NULL },
+						       .is_standing = !is_lost,
+						       .is_lost_node = is_lost };
 	node->cause = (struct problem){
 		.id = PROBLEM_NODE_RECOVERING,
 		.said = { .name = "n2", .verb = VERB_IS, .state = "back and recovering" },
 	};
-	node->place.is_passing = true;
+	node->location.is_passing = true;
 	node->phase = LIVE_RECOVERING;
 	node->peak = SEVERITY_CRITICAL;
 	node->costs = &cost;
@@ -177,7 +177,7 @@ static void only_a_watched_stop_is_one_line_with_the_time_away(void **state)
 		site_open(&s);
 		struct live_incident *node = site_fail(&s, "n2", DEPTH_NODE);
 		node->phase = LIVE_STANDING;
-		node->place.is_standing = true;
+		node->location.is_standing = true;
 		node->cause.id = PROBLEM_NODE_OFFLINE;
 		node->cause.is_departure_known = is_watched;
 		site_see_node(&s, SEVERITY_WARNING, 1);

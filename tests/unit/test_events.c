@@ -20,7 +20,7 @@ static void take(struct events *events, struct history *h, enum event_kind kind,
 	struct event_list list = { 0 };
 	struct event *event = event_list_add(&list, kind, SEVERITY_WARNING, subject, "%s", text);
 	event->change = true;
-	event_set_place(event, place);
+	event_set_location(event, place);
 	events_add(events, &list, h, now_ms);
 	event_list_done(&list);
 }
@@ -37,9 +37,9 @@ static void place(struct events *events, struct history *h, enum event_kind kind
 		&list, kind, SEVERITY_WARNING, subject,
 		&(struct statement){ .name = name,
 				     .state = kind == EVENT_STARTED ? "started" : "stopped",
-				     .place = node });
+				     .location = node });
 	event->change = true;
-	event_set_place(event, node);
+	event_set_location(event, node);
 	events_add(events, &list, h, now_ms);
 	event_list_done(&list);
 }
@@ -242,7 +242,7 @@ static void flapping_is_told_once_and_then_weighs_less(void **state)
 	assert_int_equal(events_count(events), 11);
 	assert_string_equal(events_newest(events, 5)->text,
 			    "a/s is flapping: more than 5 changes in 10m");
-	assert_string_equal(events_newest(events, 5)->place, "lb1");
+	assert_string_equal(events_newest(events, 5)->location, "lb1");
 	assert_int_equal(events_newest(events, 6)->severity, SEVERITY_WARNING);
 	assert_int_equal(events_newest(events, 0)->severity, SEVERITY_INFO);
 	history_free(h);
@@ -300,7 +300,7 @@ static void an_event_concerns_its_things_and_not_its_words(UNUSED void **state)
 	const struct statement said = { .name = "web",
 					.state = "moved",
 					.from = "n1",
-					.place = "n2",
+					.location = "n2",
 					.reason = "no database" };
 	const struct event *event =
 		event_add_statement(&list, EVENT_STARTED, SEVERITY_INFO, "web", &said);

@@ -130,7 +130,7 @@ static void what_was_put_together_is_not_gone(void **state)
 	struct event_list list = { 0 };
 	struct bytes text = { 0 };
 	for (int i = 0; i < 2; i++) {
-		event_set_place(
+		event_set_location(
 			event_add_statement(
 				&list, i == 0 ? EVENT_STOPPED : EVENT_STARTED, SEVERITY_WARNING,
 				"vip",
@@ -185,7 +185,7 @@ static void similar_events_share_one_row(void **state)
 	static const char *const stopped[] = { "cache", "cron", "queue", "spool" };
 	for (size_t i = 0; i < 4; i++)
 		say(&list, EVENT_STOPPED,
-		    (struct statement){ .name = stopped[i], .state = "stopped", .place = "n1" });
+		    (struct statement){ .name = stopped[i], .state = "stopped", .location = "n1" });
 	say(&list, EVENT_NODE, (struct statement){ .name = "n1", .state = "in standby" });
 	/* Wherever each went. */
 	for (size_t i = 0; i < 3; i++)
@@ -193,14 +193,14 @@ static void similar_events_share_one_row(void **state)
 		    (struct statement){ .name = names[i],
 					.state = "moved",
 					.from = "n1",
-					.place = i == 0 ? "n2" : "n3" });
+					.location = i == 0 ? "n2" : "n3" });
 	/* Of one thing in several places. */
 	static const char *const nodes[] = { "n1", "n2", "n3" };
 	for (size_t i = 0; i < 3; i++)
 		say(&list, EVENT_RESOURCE,
 		    (struct statement){ .name = "dlm",
 					.verb = VERB_FAILED,
-					.place = nodes[i],
+					.location = nodes[i],
 					.reason = "start: not installed" });
 	/* Two rows are read as quickly as one. */
 	say(&list, EVENT_LINK,
@@ -228,7 +228,7 @@ static void rows_merge_only_if_they_differ_in_the_same_part(void **state)
 	for (size_t i = 0; i < 5; i++)
 		say(&list, EVENT_STARTED,
 		    (struct statement){
-			    .name = said[i][0], .state = "started", .place = said[i][1] });
+			    .name = said[i][0], .state = "started", .location = said[i][1] });
 	event_list_add(&list, EVENT_STARTED, SEVERITY_INFO, "x", "words of its own");
 	event_list_add(&list, EVENT_STARTED, SEVERITY_INFO, "x", "words of its own");
 	event_list_add(&list, EVENT_STARTED, SEVERITY_INFO, "x", "words of its own");

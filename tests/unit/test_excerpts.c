@@ -192,7 +192,7 @@ static void a_group_keeps_a_reason_that_not_all_members_have(UNUSED void **state
 	for (size_t i = 0; i < ARRAY_SIZE(items); i++)
 		items[i] = (struct problem){
 			.id = PROBLEM_FAILED_ACTION,
-			.said = { .name = "api", .state = "failed", .place = plane_names[i] },
+			.said = { .name = "api", .state = "failed", .location = plane_names[i] },
 			.cause = PROBLEM_NO_CAUSE,
 		};
 	items[1].reason = &known;

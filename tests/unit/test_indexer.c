@@ -262,8 +262,8 @@ static void describe(const struct past_outages *outages, struct bytes *out)
 	VEC_FOREACH (const struct availability_entity, entity, &outages->availability.entities) {
 		bytes_printf(out, "%zu %zu ", entity->moves, entity->failovers);
 		describe_span(entity->up_ms, entity->known_ms, entity->key, out);
-		describe_span(entity->seen_from_ms, entity->seen_to_ms, text_or(entity->place, ""),
-			      out);
+		describe_span(entity->seen_from_ms, entity->seen_to_ms,
+			      text_or(entity->location, ""), out);
 		VEC_FOREACH (const struct availability_outage, outage, &entity->outages) {
 			bytes_printf(out, "%d%d%d ", outage->planned, outage->open,
 				     outage->guessed);

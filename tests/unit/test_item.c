@@ -243,7 +243,7 @@ static void a_known_cause_is_never_called_unknown(void **state)
 	const struct world_cluster wc = { .snapshot = &examined, .problems = make_two() };
 	const struct item first = item_first(wc.problems);
 	assert_string_equal(problem_card(&wc, &first, 0, arena).why, "cause unknown");
-	wc.problems->incidents->items[0].place.is_explained = true;
+	wc.problems->incidents->items[0].location.is_explained = true;
 	assert_null(problem_card(&wc, &first, 0, arena).why);
 }
 

@@ -166,7 +166,7 @@ static void a_logged_reason_is_not_that_of_a_later_failure(void **state)
 		&(struct statement){ .state = "failed", .why = "no status page" });
 	event->logged = TIMELINE_FAILURE;
 	event->wall_ms = 100000;
-	event_set_place(event, "node1");
+	event_set_location(event, "node1");
 	event_list_add(&past, EVENT_STARTED, SEVERITY_INFO, "web", "started")->wall_ms = 120000;
 	event_list_add(&past, EVENT_NODE, SEVERITY_INFO, "node1", "later")->wall_ms = 150000;
 	recalled_reasons(h, &past);
@@ -189,7 +189,7 @@ static void a_recovered_failure_leads_to_the_log_that_has_its_reason(void **stat
 		&(struct statement){ .state = "failed", .why = "its spool is gone" });
 	event->logged = TIMELINE_FAILURE;
 	event->wall_ms = BUILDER_NOW_MS;
-	event_set_place(event, "node1");
+	event_set_location(event, "node1");
 	recalled_reasons(h, &past);
 	struct builder *b = plane_new().b;
 	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "batch", "ocf:x:y"),
@@ -221,7 +221,7 @@ static void a_single_reading_takes_the_failed_stop_from_the_logs(void **state)
 			&(struct statement){ .state = "failed", .why = "device is busy" });
 		event->is_failed_stop = rows[i].is_stop;
 		event->wall_ms = BUILDER_NOW_MS + rows[i].failed_s * 1000;
-		event_set_place(event, "node3");
+		event_set_location(event, "node3");
 		h->single = true;
 		recalled_reasons(h, &past);
 		struct plane p = without_node3();

@@ -5,25 +5,25 @@
 
 #include <stdio.h>
 
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "support/plane.h"
 #include "support/test.h"
 
-static struct place judge(const struct cluster *cluster, const char *resource, const char *node,
-			  enum place_kind kind)
+static struct placement_verdict judge(const struct cluster *cluster, const char *resource,
+				      const char *node, enum placement_kind kind)
 {
 	size_t i = cluster_resource_first(cluster, resource);
 	size_t n = map_get(&cluster->names, node);
 	assert_true(i != CLUSTER_NONE && n != MAP_NONE);
-	return place_judge(cluster, i, n, kind);
+	return placement_judge(cluster, i, n, kind);
 }
 
 /* Judges the plane for one resource and node. */
 static void expect(struct plane *p, const char *resource, const char *node,
-		   enum place_reason reason, const char *what)
+		   enum placement_reason reason, const char *what)
 {
 	struct cluster *cluster = builder_join(p->b, NULL, 0);
-	struct place place = judge(cluster, resource, node, PLACE_RUNNING);
+	struct placement_verdict place = judge(cluster, resource, node, PLACEMENT_RUNNING);
 	if (place.reason != reason)
 		fail_msg("%s on %s: reason %d, not %d", resource, node, place.reason, reason);
 	if (what == NULL)
@@ -36,21 +36,21 @@ static void expect(struct plane *p, const char *resource, const char *node,
 static void a_healthy_node_is_open(void **state)
 {
 	struct plane p = plane_new();
-	expect(&p, "ipmi", "node3", PLACE_OPEN, NULL);
+	expect(&p, "ipmi", "node3", PLACEMENT_OPEN, NULL);
 }
 
 static void the_state_of_a_node_is_the_reason_against_it(void **state)
 {
 	static const struct {
 		size_t flag;
-		enum place_reason reason;
+		enum placement_reason reason;
 	} flags[] = {
-		{ offsetof(struct pcmk_node, unclean), PLACE_UNCLEAN },
-		{ offsetof(struct pcmk_node, shutdown), PLACE_SHUTDOWN },
-		{ offsetof(struct pcmk_node, pending), PLACE_PENDING },
-		{ offsetof(struct pcmk_node, maintenance), PLACE_MAINTENANCE },
-		{ offsetof(struct pcmk_node, standby), PLACE_STANDBY },
-		{ offsetof(struct pcmk_node, standby_onfail), PLACE_STANDBY_ON_FAIL },
+		{ offsetof(struct pcmk_node, unclean), PLACEMENT_UNCLEAN },
+		{ offsetof(struct pcmk_node, shutdown), PLACEMENT_SHUTDOWN },
+		{ offsetof(struct pcmk_node, pending), PLACEMENT_PENDING },
+		{ offsetof(struct pcmk_node, maintenance), PLACEMENT_MAINTENANCE },
+		{ offsetof(struct pcmk_node, standby), PLACEMENT_STANDBY },
+		{ offsetof(struct pcmk_node, standby_onfail), PLACEMENT_STANDBY_ON_FAIL },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(flags); i++) {
 		struct plane p = plane_new();
@@ -59,25 +59,25 @@ static void the_state_of_a_node_is_the_reason_against_it(void **state)
 	}
 	struct plane p = plane_new();
 	plane_lose(&p, 2);
-	expect(&p, "ipmi", "node3", PLACE_OFFLINE, NULL);
+	expect(&p, "ipmi", "node3", PLACEMENT_OFFLINE, NULL);
 	p = plane_new();
 	p.nodes[2]->health = "red";
-	expect(&p, "ipmi", "node3", PLACE_UNHEALTHY, "red");
+	expect(&p, "ipmi", "node3", PLACEMENT_UNHEALTHY, "red");
 }
 
 static void a_constraint_is_named(void **state)
 {
 	struct plane p = plane_new();
 	builder_ban(p.b, "never-there", "ipmi", "node3");
-	expect(&p, "ipmi", "node3", PLACE_BANNED, "never-there");
+	expect(&p, "ipmi", "node3", PLACEMENT_BANNED, "never-there");
 	p = plane_new();
 	builder_cib(p.b, "<constraints><rsc_colocation id='c' rsc='ipmi' with-rsc='vip' "
 			 "score='-INFINITY'/></constraints>");
-	expect(&p, "ipmi", "node1", PLACE_APART, "vip");
+	expect(&p, "ipmi", "node1", PLACEMENT_APART, "vip");
 	p = plane_new();
 	builder_cib(p.b, "<constraints><rsc_colocation id='c' rsc='ipmi' with-rsc='vip' "
 			 "score='INFINITY'/></constraints>");
-	expect(&p, "ipmi", "node3", PLACE_FOLLOWS, "vip");
+	expect(&p, "ipmi", "node3", PLACEMENT_FOLLOWS, "vip");
 }
 
 /* An agent's result on one node forbids that node, or all: "Pacemaker Explained", how exit codes are interpreted. */
@@ -86,14 +86,14 @@ static void a_result_forbids_a_node_or_all(void **state)
 	static const struct {
 		int32_t rc;
 		const char *node;
-		enum place_reason reason;
+		enum placement_reason reason;
 		const char *what;
 	} results[] = {
-		{ 5, "node3", PLACE_UNABLE, "not installed" },
-		{ 5, "node2", PLACE_OPEN, NULL },
-		{ 6, "node3", PLACE_MISCONFIGURED, "ipmi" },
-		{ 6, "node2", PLACE_MISCONFIGURED, "ipmi" },
-		{ 1, "node3", PLACE_OPEN, NULL },
+		{ 5, "node3", PLACEMENT_UNABLE, "not installed" },
+		{ 5, "node2", PLACEMENT_OPEN, NULL },
+		{ 6, "node3", PLACEMENT_MISCONFIGURED, "ipmi" },
+		{ 6, "node2", PLACEMENT_MISCONFIGURED, "ipmi" },
+		{ 1, "node3", PLACEMENT_OPEN, NULL },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(results); i++) {
 		struct plane p = plane_new();
@@ -108,10 +108,10 @@ static void too_many_failures_forbid_a_node(void **state)
 	struct plane p = plane_new();
 	builder_history(p.b, "ipmi", "node3", 3, 3);
 	builder_history(p.b, "ipmi", "node2", 2, 3);
-	expect(&p, "ipmi", "node3", PLACE_FAILED, "ipmi");
+	expect(&p, "ipmi", "node3", PLACEMENT_FAILED, "ipmi");
 	p = plane_new();
 	builder_history(p.b, "ipmi", "node2", 2, 3);
-	expect(&p, "ipmi", "node2", PLACE_OPEN, NULL);
+	expect(&p, "ipmi", "node2", PLACEMENT_OPEN, NULL);
 }
 
 /* Pacemaker leaves all as it is until there is a device, or sbd's watchdog. */
@@ -125,7 +125,7 @@ static void without_a_fencing_device_nothing_starts(void **state)
 		struct plane p = plane_new();
 		p.fence->agent = i == 2 ? "stonith:fence_sbd" : "ocf:pacemaker:Dummy";
 		builder_cib(p.b, i == 1 ? watchdog : "");
-		expect(&p, "ipmi", "node3", i == 0 ? PLACE_NO_FENCING : PLACE_OPEN, NULL);
+		expect(&p, "ipmi", "node3", i == 0 ? PLACEMENT_NO_FENCING : PLACEMENT_OPEN, NULL);
 	}
 }
 
@@ -134,27 +134,27 @@ static void the_configuration_keeps_a_resource_off(void **state)
 {
 	static const struct {
 		const char *constraints;
-		enum place_reason reason;
+		enum placement_reason reason;
 		const char *what;
 	} cases[] = {
-		{ "<rsc_ticket id='t' rsc='ipmi' ticket='site'/>", PLACE_NO_TICKET, "site" },
-		{ "<rsc_ticket id='t' rsc='ipmi' rsc-role='Promoted' ticket='site'/>", PLACE_OPEN,
-		  NULL },
+		{ "<rsc_ticket id='t' rsc='ipmi' ticket='site'/>", PLACEMENT_NO_TICKET, "site" },
+		{ "<rsc_ticket id='t' rsc='ipmi' rsc-role='Promoted' ticket='site'/>",
+		  PLACEMENT_OPEN, NULL },
 		{ "<rsc_location id='l' rsc='ipmi' node='node1' score='1' "
 		  "resource-discovery='exclusive'/>",
-		  PLACE_NOT_LET, "l" },
+		  PLACEMENT_NOT_LET, "l" },
 		{ "<rsc_location id='l' rsc='ipmi' resource-discovery='exclusive'><rule id='r' "
 		  "score='0'><expression id='e' attribute='#uname' operation='ne' value='node1'/>"
 		  "</rule></rsc_location>",
-		  PLACE_OPEN, NULL },
+		  PLACEMENT_OPEN, NULL },
 		{ "<rsc_location id='l' rsc='ipmi' resource-discovery='exclusive'><rule id='r' "
 		  "score='0'><rule id='n' boolean-op='or'><expression id='e' attribute='#uname' "
 		  "operation='eq' value='node1'/><expression id='f' attribute='#uname' "
 		  "operation='eq' value='node2'/></rule></rule></rsc_location>",
-		  PLACE_NOT_LET, "l" },
-		{ "<rsc_order id='o' first='late' then='ipmi'/>", PLACE_WAITS, "late" },
+		  PLACEMENT_NOT_LET, "l" },
+		{ "<rsc_order id='o' first='late' then='ipmi'/>", PLACEMENT_WAITS, "late" },
 		{ "<rsc_colocation id='c' rsc='ipmi' with-rsc='late' score='INFINITY'/>",
-		  PLACE_FOLLOWS, "late" },
+		  PLACEMENT_FOLLOWS, "late" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		char constraints[512];
@@ -172,11 +172,11 @@ static void a_group_is_there_when_its_last_member_is(void **state)
 {
 	static const struct {
 		const char *constraint;
-		enum place_reason reason;
+		enum placement_reason reason;
 	} cases[] = {
-		{ "<rsc_order id='o' first='shop' then='ipmi'/>", PLACE_WAITS },
+		{ "<rsc_order id='o' first='shop' then='ipmi'/>", PLACEMENT_WAITS },
 		{ "<rsc_colocation id='c' rsc='ipmi' with-rsc='shop' score='INFINITY'/>",
-		  PLACE_FOLLOWS },
+		  PLACEMENT_FOLLOWS },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		char constraints[256];
@@ -202,7 +202,7 @@ static void a_template_stands_for_its_resources(void **state)
 			 "type='Dummy'/><primitive id='late' template='t'/></resources>"
 			 "<constraints><rsc_colocation id='c' rsc='ipmi' with-rsc='t' "
 			 "score='INFINITY'/></constraints>");
-	expect(&p, "ipmi", "node3", PLACE_FOLLOWS, "late");
+	expect(&p, "ipmi", "node3", PLACEMENT_FOLLOWS, "late");
 }
 
 static void an_opt_in_cluster_needs_a_constraint_for_each_node(void **state)
@@ -213,7 +213,7 @@ static void an_opt_in_cluster_needs_a_constraint_for_each_node(void **state)
 		builder_cib(p.b, i == 0 ? ""
 					: "<constraints><rsc_location id='l' rsc='ipmi' "
 					  "node='node3' score='0'/></constraints>");
-		expect(&p, "ipmi", "node3", i == 0 ? PLACE_NOT_LET : PLACE_OPEN, NULL);
+		expect(&p, "ipmi", "node3", i == 0 ? PLACEMENT_NOT_LET : PLACEMENT_OPEN, NULL);
 	}
 }
 
@@ -223,18 +223,18 @@ static void the_cluster_is_not_ready(void **state)
 {
 	struct plane p = plane_new();
 	p.nodes[0]->unclean = TRI_TRUE;
-	expect(&p, "vip", "node3", PLACE_FENCING, "node1");
+	expect(&p, "vip", "node3", PLACEMENT_FENCING, "node1");
 	p = plane_new();
 	p.nodes[0]->unclean = TRI_TRUE;
 	/* fencing devices need not wait for the fencing */
-	expect(&p, "ipmi", "node3", PLACE_OPEN, NULL);
+	expect(&p, "ipmi", "node3", PLACEMENT_OPEN, NULL);
 	p = plane_new();
 	builder_pacemaker(p.b)->quorate = TRI_FALSE;
-	expect(&p, "vip", "node3", PLACE_NO_QUORUM, NULL);
+	expect(&p, "vip", "node3", PLACEMENT_NO_QUORUM, NULL);
 	p = plane_new();
 	builder_pacemaker(p.b)->quorate = TRI_FALSE;
 	builder_pacemaker(p.b)->no_quorum_policy = "ignore";
-	expect(&p, "vip", "node3", PLACE_OPEN, NULL);
+	expect(&p, "vip", "node3", PLACEMENT_OPEN, NULL);
 }
 
 /* fence_scsi gives nodes their access to the storage: resources that need it do not start before. */
@@ -248,7 +248,7 @@ static void a_node_waits_for_its_storage(void **state)
 					  "id='n' name='provides' value='unfencing'/>"
 					  "</meta_attributes></primitive></resources>"
 					: "");
-		expect(&p, "vip", "node3", i == 0 ? PLACE_NOT_UNFENCED : PLACE_OPEN, NULL);
+		expect(&p, "vip", "node3", i == 0 ? PLACEMENT_NOT_UNFENCED : PLACEMENT_OPEN, NULL);
 	}
 }
 
@@ -258,17 +258,19 @@ static void a_clone_has_one_instance_on_a_node(void **state)
 	plane_stop(p.galera[2]);
 	struct cluster *cluster = builder_join(p.b, NULL, 0);
 	size_t stopped = cluster_resource_first(cluster, "galera") + 2;
-	assert_int_equal(place_judge(cluster, stopped, 0, PLACE_RUNNING).reason, PLACE_TAKEN);
-	assert_int_equal(place_judge(cluster, stopped, 2, PLACE_RUNNING).reason, PLACE_OPEN);
+	assert_int_equal(placement_judge(cluster, stopped, 0, PLACEMENT_RUNNING).reason,
+			 PLACEMENT_TAKEN);
+	assert_int_equal(placement_judge(cluster, stopped, 2, PLACEMENT_RUNNING).reason,
+			 PLACEMENT_OPEN);
 	cluster_free(cluster);
 }
 
 static void a_reason_is_a_phrase_about_the_node(void **state)
 {
-	const struct place room = {
-		.reason = PLACE_NO_ROOM, .what = "memory", .needed = 700, .left = 300
+	const struct placement_verdict room = {
+		.reason = PLACEMENT_NO_ROOM, .what = "memory", .needed = 700, .left = 300
 	};
-	const struct place standby = { .reason = PLACE_STANDBY };
+	const struct placement_verdict standby = { .reason = PLACEMENT_STANDBY };
 	char words[128];
 	assert_string_equal(placement_describe(&standby, words, sizeof(words)), "is in standby");
 	assert_string_equal(placement_describe(&room, words, sizeof(words)),
@@ -282,9 +284,10 @@ static void a_role_has_places_of_its_own(void **state)
 	struct plane p = plane_new();
 	builder_ban(p.b, "no-leader", "galera-clone", "node3")->promoted_only = TRI_TRUE;
 	struct cluster *cluster = builder_join(p.b, NULL, 0);
-	assert_int_equal(judge(cluster, "galera-clone", "node3", PLACE_RUNNING).reason, PLACE_OPEN);
-	assert_int_equal(judge(cluster, "galera-clone", "node3", PLACE_PROMOTED).reason,
-			 PLACE_NOT_LEADING);
+	assert_int_equal(judge(cluster, "galera-clone", "node3", PLACEMENT_RUNNING).reason,
+			 PLACEMENT_OPEN);
+	assert_int_equal(judge(cluster, "galera-clone", "node3", PLACEMENT_PROMOTED).reason,
+			 PLACEMENT_NOT_LEADING);
 	cluster_free(cluster);
 }
 
@@ -295,13 +298,13 @@ static void all_reasons_against_a_node_are_found_in_order(void **state)
 	p.nodes[2]->standby = TRI_TRUE;
 	p.nodes[2]->maintenance = TRI_TRUE;
 	struct cluster *cluster = builder_join(p.b, NULL, 0);
-	static const enum place_reason expected[] = { PLACE_BANNED, PLACE_MAINTENANCE,
-						      PLACE_STANDBY, PLACE_OPEN };
+	static const enum placement_reason expected[] = { PLACEMENT_BANNED, PLACEMENT_MAINTENANCE,
+							  PLACEMENT_STANDBY, PLACEMENT_OPEN };
 	size_t resource = cluster_resource_first(cluster, "ipmi");
-	enum place_reason last = PLACE_OPEN;
+	enum placement_reason last = PLACEMENT_OPEN;
 	for (size_t i = 0; i < ARRAY_SIZE(expected); i++) {
-		last = place_judge_after(cluster, resource, map_get(&cluster->names, "node3"),
-					 PLACE_RUNNING, last)
+		last = placement_judge_after(cluster, resource, map_get(&cluster->names, "node3"),
+					     PLACEMENT_RUNNING, last)
 			       .reason;
 		assert_int_equal(last, expected[i]);
 	}

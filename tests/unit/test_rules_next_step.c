@@ -38,7 +38,7 @@ static void a_logged_reason_chooses_the_step(void **state)
 					     "start of stamp failed on node1");
 	event->logged = TIMELINE_FAILURE;
 	event->wall_ms = NOW - 1000;
-	event_set_place(event, "node1");
+	event_set_location(event, "node1");
 	event_set_statement(event, &(struct statement){ .state = "failed",
 							.why = "error: touch: cannot touch "
 							       "'/srv/own/state': No such file or "

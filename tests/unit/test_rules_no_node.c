@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "support/plane.h"
 #include "support/test.h"
 

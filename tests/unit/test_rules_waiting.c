@@ -88,7 +88,7 @@ static void a_chain_that_is_starting_is_one_outage(void **state)
 	assert_string_equal(p->steps.items[0].text, "wait for the start of db on n2");
 	assert_int_equal(sequence_judge_goal(judged.cluster, p, GOAL_TRANSITION_OVER, NULL),
 			 TRI_FALSE);
-	assert_true(live_incident_first(judged.problems)->place.is_passing);
+	assert_true(live_incident_first(judged.problems)->location.is_passing);
 	judged_done(&judged);
 }
 
@@ -115,7 +115,7 @@ static void an_overdue_action_gets_the_step(void **state)
 	assert_string_equal(problem_command(p), "ssh n2 grep db " PCMK_LOG);
 	assert_int_equal(sequence_judge_goal(judged.cluster, p, GOAL_TRANSITION_OVER, NULL),
 			 TRI_TRUE);
-	assert_false(live_incident_first(judged.problems)->place.is_passing);
+	assert_false(live_incident_first(judged.problems)->location.is_passing);
 	judged_done(&judged);
 }
 

@@ -28,7 +28,7 @@ static const struct statement failed = {
 	.name = "db",
 	.verb = VERB_CANNOT,
 	.state = "start",
-	.place = "n1",
+	.location = "n1",
 	.reason = "/srv has no room, and is read-only: see (8)",
 };
 
@@ -156,26 +156,26 @@ static void statements_on_several_nodes_are_one_sentence(void **state)
 	struct arena *arena = *state;
 	struct statement there = failed;
 	struct statement elsewhere = failed;
-	there.place = "n2";
-	elsewhere.place = "n3";
+	there.location = "n2";
+	elsewhere.location = "n3";
 	elsewhere.reason = "timed out";
 	const struct statement *all[] = { &failed, &there, &elsewhere };
-	assert_int_equal(sentence_compare(&failed, &there), ALIKE_BUT_FOR_PLACE);
-	struct statement said = sentence_merge(all, 2, ALIKE_BUT_FOR_PLACE, arena);
+	assert_int_equal(sentence_compare(&failed, &there), ALIKE_BUT_FOR_LOCATION);
+	struct statement said = sentence_merge(all, 2, ALIKE_BUT_FOR_LOCATION, arena);
 	assert_string_equal(sentence_whole(&said, arena),
 			    "db cannot start on n1 and n2 (/srv has no room, and is read-only: see "
 			    "(8))");
 	/* Different reasons are left out, because each is that of one entity only. */
-	said = sentence_merge(all, 3, ALIKE_BUT_FOR_PLACE, arena);
+	said = sentence_merge(all, 3, ALIKE_BUT_FOR_LOCATION, arena);
 	assert_string_equal(sentence_whole(&said, arena), "db cannot start on n1, n2 and n3");
 	/* A reason that only adds words to another one: the common part is used. */
 	there.reason = "timed out";
 	elsewhere.reason = "timed out after 20 s";
-	said = sentence_merge(&all[1], 2, ALIKE_BUT_FOR_PLACE, arena);
+	said = sentence_merge(&all[1], 2, ALIKE_BUT_FOR_LOCATION, arena);
 	assert_string_equal(sentence_whole(&said, arena),
 			    "db cannot start on n2 and n3 (timed out)");
 	there.reason = "timed outside";
-	said = sentence_merge(&all[1], 2, ALIKE_BUT_FOR_PLACE, arena);
+	said = sentence_merge(&all[1], 2, ALIKE_BUT_FOR_LOCATION, arena);
 	assert_string_equal(sentence_whole(&said, arena), "db cannot start on n2 and n3");
 }
 
@@ -198,9 +198,9 @@ static void reasons_of_one_kind_are_one_thought(void **state)
 	struct arena *arena = *state;
 	static const struct statement reasons[] = {
 		{ .name = "ant", .verb = VERB_IS, .state = "in standby" },
-		{ .name = "it", .verb = VERB_IS, .state = "banned", .place = "bee" },
+		{ .name = "it", .verb = VERB_IS, .state = "banned", .location = "bee" },
 		{ .name = "cat", .verb = VERB_IS, .state = "in standby" },
-		{ .name = "it", .verb = VERB_IS, .state = "banned", .place = "dog" },
+		{ .name = "it", .verb = VERB_IS, .state = "banned", .location = "dog" },
 		{ .name = "elk", .verb = VERB_IS, .state = "offline" },
 	};
 	assert_string_equal(
@@ -215,7 +215,7 @@ static void other_entities_are_not_put_together(void **state)
 {
 	struct statement other = failed;
 	other.name = "web";
-	other.place = "n2";
+	other.location = "n2";
 	assert_int_equal(sentence_compare(&failed, &other), UNLIKE);
 	other = failed;
 	other.verb = VERB_HAS;

@@ -198,11 +198,11 @@ static void read_all(struct tail *tail, struct tail_reader *reader, struct strea
 
 static struct tail_reader *connect_again(struct tail *tail, struct stream *stream)
 {
-	char place[STREAM_PLACE_SIZE];
+	char place[STREAM_POSITION_SIZE];
 	unsigned segment = 0;
 	unsigned number = 0;
 	stream_disconnected(stream);
-	if (stream_place(stream, place))
+	if (stream_position(stream, place))
 		assert_int_equal(sscanf(place, "%u-%u", &segment, &number), 2);
 	return tail_reader_new(tail, segment, number);
 }
@@ -306,14 +306,14 @@ static void test_continues_where_a_connection_ended(UNUSED void **state)
 	struct tail_reader *reader = tail_reader_new(tail, 0, 0);
 	read_all(tail, reader, stream, &seed);
 	for (int turn = 0; turn < 200; turn++) {
-		char before[STREAM_PLACE_SIZE];
+		char before[STREAM_POSITION_SIZE];
 		say(&recorder, (size_t)turn % SOURCES);
 		while (tail_scan(tail) == TAIL_MORE)
 			;
 		size_t len =
 			tail_reader_read(reader, piece, 1 + next_random(&seed) % sizeof(piece));
 		assert_true(stream_feed(stream, piece, len, &err));
-		bool known = stream_place(stream, before);
+		bool known = stream_position(stream, before);
 		tail_reader_free(reader);
 		reader = connect_again(tail, stream);
 		len = tail_reader_read(reader, piece, 2);
@@ -385,7 +385,7 @@ static void test_damage_is_named(UNUSED void **state)
 				    strstr(err.text, "at byte ") != NULL);
 		bytes.data[at] ^= bit;
 		/* The same stream can be read again from the beginning. */
-		stream_reset_place(stream);
+		stream_reset_position(stream);
 		assert_true(stream_feed(stream, bytes.data, bytes.len, &err));
 		check_state(stream, &recorder);
 		stream_free(stream);

@@ -149,7 +149,7 @@ static void an_effect_that_repeats_its_cause_is_recognised(void **state)
 		  .about = { .kind = ENTITY_RESOURCE, .name = "db" },
 		  .code = "resource-failed",
 		  .subject = "db",
-		  .said = { .name = "db", .verb = VERB_HAS, .state = "failed", .place = "ctl1" },
+		  .said = { .name = "db", .verb = VERB_HAS, .state = "failed", .location = "ctl1" },
 		  .cause = PROBLEM_NO_CAUSE },
 		{ .severity = SEVERITY_WARNING,
 		  .id = PROBLEM_FAILED_ACTION,
@@ -158,7 +158,7 @@ static void an_effect_that_repeats_its_cause_is_recognised(void **state)
 		  .subject = "db",
 		  .said = { .name = "db",
 			    .verb = VERB_FAILED,
-			    .place = "ctl1",
+			    .location = "ctl1",
 			    .reason = "monitor: not running" } },
 		{ .severity = SEVERITY_WARNING,
 		  .id = PROBLEM_FAILED_ACTION,
@@ -167,7 +167,7 @@ static void an_effect_that_repeats_its_cause_is_recognised(void **state)
 		  .subject = "mail",
 		  .said = { .name = "mail",
 			    .verb = VERB_FAILED,
-			    .place = "ctl2",
+			    .location = "ctl2",
 			    .reason = "start: timed out" } },
 	};
 	const struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
@@ -247,7 +247,7 @@ static void a_problem_names_the_author_of_its_change(void **state)
 	event_add_statement(&list, EVENT_CHANGE, SEVERITY_INFO, "",
 			    &(struct statement){ .name = "root",
 						 .state = "changed the configuration",
-						 .place = "ctl1",
+						 .location = "ctl1",
 						 .reason = "crm_attribute" });
 	event_list_add(&list, EVENT_NODE, SEVERITY_WARNING, "ctl2", "ctl2 in standby");
 	events_add(events, &list, NULL, 1001000);
@@ -293,13 +293,13 @@ static void a_suggested_ssh_command_has_only_names_of_hosts(void **state)
 		{ "ctl2;x", { 0 }, "unknown" },
 		{ "-oProxyCommand=x", { 0 }, "unknown" },
 		{ "ctl2",
-		  { .name = "root", .reason = "pcs", .place = "ctl1" },
+		  { .name = "root", .reason = "pcs", .location = "ctl1" },
 		  "root via pcs on ctl1; to see who was logged in: ssh ctl1 last" },
 		{ "ctl2",
-		  { .name = "root", .reason = "pcs", .place = "ctl1;x" },
+		  { .name = "root", .reason = "pcs", .location = "ctl1;x" },
 		  "root via pcs on ctl1;x" },
 		{ "ctl2", { .name = "root", .reason = "pcs" }, "root via pcs" },
-		{ "ctl2", { .name = "anna", .place = "ctl1" }, "anna on ctl1" },
+		{ "ctl2", { .name = "anna", .location = "ctl1" }, "anna on ctl1" },
 	};
 	struct arena *arena = arena_new();
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {

@@ -431,7 +431,7 @@ static void a_summary_blames_the_fault_and_not_a_long_aftermath(void **state)
 static void a_summary_names_the_nodes_that_were_repaired_first(void **state)
 {
 	struct problem down = on_resource(PROBLEM_PROCESS_SUSPENDED, "db", SEVERITY_WARNING);
-	down.said.place = "ctl1";
+	down.said.location = "ctl1";
 	down.said.also_on = (struct names){ (const char *[]){ "ctl2" }, 1 };
 	SEE(10, down);
 	down.said.also_on.count = 0;
@@ -467,7 +467,7 @@ static void a_milder_cause_shows_together_with_the_milder_state(void **state)
 	assert_int_equal(only()->severity, SEVERITY_WARNING);
 }
 
-static void equal_codes_at_one_place_do_not_take_turns(void **state)
+static void equal_codes_at_one_location_do_not_take_turns(void **state)
 {
 	const struct problem stopped =
 		on_resource(PROBLEM_RESOURCE_STOPPED, "db", SEVERITY_WARNING);
@@ -528,7 +528,7 @@ static void a_lost_node_never_turns_into_a_clean_stop(void **state)
 	SEE(10, on_node(PROBLEM_NODE_UNCLEAN, "ctl2"));
 	SEE(20, stopped);
 	assert_false(headline_is_clean_stop(only()));
-	assert_true(live_incident_in_hindsight(only()).place.is_lost_node);
+	assert_true(live_incident_in_hindsight(only()).location.is_lost_node);
 }
 
 static void a_lost_host_owns_returning_servers_but_not_failing_ones(void **state)
@@ -711,7 +711,7 @@ static void probes_are_one_incident_only_if_they_fail_together(void **state)
 static void a_repaired_node_leaves_the_headline_at_once(void **state)
 {
 	struct problem one = on_resource(PROBLEM_RESOURCE_STOPPED, "db", SEVERITY_WARNING);
-	one.said.place = "ctl1";
+	one.said.location = "ctl1";
 	struct problem two = one;
 	two.said.also_on = (struct names){ (const char *const[]){ "ctl2" }, 1 };
 	SEE(10, one);
@@ -1023,7 +1023,7 @@ int main(void)
 		TEST(a_summary_names_the_nodes_that_were_repaired_first),
 		TEST(a_pending_finding_keeps_the_incident_of_its_resource_open),
 		TEST(a_milder_cause_shows_together_with_the_milder_state),
-		TEST(equal_codes_at_one_place_do_not_take_turns),
+		TEST(equal_codes_at_one_location_do_not_take_turns),
 		TEST(the_ban_that_ends_an_outage_is_not_its_cause),
 		TEST(a_daemon_owns_its_aftermath_on_each_node_where_it_failed),
 		TEST(an_aftermath_that_gets_worse_is_the_main_cause),

@@ -243,7 +243,7 @@ static void an_outage_has_its_cause_in_block_letters_rather_than_its_backend(voi
 				 .said = { .name = "Galera",
 					   .verb = VERB_IS,
 					   .state = "read-only",
-					   .place = "controller-0" } };
+					   .location = "controller-0" } };
 	const struct problems problems = { .items = &cause, .count = 1 };
 	const struct item item = { .problems = &problems,
 				   .cause = &cause,

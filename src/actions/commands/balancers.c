@@ -11,7 +11,7 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "model/network/passive.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/visibility.h"
 
 /* The processes of one HAProxy start within this many seconds. */

@@ -14,7 +14,7 @@
 #include "base/same.h"
 #include "base/vec.h"
 #include "model/cluster.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 #define DEFAULT_FALL 3
 

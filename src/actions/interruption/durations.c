@@ -110,14 +110,14 @@ static void durations_add_to(struct durations *durations, const char *of, size_t
 {
 	char key[512];
 	snprintf(key, sizeof(key), "%.*s %s", (int)len, of, transition_work_name(done->work));
-	size_t place = map_get(&durations->places, key);
-	if (place == MAP_NONE) {
-		place = durations->kinds.count;
+	size_t index = map_get(&durations->indexes, key);
+	if (index == MAP_NONE) {
+		index = durations->kinds.count;
 		vec_add(&durations->kinds, sizeof(struct seen));
-		map_add(&durations->places, arena_strdup(durations->arena, key), place);
+		map_add(&durations->indexes, arena_strdup(durations->arena, key), index);
 	}
 	struct seen *kinds = durations->kinds.items;
-	durations_record(&kinds[place], done->at_ms, done->took_ms + PASSING_MS);
+	durations_record(&kinds[index], done->at_ms, done->took_ms + PASSING_MS);
 }
 
 void durations_add(struct durations *durations, const struct done_operation *done)
@@ -136,7 +136,7 @@ void durations_add(struct durations *durations, const struct done_operation *don
 void durations_done(struct durations *durations)
 {
 	vec_done(&durations->kinds);
-	map_done(&durations->places);
+	map_done(&durations->indexes);
 	map_done(&durations->ids);
 }
 
@@ -148,8 +148,8 @@ static const struct seen *durations_find(const struct durations *durations, cons
 		return NULL;
 	snprintf(key, sizeof(key), "%s %s", of, transition_work_name(work));
 	const struct seen *kinds = durations->kinds.items;
-	size_t place = map_get(&durations->places, key);
-	return place == MAP_NONE ? NULL : &kinds[place];
+	size_t index = map_get(&durations->indexes, key);
+	return index == MAP_NONE ? NULL : &kinds[index];
 }
 
 static int64_t durations_median(const struct seen *seen)

@@ -21,7 +21,7 @@ struct durations {
 	/* of struct seen: one for each resource and work, and for each agent and work */
 	struct vec kinds;
 	/* "web-ip start" and "ocf:heartbeat:IPaddr2 start" to indices of `kinds` */
-	struct map places;
+	struct map indexes;
 	struct map ids; /* operations that are counted already: many CIBs have the same one */
 };
 

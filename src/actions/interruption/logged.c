@@ -27,7 +27,7 @@ struct begun {
 struct logged {
 	struct durations *durations;
 	struct arena *arena;
-	struct map places; /* "NODE RESOURCE" and "NODE" to indices of `begun` */
+	struct map indexes; /* "NODE RESOURCE" and "NODE" to indices of `begun` */
 	struct vec begun;
 	int64_t latest_ms; /* of all operations so far */
 };
@@ -51,10 +51,10 @@ static int64_t logged_number(const struct logged *log, const char *line, const c
 
 static struct begun *logged_get_begun(struct logged *log, const char *name)
 {
-	size_t place = map_add_or_get(&log->places, name, log->begun.count);
-	if (place == log->begun.count)
+	size_t index = map_add_or_get(&log->indexes, name, log->begun.count);
+	if (index == log->begun.count)
 		vec_add(&log->begun, sizeof(struct begun));
-	return (struct begun *)log->begun.items + place;
+	return (struct begun *)log->begun.items + index;
 }
 
 /* A line has only the attributes that changed: the operation comes with the line that records it as pending, and its duration with
@@ -142,6 +142,6 @@ void logged_learn(struct durations *durations, char *text)
 			logged_read_fencing(&log, line);
 	}
 	vec_done(&log.begun);
-	map_done(&log.places);
+	map_done(&log.indexes);
 	arena_free(log.arena);
 }

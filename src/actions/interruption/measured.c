@@ -227,7 +227,7 @@ static bool measured_has_stopped(const struct measured *w, const struct cluster 
 				 const struct availability_entity *seen)
 {
 	const struct pacemaker *p = cluster->pacemaker;
-	size_t node = seen->place == NULL ? MAP_NONE : map_get(&cluster->names, seen->place);
+	size_t node = seen->location == NULL ? MAP_NONE : map_get(&cluster->names, seen->location);
 	if (node == MAP_NONE || !measured_is_online(cluster, node))
 		return true;
 	for (size_t i = 0; i < cluster->resource_count; i++) {
@@ -235,11 +235,11 @@ static bool measured_has_stopped(const struct measured *w, const struct cluster 
 		if (r->id == NULL || !pcmk_is_leaf(r) || !measured_needs(w, seen->name, r->id))
 			continue;
 		if ((r->failed == TRI_TRUE || r->role >= PCMK_ROLE_STARTING) &&
-		    pcmk_is_on(r, seen->place))
+		    pcmk_is_on(r, seen->location))
 			return true;
 		for (size_t h = cluster_history_first(cluster, i); h != CLUSTER_NONE;
 		     h = cluster_history_next(cluster, h)) {
-			if (same_text(p->history[h].node, seen->place) &&
+			if (same_text(p->history[h].node, seen->location) &&
 			    measured_has_new_stop(w, &p->history[h]))
 				return true;
 		}

@@ -92,7 +92,7 @@ static struct track *schedule_look_up(const struct schedule *s, size_t leaf, con
 {
 	struct track *const *tracks = s->tracks.items;
 	snprintf(key, KEY_SIZE, "%zx %s", schedule_identify(s, leaf), host);
-	const size_t at = map_get(&s->places, key);
+	const size_t at = map_get(&s->indexes, key);
 	return at == MAP_NONE ? NULL : tracks[at];
 }
 
@@ -152,7 +152,7 @@ static struct track *schedule_need(struct schedule *s, size_t leaf, const char *
 	struct track **first_on_host = (struct track **)s->hosts.items + track->host_index;
 	track->next_on_host = *first_on_host;
 	*first_on_host = track;
-	map_add(&s->places, arena_strdup(s->arena, key), s->tracks.count);
+	map_add(&s->indexes, arena_strdup(s->arena, key), s->tracks.count);
 	VEC_PUSH(&s->tracks, struct track *, track);
 	return track;
 }
@@ -437,7 +437,7 @@ void schedule_done(struct schedule *s)
 	vec_done(&s->ticks);
 	vec_done(&s->tracks);
 	vec_done(&s->hosts);
-	map_done(&s->places);
+	map_done(&s->indexes);
 	map_done(&s->host_indices);
 	map_done(&s->unique);
 }

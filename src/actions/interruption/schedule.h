@@ -54,7 +54,7 @@ struct schedule {
 	struct arena *arena;
 	struct vec ticks; /* struct tick */
 	struct vec tracks; /* struct track * */
-	struct map places; /* a resource and a host, to their track */
+	struct map indexes; /* a resource and a host, to their track */
 	struct vec hosts; /* struct track *: the first track on each */
 	struct map host_indices; /* by name */
 	struct map unique; /* IDs without the instance number, to a unique clone's first instance */

@@ -17,7 +17,7 @@
 #include "collectors/collector.h"
 #include "engine/engine.h"
 #include "model/cluster.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/tri.h"
 
 #define TIMEOUT_MS ((int64_t)60000)
@@ -41,13 +41,15 @@
  * run there. */
 static bool checkup_may_run(const struct cluster *cluster, size_t resource, size_t node)
 {
-	struct place place = { .reason = PLACE_OPEN };
+	struct placement_verdict verdict = { .reason = PLACEMENT_OPEN };
 	do {
-		place = place_judge_after(cluster, resource, node, PLACE_RUNNING, place.reason);
-		if (place.reason == PLACE_NO_HOST || place.reason == PLACE_TARGET_ROLE ||
-		    place.reason == PLACE_BANNED || place.reason == PLACE_NOT_LET)
+		verdict = placement_judge_after(cluster, resource, node, PLACEMENT_RUNNING,
+						verdict.reason);
+		if (verdict.reason == PLACEMENT_NO_HOST ||
+		    verdict.reason == PLACEMENT_TARGET_ROLE || verdict.reason == PLACEMENT_BANNED ||
+		    verdict.reason == PLACEMENT_NOT_LET)
 			return false;
-	} while (place.reason != PLACE_OPEN);
+	} while (verdict.reason != PLACEMENT_OPEN);
 	return true;
 }
 

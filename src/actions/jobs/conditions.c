@@ -27,7 +27,7 @@
 #include "model/loss.h"
 #include "model/network/passive.h"
 #include "model/placement/pending.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/remedy.h"
 #include "model/tri.h"
 #include "model/visibility.h"
@@ -271,7 +271,7 @@ static bool conditions_is_taken_elsewhere(const struct cluster *c, size_t resour
 {
 	for (size_t i = 0; i < c->node_count; i++) {
 		if (&c->nodes[i] != node && c->nodes[i].pcmk != NULL &&
-		    place_judge(c, resource, i, PLACE_RUNNING).reason == PLACE_OPEN)
+		    placement_judge(c, resource, i, PLACEMENT_RUNNING).reason == PLACEMENT_OPEN)
 			return true;
 	}
 	return false;

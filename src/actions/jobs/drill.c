@@ -17,7 +17,7 @@
 #include "actions/jobs/takeover.h"
 #include "base/attr.h"
 #include "model/cluster.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 #define STEADY_MS ((int64_t)5000)
 
@@ -111,10 +111,10 @@ static bool drill_can_take(const struct cluster *cluster, size_t resource, const
 	    !command_applies(&input, err))
 		return false;
 	bool led = cluster_is_promotable(cluster, resource);
-	const struct place place =
-		place_judge(cluster, resource, index, led ? PLACE_PROMOTED : PLACE_RUNNING);
-	return place.reason == PLACE_OPEN ||
-	       error_set(err, "%s %s", node, placement_describe(&place, why, sizeof(why)));
+	const struct placement_verdict verdict = placement_judge(
+		cluster, resource, index, led ? PLACEMENT_PROMOTED : PLACEMENT_RUNNING);
+	return verdict.reason == PLACEMENT_OPEN ||
+	       error_set(err, "%s %s", node, placement_describe(&verdict, why, sizeof(why)));
 }
 
 /* Returns the node to move to: the named one, else the first that can take the resource. NULL with `err`. */

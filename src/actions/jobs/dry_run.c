@@ -24,7 +24,7 @@
 #include "engine/engine.h"
 #include "model/bundle.h"
 #include "model/names.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/tri.h"
 #include "model/visibility.h"
 

@@ -24,7 +24,7 @@
 #include "base/vec.h"
 #include "engine/engine.h"
 #include "model/cluster.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/statement.h"
 
 /* Most services that job_forecast_total() names. */

@@ -13,7 +13,7 @@
 #include "model/simulated.h"
 
 struct placement_entry {
-	struct placed_instance place; /* its node is NULL once it has left */
+	struct placed_instance instance; /* its node is NULL once it has left */
 	bool starts; /* in the preview */
 	const char *blocked_on; /* instead of a node: where its start is blocked */
 	size_t earlier; /* the entry of the same id before this one, or MAP_NONE */
@@ -27,7 +27,7 @@ static const char *placement_base(struct arena *arena, const char *id)
 /* NULL for MAP_NONE. */
 static struct placement_entry *placement_at(const struct placement *placement, size_t i)
 {
-	struct placement_entry *entries = placement->places.items;
+	struct placement_entry *entries = placement->instances.items;
 	return i == MAP_NONE ? NULL : &entries[i];
 }
 
@@ -37,21 +37,21 @@ static struct placement_entry *placement_find(const struct placement *placement,
 	return placement_at(placement, map_get(&placement->latest, id));
 }
 
-static void placement_add_place(struct placement *placement, const char *id, const char *node,
-				bool promoted, bool starts)
+static void placement_add_instance(struct placement *placement, const char *id, const char *node,
+				   bool promoted, bool starts)
 {
-	const struct placed_instance place = { .id = placement_base(placement->arena, id),
-					       .node = arena_strdup(placement->arena, node),
-					       .promoted = promoted };
-	VEC_ADD(&placement->places, struct placement_entry, .place = place, .starts = starts,
-		.earlier = map_get(&placement->latest, place.id));
-	map_set(&placement->latest, place.id, placement->places.count - 1);
+	const struct placed_instance instance = { .id = placement_base(placement->arena, id),
+						  .node = arena_strdup(placement->arena, node),
+						  .promoted = promoted };
+	VEC_ADD(&placement->instances, struct placement_entry, .instance = instance,
+		.starts = starts, .earlier = map_get(&placement->latest, instance.id));
+	map_set(&placement->latest, instance.id, placement->instances.count - 1);
 }
 
 static void placement_add_blocked(struct placement *placement, const struct simulated_action *start)
 {
-	placement_add_place(placement, start->resource, NULL, false, false);
-	struct placement_entry *entry = vec_last(&placement->places, sizeof(*entry));
+	placement_add_instance(placement, start->resource, NULL, false, false);
+	struct placement_entry *entry = vec_last(&placement->instances, sizeof(*entry));
 	entry->blocked_on = arena_strdup(placement->arena, start->to);
 }
 
@@ -62,8 +62,8 @@ void placement_init(struct placement *placement, struct arena *arena, const stru
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
 		bool runs = r->id != NULL && pcmk_is_leaf(r) && pcmk_is_running(r);
 		for (size_t n = 0; runs && n < r->node_count; n++)
-			placement_add_place(placement, r->id, r->nodes[n],
-					    r->role == PCMK_ROLE_PROMOTED, false);
+			placement_add_instance(placement, r->id, r->nodes[n],
+					       r->role == PCMK_ROLE_PROMOTED, false);
 	}
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct pcmk_node *node = cluster->nodes[i].pcmk;
@@ -77,27 +77,27 @@ void placement_init(struct placement *placement, struct arena *arena, const stru
 }
 
 void placement_add_stopped(const struct placement *placement, const struct cluster *cluster,
-			   struct vec *places)
+			   struct vec *instances)
 {
 	for (size_t i = 0; i < cluster->resource_count; i++) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
 		if (r->id != NULL && pcmk_is_leaf(r) && !pcmk_is_running(r))
-			VEC_ADD(places, struct placed_instance,
+			VEC_ADD(instances, struct placed_instance,
 				.id = placement_base(placement->arena, r->id));
 	}
 }
 
-void placement_copy(const struct placement *placement, struct vec *places)
+void placement_copy(const struct placement *placement, struct vec *instances)
 {
-	VEC_FOREACH (const struct placement_entry, entry, &placement->places) {
-		if (entry->place.node != NULL)
-			VEC_PUSH(places, struct placed_instance, entry->place);
+	VEC_FOREACH (const struct placement_entry, entry, &placement->instances) {
+		if (entry->instance.node != NULL)
+			VEC_PUSH(instances, struct placed_instance, entry->instance);
 	}
 }
 
 void placement_done(struct placement *placement)
 {
-	vec_done(&placement->places);
+	vec_done(&placement->instances);
 	map_done(&placement->latest);
 	map_done(&placement->guests);
 	vec_done(&placement->containers);
@@ -105,22 +105,22 @@ void placement_done(struct placement *placement)
 
 void placement_clear(struct placement *placement, const char *node)
 {
-	VEC_FOREACH (struct placement_entry, entry, &placement->places) {
-		if (same_text(entry->place.node, node))
-			entry->place.node = NULL;
+	VEC_FOREACH (struct placement_entry, entry, &placement->instances) {
+		if (same_text(entry->instance.node, node))
+			entry->instance.node = NULL;
 		if (same_text(entry->blocked_on, node))
 			entry->blocked_on = NULL;
 	}
 }
 
 /* Removes an instance from a node, the oldest of several. Returns whether it was promoted there. */
-static bool placement_remove_place(struct placement *placement, const char *id, const char *node)
+static bool placement_remove_instance(struct placement *placement, const char *id, const char *node)
 {
 	struct placed_instance *oldest = NULL;
 	for (struct placement_entry *entry = placement_find(placement, id); entry != NULL;
 	     entry = placement_at(placement, entry->earlier)) {
-		if (same_text(entry->place.node, node))
-			oldest = &entry->place;
+		if (same_text(entry->instance.node, node))
+			oldest = &entry->instance;
 	}
 	if (oldest == NULL)
 		return false;
@@ -137,7 +137,7 @@ void placement_apply(struct placement *placement, const struct simulated *simula
 		if (a->blocked)
 			continue;
 		const char *id = placement_base(placement->arena, a->resource);
-		bool promoted = placement_remove_place(placement, id, a->from);
+		bool promoted = placement_remove_instance(placement, id, a->from);
 		if (a->next_role != NULL)
 			promoted = value_is_promoted(a->next_role);
 		else if (strcmp(a->action, "promote") == 0)
@@ -145,7 +145,7 @@ void placement_apply(struct placement *placement, const struct simulated *simula
 		else if (strcmp(a->action, "demote") == 0)
 			promoted = false;
 		if (a->to != NULL && strcmp(a->action, "stop") != 0)
-			placement_add_place(placement, id, a->to, promoted, a->from == NULL);
+			placement_add_instance(placement, id, a->to, promoted, a->from == NULL);
 	}
 }
 
@@ -155,9 +155,9 @@ const char *placement_host(const struct placement *placement, const char *node)
 	const char *const *containers = placement->containers.items;
 	const struct placement_entry *container =
 		guest == MAP_NONE ? NULL : placement_find(placement, containers[guest]);
-	while (container != NULL && container->place.node == NULL)
+	while (container != NULL && container->instance.node == NULL)
 		container = placement_at(placement, container->earlier);
-	return container == NULL ? node : container->place.node;
+	return container == NULL ? node : container->instance.node;
 }
 
 struct condition placement_condition(const struct placement *placement, const char *resource)
@@ -182,15 +182,15 @@ struct condition placement_condition(const struct placement *placement, const ch
 	};
 	for (const struct placement_entry *entry = placement_find(placement, id); entry != NULL;
 	     entry = placement_at(placement, entry->earlier)) {
-		const struct placed_instance *place = &entry->place;
+		const struct placed_instance *instance = &entry->instance;
 		if (entry->blocked_on != NULL)
 			place_set_add(blocked, &c.blocked.count,
 				      placement_host(placement, entry->blocked_on));
-		if (place->node == NULL)
+		if (instance->node == NULL)
 			continue;
-		const char *host = placement_host(placement, place->node);
+		const char *host = placement_host(placement, instance->node);
 		place_set_add(nodes, &c.nodes.count, host);
-		if (place->promoted)
+		if (instance->promoted)
 			place_set_add(promoted, &c.promoted.count, host);
 		if (entry->starts)
 			place_set_add(starting, &c.starting.count, host);

@@ -24,7 +24,7 @@ struct placed_instance {
 
 struct placement {
 	struct arena *arena;
-	struct vec places; /* of struct placement_entry */
+	struct vec instances; /* of struct placement_entry */
 	struct map latest; /* ids to their last entry */
 	struct map guests; /* of bundles, to their index in `containers` */
 	struct vec containers; /* const char *: ids */
@@ -35,15 +35,15 @@ void placement_init(struct placement *placement, struct arena *arena,
 		    const struct cluster *cluster);
 void placement_done(struct placement *placement);
 
-/* Appends the current places to `places`. */
-void placement_copy(const struct placement *placement, struct vec *places);
+/* Appends the current places to `instances`. */
+void placement_copy(const struct placement *placement, struct vec *instances);
 
 /* Removes all instances from a node. */
 void placement_clear(struct placement *placement, const char *node);
 
 /* Adds the stopped instances, as places without a node. */
 void placement_add_stopped(const struct placement *placement, const struct cluster *cluster,
-			   struct vec *places);
+			   struct vec *instances);
 
 /* Applies the scheduler's actions. */
 void placement_apply(struct placement *placement, const struct simulated *simulated);

@@ -81,7 +81,7 @@ struct preview_address {
 struct traffic_impact {
 	const struct interruption *outages; /* lasting ones first, then the longest */
 	size_t count;
-	struct map places; /* their services, to their indices */
+	struct map indexes; /* their services, to their indices */
 	const struct interruption *direct; /* resources whose clients use their own VIP */
 	size_t direct_count;
 	struct map lagging; /* services that send requests to a server after it has stopped */
@@ -94,7 +94,7 @@ struct traffic_impact {
 static inline const struct interruption *preview_find_outage(const struct traffic_impact *traffic,
 							     const char *service)
 {
-	const size_t at = map_get(&traffic->places, service);
+	const size_t at = map_get(&traffic->indexes, service);
 	return at == MAP_NONE ? NULL : &traffic->outages[at];
 }
 

@@ -46,37 +46,37 @@ static bool preview_better_empties_more(const struct preview *than, const struct
 static bool preview_better_was_stopped(const struct preview *preview, const char *resource)
 {
 	bool stopped = false;
-	VEC_FOREACH (const struct placed_instance, place, &preview->began) {
-		if (name_is_of(resource, place->id) && place->node != NULL)
+	VEC_FOREACH (const struct placed_instance, instance, &preview->began) {
+		if (name_is_of(resource, instance->id) && instance->node != NULL)
 			return false;
-		stopped = stopped || name_is_of(resource, place->id);
+		stopped = stopped || name_is_of(resource, instance->id);
 	}
 	return stopped;
 }
 
 /* Counts the places of a resource; with `like`, only those of the same node and role. */
-static size_t preview_better_count_places(const struct vec *places, const char *resource,
-					  const struct placed_instance *like)
+static size_t preview_better_count_instances(const struct vec *instances, const char *resource,
+					     const struct placed_instance *like)
 {
 	size_t count = 0;
-	VEC_FOREACH (const struct placed_instance, place, places)
-		count += name_is_of(resource, place->id) &&
-			 (like == NULL || (strcmp(place->node, like->node) == 0 &&
-					   place->promoted == like->promoted));
+	VEC_FOREACH (const struct placed_instance, instance, instances)
+		count += name_is_of(resource, instance->id) &&
+			 (like == NULL || (strcmp(instance->node, like->node) == 0 &&
+					   instance->promoted == like->promoted));
 	return count;
 }
 
 static bool preview_better_ends_alike(const struct preview *a, const struct preview *b,
 				      const char *resource)
 {
-	VEC_FOREACH (const struct placed_instance, place, &b->ended) {
-		if (name_is_of(resource, place->id) &&
-		    preview_better_count_places(&a->ended, resource, place) !=
-			    preview_better_count_places(&b->ended, resource, place))
+	VEC_FOREACH (const struct placed_instance, instance, &b->ended) {
+		if (name_is_of(resource, instance->id) &&
+		    preview_better_count_instances(&a->ended, resource, instance) !=
+			    preview_better_count_instances(&b->ended, resource, instance))
 			return false;
 	}
-	return preview_better_count_places(&a->ended, resource, NULL) ==
-	       preview_better_count_places(&b->ended, resource, NULL);
+	return preview_better_count_instances(&a->ended, resource, NULL) ==
+	       preview_better_count_instances(&b->ended, resource, NULL);
 }
 
 static bool preview_better_changes(const struct preview *preview, const char *resource)
@@ -140,7 +140,7 @@ static bool preview_better_prevents_more(const struct preview *confirmed,
 					 const struct preview *preview)
 {
 	VEC_FOREACH (const char *, resource, &preview->prevented) {
-		if (preview_better_count_places(&confirmed->ended, *resource, NULL) > 0)
+		if (preview_better_count_instances(&confirmed->ended, *resource, NULL) > 0)
 			return true;
 	}
 	return false;

@@ -361,7 +361,7 @@ static bool traffic_is_untried(const struct judge *j, const struct backend_copy 
 
 static void traffic_add_outage(struct judge *j, const struct interruption *outage)
 {
-	map_add(&j->out.places, outage->service, j->outages.count);
+	map_add(&j->out.indexes, outage->service, j->outages.count);
 	VEC_PUSH(&j->outages, struct interruption, *outage);
 }
 
@@ -457,7 +457,7 @@ static const struct interruption *traffic_find_needed(const struct judge *j, uin
 	if (path_hop(j->w.path, hop)->kind != HOP_SERVICE)
 		return NULL;
 	const char *name = traffic_name(j->w.path, hop);
-	const size_t at = map_get(&j->out.places, name);
+	const size_t at = map_get(&j->out.indexes, name);
 	if (at != MAP_NONE)
 		return &all[at];
 	const size_t direct = map_get(&j->direct, name);
@@ -469,7 +469,7 @@ static const struct interruption *traffic_find_needed(const struct judge *j, uin
 static void traffic_name_caller(struct judge *j, uint32_t service)
 {
 	const char *name = traffic_name(j->w.path, service);
-	if (map_get(&j->out.places, name) != MAP_NONE ||
+	if (map_get(&j->out.indexes, name) != MAP_NONE ||
 	    path_hop(j->w.path, service)->state == HOP_DOWN)
 		return;
 	PATH_FOREACH_LINK (link, j->w.path, service) {
@@ -484,7 +484,7 @@ static bool traffic_inherit(struct judge *j, uint32_t service)
 {
 	const struct path *path = j->w.path;
 	const char *name = traffic_name(path, service);
-	const size_t own = map_get(&j->out.places, name);
+	const size_t own = map_get(&j->out.indexes, name);
 	struct interruption *all = j->outages.items;
 	if (map_get(&j->direct, name) != MAP_NONE)
 		return false;
@@ -558,8 +558,8 @@ static void traffic_run(struct judge *j)
 	out->count = j->outages.count;
 	out->outages = vec_give(&j->outages, sizeof(*out->outages), j->arena);
 	for (size_t i = 0; i < out->count; i++)
-		map_set(&out->places, out->outages[i].service, i);
-	map_give(&out->places, j->arena);
+		map_set(&out->indexes, out->outages[i].service, i);
+	map_give(&out->indexes, j->arena);
 	map_give(&out->lagging, j->arena);
 	map_give(&out->resources, j->arena);
 }
@@ -675,6 +675,6 @@ void traffic_replace_outages(struct traffic_impact *traffic, const struct path *
 	arena_free(j.w.arena);
 	traffic->outages = j.out.outages;
 	traffic->count = j.out.count;
-	traffic->places = j.out.places;
+	traffic->indexes = j.out.indexes;
 	traffic->resources = j.out.resources;
 }

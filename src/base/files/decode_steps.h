@@ -9,7 +9,7 @@
 #include "base/bytes.h"
 
 /* Undoes the encodings of saved mails: quoted-printable and Base64, of the whole mail or of its parts. Other text is not changed. */
-enum mail_place {
+enum mail_position {
 	MAIL_SOUGHT = 0, /* nothing has come */
 	MAIL_HEAD, /* lines such as "Subject: …", of a mail or a part */
 	MAIL_BODY,
@@ -20,7 +20,7 @@ enum mail_encoding { MAIL_PLAIN = 0, MAIL_QUOTED, MAIL_BASE64 };
 
 /* Zero-initialise. */
 struct mail {
-	enum mail_place place;
+	enum mail_position position;
 	enum mail_encoding encoding;
 	bool is_mail; /* a head says how text is encoded */
 	bool is_mailbox; /* "From …" begins each mail */

@@ -53,9 +53,9 @@ static size_t mail_read_header(struct mail *mail, const char *line, size_t len)
 	mail->is_page = mail->is_page || mail_begins(line, len, "Content-Type: text/html");
 	mail->has_text = mail->has_text || mail_begins(line, len, "Content-Type: text/plain");
 	if (len == 0)
-		mail->place = mail->is_mail ? MAIL_BODY : MAIL_NONE;
+		mail->position = mail->is_mail ? MAIL_BODY : MAIL_NONE;
 	else if (!mail->is_mail && !mail_is_header(line, len))
-		mail->place = MAIL_NONE;
+		mail->position = MAIL_NONE;
 	return kept;
 }
 
@@ -112,16 +112,16 @@ static void mail_add_line(struct mail *mail, const char *line, size_t whole)
 	size_t len = whole;
 	while (len > 0 && strchr("\r\n", line[len - 1]) != NULL)
 		len--;
-	if (mail->place == MAIL_BODY && !mail->in_line && whole < HELD_MAX - ESCAPE_LEN &&
+	if (mail->position == MAIL_BODY && !mail->in_line && whole < HELD_MAX - ESCAPE_LEN &&
 	    (mail_is_boundary(line, len) || mail_is_next(mail, line, len))) {
-		mail->place = MAIL_HEAD;
+		mail->position = MAIL_HEAD;
 		mail->encoding = MAIL_PLAIN;
 		mail->is_picture = false;
 		mail->is_page = false;
 		mail->has_text = mail->has_text && !mail_is_next(mail, line, len);
 		mail->bit_count = 0;
 		bytes_append(&mail->out, "\n", 1);
-	} else if (mail->place == MAIL_HEAD) {
+	} else if (mail->position == MAIL_HEAD) {
 		bytes_append(&mail->out, line,
 			     mail->in_line ? len : mail_read_header(mail, line, len));
 		line += len;
@@ -148,7 +148,7 @@ static void mail_flush(struct mail *mail, bool is_line_end)
 {
 	struct bytes *held = &mail->held;
 	size_t len = held->len;
-	if (!is_line_end && mail->place == MAIL_BODY) {
+	if (!is_line_end && mail->position == MAIL_BODY) {
 		const char *escape =
 			memchr(held->data + len - (ESCAPE_LEN - 1), '=', ESCAPE_LEN - 1);
 		if (escape != NULL)
@@ -164,12 +164,12 @@ void mail_open(struct mail *mail, const char **data, size_t *len, bool end)
 	const char *at = *data;
 	const char *last = at + *len;
 	struct bytes *held = &mail->held;
-	if (mail->place == MAIL_SOUGHT && *len > 0)
-		mail->place = mail_is_header(at, *len) ? MAIL_HEAD : MAIL_NONE;
-	if (mail->place == MAIL_NONE || mail->place == MAIL_SOUGHT)
+	if (mail->position == MAIL_SOUGHT && *len > 0)
+		mail->position = mail_is_header(at, *len) ? MAIL_HEAD : MAIL_NONE;
+	if (mail->position == MAIL_NONE || mail->position == MAIL_SOUGHT)
 		return;
 	bytes_reset(&mail->out);
-	while (at < last && mail->place != MAIL_NONE) {
+	while (at < last && mail->position != MAIL_NONE) {
 		const size_t room = MIN((size_t)(last - at), HELD_MAX - held->len);
 		const char *newline = memchr(at, '\n', room);
 		const char *next = newline == NULL ? at + room : newline + 1;

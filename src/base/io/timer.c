@@ -14,9 +14,9 @@
 #define TIMER_MAX_MS (INT64_C(366) * 24 * 3600 * 1000)
 
 /* io.timers is a binary heap: no timer fires before the one at half of its place. */
-static struct timer **timer_at(const struct io *io, size_t place)
+static struct timer **timer_at(const struct io *io, size_t heap_index)
 {
-	return &((struct timer **)io->timers.items)[place - 1];
+	return &((struct timer **)io->timers.items)[heap_index - 1];
 }
 
 static bool timer_is_before(const struct timer *a, const struct timer *b)
@@ -24,28 +24,29 @@ static bool timer_is_before(const struct timer *a, const struct timer *b)
 	return a->due_us != b->due_us ? a->due_us < b->due_us : a->number < b->number;
 }
 
-static void timer_put(struct timer *timer, size_t place)
+static void timer_put(struct timer *timer, size_t heap_index)
 {
-	*timer_at(timer->io, place) = timer;
-	timer->place = place;
+	*timer_at(timer->io, heap_index) = timer;
+	timer->heap_index = heap_index;
 }
 
 /* Puts a timer at a free place, or moves it from there to where it belongs. */
-static void timer_sort(struct timer *timer, size_t place)
+static void timer_sort(struct timer *timer, size_t heap_index)
 {
 	const struct io *io = timer->io;
-	for (; place > 1 && timer_is_before(timer, *timer_at(io, place / 2)); place /= 2)
-		timer_put(*timer_at(io, place / 2), place);
-	for (size_t next = 2 * place; next <= io->timers.count; next = 2 * place) {
+	for (; heap_index > 1 && timer_is_before(timer, *timer_at(io, heap_index / 2));
+	     heap_index /= 2)
+		timer_put(*timer_at(io, heap_index / 2), heap_index);
+	for (size_t next = 2 * heap_index; next <= io->timers.count; next = 2 * heap_index) {
 		if (next < io->timers.count &&
 		    timer_is_before(*timer_at(io, next + 1), *timer_at(io, next)))
 			next++;
 		if (timer_is_before(timer, *timer_at(io, next)))
 			break;
-		timer_put(*timer_at(io, next), place);
-		place = next;
+		timer_put(*timer_at(io, next), heap_index);
+		heap_index = next;
 	}
-	timer_put(timer, place);
+	timer_put(timer, heap_index);
 }
 
 static void timer_fire_next(void *user);
@@ -104,17 +105,17 @@ void timer_start(struct io *io, struct timer *timer, int64_t delay_ms, void (*fi
 
 bool timer_runs(const struct timer *timer)
 {
-	return timer->place != 0;
+	return timer->heap_index != 0;
 }
 
 void timer_stop(struct timer *timer)
 {
-	if (timer->place == 0)
+	if (timer->heap_index == 0)
 		return;
 	struct timer *last = *timer_at(timer->io, timer->io->timers.count--);
 	if (last != timer)
-		timer_sort(last, timer->place);
-	timer->place = 0;
+		timer_sort(last, timer->heap_index);
+	timer->heap_index = 0;
 }
 
 int64_t timer_backoff_ms(int64_t first_ms, int64_t most_ms, unsigned failures)

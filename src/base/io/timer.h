@@ -14,7 +14,7 @@ struct io;
 /* Zero-initialise it before the first start. */
 struct timer {
 	struct io *io;
-	size_t place; /* 1 + its index in io.timers; 0 while it does not run */
+	size_t heap_index; /* 1 + its index in io.timers; 0 while it does not run */
 	int64_t due_us;
 	uint64_t number; /* of timers that are due at once, the one with the lowest fires first */
 	void (*fire)(void *user);

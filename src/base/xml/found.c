@@ -146,20 +146,20 @@ static void found_join(struct xml_broken *broken, const char **data, size_t *len
 /* The most bytes in the name of a document's first element. A document with a longer name is read to the end of the text. */
 #define ROOT_MAX 32
 
-/* The place in the text where the last piece has ended. */
-enum place {
-	PLACE_LINES = 0, /* at the start of a line, or after a document */
-	PLACE_TEXT, /* in a line that begins no document */
-	PLACE_START, /* in the possible start of a document */
-	PLACE_ROOT, /* in a document, before the end of its first element's name */
-	PLACE_DOCUMENT,
+/* The position in the text where the last piece has ended. */
+enum position {
+	POSITION_LINES = 0, /* at the start of a line, or after a document */
+	POSITION_TEXT, /* in a line that begins no document */
+	POSITION_START, /* in the possible start of a document */
+	POSITION_ROOT, /* in a document, before the end of its first element's name */
+	POSITION_DOCUMENT,
 };
 
 struct xml_found {
 	const struct xml_found_handler *handler;
 	void *user;
 	struct xml_broken broken;
-	enum place place;
+	enum position position;
 	bool other_text; /* there was other text before the first document */
 	struct bytes start; /* the possible start of a document */
 	char end[ROOT_MAX + 2]; /* the end tag of the document, without ">": "</cib" */
@@ -240,7 +240,7 @@ static size_t found_read_root(struct xml_found *found, const char *data, size_t 
 			   found->end_len < sizeof(found->end)) {
 			found->end[found->end_len++] = data[i];
 		} else if (found->end_len > 0) {
-			found->place = PLACE_DOCUMENT;
+			found->position = POSITION_DOCUMENT;
 			return i;
 		}
 	}
@@ -277,12 +277,12 @@ static bool found_read_document(struct xml_found *found, const char **data, cons
 {
 	const char *from = *data;
 	const char *rest = from;
-	if (found->place == PLACE_ROOT)
+	if (found->position == POSITION_ROOT)
 		rest += found_read_root(found, from, (size_t)(end - from));
-	rest = found->place == PLACE_ROOT ? NULL : found_find_end(found, rest, end);
+	rest = found->position == POSITION_ROOT ? NULL : found_find_end(found, rest, end);
 	*data = rest == NULL ? end : rest;
 	if (rest != NULL)
-		found->place = PLACE_LINES;
+		found->position = POSITION_LINES;
 	return found->handler->text(found->user, from, (size_t)(*data - from), err);
 }
 
@@ -298,12 +298,12 @@ static bool found_read_start(struct xml_found *found, char byte, struct error *e
 	if (start == START_NONE && !found->other_text && held->data[0] == '<')
 		start = START_DOCUMENT;
 	found->other_text = found->other_text || start == START_NONE;
-	found->place = start == START_NONE && byte != '\n' ? PLACE_TEXT : PLACE_LINES;
+	found->position = start == START_NONE && byte != '\n' ? POSITION_TEXT : POSITION_LINES;
 	if (start != START_DOCUMENT)
 		return true;
 	const char *data = held->data;
 	found->other_text = true;
-	found->place = PLACE_ROOT;
+	found->position = POSITION_ROOT;
 	found->end_len = found->matched = 0;
 	return found->handler->begin(found->user, err) &&
 	       found_read_document(found, &data, data + held->len, err);
@@ -315,26 +315,26 @@ static bool found_read_text(struct xml_found *found, const char *data, size_t le
 	const char *end = data + len;
 	while (data < end) {
 		const char *newline;
-		switch (found->place) {
-		case PLACE_TEXT:
+		switch (found->position) {
+		case POSITION_TEXT:
 			newline = memchr(data, '\n', (size_t)(end - data));
-			found->place = newline == NULL ? PLACE_TEXT : PLACE_LINES;
+			found->position = newline == NULL ? POSITION_TEXT : POSITION_LINES;
 			data = newline == NULL ? end : newline + 1;
 			break;
-		case PLACE_LINES:
+		case POSITION_LINES:
 			if (isspace((unsigned char)*data)) {
 				data++;
 				break;
 			}
 			bytes_reset(&found->start);
-			found->place = PLACE_START;
+			found->position = POSITION_START;
 			FALLTHROUGH;
-		case PLACE_START:
+		case POSITION_START:
 			if (!found_read_start(found, *data++, err))
 				return false;
 			break;
-		case PLACE_ROOT:
-		case PLACE_DOCUMENT:
+		case POSITION_ROOT:
+		case POSITION_DOCUMENT:
 			if (!found_read_document(found, &data, end, err))
 				return false;
 			break;

@@ -90,12 +90,12 @@ const struct xml_attributes *xml_reader_attributes(const struct xml_reader *read
 /* The value of an attribute, or a slice without bytes where there is none. */
 static inline struct xml_slice xml_attribute(const struct xml_attributes *attributes, int word)
 {
-	size_t place = attributes->places[word];
-	if (place == 0)
+	size_t index = attributes->places[word];
+	if (index == 0)
 		return (struct xml_slice){ NULL, 0 };
-	const unsigned char *begin = attributes->given[place];
+	const unsigned char *begin = attributes->given[index];
 	return (struct xml_slice){ (const char *)begin,
-				   (size_t)(attributes->given[place + 1] - begin) };
+				   (size_t)(attributes->given[index + 1] - begin) };
 }
 
 /* The value of one of them by its place, for those whose names are no words, and its name; NULL: that is not known. */

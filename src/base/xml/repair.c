@@ -21,35 +21,35 @@ static bool xml_repair_is_blank(char c)
 	return c == ' ' || c == '\t' || c == '\n' || c == '\r';
 }
 
-/* Updates the place by one character. */
+/* Updates the position by one character. */
 static void xml_repair_step(struct xml_repair *repair, char c)
 {
 	repair->last = repair->last << 8 | (unsigned char)c;
 	if (!xml_repair_is_blank(c))
 		repair->before = c;
-	switch (repair->place) {
+	switch (repair->position) {
 	case XML_REPAIR_TEXT:
 		if (c == '<')
-			repair->place = XML_REPAIR_TAG;
+			repair->position = XML_REPAIR_TAG;
 		break;
 	case XML_REPAIR_TAG:
 		if (c == '>') {
-			repair->place = XML_REPAIR_TEXT;
+			repair->position = XML_REPAIR_TEXT;
 		} else if (c == '"' || c == '\'') {
-			repair->place = XML_REPAIR_VALUE;
+			repair->position = XML_REPAIR_VALUE;
 			repair->quote = c;
 			repair->has_tag = false;
 		} else if (repair->last == LAST('<', '!', '-', '-')) {
-			repair->place = XML_REPAIR_COMMENT;
+			repair->position = XML_REPAIR_COMMENT;
 		}
 		break;
 	case XML_REPAIR_VALUE:
 		if (c == repair->quote)
-			repair->place = XML_REPAIR_TAG;
+			repair->position = XML_REPAIR_TAG;
 		break;
 	case XML_REPAIR_COMMENT:
 		if ((repair->last & 0xffffff) == LAST(0, '-', '-', '>'))
-			repair->place = XML_REPAIR_TEXT;
+			repair->position = XML_REPAIR_TEXT;
 		break;
 	}
 }
@@ -116,7 +116,7 @@ static size_t xml_repair_text(struct xml_repair *repair, const char *data, size_
 	size_t end = out->len + most;
 	size_t i = 0;
 	for (; i < len && out->len < end; i++) {
-		bool in_value = repair->place == XML_REPAIR_VALUE;
+		bool in_value = repair->position == XML_REPAIR_VALUE;
 		if (in_value && data[i] == '&' &&
 		    xml_repair_reference(data + i, len - i) == REFERENCE_CUT) {
 			repair->held = len - i;
@@ -201,15 +201,15 @@ static bool xml_repair_has_control(const char *data, size_t len)
 
 bool xml_repair_is_clean(struct xml_repair *repair, const char *data, size_t len)
 {
-	bool is_known = repair->held == 0 && repair->place != XML_REPAIR_COMMENT &&
-			(repair->place != XML_REPAIR_VALUE || !repair->has_tag);
+	bool is_known = repair->held == 0 && repair->position != XML_REPAIR_COMMENT &&
+			(repair->position != XML_REPAIR_VALUE || !repair->has_tag);
 	if (!is_known || xml_repair_may_have_stray_tag(repair, data, len) ||
 	    xml_repair_has_broken_reference(data, len) || xml_repair_has_control(data, len))
 		return false;
-	/* The last tag determines the place at the end. */
+	/* The last tag determines the position at the end. */
 	const char *last = memrchr(data, '<', len);
 	if (last != NULL)
-		repair->place = XML_REPAIR_TEXT;
+		repair->position = XML_REPAIR_TEXT;
 	for (const char *s = last == NULL ? data : last; s < data + len; s++)
 		xml_repair_step(repair, *s);
 	return true;

@@ -18,11 +18,16 @@
 /* The longest reference is shorter: "&#x10FFFF;". */
 #define XML_REPAIR_HELD 16
 
-enum xml_repair_place { XML_REPAIR_TEXT = 0, XML_REPAIR_TAG, XML_REPAIR_VALUE, XML_REPAIR_COMMENT };
+enum xml_repair_position {
+	XML_REPAIR_TEXT = 0,
+	XML_REPAIR_TAG,
+	XML_REPAIR_VALUE,
+	XML_REPAIR_COMMENT
+};
 
-/* The place in a document where the next piece begins. Zero-initialise to begin. */
+/* The position in a document where the next piece begins. Zero-initialise to begin. */
 struct xml_repair {
-	enum xml_repair_place place;
+	enum xml_repair_position position;
 	char quote; /* of the present value */
 	char before; /* the last character that is no blank */
 	bool has_tag; /* a "<" in the value was escaped */

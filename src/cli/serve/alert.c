@@ -274,7 +274,7 @@ const struct live_incident *alert_find_incident(struct alert *alert, struct aler
 
 static uint64_t alert_hash_node(const struct live_incident *incident)
 {
-	return hash_text(0, text_or(incident->place.at.node, ""));
+	return hash_text(0, text_or(incident->location.at.node, ""));
 }
 
 bool alert_follow(struct alert *alert, const struct live_incident *incident, struct arena *arena)
@@ -301,7 +301,7 @@ static bool alert_is_hidden_by(const struct alert *alert, const struct problem *
 		return false;
 	if (unread->about.kind == ENTITY_CLUSTER)
 		return true;
-	if (incident->place.depth != DEPTH_VIEW && incident->place.at.node != NULL &&
+	if (incident->location.depth != DEPTH_VIEW && incident->location.at.node != NULL &&
 	    alert_hash_node(incident) != alert->node)
 		return false;
 	return alert->gone_ms - blind_ms < OUTLAST_MS;

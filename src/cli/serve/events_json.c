@@ -41,18 +41,19 @@ static bool events_json_has_resource(enum event_kind kind)
 static const char *events_json_node(const struct event *event)
 {
 	if (event_is_logged(event))
-		return event->place;
+		return event->location;
 	if (event->kind == EVENT_NODE || event->kind == EVENT_FENCING)
 		return event->subject;
-	return events_json_has_resource(event->kind) ? event->place : "";
+	return events_json_has_resource(event->kind) ? event->location : "";
 }
 
 /* For events from `holter events`, the resource can also be a server of HAProxy, or the subject of a change. */
 static const char *events_json_resource(const struct event *event)
 {
-	bool is_named = event_is_logged(event) &&
-			(event->kind == EVENT_PROXY || (event->kind == EVENT_CLUSTER &&
-							strcmp(event->subject, event->place) != 0));
+	bool is_named =
+		event_is_logged(event) &&
+		(event->kind == EVENT_PROXY ||
+		 (event->kind == EVENT_CLUSTER && strcmp(event->subject, event->location) != 0));
 	return is_named || events_json_has_resource(event->kind) ? event->subject : "";
 }
 

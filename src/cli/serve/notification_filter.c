@@ -159,7 +159,7 @@ static bool notification_filter_is_wait(const struct urgency *news, const struct
 {
 	return step != NULL && step->kind == REMEDY_WAIT && !step->is_generic &&
 	       same_text(news->lead->subject, news->cause->subject) &&
-	       !news->incident->is_waiting && news->incident->place.depth >= DEPTH_FRONT;
+	       !news->incident->is_waiting && news->incident->location.depth >= DEPTH_FRONT;
 }
 
 static void notification_filter_note_step(struct alert *alert, const struct urgency *news)
@@ -289,8 +289,8 @@ static void notification_filter_sum_up(const struct look *look, struct alert *al
 static void notification_filter_await_end(const struct look *look, struct alert *alert,
 					  const struct live_incident *incident)
 {
-	const bool is_in_sight =
-		incident != NULL && incident->root_count > 0 && incident->place.depth >= DEPTH_NODE;
+	const bool is_in_sight = incident != NULL && incident->root_count > 0 &&
+				 incident->location.depth >= DEPTH_NODE;
 	const bool is_hidden = !is_in_sight && alert_is_hidden(alert, &look->index);
 	alert->worse_ms = -1;
 	alert->has_gaps |= is_hidden;
@@ -548,7 +548,7 @@ static bool notification_filter_owes_code(const struct urgency *news,
 		return false;
 	/* Repairing the fault that they were about would not end it. */
 	return problem_alerting(news->lead) == ALERTING_OWN ||
-	       (incident->place.is_primary && !coverage->has_own);
+	       (incident->location.is_primary && !coverage->has_own);
 }
 
 /* Whether an incident is present, unacknowledged, and as bad as its alert has reported. */
@@ -568,7 +568,7 @@ static bool notification_filter_has_new_cause(const struct alert *alert, const s
 {
 	/* A start or passing health checks are a fault's end, and no new cause. */
 	const bool is_fault =
-		notification_filter_is_acute(alert, news) && !news->incident->place.is_passing;
+		notification_filter_is_acute(alert, news) && !news->incident->location.is_passing;
 	return alert->is_flapping && alert->has_returned &&
 	       (is_fault || notification_filter_outlasts_cause(news)) &&
 	       !notification_filter_knows_cause(alert, news->cause);
@@ -591,10 +591,11 @@ static bool notification_filter_needs_operator(struct alert *alert, const struct
 	/* The wait has succeeded if the node is fenced, or if only symptoms are left. */
 	if (news->cause->id == PROBLEM_NODE_OFFLINE ||
 	    news->cause->id == PROBLEM_NODE_SERVERS_DOWN ||
-	    news->incident->place.depth < DEPTH_FRONT || alert_has_topic(alert, news->cause, step))
+	    news->incident->location.depth < DEPTH_FRONT ||
+	    alert_has_topic(alert, news->cause, step))
 		alert->was_waiting = false;
 	/* Pacemaker restarts what has failed. If it cannot, the cause is that it is stopped. */
-	return alert->was_waiting && !news->incident->place.is_passing &&
+	return alert->was_waiting && !news->incident->location.is_passing &&
 	       news->cause->id != PROBLEM_FAILED_ACTION &&
 	       news->cause->id != PROBLEM_RESOURCE_FAILED;
 }

@@ -311,7 +311,7 @@ static bool daemon_list_is_within(const struct cluster *cluster, size_t leaf, co
 	       leaf < pcmk_subtree_end(cluster->pacemaker, first);
 }
 
-/* For a problem whose rule points to no daemon: whether one is at the place that it names. */
+/* For a problem whose rule points to no daemon: whether one is at the location that it names. */
 static bool daemon_list_is_at(const struct cluster *cluster, const struct problem *p,
 			      const struct daemon_list_member *m)
 {
@@ -441,9 +441,9 @@ static bool daemon_list_mark(struct daemon_list_search *s, const struct problem 
 	return is_found;
 }
 
-/* The same by its place alone, which does not show that they fail. */
-static bool daemon_list_mark_place(struct daemon_list_search *s, const struct problem *p,
-				   uint32_t bit)
+/* The same by its location alone, which does not show that they fail. */
+static bool daemon_list_mark_location(struct daemon_list_search *s, const struct problem *p,
+				      uint32_t bit)
 {
 	bool is_found = false;
 	if (daemon_list_is_of_stack(p)) {
@@ -459,7 +459,7 @@ static bool daemon_list_mark_place(struct daemon_list_search *s, const struct pr
 	return is_found;
 }
 
-/* A root cause gets the daemons that it is about, else those at its place, else its effects'. */
+/* A root cause gets the daemons that it is about, else those at its location, else its effects'. */
 static void daemon_list_add_root(struct daemon_list_search *s, const struct problems *problems,
 				 size_t root)
 {
@@ -471,7 +471,7 @@ static void daemon_list_add_root(struct daemon_list_search *s, const struct prob
 		bit = UINT32_C(1) << list->problem_count;
 		list->problems[list->problem_count++] = p;
 	}
-	if (daemon_list_mark(s, p, bit) || (bit != 0 && daemon_list_mark_place(s, p, bit)))
+	if (daemon_list_mark(s, p, bit) || (bit != 0 && daemon_list_mark_location(s, p, bit)))
 		bit = 0;
 	for (size_t i = root + 1; i < end; i++)
 		daemon_list_mark(s, &problems->items[i], bit);

@@ -91,7 +91,7 @@ static void diff_add_action(struct diff *d, const struct action_note *action)
 					     "%s", action_note_sentence(action, d->arena));
 	event->logged = TIMELINE_ACTION;
 	event->lasted_ms = action->took_ms;
-	event_set_place(event, action->node);
+	event_set_location(event, action->node);
 	event_set_changed(event, action->changed);
 }
 
@@ -143,7 +143,7 @@ static void diff_summary(struct diff *d)
 									 ? "an unknown user"
 									 : now->change_user,
 							 .state = "changed the configuration",
-							 .place = now->change_origin,
+							 .location = now->change_origin,
 							 .reason = now->change_client });
 }
 
@@ -231,7 +231,7 @@ static void tell_bans(struct diff *d, const struct pacemaker *in, const struct p
 					.state = promoted ? "banned from the Promoted role"
 							  : "banned",
 					.from = promoted ? NULL : node,
-					.place = promoted ? node : NULL });
+					.location = promoted ? node : NULL });
 	}
 	map_done(&known);
 }

@@ -76,7 +76,7 @@ static inline struct statement diff_relabel(struct diff *d, const struct cluster
 					    struct statement said)
 {
 	said.name = bundle_label(cluster, said.name, d->arena);
-	said.place = bundle_host(cluster, said.place);
+	said.location = bundle_host(cluster, said.location);
 	return said;
 }
 

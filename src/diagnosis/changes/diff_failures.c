@@ -99,7 +99,7 @@ static void tell_new(struct diff *d)
 			diff_relabel(d, d->now,
 				     (struct statement){ .name = operation_name(f),
 							 .verb = VERB_FAILED,
-							 .place = diff_name(f->node),
+							 .location = diff_name(f->node),
 							 .reason = diff_failure_words(
 								 d, resource_of(f), f->node) });
 		event_add_statement(d->out, EVENT_RESOURCE, diff_failures_severity(f),
@@ -118,12 +118,12 @@ static void tell_cleaned(struct diff *d)
 		    !diff_room(d))
 			continue;
 		/* A cleanup, or their time is over. */
-		event_set_place(
+		event_set_location(
 			event_add_statement(d->out, EVENT_FORGOTTEN, SEVERITY_INFO, resource_of(f),
 					    &(struct statement){ .name = operation_name(f),
 								 .verb = VERB_HAS,
 								 .state = "no remaining failures",
-								 .place = diff_name(f->node) }),
+								 .location = diff_name(f->node) }),
 			f->node);
 	}
 }

@@ -93,10 +93,10 @@ static void diff_proxies_check_reload(struct diff *d, struct diff_instance *in)
 		return;
 	const struct statement said = { .name = "HAProxy",
 					.state = diff_proxies_renewal_words(in),
-					.place = in->name,
+					.location = in->name,
 					.why = "counters reset" };
-	event_set_place(event_add_statement(d->out, EVENT_PROXY, SEVERITY_INFO, in->name, &said),
-			in->name);
+	event_set_location(event_add_statement(d->out, EVENT_PROXY, SEVERITY_INFO, in->name, &said),
+			   in->name);
 }
 
 static struct statement diff_proxies_describe_state(struct diff *d, const struct diff_instance *in,
@@ -244,9 +244,9 @@ static void diff_proxies_add_rest(struct diff *d, const struct diff_instance *in
 							     .state = "configured" });
 	}
 	if (d->more > 0)
-		event_set_place(event_list_add(d->out, EVENT_PROXY, SEVERITY_WARNING, in->name,
-					       "and %zu more changes in %s", d->more, in->name),
-				in->name);
+		event_set_location(event_list_add(d->out, EVENT_PROXY, SEVERITY_WARNING, in->name,
+						  "and %zu more changes in %s", d->more, in->name),
+				   in->name);
 }
 
 void diff_rows(struct diff *d)

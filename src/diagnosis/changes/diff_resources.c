@@ -76,12 +76,12 @@ static struct event *tell(struct diff *d, const struct cluster_resource *r,
 			  enum timeline_kind change, const char *place)
 {
 	struct statement said = change_statement(change, id_of(r->pcmk));
-	said.place = place;
+	said.location = place;
 	said = diff_relabel(d, change == TIMELINE_STOP ? d->before : d->now, said);
 	struct event *event = event_list_change(d->out, change, subject_of(d, r), &said);
 	event_set_owner(event, strlen(id_of(r->pcmk)));
-	event_set_place(event, said.place);
-	if (said.place != place)
+	event_set_location(event, said.location);
+	if (said.location != place)
 		event_set_guest(event, place);
 	return event;
 }
@@ -122,7 +122,7 @@ static void tell_several(struct diff *d, const struct cluster_resource *now)
 			d, EVENT_RESOURCE, SEVERITY_CRITICAL, now,
 			&(struct statement){ .name = id_of(r),
 					     .verb = VERB_RUNS,
-					     .place = r->nodes[0],
+					     .location = r->nodes[0],
 					     .also_on = { (const char *const *)r->nodes + 1,
 							  r->node_count - 1 } });
 }
@@ -137,9 +137,9 @@ static void diff_resources_add_move(struct diff *d, const struct cluster_resourc
 				   &(struct statement){ .name = id_of(now->pcmk),
 							.state = "moved",
 							.from = from,
-							.place = place_of(now->pcmk) });
+							.location = place_of(now->pcmk) });
 	event->change = true;
-	event_set_place(event, place_of(now->pcmk));
+	event_set_location(event, place_of(now->pcmk));
 }
 
 /* Reports the result of a resource's operations instead of each one: a stop includes its demotion, and a stop with a start is a move.
@@ -189,7 +189,7 @@ static void tell_failed(struct diff *d, const struct cluster_resource *now)
 		d, EVENT_RESOURCE, pacemaker_failure_severity(now->pcmk), now,
 		&(struct statement){ .name = id,
 				     .verb = VERB_FAILED,
-				     .place = place,
+				     .location = place,
 				     .reason = place == NULL ? NULL
 							     : diff_failure_words(d, id, place) })
 		->change = diff_resources_has_host(d, place);
@@ -276,7 +276,7 @@ static void diff_resources_add_changes(struct diff *d, const struct cluster_reso
 				   &(struct statement){ .name = id_of(is),
 							.verb = VERB_WORKS,
 							.state = "again",
-							.place = place_of(is) })
+							.location = place_of(is) })
 			->change = true;
 	if (change.blocked != TRI_UNKNOWN)
 		tell_unit(d, is, VERB_NONE,

@@ -127,7 +127,7 @@ enum part {
 	PART_NAME,
 	PART_STATE,
 	PART_FROM,
-	PART_PLACE,
+	PART_LOCATION,
 	PART_REASON,
 	PART_WHY,
 	PART_COUNT,
@@ -137,8 +137,9 @@ enum part {
 void event_set_statement(struct event *event, const struct statement *said)
 {
 	const char *const parts[PART_COUNT] = {
-		[PART_KIND] = said->kind, [PART_NAME] = said->name,   [PART_STATE] = said->state,
-		[PART_FROM] = said->from, [PART_PLACE] = said->place, [PART_REASON] = said->reason,
+		[PART_KIND] = said->kind,         [PART_NAME] = said->name,
+		[PART_STATE] = said->state,       [PART_FROM] = said->from,
+		[PART_LOCATION] = said->location, [PART_REASON] = said->reason,
 		[PART_WHY] = said->why,
 	};
 	size_t used = 0;
@@ -172,7 +173,7 @@ struct statement event_statement(const struct event *event)
 		.verb = event->verb,
 		.state = parts[PART_STATE],
 		.from = parts[PART_FROM],
-		.place = parts[PART_PLACE],
+		.location = parts[PART_LOCATION],
 		.reason = parts[PART_REASON],
 		.why = parts[PART_WHY],
 	};
@@ -204,9 +205,9 @@ struct event *event_list_change(struct event_list *list, enum timeline_kind chan
 	return event;
 }
 
-void event_set_place(struct event *event, const char *place)
+void event_set_location(struct event *event, const char *location)
 {
-	event_copy(event->place, sizeof(event->place), place);
+	event_copy(event->location, sizeof(event->location), location);
 }
 
 void event_set_guest(struct event *event, const char *guest)
@@ -285,9 +286,9 @@ bool event_concerns(const struct event *event, const char *name)
 	char owner[EVENT_SUBJECT_SIZE];
 	const struct statement said = event_statement(event);
 	const char *const entities[] = { event->subject,      event_owner(event, owner),
-					 event_member(event), event->place,
+					 event_member(event), event->location,
 					 said.name,           said.from,
-					 said.place };
+					 said.location };
 	for (size_t i = 0; i < ARRAY_SIZE(entities); i++) {
 		if (same_text(entities[i], name))
 			return true;
@@ -318,11 +319,11 @@ static bool event_add_instance(struct event *event, const char *instance)
 
 void event_set_instance(struct event *event, const char *instance, bool named)
 {
-	event_set_place(event, instance);
+	event_set_location(event, instance);
 	if (!named)
 		return;
 	event_set_piece(event, 0, event->text, 0);
-	event_add_instance(event, event->place);
+	event_add_instance(event, event->location);
 }
 
 void event_list_done(struct event_list *list)
@@ -433,10 +434,10 @@ static bool event_is_repeated(struct events *events, const struct event *event)
 		return false;
 	const struct event *other = events_newest(events, index);
 	if (event->digest == 0 || other->digest != event->digest ||
-	    strcmp(other->place, event->place) == 0)
+	    strcmp(other->location, event->location) == 0)
 		return false;
 	struct event both = *other;
-	if (both.instance_count > 0 && event_add_instance(&both, event->place))
+	if (both.instance_count > 0 && event_add_instance(&both, event->location))
 		ring_set(&events->ring, events->ring.count - 1 - index, &both);
 	return true;
 }
@@ -455,7 +456,7 @@ static bool event_is_probed_again(const struct events *events, const struct even
 		if (!event_is_placing(other) && strncmp(event->subject, other->subject, len) == 0 &&
 		    (event->subject[len] == '\0' || (len > 0 && len == event->owner_len)))
 			return other->kind == EVENT_FORGOTTEN &&
-			       strcmp(other->place, event->place) == 0;
+			       strcmp(other->location, event->location) == 0;
 	}
 	return false;
 }
@@ -468,7 +469,7 @@ static int64_t event_stopped_since_ms(const struct events *events, const struct 
 		const struct event *other = events_newest(events, i);
 		/* Later events of the node, such as its return, do not count. */
 		if (other->number > stopped->number || other->kind != EVENT_NODE ||
-		    strcmp(other->subject, stopped->place) != 0)
+		    strcmp(other->subject, stopped->location) != 0)
 			continue;
 		if (other->severity == SEVERITY_CRITICAL)
 			return other->wall_ms;
@@ -487,7 +488,7 @@ static bool event_merge_stop(struct events *events, struct event *event)
 		return true;
 	const struct event stopped = *events_newest_of(ring, index);
 	const struct event started = *event;
-	bool restarted = strcmp(stopped.place, started.place) == 0;
+	bool restarted = strcmp(stopped.location, started.location) == 0;
 	int64_t outage_ms = event->wall_ms - event_stopped_since_ms(events, &stopped);
 	char span[32];
 	char outage[OUTAGE_SIZE];
@@ -501,8 +502,8 @@ static bool event_merge_stop(struct events *events, struct event *event)
 	event_set_text(event, &(struct statement){
 				      .name = event_statement(&started).name,
 				      .state = restarted ? "restarted" : "moved",
-				      .from = restarted ? NULL : stopped.place,
-				      .place = started.place,
+				      .from = restarted ? NULL : stopped.location,
+				      .location = started.location,
 				      .why = outage_ms > MOMENT_MS ? outage : NULL,
 			      });
 	return true;
@@ -530,7 +531,7 @@ static void event_check_flapping(struct events *events, struct event *event,
 	bool proxy = event->kind == EVENT_PROXY;
 	snprintf(entity, sizeof(entity), "%c%s %s",
 		 event_is_placing(event) ? 'a' + EVENT_RESOURCE : 'a' + (int)event->kind,
-		 event->subject, proxy ? event->place : event->guest);
+		 event->subject, proxy ? event->location : event->guest);
 	bool first;
 	if (!history_flapped(history, entity, now_ms, &first))
 		return;
@@ -550,7 +551,7 @@ static void event_check_flapping(struct events *events, struct event *event,
 	flapping->wall_ms = now_ms;
 	flapping->is_implied = event->is_implied;
 	flapping->owner_len = event->owner_len;
-	event_set_place(flapping, proxy ? event->place : "");
+	event_set_location(flapping, proxy ? event->location : "");
 	event_push(events, flapping);
 	event_list_done(&said);
 }

@@ -35,9 +35,9 @@ enum event_kind {
 	EVENT_SOURCE,
 	EVENT_NODE,
 	EVENT_RESOURCE, /* a resource, except for starts and stops */
-	EVENT_STARTED, /* a resource on `place` */
-	EVENT_STOPPED, /* a resource on `place` */
-	EVENT_FORGOTTEN, /* a cleanup of a resource's failures on `place` */
+	EVENT_STARTED, /* a resource on `location` */
+	EVENT_STOPPED, /* a resource on `location` */
+	EVENT_FORGOTTEN, /* a cleanup of a resource's failures on `location` */
 	EVENT_FENCING,
 	EVENT_LINK,
 	EVENT_PROXY,
@@ -72,8 +72,8 @@ struct event {
 	size_t owner_len;
 	char text[EVENT_TEXT_SIZE]; /* only for output */
 	/* STARTED, STOPPED, FORGOTTEN: the node; PROXY, and FLAPPING of a server: the instance; else "" */
-	char place[EVENT_INSTANCE_SIZE];
-	char guest[EVENT_INSTANCE_SIZE]; /* Pacemaker's node, if `place` is its host; else "" */
+	char location[EVENT_INSTANCE_SIZE];
+	char guest[EVENT_INSTANCE_SIZE]; /* Pacemaker's node, if `location` is its host; else "" */
 	size_t outage_count; /* of an incident; else 0 */
 	int64_t lasted_ms; /* of an incident that has ended; else 0 */
 	size_t instance_count; /* HAProxy instances that report this, if the text names them; else 0 */
@@ -108,7 +108,7 @@ static inline bool event_is_logged(const struct event *event)
 static inline bool event_is_of_proxy(const struct event *event)
 {
 	return event->kind == EVENT_PROXY ||
-	       (event->kind == EVENT_FLAPPING && event->place[0] != '\0');
+	       (event->kind == EVENT_FLAPPING && event->location[0] != '\0');
 }
 
 /* The parts of an incident, for views that give each its own line. */
@@ -159,7 +159,7 @@ struct event *event_list_change(struct event_list *list, enum timeline_kind chan
 /* The same with a formatted text, which is not merged with others. */
 struct event *event_list_add(struct event_list *list, enum event_kind kind, enum severity severity,
 			     const char *subject, const char *fmt, ...) PRINTF_LIKE(5, 6);
-void event_set_place(struct event *event, const char *place);
+void event_set_location(struct event *event, const char *location);
 void event_set_guest(struct event *event, const char *guest);
 void event_set_changed(struct event *event, const char *changed);
 

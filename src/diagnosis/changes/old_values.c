@@ -359,22 +359,22 @@ static void old_values_compare_constraints(const struct comparison *c)
 {
 	const struct cib *older = c->older;
 	bool *is_kept = arena_array(c->scratch, older->constraint_count, sizeof(*is_kept));
-	struct map places = { 0 };
+	struct map indexes = { 0 };
 	for (size_t i = 0; i < older->constraint_count; i++)
-		map_add(&places, text_or(older->constraints[i].id, ""), i);
+		map_add(&indexes, text_or(older->constraints[i].id, ""), i);
 	for (size_t i = 0; i < c->newer->constraint_count; i++) {
 		const struct cib_constraint *is = &c->newer->constraints[i];
-		const size_t place = map_get(&places, is->id);
-		if (place != MAP_NONE)
-			is_kept[place] = true;
-		old_values_add_constraint(c, place == MAP_NONE ? NULL : &older->constraints[place],
+		const size_t index = map_get(&indexes, is->id);
+		if (index != MAP_NONE)
+			is_kept[index] = true;
+		old_values_add_constraint(c, index == MAP_NONE ? NULL : &older->constraints[index],
 					  is);
 	}
 	for (size_t i = 0; i < older->constraint_count; i++) {
 		if (!is_kept[i])
 			old_values_add_constraint(c, &older->constraints[i], NULL);
 	}
-	map_done(&places);
+	map_done(&indexes);
 }
 
 static void old_values_compare_nodes(const struct comparison *c)

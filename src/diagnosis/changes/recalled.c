@@ -68,8 +68,8 @@ void recalled_reasons(struct history *history, const struct event_list *past)
 		const struct event *event = &past->items[i];
 		const char *why = event_statement(event).why;
 		if (event->is_failed_stop) {
-			nodes_recall_failed_stop(&history->nodes, event->place, event->subject, why,
-						 event->wall_ms);
+			nodes_recall_failed_stop(&history->nodes, event->location, event->subject,
+						 why, event->wall_ms);
 			history->old_values.is_new = true;
 		}
 		if (event->logged != TIMELINE_FAILURE || why == NULL || why[0] == '\0')
@@ -80,7 +80,7 @@ void recalled_reasons(struct history *history, const struct event_list *past)
 			memmove(oldest, oldest + 1, --history->reasons.count * sizeof(*oldest));
 		}
 		VEC_ADD(&history->reasons, struct history_reason, xstrdup(event->subject),
-			xstrdup(event->place), xstrdup(why), event->wall_ms,
+			xstrdup(event->location), xstrdup(why), event->wall_ms,
 			recalled_until_ms(past, event));
 		history->old_values.is_new = true; /* the rules must run again */
 	}

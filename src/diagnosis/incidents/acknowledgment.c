@@ -10,7 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
-#include "diagnosis/incidents/fault_place.h"
+#include "diagnosis/incidents/fault_location.h"
 #include "diagnosis/incidents/update.h"
 
 #define STAGES_MAX 8
@@ -140,7 +140,7 @@ static struct live_stage acknowledgment_make_stage(const struct incident_draft *
 	return (struct live_stage){
 		.code = it->cause.id,
 		.subject = it->cause.subject,
-		.place = it->place,
+		.location = it->location,
 		.severity = it->cause.severity,
 		.harm = draft->does_harm + draft->down.count + draft->failing.count,
 	};
@@ -160,7 +160,7 @@ static void acknowledgment_note_stage(const struct incident_update *update,
 	for (size_t i = 0; i < it->stage_count && count < STAGES_MAX; i++) {
 		const struct live_stage *stage = &it->stages[i];
 		const bool is_worse = now.severity > stage->severity || now.harm > stage->harm ||
-				      now.place.depth > stage->place.depth;
+				      now.location.depth > stage->location.depth;
 		if (!is_worse && !(is_present && acknowledgment_is_stage(stage, &it->cause)))
 			stages[count++] = *stage;
 	}
@@ -171,19 +171,19 @@ static void acknowledgment_note_stage(const struct incident_update *update,
 static bool acknowledgment_covers(const struct live_stage *stage, bool is_present,
 				  const struct incident_root *root)
 {
-	const struct fault_place *known = &stage->place;
-	const struct fault_place *place = &root->place;
+	const struct fault_location *known = &stage->location;
+	const struct fault_location *location = &root->location;
 	if (root->problem->id == stage->code || root->problem->severity > stage->severity)
 		return false;
 	/* Next to the problem itself, only its lesser symptoms are nothing new. */
-	if (is_present && (place->depth >= known->depth || root->problem->kind == PROBLEM_LOSS))
+	if (is_present && (location->depth >= known->depth || root->problem->kind == PROBLEM_LOSS))
 		return false;
-	if (known->is_standing && !place->is_standing && !place->is_passing)
+	if (known->is_standing && !location->is_standing && !location->is_passing)
 		return false;
-	if (known->at.node != NULL && !same_text(known->at.node, place->at.node))
+	if (known->at.node != NULL && !same_text(known->at.node, location->at.node))
 		return false;
-	return fault_place_overlaps(&known->at, &place->at) ||
-	       (known->depth >= DEPTH_HOST && !place->is_primary);
+	return fault_location_overlaps(&known->at, &location->at) ||
+	       (known->depth >= DEPTH_HOST && !location->is_primary);
 }
 
 static void acknowledgment_spread(const struct incident_update *update,
@@ -198,7 +198,8 @@ static void acknowledgment_spread(const struct incident_update *update,
 	for (const struct incident_root *root = draft->first; root != NULL; root = root->next)
 		is_present = is_present || acknowledgment_is_stage(stage, root->problem);
 	/* An aftermath that has become the cause is a fault of its own. */
-	if (!is_present && stage->place.depth >= DEPTH_HOST && draft->it.place.depth < DEPTH_HOST)
+	if (!is_present && stage->location.depth >= DEPTH_HOST &&
+	    draft->it.location.depth < DEPTH_HOST)
 		return;
 	for (const struct incident_root *root = draft->first; root != NULL; root = root->next) {
 		struct problem *p = &update->items[root->index];

@@ -9,7 +9,7 @@
 #include "base/same.h"
 #include "base/vec.h"
 #include "diagnosis/changes/history.h"
-#include "diagnosis/incidents/fault_place.h"
+#include "diagnosis/incidents/fault_location.h"
 #include "diagnosis/incidents/group_similar.h"
 #include "diagnosis/incidents/live_states.h"
 #include "diagnosis/incidents/update.h"
@@ -106,12 +106,13 @@ static void adopt_acknowledge(const struct incident_update *update, struct live_
 	struct incident_root *roots = arena_array(update->scratch, it->root_count, sizeof(*roots));
 	for (size_t i = it->root_count; i-- > 0;) {
 		const size_t index = it->roots[i];
-		roots[i] = (struct incident_root){ .index = index,
-						   .problem = &update->items[index],
-						   .key = adopt_key(&update->items[index],
-								    update->scratch),
-						   .place = fault_place_of(update->problems, index),
-						   .next = draft.first };
+		roots[i] = (struct incident_root){
+			.index = index,
+			.problem = &update->items[index],
+			.key = adopt_key(&update->items[index], update->scratch),
+			.location = fault_location_of(update->problems, index),
+			.next = draft.first
+		};
 		draft.first = &roots[i];
 	}
 	acknowledgment_follow(update, &draft);

@@ -4,7 +4,7 @@
 #include "diagnosis/incidents/claim.h"
 
 #include "base/same.h"
-#include "diagnosis/incidents/fault_place.h"
+#include "diagnosis/incidents/fault_location.h"
 #include "diagnosis/path/graph.h"
 #include "model/cluster.h"
 
@@ -12,7 +12,7 @@
 #define LINKS_DEEP 8
 #define HOPS_TRIED 2000
 
-bool claim_is_same_place(const struct fault_place *a, const struct fault_place *b)
+bool claim_is_same_location(const struct fault_location *a, const struct fault_location *b)
 {
 	if (a->depth == DEPTH_SETUP || b->depth == DEPTH_SETUP)
 		return false;
@@ -22,8 +22,8 @@ bool claim_is_same_place(const struct fault_place *a, const struct fault_place *
 		return same_text(a->at.node, b->at.node);
 	if (a->at.kind == ENTITY_NODE || a->at.kind == ENTITY_CLUSTER)
 		return a->depth == DEPTH_FRONT && b->depth == DEPTH_FRONT &&
-		       fault_place_overlaps(&a->at, &b->at);
-	return fault_place_overlaps(&a->at, &b->at);
+		       fault_location_overlaps(&a->at, &b->at);
+	return fault_location_overlaps(&a->at, &b->at);
 }
 
 bool claim_is_same_daemon(const struct entity *a, const struct entity *b)
@@ -34,7 +34,7 @@ bool claim_is_same_daemon(const struct entity *a, const struct entity *b)
 	       subject_thing_is(b, a->kind, a->name);
 }
 
-bool claim_is_own_view(const struct fault_place *lost, const struct problem *p)
+bool claim_is_own_view(const struct fault_location *lost, const struct problem *p)
 {
 	return lost->is_lost_node && p->id == PROBLEM_NO_QUORUM &&
 	       same_text(p->said.name, lost->at.node);
@@ -47,8 +47,8 @@ static bool claim_is_hop_of(const struct path *path, const struct hop *hop, cons
 		entity.proxy = hop->name;
 	else if (hop->kind != HOP_RESOURCE)
 		return false;
-	entity = fault_place_whole(path, &entity);
-	return fault_place_overlaps(&entity, at);
+	entity = fault_location_whole(path, &entity);
+	return fault_location_overlaps(&entity, at);
 }
 
 static bool claim_search(const struct path *path, uint32_t hop, const struct entity *at,
@@ -68,7 +68,7 @@ static bool claim_search(const struct path *path, uint32_t hop, const struct ent
 static bool claim_has_touched(const struct live_incident *incident, const struct entity *at)
 {
 	for (size_t i = 0; i < incident->touched.count; i++) {
-		if (fault_place_overlaps(&incident->touched.items[i], at))
+		if (fault_location_overlaps(&incident->touched.items[i], at))
 			return true;
 	}
 	return false;
@@ -98,14 +98,14 @@ static bool claim_has_hit(const struct live_incident *incident, const char *serv
 	return false;
 }
 
-/* Whether an entity needs the incident's place, or has failed because of it before. */
+/* Whether an entity needs the incident's location, or has failed because of it before. */
 static bool claim_reaches(const struct path *path, const struct live_incident *incident,
 			  const struct entity *at)
 {
 	unsigned tried = 0;
 	/* Failed requests cause nothing, so a service that is served again has left their incident. */
 	const bool has_left = at->kind == ENTITY_BACKEND &&
-			      incident->place.depth == DEPTH_CLIENTS &&
+			      incident->location.depth == DEPTH_CLIENTS &&
 			      incident->phase == LIVE_FAILING && !claim_has_hit(incident, at->name);
 	if (!has_left && claim_has_touched(incident, at))
 		return true;
@@ -115,13 +115,13 @@ static bool claim_reaches(const struct path *path, const struct live_incident *i
 		if (same_text(incident->costs[i].service, at->name))
 			return true;
 	}
-	return claim_search(path, path_service(path, at->name), &incident->place.at, 0, &tried);
+	return claim_search(path, path_service(path, at->name), &incident->location.at, 0, &tried);
 }
 
 /* Whether a node is known to be none of those on which the incident's daemon has failed. */
 static bool claim_is_elsewhere(const struct live_incident *incident, const char *node)
 {
-	const struct entity *own = &incident->place.at;
+	const struct entity *own = &incident->location.at;
 	for (size_t i = 0; i < incident->touched.count; i++) {
 		const struct entity *other = &incident->touched.items[i];
 		if (claim_is_same_daemon(own, other) && same_text(other->node, node))
@@ -146,9 +146,9 @@ static bool claim_is_record(const struct live_incident *incident)
 
 /* What follows from a fault within seconds, also on other nodes. */
 static bool claim_spreads_to(const struct path *path, const struct live_incident *incident,
-			     const struct fault_place *other)
+			     const struct fault_location *other)
 {
-	const struct fault_place *own = &incident->place;
+	const struct fault_location *own = &incident->location;
 	const bool is_elsewhere = claim_is_elsewhere(incident, other->at.node);
 	if (own->depth == DEPTH_CLUSTER)
 		return true;
@@ -189,16 +189,16 @@ static bool claim_spreads_to(const struct path *path, const struct live_incident
 }
 
 bool claim_explains(const struct path *path, const struct live_incident *incident,
-		    const struct fault_place *other, bool is_timely)
+		    const struct fault_location *other, bool is_timely)
 {
-	const struct fault_place *own = &incident->place;
+	const struct fault_location *own = &incident->location;
 	if (own->depth == DEPTH_SETUP || other->depth == DEPTH_SETUP)
 		return is_timely && incident->cause.id == PROBLEM_NODE_MAINTENANCE &&
 		       other->depth == DEPTH_MARGIN && other->is_standing;
 	/* Something new never hides in a standing risk. */
 	if (own->is_standing && !other->is_standing && !is_timely)
 		return false;
-	if (claim_is_same_place(own, other) ||
+	if (claim_is_same_location(own, other) ||
 	    (is_timely && claim_is_same_daemon(&own->at, &other->at)))
 		return true;
 	/* A VIP can take its outage along to another node. */

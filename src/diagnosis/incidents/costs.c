@@ -195,9 +195,9 @@ static const char *costs_find_silent_node(const struct incident_draft *draft)
 	if (!costs_is_ahead_of_pacemaker(draft))
 		return NULL;
 	for (const struct incident_root *root = lost; root != NULL; root = root->next) {
-		if (root->place.depth == DEPTH_VIEW &&
-		    same_text(root->place.at.node, lost->place.at.node))
-			return lost->place.at.node;
+		if (root->location.depth == DEPTH_VIEW &&
+		    same_text(root->location.at.node, lost->location.at.node))
+			return lost->location.at.node;
 	}
 	return NULL;
 }
@@ -317,7 +317,8 @@ static bool costs_has_loss(const struct incident_update *update, const struct in
 			   const struct incident_root *root)
 {
 	const struct problems *problems = update->problems;
-	if (root->place.is_passing && draft->it.cost_count > 0 && costs_are_served(update, draft))
+	if (root->location.is_passing && draft->it.cost_count > 0 &&
+	    costs_are_served(update, draft))
 		return false;
 	const size_t end = problem_effects_end(problems, root->index);
 	for (size_t i = root->index; i < end; i++) {

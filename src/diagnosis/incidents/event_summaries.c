@@ -150,9 +150,10 @@ static const char *event_summaries_in_past(const struct summary_context *t,
 	const struct live_incident main = live_incident_in_hindsight(incident);
 	const bool is_reboot = headline_is_clean_stop(incident) && incident->cost_count == 0 &&
 			       main.cause.said.also.count == 0;
-	const int64_t away_ms = is_reboot ? event_summaries_away_ms(t->events, main.place.at.name,
-								    incident->seen_ms - SLACK_MS)
-					  : 0;
+	const int64_t away_ms = is_reboot
+					? event_summaries_away_ms(t->events, main.location.at.name,
+								  incident->seen_ms - SLACK_MS)
+					: 0;
 	if (away_ms == 0)
 		return headline_summary(incident, t->arena);
 	struct live_incident unended = *incident;
@@ -176,8 +177,8 @@ static struct event event_summaries_of_incident(const struct summary_context *t,
 		.reason = text_or(main.cause.text, ""),
 	};
 	struct event summary = event_summaries_make(
-		t, incident->id, text_or(main.place.at.name, ""), parts, incident);
-	event_set_place(&summary, main.place.at.node);
+		t, incident->id, text_or(main.location.at.name, ""), parts, incident);
+	event_set_location(&summary, main.location.at.node);
 	summary.severity = event_summaries_severity(incident);
 	summary.wall_ms = incident->began_ms >= 0 ? incident->began_ms : incident->seen_ms;
 	summary.lasted_ms =
@@ -255,7 +256,7 @@ static bool event_summaries_is_news(const struct live_incident *incident)
 	return !incident->is_from_start &&
 	       (incident->phase > LIVE_STANDING ||
 		(incident->phase == LIVE_STANDING && headline_is_clean_stop(incident))) &&
-	       incident->place.depth > DEPTH_VIEW && incident->peak >= SEVERITY_WARNING;
+	       incident->location.depth > DEPTH_VIEW && incident->peak >= SEVERITY_WARNING;
 }
 
 /* Returns whether the rows have changed. */
@@ -297,7 +298,7 @@ static enum event_fit event_summaries_fit(const struct event *event,
 	if (at_ms < incident->seen_ms - SLACK_MS ||
 	    (incident->phase == LIVE_OVER && at_ms > incident->ended_ms + SLACK_MS))
 		return FIT_NONE;
-	bool is_about = event_summaries_is_about(event, &incident->place.at);
+	bool is_about = event_summaries_is_about(event, &incident->location.at);
 	for (size_t i = 0; i < incident->touched.count && !is_about; i++)
 		is_about = event_summaries_is_about(event, &incident->touched.items[i]);
 	for (size_t i = 0; i < incident->cost_count && !is_about; i++)
@@ -306,11 +307,11 @@ static enum event_fit event_summaries_fit(const struct event *event,
 		return FIT_BY_SUBJECT;
 	const bool is_turn = at_ms <= incident->seen_ms + SLACK_MS ||
 			     incident->phase == LIVE_RECOVERING || incident->phase == LIVE_OVER;
-	const bool is_wide = incident->place.depth >= DEPTH_FRONT;
+	const bool is_wide = incident->location.depth >= DEPTH_FRONT;
 	/* Somebody's change stays visible, and so does another fault. */
 	return is_turn && is_wide && event->kind != EVENT_CHANGE &&
 			       (event->severity < SEVERITY_WARNING ||
-				incident->place.depth >= DEPTH_HOST)
+				incident->location.depth >= DEPTH_HOST)
 		       ? FIT_BY_TIME
 		       : FIT_NONE;
 }

@@ -30,7 +30,7 @@ static struct live_state live_states_of_service(const struct live_incidents *all
 
 static struct live_state live_states_of_cause(const struct live_incident *incident)
 {
-	const struct entity *at = &incident->place.at;
+	const struct entity *at = &incident->location.at;
 	const enum severity severity = MIN(incident->cause.severity, incident->severity);
 	return (struct live_state){
 		.kind = at->kind == ENTITY_APPLICATION ? ENTITY_RESOURCE : at->kind,
@@ -44,7 +44,7 @@ static void live_states_collect(const struct live_incidents *all,
 				const struct live_incident *incident, struct vec *out)
 {
 	/* A risk, a setting or a source that holter cannot read has broken nothing. */
-	if (incident->place.at.name != NULL && incident->place.depth > DEPTH_MARGIN &&
+	if (incident->location.at.name != NULL && incident->location.depth > DEPTH_MARGIN &&
 	    incident->phase != LIVE_STANDING)
 		VEC_PUSH(out, struct live_state, live_states_of_cause(incident));
 	for (size_t i = 0; i < live_incident_count_hit(incident); i++)

@@ -15,7 +15,7 @@ static int64_t opening_date_onset(const struct incident_update *update,
 				  const struct incident_root *root)
 {
 	const int64_t since_ms = root->problem->since_ms;
-	return root->place.is_lost_node && since_ms <= update->now_ms ? since_ms : -1;
+	return root->location.is_lost_node && since_ms <= update->now_ms ? since_ms : -1;
 }
 
 /* A notice can be days old when it turns into a fault. */
@@ -35,7 +35,7 @@ struct incident_draft *opening_for_root(struct incident_update *update,
 		.id = root->key,
 		.phase = LIVE_STANDING,
 		.cause = *root->problem,
-		.place = root->place,
+		.location = root->location,
 		.began_ms = root->problem->since_ms,
 		.is_from_start = !is_witnessed,
 		.seen_ms = update->now_ms,
@@ -81,7 +81,7 @@ struct incident_draft *opening_for_level(struct incident_update *update,
 	const struct incident_root root = {
 		.problem = &symptom,
 		.key = arena_printf(update->scratch, "%s:%s", symptom.code, symptom.subject),
-		.place = { .depth = DEPTH_CLIENTS, .at = symptom.about },
+		.location = { .depth = DEPTH_CLIENTS, .at = symptom.about },
 	};
 	return opening_for_root(update, &root);
 }

@@ -9,7 +9,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "diagnosis/incidents/claim.h"
-#include "diagnosis/incidents/fault_place.h"
+#include "diagnosis/incidents/fault_location.h"
 #include "diagnosis/incidents/update.h"
 #include "model/reason.h"
 #include "model/running_transition.h"
@@ -21,8 +21,8 @@ static int ownership_compare_roots(const void *left, const void *right)
 {
 	const struct incident_root *a = left;
 	const struct incident_root *b = right;
-	const int stronger =
-		(int)fault_place_strength(&b->place) - (int)fault_place_strength(&a->place);
+	const int stronger = (int)fault_location_strength(&b->location) -
+			     (int)fault_location_strength(&a->location);
 	return stronger != 0 ? stronger : (a->index > b->index) - (a->index < b->index);
 }
 
@@ -42,7 +42,7 @@ static struct incident_root *ownership_find_roots(const struct incident_update *
 			.index = i,
 			.problem = p,
 			.key = arena_printf(update->scratch, "%s:%s", p->code, p->subject),
-			.place = fault_place_of(problems, i),
+			.location = fault_location_of(problems, i),
 		};
 	}
 	qsort(roots, *count, sizeof(*roots), ownership_compare_roots);
@@ -75,10 +75,10 @@ static bool ownership_outlasts(const struct incident_update *update,
 	const struct live_incident *it = &draft->it;
 	if (draft->first != NULL || it->cause_gone_ms < 0)
 		return false;
-	if (root->place.depth == DEPTH_VIEW)
-		return it->phase == LIVE_RECOVERING && it->place.depth > DEPTH_VIEW &&
+	if (root->location.depth == DEPTH_VIEW)
+		return it->phase == LIVE_RECOVERING && it->location.depth > DEPTH_VIEW &&
 		       !incident_is_within(update, it->active_ms, incident_aftermath_ms(it));
-	return root->place.is_standing && root->place.depth == DEPTH_MARGIN &&
+	return root->location.is_standing && root->location.depth == DEPTH_MARGIN &&
 	       !incident_is_within(update, it->active_ms, INCIDENT_CONFIRM_MS);
 }
 
@@ -98,11 +98,11 @@ static bool ownership_claims(const struct incident_update *update,
 	    ownership_outlasts(update, draft, root))
 		return false;
 	/* What Pacemaker restarts belongs to the fault that it is recovering from. */
-	if (root->place.is_passing && draft->first != NULL &&
+	if (root->location.is_passing && draft->first != NULL &&
 	    running_transition_of(update->problems, draft->first->index) != NULL)
 		return true;
 	/* One change can cost each node the same margin. */
-	if (it->phase != LIVE_OVER && root->place.depth == DEPTH_MARGIN &&
+	if (it->phase != LIVE_OVER && root->location.depth == DEPTH_MARGIN &&
 	    root->problem->id == it->cause.id && ownership_is_timely(update, draft))
 		return true;
 	/* Probes that start failing in the same poll probably share a cause. */
@@ -110,19 +110,20 @@ static bool ownership_claims(const struct incident_update *update,
 	    draft->is_new && update->is_continuous && !it->is_from_start)
 		return true;
 	if (it->phase != LIVE_OVER)
-		return claim_explains(update->problems->path, it, &root->place,
+		return claim_explains(update->problems->path, it, &root->location,
 				      ownership_is_timely(update, draft));
-	if (!update->is_continuous || it->place.is_standing || root->place.is_standing)
+	if (!update->is_continuous || it->location.is_standing || root->location.is_standing)
 		return false;
-	if (claim_is_same_place(&it->place, &root->place))
+	if (claim_is_same_location(&it->location, &root->location))
 		return incident_is_within(update, it->ended_ms, INCIDENT_REOPEN_MS);
 	/* Only symptoms and restarts come late. A daemon or source that fails now has a new reason. */
 	const bool is_symptom =
-		root->place.depth >= DEPTH_MARGIN && root->place.depth <= DEPTH_SERVERS;
-	if (!is_symptom && !root->place.is_passing)
+		root->location.depth >= DEPTH_MARGIN && root->location.depth <= DEPTH_SERVERS;
+	if (!is_symptom && !root->location.is_passing)
 		return false;
 	return incident_is_within(update, it->ended_ms, INCIDENT_SPREAD_MS) &&
-	       claim_explains(update->problems->path, it, &root->place, root->place.is_passing);
+	       claim_explains(update->problems->path, it, &root->location,
+			      root->location.is_passing);
 }
 
 /* Whether a root stays where it was. An incident that has no better one always keeps it. */
@@ -132,8 +133,8 @@ static bool ownership_keeps(const struct incident_update *update,
 	if (ownership_is_foreign(&draft->it, root->problem) ||
 	    ownership_outlasts(update, draft, root))
 		return false;
-	if (draft->first == NULL || (draft->it.cause_gone_ms >= 0 && !root->place.is_primary) ||
-	    root->place.depth <= DEPTH_MARGIN)
+	if (draft->first == NULL || (draft->it.cause_gone_ms >= 0 && !root->location.is_primary) ||
+	    root->location.depth <= DEPTH_MARGIN)
 		return true;
 	return root->problem->id == draft->first->problem->id ||
 	       ownership_claims(update, draft, root);
@@ -148,7 +149,7 @@ static struct incident_draft *ownership_find_claimant(const struct incident_upda
 		if (!ownership_claims(update, draft, root))
 			continue;
 		if (draft->it.phase != LIVE_OVER &&
-		    claim_is_same_place(&draft->it.place, &root->place))
+		    claim_is_same_location(&draft->it.location, &root->location))
 			return draft;
 		if (best == NULL || (best->it.phase == LIVE_OVER && draft->it.phase != LIVE_OVER))
 			best = draft;
@@ -156,14 +157,15 @@ static struct incident_draft *ownership_find_claimant(const struct incident_upda
 	return best;
 }
 
-/* The same finding at several places at once is one fault, as when a deployment breaks them all. */
+/* The same finding at several locations at once is one fault, as when a deployment breaks them
+ * all. */
 static bool ownership_began_with(const struct incident_update *update,
 				 const struct incident_draft *alike,
 				 const struct incident_root *root)
 {
 	if (alike == NULL || ownership_is_foreign(&alike->it, root->problem))
 		return false;
-	return alike->is_new || root->place.is_standing ||
+	return alike->is_new || root->location.is_standing ||
 	       incident_is_within(update, alike->it.seen_ms, INCIDENT_CONFIRM_MS);
 }
 
@@ -191,7 +193,7 @@ static bool ownership_is_echo(const struct incident_update *update,
 	const struct reason *reason = root->problem->reason;
 	for (size_t i = 0; reason != NULL && i < MIN(update->count, CLAIMANTS_MAX); i++) {
 		const struct live_incident *it = &update->drafts[i].it;
-		if (it->phase != LIVE_OVER && it->place.depth > root->place.depth &&
+		if (it->phase != LIVE_OVER && it->location.depth > root->location.depth &&
 		    it->cause.reason != NULL && it->cause.reason->kind == reason->kind &&
 		    same_text(it->cause.reason->node, reason->node) &&
 		    ownership_is_timely(update, &update->drafts[i]))
@@ -206,7 +208,7 @@ static size_t ownership_line(const struct incident_update *update, const struct 
 }
 
 /* The incident of each line of similar risks, by problem. A risk that a fault has masked at one
- * place returns to it. */
+ * location returns to it. */
 static struct incident_draft **ownership_find_lines(const struct incident_update *update,
 						    const struct incident_root *roots, size_t count,
 						    const struct map *former)
@@ -215,7 +217,7 @@ static struct incident_draft **ownership_find_lines(const struct incident_update
 						    sizeof(struct incident_draft *));
 	for (const struct incident_root *root = roots; root < roots + count; root++) {
 		const size_t was = map_get(former, root->key);
-		if (was != MAP_NONE && root->place.is_standing &&
+		if (was != MAP_NONE && root->location.is_standing &&
 		    update->drafts[was].it.phase == LIVE_STANDING)
 			lines[ownership_line(update, root)] = &update->drafts[was];
 	}
@@ -240,8 +242,8 @@ static void ownership_assign_roots(struct incident_update *update, struct incide
 		const size_t was = map_get(&former, root->key);
 		const size_t line = ownership_line(update, root);
 		struct incident_draft *draft = NULL;
-		if (root->place.is_primary && root->place.depth == DEPTH_SERVERS)
-			root->place.is_primary = !ownership_is_echo(update, root);
+		if (root->location.is_primary && root->location.depth == DEPTH_SERVERS)
+			root->location.is_primary = !ownership_is_echo(update, root);
 		if (was != MAP_NONE && ownership_keeps(update, &update->drafts[was], root))
 			draft = &update->drafts[was];
 		else if (ownership_began_with(update, lines[line], root))
@@ -284,10 +286,11 @@ static bool ownership_began_together(const struct incident_draft *a, const struc
 static bool ownership_was_symptom(const struct incident_draft *whole,
 				  const struct incident_draft *part)
 {
-	const struct fault_place *place = &part->it.place;
-	if (ownership_began_together(whole, part) || claim_is_own_view(place, &whole->it.cause))
+	const struct fault_location *location = &part->it.location;
+	if (ownership_began_together(whole, part) || claim_is_own_view(location, &whole->it.cause))
 		return true;
-	return whole->it.place.depth < DEPTH_NODE && !part->it.is_waiting && !place->is_standing;
+	return whole->it.location.depth < DEPTH_NODE && !part->it.is_waiting &&
+	       !location->is_standing;
 }
 
 static bool ownership_is_part(const struct incident_update *update,
@@ -298,16 +301,17 @@ static bool ownership_is_part(const struct incident_update *update,
 	if (part->first == NULL && ownership_has_become_effect(update, whole, part))
 		return true;
 	/* Requests that had begun to succeed again have nothing left to be masked. */
-	if (part->first == NULL && part->it.place.depth == DEPTH_CLIENTS && part->it.is_served &&
+	if (part->first == NULL && part->it.location.depth == DEPTH_CLIENTS && part->it.is_served &&
 	    !ownership_was_symptom(whole, part))
 		return false;
 	if (ownership_is_foreign(&whole->it, &part->it.cause))
 		return false;
 	if (!ownership_is_timely(update, whole) || part->it.active_ms < 0 ||
-	    fault_place_strength(&whole->it.place) < fault_place_strength(&part->it.place))
+	    fault_location_strength(&whole->it.location) <
+		    fault_location_strength(&part->it.location))
 		return false;
 	return (ownership_began_together(whole, part) || part->first == NULL) &&
-	       claim_explains(update->problems->path, &whole->it, &part->it.place, true);
+	       claim_explains(update->problems->path, &whole->it, &part->it.location, true);
 }
 
 /* A better explanation continues the incident of its first symptom. */
@@ -323,7 +327,7 @@ static void ownership_inherit(struct incident_draft *whole, struct incident_draf
 	whole->it.rose_ms = earlier.rose_ms;
 	whole->it.has_main_cause = true;
 	whole->it.main_cause = earlier.cause;
-	whole->it.main_place = earlier.place;
+	whole->it.main_location = earlier.location;
 	part->is_new = heir.is_new;
 	part->it.id = heir.it.id;
 	part->it.seen_ms = heir.it.seen_ms;

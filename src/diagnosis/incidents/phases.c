@@ -11,7 +11,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/incidents/claim.h"
-#include "diagnosis/incidents/fault_place.h"
+#include "diagnosis/incidents/fault_location.h"
 #include "diagnosis/incidents/levels.h"
 #include "diagnosis/incidents/update.h"
 #include "diagnosis/path/graph.h"
@@ -38,16 +38,16 @@ static bool phases_is_cause(const struct live_incident *it, const struct inciden
 static bool phases_leads(const struct live_incident *it, const struct incident_root *root,
 			 const struct incident_root *other)
 {
-	const unsigned strength = fault_place_strength(&root->place);
+	const unsigned strength = fault_location_strength(&root->location);
 	/* A setting explains nothing but the redundancy that it costs. */
-	if ((root->place.depth == DEPTH_SETUP) != (other->place.depth == DEPTH_SETUP))
-		return root->place.depth == DEPTH_SETUP;
-	const bool are_peers = root->place.depth == other->place.depth &&
-			       root->place.is_passing == other->place.is_passing;
+	if ((root->location.depth == DEPTH_SETUP) != (other->location.depth == DEPTH_SETUP))
+		return root->location.depth == DEPTH_SETUP;
+	const bool are_peers = root->location.depth == other->location.depth &&
+			       root->location.is_passing == other->location.is_passing;
 	if (are_peers && root->problem->severity != other->problem->severity)
 		return root->problem->severity > other->problem->severity;
-	if (strength != fault_place_strength(&other->place))
-		return strength > fault_place_strength(&other->place);
+	if (strength != fault_location_strength(&other->location))
+		return strength > fault_location_strength(&other->location);
 	return phases_is_cause(it, root);
 }
 
@@ -65,7 +65,7 @@ static const struct incident_root *phases_choose_lead(const struct incident_draf
 /* Whether a fail count keeps a resource stopped, so that no wait will start it. */
 static bool phases_is_given_up(const struct problems *problems, const struct incident_root *root)
 {
-	if (root->problem->id != PROBLEM_RESOURCE_STOPPED || root->place.is_passing)
+	if (root->problem->id != PROBLEM_RESOURCE_STOPPED || root->location.is_passing)
 		return false;
 	for (size_t i = root->index, end = problem_effects_end(problems, i); i < end; i++) {
 		if (problems->items[i].id == PROBLEM_FAIL_COUNT_BAN)
@@ -79,7 +79,7 @@ static bool phases_can_see_cause(const struct incident_update *update,
 				 const struct live_incident *it)
 {
 	const enum section_kind source =
-		it->place.depth <= DEPTH_SERVERS ? SECTION_HAPROXY : SECTION_PACEMAKER;
+		it->location.depth <= DEPTH_SERVERS ? SECTION_HAPROXY : SECTION_PACEMAKER;
 	return !live_incident_floor(update->after, it).is_unseen &&
 	       !levels_is_blind(update->problems->path->cluster->snapshot, source);
 }
@@ -87,15 +87,15 @@ static bool phases_can_see_cause(const struct incident_update *update,
 /* Whether a problem has a reason of its own, so that it will not end by waiting. */
 static bool phases_is_fault(const struct problems *problems, const struct incident_root *root)
 {
-	const struct fault_place *place = &root->place;
+	const struct fault_location *location = &root->location;
 	const struct running_transition *transition = running_transition_of(problems, root->index);
-	if (place->is_primary)
+	if (location->is_primary)
 		return true;
 	if (transition != NULL)
 		return transition->awaited.is_overdue;
 	return phases_is_given_up(problems, root) ||
-	       (root->problem->severity == SEVERITY_CRITICAL && place->depth == DEPTH_DAEMON &&
-		place->is_explained && !place->is_passing);
+	       (root->problem->severity == SEVERITY_CRITICAL && location->depth == DEPTH_DAEMON &&
+		location->is_explained && !location->is_passing);
 }
 
 /* Whether the effects of a cause that is gone have had their time to end. */
@@ -106,10 +106,10 @@ static bool phases_is_overdue(const struct incident_update *update,
 	const int64_t limit_ms = incident_aftermath_ms(it);
 	if (it->cause_gone_ms < 0)
 		return false;
-	if (!draft->does_harm || lead->place.is_passing)
+	if (!draft->does_harm || lead->location.is_passing)
 		return !incident_is_within(update, it->active_ms, limit_ms);
 	/* Failed checks or requests are only symptoms, so their end promises nothing. */
-	const bool was_symptom = it->place.depth <= DEPTH_SERVERS;
+	const bool was_symptom = it->location.depth <= DEPTH_SERVERS;
 	return !incident_is_within(update, it->cause_gone_ms,
 				   was_symptom ? update->hold_ms : limit_ms);
 }
@@ -120,13 +120,13 @@ static bool phases_is_aftermath(const struct incident_update *update,
 				const struct incident_root *lead)
 {
 	const struct live_incident *it = &draft->it;
-	const struct fault_place *place = &lead->place;
-	if (draft->is_new || !update->is_continuous || it->place.depth <= DEPTH_MARGIN ||
+	const struct fault_location *location = &lead->location;
+	if (draft->is_new || !update->is_continuous || it->location.depth <= DEPTH_MARGIN ||
 	    it->cause.kind == PROBLEM_UNREAD || !phases_can_see_cause(update, it))
 		return false;
 	if (phases_is_fault(update->problems, lead) || phases_is_overdue(update, draft, lead))
 		return false;
-	return !phases_is_cause(it, lead) && place->depth < it->place.depth;
+	return !phases_is_cause(it, lead) && location->depth < it->location.depth;
 }
 
 static enum severity phases_worst(const struct incident_draft *draft)
@@ -170,8 +170,8 @@ static bool phases_replaces_cause(const struct incident_update *update,
 	const enum severity severity = lead->problem->severity;
 	if (draft->is_new || update->hold_ms == 0 || severity > it->cause.severity)
 		return true;
-	if (lead->place.depth > DEPTH_MARGIN &&
-	    fault_place_strength(&lead->place) > fault_place_strength(&it->place))
+	if (lead->location.depth > DEPTH_MARGIN &&
+	    fault_location_strength(&lead->location) > fault_location_strength(&it->location))
 		return true;
 	/* A milder cause must not show with the severity of the worse one. */
 	if (severity < it->cause.severity && phases_worst(draft) < it->severity) {
@@ -183,9 +183,9 @@ static bool phases_replaces_cause(const struct incident_update *update,
 	const bool is_same = phases_is_cause(it, lead);
 	if (is_same && phases_is_recounting(update, lead->problem, update->hold_ms))
 		return false;
-	if (severity == it->cause.severity && (is_same || lead->place.depth >= DEPTH_NODE))
+	if (severity == it->cause.severity && (is_same || lead->location.depth >= DEPTH_NODE))
 		return true;
-	if (lead->place.is_primary && !is_same)
+	if (lead->location.is_primary && !is_same)
 		return true;
 	return it->cause_gone_ms >= 0 &&
 	       !incident_is_within(update, it->cause_gone_ms, update->hold_ms);
@@ -247,7 +247,7 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 {
 	const struct problems *problems = update->problems;
 	const struct problem known = it->cause;
-	const struct fault_place was = it->place;
+	const struct fault_location was = it->location;
 	const bool has_changed =
 		!phases_is_cause(it, lead) || lead->problem->severity != known.severity;
 	if (has_changed && update->before != NULL)
@@ -256,15 +256,16 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 	const struct statement *said = problem_statement(problems, line);
 	const int64_t since_ms = phases_date_cause(update, it, lead, said);
 	it->cause = *lead->problem;
-	it->place = lead->place;
+	it->location = lead->location;
 	it->cause_gone_ms = -1;
 	it->cause.said = *said;
 	it->cause.since_ms = since_ms;
 	it->cause.text = text_or(problem_group_words(problems, line), it->cause.text);
-	if (!claim_is_same_place(&was, &it->place) && !claim_is_same_daemon(&was.at, &it->place.at))
+	if (!claim_is_same_location(&was, &it->location) &&
+	    !claim_is_same_daemon(&was.at, &it->location.at))
 		return;
-	it->place.is_lost_node |=
-		was.is_lost_node && it->cause.id == PROBLEM_NODE_OFFLINE && !it->place.is_standing;
+	it->location.is_lost_node |= was.is_lost_node && it->cause.id == PROBLEM_NODE_OFFLINE &&
+				     !it->location.is_standing;
 	if (phases_is_elsewhere(&it->cause, &known))
 		return;
 	if (!observations_has_quote(&it->cause) && it->cause.difference_count == 0) {
@@ -273,8 +274,8 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 		it->cause.difference_count = known.difference_count;
 	}
 	/* A host that stops answering takes its reason along, but the reason still holds. */
-	if (was.is_explained && !it->place.is_explained) {
-		it->place.is_explained = true;
+	if (was.is_explained && !it->location.is_explained) {
+		it->location.is_explained = true;
 		if (phases_awaits_reason(&it->cause, &known)) {
 			it->cause.said.reason = known.said.reason;
 			it->cause.said.then = known.said.then;
@@ -292,26 +293,27 @@ static bool phases_is_main_cause(const struct incident_update *update,
 				 const struct live_incident *it)
 {
 	const struct problem *former = &it->main_cause;
-	const struct fault_place *was = &it->main_place;
+	const struct fault_location *was = &it->main_location;
 	/* Once a lost node is fenced, it can look like one that was stopped. */
-	if (was->is_lost_node && it->place.is_standing)
+	if (was->is_lost_node && it->location.is_standing)
 		return false;
 	/* Resources move before their node leaves, and its own problem is milder than theirs. */
 	if (was->is_passing && was->depth < DEPTH_NODE && it->cause.id == PROBLEM_NODE_OFFLINE)
 		return true;
-	if (it->place.is_passing != was->is_passing && was->depth > DEPTH_MARGIN)
+	if (it->location.is_passing != was->is_passing && was->depth > DEPTH_MARGIN)
 		return was->is_passing && it->cause.severity >= former->severity;
 	if (claim_is_own_view(was, &it->cause))
 		return false;
 	/* A node's later codes say what became of it. */
-	if (it->cause.severity > former->severity || it->place.depth >= MAX(was->depth, DEPTH_NODE))
+	if (it->cause.severity > former->severity ||
+	    it->location.depth >= MAX(was->depth, DEPTH_NODE))
 		return true;
 	if (was->depth <= DEPTH_MARGIN ||
 	    (was->is_standing && former->severity < SEVERITY_CRITICAL))
 		return true;
 	/* One server of a failing service may only be the last to be repaired. */
-	const bool has_narrowed = it->place.depth <= DEPTH_SERVERS && was->at.node == NULL &&
-				  it->place.at.node != NULL;
+	const bool has_narrowed = it->location.depth <= DEPTH_SERVERS && was->at.node == NULL &&
+				  it->location.at.node != NULL;
 	if (it->cause.severity < former->severity || has_narrowed)
 		return false;
 	if (it->cause.id == former->id && same_text(it->cause.subject, former->subject))
@@ -320,7 +322,7 @@ static bool phases_is_main_cause(const struct incident_update *update,
 		return false;
 	if (it->cause.id == former->id)
 		return phases_extent(&it->cause.said) >= phases_extent(&former->said);
-	return fault_place_strength(&it->place) > fault_place_strength(was);
+	return fault_location_strength(&it->location) > fault_location_strength(was);
 }
 
 /* Whether more effects are to be expected. Nearly everything is behind a node or a VIP, so their
@@ -330,7 +332,7 @@ static bool phases_is_spreading(const struct incident_update *update,
 {
 	const struct live_incident *it = &draft->it;
 	const struct running_transition *transition = update->problems->transition;
-	const bool is_wide = it->place.depth >= DEPTH_HOST || it->place.depth == DEPTH_FRONT;
+	const bool is_wide = it->location.depth >= DEPTH_HOST || it->location.depth == DEPTH_FRONT;
 	if (transition != NULL && !transition->awaited.is_overdue &&
 	    incident_is_within(update, it->active_ms, INCIDENT_SPREAD_MS))
 		return true;
@@ -346,7 +348,7 @@ static bool phases_are_clients_served(const struct incident_update *update,
 {
 	const struct live_incident *it = &draft->it;
 	return !draft->does_harm && costs_are_served(update, draft) &&
-	       !incident_is_failing(update, draft, it->place.at.name) &&
+	       !incident_is_failing(update, draft, it->location.at.name) &&
 	       !incident_is_failing(update, draft, text_or(it->cause.said.name, ""));
 }
 
@@ -355,7 +357,7 @@ static void phases_explain(const struct incident_update *update, struct incident
 	struct live_incident *it = &draft->it;
 	if (!it->has_main_cause) {
 		it->main_cause = it->cause;
-		it->main_place = it->place;
+		it->main_location = it->location;
 	}
 	const struct incident_root *lead = phases_choose_lead(draft);
 	it->lead = lead == NULL ? PROBLEM_NO_CAUSE : lead->index;
@@ -368,10 +370,10 @@ static void phases_explain(const struct incident_update *update, struct incident
 	else if (it->cause_gone_ms < 0)
 		it->active_ms = it->cause_gone_ms = update->now_ms;
 	/* A second outage is a fault of its own, unless it is the restart that repairs the first. */
-	const bool is_restart = it->main_place.at.kind == ENTITY_UNIT &&
-				claim_is_same_place(&it->main_place, &it->place);
+	const bool is_restart = it->main_location.at.kind == ENTITY_UNIT &&
+				claim_is_same_location(&it->main_location, &it->location);
 	const bool has_risen = it->cause.severity > (is_restart ? it->peak : it->severity) &&
-			       !it->place.is_passing && it->cause_gone_ms < 0;
+			       !it->location.is_passing && it->cause_gone_ms < 0;
 	if (has_risen)
 		it->rose_ms = update->now_ms;
 	it->has_main_cause = !draft->is_new && !has_risen && !phases_is_main_cause(update, it);
@@ -390,9 +392,9 @@ static enum live_phase phases_observe(const struct incident_update *update,
 		return LIVE_FAILING;
 	if (draft->first == NULL && it->phase == LIVE_STANDING)
 		return LIVE_STANDING;
-	if ((it->is_waiting || it->place.is_passing) && phases_are_clients_served(update, draft))
+	if ((it->is_waiting || it->location.is_passing) && phases_are_clients_served(update, draft))
 		return LIVE_RECOVERING;
-	return it->place.is_standing ? LIVE_STANDING : LIVE_CONTAINED;
+	return it->location.is_standing ? LIVE_STANDING : LIVE_CONTAINED;
 }
 
 /* Whether Pacemaker is working on an entity, or a rule is waiting to see whether a finding about it
@@ -408,8 +410,8 @@ static bool phases_is_unsettled(const struct problems *problems, const struct en
 		if (problems->held[i].about.name == NULL)
 			continue;
 		const struct entity held =
-			fault_place_whole(problems->path, &problems->held[i].about);
-		if (fault_place_overlaps(&held, at))
+			fault_location_whole(problems->path, &problems->held[i].about);
+		if (fault_location_overlaps(&held, at))
 			return true;
 	}
 	return false;
@@ -427,7 +429,7 @@ static int64_t phases_hold_ms(const struct incident_update *update,
 	/* A setting without effects has no aftermath. */
 	if (!update->is_continuous || (it->phase == LIVE_STANDING && it->touched.count <= 1))
 		return 0;
-	if (it->place.at.kind == ENTITY_LINK && it->place.depth < DEPTH_HOST)
+	if (it->location.at.kind == ENTITY_LINK && it->location.depth < DEPTH_HOST)
 		return MAX(update->hold_ms, LINK_HOLD_MS);
 	return update->hold_ms;
 }
@@ -436,10 +438,12 @@ static int64_t phases_hold_ms(const struct incident_update *update,
 static bool phases_is_over(const struct incident_update *update, const struct live_incident *it,
 			   int64_t hold_ms)
 {
-	const bool has_failed = !it->place.is_standing || it->cause.id == PROBLEM_FAILED_ACTION_OLD;
+	const bool has_failed =
+		!it->location.is_standing || it->cause.id == PROBLEM_FAILED_ACTION_OLD;
 	if (it->empty_ms < 0 || incident_is_within(update, it->empty_ms, hold_ms))
 		return false;
-	return hold_ms == 0 || !has_failed || !phases_is_unsettled(update->problems, &it->place.at);
+	return hold_ms == 0 || !has_failed ||
+	       !phases_is_unsettled(update->problems, &it->location.at);
 }
 
 static void phases_note_time(const struct incident_update *update, int64_t *since_ms, bool holds)
@@ -514,12 +518,12 @@ static void phases_reopen(const struct incident_update *update, struct live_inci
 {
 	it->phase = LIVE_RECOVERING;
 	it->ended_ms = -1;
-	if (root->place.is_passing || !claim_is_same_place(&it->place, &root->place))
+	if (root->location.is_passing || !claim_is_same_location(&it->location, &root->location))
 		return;
 	it->relapses++;
 	it->has_main_cause = false;
 	it->rose_ms = it->active_ms = update->now_ms;
-	it->place = root->place; /* the last reason may not be this one's */
+	it->location = root->location; /* the last reason may not be this one's */
 	phases_set_cause(update, it, root);
 }
 

@@ -9,7 +9,7 @@
 #include "base/clock.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/incidents/claim.h"
-#include "diagnosis/incidents/fault_place.h"
+#include "diagnosis/incidents/fault_location.h"
 #include "diagnosis/incidents/group_similar.h"
 #include "diagnosis/incidents/levels.h"
 #include "diagnosis/incidents/live_states.h"
@@ -46,7 +46,7 @@ static bool tracker_number(const struct incident_update *update)
 static void tracker_touch(struct entities *touched, struct entity at, struct arena *arena)
 {
 	for (size_t i = 0; i < touched->count; i++) {
-		if (fault_place_overlaps(&touched->items[i], &at))
+		if (fault_location_overlaps(&touched->items[i], &at))
 			return;
 	}
 	subject_add_thing(touched, at, arena);
@@ -62,15 +62,16 @@ static void tracker_note_effects(const struct incident_update *update, struct in
 	const size_t end = problem_effects_end(problems, it->lead);
 	it->touched.cap = it->touched.count; /* adding one must copy the last state's array */
 	for (const struct incident_root *root = draft->first; root != NULL; root = root->next) {
-		const bool is_duplicate = claim_is_same_daemon(&it->place.at, &root->place.at);
-		if ((root->place.at.kind == ENTITY_UNIT || is_duplicate) &&
+		const bool is_duplicate =
+			claim_is_same_daemon(&it->location.at, &root->location.at);
+		if ((root->location.at.kind == ENTITY_UNIT || is_duplicate) &&
 		    it->touched.count < TOUCHED_MAX)
-			tracker_touch(&it->touched, root->place.at, update->scratch);
+			tracker_touch(&it->touched, root->location.at, update->scratch);
 	}
 	for (size_t i = it->lead;
 	     i < end && i < it->lead + TOUCHED_MAX && it->touched.count < TOUCHED_MAX; i++)
 		tracker_touch(&it->touched,
-			      fault_place_subject(problems->path, &problems->items[i]),
+			      fault_location_subject(problems->path, &problems->items[i]),
 			      update->scratch);
 }
 
@@ -128,7 +129,7 @@ static int tracker_rank(const struct live_incident *it)
 		return 1;
 	else if (it->phase == LIVE_STANDING)
 		group = 0;
-	else if (it->place.depth == DEPTH_VIEW && it->severity < SEVERITY_CRITICAL)
+	else if (it->location.depth == DEPTH_VIEW && it->severity < SEVERITY_CRITICAL)
 		group = 1;
 	return group * SEVERITY_COUNT + (int)it->severity;
 }

@@ -25,7 +25,7 @@ struct incident_root {
 	size_t index; /* into the problems */
 	const struct problem *problem;
 	const char *key; /* as in live_incident.members */
-	struct fault_place place;
+	struct fault_location location;
 	struct incident_root *next; /* of the same incident */
 };
 
@@ -72,7 +72,7 @@ static inline bool incident_is_within(const struct incident_update *update, int6
 /* How long the effects of a cause that is gone may take to end. */
 static inline int64_t incident_aftermath_ms(const struct live_incident *it)
 {
-	return it->place.depth >= DEPTH_HOST ? INCIDENT_BOOT_MS : INCIDENT_SPREAD_MS;
+	return it->location.depth >= DEPTH_HOST ? INCIDENT_BOOT_MS : INCIDENT_SPREAD_MS;
 }
 
 /* Whether a service is seen to fail, or its level is held after an incident has lost all of its

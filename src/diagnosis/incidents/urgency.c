@@ -13,13 +13,13 @@ static enum urgency_harm urgency_find_harm(const struct live_incident *incident,
 	if (outage.count > 0)
 		return URGENCY_OUTAGE;
 	/* A resource can be down without a service that shows it. A node's problem lists those. */
-	const bool is_node_alone = incident->place.depth == DEPTH_NODE &&
+	const bool is_node_alone = incident->location.depth == DEPTH_NODE &&
 				   incident->cause.kind != PROBLEM_LOSS &&
 				   incident->cause.said.missed.count == 0;
 	if (incident->phase == LIVE_FAILING && incident->severity == SEVERITY_CRITICAL &&
 	    live_incident_count_hit(incident) == 0 && !is_node_alone)
 		return URGENCY_OUTAGE;
-	return incident->place.depth == DEPTH_VIEW ? URGENCY_LOST_VISIBILITY : URGENCY_FAULT;
+	return incident->location.depth == DEPTH_VIEW ? URGENCY_LOST_VISIBILITY : URGENCY_FAULT;
 }
 
 /* The worst root cause that is worth a message, or NULL. */

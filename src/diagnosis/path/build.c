@@ -17,7 +17,7 @@
 #include "model/inventory/vips.h"
 #include "model/names.h"
 #include "model/network/network.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/profile_names.h"
 #include "model/visibility.h"
 

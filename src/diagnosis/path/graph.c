@@ -390,7 +390,7 @@ struct statement path_statement(const struct path *path, uint32_t index)
 		said.kind = NULL;
 	if (hop->kind == HOP_HAPROXY || hop->kind == HOP_FRONTEND || hop->kind == HOP_UNIT ||
 	    hop->fault == FAULT_MISSING)
-		said.place = path_node_name(path, index);
+		said.location = path_node_name(path, index);
 	return said;
 }
 

@@ -198,7 +198,7 @@ struct impact path_impact_of_needs(const struct path *path, struct arena *arena)
 	if (path_hop(path, root)->kind == HOP_RESOURCE ||
 	    path_has_fault(path, root, FAULT_NO_WRITES))
 		impact.cause = path_statement(path, root);
-	impact.cause.place = NULL;
+	impact.cause.location = NULL;
 	return impact;
 }
 

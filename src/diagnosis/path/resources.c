@@ -15,7 +15,7 @@
 #include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/placement/dlm.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/profile.h"
 
 static enum hop_fault resources_node_fault(const struct pcmk_node *node)

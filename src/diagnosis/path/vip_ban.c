@@ -8,7 +8,7 @@
 #include "model/cluster.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/snapshot.h"
 #include "model/tri.h"
 

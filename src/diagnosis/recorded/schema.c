@@ -140,7 +140,7 @@ static const struct schema_vocabulary vocabularies[] = {
 		DETAIL("says", NAME(s.state)), DETAIL("say", NAME(s.states)), \
 		DETAIL("past", NAME(s.past)), DETAIL("some", RANGE(s.some, 0, UINT32_MAX, 0)), \
 		DETAIL("all", RANGE(s.all, 0, UINT32_MAX, 0)), DETAIL("from", NAME(s.from)), \
-		DETAIL("place", NAME(s.place)), DETAIL("to-place", BOOL(s.to_place)), \
+		DETAIL("place", NAME(s.location)), DETAIL("to-place", BOOL(s.to_location)), \
 		DETAIL("quote", NAME(s.reason)), DETAIL("why", NAME(s.why)), \
 		DETAIL("whys", NAME(s.whys)), NAMES("missed", s.missed), \
 		DETAIL("is-down", BOOL(s.is_down)), DETAIL("then", NAME(s.then)), \
@@ -287,15 +287,15 @@ static const struct schema_line incident_lines[] = {
 	DETAIL("is-from-start", BOOL(it.is_from_start)),
 	FACT("is-waiting", BOOL(it.is_waiting)),
 	FACT("is-cause-over", BOOL(it.is_cause_over)),
-	FACT("depth", WORD(it.place.depth, depths)),
-	{ SCHEMA_LINE("at", WORD(it.place.at.kind, entities), NAME(it.place.at.name),
-		      TEXT(it.place.at.node)),
+	FACT("depth", WORD(it.location.depth, depths)),
+	{ SCHEMA_LINE("at", WORD(it.location.at.kind, entities), NAME(it.location.at.name),
+		      TEXT(it.location.at.node)),
 	  .is_mandatory = true },
-	FACT("is-standing", BOOL(it.place.is_standing)),
-	FACT("is-explained", BOOL(it.place.is_explained)),
-	DETAIL("is-primary", BOOL(it.place.is_primary)),
-	FACT("is-passing", BOOL(it.place.is_passing)),
-	FACT("is-lost-node", BOOL(it.place.is_lost_node)),
+	FACT("is-standing", BOOL(it.location.is_standing)),
+	FACT("is-explained", BOOL(it.location.is_explained)),
+	DETAIL("is-primary", BOOL(it.location.is_primary)),
+	FACT("is-passing", BOOL(it.location.is_passing)),
+	FACT("is-lost-node", BOOL(it.location.is_lost_node)),
 	{ SCHEMA_NAMES("member", it.members), .is_essential = true },
 	{ SCHEMA_NAMES("down", it.down), .is_essential = true },
 	{ SCHEMA_NAMES("failing", it.failing), .is_essential = true },
@@ -304,10 +304,10 @@ static const struct schema_line incident_lines[] = {
 		      RANGE(failed_requests, 0, COST_MAX, 0)) },
 	{ SCHEMA_LIST("touched", it.touched.items, it.touched.count, ENTITY_FIELDS) },
 	{ SCHEMA_LIST("stage", it.stages, it.stage_count, WORD(code, codes), NAME(subject),
-		      WORD(severity, severities), COUNT(harm), WORD(place.depth, depths),
-		      BOOL(place.is_standing), WORD(place.at.kind, entities), NAME(place.at.name),
-		      TEXT(place.at.node)) },
-	{ SCHEMA_LIST("main-at", main_places, main_place_count, WORD(depth, depths),
+		      WORD(severity, severities), COUNT(harm), WORD(location.depth, depths),
+		      BOOL(location.is_standing), WORD(location.at.kind, entities),
+		      NAME(location.at.name), TEXT(location.at.node)) },
+	{ SCHEMA_LIST("main-at", main_locations, main_location_count, WORD(depth, depths),
 		      WORD(at.kind, entities), NAME(at.name), TEXT(at.node), BOOL(is_standing),
 		      BOOL(is_explained), BOOL(is_primary), BOOL(is_passing), BOOL(is_lost_node)),
 	  .is_essential = true },

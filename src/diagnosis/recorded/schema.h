@@ -24,8 +24,8 @@ struct stored_incident {
 	struct reason reason; /* the texts that a stored problem lacks */
 	struct diagnosed_problem *causes; /* its cause, and its main cause if it has one */
 	size_t cause_count;
-	struct fault_place *main_places; /* the main cause's, or none */
-	size_t main_place_count;
+	struct fault_location *main_locations; /* the main cause's, or none */
+	size_t main_location_count;
 };
 
 struct stored_list {

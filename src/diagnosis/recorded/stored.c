@@ -42,8 +42,9 @@ static struct stored_incident stored_pack(const struct live_incident *it, struct
 	item.reason = item.causes->reason;
 	if (it->has_main_cause) {
 		stored_pack_cause(&item, &it->main_cause);
-		item.main_places = arena_copy(arena, &it->main_place, 1, sizeof(it->main_place));
-		item.main_place_count = 1;
+		item.main_locations =
+			arena_copy(arena, &it->main_location, 1, sizeof(it->main_location));
+		item.main_location_count = 1;
 	}
 	return item;
 }
@@ -115,20 +116,20 @@ void stored_write(const struct live_incidents *all, enum stored_detail detail, s
 	arena_free(arena);
 }
 
-static bool stored_is_located(const struct problem *cause, const struct fault_place *place)
+static bool stored_is_located(const struct problem *cause, const struct fault_location *location)
 {
-	return cause->subject != NULL && cause->about.name != NULL && place->at.name != NULL &&
-	       (!place->is_lost_node || place->at.node != NULL);
+	return cause->subject != NULL && cause->about.name != NULL && location->at.name != NULL &&
+	       (!location->is_lost_node || location->at.node != NULL);
 }
 
 static bool stored_is_complete(const struct stored_incident *item)
 {
 	const struct live_incident *it = &item->it;
-	if (item->cause_count != 1 + item->main_place_count || it->seen_ms < 0 ||
-	    !stored_is_located(&item->causes->problem, &it->place))
+	if (item->cause_count != 1 + item->main_location_count || it->seen_ms < 0 ||
+	    !stored_is_located(&item->causes->problem, &it->location))
 		return false;
-	if (item->main_place_count > 0 &&
-	    !stored_is_located(&item->causes[1].problem, item->main_places))
+	if (item->main_location_count > 0 &&
+	    !stored_is_located(&item->causes[1].problem, item->main_locations))
 		return false;
 	if (it->phase == LIVE_OVER)
 		return it->ended_ms >= 0 && it->severity == SEVERITY_OK;
@@ -160,11 +161,11 @@ static bool stored_unpack_all(const struct stored_list *list, struct live_incide
 		item->reason.kind = item->causes->reason.kind;
 		item->reason.subject = item->causes->reason.subject;
 		it->cause = stored_unpack_cause(item->causes->problem, &item->reason, all->arena);
-		it->has_main_cause = item->main_place_count > 0;
+		it->has_main_cause = item->main_location_count > 0;
 		if (it->has_main_cause) {
 			it->main_cause = stored_unpack_cause(item->causes[1].problem,
 							     &item->causes[1].reason, all->arena);
-			it->main_place = *item->main_places;
+			it->main_location = *item->main_locations;
 		}
 		live_incident_detach(it, all->arena);
 		all->open_count += is_open;

@@ -13,7 +13,7 @@
 #include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/visibility.h"
 /* Reloads one HAProxy, or with NULL each one that responds. */
 static void balancers_put_reloads(struct remedy_finder *f, const char *instance)

@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "diagnosis/remedy/finder.h"
 #include "model/names.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/units/services.h"
 
 struct member {

@@ -7,7 +7,7 @@
 #include <sys/param.h>
 
 #include "diagnosis/remedy/finder.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 /* More clones are not listed: the steps are found again once these are interleaved. */
 #define CLONES_LISTED 4

@@ -16,7 +16,7 @@
 #include "model/mounts/mounts.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/reason.h"
 #include "model/tri.h"
 

@@ -13,7 +13,7 @@
 #include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/tri.h"
 #include "model/units/services.h"
 

@@ -12,7 +12,7 @@
 #include "diagnosis/review/check.h"
 #include "diagnosis/review/list.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/profile_names.h"
 
 /* Whether a clone has only one instance. */

@@ -92,7 +92,7 @@ static void haproxy_conf_judge_units(struct haproxy_walk *walk, const struct hap
 			continue;
 		const struct haproxy_risk risk = {
 			.subject = review_text(review, "%s/%s", proxy->name, name),
-			.key = haproxy_walk_place(walk, line),
+			.key = haproxy_walk_location(walk, line),
 			.text = review_text(review, "timeout %s is only %sms in %s", name, value,
 					    haproxy_walk_title(review, proxy)),
 			.line = line,

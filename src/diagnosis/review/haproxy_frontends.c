@@ -107,7 +107,7 @@ static void haproxy_frontends_judge_binds(struct haproxy_walk *walk,
 					    haproxy_walk_title(review, proxy), address),
 			.line = line,
 			.evidence = review_text(review, "%s is at %s", other,
-						haproxy_walk_place(walk, owner->section.head)),
+						haproxy_walk_location(walk, owner->section.head)),
 			.remedy = "merge them into one frontend with use_backend rules, or change "
 				  "one address",
 		};

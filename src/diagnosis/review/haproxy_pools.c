@@ -295,7 +295,7 @@ static void haproxy_pools_judge_mode(struct haproxy_walk *walk, const struct hap
 					    is_tls ? "TLS" : "another protocol"),
 			.line = server->line,
 			.evidence = review_text(review, "%s; mode http is on %s", evidence,
-						haproxy_walk_place(walk, mode)),
+						haproxy_walk_location(walk, mode)),
 			.remedy = is_tls ? "add ssl and ca-file to the server lines, or use mode "
 					   "tcp to pass TLS through"
 					 : "set mode tcp there and in its frontend, then reload "
@@ -346,7 +346,7 @@ static void haproxy_pools_judge_http_check(struct haproxy_walk *walk,
 					    haproxy_walk_title(review, proxy), port),
 			.line = server->line,
 			.evidence = review_text(review, "%s; option httpchk is on %s", evidence,
-						haproxy_walk_place(walk, check)),
+						haproxy_walk_location(walk, check)),
 			.remedy = port == HTTPS_PORT ? "add check-ssl to the server lines, with "
 						       "ca-file or verify none"
 						     : "give the server lines the port of an HTTP "

@@ -188,7 +188,7 @@ static void haproxy_startup_report_name(struct haproxy_walk *walk, const char *s
 				    second->words[0], subject),
 		.line = second,
 		.evidence = review_text(walk->review, "%s %s is on %s", first->words[0],
-					first->words[1], haproxy_walk_place(walk, first)),
+					first->words[1], haproxy_walk_location(walk, first)),
 		.remedy = "rename one of the two before you upgrade",
 	};
 	haproxy_walk_report(walk, &risk);

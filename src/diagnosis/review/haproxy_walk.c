@@ -49,7 +49,7 @@ const char *haproxy_walk_title(struct review *review, const struct haproxy_proxy
 	return *proxy->name == '\0' ? kind : review_text(review, "%s %s", kind, proxy->name);
 }
 
-const char *haproxy_walk_place(const struct haproxy_walk *walk, const struct haproxy_line *line)
+const char *haproxy_walk_location(const struct haproxy_walk *walk, const struct haproxy_line *line)
 {
 	return review_text(walk->review, "%s line %zu", text_or(line->file, "haproxy.cfg"),
 			   line->number);
@@ -60,7 +60,7 @@ void haproxy_walk_report(struct haproxy_walk *walk, const struct haproxy_risk *r
 	if (!map_add(&walk->reported, text_or(risk->key, risk->subject), 0))
 		return;
 	const char *host = walk->machine->name;
-	const char *place = haproxy_walk_place(walk, risk->line);
+	const char *place = haproxy_walk_location(walk, risk->line);
 	if (host != NULL && !same_text(host, walk->model->lines[0].file))
 		place = review_text(walk->review, "%s on %s", place, host);
 	struct finding *finding = review_add(walk->review, risk->subject, "%s", risk->text);

@@ -27,7 +27,7 @@ void haproxy_walk_sections(struct review *review, haproxy_walk_fn *judge);
 const char *haproxy_walk_title(struct review *review, const struct haproxy_proxy *proxy);
 
 /* "conf.d/www.cfg line 12" */
-const char *haproxy_walk_place(const struct haproxy_walk *walk, const struct haproxy_line *line);
+const char *haproxy_walk_location(const struct haproxy_walk *walk, const struct haproxy_line *line);
 
 struct haproxy_risk {
 	const char *subject;

@@ -177,19 +177,19 @@ void check_threshold_never_reached(struct review *review)
 {
 	uint32_t count = (uint32_t)review->cib->resource_count;
 	uint32_t *same = arena_array(review->arena, count, sizeof(*same));
-	struct map places = { 0 };
+	struct map indexes = { 0 };
 	for (uint32_t i = 0; i < count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
 		if (!options_forgets_too_soon(r))
 			continue;
 		const char *from = cib_pair_find(&r->meta, "failure-timeout")->from;
-		same[from == NULL ? i : map_add_or_get(&places, from, i)]++;
+		same[from == NULL ? i : map_add_or_get(&indexes, from, i)]++;
 	}
 	for (uint32_t i = 0; i < count; i++) {
 		if (same[i] > 0)
 			options_report_forgetful(review, review_resource(review, i), same[i] - 1);
 	}
-	map_done(&places);
+	map_done(&indexes);
 }
 
 static bool options_has_utilization(const struct cib *cib)

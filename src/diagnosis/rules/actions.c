@@ -19,7 +19,7 @@
 #include "model/bundle.h"
 #include "model/cib.h"
 #include "model/fencing.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 /* The reason of a failure that is over: "monitor: not running" would contradict that. */
 static const char *actions_past_reason(struct rule_context *ctx, const struct pcmk_failure *f)
@@ -117,7 +117,7 @@ static void actions_add_failed_action(struct rule_context *ctx, size_t i)
 	p->said = (struct statement){
 		.name = text_or(name, "an operation"),
 		.verb = VERB_FAILED,
-		.place = text_or(f->node, "?"),
+		.location = text_or(f->node, "?"),
 		.reason =
 			well ? actions_past_reason(ctx, f) : resource_facts_failure_reason(ctx, f),
 		.then = name == NULL ? "this version of Pacemaker does not report the resource"
@@ -179,7 +179,7 @@ static void actions_add_fatal(struct rule_context *ctx, const struct pcmk_node *
 	p->said = (struct statement){
 		.name = resource,
 		.state = fencing_failure_words(f),
-		.place = node->name,
+		.location = node->name,
 		.reason = resource_facts_failure_reason(ctx, f),
 		.why = "the node was fenced for that and has rejoined",
 	};
@@ -223,7 +223,7 @@ static void actions_add_fail_count(struct rule_context *ctx, const struct cluste
 	p->said = (struct statement){ .name = h->resource,
 				      .verb = VERB_CANNOT,
 				      .state = "run",
-				      .place = h->node,
+				      .location = h->node,
 				      .why = actions_times_words(ctx, h),
 				      .then = resource_facts_expiry_words(ctx, r->cib, failure,
 									  h->last_failure.ms) };

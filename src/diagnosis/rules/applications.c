@@ -13,7 +13,7 @@
 #include "diagnosis/rules/no_node.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "model/placement/dlm.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 /* The states of the nodes that led to the class: "sued1 secondary SFAIL". */
 static const char *applications_evidence(struct rule_context *ctx, const struct application *a)

@@ -195,7 +195,7 @@ void rule_vip_on_replica(struct rule_context *ctx)
 			.name = id,
 			.verb = VERB_IS,
 			.state = "on a replica",
-			.place = p->node,
+			.location = p->node,
 			.is_effect = true,
 			.why = rules_words(ctx, "writes to ", path_hop(ctx->path, vip)->name,
 					   " fail"),
@@ -253,7 +253,7 @@ static void broken_hops_report_unreached(struct rule_context *ctx, uint32_t vip,
 		.name = text_or(own->address, own->id),
 		.verb = VERB_IS,
 		.state = "unreachable",
-		.place = p->node,
+		.location = p->node,
 		.reason = failed->reason,
 		.why = "connections get no response, and are probably filtered"
 	};
@@ -265,7 +265,7 @@ static void broken_hops_report_unreached(struct rule_context *ctx, uint32_t vip,
 	    !facts_is_same_address(probed, own->address)) {
 		probed = p->said.name = arena_strdup(ctx->arena, probed);
 		hops_attach(ctx, p, hops_get(ctx, HOP_VIP, probed));
-		p->said.place = p->node = NULL;
+		p->said.location = p->node = NULL;
 		p->said.why = rules_words(ctx, own->id, " has the address ", own->address);
 		broken_hops_manual_step(ctx, p, MANUAL_OTHER,
 					rules_words(ctx, "check the ip parameter of ", own->id));
@@ -331,7 +331,7 @@ static void broken_hops_explain_blocked(struct rule_context *ctx, struct problem
 		.name = p->subject,
 		.verb = VERB_IS,
 		.state = "unreachable",
-		.place = p->node,
+		.location = p->node,
 		.why = rules_words(ctx, "requests for ", probe->service,
 				   probe->is_refused ? " are refused" : " time out",
 				   " before they reach HAProxy"),

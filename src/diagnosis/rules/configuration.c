@@ -221,14 +221,14 @@ static bool configuration_is_left_over(const char *id)
 }
 
 /* The indexes of constraints in the CIB by id. The caller frees the map. */
-static struct map configuration_constraint_places(const struct cib *cib)
+static struct map configuration_constraint_indexes(const struct cib *cib)
 {
-	struct map places = { 0 };
+	struct map indexes = { 0 };
 	for (size_t i = 0; cib != NULL && i < cib->constraint_count; i++) {
 		if (cib->constraints[i].id != NULL)
-			map_add(&places, cib->constraints[i].id, i);
+			map_add(&indexes, cib->constraints[i].id, i);
 	}
-	return places;
+	return indexes;
 }
 
 /* A constraint that ends by itself is only worth knowing; one that has ended has no effect. */
@@ -302,8 +302,8 @@ static const struct remedy_step *configuration_clear_step(struct rule_context *c
 }
 
 /* The state of a banned resource: "it runs on ctl2", "it does not run"; NULL if it has several instances. */
-static const char *configuration_place_words(struct rule_context *ctx, struct problem *p,
-					     const char *resource)
+static const char *configuration_placement_text(struct rule_context *ctx, struct problem *p,
+						const char *resource)
 {
 	size_t i = cluster_resource_first(ctx->cluster, resource);
 	if (i == CLUSTER_NONE || ctx->pacemaker->resources[i].kind == PCMK_CLONE ||
@@ -358,9 +358,9 @@ static void configuration_add_ban(struct rule_context *ctx, const struct pcmk_ba
 		.name = ban->resource,
 		.verb = VERB_IS,
 		.state = ban->promoted_only == TRI_TRUE ? "banned from promotion" : "banned",
-		.place = p->node,
+		.location = p->node,
 		.why = "leftover move or ban constraint",
-		.then = configuration_place_words(ctx, p, ban->resource),
+		.then = configuration_placement_text(ctx, p, ban->resource),
 	};
 	p->evidence = rules_text(ctx, "pacemaker: ban %s resource=%s node=%s weight=%d", ban->id,
 				 ban->resource, ban->node, ban->score);
@@ -386,8 +386,8 @@ static void configuration_add_constraint(struct rule_context *ctx, const struct 
 		.name = c->resource,
 		.verb = VERB_IS,
 		.state = ban ? "banned" : "pinned",
-		.place = p->node,
-		.to_place = !ban,
+		.location = p->node,
+		.to_location = !ban,
 		.why = ban ? "leftover move or ban constraint" : "leftover move constraint",
 	};
 	p->evidence = rules_text(ctx, "cib: rsc_location %s rsc=%s node=%s score=%s", c->id,
@@ -400,16 +400,16 @@ static void configuration_add_constraint(struct rule_context *ctx, const struct 
 void rule_leftover_constraint(struct rule_context *ctx)
 {
 	const struct cib *cib = rules_cib(ctx);
-	struct map places = configuration_constraint_places(cib);
+	struct map indexes = configuration_constraint_indexes(cib);
 	for (size_t i = 0; ctx->pacemaker != NULL && i < ctx->pacemaker->ban_count; i++) {
 		const struct pcmk_ban *ban = &ctx->pacemaker->bans[i];
-		size_t place = map_get(&places, ban->id);
+		size_t index = map_get(&indexes, ban->id);
 		if (configuration_is_left_over(ban->id) && ban->resource != NULL &&
 		    ban->node != NULL)
 			configuration_add_ban(ctx, ban,
-					      place == MAP_NONE ? NULL : &cib->constraints[place]);
+					      index == MAP_NONE ? NULL : &cib->constraints[index]);
 	}
-	map_done(&places);
+	map_done(&indexes);
 	for (size_t i = 0; cib != NULL && i < cib->constraint_count; i++) {
 		const struct cib_constraint *c = &cib->constraints[i];
 		/* A constraint that is among the bans has been added already, and is not added again. */

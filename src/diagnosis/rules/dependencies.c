@@ -15,7 +15,7 @@
 #include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 /* Resources that need a ticket stop within this time after its loss. */
 #define STOPPED_MS INT64_C(600000)
@@ -122,9 +122,9 @@ static bool dependencies_ran_without(const struct rule_context *ctx, size_t leaf
 }
 
 size_t dependencies_possible_ticket(const struct rule_context *ctx, size_t leaf,
-				    enum place_kind kind)
+				    enum placement_kind kind)
 {
-	struct no_place why;
+	struct no_node_reasons why;
 	if (rules_cib(ctx) != NULL || !rules_has(ctx, PROBLEM_TICKET_NOT_GRANTED) ||
 	    rules_has(ctx, PROBLEM_NO_QUORUM) ||
 	    hops_has(ctx, HOP_FENCING, "", PROBLEM_NODE_UNCLEAN) ||
@@ -459,7 +459,7 @@ bool dependencies_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit
 		cause == PROBLEM_NO_CAUSE &&
 		resource_facts_failure(ctx, ctx->pacemaker->resources[leaf].id, NULL) == NULL;
 	if (guessed)
-		cause = dependencies_possible_ticket(ctx, leaf, PLACE_RUNNING);
+		cause = dependencies_possible_ticket(ctx, leaf, PLACEMENT_RUNNING);
 	if (cause == PROBLEM_NO_CAUSE)
 		return false;
 	const char *id = resource_facts_id(&ctx->pacemaker->resources[unit]);
@@ -475,7 +475,7 @@ bool dependencies_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit
 		.name = id,
 		.verb = VERB_IS_NOT,
 		.state = "running",
-		.place = p->node,
+		.location = p->node,
 		.why = guessed ? rules_words(ctx, "possibly because of ticket ", why->subject,
 					     " (unknown without the CIB)")
 			       : rules_words(ctx, ticket ? "ticket " : "", why->subject,

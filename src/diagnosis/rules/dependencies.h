@@ -28,4 +28,5 @@ bool dependencies_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit
 
 /* The problem of a ticket that is not granted and may keep leaf `i` down, or PROBLEM_NO_CAUSE. Only for a cluster whose CIB
  * was not read, which has the resources that need a ticket, and only if no other reason is known. */
-size_t dependencies_possible_ticket(const struct rule_context *ctx, size_t i, enum place_kind kind);
+size_t dependencies_possible_ticket(const struct rule_context *ctx, size_t i,
+				    enum placement_kind kind);

@@ -13,7 +13,7 @@
 #include "diagnosis/rules/service_path.h"
 #include "model/cib.h"
 #include "model/network/network.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 struct naming {
 	struct impact_list list;
@@ -72,10 +72,10 @@ static void down_resources_name_held_up(struct rule_context *ctx, const struct c
 	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
 		size_t i = ctx->resources.abnormal[k];
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
-		struct no_place why = { .ban = NULL };
+		struct no_node_reasons why = { .ban = NULL };
 		if (pcmk_unit(ctx->pacemaker, i) == i && resource_facts_is_wanted(ctx, i) &&
 		    resource_facts_failure(ctx, r->id, NULL) == NULL &&
-		    (!no_node_can_take(ctx, i, PLACE_RUNNING, &why) || why.ban == NULL))
+		    (!no_node_can_take(ctx, i, PLACEMENT_RUNNING, &why) || why.ban == NULL))
 			down_resources_add_name(ctx, naming, i, resource_facts_id(r));
 	}
 }

@@ -50,7 +50,7 @@ static struct problem *filesystems_add(struct rule_context *ctx, const struct mo
 				      .name = mount->directory,
 				      .verb = VERB_IS,
 				      .state = state,
-				      .place = mount->node,
+				      .location = mount->node,
 				      .why = why };
 	if (mounts_is_unwritable(mount))
 		hops_attach(ctx, p, hops_get(ctx, HOP_RESOURCE, mount->resource));

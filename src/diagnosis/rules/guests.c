@@ -8,7 +8,7 @@
 #include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "model/bundle.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 bool guests_is_guest(const struct pcmk_node *node)
 {
@@ -37,7 +37,7 @@ static bool guests_name_replica(struct rule_context *ctx, struct problem *p)
 		return false;
 	p->said.kind = NULL;
 	p->said.name = resource_facts_base(ctx, replica.name);
-	p->said.place = p->node = text_or(p->node, replica.host);
+	p->said.location = p->node = text_or(p->node, replica.host);
 	if (p->node == NULL)
 		p->said.name = rules_text(ctx, "%s replica %d", p->said.name, replica.number);
 	return true;
@@ -159,8 +159,9 @@ static struct replica_hosts guests_find_hosts(const struct rule_context *ctx, si
 		const struct cluster_node *node = &ctx->cluster->nodes[n];
 		if (node->pcmk == NULL || node->pcmk->type != PCMK_NODE_MEMBER ||
 		    placement_is_barred(ctx->cluster, container, node->name, &needed) ||
-		    place_judge_after(ctx->cluster, container, n, PLACE_RUNNING, PLACE_NOT_LEADING)
-				    .reason == PLACE_NOT_LET)
+		    placement_judge_after(ctx->cluster, container, n, PLACEMENT_RUNNING,
+					  PLACEMENT_NOT_LEADING)
+				    .reason == PLACEMENT_NOT_LET)
 			continue;
 		if (placement_role(ctx->cluster, unit, node->name) != PCMK_ROLE_STOPPED) {
 			hosts.taken++;

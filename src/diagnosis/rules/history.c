@@ -118,7 +118,7 @@ void rule_operation_pending_long(struct rule_context *ctx)
 					   : pcmk_role_name(r->role);
 		const char *age = CLOCK_DURATION(ctx->now_ms - seen);
 		p->said = (struct statement){ .name = p->about.name,
-					      .place = p->about.node,
+					      .location = p->about.node,
 					      .verb = VERB_HAS,
 					      .is_dated = true,
 					      .state = rules_words(ctx, "been ", what, " for ",
@@ -160,7 +160,7 @@ static void history_add_looping(struct rule_context *ctx, const struct pcmk_hist
 		.name = h->resource,
 		.verb = VERB_HAS,
 		.state = rules_text(ctx, "failed %" PRId64 " times in %s", times, span),
-		.place = h->node,
+		.location = h->node,
 		.is_dated = true,
 		.why = "it is in a restart loop",
 		.whys = "they are in a restart loop",

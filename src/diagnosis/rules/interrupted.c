@@ -30,7 +30,7 @@ static void interrupted_add(struct rule_context *ctx, uint32_t root, const char 
 	if (p == NULL)
 		return;
 	p->said = path_statement(ctx->path, root);
-	p->said.place = p->node = path_node_name(ctx->path, root);
+	p->said.location = p->node = path_node_name(ctx->path, root);
 	p->said.is_effect = true;
 	p->said.why = "clients are not served until Pacemaker has finished";
 	p->evidence =

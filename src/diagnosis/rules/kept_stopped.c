@@ -16,7 +16,7 @@
 #include "model/cib.h"
 #include "model/fencing.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 static bool kept_stopped_is_disabled_leaf(const struct pcmk_resource *leaf)
 {
@@ -203,10 +203,10 @@ static bool kept_stopped_is_left_down(const struct pcmk_resource *leaf)
 }
 
 /* Adds that no node could run an unmanaged resource, even if Pacemaker managed it. */
-static void kept_stopped_add_no_place(struct rule_context *ctx, struct problem *p, size_t leaf)
+static void kept_stopped_add_no_node(struct rule_context *ctx, struct problem *p, size_t leaf)
 {
-	struct no_place nowhere;
-	if (!no_node_can_take(ctx, leaf, PLACE_RUNNING, &nowhere))
+	struct no_node_reasons nowhere;
+	if (!no_node_can_take(ctx, leaf, PLACEMENT_RUNNING, &nowhere))
 		return;
 	p->said.why = rules_words(ctx, p->said.why, " and no node can run it: ",
 				  no_node_words(ctx, p, leaf, &nowhere, "it"));
@@ -245,8 +245,9 @@ static bool kept_stopped_needs_cleanup(const struct rule_context *ctx, size_t le
 static bool kept_stopped_has_failed_too_often(const struct rule_context *ctx, size_t leaf)
 {
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
-		if (place_judge_after(ctx->cluster, leaf, n, PLACE_RUNNING, PLACE_UNABLE).reason ==
-		    PLACE_FAILED)
+		if (placement_judge_after(ctx->cluster, leaf, n, PLACEMENT_RUNNING,
+					  PLACEMENT_UNABLE)
+			    .reason == PLACEMENT_FAILED)
 			return true;
 	}
 	return false;
@@ -296,7 +297,7 @@ static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, s
 	    kept_stopped_needs_cleanup(ctx, leaf))
 		rules_in_turn(p, p->advice.first, cleanup);
 	else if (!all)
-		kept_stopped_add_no_place(ctx, p, leaf);
+		kept_stopped_add_no_node(ctx, p, leaf);
 }
 
 /* Failed resources have a problem already. */

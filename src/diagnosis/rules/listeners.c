@@ -175,7 +175,7 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 		.name = listeners_name(ctx, first),
 		.verb = state == LISTENER_FAILED ? VERB_HAS : VERB_IS,
 		.state = facts_listener_word(state),
-		.place = hosts.items[0],
+		.location = hosts.items[0],
 		.also_on = { hosts.items + 1, hosts.count - 1 },
 	};
 	p->said.is_effect = true;

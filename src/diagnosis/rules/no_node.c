@@ -14,11 +14,11 @@
 
 /* Whether a node lacks only a resource that this one needs, and that runs elsewhere: it does not move for this one. */
 static bool no_node_is_lonely(const struct rule_context *ctx, size_t i, size_t n,
-			      const struct place *place)
+			      const struct placement_verdict *verdict)
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	size_t needed = cluster_resource_first(ctx->cluster, place->what);
-	if (place->reason != PLACE_FOLLOWS || needed == CLUSTER_NONE)
+	size_t needed = cluster_resource_first(ctx->cluster, verdict->what);
+	if (verdict->reason != PLACEMENT_FOLLOWS || needed == CLUSTER_NONE)
 		return false;
 	return all[i].parent >= 0 && all[needed].parent == all[i].parent
 		       ? pcmk_is_running(&all[needed])
@@ -28,27 +28,28 @@ static bool no_node_is_lonely(const struct rule_context *ctx, size_t i, size_t n
 
 /* Whether a node cannot run another instance of a clone that has too few: it has one already. */
 static bool no_node_has_its_share(const struct rule_context *ctx, size_t n,
-				  const struct place *place)
+				  const struct placement_verdict *verdict)
 {
-	size_t clone = cluster_resource_first(ctx->cluster, place->what);
-	return place->reason == PLACE_TOO_FEW && clone != CLUSTER_NONE &&
+	size_t clone = cluster_resource_first(ctx->cluster, verdict->what);
+	return verdict->reason == PLACEMENT_TOO_FEW && clone != CLUSTER_NONE &&
 	       placement_role(ctx->cluster, clone, ctx->cluster->nodes[n].name) !=
 		       PCMK_ROLE_STOPPED;
 }
 
 /* The reason why a node does not take a resource, whether or not Pacemaker manages it. */
-static struct place no_node_find_refusal(const struct rule_context *ctx, size_t i, size_t n)
+static struct placement_verdict no_node_find_refusal(const struct rule_context *ctx, size_t i,
+						     size_t n)
 {
-	return place_judge_after(ctx->cluster, i, n, PLACE_RUNNING, PLACE_UNMANAGED);
+	return placement_judge_after(ctx->cluster, i, n, PLACEMENT_RUNNING, PLACEMENT_UNMANAGED);
 }
 
 /* Whether a group member waits for an earlier one that has no place on a node. */
 static bool no_node_is_held_up(const struct rule_context *ctx, size_t i, size_t n)
 {
 	for (size_t k = resource_facts_first_member(ctx, i); k < i; k++) {
-		enum place_reason own = no_node_find_refusal(ctx, k, n).reason;
-		if (!pcmk_is_running(&ctx->pacemaker->resources[k]) && own != PLACE_OPEN &&
-		    own <= PLACE_FAILED)
+		enum placement_reason own = no_node_find_refusal(ctx, k, n).reason;
+		if (!pcmk_is_running(&ctx->pacemaker->resources[k]) && own != PLACEMENT_OPEN &&
+		    own <= PLACEMENT_FAILED)
 			return true;
 	}
 	return false;
@@ -58,13 +59,13 @@ static bool no_node_is_held_up(const struct rule_context *ctx, size_t i, size_t 
  * resource has failed or finds no room there, or if a resource that it needs is missing. */
 static bool no_node_has_one_cause(const struct rule_context *ctx, size_t i, size_t n)
 {
-	const struct place own = no_node_find_refusal(ctx, i, n);
-	if ((own.reason != PLACE_OPEN && own.reason <= PLACE_FAILED) ||
+	const struct placement_verdict own = no_node_find_refusal(ctx, i, n);
+	if ((own.reason != PLACEMENT_OPEN && own.reason <= PLACEMENT_FAILED) ||
 	    no_node_is_lonely(ctx, i, n, &own) ||
 	    placement_is_kept_apart(ctx->cluster, i, ctx->cluster->nodes[n].name) ||
 	    no_node_has_its_share(ctx, n, &own) || no_node_is_held_up(ctx, i, n) ||
-	    place_judge_after(ctx->cluster, i, n, PLACE_RUNNING, PLACE_UNHEALTHY).reason ==
-		    PLACE_NO_ROOM)
+	    placement_judge_after(ctx->cluster, i, n, PLACEMENT_RUNNING, PLACEMENT_UNHEALTHY)
+			    .reason == PLACEMENT_NO_ROOM)
 		return false;
 	return (hops_node_has(ctx, n, ANY_NODE_LOSS)) +
 		       (hops_node_has(ctx, n, PROBLEM_NODE_STANDBY)) +
@@ -91,7 +92,7 @@ static bool no_node_has_opted_in(const struct rule_context *ctx, size_t i)
 {
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
 		if (!no_node_is_no_candidate(ctx, i, n) &&
-		    no_node_find_refusal(ctx, i, n).reason != PLACE_NOT_LET)
+		    no_node_find_refusal(ctx, i, n).reason != PLACEMENT_NOT_LET)
 			return true;
 	}
 	return false;
@@ -127,15 +128,16 @@ static size_t no_node_guest_cause(const struct rule_context *ctx, size_t i, size
 
 /* Whether a node that takes other resources refuses one until the configuration or the node changes. Constraints and
  * failures have problems of their own. */
-static bool no_node_is_held(enum place_reason reason)
+static bool no_node_is_held(enum placement_reason reason)
 {
-	return reason == PLACE_NO_FENCING || reason == PLACE_NOT_LET ||
-	       reason == PLACE_MISCONFIGURED || reason == PLACE_NO_ROOM ||
-	       reason == PLACE_NOT_UNFENCED || reason == PLACE_TOO_FEW;
+	return reason == PLACEMENT_NO_FENCING || reason == PLACEMENT_NOT_LET ||
+	       reason == PLACEMENT_MISCONFIGURED || reason == PLACEMENT_NO_ROOM ||
+	       reason == PLACEMENT_NOT_UNFENCED || reason == PLACEMENT_TOO_FEW;
 }
 
 struct blocker {
-	struct place place; /* PLACE_OPEN: for no lasting reason, but for `cause` */
+	struct placement_verdict
+		verdict; /* PLACEMENT_OPEN: for no lasting reason, but for `cause` */
 	size_t cause; /* the problem that keeps all resources off the node, or PROBLEM_NO_CAUSE */
 	bool lonely; /* a resource that this one needs runs elsewhere */
 };
@@ -144,33 +146,34 @@ struct blocker {
 static struct blocker no_node_find_blocker(const struct rule_context *ctx, size_t i, size_t n,
 					   bool needed)
 {
-	struct blocker blocker = { .place = no_node_find_refusal(ctx, i, n),
+	struct blocker blocker = { .verdict = no_node_find_refusal(ctx, i, n),
 				   .cause = PROBLEM_NO_CAUSE };
 	bool takes = placement_is_open(ctx->cluster, ctx->cluster->nodes[n].pcmk, i);
-	blocker.lonely = takes && no_node_is_lonely(ctx, i, n, &blocker.place);
-	if (blocker.place.reason == PLACE_BANNED || blocker.place.reason == PLACE_NOT_LET)
+	blocker.lonely = takes && no_node_is_lonely(ctx, i, n, &blocker.verdict);
+	if (blocker.verdict.reason == PLACEMENT_BANNED ||
+	    blocker.verdict.reason == PLACEMENT_NOT_LET)
 		return blocker;
 	if (takes) {
 		/* Only a lasting reason counts. The problem has the result of a probe as its reason. */
-		enum place_reason reason = blocker.place.reason;
-		if (!blocker.lonely && !no_node_is_held(reason) && reason != PLACE_APART &&
-		    reason != PLACE_FAILED &&
+		enum placement_reason reason = blocker.verdict.reason;
+		if (!blocker.lonely && !no_node_is_held(reason) && reason != PLACEMENT_APART &&
+		    reason != PLACEMENT_FAILED &&
 		    placement_refusal(ctx->cluster, i, ctx->cluster->nodes[n].name) == NULL)
-			blocker.place.reason = PLACE_OPEN;
+			blocker.verdict.reason = PLACEMENT_OPEN;
 		return blocker;
 	}
 	blocker.cause = hops_on_node(ctx, n, ANY_NODE_CLOSED);
 	if (blocker.cause == PROBLEM_NO_CAUSE)
 		blocker.cause = no_node_guest_cause(ctx, i, n, needed);
-	if (blocker.place.reason != PLACE_APART)
-		blocker.place.reason = PLACE_OPEN;
+	if (blocker.verdict.reason != PLACEMENT_APART)
+		blocker.verdict.reason = PLACEMENT_OPEN;
 	return blocker;
 }
 
 /* Notes a problem that keeps all resources off a node, and whether its end brings this one there. A rival that must not run
  * beside the resource takes the first such node, and leaves the second to the resource. */
 static void no_node_note_cause(const struct rule_context *ctx, size_t i, size_t n, size_t cause,
-			       struct no_place *why)
+			       struct no_node_reasons *why)
 {
 	bool by_person = rules_has_code(ctx, cause, PROBLEM_NODE_STANDBY) ||
 			 rules_has_code(ctx, cause, PROBLEM_NODE_MAINTENANCE);
@@ -189,13 +192,13 @@ static void no_node_note_cause(const struct rule_context *ctx, size_t i, size_t 
 }
 
 static void no_node_note_blocker(const struct rule_context *ctx, size_t i, size_t n,
-				 const struct blocker *blocker, struct no_place *why)
+				 const struct blocker *blocker, struct no_node_reasons *why)
 {
-	enum place_reason reason = blocker->place.reason;
-	why->kept_apart = why->kept_apart || reason == PLACE_APART;
-	if (reason == PLACE_BANNED && why->ban == NULL)
-		why->ban = blocker->place.ban;
-	if (no_node_is_held(reason) && why->held == PLACE_OPEN) {
+	enum placement_reason reason = blocker->verdict.reason;
+	why->kept_apart = why->kept_apart || reason == PLACEMENT_APART;
+	if (reason == PLACEMENT_BANNED && why->ban == NULL)
+		why->ban = blocker->verdict.ban;
+	if (no_node_is_held(reason) && why->held == PLACEMENT_OPEN) {
 		why->held = reason;
 		why->held_on = n;
 	}
@@ -210,7 +213,8 @@ static void no_node_note_blocker(const struct rule_context *ctx, size_t i, size_
 }
 
 /* Whether no node can promote a running instance. */
-static bool no_node_has_no_leader(const struct rule_context *ctx, size_t i, struct no_place *why)
+static bool no_node_has_no_leader(const struct rule_context *ctx, size_t i,
+				  struct no_node_reasons *why)
 {
 	size_t unit = pcmk_unit(ctx->pacemaker, i);
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
@@ -233,13 +237,13 @@ static bool no_node_has_no_leader(const struct rule_context *ctx, size_t i, stru
 	return why->ban != NULL || why->cause != PROBLEM_NO_CAUSE;
 }
 
-bool no_node_can_take(const struct rule_context *ctx, size_t i, enum place_kind kind,
-		      struct no_place *why)
+bool no_node_can_take(const struct rule_context *ctx, size_t i, enum placement_kind kind,
+		      struct no_node_reasons *why)
 {
-	*why = (struct no_place){ .cause = PROBLEM_NO_CAUSE,
-				  .easiest = PROBLEM_NO_CAUSE,
-				  .both = { PROBLEM_NO_CAUSE, PROBLEM_NO_CAUSE } };
-	if (kind == PLACE_PROMOTED)
+	*why = (struct no_node_reasons){ .cause = PROBLEM_NO_CAUSE,
+					 .easiest = PROBLEM_NO_CAUSE,
+					 .both = { PROBLEM_NO_CAUSE, PROBLEM_NO_CAUSE } };
+	if (kind == PLACEMENT_PROMOTED)
 		return no_node_has_no_leader(ctx, i, why);
 	bool needed = no_node_needs_guest(ctx, i);
 	int8_t has_opted_in = TRI_UNKNOWN;
@@ -247,16 +251,16 @@ bool no_node_can_take(const struct rule_context *ctx, size_t i, enum place_kind 
 		if (no_node_is_no_candidate(ctx, i, n))
 			continue;
 		const struct blocker blocker = no_node_find_blocker(ctx, i, n, needed);
-		if (blocker.place.reason == PLACE_NOT_LET && has_opted_in == TRI_UNKNOWN)
+		if (blocker.verdict.reason == PLACEMENT_NOT_LET && has_opted_in == TRI_UNKNOWN)
 			has_opted_in = tri_of(no_node_has_opted_in(ctx, i));
-		if (blocker.place.reason == PLACE_NOT_LET && has_opted_in == TRI_TRUE)
+		if (blocker.verdict.reason == PLACEMENT_NOT_LET && has_opted_in == TRI_TRUE)
 			continue;
-		if (blocker.place.reason == PLACE_OPEN && blocker.cause == PROBLEM_NO_CAUSE &&
+		if (blocker.verdict.reason == PLACEMENT_OPEN && blocker.cause == PROBLEM_NO_CAUSE &&
 		    !blocker.lonely && !no_node_is_away_on_purpose(ctx->cluster->nodes[n].pcmk))
 			return false;
 		no_node_note_blocker(ctx, i, n, &blocker, why);
 	}
-	return why->ban != NULL || why->kept_apart || why->held != PLACE_OPEN ||
+	return why->ban != NULL || why->kept_apart || why->held != PLACEMENT_OPEN ||
 	       why->cause != PROBLEM_NO_CAUSE;
 }
 
@@ -268,11 +272,12 @@ static const char *no_node_general_words(struct rule_context *ctx, size_t i)
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
 		if (no_node_is_no_candidate(ctx, i, n))
 			continue;
-		const struct place place = no_node_find_refusal(ctx, i, n);
-		if (place.reason == PLACE_NO_FENCING || place.reason == PLACE_MISCONFIGURED)
+		const struct placement_verdict verdict = no_node_find_refusal(ctx, i, n);
+		if (verdict.reason == PLACEMENT_NO_FENCING ||
+		    verdict.reason == PLACEMENT_MISCONFIGURED)
 			return rules_words(ctx, "Pacemaker ",
-					   placement_describe(&place, words, sizeof(words)));
-		let = let || place.reason != PLACE_NOT_LET;
+					   placement_describe(&verdict, words, sizeof(words)));
+		let = let || verdict.reason != PLACEMENT_NOT_LET;
 	}
 	return let ? NULL : "symmetric-cluster=false, and no constraint allows it on any node";
 }
@@ -282,20 +287,21 @@ static struct statement no_node_describe(struct rule_context *ctx, size_t n,
 					 const struct blocker *blocker, const char *it)
 {
 	char state[256];
-	const struct place *place = &blocker->place;
-	if (place->reason == PLACE_BANNED)
+	const struct placement_verdict *verdict = &blocker->verdict;
+	if (verdict->reason == PLACEMENT_BANNED)
 		return (struct statement){ .name = it,
 					   .verb = VERB_IS,
 					   .state = "banned",
-					   .place = ctx->cluster->nodes[n].name };
+					   .location = ctx->cluster->nodes[n].name };
 	if (blocker->cause != PROBLEM_NO_CAUSE)
 		return ctx->items[blocker->cause].said;
-	if (!no_node_is_held(place->reason) && place->reason != PLACE_APART && !blocker->lonely)
+	if (!no_node_is_held(verdict->reason) && verdict->reason != PLACEMENT_APART &&
+	    !blocker->lonely)
 		return (struct statement){ .state = NULL };
 	return (struct statement){ .name = ctx->cluster->nodes[n].name,
-				   .verb = placement_verb(place),
+				   .verb = placement_verb(verdict),
 				   .state = rules_words(
-					   ctx, placement_state(place, state, sizeof(state))) };
+					   ctx, placement_state(verdict, state, sizeof(state))) };
 }
 
 /* A constraint for one node explains itself, but a rule hides why it applies. */
@@ -314,21 +320,21 @@ static const char *no_node_rule_words(struct rule_context *ctx, const struct pcm
 #define REASONS_MOST 3
 
 const char *no_node_words(struct rule_context *ctx, struct problem *p, size_t i,
-			  const struct no_place *why, const char *it)
+			  const struct no_node_reasons *why, const char *it)
 {
 	struct statement *reasons =
 		arena_array(ctx->arena, ctx->cluster->node_count, sizeof(*reasons));
 	size_t count = 0;
 	bool needed = no_node_needs_guest(ctx, i);
 	const bool has_opted_in = no_node_has_opted_in(ctx, i);
-	const char *general = why->held != PLACE_OPEN ? no_node_general_words(ctx, i) : NULL;
+	const char *general = why->held != PLACEMENT_OPEN ? no_node_general_words(ctx, i) : NULL;
 	if (general != NULL)
 		return general;
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
 		if (no_node_is_no_candidate(ctx, i, n))
 			continue;
 		const struct blocker blocker = no_node_find_blocker(ctx, i, n, needed);
-		if (has_opted_in && blocker.place.reason == PLACE_NOT_LET)
+		if (has_opted_in && blocker.verdict.reason == PLACEMENT_NOT_LET)
 			continue;
 		reasons[count] = no_node_describe(ctx, n, &blocker, it);
 		if (reasons[count].state == NULL)
@@ -337,9 +343,9 @@ const char *no_node_words(struct rule_context *ctx, struct problem *p, size_t i,
 		if (p == NULL)
 			continue;
 		rules_concern(ctx, p, ENTITY_NODE, ctx->cluster->nodes[n].name);
-		if (blocker.lonely || blocker.place.reason == PLACE_APART ||
-		    blocker.place.reason == PLACE_TOO_FEW)
-			rules_concern(ctx, p, ENTITY_RESOURCE, blocker.place.what);
+		if (blocker.lonely || blocker.verdict.reason == PLACEMENT_APART ||
+		    blocker.verdict.reason == PLACEMENT_TOO_FEW)
+			rules_concern(ctx, p, ENTITY_RESOURCE, blocker.verdict.what);
 	}
 	if (count == 0)
 		return "no node can run it now";
@@ -347,14 +353,14 @@ const char *no_node_words(struct rule_context *ctx, struct problem *p, size_t i,
 			   no_node_rule_words(ctx, why->ban));
 }
 
-const struct remedy_step *no_node_step(struct rule_context *ctx, const struct no_place *why,
+const struct remedy_step *no_node_step(struct rule_context *ctx, const struct no_node_reasons *why,
 				       const char *id)
 {
-	if (why->ban != NULL || why->kept_apart || why->held == PLACE_NOT_LET)
+	if (why->ban != NULL || why->kept_apart || why->held == PLACEMENT_NOT_LET)
 		return rules_look(ctx, "crm_resource", "--constraints", "-r", id);
-	if (why->held == PLACE_NO_ROOM)
+	if (why->held == PLACEMENT_NO_ROOM)
 		return rules_look(ctx, "crm_simulate", "--live-check", "--show-utilization");
-	return why->held == PLACE_NOT_UNFENCED
+	return why->held == PLACEMENT_NOT_UNFENCED
 		       ? rules_look(ctx, "stonith_admin", "--history",
 				    ctx->cluster->nodes[why->held_on].name, "--verbose")
 		       : NULL;
@@ -366,14 +372,15 @@ static const char *no_node_timed_constraint(const struct rule_context *ctx, size
 	return rules_cib(ctx) == NULL ? NULL : placement_timed_constraint(ctx->cluster, i);
 }
 
-void no_node_relate(struct rule_context *ctx, const struct problem *p, const struct no_place *why)
+void no_node_relate(struct rule_context *ctx, const struct problem *p,
+		    const struct no_node_reasons *why)
 {
 	if (why->cause != PROBLEM_NO_CAUSE)
 		path_relate(ctx->path, p->hop, PLACED_ON, ctx->items[why->cause].hop);
 }
 
 void no_node_explain(struct rule_context *ctx, struct problem *p, size_t i,
-		     const struct no_place *why, bool failed)
+		     const struct no_node_reasons *why, bool failed)
 {
 	/* Constraints name a bundle, not the resources that Pacemaker creates for it. */
 	size_t asked = placement_carries(ctx->cluster, i) ? pcmk_unit(ctx->pacemaker, i)
@@ -399,28 +406,30 @@ void no_node_explain(struct rule_context *ctx, struct problem *p, size_t i,
 const char *no_node_explain_held(struct rule_context *ctx, struct problem *p, size_t i, size_t n)
 {
 	char words[256];
-	const struct place place = place_judge(ctx->cluster, i, n, PLACE_RUNNING);
-	if (!no_node_is_held(place.reason))
+	const struct placement_verdict verdict =
+		placement_judge(ctx->cluster, i, n, PLACEMENT_RUNNING);
+	if (!no_node_is_held(verdict.reason))
 		return NULL;
-	const struct no_place why = { .held = place.reason, .held_on = n };
+	const struct no_node_reasons why = { .held = verdict.reason, .held_on = n };
 	rules_concern(ctx, p, ENTITY_NODE, ctx->cluster->nodes[n].name);
 	p->advice.first = advice_or(no_node_step(ctx, &why, p->subject), p->advice.first);
-	if (place.opt_in != NULL)
+	if (verdict.opt_in != NULL)
 		p->advice.then = rules_do(ctx, DO_SET_ATTRIBUTE, ctx->cluster->nodes[n].name,
-					  place.opt_in->attribute, place.opt_in->value);
+					  verdict.opt_in->attribute, verdict.opt_in->value);
 	return rules_words(ctx, ctx->cluster->nodes[n].name, " ",
-			   placement_describe(&place, words, sizeof(words)));
+			   placement_describe(&verdict, words, sizeof(words)));
 }
 
 /* The resource that leaf `i` lacks on some node; CLUSTER_NONE: none. `there`: it must be on that node. */
 static size_t no_node_find_needed(const struct rule_context *ctx, size_t i, bool *there)
 {
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
-		const struct place place = place_judge(ctx->cluster, i, n, PLACE_RUNNING);
-		*there = place.reason == PLACE_FOLLOWS;
-		if (place.reason == PLACE_WAITS || place.reason == PLACE_FOLLOWS ||
-		    place.reason == PLACE_TOO_FEW)
-			return cluster_resource_first(ctx->cluster, place.what);
+		const struct placement_verdict verdict =
+			placement_judge(ctx->cluster, i, n, PLACEMENT_RUNNING);
+		*there = verdict.reason == PLACEMENT_FOLLOWS;
+		if (verdict.reason == PLACEMENT_WAITS || verdict.reason == PLACEMENT_FOLLOWS ||
+		    verdict.reason == PLACEMENT_TOO_FEW)
+			return cluster_resource_first(ctx->cluster, verdict.what);
 	}
 	return CLUSTER_NONE;
 }
@@ -489,8 +498,8 @@ const char *no_node_follows_words(struct rule_context *ctx, size_t needed)
 /* Describes a resource that waits for itself through others: "it and web wait for one another"; else NULL. */
 static const char *no_node_circle_words(struct rule_context *ctx, struct problem *p, size_t i)
 {
-	struct place_circle circle;
-	const char *names[PLACE_CIRCLE_MOST + 1] = { "it" };
+	struct placement_circle circle;
+	const char *names[PLACEMENT_CIRCLE_MOST + 1] = { "it" };
 	if (!placement_find_circle(ctx->cluster, i, &circle))
 		return NULL;
 	for (size_t k = 0; k < circle.count; k++) {
@@ -505,7 +514,7 @@ static const char *no_node_circle_words(struct rule_context *ctx, struct problem
 		return rules_words(ctx, "it is waiting for ", names[1],
 				   ", which would also run on its guest ", circle.guest);
 	const struct names all = { names, circle.count + 1 };
-	return rules_words(ctx, statement_list_names(&all, PLACE_CIRCLE_MOST + 1, ctx->arena),
+	return rules_words(ctx, statement_list_names(&all, PLACEMENT_CIRCLE_MOST + 1, ctx->arena),
 			   " are waiting for each other");
 }
 

@@ -7,38 +7,39 @@
 #pragma once
 
 #include "diagnosis/rules/context.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
-struct no_place {
+struct no_node_reasons {
 	size_t cause; /* the gravest problem of a node that could take it, but takes nothing now; or PROBLEM_NO_CAUSE */
 	size_t easiest; /* that of a node which takes it as soon as this problem has ended, or PROBLEM_NO_CAUSE */
 	bool by_person; /* the command of `easiest` ends it, as for a standby; for a sick or lost node it only looks */
 	size_t both[2]; /* those of two nodes that must both be opened: a rival takes one */
 	const struct pcmk_ban *ban; /* the first constraint that forbids a node, or NULL */
-	enum place_reason held; /* why a node that could take it does not, or PLACE_OPEN */
+	enum placement_reason held; /* why a node that could take it does not, or PLACEMENT_OPEN */
 	size_t held_on; /* the node of `held` */
 	bool kept_apart; /* a node runs a resource that must not be with it */
 };
 
 /* Whether no node can run leaf `i`, or promote it. */
-bool no_node_can_take(const struct rule_context *ctx, size_t i, enum place_kind kind,
-		      struct no_place *why);
+bool no_node_can_take(const struct rule_context *ctx, size_t i, enum placement_kind kind,
+		      struct no_node_reasons *why);
 
 /* Relates a problem to the closed node that would take its resource. */
-void no_node_relate(struct rule_context *ctx, const struct problem *p, const struct no_place *why);
+void no_node_relate(struct rule_context *ctx, const struct problem *p,
+		    const struct no_node_reasons *why);
 
 /* The reasons: "kim is in standby, and lea is offline". `it` stands for the resource, "each" if one sentence is about
  * several. The nodes and resources in them are added to those that `p` concerns, unless that is NULL. */
 const char *no_node_words(struct rule_context *ctx, struct problem *p, size_t i,
-			  const struct no_place *why, const char *it);
+			  const struct no_node_reasons *why, const char *it);
 
 /* The command that shows them, if they are in the configuration or on a node that takes others; else NULL. */
-const struct remedy_step *no_node_step(struct rule_context *ctx, const struct no_place *why,
+const struct remedy_step *no_node_step(struct rule_context *ctx, const struct no_node_reasons *why,
 				       const char *id);
 
 /* Explains that no node can run leaf `i`, and sets the next step, unless it has failed: another node would not fix that. */
 void no_node_explain(struct rule_context *ctx, struct problem *p, size_t i,
-		     const struct no_place *why, bool failed);
+		     const struct no_node_reasons *why, bool failed);
 
 /* If a problem has no reason yet, finds one for leaf `i` in the constraints: a circle, or one that applies only at certain times. */
 void no_node_explain_circle(struct rule_context *ctx, struct problem *p, size_t i);

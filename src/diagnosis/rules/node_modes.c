@@ -10,7 +10,7 @@
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "model/cib.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 void rule_node_standby(struct rule_context *ctx)
 {

@@ -327,7 +327,7 @@ static void problems_name_replica(struct rule_context *ctx, struct problem *p)
 	if (label != p->about.name)
 		p->said.name = label;
 	if (host != node) {
-		p->said.place = host;
+		p->said.location = host;
 		rules_concern(ctx, p, ENTITY_NODE, host);
 	}
 }

@@ -15,7 +15,7 @@
 #include "diagnosis/rules/no_node.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/wording/sentence.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 /* The instances of a promotable clone or bundle. */
 struct promotion_counts {
@@ -99,7 +99,7 @@ static size_t promoted_ticket_for(const struct rule_context *ctx, size_t leaf)
 	const size_t hold = dependencies_promotion_waits_for(ctx, leaf);
 	if (hold != PROBLEM_NO_CAUSE || promoted_promotion_failure(ctx, leaf) != NULL)
 		return hold;
-	return dependencies_possible_ticket(ctx, leaf, PLACE_PROMOTED);
+	return dependencies_possible_ticket(ctx, leaf, PLACEMENT_PROMOTED);
 }
 
 static void promoted_describe_waiting(struct rule_context *ctx, struct problem *p, size_t cause)
@@ -121,7 +121,7 @@ static void promoted_describe_waiting(struct rule_context *ctx, struct problem *
 
 /* Constraints forbid promotion on all nodes where the resource runs, as those that DRBD adds while its peer is away. */
 static void promoted_explain_ban(struct rule_context *ctx, struct problem *p,
-				 const struct no_place *why)
+				 const struct no_node_reasons *why)
 {
 	if (why->cause != PROBLEM_NO_CAUSE)
 		p->said.why = sentence_head(&ctx->items[why->cause].said, ctx->arena);
@@ -199,9 +199,9 @@ static void promoted_add_not(struct rule_context *ctx, size_t unit, size_t leaf)
 	const char *id = resource_facts_id(&ctx->pacemaker->resources[unit]);
 	const struct pcmk_failure *failure = promoted_promotion_failure(ctx, leaf);
 	size_t ticket = promoted_ticket_for(ctx, leaf);
-	struct no_place why;
+	struct no_node_reasons why;
 	bool has_no_node =
-		ticket == PROBLEM_NO_CAUSE && no_node_can_take(ctx, leaf, PLACE_PROMOTED, &why);
+		ticket == PROBLEM_NO_CAUSE && no_node_can_take(ctx, leaf, PLACEMENT_PROMOTED, &why);
 	if (ticket == PROBLEM_NO_CAUSE && !has_no_node &&
 	    resource_facts_may_be_moving(ctx, id, failure))
 		return;

@@ -18,7 +18,7 @@
 #include "model/bundle.h"
 #include "model/inventory/links.h"
 #include "model/network/network.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/units/services.h"
 #include "model/units/triage.h"
 #include "model/visibility.h"

@@ -172,17 +172,17 @@ static const char *quorum_policy_words(struct rule_context *ctx, const char *pol
 	if (quorum_fences_itself(policy))
 		return alone == NULL ? "all nodes in this partition will be fenced"
 				     : rules_words(ctx, alone, " will be fenced");
-	const char *place = alone == NULL ? "in this partition" : rules_words(ctx, "on ", alone);
+	const char *location = alone == NULL ? "in this partition" : rules_words(ctx, "on ", alone);
 	if (same_text(policy, "ignore"))
 		return "Pacemaker is configured to ignore this";
 	if (rules_has(ctx, PROBLEM_MAINTENANCE_MODE))
 		return NULL;
 	if (same_text(policy, "stop"))
-		return rules_words(ctx, "Pacemaker stops all resources ", place);
+		return rules_words(ctx, "Pacemaker stops all resources ", location);
 	if (same_text(policy, "freeze"))
-		return rules_words(ctx, "nothing ", place, " will be recovered");
+		return rules_words(ctx, "nothing ", location, " will be recovered");
 	if (same_text(policy, "demote"))
-		return rules_words(ctx, "promoted instances ", place,
+		return rules_words(ctx, "promoted instances ", location,
 				   " are demoted and all others stopped");
 	return NULL;
 }
@@ -433,7 +433,7 @@ void rule_qdevice_lost(struct rule_context *ctx)
 		p->said = (struct statement){ .name = "the quorum device",
 					      .verb = VERB_IS_NOT,
 					      .state = missing ? "registered" : "alive",
-					      .place = name,
+					      .location = name,
 					      .then = missing ? NULL : "or it is not voting" };
 		p->evidence =
 			rules_text(ctx, "corosync: Qdevice of %s is %s", name, without->qdevice);

@@ -18,7 +18,7 @@ static void repeated_stops_describe(struct rule_context *ctx, struct problem *p,
 	p->said = (struct statement){ .name = daemon,
 				      .verb = VERB_IS,
 				      .state = "being stopped repeatedly",
-				      .place = p->node,
+				      .location = p->node,
 				      .why = "it is stopped on request and does not crash",
 				      .then = stops_pace_text(stops, ctx->arena) };
 	const struct reason reason = { .kind = REASON_KEPT_STOPPED,

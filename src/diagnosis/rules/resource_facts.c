@@ -15,7 +15,7 @@
 #include "model/fencing.h"
 #include "model/names.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 size_t resource_facts_whole(const struct pacemaker *pacemaker, size_t i,
 			    bool (*has)(const struct pcmk_resource *leaf))

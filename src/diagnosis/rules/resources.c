@@ -16,7 +16,7 @@
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/rules/service_path.h"
 #include "model/bundle.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 #define NODES_NAMED 8
 
@@ -90,7 +90,7 @@ static void resources_add_failed(struct rule_context *ctx, size_t i, bool down)
 	p->said = (struct statement){ .name = resource_facts_id(r),
 				      .verb = VERB_HAS,
 				      .state = "failed",
-				      .place = p->node,
+				      .location = p->node,
 				      .reason = resource_facts_failure_reason(ctx, failure),
 				      .then = ignored ? "its failures are ignored"
 					      : r->blocked == TRI_TRUE && !down
@@ -167,7 +167,7 @@ static void resources_describe_frozen(struct rule_context *ctx, struct problem *
 	p->said = (struct statement){ .name = resource_facts_id(r),
 				      .verb = VERB_IS,
 				      .state = "frozen",
-				      .place = p->node,
+				      .location = p->node,
 				      .why = rules_words(ctx, "ticket ", ctx->items[ticket].subject,
 							 " must be granted again") };
 	p->advice.first =
@@ -196,7 +196,7 @@ static bool resources_describe_blocked(struct rule_context *ctx, struct problem 
 		.name = resource_facts_id(r),
 		.verb = VERB_IS,
 		.state = "blocked",
-		.place = p->node,
+		.location = p->node,
 		.why = "manual cleanup required",
 
 		.then = resources_blocked_until(

@@ -15,7 +15,7 @@
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/rules/server_facts.h"
 #include "model/inventory/links.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/roles.h"
 #include "model/statement.h"
 #include "model/units/log_step.h"

@@ -18,7 +18,7 @@
 #include "model/daemon.h"
 #include "model/inventory/links.h"
 #include "model/network/network.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/statement.h"
 
 /* Only these resources can be down, so the path need not look at the others. */
@@ -726,14 +726,14 @@ const bool *service_path_find_harmful(struct rule_context *ctx)
 	return is_harmful;
 }
 
-void service_path_note_causes(struct rule_context *ctx, const size_t *places)
+void service_path_note_causes(struct rule_context *ctx, const size_t *indexes)
 {
 	struct map causes = service_path_find_causes(ctx);
 	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
 		const char *name = path_hop(ctx->path, *service)->name;
 		const size_t root = map_get(&causes, name);
 		if (root != MAP_NONE)
-			map_add(&ctx->path->service_causes, name, places[root]);
+			map_add(&ctx->path->service_causes, name, indexes[root]);
 	}
 	map_done(&causes);
 }

@@ -50,8 +50,8 @@ void service_path_rate_backends(struct rule_context *ctx);
 /* For each problem, whether it is the root cause of a service that is down or loses requests. */
 const bool *service_path_find_harmful(struct rule_context *ctx);
 
-/* Fills path.service_causes. `places` has the final index of each problem. */
-void service_path_note_causes(struct rule_context *ctx, const size_t *places);
+/* Fills path.service_causes. `indexes` has the final index of each problem. */
+void service_path_note_causes(struct rule_context *ctx, const size_t *indexes);
 
 /* The node that has the address of a VIP resource that is down, or NULL. */
 const char *service_path_find_stray_vip(const struct rule_context *ctx, size_t leaf);

@@ -49,8 +49,8 @@ static bool silence_would_end_alarm(const struct rule_context *ctx)
 }
 
 /* A busy host misses a heartbeat now and then. That is reported at once only if it would end an alarm. */
-/* `host` is the subject, and `place` its name for operators, which may be NULL. */
-static void silence_add_at(struct rule_context *ctx, const char *host, const char *place,
+/* `host` is the subject, and `location` its name for operators, which may be NULL. */
+static void silence_add_at(struct rule_context *ctx, const char *host, const char *location,
 			   const char *what, const char *reason)
 {
 	if (snapshot_cannot_poll(ctx->cluster->snapshot) ||
@@ -63,7 +63,7 @@ static void silence_add_at(struct rule_context *ctx, const char *host, const cha
 	p->said = (struct statement){ .name = "holter",
 				      .verb = VERB_CANNOT,
 				      .state = rules_words(ctx, "check ", what),
-				      .place = place,
+				      .location = location,
 				      .is_effect = true,
 				      .why = "problems there are not detected" };
 	p->evidence = rules_words(ctx, host, ": ", reason[0] == '\0' ? "no response" : reason);

@@ -46,7 +46,7 @@ static struct statement sources_say(struct rule_context *ctx, const struct snaps
 	return (struct statement){ .name = "holter",
 				   .verb = verb,
 				   .state = rules_words(ctx, words, " ", sources_daemon(source)),
-				   .place = source->instance };
+				   .location = source->instance };
 }
 
 /* Returns the first source if all have failed, else NULL. Sets `count` to their number. */
@@ -241,7 +241,7 @@ static void sources_add_not_running(struct rule_context *ctx, enum section_kind 
 		p->said = (struct statement){ .name = name,
 					      .verb = VERB_IS_NOT,
 					      .state = "running",
-					      .place = sources_host_words(source) };
+					      .location = sources_host_words(source) };
 		p->node = source->host;
 		p->stopped_hosts = source->status.stopped_hosts;
 		p->stopped_at_once = source->status.stopped_at_once;
@@ -282,7 +282,7 @@ static void sources_explain_stopped(struct rule_context *ctx, struct problem *p,
 	p->said = (struct statement){ .name = "HAProxy",
 				      .verb = VERB_IS_NOT,
 				      .state = "running",
-				      .place = host->name,
+				      .location = host->name,
 				      .reason = network_haproxy_reason(host),
 				      .then = p->said.then };
 	p->brief = "NO HAPROXY";
@@ -294,8 +294,8 @@ static void sources_explain_login(struct rule_context *ctx, struct problem *p,
 				  const struct snapshot_source *source)
 {
 	p->said.state = "log in";
-	p->said.place = host_name(source->host);
-	p->said.to_place = true;
+	p->said.location = host_name(source->host);
+	p->said.to_location = true;
 	p->said.why = barrier_cause(source->barrier);
 	p->said.then = rules_words(ctx, sources_daemon(source), " there is not monitored; ",
 				   barrier_advice(source->barrier));

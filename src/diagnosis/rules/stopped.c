@@ -24,7 +24,7 @@
 #include "model/bundle.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 /* A clone or bundle with a stopped instance. */
 struct partial {
@@ -191,7 +191,7 @@ static struct statement stopped_describe_down(struct rule_context *ctx, struct p
 		return statement;
 	statement.verb = VERB_CANNOT;
 	statement.state = "start";
-	statement.place = nodes;
+	statement.location = nodes;
 	statement.reason = resource_facts_exit_reason(failure);
 	if (statement.reason == NULL)
 		statement.reason =
@@ -277,10 +277,10 @@ static void stopped_add(struct rule_context *ctx, size_t i)
 	if (dependencies_add_waiting(ctx, i, i, NULL))
 		return;
 	const struct pcmk_failure *failure = resource_facts_failure(ctx, r->id, NULL);
-	struct no_place nowhere;
+	struct no_node_reasons nowhere;
 	size_t needed = failure == NULL ? no_node_follows(ctx, i) : CLUSTER_NONE;
 	bool has_no_node =
-		needed == CLUSTER_NONE && no_node_can_take(ctx, i, PLACE_RUNNING, &nowhere);
+		needed == CLUSTER_NONE && no_node_can_take(ctx, i, PLACEMENT_RUNNING, &nowhere);
 	if (!has_no_node && stopped_find_recovered(ctx, i) == NULL &&
 	    !interrupted_is_vip_lost(ctx, i) &&
 	    resource_facts_may_be_moving(ctx, resource_facts_id(r), failure))
@@ -405,7 +405,7 @@ static void stopped_describe_missing(struct rule_context *ctx, struct problem *p
 				      .verb = VERB_IS,
 				      .state = "down",
 				      .is_down = true,
-				      .place = p->node,
+				      .location = p->node,
 				      .reason = reason,
 				      .why = text_or(held, "it should be running there"),
 				      .whys = text_or(held, "they should be running there") };
@@ -439,9 +439,9 @@ static void stopped_add_unit(struct rule_context *ctx, const struct partial *par
 	size_t failed = stopped_find_failed(ctx, partial, node);
 	const struct pcmk_failure *failure =
 		resource_facts_failure(ctx, ctx->pacemaker->resources[failed].id, node);
-	struct no_place nowhere;
+	struct no_node_reasons nowhere;
 	bool has_no_node = partial->running == 0 &&
-			   no_node_can_take(ctx, partial->leaf, PLACE_RUNNING, &nowhere);
+			   no_node_can_take(ctx, partial->leaf, PLACEMENT_RUNNING, &nowhere);
 	if (!has_no_node && resource_facts_may_be_moving(ctx, resource_facts_id(unit), failure))
 		return;
 	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, resource_facts_id(unit));
@@ -499,7 +499,7 @@ static bool stopped_add_lasting(struct rule_context *ctx, size_t i)
 		.name = rules_words(ctx, "the ", noun, " of ", p->subject),
 		.verb = VERB_HAS,
 		.state = rules_words(ctx, "been pending for ", CLOCK_DURATION(lasts_ms)),
-		.place = p->node,
+		.location = p->node,
 	};
 	p->evidence = rules_text(ctx, "pacemaker: a %s of %s is pending", moves[r->pcmk->role].task,
 				 resource_facts_id(r->pcmk));
@@ -540,7 +540,7 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 		service_path_grade_resource(ctx, p, i);
 	if (is_served || has_peer) {
 		p->node = resource_facts_node_of(&ctx->pacemaker->resources[i]);
-		p->said.place = p->node;
+		p->said.location = p->node;
 		p->still_runs = true;
 	}
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Starting",

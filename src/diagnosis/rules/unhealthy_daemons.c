@@ -172,10 +172,10 @@ static struct statement unhealthy_state(struct rule_context *ctx,
 				  .also = { group->daemons.items + 1, group->daemons.count - 1 },
 				  .verb = VERB_IS,
 				  .state = text_or(a->kind->state, label) };
-	/* Here the place is that of the cause, and a headline needs both. */
+	/* Here the location is that of the cause, and a headline needs both. */
 	if (daemon_faults_has(a, DAEMON_FAULT_HITS_ALL_MEMBERS))
 		said.state = rules_words(ctx, said.state, ": ", text_or(a->kind->cause, label));
-	said.place = group->hosts.items[0];
+	said.location = group->hosts.items[0];
 	said.also_on = (struct names){ group->hosts.items + 1, group->hosts.count - 1 };
 	/* Each side of a partition names the other. */
 	if (group->hosts.count == 1 || a->kind->reason != REASON_PARTITIONED)

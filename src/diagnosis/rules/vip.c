@@ -18,7 +18,7 @@
 #include "model/names.h"
 #include "model/network/election.h"
 #include "model/network/network.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 /* keepalived may start HAProxy only when it becomes master, and a host reports that later. */
 #define LISTEN_MS 3000
@@ -71,7 +71,7 @@ static struct problem *vip_add_held(struct rule_context *ctx, const struct netwo
 		return NULL;
 	p->node = vip->holder->name;
 	p->said = (struct statement){
-		.kind = "VIP", .name = vip->address, .verb = VERB_IS, .place = p->node
+		.kind = "VIP", .name = vip->address, .verb = VERB_IS, .location = p->node
 	};
 	grade_by_hop(p, ctx->path, hop);
 	hops_attach(ctx, p, hop);
@@ -156,7 +156,7 @@ static struct problem *vip_suspect(struct rule_context *ctx, const struct cluste
 				      .name = vip->address,
 				      .verb = VERB_IS,
 				      .state = "probably unreachable",
-				      .place = p->node };
+				      .location = p->node };
 	p->evidence = rules_words(ctx, "pacemaker: ", vip->id, " is started on ", p->node,
 				  "; haproxy: no response from ", server->texts[HAP_ADDR]);
 	path_hop(ctx->path, hop)->fault = FAULT_UNREACHABLE;
@@ -270,7 +270,7 @@ static void vip_add_without_proxy(struct rule_context *ctx, const struct path_mi
 				      .name = vip->address,
 				      .verb = VERB_HAS,
 				      .state = "no listener",
-				      .place = node,
+				      .location = node,
 				      .why = "HAProxy is not running there" };
 	p->node = node;
 	p->said.then = vip_why_stays(ctx, network_find_vip(c, vip->address));
@@ -316,7 +316,7 @@ static void vip_add_duplicate(struct rule_context *ctx, const struct path_mispla
 				      .name = vip->address,
 				      .verb = VERB_IS,
 				      .state = "active",
-				      .place = c->nodes[first->node].name,
+				      .location = c->nodes[first->node].name,
 				      .also_on = { also, 1 },
 				      .is_effect = true,
 				      .why = "clients reach either node at random" };

@@ -86,7 +86,9 @@ static struct problem *vip_holders_add(struct rule_context *ctx, const struct ne
 static struct statement vip_holders_why_unable(struct rule_context *ctx,
 					       const struct network_member *m)
 {
-	struct statement said = { .name = "keepalived", .verb = VERB_IS, .place = m->host->name };
+	struct statement said = { .name = "keepalived",
+				  .verb = VERB_IS,
+				  .location = m->host->name };
 	if (m->vrrp == NULL)
 		return said;
 	const struct vrrp_instance *faulty = network_find_faulty(m);
@@ -133,7 +135,7 @@ static const char *vip_holders_why_none(struct rule_context *ctx, const struct n
 		if (all[i].state == NULL)
 			continue;
 		const struct statement said =
-			sentence_merge(alike, count, ALIKE_BUT_FOR_PLACE, ctx->scratch);
+			sentence_merge(alike, count, ALIKE_BUT_FOR_LOCATION, ctx->scratch);
 		const char *one = sentence_whole(&said, ctx->arena);
 		words = words == NULL ? one : rules_words(ctx, words, "; ", one);
 	}
@@ -197,7 +199,7 @@ static void vip_holders_add_vanished(struct rule_context *ctx, const struct netw
 	const struct cluster_vip *own = &ctx->cluster->vips[vip->vip];
 	grade_by_hop(p, ctx->path, hops_lookup(ctx, HOP_VIP, vip->address));
 	p->said.state = "missing";
-	p->said.place = p->node = ctx->cluster->nodes[own->node].name;
+	p->said.location = p->node = ctx->cluster->nodes[own->node].name;
 	p->said.why = rules_words(ctx, "Pacemaker reports ", own->id, " as started",
 				  resource->unwatched ? " but is not monitoring it" : "");
 	p->advice.first = rules_refresh(ctx, own->id, NULL);
@@ -337,7 +339,7 @@ static void vip_holders_add_shared(struct rule_context *ctx, const struct networ
 	if (vip->advertiser != NULL)
 		names[count++] = vip->advertiser;
 	p->said.state = "active";
-	p->said.place = names[0];
+	p->said.location = names[0];
 	p->said.also_on = (struct names){ names + 1, count - 1 };
 	for (size_t i = 0; i < count; i++)
 		rules_concern(ctx, p, ENTITY_NODE, names[i]);
@@ -371,7 +373,7 @@ static void vip_holders_add_haproxy_down(struct rule_context *ctx, const struct 
 				      .verb = VERB_IS_NOT,
 				      .state = is_stopped ? "running" : "responding",
 				      .reason = network_haproxy_reason(host),
-				      .place = host->name };
+				      .location = host->name };
 	p->evidence = vip_holders_evidence(ctx, vip);
 	p->advice.first = rules_run(ctx, REMEDY_RISK_STOPS, host->login, "systemctl", "restart",
 				    facts_haproxy_unit(host->facts));
@@ -452,8 +454,8 @@ void rule_vrrp_fault(struct rule_context *ctx)
 				continue;
 			p->said.verb = VERB_CANNOT;
 			p->said.state = m->holds ? "be released" : "fail over";
-			p->said.place = p->node = m->host->name;
-			p->said.to_place = !m->holds;
+			p->said.location = p->node = m->host->name;
+			p->said.to_location = !m->holds;
 			p->said.why = why;
 			if (vip->holding == HOLDING_UNKNOWN)
 				p->said.then = "its holder is unknown";
@@ -532,7 +534,7 @@ void rule_haproxy_conf_invalid(struct rule_context *ctx)
 			.name = "haproxy.cfg",
 			.verb = VERB_IS,
 			.state = "invalid",
-			.place = host->name,
+			.location = host->name,
 			.reason = facts->haproxy_error,
 			.is_effect = true,
 			.why = facts->haproxy == PROCESS_STOPPED
@@ -590,7 +592,7 @@ static void vip_holders_add_dead(struct rule_context *ctx, const struct network_
 		.verb = VERB_IS,
 		.state = "down",
 		.is_down = true,
-		.place = host->name,
+		.location = host->name,
 		.why = rules_words(ctx, what, " is not running, and Pacemaker ",
 				   is_monitored ? "has not noticed yet" : "is not monitoring it"),
 	};

@@ -7,7 +7,7 @@
 
 #include "diagnosis/changes/history.h"
 #include "model/bundle.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 /* Bounds the length of a chain, and the resources that are examined for one unit. */
 #define SEARCH_MAX 64
@@ -82,12 +82,12 @@ static struct needs backlog_find_needs(struct pacemaker_work *work, size_t unit,
 static bool backlog_will_open(const struct cluster *c, size_t leaf, size_t node,
 			      const struct needs *needs)
 {
-	for (enum place_reason reason = PLACE_OPEN;;) {
-		reason = place_judge_after(c, leaf, node, PLACE_RUNNING, reason).reason;
-		if (reason == PLACE_OPEN || reason == PLACE_PENDING)
+	for (enum placement_reason reason = PLACEMENT_OPEN;;) {
+		reason = placement_judge_after(c, leaf, node, PLACEMENT_RUNNING, reason).reason;
+		if (reason == PLACEMENT_OPEN || reason == PLACEMENT_PENDING)
 			return true;
-		const bool is_turn =
-			reason == PLACE_WAITS || reason == PLACE_TOO_FEW || reason == PLACE_FOLLOWS;
+		const bool is_turn = reason == PLACEMENT_WAITS || reason == PLACEMENT_TOO_FEW ||
+				     reason == PLACEMENT_FOLLOWS;
 		if (!is_turn || !needs->are_coming)
 			return false;
 	}

@@ -12,7 +12,7 @@
 #include "diagnosis/transition/backlog.h"
 #include "diagnosis/transition/trigger.h"
 #include "model/bundle.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 /* Between two actions, none is pending for at most this long. Notifications leave no record. */
 #define PAUSE_MS INT64_C(10000)

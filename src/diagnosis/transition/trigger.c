@@ -9,7 +9,7 @@
 #include "base/same.h"
 #include "diagnosis/changes/history.h"
 #include "model/bundle.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 /* A node that was fenced earlier than this has not just rebooted. */
 #define REBOOT_MS 600000

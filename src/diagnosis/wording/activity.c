@@ -55,7 +55,7 @@ struct statement activity_statement(const struct running_transition *transition,
 	said.state = arena_printf(arena, "%s%s %s", action->is_overdue ? "stuck " : "", said.state,
 				  text_or(action->label, action->node));
 	if (action->resource != NULL)
-		said.place = action->node;
+		said.location = action->node;
 	return said;
 }
 

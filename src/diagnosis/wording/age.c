@@ -46,7 +46,8 @@ struct age age_of_incident(const struct live_incident *incident)
 	const bool has_grown =
 		incident->phase == LIVE_FAILING && incident->severity == SEVERITY_CRITICAL &&
 		(incident->outage_ms > incident->seen_ms || !incident->is_from_start);
-	if (has_grown && incident->place.at.kind == ENTITY_BACKEND && headline_is_general(incident))
+	if (has_grown && incident->location.at.kind == ENTITY_BACKEND &&
+	    headline_is_general(incident))
 		age.since_ms = MAX(age.since_ms, incident->outage_ms);
 	return age;
 }

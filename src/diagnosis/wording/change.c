@@ -51,7 +51,7 @@ struct statement change_statement(enum timeline_kind kind, const char *entity)
 		.name = alone ? noun : entity,
 		.verb = rows[kind].verb,
 		.state = rows[kind].state,
-		.place = on_node ? entity : NULL,
+		.location = on_node ? entity : NULL,
 	};
 }
 

@@ -390,12 +390,12 @@ struct matches {
 	size_t *after; /* for each older element, the newer one */
 };
 
-static size_t *configured_no_places(size_t count)
+static size_t *configured_no_indexes(size_t count)
 {
-	size_t *places = xcalloc(count, sizeof(*places));
+	size_t *indexes = xcalloc(count, sizeof(*indexes));
 	for (size_t i = 0; i < count; i++)
-		places[i] = MAP_NONE;
-	return places;
+		indexes[i] = MAP_NONE;
+	return indexes;
 }
 
 static void configured_match(const struct matches *m, size_t older, size_t newer)
@@ -410,10 +410,10 @@ static void configured_match_ids(const struct configured *older, const struct co
 	const struct configured_item *was = older->items.items;
 	const struct configured_item *now = newer->items.items;
 	for (size_t i = 0; i < newer->items.count; i++) {
-		size_t place = map_get(now[i].key == NULL ? &older->ids : &older->pairs, now[i].id);
-		if (place != MAP_NONE && m->after[place] == MAP_NONE &&
-		    same_or_none(was[place].key, now[i].key))
-			configured_match(m, place, i);
+		size_t index = map_get(now[i].key == NULL ? &older->ids : &older->pairs, now[i].id);
+		if (index != MAP_NONE && m->after[index] == MAP_NONE &&
+		    same_or_none(was[index].key, now[i].key))
+			configured_match(m, index, i);
 	}
 }
 
@@ -424,7 +424,7 @@ static void configured_match_keys(const struct configured *older, const struct c
 	const struct configured_item *was = older->items.items;
 	const struct configured_item *now = newer->items.items;
 	struct map left = { 0 };
-	size_t *next = configured_no_places(older->items.count); /* with the same key */
+	size_t *next = configured_no_indexes(older->items.count); /* with the same key */
 	for (size_t i = older->items.count; i-- > 0;) {
 		if (m->after[i] != MAP_NONE || was[i].key == NULL)
 			continue;
@@ -432,11 +432,11 @@ static void configured_match_keys(const struct configured *older, const struct c
 		map_set(&left, was[i].key, i);
 	}
 	for (size_t i = 0; i < newer->items.count; i++) {
-		size_t place = m->before[i] == MAP_NONE ? map_get(&left, now[i].key) : MAP_NONE;
-		if (place == MAP_NONE)
+		size_t index = m->before[i] == MAP_NONE ? map_get(&left, now[i].key) : MAP_NONE;
+		if (index == MAP_NONE)
 			continue;
-		map_set(&left, now[i].key, next[place]);
-		configured_match(m, place, i);
+		map_set(&left, now[i].key, next[index]);
+		configured_match(m, index, i);
 	}
 	free(next);
 	map_done(&left);
@@ -445,8 +445,8 @@ static void configured_match_keys(const struct configured *older, const struct c
 static struct matches configured_matches_new(const struct configured *older,
 					     const struct configured *newer)
 {
-	struct matches m = { configured_no_places(newer->items.count),
-			     configured_no_places(older->items.count) };
+	struct matches m = { configured_no_indexes(newer->items.count),
+			     configured_no_indexes(older->items.count) };
 	configured_match_ids(older, newer, &m);
 	configured_match_keys(older, newer, &m);
 	return m;
@@ -479,7 +479,7 @@ static size_t *configured_find_effective(const struct configured *configured)
 	static const char name[] = "score";
 	const struct fact score = { .name = name, .name_len = sizeof(name) - 1 };
 	const struct configured_item *items = configured->items.items;
-	size_t *counting = configured_no_places(configured->items.count);
+	size_t *counting = configured_no_indexes(configured->items.count);
 	struct map last = { 0 };
 	bool scored = false;
 	for (size_t i = 0; i < configured->items.count; i++) {

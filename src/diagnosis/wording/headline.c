@@ -42,7 +42,7 @@ static bool headline_is_symptom(const struct live_incident *incident)
 	case PROBLEM_SERVER_DOWN:
 	case PROBLEM_SERVER_DOWN_BUT_STARTED:
 	case PROBLEM_SERVER_FLAPPING: return true;
-	default: return incident->place.depth == DEPTH_CLIENTS && !incident->cause.over;
+	default: return incident->location.depth == DEPTH_CLIENTS && !incident->cause.over;
 	}
 }
 
@@ -60,22 +60,22 @@ static bool headline_is_beside_outage(const struct live_incident *incident)
 {
 	const size_t count = live_incident_count_hit(incident);
 	for (size_t i = 0; i < count; i++) {
-		if (same_text(live_incident_hit(incident, i), incident->place.at.name))
+		if (same_text(live_incident_hit(incident, i), incident->location.at.name))
 			return false;
 	}
-	return count > 0 && incident->place.depth == DEPTH_SERVERS;
+	return count > 0 && incident->location.depth == DEPTH_SERVERS;
 }
 
 /* Some faults pass through several codes within seconds. These words are true of them all. The
  * state is NULL for any other fault. */
 static struct statement headline_generalize(const struct live_incident *incident)
 {
-	const struct fault_place *place = &incident->place;
+	const struct fault_location *location = &incident->location;
 	const struct problem *cause = &incident->cause;
 	const bool is_single = cause->said.also.count + cause->said.also_on.count == 0;
-	struct statement said = { .name = place->at.name, .place = place->at.node };
-	if (place->is_lost_node)
-		return (struct statement){ .name = place->at.node,
+	struct statement said = { .name = location->at.name, .location = location->at.node };
+	if (location->is_lost_node)
+		return (struct statement){ .name = location->at.node,
 					   .also = cause->said.also,
 					   .verb = VERB_WAS,
 					   .state = "lost" };
@@ -83,22 +83,22 @@ static struct statement headline_generalize(const struct live_incident *incident
 		return (struct statement){ .name = text_or(cause->said.name, said.name),
 					   .verb = VERB_IS,
 					   .state = "down" };
-	if (is_single && place->at.node != NULL && headline_is_resource_failure(cause->id)) {
+	if (is_single && location->at.node != NULL && headline_is_resource_failure(cause->id)) {
 		said.name = text_or(cause->said.name, said.name);
 		said.verb = VERB_FAILED;
 		said.state = "";
 	}
-	if (is_single && place->at.kind == ENTITY_UNIT && place->depth == DEPTH_SERVERS) {
+	if (is_single && location->at.kind == ENTITY_UNIT && location->depth == DEPTH_SERVERS) {
 		said.verb = VERB_IS;
 		said.state = "unhealthy";
 	}
-	if (place->at.kind != ENTITY_BACKEND || place->is_standing ||
+	if (location->at.kind != ENTITY_BACKEND || location->is_standing ||
 	    !headline_is_symptom(incident))
 		return said;
 	const bool is_failing = incident->phase == LIVE_FAILING;
 	const bool is_outage = is_failing && incident->severity == SEVERITY_CRITICAL;
 	said.verb = VERB_IS;
-	if (is_single && place->at.node != NULL && !is_outage) {
+	if (is_single && location->at.node != NULL && !is_outage) {
 		said.state = "unhealthy";
 	} else if (is_outage ||
 		   (cause->of_clients && (is_failing || cause->kind == PROBLEM_LOSS))) {
@@ -108,7 +108,7 @@ static struct statement headline_generalize(const struct live_incident *incident
 		else if (is_other)
 			said.name = "more than one service";
 		said.state = "failing requests";
-		said.place = NULL;
+		said.location = NULL;
 	}
 	return said;
 }
@@ -131,7 +131,7 @@ static struct statement headline_cause(const struct live_incident *incident)
 bool headline_is_recovery(const struct live_incident *incident)
 {
 	/* A passing cause says so itself, unless it is an outage that has ended. */
-	if (incident->place.is_passing &&
+	if (incident->location.is_passing &&
 	    !(incident->cause.id == PROBLEM_BACKEND_DOWN && incident->cause_gone_ms >= 0))
 		return false;
 	return incident->phase == LIVE_RECOVERING;
@@ -143,8 +143,8 @@ bool headline_is_outdated(const struct live_incident *incident)
 	const bool is_still_true =
 		headline_is_resource_failure(incident->cause.id) || headline_is_wandering(incident);
 	return headline_is_recovery(incident) ||
-	       (incident->is_cause_over && !is_still_true && !incident->place.is_passing &&
-		incident->place.depth > DEPTH_SERVERS);
+	       (incident->is_cause_over && !is_still_true && !incident->location.is_passing &&
+		incident->location.depth > DEPTH_SERVERS);
 }
 
 /* Whether an outage's clients are served again, and only its level is still held. */
@@ -192,14 +192,14 @@ struct statement headline_subject(const struct live_incident *incident)
 		return (struct statement){ .name = "holter",
 					   .verb = VERB_IS,
 					   .state = "monitoring again" };
-	if (incident->place.depth == DEPTH_CLUSTER || cause.name == NULL)
+	if (incident->location.depth == DEPTH_CLUSTER || cause.name == NULL)
 		return said;
 	/* The cause may be about its fencing or its links. */
-	if (incident->place.depth == DEPTH_NODE) {
-		said.name = text_or(incident->place.at.node, cause.name);
+	if (incident->location.depth == DEPTH_NODE) {
+		said.name = text_or(incident->location.at.node, cause.name);
 		if (same_text(said.name, cause.name))
 			said.also = cause.also;
-		if (incident->place.is_lost_node || incident->cause.id == PROBLEM_NODE_OFFLINE ||
+		if (incident->location.is_lost_node || incident->cause.id == PROBLEM_NODE_OFFLINE ||
 		    incident->cause.id == PROBLEM_NODE_UNCLEAN)
 			said.state = is_recovery ? "back and recovering" : "back";
 		return said;
@@ -234,7 +234,7 @@ const char *headline_impact(const struct live_incidents *all, const struct live_
 			    struct arena *arena)
 {
 	const size_t count = incident->down.count + incident->failing.count;
-	const bool is_wide = incident->place.depth >= DEPTH_NODE;
+	const bool is_wide = incident->location.depth >= DEPTH_NODE;
 	if (incident->phase == LIVE_CONTAINED && is_wide && all->are_all_served)
 		return "all services are up";
 	if (count == 0)
@@ -256,7 +256,7 @@ const char *headline_impact(const struct live_incidents *all, const struct live_
 	const char *service = live_incident_hit(incident, 0);
 	if (is_unseen)
 		return arena_printf(arena, "%s was failing when last seen", service);
-	if (!headline_is_outdated(incident) && (same_text(service, incident->place.at.name) ||
+	if (!headline_is_outdated(incident) && (same_text(service, incident->location.at.name) ||
 						same_text(service, incident->cause.said.name)))
 		return NULL;
 	return arena_printf(arena, "%s is %s", service, state);
@@ -347,8 +347,8 @@ const char *headline_cost(const struct live_incident *incident, struct arena *ar
 bool headline_is_clean_stop(const struct live_incident *incident)
 {
 	const struct live_incident past = live_incident_in_hindsight(incident);
-	return past.place.depth == DEPTH_NODE && past.place.is_standing &&
-	       past.cause.is_departure_known && !past.place.is_lost_node &&
+	return past.location.depth == DEPTH_NODE && past.location.is_standing &&
+	       past.cause.is_departure_known && !past.location.is_lost_node &&
 	       (past.cause.id == PROBLEM_NODE_OFFLINE || past.cause.id == PROBLEM_LINK_ALL_DOWN);
 }
 
@@ -376,8 +376,8 @@ const char *headline_summary(const struct live_incident *incident, struct arena 
 	size_t count;
 	const struct service_cost sum = headline_sum_costs(incident, &count);
 	const bool is_named = same_text(sum.service, said.name) &&
-			      past.place.depth <= DEPTH_SERVERS && said.verb == VERB_WAS &&
-			      said.place == NULL;
+			      past.location.depth <= DEPTH_SERVERS && said.verb == VERB_WAS &&
+			      said.location == NULL;
 	struct bytes out = { 0 };
 	bytes_append_string(&out, sentence_whole(&said, arena));
 	const bool is_subject = count == 1 && same_text(sum.service, said.name);

@@ -120,7 +120,7 @@ const struct live_incident *item_last_incident(const struct problems *problems)
 {
 	const struct live_incident *first = item_first(problems).incident;
 	if (first != NULL && first->phase != LIVE_STANDING &&
-	    (first->place.depth != DEPTH_VIEW || first->severity == SEVERITY_CRITICAL))
+	    (first->location.depth != DEPTH_VIEW || first->severity == SEVERITY_CRITICAL))
 		return NULL;
 	return live_incident_last_ended(problems);
 }
@@ -180,8 +180,8 @@ struct statement item_statement(const struct item *item)
 		said.then = NULL;
 	}
 	/* The checks are passing again, so what made them fail is over. */
-	if (item->incident->place.is_passing && item->incident->place.depth == DEPTH_SERVERS &&
-	    said.reason != NULL)
+	if (item->incident->location.is_passing &&
+	    item->incident->location.depth == DEPTH_SERVERS && said.reason != NULL)
 		said.why = said.whys = NULL;
 	/* These would describe as present what is over. */
 	const bool is_held = headline_is_held(item->incident);
@@ -206,7 +206,7 @@ static bool item_has_own_title(const struct item *item)
 {
 	const struct live_incident *incident = item->incident;
 	return incident != NULL && !item->is_recovering &&
-	       incident->place.at.kind == ENTITY_BACKEND && headline_is_general(incident);
+	       incident->location.at.kind == ENTITY_BACKEND && headline_is_general(incident);
 }
 
 const char *item_title_below_headline(const struct item *item, const struct statement *said,

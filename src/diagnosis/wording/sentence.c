@@ -74,13 +74,15 @@ static void sentence_add_head(struct bytes *out, const struct statement *stateme
 		bytes_append_string(out, " each");
 	if (statement->from != NULL)
 		bytes_printf(out, " from %s", statement->from);
-	if (statement->place == NULL)
+	if (statement->location == NULL)
 		return;
-	bytes_append_string(out, statement->from != NULL || statement->to_place ? " to " : " on ");
+	bytes_append_string(out,
+			    statement->from != NULL || statement->to_location ? " to " : " on ");
 	if (named < NAMED_MOST && named <= statement->also_on.count)
 		bytes_printf(out, "%zu nodes", statement->also_on.count + 1);
 	else
-		statement_append_names(out, statement->place, &statement->also_on, named, " and ");
+		statement_append_names(out, statement->location, &statement->also_on, named,
+				       " and ");
 }
 
 static bool sentence_has_text(const char *text)
@@ -230,10 +232,10 @@ enum likeness sentence_compare(const struct statement *a, const struct statement
 	    !same_or_none(a->from, b->from))
 		return UNLIKE;
 	/* Resources that have left the same node are reported together, wherever each went. */
-	if (same_or_none(a->place, b->place) || a->from != NULL)
+	if (same_or_none(a->location, b->location) || a->from != NULL)
 		return ALIKE_BUT_FOR_NAME;
-	return a->place != NULL && b->place != NULL && strcmp(a->name, b->name) == 0
-		       ? ALIKE_BUT_FOR_PLACE
+	return a->location != NULL && b->location != NULL && strcmp(a->name, b->name) == 0
+		       ? ALIKE_BUT_FOR_LOCATION
 		       : UNLIKE;
 }
 
@@ -288,12 +290,13 @@ struct statement sentence_merge(const struct statement *const *all, size_t count
 	struct statement together = *all[0];
 	struct gathering names = { .items = arena_array(arena, count, sizeof(*names.items)) };
 	for (size_t i = 0; i < count; i++) {
-		sentence_gather(&names,
-				likeness == ALIKE_BUT_FOR_PLACE ? all[i]->place : all[i]->name);
+		sentence_gather(&names, likeness == ALIKE_BUT_FOR_LOCATION ? all[i]->location
+									   : all[i]->name);
 		together.some += i > 0 ? all[i]->some : 0;
 		together.all += i > 0 ? all[i]->all : 0;
-		if (likeness != ALIKE_BUT_FOR_PLACE && !same_or_none(together.place, all[i]->place))
-			together.place = NULL;
+		if (likeness != ALIKE_BUT_FOR_LOCATION &&
+		    !same_or_none(together.location, all[i]->location))
+			together.location = NULL;
 		together.reason = sentence_shared_reason(together.reason, all[i]->reason);
 		if (!same_or_none(together.why, all[i]->why))
 			together.why = together.whys = NULL;
@@ -301,7 +304,7 @@ struct statement sentence_merge(const struct statement *const *all, size_t count
 			together.then = NULL;
 	}
 	together.missed = sentence_missed_by_all(all, count, arena);
-	if (likeness == ALIKE_BUT_FOR_PLACE)
+	if (likeness == ALIKE_BUT_FOR_LOCATION)
 		together.also_on = sentence_end_gathering(&names, 1);
 	else
 		together.also = sentence_end_gathering(&names, 1);

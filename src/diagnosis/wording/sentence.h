@@ -38,7 +38,7 @@ const char *sentence_head_within(const struct statement *statement, int columns,
 const char *sentence_rest(const struct statement *statement, struct arena *arena);
 
 /* How two similar statements differ. */
-enum likeness { UNLIKE, ALIKE_BUT_FOR_NAME, ALIKE_BUT_FOR_PLACE };
+enum likeness { UNLIKE, ALIKE_BUT_FOR_NAME, ALIKE_BUT_FOR_LOCATION };
 
 enum likeness sentence_compare(const struct statement *a, const struct statement *b);
 

@@ -189,7 +189,7 @@ static bool link_on_data(void *user, const char *data, size_t len)
 		return link_on_text(link, data, len);
 	link->has_begun = true;
 	if (!stream_feed(stream, data, len, &err)) {
-		stream_reset_place(stream);
+		stream_reset_position(stream);
 		link_fail(link, err.text, false);
 		link_connect_next();
 		return false;
@@ -216,10 +216,10 @@ static void link_connect_now(struct link *link)
 	link->begun_ms = clock_mono_ms();
 	turns.begun++;
 	/* Sends the server the place where the last connection ended. */
-	char place[STREAM_PLACE_SIZE];
+	char place[STREAM_POSITION_SIZE];
 	bytes_reset(&link->target);
 	bytes_append_string(&link->target, link->options.target);
-	if (stream_place(link->options.stream, place))
+	if (stream_position(link->options.stream, place))
 		bytes_printf(&link->target, "?after=%s", place);
 	bytes_reset(&link->words);
 	link->has_begun = false;

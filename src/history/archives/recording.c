@@ -55,7 +55,7 @@ struct segment {
 #define NO_RECORD UINT32_MAX
 
 /* The position of a document. */
-struct place {
+struct position {
 	uint32_t segment;
 	uint32_t record; /* NO_RECORD: the document is empty */
 	enum recording_form form;
@@ -77,8 +77,8 @@ struct recording {
 	struct retimer *retimer; /* only while segments are being added */
 	uint64_t reads;
 	uint64_t failed_opens;
-	struct vec places; /* struct place */
-	struct vec last; /* struct place: time of the last document of each source */
+	struct vec positions; /* struct position */
+	struct vec last; /* struct position: time of the last document of each source */
 	int64_t seen_ms; /* time of the last record; CLOCK_UNKNOWN: there is none */
 	size_t gap; /* index of the last gap among the silences, plus 1; 0: there is none */
 	bool gap_is_inferred; /* from missing records: it may have begun later */
@@ -132,7 +132,7 @@ static void recording_free(void *user)
 		reader_free((*segment)->reader);
 	}
 	vec_done(&recording->segments);
-	vec_done(&recording->places);
+	vec_done(&recording->positions);
 	vec_done(&recording->last);
 	vec_done(&recording->voices);
 	bytes_done(&recording->recorder);
@@ -159,11 +159,11 @@ static bool recording_is_known(struct recording *recording, size_t segment,
 			       const struct record *record)
 {
 	while (recording->last.count <= record->source)
-		VEC_ADD(&recording->last, struct place, .at_ms = CLOCK_UNKNOWN);
-	struct place *last = (struct place *)recording->last.items + record->source;
+		VEC_ADD(&recording->last, struct position, .at_ms = CLOCK_UNKNOWN);
+	struct position *last = (struct position *)recording->last.items + record->source;
 	/* Within a segment, a stream can bring two documents in one millisecond. */
 	const bool known = last->at_ms == record->wall_ms && last->segment != segment;
-	*last = (struct place){ .segment = (uint32_t)segment, .at_ms = record->wall_ms };
+	*last = (struct position){ .segment = (uint32_t)segment, .at_ms = record->wall_ms };
 	return known;
 }
 
@@ -308,10 +308,10 @@ static void recording_end_diagnosis(struct recording *recording, struct saved_li
 	const struct saved_document empty = { .at_ms = recording->seen_ms + 1,
 					      .form = SAVED_DIAGNOSIS,
 					      .source = recording->diagnosis,
-					      .number = recording->places.count };
+					      .number = recording->positions.count };
 	store_add_kept(list, &empty);
-	VEC_ADD(&recording->places, struct place, .record = NO_RECORD, .form = RECORDING_DIAGNOSIS,
-		.at_ms = empty.at_ms);
+	VEC_ADD(&recording->positions, struct position, .record = NO_RECORD,
+		.form = RECORDING_DIAGNOSIS, .at_ms = empty.at_ms);
 	recording->diagnosis = NULL;
 }
 
@@ -436,10 +436,10 @@ static void recording_add_record(struct recording *recording, struct saved_list 
 		.form = saved_forms[source.form],
 		.node = recording_instance(&source),
 		.source = source.name,
-		.number = recording->places.count,
+		.number = recording->positions.count,
 	};
 	store_add_kept(list, &document);
-	VEC_ADD(&recording->places, struct place, .segment = (uint32_t)segment,
+	VEC_ADD(&recording->positions, struct position, .segment = (uint32_t)segment,
 		.record = (uint32_t)index, .form = source.form,
 		.at_ms = record->wall_ms - one->moved_ms, .moved_ms = one->moved_ms,
 		.checksum = record->payload_sum);
@@ -562,66 +562,66 @@ static void *recording_open(const char *path, struct saved_list *list, struct er
 	return NULL;
 }
 
-static const struct place *recording_place(const struct recording *recording, size_t number)
+static const struct position *recording_position(const struct recording *recording, size_t number)
 {
-	return (const struct place *)recording->places.items + number;
+	return (const struct position *)recording->positions.items + number;
 }
 
 /* The text of a document as it is recorded, valid until the next read. NULL with `err`. */
 static const struct bytes *recording_peek_kept(struct recording *recording,
-					       const struct place *place, struct error *err)
+					       const struct position *position, struct error *err)
 {
 	static const struct bytes empty = { 0 };
-	if (place->record == NO_RECORD)
+	if (position->record == NO_RECORD)
 		return &empty;
-	struct segment *segment = ((struct segment **)recording->segments.items)[place->segment];
+	struct segment *segment = ((struct segment **)recording->segments.items)[position->segment];
 	if (!recording_open_segment(recording, segment, err))
 		return NULL;
-	return reader_peek(segment->reader, place->record, err);
+	return reader_peek(segment->reader, position->record, err);
 }
 
 static bool recording_read_later(void *user, size_t number, int64_t at_ms, struct bytes *out,
 				 struct error *err)
 {
-	const struct place *place = recording_place(user, number);
-	const struct bytes *kept = recording_peek_kept(user, place, err);
+	const struct position *position = recording_position(user, number);
+	const struct bytes *kept = recording_peek_kept(user, position, err);
 	return kept != NULL &&
-	       recording_restore(place->form, kept, at_ms - place->moved_ms, out, err);
+	       recording_restore(position->form, kept, at_ms - position->moved_ms, out, err);
 }
 
 static bool recording_read(void *user, size_t number, struct bytes *out, struct error *err)
 {
-	const struct place *place = recording_place(user, number);
-	return recording_read_later(user, number, place->at_ms + place->moved_ms, out, err);
+	const struct position *position = recording_position(user, number);
+	return recording_read_later(user, number, position->at_ms + position->moved_ms, out, err);
 }
 
 static const struct bytes *recording_peek(void *user, size_t number, struct bytes *room,
 					  struct error *err)
 {
-	const struct place *place = recording_place(user, number);
-	if (place->form == RECORDING_STATUS || place->form == RECORDING_CIB)
-		return recording_peek_kept(user, place, err);
+	const struct position *position = recording_position(user, number);
+	if (position->form == RECORDING_STATUS || position->form == RECORDING_CIB)
+		return recording_peek_kept(user, position, err);
 	return recording_read(user, number, room, err) ? room : NULL;
 }
 
 static bool recording_read_changes(void *user, size_t before, size_t number, struct bytes *out)
 {
-	const struct place *earlier = recording_place(user, before);
-	const struct place *place = recording_place(user, number);
+	const struct position *earlier = recording_position(user, before);
+	const struct position *position = recording_position(user, number);
 	struct bytes old = { 0 };
 	struct bytes changes = { 0 };
 	struct error ignored;
 	/* After the clock was set, the ages of unchanged rows do not follow from the times of the documents. */
-	if (place->form != RECORDING_HAPROXY || place->moved_ms != earlier->moved_ms)
+	if (position->form != RECORDING_HAPROXY || position->moved_ms != earlier->moved_ms)
 		return false;
 	const struct bytes *kept = recording_peek_kept(user, earlier, &ignored);
 	if (kept == NULL)
 		return false;
 	bytes_append(&old, kept->data, kept->len);
-	kept = recording_peek_kept(user, place, &ignored);
+	kept = recording_peek_kept(user, position, &ignored);
 	const bool ok = kept != NULL && haproxy_state_find_changes(&old, kept, &changes);
 	if (ok)
-		haproxy_state_restore(changes.data, changes.len, place->at_ms, out);
+		haproxy_state_restore(changes.data, changes.len, position->at_ms, out);
 	bytes_done(&changes);
 	bytes_done(&old);
 	return ok;
@@ -630,8 +630,8 @@ static bool recording_read_changes(void *user, size_t before, size_t number, str
 static void recording_list_checksums(void *user, saved_checksum_fn *take, void *taker)
 {
 	const struct recording *recording = user;
-	VEC_FOREACH (const struct place, place, &recording->places)
-		take(taker, place->at_ms + place->moved_ms, place->checksum);
+	VEC_FOREACH (const struct position, position, &recording->positions)
+		take(taker, position->at_ms + position->moved_ms, position->checksum);
 	VEC_FOREACH (struct segment *, segment, &recording->segments) {
 		size_t count;
 		const struct reader_record *records = reader_records((*segment)->reader, &count);

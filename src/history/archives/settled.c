@@ -153,7 +153,7 @@ static void settled_write_stopped(struct xml_span resource, struct bytes *out)
 struct resources {
 	struct arena *arena; /* NULL: not listed yet */
 	struct vec spans;
-	struct map places;
+	struct map indexes;
 };
 
 static const char *settled_resource_id(struct xml_span resource, struct arena *arena)
@@ -170,13 +170,14 @@ static struct xml_span settled_find_resource(struct resources *all, struct xml_s
 		all->arena = arena_new();
 		for (struct xml_span r; (r = settled_next_resource(history)).s != NULL;
 		     history.s = r.end) {
-			map_add(&all->places, settled_resource_id(r, all->arena), all->spans.count);
+			map_add(&all->indexes, settled_resource_id(r, all->arena),
+				all->spans.count);
 			VEC_PUSH(&all->spans, struct xml_span, r);
 		}
 	}
-	size_t place = map_get(&all->places, settled_resource_id(resource, all->arena));
+	size_t index = map_get(&all->indexes, settled_resource_id(resource, all->arena));
 	const struct xml_span *spans = all->spans.items;
-	return place == MAP_NONE || spans == NULL ? (struct xml_span){ NULL, NULL } : spans[place];
+	return index == MAP_NONE || spans == NULL ? (struct xml_span){ NULL, NULL } : spans[index];
 }
 
 /* The IDs of the resources that a CIB has, in its configuration or in any history. */
@@ -240,7 +241,7 @@ static void settled_write_node(struct xml_span old, struct xml_span new,
 		from = end;
 	}
 	settled_write_history((struct xml_span){ from, new.end }, since_s, out);
-	map_done(&before.places);
+	map_done(&before.indexes);
 	vec_done(&before.spans);
 	arena_free(before.arena);
 }

@@ -71,12 +71,12 @@ bool time_zones_offset(int64_t local_ms, int64_t at_ms, int64_t *offset_ms)
 void time_zones_learn(struct time_zones *offsets, int64_t at_ms, int64_t offset_ms)
 {
 	struct offset_run *runs = offsets->runs.items;
-	size_t place = offsets->runs.count;
-	while (place > 0 && runs[place - 1].from_ms > at_ms)
-		place--;
+	size_t index = offsets->runs.count;
+	while (index > 0 && runs[index - 1].from_ms > at_ms)
+		index--;
 	/* Extend the run before or after it. */
-	struct offset_run *before = place > 0 ? &runs[place - 1] : NULL;
-	struct offset_run *behind = place < offsets->runs.count ? &runs[place] : NULL;
+	struct offset_run *before = index > 0 ? &runs[index - 1] : NULL;
+	struct offset_run *behind = index < offsets->runs.count ? &runs[index] : NULL;
 	offsets->spans.count = 0;
 	if (before != NULL && (before->offset_ms == offset_ms || at_ms <= before->to_ms)) {
 		before->to_ms = MAX(at_ms, before->to_ms);
@@ -90,8 +90,8 @@ void time_zones_learn(struct time_zones *offsets, int64_t at_ms, int64_t offset_
 		return;
 	vec_push(&offsets->runs, sizeof(*runs));
 	runs = offsets->runs.items;
-	memmove(&runs[place + 1], &runs[place], (offsets->runs.count - 1 - place) * sizeof(*runs));
-	runs[place] = (struct offset_run){ at_ms, at_ms, offset_ms };
+	memmove(&runs[index + 1], &runs[index], (offsets->runs.count - 1 - index) * sizeof(*runs));
+	runs[index] = (struct offset_run){ at_ms, at_ms, offset_ms };
 }
 
 void time_zones_merge(struct time_zones *offsets, const struct time_zones *from)

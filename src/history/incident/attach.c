@@ -29,7 +29,7 @@ enum overlap {
 	OVERLAP_NONE,
 	OVERLAP_TIME,
 	OVERLAP_EFFECT,
-	OVERLAP_PLACE,
+	OVERLAP_LOCATION,
 	OVERLAP_SUBJECT,
 	OVERLAP_COUNT
 };
@@ -49,7 +49,7 @@ static bool attach_is_on_node(const struct timeline_event *event, const char *no
 {
 	if (event->backend != NULL)
 		return event->server != NULL && profile_names_has_node(event->server, node);
-	return same_text(timeline_event_place(event), node) || same_text(event->peer, node);
+	return same_text(timeline_event_location(event), node) || same_text(event->peer, node);
 }
 
 static enum overlap attach_find_overlap(const struct incident_log_entry *entry,
@@ -64,7 +64,7 @@ static enum overlap attach_find_overlap(const struct incident_log_entry *entry,
 		return OVERLAP_SUBJECT;
 	if ((is_named && is_here) ||
 	    (entry->depth == DEPTH_CLUSTER && timeline_event_stops_cluster(event)))
-		return OVERLAP_PLACE;
+		return OVERLAP_LOCATION;
 	if (is_named || (is_here && entry->depth >= DEPTH_HOST) ||
 	    attach_is_among(entry->touched, event) || attach_is_among(entry->services, event))
 		return OVERLAP_EFFECT;
@@ -79,7 +79,7 @@ static bool attach_is_in_time(const struct incident_log_entry *entry,
 	if (timeline_event_is_work(root))
 		return root->at_ms - root->within_ms <= entry->from_ms + CLOCKS_MS;
 	return root->kind == TIMELINE_CLIENTS_FAILED || root->at_ms >= entry->from_ms - LAG_MS ||
-	       attach_find_overlap(entry, root) >= OVERLAP_PLACE;
+	       attach_find_overlap(entry, root) >= OVERLAP_LOCATION;
 }
 
 /* The higher, the better an event group fits; 0: not at all. Only what it took down counts. */

@@ -109,13 +109,13 @@ static int client_errors_most_first(const void *a, const void *b)
 struct vec client_errors_find(const struct traffic *items, size_t count, int64_t from_ms,
 			      int64_t to_ms)
 {
-	struct map places = { 0 };
+	struct map indexes = { 0 };
 	struct vec tallies = { 0 };
 	struct vec found = { 0 };
 	for (size_t i = 0; i < count; i++) {
 		if (strcmp(items[i].name, "BACKEND") != 0)
 			continue;
-		size_t at = map_add_or_get(&places, items[i].proxy, tallies.count);
+		size_t at = map_add_or_get(&indexes, items[i].proxy, tallies.count);
 		struct tally *tally = at < tallies.count ? (struct tally *)tallies.items + at
 							 : vec_add(&tallies, sizeof(*tally));
 		tally->service = items[i].proxy;
@@ -133,7 +133,7 @@ struct vec client_errors_find(const struct traffic *items, size_t count, int64_t
 		if (failed.count > 0 || failed.fewer > 0 || sums->meanwhile.ms > 0)
 			VEC_PUSH(&found, struct client_errors, failed);
 	}
-	map_done(&places);
+	map_done(&indexes);
 	vec_done(&tallies);
 	vec_sort(&found, sizeof(struct client_errors), client_errors_most_first);
 	return found;

@@ -18,7 +18,7 @@
 /* At most this many entities are named; more are counted. */
 #define NAMED_MAX 3
 
-/* Events of one kind and place. */
+/* Events of one kind and location. */
 struct group {
 	const struct timeline_event *first;
 	int64_t last_ms;
@@ -62,7 +62,7 @@ static bool fold_is_same(const struct group *group, const struct timeline_event 
 	return first->kind == event->kind && event->at_ms - group->last_ms <= PAUSE_MS &&
 	       fold_words(event->kind) != NULL &&
 	       (fold_is_seen_by_several(event->kind) ||
-		same_text(timeline_event_place(first), timeline_event_place(event))) &&
+		same_text(timeline_event_location(first), timeline_event_location(event))) &&
 	       (event->kind != TIMELINE_STOP || first->severity == event->severity) &&
 	       (event->kind != TIMELINE_FAILURE || timeline_event_repeats(first, event));
 }
@@ -111,7 +111,7 @@ static const char *fold_describe(const struct group *group, struct arena *arena)
 	if (group->count == 1 || first->kind == TIMELINE_FAILURE)
 		return arena_printf(arena, "%s (%zu times)", first->text, group->times);
 	char *text = arena_printf(arena, "%zu %s %s", group->count, fold_words(first->kind),
-				  text_or(timeline_event_place(first), "?"));
+				  text_or(timeline_event_location(first), "?"));
 	if (first->kind == TIMELINE_FENCING_FAILED)
 		return first->detail == NULL ? text
 					     : arena_printf(arena, "%s (%s)", text, first->detail);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Lists the events of an incident, with those of one kind and place in one line: "5 resources started on node1: vip, web and 3 more". Pure. */
+/* Lists the events of an incident, with those of one kind and location in one line: "5 resources
+ * started on node1: vip, web and 3 more". Pure. */
 
 #pragma once
 

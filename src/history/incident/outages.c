@@ -33,7 +33,7 @@
 enum state { STATE_UNKNOWN = 0, STATE_OFF, STATE_FAILED, STATE_RUNS };
 
 /* A resource on a node, or a backend in one HAProxy. */
-struct place {
+struct instance {
 	size_t entity;
 	const char *node;
 	enum state state;
@@ -41,10 +41,10 @@ struct place {
 	bool returns; /* it keeps running on a lost node that is about to rejoin */
 	bool returns_promoted;
 	bool role_known; /* also before its first promotion or demotion */
-	size_t next; /* the next place on the same node, or MAP_NONE */
-	size_t sibling; /* the next place of the same entity, or MAP_NONE */
+	size_t next; /* the next instance on the same node, or MAP_NONE */
+	size_t sibling; /* the next instance of the same entity, or MAP_NONE */
 	bool has_companion; /* it is an address, and in the list of its companion */
-	size_t next_address; /* the next place in that list, or MAP_NONE */
+	size_t next_address; /* the next instance in that list, or MAP_NONE */
 };
 
 struct entity {
@@ -56,8 +56,8 @@ struct entity {
 	size_t running; /* nodes where it runs; backend: HAProxys that have a server for it */
 	size_t failed; /* backend: HAProxys that have none */
 	size_t promoted;
-	size_t first_place; /* or MAP_NONE */
-	size_t earlier_place; /* of its last event before the span, or MAP_NONE */
+	size_t first_instance; /* or MAP_NONE */
+	size_t earlier_instance; /* of its last event before the span, or MAP_NONE */
 	bool promotes;
 	bool doubtful; /* it is down for a failure that had no effect yet */
 	int64_t events_since_ms; /* since when events have each of its starts; INT64_MAX: they do not */
@@ -72,13 +72,13 @@ struct walk {
 	struct availability *availability;
 	struct arena *arena; /* for the keys */
 	struct vec entities;
-	struct vec places;
-	struct map entity_places; /* by name */
-	struct map place_places; /* by name and node */
-	struct map nodes; /* by node: its first place */
+	struct vec instances;
+	struct map entity_indexes; /* by name */
+	struct map instance_indexes; /* by name and node */
+	struct map nodes; /* by node: its first instance */
 	size_t loss; /* the event that `sign_ms` is of, or TIMELINE_NO_CAUSE */
 	int64_t sign_ms;
-	struct map companions; /* by unit: the first place of an address that must run with it */
+	struct map companions; /* by unit: the first instance of an address that must run with it */
 	int64_t *
 		within_ms; /* by event: outages_within_ms(); a lost node begins thousands of outages */
 };
@@ -88,9 +88,9 @@ static struct entity *outages_entity_at(struct walk *w, size_t at)
 	return (struct entity *)w->entities.items + at;
 }
 
-static struct place *outages_place_at(struct walk *w, size_t at)
+static struct instance *outages_instance_at(struct walk *w, size_t at)
 {
-	return (struct place *)w->places.items + at;
+	return (struct instance *)w->instances.items + at;
 }
 
 static const char *outages_entity_key(const struct walk *w, const char *name, bool backend)
@@ -104,10 +104,10 @@ static size_t outages_find_entity(struct walk *w, const char *name,
 {
 	const bool backend = event == NULL;
 	const char *key = outages_entity_key(w, name, backend);
-	size_t at = map_add_or_get(&w->entity_places, key, w->entities.count);
+	size_t at = map_add_or_get(&w->entity_indexes, key, w->entities.count);
 	if (at == w->entities.count)
 		VEC_ADD(&w->entities, struct entity, .events_since_ms = INT64_MAX,
-			.first_place = MAP_NONE, .earlier_place = MAP_NONE);
+			.first_instance = MAP_NONE, .earlier_instance = MAP_NONE);
 	struct entity *entity = outages_entity_at(w, at);
 	entity->name = name;
 	entity->backend = backend;
@@ -119,22 +119,22 @@ static size_t outages_find_entity(struct walk *w, const char *name,
 	return at;
 }
 
-static size_t outages_find_place(struct walk *w, size_t entity, const char *node)
+static size_t outages_find_instance(struct walk *w, size_t entity, const char *node)
 {
 	const char *key = arena_printf(w->arena, "%zu %s", entity, node);
-	size_t at = map_add_or_get(&w->place_places, key, w->places.count);
-	if (at == w->places.count) {
-		VEC_ADD(&w->places, struct place, .entity = entity, .node = node,
+	size_t at = map_add_or_get(&w->instance_indexes, key, w->instances.count);
+	if (at == w->instances.count) {
+		VEC_ADD(&w->instances, struct instance, .entity = entity, .node = node,
 			.next = map_get(&w->nodes, node),
-			.sibling = outages_entity_at(w, entity)->first_place);
-		outages_entity_at(w, entity)->first_place = at;
+			.sibling = outages_entity_at(w, entity)->first_instance);
+		outages_entity_at(w, entity)->first_instance = at;
 		map_set(&w->nodes, node, at);
 	}
-	struct place *place = outages_place_at(w, at);
+	struct instance *instance = outages_instance_at(w, at);
 	const char *companion = outages_entity_at(w, entity)->companion;
-	if (companion != NULL && !place->has_companion) {
-		place->has_companion = true;
-		place->next_address = map_get(&w->companions, companion);
+	if (companion != NULL && !instance->has_companion) {
+		instance->has_companion = true;
+		instance->next_address = map_get(&w->companions, companion);
 		map_set(&w->companions, companion, at);
 	}
 	return at;
@@ -229,15 +229,15 @@ static void outages_end(struct walk *w, enum availability_kind kind, const char 
 }
 
 /* Nobody can use an address without the resource that it must run with, such as HAProxy. */
-static void outages_set_addresses(struct walk *w, const struct place *companion, size_t event,
+static void outages_set_addresses(struct walk *w, const struct instance *companion, size_t event,
 				  int64_t at_ms)
 {
 	const char *unit = outages_entity_at(w, companion->entity)->unit;
 	for (size_t i = map_get(&w->companions, unit); i != MAP_NONE;
-	     i = outages_place_at(w, i)->next_address) {
-		const struct place *place = outages_place_at(w, i);
-		struct entity *address = outages_entity_at(w, place->entity);
-		if (place->state != STATE_RUNS || !same_text(place->node, companion->node) ||
+	     i = outages_instance_at(w, i)->next_address) {
+		const struct instance *instance = outages_instance_at(w, i);
+		struct entity *address = outages_entity_at(w, instance->entity);
+		if (instance->state != STATE_RUNS || !same_text(instance->node, companion->node) ||
 		    !same_text(address->companion, unit))
 			continue;
 		address->doubtful = companion->state == STATE_FAILED;
@@ -251,12 +251,12 @@ static void outages_set_addresses(struct walk *w, const struct place *companion,
 /* Sets the state of a resource on a node. */
 static void outages_set(struct walk *w, size_t at, enum state state, size_t event, int64_t at_ms)
 {
-	struct place *place = outages_place_at(w, at);
-	struct entity *t = outages_entity_at(w, place->entity);
-	bool ran = place->state == STATE_RUNS;
-	place->state = state;
-	place->returns = false;
-	outages_set_addresses(w, place, event, at_ms);
+	struct instance *instance = outages_instance_at(w, at);
+	struct entity *t = outages_entity_at(w, instance->entity);
+	bool ran = instance->state == STATE_RUNS;
+	instance->state = state;
+	instance->returns = false;
+	outages_set_addresses(w, instance, event, at_ms);
 	if (state == STATE_RUNS) {
 		t->running += !ran;
 		t->doubtful = false;
@@ -265,8 +265,8 @@ static void outages_set(struct walk *w, size_t at, enum state state, size_t even
 		return;
 	}
 	t->running -= ran;
-	if (place->promoted && state != STATE_FAILED) {
-		place->promoted = false;
+	if (instance->promoted && state != STATE_FAILED) {
+		instance->promoted = false;
 		if (--t->promoted == 0)
 			outages_begin(w, AVAILABILITY_PROMOTED, t->name, event, at_ms);
 	}
@@ -281,12 +281,12 @@ static void outages_set(struct walk *w, size_t at, enum state state, size_t even
 static void outages_set_promoted(struct walk *w, size_t at, bool promoted, size_t event,
 				 int64_t at_ms)
 {
-	struct place *place = outages_place_at(w, at);
-	struct entity *t = outages_entity_at(w, place->entity);
-	place->returns_promoted = promoted;
-	if (place->promoted == promoted)
+	struct instance *instance = outages_instance_at(w, at);
+	struct entity *t = outages_entity_at(w, instance->entity);
+	instance->returns_promoted = promoted;
+	if (instance->promoted == promoted)
 		return;
-	place->promoted = promoted;
+	instance->promoted = promoted;
 	t->promoted += promoted ? 1 : (size_t)-1;
 	if (promoted)
 		outages_end(w, AVAILABILITY_PROMOTED, t->name, at_ms);
@@ -319,10 +319,11 @@ static void outages_each_entity(struct walk *w, size_t at, outages_step_fn *step
 		step(w, at, outages_find_entity(w, name, event));
 }
 
-/* The place of the backend that an event of HAProxy is about: "web" for the server "web/node3". */
+/* The instance of the backend that an event of HAProxy is about: "web" for the server
+ * "web/node3". */
 static size_t outages_find_backend(struct walk *w, const struct timeline_event *event)
 {
-	return outages_find_place(w, outages_find_entity(w, event->backend, NULL), event->node);
+	return outages_find_instance(w, outages_find_entity(w, event->backend, NULL), event->node);
 }
 
 /* Concludes the earlier state of a backend on a node from its first event there. */
@@ -331,9 +332,9 @@ static void outages_infer_backend(struct walk *w, const struct timeline_event *e
 	/* One that loses a server had some. */
 	if (event->kind >= TIMELINE_SERVER_DOWN && event->kind <= TIMELINE_BACKEND_DOWN &&
 	    event->kind != TIMELINE_SERVER_UP && event->node != NULL) {
-		struct place *place = outages_place_at(w, outages_find_backend(w, event));
-		outages_entity_at(w, place->entity)->running += place->state == STATE_UNKNOWN;
-		place->state = STATE_RUNS;
+		struct instance *instance = outages_instance_at(w, outages_find_backend(w, event));
+		outages_entity_at(w, instance->entity)->running += instance->state == STATE_UNKNOWN;
+		instance->state = STATE_RUNS;
 	}
 }
 
@@ -341,21 +342,22 @@ static void outages_infer_backend(struct walk *w, const struct timeline_event *e
 static void outages_infer_resource(struct walk *w, size_t at, size_t entity)
 {
 	const struct timeline_event *event = &w->timeline->events[at];
-	struct place *place = outages_place_at(w, outages_find_place(w, entity, event->node));
+	struct instance *instance =
+		outages_instance_at(w, outages_find_instance(w, entity, event->node));
 	struct entity *t = outages_entity_at(w, entity);
 	/* A resource that is demoted first was promoted before, whatever had failed there. */
 	bool demoted = event->kind == TIMELINE_DEMOTE || (event->flags & TIMELINE_NOT_DEMOTED) != 0;
-	if (!place->role_known && (event->kind == TIMELINE_PROMOTE || demoted ||
-				   (event->flags & TIMELINE_NOT_PROMOTED) != 0)) {
-		place->role_known = t->promotes = true;
-		place->promoted = demoted;
+	if (!instance->role_known && (event->kind == TIMELINE_PROMOTE || demoted ||
+				      (event->flags & TIMELINE_NOT_PROMOTED) != 0)) {
+		instance->role_known = t->promotes = true;
+		instance->promoted = demoted;
 		t->promoted += demoted;
 	}
-	if (place->state != STATE_UNKNOWN)
+	if (instance->state != STATE_UNKNOWN)
 		return;
 	bool off = event->kind == TIMELINE_START ||
 		   (event->flags & (TIMELINE_DID_NOT_START | TIMELINE_PROBED)) != 0;
-	place->state = off ? STATE_OFF : STATE_RUNS;
+	instance->state = off ? STATE_OFF : STATE_RUNS;
 	t->running += !off;
 	if (!off)
 		t->events_since_ms = INT64_MIN;
@@ -377,13 +379,14 @@ static void outages_infer_earlier(struct walk *w)
 		    (event->kind != TIMELINE_START && event->kind != TIMELINE_STOP))
 			continue;
 		size_t entity = outages_find_entity(w, event->resource, event);
-		size_t place = outages_find_place(w, entity, event->node);
+		size_t instance = outages_find_instance(w, entity, event->node);
 		struct entity *address = outages_entity_at(w, entity);
-		if (address->earlier_place != MAP_NONE)
-			outages_place_at(w, address->earlier_place)->state = STATE_OFF;
-		address->earlier_place = place;
+		if (address->earlier_instance != MAP_NONE)
+			outages_instance_at(w, address->earlier_instance)->state = STATE_OFF;
+		address->earlier_instance = instance;
 		address->running = event->kind == TIMELINE_START;
-		outages_place_at(w, place)->state = address->running > 0 ? STATE_RUNS : STATE_OFF;
+		outages_instance_at(w, instance)->state =
+			address->running > 0 ? STATE_RUNS : STATE_OFF;
 	}
 }
 
@@ -425,32 +428,32 @@ static int64_t outages_gone_ms(const struct timeline_event *event)
 static void outages_apply_resource(struct walk *w, size_t at, size_t entity)
 {
 	const struct timeline_event *event = &w->timeline->events[at];
-	size_t place = outages_find_place(w, entity, event->node);
+	size_t instance = outages_find_instance(w, entity, event->node);
 	const struct entity *t = outages_entity_at(w, entity);
 	int64_t gone_ms = outages_gone_ms(event);
 	switch (event->kind) {
 	case TIMELINE_START:
 		outages_infer_from_loss(w, t, at, AVAILABILITY_RESOURCE);
-		outages_set(w, place, STATE_RUNS, at, event->at_ms);
+		outages_set(w, instance, STATE_RUNS, at, event->at_ms);
 		break;
-	case TIMELINE_STOP: outages_set(w, place, STATE_OFF, at, gone_ms); break;
+	case TIMELINE_STOP: outages_set(w, instance, STATE_OFF, at, gone_ms); break;
 	case TIMELINE_PROMOTE:
 		outages_infer_from_loss(w, t, at, AVAILABILITY_PROMOTED);
-		outages_set_promoted(w, place, true, at, event->at_ms);
+		outages_set_promoted(w, instance, true, at, event->at_ms);
 		break;
-	case TIMELINE_DEMOTE: outages_set_promoted(w, place, false, at, gone_ms); break;
+	case TIMELINE_DEMOTE: outages_set_promoted(w, instance, false, at, gone_ms); break;
 	case TIMELINE_FAILURE:
 		/* A resource that the cluster tries to start runs nowhere. */
 		if ((event->flags & TIMELINE_DID_NOT_START) != 0 && t->running == 0 && !t->cloned)
 			outages_begin(w, AVAILABILITY_RESOURCE, t->name, at, gone_ms);
 		/* After a failed demotion the role is unknown. */
 		if ((event->flags & TIMELINE_NOT_DEMOTED) != 0)
-			outages_set_promoted(w, place, false, at, gone_ms);
+			outages_set_promoted(w, instance, false, at, gone_ms);
 		/* After a failed stop the resource is unusable; after a failed promotion or migration it still runs. */
 		bool is_stuck = (event->flags & TIMELINE_DID_NOT_STOP) != 0;
-		if (outages_place_at(w, place)->state == STATE_RUNS &&
+		if (outages_instance_at(w, instance)->state == STATE_RUNS &&
 		    (is_stuck || (event->flags & TIMELINE_ATTEMPT) == 0))
-			outages_set(w, place, is_stuck ? STATE_OFF : STATE_FAILED, at, gone_ms);
+			outages_set(w, instance, is_stuck ? STATE_OFF : STATE_FAILED, at, gone_ms);
 		break;
 	default: break;
 	}
@@ -460,13 +463,13 @@ static void outages_apply_resource(struct walk *w, size_t at, size_t entity)
 static void outages_set_backend(struct walk *w, size_t at, enum state state, size_t event,
 				int64_t at_ms)
 {
-	struct place *place = outages_place_at(w, at);
-	struct entity *t = outages_entity_at(w, place->entity);
-	t->running -= place->state == STATE_RUNS;
+	struct instance *instance = outages_instance_at(w, at);
+	struct entity *t = outages_entity_at(w, instance->entity);
+	t->running -= instance->state == STATE_RUNS;
 	t->running += state == STATE_RUNS;
-	t->failed -= place->state == STATE_FAILED;
+	t->failed -= instance->state == STATE_FAILED;
 	t->failed += state == STATE_FAILED;
-	place->state = state;
+	instance->state = state;
 	if (t->running == 0 && t->failed > 0)
 		outages_begin(w, AVAILABILITY_SERVICE, t->name, event, at_ms);
 	else
@@ -516,17 +519,17 @@ static void outages_apply_loss(struct walk *w, size_t at)
 	const struct timeline_event *event = &w->timeline->events[at];
 	const bool has_survived = outages_has_survived(w->timeline, at);
 	for (size_t i = map_get(&w->nodes, event->node); i != MAP_NONE;
-	     i = outages_place_at(w, i)->next) {
-		struct place *place = outages_place_at(w, i);
-		const struct place before = *place;
-		if (outages_entity_at(w, place->entity)->backend) {
+	     i = outages_instance_at(w, i)->next) {
+		struct instance *instance = outages_instance_at(w, i);
+		const struct instance before = *instance;
+		if (outages_entity_at(w, instance->entity)->backend) {
 			outages_set_backend(w, i, STATE_UNKNOWN, at, event->at_ms);
 			continue;
 		}
-		if (place->state == STATE_RUNS || place->state == STATE_FAILED)
+		if (instance->state == STATE_RUNS || instance->state == STATE_FAILED)
 			outages_set(w, i, STATE_OFF, at, event->at_ms);
-		place->returns = has_survived && before.state == STATE_RUNS;
-		place->returns_promoted = before.promoted;
+		instance->returns = has_survived && before.state == STATE_RUNS;
+		instance->returns_promoted = before.promoted;
 	}
 }
 
@@ -535,12 +538,12 @@ static void outages_apply_return(struct walk *w, size_t at)
 {
 	const struct timeline_event *event = &w->timeline->events[at];
 	for (size_t i = map_get(&w->nodes, event->node); i != MAP_NONE;
-	     i = outages_place_at(w, i)->next) {
-		const struct place *place = outages_place_at(w, i);
-		if (!place->returns)
+	     i = outages_instance_at(w, i)->next) {
+		const struct instance *instance = outages_instance_at(w, i);
+		if (!instance->returns)
 			continue;
 		outages_set(w, i, STATE_RUNS, at, event->at_ms);
-		outages_set_promoted(w, i, place->returns_promoted, at, event->at_ms);
+		outages_set_promoted(w, i, instance->returns_promoted, at, event->at_ms);
 	}
 }
 
@@ -591,14 +594,15 @@ static void outages_cut(struct walk *w, enum availability_kind kind, const struc
 static void outages_remove(struct walk *w, const struct removal *removal)
 {
 	const bool backend = removal->kind == AVAILABILITY_SERVICE;
-	const size_t at = map_get(&w->entity_places, outages_entity_key(w, removal->name, backend));
+	const size_t at =
+		map_get(&w->entity_indexes, outages_entity_key(w, removal->name, backend));
 	if (at == MAP_NONE)
 		return;
 	struct entity *t = outages_entity_at(w, at);
-	for (size_t i = t->first_place; i != MAP_NONE; i = outages_place_at(w, i)->sibling) {
-		struct place *place = outages_place_at(w, i);
-		place->state = STATE_OFF;
-		place->promoted = place->returns = false;
+	for (size_t i = t->first_instance; i != MAP_NONE; i = outages_instance_at(w, i)->sibling) {
+		struct instance *instance = outages_instance_at(w, i);
+		instance->state = STATE_OFF;
+		instance->promoted = instance->returns = false;
 	}
 	t->running = t->failed = t->promoted = 0;
 	t->doubtful = false;
@@ -630,7 +634,7 @@ static void outages_stop_resource(struct walk *w, const struct entity *t, int64_
 		&known->outages, availability_first_until(&known->outages, at_ms + 1), at_ms);
 	if (seen == NULL)
 		return;
-	for (size_t i = t->first_place; i != MAP_NONE; i = outages_place_at(w, i)->sibling)
+	for (size_t i = t->first_instance; i != MAP_NONE; i = outages_instance_at(w, i)->sibling)
 		outages_set(w, i, STATE_OFF, w->stop, at_ms);
 	/* Only its next start can end an outage whose end the states have missed. */
 	if (seen->open && seen->from_ms == at_ms)
@@ -701,9 +705,9 @@ void outages_find(const struct timeline *timeline, const struct availability *st
 		outages_conclude(&w, entity);
 	availability_end(availability, now_ms);
 	vec_done(&w.entities);
-	vec_done(&w.places);
-	map_done(&w.entity_places);
-	map_done(&w.place_places);
+	vec_done(&w.instances);
+	map_done(&w.entity_indexes);
+	map_done(&w.instance_indexes);
 	map_done(&w.nodes);
 	map_done(&w.companions);
 	arena_free(w.arena);

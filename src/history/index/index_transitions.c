@@ -39,7 +39,7 @@ static void index_transitions_code_entity(struct codec *c, struct sample_entity 
 	t->cause = codec_text(c, t->cause);
 	t->problem = codec_text(c, t->problem);
 	t->root_cause = codec_text(c, t->root_cause);
-	t->place = codec_text(c, t->place);
+	t->location = codec_text(c, t->location);
 	t->resource = codec_text(c, t->resource);
 	t->since_ms = codec_ms(c, t->since_ms);
 	t->lasted_ms = codec_ms(c, t->lasted_ms);

@@ -26,7 +26,7 @@ void availability_done(struct availability *availability)
 {
 	VEC_FOREACH (struct availability_entity, entity, &availability->entities) {
 		free(entity->key);
-		free(entity->place);
+		free(entity->location);
 		free(entity->resource);
 		vec_done(&entity->outages);
 		vec_done(&entity->needs);
@@ -206,19 +206,19 @@ void availability_take_back(struct availability *availability, enum availability
 }
 
 /* Counts a change of the node: as a failover if something was wrong, else as a move. */
-static void availability_note_place(struct availability_entity *entity, const char *place,
-				    bool interrupted)
+static void availability_note_location(struct availability_entity *entity, const char *location,
+				       bool interrupted)
 {
-	if (place == NULL || same_text(place, entity->place))
+	if (location == NULL || same_text(location, entity->location))
 		return;
 	const struct availability_outage *last =
 		interrupted ? vec_last(&entity->outages, sizeof(*last)) : NULL;
-	if (entity->place != NULL && last != NULL && !last->planned)
+	if (entity->location != NULL && last != NULL && !last->planned)
 		entity->failovers++;
-	else if (entity->place != NULL)
+	else if (entity->location != NULL)
 		entity->moves++;
-	free(entity->place);
-	entity->place = xstrdup(place);
+	free(entity->location);
+	entity->location = xstrdup(location);
 }
 
 void availability_set_time(struct availability *availability, int64_t at_ms, int64_t within_ms)
@@ -229,7 +229,7 @@ void availability_set_time(struct availability *availability, int64_t at_ms, int
 
 void availability_set(struct availability *availability, enum availability_kind kind,
 		      const char *name, enum availability_state state, const char *cause,
-		      const char *place)
+		      const char *location)
 {
 	struct availability_entity *entity = availability_find_or_add(availability, kind, name);
 	bool interrupted = availability_is_interrupted(entity->state);
@@ -238,7 +238,7 @@ void availability_set(struct availability *availability, enum availability_kind 
 	if (state != entity->state || availability_is_interrupted(state))
 		availability_set_state(availability, entity, state, cause);
 	if (state == AVAILABILITY_UP)
-		availability_note_place(entity, place, interrupted);
+		availability_note_location(entity, location, interrupted);
 }
 
 void availability_set_resource(struct availability *availability, const char *application,

@@ -76,7 +76,7 @@ struct availability_entity {
 	enum availability_kind kind;
 	char *key; /* "resource:vip" */
 	const char *name; /* in the key */
-	char *place; /* the only node that it runs on, or ran on last; NULL: several, or unknown */
+	char *location; /* the only node that it runs on, or ran on last; NULL: several, or unknown */
 	char *resource; /* the one that runs an application; else NULL */
 	const char *bundle; /* of a container, and stands for it in texts and totals; else NULL */
 	enum availability_state state;
@@ -99,7 +99,7 @@ struct availability_entity {
 	int64_t events_since_ms; /* events contain all its outages since then; INT64_MAX: never */
 	unsigned flags; /* of a service at the last look: enum sample_flag */
 	int64_t signs_ms[AVAILABILITY_SIGNS]; /* since when it has had each sign among them */
-	const char *holder; /* the last `place` in its samples, or NULL */
+	const char *holder; /* the last `location` in its samples, or NULL */
 	struct sample_entity
 		claim; /* a state that only the diagnosis has, and that is not noted yet */
 	int64_t claim_ms; /* since when; 0: there is none */
@@ -204,10 +204,10 @@ char *availability_format_silence(char out[static AVAILABILITY_CAUSE_SIZE], cons
 void availability_set_time(struct availability *availability, int64_t at_ms, int64_t within_ms);
 
 /* Sets the state of an entity. `cause` is for people; NULL if the entity is up, or unknown because
- * it is not there. `place` may be NULL. */
+ * it is not there. `location` may be NULL. */
 void availability_set(struct availability *availability, enum availability_kind kind,
 		      const char *name, enum availability_state state, const char *cause,
-		      const char *place);
+		      const char *location);
 
 /* The index of the first of these outages, which are in order, that lasts until a time. */
 size_t availability_first_until(const struct vec *outages, int64_t at_ms);

@@ -154,7 +154,7 @@ static enum availability_state availability_why_moved(struct look *look,
 						      const struct sample_entity *resource,
 						      const struct availability_entity *known)
 {
-	const char *ban = availability_find_ban(resource, known == NULL ? NULL : known->place);
+	const char *ban = availability_find_ban(resource, known == NULL ? NULL : known->location);
 	const struct availability_outage *last =
 		known == NULL || known->state < AVAILABILITY_PLANNED
 			? NULL
@@ -189,16 +189,17 @@ static enum availability_state availability_why_moved(struct look *look,
 	return AVAILABILITY_MOVED;
 }
 
-/* Finds why a resource that should run does not, from its last known place. */
+/* Finds why a resource that should run does not, from its last known location. */
 static enum availability_state
 availability_why_not(struct look *look, const struct sample_entity *resource, const char **cause)
 {
 	const struct availability_entity *known =
 		availability_find(look->availability, AVAILABILITY_RESOURCE, resource->name);
-	const char *place = text_or(resource->place, known == NULL ? NULL : known->place);
+	const char *location = text_or(resource->location, known == NULL ? NULL : known->location);
 	const struct availability_entity *node =
-		place == NULL ? NULL
-			      : availability_find(look->availability, AVAILABILITY_NODE, place);
+		location == NULL
+			? NULL
+			: availability_find(look->availability, AVAILABILITY_NODE, location);
 	*cause = text_or(availability_find_failure(resource, availability_failing_since(known)),
 			 resource->cause);
 	if (node != NULL && (node->state == AVAILABILITY_DOWN ||
@@ -220,7 +221,7 @@ static void availability_read_resource(struct look *look, const struct sample_en
 	if (state > AVAILABILITY_PLANNED)
 		state = availability_why_not(look, resource, &cause);
 	availability_set(look->availability, AVAILABILITY_RESOURCE, resource->name, state, cause,
-			 resource->place);
+			 resource->location);
 	look->availability->guesses = false;
 	struct availability_entity *entity =
 		availability_find_or_add(look->availability, AVAILABILITY_RESOURCE, resource->name);
@@ -263,8 +264,8 @@ static void availability_forget(const struct look *look, const struct sample_ent
 	if (!is_removed)
 		return;
 	/* A new resource of the same name has not moved from there. */
-	free(entity->place);
-	entity->place = NULL;
+	free(entity->location);
+	entity->location = NULL;
 	if (entity->outages.count > 0) {
 		struct availability_outage *last = vec_last(&entity->outages, sizeof(*last));
 		last->open = false;
@@ -327,7 +328,7 @@ static bool availability_read_entity(void *user, const struct sample_entity *ent
 	case AVAILABILITY_SERVICE: availability_read_service(look->availability, entity); break;
 	default:
 		availability_set(look->availability, entity->kind, entity->name, entity->state,
-				 entity->cause, entity->place);
+				 entity->cause, entity->location);
 		if (entity->resource != NULL)
 			availability_set_resource(look->availability, entity->name,
 						  entity->resource);

@@ -203,11 +203,11 @@ static void availability_services_note_takeover(struct availability *availabilit
 	const int64_t silent_ms = entity->signs_ms[0]; /* SAMPLE_HOLDER_SILENT is the first */
 	char cause[AVAILABILITY_CAUSE_SIZE];
 	if ((entity->flags & SAMPLE_HOLDER_SILENT) == 0 || entity->state != AVAILABILITY_UP ||
-	    at_ms - silent_ms > TAKEOVER_MS || entity->holder == NULL || sample->place == NULL ||
-	    strcmp(entity->holder, sample->place) == 0)
+	    at_ms - silent_ms > TAKEOVER_MS || entity->holder == NULL || sample->location == NULL ||
+	    strcmp(entity->holder, sample->location) == 0)
 		return;
 	snprintf(cause, sizeof(cause), "%.60s stopped responding; its VIP failed over to %.60s",
-		 entity->holder, sample->place);
+		 entity->holder, sample->location);
 	availability_set_time(availability, silent_ms, -1);
 	availability_set(availability, AVAILABILITY_SERVICE, entity->name, AVAILABILITY_DOWN, cause,
 			 NULL);
@@ -331,7 +331,7 @@ static void availability_services_remember(struct availability_entity *entity,
 			entity->signs_ms[i] = at_ms;
 	}
 	entity->flags = sample->flags;
-	entity->holder = text_or(sample->place, entity->holder);
+	entity->holder = text_or(sample->location, entity->holder);
 	entity->is_direct = entity->is_direct || (sample->flags & SAMPLE_DIRECT) != 0;
 }
 

@@ -24,7 +24,7 @@ struct incident_log_entry incident_log_describe(const struct live_incident *inci
 {
 	const struct live_incident past = live_incident_in_hindsight(incident);
 	const struct live_incident bare = { .cause = past.cause,
-					    .place = past.place,
+					    .location = past.location,
 					    .began_ms = CLOCK_UNKNOWN };
 	const struct statement *said = &past.cause.said;
 	const char **touched = arena_array(arena, incident->touched.count, sizeof(*touched));
@@ -40,18 +40,18 @@ struct incident_log_entry incident_log_describe(const struct live_incident *inci
 		.subject = past.cause.subject,
 		.what = headline_summary(&bare, arena),
 		/* That of a lost node is only the state of its fencing. */
-		.why = past.place.is_lost_node ? NULL : text_or(said->why, said->reason),
+		.why = past.location.is_lost_node ? NULL : text_or(said->why, said->reason),
 		.summary = incident->phase == LIVE_OVER ? headline_summary(incident, arena) : NULL,
-		.name = past.place.at.name,
-		.node = past.place.at.node,
+		.name = past.location.at.name,
+		.node = past.location.at.node,
 		.touched = { touched, incident->touched.count },
 		.services = { services, incident->cost_count },
 		.quotes = past.cause.quotes,
 		.differences = past.cause.differences,
 		.difference_count = past.cause.difference_count,
-		.depth = past.place.depth,
+		.depth = past.location.depth,
 		.peak = incident->peak,
-		.is_standing = incident->place.is_standing,
+		.is_standing = incident->location.is_standing,
 		.is_withdrawn = live_incident_is_withdrawn(incident),
 		.seen_ms = incident->seen_ms,
 		.from_ms = incident->began_ms < 0 ? incident->seen_ms : incident->began_ms,

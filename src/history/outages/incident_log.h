@@ -18,9 +18,9 @@ struct incident_log_entry {
 	const char *what; /* "node2 was lost" */
 	const char *why; /* or NULL */
 	const char *summary; /* `what` with its cost; NULL until it is over */
-	const char *name; /* of its place */
+	const char *name; /* of its location */
 	const char *node; /* or NULL */
-	struct names touched; /* the places of its effects */
+	struct names touched; /* the locations of its effects */
 	struct names services; /* whose clients it hit */
 	struct quotes quotes; /* of its cause, as the next two */
 	const struct difference *differences;

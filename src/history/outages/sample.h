@@ -75,7 +75,7 @@ struct sample_entity {
 	const char *root_cause; /* the sentence of that */
 	/* Its only node, or the one with which it was lost. Of a service: the host that has its VIP
 	 * of keepalived. Or NULL. */
-	const char *place;
+	const char *location;
 	/* Runs an application. Of a service: is down, and has the rest of the cause. Or NULL. */
 	const char *resource;
 	int64_t since_ms; /* when a node was fenced, or a service's HAProxy last responded */

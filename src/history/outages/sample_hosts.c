@@ -107,7 +107,7 @@ void sample_hosts_read_vip(const struct sample_hosts *hosts, uint32_t vip,
 	if (path_is_stray(hosts->path, vip) || (serves && hop->fault == FAULT_UNREADABLE))
 		service->flags |= SAMPLE_STRAY_VIP;
 	if (seen->keepalived && seen->holder != NULL)
-		service->place = seen->holder->name;
+		service->location = seen->holder->name;
 	if (seen->holder == NULL && hosts->has_silent_host &&
 	    (service->state <= AVAILABILITY_UP || hop->state == HOP_DOWN))
 		service->flags |= SAMPLE_HOLDER_SILENT;

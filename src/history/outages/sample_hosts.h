@@ -26,7 +26,7 @@ void sample_hosts_done(struct sample_hosts *hosts);
  * cannot check it. Returns whether the path must be solved again. */
 bool sample_hosts_doubt_vips(const struct sample_hosts *hosts);
 
-/* Adds the flags and the place that follow from one of a service's VIPs. */
+/* Adds the flags and the location that follow from one of a service's VIPs. */
 void sample_hosts_read_vip(const struct sample_hosts *hosts, uint32_t vip,
 			   struct sample_entity *service);
 

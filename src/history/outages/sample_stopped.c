@@ -114,7 +114,7 @@ static void sample_stopped_take_down(enum cluster_stop stop, struct sample_entit
 	const bool is_planned = stop != CLUSTER_STOP_UNSEEN;
 	entity->state = is_planned ? AVAILABILITY_PLANNED : AVAILABILITY_DOWN;
 	entity->cause = is_planned ? "the cluster was stopped" : "Pacemaker was not running";
-	entity->place = NULL;
+	entity->location = NULL;
 }
 
 void sample_stopped_anticipate(const struct cluster *cluster, struct sample_entity *resource)

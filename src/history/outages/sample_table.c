@@ -98,7 +98,7 @@ static bool sample_table_is_same(const struct sample_entity *a, const struct sam
 		if (x->kind != y->kind || x->at_ms != y->at_ms || strcmp(x->text, y->text) != 0)
 			return false;
 	}
-	return same_or_none(a->cause, b->cause) && same_or_none(a->place, b->place) &&
+	return same_or_none(a->cause, b->cause) && same_or_none(a->location, b->location) &&
 	       same_or_none(a->resource, b->resource) && same_or_none(a->problem, b->problem) &&
 	       same_or_none(a->root_cause, b->root_cause);
 }
@@ -118,7 +118,7 @@ static void sample_table_put(struct sample_table *table, struct sample_entity en
 	entity.cause = intern_string(table->texts, entity.cause);
 	entity.problem = intern_string(table->texts, entity.problem);
 	entity.root_cause = intern_string(table->texts, entity.root_cause);
-	entity.place = intern_string(table->texts, entity.place);
+	entity.location = intern_string(table->texts, entity.location);
 	entity.resource = intern_string(table->texts, entity.resource);
 	slot->entity = entity;
 	sample_table_make_pending(&table->shelves[entity.kind], slot);

@@ -199,7 +199,7 @@ static void sample_explain_resource(struct sample_entity *entity, const struct c
 		return;
 	}
 	entity->state = AVAILABILITY_MOVED;
-	entity->place = health->lost_on;
+	entity->location = health->lost_on;
 	if (health->failed_on != NULL) {
 		entity->state = AVAILABILITY_DOWN;
 		entity->cause = arena_printf(arena, "it failed on %s", health->failed_on);
@@ -222,7 +222,7 @@ static struct sample_entity *sample_add_instances(struct sample *sample,
 	if (!health.serves && !is_moving)
 		sample_explain_resource(entity, cluster, head, &health, sample->arena);
 	else if (health.promoted == 1 || health.count == 1)
-		entity->place = health.node;
+		entity->location = health.node;
 	if (!health.serves && is_moving && health.transition == FAULT_STOPPING)
 		sample_stopped_anticipate(cluster, entity);
 	sample_stopped_apply(cluster, sample->summary.stop, head, entity);
@@ -282,7 +282,7 @@ static void sample_add_application(struct sample *sample, const struct cluster *
 		entity->cause = application->text;
 	for (size_t i = 0; i < application->node_count; i++) {
 		if (application->nodes[i].role == APPLICATION_PRIMARY)
-			entity->place = application->nodes[i].node;
+			entity->location = application->nodes[i].node;
 	}
 	sample_stopped_apply(cluster, sample->summary.stop,
 			     cluster_resource_first(cluster, application->resource), entity);

@@ -236,7 +236,7 @@ struct adding {
 	int64_t from_ms;
 	int64_t piece_ms;
 	struct arena *arena;
-	struct map places; /* index in `all` by "HAPROXY\nSERVICE" */
+	struct map indexes; /* index in `all` by "HAPROXY\nSERVICE" */
 	struct bytes key;
 	struct vec all; /* struct series */
 };
@@ -248,11 +248,11 @@ static struct series *numbers_find_series(struct adding *adding, const char *hap
 	bytes_append_string(&adding->key, haproxy);
 	bytes_append_string(&adding->key, "\n");
 	bytes_append_string(&adding->key, service);
-	const size_t at = map_get(&adding->places, adding->key.data);
+	const size_t at = map_get(&adding->indexes, adding->key.data);
 	if (at != MAP_NONE)
 		return (struct series *)adding->all.items + at;
 	const char *key = arena_strdup(adding->arena, adding->key.data);
-	map_add(&adding->places, key, adding->all.count);
+	map_add(&adding->indexes, key, adding->all.count);
 	struct series *series = vec_add(&adding->all, sizeof(*series));
 	series->service = strchr(key, '\n') + 1;
 	return series;
@@ -316,13 +316,13 @@ struct vec numbers_read_sessions(const struct numbers_source *source, int64_t fr
 				 .piece_ms = (to_ms - from_ms) / DAY_POINTS,
 				 .arena = arena };
 	const struct numbers_taker taker = { .traffic = numbers_add_sessions, .user = &adding };
-	struct map places = { 0 };
+	struct map indexes = { 0 };
 	struct vec found = { 0 };
 	/* Counts up to the end of the span are recorded a little later. */
 	if (adding.piece_ms > 0)
 		source->read(source->user, from_ms, to_ms + adding.piece_ms, &taker);
 	VEC_FOREACH (const struct series, series, &adding.all) {
-		size_t at = map_add_or_get(&places, series->service, found.count);
+		size_t at = map_add_or_get(&indexes, series->service, found.count);
 		bool is_new = at >= found.count;
 		struct day_sessions *sum = is_new ? vec_add(&found, sizeof(*sum))
 						  : (struct day_sessions *)found.items + at;
@@ -331,8 +331,8 @@ struct vec numbers_read_sessions(const struct numbers_source *source, int64_t fr
 			sum->counts[k] = -1;
 		numbers_add_series(series, adding.piece_ms, sum);
 	}
-	map_done(&places);
-	map_done(&adding.places);
+	map_done(&indexes);
+	map_done(&adding.indexes);
 	bytes_done(&adding.key);
 	vec_done(&adding.all);
 	vec_sort(&found, sizeof(struct day_sessions), numbers_compare_sessions);

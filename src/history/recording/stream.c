@@ -416,16 +416,17 @@ void stream_disconnected(struct stream *stream)
 	stream->total = 0;
 }
 
-void stream_reset_place(struct stream *stream)
+void stream_reset_position(struct stream *stream)
 {
 	stream_disconnected(stream);
 	stream_begin_segment(stream);
 	stream->begun = false;
 }
 
-bool stream_place(const struct stream *stream, char out[static STREAM_PLACE_SIZE])
+bool stream_position(const struct stream *stream, char out[static STREAM_POSITION_SIZE])
 {
-	snprintf(out, STREAM_PLACE_SIZE, "%" PRIu32 "-%" PRIu32, stream->segment, stream->number);
+	snprintf(out, STREAM_POSITION_SIZE, "%" PRIu32 "-%" PRIu32, stream->segment,
+		 stream->number);
 	return stream->segment != 0 && stream->number != 0;
 }
 

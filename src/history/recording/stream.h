@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Reads a recording that comes in pieces over a network, as `holter serve` sends it (doc/formats/holter-recording-1.md, "The stream"), and keeps the
- * last document of each source. The bytes are not trusted: if they are damaged, or more than a cluster has, the error names the place. Pure. */
+ * last document of each source. The bytes are not trusted: if they are damaged, or more than a cluster has, the error names the position. Pure. */
 
 #pragma once
 
@@ -37,7 +37,7 @@ struct stream *stream_new(void);
 void stream_free(struct stream *stream); /* NULL is fine */
 
 /* Takes the next piece, of any size. False with `err`: the rest cannot be used; begin again after
- * stream_reset_place(). */
+ * stream_reset_position(). */
 bool stream_feed(struct stream *stream, const char *data, size_t len, struct error *err);
 
 /* Call this when the connection has ended: forgets an incomplete record. Another connection continues after the last
@@ -45,11 +45,11 @@ bool stream_feed(struct stream *stream, const char *data, size_t len, struct err
 void stream_disconnected(struct stream *stream);
 
 /* Lets the next connection begin with the state, as the first one did. The documents stay until then. */
-void stream_reset_place(struct stream *stream);
+void stream_reset_position(struct stream *stream);
 
-/* Writes the place to continue from, "SEGMENT-RECORD"; false: the beginning. */
-#define STREAM_PLACE_SIZE 24
-bool stream_place(const struct stream *stream, char out[static STREAM_PLACE_SIZE]);
+/* Writes the position to continue from, "SEGMENT-RECORD"; false: the beginning. */
+#define STREAM_POSITION_SIZE 24
+bool stream_position(const struct stream *stream, char out[static STREAM_POSITION_SIZE]);
 
 /* How often the stream has caught up with the recorder (RECORD_NOW). */
 uint64_t stream_caught_up(const struct stream *stream);

@@ -212,7 +212,7 @@ static bool cause_takes_server(const struct timeline_event *event,
 			       const struct timeline_event *server)
 {
 	if (event->node == NULL ||
-	    !profile_names_has_node(server->server, timeline_event_place(event)))
+	    !profile_names_has_node(server->server, timeline_event_location(event)))
 		return false;
 	return (KIND_IN(event->kind, KINDS_LOSS) && event->host == NULL) ||
 	       (KIND_IN(event->kind, KINDS_OF_ENDS) && event->at_ms <= server->at_ms &&
@@ -447,7 +447,7 @@ static size_t cause_find_move(const struct finder *f, size_t at)
 
 /* A resource that ran or was promoted on a lost node starts or is promoted elsewhere after the fencing, which takes time and is not in all
  * sources. */
-static size_t cause_find_lost_place(const struct finder *f, size_t at)
+static size_t cause_find_lost_location(const struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
 	enum timeline_kind end = event->kind == TIMELINE_START ? TIMELINE_STOP : TIMELINE_DEMOTE;
@@ -506,7 +506,7 @@ static size_t cause_find_action(struct finder *f, size_t at)
 	    event->node != NULL)
 		return cause_find_coming_stop(f, at, event->node);
 	if (trigger == NULL) {
-		size_t lost = cause_find_lost_place(f, at);
+		size_t lost = cause_find_lost_location(f, at);
 		return lost != TIMELINE_NO_CAUSE ? lost : cause_find_move(f, at);
 	}
 	trigger->acted_ms = event->at_ms;

@@ -97,7 +97,7 @@ static inline const char *timeline_event_name(const struct timeline_event *event
 	return event->label != NULL ? event->label : event->resource;
 }
 
-static inline const char *timeline_event_place(const struct timeline_event *event)
+static inline const char *timeline_event_location(const struct timeline_event *event)
 {
 	return event->host != NULL ? event->host : event->node;
 }

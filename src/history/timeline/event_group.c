@@ -50,7 +50,7 @@ struct event_group {
 	const struct timeline_event *gone;
 	const struct timeline_event *back; /* its return, or NULL */
 	struct vec fates;
-	struct map fate_places; /* by resource */
+	struct map fate_indexes; /* by resource */
 	bool is_undated; /* it omits how long servers were down */
 	char *out;
 	size_t size;
@@ -200,9 +200,9 @@ static const struct timeline_event *event_group_after(const struct event_group *
 static struct fate *event_group_find_fate(struct event_group *s, const char *resource)
 {
 	struct fate *fates = s->fates.items;
-	size_t place = map_add_or_get(&s->fate_places, resource, s->fates.count);
-	if (place < s->fates.count)
-		return &fates[place];
+	size_t index = map_add_or_get(&s->fate_indexes, resource, s->fates.count);
+	if (index < s->fates.count)
+		return &fates[index];
 	struct fate *fate = vec_add(&s->fates, sizeof(*fate));
 	fate->resource = resource;
 	return fate;
@@ -261,7 +261,7 @@ static void event_group_note_fate(struct event_group *s, const struct timeline_e
 {
 	if ((e->flags & TIMELINE_SUPPORT) != 0)
 		return;
-	const char *node = timeline_event_place(e);
+	const char *node = timeline_event_location(e);
 	struct fate *fate = event_group_find_fate(s, timeline_event_name(e));
 	if (e->kind == TIMELINE_PROMOTE) {
 		fate->promoted = node;
@@ -282,8 +282,8 @@ static void event_group_note_fate(struct event_group *s, const struct timeline_e
 	} else {
 		/* A resource that starts elsewhere ran on the node that is gone. */
 		if (s->gone != NULL && fate->stopped == NULL && e->at_ms >= s->gone->at_ms &&
-		    strcmp(node, timeline_event_place(s->gone)) != 0)
-			fate->stopped = timeline_event_place(s->gone);
+		    strcmp(node, timeline_event_location(s->gone)) != 0)
+			fate->stopped = timeline_event_location(s->gone);
 		if (fate->away == NULL && fate->stopped != NULL && strcmp(node, fate->stopped) != 0)
 			fate->away = node;
 		fate->started = node;
@@ -432,7 +432,7 @@ struct outage {
 
 struct outages {
 	struct vec items; /* of struct outage */
-	struct map places; /* by subject */
+	struct map indexes; /* by subject */
 };
 
 /* Notes that a server or backend is down, or up again after that. */
@@ -443,7 +443,7 @@ static void event_group_read_outage(const struct event_group *s, struct outages 
 		e->kind == down || e->cause == TIMELINE_NO_CAUSE ? e : &s->events[e->cause];
 	if (begun->kind != down || strcmp(begun->subject, e->subject) != 0)
 		return;
-	size_t i = map_add_or_get(&outages->places, e->subject, outages->items.count);
+	size_t i = map_add_or_get(&outages->indexes, e->subject, outages->items.count);
 	struct outage *outage = i < outages->items.count
 					? (struct outage *)outages->items.items + i
 					: vec_add(&outages->items, sizeof(*outage));
@@ -496,7 +496,7 @@ static void event_group_add_proxies(struct event_group *s, enum timeline_kind do
 	if (is_root && s->root->detail != NULL)
 		event_group_append(s, " (%s)", s->root->detail);
 	vec_done(&outages.items);
-	map_done(&outages.places);
+	map_done(&outages.indexes);
 }
 
 /* Replaces the text of the root with all nodes that joined together. */
@@ -647,7 +647,7 @@ static void event_group_add_effects(struct event_group *s)
 	if (!event_group_is_clean_stop(s))
 		event_group_add_return(s);
 	vec_done(&s->fates);
-	map_done(&s->fate_places);
+	map_done(&s->fate_indexes);
 }
 
 char *event_group_part(const struct timeline *timeline, const struct event_groups *groups,

@@ -67,25 +67,25 @@ void log_boots_read_mark(struct log_boots *boots, struct log_piece line)
 }
 
 void log_boots_read_line(struct log_boots *boots, struct reported *said,
-			 const struct log_place *place, const struct log_line *line)
+			 const struct log_position *position, const struct log_line *line)
 {
-	int64_t at_ms = place->at_ms;
+	int64_t at_ms = position->at_ms;
 	boots->has_kernel = boots->has_kernel || log_is(line->program, "kernel");
 	bool boot = boots->marked || log_boots_is_start(boots, line);
 	/* A journal that is read without the kernel's lines still has logind's first one. */
 	if (boots->marked || (boot && boots->has_kernel) ||
 	    (log_is(line->program, "systemd-logind") && log_begins(line->text, "New seat seat0")))
-		node_times_add(&said->boots, place->host, at_ms, TIMELINE_KIND_COUNT);
+		node_times_add(&said->boots, position->host, at_ms, TIMELINE_KIND_COUNT);
 	boots->marked = false;
 	if (boot && (boots->booted_ms == 0 || at_ms - boots->booted_ms > STARTING_MS)) {
 		boots->clue = 0;
 		if (boots->last_ms != 0 &&
 		    (boots->ending_ms == 0 || at_ms - boots->ending_ms > ENDING_MS)) {
-			struct timeline_clue clue = log_clues_make(place, CLUE_DEAD, 0);
+			struct timeline_clue clue = log_clues_make(position, CLUE_DEAD, 0);
 			clue.from_ms = boots->last_ms;
 			clue.text = "it went down without logging a shutdown";
-			clue.quote = reported_quote(said, place->whole.s, place->whole.len,
-						    place->number);
+			clue.quote = reported_quote(said, position->whole.s, position->whole.len,
+						    position->number);
 			VEC_PUSH(&said->clues, struct timeline_clue, clue);
 			boots->clue = said->clues.count;
 		}

@@ -35,7 +35,7 @@ static const int64_t lasts[] = {
 
 struct finder {
 	struct reported *said;
-	const struct log_place *place;
+	const struct log_position *position;
 	const struct log_line *line;
 	struct timeline_clue clue; /* made from the line */
 	bool is_refused; /* a check refused the line */
@@ -174,8 +174,8 @@ static bool log_clues_is_first_report(struct finder *f, UNUSED const struct log_
 	const struct timeline_clue *clues = f->said->clues.items;
 	size_t end = f->said->clues.count;
 	for (size_t i = end; i > 0 && end - i < REPEATED_MAX; i--) {
-		if (clues[i - 1].kind == CLUE_MEMORY && clues[i - 1].node == f->place->host &&
-		    f->place->at_ms - clues[i - 1].at_ms < CLOCK_MINUTE_MS)
+		if (clues[i - 1].kind == CLUE_MEMORY && clues[i - 1].node == f->position->host &&
+		    f->position->at_ms - clues[i - 1].at_ms < CLOCK_MINUTE_MS)
 			return false;
 	}
 	return true;
@@ -187,8 +187,8 @@ static bool log_clues_is_first_end(struct finder *f, UNUSED const struct log_pie
 	const struct timeline_clue *clues = f->said->clues.items;
 	size_t end = f->said->clues.count;
 	for (size_t i = end; i > 0 && end - i < REPEATED_MAX; i--) {
-		if (clues[i - 1].kind <= CLUE_KILLED && clues[i - 1].node == f->place->host &&
-		    f->place->at_ms - clues[i - 1].at_ms <
+		if (clues[i - 1].kind <= CLUE_KILLED && clues[i - 1].node == f->position->host &&
+		    f->position->at_ms - clues[i - 1].at_ms <
 			    (clues[i - 1].kind == CLUE_KILLED ? DEATH_MS : CLOCK_MINUTE_MS))
 			return false;
 	}
@@ -208,14 +208,14 @@ static bool log_clues_check_agent(struct finder *f, UNUSED const struct log_piec
 	if (f->said->clues.count == 0)
 		return true;
 	const struct timeline_clue *last = vec_last(&f->said->clues, sizeof(*last));
-	return last->kind != CLUE_AGENT || last->by != f->place->host ||
-	       last->values == f->clue.values || f->place->at_ms - last->at_ms > DEATH_MS;
+	return last->kind != CLUE_AGENT || last->by != f->position->host ||
+	       last->values == f->clue.values || f->position->at_ms - last->at_ms > DEATH_MS;
 }
 
 /* Most warnings of HAProxy are harmless. */
 static bool log_clues_is_alert(struct finder *f, UNUSED const struct log_piece *p)
 {
-	return log_has(f->place->whole, "[ALERT]");
+	return log_has(f->position->whole, "[ALERT]");
 }
 
 /* "shop cannot run on venus due to reaching migration threshold": it stays away until somebody clears its failures. */
@@ -323,13 +323,13 @@ static void log_clues_quote_command(struct finder *f, struct log_piece user,
 {
 	char text[LOG_QUOTE_MAX];
 	secret_mask_line(command.s, command.len, text, sizeof(text));
-	size_t before = (size_t)(command.s - f->place->whole.s);
+	size_t before = (size_t)(command.s - f->position->whole.s);
 	f->clue.user = user.len == 0 ? NULL : log_clues_name(f, user);
 	log_clues_note(f, log_piece_of(text));
 	f->clue.text = reported_text(f->said, text);
 	f->clue.quote.line = arena_printf(f->said->arena, "%.*s%s", (int)MIN(before, LOG_QUOTE_MAX),
-					  f->place->whole.s, text);
-	f->clue.quote.number = f->place->number;
+					  f->position->whole.s, text);
+	f->clue.quote.number = f->position->number;
 }
 
 static bool log_clues_set_command(struct finder *f, struct log_piece user, struct log_piece command)
@@ -568,17 +568,17 @@ static enum clue_kind log_clues_crash_kind(const char *process)
 	return log_has_one_of(log_piece_of(process), needed) ? CLUE_PANIC : CLUE_CRASH;
 }
 
-struct timeline_clue log_clues_make(const struct log_place *place, enum clue_kind kind,
+struct timeline_clue log_clues_make(const struct log_position *position, enum clue_kind kind,
 				    int64_t lasts_ms)
 {
 	return (struct timeline_clue){
 		.kind = kind,
-		.at_ms = place->at_ms,
-		.from_ms = place->at_ms,
-		.to_ms = place->at_ms + lasts_ms,
-		.node = place->host,
-		.by = place->host,
-		.source = place->source,
+		.at_ms = position->at_ms,
+		.from_ms = position->at_ms,
+		.to_ms = position->at_ms + lasts_ms,
+		.node = position->host,
+		.by = position->host,
+		.source = position->source,
 		.count = 1,
 	};
 }
@@ -592,7 +592,7 @@ static bool log_clues_match_row(struct finder *f, const struct row *row)
 	const char *s = log_find(text, row->pattern, first);
 	if (s == NULL || !log_match(log_span(s, text.s + text.len), row->pattern, parts))
 		return false;
-	f->clue = log_clues_make(f->place, row->kind, lasts[row->kind]);
+	f->clue = log_clues_make(f->position, row->kind, lasts[row->kind]);
 	f->is_refused = !row->check(f, parts);
 	if (f->is_refused)
 		return false;
@@ -636,7 +636,7 @@ static bool log_clues_read_row(struct finder *f, const struct log_meaning *meani
 	const enum clue_kind kind = row == NULL ? CLUE_KIND_COUNT : clue_kind_find(row->clue);
 	if (kind == CLUE_KIND_COUNT)
 		return false;
-	f->clue = log_clues_make(f->place, kind, lasts[kind]);
+	f->clue = log_clues_make(f->position, kind, lasts[kind]);
 	f->clue.text = reported_text(f->said, found.means);
 	f->clue.values = log_meaning_digest(&found, row->reason, f->said->arena);
 	return true;
@@ -648,8 +648,8 @@ static bool log_clues_read_message(struct finder *f, const struct log_meaning *m
 	if (f->is_refused || f->line->program.len == 0 || meaning->row == NULL ||
 	    meaning->row->explains == NULL || meaning->means == NULL)
 		return false;
-	f->clue = log_clues_make(f->place, CLUE_MESSAGE, meaning->row->lasts_ms);
-	f->clue.node = text_or(reported_text(f->said, meaning->node), f->place->host);
+	f->clue = log_clues_make(f->position, CLUE_MESSAGE, meaning->row->lasts_ms);
+	f->clue.node = text_or(reported_text(f->said, meaning->node), f->position->host);
 	f->clue.text = meaning->means;
 	f->clue.values = log_meaning_digest(meaning, meaning->row->means, f->said->arena);
 	f->clue.resource = meaning->resource;
@@ -669,10 +669,10 @@ static bool log_clues_match_rows(struct finder *f)
 	return false;
 }
 
-void log_clues_read(struct reported *said, const struct log_place *place,
+void log_clues_read(struct reported *said, const struct log_position *position,
 		    const struct log_line *line)
 {
-	struct finder f = { .said = said, .place = place, .line = line };
+	struct finder f = { .said = said, .position = position, .line = line };
 	struct log_meaning meaning;
 	log_meaning_find(catalogue_shared(), line, said->arena, &meaning);
 	if (!(log_clues_read_row(&f, &meaning) || log_clues_match_rows(&f) ||
@@ -680,7 +680,7 @@ void log_clues_read(struct reported *said, const struct log_place *place,
 	    log_clues_is_repeated(said, &f.clue))
 		return;
 	if (f.clue.quote.line == NULL)
-		f.clue.quote =
-			reported_quote(said, place->whole.s, place->whole.len, place->number);
+		f.clue.quote = reported_quote(said, position->whole.s, position->whole.len,
+					      position->number);
 	VEC_PUSH(&said->clues, struct timeline_clue, f.clue);
 }

@@ -693,20 +693,20 @@ bool log_line_split(const char *line, size_t len, struct log_line *out)
 }
 
 /* Whether a word is "FILE.c:LINE", "FILE.c:FUNCTION:LINE" or "FUNCTION". "main" can be the first word of a message. */
-static bool log_corosync_is_place(struct log_piece word)
+static bool log_corosync_is_location(struct log_piece word)
 {
 	return (log_line_is_function(word) && !log_is(word, "main")) ||
 	       (log_has(word, ".c:") && isdigit((unsigned char)word.s[word.len - 1]));
 }
 
-void log_corosync_drop_place(struct log_line *line, struct arena *arena)
+void log_corosync_drop_location(struct log_line *line, struct arena *arena)
 {
 	const struct log_piece text = line->text;
 	if (!log_is(line->program, "corosync") || !log_begins(text, "["))
 		return;
 	const struct log_piece behind = log_after(text, "] ");
 	const struct log_piece rest = log_after(behind, " ");
-	if (rest.s != NULL && log_corosync_is_place(log_before(behind, " ")))
+	if (rest.s != NULL && log_corosync_is_location(log_before(behind, " ")))
 		line->text = log_piece_of(arena_printf(arena, "%.*s%.*s", (int)(behind.s - text.s),
 						       text.s, (int)rest.len, rest.s));
 }

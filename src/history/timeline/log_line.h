@@ -166,7 +166,7 @@ int log_month_croatian(const char *s, size_t len);
 
 /* Removes the place in corosync's source from a message, "[KNET ] totemknet.c:772 link: host: 2 …", so that it reads as without the options
  * fileline and function_name of corosync's section "logging". */
-void log_corosync_drop_place(struct log_line *line, struct arena *arena);
+void log_corosync_drop_location(struct log_line *line, struct arena *arena);
 
 /* Joins lines of logs that were wrapped by mail programs, or by terminals from which they were copied. Pure. */
 struct log_wrap {

@@ -320,12 +320,12 @@ static void log_read_link(struct log_reader *r, const struct log_piece *p)
  * 1": corosync 1 and 2 do not log the other end of a link. */
 static void log_read_ring(struct log_reader *r, const struct log_piece *p)
 {
-	const struct log_place place = log_read_place(r);
+	const struct log_position position = log_read_position(r);
 	reported_set_link(r->said, log_read_add_event(r, r->kind, r->host), log_read_name(r, p[0]),
 			  NULL, NULL);
 	/* It can also explain the loss of a node. */
 	if (r->kind == TIMELINE_LINK_DOWN)
-		log_clues_read(r->said, &place, r->line);
+		log_clues_read(r->said, &position, r->line);
 }
 
 const struct log_row log_rows_of_nodes[] = {

@@ -21,9 +21,9 @@ const char *log_read_name(struct log_reader *r, struct log_piece piece)
 	return reported_name(r->said, piece.s, piece.len);
 }
 
-struct log_place log_read_place(const struct log_reader *r)
+struct log_position log_read_position(const struct log_reader *r)
 {
-	return (struct log_place){ r->host, r->at_ms, r->origin->source, r->whole, r->number };
+	return (struct log_position){ r->host, r->at_ms, r->origin->source, r->whole, r->number };
 }
 
 /* Secrets are masked later, because few of these lines are ever shown. */
@@ -173,8 +173,8 @@ static void log_read_line(struct log_reader *r, const struct log_line *line)
 		}
 	}
 	/* The line of an event has its own reason. */
-	const struct log_place place = log_read_place(r);
-	log_clues_read(r->said, &place, line);
+	const struct log_position position = log_read_position(r);
+	log_clues_read(r->said, &position, line);
 }
 
 /* Places a line with whole seconds near the middle of its second, and after the line before it. */
@@ -226,11 +226,11 @@ size_t log_read(struct reported *said, const struct log_origin *origin, const ch
 			r.within_ms = 50;
 			if (!line.has_fraction)
 				log_read_set_time(&r);
-			log_corosync_drop_place(&line, said->arena);
+			log_corosync_drop_location(&line, said->arena);
 			log_steps_read(&steps, said, &line, r.at_ms);
 			log_read_line(&r, &line);
-			const struct log_place place = log_read_place(&r);
-			log_boots_read_line(&boots, said, &place, &line);
+			const struct log_position position = log_read_position(&r);
+			log_boots_read_line(&boots, said, &position, &line);
 			first = lines++ == 0 ? r.at_ms : first;
 		} else {
 			log_boots_read_mark(&boots, r.whole);

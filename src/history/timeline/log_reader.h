@@ -17,7 +17,7 @@
 #include "history/timeline/steps.h"
 
 /* A line, and where it is. */
-struct log_place {
+struct log_position {
 	const char *host;
 	int64_t at_ms;
 	uint32_t source;
@@ -27,11 +27,11 @@ struct log_place {
 
 /* log_clues.c finds clues in lines of the kernel, systemd, sbd, sudo, corosync and Pacemaker, and errors that any program can have. Adds a clue
  * if the line is one. */
-void log_clues_read(struct reported *said, const struct log_place *place,
+void log_clues_read(struct reported *said, const struct log_position *position,
 		    const struct log_line *line);
 
 /* A clue of this line about its host, without text and quote. It can explain events for `lasts_ms`. */
-struct timeline_clue log_clues_make(const struct log_place *place, enum clue_kind kind,
+struct timeline_clue log_clues_make(const struct log_position *position, enum clue_kind kind,
 				    int64_t lasts_ms);
 
 /* log_boots.c finds machines that booted without having shut down: a watchdog, a power cut or a hardware failure ends a machine before it can
@@ -49,7 +49,7 @@ struct log_boots {
 void log_boots_read_mark(struct log_boots *boots, struct log_piece line);
 
 void log_boots_read_line(struct log_boots *boots, struct reported *said,
-			 const struct log_place *place, const struct log_line *line);
+			 const struct log_position *position, const struct log_line *line);
 
 /* log_changes.c reads changes of the configuration from the log of Pacemaker's CIB manager, which has each changed element, and then the
  * author. Zero-initialise. */
@@ -137,7 +137,7 @@ extern const struct log_row log_rows_of_nodes[];
 extern const struct log_row log_rows_of_haproxy[];
 
 const char *log_read_name(struct log_reader *r, struct log_piece piece);
-struct log_place log_read_place(const struct log_reader *r);
+struct log_position log_read_position(const struct log_reader *r);
 struct log_quote log_read_quote(const struct log_reader *r);
 
 /* A result with its reason: "error: no such file". */

@@ -36,18 +36,18 @@ static int64_t operations_sort_ms(const struct reported_operation *o)
 	return o->ended_ms - (o->task == OPERATION_MONITOR ? o->within_ms : 0);
 }
 
-static int operations_by_place_and_time(const void *a, const void *b)
+static int operations_by_instance_and_time(const void *a, const void *b)
 {
 	const struct reported_operation *x = &((const struct operation_done *)a)->best;
 	const struct reported_operation *y = &((const struct operation_done *)b)->best;
-	int order = operations_compare_places(x, y);
+	int order = operations_compare_instances(x, y);
 	int64_t x_ms = operations_sort_ms(x);
 	int64_t y_ms = operations_sort_ms(y);
 	return order != 0 ? order : num_cmp(&x_ms, &y_ms);
 }
 
 /* The state of a resource on a node, by the operations so far. */
-struct place {
+struct instance {
 	struct reported *said;
 	struct vec *events;
 	const struct vec *absences;
@@ -62,11 +62,12 @@ struct place {
 	uint32_t reports; /* the number of sources that have the current operation */
 };
 
-static struct timeline_event *operations_add_event(struct place *place, enum timeline_kind kind,
+static struct timeline_event *operations_add_event(struct instance *instance,
+						   enum timeline_kind kind,
 						   const struct reported_operation *o)
 {
-	const struct reported_entity entity = *reported_entity(place->said, o->resource);
-	struct timeline_event *event = vec_add(place->events, sizeof(*event));
+	const struct reported_entity entity = *reported_entity(instance->said, o->resource);
+	struct timeline_event *event = vec_add(instance->events, sizeof(*event));
 	*event = (struct timeline_event){
 		.at_ms = o->ended_ms,
 		.began_ms = o->ended_ms - MAX(o->took_ms, 0),
@@ -80,27 +81,28 @@ static struct timeline_event *operations_add_event(struct place *place, enum tim
 		.flags = entity.flags,
 		.decision = o->decision,
 		.source = o->source,
-		.source_count = place->reports,
+		.source_count = instance->reports,
 		.raw = o->raw,
 		.cause = TIMELINE_NO_CAUSE,
 	};
-	replicas_label_operation(place->replicas, event);
-	if (map_get(place->connections, o->resource) == true)
+	replicas_label_operation(instance->replicas, event);
+	if (map_get(instance->connections, o->resource) == true)
 		event->flags |= TIMELINE_CONNECTION;
 	if ((event->flags & TIMELINE_ADDRESS) != 0)
 		event->companion =
-			reported_entity(place->said, text_or(entity.unit, o->resource))->companion;
+			reported_entity(instance->said, text_or(entity.unit, o->resource))
+				->companion;
 	return event;
 }
 
 /* Adds an event for a successful operation, with its duration if that was long. */
-static void operations_add(struct place *place, enum timeline_kind kind,
+static void operations_add(struct instance *instance, enum timeline_kind kind,
 			   const struct reported_operation *o)
 {
-	struct arena *arena = place->said->arena;
-	struct timeline_event *event = operations_add_event(place, kind, o);
+	struct arena *arena = instance->said->arena;
+	struct timeline_event *event = operations_add_event(instance, kind, o);
 	struct statement words = change_statement(kind, timeline_event_name(event));
-	words.place = timeline_event_place(event);
+	words.location = timeline_event_location(event);
 	if (o->task == OPERATION_MIGRATE_FROM)
 		words.state = "live-migrated and is running";
 	const char *text = sentence_whole(&words, arena);
@@ -151,83 +153,85 @@ static bool operations_is_reload(const struct reported_operation *before,
 	       before->restart_digest == now->restart_digest;
 }
 
-static void operations_note_start(struct place *place, const struct reported_operation *o)
+static void operations_note_start(struct instance *instance, const struct reported_operation *o)
 {
-	const struct reported_operation *before = place->started;
+	const struct reported_operation *before = instance->started;
 	const struct node_time *away =
 		before == NULL ? NULL
-			       : node_times_next(place->absences, o->node, before->ended_ms + 1);
-	bool runs = before != NULL && !place->ended &&
+			       : node_times_next(instance->absences, o->node, before->ended_ms + 1);
+	bool runs = before != NULL && !instance->ended &&
 		    (away == NULL || away->at_ms >= o->ended_ms) &&
 		    (o->call < 0 || before->call < 0 || o->call > before->call);
-	if (runs && place->failed == NULL && operations_is_reload(before, o)) {
-		operations_add(place, TIMELINE_RELOAD, o);
-		place->started = o;
+	if (runs && instance->failed == NULL && operations_is_reload(before, o)) {
+		operations_add(instance, TIMELINE_RELOAD, o);
+		instance->started = o;
 		return;
 	}
 	if (runs && !o->logged) {
 		/* Adds the stop before the start of a running resource, whose record the start has replaced. */
 		int64_t began = o->ended_ms - MAX(o->took_ms, 0);
-		struct timeline_event *event = operations_add_event(place, TIMELINE_STOP, o);
+		struct timeline_event *event = operations_add_event(instance, TIMELINE_STOP, o);
 		event->source_count = 1;
 		event->at_ms = event->began_ms = began;
-		event->within_ms = began - place->since_ms < 2000 ? 1000 : SLACK_MS;
+		event->within_ms = began - instance->since_ms < 2000 ? 1000 : SLACK_MS;
 		event->flags |= TIMELINE_EARLIER;
-		event->text = arena_printf(place->said->arena, "%s stopped on %s for a restart",
-					   timeline_event_name(event), timeline_event_place(event));
+		event->text =
+			arena_printf(instance->said->arena, "%s stopped on %s for a restart",
+				     timeline_event_name(event), timeline_event_location(event));
 	}
-	operations_add(place, TIMELINE_START, o);
-	place->started = o;
-	place->failed = NULL;
-	place->ended = false;
+	operations_add(instance, TIMELINE_START, o);
+	instance->started = o;
+	instance->failed = NULL;
+	instance->ended = false;
 }
 
 /* The time since the last monitor before this one. None runs in maintenance. */
-static int64_t operations_unseen_ms(const struct place *place, const struct reported_operation *o)
+static int64_t operations_unseen_ms(const struct instance *instance,
+				    const struct reported_operation *o)
 {
-	const struct reported_event *const *watches = place->watches->items;
+	const struct reported_event *const *watches = instance->watches->items;
 	int64_t interval_ms = o->interval_ms > 0 ? o->interval_ms : 2000;
 	int64_t ended_ms = INT64_MIN;
 	int64_t begun_ms = INT64_MIN;
-	for (size_t i = 0; i < place->watches->count; i++) {
+	for (size_t i = 0; i < instance->watches->count; i++) {
 		const struct reported_event *e = watches[i];
 		int64_t *last_ms = e->watch == WATCH_ENDS ? &ended_ms : &begun_ms;
 		if ((e->node == NULL || same_text(e->node, o->node)) &&
 		    (e->resource == NULL || same_text(e->resource, o->resource) ||
-		     same_text(e->resource, reported_entity(place->said, o->resource)->unit)) &&
+		     same_text(e->resource, reported_entity(instance->said, o->resource)->unit)) &&
 		    e->at_ms <= o->ended_ms && e->at_ms > *last_ms)
 			*last_ms = e->at_ms;
 	}
 	if (ended_ms == INT64_MIN || (begun_ms > ended_ms && o->ended_ms - begun_ms > interval_ms))
 		return interval_ms;
 	int64_t since_ms = ended_ms - interval_ms;
-	return o->ended_ms - MAX(since_ms, place->since_ms);
+	return o->ended_ms - MAX(since_ms, instance->since_ms);
 }
 
 /* " (REASON)", or "" if there is none. */
-static const char *operations_why_words(const struct place *place,
+static const char *operations_why_words(const struct instance *instance,
 					const struct clue_reasons *reasons)
 {
-	const char *why = clue_reasons_format(reasons, place->said->arena);
-	return why == NULL ? "" : arena_printf(place->said->arena, " (%s)", why);
+	const char *why = clue_reasons_format(reasons, instance->said->arena);
+	return why == NULL ? "" : arena_printf(instance->said->arena, " (%s)", why);
 }
 
 /* A monitor notices the end of a resource some time after it. */
-static void operations_add_end(struct place *place, const struct reported_operation *o,
+static void operations_add_end(struct instance *instance, const struct reported_operation *o,
 			       const struct clue_reasons *reasons)
 {
-	int64_t half = operations_unseen_ms(place, o) / 2;
-	struct timeline_event *event = operations_add_event(place, TIMELINE_STOP, o);
+	int64_t half = operations_unseen_ms(instance, o) / 2;
+	struct timeline_event *event = operations_add_event(instance, TIMELINE_STOP, o);
 	event->at_ms = event->began_ms = o->ended_ms - half;
 	event->within_ms = half + o->within_ms;
 	event->severity = SEVERITY_WARNING;
 	event->reasons = *reasons;
 	event->has_only_reasons = true;
-	event->detail = clue_reasons_format(reasons, place->said->arena);
-	event->text = arena_printf(place->said->arena, "%s was found stopped on %s%s",
-				   timeline_event_name(event), timeline_event_place(event),
-				   operations_why_words(place, reasons));
-	place->ended = true;
+	event->detail = clue_reasons_format(reasons, instance->said->arena);
+	event->text = arena_printf(instance->said->arena, "%s was found stopped on %s%s",
+				   timeline_event_name(event), timeline_event_location(event),
+				   operations_why_words(instance, reasons));
+	instance->ended = true;
 }
 
 /* Lists by node when operations were fast: an overloaded machine has none. */
@@ -242,10 +246,11 @@ static void operations_find_quick(const struct vec *done, struct vec *quick)
 }
 
 /* Whether no other operation on the node was fast around the time of a timeout. */
-static bool operations_were_slow(const struct place *place, const struct reported_operation *o)
+static bool operations_were_slow(const struct instance *instance,
+				 const struct reported_operation *o)
 {
 	const struct node_time *quick =
-		node_times_next(place->quick, o->node, o->ended_ms - LOAD_MS);
+		node_times_next(instance->quick, o->node, o->ended_ms - LOAD_MS);
 	return quick == NULL || quick->at_ms > o->ended_ms + LOAD_MS;
 }
 
@@ -256,13 +261,13 @@ static const char *operations_exit_reason(const char *result)
 }
 
 /* `result` can be NULL. */
-static void operations_format_failure(const struct place *place, struct timeline_event *event,
+static void operations_format_failure(const struct instance *instance, struct timeline_event *event,
 				      const char *task, const char *result)
 {
-	struct arena *arena = place->said->arena;
-	const char *why = operations_why_words(place, &event->reasons);
+	struct arena *arena = instance->said->arena;
+	const char *why = operations_why_words(instance, &event->reasons);
 	event->headline = arena_printf(arena, "%s of %s failed on %s", task,
-				       timeline_event_name(event), timeline_event_place(event));
+				       timeline_event_name(event), timeline_event_location(event));
 	if (result == NULL) {
 		event->explanation = clue_reasons_format(&event->reasons, arena);
 		event->text = arena_printf(arena, "%s%s", event->headline, why);
@@ -272,7 +277,7 @@ static void operations_format_failure(const struct place *place, struct timeline
 	event->text = arena_printf(arena, "%s: %s", event->headline, event->explanation);
 }
 
-static void operations_note_failure(struct place *place, const struct reported_operation *o)
+static void operations_note_failure(struct instance *instance, const struct reported_operation *o)
 {
 	static const struct {
 		const char *name;
@@ -298,65 +303,65 @@ static void operations_note_failure(struct place *place, const struct reported_o
 		.kind = not_running ? TIMELINE_STOP : kind,
 		.node = o->node,
 		.resource = o->resource,
-		.agent = reported_entity(place->said, o->resource)->agent,
+		.agent = reported_entity(instance->said, o->resource)->agent,
 		.at_ms = o->ended_ms,
-		.known = (late && operations_were_slow(place, o) ? CLUE_WAS_LATE : 0) |
+		.known = (late && operations_were_slow(instance, o) ? CLUE_WAS_LATE : 0) |
 			 (operations_exit_reason(o->reason) != NULL ? CLUE_WAS_TOLD : 0),
 	};
-	struct clue_reasons reasons = reported_reasons(place->said, &question, o->first_error);
+	struct clue_reasons reasons = reported_reasons(instance->said, &question, o->first_error);
 	if (not_running) {
-		operations_add_end(place, o, &reasons);
+		operations_add_end(instance, o, &reasons);
 		reasons = (struct clue_reasons){ 0 };
 	}
-	struct timeline_event *event = operations_add_event(place, TIMELINE_FAILURE, o);
+	struct timeline_event *event = operations_add_event(instance, TIMELINE_FAILURE, o);
 	event->flags |= tasks[o->task].flags | (late ? TIMELINE_TIMED_OUT : 0);
 	/* The cluster recovers from any other failure without fencing. */
 	if (o->task == OPERATION_STOP)
 		event->severity = SEVERITY_CRITICAL;
 	if (o->reason != NULL)
-		event->detail = log_plain(o->reason, strlen(o->reason), place->said->intern);
+		event->detail = log_plain(o->reason, strlen(o->reason), instance->said->intern);
 	event->exit_reason = operations_exit_reason(event->detail);
 	event->reasons = reasons;
-	operations_format_failure(place, event, tasks[o->task].name,
+	operations_format_failure(instance, event, tasks[o->task].name,
 				  text_or(event->detail, not_running ? "not running" : NULL));
-	place->failed = o;
+	instance->failed = o;
 }
 
 /* After a failed stop and a cleanup, a probe may find that the resource works. No start follows then. */
-static void operations_note_found(struct place *place, const struct reported_operation *o)
+static void operations_note_found(struct instance *instance, const struct reported_operation *o)
 {
-	struct timeline_event *event = operations_add_event(place, TIMELINE_START, o);
-	event->text = arena_printf(place->said->arena, "%s was found running on %s",
-				   timeline_event_name(event), timeline_event_place(event));
-	place->started = o;
-	place->failed = NULL;
-	place->ended = false;
+	struct timeline_event *event = operations_add_event(instance, TIMELINE_START, o);
+	event->text = arena_printf(instance->said->arena, "%s was found running on %s",
+				   timeline_event_name(event), timeline_event_location(event));
+	instance->started = o;
+	instance->failed = NULL;
+	instance->ended = false;
 }
 
-static void operations_note(struct place *place, const struct reported_operation *o)
+static void operations_note(struct instance *instance, const struct reported_operation *o)
 {
 	if (!operations_is_well(o)) {
-		operations_note_failure(place, o);
+		operations_note_failure(instance, o);
 		return;
 	}
 	switch (o->task) {
 	case OPERATION_START:
-	case OPERATION_MIGRATE_FROM: operations_note_start(place, o); break;
+	case OPERATION_MIGRATE_FROM: operations_note_start(instance, o); break;
 	case OPERATION_STOP:
-		if (!place->ended)
-			operations_add(place, TIMELINE_STOP, o);
-		place->started = place->failed = NULL;
-		place->ended = false;
+		if (!instance->ended)
+			operations_add(instance, TIMELINE_STOP, o);
+		instance->started = instance->failed = NULL;
+		instance->ended = false;
 		break;
-	case OPERATION_PROMOTE: operations_add(place, TIMELINE_PROMOTE, o); break;
-	case OPERATION_DEMOTE: operations_add(place, TIMELINE_DEMOTE, o); break;
-	case OPERATION_RELOAD: operations_add(place, TIMELINE_RELOAD, o); break;
+	case OPERATION_PROMOTE: operations_add(instance, TIMELINE_PROMOTE, o); break;
+	case OPERATION_DEMOTE: operations_add(instance, TIMELINE_DEMOTE, o); break;
+	case OPERATION_RELOAD: operations_add(instance, TIMELINE_RELOAD, o); break;
 	case OPERATION_PROBE:
 		if (o->result == RESULT_NOT_RUNNING)
-			place->started = NULL;
-		else if (o->result != RESULT_UNKNOWN && place->failed != NULL &&
-			 place->failed->task == OPERATION_STOP)
-			operations_note_found(place, o);
+			instance->started = NULL;
+		else if (o->result != RESULT_UNKNOWN && instance->failed != NULL &&
+			 instance->failed->task == OPERATION_STOP)
+			operations_note_found(instance, o);
 		break;
 	default: break;
 	}
@@ -369,7 +374,7 @@ static bool operations_is_reload_record(const struct operation_done *items, size
 	for (size_t i = at > 2 ? at - 2 : 0; i < count && i <= at + 2; i++) {
 		const struct reported_operation *other = &items[i].best;
 		if (o->task == OPERATION_START && other->task == OPERATION_RELOAD &&
-		    operations_compare_places(o, other) == 0 &&
+		    operations_compare_instances(o, other) == 0 &&
 		    llabs(o->ended_ms - other->ended_ms) <= SLACK_MS)
 			return true;
 	}
@@ -395,7 +400,7 @@ void operations_add_events(struct reported *said, struct vec *events)
 	struct map connections = { 0 };
 	operations_merge(said, &done);
 	struct replicas replicas = replicas_find(&done, said->arena);
-	const struct place unknown = {
+	const struct instance unknown = {
 		.said = said,
 		.events = events,
 		.absences = &absences,
@@ -404,21 +409,21 @@ void operations_add_events(struct reported *said, struct vec *events)
 		.quick = &quick,
 		.watches = &watches,
 	};
-	struct place place = unknown;
+	struct instance instance = unknown;
 	operations_find_absences(events, &absences);
 	VEC_FOREACH (struct timeline_event, event, events)
 		replicas_label_guest(&replicas, event);
 	operations_find_connections(said, events, &done, &connections);
 	operations_find_quick(&done, &quick);
 	struct operation_done *items = done.items;
-	vec_sort(&done, sizeof(*items), operations_by_place_and_time);
+	vec_sort(&done, sizeof(*items), operations_by_instance_and_time);
 	for (size_t i = 0; i < done.count; i++) {
-		if (i > 0 && operations_compare_places(&items[i].best, &items[i - 1].best) != 0)
-			place = unknown;
-		place.reports = items[i].heard.count;
+		if (i > 0 && operations_compare_instances(&items[i].best, &items[i - 1].best) != 0)
+			instance = unknown;
+		instance.reports = items[i].heard.count;
 		if (!operations_is_reload_record(items, done.count, i))
-			operations_note(&place, &items[i].best);
-		place.since_ms = items[i].best.ended_ms;
+			operations_note(&instance, &items[i].best);
+		instance.since_ms = items[i].best.ended_ms;
 	}
 	vec_done(&done);
 	vec_done(&absences);

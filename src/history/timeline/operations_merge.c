@@ -25,8 +25,8 @@
 /* A result belongs to a request for this long: databases take their time to start. */
 #define ANSWER_MS 3600000
 
-int operations_compare_places(const struct reported_operation *a,
-			      const struct reported_operation *b)
+int operations_compare_instances(const struct reported_operation *a,
+				 const struct reported_operation *b)
 {
 	int order = strcmp(a->node, b->node);
 	return order != 0 ? order : strcmp(a->resource, b->resource);
@@ -35,14 +35,14 @@ int operations_compare_places(const struct reported_operation *a,
 static bool operations_is_same_entity(const struct reported_operation *a,
 				      const struct reported_operation *b)
 {
-	return a->task == b->task && operations_compare_places(a, b) == 0;
+	return a->task == b->task && operations_compare_instances(a, b) == 0;
 }
 
 static int operations_by_name_and_time(const void *a, const void *b)
 {
 	const struct reported_operation *x = a;
 	const struct reported_operation *y = b;
-	int order = operations_compare_places(x, y);
+	int order = operations_compare_instances(x, y);
 	if (order == 0)
 		order = (x->task > y->task) - (x->task < y->task);
 	/* Requests come last, the latest of them first: a result belongs to the last request before it. */

@@ -48,7 +48,7 @@ struct own_action {
 
 struct own_actions {
 	struct vec items; /* struct own_action */
-	struct map places; /* by own_actions_key() */
+	struct map indexes; /* by own_actions_key() */
 };
 
 /* "LOGIN/VERSION/ID", which the beginning and the end have in common. */
@@ -69,7 +69,7 @@ static void own_actions_read_begin(struct own_actions *all, const struct reporte
 	if (!action_note_parse_begin(report->text, arena, &note))
 		return;
 	const size_t at = map_add_or_get(
-		&all->places, own_actions_key(report, ACTION_NOTE_BEGUN, arena), all->items.count);
+		&all->indexes, own_actions_key(report, ACTION_NOTE_BEGUN, arena), all->items.count);
 	if (at == all->items.count)
 		VEC_ADD(&all->items, struct own_action, .first = *report);
 	struct own_action *action = (struct own_action *)all->items.items + at;
@@ -129,7 +129,7 @@ void own_actions_take(struct reported *said, struct vec *events)
 	VEC_FOREACH (const struct reported_event, report, &said->events) {
 		if (own_actions_is_report(report, ACTION_NOTE_ENDED)) {
 			const size_t at =
-				map_get(&all.places,
+				map_get(&all.indexes,
 					own_actions_key(report, ACTION_NOTE_ENDED, said->arena));
 			if (actions != NULL && at != MAP_NONE)
 				action_note_parse_end(report->text, said->arena, actions[at].note);
@@ -143,7 +143,7 @@ void own_actions_take(struct reported *said, struct vec *events)
 	VEC_FOREACH (const struct own_action, action, &all.items)
 		own_actions_add_event(action, said->arena, events);
 	vec_done(&all.items);
-	map_done(&all.places);
+	map_done(&all.indexes);
 }
 
 /* Whether a change has only items of the action, and no tool that it does not run. */

@@ -39,10 +39,10 @@ struct reading {
 	const struct past_requests *requests;
 	const struct numbers_taker *taker;
 	struct arena *arena;
-	struct map places; /* by "HAPROXY\nNAME" */
+	struct map indexes; /* by "HAPROXY\nNAME" */
 	struct bytes key;
 	struct vec proxies; /* struct old_proxy */
-	size_t next; /* the place after that of the last proxy */
+	size_t next; /* the index after that of the last proxy */
 };
 
 static double past_requests_tolerated(const struct reading *r, const char *name)
@@ -50,17 +50,17 @@ static double past_requests_tolerated(const struct reading *r, const char *name)
 	return purpose_find_tolerated(r->requests->purposes, r->requests->purpose_count, name);
 }
 
-/* Returns the place of a proxy, and adds it if it is new. */
-static size_t past_requests_find_place(struct reading *r, const char *haproxy, const char *name)
+/* Returns the index of a proxy, and adds it if it is new. */
+static size_t past_requests_find_index(struct reading *r, const char *haproxy, const char *name)
 {
 	bytes_reset(&r->key);
 	bytes_append_string(&r->key, haproxy);
 	bytes_append_string(&r->key, "\n");
 	bytes_append_string(&r->key, name);
-	const size_t at = map_get(&r->places, r->key.data);
+	const size_t at = map_get(&r->indexes, r->key.data);
 	if (at != MAP_NONE)
 		return at;
-	map_add(&r->places, arena_strdup(r->arena, r->key.data), r->proxies.count);
+	map_add(&r->indexes, arena_strdup(r->arena, r->key.data), r->proxies.count);
 	struct old_proxy *proxy = vec_add(&r->proxies, sizeof(*proxy));
 	proxy->haproxy = arena_strdup(r->arena, haproxy);
 	proxy->name = arena_strdup(r->arena, name);
@@ -75,7 +75,7 @@ static struct old_proxy *past_requests_get(struct reading *r, const char *haprox
 	size_t at = r->next;
 	if (at == r->proxies.count || strcmp(known[at].name, name) != 0 ||
 	    strcmp(known[at].haproxy, haproxy) != 0)
-		at = past_requests_find_place(r, haproxy, name);
+		at = past_requests_find_index(r, haproxy, name);
 	r->next = at + 1;
 	return (struct old_proxy *)r->proxies.items + at;
 }
@@ -349,7 +349,7 @@ void past_requests_read(const struct past_requests *requests, int64_t from_ms, i
 		vec_done(&proxy->bursts);
 	}
 	vec_done(&r.proxies);
-	map_done(&r.places);
+	map_done(&r.indexes);
 	bytes_done(&r.key);
 	arena_free(r.arena);
 }

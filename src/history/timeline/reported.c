@@ -41,7 +41,7 @@ void reported_end(struct reported *said)
 	vec_done(&said->members);
 	vec_done(&said->privates);
 	map_done(&said->node_ids);
-	map_done(&said->entity_places);
+	map_done(&said->entity_indexes);
 	vec_done(&said->entities);
 	time_zones_done(&said->offsets);
 	clocks_done(&said->clocks);
@@ -172,9 +172,9 @@ void reported_learn_node(struct reported *said, const char *id, const char *name
 
 const char *reported_node_by_id(const struct reported *said, const char *id)
 {
-	size_t place = map_get(&said->node_ids, id);
+	size_t index = map_get(&said->node_ids, id);
 	const char *const *names = said->node_names.items;
-	return place == MAP_NONE ? NULL : names[place];
+	return index == MAP_NONE ? NULL : names[index];
 }
 
 void reported_learn_privates(struct reported *said, const char *names)
@@ -330,7 +330,7 @@ struct clue_reasons reported_reasons(const struct reported *said,
 
 struct reported_entity *reported_entity(struct reported *said, const char *name)
 {
-	size_t at = map_add_or_get(&said->entity_places, name, said->entities.count);
+	size_t at = map_add_or_get(&said->entity_indexes, name, said->entities.count);
 	if (at == said->entities.count)
 		VEC_ADD(&said->entities, struct reported_entity, .name = name);
 	return (struct reported_entity *)said->entities.items + at;
@@ -355,32 +355,32 @@ void reported_learn_companion(struct reported *said, const char *resource, const
 bool reported_is_systemd(const struct reported *said, const char *resource)
 {
 	const struct reported_entity *entities = said->entities.items;
-	const size_t at = map_get(&said->entity_places, resource);
+	const size_t at = map_get(&said->entity_indexes, resource);
 	return at != MAP_NONE && text_has_prefix(text_or(entities[at].agent, ""), "systemd:");
 }
 
 static size_t reported_seen_find(const struct seen_by *heard, uint32_t source)
 {
 	size_t known = MIN(heard->count, HEARD_MAX);
-	size_t place = 0;
-	while (place < known && heard->sources[place] != source)
-		place++;
-	return place < known ? place : HEARD_MAX;
+	size_t index = 0;
+	while (index < known && heard->sources[index] != source)
+		index++;
+	return index < known ? index : HEARD_MAX;
 }
 
 bool reported_seen_before(const struct seen_by *heard, uint32_t source, int64_t at_ms,
 			  int64_t twice_ms)
 {
-	size_t place = reported_seen_find(heard, source);
-	return place != HEARD_MAX && llabs(at_ms - heard->at_ms[place]) > twice_ms;
+	size_t index = reported_seen_find(heard, source);
+	return index != HEARD_MAX && llabs(at_ms - heard->at_ms[index]) > twice_ms;
 }
 
 void reported_seen_add(struct seen_by *heard, uint32_t source, int64_t at_ms)
 {
-	size_t place = reported_seen_find(heard, source);
-	if (place == HEARD_MAX) {
-		place = heard->count++ % HEARD_MAX;
-		heard->sources[place] = source;
+	size_t index = reported_seen_find(heard, source);
+	if (index == HEARD_MAX) {
+		index = heard->count++ % HEARD_MAX;
+		heard->sources[index] = source;
 	}
-	heard->at_ms[place] = at_ms;
+	heard->at_ms[index] = at_ms;
 }

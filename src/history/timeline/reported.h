@@ -138,7 +138,7 @@ struct reported {
 	struct map node_ids; /* by id of a node: its index in `node_names` */
 	struct vec node_names; /* const char * */
 	struct vec node_keys; /* const char *: their ids */
-	struct map entity_places; /* by name: its index in `entities` */
+	struct map entity_indexes; /* by name: its index in `entities` */
 	struct vec entities; /* struct reported_entity */
 	struct vec members; /* const char *: corosync's nodes, without remote ones */
 	struct vec privates; /* const char *: lists of parameters that agents call private */
@@ -301,8 +301,8 @@ struct operation_done {
 };
 
 /* Orders operations by node and resource. */
-int operations_compare_places(const struct reported_operation *a,
-			      const struct reported_operation *b);
+int operations_compare_instances(const struct reported_operation *a,
+				 const struct reported_operation *b);
 
 /* Whether the result of an operation is the expected one. */
 bool operations_is_well(const struct reported_operation *operation);

@@ -325,8 +325,8 @@ void state_reader_describe_change(struct state_reader *r, const struct configure
 }
 
 /* Adds an operation of a resource on a node since the reading before, if there is no history. */
-static void state_read_add_place(struct state_reader *r, enum operation_task task,
-				 const char *resource, const char *node)
+static void state_read_infer_operation(struct state_reader *r, enum operation_task task,
+				       const char *resource, const char *node)
 {
 	int64_t half_ms = r->unseen_ms / 2 < INT32_MAX ? r->unseen_ms / 2 : INT32_MAX;
 	VEC_ADD(&r->said->operations, struct reported_operation, .ended_ms = r->at_ms - half_ms,
@@ -380,13 +380,13 @@ static void state_read_add_placement(struct state_reader *r, const struct instan
 	const struct placement_change change =
 		compare_placement(pair->before, pair->now, pair->node);
 	if (change.stopped)
-		state_read_add_place(r, OPERATION_STOP, pair->id, pair->node);
+		state_read_infer_operation(r, OPERATION_STOP, pair->id, pair->node);
 	if (change.demoted)
-		state_read_add_place(r, OPERATION_DEMOTE, pair->id, pair->node);
+		state_read_infer_operation(r, OPERATION_DEMOTE, pair->id, pair->node);
 	if (change.started)
-		state_read_add_place(r, OPERATION_START, pair->id, pair->node);
+		state_read_infer_operation(r, OPERATION_START, pair->id, pair->node);
 	if (change.promoted)
-		state_read_add_place(r, OPERATION_PROMOTE, pair->id, pair->node);
+		state_read_infer_operation(r, OPERATION_PROMOTE, pair->id, pair->node);
 }
 
 /* Whether both statuses have the same resource with the same placement at this position, as they mostly do. */

@@ -19,7 +19,7 @@
 #include "base/text.h"
 #include "model/bundle.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 /* No attribute has a longer name. */
 #define NAME_SIZE 512

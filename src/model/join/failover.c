@@ -7,7 +7,7 @@
 #include "model/inventory/links.h"
 #include "model/join/steps.h"
 #include "model/network/network.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/profile_agents.h"
 #include "model/units/services.h"
 

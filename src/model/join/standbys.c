@@ -13,7 +13,7 @@
 #include "model/join/failover.h"
 #include "model/join/steps.h"
 #include "model/network/network.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/profile.h"
 #include "model/roles.h"
 #include "model/units/services.h"

@@ -10,7 +10,7 @@
 #include "model/inventory/vips.h"
 #include "model/join/steps.h"
 #include "model/network/network.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/profile_names.h"
 
 /* Ignores an address that is no VIP. */

@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/placement/question.h"
 
 /* Bounds the search along constraints, which can form cycles. */

@@ -8,7 +8,7 @@
 #include "model/cluster.h"
 #include "model/inventory/vips.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/placement/preference.h"
 #include "model/placement/question.h"
 
@@ -294,44 +294,44 @@ static size_t colocation_previous_member(const struct question *q, const char *u
 }
 
 /* Names the resource that keeps the leaf off the node: `other`, or else one by a constraint. False: there is none. */
-static bool colocation_set_blocker(const struct question *q, struct place *place, size_t other,
-				   enum conflict conflict)
+static bool colocation_set_blocker(const struct question *q, struct placement_verdict *verdict,
+				   size_t other, enum conflict conflict)
 {
 	if (other == CLUSTER_NONE)
 		other = colocation_find_blocker(q->cluster, q->leaf, q->node->name, conflict);
 	if (other != CLUSTER_NONE)
-		place->what = q->cluster->resources[other].pcmk->id;
+		verdict->what = q->cluster->resources[other].pcmk->id;
 	return other != CLUSTER_NONE;
 }
 
-bool find_first(const struct question *q, struct place *place)
+bool find_first(const struct question *q, struct placement_verdict *verdict)
 {
 	size_t before = colocation_previous_member(q, "ordered");
 	if (before != CLUSTER_NONE && pcmk_is_running(q->cluster->resources[before].pcmk))
 		before = CLUSTER_NONE;
-	return colocation_set_blocker(q, place, before, CONFLICT_TOO_EARLY);
+	return colocation_set_blocker(q, verdict, before, CONFLICT_TOO_EARLY);
 }
 
-bool find_too_few(const struct question *q, struct place *place)
+bool find_too_few(const struct question *q, struct placement_verdict *verdict)
 {
 	size_t clone =
 		colocation_find_blocker(q->cluster, q->leaf, q->node->name, CONFLICT_TOO_FEW);
 	if (clone == CLUSTER_NONE)
 		return false;
-	place->what = q->cluster->resources[pcmk_unit(q->cluster->pacemaker, clone)].pcmk->id;
-	place->needed = placement_clone_min(q->cluster, clone);
+	verdict->what = q->cluster->resources[pcmk_unit(q->cluster->pacemaker, clone)].pcmk->id;
+	verdict->needed = placement_clone_min(q->cluster, clone);
 	return true;
 }
 
-bool find_apart(const struct question *q, struct place *place)
+bool find_apart(const struct question *q, struct placement_verdict *verdict)
 {
-	return colocation_set_blocker(q, place, CLUSTER_NONE, CONFLICT_APART);
+	return colocation_set_blocker(q, verdict, CLUSTER_NONE, CONFLICT_APART);
 }
 
-bool find_follows(const struct question *q, struct place *place)
+bool find_follows(const struct question *q, struct placement_verdict *verdict)
 {
 	size_t before = colocation_previous_member(q, "collocated");
 	if (before != CLUSTER_NONE && pcmk_is_on(q->cluster->resources[before].pcmk, q->node->name))
 		before = CLUSTER_NONE;
-	return colocation_set_blocker(q, place, before, CONFLICT_ALONE);
+	return colocation_set_blocker(q, verdict, before, CONFLICT_ALONE);
 }

@@ -10,7 +10,7 @@
 #include "base/vec.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/placement/question.h"
 
 /* Limits of the search, which runs for each stopped resource: thousands may wait for one another. So only short circles are found. */
@@ -115,10 +115,10 @@ static void dependency_follow(struct search *s, size_t step)
 }
 
 static bool dependency_find_cycle(const struct cluster *cluster, size_t leaf, bool by_guests,
-				  struct place_circle *circle)
+				  struct placement_circle *circle)
 {
 	struct search s = { .cluster = cluster, .by_guests = by_guests };
-	*circle = (struct place_circle){ .count = 0 };
+	*circle = (struct placement_circle){ .count = 0 };
 	dependency_add(&s, leaf, 0, NULL);
 	for (size_t i = 0; i < s.steps.count && i < FOLLOWED_MOST && !dependency_is_full(&s); i++)
 		dependency_follow(&s, i);
@@ -130,7 +130,7 @@ static bool dependency_find_cycle(const struct cluster *cluster, size_t leaf, bo
 			s.found = false;
 		circle->guest = steps[i].guest == NULL ? circle->guest : steps[i].guest;
 		circle->on_guest = steps[i].guest != NULL && steps[i].from == 0;
-		if (steps[i].from > 0 && circle->count < PLACE_CIRCLE_MOST)
+		if (steps[i].from > 0 && circle->count < PLACEMENT_CIRCLE_MOST)
 			circle->others[circle->count++] = steps[steps[i].from].leaf;
 	}
 	vec_done(&s.steps);
@@ -138,7 +138,8 @@ static bool dependency_find_cycle(const struct cluster *cluster, size_t leaf, bo
 	return s.found;
 }
 
-bool placement_find_circle(const struct cluster *cluster, size_t leaf, struct place_circle *circle)
+bool placement_find_circle(const struct cluster *cluster, size_t leaf,
+			   struct placement_circle *circle)
 {
 	return cluster->hard_constraints_of.used > 0 &&
 	       (dependency_find_cycle(cluster, leaf, false, circle) ||

@@ -8,7 +8,7 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "model/cluster.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/placement/question.h"
 
 enum bar_kind { BAR_EVERYWHERE, BAR_HERE, BAR_COUNT };
@@ -69,27 +69,27 @@ const struct cluster_bar *placement_refusal(const struct cluster *cluster, size_
 	return NULL;
 }
 
-bool find_misconfigured(const struct question *q, struct place *place)
+bool find_misconfigured(const struct question *q, struct placement_verdict *verdict)
 {
 	const struct cluster_bar *bar = failures_find_bar(q, BAR_EVERYWHERE);
-	place->what = bar == NULL ? NULL : bar->history->resource;
+	verdict->what = bar == NULL ? NULL : bar->history->resource;
 	return bar != NULL;
 }
 
-bool find_unable(const struct question *q, struct place *place)
+bool find_unable(const struct question *q, struct placement_verdict *verdict)
 {
 	const struct cluster_bar *bar = failures_find_bar(q, BAR_HERE);
-	place->what = bar == NULL ? NULL : bar->result;
+	verdict->what = bar == NULL ? NULL : bar->result;
 	return bar != NULL;
 }
 
-bool find_failures(const struct question *q, struct place *place)
+bool find_failures(const struct question *q, struct placement_verdict *verdict)
 {
 	const struct cluster_bar *bar = failures_find_bar(q, BAR_COUNT);
 	if (bar == NULL)
 		return false;
-	place->what = bar->history->resource;
-	place->needed = bar->history->fail_count;
-	place->left = bar->history->migration_threshold;
+	verdict->what = bar->history->resource;
+	verdict->needed = bar->history->fail_count;
+	verdict->left = bar->history->migration_threshold;
 	return true;
 }

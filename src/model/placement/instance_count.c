@@ -11,31 +11,31 @@
 #include "base/mem.h"
 #include "base/num.h"
 #include "model/cluster.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/placement/question.h"
 
-bool find_target_role(const struct question *q, UNUSED struct place *place)
+bool find_target_role(const struct question *q, UNUSED struct placement_verdict *verdict)
 {
 	return pcmk_is_kept_stopped(q->cluster->pacemaker, q->leaf);
 }
 
-bool find_stop_all(const struct question *q, UNUSED struct place *place)
+bool find_stop_all(const struct question *q, UNUSED struct placement_verdict *verdict)
 {
 	return q->cluster->pacemaker->summary.stop_all_resources == TRI_TRUE;
 }
 
-bool instance_count_find_blocked(const struct question *q, UNUSED struct place *place)
+bool instance_count_find_blocked(const struct question *q, UNUSED struct placement_verdict *verdict)
 {
 	const struct pcmk_resource *r = &q->cluster->pacemaker->resources[q->leaf];
 	return r->blocked == TRI_TRUE && r->failed == TRI_TRUE;
 }
 
-bool find_unmanaged(const struct question *q, struct place *place)
+bool find_unmanaged(const struct question *q, struct placement_verdict *verdict)
 {
 	const struct pcmk_resource *all = q->cluster->pacemaker->resources;
 	/* A blocked resource is unmanaged, too, though nobody has configured that. */
 	if (q->cluster->pacemaker->summary.maintenance_mode == TRI_TRUE ||
-	    (all[q->leaf].managed == TRI_FALSE && !instance_count_find_blocked(q, place)))
+	    (all[q->leaf].managed == TRI_FALSE && !instance_count_find_blocked(q, verdict)))
 		return true;
 	for (int32_t up = (int32_t)q->leaf; up >= 0; up = all[up].parent) {
 		if (all[up].maintenance == TRI_TRUE)
@@ -44,10 +44,10 @@ bool find_unmanaged(const struct question *q, struct place *place)
 	return false;
 }
 
-bool find_lock(const struct question *q, struct place *place)
+bool find_lock(const struct question *q, struct placement_verdict *verdict)
 {
-	place->what = q->cluster->resources[q->leaf].pcmk->locked_to;
-	return place->what != NULL && strcmp(place->what, q->node->name) != 0;
+	verdict->what = q->cluster->resources[q->leaf].pcmk->locked_to;
+	return verdict->what != NULL && strcmp(verdict->what, q->node->name) != 0;
 }
 
 /* The first leaf of a resource: the clone itself has no history. */

@@ -11,7 +11,7 @@
 #include "model/cib_rule.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/placement/preference.h"
 #include "model/placement/question.h"
 #include "model/tri.h"
@@ -222,22 +222,23 @@ const struct pcmk_ban *placement_ban(const struct cluster *cluster, size_t resou
 	return strong != NULL ? strong : sum < 0 ? weak : NULL;
 }
 
-static bool locations_is_banned(const struct question *q, struct place *place, bool promoted)
+static bool locations_is_banned(const struct question *q, struct placement_verdict *verdict,
+				bool promoted)
 {
-	place->ban = placement_ban(q->cluster, q->leaf, q->node->name, promoted);
-	place->what = place->ban == NULL ? NULL : place->ban->id;
-	return place->ban != NULL;
+	verdict->ban = placement_ban(q->cluster, q->leaf, q->node->name, promoted);
+	verdict->what = verdict->ban == NULL ? NULL : verdict->ban->id;
+	return verdict->ban != NULL;
 }
 
-bool find_ban(const struct question *q, struct place *place)
+bool find_ban(const struct question *q, struct placement_verdict *verdict)
 {
-	return locations_is_banned(q, place, false);
+	return locations_is_banned(q, verdict, false);
 }
 
-bool find_lead_ban(const struct question *q, struct place *place)
+bool find_lead_ban(const struct question *q, struct placement_verdict *verdict)
 {
-	return q->promoted && locations_is_banned(q, place, true) &&
-	       place->ban->promoted_only == TRI_TRUE;
+	return q->promoted && locations_is_banned(q, verdict, true) &&
+	       verdict->ban->promoted_only == TRI_TRUE;
 }
 
 /* The condition of a constraint that only asks for one value of one node attribute, or NULL. */
@@ -269,7 +270,7 @@ static bool locations_is_opt_in_permanent(const struct cluster *cluster,
 
 /* An opt-in cluster runs a resource only where a constraint allows it. If a constraint has resource-discovery=exclusive, this is so in any
  * cluster, and only such constraints count. */
-bool find_not_let(const struct question *q, struct place *place)
+bool find_not_let(const struct question *q, struct placement_verdict *verdict)
 {
 	const struct cluster *cluster = q->cluster;
 	bool opt_in = cluster->pacemaker->summary.symmetric == TRI_FALSE;
@@ -300,16 +301,16 @@ bool find_not_let(const struct question *q, struct place *place)
 			continue;
 		exclusive = true;
 		let_exclusively = let_exclusively || names;
-		place->what = claim->constraint->id;
+		verdict->what = claim->constraint->id;
 	}
 	if (let && (!exclusive || let_exclusively))
 		return false;
-	place->opt_in = condition;
+	verdict->opt_in = condition;
 	return true;
 }
 
 /* A resource that needs a ticket only for promotion runs without it, unless loss-policy is stop. */
-bool find_ticket(const struct question *q, struct place *place)
+bool find_ticket(const struct question *q, struct placement_verdict *verdict)
 {
 	int32_t up = (int32_t)q->leaf;
 	uint32_t next = 0;
@@ -321,7 +322,7 @@ bool find_ticket(const struct question *q, struct place *place)
 		    (value_is_promoted(claim->role) && !q->promoted && !stops) ||
 		    pcmk_is_granted(q->cluster->pacemaker, c->ticket))
 			continue;
-		place->what = c->ticket;
+		verdict->what = c->ticket;
 		return true;
 	}
 	return false;

@@ -7,7 +7,7 @@
 #include "base/same.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/placement/question.h"
 
 static bool needs_ignores_quorum(const struct pcmk_summary *summary)
@@ -29,26 +29,26 @@ static enum pcmk_requirement needs_requirement(const struct question *q)
 	});
 }
 
-bool find_no_fencing(const struct question *q, UNUSED struct place *place)
+bool find_no_fencing(const struct question *q, UNUSED struct placement_verdict *verdict)
 {
 	return q->cluster->cib != NULL && !cluster_can_fence(q->cluster) &&
 	       q->cluster->pacemaker->summary.stonith_enabled == TRI_TRUE;
 }
 
-bool find_no_quorum(const struct question *q, UNUSED struct place *place)
+bool find_no_quorum(const struct question *q, UNUSED struct placement_verdict *verdict)
 {
 	const struct pcmk_summary *summary = &q->cluster->pacemaker->summary;
 	return summary->quorate == TRI_FALSE && !needs_ignores_quorum(summary) &&
 	       needs_requirement(q) != PCMK_REQUIRES_NOTHING;
 }
 
-bool find_fencing(const struct question *q, struct place *place)
+bool find_fencing(const struct question *q, struct placement_verdict *verdict)
 {
 	size_t unclean = q->cluster->unclean;
 	if (unclean == CLUSTER_NONE || q->cluster->pacemaker->summary.stonith_enabled != TRI_TRUE ||
 	    needs_requirement(q) < PCMK_REQUIRES_FENCING)
 		return false;
-	place->what = q->cluster->nodes[unclean].name;
+	verdict->what = q->cluster->nodes[unclean].name;
 	return true;
 }
 
@@ -65,7 +65,7 @@ static bool needs_is_unfencing_undone(const struct pacemaker *pacemaker,
 }
 
 /* Fencing devices wait, too: many cannot even be monitored without the storage. */
-bool find_not_unfenced(const struct question *q, UNUSED struct place *place)
+bool find_not_unfenced(const struct question *q, UNUSED struct placement_verdict *verdict)
 {
 	return q->cluster->has_unfencing &&
 	       (needs_requirement(q) == PCMK_REQUIRES_UNFENCING ||

@@ -13,7 +13,7 @@
 #include "base/same.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/placement/question.h"
 
 /* Free capacity by utilization: cluster.room. */
@@ -33,7 +33,7 @@ static bool nodes_is_room_counted(const struct cib *cib)
 	return strategy != NULL && strcasecmp(strategy, "default") != 0;
 }
 
-bool find_no_room(const struct question *q, struct place *place)
+bool find_no_room(const struct question *q, struct placement_verdict *verdict)
 {
 	const struct cluster_resource *r = &q->cluster->resources[q->leaf];
 	if (r->cib == NULL || r->cib->utilization.count == 0 ||
@@ -46,9 +46,9 @@ bool find_no_room(const struct question *q, struct place *place)
 		if (pair->conditional || !num_i64(pair->value, INT_MIN, INT_MAX, &needed) ||
 		    needed <= left)
 			continue;
-		place->what = pair->name;
-		place->needed = needed;
-		place->left = MAX(left, 0);
+		verdict->what = pair->name;
+		verdict->needed = needed;
+		verdict->left = MAX(left, 0);
 		return true;
 	}
 	return false;
@@ -102,53 +102,53 @@ bool placement_hosts(const struct cluster *cluster, const struct pcmk_node *node
 	return node->type != PCMK_NODE_BUNDLE && node->type != PCMK_NODE_PING;
 }
 
-bool find_no_host(const struct question *q, UNUSED struct place *place)
+bool find_no_host(const struct question *q, UNUSED struct placement_verdict *verdict)
 {
 	return !placement_hosts(q->cluster, q->node->pcmk, q->leaf);
 }
 
-bool find_unclean(const struct question *q, UNUSED struct place *place)
+bool find_unclean(const struct question *q, UNUSED struct placement_verdict *verdict)
 {
 	return q->node->pcmk->unclean == TRI_TRUE;
 }
 
-bool find_offline(const struct question *q, UNUSED struct place *place)
+bool find_offline(const struct question *q, UNUSED struct placement_verdict *verdict)
 {
 	return q->node->pcmk->online == TRI_FALSE && q->node->pcmk->unclean != TRI_TRUE;
 }
 
-bool find_not_known(const struct question *q, UNUSED struct place *place)
+bool find_not_known(const struct question *q, UNUSED struct placement_verdict *verdict)
 {
 	return q->node->pcmk->online == TRI_UNKNOWN;
 }
 
-bool find_shutdown(const struct question *q, UNUSED struct place *place)
+bool find_shutdown(const struct question *q, UNUSED struct placement_verdict *verdict)
 {
 	return q->node->pcmk->shutdown == TRI_TRUE;
 }
 
-bool find_pending(const struct question *q, UNUSED struct place *place)
+bool find_pending(const struct question *q, UNUSED struct placement_verdict *verdict)
 {
 	return q->node->pcmk->pending == TRI_TRUE;
 }
 
-bool find_maintenance(const struct question *q, UNUSED struct place *place)
+bool find_maintenance(const struct question *q, UNUSED struct placement_verdict *verdict)
 {
 	return q->node->pcmk->maintenance == TRI_TRUE;
 }
 
-bool find_standby(const struct question *q, UNUSED struct place *place)
+bool find_standby(const struct question *q, UNUSED struct placement_verdict *verdict)
 {
 	return q->node->pcmk->standby == TRI_TRUE && q->node->pcmk->standby_onfail != TRI_TRUE;
 }
 
-bool find_standby_on_fail(const struct question *q, UNUSED struct place *place)
+bool find_standby_on_fail(const struct question *q, UNUSED struct placement_verdict *verdict)
 {
 	return q->node->pcmk->standby_onfail == TRI_TRUE;
 }
 
-bool find_unhealthy(const struct question *q, struct place *place)
+bool find_unhealthy(const struct question *q, struct placement_verdict *verdict)
 {
-	place->what = q->node->pcmk->health;
+	verdict->what = q->node->pcmk->health;
 	return placement_is_unhealthy(q->cluster, q->node->pcmk, q->leaf);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The functions behind place_judge(): each decides whether one reason holds for a resource and a node. */
+/* The functions behind placement_judge(): each decides whether one reason holds for a resource and a node. */
 
 #pragma once
 
@@ -12,7 +12,7 @@
 #include "model/names.h"
 #include "model/placement/list.h"
 
-struct place;
+struct placement_verdict;
 
 struct question {
 	const struct cluster *cluster;
@@ -47,7 +47,7 @@ int64_t placement_clone_min(const struct cluster *cluster, size_t i);
 const struct hard_constraint *placement_next_hard_constraint(const struct cluster *cluster,
 							     int32_t *up, uint32_t *next);
 
-/* Each sets only the details of its reason in `place`, and may rely on what the reasons before it have ruled out. */
-#define X(reason, find, ...) bool find(const struct question *q, struct place *place);
-PLACE_REASONS(X)
+/* Each sets only the details of its reason in `verdict`, and may rely on what the reasons before it have ruled out. */
+#define X(reason, find, ...) bool find(const struct question *q, struct placement_verdict *verdict);
+PLACEMENT_REASONS(X)
 #undef X

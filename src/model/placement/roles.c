@@ -8,7 +8,7 @@
 #include "model/bundle.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/placement/question.h"
 
 static int roles_rank(enum pcmk_role role)
@@ -125,7 +125,7 @@ bool placement_is_full(const struct cluster *cluster, size_t leaf, const struct 
 	return there >= placement_max_on_node(cluster, unit);
 }
 
-bool find_taken(const struct question *q, UNUSED struct place *place)
+bool find_taken(const struct question *q, UNUSED struct placement_verdict *verdict)
 {
 	size_t unit = pcmk_unit(q->cluster->pacemaker, q->leaf);
 	return q->cluster->pacemaker->resources[unit].kind == PCMK_CLONE && q->whole == q->leaf &&

@@ -9,13 +9,14 @@
 
 #include "base/text.h"
 #include "model/cib.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 
 #define X(reason, find, verb, words) [reason] = { verb, words },
 static const struct {
 	enum verb verb;
 	const char *state;
-} phrases[PLACE_REASON_COUNT] = { [PLACE_OPEN] = { VERB_CAN, "run it" }, PLACE_REASONS(X) };
+} phrases[PLACEMENT_REASON_COUNT] = { [PLACEMENT_OPEN] = { VERB_CAN, "run it" },
+				      PLACEMENT_REASONS(X) };
 #undef X
 
 #define X(verb, one, several) [verb] = one,
@@ -23,53 +24,53 @@ static const char *const verbs[] = { VERBS(X) };
 #undef X
 
 /* The text for a placeholder "{…}" at the beginning of `phrase`, and its length in `*len`; NULL: there is none. */
-static const char *words_fill_placeholder(const struct place *place, const char *phrase,
-					  size_t *len, char number[32])
+static const char *words_fill_placeholder(const struct placement_verdict *verdict,
+					  const char *phrase, size_t *len, char number[32])
 {
 	static const char what[] = "{what}";
 	static const char needed[] = "{needed}";
 	static const char left[] = "{left}";
 	if (text_has_prefix(phrase, what)) {
 		*len = strlen(what);
-		return text_or(place->what, "?");
+		return text_or(verdict->what, "?");
 	}
 	bool is_needed = text_has_prefix(phrase, needed);
 	if (!is_needed && !text_has_prefix(phrase, left))
 		return NULL;
 	*len = strlen(is_needed ? needed : left);
-	snprintf(number, 32, "%" PRId64, is_needed ? place->needed : place->left);
+	snprintf(number, 32, "%" PRId64, is_needed ? verdict->needed : verdict->left);
 	return number;
 }
 
-enum verb placement_verb(const struct place *place)
+enum verb placement_verb(const struct placement_verdict *verdict)
 {
-	return phrases[place->reason].verb;
+	return phrases[verdict->reason].verb;
 }
 
-char *placement_state(const struct place *place, char *out, size_t size)
+char *placement_state(const struct placement_verdict *verdict, char *out, size_t size)
 {
-	const char *phrase = phrases[place->reason].state;
+	const char *phrase = phrases[verdict->reason].state;
 	size_t at = 0;
 	while (*phrase != '\0' && at + 1 < size) {
 		char number[32];
 		size_t len = strcspn(phrase + 1, "{") + 1;
-		const char *text = words_fill_placeholder(place, phrase, &len, number);
+		const char *text = words_fill_placeholder(verdict, phrase, &len, number);
 		int written = text == NULL ? snprintf(out + at, size - at, "%.*s", (int)len, phrase)
 					   : snprintf(out + at, size - at, "%s", text);
 		at += written < 0 ? 0 : (size_t)written;
 		phrase += len;
 	}
-	if (place->opt_in != NULL && at < size)
+	if (verdict->opt_in != NULL && at < size)
 		snprintf(out + at, size - at, " without node attribute %s=%s",
-			 place->opt_in->attribute, place->opt_in->value);
+			 verdict->opt_in->attribute, verdict->opt_in->value);
 	text_trim_partial(out);
 	return out;
 }
 
-char *placement_describe(const struct place *place, char *out, size_t size)
+char *placement_describe(const struct placement_verdict *verdict, char *out, size_t size)
 {
-	int written = snprintf(out, size, "%s ", verbs[placement_verb(place)]);
+	int written = snprintf(out, size, "%s ", verbs[placement_verb(verdict)]);
 	if (written > 0 && (size_t)written < size)
-		placement_state(place, out + written, size - (size_t)written);
+		placement_state(verdict, out + written, size - (size_t)written);
 	return out;
 }

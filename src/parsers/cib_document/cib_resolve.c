@@ -26,7 +26,8 @@ static int cib_resolve_by_rank(const void *a, const void *b)
 {
 	const struct resolved_set *x = a;
 	const struct resolved_set *y = b;
-	return x->rank != y->rank ? (x->rank < y->rank ? 1 : -1) : (x->place < y->place ? 1 : -1);
+	return x->rank != y->rank ? (x->rank < y->rank ? 1 : -1)
+				  : (x->position < y->position ? 1 : -1);
 }
 
 const struct resolved_set *cib_resolve_sets(const struct element *owner, int kind,

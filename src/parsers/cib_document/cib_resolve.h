@@ -17,7 +17,7 @@ struct element;
 struct resolved_set {
 	const struct element *set; /* see element_follow(); NULL: behind the last one */
 	int64_t rank;
-	size_t place; /* in the document */
+	size_t position; /* in the document */
 };
 
 /* The sets of a kind (SW_META_ATTRIBUTES …) below an element, which may be NULL: by descending score, and of equal ones the last in the

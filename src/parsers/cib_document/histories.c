@@ -58,7 +58,7 @@ struct arrival {
 	struct path path; /* if it is new, that of its parent */
 	struct _xmlNode *element; /* NULL: it moves */
 	size_t position;
-	size_t number; /* its place in the patchset */
+	size_t number; /* its position in the patchset */
 };
 
 struct histories {
@@ -266,34 +266,34 @@ static struct path histories_read_path(const struct histories *histories, const 
 	return path;
 }
 
-/* The place of an element in its list. */
-struct place {
+/* The position of an element in its list. */
+struct cursor {
 	struct history *history;
 	struct status_entry *entry; /* NULL: no entry has this id */
 	size_t entry_at;
 	size_t operation_at; /* SIZE_MAX: no operation has this id */
 };
 
-static struct place histories_find(const struct histories *histories, const struct path *path)
+static struct cursor histories_find(const struct histories *histories, const struct path *path)
 {
-	struct place place = { .history = histories_find_node(histories, path->ids[LEVEL_STATE]),
-			       .operation_at = SIZE_MAX };
-	size_t count = place.history == NULL ? 0 : place.history->entries.count;
-	for (size_t i = 0; place.entry == NULL && i < count; i++) {
-		struct status_entry *all = place.history->entries.items;
-		size_t at = (place.history->at + i) % count;
+	struct cursor cursor = { .history = histories_find_node(histories, path->ids[LEVEL_STATE]),
+				 .operation_at = SIZE_MAX };
+	size_t count = cursor.history == NULL ? 0 : cursor.history->entries.count;
+	for (size_t i = 0; cursor.entry == NULL && i < count; i++) {
+		struct status_entry *all = cursor.history->entries.items;
+		size_t at = (cursor.history->at + i) % count;
 		if (all[at].id != path->ids[LEVEL_ENTRY])
 			continue;
-		place.entry = &all[at];
-		place.entry_at = at;
-		place.history->at = at;
+		cursor.entry = &all[at];
+		cursor.entry_at = at;
+		cursor.history->at = at;
 	}
-	count = place.entry == NULL ? 0 : place.entry->count;
-	for (size_t i = 0; place.operation_at == SIZE_MAX && i < count; i++) {
-		if (place.entry->operations[i].id == path->ids[LEVEL_OPERATION])
-			place.operation_at = i;
+	count = cursor.entry == NULL ? 0 : cursor.entry->count;
+	for (size_t i = 0; cursor.operation_at == SIZE_MAX && i < count; i++) {
+		if (cursor.entry->operations[i].id == path->ids[LEVEL_OPERATION])
+			cursor.operation_at = i;
 	}
-	return place;
+	return cursor;
 }
 
 /* Moves one of `count` items of an array, and those between by one. A position beyond the end is the last one. */
@@ -313,19 +313,19 @@ static void histories_move_item(void *items, size_t count, size_t size, size_t f
 
 static void histories_remove_element(const struct histories *histories, const struct path *path)
 {
-	struct place place = histories_find(histories, path);
-	struct status_entry *entry = place.entry;
+	struct cursor cursor = histories_find(histories, path);
+	struct status_entry *entry = cursor.entry;
 	if (entry == NULL)
 		return;
 	if (path->depth == LEVEL_ENTRY + 1) {
-		struct vec *entries = &place.history->entries;
+		struct vec *entries = &cursor.history->entries;
 		free(entry->operations);
-		histories_move_item(entries->items, entries->count, sizeof(*entry), place.entry_at,
+		histories_move_item(entries->items, entries->count, sizeof(*entry), cursor.entry_at,
 				    SIZE_MAX);
 		entries->count--;
-	} else if (place.operation_at != SIZE_MAX) {
+	} else if (cursor.operation_at != SIZE_MAX) {
 		histories_move_item(entry->operations, entry->count, sizeof(*entry->operations),
-				    place.operation_at, SIZE_MAX);
+				    cursor.operation_at, SIZE_MAX);
 		entry->count--;
 	}
 }
@@ -336,21 +336,21 @@ static bool histories_modify_element(struct histories *histories, const struct p
 {
 	const struct _xmlNode *result =
 		xml_node_child(xml_node_child(change, "change-result"), NULL);
-	struct place place = histories_find(histories, path);
-	if (place.entry == NULL || result == NULL ||
+	struct cursor cursor = histories_find(histories, path);
+	if (cursor.entry == NULL || result == NULL ||
 	    !histories_read_element(histories, result, path->depth - 1))
 		return false;
 	if (path->depth == LEVEL_OPERATION + 1) {
-		if (place.operation_at == SIZE_MAX)
+		if (cursor.operation_at == SIZE_MAX)
 			return false;
-		place.entry->operations[place.operation_at] =
+		cursor.entry->operations[cursor.operation_at] =
 			*(const struct status_operation *)histories->operations.items;
 		return true;
 	}
 	struct status_entry *entry = histories->entries.items;
-	entry->operations = place.entry->operations;
-	entry->count = place.entry->count;
-	*place.entry = *entry;
+	entry->operations = cursor.entry->operations;
+	entry->count = cursor.entry->count;
+	*cursor.entry = *entry;
 	histories->entries.count = 0;
 	return true;
 }
@@ -386,19 +386,19 @@ static bool histories_add_operation(struct histories *histories, const struct ar
 static bool histories_move_element(const struct histories *histories, const struct path *path,
 				   size_t position)
 {
-	struct place place = histories_find(histories, path);
-	if (place.entry == NULL)
+	struct cursor cursor = histories_find(histories, path);
+	if (cursor.entry == NULL)
 		return false;
 	if (path->depth == LEVEL_ENTRY + 1) {
-		struct vec *entries = &place.history->entries;
-		histories_move_item(entries->items, entries->count, sizeof(*place.entry),
-				    place.entry_at, position);
+		struct vec *entries = &cursor.history->entries;
+		histories_move_item(entries->items, entries->count, sizeof(*cursor.entry),
+				    cursor.entry_at, position);
 		return true;
 	}
-	if (place.operation_at == SIZE_MAX)
+	if (cursor.operation_at == SIZE_MAX)
 		return false;
-	histories_move_item(place.entry->operations, place.entry->count,
-			    sizeof(*place.entry->operations), place.operation_at, position);
+	histories_move_item(cursor.entry->operations, cursor.entry->count,
+			    sizeof(*cursor.entry->operations), cursor.operation_at, position);
 	return true;
 }
 

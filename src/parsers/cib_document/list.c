@@ -13,21 +13,20 @@
 /* Up to this many names are compared one by one. */
 #define FEW ((size_t)12)
 
-/* The place of a name in the table, or the free one for it. */
-static uint32_t *list_place_find(const struct pairs *pairs, const char *name)
+/* The slot of a name in the table, or the free one for it. */
+static uint32_t *list_slot_find(const struct pairs *pairs, const char *name)
 {
 	size_t at = hash_bytes(name, strlen(name)) & pairs->mask;
-	while (pairs->places[at] != 0 &&
-	       strcmp(pairs->items[pairs->places[at] - 1].name, name) != 0)
+	while (pairs->slots[at] != 0 && strcmp(pairs->items[pairs->slots[at] - 1].name, name) != 0)
 		at = (at + 1) & pairs->mask;
-	return &pairs->places[at];
+	return &pairs->slots[at];
 }
 
 static struct pair *list_pair_find(const struct pairs *pairs, const char *name)
 {
-	if (pairs->places != NULL) {
-		uint32_t place = *list_place_find(pairs, name);
-		return place == 0 ? NULL : &pairs->items[place - 1];
+	if (pairs->slots != NULL) {
+		uint32_t slot = *list_slot_find(pairs, name);
+		return slot == 0 ? NULL : &pairs->items[slot - 1];
 	}
 	for (size_t i = 0; i < pairs->count; i++) {
 		if (strcmp(pairs->items[i].name, name) == 0)
@@ -37,13 +36,13 @@ static struct pair *list_pair_find(const struct pairs *pairs, const char *name)
 }
 
 /* Makes the table, or one that is larger. */
-static void list_places_make(struct pairs *pairs, struct arena *arena)
+static void list_slots_make(struct pairs *pairs, struct arena *arena)
 {
-	size_t size = pairs->places == NULL ? 64 : (pairs->mask + 1) * 4; /* a power of 2 */
-	pairs->places = arena_array(arena, size, sizeof(*pairs->places));
+	size_t size = pairs->slots == NULL ? 64 : (pairs->mask + 1) * 4; /* a power of 2 */
+	pairs->slots = arena_array(arena, size, sizeof(*pairs->slots));
 	pairs->mask = size - 1;
 	for (size_t i = 0; i < pairs->count; i++)
-		*list_place_find(pairs, pairs->items[i].name) = (uint32_t)i + 1;
+		*list_slot_find(pairs, pairs->items[i].name) = (uint32_t)i + 1;
 }
 
 const char *list_get(const struct pairs *pairs, const char *name)
@@ -62,10 +61,10 @@ void list_pairs_set(struct pairs *pairs, const char *name, const char *value, st
 	pairs->items =
 		arena_grow(arena, pairs->items, pairs->count, &pairs->cap, sizeof(*pairs->items));
 	pairs->items[pairs->count++] = (struct pair){ name, value };
-	if (pairs->places != NULL)
-		*list_place_find(pairs, name) = (uint32_t)pairs->count;
-	if (pairs->count > FEW && (pairs->places == NULL || pairs->count * 2 > pairs->mask))
-		list_places_make(pairs, arena);
+	if (pairs->slots != NULL)
+		*list_slot_find(pairs, name) = (uint32_t)pairs->count;
+	if (pairs->count > FEW && (pairs->slots == NULL || pairs->count * 2 > pairs->mask))
+		list_slots_make(pairs, arena);
 }
 
 /* Compares two numbers, each of which may be missing (below 0). */

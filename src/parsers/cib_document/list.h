@@ -62,7 +62,7 @@ struct pairs {
 	struct pair *items;
 	size_t count;
 	size_t cap;
-	uint32_t *places; /* a hash table once they are many: index of the item + 1; 0: free */
+	uint32_t *slots; /* a hash table once they are many: index of the item + 1; 0: free */
 	size_t mask;
 };
 

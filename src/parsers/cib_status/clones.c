@@ -102,13 +102,13 @@ void clones_place(struct st_cluster *cluster, struct st_resource *resource, stru
 		return;
 	size_t member = resource == instance ? 0 : resource->position;
 	/* The first active member of a group decides where the group is. */
-	if (instance->place != NULL && instance->placed < member)
+	if (instance->first_node != NULL && instance->placed < member)
 		return;
 	struct st_node *first = resource->on.count > 0 ? resource->on.items[0] : node;
 	instance->placed = member;
-	if (instance->place == first)
+	if (instance->first_node == first)
 		return;
-	instance->place = first;
+	instance->first_node = first;
 
 	struct list *at = clones_instances_at(cluster, instance->parent->clone, first);
 	if (list_has(at, instance))
@@ -135,7 +135,7 @@ static struct st_resource *clones_first_idle(struct st_resource *clone)
 {
 	for (size_t *i = &clone->clone->idle; *i < clone->children.count; (*i)++) {
 		struct st_resource *instance = clone->children.items[*i];
-		if (instance->place == NULL && !instance->is_blocked)
+		if (instance->first_node == NULL && !instance->is_blocked)
 			return instance;
 	}
 	return NULL;
@@ -152,7 +152,7 @@ static struct st_resource *clones_choose(struct st_cluster *cluster, struct st_r
 	for (size_t i = 0; i < at->count; i++) {
 		struct st_resource *instance = at->items[i];
 		struct st_resource *same = clones_same_member(instance, member);
-		if (instance->place != node)
+		if (instance->first_node != node)
 			continue;
 		if (same->on.count == 0)
 			return same;

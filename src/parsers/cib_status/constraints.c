@@ -55,9 +55,9 @@ static struct list constraints_find_resources(struct st_cluster *cluster, const 
 /* Returns a ticket. An unknown one is added, and is not granted. */
 static struct st_ticket *constraints_get_ticket(struct st_cluster *cluster, const char *id)
 {
-	size_t place = map_add_or_get(&cluster->tickets_by_id, id, cluster->tickets.count);
-	if (place < cluster->tickets.count)
-		return cluster->tickets.items[place];
+	size_t index = map_add_or_get(&cluster->tickets_by_id, id, cluster->tickets.count);
+	if (index < cluster->tickets.count)
+		return cluster->tickets.items[index];
 	struct st_ticket *ticket = arena_alloc(cluster->arena, sizeof(*ticket));
 	ticket->id = id;
 	cib_document_list_add(&cluster->tickets, ticket, cluster->arena);

@@ -26,10 +26,10 @@ static struct st_fail *fail_counts_find(struct st_cluster *cluster, struct st_no
 {
 	struct arena *arena = cluster->arena;
 	const char *base = tree_base_id(id, arena);
-	size_t place = map_add_or_get(&node->fails, base, node->fail_list.count);
+	size_t index = map_add_or_get(&node->fails, base, node->fail_list.count);
 	struct st_fail *last = NULL;
-	if (place < node->fail_list.count) {
-		for (struct st_fail *f = node->fail_list.items[place]; f != NULL; f = f->next) {
+	if (index < node->fail_list.count) {
+		for (struct st_fail *f = node->fail_list.items[index]; f != NULL; f = f->next) {
 			if (strcmp(f->id, id) == 0)
 				return f;
 			last = f;
@@ -77,8 +77,8 @@ struct fail_count fail_counts_get(struct st_cluster *cluster, struct st_node *no
 	const char *base = tree_base_id(id, cluster->arena);
 	if (node->fails.slots == NULL)
 		fail_counts_list(cluster, node);
-	size_t place = map_get(&node->fails, base);
-	const struct st_fail *fail = place == MAP_NONE ? NULL : node->fail_list.items[place];
+	size_t index = map_get(&node->fails, base);
+	const struct st_fail *fail = index == MAP_NONE ? NULL : node->fail_list.items[index];
 	for (; fail != NULL; fail = fail->next) {
 		/* The failures of all instances of an anonymous clone are added up. */
 		if (resource->is_unique && strcmp(fail->id, id) != 0)

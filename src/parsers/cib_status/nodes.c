@@ -322,6 +322,6 @@ const struct status_entry *nodes_history(struct st_node *node, const char *id)
 		for (size_t i = 0; i < state->count; i++)
 			map_add(&node->entries, state->entries[i].id, i);
 	}
-	size_t place = map_get(&node->entries, id);
-	return place == MAP_NONE ? NULL : &state->entries[place];
+	size_t index = map_get(&node->entries, id);
+	return index == MAP_NONE ? NULL : &state->entries[index];
 }

@@ -85,7 +85,7 @@ struct stamp output_stamp(const struct output *output, int64_t seconds)
 }
 
 /* The list of resources, and the position of the next one in the tree. */
-struct place {
+struct position {
 	struct vec *list; /* struct pcmk_resource */
 	int32_t parent; /* -1: none */
 	uint16_t depth;
@@ -93,15 +93,15 @@ struct place {
 };
 
 /* Adds an item of unknown state. It is valid until the next one is added. */
-static struct pcmk_resource *output_add_item(const struct place *place, enum pcmk_kind kind,
+static struct pcmk_resource *output_add_item(const struct position *position, enum pcmk_kind kind,
 					     const char *id)
 {
-	struct pcmk_resource *out = vec_push(place->list, sizeof(*out));
+	struct pcmk_resource *out = vec_push(position->list, sizeof(*out));
 	*out = (struct pcmk_resource){
 		.id = id,
-		.parent = place->parent,
-		.depth = place->depth,
-		.instance = place->instance,
+		.parent = position->parent,
+		.depth = position->depth,
+		.instance = position->instance,
 		.nodes_running_on = -1,
 		.declared_members = -1,
 		.kind = kind,
@@ -154,10 +154,10 @@ static const char *output_agent(const struct output *output, const struct elemen
 }
 
 static void output_add_primitive(const struct output *output, struct st_resource *r,
-				 const struct place *place)
+				 const struct position *position)
 {
 	struct pcmk_resource *out = output_add_item(
-		place, PCMK_PRIMITIVE, output_text(output, r->is_unique ? r->id : r->plain_id));
+		position, PCMK_PRIMITIVE, output_text(output, r->is_unique ? r->id : r->plain_id));
 	out->agent = output_agent(output, r->xml);
 	out->target_role = output_filled(output, r->target_role);
 	out->description = output_filled(output, element_get(r->xml, SW_DESCRIPTION));
@@ -184,18 +184,18 @@ static void output_add_primitive(const struct output *output, struct st_resource
 	out->node_count = (uint32_t)r->on.count;
 }
 
-/* The place below the item that was added last. */
-static struct place output_inside(const struct place *place)
+/* The position below the item that was added last. */
+static struct position output_inside(const struct position *position)
 {
-	int32_t parent = (int32_t)place->list->count - 1;
-	return (struct place){ place->list, parent, (uint16_t)(place->depth + 1), -1 };
+	int32_t parent = (int32_t)position->list->count - 1;
+	return (struct position){ position->list, parent, (uint16_t)(position->depth + 1), -1 };
 }
 
 /* Adds a group, clone or bundle, without its children. */
 static void output_add_parent(const struct output *output, struct st_resource *r,
-			      const struct place *place)
+			      const struct position *position)
 {
-	struct pcmk_resource *out = output_add_item(place, r->kind, output_text(output, r->id));
+	struct pcmk_resource *out = output_add_item(position, r->kind, output_text(output, r->id));
 	out->managed = tri_of(r->is_managed);
 	out->maintenance = tri_of(r->is_maintained);
 	out->description = output_filled(output, element_get(r->xml, SW_DESCRIPTION));
@@ -220,11 +220,11 @@ static void output_add_parent(const struct output *output, struct st_resource *r
 
 /* All parts of a replica are primitives. */
 static void output_add_replica(const struct output *output, const struct st_replica *replica,
-			       const struct place *place)
+			       const struct position *position)
 {
-	output_add_item(place, PCMK_REPLICA,
-			arena_printf(output->arena, "%d", (int)place->instance));
-	const struct place below = output_inside(place);
+	output_add_item(position, PCMK_REPLICA,
+			arena_printf(output->arena, "%d", (int)position->instance));
+	const struct position below = output_inside(position);
 	struct st_resource *const parts[] = { replica->ip, replica->child, replica->container,
 					      replica->connection };
 	for (size_t i = 0; i < ARRAY_SIZE(parts); i++) {
@@ -234,16 +234,16 @@ static void output_add_replica(const struct output *output, const struct st_repl
 }
 
 static void output_add_resource(const struct output *output, struct st_resource *r,
-				const struct place *place)
+				const struct position *position)
 {
 	if (r->kind == PCMK_PRIMITIVE) {
-		output_add_primitive(output, r, place);
+		output_add_primitive(output, r, position);
 		return;
 	}
 	if (r->kind == PCMK_GROUP && r->children.count == 0)
 		return;
-	output_add_parent(output, r, place);
-	struct place below = output_inside(place);
+	output_add_parent(output, r, position);
+	struct position below = output_inside(position);
 	size_t count = r->kind == PCMK_BUNDLE ? r->bundle->count : r->children.count;
 	for (size_t i = 0; i < count; i++) {
 		below.instance = r->kind == PCMK_GROUP ? -1 : (int32_t)i;
@@ -257,11 +257,11 @@ static void output_add_resource(const struct output *output, struct st_resource 
 void output_resources(struct output *output)
 {
 	struct vec list = { 0 };
-	const struct place place = { .list = &list, .parent = -1, .instance = -1 };
+	const struct position position = { .list = &list, .parent = -1, .instance = -1 };
 	for (size_t i = 0; i < output->cluster->resources.count; i++) {
 		struct st_resource *r = output->cluster->resources.items[i];
 		if (!r->is_orphan || output_active_wholly(r))
-			output_add_resource(output, r, &place);
+			output_add_resource(output, r, &position);
 	}
 	output->model->resource_count = list.count;
 	output->model->resources = vec_give(&list, sizeof(struct pcmk_resource), output->arena);

@@ -111,8 +111,8 @@ struct st_resource {
 	struct st_resource *parent;
 	struct list children;
 	size_t position; /* among its parent's children */
-	struct st_node *place; /* of an instance: the first node that it is on */
-	size_t placed; /* index of the member that decided `place` */
+	struct st_node *first_node; /* of an instance: the first node that it is on */
+	size_t placed; /* index of the member that decided `first_node` */
 	struct st_clone *clone; /* CLONE only */
 	struct st_bundle *bundle; /* BUNDLE only */
 	struct st_resource *container; /* that it runs in, or connects to */

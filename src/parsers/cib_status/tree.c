@@ -34,25 +34,25 @@ void tree_register(struct st_cluster *cluster, struct st_resource *resource)
 
 struct st_resource *tree_find(const struct st_cluster *cluster, const char *id)
 {
-	size_t place = map_get(&cluster->by_id, id);
-	return place == MAP_NONE ? NULL : cluster->all.items[place];
+	size_t index = map_get(&cluster->by_id, id);
+	return index == MAP_NONE ? NULL : cluster->all.items[index];
 }
 
 struct st_resource *tree_find_known(const struct st_cluster *cluster, const char *id)
 {
-	size_t place = map_get(&cluster->by_id, id);
+	size_t index = map_get(&cluster->by_id, id);
 	size_t past = map_get(&cluster->by_past_id, id);
-	if (past != MAP_NONE && (place == MAP_NONE || past < place))
-		place = past;
-	return place == MAP_NONE ? NULL : cluster->all.items[place];
+	if (past != MAP_NONE && (index == MAP_NONE || past < index))
+		index = past;
+	return index == MAP_NONE ? NULL : cluster->all.items[index];
 }
 
 void tree_set_past_id(struct st_cluster *cluster, struct st_resource *resource, const char *id)
 {
 	resource->past_id = id;
-	size_t place = map_get(&cluster->by_id, resource->id);
-	if (id != NULL && place != MAP_NONE)
-		map_add(&cluster->by_past_id, id, place);
+	size_t index = map_get(&cluster->by_id, resource->id);
+	if (id != NULL && index != MAP_NONE)
+		map_add(&cluster->by_past_id, id, index);
 }
 
 struct st_resource *tree_top(struct st_resource *resource)

@@ -74,10 +74,10 @@ static const struct format {
 	{ FILE_LOG, "a log", "explain", NULL },
 };
 
-enum place {
-	PLACE_START = 0, /* of the text */
-	PLACE_LINE, /* at the start of a line, after blanks and "* " */
-	PLACE_ANY,
+enum anchor {
+	ANCHOR_START = 0, /* of the text */
+	ANCHOR_LINE, /* at the start of a line, after blanks and "* " */
+	ANCHOR_ANY,
 };
 
 #define AS_CSV "the output of \"show stat\", or the stats page with ;csv appended to its URL"
@@ -85,65 +85,67 @@ enum place {
 /* What a text probably is, if it is nothing that holter reads. The first match counts. */
 static const struct hint {
 	const char *words;
-	enum place place;
+	enum anchor anchor;
 	enum file_kind resembles;
 	const char *what; /* NULL: that of the kind */
 	const char *instead;
 } hints[] = {
-	{ "7z\xbc\xaf", PLACE_START, .what = "a 7-Zip archive" },
-	{ "Rar!", PLACE_START, .what = "a RAR archive" },
-	{ "%PDF", PLACE_START, .what = "a PDF document" },
-	{ "request=\"crm_simulate", PLACE_ANY, .what = "crm_simulate output" },
-	{ "<xpath-query", PLACE_LINE, .what = "a CIB fragment" },
-	{ "<configuration", PLACE_START, .what = "a CIB fragment" },
-	{ "<resources", PLACE_START, .what = "a CIB fragment" },
-	{ "<constraints", PLACE_START, .what = "a CIB fragment" },
-	{ "<nodes", PLACE_START, .what = "a CIB fragment" },
-	{ "<status", PLACE_START, .what = "a CIB fragment" },
-	{ "<title>Statistics Report for HAProxy", PLACE_ANY,
+	{ "7z\xbc\xaf", ANCHOR_START, .what = "a 7-Zip archive" },
+	{ "Rar!", ANCHOR_START, .what = "a RAR archive" },
+	{ "%PDF", ANCHOR_START, .what = "a PDF document" },
+	{ "request=\"crm_simulate", ANCHOR_ANY, .what = "crm_simulate output" },
+	{ "<xpath-query", ANCHOR_LINE, .what = "a CIB fragment" },
+	{ "<configuration", ANCHOR_START, .what = "a CIB fragment" },
+	{ "<resources", ANCHOR_START, .what = "a CIB fragment" },
+	{ "<constraints", ANCHOR_START, .what = "a CIB fragment" },
+	{ "<nodes", ANCHOR_START, .what = "a CIB fragment" },
+	{ "<status", ANCHOR_START, .what = "a CIB fragment" },
+	{ "<title>Statistics Report for HAProxy", ANCHOR_ANY,
 	  .what = "an HTML page with HAProxy statistics", .instead = AS_CSV },
-	{ "Statistics Report for pid", PLACE_ANY, .what = "text from HAProxy's stats page",
+	{ "Statistics Report for pid", ANCHOR_ANY, .what = "text from HAProxy's stats page",
 	  .instead = AS_CSV },
-	{ "# HELP haproxy_", PLACE_LINE, .what = "HAProxy's Prometheus output", .instead = AS_CSV },
-	{ "haproxy_server_", PLACE_LINE, .what = "HAProxy's Prometheus output", .instead = AS_CSV },
-	{ "haproxy_backend_", PLACE_LINE, .what = "HAProxy's Prometheus output",
+	{ "# HELP haproxy_", ANCHOR_LINE, .what = "HAProxy's Prometheus output",
 	  .instead = AS_CSV },
-	{ "<!DOCTYPE html", PLACE_LINE, .what = "an HTML page" },
-	{ "<html", PLACE_LINE, .what = "an HTML page" },
-	{ "{\\rtf", PLACE_START, .what = "an RTF document" },
-	{ "{", PLACE_START, .what = "JSON" },
-	{ "[[", PLACE_START, .what = "JSON" },
-	{ "[{", PLACE_START, .what = "JSON" },
-	{ "[\n", PLACE_START, .what = "JSON" },
-	{ ".pxname.1:", PLACE_ANY, .what = "\"show stat typed\" output", .instead = AS_CSV },
-	{ ".Name.1:", PLACE_ANY, .what = "\"show info typed\" output" },
-	{ "# be_id", PLACE_LINE, .what = "\"show servers state\" output" },
-	{ "# table:", PLACE_LINE, .what = "\"show table\" output" },
-	{ "# id,pid,sent", PLACE_LINE, .what = "\"show resolvers\" output" },
-	{ "Unknown command", PLACE_LINE, .what = "HAProxy's response to an unknown command" },
-	{ "pxname", PLACE_ANY, .resembles = FILE_STATISTICS },
-	{ "Name: HAProxy", PLACE_LINE, FILE_STATISTICS, .what = "HAProxy \"show info\" output" },
-	{ "Cluster name:", PLACE_LINE, .what = "incomplete pcs output" },
-	{ "Cluster Summary:", PLACE_LINE, .what = "incomplete crm_mon text output" },
-	{ "Node List:", PLACE_LINE, .what = "incomplete crm_mon text output" },
-	{ "Stack: corosync", PLACE_LINE, .what = "incomplete crm_mon text output" },
-	{ "Current cluster status:", PLACE_LINE, .what = "crm_simulate text output" },
-	{ "totem.", PLACE_LINE, .what = "corosync-cmapctl output" },
-	{ "runtime.", PLACE_LINE, .what = "corosync-cmapctl output" },
+	{ "haproxy_server_", ANCHOR_LINE, .what = "HAProxy's Prometheus output",
+	  .instead = AS_CSV },
+	{ "haproxy_backend_", ANCHOR_LINE, .what = "HAProxy's Prometheus output",
+	  .instead = AS_CSV },
+	{ "<!DOCTYPE html", ANCHOR_LINE, .what = "an HTML page" },
+	{ "<html", ANCHOR_LINE, .what = "an HTML page" },
+	{ "{\\rtf", ANCHOR_START, .what = "an RTF document" },
+	{ "{", ANCHOR_START, .what = "JSON" },
+	{ "[[", ANCHOR_START, .what = "JSON" },
+	{ "[{", ANCHOR_START, .what = "JSON" },
+	{ "[\n", ANCHOR_START, .what = "JSON" },
+	{ ".pxname.1:", ANCHOR_ANY, .what = "\"show stat typed\" output", .instead = AS_CSV },
+	{ ".Name.1:", ANCHOR_ANY, .what = "\"show info typed\" output" },
+	{ "# be_id", ANCHOR_LINE, .what = "\"show servers state\" output" },
+	{ "# table:", ANCHOR_LINE, .what = "\"show table\" output" },
+	{ "# id,pid,sent", ANCHOR_LINE, .what = "\"show resolvers\" output" },
+	{ "Unknown command", ANCHOR_LINE, .what = "HAProxy's response to an unknown command" },
+	{ "pxname", ANCHOR_ANY, .resembles = FILE_STATISTICS },
+	{ "Name: HAProxy", ANCHOR_LINE, FILE_STATISTICS, .what = "HAProxy \"show info\" output" },
+	{ "Cluster name:", ANCHOR_LINE, .what = "incomplete pcs output" },
+	{ "Cluster Summary:", ANCHOR_LINE, .what = "incomplete crm_mon text output" },
+	{ "Node List:", ANCHOR_LINE, .what = "incomplete crm_mon text output" },
+	{ "Stack: corosync", ANCHOR_LINE, .what = "incomplete crm_mon text output" },
+	{ "Current cluster status:", ANCHOR_LINE, .what = "crm_simulate text output" },
+	{ "totem.", ANCHOR_LINE, .what = "corosync-cmapctl output" },
+	{ "runtime.", ANCHOR_LINE, .what = "corosync-cmapctl output" },
 	/* With something in front of each line. */
-	{ "<cib ", PLACE_ANY, .resembles = FILE_CIB },
-	{ "<pacemaker-result ", PLACE_ANY, .resembles = FILE_STATUS_XML },
-	{ " pacemaker-", PLACE_ANY, .resembles = FILE_LOG },
-	{ "pacemaker-", PLACE_LINE, .resembles = FILE_LOG },
-	{ " pacemakerd", PLACE_ANY, .resembles = FILE_LOG },
-	{ " crmd", PLACE_ANY, .resembles = FILE_LOG },
-	{ " corosync[", PLACE_ANY, .resembles = FILE_LOG },
-	{ "[pod/", PLACE_LINE, .resembles = FILE_LOG },
-	{ " | [ALERT]", PLACE_ANY, .resembles = FILE_LOG },
-	{ " | [WARNING]", PLACE_ANY, .resembles = FILE_LOG },
-	{ "[ALERT]", PLACE_LINE, .resembles = FILE_LOG },
-	{ "[WARNING]", PLACE_LINE, .resembles = FILE_LOG },
-	{ "Content-Transfer-Encoding:", PLACE_LINE,
+	{ "<cib ", ANCHOR_ANY, .resembles = FILE_CIB },
+	{ "<pacemaker-result ", ANCHOR_ANY, .resembles = FILE_STATUS_XML },
+	{ " pacemaker-", ANCHOR_ANY, .resembles = FILE_LOG },
+	{ "pacemaker-", ANCHOR_LINE, .resembles = FILE_LOG },
+	{ " pacemakerd", ANCHOR_ANY, .resembles = FILE_LOG },
+	{ " crmd", ANCHOR_ANY, .resembles = FILE_LOG },
+	{ " corosync[", ANCHOR_ANY, .resembles = FILE_LOG },
+	{ "[pod/", ANCHOR_LINE, .resembles = FILE_LOG },
+	{ " | [ALERT]", ANCHOR_ANY, .resembles = FILE_LOG },
+	{ " | [WARNING]", ANCHOR_ANY, .resembles = FILE_LOG },
+	{ "[ALERT]", ANCHOR_LINE, .resembles = FILE_LOG },
+	{ "[WARNING]", ANCHOR_LINE, .resembles = FILE_LOG },
+	{ "Content-Transfer-Encoding:", ANCHOR_LINE,
 	  .what = "an email (save its attachment first)" },
 };
 
@@ -379,9 +381,9 @@ static unsigned detect_lines(struct slice text)
 
 static bool detect_fits(const struct hint *hint, struct slice text)
 {
-	if (hint->place == PLACE_ANY)
+	if (hint->anchor == ANCHOR_ANY)
 		return detect_has(text, hint->words);
-	if (hint->place == PLACE_START)
+	if (hint->anchor == ANCHOR_START)
 		return detect_begins(detect_skip(text, " \t\r\n"), hint->words);
 	while (text.len > 0) {
 		if (detect_begins(detect_skip(detect_next_line(&text), " \t*"), hint->words))

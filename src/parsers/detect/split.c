@@ -47,7 +47,7 @@ static const struct split_root {
 	{ "<crm_mon ", "</crm_mon>", FILE_STATUS_XML },
 };
 
-struct split_place {
+struct split_position {
 	size_t at;
 	size_t line;
 };
@@ -58,8 +58,8 @@ struct splitter {
 	size_t parts;
 	size_t shared[3]; /* 1 + the part of the CIBs, of the XML statuses, and of other output */
 	unsigned kind; /* of the open run; 0: not known yet */
-	struct split_place begin; /* of the open run */
-	struct split_place own_end; /* after its last line that is surely its own */
+	struct split_position begin; /* of the open run */
+	struct split_position own_end; /* after its last line that is surely its own */
 	bool has_remark; /* a line after `own_end` is no comment */
 	bool has_break; /* a line after `own_end` is one by split_is_break() */
 	char opening[WORDS_SIZE]; /* the first line of the open configuration */
@@ -67,8 +67,8 @@ struct splitter {
 
 	/* A configuration that seems to begin. One line could be a remark. */
 	const struct split_grammar *next;
-	struct split_place next_begin;
-	struct split_place next_own_end;
+	struct split_position next_begin;
+	struct split_position next_own_end;
 	char next_opening[WORDS_SIZE];
 	bool next_has_remark;
 	bool is_next_typical;
@@ -87,7 +87,7 @@ static size_t split_number_part(struct splitter *s, unsigned kind)
 	return s->parts++;
 }
 
-static void split_end_run(struct splitter *s, unsigned kind, struct split_place end)
+static void split_end_run(struct splitter *s, unsigned kind, struct split_position end)
 {
 	if (end.at > s->begin.at)
 		VEC_ADD(s->runs, struct split_run, .kind = kind,
@@ -99,19 +99,19 @@ static void split_end_run(struct splitter *s, unsigned kind, struct split_place 
 }
 
 /* A daemon would reject the text that introduces the next part. */
-static void split_end_configuration(struct splitter *s, struct split_place next)
+static void split_end_configuration(struct splitter *s, struct split_position next)
 {
 	split_end_run(s, s->kind, s->own_end);
 	split_end_run(s, FILE_UNKNOWN, next);
 }
 
 /* Text above the first part stays with it, as in a file of one kind. */
-static void split_switch(struct splitter *s, unsigned kind, struct split_place place)
+static void split_switch(struct splitter *s, unsigned kind, struct split_position position)
 {
 	if (kind != s->kind && (s->kind & FILES_CONF) != 0)
-		split_end_configuration(s, place);
+		split_end_configuration(s, position);
 	else if (kind != s->kind && s->kind != FILE_UNKNOWN)
-		split_end_run(s, s->kind, place);
+		split_end_run(s, s->kind, position);
 	s->kind = kind;
 	s->next = NULL;
 }
@@ -139,7 +139,7 @@ static bool split_is_of(const struct split_grammar *grammar, const char *words, 
 
 /* Returns whether the line belongs to the open run, which it may have begun. */
 static bool split_weigh(struct splitter *s, const char *words, unsigned kinds,
-			struct split_place place)
+			struct split_position position)
 {
 	const struct split_grammar *end = grammars + ARRAY_SIZE(grammars);
 	if (s->next != NULL && split_is_of(s->next, words, kinds)) {
@@ -162,7 +162,7 @@ static bool split_weigh(struct splitter *s, const char *words, unsigned kinds,
 		if ((kinds & g->kind) == 0 && !text_has_prefix_of(g->openings, words))
 			continue;
 		s->next = g;
-		s->next_begin = place;
+		s->next_begin = position;
 		snprintf(s->next_opening, WORDS_SIZE, "%s", words);
 		s->next_own_end = s->own_end;
 		s->next_has_remark = s->has_remark;
@@ -173,11 +173,11 @@ static bool split_weigh(struct splitter *s, const char *words, unsigned kinds,
 
 /* Returns whether the line is in an XML document. */
 static bool split_follow_xml(struct splitter *s, const char *line, size_t len, const char *words,
-			     struct split_place place)
+			     struct split_position position)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(roots) && s->closing == NULL; i++) {
 		if (text_has_prefix(words, roots[i].opening)) {
-			split_switch(s, roots[i].kind, place);
+			split_switch(s, roots[i].kind, position);
 			s->closing = roots[i].closing;
 		}
 	}
@@ -204,28 +204,29 @@ static bool split_begins_again(const struct splitter *s, const char *words)
 	       strcmp(words, s->opening) == 0 && strcmp(words, "defaults") != 0;
 }
 
-static void split_take_line(struct splitter *s, struct split_place place, struct split_place after)
+static void split_take_line(struct splitter *s, struct split_position position,
+			    struct split_position after)
 {
 	char words[WORDS_SIZE] = "";
-	const char *line = s->text + place.at;
-	const size_t len = after.at - place.at - (s->text[after.at - 1] == '\n');
+	const char *line = s->text + position.at;
+	const size_t len = after.at - position.at - (s->text[after.at - 1] == '\n');
 	if (s->closing == NULL)
 		text_copy_words(line, len, words, sizeof(words));
-	if (split_follow_xml(s, line, len, words, place))
+	if (split_follow_xml(s, line, len, words, position))
 		return;
 	const unsigned kinds = detect_line(line, len);
 	if (split_is_output(line, len, words, kinds)) {
-		split_switch(s, SPLIT_OUTPUT, place);
+		split_switch(s, SPLIT_OUTPUT, position);
 		return;
 	}
 	s->has_break = s->has_break || split_is_break(words);
 	if (words[0] == '\0' || text_has_prefix_of("!|$ |<?xml", words) || strcmp(words, "$") == 0)
 		return;
 	if (split_begins_again(s, words)) {
-		split_end_configuration(s, place);
+		split_end_configuration(s, position);
 		s->next = NULL;
 	}
-	if (split_weigh(s, words, kinds, place) || line[0] == ' ' || line[0] == '\t') {
+	if (split_weigh(s, words, kinds, position) || line[0] == ' ' || line[0] == '\t') {
 		s->own_end = after;
 		s->has_remark = s->has_break = false;
 	} else {
@@ -236,16 +237,16 @@ static void split_take_line(struct splitter *s, struct split_place place, struct
 size_t split_find(const char *text, size_t len, struct vec *runs)
 {
 	struct splitter s = { .text = text, .runs = runs, .begin = { 0, 1 } };
-	struct split_place place = s.begin;
-	while (place.at < len) {
-		const char *newline = memchr(text + place.at, '\n', len - place.at);
-		const struct split_place after = { newline == NULL ? len
-								   : (size_t)(newline + 1 - text),
-						   place.line + 1 };
-		split_take_line(&s, place, after);
-		place = after;
+	struct split_position position = s.begin;
+	while (position.at < len) {
+		const char *newline = memchr(text + position.at, '\n', len - position.at);
+		const struct split_position after = {
+			newline == NULL ? len : (size_t)(newline + 1 - text), position.line + 1
+		};
+		split_take_line(&s, position, after);
+		position = after;
 	}
-	split_end_run(&s, s.kind == FILE_UNKNOWN ? SPLIT_OUTPUT : s.kind, place);
+	split_end_run(&s, s.kind == FILE_UNKNOWN ? SPLIT_OUTPUT : s.kind, position);
 	return s.parts;
 }
 

@@ -161,8 +161,8 @@ const char *conf_messages_locate(const struct conf_messages *all, size_t *line)
 	return files[count - 1].name;
 }
 
-static void conf_messages_put_place(const struct conf_messages *all, size_t line,
-				    struct bytes *text)
+static void conf_messages_put_location(const struct conf_messages *all, size_t line,
+				       struct bytes *text)
 {
 	const char *file = conf_messages_locate(all, &line);
 	if (file != NULL)
@@ -189,7 +189,7 @@ static void conf_messages_set_text(struct conf_message *message, const char *s, 
 			bytes_reset(&text);
 			rest += strspn(rest, "]): ");
 		} else {
-			conf_messages_put_place(all, line, &text);
+			conf_messages_put_location(all, line, &text);
 		}
 		if (message->line == 0)
 			message->line = line;

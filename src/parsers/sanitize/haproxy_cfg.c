@@ -327,26 +327,26 @@ static bool haproxy_cfg_is_garbled(const struct cfg_line *line)
 	       damage_find(first, strlen(first), "").what != NULL;
 }
 
-enum haproxy_place { PLACE_PREAMBLE, PLACE_COPIED, PLACE_LEFT_OUT };
+enum haproxy_cfg_part { PART_PREAMBLE, PART_COPIED, PART_LEFT_OUT };
 
 static void haproxy_cfg_place_line(struct haproxy_cfg *cfg, const struct cfg_line *line,
-				   enum haproxy_place place, struct arena *arena)
+				   enum haproxy_cfg_part part, struct arena *arena)
 {
 	const char *first = line->words[0];
-	cfg->is_template |= place != PLACE_PREAMBLE && haproxy_conf_is_template_line(first);
-	if (place == PLACE_LEFT_OUT || haproxy_cfg_is_garbled(line)) {
+	cfg->is_template |= part != PART_PREAMBLE && haproxy_conf_is_template_line(first);
+	if (part == PART_LEFT_OUT || haproxy_cfg_is_garbled(line)) {
 		haproxy_cfg_note_gap(cfg, line);
-		cfg->lacks_names |= place != PLACE_LEFT_OUT || text_is_choice(sections, first);
+		cfg->lacks_names |= part != PART_LEFT_OUT || text_is_choice(sections, first);
 	}
 	if (haproxy_cfg_is_garbled(line)) {
 		bytes_append_string(&cfg->keywords, first);
 		return;
 	}
-	if (place == PLACE_COPIED || text_is_choice(".if|.elif|.else|.endif", first))
+	if (part == PART_COPIED || text_is_choice(".if|.elif|.else|.endif", first))
 		haproxy_cfg_put_line(cfg, line, arena);
-	else if (place == PLACE_PREAMBLE && text_is_choice(directives, first))
+	else if (part == PART_PREAMBLE && text_is_choice(directives, first))
 		bytes_append_string(&cfg->keywords, first);
-	else if (place == PLACE_PREAMBLE)
+	else if (part == PART_PREAMBLE)
 		cfg->has_preamble = true;
 }
 
@@ -365,7 +365,7 @@ void haproxy_cfg_copy(struct haproxy_cfg *cfg, const char *text, size_t len)
 {
 	struct arena *arena = arena_new();
 	struct cfg_line line;
-	enum haproxy_place place = PLACE_PREAMBLE;
+	enum haproxy_cfg_part part = PART_PREAMBLE;
 	bytes_append_string(&cfg->checked, "");
 	const size_t *aside = cfg->set_aside.items;
 	size_t next_aside = 0;
@@ -382,12 +382,12 @@ void haproxy_cfg_copy(struct haproxy_cfg *cfg, const char *text, size_t len)
 			haproxy_cfg_set_aside(cfg, &line);
 		const char *first = line.count == 0 ? NULL : line.words[0];
 		if (text_is_choice(sections, first))
-			place = line.is_opaque ? PLACE_LEFT_OUT : PLACE_COPIED;
+			part = line.is_opaque ? PART_LEFT_OUT : PART_COPIED;
 		else if (haproxy_conf_is_section(first))
-			place = PLACE_LEFT_OUT;
+			part = PART_LEFT_OUT;
 		const size_t start = cfg->checked.len;
 		if (first != NULL)
-			haproxy_cfg_place_line(cfg, &line, place, arena);
+			haproxy_cfg_place_line(cfg, &line, part, arena);
 		if (!line.is_opaque && line.count == count &&
 		    haproxy_cfg_is_unchanged(&line, cfg->checked.data + start)) {
 			bytes_truncate(&cfg->checked, start);

@@ -231,7 +231,7 @@ static bool about_add_event(const struct world_cluster *wc, const struct event *
 	case EVENT_STOPPED:
 	case EVENT_FORGOTTEN: return about_add_event_resource(wc, event, out);
 	case EVENT_PROXY:
-	case EVENT_FLAPPING: return about_add_event_proxy(wc, event, event->place, out);
+	case EVENT_FLAPPING: return about_add_event_proxy(wc, event, event->location, out);
 	default:
 		/* A change of the configuration may be about anything. */
 		return about_add_named(wc, ENTITY_NODE, event->subject, out) ||

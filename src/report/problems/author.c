@@ -67,13 +67,14 @@ static struct author author_of_change(const struct world_cluster *wc, const stru
 {
 	const struct statement said = event_statement(change);
 	const char *tool = said.reason == NULL ? "" : arena_printf(arena, " via %s", said.reason);
-	if (said.place == NULL)
+	if (said.location == NULL)
 		return (struct author){ .words = arena_printf(arena, "%s%s", said.name, tool) };
-	const char *words = arena_printf(arena, "%s%s on %s", said.name, tool, said.place);
-	if (strcmp(said.name, "root") != 0 || !host_check(said.place, strlen(said.place), NULL))
+	const char *words = arena_printf(arena, "%s%s on %s", said.name, tool, said.location);
+	if (strcmp(said.name, "root") != 0 ||
+	    !host_check(said.location, strlen(said.location), NULL))
 		return (struct author){ .words = words };
 	return author_with_logins(wc, arena_printf(arena, "%s; to see who was logged in", words),
-				  said.place, arena);
+				  said.location, arena);
 }
 
 /* The name of the changed item in events; NULL: no person can have changed it. */

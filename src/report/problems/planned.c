@@ -85,7 +85,7 @@ static bool planned_is_on_course(const struct action_note *note, const struct wo
 		const bool is_new = item.incident != NULL && item.incident->began_ms >= note->id;
 		const bool is_risk =
 			item.is_standing ||
-			(item.incident != NULL && item.incident->place.depth == DEPTH_MARGIN);
+			(item.incident != NULL && item.incident->location.depth == DEPTH_MARGIN);
 		if (item.severity == SEVERITY_CRITICAL || (is_new && !is_risk))
 			return false;
 	}

@@ -101,8 +101,8 @@ static const char *problem_card_why(const struct world_cluster *wc, const struct
 	return begin == NULL ? NULL : arena_strdup(arena, event_statement(begin).why);
 }
 
-const char *problem_card_place(const struct world_cluster *wc, const struct remedy_step *step,
-			       char *out, size_t size)
+const char *problem_card_location(const struct world_cluster *wc, const struct remedy_step *step,
+				  char *out, size_t size)
 {
 	const struct snapshot *snapshot = wc->snapshot;
 	size_t i = 0;
@@ -147,11 +147,11 @@ const char *problem_card_step(const struct world_cluster *wc, size_t index, stru
 static const char *problem_card_note(const struct world_cluster *wc, const struct problem *problem,
 				     bool is_in_doubt, struct arena *arena)
 {
-	char place[128];
+	char location[128];
 	const struct remedy_step *step = problem_command_step(problem);
 	if (step == NULL)
 		return NULL;
-	const char *where = problem_card_place(wc, step, place, sizeof(place));
+	const char *where = problem_card_location(wc, step, location, sizeof(location));
 	if (is_in_doubt && where != NULL)
 		return arena_printf(arena, "if unintended, %s", where);
 	if (is_in_doubt)
@@ -170,7 +170,7 @@ static bool problem_card_is_explained(const struct item *item)
 	const struct quotes *quotes = &item->cause->quotes;
 	if (item->cause->change != NULL ||
 	    (quotes->count > 0 && quotes->items[0].score >= EXPLAINING_SCORE) ||
-	    (incident != NULL && (incident->place.is_explained || incident->is_waiting)))
+	    (incident != NULL && (incident->location.is_explained || incident->is_waiting)))
 		return true;
 	const char *backend = item->cause->about.proxy;
 	const uint32_t service =
@@ -200,7 +200,7 @@ static void problem_card_add_steps(struct problem_card *card, const struct world
 				   const struct item *item, struct arena *arena)
 {
 	const bool is_held = item->incident != NULL && item->incident->is_waiting &&
-			     item->incident->place.depth > DEPTH_SERVERS &&
+			     item->incident->location.depth > DEPTH_SERVERS &&
 			     !headline_is_outdated(item->incident);
 	if (item->lead == PROBLEM_NO_CAUSE || is_held) {
 		card->step = "next";
@@ -273,7 +273,7 @@ static struct problem_card problem_card_make(const struct world_cluster *wc,
 		.step = "",
 	};
 	if (cause->id == PROBLEM_NODE_UNCLEAN && card.said.why != NULL && item->incident != NULL &&
-	    item->incident->place.is_lost_node)
+	    item->incident->location.is_lost_node)
 		problem_card_move_fencing(&card, item, arena);
 	if (!item->is_recovering)
 		card.observed = problem_card_observe(item, now_ms, arena);

@@ -33,8 +33,8 @@ struct problem_card {
 
 /* Where a command is to be typed, if the cluster is read over ssh or several are shown: "on node1". Returns `out`; NULL: here, or
  * anywhere. */
-const char *problem_card_place(const struct world_cluster *wc, const struct remedy_step *step,
-			       char *out, size_t size);
+const char *problem_card_location(const struct world_cluster *wc, const struct remedy_step *step,
+				  char *out, size_t size);
 
 /* A past state has no step, since nobody can change it any more. */
 struct problem_card problem_card(const struct world_cluster *wc, const struct item *item,

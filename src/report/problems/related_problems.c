@@ -195,7 +195,7 @@ static void related_add_resource(const struct related_search *c, size_t index)
 }
 
 /* Adds why Pacemaker does not know the state of a leaf, or does not manage it. */
-static void related_add_place(const struct related_search *c, size_t index)
+static void related_add_placement(const struct related_search *c, size_t index)
 {
 	const struct cluster_resource *resource = &c->cluster->resources[index];
 	const struct pcmk_resource *r = resource->pcmk;
@@ -224,7 +224,7 @@ const enum problem_relation *related_problems_of_resource(const struct world_clu
 		return c.of;
 	for (size_t i = index; i < end; i++) {
 		related_add_resource(&c, i);
-		related_add_place(&c, i);
+		related_add_placement(&c, i);
 	}
 	for (int32_t above = r->parent; above >= 0; above = resources[above].pcmk->parent)
 		related_add_resource(&c, (size_t)above);

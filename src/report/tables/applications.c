@@ -19,7 +19,7 @@
 
 /* A row: an application or one of its nodes, or else a group of the datastore list or one of its
  * members. */
-struct place {
+struct application_row {
 	const struct application *application; /* NULL: it has `group` */
 	const struct application_node *node; /* NULL: the application itself */
 	const struct datastore_list_group *group;
@@ -45,16 +45,16 @@ static size_t applications_count(const struct world_cluster *wc)
 	return count;
 }
 
-static struct place applications_find_other(const struct datastore_list *list, size_t row)
+static struct application_row applications_find_other(const struct datastore_list *list, size_t row)
 {
 	const struct datastore_list_group *group = list->others;
 	for (; row > group->count; group++)
 		row -= 1 + group->count;
-	return (struct place){ .group = group,
-			       .member = row == 0 ? NULL : &group->members[row - 1] };
+	return (struct application_row){ .group = group,
+					 .member = row == 0 ? NULL : &group->members[row - 1] };
 }
 
-static struct place applications_find_place(const struct world_cluster *wc, size_t row)
+static struct application_row applications_find_row(const struct world_cluster *wc, size_t row)
 {
 	assert(row < applications_count(wc));
 	const size_t known = applications_count_known(wc->cluster);
@@ -72,57 +72,58 @@ static struct place applications_find_place(const struct world_cluster *wc, size
 	}
 	const struct application *a = &all[low];
 	if (row == a->first_row)
-		return (struct place){ .application = a };
+		return (struct application_row){ .application = a };
 	const struct application_node *node = &a->nodes[a->parts[row - a->first_row - 1]];
-	return (struct place){ .application = a,
-			       .node = node,
-			       .member = datastore_list_find(wc->cluster, a, node->node) };
+	return (struct application_row){ .application = a,
+					 .node = node,
+					 .member =
+						 datastore_list_find(wc->cluster, a, node->node) };
 }
 
 /* NULL for a heading. */
-static const char *applications_node_name(struct place place)
+static const char *applications_node_name(struct application_row item)
 {
-	if (place.member != NULL)
-		return place.member->node;
-	return place.node == NULL ? NULL : place.node->node;
+	if (item.member != NULL)
+		return item.member->node;
+	return item.node == NULL ? NULL : item.node->node;
 }
 
 static const char *applications_key(const struct world_cluster *wc, size_t row, char *scratch)
 {
-	const struct place place = applications_find_place(wc, row);
-	const char *node = applications_node_name(place);
+	const struct application_row item = applications_find_row(wc, row);
+	const char *node = applications_node_name(item);
 	if (node == NULL)
-		return place.group != NULL ? place.group->key : place.application->resource;
-	if (place.group != NULL)
-		snprintf(scratch, SCRATCH_SIZE, "%s@%s/%s", place.group->key, node,
-			 place.member->datastore.report->address);
+		return item.group != NULL ? item.group->key : item.application->resource;
+	if (item.group != NULL)
+		snprintf(scratch, SCRATCH_SIZE, "%s@%s/%s", item.group->key, node,
+			 item.member->datastore.report->address);
 	else
-		snprintf(scratch, SCRATCH_SIZE, "%s@%s", place.application->resource, node);
+		snprintf(scratch, SCRATCH_SIZE, "%s@%s", item.application->resource, node);
 	return scratch;
 }
 
 static int applications_depth(const struct world_cluster *wc, size_t row)
 {
-	return applications_node_name(applications_find_place(wc, row)) != NULL;
+	return applications_node_name(applications_find_row(wc, row)) != NULL;
 }
 
 static void applications_subject(const struct world_cluster *wc, size_t row, struct subject *out)
 {
-	const struct place place = applications_find_place(wc, row);
-	if (place.group != NULL) {
-		const struct datastore_list_member *member = place.member;
+	const struct application_row item = applications_find_row(wc, row);
+	if (item.group != NULL) {
+		const struct datastore_list_member *member = item.member;
 		if (member == NULL)
-			member = words_datastore_of_group(wc, place.group).member;
+			member = words_datastore_of_group(wc, item.group).member;
 		*out = (struct subject){ .kind = SUBJECT_NONE };
 		if (member->datastore.host->node != CLUSTER_NONE)
 			subject_set(out, SUBJECT_NODE, member->node);
 		return;
 	}
-	size_t unit = place.application->unit;
-	const struct cluster_service *service = place.application->service;
+	size_t unit = item.application->unit;
+	const struct cluster_service *service = item.application->service;
 	char key[SCRATCH_SIZE];
-	if (place.node != NULL)
-		subject_set(out, SUBJECT_NODE, place.node->node);
+	if (item.node != NULL)
+		subject_set(out, SUBJECT_NODE, item.node->node);
 	else if (service != NULL)
 		subject_set(out, SUBJECT_SERVICE,
 			    services_table.key(wc, (size_t)(service - wc->cluster->services), key));
@@ -134,93 +135,91 @@ static void applications_subject(const struct world_cluster *wc, size_t row, str
 
 static enum mark applications_mark(const struct world_cluster *wc, size_t row)
 {
-	const struct place place = applications_find_place(wc, row);
-	if (place.node != NULL)
-		return words_datastore_part_mark(wc, place.node, place.member);
-	if (place.member != NULL)
-		return words_datastore_of_member(wc, place.member).mark;
-	if (place.group != NULL)
-		return words_datastore_of_group(wc, place.group).mark;
-	return words_application_mark(wc, place.application);
+	const struct application_row item = applications_find_row(wc, row);
+	if (item.node != NULL)
+		return words_datastore_part_mark(wc, item.node, item.member);
+	if (item.member != NULL)
+		return words_datastore_of_member(wc, item.member).mark;
+	if (item.group != NULL)
+		return words_datastore_of_group(wc, item.group).mark;
+	return words_application_mark(wc, item.application);
 }
 
 CELL(applications_get_name)
 {
-	const struct place place = applications_find_place(wc, row);
-	const char *title = place.group != NULL ? place.group->title : place.application->title;
-	return cell_text(text_or(applications_node_name(place), title));
+	const struct application_row item = applications_find_row(wc, row);
+	const char *title = item.group != NULL ? item.group->title : item.application->title;
+	return cell_text(text_or(applications_node_name(item), title));
 }
 
 CELL(applications_get_role)
 {
-	const struct place place = applications_find_place(wc, row);
-	if (place.node != NULL)
-		return cell_text(application_role_word(place.node->role));
-	if (place.member != NULL)
-		return cell_text(datastore_words_role(place.member->datastore.report->role));
-	if (place.group != NULL)
-		return cell_text(words_datastore_of_group(wc, place.group).state);
-	return cell_text(words_application_state(wc, place.application));
+	const struct application_row item = applications_find_row(wc, row);
+	if (item.node != NULL)
+		return cell_text(application_role_word(item.node->role));
+	if (item.member != NULL)
+		return cell_text(datastore_words_role(item.member->datastore.report->role));
+	if (item.group != NULL)
+		return cell_text(words_datastore_of_group(wc, item.group).state);
+	return cell_text(words_application_state(wc, item.application));
 }
 
 CELL(applications_get_site)
 {
-	const struct place place = applications_find_place(wc, row);
-	return cell_text(place.node == NULL ? NULL : place.node->site);
+	const struct application_row item = applications_find_row(wc, row);
+	return cell_text(item.node == NULL ? NULL : item.node->site);
 }
 
 CELL(applications_get_sync)
 {
-	const struct place place = applications_find_place(wc, row);
-	return cell_text(place.node == NULL ? NULL : place.node->sync);
+	const struct application_row item = applications_find_row(wc, row);
+	return cell_text(item.node == NULL ? NULL : item.node->sync);
 }
 
 CELL(applications_get_takeover)
 {
-	const struct place place = applications_find_place(wc, row);
-	if (place.node != NULL || place.group != NULL)
+	const struct application_row item = applications_find_row(wc, row);
+	if (item.node != NULL || item.group != NULL)
 		return cell_text(NULL);
-	return cell_text(application_takeover_word(place.application->takeover));
+	return cell_text(application_takeover_word(item.application->takeover));
 }
 
 /* The role has a column of its own, so the server's is added only if it differs. */
-static const char *applications_describe_member(struct place place)
+static const char *applications_describe_member(struct application_row item)
 {
 	static const enum datastore_role expected[APPLICATION_ROLE_COUNT] = {
 		[APPLICATION_PRIMARY] = DATASTORE_PRIMARY,
 		[APPLICATION_SECONDARY] = DATASTORE_REPLICA,
 		[APPLICATION_MEMBER] = DATASTORE_MEMBER,
 	};
-	if (place.node == NULL ||
-	    expected[place.node->role] == place.member->datastore.report->role)
-		return place.member->details;
-	return place.member->text;
+	if (item.node == NULL || expected[item.node->role] == item.member->datastore.report->role)
+		return item.member->details;
+	return item.member->text;
 }
 
 CELL(applications_get_text)
 {
-	const struct place place = applications_find_place(wc, row);
-	const char *note = place.node == NULL ? NULL : place.node->note;
-	if (place.member != NULL && note != NULL) {
-		snprintf(scratch, SCRATCH_SIZE, "%s; %s", note,
-			 applications_describe_member(place));
+	const struct application_row item = applications_find_row(wc, row);
+	const char *note = item.node == NULL ? NULL : item.node->note;
+	if (item.member != NULL && note != NULL) {
+		snprintf(scratch, SCRATCH_SIZE, "%s; %s", note, applications_describe_member(item));
 		return cell_text(scratch);
 	}
-	if (place.member != NULL)
-		return cell_text(applications_describe_member(place));
-	if (place.node != NULL)
+	if (item.member != NULL)
+		return cell_text(applications_describe_member(item));
+	if (item.node != NULL)
 		return cell_text(note);
-	if (place.group != NULL)
-		return cell_text(words_datastore_of_group(wc, place.group).text);
-	return cell_text(words_application_text(wc, place.application));
+	if (item.group != NULL)
+		return cell_text(words_datastore_of_group(wc, item.group).text);
+	return cell_text(words_application_text(wc, item.application));
 }
 
 /* The begin of the present state: from the sources, else when its problem was first seen. */
 CELL(applications_get_since)
 {
-	const struct place place = applications_find_place(wc, row);
-	const struct application *a = place.application;
-	if (place.node != NULL || a == NULL)
+	const struct application_row item = applications_find_row(wc, row);
+	const struct application *a = item.application;
+	if (item.node != NULL || a == NULL)
 		return cell_none();
 	struct stamp since = { .ms = a->since_ms };
 	if (since.ms < 0 && wc->problems != NULL && wc->problems->application_since_ms != NULL)

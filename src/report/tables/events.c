@@ -69,7 +69,7 @@ static bool goes_on(const struct world_cluster *wc, size_t row)
 {
 	enum likeness like = likeness(wc, row);
 	return like == ALIKE_BUT_FOR_NAME ||
-	       (like == ALIKE_BUT_FOR_PLACE && likeness(wc, row - 1) != ALIKE_BUT_FOR_NAME &&
+	       (like == ALIKE_BUT_FOR_LOCATION && likeness(wc, row - 1) != ALIKE_BUT_FOR_NAME &&
 		likeness(wc, row + 1) != ALIKE_BUT_FOR_NAME);
 }
 

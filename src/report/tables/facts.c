@@ -20,7 +20,7 @@
 #include "model/merged.h"
 #include "model/network/network.h"
 #include "model/network/passive.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "report/tables/words.h"
 
 #define FENCED_LATELY_MS ((int64_t)86400000)
@@ -764,10 +764,12 @@ static bool add_lost_application(struct facts *facts, const struct cluster *clus
 /* What HAProxy is colocated with, such as its VIP, would move along. */
 static bool facts_may_take_haproxy(const struct cluster *c, size_t node)
 {
-	struct place place = place_judge(c, c->balancers[0], node, PLACE_RUNNING);
-	if (place.reason == PLACE_FOLLOWS)
-		place = place_judge_after(c, c->balancers[0], node, PLACE_RUNNING, PLACE_FOLLOWS);
-	return place.reason == PLACE_OPEN;
+	struct placement_verdict place =
+		placement_judge(c, c->balancers[0], node, PLACEMENT_RUNNING);
+	if (place.reason == PLACEMENT_FOLLOWS)
+		place = placement_judge_after(c, c->balancers[0], node, PLACEMENT_RUNNING,
+					      PLACEMENT_FOLLOWS);
+	return place.reason == PLACEMENT_OPEN;
 }
 
 /* The only node that runs HAProxy, if others could take it over but none can start it; or NULL. */

@@ -9,7 +9,7 @@
 
 #include "base/text.h"
 #include "diagnosis/path/vip_uses.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "report/tables/matrix_builder.h"
 #include "report/tables/words.h"
 #include "report/tables/words_datastore.h"

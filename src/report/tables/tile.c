@@ -13,7 +13,7 @@
 #include "diagnosis/wording/item_impact.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/live_incident.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/problem.h"
 #include "model/roles.h"
 #include "report/tables/cell.h"

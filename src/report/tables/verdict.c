@@ -469,7 +469,7 @@ static struct statement say_lost_with_worst(struct item first, const struct snap
 	if (first.cause->id == PROBLEM_CLUSTER_UNREACHABLE)
 		said.state = "respond either";
 	else if (first.cause->id == PROBLEM_NODE_UNCLEAN ||
-		 (first.incident != NULL && first.incident->place.is_lost_node))
+		 (first.incident != NULL && first.incident->location.is_lost_node))
 		said.state = "respond because its node was lost";
 	said.reason = verdict_data_age(source, now_ms, arena);
 	return said;

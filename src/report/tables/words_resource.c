@@ -13,7 +13,7 @@
 #include "model/cib.h"
 #include "model/live_incident.h"
 #include "model/pacemaker.h"
-#include "model/placement/place.h"
+#include "model/placement/placement.h"
 #include "model/resource_problems.h"
 #include "report/tables/cell.h"
 

@@ -23,40 +23,41 @@ struct cluster_claim;
 struct cluster_node;
 struct cluster_vip;
 
-enum place_kind { PLACE_RUNNING, PLACE_PROMOTED };
+enum placement_kind { PLACEMENT_RUNNING, PLACEMENT_PROMOTED };
 
-/* PLACE_OPEN: no known reason keeps the resource off. */
+/* PLACEMENT_OPEN: no known reason keeps the resource off. */
 #define X(reason, ...) reason,
-enum place_reason { PLACE_OPEN = 0, PLACE_REASONS(X) PLACE_REASON_COUNT };
+enum placement_reason { PLACEMENT_OPEN = 0, PLACEMENT_REASONS(X) PLACEMENT_REASON_COUNT };
 #undef X
 
 /* A reason and its details; model/placement/list.h has the members that each reason sets. */
-struct place {
-	enum place_reason reason;
+struct placement_verdict {
+	enum placement_reason reason;
 	const char *what;
 	int64_t needed;
 	int64_t left;
-	const struct pcmk_ban *ban; /* PLACE_BANNED */
-	/* PLACE_NOT_LET: the one attribute value by which a node opts in; NULL: it is not that simple */
+	const struct pcmk_ban *ban; /* PLACEMENT_BANNED */
+	/* PLACEMENT_NOT_LET: the one attribute value by which a node opts in; NULL: it is not that simple */
 	const struct cib_expression *opt_in;
 };
 
 /* The first reason that keeps a resource off a node, or from being promoted there; both are indices into the cluster's arrays. For a group
  * or clone, the first reason of any member. */
-struct place place_judge(const struct cluster *cluster, size_t resource, size_t node,
-			 enum place_kind kind);
+struct placement_verdict placement_judge(const struct cluster *cluster, size_t resource,
+					 size_t node, enum placement_kind kind);
 
-/* The next reason behind `after`, to list all of them; PLACE_OPEN: there is no other. */
-struct place place_judge_after(const struct cluster *cluster, size_t resource, size_t node,
-			       enum place_kind kind, enum place_reason after);
+/* The next reason behind `after`, to list all of them; PLACEMENT_OPEN: there is no other. */
+struct placement_verdict placement_judge_after(const struct cluster *cluster, size_t resource,
+					       size_t node, enum placement_kind kind,
+					       enum placement_reason after);
 
 /* Describes a reason, to follow the name of the node: "is in standby", "is forbidden by constraint no-db". Strings of the cluster are not
  * cleaned. Returns `out`. */
-char *placement_describe(const struct place *place, char *out, size_t size);
+char *placement_describe(const struct placement_verdict *verdict, char *out, size_t size);
 
 /* The same in parts, for a sentence about several nodes: VERB_IS, and "in standby". */
-enum verb placement_verb(const struct place *place);
-char *placement_state(const struct place *place, char *out, size_t size);
+enum verb placement_verb(const struct placement_verdict *verdict);
+char *placement_state(const struct placement_verdict *verdict, char *out, size_t size);
 
 /* Whether the health of a node keeps a resource off it ("Pacemaker Explained", node health). `resource` is an index into cluster.resources;
  * CLUSTER_NONE: any without allow-unhealthy-nodes. */
@@ -139,11 +140,11 @@ size_t placement_follows_elsewhere(const struct cluster *cluster, size_t resourc
 bool placement_is_barred(const struct cluster *cluster, size_t resource, const char *node,
 			 size_t *needed);
 
-#define PLACE_CIRCLE_MOST 4
+#define PLACEMENT_CIRCLE_MOST 4
 
 /* Leaves that a stopped leaf waits for, and that wait for it in turn. */
-struct place_circle {
-	size_t others[PLACE_CIRCLE_MOST]; /* indices into cluster.resources */
+struct placement_circle {
+	size_t others[PLACEMENT_CIRCLE_MOST]; /* indices into cluster.resources */
 	size_t count;
 	/* a guest on which one would run, while another one is its machine; or NULL */
 	const char *guest;
@@ -151,7 +152,8 @@ struct place_circle {
 };
 
 /* Whether a stopped leaf waits for itself through others, so that none of them ever starts. */
-bool placement_find_circle(const struct cluster *cluster, size_t leaf, struct place_circle *circle);
+bool placement_find_circle(const struct cluster *cluster, size_t leaf,
+			   struct placement_circle *circle);
 
 /* Whether a group or a mandatory colocation keeps a VIP and HAProxy together. */
 bool placement_is_kept_with_haproxy(const struct cluster *cluster, const struct cluster_vip *vip);

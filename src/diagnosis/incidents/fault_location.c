@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "diagnosis/incidents/fault_place.h"
+#include "diagnosis/incidents/fault_location.h"
 
 #include "base/same.h"
 #include "base/text.h"
@@ -13,7 +13,7 @@
 #include "model/running_transition.h"
 
 /* The resource that runs HAProxy; CLUSTER_NONE if there is none, or more than one. */
-static size_t fault_place_find_balancer(const struct cluster *c)
+static size_t fault_location_find_balancer(const struct cluster *c)
 {
 	if (c->balancer_count == 0)
 		return CLUSTER_NONE;
@@ -22,7 +22,7 @@ static size_t fault_place_find_balancer(const struct cluster *c)
 										    : CLUSTER_NONE;
 }
 
-struct entity fault_place_whole(const struct path *path, const struct entity *entity)
+struct entity fault_location_whole(const struct path *path, const struct entity *entity)
 {
 	const struct cluster *c = path->cluster;
 	struct entity whole = { entity->kind, text_or(entity->name, ""),
@@ -30,7 +30,7 @@ struct entity fault_place_whole(const struct path *path, const struct entity *en
 	struct replica replica;
 	size_t resource = cluster_resource_first(c, subject_resource(entity));
 	if (entity->kind == ENTITY_HAPROXY)
-		resource = fault_place_find_balancer(c);
+		resource = fault_location_find_balancer(c);
 	if (entity->proxy != NULL) {
 		whole.kind = ENTITY_BACKEND;
 		whole.name = path_impact_shared_name(path, entity->proxy);
@@ -53,16 +53,16 @@ struct entity fault_place_whole(const struct path *path, const struct entity *en
 	return whole;
 }
 
-struct entity fault_place_subject(const struct path *path, const struct problem *p)
+struct entity fault_location_subject(const struct path *path, const struct problem *p)
 {
-	const struct entity whole = fault_place_whole(path, &p->about);
+	const struct entity whole = fault_location_whole(path, &p->about);
 	if (p->unit == NULL)
 		return whole;
 	return (struct entity){ ENTITY_UNIT, p->unit, whole.node, NULL };
 }
 
 /* Whether a resource is HAProxy, or a VIP in front of it. */
-static bool fault_place_is_front(const struct path *path, const struct problem *p)
+static bool fault_location_is_front(const struct path *path, const struct problem *p)
 {
 	const struct cluster *c = path->cluster;
 	const size_t first = cluster_resource_first(c, subject_resource(&p->about));
@@ -77,9 +77,9 @@ static bool fault_place_is_front(const struct path *path, const struct problem *
 	return c->balancer_count > 0 && pcmk_unit(c->pacemaker, c->balancers[0]) == unit;
 }
 
-static enum fault_depth fault_place_depth_by_subject(const struct path *path,
-						     const struct problem *p,
-						     const struct entity *whole)
+static enum fault_depth fault_location_depth_by_subject(const struct path *path,
+							const struct problem *p,
+							const struct entity *whole)
 {
 	if (p->about.kind == ENTITY_HAPROXY)
 		return DEPTH_FRONT;
@@ -90,12 +90,12 @@ static enum fault_depth fault_place_depth_by_subject(const struct path *path,
 	case ENTITY_BACKEND: return p->about.kind == ENTITY_FRONTEND ? DEPTH_FRONT : DEPTH_SERVERS;
 	case ENTITY_CERTIFICATE:
 	case ENTITY_VIP: return DEPTH_FRONT;
-	default: return fault_place_is_front(path, p) ? DEPTH_FRONT : DEPTH_DAEMON;
+	default: return fault_location_is_front(path, p) ? DEPTH_FRONT : DEPTH_DAEMON;
 	}
 }
 
 /* Without a VIP, its silent socket is its only problem, and no wait will end that. */
-static bool fault_place_is_hung_haproxy(const struct cluster *c, const struct problem *p)
+static bool fault_location_is_hung_haproxy(const struct cluster *c, const struct problem *p)
 {
 	const struct network *network = network_of(c);
 	for (size_t i = 0; i < network->host_count; i++) {
@@ -108,8 +108,8 @@ static bool fault_place_is_hung_haproxy(const struct cluster *c, const struct pr
 }
 
 /* The subject decides, except for the codes that it says too little about. */
-static enum fault_depth fault_place_depth(const struct path *path, const struct problem *p,
-					  const struct entity *whole)
+static enum fault_depth fault_location_depth(const struct path *path, const struct problem *p,
+					     const struct entity *whole)
 {
 	switch (p->id) {
 	case PROBLEM_CLOCK_DIFFERS:
@@ -154,12 +154,12 @@ static enum fault_depth fault_place_depth(const struct path *path, const struct 
 	default: break;
 	}
 	if (p->kind == PROBLEM_UNREAD)
-		return fault_place_is_hung_haproxy(path->cluster, p) ? DEPTH_FRONT : DEPTH_VIEW;
-	return p->of_clients ? DEPTH_CLIENTS : fault_place_depth_by_subject(path, p, whole);
+		return fault_location_is_hung_haproxy(path->cluster, p) ? DEPTH_FRONT : DEPTH_VIEW;
+	return p->of_clients ? DEPTH_CLIENTS : fault_location_depth_by_subject(path, p, whole);
 }
 
 /* The node of all that a backend or a clone has lost, or NULL. */
-static const char *fault_place_only_node(const struct problems *problems, size_t root)
+static const char *fault_location_only_node(const struct problems *problems, size_t root)
 {
 	const struct cluster *c = problems->path->cluster;
 	const char *only = bundle_host(c, problems->items[root].node);
@@ -183,7 +183,7 @@ static const char *fault_place_only_node(const struct problems *problems, size_t
 }
 
 /* Whether the hosts answer, and say that the cluster is not running. */
-static bool fault_place_has_stopped_daemons(const struct problems *problems, size_t root)
+static bool fault_location_has_stopped_daemons(const struct problems *problems, size_t root)
 {
 	for (size_t i = root, end = problem_effects_end(problems, root); i < end; i++) {
 		if (problems->items[i].stopped_hosts > 0)
@@ -193,7 +193,7 @@ static bool fault_place_has_stopped_daemons(const struct problems *problems, siz
 }
 
 /* An error or a refused login is not among these, since it can come from what a daemon needs. */
-static bool fault_place_is_own_reason(enum reason_kind kind)
+static bool fault_location_is_own_reason(enum reason_kind kind)
 {
 	switch (kind) {
 	case REASON_CANNOT_SAVE:
@@ -213,14 +213,14 @@ static bool fault_place_is_own_reason(enum reason_kind kind)
 }
 
 /* This is never an aftermath to wait out. */
-static bool fault_place_endangers_data(const struct problem *p)
+static bool fault_location_endangers_data(const struct problem *p)
 {
 	return p->severity == SEVERITY_CRITICAL &&
 	       (p->id == PROBLEM_TWO_WRITERS || p->id == PROBLEM_TWO_PRIMARIES ||
 		p->id == PROBLEM_RESOURCE_MULTIPLE_ACTIVE);
 }
 
-static bool fault_place_is_lost_node(const struct cluster *c, const struct problem *p)
+static bool fault_location_is_lost_node(const struct cluster *c, const struct problem *p)
 {
 	const struct cluster_node *node = cluster_node_find(c, subject_node(&p->about));
 	if (node == NULL || node->pcmk == NULL)
@@ -232,14 +232,14 @@ static bool fault_place_is_lost_node(const struct cluster *c, const struct probl
 }
 
 /* A node passes through this state in each clean stop and start. */
-static bool fault_place_is_half_stopped(const struct problem *p)
+static bool fault_location_is_half_stopped(const struct problem *p)
 {
 	return p->id == PROBLEM_NODE_OFFLINE && p->is_departure_known &&
 	       problem_has_fact(p, GRADE_UNCONFIRMED);
 }
 
 /* Whether the running transition has yet to finish the resource behind a service. */
-static bool fault_place_is_restarting(const struct problems *problems, const char *name)
+static bool fault_location_is_restarting(const struct problems *problems, const char *name)
 {
 	const struct path *path = problems->path;
 	const struct running_transition *transition = problems->transition;
@@ -254,19 +254,19 @@ static bool fault_place_is_restarting(const struct problems *problems, const cha
 }
 
 /* The same for a problem's own service, or for that of one of a node's lost servers. */
-static bool fault_place_awaits_restart(const struct problems *problems, size_t root)
+static bool fault_location_awaits_restart(const struct problems *problems, size_t root)
 {
 	const bool is_node = problems->items[root].id == PROBLEM_NODE_SERVERS_DOWN;
 	const size_t end = is_node ? problem_effects_end(problems, root) : root + 1;
 	for (size_t i = root; i < end; i++) {
-		if (fault_place_is_restarting(problems, problems->items[i].about.proxy))
+		if (fault_location_is_restarting(problems, problems->items[i].about.proxy))
 			return true;
 	}
 	return false;
 }
 
-static bool fault_place_is_passing(const struct problems *problems, size_t root,
-				   const struct fault_place *place)
+static bool fault_location_is_passing(const struct problems *problems, size_t root,
+				      const struct fault_location *location)
 {
 	const struct problem *p = &problems->items[root];
 	if (p->id == PROBLEM_NODE_RECOVERING || p->id == PROBLEM_CLUSTER_STARTING ||
@@ -276,55 +276,58 @@ static bool fault_place_is_passing(const struct problems *problems, size_t root,
 		return true;
 	if ((p->over && p->of_clients) || (p->reason != NULL && p->reason->kind == REASON_STARTING))
 		return true;
-	return !place->is_primary && fault_place_awaits_restart(problems, root);
+	return !location->is_primary && fault_location_awaits_restart(problems, root);
 }
 
-struct fault_place fault_place_of(const struct problems *problems, size_t root)
+struct fault_location fault_location_of(const struct problems *problems, size_t root)
 {
 	const struct path *path = problems->path;
 	const struct problem *p = &problems->items[root];
 	const enum reason_kind reason = p->reason == NULL ? REASON_UNKNOWN : p->reason->kind;
-	/* A transition has no place but that of the first entity that waits for it. */
+	/* A transition has no location but that of the first entity that waits for it. */
 	const bool is_transition = p->id == PROBLEM_TRANSITION_RUNNING &&
 				   problem_effects_end(problems, root) > root + 1;
 	const struct problem *located = is_transition ? p + 1 : p;
-	struct fault_place place = { .at = fault_place_subject(path, located) };
-	place.depth = fault_place_depth(path, located, &place.at);
-	if (p->id == PROBLEM_CLUSTER_UNREACHABLE && fault_place_has_stopped_daemons(problems, root))
-		place.depth = DEPTH_CLUSTER;
+	struct fault_location location = { .at = fault_location_subject(path, located) };
+	location.depth = fault_location_depth(path, located, &location.at);
+	if (p->id == PROBLEM_CLUSTER_UNREACHABLE &&
+	    fault_location_has_stopped_daemons(problems, root))
+		location.depth = DEPTH_CLUSTER;
 	if (p->is_barred)
-		place.depth = DEPTH_VIEW;
-	if (place.at.node == NULL && place.depth != DEPTH_CLUSTER)
-		place.at.node = fault_place_only_node(problems, root);
-	place.is_standing = place.depth == DEPTH_SETUP || problem_has_fact(p, GRADE_PLANNED) ||
-			    problem_is_standing_risk(p) || p->id == PROBLEM_FAILED_ACTION_OLD ||
-			    p->id == PROBLEM_DRAIN_LOST || fault_place_is_half_stopped(p);
-	place.is_explained =
+		location.depth = DEPTH_VIEW;
+	if (location.at.node == NULL && location.depth != DEPTH_CLUSTER)
+		location.at.node = fault_location_only_node(problems, root);
+	location.is_standing = location.depth == DEPTH_SETUP ||
+			       problem_has_fact(p, GRADE_PLANNED) || problem_is_standing_risk(p) ||
+			       p->id == PROBLEM_FAILED_ACTION_OLD || p->id == PROBLEM_DRAIN_LOST ||
+			       fault_location_is_half_stopped(p);
+	location.is_explained =
 		(reason != REASON_UNKNOWN && reason != REASON_STARTING) || p->change != NULL;
-	place.is_primary = fault_place_is_own_reason(reason) ||
-			   p->id == PROBLEM_PROCESS_SUSPENDED ||
-			   p->id == PROBLEM_HAPROXY_CONF_INVALID || fault_place_endangers_data(p);
-	place.is_passing = !place.is_standing && fault_place_is_passing(problems, root, &place);
+	location.is_primary =
+		fault_location_is_own_reason(reason) || p->id == PROBLEM_PROCESS_SUSPENDED ||
+		p->id == PROBLEM_HAPROXY_CONF_INVALID || fault_location_endangers_data(p);
+	location.is_passing =
+		!location.is_standing && fault_location_is_passing(problems, root, &location);
 	/* A link that has effects is the host's own network, and is their reason. */
 	if (p->about.kind == ENTITY_LINK && problem_effects_end(problems, root) > root + 1) {
-		place.depth = DEPTH_HOST;
-		place.is_explained = true;
+		location.depth = DEPTH_HOST;
+		location.is_explained = true;
 	}
 	/* A host is to blame for its servers only if nothing closer explains them all. */
-	if (p->id == PROBLEM_NODE_SERVERS_DOWN && (p->unit != NULL || place.is_passing))
-		place.depth = DEPTH_SERVERS;
-	place.is_lost_node =
-		place.depth == DEPTH_NODE && fault_place_is_lost_node(path->cluster, p);
-	return place;
+	if (p->id == PROBLEM_NODE_SERVERS_DOWN && (p->unit != NULL || location.is_passing))
+		location.depth = DEPTH_SERVERS;
+	location.is_lost_node =
+		location.depth == DEPTH_NODE && fault_location_is_lost_node(path->cluster, p);
+	return location;
 }
 
-bool fault_place_overlaps(const struct entity *a, const struct entity *b)
+bool fault_location_overlaps(const struct entity *a, const struct entity *b)
 {
 	return a->kind == b->kind && same_text(a->name, b->name) &&
 	       (a->node == NULL || b->node == NULL || same_text(a->node, b->node));
 }
 
-unsigned fault_place_strength(const struct fault_place *place)
+unsigned fault_location_strength(const struct fault_location *location)
 {
-	return 3U * place->depth + (place->is_passing ? 0U : 1U + place->is_explained);
+	return 3U * location->depth + (location->is_passing ? 0U : 1U + location->is_explained);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "collectors/status_places.h"
+#include "collectors/status_spans.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -11,7 +11,7 @@
 #include "model/tri.h"
 #include "parsers/pacemaker_words.h"
 
-/* An element is searched this many places before and after its expected one in the earlier status. */
+/* An element is searched this many spans before and after its expected one in the earlier status. */
 #define SEARCHED_MAX 64
 
 static const struct {
@@ -34,24 +34,24 @@ struct kept_rows {
 	uint32_t count; /* 0: there are none */
 };
 
-struct place_finder {
+struct span_finder {
 	const char *text;
 	const char *end;
-	struct vec *places;
+	struct vec *spans;
 	const struct status_index *earlier; /* NULL: the text is not abridged */
-	size_t expected; /* the index of its place that probably comes next */
+	size_t expected; /* the index of its span that probably comes next */
 	struct bytes *out;
 	const char *copied; /* `out` and `kept` stand for the text before this */
 	struct kept_rows kept;
 };
 
-static bool status_places_begins(const char *at, const char *end, const char *word)
+static bool status_spans_begins(const char *at, const char *end, const char *word)
 {
 	const size_t len = strlen(word);
 	return (size_t)(end - at) >= len && memcmp(at, word, len) == 0;
 }
 
-static bool status_places_is_ascii(const char *text, size_t len)
+static bool status_spans_is_ascii(const char *text, size_t len)
 {
 	for (size_t i = 0; i < len; i++) {
 		if (text[i] != '\n' && text[i] != '\t' && (text[i] < ' ' || text[i] > '~'))
@@ -61,7 +61,7 @@ static bool status_places_is_ascii(const char *text, size_t len)
 }
 
 /* The ">" of the tag that begins at `at`, or NULL. */
-static const char *status_places_find_tag_end(const char *at, const char *end)
+static const char *status_spans_find_tag_end(const char *at, const char *end)
 {
 	for (; at < end; at++) {
 		if (*at == '>')
@@ -76,70 +76,69 @@ static const char *status_places_find_tag_end(const char *at, const char *end)
 }
 
 /* The position after the element that begins at `at`. NULL if it does not end before the next one of its kind begins. */
-static const char *status_places_find_end(enum status_element element, const char *at,
-					  const char *end)
+static const char *status_spans_find_end(enum status_element element, const char *at,
+					 const char *end)
 {
-	at = status_places_find_tag_end(at, end);
+	at = status_spans_find_tag_end(at, end);
 	if (at == NULL)
 		return NULL;
 	if (at[-1] == '/')
 		return at + 1;
 	while ((at = memchr(at + 1, '<', (size_t)(end - at - 1))) != NULL) {
-		if (status_places_begins(at, end, elements[element].end))
+		if (status_spans_begins(at, end, elements[element].end))
 			return at + strlen(elements[element].end);
-		if (status_places_begins(at, end, elements[element].begin))
+		if (status_spans_begins(at, end, elements[element].begin))
 			return NULL;
 	}
 	return NULL;
 }
 
-size_t status_places_measure(enum status_element element, const char *at, const char *end)
+size_t status_spans_measure(enum status_element element, const char *at, const char *end)
 {
-	if (!status_places_begins(at, end, elements[element].begin))
+	if (!status_spans_begins(at, end, elements[element].begin))
 		return 0;
-	const char *after = status_places_find_end(element, at, end);
-	if (after == NULL || !status_places_is_ascii(at, (size_t)(after - at)))
+	const char *after = status_spans_find_end(element, at, end);
+	if (after == NULL || !status_spans_is_ascii(at, (size_t)(after - at)))
 		return 0;
 	return (size_t)(after - at);
 }
 
-void status_places_wrap(enum status_element element, const char *text, size_t len,
-			struct bytes *out)
+void status_spans_wrap(enum status_element element, const char *text, size_t len, struct bytes *out)
 {
 	bytes_append_string(out, elements[element].parents);
 	bytes_append(out, text, len);
 	bytes_append_string(out, elements[element].parents_end);
 }
 
-static bool status_places_is_same(const struct place_finder *finder, size_t index,
-				  enum status_element element, const char *at)
+static bool status_spans_is_same(const struct span_finder *finder, size_t index,
+				 enum status_element element, const char *at)
 {
-	const struct vec *places = finder->earlier->places;
-	if (index >= places->count)
+	const struct vec *spans = finder->earlier->spans;
+	if (index >= spans->count)
 		return false;
-	const struct status_place *old = (const struct status_place *)places->items + index;
+	const struct status_span *old = (const struct status_span *)spans->items + index;
 	return old->element == element && old->len > 0 && old->len <= (size_t)(finder->end - at) &&
 	       memcmp(finder->earlier->text + old->at, at, old->len) == 0;
 }
 
-/* The place of the earlier status that has the same text as the element at `at`, or NULL. */
-static const struct status_place *
-status_places_find_earlier(struct place_finder *finder, enum status_element element, const char *at)
+/* The span of the earlier status that has the same text as the element at `at`, or NULL. */
+static const struct status_span *
+status_spans_find_earlier(struct span_finder *finder, enum status_element element, const char *at)
 {
-	const struct status_place *olds = finder->earlier->places->items;
+	const struct status_span *olds = finder->earlier->spans->items;
 	size_t expected = finder->expected;
-	while (expected < finder->earlier->places->count && olds[expected].element < element)
+	while (expected < finder->earlier->spans->count && olds[expected].element < element)
 		expected++;
 	finder->expected = expected + 1;
 	if (element != STATUS_RESOURCE && element != STATUS_HISTORY)
 		return NULL;
 	for (size_t distance = 0; distance <= SEARCHED_MAX; distance++) {
 		size_t index = expected + distance;
-		if (!status_places_is_same(finder, index, element, at)) {
+		if (!status_spans_is_same(finder, index, element, at)) {
 			if (distance > expected)
 				continue;
 			index = expected - distance;
-			if (!status_places_is_same(finder, index, element, at))
+			if (!status_spans_is_same(finder, index, element, at))
 				continue;
 		}
 		finder->expected = index + 1;
@@ -149,7 +148,7 @@ status_places_find_earlier(struct place_finder *finder, enum status_element elem
 }
 
 /* Brings the abridged text up to a position. */
-static void status_places_copy_until(struct place_finder *finder, const char *at)
+static void status_spans_copy_until(struct span_finder *finder, const char *at)
 {
 	if (finder->kept.count > 0)
 		bytes_printf(finder->out,
@@ -162,8 +161,8 @@ static void status_places_copy_until(struct place_finder *finder, const char *at
 }
 
 /* Omits the element at `at`, which is the same as `old`, from the abridged text. */
-static void status_places_keep(struct place_finder *finder, const struct status_place *old,
-			       const char *at)
+static void status_spans_keep(struct span_finder *finder, const struct status_span *old,
+			      const char *at)
 {
 	struct kept_rows *kept = &finder->kept;
 	const char *gap = finder->copied;
@@ -171,7 +170,7 @@ static void status_places_keep(struct place_finder *finder, const struct status_
 		gap++;
 	if (kept->count == 0 || gap < at || kept->element != old->element ||
 	    kept->first + kept->count != old->row) {
-		status_places_copy_until(finder, at);
+		status_spans_copy_until(finder, at);
 		*kept = (struct kept_rows){ .element = old->element, .first = old->row };
 	}
 	kept->count++;
@@ -179,102 +178,102 @@ static void status_places_keep(struct place_finder *finder, const struct status_
 }
 
 /* Adds the element at `at`. Returns the position from which to search for the next one. */
-static const char *status_places_add(struct place_finder *finder, enum status_element element,
-				     const char *at)
+static const char *status_spans_add(struct span_finder *finder, enum status_element element,
+				    const char *at)
 {
-	struct status_place place = { .at = (size_t)(at - finder->text), .element = element };
-	const struct status_place *old =
-		finder->earlier == NULL ? NULL : status_places_find_earlier(finder, element, at);
-	if (finder->places->count > 0) {
-		struct status_place *last = vec_last(finder->places, sizeof(*last));
-		if (last->at + last->len > place.at)
+	struct status_span span = { .at = (size_t)(at - finder->text), .element = element };
+	const struct status_span *old =
+		finder->earlier == NULL ? NULL : status_spans_find_earlier(finder, element, at);
+	if (finder->spans->count > 0) {
+		struct status_span *last = vec_last(finder->spans, sizeof(*last));
+		if (last->at + last->len > span.at)
 			last->len = 0;
 	}
-	place.len = old != NULL ? old->len : status_places_measure(element, at, finder->end);
-	place.earlier_row = old != NULL ? old->row : STATUS_NO_ROW;
-	VEC_PUSH(finder->places, struct status_place, place);
+	span.len = old != NULL ? old->len : status_spans_measure(element, at, finder->end);
+	span.earlier_row = old != NULL ? old->row : STATUS_NO_ROW;
+	VEC_PUSH(finder->spans, struct status_span, span);
 	if (old == NULL)
 		return at + 1;
-	status_places_keep(finder, old, at);
+	status_spans_keep(finder, old, at);
 	return at + old->len;
 }
 
 /* STATUS_ELEMENT_COUNT: the tag at `at` begins none of them. */
-static enum status_element status_places_identify(const char *at, const char *end, bool in_nodes)
+static enum status_element status_spans_identify(const char *at, const char *end, bool in_nodes)
 {
 	/* Most tags are operations, or the ends of resources and their histories. */
-	if (status_places_begins(at, end, "<op") || status_places_begins(at, end, "</r"))
+	if (status_spans_begins(at, end, "<op") || status_spans_begins(at, end, "</r"))
 		return STATUS_ELEMENT_COUNT;
 	for (enum status_element element = 0; element < STATUS_ELEMENT_COUNT; element++) {
 		if ((element != STATUS_NODE || in_nodes) &&
-		    status_places_begins(at, end, elements[element].begin))
+		    status_spans_begins(at, end, elements[element].begin))
 			return element;
 	}
 	return STATUS_ELEMENT_COUNT;
 }
 
-static bool status_places_scan(struct place_finder *finder)
+static bool status_spans_scan(struct span_finder *finder)
 {
 	const char *at = finder->text;
 	const char *end = finder->end;
 	bool in_nodes = false;
-	finder->places->count = 0;
+	finder->spans->count = 0;
 	while (at < end && (at = memchr(at, '<', (size_t)(end - at))) != NULL) {
-		if (status_places_begins(at, end, "<!") ||
-		    status_places_begins(at, end, "<" PACEMAKER_KEPT))
+		if (status_spans_begins(at, end, "<!") ||
+		    status_spans_begins(at, end, "<" PACEMAKER_KEPT))
 			return false;
-		if (status_places_begins(at, end, "<nodes>") ||
-		    status_places_begins(at, end, "</nodes>"))
+		if (status_spans_begins(at, end, "<nodes>") ||
+		    status_spans_begins(at, end, "</nodes>"))
 			in_nodes = at[1] != '/';
-		const enum status_element element = status_places_identify(at, end, in_nodes);
+		const enum status_element element = status_spans_identify(at, end, in_nodes);
 		at = element == STATUS_ELEMENT_COUNT ? at + 1
-						     : status_places_add(finder, element, at);
+						     : status_spans_add(finder, element, at);
 	}
 	return true;
 }
 
-bool status_places_find(const char *text, size_t len, struct vec *places)
+bool status_spans_find(const char *text, size_t len, struct vec *spans)
 {
-	struct place_finder finder = { .text = text, .end = text + len, .places = places };
-	return status_places_scan(&finder);
+	struct span_finder finder = { .text = text, .end = text + len, .spans = spans };
+	return status_spans_scan(&finder);
 }
 
-bool status_places_abridge(const struct status_index *earlier, const char *text, size_t len,
-			   struct vec *places, struct bytes *out)
+bool status_spans_abridge(const struct status_index *earlier, const char *text, size_t len,
+			  struct vec *spans, struct bytes *out)
 {
-	struct place_finder finder = { .text = text,
-				       .end = text + len,
-				       .places = places,
-				       .earlier = earlier,
-				       .out = out,
-				       .copied = text };
-	if (!status_places_scan(&finder))
+	struct span_finder finder = { .text = text,
+				      .end = text + len,
+				      .spans = spans,
+				      .earlier = earlier,
+				      .out = out,
+				      .copied = text };
+	if (!status_spans_scan(&finder))
 		return false;
-	status_places_copy_until(&finder, finder.end);
+	status_spans_copy_until(&finder, finder.end);
 	return true;
 }
 
 /* The first primitive from this row on; the number of resources if there is none. */
-static uint32_t status_places_next_primitive(const struct pacemaker *model, size_t row)
+static uint32_t status_spans_next_primitive(const struct pacemaker *model, size_t row)
 {
 	while (row < model->resource_count && !pcmk_is_leaf(&model->resources[row]))
 		row++;
 	return (uint32_t)row;
 }
 
-bool status_places_number(struct vec *places, const struct pacemaker *model)
+bool status_spans_number(struct vec *spans, const struct pacemaker *model)
 {
 	uint32_t rows[STATUS_ELEMENT_COUNT] = { 0 };
-	rows[STATUS_RESOURCE] = status_places_next_primitive(model, 0);
-	VEC_FOREACH (struct status_place, place, places) {
-		place->row = rows[place->element]++;
-		if (place->element != STATUS_RESOURCE)
+	rows[STATUS_RESOURCE] = status_spans_next_primitive(model, 0);
+	VEC_FOREACH (struct status_span, span, spans) {
+		span->row = rows[span->element]++;
+		if (span->element != STATUS_RESOURCE)
 			continue;
 		const uint32_t next = rows[STATUS_RESOURCE];
 		if (next < model->resource_count &&
-		    model->resources[next].parent == (int32_t)place->row)
-			place->len = 0;
-		rows[STATUS_RESOURCE] = status_places_next_primitive(model, next);
+		    model->resources[next].parent == (int32_t)span->row)
+			span->len = 0;
+		rows[STATUS_RESOURCE] = status_spans_next_primitive(model, next);
 	}
 	return model->grouped_by_node != TRI_TRUE && rows[STATUS_UPDATE] <= 1 &&
 	       rows[STATUS_NODE] == model->node_count &&
