@@ -267,7 +267,7 @@ const char *summary_interruptions(const struct plan *plan, const struct preview 
 		first++;
 	if (first == f->count)
 		return NULL;
-	interruption_words(&f->items[first], text, sizeof(text));
+	interruption_text(&f->items[first], text, sizeof(text));
 	size_t others = f->count - first - 1;
 	if (others == 0)
 		return arena_strdup(plan->arena, text);

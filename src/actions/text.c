@@ -378,7 +378,7 @@ static void text_add_again(const struct plan *plan, const struct preview *previe
 			 summary_outages(&preview->undo_traffic, &at, SERVICES_NAMED, plan->arena));
 	for (size_t i = 0; i < preview->again.count && i < NAMED; i++)
 		text_add(plan, lines, SEVERITY_INFO, "  during the undo, %s",
-			 interruption_words(&again[i], text, sizeof(text)));
+			 interruption_text(&again[i], text, sizeof(text)));
 	if (preview->again.count > NAMED)
 		text_add(plan, lines, SEVERITY_INFO, "  %zu others recover sooner",
 			 preview->again.count - NAMED);
@@ -520,7 +520,7 @@ static void text_add_interruptions(const struct plan *plan, const struct preview
 			text_list_add(&shorter, f->items[i].service);
 		else
 			text_add(plan, lines, SEVERITY_INFO, "  %s",
-				 interruption_words(&f->items[i], text, sizeof(text)));
+				 interruption_text(&f->items[i], text, sizeof(text)));
 	}
 	if (lasting.count > 0)
 		text_list_add_line(&lasting, plan, "down afterward", lines);

@@ -21,7 +21,7 @@ enum { EXIT_NOT_WRITABLE = 2 };
 
 static const char *accept_code(const struct settings *settings)
 {
-	const char *word = settings->words[0];
+	const char *word = settings->args[0];
 	return arena_strndup(settings->arena, word, strcspn(word, ":"));
 }
 
@@ -49,7 +49,7 @@ int accept_write(const struct settings *settings, const char *cluster)
 	struct error err;
 	int64_t now_ms = clock_wall_ms();
 	int64_t for_ms = settings_ms(settings, OPT_FOR, -1);
-	const char *colon = strchr(settings->words[0], ':');
+	const char *colon = strchr(settings->args[0], ':');
 	const struct accepted item = {
 		.code = accept_code(settings),
 		.subject = colon == NULL ? "" : colon + 1,

@@ -47,18 +47,18 @@ static bool read_words(const struct settings *settings, struct request_words *ou
 	bool timed = settings_text(settings, OPT_FOR) != NULL;
 	if (settings_bool(settings, OPT_LIST)) {
 		*out = (struct request_words){ .lists = true };
-		if (settings->word_count > 0 || timed || by != NULL ||
+		if (settings->arg_count > 0 || timed || by != NULL ||
 		    settings_is_given(settings, OPT_REASON))
 			return error_set(err, "--list takes no problem, --for, --by or --reason");
 		return settings_check_one_cluster(settings, err);
 	}
 	out->lists = false;
-	if (settings->word_count == 0)
+	if (settings->arg_count == 0)
 		return error_set(err, "which problem? holter ack CODE[:SUBJECT] --for=DURATION");
 	if (!settings_check_one_cluster(settings, err))
 		return false;
 	bool is_finding = accept_is_finding(settings);
-	bool is_problem = check_match_parse(settings->words[0], settings->arena, &out->match, err);
+	bool is_problem = check_match_parse(settings->args[0], settings->arena, &out->match, err);
 	if (!is_finding && !is_problem)
 		return false;
 	out->for_ms = settings_ms(settings, OPT_FOR, 0);

@@ -507,7 +507,7 @@ static const char *const status_words[] = {
 	[CHECK_UNKNOWN] = "UNKNOWN",
 };
 
-static void check_print_text(const struct check *check, enum check_status status, const char *words)
+static void check_print_text(const struct check *check, enum check_status status, const char *text)
 {
 	const struct world *world = check->world;
 	const int64_t count = (int64_t)world->count;
@@ -528,7 +528,7 @@ static void check_print_text(const struct check *check, enum check_status status
 		for (size_t k = 0; k < FIGURES; k++)
 			check_append_figure(&perfdata, count > 1 ? wc->name : NULL, &figures[k]);
 	}
-	printf("CLUSTER %s: %s |%s\n", status_words[status], words, text_or(perfdata.data, ""));
+	printf("CLUSTER %s: %s |%s\n", status_words[status], text, text_or(perfdata.data, ""));
 	bytes_done(&perfdata);
 }
 
@@ -564,11 +564,11 @@ static void check_emit_cluster(struct emitter *e, const struct world_cluster *wc
 }
 
 /* Schema holter-check/1, documented in doc/holter-check.1. `check` is NULL after an error. */
-static void check_print_json(const struct check *check, enum check_status status, const char *words)
+static void check_print_json(const struct check *check, enum check_status status, const char *text)
 {
 	struct emitter e = json_begin(stdout, "holter-check/1");
 	emit_text(&e, "status", check_status_name(status));
-	emit_text(&e, "text", words);
+	emit_text(&e, "text", text);
 	emit_open(&e, "clusters", '[', false);
 	for (size_t i = 0; check != NULL && i < check->world->count; i++)
 		check_emit_cluster(&e, &check->world->clusters[i], check->rules,

@@ -88,8 +88,8 @@ static int cli_configuration_live(const struct settings *settings, const char *n
 
 int cli_configuration_run(const struct settings *settings)
 {
-	const char *first = settings->word_count > 0 ? settings->words[0] : NULL;
-	const char *second = settings->word_count > 1 ? settings->words[1] : NULL;
+	const char *first = settings->arg_count > 0 ? settings->args[0] : NULL;
+	const char *second = settings->arg_count > 1 ? settings->args[1] : NULL;
 	clock_show_zone(settings_zone(settings));
 	if (first != NULL && cli_configuration_is_path(first) &&
 	    (second == NULL || !cli_configuration_is_path(second)))

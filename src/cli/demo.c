@@ -275,17 +275,17 @@ int demo_show(const struct settings *settings, cluster_display display)
 
 int demo_run(const struct settings *settings)
 {
-	bool is_hana = settings->word_count > 0 && strcmp(settings->words[0], "hana") == 0;
+	bool is_hana = settings->arg_count > 0 && strcmp(settings->args[0], "hana") == 0;
 	if (is_hana && settings_text(settings, OPT_DEMO_PAST) != NULL) {
 		fputs("holter: the hana demo has no history; use --past without hana\n", stderr);
 		return 1;
 	}
 	if (is_hana)
 		return demo_hana_run(settings);
-	if (settings->word_count > 0) {
+	if (settings->arg_count > 0) {
 		char shown[100];
 		fprintf(stderr, "holter: unknown demo \"%s\"; expected hana\n",
-			text_clean(settings->words[0], shown, sizeof(shown)));
+			text_clean(settings->args[0], shown, sizeof(shown)));
 		return 1;
 	}
 	if (settings_text(settings, OPT_DEMO_PAST) != NULL)

@@ -384,11 +384,11 @@ int diff_run(const struct settings *settings)
 	clock_show_zone(settings_zone(settings));
 	int status = DIFF_TROUBLE;
 	const char *format = settings_text(settings, OPT_DIFF_FORMAT);
-	if (settings->word_count != 2)
+	if (settings->arg_count != 2)
 		error_set(&err,
 			  "diff compares two states: holter diff A B, each a PATH or PATH@TIME");
-	else if (diff_open_side(&sides[0], settings->words[0], settings, &err) &&
-		 diff_open_side(&sides[1], settings->words[1], settings, &err))
+	else if (diff_open_side(&sides[0], settings->args[0], settings, &err) &&
+		 diff_open_side(&sides[1], settings->args[1], settings, &err))
 		status = settings_bool(settings, OPT_EFFECTS)
 				 ? diff_print_effects(format, sides, &err)
 				 : diff_compare(format, sides, &err);

@@ -25,7 +25,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "cli/do_words.h"
+#include "cli/do_args.h"
 #include "cli/fix_guard.h"
 #include "cli/json.h"
 #include "cli/typed_answer.h"
@@ -55,7 +55,7 @@ struct doing {
 	struct fleet *fleet;
 	struct baseline *baseline; /* prepares the preview, until a task takes it over; or NULL */
 	struct arena *arena;
-	struct do_words words; /* its command is NULL for an undo */
+	struct do_args args; /* its command is NULL for an undo */
 
 	enum stage stage;
 	int64_t began_ms; /* monotonic */
@@ -233,8 +233,8 @@ static void do_check_yes(struct doing *d)
 	/* --yes can name the target as the plan does, or as it was typed. */
 	const char *target = d->task->plan->target;
 	bool typed = false;
-	for (size_t i = 1; i < d->settings->word_count; i++)
-		typed = typed || strcmp(d->settings->words[i], yes) == 0;
+	for (size_t i = 1; i < d->settings->arg_count; i++)
+		typed = typed || strcmp(d->settings->args[i], yes) == 0;
 	bool named = task_is_named(d->task, yes) || (typed && lookup_is_meant(yes, target));
 	struct error err;
 	if (d->unattended != NULL && !fix_guard_is_harmless(d->task, d->unattended, &err))
@@ -366,10 +366,10 @@ static bool do_plan_undo(struct doing *d, struct error *err)
 
 static bool do_plan(struct doing *d, struct error *err)
 {
-	if (d->words.input.command == NULL)
+	if (d->args.input.command == NULL)
 		return do_plan_undo(d, err);
-	return do_words_resolve(&d->words, engine_cluster(d->task->options.engine), err) &&
-	       task_command(d->task, &d->words.input, err);
+	return do_args_resolve(&d->args, engine_cluster(d->task->options.engine), err) &&
+	       task_command(d->task, &d->args.input, err);
 }
 
 static void do_begin_task(struct doing *d)
@@ -400,7 +400,7 @@ static void do_begin_task(struct doing *d)
 /* Whether the command needs the report of a host, which may still come. */
 static bool do_awaits_host(const struct doing *d)
 {
-	const struct command_input *input = &d->words.input;
+	const struct command_input *input = &d->args.input;
 	const struct engine *engine = fleet_engine(d->fleet, 0);
 	if (input->command == NULL || !input->command->needs_host)
 		return false;
@@ -450,9 +450,9 @@ static const char *do_ask_value(struct doing *d)
 	char line[1024];
 	if (!typed_answer_is_possible())
 		return NULL;
-	if (d->settings->word_count > 2)
-		printf("%s of ", d->settings->words[2]);
-	printf("%s: ", d->settings->words[1]);
+	if (d->settings->arg_count > 2)
+		printf("%s of ", d->settings->args[2]);
+	printf("%s: ", d->settings->args[1]);
 	fflush(stdout);
 	if (fgets(line, sizeof(line), stdin) == NULL)
 		return NULL;
@@ -468,30 +468,30 @@ static bool do_check_options(const struct settings *settings, struct error *err)
 }
 
 /* Parses the command and its options. */
-static bool do_parse_words(struct doing *d, struct error *err)
+static bool do_parse_args(struct doing *d, struct error *err)
 {
 	const struct settings *s = d->settings;
-	if (s->word_count == 0)
+	if (s->arg_count == 0)
 		return error_set(err, "which command? see holter do --help");
 	if (!do_check_options(s, err))
 		return false;
-	if (!do_words_find(s->words[0], &d->words, err)) {
-		suggest_instead("command", s->words, s->word_count, err);
+	if (!do_args_find(s->args[0], &d->args, err)) {
+		suggest_instead("command", s->args, s->arg_count, err);
 		return false;
 	}
-	const struct command *command = d->words.input.command;
-	size_t count = s->word_count - 1;
+	const struct command *command = d->args.input.command;
+	size_t count = s->arg_count - 1;
 	const char **words = arena_array(d->arena, count + 1, sizeof(*words));
-	memcpy(words, s->words + 1, count * sizeof(*words));
+	memcpy(words, s->args + 1, count * sizeof(*words));
 	if (command_lacks_value(command, count))
 		words[count] = do_ask_value(d);
 	count += words[count] != NULL;
-	if (!do_words_read(&d->words, words, count, err))
+	if (!do_args_read(&d->args, words, count, err))
 		return false;
-	d->words.input.lifetime = settings_text(s, OPT_LIFETIME);
-	d->words.input.force = settings_bool(s, OPT_FORCE);
-	d->words.input.off = settings_bool(s, OPT_OFF);
-	d->words.input.keep = settings_bool(s, OPT_KEEP_CONSTRAINT);
+	d->args.input.lifetime = settings_text(s, OPT_LIFETIME);
+	d->args.input.force = settings_bool(s, OPT_FORCE);
+	d->args.input.off = settings_bool(s, OPT_OFF);
+	d->args.input.keep = settings_bool(s, OPT_KEEP_CONSTRAINT);
 	return true;
 }
 
@@ -513,9 +513,9 @@ static void do_run_loop(struct doing *d, bool read_only)
 	d->answer = (struct typed_answer){ .loop = d->loop.qb, .given = do_on_line, .user = d };
 	io_allow_ssh(d->loop.io);
 	d->fleet = fleet_new(d->loop.io, d->settings, NULL, &options);
-	const struct command *command = d->words.input.command;
+	const struct command *command = d->args.input.command;
 	if (command != NULL && (command->needs_service || command->needs_host))
-		engine_want_service(fleet_engine(d->fleet, 0), d->words.input.values[0]);
+		engine_want_service(fleet_engine(d->fleet, 0), d->args.input.values[0]);
 	do_limit_reading(d);
 	fleet_start(d->fleet);
 	/* Prepares the preview while the cluster is read for the plan. */
@@ -546,7 +546,7 @@ static int do_main(const struct settings *settings, bool undoes,
 	};
 	struct error err;
 	bool read_only = settings_is_read_only(settings);
-	bool ok = undoes ? do_check_options(settings, &err) : do_parse_words(&d, &err);
+	bool ok = undoes ? do_check_options(settings, &err) : do_parse_args(&d, &err);
 	const struct follow *follow = settings->clusters[0].follow;
 	if (ok && follow != NULL)
 		ok = error_set(&err,
@@ -581,5 +581,5 @@ int do_undo(const struct settings *settings)
 
 void do_help(void)
 {
-	do_words_help();
+	do_args_help();
 }

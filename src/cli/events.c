@@ -95,6 +95,6 @@ static int events_print_path(const struct settings *settings, const char *path)
 
 int events_run(const struct settings *settings)
 {
-	return settings->word_count == 0 ? events_print_cluster(settings)
-					 : events_print_path(settings, settings->words[0]);
+	return settings->arg_count == 0 ? events_print_cluster(settings)
+					: events_print_path(settings, settings->args[0]);
 }

@@ -368,7 +368,7 @@ static void explain_print_sum(struct explain *explain)
 int explain_run(const struct settings *settings)
 {
 	struct error err;
-	if (settings->word_count == 0 && isatty(STDIN_FILENO) == 1) {
+	if (settings->arg_count == 0 && isatty(STDIN_FILENO) == 1) {
 		error_set(&err, "explain what? holter explain FILE, or journalctl -u pacemaker | "
 				"holter explain");
 		return error_tell(&err, EXIT_USAGE);
@@ -378,9 +378,9 @@ int explain_run(const struct settings *settings)
 		.paste = { .take = explain_take, .user = &explain },
 		.sheet = { .out = stdout, .ascii = settings_bool(settings, OPT_ASCII) },
 	};
-	bool ok = settings->word_count > 0 || explain_word(&explain, "-", &err);
-	for (size_t i = 0; ok && i < settings->word_count; i++)
-		ok = explain_word(&explain, settings->words[i], &err);
+	bool ok = settings->arg_count > 0 || explain_word(&explain, "-", &err);
+	for (size_t i = 0; ok && i < settings->arg_count; i++)
+		ok = explain_word(&explain, settings->args[i], &err);
 	explain_print(&explain);
 	const struct digest_counts *counts = &explain.digest->counts;
 	bool has_status =

@@ -126,7 +126,7 @@ static const char *findings_coverage(const struct findings *findings)
 }
 
 /* "no-monitor vip: it is watched elsewhere (ann, for good)" */
-static const char *findings_accepted_words(const struct finding *finding, struct bytes *out)
+static const char *findings_accepted_text(const struct finding *finding, struct bytes *out)
 {
 	bytes_reset(out);
 	bytes_printf(out, "%s %s: %s (%s, ", finding->code, finding->subject,
@@ -167,7 +167,7 @@ static void findings_text(FILE *out, const void *data)
 		sheet_heading(&sheet, "Accepted");
 	for (size_t i = 0; i < findings->accepted_count; i++)
 		sheet_line(&sheet, MARGIN, "%s",
-			   findings_accepted_words(&findings->accepted[i], &words));
+			   findings_accepted_text(&findings->accepted[i], &words));
 	if (findings->untried_count > 0)
 		sheet_heading(&sheet, "Not checked");
 	for (size_t i = 0; i < findings->untried_count; i++)
@@ -257,7 +257,7 @@ static void findings_html(FILE *out, const void *data)
 	grid_html(out, findings_table(report));
 	for (size_t i = 0; i < findings->accepted_count; i++)
 		html_between(out, i == 0 ? "<h2>Accepted</h2>\n<ul><li>" : "<li>",
-			     findings_accepted_words(&findings->accepted[i], &words), "</li>\n");
+			     findings_accepted_text(&findings->accepted[i], &words), "</li>\n");
 	fputs(findings->accepted_count > 0 ? "</ul>\n" : "", out);
 	for (size_t i = 0; i < findings->untried_count; i++)
 		html_between(out, i == 0 ? "<h2>Not checked</h2>\n<ul><li>" : "<li>",

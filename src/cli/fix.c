@@ -354,7 +354,7 @@ static struct remedy_step fix_copy_step(struct fixing *f, const struct remedy_st
 	struct remedy_step copy = {
 		.kind = step->kind,
 		.action = step->action,
-		.words = remedy_copy_words(f->arena, step->words.items, step->words.count),
+		.words = remedy_copy_argv(f->arena, step->words.items, step->words.count),
 		.risk = step->risk,
 		.goal = step->goal,
 		.goal_subject = arena_strdup(f->arena, step->goal_subject),
@@ -415,12 +415,11 @@ static void fix_ask_operator(struct fixing *f, uint64_t problem, const struct re
 static int fix_run(struct fixing *f, const struct remedy_step *step)
 {
 	struct settings settings = *f->settings;
-	if (step->words.count > SETTINGS_WORDS_MAX)
+	if (step->words.count > SETTINGS_ARGS_MAX)
 		return FIX_REFUSED;
-	memset(settings.words, 0, sizeof(settings.words));
-	settings.word_count = step->words.count - 1;
-	memcpy(settings.words, step->words.items + 1,
-	       settings.word_count * sizeof(*settings.words));
+	memset(settings.args, 0, sizeof(settings.args));
+	settings.arg_count = step->words.count - 1;
+	memcpy(settings.args, step->words.items + 1, settings.arg_count * sizeof(*settings.args));
 	fix_release(f);
 	if (!remedy_is_operator_command(step->action))
 		return job_main(&settings);
@@ -651,9 +650,9 @@ static int fix_preview(struct fixing *f)
 
 static bool fix_parse_name(struct fixing *f, struct error *err)
 {
-	if (f->settings->word_count == 0)
+	if (f->settings->arg_count == 0)
 		return true;
-	char *code = arena_strdup(f->arena, f->settings->words[0]);
+	char *code = arena_strdup(f->arena, f->settings->args[0]);
 	char *colon = strchr(code, ':');
 	if (colon != NULL) {
 		*colon = '\0';

@@ -201,7 +201,7 @@ static void handover_add_group(struct handover *handover, const struct incidents
 	const struct timeline *timeline = incidents->timeline;
 	const struct event_groups *groups = &incidents->groups;
 	enum severity severity = timeline->events[root].severity;
-	char words[1024];
+	char text[1024];
 	for (size_t at = groups->first[root]; at != TIMELINE_NO_CAUSE; at = groups->next[at])
 		severity = severity_worse(severity, timeline->events[at].severity);
 	handover_add(handover,
@@ -211,14 +211,14 @@ static void handover_add_group(struct handover *handover, const struct incidents
 			     .severity = severity,
 			     .subject = timeline->events[root].subject,
 			     .named = true,
-			     .text = event_group_text(timeline, groups, root, words, sizeof(words)),
+			     .text = event_group_text(timeline, groups, root, text, sizeof(text)),
 		     });
 }
 
 static void handover_add_incident(struct handover *handover, const struct incidents *incidents,
 				  const struct incident *incident)
 {
-	char words[1024];
+	char text[1024];
 	char what[1024];
 	handover_add(handover,
 		     &(struct handover_item){
@@ -234,7 +234,7 @@ static void handover_add_incident(struct handover *handover, const struct incide
 										what, sizeof(what)),
 			     .subject = incidents->timeline->events[incident->main].subject,
 			     .named = true,
-			     .text = incident_line(incidents, incident, words, sizeof(words)),
+			     .text = incident_line(incidents, incident, text, sizeof(text)),
 		     });
 }
 
@@ -336,7 +336,7 @@ static bool handover_add_saved(struct handover *handover, const struct settings 
 	if (!read)
 		handover_note_unread(handover, err.text);
 	if (cluster_settings_is_unnamed(handover->cluster))
-		handover->cluster = settings->words[0];
+		handover->cluster = settings->args[0];
 	handover->unknown[HANDOVER_DONE] = true;
 	handover_note(handover, "operator actions are not part of saved data");
 	return read;
@@ -370,11 +370,11 @@ static int handover_print(const struct settings *settings, struct saved_history 
 int handover_run(const struct settings *settings)
 {
 	struct error err;
-	if (settings->word_count == 0 && !settings_check_one_cluster(settings, &err))
+	if (settings->arg_count == 0 && !settings_check_one_cluster(settings, &err))
 		return error_tell(&err, EXIT_USAGE);
-	if (settings->word_count == 0)
+	if (settings->arg_count == 0)
 		return handover_print(settings, NULL);
-	struct saved_history *saved = saved_history_open(settings->words[0], &err);
+	struct saved_history *saved = saved_history_open(settings->args[0], &err);
 	if (saved == NULL)
 		return error_tell(&err, EXIT_NOT_READ);
 	int status = handover_print(settings, saved);

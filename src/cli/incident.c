@@ -50,11 +50,11 @@ struct wish {
 };
 
 /* The name of a file is the path. All other words are the time, which may contain a blank: "2026-12-20 08:38:43". */
-static bool incident_read_words(const struct settings *settings, struct wish *wish,
-				struct error *err)
+static bool incident_read_args(const struct settings *settings, struct wish *wish,
+			       struct error *err)
 {
-	for (size_t i = 0; i < settings->word_count; i++) {
-		const char *word = settings->words[i];
+	for (size_t i = 0; i < settings->arg_count; i++) {
+		const char *word = settings->args[i];
 		if (access(word, F_OK) != 0)
 			wish->time = wish->time == NULL ? word
 							: arena_printf(settings->arena, "%s %s",
@@ -269,7 +269,7 @@ int incident_run(const struct settings *settings)
 	struct error err;
 	struct wish wish = { .now_ms = clock_wall_ms() };
 	clock_show_zone(settings_zone(settings));
-	if (!incident_read_words(settings, &wish, &err))
+	if (!incident_read_args(settings, &wish, &err))
 		return error_tell(&err, EXIT_USAGE);
 	int status = incident_read_history(settings, &wish, &err);
 	if (status == EXIT_USAGE || status == EXIT_NOT_READ)

@@ -236,8 +236,8 @@ bool inputs_add(struct inputs *inputs, const char *word, struct error *err)
 
 bool inputs_complete(struct inputs *inputs, const struct settings *settings, struct error *err)
 {
-	while (inputs->word_count < settings->word_count) {
-		if (!inputs_add(inputs, settings->words[inputs->word_count], err))
+	while (inputs->word_count < settings->arg_count) {
+		if (!inputs_add(inputs, settings->args[inputs->word_count], err))
 			return false;
 	}
 	return true;
@@ -284,7 +284,7 @@ const char *inputs_names(const struct inputs *inputs, unsigned kinds, struct are
 struct saved_history *inputs_open_history(const struct inputs *inputs, unsigned kinds,
 					  struct error *err)
 {
-	const char *paths[SETTINGS_WORDS_MAX] = { NULL };
+	const char *paths[SETTINGS_ARGS_MAX] = { NULL };
 	size_t count = 0;
 	for (size_t i = 0; i < inputs->count; i++) {
 		if ((inputs->items[i].detected.kinds & kinds) != 0)

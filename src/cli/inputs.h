@@ -26,7 +26,7 @@ struct input {
 
 /* Zero-initialize. */
 struct inputs {
-	struct input items[SETTINGS_WORDS_MAX];
+	struct input items[SETTINGS_ARGS_MAX];
 	size_t count;
 	size_t word_count; /* of the words that were added */
 	unsigned kinds; /* of all */

@@ -179,7 +179,7 @@ static const struct job *job_find_running(const struct leading *l, struct error 
 /* `holter job recover` chooses the job by the state of the cluster. */
 static bool job_is_recover(const struct settings *s)
 {
-	return s->word_count > 0 && strcmp(s->words[0], "recover") == 0;
+	return s->arg_count > 0 && strcmp(s->args[0], "recover") == 0;
 }
 
 /* Lists the recoveries that fit the state of the cluster, and when failovers were last tested. */
@@ -331,7 +331,7 @@ static bool job_is_accepted(const struct leading *l)
 	const struct settings *s = l->settings;
 	struct job_values repeated = { .arena = l->arena };
 	job_value_set(&repeated, "run", settings_text(s, OPT_RUN));
-	job_consent_repeat(&l->state, engine_cluster(l->engine), s->words + 1, s->word_count - 1,
+	job_consent_repeat(&l->state, engine_cluster(l->engine), s->args + 1, s->arg_count - 1,
 			   &repeated);
 	const bool is_accepted = job_consent_is_given(l->job, &l->state, &own, &repeated);
 	job_values_done(&repeated);
@@ -486,10 +486,10 @@ static void job_begin_new(struct leading *l)
 	}
 	job_state_done(&l->state);
 	job_state_init(&l->state);
-	l->job = job_is_recover(s) ? recover_choose(cluster, s->words + 1, s->word_count - 1, &err)
-				   : job_find(s->words[0], l->own, l->own_count, &err);
+	l->job = job_is_recover(s) ? recover_choose(cluster, s->args + 1, s->arg_count - 1, &err)
+				   : job_find(s->args[0], l->own, l->own_count, &err);
 	if (l->job == NULL || !job_set_options(l, &err) ||
-	    !job_state_begin(&l->state, l->job, cluster, s->words + 1, s->word_count - 1, &err)) {
+	    !job_state_begin(&l->state, l->job, cluster, s->args + 1, s->arg_count - 1, &err)) {
 		job_refuse(l, err.text, l->job == NULL ? EXIT_UNKNOWN : EXIT_NO);
 		return;
 	}
@@ -613,13 +613,13 @@ static const char *job_list_stopping(struct leading *l, struct error *err)
 	const struct cluster *cluster = engine_cluster(l->engine);
 	const char *hosts = "";
 	if (!snapshot_is_haproxy_only(cluster->snapshot))
-		return job_order_nodes(cluster, s->words + 1, s->word_count - 1, l->arena, err);
-	for (size_t i = 1; i < s->word_count; i++) {
-		if (cluster_node_find(cluster, s->words[i]) == NULL) {
-			error_set(err, "no HAProxy server is on a host named %s", s->words[i]);
+		return job_order_nodes(cluster, s->args + 1, s->arg_count - 1, l->arena, err);
+	for (size_t i = 1; i < s->arg_count; i++) {
+		if (cluster_node_find(cluster, s->args[i]) == NULL) {
+			error_set(err, "no HAProxy server is on a host named %s", s->args[i]);
 			return NULL;
 		}
-		hosts = job_words_add(hosts, s->words[i], l->arena);
+		hosts = job_words_add(hosts, s->args[i], l->arena);
 	}
 	return hosts;
 }
@@ -652,7 +652,7 @@ static void job_run_check(struct leading *l)
 		.ended = job_checked,
 		.user = l,
 	};
-	l->checking = job_check_new(&options, s->words + 1, s->word_count - 1, &err);
+	l->checking = job_check_new(&options, s->args + 1, s->arg_count - 1, &err);
 	if (l->checking == NULL)
 		job_refuse(l, err.text, EXIT_UNKNOWN);
 	else
@@ -687,7 +687,7 @@ static bool job_waits_for_services(struct leading *l)
 	struct error err;
 	if (l->verb == NULL || l->verb->begin != job_begin_new)
 		return false;
-	const struct job *job = job_find(l->settings->words[0], l->own, l->own_count, &err);
+	const struct job *job = job_find(l->settings->args[0], l->own, l->own_count, &err);
 	if (job != NULL && !l->services_wanted)
 		job_want_services(l, job);
 	l->services_wanted = true;
@@ -722,7 +722,7 @@ static void job_read_timeout(void *data)
 	}
 	if (l->read)
 		return;
-	if (l->settings->word_count == 0)
+	if (l->settings->arg_count == 0)
 		job_list(l); /* the copy on this host may have a job */
 	else
 		job_refuse(l, "could not read the cluster status within --timeout", EXIT_UNKNOWN);
@@ -784,21 +784,21 @@ static void job_run_loop(struct leading *l)
 }
 
 /* Parses the words of the command line. */
-static bool job_parse_words(struct leading *l, struct error *err)
+static bool job_parse_args(struct leading *l, struct error *err)
 {
 	const struct settings *s = l->settings;
 	if (!settings_check_one_cluster(s, err))
 		return false;
-	if (s->word_count == 0)
+	if (s->arg_count == 0)
 		return true;
 	l->verb = verbs;
-	while (l->verb->name != NULL && strcmp(l->verb->name, s->words[0]) != 0)
+	while (l->verb->name != NULL && strcmp(l->verb->name, s->args[0]) != 0)
 		l->verb++;
-	if (l->verb->begin == job_ok_to_stop && s->word_count < 2)
+	if (l->verb->begin == job_ok_to_stop && s->arg_count < 2)
 		return error_set(err, "which node? usage: holter job ok-to-stop NODE...");
 	if (l->verb->name == NULL && !job_is_recover(s) &&
-	    job_find(s->words[0], l->own, l->own_count, err) == NULL) {
-		suggest_instead("job", s->words, s->word_count, err);
+	    job_find(s->args[0], l->own, l->own_count, err) == NULL) {
+		suggest_instead("job", s->args, s->arg_count, err);
 		return false;
 	}
 	return !l->verb->acts || !settings_is_read_only(s) || settings_bool(s, OPT_PREVIEW) ||
@@ -811,7 +811,7 @@ int job_main(const struct settings *settings)
 	struct error err;
 	job_state_init(&l.state);
 	if (job_own_read(settings, l.arena, &l.own, &l.own_count, &err) &&
-	    job_parse_words(&l, &err)) {
+	    job_parse_args(&l, &err)) {
 		/* If a console lent its terminal, errors must appear there, too. The console waits for the end of our standard error,
 		 * so a copy of that stays open. */
 		if (settings_bool(settings, OPT_ENTER_ENDS) &&

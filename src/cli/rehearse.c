@@ -80,7 +80,7 @@ static void say_what_to_do(struct rehearsal *r)
 	const struct error why = r->error;
 	bool remote = r->live != NULL && r->live->host_count > 0;
 	if (r->live == NULL)
-		error_set(&r->error, "%s contains no readable CIB (%s)", r->settings->words[0],
+		error_set(&r->error, "%s contains no readable CIB (%s)", r->settings->args[0],
 			  why.text);
 	else
 		error_set(&r->error,
@@ -139,7 +139,7 @@ static bool read_cib(struct rehearsal *r, struct error *err)
 		.effect = EFFECT_READ,
 		.argv = live,
 		.host = remote ? r->live->hosts[r->host] : NULL,
-		.target = r->live != NULL ? NULL : r->settings->words[0],
+		.target = r->live != NULL ? NULL : r->settings->args[0],
 		.timeout_ms = READ_TIMEOUT_MS,
 		.max_bytes = CIB_MAX,
 	};
@@ -166,7 +166,7 @@ static const struct cluster_settings *live_cluster(const struct settings *settin
 static const struct zone *zone_of(const struct settings *settings)
 {
 	const struct cluster_settings *live =
-		settings->word_count > 0 ? NULL : live_cluster(settings);
+		settings->arg_count > 0 ? NULL : live_cluster(settings);
 	return live == NULL ? settings_zone(settings) : live->zone;
 }
 
@@ -185,15 +185,15 @@ static bool start(void *user, struct io *io, void (*news)(void *news_user), void
 	r->io = io;
 	r->news = news;
 	r->news_user = news_user;
-	if (r->settings->word_count == 0) {
+	if (r->settings->arg_count == 0) {
 		const struct cluster_settings *live = live_cluster(r->settings);
 		if (live == NULL)
 			return error_set(err, "no live cluster to copy: use holter rehearse FILE "
 					      "with a saved CIB");
 		r->live = &live->pacemaker;
 	}
-	if (r->settings->word_count > 0 && access(r->settings->words[0], R_OK) == -1)
-		return error_set(err, "cannot read %s", r->settings->words[0]);
+	if (r->settings->arg_count > 0 && access(r->settings->args[0], R_OK) == -1)
+		return error_set(err, "cannot read %s", r->settings->args[0]);
 	r->sandbox = sandbox_new(io, NULL, err);
 	if (r->sandbox == NULL)
 		return false;

@@ -137,7 +137,7 @@ static bool replay_offer(const struct settings *settings, struct saved_history *
 static struct found_history replay_find_history(const struct settings *settings, struct error *err)
 {
 	const struct cluster_settings *cluster = &settings->clusters[0];
-	struct found_history found = { .path = settings->words[0] };
+	struct found_history found = { .path = settings->args[0] };
 	if (found.path != NULL || cluster->follow != NULL) {
 		found.saved = found.path != NULL ? saved_history_open(found.path, err)
 						 : replay_fetch_history(settings, err);
@@ -172,7 +172,7 @@ int replay_show(const struct settings *settings, struct saved_history *saved, co
 	saved_history_settle(saved, SETTLE_US);
 	/* The settings of a cluster also apply to its own saved history. */
 	struct cluster_settings like = { .zone = settings_zone(settings) };
-	if (settings->word_count == 0)
+	if (settings->arg_count == 0)
 		like = settings->clusters[0];
 	struct replay *replay = replay_new(saved, &like, settings_bool(settings, OPT_ESC_ENDS));
 	VEC_FOREACH (const struct error, note, replay_notes(replay)) {

@@ -89,7 +89,7 @@ static bool report_read_target(const struct settings *settings, struct request *
 static struct saved_history *report_open_history(const struct settings *settings,
 						 const struct request *request, struct error *err)
 {
-	const char *path = settings->words[0]; /* or NULL */
+	const char *path = settings->args[0]; /* or NULL */
 	int64_t now_ms = clock_wall_ms();
 	int64_t since_ms = request->month_to_ms != 0 ? request->month_from_ms : now_ms - MONTH_MS;
 	return chosen_moment(settings, OPT_SINCE, now_ms, &since_ms, err) || path != NULL
@@ -102,7 +102,7 @@ static bool report_find_span(const struct settings *settings, const struct reque
 			     const struct saved_history *saved, int64_t *from_ms, int64_t *to_ms,
 			     struct error *err)
 {
-	int64_t now_ms = settings->word_count > 0 ? saved->until_ms : clock_wall_ms();
+	int64_t now_ms = settings->arg_count > 0 ? saved->until_ms : clock_wall_ms();
 	/* Logs do not show how long something was available. */
 	if (now_ms == CLOCK_UNKNOWN)
 		return error_set(err, "only logs were found: use \"holter incident\" to read them");
@@ -158,7 +158,7 @@ static void report_add_details(const struct settings *settings, const struct sav
 	if (settings->clusters[0].name == NULL && recorded != NULL)
 		report->cluster = recorded;
 	/* A directory or an archive may be from any cluster. */
-	if (settings->word_count == 0)
+	if (settings->arg_count == 0)
 		report_add_actions(
 			settings,
 			text_or(settings->clusters[0].name, text_or(own, report->cluster)), report);
@@ -169,9 +169,9 @@ static bool report_print(const struct settings *settings, const struct request *
 {
 	const struct cluster_settings *cluster = &settings->clusters[0];
 	struct bytes path = { 0 };
-	if (settings->word_count > 0)
-		bytes_append_quoted(&path, settings->words[0]);
-	const bool all = settings->word_count > 0 && settings_text(settings, OPT_UNTIL) == NULL &&
+	if (settings->arg_count > 0)
+		bytes_append_quoted(&path, settings->args[0]);
+	const bool all = settings->arg_count > 0 && settings_text(settings, OPT_UNTIL) == NULL &&
 			 request->month_to_ms == 0;
 	const struct timeline_span span = { request->from_ms,
 					    all ? CLOCK_UNKNOWN : request->to_ms };

@@ -26,7 +26,7 @@
 #include "base/text.h"
 #include "cli/commit.h"
 #include "cli/do.h"
-#include "cli/do_words.h"
+#include "cli/do_args.h"
 #include "cli/help/examples.h"
 #include "cli/help/options.h"
 #include "cli/inputs.h"
@@ -68,7 +68,7 @@ static void subcommand_print_help(const struct subcommand *table, const struct s
 static void subcommand_print_help_for(const struct subcommand *table,
 				      const struct subcommand *command, const char *word)
 {
-	if (command->bit != FOR_DO || word == NULL || !do_words_help_of(word))
+	if (command->bit != FOR_DO || word == NULL || !do_args_help_of(word))
 		subcommand_print_help(table, command);
 }
 
@@ -122,7 +122,7 @@ static bool answer(const struct subcommand *table, const struct subcommand *comm
 {
 	if (settings_bool(settings, OPT_HELP))
 		subcommand_print_help_for(table, command,
-					  settings->word_count > 0 ? settings->words[0] : NULL);
+					  settings->arg_count > 0 ? settings->args[0] : NULL);
 	else if (settings_bool(settings, OPT_VERSION))
 		print_version();
 	else if (settings_bool(settings, OPT_PRINT_CONFIG))
@@ -155,20 +155,20 @@ static int run(const struct subcommand *table, const struct subcommand *command,
 	if ((command->bit & FOR_LIVE) != 0)
 		clock_show_zone(settings_zone(settings));
 	/* `holter --host=node1 status` */
-	if (command == table && settings->word_count > 0 &&
-	    subcommand_find(table, settings->words[0]) != NULL &&
-	    access(settings->words[0], F_OK) == -1) {
+	if (command == table && settings->arg_count > 0 &&
+	    subcommand_find(table, settings->args[0]) != NULL &&
+	    access(settings->args[0], F_OK) == -1) {
 		error_set(&err, "the command comes first: holter %s [OPTION]...",
-			  settings->words[0]);
+			  settings->args[0]);
 		return refuse(command, &err);
 	}
-	if (command->run_files != NULL && settings->word_count > 0) {
+	if (command->run_files != NULL && settings->arg_count > 0) {
 		workdir_visit();
 		return command->run_files(settings, inputs);
 	}
 	/* `holter FILE` has drained the pipes among them. */
 	for (size_t i = 0; i < inputs->count; i++)
-		settings->words[i] = inputs->items[i].path;
+		settings->args[i] = inputs->items[i].path;
 	return command->run(settings);
 }
 
@@ -183,7 +183,7 @@ static int subcommand_help(const struct subcommand *table, const struct subcomma
 		command = text_is_choice("-h|--help", word) ? help : subcommand_find(table, word);
 	if (command != NULL)
 		subcommand_print_help_for(table, command, word == NULL ? NULL : words[1]);
-	else if (!do_words_help_of(word))
+	else if (!do_args_help_of(word))
 		return refuse_word(table, words);
 	return report_flush(stdout, &err) ? EXIT_SUCCESS : error_tell(&err, help->usage_status);
 }
@@ -252,7 +252,7 @@ static int subcommand_start_unnamed(const struct subcommand *table, int argc, ch
 				    struct inputs *inputs)
 {
 	struct error err;
-	const char *files[SETTINGS_WORDS_MAX + 1] = { NULL }; /* inputs_add() reports the limit */
+	const char *files[SETTINGS_ARGS_MAX + 1] = { NULL }; /* inputs_add() reports the limit */
 	struct option_words words = { .items = files, .room = ARRAY_SIZE(files) };
 	subcommand_find_words(argc, argv, &words);
 	if (words.count == 0 || !subcommand_is_file(files[0]))

@@ -11,7 +11,7 @@
 
 #include "base/error.h"
 #include "base/io/request.h"
-#include "base/sudo_words.h"
+#include "base/sudo_command.h"
 #include "collectors/source.h"
 
 struct arena;

@@ -14,7 +14,7 @@
 #include "base/bytes.h"
 #include "base/find_text.h"
 #include "base/same.h"
-#include "base/sudo_words.h"
+#include "base/sudo_command.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "collectors/ask.h"

@@ -384,7 +384,7 @@ static void settings_print_keys(const struct settings *settings, FILE *out)
 }
 
 /* Maximum number of words that are not options. */
-static size_t settings_max_words(unsigned command)
+static size_t settings_max_args(unsigned command)
 {
 	switch (command) {
 	case FOR_ACK:
@@ -404,7 +404,7 @@ static size_t settings_max_words(unsigned command)
 	case FOR_REVIEW:
 	case FOR_JOB:
 	case FOR_EXPLAIN:
-	case FOR_DO: return SETTINGS_WORDS_MAX;
+	case FOR_DO: return SETTINGS_ARGS_MAX;
 	default: return 0;
 	}
 }
@@ -427,10 +427,10 @@ static bool settings_read_command_line(struct settings *settings, struct command
 				       struct error *err)
 {
 	const unsigned command = settings->command;
-	const size_t most = settings_max_words(command);
+	const size_t most = settings_max_args(command);
 	/* A long list gets room for all, so that the error can name the limit. */
-	struct option_words words = { .room = most == SETTINGS_WORDS_MAX ? (size_t)settings->argc
-									 : most };
+	struct option_words words = { .room = most == SETTINGS_ARGS_MAX ? (size_t)settings->argc
+									: most };
 	words.items = arena_array(settings->arena, words.room + 1, sizeof(*words.items));
 	if (!options_parse(command, settings->argc, settings->argv, settings_on_option, line,
 			   &words, err))
@@ -439,8 +439,8 @@ static bool settings_read_command_line(struct settings *settings, struct command
 		return error_set(err, "more than %zu arguments", most);
 	if (words.count > most)
 		return error_set(err, "more than %zu files: name their directory instead", most);
-	memcpy(settings->words, words.items, words.count * sizeof(*words.items));
-	settings->word_count = words.count;
+	memcpy(settings->args, words.items, words.count * sizeof(*words.items));
+	settings->arg_count = words.count;
 	return true;
 }
 

@@ -21,7 +21,7 @@ struct choice;
 struct zone;
 
 /* More than any command takes, to say so; a job takes the names of many nodes. */
-#define SETTINGS_WORDS_MAX 100
+#define SETTINGS_ARGS_MAX 100
 
 struct settings {
 	struct arena *arena;
@@ -36,9 +36,10 @@ struct settings {
 	size_t job_count;
 	size_t job_cap;
 	const char *exec_refused_by; /* the file that says allow-exec = no, or NULL */
-	/* The words that are no options, of a subcommand that takes some; the other entries are NULL. */
-	const char *words[SETTINGS_WORDS_MAX];
-	size_t word_count;
+	/* The arguments that are no options, of a subcommand that takes some; the other entries are
+	 * NULL. */
+	const char *args[SETTINGS_ARGS_MAX];
+	size_t arg_count;
 	struct cluster_settings *clusters; /* at least one */
 	size_t cluster_count;
 	const struct choice *choice; /* how they were found; NULL: the command line tells of them */

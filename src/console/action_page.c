@@ -23,11 +23,11 @@
 
 /* How long each service is interrupted, as bars on one scale: "16 s (6 to 31 s)" and "8 s (3 to 16 s)" are hard to compare. */
 
-#define SHOWN      5 /* most bars; the others are shorter */
-#define NAME_MOST  34
-#define BAR_LEAST  10
-#define BAR_MOST   34
-#define WORDS_SIZE 96
+#define SHOWN     5 /* most bars; the others are shorter */
+#define NAME_MOST 34
+#define BAR_LEAST 10
+#define BAR_MOST  34
+#define TEXT_SIZE 96
 
 /* The layout of a line. */
 struct bars {
@@ -37,9 +37,9 @@ struct bars {
 };
 
 /* "about 16 s (6 to 31 s)" */
-static const char *action_bars_words(const struct interruption *item, char out[WORDS_SIZE])
+static const char *action_bars_text(const struct interruption *item, char out[TEXT_SIZE])
 {
-	return interruption_duration(item, out, WORDS_SIZE);
+	return interruption_duration(item, out, TEXT_SIZE);
 }
 
 /* Returns the longest measured time. Time limits count only if nothing was measured: they would make all other bars short. */
@@ -61,9 +61,9 @@ static struct bars action_bars_fit(const struct forecast *f, int width)
 	struct bars bars = { .whole_ms = action_bars_longest(f) };
 	int words = 0;
 	for (size_t i = 0; i < f->count && i < SHOWN; i++) {
-		char text[WORDS_SIZE];
+		char text[TEXT_SIZE];
 		int name = text_width(f->items[i].title);
-		int time = text_width(action_bars_words(&f->items[i], text));
+		int time = text_width(action_bars_text(&f->items[i], text));
 		bars.name = MAX(bars.name, MIN(name, NAME_MOST));
 		words = MAX(words, time);
 	}
@@ -96,7 +96,7 @@ static void action_bars_scale(const struct bars *bars, struct page *page)
 static void action_bars_line(const struct bars *bars, const struct interruption *item,
 			     struct page *page)
 {
-	char text[WORDS_SIZE];
+	char text[TEXT_SIZE];
 	char name[SCRATCH_SIZE];
 	char clean[SCRATCH_SIZE];
 	struct bytes bar = { 0 };
@@ -113,7 +113,7 @@ static void action_bars_line(const struct bars *bars, const struct interruption 
 	text_shorten(clean, bars->name, false, name, sizeof(name));
 	page_pair(page, ROLE_STRONG, 2, name, item->lasts ? ROLE_CRITICAL_TEXT : ROLE_WARNING,
 		  bars->name + 4, bar.data);
-	page_tail(page, ROLE_TEXT, action_bars_words(item, text));
+	page_tail(page, ROLE_TEXT, action_bars_text(item, text));
 	bytes_done(&bar);
 }
 
@@ -130,15 +130,15 @@ static void action_bars_write(const struct forecast *forecast, bool is_whole, st
 	if (has_scale)
 		action_bars_scale(&bars, page);
 	for (size_t i = 0; i < forecast->count && i < SHOWN; i++) {
-		char text[WORDS_SIZE + SCRATCH_SIZE];
-		char clean[WORDS_SIZE + SCRATCH_SIZE];
+		char text[TEXT_SIZE + SCRATCH_SIZE];
+		char clean[TEXT_SIZE + SCRATCH_SIZE];
 		if (bars.bar >= BAR_LEAST)
 			action_bars_line(&bars, &forecast->items[i], page);
 		else
 			page_add(page, ROLE_TEXT, 2,
-				 text_clean(interruption_words(&forecast->items[i], text,
-							       sizeof(text)),
-					    clean, sizeof(clean)));
+				 text_clean(
+					 interruption_text(&forecast->items[i], text, sizeof(text)),
+					 clean, sizeof(clean)));
 	}
 	if (forecast->count > SHOWN)
 		page_addf(page, ROLE_DIM, 2, "%zu more with shorter downtime",

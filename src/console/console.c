@@ -469,15 +469,15 @@ static void console_toggle_mouse(const struct console *console)
 }
 
 /* Called when the console that showed the past has ended: by Esc, by quitting holter, or since there is no past. */
-static void console_on_past_ended(void *user, int status, const char *words)
+static void console_on_past_ended(void *user, int status, const char *text)
 {
 	struct console *console = user;
 	static const char prefix[] = "holter: ";
 	if (status == EXIT_SUCCESS)
 		console->leaves = true; /* with the next frame, since an action may be running */
-	else if (status != CONSOLE_LIVE && words[0] != '\0')
-		screen_message(console->screen, "%.*s", (int)strcspn(words, "\n"),
-			       words + (text_has_prefix(words, prefix) ? strlen(prefix) : 0));
+	else if (status != CONSOLE_LIVE && text[0] != '\0')
+		screen_message(console->screen, "%.*s", (int)strcspn(text, "\n"),
+			       text + (text_has_prefix(text, prefix) ? strlen(prefix) : 0));
 }
 
 /* The past has its own clock and allows no actions: another holter with the same options shows it. */

@@ -31,14 +31,14 @@ struct job_menu {
 	struct vec entries; /* of struct menu_entry */
 };
 
-/* Called when the terminal is back. `words` has the reason if no job could begin. */
-static void jobs_on_ended(void *user, int status, const char *words)
+/* Called when the terminal is back. `text` has the reason if no job could begin. */
+static void jobs_on_ended(void *user, int status, const char *text)
 {
 	struct console_actions *act = user;
 	static const char prefix[] = "holter: ";
-	size_t skip = text_has_prefix(words, prefix) ? strlen(prefix) : 0;
-	if (status != EXIT_SUCCESS && words[0] != '\0')
-		screen_message(act->screen, "%.*s", (int)strcspn(words + skip, "\n"), words + skip);
+	size_t skip = text_has_prefix(text, prefix) ? strlen(prefix) : 0;
+	if (status != EXIT_SUCCESS && text[0] != '\0')
+		screen_message(act->screen, "%.*s", (int)strcspn(text + skip, "\n"), text + skip);
 	display_refresh(act->display);
 }
 
@@ -117,9 +117,9 @@ static void jobs_closed(void *user)
 	free(menu);
 }
 
-static void jobs_add_entry(struct job_menu *menu, const char *words, const char *note, char letter)
+static void jobs_add_entry(struct job_menu *menu, const char *text, const char *note, char letter)
 {
-	VEC_ADD(&menu->entries, struct menu_entry, .label = words, .note = note, .letter = letter);
+	VEC_ADD(&menu->entries, struct menu_entry, .label = text, .note = note, .letter = letter);
 }
 
 /* Adds the jobs that can be started. Each shows all of its stages, and asks before it does anything. */

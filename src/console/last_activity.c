@@ -34,8 +34,8 @@ int64_t last_activity_restore(const char *lines)
 	return ms;
 }
 
-const char *last_activity_words(const struct world *world, int64_t looked_ms, struct arena *arena,
-				enum mark *mark)
+const char *last_activity_text(const struct world *world, int64_t looked_ms, struct arena *arena,
+			       enum mark *mark)
 {
 	const struct world_cluster *wc = view_cluster(world);
 	const struct event *worst = NULL;

@@ -21,5 +21,5 @@ void last_activity_save(int64_t looked_ms, struct bytes *out);
 int64_t last_activity_restore(const char *lines);
 
 /* Returns a line in the arena about the changes since then, with its worst mark. NULL: none, or the user is not away. */
-const char *last_activity_words(const struct world *world, int64_t looked_ms, struct arena *arena,
-				enum mark *mark);
+const char *last_activity_text(const struct world *world, int64_t looked_ms, struct arena *arena,
+			       enum mark *mark);

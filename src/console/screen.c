@@ -374,7 +374,7 @@ const struct surface *screen_draw(struct screen *screen, const struct world *wor
 	screen_collect_tabs(screen, world, arena, &chrome);
 	screen_frame(world, screen_view(screen), arena, screen->surface.width, &chrome);
 	struct timestrip news = { 0 };
-	news.news = last_activity_words(world, screen->looked_ms, arena, &news.news_mark);
+	news.news = last_activity_text(world, screen->looked_ms, arena, &news.news_mark);
 	if (news.news != NULL)
 		chrome.timestrip = &news;
 	struct rect body = chrome_draw(&chrome, &screen->surface, &screen->hits);

@@ -32,10 +32,10 @@ const struct own_command *user_command_find(const struct own_command *commands, 
 }
 
 /* Returns the command's words for one entity; NULL with `err` on failure. */
-static const char *const *user_command_words(const struct own_command *command,
-					     const struct cluster *cluster,
-					     const struct subject *subject, struct arena *arena,
-					     struct error *err)
+static const char *const *user_command_argv(const struct own_command *command,
+					    const struct cluster *cluster,
+					    const struct subject *subject, struct arena *arena,
+					    struct error *err)
 {
 	size_t count = 0;
 	while (command->argv[count] != NULL)
@@ -62,8 +62,7 @@ static struct plan *user_command_plan(const struct own_command *command,
 	struct plan *plan = NULL;
 	for (size_t i = 0; i < steps; i++) {
 		const struct subject *subject = count == 0 ? &nothing : &subjects[i];
-		const char *const *words =
-			user_command_words(command, cluster, subject, arena, err);
+		const char *const *words = user_command_argv(command, cluster, subject, arena, err);
 		if (words == NULL)
 			goto out;
 		items[i] = (struct step){

@@ -363,7 +363,7 @@ static void fleet_tick_replayed_day(struct fleet *fleet)
 	};
 	if (options.path == NULL)
 		return;
-	if (settings->word_count == 0)
+	if (settings->arg_count == 0)
 		options.words =
 			settings_select_cluster(settings, settings->clusters, settings->arena);
 	if (options.words == NULL)

@@ -19,8 +19,8 @@
 #include "base/neutral.h"
 #include "base/program.h"
 #include "base/same.h"
+#include "base/sudo_command.h"
 #include "base/sudo_list.h"
-#include "base/sudo_words.h"
 #include "base/text.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/rights/rights.h"
@@ -29,8 +29,8 @@
 static bool needs_tty;
 
 /* Returns "sudo -n [OPTION] PROGRAM ARGUMENT…". `option` and `arguments` can be NULL. */
-static char *const *as_root_sudo_words(const char *option, const char *program,
-				       const char *const *arguments, struct arena *arena)
+static char *const *as_root_sudo_argv(const char *option, const char *program,
+				      const char *const *arguments, struct arena *arena)
 {
 	size_t count = 0;
 	while (arguments != NULL && arguments[count] != NULL)
@@ -111,7 +111,7 @@ void as_root_exit_if_noexec(void)
 static bool as_root_is_listed(const char *program, const char *const *arguments,
 			      struct arena *arena)
 {
-	return as_root_try(as_root_sudo_words("-l", program, arguments, arena));
+	return as_root_try(as_root_sudo_argv("-l", program, arguments, arena));
 }
 
 /* The output of `sudo -l`, or NULL. Call it only after as_root_is_listed() has succeeded. */
@@ -136,7 +136,7 @@ static bool as_root_probe(const char *program, struct arena *arena)
 {
 	static const char *const arguments[] = { AS_ROOT_PROBE, NULL };
 	return !as_root_is_futile(program) &&
-	       as_root_try(as_root_sudo_words(NULL, program, arguments, arena));
+	       as_root_try(as_root_sudo_argv(NULL, program, arguments, arena));
 }
 
 /* Returns the path of one of holter's helpers, and any other name unchanged. */
@@ -203,7 +203,7 @@ void as_root_run(const char *const *words)
 		const char *const *arguments = as_root_try_role(self, path, words, arena);
 		if (arguments == NULL)
 			continue;
-		char *const *sudo = as_root_sudo_words(NULL, path, arguments, arena);
+		char *const *sudo = as_root_sudo_argv(NULL, path, arguments, arena);
 		signal(SIGPIPE, SIG_DFL);
 		execvp(sudo[0], sudo);
 		signal(SIGPIPE, SIG_IGN);
@@ -216,7 +216,7 @@ void as_root_by_own_rule(const char *program, const char *const *arguments)
 	struct arena *arena = arena_new();
 	int status = EXIT_FAILURE;
 	if (as_root_is_listed(program, arguments, arena) && !as_root_is_futile(program))
-		status = as_root_wait_for(as_root_sudo_words(NULL, program, arguments, arena), -1);
+		status = as_root_wait_for(as_root_sudo_argv(NULL, program, arguments, arena), -1);
 	arena_free(arena);
 	/* sudo exits with 1 if the rule needs a password. */
 	if (status != EXIT_FAILURE)

@@ -58,7 +58,7 @@ static struct process daemon_files_find_master(struct process process, struct ar
 }
 
 /* Also splits "--option=VALUE", and titles such as "nginx: master process nginx -c FILE". */
-static struct names daemon_files_read_words(int64_t pid, struct arena *arena)
+static struct names daemon_files_read_argv(int64_t pid, struct arena *arena)
 {
 	char *rest = process_read_text(pid, "cmdline", arena);
 	const bool is_title = rest[strcspn(rest, " " OUTPUT_WORD_END)] == ' ';
@@ -182,7 +182,7 @@ static bool daemon_files_is_config(const struct names *words, size_t i)
 
 struct names daemon_files_name_configs(int64_t pid, struct arena *arena)
 {
-	const struct names words = daemon_files_read_words(pid, arena);
+	const struct names words = daemon_files_read_argv(pid, arena);
 	struct vec configs = { 0 };
 	for (size_t i = 1; i < words.count; i++) {
 		if (daemon_files_is_config(&words, i))
@@ -212,7 +212,7 @@ void daemon_files_describe(int64_t pid, struct arena *arena, struct network_daem
 	if (!process_read(pid, arena, &process))
 		return;
 	const struct process master = daemon_files_find_master(process, arena);
-	const struct names words = daemon_files_read_words(master.pid, arena);
+	const struct names words = daemon_files_read_argv(master.pid, arena);
 	struct vec configs = { 0 };
 	struct vec logs = { 0 };
 	for (size_t i = 1; i < words.count; i++) {

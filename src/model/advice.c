@@ -29,7 +29,7 @@ const struct remedy_step *advice_run(struct arena *arena, enum remedy_risk risk,
 const struct remedy_step *advice_with_tool(struct arena *arena, struct remedy_step action,
 					   const char *const *words, size_t count)
 {
-	action.tool = remedy_copy_words(arena, words, count);
+	action.tool = remedy_copy_argv(arena, words, count);
 	return advice_keep(arena, action);
 }
 

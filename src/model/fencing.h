@@ -188,7 +188,7 @@ const struct pcmk_fencing *fencing_find_departure(const struct cluster *cluster,
 const struct pcmk_failure *fencing_find_failure(const struct cluster *cluster, const char *node);
 
 /* What its resource did: "failed to stop", "failed". */
-const char *fencing_failure_words(const struct pcmk_failure *failure);
+const char *fencing_failure_text(const struct pcmk_failure *failure);
 
 /* Whether the operation that failed (NULL: any) has this on-fail itself, not from op_defaults. */
 bool fencing_is_on_fail(const struct cib_resource *r, const struct pcmk_failure *failure,

@@ -304,7 +304,7 @@ const struct pcmk_failure *fencing_find_failure(const struct cluster *cluster, c
 	return stop;
 }
 
-const char *fencing_failure_words(const struct pcmk_failure *failure)
+const char *fencing_failure_text(const struct pcmk_failure *failure)
 {
 	return same_text(failure->task, "stop") ? "failed to stop" : "failed";
 }

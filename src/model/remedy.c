@@ -7,7 +7,7 @@
 #include "base/same.h"
 #include "base/shell.h"
 
-struct names remedy_copy_words(struct arena *arena, const char *const *words, size_t count)
+struct names remedy_copy_argv(struct arena *arena, const char *const *words, size_t count)
 {
 	const char **copy = arena_array(arena, count + 1, sizeof(*copy));
 	for (size_t i = 0; i < count; i++)
@@ -19,7 +19,7 @@ struct remedy_step remedy_run(struct arena *arena, enum remedy_risk risk, const 
 			      const char *text, const char *const *words, size_t count)
 {
 	struct remedy_step step = remedy_manual(MANUAL_RUN_COMMAND, NULL, node, text);
-	step.words = remedy_copy_words(arena, words, count);
+	step.words = remedy_copy_argv(arena, words, count);
 	step.risk = risk;
 	step.goal = GOAL_PROBLEM_GONE;
 	return step;
@@ -32,7 +32,7 @@ struct remedy_step remedy_inspect(struct arena *arena, const char *node, const c
 		.kind = REMEDY_INSPECT,
 		.text = text,
 		.node = node,
-		.words = remedy_copy_words(arena, words, count),
+		.words = remedy_copy_argv(arena, words, count),
 	};
 }
 

@@ -195,7 +195,7 @@ struct advice {
 #define REMEDY_WORDS(...) \
 	(const char *const[]){ __VA_ARGS__ }, ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ }))
 
-struct names remedy_copy_words(struct arena *arena, const char *const *words, size_t count);
+struct names remedy_copy_argv(struct arena *arena, const char *const *words, size_t count);
 
 /* A step that has holter take an action on these operands, with its usual text, risk and goal. */
 struct remedy_step remedy_act(struct arena *arena, enum remedy_action action,

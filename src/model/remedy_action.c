@@ -123,8 +123,8 @@ static const char *remedy_action_text(const struct action_row *row, const char *
 			    gap + 1, has_second ? row->joiner : "", has_second ? names[1] : "");
 }
 
-static struct names remedy_action_words(const struct action_row *row, const char *const *operands,
-					size_t count, struct arena *arena)
+static struct names remedy_action_argv(const struct action_row *row, const char *const *operands,
+				       size_t count, struct arena *arena)
 {
 	const char **words = arena_array(arena, 2 + count + 1, sizeof(*words));
 	size_t len = 0;
@@ -143,7 +143,7 @@ struct remedy_step remedy_act(struct arena *arena, enum remedy_action action,
 	struct remedy_step step = {
 		.kind = REMEDY_INSPECT,
 		.action = action,
-		.words = remedy_action_words(row, operands, count, arena),
+		.words = remedy_action_argv(row, operands, count, arena),
 		.text = row->text,
 		.risk = row->risk,
 		.overrules = row->overrules,

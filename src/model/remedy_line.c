@@ -33,7 +33,7 @@ static const char *remedy_line_of_holter(const struct names *words, struct arena
 	return shell_command(arena, line, count);
 }
 
-static const struct names *remedy_line_words(const struct remedy_step *step)
+static const struct names *remedy_line_argv(const struct remedy_step *step)
 {
 	return step->tool.count > 0 ? &step->tool : &step->words;
 }
@@ -55,7 +55,7 @@ static bool remedy_shows_holter(const struct snapshot *snapshot, const struct re
 
 bool remedy_needs_node(const struct snapshot *snapshot, const struct remedy_step *step)
 {
-	const struct names *words = remedy_line_words(step);
+	const struct names *words = remedy_line_argv(step);
 	if (remedy_host(step) != NULL || remedy_shows_holter(snapshot, step))
 		return false;
 	return words->count == 0 || logins_any_host(&snapshot->logins, words->items[0]) == NULL;
@@ -70,7 +70,7 @@ const char *remedy_line(const struct cluster *cluster, const struct remedy_step 
 		return remedy_line_of_holter(&step->words, arena);
 	return logins_command(&cluster->snapshot->logins, remedy_host(step),
 			      step->kind == REMEDY_INSPECT ? LOGIN_READS : LOGIN_CHANGES,
-			      *remedy_line_words(step), arena);
+			      *remedy_line_argv(step), arena);
 }
 
 const char *remedy_shown_line(const struct cluster *cluster, const struct remedy_step *step,

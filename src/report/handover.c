@@ -96,8 +96,8 @@ static struct again *handover_find_again(const struct handover *handover)
 	return again;
 }
 
-static const char *handover_item_words(struct report_doc *doc, const struct handover_item *item,
-				       const struct again *again)
+static const char *handover_item_text(struct report_doc *doc, const struct handover_item *item,
+				      const struct again *again)
 {
 	bool named = item->named || item->subject[0] == '\0';
 	const char *by = item->by == NULL              ? ""
@@ -153,7 +153,7 @@ static void handover_put_part(struct report_doc *doc, const struct handover *han
 	for (size_t i = 0; i < handover->items.count; i++) {
 		if (shown[i])
 			report_doc_line(doc, items[i].at_ms, "%s",
-					handover_item_words(doc, &items[i], &again[i]))
+					handover_item_text(doc, &items[i], &again[i]))
 				->mark = severity_event_mark(items[i].shown);
 	}
 	if (left > 0)

@@ -91,7 +91,7 @@ static void html_clusters_put_groups(FILE *out, const struct world *world,
 		if (down)
 			html_mark(out, group->mark);
 		html_between(out, "<b>", group->name, "</b> ");
-		fprintf(out, "<span class=\"is\">%s</span></summary>", groups_words(group, arena));
+		fprintf(out, "<span class=\"is\">%s</span></summary>", groups_text(group, arena));
 		html_clusters_put_members(out, world, groups, g, marks, hrefs);
 		html_clusters_put_group_link(out, world, group, hrefs[0], arena);
 		fputs("</details></li>\n", out);

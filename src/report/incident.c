@@ -35,8 +35,8 @@
 #define EARLIER_MS ((int64_t)2 * 60 * 1000)
 /* Log lines up to this long after an incident still belong to it: copies of data notice only when all are back that they
  * differ. */
-#define BEHIND_MS  ((int64_t)60 * 1000)
-#define WORDS_SIZE 1024
+#define BEHIND_MS ((int64_t)60 * 1000)
+#define TEXT_SIZE 1024
 
 /* The end of an incident, or of the report if the incident is not over. */
 static int64_t incident_end_ms(const struct incident_report *report,
@@ -50,7 +50,7 @@ static int64_t incident_end_ms(const struct incident_report *report,
 static void incident_list(struct report_doc *doc, const struct incident_report *report)
 {
 	const struct incidents *incidents = report->incidents;
-	char words[2 * WORDS_SIZE];
+	char text[2 * TEXT_SIZE];
 	char lasted[64];
 	bool any = false;
 	bool unread = incidents->timeline->count == 0 && incidents->timeline->cover_count == 0;
@@ -62,10 +62,10 @@ static void incident_list(struct report_doc *doc, const struct incident_report *
 		if (!focus_has_incident(&report->focus, incidents, incident))
 			continue;
 		any = true;
-		incident_line(incidents, incident, words, sizeof(words));
+		incident_line(incidents, incident, text, sizeof(text));
 		report_doc_line(doc, incident->from_ms, "%s: %s",
 				incident_lasted(incident, report->now_ms, lasted, sizeof(lasted)),
-				words)
+				text)
 			->mark = severity_event_mark(incident->shown);
 	}
 	if (any)
@@ -95,7 +95,7 @@ static const char *incident_describe_loss(struct report_doc *doc,
 					  const struct incident_report *report,
 					  const struct incident *incident)
 {
-	char missed[WORDS_SIZE];
+	char missed[TEXT_SIZE];
 	const char *failed = incident_count_failed(doc, &report->failed);
 	if (incident_missed(incident, missed, sizeof(missed))[0] != '\0')
 		return report_doc_text(doc, "Impact: %s%s%s", missed, failed == NULL ? "" : "; ",
@@ -112,9 +112,9 @@ static const char *incident_summary(struct report_doc *doc, const struct inciden
 				    const struct incident *incident)
 {
 	const struct incidents *incidents = report->incidents;
-	char what[WORDS_SIZE];
-	char why[WORDS_SIZE];
-	char effects[WORDS_SIZE];
+	char what[TEXT_SIZE];
+	char why[TEXT_SIZE];
+	char effects[TEXT_SIZE];
 	incident_drop_full_stop(incident_what(incidents, incident, what, sizeof(what)));
 	incident_drop_full_stop(incident_why(incidents, incident, why, sizeof(why)));
 	incident_drop_full_stop(incident_effects(incidents, incident, effects, sizeof(effects)));
@@ -146,8 +146,8 @@ static void incident_put_missed(struct report_doc *doc, const struct incident_re
 		int64_t ms = outage->lost_ms;
 		report_doc_line(doc, outage->from_ms, "%s%s down for %s%s%s%s%s%s",
 				outage->is_recorded ? "service " : "",
-				words_outage_name(outage, name, sizeof(name)),
-				words_exactness(outage->within_ms, outage->at_most),
+				incident_text_outage_name(outage, name, sizeof(name)),
+				incident_text_exactness(outage->within_ms, outage->at_most),
 				CLOCK_DURATION(ms < 1000 ? 1000 : ms / 1000 * 1000),
 				outage->times > 1
 					? report_doc_text(doc, " (%zu times)", outage->times)
@@ -159,10 +159,10 @@ static void incident_put_missed(struct report_doc *doc, const struct incident_re
 				over ? CLOCK_LOCAL(outage->to_ms, CLOCK_TIME) : "");
 	}
 	for (size_t i = 0; i < report->failed.count && i < LINES_MAX; i++) {
-		const char *words = client_errors_words(&failed[i], doc->arena);
-		if (words != NULL)
+		const char *text = client_errors_text(&failed[i], doc->arena);
+		if (text != NULL)
 			report_doc_line(doc, 0, "%s: %s, according to HAProxy", failed[i].service,
-					words);
+					text);
 	}
 	if (incident->outage_count > LINES_MAX)
 		report_doc_more(doc, "%zu more", incident->outage_count - LINES_MAX);
@@ -203,7 +203,7 @@ static void incident_put_persons(struct report_doc *doc, const struct incident_r
 	const struct timeline *t = report->incidents->timeline;
 	int64_t to_ms = incident_end_ms(report, incident);
 	size_t count = 0;
-	char words[WORDS_SIZE];
+	char text[TEXT_SIZE];
 	report_doc_part(doc, "Operator actions", "None logged.");
 	for (size_t i = 0; i < t->count && count < PERSONS_MAX; i++) {
 		const struct timeline_event *event = &t->events[i];
@@ -219,7 +219,8 @@ static void incident_put_persons(struct report_doc *doc, const struct incident_r
 		if (clue->kind != CLUE_COMMAND || clue->at_ms < incident->from_ms - EARLIER_MS ||
 		    clue->at_ms > to_ms)
 			continue;
-		report_doc_line(doc, clue->at_ms, "%s", words_clue(clue, words, sizeof(words)));
+		report_doc_line(doc, clue->at_ms, "%s",
+				incident_text_clue(clue, text, sizeof(text)));
 		count++;
 	}
 }
@@ -430,8 +431,9 @@ static void incident_put_missing(struct report_doc *doc, const struct incident_r
 		char name[256];
 		if (incident->outages[i].to_ms != CLOCK_UNKNOWN)
 			continue;
-		report_doc_line(doc, 0, "%s had not recovered when the logs end",
-				words_outage_name(&incident->outages[i], name, sizeof(name)));
+		report_doc_line(
+			doc, 0, "%s had not recovered when the logs end",
+			incident_text_outage_name(&incident->outages[i], name, sizeof(name)));
 		count++;
 	}
 }
@@ -575,7 +577,7 @@ static void incident_emit(struct emitter *e, const struct incident_report *repor
 {
 	const struct incidents *incidents = report->incidents;
 	const struct timeline *t = incidents->timeline;
-	char words[WORDS_SIZE];
+	char text[TEXT_SIZE];
 	emit_open(e, NULL, '{', false);
 	emit_text(e, "event", t->events[incident->main].id);
 	incident_emit_recorded(e, incident->recorded);
@@ -584,8 +586,8 @@ static void incident_emit(struct emitter *e, const struct incident_report *repor
 	emit_truth(e, "over", incident->to_ms != CLOCK_UNKNOWN);
 	emit_truth(e, "planned", incident->planned);
 	emit_text(e, "severity", severity_name(incident->severity));
-	emit_text(e, "what", incident_what(incidents, incident, words, sizeof(words)));
-	emit_text(e, "effects", incident_effects(incidents, incident, words, sizeof(words)));
+	emit_text(e, "what", incident_what(incidents, incident, text, sizeof(text)));
+	emit_text(e, "effects", incident_effects(incidents, incident, text, sizeof(text)));
 	for (size_t i = json_list(e, "missed"); json_next(e, &i, incident->outage_count);)
 		incident_emit_outage(e, &incident->outages[i]);
 	for (size_t i = json_list(e, "why"); json_next(e, &i, incident->why_count);)

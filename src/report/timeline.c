@@ -47,13 +47,13 @@ static const char *timeline_covered_by(const struct timeline_cover *cover)
 }
 
 static void timeline_put_event(struct report_doc *doc, const struct timeline *t, size_t at,
-			       const char *words, bool follows)
+			       const char *text, bool follows)
 {
 	const struct timeline_event *e = &t->events[at];
 	if (e->within_ms >= 2000)
-		words = report_doc_text(doc, "%s (time ±%s)", words,
-					CLOCK_DURATION(e->within_ms / 1000 * 1000));
-	struct report_doc_line *line = report_doc_line(doc, e->at_ms, "%s", words);
+		text = report_doc_text(doc, "%s (time ±%s)", text,
+				       CLOCK_DURATION(e->within_ms / 1000 * 1000));
+	struct report_doc_line *line = report_doc_line(doc, e->at_ms, "%s", text);
 	line->mark = follows ? MARK_NONE : severity_event_mark(incident_event_severity(e));
 	line->source = follows ? t->sources[e->source] : NULL;
 	line->follows = follows;
@@ -70,9 +70,9 @@ static void timeline_put_group(struct report_doc *doc, const struct incidents *i
 {
 	const struct timeline *t = incidents->timeline;
 	const struct event_groups *groups = &incidents->groups;
-	char words[LINE_SIZE];
-	timeline_put_event(doc, t, root, incident_group_line(incidents, root, words, sizeof(words)),
-			   false);
+	char phrase[LINE_SIZE];
+	timeline_put_event(doc, t, root,
+			   incident_group_line(incidents, root, phrase, sizeof(phrase)), false);
 	struct vec lines = event_group_lines(t, groups, root);
 	VEC_FOREACH (const struct event_group_line, line, &lines) {
 		const char *text = t->events[line->at].text;
@@ -189,16 +189,16 @@ static void timeline_put_settings(struct grid *grid, const char *settings)
 static void timeline_put_incident(struct grid *grid, const struct incidents *incidents,
 				  const struct incident *incident)
 {
-	char words[LINE_SIZE];
+	char text[LINE_SIZE];
 	char reason[LINE_SIZE];
 	struct incident_missed missed;
 	timeline_put_wire(grid, EVENTS_WIRE_HEADLINE, NULL, NULL,
-			  incident_headline(incidents, incident, words, sizeof(words)),
+			  incident_headline(incidents, incident, text, sizeof(text)),
 			  incident_explanation(incidents, incident, reason, sizeof(reason)));
 	if (incident->to_ms != CLOCK_UNKNOWN) {
-		snprintf(words, sizeof(words), "%lld",
+		snprintf(text, sizeof(text), "%lld",
 			 (long long)(incident->to_ms - incident->from_ms));
-		timeline_put_wire(grid, EVENTS_WIRE_ENDED, NULL, NULL, words, NULL);
+		timeline_put_wire(grid, EVENTS_WIRE_ENDED, NULL, NULL, text, NULL);
 	}
 	incident_list_missed(incident, &missed);
 	for (size_t i = 0; i < missed.count; i++)

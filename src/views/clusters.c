@@ -87,7 +87,7 @@ static struct group_grid lay_out_groups(const struct world *world, struct rect r
 	const size_t count = grid.groups.count;
 	grid.words = arena_array(arena, count, sizeof(*grid.words));
 	for (size_t i = 0; i < count; i++) {
-		grid.words[i] = groups_words(&grid.groups.items[i], arena);
+		grid.words[i] = groups_text(&grid.groups.items[i], arena);
 		int width = text_width(grid.groups.items[i].name) + 1 + text_width(grid.words[i]);
 		grid.width = width > grid.width ? width : grid.width;
 	}

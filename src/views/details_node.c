@@ -21,9 +21,9 @@
 #include "model/placement/placement.h"
 #include "model/topology.h"
 #include "model/tri.h"
+#include "report/tables/datastore_standing.h"
 #include "report/tables/list.h"
 #include "report/tables/words.h"
-#include "report/tables/words_datastore.h"
 #include "views/details_page.h"
 #include "views/parts.h"
 
@@ -432,7 +432,7 @@ static void details_node_add_stores(struct details *d, const char *node)
 			if (shown++ == 0)
 				details_section(d, "Databases", "reported by the servers");
 			details_marked(
-				d, words_datastore_of_member(d->wc, member).mark, "",
+				d, datastore_standing_of_member(d->wc, member).mark, "",
 				arena_printf(d->arena, "%s: %s", group->title, member->text));
 		}
 	}

@@ -236,7 +236,7 @@ static const char *details_placement_choice(struct details *d, size_t unit,
 /* Why Pacemaker takes a resource off the node that it runs on; NULL if it can stay. */
 static const char *details_placement_eviction(struct details *d, size_t unit, const char *node)
 {
-	char words[SCRATCH_SIZE];
+	char text[SCRATCH_SIZE];
 	const size_t n = map_get(&d->cluster->names, node);
 	const struct placement_verdict verdict =
 		placement_judge(d->cluster, unit, n, PLACEMENT_RUNNING);
@@ -255,7 +255,7 @@ static const char *details_placement_eviction(struct details *d, size_t unit, co
 	case PLACEMENT_STANDBY_ON_FAIL:
 	case PLACEMENT_UNHEALTHY:
 		return arena_printf(d->arena, "It is still running here, although %s %s.", node,
-				    placement_describe(&verdict, words, sizeof(words)));
+				    placement_describe(&verdict, text, sizeof(text)));
 	default: return NULL;
 	}
 }

@@ -11,8 +11,8 @@
 #include "model/units/services.h"
 #include "views/details_page.h"
 
-static void details_service_words(struct details *d, const char *label,
-				  const struct service_words *words)
+static void details_service_text(struct details *d, const char *label,
+				 const struct service_words *words)
 {
 	for (size_t i = 0; i < words->count; i++)
 		details_row(d, i == 0 ? label : "", ROLE_TEXT, words->items[i]);
@@ -57,14 +57,14 @@ void details_service(struct details *d, const struct cluster_proxy *proxy)
 	const struct stamp since = { .ms = service->since_ms, .text = "" };
 	char when[96];
 	details_row(d, "state", service_is_down(service) ? ROLE_WARNING : ROLE_TEXT,
-		    service_state_words(service));
+		    service_state_text(service));
 	if (service->since_ms >= 0)
 		details_row(d, "started", ROLE_TEXT, details_when(d, &since, when, sizeof(when)));
 	if (service->restarts > 0)
 		details_rowf(d, "restarts", ROLE_TEXT, "%" PRId64 " by systemd", service->restarts);
 	details_row(d, "last error", ROLE_TEXT, service->log_reason);
-	details_service_words(d, "also serves", &service->shares);
-	details_service_words(d, "also restarts", &service->stops);
-	details_service_words(d, "log", &service->logs);
+	details_service_text(d, "also serves", &service->shares);
+	details_service_text(d, "also restarts", &service->stops);
+	details_service_text(d, "log", &service->logs);
 	details_service_log(d, service, node);
 }

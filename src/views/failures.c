@@ -138,7 +138,7 @@ static struct rect draw_now(const struct world_cluster *wc, int64_t now_ms, stru
 		surface_sign(surface, place, place.x, y,
 			     mark_of_severity(live_incident_severity_of(problems, i)), false);
 		surface_text(surface, place, place.x + 2, y, NOW_AGE - 1, ROLE_DIM, span);
-		const char *alike = problem_group_words(problems, i);
+		const char *alike = problem_group_text(problems, i);
 		surface_cut(surface, place, place.x + text_x, y, place.width - text_x, ROLE_TEXT,
 			    alike != NULL
 				    ? alike

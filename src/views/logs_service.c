@@ -110,7 +110,7 @@ void logs_service_draw(const struct logs_service *service, const struct subject 
 	bool at_end = page->count == 0 || page->top + (size_t)page->height >= page->count;
 	page_begin(page, rect.width);
 	page_addf(page, ROLE_STRONG, 0, "Log of %s on %s, which %s", service_name(s, arena),
-		  service->node->name, service_state_words(s));
+		  service->node->name, service_state_text(s));
 	if (reason != NULL)
 		page_addf(page, ROLE_WARNING, 0, "%s", reason);
 	page_gap(page);

@@ -432,12 +432,12 @@ void matrix_draw_corner(const struct matrix *matrix, const struct matrix_layout 
 			const struct world_cluster *wc, int64_t now_ms, struct surface *surface)
 {
 	const struct matrix_origin *origin = &matrix->origin;
-	char words[64];
+	char phrase[64];
 	const char *late = NULL;
 	if (origin->is_pacemaker_late || origin->is_haproxy_late)
 		late = layer_late_words(wc,
 					origin->is_pacemaker_late ? LAYER_PACEMAKER : LAYER_HAPROXY,
-					now_ms, words, sizeof(words));
+					now_ms, phrase, sizeof(phrase));
 	const char *text = text_or(late, text_or(matrix->nodes, ""));
 	if (text_width(text) <= layout->label_width)
 		surface_text(surface, layout->rect, layout->rect.x + SPACE_SIGN, layout->rect.y, -1,

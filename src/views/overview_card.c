@@ -18,7 +18,7 @@
 #include "views/path_row.h"
 
 #define LABEL_INDENT 2
-#define WORDS_INDENT 11
+#define TEXT_INDENT  11
 /* The point of a log record is often at its end, so it wraps. */
 #define FIRST_OBSERVED_LINES 3
 #define OBSERVED_LINES       2
@@ -55,13 +55,13 @@ static bool overview_card_add_title(struct page *page, const struct overview_car
 	const bool is_whole = text_width(whole) <= room + spare &&
 			      item->severity < SEVERITY_CRITICAL &&
 			      !(has_answers && text_or(said->reason, "")[0] != '\0');
-	const char *words = is_whole ? whole : sentence_head_within(said, room, arena);
+	const char *text = is_whole ? whole : sentence_head_within(said, room, arena);
 	/* The line would end in "(for 17", or break there. */
-	const bool has_age = text_width(words) <= room ||
-			     (!page->cut && text_width(words) > page->width - indent);
+	const bool has_age =
+		text_width(text) <= room || (!page->cut && text_width(text) > page->width - indent);
 	page_pair(page, role_of_sign(mark), indent - 2, mark_glyph(mark, card->ascii),
 		  card->title_role, indent,
-		  arena_printf(arena, "%s%s%s%s%s", words, has_age ? age : "", follow,
+		  arena_printf(arena, "%s%s%s%s%s", text, has_age ? age : "", follow,
 			       known == NULL ? "" : " · ", text_or(known, "")));
 	arena_free(arena);
 	return is_whole;
@@ -80,7 +80,7 @@ static void overview_card_put_command(struct page *page, const char *label, enum
 {
 	const bool cut = page->cut;
 	page_cut(page, true);
-	page_pair(page, ROLE_DIM, LABEL_INDENT, label, role, WORDS_INDENT, command);
+	page_pair(page, ROLE_DIM, LABEL_INDENT, label, role, TEXT_INDENT, command);
 	page_cut(page, cut);
 }
 
@@ -96,7 +96,7 @@ static void overview_card_add_command(struct page *page, const struct problem_ca
 	if (page->count == end)
 		return;
 	page_drop(page, line);
-	page_pair(page, ROLE_DIM, LABEL_INDENT, card->step, ROLE_TEXT, WORDS_INDENT,
+	page_pair(page, ROLE_DIM, LABEL_INDENT, card->step, ROLE_TEXT, TEXT_INDENT,
 		  arena_printf(arena, card->undoes ? "%s:" : "(%s)", card->note));
 	overview_card_put_command(page, "", role, card->command);
 }
@@ -109,12 +109,12 @@ static void overview_card_add_otherwise(struct page *page, const struct problem_
 	const char *whole = command == NULL
 				    ? card->otherwise
 				    : arena_printf(arena, "%s: %s", card->otherwise, command);
-	const bool fits = command == NULL || text_width(whole) <= page->width - WORDS_INDENT;
+	const bool fits = command == NULL || text_width(whole) <= page->width - TEXT_INDENT;
 	const bool cut = page->cut;
 	/* Below half of its condition, the command would look like the first step. */
 	page_cut(page, cut && (fits || card->command != NULL));
 	page_pair(page, ROLE_DIM, LABEL_INDENT, card->command == NULL ? card->step : "", ROLE_TEXT,
-		  WORDS_INDENT, fits ? whole : arena_printf(arena, "%s:", card->otherwise));
+		  TEXT_INDENT, fits ? whole : arena_printf(arena, "%s:", card->otherwise));
 	page_cut(page, cut);
 	if (!fits)
 		overview_card_put_command(page, "", ROLE_KEY, command);
@@ -124,7 +124,7 @@ static void overview_card_add_answer(struct page *page, const char *label, enum 
 				     const char *text)
 {
 	if (text != NULL)
-		page_pair(page, ROLE_DIM, LABEL_INDENT, label, role, WORDS_INDENT, text);
+		page_pair(page, ROLE_DIM, LABEL_INDENT, label, role, TEXT_INDENT, text);
 }
 
 /* Who is affected, and why. These wrap even on a page that cuts its lines. */
@@ -186,7 +186,7 @@ static void overview_card_add_answers(struct page *page, const struct overview_c
 		path_row_add(page, card->wc,
 			     &(struct path_row){ .service = item_impact_service(item),
 						 .label_indent = LABEL_INDENT,
-						 .indent = WORDS_INDENT,
+						 .indent = TEXT_INDENT,
 						 .one_line = true,
 						 .ascii = card->ascii });
 	if (saving < SAVING_ACTIVITY)

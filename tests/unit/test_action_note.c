@@ -379,16 +379,16 @@ static void a_standby_is_the_operators_only_if_the_action_made_it(void **state)
 	n.items[0].id = PROBLEM_NODE_STANDBY;
 	n.items[0].by_person = true;
 	n.items[0].about = (struct entity){ .kind = ENTITY_NODE, .name = "n2" };
-	assert_string_equal(author_words(&n.wc, 0, n.arena),
+	assert_string_equal(author_text(&n.wc, 0, n.arena),
 			    "oper with holter: move web n2 (\"new disk\")");
 	assert_true(author_find(&n.wc, 0, n.arena).is_intended);
 	n.items[0].since_ms = -1;
-	assert_true(text_has_prefix(author_words(&n.wc, 0, n.arena), "possibly oper with holter"));
+	assert_true(text_has_prefix(author_text(&n.wc, 0, n.arena), "possibly oper with holter"));
 	n.items[0].since_ms = BEGUN + 60000;
-	assert_null(strstr(author_words(&n.wc, 0, n.arena), "oper"));
+	assert_null(strstr(author_text(&n.wc, 0, n.arena), "oper"));
 	n.items[0].since_ms = BEGUN + 1000;
 	n.items[0].about.name = "n1";
-	assert_null(strstr(author_words(&n.wc, 0, n.arena), "oper"));
+	assert_null(strstr(author_text(&n.wc, 0, n.arena), "oper"));
 	noted_end(&n);
 }
 

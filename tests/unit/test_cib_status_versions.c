@@ -11,7 +11,7 @@
 #include "model/pacemaker.h"
 #include "model/tri.h"
 #include "parsers/cib_status/cib_status.h"
-#include "parsers/cib_status/result_words.h"
+#include "parsers/cib_status/result_names.h"
 #include "support/test.h"
 
 #define OLD   "3.16.1" /* Pacemaker 2.1.5 */

@@ -41,7 +41,7 @@ static void assert_failed(const struct vec *found, const char *service, const ch
 	struct arena *arena = arena_new();
 	const struct client_errors *failed = failed_of(found, service);
 	assert_non_null(failed);
-	const char *text = client_errors_words(failed, arena);
+	const char *text = client_errors_text(failed, arena);
 	if (words == NULL)
 		assert_null(text);
 	else

@@ -117,7 +117,7 @@ static void the_message_of_the_agent_is_found(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		char out[256];
 		assert_string_equal(
-			checkup_words(cases[i].printed, strlen(cases[i].printed), out, sizeof(out)),
+			checkup_text(cases[i].printed, strlen(cases[i].printed), out, sizeof(out)),
 			cases[i].words);
 	}
 }

@@ -199,7 +199,7 @@ static void a_group_keeps_a_reason_that_not_all_members_have(UNUSED void **state
 	items[1].said.reason = known.text;
 	struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
 	group_similar_find(&problems, remedies_arena());
-	assert_mentions(problem_group_words(&problems, 0), "(node2: no log file)");
+	assert_mentions(problem_group_text(&problems, 0), "(node2: no log file)");
 }
 
 int main(void)

@@ -103,10 +103,10 @@ static void sites_are_counted(void **state)
 		assert_int_equal(groups.items[i].count, CLUSTERS / SITES);
 		assert_int_equal(groups.of[i], i);
 	}
-	assert_string_equal(groups_words(&groups.items[0], arena), "249 of 250 OK");
-	assert_string_equal(groups_words(&groups.items[1], arena), "249 of 250 OK, 1 pending");
-	assert_string_equal(groups_words(&groups.items[2], arena), "63 of 250 OK");
-	assert_string_equal(groups_words(&groups.items[3], arena), "250 OK");
+	assert_string_equal(groups_text(&groups.items[0], arena), "249 of 250 OK");
+	assert_string_equal(groups_text(&groups.items[1], arena), "249 of 250 OK, 1 pending");
+	assert_string_equal(groups_text(&groups.items[2], arena), "63 of 250 OK");
+	assert_string_equal(groups_text(&groups.items[3], arena), "250 OK");
 	assert_false(groups.items[0].is_down);
 	assert_true(groups.items[2].is_down);
 	assert_int_equal(groups.items[2].worst, 2);
@@ -122,7 +122,7 @@ static void without_labels_all_are_one_group(void **state)
 	const struct cluster_groups groups = groups_find(&m->shown.w.world, marks, arena);
 	assert_int_equal(groups.count, 1);
 	assert_string_equal(groups.items[0].name, "all clusters");
-	assert_string_equal(groups_words(&groups.items[0], arena), "1000 OK");
+	assert_string_equal(groups_text(&groups.items[0], arena), "1000 OK");
 	arena_free(arena);
 }
 

@@ -89,7 +89,7 @@ static const char *scene_end(struct scene *s)
 	for (size_t i = 0; i < s->forecast.count; i++)
 		len += (size_t)snprintf(
 			said + len, sizeof(said) - len, "%s\n",
-			interruption_words(&s->forecast.items[i], text, sizeof(text)));
+			interruption_text(&s->forecast.items[i], text, sizeof(text)));
 	for (size_t i = 0; i < s->forecast.order_count; i++) {
 		len += (size_t)snprintf(said + len, sizeof(said) - len, "%s\n",
 					s->forecast.order[i].text);

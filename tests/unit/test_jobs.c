@@ -520,7 +520,7 @@ static void a_value_stays_one_word(void **state)
 	struct job_values values = { .arena = arena };
 	const struct job_stage stage = { .kind = JOB_RUN, .words = "sh -c {run} '{run}!'" };
 	job_value_set(&values, "run", "a 'b' {run}; c");
-	const char *const *words = job_words(&stage, &values, arena, &err);
+	const char *const *words = job_argv(&stage, &values, arena, &err);
 	assert_non_null(words);
 	assert_string_equal(words[2], "a 'b' {run}; c");
 	assert_string_equal(words[3], "a 'b' {run}; c!");

@@ -28,7 +28,7 @@ static const char *words(const struct events *events, int64_t looked_ms, int64_t
 {
 	const struct world_cluster cluster = { .events = events };
 	const struct world world = { .clusters = &cluster, .count = 1, .now_ms = now_ms };
-	return last_activity_words(&world, looked_ms, arena, mark);
+	return last_activity_text(&world, looked_ms, arena, mark);
 }
 
 static void test_words(void **state)

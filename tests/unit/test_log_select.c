@@ -83,7 +83,7 @@ static void a_node_reads_the_search_that_a_command_was_written_for(UNUSED void *
 	for (size_t i = 0; i < ARRAY_SIZE(commands); i++) {
 		struct log_search search;
 		assert_true(parse(commands[i], arena, &search));
-		assert_string_equal(log_search_encode(log_search_words(&search, arena), arena),
+		assert_string_equal(log_search_encode(log_search_argv(&search, arena), arena),
 				    commands[i]);
 	}
 	arena_free(arena);

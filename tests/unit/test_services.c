@@ -432,9 +432,9 @@ static void a_server_goes_back_into_use_after_an_interrupted_restart(UNUSED void
 static void a_container_of_unknown_state_is_not_said_to_run(void **state)
 {
 	struct node_service service = { .container = "galera", .found = SERVICE_NOTED };
-	assert_string_equal(service_state_words(&service), "is not listening on its port");
+	assert_string_equal(service_state_text(&service), "is not listening on its port");
 	service.active = "running";
-	assert_string_equal(service_state_words(&service),
+	assert_string_equal(service_state_text(&service),
 			    "is running but not listening on its port");
 }
 

@@ -69,14 +69,14 @@ static void problems_of_one_kind_are_one_line(void **state)
 	assert_int_equal(problem_group_next(&problems, 4), 5);
 	assert_false(problem_shares_line(&problems, 1));
 	assert_true(problem_shares_line(&problems, 3));
-	assert_string_equal(problem_group_words(&problems, 1),
+	assert_string_equal(problem_group_text(&problems, 1),
 			    "services a, b, c, d and e have lost 1 of 3 servers each");
 	/* The words of a crowd belong to its first problem only. */
-	assert_null(problem_group_words(&problems, 3));
+	assert_null(problem_group_text(&problems, 3));
 	/* Two problems keep their own lines, and an acknowledged one is not counted with the others. */
 	problems.count = 3;
 	group_similar_find(&problems, arena);
-	assert_null(problem_group_words(&problems, 1));
+	assert_null(problem_group_text(&problems, 1));
 	assert_false(problem_shares_line(&problems, 2));
 	problems.count = 6;
 	items[3].acked_until_ms = 1;
@@ -269,7 +269,7 @@ static void a_problem_names_the_author_of_its_change(void **state)
 		const struct world_cluster wc = { .snapshot = &snapshot,
 						  .problems = &problems,
 						  .events = events };
-		const char *words = author_words(&wc, 0, arena);
+		const char *words = author_text(&wc, 0, arena);
 		if (cases[i].words == NULL) {
 			assert_null(words);
 		} else {
@@ -322,7 +322,7 @@ static void a_suggested_ssh_command_has_only_names_of_hosts(void **state)
 		const struct world_cluster wc = { .snapshot = &snapshot,
 						  .problems = &problems,
 						  .events = events };
-		assert_string_equal(author_words(&wc, 0, arena), cases[i].words);
+		assert_string_equal(author_text(&wc, 0, arena), cases[i].words);
 		event_list_done(&list);
 		events_free(events);
 	}
@@ -384,7 +384,7 @@ static void the_author_of_an_earlier_change_is_in_the_logs(void **state)
 		const struct world_cluster wc = { .snapshot = &snapshot,
 						  .problems = &problems,
 						  .events = events };
-		assert_string_equal(author_words(&wc, 0, arena), cases[i].words);
+		assert_string_equal(author_text(&wc, 0, arena), cases[i].words);
 	}
 	events_free(events);
 	arena_free(arena);

@@ -870,7 +870,7 @@ static void an_acknowledgment_does_not_cover_a_much_larger_share(void **state)
 
 static const char *age(void)
 {
-	return arena_strdup(scene.arena, AGE_WORDS(item_first(problems).age, now_ms));
+	return arena_strdup(scene.arena, AGE_TEXT(item_first(problems).age, now_ms));
 }
 
 static void an_age_begins_again_only_with_its_statement(void **state)

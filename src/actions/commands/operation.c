@@ -372,8 +372,8 @@ static void operation_append(struct bytes *xml, const struct step_change *change
 		bytes_printf(xml, ">%s</op>", inner_xml);
 }
 
-static const char *const *operation_words(struct plan *plan, const struct step_change *change,
-					  const char *inner_xml)
+static const char *const *operation_argv(struct plan *plan, const struct step_change *change,
+					 const char *inner_xml)
 {
 	const char **argv = arena_array(plan->arena, 5, sizeof(*argv));
 	struct bytes xml = { 0 };
@@ -467,7 +467,7 @@ static bool operation_plan(const struct command_input *input, struct plan *plan,
 	plan->target = arena_strdup(plan->arena, edit.owner->id);
 	operation_advise(input, plan, &edit);
 	struct step *step = plan_tool(plan, operation_describe(plan, &edit), "cibadmin", NULL);
-	step->argv = operation_words(plan, &change, inner_xml);
+	step->argv = operation_argv(plan, &change, inner_xml);
 	plan_set_change(step, &change, plan->arena);
 	if (operation_has_secret(op)) {
 		step->undo_reason = SETTINGS_SECRET_UNDO;
@@ -476,7 +476,7 @@ static bool operation_plan(const struct command_input *input, struct plan *plan,
 	const char *text = arena_printf(plan->arena, "%s operation %s",
 					op == NULL ? "delete" : "restore", edit.id);
 	plan_undo_tool(plan, step, text, &undo, "cibadmin", NULL)->argv =
-		operation_words(plan, &undo, inner_xml);
+		operation_argv(plan, &undo, inner_xml);
 	return true;
 }
 

@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "model/pacemaker.h"
 
-const char *const *shells_words(struct arena *arena, const char *const *words, size_t count)
+const char *const *shells_argv(struct arena *arena, const char *const *words, size_t count)
 {
 	const char **argv = arena_array(arena, count + 1, sizeof(*argv));
 	size_t kept = 0;

@@ -27,10 +27,10 @@ const char *const *pcs_equivalent(const struct shell_step *step);
 const char *const *crm_equivalent(const struct shell_step *step);
 
 /* Copies the words that are not NULL into a NULL-terminated list. */
-const char *const *shells_words(struct arena *arena, const char *const *words, size_t count);
+const char *const *shells_argv(struct arena *arena, const char *const *words, size_t count);
 #define SHELL_WORDS(step, ...) \
-	shells_words((step)->arena, (const char *const[]){ __VA_ARGS__ }, \
-		     ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ })))
+	shells_argv((step)->arena, (const char *const[]){ __VA_ARGS__ }, \
+		    ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ })))
 
 /* "NAME=VALUE", or "NAME=" for a deletion. */
 const char *shells_pair(const struct shell_step *step);

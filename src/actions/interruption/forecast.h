@@ -11,7 +11,7 @@
 #include <stdint.h>
 
 #include "actions/interruption/durations.h"
-#include "actions/interruption/order_words.h"
+#include "actions/interruption/order_text.h"
 #include "actions/interruption/pace.h"
 #include "model/statement.h"
 
@@ -77,4 +77,4 @@ char *interruption_likely_time(const struct interruption *interruption, char *ou
 const char *interruption_verb(const struct interruption *interruption);
 
 /* "web is down for about 4s (1s to 8s)". Returns `out`. */
-char *interruption_words(const struct interruption *interruption, char *out, size_t size);
+char *interruption_text(const struct interruption *interruption, char *out, size_t size);

@@ -22,7 +22,7 @@
 
 #define TIMEOUT_MS ((int64_t)60000)
 #define ANSWER_MAX ((size_t)64 << 10)
-#define WORDS_SIZE 512
+#define TEXT_SIZE  512
 #define NOT_TESTED 75 /* exit status of the script if it cannot run the agent */
 
 /* $1: the device, $2: its agent, $3: the monitor action, then the names of its parameters. Their values, passwords among them, are read on
@@ -174,7 +174,7 @@ bool checkup_list(const struct cluster *cluster, const char *const *words, size_
 
 /* The output of the agents. */
 
-char *checkup_words(const char *text, size_t len, char *out, size_t size)
+char *checkup_text(const char *text, size_t len, char *out, size_t size)
 {
 	static const char *const signs[] = { "ocf-exit-reason:", "ERROR: " };
 	for (size_t i = 0; i < ARRAY_SIZE(signs); i++) {
@@ -239,7 +239,7 @@ static void checkup_on_done(void *user, const struct outcome *outcome)
 {
 	struct lane *lane = user;
 	struct error err = { "" };
-	char words[WORDS_SIZE];
+	char words[TEXT_SIZE];
 	lane->job = NULL;
 	bool ok = collector_outcome_check(outcome, 0, &err);
 	if (outcome->transport == TRANSPORT_FAILED) {
@@ -250,7 +250,7 @@ static void checkup_on_done(void *user, const struct outcome *outcome)
 		options->tested(options->user, &none, TRI_UNKNOWN, err.text);
 		lane->next = lane->end;
 	} else {
-		checkup_words(lane->answer.data, lane->answer.len, words, sizeof(words));
+		checkup_text(lane->answer.data, lane->answer.len, words, sizeof(words));
 		bool has_words = outcome->transport == TRANSPORT_OK && words[0] != '\0';
 		checkup_report(lane, checkup_judge(lane, outcome, ok),
 			       has_words ? words : err.text);

@@ -33,7 +33,7 @@ bool checkup_list(const struct cluster *cluster, const char *const *words, size_
 		  struct arena *arena, struct vec *out, struct error *err);
 
 /* Extracts the agent's error message from the output of a test, else returns all of it as one line. Pure; returns `out`, cleaned. */
-char *checkup_words(const char *text, size_t len, char *out, size_t size);
+char *checkup_text(const char *text, size_t len, char *out, size_t size);
 
 struct checkup_options {
 	struct io *io;

@@ -149,8 +149,8 @@ size_t job_count_words(const char *const *words)
 	return count;
 }
 
-const char *const *job_words(const struct job_stage *stage, const struct job_values *values,
-			     struct arena *arena, struct error *err)
+const char *const *job_argv(const struct job_stage *stage, const struct job_values *values,
+			    struct arena *arena, struct error *err)
 {
 	const char *const *words = shell_split(stage->words, arena, err);
 	if (words == NULL || values == NULL)
@@ -168,7 +168,7 @@ const char *const *job_words(const struct job_stage *stage, const struct job_val
 bool job_command(const struct job_stage *stage, const struct job_values *values,
 		 struct arena *arena, struct command_input *input, struct error *err)
 {
-	const char *const *words = job_words(stage, values, arena, err);
+	const char *const *words = job_argv(stage, values, arena, err);
 	const struct command *command = words == NULL ? NULL : command_find(words[0], err);
 	return command != NULL &&
 	       command_read(command, words + 1, job_count_words(words + 1), input, err);

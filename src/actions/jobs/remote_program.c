@@ -14,7 +14,7 @@
 #include "base/mem.h"
 #include "base/num.h"
 #include "base/program.h"
-#include "base/sudo_words.h"
+#include "base/sudo_command.h"
 #include "base/text.h"
 #include "collectors/collector.h"
 #include "engine/engine.h"
@@ -142,7 +142,7 @@ static const char *const *remote_program_as_root(const char *const *argv, size_t
 	static const char *const wrapper[] = { "sh", "-c", AS_ROOT, "holter" };
 	const char *const *program = argv + own_count;
 	if (program[0] != NULL)
-		program = sudo_words_as_root(program, false, arena);
+		program = sudo_command_as_root(program, false, arena);
 	if (program == NULL)
 		return NULL;
 	return program_join_arguments(wrapper, ARRAY_SIZE(wrapper),

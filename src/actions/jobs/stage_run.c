@@ -57,7 +57,7 @@ static void stage_run_begin_program(struct job_run *run, const char *node)
 	struct error err;
 	char command[1024];
 	char shown[1024];
-	const char *const *argv = job_words(stage_now(run), &run->state.values, run->arena, &err);
+	const char *const *argv = job_argv(stage_now(run), &run->state.values, run->arena, &err);
 	const struct step step = { .kind = STEP_TOOL, .argv = argv };
 	if (argv == NULL) {
 		stage_stop(run, "%s", err.text);

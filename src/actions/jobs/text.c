@@ -57,7 +57,7 @@ static const char *job_text_program(const struct job_stage *stage, const struct 
 				    struct arena *arena)
 {
 	struct job_values values = job_text_values(state, arena);
-	const char *const *words = job_words(stage, &values, arena, NULL);
+	const char *const *words = job_argv(stage, &values, arena, NULL);
 	job_values_done(&values);
 	return words == NULL ? NULL : shell_command(arena, words, job_count_words(words));
 }

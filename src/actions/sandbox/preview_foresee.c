@@ -187,7 +187,7 @@ static bool preview_foresee_check(const struct interruption *items, size_t count
 	for (size_t i = 0; i < count; i++) {
 		if (items[i].lasts || !items[i].known || items[i].span.most_ms > limit_ms)
 			return error_set(err, "%s",
-					 interruption_words(&items[i], text, sizeof(text)));
+					 interruption_text(&items[i], text, sizeof(text)));
 	}
 	return true;
 }

@@ -30,7 +30,7 @@
 #include "base/same.h"
 #include "base/secret.h"
 #include "base/session_wire.h"
-#include "base/sudo_words.h"
+#include "base/sudo_command.h"
 #include "base/text.h"
 
 #define HEARTBEAT_MS 5000
@@ -154,7 +154,7 @@ static void session_post(const struct session_job *own, enum session_code code, 
 	bytes_done(&frame);
 }
 
-static void session_append_words(struct bytes *out, const char *const *words)
+static void session_append_argv(struct bytes *out, const char *const *words)
 {
 	for (; words != NULL && *words != NULL; words++)
 		bytes_append(out, *words, strlen(*words) + 1);
@@ -183,10 +183,10 @@ static void session_append_command(struct bytes *out, const struct request *requ
 	struct arena *arena = arena_new();
 	const char *const *argv = request->reader != NULL ? request->reader : request->as_root;
 	if (argv == NULL)
-		argv = sudo_words_as_root(request->argv, request->effect == EFFECT_ACT, arena);
+		argv = sudo_command_as_root(request->argv, request->effect == EFFECT_ACT, arena);
 	if (neutral_is_script(argv))
-		session_append_words(out, neutral_wrapper);
-	session_append_words(out, argv);
+		session_append_argv(out, neutral_wrapper);
+	session_append_argv(out, argv);
 	arena_free(arena);
 }
 
@@ -198,7 +198,7 @@ static void session_run(struct session_job *own)
 	own->job->doing = NULL;
 	bytes_printf(&words, "%d", request->nice);
 	bytes_append(&words, "", 1);
-	session_append_words(&words, request->env);
+	session_append_argv(&words, request->env);
 	if (request->effect == EFFECT_ACT)
 		session_append_audit(&words, request);
 	session_append_command(&words, request);
@@ -332,7 +332,7 @@ static void session_on_end(void *user, const struct outcome *end)
 	}
 	ssh_reason(end->stderr_text, errors, sizeof(errors));
 	if (session->stage == LOADER_SUDO && session->dialog.password == NULL &&
-	    sudo_words_ask_password(end->stderr_text))
+	    sudo_command_needs_password(end->stderr_text))
 		host_access_note_refusal(host_access_of(session->request.host), false);
 	const bool has_lost_password = sudo_dialog_end(&session->dialog, end);
 	/* The node may have stopped waiting while the user was at a prompt. */

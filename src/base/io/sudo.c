@@ -20,7 +20,7 @@
 #include "base/io/tty_prompt.h"
 #include "base/mem.h"
 #include "base/same.h"
-#include "base/sudo_words.h"
+#include "base/sudo_command.h"
 #include "base/text.h"
 
 /* A sudo that hangs must not hold up what may work without it for longer. */
@@ -97,7 +97,7 @@ static void sudo_take_rules(const struct sudo_probe *probe, struct host_access *
 	if (end->exit_status == 0 && access->sudo.rules == NULL)
 		access->sudo.rules = xstrdup(text_or(probe->answer.data, ""));
 	access->sudo.shell_needs_password = host_access_grant(access, "sh") == SUDO_GRANT_PASSWORD;
-	if (sudo_words_ask_password(end->stderr_text))
+	if (sudo_command_needs_password(end->stderr_text))
 		host_access_note_refusal(access, !probe->io->expects_sudo);
 	else if (host_access_needs_password(access, false))
 		host_access_note_refusal(access, false);
@@ -220,7 +220,7 @@ static void sudo_note_end(const struct io_job *job)
 	if (job->outcome.exit_status == 0)
 		access->sudo.has_working_rule = true;
 	else if (!access->sudo.has_working_rule &&
-		 sudo_words_ask_password(job->outcome.stderr_text))
+		 sudo_command_needs_password(job->outcome.stderr_text))
 		host_access_note_refusal(access, true);
 }
 

@@ -246,11 +246,11 @@ void pages_changed(struct pages *pages)
 }
 
 static struct body *pages_make_note(struct pages *pages, unsigned *status, unsigned as,
-				    const char *words)
+				    const char *text)
 {
 	*status = as;
 	body_drop(pages->note);
-	pages->note = body_new(TEXT, NOTHING, words, strlen(words));
+	pages->note = body_new(TEXT, NOTHING, text, strlen(text));
 	return pages->note;
 }
 

@@ -228,11 +228,11 @@ static server_result server_send_page(const struct server *server,
 }
 
 static server_result server_refuse(const struct server *server, struct MHD_Connection *connection,
-				   unsigned status, const char *words, const char *more,
+				   unsigned status, const char *text, const char *more,
 				   const char *value)
 {
 	struct body *page =
-		body_new("text/plain; charset=utf-8", "default-src 'none'", words, strlen(words));
+		body_new("text/plain; charset=utf-8", "default-src 'none'", text, strlen(text));
 	server_result result = server_send_page(server, connection, status, page, more, value);
 	body_drop(page);
 	return result;

@@ -40,7 +40,7 @@ struct service {
 	struct streams *streams; /* NULL: a simulation has no recording */
 	struct server *server;
 	struct clock_watch clock;
-	char clock_words[CLOCK_WATCH_SIZE];
+	char clock_text[CLOCK_WATCH_SIZE];
 	bool settled; /* each source has answered or failed once */
 	struct hook_runner_options messages; /* `argv` is NULL without on-problem */
 	struct hook_runner **hook_runners; /* one for each cluster */
@@ -79,7 +79,7 @@ static struct world service_world(void *user)
 	struct world world = fleet_world(service->fleet);
 	if (service_check_clock(service))
 		world = fleet_world(service->fleet);
-	world.clock_warning = clock_watch_words(&service->clock, service->clock_words);
+	world.clock_warning = clock_watch_words(&service->clock, service->clock_text);
 	return world;
 }
 

@@ -130,7 +130,7 @@ static struct tile tile_of_group(const struct picture *picture, const struct clu
 	struct tile tile = {
 		.mark = group->is_down || group->wrong == 0 ? group->mark : MARK_INFO,
 		.name = group->name,
-		.word = groups_words(group, picture->arena),
+		.word = groups_text(group, picture->arena),
 		.text = "",
 		.since_ms = -1,
 	};

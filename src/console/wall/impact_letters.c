@@ -69,9 +69,9 @@ static void impact_letters_list(struct impact_letters *letters, const struct nam
 	const char *list = names->items[0];
 	for (size_t named = 1; named <= names->count && strlen(list) <= WIDE_MOST; named++) {
 		const size_t rest = names->count - named;
-		const char *words = rest == 0 ? list : arena_printf(arena, "%s +%zu", list, rest);
-		letters->brief = impact_letters_fit(words, "", BRIEF_MOST, letters->brief, arena);
-		letters->wide = impact_letters_fit(words, state, WIDE_MOST, letters->wide, arena);
+		const char *text = rest == 0 ? list : arena_printf(arena, "%s +%zu", list, rest);
+		letters->brief = impact_letters_fit(text, "", BRIEF_MOST, letters->brief, arena);
+		letters->wide = impact_letters_fit(text, state, WIDE_MOST, letters->wide, arena);
 		if (rest > 0)
 			list = arena_printf(arena, "%s, %s", list, names->items[named]);
 	}

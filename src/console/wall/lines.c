@@ -68,7 +68,7 @@ static const char *wall_lines_age(const struct item *item, const struct picture 
 	const int64_t now_ms = picture->world->now_ms;
 	const int64_t least_ms = wall_state_least_age(picture_cluster(picture), item, now_ms);
 	return least_ms >= 0 ? arena_printf(picture->arena, "for at least %s", CLOCK_AGO(least_ms))
-			     : arena_strdup(picture->arena, AGE_WORDS(item->age, now_ms));
+			     : arena_strdup(picture->arena, AGE_TEXT(item->age, now_ms));
 }
 
 static void wall_lines_add_step(struct page *page, const struct item *item,

@@ -15,8 +15,8 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/causes/change_text.h"
 #include "diagnosis/causes/revert.h"
-#include "diagnosis/causes/words.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/resource_health.h"
 #include "model/application.h"
@@ -655,10 +655,10 @@ static void change_cause_name(const struct causes *causes, struct problem *p,
 			      const struct old_value *change, int64_t onset_ms)
 {
 	struct arena *arena = causes->arena;
-	const char *words = arena_printf(
-		arena, "%s, %s", causes_change_words(change, p->about.name, causes->scratch),
-		causes_time_words(change, onset_ms, causes->now_ms, causes->scratch));
-	p->said.then = causes_append(p->said.then, words, arena);
+	const char *text = arena_printf(
+		arena, "%s, %s", causes_change_text(change, p->about.name, causes->scratch),
+		causes_time_text(change, onset_ms, causes->now_ms, causes->scratch));
+	p->said.then = causes_append(p->said.then, text, arena);
 	p->evidence = causes_append(p->evidence, causes_change_evidence(change, arena), arena);
 }
 

@@ -163,15 +163,15 @@ static bool excerpts_find(const struct causes *causes, const struct problem *p,
 	if (!excerpts_may_respond(causes->cluster, out->node))
 		return false;
 	excerpts_set_time(causes, p, out);
-	const char *words =
+	const char *text =
 		arena_printf(causes->scratch, "from=%" PRId64 " command=%s", out->from_ms / 1000,
 			     log_search_encode(step->words, causes->scratch));
 	if (out->until_ms != 0)
-		words = arena_printf(causes->scratch, "%s until=%" PRId64, words,
-				     out->until_ms / 1000);
+		text = arena_printf(causes->scratch, "%s until=%" PRId64, text,
+				    out->until_ms / 1000);
 	const char *key = arena_printf(causes->scratch, LOG_SEARCH_KEY "#%" PRIx64,
-				       hash_text(hash_text(0, out->node), words));
-	out->question = arena_printf(causes->arena, "%s %s", key, words);
+				       hash_text(hash_text(0, out->node), text));
+	out->question = arena_printf(causes->arena, "%s %s", key, text);
 	excerpts_take_report(causes, p, search, key, out);
 	relevance_sort_excerpt(causes, p, step, out);
 	return true;

@@ -420,10 +420,10 @@ static void diff_configuration_add(void *user, const struct configured_item *ite
 		[OWNED_BY_NONE] = EVENT_CLUSTER,
 	};
 	struct diff *d = user;
-	char words[CONFIGURED_WORDS];
-	char name[CONFIGURED_WORDS];
+	char words[CONFIGURED_TEXT_SIZE];
+	char name[CONFIGURED_TEXT_SIZE];
 	bool pair = strcmp(item->element, "nvpair") == 0;
-	configured_words(item, what, before, words, sizeof(words));
+	configured_text(item, what, before, words, sizeof(words));
 	configured_item_name(item, name, sizeof(name));
 	if (strcmp(item->element, "node") == 0)
 		snprintf(name, sizeof(name), "node@%s", diff_name(item->owner));

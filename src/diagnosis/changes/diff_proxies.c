@@ -76,7 +76,7 @@ static struct process_id diff_proxies_process(const struct haproxy *haproxy)
 }
 
 /* A reload keeps the socket open. One that comes back with a new process was down. */
-static const char *diff_proxies_renewal_words(const struct diff_instance *in)
+static const char *diff_proxies_renewal_text(const struct diff_instance *in)
 {
 	const int64_t uptime_s = in->signs.is.uptime_s;
 	if (!in->was_unreadable)
@@ -92,7 +92,7 @@ static void diff_proxies_check_reload(struct diff *d, struct diff_instance *in)
 	if (!in->reloaded)
 		return;
 	const struct statement said = { .name = "HAProxy",
-					.state = diff_proxies_renewal_words(in),
+					.state = diff_proxies_renewal_text(in),
 					.location = in->name,
 					.why = "counters reset" };
 	event_set_location(event_add_statement(d->out, EVENT_PROXY, SEVERITY_INFO, in->name, &said),
@@ -120,7 +120,7 @@ static struct statement diff_proxies_describe_state(struct diff *d, const struct
 		}
 		break;
 	case HAP_STATE_DOWN:
-		said.why = row->type == HAP_SERVER ? change_check_words(row, d->arena) : NULL;
+		said.why = row->type == HAP_SERVER ? change_check_text(row, d->arena) : NULL;
 		break;
 	case HAP_STATE_MAINT: said.state = "in maintenance"; break;
 	case HAP_STATE_DRAIN: said.why = "no new connections"; break;
@@ -156,7 +156,7 @@ static uint64_t diff_proxies_digest_state(struct diff *d, const struct hap_row *
 {
 	const bool has_failed = row->type == HAP_SERVER && row->state == HAP_STATE_DOWN;
 	return hash_text(hash_mix(DIGEST_STATE, row->state),
-			 has_failed ? change_check_words(row, d->arena) : NULL);
+			 has_failed ? change_check_text(row, d->arena) : NULL);
 }
 
 static struct event *diff_proxies_add(struct diff *d, const struct diff_instance *in,

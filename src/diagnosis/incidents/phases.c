@@ -260,7 +260,7 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 	it->cause_gone_ms = -1;
 	it->cause.said = *said;
 	it->cause.since_ms = since_ms;
-	it->cause.text = text_or(problem_group_words(problems, line), it->cause.text);
+	it->cause.text = text_or(problem_group_text(problems, line), it->cause.text);
 	if (!claim_is_same_location(&was, &it->location) &&
 	    !claim_is_same_daemon(&was.at, &it->location.at))
 		return;

@@ -674,7 +674,7 @@ int64_t requests_level(const struct failure_mode *mode, const struct served_prox
 	return most > 0 && level >= most && usual >= 0 && level / 2 >= usual ? level : -1;
 }
 
-const char *requests_fate_words(enum served_fate fate)
+const char *requests_fate_text(enum served_fate fate)
 {
 	static const char *const words[] = {
 		[SERVED_REFUSED] = "refused",

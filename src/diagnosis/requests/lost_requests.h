@@ -48,7 +48,7 @@ enum served_fate {
 };
 
 /* "refused" */
-const char *requests_fate_words(enum served_fate fate);
+const char *requests_fate_text(enum served_fate fate);
 
 struct failure_mode {
 	enum problem_code code;

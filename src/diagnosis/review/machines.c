@@ -52,11 +52,11 @@ static bool machines_report_versions(struct review *review, struct vec *versions
 				     const char *source)
 {
 	bool differ = versions->count > 1;
-	const char *words = "";
+	const char *text = "";
 	for (size_t i = 0; i < versions->count; i++) {
 		struct version *version = (struct version *)versions->items + i;
-		words = review_text(
-			review, "%s%s%s on %s", words, i == 0 ? "" : "; ", version->text,
+		text = review_text(
+			review, "%s%s%s on %s", text, i == 0 ? "" : "; ", version->text,
 			review_names(review, version->names.items, version->names.count));
 		vec_done(&version->names);
 	}
@@ -67,7 +67,7 @@ static bool machines_report_versions(struct review *review, struct vec *versions
 		review_add(review, what, "nodes have different versions of %s", what);
 	if (machines_has_idle_node(review->cluster))
 		finding->severity = SEVERITY_INFO;
-	finding->evidence = review_text(review, "%s: %s", source, words);
+	finding->evidence = review_text(review, "%s: %s", source, text);
 	finding->remedy = "install the same version on all nodes, one at a time";
 	return true;
 }

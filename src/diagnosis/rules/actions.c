@@ -178,7 +178,7 @@ static void actions_add_fatal(struct rule_context *ctx, const struct pcmk_node *
 		return;
 	p->said = (struct statement){
 		.name = resource,
-		.state = fencing_failure_words(f),
+		.state = fencing_failure_text(f),
 		.location = node->name,
 		.reason = resource_facts_failure_reason(ctx, f),
 		.why = "the node was fenced for that and has rejoined",
@@ -203,7 +203,7 @@ void rule_failed_action_old(struct rule_context *ctx)
 }
 
 /* The number of failures in words, and the lag of the history if it is older than the rest. */
-static const char *actions_times_words(struct rule_context *ctx, const struct pcmk_history *h)
+static const char *actions_times_text(struct rule_context *ctx, const struct pcmk_history *h)
 {
 	char lag[64];
 	const char *old = pcmk_history_lag(ctx->pacemaker, lag, sizeof(lag));
@@ -224,9 +224,9 @@ static void actions_add_fail_count(struct rule_context *ctx, const struct cluste
 				      .verb = VERB_CANNOT,
 				      .state = "run",
 				      .location = h->node,
-				      .why = actions_times_words(ctx, h),
-				      .then = resource_facts_expiry_words(ctx, r->cib, failure,
-									  h->last_failure.ms) };
+				      .why = actions_times_text(ctx, h),
+				      .then = resource_facts_expiry_text(ctx, r->cib, failure,
+									 h->last_failure.ms) };
 	if (reached) {
 		p->advice.first = rules_cleanup(ctx, h->resource, h->node);
 		next_step_offer_fix(ctx, p, h->resource, h->node, failure);

@@ -31,9 +31,9 @@ static const char *applications_evidence(struct rule_context *ctx, const struct 
 		if (node->sync != NULL)
 			bytes_printf(&text, " %s", node->sync);
 	}
-	const char *words = rules_text(ctx, "%s", text.data);
+	const char *phrase = rules_text(ctx, "%s", text.data);
 	bytes_done(&text);
-	return words;
+	return phrase;
 }
 
 static bool applications_needs_person(const struct application *a)

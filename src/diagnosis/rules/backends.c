@@ -33,13 +33,13 @@ static bool backends_is_checking(const struct hap_row *row)
 }
 
 /* Why a server is DOWN or NOLB. */
-static const char *backends_down_words(struct rule_context *ctx, const struct hap_row *row)
+static const char *backends_down_text(struct rule_context *ctx, const struct hap_row *row)
 {
 	const char *code = row->texts[HAP_CHECK_STATUS];
 	if (row->state == HAP_STATE_DOWN && code != NULL && backends_is_checking(row))
 		return code;
 	if (row->state == HAP_STATE_DOWN)
-		return proxy_views_check_words(ctx, row);
+		return proxy_views_check_text(ctx, row);
 	if (row->numbers[HAP_CHECK_CODE] > 0)
 		return rules_text(ctx, "health check returned %" PRId64 ": no new sessions",
 				  row->numbers[HAP_CHECK_CODE]);
@@ -154,7 +154,7 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 	p->servers_refuse = backends_checks_agree(reason) && reason->weightless == 0 &&
 			    (reason->refused || reason->rejected);
 	if (backends_checks_agree(reason))
-		p->said.reason = backends_down_words(ctx, reason->failed);
+		p->said.reason = backends_down_text(ctx, reason->failed);
 	else
 		p->said.why = "no server is available";
 	if (reason->weightless == 0 && reason->row != CLUSTER_NONE) {
@@ -253,26 +253,26 @@ static void backends_add_purpose(struct rule_context *ctx, size_t row, struct pr
 	if (service == CLUSTER_NONE)
 		return;
 	const struct cluster_service *s = &ctx->cluster->services[service];
-	const char *words = NULL;
+	const char *text = NULL;
 	if (s->detour_server != 0) {
 		grade_note(p, GRADE_SERVED);
 		p->kind = PROBLEM_LESS;
 		p->said.is_down = false;
-		words = rules_words(ctx, s->detour, " is serving its clients");
+		text = rules_words(ctx, s->detour, " is serving its clients");
 	} else if (roles_is_on_fallback(s) && s->purpose_basis < BASIS_OBSERVED) {
-		words = "all clients get an unchecked backup, probably a sorry page";
+		text = "all clients get an unchecked backup, probably a sorry page";
 	} else if (roles_is_on_fallback(s)) {
-		words = "all clients get the sorry page";
+		text = "all clients get the sorry page";
 	} else if (service_lacks_primary(ctx->cluster, s) && s->resource == CLUSTER_NONE) {
-		words = "no primary";
+		text = "no primary";
 	} else if (s->is_quiet) {
-		words = "no client has been refused yet";
+		text = "no client has been refused yet";
 	}
-	if (words == NULL)
+	if (text == NULL)
 		return;
 	if (managers_lack_majority(managers_count(ctx->cluster, s)))
-		words = rules_words(ctx, words, ", and ", roles_manager(s)->name, " is down");
-	p->said.why = p->said.why == NULL ? words : rules_words(ctx, words, "; ", p->said.why);
+		text = rules_words(ctx, text, ", and ", roles_manager(s)->name, " is down");
+	p->said.why = p->said.why == NULL ? text : rules_words(ctx, text, "; ", p->said.why);
 }
 
 /* Identifies why a server is down: the daemon that is gone, the socket that a daemon has closed, or
@@ -478,7 +478,7 @@ static bool backends_shares_backups(const struct rule_context *ctx, const struct
 }
 
 /* Which servers are left if only one takes requests; NULL: several do. A server of weight 0 gets none, and is no backup. */
-static const char *backends_left_words(struct rule_context *ctx, const struct cluster_service *s)
+static const char *backends_left_text(struct rule_context *ctx, const struct cluster_service *s)
 {
 	char roles[NAMES_MAX];
 	if (roles_summary(ctx->cluster, s, roles, sizeof(roles)) != NULL)
@@ -532,7 +532,7 @@ static const struct statement *backends_still_up(struct rule_context *ctx,
 		statement->state = "up, but none of its servers is promoted";
 		statement->each = false;
 	} else if (roles_are_known(s)) {
-		statement->state = rules_words(ctx, "still up, with ", backends_left_words(ctx, s));
+		statement->state = rules_words(ctx, "still up, with ", backends_left_text(ctx, s));
 	} else if (wanted == 0) {
 		statement->state =
 			rules_text(ctx, "still up, with %zu of %zu servers", backups_up, backups);
@@ -568,7 +568,7 @@ static void backends_add_degraded(struct rule_context *ctx, const struct cluster
 		.verb = VERB_HAS,
 		.state = rules_words(ctx, "lost ", rules_count(ctx, down.count), " of ",
 				     rules_count(ctx, backends_count_servers(ctx, s)), " servers"),
-		.why = backends_left_words(ctx, s),
+		.why = backends_left_text(ctx, s),
 		.then = proxy_views_seen_in(ctx, most),
 		.each = true,
 	};

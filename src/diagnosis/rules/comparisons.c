@@ -417,7 +417,7 @@ static void comparisons_add_unreachable(struct rule_context *ctx, const struct u
 		.name = server->instance,
 		.verb = VERB_CANNOT,
 		.state = rules_words(ctx, "reach ", servers),
-		.reason = proxy_views_check_words(ctx, server->row),
+		.reason = proxy_views_check_text(ctx, server->row),
 		.why = triage_fails_to_connect(server->row) && !triage_lacks_sockets(server->row)
 			       ? "its connections are probably filtered"
 			       : NULL,

@@ -444,7 +444,7 @@ size_t dependencies_waits_for(struct rule_context *ctx, size_t i)
 }
 
 /* The missing step for a ticket: one that is granted to this site may be in standby. */
-static const char *dependencies_ticket_words(const struct rule_context *ctx, const char *id)
+static const char *dependencies_ticket_text(const struct rule_context *ctx, const char *id)
 {
 	const struct pcmk_ticket *ticket =
 		FIND_BY(ctx->pacemaker->tickets, ctx->pacemaker->ticket_count, id, id);
@@ -479,7 +479,7 @@ bool dependencies_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit
 		.why = guessed ? rules_words(ctx, "possibly because of ticket ", why->subject,
 					     " (unknown without the CIB)")
 			       : rules_words(ctx, ticket ? "ticket " : "", why->subject,
-					     ticket ? dependencies_ticket_words(ctx, why->subject)
+					     ticket ? dependencies_ticket_text(ctx, why->subject)
 					     : unpromoted ? " must be promoted first"
 							  : " must start first"),
 	};

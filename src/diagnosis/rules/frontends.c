@@ -79,7 +79,7 @@ void rule_frontend_closed(struct rule_context *ctx)
 }
 
 /* The requests that wait in the queue of a full server or of its backend; NULL: none. */
-static const char *frontends_queue_words(struct rule_context *ctx, const struct row_group *s)
+static const char *frontends_queue_text(struct rule_context *ctx, const struct row_group *s)
 {
 	size_t service = proxy_views_service(ctx, s->row);
 	const struct hap_row *row = proxy_views_row(ctx, s);
@@ -101,7 +101,6 @@ void rule_sessions_near(struct rule_context *ctx)
 		if (proxy_views_row(ctx, s)->type == HAP_SERVER &&
 		    !rules_settles(ctx, s->subject, ctx->limits->queue_ms))
 			continue;
-		frontends_add_limit(ctx, s, "near the session limit",
-				    frontends_queue_words(ctx, s));
+		frontends_add_limit(ctx, s, "near the session limit", frontends_queue_text(ctx, s));
 	}
 }

@@ -245,8 +245,8 @@ static struct problem *haproxy_process_add(struct rule_context *ctx, const char 
 }
 
 /* `key`: the counter's name in "show info". Its value counts from the start, and so says nothing. */
-static const char *haproxy_process_tally_words(struct rule_context *ctx,
-					       const struct history_tally *tally, const char *key)
+static const char *haproxy_process_tally_text(struct rule_context *ctx,
+					      const struct history_tally *tally, const char *key)
 {
 	return rules_words(ctx, key, " last increased ", CLOCK_AGO(ctx->now_ms - tally->grown_ms),
 			   " ", clock_ago_word());
@@ -257,7 +257,7 @@ static void haproxy_process_check_tally(struct rule_context *ctx, const char *na
 {
 	if (haproxy_process_has_grown(ctx, tally))
 		haproxy_process_add(ctx, name, tally->grown_ms,
-				    haproxy_process_tally_words(ctx, tally, key));
+				    haproxy_process_tally_text(ctx, tally, key));
 }
 
 static void haproxy_process_check_rival(struct rule_context *ctx, const char *name,
@@ -301,7 +301,7 @@ static void haproxy_process_check_history(struct rule_context *ctx, const char *
 	    rules_lasts(ctx, name, UNRESOLVED_MS))
 		haproxy_process_add(
 			ctx, name, -1,
-			haproxy_process_tally_words(ctx, &kept->unresolved, "FailedResolutions"));
+			haproxy_process_tally_text(ctx, &kept->unresolved, "FailedResolutions"));
 }
 
 void rule_process_history(struct rule_context *ctx)

@@ -220,7 +220,7 @@ static void history_add_flapping(struct rule_context *ctx, size_t i, const char 
 				     downs == 1 ? "once" : rules_text(ctx, "%zu times", downs),
 				     " in the last ", CLOCK_DURATION(FLAPPING_WINDOW_MS)),
 		.is_dated = true,
-		.reason = up ? NULL : proxy_views_check_words(ctx, proxy->row),
+		.reason = up ? NULL : proxy_views_check_text(ctx, proxy->row),
 		.then = up ? "now up" : NULL,
 	};
 	p->evidence = rules_text(ctx, "haproxy:%s: %s status=\"%s\", last went down %s %s",

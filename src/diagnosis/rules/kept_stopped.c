@@ -209,9 +209,9 @@ static void kept_stopped_add_no_node(struct rule_context *ctx, struct problem *p
 	if (!no_node_can_take(ctx, leaf, PLACEMENT_RUNNING, &nowhere))
 		return;
 	p->said.why = rules_words(ctx, p->said.why, " and no node can run it: ",
-				  no_node_words(ctx, p, leaf, &nowhere, "it"));
+				  no_node_text(ctx, p, leaf, &nowhere, "it"));
 	p->said.whys = rules_words(ctx, p->said.whys, " and no node can run them: ",
-				   no_node_words(ctx, NULL, leaf, &nowhere, "each"));
+				   no_node_text(ctx, NULL, leaf, &nowhere, "each"));
 	const struct remedy_step *shown = no_node_step(ctx, &nowhere, p->subject);
 	if (nowhere.by_person)
 		rules_in_turn(p, p->advice.first, ctx->items[nowhere.easiest].advice.first);

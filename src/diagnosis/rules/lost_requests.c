@@ -42,7 +42,7 @@ void lost_requests_prepare(struct rule_context *ctx)
 }
 
 /* "minute", "12 s"; "second" if the readings follow each other at once. */
-static const char *lost_requests_span_words(struct rule_context *ctx, int64_t span_ms)
+static const char *lost_requests_span_text(struct rule_context *ctx, int64_t span_ms)
 {
 	int64_t ago_ms = clock_ago_ms(span_ms);
 	return ago_ms == 60000 ? "minute"
@@ -281,7 +281,7 @@ static bool lost_requests_excuse_strays(struct rule_context *ctx,
 		return true;
 	p->said.some = strays.failed;
 	p->said.all = strays.all;
-	const char *span = lost_requests_span_words(ctx, strays.ms);
+	const char *span = lost_requests_span_text(ctx, strays.ms);
 	if (s->purpose_basis == BASIS_DECLARED) {
 		p->said.state = rules_words(ctx, "requests were routed to it in the last ", span);
 		p->said.why = "holter.conf declares it an error page";
@@ -292,8 +292,8 @@ static bool lost_requests_excuse_strays(struct rule_context *ctx,
 	return true;
 }
 
-static const char *lost_requests_unit_words(const struct failure_mode *mode,
-					    const struct served_proxy *served)
+static const char *lost_requests_unit_text(const struct failure_mode *mode,
+					   const struct served_proxy *served)
 {
 	if (mode->code == PROBLEM_TLS_REFUSED)
 		return "TLS handshakes";
@@ -317,12 +317,12 @@ static struct problem *lost_requests_add_loss(struct rule_context *ctx,
 {
 	struct problem *p = lost_requests_add_problem(
 		ctx, mode, served,
-		rules_text(ctx, "%s %s in the last %s", lost_requests_unit_words(mode, served),
-			   requests_fate_words(mode->fate),
-			   lost_requests_span_words(ctx, loss->span_ms)));
+		rules_text(ctx, "%s %s in the last %s", lost_requests_unit_text(mode, served),
+			   requests_fate_text(mode->fate),
+			   lost_requests_span_text(ctx, loss->span_ms)));
 	if (p == NULL)
 		return NULL;
-	p->evidence = proxy_views_evidence(ctx, served->proxy, requests_fate_words(mode->fate),
+	p->evidence = proxy_views_evidence(ctx, served->proxy, requests_fate_text(mode->fate),
 					   loss->lost, loss->all);
 	p->said.some = loss->lost;
 	p->said.all = loss->all;
@@ -370,7 +370,7 @@ void rule_frontend_was_full(struct rule_context *ctx)
 			.verb = VERB_COLON,
 			.state = rules_words(
 				ctx, "new clients had to wait in the last ",
-				lost_requests_span_words(ctx, requests_span_ms(served->readings))),
+				lost_requests_span_text(ctx, requests_span_ms(served->readings))),
 			.why = rules_text(ctx, "all %" PRId64 " sessions were in use", limit),
 		};
 		p->evidence = rules_text(
@@ -416,7 +416,7 @@ static void lost_requests_add_recorded(struct rule_context *ctx, struct failure_
 		mode.why = "the recording does not say why";
 	struct problem *p = lost_requests_add_problem(ctx, &mode, served,
 						      rules_text(ctx, "requests %s within %s",
-								 requests_fate_words(mode.fate),
+								 requests_fate_text(mode.fate),
 								 CLOCK_DURATION(loss->span_ms)));
 	if (p == NULL)
 		return;
@@ -519,7 +519,7 @@ static void lost_requests_mark_steady(struct rule_context *ctx, struct problem *
 	p->said.some = (p->said.some * 100 + p->said.all / 2) / MAX(p->said.all, 1);
 	p->said.all = 100;
 	p->said.state =
-		rules_words(ctx, "requests ", requests_fate_words(mode->fate), " on average");
+		rules_words(ctx, "requests ", requests_fate_text(mode->fate), " on average");
 	p->evidence = "HAProxy's counters since this share last changed";
 	p->kind = PROBLEM_SIGN;
 	p->has_no_effect = true;

@@ -265,9 +265,9 @@ bool no_node_can_take(const struct rule_context *ctx, size_t i, enum placement_k
 }
 
 /* The reason that is the same on all nodes, whatever else is wrong with them; NULL: there is none. */
-static const char *no_node_general_words(struct rule_context *ctx, size_t i)
+static const char *no_node_general_text(struct rule_context *ctx, size_t i)
 {
-	char words[256];
+	char text[256];
 	bool let = ctx->pacemaker->summary.symmetric != TRI_FALSE;
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
 		if (no_node_is_no_candidate(ctx, i, n))
@@ -276,7 +276,7 @@ static const char *no_node_general_words(struct rule_context *ctx, size_t i)
 		if (verdict.reason == PLACEMENT_NO_FENCING ||
 		    verdict.reason == PLACEMENT_MISCONFIGURED)
 			return rules_words(ctx, "Pacemaker ",
-					   placement_describe(&verdict, words, sizeof(words)));
+					   placement_describe(&verdict, text, sizeof(text)));
 		let = let || verdict.reason != PLACEMENT_NOT_LET;
 	}
 	return let ? NULL : "symmetric-cluster=false, and no constraint allows it on any node";
@@ -305,7 +305,7 @@ static struct statement no_node_describe(struct rule_context *ctx, size_t n,
 }
 
 /* A constraint for one node explains itself, but a rule hides why it applies. */
-static const char *no_node_rule_words(struct rule_context *ctx, const struct pcmk_ban *ban)
+static const char *no_node_rule_text(struct rule_context *ctx, const struct pcmk_ban *ban)
 {
 	const struct cib_constraint *constraint;
 	const struct cib_rule *rule =
@@ -319,15 +319,15 @@ static const char *no_node_rule_words(struct rule_context *ctx, const struct pcm
 /* Reasons that are written out before the rest is counted. */
 #define REASONS_MOST 3
 
-const char *no_node_words(struct rule_context *ctx, struct problem *p, size_t i,
-			  const struct no_node_reasons *why, const char *it)
+const char *no_node_text(struct rule_context *ctx, struct problem *p, size_t i,
+			 const struct no_node_reasons *why, const char *it)
 {
 	struct statement *reasons =
 		arena_array(ctx->arena, ctx->cluster->node_count, sizeof(*reasons));
 	size_t count = 0;
 	bool needed = no_node_needs_guest(ctx, i);
 	const bool has_opted_in = no_node_has_opted_in(ctx, i);
-	const char *general = why->held != PLACEMENT_OPEN ? no_node_general_words(ctx, i) : NULL;
+	const char *general = why->held != PLACEMENT_OPEN ? no_node_general_text(ctx, i) : NULL;
 	if (general != NULL)
 		return general;
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
@@ -350,7 +350,7 @@ const char *no_node_words(struct rule_context *ctx, struct problem *p, size_t i,
 	if (count == 0)
 		return "no node can run it now";
 	return rules_words(ctx, sentence_join(reasons, count, REASONS_MOST, ctx->arena),
-			   no_node_rule_words(ctx, why->ban));
+			   no_node_rule_text(ctx, why->ban));
 }
 
 const struct remedy_step *no_node_step(struct rule_context *ctx, const struct no_node_reasons *why,
@@ -386,8 +386,8 @@ void no_node_explain(struct rule_context *ctx, struct problem *p, size_t i,
 	size_t asked = placement_carries(ctx->cluster, i) ? pcmk_unit(ctx->pacemaker, i)
 							  : resource_facts_configured(ctx, i);
 	const char *timed = why->ban == NULL ? NULL : no_node_timed_constraint(ctx, i);
-	p->said.why = no_node_words(ctx, p, i, why, "it");
-	p->said.whys = no_node_words(ctx, NULL, i, why, "each");
+	p->said.why = no_node_text(ctx, p, i, why, "it");
+	p->said.whys = no_node_text(ctx, NULL, i, why, "each");
 	if (timed != NULL && strcmp(no_node_ban_name(ctx, why->ban), timed) == 0)
 		p->said.then =
 			rules_words(ctx, "constraint ", timed, " applies only at certain times");
@@ -405,7 +405,7 @@ void no_node_explain(struct rule_context *ctx, struct problem *p, size_t i,
 
 const char *no_node_explain_held(struct rule_context *ctx, struct problem *p, size_t i, size_t n)
 {
-	char words[256];
+	char text[256];
 	const struct placement_verdict verdict =
 		placement_judge(ctx->cluster, i, n, PLACEMENT_RUNNING);
 	if (!no_node_is_held(verdict.reason))
@@ -417,7 +417,7 @@ const char *no_node_explain_held(struct rule_context *ctx, struct problem *p, si
 		p->advice.then = rules_do(ctx, DO_SET_ATTRIBUTE, ctx->cluster->nodes[n].name,
 					  verdict.opt_in->attribute, verdict.opt_in->value);
 	return rules_words(ctx, ctx->cluster->nodes[n].name, " ",
-			   placement_describe(&verdict, words, sizeof(words)));
+			   placement_describe(&verdict, text, sizeof(text)));
 }
 
 /* The resource that leaf `i` lacks on some node; CLUSTER_NONE: none. `there`: it must be on that node. */
@@ -481,7 +481,7 @@ size_t no_node_follows(const struct rule_context *ctx, size_t i)
 	return CLUSTER_NONE;
 }
 
-const char *no_node_follows_words(struct rule_context *ctx, size_t needed)
+const char *no_node_follows_text(struct rule_context *ctx, size_t needed)
 {
 	static const char *const words[PCMK_ROLE_COUNT] = {
 		[PCMK_ROLE_STARTING] = " is still starting",
@@ -496,7 +496,7 @@ const char *no_node_follows_words(struct rule_context *ctx, size_t needed)
 }
 
 /* Describes a resource that waits for itself through others: "it and web wait for one another"; else NULL. */
-static const char *no_node_circle_words(struct rule_context *ctx, struct problem *p, size_t i)
+static const char *no_node_circle_text(struct rule_context *ctx, struct problem *p, size_t i)
 {
 	struct placement_circle circle;
 	const char *names[PLACEMENT_CIRCLE_MOST + 1] = { "it" };
@@ -522,7 +522,7 @@ void no_node_explain_circle(struct rule_context *ctx, struct problem *p, size_t 
 {
 	if (p->said.reason != NULL)
 		return;
-	const char *why = no_node_circle_words(ctx, p, i);
+	const char *why = no_node_circle_text(ctx, p, i);
 	const char *timed = why == NULL ? no_node_timed_constraint(ctx, i) : NULL;
 	if (timed != NULL)
 		why = rules_words(ctx, "constraint ", timed,

@@ -30,8 +30,8 @@ void no_node_relate(struct rule_context *ctx, const struct problem *p,
 
 /* The reasons: "kim is in standby, and lea is offline". `it` stands for the resource, "each" if one sentence is about
  * several. The nodes and resources in them are added to those that `p` concerns, unless that is NULL. */
-const char *no_node_words(struct rule_context *ctx, struct problem *p, size_t i,
-			  const struct no_node_reasons *why, const char *it);
+const char *no_node_text(struct rule_context *ctx, struct problem *p, size_t i,
+			 const struct no_node_reasons *why, const char *it);
 
 /* The command that shows them, if they are in the configuration or on a node that takes others; else NULL. */
 const struct remedy_step *no_node_step(struct rule_context *ctx, const struct no_node_reasons *why,
@@ -53,7 +53,7 @@ const char *no_node_explain_held(struct rule_context *ctx, struct problem *p, si
 size_t no_node_follows(const struct rule_context *ctx, size_t i);
 
 /* The reason why that leaf does not run yet: "db is still starting". */
-const char *no_node_follows_words(struct rule_context *ctx, size_t needed);
+const char *no_node_follows_text(struct rule_context *ctx, size_t needed);
 
 /* The id of a ban's constraint: crm_mon reports that of its rule. */
 const char *no_node_ban_name(const struct rule_context *ctx, const struct pcmk_ban *ban);

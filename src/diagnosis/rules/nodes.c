@@ -69,7 +69,7 @@ static enum fencing_stage nodes_fencing_stage(const struct rule_context *ctx, co
 }
 
 /* The state of fencing for unclean nodes. `one`: there is only one. */
-static const char *nodes_unclean_words(enum fencing_stage stage, bool one)
+static const char *nodes_unclean_text(enum fencing_stage stage, bool one)
 {
 	switch (stage) {
 	case FENCING_OFF:
@@ -164,7 +164,7 @@ static const char *nodes_unclean_state(struct rule_context *ctx, struct problem 
 	const struct pcmk_failure *f = nodes_find_fatal(ctx, p, node);
 	if (f != NULL)
 		return rules_words(ctx, "UNCLEAN because ", f->resource, " ",
-				   fencing_failure_words(f));
+				   fencing_failure_text(f));
 	return node->online == TRI_TRUE ? "UNCLEAN (online)" : "UNCLEAN";
 }
 
@@ -220,8 +220,8 @@ static void nodes_describe_unclean(struct rule_context *ctx, struct problem *p,
 		.name = node->name,
 		.verb = VERB_IS,
 		.state = nodes_unclean_state(ctx, p, node->pcmk),
-		.why = nodes_unclean_words(stage, true),
-		.whys = nodes_unclean_words(stage, false),
+		.why = nodes_unclean_text(stage, true),
+		.whys = nodes_unclean_text(stage, false),
 	};
 	p->under_way = stage == FENCING_PENDING;
 	p->advice.first = rules_look(ctx, "stonith_admin", "--history", node->name, "--verbose");
@@ -605,7 +605,7 @@ static void nodes_explain_fencing(struct rule_context *ctx, struct problem *p,
 	if (f == NULL)
 		return;
 	p->is_departure_known = true;
-	p->said.why = rules_words(ctx, f->resource, " ", fencing_failure_words(f), " there (",
+	p->said.why = rules_words(ctx, f->resource, " ", fencing_failure_text(f), " there (",
 				  resource_facts_failure_reason(ctx, f), ")");
 	p->said.whys = NULL;
 }

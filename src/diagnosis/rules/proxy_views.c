@@ -316,34 +316,34 @@ void proxy_views_concern_server(struct rule_context *ctx, struct problem *p, siz
 			  ctx->arena);
 }
 
-const char *proxy_views_check_words(struct rule_context *ctx, const struct hap_row *row)
+const char *proxy_views_check_text(struct rule_context *ctx, const struct hap_row *row)
 {
 	const char *status = row->texts[HAP_CHECK_STATUS];
-	const char *words = row->texts[HAP_LAST_CHK];
-	if (words == NULL || words[0] == '\0')
-		words = row->texts[HAP_CHECK_DESC];
+	const char *text = row->texts[HAP_LAST_CHK];
+	if (text == NULL || text[0] == '\0')
+		text = row->texts[HAP_CHECK_DESC];
 	/* The agent has taken the server down, and the check itself may succeed. */
 	if (row->status != NULL && strstr(row->status, "(agent)") != NULL &&
 	    row->texts[HAP_LAST_AGT] != NULL) {
 		status = row->texts[HAP_AGENT_STATUS];
-		words = row->texts[HAP_LAST_AGT];
+		text = row->texts[HAP_LAST_AGT];
 	} else if (triage_is_rising(row)) {
 		return "health checks are passing again";
 	}
 	/* A response without a reason phrase leaves only HAProxy's "Layer7 wrong status". */
 	if (same_text(status, "L7STS") && row->numbers[HAP_CHECK_CODE] > 0 &&
-	    words == row->texts[HAP_CHECK_DESC])
-		words = rules_text(ctx, "status %d", (int)row->numbers[HAP_CHECK_CODE]);
-	if (words != NULL)
-		words += strspn(words, " ");
+	    text == row->texts[HAP_CHECK_DESC])
+		text = rules_text(ctx, "status %d", (int)row->numbers[HAP_CHECK_CODE]);
+	if (text != NULL)
+		text += strspn(text, " ");
 	bool coded = status != NULL && status[0] != '\0';
-	bool worded = words != NULL && words[0] != '\0';
+	bool worded = text != NULL && text[0] != '\0';
 	if (!coded && !worded)
 		return "";
-	if (coded && worded && strcmp(status, words) == 0)
+	if (coded && worded && strcmp(status, text) == 0)
 		worded = false;
 	return rules_words(ctx, coded ? status : "", coded && worded ? ", " : "",
-			   worded ? words : "");
+			   worded ? text : "");
 }
 
 bool proxy_views_do_servers_refuse(const struct rule_context *ctx, const struct problem *p)

@@ -53,7 +53,7 @@ const char *proxy_views_evidence(struct rule_context *ctx, const struct cluster_
 const char *proxy_views_server_subject(struct rule_context *ctx, const struct hap_row *row);
 
 /* The result of a server's check: "L4CON, Connection refused", or "". */
-const char *proxy_views_check_words(struct rule_context *ctx, const struct hap_row *row);
+const char *proxy_views_check_text(struct rule_context *ctx, const struct hap_row *row);
 
 /* Whether the servers of a backend that is down answer their checks with a refusal, which other HAProxys then get, too. A timeout may be a
  * fault on the way from one HAProxy, and servers on a single node may be that HAProxy's own. */

@@ -166,8 +166,8 @@ static bool quorum_fences_itself(const char *policy)
 
 /* The effect of the policy without quorum; NULL if the policy is not known, or maintenance mode prevents it. `alone`: the
  * only node on this side, or NULL. */
-static const char *quorum_policy_words(struct rule_context *ctx, const char *policy,
-				       const char *alone)
+static const char *quorum_policy_text(struct rule_context *ctx, const char *policy,
+				      const char *alone)
 {
 	if (quorum_fences_itself(policy))
 		return alone == NULL ? "all nodes in this partition will be fenced"
@@ -259,7 +259,7 @@ static struct statement quorum_describe_loss(struct rule_context *ctx, const cha
 					     const struct unseen *unseen)
 {
 	const char *name = quorum_here(ctx);
-	const char *follows = quorum_policy_words(ctx, policy, unseen->seen == 1 ? name : NULL);
+	const char *follows = quorum_policy_text(ctx, policy, unseen->seen == 1 ? name : NULL);
 	struct statement statement = { .name = quorum_name_here(ctx),
 				       .verb = VERB_HAS,
 				       .state = "no quorum",

@@ -152,8 +152,8 @@ size_t resource_facts_lost_container(const struct rule_context *ctx, const struc
 		       : CLUSTER_NONE;
 }
 
-const char *resource_facts_expiry_words(struct rule_context *ctx, const struct cib_resource *r,
-					const struct pcmk_failure *failure, int64_t failed_ms)
+const char *resource_facts_expiry_text(struct rule_context *ctx, const struct cib_resource *r,
+				       const struct pcmk_failure *failure, int64_t failed_ms)
 {
 	int64_t timeout_ms = cib_failure_timeout_ms(r);
 	if (timeout_ms < 0 || failed_ms == CLOCK_UNKNOWN ||

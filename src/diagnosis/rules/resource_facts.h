@@ -90,8 +90,8 @@ bool resource_facts_is_wanted(const struct rule_context *ctx, size_t i);
 
 /* The time at which Pacemaker forgets a failure by itself, in words; NULL: never, or that is not known. It does so at its
  * first check after the failure-timeout. `failure`: the failed action, or NULL. */
-const char *resource_facts_expiry_words(struct rule_context *ctx, const struct cib_resource *r,
-					const struct pcmk_failure *failure, int64_t failed_ms);
+const char *resource_facts_expiry_text(struct rule_context *ctx, const struct cib_resource *r,
+				       const struct pcmk_failure *failure, int64_t failed_ms);
 
 /* The command that begins the guided recovery of a resource on a node (NULL: on any), or NULL: none is needed. */
 const struct remedy_step *resource_facts_recovery_step(struct rule_context *ctx,

@@ -37,8 +37,8 @@ static const char *resources_blocked_until(struct rule_context *ctx, size_t i,
 {
 	if (failure == NULL)
 		return NULL;
-	return resource_facts_expiry_words(ctx, resource_facts_cib(ctx, i), failure,
-					   failure->last_change.ms);
+	return resource_facts_expiry_text(ctx, resource_facts_cib(ctx, i), failure,
+					  failure->last_change.ms);
 }
 
 /* A container that dies is mostly noticed by its connection first. */

@@ -22,7 +22,7 @@
 const char *server_facts_evidence(struct rule_context *ctx, size_t at)
 {
 	const struct cluster_proxy *proxy = &ctx->cluster->proxies[at];
-	const char *check = proxy_views_check_words(ctx, proxy->row);
+	const char *check = proxy_views_check_text(ctx, proxy->row);
 	const char *admin = proxy->state == NULL || proxy->state->admin == 0
 				    ? ""
 				    : rules_text(ctx, " admin_state=%" PRIu32, proxy->state->admin);
@@ -64,7 +64,7 @@ static const struct remedy_step *server_facts_answer_step(struct rule_context *c
 	const struct hap_row *server = proxy->row;
 	const struct network_proxy *conf =
 		network_find_proxy(ctx->cluster, proxy->instance, server->proxy);
-	const char *words = server->texts[HAP_LAST_CHK];
+	const char *text = server->texts[HAP_LAST_CHK];
 	bool secured = server->numbers[HAP_TLS_SESSIONS] > 0;
 	const char *url = rules_words(ctx, secured ? "https://" : "http://", at_host,
 				      conf == NULL ? "/" : text_or(conf->check_uri, "/"));
@@ -83,7 +83,7 @@ static const struct remedy_step *server_facts_answer_step(struct rule_context *c
 				     "--haproxy-protocol", url);
 	if (by_http)
 		return rules_look_on(ctx, checker, "curl", secured ? "-ik" : "-i", url);
-	return error_text_kind(words) == REASON_HOST_BLOCKED
+	return error_text_kind(text) == REASON_HOST_BLOCKED
 		       ? rules_run(ctx, REMEDY_RISK_STOPS, host, "mysqladmin", "flush-hosts")
 		       : NULL;
 }
@@ -123,9 +123,9 @@ bool server_facts_is_refused(const struct hap_row *row)
 }
 
 /* "container nova_api on ctl2 exited 3m ago"; NULL if it just runs, which explains nothing. */
-static const char *server_facts_unit_words(struct rule_context *ctx,
-					   const struct node_service *service, const char *node,
-					   bool is_rejected, bool is_suspended)
+static const char *server_facts_unit_text(struct rule_context *ctx,
+					  const struct node_service *service, const char *node,
+					  bool is_rejected, bool is_suspended)
 {
 	char ago[64] = "";
 	if (service->found == SERVICE_LISTENS && !service_is_down(service) && !is_rejected &&
@@ -140,7 +140,7 @@ static const char *server_facts_unit_words(struct rule_context *ctx,
 		when = rules_words(ctx, " ", ago, " ", clock_ago_word());
 	if (is_rejected && service->found == SERVICE_LISTENS && !service_is_down(service))
 		when = " but failing its health check";
-	const char *state = service_state_words(service);
+	const char *state = service_state_text(service);
 	const char *child = profile_child_of_unit(service->unit);
 	if (child != NULL && service->found != SERVICE_LISTENS && service->shares.count > 0 &&
 	    !service_is_down(service))
@@ -157,13 +157,13 @@ static const char *server_facts_unit_words(struct rule_context *ctx,
 }
 
 static void server_facts_add_cause(struct rule_context *ctx, struct problem *problem,
-				   const char *words)
+				   const char *text)
 {
-	if (words == NULL)
+	if (text == NULL)
 		return;
 	problem->said.why = problem->said.why == NULL || problem->said.why[0] == '\0'
-				    ? words
-				    : rules_words(ctx, problem->said.why, "; ", words);
+				    ? text
+				    : rules_words(ctx, problem->said.why, "; ", text);
 }
 
 /* A unit such as xinetd is not the server, so its host does not name it for a closed port. */
@@ -217,7 +217,7 @@ void server_facts_add_unit(struct rule_context *ctx, struct problem *problem, si
 	const bool is_suspended = listener != NULL && listener->state == LISTENER_SUSPENDED;
 	server_facts_add_cause(
 		ctx, problem,
-		server_facts_unit_words(ctx, service, reason.node, is_rejected, is_suspended));
+		server_facts_unit_text(ctx, service, reason.node, is_rejected, is_suspended));
 	if (reason.kind == REASON_KEPT_STOPPED)
 		server_facts_add_cause(ctx, problem,
 				       rules_words(ctx, "something keeps stopping it, ",

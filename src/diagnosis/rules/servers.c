@@ -99,8 +99,8 @@ static bool servers_is_among(const struct rule_context *ctx, const struct node_d
 #define PORTS_NAMED 3
 
 /* "ports 8080 and 8081": where the node's servers that are down should listen; NULL: HAProxy does not report each port. */
-static const char *servers_ports_words(struct rule_context *ctx, const struct cluster_node *node,
-				       const struct node_down *down)
+static const char *servers_ports_text(struct rule_context *ctx, const struct cluster_node *node,
+				      const struct node_down *down)
 {
 	const char *ports[PORTS_NAMED] = { NULL };
 	size_t count = 0;
@@ -188,7 +188,7 @@ static void servers_check_node(struct rule_context *ctx, const struct node_serve
 		checked < 2 * down->count ? rules_add(ctx, ENTITY_NODE, node->name) : NULL;
 	if (p == NULL)
 		return;
-	const char *check = down->alike ? proxy_views_check_words(ctx, row) : "";
+	const char *check = down->alike ? proxy_views_check_text(ctx, row) : "";
 	const char *count = down->count < checked
 				    ? rules_text(ctx, "%zu of %zu", down->count, checked)
 			    : down->count == 2 ? "both"
@@ -203,7 +203,7 @@ static void servers_check_node(struct rule_context *ctx, const struct node_serve
 	p->evidence = server_facts_evidence(ctx, down->first);
 	p->haproxy = ctx->cluster->proxies[down->first].instance;
 	if (down->alike && server_facts_is_refused(row))
-		servers_describe_refusal(ctx, p, servers_ports_words(ctx, node, down));
+		servers_describe_refusal(ctx, p, servers_ports_text(ctx, node, down));
 	else
 		p->advice.first = server_facts_check_step(ctx, down->first);
 	server_facts_add_unit(ctx, p, down->first);
@@ -249,7 +249,7 @@ void rule_server_started(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		const struct hap_row *row = proxy_views_row(ctx, s);
-		const char *check = proxy_views_check_words(ctx, row);
+		const char *check = proxy_views_check_text(ctx, row);
 		const char *id = resource_facts_id(c->resources[resource].pcmk);
 		p->said = (struct statement){
 			.kind = "server",
@@ -303,7 +303,7 @@ void rule_server_down(struct rule_context *ctx)
 			.name = s->subject,
 			.verb = VERB_IS,
 			.state = "down in HAProxy",
-			.reason = proxy_views_check_words(ctx, row),
+			.reason = proxy_views_check_text(ctx, row),
 			.why = text_or(standby_reasons[standby], s->reason),
 			.then = proxy_views_seen_in(ctx, s),
 		};
@@ -336,7 +336,7 @@ void rule_server_checks(struct rule_context *ctx)
 			.verb = VERB_IS,
 			.state = "still up but failing health checks",
 
-			.reason = proxy_views_check_words(ctx, row),
+			.reason = proxy_views_check_text(ctx, row),
 		};
 		p->evidence = server_facts_evidence(ctx, i);
 		p->advice.first = server_facts_check_step(ctx, i);

@@ -41,11 +41,11 @@ static const char *sources_daemon(const struct snapshot_source *source)
 
 /* "holter cannot read HAProxy on lb1". The daemon may be healthy, so it is not the subject. */
 static struct statement sources_say(struct rule_context *ctx, const struct snapshot_source *source,
-				    enum verb verb, const char *words)
+				    enum verb verb, const char *text)
 {
 	return (struct statement){ .name = "holter",
 				   .verb = verb,
-				   .state = rules_words(ctx, words, " ", sources_daemon(source)),
+				   .state = rules_words(ctx, text, " ", sources_daemon(source)),
 				   .location = source->instance };
 }
 
@@ -219,7 +219,7 @@ void rule_cluster_unreachable(struct rule_context *ctx)
 	p->evidence = sources_state_evidence(ctx, first);
 }
 
-static const char *sources_host_words(const struct snapshot_source *source)
+static const char *sources_host_text(const struct snapshot_source *source)
 {
 	if (source->host != NULL)
 		return source->host;
@@ -241,7 +241,7 @@ static void sources_add_not_running(struct rule_context *ctx, enum section_kind 
 		p->said = (struct statement){ .name = name,
 					      .verb = VERB_IS_NOT,
 					      .state = "running",
-					      .location = sources_host_words(source) };
+					      .location = sources_host_text(source) };
 		p->node = source->host;
 		p->stopped_hosts = source->status.stopped_hosts;
 		p->stopped_at_once = source->status.stopped_at_once;

@@ -234,7 +234,7 @@ static void stopped_relate(struct rule_context *ctx, struct problem *p, bool fai
 /* Pacemaker starts the resource as soon as `needed` is ready: nobody has to act. */
 static void stopped_describe_wait(struct rule_context *ctx, struct problem *p, size_t needed)
 {
-	p->said.why = no_node_follows_words(ctx, needed);
+	p->said.why = no_node_follows_text(ctx, needed);
 	rules_concern(ctx, p, ENTITY_RESOURCE, ctx->pacemaker->resources[needed].id);
 	p->under_way = true;
 	p->advice.first = NULL;

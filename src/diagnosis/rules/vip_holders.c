@@ -121,7 +121,7 @@ static const char *vip_holders_why_none(struct rule_context *ctx, const struct n
 	struct statement *all = arena_array(ctx->scratch, vip->member_count, sizeof(*all));
 	const struct statement **alike =
 		arena_array(ctx->scratch, vip->member_count, sizeof(const struct statement *));
-	const char *words = NULL;
+	const char *text = NULL;
 	for (size_t i = 0; i < vip->member_count; i++)
 		all[i] = vip_holders_why_unable(ctx, &vip->members[i]);
 	for (size_t i = 0, end; i < vip->member_count; i = end) {
@@ -137,9 +137,9 @@ static const char *vip_holders_why_none(struct rule_context *ctx, const struct n
 		const struct statement said =
 			sentence_merge(alike, count, ALIKE_BUT_FOR_LOCATION, ctx->scratch);
 		const char *one = sentence_whole(&said, ctx->arena);
-		words = words == NULL ? one : rules_words(ctx, words, "; ", one);
+		text = text == NULL ? one : rules_words(ctx, text, "; ", one);
 	}
-	return words;
+	return text;
 }
 
 static const struct remedy_step *vip_holders_repair(struct rule_context *ctx,

@@ -56,7 +56,7 @@ const struct unit_work *waiting_unit(const struct rule_context *ctx, const struc
 }
 
 /* "the start of galera on node1" */
-static const char *waiting_action_words(struct rule_context *ctx)
+static const char *waiting_action_text(struct rule_context *ctx)
 {
 	const struct awaited_action *action = &ctx->work.transition->awaited;
 	const char *name = activity_action_name(action, ctx->arena);
@@ -91,14 +91,14 @@ static void waiting_add_transition(struct rule_context *ctx)
 		.state = ctx->work.has_stops ? "restarting resources" : "starting resources",
 		.why = trigger,
 	};
-	p->evidence = rules_words(ctx, "pacemaker: waiting for ", waiting_action_words(ctx));
+	p->evidence = rules_words(ctx, "pacemaker: waiting for ", waiting_action_text(ctx));
 	p->under_way = true;
 	if (!t->awaited.is_overdue) {
 		grade_note(p, GRADE_IN_TRANSITION);
 		return;
 	}
 	p->said.state = "stuck";
-	p->said.why = rules_words(ctx, waiting_action_words(ctx), " is overdue");
+	p->said.why = rules_words(ctx, waiting_action_text(ctx), " is overdue");
 	p->brief = "ACTION STUCK";
 }
 
@@ -108,7 +108,7 @@ static const struct remedy_step *waiting_find_step(struct rule_context *ctx)
 	if (!action->is_overdue)
 		return advice_keep(ctx->arena, remedy_wait(GOAL_TRANSITION_OVER, NULL,
 							   rules_words(ctx, "wait for ",
-								       waiting_action_words(ctx))));
+								       waiting_action_text(ctx))));
 	if (action->resource == NULL)
 		return rules_look(ctx, "stonith_admin", "--history", action->node, "--verbose");
 	const struct cib_resource *r =

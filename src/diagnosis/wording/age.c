@@ -52,7 +52,7 @@ struct age age_of_incident(const struct live_incident *incident)
 	return age;
 }
 
-char *age_words(struct age age, int64_t now_ms, char *out, size_t size)
+char *age_text(struct age age, int64_t now_ms, char *out, size_t size)
 {
 	const int64_t age_ms = age.since_ms < 0 ? 0 : now_ms - age.since_ms;
 	if (age_ms < 1000)
@@ -66,10 +66,10 @@ char *age_words(struct age age, int64_t now_ms, char *out, size_t size)
 
 char *age_note(struct age age, int64_t now_ms, char *out, size_t size)
 {
-	const char *words = AGE_WORDS(age, now_ms);
+	const char *text = AGE_TEXT(age, now_ms);
 	out[0] = '\0';
-	if (words[0] != '\0' && !age.is_said)
-		snprintf(out, size, " (%s)", words);
+	if (text[0] != '\0' && !age.is_said)
+		snprintf(out, size, " (%s)", text);
 	return out;
 }
 

@@ -24,15 +24,15 @@ struct age age_of_incident(const struct live_incident *incident);
 
 /* "for 3m"; "3m ago" if it is over, or "3m before" in a past state; "" if it has just begun, or the
  * time is not known. Returns `out`. */
-char *age_words(struct age age, int64_t now_ms, char *out, size_t size);
+char *age_text(struct age age, int64_t now_ms, char *out, size_t size);
 
 /* The same, to follow a sentence: " (for 3m)". */
 char *age_note(struct age age, int64_t now_ms, char *out, size_t size);
 
 #define AGE_SIZE 48
 
-#define AGE_WORDS(age, now_ms) age_words(age, now_ms, (char[AGE_SIZE]){ 0 }, AGE_SIZE)
-#define AGE_NOTE(age, now_ms)  age_note(age, now_ms, (char[AGE_SIZE]){ 0 }, AGE_SIZE)
+#define AGE_TEXT(age, now_ms) age_text(age, now_ms, (char[AGE_SIZE]){ 0 }, AGE_SIZE)
+#define AGE_NOTE(age, now_ms) age_note(age, now_ms, (char[AGE_SIZE]){ 0 }, AGE_SIZE)
 
 struct rounded_time {
 	int64_t number;

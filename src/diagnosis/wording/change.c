@@ -114,21 +114,21 @@ enum timeline_kind change_row_kind(const struct hap_row *row)
 	}
 }
 
-const char *change_check_words(const struct hap_row *row, struct arena *arena)
+const char *change_check_text(const struct hap_row *row, struct arena *arena)
 {
 	const char *status = row->texts[HAP_CHECK_STATUS];
-	const char *words = row->texts[HAP_LAST_CHK];
+	const char *text = row->texts[HAP_LAST_CHK];
 	if (row->status != NULL && strstr(row->status, "(agent)") != NULL) {
 		status = row->texts[HAP_AGENT_STATUS];
-		words = row->texts[HAP_LAST_AGT];
+		text = row->texts[HAP_LAST_AGT];
 	}
-	if (words == NULL || words[0] == '\0')
-		words = row->texts[HAP_CHECK_DESC];
-	words = words == NULL ? "" : words + strspn(words, " ");
+	if (text == NULL || text[0] == '\0')
+		text = row->texts[HAP_CHECK_DESC];
+	text = text == NULL ? "" : text + strspn(text, " ");
 	status = text_or(status, "");
-	bool both = status[0] != '\0' && words[0] != '\0' && strcmp(status, words) != 0;
-	if (status[0] == '\0' && words[0] == '\0')
+	bool both = status[0] != '\0' && text[0] != '\0' && strcmp(status, text) != 0;
+	if (status[0] == '\0' && text[0] == '\0')
 		return NULL;
 	return arena_printf(arena, "%s%s%s", status, both ? " " : "",
-			    both || status[0] == '\0' ? words : "");
+			    both || status[0] == '\0' ? text : "");
 }

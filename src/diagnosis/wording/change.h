@@ -118,4 +118,4 @@ int8_t change_is_promoted(const struct pcmk_resource *resource);
 enum timeline_kind change_row_kind(const struct hap_row *row);
 
 /* The last result of a server's check, or of its agent; NULL: none. */
-const char *change_check_words(const struct hap_row *row, struct arena *arena);
+const char *change_check_text(const struct hap_row *row, struct arena *arena);

@@ -186,8 +186,8 @@ static void configured_write_element(struct bytes *out, const char *name, const 
 		bytes_append_string(out, ")");
 }
 
-void configured_words(const struct configured_item *item, enum configured_edit what,
-		      const struct configured_item *before, char *out, size_t size)
+void configured_text(const struct configured_item *item, enum configured_edit what,
+		     const struct configured_item *before, char *out, size_t size)
 {
 	static const char *const edits[] = {
 		[CONFIGURED_ADDED] = "added",
@@ -196,7 +196,7 @@ void configured_words(const struct configured_item *item, enum configured_edit w
 		[CONFIGURED_REORDERED] = "reordered",
 	};
 	struct bytes words = { 0 };
-	char name[CONFIGURED_WORDS];
+	char name[CONFIGURED_TEXT_SIZE];
 	if (strcmp(item->element, "op") == 0 && item->name != NULL && item->owner != NULL)
 		snprintf(name, sizeof(name), "%s of %s", item->name, item->owner);
 	else
@@ -249,7 +249,7 @@ size_t configured_item_name(const struct configured_item *item, char *out, size_
 static void configured_add_name(struct configured_change *change,
 				const struct configured_item *item)
 {
-	char name[CONFIGURED_WORDS];
+	char name[CONFIGURED_TEXT_SIZE];
 	size_t len = strlen(change->names);
 	const char *blank = len > 0 ? " " : "";
 	if (len + strlen(blank) + configured_item_name(item, name, sizeof(name)) <
@@ -307,7 +307,7 @@ static void configured_add_timeout(struct configured_change *change,
 	const struct fact interval = configured_named_fact(item, "interval");
 	const struct fact is = configured_named_fact(now, "timeout");
 	const struct fact was = configured_named_fact(before, "timeout");
-	char selector[CONFIGURED_WORDS];
+	char selector[CONFIGURED_TEXT_SIZE];
 	snprintf(selector, sizeof(selector), "%s:%.*s", item->name, interval.len,
 		 text_or(interval.value, ""));
 	const bool recurs = value_ms(strrchr(selector, ':') + 1, 0) > 0;
@@ -359,7 +359,7 @@ static bool configured_is_same_job(const struct configured_item *item, enum conf
 void configured_add(struct configured_change *change, const struct configured_item *item,
 		    enum configured_edit what, const struct configured_item *before)
 {
-	char words[CONFIGURED_WORDS];
+	char text[CONFIGURED_TEXT_SIZE];
 	const char *resource = item->owned_by == OWNED_BY_RESOURCE ? item->owner : item->resource;
 	if (configured_is_of_agent(item) || configured_is_same_job(item, what))
 		return;
@@ -378,10 +378,9 @@ void configured_add(struct configured_change *change, const struct configured_it
 	change->severity = MAX(change->severity, severity);
 	if (change->count++ >= DESCRIBED_MAX)
 		return;
-	configured_words(item, what, before, words, sizeof(words));
+	configured_text(item, what, before, text, sizeof(text));
 	size_t len = strlen(change->text);
-	snprintf(change->text + len, sizeof(change->text) - len, "%s%s", len > 0 ? ", " : "",
-		 words);
+	snprintf(change->text + len, sizeof(change->text) - len, "%s%s", len > 0 ? ", " : "", text);
 }
 
 /* The matching elements of two configurations: indices, or MAP_NONE. */

@@ -82,12 +82,12 @@ void configured_each(const struct configured *older, const struct configured *ne
 bool configured_is_same(const struct configured *older, const struct configured *newer);
 
 /* The size of the words for one change: names are not shortened, so that they can be copied. */
-#define CONFIGURED_WORDS 512
+#define CONFIGURED_TEXT_SIZE 512
 
 /* Describes an element that was "added", "changed", "deleted" or "reordered": "standby of node2 set to "on", was "off"",
  * "constraint off added (resource web, node n1)". `before` is as for a taker. */
-void configured_words(const struct configured_item *item, enum configured_edit what,
-		      const struct configured_item *before, char *out, size_t size);
+void configured_text(const struct configured_item *item, enum configured_edit what,
+		     const struct configured_item *before, char *out, size_t size);
 
 /* The severity of a change: a warning if the setting keeps the cluster from doing its work. */
 enum severity configured_severity(const struct configured_item *item, enum configured_edit what);
@@ -107,16 +107,16 @@ enum configured_watch { WATCH_AS_BEFORE = 0, WATCH_ENDS, WATCH_BEGINS };
 #define CONFIGURED_END  "\x1e"
 
 struct configured_change {
-	char text[4 * CONFIGURED_WORDS]; /* "standby=on for node2"; "" if nothing differs */
+	char text[4 * CONFIGURED_TEXT_SIZE]; /* "standby=on for node2"; "" if nothing differs */
 	const char *node; /* if all differences are of one */
 	const char *resource;
 	size_t count;
 	enum severity severity; /* of the worst */
 	enum configured_watch watch;
 	bool by_drbd; /* it only adds DRBD's fencing constraints, which a handler does, not a person */
-	char names[CONFIGURED_WORDS]; /* "standby@node2 maintenance-mode", as far as they fit */
+	char names[CONFIGURED_TEXT_SIZE]; /* "standby@node2 maintenance-mode", as far as they fit */
 	/* The settings among them: for each its kind, owner, part, name, value and former value, as in history/timeline/events_wire.h. */
-	char settings[2 * CONFIGURED_WORDS];
+	char settings[2 * CONFIGURED_TEXT_SIZE];
 };
 
 /* Whether the settings of an event, which may be NULL, have one of this kind (diagnosis/changes/old_values.h). */

@@ -323,9 +323,9 @@ static struct service_cost headline_sum_costs(const struct live_incident *incide
 	return sum;
 }
 
-static void headline_add_duration(struct bytes *out, const char *words, int64_t ms)
+static void headline_add_duration(struct bytes *out, const char *text, int64_t ms)
 {
-	bytes_printf(out, "%s %s", words, CLOCK_DURATION(MAX((ms + 500) / 1000, 1) * 1000));
+	bytes_printf(out, "%s %s", text, CLOCK_DURATION(MAX((ms + 500) / 1000, 1) * 1000));
 }
 
 const char *headline_cost(const struct live_incident *incident, struct arena *arena)

@@ -17,10 +17,10 @@
 const char *impact_names(const struct names *names, struct arena *arena)
 {
 	size_t named = MIN(names->count, NAMES_MOST / strlen("a, "));
-	const char *words = statement_list_names(names, named, arena);
-	while (strlen(words) > NAMES_MOST && named > 1)
-		words = statement_list_names(names, --named, arena);
-	return words;
+	const char *text = statement_list_names(names, named, arena);
+	while (strlen(text) > NAMES_MOST && named > 1)
+		text = statement_list_names(names, --named, arena);
+	return text;
 }
 
 static bool impact_names_fit(const struct names *names, struct arena *arena)

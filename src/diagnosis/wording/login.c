@@ -61,8 +61,8 @@ static void login_add_name(const char **items, size_t *count, const char *name)
 	items[(*count)++] = name;
 }
 
-static void login_put_words(struct login_gap *gap, const struct problems *problems,
-			    const struct snapshot *snapshot, struct arena *arena)
+static void login_put_text(struct login_gap *gap, const struct problems *problems,
+			   const struct snapshot *snapshot, struct arena *arena)
 {
 	const char **host_items = arena_array(arena, snapshot->source_count, sizeof(*host_items));
 	const char *daemon_items[ARRAY_SIZE(daemons)];
@@ -112,7 +112,7 @@ struct login_gap login_find_gap(const struct problems *problems, struct arena *a
 			gap.total = &problems->items[i];
 	}
 	if (arena != NULL)
-		login_put_words(&gap, problems, snapshot, arena);
+		login_put_text(&gap, problems, snapshot, arena);
 	return gap;
 }
 

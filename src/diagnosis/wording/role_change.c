@@ -55,7 +55,7 @@ bool role_change_find(const struct cluster_service *s, const struct hap_row *bef
 	else
 		*out = (struct role_change){ .row = now,
 					     .kind = TIMELINE_SERVER_DOWN,
-					     .text = change_check_words(now, arena) };
+					     .text = change_check_text(now, arena) };
 	return true;
 }
 

@@ -39,11 +39,11 @@ static const char *const verbs[][2] = {
 };
 
 /* With thousands of problems, printf would take most of the time. */
-static void sentence_append(struct bytes *out, const char *separator, const char *words)
+static void sentence_append(struct bytes *out, const char *separator, const char *text)
 {
 	if (out->len > 0)
 		bytes_append_string(out, separator);
-	bytes_append_string(out, words);
+	bytes_append_string(out, text);
 }
 
 static void sentence_add_head(struct bytes *out, const struct statement *statement, size_t named)
@@ -171,10 +171,10 @@ const char *sentence_head_within(const struct statement *statement, int columns,
 				 struct arena *arena)
 {
 	struct form head = { 0, NAMED_MOST };
-	const char *words = sentence_make(statement, &head, arena);
-	while (text_width(words) > columns && --head.named > 0)
-		words = sentence_make(statement, &head, arena);
-	return words;
+	const char *text = sentence_make(statement, &head, arena);
+	while (text_width(text) > columns && --head.named > 0)
+		text = sentence_make(statement, &head, arena);
+	return text;
 }
 
 const char *sentence_rest(const struct statement *statement, struct arena *arena)
@@ -212,14 +212,14 @@ const char *sentence_within(const struct statement *statement, int columns, stru
 					  0 };
 	for (size_t i = 0; i < ARRAY_SIZE(fewer); i++) {
 		struct form form = { fewer[i], NAMED_MOST };
-		const char *words = sentence_make(statement, &form, arena);
-		if (text_width(words) <= columns)
-			return words;
+		const char *text = sentence_make(statement, &form, arena);
+		if (text_width(text) <= columns)
+			return text;
 		/* Fewer names are better than none. */
 		while (fewer[i] <= PART_MISSED && --form.named > 0) {
-			words = sentence_make(statement, &form, arena);
-			if (text_width(words) <= columns)
-				return words;
+			text = sentence_make(statement, &form, arena);
+			if (text_width(text) <= columns)
+				return text;
 		}
 	}
 	return sentence_with_short_name(statement, columns, arena);

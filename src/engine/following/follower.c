@@ -308,8 +308,8 @@ bool follower_copy_diagnosis(const struct follower *follower, struct bytes *copy
 /* Sets the status of each source, and publishes them. */
 static void follower_update(struct follower *follower)
 {
-	char words[256];
-	const char *silence = follower_find_error(follower, clock_wall_ms(), words);
+	char text[256];
+	const char *silence = follower_find_error(follower, clock_wall_ms(), text);
 	VEC_FOREACH (struct shown_source, shown, &follower->sources)
 		follower_update_status(follower, shown, silence);
 	follower->silent = silence != NULL;
@@ -320,11 +320,11 @@ static void follower_update(struct follower *follower)
 
 void follower_tick(struct follower *follower)
 {
-	char words[256];
+	char text[256];
 	link_tick(follower->link);
 	if (follower->counts != NULL)
 		link_tick(follower->counts);
-	if (!follower->silent && follower_find_error(follower, clock_wall_ms(), words) != NULL)
+	if (!follower->silent && follower_find_error(follower, clock_wall_ms(), text) != NULL)
 		follower_update(follower);
 }
 

@@ -44,16 +44,16 @@ struct request link_request(const struct follow *follow, const char *target)
 void link_set_error(const struct follow *follow, int status, const char *text, size_t len,
 		    struct error *out)
 {
-	char words[256];
-	text_one_line(text_or(text, ""), len, words, sizeof(words));
+	char phrase[256];
+	text_one_line(text_or(text, ""), len, phrase, sizeof(phrase));
 	if (status == 200)
 		error_set(out, "the response is not a recording");
 	else if (status == 401 && follow->user == NULL)
 		error_set(out, "login required: specify a credentials file with follow-login-file");
 	else if (status == 401)
 		error_set(out, "the user name or password was rejected");
-	else if (words[0] != '\0')
-		error_set(out, "%s", words);
+	else if (phrase[0] != '\0')
+		error_set(out, "%s", phrase);
 	else
 		error_set(out, "it responded with HTTP status %d", status);
 }

@@ -423,7 +423,7 @@ static struct history *replay_history(void *user)
 }
 
 /* "not recorded from … to …" if the moment is in such a gap; else NULL. */
-static const char *replay_gap_words(struct replay *replay)
+static const char *replay_gap_text(struct replay *replay)
 {
 	for (size_t i = 0; i < replay->saved->silence_count; i++) {
 		const struct saved_silence *gap = &replay->saved->silences[i];
@@ -462,7 +462,7 @@ static const struct world_past *replay_world(void *user, const struct events **e
 	struct world_past *past = &replay->world;
 	past->moments = scan_moments(replay->scan, &past->moment_count);
 	past->searching = replay->work != NULL;
-	past->gap = replay_gap_words(replay);
+	past->gap = replay_gap_text(replay);
 	if (replay->events == NULL || replay->events_seen != past->moment_count) {
 		events_free(replay->events);
 		replay->events = replay_events(replay);

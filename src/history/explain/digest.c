@@ -35,8 +35,8 @@
 struct item {
 	const struct paste_line *line;
 	struct log_meaning meaning;
-	struct failure_word word;
-	bool has_word;
+	struct failure_line failure_line;
+	bool has_failure_line;
 };
 
 struct digest *digest_new(const struct catalogue *catalogue)
@@ -99,8 +99,8 @@ static const char *digest_subject(struct digest *digest, const struct item *item
 {
 	const struct log_piece program = item->line->parts.program;
 	const char *named = text_or(item->meaning.resource, item->meaning.unit);
-	if (item->has_word)
-		return digest_name(digest, item->word.speaker, ":");
+	if (item->has_failure_line)
+		return digest_name(digest, item->failure_line.speaker, ":");
 	if (named != NULL)
 		return digest_name(digest, log_piece_of(named), ":");
 	return digest_name(digest, log_before(log_after(program, "("), ")"), ":");
@@ -174,10 +174,10 @@ static const char *digest_key(struct digest *digest, const struct item *item, co
 {
 	const struct log_line *parts = &item->line->parts;
 	struct arena *arena = digest->scratch;
-	if (item->has_word && (gist == NULL || item->word.voice != FAILURE_SERVICE))
+	if (item->has_failure_line && (gist == NULL || item->failure_line.voice != FAILURE_SERVICE))
 		return arena_printf(arena, "%s %s %s", text_or(digest_subject(digest, item), ""),
 				    text_or(digest_node(digest, item), ""),
-				    digest_shape(digest, item->word.text));
+				    digest_shape(digest, item->failure_line.text));
 	if (gist != NULL) {
 		/* Several daemons report one event, each in its own words. A kind's meaning is too general to show that. */
 		const struct catalogue_row *row = item->meaning.row;
@@ -202,11 +202,13 @@ static void digest_follow(struct digest *digest, const struct item *item,
 			  struct digest_entry *entry)
 {
 	const struct log_piece daemon = log_daemon(item->line->parts.program);
-	if (entry->subject == NULL || (item->has_word && !log_is(daemon, "pacemaker-controld")))
+	if (entry->subject == NULL ||
+	    (item->has_failure_line && !log_is(daemon, "pacemaker-controld")))
 		return;
 	const char *key = arena_printf(
 		digest->scratch, "%s %s", entry->subject,
-		text_or(item->meaning.node == NULL && !item->has_word ? NULL : entry->node, ""));
+		text_or(item->meaning.node == NULL && !item->has_failure_line ? NULL : entry->node,
+			""));
 	struct digest_entry *summary = digest_at(digest, map_get(&digest->latest, key));
 	if (summary != NULL && !summary->is_printed && digest_is_near(digest, summary, NULL))
 		entry->summary = summary;
@@ -258,7 +260,7 @@ static void digest_adopt(struct digest *digest, struct digest_entry *summary,
 		}
 		const bool is_own = is_speaker || strcmp(entry->subject, summary->subject) == 0 ||
 				    (entry->is_of_unit &&
-				     failure_words_is_service(log_piece_of(entry->subject),
+				     failure_lines_is_service(log_piece_of(entry->subject),
 							      summary->subject, answer->agent));
 		if (is_own && digest_is_near(digest, entry, summary->node))
 			entry->summary = summary;
@@ -266,7 +268,7 @@ static void digest_adopt(struct digest *digest, struct digest_entry *summary,
 }
 
 /* Takes the meaning of a line before the failure as its cause, unless it has one. */
-static void digest_take_words(struct digest *digest, struct digest_entry *summary,
+static void digest_take_quote(struct digest *digest, struct digest_entry *summary,
 			      const struct failure_quote *quote)
 {
 	struct digest_entry *entry = quote == NULL ? NULL : digest_at(digest, quote->tag);
@@ -288,8 +290,8 @@ static void digest_add_report(struct digest *digest, const struct item *item,
 			      const char *exit_reason)
 {
 	struct log_meaning cause;
-	digest_take_words(digest, summary, answer->first);
-	digest_take_words(digest, summary, answer->reason);
+	digest_take_quote(digest, summary, answer->first);
+	digest_take_quote(digest, summary, answer->reason);
 	if (exit_reason != NULL && summary->exit_reason == NULL) {
 		summary->exit_reason = digest_keep(digest, exit_reason);
 		summary->reason = text_or(summary->reason, summary->exit_reason);
@@ -361,11 +363,11 @@ static void digest_add_failure(struct digest *digest, const struct item *item)
 		arena_printf(digest->scratch, "%s %s %s", text_or(question.resource, ""),
 			     text_or(question.node, ""), question.operation);
 	const char *exit_reason =
-		digest_quote(digest->scratch, failure_words_exit_reason(question.result));
+		digest_quote(digest->scratch, failure_lines_exit_reason(question.result));
 	struct digest_entry *summary = digest_at(digest, map_get(&digest->latest, failure));
 	struct failure_answer answer = { 0 };
 	if (summary == NULL || !log_is(log_daemon(parts->program), "pacemaker-schedulerd"))
-		answer = failure_words_find(&digest->words, &question);
+		answer = failure_lines_find(&digest->failure_lines, &question);
 	digest->counts.explained++;
 	if (summary == NULL || digest_is_other(digest, summary, &answer, exit_reason)) {
 		summary = digest_add_summary(digest, item, failure);
@@ -413,7 +415,7 @@ static bool digest_is_fault(struct digest *digest, const struct item *item, enum
 {
 	if (item->meaning.found.row != NULL && item->meaning.found.row->role == CATALOGUE_ROUTINE)
 		return false;
-	if (level >= LOG_WARNS || (item->has_word && item->word.is_error))
+	if (level >= LOG_WARNS || (item->has_failure_line && item->failure_line.is_error))
 		return true;
 	if (level == LOG_ROUTINE)
 		return false;
@@ -430,7 +432,7 @@ static void digest_read(struct digest *digest, const struct paste_line *line)
 	const struct log_line *parts = &line->parts;
 	item.line = line;
 	log_meaning_find(digest->catalogue, parts, digest->scratch, &item.meaning);
-	item.has_word = failure_words_parse(parts, &item.word);
+	item.has_failure_line = failure_lines_parse(parts, &item.failure_line);
 	const struct catalogue_row *row = item.meaning.row;
 	if (row != NULL &&
 	    (row->role == CATALOGUE_FAILED_OPERATION || row->role == CATALOGUE_FAILED_FENCING)) {
@@ -438,13 +440,14 @@ static void digest_read(struct digest *digest, const struct paste_line *line)
 		return;
 	}
 	const char *gist = digest_gist(digest, &item.meaning);
-	if (item.has_word && item.word.text.len == 0)
+	if (item.has_failure_line && item.failure_line.text.len == 0)
 		return;
 	if (gist == NULL && !digest_is_fault(digest, &item, parts->level))
 		return;
 	const size_t index = digest_add_message(digest, &item, gist);
-	if (item.has_word)
-		failure_words_add(&digest->words, parts, &item.word, digest->at_ms, index);
+	if (item.has_failure_line)
+		failure_lines_add(&digest->failure_lines, parts, &item.failure_line, digest->at_ms,
+				  index);
 }
 
 void digest_add(struct digest *digest, const struct paste_line *line)

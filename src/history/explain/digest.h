@@ -14,7 +14,7 @@
 #include "base/map.h"
 #include "base/vec.h"
 #include "history/explain/paste.h"
-#include "history/timeline/failure_words.h"
+#include "history/timeline/failure_lines.h"
 
 struct arena;
 struct catalogue;
@@ -82,7 +82,7 @@ struct digest {
 	size_t unknown_entries;
 	size_t foreign_entries; /* in `unmarked`, of programs that are not the cluster's */
 	int64_t at_ms; /* of the last line with a time */
-	struct failure_words words;
+	struct failure_lines failure_lines;
 };
 
 struct digest *digest_new(const struct catalogue *catalogue); /* borrowed */

@@ -139,7 +139,7 @@ struct vec client_errors_find(const struct traffic *items, size_t count, int64_t
 	return found;
 }
 
-const char *client_errors_words(const struct client_errors *failed, struct arena *arena)
+const char *client_errors_text(const struct client_errors *failed, struct arena *arena)
 {
 	const char *what = failed->requests ? "request" : "connection";
 	const char *fewer = NULL;

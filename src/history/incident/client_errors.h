@@ -31,4 +31,4 @@ struct vec client_errors_find(const struct traffic *items, size_t count, int64_t
 			      int64_t to_ms);
 
 /* "412 requests failed", "412 requests failed, about 300 sessions fewer than usual"; in the arena. NULL: nothing failed. */
-const char *client_errors_words(const struct client_errors *failed, struct arena *arena);
+const char *client_errors_text(const struct client_errors *failed, struct arena *arena);

@@ -29,7 +29,7 @@ struct group {
 };
 
 /* The words in "5 resources started on node1". NULL: events of this kind are not grouped. */
-static const char *fold_words(enum timeline_kind kind)
+static const char *fold_text(enum timeline_kind kind)
 {
 	static const char *const words[TIMELINE_KIND_COUNT] = {
 		[TIMELINE_START] = "resources started on",
@@ -60,7 +60,7 @@ static bool fold_is_same(const struct group *group, const struct timeline_event 
 {
 	const struct timeline_event *first = group->first;
 	return first->kind == event->kind && event->at_ms - group->last_ms <= PAUSE_MS &&
-	       fold_words(event->kind) != NULL &&
+	       fold_text(event->kind) != NULL &&
 	       (fold_is_seen_by_several(event->kind) ||
 		same_text(timeline_event_location(first), timeline_event_location(event))) &&
 	       (event->kind != TIMELINE_STOP || first->severity == event->severity) &&
@@ -110,7 +110,7 @@ static const char *fold_describe(const struct group *group, struct arena *arena)
 		return first->text;
 	if (group->count == 1 || first->kind == TIMELINE_FAILURE)
 		return arena_printf(arena, "%s (%zu times)", first->text, group->times);
-	char *text = arena_printf(arena, "%zu %s %s", group->count, fold_words(first->kind),
+	char *text = arena_printf(arena, "%zu %s %s", group->count, fold_text(first->kind),
 				  text_or(timeline_event_location(first), "?"));
 	if (first->kind == TIMELINE_FENCING_FAILED)
 		return first->detail == NULL ? text

@@ -189,10 +189,10 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 		    size_t size);
 
 /* How sure the length of an outage is: "at most ", "about ", or "" if it is exact to two seconds. */
-const char *words_exactness(int64_t within_ms, bool at_most);
+const char *incident_text_exactness(int64_t within_ms, bool at_most);
 
 /* "web", "database primary" */
-char *words_outage_name(const struct outage *outage, char *out, size_t size);
+char *incident_text_outage_name(const struct outage *outage, char *out, size_t size);
 
 /* "ada on mars: pcs node standby venus", "mars: it stood still for 15 s" */
-char *words_clue(const struct timeline_clue *clue, char *out, size_t size);
+char *incident_text_clue(const struct timeline_clue *clue, char *out, size_t size);

@@ -52,12 +52,12 @@ static const char *cib_get(const struct xml_element *element, const char *attrib
 }
 
 /* Adds the words of an attribute to a set of names. */
-static void cib_add_names(struct map *names, struct arena *arena, const char *words)
+static void cib_add_names(struct map *names, struct arena *arena, const char *text)
 {
-	for (words += strspn(words, " "); *words != '\0'; words += strspn(words, " ")) {
-		size_t len = strcspn(words, " ");
-		map_add(names, arena_strndup(arena, words, len), 1);
-		words += len;
+	for (text += strspn(text, " "); *text != '\0'; text += strspn(text, " ")) {
+		size_t len = strcspn(text, " ");
+		map_add(names, arena_strndup(arena, text, len), 1);
+		text += len;
 	}
 }
 
@@ -93,9 +93,9 @@ static void cib_mask_secrets(const struct xml_element *root)
 	struct map private_names = { 0 };
 	struct arena *arena = arena_new();
 	for (struct xml_element *at = NULL; (at = xml_edit_walk(root, at, "lrm_rsc_op")) != NULL;) {
-		const char *words = xml_edit_get(at, "op-secure-params");
-		if (words != NULL && !text_has_prefix(words, CIB_ALL_PRIVATE))
-			cib_add_names(&private_names, arena, words);
+		const char *text = xml_edit_get(at, "op-secure-params");
+		if (text != NULL && !text_has_prefix(text, CIB_ALL_PRIVATE))
+			cib_add_names(&private_names, arena, text);
 	}
 	for (struct xml_element *at = NULL; (at = xml_edit_walk(root, at, NULL)) != NULL;)
 		cib_mask(at, &private_names);

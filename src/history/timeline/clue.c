@@ -9,7 +9,7 @@
 #include "base/arena.h"
 #include "base/num.h"
 #include "base/same.h"
-#include "history/timeline/failure_words.h"
+#include "history/timeline/failure_lines.h"
 #include "history/timeline/sorted.h"
 
 /* Clocks of nodes differ, and so do the moments at which nodes notice an event. */
@@ -118,7 +118,7 @@ static bool clue_is_about(const struct timeline_clue *clue, const struct clue_qu
 	if (clue->resource != NULL && question->resource != NULL)
 		return strcmp(clue->resource, question->resource) == 0;
 	if (clue->service != NULL && question->resource != NULL)
-		return failure_words_is_service(log_piece_of(clue->service), question->resource,
+		return failure_lines_is_service(log_piece_of(clue->service), question->resource,
 						question->agent);
 	return (question->known & CLUE_WAS_TOLD) == 0;
 }

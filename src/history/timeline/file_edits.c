@@ -13,7 +13,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "diagnosis/causes/words.h"
+#include "diagnosis/causes/change_text.h"
 #include "history/timeline/clue.h"
 #include "history/timeline/reported.h"
 #include "model/network/edits.h"
@@ -44,7 +44,7 @@ static void file_edits_add(struct reported *said, const char *host, const struct
 		.at_ms = edit->at_ms,
 		.from_ms = edit->at_ms,
 		.to_ms = edit->at_ms + CLOCK_MINUTE_MS / 2,
-		.text = reported_text(said, causes_change_words(&change, NULL, scratch)),
+		.text = reported_text(said, causes_change_text(&change, NULL, scratch)),
 		.names_node = true,
 		.source = source,
 		.count = 1,

@@ -198,12 +198,12 @@ static bool log_clues_is_first_end(struct finder *f, UNUSED const struct log_pie
 /* Only the first error of a fence agent is a clue: the others sum it up. The line does not name the node that was to be fenced. */
 static bool log_clues_check_agent(struct finder *f, UNUSED const struct log_piece *p)
 {
-	struct failure_word word;
-	if (!failure_words_parse(f->line, &word) || word.voice != FAILURE_FENCE_AGENT ||
-	    !word.is_error)
+	struct failure_line parsed;
+	if (!failure_lines_parse(f->line, &parsed) || parsed.voice != FAILURE_FENCE_AGENT ||
+	    !parsed.is_error)
 		return false;
 	f->clue.node = NULL;
-	f->clue.text = log_plain(word.text.s, word.text.len, f->said->intern);
+	f->clue.text = log_plain(parsed.text.s, parsed.text.len, f->said->intern);
 	f->clue.values = hash_text(0, f->clue.text);
 	if (f->said->clues.count == 0)
 		return true;
@@ -518,18 +518,17 @@ static const struct row {
 };
 
 /* Puts the parts of the line into the words of a row, and masks secrets. */
-static const char *log_clues_fill(struct finder *f, const char *words,
-				  const struct log_piece *parts)
+static const char *log_clues_fill(struct finder *f, const char *text, const struct log_piece *parts)
 {
 	char out[256];
 	char masked[sizeof(out)];
 	size_t len = 0;
-	for (; *words != '\0' && len + 1 < sizeof(out); words++) {
-		struct log_piece part = { words, 1 };
-		if (words[0] == '{') {
-			part = parts[words[1] - '1'];
+	for (; *text != '\0' && len + 1 < sizeof(out); text++) {
+		struct log_piece part = { text, 1 };
+		if (text[0] == '{') {
+			part = parts[text[1] - '1'];
 			log_clues_note(f, part);
-			words += 2;
+			text += 2;
 		}
 		if (part.len > sizeof(out) - 1 - len)
 			part.len = sizeof(out) - 1 - len;
@@ -617,11 +616,11 @@ static bool log_clues_is_program(struct log_piece program, const char *name)
 }
 
 /* Parses kinds of events: "node-lost failure". */
-static uint64_t log_clues_parse_events(const char *words)
+static uint64_t log_clues_parse_events(const char *text)
 {
 	uint64_t events = 0;
 	for (enum timeline_kind kind = 0; kind < TIMELINE_KIND_COUNT; kind++)
-		events |= text_has_word(words, change_kind_name(kind)) ? UINT64_C(1) << kind : 0;
+		events |= text_has_word(text, change_kind_name(kind)) ? UINT64_C(1) << kind : 0;
 	return events;
 }
 

@@ -15,7 +15,7 @@
 #include "base/secret.h"
 #include "base/shell.h"
 #include "base/text.h"
-#include "history/timeline/failure_words.h"
+#include "history/timeline/failure_lines.h"
 #include "model/logins.h"
 #include "model/operation_key.h"
 #include "model/tool.h"
@@ -50,12 +50,12 @@ static const char *log_meaning_find_name(void *user, const char *name)
 	return NULL;
 }
 
-static const char *log_meaning_fill(const struct log_meaning *meaning, const char *words,
+static const char *log_meaning_fill(const struct log_meaning *meaning, const char *text,
 				    struct arena *arena)
 {
 	struct log_names own = { meaning, arena };
 	const struct catalogue_names names = { &meaning->found, log_meaning_find_name, &own };
-	return words == NULL ? NULL : catalogue_fill(words, &names, arena);
+	return text == NULL ? NULL : catalogue_fill(text, &names, arena);
 }
 
 uint64_t log_meaning_digest(const struct log_meaning *meaning, const char *words,
@@ -245,23 +245,23 @@ static struct catalogue_said log_meaning_said(const struct log_line *line, struc
 static struct log_piece log_meaning_unquote(const struct log_line *line,
 					    struct catalogue_said *said)
 {
-	struct failure_word word;
+	struct failure_line parsed;
 	const struct log_piece none = { 0 };
 	if (said->agent != NULL)
 		return log_before(log_after(line->program, "("), ")");
-	if (!log_ends(line->text, " ]") || !failure_words_parse(line, &word) ||
-	    word.voice == FAILURE_SERVICE)
+	if (!log_ends(line->text, " ]") || !failure_lines_parse(line, &parsed) ||
+	    parsed.voice == FAILURE_SERVICE)
 		return none;
 	*said = (struct catalogue_said){ .sender = CATALOGUE_SOME_AGENT,
 					 .code = -1,
-					 .text = word.text.s,
-					 .len = word.text.len };
-	if (word.voice == FAILURE_AGENT || word.voice == FAILURE_OUTPUT)
-		return word.speaker;
+					 .text = parsed.text.s,
+					 .len = parsed.text.len };
+	if (parsed.voice == FAILURE_AGENT || parsed.voice == FAILURE_OUTPUT)
+		return parsed.speaker;
 	said->sender = CATALOGUE_LOGGED;
-	said->program = word.voice == FAILURE_ALERT ? "haproxy" : "fence_agent";
+	said->program = parsed.voice == FAILURE_ALERT ? "haproxy" : "fence_agent";
 	said->program_len = strlen(said->program);
-	return word.voice == FAILURE_ALERT ? word.speaker : none;
+	return parsed.voice == FAILURE_ALERT ? parsed.speaker : none;
 }
 
 /* Whether a row may claim the line, by what the catalogue does not see of it. */
@@ -327,7 +327,7 @@ bool log_meaning_find_exit_reason(const struct catalogue *catalogue,
 				  struct arena *arena, struct log_meaning *out)
 {
 	const struct log_piece reason =
-		failure_words_exit_reason(log_piece_of(text_or(failure->result, "")));
+		failure_lines_exit_reason(log_piece_of(text_or(failure->result, "")));
 	agent = text_or(log_meaning_part(failure, "agent", arena), agent);
 	struct catalogue_said said = {
 		.sender = agent == NULL ? CATALOGUE_SOME_AGENT : CATALOGUE_LOGGED,

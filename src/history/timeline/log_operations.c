@@ -19,9 +19,9 @@ static bool log_read_task(struct log_piece name, enum operation_task *task, int6
 	*interval_ms = -1;
 	/* "10s-interval monitor" */
 	if (log_match(name, "{}-interval {}", interval)) {
-		char words[32];
-		snprintf(words, sizeof(words), "%.*s", (int)interval[0].len, interval[0].s);
-		if (!num_duration_ms(words, interval_ms))
+		char text[32];
+		snprintf(text, sizeof(text), "%.*s", (int)interval[0].len, interval[0].s);
+		if (!num_duration_ms(text, interval_ms))
 			*interval_ms = -1;
 		name = interval[1];
 	}
@@ -81,10 +81,10 @@ static void log_operations_add_reason(struct log_reader *r, struct reported_oper
 		.agent = reported_entity(said, operation->resource)->agent,
 		.node = operation->node,
 		.host = r->line->host,
-		.result = failure_words_plain(result),
+		.result = failure_lines_plain(result),
 		.at_ms = r->at_ms,
 	};
-	const struct failure_answer answer = failure_words_find(&r->words, &question);
+	const struct failure_answer answer = failure_lines_find(&r->failure_lines, &question);
 	if (answer.reason == NULL)
 		operation->reason = log_read_name(r, question.result);
 	else
@@ -205,9 +205,9 @@ static void log_read_oldest_result(struct log_reader *r, const struct log_piece 
 /* "Action 4 (RSC_stop_0) on NODE failed (target: 0 vs. rc: 1): Error": the same in 1.1 */
 static void log_read_old_error(struct log_reader *r, const struct log_piece *p)
 {
-	const char *words = arena_printf(r->said->arena, "%.*s (%.*s)", (int)p[4].len, p[4].s,
-					 (int)p[5].len, p[5].s);
-	log_read_add_result(r, p[1], log_read_name(r, p[2]), log_piece_of(words));
+	const char *text = arena_printf(r->said->arena, "%.*s (%.*s)", (int)p[4].len, p[4].s,
+					(int)p[5].len, p[5].s);
+	log_read_add_result(r, p[1], log_read_name(r, p[2]), log_piece_of(text));
 }
 
 /* "Initiating start operation KEY on NODE", also "KEY locally on NODE"; up to 1.1.14 "Initiating action 12: start KEY on NODE (local)";

@@ -127,22 +127,22 @@ const char *log_read_join(struct reported *said, struct log_piece result, struct
 }
 
 /* Notes what the line says about a failure that follows. `is_late`: also about one just before, as the controller logs it. */
-static void log_read_failure_words(struct log_reader *r, bool is_late)
+static void log_read_failure_lines(struct log_reader *r, bool is_late)
 {
-	struct failure_word word;
-	if (!failure_words_parse(r->line, &word) ||
-	    !failure_words_add(&r->words, r->line, &word, r->at_ms, 0) || !is_late)
+	struct failure_line parsed;
+	if (!failure_lines_parse(r->line, &parsed) ||
+	    !failure_lines_add(&r->failure_lines, r->line, &parsed, r->at_ms, 0) || !is_late)
 		return;
 	struct reported_operation *operations = r->said->operations.items;
 	const size_t end = r->said->operations.count;
 	for (size_t i = end; i > 0 && end - i < FAILURE_SPEAKERS_MAX; i--) {
 		struct reported_operation *o = &operations[i - 1];
-		if (!log_is(word.speaker, o->resource) ||
+		if (!log_is(parsed.speaker, o->resource) ||
 		    r->at_ms - o->ended_ms > FAILURE_OUTPUT_MS)
 			continue;
 		const struct log_piece result = log_piece_of(text_or(o->reason, ""));
-		if (o->result > 0 && result.len > 0 && failure_words_exit_reason(result).len == 0)
-			o->reason = log_read_join(r->said, result, word.text);
+		if (o->result > 0 && result.len > 0 && failure_lines_exit_reason(result).len == 0)
+			o->reason = log_read_join(r->said, result, parsed.text);
 		return;
 	}
 }
@@ -161,7 +161,7 @@ static void log_read_line(struct log_reader *r, const struct log_line *line)
 	if ((by & BY_CIB) != 0)
 		log_read_configuration(r, text);
 	if ((by & (BY_CONTROLLER | BY_FENCER | BY_OTHER)) != 0)
-		log_read_failure_words(r, (by & BY_CONTROLLER) != 0);
+		log_read_failure_lines(r, (by & BY_CONTROLLER) != 0);
 	for (size_t i = 0; i < ARRAY_SIZE(tables); i++) {
 		for (const struct log_row *row = tables[i]; row->pattern != NULL; row++) {
 			if ((row->by & by) == 0 || !log_match(text, row->pattern, parts))

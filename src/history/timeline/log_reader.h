@@ -11,7 +11,7 @@
 
 #include "base/map.h"
 #include "diagnosis/wording/configured.h"
-#include "history/timeline/failure_words.h"
+#include "history/timeline/failure_lines.h"
 #include "history/timeline/log_line.h"
 #include "history/timeline/reported.h"
 #include "history/timeline/steps.h"
@@ -115,7 +115,7 @@ struct log_reader {
 	int64_t stopped_ms; /* when corosync last logged that an administrator stops a node */
 	struct map remotes; /* by remote node: the second in which its connection was lost */
 	struct log_changes changes; /* of the configuration */
-	struct failure_words words;
+	struct failure_lines failure_lines;
 	struct log_piece logged_host; /* `host` as the log writes it */
 	int64_t last_from_ms; /* of the lines of this host since those of another one … */
 	int64_t last_to_ms;

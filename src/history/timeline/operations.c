@@ -209,8 +209,8 @@ static int64_t operations_unseen_ms(const struct instance *instance,
 }
 
 /* " (REASON)", or "" if there is none. */
-static const char *operations_why_words(const struct instance *instance,
-					const struct clue_reasons *reasons)
+static const char *operations_why_text(const struct instance *instance,
+				       const struct clue_reasons *reasons)
 {
 	const char *why = clue_reasons_format(reasons, instance->said->arena);
 	return why == NULL ? "" : arena_printf(instance->said->arena, " (%s)", why);
@@ -230,7 +230,7 @@ static void operations_add_end(struct instance *instance, const struct reported_
 	event->detail = clue_reasons_format(reasons, instance->said->arena);
 	event->text = arena_printf(instance->said->arena, "%s was found stopped on %s%s",
 				   timeline_event_name(event), timeline_event_location(event),
-				   operations_why_words(instance, reasons));
+				   operations_why_text(instance, reasons));
 	instance->ended = true;
 }
 
@@ -265,7 +265,7 @@ static void operations_format_failure(const struct instance *instance, struct ti
 				      const char *task, const char *result)
 {
 	struct arena *arena = instance->said->arena;
-	const char *why = operations_why_words(instance, &event->reasons);
+	const char *why = operations_why_text(instance, &event->reasons);
 	event->headline = arena_printf(arena, "%s of %s failed on %s", task,
 				       timeline_event_name(event), timeline_event_location(event));
 	if (result == NULL) {

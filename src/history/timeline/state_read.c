@@ -519,7 +519,7 @@ static struct reported_event *state_read_add_proxy(const struct state_reader *r,
 }
 
 /* Why HAProxy has taken a server out of rotation by itself, or NULL. */
-static const char *state_read_idle_words(const struct hap_row *row)
+static const char *state_read_idle_text(const struct hap_row *row)
 {
 	if (hap_has_no_address(row))
 		return "its host name does not resolve";
@@ -532,9 +532,9 @@ static void state_read_add_row(const struct state_reader *r, const struct hap_ro
 	struct reported_event *event = state_read_add_proxy(r, row, kind, node);
 	int64_t since_ms = row->numbers[HAP_LASTCHG] * 1000;
 	if (kind == TIMELINE_SERVER_DOWN)
-		event->text = change_check_words(row, r->said->arena);
+		event->text = change_check_text(row, r->said->arena);
 	else if (KIND_IN(kind, KIND(SERVER_MAINTENANCE) | KIND(SERVER_DRAIN)))
-		event->text = state_read_idle_words(row);
+		event->text = state_read_idle_text(row);
 	/* HAProxy knows the time of the last change, in seconds. */
 	if (since_ms >= 0 && since_ms < r->gap_ms) {
 		event->at_ms -= since_ms;

@@ -10,7 +10,7 @@
 #include "base/error.h"
 #include "base/map.h"
 #include "base/num.h"
-#include "base/sudo_words.h"
+#include "base/sudo_command.h"
 #include "base/text.h"
 #include "base/vec.h"
 

@@ -131,12 +131,12 @@ static const char *manager_steps_value(const struct target *to, const char *text
 	return NULL;
 }
 
-static struct names manager_steps_words(const struct target *to, char *command, struct arena *arena)
+static struct names manager_steps_argv(const struct target *to, char *command, struct arena *arena)
 {
 	struct vec words = { 0 };
 	for (const char *word; (word = strsep(&command, " ")) != NULL;)
 		VEC_PUSH(&words, const char *, text_or(manager_steps_value(to, word), word));
-	const struct names copy = remedy_copy_words(arena, words.items, words.count);
+	const struct names copy = remedy_copy_argv(arena, words.items, words.count);
 	vec_done(&words);
 	return copy;
 }
@@ -150,7 +150,7 @@ static const struct remedy_step *manager_steps_fill(const struct cluster *c,
 	const struct target to = manager_steps_choose(c, s, command, arena);
 	if (manager_steps_count_unknown(&to, command) > 0)
 		return NULL;
-	const struct names words = manager_steps_words(&to, arena_strdup(arena, command), arena);
+	const struct names words = manager_steps_argv(&to, arena_strdup(arena, command), arena);
 	struct remedy_step step = remedy_inspect(arena, arena_strdup(arena, to.values[AT_NODE]),
 						 text, words.items, words.count);
 	/* The path is the daemon's own, so the command must run where the daemon does. */

@@ -248,7 +248,7 @@ static void log_search_put_container(struct vec *words, const struct log_search 
 	log_search_put(words, search->container);
 }
 
-struct names log_search_words(const struct log_search *search, struct arena *arena)
+struct names log_search_argv(const struct log_search *search, struct arena *arena)
 {
 	struct vec words = { 0 };
 	switch (search->form) {

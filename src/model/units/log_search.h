@@ -62,7 +62,7 @@ struct log_search {
 bool log_search_is_allowed(const struct log_search *search);
 
 /* The command that prints it. */
-struct names log_search_words(const struct log_search *search, struct arena *arena);
+struct names log_search_argv(const struct log_search *search, struct arena *arena);
 
 /* Parses a call of journalctl, grep, tail, `podman logs` or `docker logs`. False for any other
  * command, for an unknown option, and for a search that is not allowed. */

@@ -36,7 +36,7 @@ static const struct log_search *log_step_copy(const struct log_search *search, s
 void log_step_set(struct remedy_step *step, const struct log_search *search, struct arena *arena)
 {
 	step->log = log_step_copy(search, arena);
-	step->words = log_search_words(step->log, arena);
+	step->words = log_search_argv(step->log, arena);
 }
 
 struct remedy_step log_step_make(struct arena *arena, const char *node, const char *text,

@@ -269,7 +269,7 @@ enum service_phase service_phase(const struct node_service *service, int64_t now
 	return service_may_have_been_stopped(service, now_ms) ? PHASE_STOPPED : PHASE_CRASHED;
 }
 
-const char *service_state_words(const struct node_service *service)
+const char *service_state_text(const struct node_service *service)
 {
 	const char *active = text_or(service->active, "");
 	bool contained = service->container != NULL;

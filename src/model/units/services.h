@@ -178,4 +178,4 @@ bool service_has_failed_to_start(const struct node_service *service);
 bool service_keeps_being_stopped(const struct node_service *service, int64_t now_ms);
 
 /* Its state as a phrase, without its name: "has exited", "was stopped", "runs". */
-const char *service_state_words(const struct node_service *service);
+const char *service_state_text(const struct node_service *service);

@@ -25,7 +25,7 @@
 #include "parsers/cib_status/meta.h"
 #include "parsers/cib_status/nodes.h"
 #include "parsers/cib_status/operations.h"
-#include "parsers/cib_status/result_words.h"
+#include "parsers/cib_status/result_names.h"
 #include "parsers/cib_status/steps.h"
 #include "parsers/cib_status/tree.h"
 

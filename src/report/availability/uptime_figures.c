@@ -41,8 +41,8 @@ static void uptime_add_outages(struct vec *list, const struct availability_entit
 			.how = outage->planned ? UPTIME_PLANNED : UPTIME_UNPLANNED,
 			.open = availability_is_ongoing(entity, outage),
 			/* The begin of a node's outage, or of the first state, is often unknown. */
-			.exactness =
-				words_exactness(MAX(outage->from_within_ms, 0), outage->at_most),
+			.exactness = incident_text_exactness(MAX(outage->from_within_ms, 0),
+							     outage->at_most),
 			.cause = outage->cause);
 }
 

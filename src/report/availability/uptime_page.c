@@ -15,7 +15,7 @@
 #include "history/outages/availability.h"
 #include "history/timeline/audit_read.h"
 #include "history/timeline/timeline.h"
-#include "report/availability/uptime_words.h"
+#include "report/availability/uptime_phrases.h"
 #include "report/html.h"
 
 /* The rows that two sheets have room for. */
@@ -27,7 +27,7 @@
 #define STEPS 160
 
 /* Longer sentences are cut. */
-#define WORDS_SIZE 512
+#define TEXT_SIZE 512
 
 /* clang-format off */
 static const char style[] =
@@ -116,7 +116,7 @@ static void uptime_page_time(const struct uptime_page *page, int64_t at_ms)
 static void uptime_page_duration(const struct uptime_page *page, int64_t ms)
 {
 	uptime_page_cell(page, ms > 0 ? "number" : "number dim",
-			 uptime_words_duration(ms, page->arena));
+			 uptime_phrase_duration(ms, page->arena));
 }
 
 /* `titles` is HTML. */
@@ -228,7 +228,7 @@ static void uptime_page_begin_entities(const struct uptime_page *page, const cha
 static void uptime_page_figures(const struct uptime_page *page,
 				const struct availability_entity *entity)
 {
-	uptime_page_cell(page, "number name", uptime_words_available(entity, page->arena));
+	uptime_page_cell(page, "number name", uptime_phrase_available(entity, page->arena));
 	uptime_page_timeline(page, entity);
 	uptime_page_duration(page, availability_lost_ms(entity, false));
 	uptime_page_duration(page, uptime_longest_ms(entity));
@@ -253,11 +253,11 @@ static void uptime_page_service_table(const struct uptime_page *page,
 		uptime_page_figures(page, services[i]);
 		if (has_requests)
 			uptime_page_cell(page, "number name",
-					 uptime_words_served(services[i], page->arena));
+					 uptime_phrase_served(services[i], page->arena));
 		if (target_ppm > 0) {
-			const char *met = uptime_words_met(budget);
+			const char *met = uptime_phrase_met(budget);
 			uptime_page_cell(page, budget.met == TRI_UNKNOWN ? "dim" : met, met);
-			uptime_page_cell(page, "number", uptime_words_budget(budget, page->arena));
+			uptime_page_cell(page, "number", uptime_phrase_budget(budget, page->arena));
 		}
 		fputs("</tr>\n", page->out);
 	}
@@ -340,18 +340,18 @@ static int uptime_page_by_impact(const void *a, const void *b)
 static void uptime_page_incident(const struct uptime_page *page, const struct incident *incident)
 {
 	const struct incidents *incidents = page->report->incidents;
-	char words[WORDS_SIZE];
+	char text[TEXT_SIZE];
 	fputs("<tr>", page->out);
 	uptime_page_time(page, incident->from_ms);
 	uptime_page_cell(page, "number",
-			 incident_lasted(incident, page->report->to_ms, words, sizeof(words)));
+			 incident_lasted(incident, page->report->to_ms, text, sizeof(text)));
 	html_between(page->out, "<td class=\"prose\"><span class=\"name\">",
-		     incident_headline(incidents, incident, words, sizeof(words)), "</span>");
-	if (incident_explanation(incidents, incident, words, sizeof(words))[0] != '\0')
-		html_between(page->out, "<br><span class=\"dim\">", words, "</span>");
+		     incident_headline(incidents, incident, text, sizeof(text)), "</span>");
+	if (incident_explanation(incidents, incident, text, sizeof(text))[0] != '\0')
+		html_between(page->out, "<br><span class=\"dim\">", text, "</span>");
 	fputs("</td>", page->out);
-	if (incident_missed(incident, words, sizeof(words))[0] != '\0')
-		uptime_page_cell(page, "prose", words);
+	if (incident_missed(incident, text, sizeof(text))[0] != '\0')
+		uptime_page_cell(page, "prose", text);
 	else
 		uptime_page_cell(page, "dim", "no downtime");
 	fputs("</tr>\n", page->out);
@@ -444,7 +444,7 @@ static void uptime_page_actions(const struct uptime_page *page)
 static void uptime_page_header(const struct uptime_page *page)
 {
 	const struct uptime_report *report = page->report;
-	const char *period = uptime_words_period(report, page->arena);
+	const char *period = uptime_phrase_period(report, page->arena);
 	html_head_styled(
 		page->out,
 		arena_printf(page->arena, "Availability report: %s, %s", report->cluster, period),
@@ -454,9 +454,9 @@ static void uptime_page_header(const struct uptime_page *page)
 	html_text(page->out, period);
 	if (report->target_ppm > 0)
 		html_between(page->out, " · target ",
-			     uptime_words_target(report->target_ppm, page->arena), "");
+			     uptime_phrase_target(report->target_ppm, page->arena), "");
 	fputs("</p></header>\n", page->out);
-	html_between(page->out, "<p class=\"summary\">", uptime_words_summary(report, page->arena),
+	html_between(page->out, "<p class=\"summary\">", uptime_phrase_summary(report, page->arena),
 		     "</p>\n");
 }
 
@@ -474,7 +474,7 @@ static void uptime_page_footer(const struct uptime_page *page)
 	      page->out);
 	if (uptime_has_requests(report->availability))
 		fputs(" A target applies to both shares.", page->out);
-	html_between(page->out, " ", uptime_words_limits, "");
+	html_between(page->out, " ", uptime_phrase_limits, "");
 	if (zone != NULL)
 		html_between(page->out, " Times are in ",
 			     clock_shown_zone() != NULL ? clock_shown_zone()->name : zone + 1, ".");

@@ -25,7 +25,7 @@
 #include "report/timeline.h"
 
 /* Longer sentences are cut. */
-#define WORDS_SIZE 1024
+#define TEXT_SIZE 1024
 
 /* Tables. */
 
@@ -210,13 +210,13 @@ static struct grid uptime_incident_grid(const struct uptime_report *report)
 		{ "text", "What happened", false },
 	};
 	struct grid grid = GRID("incidents", "Incidents", columns);
-	char words[WORDS_SIZE];
+	char text[TEXT_SIZE];
 	const struct incident *incident;
 	for (size_t i = 0; (incident = uptime_next_incident(report, false, &i)) != NULL;) {
 		grid_row(&grid, mark_of_severity(incident->shown));
 		grid_put_time(&grid, incident->from_ms);
 		grid_put_time(&grid, incident->to_ms);
-		grid_put(&grid, incident_line(report->incidents, incident, words, sizeof(words)));
+		grid_put(&grid, incident_line(report->incidents, incident, text, sizeof(text)));
 	}
 	return grid;
 }

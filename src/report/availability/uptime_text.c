@@ -13,14 +13,14 @@
 #include "history/outages/availability.h"
 #include "history/timeline/audit_read.h"
 #include "history/timeline/timeline.h"
-#include "report/availability/uptime_words.h"
+#include "report/availability/uptime_phrases.h"
 #include "report/doc.h"
 #include "report/timeline.h"
 
 #define LINE_WIDTH 80
 
 /* Longer sentences are cut. */
-#define WORDS_SIZE 1024
+#define TEXT_SIZE 1024
 
 /* Longer names are shortened. */
 #define NAME_MOST 40
@@ -161,15 +161,15 @@ static void uptime_put_service(struct grid *grid, const struct uptime_report *re
 	char name[256];
 	grid_row(grid, MARK_NONE);
 	grid_put(grid, uptime_shown_name(service->name, name));
-	grid_put(grid, uptime_words_available(service, arena));
-	grid_put(grid, has_requests ? uptime_words_served(service, arena) : NULL);
-	grid_put(grid, uptime_words_duration(availability_lost_ms(service, false), arena));
-	grid_put(grid, uptime_words_duration(uptime_longest_ms(service), arena));
-	grid_put(grid, uptime_words_duration(availability_lost_ms(service, true), arena));
+	grid_put(grid, uptime_phrase_available(service, arena));
+	grid_put(grid, has_requests ? uptime_phrase_served(service, arena) : NULL);
+	grid_put(grid, uptime_phrase_duration(availability_lost_ms(service, false), arena));
+	grid_put(grid, uptime_phrase_duration(uptime_longest_ms(service), arena));
+	grid_put(grid, uptime_phrase_duration(availability_lost_ms(service, true), arena));
 	if (report->target_ppm == 0)
 		return;
-	grid_put(grid, uptime_words_met(budget));
-	grid_put(grid, uptime_words_budget(budget, arena));
+	grid_put(grid, uptime_phrase_met(budget));
+	grid_put(grid, uptime_phrase_budget(budget, arena));
 }
 
 static void uptime_put_services(struct report_doc *doc, const struct uptime_report *report)
@@ -225,7 +225,7 @@ static void uptime_put_incidents(struct report_doc *doc, const struct uptime_rep
 				 bool planned)
 {
 	char lasted[64];
-	char words[WORDS_SIZE];
+	char text[TEXT_SIZE];
 	size_t count = 0;
 	const struct incident *incident;
 	report_doc_part(doc, planned ? "Planned maintenance" : "Incidents", NULL);
@@ -235,7 +235,7 @@ static void uptime_put_incidents(struct report_doc *doc, const struct uptime_rep
 			report_doc_line(
 				doc, incident->from_ms, doc->is_text ? "%-12s %s" : "(%s) %s",
 				incident_lasted(incident, report->to_ms, lasted, sizeof(lasted)),
-				incident_line(report->incidents, incident, words, sizeof(words)));
+				incident_line(report->incidents, incident, text, sizeof(text)));
 	}
 	if (!doc->is_text && count > TICKET_INCIDENTS_MOST)
 		report_doc_more(doc, "%zu more in the text and HTML formats",
@@ -288,17 +288,17 @@ static void uptime_put_details(struct report_doc *doc, const struct uptime_repor
 		report_doc_line(doc, action->at_ms, "%s (%s), by %s", action->command,
 				text_or(action->outcome, UPTIME_NO_OUTCOME), action->user);
 	uptime_put_silences(doc, report->availability);
-	uptime_put_paragraph(doc, uptime_words_limits);
+	uptime_put_paragraph(doc, uptime_phrase_limits);
 }
 
 void uptime_text_fill(struct report_doc *doc, const void *data)
 {
 	const struct uptime_report *report = data;
-	const char *summary = uptime_words_summary(report, doc->arena);
+	const char *summary = uptime_phrase_summary(report, doc->arena);
 	doc->no_marks = true;
 	doc->title = report_doc_text(doc, "%s availability report%s", report->cluster,
 				     doc->is_text ? "," : "");
-	doc->span = uptime_words_period(report, doc->arena);
+	doc->span = uptime_phrase_period(report, doc->arena);
 	if (doc->is_text)
 		uptime_put_paragraph(doc, summary);
 	else

@@ -53,11 +53,11 @@ static bool author_is_configured(const struct problem *problem)
 }
 
 /* Adds the command that shows who was logged in on a host. */
-static struct author author_with_logins(const struct world_cluster *wc, const char *words,
+static struct author author_with_logins(const struct world_cluster *wc, const char *text,
 					const char *host, struct arena *arena)
 {
 	const struct names last = { REMEDY_WORDS("last") };
-	return (struct author){ .words = words,
+	return (struct author){ .words = text,
 				.command = logins_command(&wc->snapshot->logins, host, LOGIN_READS,
 							  last, arena) };
 }
@@ -69,11 +69,11 @@ static struct author author_of_change(const struct world_cluster *wc, const stru
 	const char *tool = said.reason == NULL ? "" : arena_printf(arena, " via %s", said.reason);
 	if (said.location == NULL)
 		return (struct author){ .words = arena_printf(arena, "%s%s", said.name, tool) };
-	const char *words = arena_printf(arena, "%s%s on %s", said.name, tool, said.location);
+	const char *text = arena_printf(arena, "%s%s on %s", said.name, tool, said.location);
 	if (strcmp(said.name, "root") != 0 ||
 	    !host_check(said.location, strlen(said.location), NULL))
-		return (struct author){ .words = words };
-	return author_with_logins(wc, arena_printf(arena, "%s; to see who was logged in", words),
+		return (struct author){ .words = text };
+	return author_with_logins(wc, arena_printf(arena, "%s; to see who was logged in", text),
 				  said.location, arena);
 }
 
@@ -236,9 +236,9 @@ struct author author_find(const struct world_cluster *wc, size_t problem, struct
 	if (change != NULL)
 		return author_of_change(wc, change, arena);
 	if (author_is_configured(p)) {
-		const char *words = author_from_events(wc, p, arena);
-		return (struct author){ .words = text_or(words, "unknown"),
-					.is_blank = words == NULL };
+		const char *text = author_from_events(wc, p, arena);
+		return (struct author){ .words = text_or(text, "unknown"),
+					.is_blank = text == NULL };
 	}
 	if (p->id != PROBLEM_NODE_OFFLINE)
 		return author_of_balancer(wc, p, arena);
@@ -248,7 +248,7 @@ struct author author_find(const struct world_cluster *wc, size_t problem, struct
 	return author_with_logins(wc, "unknown; if the host is up, check", node, arena);
 }
 
-const char *author_words(const struct world_cluster *wc, size_t problem, struct arena *arena)
+const char *author_text(const struct world_cluster *wc, size_t problem, struct arena *arena)
 {
 	const struct author author = author_find(wc, problem, arena);
 	if (author.command == NULL)

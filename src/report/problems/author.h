@@ -21,4 +21,4 @@ struct author {
 struct author author_find(const struct world_cluster *wc, size_t problem, struct arena *arena);
 
 /* Both as one sentence: "root via crm_resource on ctl1; to see who was logged in: ssh ctl1 last". Or NULL. */
-const char *author_words(const struct world_cluster *wc, size_t problem, struct arena *arena);
+const char *author_text(const struct world_cluster *wc, size_t problem, struct arena *arena);

@@ -127,7 +127,7 @@ static const char *problem_card_by(const struct world_cluster *wc, size_t index,
 				   struct arena *arena)
 {
 	const struct remedy_step *step = problem_command_step(&wc->problems->items[index]);
-	return step == NULL || step->kind == REMEDY_INSPECT ? NULL : author_words(wc, index, arena);
+	return step == NULL || step->kind == REMEDY_INSPECT ? NULL : author_text(wc, index, arena);
 }
 
 /* Whether the command undoes the work of `by` (NULL: of nobody). */

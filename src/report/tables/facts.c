@@ -144,7 +144,7 @@ static bool add_fenced(struct facts *facts, const struct cluster *cluster,
 	if (why == NULL)
 		return true;
 	next_part(facts, ", ");
-	bytes_printf(&facts->text, "because %s %s", why->resource, fencing_failure_words(why));
+	bytes_printf(&facts->text, "because %s %s", why->resource, fencing_failure_text(why));
 	return true;
 }
 

@@ -89,14 +89,14 @@ struct cluster_groups groups_find(const struct world *world, const enum mark *ma
 	return groups;
 }
 
-const char *groups_words(const struct cluster_group *group, struct arena *arena)
+const char *groups_text(const struct cluster_group *group, struct arena *arena)
 {
 	size_t well = group->count - group->wrong - group->unread;
 	if (group->unread == group->count)
 		return arena_printf(arena, "loading %zu", group->count);
-	const char *words = well == group->count ? arena_printf(arena, "%zu OK", well)
-			    : well == 0 ? arena_printf(arena, "none of %zu OK", group->count)
-					: arena_printf(arena, "%zu of %zu OK", well, group->count);
-	return group->unread == 0 ? words
-				  : arena_printf(arena, "%s, %zu pending", words, group->unread);
+	const char *text = well == group->count ? arena_printf(arena, "%zu OK", well)
+			   : well == 0 ? arena_printf(arena, "none of %zu OK", group->count)
+				       : arena_printf(arena, "%zu of %zu OK", well, group->count);
+	return group->unread == 0 ? text
+				  : arena_printf(arena, "%s, %zu pending", text, group->unread);
 }

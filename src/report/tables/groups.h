@@ -37,4 +37,4 @@ struct cluster_groups groups_find(const struct world *world, const enum mark *ma
 bool groups_are_named(const struct world *world);
 
 /* "120 OK", "118 of 120 OK", "none of 120 OK", "80 of 120 OK, 40 not read yet" */
-const char *groups_words(const struct cluster_group *group, struct arena *arena);
+const char *groups_text(const struct cluster_group *group, struct arena *arena);

@@ -10,9 +10,9 @@
 #include "base/text.h"
 #include "diagnosis/path/vip_uses.h"
 #include "model/placement/placement.h"
+#include "report/tables/datastore_standing.h"
 #include "report/tables/matrix_builder.h"
 #include "report/tables/words.h"
-#include "report/tables/words_datastore.h"
 
 static struct matrix_ref matrix_resources_ref(size_t resource)
 {
@@ -196,7 +196,7 @@ static const char *matrix_resources_copy_word(const struct matrix_builder *b,
 {
 	struct datastore_standing reported = { .mark = MARK_NONE };
 	if (member != NULL)
-		reported = words_datastore_of_member(b->wc, member);
+		reported = datastore_standing_of_member(b->wc, member);
 	if (reported.mark >= MARK_WARNING)
 		return reported.state;
 	if (part->out_of_sync)
@@ -237,7 +237,7 @@ static void matrix_resources_add_application(struct matrix_builder *b, const str
 		if (cell == NULL || cell->mark != MARK_OK)
 			continue;
 		const struct datastore_list_member *member = datastore_list_find(c, a, part->node);
-		const enum mark mark = words_datastore_part_mark(b->wc, part, member);
+		const enum mark mark = datastore_standing_part_mark(b->wc, part, member);
 		cell->mark = mark > MARK_OFF ? mark : MARK_OK;
 		cell->word = matrix_resources_copy_word(b, a, part, member);
 		cell->is_standby = part->role == APPLICATION_SECONDARY;

@@ -139,8 +139,8 @@ static bool tile_must_stop(const struct cluster *cluster, size_t index)
 }
 
 /* The state of a resource. A tile has no flags, so that the words must include "unmanaged" and "must stop". */
-static const char *tile_resource_words(const struct world_cluster *wc, size_t index,
-				       struct arena *arena)
+static const char *tile_resource_text(const struct world_cluster *wc, size_t index,
+				      struct arena *arena)
 {
 	char scratch[SCRATCH_SIZE];
 	const char *word = resource_state_word(wc, index, scratch);
@@ -164,7 +164,7 @@ struct tile_set tile_resources(const struct world_cluster *wc, int64_t now_ms, s
 		enum mark mark = words_resource_mark(wc, i);
 		/* The state is unknown, and a tile has no room for the last known one. */
 		bool known = mark != MARK_UNKNOWN;
-		const char *word = known ? tile_resource_words(wc, i, arena) : "unknown";
+		const char *word = known ? tile_resource_text(wc, i, arena) : "unknown";
 		/* Pacemaker calls it started, whatever state its application is in. */
 		const struct application *a = words_resource_find_critical(wc, i);
 		if (a != NULL && resource_mark(cluster, i) < MARK_UNKNOWN) {
@@ -203,9 +203,9 @@ struct tile_set tile_applications(const struct world_cluster *wc, int64_t now_ms
 }
 
 /* Adds the effect of the worst problem on people, if that is known. */
-static const char *tile_add_users(const char *words, const char *users, struct arena *arena)
+static const char *tile_add_users(const char *text, const char *users, struct arena *arena)
 {
-	return users == NULL ? words : arena_printf(arena, "%s; %s", words, users);
+	return users == NULL ? text : arena_printf(arena, "%s; %s", text, users);
 }
 
 const char *tile_brief(const struct item *item)

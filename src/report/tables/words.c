@@ -20,7 +20,7 @@
 #include "model/roles.h"
 #include "model/world.h"
 #include "report/tables/cell.h"
-#include "report/tables/words_datastore.h"
+#include "report/tables/datastore_standing.h"
 
 struct state {
 	const char *word;
@@ -203,7 +203,7 @@ static struct datastore_standing words_application_find_fault(const struct world
 							      const struct application *a)
 {
 	const struct datastore_standing reported =
-		words_datastore_of_group(wc, datastore_list_group_of(wc->cluster, a));
+		datastore_standing_of_group(wc, datastore_list_group_of(wc->cluster, a));
 	if (reported.text != NULL && mark_severity(reported.mark) > application_severity(a))
 		return reported;
 	if (words_application_is_read_only(wc, a))

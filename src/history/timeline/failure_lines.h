@@ -28,23 +28,23 @@ enum failure_voice {
 };
 
 /* What a line contributes. The pieces are in the line. */
-struct failure_word {
+struct failure_line {
 	enum failure_voice voice;
 	struct log_piece speaker; /* the resource; for a fence agent or a service, its name */
 	struct log_piece text;
 	bool is_error; /* fence agents also print harmless warnings and their usage */
 };
 
-bool failure_words_parse(const struct log_line *line, struct failure_word *out);
+bool failure_lines_parse(const struct log_line *line, struct failure_line *out);
 
 /* "1 (unknown error)" is "unknown error". */
-struct log_piece failure_words_plain(struct log_piece result);
+struct log_piece failure_lines_plain(struct log_piece result);
 
 /* The exit reason in "error (no answer)" or "error: no answer"; empty if there is none. */
-struct log_piece failure_words_exit_reason(struct log_piece result);
+struct log_piece failure_lines_exit_reason(struct log_piece result);
 
 /* Whether a program or systemd unit can be the service of a resource. `agent` can be NULL. */
-bool failure_words_is_service(struct log_piece service, const char *resource, const char *agent);
+bool failure_lines_is_service(struct log_piece service, const char *resource, const char *agent);
 
 struct failure_quote {
 	char text[1024]; /* with its secrets; empty: none */
@@ -70,15 +70,15 @@ struct failure_speaker {
 /* At most this many resources and programs fail at once. */
 #define FAILURE_SPEAKERS_MAX 16
 
-/* The recent words in one log. Zero-initialize. */
-struct failure_words {
+/* The recent failure lines in one log. Zero-initialize. */
+struct failure_lines {
 	struct failure_speaker speakers[FAILURE_SPEAKERS_MAX];
 	uint64_t turns;
 };
 
-/* Notes the word of a line. False if it adds nothing to what its agent has just said. */
-bool failure_words_add(struct failure_words *words, const struct log_line *line,
-		       const struct failure_word *word, int64_t at_ms, size_t tag);
+/* Notes what a line contributes. False if it adds nothing to what its agent has just said. */
+bool failure_lines_add(struct failure_lines *lines, const struct log_line *line,
+		       const struct failure_line *parsed, int64_t at_ms, size_t tag);
 
 struct failure_question {
 	const char *operation; /* "start" */
@@ -90,7 +90,7 @@ struct failure_question {
 	int64_t at_ms;
 };
 
-/* Valid until the next word is added. All can be NULL. */
+/* Valid until the next line is added. All can be NULL. */
 struct failure_answer {
 	const struct failure_speaker
 		*speaker; /* the fence agent or service, or else the resource */
@@ -100,5 +100,5 @@ struct failure_answer {
 	bool is_new; /* no earlier report of a failure had these words */
 };
 
-struct failure_answer failure_words_find(struct failure_words *words,
+struct failure_answer failure_lines_find(struct failure_lines *lines,
 					 const struct failure_question *question);

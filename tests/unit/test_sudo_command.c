@@ -10,15 +10,15 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/io/loader.h"
+#include "base/sudo_command.h"
 #include "base/sudo_list.h"
-#include "base/sudo_words.h"
 #include "support/test.h"
 
 static bool runs_as_root(const char *line)
 {
 	struct arena *arena = arena_new();
-	const bool is_root = sudo_words_as_root((const char *const[]){ "sh", "-c", line, NULL },
-						false, arena) != NULL;
+	const bool is_root = sudo_command_as_root((const char *const[]){ "sh", "-c", line, NULL },
+						  false, arena) != NULL;
 	arena_free(arena);
 	return is_root;
 }

@@ -24,8 +24,8 @@ static const char *const verbs[] = { VERBS(X) };
 #undef X
 
 /* The text for a placeholder "{…}" at the beginning of `phrase`, and its length in `*len`; NULL: there is none. */
-static const char *words_fill_placeholder(const struct placement_verdict *verdict,
-					  const char *phrase, size_t *len, char number[32])
+static const char *placement_text_fill_placeholder(const struct placement_verdict *verdict,
+						   const char *phrase, size_t *len, char number[32])
 {
 	static const char what[] = "{what}";
 	static const char needed[] = "{needed}";
@@ -54,7 +54,7 @@ char *placement_state(const struct placement_verdict *verdict, char *out, size_t
 	while (*phrase != '\0' && at + 1 < size) {
 		char number[32];
 		size_t len = strcspn(phrase + 1, "{") + 1;
-		const char *text = words_fill_placeholder(verdict, phrase, &len, number);
+		const char *text = placement_text_fill_placeholder(verdict, phrase, &len, number);
 		int written = text == NULL ? snprintf(out + at, size - at, "%.*s", (int)len, phrase)
 					   : snprintf(out + at, size - at, "%s", text);
 		at += written < 0 ? 0 : (size_t)written;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "parsers/cib_status/result_words.h"
+#include "parsers/cib_status/result_names.h"
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -18,7 +18,7 @@ struct word {
 	const char *today;
 };
 
-static const char *result_words_find(const struct word *words, size_t count, int32_t code,
+static const char *result_names_find(const struct word *words, size_t count, int32_t code,
 				     int32_t features)
 {
 	size_t i = 0;
@@ -49,10 +49,10 @@ const char *result_rc_word(int32_t rc, int32_t features)
 		{ 255, "unknown", "Error occurred" },
 		{ -1, "unknown", "Unknown exit status" },
 	};
-	const char *word = result_words_find(words, ARRAY_SIZE(words), rc, features);
+	const char *word = result_names_find(words, ARRAY_SIZE(words), rc, features);
 	/* A shell adds 128 to the signal that has ended a program. */
 	bool is_signal = rc > 128 && rc < 255 && rc != 190 && rc != 191 && rc != 193;
-	return is_signal ? result_words_find(words, ARRAY_SIZE(words), SIGNAL, features) : word;
+	return is_signal ? result_names_find(words, ARRAY_SIZE(words), SIGNAL, features) : word;
 }
 
 const char *result_status_word(int32_t status, int32_t features)
@@ -73,5 +73,5 @@ const char *result_status_word(int32_t status, int32_t features)
 		{ 11, "CIB secrets unavailable", "CIB secrets unavailable" },
 		{ 12, "UNKNOWN!", "Unrecognized status (bug?)" },
 	};
-	return result_words_find(words, ARRAY_SIZE(words), status, features);
+	return result_names_find(words, ARRAY_SIZE(words), status, features);
 }

@@ -16,12 +16,12 @@ struct datastore_standing {
 	const char *text; /* "disk alarm on db1"; NULL: nothing is wrong */
 };
 
-struct datastore_standing words_datastore_of_member(const struct world_cluster *wc,
-						    const struct datastore_list_member *member);
-struct datastore_standing words_datastore_of_group(const struct world_cluster *wc,
-						   const struct datastore_list_group *group);
+struct datastore_standing datastore_standing_of_member(const struct world_cluster *wc,
+						       const struct datastore_list_member *member);
+struct datastore_standing datastore_standing_of_group(const struct world_cluster *wc,
+						      const struct datastore_list_group *group);
 
 /* The worse of what Pacemaker or HAProxy and the server itself say. `member` may be NULL. */
-enum mark words_datastore_part_mark(const struct world_cluster *wc,
-				    const struct application_node *part,
-				    const struct datastore_list_member *member);
+enum mark datastore_standing_part_mark(const struct world_cluster *wc,
+				       const struct application_node *part,
+				       const struct datastore_list_member *member);

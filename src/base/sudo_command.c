@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "base/sudo_words.h"
+#include "base/sudo_command.h"
 
 #include <string.h>
 
@@ -22,7 +22,7 @@
 		"$run \"$@\"; return; }; "
 /* clang-format on */
 
-bool sudo_words_ask_password(const char *errors)
+bool sudo_command_needs_password(const char *errors)
 {
 	return strstr(errors, SUDO_NEEDS_PASSWORD) != NULL ||
 	       strstr(errors, "interactive authentication is required") != NULL; /* sudo-rs */
@@ -30,7 +30,7 @@ bool sudo_words_ask_password(const char *errors)
 
 /* The end of a simple command. NULL if the shell would expand or redirect anything in it, which is
  * the login's business, not root's. */
-static const char *sudo_words_skip_command(const char *line)
+static const char *sudo_command_skip_command(const char *line)
 {
 	char quote = '\0';
 	for (; *line != '\0'; line++) {
@@ -50,10 +50,10 @@ static const char *sudo_words_skip_command(const char *line)
 	return *line == '\0' ? line : NULL;
 }
 
-static bool sudo_words_is_all_sudo(const char *line)
+static bool sudo_command_is_all_sudo(const char *line)
 {
 	for (line += strspn(line, " "); text_has_prefix(line, "sudo ");) {
-		line = sudo_words_skip_command(line);
+		line = sudo_command_skip_command(line);
 		if (line == NULL)
 			return false;
 		line += strspn(line, ";&|\n ");
@@ -63,10 +63,10 @@ static bool sudo_words_is_all_sudo(const char *line)
 	return false;
 }
 
-const char *const *sudo_words_as_root(const char *const *argv, bool outlives, struct arena *arena)
+const char *const *sudo_command_as_root(const char *const *argv, bool outlives, struct arena *arena)
 {
 	const bool is_line =
-		neutral_is_script(argv) && argv[3] == NULL && sudo_words_is_all_sudo(argv[2]);
+		neutral_is_script(argv) && argv[3] == NULL && sudo_command_is_all_sudo(argv[2]);
 	if (!is_line && !same_text(argv[0], "sudo"))
 		return NULL;
 	const char *script = arena_printf(arena, "%s; " SUDO_FUNCTION "%s",

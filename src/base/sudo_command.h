@@ -20,9 +20,10 @@ struct arena;
 #define SUDO_NEEDS_PASSWORD "sudo: a password is required"
 
 /* Whether the errors of `sudo -n` say so. */
-bool sudo_words_ask_password(const char *errors);
+bool sudo_command_needs_password(const char *errors);
 
 /* The equivalent of "sudo PROGRAM..." or "sh -c 'sudo A && sudo B'" for a process that sudo has
  * already made root. It still obeys the user's rules, and runs to its end if `outlives`.
  * NULL if any part of the command is meant to run without sudo. */
-const char *const *sudo_words_as_root(const char *const *argv, bool outlives, struct arena *arena);
+const char *const *sudo_command_as_root(const char *const *argv, bool outlives,
+					struct arena *arena);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "report/availability/uptime_words.h"
+#include "report/availability/uptime_phrases.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -18,7 +18,7 @@
 
 #define NAMED_MOST 3
 
-const char uptime_words_limits[] =
+const char uptime_phrase_limits[] =
 	"Downtime counts from the first evidence of a fault, which clients can notice before any "
 	"monitor, health check or probe does. It includes the whole stop and start of a resource.";
 
@@ -28,7 +28,7 @@ struct services {
 	size_t known; /* the first so many have data */
 };
 
-static const char *uptime_words_month(int64_t from_ms, struct arena *arena)
+static const char *uptime_phrase_month(int64_t from_ms, struct arena *arena)
 {
 	static const char *const months[] = { "January",   "February", "March",    "April",
 					      "May",       "June",     "July",     "August",
@@ -41,15 +41,15 @@ static const char *uptime_words_month(int64_t from_ms, struct arena *arena)
 	return arena_printf(arena, "%s %d", months[tm.tm_mon], tm.tm_year + 1900);
 }
 
-const char *uptime_words_period(const struct uptime_report *report, struct arena *arena)
+const char *uptime_phrase_period(const struct uptime_report *report, struct arena *arena)
 {
 	if (report->month_to_ms != 0)
-		return uptime_words_month(report->month_from_ms, arena);
+		return uptime_phrase_month(report->month_from_ms, arena);
 	return arena_printf(arena, "%.16s to %.16s", CLOCK_LOCAL(report->from_ms, CLOCK_STAMP),
 			    CLOCK_LOCAL(report->to_ms, CLOCK_STAMP));
 }
 
-static const char *uptime_words_share(int64_t ppm, struct arena *arena)
+static const char *uptime_phrase_share(int64_t ppm, struct arena *arena)
 {
 	char percent[48];
 	if (ppm < 0)
@@ -59,13 +59,13 @@ static const char *uptime_words_share(int64_t ppm, struct arena *arena)
 	return arena_printf(arena, "%s%%", uptime_percent(ppm, percent));
 }
 
-const char *uptime_words_available(const struct availability_entity *entity, struct arena *arena)
+const char *uptime_phrase_available(const struct availability_entity *entity, struct arena *arena)
 {
-	return uptime_words_share(uptime_available_ppm(entity), arena);
+	return uptime_phrase_share(uptime_available_ppm(entity), arena);
 }
 
 /* Keeps two digits of the share that is missing, and never rounds up: 63%, 99.987%. */
-static int64_t uptime_words_round(int64_t ppm)
+static int64_t uptime_phrase_round(int64_t ppm)
 {
 	int64_t step = UPTIME_ALL_PPM / 100;
 	while (step > 10 && UPTIME_ALL_PPM - ppm < 10 * step)
@@ -73,17 +73,18 @@ static int64_t uptime_words_round(int64_t ppm)
 	return ppm - ppm % step;
 }
 
-const char *uptime_words_served(const struct availability_entity *entity, struct arena *arena)
+const char *uptime_phrase_served(const struct availability_entity *entity, struct arena *arena)
 {
 	const int64_t ppm = uptime_served_ppm(entity);
 	if (entity->requests == 0)
 		return "-";
 	if (uptime_estimate_unreached(entity) == 0)
-		return uptime_words_share(ppm, arena);
-	return arena_printf(arena, "about %s", uptime_words_target(uptime_words_round(ppm), arena));
+		return uptime_phrase_share(ppm, arena);
+	return arena_printf(arena, "about %s",
+			    uptime_phrase_target(uptime_phrase_round(ppm), arena));
 }
 
-const char *uptime_words_target(int64_t target_ppm, struct arena *arena)
+const char *uptime_phrase_target(int64_t target_ppm, struct arena *arena)
 {
 	int64_t fraction = target_ppm % 10000;
 	int digits = 4;
@@ -95,19 +96,19 @@ const char *uptime_words_target(int64_t target_ppm, struct arena *arena)
 			    fraction);
 }
 
-const char *uptime_words_duration(int64_t ms, struct arena *arena)
+const char *uptime_phrase_duration(int64_t ms, struct arena *arena)
 {
 	return ms <= 0 ? "-" : arena_strdup(arena, CLOCK_DURATION(ms));
 }
 
-const char *uptime_words_met(struct uptime_budget budget)
+const char *uptime_phrase_met(struct uptime_budget budget)
 {
 	if (budget.met == TRI_UNKNOWN)
 		return "no data";
 	return budget.met == TRI_TRUE ? "met" : "missed";
 }
 
-const char *uptime_words_budget(struct uptime_budget budget, struct arena *arena)
+const char *uptime_phrase_budget(struct uptime_budget budget, struct arena *arena)
 {
 	const int64_t left_ms = budget.allowed_ms - budget.used_ms;
 	if (budget.met == TRI_UNKNOWN)
@@ -124,15 +125,15 @@ const char *uptime_words_budget(struct uptime_budget budget, struct arena *arena
 			    left_ms * 100 / budget.allowed_ms);
 }
 
-static void uptime_words_add_range(struct bytes *text, const struct services *services,
-				   struct arena *arena)
+static void uptime_phrase_add_range(struct bytes *text, const struct services *services,
+				    struct arena *arena)
 {
 	const struct availability_entity *worst = services->items[0];
 	for (size_t i = 1; i < services->known; i++) {
 		if (uptime_available_ppm(services->items[i]) < uptime_available_ppm(worst))
 			worst = services->items[i];
 	}
-	const char *least = uptime_words_available(worst, arena);
+	const char *least = uptime_phrase_available(worst, arena);
 	if (services->known == 1)
 		bytes_printf(text, "The service %s was available %s of the time.", worst->name,
 			     least);
@@ -146,8 +147,8 @@ static void uptime_words_add_range(struct bytes *text, const struct services *se
 }
 
 /* Returns whether a share includes an estimate. */
-static bool uptime_words_add_served(struct bytes *text, const struct services *services,
-				    struct arena *arena)
+static bool uptime_phrase_add_served(struct bytes *text, const struct services *services,
+				     struct arena *arena)
 {
 	const struct availability_entity *worst = NULL;
 	bool is_estimated = false;
@@ -160,7 +161,7 @@ static bool uptime_words_add_served(struct bytes *text, const struct services *s
 	}
 	if (worst == NULL)
 		return false;
-	const char *share = uptime_words_served(worst, arena);
+	const char *share = uptime_phrase_served(worst, arena);
 	if (services->known == 1)
 		bytes_printf(text, " It served %s of %s.", share,
 			     is_estimated ? "its requests" : "the requests that reached HAProxy");
@@ -172,11 +173,11 @@ static bool uptime_words_add_served(struct bytes *text, const struct services *s
 	return is_estimated;
 }
 
-static void uptime_words_add_target(struct bytes *text, const struct services *services,
-				    int64_t target_ppm, struct arena *arena)
+static void uptime_phrase_add_target(struct bytes *text, const struct services *services,
+				     int64_t target_ppm, struct arena *arena)
 {
 	const char **names = arena_array(arena, services->known, sizeof(*names));
-	const char *target = uptime_words_target(target_ppm, arena);
+	const char *target = uptime_phrase_target(target_ppm, arena);
 	struct names missed = { .items = names };
 	size_t by_plan = 0;
 	for (size_t i = 0; i < services->known; i++) {
@@ -202,7 +203,7 @@ static void uptime_words_add_target(struct bytes *text, const struct services *s
 	bytes_append_string(text, ". ");
 }
 
-static void uptime_words_add_incidents(struct bytes *text, const struct uptime_report *report)
+static void uptime_phrase_add_incidents(struct bytes *text, const struct uptime_report *report)
 {
 	size_t count = 0;
 	if (report->incidents == NULL)
@@ -217,7 +218,7 @@ static void uptime_words_add_incidents(struct bytes *text, const struct uptime_r
 		bytes_printf(text, " There were %zu incidents.", count);
 }
 
-static void uptime_words_add_downtime(struct bytes *text, const struct services *services)
+static void uptime_phrase_add_downtime(struct bytes *text, const struct services *services)
 {
 	int64_t longest_ms = 0;
 	int64_t planned_ms = 0;
@@ -236,8 +237,8 @@ static void uptime_words_add_downtime(struct bytes *text, const struct services 
 }
 
 /* A percentage must not seem to cover more than was recorded. */
-static void uptime_words_add_coverage(struct bytes *text, const struct uptime_report *report,
-				      const struct services *services)
+static void uptime_phrase_add_coverage(struct bytes *text, const struct uptime_report *report,
+				       const struct services *services)
 {
 	const int64_t asked_ms = report->month_to_ms != 0
 					 ? report->month_to_ms - report->month_from_ms
@@ -264,7 +265,7 @@ static void uptime_words_add_coverage(struct bytes *text, const struct uptime_re
 			     services->count - services->known);
 }
 
-const char *uptime_words_summary(const struct uptime_report *report, struct arena *arena)
+const char *uptime_phrase_summary(const struct uptime_report *report, struct arena *arena)
 {
 	struct services services = { 0 };
 	struct bytes text = { 0 };
@@ -275,12 +276,12 @@ const char *uptime_words_summary(const struct uptime_report *report, struct aren
 		bytes_append_string(&text, "There is no data on any service in this period.");
 	} else {
 		if (report->target_ppm > 0)
-			uptime_words_add_target(&text, &services, report->target_ppm, arena);
-		uptime_words_add_range(&text, &services, arena);
-		const bool is_estimated = uptime_words_add_served(&text, &services, arena);
-		uptime_words_add_incidents(&text, report);
-		uptime_words_add_downtime(&text, &services);
-		uptime_words_add_coverage(&text, report, &services);
+			uptime_phrase_add_target(&text, &services, report->target_ppm, arena);
+		uptime_phrase_add_range(&text, &services, arena);
+		const bool is_estimated = uptime_phrase_add_served(&text, &services, arena);
+		uptime_phrase_add_incidents(&text, report);
+		uptime_phrase_add_downtime(&text, &services);
+		uptime_phrase_add_coverage(&text, report, &services);
 		if (is_estimated)
 			bytes_append_string(&text, " Requests that could not reach HAProxy are "
 						   "estimated from the average rate.");

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "report/tables/words_datastore.h"
+#include "report/tables/datastore_standing.h"
 
 #include "diagnosis/path/daemon_faults.h"
 
 /* Its worst daemon fault that is a problem, or NULL. */
 static const struct daemon_fault *
-words_datastore_find_daemon_fault(const struct problems *problems,
-				  const struct datastore_report *report)
+datastore_standing_find_daemon_fault(const struct problems *problems,
+				     const struct datastore_report *report)
 {
 	const struct daemon_fault *worst = NULL;
 	if (problems == NULL || problems->path == NULL)
@@ -21,11 +21,12 @@ words_datastore_find_daemon_fault(const struct problems *problems,
 	return worst;
 }
 
-struct datastore_standing words_datastore_of_member(const struct world_cluster *wc,
-						    const struct datastore_list_member *member)
+struct datastore_standing datastore_standing_of_member(const struct world_cluster *wc,
+						       const struct datastore_list_member *member)
 {
 	const struct datastore_report *report = member->datastore.report;
-	const struct daemon_fault *fault = words_datastore_find_daemon_fault(wc->problems, report);
+	const struct daemon_fault *fault =
+		datastore_standing_find_daemon_fault(wc->problems, report);
 	if (fault != NULL) {
 		const char *state =
 			fault->kind->condition == DATASTORE_READ_ONLY ? "read-only" : "impaired";
@@ -43,26 +44,26 @@ struct datastore_standing words_datastore_of_member(const struct world_cluster *
 	return (struct datastore_standing){ member, MARK_OK, "OK", NULL };
 }
 
-struct datastore_standing words_datastore_of_group(const struct world_cluster *wc,
-						   const struct datastore_list_group *group)
+struct datastore_standing datastore_standing_of_group(const struct world_cluster *wc,
+						      const struct datastore_list_group *group)
 {
 	struct datastore_standing worst = { 0 };
 	for (size_t i = 0; i < group->count; i++) {
 		const struct datastore_standing standing =
-			words_datastore_of_member(wc, &group->members[i]);
+			datastore_standing_of_member(wc, &group->members[i]);
 		if (standing.mark > worst.mark)
 			worst = standing;
 	}
 	return worst;
 }
 
-enum mark words_datastore_part_mark(const struct world_cluster *wc,
-				    const struct application_node *part,
-				    const struct datastore_list_member *member)
+enum mark datastore_standing_part_mark(const struct world_cluster *wc,
+				       const struct application_node *part,
+				       const struct datastore_list_member *member)
 {
 	const struct daemon_fault *fault =
-		member == NULL
-			? NULL
-			: words_datastore_find_daemon_fault(wc->problems, member->datastore.report);
+		member == NULL ? NULL
+			       : datastore_standing_find_daemon_fault(wc->problems,
+								      member->datastore.report);
 	return fault != NULL ? fault->mark : application_copy_mark(part->copy);
 }

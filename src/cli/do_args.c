@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "cli/do_words.h"
+#include "cli/do_args.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -9,7 +9,7 @@
 #include "actions/commands/lookup.h"
 #include "cli/help/operator.h"
 
-bool do_words_find(const char *name, struct do_words *out, struct error *err)
+bool do_args_find(const char *name, struct do_args *out, struct error *err)
 {
 	out->alias = alias_find(name);
 	out->input.command = command_find(out->alias == NULL ? name : out->alias->command, err);
@@ -17,7 +17,7 @@ bool do_words_find(const char *name, struct do_words *out, struct error *err)
 }
 
 /* The argument behind the target, or NULL. */
-static const struct argument *do_words_after_target(const struct command *command)
+static const struct argument *do_args_after_target(const struct command *command)
 {
 	int next = command_target(command) + 1;
 	if (next == COMMAND_ARGUMENTS_MAX || command->arguments[next].kind == ARGUMENT_NONE)
@@ -26,27 +26,27 @@ static const struct argument *do_words_after_target(const struct command *comman
 }
 
 /* Whether the command's arguments end with "RESOURCE" or "RESOURCE [NODE]". */
-static bool do_words_takes_several(const struct command *command)
+static bool do_args_takes_several(const struct command *command)
 {
 	int target = command_target(command);
 	if (target < 0 || command->arguments[target].kind != ARGUMENT_RESOURCE)
 		return false;
-	const struct argument *next = do_words_after_target(command);
+	const struct argument *next = do_args_after_target(command);
 	return next == NULL || (next->kind == ARGUMENT_NODE && next->optional);
 }
 
-bool do_words_read(struct do_words *words, const char *const *arguments, size_t count,
-		   struct error *err)
+bool do_args_read(struct do_args *args, const char *const *arguments, size_t count,
+		  struct error *err)
 {
-	struct command_input *input = &words->input;
+	struct command_input *input = &args->input;
 	const struct command *command = input->command;
-	if (!alias_check_count(words->alias, count, err))
+	if (!alias_check_count(args->alias, count, err))
 		return false;
-	if (!do_words_takes_several(command) || count <= (size_t)command_target(command) + 1)
+	if (!do_args_takes_several(command) || count <= (size_t)command_target(command) + 1)
 		return command_read(command, arguments, count, input, err);
 
 	size_t target = (size_t)command_target(command);
-	size_t nodes = do_words_after_target(command) != NULL;
+	size_t nodes = do_args_after_target(command) != NULL;
 	const char *single[COMMAND_ARGUMENTS_MAX];
 	memcpy(single, arguments, (target + 1) * sizeof(*single));
 	if (nodes > 0)
@@ -56,7 +56,7 @@ bool do_words_read(struct do_words *words, const char *const *arguments, size_t 
 	return command_read(command, single, target + 1 + nodes, input, err);
 }
 
-static bool do_words_is_resource_only(const struct cluster *cluster, const char *word)
+static bool do_args_is_resource_only(const struct cluster *cluster, const char *word)
 {
 	struct error unused;
 	return lookup_node(cluster, lookup_node_name(cluster, word), &unused) == NULL &&
@@ -64,19 +64,19 @@ static bool do_words_is_resource_only(const struct cluster *cluster, const char 
 		       CLUSTER_NONE;
 }
 
-bool do_words_resolve(struct do_words *words, const struct cluster *cluster, struct error *err)
+bool do_args_resolve(struct do_args *args, const struct cluster *cluster, struct error *err)
 {
-	struct command_input *input = &words->input;
+	struct command_input *input = &args->input;
 	if (cluster == NULL || cluster->pacemaker == NULL)
 		return true;
-	if (words->alias != NULL && words->alias->promotes) {
+	if (args->alias != NULL && args->alias->promotes) {
 		input->target_count = 0;
-		return alias_check_resource(words->alias, cluster, input->values[0], err);
+		return alias_check_resource(args->alias, cluster, input->values[0], err);
 	}
-	if (input->target_count > 0 && do_words_after_target(input->command) != NULL) {
+	if (input->target_count > 0 && do_args_after_target(input->command) != NULL) {
 		const char **node = &input->values[command_target(input->command) + 1];
 		/* The word is right behind the targets. */
-		if (do_words_is_resource_only(cluster, *node)) {
+		if (do_args_is_resource_only(cluster, *node)) {
 			input->target_count++;
 			*node = NULL;
 		}
@@ -86,7 +86,7 @@ bool do_words_resolve(struct do_words *words, const struct cluster *cluster, str
 	return true;
 }
 
-static void do_words_print(const char *name, const char *usage, const char *help)
+static void do_args_print(const char *name, const char *usage, const char *help)
 {
 	char left[192];
 	snprintf(left, sizeof(left), "%s %s", name, usage);
@@ -96,34 +96,34 @@ static void do_words_print(const char *name, const char *usage, const char *help
 		printf("  %-28s%s\n", left, help);
 }
 
-void do_words_help(void)
+void do_args_help(void)
 {
 	puts("\nCommands:");
 	for (size_t i = 0; i < command_count(); i++) {
 		const struct command *command = command_at(i);
 		char usage[128];
-		command_usage_of_several(command, do_words_takes_several(command), usage,
+		command_usage_of_several(command, do_args_takes_several(command), usage,
 					 sizeof(usage));
-		do_words_print(command->name, usage, command->help);
+		do_args_print(command->name, usage, command->help);
 	}
 	puts("\nCommands by their names in pcs and crmsh:");
 	size_t count;
 	const struct alias *aliases = alias_list(&count);
 	for (size_t i = 0; i < count; i++)
-		do_words_print(aliases[i].name, aliases[i].usage, aliases[i].help);
+		do_args_print(aliases[i].name, aliases[i].usage, aliases[i].help);
 }
 
-bool do_words_help_of(const char *name)
+bool do_args_help_of(const char *name)
 {
-	struct do_words words;
+	struct do_args args;
 	struct error unused;
 	char usage[128];
-	if (!do_words_find(name, &words, &unused))
+	if (!do_args_find(name, &args, &unused))
 		return false;
-	const struct command *command = words.input.command;
-	command_usage_of_several(command, do_words_takes_several(command), usage, sizeof(usage));
-	if (words.alias != NULL)
-		help_print_operator(command, name, words.alias->usage, words.alias->help);
+	const struct command *command = args.input.command;
+	command_usage_of_several(command, do_args_takes_several(command), usage, sizeof(usage));
+	if (args.alias != NULL)
+		help_print_operator(command, name, args.alias->usage, args.alias->help);
 	else
 		help_print_operator(command, name, usage, command->help);
 	return true;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "diagnosis/causes/words.h"
+#include "diagnosis/causes/change_text.h"
 
 #include <string.h>
 
@@ -13,8 +13,8 @@
 /* Times of changes and failures are exact to a second or two. */
 #define JUST_BEFORE_MS 3000
 
-static const char *words_of_values(const char *setting, const char *was, const char *is,
-				   struct arena *arena)
+static const char *change_text_of_values(const char *setting, const char *was, const char *is,
+					 struct arena *arena)
 {
 	if (was == NULL)
 		return arena_printf(arena, "%s was set to %s (unset before)", setting, is);
@@ -24,7 +24,7 @@ static const char *words_of_values(const char *setting, const char *was, const c
 }
 
 /* The first value of an attribute in XML; `key` is ` NAME="`. */
-static const char *words_xml_value(const char *xml, const char *key, struct arena *arena)
+static const char *change_text_xml_value(const char *xml, const char *key, struct arena *arena)
 {
 	const char *at = strstr(xml, key);
 	if (at == NULL)
@@ -34,37 +34,38 @@ static const char *words_xml_value(const char *xml, const char *key, struct aren
 }
 
 /* The key of an attribute of `xml` that `other` lacks or has with another value, or NULL. */
-static const char *words_xml_difference(const char *xml, const char *other, struct arena *arena)
+static const char *change_text_xml_difference(const char *xml, const char *other,
+					      struct arena *arena)
 {
 	for (const char *at = xml; (at = strchr(at, ' ')) != NULL; at++) {
 		const size_t len = strcspn(at + 1, " =") + 1;
 		if (!text_has_prefix(at + len, "=\""))
 			continue;
 		const char *key = arena_strndup(arena, at, len + 2);
-		if (!same_or_none(words_xml_value(xml, key, arena),
-				  words_xml_value(other, key, arena)))
+		if (!same_or_none(change_text_xml_value(xml, key, arena),
+				  change_text_xml_value(other, key, arena)))
 			return key;
 	}
 	return NULL;
 }
 
-static const char *words_of_constraint(const struct old_value *f, struct arena *arena)
+static const char *change_text_of_constraint(const struct old_value *f, struct arena *arena)
 {
 	if (f->was == NULL || f->is == NULL)
 		return arena_printf(arena, "constraint %s was %s", f->name,
 				    f->was == NULL ? "added" : "deleted");
-	const char *key = words_xml_difference(f->is, f->was, arena);
+	const char *key = change_text_xml_difference(f->is, f->was, arena);
 	if (key == NULL)
-		key = words_xml_difference(f->was, f->is, arena);
+		key = change_text_xml_difference(f->was, f->is, arena);
 	if (key == NULL)
 		return arena_printf(arena, "constraint %s was changed", f->name);
 	const char *setting = arena_printf(arena, "%.*s of constraint %s", (int)strlen(key) - 3,
 					   key + 1, f->name);
-	return words_of_values(setting, words_xml_value(f->was, key, arena),
-			       words_xml_value(f->is, key, arena), arena);
+	return change_text_of_values(setting, change_text_xml_value(f->was, key, arena),
+				     change_text_xml_value(f->is, key, arena), arena);
 }
 
-static const char *words_of_file(const struct old_value *f, struct arena *arena)
+static const char *change_text_of_file(const struct old_value *f, struct arena *arena)
 {
 	const char *slash = strrchr(f->name, '/');
 	const char *file =
@@ -80,8 +81,8 @@ static const char *words_of_file(const struct old_value *f, struct arena *arena)
 	return arena_printf(arena, "\"%s\" was changed to \"%s\" in %s", f->was, f->is, file);
 }
 
-static const char *words_setting(const struct old_value *f, const char *subject,
-				 struct arena *arena)
+static const char *change_text_setting(const struct old_value *f, const char *subject,
+				       struct arena *arena)
 {
 	const char *name = f->name;
 	if (f->kind == OLD_VALUE_DEFAULT)
@@ -95,24 +96,24 @@ static const char *words_setting(const struct old_value *f, const char *subject,
 	return arena_printf(arena, "%s of %s", name, f->owner);
 }
 
-const char *causes_change_words(const struct old_value *change, const char *subject,
-				struct arena *arena)
+const char *causes_change_text(const struct old_value *change, const char *subject,
+			       struct arena *arena)
 {
 	const char *what;
 	if (change->kind == OLD_VALUE_CONSTRAINT)
-		what = words_of_constraint(change, arena);
+		what = change_text_of_constraint(change, arena);
 	else if (change->kind == OLD_VALUE_FILE)
-		what = words_of_file(change, arena);
+		what = change_text_of_file(change, arena);
 	else
-		what = words_of_values(words_setting(change, subject, arena), change->was,
-				       change->is, arena);
+		what = change_text_of_values(change_text_setting(change, subject, arena),
+					     change->was, change->is, arena);
 	if (change->kind == OLD_VALUE_RUNTIME)
 		return arena_printf(arena, "%s at run time", what);
 	return change->by == NULL ? what : arena_printf(arena, "%s by %s", what, change->by);
 }
 
-const char *causes_time_words(const struct old_value *change, int64_t onset_ms, int64_t now_ms,
-			      struct arena *arena)
+const char *causes_time_text(const struct old_value *change, int64_t onset_ms, int64_t now_ms,
+			     struct arena *arena)
 {
 	if (onset_ms == CLOCK_UNKNOWN)
 		return arena_printf(arena, "%s %s",
@@ -128,7 +129,7 @@ const char *causes_change_evidence(const struct old_value *change, struct arena 
 	const char *xml =
 		change->kind == OLD_VALUE_CONSTRAINT ? text_or(change->is, change->was) : "";
 	return arena_printf(arena, "at %s, %s%s%s", CLOCK_RFC3339(change->at_ms),
-			    causes_change_words(change, NULL, arena), xml[0] == '\0' ? "" : ": ",
+			    causes_change_text(change, NULL, arena), xml[0] == '\0' ? "" : ": ",
 			    xml);
 }
 

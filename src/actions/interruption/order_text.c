@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "actions/interruption/order_words.h"
+#include "actions/interruption/order_text.h"
 
 #include <string.h>
 #include <sys/param.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "history/timeline/failure_words.h"
+#include "history/timeline/failure_lines.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -19,7 +19,7 @@
 #define FENCE_AGENT_MS INT64_C(10000)
 #define SERVICE_MS     INT64_C(30000)
 
-struct log_piece failure_words_plain(struct log_piece result)
+struct log_piece failure_lines_plain(struct log_piece result)
 {
 	size_t digits = log_digits(result);
 	if (digits == 0 || result.len < digits + 4 || result.s[digits + 1] != '(' ||
@@ -28,9 +28,9 @@ struct log_piece failure_words_plain(struct log_piece result)
 	return (struct log_piece){ result.s + digits + 2, result.len - digits - 3 };
 }
 
-struct log_piece failure_words_exit_reason(struct log_piece result)
+struct log_piece failure_lines_exit_reason(struct log_piece result)
 {
-	result = failure_words_plain(result);
+	result = failure_lines_plain(result);
 	const size_t colon = log_before(result, ": ").len;
 	if (colon < log_before(result, " (").len)
 		return log_skip(result, colon + 2);
@@ -40,7 +40,7 @@ struct log_piece failure_words_exit_reason(struct log_piece result)
 }
 
 /* Whether a text reads like an error: programs also print their progress. */
-static bool failure_words_is_error(struct log_piece text)
+static bool failure_lines_is_error(struct log_piece text)
 {
 	static const char *const words[] = { "rror",     "RROR",   "ailed",    "nable to",
 					     "imed out", "efused", "nvalid",   "oes not",
@@ -52,7 +52,7 @@ static bool failure_words_is_error(struct log_piece text)
 
 /* The length of the level before the reason in an agent's line: "ERROR: no such file", but also "INFO: RabbitMQ is a minority partition,
  * failing monitor". 0: the line has no reason. */
-static size_t failure_words_level_len(struct log_piece text)
+static size_t failure_lines_level_len(struct log_piece text)
 {
 	static const char *const levels[] = { "ERROR: ", "WARNING: ", "INFO: " };
 	for (size_t i = 0; i < ARRAY_SIZE(levels); i++) {
@@ -63,14 +63,14 @@ static size_t failure_words_level_len(struct log_piece text)
 }
 
 /* Finds the resource in the program's name, "apache(web)". */
-static bool failure_words_find_own(const struct log_line *line, struct log_piece *resource,
+static bool failure_lines_find_own(const struct log_line *line, struct log_piece *resource,
 				   struct log_piece *text)
 {
 	const struct log_piece *program = &line->program;
 	const char *open = memchr(program->s, '(', program->len);
 	if (open == NULL || program->s[program->len - 1] != ')')
 		return false;
-	size_t level = failure_words_level_len(line->text);
+	size_t level = failure_lines_level_len(line->text);
 	if (level == 0 || line->text.len <= level)
 		return false;
 	*resource = log_span(open + 1, program->s + program->len - 1);
@@ -79,7 +79,7 @@ static bool failure_words_find_own(const struct log_line *line, struct log_piece
 }
 
 /* Cuts the end of quoted output: " ]", and before it a line end, which is written as two characters. */
-static void failure_words_trim(struct log_piece *text)
+static void failure_lines_trim(struct log_piece *text)
 {
 	static const char *const ends[] = { " ]", "\\n" };
 	for (size_t i = 0; i < ARRAY_SIZE(ends); i++) {
@@ -89,7 +89,7 @@ static void failure_words_trim(struct log_piece *text)
 }
 
 /* The length of a key without the number and the channel after it: "web:1_start_0:812:stderr" */
-static size_t failure_words_key_len(const char *s, size_t len)
+static size_t failure_lines_key_len(const char *s, size_t len)
 {
 	for (;;) {
 		const char *colon = memrchr(s, ':', len);
@@ -101,12 +101,12 @@ static size_t failure_words_key_len(const char *s, size_t len)
 
 /* Finds the resource before quoted output: "web_start_0:812:stderr", "web_start_0[812] error output", and in the controller
  * "node1-web_start_0:44" or "web_start_0@node1 output". */
-static bool failure_words_find_resource(const struct log_line *line, struct log_piece head,
+static bool failure_lines_find_resource(const struct log_line *line, struct log_piece head,
 					struct log_piece *resource)
 {
 	struct pcmk_key key;
 	struct log_piece own = log_before(log_before(log_before(head, " "), "["), "@");
-	own.len = failure_words_key_len(own.s, own.len);
+	own.len = failure_lines_key_len(own.s, own.len);
 	if (line->host.len > 0 && own.len > line->host.len && own.s[line->host.len] == '-' &&
 	    memcmp(own.s, line->host.s, line->host.len) == 0)
 		own = log_skip(own, line->host.len + 1);
@@ -117,11 +117,11 @@ static bool failure_words_find_resource(const struct log_line *line, struct log_
 }
 
 /* Reads what Pacemaker quotes of a resource agent's output. */
-static bool failure_words_parse_output(const struct log_line *line, struct log_piece head,
-				       struct failure_word *out)
+static bool failure_lines_parse_output(const struct log_line *line, struct log_piece head,
+				       struct failure_line *out)
 {
 	const struct log_piece reason = log_after(out->text, "ocf-exit-reason:");
-	if (!failure_words_find_resource(line, head, &out->speaker))
+	if (!failure_lines_find_resource(line, head, &out->speaker))
 		return false;
 	out->voice = FAILURE_OUTPUT;
 	if (reason.s != NULL) {
@@ -142,12 +142,12 @@ static bool failure_words_parse_output(const struct log_line *line, struct log_p
 }
 
 /* "2026-01-12 02:10:04,123 ERROR: Failed: Unable to connect": keeps the words after the marks. */
-static void failure_words_set_fence_agent(struct failure_word *out, struct log_piece name)
+static void failure_lines_set_fence_agent(struct failure_line *out, struct log_piece name)
 {
 	static const char *const marks[] = { "ERROR: ", "Failed: " };
 	out->voice = FAILURE_FENCE_AGENT;
 	out->speaker = name;
-	out->is_error = failure_words_is_error(out->text);
+	out->is_error = failure_lines_is_error(out->text);
 	for (size_t i = 0; i < ARRAY_SIZE(marks); i++) {
 		const struct log_piece rest = log_after(out->text, marks[i]);
 		if (rest.len > 0)
@@ -156,38 +156,38 @@ static void failure_words_set_fence_agent(struct failure_word *out, struct log_p
 }
 
 /* Reads a line of Pacemaker that ends with a quote, "HEAD [ TEXT ]". */
-static bool failure_words_parse_quote(const struct log_line *line, struct failure_word *out)
+static bool failure_lines_parse_quote(const struct log_line *line, struct failure_line *out)
 {
 	const struct log_piece head = log_before(line->text, " [ ");
 	const struct log_piece name = log_before(log_before(head, "["), ":");
 	if (head.len == line->text.len)
 		return false;
 	out->text = log_skip(line->text, head.len + strlen(" [ "));
-	failure_words_trim(&out->text);
+	failure_lines_trim(&out->text);
 	/* "fence_ipmilan[812] stderr:", and in 1.1 the device, "ipmi-venus:812" */
 	if (!log_has(name, " ") && !log_has(head, "stdout") &&
 	    (log_is(log_daemon(line->program), "pacemaker-fenced") ||
 	     log_ends(head, "] stderr:"))) {
-		failure_words_set_fence_agent(out, name);
+		failure_lines_set_fence_agent(out, name);
 		return true;
 	}
-	return failure_words_parse_output(line, head, out);
+	return failure_lines_parse_output(line, head, out);
 }
 
-bool failure_words_parse(const struct log_line *line, struct failure_word *out)
+bool failure_lines_parse(const struct log_line *line, struct failure_line *out)
 {
 	static const char *const cluster[] = { "pacemaker", "corosync", "crm", "sbd",
 					       "kernel",    "systemd",  NULL };
 	const struct log_piece program = log_daemon(line->program);
-	*out = (struct failure_word){ .voice = FAILURE_AGENT,
+	*out = (struct failure_line){ .voice = FAILURE_AGENT,
 				      .text = line->text,
 				      .is_error = true };
 	if (log_ends(program, ")"))
-		return failure_words_find_own(line, &out->speaker, &out->text);
+		return failure_lines_find_own(line, &out->speaker, &out->text);
 	if (program.len == 0 || log_begins(program, "pacemaker"))
-		return failure_words_parse_quote(line, out);
+		return failure_lines_parse_quote(line, out);
 	if (log_begins(program, "fence_")) {
-		failure_words_set_fence_agent(out, program);
+		failure_lines_set_fence_agent(out, program);
 		return true;
 	}
 	out->voice = FAILURE_SERVICE;
@@ -195,7 +195,7 @@ bool failure_words_parse(const struct log_line *line, struct failure_word *out)
 	return line->level == LOG_FAILS && !log_begins_one_of(program, cluster);
 }
 
-bool failure_words_is_service(struct log_piece service, const char *resource, const char *agent)
+bool failure_lines_is_service(struct log_piece service, const char *resource, const char *agent)
 {
 	char name[256];
 	service = log_before(log_before(service, "."), "@");
@@ -211,7 +211,7 @@ bool failure_words_is_service(struct log_piece service, const char *resource, co
 }
 
 /* Whether a resource can be the device of a fence agent. A log alone does not have its class, only its name. */
-static bool failure_words_is_device(const char *fence_agent,
+static bool failure_lines_is_device(const char *fence_agent,
 				    const struct failure_question *question)
 {
 	if (question->agent != NULL)
@@ -219,35 +219,35 @@ static bool failure_words_is_device(const char *fence_agent,
 	return profile_names_is_fence_device(question->resource, fence_agent);
 }
 
-static void failure_words_copy(char *out, size_t size, struct log_piece piece)
+static void failure_lines_copy(char *out, size_t size, struct log_piece piece)
 {
 	snprintf(out, size, "%.*s", (int)piece.len, text_or(piece.s, ""));
 }
 
 /* Finds the speaker of a word, or else replaces the one that has been silent longest. */
-static struct failure_speaker *failure_words_speaker(struct failure_words *words,
+static struct failure_speaker *failure_lines_speaker(struct failure_lines *lines,
 						     const struct log_line *line,
-						     const struct failure_word *word)
+						     const struct failure_line *parsed)
 {
 	const enum failure_voice voice =
-		word->voice < FAILURE_FENCE_AGENT ? FAILURE_AGENT : word->voice;
+		parsed->voice < FAILURE_FENCE_AGENT ? FAILURE_AGENT : parsed->voice;
 	const struct log_piece host = log_before(line->host, ".");
-	struct failure_speaker *oldest = words->speakers;
+	struct failure_speaker *oldest = lines->speakers;
 	for (size_t i = 0; i < FAILURE_SPEAKERS_MAX; i++) {
-		struct failure_speaker *speaker = &words->speakers[i];
-		if (speaker->voice == voice && log_is(word->speaker, speaker->name) &&
+		struct failure_speaker *speaker = &lines->speakers[i];
+		if (speaker->voice == voice && log_is(parsed->speaker, speaker->name) &&
 		    log_is(host, speaker->host))
 			return speaker;
 		if (speaker->turn < oldest->turn)
 			oldest = speaker;
 	}
 	*oldest = (struct failure_speaker){ .voice = voice };
-	failure_words_copy(oldest->name, sizeof(oldest->name), word->speaker);
-	failure_words_copy(oldest->host, sizeof(oldest->host), host);
+	failure_lines_copy(oldest->name, sizeof(oldest->name), parsed->speaker);
+	failure_lines_copy(oldest->host, sizeof(oldest->host), host);
 	return oldest;
 }
 
-static bool failure_words_is_within(const struct failure_quote *quote, int64_t at_ms,
+static bool failure_lines_is_within(const struct failure_quote *quote, int64_t at_ms,
 				    int64_t span_ms)
 {
 	return *quote->text != '\0' && at_ms - quote->at_ms <= span_ms &&
@@ -255,7 +255,7 @@ static bool failure_words_is_within(const struct failure_quote *quote, int64_t a
 }
 
 /* Whether a word is the first of another operation. The controller repeats the output after the result. */
-static bool failure_words_is_fresh(const struct failure_speaker *speaker,
+static bool failure_lines_is_fresh(const struct failure_speaker *speaker,
 				   const struct log_line *line, int64_t at_ms)
 {
 	if (at_ms - speaker->at_ms > PAUSE_MS ||
@@ -265,14 +265,14 @@ static bool failure_words_is_fresh(const struct failure_speaker *speaker,
 	       !log_is(log_daemon(line->program), "pacemaker-controld");
 }
 
-bool failure_words_add(struct failure_words *words, const struct log_line *line,
-		       const struct failure_word *word, int64_t at_ms, size_t tag)
+bool failure_lines_add(struct failure_lines *lines, const struct log_line *line,
+		       const struct failure_line *parsed, int64_t at_ms, size_t tag)
 {
 	struct failure_quote quote = { .at_ms = at_ms, .tag = tag };
-	if (!word->is_error)
+	if (!parsed->is_error)
 		return false;
-	struct failure_speaker *speaker = failure_words_speaker(words, line, word);
-	if (failure_words_is_fresh(speaker, line, at_ms)) {
+	struct failure_speaker *speaker = failure_lines_speaker(lines, line, parsed);
+	if (failure_lines_is_fresh(speaker, line, at_ms)) {
 		*speaker->first.text = *speaker->first_output.text = *speaker->last_output.text =
 			'\0';
 		/* The output of a slow operation comes long after its errors. */
@@ -280,15 +280,15 @@ bool failure_words_add(struct failure_words *words, const struct log_line *line,
 			*speaker->last.text = *speaker->operation = '\0';
 	}
 	speaker->at_ms = at_ms;
-	speaker->turn = ++words->turns;
+	speaker->turn = ++lines->turns;
 	if (log_ends(line->program, ")"))
-		failure_words_copy(speaker->agent, sizeof(speaker->agent),
+		failure_lines_copy(speaker->agent, sizeof(speaker->agent),
 				   log_before(line->program, "("));
-	failure_words_copy(quote.text, sizeof(quote.text), word->text);
-	const bool has_reason = failure_words_is_within(&speaker->last, at_ms, FAILURE_OUTPUT_MS);
-	if (word->voice == FAILURE_OUTPUT || (word->voice == FAILURE_ALERT && has_reason)) {
-		if (word->voice == FAILURE_OUTPUT && *speaker->first_output.text == '\0' &&
-		    failure_words_is_error(word->text))
+	failure_lines_copy(quote.text, sizeof(quote.text), parsed->text);
+	const bool has_reason = failure_lines_is_within(&speaker->last, at_ms, FAILURE_OUTPUT_MS);
+	if (parsed->voice == FAILURE_OUTPUT || (parsed->voice == FAILURE_ALERT && has_reason)) {
+		if (parsed->voice == FAILURE_OUTPUT && *speaker->first_output.text == '\0' &&
+		    failure_lines_is_error(parsed->text))
 			speaker->first_output = quote;
 		if (!has_reason)
 			speaker->last_output = quote;
@@ -301,7 +301,7 @@ bool failure_words_add(struct failure_words *words, const struct log_line *line,
 	return true;
 }
 
-static bool failure_words_is_there(const struct failure_speaker *speaker,
+static bool failure_lines_is_there(const struct failure_speaker *speaker,
 				   const struct failure_question *question)
 {
 	const struct log_piece node = log_piece_of(text_or(question->node, ""));
@@ -311,47 +311,47 @@ static bool failure_words_is_there(const struct failure_speaker *speaker,
 }
 
 /* Whether the words of a speaker can be about a failure. Those that explain one operation do not explain the next. */
-static bool failure_words_fits(const struct failure_speaker *speaker,
+static bool failure_lines_fits(const struct failure_speaker *speaker,
 			       const struct failure_question *question)
 {
 	const char *resource = question->resource;
-	if (speaker->turn == 0 || !failure_words_is_there(speaker, question) ||
+	if (speaker->turn == 0 || !failure_lines_is_there(speaker, question) ||
 	    (*speaker->operation != '\0' && strcmp(speaker->operation, question->operation) != 0))
 		return false;
 	if (speaker->voice == FAILURE_FENCE_AGENT)
-		return failure_words_is_within(&speaker->last, question->at_ms, FENCE_AGENT_MS) &&
-		       (resource == NULL || failure_words_is_device(speaker->name, question));
+		return failure_lines_is_within(&speaker->last, question->at_ms, FENCE_AGENT_MS) &&
+		       (resource == NULL || failure_lines_is_device(speaker->name, question));
 	if (resource == NULL)
 		return false;
 	/* A service that runs logs errors of its clients all day. */
 	if (speaker->voice == FAILURE_SERVICE)
 		return strcmp(question->operation, "start") == 0 &&
-		       failure_words_is_within(&speaker->first, question->at_ms, SERVICE_MS) &&
-		       failure_words_is_service(log_piece_of(speaker->name), resource,
+		       failure_lines_is_within(&speaker->first, question->at_ms, SERVICE_MS) &&
+		       failure_lines_is_service(log_piece_of(speaker->name), resource,
 						question->agent);
 	return strcmp(speaker->name, resource) == 0 &&
-	       (failure_words_is_within(&speaker->last, question->at_ms, FAILURE_BEFORE_MS) ||
-		failure_words_is_within(&speaker->last_output, question->at_ms, FAILURE_OUTPUT_MS));
+	       (failure_lines_is_within(&speaker->last, question->at_ms, FAILURE_BEFORE_MS) ||
+		failure_lines_is_within(&speaker->last_output, question->at_ms, FAILURE_OUTPUT_MS));
 }
 
 /* The speaker that fits and spoke last, among agents or else among the others. */
-static struct failure_speaker *failure_words_latest(struct failure_words *words,
+static struct failure_speaker *failure_lines_latest(struct failure_lines *lines,
 						    const struct failure_question *question,
 						    bool is_agent)
 {
 	struct failure_speaker *latest = NULL;
 	for (size_t i = 0; i < FAILURE_SPEAKERS_MAX; i++) {
-		struct failure_speaker *speaker = &words->speakers[i];
+		struct failure_speaker *speaker = &lines->speakers[i];
 		if ((speaker->voice == FAILURE_AGENT) == is_agent &&
 		    (latest == NULL || speaker->turn > latest->turn) &&
-		    failure_words_fits(speaker, question))
+		    failure_lines_fits(speaker, question))
 			latest = speaker;
 	}
 	return latest;
 }
 
 /* Takes a quote as the first specific line, unless there is one or the failure has these words already. */
-static void failure_words_offer(struct failure_answer *answer, const struct failure_quote *quote,
+static void failure_lines_offer(struct failure_answer *answer, const struct failure_quote *quote,
 				struct log_piece result)
 {
 	if (answer->first == NULL && *quote->text != '\0' && !log_has(result, quote->text) &&
@@ -359,38 +359,38 @@ static void failure_words_offer(struct failure_answer *answer, const struct fail
 		answer->first = quote;
 }
 
-static void failure_words_claim(struct failure_speaker *speaker, const char *operation,
+static void failure_lines_claim(struct failure_speaker *speaker, const char *operation,
 				struct failure_answer *answer)
 {
 	answer->speaker = speaker;
 	answer->is_new |= *speaker->operation == '\0';
-	failure_words_copy(speaker->operation, sizeof(speaker->operation), log_piece_of(operation));
+	failure_lines_copy(speaker->operation, sizeof(speaker->operation), log_piece_of(operation));
 }
 
-struct failure_answer failure_words_find(struct failure_words *words,
+struct failure_answer failure_lines_find(struct failure_lines *lines,
 					 const struct failure_question *question)
 {
 	struct failure_answer answer = { 0 };
 	struct failure_question asked = *question;
-	struct failure_speaker *agent = failure_words_latest(words, &asked, true);
+	struct failure_speaker *agent = failure_lines_latest(lines, &asked, true);
 	if (agent != NULL) {
-		const bool has_output = failure_words_is_within(&agent->last_output, asked.at_ms,
+		const bool has_output = failure_lines_is_within(&agent->last_output, asked.at_ms,
 								FAILURE_OUTPUT_MS);
-		if (failure_words_exit_reason(asked.result).len == 0)
+		if (failure_lines_exit_reason(asked.result).len == 0)
 			answer.reason = has_output ? &agent->last_output : &agent->last;
 		if (asked.agent == NULL && *agent->agent != '\0')
 			asked.agent = agent->agent;
 		answer.agent = *agent->agent != '\0' ? agent->agent : NULL;
-		failure_words_claim(agent, asked.operation, &answer);
+		failure_lines_claim(agent, asked.operation, &answer);
 	}
-	struct failure_speaker *other = failure_words_latest(words, &asked, false);
+	struct failure_speaker *other = failure_lines_latest(lines, &asked, false);
 	if (other != NULL) {
-		failure_words_offer(&answer, &other->first, asked.result);
-		failure_words_claim(other, asked.operation, &answer);
+		failure_lines_offer(&answer, &other->first, asked.result);
+		failure_lines_claim(other, asked.operation, &answer);
 	}
 	if (agent != NULL) {
-		failure_words_offer(&answer, &agent->first, asked.result);
-		failure_words_offer(&answer, &agent->first_output, asked.result);
+		failure_lines_offer(&answer, &agent->first, asked.result);
+		failure_lines_offer(&answer, &agent->first_output, asked.result);
 	}
 	return answer;
 }

@@ -30,7 +30,7 @@
 #define NOTE_SLACK_MS 5000
 
 /* Appends to `out`, and cuts the text if there is no room. */
-static void PRINTF_LIKE(3, 4) words_add(char *out, size_t size, const char *fmt, ...)
+static void PRINTF_LIKE(3, 4) incident_text_add(char *out, size_t size, const char *fmt, ...)
 {
 	size_t len = strlen(out);
 	va_list args;
@@ -41,8 +41,8 @@ static void PRINTF_LIKE(3, 4) words_add(char *out, size_t size, const char *fmt,
 }
 
 /* "n1 was lost, and so was n2": a failed switch or power cut can hit several. */
-static void words_add_other_losses(const struct incidents *incidents,
-				   const struct incident *incident, char *out, size_t size)
+static void incident_text_add_other_losses(const struct incidents *incidents,
+					   const struct incident *incident, char *out, size_t size)
 {
 	const struct timeline_event *events = incidents->timeline->events;
 	const struct timeline_event *main = &events[incident->main];
@@ -60,47 +60,48 @@ static void words_add_other_losses(const struct incidents *incidents,
 		count++;
 	}
 	if (count == 1)
-		words_add(out, size, ", as was %s", other);
+		incident_text_add(out, size, ", as was %s", other);
 	else if (count > 1)
-		words_add(out, size, ", as were %zu other nodes", count);
+		incident_text_add(out, size, ", as were %zu other nodes", count);
 	map_done(&lost);
 }
 
 /* Planned work is named for what was done, not for its symptom. */
-static bool words_are_recorded(const struct incident *incident)
+static bool incident_text_is_recorded(const struct incident *incident)
 {
 	return incident->recorded != NULL && !incident->planned;
 }
 
 /* `why` may be NULL. */
-static char *words_recorded(const char *what, const char *why, char *out, size_t size)
+static char *incident_text_recorded(const char *what, const char *why, char *out, size_t size)
 {
 	out[0] = '\0';
-	words_add(out, size, "%s", what);
+	incident_text_add(out, size, "%s", what);
 	if (why != NULL)
-		words_add(out, size, " (%s)", why);
+		incident_text_add(out, size, " (%s)", why);
 	return out;
 }
 
 char *incident_what(const struct incidents *incidents, const struct incident *incident, char *out,
 		    size_t size)
 {
-	if (words_are_recorded(incident))
-		return words_recorded(incident->recorded->what, incident->recorded->why, out, size);
+	if (incident_text_is_recorded(incident))
+		return incident_text_recorded(incident->recorded->what, incident->recorded->why,
+					      out, size);
 	event_group_part(incidents->timeline, &incidents->groups, incident->main, EVENT_GROUP_ROOT,
 			 out, size);
-	words_add_other_losses(incidents, incident, out, size);
+	incident_text_add_other_losses(incidents, incident, out, size);
 	return out;
 }
 
 char *incident_headline(const struct incidents *incidents, const struct incident *incident,
 			char *out, size_t size)
 {
-	if (words_are_recorded(incident))
-		return words_recorded(incident->recorded->what, NULL, out, size);
+	if (incident_text_is_recorded(incident))
+		return incident_text_recorded(incident->recorded->what, NULL, out, size);
 	event_group_part(incidents->timeline, &incidents->groups, incident->main,
 			 EVENT_GROUP_HEADLINE, out, size);
-	words_add_other_losses(incidents, incident, out, size);
+	incident_text_add_other_losses(incidents, incident, out, size);
 	return out;
 }
 
@@ -111,14 +112,14 @@ char *incident_effects(const struct incidents *incidents, const struct incident 
 				EVENT_GROUP_EFFECTS, out, size);
 }
 
-char *words_outage_name(const struct outage *outage, char *out, size_t size)
+char *incident_text_outage_name(const struct outage *outage, char *out, size_t size)
 {
 	snprintf(out, size, "%s%s", outage->name,
 		 outage->kind == AVAILABILITY_PROMOTED ? " primary" : "");
 	return out;
 }
 
-const char *words_exactness(int64_t within_ms, bool at_most)
+const char *incident_text_exactness(int64_t within_ms, bool at_most)
 {
 	return at_most                 ? "at most "
 	       : within_ms == -1       ? "at least "
@@ -135,28 +136,28 @@ struct mention {
 };
 
 /* Whether a mention is of services, which people know better than resources. */
-static bool words_is_of_services(const struct mention *mention)
+static bool incident_text_is_of_services(const struct mention *mention)
 {
 	return mention->outage->kind == AVAILABILITY_SERVICE || mention->addresses > 1;
 }
 
 /* Services stand first; then the longest outage. */
-static int words_compare_mentions(const void *a, const void *b)
+static int incident_text_compare_mentions(const void *a, const void *b)
 {
 	const struct outage *x = ((const struct mention *)a)->outage;
 	const struct outage *y = ((const struct mention *)b)->outage;
-	if (words_is_of_services(a) != words_is_of_services(b))
-		return words_is_of_services(a) ? -1 : 1;
+	if (incident_text_is_of_services(a) != incident_text_is_of_services(b))
+		return incident_text_is_of_services(a) ? -1 : 1;
 	return x->lost_ms != y->lost_ms ? num_cmp(&y->lost_ms, &x->lost_ms) : (x > y) - (x < y);
 }
 
-static char *words_mention_name(const struct mention *mention, char *out, size_t size)
+static char *incident_text_mention_name(const struct mention *mention, char *out, size_t size)
 {
 	const char *whose = mention->companion;
 	if (mention->services > 1)
 		snprintf(out, size, "%zu services", mention->services);
 	else if (mention->addresses <= 1)
-		words_outage_name(mention->outage, out, size);
+		incident_text_outage_name(mention->outage, out, size);
 	else if (whose != NULL && mention->outage->services > 1)
 		snprintf(out, size, "up to %zu HAProxy services", mention->outage->services);
 	else
@@ -166,7 +167,7 @@ static char *words_mention_name(const struct mention *mention, char *out, size_t
 }
 
 /* If not all services can be named, those with the same downtime are one mention. */
-static struct vec words_find_services(const struct incident *incident)
+static struct vec incident_text_find_services(const struct incident *incident)
 {
 	struct vec mentions = { 0 };
 	size_t count = 0;
@@ -187,7 +188,7 @@ static struct vec words_find_services(const struct incident *incident)
 }
 
 /* If not all outages can be named, several addresses are one mention: they would leave no room for the others. */
-static struct vec words_find_mentions(const struct incident *incident)
+static struct vec incident_text_find_mentions(const struct incident *incident)
 {
 	struct vec mentions = { 0 };
 	struct mention folded = { .addresses = 0 };
@@ -204,7 +205,7 @@ static struct vec words_find_mentions(const struct incident *incident)
 	}
 	if (folded.outage != NULL)
 		VEC_PUSH(&mentions, struct mention, folded);
-	vec_sort(&mentions, sizeof(struct mention), words_compare_mentions);
+	vec_sort(&mentions, sizeof(struct mention), incident_text_compare_mentions);
 	return mentions;
 }
 
@@ -213,15 +214,15 @@ void incident_list_missed(const struct incident *incident, struct incident_misse
 	char name[256];
 	/* The resources behind services would give other figures for the same outage. */
 	const bool has_services = incident->outage_count > 0 && incident->outages->is_recorded;
-	struct vec mentions =
-		has_services ? words_find_services(incident) : words_find_mentions(incident);
+	struct vec mentions = has_services ? incident_text_find_services(incident)
+					   : incident_text_find_mentions(incident);
 	const struct mention *items = mentions.items;
 	out->count = 0;
 	for (size_t i = 0; i < mentions.count && i < INCIDENT_NAMED_MAX; i++) {
 		const struct outage *outage = items[i].outage;
 		snprintf(out->items[out->count++], sizeof(out->items[0]), "%s down for %s%s",
-			 words_mention_name(&items[i], name, sizeof(name)),
-			 words_exactness(outage->within_ms, outage->at_most),
+			 incident_text_mention_name(&items[i], name, sizeof(name)),
+			 incident_text_exactness(outage->within_ms, outage->at_most),
 			 EVENT_GROUP_SECONDS(outage->lost_ms));
 	}
 	size_t others = 0;
@@ -241,7 +242,7 @@ char *incident_missed(const struct incident *incident, char *out, size_t size)
 	out[0] = '\0';
 	for (size_t i = 0; i < missed.count; i++) {
 		const char *link = i + 1 == missed.count ? last_link : ", ";
-		words_add(out, size, "%s%s", i == 0 ? "" : link, missed.items[i]);
+		incident_text_add(out, size, "%s%s", i == 0 ? "" : link, missed.items[i]);
 	}
 	return out;
 }
@@ -254,7 +255,7 @@ char *incident_lasted(const struct incident *incident, int64_t now_ms, char *out
 	return out;
 }
 
-char *words_clue(const struct timeline_clue *clue, char *out, size_t size)
+char *incident_text_clue(const struct timeline_clue *clue, char *out, size_t size)
 {
 	bool named = clue->node == NULL || clue->names_node;
 	snprintf(out, size, "%s%s%s%s%s", text_or(clue->user, ""), clue->user == NULL ? "" : " on ",
@@ -264,7 +265,7 @@ char *words_clue(const struct timeline_clue *clue, char *out, size_t size)
 }
 
 /* Whether the sentence about an incident with this main event names the node. */
-static bool words_is_node_named(const struct timeline_event *main, const char *node)
+static bool incident_text_is_node_named(const struct timeline_event *main, const char *node)
 {
 	if (node == NULL || main->kind == TIMELINE_QUORUM_LOST)
 		return false;
@@ -274,21 +275,23 @@ static bool words_is_node_named(const struct timeline_event *main, const char *n
 	return same_text(main->node, node) || same_text(main->peer, node);
 }
 
-static char *words_list_reasons(const struct incidents *incidents, const struct incident *incident,
-				bool with_stated, char *out, size_t size)
+static char *incident_text_list_reasons(const struct incidents *incidents,
+					const struct incident *incident, bool with_stated,
+					char *out, size_t size)
 {
 	const struct timeline_event *main = &incidents->timeline->events[incident->main];
-	char words[512];
+	char text[512];
 	out[0] = '\0';
 	for (size_t i = 0; i < incident->why_count; i++) {
 		const struct incident_reason *why = &incident->why[i];
 		const struct timeline_clue *clue = why->clue;
 		if (why->is_stated && !with_stated)
 			continue;
-		bool is_clear = clue == NULL ||
-				(clue->user == NULL && words_is_node_named(main, clue->node));
-		words_add(out, size, "%s%s", out[0] == '\0' ? "" : ", or ",
-			  is_clear ? why->text : words_clue(clue, words, sizeof(words)));
+		bool is_clear = clue == NULL || (clue->user == NULL &&
+						 incident_text_is_node_named(main, clue->node));
+		incident_text_add(out, size, "%s%s", out[0] == '\0' ? "" : ", or ",
+				  is_clear ? why->text
+					   : incident_text_clue(clue, text, sizeof(text)));
 	}
 	return out;
 }
@@ -296,7 +299,7 @@ static char *words_list_reasons(const struct incidents *incidents, const struct 
 char *incident_why(const struct incidents *incidents, const struct incident *incident, char *out,
 		   size_t size)
 {
-	return words_list_reasons(incidents, incident, false, out, size);
+	return incident_text_list_reasons(incidents, incident, false, out, size);
 }
 
 void incident_drop_full_stop(char *words)
@@ -313,15 +316,15 @@ char *incident_explanation(const struct incidents *incidents, const struct incid
 	out[0] = '\0';
 	const char *stated =
 		incident->recorded != NULL ? incident->recorded->why : main->explanation;
-	words_add(out, size, "%s", text_or(stated, ""));
+	incident_text_add(out, size, "%s", text_or(stated, ""));
 	if (incident_why(incidents, incident, why, sizeof(why))[0] != '\0')
-		words_add(out, size, "%s%s", out[0] == '\0' ? "" : ": ", why);
+		incident_text_add(out, size, "%s%s", out[0] == '\0' ? "" : ": ", why);
 	incident_drop_full_stop(out);
 	return out;
 }
 
 /* Whether the recorder saw services fail, and the availability report has none of them. */
-static bool words_lacks_recorded_outages(const struct incident *incident)
+static bool incident_text_lacks_recorded_outages(const struct incident *incident)
 {
 	const struct names *services = &incident->recorded->services;
 	for (size_t i = 0; i < incident->outage_count; i++) {
@@ -332,7 +335,7 @@ static bool words_lacks_recorded_outages(const struct incident *incident)
 	return services->count > 0;
 }
 
-static int words_compare_roots(const void *a, const void *b)
+static int incident_text_compare_roots(const void *a, const void *b)
 {
 	const size_t x = ((const struct outage *)a)->incident;
 	const size_t y = ((const struct outage *)b)->incident;
@@ -340,7 +343,8 @@ static int words_compare_roots(const void *a, const void *b)
 }
 
 /* Whether an action's note accounts for all outages in the logs. Anybody may have written it. */
-static bool words_is_note_complete(const struct action_note *note, const struct incident *incident)
+static bool incident_text_is_note_complete(const struct action_note *note,
+					   const struct incident *incident)
 {
 	for (size_t i = 0; i < incident->outage_count; i++) {
 		const struct outage *outage = &incident->outages[i];
@@ -352,24 +356,25 @@ static bool words_is_note_complete(const struct action_note *note, const struct 
 }
 
 /* Adds the outages, and the services that an action has seen go down. A recording knows best. */
-static void words_add_impact(const struct timeline_event *main, const struct incident *incident,
-			     char *out, size_t size)
+static void incident_text_add_impact(const struct timeline_event *main,
+				     const struct incident *incident, char *out, size_t size)
 {
 	char missed[1024];
 	const bool is_recorded = incident->outage_count > 0 && incident->outages->is_recorded;
 	const bool has_note = main->action != NULL && main->action->down_ms > 0 &&
 			      incident->planned && !is_recorded;
-	const bool is_complete = has_note && words_is_note_complete(main->action, incident);
+	const bool is_complete = has_note && incident_text_is_note_complete(main->action, incident);
 	if (!is_complete && incident->outage_count > 0)
-		words_add(out, size, "; %s", incident_missed(incident, missed, sizeof(missed)));
+		incident_text_add(out, size, "; %s",
+				  incident_missed(incident, missed, sizeof(missed)));
 	if (!has_note)
 		return;
 	struct arena *arena = arena_new();
 	struct action_note note = *main->action;
 	if (!is_complete)
 		note.most_ms = 0; /* it did not go as planned */
-	words_add(out, size, "; %s%s", is_complete ? "" : "the action reported ",
-		  action_note_impact(&note, arena));
+	incident_text_add(out, size, "; %s%s", is_complete ? "" : "the action reported ",
+			  action_note_impact(&note, arena));
 	arena_free(arena);
 }
 
@@ -379,7 +384,7 @@ char *incident_group_line(const struct incidents *incidents, size_t root, char *
 	const struct outage *items = incidents->brief.items;
 	const size_t count = incidents->brief.count;
 	struct incident work = { .planned = true };
-	for (size_t i = sorted_find(&key, items, count, sizeof(key), words_compare_roots);
+	for (size_t i = sorted_find(&key, items, count, sizeof(key), incident_text_compare_roots);
 	     i < count && items[i].incident == root; i++) {
 		if (work.outage_count++ == 0)
 			work.outages = &items[i];
@@ -389,16 +394,16 @@ char *incident_group_line(const struct incidents *incidents, size_t root, char *
 	char effects[1024];
 	event_group_part(timeline, &incidents->groups, root,
 			 is_action ? EVENT_GROUP_ROOT : EVENT_GROUP_WHOLE, out, size);
-	words_add_impact(&timeline->events[root], &work, out, size);
+	incident_text_add_impact(&timeline->events[root], &work, out, size);
 	if (is_action && event_group_part(timeline, &incidents->groups, root, EVENT_GROUP_EFFECTS,
 					  effects, sizeof(effects))[0] != '\0')
-		words_add(out, size, "; %s", effects);
+		incident_text_add(out, size, "; %s", effects);
 	return out;
 }
 
 /* "n1 was lost and fenced; web down for 5s (it was paused for 15s)" */
-static char *words_lost_node(const struct incidents *incidents, const struct incident *incident,
-			     char *out, size_t size)
+static char *incident_text_lost_node(const struct incidents *incidents,
+				     const struct incident *incident, char *out, size_t size)
 {
 	const struct timeline_event *events = incidents->timeline->events;
 	const struct timeline_event *main = &events[incident->main];
@@ -410,38 +415,39 @@ static char *words_lost_node(const struct incidents *incidents, const struct inc
 		is_fenced |= events[at].kind == TIMELINE_FENCED &&
 			     same_text(events[at].node, main->node);
 	}
-	words_add_other_losses(incidents, incident, others, sizeof(others));
+	incident_text_add_other_losses(incidents, incident, others, sizeof(others));
 	out[0] = '\0';
-	words_add(out, size, "%s was lost%s", main->node,
-		  is_fenced && others[0] == '\0' ? " and fenced" : others);
-	words_add_impact(main, incident, out, size);
-	if (words_list_reasons(incidents, incident, true, why, sizeof(why))[0] != '\0')
-		words_add(out, size, " (%s)", why);
+	incident_text_add(out, size, "%s was lost%s", main->node,
+			  is_fenced && others[0] == '\0' ? " and fenced" : others);
+	incident_text_add_impact(main, incident, out, size);
+	if (incident_text_list_reasons(incidents, incident, true, why, sizeof(why))[0] != '\0')
+		incident_text_add(out, size, " (%s)", why);
 	return out;
 }
 
 /* The impact comes before all reasons, because a screen cuts the end of a line. */
-static char *words_outage_line(const struct incidents *incidents, const struct incident *incident,
-			       char *out, size_t size)
+static char *incident_text_outage_line(const struct incidents *incidents,
+				       const struct incident *incident, char *out, size_t size)
 {
 	const struct timeline_event *main = &incidents->timeline->events[incident->main];
-	char words[1024];
-	if (!words_are_recorded(incident) && main->kind == TIMELINE_NODE_LOST)
-		return words_lost_node(incidents, incident, out, size);
-	if (!words_are_recorded(incident) && main->kind == TIMELINE_SERVER_DOWN) {
+	char text[1024];
+	if (!incident_text_is_recorded(incident) && main->kind == TIMELINE_NODE_LOST)
+		return incident_text_lost_node(incidents, incident, out, size);
+	if (!incident_text_is_recorded(incident) && main->kind == TIMELINE_SERVER_DOWN) {
 		incident_missed(incident, out, size);
-		words_add(out, size, ": %s",
-			  event_group_part(incidents->timeline, &incidents->groups, incident->main,
-					   EVENT_GROUP_CAUSE, words, sizeof(words)));
-		incident_why(incidents, incident, words, sizeof(words));
+		incident_text_add(out, size, ": %s",
+				  event_group_part(incidents->timeline, &incidents->groups,
+						   incident->main, EVENT_GROUP_CAUSE, text,
+						   sizeof(text)));
+		incident_why(incidents, incident, text, sizeof(text));
 	} else {
 		incident_headline(incidents, incident, out, size);
 		incident_drop_full_stop(out);
-		words_add_impact(main, incident, out, size);
-		incident_explanation(incidents, incident, words, sizeof(words));
+		incident_text_add_impact(main, incident, out, size);
+		incident_explanation(incidents, incident, text, sizeof(text));
 	}
-	if (words[0] != '\0')
-		words_add(out, size, " (%s)", words);
+	if (text[0] != '\0')
+		incident_text_add(out, size, " (%s)", text);
 	return out;
 }
 
@@ -452,19 +458,20 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 	char back[64];
 	const struct incident_log_entry *entry = incident->recorded;
 	/* Outages have the figures of the availability report, which are more exact than polls. */
-	if (entry != NULL && entry->summary != NULL && words_lacks_recorded_outages(incident))
-		words_recorded(entry->summary, entry->why, out, size);
+	if (entry != NULL && entry->summary != NULL &&
+	    incident_text_lacks_recorded_outages(incident))
+		incident_text_recorded(entry->summary, entry->why, out, size);
 	else if (incident->outage_count > 0 && !incident->planned)
-		return words_outage_line(incidents, incident, out, size);
+		return incident_text_outage_line(incidents, incident, out, size);
 	else
 		incident_what(incidents, incident, out, size);
 	if (incident_why(incidents, incident, why, sizeof(why))[0] != '\0')
-		words_add(out, size, ": %s", why);
+		incident_text_add(out, size, ": %s", why);
 	incident_drop_full_stop(out);
-	if (!words_are_recorded(incident) &&
+	if (!incident_text_is_recorded(incident) &&
 	    event_group_part(incidents->timeline, &incidents->groups, incident->main,
 			     EVENT_GROUP_ABSENCE, back, sizeof(back))[0] != '\0')
-		words_add(out, size, "; %s", back);
-	words_add_impact(&incidents->timeline->events[incident->main], incident, out, size);
+		incident_text_add(out, size, "; %s", back);
+	incident_text_add_impact(&incidents->timeline->events[incident->main], incident, out, size);
 	return out;
 }
