@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
 """What users read has none of the words that doc/dev/words.md retires: the program's texts, the catalog's explanations, and the manuals.
-The prose of a step has no command line and no placeholder."""
+The prose of a step has no command line and no placeholder. No name in src has a private word."""
 
 import os
 import pathlib
@@ -16,6 +16,14 @@ RETIRED = ("mend(s|ed|ing)?", "folders?", "persons?", "people", "somebody", "nob
            "will hurt", "verdict", "colours?", "honours?", "afterwards")
 # A word within a name, such as an option or a problem code, is not prose.
 PATTERN = re.compile(rf"(?<![\w=./\"-])({'|'.join(RETIRED)})(?![\w=-])", re.IGNORECASE)
+
+# The private words that have left the names of files, types and functions. Some are harmless elsewhere in a name, but not as its module.
+PRIVATE = ("ailments?", "ailing", "bonds?", "census", "distress", "dut(y|ies)", "folders?", "inquir(y|ies)", "keepers?", "lapses?", "ledger", "lineup",
+           "mends?", "messenger", "novelty", "papers?", "roster", "sayings?", "sightings?", "spells?", "stopgaps?", "succession", "surveys?",
+           "suspicions?", "testimony", "things?", "tolls?", "trials?", "troubles?", "twins?", "wiring")
+PRIVATE_MODULES = ("account", "blame", "complaint", "concern", "contrast", "courses?", "proof", "scene", "story", "tie")
+PRIVATE_NAME = re.compile(rf"(?<![a-z])({'|'.join(PRIVATE)})(?![a-z])|(?:^|/)({'|'.join(PRIVATE_MODULES)})[_.]", re.IGNORECASE)
+KEPT_NAMES = {"PROBLEM_STOPGAP_LEFT", "rule_stopgap_left", "PROOF_MS"}  # the first two follow a released problem code
 
 # Where steps are worded. A literal that begins with its program is a typed command, or quotes one as evidence.
 STEP_SOURCES = ("src/diagnosis/remedy/*.c", "src/diagnosis/requests/*.[ch]", "src/diagnosis/rules/*.c", "src/model/applications/*.c", "src/model/profile*.c",
@@ -94,8 +102,21 @@ def findings():
                         yield str(path.relative_to(TOP)), number, f'"{match[1]}" {fault}', text
 
 
+def private_names():
+    """The files of the first release keep their names, and so does the code that uses those."""
+    exempt = set((TOP / ".ci/lint-exempt").read_text(encoding="utf-8").splitlines())
+    exempt |= {path[:-1] + "h" for path in exempt if path.endswith(".c")}
+    names = {str(path.relative_to(TOP)): set(re.findall(r"\w+", C_TOKEN.sub(" ", path.read_text(encoding="utf-8")))) for path in TOP.glob("src/**/*.[ch]")}
+    kept = KEPT_NAMES.union(*(names[path] for path in exempt & names.keys()))
+    for path in sorted(names.keys() - exempt):
+        yield from ((path, name) for name in (path, *sorted(names[path] - kept)) if PRIVATE_NAME.search(name))
+
+
 def main():
     unused, failed = set(KEPT), False
+    for path, name in private_names():
+        print(f"FAIL: {path}: {name} has a private word (doc/dev/words.md)")
+        failed = True
     for path, number, fault, text in findings():
         kept = {(file, part) for file, part in KEPT if file == path and part in text}
         unused -= kept
