@@ -19,7 +19,7 @@ TESTS = pathlib.Path(SOURCE, "tests")
 GOLDEN = TESTS / "golden/gallery.txt"
 TOGETHER = pathlib.Path(BUILD, "tests/support/together")
 ENVIRONMENT = {**os.environ, "TZ": "UTC", "LC_ALL": "C.UTF-8", "HOLTER_SRCDIR": SOURCE, "HOLTER_BUILDDIR": BUILD}
-OTHER_TESTS = """active_passive ailments applications booth causes comparisons dlm history jobs listeners loss mounts network node_reasons opinion
+OTHER_TESTS = """active_passive applications booth causes comparisons daemon_faults dlm history jobs listeners loss mounts network node_reasons opinion
     path profile remedy_find sbd silence stability vips""".split()
 CARD_LINES = 9
 LABELED = re.compile(r"(headline|text|recovering|over): ")

@@ -27,7 +27,7 @@ SKIPPED = 77
 ROUNDS = 6  # a cluster that has not settled by then never does
 
 # What keeps a resource as it is: it may run where it could not be started.
-STAYS = ("PLACE_BLOCKED", "PLACE_UNMANAGED", "PLACE_NO_FENCING")
+STAYS = ("PLACEMENT_BLOCKED", "PLACEMENT_UNMANAGED", "PLACEMENT_NO_FENCING")
 
 
 def element(name, attributes=None, *children):
@@ -242,9 +242,9 @@ def faults(rows):
     """What the judge and the scheduler do not agree in."""
     found = []
     for key, role, node, here, reason, words in rows:
-        if here and reason != "PLACE_OPEN" and reason not in STAYS:
+        if here and reason != "PLACEMENT_OPEN" and reason not in STAYS:
             found.append((f"runs, and {reason}", f"{key} runs on {node}, which {words}"))
-        elif role == "Stopped" and reason == "PLACE_OPEN":
+        elif role == "Stopped" and reason == "PLACEMENT_OPEN":
             found.append(("stopped without a reason", f"{key} is stopped, and nothing speaks against {node}"))
     return found
 

@@ -40,7 +40,7 @@ static void columns_go_where_there_is_no_room(void **state)
 		{ "nodes", 200,
 		  "NODE|PACEMAKER|FLAGS|COROSYNC|LINKS|VOTES|RES|FAILED|SERVERS|TYPE|ADDRESSES|"
 		  "HEALTH|ID" },
-		{ "resources", 80, "RESOURCE|STATE|NODE|FLAGS|FAILS" },
+		{ "resources", 80, "RESOURCE (config order)|STATE|NODE|FLAGS|FAILS" },
 		{ "resources", 120, "RESOURCE|STATE|NODE|FLAGS|FAILS|LIMIT" },
 		{ "resources", 200, "RESOURCE|STATE|NODE|FLAGS|FAILS|LIMIT|AGENT|KIND|TARGET" },
 		{ "haproxy", 80, "BACKEND|STATUS|SERVERS UP|SESSIONS|RATE|NODES" },

@@ -22,7 +22,7 @@
 #include "model/tri.h"
 
 #define X(reason, ...) #reason,
-static const char *const names[] = { "PLACE_OPEN", PLACEMENT_REASONS(X) };
+static const char *const names[] = { "PLACEMENT_OPEN", PLACEMENT_REASONS(X) };
 #undef X
 
 static struct section *parse(const struct collector *collector, enum section_kind kind,
