@@ -38,7 +38,8 @@ function __holter_complete
     set --local before (commandline --tokenize --cut-at-cursor --current-process)
     set --local current (commandline --current-token --cut-at-cursor)
     set --local words (string match --invert -- '-*' $before[2..-1])
-    set --local help ($before[1] $words[1] --help 2>/dev/null)
+    set --local commands $words console
+    set --local help ($before[1] $commands[1] --help 2>/dev/null)
     if string match --quiet -- '--*=*' $current
         set --local option (string split --max 1 '=' -- $current)[1]
         set --local value (string replace --filter --regex "^ +$option=([^ ]+).*" '$1' -- $help)
@@ -46,6 +47,7 @@ function __holter_complete
     else if string match --quiet -- '-*' $current
         string match --regex '^ +--[a-z-]+=?' -- $help | string trim
     else if test (count $words) -eq 0 -o "$words" = do -o "$words" = help
+        set --query words[1]; or set help ($before[1] help 2>/dev/null)
         printf '%s\n' $help | sed -n '/^Commands/,/^$/s/^  \([a-z][a-z-]*\) .*/\1/p'
     else if test "$words" = config
         printf '%s\n' resources fencing nodes constraints tags properties defaults

@@ -134,11 +134,23 @@ int rehearse_run(const struct settings *settings);
  * something could not be read. */
 int explain_run(const struct settings *settings);
 
+/* The groups of `holter help`, in its order. */
+enum subcommand_task {
+	SUBCOMMAND_WATCH = 0,
+	SUBCOMMAND_CHANGE,
+	SUBCOMMAND_HISTORY,
+	SUBCOMMAND_MONITOR,
+	SUBCOMMAND_SETUP,
+	SUBCOMMAND_LEARN,
+};
+
 /* The subcommands: one table feeds main(), --help and the messages for mistyped words. */
 struct subcommand {
 	const char *name;
 	unsigned bit; /* FOR_… of config/option.h */
 	const char *help; /* one phrase */
+	enum subcommand_task task;
+	bool is_daily; /* `holter --help` lists only these */
 	/* Called by --help after that, to print more; NULL: there is no more. */
 	void (*more_help)(void);
 	const char *words; /* of the usage line: "COMMAND [ARG]..."; NULL: none */

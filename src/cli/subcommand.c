@@ -36,11 +36,50 @@
 #include "parsers/catalogue/catalogue.h"
 #include "report/report.h"
 
+static void subcommand_print_row(const struct subcommand *command)
+{
+	printf("  %-11s%s\n", command->name, command->help);
+}
+
+/* The shell completions read each list whose heading begins with "Commands". */
 static void subcommand_print_list(const struct subcommand *table)
 {
-	puts("\nCommands (see holter help COMMAND for details):");
-	for (const struct subcommand *c = table; c->name != NULL; c++)
-		printf("  %-28s%s\n", c->name, c->help);
+	static const char *const headings[] = {
+		[SUBCOMMAND_WATCH] = "Commands to watch a cluster",
+		[SUBCOMMAND_CHANGE] = "Commands to fix or change it",
+		[SUBCOMMAND_HISTORY] = "Commands to find out what happened",
+		[SUBCOMMAND_MONITOR] = "Commands for monitoring and alerts",
+		[SUBCOMMAND_SETUP] = "Commands to check the setup",
+		[SUBCOMMAND_LEARN] = "Commands to learn and practice",
+	};
+	for (enum subcommand_task task = 0; task < ARRAY_SIZE(headings); task++) {
+		printf("\n%s:\n", headings[task]);
+		for (const struct subcommand *c = table; c->name != NULL; c++) {
+			if (c->task == task)
+				subcommand_print_row(c);
+		}
+	}
+}
+
+/* `holter --help`, which must fit in 40 lines of 80 columns. */
+static void subcommand_print_overview(const struct subcommand *table)
+{
+	puts("Usage: holter [COMMAND] [ARG]... [OPTION]...\n"
+	     "holter shows what is wrong in a Pacemaker, corosync and HAProxy cluster, who is\n"
+	     "affected, and what to run next. Without a command, it opens the console.");
+	help_print_examples(table->name);
+	puts("\nCommands for daily work:");
+	for (const struct subcommand *c = table; c->name != NULL; c++) {
+		if (c->is_daily)
+			subcommand_print_row(c);
+	}
+	puts("\nMore help:\n"
+	     "  holter help           All commands by task, including monitoring and setup\n"
+	     "  holter help COMMAND   The options and examples of one command\n"
+	     "  holter help console   The options of holter without a command\n"
+	     "  holter doctor         What holter can read and do on each host\n"
+	     "  holter --version      The version\n"
+	     "  man holter            The manual");
 }
 
 static void subcommand_print_help(const struct subcommand *table, const struct subcommand *command)
@@ -49,16 +88,18 @@ static void subcommand_print_help(const struct subcommand *table, const struct s
 	if (command->words != NULL)
 		printf(" %s", command->words);
 	printf("%s\n%s.\n", command->run == NULL ? "" : " [OPTION]...", command->help);
-	help_print_examples(command->name);
-	if (command == table || command->run == NULL)
+	if (command->run == NULL) {
 		subcommand_print_list(table);
-	if (command->run == NULL)
+		help_print_examples(command->name);
 		return;
-	help_print_options(command->bit, HELP_OWN);
+	}
+	help_print_options(command->name, command->bit, HELP_COMMON);
+	help_print_examples(command->name);
 	if (command->more_help != NULL)
 		command->more_help();
-	help_print_options(command->bit, HELP_CLUSTER);
-	help_print_options(command->bit, HELP_GENERAL);
+	help_print_options(command->name, command->bit, HELP_OWN);
+	help_print_options(command->name, command->bit, HELP_CLUSTER);
+	help_print_options(command->name, command->bit, HELP_GENERAL);
 	puts("\nFiles:\n  " HOLTER_SYSCONFDIR
 	     "/holter/holter.conf\n  ~/.config/holter/holter.conf");
 	printf("\nFor details, see man %s.\n", help_manual_of(command->name));
@@ -89,7 +130,7 @@ static int refuse_word(const struct subcommand *table, char *const *words)
 	if (nearest != NULL)
 		error_set(&err, "unknown command '%s'; did you mean %s?", words[0], nearest);
 	else
-		error_set(&err, "unknown command '%s'; see holter --help", words[0]);
+		error_set(&err, "unknown command '%s'; see holter help", words[0]);
 	return error_tell(&err, EXIT_USAGE);
 }
 
@@ -117,10 +158,12 @@ static void print_version(void)
 }
 
 /* Answers what needs nothing to be read: --help, --version, --print-config. False where none is asked for. */
-static bool answer(const struct subcommand *table, const struct subcommand *command,
+static bool answer(const struct subcommand *table, const struct subcommand *command, bool is_named,
 		   const struct settings *settings)
 {
-	if (settings_bool(settings, OPT_HELP))
+	if (settings_bool(settings, OPT_HELP) && !is_named)
+		subcommand_print_overview(table);
+	else if (settings_bool(settings, OPT_HELP))
 		subcommand_print_help_for(table, command,
 					  settings->arg_count > 0 ? settings->args[0] : NULL);
 	else if (settings_bool(settings, OPT_VERSION))
@@ -139,11 +182,11 @@ static const struct subcommand *subcommand_find(const struct subcommand *table, 
 	return table->name == NULL ? NULL : table;
 }
 
-static int run(const struct subcommand *table, const struct subcommand *command,
+static int run(const struct subcommand *table, const struct subcommand *command, bool is_named,
 	       struct settings *settings, struct inputs *inputs)
 {
 	struct error err;
-	if (answer(table, command, settings)) {
+	if (answer(table, command, is_named, settings)) {
 		if (report_flush(stdout, &err))
 			return EXIT_SUCCESS;
 		return error_tell(&err, command->usage_status);
@@ -178,7 +221,7 @@ static int subcommand_help(const struct subcommand *table, const struct subcomma
 {
 	struct error err;
 	const char *word = words[0];
-	const struct subcommand *command = table;
+	const struct subcommand *command = help;
 	if (word != NULL)
 		command = text_is_choice("-h|--help", word) ? help : subcommand_find(table, word);
 	if (command != NULL)
@@ -198,16 +241,18 @@ static bool subcommand_lasts(const struct subcommand *command, int argc, char *c
 	return (command->bit & FOR_LASTING) != 0;
 }
 
-static int subcommand_start(const struct subcommand *table, const struct subcommand *command,
+/* `named` is the subcommand that a word or the files chose, or NULL for the default. */
+static int subcommand_start(const struct subcommand *table, const struct subcommand *named,
 			    int argc, char **argv, struct inputs *inputs)
 {
+	const struct subcommand *command = named != NULL ? named : table;
 	struct settings settings;
 	struct error err;
 	if (subcommand_lasts(command, argc, argv))
 		workdir_leave();
 	int status = settings_load(&settings, command->bit, argc, argv, &err) &&
 				     job_own_check(&settings, &err)
-			     ? run(table, command, &settings, inputs)
+			     ? run(table, command, named != NULL, &settings, inputs)
 			     : refuse(command, &err);
 	config_settings_done(&settings);
 	return status;
@@ -256,7 +301,7 @@ static int subcommand_start_unnamed(const struct subcommand *table, int argc, ch
 	struct option_words words = { .items = files, .room = ARRAY_SIZE(files) };
 	subcommand_find_words(argc, argv, &words);
 	if (words.count == 0 || !subcommand_is_file(files[0]))
-		return subcommand_start(table, table, argc, argv, inputs);
+		return subcommand_start(table, NULL, argc, argv, inputs);
 	for (size_t i = 0; i < words.count; i++) {
 		if (!inputs_add(inputs, files[i], &err))
 			return error_tell(&err, EXIT_USAGE);

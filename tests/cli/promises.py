@@ -268,7 +268,7 @@ def commands():
     found = {}
     with user() as lab:
         for words in ([], ["do"], ["job"]):
-            found |= {("command", " ".join([*words, name])): "" for name in listed_commands(run(lab, *words, "--help").stdout)}
+            found |= {("command", " ".join([*words, name])): "" for name in listed_commands(run(lab, "help", *words).stdout)}
     return found
 
 

@@ -18,15 +18,16 @@ from cli_case import CSV, DEADLINE, HOLTER, SOURCE, STATUS, Case, have_scheduler
 
 class Words(Case):
     def test_help_lists_every_command_and_goes_to_standard_output(self):
-        result = run("--help")
-        self.assertEqual(result.returncode, 0)
-        for word in ("console", "snapshot", "check", "demo", "--pacemaker=SPEC", "--read-only"):
-            self.assertIn(word, result.stdout)
-        self.assertEqual(result.stderr, "")
-        self.assertLessEqual(max(map(len, result.stdout.splitlines())), 100)
+        for args, words in ((["help"], ("console", "snapshot", "check", "demo")), (["console", "--help"], ("--pacemaker=SPEC", "--read-only"))):
+            result = run(*args)
+            self.assertEqual(result.returncode, 0)
+            for word in words:
+                self.assertIn(word, result.stdout)
+            self.assertEqual(result.stderr, "")
+            self.assertLessEqual(max(map(len, result.stdout.splitlines())), 100)
 
     def test_help_of_each_option_begins_in_the_same_column(self):
-        columns = {len(left) for left in re.findall(r"^  --\S+ +(?=\S)", run("--help").stdout, re.M)}
+        columns = {len(left) for left in re.findall(r"^  --\S+ +(?=\S)", run("console", "--help").stdout, re.M)}
         self.assertEqual(columns, {30})
 
     def test_help_of_a_command_has_its_options_only(self):
@@ -35,7 +36,7 @@ class Words(Case):
         self.assertNotIn("--theme", result.stdout)
 
     def test_each_command_of_the_help_is_there(self):
-        commands = re.findall(r"^  ([a-z]+)  ", run("--help").stdout.split("\nCommands")[1].split("\n\n")[0], re.M)
+        commands = re.findall(r"^  ([a-z]+)  ", run("help").stdout, re.M)
         self.assertGreater(len(commands), 10)
         for command in commands:
             self.assertIn(f"Usage: holter {command}" if command != "console" else "Usage: holter [console]", run(command, "--help").stdout)

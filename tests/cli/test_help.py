@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""Each --help begins with examples that holter accepts and with the command's own options."""
+"""holter's help is short, and that of each command begins with its common options and with examples that holter accepts."""
 
 import os
+import pathlib
 import re
 import shlex
 
@@ -28,13 +29,38 @@ def options(text):
 
 
 class Help(Case):
+    def test_the_overview_fits_on_a_screen_and_leads_to_the_rest(self):
+        result = run("--help")
+        self.assertEqual((result.returncode, result.stderr), (0, ""))
+        self.assertLessEqual(len(result.stdout.splitlines()), 40)
+        self.assertLessEqual(max(map(len, result.stdout.splitlines())), 80)
+        self.assertEqual(listed_commands(result.stdout), ["console", "status", "fix", "do", "undo", "job", "ack", "incident"])
+        self.assertRegex(result.stdout, "(?m)^  holter help  ")
+        self.assertEqual({run("-h").stdout, run("--host=node1", "--help").stdout}, {result.stdout})
+        self.assertIn("--theme", options(run("help", "console").stdout))
+
+    def test_all_commands_are_grouped_by_task(self):
+        commands = listed_commands(run("help").stdout)
+        self.assertEqual(sorted(commands), sorted(re.findall(r'\.name = "(\w+)"', pathlib.Path(SOURCE, "src/main.c").read_text(encoding="utf-8"))))
+        self.assertEqual(re.findall(r"(?m)^  (\w+)", sections("help")["Commands for monitoring and alerts"]), ["check", "serve", "record"])
+
+    def test_each_command_begins_with_its_common_options_and_lists_none_twice(self):
+        topics = pathlib.Path(SOURCE, "src/cli/help/examples.c").read_text(encoding="utf-8")
+        common = dict(re.findall(r'\{ "(\w+)",\s+"holter[a-z-]*",\s+"([a-z|-]+)"', topics))
+        for command in set(listed_commands(run("help").stdout)) - {"help"}:
+            with self.subTest(command):
+                found = sections(command)
+                self.assertEqual(list(found)[:2], ["Common options", "Examples"])
+                self.assertCountEqual(options(found["Common options"]), [f"--{name}" for name in common[command].split("|")])
+                listed = options("".join(found.values()))
+                self.assertCountEqual(listed, set(listed))
+
     def test_each_command_has_examples_and_a_manual(self):
-        commands = listed_commands(run("--help").stdout)
+        commands = listed_commands(run("help").stdout)
         self.assertIn("ack", commands)
         for command in commands:
             with self.subTest(command):
                 found = sections(command)
-                self.assertEqual(next(iter(found)), "Examples")
                 self.assertIn(len(examples(found)), (2, 3))
                 for words in examples(found):
                     # This parses the options and arguments, and runs nothing.
@@ -46,10 +72,11 @@ class Help(Case):
 
     def test_own_options_come_first(self):
         found = sections("ack")
-        self.assertEqual(list(found), ["Examples", "Options", "Cluster options", "General options", "Files"])
-        self.assertEqual(options(found["Options"]), ["--for", "--by", "--reason", "--list"])
+        self.assertEqual(list(found), ["Common options", "Examples", "Other options", "Cluster options", "General options", "Files"])
+        self.assertEqual(options(found["Common options"]), ["--for", "--reason", "--list"])
+        self.assertEqual(options(found["Other options"]), ["--by"])
         self.assertIn("--host", options(found["Cluster options"]))
-        self.assertEqual(list(sections("do"))[:3], ["Examples", "Options", "Commands"])
+        self.assertEqual(list(sections("do"))[:3], ["Common options", "Examples", "Commands"])
 
     def test_an_operator_command_has_its_own_help(self):
         shown = run("do", "move", "--help").stdout

@@ -27,7 +27,7 @@ class Names(Case):
         self.assertEqual(run("status", *words).stdout, run("snapshot", *words).stdout)
 
     def test_help(self):
-        for words, same in (([], ["--help"]), (["undo"], ["undo", "--help"]), (["standby"], ["do", "standby", "--help"])):
+        for words, same in (([], ["help", "--help"]), (["undo"], ["undo", "--help"]), (["standby"], ["do", "standby", "--help"])):
             result = run("help", *words)
             self.assertEqual((result.returncode, result.stdout), (0, run(*same).stdout))
         for words, says in ((["help", "snapshop"], "did you mean snapshot?"), (["disable", "web"], "did you mean holter do stop web, ")):

@@ -100,7 +100,7 @@ def subcommands_with_host(holter):
     def described(*words):
         return subprocess.run([holter, "help", *words], capture_output=True, text=True).stdout
 
-    names = re.findall(r"^  (\w+)  ", described().partition("\nCommands")[2].partition("\n\n")[0], re.M)
+    names = re.findall(r"^  (\w+)  ", described(), re.M)
     return {name for name in names if name != "help" and re.search(r"^  --host=", described(name), re.M)}
 
 

@@ -13,6 +13,7 @@
 struct help_topic {
 	const char *subcommand;
 	const char *manual;
+	const char *common_options;
 	struct {
 		const char *purpose;
 		const char *line;
@@ -22,6 +23,7 @@ struct help_topic {
 static const struct help_topic topics[] = {
 	{ "console",
 	  "holter",
+	  "host|cluster|read-only|theme",
 	  {
 		  { "On a cluster node", "holter" },
 		  { "From a jump host", "holter --host=node1,node2,node3" },
@@ -29,12 +31,14 @@ static const struct help_topic topics[] = {
 	  } },
 	{ "wall",
 	  "holter",
+	  "host|filter|bell|flash",
 	  {
 		  { "Ring and flash on a new critical problem", "holter wall --bell --flash" },
 		  { "Show the clusters of one site", "holter wall --filter=site:berlin" },
 	  } },
 	{ "snapshot",
 	  "holter",
+	  "host|format|table|output",
 	  {
 		  { "Write a page to email or print",
 		    "holter snapshot --format=html --output=cluster.html" },
@@ -43,6 +47,7 @@ static const struct help_topic topics[] = {
 	  } },
 	{ "status",
 	  "holter",
+	  "host|format|table|output",
 	  {
 		  { "From a jump host", "holter status --host=node1,node2,node3" },
 		  { "For a ticket or a chat", "holter status --format=markdown" },
@@ -50,6 +55,7 @@ static const struct help_topic topics[] = {
 	  } },
 	{ "serve",
 	  "holter-serve",
+	  "host|listen|on-problem",
 	  {
 		  { "Try the page at http://127.0.0.1:9664", "holter serve --demo" },
 		  { "Run a command for each problem",
@@ -57,6 +63,7 @@ static const struct help_topic topics[] = {
 	  } },
 	{ "check",
 	  "holter-check",
+	  "host|state|honor-acks|ignore",
 	  {
 		  { "Keep samples between runs, and skip acknowledged problems",
 		    "holter check --state=/var/lib/nagios/holter --honor-acks" },
@@ -64,6 +71,7 @@ static const struct help_topic topics[] = {
 	  } },
 	{ "events",
 	  "holter-past",
+	  "host|since|resource|node",
 	  {
 		  { "What happened last night", "holter events --since=12h" },
 		  { "The history of one resource",
@@ -72,12 +80,14 @@ static const struct help_topic topics[] = {
 	  } },
 	{ "record",
 	  "holter-past",
+	  "host|recordings|keep",
 	  {
 		  { "Record, and keep one year", "holter record --keep=365d" },
 		  { "Only import what the nodes have saved", "holter record --earlier" },
 	  } },
 	{ "report",
 	  "holter-past",
+	  "since|month|target|format",
 	  {
 		  { "The last week", "holter report --since=7d" },
 		  { "A monthly report for a customer",
@@ -85,12 +95,14 @@ static const struct help_topic topics[] = {
 	  } },
 	{ "handover",
 	  "holter-past",
+	  "since|format",
 	  {
 		  { "Summarize a 12-hour shift", "holter handover --since=12h" },
 		  { "Write it as a page", "holter handover --format=html" },
 	  } },
 	{ "doctor",
 	  "holter",
+	  "host|format",
 	  {
 		  { "Check a new setup from a jump host",
 		    "holter doctor --host=node1,node2,node3" },
@@ -98,12 +110,14 @@ static const struct help_topic topics[] = {
 	  } },
 	{ "incident",
 	  "holter-past",
+	  "host|since|format",
 	  {
 		  { "List the incidents of the last three days", "holter incident" },
 		  { "Summarize one for a ticket", "holter incident 03:12 --format=markdown" },
 	  } },
 	{ "explain",
 	  "holter",
+	  "ascii",
 	  {
 		  { "Explain a log", "journalctl -u pacemaker | holter explain" },
 		  { "Explain a pasted line",
@@ -111,12 +125,14 @@ static const struct help_topic topics[] = {
 	  } },
 	{ "config",
 	  "holter",
+	  "host|format",
 	  {
 		  { "A resource's settings, constraints and dependencies", "holter config galera" },
 		  { "The constraints in a saved CIB", "holter config constraints cib.xml" },
 	  } },
 	{ "review",
 	  "holter",
+	  "host|all|format",
 	  {
 		  { "Review the live cluster", "holter review" },
 		  { "Review saved files", "holter review cib.xml --corosync-conf=corosync.conf" },
@@ -124,6 +140,7 @@ static const struct help_topic topics[] = {
 	  } },
 	{ "ack",
 	  "holter",
+	  "for|reason|list",
 	  {
 		  { "Silence a problem; holter fix --preview shows its CODE:SUBJECT",
 		    "holter ack node-standby:node2 --for=2h --reason='new disk'" },
@@ -131,6 +148,7 @@ static const struct help_topic topics[] = {
 	  } },
 	{ "do",
 	  "holter-do",
+	  "preview|yes|reason|host",
 	  {
 		  { "See what would be down, and for how long",
 		    "holter do standby node2 --preview" },
@@ -139,6 +157,7 @@ static const struct help_topic topics[] = {
 	  } },
 	{ "fix",
 	  "holter-do",
+	  "preview|yes|host",
 	  {
 		  { "List the steps", "holter fix --preview" },
 		  { "Fix one problem, confirming each step", "holter fix failed-action:batch" },
@@ -146,12 +165,14 @@ static const struct help_topic topics[] = {
 	  } },
 	{ "undo",
 	  "holter-do",
+	  "preview|yes|host",
 	  {
 		  { "See what would be undone", "holter undo --preview" },
 		  { "Confirm and undo it", "holter undo" },
 	  } },
 	{ "job",
 	  "holter-job",
+	  "preview|yes|run|host",
 	  {
 		  { "Show the node order, the steps and the expected impact",
 		    "holter job patch --preview" },
@@ -161,6 +182,7 @@ static const struct help_topic topics[] = {
 	  } },
 	{ "replay",
 	  "holter-past",
+	  "host|at",
 	  {
 		  { "The console as it was at that time", "holter replay --at=03:12" },
 		  { "From a jump host", "holter replay --host=lb1,lb2 --at=03:12" },
@@ -169,6 +191,7 @@ static const struct help_topic topics[] = {
 	  } },
 	{ "diff",
 	  "holter-past",
+	  "effects|format",
 	  {
 		  { "Compare two CIBs", "holter diff backup.xml live.xml" },
 		  { "See what a new configuration would move or stop",
@@ -176,6 +199,7 @@ static const struct help_topic topics[] = {
 	  } },
 	{ "demo",
 	  "holter",
+	  "event-every|theme",
 	  {
 		  { "An OpenStack control plane, without failures", "holter demo --event-every=0" },
 		  { "An SAP HANA takeover", "holter demo hana" },
@@ -184,12 +208,14 @@ static const struct help_topic topics[] = {
 	  } },
 	{ "rehearse",
 	  "holter",
+	  "host|dialect",
 	  {
 		  { "Try commands on a copy of the live CIB", "holter rehearse" },
 		  { "Start from a saved scheduler input", "holter rehearse pe-input-7.bz2" },
 	  } },
 	{ "help",
 	  "holter",
+	  "",
 	  {
 		  { "The help of a command", "holter help report" },
 		  { "The help of an operator command", "holter help move" },
@@ -209,6 +235,12 @@ void help_print_examples(const char *subcommand)
 	puts("\nExamples:");
 	for (size_t i = 0; i < EXAMPLES_MAX && topic->examples[i].line != NULL; i++)
 		printf("  # %s\n  %s\n", topic->examples[i].purpose, topic->examples[i].line);
+}
+
+const char *help_common_options_of(const char *subcommand)
+{
+	const struct help_topic *topic = examples_find_topic(subcommand);
+	return topic == NULL ? "" : topic->common_options;
 }
 
 const char *help_manual_of(const char *subcommand)

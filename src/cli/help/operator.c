@@ -83,12 +83,28 @@ static bool operator_is_extra(enum option_id id)
 	return false;
 }
 
+static void operator_print_options(enum help_group group)
+{
+	for (enum option_id id = 0; id < OPTION_COUNT; id++) {
+		if ((option_row(id)->commands & FOR_DO) != 0 && help_group_of("do", id) == group &&
+		    !operator_is_extra(id))
+			help_print_option(id);
+	}
+}
+
 void help_print_operator(const struct command *command, const char *name, const char *usage,
 			 const char *summary)
 {
 	printf("Usage: holter do %s %s [OPTION]...\n%s.\n", name, usage, summary);
 	if (command->not_undoable != NULL)
 		printf("No undo: %s.\n", command->not_undoable);
+
+	puts("\nCommon options:");
+	for (size_t i = 0; i < ARRAY_SIZE(extras); i++) {
+		if (command->options & extras[i].flag)
+			help_print_option(extras[i].id);
+	}
+	operator_print_options(HELP_COMMON);
 
 	puts("\nExamples:");
 	operator_print_sample(command, name, "Show the effects, and change nothing", "--preview");
@@ -100,15 +116,7 @@ void help_print_operator(const struct command *command, const char *name, const 
 		}
 	}
 
-	puts("\nOptions:");
-	for (size_t i = 0; i < ARRAY_SIZE(extras); i++) {
-		if (command->options & extras[i].flag)
-			help_print_option(extras[i].id);
-	}
-	for (enum option_id id = 0; id < OPTION_COUNT; id++) {
-		if ((option_row(id)->commands & FOR_DO) != 0 && help_group_of(id) == HELP_OWN &&
-		    !operator_is_extra(id))
-			help_print_option(id);
-	}
+	puts("\nOther options:");
+	operator_print_options(HELP_OWN);
 	puts("\nFor the cluster options, see holter do --help. For details, see man holter-do.");
 }

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "cli/help/examples.h"
 
 #define NAME_COLUMNS 28
 #define TEXT_COLUMNS 50
@@ -46,9 +47,11 @@ void help_print_option(enum option_id id)
 	putchar('\n');
 }
 
-enum help_group help_group_of(enum option_id id)
+enum help_group help_group_of(const char *subcommand, enum option_id id)
 {
 	const struct option_row *row = option_row(id);
+	if (text_is_choice(help_common_options_of(subcommand), row->name))
+		return HELP_COMMON;
 	if (row->commands == FOR_ALL || id == OPT_TIMEOUT || id == OPT_ASCII)
 		return HELP_GENERAL;
 	if (row->type == OPTION_SOURCE || row->commands == FOR_FOLLOWING || id == OPT_CLUSTER ||
@@ -58,16 +61,18 @@ enum help_group help_group_of(enum option_id id)
 	return HELP_OWN;
 }
 
-void help_print_options(unsigned command, enum help_group group)
+void help_print_options(const char *subcommand, unsigned command, enum help_group group)
 {
 	static const char *const headings[] = {
-		[HELP_OWN] = "Options",
+		[HELP_COMMON] = "Common options",
+		[HELP_OWN] = "Other options",
 		[HELP_CLUSTER] = "Cluster options",
 		[HELP_GENERAL] = "General options",
 	};
 	bool is_first = true;
 	for (enum option_id id = 0; id < OPTION_COUNT; id++) {
-		if ((option_row(id)->commands & command) == 0 || help_group_of(id) != group)
+		if ((option_row(id)->commands & command) == 0 ||
+		    help_group_of(subcommand, id) != group)
 			continue;
 		if (is_first)
 			printf("\n%s:\n", headings[group]);
