@@ -29,7 +29,7 @@ JSON_TYPES = {type(None): "null", bool: "boolean", int: "number", float: "number
 NAMED_BY_PEOPLE = ("labels", "attributes", "utilization")
 # A local snapshot has these of whatever runs on this machine, so other lines of `asked` give their form.
 OF_THIS_HOST = ("hosts", "inventory", "incidents")
-# Where two releases differ in a field's value, the key that has the earlier one. doc/setup.md has the upgrade steps.
+# Where two releases differ in a field's value, the key that has the earlier one. doc/upgrade.md has the upgrade steps.
 MOVED = {"place": "guest", "name": "aliases"}
 
 

@@ -1,15 +1,17 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""The commands in doc/guide.md print what the guide shows.
+"""The commands in the guide, and in the other pages of doc, print what those show.
 
 A block begins with "```console SCENE". SCENE is a situation of the lab, as captured in tests/fixtures/lab, or `archive` for the logs in
 tests/fixtures/past. If the capture has a CIB, Pacemaker's real tools work on a copy of it.
 A line "..." stands for omitted lines, and "..." at the end of a line for the rest of it.
 In "```screen SCENE", the console is compared, without the notes in the margin.
-In "```demo", each line "> KEYS" is typed into a new demo, and the lines after it are the dialog that this leads to."""
+In "```demo", each line "> KEYS" is typed into a new demo, and the lines after it are the dialog that this leads to.
+In "```demo page", they are the whole screen."""
 
 import os
+import pathlib
 import re
 import shlex
 import shutil
@@ -28,8 +30,8 @@ AGE = r"\s+\(for\s\d[\d\sdhms]*\)"
 
 
 def blocks(kind):
-    with open(os.path.join(SOURCE, "doc", "guide.md"), encoding="utf-8") as guide:
-        return re.findall(rf"(?ms)^```{kind} ?(\S*)\n(.*?)^```$", guide.read())
+    pages = "".join(path.read_text(encoding="utf-8") for path in sorted(pathlib.Path(SOURCE, "doc").glob("*.md")))
+    return re.findall(rf"(?ms)^```{kind} ?(\S*)\n(.*?)^```$", pages)
 
 
 def steady(line):
@@ -118,7 +120,7 @@ class Guide(Case):
     def test_actions_in_the_demo(self):
         found = blocks("demo")
         self.assertGreater(len(found), 2)
-        for _, block in found:
+        for part, block in found:
             tmux = self.open_console(self.environment(), "demo", "--event-every=0")
             # A move is planned differently before the CIB has been read, and a drain before each HAProxy has.
             tmux("resize-window", "-x", "120", "-y", "50")
@@ -129,7 +131,7 @@ class Guide(Case):
                     tmux("send-keys", keys)
                 else:
                     tmux("send-keys", keys, "Enter")
-                self.see(tmux, shown, dialog)
+                self.see(tmux, shown, str if part == "page" else dialog)
             tmux("kill-server")
 
     def test_a_difference_is_noticed(self):
