@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
 """What users read has none of the words that doc/dev/words.md retires: the program's texts, the catalog's explanations, and the manuals.
-The prose of a step has no command line and no placeholder. No name in src has a private word."""
+The prose of a step has no command line and no placeholder. No name in src has a private word.
+The pages that a new user reads first stay short, and the pages for users name releases, not commits."""
 
 import os
 import pathlib
@@ -37,6 +38,12 @@ PLACEHOLDER = re.compile(r"(?<![\w{$])(NODE|HOST|FILE|DISK|DEVICE|RESOURCE|SERVE
 NOUNS = {"booth", "cat", "corosync", "curl", "docker", "find", "free", "haproxy", "hostname", "ip", "iptables", "keepalived", "last", "nginx", "pacemakerd",
          "podman", "sbd", "targetcli", "which"}
 OTHER_TOOLS = {"crm", "hdbnsutil", "pcs", "ssh"}
+
+WORD_LIMITS = {"doc/guide.md": 1800, "doc/setup.md": 2000}  # as `wc -w` counts them, with the examples
+USER_PAGES = ("README.md", "doc/*.md", "doc/*.[157]")
+# Builds before 1.0 have no other name, and a measurement says which build it is of.
+NAME_COMMITS = ("doc/upgrade.md", "doc/performance.md")
+COMMIT = re.compile(r"\b(?=\d*[a-f])(?=[a-f]*\d)[\da-f]{7,40}\b")
 
 # Other programs' messages, and released values.
 KEPT = {
@@ -112,8 +119,21 @@ def private_names():
         yield from ((path, name) for name in (path, *sorted(names[path] - kept)) if PRIVATE_NAME.search(name))
 
 
+def page_faults():
+    for name, limit in WORD_LIMITS.items():
+        if (count := len((TOP / name).read_text(encoding="utf-8").split())) > limit:
+            yield f"{name} has {count} words, and its limit is {limit}: move details to the reference"
+    for path in sorted(path for pattern in USER_PAGES for path in TOP.glob(pattern)):
+        name = str(path.relative_to(TOP))
+        if name not in NAME_COMMITS and (match := COMMIT.search(path.read_text(encoding="utf-8"))):
+            yield f"{name} names the commit {match[0]}: name a release, or link to doc/upgrade.md"
+
+
 def main():
     unused, failed = set(KEPT), False
+    for fault in page_faults():
+        print(f"FAIL: {fault}")
+        failed = True
     for path, name in private_names():
         print(f"FAIL: {path}: {name} has a private word (doc/dev/words.md)")
         failed = True
