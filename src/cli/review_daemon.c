@@ -131,8 +131,9 @@ static bool review_daemon_haproxy(struct simulator *simulator, const struct byte
 	all->copy = &cfg;
 	all->has_gaps = cfg.first_gap > 0;
 	all->is_refused = false;
-	bool ok = cfg.is_template ? error_set(err, "the file is a template or an excerpt")
-				  : review_daemon_run(simulator, &run, &cfg.keywords, all, err);
+	bool ok = !cfg.is_template || error_set(err, "the file is a template or an excerpt");
+	if (ok && cfg.has_keywords)
+		ok = review_daemon_run(simulator, &run, &cfg.keywords, all, err);
 	run.only = NULL;
 	all->excused.count = 0;
 	for (int round = 1; ok; round++) {

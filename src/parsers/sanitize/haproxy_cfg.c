@@ -239,15 +239,21 @@ static bool haproxy_cfg_is_name(const char *word)
 	       '\0';
 }
 
+static void haproxy_cfg_add_keyword(struct haproxy_cfg *cfg, const char *word, size_t len)
+{
+	bytes_append(&cfg->keywords, word, len);
+	cfg->has_keywords = true;
+}
+
 /* Appends a line's first word if HAProxy may not know it. Of "maxconn=100", that is "maxconn=". */
-static void haproxy_cfg_put_keyword(const char *word, struct arena *arena, struct bytes *out)
+static void haproxy_cfg_put_keyword(struct haproxy_cfg *cfg, const char *word, struct arena *arena)
 {
 	const size_t len = strcspn(word, "=,;");
 	const bool is_directive = text_is_choice(directives, arena_strndup(arena, word, len));
 	if (is_directive && word[len] != '\0')
-		bytes_append(out, word, len + 1);
+		haproxy_cfg_add_keyword(cfg, word, len + 1);
 	else if (!is_directive && haproxy_cfg_is_name(word) && len <= LINE_LEN_MAX)
-		bytes_append_string(out, word);
+		haproxy_cfg_add_keyword(cfg, word, strlen(word));
 }
 
 static void haproxy_cfg_note_gap(struct haproxy_cfg *cfg, const struct cfg_line *line)
@@ -278,7 +284,7 @@ static void haproxy_cfg_put_stand_in(struct haproxy_cfg *cfg, const struct cfg_l
 	else if (text_is_choice(".if|.elif", first))
 		bytes_printf(&cfg->checked, "%s 0", first);
 	else
-		haproxy_cfg_put_keyword(first, arena, &cfg->keywords);
+		haproxy_cfg_put_keyword(cfg, first, arena);
 }
 
 static void haproxy_cfg_put_line(struct haproxy_cfg *cfg, const struct cfg_line *line,
@@ -339,13 +345,13 @@ static void haproxy_cfg_place_line(struct haproxy_cfg *cfg, const struct cfg_lin
 		cfg->lacks_names |= part != PART_LEFT_OUT || text_is_choice(sections, first);
 	}
 	if (haproxy_cfg_is_garbled(line)) {
-		bytes_append_string(&cfg->keywords, first);
+		haproxy_cfg_add_keyword(cfg, first, strlen(first));
 		return;
 	}
 	if (part == PART_COPIED || text_is_choice(".if|.elif|.else|.endif", first))
 		haproxy_cfg_put_line(cfg, line, arena);
 	else if (part == PART_PREAMBLE && text_is_choice(directives, first))
-		bytes_append_string(&cfg->keywords, first);
+		haproxy_cfg_add_keyword(cfg, first, strlen(first));
 	else if (part == PART_PREAMBLE)
 		cfg->has_preamble = true;
 }

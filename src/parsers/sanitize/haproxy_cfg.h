@@ -20,6 +20,7 @@ struct haproxy_cfg {
 	struct bytes checked; /* the harmless directives */
 	struct bytes
 		keywords; /* the others without their arguments, to find out whether HAProxy knows them */
+	bool has_keywords; /* `keywords` has more than the sections, which `checked` has too */
 	bool has_preamble; /* there is other text above the first section */
 	bool is_template; /* it has lines that stand for others */
 	/* The first line that is left out although it may do more than name something on the host, so
