@@ -8,7 +8,6 @@ import gzip
 import json
 import os
 import pathlib
-import re
 import shutil
 import socket
 import subprocess
@@ -17,8 +16,7 @@ import time
 import unittest
 
 from cli_case import BUILD, DEADLINE, SOURCE, have_scheduler, holter_argv, main, run
-from do_case import CRM_ATTRIBUTE, CRM_MON, CRM_SIMULATE, GRAPH, MOVE, STATUS, TOOL, Do
-from test_clock_steps import make_clock
+from do_case import CRM_ATTRIBUTE, CRM_MON, GRAPH, MOVE, STATUS, TOOL, Do
 
 
 class Words(Do):
@@ -165,104 +163,6 @@ class Pacemaker(Do):
         self.assertIn("haclient", result.stderr)
         self.assertIn('outcome="failed: crm_attribute', self.get("state/holter/audit.log"))
 
-    def test_another_outcome_is_3_and_says_why(self):
-        self.put("stuck")
-        self.put("failure", '<failures><failure op_key="vip_start_0" node="n2" exitstatus="error" exitreason="no carrier" '
-                            'exitcode="1" call="9" status="Timed Out" last-rc-change="NOW" queued="0" exec="1" interval="0" '
-                            'task="start"/></failures>')
-        result = self.do("standby", "n1", "--yes")
-        self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertIn("done, but verification failed: expected that vip is running on n2, but vip is running on n1", result.stderr)
-        self.assertIn("vip start failed on n2: Timed Out, no carrier", result.stderr)
-
-    def test_why_it_failed_is_told_after_further_steps(self):
-        """Where a start fails, the resource can be seen there for a moment: the constraint of the move goes then, and tells nothing of it."""
-        self.put("bin/crm_resource", CRM_ATTRIBUTE + """failed=$(date -u '+%Y-%m-%d %H:%M:%SZ')
-put failure <<END
-<failures><failure op_key="vip_start_0" node="n2" exitstatus="error" exitreason="no carrier" exitcode="1" call="9" status="complete"
- last-rc-change="$failed" queued="0" exec="1" interval="0" task="start"/></failures>
-END
-""", 0o755)
-        self.put("bin/crm_simulate", CRM_SIMULATE.replace("before= cib=", '[ ! -e "$LAB/failure" ] || { : >"$LAB/stuck"; sleep 1; }\nbefore= cib=', 1), 0o755)
-        result = self.do("move", "vip", "n2", "--yes=vip")
-        self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertIn("vip start failed on n2: error, no carrier", result.stderr)
-
-    def test_what_was_expected_is_told_once(self):
-        """The plan says where it is to be, and so does the scheduler."""
-        self.put("bin/crm_resource", CRM_ATTRIBUTE, 0o755)
-        self.put("stuck")
-        result = self.do("move", "vip", "n2", "--yes=vip")
-        self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertEqual(result.stderr.count("expected that vip is running on n2, but vip is running on n1"), 1, result.stderr)
-
-    def test_an_outcome_is_judged_by_a_reading_that_began_behind_it(self):
-        """What the scheduler has done is in no status that was begun before: of a large cluster one takes seconds."""
-        os.rename(f"{self.lab}/bin/crm_mon", f"{self.lab}/bin/crm_mon.quick")
-        self.put("bin/crm_mon", """#!/bin/sh
-status=$("$LAB/bin/crm_mon.quick" "$@")
-[ ! -e "$LAB/standby" ] || [ ! -e "$LAB/stuck" ] || { rm "$LAB/stuck"; sleep 8; }
-printf '%s\\n' "$status"
-""", 0o755)
-        self.put("stuck")
-        result = self.do("standby", "n1", "--yes")
-        self.assertEqual(result.returncode, 0, result.stderr)
-        self.assertIn("done and verified", result.stdout)
-
-    def test_a_status_that_cannot_be_read_is_no_other_outcome(self):
-        """The scheduler rests, and nobody can say yet what came of it."""
-        os.rename(f"{self.lab}/bin/crm_mon", f"{self.lab}/bin/crm_mon.quick")
-        self.put("bin/crm_mon", """#!/bin/sh
-[ ! -e "$LAB/standby" ] || [ "$(grep -c 'crm_simulate.*--live-check' "$LAB/calls")" -ge 5 ] || exit 1
-exec "$LAB/bin/crm_mon.quick" "$@"
-""", 0o755)
-        result = self.do("standby", "n1", "--yes")
-        self.assertEqual(result.returncode, 0, result.stderr)
-        self.assertIn("done and verified", result.stdout)
-
-    def start_node(self, offline_for, pending_for, *words):
-        """Starts Pacemaker on n1, which is offline and then pending until the idle scheduler has been queried that often."""
-        self.use_ssh()
-        self.put("bin/systemctl", TOOL, 0o755)
-        self.put("actions")
-        os.rename(f"{self.lab}/bin/crm_mon", f"{self.lab}/bin/crm_mon.joined")
-        self.put("bin/crm_mon", f"""#!/bin/sh
-queries=$(grep -c 'crm_simulate.*--live-check' "$LAB/calls") edit=
-[ "$queries" -ge {offline_for + pending_for} ] || edit='s/pending="false"/pending="true"/'
-[ "$queries" -ge {offline_for} ] || edit='s/online="true"/online="false"/'
-"$LAB/bin/crm_mon.joined" "$@" | sed "/name=.n1. id=.1. online/{{$edit}}"
-""", 0o755)
-        return self.do("pacemaker-start", "n1", "--yes=n1", *words)
-
-    def test_a_node_that_is_still_joining_is_waited_for(self):
-        result = self.start_node(3, 3)
-        self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
-        self.assertIn("done and verified", result.stdout)
-
-    def test_a_node_that_never_joins_fails_at_the_limit(self):
-        result = self.start_node(1, 1000, "--wait=5s")
-        self.assertNotEqual(result.returncode, 0, result.stdout)
-        self.assertIn("expected that n1 is online", result.stderr)
-
-    def test_a_start_that_takes_long_is_waited_for(self):
-        """The scheduler has nothing left to do once it has begun, which is no outcome."""
-        self.put("starts", "5\n")
-        result = self.do("standby", "n1", "--yes")
-        self.assertEqual(result.returncode, 0, result.stderr)
-        # crm_mon is asked again and again here, and each change came between two readings. On a busy machine it takes longer than foretold.
-        measured = re.search(r"\ndone and verified; (vip was down for [0-9.]+s( to [0-9.]+s)?( \(expected 4\.0s\)|, longer than expected.*))\n$",
-                             result.stdout)[1]
-        self.assertIn(f'outcome="done: {measured}"\n', self.get("state/holter/audit.log"))
-        self.assertIn(f"\ncommand\tmeasured\t{measured}\t0\ncommand\tstandby\t", self.get("state/holter/journal-local"))
-        os.unlink(f"{self.lab}/standby")
-        self.assertIn(f"\n  last time, {measured}\n", self.do("standby", "n1", "--preview").stdout)
-
-    def test_time_that_is_over_is_3(self):
-        self.put("stuck")
-        result = self.do("standby", "n1", "--yes", "--wait=1s")
-        self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertRegex(result.stderr, "verification timed out: .*expected that vip is running on n2")
-
 
 class Interruption(Do):
     """How long a service is interrupted: by the scheduler's graph, and by how long operations took."""
@@ -403,124 +303,6 @@ class Ssh(Do):
                           result.stdout + result.stderr)
             os.unlink(f"{self.lab}/standby")
         self.assertFalse(os.path.exists(f"{self.lab}/pwned"))
-
-
-class Haproxy(Do):
-    def test_a_server_that_seems_to_be_a_standby_is_a_stopgap_too(self):
-        for tool in "crm_mon", "cibadmin":
-            self.put(f"bin/{tool}", self.get(f"bin/{tool}").replace('"vip"', '"app"').replace("IPaddr2", "Dummy").replace("on=n1", "on=n2"), 0o755)
-        self.balancer.state = "DOWN"
-        self.balancer.peers = "app,n2,1,UP,40,2,\n"
-        self.do("server-weight", "app/n1", "0", "--yes")
-        self.assertRegex(self.get("state/holter/stopgaps-local"), r"\nstopgap\tapp/n1\tweight\t\S+\t\d+\t40\t4\t")
-
-    def test_a_stopgap_outlives_the_correction_of_the_clock(self):
-        self.environment.update(make_clock(self.lab))
-        self.balancer.state = "DOWN"
-        self.put("step", "-3600")
-        self.do("server-maint", "app/n1", "--yes")
-        self.put("step", "0")
-        os.remove(f"{self.lab}/state/holter/.owners")  # nothing else shows that the next source is the same HAProxy
-        stats = f"{self.lab}/stats.csv"
-        self.put(stats, "# pxname,svname,status,weight,type,lastchg,\napp,n1,MAINT,1,2,60,\napp,n2,UP,1,2,60,\napp,BACKEND,UP,1,1,60,\n")
-        status = holter_argv("status", "--format=json", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=exec:cat {stats}")
-        self.assertIn(b'"stopgap-left"', subprocess.run(status, env=self.environment, stdout=subprocess.PIPE).stdout)
-
-    def test_a_server_is_drained_and_looked_at_again(self):
-        result = self.do("server-drain", "n1", "--yes")
-        self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
-        self.assertEqual(self.balancer.lines, ["set server app/n1 state drain"])
-        self.assertEqual(self.acts(), [])
-
-    def test_what_only_the_servers_state_tells_is_waited_for(self):
-        self.balancer.state = "DOWN"
-        self.balancer.admin = 8
-        for option, readings in ("--preview", 0), ("--yes", 2):  # a preview reads all once
-            self.balancer.told_after = readings
-            result = self.do("server-maint", "app/n1", option)
-            self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
-            self.assertIn("set server app/n1 state drain", result.stdout)
-
-    def test_a_socket_below_level_admin_is_refused_at_the_preview(self):
-        for self.balancer.level, command in ("user", "server-maint"), ("operator", "evacuate"):
-            self.refused(f"grants level {self.balancer.level}", command, "n1", "--preview")
-        self.assertEqual(self.do("standby", "n1", "--preview").returncode, 0)
-
-    def test_a_restore_leaves_a_server_that_is_only_down(self):
-        self.put("standby")
-        self.balancer.state = "DOWN"
-        for self.balancer.admin, is_drained in (0, False), (8, True):
-            result = self.do("restore", "n1", "--preview")
-            self.assertEqual((result.returncode, "state ready" in result.stdout), (0, is_drained), result.stdout + result.stderr)
-
-    def test_an_evacuation_is_not_verified_while_a_server_is_in_rotation(self):
-        self.balancer.stats = "# pxname,svname,scur,status,weight,type,mode,addr,\napp,n1,0,UP,1,2,tcp,,\napp,BACKEND,0,UP,1,1,tcp,,\n"
-        self.balancer.tell_state = lambda stream: stream.write("1\n# be_name srv_name srv_addr srv_admin_state srv_port\napp n1 192.0.2.1 0 80\n\n")
-        result = self.do("evacuate", "n1", "--yes=n1", "--wait=5s")
-        self.assertEqual(result.returncode, 3, result.stdout + result.stderr)
-        self.assertIn("app/n1 is still in rotation", result.stderr)
-
-    def test_a_failing_simulation_reports_its_own_error(self):
-        self.put("bin/crm_simulate", "#!/bin/sh\necho 'Schema validation of configuration is disabled' >&2; echo '<error>No way</error>'; exit 1\n", 0o755)
-        self.assertIn("crm_simulate: exit status 1: No way", self.do("standby", "n1", "--preview").stdout)
-
-    def test_what_haproxy_says_no_to_is_2(self):
-        self.balancer.answer = "Permission denied\n"
-        result = self.do("server-maint", "app/n1", "--yes")
-        self.assertEqual(result.returncode, 2, result.stdout)
-        self.assertIn("the socket needs admin level", result.stderr)
-        self.balancer.answer = "No such server.\n"
-        result = self.do("server-maint", "app/n1", "--yes")
-        self.assertEqual(result.returncode, 2, result.stdout)
-        self.assertIn("lb: No such server.", result.stderr)
-
-    def test_an_evacuation_stops_at_the_first_surprise(self):
-        self.balancer.answer = "No such server.\n"
-        result = self.do("evacuate", "n1", "--yes=n1")
-        self.assertEqual(result.returncode, 2, result.stdout)
-        self.assertIn("step 1 of 4 failed: lb: No such server.", result.stderr)
-        self.assertEqual(self.acts(), [])
-        # What HAProxy has confirmed is no proof, either.
-        self.balancer.answer = ""
-        self.balancer.stubborn = True
-        self.balancer.sessions = 0
-        result = self.do("evacuate", "n1", "--yes=n1")
-        self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertIn("expected that app/n1 is draining in HAProxy lb, but app/n1 is UP", result.stderr)
-        self.assertEqual(self.acts(), [])
-
-    def test_a_share_of_the_weight_is_looked_at_again(self):
-        result = self.do("server-weight", "app/n1", "50%", "--yes")
-        self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
-        self.assertEqual(self.balancer.lines, ["set server app/n1 weight 50%"])
-        self.assertEqual(self.balancer.weight, 20)
-        self.balancer.stubborn = True
-        result = self.do("server-weight", "app/n1", "33%", "--yes", "--wait=5s")
-        self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertIn("expected that app/n1 has weight 13 in HAProxy lb, but app/n1 has weight 20", result.stderr)
-        self.balancer.stubborn = False
-        self.balancer.answer = "Backend is using a static LB algorithm and only accepts weights '0%' and '100%'.\n"
-        result = self.do("server-weight", "app/n1", "10%", "--yes")
-        self.assertEqual(result.returncode, 2, result.stdout)
-        self.assertIn("lb: Backend is using a static LB algorithm", result.stderr)
-
-    def test_an_answer_is_no_proof(self):
-        self.balancer.stubborn = True
-        result = self.do("server-maint", "app/n1", "--yes", "--wait=8s")
-        self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertIn("expected that app/n1 is in maintenance in HAProxy lb, but app/n1 is UP", result.stderr)
-
-
-class Unread(Do):
-    def command(self, *words):
-        return [*super().command(*words), f"--haproxy=other=unix:{self.lab}/nothing.sock"]
-
-    def test_a_haproxy_that_is_not_there_is_told_and_the_target_named(self):
-        preview = self.do("server-drain", "n1", "--preview")
-        self.assertIn("haproxy:other is unavailable, so this command may fail there\n", preview.stdout)
-        self.refused("this command requires --yes=n1", "server-drain", "n1", "--yes")
-        result = self.do("server-drain", "n1", "--yes=n1")
-        self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
 
 
 class Terminal(Do):

@@ -16,7 +16,7 @@ import time
 import cli_case
 import sshd_case
 from cli_case import HOLTER, LONG_TIMEOUT, SOURCE, wait_until
-from test_login import ASKS, PAM, PASSWORD, SSH
+from login_case import ASKS, PAM, PASSWORD, SSH
 from test_sent_cluster import TOOL
 from tmux_console import Console
 

@@ -3,7 +3,6 @@
 # Copyright The holter authors
 """What the loss of each node would stop is asked in the background, at once and politely."""
 
-import itertools
 import os
 
 from cli_case import main
@@ -46,17 +45,6 @@ class Losses(Screen):
         self.put("epoch", "3\n")
         terminal.wait_for(b"rechecking")
         terminal.read_until(lambda _: len(self.runs()) == 4)
-
-    def test_changes_that_go_on_do_not_put_it_off(self):
-        epochs = itertools.count(3)
-
-        def change(_):
-            self.put("epoch", f"{next(epochs)}\n")
-            return len(self.runs()) > 6
-
-        terminal = self.start("sleep 0.1")
-        terminal.read_until(change)
-        terminal.wait_for(SAFE)
 
     def test_a_round_that_takes_too_long_is_made_when_it_is_asked_for(self):
         node = '<node name="n{0}" id="{0}" online="true" standby="false" unclean="false" pending="false" type="member"/>'

@@ -3,7 +3,8 @@
 
 /* Preloaded into a program, this steps its wall clock, as NTP does to a whole machine: by as many seconds as the file
  * that STEP_FILE names holds now. While the file that SLOW_FILE names exists, its monotonic clock
- * almost stands still, as if the machine were very fast. */
+ * almost stands still, as if the machine were very fast. With SKIPS_SLEEP, sleep() advances all
+ * clocks and returns at once. */
 
 #define _GNU_SOURCE
 
@@ -37,6 +38,17 @@ static void slow_down(struct timespec *time)
 	time->tv_nsec = (now_ns - lost_ns) % 1000000000;
 }
 
+static _Atomic unsigned skipped_s;
+
+unsigned sleep(unsigned seconds)
+{
+	struct timespec left = { .tv_sec = seconds };
+	if (getenv("SKIPS_SLEEP") == NULL)
+		return nanosleep(&left, &left) == 0 ? 0 : (unsigned)left.tv_sec;
+	skipped_s += seconds;
+	return 0;
+}
+
 /* Calls the kernel directly: finding libc's own function allocates memory, and an allocator may ask for the time
  * meanwhile. */
 int clock_gettime(clockid_t id, struct timespec *out)
@@ -46,5 +58,7 @@ int clock_gettime(clockid_t id, struct timespec *out)
 		out->tv_sec += step();
 	if (rc == 0 && id == CLOCK_MONOTONIC)
 		slow_down(out);
+	if (rc == 0)
+		out->tv_sec += skipped_s;
 	return rc;
 }

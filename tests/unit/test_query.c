@@ -310,21 +310,45 @@ static void simulations_take_turns_and_share_their_backoff(void **state)
 	assert_int_equal(fake_engine_snapshot(fake)->losses.state, LOSSES_FAILED);
 }
 
+static const char survives[] =
+	"<pacemaker-result api-version='2.25'><cluster_status>" NODES "</cluster_status><actions/>"
+	"<status code='0' message='OK'/></pacemaker-result>";
+
 static void a_round_that_had_to_wait_does_not_postpone_the_next(void **state)
 {
-	static const char answer[] = "<pacemaker-result api-version='2.25'><cluster_status>" NODES
-				     "</cluster_status><actions/>"
-				     "<status code='0' message='OK'/></pacemaker-result>";
 	struct fake_engine *fake = site(state, false, 0);
 	fake_io_reply(fake->io, "--node-fail", (struct fake_reply){ .exit_status = 1 });
 	fake_engine_start(fake);
 	fake_io_advance(fake->io, 20000);
-	fake_io_reply(fake->io, "--node-fail", (struct fake_reply){ answer, .delay_ms = 100 });
+	fake_io_reply(fake->io, "--node-fail", (struct fake_reply){ survives, .delay_ms = 100 });
 	fake_io_advance(fake->io, 2 * CLOCK_MINUTE_MS);
 	assert_int_equal(fake_engine_snapshot(fake)->losses.state, LOSSES_KNOWN);
 	const size_t runs = fake_io_count(fake->io, "--node-fail");
 	fake_io_advance(fake->io, 5 * CLOCK_MINUTE_MS);
 	assert_int_equal(fake_io_count(fake->io, "--node-fail"), runs + 3);
+}
+
+static void changes_that_go_on_do_not_put_off_the_simulations(void **state)
+{
+	struct fake_engine *fake = site(state, false, 0);
+	const char *rest = strstr(status, "</summary>");
+	fake->options.interval_ms = 200;
+	fake_io_reply(fake->io, "--node-fail", (struct fake_reply){ survives, .delay_ms = 100 });
+	fake_engine_start(fake);
+	for (int second = 0; second < 60; second++) {
+		const uint64_t key = loss_key(engine_cluster(fake->engine));
+		const char *changed = arena_printf(
+			fake->arena, "%.*s<last_change time='Mon Mar  2 10:00:%02d 2026'/>%s",
+			(int)(rest - status), status, second, rest);
+		fake_io_reply(fake->io, "crm_mon", (struct fake_reply){ .output = changed });
+		fake_io_advance(fake->io, 1000);
+		assert_int_not_equal(loss_key(engine_cluster(fake->engine)), key);
+	}
+	assert_in_range(fake_io_count(fake->io, "--node-fail"), 7, 60);
+	fake_io_advance(fake->io, 5000);
+	assert_int_equal(fake_engine_snapshot(fake)->losses.state, LOSSES_KNOWN);
+	assert_int_equal(fake_engine_snapshot(fake)->losses.key,
+			 loss_key(engine_cluster(fake->engine)));
 }
 
 static void an_action_waits_for_answers_that_began_after_it(void **state)
@@ -490,6 +514,7 @@ int main(void)
 		FAKE_ENGINE_TEST(a_single_reading_waits_out_an_election),
 		FAKE_ENGINE_TEST(simulations_take_turns_and_share_their_backoff),
 		FAKE_ENGINE_TEST(a_round_that_had_to_wait_does_not_postpone_the_next),
+		FAKE_ENGINE_TEST(changes_that_go_on_do_not_put_off_the_simulations),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

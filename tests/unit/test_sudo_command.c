@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* What runs as root with a password, what counts as sudo's prompt, and what its rules grant.
- * test_login.py has real ones. */
+ * test_sudo_password.py has real ones. */
 
 #include <stdio.h>
 #include <stdlib.h>

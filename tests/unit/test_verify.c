@@ -1,0 +1,178 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* When an idle scheduler decides the outcome of an action, and when it does not. */
+
+#include <string.h>
+
+#include "actions/verify.h"
+#include "base/arena.h"
+#include "base/clock.h"
+#include "support/fake_engine.h"
+#include "support/test.h"
+
+#define LIMIT_MS 60000
+#define PENDING  (-1)
+
+#define STATUS    "crm_mon"
+#define SCHEDULER "crm_simulate*--live-check"
+
+#define ONLINE  "online='true' pending='false'"
+#define JOINING "online='true' pending='true'"
+#define OFFLINE "online='false' pending='false'"
+
+static const struct condition vip_on_n2 = {
+	.kind = CONDITION_ON_NODE, .name = "vip", .place = "n2", .wanted = true
+};
+static const struct condition n1_online = { .kind = CONDITION_ONLINE,
+					    .name = "n1",
+					    .wanted = true };
+
+static struct verification *verification;
+static int verdict;
+static const char *reason;
+
+static void on_done(void *user, enum verify_verdict found, const char *why)
+{
+	struct fake_engine *fake = user;
+	verdict = (int)found;
+	reason = arena_strdup(fake->arena, why);
+	verify_free(verification);
+	verification = NULL;
+}
+
+static struct fake_reply status(struct fake_engine *fake, const char *n1, const char *vip_role,
+				const char *vip_node)
+{
+	const char *text = arena_printf(
+		fake->arena,
+		"<pacemaker-result api-version='2.25'><summary>"
+		"<current_dc present='true' name='n2' with_quorum='true'/></summary><nodes>"
+		"<node name='n1' id='1' %s standby='false' unclean='false' type='member'/>"
+		"<node name='n2' id='2' " ONLINE " standby='false' unclean='false' type='member'/>"
+		"</nodes><resources><resource id='vip' resource_agent='ocf:heartbeat:IPaddr2' "
+		"role='%s' active='true' managed='true' failed='false' nodes_running_on='1'>"
+		"<node name='%s'/></resource></resources>"
+		"<status code='0' message='OK'/></pacemaker-result>",
+		n1, vip_role, vip_node);
+	return (struct fake_reply){ .output = text };
+}
+
+/* The scheduler is idle from the start. */
+static void begin(struct fake_engine *fake, const struct condition *expected,
+		  struct fake_reply before)
+{
+	static const struct condition *conditions[1];
+	conditions[0] = expected;
+	fake->options.timeout_ms = LIMIT_MS;
+	fake_engine_add(fake, SECTION_PACEMAKER, "local");
+	fake_io_reply(fake->io, STATUS, before);
+	fake_io_reply(fake->io, SCHEDULER,
+		      (struct fake_reply){ .output = "<pacemaker-result><cluster_status><nodes/>"
+						     "<resources/></cluster_status><actions/>"
+						     "</pacemaker-result>" });
+	fake_engine_start(fake);
+	fake_io_advance(fake->io, 1000);
+	verdict = PENDING;
+	verification = verify_new(&(struct verify_options){ .io = fake_io_get(fake->io),
+							    .engine = fake->engine,
+							    .conditions = conditions,
+							    .count = 1,
+							    .since_mono_ms = clock_mono_ms(),
+							    .since_ms = clock_wall_ms(),
+							    .acted_ms = clock_wall_ms(),
+							    .limit_ms = LIMIT_MS,
+							    .is_outcome = true,
+							    .done = on_done,
+							    .user = fake });
+}
+
+/* Twice as long as the scheduler needs to decide. */
+static void assert_waits(struct fake_engine *fake, struct fake_reply meanwhile)
+{
+	const size_t queries = fake_io_count(fake->io, SCHEDULER);
+	fake_io_reply(fake->io, STATUS, meanwhile);
+	fake_io_advance(fake->io, 14000);
+	assert_int_equal(verdict, PENDING);
+	assert_true(fake_io_count(fake->io, SCHEDULER) >= queries + 5);
+}
+
+static void assert_holds(struct fake_engine *fake)
+{
+	fake_io_reply(fake->io, STATUS, status(fake, ONLINE, "Started", "n2"));
+	fake_io_advance(fake->io, LIMIT_MS / 3);
+	assert_int_equal(verdict, VERIFY_HOLDS);
+	assert_string_equal(reason, "");
+}
+
+static void an_idle_scheduler_ends_the_wait(void **state)
+{
+	struct fake_engine *fake = *state;
+	begin(fake, &vip_on_n2, status(fake, ONLINE, "Started", "n1"));
+	fake_io_advance(fake->io, 7000);
+	assert_int_equal(verdict, VERIFY_DIFFERENT);
+	assert_string_equal(reason, "expected that vip is running on n2, but vip is running on n1");
+}
+
+/* The status of a large cluster takes seconds, and lacks what the scheduler has done meanwhile. */
+static void a_status_that_began_before_the_scheduler_was_idle_decides_nothing(void **state)
+{
+	struct fake_engine *fake = *state;
+	struct fake_reply slow = status(fake, ONLINE, "Started", "n1");
+	begin(fake, &vip_on_n2, slow);
+	slow.delay_ms = 8000;
+	fake_io_reply(fake->io, STATUS, slow);
+	fake_io_advance(fake->io, 7000);
+	assert_int_equal(fake_io_running(fake->io, STATUS), 1);
+	assert_int_equal(verdict, PENDING);
+	assert_holds(fake);
+}
+
+static void a_status_that_cannot_be_read_is_no_other_outcome(void **state)
+{
+	struct fake_engine *fake = *state;
+	begin(fake, &vip_on_n2, status(fake, ONLINE, "Started", "n1"));
+	assert_waits(fake, (struct fake_reply){ .exit_status = 1 });
+	assert_holds(fake);
+}
+
+static void an_operation_in_progress_is_waited_for(void **state)
+{
+	struct fake_engine *fake = *state;
+	begin(fake, &vip_on_n2, status(fake, ONLINE, "Started", "n1"));
+	assert_waits(fake, status(fake, ONLINE, "Stopping", "n1"));
+	assert_holds(fake);
+}
+
+static void a_node_that_is_still_joining_is_waited_for(void **state)
+{
+	struct fake_engine *fake = *state;
+	begin(fake, &n1_online, status(fake, OFFLINE, "Started", "n2"));
+	assert_waits(fake, status(fake, OFFLINE, "Started", "n2"));
+	assert_waits(fake, status(fake, JOINING, "Started", "n2"));
+	assert_holds(fake);
+}
+
+static void a_node_that_never_joins_fails_at_the_limit(void **state)
+{
+	struct fake_engine *fake = *state;
+	begin(fake, &n1_online, status(fake, JOINING, "Started", "n2"));
+	fake_io_advance(fake->io, LIMIT_MS - 1);
+	assert_int_equal(verdict, PENDING);
+	fake_io_advance(fake->io, 1000);
+	assert_int_equal(verdict, VERIFY_LATE);
+	assert_non_null(strstr(reason, "expected that n1 is online"));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		FAKE_ENGINE_TEST(an_idle_scheduler_ends_the_wait),
+		FAKE_ENGINE_TEST(a_status_that_began_before_the_scheduler_was_idle_decides_nothing),
+		FAKE_ENGINE_TEST(a_status_that_cannot_be_read_is_no_other_outcome),
+		FAKE_ENGINE_TEST(an_operation_in_progress_is_waited_for),
+		FAKE_ENGINE_TEST(a_node_that_is_still_joining_is_waited_for),
+		FAKE_ENGINE_TEST(a_node_that_never_joins_fails_at_the_limit),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
