@@ -163,6 +163,45 @@ static void a_group_is_back_with_its_last_member(void **state)
 					   "batch and web move from n1 to n2\n");
 }
 
+static void a_group_with_a_stopped_member_is_down_while_the_others_move(void **state)
+{
+	struct scene s;
+	scene_begin(&s);
+	struct pcmk_resource *web = builder_resource(s.builder, NULL, PCMK_GROUP, "web", NULL);
+	run_on(&s, web, "site", DUMMY, PCMK_ROLE_STARTED, "n1");
+	builder_resource(s.builder, web, PCMK_PRIMITIVE, "backup", DUMMY);
+	took(&s, "site", DUMMY, WORK_STOP, 1000);
+	took(&s, "site", DUMMY, WORK_START, 3000);
+	act(&s, WORK_STOP, "site", DUMMY, "n1", -1, -1);
+	act(&s, WORK_START, "site", DUMMY, "n2", 0, -1);
+	assert_string_equal(scene_end(&s), "web is down for about 4s (2s to 8s)\n"
+					   "web moves from n1 to n2\n");
+}
+
+/* `app` is on n1, and must be in the same room as `db`. One of them restarts. */
+static const char *restart_in_a_room(const char *db_node, const char *resource)
+{
+	struct scene s;
+	scene_begin(&s);
+	run_on(&s, NULL, "app", DUMMY, PCMK_ROLE_STARTED, "n1");
+	run_on(&s, NULL, "db", DUMMY, PCMK_ROLE_STARTED, db_node);
+	builder_cib(s.builder, "<constraints><rsc_colocation id='c' rsc='app' with-rsc='db' "
+			       "score='INFINITY' node-attribute='room'/></constraints>");
+	const char *node = strcmp(resource, "db") == 0 ? db_node : "n1";
+	took(&s, resource, DUMMY, WORK_STOP, 1000);
+	took(&s, resource, DUMMY, WORK_START, 3000);
+	act(&s, WORK_STOP, resource, DUMMY, node, -1, -1);
+	act(&s, WORK_START, resource, DUMMY, node, 0, -1);
+	return scene_end(&s);
+}
+
+static void a_colocated_resource_is_a_part_only_on_the_same_node(void **state)
+{
+	assert_non_null(strstr(restart_in_a_room("n2", "app"), "app is down for about 4s"));
+	assert_non_null(strstr(restart_in_a_room("n1", "db"), "app is down for about 4s"));
+	assert_null(strstr(restart_in_a_room("n2", "db"), "app"));
+}
+
 /* Any instance of a clone can serve; of a promotable clone only the promoted one. */
 static void a_clone_serves_as_long_as_one_instance_does(void **state)
 {
@@ -590,6 +629,8 @@ int main(void)
 		cmocka_unit_test(a_move_is_a_stop_and_a_start),
 		cmocka_unit_test(an_address_answers_until_its_stop_has_ended),
 		cmocka_unit_test(a_group_is_back_with_its_last_member),
+		cmocka_unit_test(a_group_with_a_stopped_member_is_down_while_the_others_move),
+		cmocka_unit_test(a_colocated_resource_is_a_part_only_on_the_same_node),
 		cmocka_unit_test(a_clone_serves_as_long_as_one_instance_does),
 		cmocka_unit_test(a_new_leader_is_waited_for),
 		cmocka_unit_test(a_live_migration_is_no_interruption),

@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/text.h"
+#include "model/bundle.h"
 #include "model/cluster.h"
 #include "model/names.h"
 #include "model/profile_agents.h"
@@ -61,10 +62,38 @@ static bool service_is_container(const struct pcmk_resource *r)
 	return (profile_agents_find_ocf(r->agent)->flags & AGENT_CONTAINER) != 0;
 }
 
-/* Adds the leaves of a resource as parts of the latest service. The instances of a clone are one part, as are the
- * containers of a bundle. */
+static bool service_serves(const struct pcmk_resource *r, bool leader)
+{
+	return pcmk_is_running(r) && (!leader || r->role == PCMK_ROLE_PROMOTED);
+}
+
+/* One host on which a unit serves now, or NULL. */
+static const char *service_find_host(const struct cluster *cluster, size_t unit, bool leader)
+{
+	const size_t end = pcmk_subtree_end(cluster->pacemaker, unit);
+	for (size_t i = unit; i < end; i++) {
+		const struct pcmk_resource *r = &cluster->pacemaker->resources[i];
+		if (service_serves(r, leader) && r->node_count > 0)
+			return bundle_host(cluster, r->nodes[0]);
+	}
+	return NULL;
+}
+
+/* `host` NULL: any. */
+static bool service_serves_on(const struct cluster *cluster, const struct pcmk_resource *r,
+			      bool leader, const char *host)
+{
+	bool is_there = host == NULL;
+	for (size_t n = 0; !is_there && n < r->node_count; n++)
+		is_there = strcmp(bundle_host(cluster, r->nodes[n]), host) == 0;
+	return is_there && service_serves(r, leader);
+}
+
+/* Adds the leaves of a resource that serve on `host` as parts of the latest service. With a part
+ * that it lacks now, a service would never be up, and so have no downtime. The instances of a clone
+ * are one part, as are all containers of a bundle. */
 static void service_add_parts(struct used_services *s, const struct cluster *cluster, size_t top,
-			      bool leader, bool own)
+			      bool leader, bool own, const char *host)
 {
 	const struct pacemaker *p = cluster->pacemaker;
 	struct used_service *service = vec_last(&s->services, sizeof(*service));
@@ -74,8 +103,9 @@ static void service_add_parts(struct used_services *s, const struct cluster *clu
 	for (size_t i = top; i < end; i++) {
 		const struct pcmk_resource *r = &p->resources[i];
 		size_t before = s->uses.count;
-		if (!pcmk_is_leaf(r) || r->id == NULL || (bundle && !service_is_container(r)) ||
-		    (leader && r->role != PCMK_ROLE_PROMOTED))
+		if (!pcmk_is_leaf(r) || r->id == NULL ||
+		    !(bundle ? service_is_container(r)
+			     : service_serves_on(cluster, r, leader, host)))
 			continue;
 		service_add_use(s, r, bundle ? first : service->parts, leader, own);
 		if (s->uses.count > before && (!bundle || service->parts == first))
@@ -83,9 +113,10 @@ static void service_add_parts(struct used_services *s, const struct cluster *clu
 	}
 }
 
-/* Adds the resources that must be on the same node as the latest service. */
+/* Adds the resources that must be on the same node as the latest service, which serves on `host`. A
+ * colocation by a node attribute can leave them on another one. */
 static void service_add_companions(struct used_services *s, const struct cluster *cluster,
-				   const char *id)
+				   const char *id, const char *host)
 {
 	for (size_t i = map_get(&cluster->hard_constraints_of, id); i != MAP_NONE;
 	     i = cluster->hard_constraints[i].next == 0 ? MAP_NONE
@@ -96,7 +127,8 @@ static void service_add_companions(struct used_services *s, const struct cluster
 			size_t with = cluster_resource_first(cluster, constraint->with[k]);
 			if (with != CLUSTER_NONE)
 				service_add_parts(s, cluster, with,
-						  constraint->role == PCMK_ROLE_PROMOTED, false);
+						  constraint->role == PCMK_ROLE_PROMOTED, false,
+						  host);
 		}
 	}
 }
@@ -160,8 +192,9 @@ void service_find_used(struct used_services *out, const struct cluster *cluster,
 		struct used_service *service = vec_add(&out->services, sizeof(*service));
 		service->name = arena_strndup(arena, name, name_base_len(name));
 		service->leader = service_has_leader(p, i);
-		service_add_parts(out, cluster, i, service->leader, true);
-		service_add_companions(out, cluster, p->resources[i].id);
+		service_add_parts(out, cluster, i, service->leader, true, NULL);
+		service_add_companions(out, cluster, p->resources[i].id,
+				       service_find_host(cluster, i, service->leader));
 		if (p->resources[i].id != NULL)
 			map_add(&out->units, arena_strdup(arena, p->resources[i].id),
 				out->services.count - 1);

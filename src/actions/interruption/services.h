@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Finds the services that people use, and the resources that each needs together on one node: all members of a group, an
+/* Finds the services that people use, and the resources that each needs together on one node: the running members of a group, an
  * address with the HAProxy that it must be with, the leader of a database. One instance of a clone is enough. */
 
 #pragma once
