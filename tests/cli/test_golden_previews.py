@@ -95,6 +95,7 @@ class GoldenPreviews(Case):
                    "promote queue-clone node3", "stop worker-clone", "stop share", "fence node1")
 
     def test_a_guest_node(self):
+        """This scheduler leaves a primitive such as `app` on a guest node in standby."""
         self.check("guest", "previews/guest.xml", "standby node2", "standby guest", "stop box", "restart box", "fence node2")
 
     def test_a_guest_node_on_a_lost_host(self):

@@ -226,7 +226,7 @@ static void unhealthy_grade(struct rule_context *ctx, struct problem *p,
 	grade_note(p, is_backup ? GRADE_HARMLESS : GRADE_SERVED);
 }
 
-/* Whether a service is that of a unhealthy daemon, calls it, or needs its service. */
+/* Whether a service is that of an unhealthy daemon, calls it, or needs its service. */
 static bool unhealthy_is_needed(const struct path *path, uint32_t service,
 				const struct daemon_fault *a)
 {

@@ -149,8 +149,9 @@ struct record_stopped {
 	const char *reason; /* the rest of the text */
 };
 
-/* `text` may be NULL. */
 char *record_format_stopped(size_t count, const char *reason, char *out, size_t size);
+
+/* `text` may be NULL. */
 struct record_stopped record_parse_stopped(const char *text);
 
 /* Counts them in the prose of an earlier release. */
