@@ -116,6 +116,25 @@ static void an_ended_incident_says_what_it_has_cost(void **state)
 	events_free(s.events);
 }
 
+static void a_fault_that_lasts_is_in_the_present(void **state)
+{
+	struct site s;
+	site_open(&s);
+	struct live_incident *web = site_fail(&s, "web", DEPTH_DAEMON);
+	struct service_cost cost = { .service = "shop", .failing_ms = 4000 };
+	web->cause.said = (struct statement){ .name = "web", .verb = VERB_IS, .state = "slow" };
+	web->costs = &cost;
+	web->cost_count = 1;
+	site_poll(&s, NULL, SEVERITY_OK, 10);
+	assert_string_equal(event_rows_at(s.events, 0).event->text,
+			    "web is slow; shop was failing for 4s");
+	web->phase = LIVE_RECOVERING;
+	site_poll(&s, NULL, SEVERITY_OK, 0);
+	assert_string_equal(event_rows_at(s.events, 0).event->text,
+			    "web was slow; shop was failing for 4s");
+	events_free(s.events);
+}
+
 /* The summary of a node's incident that is recovering after an outage of this length. */
 static void assert_node_summary(bool is_lost, int down_s, enum severity severity, const char *text)
 {
@@ -225,6 +244,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_incident_has_its_own_events_and_no_others),
 		cmocka_unit_test(an_ended_incident_says_what_it_has_cost),
+		cmocka_unit_test(a_fault_that_lasts_is_in_the_present),
 		cmocka_unit_test(a_summary_names_how_a_node_left_and_not_its_recovery),
 		cmocka_unit_test(only_a_watched_stop_is_one_line_with_the_time_away),
 		cmocka_unit_test(merged_incidents_share_a_summary),

@@ -155,7 +155,7 @@ static const char *event_summaries_in_past(const struct summary_context *t,
 								  incident->seen_ms - SLACK_MS)
 					: 0;
 	if (away_ms == 0)
-		return headline_summary(incident, t->arena);
+		return headline_so_far(incident, t->arena);
 	struct live_incident unended = *incident;
 	unended.ended_ms = -1;
 	return arena_printf(t->arena, "%s; back after %s", headline_summary(&unended, t->arena),

@@ -367,12 +367,11 @@ static struct statement headline_event(const struct live_incident *past, bool is
 	return said;
 }
 
-const char *headline_summary(const struct live_incident *incident, struct arena *arena)
+/* A statement about an incident, followed by what that has cost. */
+static const char *headline_with_costs(const struct live_incident *incident, struct statement said,
+				       struct arena *arena)
 {
 	const struct live_incident past = live_incident_in_hindsight(incident);
-	const bool is_over = incident->phase == LIVE_OVER && incident->ended_ms > 0 &&
-			     incident->merged_into == NULL;
-	const struct statement said = headline_event(&past, is_over, arena);
 	size_t count;
 	const struct service_cost sum = headline_sum_costs(incident, &count);
 	const bool is_named = same_text(sum.service, said.name) &&
@@ -396,6 +395,23 @@ const char *headline_summary(const struct live_incident *incident, struct arena 
 		bytes_printf(&out, "; %" PRId64 " request%s failed", sum.failed_requests,
 			     sum.failed_requests == 1 ? "" : "s");
 	return arena_take(arena, &out);
+}
+
+const char *headline_summary(const struct live_incident *incident, struct arena *arena)
+{
+	const struct live_incident past = live_incident_in_hindsight(incident);
+	const bool is_over = incident->phase == LIVE_OVER && incident->ended_ms > 0 &&
+			     incident->merged_into == NULL;
+	return headline_with_costs(incident, headline_event(&past, is_over, arena), arena);
+}
+
+const char *headline_so_far(const struct live_incident *incident, struct arena *arena)
+{
+	if (incident->phase == LIVE_OVER || incident->has_main_cause ||
+	    headline_is_outdated(incident) || headline_is_clean_stop(incident) ||
+	    incident->cause.id == PROBLEM_NODE_RECOVERING)
+		return headline_summary(incident, arena);
+	return headline_with_costs(incident, headline_subject(incident), arena);
 }
 
 const char *headline_service_cost(const struct service_cost *cost, struct arena *arena)

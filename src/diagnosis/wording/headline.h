@@ -39,6 +39,9 @@ bool headline_is_clean_stop(const struct live_incident *incident);
 /* In the past tense: "controller-1 was lost; 11 services were down for 8s". */
 const char *headline_summary(const struct live_incident *incident, struct arena *arena);
 
+/* The same, but a cause that lasts stays in the present: "web is unhealthy on n2; it was failing for 4s". */
+const char *headline_so_far(const struct live_incident *incident, struct arena *arena);
+
 /* "down for 8s; 75 requests failed" */
 const char *headline_service_cost(const struct service_cost *cost, struct arena *arena);
 
