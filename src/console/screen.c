@@ -24,6 +24,7 @@
 #include "ui/chrome.h"
 #include "ui/keymap.h"
 #include "ui/timestrip.h"
+#include "views/parts.h"
 
 #define MESSAGE_MS 5000
 
@@ -92,8 +93,8 @@ static void screen_collect_tabs(const struct screen *screen, const struct world 
 		if (!shown && !screen_has_tab(screen, views[i]))
 			continue;
 		if (views[i]->open != NULL) {
-			tab.title = arena_strdup(arena,
-						 subject_text(&entry->subject, text, sizeof(text)));
+			tab.title = arena_strdup(
+				arena, parts_subject_title(&entry->subject, text, sizeof(text)));
 			const char *blank = strchr(tab.title, ' ');
 			tab.brief = blank == NULL ? NULL : blank + 1;
 		}

@@ -129,6 +129,12 @@ static int title_width(const struct chrome *chrome, size_t i, const struct tabs 
 	return is_bare ? 0 : text_width(tab_title(&chrome->tabs[i], tabs));
 }
 
+/* The ground of an opened page's tab takes a blank, and it has no key to set it apart. */
+static int chrome_tab_margin(const struct chrome *chrome, size_t i, const struct tabs *tabs)
+{
+	return i > 0 && chrome->tabs[i].digit == '\0' && tabs->gap < 2;
+}
+
 static int tab_width(const struct chrome *chrome, size_t i, const struct tabs *tabs)
 {
 	int title = title_width(chrome, i, tabs);
@@ -140,7 +146,8 @@ static int tabs_width(const struct chrome *chrome, const struct tabs *tabs)
 	int width = tabs->margin - tabs->gap;
 	for (size_t i = 0; i < chrome->tab_count; i++) {
 		if (!is_left_out(chrome, i, tabs))
-			width += tab_width(chrome, i, tabs) + tabs->gap;
+			width += chrome_tab_margin(chrome, i, tabs) + tab_width(chrome, i, tabs) +
+				 tabs->gap;
 	}
 	return width;
 }
@@ -184,11 +191,12 @@ static void draw_tabs(const struct chrome *chrome, struct surface *surface, int 
 		char digit[3] = { tab->digit, ' ', '\0' };
 		int columns = title_width(chrome, i, &tabs);
 		int width = tab_width(chrome, i, &tabs);
-		int at = x + width - columns;
 		hits->tabs[i] = (struct rect){ 0 };
 		hits->tab_count = i + 1;
 		if (is_left_out(chrome, i, &tabs))
 			continue;
+		x += chrome_tab_margin(chrome, i, &tabs);
+		int at = x + width - columns;
 		/* It is seen before it is read: its ground takes in the blanks around it. */
 		if (active)
 			surface_fill(surface,

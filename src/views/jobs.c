@@ -21,6 +21,7 @@
 #define TEXT_INDENT    3
 #define COMMAND_INDENT 11
 #define HELP_INDENT    38
+#define HELP_GAP       2
 
 static void jobs_add_lines(struct page *page, enum role role, struct vec *lines)
 {
@@ -73,6 +74,16 @@ static void jobs_add_running(struct page *page, const struct job_state *state,
 	jobs_add_next(page, "stop", "holter job stop");
 }
 
+/* A command that is too long for its column has a line of its own. */
+static void jobs_add_choice(struct page *page, const char *command, const char *help)
+{
+	if (TEXT_INDENT + text_width(command) + HELP_GAP > HELP_INDENT) {
+		page_add(page, ROLE_COMMAND, TEXT_INDENT, command);
+		command = "";
+	}
+	page_pair(page, ROLE_COMMAND, TEXT_INDENT, command, ROLE_TEXT, HELP_INDENT, help);
+}
+
 static void jobs_add_choices(struct page *page, const struct cluster *cluster, struct arena *arena)
 {
 	struct vec due = { 0 };
@@ -87,13 +98,14 @@ static void jobs_add_choices(struct page *page, const struct cluster *cluster, s
 		const struct job *job = job_at(i);
 		if (job->recovery != NULL)
 			continue;
-		page_pair(page, ROLE_COMMAND, TEXT_INDENT,
-			  arena_printf(arena, "holter job %s%s%s", job->name,
-				       job->usage == NULL ? "" : " ", text_or(job->usage, "")),
-			  ROLE_TEXT, HELP_INDENT, job->help);
+		jobs_add_choice(page,
+				arena_printf(arena, "holter job %s%s%s", job->name,
+					     job->usage == NULL ? "" : " ",
+					     text_or(job->usage, "")),
+				job->help);
 	}
-	page_pair(page, ROLE_COMMAND, TEXT_INDENT, "holter job check", ROLE_TEXT, HELP_INDENT,
-		  "Test agents and fence devices on each node without stopping anything");
+	jobs_add_choice(page, "holter job check",
+			"Test agents and fence devices on each node without stopping anything");
 	drill_record_lines(cluster, clock_wall_ms(), arena, &records);
 	jobs_add_section(page, "Last tested");
 	jobs_add_lines(page, ROLE_TEXT, &records);

@@ -23,8 +23,11 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/changes/events.h"
+#include "diagnosis/wording/headline.h"
+#include "diagnosis/wording/sentence.h"
 #include "history/timeline/nearby.h"
 #include "model/cluster_log.h"
+#include "model/live_incident.h"
 #include "model/names.h"
 #include "model/operation_key.h"
 #include "model/problem.h"
@@ -77,9 +80,19 @@ static size_t logs_row(const struct world_cluster *wc, const struct subject *sub
 	return row < table->count(wc) ? row : SIZE_MAX;
 }
 
-/* The time of a fencing or an event, or -1. */
+static const struct live_incident *logs_find_incident(const struct world_cluster *wc,
+						      const struct subject *subject)
+{
+	return subject->kind == SUBJECT_INCIDENT ? live_incident_find(wc->problems, subject->key)
+						 : NULL;
+}
+
+/* The time of an incident, a fencing or an event, or -1. */
 static int64_t logs_row_ms(const struct world_cluster *wc, const struct subject *subject)
 {
+	const struct live_incident *incident = logs_find_incident(wc, subject);
+	if (incident != NULL)
+		return incident->began_ms;
 	const struct table *table = subject->kind == SUBJECT_FENCING ? &fencing_table
 				    : subject->kind == SUBJECT_EVENT ? &events_table
 								     : NULL;
@@ -305,7 +318,7 @@ static size_t logs_add_lines(struct logs *s, bool agents, const char *name)
 	return count;
 }
 
-/* Adds the heading with the nodes that the lines are from: "node1, node2, by time". */
+/* Adds the heading with the nodes that the lines are from: "Messages from node1, node2, by time". */
 static void logs_add_nodes(struct logs *s)
 {
 	struct arena *arena = arena_new();
@@ -316,7 +329,8 @@ static void logs_add_nodes(struct logs *s)
 		if (node[0] != '\0' && map_add(&seen, node, 0))
 			nodes = arena_printf(arena, "%s%s, ", nodes, node);
 	}
-	page_addf(&s->page, ROLE_SECTION, 0, "%sby time", nodes);
+	page_addf(&s->page, ROLE_SECTION, 0, "Messages%s%sby time",
+		  nodes[0] == '\0' ? " " : " from ", nodes);
 	map_done(&seen);
 	arena_free(arena);
 }
@@ -406,18 +420,75 @@ static void logs_add_hosts(struct logs *s, const struct world_cluster *wc)
 			  s->nearby.left_out);
 }
 
-static void logs_add_title(struct logs *s, int64_t now_ms)
+/* What the log is about. Some subjects have only a code or a number for a key. */
+static const char *logs_describe(const struct world_cluster *wc, const struct subject *subject,
+				 struct arena *arena)
 {
 	char name[SUBJECT_KEY_SIZE + 32];
+	const struct live_incident *incident = logs_find_incident(wc, subject);
+	if (incident != NULL)
+		return incident->phase == LIVE_OVER
+			       ? headline_summary(incident, arena)
+			       : headline_text(wc->problems->incidents, incident, arena);
+	size_t row;
+	if (subject->kind == SUBJECT_PROBLEM &&
+	    (row = logs_row(wc, subject, &problems_table)) != SIZE_MAX)
+		return sentence_head(&wc->problems->items[row].said, arena);
+	if (subject->kind == SUBJECT_EVENT &&
+	    (row = logs_row(wc, subject, &events_table)) != SIZE_MAX)
+		return event_rows_at(wc->events, row).event->text;
+	return arena_strdup(arena, parts_subject_title(subject, name, sizeof(name)));
+}
+
+static void logs_add_title(struct logs *s, const struct world_cluster *wc, int64_t now_ms)
+{
+	struct arena *arena = arena_new();
 	const char *from = CLOCK_LOCAL(s->nearby.from_ms, CLOCK_TIME);
 	const char *to = CLOCK_LOCAL(s->nearby.to_ms, CLOCK_TIME);
-	subject_text(&s->subject, name, sizeof(name));
+	page_add(&s->page, ROLE_STRONG, 0, logs_describe(wc, &s->subject, arena));
 	if (s->moment_ms < 0)
-		page_addf(&s->page, ROLE_STRONG, 0, "%s: no known failure; log from %s to %s", name,
-			  from, to);
+		page_addf(&s->page, ROLE_DIM, 0, "Recent logs, %s to %s", from, to);
 	else
-		page_addf(&s->page, ROLE_STRONG, 0, "%s: around the failure %s %s, %s to %s", name,
+		page_addf(&s->page, ROLE_DIM, 0, "Logs around the failure %s %s, %s to %s",
 			  CLOCK_AGO(now_ms - s->moment_ms), clock_ago_word(), from, to);
+	arena_free(arena);
+}
+
+/* Why there are no lines. Only a log that was read can be empty. */
+static const char *logs_explain_absence(const struct logs *s, const struct world_cluster *wc)
+{
+	size_t read = 0;
+	size_t failed = 0;
+	for (size_t i = 0; i < wc->asked_count; i++) {
+		const struct asked *asked = &wc->asked[i];
+		if (!logs_is_answer(s, asked))
+			continue;
+		if (asked->section == NULL && asked->status.reason[0] == '\0')
+			return "Reading the logs…";
+		read += asked->section != NULL;
+		failed += asked->section == NULL;
+	}
+	if (read > 0)
+		return "The logs that were read have no messages from this period.";
+	return failed > 0 ? "No log could be read." : "Reading the logs…";
+}
+
+static void logs_add_messages(struct logs *s, const struct world_cluster *wc)
+{
+	char name[SUBJECT_KEY_SIZE];
+	const char *id = logs_name(wc->cluster, &s->subject);
+	snprintf(name, sizeof(name), "%.*s", (int)name_base_len(id), id);
+	s->event_line = 0;
+	if (s->nearby.lines.count == 0) {
+		page_add(&s->page, ROLE_TEXT, 0, logs_explain_absence(s, wc));
+		return;
+	}
+	page_add(&s->page, ROLE_SECTION, 0, "Resource agent messages");
+	if (logs_add_lines(s, true, name) == 0)
+		page_add(&s->page, ROLE_DIM, 2, "None in the logs that were read.");
+	page_gap(&s->page);
+	logs_add_nodes(s);
+	logs_add_lines(s, false, name);
 }
 
 static void logs_draw(const struct world *world, void *state, struct surface *surface,
@@ -425,7 +496,6 @@ static void logs_draw(const struct world *world, void *state, struct surface *su
 {
 	struct logs *s = state;
 	const struct world_cluster *wc = view_cluster(world);
-	char name[SUBJECT_KEY_SIZE];
 	if (wc == NULL || wc->cluster == NULL) {
 		parts_missing(wc, SECTION_PACEMAKER, surface, rect);
 		return;
@@ -437,20 +507,11 @@ static void logs_draw(const struct world *world, void *state, struct surface *su
 	}
 	logs_choose_window(s, wc, world->now_ms);
 	logs_merge(s, wc);
-	const char *id = logs_name(wc->cluster, &s->subject);
-	snprintf(name, sizeof(name), "%.*s", (int)name_base_len(id), id);
 	page_begin(&s->page, rect.width);
-	logs_add_title(s, world->now_ms);
+	logs_add_title(s, wc, world->now_ms);
 	page_gap(&s->page);
 	const bool has_observed = logs_observed_add(wc, &s->subject, &s->page);
-	page_add(&s->page, ROLE_SECTION, 0, "Resource agent messages");
-	if (logs_add_lines(s, true, name) == 0)
-		page_add(&s->page, ROLE_DIM, 2, "None.");
-	page_gap(&s->page);
-	s->event_line = 0;
-	logs_add_nodes(s);
-	if (logs_add_lines(s, false, name) == 0)
-		page_add(&s->page, ROLE_DIM, 2, "No log lines, or none loaded yet.");
+	logs_add_messages(s, wc);
 	logs_add_hosts(s, wc);
 	if (has_observed)
 		s->event_line = 0;

@@ -229,3 +229,15 @@ struct vec parts_node_servers(const struct cluster *cluster, const struct cluste
 	}
 	return servers;
 }
+
+const char *parts_subject_title(const struct subject *subject, char *out, size_t size)
+{
+	switch (subject->kind) {
+	case SUBJECT_PROBLEM:
+	case SUBJECT_INCIDENT:
+	case SUBJECT_EVENT:
+	case SUBJECT_FAILURE:
+	case SUBJECT_FENCING: return subject_word(subject->kind);
+	default: return subject_text(subject, out, size);
+	}
+}

@@ -117,3 +117,6 @@ void logs_service_draw(const struct logs_service *service, const struct subject 
 /* logs_observed.c: adds the observations of a problem or an incident. False if it has none. */
 bool logs_observed_add(const struct world_cluster *wc, const struct subject *subject,
 		       struct page *page);
+
+/* "node ctl1", but only "problem" for a subject whose key is no name. Returns a constant or `out`. */
+const char *parts_subject_title(const struct subject *subject, char *out, size_t size);

@@ -10,9 +10,11 @@
 #include <string.h>
 #include <time.h>
 
+#include "actions/jobs/job.h"
 #include "base/attr.h"
 #include "base/clock.h"
-#include "console/screen.h"
+#include "console/screen_state.h"
+#include "model/cluster_log.h"
 #include "model/day.h"
 #include "support/built.h"
 #include "support/shown.h"
@@ -388,6 +390,65 @@ static void sessions_of_the_last_day_have_a_graph_unless_it_is_flat(void **state
 	assert_true(shown_has(f, LINE_ANY, "06:00"));
 }
 
+static void logs_that_were_not_read_are_not_called_empty(void **state)
+{
+	struct shown *f = *state;
+	struct need needs[NEEDS_MAX];
+	shown_press(f, "L");
+	assert_true(shown_has(f, LINE_ANY, "Reading the logs…"));
+	assert_false(shown_has(f, LINE_ANY, "node-unclean"));
+	assert_false(shown_has(f, LINE_ANY, "by time"));
+	assert_true(screen_needs(f->screen, &f->w.world, needs) > 0);
+	struct asked asked = { .kind = SECTION_LOG_WINDOW,
+			       .subject = needs[0].subject,
+			       .status = { .state = FETCH_FAILED, .reason = "permission denied" } };
+	f->w.wc.asked = &asked;
+	f->w.wc.asked_count = 1;
+	assert_true(shown_has(f, LINE_ANY, "No log could be read."));
+	assert_false(shown_has(f, LINE_ANY, "None"));
+	const struct log log = { .where = "the journal" };
+	struct section section = { .kind = SECTION_LOG_WINDOW, .data.log = &log };
+	asked.section = &section;
+	assert_true(shown_has(f, LINE_ANY, "no messages from this period"));
+}
+
+static void the_tab_of_a_page_touches_no_other(void **state)
+{
+	struct shown *f = *state;
+	shown_press(f, "2");
+	shown_press(f, "Enter");
+	for (int width = 90; width <= 130; width++) {
+		screen_resize(f->screen, width, 40);
+		const struct cell *tabs = screen_draw(f->screen, &f->w.world)->cells + width;
+		int x = 0;
+		while (x < width && tabs[x].role != ROLE_TAB_ACTIVE)
+			x++;
+		assert_in_range(x, 1, width - 1);
+		assert_true(shown_has(f, 1, "  node ctl") || shown_has(f, 1, "  ctl"));
+	}
+}
+
+static void a_long_usage_does_not_run_into_its_help(void **state)
+{
+	struct shown *f = *state;
+	char usage[256];
+	struct builder *b = builder_members("n1", NULL);
+	builder_cib(b, "<resources/>");
+	struct built built = built_new(b);
+	f->w.wc = built.wc;
+	screen_resize(f->screen, 200, 100);
+	screen_show(f->screen, "jobs");
+	for (size_t i = 0; i < job_count(); i++) {
+		const struct job *job = job_at(i);
+		if (job->recovery != NULL || job->usage == NULL)
+			continue;
+		snprintf(usage, sizeof(usage), "holter job %s %s", job->name, job->usage);
+		if (!shown_has(f, LINE_ANY, usage))
+			fail_msg("\"%s\" is cut", usage);
+	}
+	built_done(&built);
+}
+
 int main(void)
 {
 	setlocale(LC_CTYPE, "C.UTF-8");
@@ -409,6 +470,9 @@ int main(void)
 		CASE(without_any_data_there_is_one_cause_and_one_fix),
 		CASE(a_past_is_in_the_past_tense),
 		CASE(lines_in_special_cases),
+		CASE(logs_that_were_not_read_are_not_called_empty),
+		CASE(the_tab_of_a_page_touches_no_other),
+		CASE(a_long_usage_does_not_run_into_its_help),
 		CASE(sessions_of_the_last_day_have_a_graph_unless_it_is_flat),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
