@@ -9,6 +9,7 @@
 #include "model/network/network.h"
 #include "model/remedy.h"
 #include "report/json_elements.h"
+#include "report/tables/words.h"
 
 void emit_configuration(struct emitter *e, const struct snapshot *snapshot)
 {
@@ -108,7 +109,7 @@ void emit_joined(struct emitter *e, const struct cluster *cluster)
 	emit_close(e);
 }
 
-static void json_applications_emit_application(struct emitter *e, const struct cluster *cluster,
+static void json_applications_emit_application(struct emitter *e, const struct world_cluster *wc,
 					       const struct application *a)
 {
 	emit_open(e, NULL, '{', false);
@@ -122,21 +123,21 @@ static void json_applications_emit_application(struct emitter *e, const struct c
 		emit_text(e, "site", node->site);
 		emit_text(e, "sync", node->sync);
 	}
-	emit_text(e, "takeover", application_takeover_word(a->takeover));
+	emit_text(e, "takeover", application_takeover_word(words_application_takeover(wc, a)));
 	emit_text(e, "state", severity_name(application_severity(a)));
 	emit_text(e, "class", application_class_word(a->class));
 	emit_text(e, "text", a->text);
 	emit_time(e, "since", a->since_ms);
 	struct arena *arena = arena_new();
-	emit_text(e, "command", remedy_line(cluster, a->advice.first, arena));
+	emit_text(e, "command", remedy_line(wc->cluster, a->advice.first, arena));
 	arena_free(arena);
 	emit_close(e);
 }
 
-void json_applications_emit(struct emitter *e, const struct cluster *cluster)
+void json_applications_emit(struct emitter *e, const struct world_cluster *wc)
 {
 	emit_open(e, "applications", '[', false);
-	for (size_t i = 0; i < cluster->application_count; i++)
-		json_applications_emit_application(e, cluster, &cluster->applications[i]);
+	for (size_t i = 0; wc->cluster != NULL && i < wc->cluster->application_count; i++)
+		json_applications_emit_application(e, wc, &wc->cluster->applications[i]);
 	emit_close(e);
 }

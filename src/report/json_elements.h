@@ -32,10 +32,11 @@ void emit_service(struct emitter *e, const struct cluster *cluster,
 
 /* All of a problem but how grave it is, which a check may see otherwise. */
 struct rated_problem;
+struct world_cluster;
 void emit_problem(struct emitter *e, const struct rated_problem *rated);
 
 /* The key "applications". */
-void json_applications_emit(struct emitter *e, const struct cluster *cluster);
+void json_applications_emit(struct emitter *e, const struct world_cluster *wc);
 void json_datastores_emit(struct emitter *e, const struct cluster *cluster);
 
 /* The key "path"; `path` may be NULL. */

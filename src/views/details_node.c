@@ -169,6 +169,23 @@ static bool is_banned(const struct details *d, const char *resource, size_t len,
 	return false;
 }
 
+/* Whether a row of the scores is a part of a bundle, which has a row of its own. */
+static bool details_node_is_bundled(const struct details *d, const char *name, size_t len)
+{
+	struct replica replica;
+	const char *id = arena_strndup(d->arena, name, len);
+	const size_t first = cluster_resource_first(d->cluster, id);
+	if (first != CLUSTER_NONE)
+		return bundle_replica(d->cluster->pacemaker, first, &replica);
+	/* The scheduler wraps the inner resource in a clone that no status lists: "db-bundle-master". */
+	const char *dash = strrchr(id, '-');
+	if (dash == NULL)
+		return false;
+	const size_t bundle = cluster_resource_first(
+		d->cluster, arena_strndup(d->arena, id, (size_t)(dash - id)));
+	return bundle != CLUSTER_NONE && d->cluster->resources[bundle].pcmk->kind == PCMK_BUNDLE;
+}
+
 static void add_kept_away(struct details *d, const struct scores *scores, size_t node)
 {
 	struct bytes text = { 0 };
@@ -178,7 +195,7 @@ static void add_kept_away(struct details *d, const struct scores *scores, size_t
 		const char *name = scores->rows[i].resource;
 		end = end_of_instances(scores, i);
 		size_t len = strcspn(name, ":");
-		if (!is_kept_away(scores, i, end, node) ||
+		if (!is_kept_away(scores, i, end, node) || details_node_is_bundled(d, name, len) ||
 		    is_banned(d, name, len, scores->nodes[node]) || found++ >= ROWS_MAX)
 			continue;
 		bytes_printf(&text, "%s%.*s", text.len > 0 ? ", " : "", (int)len, name);

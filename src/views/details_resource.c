@@ -236,7 +236,8 @@ static void add_application(struct details *d, size_t index)
 		details_section_of(d, a->title, SECTION_PACEMAKER);
 		details_marked(d, words_application_mark(d->wc, a),
 			       words_application_state(d->wc, a), words_application_text(d->wc, a));
-		details_row(d, "takeover", ROLE_TEXT, application_takeover_word(a->takeover));
+		details_row(d, "takeover", ROLE_TEXT,
+			    application_takeover_word(words_application_takeover(d->wc, a)));
 		for (size_t n = 0; n < a->node_count; n++) {
 			const struct application_node *part = &a->nodes[n];
 			if (part->role == APPLICATION_NONE)

@@ -46,8 +46,10 @@ static size_t add_services(struct details *d, size_t index)
 		const struct cluster_service *s = &d->cluster->services[i];
 		if (!is_within(d->cluster, index, s->resource))
 			continue;
-		details_rowf(d, "backend", ROLE_TEXT, "%s on %s: %zu/%zu servers up", s->backend,
-			     s->instance, service_up(d->wc, s), s->servers_total);
+		char servers[FIELD_TEXT_SIZE];
+		details_rowf(d, "backend", ROLE_TEXT, "%s on %s: %s servers up", s->backend,
+			     s->instance,
+			     words_service_servers(d->wc, s, servers, sizeof(servers)));
 		details_link_row(d, &services_table, i);
 		for (size_t p = 0; p < s->servers_total && p < SERVERS_SHOWN; p++)
 			details_proxy_row(d, p == 0 ? "servers" : "", s->first_server + p);

@@ -76,9 +76,10 @@ static void add_resources(struct page *page, const struct cluster *cluster,
 	bytes_done(&failed);
 }
 
-static void add_servers(struct page *page, const struct cluster *cluster,
+static void add_servers(struct page *page, const struct world_cluster *wc,
 			const struct cluster_node *node)
 {
+	const struct cluster *cluster = wc->cluster;
 	struct bytes up = { 0 };
 	struct bytes other = { 0 };
 	struct bytes standby = { 0 };
@@ -98,7 +99,7 @@ static void add_servers(struct page *page, const struct cluster *cluster,
 	if (other.len > 0)
 		page_pair(page, ROLE_WARNING, LABEL_INDENT, "not up", ROLE_WARNING, TEXT_INDENT,
 			  other.data);
-	add_list(page, "servers up", &up);
+	add_list(page, words_node_is_outdated(wc, node) ? "UP (stale)" : "servers up", &up);
 	add_list(page, "standby in", &standby);
 	vec_done(&servers);
 	bytes_done(&standby);
@@ -168,7 +169,7 @@ static void draw_detail(const struct world_cluster *wc, const struct cluster_nod
 	page_begin(&page, rect.width);
 	add_problems(&page, wc->problems, node->name);
 	add_resources(&page, cluster, node);
-	add_servers(&page, cluster, node);
+	add_servers(&page, wc, node);
 	add_links(&page, node);
 	for (size_t i = 0; i < node->address_count; i++)
 		append_word(&addresses, node->addresses[i]);

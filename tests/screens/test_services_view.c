@@ -15,6 +15,7 @@
 #include "diagnosis/path/graph.h"
 #include "model/day.h"
 #include "model/network/network.h"
+#include "model/why.h"
 #include "report/problems/about.h"
 #include "report/tables/copies.h"
 #include "report/tables/list.h"
@@ -388,6 +389,33 @@ static void a_replica_is_a_node_only_on_request(void **state)
 	built_done(&built);
 }
 
+static void the_scheduler_rules_out_a_bundle_and_not_its_parts(void **state)
+{
+	static const char *const nodes[] = { "n2" };
+	static const int32_t never[] = { -PCMK_INFINITY };
+	static const struct score_row rows[] = { { "db-0", never, never, 1 },
+						 { "db-master", never, never, 1 },
+						 { "db", never, never, 1 } };
+	static const struct scores scores = { nodes, 1, rows, ARRAY_SIZE(rows) };
+	struct shown *f = *state;
+	struct builder *b = builder_members("n1", "n2", NULL);
+	add_bundle(b, "db", "db-0");
+	struct built built = built_new(b);
+	struct section section = { .kind = SECTION_SCORES, .data.scores = &scores };
+	struct asked asked = { .kind = SECTION_SCORES,
+			       .subject = "",
+			       .section = &section,
+			       .status = { .state = FETCH_OK } };
+	f->w.wc = built.wc;
+	f->w.wc.asked = &asked;
+	f->w.wc.asked_count = 1;
+	screen_resize(f->screen, 120, 100);
+	open_page(f, SUBJECT_NODE, "n2");
+	assert_shows(f, "-INFINITY       db");
+	assert_false(shown_has(f, LINE_ANY, "db-"));
+	built_done(&built);
+}
+
 static void by_node_a_healthy_replica_is_one_row_on_its_host(void **state)
 {
 	struct shown *f = *state;
@@ -476,11 +504,37 @@ static void a_server_on_a_node_that_has_just_gone_counts_nowhere(void **state)
 	f->w.wc = built.wc;
 	shown_press(f, "9");
 	assert_string_equal(shown_cell(f, "web", "SERVERS"), "1/2");
+	shown_press(f, "2");
+	assert_string_equal(shown_cell(f, "n1", "SERVERS"), "1/1");
+	assert_string_equal(shown_cell(f, "n2", "SERVERS"), "?/1");
 	screen_resize(f->screen, 100, 100);
 	open_page(f, SUBJECT_SERVICE, "n1 web");
 	assert_shows(f, "? web 1/2");
 	assert_shows(f, "servers up      1/2");
 	assert_shows(f, "? web/n2  UP (stale)");
+	built_done(&built);
+}
+
+static void the_impact_names_a_degraded_service(void **state)
+{
+	struct shown *f = *state;
+	struct built built = show_site(f, (struct site){ .server_down = true });
+	assert_string_equal(shown_cell(f, "api", "STATE"), "DEGRADED");
+	shown_press(f, "1");
+	assert_shows(f, "no outage, but api is degraded");
+	assert_string_equal(built.problems->users, "every service is up");
+	built_done(&built);
+}
+
+static void a_page_states_a_fault_once(void **state)
+{
+	struct shown *f = *state;
+	struct built built = show_site(f, (struct site){ .server_down = true });
+	screen_resize(f->screen, 160, 100);
+	open_page(f, SUBJECT_NODE, "n2");
+	assert_shows(f, "(backend-degraded)");
+	assert_shows(f, "effects ▲ server api/n2 is down");
+	assert_false(shown_has(f, LINE_ANY, "(server-down)"));
 	built_done(&built);
 }
 
@@ -523,6 +577,10 @@ static void a_primary_with_a_long_name_is_called_by_its_node(void **state)
 	screen_resize(f->screen, 80, 24);
 	shown_press(f, "4");
 	assert_shows(f, "primary n1…");
+	assert_string_equal(shown_cell(f, "redis", "SERVERS UP"), "1/2");
+	((struct cluster_service *)(uintptr_t)built.cluster->services)->standbys = 1;
+	assert_string_equal(built_cell(&built, &services_table, 0, "servers"), "1+1/2");
+	assert_string_equal(built_plain(&built, &services_table, 0, "servers"), "1/2");
 	built_done(&built);
 }
 
@@ -546,6 +604,9 @@ int main(void)
 		CASE(a_node_has_each_server_once),
 		CASE(a_backend_is_one_row_with_the_traffic_of_all_instances),
 		CASE(a_vip_says_what_it_serves),
+		CASE(the_scheduler_rules_out_a_bundle_and_not_its_parts),
+		CASE(the_impact_names_a_degraded_service),
+		CASE(a_page_states_a_fault_once),
 		CASE(a_replica_is_a_node_only_on_request),
 		CASE(by_node_a_healthy_replica_is_one_row_on_its_host),
 		CASE(a_column_is_dropped_before_a_name_is_cut),

@@ -90,11 +90,11 @@ static void an_application_shows_what_its_servers_report(UNUSED void **state)
 {
 	look(false, PRIMARY, REPLICA "condition read-only  0 0 \n");
 	assert_int_equal(applications_table.count(&wc), 3);
-	assert_string_equal(cell(1, "text"), "checked");
+	assert_string_equal(cell(1, "text"), "reports no faults");
 	assert_string_equal(cell(2, "text"), "replica of n1, read-only");
 	assert_int_equal(applications_table.mark(&wc, 2), MARK_OK);
 	look(false, PRIMARY, PRIMARY);
-	assert_string_equal(cell(2, "text"), "primary, checked");
+	assert_string_equal(cell(2, "text"), "primary, reports no faults");
 	look(false, PRIMARY, LAGGING);
 	assert_string_equal(cell(0, "text"), "lagging on n2");
 	assert_string_equal(cell(2, "text"), "replica of n1, 40s behind");
@@ -102,6 +102,16 @@ static void an_application_shows_what_its_servers_report(UNUSED void **state)
 	look(true, PRIMARY RABBIT("checked member"), REPLICA ALARMED);
 	assert_string_equal(cell(3, "text"), "disk alarm on n2");
 	assert_int_equal(applications_table.mark(&wc, 3), MARK_CRITICAL);
+}
+
+static void a_copy_with_a_critical_fault_cannot_take_over(UNUSED void **state)
+{
+	look(true, PRIMARY RABBIT("checked member"), REPLICA RABBIT("checked member"));
+	assert_string_equal(cell(3, "takeover"), "yes");
+	assert_false(is_reported(&json_report, "\"takeover\": \"no\""));
+	look(true, PRIMARY ALARMED, REPLICA ALARMED);
+	assert_string_equal(cell(3, "takeover"), "no");
+	assert_true(is_reported(&json_report, "\"takeover\": \"no\""));
 }
 
 static void servers_outside_pacemaker_are_listed(UNUSED void **state)
@@ -199,6 +209,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_application_shows_what_its_servers_report),
 		cmocka_unit_test(servers_outside_pacemaker_are_listed),
+		cmocka_unit_test(a_copy_with_a_critical_fault_cannot_take_over),
 		cmocka_unit_test(a_node_shows_its_servers_outside_pacemaker),
 		cmocka_unit_test(an_unknown_lag_is_not_zero),
 		cmocka_unit_test(only_what_was_not_checked_is_named),

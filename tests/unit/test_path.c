@@ -518,7 +518,7 @@ static void a_database_is_never_the_only_entity_affected(void **state)
 {
 	struct built built = build(&(struct topology){
 		.node_count = 3, .service_count = 3, .damage = BACKEND_CUT_OFF });
-	assert_string_equal(built.problems->users, "at least mysql is affected");
+	assert_string_equal(built.problems->users, "mysql is affected, and possibly others");
 	built_done(&built);
 }
 

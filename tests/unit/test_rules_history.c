@@ -119,7 +119,7 @@ static void users_get_the_losses_of_other_problems_too(void **state)
 	judged_done(&judged);
 	judged = refusals_look(h, 35, true);
 	assert_string_equal(judged.problems->users,
-			    "at least haproxy is affected, and some requests fail");
+			    "haproxy is affected, and some requests are failing");
 	judged_done(&judged);
 	history_free(h);
 }

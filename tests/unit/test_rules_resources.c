@@ -550,7 +550,7 @@ static void in_maintenance_only_haproxys_reports_count(void **state)
 	builder_run(p.b,
 		    builder_resource(p.b, NULL, PCMK_PRIMITIVE, "batch", "ocf:pacemaker:Dummy"),
 		    PCMK_ROLE_STARTED, "node3");
-	assert_users(&p, "at least batch is affected");
+	assert_users(&p, "batch is affected, and possibly others");
 
 	p = plane_new();
 	p.fence->maintenance = TRI_TRUE;

@@ -184,6 +184,30 @@ static void groups_and_bundles_sum_up_their_leaves(void **state)
 	built_done(&built);
 }
 
+static void a_replica_counts_once_however_many_parts_have_failed(void **state)
+{
+	static const char *const ids[][2] = { { "0", "db-bundle-podman-0" },
+					      { "1", "db-bundle-podman-1" } };
+	struct builder *b = builder_members("n1", NULL);
+	struct pcmk_resource *bundle = builder_resource(b, NULL, PCMK_BUNDLE, "db-bundle", NULL);
+	for (size_t i = 0; i < ARRAY_SIZE(ids); i++) {
+		struct pcmk_resource *replica =
+			builder_resource(b, bundle, PCMK_REPLICA, ids[i][0], NULL);
+		struct pcmk_resource *db = builder_resource(b, replica, PCMK_PRIMITIVE, "db", NULL);
+		builder_run(b, db, PCMK_ROLE_PROMOTED, "n1");
+		struct pcmk_resource *container =
+			builder_resource(b, replica, PCMK_PRIMITIVE, ids[i][1], NULL);
+		builder_run(b, container, PCMK_ROLE_STARTED, "n1");
+		db->failed = container->failed = i == 1 ? TRI_TRUE : TRI_FALSE;
+	}
+	struct built built = built_new(b);
+	assert_string_equal(built_cell(&built, &resources_table, 0, "state"),
+			    "1 FAILED, 1/2 Started, 1 Promoted");
+	assert_string_equal(built_cell(&built, &resources_table, 1, "state"), "Promoted");
+	assert_string_equal(built_cell(&built, &resources_table, 4, "state"), "FAILED Promoted");
+	built_done(&built);
+}
+
 static void nodes_that_do_not_fit_are_counted(void **state)
 {
 	static char names[64][20];
@@ -240,6 +264,7 @@ int main(void)
 		cmocka_unit_test(a_clone_sums_up_its_instances),
 		cmocka_unit_test(a_clone_that_lacks_an_instance_is_a_warning),
 		cmocka_unit_test(groups_and_bundles_sum_up_their_leaves),
+		cmocka_unit_test(a_replica_counts_once_however_many_parts_have_failed),
 		cmocka_unit_test(nodes_that_do_not_fit_are_counted),
 		cmocka_unit_test(fail_counts_are_seen_beside_their_threshold),
 		cmocka_unit_test(agents_of_ocf_need_no_class),

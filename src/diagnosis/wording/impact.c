@@ -144,8 +144,9 @@ static const char *impact_at_least(const struct impact *impact, const char *who,
 {
 	if (impact->hits_more)
 		who = arena_printf(arena, "%s and many more", impact->hit.items[0]);
-	return arena_printf(arena, "at least %s %s affected%s", who, impact_is(&impact->hit),
-			    impact->others.count > 0 ? ", and some requests fail" : "");
+	const char *rest = impact->hits_more ? "" : ", and possibly others";
+	return arena_printf(arena, "%s %s affected%s", who, impact_is(&impact->hit),
+			    impact->others.count > 0 ? ", and some requests are failing" : rest);
 }
 
 static const char *impact_unchecked(const struct impact *impact, struct arena *arena)

@@ -127,6 +127,43 @@ static bool item_impact_needs_states(const struct item *item, const struct impac
 	return count > 0 && impact->kind == IMPACT_LISTED && impact->certainty == IMPACT_CERTAIN;
 }
 
+/* A service that has other names in other HAProxys is listed once. */
+static struct names item_impact_find_degraded(const struct path *path, struct arena *arena)
+{
+	const char **items = arena_array(arena, path->services.count, sizeof(*items));
+	struct names degraded = { items, 0 };
+	struct map seen = { 0 };
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		if (hop->state != HOP_DEGRADED)
+			continue;
+		const char *name = hop->at == PATH_NONE
+					   ? hop->name
+					   : path->cluster->services[hop->at].shared_name;
+		if (map_add(&seen, name, 0))
+			items[degraded.count++] = name;
+	}
+	map_done(&seen);
+	return degraded;
+}
+
+const char *item_impact_overall(const struct problems *problems, struct arena *arena)
+{
+	const struct impact *impact = &problems->impact;
+	/* A named risk qualifies the sentence already, and matters more. */
+	if (impact->kind != IMPACT_ALL_UP || impact->risk > RISK_OF_UNKNOWN ||
+	    problems->path == NULL)
+		return problems->users;
+	const struct names degraded = item_impact_find_degraded(problems->path, arena);
+	if (degraded.count == 0)
+		return problems->users;
+	return arena_printf(arena, "no %soutage, but %s %s degraded",
+			    impact->others.count > 0 ? "known " : "",
+			    degraded.count > 2 ? arena_printf(arena, "%zu services", degraded.count)
+					       : impact_names(&degraded, arena),
+			    degraded.count == 1 ? "is" : "are");
+}
+
 const char *item_impact_text(const struct item *item, struct arena *arena)
 {
 	const struct impact *impact = item_impact(item);
@@ -139,7 +176,7 @@ const char *item_impact_text(const struct item *item, struct arena *arena)
 	if (impact->kind == IMPACT_ONLY || impact->kind == IMPACT_AT_LEAST)
 		return item_impact_bound(item, impact, arena);
 	return item_impact_is_cause_said(item, impact) ? impact_without_cause(impact, arena)
-						       : item->problems->users;
+						       : item_impact_overall(item->problems, arena);
 }
 
 static bool item_impact_has_dependents(const struct item *item)

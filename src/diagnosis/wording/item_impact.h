@@ -10,7 +10,11 @@
 /* The impact that the rules have found, if it is known and about this item; else NULL. */
 const struct impact *item_impact(const struct item *item);
 
-/* That as a sentence, or else the services that its incident lists. NULL: unknown. */
+/* problems.users, whose "every service is up" is a fixed value for scripts. People read which
+ * services are degraded instead. */
+const char *item_impact_overall(const struct problems *problems, struct arena *arena);
+
+/* The item's impact as a sentence, or else the services that its incident lists. NULL: unknown. */
 const char *item_impact_text(const struct item *item, struct arena *arena);
 
 /* The same without what its statement and the path of its service show. */

@@ -35,8 +35,10 @@ static const char *datastore_list_describe(const struct datastore_list_member *m
 			bytes_printf(&text, " (%s)", detail);
 	}
 	const bool has_findings = member->lag_text != NULL || report->condition_count > 0;
-	if (report->access != DATASTORE_CHECKED || !has_findings)
+	if (report->access != DATASTORE_CHECKED)
 		datastore_list_append(&text, datastore_words_coverage(report->access));
+	else if (!has_findings)
+		datastore_list_append(&text, "reports no faults");
 	return arena_take(arena, &text);
 }
 

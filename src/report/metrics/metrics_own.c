@@ -18,6 +18,7 @@
 #include "model/problem.h"
 #include "report/metrics/metric_family.h"
 #include "report/tables/request_rates.h"
+#include "report/tables/words.h"
 
 static const struct problems *metrics_own_problems(const struct world_cluster *wc)
 {
@@ -228,8 +229,9 @@ static void metrics_own_put_takeover(struct metrics *m, const struct world_clust
 {
 	for (size_t i = 0; i < wc->cluster->application_count; i++) {
 		const struct application *a = &wc->cluster->applications[i];
-		if (a->takeover == TAKEOVER_YES || a->takeover == TAKEOVER_NO)
-			metrics_put(m, a->takeover == TAKEOVER_YES,
+		const enum application_takeover takeover = words_application_takeover(wc, a);
+		if (takeover == TAKEOVER_YES || takeover == TAKEOVER_NO)
+			metrics_put(m, takeover == TAKEOVER_YES,
 				    METRIC_LABELS({ "application", a->name }, { "kind", a->kind },
 						  { "resource", a->resource }));
 	}

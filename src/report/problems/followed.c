@@ -126,6 +126,41 @@ static size_t followed_add_all(struct effect_group groups[FOLLOWED_MAX], size_t 
 	return count;
 }
 
+bool followed_is_same(const struct statement *a, const struct statement *b)
+{
+	return same_text(a->name, b->name) && same_or_none(a->location, b->location) &&
+	       sentence_compare(a, b) != UNLIKE;
+}
+
+/* Two rules can state the same about the same entities. */
+static bool followed_is_duplicate(const struct effect_group *a, const struct effect_group *b)
+{
+	for (size_t i = 0; a->count == b->count && i < a->count; i++) {
+		if (!followed_is_same(a->statements[i], b->statements[i]))
+			return false;
+	}
+	return a->count == b->count;
+}
+
+/* Returns the number of lines. */
+static size_t followed_make_lines(struct effect_group *groups, size_t count, struct arena *arena,
+				  struct effect_line out[FOLLOWED_MAX])
+{
+	size_t lines = 0;
+	for (size_t i = 0; i < count; i++) {
+		size_t same = 0;
+		while (same < lines && !followed_is_duplicate(&groups[same], &groups[i]))
+			same++;
+		if (same < lines) {
+			out[same].count += groups[i].count;
+			continue;
+		}
+		groups[lines] = groups[i];
+		out[lines++] = followed_make_line(&groups[i], arena);
+	}
+	return lines;
+}
+
 size_t followed_problems(const struct item *item, struct arena *arena,
 			 struct effect_line out[FOLLOWED_MAX])
 {
@@ -140,9 +175,7 @@ size_t followed_problems(const struct item *item, struct arena *arena,
 			groups[at] = groups[at - 1];
 		groups[at] = group;
 	}
-	for (size_t i = 0; i < count; i++)
-		out[i] = followed_make_line(&groups[i], arena);
-	return count;
+	return followed_make_lines(groups, count, arena, out);
 }
 
 size_t followed_count(const struct item *item)

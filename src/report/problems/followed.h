@@ -30,6 +30,9 @@ size_t followed_begin(const struct item *item, size_t root);
 size_t followed_problems(const struct item *item, struct arena *arena,
 			 struct effect_line out[FOLLOWED_MAX]);
 
+/* Whether two statements differ at most in their reasons. */
+bool followed_is_same(const struct statement *a, const struct statement *b);
+
 /* Whether summaries omit an effect: a part of a replica that has failed with its container. */
 bool followed_is_folded(const struct problems *problems, size_t effect);
 

@@ -46,8 +46,8 @@ struct path_stop path_line_stop(const struct world_cluster *wc, uint32_t index, 
 		stop.detail =
 			arena_strdup(arena, roles_summary(path->cluster, s, roles, sizeof(roles)));
 		if (stop.detail == NULL)
-			stop.detail =
-				arena_printf(arena, "%zu/%zu", service_up(wc, s), s->servers_total);
+			stop.detail = arena_strdup(
+				arena, words_service_servers(wc, s, roles, sizeof(roles)));
 		if (stop.mark == MARK_OK && words_service_is_outdated(wc, s))
 			stop.mark = MARK_UNKNOWN;
 	} else if (hop->kind == HOP_HAPROXY) {

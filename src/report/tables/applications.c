@@ -181,7 +181,8 @@ CELL(applications_get_takeover)
 	const struct application_row item = applications_find_row(wc, row);
 	if (item.node != NULL || item.group != NULL)
 		return cell_text(NULL);
-	return cell_text(application_takeover_word(item.application->takeover));
+	return cell_text(
+		application_takeover_word(words_application_takeover(wc, item.application)));
 }
 
 /* The role has a column of its own, so the server's is added only if it differs. */

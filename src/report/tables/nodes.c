@@ -106,13 +106,14 @@ CELL(get_servers)
 	bool lost = node->servers_no_check > 0 && node_is_away(node);
 	/* People read each server once. CSV keeps counting its copies. */
 	char *plain = scratch + SCRATCH_SIZE / 2;
-	snprintf(scratch, SCRATCH_SIZE / 2, "%zu/%" PRIu32, words_node_count_healthy(node),
-		 node->servers_once.total);
+	words_node_servers(wc, node, scratch, SCRATCH_SIZE / 2);
 	snprintf(plain, SCRATCH_SIZE / 2, "%zu/%zu",
 		 node->servers_up + (lost ? 0 : node->servers_no_check), node->server_count);
 	enum severity severity = mark_severity(node->servers_mark);
+	if (lost && severity < SEVERITY_WARNING)
+		severity = SEVERITY_WARNING;
 	struct field field = cell_text_as(
-		scratch, lost && severity < SEVERITY_WARNING ? SEVERITY_WARNING : severity);
+		scratch, words_node_is_outdated(wc, node) ? SEVERITY_UNKNOWN : severity);
 	field.plain = plain;
 	return field;
 }

@@ -261,13 +261,9 @@ static const char *paths_shorten_servers(const struct world_cluster *wc, size_t 
 	}
 	if (paths_is_count_stale(wc, row))
 		return NULL;
-	const size_t up = service_up(wc, backend);
-	if (backend->standbys > 0)
-		snprintf(scratch, SCRATCH_SIZE, "%zu+%zu/%zu", up, backend->standbys,
-			 backend->servers_total);
-	else
-		snprintf(scratch, SCRATCH_SIZE, "%zu/%zu%s", up, backend->servers_total,
-			 up > 0 && backend->servers_up == 0 ? "?" : "");
+	words_service_servers(wc, backend, scratch, SCRATCH_SIZE);
+	if (backend->standbys == 0 && backend->servers_up == 0 && service_up(wc, backend) > 0)
+		cell_append(scratch, SCRATCH_SIZE, "", "?");
 	return scratch;
 }
 

@@ -96,7 +96,8 @@ static enum severity services_servers_severity(const struct world_cluster *wc, s
 	return unseen ? SEVERITY_UNKNOWN : mark_severity(mark(wc, row));
 }
 
-/* Servers that are up, backups too: "2/3". If no check shows that, "at most 2/3", and "3 unchecked" for all. */
+/* Servers that are up, backups too: "2/3", or "1+2/3" with standbys. If no check shows that,
+ * "at most 2/3", and "3 unchecked" for all. CSV has only the first form. */
 CELL(service_servers)
 {
 	const struct cluster_service *service = service_at(wc, row);
@@ -106,16 +107,16 @@ CELL(service_servers)
 	const size_t serving = service_up(wc, service);
 	snprintf(scratch, SCRATCH_SIZE / 2, "%zu/%zu", serving, service->servers_total);
 	struct field field = cell_text_as(scratch, services_servers_severity(wc, row, serving));
-	if (serving > 0 && service->servers_up == 0) {
-		char *text = scratch + SCRATCH_SIZE / 2;
-		if (serving == service->servers_total)
-			snprintf(text, SCRATCH_SIZE / 2, "%zu unchecked", serving);
-		else
-			snprintf(text, SCRATCH_SIZE / 2, "at most %zu/%zu", serving,
-				 service->servers_total);
-		field.text = text;
-		field.plain = scratch;
-	}
+	char *text = scratch + SCRATCH_SIZE / 2;
+	if (serving == 0 || service->servers_up > 0)
+		words_service_servers(wc, service, text, SCRATCH_SIZE / 2);
+	else if (serving == service->servers_total)
+		snprintf(text, SCRATCH_SIZE / 2, "%zu unchecked", serving);
+	else
+		snprintf(text, SCRATCH_SIZE / 2, "at most %zu/%zu", serving,
+			 service->servers_total);
+	field.text = text;
+	field.plain = scratch;
 	return field;
 }
 

@@ -27,7 +27,8 @@ static struct tile_set tile_make_set(size_t most, struct arena *arena)
 }
 
 /* "5 resources, 6/6 servers"; "5 resources unknown" of a node that is UNCLEAN */
-static const char *tile_node_text(const struct cluster_node *node, struct arena *arena)
+static const char *tile_node_text(const struct world_cluster *wc, const struct cluster_node *node,
+				  struct arena *arena)
 {
 	char piece[64];
 	char text[SCRATCH_SIZE] = "";
@@ -36,8 +37,8 @@ static const char *tile_node_text(const struct cluster_node *node, struct arena 
 		 node->instances == 1 ? "" : "s", unclean && node->instances > 0 ? " unknown" : "");
 	if (node->pcmk != NULL)
 		cell_append(text, sizeof(text), ", ", piece);
-	snprintf(piece, sizeof(piece), "%zu/%zu servers", words_node_count_healthy(node),
-		 (size_t)node->servers_once.total);
+	words_node_servers(wc, node, piece, sizeof(piece));
+	cell_append(piece, sizeof(piece), " ", "servers");
 	if (node->server_count > 0)
 		cell_append(text, sizeof(text), ", ", piece);
 	return arena_strdup(arena, text);
@@ -78,7 +79,7 @@ struct tile_set tile_nodes(const struct world_cluster *wc, int64_t now_ms, struc
 			.mark = alone ? MARK_CRITICAL : nodes_table.mark(wc, i),
 			.name = node->name,
 			.word = fault == NULL ? state : arena_printf(arena, "%s, %s", state, fault),
-			.text = tile_node_text(node, arena),
+			.text = tile_node_text(wc, node, arena),
 			.old = table_row_is_late(&nodes_table, wc, i, now_ms),
 		};
 	}
@@ -111,8 +112,8 @@ static void tile_add_service(const struct world_cluster *wc, size_t index, int64
 	    words_service_losing(wc, service) < SEVERITY_WARNING &&
 	    live_incidents_state(wc->problems, ENTITY_BACKEND, service->shared_name)->outage !=
 		    OUTAGE_RECOVERING)
-		tile->word = arena_printf(arena, "%s %zu/%zu", tile->word, service_up(wc, service),
-					  service->servers_total);
+		tile->word = arena_printf(arena, "%s %s", tile->word,
+					  words_service_servers(wc, service, roles, sizeof(roles)));
 	size_t failing = words_service_count_failing(cluster, service);
 	if (failing > 0 && mark == MARK_INFO)
 		tile->word = arena_printf(arena, "%s, %zu failing", tile->word, failing);

@@ -314,7 +314,7 @@ static const char *verdict_impact(const struct item *item, int columns, struct a
 	    (item->incident != NULL &&
 	     headline_impact(item->problems->incidents, item->incident, arena) != NULL))
 		return NULL;
-	const char *users = item->problems->users;
+	const char *users = item_impact_overall(item->problems, arena);
 	if (text_width(users) > columns)
 		users = impact_short(impact, arena);
 	return users != NULL && text_width(users) <= columns ? users : NULL;

@@ -238,6 +238,26 @@ enum mark words_application_mark(const struct world_cluster *wc, const struct ap
 						: mark_of_severity(application_severity(a));
 }
 
+enum application_takeover words_application_takeover(const struct world_cluster *wc,
+						     const struct application *a)
+{
+	if (a->takeover != TAKEOVER_YES ||
+	    words_application_find_fault(wc, a).mark != MARK_CRITICAL)
+		return a->takeover;
+	if (words_application_is_read_only(wc, a))
+		return TAKEOVER_NO;
+	size_t sound = 0;
+	for (size_t i = 0; i < a->part_count; i++) {
+		const struct application_node *part = &a->nodes[a->parts[i]];
+		const struct datastore_list_member *member =
+			datastore_list_find(wc->cluster, a, part->node);
+		sound += part->copy == (a->equals ? COPY_SERVES : COPY_READY) &&
+			 datastore_standing_part_mark(wc, part, member) != MARK_CRITICAL;
+	}
+	/* Among equals, the one that is lost may be a sound one. */
+	return sound >= (a->equals ? 2 : 1) ? TAKEOVER_YES : TAKEOVER_NO;
+}
+
 bool words_node_lacks_quorum(const struct cluster *cluster, const struct cluster_node *node)
 {
 	const char *policy =
@@ -434,6 +454,24 @@ size_t words_node_count_healthy(const struct cluster_node *node)
 	return merged_count_in_use(all) + merged_count_idle(all) - lost;
 }
 
+bool words_node_is_outdated(const struct world_cluster *wc, const struct cluster_node *node)
+{
+	const uint32_t *once = node->servers_once.by_use;
+	return once[SERVER_UP] + once[SERVER_FAILING] > 0 &&
+	       node_has_just_gone(wc->cluster, wc->history, node);
+}
+
+char *words_node_servers(const struct world_cluster *wc, const struct cluster_node *node, char *out,
+			 size_t size)
+{
+	if (words_node_is_outdated(wc, node))
+		snprintf(out, size, "?/%" PRIu32, node->servers_once.total);
+	else
+		snprintf(out, size, "%zu/%" PRIu32, words_node_count_healthy(node),
+			 node->servers_once.total);
+	return out;
+}
+
 bool server_is_in_use(const struct cluster *cluster, const struct cluster_proxy *server)
 {
 	if (server->row->state != HAP_STATE_NO_CHECK)
@@ -459,6 +497,17 @@ size_t service_up(const struct world_cluster *wc, const struct cluster_service *
 	SERVICE_FOREACH_SERVER (server, wc->cluster, service)
 		up += words_server_is_up(wc, server);
 	return up;
+}
+
+char *words_service_servers(const struct world_cluster *wc, const struct cluster_service *service,
+			    char *out, size_t size)
+{
+	const size_t up = service_up(wc, service);
+	if (service->standbys > 0)
+		snprintf(out, size, "%zu+%zu/%zu", up, service->standbys, service->servers_total);
+	else
+		snprintf(out, size, "%zu/%zu", up, service->servers_total);
+	return out;
 }
 
 bool words_service_is_outdated(const struct world_cluster *wc,

@@ -100,7 +100,12 @@ struct resource_sum {
 	size_t fail_counts; /* leaves with a fail count above 0 */
 	size_t units; /* direct children: instances, members, replicas; 1 for a leaf */
 	size_t units_running; /* of which each leaf runs, and none has failed or is unclean */
-	size_t units_promoted; /* that hold a promoted leaf, and are not unclean */
+	size_t units_promoted; /* that hold a promoted leaf, and are neither failed nor unclean */
+	/* A unit counts as the first of these three that applies to any of its leaves. */
+	size_t units_failed;
+	size_t units_unclean;
+	size_t units_busy;
+	size_t units_unmanaged;
 };
 
 /* Whether a node is one of those that clones and services are usually on: remote ones and such are few and special. */
@@ -201,6 +206,21 @@ bool node_has_just_gone(const struct cluster *cluster, const struct history *his
 
 /* The servers on a node that are in use, or DOWN by design; of node->servers_once.total. */
 size_t words_node_count_healthy(const struct cluster_node *node);
+
+/* Whether HAProxy calls servers up on a node that has just gone. */
+bool words_node_is_outdated(const struct world_cluster *wc, const struct cluster_node *node);
+
+/* "5/6", or "?/6" while that count is outdated. Returns `out`. */
+char *words_node_servers(const struct world_cluster *wc, const struct cluster_node *node, char *out,
+			 size_t size);
+
+/* A backend's servers that are up: "2/3", or "1+2/3" with two standbys. Returns `out`. */
+char *words_service_servers(const struct world_cluster *wc, const struct cluster_service *service,
+			    char *out, size_t size);
+
+/* As application.takeover, but a copy with a critical fault that Pacemaker misses does not count. */
+enum application_takeover words_application_takeover(const struct world_cluster *wc,
+						     const struct application *a);
 
 /* Whether a server gets traffic: it is up, or nobody checks it and its node is there. */
 bool server_is_in_use(const struct cluster *cluster, const struct cluster_proxy *server);

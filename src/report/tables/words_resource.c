@@ -56,9 +56,16 @@ static void sum_unit(struct resource_sum *sum, const struct resource_sum *before
 	if (leaves == 0)
 		return;
 	sum->units++;
-	sum->units_running += sum->running - before->running == leaves &&
-			      sum->failed == before->failed && sum->unclean == before->unclean;
-	sum->units_promoted += sum->promoted > before->promoted && sum->unclean == before->unclean;
+	sum->units_unmanaged += sum->unmanaged > before->unmanaged;
+	if (sum->failed > before->failed) {
+		sum->units_failed++;
+	} else if (sum->unclean > before->unclean) {
+		sum->units_unclean++;
+	} else {
+		sum->units_busy += sum->busy > before->busy;
+		sum->units_running += sum->running - before->running == leaves;
+		sum->units_promoted += sum->promoted > before->promoted;
+	}
 }
 
 struct resource_sum resource_sum(const struct cluster *cluster, size_t index)
@@ -108,18 +115,18 @@ static const char *sum_word(const struct resource_sum *sum, bool managed, bool i
 		return sum->stopped == sum->leaves ? "Stopped" : unseen;
 	/* What is wrong comes first: it is the end that is cut where there is no room. */
 	scratch[0] = '\0';
-	if (sum->failed > 0)
-		add_count(scratch, sum->failed, "FAILED");
+	if (sum->units_failed > 0)
+		add_count(scratch, sum->units_failed, "FAILED");
 	snprintf(piece, sizeof(piece), "%zu/%zu Started", sum->units_running, sum->units);
 	cell_append(scratch, SCRATCH_SIZE, ", ", piece);
-	if (sum->busy > 0)
-		add_count(scratch, sum->busy, pcmk_role_name(sum->busy_role));
+	if (sum->units_busy > 0)
+		add_count(scratch, sum->units_busy, pcmk_role_name(sum->busy_role));
 	if (sum->promoted + sum->unpromoted > 0)
 		add_count(scratch, sum->units_promoted, "Promoted");
-	if (sum->unclean > 0)
-		add_count(scratch, sum->unclean, unseen);
-	if (managed && sum->unmanaged > 0)
-		add_count(scratch, sum->unmanaged, "unmanaged");
+	if (sum->units_unclean > 0)
+		add_count(scratch, sum->units_unclean, unseen);
+	if (managed && sum->units_unmanaged > 0)
+		add_count(scratch, sum->units_unmanaged, "unmanaged");
 	return scratch;
 }
 
@@ -136,15 +143,34 @@ static bool words_resource_is_missed(const struct world_cluster *wc, size_t inde
 	return false;
 }
 
-/* The workload of a replica whose parts all run; any other resource stands for itself. */
+/* How much the state of a part says about its replica. */
+static int words_resource_rank_part(const struct cluster_resource *part)
+{
+	if (part->pcmk->failed == TRI_TRUE)
+		return 4;
+	if (part->last_known)
+		return 3;
+	if (part->pcmk->role >= PCMK_ROLE_STARTING)
+		return 2;
+	return pcmk_is_running(part->pcmk) ? 0 : 1;
+}
+
+/* A replica has the state of its worst part, which among equals is its workload. Any other resource
+ * stands for itself. */
 static size_t words_resource_stand_in(const struct cluster *cluster, size_t index)
 {
+	const struct cluster_resource *all = cluster->resources;
 	struct replica replica;
-	if (cluster->resources[index].pcmk->kind != PCMK_REPLICA ||
+	if (all[index].pcmk->kind != PCMK_REPLICA ||
 	    !bundle_replica(cluster->pacemaker, index, &replica) ||
 	    bundle_workload(&replica) == CLUSTER_NONE)
 		return index;
-	return resource_mark(cluster, index) == MARK_OK ? bundle_workload(&replica) : index;
+	size_t worst = bundle_workload(&replica);
+	for (size_t i = index + 1, end = resource_end(cluster, index); i < end; i++) {
+		if (words_resource_rank_part(&all[i]) > words_resource_rank_part(&all[worst]))
+			worst = i;
+	}
+	return worst;
 }
 
 const char *resource_state_word(const struct world_cluster *wc, size_t index, char *scratch)
@@ -176,7 +202,7 @@ const char *resource_state_brief(const struct world_cluster *wc, size_t index, c
 	if (sum.running + sum.failed + sum.busy == 0)
 		return resource_state_word(wc, index, scratch);
 	if (sum.failed > 0)
-		snprintf(scratch, SCRATCH_SIZE, "%zu FAILED", sum.failed);
+		snprintf(scratch, SCRATCH_SIZE, "%zu FAILED", sum.units_failed);
 	else
 		snprintf(scratch, SCRATCH_SIZE, "%zu/%zu", sum.units_running, sum.units);
 	return scratch;
