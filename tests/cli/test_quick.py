@@ -15,9 +15,7 @@ HISTORY = """<node_history><node name="n1"><resource_history id="vip" migration-
 LARGE = f"""case $* in
 *--exclude=operations,failcounts*)
     history=
-    while [ -e "$LAB/hold" ]; do : >"$LAB/holding"; sleep 0.05; done
-    [ ! -e "$LAB/breaks" ] || {{ echo 'crm_mon: that went wrong' >&2; exit 102; }}
-    [ ! -e "$LAB/refuses" ] || {{ echo 'crm_mon: unknown option --exclude' >&2; exit 64; }} ;;
+    while [ -e "$LAB/hold" ]; do : >"$LAB/holding"; sleep 0.05; done ;;
 *) history='{HISTORY}'; sleep 1.1 ;;
 esac
 standby=false;"""
@@ -74,38 +72,6 @@ class Quick(Screen):
         os.remove(os.path.join(self.lab, "hold"))
         self.wait_for_readings(terminal, lambda readings: len(readings) > quick)
         self.assertFalse(self.readings()[quick])
-        self.leave(terminal)
-
-    def test_where_less_cannot_be_had_all_is_asked_at_once(self):
-        self.put("breaks")
-        terminal = self.open()
-        self.wait_for_readings(terminal, lambda readings: True in readings and not readings[-1])
-        # It may have been a moment's fault, and is no failure of the source.
-        self.wait_for_readings(terminal, lambda readings: readings.count(True) > 1)
-        self.assertNotIn(b"went wrong", terminal.seen)
-        self.leave(terminal)
-
-    def test_what_fails_on_each_host_is_given_up(self):
-        self.use_ssh()
-        self.put("breaks")
-        terminal = self.open("--pacemaker=ssh:first,second")
-        self.wait_for_readings(terminal, lambda readings: readings.count(True) == 3)
-        asked = len(self.readings())
-        # Each led to a whole one of the other host.
-        self.assertLessEqual({"first", "second"}, set(self.get("hosts").splitlines()))
-        self.wait_for_readings(terminal, lambda readings: len(readings) >= asked + 4)
-        self.assertEqual(self.readings().count(True), 3)
-        self.leave(terminal)
-
-    def test_a_crm_mon_that_does_not_know_how_is_asked_so_once(self):
-        self.put("refuses")
-        terminal = self.open()
-        self.wait_for_readings(terminal, lambda readings: True in readings)
-        quick = len(self.readings())
-        self.wait_for_readings(terminal, lambda readings: len(readings) >= quick + 3)
-        self.assertEqual(self.readings().count(True), 1)
-        # Nor is it taken for an older one, which is asked in another way.
-        self.assertNotIn("--as-xml", self.get("calls"))
         self.leave(terminal)
 
 

@@ -14,6 +14,7 @@
 #include "diagnosis/rules/problems.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
+#include "support/fake_engine.h"
 #include "support/recorded.h"
 #include "support/test.h"
 
@@ -220,6 +221,70 @@ static void another_order_is_not_guessed_at(UNUSED void **state)
 	cluster_free(cluster);
 }
 
+#define ANY_POLL   "crm_mon --one-shot"
+#define QUICK_POLL ANY_POLL "*--exclude"
+
+/* A full poll that takes more than a second makes it a large cluster. */
+static void start_large_cluster(struct fake_engine *fake, const char *spec, int quick_status,
+				const char *quick_error)
+{
+	fake_io_reply(fake->io, ANY_POLL, (struct fake_reply){ .output = GOOD, .delay_ms = 1100 });
+	fake_io_reply(fake->io, QUICK_POLL,
+		      (struct fake_reply){ .delay_ms = 10,
+					   .exit_status = quick_status,
+					   .error_output = quick_error });
+	fake->options.interval_ms = 200;
+	fake_engine_add(fake, SECTION_PACEMAKER, spec);
+	fake_engine_start(fake);
+}
+
+/* Lets the next quick poll fail. A full one must follow at once, and the source stay healthy. */
+static void fail_quick_poll(struct fake_engine *fake)
+{
+	fake_io_await(fake->io, QUICK_POLL);
+	assert_int_equal(fake_io_await(fake->io, ANY_POLL), 10);
+	assert_int_equal(fake_io_running(fake->io, QUICK_POLL), 0);
+	assert_int_equal(fake_engine_status(fake, 0)->state, FETCH_OK);
+	assert_string_equal(fake_engine_status(fake, 0)->reason, "");
+}
+
+static void assert_only_full_polls_follow(struct fake_engine *fake)
+{
+	const size_t quick_count = fake_io_count(fake->io, QUICK_POLL);
+	for (int i = 0; i < 20; i++)
+		fake_io_await(fake->io, ANY_POLL);
+	assert_int_equal(fake_io_count(fake->io, QUICK_POLL), quick_count);
+}
+
+static void a_failed_quick_poll_is_made_up_for_and_tried_again(void **state)
+{
+	start_large_cluster(*state, "local", 102, "crm_mon: that went wrong");
+	fail_quick_poll(*state);
+	fail_quick_poll(*state);
+}
+
+static void quick_polls_that_fail_on_each_host_are_given_up(void **state)
+{
+	struct fake_engine *fake = *state;
+	start_large_cluster(fake, "ssh:first,second", 102, "crm_mon: that went wrong");
+	for (int i = 0; i < 3; i++) {
+		fail_quick_poll(fake);
+		assert_string_equal(fake_io_request(fake->io, ANY_POLL)->host,
+				    i % 2 == 0 ? "second" : "first");
+	}
+	assert_only_full_polls_follow(fake);
+}
+
+static void a_crm_mon_without_exclude_gets_one_quick_poll(void **state)
+{
+	struct fake_engine *fake = *state;
+	start_large_cluster(fake, "local", 64, "crm_mon: unknown option --exclude");
+	fail_quick_poll(fake);
+	assert_only_full_polls_follow(fake);
+	/* Nor is it taken for an older one. */
+	assert_int_equal(fake_io_count(fake->io, "--as-xml"), 0);
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
@@ -231,6 +296,9 @@ int main(void)
 		cmocka_unit_test(fail_counts_say_how_much_older_they_are),
 		cmocka_unit_test(history_of_the_same_document_is_all_known),
 		cmocka_unit_test(another_order_is_not_guessed_at),
+		FAKE_ENGINE_TEST(a_failed_quick_poll_is_made_up_for_and_tried_again),
+		FAKE_ENGINE_TEST(quick_polls_that_fail_on_each_host_are_given_up),
+		FAKE_ENGINE_TEST(a_crm_mon_without_exclude_gets_one_quick_poll),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
