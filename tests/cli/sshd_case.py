@@ -19,6 +19,7 @@ from cli_case import BUILD, HOLTER, LONG_TIMEOUT, SOURCE, Case, wait_until
 UNSHARE = ["unshare", "--net", "--mount", "--pid", "--uts", "--fork", "--kill-child", "--mount-proc"]
 IS_INSIDE = "HOLTER_TEST_UNSHARED" in os.environ
 PROGRAMS = "/usr/sbin/sshd", "/usr/sbin/haproxy", "/usr/bin/ssh", "/usr/bin/sudo", "/bin/ip"
+TEST_DRIVERS = "-judge", "-stories", "-taped"  # each as large as holter
 HOST = """mount -t tmpfs -o mode=755 tmpfs /run
 cd /run
 mkdir sshd haproxy
@@ -29,6 +30,8 @@ done
 mount -t tmpfs -o mode=755 tmpfs /var/lib
 mount -t tmpfs -o mode=755 tmpfs /etc/sudoers.d
 mkdir -p /usr/share/doc/holter/contrib /etc/keepalived /etc/corosync
+# HAProxy parses all of these at each start.
+[ ! -e /etc/ssl/certs/ca-certificates.crt ] || sed -i '/END CERTIFICATE/q' /etc/ssl/certs/ca-certificates.crt
 hostname localhost
 echo 127.0.0.1 localhost >/etc/hosts
 ip link set lo up
@@ -56,7 +59,8 @@ def read(path):
 class SshdCase(Case):
     @classmethod
     def setUpClass(cls):
-        helpers = [path for path in glob.glob(f"{BUILD}/holter-*") if os.path.isfile(path) and os.access(path, os.X_OK)]
+        helpers = [path for path in glob.glob(f"{BUILD}/holter-*")
+                   if os.path.isfile(path) and os.access(path, os.X_OK) and not path.endswith(TEST_DRIVERS)]
         subprocess.run(["sh", "-ec", HOST, "sh", *helpers], check=True)
         # holter would prefer the copy that scripts/demo installs, which no sudo role names.
         if os.path.isdir(f"{BUILD}/installed/libexec"):
