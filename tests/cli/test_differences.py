@@ -13,6 +13,7 @@ import socket
 import subprocess
 
 import cli_case
+import overlap
 import stored
 from cli_case import BUILD, SOURCE, holter_argv, wait_until
 from test_console import Terminal
@@ -289,4 +290,4 @@ class Reader(Site):
 
 
 if __name__ == "__main__":
-    cli_case.main()
+    overlap.main(2)

@@ -11,6 +11,7 @@ import signal
 import subprocess
 
 import cli_case
+import overlap
 import sshd_case
 from cli_case import BUILD, DEADLINE, HOLTER, LONG_TIMEOUT, holter_argv, wait_until
 from sshd_case import HAPROXY, SOCKET, SUDOERS, read
@@ -345,4 +346,4 @@ class Host(sshd_case.SshdCase):
 
 
 if __name__ == "__main__":
-    sshd_case.main()
+    overlap.main(4, sshd_case.main)

@@ -16,6 +16,7 @@ import tempfile
 import unittest
 
 import cli_case
+import overlap
 from cli_case import BUILD, DEADLINE, HOLTER, LONG_TIMEOUT, SOURCE, holter_argv, wait_until
 from review_cases import FAKE_HAPROXY
 
@@ -747,4 +748,4 @@ class Pair(cli_case.Case):
 
 
 if __name__ == "__main__":
-    cli_case.main()
+    overlap.main(5)

@@ -17,6 +17,7 @@ import time
 import unittest
 
 import cli_case
+import overlap
 from cli_case import HOLTER, LONG_TIMEOUT, run, wait_until
 from test_haproxy import HAPROXY, a_free_port
 
@@ -380,4 +381,4 @@ class Declared(cli_case.Case):
 
 
 if __name__ == "__main__":
-    cli_case.main()
+    overlap.main(3)

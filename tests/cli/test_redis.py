@@ -8,6 +8,7 @@ import re
 import shlex
 
 import cli_case
+import overlap
 import reader_case
 from cli_case import wait_until
 
@@ -232,4 +233,4 @@ class Redis(reader_case.Case):
 
 
 if __name__ == "__main__":
-    cli_case.main()
+    overlap.main(3)

@@ -11,6 +11,7 @@ import signal
 import socket
 import subprocess
 
+import overlap
 import sshd_case
 import test_console
 from cli_case import DEADLINE, run, wait_until
@@ -259,4 +260,4 @@ esac
 
 
 if __name__ == "__main__":
-    sshd_case.main()
+    overlap.main(2, sshd_case.main)

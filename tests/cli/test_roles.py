@@ -17,6 +17,7 @@ import threading
 import unittest
 
 import cli_case
+import overlap
 from cli_case import HOLTER, LONG_TIMEOUT, run, wait_until
 from test_haproxy import HAPROXY
 
@@ -160,4 +161,4 @@ class Roles(cli_case.Case):
 
 
 if __name__ == "__main__":
-    cli_case.main()
+    overlap.main(2)

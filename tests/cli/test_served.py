@@ -26,7 +26,9 @@ import unittest
 from collections import namedtuple
 
 import cli_case
+import overlap
 from cli_case import DEADLINE, SOURCE, run, wait_until
+from test_clock_steps import make_clock
 from test_haproxy import HAPROXY, a_free_port
 
 FIXTURES = os.path.join(SOURCE, "tests", "fixtures", "served")
@@ -202,9 +204,9 @@ class Case(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.folder = folder.name
 
-    def check(self, *sources):
+    def check(self, *sources, clock=None):
         balancers = [f"--haproxy=lb{n}={source}" for n, source in enumerate(sources)]
-        result = run("check", "--pacemaker=off", "--corosync=off", *balancers, env={"XDG_STATE_HOME": self.folder})
+        result = run("check", "--pacemaker=off", "--corosync=off", *balancers, env={"XDG_STATE_HOME": self.folder, **(clock or {})})
         return result.stdout
 
     @staticmethod
@@ -398,8 +400,8 @@ print(talk.makefile().read().replace(":{self.servers[0].server_address[1]},", ":
         source = f"unix:{self.folder}/socket"
         self.assertRegex(self.check(source), "^CLUSTER OK")
         self.servers[0].kind = "half"
-        for _ in range(2000):
-            request(port)
+        with concurrent.futures.ThreadPoolExecutor(10) as pool:
+            list(pool.map(request, [port] * 2000))
         self.servers[0].kind = "works"
         self.make_older(f"{self.folder}/holter/counted")
         with traffic(port, 1, pause=0.02):
@@ -532,6 +534,13 @@ print(talk.makefile().read().replace(":{self.servers[0].server_address[1]},", ":
 
 
 class Recorded(Case):
+    @classmethod
+    def setUpClass(cls):
+        directory = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(directory.cleanup)
+        # A check that is in doubt polls again each second, up to twelve times.
+        cls.fake_clock = {**make_clock(directory.name), "SKIPS_IDLE": "1"}
+
     def try_recorded(self, name):
         with open(os.path.join(FIXTURES, name + ".txt"), encoding="utf-8") as recording:
             before, after = re.findall(r"Name: HAProxy.*?(?=Name: HAProxy|\Z)", recording.read(), re.S)
@@ -602,7 +611,8 @@ web,a,UP,2,$good,$good,$good,0,0,,,,
 web,BACKEND,UP,1,$good,$good,$good,0,0,0,,,
 "
 """, encoding="utf-8")
-        return run("check", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=exec:sh {folder}/stats", env={"XDG_STATE_HOME": str(folder)}).stdout
+        return run("check", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=exec:sh {folder}/stats",
+                   env={"XDG_STATE_HOME": str(folder), **self.fake_clock}).stdout
 
     def test_a_first_check_finds_denials_that_have_replaced_the_clients(self):
         for name, words, wanted in (("over open connections", (144000, 100, 0, 0), "CRITICAL: www: .* requests refused"),
@@ -634,7 +644,7 @@ web,BACKEND,UP,1,$good,$good,$good,0,0,0,,,
                                            f"db,a,UP,2,{counters},192.0.2.1:{port},\ndb,BACKEND,UP,1,{counters},,\n\n", encoding="utf-8")
         script = pathlib.Path(self.folder, "next")
         script.write_text(f'set -- {stats}/*\ncat "$1"\n[ $# = 1 ] || rm "$1"\n', encoding="utf-8")
-        return self.check(f"exec:sh {script}")
+        return self.check(f"exec:sh {script}", clock=self.fake_clock)
 
     def test_port_checks_beside_an_idle_pool_are_no_timeouts(self):
         """HAProxy leaves some of them out of its mean."""
@@ -864,4 +874,4 @@ for each in SITUATIONS:
 
 
 if __name__ == "__main__":
-    cli_case.main()
+    overlap.main(5)

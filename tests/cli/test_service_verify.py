@@ -7,7 +7,8 @@ import os
 import re
 import subprocess
 
-from cli_case import DEADLINE, holter_argv, main, run
+import overlap
+from cli_case import DEADLINE, holter_argv, run
 from do_case import MOVE, TOOL, Do
 
 # The start takes 4 to 5 seconds: longer than holter waits for a service that is simply down.
@@ -181,4 +182,4 @@ class ServiceProof(Do):
 
 
 if __name__ == "__main__":
-    main()
+    overlap.main(3)

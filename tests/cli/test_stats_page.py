@@ -11,6 +11,7 @@ import socket
 import subprocess
 
 import cli_case
+import overlap
 import sshd_case
 from cli_case import holter_argv, wait_until
 from sshd_case import SSHD, SUDOERS, SshdCase, read
@@ -233,4 +234,4 @@ class Host(SshdCase):
 
 
 if __name__ == "__main__":
-    sshd_case.main()
+    overlap.main(2, sshd_case.main)

@@ -4,13 +4,16 @@
 /* Preloaded into a program, this steps its wall clock, as NTP does to a whole machine: by as many seconds as the file
  * that STEP_FILE names holds now. While the file that SLOW_FILE names exists, its monotonic clock
  * almost stands still, as if the machine were very fast. With SKIPS_SLEEP, sleep() advances all
- * clocks and returns at once. */
+ * clocks and returns at once. With SKIPS_IDLE, so does the main loop's wait for a timer while no
+ * child is running; this suits only a program whose sources are all commands or files. */
 
 #define _GNU_SOURCE
 
 #include <fcntl.h>
 #include <stdlib.h>
+#include <sys/epoll.h>
 #include <sys/syscall.h>
+#include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -38,15 +41,26 @@ static void slow_down(struct timespec *time)
 	time->tv_nsec = (now_ns - lost_ns) % 1000000000;
 }
 
-static _Atomic unsigned skipped_s;
+static _Atomic long long skipped_ms;
 
 unsigned sleep(unsigned seconds)
 {
 	struct timespec left = { .tv_sec = seconds };
 	if (getenv("SKIPS_SLEEP") == NULL)
 		return nanosleep(&left, &left) == 0 ? 0 : (unsigned)left.tv_sec;
-	skipped_s += seconds;
+	skipped_ms += seconds * 1000LL;
 	return 0;
+}
+
+int epoll_wait(int fd, struct epoll_event *events, int most, int timeout_ms)
+{
+	siginfo_t child;
+	const int skips = timeout_ms > 0 && getenv("SKIPS_IDLE") != NULL &&
+			  waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT) == -1;
+	const int count = epoll_pwait(fd, events, most, skips ? 0 : timeout_ms, NULL);
+	if (skips && count == 0)
+		skipped_ms += timeout_ms;
+	return count;
 }
 
 /* Calls the kernel directly: finding libc's own function allocates memory, and an allocator may ask for the time
@@ -58,7 +72,10 @@ int clock_gettime(clockid_t id, struct timespec *out)
 		out->tv_sec += step();
 	if (rc == 0 && id == CLOCK_MONOTONIC)
 		slow_down(out);
-	if (rc == 0)
-		out->tv_sec += skipped_s;
+	if (rc == 0) {
+		const long long ns = out->tv_nsec + skipped_ms * 1000000;
+		out->tv_sec += ns / 1000000000;
+		out->tv_nsec = ns % 1000000000;
+	}
 	return rc;
 }
