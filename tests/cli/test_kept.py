@@ -221,16 +221,19 @@ class Kept(Screen):
     def move_to_now(self, name):
         """Makes all times of a stored file recent, since holter forgets what is old. Returns that time."""
         path, now = f"state/holter/{name}", str(int(time.time() - 5) * 1000)
-        self.put(path, re.sub(r"\b\d{13}\b", now, self.get(path)))
+        # In the boot that stored the file, holter would take the new times for a clock step.
+        self.put(path, re.sub(r"(?m)^clocks\t\d+", "clocks\t1", re.sub(r"\b\d{13}\b", now, self.get(path))))
         return now
 
     def test_an_inventory_is_continued(self):
         self.balancer.stats = "# pxname,svname,status,weight,type,\nshop,n1,UP,1,2,\nshop,BACKEND,UP,1,1,\n"
-        for _ in self.versions("inventory-local"):
+        for release in self.versions("inventory-local"):
+            # Since 1.0.0, the HAProxy of web is another unnamed cluster, with its own inventory.
+            shared = [] if os.path.exists(f"{promises.RELEASED}/{release}/stored/.owners") else ["web"]
             self.move_to_now("inventory-local")
             self.run_holter("check", *self.sources)
             worked = re.findall(r"(?m)^item\tbackend\t\tlb (\w+)\t.*\nitem-worked\t", self.get("state/holter/inventory-local"))
-            self.assertCountEqual(worked, ["app", "web", "shop"])
+            self.assertCountEqual(worked, ["app", *shared, "shop"])
 
     def test_an_incident_that_has_ended_is_remembered(self):
         for _ in self.versions("inventory-local"):  # the releases that have incidents
@@ -288,12 +291,19 @@ class Kept(Screen):
             self.assertIn(call, self.get("asked"))
 
     def test_the_counters_of_peers(self):
+        stored.count_responses(self)
+        # The first line identifies the cluster by its source, which was in another directory then.
+        header = self.get("state/holter/check-http").partition("\n")[0]
         for _ in self.versions("check-http"):
             now = self.move_to_now("check-http")
-            before = self.get("state/holter/check-http")
+            before = header + "\n" + self.get("state/holter/check-http").partition("\n")[2]
+            self.put("state/holter/check-http", before)
             self.assertEqual(promises.explain(stored.count_responses(self, 110)), "")
             self.assertNotEqual(self.get("state/holter/check-http"), before)
-            self.assertRegex(self.get("state/holter/check-http"), rf"(?m)^peer\t.*\b{now}\b")
+            after = self.get("state/holter/check-http")
+            self.assertEqual(after.count("holter-history"), 1)
+            self.assertRegex(after, rf"(?m)^served\tlb\tweb\tBACKEND\tbackend\t{now}\t")
+            self.assertRegex(after, r"(?m)^responses\tlb\tweb\ta\tserver\t110\t")
 
     def begin_round(self):
         """Until its next boot, the node, which is this host, knows which programs of a round have run."""
