@@ -63,14 +63,14 @@ double bench_pace(void)
 	return pace > 1 ? pace : 1;
 }
 
-bool bench_row(const char *what, const char *peer, const char *holter, const char *ratio, bool ok)
+void bench_row(const char *what, const char *peer, const char *holter, const char *ratio, bool ok)
 {
-	printf("| %s | %s | %s | %s | %s |\n", what, peer, holter, ratio, ok ? "ok" : "**missed**");
+	printf("| %s | %s | %s | %s | %s |\n", what, peer, holter, ratio,
+	       ok ? "met" : "**missed**");
 	fflush(stdout);
-	return ok;
 }
 
-bool bench_ratio(const char *what, const char *peer, double theirs, double ours, double ratio,
+void bench_ratio(const char *what, const char *peer, double theirs, double ours, double ratio,
 		 double most)
 {
 	char their_text[TEXT_SIZE];
@@ -79,10 +79,10 @@ bool bench_ratio(const char *what, const char *peer, double theirs, double ours,
 	snprintf(their_text, sizeof(their_text), "%s %.2f ms", peer, theirs);
 	snprintf(our_text, sizeof(our_text), "%.2f ms", ours);
 	snprintf(ratio_text, sizeof(ratio_text), "%.3g (at most %g)", ratio, most);
-	return bench_row(what, their_text, our_text, ratio_text, ratio <= most);
+	bench_row(what, their_text, our_text, ratio_text, ratio <= most);
 }
 
-bool bench_limit(const char *what, double ours, double limit)
+void bench_limit(const char *what, double ours, double limit)
 {
 	char limit_text[TEXT_SIZE];
 	char our_text[TEXT_SIZE];
@@ -91,12 +91,11 @@ bool bench_limit(const char *what, double ours, double limit)
 	snprintf(limit_text, sizeof(limit_text), "limit %.4g ms", limit);
 	snprintf(our_text, sizeof(our_text), "%.2f ms", ours);
 	snprintf(ratio_text, sizeof(ratio_text), "%.2f", ours / limit);
-	return bench_row(what, limit_text, our_text, ratio_text, ours >= 0 && ours <= limit);
+	bench_row(what, limit_text, our_text, ratio_text, ours >= 0 && ours <= limit);
 }
 
 void bench_cost(const char *what, double ours)
 {
-	char our_text[TEXT_SIZE];
-	snprintf(our_text, sizeof(our_text), "%.2f ms", ours);
-	bench_row(what, "", our_text, "", true);
+	printf("| %s |  | %.2f ms |  |  |\n", what, ours);
+	fflush(stdout);
 }

@@ -137,7 +137,7 @@ def main():
     else:
         # bash reaps the orphans, for which each check would otherwise wait a second.
         os.execvp(APART[0], [*APART, "bash", "-c", '"$@"; exit', "init", sys.executable, __file__, "--inside"])
-    sys.exit(bool(measure.missed))
+    sys.exit(bool(measure.failed))
 
 
 if __name__ == "__main__":

@@ -147,7 +147,7 @@ def bench(name):
     try:
         quarters = churn(name)
     except (AssertionError, OSError) as error:
-        measure.row(what, "", f"failed: {error}", ok=False)
+        measure.fail(what, f"not measured: {error}")
         return
     measure.limit(what, max(0, quarters[3] - quarters[1]), GROWTH_MIB, "MiB", " (" + ", ".join(f"{mib:.1f}" for mib in quarters) + ")")
 
@@ -158,7 +158,7 @@ def main():
         return __doc__
     with concurrent.futures.ThreadPoolExecutor() as pool:
         list(pool.map(bench, names))
-    return int(bool(measure.missed))
+    return int(bool(measure.failed))
 
 
 if __name__ == "__main__":

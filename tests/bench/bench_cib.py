@@ -3,7 +3,7 @@
 # Copyright The holter authors
 """From a notification of Pacemaker's CIB manager to the bytes on the terminal, on large clusters that are invented: the console
 and its helper are the real ones, and in place of the CIB manager is tests/support/cib_manager.c. Beside it crm_mon reads the
-same CIB. Exits 1 where a limit is missed.
+same CIB.
 
 HOLTER_BUILDDIR names the build folder. usage: bench_cib.py [SIZE]..."""
 
@@ -141,8 +141,8 @@ def main():
                 bench(size, folder)
             except (AssertionError, subprocess.CalledProcessError) as error:
                 print(error, file=sys.stderr)
-                row(f"from the CIB's notification to the screen, {size}", "", "failed", "", False)
-    return 1 if measure.missed else 0
+                measure.fail(f"from the CIB's notification to the screen, {size}", "not measured")
+    return 1 if measure.failed else 0
 
 
 if __name__ == "__main__":

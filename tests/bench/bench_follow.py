@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
 """Recorded clusters that are followed over TLS: what `holter serve` costs with 20 followers, and a wall of 1,000 clusters of 3 to 16 nodes.
-The recorders are made up: each writes a mark a minute, and some of them a change. Exits 1 where a limit is missed.
+The recorders are made up: each writes a mark a minute, and some of them a change.
 
 HOLTER_BUILDDIR names the build folder, HOLTER_BENCH_SECONDS how long is measured, HOLTER_BENCH_CLUSTERS another number of clusters."""
 
@@ -212,12 +212,12 @@ def main():
             sizes.append(texts)
         if sys.argv[1:] == ["--followers"]:
             follow_one(folder, sizes[0])
-            sys.exit(1 if measure.missed else 0)
+            sys.exit(1 if measure.failed else 0)
         row("documents of such a cluster", "", " and ".join(f"{len(text) // 1000} kB" for _, text in sizes[len(sizes) // 2]))
         # Both mostly wait, so they share their minute, each in a network of its own.
         with subprocess.Popen([sys.executable, os.path.realpath(__file__), "--followers"], env=dict(os.environ, HOLTER_BENCH_NETWORK="")) as other:
             follow_all(folder, sizes)
-    sys.exit(1 if measure.missed or other.returncode != 0 else 0)
+    sys.exit(1 if measure.failed or other.returncode != 0 else 0)
 
 
 if __name__ == "__main__":

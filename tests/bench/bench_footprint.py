@@ -218,7 +218,7 @@ def main():
         bench(SCENES["units"], [one for name, one in measures.items() if name in names])
     except Unavailable as reason:
         measure.skip("holter on a jump host", reason)
-    sys.exit(bool(measure.missed))
+    sys.exit(bool(measure.failed))
 
 
 if __name__ == "__main__":

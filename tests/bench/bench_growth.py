@@ -3,7 +3,7 @@
 # Copyright The holter authors
 """Whether a cost grows faster than its input, beyond the usual size: 2,000 resources with 8,000 constraints, and ten times as many, of
 which half change at one time; 2,000 and 20,000 losses of each of two nodes; a check that knows of 10,000 and 100,000 acknowledgements; a page
-that compares configurations without a common resource; and a check of 400 and 4,000 clusters. Exits 1 where a limit is missed.
+that compares configurations without a common resource; and a check of 400 and 4,000 clusters.
 
 HOLTER_BUILDDIR names the build folder. usage: bench_growth.py [MEASURE]..."""
 
@@ -155,7 +155,7 @@ def clusters(folder):
 def main():
     with tempfile.TemporaryDirectory() as folder:
         measure.run_each([events, losses, restarts, acknowledgements, differences, clusters, applications], sys.argv[1:], folder)
-    sys.exit(1 if measure.missed else 0)
+    sys.exit(1 if measure.failed else 0)
 
 
 if __name__ == "__main__":

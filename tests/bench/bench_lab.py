@@ -2,8 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
 """holter beside its peers on a real cluster of three nodes, which it starts (tests/lab): a snapshot, events to the screen,
-an idle minute, a busy transition. Root is needed; who is not, or has no lab, is told so and nothing is missed by it.
-Exits 1 where a limit is missed.
+an idle minute, a busy transition. Root is needed; who is not, or has no lab, is told so and nothing fails.
 
 HOLTER_BUILDDIR names the build folder. usage: bench_lab.py [MEASURE]..."""
 
@@ -18,6 +17,7 @@ import tempfile
 import time
 
 sys.dont_write_bytecode = True
+import bench_release  # noqa: E402
 import measure  # noqa: E402
 from measure import HOLTER, Screen, Terminal, limit, row, skip  # noqa: E402
 
@@ -76,8 +76,8 @@ def preview(folder):
     measure.previews(folder, ROUNDS // 3, "live cluster")
 
 
-def console(folder, view, *options):
-    screen = Screen([HOLTER, *options], folder, lines=60)
+def console(folder, view, *options, holter=HOLTER):
+    screen = Screen([holter, *options], folder, lines=60)
     screen.see("pacemaker live", 30)
     screen.keys(view)
     return screen
@@ -221,6 +221,7 @@ def busy(folder):
     costs = [(measure.cpu_ms(one.child.pid) - was) / spent / 10 for one, was in zip((theirs, ours), before)]
     row(f"busy: {changes} changes in {began - begun:.1f} s, processor", f"crm_mon {costs[0]:.1f} %", f"{costs[1]:.1f} % with the programs that it starts",
         f"{costs[1] - costs[0]:+.1f} % (at most +15 %)", costs[1] - costs[0] <= 15)
+    row("busy: the same as a ratio", f"crm_mon {costs[0]:.1f} %", f"{costs[1]:.1f} %", f"{costs[1] / costs[0]:.2f} (at most 2)", costs[1] <= 2 * costs[0])
     for i in range(6):
         began, at = burst(screens, changes // 5, seconds / 5, WORDS[i % 2])
         took.append((at - began) * 1000)
@@ -230,19 +231,47 @@ def busy(folder):
     theirs.close("\x03")
 
 
+def against_release(folder):
+    """A live check and a burst of changes, with the release and with this build."""
+    release = bench_release.build()
+    if release is None:
+        return
+    sides = [(f"{release}/holter", f"{folder}/release"), (HOLTER, f"{folder}/this")]
+
+    def check_ms(holter, directory):
+        start = time.perf_counter()
+        measure.run_quietly([holter, "check", "--corosync=off", "--haproxy=off"], measure.environment(directory))
+        return (time.perf_counter() - start) * 1000
+
+    bench_release.compare("check of a live cluster", "ms", [[check_ms(*side) for side in sides] for _ in range(3 * ROUNDS)])
+    told("nothing-yet")
+    screens = [console(directory, "2", holter=holter) for holter, directory in sides]
+    measure.when(30, *((screen, "nothing-yet") for screen in screens))
+    measure.drain(5, screens)
+    pairs = []
+    for i in range(3):
+        before = [measure.cpu_ms(screen.child.pid) for screen in screens]
+        burst(screens, 500, 10, WORDS[i % 2])
+        measure.drain(2, screens)
+        pairs.append([measure.cpu_ms(screen.child.pid) - was for screen, was in zip(screens, before)])
+    bench_release.compare("a console during 500 changes, CPU", "ms", pairs)
+
+
 # The idle minute is first: what has just happened is shown with an age that counts seconds.
-MEASURES = [idle, snapshot, preview, pacemaker_event, corosync_event, haproxy_event, busy]
+MEASURES = [idle, snapshot, preview, pacemaker_event, corosync_event, haproxy_event, busy, against_release]
 
 
 def inside(names):
     with tempfile.TemporaryDirectory() as folder:
         measure.run_each(MEASURES, names, folder)
-    return 1 if measure.missed else 0
+    return 1 if measure.failed else 0
 
 
 def main():
     if sys.argv[1:2] == ["--inside"]:
         return inside(sys.argv[2:])
+    if not sys.argv[1:] or "against_release" in sys.argv:
+        bench_release.build()  # here, so that the compiler does not run on a node
     lab = [LAB, "--id", f"bench-{os.getpid()}"]
     up = subprocess.run([*lab, "up", "--owner", str(os.getpid())], capture_output=True, text=True, check=False)
     if up.returncode != 0:

@@ -40,7 +40,7 @@ def search_ms(megabytes):
 def main():
     small, large = search_ms(20), search_ms(2000)
     measure.row("the new records of a 2 GB log", f"20 MB log {small:.0f} ms", f"{large:.0f} ms", f"{large / small:.2f}", large <= 2 * small)
-    sys.exit(bool(measure.missed))
+    sys.exit(bool(measure.failed))
 
 
 if __name__ == "__main__":

@@ -3,7 +3,7 @@
 # Copyright The holter authors
 """What the whole program costs without a cluster, beside its peer or its limit in the same run: the first frame, a
 snapshot beside crm_mon, memory for a large document, keys in a terminal, the refresh of a large HAProxy beside hatop's,
-the metrics of a large site, 100 clusters on a wall, 100 MB of logs. Exits 1 where a limit is missed.
+the metrics of a large site, 100 clusters on a wall, 100 MB of logs.
 
 HOLTER_BUILDDIR names the build folder. usage: bench_program.py [MEASURE]..."""
 
@@ -65,7 +65,7 @@ def snapshot(folder):
         peer.append(run_ms(["crm_mon", "-1", "--output-as=xml"], env))
         ours.append(run_ms([HOLTER, "snapshot", f"--pacemaker=cib:{cib}", "--corosync=off", "--haproxy=off"], env))
     theirs, mine = statistics.median(peer), statistics.median(ours)
-    row("snapshot of a CIB file", f"`crm_mon -1` {theirs:.1f} ms", f"{mine:.1f} ms", f"{mine - theirs:+.1f} ms", True)
+    row("snapshot of a CIB file", f"`crm_mon -1` {theirs:.1f} ms", f"{mine:.1f} ms", f"{mine - theirs:+.1f} ms")
 
 
 def memory(folder):
@@ -173,8 +173,8 @@ def beyond_limits(folder):
         done = subprocess.run([HOLTER, *words], capture_output=True, text=True, env=measure.environment(folder), check=False)
         took = (time.perf_counter() - began) * 1000
         told = re.search(r"\d+ MiB", done.stdout + done.stderr)
-        row(f"{what} is refused", "limit 1000 ms", f"{took:.0f} ms", f"the limit is {told[0]}" if told else "without its limit",
-            took <= 1000 and told is not None and done.returncode != 0)
+        assert told is not None and done.returncode != 0, f"{what} is not refused with its limit"
+        row(f"{what} is refused", "limit 1000 ms", f"{took:.0f} ms", f"the limit is {told[0]}", took <= 1000)
 
 
 def hatop_module():
@@ -296,8 +296,9 @@ def hatop_refresh(folder):
     theirs.close()
     ours.close()
     balancer.shutdown()
+    assert times[1] > 0, "holter did not poll"
     row(what, f"hatop {costs[0]:.1f} ms of CPU, the first 1,000 lines ({times[0]} times)",
-        f"{costs[1]:.1f} ms of CPU, all of them ({times[1]} times)", f"{costs[1] / costs[0]:.2f}", times[1] > 0 and costs[1] <= costs[0])
+        f"{costs[1]:.1f} ms of CPU, all of them ({times[1]} times)", f"{costs[1] / costs[0]:.2f}", costs[1] <= costs[0])
 
 
 def small_backends(folder, count):
@@ -357,9 +358,8 @@ def wall(folder):
     began = time.perf_counter()
     shown.drain(30)
     cost = (measure.cpu_ms(shown.child.pid) - before) / (time.perf_counter() - began) / 10
-    alive = shown.child.poll() is None
-    row("wall of 100 clusters of 16x500, all read every 10 s", "", f"{cost:.1f} % of a core, {measure.memory_mib(shown.child.pid, 'VmRSS'):.0f} MiB"
-        if alive else "it ended", "", alive)
+    assert shown.child.poll() is None, "the wall exited"
+    row("wall of 100 clusters of 16x500, all read every 10 s", "", f"{cost:.1f} % of a core, {measure.memory_mib(shown.child.pid, 'VmRSS'):.0f} MiB")
     shown.close()
 
 
@@ -489,9 +489,9 @@ def quick_reading(folder):
     for child in children:
         os.sched_setaffinity(child.pid, [min(os.sched_getaffinity(0))])
     ends = [os.wait4(child.pid, 0) for child in children]
+    assert not any(status for _, status, _ in ends), "crm_mon failed"
     whole, quick = (usage.ru_utime + usage.ru_stime for _, _, usage in ends)
-    row(f"{what}, CPU", f"all of it {whole:.2f} s", f"{quick:.2f} s", f"{quick / whole:.2f} (at most 0.75)",
-        quick <= 0.75 * whole and not any(status for _, status, _ in ends))
+    row(f"{what}, CPU", f"all of it {whole:.2f} s", f"{quick:.2f} s", f"{quick / whole:.2f} (at most 0.75)", quick <= 0.75 * whole)
 
 
 def main():
@@ -502,7 +502,7 @@ def main():
             measure.write_document(f"{folder}/{size}.xml", "status", size)
         measure.write_document(f"{folder}/20000.csv", "statistics", "20000")
         measure.run_each(measures, sys.argv[1:], folder)
-    sys.exit(1 if measure.missed else 0)
+    sys.exit(1 if measure.failed else 0)
 
 
 if __name__ == "__main__":

@@ -3,7 +3,6 @@
 # Copyright The holter authors
 """A minute of 1,000 requests a second on /metrics of `holter serve`, of a cluster with 500 resources, while as many clients
 as it has room for say nothing: all are answered, the memory stays, and the cluster is asked as often as without any.
-Exits 1 where a limit is missed.
 
 HOLTER_BUILDDIR names the build folder, HOLTER_BENCH_SECONDS another time."""
 
@@ -116,7 +115,7 @@ def main():
     limit("an answer, 99 of 100", share(took, 99), 50, "ms")
     limit("additional memory for this", max(0, after - before), 2, "MiB")
     limit("readings of the cluster during this", asked, SECONDS / INTERVAL + 1, "")
-    sys.exit(1 if measure.missed else 0)
+    sys.exit(1 if measure.failed else 0)
 
 
 if __name__ == "__main__":

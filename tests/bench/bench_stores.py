@@ -91,7 +91,7 @@ def main():
         measure.skip(WHAT, "needs the servers: scripts/ensure-packages campaign")
     else:
         os.execvp(APART[0], [*APART, sys.executable, __file__, "--inside"])
-    sys.exit(bool(measure.missed))
+    sys.exit(bool(measure.failed))
 
 
 if __name__ == "__main__":

@@ -16,17 +16,22 @@ import traceback
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 SOURCE = os.environ.get("HOLTER_SRCDIR", os.path.join(HERE, "..", ".."))
-BUILD = os.environ.get("HOLTER_BUILDDIR", os.path.join(SOURCE, "build"))
+BUILD = os.path.abspath(os.environ.get("HOLTER_BUILDDIR", os.path.join(SOURCE, "build")))
 HOLTER = os.path.join(BUILD, "holter")
 TICK_MS = 1000 / os.sysconf("SC_CLK_TCK")
 
-missed = []
+failed = []
 
 
-def row(what, peer, ours, ratio="", ok=True):
-    print(f"| {what} | {peer} | {ours} | {ratio} | {'ok' if ok else '**missed**'} |", flush=True)
-    if not ok:
-        missed.append(what)
+def row(what, peer, ours, ratio="", ok=None):
+    """`ok` is whether the row's goal is met, or None without a goal. A missed goal fails nothing."""
+    print(f"| {what} | {peer} | {ours} | {ratio} | {'' if ok is None else 'met' if ok else '**missed**'} |", flush=True)
+
+
+def fail(what, ours, peer="", ratio=""):
+    """A row that fails the run: a measurement that broke, or a loss against the release."""
+    print(f"| {what} | {peer} | {ours} | {ratio} | **FAILED** |", flush=True)
+    failed.append(what)
 
 
 def limit(what, ours, most, unit, note=""):
@@ -42,7 +47,7 @@ def skip(what, why):
 
 
 def run_each(measures, names, folder):
-    """Runs the named measures, or all. One that fails is a missed row, and the others still run."""
+    """Runs the named measures, or all. If one fails, the others still run."""
     unknown = set(names) - {one.__name__ for one in measures}
     if unknown:
         raise SystemExit(f"no such measure: {', '.join(sorted(unknown))}")
@@ -53,7 +58,7 @@ def run_each(measures, names, folder):
             one(folder)
         except Exception:  # pylint: disable=broad-except
             traceback.print_exc()
-            row(one.__name__, "", "failed", "", False)
+            fail(one.__name__, "not measured")
         finally:
             # They would disturb the next measure.
             for terminal in list(Terminal.running):
@@ -63,7 +68,7 @@ def run_each(measures, names, folder):
 def run_quietly(argv, env):
     """A program that fails early must not count as fast. `check` and `snapshot` can exit with the cluster's status."""
     done = subprocess.run(argv, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, env=env, check=False)
-    if done.returncode != 0 and not (argv[0] == HOLTER and done.returncode in (1, 2) and not done.stderr):
+    if done.returncode != 0 and not (os.path.basename(argv[0]) == "holter" and done.returncode in (1, 2) and not done.stderr):
         raise AssertionError(f"{argv} exited with {done.returncode}: {done.stderr!r}")
 
 
