@@ -11,6 +11,7 @@
 #include "actions/sandbox/preview.h"
 #include "base/arena.h"
 #include "base/map.h"
+#include "base/name_list.h"
 #include "base/text.h"
 
 #define LINE_SIZE 1024
@@ -25,14 +26,7 @@ struct parts {
 
 static const char *summary_join_parts(const struct parts *parts, struct arena *arena)
 {
-	const char *text = "";
-	for (size_t i = 0; i < parts->count; i++)
-		text = arena_printf(arena, "%s%s%s", text,
-				    i == 0                  ? ""
-				    : i + 1 == parts->count ? " and "
-							    : ", ",
-				    parts->items[i]);
-	return text;
+	return name_list_join(parts->items, parts->count, SIZE_MAX, arena);
 }
 
 /* "1 address", "3 addresses" */

@@ -20,6 +20,7 @@
 #include "base/clock.h"
 #include "base/find_text.h"
 #include "base/map.h"
+#include "base/name_list.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
@@ -123,26 +124,12 @@ static void text_add_folded(const struct plan *plan, const struct equivalents *i
 #define NAMED          3
 #define SERVICES_NAMED 24
 
-/* Several names for one line: "6 stop: a, b, c and 3 more". */
-struct name_list {
-	struct bytes names;
-	size_t count;
-};
-
-static void text_list_add(struct name_list *list, const char *name)
-{
-	if (list->count++ < NAMED)
-		bytes_printf(&list->names, "%s%s", list->count > 1 ? ", " : "", name);
-}
-
+/* Adds one line for several names: "6 stop: a, b, c and 3 more". */
 static void text_list_add_line(struct name_list *list, const struct plan *plan, const char *verb,
 			       struct vec *lines)
 {
-	if (list->count > NAMED)
-		bytes_printf(&list->names, " and %zu more", list->count - NAMED);
-	text_add(plan, lines, SEVERITY_INFO, "  %zu %s: %s", list->count, verb, list->names.data);
-	bytes_done(&list->names);
-	*list = (struct name_list){ 0 };
+	const char *names = name_list_take(list, plan->arena);
+	text_add(plan, lines, SEVERITY_INFO, "  %zu %s: %s", list->count, verb, names);
 }
 
 /* Whether two changes differ only in resource and node. */
@@ -190,14 +177,14 @@ static void text_fold_alike(const struct plan *plan, const struct preview *previ
 			    bool *folded, struct vec *lines)
 {
 	const struct preview_change *change = preview_change_at(preview, at);
-	struct name_list list = { 0 };
+	struct name_list list = name_list_new(NAMED, NULL);
 	for (size_t i = at; i < preview->changes.count; i++) {
 		if (!preview_change_at(preview, i)->is_support &&
 		    text_is_alike(preview_change_at(preview, i), change))
-			text_list_add(&list, preview_change_at(preview, i)->action.resource);
+			name_list_add(&list, preview_change_at(preview, i)->action.resource);
 	}
 	if (list.count < FOLD_FROM) {
-		bytes_done(&list.names);
+		name_list_done(&list);
 		return;
 	}
 	for (size_t i = at; i < preview->changes.count; i++)
@@ -251,10 +238,10 @@ static void text_add_changes(const struct plan *plan, const struct preview *prev
 static void text_add_addresses(const struct plan *plan, const struct preview *preview, bool stop,
 			       struct vec *lines, struct vec *single)
 {
-	struct name_list list = { 0 };
+	struct name_list list = name_list_new(NAMED, NULL);
 	VEC_FOREACH (const struct preview_address, a, &preview->addresses) {
 		if ((a->to == NULL) == stop)
-			text_list_add(&list, a->address);
+			name_list_add(&list, a->address);
 	}
 	bool many = list.count >= FOLD_FROM;
 	VEC_FOREACH (const struct preview_address, a, &preview->addresses) {
@@ -265,7 +252,7 @@ static void text_add_addresses(const struct plan *plan, const struct preview *pr
 	}
 	if (many)
 		text_list_add_line(&list, plan, stop ? "VIPs stop" : "VIPs move", lines);
-	bytes_done(&list.names);
+	name_list_done(&list);
 }
 
 /* Adds a backend, or for several that lose as many servers a common line at the first of them. */
@@ -274,7 +261,7 @@ static void text_add_backend(const struct plan *plan, const struct preview *prev
 {
 	const struct preview_backend *items = preview->backends.items;
 	const struct preview_backend *backend = &items[at];
-	struct name_list list = { 0 };
+	struct name_list list = name_list_new(NAMED, NULL);
 	struct map named = { 0 }; /* several HAProxys have the same backend */
 	size_t before = 0;
 	for (size_t i = 0; i < preview->backends.count; i++) {
@@ -282,7 +269,7 @@ static void text_add_backend(const struct plan *plan, const struct preview *prev
 			continue;
 		before += i < at;
 		if (map_add_or_get(&named, items[i].service, i) == i)
-			text_list_add(&list, items[i].service);
+			name_list_add(&list, items[i].service);
 		/* Only the first of them needs the whole list. */
 		if (before > 0 && list.count >= FOLD_FROM)
 			break;
@@ -300,7 +287,7 @@ static void text_add_backend(const struct plan *plan, const struct preview *prev
 				   arena_printf(plan->arena, "backends lose %zu of %zu servers",
 						backend->lost, all),
 				   lines);
-	bytes_done(&list.names);
+	name_list_done(&list);
 }
 
 /* Adds a line for the services that are known to need a backend that goes down, or for those that probably do. */
@@ -504,8 +491,8 @@ static void text_add_interruptions(const struct plan *plan, const struct preview
 				   struct vec *lines)
 {
 	const struct forecast *f = &preview->forecast;
-	struct name_list lasting = { 0 };
-	struct name_list shorter = { 0 };
+	struct name_list lasting = name_list_new(NAMED, NULL);
+	struct name_list shorter = name_list_new(NAMED, NULL);
 	char text[LINE_SIZE];
 	size_t timed = 0;
 	/* Resources that stop for good are among the effects. */
@@ -515,9 +502,9 @@ static void text_add_interruptions(const struct plan *plan, const struct preview
 	text_add(plan, lines, SEVERITY_UNKNOWN, "Downtime, longest first");
 	for (size_t i = 0; i < f->count; i++) {
 		if (f->items[i].lasts)
-			text_list_add(&lasting, f->items[i].service);
+			name_list_add(&lasting, f->items[i].service);
 		else if (timed++ >= TIMED_MAX)
-			text_list_add(&shorter, f->items[i].service);
+			name_list_add(&shorter, f->items[i].service);
 		else
 			text_add(plan, lines, SEVERITY_INFO, "  %s",
 				 interruption_text(&f->items[i], text, sizeof(text)));

@@ -9,6 +9,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/error.h"
+#include "base/name_list.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -419,13 +420,10 @@ static bool cib_option_is_listed(const char *const *words, const char *value)
 /* "a, b or c" */
 static const char *cib_option_join(const char *const *words, struct arena *arena)
 {
-	struct bytes text = { 0 };
-	for (size_t i = 0; words[i] != NULL; i++) {
-		if (i > 0)
-			bytes_append_string(&text, words[i + 1] == NULL ? " or " : ", ");
-		bytes_append_string(&text, words[i]);
-	}
-	return arena_take(arena, &text);
+	struct name_list list = name_list_new(SIZE_MAX, " or ");
+	for (size_t i = 0; words[i] != NULL; i++)
+		name_list_add(&list, words[i]);
+	return name_list_take(&list, arena);
 }
 
 const char *cib_option_expected(const struct cib_option *option, const char *value,

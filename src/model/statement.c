@@ -5,21 +5,18 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/name_list.h"
 
 void statement_append_names(struct bytes *out, const char *first, const struct names *others,
 			    size_t most, const char *last)
 {
-	const size_t leading = first != NULL;
-	const size_t count = leading + others->count;
+	const size_t count = (first != NULL) + others->count;
 	/* "and 1 more" takes as much room as the name. */
-	const size_t named = count <= most + (most > 1) ? count : most;
-	for (size_t i = 0; i < named; i++) {
-		if (i > 0)
-			bytes_append_string(out, i + 1 == count ? last : ", ");
-		bytes_append_string(out, i < leading ? first : others->items[i - leading]);
-	}
-	if (named < count)
-		bytes_printf(out, "%s%zu more", last, count - named);
+	struct name_list list = name_list_new(count <= most + (most > 1) ? count : most, last);
+	if (first != NULL)
+		name_list_add(&list, first);
+	name_list_add_all(&list, others->items, others->count);
+	name_list_append(&list, out);
 }
 
 const char *statement_list_names(const struct names *names, size_t most, struct arena *arena)

@@ -9,6 +9,7 @@
 #include "actions/interruption/services.h"
 #include "base/arena.h"
 #include "base/map.h"
+#include "base/name_list.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/vec.h"
@@ -257,25 +258,17 @@ static const char *order_describe_alike(struct deed *deeds, size_t first, size_t
 	const char *of_nodes = order_describe_nodes(deeds, first, end, arena);
 	if (of_nodes != NULL)
 		return of_nodes;
-	const char *names[NAMED] = { 0 };
-	size_t count = 0;
+	struct name_list names = name_list_new(NAMED, " and ");
 	const struct deed *like = &deeds[first];
 	for (size_t i = first; i < end; i++) {
 		struct deed *deed = &deeds[i];
 		if (deed->described || !order_is_alike(deed, like))
 			continue;
 		deed->described = true;
-		if (count < NAMED)
-			names[count] = deed->name;
-		count++;
+		name_list_add(&names, deed->name);
 	}
-	const char *text = names[0];
-	for (size_t i = 1; i < count && i < NAMED; i++)
-		text = arena_printf(arena, "%s%s%s", text, i + 1 == count ? " and " : ", ",
-				    names[i]);
-	if (count > NAMED)
-		text = arena_printf(arena, "%s and %zu more", text, count - NAMED);
-	return arena_printf(arena, "%s %s", text, order_describe_deed(arena, like, count > 1));
+	const char *what = order_describe_deed(arena, like, names.count > 1);
+	return arena_printf(arena, "%s %s", name_list_take(&names, arena), what);
 }
 
 static const char *order_describe_line(struct deed *deeds, size_t first, size_t end,

@@ -12,6 +12,7 @@
 #include "actions/jobs/job.h"
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/name_list.h"
 #include "base/same.h"
 #include "base/text.h"
 
@@ -470,7 +471,7 @@ bool suggest_instead(const char *what, const char *const *words, size_t count, s
 	struct arena *arena = arena_new();
 	struct suggest_query query = { .words = words };
 	const struct suggestion *found = NULL;
-	struct bytes lines = { 0 };
+	struct name_list lines = name_list_new(SIZE_MAX, " or ");
 	size_t total = 0;
 	/* Options and their values are left out, and so are last words that nothing explains. */
 	while (query.count < count && words[query.count][0] != '-')
@@ -483,14 +484,11 @@ bool suggest_instead(const char *what, const char *const *words, size_t count, s
 	       found[shown].score >= found[0].score - SCORE_NAME + SCORE_COMPLETE)
 		shown++;
 	for (size_t i = 0; i < shown; i++)
-		bytes_printf(&lines, "%sholter %s%s",
-			     i == 0          ? ""
-			     : i + 1 < shown ? ", "
-					     : " or ",
-			     found[i].is_job ? "" : "do ", found[i].line);
+		name_list_add(&lines, arena_printf(arena, "holter %s%s",
+						   found[i].is_job ? "" : "do ", found[i].line));
 	if (shown > 0)
-		error_set(err, "unknown %s '%s'; did you mean %s?", what, words[0], lines.data);
-	bytes_done(&lines);
+		error_set(err, "unknown %s '%s'; did you mean %s?", what, words[0],
+			  name_list_take(&lines, arena));
 	arena_free(arena);
 	return shown > 0;
 }

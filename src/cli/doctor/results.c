@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/host.h"
+#include "base/name_list.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/network/facts.h"
@@ -152,8 +153,7 @@ static void results_add_name(struct vec *names, const char *name)
 
 static const char *results_take_list(struct vec *list, struct arena *arena)
 {
-	const char *text = statement_list_names(&(struct names){ list->items, list->count },
-						list->count, arena);
+	const char *text = name_list_join(list->items, list->count, SIZE_MAX, arena);
 	vec_done(list);
 	return text;
 }

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/name_list.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -130,17 +131,16 @@ static void rabbitmq_check_majority(struct datastore_poll *poll, struct erlang_s
 	    !text_is_among(members.items, members.count, session->peer) ||
 	    !erlang_call(session, "erlang", "nodes", &connected))
 		return;
-	struct bytes names = { 0 };
-	size_t lost = 0;
+	struct name_list lost = name_list_new(SIZE_MAX, NULL);
 	for (size_t i = 0; i < members.count; i++) {
 		const char *member = members.items[i];
 		if (!same_text(member, session->peer) &&
 		    !text_is_among(connected.items, connected.count, member))
-			bytes_printf(&names, "%s%s", lost++ > 0 ? ", " : "", member);
+			name_list_add(&lost, member);
 	}
-	if (2 * lost >= members.count && rabbitmq_uses_raft(session))
-		asker_report(poll, DATASTORE_NO_MAJORITY, arena_strdup(poll->arena, names.data), 0);
-	bytes_done(&names);
+	const char *names = name_list_take(&lost, poll->arena);
+	if (2 * lost.count >= members.count && rabbitmq_uses_raft(session))
+		asker_report(poll, DATASTORE_NO_MAJORITY, names, 0);
 }
 
 static int rabbitmq_talk(struct datastore_poll *poll, const void *argument)

@@ -6,6 +6,7 @@
 #include <stdbool.h>
 
 #include "base/arena.h"
+#include "base/name_list.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "history/incident/incidents.h"
@@ -115,13 +116,8 @@ static const char *fold_describe(const struct group *group, struct arena *arena)
 	if (first->kind == TIMELINE_FENCING_FAILED)
 		return first->detail == NULL ? text
 					     : arena_printf(arena, "%s (%s)", text, first->detail);
-	for (size_t i = 0; i < group->count && i < NAMED_MAX; i++) {
-		const char *link = i + 1 == group->count ? " and " : ", ";
-		text = arena_printf(arena, "%s%s%s", text, i == 0 ? ": " : link, group->names[i]);
-	}
-	return group->count > NAMED_MAX
-		       ? arena_printf(arena, "%s and %zu more", text, group->count - NAMED_MAX)
-		       : text;
+	return arena_printf(arena, "%s: %s", text,
+			    name_list_join(group->names, group->count, NAMED_MAX, arena));
 }
 
 /* Prefers grave groups, then early ones. Returns how many are left. */

@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/name_list.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/applications/app.h"
@@ -125,21 +126,12 @@ const char *conclude_app_notes(const struct app *a, enum application_copy copy)
 /* Names of nodes: "nord1 and sued1". */
 static const char *conclude_names(const struct app *a, enum application_copy copy)
 {
-	const char *first = "";
-	const char *second = NULL;
-	size_t count = 0;
+	struct name_list names = name_list_new(2, " and ");
 	for (size_t i = 0; i < a->count; i++) {
-		if (a->nodes[i].out.copy != copy)
-			continue;
-		if (count == 0)
-			first = a->nodes[i].node->name;
-		else if (count == 1)
-			second = a->nodes[i].node->name;
-		count++;
+		if (a->nodes[i].out.copy == copy)
+			name_list_add(&names, a->nodes[i].node->name);
 	}
-	if (count > 2)
-		return app_text(a, "%s, %s and %zu more", first, second, count - 2);
-	return second == NULL ? first : app_text(a, "%s and %s", first, second);
+	return name_list_take(&names, a->arena);
 }
 
 static void conclude_set(struct application *out, enum application_class class, const char *state,
