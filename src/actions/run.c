@@ -28,6 +28,7 @@
 #include "base/io/io.h"
 #include "base/io/request.h"
 #include "base/io/timer.h"
+#include "base/lines.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "base/user.h"
@@ -415,13 +416,11 @@ static void run_step_failed(struct action_run *run, const char *why)
 /* Reports the output of the tool, at most OUTPUT_LINES_MAX lines. */
 static void run_report_output(struct action_run *run)
 {
-	const char *at = run->answer.len == 0 ? "" : run->answer.data;
-	for (size_t i = 0; *at != '\0' && i < OUTPUT_LINES_MAX; i++) {
-		int len = (int)strcspn(at, "\n");
-		run_report(run, "%.*s", len, at);
-		at += at[len] == '\n' ? len + 1 : len;
-	}
-	if (*at != '\0')
+	struct slice rest = slice_of(run->answer.len == 0 ? "" : run->answer.data);
+	struct slice line;
+	for (size_t i = 0; i < OUTPUT_LINES_MAX && lines_next(&rest, &line); i++)
+		run_report(run, "%.*s", (int)line.len, line.s);
+	if (rest.len > 0)
 		run_report(run, "(output truncated)");
 }
 

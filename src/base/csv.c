@@ -219,15 +219,15 @@ void csv_split(const struct csv_record *record, struct csv_cells *cells, struct 
 		split_plain(record, cells);
 }
 
-void csv_append_cell(struct bytes *out, struct csv_cell cell)
+void csv_append_cell(struct bytes *out, struct slice cell)
 {
 	bool needs_quotes = false;
 	for (size_t i = 0; i < cell.len; i++)
-		needs_quotes = needs_quotes || strchr(",\"\r\n", cell.text[i]) != NULL;
+		needs_quotes = needs_quotes || strchr(",\"\r\n", cell.s[i]) != NULL;
 	bytes_append(out, "\"", needs_quotes);
 	for (size_t i = 0; i < cell.len; i++) {
-		bytes_append(out, "\"", cell.text[i] == '"');
-		bytes_append(out, cell.text + i, 1);
+		bytes_append(out, "\"", cell.s[i] == '"');
+		bytes_append(out, cell.s + i, 1);
 	}
 	bytes_append(out, "\"", needs_quotes);
 }

@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "base/bytes.h"
+#include "base/slice.h"
 
 enum csv_state { CSV_CELL_START = 0, CSV_PLAIN, CSV_QUOTED, CSV_QUOTE_IN_QUOTED };
 
@@ -53,21 +54,16 @@ struct csv_cells {
 	const char *base; /* the record, or `scratch` where it has quoted cells */
 };
 
-struct csv_cell {
-	const char *text; /* not NUL-terminated */
-	size_t len;
-};
-
 /* Cuts a record into its cells. Where one is quoted all are put, unquoted, into `scratch`; they are
  * valid until its next use. */
 void csv_split(const struct csv_record *record, struct csv_cells *cells, struct bytes *scratch);
 
 /* Cell `index`, below both count and max. */
-static inline struct csv_cell csv_cell(const struct csv_cells *cells, size_t index)
+static inline struct slice csv_cell(const struct csv_cells *cells, size_t index)
 {
 	size_t start = index == 0 ? 0 : cells->ends[index - 1] + (size_t)1;
-	return (struct csv_cell){ .text = cells->base + start, .len = cells->ends[index] - start };
+	return (struct slice){ .s = cells->base + start, .len = cells->ends[index] - start };
 }
 
 /* Appends a cell, in quotes if it needs them between commas. */
-void csv_append_cell(struct bytes *out, struct csv_cell cell);
+void csv_append_cell(struct bytes *out, struct slice cell);

@@ -62,7 +62,7 @@ static void explain_take(void *user, const struct paste_line *line)
 
 static void explain_end_line(struct explain *explain)
 {
-	const struct log_piece line = { text_or(explain->line.data, ""), explain->line.len };
+	const struct slice line = { text_or(explain->line.data, ""), explain->line.len };
 	explain->cut_lines += line.len >= LINE_MAX_BYTES;
 	bool is_status = pasted_status_line(&explain->status, line.s, line.len);
 	/* The first line of a status can also be a message, but not the rest of one. */

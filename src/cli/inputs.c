@@ -68,7 +68,7 @@ static void inputs_detect_messages(struct input *input, const struct bytes *text
 	for (size_t i = 0; i < LOG_LINES && *at != '\0'; i++) {
 		const size_t len = strcspn(at, "\r\n");
 		struct paste_line line;
-		paste_split((struct log_piece){ at, len }, &line);
+		paste_split((struct slice){ at, len }, &line);
 		digest_add(digest, &line);
 		at += len + strspn(at + len, "\r\n");
 	}

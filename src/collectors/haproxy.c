@@ -199,7 +199,7 @@ static void *info_field(struct hap_info *info, size_t offset)
 /* Stores the value of a key. Values are escaped as cells are: node and description can be anything. */
 static void set_info(struct parser *p, size_t key, const char *value, const char *end)
 {
-	struct csv_cell cell = { .text = value, .len = (size_t)(end - value) };
+	struct slice cell = { .s = value, .len = (size_t)(end - value) };
 	if (value < end && *value == '"') {
 		const struct csv_record rest = { .text = value, .len = cell.len, .quotes = true };
 		csv_split(&rest, &p->table.cells, &p->table.scratch);
@@ -208,7 +208,7 @@ static void set_info(struct parser *p, size_t key, const char *value, const char
 	void *field = info_field(p->info, info_keys[key].offset);
 	if (info_keys[key].text) {
 		const char **text = field;
-		*text = cell.len == 0 ? NULL : arena_strndup(p->arena, cell.text, cell.len);
+		*text = cell.len == 0 ? NULL : arena_strndup(p->arena, cell.s, cell.len);
 	} else {
 		int64_t *number = field;
 		*number = haproxy_number(cell);

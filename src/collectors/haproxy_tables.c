@@ -56,79 +56,70 @@ static void *haproxy_tables_begin(UNUSED const struct source *source)
 }
 
 /* Removes `word` from the start of a line; false if it is not there. */
-static bool haproxy_tables_skip(struct csv_cell *line, const char *word)
+static bool haproxy_tables_skip(struct slice *line, const char *word)
 {
-	size_t len = strlen(word);
-	if (line->len < len || memcmp(line->text, word, len) != 0)
+	if (!slice_begins(*line, word))
 		return false;
-	line->text += len;
-	line->len -= len;
+	*line = slice_skip(*line, strlen(word));
 	return true;
 }
 
 /* Moves the text before `word` to `taken`, and removes the word; false if it is not there. */
-static bool haproxy_tables_cut_before(struct csv_cell *line, const char *word,
-				      struct csv_cell *taken)
+static bool haproxy_tables_cut_before(struct slice *line, const char *word, struct slice *taken)
 {
-	const char *at = line->len == 0 ? NULL : memmem(line->text, line->len, word, strlen(word));
-	if (at == NULL)
-		return false;
-	*taken = (struct csv_cell){ .text = line->text, .len = (size_t)(at - line->text) };
-	line->text += taken->len;
-	line->len -= taken->len;
+	*taken = slice_before(*line, word);
+	*line = slice_skip(*line, taken->len);
 	return haproxy_tables_skip(line, word);
 }
 
-static int64_t haproxy_tables_number(struct csv_cell cell)
+static int64_t haproxy_tables_number(struct slice cell)
 {
 	int64_t number;
-	while (cell.len > 0 && *cell.text == ' ')
-		haproxy_tables_skip(&cell, " ");
-	return num_i64_bytes(cell.text, cell.len, 0, INT64_MAX, &number) ? number : -1;
+	cell = slice_trim_left(cell, " ");
+	return num_i64_bytes(cell.s, cell.len, 0, INT64_MAX, &number) ? number : -1;
 }
 
-static bool haproxy_tables_read_table(struct parser *p, struct csv_cell line, struct error *err)
+static bool haproxy_tables_read_table(struct parser *p, struct slice line, struct error *err)
 {
-	struct csv_cell name;
-	struct csv_cell type;
-	struct csv_cell size;
+	struct slice name;
+	struct slice type;
+	struct slice size;
 	if (!haproxy_tables_cut_before(&line, ", type: ", &name) ||
 	    !haproxy_tables_cut_before(&line, ", size:", &type) ||
 	    !haproxy_tables_cut_before(&line, ", used:", &size))
 		return true;
 	if (p->tables.count == ROWS_MAX)
 		return error_set(err, "more than %zu stick tables", ROWS_MAX);
-	VEC_ADD(&p->tables, struct stick_table,
-		.name = arena_strndup(p->arena, name.text, name.len),
-		.type = arena_strndup(p->arena, type.text, type.len),
+	VEC_ADD(&p->tables, struct stick_table, .name = arena_strndup(p->arena, name.s, name.len),
+		.type = arena_strndup(p->arena, type.s, type.len),
 		.size = haproxy_tables_number(size), .used = haproxy_tables_number(line));
 	return true;
 }
 
-static bool haproxy_tables_read_server(struct parser *p, struct csv_cell name, struct error *err)
+static bool haproxy_tables_read_server(struct parser *p, struct slice name, struct error *err)
 {
 	if (p->servers.count == ROWS_MAX)
 		return error_set(err, "more than %zu name servers", ROWS_MAX);
 	struct name_server *server = vec_add(&p->servers, sizeof(*server));
 	server->resolvers = p->resolvers;
-	server->name = arena_strndup(p->arena, name.text, name.len);
+	server->name = arena_strndup(p->arena, name.s, name.len);
 	for (size_t i = 0; i < ARRAY_SIZE(server->numbers); i++)
 		server->numbers[i] = -1;
 	return true;
 }
 
-static void haproxy_tables_read_number(struct name_server *server, struct csv_cell line)
+static void haproxy_tables_read_number(struct name_server *server, struct slice line)
 {
 	static const char *const words[] = {
 #define X(id, word, name, help) [id] = word,
 		NAME_SERVER_NUMBERS(X)
 #undef X
 	};
-	struct csv_cell word;
+	struct slice word;
 	if (!haproxy_tables_cut_before(&line, ":", &word))
 		return;
 	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
-		if (word.len == strlen(words[i]) && memcmp(word.text, words[i], word.len) == 0)
+		if (slice_is(word, words[i]))
 			server->numbers[i] = haproxy_tables_number(line);
 	}
 }
@@ -136,17 +127,16 @@ static void haproxy_tables_read_number(struct name_server *server, struct csv_ce
 static bool haproxy_tables_read_line(struct parser *p, const struct csv_record *record,
 				     struct error *err)
 {
-	struct csv_cell line = { .text = record->text, .len = record->len };
+	struct slice line = { .s = record->text, .len = record->len };
 	p->blank = record->len == 0;
 	if (haproxy_tables_skip(&line, "# table: "))
 		return haproxy_tables_read_table(p, line, err);
 	if (haproxy_tables_skip(&line, "Resolvers section "))
-		p->resolvers = arena_strndup(p->arena, line.text, line.len);
+		p->resolvers = arena_strndup(p->arena, line.s, line.len);
 	else if (p->resolvers == NULL)
 		return true;
 	else if (haproxy_tables_skip(&line, " nameserver ") && line.len > 0)
-		return haproxy_tables_read_server(p, (struct csv_cell){ line.text, line.len - 1 },
-						  err);
+		return haproxy_tables_read_server(p, (struct slice){ line.s, line.len - 1 }, err);
 	else if (p->servers.count > 0 && haproxy_tables_skip(&line, "  "))
 		haproxy_tables_read_number(vec_last(&p->servers, sizeof(struct name_server)), line);
 	return true;

@@ -88,7 +88,7 @@ static size_t opinion_request(const struct source *source, struct arena *arena,
 
 static const char *text_of(const struct root *root, int word)
 {
-	struct xml_slice value = xml_attribute(root->attributes, word);
+	struct slice value = xml_attribute(root->attributes, word);
 	return value.len == 0 ? NULL : arena_strndup(root->arena, value.s, value.len);
 }
 

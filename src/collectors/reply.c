@@ -42,7 +42,7 @@ static bool on_end(void *user, UNUSED int word, UNUSED struct error *err)
 	return true;
 }
 
-static void on_text(void *user, struct xml_slice text)
+static void on_text(void *user, struct slice text)
 {
 	struct reply *reply = user;
 	size_t room = reply->said.len < SAID_MAX ? SAID_MAX - reply->said.len : 0;
@@ -150,20 +150,20 @@ bool reply_end(struct reply *reply, const struct outcome *outcome, struct error 
 	return fail(reply, outcome, err);
 }
 
-struct xml_slice reply_slice(const struct reply *reply, enum reply_word word)
+struct slice reply_slice(const struct reply *reply, enum reply_word word)
 {
 	return xml_attribute(xml_reader_attributes(reply->reader), (int)word);
 }
 
 const char *reply_text(struct reply *reply, enum reply_word word)
 {
-	struct xml_slice value = reply_slice(reply, word);
+	struct slice value = reply_slice(reply, word);
 	return value.s == NULL ? NULL : intern_bytes(reply->intern, value.s, value.len);
 }
 
 int8_t reply_tri(const struct reply *reply, enum reply_word word)
 {
-	struct xml_slice value = reply_slice(reply, word);
+	struct slice value = reply_slice(reply, word);
 	return pcmk_tri_read(value.s, value.len);
 }
 

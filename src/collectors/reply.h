@@ -100,7 +100,7 @@ void reply_done(struct reply *reply);
 
 /* An attribute of the element that begins: a copy in the arena, or NULL; true, false or not known. */
 const char *reply_text(struct reply *reply, enum reply_word word);
-struct xml_slice reply_slice(const struct reply *reply, enum reply_word word);
+struct slice reply_slice(const struct reply *reply, enum reply_word word);
 int8_t reply_tri(const struct reply *reply, enum reply_word word);
 
 /* Keeps a copy of a line; the second gives all that were kept to the arena. */

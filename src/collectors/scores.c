@@ -124,7 +124,7 @@ static bool on_element(struct reply *reply, int word)
 	int32_t score;
 	if (word != REPLY_NODE_WEIGHT && word != REPLY_PROMOTION_SCORE)
 		return word == REPLY_ALLOCATIONS || word == REPLY_ALLOCATIONS_UTILIZATIONS;
-	struct xml_slice value = reply_slice(reply, REPLY_SCORE);
+	struct slice value = reply_slice(reply, REPLY_SCORE);
 	const char *resource = reply_text(reply, REPLY_ID);
 	const char *node = reply_text(reply, REPLY_NODE);
 	/* Scores of what is no resource, and of an instance that is on no node, have less. */
@@ -149,7 +149,7 @@ static bool on_line(struct reply *reply, const char *line)
 		const char *start = at;
 		while (start > line && start[-1] != ' ')
 			start--;
-		struct xml_slice resource = { start, (size_t)(at - start) };
+		struct slice resource = { start, (size_t)(at - start) };
 		const char *node = at + strlen(kinds[i]);
 		const char *number = colon + 1 + strspn(colon + 1, " ");
 		/* "none": of an instance that is on no node. */

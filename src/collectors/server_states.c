@@ -67,7 +67,7 @@ enum state {
 };
 
 struct words {
-	struct csv_cell items[COLUMNS_MAX];
+	struct slice items[COLUMNS_MAX];
 	size_t count; /* also of those that did not fit */
 };
 
@@ -111,14 +111,14 @@ static void split(const struct csv_record *record, struct words *words)
 		const char *stop = blank == NULL ? end : blank;
 		if (stop > at && words->count++ < COLUMNS_MAX)
 			words->items[words->count - 1] =
-				(struct csv_cell){ .text = at, .len = (size_t)(stop - at) };
+				(struct slice){ .s = at, .len = (size_t)(stop - at) };
 		at = stop + 1;
 	}
 }
 
-static bool is_word(struct csv_cell cell, const char *word)
+static bool is_word(struct slice cell, const char *word)
 {
-	return cell.len == strlen(word) && memcmp(cell.text, word, cell.len) == 0;
+	return cell.len == strlen(word) && memcmp(cell.s, word, cell.len) == 0;
 }
 
 /* "# be_id be_name …": the sign is a word of its own. */
@@ -143,9 +143,9 @@ static bool take_header(struct parser *p, const struct words *words, struct erro
 }
 
 /* The word in a column; empty where there is none, or a dash stands for that. */
-static struct csv_cell word_of(const struct parser *p, const struct words *words, enum wanted w)
+static struct slice word_of(const struct parser *p, const struct words *words, enum wanted w)
 {
-	static const struct csv_cell none = { .text = "", .len = 0 };
+	static const struct slice none = { .s = "", .len = 0 };
 	if (p->columns[w] == COLUMNS_MAX || is_word(words->items[p->columns[w]], "-"))
 		return none;
 	return words->items[p->columns[w]];
@@ -154,8 +154,8 @@ static struct csv_cell word_of(const struct parser *p, const struct words *words
 static int64_t number_of(const struct parser *p, const struct words *words, enum wanted w)
 {
 	int64_t number;
-	const struct csv_cell cell = word_of(p, words, w);
-	return num_i64_bytes(cell.text, cell.len, 0, INT32_MAX, &number) ? number : -1;
+	const struct slice cell = word_of(p, words, w);
+	return num_i64_bytes(cell.s, cell.len, 0, INT32_MAX, &number) ? number : -1;
 }
 
 /* Whether a check or an agent watches the server. */
@@ -171,14 +171,14 @@ static int8_t is_checked(const struct parser *p, const struct words *words)
 /* Before 1.8 there is no port. */
 static const char *server_states_address(struct parser *p, const struct words *words)
 {
-	const struct csv_cell host = word_of(p, words, ADDRESS);
+	const struct slice host = word_of(p, words, ADDRESS);
 	int64_t port = number_of(p, words, PORT);
 	char text[128];
 	if (host.len == 0 || host.len > sizeof(text) / 2 || port < 0 || is_word(host, "0.0.0.0"))
 		return NULL;
-	bool v6 = memchr(host.text, ':', host.len) != NULL;
-	int len = snprintf(text, sizeof(text), "%s%.*s%s:%d", v6 ? "[" : "", (int)host.len,
-			   host.text, v6 ? "]" : "", (int)port);
+	bool v6 = memchr(host.s, ':', host.len) != NULL;
+	int len = snprintf(text, sizeof(text), "%s%.*s%s:%d", v6 ? "[" : "", (int)host.len, host.s,
+			   v6 ? "]" : "", (int)port);
 	return intern_bytes(p->intern, text, (size_t)len);
 }
 
@@ -192,15 +192,15 @@ static bool take_row(struct parser *p, const struct words *words, struct error *
 		return true;
 	if (p->row_count == ROWS_MAX)
 		return error_set(err, "more than %zu servers", ROWS_MAX);
-	const struct csv_cell proxy = word_of(p, words, BACKEND);
-	const struct csv_cell name = word_of(p, words, NAME);
-	const struct csv_cell fqdn = word_of(p, words, FQDN);
+	const struct slice proxy = word_of(p, words, BACKEND);
+	const struct slice name = word_of(p, words, NAME);
+	const struct slice fqdn = word_of(p, words, FQDN);
 	p->rows = arena_grow(p->arena, p->rows, p->row_count, &p->row_cap, sizeof(*p->rows));
 	p->rows[p->row_count++] = (struct server_state){
-		.proxy = intern_bytes(p->intern, proxy.text, proxy.len),
-		.name = intern_bytes(p->intern, name.text, name.len),
+		.proxy = intern_bytes(p->intern, proxy.s, proxy.len),
+		.name = intern_bytes(p->intern, name.s, name.len),
 		.address = server_states_address(p, words),
-		.fqdn = fqdn.len == 0 ? NULL : intern_bytes(p->intern, fqdn.text, fqdn.len),
+		.fqdn = fqdn.len == 0 ? NULL : intern_bytes(p->intern, fqdn.s, fqdn.len),
 		.admin = (uint32_t)admin,
 		.weight = number_of(p, words, WEIGHT),
 		.initial_weight = number_of(p, words, INITIAL_WEIGHT),

@@ -13,6 +13,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/lines.h"
 #include "base/text.h"
 #include "console/screen_box.h"
 #include "engine/engine.h"
@@ -263,23 +264,21 @@ static void action_page_checklist(const struct act_dialog *d, struct page *page,
 static void action_page_progress(const struct act_dialog *d, struct page *page, bool ascii)
 {
 	char line[1024] = "starting";
-	const char *last = text_or(d->progress.data, "");
-	for (const char *at = last; *at != '\0'; at += strcspn(at, "\n") + 1)
-		last = at;
-	if (last[0] != '\0')
-		snprintf(line, sizeof(line), "%.*s", (int)strcspn(last, "\n"), last);
+	const struct slice progress = slice_of_bytes(&d->progress);
+	LINES_FOREACH (message, progress)
+		snprintf(line, sizeof(line), "%.*s", (int)message.len, message.s);
 	if (d->outcome != NULL)
 		page_add(page, d->good ? ROLE_OK : ROLE_CRITICAL_TEXT, 0, d->outcome);
 	else
 		page_add(page, ROLE_STRONG, 0, line);
 	page_gap(page);
 	action_page_checklist(d, page, ascii);
-	if (!plan_step(d->task->plan, 0)->shows_output || last[0] == '\0')
+	if (!plan_step(d->task->plan, 0)->shows_output || progress.len == 0)
 		return;
 	page_gap(page);
-	for (const char *at = d->progress.data; *at != '\0'; at += strcspn(at, "\n") + 1) {
+	LINES_FOREACH (message, progress) {
 		char output[2048];
-		snprintf(output, sizeof(output), "%.*s", (int)strcspn(at, "\n"), at);
+		snprintf(output, sizeof(output), "%.*s", (int)message.len, message.s);
 		text_trim_partial(output);
 		page_add(page, ROLE_TEXT, 2, output);
 	}

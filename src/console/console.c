@@ -11,6 +11,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/lines.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/text.h"
@@ -99,7 +100,7 @@ static void console_save_view(const struct screen *screen, size_t view, struct b
 static bool console_has_line(const char *text, const char *line, size_t len)
 {
 	while (*text != '\0' && strncmp(text, line, len) != 0)
-		text += strcspn(text, "\n") + 1;
+		text = lines_skip(text);
 	return *text != '\0';
 }
 

@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/lines.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "diagnosis/changes/events.h"
@@ -25,11 +26,10 @@ void last_activity_save(int64_t looked_ms, struct bytes *out)
 int64_t last_activity_restore(const char *lines)
 {
 	int64_t ms = CLOCK_UNKNOWN;
-	while (*lines != '\0') {
-		size_t len = strcspn(lines, "\n");
-		if (text_has_prefix(lines, WORD))
-			num_i64_bytes(lines + strlen(WORD), len - strlen(WORD), 0, INT64_MAX, &ms);
-		lines += len + (lines[len] == '\n');
+	LINES_FOREACH (line, slice_of(lines)) {
+		if (slice_begins(line, WORD))
+			num_i64_bytes(line.s + strlen(WORD), line.len - strlen(WORD), 0, INT64_MAX,
+				      &ms);
 	}
 	return ms;
 }

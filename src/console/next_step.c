@@ -19,6 +19,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/lines.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/secret.h"
@@ -89,21 +90,16 @@ static void next_step_write(void *user, struct page *page, UNUSED bool ascii)
 	struct arena *arena = arena_new();
 	const char *error = look_error(output->look);
 	char clean[4096];
-	const size_t len = output->text.len;
-	const char *text = text_or(output->text.data, "");
-	for (const char *end = text + len; text < end;) {
-		const char *newline = memchr(text, '\n', (size_t)(end - text));
-		const char *line = arena_strndup(
-			arena, text, (size_t)((newline == NULL ? end : newline) - text));
-		page_add(page, ROLE_TEXT, 0, text_clean(line, clean, sizeof(clean)));
-		text = newline == NULL ? end : newline + 1;
+	LINES_FOREACH (line, slice_of_bytes(&output->text)) {
+		const char *text = arena_strndup(arena, line.s, line.len);
+		page_add(page, ROLE_TEXT, 0, text_clean(text, clean, sizeof(clean)));
 	}
 	arena_free(arena);
 	if (look_is_running(output->look))
 		page_add(page, ROLE_DIM, 0, "Running...");
 	else if (error != NULL)
 		page_add(page, ROLE_WARNING, 0, error);
-	else if (len == 0)
+	else if (output->text.len == 0)
 		page_add(page, ROLE_DIM, 0, "No output.");
 }
 

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "base/lines.h"
 #include "base/text.h"
 
 #define TITLE   "holter-console "
@@ -17,22 +18,16 @@ bool saved_state_is_good(const struct bytes *text)
 	       (strlen(text->data) == text->len && text_has_prefix(text->data, TITLE));
 }
 
-static const char *saved_state_next_line(const char *line)
-{
-	const char *end = strchr(line, '\n');
-	return end == NULL ? line + strlen(line) : end + 1;
-}
-
 static const char *saved_state_first_line(const struct bytes *text)
 {
-	return text->len == 0 ? "" : saved_state_next_line(text->data);
+	return text->len == 0 ? "" : lines_skip(text->data);
 }
 
 /* Returns the end of the lines for one cluster that begin here. */
 static const char *saved_state_part_end(const char *line)
 {
 	while (*line != '\0' && !text_has_prefix(line, CLUSTER))
-		line = saved_state_next_line(line);
+		line = lines_skip(line);
 	return line;
 }
 
@@ -50,9 +45,9 @@ bool saved_state_lines(const struct bytes *text, const char *cluster, struct byt
 	const char *common = saved_state_first_line(text);
 	const char *line = saved_state_part_end(common);
 	while (*line != '\0' && !saved_state_is_cluster(line, cluster))
-		line = saved_state_part_end(saved_state_next_line(line));
+		line = saved_state_part_end(lines_skip(line));
 	bool own = *line != '\0';
-	const char *begin = own ? saved_state_next_line(line) : common;
+	const char *begin = own ? lines_skip(line) : common;
 	bytes_append(out, begin, (size_t)(saved_state_part_end(begin) - begin));
 	return own;
 }
@@ -63,12 +58,12 @@ void saved_state_put(struct bytes *text, const char *cluster, const char *lines)
 	const char *line = saved_state_first_line(text);
 	const char *first = saved_state_part_end(line); /* after the lines for all clusters */
 	bytes_append_string(&out, HEADER);
-	for (; line < first; line = saved_state_next_line(line)) {
+	for (; line < first; line = lines_skip(line)) {
 		if (!text_has_prefix(line, "view "))
-			bytes_append(&out, line, (size_t)(saved_state_next_line(line) - line));
+			bytes_append(&out, line, (size_t)(lines_skip(line) - line));
 	}
 	while (*line != '\0') {
-		const char *end = saved_state_part_end(saved_state_next_line(line));
+		const char *end = saved_state_part_end(lines_skip(line));
 		if (!saved_state_is_cluster(line, cluster))
 			bytes_append(&out, line, (size_t)(end - line));
 		line = end;

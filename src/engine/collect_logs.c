@@ -19,6 +19,7 @@
 #include "base/io/host_access.h"
 #include "base/io/main_loop.h"
 #include "base/io/password_loan.h"
+#include "base/lines.h"
 #include "base/mem.h"
 #include "base/program.h"
 #include "base/same.h"
@@ -330,7 +331,7 @@ static void collect_set_reason(struct question *question, const struct outcome *
 	const char *line = outcome->reason[0] != '\0' ? outcome->reason : outcome->stderr_text;
 	const char *at = strstr(line, denied);
 	while (at != NULL && line + strcspn(line, "\n") < at)
-		line += strcspn(line, "\n") + 1;
+		line = lines_skip(line);
 	question->was_denied = at != NULL;
 	question->is_unreached = question->host != NULL && outcome->transport == TRANSPORT_FAILED;
 	/* tar packs the readable files, which may be none. */
@@ -354,7 +355,7 @@ static void collect_set_reason(struct question *question, const struct outcome *
 	bool file = at != NULL && !is_balancers && question->what != SYSLOG_FILES &&
 		    question->what != BALANCER_FILES && outcome->reason[0] == '\0' &&
 		    !text_has_prefix(at, "ermission denied (") &&
-		    memmem(line, strcspn(line, "\n"), corosync, strlen(corosync)) == NULL;
+		    !slice_has(slice_before(slice_of(line), "\n"), corosync);
 	snprintf(question->reason, sizeof(question->reason), "%.*s%s", (int)strcspn(line, "\n"),
 		 line, file ? " (only root and the haclient group can read it)" : "");
 }

@@ -99,8 +99,8 @@ static const char *const names[] = { EVENTS_WIRE_COLUMNS(X) };
 static bool earlier_events_has_columns(const struct csv_cells *cells)
 {
 	for (size_t i = 0; i < EVENTS_WIRE_COUNT; i++) {
-		struct csv_cell cell = csv_cell(cells, i);
-		if (strlen(names[i]) != cell.len || memcmp(names[i], cell.text, cell.len) != 0)
+		struct slice cell = csv_cell(cells, i);
+		if (strlen(names[i]) != cell.len || memcmp(names[i], cell.s, cell.len) != 0)
 			return false;
 	}
 	return true;
@@ -158,8 +158,8 @@ static void earlier_events_read_record(struct rows *rows, const struct csv_cells
 {
 	struct row row = { .is_grave = false };
 	for (size_t i = 0; i < EVENTS_WIRE_COUNT; i++) {
-		struct csv_cell cell = csv_cell(cells, i);
-		row.cells[i] = arena_strndup(rows->arena, cell.text, cell.len);
+		struct slice cell = csv_cell(cells, i);
+		row.cells[i] = arena_strndup(rows->arena, cell.s, cell.len);
 	}
 	const char *kind = row.cells[EVENTS_WIRE_KIND];
 	if (strcmp(kind, EVENTS_WIRE_MISSING) == 0) {

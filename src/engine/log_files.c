@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/lines.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "history/timeline/log_line.h"
@@ -83,8 +84,7 @@ struct log_files_journal log_files_parse_journal(const char *text)
 
 int64_t log_files_find_start(const char *text, size_t len, int64_t offset_ms, int64_t now_ms)
 {
-	for (const char *at = text; len > 0 && at < text + len;) {
-		const struct log_piece whole = log_next_line(&at, text + len);
+	LINES_FOREACH (whole, (struct slice){ text, len }) {
 		struct log_line line;
 		if (!log_line_split(whole.s, whole.len, &line))
 			continue;

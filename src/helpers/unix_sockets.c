@@ -37,26 +37,26 @@ struct unix_sockets_visit {
 };
 
 /* An accepted connection has its listener's name, and the client as its peer. */
-static bool unix_sockets_read(void *user, struct sock_diag_bytes message)
+static bool unix_sockets_read(void *user, struct slice message)
 {
 	const struct unix_sockets_visit *v = user;
 	struct unix_diag_msg head;
 	char path[sizeof(struct sockaddr_un)];
 	if (message.len < sizeof(head))
 		return false;
-	memcpy(&head, message.data, sizeof(head));
-	const struct sock_diag_bytes name = sock_diag_find(message, sizeof(head), UNIX_DIAG_NAME);
-	const struct sock_diag_bytes peer = sock_diag_find(message, sizeof(head), UNIX_DIAG_PEER);
+	memcpy(&head, message.s, sizeof(head));
+	const struct slice name = sock_diag_find(message, sizeof(head), UNIX_DIAG_NAME);
+	const struct slice peer = sock_diag_find(message, sizeof(head), UNIX_DIAG_PEER);
 	uint32_t inode = head.udiag_ino;
 	/* Nobody waits for the response to a datagram. */
-	if (head.udiag_type == SOCK_DGRAM || name.len == 0 || name.data[0] != '/')
+	if (head.udiag_type == SOCK_DGRAM || name.len == 0 || name.s[0] != '/')
 		return true;
 	if (head.udiag_state != TCP_LISTEN) {
 		if (peer.len != sizeof(inode))
 			return true;
-		memcpy(&inode, peer.data, sizeof(inode));
+		memcpy(&inode, peer.s, sizeof(inode));
 	}
-	snprintf(path, sizeof(path), "%.*s", (int)name.len, name.data);
+	snprintf(path, sizeof(path), "%.*s", (int)name.len, name.s);
 	v->visit(v->user, path, inode);
 	return true;
 }

@@ -7,8 +7,10 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/lines.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 
@@ -18,11 +20,6 @@
 #define NAME_SIZE 256
 /* corosync reads a line and its newline into 512 bytes. */
 #define LINE_LEN_MAX 510
-
-struct span {
-	const char *s;
-	size_t len;
-};
 
 struct conf_reader {
 	struct arena *arena;
@@ -39,7 +36,8 @@ struct conf_reader {
 	bool is_running;
 };
 
-static struct span corosync_conf_trim(const char *s, size_t len)
+/* Unlike slice_trim(), this also removes NULs. */
+static struct slice corosync_conf_trim(const char *s, size_t len)
 {
 	while (len > 0 && strchr(" \t\r", *s) != NULL) {
 		s++;
@@ -47,15 +45,10 @@ static struct span corosync_conf_trim(const char *s, size_t len)
 	}
 	while (len > 0 && strchr(" \t\r", s[len - 1]) != NULL)
 		len--;
-	return (struct span){ s, len };
+	return (struct slice){ s, len };
 }
 
-static bool corosync_conf_is_word(struct span span, const char *word)
-{
-	return span.len == strlen(word) && memcmp(span.s, word, span.len) == 0;
-}
-
-static void corosync_conf_add(struct conf_reader *reader, struct span name, struct span value)
+static void corosync_conf_add(struct conf_reader *reader, struct slice name, struct slice value)
 {
 	struct corosync_setting *setting = vec_push(&reader->settings, sizeof(*setting));
 	setting->name =
@@ -69,7 +62,7 @@ static void corosync_conf_note_flaw(struct conf_reader *reader, const char *what
 		reader->flaw = arena_printf(reader->arena, "line %zu %s", reader->line, what);
 }
 
-static bool corosync_conf_open_section(struct conf_reader *reader, struct span name,
+static bool corosync_conf_open_section(struct conf_reader *reader, struct slice name,
 				       struct error *err)
 {
 	size_t len = strlen(reader->section);
@@ -78,9 +71,9 @@ static bool corosync_conf_open_section(struct conf_reader *reader, struct span n
 	if (name.len == 0)
 		corosync_conf_note_flaw(reader, "has no section name before its brace");
 	reader->first_setting = reader->settings.count;
-	size_t *number = corosync_conf_is_word(name, "node")        ? &reader->nodes
-			 : corosync_conf_is_word(name, "interface") ? &reader->interfaces
-								    : NULL;
+	size_t *number = slice_is(name, "node")        ? &reader->nodes
+			 : slice_is(name, "interface") ? &reader->interfaces
+						       : NULL;
 	char index[24] = "";
 	if (reader->depth == DEPTH_MAX || len + name.len + sizeof(index) + 2 > NAME_SIZE)
 		return error_set(err, "line %zu: sections are nested too deeply", reader->line);
@@ -101,7 +94,7 @@ static bool corosync_conf_has_subsys(const struct conf_reader *reader)
 	return false;
 }
 
-static bool corosync_conf_close_section(struct conf_reader *reader, struct span line,
+static bool corosync_conf_close_section(struct conf_reader *reader, struct slice line,
 					struct error *err)
 {
 	if (reader->depth == 0)
@@ -116,7 +109,7 @@ static bool corosync_conf_close_section(struct conf_reader *reader, struct span 
 }
 
 /* A line of corosync-cmapctl: "totem.token (u32) = 3000". */
-static bool corosync_conf_read_printed(struct conf_reader *reader, struct span line)
+static bool corosync_conf_read_printed(struct conf_reader *reader, struct slice line)
 {
 	static const char mark[] = ") = ";
 	const char *end = memmem(line.s, line.len, mark, sizeof(mark) - 1);
@@ -126,12 +119,13 @@ static bool corosync_conf_read_printed(struct conf_reader *reader, struct span l
 		return false;
 	end += sizeof(mark) - 1;
 	reader->is_running = true;
-	corosync_conf_add(reader, (struct span){ line.s, (size_t)(name_end - line.s) },
-			  (struct span){ end, (size_t)(line.s + line.len - end) });
+	corosync_conf_add(reader, slice_between(line.s, name_end),
+			  slice_between(end, line.s + line.len));
 	return true;
 }
 
-static bool corosync_conf_read_line(struct conf_reader *reader, struct span line, struct error *err)
+static bool corosync_conf_read_line(struct conf_reader *reader, struct slice line,
+				    struct error *err)
 {
 	const char *colon = memchr(line.s, ':', line.len);
 	if (line.len == 0 || line.s[0] == '#' ||
@@ -195,21 +189,15 @@ static void corosync_conf_find_nodes(struct corosync_conf *conf, struct arena *a
 static bool corosync_conf_read_lines(struct conf_reader *reader, const char *text, size_t len,
 				     struct error *err)
 {
-	const char *end = text + len;
-	while (text < end) {
-		const char *stop = memchr(text, '\n', (size_t)(end - text));
-		if (stop == NULL)
-			stop = end;
+	LINES_FOREACH (line, (struct slice){ text, len }) {
+		const struct slice trimmed = corosync_conf_trim(line.s, line.len);
 		reader->line++;
-		if (memchr(text, '\0', (size_t)(stop - text)) != NULL)
+		if (memchr(line.s, '\0', line.len) != NULL)
 			return error_set(err, "line %zu is not text", reader->line);
-		if (stop - text > LINE_LEN_MAX &&
-		    corosync_conf_trim(text, (size_t)(stop - text)).len > 0)
+		if (line.len > LINE_LEN_MAX && trimmed.len > 0)
 			corosync_conf_note_flaw(reader, "is too long");
-		if (!corosync_conf_read_line(reader,
-					     corosync_conf_trim(text, (size_t)(stop - text)), err))
+		if (!corosync_conf_read_line(reader, trimmed, err))
 			return false;
-		text = stop + (stop < end);
 	}
 	if (reader->depth > 0)
 		return error_set(err, "the last section is not closed: the file is incomplete");
@@ -219,21 +207,17 @@ static bool corosync_conf_read_lines(struct conf_reader *reader, const char *tex
 
 size_t corosync_conf_first(const char *text, size_t len)
 {
-	const char *end = text + len;
-	struct span first = { NULL, 0 };
+	struct slice first = { NULL, 0 };
 	size_t depth = 0;
-	for (const char *line = text; line < end;) {
-		const char *stop = memchr(line, '\n', (size_t)(end - line));
-		const struct span span =
-			corosync_conf_trim(line, (size_t)((stop == NULL ? end : stop) - line));
+	LINES_FOREACH (line, (struct slice){ text, len }) {
+		const struct slice span = corosync_conf_trim(line.s, line.len);
 		bool opens = span.len > 1 && span.s[0] != '#' && span.s[span.len - 1] == '{';
 		if (opens && depth++ == 0 && first.s == NULL)
 			first = span;
 		else if (opens && depth == 1 && span.len == first.len &&
 			 memcmp(span.s, first.s, span.len) == 0)
-			return (size_t)(line - text);
+			return (size_t)(line.s - text);
 		depth -= depth > 0 && span.len > 0 && span.s[0] == '}';
-		line = stop == NULL ? end : stop + 1;
 	}
 	return len;
 }

@@ -4,7 +4,6 @@
 #include "parsers/exported.h"
 
 #include <ctype.h>
-#include <endian.h>
 #include <jansson.h>
 #include <stdio.h>
 #include <string.h>
@@ -12,7 +11,9 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/lines.h"
 #include "base/num.h"
+#include "base/slice.h"
 
 /* The time of an entry is within its first bytes. */
 #define HEAD ((size_t)4096)
@@ -37,29 +38,17 @@ static const char *const names[FIELD_COUNT] = {
 	[FIELD_MESSAGE] = "MESSAGE",
 };
 
-struct piece {
-	const char *s;
-	size_t len;
-};
-
 struct entry {
-	struct piece fields[FIELD_COUNT]; /* len 0: missing */
-	struct piece head; /* the time in the format of `-o verbose` */
+	struct slice fields[FIELD_COUNT]; /* len 0: missing */
+	struct slice head; /* the time in the format of `-o verbose` */
 };
-
-static bool exported_has(const char *text, size_t len, const char *word)
-{
-	return memmem(text, len, word, strlen(word)) != NULL;
-}
 
 /* The time in the line above the fields of `-o verbose`, "Sat 2026-03-21 04:20:31.123456 CET [s=…;i=…]", or nothing. */
-static struct piece exported_verbose_time(const char *line, size_t len)
+static struct slice exported_verbose_time(struct slice line)
 {
-	static const char mark[] = " [s=";
-	const char *end = len == 0 || isspace((unsigned char)*line)
-				  ? NULL
-				  : memmem(line, len, mark, sizeof(mark) - 1);
-	return (struct piece){ line, end == NULL ? 0 : (size_t)(end - line) };
+	const struct slice time = slice_before(line, " [s=");
+	return slice_head(time,
+			  time.len == line.len || isspace((unsigned char)*line.s) ? 0 : time.len);
 }
 
 /* Keys of the time and the line in JSON of collected logs: Docker's files, Fluent Bit, Loki, Grafana, which has the time twice,
@@ -79,18 +68,15 @@ static const struct {
 };
 
 /* Whether a text is JSON of collected logs. */
-static bool exported_is_collected(const char *text, size_t len)
+static bool exported_is_collected(struct slice text)
 {
 	char time[16];
 	char line[16];
-	while (len > 0 && (isspace((unsigned char)*text) || *text == '[')) {
-		text++;
-		len--;
-	}
-	for (size_t i = 0; len > 0 && *text == '{' && i < ARRAY_SIZE(collected); i++) {
+	text = slice_trim_left(text, SLICE_WHITESPACE "[");
+	for (size_t i = 0; slice_begins(text, "{") && i < ARRAY_SIZE(collected); i++) {
 		snprintf(time, sizeof(time), "\"%s\"", collected[i].time);
 		snprintf(line, sizeof(line), "\"%s\"", collected[i].line);
-		if (exported_has(text, len, time) && exported_has(text, len, line))
+		if (slice_has(text, time) && slice_has(text, line))
 			return true;
 	}
 	return false;
@@ -99,23 +85,17 @@ static bool exported_is_collected(const char *text, size_t len)
 bool exported_detect(const char *text, size_t len)
 {
 	const char *newline = len == 0 ? NULL : memchr(text, '\n', len);
-	if (len > HEAD)
-		len = HEAD;
-	return exported_has(text, len, "__REALTIME_TIMESTAMP") ||
-	       exported_is_collected(text, len) ||
-	       (newline != NULL && exported_verbose_time(text, (size_t)(newline - text)).len > 0 &&
-		exported_has(text, len, "_HOSTNAME="));
+	const struct slice head = slice_head((struct slice){ text, len }, HEAD);
+	return slice_has(head, "__REALTIME_TIMESTAMP") || exported_is_collected(head) ||
+	       (newline != NULL && exported_verbose_time(slice_between(text, newline)).len > 0 &&
+		slice_has(head, "_HOSTNAME="));
 }
 
 /* Indents the further lines of a message, as journalctl does. */
-static void exported_append_message(struct piece message, struct bytes *out)
+static void exported_append_message(struct slice message, struct bytes *out)
 {
-	while (message.len > 0) {
-		const char *newline = memchr(message.s, '\n', message.len);
-		size_t len = newline == NULL ? message.len : (size_t)(newline - message.s);
-		bytes_append(out, message.s, len);
-		len += newline != NULL;
-		message = (struct piece){ message.s + len, message.len - len };
+	for (struct slice line; lines_next(&message, &line);) {
+		bytes_append(out, line.s, line.len);
 		if (message.len > 0)
 			bytes_append_string(out, "\n    ");
 	}
@@ -124,16 +104,14 @@ static void exported_append_message(struct piece message, struct bytes *out)
 
 static void exported_append_line(const struct entry *entry, struct bytes *out)
 {
-	const struct piece *f = entry->fields;
-	const struct piece program = f[f[FIELD_PROGRAM].len > 0 ? FIELD_PROGRAM : FIELD_FILE];
+	const struct slice *f = entry->fields;
+	const struct slice program = f[f[FIELD_PROGRAM].len > 0 ? FIELD_PROGRAM : FIELD_FILE];
 	char at[CLOCK_MOMENT_SIZE];
-	struct piece time = entry->head;
+	struct slice time = entry->head;
 	int64_t us;
-	if (num_i64_bytes(f[FIELD_TIME].s, f[FIELD_TIME].len, 0, INT64_MAX, &us)) {
-		time.s = clock_moment(us / 1000, at);
-		time.len = strlen(at);
-	}
-	const struct piece host = f[FIELD_HOST];
+	if (num_i64_bytes(f[FIELD_TIME].s, f[FIELD_TIME].len, 0, INT64_MAX, &us))
+		time = slice_of(clock_moment(us / 1000, at));
+	const struct slice host = f[FIELD_HOST];
 	if (time.len == 0 || f[FIELD_MESSAGE].len == 0 || (program.len == 0 && host.len > 0))
 		return;
 	bytes_append(out, time.s, time.len);
@@ -149,18 +127,18 @@ static void exported_append_line(const struct entry *entry, struct bytes *out)
 }
 
 /* In JSON a field is a string, an array of bytes if it is not UTF-8, or an array of these if the entry has several. */
-static struct piece exported_field_text(const json_t *value, struct bytes *room)
+static struct slice exported_field_text(const json_t *value, struct bytes *room)
 {
 	if (json_is_array(value) && !json_is_integer(json_array_get(value, 0)))
 		value = json_array_get(value, 0);
 	if (json_is_string(value))
-		return (struct piece){ json_string_value(value), json_string_length(value) };
+		return (struct slice){ json_string_value(value), json_string_length(value) };
 	bytes_reset(room);
 	for (size_t i = 0; i < json_array_size(value); i++) {
 		char byte = (char)json_integer_value(json_array_get(value, i));
 		bytes_append(room, &byte, 1);
 	}
-	return (struct piece){ room->data, room->len };
+	return (struct slice){ room->data, room->len };
 }
 
 /* Appends a line of a collected log with its time, in the format that Loki prints to a terminal. */
@@ -255,57 +233,41 @@ static size_t exported_append_json(const char *text, const char *end, struct byt
 	return damaged;
 }
 
-static void exported_set_field(struct entry *entry, struct piece name, struct piece value)
+static void exported_set_field(struct entry *entry, struct slice name, struct slice value)
 {
 	for (size_t i = 0; i < FIELD_COUNT; i++) {
-		if (strlen(names[i]) == name.len && memcmp(names[i], name.s, name.len) == 0)
+		if (slice_is(name, names[i]))
 			entry->fields[i] = value;
 	}
 }
 
 /* Reads a binary field: a line with its name, its length in eight bytes, and the value, which may contain newlines. */
-static const char *exported_read_binary(struct entry *entry, struct piece name, const char *text,
-					const char *end)
+static void exported_read_binary(struct entry *entry, struct slice name, struct slice *rest)
 {
-	uint64_t len;
-	if ((size_t)(end - text) < sizeof(len))
-		return end;
-	memcpy(&len, text, sizeof(len));
-	len = le64toh(len);
-	text += sizeof(len);
-	if (len > (uint64_t)(end - text))
-		return end;
-	exported_set_field(entry, name, (struct piece){ text, (size_t)len });
-	text += len;
-	return text + (text < end);
+	const uint64_t len = bytes_word(rest->s, rest->len);
+	const struct slice value = slice_skip(*rest, slice_head(*rest, sizeof(len)).len);
+	if (rest->len >= sizeof(len) && len <= value.len)
+		exported_set_field(entry, name, slice_head(value, (size_t)len));
+	*rest = slice_skip(value, len < value.len ? (size_t)len + 1 : value.len);
 }
 
 /* Reads lines "NAME=value". An entry ends at an empty line or at the time line of the next one. */
-static void exported_append_fields(const char *text, const char *end, struct bytes *out)
+static void exported_append_fields(struct slice rest, struct bytes *out)
 {
 	struct entry entry = { .head = { NULL, 0 } };
-	while (text < end) {
-		const char *newline = memchr(text, '\n', (size_t)(end - text));
-		struct piece line = { text, (size_t)((newline == NULL ? end : newline) - text) };
-		const struct piece time = exported_verbose_time(line.s, line.len);
-		text = newline == NULL ? end : newline + 1;
+	for (struct slice line; lines_next(&rest, &line);) {
+		const struct slice time = exported_verbose_time(line);
 		if (line.len == 0 || time.len > 0) {
 			exported_append_line(&entry, out);
 			entry = (struct entry){ .head = time };
 			continue;
 		}
-		while (line.len > 0 && *line.s == ' ') {
-			line.s++;
-			line.len--;
-		}
-		const char *equals = memchr(line.s, '=', line.len);
-		const struct piece name = { line.s,
-					    equals == NULL ? line.len : (size_t)(equals - line.s) };
-		if (equals == NULL)
-			text = exported_read_binary(&entry, name, text, end);
+		line = slice_trim_left(line, " ");
+		const struct slice value = slice_after(line, "=");
+		if (value.s == NULL)
+			exported_read_binary(&entry, line, &rest);
 		else
-			exported_set_field(&entry, name,
-					   (struct piece){ equals + 1, line.len - name.len - 1 });
+			exported_set_field(&entry, slice_before(line, "="), value);
 	}
 	exported_append_line(&entry, out);
 }
@@ -325,7 +287,7 @@ bool exported_convert(struct bytes *text, size_t from, struct error *err)
 	    (*begin == '{' || ((size_t)(end - begin) > 6 && memcmp(begin, "data: ", 6) == 0)))
 		damaged = exported_append_json(begin, end, &lines);
 	else
-		exported_append_fields(text->data + from, end, &lines);
+		exported_append_fields(slice_between(text->data + from, end), &lines);
 	bytes_truncate(text, from);
 	bytes_append(text, lines.data, lines.len);
 	bytes_done(&lines);

@@ -10,6 +10,7 @@
 
 #include "base/bytes.h"
 #include "base/csv.h"
+#include "base/lines.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "parsers/haproxy_table.h"
@@ -20,7 +21,7 @@
 #define GAP 2
 
 struct columns_cells {
-	struct csv_cell items[HAPROXY_CELLS_MAX];
+	struct slice items[HAPROXY_CELLS_MAX];
 	size_t count;
 };
 
@@ -34,37 +35,29 @@ struct columns_table {
 	size_t status; /* columns, or NONE */
 	size_t check;
 	struct columns_cells cells; /* of a line, in order */
-	struct csv_cell row[HAPROXY_CELLS_MAX]; /* by column */
+	struct slice row[HAPROXY_CELLS_MAX]; /* by column */
 };
 
 /* Takes a line, without the blanks at its end. */
-static struct csv_cell haproxy_columns_next_line(struct csv_cell *rest)
+static struct slice haproxy_columns_next_line(struct slice *rest)
 {
-	const char *newline = memchr(rest->text, '\n', rest->len);
-	struct csv_cell line = { rest->text, rest->len };
-	if (newline != NULL)
-		line.len = (size_t)(newline - rest->text);
-	rest->text += line.len + (newline != NULL);
-	rest->len -= line.len + (newline != NULL);
-	while (line.len > 0 && isspace((unsigned char)line.text[line.len - 1]))
-		line.len--;
-	return line;
+	return slice_trim_right(lines_take(rest), SLICE_WHITESPACE);
 }
 
 /* Cuts a line at each run of at least `gap` blanks. */
-static void haproxy_columns_split(struct csv_cell line, size_t gap, struct columns_cells *out)
+static void haproxy_columns_split(struct slice line, size_t gap, struct columns_cells *out)
 {
 	size_t blanks = gap;
 	out->count = 0;
-	for (const char *at = line.text; at < line.text + line.len; at++) {
+	for (const char *at = line.s; at < line.s + line.len; at++) {
 		if (*at == ' ') {
 			blanks++;
 			continue;
 		}
 		if (blanks >= gap && out->count < HAPROXY_CELLS_MAX - 1)
-			out->items[out->count++].text = at;
-		struct csv_cell *cell = &out->items[out->count - 1];
-		cell->len = (size_t)(at + 1 - cell->text);
+			out->items[out->count++].s = at;
+		struct slice *cell = &out->items[out->count - 1];
+		cell->len = (size_t)(at + 1 - cell->s);
 		blanks = 0;
 	}
 }
@@ -79,19 +72,19 @@ static size_t haproxy_columns_find(const struct columns_cells *header, const cha
 }
 
 /* False if the line is no header. */
-static bool haproxy_columns_split_header(struct csv_cell line, struct columns_cells *header,
+static bool haproxy_columns_split_header(struct slice line, struct columns_cells *header,
 					 bool *is_aligned)
 {
-	if (memchr(line.text, ',', line.len) != NULL ||
-	    (memmem(line.text, line.len, "xname ", 6) == NULL &&
-	     memmem(line.text, line.len, "XNAME ", 6) == NULL))
+	if (memchr(line.s, ',', line.len) != NULL ||
+	    (memmem(line.s, line.len, "xname ", 6) == NULL &&
+	     memmem(line.s, line.len, "XNAME ", 6) == NULL))
 		return false;
 	haproxy_columns_split(line, GAP, header);
 	*is_aligned = haproxy_columns_find(header, "svname") != NONE;
 	if (!*is_aligned)
 		haproxy_columns_split(line, 1, header);
 	/* With a column of its own, the "#" has moved each heading to the right. */
-	if (header->count > 0 && header->items[0].len == 1 && header->items[0].text[0] == '#') {
+	if (header->count > 0 && header->items[0].len == 1 && header->items[0].s[0] == '#') {
 		*is_aligned = false;
 		memmove(header->items, header->items + 1, --header->count * sizeof(*header->items));
 	}
@@ -104,24 +97,23 @@ static bool haproxy_columns_split_header(struct csv_cell line, struct columns_ce
 bool haproxy_columns_is_header(const char *line, size_t len)
 {
 	struct columns_cells header;
-	struct csv_cell rest = { line, len };
+	struct slice rest = { line, len };
 	bool is_aligned;
 	return haproxy_columns_split_header(haproxy_columns_next_line(&rest), &header, &is_aligned);
 }
 
 /* Puts each cell into the column that it stands in. Returns the number of columns up to its last
  * one, or 0 if the line is not aligned. A quoted cell had a comma, at which it was cut in two. */
-static size_t haproxy_columns_place(struct columns_table *t, struct csv_cell line)
+static size_t haproxy_columns_place(struct columns_table *t, struct slice line)
 {
 	size_t column = 0;
-	if (!t->is_aligned || memchr(line.text, '"', line.len) != NULL)
+	if (!t->is_aligned || memchr(line.s, '"', line.len) != NULL)
 		return 0;
 	haproxy_columns_split(line, GAP, &t->cells);
 	memset(t->row, 0, t->header.count * sizeof(*t->row));
 	for (size_t i = 0; i < t->cells.count; i++, column++) {
-		const ptrdiff_t at = t->cells.items[i].text - line.text;
-		while (column < t->header.count &&
-		       t->header.items[column].text - t->header_line != at)
+		const ptrdiff_t at = t->cells.items[i].s - line.s;
+		while (column < t->header.count && t->header.items[column].s - t->header_line != at)
 			column++;
 		if (column == t->header.count)
 			return 0;
@@ -131,11 +123,10 @@ static size_t haproxy_columns_place(struct columns_table *t, struct csv_cell lin
 }
 
 /* `rest` follows the header. */
-static void haproxy_columns_begin(struct columns_table *t, struct csv_cell line,
-				  struct csv_cell rest)
+static void haproxy_columns_begin(struct columns_table *t, struct slice line, struct slice rest)
 {
 	haproxy_columns_split_header(line, &t->header, &t->is_aligned);
-	t->header_line = line.text;
+	t->header_line = line.s;
 	t->status = haproxy_columns_find(&t->header, "status");
 	t->check = haproxy_columns_find(&t->header, "check_status");
 	t->has_agent = haproxy_columns_find(&t->header, "agent_status") != NONE;
@@ -144,7 +135,7 @@ static void haproxy_columns_begin(struct columns_table *t, struct csv_cell line,
 	t->has_gaps = false;
 	while (rest.len > 0 && !t->has_gaps) {
 		line = haproxy_columns_next_line(&rest);
-		if (haproxy_columns_is_header(line.text, line.len))
+		if (haproxy_columns_is_header(line.s, line.len))
 			break;
 		const size_t width = haproxy_columns_place(t, line);
 		t->has_gaps = width > t->cells.count;
@@ -152,26 +143,26 @@ static void haproxy_columns_begin(struct columns_table *t, struct csv_cell line,
 }
 
 /* Whether a cell begins with one of the words "a|b". */
-static bool haproxy_columns_begins(struct csv_cell cell, const char *words)
+static bool haproxy_columns_begins(struct slice cell, const char *words)
 {
 	char word[16] = "";
-	for (size_t i = 0;
-	     i < cell.len && i + 1 < sizeof(word) && strchr(" (", cell.text[i]) == NULL; i++)
-		word[i] = cell.text[i];
+	for (size_t i = 0; i < cell.len && i + 1 < sizeof(word) && strchr(" (", cell.s[i]) == NULL;
+	     i++)
+		word[i] = cell.s[i];
 	return word[0] != '\0' && text_is_choice(words, word);
 }
 
-static bool haproxy_columns_is_status(struct csv_cell cell)
+static bool haproxy_columns_is_status(struct slice cell)
 {
 	return haproxy_columns_begins(cell,
 				      "UP|DOWN|OPEN|MAINT|DRAIN|NOLB|FULL|WAITING|PAUSED|STOP") ||
-	       (cell.len == 8 && memcmp(cell.text, "no check", 8) == 0);
+	       slice_is(cell, "no check");
 }
 
-static bool haproxy_columns_is_check(struct csv_cell cell)
+static bool haproxy_columns_is_check(struct slice cell)
 {
-	if (cell.len > 2 && cell.text[0] == '*')
-		cell = (struct csv_cell){ cell.text + 2, cell.len - 2 };
+	if (cell.len > 2 && cell.s[0] == '*')
+		cell = slice_skip(cell, 2);
 	return haproxy_columns_begins(cell, "UNK|INI|CHECKED|HANA|SOCKERR|L4OK|L4TOUT|L4CON|L6OK|"
 					    "L6TOUT|L6RSP|L7OK|L7OKC|L7TOUT|L7RSP|L7STS|PROCERR|"
 					    "PROCTOUT|PROCOK");
@@ -179,25 +170,23 @@ static bool haproxy_columns_is_check(struct csv_cell cell)
 
 /* Cuts a line that is not aligned into words, but keeps "no check", "UP 1/3" and "MAINT (via a/b)"
  * together. */
-static void haproxy_columns_split_words(struct csv_cell line, struct columns_cells *cells)
+static void haproxy_columns_split_words(struct slice line, struct columns_cells *cells)
 {
 	size_t count = 0;
 	bool is_open = false;
 	haproxy_columns_split(line, 1, cells);
 	for (size_t i = 0; i < cells->count; i++) {
-		const struct csv_cell word = cells->items[i];
-		struct csv_cell *last = &cells->items[count - (count > 0)];
-		const bool is_detail =
-			word.text[0] == '(' || (isdigit((unsigned char)word.text[0]) &&
-						memchr(word.text, '/', word.len) != NULL);
+		const struct slice word = cells->items[i];
+		struct slice *last = &cells->items[count - (count > 0)];
+		const bool is_detail = word.s[0] == '(' || (isdigit((unsigned char)word.s[0]) &&
+							    memchr(word.s, '/', word.len) != NULL);
 		const bool joins =
 			count > 2 && (is_open || (is_detail && haproxy_columns_is_status(*last)) ||
 				      (haproxy_columns_begins(*last, "no") &&
 				       haproxy_columns_begins(word, "check")));
-		is_open =
-			joins && (is_open || word.text[0] == '(') && word.text[word.len - 1] != ')';
+		is_open = joins && (is_open || word.s[0] == '(') && word.s[word.len - 1] != ')';
 		if (joins)
-			last->len = (size_t)(word.text + word.len - last->text);
+			last->len = (size_t)(word.s + word.len - last->s);
 		else
 			cells->items[count++] = word;
 	}
@@ -206,7 +195,7 @@ static void haproxy_columns_split_words(struct csv_cell line, struct columns_cel
 
 /* The first cell from `from` on that passes the test, or NONE. */
 static size_t haproxy_columns_search(const struct columns_cells *cells, size_t from,
-				     bool (*test)(struct csv_cell))
+				     bool (*test)(struct slice))
 {
 	for (size_t i = from; i < cells->count; i++) {
 		if (test(cells->items[i]))
@@ -221,10 +210,10 @@ static bool haproxy_columns_is_prose(const struct columns_cells *cells, size_t s
 {
 	for (size_t i = status > 2 ? status - 1 : status; i <= status + 1 && i < cells->count;
 	     i++) {
-		const struct csv_cell cell = cells->items[i];
+		const struct slice cell = cells->items[i];
 		bool is_word = i != status && !haproxy_columns_begins(cell, "http|tcp");
 		for (size_t k = 0; is_word && k < cell.len; k++)
-			is_word = islower((unsigned char)cell.text[k]);
+			is_word = islower((unsigned char)cell.s[k]);
 		if (is_word)
 			return true;
 	}
@@ -265,7 +254,7 @@ static size_t haproxy_columns_rescue(struct columns_table *t, bool is_aligned)
 }
 
 /* Returns as haproxy_columns_rescue(). */
-static size_t haproxy_columns_read_row(struct columns_table *t, struct csv_cell line)
+static size_t haproxy_columns_read_row(struct columns_table *t, struct slice line)
 {
 	const size_t width = haproxy_columns_place(t, line);
 	if (width > 0 && (t->has_gaps || width == t->header.count))
@@ -275,7 +264,7 @@ static size_t haproxy_columns_read_row(struct columns_table *t, struct csv_cell 
 	return haproxy_columns_rescue(t, width > 0);
 }
 
-static void haproxy_columns_write(const struct csv_cell *cells, size_t count, struct bytes *out)
+static void haproxy_columns_write(const struct slice *cells, size_t count, struct bytes *out)
 {
 	for (size_t i = 0; i < count; i++) {
 		csv_append_cell(out, cells[i]);
@@ -287,12 +276,12 @@ bool haproxy_columns_convert(const char *text, size_t len, struct bytes *out,
 			     struct haproxy_columns_loss *loss)
 {
 	struct columns_table *t = xcalloc(1, sizeof(*t));
-	struct csv_cell rest = { text, len };
+	struct slice rest = { text, len };
 	bool is_in_table = false;
 	for (size_t number = 1; rest.len > 0 && !loss->is_cut; number++) {
-		const struct csv_cell line = haproxy_columns_next_line(&rest);
+		const struct slice line = haproxy_columns_next_line(&rest);
 		size_t kept;
-		if (haproxy_columns_is_header(line.text, line.len)) {
+		if (haproxy_columns_is_header(line.s, line.len)) {
 			haproxy_columns_begin(t, line, rest);
 			bytes_append_string(out, "# ");
 			haproxy_columns_write(t->header.items, t->header.count, out);
@@ -303,12 +292,11 @@ bool haproxy_columns_convert(const char *text, size_t len, struct bytes *out,
 			loss->line = loss->cells == 0 ? number : loss->line;
 			loss->cells += t->cells.count - kept;
 			is_in_table = true;
-		} else if (is_in_table && t->cells.count > 1 &&
-			   strchr("#$", line.text[0]) == NULL) {
+		} else if (is_in_table && t->cells.count > 1 && strchr("#$", line.s[0]) == NULL) {
 			/* The table's parser reports it as a malformed row. */
 			haproxy_columns_write(&line, 1, out);
 		} else {
-			bytes_append(out, line.text, line.len);
+			bytes_append(out, line.s, line.len);
 			is_in_table = false;
 		}
 		bytes_append_string(out, "\n");

@@ -61,7 +61,7 @@ static bool haproxy_json_add_field(struct json_table *table, const json_t *field
 				    json_integer_value(value));
 	if (json_object_get(field, "objType") == NULL) {
 		bytes_printf(out, "%s: ", name);
-		csv_append_cell(out, (struct csv_cell){ text, strlen(text) });
+		csv_append_cell(out, slice_of(text));
 		bytes_append_string(out, "\n");
 		return true;
 	}
@@ -71,7 +71,7 @@ static bool haproxy_json_add_field(struct json_table *table, const json_t *field
 		if (column == HAPROXY_CELLS_MAX - 1 || (column == 0 && strcmp(name, "pxname") != 0))
 			return error_set(err, "these are not the fields of \"show stat json\"");
 		map_add(&table->columns, arena_strdup(table->arena, name), column);
-		csv_append_cell(&table->header, (struct csv_cell){ name, strlen(name) });
+		csv_append_cell(&table->header, slice_of(name));
 		bytes_append_string(&table->header, ",");
 	}
 	VEC_ADD(&table->cells, struct json_cell, column, text);
@@ -91,7 +91,7 @@ static void haproxy_json_write(const struct json_table *table, struct bytes *out
 			continue;
 		for (size_t column = 0; column < count; column++) {
 			const char *text = text_or(row[column], "");
-			csv_append_cell(out, (struct csv_cell){ text, strlen(text) });
+			csv_append_cell(out, slice_of(text));
 			bytes_append_string(out, ",");
 			row[column] = NULL;
 		}

@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/lines.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -133,17 +134,17 @@ static void haproxy_model_add_line(const struct haproxy_words *words, const char
 static void haproxy_model_read_lines(struct haproxy_conf *conf, const struct haproxy_file *file,
 				     struct arena *arena, struct vec *lines)
 {
-	struct bytes line = { 0 };
+	struct bytes copy = { 0 };
 	struct haproxy_words words;
-	for (size_t at = 0, number = 1; at < file->len; at += line.len + 1, number++) {
-		const char *start = file->text + at;
-		const char *end = memchr(start, '\n', file->len - at);
-		bytes_reset(&line);
-		bytes_append(&line, start, end == NULL ? file->len - at : (size_t)(end - start));
-		if (haproxy_conf_line(conf, text_or(line.data, ""), &words))
+	size_t number = 0;
+	LINES_FOREACH (line, (struct slice){ file->text, file->len }) {
+		number++;
+		bytes_reset(&copy);
+		bytes_append(&copy, line.s, line.len);
+		if (haproxy_conf_line(conf, copy.data, &words))
 			haproxy_model_add_line(&words, file->name, number, arena, lines);
 	}
-	bytes_done(&line);
+	bytes_done(&copy);
 }
 
 static bool haproxy_model_is_modifier(const struct haproxy_line *line)

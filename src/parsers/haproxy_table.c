@@ -159,21 +159,21 @@ void haproxy_table_done(struct haproxy_table *table)
 }
 
 /* Removes the blanks after a cell, and the characters `in_front` before it. */
-static struct csv_cell haproxy_table_trimmed(struct csv_cell cell, const char *in_front)
+static struct slice haproxy_table_trimmed(struct slice cell, const char *in_front)
 {
-	while (cell.len > 0 && strchr(in_front, cell.text[0]) != NULL) {
-		cell.text++;
+	while (cell.len > 0 && strchr(in_front, cell.s[0]) != NULL) {
+		cell.s++;
 		cell.len--;
 	}
-	while (cell.len > 0 && cell.text[cell.len - 1] == ' ')
+	while (cell.len > 0 && cell.s[cell.len - 1] == ' ')
 		cell.len--;
 	return cell;
 }
 
-bool haproxy_table_is_heading(struct csv_cell cell, const char *name)
+bool haproxy_table_is_heading(struct slice cell, const char *name)
 {
 	for (size_t i = 0; i < cell.len; i++) {
-		const char c = cell.text[i];
+		const char c = cell.s[i];
 		if (c == '#' || c == ' ' || c == '_' || c == '-')
 			continue;
 		name += *name == '_';
@@ -184,7 +184,7 @@ bool haproxy_table_is_heading(struct csv_cell cell, const char *name)
 }
 
 /* The index in `wanted` of the column that a header cell names; ARRAY_SIZE(wanted): none. */
-static size_t haproxy_table_find_wanted(struct csv_cell cell)
+static size_t haproxy_table_find_wanted(struct slice cell)
 {
 	size_t w = 0;
 	while (w < ARRAY_SIZE(wanted) && !haproxy_table_is_heading(cell, wanted[w].name))
@@ -193,11 +193,11 @@ static size_t haproxy_table_find_wanted(struct csv_cell cell)
 }
 
 /* Whether a person has written a heading: HAProxy's have no capitals or blanks. */
-static bool haproxy_table_is_renamed(struct csv_cell cell)
+static bool haproxy_table_is_renamed(struct slice cell)
 {
 	cell = haproxy_table_trimmed(cell, "# ");
 	for (size_t i = 0; i < cell.len; i++) {
-		if (cell.text[i] == ' ' || isupper((unsigned char)cell.text[i]))
+		if (cell.s[i] == ' ' || isupper((unsigned char)cell.s[i]))
 			return true;
 	}
 	return false;
@@ -225,11 +225,11 @@ static bool haproxy_table_wants_count(const struct haproxy_table *table, size_t 
 static void haproxy_table_map_columns(struct haproxy_table *table, size_t count)
 {
 	bool seen[ARRAY_SIZE(wanted)] = { false };
-	struct csv_cell renamed = { .len = 0 };
+	struct slice renamed = { .len = 0 };
 	bool has_checks = false;
 	table->column_count = 0;
 	for (size_t i = 0; i < count; i++) {
-		const struct csv_cell cell = csv_cell(&table->cells, i);
+		const struct slice cell = csv_cell(&table->cells, i);
 		size_t w = haproxy_table_find_wanted(cell);
 		has_checks = has_checks || haproxy_table_is_heading(cell, "check_status");
 		if (w == ARRAY_SIZE(wanted) && renamed.len == 0 && haproxy_table_is_renamed(cell))
@@ -247,7 +247,7 @@ static void haproxy_table_map_columns(struct haproxy_table *table, size_t count)
 	}
 	table->has_status = haproxy_table_has_column(table, KIND_STATUS);
 	if (renamed.len > 0 && (!has_checks || !table->has_status))
-		table->unknown_heading = arena_strndup(table->arena, renamed.text, renamed.len);
+		table->unknown_heading = arena_strndup(table->arena, renamed.s, renamed.len);
 }
 
 char haproxy_table_separator(const struct csv_record *record)
@@ -292,8 +292,8 @@ bool haproxy_table_headless(struct haproxy_table *table, const struct csv_record
 	size_t count = table->cells.count;
 	if (count <= FIXED_TYPE || count > HAPROXY_CELLS_MAX)
 		return false;
-	const struct csv_cell type = csv_cell(&table->cells, FIXED_TYPE);
-	if (type.len != 1 || type.text[0] < '0' || type.text[0] > '3' ||
+	const struct slice type = csv_cell(&table->cells, FIXED_TYPE);
+	if (type.len != 1 || type.s[0] < '0' || type.s[0] > '3' ||
 	    csv_cell(&table->cells, FIXED_STATUS).len == 0)
 		return false;
 
@@ -312,9 +312,8 @@ static bool haproxy_table_has_type_in_place(const struct haproxy_table *table)
 		size_t at = table->columns[i].cell;
 		if (table->columns[i].kind != KIND_TYPE || at >= cells->count)
 			continue;
-		const struct csv_cell cell = csv_cell(cells, at);
-		return at > FIXED_STATUS && cell.len == 1 && cell.text[0] >= '0' &&
-		       cell.text[0] <= '3';
+		const struct slice cell = csv_cell(cells, at);
+		return at > FIXED_STATUS && cell.len == 1 && cell.s[0] >= '0' && cell.s[0] <= '3';
 	}
 	return false;
 }
@@ -376,13 +375,13 @@ static void haproxy_table_join_groups(char *text)
 }
 
 /* A number as spreadsheets write it: "12.0", "1.4393E+05", "1,4393E+05", "1,234,567". */
-static int64_t haproxy_table_spreadsheet_number(struct csv_cell cell)
+static int64_t haproxy_table_spreadsheet_number(struct slice cell)
 {
 	char text[32];
 	cell = haproxy_table_trimmed(cell, " ");
 	if (cell.len == 0 || cell.len >= sizeof(text))
 		return -1;
-	memcpy(text, cell.text, cell.len);
+	memcpy(text, cell.s, cell.len);
 	text[cell.len] = '\0';
 	/* Removes a fraction of zeros: "1950,00". Three zeros are a group of digits. */
 	size_t len = strlen(text);
@@ -412,10 +411,10 @@ static int64_t haproxy_table_spreadsheet_number(struct csv_cell cell)
 	return number > -9e18 && number < 9e18 ? (int64_t)(number + (number < 0 ? -0.5 : 0.5)) : -1;
 }
 
-int64_t haproxy_unusual_number(struct csv_cell cell)
+int64_t haproxy_unusual_number(struct slice cell)
 {
 	int64_t value;
-	return num_i64_bytes(cell.text, cell.len, INT64_MIN, INT64_MAX, &value)
+	return num_i64_bytes(cell.s, cell.len, INT64_MIN, INT64_MAX, &value)
 		       ? value
 		       : haproxy_table_spreadsheet_number(cell);
 }
@@ -460,9 +459,8 @@ static const char *haproxy_table_intern(struct haproxy_table *table, size_t slot
 	bool keeps =
 		(slot == HAP_LAST_CHK || slot == HAP_LAST_AGT) && table->cells.separator == ',';
 	if (len > 0 && (text[0] == ' ' || text[len - 1] == ' ')) {
-		const struct csv_cell cell =
-			haproxy_table_trimmed((struct csv_cell){ text, len }, " ");
-		text = keeps && cell.len > 0 ? text : cell.text;
+		const struct slice cell = haproxy_table_trimmed((struct slice){ text, len }, " ");
+		text = keeps && cell.len > 0 ? text : cell.s;
 		len = keeps && cell.len > 0 ? len : cell.len;
 	}
 	if (len == 0)
@@ -534,19 +532,19 @@ static bool haproxy_table_read_check(struct haproxy_table *table, struct hap_row
 }
 
 /* HAProxy itself writes -1 for "never". */
-static inline int64_t haproxy_table_read_number(struct haproxy_table *table, struct csv_cell cell)
+static inline int64_t haproxy_table_read_number(struct haproxy_table *table, struct slice cell)
 {
 	const int64_t number = haproxy_number(cell);
 	if (number == -1) {
 		cell = haproxy_table_trimmed(cell, " ");
 		table->non_numbers +=
-			cell.len > 0 && (cell.len < 2 || memcmp(cell.text, "-1", 2) != 0);
+			cell.len > 0 && (cell.len < 2 || memcmp(cell.s, "-1", 2) != 0);
 	}
 	return number;
 }
 
 static void haproxy_table_set_count(struct haproxy_table *table, struct hap_row *row, size_t index,
-				    struct csv_cell cell)
+				    struct slice cell)
 {
 	const size_t size = (HAP_ALL_COUNT - HAP_NUMBER_COUNT) * sizeof(*row->counts);
 	const int64_t count = haproxy_table_read_number(table, cell);
@@ -563,10 +561,10 @@ static void haproxy_table_set_count(struct haproxy_table *table, struct hap_row 
 
 /* Sets a name or the status. Blanks alone are no name. */
 static void haproxy_table_set_identity(struct haproxy_table *table, struct hap_row *row,
-				       enum kind kind, struct csv_cell cell)
+				       enum kind kind, struct slice cell)
 {
 	const char *text = haproxy_table_intern(table, HAP_TEXT_COUNT + (size_t)kind - KIND_PROXY,
-						cell.text, cell.len);
+						cell.s, cell.len);
 	if (text == NULL)
 		return;
 	if (kind == KIND_PROXY)
@@ -579,7 +577,7 @@ static void haproxy_table_set_identity(struct haproxy_table *table, struct hap_r
 
 /* Sets the values that are not among the usual numbers. */
 static void haproxy_table_set_other(struct haproxy_table *table, struct hap_row *row,
-				    const struct haproxy_column *column, struct csv_cell cell)
+				    const struct haproxy_column *column, struct slice cell)
 {
 	switch ((enum kind)column->kind) {
 	case KIND_NUMBER: break;
@@ -590,7 +588,7 @@ static void haproxy_table_set_other(struct haproxy_table *table, struct hap_row 
 		break;
 	case KIND_TEXT:
 		row->texts[column->index] =
-			haproxy_table_intern(table, column->index, cell.text, cell.len);
+			haproxy_table_intern(table, column->index, cell.s, cell.len);
 		break;
 	case KIND_PROXY:
 	case KIND_NAME:
@@ -612,7 +610,7 @@ static void haproxy_table_fill_row(struct haproxy_table *table, struct hap_row *
 	const struct haproxy_column *end = table->columns + table->column_count;
 	*row = blank;
 	for (const struct haproxy_column *column = table->columns; column < end; column++) {
-		const struct csv_cell cell = csv_cell(&cells, column->cell);
+		const struct slice cell = csv_cell(&cells, column->cell);
 		if (cell.len == 0)
 			continue;
 		if (column->kind == KIND_NUMBER)

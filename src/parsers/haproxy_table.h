@@ -69,7 +69,7 @@ void haproxy_table_done(struct haproxy_table *table);
 char haproxy_table_separator(const struct csv_record *record);
 
 /* Whether a cell names a column, whatever its case and the signs between its words: "Check Status". */
-bool haproxy_table_is_heading(struct csv_cell cell, const char *name);
+bool haproxy_table_is_heading(struct slice cell, const char *name);
 
 /* Reads the header: "# pxname,svname,…", also without the sign or the blank, quoted, in capitals, in another order. False
  * where it is not that of the proxies' statistics. */
@@ -98,12 +98,12 @@ void haproxy_table_drop(struct haproxy_table *table, size_t first, size_t count,
 void haproxy_table_end(struct haproxy_table *table, struct haproxy *out);
 
 /* The same as haproxy_number(), for what is not one to eight digits. */
-int64_t haproxy_unusual_number(struct csv_cell cell);
+int64_t haproxy_unusual_number(struct slice cell);
 
 /* The number in a cell, or -1 where it holds none that fits. Most are a few digits: a table has 60 of them in each row, and
  * a call for each takes longer than to read it. */
-static inline int64_t haproxy_number(struct csv_cell cell)
+static inline int64_t haproxy_number(struct slice cell)
 {
-	int32_t digits = num_digits(cell.text, cell.len);
+	int32_t digits = num_digits(cell.s, cell.len);
 	return digits >= 0 ? digits : haproxy_unusual_number(cell);
 }

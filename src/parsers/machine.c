@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/lines.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -25,19 +26,12 @@ struct line {
 };
 
 /* Reads the next line of a text; false at its end. */
-static bool machine_next_line(const char **at, const char *end, struct line *line)
+static bool machine_next_line(struct slice *rest, struct line *line)
 {
-	if (*at >= end)
+	if (rest->len == 0)
 		return false;
-	const char *stop = memchr(*at, '\n', (size_t)(end - *at));
-	const char *text = *at;
-	stop = stop == NULL ? end : stop;
-	*at = stop + 1;
-	while (text < stop && isspace((unsigned char)*text))
-		text++;
-	while (text < stop && isspace((unsigned char)stop[-1]))
-		stop--;
-	*line = (struct line){ .text = text, .len = (size_t)(stop - text) };
+	const struct slice text = slice_trim(lines_take(rest), SLICE_WHITESPACE);
+	*line = (struct line){ .text = text.s, .len = text.len };
 	return true;
 }
 
@@ -90,7 +84,7 @@ static void machine_read_packages(struct machine *machine, const char *text, siz
 {
 	struct line line;
 	struct machine_package *found = arena_array(arena, MACHINE_PACKAGE_NAMES, sizeof(*found));
-	for (const char *at = text; machine_next_line(&at, text + len, &line);) {
+	for (struct slice rest = { text, len }; machine_next_line(&rest, &line);) {
 		for (size_t i = 0; i < MACHINE_PACKAGE_NAMES; i++) {
 			const char *version = machine_find_version(&line, machine_packages[i]);
 			size_t size = 0;
@@ -118,7 +112,7 @@ static void machine_read_units(struct machine *machine, const char *text, size_t
 	static const char end[] = ".service";
 	struct line line;
 	struct vec units = { 0 };
-	for (const char *at = text; machine_next_line(&at, text + len, &line);) {
+	for (struct slice rest = { text, len }; machine_next_line(&rest, &line);) {
 		machine_split(&line, arena);
 		size_t size = line.count < 2 ? 0 : strlen(line.words[0]);
 		if (size < sizeof(end) || strcmp(line.words[0] + size - strlen(end), end) != 0 ||
@@ -150,7 +144,7 @@ static void machine_read_agents(struct machine *machine, const char *text, size_
 	struct line line;
 	struct vec agents = { 0 };
 	struct machine_agent *agent = NULL;
-	for (const char *at = text; machine_next_line(&at, text + len, &line);) {
+	for (struct slice rest = { text, len }; machine_next_line(&rest, &line);) {
 		const char *start = arena_strndup(arena, line.text, line.len);
 		const char *tag = strstr(start, "<parameter ");
 		const char *name = machine_agent_name(start, tag, arena);
@@ -176,7 +170,7 @@ static void machine_read_kernel(struct machine *machine, const char *text, size_
 {
 	static const char name[] = "net.ipv4.ip_nonlocal_bind";
 	struct line line;
-	for (const char *at = text; machine_next_line(&at, text + len, &line);) {
+	for (struct slice rest = { text, len }; machine_next_line(&rest, &line);) {
 		machine_split(&line, arena);
 		bool whole = line.count == 1;
 		int64_t value;
@@ -191,7 +185,7 @@ static void machine_read_sbd(struct machine *machine, const char *text, size_t l
 			     struct arena *arena)
 {
 	struct line line;
-	for (const char *at = text; machine_next_line(&at, text + len, &line);) {
+	for (struct slice rest = { text, len }; machine_next_line(&rest, &line);) {
 		const char *equals = memchr(line.text, '=', line.len);
 		if (equals == NULL || line.text[0] == '#')
 			continue;
@@ -235,8 +229,8 @@ static bool machine_find_value(const struct line *line, const char *name, struct
 	size_t len = strlen(name);
 	if (line->len <= len || memcmp(line->text, name, len) != 0 || line->text[len] != ':')
 		return false;
-	const char *at = line->text + len + 1;
-	return machine_next_line(&at, line->text + line->len, value) && value->len > 0;
+	struct slice rest = { line->text + len + 1, line->len - len - 1 };
+	return machine_next_line(&rest, value) && value->len > 0;
 }
 
 static void machine_read_certificates(struct machine *machine, const char *text, size_t len,
@@ -246,7 +240,7 @@ static void machine_read_certificates(struct machine *machine, const char *text,
 	struct line value;
 	struct vec found = { 0 };
 	struct machine_certificate *last = NULL;
-	for (const char *at = text; machine_next_line(&at, text + len, &line);) {
+	for (struct slice rest = { text, len }; machine_next_line(&rest, &line);) {
 		if (machine_find_value(&line, "Filename", &value)) {
 			last = vec_push(&found, sizeof(*last));
 			*last = (struct machine_certificate){

@@ -53,7 +53,7 @@ static bool kind_of(int word, enum pcmk_kind *kind)
 
 static const char *agent(struct pacemaker_attrs *attrs)
 {
-	struct xml_slice value = attr_slice(attrs, W_RESOURCE_AGENT);
+	struct slice value = attr_slice(attrs, W_RESOURCE_AGENT);
 	const char *colon = value.len == 0 ? NULL : memchr(value.s, ':', value.len - 1);
 	if (colon == NULL || colon[1] != ':')
 		return attr_text(attrs, W_RESOURCE_AGENT);
@@ -66,7 +66,7 @@ static const char *agent(struct pacemaker_attrs *attrs)
 
 static void read_primitive(struct pacemaker_attrs *attrs, struct pcmk_resource *r)
 {
-	struct xml_slice role = attr_slice(attrs, W_ROLE);
+	struct slice role = attr_slice(attrs, W_ROLE);
 	r->agent = agent(attrs);
 	r->role = pcmk_role_read(role.s, role.len);
 	r->pending = attr_filled(attrs, W_PENDING);
@@ -326,7 +326,7 @@ static void status_end(struct pacemaker_doc *doc, UNUSED int word)
 }
 
 /* A slice as one clean line. */
-static void say(struct xml_slice value, char *out, size_t size)
+static void say(struct slice value, char *out, size_t size)
 {
 	text_one_line(value.s, value.len, out, size);
 }
@@ -483,7 +483,7 @@ static bool on_end(void *user, int word, UNUSED struct error *err)
 	return true;
 }
 
-static void on_text(void *user, struct xml_slice text)
+static void on_text(void *user, struct slice text)
 {
 	struct pacemaker_doc *doc = user;
 	if (doc->errors.len + text.len < ERRORS_MAX)

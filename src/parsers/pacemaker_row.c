@@ -72,7 +72,7 @@ const char *pacemaker_row_node_name(struct pacemaker_attrs *attrs)
 
 void pacemaker_row_node(struct pacemaker_attrs *attrs, struct pcmk_node *out)
 {
-	struct xml_slice type = attr_slice(attrs, W_TYPE);
+	struct slice type = attr_slice(attrs, W_TYPE);
 	const char *container = attr_filled(attrs, W_ID_AS_RESOURCE);
 	*out = (struct pcmk_node){
 		.name = pacemaker_row_node_name(attrs),
@@ -98,7 +98,7 @@ void pacemaker_row_node(struct pacemaker_attrs *attrs, struct pcmk_node *out)
 
 void pacemaker_row_attribute(struct pacemaker_attrs *attrs, struct pcmk_attribute *out)
 {
-	struct xml_slice value = xml_attribute(attrs->attributes, W_VALUE); /* also "(null)" */
+	struct slice value = xml_attribute(attrs->attributes, W_VALUE); /* also "(null)" */
 	const char *name = attr_text(attrs, W_NAME);
 	bool secret = value.len > 0 && secret_is_pair(name, strlen(name), value.s, value.len);
 	*out = (struct pcmk_attribute){
@@ -142,7 +142,7 @@ void pacemaker_row_operation(struct pacemaker_attrs *attrs, struct pcmk_operatio
 /* An exit reason is escaped twice, and "none" where there is none. */
 static const char *exit_reason(struct pacemaker_attrs *attrs)
 {
-	struct xml_slice value = attr_slice(attrs, W_EXITREASON);
+	struct slice value = attr_slice(attrs, W_EXITREASON);
 	if (value.len == 0 || (value.len == 4 && memcmp(value.s, "none", 4) == 0))
 		return NULL;
 	struct bytes plain = { 0 };
@@ -233,19 +233,18 @@ void pacemaker_row_ticket(struct pacemaker_attrs *attrs, struct pcmk_ticket *out
 
 const char *attr_name(struct pacemaker_attrs *attrs, int word)
 {
-	struct xml_slice value = attr_slice(attrs, word);
+	struct slice value = attr_slice(attrs, word);
 	return arena_strndup(attrs->arena, value.s, value.len);
 }
 
 const char *attr_plain(struct pacemaker_attrs *attrs, int word)
 {
-	struct xml_slice value = attr_slice(attrs, word);
+	struct slice value = attr_slice(attrs, word);
 	return value.len == 0 ? NULL : log_plain(value.s, value.len, attrs->intern);
 }
 
 /* The recent time that is the same as this, or the one to give up for it: that has no text yet. */
-static struct pacemaker_recent *recent_find(struct pacemaker_recent *recents,
-					    struct xml_slice value)
+static struct pacemaker_recent *recent_find(struct pacemaker_recent *recents, struct slice value)
 {
 	size_t tail = value.len > 8 ? value.len - 8 : 0;
 	uint64_t first = bytes_word(value.s, value.len);
@@ -259,7 +258,7 @@ static struct pacemaker_recent *recent_find(struct pacemaker_recent *recents,
 
 struct stamp attr_stamp(struct pacemaker_attrs *attrs, int word)
 {
-	struct xml_slice value = attr_slice(attrs, word);
+	struct slice value = attr_slice(attrs, word);
 	if (value.len == 0)
 		return (struct stamp){ .ms = CLOCK_UNKNOWN };
 	struct pacemaker_recent *r = recent_find(attrs->times, value);

@@ -38,18 +38,18 @@ struct pacemaker_attrs {
 };
 
 /* The value as it is in the document, without bytes where there is none. */
-static inline struct xml_slice attr_slice(const struct pacemaker_attrs *attrs, int word)
+static inline struct slice attr_slice(const struct pacemaker_attrs *attrs, int word)
 {
-	struct xml_slice value = xml_attribute(attrs->attributes, word);
+	struct slice value = xml_attribute(attrs->attributes, word);
 	if (value.len == 6 && memcmp(value.s, "(null)", 6) == 0)
-		return (struct xml_slice){ NULL, 0 };
+		return (struct slice){ NULL, 0 };
 	return value;
 }
 
 /* The value in the arena, or NULL: one copy of those that are the same. */
 static inline const char *attr_text(struct pacemaker_attrs *attrs, int word)
 {
-	struct xml_slice value = attr_slice(attrs, word);
+	struct slice value = attr_slice(attrs, word);
 	return value.s == NULL ? NULL : intern_bytes(attrs->intern, value.s, value.len);
 }
 
@@ -59,7 +59,7 @@ const char *attr_name(struct pacemaker_attrs *attrs, int word);
 /* As attr_text(), and NULL for an empty one. */
 static inline const char *attr_filled(struct pacemaker_attrs *attrs, int word)
 {
-	struct xml_slice value = attr_slice(attrs, word);
+	struct slice value = attr_slice(attrs, word);
 	return value.len == 0 ? NULL : intern_bytes(attrs->intern, value.s, value.len);
 }
 
@@ -68,7 +68,7 @@ const char *attr_plain(struct pacemaker_attrs *attrs, int word);
 
 static inline int8_t attr_tri(const struct pacemaker_attrs *attrs, int word)
 {
-	struct xml_slice value = xml_attribute(attrs->attributes, word);
+	struct slice value = xml_attribute(attrs->attributes, word);
 	return pcmk_tri_read(value.s, value.len);
 }
 
@@ -76,13 +76,13 @@ static inline int8_t attr_tri(const struct pacemaker_attrs *attrs, int word)
 static inline int32_t attr_int(const struct pacemaker_attrs *attrs, int word)
 {
 	bool ok;
-	struct xml_slice value = xml_attribute(attrs->attributes, word);
+	struct slice value = xml_attribute(attrs->attributes, word);
 	return value.s == NULL ? -1 : pcmk_int_read(value.s, value.len, &ok);
 }
 
 static inline int64_t attr_ms(const struct pacemaker_attrs *attrs, int word)
 {
-	struct xml_slice value = xml_attribute(attrs->attributes, word);
+	struct slice value = xml_attribute(attrs->attributes, word);
 	return value.s == NULL ? -1 : pcmk_ms_read(value.s, value.len);
 }
 

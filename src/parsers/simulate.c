@@ -58,7 +58,7 @@ struct parser {
 
 static const char *text(const struct parser *p, int word)
 {
-	struct xml_slice slice = xml_attribute(p->attributes, word);
+	struct slice slice = xml_attribute(p->attributes, word);
 	return slice.s == NULL ? NULL : arena_strndup(p->arena, slice.s, slice.len);
 }
 

@@ -287,7 +287,7 @@ static void logs_add_line(struct logs *s, const struct nearby_line *line, const 
 	char left[INDENT_MOST * 4];
 	char text[LINE_SIZE];
 	static const char prefix[] = "pacemaker-"; /* is not shown */
-	struct log_piece program = line->program;
+	struct slice program = line->program;
 	if (program.len >= sizeof(prefix) && memcmp(program.s, prefix, sizeof(prefix) - 1) == 0) {
 		program.s += sizeof(prefix) - 1;
 		program.len -= sizeof(prefix) - 1;

@@ -17,9 +17,9 @@ static void describe(const struct csv_record *record, struct bytes *out)
 	csv_split(record, &cells, &scratch);
 	bytes_printf(out, "%zu:", record->line);
 	for (size_t i = 0; i < cells.count && i < cells.max; i++) {
-		struct csv_cell cell = csv_cell(&cells, i);
+		struct slice cell = csv_cell(&cells, i);
 		bytes_append_string(out, i == 0 ? "" : "|");
-		bytes_append(out, cell.text, cell.len);
+		bytes_append(out, cell.s, cell.len);
 	}
 	bytes_append_string(out, record->open ? "…;" : ";");
 	bytes_done(&scratch);
@@ -114,9 +114,9 @@ static void more_cells_than_room(void **state)
 		assert_int_equal(cells.count, 1001);
 		assert_int_equal(csv_cell(&cells, 0).len, 1);
 		for (size_t i = 1; i < cells.max; i++) {
-			struct csv_cell cell = csv_cell(&cells, i);
+			struct slice cell = csv_cell(&cells, i);
 			assert_int_equal(cell.len, 2);
-			assert_memory_equal(cell.text, "yy", 2);
+			assert_memory_equal(cell.s, "yy", 2);
 		}
 		bytes_done(&text);
 		bytes_done(&scratch);

@@ -117,7 +117,7 @@ static const struct {
 	  "[TOTEM ] Token has not been received in 9 ms" },
 };
 
-static void assert_piece(struct log_piece piece, const char *expected)
+static void assert_piece(struct slice piece, const char *expected)
 {
 	char text[256];
 	snprintf(text, sizeof(text), "%.*s", (int)piece.len, piece.s);
@@ -276,13 +276,12 @@ static void test_moments(void **state)
 static void assert_joined(const char *text, const char *line, size_t count)
 {
 	size_t joined;
-	const char *next;
-	const char *end = text + strlen(text);
+	struct slice rest = slice_of(text);
 	struct arena *arena = arena_new();
 	const struct log_wrap wrap = log_wrap_find(text, strlen(text));
-	assert_piece(log_wrap_join(&wrap, text, end, arena, &joined, &next), line);
+	assert_piece(log_wrap_join(&wrap, &rest, arena, &joined), line);
 	assert_int_equal(joined, count);
-	assert_ptr_equal(next, end);
+	assert_ptr_equal(rest.s, text + strlen(text));
 	arena_free(arena);
 }
 

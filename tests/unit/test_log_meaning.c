@@ -43,8 +43,8 @@ static struct log_meaning claim(const char *program, enum log_level level, const
 {
 	struct log_meaning meaning;
 	const struct log_line line = { .level = level,
-				       .program = log_piece_of(program),
-				       .text = log_piece_of(text) };
+				       .program = slice_of(program),
+				       .text = slice_of(text) };
 	log_meaning_find(catalogue, &line, arena, &meaning);
 	return meaning;
 }
@@ -63,7 +63,7 @@ static bool is_for_any_agent(const struct catalogue_row *row)
 static bool is_written_for(const struct log_meaning *meaning, size_t fixed)
 {
 	return meaning->found.words >= CATALOGUE_DISTINCT || 2 * meaning->found.words >= fixed ||
-	       log_ends(log_piece_of(text_or(meaning->row->means, "")), ": {reason}");
+	       slice_ends(slice_of(text_or(meaning->row->means, "")), ": {reason}");
 }
 
 /* Pacemaker's daemons share their libraries, so a line without its program can be from any of them. */
@@ -101,8 +101,7 @@ static size_t check(const struct message *message)
 	if (own.row != NULL && !is_written_for(&own, fixed))
 		mistakes += complain(message, "by a loose word", &own);
 	const struct log_meaning foreign = claim("sudo", message->level, text);
-	if (foreign.row != NULL && !is_for_anyone(foreign.row) &&
-	    !log_ends(log_piece_of(text), " ]"))
+	if (foreign.row != NULL && !is_for_anyone(foreign.row) && !slice_ends(slice_of(text), " ]"))
 		mistakes += complain(message, "for another program", &foreign);
 	const struct log_meaning tagged = claim("backup", message->level, text);
 	if (message->level != LOG_ROUTINE && !agrees(&tagged, &own, message->program))
@@ -211,7 +210,7 @@ static void test_listed_messages(UNUSED void **state)
 		for (size_t i = 0; i < ARRAY_SIZE(columns); i++)
 			columns[i] = text_or(strsep(&rest, "\t\n"), "");
 		mistakes += check(&(struct message){ logged_name(columns[0]),
-						     log_level_named(log_piece_of(columns[2])),
+						     log_level_named(slice_of(columns[2])),
 						     columns[3] });
 		checked++;
 	}

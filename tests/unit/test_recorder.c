@@ -572,7 +572,7 @@ static void add_traffic(void *user, const char *haproxy, const struct traffic *i
 static void add_operation(void *user, const struct recorded_operation *operation)
 {
 	((struct sums *)user)->operations++;
-	assert_memory_equal(operation->resource.text, "ip", 2);
+	assert_memory_equal(operation->resource.s, "ip", 2);
 	assert_int_equal(operation->took_ms, 350);
 }
 

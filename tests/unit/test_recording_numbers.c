@@ -217,15 +217,14 @@ static void test_operations_are_recorded_once(UNUSED void **state)
 	assert_int_equal(memory.fresh.len, 0);
 	assert_true(cib_shorten(stopped, strlen(stopped), &memory, &kept, NULL));
 
-	const char *text = memory.fresh.data;
-	const char *end = text + memory.fresh.len;
-	assert_true(operations_next(&text, end, &done));
-	assert_memory_equal(done.operation.text, "stop", done.operation.len);
-	assert_memory_equal(done.agent.text, "ocf:heartbeat:IPaddr2", done.agent.len);
+	struct slice rest = slice_of_bytes(&memory.fresh);
+	assert_true(operations_next(&rest, &done));
+	assert_memory_equal(done.operation.s, "stop", done.operation.len);
+	assert_memory_equal(done.agent.s, "ocf:heartbeat:IPaddr2", done.agent.len);
 	assert_int_equal(done.at_ms, 1797753600000);
 	assert_int_equal(done.took_ms, 80);
 	assert_int_equal(done.waited_ms, 4);
-	assert_false(operations_next(&text, end, &done));
+	assert_false(operations_next(&rest, &done));
 	operations_memory_done(&memory);
 	bytes_done(&kept);
 }

@@ -19,7 +19,7 @@ struct log {
 
 static void log_value(struct log *log, const char *name, int word)
 {
-	struct xml_slice value = xml_attribute(xml_reader_attributes(log->reader), word);
+	struct slice value = xml_attribute(xml_reader_attributes(log->reader), word);
 	if (value.s != NULL)
 		bytes_printf(&log->text, " %s=%.*s", name, (int)value.len, value.s);
 }
@@ -46,7 +46,7 @@ static bool on_end(void *user, int word, struct error *err)
 	return true;
 }
 
-static void on_text(void *user, struct xml_slice text)
+static void on_text(void *user, struct slice text)
 {
 	struct log *log = user;
 	bytes_append(&log->text, text.s, text.len);

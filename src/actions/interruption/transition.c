@@ -115,20 +115,20 @@ struct parser {
 	bool urgent; /* of the synapse */
 };
 
-static struct xml_slice transition_slice(const struct parser *p, int word)
+static struct slice transition_slice(const struct parser *p, int word)
 {
 	return xml_attribute(p->attributes, word);
 }
 
 static const char *transition_text(const struct parser *p, int word)
 {
-	struct xml_slice s = transition_slice(p, word);
+	struct slice s = transition_slice(p, word);
 	return s.s == NULL ? NULL : arena_strndup(p->arena, s.s, s.len);
 }
 
 static int64_t transition_number(const struct parser *p, int word, int64_t otherwise)
 {
-	struct xml_slice s = transition_slice(p, word);
+	struct slice s = transition_slice(p, word);
 	int64_t value;
 	return num_i64_bytes(s.s, s.len, 0, INT32_MAX, &value) ? value : otherwise;
 }
@@ -150,7 +150,7 @@ static void transition_read_graph(const struct parser *p)
 }
 
 /* Whether an operation key, "web-ip_monitor_10000", is that of a recurring operation. */
-static bool transition_is_recurring(struct xml_slice key)
+static bool transition_is_recurring(struct slice key)
 {
 	return key.len < 2 || memcmp(key.s + key.len - 2, "_0", 2) != 0;
 }
@@ -159,7 +159,7 @@ static void transition_add_action(struct parser *p, int word)
 {
 	struct transition_action *action = vec_add(&p->actions, sizeof(*action));
 	struct number *called = vec_push(&p->numbers, sizeof(*called));
-	struct xml_slice operation = transition_slice(p, W_OPERATION);
+	struct slice operation = transition_slice(p, W_OPERATION);
 	called->id = (uint32_t)transition_number(p, W_ID, UINT32_MAX);
 	called->index = (uint32_t)p->actions.count - 1;
 	action->work =

@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/io/io.h"
 #include "base/mem.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "collectors/ask.h"
@@ -178,14 +179,10 @@ char *checkup_text(const char *text, size_t len, char *out, size_t size)
 {
 	static const char *const signs[] = { "ocf-exit-reason:", "ERROR: " };
 	for (size_t i = 0; i < ARRAY_SIZE(signs); i++) {
-		const char *at = len == 0 ? NULL : memmem(text, len, signs[i], strlen(signs[i]));
-		if (at == NULL)
-			continue;
-		at += strlen(signs[i]);
-		const char *newline = memchr(at, '\n', len - (size_t)(at - text));
-		const char *end = newline == NULL ? text + len : newline;
-		if (end > at)
-			return text_one_line(at, (size_t)(end - at), out, size);
+		const struct slice reason =
+			slice_before(slice_after((struct slice){ text, len }, signs[i]), "\n");
+		if (reason.len > 0)
+			return text_one_line(reason.s, reason.len, out, size);
 	}
 	return text_one_line(text, len, out, size);
 }

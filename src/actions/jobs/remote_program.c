@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/host.h"
 #include "base/io/io.h"
+#include "base/lines.h"
 #include "base/mem.h"
 #include "base/num.h"
 #include "base/program.h"
@@ -82,41 +83,25 @@ bool job_program_is_asking(const struct job_program_run *away)
 	return away->job != NULL;
 }
 
-/* Returns the first line, and moves `text` behind it. */
-static const char *remote_program_read_line(const char **text, const char *end, size_t *len)
-{
-	const char *line = *text;
-	const char *newline = line == end ? NULL : memchr(line, '\n', (size_t)(end - line));
-	*len = newline == NULL ? (size_t)(end - line) : (size_t)(newline - line);
-	*text = newline == NULL ? end : newline + 1;
-	return line;
-}
-
-static bool remote_program_begins(const char *line, size_t len, const char *word)
-{
-	return len >= strlen(word) && memcmp(line, word, strlen(word)) == 0;
-}
-
 void job_program_read(const char *text, size_t len, struct job_program_answer *out)
 {
-	const char *end = text + len;
-	size_t line_len;
+	struct slice rest = { text, len };
 	int64_t status;
 	*out = (struct job_program_answer){ .reached = true };
-	const char *line = remote_program_read_line(&text, end, &line_len);
-	if (remote_program_begins(line, line_len, "boot ") && line_len - 5 < sizeof(out->boot))
-		memcpy(out->boot, line + 5, line_len - 5);
-	line = remote_program_read_line(&text, end, &line_len);
-	if (remote_program_begins(line, line_len, "ended ") &&
-	    num_i64_bytes(line + 6, line_len - 6, 0, INT32_MAX, &status)) {
+	struct slice line = lines_take(&rest);
+	if (slice_begins(line, "boot ") && line.len - 5 < sizeof(out->boot))
+		memcpy(out->boot, line.s + 5, line.len - 5);
+	line = lines_take(&rest);
+	if (slice_begins(line, "ended ") &&
+	    num_i64_bytes(line.s + 6, line.len - 6, 0, INT32_MAX, &status)) {
 		out->program = JOB_PROGRAM_ENDED;
 		out->status = (int)status;
 	} else {
-		out->program = remote_program_begins(line, line_len, "runs")   ? JOB_PROGRAM_RUNS
-			       : remote_program_begins(line, line_len, "none") ? JOB_PROGRAM_NONE
-									       : JOB_PROGRAM_LOST;
+		out->program = slice_begins(line, "runs")   ? JOB_PROGRAM_RUNS
+			       : slice_begins(line, "none") ? JOB_PROGRAM_NONE
+							    : JOB_PROGRAM_LOST;
 	}
-	text_one_line(text, (size_t)(end - text), out->output, sizeof(out->output));
+	text_one_line(rest.s, rest.len, out->output, sizeof(out->output));
 }
 
 static void remote_program_on_done(void *user, const struct outcome *outcome)

@@ -15,6 +15,7 @@
 #include "base/clock.h"
 #include "base/fields.h"
 #include "base/find_text.h"
+#include "base/lines.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/secret.h"
@@ -272,16 +273,12 @@ void job_state_write_text(const struct job_state *state, struct bytes *out)
 
 bool job_state_read_text(struct job_state *state, const char *text, size_t len, struct error *err)
 {
-	const char *end = text + len;
 	struct fields fields = { 0 };
 	bool ok = true;
-	while (ok && text < end) {
-		const char *newline = memchr(text, '\n', (size_t)(end - text));
-		size_t line = newline == NULL ? (size_t)(end - text) : (size_t)(newline - text);
-		ok = (fields_read(&fields, text, line) && fields.count == 2) ||
+	for (struct slice rest = { text, len }, line; ok && lines_next(&rest, &line);) {
+		ok = (fields_read(&fields, line.s, line.len) && fields.count == 2) ||
 		     error_set(err, "the local copy of the job state is corrupt");
 		ok = ok && job_state_read_pair(state, fields.items[0], fields.items[1], err);
-		text += line + 1;
 	}
 	fields_done(&fields);
 	return ok && (len == 0 || job_state_finish_reading(state, err));

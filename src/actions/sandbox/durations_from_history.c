@@ -155,14 +155,14 @@ static void durations_from_recording_learn(void *user, const struct recorded_ope
 	char agent[256];
 	char node[256];
 	snprintf(resource, sizeof(resource), "%.*s", (int)operation->resource.len,
-		 operation->resource.text);
-	snprintf(agent, sizeof(agent), "%.*s", (int)operation->agent.len, operation->agent.text);
-	snprintf(node, sizeof(node), "%.*s", (int)operation->node.len, operation->node.text);
+		 operation->resource.s);
+	snprintf(agent, sizeof(agent), "%.*s", (int)operation->agent.len, operation->agent.s);
+	snprintf(node, sizeof(node), "%.*s", (int)operation->node.len, operation->node.s);
 	const struct done_operation done = {
 		.resource = resource,
 		.agent = agent,
 		.node = node,
-		.work = transition_work_of(operation->operation.text, operation->operation.len,
+		.work = transition_work_of(operation->operation.s, operation->operation.len,
 					   operation->interval_ms > 0),
 		.at_ms = operation->at_ms,
 		.took_ms = operation->took_ms + operation->waited_ms,

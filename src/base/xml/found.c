@@ -10,6 +10,7 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/lines.h"
 #include "base/mem.h"
 #include "base/text.h"
 
@@ -48,10 +49,8 @@ static bool found_ends_with_tag(const char *s, size_t len)
 /* Most documents have none, and then no character has to be counted. */
 static bool found_has_open_line(const char *text, size_t len)
 {
-	const char *newline;
-	for (const char *end = text + len;
-	     (newline = memchr(text, '\n', (size_t)(end - text))) != NULL; text = newline + 1) {
-		if (!found_ends_with_tag(text, (size_t)(newline - text)))
+	for (struct slice rest = { text, len }, line; lines_next(&rest, &line);) {
+		if (lines_is_complete(line, rest) && !found_ends_with_tag(line.s, line.len))
 			return true;
 	}
 	return false;
@@ -63,18 +62,16 @@ static size_t found_find_width(const char *text, size_t len)
 	size_t longest = 0;
 	size_t open = 0; /* number of lines that end within a tag */
 	size_t full = 0; /* those of them that are as long as the longest line */
-	const char *newline;
 	if (!found_has_open_line(text, len))
 		return 0;
-	for (const char *end = text + len;
-	     (newline = memchr(text, '\n', (size_t)(end - text))) != NULL; text = newline + 1) {
-		size_t line = (size_t)(newline - text);
-		size_t width = found_count_characters(text, line);
+	for (struct slice rest = { text, len }, line;
+	     lines_next(&rest, &line) && lines_is_complete(line, rest);) {
+		size_t width = found_count_characters(line.s, line.len);
 		if (width > longest) {
 			longest = width;
 			full = 0;
 		}
-		if (found_ends_with_tag(text, line))
+		if (found_ends_with_tag(line.s, line.len))
 			continue;
 		open++;
 		full += width == longest;
@@ -84,20 +81,16 @@ static size_t found_find_width(const char *text, size_t len)
 
 static void found_join_lines(struct xml_broken *broken, const char *text, size_t len)
 {
-	const char *end = text + len;
-	while (text < end) {
-		const char *newline = memchr(text, '\n', (size_t)(end - text));
-		size_t line = (size_t)((newline == NULL ? end : newline) - text);
-		broken->column += found_count_characters(text, line);
-		bytes_append(&broken->out, text, line);
-		if (newline == NULL)
+	for (struct slice rest = { text, len }, line; lines_next(&rest, &line);) {
+		broken->column += found_count_characters(line.s, line.len);
+		bytes_append(&broken->out, line.s, line.len);
+		if (!lines_is_complete(line, rest))
 			return;
 		if (broken->column != broken->width)
 			bytes_append(&broken->out, "\n", 1);
 		else if (broken->out.len > 0 && broken->out.data[broken->out.len - 1] == '\r')
 			bytes_truncate(&broken->out, broken->out.len - 1);
 		broken->column = 0;
-		text = newline + 1;
 	}
 }
 

@@ -216,7 +216,7 @@ static void on_text(void *user, const xmlChar *text, int len)
 {
 	struct xml_reader *reader = user;
 	reader->since_token = 0;
-	reader->handler->text(reader->user, (struct xml_slice){ (const char *)text, (size_t)len });
+	reader->handler->text(reader->user, (struct slice){ (const char *)text, (size_t)len });
 }
 
 /* The DOCTYPE's name was read and nothing of its contents. */
@@ -490,12 +490,11 @@ void xml_reader_want_text(struct xml_reader *reader, bool wanted)
 }
 
 const char *xml_attribute_at(const struct xml_attributes *attributes, size_t at,
-			     struct xml_slice *value)
+			     struct slice *value)
 {
 	const unsigned char **given = attributes->given + at * GIVEN_EACH;
 	const unsigned char *begin = given[GIVEN_VALUE];
-	*value =
-		(struct xml_slice){ (const char *)begin, (size_t)(given[GIVEN_VALUE + 1] - begin) };
+	*value = (struct slice){ (const char *)begin, (size_t)(given[GIVEN_VALUE + 1] - begin) };
 	return (const char *)given[0];
 }
 

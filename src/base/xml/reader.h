@@ -16,6 +16,7 @@
 #include <stdint.h>
 
 #include "base/error.h"
+#include "base/slice.h"
 
 /* A tag or a comment is held in memory until its end has come; Pacemaker's longest are some kB. */
 #define XML_READER_TOKEN_MAX ((size_t)1024 * 1024)
@@ -28,12 +29,6 @@
 
 struct xml_reader;
 struct _xmlNode; /* libxml2's */
-
-/* Bytes of the document, decoded, in UTF-8, valid during the call only. `s` is NULL where there are none. */
-struct xml_slice {
-	const char *s;
-	size_t len;
-};
 
 /* The attributes of the element that begins: xml_attribute() looks into it. */
 struct xml_attributes {
@@ -49,8 +44,9 @@ struct xml_handler {
 	bool (*start)(void *user, int word, const char *name, struct error *err);
 	/* It ends. NULL is fine. */
 	bool (*end)(void *user, int word, struct error *err);
-	/* Text inside an element, in pieces of any size, while it is wanted. */
-	void (*text)(void *user, struct xml_slice text);
+	/* Text inside an element, in pieces of any size, while it is wanted. It is decoded, in UTF-8, and
+	 * valid only during the call. */
+	void (*text)(void *user, struct slice text);
 };
 
 /* A reader that knows `words` (`count` of them; NULL: a number without a name). `handler` and `user` must outlive it. */
@@ -87,20 +83,21 @@ void xml_reader_want_text(struct xml_reader *reader, bool wanted);
 /* Where `start` finds the attributes; valid as long as the reader, its contents until `start` returns. */
 const struct xml_attributes *xml_reader_attributes(const struct xml_reader *reader);
 
-/* The value of an attribute, or a slice without bytes where there is none. */
-static inline struct xml_slice xml_attribute(const struct xml_attributes *attributes, int word)
+/* The value of an attribute, decoded, in UTF-8, and valid only during the handler's call. `s` is
+ * NULL if there is none. */
+static inline struct slice xml_attribute(const struct xml_attributes *attributes, int word)
 {
 	size_t index = attributes->places[word];
 	if (index == 0)
-		return (struct xml_slice){ NULL, 0 };
+		return (struct slice){ NULL, 0 };
 	const unsigned char *begin = attributes->given[index];
-	return (struct xml_slice){ (const char *)begin,
-				   (size_t)(attributes->given[index + 1] - begin) };
+	return (struct slice){ (const char *)begin,
+			       (size_t)(attributes->given[index + 1] - begin) };
 }
 
 /* The value of one of them by its place, for those whose names are no words, and its name; NULL: that is not known. */
 const char *xml_attribute_at(const struct xml_attributes *attributes, size_t at,
-			     struct xml_slice *value);
+			     struct slice *value);
 
 /* The line that was reached, from 1. */
 int xml_reader_line(const struct xml_reader *reader);

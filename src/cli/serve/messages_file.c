@@ -9,6 +9,7 @@
 
 #include "base/attr.h"
 #include "base/fields.h"
+#include "base/lines.h"
 #include "base/mem.h"
 #include "base/num.h"
 
@@ -234,15 +235,13 @@ bool messages_load(const char *data, size_t len, struct notification_filter *fil
 		return true;
 	if (len <= title || memcmp(data, TITLE, title) != 0 || data[title] != '\n')
 		return error_set(err, "line 1: not a holter notification state file, version 1");
-	for (size_t at = title + 1; at < len && !ended;) {
-		const char *end = memchr(data + at, '\n', len - at);
-		size_t size = end == NULL ? len - at : (size_t)(end - data) - at;
+	struct slice rest = slice_skip((struct slice){ data, len }, title + 1);
+	for (struct slice text; !ended && lines_next(&rest, &text);) {
 		number++;
-		bool good = fields_read(&line, data + at, size) && end != NULL &&
+		bool good = fields_read(&line, text.s, text.len) && lines_is_complete(text, rest) &&
 			    messages_file_read_line(&line, number, filter, waiting, &ended);
 		if (!good && damaged == 0)
 			damaged = number;
-		at += size + 1;
 	}
 	fields_done(&line);
 	if (damaged > 0)

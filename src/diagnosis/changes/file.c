@@ -14,6 +14,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/fields.h"
+#include "base/lines.h"
 #include "base/mem.h"
 #include "base/num.h"
 #include "base/same.h"
@@ -873,7 +874,7 @@ static bool file_read_end(struct reading *r)
 }
 
 /* Reads a line of the cluster that is asked for. */
-static void file_read_line(struct reading *r, const char *line, size_t len)
+static void file_read_line(struct reading *r, struct slice line)
 {
 	static const struct {
 		const char *name;
@@ -908,50 +909,37 @@ static void file_read_line(struct reading *r, const char *line, size_t len)
 		{ "delay", file_read_delay },
 		{ "knocks", file_read_knocks },
 	};
-	const char *tab = memchr(line, '\t', len);
-	size_t word = tab == NULL ? len : (size_t)(tab - line);
+	const struct slice word = slice_before(line, "\t");
 	r->lines++;
-	if (len >= strlen(STORED_KEY) && memcmp(line, STORED_KEY, strlen(STORED_KEY)) == 0) {
-		bytes_append(&r->incidents, line, len);
+	if (slice_begins(line, STORED_KEY)) {
+		bytes_append(&r->incidents, line.s, line.len);
 		bytes_append_string(&r->incidents, "\n");
 		return;
 	}
 	for (size_t i = 0; i < ARRAY_SIZE(kinds); i++) {
-		if (strlen(kinds[i].name) != word || memcmp(line, kinds[i].name, word) != 0)
+		if (!slice_is(word, kinds[i].name))
 			continue;
-		if (!fields_read(&r->line, line, len) || !kinds[i].read(r))
+		if (!fields_read(&r->line, line.s, line.len) || !kinds[i].read(r))
 			file_report_damage(r, "is damaged");
 		return;
 	}
 	/* A line from a later version also begins with a word. */
-	size_t letters = 0;
-	while (letters < word &&
-	       ((line[letters] >= 'a' && line[letters] <= 'z') || line[letters] == '-'))
-		letters++;
-	if (tab == NULL || word < 2 || letters < word || memchr(line, '\0', len) != NULL)
+	const bool is_word =
+		word.len >= 2 && slice_trim_left(word, "abcdefghijklmnopqrstuvwxyz-").len == 0;
+	if (!is_word || word.len == line.len || memchr(line.s, '\0', line.len) != NULL)
 		file_report_damage(r, "is damaged");
 	else
-		VEC_PUSH(&r->history->kept, char *, memcpy(xcalloc(len + 1, 1), line, len));
+		VEC_PUSH(&r->history->kept, char *,
+			 memcpy(xcalloc(line.len + 1, 1), line.s, line.len));
 }
 
 /* The decoded name of the cluster whose part begins with this line, or NULL. */
-static const char *file_title(struct reading *r, const char *line, size_t len)
+static const char *file_title(struct reading *r, struct slice line)
 {
-	static const char title[] = TITLE "\t";
-	if (len < sizeof(title) || memcmp(line, title, sizeof(title) - 1) != 0 ||
-	    !fields_read(&r->line, line, len) || r->line.count < 3)
+	if (!slice_begins(line, TITLE "\t") || !fields_read(&r->line, line.s, line.len) ||
+	    r->line.count < 3)
 		return NULL;
 	return r->line.items[2];
-}
-
-/* Returns the line at offset `*at` and its length without the newline, and moves on to the next line. */
-static const char *file_next_line(const char *data, size_t len, size_t *at, size_t *line_len)
-{
-	const char *line = data + *at;
-	const char *end = memchr(line, '\n', len - *at);
-	*line_len = end == NULL ? len - *at : (size_t)(end - line);
-	*at += *line_len + 1;
-	return line;
 }
 
 static struct request_increase file_count_handshakes(const struct served_counts *before,
@@ -997,10 +985,9 @@ bool file_history_load(const char *data, size_t len, const char *cluster, struct
 {
 	struct reading r = { .history = history_new(), .err = err };
 	bool any = len == 0;
-	for (size_t at = 0, line_len; at < len;) {
-		const char *line = file_next_line(data, len, &at, &line_len);
+	LINES_FOREACH (line, (struct slice){ data, len }) {
 		r.number++;
-		const char *name = file_title(&r, line, line_len);
+		const char *name = file_title(&r, line);
 		if (name != NULL) {
 			if (r.wanted)
 				file_report_damage(&r, "follows a truncated section");
@@ -1010,7 +997,7 @@ bool file_history_load(const char *data, size_t len, const char *cluster, struct
 		} else if (!any) {
 			file_report_damage(&r, "is damaged");
 		} else if (r.wanted) {
-			file_read_line(&r, line, line_len);
+			file_read_line(&r, line);
 		}
 	}
 	if (r.wanted)
@@ -1029,10 +1016,8 @@ bool file_history_has(const char *data, size_t len, const char *cluster)
 {
 	struct reading r = { 0 };
 	bool has = false;
-	for (size_t at = 0, line_len; at < len && !has;) {
-		const char *line = file_next_line(data, len, &at, &line_len);
-		has = same_text(file_title(&r, line, line_len), cluster);
-	}
+	for (struct slice rest = { data, len }; rest.len > 0 && !has;)
+		has = same_text(file_title(&r, lines_take(&rest)), cluster);
 	fields_done(&r.line);
 	return has;
 }
@@ -1042,13 +1027,12 @@ bool file_history_copy_others(const char *data, size_t len, const char *const *c
 {
 	struct reading r = { 0 };
 	bool copy = false;
-	for (size_t at = 0, line_len; at < len;) {
-		const char *line = file_next_line(data, len, &at, &line_len);
-		const char *name = file_title(&r, line, line_len);
+	LINES_FOREACH (line, (struct slice){ data, len }) {
+		const char *name = file_title(&r, line);
 		if (name != NULL)
 			copy = !text_is_among(clusters, count, name);
 		if (copy)
-			fprintf(out, "%.*s\n", (int)line_len, line);
+			fprintf(out, "%.*s\n", (int)line.len, line.s);
 	}
 	fields_done(&r.line);
 	return ferror(out) == 0;

@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/error.h"
+#include "base/lines.h"
 #include "base/text.h"
 #include "diagnosis/recorded/schema.h"
 #include "diagnosis/wording/sentence.h"
@@ -90,14 +91,12 @@ static struct stored_list stored_pack_all(const struct live_incidents *all,
 static void stored_replace_keys(const struct bytes *text, const char *from, const char *to,
 				struct bytes *out)
 {
-	for (size_t at = 0, len; at < text->len; at += len) {
-		const char *line = text->data + at;
-		const char *end = memchr(line, '\n', text->len - at);
-		len = end == NULL ? text->len - at : (size_t)(end - line) + 1;
-		if (!text_has_prefix(line, from))
+	for (struct slice rest = slice_of_bytes(text), line; lines_next(&rest, &line);) {
+		if (!slice_begins(line, from))
 			continue;
+		line = slice_between(line.s + strlen(from), rest.s); /* with its newline */
 		bytes_append_string(out, to);
-		bytes_append(out, line + strlen(from), len - strlen(from));
+		bytes_append(out, line.s, line.len);
 	}
 }
 

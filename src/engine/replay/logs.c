@@ -9,6 +9,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/lines.h"
 #include "base/mem.h"
 #include "base/vec.h"
 #include "history/archives/saved_history.h"
@@ -32,22 +33,20 @@ struct replay_logs {
 /* A line without a time belongs to the line before it. */
 static void replay_logs_add_lines(struct replay_logs *logs, size_t begin, int64_t until_ms)
 {
-	const char *text = logs->text.data + begin;
-	const char *end = logs->text.data + logs->text.len;
+	struct slice rest = slice_skip(slice_of_bytes(&logs->text), begin);
 	struct log_clock clock;
 	struct logs_line *last = NULL;
-	log_clock_begin(&clock, text, (size_t)(end - text), until_ms,
-			time_zones_zone(&logs->offsets), &logs->assumed);
-	while (text < end) {
+	log_clock_begin(&clock, rest.s, rest.len, until_ms, time_zones_zone(&logs->offsets),
+			&logs->assumed);
+	for (struct slice line; lines_next(&rest, &line);) {
 		struct log_line split;
-		const struct log_piece line = log_next_line(&text, end);
 		if (log_line_split(line.s, line.len, &split)) {
 			last = vec_add(&logs->lines, sizeof(*last));
 			last->at_ms = log_clock_next(&clock, &split);
 			last->begin = (size_t)(line.s - logs->text.data);
 		}
 		if (last != NULL)
-			last->len += (size_t)(text - line.s);
+			last->len += (size_t)(rest.s - line.s);
 	}
 	log_clock_share_zone(&clock, &logs->offsets);
 	log_clock_done(&clock);

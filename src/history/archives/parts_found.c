@@ -231,7 +231,7 @@ struct looker {
 static int64_t part_read_number(const struct xml_attributes *attributes, int word)
 {
 	int64_t number;
-	struct xml_slice text = xml_attribute(attributes, word);
+	struct slice text = xml_attribute(attributes, word);
 	return num_i64_bytes(text.s, text.len, 0, INT32_MAX, &number) ? number : 0;
 }
 
@@ -241,13 +241,13 @@ static bool part_on_start(void *user, int word, UNUSED const char *name, struct 
 	struct looker *looker = user;
 	const struct xml_attributes *attributes = xml_reader_attributes(looker->reader);
 	int64_t seconds;
-	struct xml_slice date = xml_attribute(attributes, WORD_EXECUTION);
+	struct slice date = xml_attribute(attributes, WORD_EXECUTION);
 	looker->seen = true;
 	looker->head->is_cib = word == WORD_CIB;
 	looker->head->version = part_read_number(attributes, WORD_EPOCH) << 32 |
 				part_read_number(attributes, WORD_UPDATES);
 	looker->head->dc = part_read_number(attributes, WORD_DC);
-	struct xml_slice quorum = xml_attribute(attributes, WORD_QUORUM);
+	struct slice quorum = xml_attribute(attributes, WORD_QUORUM);
 	looker->head->quorate = quorum.len != 1 || *quorum.s != '0';
 	if (num_i64_bytes(date.s, date.len, 1, INT64_MAX / 1000, &seconds))
 		looker->head->execution_ms = seconds * 1000;

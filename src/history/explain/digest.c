@@ -68,7 +68,7 @@ static struct digest_entry *digest_at(const struct digest *digest, size_t index)
 }
 
 /* A masked copy; NULL if the text is empty. */
-static const char *digest_quote(struct arena *arena, struct log_piece text)
+static const char *digest_quote(struct arena *arena, struct slice text)
 {
 	char masked[QUOTE_SIZE];
 	if (text.len == 0)
@@ -90,26 +90,26 @@ static struct digest_help digest_help(struct digest *digest, const struct log_me
 }
 
 /* A name without the number of a clone instance, or a host without its domain. NULL if it is empty. */
-static const char *digest_name(struct digest *digest, struct log_piece name, const char *end)
+static const char *digest_name(struct digest *digest, struct slice name, const char *end)
 {
-	return digest_quote(digest->scratch, log_before(name, end));
+	return digest_quote(digest->scratch, slice_before(name, end));
 }
 
 static const char *digest_subject(struct digest *digest, const struct item *item)
 {
-	const struct log_piece program = item->line->parts.program;
+	const struct slice program = item->line->parts.program;
 	const char *named = text_or(item->meaning.resource, item->meaning.unit);
 	if (item->has_failure_line)
 		return digest_name(digest, item->failure_line.speaker, ":");
 	if (named != NULL)
-		return digest_name(digest, log_piece_of(named), ":");
-	return digest_name(digest, log_before(log_after(program, "("), ")"), ":");
+		return digest_name(digest, slice_of(named), ":");
+	return digest_name(digest, slice_before(slice_after(program, "("), ")"), ":");
 }
 
 static const char *digest_node(struct digest *digest, const struct item *item)
 {
 	const char *node = item->meaning.node;
-	return digest_name(digest, node != NULL ? log_piece_of(node) : item->line->parts.host, ".");
+	return digest_name(digest, node != NULL ? slice_of(node) : item->line->parts.host, ".");
 }
 
 static void digest_touch(struct digest *digest, struct digest_entry *entry)
@@ -144,7 +144,7 @@ static size_t digest_add_entry(struct digest *digest, const struct item *item,
 }
 
 /* A text without its numbers, in which the lines of one message differ. */
-static const char *digest_shape(struct digest *digest, struct log_piece text)
+static const char *digest_shape(struct digest *digest, struct slice text)
 {
 	const size_t len = text.len < QUOTE_SIZE ? text.len : QUOTE_SIZE;
 	char *shape = arena_alloc(digest->scratch, len + 1);
@@ -201,9 +201,9 @@ static bool digest_is_near(const struct digest *digest, const struct digest_entr
 static void digest_follow(struct digest *digest, const struct item *item,
 			  struct digest_entry *entry)
 {
-	const struct log_piece daemon = log_daemon(item->line->parts.program);
+	const struct slice daemon = log_daemon(item->line->parts.program);
 	if (entry->subject == NULL ||
-	    (item->has_failure_line && !log_is(daemon, "pacemaker-controld")))
+	    (item->has_failure_line && !slice_is(daemon, "pacemaker-controld")))
 		return;
 	const char *key = arena_printf(
 		digest->scratch, "%s %s", entry->subject,
@@ -260,7 +260,7 @@ static void digest_adopt(struct digest *digest, struct digest_entry *summary,
 		}
 		const bool is_own = is_speaker || strcmp(entry->subject, summary->subject) == 0 ||
 				    (entry->is_of_unit &&
-				     failure_lines_is_service(log_piece_of(entry->subject),
+				     failure_lines_is_service(slice_of(entry->subject),
 							      summary->subject, answer->agent));
 		if (is_own && digest_is_near(digest, entry, summary->node))
 			entry->summary = summary;
@@ -275,7 +275,7 @@ static void digest_take_quote(struct digest *digest, struct digest_entry *summar
 	if (entry == NULL)
 		return;
 	if (summary->reason_line == NULL) {
-		summary->reason = digest_quote(digest->arena, log_piece_of(quote->text));
+		summary->reason = digest_quote(digest->arena, slice_of(quote->text));
 		summary->reason_line = entry->line;
 	}
 	if (summary->cause.means == NULL && entry->kind == DIGEST_KNOWN)
@@ -316,8 +316,8 @@ static bool digest_is_other(struct digest *digest, const struct digest_entry *su
 		return summary->reason != NULL ||
 		       digest->at_ms - summary->at_ms > FAILURE_OUTPUT_MS;
 	return exit_reason != NULL && summary->exit_reason != NULL &&
-	       strcmp(digest_shape(digest, log_piece_of(exit_reason)),
-		      digest_shape(digest, log_piece_of(summary->exit_reason))) != 0;
+	       strcmp(digest_shape(digest, slice_of(exit_reason)),
+		      digest_shape(digest, slice_of(summary->exit_reason))) != 0;
 }
 
 static void digest_set_latest(struct digest *digest, const char *key, size_t index)
@@ -356,7 +356,7 @@ static void digest_add_failure(struct digest *digest, const struct item *item)
 		.resource = is_fencing ? NULL : text_or(digest_subject(digest, item), ""),
 		.node = digest_node(digest, item),
 		.host = parts->host,
-		.result = log_piece_of(is_fencing ? "" : text_or(meaning->result, "")),
+		.result = slice_of(is_fencing ? "" : text_or(meaning->result, "")),
 		.at_ms = digest->at_ms,
 	};
 	const char *failure =
@@ -366,7 +366,7 @@ static void digest_add_failure(struct digest *digest, const struct item *item)
 		digest_quote(digest->scratch, failure_lines_exit_reason(question.result));
 	struct digest_entry *summary = digest_at(digest, map_get(&digest->latest, failure));
 	struct failure_answer answer = { 0 };
-	if (summary == NULL || !log_is(log_daemon(parts->program), "pacemaker-schedulerd"))
+	if (summary == NULL || !slice_is(log_daemon(parts->program), "pacemaker-schedulerd"))
 		answer = failure_lines_find(&digest->failure_lines, &question);
 	digest->counts.explained++;
 	if (summary == NULL || digest_is_other(digest, summary, &answer, exit_reason)) {

@@ -13,13 +13,13 @@
 #include "history/timeline/log_line.h"
 
 struct paste_line {
-	struct log_piece whole;
+	struct slice whole;
 	struct log_line parts; /* those that the line lacks are empty */
 	bool has_time;
 };
 
 /* Any text is a line: at worst, all of it is the message. */
-void paste_split(struct log_piece line, struct paste_line *out);
+void paste_split(struct slice line, struct paste_line *out);
 
 /* Set `take` and `user`, and leave the rest zero. */
 struct paste {
@@ -31,7 +31,7 @@ struct paste {
 	bool is_in_warnings; /* the paragraph that pcs begins with "WARNINGS:" */
 };
 
-void paste_add(struct paste *paste, struct log_piece line);
+void paste_add(struct paste *paste, struct slice line);
 
 /* Passes on a line that is held back. Call it at the end, which frees all memory. */
 void paste_flush(struct paste *paste);

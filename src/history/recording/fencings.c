@@ -61,7 +61,7 @@ struct status_fencings {
 
 static const char *fencings_text(const struct status_fencings *found, int word)
 {
-	struct xml_slice slice = xml_attribute(found->attributes, word);
+	struct slice slice = xml_attribute(found->attributes, word);
 	return slice.s == NULL ? "" : arena_strndup(found->arena, slice.s, slice.len);
 }
 

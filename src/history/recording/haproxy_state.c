@@ -37,17 +37,11 @@ static bool haproxy_state_next(struct statistics *answer)
 	       csv_reader_end(&answer->reader, &answer->record);
 }
 
-static bool haproxy_state_begins(const char *text, size_t len, const char *word)
-{
-	return len >= strlen(word) && memcmp(text, word, strlen(word)) == 0;
-}
-
 /* Whether the record is the header with the column names. Before it are the lines of `show info`, where quotes have no meaning. */
 static bool haproxy_state_read_header(struct statistics *answer)
 {
-	const struct csv_record *record = &answer->record;
-	answer->reader.quoting = haproxy_state_begins(record->text, record->len, "# pxname,") ||
-				 haproxy_state_begins(record->text, record->len, "pxname,");
+	const struct slice line = { answer->record.text, answer->record.len };
+	answer->reader.quoting = slice_begins(line, "# pxname,") || slice_begins(line, "pxname,");
 	return answer->reader.quoting;
 }
 
@@ -66,7 +60,7 @@ static void haproxy_state_put_fact(const struct csv_record *line, struct bytes *
 		"Maxconn:", "node:",    "Node:",     "description:", "Start_time_sec:", "Stopping:"
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(facts); i++) {
-		if (haproxy_state_begins(line->text, line->len, facts[i])) {
+		if (slice_begins((struct slice){ line->text, line->len }, facts[i])) {
 			bytes_append(out, line->text, line->len);
 			bytes_append(out, "\n", 1);
 		}
@@ -78,7 +72,7 @@ static int64_t haproxy_state_read_number(const struct csv_record *line, const ch
 {
 	const size_t len = strlen(key);
 	int64_t number;
-	if (!haproxy_state_begins(line->text, line->len, key) ||
+	if (!slice_begins((struct slice){ line->text, line->len }, key) ||
 	    !num_i64_bytes(line->text + len, line->len - len, 0, INT64_MAX, &number))
 		return -1;
 	return number;
@@ -108,10 +102,10 @@ bool haproxy_state_find_columns(struct statistics *answer, const char *const *na
 	for (size_t i = 0; i < count; i++) {
 		at[i] = STATISTICS_CELLS_MAX;
 		for (size_t k = 0; k < cells && at[i] == STATISTICS_CELLS_MAX; k++) {
-			struct csv_cell cell = csv_cell(&answer->cells, k);
-			if (k == 0 && cell.text[0] == '#')
-				cell = (struct csv_cell){ cell.text + 2, cell.len - 2 };
-			if (haproxy_state_cell_is(cell, names[i]))
+			struct slice cell = csv_cell(&answer->cells, k);
+			if (k == 0 && cell.s[0] == '#')
+				cell = slice_skip(cell, 2);
+			if (slice_is(cell, names[i]))
 				at[i] = k;
 		}
 	}
@@ -148,20 +142,15 @@ bool haproxy_state_next_row(struct statistics *answer)
 	return haproxy_state_next_cells(answer, STATISTICS_CELLS_MAX);
 }
 
-struct csv_cell haproxy_state_cell(const struct statistics *answer, size_t at)
+struct slice haproxy_state_cell(const struct statistics *answer, size_t at)
 {
 	return at < MIN(answer->cells.count, STATISTICS_CELLS_MAX) ? csv_cell(&answer->cells, at)
-								   : (struct csv_cell){ "", 0 };
+								   : (struct slice){ "", 0 };
 }
 
-bool haproxy_state_cell_is(struct csv_cell cell, const char *word)
+uint32_t haproxy_state_key(struct slice proxy, struct slice name)
 {
-	return cell.len == strlen(word) && memcmp(cell.text, word, cell.len) == 0;
-}
-
-uint32_t haproxy_state_key(struct csv_cell proxy, struct csv_cell name)
-{
-	return hash_bytes(proxy.text, proxy.len) * 31 + hash_bytes(name.text, name.len);
+	return hash_bytes(proxy.s, proxy.len) * 31 + hash_bytes(name.s, name.len);
 }
 
 /* Tolerance for the time of a state, since HAProxy reports its age in whole seconds. */
@@ -225,30 +214,30 @@ void haproxy_state_set_addresses(struct haproxy_state_memory *memory,
 }
 
 static void haproxy_state_fill_address(const struct haproxy_state_memory *memory,
-				       struct csv_cell *cells)
+				       struct slice *cells)
 {
 	char name[512];
 	if (memory->arena == NULL || cells[COLUMN_ADDRESS].len > 0)
 		return;
 	snprintf(name, sizeof(name), "%.*s/%.*s", (int)cells[COLUMN_PROXY].len,
-		 cells[COLUMN_PROXY].text, (int)cells[COLUMN_NAME].len, cells[COLUMN_NAME].text);
+		 cells[COLUMN_PROXY].s, (int)cells[COLUMN_NAME].len, cells[COLUMN_NAME].s);
 	size_t known = map_get(&memory->addresses, name);
 	if (known != MAP_NONE)
-		cells[COLUMN_ADDRESS] = (struct csv_cell){ memory->address_texts[known],
-							   strlen(memory->address_texts[known]) };
+		cells[COLUMN_ADDRESS] = (struct slice){ memory->address_texts[known],
+							strlen(memory->address_texts[known]) };
 }
 
 /* Newer HAProxys report a frontend at its session limit as OPEN. */
-static void haproxy_state_mark_full(struct csv_cell *cells)
+static void haproxy_state_mark_full(struct slice *cells)
 {
-	const struct csv_cell limit = cells[COLUMN_LIMIT];
-	const struct csv_cell used = cells[COLUMN_SESSIONS];
+	const struct slice limit = cells[COLUMN_LIMIT];
+	const struct slice used = cells[COLUMN_SESSIONS];
 	int64_t most;
 	int64_t sessions;
-	if (haproxy_state_cell_is(cells[COLUMN_STATUS], "OPEN") &&
-	    num_i64_bytes(limit.text, limit.len, 1, INT64_MAX, &most) &&
-	    num_i64_bytes(used.text, used.len, most, INT64_MAX, &sessions))
-		cells[COLUMN_STATUS] = (struct csv_cell){ "FULL", strlen("FULL") };
+	if (slice_is(cells[COLUMN_STATUS], "OPEN") &&
+	    num_i64_bytes(limit.s, limit.len, 1, INT64_MAX, &most) &&
+	    num_i64_bytes(used.s, used.len, most, INT64_MAX, &sessions))
+		cells[COLUMN_STATUS] = slice_of("FULL");
 }
 
 static bool haproxy_state_is_special(char c)
@@ -257,18 +246,18 @@ static bool haproxy_state_is_special(char c)
 }
 
 /* Appends a cell, in quotes if it has special characters. */
-static void haproxy_state_put_cell(struct bytes *out, struct csv_cell cell)
+static void haproxy_state_put_cell(struct bytes *out, struct slice cell)
 {
-	const char *end = cell.text + cell.len;
+	const char *end = cell.s + cell.len;
 	size_t plain = 0;
-	while (plain < cell.len && !haproxy_state_is_special(cell.text[plain]))
+	while (plain < cell.len && !haproxy_state_is_special(cell.s[plain]))
 		plain++;
 	if (plain == cell.len) {
-		bytes_append(out, cell.text, cell.len);
+		bytes_append(out, cell.s, cell.len);
 		return;
 	}
 	bytes_append(out, "\"", 1);
-	for (const char *s = cell.text; s < end; s++) {
+	for (const char *s = cell.s; s < end; s++) {
 		if (*s == '"')
 			bytes_append(out, "\"", 1);
 		bytes_append(out, s, 1);
@@ -277,17 +266,17 @@ static void haproxy_state_put_cell(struct bytes *out, struct csv_cell cell)
 }
 
 /* Appends cells, each after a comma. Most have a byte or two, so they are gathered first. */
-static void haproxy_state_put_cells(struct bytes *out, const struct csv_cell *cells, size_t count)
+static void haproxy_state_put_cells(struct bytes *out, const struct slice *cells, size_t count)
 {
 	char run[256];
 	size_t len = 0;
 	for (size_t i = 0; i < count; i++) {
-		const struct csv_cell cell = cells[i];
+		const struct slice cell = cells[i];
 		run[len++] = ',';
 		bool is_plain = len + cell.len < sizeof(run);
 		for (size_t k = 0; is_plain && k < cell.len; k++) {
-			run[len + k] = cell.text[k];
-			is_plain = !haproxy_state_is_special(cell.text[k]);
+			run[len + k] = cell.s[k];
+			is_plain = !haproxy_state_is_special(cell.s[k]);
 		}
 		if (is_plain) {
 			len += cell.len;
@@ -301,10 +290,10 @@ static void haproxy_state_put_cells(struct bytes *out, const struct csv_cell *ce
 }
 
 /* Returns when the row entered its state. Since ages are rounded, a small difference to the previous answer is ignored. */
-static int64_t haproxy_state_since(struct csv_cell age, int64_t at_ms, int64_t before_s)
+static int64_t haproxy_state_since(struct slice age, int64_t at_ms, int64_t before_s)
 {
 	int64_t age_s;
-	if (!num_i64_bytes(age.text, age.len, 0, INT32_MAX, &age_s))
+	if (!num_i64_bytes(age.s, age.len, 0, INT32_MAX, &age_s))
 		return -1;
 	int64_t since_s = at_ms / 1000 - age_s;
 	int64_t moved_s = since_s - before_s;
@@ -318,19 +307,18 @@ static bool haproxy_state_has_status(const struct table_row *row, const char *st
 
 /* Appends the last check. While another one runs ("* L7OK"), HAProxy leaves out its code and text.
  * Those of the previous poll still apply, unless the status has changed since. */
-static void haproxy_state_put_check(struct table_row *row, const struct csv_cell *cells, bool known,
+static void haproxy_state_put_check(struct table_row *row, const struct slice *cells, bool known,
 				    struct bytes *out)
 {
-	struct csv_cell status = cells[COLUMN_CHECK_STATUS];
-	bool running = haproxy_state_begins(status.text, status.len, "* ");
-	if (running && known && haproxy_state_has_status(row, status.text + 2, status.len - 2)) {
+	struct slice status = cells[COLUMN_CHECK_STATUS];
+	bool running = slice_begins(status, "* ");
+	if (running && known && haproxy_state_has_status(row, status.s + 2, status.len - 2)) {
 		bytes_append_string(out, row->check);
 		return;
 	}
 	if (running)
-		status = (struct csv_cell){ status.text + 2, status.len - 2 };
-	const struct csv_cell check[] = { status, cells[COLUMN_CHECK_CODE],
-					  cells[COLUMN_LAST_CHECK] };
+		status = slice_skip(status, 2);
+	const struct slice check[] = { status, cells[COLUMN_CHECK_CODE], cells[COLUMN_LAST_CHECK] };
 	const size_t from = out->len;
 	haproxy_state_put_cells(out, check, ARRAY_SIZE(check));
 	if (out->len - from < sizeof(row->check))
@@ -340,7 +328,7 @@ static void haproxy_state_put_check(struct table_row *row, const struct csv_cell
 }
 
 static void haproxy_state_put_row(struct haproxy_state_memory *memory, size_t number,
-				  const struct csv_cell *cells, int64_t at_ms, struct bytes *out)
+				  const struct slice *cells, int64_t at_ms, struct bytes *out)
 {
 	uint32_t key = haproxy_state_key(cells[COLUMN_PROXY], cells[COLUMN_NAME]);
 	if (number == memory->rows.count)
@@ -365,7 +353,7 @@ bool haproxy_state_keep(struct haproxy_state_memory *memory, const char *text, s
 			int64_t at_ms, struct bytes *out)
 {
 	struct statistics answer;
-	struct csv_cell kept[ARRAY_SIZE(columns)];
+	struct slice kept[ARRAY_SIZE(columns)];
 	size_t at[ARRAY_SIZE(columns)];
 	size_t before = out->len;
 	haproxy_state_begin(&answer, text, len);
@@ -388,10 +376,10 @@ bool haproxy_state_keep(struct haproxy_state_memory *memory, const char *text, s
 }
 
 /* Appends how long the row has been in its state. */
-static void haproxy_state_put_age(struct csv_cell since, int64_t at_ms, struct bytes *out)
+static void haproxy_state_put_age(struct slice since, int64_t at_ms, struct bytes *out)
 {
 	int64_t since_s;
-	if (!num_i64_bytes(since.text, since.len, 0, INT64_MAX, &since_s))
+	if (!num_i64_bytes(since.s, since.len, 0, INT64_MAX, &since_s))
 		return;
 	int64_t age_s = at_ms / 1000 > since_s ? at_ms / 1000 - since_s : 0;
 	/* A report of weeks writes millions of these: printf() takes ten times as long. */
@@ -418,7 +406,7 @@ static bool haproxy_state_put_plain(const struct csv_record *record, int64_t at_
 	const char *to = memchr(from, ',', (size_t)(end - from));
 	to = to == NULL ? end : to;
 	bytes_append(out, record->text, (size_t)(from - record->text));
-	haproxy_state_put_age((struct csv_cell){ from, (size_t)(to - from) }, at_ms, out);
+	haproxy_state_put_age(slice_between(from, to), at_ms, out);
 	bytes_append(out, to, (size_t)(end - to));
 	bytes_append(out, "\n", 1);
 	return true;
@@ -437,7 +425,7 @@ void haproxy_state_restore(const char *kept, size_t len, int64_t at_ms, struct b
 		if (count <= COLUMN_SINCE)
 			bytes_append(out, answer.record.text, answer.record.len);
 		for (size_t i = 0; count > COLUMN_SINCE && i < count; i++) {
-			struct csv_cell cell = csv_cell(&answer.cells, i);
+			struct slice cell = csv_cell(&answer.cells, i);
 			if (i > 0)
 				bytes_append(out, ",", 1);
 			if (i != COLUMN_SINCE)
@@ -467,7 +455,7 @@ static bool haproxy_state_put_change(struct statistics *old, struct statistics *
 			return false;
 	} else if (is_row || !haproxy_state_read_header(now)) {
 		return true;
-	} else if (!haproxy_state_begins(is->text, is->len, "# pxname,svname,")) {
+	} else if (!slice_begins((struct slice){ is->text, is->len }, "# pxname,svname,")) {
 		return false;
 	}
 	old->reader.quoting = true;

@@ -73,9 +73,7 @@ bool haproxy_state_next_row(struct statistics *answer);
 bool haproxy_state_next_cells(struct statistics *answer, size_t count);
 
 /* Returns a cell of the row; an empty one if there is none. */
-struct csv_cell haproxy_state_cell(const struct statistics *answer, size_t at);
-
-bool haproxy_state_cell_is(struct csv_cell cell, const char *word);
+struct slice haproxy_state_cell(const struct statistics *answer, size_t at);
 
 /* Returns a hash of the names of a row. */
-uint32_t haproxy_state_key(struct csv_cell proxy, struct csv_cell name);
+uint32_t haproxy_state_key(struct slice proxy, struct slice name);

@@ -157,8 +157,8 @@ static void numbers_read_operations(struct walk *walk, size_t index)
 	struct recorded_operation operation;
 	if (!numbers_read_text(walk, index))
 		return;
-	const char *at = walk->text.data;
-	while (operations_next(&at, walk->text.data + walk->text.len, &operation))
+	struct slice rest = slice_of_bytes(&walk->text);
+	while (operations_next(&rest, &operation))
 		walk->taker->operation(walk->taker->user, &operation);
 }
 

@@ -9,6 +9,7 @@
 
 #include "base/attr.h"
 #include "base/hash.h"
+#include "base/lines.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -106,44 +107,33 @@ void operations_put_fencing(const char *node, int64_t at_ms, int64_t took_ms, st
 		     out->len == 0 ? HEAD : "", node, node, at_ms / 1000, took_ms);
 }
 
-static struct operation_word operations_next_word(const char **at, const char *end)
+static bool operations_next_number(struct slice *line, int64_t most, int64_t *out)
 {
-	const char *begin = *at;
-	const char *blank = memchr(begin, ' ', (size_t)(end - begin));
-	*at = blank == NULL ? end : blank + 1;
-	return (struct operation_word){ begin, (size_t)((blank == NULL ? end : blank) - begin) };
+	struct slice word = slice_take(line, ' ');
+	return num_i64_bytes(word.s, word.len, 0, most, out);
 }
 
-static bool operations_next_number(const char **at, const char *end, int64_t most, int64_t *out)
-{
-	struct operation_word word = operations_next_word(at, end);
-	return num_i64_bytes(word.text, word.len, 0, most, out);
-}
-
-static bool operations_read_line(const char *at, const char *end, struct recorded_operation *out)
+static bool operations_read_line(struct slice line, struct recorded_operation *out)
 {
 	int64_t at_s;
-	out->node = operations_next_word(&at, end);
-	out->resource = operations_next_word(&at, end);
-	out->agent = operations_next_word(&at, end);
-	out->operation = operations_next_word(&at, end);
+	out->node = slice_take(&line, ' ');
+	out->resource = slice_take(&line, ' ');
+	out->agent = slice_take(&line, ' ');
+	out->operation = slice_take(&line, ' ');
 	if (out->operation.len == 0 ||
-	    !operations_next_number(&at, end, INT32_MAX, &out->interval_ms) ||
-	    !operations_next_number(&at, end, INT32_MAX, &at_s) ||
-	    !operations_next_number(&at, end, INT32_MAX, &out->took_ms) ||
-	    !operations_next_number(&at, end, INT32_MAX, &out->waited_ms))
+	    !operations_next_number(&line, INT32_MAX, &out->interval_ms) ||
+	    !operations_next_number(&line, INT32_MAX, &at_s) ||
+	    !operations_next_number(&line, INT32_MAX, &out->took_ms) ||
+	    !operations_next_number(&line, INT32_MAX, &out->waited_ms))
 		return false;
 	out->at_ms = at_s * 1000;
 	return true;
 }
 
-bool operations_next(const char **text, const char *end, struct recorded_operation *out)
+bool operations_next(struct slice *rest, struct recorded_operation *out)
 {
-	while (*text < end) {
-		const char *line = *text;
-		const char *newline = memchr(line, '\n', (size_t)(end - line));
-		*text = newline == NULL ? end : newline + 1;
-		if (operations_read_line(line, newline == NULL ? end : newline, out))
+	while (rest->len > 0) {
+		if (operations_read_line(lines_take(rest), out))
 			return true;
 	}
 	return false;

@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "base/bytes.h"
+#include "base/slice.h"
 #include "base/vec.h"
 
 struct xml_element;
@@ -29,21 +30,17 @@ void operations_keep(struct operations_memory *memory, const struct xml_element 
 /* Appends the fencing of a node, as an operation "stonith" whose resource is the node. */
 void operations_put_fencing(const char *node, int64_t at_ms, int64_t took_ms, struct bytes *out);
 
-/* An operation that has succeeded. Strings are borrowed, and not NUL-terminated. */
-struct operation_word {
-	const char *text;
-	size_t len;
-};
+/* An operation that has succeeded. Its slices point into the text that was read. */
 struct recorded_operation {
-	struct operation_word node;
-	struct operation_word resource;
-	struct operation_word agent; /* "ocf:heartbeat:IPaddr2" */
-	struct operation_word operation; /* "start" */
+	struct slice node;
+	struct slice resource;
+	struct slice agent; /* "ocf:heartbeat:IPaddr2" */
+	struct slice operation; /* "start" */
 	int64_t interval_ms; /* 0: not recurring */
 	int64_t at_ms; /* when it ended, by the clock of its node */
 	int64_t took_ms;
 	int64_t waited_ms; /* before it began */
 };
 
-/* Reads the next operation, and moves `text` behind it. Skips other lines. False at the end. */
-bool operations_next(const char **text, const char *end, struct recorded_operation *out);
+/* Reads the next operation, and moves `rest` past it. Skips other lines. False at the end. */
+bool operations_next(struct slice *rest, struct recorded_operation *out);

@@ -13,6 +13,7 @@
 #include <zlib.h>
 
 #include "base/clock.h"
+#include "base/lines.h"
 #include "base/num.h"
 #include "base/text.h"
 
@@ -153,8 +154,7 @@ bool record_chain_add(struct record_chain *chain, const struct record *record, s
 const char *record_find_value(const char *about, const char *name)
 {
 	const size_t len = strlen(name);
-	for (const char *line = about; line != NULL; line = strchr(line, '\n')) {
-		line += *line == '\n';
+	for (const char *line = text_or(about, ""); *line != '\0'; line = lines_skip(line)) {
 		if (strncmp(line, name, len) == 0 && line[len] == ' ')
 			return line + len + 1;
 	}

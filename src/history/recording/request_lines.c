@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/lines.h"
 #include "base/num.h"
 #include "history/recording/haproxy_state.h"
 #include "model/problem.h"
@@ -55,44 +56,33 @@ struct traffic request_lines_make_count(const char *backend, int64_t from_ms, in
 	return row;
 }
 
-/* Takes the text up to a separator off the front of `rest`. */
-static struct csv_cell request_lines_take(struct csv_cell *rest, char separator)
+static bool request_lines_take_number(struct slice *line, int64_t most, int64_t *number)
 {
-	const char *end = memchr(rest->text, separator, rest->len);
-	const struct csv_cell part = { rest->text,
-				       end == NULL ? rest->len : (size_t)(end - rest->text) };
-	rest->text += part.len + (end != NULL);
-	rest->len -= part.len + (end != NULL);
-	return part;
+	const struct slice word = slice_take(line, ' ');
+	return num_i64_bytes(word.s, word.len, 0, MIN(most, REQUEST_LINES_COUNT_MOST), number);
 }
 
-static bool request_lines_take_number(struct csv_cell *line, int64_t most, int64_t *number)
+static const char *request_lines_take_code(struct slice *line)
 {
-	const struct csv_cell word = request_lines_take(line, ' ');
-	return num_i64_bytes(word.text, word.len, 0, MIN(most, REQUEST_LINES_COUNT_MOST), number);
-}
-
-static const char *request_lines_take_code(struct csv_cell *line)
-{
-	const struct csv_cell word = request_lines_take(line, ' ');
+	const struct slice word = slice_take(line, ' ');
 	for (enum problem_code code = PROBLEM_NONE + 1; code < PROBLEM_CODE_COUNT; code++) {
-		if (haproxy_state_cell_is(word, problem_code_name(code)))
+		if (slice_is(word, problem_code_name(code)))
 			return problem_code_name(code);
 	}
 	return NULL;
 }
 
-static enum severity request_lines_take_level(struct csv_cell *line)
+static enum severity request_lines_take_level(struct slice *line)
 {
-	const struct csv_cell word = request_lines_take(line, ' ');
+	const struct slice word = slice_take(line, ' ');
 	for (enum severity level = SEVERITY_WARNING; level < SEVERITY_COUNT; level++) {
-		if (haproxy_state_cell_is(word, severity_name(level)))
+		if (slice_is(word, severity_name(level)))
 			return level;
 	}
 	return SEVERITY_UNKNOWN;
 }
 
-static bool request_lines_read_alarm(struct csv_cell line, const char *proxy, int64_t at_ms,
+static bool request_lines_read_alarm(struct slice line, const char *proxy, int64_t at_ms,
 				     struct vec *out)
 {
 	struct failed_requests alarm = { .proxy = proxy };
@@ -106,12 +96,12 @@ static bool request_lines_read_alarm(struct csv_cell line, const char *proxy, in
 	alarm.to_ms = at_ms - ended_ms;
 	alarm.code = request_lines_take_code(&line);
 	alarm.level = request_lines_take_level(&line);
-	alarm.has_repeat = haproxy_state_cell_is(request_lines_take(&line, ' '), REPEAT_WORD);
+	alarm.has_repeat = slice_is(slice_take(&line, ' '), REPEAT_WORD);
 	VEC_PUSH(out, struct failed_requests, alarm);
 	return true;
 }
 
-static bool request_lines_read_count(struct csv_cell line, const char *backend, int64_t from_ms,
+static bool request_lines_read_count(struct slice line, const char *backend, int64_t from_ms,
 				     int64_t to_ms, struct vec *out)
 {
 	int64_t ended, failed;
@@ -128,19 +118,19 @@ bool request_lines_read(const char *text, size_t len, int64_t at_ms, struct aren
 {
 	if (len == 0 || text[len - 1] != '\n')
 		return false;
-	struct csv_cell rest = { text, len };
-	struct csv_cell head = request_lines_take(&rest, '\n');
-	const struct csv_cell kind = request_lines_take(&head, ' ');
-	const bool has_counts = haproxy_state_cell_is(kind, COUNTS_HEAD);
+	struct slice rest = { text, len };
+	struct slice head = lines_take(&rest);
+	const struct slice kind = slice_take(&head, ' ');
+	const bool has_counts = slice_is(kind, COUNTS_HEAD);
 	int64_t span_ms = 0;
 	bool ok = has_counts ? request_lines_take_number(&head, at_ms, &span_ms)
-			     : haproxy_state_cell_is(kind, ALARMS_HEAD);
+			     : slice_is(kind, ALARMS_HEAD);
 	while (ok && rest.len > 0) {
-		struct csv_cell line = request_lines_take(&rest, '\n');
-		const struct csv_cell word = request_lines_take(&line, ' ');
+		struct slice line = lines_take(&rest);
+		const struct slice word = slice_take(&line, ' ');
 		if (word.len == 0)
 			return false;
-		const char *name = arena_strndup(arena, word.text, word.len);
+		const char *name = arena_strndup(arena, word.s, word.len);
 		ok = has_counts
 			     ? request_lines_read_count(line, name, at_ms - span_ms, at_ms, counts)
 			     : request_lines_read_alarm(line, name, at_ms, alarms);

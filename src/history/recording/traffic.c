@@ -60,10 +60,9 @@ void traffic_memory_done(struct traffic_memory *memory)
 	vec_done(&memory->rows);
 }
 
-static bool traffic_has_row(enum traffic_part part, struct csv_cell name)
+static bool traffic_has_row(enum traffic_part part, struct slice name)
 {
-	bool is_proxy =
-		haproxy_state_cell_is(name, "FRONTEND") || haproxy_state_cell_is(name, "BACKEND");
+	bool is_proxy = slice_is(name, "FRONTEND") || slice_is(name, "BACKEND");
 	return part == TRAFFIC_ERRORS || is_proxy == (part == TRAFFIC_PROXIES);
 }
 
@@ -103,10 +102,10 @@ static void traffic_put_row(size_t number, struct counted_row *row, struct bytes
 	bytes_append(out, "\n", 1);
 }
 
-static int64_t traffic_parse_count(struct csv_cell cell)
+static int64_t traffic_parse_count(struct slice cell)
 {
 	int64_t count;
-	return num_i64_bytes(cell.text, cell.len, 0, INT64_MAX, &count) ? count : -1;
+	return num_i64_bytes(cell.s, cell.len, 0, INT64_MAX, &count) ? count : -1;
 }
 
 /* Reads all rows, and appends their increases unless `out` is NULL. False if there is no table. */
@@ -121,7 +120,7 @@ static bool traffic_put_rows(struct traffic_memory *memory, enum traffic_part pa
 	if (!haproxy_state_find_columns(answer, columns, ARRAY_SIZE(columns), at, NULL))
 		return false;
 	for (size_t number = 1; haproxy_state_next_row(answer); number++) {
-		struct csv_cell name = haproxy_state_cell(answer, at[1]);
+		struct slice name = haproxy_state_cell(answer, at[1]);
 		if (!traffic_has_row(part, name))
 			continue;
 		struct counted_row *row = vec_add(&rows, sizeof(*row));
@@ -189,24 +188,24 @@ void traffic_read_rows(const char *kept, size_t len, struct arena *arena, struct
 	haproxy_state_begin(&answer, kept, len);
 	bool found = haproxy_state_find_columns(&answer, identity, IDENTITY, at, NULL);
 	while (found && haproxy_state_next_cells(&answer, MAX(at[0], at[1]) + 1)) {
-		struct csv_cell proxy = haproxy_state_cell(&answer, at[0]);
-		struct csv_cell name = haproxy_state_cell(&answer, at[1]);
-		VEC_ADD(rows, struct traffic_row, arena_strndup(arena, proxy.text, proxy.len),
-			arena_strndup(arena, name.text, name.len),
+		struct slice proxy = haproxy_state_cell(&answer, at[0]);
+		struct slice name = haproxy_state_cell(&answer, at[1]);
+		VEC_ADD(rows, struct traffic_row, arena_strndup(arena, proxy.s, proxy.len),
+			arena_strndup(arena, name.s, name.len),
 			traffic_has_row(TRAFFIC_PROXIES, name));
 	}
 	haproxy_state_done(&answer);
 }
 
 /* Returns the next word of a line that ends at `end`; empty if there is none. */
-static struct csv_cell traffic_next_word(const char **at, const char *end)
+static struct slice traffic_next_word(const char **at, const char *end)
 {
 	while (*at < end && **at == ' ')
 		(*at)++;
 	const char *begin = *at;
 	while (*at < end && **at != ' ')
 		(*at)++;
-	return (struct csv_cell){ begin, (size_t)(*at - begin) };
+	return slice_between(begin, *at);
 }
 
 /* The first line of a text. */
@@ -219,20 +218,19 @@ struct head {
 
 static bool traffic_read_head(const char *at, const char *end, struct head *head)
 {
-	struct csv_cell word = traffic_next_word(&at, end);
+	struct slice word = traffic_next_word(&at, end);
 	int part = 0;
-	while (part < TRAFFIC_PART_COUNT && !haproxy_state_cell_is(word, parts[part].name))
+	while (part < TRAFFIC_PART_COUNT && !slice_is(word, parts[part].name))
 		part++;
 	word = traffic_next_word(&at, end);
-	if (part == TRAFFIC_PART_COUNT ||
-	    !num_i64_bytes(word.text, word.len, 0, INT32_MAX, &head->ms))
+	if (part == TRAFFIC_PART_COUNT || !num_i64_bytes(word.s, word.len, 0, INT32_MAX, &head->ms))
 		return false;
 	head->part = (enum traffic_part)part;
 	head->count = 0;
 	while (head->count < ARRAY_SIZE(head->columns) &&
 	       (word = traffic_next_word(&at, end)).len > 0) {
 		int column = 0;
-		while (column < TRAFFIC_COUNT && !haproxy_state_cell_is(word, names[column]))
+		while (column < TRAFFIC_COUNT && !slice_is(word, names[column]))
 			column++;
 		head->columns[head->count++] = (enum traffic_count)column;
 	}
@@ -258,9 +256,9 @@ static void traffic_read_counts(const struct head *head, const char *at, const c
 				struct traffic *traffic)
 {
 	for (size_t i = 0; i < head->count; i++) {
-		struct csv_cell word = traffic_next_word(&at, end);
+		struct slice word = traffic_next_word(&at, end);
 		if (head->columns[i] < TRAFFIC_COUNT)
-			num_i64_bytes(word.text, word.len, 0, INT64_MAX,
+			num_i64_bytes(word.s, word.len, 0, INT64_MAX,
 				      &traffic->counts[head->columns[i]]);
 	}
 }
@@ -290,9 +288,9 @@ bool traffic_read(const char *text, size_t len, const struct vec *rows, int64_t 
 		const char *at = line_end + 1;
 		const int64_t before = number;
 		line_end = memchr(at, '\n', (size_t)(end - at));
-		struct csv_cell word = traffic_next_word(&at, line_end == NULL ? end : line_end);
+		struct slice word = traffic_next_word(&at, line_end == NULL ? end : line_end);
 		if (line_end == NULL ||
-		    !num_i64_bytes(word.text, word.len, before + 1, (int64_t)rows->count, &number))
+		    !num_i64_bytes(word.s, word.len, before + 1, (int64_t)rows->count, &number))
 			return false;
 		traffic_add_idle(&head, rows, (size_t)before, (size_t)number - 1, to_ms, out);
 		traffic_read_counts(&head, at, line_end,

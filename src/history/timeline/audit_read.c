@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/lines.h"
 #include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -47,7 +48,7 @@ static bool audit_read_pairs(char *s, const char *values[static PAIR_COUNT])
 		if (s[0] != '=' || s[1] != '"' || (s = audit_read_value(s + 2, &value)) == NULL)
 			return false;
 		for (size_t i = 0; i < PAIR_COUNT; i++) {
-			if (log_is(log_span(name, name + len), names[i]))
+			if (slice_is(slice_between(name, name + len), names[i]))
 				values[i] = value;
 		}
 	}
@@ -91,12 +92,8 @@ static void audit_read_line(char *line, struct vec *actions)
 
 void audit_read(const char *text, size_t len, struct arena *arena, struct vec *actions)
 {
-	if (len == 0)
-		return;
-	for (const char *end = text + len; text < end;) {
-		const struct log_piece line = log_next_line(&text, end);
+	LINES_FOREACH (line, (struct slice){ text, len })
 		audit_read_line(arena_strndup(arena, line.s, line.len), actions);
-	}
 }
 
 /* A server that an action is making ready. */
@@ -140,11 +137,8 @@ static void audit_read_end(const char *const *values, struct vec *pending, struc
 void audit_read_readied(const char *text, size_t len, const char *cluster, int64_t since_ms,
 			struct arena *arena, struct map *servers)
 {
-	if (len == 0)
-		return;
 	struct vec pending = { 0 };
-	for (const char *end = text + len; text < end;) {
-		const struct log_piece line = log_next_line(&text, end);
+	LINES_FOREACH (line, (struct slice){ text, len }) {
 		const char *values[PAIR_COUNT] = { NULL };
 		int64_t at_ms;
 		/* A record's time is in whole seconds. */

@@ -96,7 +96,7 @@ static const char *cib_read_text(const struct cib_reader *r, const struct elemen
 static const char *cib_read_attribute(const struct cib_reader *r,
 				      const struct record_source *source, int word)
 {
-	struct xml_slice slice = xml_attribute(source->attributes, word);
+	struct slice slice = xml_attribute(source->attributes, word);
 	return reported_name(r->said, slice.s, slice.len);
 }
 
@@ -216,7 +216,7 @@ static void cib_read_operation(void *user, const struct status_entry *entry,
 		.restart_digest = cib_read_attribute(r, source, SW_OP_RESTART_DIGEST),
 		.source = r->source,
 	};
-	struct xml_slice key = xml_attribute(source->attributes, SW_TRANSITION_KEY);
+	struct slice key = xml_attribute(source->attributes, SW_TRANSITION_KEY);
 	operation->decision = reported_decision(r->said, key.s, key.len, &operation->expected);
 	cib_read_check_clock(r, operation, o->changed_s * 1000);
 }

@@ -118,7 +118,7 @@ static bool clue_is_about(const struct timeline_clue *clue, const struct clue_qu
 	if (clue->resource != NULL && question->resource != NULL)
 		return strcmp(clue->resource, question->resource) == 0;
 	if (clue->service != NULL && question->resource != NULL)
-		return failure_lines_is_service(log_piece_of(clue->service), question->resource,
+		return failure_lines_is_service(slice_of(clue->service), question->resource,
 						question->agent);
 	return (question->known & CLUE_WAS_TOLD) == 0;
 }

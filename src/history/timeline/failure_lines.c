@@ -19,71 +19,71 @@
 #define FENCE_AGENT_MS INT64_C(10000)
 #define SERVICE_MS     INT64_C(30000)
 
-struct log_piece failure_lines_plain(struct log_piece result)
+struct slice failure_lines_plain(struct slice result)
 {
-	size_t digits = log_digits(result);
+	size_t digits = slice_digits(result);
 	if (digits == 0 || result.len < digits + 4 || result.s[digits + 1] != '(' ||
 	    result.s[result.len - 1] != ')')
 		return result;
-	return (struct log_piece){ result.s + digits + 2, result.len - digits - 3 };
+	return (struct slice){ result.s + digits + 2, result.len - digits - 3 };
 }
 
-struct log_piece failure_lines_exit_reason(struct log_piece result)
+struct slice failure_lines_exit_reason(struct slice result)
 {
 	result = failure_lines_plain(result);
-	const size_t colon = log_before(result, ": ").len;
-	if (colon < log_before(result, " (").len)
-		return log_skip(result, colon + 2);
-	struct log_piece reason = log_after(result, " (");
-	reason.len -= log_ends(reason, ")");
+	const size_t colon = slice_before(result, ": ").len;
+	if (colon < slice_before(result, " (").len)
+		return slice_skip(result, colon + 2);
+	struct slice reason = slice_after(result, " (");
+	reason.len -= slice_ends(reason, ")");
 	return reason;
 }
 
 /* Whether a text reads like an error: programs also print their progress. */
-static bool failure_lines_is_error(struct log_piece text)
+static bool failure_lines_is_error(struct slice text)
 {
 	static const char *const words[] = { "rror",     "RROR",   "ailed",    "nable to",
 					     "imed out", "efused", "nvalid",   "oes not",
 					     "annot",    "enied",  "ot found", "o such ",
 					     "ould not", "n't ",   "nknown ",  "wrong ",
 					     " busy",    NULL };
-	return log_has_one_of(text, words);
+	return slice_has_one_of(text, words);
 }
 
 /* The length of the level before the reason in an agent's line: "ERROR: no such file", but also "INFO: RabbitMQ is a minority partition,
  * failing monitor". 0: the line has no reason. */
-static size_t failure_lines_level_len(struct log_piece text)
+static size_t failure_lines_level_len(struct slice text)
 {
 	static const char *const levels[] = { "ERROR: ", "WARNING: ", "INFO: " };
 	for (size_t i = 0; i < ARRAY_SIZE(levels); i++) {
-		if (log_begins(text, levels[i]))
-			return i == 0 || log_has(text, ", failing ") ? strlen(levels[i]) : 0;
+		if (slice_begins(text, levels[i]))
+			return i == 0 || slice_has(text, ", failing ") ? strlen(levels[i]) : 0;
 	}
 	return 0;
 }
 
 /* Finds the resource in the program's name, "apache(web)". */
-static bool failure_lines_find_own(const struct log_line *line, struct log_piece *resource,
-				   struct log_piece *text)
+static bool failure_lines_find_own(const struct log_line *line, struct slice *resource,
+				   struct slice *text)
 {
-	const struct log_piece *program = &line->program;
+	const struct slice *program = &line->program;
 	const char *open = memchr(program->s, '(', program->len);
 	if (open == NULL || program->s[program->len - 1] != ')')
 		return false;
 	size_t level = failure_lines_level_len(line->text);
 	if (level == 0 || line->text.len <= level)
 		return false;
-	*resource = log_span(open + 1, program->s + program->len - 1);
-	*text = log_trim_left(log_skip(line->text, level), " ");
+	*resource = slice_between(open + 1, program->s + program->len - 1);
+	*text = slice_trim_left(slice_skip(line->text, level), " ");
 	return true;
 }
 
 /* Cuts the end of quoted output: " ]", and before it a line end, which is written as two characters. */
-static void failure_lines_trim(struct log_piece *text)
+static void failure_lines_trim(struct slice *text)
 {
 	static const char *const ends[] = { " ]", "\\n" };
 	for (size_t i = 0; i < ARRAY_SIZE(ends); i++) {
-		if (text->len > 2 && log_ends(*text, ends[i]))
+		if (text->len > 2 && slice_ends(*text, ends[i]))
 			text->len -= 2;
 	}
 }
@@ -101,55 +101,55 @@ static size_t failure_lines_key_len(const char *s, size_t len)
 
 /* Finds the resource before quoted output: "web_start_0:812:stderr", "web_start_0[812] error output", and in the controller
  * "node1-web_start_0:44" or "web_start_0@node1 output". */
-static bool failure_lines_find_resource(const struct log_line *line, struct log_piece head,
-					struct log_piece *resource)
+static bool failure_lines_find_resource(const struct log_line *line, struct slice head,
+					struct slice *resource)
 {
 	struct pcmk_key key;
-	struct log_piece own = log_before(log_before(log_before(head, " "), "["), "@");
+	struct slice own = slice_before(slice_before(slice_before(head, " "), "["), "@");
 	own.len = failure_lines_key_len(own.s, own.len);
 	if (line->host.len > 0 && own.len > line->host.len && own.s[line->host.len] == '-' &&
 	    memcmp(own.s, line->host.s, line->host.len) == 0)
-		own = log_skip(own, line->host.len + 1);
+		own = slice_skip(own, line->host.len + 1);
 	if (!operation_key_split(own.s, own.len, &key))
 		return false;
-	*resource = (struct log_piece){ own.s, key.resource_len };
+	*resource = (struct slice){ own.s, key.resource_len };
 	return true;
 }
 
 /* Reads what Pacemaker quotes of a resource agent's output. */
-static bool failure_lines_parse_output(const struct log_line *line, struct log_piece head,
+static bool failure_lines_parse_output(const struct log_line *line, struct slice head,
 				       struct failure_line *out)
 {
-	const struct log_piece reason = log_after(out->text, "ocf-exit-reason:");
+	const struct slice reason = slice_after(out->text, "ocf-exit-reason:");
 	if (!failure_lines_find_resource(line, head, &out->speaker))
 		return false;
 	out->voice = FAILURE_OUTPUT;
 	if (reason.s != NULL) {
 		out->voice = FAILURE_AGENT;
-		out->text = log_before(reason, "\\n");
-	} else if (log_ends(head, "] error output") && log_begins(out->text, "[ALERT]")) {
+		out->text = slice_before(reason, "\\n");
+	} else if (slice_ends(head, "] error output") && slice_begins(out->text, "[ALERT]")) {
 		/* "[ALERT] (814) : config : parsing [/etc/haproxy/haproxy.cfg:69] : unknown keyword 'bimd'" */
 		out->voice = FAILURE_ALERT;
-		out->text = log_after(out->text, ") : ");
-	} else if (!log_ends(head, "] error output") && !log_ends(head, ":stderr") &&
-		   !log_has(head, "@")) {
+		out->text = slice_after(out->text, ") : ");
+	} else if (!slice_ends(head, "] error output") && !slice_ends(head, ":stderr") &&
+		   !slice_has(head, "@")) {
 		return false;
 	}
 	/* The last of several lines is the most useful. */
-	while (log_has(out->text, "\\n"))
-		out->text = log_after(out->text, "\\n");
+	while (slice_has(out->text, "\\n"))
+		out->text = slice_after(out->text, "\\n");
 	return out->text.len > 0;
 }
 
 /* "2026-01-12 02:10:04,123 ERROR: Failed: Unable to connect": keeps the words after the marks. */
-static void failure_lines_set_fence_agent(struct failure_line *out, struct log_piece name)
+static void failure_lines_set_fence_agent(struct failure_line *out, struct slice name)
 {
 	static const char *const marks[] = { "ERROR: ", "Failed: " };
 	out->voice = FAILURE_FENCE_AGENT;
 	out->speaker = name;
 	out->is_error = failure_lines_is_error(out->text);
 	for (size_t i = 0; i < ARRAY_SIZE(marks); i++) {
-		const struct log_piece rest = log_after(out->text, marks[i]);
+		const struct slice rest = slice_after(out->text, marks[i]);
 		if (rest.len > 0)
 			out->text = rest;
 	}
@@ -158,16 +158,16 @@ static void failure_lines_set_fence_agent(struct failure_line *out, struct log_p
 /* Reads a line of Pacemaker that ends with a quote, "HEAD [ TEXT ]". */
 static bool failure_lines_parse_quote(const struct log_line *line, struct failure_line *out)
 {
-	const struct log_piece head = log_before(line->text, " [ ");
-	const struct log_piece name = log_before(log_before(head, "["), ":");
+	const struct slice head = slice_before(line->text, " [ ");
+	const struct slice name = slice_before(slice_before(head, "["), ":");
 	if (head.len == line->text.len)
 		return false;
-	out->text = log_skip(line->text, head.len + strlen(" [ "));
+	out->text = slice_skip(line->text, head.len + strlen(" [ "));
 	failure_lines_trim(&out->text);
 	/* "fence_ipmilan[812] stderr:", and in 1.1 the device, "ipmi-venus:812" */
-	if (!log_has(name, " ") && !log_has(head, "stdout") &&
-	    (log_is(log_daemon(line->program), "pacemaker-fenced") ||
-	     log_ends(head, "] stderr:"))) {
+	if (!slice_has(name, " ") && !slice_has(head, "stdout") &&
+	    (slice_is(log_daemon(line->program), "pacemaker-fenced") ||
+	     slice_ends(head, "] stderr:"))) {
 		failure_lines_set_fence_agent(out, name);
 		return true;
 	}
@@ -178,27 +178,27 @@ bool failure_lines_parse(const struct log_line *line, struct failure_line *out)
 {
 	static const char *const cluster[] = { "pacemaker", "corosync", "crm", "sbd",
 					       "kernel",    "systemd",  NULL };
-	const struct log_piece program = log_daemon(line->program);
+	const struct slice program = log_daemon(line->program);
 	*out = (struct failure_line){ .voice = FAILURE_AGENT,
 				      .text = line->text,
 				      .is_error = true };
-	if (log_ends(program, ")"))
+	if (slice_ends(program, ")"))
 		return failure_lines_find_own(line, &out->speaker, &out->text);
-	if (program.len == 0 || log_begins(program, "pacemaker"))
+	if (program.len == 0 || slice_begins(program, "pacemaker"))
 		return failure_lines_parse_quote(line, out);
-	if (log_begins(program, "fence_")) {
+	if (slice_begins(program, "fence_")) {
 		failure_lines_set_fence_agent(out, program);
 		return true;
 	}
 	out->voice = FAILURE_SERVICE;
 	out->speaker = program;
-	return line->level == LOG_FAILS && !log_begins_one_of(program, cluster);
+	return line->level == LOG_FAILS && !slice_begins_one_of(program, cluster);
 }
 
-bool failure_lines_is_service(struct log_piece service, const char *resource, const char *agent)
+bool failure_lines_is_service(struct slice service, const char *resource, const char *agent)
 {
 	char name[256];
-	service = log_before(log_before(service, "."), "@");
+	service = slice_before(slice_before(service, "."), "@");
 	snprintf(name, sizeof(name), "%.*s", (int)service.len, service.s);
 	agent = text_or(agent, "");
 	const struct profile *profile = profile_of_program(name);
@@ -219,7 +219,7 @@ static bool failure_lines_is_device(const char *fence_agent,
 	return profile_names_is_fence_device(question->resource, fence_agent);
 }
 
-static void failure_lines_copy(char *out, size_t size, struct log_piece piece)
+static void failure_lines_copy(char *out, size_t size, struct slice piece)
 {
 	snprintf(out, size, "%.*s", (int)piece.len, text_or(piece.s, ""));
 }
@@ -231,12 +231,12 @@ static struct failure_speaker *failure_lines_speaker(struct failure_lines *lines
 {
 	const enum failure_voice voice =
 		parsed->voice < FAILURE_FENCE_AGENT ? FAILURE_AGENT : parsed->voice;
-	const struct log_piece host = log_before(line->host, ".");
+	const struct slice host = slice_before(line->host, ".");
 	struct failure_speaker *oldest = lines->speakers;
 	for (size_t i = 0; i < FAILURE_SPEAKERS_MAX; i++) {
 		struct failure_speaker *speaker = &lines->speakers[i];
-		if (speaker->voice == voice && log_is(parsed->speaker, speaker->name) &&
-		    log_is(host, speaker->host))
+		if (speaker->voice == voice && slice_is(parsed->speaker, speaker->name) &&
+		    slice_is(host, speaker->host))
 			return speaker;
 		if (speaker->turn < oldest->turn)
 			oldest = speaker;
@@ -262,7 +262,7 @@ static bool failure_lines_is_fresh(const struct failure_speaker *speaker,
 	    (*speaker->first.text != '\0' && at_ms - speaker->first.at_ms > FAILURE_BEFORE_MS))
 		return true;
 	return *speaker->operation != '\0' &&
-	       !log_is(log_daemon(line->program), "pacemaker-controld");
+	       !slice_is(log_daemon(line->program), "pacemaker-controld");
 }
 
 bool failure_lines_add(struct failure_lines *lines, const struct log_line *line,
@@ -281,9 +281,9 @@ bool failure_lines_add(struct failure_lines *lines, const struct log_line *line,
 	}
 	speaker->at_ms = at_ms;
 	speaker->turn = ++lines->turns;
-	if (log_ends(line->program, ")"))
+	if (slice_ends(line->program, ")"))
 		failure_lines_copy(speaker->agent, sizeof(speaker->agent),
-				   log_before(line->program, "("));
+				   slice_before(line->program, "("));
 	failure_lines_copy(quote.text, sizeof(quote.text), parsed->text);
 	const bool has_reason = failure_lines_is_within(&speaker->last, at_ms, FAILURE_OUTPUT_MS);
 	if (parsed->voice == FAILURE_OUTPUT || (parsed->voice == FAILURE_ALERT && has_reason)) {
@@ -304,10 +304,10 @@ bool failure_lines_add(struct failure_lines *lines, const struct log_line *line,
 static bool failure_lines_is_there(const struct failure_speaker *speaker,
 				   const struct failure_question *question)
 {
-	const struct log_piece node = log_piece_of(text_or(question->node, ""));
+	const struct slice node = slice_of(text_or(question->node, ""));
 	return *speaker->host == '\0' || question->host.len == 0 ||
-	       log_is(log_before(question->host, "."), speaker->host) ||
-	       log_is(log_before(node, "."), speaker->host);
+	       slice_is(slice_before(question->host, "."), speaker->host) ||
+	       slice_is(slice_before(node, "."), speaker->host);
 }
 
 /* Whether the words of a speaker can be about a failure. Those that explain one operation do not explain the next. */
@@ -327,8 +327,7 @@ static bool failure_lines_fits(const struct failure_speaker *speaker,
 	if (speaker->voice == FAILURE_SERVICE)
 		return strcmp(question->operation, "start") == 0 &&
 		       failure_lines_is_within(&speaker->first, question->at_ms, SERVICE_MS) &&
-		       failure_lines_is_service(log_piece_of(speaker->name), resource,
-						question->agent);
+		       failure_lines_is_service(slice_of(speaker->name), resource, question->agent);
 	return strcmp(speaker->name, resource) == 0 &&
 	       (failure_lines_is_within(&speaker->last, question->at_ms, FAILURE_BEFORE_MS) ||
 		failure_lines_is_within(&speaker->last_output, question->at_ms, FAILURE_OUTPUT_MS));
@@ -352,9 +351,9 @@ static struct failure_speaker *failure_lines_latest(struct failure_lines *lines,
 
 /* Takes a quote as the first specific line, unless there is one or the failure has these words already. */
 static void failure_lines_offer(struct failure_answer *answer, const struct failure_quote *quote,
-				struct log_piece result)
+				struct slice result)
 {
-	if (answer->first == NULL && *quote->text != '\0' && !log_has(result, quote->text) &&
+	if (answer->first == NULL && *quote->text != '\0' && !slice_has(result, quote->text) &&
 	    (answer->reason == NULL || strcmp(answer->reason->text, quote->text) != 0))
 		answer->first = quote;
 }
@@ -364,7 +363,7 @@ static void failure_lines_claim(struct failure_speaker *speaker, const char *ope
 {
 	answer->speaker = speaker;
 	answer->is_new |= *speaker->operation == '\0';
-	failure_lines_copy(speaker->operation, sizeof(speaker->operation), log_piece_of(operation));
+	failure_lines_copy(speaker->operation, sizeof(speaker->operation), slice_of(operation));
 }
 
 struct failure_answer failure_lines_find(struct failure_lines *lines,

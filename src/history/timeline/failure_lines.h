@@ -30,21 +30,21 @@ enum failure_voice {
 /* What a line contributes. The pieces are in the line. */
 struct failure_line {
 	enum failure_voice voice;
-	struct log_piece speaker; /* the resource; for a fence agent or a service, its name */
-	struct log_piece text;
+	struct slice speaker; /* the resource; for a fence agent or a service, its name */
+	struct slice text;
 	bool is_error; /* fence agents also print harmless warnings and their usage */
 };
 
 bool failure_lines_parse(const struct log_line *line, struct failure_line *out);
 
 /* "1 (unknown error)" is "unknown error". */
-struct log_piece failure_lines_plain(struct log_piece result);
+struct slice failure_lines_plain(struct slice result);
 
 /* The exit reason in "error (no answer)" or "error: no answer"; empty if there is none. */
-struct log_piece failure_lines_exit_reason(struct log_piece result);
+struct slice failure_lines_exit_reason(struct slice result);
 
 /* Whether a program or systemd unit can be the service of a resource. `agent` can be NULL. */
-bool failure_lines_is_service(struct log_piece service, const char *resource, const char *agent);
+bool failure_lines_is_service(struct slice service, const char *resource, const char *agent);
 
 struct failure_quote {
 	char text[1024]; /* with its secrets; empty: none */
@@ -85,8 +85,8 @@ struct failure_question {
 	const char *resource; /* NULL: a fencing has failed */
 	const char *agent; /* "stonith:fence_ipmilan"; NULL: unknown */
 	const char *node; /* or NULL */
-	struct log_piece host; /* that logs the result */
-	struct log_piece result;
+	struct slice host; /* that logs the result */
+	struct slice result;
 	int64_t at_ms;
 };
 

@@ -30,7 +30,7 @@ struct parser {
 
 static const char *fencing_read_text(const struct parser *p, int word)
 {
-	struct xml_slice slice = xml_attribute(p->attributes, word);
+	struct slice slice = xml_attribute(p->attributes, word);
 	return reported_name(p->said, slice.s, slice.len);
 }
 

@@ -45,7 +45,8 @@ static bool log_boots_is_ending(const struct log_line *line)
 		{ "corosync", "Unloading all Corosync service engines" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		if (log_is(line->program, rows[i].program) && log_has(line->text, rows[i].words))
+		if (slice_is(line->program, rows[i].program) &&
+		    slice_has(line->text, rows[i].words))
 			return true;
 	}
 	return false;
@@ -54,27 +55,28 @@ static bool log_boots_is_ending(const struct log_line *line)
 /* A log of the cluster software alone has no kernel lines: there Pacemaker starts without having stopped. */
 static bool log_boots_is_start(const struct log_boots *boots, const struct log_line *line)
 {
-	return boots->has_kernel
-		       ? log_is(line->program, "kernel") && log_has(line->text, "Linux version ")
-		       : log_is(line->program, "pacemakerd") &&
-				 log_has(line->text, "Starting Pacemaker ");
+	return boots->has_kernel ? slice_is(line->program, "kernel") &&
+					   slice_has(line->text, "Linux version ")
+				 : slice_is(line->program, "pacemakerd") &&
+					   slice_has(line->text, "Starting Pacemaker ");
 }
 
-void log_boots_read_mark(struct log_boots *boots, struct log_piece line)
+void log_boots_read_mark(struct log_boots *boots, struct slice line)
 {
 	static const char *const marks[] = { "-- Boot ", "-- Reboot --", NULL };
-	boots->marked = boots->marked || log_begins_one_of(line, marks);
+	boots->marked = boots->marked || slice_begins_one_of(line, marks);
 }
 
 void log_boots_read_line(struct log_boots *boots, struct reported *said,
 			 const struct log_position *position, const struct log_line *line)
 {
 	int64_t at_ms = position->at_ms;
-	boots->has_kernel = boots->has_kernel || log_is(line->program, "kernel");
+	boots->has_kernel = boots->has_kernel || slice_is(line->program, "kernel");
 	bool boot = boots->marked || log_boots_is_start(boots, line);
 	/* A journal that is read without the kernel's lines still has logind's first one. */
 	if (boots->marked || (boot && boots->has_kernel) ||
-	    (log_is(line->program, "systemd-logind") && log_begins(line->text, "New seat seat0")))
+	    (slice_is(line->program, "systemd-logind") &&
+	     slice_begins(line->text, "New seat seat0")))
 		node_times_add(&said->boots, position->host, at_ms, TIMELINE_KIND_COUNT);
 	boots->marked = false;
 	if (boot && (boots->booted_ms == 0 || at_ms - boots->booted_ms > STARTING_MS)) {
@@ -93,8 +95,8 @@ void log_boots_read_line(struct log_boots *boots, struct reported *said,
 		boots->ending_ms = 0;
 	} else if (log_boots_is_ending(line)) {
 		boots->ending_ms = at_ms;
-	} else if (log_is(line->program, "pacemakerd") &&
-		   log_has(line->text, "Tracking existing ")) {
+	} else if (slice_is(line->program, "pacemakerd") &&
+		   slice_has(line->text, "Tracking existing ")) {
 		/* Only pacemakerd had ended: its daemons and the machine kept running. */
 		struct timeline_clue *clues = said->clues.items;
 		if (boots->clue > 0)
@@ -102,7 +104,7 @@ void log_boots_read_line(struct log_boots *boots, struct reported *said,
 		boots->clue = 0;
 	}
 	/* pacemakerd logs other lines before "Starting Pacemaker". */
-	if (boots->has_kernel || !log_is(line->program, "pacemakerd"))
+	if (boots->has_kernel || !slice_is(line->program, "pacemakerd"))
 		boots->last_ms = at_ms;
 }
 

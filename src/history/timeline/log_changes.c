@@ -16,20 +16,18 @@
 #include "model/pacemaker.h"
 
 /* The part of a text between `before` and `after`, or its end; empty if `before` is not in it. */
-static struct log_piece log_changes_between(struct log_piece text, const char *before,
-					    const char *after)
+static struct slice log_changes_between(struct slice text, const char *before, const char *after)
 {
-	return log_before(log_after(text, before), after);
+	return slice_before(slice_after(text, before), after);
 }
 
-static const char *log_changes_keep(struct reported *said, struct log_piece piece)
+static const char *log_changes_keep(struct reported *said, struct slice piece)
 {
 	return piece.len == 0 ? NULL : reported_name(said, piece.s, piece.len);
 }
 
 /* The value of an attribute in XML. */
-static const char *log_changes_attribute(struct reported *said, struct log_piece xml,
-					 const char *name)
+static const char *log_changes_attribute(struct reported *said, struct slice xml, const char *name)
 {
 	char before[32];
 	snprintf(before, sizeof(before), " %s=\"", name);
@@ -38,11 +36,11 @@ static const char *log_changes_attribute(struct reported *said, struct log_piece
 
 /* A step of a path, "primitive[@id='web']". */
 struct step {
-	struct log_piece element;
-	struct log_piece id; /* or empty */
+	struct slice element;
+	struct slice id; /* or empty */
 };
 
-static bool log_changes_next_step(struct log_piece *path, struct step *step)
+static bool log_changes_next_step(struct slice *path, struct step *step)
 {
 	if (path->len < 2 || *path->s != '/')
 		return false;
@@ -51,16 +49,16 @@ static bool log_changes_next_step(struct log_piece *path, struct step *step)
 	const char *stop = s;
 	while (stop < end && *stop != '/' && *stop != '[')
 		stop++;
-	step->element = (struct log_piece){ s, (size_t)(stop - s) };
-	step->id = (struct log_piece){ NULL, 0 };
+	step->element = (struct slice){ s, (size_t)(stop - s) };
+	step->id = (struct slice){ NULL, 0 };
 	if (stop < end && *stop == '[') {
 		const char *close = memchr(stop, ']', (size_t)(end - stop));
 		close = close == NULL ? end : close + 1;
-		step->id = log_changes_between((struct log_piece){ stop, (size_t)(close - stop) },
+		step->id = log_changes_between((struct slice){ stop, (size_t)(close - stop) },
 					       "@id='", "'");
 		stop = close;
 	}
-	*path = (struct log_piece){ stop, (size_t)(end - stop) };
+	*path = (struct slice){ stop, (size_t)(end - stop) };
 	return true;
 }
 
@@ -71,24 +69,24 @@ static void log_changes_note_owner(struct reported *said, const struct step *ste
 	static const char *const resources[] = { "primitive", "group",    "clone", "master",
 						 "bundle",    "template", NULL };
 	const char *id = log_changes_keep(said, step->id);
-	if (log_is(step->element, "crm_config"))
+	if (slice_is(step->element, "crm_config"))
 		item->owned_by = OWNED_BY_CLUSTER;
-	if (log_is(step->element, "node") && id != NULL) {
+	if (slice_is(step->element, "node") && id != NULL) {
 		item->owned_by = OWNED_BY_NODE;
 		item->owner = text_or(reported_node_by_id(said, id), id);
 	}
-	if (id != NULL && log_is_one_of(step->element, resources)) {
+	if (id != NULL && slice_is_one_of(step->element, resources)) {
 		item->owned_by = OWNED_BY_RESOURCE;
 		item->owner = id;
 	}
 }
 
 /* Finds the element at the end of a path. Tools make the id of a name-value pair from that of its set and its name. */
-static void log_changes_read_path(struct reported *said, struct log_piece path,
+static void log_changes_read_path(struct reported *said, struct slice path,
 				  struct configured_item *item)
 {
 	struct step step;
-	struct log_piece set = { NULL, 0 };
+	struct slice set = { NULL, 0 };
 	item->owned_by = OWNED_BY_NONE;
 	for (; log_changes_next_step(&path, &step); set = step.id) {
 		log_changes_note_owner(said, &step, item);
@@ -103,10 +101,10 @@ static void log_changes_read_path(struct reported *said, struct log_piece path,
 }
 
 /* Reads an element that is written in full: "<rsc_location id="…" rsc="web" node="node1"/>". */
-static bool log_changes_read_element(struct reported *said, struct log_piece xml,
+static bool log_changes_read_element(struct reported *said, struct slice xml,
 				     struct configured_item *item)
 {
-	struct log_piece element = log_changes_between(xml, "<", " ");
+	struct slice element = log_changes_between(xml, "<", " ");
 	if (element.len == 0 || log_changes_attribute(said, xml, "id") == NULL)
 		return false;
 	const struct step step = { element, log_changes_between(xml, " id=\"", "\"") };
@@ -151,7 +149,7 @@ static void log_changes_add(struct log_changes *changes, const struct reported *
 
 /* Reads an added element, "++ PATH: <ELEMENT …>", or its contents from the lines that follow: "++ <ELEMENT …/>" */
 static void log_changes_read_added(struct log_changes *changes, struct reported *said,
-				   struct log_piece text, struct log_piece path)
+				   struct slice text, struct slice path)
 {
 	const char *xml = memchr(text.s, '<', text.len);
 	struct configured_item item = changes->parent;
@@ -161,7 +159,7 @@ static void log_changes_read_added(struct log_changes *changes, struct reported 
 		changes->goes_with_it = false;
 	}
 	if (xml == NULL || changes->goes_with_it ||
-	    !log_changes_read_element(said, log_span(xml, text.s + text.len), &item))
+	    !log_changes_read_element(said, slice_between(xml, text.s + text.len), &item))
 		return;
 	changes->parent = item;
 	if (path.s != NULL)
@@ -176,17 +174,17 @@ static void log_changes_read_added(struct log_changes *changes, struct reported 
 
 /* Reads a changed element: as above, "-- PATH" or "+ PATH: @value=on, @other=…". */
 static void log_changes_read_changed(struct log_changes *changes, struct reported *said,
-				     struct log_piece text)
+				     struct slice text)
 {
-	struct log_piece path = log_changes_between(text, "/cib/configuration", ":  ");
-	bool deleted = log_begins(text, "-- ");
+	struct slice path = log_changes_between(text, "/cib/configuration", ":  ");
+	bool deleted = slice_begins(text, "-- ");
 	struct configured_item item = { .parent = -1 };
 	/* The status and its contents are no configuration. */
-	if (log_begins(text, "++ /cib") && path.s == NULL) {
+	if (slice_begins(text, "++ /cib") && path.s == NULL) {
 		changes->goes_with_it = true;
 		return;
 	}
-	if (log_begins(text, "++ ")) {
+	if (slice_begins(text, "++ ")) {
 		log_changes_read_added(changes, said, text, path);
 		return;
 	}
@@ -200,21 +198,21 @@ static void log_changes_read_changed(struct log_changes *changes, struct reporte
 				deleted ? CONFIGURED_DELETED : CONFIGURED_CHANGED);
 }
 
-bool log_changes_read(struct log_changes *changes, struct reported *said, struct log_piece text,
+bool log_changes_read(struct log_changes *changes, struct reported *said, struct slice text,
 		      const char **by)
 {
-	if (log_begins(text, "+") || log_begins(text, "-- ")) {
+	if (slice_begins(text, "+") || slice_begins(text, "-- ")) {
 		log_changes_read_changed(changes, said, text);
 		return false;
 	}
-	if (!log_begins(text, "Completed cib_"))
+	if (!slice_begins(text, "Completed cib_"))
 		return false;
 	changes->replaced = NULL;
-	struct log_piece version = log_changes_between(text, "version=", ")");
-	struct log_piece origin = log_changes_between(text, "origin=", ",");
-	struct log_piece client = log_changes_between(origin, "/", "/");
+	struct slice version = log_changes_between(text, "version=", ")");
+	struct slice origin = log_changes_between(text, "origin=", ",");
+	struct slice client = log_changes_between(origin, "/", "/");
 	/* The last number counts changes of the status, and begins anew with each change of the configuration. */
-	if (!log_ends(version, ".0") || client.len == 0)
+	if (!slice_ends(version, ".0") || client.len == 0)
 		return false;
 	char now[sizeof(changes->version)];
 	snprintf(now, sizeof(now), "%.*s", (int)version.len - 2, version.s);
@@ -227,7 +225,7 @@ bool log_changes_read(struct log_changes *changes, struct reported *said, struct
 		changes->change = (struct configured_change){ .count = 0 };
 		return false;
 	}
-	struct log_piece node = { origin.s, (size_t)(client.s - origin.s - 1) };
+	struct slice node = { origin.s, (size_t)(client.s - origin.s - 1) };
 	*by = arena_printf(said->arena, "%.*s on %.*s", (int)client.len, client.s, (int)node.len,
 			   node.s);
 	return true;

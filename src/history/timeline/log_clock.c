@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/lines.h"
 #include "base/map.h"
 #include "base/num.h"
 #include "history/timeline/log_line.h"
@@ -19,19 +20,19 @@
 #define SLACK_MS ((int64_t)60 * 1000)
 
 /* Whether the month in a line is Croatian: 1 it is, -1 it is not, 0 it could be either. */
-static int log_clock_judge_month(struct log_piece line, bool seen[12])
+static int log_clock_judge_month(struct slice line, bool seen[12])
 {
-	line = log_trim_left(line, " \t");
-	const struct log_piece name = log_before(line, " ");
+	line = slice_trim_left(line, " \t");
+	const struct slice name = slice_before(line, " ");
 	int croatian = log_month_croatian(name.s, name.len);
 	int other = log_month(name.s, name.len);
 	if (croatian == 0)
 		return -1;
 	if (other == 0)
 		return 1;
-	const struct log_piece day = log_trim_left(log_skip(line, name.len), " ");
+	const struct slice day = slice_trim_left(slice_skip(line, name.len), " ");
 	/* There is no 31st of June or November. */
-	if (log_begins(day, "31") && (croatian == 6 || other == 11))
+	if (slice_begins(day, "31") && (croatian == 6 || other == 11))
 		return croatian == 6 ? -1 : 1;
 	/* Polish has no "srp", and Czech no "lip". */
 	seen[croatian - 1] = true;
@@ -40,11 +41,9 @@ static int log_clock_judge_month(struct log_piece line, bool seen[12])
 
 bool log_is_croatian(const char *text, size_t len, int64_t until_ms)
 {
-	const char *end = text + len;
 	struct log_line last = { .has_year = true };
 	bool seen[12] = { false };
-	while (text < end) {
-		const struct log_piece whole = log_next_line(&text, end);
+	LINES_FOREACH (whole, (struct slice){ text, len }) {
 		struct log_line line;
 		if (log_line_split(whole.s, whole.len, &line)) {
 			int verdict = line.has_year ? -1 : log_clock_judge_month(whole, seen);
@@ -58,7 +57,7 @@ bool log_is_croatian(const char *text, size_t len, int64_t until_ms)
 }
 
 /* Finds a time in seconds since 1970 that a line contains besides its own time, for the same moment. */
-static bool log_clock_find_seconds(struct log_piece line, int64_t *seconds)
+static bool log_clock_find_seconds(struct slice line, int64_t *seconds)
 {
 	/* The start of an operation, and the record of a failure. */
 	static const char *const marks[][2] = {
@@ -66,8 +65,8 @@ static bool log_clock_find_seconds(struct log_piece line, int64_t *seconds)
 		{ "Setting last-failure-", " -> " },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(marks); i++) {
-		const struct log_piece rest = log_after(log_after(line, marks[i][0]), marks[i][1]);
-		if (num_i64_bytes(rest.s, log_digits(rest), 1, INT64_MAX / 1000, seconds))
+		const struct slice rest = slice_after(slice_after(line, marks[i][0]), marks[i][1]);
+		if (num_i64_bytes(rest.s, slice_digits(rest), 1, INT64_MAX / 1000, seconds))
 			return true;
 	}
 	return false;
@@ -80,14 +79,14 @@ static int64_t log_clock_local_ms(const struct log_clock *clock, const struct lo
 }
 
 /* The file name of the input that a line of the scheduler reports as saved, or an empty piece. */
-static struct log_piece log_clock_saved_input(struct log_piece line)
+static struct slice log_clock_saved_input(struct slice line)
 {
 	static const char *const marks[] = { "Calculated ", "Input stored in", NULL };
-	const struct log_piece rest = log_after(line, "/pe-");
-	if (rest.len == 0 || !log_has_one_of(line, marks))
-		return (struct log_piece){ "", 0 };
-	return log_trim_right(log_before(log_span(rest.s - strlen("pe-"), rest.s + rest.len), " "),
-			      "\r");
+	const struct slice rest = slice_after(line, "/pe-");
+	if (rest.len == 0 || !slice_has_one_of(line, marks))
+		return (struct slice){ "", 0 };
+	return slice_trim_right(
+		slice_before(slice_between(rest.s - strlen("pe-"), rest.s + rest.len), " "), "\r");
 }
 
 bool log_clock_match_inputs(const char *text, size_t len, const struct map *saved,
@@ -96,11 +95,10 @@ bool log_clock_match_inputs(const char *text, size_t len, const struct map *save
 	char name[64] = "";
 	int64_t found_ms = CLOCK_UNKNOWN;
 	int64_t offset_ms = 0;
-	for (const char *end = text + len; text < end;) {
-		const struct log_piece whole = log_next_line(&text, end);
-		const struct log_piece input = log_clock_saved_input(whole);
+	LINES_FOREACH (whole, (struct slice){ text, len }) {
+		const struct slice input = log_clock_saved_input(whole);
 		struct log_line line;
-		if (input.len == 0 || log_is(input, name) ||
+		if (input.len == 0 || slice_is(input, name) ||
 		    !log_line_split(whole.s, whole.len, &line))
 			continue;
 		if (line.has_zone)
@@ -128,13 +126,13 @@ bool log_clock_match_inputs(const char *text, size_t len, const struct map *save
 #define TIMES_MAX 200
 #define YEAR_MS   ((int64_t)300 * 24 * CLOCK_HOUR_MS)
 
-static bool log_clock_is_reversed(const char *text, const char *end)
+static bool log_clock_is_reversed(struct slice rest)
 {
 	int64_t last_ms = 0;
 	size_t back = 0;
 	size_t forth = 0;
-	for (size_t times = 0; text < end && times < TIMES_MAX;) {
-		const struct log_piece whole = log_next_line(&text, end);
+	for (size_t times = 0; rest.len > 0 && times < TIMES_MAX;) {
+		const struct slice whole = lines_take(&rest);
 		struct log_line line;
 		if (log_line_split(whole.s, whole.len, &line)) {
 			int64_t step_ms = times++ == 0 ? 0 : line.local_ms - last_ms;
@@ -148,26 +146,25 @@ static bool log_clock_is_reversed(const char *text, const char *end)
 
 const char *log_clock_order(const char *text, size_t len, struct arena *arena, size_t *reversed)
 {
-	const char *end = text + len;
+	struct slice rest = { text, len };
 	*reversed = 0;
-	if (!log_clock_is_reversed(text, end))
+	if (!log_clock_is_reversed(rest))
 		return text;
 	char *ordered = arena_alloc(arena, len + 2); /* a newline and a NUL */
-	char *room = ordered + len + (end[-1] != '\n');
-	for (const char *entry = text; text < end; ++*reversed) {
+	char *room = ordered + len + (text[len - 1] != '\n');
+	for (const char *entry = text; rest.len > 0; ++*reversed) {
 		struct log_line line;
-		log_next_line(&text, end);
-		const char *ahead = text;
-		const struct log_piece next = log_next_line(&ahead, end);
+		lines_take(&rest);
+		const struct slice next = slice_before(rest, "\n");
 		/* The further lines of a message stay behind its first one. "-- Boot … --" stands by itself. */
-		if (text < end && !log_begins(next, "-- ") &&
+		if (rest.len > 0 && !slice_begins(next, "-- ") &&
 		    !log_line_split(next.s, next.len, &line))
 			continue;
-		if (text[-1] != '\n')
+		if (rest.s[-1] != '\n')
 			*--room = '\n';
-		room -= text - entry;
-		memcpy(room, entry, (size_t)(text - entry));
-		entry = text;
+		room -= rest.s - entry;
+		memcpy(room, entry, (size_t)(rest.s - entry));
+		entry = rest.s;
 	}
 	return ordered;
 }
@@ -179,8 +176,7 @@ void log_clock_begin(struct log_clock *clock, const char *text, size_t len, int6
 				     .assumed = assumed,
 				     .named_ms = CLOCK_UNKNOWN };
 	clock->croatian = log_is_croatian(text, len, until_ms + ZONE_MAX_MS);
-	for (const char *end = text + len; text < end;) {
-		const struct log_piece whole = log_next_line(&text, end);
+	LINES_FOREACH (whole, (struct slice){ text, len }) {
 		struct log_line line;
 		int64_t seconds;
 		int64_t offset_ms;

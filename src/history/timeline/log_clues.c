@@ -41,13 +41,13 @@ struct finder {
 	bool is_refused; /* a check refused the line */
 };
 
-static const char *log_clues_name(const struct finder *f, struct log_piece piece)
+static const char *log_clues_name(const struct finder *f, struct slice piece)
 {
 	return reported_name(f->said, piece.s, piece.len);
 }
 
 /* Makes a part of the line a value of the clue, which tells it from others of its kind. */
-static void log_clues_note(struct finder *f, struct log_piece value)
+static void log_clues_note(struct finder *f, struct slice value)
 {
 	f->clue.values = hash_mix(f->clue.values, hash_bytes(value.s, value.len));
 }
@@ -56,10 +56,10 @@ static void log_clues_note(struct finder *f, struct log_piece value)
  * none. */
 
 /* "15230.4121": the machine was paused, and the others gave it up. */
-static bool log_clues_check_pause(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_pause(struct finder *f, const struct slice *p)
 {
 	int64_t ms;
-	if (!num_i64_bytes(p->s, log_digits(*p), 1, INT32_MAX, &ms))
+	if (!num_i64_bytes(p->s, slice_digits(*p), 1, INT32_MAX, &ms))
 		return false;
 	f->clue.from_ms -= ms;
 	ms = ms < 1000 ? ms : ms / 1000 * 1000;
@@ -69,7 +69,7 @@ static bool log_clues_check_pause(struct finder *f, const struct log_piece *p)
 }
 
 /* The log has "<anyone>" for an unknown node. */
-static bool log_clues_check_told(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_told(struct finder *f, const struct slice *p)
 {
 	bool known = p->len > 0 && *p->s != '<';
 	log_clues_note(f, *p);
@@ -80,22 +80,22 @@ static bool log_clues_check_told(struct finder *f, const struct log_piece *p)
 
 /* "venus will be fenced: shop failed there", before 1.1.17 "venus will be fenced because of resource failure(s)". The loss of the node as a
  * reason is an event already. */
-static bool log_clues_check_fencing(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_fencing(struct finder *f, const struct slice *p)
 {
-	struct log_piece why = log_trim_left(p[1], ": ");
-	if (log_begins(why, "because "))
-		why = log_after(why, "because ");
+	struct slice why = slice_trim_left(p[1], ": ");
+	if (slice_begins(why, "because "))
+		why = slice_after(why, "because ");
 	f->clue.node = log_clues_name(f, p[0]);
 	log_clues_note(f, why);
 	f->clue.text = log_clues_name(f, why);
-	if (log_ends(why, " was requested"))
+	if (slice_ends(why, " was requested"))
 		f->clue.fences = f->clue.node;
-	return why.len > 0 && !log_has(why, "no longer part of") &&
-	       !log_has(why, "thought to be active there");
+	return why.len > 0 && !slice_has(why, "no longer part of") &&
+	       !slice_has(why, "thought to be active there");
 }
 
 /* "CPU#3 stuck for 23s": it began that long before. */
-static bool log_clues_check_stuck(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_stuck(struct finder *f, const struct slice *p)
 {
 	int64_t seconds;
 	if (num_i64_bytes(p[1].s, p[1].len, 0, 100000, &seconds))
@@ -104,19 +104,19 @@ static bool log_clues_check_stuck(struct finder *f, const struct log_piece *p)
 }
 
 /* The clue is not about the node that logs it. */
-static bool log_clues_check_target(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_target(struct finder *f, const struct slice *p)
 {
 	f->clue.node = log_clues_name(f, p[0]);
 	return true;
 }
 
-static bool log_clues_check_second_target(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_second_target(struct finder *f, const struct slice *p)
 {
 	return log_clues_check_target(f, p + 1);
 }
 
 /* "[812.4] nginx[812]: segfault at 0": finds the name of the program. */
-static bool log_clues_check_segfault(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_segfault(struct finder *f, const struct slice *p)
 {
 	const char *end = memrchr(p->s, '[', p->len);
 	if (end == NULL)
@@ -124,52 +124,52 @@ static bool log_clues_check_segfault(struct finder *f, const struct log_piece *p
 	const char *blank = memrchr(p->s, ' ', (size_t)(end - p->s));
 	const char *begin = blank == NULL ? p->s : blank + 1;
 	f->clue.process = reported_name(f->said, begin, (size_t)(end - begin));
-	log_clues_note(f, log_span(begin, end));
+	log_clues_note(f, slice_between(begin, end));
 	f->clue.text = arena_printf(f->said->arena, "%s crashed", f->clue.process);
 	return true;
 }
 
-static bool log_clues_set_process(struct finder *f, const struct log_piece *p)
+static bool log_clues_set_process(struct finder *f, const struct slice *p)
 {
 	f->clue.process = reported_name(f->said, p->s, p->len);
 	return true;
 }
 
-static bool log_clues_set_second_process(struct finder *f, const struct log_piece *p)
+static bool log_clues_set_second_process(struct finder *f, const struct slice *p)
 {
 	return log_clues_set_process(f, p + 1);
 }
 
 /* A service that somebody stops ends by SIGTERM, too. */
-static bool log_clues_check_signal(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_signal(struct finder *f, const struct slice *p)
 {
-	return !log_has(p[1], "TERM") && log_clues_set_process(f, p);
+	return !slice_has(p[1], "TERM") && log_clues_set_process(f, p);
 }
 
 /* XFS logs successes, too. */
-static bool log_clues_is_fault(struct finder *f, const struct log_piece *p)
+static bool log_clues_is_fault(struct finder *f, const struct slice *p)
 {
 	static const char *const words[] = { "rror", "orrupt", "hut down", "hutting down", NULL };
-	log_clues_note(f, log_piece_of("XFS")); /* not an error of the disk itself */
-	return log_has_one_of(p[1], words);
+	log_clues_note(f, slice_of("XFS")); /* not an error of the disk itself */
+	return slice_has_one_of(p[1], words);
 }
 
 /* Virtual machines have empty drives, "fd0" and "sr0", which fail each time somebody searches for volume groups. */
-static bool log_clues_check_disk(UNUSED struct finder *f, const struct log_piece *p)
+static bool log_clues_check_disk(UNUSED struct finder *f, const struct slice *p)
 {
-	return !log_begins(p[0], "fd") && !log_begins(p[0], "sr");
+	return !slice_begins(p[0], "fd") && !slice_begins(p[0], "sr");
 }
 
 /* Containers and virtual machines have network cards on their host, which lose their link whenever one of them ends. */
-static bool log_clues_is_host_card(struct finder *f, UNUSED const struct log_piece *p)
+static bool log_clues_is_host_card(struct finder *f, UNUSED const struct slice *p)
 {
 	static const char *const others[] = { "veth",   "vnet", "tap",   "docker",
 					      "podman", "cni",  "virbr", NULL };
-	return !log_has_one_of(f->line->text, others);
+	return !slice_has_one_of(f->line->text, others);
 }
 
 /* False if the kernel has already reported the process that it ended. */
-static bool log_clues_is_first_report(struct finder *f, UNUSED const struct log_piece *p)
+static bool log_clues_is_first_report(struct finder *f, UNUSED const struct slice *p)
 {
 	const struct timeline_clue *clues = f->said->clues.items;
 	size_t end = f->said->clues.count;
@@ -182,7 +182,7 @@ static bool log_clues_is_first_report(struct finder *f, UNUSED const struct log_
 }
 
 /* False if the reason for the end of corosync was already logged. */
-static bool log_clues_is_first_end(struct finder *f, UNUSED const struct log_piece *p)
+static bool log_clues_is_first_end(struct finder *f, UNUSED const struct slice *p)
 {
 	const struct timeline_clue *clues = f->said->clues.items;
 	size_t end = f->said->clues.count;
@@ -196,7 +196,7 @@ static bool log_clues_is_first_end(struct finder *f, UNUSED const struct log_pie
 }
 
 /* Only the first error of a fence agent is a clue: the others sum it up. The line does not name the node that was to be fenced. */
-static bool log_clues_check_agent(struct finder *f, UNUSED const struct log_piece *p)
+static bool log_clues_check_agent(struct finder *f, UNUSED const struct slice *p)
 {
 	struct failure_line parsed;
 	if (!failure_lines_parse(f->line, &parsed) || parsed.voice != FAILURE_FENCE_AGENT ||
@@ -213,13 +213,13 @@ static bool log_clues_check_agent(struct finder *f, UNUSED const struct log_piec
 }
 
 /* Most warnings of HAProxy are harmless. */
-static bool log_clues_is_alert(struct finder *f, UNUSED const struct log_piece *p)
+static bool log_clues_is_alert(struct finder *f, UNUSED const struct slice *p)
 {
-	return log_has(f->position->whole, "[ALERT]");
+	return slice_has(f->position->whole, "[ALERT]");
 }
 
 /* "shop cannot run on venus due to reaching migration threshold": it stays away until somebody clears its failures. */
-static bool log_clues_check_barred(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_barred(struct finder *f, const struct slice *p)
 {
 	f->clue.resource = log_clues_name(f, p[0]);
 	log_clues_note(f, p[0]);
@@ -231,7 +231,7 @@ static bool log_clues_check_barred(struct finder *f, const struct log_piece *p)
 }
 
 /* The node that reports the server as down may be another one. */
-static bool log_clues_check_service(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_service(struct finder *f, const struct slice *p)
 {
 	f->clue.resource = log_clues_name(f, p[0]);
 	f->clue.node = NULL;
@@ -239,38 +239,38 @@ static bool log_clues_check_service(struct finder *f, const struct log_piece *p)
 }
 
 /* One device failed; another may work. */
-static bool log_clues_set_device(struct finder *f, struct log_piece action, struct log_piece target,
-				 struct log_piece device)
+static bool log_clues_set_device(struct finder *f, struct slice action, struct slice target,
+				 struct slice device)
 {
 	log_clues_note(f, device);
 	f->clue.node = log_clues_name(f, target);
 	f->clue.text =
 		arena_printf(f->said->arena, "fence device %.*s failed", (int)device.len, device.s);
-	return log_is(action, "reboot") || log_is(action, "off");
+	return slice_is(action, "reboot") || slice_is(action, "off");
 }
 
 /* "returned 1", "could not be executed: Timed Out"; "returned 0 (1 device remaining)" is a success. */
-static bool log_clues_check_device(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_device(struct finder *f, const struct slice *p)
 {
-	return !log_is(p[4], "returned 0") && !log_begins(p[4], "returned 0 ") &&
+	return !slice_is(p[4], "returned 0") && !slice_begins(p[4], "returned 0 ") &&
 	       log_clues_set_device(f, p[0], p[2], p[3]);
 }
 
 /* "returned: -201 (Generic Pacemaker error)", also "returned (merged): 0 (OK)": before 2.1 */
-static bool log_clues_check_old_device(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_old_device(struct finder *f, const struct slice *p)
 {
-	return !log_is(p[6], "0") && log_clues_set_device(f, p[0], p[3], p[4]);
+	return !slice_is(p[6], "0") && log_clues_set_device(f, p[0], p[3], p[4]);
 }
 
 /* The program of a command, without its directory. */
-static struct log_piece log_clues_program(struct log_piece command)
+static struct slice log_clues_program(struct slice command)
 {
-	const struct log_piece name = log_before(command, " ");
+	const struct slice name = slice_before(command, " ");
 	const char *slash = memrchr(name.s, '/', name.len);
-	return slash == NULL ? name : log_span(slash + 1, name.s + name.len);
+	return slash == NULL ? name : slice_between(slash + 1, name.s + name.len);
 }
 
-static bool log_clues_is_change(struct log_piece command)
+static bool log_clues_is_change(struct slice command)
 {
 	/* `acting` are programs that can change what runs, `looking` words with which they do not. */
 	static const char *const acting[] = { "pcs",
@@ -313,26 +313,25 @@ static bool log_clues_is_change(struct log_piece command)
 					       " dump",      NULL };
 	/* holter's lock and its record of a job are in the CIB, but change nothing that runs. */
 	static const char *const records[] = { CIB_LOCK_ATTRIBUTE, CIB_JOB_SET, NULL };
-	return log_is_one_of(log_clues_program(command), acting) &&
-	       !log_has_one_of(command, looking) && !log_has_one_of(command, records);
+	return slice_is_one_of(log_clues_program(command), acting) &&
+	       !slice_has_one_of(command, looking) && !slice_has_one_of(command, records);
 }
 
 /* Makes a clue of a command. The part of the line before it contains no secret. */
-static void log_clues_quote_command(struct finder *f, struct log_piece user,
-				    struct log_piece command)
+static void log_clues_quote_command(struct finder *f, struct slice user, struct slice command)
 {
 	char text[LOG_QUOTE_MAX];
 	secret_mask_line(command.s, command.len, text, sizeof(text));
 	size_t before = (size_t)(command.s - f->position->whole.s);
 	f->clue.user = user.len == 0 ? NULL : log_clues_name(f, user);
-	log_clues_note(f, log_piece_of(text));
+	log_clues_note(f, slice_of(text));
 	f->clue.text = reported_text(f->said, text);
 	f->clue.quote.line = arena_printf(f->said->arena, "%.*s%s", (int)MIN(before, LOG_QUOTE_MAX),
 					  f->position->whole.s, text);
 	f->clue.quote.number = f->position->number;
 }
 
-static bool log_clues_set_command(struct finder *f, struct log_piece user, struct log_piece command)
+static bool log_clues_set_command(struct finder *f, struct slice user, struct slice command)
 {
 	if (!log_clues_is_change(command))
 		return false;
@@ -341,7 +340,7 @@ static bool log_clues_set_command(struct finder *f, struct log_piece user, struc
 }
 
 /* An audit record (actions/audit.h). A refused or read-only action has none with a step. */
-static bool log_clues_check_audit(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_audit(struct finder *f, const struct slice *p)
 {
 	log_clues_quote_command(f, p[0], p[2]);
 	f->clue.text = arena_printf(f->said->arena, "holter %s", f->clue.text);
@@ -349,46 +348,46 @@ static bool log_clues_check_audit(struct finder *f, const struct log_piece *p)
 }
 
 /* "ada : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/usr/sbin/pcs node standby venus" */
-static bool log_clues_check_sudo(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_sudo(struct finder *f, const struct slice *p)
 {
-	const struct log_piece user = log_trim_right(log_trim_left(p[0], " "), " ");
+	const struct slice user = slice_trim_right(slice_trim_left(p[0], " "), " ");
 	/* By the sudoers file, holter runs "/usr/libexec/holter/holter-root-act crm_attribute …". */
-	const struct log_piece rest = log_after(p[2], " ");
-	bool is_own = rest.s != NULL && log_begins(log_clues_program(p[2]), "holter-root-");
+	const struct slice rest = slice_after(p[2], " ");
+	bool is_own = rest.s != NULL && slice_begins(log_clues_program(p[2]), "holter-root-");
 	return user.len > 0 && log_clues_set_command(f, user, is_own ? rest : p[2]);
 }
 
 /* "ada ran command pcs node standby venus as root from /root" */
-static bool log_clues_check_doas(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_doas(struct finder *f, const struct slice *p)
 {
 	return log_clues_set_command(f, p[0], p[1]);
 }
 
 /* "Invoked with _raw_params=pcs node standby venus _uses_shell=False …": older versions have "warn" after the command. */
-static bool log_clues_check_ansible(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_ansible(struct finder *f, const struct slice *p)
 {
 	static const char *const ends[] = { " _uses_shell=", " warn=", " expand_argument_vars=" };
-	const struct log_piece nobody = { NULL, 0 };
-	struct log_piece command = p[1];
+	const struct slice nobody = { NULL, 0 };
+	struct slice command = p[1];
 	for (size_t i = 0; i < ARRAY_SIZE(ends); i++)
-		command = log_before(command, ends[i]);
+		command = slice_before(command, ends[i]);
 	return log_clues_set_command(f, nobody, command);
 }
 
 /* "Invoked with name=pacemaker enabled=False state=stopped …": a module changed a service. Its other parameters may be
  * secrets. */
-static bool log_clues_check_ansible_service(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_ansible_service(struct finder *f, const struct slice *p)
 {
-	const struct log_piece name = log_before(p[1], " ");
+	const struct slice name = slice_before(p[1], " ");
 	log_clues_note(f, name);
 	log_clues_note(f, p[2]);
 	f->clue.text = arena_printf(f->said->arena, "ansible: %.*s %.*s", (int)name.len, name.s,
 				    (int)p[2].len, p[2].s);
-	return !log_is(p[2], "None");
+	return !slice_is(p[2], "None");
 }
 
 /* "Invoked: crm_resource --ban -r till": agents and status commands also call these tools, but not with such options. */
-static bool log_clues_check_invoked(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_invoked(struct finder *f, const struct slice *p)
 {
 	static const char *const tools[] = { "crm_resource",  "crm_standby", "cibadmin",
 					     "stonith_admin", "crm_ticket",  NULL };
@@ -402,28 +401,28 @@ static bool log_clues_check_invoked(struct finder *f, const struct log_piece *p)
 	};
 	/* booth grants and revokes tickets with these, which mean something else for other tools. */
 	static const char *const of_tickets[] = { " -g", " -r", NULL };
-	const struct log_piece nobody = { NULL, 0 };
-	struct log_piece tool = log_clues_program(p[0]);
-	bool acts = log_has_one_of(p[0], options) ||
-		    (log_is(tool, "crm_ticket") && log_has_one_of(p[0], of_tickets));
-	return log_is_one_of(tool, tools) && acts && log_clues_set_command(f, nobody, p[0]);
+	const struct slice nobody = { NULL, 0 };
+	struct slice tool = log_clues_program(p[0]);
+	bool acts = slice_has_one_of(p[0], options) ||
+		    (slice_is(tool, "crm_ticket") && slice_has_one_of(p[0], of_tickets));
+	return slice_is_one_of(tool, tools) && acts && log_clues_set_command(f, nobody, p[0]);
 }
 
 /* "Client stonith_admin.812 wants to fence (reboot) venus using any device": the controller also does, for the cluster. */
-static bool log_clues_check_fence_request(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_fence_request(struct finder *f, const struct slice *p)
 {
-	const struct log_piece client = log_before(p[0], ".");
+	const struct slice client = slice_before(p[0], ".");
 	log_clues_note(f, client);
 	log_clues_note(f, p[1]);
 	log_clues_note(f, p[2]);
 	f->clue.text = arena_printf(f->said->arena, "%.*s: %.*s %.*s", (int)client.len, client.s,
 				    (int)p[1].len, p[1].s, (int)p[2].len, p[2].s);
-	if (!log_is(p[1], "on") && reported_fencing_tool(p[0].s, p[0].len) != NULL)
+	if (!slice_is(p[1], "on") && reported_fencing_tool(p[0].s, p[0].len) != NULL)
 		f->clue.fences = log_clues_name(f, p[2]);
 	return !pcmk_is_daemon(log_clues_name(f, client));
 }
 
-static bool log_clues_check_not_http(struct finder *f, UNUSED const struct log_piece *p)
+static bool log_clues_check_not_http(struct finder *f, UNUSED const struct slice *p)
 {
 	return !log_line_is_request(f->line);
 }
@@ -436,7 +435,7 @@ static const struct row {
 	const char *program;
 	const char *pattern;
 	const char *words; /* NULL: `check` makes them */
-	bool (*check)(struct finder *f, const struct log_piece *parts);
+	bool (*check)(struct finder *f, const struct slice *parts);
 } rows[] = {
 	{ CLUE_PAUSE, "corosync", "main process was not scheduled{-} for {} ms", NULL,
 	  log_clues_check_pause },
@@ -518,13 +517,13 @@ static const struct row {
 };
 
 /* Puts the parts of the line into the words of a row, and masks secrets. */
-static const char *log_clues_fill(struct finder *f, const char *text, const struct log_piece *parts)
+static const char *log_clues_fill(struct finder *f, const char *text, const struct slice *parts)
 {
 	char out[256];
 	char masked[sizeof(out)];
 	size_t len = 0;
 	for (; *text != '\0' && len + 1 < sizeof(out); text++) {
-		struct log_piece part = { text, 1 };
+		struct slice part = { text, 1 };
 		if (text[0] == '{') {
 			part = parts[text[1] - '1'];
 			log_clues_note(f, part);
@@ -564,7 +563,7 @@ static enum clue_kind log_clues_crash_kind(const char *process)
 	static const char *const needed[] = { "corosync", "sbd", "dlm_controld", NULL };
 	if (strstr(process, "pacemaker") != NULL)
 		return CLUE_KILLED;
-	return log_has_one_of(log_piece_of(process), needed) ? CLUE_PANIC : CLUE_CRASH;
+	return slice_has_one_of(slice_of(process), needed) ? CLUE_PANIC : CLUE_CRASH;
 }
 
 struct timeline_clue log_clues_make(const struct log_position *position, enum clue_kind kind,
@@ -584,12 +583,12 @@ struct timeline_clue log_clues_make(const struct log_position *position, enum cl
 
 static bool log_clues_match_row(struct finder *f, const struct row *row)
 {
-	struct log_piece parts[PARTS_MAX];
-	struct log_piece text = f->line->text;
+	struct slice parts[PARTS_MAX];
+	struct slice text = f->line->text;
 	/* The beginning of a pattern may come after a time, or the name of a component. */
 	size_t first = strcspn(row->pattern, "{");
-	const char *s = log_find(text, row->pattern, first);
-	if (s == NULL || !log_match(log_span(s, text.s + text.len), row->pattern, parts))
+	const char *s = slice_find(text, row->pattern, first);
+	if (s == NULL || !log_match(slice_between(s, text.s + text.len), row->pattern, parts))
 		return false;
 	f->clue = log_clues_make(f->position, row->kind, lasts[row->kind]);
 	f->is_refused = !row->check(f, parts);
@@ -603,7 +602,7 @@ static bool log_clues_match_row(struct finder *f, const struct row *row)
 }
 
 /* Each line is compared with all rows: most programs differ in the first letter. */
-static bool log_clues_is_program(struct log_piece program, const char *name)
+static bool log_clues_is_program(struct slice program, const char *name)
 {
 	if (program.len == 0 || *name != *program.s)
 		return false;
@@ -611,8 +610,8 @@ static bool log_clues_is_program(struct log_piece program, const char *name)
 	if (name[len - 1] == '*')
 		return program.len >= len - 1 && memcmp(program.s, name, len - 1) == 0;
 	/* The unit can be any of Pacemaker's daemons. */
-	return log_is(program, name) ||
-	       (log_is(program, "pacemaker") && strncmp(name, "pacemaker", 9) == 0);
+	return slice_is(program, name) ||
+	       (slice_is(program, "pacemaker") && strncmp(name, "pacemaker", 9) == 0);
 }
 
 /* Parses kinds of events: "node-lost failure". */
@@ -659,7 +658,7 @@ static bool log_clues_read_message(struct finder *f, const struct log_meaning *m
 
 static bool log_clues_match_rows(struct finder *f)
 {
-	const struct log_piece daemon = log_daemon(f->line->program);
+	const struct slice daemon = log_daemon(f->line->program);
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		if (log_clues_is_program(daemon, rows[i].program) &&
 		    log_clues_match_row(f, &rows[i]))

@@ -7,24 +7,24 @@
 #include "history/timeline/log_reader.h"
 
 static struct reported_event *log_read_add_server(struct log_reader *r, enum timeline_kind kind,
-						  struct log_piece server)
+						  struct slice server)
 {
 	/* "web/node2 ('node2.example.org')", when its name has an address again */
 	struct reported_event *event = log_read_add_event(r, kind, r->host);
-	event->subject = log_read_name(r, log_before(server, " ('"));
+	event->subject = log_read_name(r, slice_before(server, " ('"));
 	event->resource = event->subject;
 	return event;
 }
 
-static void log_read_server(struct log_reader *r, const struct log_piece *p)
+static void log_read_server(struct log_reader *r, const struct slice *p)
 {
 	log_read_add_server(r, r->kind, p[0]);
 }
 
 /* "is DOWN, reason: Layer4 timeout, …" */
-static void log_read_checked_server(struct log_reader *r, const struct log_piece *p)
+static void log_read_checked_server(struct log_reader *r, const struct slice *p)
 {
-	struct log_piece parts[3] = { 0 };
+	struct slice parts[3] = { 0 };
 	struct reported_event *event = log_read_add_server(r, r->kind, p[0]);
 	if (log_match(p[1], ", reason: {}, info: \"{}\"{}", parts))
 		event->text = arena_printf(r->said->arena, "%.*s: %.*s", (int)parts[0].len,
@@ -34,11 +34,11 @@ static void log_read_checked_server(struct log_reader *r, const struct log_piece
 }
 
 /* "(No IP for server )": HAProxy does that by itself if a name no longer has an address. */
-static void log_read_server_maintenance(struct log_reader *r, const struct log_piece *p)
+static void log_read_server_maintenance(struct log_reader *r, const struct slice *p)
 {
 	static const char *const by_itself[] = { "No IP for server", "DNS ", "unspecified DNS",
 						 "entry removed from SRV", NULL };
-	if (log_begins_one_of(p[1], by_itself))
+	if (slice_begins_one_of(p[1], by_itself))
 		log_read_add_server(r, TIMELINE_SERVER_DOWN, p[0])->text =
 			"its host name does not resolve";
 	else
@@ -46,11 +46,11 @@ static void log_read_server_maintenance(struct log_reader *r, const struct log_p
 }
 
 /* On its standard error, which the journal has, HAProxy writes "backend 'web'". */
-static void log_read_backend_down(struct log_reader *r, const struct log_piece *p)
+static void log_read_backend_down(struct log_reader *r, const struct slice *p)
 {
-	struct log_piece name = p[0];
+	struct slice name = p[0];
 	if (name.len > 2 && *name.s == '\'' && name.s[name.len - 1] == '\'')
-		name = (struct log_piece){ name.s + 1, name.len - 2 };
+		name = (struct slice){ name.s + 1, name.len - 2 };
 	log_read_add_server(r, TIMELINE_BACKEND_DOWN, name);
 }
 

@@ -165,12 +165,12 @@ static void log_line_read_zone_name(struct rest *r, struct log_line *out)
 	};
 	log_line_skip_blanks(r);
 	log_line_read_zone(r, out);
-	struct log_piece name = { r->s, 0 };
+	struct slice name = { r->s, 0 };
 	while (r->s < r->end && *r->s != ' ')
 		r->s++;
 	name.len = (size_t)(r->s - name.s);
 	for (size_t i = 0; i < ARRAY_SIZE(zones); i++) {
-		if (!log_is(name, zones[i].name))
+		if (!slice_is(name, zones[i].name))
 			continue;
 		out->has_zone = true;
 		out->names_zone = i > 0;
@@ -232,7 +232,7 @@ static bool log_line_read_traditional(struct rest *r, struct log_line *out)
 }
 
 /* Reads a word up to a blank or one of `ends`. */
-static struct log_piece log_line_read_word(struct rest *r, const char *ends)
+static struct slice log_line_read_word(struct rest *r, const char *ends)
 {
 	log_line_skip_blanks(r);
 	const char *begin = r->s;
@@ -242,7 +242,7 @@ static struct log_piece log_line_read_word(struct rest *r, const char *ends)
 	       (*s >= 'a' || (*s != ' ' && *s != '\t' && !log_line_is_among(*s, ends))))
 		s++;
 	r->s = s;
-	return log_span(begin, s);
+	return slice_between(begin, s);
 }
 
 /* "[110]", "(function@file.c:12)" */
@@ -255,7 +255,7 @@ static void log_line_skip_bracket(struct rest *r, char open, char close)
 		r->s = end + 1;
 }
 
-enum log_level log_level_named(struct log_piece word)
+enum log_level log_level_named(struct slice word)
 {
 	static const struct {
 		char name[9];
@@ -287,12 +287,12 @@ static enum log_level log_line_level_before(const char *begin, const char *end)
 	const char *s = end;
 	while (s > begin && (unsigned char)((s[-1] | 0x20) - 'a') < 26)
 		s--;
-	const struct log_piece word = log_span(s, end);
+	const struct slice word = slice_between(s, end);
 	if (word.len < 3)
 		return LOG_UNMARKED;
 	const enum log_level level = log_level_named(word);
 	if (level == LOG_UNMARKED)
-		return log_is_one_of(word, fatal) ? LOG_FAILS : LOG_UNMARKED;
+		return slice_is_one_of(word, fatal) ? LOG_FAILS : LOG_UNMARKED;
 	return level != LOG_ROUTINE || s == begin || *end != ':' ? level : LOG_UNMARKED;
 }
 
@@ -309,20 +309,20 @@ static enum log_level log_line_level(const struct log_line *line)
 	return level;
 }
 
-static bool log_line_is_function(struct log_piece word)
+static bool log_line_is_function(struct slice word)
 {
 	for (size_t i = 0; i < word.len; i++) {
 		if (!isalnum((unsigned char)word.s[i]) && word.s[i] != '_')
 			return false;
 	}
-	return word.len > 0 && (log_has(word, "_") || log_is(word, "main"));
+	return word.len > 0 && (slice_has(word, "_") || slice_is(word, "main"));
 }
 
 /* "notice: ", and in old versions the function: "notice: crm_update_peer_state:\t" */
 static void log_line_read_level(struct rest *r, struct log_line *out)
 {
 	struct rest at = *r;
-	struct log_piece word = log_line_read_word(&at, ":");
+	struct slice word = log_line_read_word(&at, ":");
 	const enum log_level level = log_level_named(word);
 	if (level == LOG_UNMARKED)
 		return;
@@ -346,8 +346,8 @@ static void log_line_read_haproxy(struct rest *r, struct log_line *out)
 	log_line_skip_bracket(&at, '[', ']');
 	if (at.s == r->s || log_line_left(&at) == 0)
 		return;
-	const struct log_piece level =
-		log_trim_right(log_trim_left(log_span(r->s, at.s), " \t["), "]");
+	const struct slice level =
+		slice_trim_right(slice_trim_left(slice_between(r->s, at.s), " \t["), "]");
 	log_line_skip_blanks(&at);
 	if (at.s < at.end && isdigit((unsigned char)*at.s))
 		log_line_read_word(&at, "(");
@@ -466,7 +466,7 @@ static bool log_line_skip_collector(struct rest *r, const char *time)
 	struct rest at = *r;
 	/* Whether a time is in nanoseconds, which only containers write. */
 	const char *point = memchr(time, '.', (size_t)(r->s - time));
-	size_t digits = point == NULL ? 0 : log_digits(log_span(point + 1, r->s));
+	size_t digits = point == NULL ? 0 : slice_digits(slice_between(point + 1, r->s));
 	bool is = digits > 6 || log_line_read_char(&at, '\t');
 	log_line_skip_blanks(&at);
 	for (size_t i = 0; i < ARRAY_SIZE(streams); i++) {
@@ -487,14 +487,14 @@ static bool log_line_skip_collector(struct rest *r, const char *time)
 
 /* Finds the program for a unit, which `journalctl -o with-unit` writes instead: "corosync.service", "init.scope" for systemd, and the
  * session in which somebody typed a command. */
-static struct log_piece log_line_unit_program(struct log_piece unit)
+static struct slice log_line_unit_program(struct slice unit)
 {
-	if (log_ends(unit, ".service"))
+	if (slice_ends(unit, ".service"))
 		unit.len -= strlen(".service");
-	else if (log_ends(unit, ".scope") && log_begins(unit, "init"))
-		unit = log_piece_of("systemd");
-	else if (log_ends(unit, ".scope") && log_begins(unit, "session-"))
-		unit = log_piece_of("sudo");
+	else if (slice_ends(unit, ".scope") && slice_begins(unit, "init"))
+		unit = slice_of("systemd");
+	else if (slice_ends(unit, ".scope") && slice_begins(unit, "session-"))
+		unit = slice_of("sudo");
 	return unit;
 }
 
@@ -505,7 +505,7 @@ static bool log_line_read_program(struct rest *r, struct log_line *out, bool rfc
 	/* "daemon.notice crmd[1147]: " */
 	if (r->s < r->end && *r->s == ' ' &&
 	    memchr(out->program.s, '.', out->program.len) != NULL) {
-		out->level = log_level_named(log_after(out->program, "."));
+		out->level = log_level_named(slice_after(out->program, "."));
 		out->program = log_line_read_word(r, "[:");
 	}
 	out->program = log_line_unit_program(out->program);
@@ -531,7 +531,7 @@ static bool log_line_read_program(struct rest *r, struct log_line *out, bool rfc
 		log_line_read_char(r, ':');
 	}
 	/* keepalived's message begins with its instance: "(shop) Entering FAULT STATE" */
-	if (!log_begins(out->program, "Keepalived"))
+	if (!slice_begins(out->program, "Keepalived"))
 		log_line_skip_bracket(r, '(', ')');
 	return true;
 }
@@ -582,7 +582,7 @@ static bool log_line_read_day(struct rest *r, struct log_line *out)
 					      clock / 100 % 100 * CLOCK_MINUTE_MS +
 					      clock % 100 * 1000 };
 	out->croatian_ms = out->local_ms;
-	out->level = log_level_named(log_before(log_span(r->s + 1, r->end), "]"));
+	out->level = log_level_named(slice_before(slice_between(r->s + 1, r->end), "]"));
 	*r = at;
 	return true;
 }
@@ -593,11 +593,11 @@ static void log_line_read_priority(struct rest *r, struct log_line *out)
 {
 	const char *dot = memrchr(out->host.s, '.', out->host.len);
 	const enum log_level level =
-		log_level_named(dot == NULL ? out->host : log_span(dot + 1, r->s));
+		log_level_named(dot == NULL ? out->host : slice_between(dot + 1, r->s));
 	if (level == LOG_UNMARKED)
 		return;
 	struct rest at = *r;
-	const struct log_piece host = log_line_read_word(&at, "[:");
+	const struct slice host = log_line_read_word(&at, "[:");
 	const struct rest program = at;
 	if (log_line_read_word(&at, "[:").len == 0 || at.s == at.end || *at.s == ' ')
 		return;
@@ -613,8 +613,8 @@ static bool log_line_read_writer(struct rest *r, struct log_line *out, bool rfc5
 	out->host = log_line_read_word(r, "");
 	log_line_read_priority(r, out);
 	/* keepalived in a container has only the year there: "Wed Dec 23 02:14:07 2026: " */
-	if (log_digits(out->host) == 4 && log_is(log_skip(out->host, 4), ":")) {
-		out->host = out->program = (struct log_piece){ r->s, 0 };
+	if (slice_digits(out->host) == 4 && slice_is(slice_skip(out->host, 4), ":")) {
+		out->host = out->program = (struct slice){ r->s, 0 };
 		return true;
 	}
 	/* `journalctl --no-hostname` */
@@ -623,7 +623,7 @@ static bool log_line_read_writer(struct rest *r, struct log_line *out, bool rfc5
 		out->host.len = 0;
 	}
 	/* corosync 1 names no host: "corosync [TOTEM ] A processor failed" */
-	if (log_is(out->host, "corosync") && log_line_left(r) > 1 && r->s[0] == ' ' &&
+	if (slice_is(out->host, "corosync") && log_line_left(r) > 1 && r->s[0] == ' ' &&
 	    r->s[1] == '[') {
 		out->program = out->host;
 		out->host.len = 0;
@@ -639,9 +639,9 @@ static bool log_line_read_message(struct rest *r, struct log_line *out)
 	if (memchr(out->program.s, '(', out->program.len) == NULL)
 		log_line_read_level(r, out);
 	log_line_read_haproxy(r, out);
-	const struct log_piece text = { r->s, log_line_left(r) };
-	out->text = log_before(text, " | ");
-	out->details = log_after(log_skip(text, out->text.len), " | ");
+	const struct slice text = { r->s, log_line_left(r) };
+	out->text = slice_before(text, " | ");
+	out->details = slice_after(slice_skip(text, out->text.len), " | ");
 	/* Without the rest of this pipeline, the password in it could not be recognized. */
 	if (secret_is_password_reader(out->details.s, out->details.len)) {
 		out->text = text;
@@ -651,10 +651,10 @@ static bool log_line_read_message(struct rest *r, struct log_line *out)
 	return out->text.len > 0;
 }
 
-bool log_line_split_message(struct log_piece message, bool has_program, struct log_line *out)
+bool log_line_split_message(struct slice message, bool has_program, struct log_line *out)
 {
 	struct rest r = { message.s, message.s + message.len };
-	out->program = (struct log_piece){ r.s, 0 };
+	out->program = (struct slice){ r.s, 0 };
 	out->level = LOG_UNMARKED;
 	if (has_program && !log_line_read_program(&r, out, false))
 		return false;
@@ -662,9 +662,9 @@ bool log_line_split_message(struct log_piece message, bool has_program, struct l
 }
 
 /* "<27>": the severity is in the lowest three bits. */
-static enum log_level log_line_priority_level(struct log_piece line)
+static enum log_level log_line_priority_level(struct slice line)
 {
-	const size_t digits = log_begins(line, "<") ? log_digits(log_skip(line, 1)) : 0;
+	const size_t digits = slice_begins(line, "<") ? slice_digits(slice_skip(line, 1)) : 0;
 	if (digits == 0 || digits > 3)
 		return LOG_UNMARKED;
 	const int32_t severity = num_digits(line.s + 1, digits) % 8;
@@ -684,29 +684,29 @@ bool log_line_split(const char *line, size_t len, struct log_line *out)
 	if (!bare && (log_line_left(&r) < 16 || !log_line_read_times(&r, out, &rfc5424, &bare)))
 		return false;
 	if (bare)
-		out->host = out->program = (struct log_piece){ r.s, 0 };
+		out->host = out->program = (struct slice){ r.s, 0 };
 	else if (!log_line_read_writer(&r, out, rfc5424))
 		return false;
 	if (out->level == LOG_UNMARKED)
-		out->level = log_line_priority_level((struct log_piece){ line, len });
+		out->level = log_line_priority_level((struct slice){ line, len });
 	return log_line_read_message(&r, out);
 }
 
 /* Whether a word is "FILE.c:LINE", "FILE.c:FUNCTION:LINE" or "FUNCTION". "main" can be the first word of a message. */
-static bool log_corosync_is_location(struct log_piece word)
+static bool log_corosync_is_location(struct slice word)
 {
-	return (log_line_is_function(word) && !log_is(word, "main")) ||
-	       (log_has(word, ".c:") && isdigit((unsigned char)word.s[word.len - 1]));
+	return (log_line_is_function(word) && !slice_is(word, "main")) ||
+	       (slice_has(word, ".c:") && isdigit((unsigned char)word.s[word.len - 1]));
 }
 
 void log_corosync_drop_location(struct log_line *line, struct arena *arena)
 {
-	const struct log_piece text = line->text;
-	if (!log_is(line->program, "corosync") || !log_begins(text, "["))
+	const struct slice text = line->text;
+	if (!slice_is(line->program, "corosync") || !slice_begins(text, "["))
 		return;
-	const struct log_piece behind = log_after(text, "] ");
-	const struct log_piece rest = log_after(behind, " ");
-	if (rest.s != NULL && log_corosync_is_location(log_before(behind, " ")))
-		line->text = log_piece_of(arena_printf(arena, "%.*s%.*s", (int)(behind.s - text.s),
-						       text.s, (int)rest.len, rest.s));
+	const struct slice behind = slice_after(text, "] ");
+	const struct slice rest = slice_after(behind, " ");
+	if (rest.s != NULL && log_corosync_is_location(slice_before(behind, " ")))
+		line->text = slice_of(arena_printf(arena, "%.*s%.*s", (int)(behind.s - text.s),
+						   text.s, (int)rest.len, rest.s));
 }

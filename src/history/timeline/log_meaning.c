@@ -29,7 +29,7 @@ struct log_names {
 	struct arena *arena;
 };
 
-static const char *log_meaning_copy(struct log_piece piece, struct arena *arena)
+static const char *log_meaning_copy(struct slice piece, struct arena *arena)
 {
 	return piece.len == 0 ? NULL : arena_strndup(arena, piece.s, piece.len);
 }
@@ -76,7 +76,7 @@ static const char *log_meaning_part(const struct log_meaning *meaning, const cha
 {
 	for (size_t i = 0; i < CATALOGUE_PARTS_MAX; i++) {
 		const struct catalogue_part *part = &meaning->found.parts[i];
-		if (part->len > 0 && log_is((struct log_piece){ part->name, part->name_len }, name))
+		if (part->len > 0 && slice_is((struct slice){ part->name, part->name_len }, name))
 			return arena_strndup(arena, part->s, part->len);
 	}
 	return NULL;
@@ -105,8 +105,7 @@ static void log_meaning_set_subjects(struct log_meaning *meaning, struct arena *
 }
 
 /* Masks the parts of a message, so that nothing that is made of them shows a secret. */
-static void log_meaning_mask(struct catalogue_found *found, struct log_piece text,
-			     struct arena *arena)
+static void log_meaning_mask(struct catalogue_found *found, struct slice text, struct arena *arena)
 {
 	if (found->parts[0].s == NULL || !secret_is_pair("", 0, text.s, text.len))
 		return;
@@ -209,7 +208,7 @@ static bool log_meaning_complete(struct log_meaning *meaning, const struct catal
 		return false;
 	}
 	meaning->row = row;
-	log_meaning_mask(&meaning->found, (struct log_piece){ said->text, said->len }, arena);
+	log_meaning_mask(&meaning->found, (struct slice){ said->text, said->len }, arena);
 	log_meaning_set_subjects(meaning, arena);
 	struct log_names own = { meaning, arena };
 	const struct catalogue_names names = { &meaning->found, log_meaning_find_name, &own };
@@ -220,18 +219,19 @@ static bool log_meaning_complete(struct log_meaning *meaning, const struct catal
 /* Who has logged a line. The scheduler's messages also come from crm_verify and other tools. */
 static struct catalogue_said log_meaning_said(const struct log_line *line, struct arena *arena)
 {
-	struct log_piece program = line->program;
-	if (log_begins(program, "crm_") || log_is(program, "cibadmin"))
-		program = log_piece_of("pacemaker");
-	else if (log_is(program, "stonithd"))
+	struct slice program = line->program;
+	if (slice_begins(program, "crm_") || slice_is(program, "cibadmin"))
+		program = slice_of("pacemaker");
+	else if (slice_is(program, "stonithd"))
 		program = log_daemon(program);
-	else if (log_is(program, "haproxy-systemd-wrapper"))
-		program = log_piece_of("haproxy");
+	else if (slice_is(program, "haproxy-systemd-wrapper"))
+		program = slice_of("haproxy");
 	return (struct catalogue_said){
 		.sender = program.len == 0 ? CATALOGUE_ANYONE : CATALOGUE_LOGGED,
 		/* Agents log as "Filesystem(shop)": their own name, and that of the resource. */
-		.agent = log_ends(program, ")") ? log_meaning_copy(log_before(program, "("), arena)
-						: NULL,
+		.agent = slice_ends(program, ")")
+				 ? log_meaning_copy(slice_before(program, "("), arena)
+				 : NULL,
 		.is_request = log_line_is_request(line),
 		.code = -1,
 		.program = program.s,
@@ -242,14 +242,13 @@ static struct catalogue_said log_meaning_said(const struct log_line *line, struc
 }
 
 /* Turns to the words that Pacemaker quotes in a line, if it does. Returns the resource whose they are, or an empty piece. */
-static struct log_piece log_meaning_unquote(const struct log_line *line,
-					    struct catalogue_said *said)
+static struct slice log_meaning_unquote(const struct log_line *line, struct catalogue_said *said)
 {
 	struct failure_line parsed;
-	const struct log_piece none = { 0 };
+	const struct slice none = { 0 };
 	if (said->agent != NULL)
-		return log_before(log_after(line->program, "("), ")");
-	if (!log_ends(line->text, " ]") || !failure_lines_parse(line, &parsed) ||
+		return slice_before(slice_after(line->program, "("), ")");
+	if (!slice_ends(line->text, " ]") || !failure_lines_parse(line, &parsed) ||
 	    parsed.voice == FAILURE_SERVICE)
 		return none;
 	*said = (struct catalogue_said){ .sender = CATALOGUE_SOME_AGENT,
@@ -268,7 +267,7 @@ static struct log_piece log_meaning_unquote(const struct log_line *line,
 static bool log_meaning_fits(const struct catalogue_row *row, const struct log_line *line)
 {
 	/* Agents log the words of their failures as information during a probe. */
-	if (row->agent != NULL && row->kind != NULL && log_ends(line->program, ")"))
+	if (row->agent != NULL && row->kind != NULL && slice_ends(line->program, ")"))
 		return line->level != LOG_ROUTINE;
 	/* A proxy logs the text that its clients send. */
 	return row->agent != NULL || row->program != NULL || !log_line_is_request(line);
@@ -278,7 +277,7 @@ bool log_meaning_find(const struct catalogue *catalogue, const struct log_line *
 		      struct arena *arena, struct log_meaning *out)
 {
 	struct catalogue_said said = log_meaning_said(line, arena);
-	const struct log_piece resource = log_meaning_unquote(line, &said);
+	const struct slice resource = log_meaning_unquote(line, &said);
 	*out = (struct log_meaning){ .sender = line->program, .host = line->host };
 	if (!catalogue_find(catalogue, &said, &out->found) ||
 	    !log_meaning_fits(out->found.row, line))
@@ -287,7 +286,7 @@ bool log_meaning_find(const struct catalogue *catalogue, const struct log_line *
 	/* The controller also quotes the agents of remote nodes. */
 	out->is_relayed =
 		out->found.row->role == CATALOGUE_FAILED_OPERATION ||
-		(resource.len > 0 && log_is(log_daemon(line->program), "pacemaker-controld"));
+		(resource.len > 0 && slice_is(log_daemon(line->program), "pacemaker-controld"));
 	return log_meaning_complete(out, &said, arena);
 }
 
@@ -326,8 +325,8 @@ bool log_meaning_find_exit_reason(const struct catalogue *catalogue,
 				  const struct log_meaning *failure, const char *agent,
 				  struct arena *arena, struct log_meaning *out)
 {
-	const struct log_piece reason =
-		failure_lines_exit_reason(log_piece_of(text_or(failure->result, "")));
+	const struct slice reason =
+		failure_lines_exit_reason(slice_of(text_or(failure->result, "")));
 	agent = text_or(log_meaning_part(failure, "agent", arena), agent);
 	struct catalogue_said said = {
 		.sender = agent == NULL ? CATALOGUE_SOME_AGENT : CATALOGUE_LOGGED,

@@ -24,8 +24,8 @@ struct log_meaning {
 	const char *unit; /* of systemd */
 	const char *operation; /* of a failure: "start"; a probe is a "monitor" */
 	const char *result; /* of a failure: "error (no answer)" */
-	struct log_piece sender;
-	struct log_piece host;
+	struct slice sender;
+	struct slice host;
 	bool is_relayed; /* it happened on `node`, which need not be the host that logged it */
 	struct catalogue_found found; /* the parts of the message */
 };

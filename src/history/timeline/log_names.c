@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Words in lines of logs: the text around them, and the names of daemons and months. */
+/* The names of daemons and months in lines of logs. */
 
 #include "history/timeline/log_line.h"
 
@@ -17,55 +17,7 @@
 const char *const log_results[] = { "ok",     "OK",        "not running", "promoted",
 				    "master", "Cancelled", "cancelled",   NULL };
 
-bool log_is_one_of(struct log_piece piece, const char *const *words)
-{
-	while (*words != NULL && !log_is(piece, *words))
-		words++;
-	return *words != NULL;
-}
-
-bool log_begins_one_of(struct log_piece piece, const char *const *words)
-{
-	while (*words != NULL && !log_begins(piece, *words))
-		words++;
-	return *words != NULL;
-}
-
-bool log_has_one_of(struct log_piece piece, const char *const *words)
-{
-	while (*words != NULL && !log_has(piece, *words))
-		words++;
-	return *words != NULL;
-}
-
-struct log_piece log_trim_left(struct log_piece piece, const char *characters)
-{
-	while (piece.len > 0 && *piece.s != '\0' && strchr(characters, *piece.s) != NULL)
-		piece = log_skip(piece, 1);
-	return piece;
-}
-
-struct log_piece log_trim_right(struct log_piece piece, const char *characters)
-{
-	while (piece.len > 0 && piece.s[piece.len - 1] != '\0' &&
-	       strchr(characters, piece.s[piece.len - 1]) != NULL)
-		piece.len--;
-	return piece;
-}
-
-struct log_piece log_before(struct log_piece text, const char *words)
-{
-	const char *s = log_find(text, words, strlen(words));
-	return (struct log_piece){ text.s, s == NULL ? text.len : (size_t)(s - text.s) };
-}
-
-struct log_piece log_after(struct log_piece text, const char *words)
-{
-	const size_t skipped = log_before(text, words).len + strlen(words);
-	return skipped > text.len ? (struct log_piece){ NULL, 0 } : log_skip(text, skipped);
-}
-
-bool log_match(struct log_piece text, const char *pattern, struct log_piece *parts)
+bool log_match(struct slice text, const char *pattern, struct slice *parts)
 {
 	const char *s = text_or(text.s, "");
 	const char *end = s + text.len;
@@ -84,17 +36,18 @@ bool log_match(struct log_piece text, const char *pattern, struct log_piece *par
 		bool kept = hole[1] == '}';
 		pattern += kept ? 2 : 3;
 		size_t next = strcspn(pattern, "{");
-		const char *stop = next == 0 ? end : log_find(log_span(s, end), pattern, next);
+		const char *stop =
+			next == 0 ? end : slice_find(slice_between(s, end), pattern, next);
 		if (stop == NULL)
 			return false;
 		if (kept)
-			*parts++ = (struct log_piece){ s, (size_t)(stop - s) };
+			*parts++ = (struct slice){ s, (size_t)(stop - s) };
 		s = stop;
 	}
 	return true;
 }
 
-struct log_piece log_daemon(struct log_piece program)
+struct slice log_daemon(struct slice program)
 {
 	static const char *const names[][2] = {
 		{ "crmd", "pacemaker-controld" },      { "stonith-ng", "pacemaker-fenced" },
@@ -103,8 +56,8 @@ struct log_piece log_daemon(struct log_piece program)
 		{ "lrmd", "pacemaker-execd" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
-		if (log_is(program, names[i][0]))
-			return log_piece_of(names[i][1]);
+		if (slice_is(program, names[i][0]))
+			return slice_of(names[i][1]);
 	}
 	return program;
 }
@@ -115,7 +68,8 @@ static int log_month_numbered(const char *s, size_t len)
 	static const char *const signs[] = { "月", "월", NULL };
 	size_t digits = len > 1 && isdigit((unsigned char)s[1]) ? 2 : 1;
 	int32_t month = len > digits ? num_digits(s, digits) : -1;
-	return month >= 1 && month <= 12 && log_is_one_of(log_span(s + digits, s + len), signs)
+	return month >= 1 && month <= 12 &&
+			       slice_is_one_of(slice_between(s + digits, s + len), signs)
 		       ? month
 		       : 0;
 }

@@ -47,7 +47,7 @@ static void log_read_set_loss_time(struct reported_event *event, int64_t silent_
 #define STOPPED_MS 20000
 
 /* "Lost connection to Pacemaker Remote node NODE": it may be connected again; if not, it is called lost after its fencing. */
-static void log_read_remote_loss(struct log_reader *r, const struct log_piece *p)
+static void log_read_remote_loss(struct log_reader *r, const struct slice *p)
 {
 	map_set(&r->remotes, log_read_name(r, p[0]), (size_t)(r->at_ms / 1000));
 }
@@ -56,25 +56,25 @@ static void log_read_remote_loss(struct log_reader *r, const struct log_piece *p
 #define REMOTE_MS ((int64_t)10 * 60 * 1000)
 
 /* The node in a line. Until Pacemaker has learned a name, it writes "(null)" and adds the id. NULL: the node is unknown. */
-static const char *log_nodes_name(struct log_reader *r, struct log_piece name)
+static const char *log_nodes_name(struct log_reader *r, struct slice name)
 {
-	if (!log_is(name, "(null)"))
+	if (!slice_is(name, "(null)"))
 		return log_read_name(r, name);
-	const struct log_piece id = log_before(log_after(r->line->details, "nodeid="), " ");
+	const struct slice id = slice_before(slice_after(r->line->details, "nodeid="), " ");
 	return id.len == 0 ? NULL : reported_node_by_id(r->said, log_read_name(r, id));
 }
 
 /* "Node NODE state is now lost", up to 1.1.14 "Node NODE[2] - state is now lost (was member)" */
-static void log_read_node_state(struct log_reader *r, const struct log_piece *p)
+static void log_read_node_state(struct log_reader *r, const struct slice *p)
 {
-	const struct log_piece state = log_before(p[1], " ");
+	const struct slice state = slice_before(p[1], " ");
 	const char *node = log_nodes_name(r, p[0]);
 	if (node == NULL)
 		return;
-	if (log_is(state, "member")) {
+	if (slice_is(state, "member")) {
 		if (r->at_ms - r->started_ms > FIRST_SIGHT_MS || strcmp(node, r->host) == 0)
 			log_read_add_event(r, TIMELINE_NODE_JOINED, node);
-	} else if (log_is(state, "lost")) {
+	} else if (slice_is(state, "lost")) {
 		struct reported_event *event = log_read_add_loss(r, TIMELINE_NODE_LOST, node);
 		if (r->failed_ms != 0 && r->at_ms - r->failed_ms < FIRST_SIGHT_MS)
 			log_read_set_loss_time(event, r->failed_ms);
@@ -92,30 +92,30 @@ static void log_read_node_state(struct log_reader *r, const struct log_piece *p)
 }
 
 /* The reason of a failed fencing; in plain words if no device was found, which the versions word differently. */
-static struct log_piece log_read_fencing_error(struct log_piece words)
+static struct slice log_read_fencing_error(struct slice words)
 {
-	if (log_begins(words, "No such device") || log_begins(words, "No fence device"))
-		return log_piece_of("no fence device can fence it");
+	if (slice_begins(words, "No such device") || slice_begins(words, "No fence device"))
+		return slice_of("no fence device can fence it");
 	/* "No data available (ref=5ab1) by client crmd.12", but "Error (fence_ipmilan: timed out)" */
-	return log_before(words, " (ref=");
+	return slice_before(words, " (ref=");
 }
 
 /* "Peer NODE was terminated (reboot) by X on behalf of Y: OK", before 1.1.17 "… by X for Y: OK (ref=…)" */
-static void log_read_peer_fencing(struct log_reader *r, const struct log_piece *p)
+static void log_read_peer_fencing(struct log_reader *r, const struct slice *p)
 {
-	const struct log_piece action = p[1];
-	const struct log_piece by = p[2];
-	const struct log_piece outcome = p[4];
-	bool ok = log_begins(outcome, "OK") || log_begins(outcome, "ok");
+	const struct slice action = p[1];
+	const struct slice by = p[2];
+	const struct slice outcome = p[4];
+	bool ok = slice_begins(outcome, "OK") || slice_begins(outcome, "ok");
 	/* An unfencing gives the node its access back. */
-	if (ok && log_is(action, "on"))
+	if (ok && slice_is(action, "on"))
 		return;
-	bool nobody = by.len == 0 || *by.s == '<' || log_is(by, "unknown node");
-	struct log_piece why = ok ? (struct log_piece){ "", 0 } : log_read_fencing_error(outcome);
+	bool nobody = by.len == 0 || *by.s == '<' || slice_is(by, "unknown node");
+	struct slice why = ok ? (struct slice){ "", 0 } : log_read_fencing_error(outcome);
 	struct reported_event *event = log_read_add_event(
 		r, ok ? TIMELINE_FENCED : TIMELINE_FENCING_FAILED, log_read_name(r, p[0]));
 	/* Before 1.1.17 the client was named behind the outcome: "OK (ref=…) by client stonith_admin.812". */
-	const struct log_piece client = log_after(outcome, " by client ");
+	const struct slice client = slice_after(outcome, " by client ");
 	event->asked = client.s != NULL ? reported_fencing_tool(client.s, client.len)
 					: reported_fencing_tool(p[3].s, p[3].len);
 	event->text = arena_printf(r->said->arena, "%.*s%s%.*s%s%.*s", (int)action.len, action.s,
@@ -124,27 +124,27 @@ static void log_read_peer_fencing(struct log_reader *r, const struct log_piece *
 }
 
 /* "Operation 'reboot' targeting NODE by X for Y: OK", before 1.1.22 "Operation reboot of NODE by X for Y: OK" */
-static void log_read_fencing(struct log_reader *r, const struct log_piece *p)
+static void log_read_fencing(struct log_reader *r, const struct slice *p)
 {
-	const struct log_piece parts[] = { p[1], p[0], p[2], p[3], p[4] };
+	const struct slice parts[] = { p[1], p[0], p[2], p[3], p[4] };
 	log_read_peer_fencing(r, parts);
 }
 
 /* For lines about the node itself or the whole cluster, without further details. */
-static void log_read_own_event(struct log_reader *r, UNUSED const struct log_piece *p)
+static void log_read_own_event(struct log_reader *r, UNUSED const struct slice *p)
 {
 	log_read_add_event(r, r->kind, r->host);
 }
 
 /* A controller that starts without quorum logs that it has lost it. */
-static void log_nodes_read_quorum_loss(struct log_reader *r, const struct log_piece *p)
+static void log_nodes_read_quorum_loss(struct log_reader *r, const struct slice *p)
 {
 	if (r->started_ms == 0 || r->at_ms - r->started_ms > CONNECTED_MS)
 		log_read_own_event(r, p);
 }
 
 /* "Resource RSC is active on 2 nodes (attempting recovery)", in 1.1 "Resource RSC (ocf::Dummy) is …", from 2.1 on "ocf:heartbeat:Dummy resource RSC might be active on 2 nodes …" */
-static void log_read_ran_twice(struct log_reader *r, const struct log_piece *p)
+static void log_read_ran_twice(struct log_reader *r, const struct slice *p)
 {
 	struct reported_event *event = log_read_add_event(r, TIMELINE_RAN_TWICE, r->host);
 	event->subject = event->resource = log_read_name(r, p[0]);
@@ -152,7 +152,7 @@ static void log_read_ran_twice(struct log_reader *r, const struct log_piece *p)
 
 /* "Starting Pacemaker 2.1.5"; "Respawning pacemaker-controld subdaemon after unexpected exit" is no event, but the daemon sees all others for
  * the first time, too. */
-static void log_read_start(struct log_reader *r, UNUSED const struct log_piece *p)
+static void log_read_start(struct log_reader *r, UNUSED const struct slice *p)
 {
 	r->started_ms = r->at_ms;
 	if (r->kind != ANY)
@@ -160,16 +160,16 @@ static void log_read_start(struct log_reader *r, UNUSED const struct log_piece *
 }
 
 /* "Node NODE[2] - expected state is now down", "Scheduling Node NODE for shutdown": the node has asked to leave. */
-static void log_read_leaving(struct log_reader *r, const struct log_piece *p)
+static void log_read_leaving(struct log_reader *r, const struct slice *p)
 {
-	const char *node = log_nodes_name(r, log_before(p[0], " "));
+	const char *node = log_nodes_name(r, slice_before(p[0], " "));
 	if (node != NULL)
 		log_read_add_event(r, TIMELINE_PACEMAKER_STOPPED, node);
 }
 
 /* "Node NODE[2] - expected state is now member (was down)": Pacemaker is back on a node whose corosync never stopped. A new DC logs that of
  * all nodes, so it is not listed as an event. */
-static void log_read_return(struct log_reader *r, const struct log_piece *p)
+static void log_read_return(struct log_reader *r, const struct slice *p)
 {
 	const char *node = log_nodes_name(r, p[0]);
 	if (node != NULL)
@@ -177,23 +177,24 @@ static void log_read_return(struct log_reader *r, const struct log_piece *p)
 }
 
 /* "(null)" before 1.1.18 */
-static struct log_piece log_read_attribute_value(struct log_piece value)
+static struct slice log_read_attribute_value(struct slice value)
 {
-	return log_is(value, "(null)") ? log_piece_of("(unset)") : value;
+	return slice_is(value, "(null)") ? slice_of("(unset)") : value;
 }
 
 /* "Setting NAME[NODE][ in SET]: OLD -> NEW", before 1.1.18 "… -> NEW from NODE" */
-static void log_read_attribute(struct log_reader *r, const struct log_piece *p)
+static void log_read_attribute(struct log_reader *r, const struct slice *p)
 {
-	const struct log_piece was = log_read_attribute_value(p[3]);
-	const struct log_piece now = log_read_attribute_value(
-		r->line->details.len > 0 ? p[4] : log_before(p[4], " from "));
+	const struct slice was = log_read_attribute_value(p[3]);
+	const struct slice now = log_read_attribute_value(
+		r->line->details.len > 0 ? p[4] : slice_before(p[4], " from "));
 	const char *name = log_read_name(r, p[0]);
 	/* A node that starts learns the attributes of others, which were set long ago. */
 	bool learned = r->started_ms != 0 && r->at_ms - r->started_ms <= FIRST_SIGHT_MS &&
-		       log_is(was, "(unset)") && !log_is(p[1], r->host) &&
+		       slice_is(was, "(unset)") && !slice_is(p[1], r->host) &&
 		       !own_actions_is_new(r->said, name, log_read_name(r, now), r->at_ms);
-	if (!learned && log_is(p[0], "shutdown") && !log_is(now, "(unset)") && !log_is(now, "0"))
+	if (!learned && slice_is(p[0], "shutdown") && !slice_is(now, "(unset)") &&
+	    !slice_is(now, "0"))
 		log_read_leaving(r, &p[1]);
 	if (learned || !configured_is_meaningful(name))
 		return;
@@ -213,7 +214,7 @@ static void log_read_attribute(struct log_reader *r, const struct log_piece *p)
 }
 
 /* "Sent update 23: pingd=1000": 1.1.10 logs this for its own node, and repeats it when asked. */
-static void log_read_old_attribute(struct log_reader *r, const struct log_piece *p)
+static void log_read_old_attribute(struct log_reader *r, const struct slice *p)
 {
 	const char *name = log_read_name(r, p[1]);
 	if (!configured_is_meaningful(name))
@@ -224,7 +225,7 @@ static void log_read_old_attribute(struct log_reader *r, const struct log_piece 
 }
 
 /* "Token has not been received in 975 ms": since then a node has been silent. */
-static void log_read_silence(struct log_reader *r, const struct log_piece *p)
+static void log_read_silence(struct log_reader *r, const struct slice *p)
 {
 	int64_t silent;
 	/* The next line of the same silence is less exact. After another silence, the node was heard again. */
@@ -234,30 +235,30 @@ static void log_read_silence(struct log_reader *r, const struct log_piece *p)
 }
 
 /* Finds the next node in a list of ids, "2 3"; false at its end. `*node` is NULL if the id has no known name. */
-static bool log_read_next_node(const struct log_reader *r, struct log_piece *ids, const char **node)
+static bool log_read_next_node(const struct log_reader *r, struct slice *ids, const char **node)
 {
-	size_t len = log_digits(*ids);
+	size_t len = slice_digits(*ids);
 	if (len == 0)
 		return false;
 	char id[16];
 	snprintf(id, sizeof(id), "%.*s", (int)len, ids->s);
 	*node = reported_node_by_id(r->said, id);
 	len += len < ids->len && ids->s[len] == ' ';
-	*ids = log_skip(*ids, len);
+	*ids = slice_skip(*ids, len);
 	return true;
 }
 
 /* Whether a text is one id, and no list. */
-static bool log_read_is_id(struct log_piece piece)
+static bool log_read_is_id(struct slice piece)
 {
-	return piece.len > 0 && log_digits(piece) == piece.len;
+	return piece.len > 0 && slice_digits(piece) == piece.len;
 }
 
 /* "A new membership (1.2f) was formed. Members joined: 3 left: 2": nodes leave on purpose, unless the next line reports that they failed. */
-static void log_read_membership(struct log_reader *r, const struct log_piece *p)
+static void log_read_membership(struct log_reader *r, const struct slice *p)
 {
 	clocks_add_mark(&r->said->clocks, log_read_name(r, p[0]), r->host, r->at_ms);
-	struct log_piece ids = log_after(p[1], "left: ");
+	struct slice ids = slice_after(p[1], "left: ");
 	const char *node;
 	if (ids.s == NULL)
 		return;
@@ -270,9 +271,9 @@ static void log_read_membership(struct log_reader *r, const struct log_piece *p)
 }
 
 /* "Node 2 was shut down by sysadmin" */
-static void log_read_shutdown(struct log_reader *r, const struct log_piece *p)
+static void log_read_shutdown(struct log_reader *r, const struct slice *p)
 {
-	struct log_piece id = p[0];
+	struct slice id = p[0];
 	const char *node;
 	r->stopped_ms = r->at_ms;
 	if (log_read_next_node(r, &id, &node) && node != NULL)
@@ -280,9 +281,9 @@ static void log_read_shutdown(struct log_reader *r, const struct log_piece *p)
 }
 
 /* "Failed to receive the leave message. failed: 2 3" */
-static void log_read_failed_nodes(struct log_reader *r, const struct log_piece *p)
+static void log_read_failed_nodes(struct log_reader *r, const struct slice *p)
 {
-	struct log_piece ids = p[0];
+	struct slice ids = p[0];
 	const char *node;
 	while (log_read_next_node(r, &ids, &node)) {
 		if (node == NULL)
@@ -297,19 +298,19 @@ static void log_read_failed_nodes(struct log_reader *r, const struct log_piece *
 }
 
 /* Pacemaker's plug-in for corosync 1 logs the name of the node. */
-static void log_read_plugin_loss(struct log_reader *r, const struct log_piece *p)
+static void log_read_plugin_loss(struct log_reader *r, const struct slice *p)
 {
 	log_read_add_loss(r, TIMELINE_NODE_LOST, log_read_name(r, p[0]));
 }
 
 /* "Members[1]: 2": the only member is the node that logs this. */
-static void log_read_single_member(struct log_reader *r, const struct log_piece *p)
+static void log_read_single_member(struct log_reader *r, const struct slice *p)
 {
 	if (log_read_is_id(p[0]))
 		reported_learn_node(r->said, log_read_name(r, p[0]), r->host);
 }
 
-static void log_read_link(struct log_reader *r, const struct log_piece *p)
+static void log_read_link(struct log_reader *r, const struct slice *p)
 {
 	const char *id = log_read_name(r, p[0]);
 	reported_set_link(r->said, log_read_add_event(r, r->kind, r->host), log_read_name(r, p[1]),
@@ -318,7 +319,7 @@ static void log_read_link(struct log_reader *r, const struct log_piece *p)
 
 /* "Marking ringid 1 interface 10.0.1.1 FAULTY", where both are used at once "Marking seqid 812 ringid 1 …", "Automatically recovered ring
  * 1": corosync 1 and 2 do not log the other end of a link. */
-static void log_read_ring(struct log_reader *r, const struct log_piece *p)
+static void log_read_ring(struct log_reader *r, const struct slice *p)
 {
 	const struct log_position position = log_read_position(r);
 	reported_set_link(r->said, log_read_add_event(r, r->kind, r->host), log_read_name(r, p[0]),

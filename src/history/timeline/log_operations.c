@@ -13,9 +13,9 @@
 #include "model/cluster_log.h"
 #include "model/operation_key.h"
 
-static bool log_read_task(struct log_piece name, enum operation_task *task, int64_t *interval_ms)
+static bool log_read_task(struct slice name, enum operation_task *task, int64_t *interval_ms)
 {
-	struct log_piece interval[2];
+	struct slice interval[2];
 	*interval_ms = -1;
 	/* "10s-interval monitor" */
 	if (log_match(name, "{}-interval {}", interval)) {
@@ -32,14 +32,14 @@ static bool log_read_task(struct log_piece name, enum operation_task *task, int6
 static int64_t log_read_detail(const struct log_reader *r, const char *word)
 {
 	int64_t number;
-	const struct log_piece rest = log_after(r->line->details, word);
-	return rest.s != NULL && num_i64_bytes(rest.s, log_digits(rest), 0, INT32_MAX, &number)
+	const struct slice rest = slice_after(r->line->details, word);
+	return rest.s != NULL && num_i64_bytes(rest.s, slice_digits(rest), 0, INT32_MAX, &number)
 		       ? number
 		       : -1;
 }
 
 /* "ok", "0 (ok)", "not running", "7 (not running)", "Timed out after 20s (reason)", "error (reason)"; -1: it has no result. */
-static int log_read_parse_result(struct log_piece words)
+static int log_read_parse_result(struct slice words)
 {
 	static const struct {
 		const char *word;
@@ -56,15 +56,15 @@ static int log_read_parse_result(struct log_piece words)
 		{ "Pending", -1 },
 	};
 	int64_t number;
-	size_t digits = log_digits(words);
+	size_t digits = slice_digits(words);
 	if (digits > 0 && num_i64_bytes(words.s, digits, 0, 255, &number))
 		return (int)number;
-	if (log_begins(words, "promoted (") || log_begins(words, "master ("))
+	if (slice_begins(words, "promoted (") || slice_begins(words, "master ("))
 		return 9;
 	/* Any result may have a reason; that of a systemd unit is its state: "not running (inactive)". */
-	words = log_before(words, " (");
+	words = slice_before(words, " (");
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		if (log_is(words, rows[i].word))
+		if (slice_is(words, rows[i].word))
 			return rows[i].result;
 	}
 	return RESULT_ERROR;
@@ -72,7 +72,7 @@ static int log_read_parse_result(struct log_piece words)
 
 /* Gives a failed operation the words of its result, and those of the lines before it. */
 static void log_operations_add_reason(struct log_reader *r, struct reported_operation *operation,
-				      struct log_piece result)
+				      struct slice result)
 {
 	struct reported *said = r->said;
 	const struct failure_question question = {
@@ -89,7 +89,7 @@ static void log_operations_add_reason(struct log_reader *r, struct reported_oper
 		operation->reason = log_read_name(r, question.result);
 	else
 		operation->reason =
-			log_read_join(said, question.result, log_piece_of(answer.reason->text));
+			log_read_join(said, question.result, slice_of(answer.reason->text));
 	operation->has_timed_out = reported_is_timeout(operation->reason);
 	if (answer.first != NULL)
 		operation->first_error =
@@ -99,10 +99,9 @@ static void log_operations_add_reason(struct log_reader *r, struct reported_oper
 /* `words`: the result as it is logged. */
 static struct reported_operation *
 log_read_add_operation(struct log_reader *r, enum operation_task task, int64_t interval_ms,
-		       struct log_piece resource, const char *node, int result,
-		       struct log_piece words)
+		       struct slice resource, const char *node, int result, struct slice words)
 {
-	struct log_piece key[3];
+	struct slice key[3];
 	struct pcmk_key split;
 	struct reported_operation *operation = vec_add(&r->said->operations, sizeof(*operation));
 	*operation = (struct reported_operation){
@@ -131,8 +130,8 @@ log_read_add_operation(struct log_reader *r, enum operation_task task, int64_t i
 
 /* Adds an operation with its result, unless it was cancelled or is a successful monitor. */
 static void log_read_add_outcome(struct log_reader *r, enum operation_task task,
-				 int64_t interval_ms, struct log_piece resource, const char *node,
-				 struct log_piece words)
+				 int64_t interval_ms, struct slice resource, const char *node,
+				 struct slice words)
 {
 	int result = log_read_parse_result(words);
 	bool well = result == RESULT_OK || result == RESULT_PROMOTED;
@@ -141,7 +140,7 @@ static void log_read_add_outcome(struct log_reader *r, enum operation_task task,
 }
 
 /* "Result of OPERATION operation for RSC on NODE: RESULT" */
-static void log_read_result(struct log_reader *r, const struct log_piece *p)
+static void log_read_result(struct log_reader *r, const struct slice *p)
 {
 	enum operation_task task;
 	int64_t interval;
@@ -150,16 +149,16 @@ static void log_read_result(struct log_reader *r, const struct log_piece *p)
 }
 
 /* Splits the key of an operation. False if it is none, or the time line does not need its task. */
-static bool log_read_key(struct log_piece name, struct pcmk_key *key, enum operation_task *task)
+static bool log_read_key(struct slice name, struct pcmk_key *key, enum operation_task *task)
 {
 	int64_t interval;
 	return operation_key_split(name.s, name.len, key) && key->task != NULL &&
-	       log_read_task((struct log_piece){ key->task, key->task_len }, task, &interval);
+	       log_read_task((struct slice){ key->task, key->task_len }, task, &interval);
 }
 
 /* Adds the result of an operation by its key. The words are those of versions up to 1.1.14. */
-static void log_read_add_result(struct log_reader *r, struct log_piece name, const char *node,
-				struct log_piece words)
+static void log_read_add_result(struct log_reader *r, struct slice name, const char *node,
+				struct slice words)
 {
 	struct pcmk_key key;
 	enum operation_task task;
@@ -172,22 +171,22 @@ static void log_read_add_result(struct log_reader *r, struct log_piece name, con
 }
 
 /* "Operation RSC_start_0: ok (node=NODE, call=…": 1.1.12 to 1.1.14 */
-static void log_read_old_result(struct log_reader *r, const struct log_piece *p)
+static void log_read_old_result(struct log_reader *r, const struct slice *p)
 {
 	log_read_add_result(r, p[0], log_read_name(r, p[2]), p[1]);
 }
 
 /* "Operation RSC_start_0 (node=NODE, call=…, confirmed=true) Error": the same versions. "Transition 13 action 4 (RSC_stop_0 on NODE):
  * expected 'ok' but got 'error'": the DC logs the failures of all nodes, even if a node's own log is missing. */
-static void log_read_error(struct log_reader *r, const struct log_piece *p)
+static void log_read_error(struct log_reader *r, const struct slice *p)
 {
-	struct log_piece words = p[2];
-	words.len -= log_ends(words, "'");
+	struct slice words = p[2];
+	words.len -= slice_ends(words, "'");
 	log_read_add_result(r, p[0], log_read_name(r, p[1]), words);
 }
 
 /* "Transition 10 action 25 (RSC_start_0 on NODE) confirmed: ok | rc=0 call-id=89": the DC logs successes, too. */
-static void log_read_confirmation(struct log_reader *r, const struct log_piece *p)
+static void log_read_confirmation(struct log_reader *r, const struct slice *p)
 {
 	size_t before = r->said->operations.count;
 	log_read_add_result(r, p[0], log_read_name(r, p[1]), p[2]);
@@ -197,42 +196,42 @@ static void log_read_confirmation(struct log_reader *r, const struct log_piece *
 }
 
 /* "LRM operation RSC_start_0 (call=61, rc=5, cib-update=90, confirmed=true) not installed": 1.1.10 and 1.1.11 */
-static void log_read_oldest_result(struct log_reader *r, const struct log_piece *p)
+static void log_read_oldest_result(struct log_reader *r, const struct slice *p)
 {
 	log_read_add_result(r, p[0], r->host, p[1]);
 }
 
 /* "Action 4 (RSC_stop_0) on NODE failed (target: 0 vs. rc: 1): Error": the same in 1.1 */
-static void log_read_old_error(struct log_reader *r, const struct log_piece *p)
+static void log_read_old_error(struct log_reader *r, const struct slice *p)
 {
 	const char *text = arena_printf(r->said->arena, "%.*s (%.*s)", (int)p[4].len, p[4].s,
 					(int)p[5].len, p[5].s);
-	log_read_add_result(r, p[1], log_read_name(r, p[2]), log_piece_of(text));
+	log_read_add_result(r, p[1], log_read_name(r, p[2]), slice_of(text));
 }
 
 /* "Initiating start operation KEY on NODE", also "KEY locally on NODE"; up to 1.1.14 "Initiating action 12: start KEY on NODE (local)";
  * "Asking X to execute KEY on NODE". These requests are most of what the log of the DC has about other nodes. */
-static void log_read_request(struct log_reader *r, const struct log_piece *p)
+static void log_read_request(struct log_reader *r, const struct slice *p)
 {
 	struct pcmk_key split;
 	enum operation_task task;
-	const struct log_piece none = { "", 0 };
-	const struct log_piece key = log_before(p[0], " ");
+	const struct slice none = { "", 0 };
+	const struct slice key = slice_before(p[0], " ");
 	/* "RSC_pre_notify_stop_0" is no stop. */
-	if (log_has(key, "_notify_") || !log_read_key(key, &split, &task) ||
+	if (slice_has(key, "_notify_") || !log_read_key(key, &split, &task) ||
 	    task == OPERATION_MONITOR)
 		return;
-	log_read_add_operation(r, task, 0, (struct log_piece){ key.s, split.resource_len },
-			       log_read_name(r, log_before(p[1], " ")), RESULT_UNKNOWN, none)
+	log_read_add_operation(r, task, 0, (struct slice){ key.s, split.resource_len },
+			       log_read_name(r, slice_before(p[1], " ")), RESULT_UNKNOWN, none)
 		->initiated = true;
 }
 
 /* "Requesting local execution of start operation for RSC on NODE | transition_key=KEY op_key=…", from 3.0.1 on "| transition KEY": only
  * here a log names the decision. In the journal the line has no details, and only shows when the operation began. */
-static void log_read_local_request(struct log_reader *r, const struct log_piece *p)
+static void log_read_local_request(struct log_reader *r, const struct slice *p)
 {
 	static const char *const words[] = { "transition_key=", "transition " };
-	const struct log_piece none = { "", 0 };
+	const struct slice none = { "", 0 };
 	enum operation_task task;
 	int64_t interval;
 	if (!log_read_task(p[0], &task, &interval) || task == OPERATION_MONITOR ||
@@ -241,7 +240,7 @@ static void log_read_local_request(struct log_reader *r, const struct log_piece 
 	struct reported_operation *operation = log_read_add_operation(
 		r, task, 0, p[1], log_read_name(r, p[2]), RESULT_UNKNOWN, none);
 	for (size_t i = 0; i < ARRAY_SIZE(words) && operation->decision == NULL; i++) {
-		const struct log_piece key = log_before(log_after(r->line->details, words[i]), " ");
+		const struct slice key = slice_before(slice_after(r->line->details, words[i]), " ");
 		operation->decision =
 			reported_decision(r->said, key.s, key.len, &operation->expected);
 	}

@@ -16,7 +16,7 @@
 
 #define PARTS_MAX 8
 
-const char *log_read_name(struct log_reader *r, struct log_piece piece)
+const char *log_read_name(struct log_reader *r, struct slice piece)
 {
 	return reported_name(r->said, piece.s, piece.len);
 }
@@ -45,7 +45,7 @@ struct reported_event *log_read_add_event(struct log_reader *r, enum timeline_ki
 	return event;
 }
 
-static void log_read_configuration(struct log_reader *r, struct log_piece text)
+static void log_read_configuration(struct log_reader *r, struct slice text)
 {
 	const char *by;
 	struct configured_change *change = &r->changes.change;
@@ -58,7 +58,7 @@ static void log_read_configuration(struct log_reader *r, struct log_piece text)
 	*change = (struct configured_change){ .count = 0 };
 }
 
-static unsigned log_read_writer(struct log_piece program)
+static unsigned log_read_writer(struct slice program)
 {
 	static const struct {
 		const char *name;
@@ -70,22 +70,22 @@ static unsigned log_read_writer(struct log_piece program)
 		{ "pacemaker-based", BY_CIB },     { "corosync", BY_COROSYNC },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(writers); i++) {
-		if (log_is(program, writers[i].name))
+		if (slice_is(program, writers[i].name))
 			return writers[i].by;
 	}
 	return BY_OTHER;
 }
 
-static bool log_read_is_address(struct log_piece host)
+static bool log_read_is_address(struct slice host)
 {
 	bool has_letter = false;
 	for (size_t i = 0; i < host.len; i++)
 		has_letter = has_letter || (!isdigit((unsigned char)host.s[i]) && host.s[i] != '.');
-	return log_has(host, ":") || (!has_letter && log_has(host, "."));
+	return slice_has(host, ":") || (!has_letter && slice_has(host, "."));
 }
 
 /* Finds a node's name in the cluster by that in its log, which may have a domain, be an address, or be "localhost". */
-static const char *log_read_find_host(struct log_reader *r, struct log_piece host)
+static const char *log_read_find_host(struct log_reader *r, struct slice host)
 {
 	const bool is_address = log_read_is_address(host);
 	const char *known =
@@ -94,11 +94,11 @@ static const char *log_read_find_host(struct log_reader *r, struct log_piece hos
 		return known;
 	for (int with_domain = 1; with_domain >= 0; with_domain--) {
 		VEC_FOREACH (const char *const, name, &r->said->node_names) {
-			if (log_is(host, *name))
+			if (slice_is(host, *name))
 				return *name;
 		}
 		if (!is_address)
-			host = log_before(host, ".");
+			host = slice_before(host, ".");
 	}
 	if (r->origin->node != NULL)
 		return r->origin->node;
@@ -106,7 +106,7 @@ static const char *log_read_find_host(struct log_reader *r, struct log_piece hos
 }
 
 /* Sets the host of a line. A central log has the lines of several nodes: each covers the time of its own. */
-static void log_read_set_host(struct log_reader *r, struct log_piece host)
+static void log_read_set_host(struct log_reader *r, struct slice host)
 {
 	const struct vec *names = &r->said->node_names;
 	if (r->host == NULL || host.len != r->logged_host.len ||
@@ -120,7 +120,7 @@ static void log_read_set_host(struct log_reader *r, struct log_piece host)
 	r->last_to_ms = r->at_ms;
 }
 
-const char *log_read_join(struct reported *said, struct log_piece result, struct log_piece reason)
+const char *log_read_join(struct reported *said, struct slice result, struct slice reason)
 {
 	return reported_text(said, arena_printf(said->arena, "%.*s: %.*s", (int)result.len,
 						result.s, (int)reason.len, reason.s));
@@ -137,10 +137,10 @@ static void log_read_failure_lines(struct log_reader *r, bool is_late)
 	const size_t end = r->said->operations.count;
 	for (size_t i = end; i > 0 && end - i < FAILURE_SPEAKERS_MAX; i--) {
 		struct reported_operation *o = &operations[i - 1];
-		if (!log_is(parsed.speaker, o->resource) ||
+		if (!slice_is(parsed.speaker, o->resource) ||
 		    r->at_ms - o->ended_ms > FAILURE_OUTPUT_MS)
 			continue;
-		const struct log_piece result = log_piece_of(text_or(o->reason, ""));
+		const struct slice result = slice_of(text_or(o->reason, ""));
 		if (o->result > 0 && result.len > 0 && failure_lines_exit_reason(result).len == 0)
 			o->reason = log_read_join(r->said, result, parsed.text);
 		return;
@@ -151,13 +151,13 @@ static void log_read_line(struct log_reader *r, const struct log_line *line)
 {
 	static const struct log_row *const tables[] = { log_rows_of_operations, log_rows_of_nodes,
 							log_rows_of_haproxy };
-	struct log_piece parts[PARTS_MAX];
+	struct slice parts[PARTS_MAX];
 	unsigned by = log_read_writer(log_daemon(line->program));
-	struct log_piece text = line->text;
+	struct slice text = line->text;
 	log_read_set_host(r, line->host);
 	r->line = line;
-	if (by == BY_OTHER && log_begins(text, "Backup Server "))
-		text = log_skip(text, strlen("Backup "));
+	if (by == BY_OTHER && slice_begins(text, "Backup Server "))
+		text = slice_skip(text, strlen("Backup "));
 	if ((by & BY_CIB) != 0)
 		log_read_configuration(r, text);
 	if ((by & (BY_CONTROLLER | BY_FENCER | BY_OTHER)) != 0)
@@ -189,11 +189,11 @@ static void log_read_set_time(struct log_reader *r)
 /* Whether a log was cut off within the result in its last line: "ok" would become a failure called "o". */
 static bool log_read_is_cut_in_result(const struct log_line *line, const char *end)
 {
-	const struct log_piece *text = &line->text;
+	const struct slice *text = &line->text;
 	const char *colon = memrchr(text->s, ':', text->len);
 	if (end[-1] == '\n' || colon == NULL || colon + 2 >= text->s + text->len)
 		return false;
-	const struct log_piece word = log_span(colon + 2, text->s + text->len);
+	const struct slice word = slice_between(colon + 2, text->s + text->len);
 	for (size_t i = 0; log_results[i] != NULL; i++) {
 		if (word.len < strlen(log_results[i]) &&
 		    memcmp(word.s, log_results[i], word.len) == 0)
@@ -213,15 +213,15 @@ size_t log_read(struct reported *said, const struct log_origin *origin, const ch
 	size_t reversed;
 	int64_t first = 0;
 	text = log_clock_order(text, len, said->arena, &reversed);
-	const char *end = text + len;
+	struct slice rest = { text, len };
 	const struct log_wrap wrap = log_wrap_find(text, len);
 	log_clock_begin(&clock, text, len, origin->until_ms, origin->zone, &said->assumed);
-	for (size_t joined, before = 0; text < end; before += joined) {
+	for (size_t joined, before = 0; rest.len > 0; before += joined) {
 		struct log_line line;
-		r.whole = log_wrap_join(&wrap, text, end, said->arena, &joined, &text);
+		r.whole = log_wrap_join(&wrap, &rest, said->arena, &joined);
 		r.number = (uint32_t)(reversed > 0 ? reversed - before - joined : before) + 1;
 		if (log_line_split(r.whole.s, r.whole.len, &line) &&
-		    (text < end || !log_read_is_cut_in_result(&line, end))) {
+		    (rest.len > 0 || !log_read_is_cut_in_result(&line, text + len))) {
 			r.at_ms = log_clock_next(&clock, &line);
 			r.within_ms = 50;
 			if (!line.has_fraction)

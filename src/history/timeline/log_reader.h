@@ -21,7 +21,7 @@ struct log_position {
 	const char *host;
 	int64_t at_ms;
 	uint32_t source;
-	struct log_piece whole;
+	struct slice whole;
 	uint32_t number;
 };
 
@@ -46,7 +46,7 @@ struct log_boots {
 };
 
 /* Reads a line without a time: journalctl writes "-- Boot 5f3c… --" or "-- Reboot --" between two boots. */
-void log_boots_read_mark(struct log_boots *boots, struct log_piece line);
+void log_boots_read_mark(struct log_boots *boots, struct slice line);
 
 void log_boots_read_line(struct log_boots *boots, struct reported *said,
 			 const struct log_position *position, const struct log_line *line);
@@ -65,7 +65,7 @@ struct log_changes {
 
 /* Reads a line of the CIB manager. True if the line shows that somebody has changed the configuration: `change` has the changes then, and
  * `by` gets "crm_resource on node1". The caller empties `change`. */
-bool log_changes_read(struct log_changes *changes, struct reported *said, struct log_piece text,
+bool log_changes_read(struct log_changes *changes, struct reported *said, struct slice text,
 		      const char **by);
 
 /* log_steps.c corrects times that were logged by a wrong clock before a program set it, for example after a boot without network. Has the
@@ -99,7 +99,7 @@ struct log_reader {
 	struct reported *said;
 	const struct log_origin *origin;
 	const char *host;
-	struct log_piece whole; /* the line */
+	struct slice whole; /* the line */
 	enum timeline_kind kind; /* the event that the line is, if its row has one */
 	const struct log_line *line; /* its parts */
 	uint32_t number; /* of the line */
@@ -116,7 +116,7 @@ struct log_reader {
 	struct map remotes; /* by remote node: the second in which its connection was lost */
 	struct log_changes changes; /* of the configuration */
 	struct failure_lines failure_lines;
-	struct log_piece logged_host; /* `host` as the log writes it */
+	struct slice logged_host; /* `host` as the log writes it */
 	int64_t last_from_ms; /* of the lines of this host since those of another one … */
 	int64_t last_to_ms;
 };
@@ -128,7 +128,7 @@ struct log_row {
 	unsigned by;
 	const char *pattern; /* NULL: the end of the table */
 	/* NULL: the line only repeats other reports. */
-	void (*take)(struct log_reader *r, const struct log_piece *parts);
+	void (*take)(struct log_reader *r, const struct slice *parts);
 	enum timeline_kind kind; /* ANY: `take` finds it in the line */
 };
 
@@ -136,12 +136,12 @@ extern const struct log_row log_rows_of_operations[];
 extern const struct log_row log_rows_of_nodes[];
 extern const struct log_row log_rows_of_haproxy[];
 
-const char *log_read_name(struct log_reader *r, struct log_piece piece);
+const char *log_read_name(struct log_reader *r, struct slice piece);
 struct log_position log_read_position(const struct log_reader *r);
 struct log_quote log_read_quote(const struct log_reader *r);
 
 /* A result with its reason: "error: no such file". */
-const char *log_read_join(struct reported *said, struct log_piece result, struct log_piece reason);
+const char *log_read_join(struct reported *said, struct slice result, struct slice reason);
 
 /* Adds an event at the time of the line. */
 struct reported_event *log_read_add_event(struct log_reader *r, enum timeline_kind kind,

@@ -35,9 +35,10 @@ static int64_t log_steps_find(const struct log_line *line, bool *ahead)
 		{ "ntpdate", " offset ", false },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		if (!log_is(line->program, rows[i].program) || !log_has(line->text, rows[i].words))
+		if (!slice_is(line->program, rows[i].program) ||
+		    !slice_has(line->text, rows[i].words))
 			continue;
-		const struct log_piece rest = log_after(line->text, rows[i].words);
+		const struct slice rest = slice_after(line->text, rows[i].words);
 		char number[32];
 		snprintf(number, sizeof(number), "%.*s", (int)rest.len, rest.s);
 		double step = strtod(number, NULL);
@@ -72,7 +73,7 @@ void log_steps_read(struct log_steps *steps, struct reported *said, const struct
 		if (steps->started && wrong_ms - steps->started_ms < WRONG_MS)
 			log_steps_correct(said, steps, step_ms);
 		steps->started = false;
-	} else if (log_is(line->program, "kernel") && log_has(line->text, "Linux version ")) {
+	} else if (slice_is(line->program, "kernel") && slice_has(line->text, "Linux version ")) {
 		*steps = (struct log_steps){
 			.operations = said->operations.count,
 			.events = said->events.count,

@@ -14,14 +14,14 @@
 static bool nearby_is_by_agent(const struct log_line *line)
 {
 	static const char *const passed_on[] = { " output [ ", ":stderr [ ", ":stdout [ ", NULL };
-	return log_has(line->program, "(") || log_has_one_of(line->text, passed_on);
+	return slice_has(line->program, "(") || slice_has_one_of(line->text, passed_on);
 }
 
 /* Whether a line is left out: the scheduler repeats its plans with each transition (but nodes that it wants to fence are of interest), and
  * some steps of the controller say no more than their results. */
 static bool nearby_is_noise(const struct log_line *line)
 {
-	const struct log_piece daemon = log_daemon(line->program);
+	const struct slice daemon = log_daemon(line->program);
 	static const char *const steps[] = {
 		"State transition ",
 		"Transition ",
@@ -33,10 +33,10 @@ static bool nearby_is_noise(const struct log_line *line)
 		"Set fencing delay",
 		NULL,
 	};
-	if (log_is(daemon, "pacemaker-schedulerd"))
-		return !log_has(line->text, "will be fenced") &&
-		       !log_has(line->text, "for fencing");
-	return log_is(daemon, "pacemaker-based") || log_begins_one_of(line->text, steps);
+	if (slice_is(daemon, "pacemaker-schedulerd"))
+		return !slice_has(line->text, "will be fenced") &&
+		       !slice_has(line->text, "for fencing");
+	return slice_is(daemon, "pacemaker-based") || slice_begins_one_of(line->text, steps);
 }
 
 void nearby_add(struct nearby *nearby, const char *text)

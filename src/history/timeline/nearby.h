@@ -18,9 +18,9 @@ struct catalogue;
 
 struct nearby_line {
 	int64_t at_ms;
-	struct log_piece node;
-	struct log_piece program;
-	struct log_piece text;
+	struct slice node;
+	struct slice program;
+	struct slice text;
 	enum log_level level;
 	const char *means; /* its meaning, unless the line before has the same; or NULL */
 	bool agent; /* it has an agent's own words */

@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "base/lines.h"
 #include "base/num.h"
 #include "history/timeline/log_line.h"
 #include "history/timeline/reported.h"
@@ -14,7 +15,8 @@
 /* The longest timeout of a token, in milliseconds. */
 #define TIMEOUT_MAX 600000
 
-static struct log_piece nodelist_trim(struct log_piece text)
+/* Unlike slice_trim(), this also removes NULs. */
+static struct slice nodelist_trim(struct slice text)
 {
 	const char *s = text.s;
 	const char *end = s + text.len;
@@ -22,23 +24,23 @@ static struct log_piece nodelist_trim(struct log_piece text)
 		s++;
 	while (end > s && strchr(" \t\r", end[-1]) != NULL)
 		end--;
-	return (struct log_piece){ s, (size_t)(end - s) };
+	return slice_between(s, end);
 }
 
 /* The value of "KEY: VALUE"; empty for another key. */
-static struct log_piece nodelist_value(struct log_piece line, const char *key)
+static struct slice nodelist_value(struct slice line, const char *key)
 {
 	size_t len = strlen(key);
 	if (line.len <= len || memcmp(line.s, key, len) != 0 || line.s[len] != ':')
-		return (struct log_piece){ NULL, 0 };
-	return nodelist_trim(log_skip(line, len + 1));
+		return (struct slice){ NULL, 0 };
+	return nodelist_trim(slice_skip(line, len + 1));
 }
 
 /* Copies the value if the line has one for this key. */
-static void nodelist_read_name(struct reported *said, struct log_piece line, const char *key,
+static void nodelist_read_name(struct reported *said, struct slice line, const char *key,
 			       const char **out)
 {
-	struct log_piece value = nodelist_value(line, key);
+	struct slice value = nodelist_value(line, key);
 	if (value.len > 0)
 		*out = reported_name(said, value.s, value.len);
 }
@@ -51,9 +53,9 @@ struct timeouts {
 	int64_t nodes;
 };
 
-static void nodelist_read_ms(struct log_piece line, const char *key, int64_t *out)
+static void nodelist_read_ms(struct slice line, const char *key, int64_t *out)
 {
-	struct log_piece value = nodelist_value(line, key);
+	struct slice value = nodelist_value(line, key);
 	num_i64_bytes(value.s, value.len, 0, TIMEOUT_MAX, out);
 }
 
@@ -69,12 +71,11 @@ void nodelist_read(struct reported *said, const char *text, size_t len)
 {
 	/* The defaults of corosync 3. */
 	struct timeouts timeouts = { .token_ms = 3000, .coefficient_ms = 650 };
-	const char *end = text + len;
 	const char *id = NULL;
 	const char *name = NULL;
 	const char *address = NULL;
-	while (text < end) {
-		struct log_piece line = nodelist_trim(log_next_line(&text, end));
+	LINES_FOREACH (line, (struct slice){ text, len }) {
+		line = nodelist_trim(line);
 		nodelist_read_ms(line, "token", &timeouts.token_ms);
 		nodelist_read_ms(line, "token_coefficient", &timeouts.coefficient_ms);
 		nodelist_read_ms(line, "consensus", &timeouts.consensus_ms);
@@ -82,7 +83,7 @@ void nodelist_read(struct reported *said, const char *text, size_t len)
 		nodelist_read_name(said, line, "nodeid", &id);
 		nodelist_read_name(said, line, "ring0_addr", &address);
 		nodelist_read_name(said, line, "name", &name);
-		if (log_is(line, "}")) {
+		if (slice_is(line, "}")) {
 			reported_learn_node(said, id, name);
 			/* A log may name the node by its address. */
 			reported_learn_node(said, address, name);

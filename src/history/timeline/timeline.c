@@ -14,6 +14,7 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/mem.h"
+#include "base/name_list.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/wording/configured.h"
@@ -189,7 +190,7 @@ static void timeline_read_log(struct timeline_maker *m, const struct saved_docum
 	if (origin.zone == NULL)
 		origin.zone = time_zones_zone(&m->said.offsets);
 	bool is_empty = text->len < 64 &&
-			log_has((struct log_piece){ text->data, text->len }, "-- No entries");
+			slice_has((struct slice){ text->data, text->len }, "-- No entries");
 	if (log_read(&m->said, &origin, text->data, text->len, offsets) == 0 && !is_empty)
 		timeline_add_note(
 			m, arena_printf(m->said.arena,
@@ -228,11 +229,11 @@ static bool timeline_read_whole_state(struct timeline_maker *m, uint32_t at,
 	if (!state_reader_is_fenced(m->states))
 		return true;
 	/* The fencing history in crm_mon's XML, or the whole text. */
-	struct log_piece fencing = { text->data, text->len };
-	const struct log_piece rest = log_skip(fencing, log_before(fencing, "<fence_history").len);
-	const struct log_piece behind = log_after(rest, "</fence_history>");
+	struct slice fencing = { text->data, text->len };
+	const struct slice rest = slice_skip(fencing, slice_before(fencing, "<fence_history").len);
+	const struct slice behind = slice_after(rest, "</fence_history>");
 	if (behind.s != NULL)
-		fencing = log_span(rest.s, behind.s);
+		fencing = slice_between(rest.s, behind.s);
 	return fencing_read(&m->said, fencing.s, fencing.len, at, err);
 }
 
@@ -445,21 +446,19 @@ static bool timeline_has_data_of(const struct timeline_maker *m, const char *nod
 /* Notes the nodes without logs and inputs of their own: events that only they have seen are missing. */
 static bool timeline_note_absent_nodes(struct timeline_maker *m)
 {
-	char names[512] = "";
-	size_t len = 0;
-	size_t count = 0;
+	struct name_list names = name_list_new(SIZE_MAX, NULL);
 	VEC_FOREACH (const char *const, member, &m->said.members) {
-		if (timeline_has_data_of(m, *member) || len >= sizeof(names))
-			continue;
-		int wrote = snprintf(names + len, sizeof(names) - len, "%s%s",
-				     count++ > 0 ? ", " : "", *member);
-		len += wrote > 0 ? (size_t)wrote : 0;
+		if (!timeline_has_data_of(m, *member))
+			name_list_add(&names, *member);
 	}
+	const size_t count = names.count;
 	if (count > 0)
-		timeline_add_note(m, arena_printf(m->said.arena,
-						  "no logs or scheduler inputs from %s: only what "
-						  "other nodes reported about %s is listed",
-						  names, count == 1 ? "it" : "them"));
+		timeline_add_note(m,
+				  arena_printf(m->said.arena,
+					       "no logs or scheduler inputs from %.511s: only what "
+					       "other nodes reported about %s is listed",
+					       name_list_take(&names, m->said.arena),
+					       count == 1 ? "it" : "them"));
 	return count > 0;
 }
 

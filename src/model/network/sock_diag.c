@@ -14,11 +14,11 @@
 enum sock_diag_progress { DUMP_CONTINUES, DUMP_COMPLETE, DUMP_FAILED };
 
 /* The last message has an error number. */
-static enum sock_diag_progress sock_diag_end(struct sock_diag_bytes message)
+static enum sock_diag_progress sock_diag_end(struct slice message)
 {
 	int error = -1;
 	if (message.len >= sizeof(error))
-		memcpy(&error, message.data, sizeof(error));
+		memcpy(&error, message.s, sizeof(error));
 	return error == 0 ? DUMP_COMPLETE : DUMP_FAILED;
 }
 
@@ -35,8 +35,8 @@ static enum sock_diag_progress sock_diag_read_part(int fd, sock_diag_fn visit, v
 		memcpy(&head, part + at, sizeof(head));
 		if (head.nlmsg_len < sizeof(head) || head.nlmsg_len > len - at)
 			return DUMP_FAILED;
-		const struct sock_diag_bytes message = { part + at + sizeof(head),
-							 head.nlmsg_len - sizeof(head) };
+		const struct slice message = { part + at + sizeof(head),
+					       head.nlmsg_len - sizeof(head) };
 		if (head.nlmsg_type == NLMSG_DONE)
 			return sock_diag_end(message);
 		if (head.nlmsg_type < NLMSG_MIN_TYPE || !visit(user, message))
@@ -58,18 +58,17 @@ bool sock_diag_dump(const void *request, size_t size, sock_diag_fn visit, void *
 	return progress == DUMP_COMPLETE;
 }
 
-struct sock_diag_bytes sock_diag_find(struct sock_diag_bytes message, size_t head_size,
-				      unsigned type)
+struct slice sock_diag_find(struct slice message, size_t head_size, unsigned type)
 {
 	struct nlattr head;
 	for (size_t at = head_size; at + sizeof(head) <= message.len;
 	     at += NLMSG_ALIGN(head.nla_len)) {
-		memcpy(&head, message.data + at, sizeof(head));
+		memcpy(&head, message.s + at, sizeof(head));
 		if (head.nla_len < sizeof(head) || head.nla_len > message.len - at)
 			break;
 		if (head.nla_type == type)
-			return (struct sock_diag_bytes){ message.data + at + sizeof(head),
-							 head.nla_len - sizeof(head) };
+			return (struct slice){ message.s + at + sizeof(head),
+					       head.nla_len - sizeof(head) };
 	}
-	return (struct sock_diag_bytes){ NULL, 0 };
+	return (struct slice){ NULL, 0 };
 }

@@ -29,23 +29,23 @@ static const uint32_t state_masks[TCP_TABLE_STATE_COUNT] = {
 			   1U << TCP_FIN_WAIT2 | 1U << TCP_CLOSE_WAIT,
 };
 
-static uint32_t tcp_table_parse_group(struct sock_diag_bytes message)
+static uint32_t tcp_table_parse_group(struct slice message)
 {
-	const struct sock_diag_bytes value =
+	const struct slice value =
 		sock_diag_find(message, sizeof(struct inet_diag_msg), GROUP_ATTRIBUTE);
 	uint64_t id = 0;
 	if (value.len == sizeof(id))
-		memcpy(&id, value.data, sizeof(id));
+		memcpy(&id, value.s, sizeof(id));
 	return id == ROOT_GROUP_ID ? 0 : (uint32_t)id;
 }
 
-static bool tcp_table_parse(void *user, struct sock_diag_bytes body)
+static bool tcp_table_parse(void *user, struct slice body)
 {
 	const struct tcp_table_visitor *visitor = user;
 	struct inet_diag_msg message;
 	if (body.len < sizeof(message))
 		return false;
-	memcpy(&message, body.data, sizeof(message));
+	memcpy(&message, body.s, sizeof(message));
 	struct tcp_table_socket one = {
 		.inode = message.idiag_inode,
 		.uid = message.idiag_uid,

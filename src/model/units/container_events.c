@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/json_member.h"
+#include "base/lines.h"
 #include "base/num.h"
 #include "base/same.h"
 
@@ -60,21 +61,20 @@ struct stops container_events_read_stops(const char *text)
 	struct stops before_last = stops;
 	bool is_restarting = false;
 	struct arena *arena = arena_new();
-	while (*text != '\0') {
-		const size_t len = strcspn(text, "\n");
+	LINES_FOREACH (line, slice_of(text)) {
 		int64_t at_ms;
-		switch (container_events_classify(text, len, arena)) {
+		switch (container_events_classify(line.s, line.len, arena)) {
 		case CONTAINER_OTHER: is_restarting = false; break;
 		case CONTAINER_RESTARTING: is_restarting = true; break;
 		case CONTAINER_RESTARTED: stops = before_last; break;
 		case CONTAINER_STOPPED:
-			if (is_restarting || !container_events_read_time(text, len, arena, &at_ms))
+			if (is_restarting ||
+			    !container_events_read_time(line.s, line.len, arena, &at_ms))
 				break;
 			before_last = stops;
 			stops_add(&stops, at_ms);
 			break;
 		}
-		text += len + (text[len] == '\n');
 	}
 	arena_free(arena);
 	return stops;

@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/lines.h"
 #include "base/num.h"
 
 /* Two stops this close together are no maintenance. */
@@ -36,16 +37,10 @@ static bool stops_read_seconds(const char *text, int64_t *at_ms)
 	return true;
 }
 
-static const char *stops_next_line(const char *line)
-{
-	line += strcspn(line, "\n");
-	return line + (*line == '\n');
-}
-
 struct stops stops_read_journal(const char *text)
 {
 	struct stops stops = { .count = 0 };
-	for (const char *line = text; *line != '\0'; line = stops_next_line(line)) {
+	for (const char *line = text; *line != '\0'; line = lines_skip(line)) {
 		int64_t at_ms;
 		if (stops_read_seconds(line, &at_ms))
 			stops_add(&stops, at_ms);

@@ -17,6 +17,7 @@
 #include "base/files/decode.h"
 #include "base/files/dir_files.h"
 #include "base/files/whole_file.h"
+#include "base/lines.h"
 #include "base/log.h"
 #include "base/map.h"
 #include "base/num.h"
@@ -297,12 +298,9 @@ static void catalogue_read_file(const char *path, bool is_sites, struct vec *row
 	if (!whole_file_read(path, FILE_MAX_BYTES, &text, &err))
 		VEC_PUSH(errors, const char *, arena_strdup(arena, err.text));
 	decode_own_file(&text);
-	for (size_t at = 0; at < text.len;) {
-		const char *end = memchr(text.data + at, '\n', text.len - at);
-		size_t len = (end == NULL ? text.len : (size_t)(end - text.data)) - at;
+	LINES_FOREACH (line, slice_of_bytes(&text)) {
 		r.line++;
-		catalogue_read_line(&r, text.data + at, len);
-		at += len + 1;
+		catalogue_read_line(&r, line.s, line.len);
 	}
 	catalogue_end_row(&r);
 	vec_done(&r.lines);

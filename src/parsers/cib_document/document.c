@@ -53,9 +53,7 @@ struct document_reader {
 /* The parameters that an operation declares private. NULL for a recording, which has hidden them already and declares all private. */
 static const char *document_privates(const struct record_source *source)
 {
-	static const char recorded[] = CIB_ALL_PRIVATE;
-	struct xml_slice names = xml_attribute(source->attributes, SW_OP_SECURE_PARAMS);
-	if (names.len >= strlen(recorded) && memcmp(names.s, recorded, strlen(recorded)) == 0)
+	if (slice_begins(xml_attribute(source->attributes, SW_OP_SECURE_PARAMS), CIB_ALL_PRIVATE))
 		return NULL;
 	return record_shared(source, SW_OP_SECURE_PARAMS);
 }
@@ -118,8 +116,8 @@ static void document_state_start(struct document_reader *reader)
 static const char *document_pair_value(const struct document_reader *reader,
 				       const struct element *element)
 {
-	struct xml_slice name = xml_attribute(reader->source.attributes, SW_NAME);
-	struct xml_slice value = xml_attribute(reader->source.attributes, SW_VALUE);
+	struct slice name = xml_attribute(reader->source.attributes, SW_NAME);
+	struct slice value = xml_attribute(reader->source.attributes, SW_VALUE);
 	bool is_configured = reader->path[DEPTH_PART] == SW_CONFIGURATION;
 	bool is_parameter = is_configured && element->parent->word == SW_INSTANCE_ATTRIBUTES &&
 			    element->parent->parent != NULL &&
@@ -164,7 +162,7 @@ static bool document_is_needed(const struct document_reader *reader, int element
 static void document_copy_other(const struct document_reader *reader, size_t at,
 				struct element_attribute *a)
 {
-	struct xml_slice value;
+	struct slice value;
 	a->name = intern_string(reader->source.intern,
 				xml_attribute_at(reader->source.attributes, at, &value));
 	a->value = intern_bytes(reader->source.intern, value.s, value.len);

@@ -16,18 +16,18 @@ static const char *record_copy(const struct record_source *source, int word)
 {
 	if (source->arena == NULL)
 		return record_shared(source, word);
-	struct xml_slice value = xml_attribute(source->attributes, word);
+	struct slice value = xml_attribute(source->attributes, word);
 	return value.s == NULL ? NULL : arena_strndup(source->arena, value.s, value.len);
 }
 
 const char *record_plain(const struct record_source *source, int word)
 {
-	struct xml_slice value = xml_attribute(source->attributes, word);
+	struct slice value = xml_attribute(source->attributes, word);
 	return log_plain(value.s, value.len, source->intern);
 }
 
 /* The start of a slice, which is enough for a number, as a string. */
-static const char *record_string(struct xml_slice value, char *out, size_t size)
+static const char *record_string(struct slice value, char *out, size_t size)
 {
 	size_t len = value.len < size - 1 ? value.len : size - 1;
 	memcpy(out, value.s, len);
@@ -38,7 +38,7 @@ static const char *record_string(struct xml_slice value, char *out, size_t size)
 int64_t record_number(const struct record_source *source, int word, int64_t other)
 {
 	char text[32];
-	struct xml_slice value = xml_attribute(source->attributes, word);
+	struct slice value = xml_attribute(source->attributes, word);
 	if (value.s == NULL)
 		return other;
 	int32_t plain = num_digits(value.s, value.len);
@@ -80,8 +80,8 @@ static bool record_read_transition(const struct record_source *source, const cha
 static void record_read_keys(const struct record_source *source, struct status_operation *out)
 {
 	char text[128];
-	struct xml_slice key = xml_attribute(source->attributes, SW_TRANSITION_KEY);
-	struct xml_slice magic = xml_attribute(source->attributes, SW_TRANSITION_MAGIC);
+	struct slice key = xml_attribute(source->attributes, SW_TRANSITION_KEY);
+	struct slice magic = xml_attribute(source->attributes, SW_TRANSITION_MAGIC);
 	out->transition = (struct status_transition){ .expected = -1 };
 	if (key.s != NULL)
 		out->is_old = !record_read_transition(

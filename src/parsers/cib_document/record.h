@@ -85,7 +85,7 @@ struct record_source {
 /* The value of an attribute, one copy for all elements that have it; or NULL. */
 static inline const char *record_shared(const struct record_source *source, int word)
 {
-	struct xml_slice value = xml_attribute(source->attributes, word);
+	struct slice value = xml_attribute(source->attributes, word);
 	return value.s == NULL ? NULL : intern_bytes(source->intern, value.s, value.len);
 }
 

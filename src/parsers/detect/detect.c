@@ -15,7 +15,9 @@
 #include "base/csv.h"
 #include "base/files/decode.h"
 #include "base/files/unpack.h"
+#include "base/lines.h"
 #include "base/shell.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/xml/found.h"
 #include "parsers/exported.h"
@@ -149,42 +151,9 @@ static const struct hint {
 	  .what = "an email (save its attachment first)" },
 };
 
-struct slice {
-	const char *s;
-	size_t len;
-};
-
-static struct slice detect_front(struct slice text, size_t max)
-{
-	return (struct slice){ text.s, MIN(text.len, max) };
-}
-
-static struct slice detect_skip(struct slice text, const char *set)
-{
-	for (; text.len > 0 && *text.s != '\0' && strchr(set, *text.s) != NULL; text.len--)
-		text.s++;
-	return text;
-}
-
-static bool detect_has(struct slice text, const char *words)
-{
-	return memmem(text.s, text.len, words, strlen(words)) != NULL;
-}
-
 static bool detect_begins(struct slice text, const char *words)
 {
 	return text.len >= strlen(words) && strncasecmp(text.s, words, strlen(words)) == 0;
-}
-
-/* Takes the next line from `rest`, without its newline. */
-static struct slice detect_next_line(struct slice *rest)
-{
-	const char *newline = memchr(rest->s, '\n', rest->len);
-	const struct slice line = { rest->s,
-				    newline == NULL ? rest->len : (size_t)(newline - rest->s) };
-	const size_t taken = line.len + (newline != NULL);
-	*rest = (struct slice){ rest->s + taken, rest->len - taken };
-	return line;
 }
 
 /* The first bytes of a stream. */
@@ -199,11 +168,6 @@ static bool detect_take(void *user, const char *data, size_t len, UNUSED struct 
 	struct front *front = user;
 	bytes_append(&front->text, data, MIN(len, front->max - front->text.len));
 	return front->text.len < front->max;
-}
-
-static struct slice detect_taken(const struct front *front)
-{
-	return (struct slice){ text_or(front->text.data, ""), front->text.len };
 }
 
 /* A v7 tar has no magic, only the header's checksum, in which its own field counts as blanks. */
@@ -245,12 +209,12 @@ static enum file_kind detect_xml(struct slice text)
 	if (xml_found_feed(found, text.s, MIN(text.len, XML_FRONT), &ignored))
 		xml_found_end(found, &ignored);
 	xml_found_free(found);
-	const struct slice root = detect_taken(&front);
+	const struct slice root = slice_of_bytes(&front.text);
 	enum file_kind kind = FILE_UNKNOWN;
 	if (detect_begins(root, "<cib"))
 		kind = FILE_CIB;
 	else if (text_has_prefix_of("<crm_mon|<pacemaker-result", root.s) &&
-		 !detect_has(root, "request=\"crm_simulate"))
+		 !slice_has(root, "request=\"crm_simulate"))
 		kind = FILE_STATUS_XML;
 	bytes_done(&front.text);
 	return kind;
@@ -259,8 +223,8 @@ static enum file_kind detect_xml(struct slice text)
 /* Tools that sort the keys put "clusters" first, and the schema far down. */
 static bool detect_is_snapshot(struct slice text)
 {
-	return detect_has(detect_front(text, HINT_FRONT), "\"holter-snapshot/1\"") ||
-	       detect_begins(detect_skip(text, "{ \t\r\n"), "\"clusters\"");
+	return slice_has(slice_head(text, HINT_FRONT), "\"holter-snapshot/1\"") ||
+	       detect_begins(slice_trim_left(text, "{ \t\r\n"), "\"clusters\"");
 }
 
 static bool detect_has_status(struct slice text)
@@ -284,7 +248,7 @@ static bool detect_has_time(struct slice line)
 		    fnmatch("[0-3][0-9][0-9]/[0-2][0-9][0-5][0-9]", time, 0) == 0)
 			return true;
 	}
-	return line.len > 12 && detect_skip(line, "0123456789").s == line.s + 10 &&
+	return line.len > 12 && slice_trim_left(line, "0123456789").s == line.s + 10 &&
 	       line.s[10] == '.';
 }
 
@@ -292,7 +256,7 @@ static bool detect_is_log(struct slice text)
 {
 	const size_t most = strchr("<{[", *text.s) != NULL ? DOCUMENT_LINES : LOG_LINES;
 	for (size_t i = 0; i < most && text.len > 0; i++) {
-		if (detect_has_time(detect_next_line(&text)))
+		if (detect_has_time(lines_take(&text)))
 			return true;
 	}
 	return false;
@@ -303,18 +267,18 @@ static bool detect_is_statistics(struct slice line)
 {
 	line.len -= line.len > 0 && line.s[line.len - 1] == '\r';
 	const struct csv_record record = { .text = line.s, .len = line.len };
-	if (detect_has(line, "\"objType\":"))
+	if (slice_has(line, "\"objType\":"))
 		return true;
-	if (detect_has(line, "xname") || detect_has(line, "XNAME"))
+	if (slice_has(line, "xname") || slice_has(line, "XNAME"))
 		return haproxy_table_separator(&record) != '\0' ||
 		       haproxy_columns_is_header(line.s, line.len);
 	/* Each row has empty cells, and a name or a state of HAProxy's own. */
 	static const char *const cells[] = { ",FRONTEND,", ",BACKEND,", ",UP",       ",DOWN",
 					     ",MAINT",     ",DRAIN",    ",no check," };
-	if (!detect_has(line, ",,"))
+	if (!slice_has(line, ",,"))
 		return false;
 	for (size_t i = 0; i < ARRAY_SIZE(cells); i++) {
-		if (detect_has(line, cells[i]))
+		if (slice_has(line, cells[i]))
 			return true;
 	}
 	return false;
@@ -366,8 +330,7 @@ static unsigned detect_lines(struct slice text)
 	size_t votes[ARRAY_SIZE(formats)] = { 0 };
 	size_t best = 0;
 	unsigned kinds = 0;
-	while (text.len > 0) {
-		const struct slice line = detect_next_line(&text);
+	LINES_FOREACH (line, text) {
 		const unsigned typical = detect_line(line.s, line.len);
 		kinds |= typical & ~(unsigned)FILES_CONF;
 		for (size_t i = 0; i < ARRAY_SIZE(formats); i++) {
@@ -382,11 +345,11 @@ static unsigned detect_lines(struct slice text)
 static bool detect_fits(const struct hint *hint, struct slice text)
 {
 	if (hint->anchor == ANCHOR_ANY)
-		return detect_has(text, hint->words);
+		return slice_has(text, hint->words);
 	if (hint->anchor == ANCHOR_START)
-		return detect_begins(detect_skip(text, " \t\r\n"), hint->words);
-	while (text.len > 0) {
-		if (detect_begins(detect_skip(detect_next_line(&text), " \t*"), hint->words))
+		return detect_begins(slice_trim_left(text, " \t\r\n"), hint->words);
+	LINES_FOREACH (line, text) {
+		if (detect_begins(slice_trim_left(line, " \t*"), hint->words))
 			return true;
 	}
 	return false;
@@ -395,7 +358,7 @@ static bool detect_fits(const struct hint *hint, struct slice text)
 static struct detected detect_by_hint(struct slice text, unsigned kinds)
 {
 	for (const struct hint *hint = hints; hint < hints + ARRAY_SIZE(hints); hint++) {
-		if (!detect_fits(hint, detect_front(text, HINT_FRONT)))
+		if (!detect_fits(hint, slice_head(text, HINT_FRONT)))
 			continue;
 		const char *what = text_or(hint->what, detect_known(hint->resembles).what);
 		return (struct detected){ kinds, hint->resembles, what, hint->instead };
@@ -433,7 +396,7 @@ static enum file_kind detect_whole(struct slice text)
 struct detected detect_text(const char *text, size_t len)
 {
 	const struct slice front = { text, MIN(len, TEXT_FRONT) };
-	if (detect_skip(front, " \t\r\n").len == 0)
+	if (slice_trim_left(front, " \t\r\n").len == 0)
 		return (struct detected){ .what = "empty" };
 	unsigned kinds = detect_whole(front);
 	if (kinds != FILE_UNKNOWN)
@@ -461,7 +424,7 @@ static enum file_kind detect_packed_signature(const char *data, size_t len)
 	struct unpack *unpack = unpack_new(packing, SIZE_MAX, detect_take, &front);
 	unpack_feed(unpack, data, len, &ignored);
 	unpack_free(unpack);
-	const enum file_kind kind = detect_signature(detect_taken(&front));
+	const enum file_kind kind = detect_signature(slice_of_bytes(&front.text));
 	bytes_done(&front.text);
 	return kind;
 }
@@ -483,7 +446,7 @@ struct detected detect_data(const char *data, size_t len)
 	decode_free(decode);
 	struct detected detected = { .what = "a damaged compressed file" };
 	if (ok || front.text.len > 0)
-		detected = detect_text(detect_taken(&front).s, front.text.len);
+		detected = detect_text(slice_of_bytes(&front.text).s, front.text.len);
 	bytes_done(&front.text);
 	return detected;
 }

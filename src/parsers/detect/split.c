@@ -9,6 +9,7 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/lines.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "parsers/status_text/entries.h"
@@ -204,12 +205,10 @@ static bool split_begins_again(const struct splitter *s, const char *words)
 	       strcmp(words, s->opening) == 0 && strcmp(words, "defaults") != 0;
 }
 
-static void split_take_line(struct splitter *s, struct split_position position,
-			    struct split_position after)
+static void split_take_line(struct splitter *s, const char *line, size_t len,
+			    struct split_position position, struct split_position after)
 {
 	char words[WORDS_SIZE] = "";
-	const char *line = s->text + position.at;
-	const size_t len = after.at - position.at - (s->text[after.at - 1] == '\n');
 	if (s->closing == NULL)
 		text_copy_words(line, len, words, sizeof(words));
 	if (split_follow_xml(s, line, len, words, position))
@@ -238,12 +237,9 @@ size_t split_find(const char *text, size_t len, struct vec *runs)
 {
 	struct splitter s = { .text = text, .runs = runs, .begin = { 0, 1 } };
 	struct split_position position = s.begin;
-	while (position.at < len) {
-		const char *newline = memchr(text + position.at, '\n', len - position.at);
-		const struct split_position after = {
-			newline == NULL ? len : (size_t)(newline + 1 - text), position.line + 1
-		};
-		split_take_line(&s, position, after);
+	for (struct slice rest = { text, len }, line; lines_next(&rest, &line);) {
+		const struct split_position after = { len - rest.len, position.line + 1 };
+		split_take_line(&s, line.s, line.len, position, after);
 		position = after;
 	}
 	split_end_run(&s, s.kind == FILE_UNKNOWN ? SPLIT_OUTPUT : s.kind, position);

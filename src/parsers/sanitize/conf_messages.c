@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/lines.h"
 #include "base/text.h"
 #include "parsers/sanitize/haproxy_cfg.h"
 #include "parsers/sanitize/haproxy_typos.h"
@@ -438,16 +439,10 @@ void conf_messages_read(struct conf_messages *all, const char *output, const cha
 	}
 }
 
-static const char *conf_messages_next_line(const char *s)
-{
-	s += strcspn(s, "\n");
-	return s + (*s == '\n');
-}
-
 void conf_messages_compare(struct conf_messages *all, const char *file, const char *copy)
 {
 	for (size_t i = 0; all->daemon == CONF_KEEPALIVED && i < KEEPALIVED_CONF_ADDED_LINES; i++)
-		copy = conf_messages_next_line(copy);
+		copy = lines_skip(copy);
 	all->lines.count = 0;
 	all->withheld.count = 0;
 	for (size_t number = 1; *file != '\0'; number++) {
@@ -457,8 +452,8 @@ void conf_messages_compare(struct conf_messages *all, const char *file, const ch
 		if (!is_comment && strncmp(file, copy, len) != 0)
 			VEC_PUSH(&all->withheld, size_t, number);
 		VEC_PUSH(&all->lines, const char *, file);
-		file = conf_messages_next_line(file);
-		copy = conf_messages_next_line(copy);
+		file = lines_skip(file);
+		copy = lines_skip(copy);
 	}
 }
 

@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/lines.h"
 #include "base/text.h"
 #include "parsers/haproxy_conf.h"
 #include "parsers/sanitize/damage.h"
@@ -376,10 +377,9 @@ void haproxy_cfg_copy(struct haproxy_cfg *cfg, const char *text, size_t len)
 	const size_t *aside = cfg->set_aside.items;
 	size_t next_aside = 0;
 	line.number = 1;
-	for (size_t at = 0; at < len; line.number++) {
-		const char *newline = memchr(text + at, '\n', len - at);
-		size_t line_len = newline == NULL ? len - at : (size_t)(newline - text) - at;
-		char *copy = arena_strndup(arena, text + at, line_len);
+	for (struct slice rest = { text, len }, raw; lines_next(&rest, &raw); line.number++) {
+		const bool has_newline = lines_is_complete(raw, rest);
+		char *copy = arena_strndup(arena, raw.s, raw.len);
 		copy[strcspn(copy, "\r")] = '\0';
 		haproxy_cfg_split(copy, arena, &line);
 		const size_t count = line.count;
@@ -398,16 +398,14 @@ void haproxy_cfg_copy(struct haproxy_cfg *cfg, const char *text, size_t len)
 		    haproxy_cfg_is_unchanged(&line, cfg->checked.data + start)) {
 			bytes_truncate(&cfg->checked, start);
 			bytes_append_string(&cfg->checked, copy);
-			bytes_append(&cfg->checked, "\r",
-				     line_len > 0 && text[at + line_len - 1] == '\r');
+			bytes_append(&cfg->checked, "\r", slice_ends(raw, "\r"));
 		}
-		bytes_append(&cfg->checked, "", memchr(text + at, '\0', line_len) != NULL);
+		bytes_append(&cfg->checked, "", memchr(raw.s, '\0', raw.len) != NULL);
 		/* An unfinished last line must remain one, even if it was left out. */
-		if (newline == NULL && cfg->checked.len == start)
+		if (!has_newline && cfg->checked.len == start)
 			bytes_append_string(&cfg->checked, "#");
-		bytes_append(&cfg->checked, "\n", newline != NULL);
+		bytes_append(&cfg->checked, "\n", has_newline);
 		bytes_append(&cfg->keywords, "\n", 1);
-		at += line_len + 1;
 	}
 	arena_free(arena);
 }

@@ -124,7 +124,7 @@ static enum status_entry_kind entries_classify_node(const char *s)
 	if (colon != NULL &&
 	    text_has_prefix_of("online|OFFLINE|UNCLEAN|standby|maintenance|pending", colon + 2))
 		return ENTRY_NODE;
-	struct scan_span name = scan_until(&s, " :");
+	struct slice name = scan_until(&s, " :");
 	scan_parentheses(&s);
 	return name.len > 0 && (*s == ':' || (is_title && *s == '\0')) ? ENTRY_OF_NODE : ENTRY_NONE;
 }
@@ -143,7 +143,7 @@ static bool entries_is_instances(const char *s)
 static bool entries_is_resource(const char *s)
 {
 	scan_until(&s, " (");
-	struct scan_span agent = scan_parentheses(&s);
+	struct slice agent = scan_parentheses(&s);
 	if (*s == '(')
 		agent = scan_parentheses(&s);
 	return agent.s != NULL && *s == ':' && isalpha((unsigned char)agent.s[0]) &&
@@ -153,7 +153,7 @@ static bool entries_is_resource(const char *s)
 /* "vip_start_0 on ash 'error' (1): …", "vip_start_0 (node=ash, …", "vip 10s-interval monitor on ash returned …" */
 static bool entries_is_failure(const char *s, enum status_section section)
 {
-	struct scan_span key = scan_until(&s, " ");
+	struct slice key = scan_until(&s, " ");
 	if (scan_take(&s, "(node="))
 		return true;
 	if (memchr(key.s, '_', key.len) != NULL && isdigit((unsigned char)key.s[key.len - 1]) &&

@@ -15,7 +15,7 @@
 #include "parsers/status_text/reader.h"
 
 /* The exit code for the words of any version; -1: unknown. */
-static int32_t status_text_failures_code(struct scan_span words)
+static int32_t status_text_failures_code(struct slice words)
 {
 	static const struct {
 		const char *words;
@@ -47,7 +47,7 @@ static int32_t status_text_failures_code(struct scan_span words)
 }
 
 /* "1m30s", "20.003s" or "17ms" in milliseconds; -1: it is none of these. */
-static int64_t status_text_failures_duration_ms(struct scan_span span)
+static int64_t status_text_failures_duration_ms(struct slice span)
 {
 	int64_t sum = span.len == 0 ? -1 : 0;
 	for (size_t at = 0; at < span.len;) {
@@ -69,7 +69,7 @@ static void status_text_failures_set_reason(struct status_reader *reader,
 					    struct pcmk_failure *failure, const char *from,
 					    const char *to)
 {
-	const struct scan_span span = { from, to > from ? (size_t)(to - from) : 0 };
+	const struct slice span = { from, to > from ? (size_t)(to - from) : 0 };
 	if (span.len > 0 && !scan_is(span, "none"))
 		failure->exit_reason = log_plain(span.s, span.len, reader->intern);
 }
@@ -78,7 +78,7 @@ static void status_text_failures_set_reason(struct status_reader *reader,
 static void status_text_failures_read_fields(struct status_reader *reader,
 					     struct pcmk_failure *failure, const char *s)
 {
-	struct scan_span status = scan_value(s, "status=");
+	struct slice status = scan_value(s, "status=");
 	if (status.s != NULL && status.s[-1] == '=')
 		status.len = strcspn(status.s, ",)");
 	failure->status = status_text_reader_copy(reader, status);
@@ -94,7 +94,7 @@ static void status_text_failures_read_fields(struct status_reader *reader,
 			s = text_or(strrchr(reason, '\''), reason + strlen(reason));
 		status_text_failures_set_reason(reader, failure, reason, s);
 	}
-	struct scan_span time = scan_value(s, "last-rc-change=");
+	struct slice time = scan_value(s, "last-rc-change=");
 	if (time.s != NULL && time.s[-1] == '=')
 		time.len = strcspn(time.s, ",");
 	failure->last_change = status_text_reader_time(reader, time);
@@ -125,18 +125,18 @@ static void status_text_failures_read_technical(struct status_reader *reader,
 }
 
 static void status_text_failures_set_key(struct status_reader *reader, struct pcmk_failure *failure,
-					 struct scan_span key)
+					 struct slice key)
 {
 	struct pcmk_key parts;
 	failure->key = status_text_reader_copy(reader, key);
 	if (!operation_key_split(key.s, key.len, &parts))
 		return;
 	failure->resource =
-		status_text_reader_copy(reader, (struct scan_span){ key.s, parts.resource_len });
+		status_text_reader_copy(reader, (struct slice){ key.s, parts.resource_len });
 	failure->interval_ms = parts.interval_ms;
 	if (parts.task != NULL)
 		failure->task = status_text_reader_copy(
-			reader, (struct scan_span){ parts.task, parts.task_len });
+			reader, (struct slice){ parts.task, parts.task_len });
 }
 
 /* Reads " at TIME after 17ms" at the end of an entry. Returns where that begins. */
@@ -154,7 +154,7 @@ static const char *status_text_failures_read_times(struct status_reader *reader,
 		return end;
 	const char *time = at + strlen(" at ");
 	failure->last_change =
-		status_text_reader_time(reader, (struct scan_span){ time, (size_t)(end - time) });
+		status_text_reader_time(reader, (struct slice){ time, (size_t)(end - time) });
 	return at;
 }
 
@@ -164,7 +164,7 @@ static void status_text_failures_read_result(struct status_reader *reader,
 {
 	const char *end = status_text_failures_read_times(reader, failure, s);
 	if (scan_take(&s, "returned '")) {
-		struct scan_span words = scan_until(&s, "'");
+		struct slice words = scan_until(&s, "'");
 		failure->rc_text = status_text_reader_copy(reader, words);
 		failure->rc = status_text_failures_code(words);
 		/* The text omits the status. 3.0 renamed it, and capitalized all results. */
@@ -189,7 +189,7 @@ static void status_text_failures_read_friendly(struct status_reader *reader,
 		failure->interval_ms = status_text_failures_duration_ms(scan_until(&s, "-"));
 		scan_take(&s, "-interval");
 	}
-	struct scan_span task = scan_until(&s, " ");
+	struct slice task = scan_until(&s, " ");
 	failure->task = scan_is(task, "probe") ? "monitor" : status_text_reader_copy(reader, task);
 	if (failure->task == NULL || !scan_take(&s, "on"))
 		return;
@@ -212,7 +212,7 @@ enum status_read status_text_failures_read(struct status_reader *reader,
 		.call = -1,
 	};
 	const char *s = entry->text;
-	struct scan_span first = scan_until(&s, " ");
+	struct slice first = scan_until(&s, " ");
 	if (*s == '(') {
 		status_text_failures_set_key(reader, &failure, first);
 		status_text_failures_read_oldest(reader, &failure, s);

@@ -58,14 +58,14 @@ static enum pcmk_node_type status_text_nodes_type(const char *s)
 static struct pcmk_node status_text_nodes_scan_name(struct status_reader *reader, const char **s,
 						    bool may_be_guest)
 {
-	struct scan_span word = { *s, strcspn(*s, " ]") };
+	struct slice word = { *s, strcspn(*s, " ]") };
 	word.len -= word.len > 0 && word.s[word.len - 1] == ':';
 	*s += word.len + (word.s[word.len] == ' ');
 	struct pcmk_node node = { .name = status_text_reader_copy(reader, word) };
 	if (may_be_guest && node.name != NULL &&
 	    map_get(&reader->node_names, node.name) == MAP_NONE)
 		node.name = status_text_reader_copy(
-			reader, (struct scan_span){ node.name, strcspn(node.name, "@:") });
+			reader, (struct slice){ node.name, strcspn(node.name, "@:") });
 	node.id = status_text_reader_copy(reader, scan_parentheses(s));
 	return node;
 }
@@ -93,7 +93,7 @@ enum status_read status_text_nodes_read_list(struct status_reader *reader,
 					     const struct status_entry *entry)
 {
 	const char *s = entry->text;
-	struct scan_span title = scan_until(&s, ":");
+	struct slice title = scan_until(&s, ":");
 	bool is_offline = scan_is(title, "OFFLINE") || scan_is(title, "RemoteOFFLINE");
 	const struct node_state *state =
 		status_text_nodes_find_state(is_offline ? "OFFLINE" : "online");
@@ -130,8 +130,7 @@ enum status_read status_text_nodes_read_one(struct status_reader *reader,
 	node.feature_set = status_text_reader_copy(reader, scan_value(s, "feature set "));
 	if (node.feature_set != NULL && scan_ends_with(node.feature_set, ":"))
 		node.feature_set = status_text_reader_copy(
-			reader,
-			(struct scan_span){ node.feature_set, strlen(node.feature_set) - 1 });
+			reader, (struct slice){ node.feature_set, strlen(node.feature_set) - 1 });
 	if (strstr(s, "health is RED") != NULL)
 		node.health = "red";
 	if (strstr(s, "health is YELLOW") != NULL)
@@ -170,10 +169,10 @@ enum status_read status_text_nodes_read_attribute(struct status_reader *reader,
 						  const struct status_entry *entry)
 {
 	const char *s = entry->text;
-	struct scan_span name = scan_until(&s, " ");
+	struct slice name = scan_until(&s, " ");
 	scan_take(&s, ":");
 	const char *remark = strstr(s, ": Connectivity is ");
-	const struct scan_span value = { s, remark == NULL ? strlen(s) : (size_t)(remark - s) };
+	const struct slice value = { s, remark == NULL ? strlen(s) : (size_t)(remark - s) };
 	bool is_secret = value.len > 0 && secret_is_pair(name.s, name.len, value.s, value.len);
 	VEC_ADD(&reader->attributes, struct pcmk_attribute,
 		.name = status_text_reader_copy(reader, name),
@@ -191,7 +190,7 @@ static bool status_text_nodes_is_of_bundle(struct status_reader *reader, const c
 	const char *dash = strrchr(name, '-');
 	if (dash == NULL)
 		return false;
-	const struct scan_span bundle = { name, (size_t)(dash - name) };
+	const struct slice bundle = { name, (size_t)(dash - name) };
 	size_t at = map_get(&reader->top_ids, status_text_reader_copy(reader, bundle));
 	return at != MAP_NONE && resources[at].kind == PCMK_BUNDLE;
 }

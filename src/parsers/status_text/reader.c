@@ -10,14 +10,14 @@
 #include "base/clock.h"
 #include "base/intern.h"
 
-const char *status_text_reader_copy(struct status_reader *reader, struct scan_span span)
+const char *status_text_reader_copy(struct status_reader *reader, struct slice span)
 {
 	while (span.len > 0 && span.s[span.len - 1] == ' ')
 		span.len--;
 	return span.len == 0 ? NULL : intern_bytes(reader->intern, span.s, span.len);
 }
 
-struct stamp status_text_reader_time(struct status_reader *reader, struct scan_span span)
+struct stamp status_text_reader_time(struct status_reader *reader, struct slice span)
 {
 	struct stamp stamp = { .text = status_text_reader_copy(reader, span) };
 	const size_t day = strlen("Tue Nov ");

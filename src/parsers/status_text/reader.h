@@ -71,8 +71,8 @@ enum status_read {
 };
 
 /* reader.c. A copy in the arena; NULL for an empty span. */
-const char *status_text_reader_copy(struct status_reader *reader, struct scan_span span);
-struct stamp status_text_reader_time(struct status_reader *reader, struct scan_span span);
+const char *status_text_reader_copy(struct status_reader *reader, struct slice span);
+struct stamp status_text_reader_time(struct status_reader *reader, struct slice span);
 
 /* summary.c */
 enum status_read status_text_summary_read(struct status_reader *reader,

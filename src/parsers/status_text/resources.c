@@ -91,7 +91,7 @@ static bool status_text_resources_set_flag(struct status_reader *reader, struct 
 static bool status_text_resources_scan_flags(struct status_reader *reader, struct pcmk_resource *r,
 					     const char **s)
 {
-	struct scan_span span = scan_parentheses(s);
+	struct slice span = scan_parentheses(s);
 	const char *flags = text_or(status_text_reader_copy(reader, span), "");
 	while (*flags != '\0') {
 		const char *flag = status_text_reader_copy(reader, scan_until(&flags, ","));
@@ -230,7 +230,7 @@ enum status_read status_text_resources_read_set(struct status_reader *reader,
 	const char *inner = NULL;
 	scan_until(&s, ":");
 	scan_take(&s, ":");
-	struct scan_span id = scan_until(&s, " ");
+	struct slice id = scan_until(&s, " ");
 	id.len -= id.len > 0 && id.s[id.len - 1] == ':';
 	r.id = r.kind == PCMK_REPLICA ? "" : status_text_reader_copy(reader, id);
 	if (r.id == NULL)
@@ -263,9 +263,9 @@ enum status_read status_text_resources_read_instances(struct status_reader *read
 {
 	struct pcmk_resource list = status_text_resources_new(PCMK_PRIMITIVE);
 	const char *s = entry->text;
-	struct scan_span role = scan_until(&s, " :");
+	struct slice role = scan_until(&s, " :");
 	list.role = pcmk_role_read(role.s, role.len - (role.s[role.len - 1] == 's'));
-	struct scan_span flag = scan_parentheses(&s);
+	struct slice flag = scan_parentheses(&s);
 	if (scan_is(flag, "disabled") || scan_is(flag, "target-role"))
 		list.target_role = list.role == PCMK_ROLE_STOPPED ? "Stopped" : "Unpromoted";
 	struct status_set *set = &reader->sets[0];
@@ -307,7 +307,7 @@ static bool status_text_resources_scan_state(struct status_reader *reader, struc
 				return false;
 			continue;
 		}
-		struct scan_span word = scan_until(&s, " ([");
+		struct slice word = scan_until(&s, " ([");
 		enum pcmk_role role = pcmk_role_read(word.s, word.len);
 		bool has_state = r->role != PCMK_ROLE_UNKNOWN || r->failed == TRI_TRUE;
 		if (scan_is(word, "ORPHANED") || (!has_state && scan_is(word, "REMOVED")))
@@ -357,13 +357,11 @@ static enum status_read status_text_resources_add_replica(struct status_reader *
 	return STATUS_READ_OK;
 }
 
-static const char *status_text_resources_copy_agent(struct status_reader *reader,
-						    struct scan_span span)
+static const char *status_text_resources_copy_agent(struct status_reader *reader, struct slice span)
 {
 	struct bytes agent = { 0 };
 	pcmk_agent_append(&agent, span.s, span.len);
-	const char *copy =
-		status_text_reader_copy(reader, (struct scan_span){ agent.data, agent.len });
+	const char *copy = status_text_reader_copy(reader, (struct slice){ agent.data, agent.len });
 	bytes_done(&agent);
 	return copy;
 }
@@ -375,7 +373,7 @@ enum status_read status_text_resources_read_primitive(struct status_reader *read
 	struct pcmk_resource r = status_text_resources_new(PCMK_PRIMITIVE);
 	const char *s = entry->text;
 	r.id = status_text_reader_copy(reader, scan_until(&s, " ("));
-	struct scan_span agent = scan_parentheses(&s);
+	struct slice agent = scan_parentheses(&s);
 	bool has_address = *s == '(';
 	if (has_address)
 		agent = scan_parentheses(&s);

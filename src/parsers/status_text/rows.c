@@ -24,7 +24,7 @@ void status_text_rows_end(struct status_reader *reader)
 /* The first word of an entry, without a colon at its end. */
 static const char *status_text_rows_scan_id(struct status_reader *reader, const char **s)
 {
-	struct scan_span id = scan_until(s, " ");
+	struct slice id = scan_until(s, " ");
 	id.len -= id.len > 0 && id.s[id.len - 1] == ':';
 	return status_text_reader_copy(reader, id);
 }
@@ -115,7 +115,7 @@ enum status_read status_text_rows_read_fencing(struct status_reader *reader,
 		fencing.status = "pending";
 	if (fencing.target == NULL || fencing.status == NULL)
 		return STATUS_READ_MALFORMED;
-	struct scan_span reason = scan_parentheses(&s);
+	struct slice reason = scan_parentheses(&s);
 	fencing.exit_reason = log_plain(reason.s, reason.len, reader->intern);
 	if (scan_take(&s, "at"))
 		fencing.completed = status_text_reader_time(reader, scan_until(&s, "("));

@@ -23,14 +23,14 @@ bool scan_take(const char **s, const char *words)
 	return true;
 }
 
-struct scan_span scan_until(const char **s, const char *stops)
+struct slice scan_until(const char **s, const char *stops)
 {
-	const struct scan_span span = { *s, strcspn(*s, stops) };
+	const struct slice span = { *s, strcspn(*s, stops) };
 	scan_advance(s, span.len);
 	return span;
 }
 
-struct scan_span scan_parentheses(const char **s)
+struct slice scan_parentheses(const char **s)
 {
 	const char *open = *s;
 	size_t depth = 0;
@@ -38,10 +38,10 @@ struct scan_span scan_parentheses(const char **s)
 		depth += open[i] == '(';
 		if (open[i] == ')' && --depth == 0) {
 			scan_advance(s, i + 1);
-			return (struct scan_span){ open + 1, i - 1 };
+			return (struct slice){ open + 1, i - 1 };
 		}
 	}
-	return (struct scan_span){ NULL, 0 };
+	return (struct slice){ NULL, 0 };
 }
 
 int32_t scan_number(const char **s)
@@ -54,29 +54,29 @@ int32_t scan_number(const char **s)
 	return (int32_t)number;
 }
 
-struct scan_span scan_value(const char *s, const char *key)
+struct slice scan_value(const char *s, const char *key)
 {
 	const char *value = strstr(s, key);
 	if (value == NULL)
-		return (struct scan_span){ NULL, 0 };
+		return (struct slice){ NULL, 0 };
 	value += strlen(key);
 	if (*value != '\'' && *value != '"')
-		return (struct scan_span){ value, strcspn(value, ", )") };
+		return (struct slice){ value, strcspn(value, ", )") };
 	const char *end = strchr(value + 1, *value);
 	if (end == NULL)
-		return (struct scan_span){ NULL, 0 };
-	return (struct scan_span){ value + 1, (size_t)(end - value - 1) };
+		return (struct slice){ NULL, 0 };
+	return (struct slice){ value + 1, (size_t)(end - value - 1) };
 }
 
 int32_t scan_value_number(const char *s, const char *key)
 {
-	struct scan_span value = scan_value(s, key);
+	struct slice value = scan_value(s, key);
 	if (value.s == NULL)
 		return -1;
 	return scan_is(value, "INFINITY") ? PCMK_INFINITY : scan_number(&value.s);
 }
 
-bool scan_is(struct scan_span span, const char *word)
+bool scan_is(struct slice span, const char *word)
 {
 	return span.s != NULL && span.len == strlen(word) &&
 	       strncasecmp(span.s, word, span.len) == 0;

@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Reads the words of an entry (entries.h), which has one blank between two words. Each function that takes a `const char **` moves it past
- * what it has read, and past the blank after that. */
+ * what it has read, and past the blank after that. A slice's `s` is NULL if the entry has no such part. */
 
 #pragma once
 
@@ -10,32 +10,28 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* A part of an entry. `s` is NULL if the entry has no such part. */
-struct scan_span {
-	const char *s;
-	size_t len;
-};
+#include "base/slice.h"
 
 /* Takes `words` if the text begins with them, in any case. */
 bool scan_take(const char **s, const char *words);
 
 /* Takes everything up to the first of the characters in `stops`, which stays. */
-struct scan_span scan_until(const char **s, const char *stops);
+struct slice scan_until(const char **s, const char *stops);
 
 /* Takes "(…)", with nested parentheses, and returns what is inside. */
-struct scan_span scan_parentheses(const char **s);
+struct slice scan_parentheses(const char **s);
 
 /* Takes a decimal number. -1: there is none, or it is too large. */
 int32_t scan_number(const char **s);
 
 /* The value after `key` ("call="), in quotes or up to a comma or blank. */
-struct scan_span scan_value(const char *s, const char *key);
+struct slice scan_value(const char *s, const char *key);
 
 /* The value after `key` as a number, which may have a unit or be INFINITY. -1: there is none. */
 int32_t scan_value_number(const char *s, const char *key);
 
 /* Whether a span is this word, in any case. */
-bool scan_is(struct scan_span span, const char *word);
+bool scan_is(struct slice span, const char *word);
 
 bool scan_ends_with(const char *s, const char *end);
 

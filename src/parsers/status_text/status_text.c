@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/intern.h"
+#include "base/lines.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "parsers/status_text/reader.h"
@@ -35,12 +36,8 @@ struct status_text *status_text_new(const char *data, size_t len, const struct z
 	struct status_entries entries = { .take = status_text_take, .user = text };
 	text->zone = zone;
 	text->arena = arena_new();
-	for (size_t at = 0; at < len;) {
-		const char *newline = memchr(data + at, '\n', len - at);
-		size_t line = newline == NULL ? len - at : (size_t)(newline - data) - at;
-		status_text_entries_line(&entries, data + at, line);
-		at += line + 1;
-	}
+	LINES_FOREACH (line, (struct slice){ data, len })
+		status_text_entries_line(&entries, line.s, line.len);
 	status_text_entries_end(&entries);
 	return text;
 }
@@ -240,12 +237,9 @@ bool status_text_next(struct status_text *text, struct arena *arena,
 
 bool status_text_has_log(const char *text, size_t len)
 {
-	for (size_t at = 0; at < len;) {
-		const char *newline = memchr(text + at, '\n', len - at);
-		size_t line = newline == NULL ? len - at : (size_t)(newline - text) - at;
-		if (status_text_entries_is_log(text + at, line))
+	LINES_FOREACH (line, (struct slice){ text, len }) {
+		if (status_text_entries_is_log(line.s, line.len))
 			return true;
-		at += line + 1;
 	}
 	return false;
 }

@@ -13,14 +13,14 @@
 static void summary_read_dc(struct status_reader *reader, const char *s)
 {
 	struct pcmk_summary *summary = &reader->model->summary;
-	struct scan_span name = scan_until(&s, " ");
+	struct slice name = scan_until(&s, " ");
 	if (name.len == 0)
 		return;
 	summary->dc_present = tri_of(!scan_is(name, "NONE"));
 	if (summary->dc_present == TRI_FALSE)
 		return;
 	summary->dc = status_text_reader_copy(reader, name);
-	struct scan_span version = scan_value(s, "(version ");
+	struct slice version = scan_value(s, "(version ");
 	if (!scan_is(version, "unknown"))
 		summary->dc_version = status_text_reader_copy(reader, version);
 	if (strstr(s, "with quorum") != NULL)
@@ -32,10 +32,10 @@ static void summary_read_dc(struct status_reader *reader, const char *s)
 }
 
 /* The time at the start of a text, up to the words that may follow it. */
-static struct scan_span summary_time_span(const char *s)
+static struct slice summary_time_span(const char *s)
 {
 	static const char *const ends[] = { "by ", "via ", " on ", "Last change:" };
-	struct scan_span span = { s, strlen(s) };
+	struct slice span = { s, strlen(s) };
 	for (size_t i = 0; i < ARRAY_SIZE(ends); i++) {
 		const char *end = memmem(s, span.len, ends[i], strlen(ends[i]));
 		if (end != NULL)
