@@ -9,6 +9,7 @@ tests/fixtures/served, and judged everywhere; HOLTER_RECORD=FOLDER records it an
 import concurrent.futures
 import contextlib
 import csv
+import functools
 import http.client
 import itertools
 import json
@@ -534,12 +535,10 @@ print(talk.makefile().read().replace(":{self.servers[0].server_address[1]},", ":
 
 
 class Recorded(Case):
-    @classmethod
-    def setUpClass(cls):
-        directory = tempfile.TemporaryDirectory()
-        cls.addClassCleanup(directory.cleanup)
-        # A check that is in doubt polls again each second, up to twelve times.
-        cls.fake_clock = {**make_clock(directory.name), "SKIPS_IDLE": "1"}
+    @functools.cached_property
+    def fake_clock(self):
+        """A check that is in doubt polls again each second, up to twelve times."""
+        return {**make_clock(self.folder), "SKIPS_IDLE": "1"}
 
     def try_recorded(self, name):
         with open(os.path.join(FIXTURES, name + ".txt"), encoding="utf-8") as recording:
@@ -874,4 +873,4 @@ for each in SITUATIONS:
 
 
 if __name__ == "__main__":
-    overlap.main(5)
+    overlap.main(8)
