@@ -18,8 +18,8 @@ import test_console
 from cli_case import DEADLINE, HOLTER, SOURCE, have_scheduler, holter_argv, remove, wait_until
 
 # A cluster of shell scripts: its state is a file for each thing in $LAB. Every call is a line of $LAB/calls.
-TOOL = r"""#!/bin/sh
-tab=$(printf '\t') line=${0##*/}
+TOOL = "#!/bin/sh\ntab='\t'" + r"""
+line=${0##*/}
 for word; do line=$line$tab$word; done
 # The events of the day before are read, and that is no action.
 case $line in stonith_admin*--output-as=xml) exit 1 ;; esac
