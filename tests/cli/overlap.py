@@ -13,6 +13,7 @@ import unittest
 
 import cli_case
 
+ISOLATED = os.path.join(cli_case.SOURCE, "tests", "harness", "isolated")
 # A process's number. Its tests are not arguments, because some of them search the process list for words in their own names.
 SHARE = "HOLTER_TEST_SHARE"
 COUNTS = re.compile(r"^(\d+) passed, (\d+) failed, (\d+) skipped\n", re.M)
@@ -20,7 +21,7 @@ COUNTS = re.compile(r"^(\d+) passed, (\d+) failed, (\d+) skipped\n", re.M)
 
 def run_share(number):
     """Returns the output, and the numbers of passed, failed and skipped tests."""
-    done = subprocess.run([sys.executable, sys.argv[0]], env={**os.environ, SHARE: str(number)}, stdout=subprocess.PIPE,
+    done = subprocess.run([ISOLATED, sys.executable, sys.argv[0]], env={**os.environ, SHARE: str(number)}, stdout=subprocess.PIPE,
                           stderr=subprocess.STDOUT, text=True, errors="replace", check=False)
     counts = COUNTS.findall(done.stdout)
     passed, failed, skipped = map(int, counts[-1]) if counts else (0, 1, 0)
