@@ -132,7 +132,7 @@ def console_tells_why_a_resource_has_failed_and_no_secret(lab):
         try:
             lab.wait("failed batch_start", "resource-stopped batch", "stable")
             details(console, "3", "batch")
-            console.see("batch is not running")
+            console.see("why stopped +No node can run it: node1, node2 and node3 have reached the migration-threshold")
             for node in ("node1", "node2", "node3"):
                 console.see(rf"{node} +. has reached the migration-threshold for batch")
             page_has_scores(console, lab, "batch")

@@ -173,12 +173,12 @@ static void a_failed_start_is_reported_with_nodes_and_reason(void **state)
 		  NULL },
 		{ { "node1", "node2", "node3" },
 		  NULL,
-		  "ipmi cannot start on any node (error, no reason given)",
+		  "ipmi cannot start on any node (error, no exit reason)",
 		  NULL },
 		/* A remote node is none of the three that the cluster has: node3 may do it. */
 		{ { "node1", "node2", "far" },
 		  NULL,
-		  "ipmi cannot start on 3 nodes (error, no reason given)",
+		  "ipmi cannot start on 3 nodes (error, no exit reason)",
 		  NULL },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
@@ -312,7 +312,7 @@ static void a_bundle_of_empty_containers_is_down(void **state)
 {
 	struct judged judged = judge_bundle(1, true);
 	assert_string_equal(judged_find(&judged, "resource-stopped", "mq")->text,
-			    "mq cannot start on mq-0 (Timed Out, no reason given)");
+			    "mq cannot start on mq-0 (Timed Out, no exit reason)");
 	judged_done(&judged);
 	judged = judge_bundle(1, false);
 	const struct problem *left = judged_find(&judged, "resource-stopped", "rabbitmq");

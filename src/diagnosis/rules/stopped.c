@@ -195,7 +195,7 @@ static struct statement stopped_describe_down(struct rule_context *ctx, struct p
 	statement.reason = resource_facts_exit_reason(failure);
 	if (statement.reason == NULL)
 		statement.reason =
-			rules_words(ctx, pcmk_failure_result(failure), ", no reason given");
+			rules_words(ctx, pcmk_failure_result(failure), ", no exit reason");
 	else if (same_text(statement.reason, "failed")) /* systemd's state of the unit */
 		statement.reason = resource_facts_failure_reason(ctx, failure);
 	return statement;
