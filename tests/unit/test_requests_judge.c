@@ -388,6 +388,34 @@ static void a_single_check_needs_missing_successes_only_for_what_scans_cause(voi
 	}
 }
 
+static void a_long_poll_warns_only_if_its_failures_go_on(void **state)
+{
+	for (int goes_on = 0; goes_on <= 1; goes_on++) {
+		const struct judge_policy policy = { 0 };
+		struct judge judge = { 0 };
+		judge_seed(&judge, (struct judge_sum){ 5000, 1000000, 86400000 }, &policy);
+		judge_add(&judge, (struct judge_sum){ 300, 6000, 60000 }, &policy);
+		assert_false(judge_is_alarmed(&judge));
+		judge_add(&judge, (struct judge_sum){ goes_on ? 10 : 1, 200, 2000 }, &policy);
+		assert_int_equal(judge_is_alarmed(&judge), goes_on);
+	}
+}
+
+static void a_heavy_scan_hides_no_outage(void **state)
+{
+	for (int64_t good = 0; good <= 60; good += 60) {
+		const struct judge_policy policy = {
+			.has_knocks = true,
+			.surge = requests_mode_find(PROBLEM_TLS_REFUSED)->surge,
+		};
+		struct judge judge = { 0 };
+		judge_seed(&judge, (struct judge_sum){ 0, 86400, 86400000 }, &policy);
+		shake(&judge, &policy, 60, 3000, 12);
+		shake(&judge, &policy, good, 3000, 18);
+		assert_int_equal(judge.level, good == 0 ? SEVERITY_CRITICAL : SEVERITY_OK);
+	}
+}
+
 int main(void)
 {
 	const char *seed = getenv("JUDGE_SEED");
@@ -397,6 +425,8 @@ int main(void)
 		cmocka_unit_test(a_day_of_knocks_and_scans_is_calm),
 		cmocka_unit_test(failed_handshakes_count_if_they_last),
 		cmocka_unit_test(a_single_check_needs_missing_successes_only_for_what_scans_cause),
+		cmocka_unit_test(a_long_poll_warns_only_if_its_failures_go_on),
+		cmocka_unit_test(a_heavy_scan_hides_no_outage),
 		cmocka_unit_test(faults_are_found_in_time_and_stay),
 		cmocka_unit_test(a_steady_share_has_its_level),
 		cmocka_unit_test(a_bad_release_never_becomes_usual),

@@ -516,6 +516,15 @@ static bool judge_is_false_start(const struct judge *j)
 	       MIN(rate, judge_rate(life)) >= KNOCK_RATE_MOST;
 }
 
+/* Whether nothing has succeeded for too long. A scan can have begun the streak before the fault did,
+ * while the clients still got through. */
+static bool judge_has_lost_clients(const struct judge *j, const struct judge_policy *p)
+{
+	const struct judge_sum last = j->slices[j->count - 1];
+	return p->surge.is_common && last.failed == last.all && last.failed >= JUDGE_TOTAL_LEAST &&
+	       last.ms >= TOTAL_MS && judge_replaces_successes(j, last, p, false);
+}
+
 static bool judge_is_total(const struct judge *j, struct judge_sum increase,
 			   const struct judge_policy *p)
 {
@@ -525,7 +534,7 @@ static bool judge_is_total(const struct judge *j, struct judge_sum increase,
 	return p->surge.least == 0 || j->is_total ||
 	       (p->is_barren && (j->flood_ms >= FLOOD_MS || judge_is_false_start(j))) ||
 	       judge_is_total_episode(j, streak, increase, p) ||
-	       judge_replaces_successes(j, streak, p, false);
+	       judge_replaces_successes(j, streak, p, false) || judge_has_lost_clients(j, p);
 }
 
 /* Knocks or a robot can keep the share of a surge high after the clients are back. So the alarm ends
@@ -541,7 +550,7 @@ static void judge_follow_return(struct judge *j, const struct judge_policy *p)
 		if (after.ms < PERIODIC_RECOVERY_MS || good < least)
 			return;
 		const bool is_over = judge_count_beyond_knocks(j, after) <= (is_critical ? 1 : 5);
-		if (!is_over && (!is_critical || good < CLEAN_LEAST ||
+		if (!is_over && ((!is_critical && !p->has_parts) || good < CLEAN_LEAST ||
 				 (double)good < TOTAL_SHARE * judge_expect(j, after)))
 			continue;
 		if (is_over) {
@@ -549,7 +558,7 @@ static void judge_follow_return(struct judge *j, const struct judge_policy *p)
 			j->past_age_ms = after.ms;
 		}
 		judge_cut(j, at);
-		j->level = is_over ? SEVERITY_OK : SEVERITY_WARNING;
+		j->level = is_over || p->has_parts ? SEVERITY_OK : SEVERITY_WARNING;
 		j->is_total = false;
 		return;
 	}
@@ -581,6 +590,20 @@ static bool judge_is_fading(const struct judge *j, const struct judge_limits *l)
 		if (judge_sustained(after, l) < SEVERITY_WARNING &&
 		    judge_difference(judge_range(j, 0, at), after) >= HINT_EVIDENCE / 2.0)
 			return true;
+	}
+	return false;
+}
+
+/* Whether the failures of one slice outweigh all others, and the later ones have yet to show that
+ * they go on. A long poll, as after lost access, may have had only a burst. */
+static bool judge_rests_on_one_poll(const struct judge *j, const struct judge_limits *l)
+{
+	const int64_t failed = judge_range(j, 0, j->count).failed;
+	/* Once all slices are in use, a long one may be many polls. */
+	for (size_t at = 0; j->count < JUDGE_SLICES && at < j->count; at++) {
+		if (2 * j->slices[at].failed > failed && j->slices[at].ms > SPARSE_MS)
+			return judge_sustained(judge_range(j, at + 1, j->count), l) <
+			       SEVERITY_WARNING;
 	}
 	return false;
 }
@@ -635,7 +658,8 @@ static enum severity judge_prove(const struct judge *j, const struct judge_polic
 	const bool waits = p->pace == JUDGE_CONTINUOUS && !p->is_hanging;
 	const bool may_be_burst =
 		waits && share >= MIN(l->rise, l->steady) &&
-		(judge_is_fading(j, l) || (share < HIGH_SHARE && judge_has_lull(j, l)));
+		(judge_is_fading(j, l) ||
+		 (share < HIGH_SHARE && (judge_rests_on_one_poll(j, l) || judge_has_lull(j, l))));
 	const bool has_lasted = !waits || (sum.ms >= WARNING_MS && !may_be_burst);
 	const bool is_final = p->pace == JUDGE_ONCE && judge_excess(sum, l->usual) >= ONCE_EVIDENCE;
 	const double needed = is_final || p->has_bad_server ? 0 : LIMIT_EVIDENCE;
@@ -776,9 +800,24 @@ static bool judge_may_hide_fault(const struct judge *j, struct judge_sum increas
 	       (increase.ms > SPARSE_MS && judge_ratio(increase) >= MOST_SHARE);
 }
 
+/* Polls without requests join the last slice. If that has the first failures, and only failures
+ * follow, the successes were already missing in those polls. Returns the time that it gives up. */
+static int64_t judge_take_pause(struct judge *j, struct judge_sum increase)
+{
+	struct judge_sum *last = &j->slices[MAX(j->count, 1) - 1];
+	if (j->count == 0 || increase.all == 0 || increase.failed < increase.all ||
+	    last->failed == 0 || last->failed == last->all || j->idle_ms >= last->ms)
+		return 0;
+	last->ms -= j->idle_ms;
+	return j->idle_ms;
+}
+
 void judge_add(struct judge *j, struct judge_sum increase, const struct judge_policy *p)
 {
 	const double missed = judge_expect(j, (struct judge_sum){ .ms = j->idle_ms });
+	struct judge_sum slice = increase;
+	if (p->surge.is_common && p->pace == JUDGE_CONTINUOUS && missed < LIMIT_EVIDENCE)
+		slice.ms += judge_take_pause(j, increase);
 	judge_time_idle(j, increase, p);
 	/* The clients that a silence has cost are not missed in the failures before and after it. */
 	if (p->has_knocks && p->pace == JUDGE_CONTINUOUS && j->idle_ms == 0 &&
@@ -788,7 +827,7 @@ void judge_add(struct judge *j, struct judge_sum increase, const struct judge_po
 	j->past_age_ms += increase.ms;
 	judge_time_high_share(j, increase, p);
 	judge_time_flood(j, increase, p);
-	judge_append(j, increase);
+	judge_append(j, slice);
 
 	const struct judge_change rise = judge_find_change(j, true);
 	if (judge_is_rise(j, rise.evidence) || judge_is_escalation(j, rise))

@@ -58,6 +58,7 @@ struct judge_policy {
 	bool has_bad_server; /* one fails all of its requests, which no robot causes */
 	bool are_responses; /* the application's own errors, which a robot can cause */
 	bool has_knocks; /* port checks may cause the surge's outcome at a steady rate */
+	bool has_parts; /* it sums up outcomes that have their own judges, and warnings */
 	bool is_barren; /* nothing else succeeds either, so a flood of it needs no history */
 	struct judge_surge surge;
 };

@@ -271,7 +271,10 @@ static void request_series_feed(struct request_series *s, const struct request_i
 	}
 	if (is_frontend)
 		feed(&s->tracks[REQUEST_REFUSALS], refused,
-		     &(struct judge_policy){ .pace = pace, .has_knocks = true, .surge = refusals });
+		     &(struct judge_policy){ .pace = pace,
+					     .has_knocks = true,
+					     .has_parts = true,
+					     .surge = refusals });
 }
 
 void request_series_seed(struct request_series *s, const struct request_increase *totals,
