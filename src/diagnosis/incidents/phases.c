@@ -462,7 +462,14 @@ static struct names phases_drop_reassigned(const struct incident_update *update,
 	const char **items = arena_array(update->scratch, services.count, sizeof(*items));
 	struct names kept = { items, 0 };
 	for (size_t i = 0; i < services.count; i++) {
-		if (live_incidents_level(update->after, services.items[i]) == NULL)
+		const struct service_level *before =
+			update->before == NULL
+				? NULL
+				: live_incidents_level(update->before, services.items[i]);
+		/* A level that has run out its hold needs no second one. */
+		if (live_incidents_level(update->after, services.items[i]) == NULL &&
+		    (before == NULL || before->better_ms < 0 ||
+		     incident_is_within(update, before->better_ms, update->hold_ms)))
 			items[kept.count++] = services.items[i];
 	}
 	return kept;

@@ -320,6 +320,9 @@ void rule_process_history(struct rule_context *ctx)
 /* A running holter leaves a shorter failure to the backend's own alarm. */
 #define FAILING_MS (5 * CLOCK_MINUTE_MS)
 
+/* For so long after its return, a server may have had too few requests to be judged. */
+#define RETURN_S 60
+
 /* The results of the requests that a server got. */
 struct tried {
 	int64_t all;
@@ -357,9 +360,14 @@ static bool haproxy_process_is_cleared(const struct rule_context *ctx, size_t se
 		ctx->history == NULL ? NULL : history_proxy(ctx->history, ctx->cluster, server);
 	if (kept == NULL || kept->trail.judge == NULL)
 		return kept != NULL && kept->trail.is_cleared;
-	/* One ordinary error after its return must not bring back the totals of an old fault. */
+	/* Ordinary errors after its return must not bring back the totals of an old fault. */
 	const struct judge_sum recent = judge_segment(kept->trail.judge);
-	return kept->trail.is_cleared || recent.all > 2 * recent.failed;
+	const int64_t *numbers = ctx->cluster->proxies[server].row->numbers;
+	const bool has_just_returned = numbers[HAP_CHKDOWN] > 0 && numbers[HAP_LASTCHG] >= 0 &&
+				       numbers[HAP_LASTCHG] < RETURN_S;
+	return kept->trail.is_cleared || recent.all > 2 * recent.failed ||
+	       (ctx->history->is_continuous && has_just_returned &&
+		recent.failed < JUDGE_TOTAL_LEAST);
 }
 
 static bool haproxy_process_nearly_all_failed(const struct tried *tried)
