@@ -555,13 +555,18 @@ static bool notification_filter_owes_code(const struct urgency *news,
 static bool notification_filter_is_acute(const struct alert *alert, const struct urgency *news)
 {
 	const struct live_incident *incident = news->incident;
-	/* After lost access, an HAProxy can be silent for a timeout longer than Pacemaker. */
-	if (incident->cause.id == PROBLEM_HAPROXY_NOT_RESPONDING &&
-	    incident->cause.basis == BASIS_INFERRED)
-		return false;
 	return alert->gone_ms < 0 && news->cause == &incident->cause && !incident->is_waiting &&
 	       incident->cause_gone_ms < 0 && !news->awaits_cleanup &&
 	       news->current.severity >= alert->message.severity;
+}
+
+/* After lost access, an HAProxy can be silent for a timeout and a backoff longer than Pacemaker. */
+#define SILENCE_DOUBT_MS CLOCK_MINUTE_MS
+
+static bool notification_filter_is_early_guess(const struct problem *cause, int64_t now_ms)
+{
+	return cause->id == PROBLEM_HAPROXY_NOT_RESPONDING && cause->basis == BASIS_INFERRED &&
+	       now_ms - cause->since_ms < SILENCE_DOUBT_MS;
 }
 
 static bool notification_filter_has_new_cause(const struct alert *alert, const struct urgency *news)
@@ -632,6 +637,10 @@ static void notification_filter_report_change(const struct look *look, size_t at
 					      const struct coverage *coverage)
 {
 	struct alert *alert = &look->filter->alerts[at];
+	if (notification_filter_is_early_guess(&news->incident->cause, look->now_ms)) {
+		alert->changed_ms = -1;
+		return;
+	}
 	const bool has_new_cause = notification_filter_has_new_cause(alert, news);
 	if (!notification_filter_needs_operator(alert, news) && !has_new_cause)
 		alert->changed_ms = -1;
