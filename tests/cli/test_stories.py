@@ -94,6 +94,18 @@ RARE = {
     "handshakes fail as a quiet service's VIP returns": "--mixed 8400466",
     "two reloads follow each other while servers are down": "--mixed 8401910",
     "handshakes fail before and after a VIP's outage": "--mixed 8501379",
+    "handshakes begin to fail during a heavy scan": "--mixed 8801651",
+    "handshakes begin to fail while one server hangs": "--mixed 8503702",
+    "polls without requests follow the first failed handshake": "--mixed 8802250",
+    "a burst comes and goes out of sight": "--mixed 8600805",
+    "a brief fault ends out of sight, just after a reload": "--mixed 8603036",
+    "a burst follows a fault that was out of sight": "--mixed 8501224",
+    "denials follow a low share": "--mixed 8500531",
+    "chance errors follow a low share": "--mixed 8800804",
+    "a server's first request after its return has an ordinary error": "--mixed 8602116",
+    "a service's hold ends as HAProxy starts again": "--mixed 8603239",
+    "Pacemaker is first read after HAProxy": "--mixed 8809703",
+    "a scan begins as denials end": "--frontends --noise 9100077",
 }
 
 

@@ -83,6 +83,11 @@ static int expect_source(const struct truth *truth)
 	return truth->entry < 0 ? TRACE_PACEMAKER : truth->entry;
 }
 
+static bool expect_is_refused(const struct truth *truth)
+{
+	return truth->fails_tls || truth->is_denied;
+}
+
 /* The share that really failed in the last seconds, which chance can keep below the risk. */
 static double expect_share(const struct trace *trace, int service, int at_s, int length_s)
 {
@@ -114,7 +119,7 @@ static void expect_alarms(const struct trace *trace, const uint32_t *visibility,
 	const int mild_least = (int)(FAILED_LEAST * (1 + usual / WARNING_SHARE));
 	bool has_hung = false;
 	int uncounted = 0, earlier = 0, waiting_s = 0; /* requests that have yet to time out */
-	for (int at_s = 0, down_s = 0; at_s < trace->length_s; at_s++) {
+	for (int at_s = 0, down_s = 0, refusing_s = 0; at_s < trace->length_s; at_s++) {
 		const struct truth *truth = trace_truth(trace, at_s, service);
 		const bool is_seen = story_has(visibility[at_s], expect_source(truth));
 		/* A reload discards the failures since the last poll, and those still to come. */
@@ -144,9 +149,13 @@ static void expect_alarms(const struct trace *trace, const uint32_t *visibility,
 			      FAILED_LEAST);
 		expect_extend(&mild, is_counted && truth->least_risk >= WARNING_SHARE, counted,
 			      mild_least);
-		/* A denial needs less proof, so it gets no extra time to be seen. */
-		const int refused_s = severe.length_s - (truth->fails_tls ? bounds.see_s : 0);
-		if ((truth->fails_tls || truth->is_denied) && down_s <= bounds.see_s &&
+		/* The failures of an earlier fault prove nothing about refusals, unless they were an
+		 * outage already. A denial needs less proof, so it gets no extra time to be seen. */
+		refusing_s = expect_is_refused(truth) ? MIN(refusing_s + 1, severe.length_s) : 0;
+		if (at_s > 0 && story_has(all[at_s - 1].critical, service))
+			refusing_s = severe.length_s;
+		const int refused_s = refusing_s - (truth->fails_tls ? bounds.see_s : 0);
+		if (expect_is_refused(truth) && down_s <= bounds.see_s &&
 		    !expect_is_no_robot(&trace->story->services[service], truth, refused_s))
 			continue;
 		if (down_s > bounds.see_s ||
@@ -220,6 +229,49 @@ static int expect_count_served(double usual)
 	return limit >= 1 ? SERVED_LEAST : expect_count_telling(usual, limit);
 }
 
+/* What the counters have shown of a fault, and of its end. */
+struct expect_fault {
+	/* Without refusals, which say nothing about the servers: in all, and since its last pause. */
+	struct traffic whole, latest;
+	bool is_paused;
+	double evidence; /* the log-likelihood ratio that the share has been the usual one since */
+};
+
+/* An earlier, higher share does not make the end of the latest one any easier to see. */
+static double expect_fault_share(const struct expect_fault *fault)
+{
+	const struct traffic *whole = &fault->whole, *latest = &fault->latest;
+	const double share = whole->failed / MAX((double)whole->failed + whole->served, 1);
+	return latest->failed < FAILED_LEAST / 2
+		       ? share
+		       : MIN(share, latest->failed / ((double)latest->failed + latest->served));
+}
+
+/* `goes_on`: the counters cannot tell this second from those of the fault. */
+static void expect_follow_fault(struct expect_fault *fault, const struct truth *truth, double usual,
+				bool goes_on)
+{
+	const struct traffic *got = &truth->traffic;
+	const double share = expect_fault_share(fault);
+	if (goes_on && fault->is_paused && !expect_is_refused(truth))
+		fault->latest = (struct traffic){ 0 };
+	fault->is_paused = !goes_on;
+	if (goes_on) {
+		const int failed = expect_is_refused(truth) ? 0 : got->failed;
+		fault->whole.failed += failed;
+		fault->whole.served += got->served;
+		fault->latest.failed += failed;
+		fault->latest.served += got->served;
+		fault->evidence = 0;
+	} else if (share < MAX(NOTICE_SHARE, 2 * usual) || share >= 1) {
+		fault->evidence = MISSING_LEAST;
+	} else if (fault->evidence < MISSING_LEAST) {
+		const double more = got->served * log((1 - usual) / (1 - share)) +
+				    got->failed * log(MAX(usual, 1e-9) / share);
+		fault->evidence = MAX(fault->evidence + more, 0);
+	}
+}
+
 static void expect_recoveries(const struct trace *trace, const uint32_t *visibility, int service,
 			      struct expectation *all)
 {
@@ -228,7 +280,8 @@ static void expect_recoveries(const struct trace *trace, const uint32_t *visibil
 	const int served_least = expect_count_served(usual);
 	struct expect_run served = { 0 }, healthy = { 0 };
 	bool has_failed = false, fails_tls = false;
-	int proof = 0, since_s = 0; /* when it was last healthy */
+	struct expect_fault fault = { 0 };
+	int proof = 0;
 	for (int at_s = 0, waiting_s = 0; at_s < trace->length_s; at_s++) {
 		const struct truth *truth = trace_truth(trace, at_s, service);
 		const bool is_faulty =
@@ -239,19 +292,20 @@ static void expect_recoveries(const struct trace *trace, const uint32_t *visibil
 				       story_has(visibility[at_s], TRACE_PACEMAKER));
 		waiting_s = MAX(waiting_s - 1, truth->traffic.waiting_s);
 		has_failed = has_failed || is_faulty;
-		if (is_faulty)
-			proof = expect_count_proof(
-				usual, expect_share(trace, service, at_s, at_s + 1 - since_s));
-		else if (!has_failed || healthy.proven_s > recover_s)
-			since_s = at_s;
+		const bool is_seen = story_has(visibility[at_s], expect_source(truth));
+		if (!is_faulty && is_seen && (!has_failed || healthy.proven_s > recover_s))
+			fault = (struct expect_fault){ 0 };
+		expect_follow_fault(&fault, truth, usual, is_faulty || !is_seen);
+		if (is_faulty || !is_seen)
+			proof = expect_count_proof(usual, expect_fault_share(&fault));
 		expect_extend(&served, is_clear, truth->traffic.served,
 			      has_failed ? served_least : 0);
 		/* A scan that follows failed handshakes looks like their rest. */
 		fails_tls = truth->fails_tls || (fails_tls && healthy.proven_s <= recover_s);
-		const bool is_scanned =
-			fails_tls && story_has(trace->seconds[at_s].kinds, STORY_SCAN);
-		expect_extend(&healthy, is_clear && !is_scanned, truth->traffic.served,
-			      has_failed ? MAX(proof, served_least) : 0);
+		expect_extend(&healthy, is_clear && !(fails_tls && truth->is_scanned),
+			      truth->traffic.served, has_failed ? MAX(proof, served_least) : 0);
+		if (has_failed && fault.evidence < MISSING_LEAST)
+			healthy.proven_s = 0;
 		all[at_s].served |= (uint32_t)(served.proven_s > recover_s) << service;
 		all[at_s].healthy |= (uint32_t)(healthy.proven_s > recover_s) << service;
 	}

@@ -125,6 +125,7 @@ static void plant_step_service(struct plant *plant, int service, struct truth *t
 		struct balancer *balancer = &plant->balancers[truth->entry];
 		const struct door *door = &plant->doors[service];
 		truth->fails_tls |= door->fails_tls;
+		truth->is_scanned |= door->knocks > plant->story->services[service].knocks;
 		truth->is_denied |= door->denies;
 		balancer->backends[service].failed_handshakes +=
 			dice_poisson(&plant->strangers, door->knocks / STORY_STEPS);

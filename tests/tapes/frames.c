@@ -253,7 +253,8 @@ static bool frames_has_jumped(struct frames *frames, const struct frame *frame,
 	const struct live_incidents *all = live_incident_list(problems);
 	const uint32_t *services = problems->path->services.items;
 	const size_t count = MIN(problems->path->services.count, FRAMES_SERVICES_MOST);
-	uint64_t places = count;
+	/* Until Pacemaker has been read, nothing shows which resource is behind a backend. */
+	uint64_t places = 2 * count + (problems->path->cluster->resource_count > 0);
 	for (size_t i = 0; i < all->open_count; i++) {
 		const struct live_incident *it = &all->items[i];
 		places += hash_text(hash_text(it->phase == LIVE_STANDING, it->id),
