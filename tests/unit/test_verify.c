@@ -144,6 +144,14 @@ static void an_operation_in_progress_is_waited_for(void **state)
 	assert_holds(fake);
 }
 
+static void a_start_that_has_only_begun_is_not_verified(void **state)
+{
+	struct fake_engine *fake = *state;
+	begin(fake, &vip_on_n2, status(fake, ONLINE, "Started", "n1"));
+	assert_waits(fake, status(fake, ONLINE, "Starting", "n2"));
+	assert_holds(fake);
+}
+
 static void a_node_that_is_still_joining_is_waited_for(void **state)
 {
 	struct fake_engine *fake = *state;
@@ -171,6 +179,7 @@ int main(void)
 		FAKE_ENGINE_TEST(a_status_that_began_before_the_scheduler_was_idle_decides_nothing),
 		FAKE_ENGINE_TEST(a_status_that_cannot_be_read_is_no_other_outcome),
 		FAKE_ENGINE_TEST(an_operation_in_progress_is_waited_for),
+		FAKE_ENGINE_TEST(a_start_that_has_only_begun_is_not_verified),
 		FAKE_ENGINE_TEST(a_node_that_is_still_joining_is_waited_for),
 		FAKE_ENGINE_TEST(a_node_that_never_joins_fails_at_the_limit),
 	};

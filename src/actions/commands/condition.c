@@ -118,6 +118,19 @@ static int8_t judge_resource(const struct cluster *cluster, const struct conditi
 	}
 }
 
+/* crm_mon lists a resource on its node as soon as the start begins, which can still fail. */
+static bool condition_is_starting(const struct cluster *cluster, size_t index, const char *node)
+{
+	for (size_t i = lookup_first_leaf(cluster, index); i != CLUSTER_NONE;
+	     i = lookup_next_leaf(cluster, index, i)) {
+		const struct pcmk_resource *r = cluster->resources[i].pcmk;
+		if (r->role == PCMK_ROLE_STARTING && r->node_count > 0 &&
+		    same_text(bundle_host(cluster, r->nodes[0]), bundle_host(cluster, node)))
+			return true;
+	}
+	return false;
+}
+
 static int8_t judge_on_node(const struct cluster *cluster, const struct condition *condition)
 {
 	size_t index = lookup_resource_id(cluster, condition->name);
@@ -130,6 +143,8 @@ static int8_t judge_on_node(const struct cluster *cluster, const struct conditio
 	/* While it is on its way it is in two places, or a part of it is. */
 	if (condition->wanted && cluster->resources[index].pcmk->kind <= PCMK_GROUP)
 		there = there && nodes.count == 1;
+	if (condition->wanted && condition_is_starting(cluster, index, condition->place))
+		there = false;
 	arena_free(arena);
 	return tri_of(there == condition->wanted);
 }
@@ -690,6 +705,8 @@ static char *on_node_found(const struct cluster *cluster, const struct condition
 	size_t len = strlen(out);
 	if (hindrance != NULL)
 		snprintf(out + len, size - len, ", and %s %s", c->place, hindrance);
+	else if (index != CLUSTER_NONE && condition_is_starting(cluster, index, c->place))
+		snprintf(out, size, "%s is still starting on %s", c->name, c->place);
 	arena_free(arena);
 	return out;
 }
