@@ -3,7 +3,6 @@
 
 #include "history/explain/digest.h"
 
-#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -143,18 +142,23 @@ static size_t digest_add_entry(struct digest *digest, const struct item *item,
 	return digest->entries.count - 1;
 }
 
-/* A text without its numbers, in which the lines of one message differ. */
-static const char *digest_shape(struct digest *digest, struct slice text)
+/* A text without its numbers, in which the lines of one message differ, after `room` unset bytes. */
+static char *digest_shape_after(struct digest *digest, size_t room, struct slice text)
 {
 	const size_t len = text.len < QUOTE_SIZE ? text.len : QUOTE_SIZE;
-	char *shape = arena_alloc(digest->scratch, len + 1);
-	size_t used = 0;
+	char *shape = arena_alloc(digest->scratch, room + len + 1);
+	size_t used = room;
 	for (size_t i = 0; i < len; i++) {
-		if (!isdigit((unsigned char)text.s[i]))
-			shape[used++] = text.s[i];
+		shape[used] = text.s[i];
+		used += text.s[i] < '0' || text.s[i] > '9';
 	}
 	shape[used] = '\0';
 	return shape;
+}
+
+static const char *digest_shape(struct digest *digest, struct slice text)
+{
+	return digest_shape_after(digest, 0, text);
 }
 
 /* What distinguishes lines of the same row: the meaning, or else the first step. NULL if the line yields neither. */
@@ -380,15 +384,23 @@ static void digest_add_failure(struct digest *digest, const struct item *item)
 		digest_add_report(digest, item, summary, &answer, exit_reason);
 }
 
+/* The program and the shape of its text. Most lines of a log can need it, so printf is too slow. */
+static const char *digest_unmarked_key(struct digest *digest, const struct log_line *parts)
+{
+	const size_t len = parts->program.len;
+	char *key = digest_shape_after(digest, len + 1, parts->text);
+	memcpy(key, text_or(parts->program.s, ""), len);
+	key[len] = ' ';
+	return key;
+}
+
 /* Returns false if the line gets no entry: it is a request, is not from a log, or is one too many. */
 static bool digest_add_unmarked(struct digest *digest, const struct paste_line *line)
 {
 	const struct log_line *parts = &line->parts;
 	if (log_line_is_request(parts) || (!line->has_time && parts->program.len == 0))
 		return false;
-	const char *key =
-		arena_printf(digest->scratch, "%.*s %s", (int)parts->program.len,
-			     text_or(parts->program.s, ""), digest_shape(digest, parts->text));
+	const char *key = digest_unmarked_key(digest, parts);
 	const size_t index = map_get(&digest->shapes, key);
 	if (index != MAP_NONE) {
 		digest_touch(digest, ((struct digest_entry **)digest->unmarked.items)[index]);
