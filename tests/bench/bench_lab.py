@@ -29,6 +29,9 @@ HAPROXY_SOCKET = "/run/haproxy/admin.sock"
 # A change that all show, of whose letters none stays where it was.
 WORDS = ("abcdefgh", "stuvwxyz")
 
+# In its first minute, the reader searches for brief connections, which is no cost of a burst.
+WARM_UP_S = 60
+
 # Commands that may run at one time where one takes longer than what is between two.
 AT_ONCE = 4
 
@@ -211,7 +214,7 @@ def busy(folder):
     theirs = Screen(["crm_mon", "-A"], folder, lines=60)
     screens = [ours, theirs]
     measure.when(30, (ours, "nothing-yet"), (theirs, "nothing-yet"))
-    measure.drain(5, screens)
+    measure.drain(WARM_UP_S, screens)
     before = [measure.cpu_ms(one.child.pid) for one in (theirs, ours)]
     begun = time.perf_counter()
     began, at = burst(screens, changes, seconds, WORDS[1])
@@ -247,7 +250,7 @@ def against_release(folder):
     told("nothing-yet")
     screens = [console(directory, "2", holter=holter) for holter, directory in sides]
     measure.when(30, *((screen, "nothing-yet") for screen in screens))
-    measure.drain(5, screens)
+    measure.drain(WARM_UP_S, screens)
     pairs = []
     for i in range(3):
         before = [measure.cpu_ms(screen.child.pid) for screen in screens]
