@@ -2,7 +2,7 @@
 # Copyright The holter authors
 
 AC_PREREQ([2.69])
-AC_INIT([holter], [1.0.0])
+AC_INIT([holter], [1.1.0])
 AC_CONFIG_SRCDIR([src/base/arena.c])
 AC_CONFIG_AUX_DIR([build-aux])
 AC_CONFIG_MACRO_DIRS([m4])
