@@ -28,6 +28,7 @@
 #include "model/world.h"
 #include "report/tables/facts.h"
 #include "report/tables/tile.h"
+#include "report/tables/words.h"
 #include "support/judge.h"
 #include "support/next_steps.h"
 #include "support/plane.h"
@@ -707,6 +708,8 @@ static void a_read_only_database_is_not_shown_as_ok(void **state)
 		assert_int_equal(tile->mark, is_read_only ? MARK_CRITICAL : MARK_OK);
 		assert_string_equal(tile->text, is_read_only ? "probably read-only or not synced"
 							     : galera->text);
+		assert_int_equal(words_application_takeover(&wc, galera),
+				 is_read_only ? TAKEOVER_UNKNOWN : TAKEOVER_YES);
 
 		struct fact facts[FACTS_MAX];
 		const size_t count = facts_make(&wc, arena, facts);

@@ -244,18 +244,19 @@ enum application_takeover words_application_takeover(const struct world_cluster 
 	if (a->takeover != TAKEOVER_YES ||
 	    words_application_find_fault(wc, a).mark != MARK_CRITICAL)
 		return a->takeover;
-	if (words_application_is_read_only(wc, a))
-		return TAKEOVER_NO;
-	size_t sound = 0;
+	size_t sound[COPY_BAD + 1] = { 0 };
 	for (size_t i = 0; i < a->part_count; i++) {
 		const struct application_node *part = &a->nodes[a->parts[i]];
 		const struct datastore_list_member *member =
 			datastore_list_find(wc->cluster, a, part->node);
-		sound += part->copy == (a->equals ? COPY_SERVES : COPY_READY) &&
-			 datastore_standing_part_mark(wc, part, member) != MARK_CRITICAL;
+		sound[part->copy] +=
+			datastore_standing_part_mark(wc, part, member) != MARK_CRITICAL;
 	}
 	/* Among equals, the one that is lost may be a sound one. */
-	return sound >= (a->equals ? 2 : 1) ? TAKEOVER_YES : TAKEOVER_NO;
+	if (sound[COPY_READY] == 0 && !(a->equals && sound[COPY_SERVES] > 1))
+		return TAKEOVER_NO;
+	/* That is only inferred from health checks, which can be broken themselves. */
+	return words_application_is_read_only(wc, a) ? TAKEOVER_UNKNOWN : TAKEOVER_YES;
 }
 
 bool words_node_lacks_quorum(const struct cluster *cluster, const struct cluster_node *node)
