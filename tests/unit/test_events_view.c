@@ -4,11 +4,13 @@
 /* The view of the events: which one is selected while new ones come. */
 
 #include <locale.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/bytes.h"
 #include "diagnosis/changes/events.h"
+#include "diagnosis/incidents/event_summaries.h"
 #include "report/tables/list.h"
 #include "report/tables/table.h"
 #include "support/scenes.h"
@@ -96,6 +98,21 @@ static void a_move_holds_the_row_until_the_first_one_again(void **state)
 	assert_string_equal(selected(f), "three");
 	happen(f, "four");
 	assert_string_equal(selected(f), "four");
+}
+
+static void the_heading_counts_summaries_as_the_table_does(void **state)
+{
+	struct fixture *f = *state;
+	struct bytes text = { 0 };
+	char heading[40];
+	event_summaries_follow(f->w.events, f->w.cluster, f->w.wc.problems, f->w.world.now_ms);
+	const size_t rows = events_table.count(&f->w.wc);
+	assert_true(rows > events_count(f->w.events));
+	events_view.draw(&f->w.world, f->state, &f->surface, (struct rect){ 0, 0, 80, 24 });
+	surface_dump(&f->surface, &text);
+	snprintf(heading, sizeof(heading), "%zu events, newest first", rows);
+	assert_memory_equal(text.data, heading, strlen(heading));
+	bytes_done(&text);
 }
 
 static void a_long_line_is_cut_at_the_edge_and_not_at_a_comma(void **state)
@@ -289,6 +306,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(a_move_holds_the_row_until_the_first_one_again,
 						set_up, tear_down),
 		cmocka_unit_test_setup_teardown(a_key_holds_and_follows, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(the_heading_counts_summaries_as_the_table_does,
+						set_up, tear_down),
 		cmocka_unit_test_setup_teardown(a_long_line_is_cut_at_the_edge_and_not_at_a_comma,
 						set_up, tear_down),
 		cmocka_unit_test_setup_teardown(one_line_is_for_the_newest, set_up, tear_down),

@@ -138,6 +138,32 @@ static void effects_on_users_are_listed_first(void **state)
 	arena_free(arena);
 }
 
+static void two_rules_that_state_the_same_effect_share_a_line(void **state)
+{
+	struct arena *arena = arena_new();
+	const struct statement down = {
+		.name = "db", .verb = VERB_IS, .state = "down", .location = "ctl1"
+	};
+	struct problem items[] = {
+		lost,
+		{ .id = PROBLEM_RESOURCE_STOPPED, .subject = "db", .said = down },
+		{ .id = PROBLEM_SERVER_DOWN, .subject = "db", .said = down },
+	};
+	const struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
+	const struct item first = item_first(&problems);
+	struct effect_line followed[FOLLOWED_MAX];
+	items[2].said.reason = "connection refused";
+	assert_int_equal(followed_problems(&first, arena, followed), 1);
+	assert_string_equal(followed[0].words, "db is down on ctl1");
+	assert_int_equal(followed[0].count, 2);
+	items[2].said.location = "ctl3";
+	assert_int_equal(followed_problems(&first, arena, followed), 2);
+	items[2].said = down;
+	items[2].said.name = "mail";
+	assert_int_equal(followed_problems(&first, arena, followed), 2);
+	arena_free(arena);
+}
+
 /* A failed resource and the failed action that has shown it are one sentence. */
 static void an_effect_that_repeats_its_cause_is_recognised(void **state)
 {
@@ -937,6 +963,7 @@ int main(void)
 	static const struct CMUnitTest tests[] = {
 		cmocka_unit_test(problems_of_one_kind_are_one_line),
 		cmocka_unit_test(effects_on_users_are_listed_first),
+		cmocka_unit_test(two_rules_that_state_the_same_effect_share_a_line),
 		cmocka_unit_test(an_effect_that_repeats_its_cause_is_recognised),
 		cmocka_unit_test(the_verdict_is_of_the_view),
 		cmocka_unit_test(a_problem_names_the_author_of_its_change),
