@@ -128,8 +128,13 @@ static bool item_impact_needs_states(const struct item *item, const struct impac
 }
 
 /* A service that has other names in other HAProxys is listed once. */
-static struct names item_impact_find_degraded(const struct path *path, struct arena *arena)
+static struct names item_impact_find_degraded(const struct problems *problems, struct arena *arena)
 {
+	const struct path *path = problems->path;
+	/* A named risk qualifies "all is up" already, and matters more. */
+	if (problems->impact.kind != IMPACT_ALL_UP || problems->impact.risk > RISK_OF_UNKNOWN ||
+	    path == NULL)
+		return (struct names){ 0 };
 	const char **items = arena_array(arena, path->services.count, sizeof(*items));
 	struct names degraded = { items, 0 };
 	struct map seen = { 0 };
@@ -147,21 +152,35 @@ static struct names item_impact_find_degraded(const struct path *path, struct ar
 	return degraded;
 }
 
+/* Only health checks rule out an outage: a resource can run and serve nobody. */
+static const char *item_impact_no_outage(const struct impact *impact)
+{
+	if (!impact->has_backends || impact->others.count > 0)
+		return "no known outage";
+	return impact->risk == RISK_OF_UNKNOWN ? "no outage so far" : "no outage";
+}
+
 const char *item_impact_overall(const struct problems *problems, struct arena *arena)
 {
 	const struct impact *impact = &problems->impact;
-	/* A named risk qualifies the sentence already, and matters more. */
-	if (impact->kind != IMPACT_ALL_UP || impact->risk > RISK_OF_UNKNOWN ||
-	    problems->path == NULL)
-		return problems->users;
-	const struct names degraded = item_impact_find_degraded(problems->path, arena);
+	const struct names degraded = item_impact_find_degraded(problems, arena);
 	if (degraded.count == 0)
 		return problems->users;
-	return arena_printf(arena, "no %soutage, but %s %s degraded",
-			    impact->others.count > 0 ? "known " : "",
+	return arena_printf(arena, "%s, but %s %s degraded", item_impact_no_outage(impact),
 			    degraded.count > 2 ? arena_printf(arena, "%zu services", degraded.count)
 					       : impact_names(&degraded, arena),
 			    degraded.count == 1 ? "is" : "are");
+}
+
+const char *item_impact_terse(const struct problems *problems, struct arena *arena)
+{
+	const struct impact *impact = &problems->impact;
+	if (item_impact_find_degraded(problems, arena).count > 0)
+		return item_impact_no_outage(impact);
+	if (impact->kind != IMPACT_AT_LEAST || impact->hits_more || impact->others.count > 0)
+		return NULL;
+	return arena_printf(arena, "at least %s %s affected", impact_names(&impact->hit, arena),
+			    impact->hit.count == 1 ? "is" : "are");
 }
 
 const char *item_impact_text(const struct item *item, struct arena *arena)

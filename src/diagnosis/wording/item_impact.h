@@ -14,6 +14,10 @@ const struct impact *item_impact(const struct item *item);
  * services are degraded instead. */
 const char *item_impact_overall(const struct problems *problems, struct arena *arena);
 
+/* The same in fewer columns. Unlike impact_short(), it still names each service that is hit. NULL
+ * if there is no such form. */
+const char *item_impact_terse(const struct problems *problems, struct arena *arena);
+
 /* The item's impact as a sentence, or else the services that its incident lists. NULL: unknown. */
 const char *item_impact_text(const struct item *item, struct arena *arena);
 

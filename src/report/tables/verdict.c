@@ -316,7 +316,8 @@ static const char *verdict_impact(const struct item *item, int columns, struct a
 		return NULL;
 	const char *users = item_impact_overall(item->problems, arena);
 	if (text_width(users) > columns)
-		users = impact_short(impact, arena);
+		users = text_or(item_impact_terse(item->problems, arena),
+				impact_short(impact, arena));
 	return users != NULL && text_width(users) <= columns ? users : NULL;
 }
 
@@ -329,10 +330,15 @@ static const char *verdict_explain(const char *line, const struct item *item, in
 	const enum impact_kind kind = item->problems->impact.kind;
 	const bool is_mere_risk =
 		item->is_standing && (kind == IMPACT_ALL_UP || kind == IMPACT_UNWATCHED);
-	const int kept = impact == NULL || is_mere_risk ? 0 : text_width(impact) + dot;
 	const struct statement said =
 		impact == NULL ? item_statement(item) : item_impact_statement(item, arena);
-	line = verdict_append(line, item_detail(item, &said, arena), columns - kept, arena);
+	const char *reason = item_detail(item, &said, arena);
+	const int spare = columns - text_width(verdict_append(line, reason, columns, arena)) - dot;
+	const char *terse = impact == NULL ? NULL : item_impact_terse(item->problems, arena);
+	if (terse != NULL && text_width(impact) > spare && text_width(terse) <= spare)
+		impact = terse;
+	const int kept = impact == NULL || is_mere_risk ? 0 : text_width(impact) + dot;
+	line = verdict_append(line, reason, columns - kept, arena);
 	return verdict_append(line, impact, columns, arena);
 }
 
