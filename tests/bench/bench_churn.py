@@ -149,7 +149,7 @@ def bench(name):
     except (AssertionError, OSError) as error:
         measure.fail(what, f"not measured: {error}")
         return
-    measure.limit(what, max(0, quarters[3] - quarters[1]), GROWTH_MIB, "MiB", " (" + ", ".join(f"{mib:.1f}" for mib in quarters) + ")")
+    measure.bound(what, max(0, quarters[3] - quarters[1]), GROWTH_MIB, "MiB", " (" + ", ".join(f"{mib:.1f}" for mib in quarters) + ")")
 
 
 def main():

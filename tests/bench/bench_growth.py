@@ -17,7 +17,7 @@ import tempfile
 
 sys.dont_write_bytecode = True
 import measure  # noqa: E402
-from measure import HOLTER, row  # noqa: E402
+from measure import HOLTER, bound  # noqa: E402
 
 sys.path.append(f"{measure.SOURCE}/tests/growth")
 import inputs  # noqa: E402
@@ -72,7 +72,7 @@ def run_ms(folder, argv):
 def compare(what, folder, argv_of):
     """`argv_of` makes the input of a size, and says what is run with it."""
     usual, large = (run_ms(folder, argv_of(count)) for count in (USUAL, USUAL * TIMES))
-    row(what, f"a tenth of it {usual:.0f} ms", f"{large:.0f} ms", f"{large / usual:.1f} times (at most {MOST})", large <= MOST * usual)
+    bound(what, large / usual, MOST, "times", f" ({large:.0f} ms; a tenth of it {usual:.0f} ms)")
 
 
 def events(folder):

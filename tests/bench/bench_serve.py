@@ -17,7 +17,7 @@ import time
 
 sys.dont_write_bytecode = True
 import measure  # noqa: E402
-from measure import HOLTER, limit, row, share  # noqa: E402
+from measure import HOLTER, bound, limit, row, share  # noqa: E402
 
 SECONDS = int(os.environ.get("HOLTER_BENCH_SECONDS", "60"))
 RATE = 1000
@@ -113,8 +113,8 @@ def main():
     row(f"/metrics of 500 resources, {SECONDS} s", f"{RATE} requests a second", f"{rate:.0f}, {cpu:.0f} % of a core",
         f"{rate / RATE:.2f}", rate >= RATE * 0.99)
     limit("an answer, 99 of 100", share(took, 99), 50, "ms")
-    limit("additional memory for this", max(0, after - before), 2, "MiB")
-    limit("readings of the cluster during this", asked, SECONDS / INTERVAL + 1, "")
+    bound("additional memory for this", max(0, after - before), 2, "MiB")
+    bound("readings of the cluster during this", asked, SECONDS / INTERVAL + 1, "")
     sys.exit(1 if measure.failed else 0)
 
 

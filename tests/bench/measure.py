@@ -29,7 +29,7 @@ def row(what, peer, ours, ratio="", ok=None):
 
 
 def fail(what, ours, peer="", ratio=""):
-    """A row that fails the run: a measurement that broke, or a loss against the release."""
+    """A row that fails the run: a measurement that broke, a loss against the release, or growth without a bound."""
     print(f"| {what} | {peer} | {ours} | {ratio} | **FAILED** |", flush=True)
     failed.append(what)
 
@@ -40,6 +40,14 @@ def limit(what, ours, most, unit, note=""):
         pace = subprocess.run([os.path.join(BUILD, "tests", "bench", "bench_pace")], capture_output=True, text=True, check=True)
         most *= float(pace.stdout)
     row(what, f"limit {most:.4g} {unit}", f"{ours:.1f} {unit}{note}", f"{ours / most:.2f}", 0 <= ours <= most)
+
+
+def bound(what, ours, most, unit, note=""):
+    """A limit on growth. It does not depend on the host's speed, so missing it fails the run."""
+    if 0 <= ours <= most:
+        limit(what, ours, most, unit, note)
+    else:
+        fail(what, f"{ours:.1f} {unit}{note}", f"limit {most:.4g} {unit}", f"{ours / most:.2f}")
 
 
 def skip(what, why):

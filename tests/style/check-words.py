@@ -41,8 +41,8 @@ OTHER_TOOLS = {"crm", "hdbnsutil", "pcs", "ssh"}
 
 WORD_LIMITS = {"doc/guide.md": 1800, "doc/setup.md": 2000}  # as `wc -w` counts them, with the examples
 USER_PAGES = ("README.md", "doc/*.md", "doc/*.[157]")
-# Builds before 1.0 have no other name, and a measurement says which build it is of.
-NAME_COMMITS = ("doc/upgrade.md", "doc/performance.md")
+# Builds before 1.0 have no other name.
+NAME_COMMITS = ("doc/upgrade.md",)
 COMMIT = re.compile(r"\b(?=\d*[a-f])(?=[a-f]*\d)[\da-f]{7,40}\b")
 
 # Other programs' messages, and released values.
