@@ -67,7 +67,7 @@ struct services_node {
 	char *subject; /* of the question under way, or the last one */
 	/* A hash of its evidence queries, and of its servers that are down or suspect; 0: none. */
 	uint64_t down;
-	bool is_inquired; /* it is in the lane `inquired` */
+	bool is_for_evidence; /* it is in the lane `evidence_nodes` */
 };
 
 struct services_asked {
@@ -76,7 +76,7 @@ struct services_asked {
 	struct query_scheduler *scheduler;
 	struct arena *arena;
 	struct query_lane *nodes;
-	struct query_lane *inquired; /* of the nodes that have evidence queries */
+	struct query_lane *evidence_nodes; /* those that have evidence queries */
 	bool is_listed; /* `nodes` was made for the current value of `wanted` */
 	struct arena *suspects_arena;
 	struct suspect suspects[SUSPECTS_MAX];
@@ -172,7 +172,8 @@ struct services_asked *services_new(const struct services_options *options,
 				       &ops, asked);
 	asked->arena = arena_new();
 	if (!options->all) {
-		asked->inquired = query_open_lane(scheduler, QUERY_EVIDENCE_QUERIES, &ops, asked);
+		asked->evidence_nodes =
+			query_open_lane(scheduler, QUERY_EVIDENCE_QUERIES, &ops, asked);
 		return asked;
 	}
 	const char *const *host;
@@ -404,7 +405,7 @@ static char *services_question(const struct services_asked *asked, const struct 
 			       const struct services_node *to)
 {
 	const struct cluster_node *node =
-		to->is_inquired ? NULL : cluster_node_find(cluster, to->name);
+		to->is_for_evidence ? NULL : cluster_node_find(cluster, to->name);
 	struct services_question question = { .arena = arena_new() };
 	for (int down = 1; node != NULL && down >= 0; down--) {
 		for (size_t i = 0; i < node->server_count && question.lines.used < SERVERS_MAX;
@@ -419,7 +420,7 @@ static char *services_question(const struct services_asked *asked, const struct 
 	for (size_t i = 0; i < asked->evidence_query_count; i++) {
 		const struct evidence_query *query = &asked->evidence_queries[i];
 		if (same_text(query->node, to->name) &&
-		    services_is_separate(asked, query) == to->is_inquired)
+		    services_is_separate(asked, query) == to->is_for_evidence)
 			services_begin_line(&question, query->question);
 	}
 	/* Earlier helpers skip an unknown word, but reject an argument without an address. */
@@ -473,7 +474,7 @@ static void services_ended(void *owner)
 	    node_hosts_find(asked->scheduler->polling.gate, node->name, &host) &&
 	    !same_text(host, node->host))
 		node->host = arena_strdup(asked->arena, host);
-	if (node->is_inquired)
+	if (node->is_for_evidence)
 		return;
 	struct inventory_file *file = asked->options.inventory;
 	struct arena *arena = arena_new();
@@ -582,22 +583,22 @@ static void services_follow_servers(const struct services_asked *asked,
 	}
 }
 
-static struct services_node *services_get_inquired(const struct services_asked *asked,
-						   const struct services_node *node)
+static struct services_node *services_get_evidence_node(const struct services_asked *asked,
+							const struct services_node *node)
 {
-	struct services_node *inquired = query_get(asked->inquired, node->name);
-	if (!inquired->is_inquired) {
-		inquired->is_inquired = true;
-		inquired->name = node->name;
-		inquired->host = node->host;
+	struct services_node *entry = query_get(asked->evidence_nodes, node->name);
+	if (!entry->is_for_evidence) {
+		entry->is_for_evidence = true;
+		entry->name = node->name;
+		entry->host = node->host;
 	}
-	return inquired;
+	return entry;
 }
 
 /* A node without servers is added when there is something to ask it. */
 static void services_follow_evidence_queries(const struct services_asked *asked, const char *here)
 {
-	QUERY_FOREACH (struct services_node, node, asked->inquired)
+	QUERY_FOREACH (struct services_node, node, asked->evidence_nodes)
 		node->down = 0;
 	for (size_t i = 0; i < asked->evidence_query_count; i++) {
 		const struct evidence_query *query = &asked->evidence_queries[i];
@@ -607,7 +608,7 @@ static void services_follow_evidence_queries(const struct services_asked *asked,
 			continue;
 		struct services_node *node = services_get_node(asked, query->node, host);
 		if (services_is_separate(asked, query))
-			node = services_get_inquired(asked, node);
+			node = services_get_evidence_node(asked, node);
 		node->down = hash_text(node->down, query->question) | 1;
 	}
 }
@@ -617,14 +618,14 @@ static void services_follow_evidence_queries(const struct services_asked *asked,
 static void services_want_evidence_queries(const struct services_asked *asked)
 {
 	const bool is_idle = asked->options.idle && asked->wanted == NULL;
-	QUERY_FOREACH (struct services_node, node, asked->inquired)
+	QUERY_FOREACH (struct services_node, node, asked->evidence_nodes)
 		query_want(&node->query, is_idle ? 0 : node->down);
 	QUERY_FOREACH (const struct services_node, node, asked->nodes) {
 		if (asked->scheduler->polling.once &&
-		    query_find(asked->inquired, node->name) != NULL)
-			services_get_inquired(asked, node);
+		    query_find(asked->evidence_nodes, node->name) != NULL)
+			services_get_evidence_node(asked, node);
 	}
-	query_sweep(asked->inquired);
+	query_sweep(asked->evidence_nodes);
 }
 
 static void services_joined(void *user, const struct cluster *cluster)
@@ -671,11 +672,11 @@ static struct snapshot_source services_make_source(const struct services_node *n
 static void services_publish(void *user, struct snapshot *snapshot)
 {
 	const struct services_asked *asked = user;
-	snapshot_add_services(snapshot, asked->nodes->count + asked->inquired->count);
+	snapshot_add_services(snapshot, asked->nodes->count + asked->evidence_nodes->count);
 	struct snapshot_source *source = snapshot->services;
 	QUERY_FOREACH (struct services_node, node, asked->nodes)
 		*source++ = services_make_source(node);
-	QUERY_FOREACH (struct services_node, node, asked->inquired)
+	QUERY_FOREACH (struct services_node, node, asked->evidence_nodes)
 		*source++ = services_make_source(node);
 }
 
