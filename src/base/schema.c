@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/error.h"
 #include "base/fields.h"
+#include "base/lines.h"
 #include "base/mem.h"
 #include "base/num.h"
 #include "base/same.h"
@@ -359,20 +360,18 @@ static bool schema_read_text(struct schema_reader *r, const char *text, size_t l
 			     struct error *err)
 {
 	const struct schema *schema = r->schema;
+	struct slice rest = { text, len };
 	size_t number = 1;
-	for (const char *end; len > 0 && (end = memchr(text, '\n', len)) != NULL; number++) {
-		const size_t line_len = (size_t)(end - text);
-		if (!fields_read(&r->line, text, line_len) || !schema_read_line(r))
+	for (struct slice line; lines_next(&rest, &line); number++) {
+		if (!lines_is_complete(line, rest))
+			return error_set(err, "the %s was truncated", schema->title);
+		if (!fields_read(&r->line, line.s, line.len) || !schema_read_line(r))
 			return error_set(err, "line %zu of the %s is damaged", number,
 					 schema->title);
 		if (same_text(r->line.items[0], schema->end))
 			return true;
-		text += line_len + 1;
-		len -= line_len + 1;
 	}
-	if (len > 0 || schema->end != NULL)
-		return error_set(err, "the %s was truncated", schema->title);
-	return true;
+	return schema->end == NULL || error_set(err, "the %s was truncated", schema->title);
 }
 
 bool schema_read(const struct schema *schema, const char *text, size_t len, struct arena *arena,

@@ -97,9 +97,9 @@ static void console_save_view(const struct screen *screen, size_t view, struct b
 	}
 }
 
-static bool console_has_line(const char *text, const char *line, size_t len)
+static bool console_has_line(const char *text, struct slice line)
 {
-	while (*text != '\0' && strncmp(text, line, len) != 0)
+	while (*text != '\0' && strncmp(text, line.s, line.len + 1) != 0) /* with its newline */
 		text = lines_skip(text);
 	return *text != '\0';
 }
@@ -123,11 +123,9 @@ static void console_screen_save(const struct screen *screen, const char *base, s
 	for (size_t i = 0; i < view_count; i++)
 		console_save_view(screen, i, &all);
 	filters_write(&screen->named_filters, &all);
-	for (const char *line = all.data; *line != '\0';) {
-		size_t len = strcspn(line, "\n") + 1;
-		if (!console_has_line(base, line, len))
-			bytes_append(out, line, len);
-		line += len;
+	LINES_FOREACH (line, slice_of_bytes(&all)) {
+		if (!console_has_line(base, line))
+			bytes_append(out, line.s, line.len + 1);
 	}
 	bytes_done(&all);
 }

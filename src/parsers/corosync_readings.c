@@ -9,17 +9,11 @@
 
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/lines.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "base/zone.h"
 #include "parsers/corosync_word.h"
-
-/* The next line, or NULL. */
-static char *corosync_readings_next_line(const char *line)
-{
-	char *end = strchr(line, '\n');
-	return end == NULL || end[1] == '\0' ? NULL : end + 1;
-}
 
 /* The id of the node that printed the text, if this line has it, or -1. */
 static int64_t corosync_readings_local_id(const char *line)
@@ -74,7 +68,8 @@ char *corosync_newest_reading(char *text, size_t *count, struct error *err)
 	struct reading last = { .text = text, .ms = -1 };
 	int64_t node = -1;
 	*count = 0;
-	for (char *line = text; line != NULL; line = corosync_readings_next_line(line)) {
+	LINES_FOREACH (row, slice_of(text)) {
+		char *line = text + (row.s - text); /* writable */
 		const char *words = line + strspn(line, COROSYNC_BLANKS);
 		int64_t id = corosync_readings_local_id(words);
 		if (id >= 0 && node >= 0 && id != node)

@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/files/decode_steps.h"
 #include "base/mem.h"
+#include "base/slice.h"
 #include "base/text.h"
 
 /* The margin of text that was copied from a page or a terminal: blanks before all its lines, or after them up to the width of
@@ -646,27 +647,20 @@ bool decode_whole(const char *data, size_t len, size_t max, struct bytes *out, s
 	return ok;
 }
 
-/* The part of the input that the text has not repeated yet. */
-struct expected {
-	const char *data;
-	size_t len;
-};
-
+/* `user` is the slice of the input that the text has not repeated yet. */
 static bool decode_compare(void *user, const char *data, size_t len, UNUSED struct error *err)
 {
-	struct expected *rest = user;
-	if (len > rest->len ||
-	    (len > 0 && data != rest->data && memcmp(data, rest->data, len) != 0))
+	struct slice *rest = user;
+	if (len > rest->len || (len > 0 && data != rest->s && memcmp(data, rest->s, len) != 0))
 		return false;
-	rest->data += len;
-	rest->len -= len;
+	*rest = slice_skip(*rest, len);
 	return true;
 }
 
 bool decode_is_text(const char *data, size_t len)
 {
 	struct error err = { "" };
-	struct expected rest = { data, len };
+	struct slice rest = { data, len };
 	struct decode *decode = decode_new(len, decode_compare, &rest);
 	bool same = decode_feed_all(decode, data, len, &err);
 	decode_free(decode);

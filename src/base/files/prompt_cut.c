@@ -8,6 +8,8 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "base/lines.h"
+
 /* Maximum length of a prompt with its command. */
 #define LINE_MAX_BYTES ((size_t)1024)
 
@@ -113,15 +115,13 @@ void prompt_cut(struct decode_prompt *prompt, const char **data, size_t *len, bo
 	if (prompt->held.len > 0)
 		at += prompt_complete_held(prompt, at, *len, end);
 	const char *kept = at; /* from here on nothing is in `out` */
-	while (at < last) {
-		const char *newline = memchr(at, '\n', (size_t)(last - at));
-		const char *to = newline == NULL ? last : newline;
-		if (prompt_check_line(prompt, at, (size_t)(to - at), newline != NULL || end)) {
-			bytes_append(&prompt->out, kept, (size_t)(at - kept));
-			kept = to;
+	for (struct slice rest = slice_between(at, last), line; lines_next(&rest, &line);) {
+		const bool is_complete = lines_is_complete(line, rest);
+		if (prompt_check_line(prompt, line.s, line.len, is_complete || end)) {
+			bytes_append(&prompt->out, kept, (size_t)(line.s - kept));
+			kept = line.s + line.len;
 		}
-		prompt->in_line = newline == NULL && prompt->held.len == 0;
-		at = newline == NULL ? last : newline + 1;
+		prompt->in_line = !is_complete && prompt->held.len == 0;
 	}
 	if (prompt->out.len == 0 && kept == *data)
 		return;

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/fields.h"
+#include "base/lines.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "engine/stored/state.h"
@@ -48,10 +49,9 @@ const struct accepted *accepted_read(const char *cluster, int64_t now_ms, struct
 	const char *path = state_path("accepted-", cluster, arena, err);
 	bool ok = path != NULL && state_read_text(path, &text, err);
 	*count = 0;
-	for (size_t at = 0, len; ok && at < text.len; at += len + 1) {
+	for (struct slice rest = slice_of_bytes(&text), line; ok && lines_next(&rest, &line);) {
 		struct accepted item;
-		len = strcspn(text.data + at, "\n");
-		if (!accepted_read_line(&fields, text.data + at, len, &item) ||
+		if (!accepted_read_line(&fields, line.s, line.len, &item) ||
 		    accepted_is_expired(&item, now_ms))
 			continue;
 		items = arena_grow(arena, *count == 0 ? NULL : items, *count, &cap, sizeof(*items));
@@ -81,14 +81,13 @@ static void accepted_copy_others(const struct bytes *text, const struct accepted
 				 struct bytes *out)
 {
 	struct fields fields = { 0 };
-	for (size_t at = 0, len; at < text->len; at += len + 1) {
+	LINES_FOREACH (line, slice_of_bytes(text)) {
 		struct accepted other;
-		len = strcspn(text->data + at, "\n");
-		bool is_one = accepted_read_line(&fields, text->data + at, len, &other);
-		if (len == 0 || (is_one && strcmp(other.code, item->code) == 0 &&
-				 strcmp(other.subject, item->subject) == 0))
+		bool is_one = accepted_read_line(&fields, line.s, line.len, &other);
+		if (line.len == 0 || (is_one && strcmp(other.code, item->code) == 0 &&
+				      strcmp(other.subject, item->subject) == 0))
 			continue;
-		bytes_append(out, text->data + at, len);
+		bytes_append(out, line.s, line.len);
 		bytes_append_string(out, "\n");
 	}
 	fields_done(&fields);

@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/fields.h"
+#include "base/lines.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -74,9 +75,8 @@ static void inventory_import_notes(struct inventory_draft *draft, const char *pa
 	struct fields line = { 0 };
 	struct error err;
 	const bool ok = state_read_text(path, &text, &err);
-	for (size_t at = 0, len; ok && at < text.len; at += len + 1) {
-		len = strcspn(text.data + at, "\n");
-		if (fields_read(&line, text.data + at, len))
+	for (struct slice rest = slice_of_bytes(&text), note; ok && lines_next(&rest, &note);) {
+		if (fields_read(&line, note.s, note.len))
 			inventory_import_note(draft, &line);
 	}
 	fields_done(&line);

@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/lines.h"
 #include "base/num.h"
 #include "history/recording/haproxy_state.h"
 #include "model/day.h"
@@ -197,15 +198,12 @@ void traffic_read_rows(const char *kept, size_t len, struct arena *arena, struct
 	haproxy_state_done(&answer);
 }
 
-/* Returns the next word of a line that ends at `end`; empty if there is none. */
-static struct slice traffic_next_word(const char **at, const char *end)
+/* Takes the next word of a line; empty if there is none. */
+static struct slice traffic_next_word(struct slice *line)
 {
-	while (*at < end && **at == ' ')
-		(*at)++;
-	const char *begin = *at;
-	while (*at < end && **at != ' ')
-		(*at)++;
-	return slice_between(begin, *at);
+	while (slice_begins(*line, " "))
+		*line = slice_skip(*line, 1);
+	return slice_take(line, ' ');
 }
 
 /* The first line of a text. */
@@ -216,19 +214,22 @@ struct head {
 	size_t count;
 };
 
-static bool traffic_read_head(const char *at, const char *end, struct head *head)
+static bool traffic_read_head(struct slice *rest, struct head *head)
 {
-	struct slice word = traffic_next_word(&at, end);
+	struct slice line = lines_take(rest);
+	if (!lines_is_complete(line, *rest))
+		return false;
+	struct slice word = traffic_next_word(&line);
 	int part = 0;
 	while (part < TRAFFIC_PART_COUNT && !slice_is(word, parts[part].name))
 		part++;
-	word = traffic_next_word(&at, end);
+	word = traffic_next_word(&line);
 	if (part == TRAFFIC_PART_COUNT || !num_i64_bytes(word.s, word.len, 0, INT32_MAX, &head->ms))
 		return false;
 	head->part = (enum traffic_part)part;
 	head->count = 0;
 	while (head->count < ARRAY_SIZE(head->columns) &&
-	       (word = traffic_next_word(&at, end)).len > 0) {
+	       (word = traffic_next_word(&line)).len > 0) {
 		int column = 0;
 		while (column < TRAFFIC_COUNT && !slice_is(word, names[column]))
 			column++;
@@ -252,11 +253,10 @@ static struct traffic *traffic_add_row(const struct head *head, const struct tra
 	return traffic;
 }
 
-static void traffic_read_counts(const struct head *head, const char *at, const char *end,
-				struct traffic *traffic)
+static void traffic_read_counts(const struct head *head, struct slice line, struct traffic *traffic)
 {
 	for (size_t i = 0; i < head->count; i++) {
-		struct slice word = traffic_next_word(&at, end);
+		struct slice word = traffic_next_word(&line);
 		if (head->columns[i] < TRAFFIC_COUNT)
 			num_i64_bytes(word.s, word.len, 0, INT64_MAX,
 				      &traffic->counts[head->columns[i]]);
@@ -278,22 +278,19 @@ bool traffic_read(const char *text, size_t len, const struct vec *rows, int64_t 
 		  struct vec *out)
 {
 	const struct traffic_row *row = rows->items;
-	const char *end = text + len;
-	const char *line_end = len == 0 ? end : memchr(text, '\n', len);
+	struct slice rest = { text, len };
 	struct head head;
 	int64_t number = 0; /* of the last row that was added */
-	if (line_end == NULL || !traffic_read_head(text, line_end, &head))
+	if (!traffic_read_head(&rest, &head))
 		return false;
-	while (line_end + 1 < end) {
-		const char *at = line_end + 1;
+	for (struct slice line; lines_next(&rest, &line);) {
 		const int64_t before = number;
-		line_end = memchr(at, '\n', (size_t)(end - at));
-		struct slice word = traffic_next_word(&at, line_end == NULL ? end : line_end);
-		if (line_end == NULL ||
+		const struct slice word = traffic_next_word(&line);
+		if (!lines_is_complete(line, rest) ||
 		    !num_i64_bytes(word.s, word.len, before + 1, (int64_t)rows->count, &number))
 			return false;
 		traffic_add_idle(&head, rows, (size_t)before, (size_t)number - 1, to_ms, out);
-		traffic_read_counts(&head, at, line_end,
+		traffic_read_counts(&head, line,
 				    traffic_add_row(&head, &row[number - 1], to_ms, out));
 	}
 	traffic_add_idle(&head, rows, (size_t)number, rows->count, to_ms, out);
@@ -302,8 +299,7 @@ bool traffic_read(const char *text, size_t len, const struct vec *rows, int64_t 
 
 enum traffic_part traffic_read_part(const char *text, size_t len)
 {
-	const char *line_end = memchr(text, '\n', len);
+	struct slice rest = { text, len };
 	struct head head;
-	return line_end != NULL && traffic_read_head(text, line_end, &head) ? head.part
-									    : TRAFFIC_PART_COUNT;
+	return traffic_read_head(&rest, &head) ? head.part : TRAFFIC_PART_COUNT;
 }
