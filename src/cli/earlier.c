@@ -14,6 +14,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/name_list.h"
 #include "base/same.h"
 #include "base/secret.h"
 #include "base/text.h"
@@ -72,7 +73,7 @@ static bool earlier_derive_status(const struct bytes *cib, struct bytes *out)
 /* The nodes that wrote the scheduler inputs: "mars, venus". */
 static const char *earlier_name_nodes(const struct saved_history *saved, struct arena *arena)
 {
-	const char *names = NULL;
+	struct name_list names = name_list_new(SIZE_MAX, NULL);
 	for (size_t i = 0; i < saved->document_count; i++) {
 		const struct saved_document *document = &saved->documents[i];
 		bool known = document->form != SAVED_CIB || document->node == NULL;
@@ -80,11 +81,9 @@ static const char *earlier_name_nodes(const struct saved_history *saved, struct 
 			known = saved->documents[k].form == SAVED_CIB &&
 				same_text(saved->documents[k].node, document->node);
 		if (!known)
-			names = names == NULL
-					? document->node
-					: arena_printf(arena, "%s, %s", names, document->node);
+			name_list_add(&names, document->node);
 	}
-	return text_or(names, "this node");
+	return names.count == 0 ? "this node" : name_list_take(&names, arena);
 }
 
 static void earlier_begin(struct earlier *earlier, const char *cluster, int64_t at_ms)

@@ -18,6 +18,7 @@
 #include "base/files/private_folder.h"
 #include "base/files/whole_file.h"
 #include "base/mem.h"
+#include "base/name_list.h"
 #include "base/text.h"
 #include "history/archives/input_detect.h"
 #include "history/archives/saved_history.h"
@@ -272,13 +273,12 @@ const struct input *inputs_find(const struct inputs *inputs, unsigned kinds)
 
 const char *inputs_names(const struct inputs *inputs, unsigned kinds, struct arena *arena)
 {
-	const char *names = NULL;
+	struct name_list names = name_list_new(SIZE_MAX, NULL);
 	for (size_t i = 0; i < inputs->count; i++) {
-		const char *name = inputs->items[i].name;
 		if ((inputs->items[i].detected.kinds & kinds) != 0)
-			names = names == NULL ? name : arena_printf(arena, "%s, %s", names, name);
+			name_list_add(&names, inputs->items[i].name);
 	}
-	return names;
+	return names.count == 0 ? NULL : name_list_take(&names, arena);
 }
 
 struct saved_history *inputs_open_history(const struct inputs *inputs, unsigned kinds,

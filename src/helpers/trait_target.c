@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/hash.h"
+#include "base/name_list.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "helpers/proc/output_read.h"
@@ -35,17 +36,16 @@ const char *trait_target_name_id(const char *table, int64_t id, struct arena *ar
 const char *trait_target_join(struct vec *list, struct arena *arena)
 {
 	const char **items = list->items;
-	struct bytes text = { 0 };
-	size_t count = 0;
+	struct name_list names = name_list_new(SIZE_MAX, NULL);
 	vec_sort(list, sizeof(*items), output_by_text);
 	for (size_t i = 0; i < list->count; i++) {
-		if (count > 0 && same_text(items[i], items[count - 1]))
+		if (names.count > 0 && same_text(items[i], items[names.count - 1]))
 			continue;
-		bytes_printf(&text, "%s%s", count > 0 ? ", " : "", items[i]);
-		items[count++] = items[i];
+		items[names.count] = items[i];
+		name_list_add(&names, items[i]);
 	}
-	list->count = count;
-	return count == 0 ? TRAIT_NONE : arena_take(arena, &text);
+	list->count = names.count;
+	return names.count == 0 ? TRAIT_NONE : name_list_take(&names, arena);
 }
 
 struct names trait_target_command(const struct trait_target *target)

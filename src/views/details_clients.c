@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/name_list.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/clients.h"
@@ -143,8 +144,7 @@ static void details_clients_add_gaps(struct details *d, const struct clients_vie
 	for (size_t i = 0; i < view->count; i++) {
 		const struct clients_answer *first = view->answers[i];
 		const char *text = details_clients_explain(first);
-		struct bytes instances = { 0 };
-		size_t count = 0;
+		struct name_list instances = name_list_new(SIZE_MAX, NULL);
 		if (text == NULL || is_listed[i])
 			continue;
 		for (size_t k = i; k < view->count; k++) {
@@ -153,14 +153,13 @@ static void details_clients_add_gaps(struct details *d, const struct clients_vie
 			     !same_text(view->answers[k]->reason, first->reason)))
 				continue;
 			is_listed[k] = true;
-			bytes_printf(&instances, "%s%s", count++ > 0 ? ", " : "",
-				     view->answers[k]->instance);
+			name_list_add(&instances, view->answers[k]->instance);
 		}
-		if (count == view->count)
+		const char *names = name_list_take(&instances, d->arena);
+		if (instances.count == view->count)
 			details_say(d, ROLE_DIM, "%s", text);
 		else
-			details_say(d, ROLE_DIM, "%s: %s", instances.data, text);
-		bytes_done(&instances);
+			details_say(d, ROLE_DIM, "%s: %s", names, text);
 	}
 }
 

@@ -9,6 +9,7 @@
 
 #include "base/bytes.h"
 #include "base/mem.h"
+#include "base/name_list.h"
 #include "base/text.h"
 #include "report/tables/table.h"
 #include "ui/spacing.h"
@@ -243,22 +244,19 @@ static void matrix_draw_append_kinds(const struct matrix_tally *tally, struct by
 	static const char *const nouns[] = {
 		[MATRIX_VIP] = "VIP", [MATRIX_RESOURCE] = "resource", [MATRIX_SERVICE] = "service"
 	};
-	int left = 0;
-	for (int kind = 0; kind < MATRIX_KIND_COUNT; kind++)
-		left += tally->rows[kind] > 0;
-	for (int kind = 0, done = 0; kind < MATRIX_KIND_COUNT; kind++) {
+	struct name_list kinds = name_list_new(SIZE_MAX, " and ");
+	for (int kind = 0; kind < MATRIX_KIND_COUNT; kind++) {
 		const uint32_t count = tally->rows[kind];
+		char text[64] = "fencing";
 		if (count == 0)
 			continue;
-		if (done > 0)
-			bytes_append_string(out, done + 1 == left ? " and " : ", ");
-		if (kind == MATRIX_FENCING)
-			bytes_append_string(out, "fencing");
-		else
-			bytes_printf(out, "%u %s%s%s", count, done == 0 ? "more " : "", nouns[kind],
-				     count == 1 ? "" : "s");
-		done++;
+		if (kind != MATRIX_FENCING)
+			snprintf(text, sizeof(text), "%u %s%s%s", count,
+				 kinds.count == 0 ? "more " : "", nouns[kind],
+				 count == 1 ? "" : "s");
+		name_list_add(&kinds, text);
 	}
+	name_list_append(&kinds, out);
 }
 
 /* Whether the row at this place in the layout's order is out of sight. */

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/name_list.h"
 #include "base/num.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
@@ -123,18 +124,13 @@ static void incomplete_status_check_omitted(struct rule_context *ctx, const stru
 	};
 	/* An ordinary text status has neither. */
 	const unsigned usual = p->is_text ? PCMK_OMITS_TICKETS | PCMK_OMITS_BANS : 0;
-	const char *missing = NULL;
-	unsigned left = 0;
-	for (size_t i = 0; i < ARRAY_SIZE(parts); i++)
-		left += pacemaker_omits(p, parts[i].part & ~usual);
+	struct name_list omitted = name_list_new(SIZE_MAX, " or ");
 	for (size_t i = 0; i < ARRAY_SIZE(parts); i++) {
-		if (!pacemaker_omits(p, parts[i].part & ~usual))
-			continue;
-		const char *between = --left == 0 ? " or " : ", ";
-		missing = missing == NULL ? parts[i].words
-					  : rules_words(ctx, missing, between, parts[i].words);
+		if (pacemaker_omits(p, parts[i].part & ~usual))
+			name_list_add(&omitted, parts[i].words);
 	}
-	struct problem *problem = missing == NULL ? NULL : rules_add(ctx, ENTITY_CLUSTER, "");
+	const char *missing = name_list_take(&omitted, ctx->scratch);
+	struct problem *problem = omitted.count == 0 ? NULL : rules_add(ctx, ENTITY_CLUSTER, "");
 	if (problem == NULL)
 		return;
 	problem->said = (struct statement){

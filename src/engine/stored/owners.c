@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/fields.h"
 #include "base/log.h"
+#include "base/name_list.h"
 #include "base/same.h"
 #include "base/vec.h"
 #include "engine/stored/state.h"
@@ -279,16 +280,15 @@ const char *owners_list_others(const struct owners_slot *slot, const struct site
 			       const char *name, struct arena *arena)
 {
 	struct owners all = owners_open(slot->directory);
-	const char *list = NULL;
+	struct name_list list = name_list_new(SIZE_MAX, NULL);
 	VEC_FOREACH (const struct owners_entry, owner, &all.items) {
 		if (!owners_is_in(owner, slot) || same_text(owner->name, name) ||
 		    (site_has_parts(site) && site_compare(&owner->site, site) == 0))
 			continue;
-		list = list == NULL ? arena_strdup(arena, owner->name)
-				    : arena_printf(arena, "%s, %s", list, owner->name);
+		name_list_add(&list, owner->name);
 	}
 	owners_close(&all);
-	return list;
+	return list.count == 0 ? NULL : name_list_take(&list, arena);
 }
 
 bool owners_is_foreign(const struct owners_slot *slot, const struct site_id *site, const char *name)

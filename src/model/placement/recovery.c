@@ -9,6 +9,7 @@
 #include "base/attr.h"
 #include "base/find_text.h"
 #include "base/map.h"
+#include "base/name_list.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -300,16 +301,15 @@ static void recovery_find_stops(struct search *s)
 /* The members that are not online, with ", " between them; NULL: all are. */
 static const char *recovery_missing_members(const struct search *s)
 {
-	const char *names = NULL;
+	struct name_list names = name_list_new(SIZE_MAX, NULL);
 	for (size_t i = 0; i < s->cluster->node_count; i++) {
 		const struct cluster_node *n = &s->cluster->nodes[i];
 		bool missing = n->pcmk != NULL && n->pcmk->type == PCMK_NODE_MEMBER &&
 			       n->pcmk->online != TRI_TRUE;
 		if (missing)
-			names = names == NULL ? n->name
-					      : arena_printf(s->arena, "%s, %s", names, n->name);
+			name_list_add(&names, n->name);
 	}
-	return names;
+	return names.count == 0 ? NULL : name_list_take(&names, s->arena);
 }
 
 static void recovery_find_quorum(struct search *s)
