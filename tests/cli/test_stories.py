@@ -106,6 +106,7 @@ RARE = {
     "a service's hold ends as HAProxy starts again": "--mixed 8603239",
     "Pacemaker is first read after HAProxy": "--mixed 8809703",
     "a scan begins as denials end": "--frontends --noise 9100077",
+    "a lower share of errors follows an outage": "--mixed 9211148",
 }
 
 

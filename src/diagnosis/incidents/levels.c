@@ -14,7 +14,7 @@
 
 /* Requests that still fail or wait extend an alarm by up to this long, until they have a
  * level of their own. With little traffic, a hang or a frontend's fault takes longer to get one. */
-#define DOUBT_MS      15000
+#define DOUBT_MS      30000
 #define HANG_DOUBT_MS 60000
 
 int64_t levels_hold_ms(const struct snapshot *snapshot)
