@@ -206,6 +206,42 @@ static void an_idle_remote_node_has_a_column_only_if_it_is_lost(void **state)
 	}
 }
 
+static void a_server_that_is_going_down_is_lost_only_with_its_node(void **state)
+{
+	static const struct {
+		bool is_online;
+		bool is_unclean;
+		bool is_fenced;
+		const char *cells;
+	} cases[] = {
+		{ true, false, false, ":+|ifailing" },
+		{ false, false, false, ":+|ifailing" },
+		{ false, true, false, ":+|Xlost" },
+		{ false, false, true, ":+|Xlost" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct builder *b = builder_members("node1", NULL);
+		struct pcmk_node *node = builder_node(b, "node2", "node2", PCMK_NODE_MEMBER);
+		node->online = tri_of(cases[i].is_online);
+		node->unclean = tri_of(cases[i].is_unclean);
+		node->expected_up = tri_of(cases[i].is_online || cases[i].is_unclean);
+		if (cases[i].is_fenced)
+			builder_fencing(b, "node2", "success")->completed.ms = BUILDER_NOW_MS;
+		builder_haproxy(b, "lb");
+		builder_row(b, HAP_SERVER, "app", "node1", "UP");
+		builder_row(b, HAP_SERVER, "app", "node2", "UP 1/3");
+		builder_row(b, HAP_BACKEND, "app", "BACKEND", "UP");
+		struct built built = built_new(b);
+		struct matrix m = { 0 };
+		built_judge(&built);
+		matrix_update(&m, &built.wc, BUILDER_NOW_MS);
+		assert_string_equal(strchr(row_text(&m, MATRIX_SERVICE, "app"), ':'),
+				    cases[i].cells);
+		matrix_done(&m);
+		built_done(&built);
+	}
+}
+
 static void a_failed_replica_marks_only_its_own_host(void **state)
 {
 	static const char *const names[][4] = { { "0", "n1", "db-bundle-0", "db-bundle-podman-0" },
@@ -431,6 +467,7 @@ int main(void)
 		cmocka_unit_test(copies_of_a_backend_are_one_row),
 		cmocka_unit_test(a_vip_of_keepalived_shows_its_holder),
 		cmocka_unit_test(an_idle_remote_node_has_a_column_only_if_it_is_lost),
+		cmocka_unit_test(a_server_that_is_going_down_is_lost_only_with_its_node),
 		cmocka_unit_test(a_failed_replica_marks_only_its_own_host),
 		cmocka_unit_test(a_status_grouped_by_node_has_one_row_for_a_clone),
 		CASE(arrows_select_nodes_rows_and_cells),

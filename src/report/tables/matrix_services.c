@@ -92,6 +92,21 @@ static bool matrix_services_is_disputed(const struct cluster *c, const struct me
 	return false;
 }
 
+/* Whether HAProxy still uses a server whose node is gone. Where only Pacemaker was stopped, and not
+ * just now, a server that fails its checks has a fault of its own. */
+static bool matrix_services_is_lost(const struct matrix_builder *b, const struct merged_row *merged)
+{
+	const struct cluster_proxy *server = &b->cluster->proxies[merged->worst];
+	if (merged->use == SERVER_UP || merged->use == SERVER_UNCHECKED)
+		return !words_server_is_up(b->wc, server);
+	const uint32_t at = matrix_column_of(b, server->node);
+	if (merged->use != SERVER_FAILING || at == MATRIX_NONE)
+		return false;
+	const struct matrix_column *column = &b->matrix->columns[at];
+	return (column->is_away && column->mark == MARK_CRITICAL) ||
+	       words_server_is_outdated(b->wc, server);
+}
+
 static struct matrix_cell matrix_services_describe(const struct matrix_builder *b,
 						   const struct merged_row *merged)
 {
@@ -106,7 +121,11 @@ static struct matrix_cell matrix_services_describe(const struct matrix_builder *
 	struct matrix_cell cell = { .word = words[merged->use],
 				    .ref = { SUBJECT_PROXY, merged->worst },
 				    .mark = (enum mark)server->mark };
-	if (merged->use == SERVER_STANDBY || merged->use == SERVER_UNNEEDED) {
+	const bool is_lost = matrix_services_is_lost(b, merged);
+	if (is_lost) {
+		cell.word = "lost";
+		cell.mark = MARK_UNKNOWN;
+	} else if (merged->use == SERVER_STANDBY || merged->use == SERVER_UNNEEDED) {
 		cell.mark = MARK_OK;
 		cell.is_standby = true;
 	} else if (merged->use == SERVER_DOWN && matrix_services_is_disputed(c, merged)) {
@@ -117,16 +136,11 @@ static struct matrix_cell matrix_services_describe(const struct matrix_builder *
 		cell.is_aside = cell.word == NULL && merged->use == SERVER_UNCHECKED;
 		if (cell.is_aside)
 			cell.word = "no check";
-		if (!words_server_is_up(b->wc, server)) {
-			cell.word = "lost";
-			cell.mark = MARK_UNKNOWN;
-			cell.is_aside = false;
-		}
 	}
 	MERGED_FOREACH_COPY (copy, c, merged) {
 		const size_t at = (size_t)(copy - c->proxies);
 		if (cell.mark < MARK_WARNING && path_is_failing(b->path, at)) {
-			cell.word = "failing";
+			cell.word = is_lost ? cell.word : "failing";
 			cell.mark = MARK_WARNING;
 			cell.ref.at = (uint32_t)at;
 		}
