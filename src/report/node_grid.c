@@ -135,8 +135,10 @@ static const char *node_grid_describe_rest(const struct node_grid *g)
 	size_t rows[MARK_COUNT] = { 0 };
 	size_t nodes[MARK_COUNT] = { 0 };
 	struct bytes text = { 0 };
+	bool is_any_recovering = false;
 	for (size_t i = g->row_count; i < matrix->row_count; i++) {
 		const struct matrix_row *row = &matrix->rows[g->rows[i]];
+		is_any_recovering |= row->outage == OUTAGE_RECOVERING;
 		if (live_incident_is_counted(row->outage))
 			names[failing.count++] = matrix_short_name(row);
 		else
@@ -145,7 +147,8 @@ static const char *node_grid_describe_rest(const struct node_grid *g)
 	for (size_t i = g->node_count; i < matrix->column_count; i++)
 		nodes[MAX(matrix->columns[matrix->columns_ranked[i]].mark, MARK_OK)]++;
 	if (failing.count > 0)
-		bytes_printf(&text, "%zu more failing: %s", failing.count,
+		bytes_printf(&text, "%zu more %s: %s", failing.count,
+			     is_any_recovering ? "affected" : "failing",
 			     statement_list_names(&failing, NAMED_MOST, g->arena));
 	node_grid_append_counts(&text, rows, "row");
 	node_grid_append_counts(&text, nodes, "node");

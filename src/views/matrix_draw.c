@@ -309,7 +309,15 @@ static void matrix_draw_failing_fold(const struct matrix_canvas *canvas, size_t 
 	if (others > 0)
 		snprintf(tail, sizeof(tail), " (+%zu other row%s)", others, others == 1 ? "" : "s");
 	const int room = layout->rect.width - SPACE_SIGN - text_width(tail) - text_width(", …");
-	bytes_printf(&text, "%zu more failing", failing);
+	bool is_any_recovering = false;
+	for (size_t i = 0, seen = 0; seen < failing; i++) {
+		const enum live_outage outage = matrix->rows[layout->rows[i]].outage;
+		if (!matrix_draw_is_folded(layout, i) || !live_incident_is_counted(outage))
+			continue;
+		seen++;
+		is_any_recovering |= outage == OUTAGE_RECOVERING;
+	}
+	bytes_printf(&text, "%zu more %s", failing, is_any_recovering ? "affected" : "failing");
 	for (size_t i = 0, seen = 0; seen < failing; i++) {
 		const struct matrix_row *row = &matrix->rows[layout->rows[i]];
 		if (!matrix_draw_is_folded(layout, i) || !live_incident_is_counted(row->outage))

@@ -120,6 +120,11 @@ class Stories(Case):
         self.assertRegex(frames, r"\n ✗ \d+ more failing: .*\n")
         self.assertTrue(frames.endswith("0 of 1 stories failed\n"), frames[-4000:])
 
+    def test_a_fold_does_not_call_recovering_services_failing(self):
+        frames = play("--services=30", "--show-frames", "--seconds=120", "--event=30-60:haproxy:1/123", "3")
+        said = re.findall(r"25 more are (\w+) .*\n(?:.*\n)*? ✗ \d+ more (\w+):", frames)
+        self.assertEqual(set(said), {("down", "failing"), ("recovering", "affected")})
+
     def test_an_outage_is_younger_than_the_fault_that_it_grew_from(self):
         frames = play("--services=1", "--rate=20", "--show-frames", "--seconds=240", "--event=30-225:dead:1/1", "--event=210-225:dead:1/23", "2")
         self.assertIn("backend web has lost 1 of 3 servers (for 2m)", frames)

@@ -21,6 +21,7 @@
 #include "support/surface_dump.h"
 
 #define FAILING_FOLD  " more failing"
+#define AFFECTED_FOLD " more affected"
 #define CARD_LINES    9
 #define LINE_END_MOST 20
 #define LABEL_END     12
@@ -82,14 +83,15 @@ static bool frames_looks_healthy(struct frame_row row)
 	return row.line >= 0 && row.mark <= MARK_OFF;
 }
 
-/* The number in "7 more failing", or 0. */
+/* The number in "7 more failing" or "7 more affected", or 0. */
 static size_t frames_count_folded(const struct frame *frame)
 {
 	FRAMES_FOREACH_LINE (line, frame) {
 		enum mark mark;
 		char *end;
 		const size_t count = strtoul(frames_read_sign(line, &mark), &end, 10);
-		if (text_has_prefix(end, FAILING_FOLD) && mark > MARK_OFF)
+		if ((text_has_prefix(end, FAILING_FOLD) || text_has_prefix(end, AFFECTED_FOLD)) &&
+		    mark > MARK_OFF)
 			return count;
 	}
 	return 0;
@@ -97,7 +99,8 @@ static size_t frames_count_folded(const struct frame *frame)
 
 static bool frames_fold_names(const struct frame *frame, const char *name)
 {
-	const char *fold = text_or(strstr(frame->text, FAILING_FOLD ":"), "");
+	const char *fold = text_or(strstr(frame->text, FAILING_FOLD ":"),
+				   text_or(strstr(frame->text, AFFECTED_FOLD ":"), ""));
 	return memmem(fold, strcspn(fold, "\n"), name, strlen(name)) != NULL;
 }
 
