@@ -229,7 +229,8 @@ static const char *asked_words(const struct details *d, const struct asked *aske
 	details_age(age_ms, age, sizeof(age));
 	out[0] = '\0';
 	if (asked->status.state == FETCH_FAILED)
-		snprintf(out, size, age_ms < 0 ? ", failed" : ", failed, data %s old", age);
+		snprintf(out, size,
+			 age_ms < VERDICT_AGE_SHOWN_MS ? ", failed" : ", failed, data %s old", age);
 	else if (asked->section != NULL)
 		snprintf(out, size, ", %s old", age);
 	return out;

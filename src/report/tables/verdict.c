@@ -78,7 +78,7 @@ static const char *state_words(const struct snapshot_source *source, int64_t now
 			snprintf(out, size, "not monitored");
 		break;
 	case FETCH_FAILED:
-		if (age_ms >= 0)
+		if (age_ms >= VERDICT_AGE_SHOWN_MS)
 			snprintf(out, size, "%s, data %s old", failed, age);
 		else
 			snprintf(out, size, "%s", failed);
@@ -454,12 +454,12 @@ static bool is_lost_with_worst(const struct problems *problems,
 	return first.is_current && at == first.lead && first.cause->id != PROBLEM_SOURCE_FAILED;
 }
 
-/* "data 5s old"; NULL: there is none. */
+/* "data 5s old"; NULL if there is none, or it is still recent. */
 static const char *verdict_data_age(const struct snapshot_source *source, int64_t now_ms,
 				    struct arena *arena)
 {
 	const int64_t age_ms = fetch_age_ms(&source->status, now_ms);
-	return age_ms < 0
+	return age_ms < VERDICT_AGE_SHOWN_MS
 		       ? NULL
 		       : arena_printf(arena, "data %s old", CLOCK_DURATION(age_ms / 1000 * 1000));
 }

@@ -89,6 +89,10 @@ enum mark source_mark(const struct snapshot_source *source, int64_t now_ms);
 const char *source_words(const struct snapshot_source *source, int64_t now_ms, char *out,
 			 size_t size);
 
+/* A failed source's data has its age shown from this on. A source can fail right after a response,
+ * and "data 0s old" would read as if it still responded. */
+#define VERDICT_AGE_SHOWN_MS 5000
+
 /* Whether what a source says is late, or it has failed. */
 bool source_is_lost(const struct snapshot_source *source, int64_t now_ms);
 
