@@ -65,6 +65,25 @@ function faultsOf(view, width, paper) {
 }
 """
 
+# The words of the grid that take more than one line, and the cells whose mark is not beside their first word.
+BROKEN_WORDS = r"""
+Array.from(document.querySelectorAll(".matrix th, .matrix td")).flatMap(cell => {
+    const texts = document.createTreeWalker(cell, NodeFilter.SHOW_TEXT), broken = [], tops = [];
+    while (texts.nextNode()) {
+        for (const word of texts.currentNode.data.matchAll(/\S+/g)) {
+            const range = new Range();
+            range.setStart(texts.currentNode, word.index);
+            range.setEnd(texts.currentNode, word.index + word[0].length);
+            const lines = range.getClientRects();
+            if (lines.length > 1)
+                broken.push(word[0]);
+            tops.push(lines[0]?.top);
+        }
+    }
+    return cell.querySelector(".mark") && tops[1] > tops[0] + 8 ? [...broken, cell.textContent] : broken;
+})
+"""
+
 # Looks at each page in a frame.
 LOOK = FAULTS + """
 addEventListener("load", () => {
@@ -323,6 +342,19 @@ class Screen(Written):
                 browser.call("Emulation.setDeviceMetricsOverride", width=width, height=height, deviceScaleFactor=1, mobile=width < 600)
                 wait_until(lambda: "Nodes" in browser.text())
                 self.assertLess(browser.value(f"document.querySelector('{last}').getBoundingClientRect().bottom"), height)
+
+    def test_the_grid_keeps_its_words_whole_and_in_sight(self):
+        browser = Browser(self.folder.name, f"file://{self.write('page.html', self.page.replace('>node', '>controller-'))}")
+        self.addCleanup(browser.close)
+        for width in 360, 600, 768, 1000, 1400:
+            with self.subTest(width=width):
+                browser.call("Emulation.setDeviceMetricsOverride", width=width, height=800, deviceScaleFactor=1, mobile=width < 600)
+                wait_until(lambda: "UNCLEAN" in browser.text())
+                broken = browser.value(BROKEN_WORDS)
+                self.assertEqual([word for word in broken if not word.startswith("a-long-name")], [])
+                self.assertEqual(browser.value(f"{FAULTS}; faultsOf(window, {width}, false)"), [])
+                if width == 360:
+                    self.assertTrue(broken, "a name that cannot fit is wrapped")
 
     def test_a_calm_cluster_is_short_and_its_letters_grow_with_the_screen(self):
         lab = f"{LAB}/../healthy"
