@@ -3,6 +3,7 @@
 
 #include "base/short_names.h"
 
+#include <limits.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -13,10 +14,13 @@
 
 struct short_names {
 	struct short_names *outer;
+	const struct short_names *base; /* has the spellings; may be this set itself */
 	struct arena *arena;
 	struct map spellings; /* to indices of `names` */
 	struct vec names; /* const char * */
-	bool has_length[SPELLING_SIZE]; /* spares most words the search */
+	/* These spare most words the search. */
+	bool has_length[SPELLING_SIZE];
+	bool has_initial[UCHAR_MAX + 1];
 	struct map kept_set;
 	struct vec kept; /* const char *: only texts that have a long name */
 };
@@ -35,14 +39,33 @@ void short_names_begin(void)
 	struct arena *arena = arena_new();
 	struct short_names *names = arena_alloc(arena, sizeof(*names));
 	names->outer = shown;
+	names->base = names;
 	names->arena = arena;
 	shown = names;
 }
 
-void short_names_end(void)
+void short_names_begin_with(const struct short_names *base)
+{
+	short_names_begin();
+	shown->base = base;
+}
+
+struct short_names *short_names_detach(void)
 {
 	struct short_names *names = shown;
 	shown = names->outer;
+	return names;
+}
+
+void short_names_end(void)
+{
+	short_names_free(short_names_detach());
+}
+
+void short_names_free(struct short_names *names)
+{
+	if (names == NULL)
+		return;
 	map_done(&names->spellings);
 	vec_done(&names->names);
 	map_done(&names->kept_set);
@@ -58,6 +81,7 @@ void short_names_add(const char *spelling, const char *name)
 		return;
 	VEC_PUSH(&shown->names, const char *, arena_strdup(shown->arena, name));
 	shown->has_length[len] = true;
+	shown->has_initial[(unsigned char)spelling[0]] = true;
 }
 
 struct short_names *short_names_suspend(void)
@@ -74,7 +98,7 @@ void short_names_resume(struct short_names *names)
 
 static bool short_names_is_idle(void)
 {
-	return shown == NULL || shown->names.count == 0;
+	return shown == NULL || shown->base->names.count == 0;
 }
 
 static bool short_names_is_letter(char c)
@@ -92,24 +116,31 @@ static struct short_names_match short_names_find(const char *from)
 		size_t len = (size_t)(end - from);
 		while (len > 0 && from[len - 1] == '.') /* the end of a sentence */
 			len--;
-		if (len >= SPELLING_SIZE || !shown->has_length[len])
+		if (len >= SPELLING_SIZE || !shown->base->has_length[len] ||
+		    !shown->base->has_initial[(unsigned char)from[0]])
 			continue;
 		memcpy(word, from, len);
 		word[len] = '\0';
-		const size_t index = map_get(&shown->spellings, word);
+		const size_t index = map_get(&shown->base->spellings, word);
 		if (index != MAP_NONE)
 			return (struct short_names_match){
-				from, len, ((const char **)shown->names.items)[index]
+				from, len, ((const char **)shown->base->names.items)[index]
 			};
 	}
 	return (struct short_names_match){ .at = NULL };
+}
+
+static bool short_names_is_kept_whole(const char *text)
+{
+	return map_get(&shown->base->kept_set, text) != MAP_NONE ||
+	       (shown->base != shown && map_get(&shown->kept_set, text) != MAP_NONE);
 }
 
 const char *short_names_keep(const char *text)
 {
 	/* A single word may be the name itself, which would then be kept everywhere. */
 	if (text == NULL || short_names_is_idle() || strchr(text, ' ') == NULL ||
-	    short_names_find(text).at == NULL || map_get(&shown->kept_set, text) != MAP_NONE)
+	    short_names_find(text).at == NULL || short_names_is_kept_whole(text))
 		return text;
 	const char *copy = arena_strdup(shown->arena, text);
 	map_add(&shown->kept_set, copy, 0);
@@ -133,9 +164,10 @@ static bool short_names_is_quoted(const char *text, const char *at)
 	return is_open;
 }
 
-static bool short_names_is_kept(const char *text, const char *at)
+static bool short_names_is_kept_in(const struct short_names *names, const char *text,
+				   const char *at)
 {
-	VEC_FOREACH (const char *const, kept, &shown->kept) {
+	VEC_FOREACH (const char *const, kept, &names->kept) {
 		for (const char *found = text;
 		     (found = strstr(found, *kept)) != NULL && found <= at; found++) {
 			if (at < found + strlen(*kept))
@@ -145,14 +177,22 @@ static bool short_names_is_kept(const char *text, const char *at)
 	return false;
 }
 
+static bool short_names_is_kept(const char *text, const char *at)
+{
+	return short_names_is_kept_in(shown, text, at) ||
+	       (shown->base != shown && short_names_is_kept_in(shown->base, text, at));
+}
+
 /* Appends a part of a text up to its last replaced name, and returns where the rest begins. */
 static const char *short_names_replace(const char *text, const char *from, const char *end,
 				       struct bytes *out)
 {
-	if (short_names_is_idle() || map_get(&shown->kept_set, text) != MAP_NONE)
+	if (short_names_is_idle())
 		return from;
-	for (struct short_names_match match = short_names_find(from);
-	     match.at != NULL && match.at + match.len <= end;
+	struct short_names_match match = short_names_find(from);
+	if (match.at == NULL || short_names_is_kept_whole(text))
+		return from;
+	for (; match.at != NULL && match.at + match.len <= end;
 	     match = short_names_find(match.at + match.len)) {
 		if (short_names_is_in_path(text, match.at) ||
 		    short_names_is_quoted(text, match.at) || short_names_is_kept(text, match.at))

@@ -16,6 +16,14 @@ struct short_names;
 void short_names_begin(void);
 void short_names_end(void);
 
+/* Ends the set that is shown without freeing it, so that later pictures can use it. */
+struct short_names *short_names_detach(void);
+void short_names_free(struct short_names *names); /* NULL is fine */
+
+/* Shows a detached set until short_names_end(), which forgets what was exempted in between. No
+ * spelling can be added. */
+void short_names_begin_with(const struct short_names *base);
+
 /* Adds a spelling to the set that is shown. Both texts are copied. */
 void short_names_add(const char *spelling, const char *name);
 

@@ -44,7 +44,7 @@ static void end(struct screen *screen, struct find_layer *find)
 }
 
 /* A node's real name also finds the short one that the page shows. */
-static bool find_in_page(const struct screen *screen, const struct world *world, struct page *page,
+static bool find_in_page(struct screen *screen, const struct world *world, struct page *page,
 			 const char *text)
 {
 	struct bytes shorter = { 0 };

@@ -58,6 +58,7 @@ void screen_free(struct screen *screen)
 		free(screen->states[i]);
 	}
 	free(screen->states);
+	node_names_cache_done(&screen->names);
 	trail_done(&screen->trail);
 	prompt_history_done(&screen->filters);
 	filters_done(&screen->named_filters);

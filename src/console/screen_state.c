@@ -204,10 +204,10 @@ void screen_unknown_key(struct screen *screen, const struct key *key)
 		screen_message(screen, "%s does nothing here", key_label(key, name, sizeof(name)));
 }
 
-void screen_begin_names(const struct screen *screen, const struct world *world)
+void screen_begin_names(struct screen *screen, const struct world *world)
 {
 	if (screen_view(screen)->several || view_cluster(world) == NULL)
-		node_names_begin(world->clusters, world->count);
+		node_names_begin_cached(&screen->names, world->clusters, world->count);
 	else
-		node_names_begin(view_cluster(world), 1);
+		node_names_begin_cached(&screen->names, view_cluster(world), 1);
 }

@@ -12,6 +12,7 @@
 #include "console/layer.h"
 #include "console/trail.h"
 #include "engine/simulation.h"
+#include "model/node_names.h"
 #include "model/subject.h"
 #include "ui/binding.h"
 #include "ui/chrome.h"
@@ -41,6 +42,7 @@ struct screen {
 	struct surface surface;
 	struct chrome_hits hits;
 	void **states; /* of each view */
+	struct node_names_cache names;
 	struct trail trail;
 	struct layers layers;
 	const struct actor *actor; /* or NULL */
@@ -71,7 +73,7 @@ struct screen {
 const struct view *screen_view(const struct screen *screen);
 
 /* Shows the nodes' short names for that view, until short_names_end(). */
-void screen_begin_names(const struct screen *screen, const struct world *world);
+void screen_begin_names(struct screen *screen, const struct world *world);
 void *screen_state(const struct screen *screen);
 struct table_pane *screen_pane(const struct screen *screen);
 struct page *screen_page(const struct screen *screen);

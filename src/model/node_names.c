@@ -16,7 +16,7 @@
 #include "model/names.h"
 #include "model/problem.h"
 
-/* The names are chosen for each frame. More hosts than these keep their own, to keep that cheap. */
+/* The names are chosen after each poll. More hosts than these keep their own, to keep that cheap. */
 #define HOSTS_MOST 2000
 /* A node's first servers show how the backends spell it. */
 #define SERVERS_MOST 100
@@ -267,4 +267,62 @@ void node_names_begin(const struct world_cluster *clusters, size_t count)
 	map_done(&all.reals);
 	map_done(&all.node_labels);
 	arena_free(all.arena);
+}
+
+/* Never dereferenced. New data can get the address of older data, so it has their numbers too. */
+struct node_names_origin {
+	const void *snapshot;
+	const void *cluster;
+	const void *problems;
+	uint64_t seq;
+	uint64_t joined_seq;
+	int64_t judged_ms;
+};
+
+static struct node_names_origin node_names_find_origin(const struct world_cluster *wc)
+{
+	return (struct node_names_origin){
+		.snapshot = wc->snapshot,
+		.cluster = wc->cluster,
+		.problems = wc->problems,
+		.seq = wc->snapshot->seq,
+		.joined_seq = wc->cluster == NULL ? 0 : wc->cluster->snapshot->seq,
+		.judged_ms = live_incident_list(wc->problems)->updated_ms,
+	};
+}
+
+static bool node_names_is_current(const struct node_names_cache *cache,
+				  const struct world_cluster *clusters, size_t count)
+{
+	if (cache->names == NULL || cache->origins.count != count)
+		return false;
+	VEC_FOREACH (const struct node_names_origin, then, &cache->origins) {
+		const struct node_names_origin now = node_names_find_origin(clusters++);
+		if (now.snapshot != then->snapshot || now.cluster != then->cluster ||
+		    now.problems != then->problems || now.seq != then->seq ||
+		    now.joined_seq != then->joined_seq || now.judged_ms != then->judged_ms)
+			return false;
+	}
+	return true;
+}
+
+void node_names_begin_cached(struct node_names_cache *cache, const struct world_cluster *clusters,
+			     size_t count)
+{
+	if (!node_names_is_current(cache, clusters, count)) {
+		node_names_cache_done(cache);
+		node_names_begin(clusters, count);
+		cache->names = short_names_detach();
+		for (size_t i = 0; i < count; i++)
+			VEC_PUSH(&cache->origins, struct node_names_origin,
+				 node_names_find_origin(&clusters[i]));
+	}
+	short_names_begin_with(cache->names);
+}
+
+void node_names_cache_done(struct node_names_cache *cache)
+{
+	short_names_free(cache->names);
+	vec_done(&cache->origins);
+	*cache = (struct node_names_cache){ 0 };
 }

@@ -8,7 +8,20 @@
 #pragma once
 
 #include "base/short_names.h"
+#include "base/vec.h"
 #include "model/world.h"
 
 /* Shows the names for a picture of these clusters, until short_names_end(). */
 void node_names_begin(const struct world_cluster *clusters, size_t count);
+
+/* Keeps the names from frame to frame. Zero-initialize. */
+struct node_names_cache {
+	struct short_names *names;
+	struct vec origins; /* what they were chosen from, for each cluster */
+};
+
+/* Like node_names_begin(), but chooses the names only if a cluster has new data or problems. The
+ * cache must not be in use by an outer picture. */
+void node_names_begin_cached(struct node_names_cache *cache, const struct world_cluster *clusters,
+			     size_t count);
+void node_names_cache_done(struct node_names_cache *cache);

@@ -122,6 +122,51 @@ static void a_source_never_has_the_name_of_a_node_that_it_is_not_on(void **state
 	}
 }
 
+static void check_cached(struct node_names_cache *cache, const struct world_cluster *clusters,
+			 size_t count, const char *expected)
+{
+	node_names_begin_cached(cache, clusters, count);
+	assert_string_equal(short_names_in("on lb1.ams.x"), expected);
+	short_names_end();
+}
+
+static void cached_names_follow_the_clusters(void **state)
+{
+	(void)state;
+	struct node_names_cache cache = { 0 };
+	struct built alone = built_new(builder_members("lb1.ams.x", "lb2.ams.x", NULL));
+	struct built twins = built_new(builder_members("lb1.ams.x", "lb1.fra.x", NULL));
+	struct built other = built_new(builder_members("lb1.fra.x", "lb2.fra.x", NULL));
+	const struct world_cluster both[] = { alone.wc, other.wc };
+	check_cached(&cache, both, 1, "on lb1");
+	check_cached(&cache, both, 2, "on lb1.ams");
+	check_cached(&cache, both, 1, "on lb1");
+	check_cached(&cache, &twins.wc, 1, "on lb1.ams");
+	/* A later join at the same address. */
+	twins.cluster->node_count = 1;
+	twins.snapshot->seq++;
+	assert_string_equal(twins.cluster->nodes[0].name, "lb1.ams.x");
+	check_cached(&cache, &twins.wc, 1, "on lb1");
+	node_names_cache_done(&cache);
+	built_done(&alone);
+	built_done(&twins);
+	built_done(&other);
+}
+
+static void an_exemption_ends_with_its_frame(void **state)
+{
+	(void)state;
+	struct node_names_cache cache = { 0 };
+	struct built built = built_new(builder_members("lb1.ams.x", "lb2.ams.x", NULL));
+	node_names_begin_cached(&cache, &built.wc, 1);
+	short_names_keep("on lb1.ams.x");
+	assert_string_equal(short_names_in("on lb1.ams.x, lb2.ams.x"), "on lb1.ams.x, lb2");
+	short_names_end();
+	check_cached(&cache, &built.wc, 1, "on lb1");
+	node_names_cache_done(&cache);
+	built_done(&built);
+}
+
 static void a_difference_has_its_values_as_written(void **state)
 {
 	(void)state;
@@ -343,6 +388,8 @@ int main(void)
 		cmocka_unit_test(only_whole_names_outside_of_quotes_and_paths_change),
 		cmocka_unit_test(a_server_is_called_as_its_node_unless_it_has_a_sibling_there),
 		cmocka_unit_test(a_source_never_has_the_name_of_a_node_that_it_is_not_on),
+		cmocka_unit_test(cached_names_follow_the_clusters),
+		cmocka_unit_test(an_exemption_ends_with_its_frame),
 		cmocka_unit_test(a_difference_has_its_values_as_written),
 		cmocka_unit_test(a_link_is_short_only_where_plain_text_would_be),
 		CASE(configured_values_are_shown_as_written),

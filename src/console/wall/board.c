@@ -51,6 +51,8 @@ struct board {
 	struct surface inner; /* what is drawn, a cell smaller, so that it can drift */
 	struct cycle cycle;
 	struct matrix matrix;
+	struct node_names_cache names_of_all;
+	struct node_names_cache names_of_one;
 	bool begun;
 	struct alarm *alarm;
 	int64_t alarm_ms; /* when something critical was new, or 0 */
@@ -87,6 +89,8 @@ void board_free(struct board *board)
 {
 	if (board == NULL)
 		return;
+	node_names_cache_done(&board->names_of_all);
+	node_names_cache_done(&board->names_of_one);
 	alarm_free(board->alarm);
 	matrix_done(&board->matrix);
 	page_done(&board->help);
@@ -244,9 +248,10 @@ const struct surface *board_draw(struct board *board, const struct world *world,
 		raise_alarm(board, &scene, alarmed, now_ms);
 	cycle_tick(&board->cycle, &scene, now_ms);
 	if (wall_pages[board->cycle.page]->of_all || board->cycle.cluster >= world->count)
-		node_names_begin(world->clusters, world->count);
+		node_names_begin_cached(&board->names_of_all, world->clusters, world->count);
 	else
-		node_names_begin(&world->clusters[board->cycle.cluster], 1);
+		node_names_begin_cached(&board->names_of_one,
+					&world->clusters[board->cycle.cluster], 1);
 	draw_inner(board, &scene, now_ms);
 	short_names_end();
 	drift(board, now_ms);
