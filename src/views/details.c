@@ -82,6 +82,7 @@ static void draw_brief(const struct world_cluster *wc, const struct subject *sub
 		.told = told,
 	};
 	page_begin_wide(&page, rect.width);
+	details.room = rect.height > 0 ? (size_t)rect.height * (size_t)page.columns : 0;
 	make(&details, subject);
 	details_section_end(&details);
 	parts_page(&page, surface, rect);

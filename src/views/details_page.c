@@ -50,10 +50,19 @@ const char *details_way(const char *view, const char *key, char *out, size_t siz
 	return out;
 }
 
+static bool details_is_empty_section(const struct details *d)
+{
+	return d->heading > 0 && d->page->count == d->section + d->heading + d->nothing;
+}
+
+bool details_is_full(const struct details *d)
+{
+	return d->room > 0 && (details_is_empty_section(d) ? d->section : d->page->count) > d->room;
+}
+
 void details_section_end(struct details *d)
 {
-	bool empty = d->page->count == d->section + d->heading + d->nothing;
-	if (d->brief && d->heading > 0 && empty)
+	if (d->brief && details_is_empty_section(d))
 		page_drop(d->page, d->section);
 	d->heading = 0;
 	d->in_card = false;

@@ -44,6 +44,7 @@ struct details {
 	size_t section;
 	size_t heading; /* lines of its title */
 	size_t nothing;
+	size_t room; /* the most lines that can be drawn; 0: the page scrolls */
 	struct bytes missing; /* titles of sections that nobody can answer here: "Why, Scores" … */
 	const char *missing_reason; /* … and why not */
 };
@@ -53,6 +54,9 @@ struct details {
 /* The first line: how the entity stands, what it is and how it is called. */
 void details_title(struct details *d, enum mark mark, const char *name, const char *fmt, ...)
 	PRINTF_LIKE(4, 5);
+
+/* Whether a brief page is sure to overflow its place, so that the rest need not be made. */
+bool details_is_full(const struct details *d);
 
 /* The way to an entity, for a title: "Resources › haproxy-clone › haproxy › ctl2" of
  * "haproxy-clone/haproxy@ctl2". Returns `out`. */

@@ -298,6 +298,8 @@ void details_resource(struct details *d, size_t index)
 	add_application(d, index);
 	details_resource_add_uses(d, index);
 	details_places(d, index);
+	if (details_is_full(d))
+		return;
 	add_state(d, index);
 	details_scores(d, index);
 	if (name != NULL)

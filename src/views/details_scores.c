@@ -281,7 +281,7 @@ static enum mark node_reasons(struct details *d, const struct places *places,
 /* The nodes that are well for it, or the others. */
 static void add_nodes(struct details *d, const struct places *places, bool well, bool ill)
 {
-	for (size_t i = 0; i < d->cluster->node_count; i++) {
+	for (size_t i = 0; i < d->cluster->node_count && !details_is_full(d); i++) {
 		const struct cluster_node *node = &d->cluster->nodes[i];
 		struct bytes text = { 0 };
 		if (!details_scores_is_candidate(d->cluster, places->index, node))
