@@ -239,7 +239,7 @@ int band_draw(const struct picture *picture, bool flash, struct surface *surface
 			     .needs_name = picture->world->count > 1,
 			     .flash = flash };
 	band.aside = band_aside(&band.state, picture);
-	band.text = band.state.text;
+	band.text = band.state.text != NULL ? band.state.text : verdict_of(wc, arena).text;
 	if (wc != NULL && wc->name != NULL) {
 		/* "LOCAL CRITICAL" would be read as a fault of this host alone. */
 		band.name = strcmp(wc->name, "local") == 0 ? wc->label : wc->name;

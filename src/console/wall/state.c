@@ -26,6 +26,8 @@ static void wall_state_choose_lead(struct wall_state *state, const struct world_
 		state->unhandled = MAX(state->unhandled, mark_of_severity(item.severity));
 		if (state->lead.is_acked && item.severity >= state->lead.severity)
 			state->lead = item;
+		if (!state->lead.is_acked && state->unhandled >= state->mark)
+			break;
 	}
 	state->is_acked = has_acked && state->unhandled < state->mark;
 	if (!state->is_acked)
@@ -104,7 +106,7 @@ static void wall_state_add_plan(struct wall_state *state, const struct action_no
 
 struct wall_state wall_state_of(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)
 {
-	const struct verdict verdict = verdict_of(wc, arena);
+	const struct verdict verdict = verdict_uncounted(wc, arena);
 	struct wall_state state = { .mark = verdict.mark,
 				    .unhandled = verdict.mark,
 				    .word = verdict.word,

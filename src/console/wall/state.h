@@ -17,7 +17,7 @@ struct wall_state {
 	enum mark unhandled; /* the worst that is not acknowledged, which fills the band */
 	const char *word; /* "CRITICAL", "PLANNED", "LOST" */
 	const char *plain; /* the same as the console has it: "CRITICAL risk, WARNING" */
-	const char *text; /* "2 critical, 1 warning" */
+	const char *text; /* "no problems"; NULL: the verdict's counts, which are costly */
 	struct item lead; /* what the page is about; without a `cause` if that is no problem */
 	const struct action_note *planned; /* or NULL */
 	struct item downtime; /* that `planned` is causing; or without a `cause` */

@@ -70,13 +70,14 @@ static struct item item_find_notice(const struct problems *problems, size_t from
 /* Whether an incident is nothing but a missing login. */
 static bool item_is_barred(const struct problems *problems, const struct live_incident *incident)
 {
+	if (!incident->cause.is_barred &&
+	    (incident->cause.kind != PROBLEM_UNREAD || incident->root_count == 0))
+		return false;
 	for (size_t i = 0; i < incident->root_count; i++) {
 		if (!problems->items[incident->roots[i]].is_barred)
 			return false;
 	}
-	return (incident->cause.is_barred ||
-		(incident->root_count > 0 && incident->cause.kind == PROBLEM_UNREAD)) &&
-	       live_incident_count_hit(incident) == 0;
+	return live_incident_count_hit(incident) == 0;
 }
 
 static struct item item_find_incident(const struct problems *problems, size_t from)

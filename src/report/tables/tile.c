@@ -227,7 +227,7 @@ const char *tile_brief(const struct item *item)
 
 struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)
 {
-	const struct verdict verdict = verdict_of(wc, arena);
+	const struct verdict verdict = verdict_uncounted(wc, arena);
 	enum mark lost = MARK_NONE;
 	const char *why = verdict_lost(wc, now_ms, arena, &lost);
 	if (why != NULL && lost == MARK_CRITICAL)

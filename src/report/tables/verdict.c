@@ -237,7 +237,7 @@ const char *verdict_word(enum severity severity)
 	return words[severity];
 }
 
-struct verdict verdict_of(const struct world_cluster *wc, struct arena *arena)
+struct verdict verdict_uncounted(const struct world_cluster *wc, struct arena *arena)
 {
 	if (wc == NULL || !snapshot_has_source(wc->snapshot))
 		return (struct verdict){ .mark = MARK_UNKNOWN,
@@ -251,7 +251,7 @@ struct verdict verdict_of(const struct world_cluster *wc, struct arena *arena)
 	const enum severity severity = verdict_severity(problems);
 	const struct login_gap gap = login_find_gap(problems, NULL);
 	struct verdict verdict = {
-		.mark = verdict_mark(wc),
+		.mark = severity > SEVERITY_INFO ? mark_of_severity(severity) : verdict_mark(wc),
 		.word = verdict_word(severity),
 		.text = "no data from any source",
 	};
@@ -260,9 +260,21 @@ struct verdict verdict_of(const struct world_cluster *wc, struct arena *arena)
 	} else if (gap.hides_daemon && item_worst(problems) <= SEVERITY_INFO) {
 		verdict.text = gap.total != NULL ? "holter cannot read the cluster"
 						 : "holter can read only part of the cluster";
-	} else if (item_first(problems).cause != NULL) {
-		verdict.text = item_counts(problems, NULL, arena);
-		verdict.first = item_first(problems);
+	} else {
+		const struct item first = item_first(problems);
+		if (first.cause != NULL) {
+			verdict.first = first;
+			verdict.text = NULL;
+		}
+	}
+	return verdict;
+}
+
+struct verdict verdict_of(const struct world_cluster *wc, struct arena *arena)
+{
+	struct verdict verdict = verdict_uncounted(wc, arena);
+	if (verdict.first.cause != NULL) {
+		verdict.text = item_counts(wc->problems, NULL, arena);
 		verdict.unread = counted_blind_spots(wc->cluster, arena);
 	}
 	return verdict;

@@ -39,6 +39,9 @@ struct verdict {
  * `wc` may be NULL. */
 struct verdict verdict_of(const struct world_cluster *wc, struct arena *arena);
 
+/* The same without a pass over all problems: if there is a `first`, `text` and `unread` are NULL. */
+struct verdict verdict_uncounted(const struct world_cluster *wc, struct arena *arena);
+
 /* "CRITICAL"; information is "OK". */
 const char *verdict_word(enum severity severity);
 
