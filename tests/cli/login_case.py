@@ -67,7 +67,8 @@ class LoginCase(sshd_case.SshdCase):
         return console
 
     def answer(self, console, question, text):
-        wait_until(lambda: re.search(question, console.written().rpartition("\n")[2]), console.written, console)
+        # An earlier prompt is visible again as soon as the console suspends, and holter discards what is typed before the new one.
+        wait_until(lambda: re.search(question, console.cursor_line()), console.written, console)
         console.keys("-l", text + "\r")
 
     def correct(self, console, text):

@@ -387,7 +387,7 @@ class Demo(Case):
         self.assertRegex(result.stdout, r"^● OK: .*\n  no problems\n  DEMO seed")
         self.assertNotIn("not checked", result.stdout.split("\n\n")[0])
         self.assertIn("Problems: none", result.stdout)
-        self.assertRegex(result.stdout, r"redis +UP +1/3 +\d+ primary controller-0, 2 standbys")
+        self.assertRegex(result.stdout, r"redis +UP +1\+2/3 +\d+ primary controller-0, 2 standbys")
         self.assertNotIn("DOWN", result.stdout)
         self.assertEqual(result.stderr, "")
         self.assertEqual(os.listdir(self.folder.name), [])

@@ -18,6 +18,11 @@ class Console(console.Console):
         """The program's status, once tmux has shown all of its output."""
         return self.ended() if self._tmux("display-message", "-p", "#{pane_dead}") == "1" else None
 
+    def cursor_line(self):
+        lines = self.screen().split("\n")
+        row = int(self._tmux("display-message", "-p", "#{cursor_y}"))
+        return lines[row] if row < len(lines) else ""
+
     def see(self, pattern, seconds=None, lost=None):
         def find_line():
             lines = self.screen().splitlines()
