@@ -107,6 +107,7 @@ RARE = {
     "Pacemaker is first read after HAProxy": "--mixed 8809703",
     "a scan begins as denials end": "--frontends --noise 9100077",
     "a lower share of errors follows an outage": "--mixed 9211148",
+    "no request ends in the first seconds after holter's restart": "--mixed 9901197",
 }
 
 

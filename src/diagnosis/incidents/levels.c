@@ -196,9 +196,12 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 	    signs->served_ms < level->better_ms - update->hold_ms &&
 	    now_ms < due_ms + update->hold_ms)
 		return true;
+	/* After holter's restart, a restored level counts as failing until there is a success. */
+	const bool is_unsampled = signs->served_ms == 0 && signs->failed_ms == 0;
+	const int64_t failed_ms = is_unsampled ? signs->reloaded_ms : signs->failed_ms;
 	/* With little traffic, a hold can pass without any request. Only time between polls counts. */
-	const int64_t quiet_ms = (signs->served_ms < signs->failed_ms ? 2 : 1) * update->hold_ms;
-	return is_blocked || (signs->failed_ms > 0 && signs->read_ms - signs->failed_ms < quiet_ms);
+	const int64_t quiet_ms = (signs->served_ms < failed_ms ? 2 : 1) * update->hold_ms;
+	return is_blocked || (failed_ms > 0 && signs->read_ms - failed_ms < quiet_ms);
 }
 
 void levels_update(const struct incident_update *update)
