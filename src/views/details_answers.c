@@ -436,7 +436,7 @@ static bool details_answer_add_rotation(struct details *d, size_t index)
 		others += other != server && hap_gets_clients(other->row) && !other->spare;
 	}
 	const struct path *path = d->wc->problems == NULL ? NULL : d->wc->problems->path;
-	const uint32_t service = path_service(path, server->row->proxy);
+	const uint32_t service = path == NULL ? PATH_NONE : path_service(path, server->row->proxy);
 	const bool is_down = service != PATH_NONE && path_hop(path, service)->state == HOP_DOWN;
 	const char *doubt = words_server_is_outdated(d->wc, server) ? ", but its node is gone"
 			    : path_is_failing(path, index) ? ", but its requests are failing"

@@ -393,8 +393,10 @@ void schedule_end(struct schedule *s, const struct vec *expected, const struct m
 	VEC_FOREACH (const struct condition, end, expected)
 		schedule_expect(s, end);
 	schedule_add_untimed(s);
-	VEC_FOREACH (struct track *, track, &s->tracks)
-		schedule_set(s, *track, MIN(schedule_read(*track, SIZE_MAX), (*track)->expected));
+	VEC_FOREACH (struct track *, track, &s->tracks) {
+		const enum run_state wanted = (*track)->expected;
+		schedule_set(s, *track, MIN(schedule_read(*track, SIZE_MAX), wanted));
+	}
 	schedule_add_untimed(s);
 	VEC_FOREACH (struct track *, track, &s->tracks)
 		schedule_set(s, *track, (*track)->expected);

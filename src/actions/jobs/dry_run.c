@@ -252,10 +252,11 @@ static struct vec dry_run_list_moves(const struct cluster *cluster, const struct
 				     size_t first, bool *first_moves)
 {
 	struct vec all = { 0 };
-	for (size_t i = 0; i < 2 * preview->changes.count; i++) {
-		const bool is_first_pass = i < preview->changes.count;
+	const size_t count = preview->changes.count;
+	for (size_t i = 0; i < 2 * count; i++) {
+		const bool is_first_pass = i < count;
 		const struct preview_change *change =
-			preview_change_at(preview, i % preview->changes.count);
+			preview_change_at(preview, is_first_pass ? i : i - count);
 		const size_t moved = dry_run_find_moved(cluster, change);
 		if (moved == CLUSTER_NONE || (moved == first) != is_first_pass)
 			continue;

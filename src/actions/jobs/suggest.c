@@ -3,6 +3,7 @@
 
 #include "actions/jobs/suggest.h"
 
+#include <assert.h>
 #include <stdint.h>
 #include <string.h>
 #include <strings.h>
@@ -381,6 +382,7 @@ static void suggest_consider(struct suggest_search *s, struct suggest_candidate 
 {
 	struct suggest_reading r;
 	int rank = 0;
+	assert(c.job != NULL || c.command != NULL);
 	if (suggest_is_only_target(s, &c))
 		suggest_try(s, &c, (struct suggest_reading){ .is_exact = true });
 	if (suggest_read_phrase(s, c.job != NULL ? c.job->name : c.command->name, true, &r))

@@ -239,10 +239,10 @@ void wall_lines_add_others(struct page *page, const struct wall_state *state,
 	const size_t rounds = (others.count + (size_t)lines - 1) / (size_t)lines;
 	const size_t first = rounds == 0 ? 0 : picture->round % rounds * (size_t)lines;
 	const size_t shown = MIN(others.count - first, (size_t)lines);
-	for (size_t i = 0; i < shown; i++)
-		wall_lines_add_other(page, (const struct item *)others.items + first + i,
-				     i + 1 == shown ? others.count - shown : 0, state->is_blind,
-				     picture);
+	for (size_t i = first; i < others.count && i < first + shown; i++)
+		wall_lines_add_other(page, (const struct item *)others.items + i,
+				     i + 1 == first + shown ? others.count - shown : 0,
+				     state->is_blind, picture);
 	if (state->mark < MARK_CRITICAL && (int)page->count < end)
 		wall_lines_add_ended(page, wc, picture, end);
 	vec_done(&others);
