@@ -46,7 +46,7 @@ static inline struct slice slice_head(struct slice text, size_t most)
 /* The slice without its first `len` bytes, which it must have. */
 static inline struct slice slice_skip(struct slice text, size_t len)
 {
-	return (struct slice){ text.s + len, text.len - len };
+	return len == 0 ? text : (struct slice){ text.s + len, text.len - len };
 }
 
 static inline bool slice_is(struct slice text, const char *word)
