@@ -43,10 +43,10 @@ static inline struct slice slice_head(struct slice text, size_t most)
 	return (struct slice){ text.s, text.len < most ? text.len : most };
 }
 
-/* The slice without its first `len` bytes, which it must have. */
+/* The slice without its first `len` bytes, which it must have. `text.s` must not be NULL. */
 static inline struct slice slice_skip(struct slice text, size_t len)
 {
-	return len == 0 ? text : (struct slice){ text.s + len, text.len - len };
+	return (struct slice){ text.s + len, text.len - len };
 }
 
 static inline bool slice_is(struct slice text, const char *word)
@@ -65,8 +65,8 @@ static inline bool slice_begins(struct slice text, const char *prefix)
 
 static inline bool slice_ends(struct slice text, const char *suffix)
 {
-	return text.len >= strlen(suffix) &&
-	       slice_is(slice_skip(text, text.len - strlen(suffix)), suffix);
+	const size_t len = strlen(suffix);
+	return len == 0 || (text.len >= len && slice_is(slice_skip(text, text.len - len), suffix));
 }
 
 /* As memmem(3), which fills a table for each search: that takes longer than searching a line. */
