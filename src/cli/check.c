@@ -109,7 +109,7 @@ static bool check_is_consequence(const struct check_rules *rules, const struct p
 static bool check_can_join(struct alike *alike, const struct problem *problem,
 			   enum check_status grade)
 {
-	enum likeness likeness = sentence_compare(&alike->first->said, &problem->said);
+	enum likeness likeness = sentence_compare(&alike->first->statement, &problem->statement);
 	if (alike->grade != grade || strcmp(alike->first->code, problem->code) != 0 ||
 	    likeness == UNLIKE || (alike->likeness != UNLIKE && alike->likeness != likeness))
 		return false;
@@ -134,7 +134,7 @@ static void check_add_problem(struct verdict *verdict, const struct problem *pro
 			(struct alike){ .grade = grade, .first = problem };
 	alike->statements = arena_grow(verdict->arena, alike->statements, alike->count, &alike->cap,
 				       sizeof(const struct statement *));
-	alike->statements[alike->count++] = &problem->said;
+	alike->statements[alike->count++] = &problem->statement;
 }
 
 /* Adds the problems of one grade, in the order of their incidents. Worse grades must come first. */
@@ -190,7 +190,7 @@ static void check_apply_floor(struct verdict *verdict, const struct check_rules 
 		*cause = check_floor_problem(problems, incident);
 		verdict->status = check_severity_status(grade);
 		if (floor.is_unseen)
-			cause->said.then = headline_impact(all, incident, verdict->arena);
+			cause->statement.then = headline_impact(all, incident, verdict->arena);
 		if (!has_lead || floor.is_unseen)
 			check_add_problem(verdict, cause, verdict->status);
 	}
@@ -383,8 +383,9 @@ static void check_append_failing(struct bytes *line, const struct problems *prob
 		const struct problem *p = &problems->items[i];
 		if (p->severity != SEVERITY_INFO || !p->of_clients || !p->has_no_effect || p->over)
 			continue;
-		const double share =
-			p->said.all > 0 ? (double)p->said.some / (double)p->said.all : 0;
+		const double share = p->statement.all > 0
+					     ? (double)p->statement.some / (double)p->statement.all
+					     : 0;
 		if (share > most) {
 			most = share;
 			worst = p;
@@ -393,7 +394,7 @@ static void check_append_failing(struct bytes *line, const struct problems *prob
 	if (worst == NULL)
 		return;
 	bytes_printf(line, "; %.2g%% of requests to ", most * 100);
-	check_append_text(line, worst->said.name);
+	check_append_text(line, worst->statement.name);
 	bytes_append_string(line, " fail");
 }
 
@@ -406,7 +407,7 @@ static void check_append_slow(struct bytes *line, const struct problems *problem
 		    !p->has_no_effect)
 			continue;
 		bytes_append_string(line, "; ");
-		check_append_text(line, p->said.name);
+		check_append_text(line, p->statement.name);
 		bytes_append_string(line, " has become slow");
 		return;
 	}
@@ -439,7 +440,7 @@ static void check_append_cluster(struct bytes *line, const struct world_cluster 
 		const struct alike *alike = &verdict->sentences[i];
 		const struct statement statement =
 			alike->count == 1 || check_has_two_reasons(alike)
-				? alike->first->said
+				? alike->first->statement
 				: sentence_merge(alike->statements, alike->count, alike->likeness,
 						 verdict->arena);
 		bytes_append_string(line, i == 0 ? "" : "; ");

@@ -551,8 +551,8 @@ static bool fix_list_unread(const struct fixing *f)
 				source->status.reason);
 	}
 	if (gap.barrier != BARRIER_NONE) {
-		const struct statement said = login_statement(&gap, arena);
-		fix_say("%s", sentence_whole(&said, arena));
+		const struct statement statement = login_statement(&gap, arena);
+		fix_say("%s", sentence_whole(&statement, arena));
 	}
 	arena_free(arena);
 	return has_unread;

@@ -64,7 +64,7 @@ static bool handover_add_problems(struct handover *handover, const struct settin
 					       .at_ms = problem->since_ms,
 					       .severity = problem->severity,
 					       .subject = problem->subject,
-					       .named = problem->said.name != NULL,
+					       .named = problem->statement.name != NULL,
 					       .text = problem->text,
 					       .by = problem->acked_by,
 					       .until_ms = problem->acked_until_ms,

@@ -311,14 +311,16 @@ static void review_conf_merge_warnings(struct conf_messages *all)
 	struct conf_message *items = all->items.items;
 	size_t count = 0;
 	for (size_t i = 0; i < all->items.count; i++) {
-		const struct conf_message said = items[i];
+		const struct conf_message diagnostic = items[i];
 		struct conf_message *last = count == 0 ? NULL : &items[count - 1];
-		if (last != NULL && said.line > 0 && said.line == last->line &&
-		    said.grade == CONF_MESSAGE_WARNING && last->grade == CONF_MESSAGE_WARNING &&
-		    said.repeats == last->repeats && strlen(last->text) < MERGED_TEXT_MAX)
-			last->text = arena_printf(all->arena, "%s; %s", last->text, said.text);
+		if (last != NULL && diagnostic.line > 0 && diagnostic.line == last->line &&
+		    diagnostic.grade == CONF_MESSAGE_WARNING &&
+		    last->grade == CONF_MESSAGE_WARNING && diagnostic.repeats == last->repeats &&
+		    strlen(last->text) < MERGED_TEXT_MAX)
+			last->text =
+				arena_printf(all->arena, "%s; %s", last->text, diagnostic.text);
 		else
-			items[count++] = said;
+			items[count++] = diagnostic;
 	}
 	all->items.count = count;
 }
@@ -340,13 +342,13 @@ static void review_conf_report_outdated(struct conf_work *w, const struct conf_m
 	review_set_refuser(w->review, name);
 }
 
-static void review_conf_doubt(const struct conf_work *w, const struct conf_message *said,
+static void review_conf_doubt(const struct conf_work *w, const struct conf_message *diagnostic,
 			      const char *source)
 {
-	review_conf_complain(w, said, source);
+	review_conf_complain(w, diagnostic, source);
 	review_conf_note(w, NOTE_GAP,
-			 "line %zu of %s has a word that only a newer version may know", said->line,
-			 text_or(said->file, "the file"));
+			 "line %zu of %s has a word that only a newer version may know",
+			 diagnostic->line, text_or(diagnostic->file, "the file"));
 }
 
 /* A daemon stops early at what it cannot decide, so that always gets a note. */
@@ -358,27 +360,27 @@ static void review_conf_report(struct conf_work *w, const struct conf_messages *
 	if (all->version != NULL)
 		source = arena_printf(w->arena, "%s (%s)", source, all->version);
 	VEC_FOREACH (const struct conf_message, item, &all->items) {
-		struct conf_message said = *item;
-		said.file = conf_messages_locate(all, &said.line);
-		if (said.grade == CONF_MESSAGE_UNKNOWN_WORD && all->is_same_version)
-			said.grade = CONF_MESSAGE_REFUSAL;
-		if (said.grade == CONF_MESSAGE_UNPROVEN)
+		struct conf_message diagnostic = *item;
+		diagnostic.file = conf_messages_locate(all, &diagnostic.line);
+		if (diagnostic.grade == CONF_MESSAGE_UNKNOWN_WORD && all->is_same_version)
+			diagnostic.grade = CONF_MESSAGE_REFUSAL;
+		if (diagnostic.grade == CONF_MESSAGE_UNPROVEN)
 			review_conf_note(w, review_conf_gap(w),
 					 "%s stopped at what the unchecked lines may resolve: %s",
-					 source, said.text);
-		else if (review_conf_is_undecided(w, all, &said))
+					 source, diagnostic.text);
+		else if (review_conf_is_undecided(w, all, &diagnostic))
 			review_conf_note(
 				w, review_conf_gap(w),
 				"%s stopped at what may need another file, host or version: %s",
-				source, said.text);
-		else if (said.grade == CONF_MESSAGE_UNKNOWN_WORD)
-			review_conf_doubt(w, &said, source);
-		else if (said.grade != CONF_MESSAGE_OUTDATED)
-			review_conf_complain(w, &said, source);
+				source, diagnostic.text);
+		else if (diagnostic.grade == CONF_MESSAGE_UNKNOWN_WORD)
+			review_conf_doubt(w, &diagnostic, source);
+		else if (diagnostic.grade != CONF_MESSAGE_OUTDATED)
+			review_conf_complain(w, &diagnostic, source);
 		else if (outdated.text == NULL)
-			outdated = said;
+			outdated = diagnostic;
 		else
-			outdated.repeats += 1 + said.repeats;
+			outdated.repeats += 1 + diagnostic.repeats;
 	}
 	if (outdated.text != NULL)
 		review_conf_report_outdated(w, all, &outdated, source);
@@ -488,10 +490,10 @@ static void review_conf_judge_tls(const struct conf_work *w, const struct haprox
 	if (review_conf_is_judged_there(w->conf) || haproxy_model_is_fragment(model))
 		return;
 	struct vec refusals = haproxy_tls_find_refusals(model, w->arena);
-	VEC_FOREACH (struct conf_message, said, &refusals) {
+	VEC_FOREACH (struct conf_message, diagnostic, &refusals) {
 		if (w->files.count == 0)
-			said->file = NULL;
-		review_conf_complain(w, said, "TLS options");
+			diagnostic->file = NULL;
+		review_conf_complain(w, diagnostic, "TLS options");
 	}
 	vec_done(&refusals);
 }

@@ -219,8 +219,8 @@ static int64_t trait_watch_lag_ms(const struct trait_update *u, const struct pro
 	if (m->server == NULL)
 		return 0;
 	if (!cluster_is_down(m->server)) {
-		const bool is_counted = p->of_clients && p->said.some >= COUNTED_LEAST &&
-					2 * p->said.some >= p->said.all &&
+		const bool is_counted = p->of_clients && p->statement.some >= COUNTED_LEAST &&
+					2 * p->statement.some >= p->statement.all &&
 					m->server->row->numbers[HAP_RATE] > 0;
 		return is_counted ? COUNTED_LAG_MS : 0;
 	}

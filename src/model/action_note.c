@@ -380,11 +380,11 @@ const char *action_note_sentence(const struct action_note *note, struct arena *a
 	const char *deed = note->verb == ACTION_UNDO
 				   ? arena_printf(arena, "ran the undo of %s", note->object)
 				   : arena_printf(arena, "ran \"%s\"", note->command);
-	const char *said =
+	const char *sentence =
 		arena_printf(arena, "%s %s with holter%s: %s", note->user, deed,
 			     action_note_reason(note, arena), outcomes[note->outcome].words);
 	if (note->outcome == NOTE_OPEN)
-		return said;
-	return arena_printf(arena, "%s after %s", said,
+		return sentence;
+	return arena_printf(arena, "%s after %s", sentence,
 			    CLOCK_DURATION(MAX(note->took_ms / 1000, 1) * 1000));
 }

@@ -79,17 +79,19 @@ static struct entity live_incident_copy_entity(struct entity entity, struct aren
 	return entity;
 }
 
-static struct statement live_incident_copy_statement(struct statement said, struct arena *arena)
+static struct statement live_incident_copy_statement(struct statement statement,
+						     struct arena *arena)
 {
-	const char **const texts[] = { &said.kind,   &said.kinds, &said.name, &said.state,
-				       &said.states, &said.past,  &said.from, &said.location,
-				       &said.reason, &said.why,   &said.whys, &said.then };
+	const char **const texts[] = { &statement.kind,  &statement.kinds,    &statement.name,
+				       &statement.state, &statement.states,   &statement.past,
+				       &statement.from,  &statement.location, &statement.reason,
+				       &statement.why,   &statement.whys,     &statement.then };
 	for (size_t i = 0; i < ARRAY_SIZE(texts); i++)
 		*texts[i] = arena_strdup(arena, *texts[i]);
-	said.missed = live_incident_copy_names(said.missed, arena);
-	said.also = live_incident_copy_names(said.also, arena);
-	said.also_on = live_incident_copy_names(said.also_on, arena);
-	return said;
+	statement.missed = live_incident_copy_names(statement.missed, arena);
+	statement.also = live_incident_copy_names(statement.also, arena);
+	statement.also_on = live_incident_copy_names(statement.also_on, arena);
+	return statement;
 }
 
 static const struct reason *live_incident_copy_reason(const struct reason *reason,
@@ -149,7 +151,7 @@ static struct problem live_incident_copy_cause(const struct problem *p, struct a
 		.subject = arena_strdup(arena, p->subject),
 		.kind = p->kind,
 		.hop = UINT32_MAX,
-		.said = live_incident_copy_statement(p->said, arena),
+		.statement = live_incident_copy_statement(p->statement, arena),
 		.text = arena_strdup(arena, p->text),
 		.brief = arena_strdup(arena, p->brief),
 		.evidence = arena_strdup(arena, p->evidence),

@@ -130,7 +130,7 @@ struct live_incident {
 	unsigned relapses; /* how often it came back shortly after it had ended */
 
 	/* The best explanation so far, which may be no current problem. This copy has no steps, hop or
-	 * change, and its `said` covers all problems that share its line. */
+	 * change, and its `statement` covers all problems that share its line. */
 	struct problem cause;
 	struct fault_location location;
 

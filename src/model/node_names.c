@@ -216,7 +216,7 @@ static void node_names_publish(const struct node_names *all)
 
 static void node_names_keep_problem(const struct problem *problem)
 {
-	short_names_keep(problem->said.reason);
+	short_names_keep(problem->statement.reason);
 	for (size_t i = 0; i < problem->quotes.count; i++)
 		short_names_keep(problem->quotes.items[i].text);
 	for (size_t i = 0; i < problem->excerpt_count; i++) {

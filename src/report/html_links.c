@@ -251,13 +251,13 @@ const struct html_links *html_links_of_event(const struct html_links *links,
 	if (links == NULL)
 		return NULL;
 	struct html_links *narrow = html_links_narrow(links, arena);
-	const struct statement said = event_statement(event);
+	const struct statement statement = event_statement(event);
 	char owner[EVENT_SUBJECT_SIZE];
 	const char *name = event_is_of_proxy(event) ? event->subject : event_owner(event, owner);
 	html_links_allow(narrow, subjects[event->kind], arena_strdup(arena, name));
 	html_links_allow(narrow, HTML_NODE, event->location);
-	html_links_allow(narrow, HTML_NODE, said.location);
-	html_links_allow(narrow, HTML_NODE, said.from);
+	html_links_allow(narrow, HTML_NODE, statement.location);
+	html_links_allow(narrow, HTML_NODE, statement.from);
 	map_give(&narrow->named, arena);
 	return narrow;
 }

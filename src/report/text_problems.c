@@ -107,8 +107,9 @@ static void put_whole(struct sheet *sheet, const struct world_cluster *wc, const
 		      int64_t now_ms, struct arena *arena)
 {
 	const struct problem_card card = problem_card_brief(wc, item, now_ms, arena);
-	const struct answers answers = answers_find(item, &card, &card.said, card.users, arena);
-	put_line(sheet, item, sentence_head(&card.said, arena), TEXT_MARGIN, now_ms);
+	const struct answers answers =
+		answers_find(item, &card, &card.statement, card.users, arena);
+	put_line(sheet, item, sentence_head(&card.statement, arena), TEXT_MARGIN, now_ms);
 	if (item_is_group(item))
 		text_problems_put_group(sheet, item);
 	for (size_t i = 0; i < answers.count; i++)
@@ -196,7 +197,7 @@ static void put_family(struct sheet *sheet, const struct world_cluster *wc, cons
 				continue;
 			if (!is_counted && shown++ < CONSEQUENCES_WHOLE)
 				put_line(sheet, &effect,
-					 sentence_alert(&effect.cause->said, NULL, arena),
+					 sentence_alert(&effect.cause->statement, NULL, arena),
 					 TEXT_MARGIN + 11, now_ms);
 			else
 				count_code(&more, effect.cause->code);

@@ -258,16 +258,16 @@ static const char *details_answer_root_cause(struct details *d, uint32_t service
 		return NULL;
 	const struct hop *hop = path_hop(path, root);
 	const struct cluster_service *backend = service_status_backend(path, service);
-	struct statement said = path_statement(path, root);
+	struct statement statement = path_statement(path, root);
 	if (hop->kind == HOP_SERVER && hop->fault == FAULT_DOWN && backend != NULL &&
 	    path_hop(path, service)->state == HOP_DOWN &&
 	    same_text(d->cluster->proxies[hop->at].row->proxy, backend->backend))
 		return details_answer_symptoms(d, backend);
 	if (hop->kind == HOP_SERVER && hop->fault == FAULT_DOWN)
-		said.state = text_or(details_answer_symptom(d, &d->cluster->proxies[hop->at]),
-				     said.state);
+		statement.state = text_or(details_answer_symptom(d, &d->cluster->proxies[hop->at]),
+					  statement.state);
 	if (hop->kind != HOP_BACKEND || backend == NULL || !same_text(hop->name, backend->backend))
-		return sentence_whole(&said, d->arena);
+		return sentence_whole(&statement, d->arena);
 	/* The state of its own backend would only repeat that of the service. */
 	const char *symptoms = details_answer_symptoms(d, backend);
 	switch (hop->fault) {
@@ -277,7 +277,7 @@ static const char *details_answer_root_cause(struct details *d, uint32_t service
 		return arena_printf(d->arena, "requests end in errors while %s", symptoms);
 	case FAULT_SOME_ERRORS:
 		return arena_printf(d->arena, "some requests end in errors while %s", symptoms);
-	default: return sentence_whole(&said, d->arena);
+	default: return sentence_whole(&statement, d->arena);
 	}
 }
 

@@ -140,9 +140,9 @@ static struct rect draw_now(const struct world_cluster *wc, int64_t now_ms, stru
 		surface_text(surface, place, place.x + 2, y, NOW_AGE - 1, ROLE_DIM, span);
 		const char *alike = problem_group_text(problems, i);
 		surface_cut(surface, place, place.x + text_x, y, place.width - text_x, ROLE_TEXT,
-			    alike != NULL
-				    ? alike
-				    : sentence_within(&problem->said, place.width - text_x, arena));
+			    alike != NULL ? alike
+					  : sentence_within(&problem->statement,
+							    place.width - text_x, arena));
 	}
 	arena_free(arena);
 	char title[64];

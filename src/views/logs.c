@@ -433,7 +433,7 @@ static const char *logs_describe(const struct world_cluster *wc, const struct su
 	size_t row;
 	if (subject->kind == SUBJECT_PROBLEM &&
 	    (row = logs_row(wc, subject, &problems_table)) != SIZE_MAX)
-		return sentence_head(&wc->problems->items[row].said, arena);
+		return sentence_head(&wc->problems->items[row].statement, arena);
 	if (subject->kind == SUBJECT_EVENT &&
 	    (row = logs_row(wc, subject, &events_table)) != SIZE_MAX)
 		return event_rows_at(wc->events, row).event->text;

@@ -375,7 +375,8 @@ static void overview_add_sole_cause(struct page *page, const struct world_cluste
 {
 	struct arena *arena = arena_new();
 	const struct login_gap gap = login_find_gap(wc->problems, arena);
-	const struct statement said = cause->is_barred ? login_statement(&gap, arena) : cause->said;
+	const struct statement said =
+		cause->is_barred ? login_statement(&gap, arena) : cause->statement;
 	page_add(page, ROLE_TEXT, 0, sentence_rest(&said, arena));
 	if (cause->id == PROBLEM_CLUSTER_UNREACHABLE && !cause->is_barred) {
 		page_gap(page);

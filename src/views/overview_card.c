@@ -39,7 +39,7 @@ enum overview_saving {
 
 /* Returns whether the line has all of the statement. If answers follow, they have the reason. */
 static bool overview_card_add_title(struct page *page, const struct overview_card *card,
-				    const struct statement *said, int indent, size_t folded,
+				    const struct statement *statement, int indent, size_t folded,
 				    bool has_answers)
 {
 	const struct item *item = &card->item;
@@ -48,14 +48,14 @@ static bool overview_card_add_title(struct page *page, const struct overview_car
 	const char *age = AGE_NOTE(item->age, card->now_ms);
 	const char *follow = followed_note(folded, arena);
 	const char *known = problem_card_known(item, card->now_ms, arena);
-	const char *whole = sentence_whole(said, arena);
+	const char *whole = sentence_whole(statement, arena);
 	const int room = page->width - indent - text_width(follow) - text_width(age);
 	/* What is critical stands out alone. Only an incident must show its age. */
 	const int spare = item->incident == NULL ? text_width(age) : 0;
 	const bool is_whole = text_width(whole) <= room + spare &&
 			      item->severity < SEVERITY_CRITICAL &&
-			      !(has_answers && text_or(said->reason, "")[0] != '\0');
-	const char *text = is_whole ? whole : sentence_head_within(said, room, arena);
+			      !(has_answers && text_or(statement->reason, "")[0] != '\0');
+	const char *text = is_whole ? whole : sentence_head_within(statement, room, arena);
 	/* The line would end in "(for 17", or break there. */
 	const bool has_age =
 		text_width(text) <= room || (!page->cut && text_width(text) > page->width - indent);
@@ -70,8 +70,8 @@ static bool overview_card_add_title(struct page *page, const struct overview_car
 void overview_card_add_line(struct page *page, const struct overview_card *card, int indent,
 			    size_t folded)
 {
-	const struct statement said = item_statement(&card->item);
-	overview_card_add_title(page, card, &said, indent, folded, false);
+	const struct statement statement = item_statement(&card->item);
+	overview_card_add_title(page, card, &statement, indent, folded, false);
 }
 
 /* A command that wraps gets the shell's backslashes, so that it can be copied. */
@@ -176,10 +176,10 @@ static void overview_card_add_answers(struct page *page, const struct overview_c
 	struct arena *arena = arena_new();
 	const struct item *item = &card->item;
 	words.observed = overview_card_trim(words.observed, saving, arena);
-	const bool is_whole =
-		overview_card_add_title(page, card, &words.said, OVERVIEW_CARD_INDENT, 0, true);
+	const bool is_whole = overview_card_add_title(page, card, &words.statement,
+						      OVERVIEW_CARD_INDENT, 0, true);
 	const struct answers answers =
-		answers_find(item, &words, is_whole ? &(struct statement){ 0 } : &words.said,
+		answers_find(item, &words, is_whole ? &(struct statement){ 0 } : &words.statement,
 			     item_impact_beside_path(item, arena), arena);
 	overview_card_add_why(page, &answers, &words.observed, saving);
 	if (item->is_first && saving < SAVING_PATH)

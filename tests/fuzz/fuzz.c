@@ -520,7 +520,7 @@ static void feed_diagnosis(const char *data, size_t len)
 	bytes_append(&text, data, len);
 	if (diagnosis_read(&text, arena, &diagnosis)) {
 		for (size_t i = 0; i < diagnosis.problems.count; i++)
-			sentence_whole(&diagnosis_problem(&diagnosis, i)->said, arena);
+			sentence_whole(&diagnosis_problem(&diagnosis, i)->statement, arena);
 		diagnosis_done(&diagnosis);
 	}
 	struct live_incidents *all = stored_read(&text);
@@ -671,7 +671,7 @@ static void feed_stream(const char *data, size_t len)
 		struct bytes text = { 0 };
 		struct bytes told = { 0 };
 		stream_text(stream, i, &text);
-		recording_restore(source.form, &text, source.said_ms, &told, &err);
+		recording_restore(source.form, &text, source.received_ms, &told, &err);
 		bytes_done(&text);
 		bytes_done(&told);
 	}

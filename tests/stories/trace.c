@@ -91,13 +91,13 @@ void trace_add_screen(struct trace *trace, const struct world_cluster *wc)
 	now->status = problems->verdict == SEVERITY_INFO ? SEVERITY_OK : problems->verdict;
 	for (size_t i = 0; i < all->open_count; i++) {
 		const struct live_incident *incident = &all->items[i];
-		const struct statement said = headline_subject(incident);
+		const struct statement statement = headline_subject(incident);
 		const uint32_t listed = trace_find_services(trace, incident->down) |
 					trace_find_services(trace, incident->failing);
 		now->failing |= listed;
-		if (strstr(text_or(said.state, ""), "recovering") != NULL)
-			now->recovering |= listed | trace_find_service(trace, said.name) |
-					   trace_find_services(trace, said.also);
+		if (strstr(text_or(statement.state, ""), "recovering") != NULL)
+			now->recovering |= listed | trace_find_service(trace, statement.name) |
+					   trace_find_services(trace, statement.also);
 		now->digest = hash_mix(hash_mix(now->digest + incident->phase, listed),
 				       incident->severity);
 		for (size_t k = 0; k < incident->root_count; k++)

@@ -24,8 +24,8 @@ void assert_well_formed(const struct problems *problems)
 		assert_true(p->text != NULL && p->text[0] != '\0');
 		assert_true(p->evidence != NULL && p->evidence[0] != '\0');
 		/* The parts are put together when the problem is drawn, long after the judgement. */
-		assert_string_equal(p->text, sentence_whole(&p->said, arena));
-		sentence_rest(p->effect == NULL ? &p->said : p->effect, arena);
+		assert_string_equal(p->text, sentence_whole(&p->statement, arena));
+		sentence_rest(p->effect == NULL ? &p->statement : p->effect, arena);
 		const char *key = arena_printf(arena, "%s:%s", p->code, p->subject);
 		if (!map_add(&keys, key, i))
 			fail_msg("twice: %s", key);

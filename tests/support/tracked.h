@@ -38,7 +38,9 @@ static inline struct problem make(enum problem_code id, struct entity about)
 		.about = about,
 		.severity = rule->severity,
 		.kind = rule->kind,
-		.said = { .name = about.name, .verb = VERB_IS, .state = problem_code_name(id) },
+		.statement = { .name = about.name,
+			       .verb = VERB_IS,
+			       .state = problem_code_name(id) },
 		.text = "",
 		.since_ms = -1,
 		.cause = PROBLEM_NO_CAUSE,
@@ -68,7 +70,7 @@ static inline struct problem because(struct problem p, enum reason_kind kind)
 {
 	const struct reason reason = { .kind = kind, .node = p.about.node };
 	p.reason = arena_copy(scene.arena, &reason, 1, sizeof(reason));
-	p.said.why = reason_kind_word(kind);
+	p.statement.why = reason_kind_word(kind);
 	return p;
 }
 

@@ -283,7 +283,8 @@ static void the_wall_shows_who_is_doing_what_until_it_overruns(void **state)
 	n.incident.id = "1";
 	n.incidents.references = 1;
 	n.incidents.service_count = 3;
-	n.items[0].said = (struct statement){ .name = "web", .verb = VERB_IS, .state = "down" };
+	n.items[0].statement =
+		(struct statement){ .name = "web", .verb = VERB_IS, .state = "down" };
 	n.incident.cause = n.items[0];
 	n.problems.verdict = SEVERITY_CRITICAL;
 	for (size_t i = 0; i < n.wc.snapshot->source_count; i++)

@@ -28,15 +28,15 @@ static const char *first_name(const char *names, struct arena *arena)
 	return strchr(name, ':') != NULL ? name : arena_printf(arena, "ocf:heartbeat:%s", name);
 }
 
-static struct catalogue_said reported_by_row(const struct catalogue_row *row, const char *text,
-					     struct arena *arena)
+static struct catalogue_query reported_by_row(const struct catalogue_row *row, const char *text,
+					      struct arena *arena)
 {
 	const char *program =
 		row->program == NULL ? NULL : strrchr(first_name(row->program, arena), ':') + 1;
 	/* "pacemaker" would stand for all of its daemons. */
 	if (same_text(program, "pacemaker"))
 		program = "pacemaker-other";
-	return (struct catalogue_said){
+	return (struct catalogue_query){
 		.agent = first_name(row->agent, arena),
 		.operation = row->operation == NULL ? NULL
 						    : arena_strndup(arena, row->operation,
@@ -129,7 +129,7 @@ static size_t check_row(const struct catalogue *catalogue, const struct catalogu
 	mistakes += check_explains(row, arena) + check_looks(row);
 	for (size_t i = 0; i < row->examples.count; i++) {
 		const char *text = row->examples.items[i];
-		const struct catalogue_said said = reported_by_row(row, text, arena);
+		const struct catalogue_query said = reported_by_row(row, text, arena);
 		struct catalogue_found found;
 		bool is_found = catalogue_find(catalogue, &said, &found);
 		if (row->role == CATALOGUE_SUSPECT && found.is_suspect && !is_found)
@@ -213,7 +213,7 @@ static const char *means(const struct catalogue *catalogue, const char *agent, c
 			 const char *text)
 {
 	static struct catalogue_found found;
-	const struct catalogue_said said = {
+	const struct catalogue_query said = {
 		.agent = agent,
 		.operation = "start",
 		.code = 5,
@@ -285,9 +285,9 @@ static void test_a_text_may_begin_with_a_level(void **state)
 		{ "the backup failed", false },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(messages); i++) {
-		const struct catalogue_said said = { .code = -1,
-						     .text = messages[i].text,
-						     .len = strlen(messages[i].text) };
+		const struct catalogue_query said = { .code = -1,
+						      .text = messages[i].text,
+						      .len = strlen(messages[i].text) };
 		struct catalogue_found found = { 0 };
 		assert_int_equal(catalogue_find(c, &said, &found), messages[i].is_found);
 	}
@@ -301,7 +301,7 @@ static void test_parts(void **state)
 	const struct catalogue *c =
 		read_texts("text: {host}: disk {disk} has {} left\nmeans: x\n", "", &f, arena);
 	const char text[] = "srv: Disk sda has 3 MB left";
-	const struct catalogue_said said = { .code = -1, .text = text, .len = sizeof(text) - 1 };
+	const struct catalogue_query said = { .code = -1, .text = text, .len = sizeof(text) - 1 };
 	struct catalogue_found found;
 	assert_true(catalogue_find(c, &said, &found));
 	assert_null(found.rival);

@@ -18,18 +18,18 @@
 static void compare(const struct bytes *before, const struct bytes *after,
 		    struct configured_change *change)
 {
-	struct reported said;
+	struct reported reported;
 	struct configured older = { .ids = { 0 } };
 	struct configured newer = { .ids = { 0 } };
 	struct error err;
-	reported_begin(&said);
-	assert_true(cib_read_configured(&said, before->data, before->len, &older, &err));
-	assert_true(cib_read_configured(&said, after->data, after->len, &newer, &err));
+	reported_begin(&reported);
+	assert_true(cib_read_configured(&reported, before->data, before->len, &older, &err));
+	assert_true(cib_read_configured(&reported, after->data, after->len, &newer, &err));
 	configured_compare(&older, &newer, change);
 	change->node = change->resource = NULL;
 	configured_done(&older);
 	configured_done(&newer);
-	reported_end(&said);
+	reported_end(&reported);
 }
 
 /* A copy in which the first `from` at or after the offset `at` is replaced by `to`. */

@@ -185,7 +185,7 @@ static void figures_are_recorded_rarely_and_facts_at_once(void **state)
 	struct pace pace = { 0 };
 	int64_t now_ms = 0;
 	int records = 0;
-	for (; now_ms < CLOCK_DAY_MS; now_ms += 5000, p.said.all++)
+	for (; now_ms < CLOCK_DAY_MS; now_ms += 5000, p.statement.all++)
 		records += pace_update(&pace, &problems, true, now_ms);
 	assert_int_equal(records, 29);
 	assert_null(strstr(pace.document.data, "tulip"));
@@ -246,7 +246,7 @@ static void the_memory_of_the_tracker_is_no_change_and_has_no_secret(void **stat
 	struct pace pace = { 0 };
 	scene_lab(&w, "http-down");
 	struct live_incidents *all = w.problems->incidents;
-	all->items[0].cause.said.why = "password=tulip";
+	all->items[0].cause.statement.why = "password=tulip";
 	assert_true(pace_update(&pace, w.problems, true, 0));
 	assert_non_null(strstr(pace.document.data, "password="));
 	assert_null(strstr(pace.document.data, "tulip"));

@@ -33,7 +33,8 @@ static struct live_incident *site_fail(struct site *s, const char *name, enum fa
 		.phase = LIVE_CONTAINED,
 		.severity = SEVERITY_WARNING,
 		.peak = SEVERITY_WARNING,
-		.cause = { .text = "it has failed", .said = { .name = name, .verb = VERB_FAILED } },
+		.cause = { .text = "it has failed",
+			   .statement = { .name = name, .verb = VERB_FAILED } },
 		.location = { .depth = depth, .at = { .kind = ENTITY_RESOURCE, .name = name } },
 		.began_ms = s->now_ms,
 		.seen_ms = s->now_ms,
@@ -122,7 +123,8 @@ static void a_fault_that_lasts_is_in_the_present(void **state)
 	site_open(&s);
 	struct live_incident *web = site_fail(&s, "web", DEPTH_DAEMON);
 	struct service_cost cost = { .service = "shop", .failing_ms = 4000 };
-	web->cause.said = (struct statement){ .name = "web", .verb = VERB_IS, .state = "slow" };
+	web->cause.statement =
+		(struct statement){ .name = "web", .verb = VERB_IS, .state = "slow" };
 	web->costs = &cost;
 	web->cost_count = 1;
 	site_poll(&s, NULL, SEVERITY_OK, 10);
@@ -148,7 +150,7 @@ static void assert_node_summary(bool is_lost, int down_s, enum severity severity
 	node->main_cause = (struct problem){
 		.id = PROBLEM_NODE_OFFLINE,
 		.is_departure_known = !is_lost,
-		.said = { .name = "n2", .verb = VERB_IS, .state = "offline" },
+		.statement = { .name = "n2", .verb = VERB_IS, .state = "offline" },
 	};
 	node->main_location = (struct fault_location){ .depth = DEPTH_NODE,
 						       .at = { ENTITY_NODE, "n2", "n2", NULL },
@@ -156,7 +158,7 @@ static void assert_node_summary(bool is_lost, int down_s, enum severity severity
 						       .is_lost_node = is_lost };
 	node->cause = (struct problem){
 		.id = PROBLEM_NODE_RECOVERING,
-		.said = { .name = "n2", .verb = VERB_IS, .state = "back and recovering" },
+		.statement = { .name = "n2", .verb = VERB_IS, .state = "back and recovering" },
 	};
 	node->location.is_passing = true;
 	node->phase = LIVE_RECOVERING;

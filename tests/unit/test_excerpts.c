@@ -192,11 +192,13 @@ static void a_group_keeps_a_reason_that_not_all_members_have(UNUSED void **state
 	for (size_t i = 0; i < ARRAY_SIZE(items); i++)
 		items[i] = (struct problem){
 			.id = PROBLEM_FAILED_ACTION,
-			.said = { .name = "api", .state = "failed", .location = plane_names[i] },
+			.statement = { .name = "api",
+				       .state = "failed",
+				       .location = plane_names[i] },
 			.cause = PROBLEM_NO_CAUSE,
 		};
 	items[1].reason = &known;
-	items[1].said.reason = known.text;
+	items[1].statement.reason = known.text;
 	struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
 	group_similar_find(&problems, remedies_arena());
 	assert_mentions(problem_group_text(&problems, 0), "(node2: no log file)");

@@ -153,7 +153,7 @@ static void a_logged_error_of_an_agent_is_the_reason(UNUSED void **state)
 		.code = "failed-action",
 		.subject = "vip@n1",
 		.text = "vip failed on n1 (start: error)",
-		.said.reason = "start: error",
+		.statement.reason = "start: error",
 		.lacks_reason = true,
 		.since_ms = -1,
 		.cause = PROBLEM_NO_CAUSE

@@ -400,11 +400,11 @@ static void assert_in_bounds(const struct recording_index *index, int64_t to_ms)
 {
 	const struct numbers_source counters = index_counters_source(index);
 	struct availability availability = { 0 };
-	struct reported said;
+	struct reported reported;
 	struct vec notes = { 0 };
-	reported_begin(&said);
-	index_events_read(index, BEGIN_MS, &said, &notes);
-	VEC_FOREACH (const struct reported_event, event, &said.events) {
+	reported_begin(&reported);
+	index_events_read(index, BEGIN_MS, &reported, &notes);
+	VEC_FOREACH (const struct reported_event, event, &reported.events) {
 		assert_true(event->source < index->saved->document_count);
 		assert_true(event->kind < TIMELINE_KIND_COUNT);
 	}
@@ -412,11 +412,11 @@ static void assert_in_bounds(const struct recording_index *index, int64_t to_ms)
 	availability_end(&availability, to_ms);
 	VEC_FOREACH (const struct availability_entity, entity, &availability.entities)
 		assert_in_range(entity->up_ms, 0, entity->known_ms);
-	struct vec sessions = numbers_read_sessions(&counters, BEGIN_MS, to_ms, said.arena);
+	struct vec sessions = numbers_read_sessions(&counters, BEGIN_MS, to_ms, reported.arena);
 	vec_done(&sessions);
 	vec_done(&notes);
 	availability_done(&availability);
-	reported_end(&said);
+	reported_end(&reported);
 }
 
 /* As if the checksum had missed it. */

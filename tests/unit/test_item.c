@@ -193,7 +193,7 @@ static struct problems *make_two(void)
 		items[i] = (struct problem){
 			.id = PROBLEM_UNIT_DOWN,
 			.subject = names[i],
-			.said = { .name = names[i], .verb = VERB_IS, .state = "off" },
+			.statement = { .name = names[i], .verb = VERB_IS, .state = "off" },
 			.reason = &unknown,
 			.incident = i == 0 ? 2 : 1,
 			.cause = PROBLEM_NO_CAUSE

@@ -658,7 +658,7 @@ static void only_the_latest_ended_alerts_are_remembered(void **state)
 	struct problem many[1100];
 	for (size_t i = 0; i < ARRAY_SIZE(many); i++) {
 		many[i] = stopped(arena_printf(scene.arena, "n%zu", i));
-		many[i].said.state = many[i].subject;
+		many[i].statement.state = many[i].subject;
 	}
 	look(6, many, ARRAY_SIZE(many));
 	SEE(6, many[0]);

@@ -856,7 +856,7 @@ static void an_outage_keeps_its_reason_while_a_server_is_still_down(void **state
 	outage.cause = PROBLEM_NO_CAUSE;
 	causes_find_reasons(&(struct causes){
 		.cluster = cluster, .problems = &outage, .count = 1, .arena = arena });
-	assert_mentions(outage.said.reason, "it broke");
+	assert_mentions(outage.statement.reason, "it broke");
 	cluster_free(cluster);
 	arena_free(arena);
 }

@@ -9,19 +9,19 @@
 
 #define MINUTE_MS ((int64_t)60000)
 
-static void say(struct reported *said, enum timeline_kind kind, int64_t at_ms, const char *by,
+static void say(struct reported *reported, enum timeline_kind kind, int64_t at_ms, const char *by,
 		const char *node)
 {
-	struct reported_event *event = reported_add(said, kind, at_ms, node, 0);
+	struct reported_event *event = reported_add(reported, kind, at_ms, node, 0);
 	event->by = by;
 	event->raw.line = "Node state is now lost";
 }
 
-static size_t count_said(const struct reported *said, const char *by)
+static size_t count_said(const struct reported *reported, const char *by)
 {
-	const struct reported_event *events = said->events.items;
+	const struct reported_event *events = reported->events.items;
 	size_t count = 0;
-	for (size_t i = 0; i < said->events.count; i++)
+	for (size_t i = 0; i < reported->events.count; i++)
 		count += events[i].by == by;
 	return count;
 }
@@ -44,17 +44,17 @@ static void test_losses_seen_by_a_cut_off_node_are_dropped(void **state)
 		{ TIMELINE_NEW_DC, mars, mars, 3, 2 }, /* no sign of which node it was */
 	};
 	for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
-		struct reported said;
-		reported_begin(&said);
-		say(&said, TIMELINE_NODE_LOST, 60 * MINUTE_MS, mars, venus);
-		say(&said, TIMELINE_NODE_LOST, 90 * MINUTE_MS, mars, "pluto");
-		say(&said, rows[i].kind, 60 * MINUTE_MS + 2000, rows[i].by, rows[i].node);
-		say(&said, TIMELINE_NODE_LOST, 60 * MINUTE_MS + 1000, venus, mars);
-		say(&said, TIMELINE_NODE_LOST, 20 * MINUTE_MS, venus, "pluto");
-		partition_drop(&said);
-		assert_int_equal(count_said(&said, mars), rows[i].of_mars);
-		assert_int_equal(count_said(&said, venus), rows[i].of_venus);
-		reported_end(&said);
+		struct reported reported;
+		reported_begin(&reported);
+		say(&reported, TIMELINE_NODE_LOST, 60 * MINUTE_MS, mars, venus);
+		say(&reported, TIMELINE_NODE_LOST, 90 * MINUTE_MS, mars, "pluto");
+		say(&reported, rows[i].kind, 60 * MINUTE_MS + 2000, rows[i].by, rows[i].node);
+		say(&reported, TIMELINE_NODE_LOST, 60 * MINUTE_MS + 1000, venus, mars);
+		say(&reported, TIMELINE_NODE_LOST, 20 * MINUTE_MS, venus, "pluto");
+		partition_drop(&reported);
+		assert_int_equal(count_said(&reported, mars), rows[i].of_mars);
+		assert_int_equal(count_said(&reported, venus), rows[i].of_venus);
+		reported_end(&reported);
 	}
 }
 
@@ -62,21 +62,21 @@ static void test_losses_seen_by_a_cut_off_node_are_dropped(void **state)
 static void test_many_losses(void **state)
 {
 	const size_t losses = 2000;
-	struct reported said;
-	reported_begin(&said);
+	struct reported reported;
+	reported_begin(&reported);
 	for (int side = 0; side < 2; side++) {
 		const char *by = side == 0 ? "mars" : "venus";
 		const char *node = side == 0 ? "venus" : "mars";
 		for (size_t i = 1; i <= losses; i++) {
-			say(&said, TIMELINE_NODE_LOST, (int64_t)i * 2 * MINUTE_MS, by, node);
-			say(&said, TIMELINE_NODE_JOINED, ((int64_t)i * 2 + 1) * MINUTE_MS, by,
+			say(&reported, TIMELINE_NODE_LOST, (int64_t)i * 2 * MINUTE_MS, by, node);
+			say(&reported, TIMELINE_NODE_JOINED, ((int64_t)i * 2 + 1) * MINUTE_MS, by,
 			    node);
 		}
 	}
-	partition_drop(&said);
-	assert_int_equal(said.events.count, 4 * losses);
-	assert_int_equal(said.clues.count, 2 * losses);
-	reported_end(&said);
+	partition_drop(&reported);
+	assert_int_equal(reported.events.count, 4 * losses);
+	assert_int_equal(reported.clues.count, 2 * losses);
+	reported_end(&reported);
 }
 
 int main(void)

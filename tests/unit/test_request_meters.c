@@ -144,7 +144,7 @@ static enum severity poll_once(const struct traffic *traffic)
 	enum severity worst = SEVERITY_OK;
 	for (size_t i = 0; i < watch.built.problems->count; i++) {
 		const struct problem *p = &watch.built.problems->items[i];
-		assert_true(p->said.some <= p->said.all);
+		assert_true(p->statement.some <= p->statement.all);
 		if (p->of_clients || p->id == PROBLEM_SERVER_OUTLIER ||
 		    p->id == PROBLEM_SERVER_FAILS_REQUESTS)
 			worst = severity_worse(worst, p->severity);

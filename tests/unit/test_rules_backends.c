@@ -50,7 +50,7 @@ static void a_degraded_backend_says_what_is_left(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct judged judged = judge_servers(rows[i].servers, rows[i].weight);
 		const struct problem *p = judged_find(&judged, "backend-degraded", "web");
-		assert_mentions(p->said.why, rows[i].left);
+		assert_mentions(p->statement.why, rows[i].left);
 		assert_mentions(p->effect->state, rows[i].effect);
 		judged_done(&judged);
 	}

@@ -223,8 +223,8 @@ static void servers_that_have_stopped_responding_are_named_or_counted(void **sta
 		shop_poll(&s, 10);
 		const struct problem *p = assert_judged(&s.judged, PROBLEM_ANSWERS_STOPPED,
 							SEVERITY_CRITICAL, texts[last]);
-		assert_int_equal(p->said.some, 20 * (last + 1));
-		assert_int_equal(p->said.all, 60);
+		assert_int_equal(p->statement.some, 20 * (last + 1));
+		assert_int_equal(p->statement.all, 60);
 		if (last == 0)
 			assert_mentions(problem_command(p), "server-maint shop/node1");
 		shop_close(&s);
@@ -746,7 +746,7 @@ static void a_page_shows_the_rule_or_entry_that_leads_to_it(void **state)
 		shop_divert(&s, 10, 0, 12);
 		const struct problem *p = assert_judged(&s.judged, PROBLEM_BACKEND_WITHOUT_SERVERS,
 							SEVERITY_CRITICAL, rows[i].text);
-		assert_int_equal(strstr(p->said.why, "leads to it") != NULL, i > 0);
+		assert_int_equal(strstr(p->statement.why, "leads to it") != NULL, i > 0);
 		shop_close(&s);
 	}
 }

@@ -121,11 +121,11 @@ static void a_loss_stays_over_when_another_begins(void **state)
 	struct watch w = watch_new();
 	play(&w, 10, (struct traffic){ .refused = 10 });
 	play(&w, 10, (struct traffic){ 0 });
-	assert_string_equal(problem(&w, "servers-refuse")->said.then,
+	assert_string_equal(problem(&w, "servers-refuse")->statement.then,
 			    "requests are succeeding again");
 	play(&w, 10, (struct traffic){ .errors = 10 });
 	assert_true(problem(&w, "servers-refuse")->over);
-	assert_string_equal(problem(&w, "servers-refuse")->said.then, "this has stopped");
+	assert_string_equal(problem(&w, "servers-refuse")->statement.then, "this has stopped");
 	assert_int_equal(w.judged.problems->items[0].id, PROBLEM_APPLICATION_ERRORS);
 	watch_done(&w);
 }

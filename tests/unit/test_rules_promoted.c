@@ -34,8 +34,9 @@ static void the_agent_is_blamed_only_if_it_has_set_no_promotion_score(void **sta
 		builder_run(b, builder_resource(b, add_clone(b), PCMK_PRIMITIVE, "db", AGENT),
 			    PCMK_ROLE_UNPROMOTED, "node1");
 		struct judged judged = judged_build(b);
-		assert_mentions(judged_find(&judged, "resource-not-promoted", "db-clone")->said.why,
-				rows[i].why);
+		assert_mentions(
+			judged_find(&judged, "resource-not-promoted", "db-clone")->statement.why,
+			rows[i].why);
 		judged_done(&judged);
 	}
 }

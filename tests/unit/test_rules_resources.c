@@ -1016,7 +1016,7 @@ static void a_second_copy_that_only_a_probe_found_was_started_outside_the_cluste
 		builder_operation(p.b, history, rows[i].next_task, 2, 0);
 		struct judged judged = judged_build(p.b);
 		assert_mentions(
-			judged_find(&judged, "resource-multiple-active", "haproxy")->said.then,
+			judged_find(&judged, "resource-multiple-active", "haproxy")->statement.then,
 			rows[i].then);
 		judged_done(&judged);
 	}
@@ -1060,7 +1060,7 @@ static void an_unmanaged_clone_says_whether_it_serves(void **state)
 		struct judged judged = judged_build(p.b);
 		const struct problem *unmanaged =
 			judged_find(&judged, "resource-unmanaged", "galera-clone");
-		assert_mentions(unmanaged->said.then, rows[i].then);
+		assert_mentions(unmanaged->statement.then, rows[i].then);
 		assert_mentions(unmanaged->text, "will not start");
 		judged_done(&judged);
 	}

@@ -37,7 +37,7 @@ static void a_database_is_blamed_only_for_errors_that_began_with_its_outage(void
 		add_backend(b, "api", rows[i].check, rows[i].down_s);
 		struct judged judged = judge_snapshot(builder_snapshot(b));
 		const struct problem *database = judged_find(&judged, "backend-down", "mysql");
-		assert_mentions(database->said.then, rows[i].then);
+		assert_mentions(database->statement.then, rows[i].then);
 		assert_mentions(database->service, rows[i].then == NULL ? "mysql" : "api");
 		assert_int_equal(judged_count_top(&judged, SEVERITY_CRITICAL),
 				 rows[i].then == NULL ? 2 : 1);

@@ -103,7 +103,7 @@ static void a_host_that_cannot_take_over_is_a_warning_until_the_other_fails_too(
 			assert_judged(&judged, PROBLEM_VRRP_FAULT, SEVERITY_WARNING, rows[i].why);
 		assert_mentions(p->text, "cannot fail over to lb1");
 		assert_mentions(p->evidence, rows[i].evidence);
-		assert_null(p->said.then);
+		assert_null(p->statement.then);
 		judged_done(&judged);
 
 		struct snapshot *snapshot =
@@ -156,7 +156,7 @@ static void a_holder_without_haproxy_is_explained_by_its_tracking(void **state)
 		struct judged judged = judge_snapshot(snapshot);
 		const struct problem *p = assert_judged(&judged, PROBLEM_HAPROXY_DOWN,
 							SEVERITY_CRITICAL, "not running on lb1");
-		assert_mentions(p->said.then, rows[i].then);
+		assert_mentions(p->statement.then, rows[i].then);
 		p = judged_find(&judged, "source-failed", "haproxy:lb1");
 		assert_mentions(p->text, "HAProxy is not running");
 		assert_cause(&judged, p, "haproxy-down", "haproxy:lb1");

@@ -231,7 +231,7 @@ static void a_change_is_named_with_its_author(void **state)
 	struct judged judged = { .cluster = join_changed_chain("") };
 	old_values_compare(&history->old_values, before, judged.cluster, NOW - 25000);
 	judged.problems = problems_judge(judged.cluster, history, NOW, NULL);
-	assert_string_equal(expect_summary(&judged, "transition-running", STARTING)->said.why,
+	assert_string_equal(expect_summary(&judged, "transition-running", STARTING)->statement.why,
 			    "root via crm_resource on n1 changed db-clone");
 	assert_string_equal(judged.problems->transition->trigger.resource, "db-clone");
 	cluster_free(before);
@@ -258,7 +258,7 @@ static void a_change_to_a_resource_that_is_down_counts_if_it_is_timely(void **st
 		struct judged judged = { .cluster = join_changed_chain("") };
 		judged.problems = problems_judge(judged.cluster, history, NOW, NULL);
 		const struct problem *p = expect_summary(&judged, "transition-running", STARTING);
-		assert_string_equal(text_or(p->said.why, ""), cases[i].why);
+		assert_string_equal(text_or(p->statement.why, ""), cases[i].why);
 		judged_done(&judged);
 		history_free(history);
 	}

@@ -88,10 +88,10 @@ static void a_part_without_room_is_left_out_as_a_whole(void **state)
 static void a_long_name_is_cut_in_its_middle(void **state)
 {
 	struct arena *arena = *state;
-	const struct statement said = { .name = "a-very-long-name-of-a-resource-7",
-					.verb = VERB_IS,
-					.state = "down" };
-	const char *words = sentence_within(&said, 24, arena);
+	const struct statement statement = { .name = "a-very-long-name-of-a-resource-7",
+					     .verb = VERB_IS,
+					     .state = "down" };
+	const char *words = sentence_within(&statement, 24, arena);
 	assert_int_equal(text_width(words), 24);
 	assert_non_null(strstr(words, "…"));
 	assert_non_null(strstr(words, "-7 is down"));
@@ -116,13 +116,13 @@ static void statements_on_several_entities_are_one_sentence(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(many); i++)
 		all[i] = &many[i];
 	assert_int_equal(sentence_compare(all[0], all[1]), ALIKE_BUT_FOR_NAME);
-	struct statement said = sentence_merge(all, 2, ALIKE_BUT_FOR_NAME, arena);
-	assert_string_equal(sentence_whole(&said, arena),
+	struct statement statement = sentence_merge(all, 2, ALIKE_BUT_FOR_NAME, arena);
+	assert_string_equal(sentence_whole(&statement, arena),
 			    "services a and b have lost 1 of 3 servers each");
-	said = sentence_merge(all, ARRAY_SIZE(all), ALIKE_BUT_FOR_NAME, arena);
-	assert_string_equal(sentence_whole(&said, arena),
+	statement = sentence_merge(all, ARRAY_SIZE(all), ALIKE_BUT_FOR_NAME, arena);
+	assert_string_equal(sentence_whole(&statement, arena),
 			    "services a, b, c, d and 3 more have lost 1 of 3 servers each");
-	assert_string_equal(sentence_within(&said, 50, arena),
+	assert_string_equal(sentence_within(&statement, 50, arena),
 			    "services a, b, c, d and 3 more have lost 1 of 3 servers each");
 }
 
@@ -161,22 +161,22 @@ static void statements_on_several_nodes_are_one_sentence(void **state)
 	elsewhere.reason = "timed out";
 	const struct statement *all[] = { &failed, &there, &elsewhere };
 	assert_int_equal(sentence_compare(&failed, &there), ALIKE_BUT_FOR_LOCATION);
-	struct statement said = sentence_merge(all, 2, ALIKE_BUT_FOR_LOCATION, arena);
-	assert_string_equal(sentence_whole(&said, arena),
+	struct statement statement = sentence_merge(all, 2, ALIKE_BUT_FOR_LOCATION, arena);
+	assert_string_equal(sentence_whole(&statement, arena),
 			    "db cannot start on n1 and n2 (/srv has no room, and is read-only: see "
 			    "(8))");
 	/* Different reasons are left out, because each is that of one entity only. */
-	said = sentence_merge(all, 3, ALIKE_BUT_FOR_LOCATION, arena);
-	assert_string_equal(sentence_whole(&said, arena), "db cannot start on n1, n2 and n3");
+	statement = sentence_merge(all, 3, ALIKE_BUT_FOR_LOCATION, arena);
+	assert_string_equal(sentence_whole(&statement, arena), "db cannot start on n1, n2 and n3");
 	/* A reason that only adds words to another one: the common part is used. */
 	there.reason = "timed out";
 	elsewhere.reason = "timed out after 20 s";
-	said = sentence_merge(&all[1], 2, ALIKE_BUT_FOR_LOCATION, arena);
-	assert_string_equal(sentence_whole(&said, arena),
+	statement = sentence_merge(&all[1], 2, ALIKE_BUT_FOR_LOCATION, arena);
+	assert_string_equal(sentence_whole(&statement, arena),
 			    "db cannot start on n2 and n3 (timed out)");
 	there.reason = "timed outside";
-	said = sentence_merge(&all[1], 2, ALIKE_BUT_FOR_LOCATION, arena);
-	assert_string_equal(sentence_whole(&said, arena), "db cannot start on n2 and n3");
+	statement = sentence_merge(&all[1], 2, ALIKE_BUT_FOR_LOCATION, arena);
+	assert_string_equal(sentence_whole(&statement, arena), "db cannot start on n2 and n3");
 }
 
 static void merged_statements_are_in_the_plural(void **state)
@@ -187,8 +187,8 @@ static void merged_statements_are_in_the_plural(void **state)
 	other.name = "ctl3";
 	other.missed = (struct names){ also_down, ARRAY_SIZE(also_down) };
 	const struct statement *all[] = { &lost, &other };
-	const struct statement said = sentence_merge(all, 2, ALIKE_BUT_FOR_NAME, arena);
-	assert_string_equal(sentence_whole(&said, arena),
+	const struct statement statement = sentence_merge(all, 2, ALIKE_BUT_FOR_NAME, arena);
+	assert_string_equal(sentence_whole(&statement, arena),
 			    "ctl2 and ctl3 are unclean: waiting for Pacemaker to fence them; "
 			    "vip 10.0.0.9, mail, db and web are down; galera takes no writes");
 }

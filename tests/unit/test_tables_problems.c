@@ -34,10 +34,10 @@ static const struct problem lost = {
 	.code = "node-unclean",
 	.subject = "ctl2",
 	.kind = PROBLEM_RISK,
-	.said = { .name = "ctl2",
-		  .verb = VERB_IS,
-		  .state = "unclean",
-		  .why = "waiting for Pacemaker to fence it" },
+	.statement = { .name = "ctl2",
+		       .verb = VERB_IS,
+		       .state = "unclean",
+		       .why = "waiting for Pacemaker to fence it" },
 	.text = "ctl2 is unclean: waiting for Pacemaker to fence it",
 	.cause = PROBLEM_NO_CAUSE,
 };
@@ -56,11 +56,11 @@ static void problems_of_one_kind_are_one_line(void **state)
 			.code = "backend-degraded",
 			.subject = names[i - 1],
 			.kind = PROBLEM_LESS,
-			.said = { .kind = "service",
-				  .name = names[i - 1],
-				  .verb = VERB_HAS,
-				  .state = "lost 1 of 3 servers",
-				  .each = true },
+			.statement = { .kind = "service",
+				       .name = names[i - 1],
+				       .verb = VERB_HAS,
+				       .state = "lost 1 of 3 servers",
+				       .each = true },
 			.cause = PROBLEM_NO_CAUSE,
 		};
 	group_similar_find(&problems, arena);
@@ -94,7 +94,7 @@ static void effects_on_users_are_listed_first(void **state)
 	static const struct {
 		enum problem_code code;
 		enum problem_kind kind;
-		struct statement said;
+		struct statement statement;
 	} effects[] = {
 		{ PROBLEM_LINK_ALL_DOWN,
 		  PROBLEM_RISK,
@@ -125,7 +125,7 @@ static void effects_on_users_are_listed_first(void **state)
 						 .id = effects[i].code,
 						 .kind = effects[i].kind,
 						 .subject = "",
-						 .said = effects[i].said,
+						 .statement = effects[i].statement,
 						 .cause = 0 };
 	const struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
 	const struct item first = item_first(&problems);
@@ -146,20 +146,20 @@ static void two_rules_that_state_the_same_effect_share_a_line(void **state)
 	};
 	struct problem items[] = {
 		lost,
-		{ .id = PROBLEM_RESOURCE_STOPPED, .subject = "db", .said = down },
-		{ .id = PROBLEM_SERVER_DOWN, .subject = "db", .said = down },
+		{ .id = PROBLEM_RESOURCE_STOPPED, .subject = "db", .statement = down },
+		{ .id = PROBLEM_SERVER_DOWN, .subject = "db", .statement = down },
 	};
 	const struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
 	const struct item first = item_first(&problems);
 	struct effect_line followed[FOLLOWED_MAX];
-	items[2].said.reason = "connection refused";
+	items[2].statement.reason = "connection refused";
 	assert_int_equal(followed_problems(&first, arena, followed), 1);
 	assert_string_equal(followed[0].words, "db is down on ctl1");
 	assert_int_equal(followed[0].count, 2);
-	items[2].said.location = "ctl3";
+	items[2].statement.location = "ctl3";
 	assert_int_equal(followed_problems(&first, arena, followed), 2);
-	items[2].said = down;
-	items[2].said.name = "mail";
+	items[2].statement = down;
+	items[2].statement.name = "mail";
 	assert_int_equal(followed_problems(&first, arena, followed), 2);
 	arena_free(arena);
 }
@@ -175,26 +175,29 @@ static void an_effect_that_repeats_its_cause_is_recognised(void **state)
 		  .about = { .kind = ENTITY_RESOURCE, .name = "db" },
 		  .code = "resource-failed",
 		  .subject = "db",
-		  .said = { .name = "db", .verb = VERB_HAS, .state = "failed", .location = "ctl1" },
+		  .statement = { .name = "db",
+				 .verb = VERB_HAS,
+				 .state = "failed",
+				 .location = "ctl1" },
 		  .cause = PROBLEM_NO_CAUSE },
 		{ .severity = SEVERITY_WARNING,
 		  .id = PROBLEM_FAILED_ACTION,
 		  .about = { .kind = ENTITY_RESOURCE, .name = "db", .node = "ctl1" },
 		  .code = "failed-action",
 		  .subject = "db",
-		  .said = { .name = "db",
-			    .verb = VERB_FAILED,
-			    .location = "ctl1",
-			    .reason = "monitor: not running" } },
+		  .statement = { .name = "db",
+				 .verb = VERB_FAILED,
+				 .location = "ctl1",
+				 .reason = "monitor: not running" } },
 		{ .severity = SEVERITY_WARNING,
 		  .id = PROBLEM_FAILED_ACTION,
 		  .about = { .kind = ENTITY_RESOURCE, .name = "mail" },
 		  .code = "failed-action",
 		  .subject = "mail",
-		  .said = { .name = "mail",
-			    .verb = VERB_FAILED,
-			    .location = "ctl2",
-			    .reason = "start: timed out" } },
+		  .statement = { .name = "mail",
+				 .verb = VERB_FAILED,
+				 .location = "ctl2",
+				 .reason = "start: timed out" } },
 	};
 	const struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
 	const struct item first = item_first(&problems);

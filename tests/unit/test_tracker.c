@@ -225,12 +225,12 @@ static void a_shown_reason_stays_while_its_host_is_silent(void **state)
 	static const struct reason silent = { REASON_UNKNOWN, .gap = REASON_GAP_FAILED };
 	struct problem down = server_down("neutron", "ctl2");
 	down.reason = &known;
-	down.said.reason = known.text;
+	down.statement.reason = known.text;
 	SEE(5, down);
 	down.reason = &silent;
-	down.said.reason = NULL;
+	down.statement.reason = NULL;
 	SEE(5, down);
-	assert_string_equal(only()->cause.said.reason, known.text);
+	assert_string_equal(only()->cause.statement.reason, known.text);
 	assert_int_equal(only()->cause.reason->kind, REASON_CONFIG);
 }
 
@@ -380,10 +380,10 @@ static void a_milder_last_moment_is_not_the_summary(void **state)
 {
 	struct problem down = make(PROBLEM_BACKEND_DOWN,
 				   (struct entity){ ENTITY_BACKEND, "neutron", NULL, "neutron" });
-	down.said.state = "down";
+	down.statement.state = "down";
 	SEE(20, down);
 	down.severity = SEVERITY_WARNING;
-	down.said.state = "down in an idle HAProxy";
+	down.statement.state = "down in an idle HAProxy";
 	SEE(1, down);
 	CALM(5);
 	assert_string_equal(headline_summary(live_incident_last_ended(problems), scene.arena),
@@ -393,10 +393,10 @@ static void a_milder_last_moment_is_not_the_summary(void **state)
 static void a_summary_omits_what_was_true_only_meanwhile(void **state)
 {
 	struct problem fenced = on_node(PROBLEM_NODE_RECOVERING, "ctl2");
-	fenced.said = (struct statement){ .name = "ctl2",
-					  .verb = VERB_WAS,
-					  .state = "fenced and is still recovering",
-					  .past = "fenced" };
+	fenced.statement = (struct statement){ .name = "ctl2",
+					       .verb = VERB_WAS,
+					       .state = "fenced and is still recovering",
+					       .past = "fenced" };
 	SEE(20, fenced);
 	assert_string_equal(headline(), "ctl2 was fenced and is still recovering");
 	CALM(5);
@@ -431,10 +431,10 @@ static void a_summary_blames_the_fault_and_not_a_long_aftermath(void **state)
 static void a_summary_names_the_nodes_that_were_repaired_first(void **state)
 {
 	struct problem down = on_resource(PROBLEM_PROCESS_SUSPENDED, "db", SEVERITY_WARNING);
-	down.said.location = "ctl1";
-	down.said.also_on = (struct names){ (const char *[]){ "ctl2" }, 1 };
+	down.statement.location = "ctl1";
+	down.statement.also_on = (struct names){ (const char *[]){ "ctl2" }, 1 };
 	SEE(10, down);
-	down.said.also_on.count = 0;
+	down.statement.also_on.count = 0;
 	SEE(20, down);
 	assert_string_equal(headline(), "db is process-suspended on ctl1");
 	assert_string_equal(summary(), "db was process-suspended on ctl1 and ctl2; over after 30s");
@@ -570,11 +570,11 @@ static void a_reason_does_not_pass_to_a_server_on_another_node(void **state)
 		make(PROBLEM_BACKEND_DEGRADED,
 		     (struct entity){ ENTITY_BACKEND, "neutron", NULL, "neutron" });
 	degraded.reason = &known;
-	degraded.said.why = "its unit on ctl1 has failed";
+	degraded.statement.why = "its unit on ctl1 has failed";
 	SEE(5, degraded);
 	SEE(90, make(PROBLEM_DRAIN_LOST, server_down("neutron", "ctl2").about));
 	assert_int_equal(only()->cause.id, PROBLEM_DRAIN_LOST);
-	assert_null(only()->cause.said.why);
+	assert_null(only()->cause.statement.why);
 }
 
 static void a_fault_is_not_dated_from_a_lost_drain(void **state)
@@ -658,7 +658,7 @@ static struct problem no_socket(const char *source)
 {
 	struct problem p =
 		make(PROBLEM_NO_STATS_SOCKET, (struct entity){ ENTITY_SOURCE, source, NULL, NULL });
-	p.said.why = "no stats socket was found";
+	p.statement.why = "no stats socket was found";
 	return p;
 }
 
@@ -711,9 +711,9 @@ static void probes_are_one_incident_only_if_they_fail_together(void **state)
 static void a_repaired_node_leaves_the_headline_at_once(void **state)
 {
 	struct problem one = on_resource(PROBLEM_RESOURCE_STOPPED, "db", SEVERITY_WARNING);
-	one.said.location = "ctl1";
+	one.statement.location = "ctl1";
 	struct problem two = one;
-	two.said.also_on = (struct names){ (const char *const[]){ "ctl2" }, 1 };
+	two.statement.also_on = (struct names){ (const char *const[]){ "ctl2" }, 1 };
 	SEE(10, one);
 	SEE(1, two);
 	assert_non_null(strstr(headline(), "ctl2"));
@@ -855,15 +855,15 @@ static void a_summary_names_no_stage_of_the_repair(void **state)
 static void an_acknowledgment_does_not_cover_a_much_larger_share(void **state)
 {
 	struct problem p = errors("neutron");
-	p.said.all = 100;
-	p.said.some = 15;
+	p.statement.all = 100;
+	p.statement.some = 15;
 	SEE(30, p);
 	history_acknowledge(acks, p.code, p.subject, now_ms + 600000, "anna", now_ms);
 	SEE(1, p);
-	p.said.some = 25;
+	p.statement.some = 25;
 	SEE(1, p);
 	assert_true(only()->is_acked);
-	p.said.some = 60;
+	p.statement.some = 60;
 	SEE(1, p);
 	assert_false(only()->is_acked);
 }

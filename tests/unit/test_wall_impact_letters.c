@@ -133,7 +133,7 @@ static void narrow_letters_keep_a_long_name(void **state)
 {
 	struct scene scene;
 	scene_lab(&scene, "failed-blocked");
-	scene.problems->incidents->items[0].cause.said.name = "billing-job";
+	scene.problems->incidents->items[0].cause.statement.name = "billing-job";
 	assert_wall(&scene.world, 80, (const char *[]){ "BILLING-JOB FAILED", NULL }, NULL);
 	scene_done(&scene);
 }
@@ -147,7 +147,7 @@ static void the_last_spare_node_is_missed_in_block_letters(void **state)
 	plane_stop(p.galera[2]);
 	struct built built = built_new(p.b);
 	built_judge(&built);
-	built.problems->incidents->items[0].cause.said.name = "controller-2";
+	built.problems->incidents->items[0].cause.statement.name = "controller-2";
 	built.wc.name = "qas";
 	const struct world world = { .clusters = &built.wc, .count = 1, .now_ms = BUILDER_NOW_MS };
 	assert_wall(&world, 80, (const char *[]){ "OFFLINE", "UP, NO REDUNDANCY", NULL },
@@ -240,10 +240,10 @@ static void an_outage_has_its_cause_in_block_letters_rather_than_its_backend(voi
 	struct problem cause = { .id = PROBLEM_BACKEND_DOWN,
 				 .kind = PROBLEM_LOSS,
 				 .about = { .kind = ENTITY_BACKEND, .proxy = "mysql" },
-				 .said = { .name = "Galera",
-					   .verb = VERB_IS,
-					   .state = "read-only",
-					   .location = "controller-0" } };
+				 .statement = { .name = "Galera",
+						.verb = VERB_IS,
+						.state = "read-only",
+						.location = "controller-0" } };
 	const struct problems problems = { .items = &cause, .count = 1 };
 	const struct item item = { .problems = &problems,
 				   .cause = &cause,

@@ -181,11 +181,11 @@ static void notification_filter_describe(const struct look *look, struct alert *
 	const bool is_served = news->current.severity < incident->severity;
 	const char *impact =
 		is_served ? NULL : headline_impact(problems->incidents, incident, arena);
-	const struct statement said =
+	const struct statement statement =
 		news->cause == &incident->cause && headline_is_outdated(incident)
 			? headline_subject(incident)
-			: news->cause->said;
-	const char *text = sentence_alert(&said, impact, arena);
+			: news->cause->statement;
+	const char *text = sentence_alert(&statement, impact, arena);
 	if (incident == live_incident_first(problems))
 		impact = text_or(problems->users, impact);
 	notification_filter_note_step(alert, news);

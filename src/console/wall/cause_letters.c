@@ -47,14 +47,14 @@ static const char *cause_letters_behind(const struct item *item, const struct st
 }
 
 /* "NODE3 LOST", "3 SERVICES DOWN"; NULL if the rule has no such form. */
-static const char *cause_letters_named(const struct statement *said,
+static const char *cause_letters_named(const struct statement *statement,
 				       const struct problem_rule *rule, struct arena *arena)
 {
-	if (rule->brief_state == NULL || said->name == NULL)
+	if (rule->brief_state == NULL || statement->name == NULL)
 		return NULL;
-	if (said->also.count > 0)
-		return arena_printf(arena, "%zu %s", said->also.count + 1, rule->brief_plural);
-	return arena_printf(arena, "%s %s", said->name, rule->brief_state);
+	if (statement->also.count > 0)
+		return arena_printf(arena, "%zu %s", statement->also.count + 1, rule->brief_plural);
+	return arena_printf(arena, "%s %s", statement->name, rule->brief_state);
 }
 
 bool cause_letters_fit(struct bigtext *big, const struct item *item, int width, int height,
@@ -62,15 +62,16 @@ bool cause_letters_fit(struct bigtext *big, const struct item *item, int width, 
 {
 	const struct problem_rule *rule = problem_rule_of(item->cause->id);
 	const struct statement subject = item_subject(item);
-	const struct statement said = item_statement(item);
-	const bool is_single = said.also.count == 0;
+	const struct statement statement = item_statement(item);
+	const bool is_single = statement.also.count == 0;
 	const char *head = sentence_head(&subject, arena);
 	/* The short forms of the rules would say that it is still broken. */
 	if (item->is_recovering || rule == NULL) {
-		const char *const forms[] = { head, is_single && said.name != NULL && rule != NULL
-							    ? arena_printf(arena, "%s RECOVERING",
-									   said.name)
-							    : NULL };
+		const char *const forms[] = {
+			head, is_single && statement.name != NULL && rule != NULL
+				      ? arena_printf(arena, "%s RECOVERING", statement.name)
+				      : NULL
+		};
 		return bigtext_choose(big, forms, ARRAY_SIZE(forms), width, height, ascii) ||
 		       (rule != NULL && bigtext_squeeze(big, "RECOVERING", width, height, ascii));
 	}
@@ -84,8 +85,8 @@ bool cause_letters_fit(struct bigtext *big, const struct item *item, int width, 
 		head,
 		impact == NULL ? NULL : impact_letters_choose(impact, arena).cause,
 		is_single ? item->cause->brief : NULL,
-		cause_letters_named(&said, rule, arena),
-		cause_letters_service(item->cause, rule, said.also.count, arena),
+		cause_letters_named(&statement, rule, arena),
+		cause_letters_service(item->cause, rule, statement.also.count, arena),
 	};
 	const char *const general[] = { is_single ? NULL : rule->brief_plural, rule->brief };
 	return bigtext_choose(big, named, ARRAY_SIZE(named), width, height, ascii) ||

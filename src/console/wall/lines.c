@@ -47,15 +47,15 @@ static bool wall_lines_try(struct page *page, const struct wall_line *line, cons
 
 /* The longest form that ends by line `end`, or else the shortest one, however long that is. */
 static void wall_lines_add_statement(struct page *page, const struct wall_line *line,
-				     const struct statement *said, const char *tail, int end,
+				     const struct statement *statement, const char *tail, int end,
 				     struct arena *arena)
 {
 	const int width = page->width - line->indent;
-	const char *head = sentence_head_within(said, width - text_width(tail), arena);
+	const char *head = sentence_head_within(statement, width - text_width(tail), arena);
 	for (int lines = MIN(end - (int)page->count, WRAPS_MOST); lines > 0; lines--) {
 		const int room = MAX(lines * width - text_width(tail), text_width(head));
 		const char *text =
-			arena_printf(arena, "%s%s", sentence_within(said, room, arena), tail);
+			arena_printf(arena, "%s%s", sentence_within(statement, room, arena), tail);
 		if (wall_lines_try(page, line, text, end))
 			return;
 	}
@@ -119,13 +119,14 @@ static void wall_lines_add_item(struct page *page, const struct item *item, enum
 	struct arena *arena = picture->arena;
 	const char *age = wall_lines_age(item, picture);
 	const char *users = item_impact_text(item, arena);
-	const struct statement said = item_impact_statement(item, arena);
+	const struct statement statement = item_impact_statement(item, arena);
 	const bool has_step = role != ROLE_DIM && !item->is_acked;
 	struct wall_line line = { .label = age,
 				  .label_role = role,
 				  .indent = MAX(text_width(age) + SPACE_COLUMNS, LABEL_WIDTH),
 				  .role = role };
-	wall_lines_add_statement(page, &line, &said, "", end - (users != NULL) - has_step, arena);
+	wall_lines_add_statement(page, &line, &statement, "", end - (users != NULL) - has_step,
+				 arena);
 	line.label = "impact";
 	line.label_role = ROLE_DIM;
 	const int impact_end = MAX(end - has_step, (int)page->count + 1);
@@ -203,8 +204,8 @@ static void wall_lines_add_other(struct page *page, const struct item *item, siz
 					more == 0 ? ""
 						  : arena_printf(arena, " · %zu more problem%s",
 								 more, more == 1 ? "" : "s"));
-	const struct statement said = item_statement(item);
-	wall_lines_add_statement(page, &line, &said, tail, (int)page->count + 1, arena);
+	const struct statement statement = item_statement(item);
+	wall_lines_add_statement(page, &line, &statement, tail, (int)page->count + 1, arena);
 }
 
 static void wall_lines_add_ended(struct page *page, const struct world_cluster *wc,

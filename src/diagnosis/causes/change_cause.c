@@ -658,7 +658,7 @@ static void change_cause_name(const struct causes *causes, struct problem *p,
 	const char *text = arena_printf(
 		arena, "%s, %s", causes_change_text(change, p->about.name, causes->scratch),
 		causes_time_text(change, onset_ms, causes->now_ms, causes->scratch));
-	p->said.then = causes_append(p->said.then, text, arena);
+	p->statement.then = causes_append(p->statement.then, text, arena);
 	p->evidence = causes_append(p->evidence, causes_change_evidence(change, arena), arena);
 }
 

@@ -91,10 +91,10 @@ static const struct node_service *excerpts_find_report(const struct cluster *c, 
 }
 
 /* Whether the problem quotes a line already, as its reason. */
-static bool excerpts_is_said(const struct problem *p, const char *line)
+static bool excerpts_is_stated(const struct problem *p, const char *line)
 {
-	return strstr(text_or(p->said.reason, ""), line) != NULL ||
-	       strstr(text_or(p->said.then, ""), line) != NULL;
+	return strstr(text_or(p->statement.reason, ""), line) != NULL ||
+	       strstr(text_or(p->statement.then, ""), line) != NULL;
 }
 
 const char *causes_mask_line(const struct cluster *cluster, const char *line, struct arena *arena)
@@ -114,7 +114,7 @@ static void excerpts_keep_lines(const struct causes *causes, const struct proble
 	excerpt->is_empty = count == 0;
 	excerpt->lines = lines;
 	for (size_t i = 0; i < count; i++) {
-		if (excerpts_is_said(p, found[i].text))
+		if (excerpts_is_stated(p, found[i].text))
 			continue;
 		lines[excerpt->count++] =
 			(struct excerpt_line){ found[i].at_ms,

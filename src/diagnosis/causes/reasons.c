@@ -278,14 +278,14 @@ static void reasons_find(const struct causes *causes, struct problem *p)
 	if (!reasons_triage(causes, p, &reason))
 		return;
 	p->reason = arena_copy(causes->arena, &reason, 1, sizeof(reason));
-	if (reason.overrules_agent && p->said.reason != NULL)
-		p->evidence = causes_append(p->evidence, p->said.reason, causes->arena);
-	if (reason.text == NULL || (reason.kind == REASON_UNKNOWN && p->said.reason != NULL))
+	if (reason.overrules_agent && p->statement.reason != NULL)
+		p->evidence = causes_append(p->evidence, p->statement.reason, causes->arena);
+	if (reason.text == NULL || (reason.kind == REASON_UNKNOWN && p->statement.reason != NULL))
 		return;
-	if (p->said.reason == NULL || p->lacks_reason || reason.overrules_agent)
-		p->said.reason = reason.text;
-	else if (!same_text(p->said.reason, reason.text))
-		p->said.then = causes_append(p->said.then, reason.text, causes->arena);
+	if (p->statement.reason == NULL || p->lacks_reason || reason.overrules_agent)
+		p->statement.reason = reason.text;
+	else if (!same_text(p->statement.reason, reason.text))
+		p->statement.then = causes_append(p->statement.then, reason.text, causes->arena);
 	p->lacks_reason = false;
 }
 
@@ -356,7 +356,7 @@ static void reasons_follow_chains(const struct causes *causes, struct problem *p
 	if (best.quote == NULL)
 		return;
 	p->reason = upstream_error_make_reason(&best, causes->arena);
-	p->said.reason = p->reason->text;
+	p->statement.reason = p->reason->text;
 	p->lacks_reason = false;
 	reasons_add_evidence(p, causes->arena);
 }

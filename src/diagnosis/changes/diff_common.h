@@ -73,11 +73,11 @@ static inline bool diff_is_set(struct diff *d, const char *node, const char *att
 
 /* Rewords a statement about a replica's part: "galera container", on its host. */
 static inline struct statement diff_relabel(struct diff *d, const struct cluster *cluster,
-					    struct statement said)
+					    struct statement statement)
 {
-	said.name = bundle_label(cluster, said.name, d->arena);
-	said.location = bundle_host(cluster, said.location);
-	return said;
+	statement.name = bundle_label(cluster, statement.name, d->arena);
+	statement.location = bundle_host(cluster, statement.location);
+	return statement;
 }
 
 /* diff_nodes.c */

@@ -79,10 +79,11 @@ static void diff_nodes_add_standing(struct diff *d, const struct cluster_node *n
 	if (was->node.unclean == TRI_TRUE && is_unclean)
 		return;
 	enum severity severity;
-	struct statement said = diff_nodes_describe_standing(now, was, is, kind, &severity);
+	struct statement statement = diff_nodes_describe_standing(now, was, is, kind, &severity);
 	if (is_unclean)
-		said.why = diff_nodes_why_unclean(d, now->name);
-	struct event *event = event_add_statement(d->out, EVENT_NODE, severity, now->name, &said);
+		statement.why = diff_nodes_why_unclean(d, now->name);
+	struct event *event =
+		event_add_statement(d->out, EVENT_NODE, severity, now->name, &statement);
 	struct replica replica;
 	event->is_implied = bundle_replica_of_node(d->now, now->name, &replica);
 	/* Joining is only the way to being online, and does not count as flapping. */
@@ -141,9 +142,9 @@ static bool diff_nodes_is_comparable(const struct cluster_node *node, const stru
 static void diff_nodes_add_configured(struct diff *d, const struct cluster_node *node,
 				      enum verb verb, const char *state)
 {
-	const struct statement said = diff_nodes_statement(node, verb, state);
+	const struct statement statement = diff_nodes_statement(node, verb, state);
 	if (!diff_is_set(d, node->name, "node"))
-		event_add_statement(d->out, EVENT_NODE, SEVERITY_INFO, node->name, &said);
+		event_add_statement(d->out, EVENT_NODE, SEVERITY_INFO, node->name, &statement);
 }
 
 void diff_nodes(struct diff *d)

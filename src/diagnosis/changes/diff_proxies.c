@@ -91,12 +91,13 @@ static void diff_proxies_check_reload(struct diff *d, struct diff_instance *in)
 	in->reloaded = !in->another && process_is_another(&in->signs);
 	if (!in->reloaded)
 		return;
-	const struct statement said = { .name = "HAProxy",
-					.state = diff_proxies_renewal_text(in),
-					.location = in->name,
-					.why = "counters reset" };
-	event_set_location(event_add_statement(d->out, EVENT_PROXY, SEVERITY_INFO, in->name, &said),
-			   in->name);
+	const struct statement statement = { .name = "HAProxy",
+					     .state = diff_proxies_renewal_text(in),
+					     .location = in->name,
+					     .why = "counters reset" };
+	event_set_location(
+		event_add_statement(d->out, EVENT_PROXY, SEVERITY_INFO, in->name, &statement),
+		in->name);
 }
 
 static struct statement diff_proxies_describe_state(struct diff *d, const struct diff_instance *in,
@@ -104,41 +105,41 @@ static struct statement diff_proxies_describe_state(struct diff *d, const struct
 						    enum hap_state before, enum severity *severity)
 {
 	enum timeline_kind change = change_row_kind(row);
-	struct statement said = { .verb = VERB_IS, .state = diff_name(row->status) };
+	struct statement statement = { .verb = VERB_IS, .state = diff_name(row->status) };
 	bool undone = in->reloaded && (before == HAP_STATE_DRAIN || before == HAP_STATE_MAINT);
 	*severity = SEVERITY_INFO;
 	if (change != TIMELINE_KIND_COUNT) {
-		said = change_statement(change, NULL);
+		statement = change_statement(change, NULL);
 		*severity = change_kind_severity(change);
 	}
 	switch (row->state) {
-	case HAP_STATE_NO_CHECK: said.state = "in use with no health check"; FALLTHROUGH;
+	case HAP_STATE_NO_CHECK: statement.state = "in use with no health check"; FALLTHROUGH;
 	case HAP_STATE_UP:
 		if (undone) {
 			*severity = SEVERITY_WARNING;
-			said.why = "the reload cleared its drain or maintenance state";
+			statement.why = "the reload cleared its drain or maintenance state";
 		}
 		break;
 	case HAP_STATE_DOWN:
-		said.why = row->type == HAP_SERVER ? change_check_text(row, d->arena) : NULL;
+		statement.why = row->type == HAP_SERVER ? change_check_text(row, d->arena) : NULL;
 		break;
-	case HAP_STATE_MAINT: said.state = "in maintenance"; break;
-	case HAP_STATE_DRAIN: said.why = "no new connections"; break;
+	case HAP_STATE_MAINT: statement.state = "in maintenance"; break;
+	case HAP_STATE_DRAIN: statement.why = "no new connections"; break;
 	case HAP_STATE_NOLB:
-		said.state = "not accepting new connections";
-		said.reason = "NOLB";
+		statement.state = "not accepting new connections";
+		statement.reason = "NOLB";
 		break;
 	case HAP_STATE_OPEN:
-		said.state = "open";
+		statement.state = "open";
 		*severity = SEVERITY_OK;
 		break;
 	case HAP_STATE_FULL:
-		said.state = "full";
+		statement.state = "full";
 		*severity = SEVERITY_CRITICAL;
 		break;
 	default: break;
 	}
-	return said;
+	return statement;
 }
 
 static const char *diff_proxies_row_subject(struct diff *d, const struct hap_row *row)
@@ -161,11 +162,12 @@ static uint64_t diff_proxies_digest_state(struct diff *d, const struct hap_row *
 
 static struct event *diff_proxies_add(struct diff *d, const struct diff_instance *in,
 				      const struct hap_row *row, enum severity severity,
-				      uint64_t digest, struct statement said)
+				      uint64_t digest, struct statement statement)
 {
-	said.kind = hap_type_name(row->type);
-	said.name = diff_proxies_row_subject(d, row);
-	struct event *event = event_add_statement(d->out, EVENT_PROXY, severity, said.name, &said);
+	statement.kind = hap_type_name(row->type);
+	statement.name = diff_proxies_row_subject(d, row);
+	struct event *event =
+		event_add_statement(d->out, EVENT_PROXY, severity, statement.name, &statement);
 	event->digest = hash_mix(hash_mix(digest, row->type), severity);
 	event_set_owner(event, strlen(diff_name(row->proxy)));
 	event_set_instance(event, in->name, in->several);
@@ -177,15 +179,15 @@ static void diff_proxies_add_role(struct diff *d, const struct diff_instance *in
 {
 	if (change.row == NULL || !diff_room(d))
 		return;
-	struct statement said = change_statement(change.kind, NULL);
-	said.why = change.text;
+	struct statement statement = change_statement(change.kind, NULL);
+	statement.why = change.text;
 	uint64_t digest = hash_mix(DIGEST_ROLE, change.kind);
 	if (change.kind == TIMELINE_SERVER_DOWN)
 		digest = diff_proxies_digest_state(d, change.row);
 	for (size_t i = 0; i < ARRAY_SIZE(change.primaries) && change.primaries[i] != NULL; i++)
 		digest = hash_text(digest, change.primaries[i]->name);
 	struct event *event = diff_proxies_add(d, in, change.row, change_kind_severity(change.kind),
-					       digest, said);
+					       digest, statement);
 	event->change = true;
 	event->is_switchover = change.kind == TIMELINE_SWITCHOVER;
 }
@@ -226,9 +228,9 @@ static void diff_proxies_compare_row(struct diff *d, const struct diff_instance 
 		diff_proxies_add(d, in, row, SEVERITY_INFO, DIGEST_ADDED,
 				 (struct statement){ .verb = VERB_IS, .state = "new" });
 	} else if (edit == ROW_NEW_STATE && diff_room(d)) {
-		const struct statement said =
+		const struct statement statement =
 			diff_proxies_describe_state(d, in, row, old->state, &severity);
-		diff_proxies_add(d, in, row, severity, diff_proxies_digest_state(d, row), said)
+		diff_proxies_add(d, in, row, severity, diff_proxies_digest_state(d, row), statement)
 			->change = !diff_proxies_is_planned(old) && !diff_proxies_is_planned(row);
 	}
 }

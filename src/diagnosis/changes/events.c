@@ -134,18 +134,18 @@ enum part {
 };
 
 /* A statement whose texts do not fit, or that has numbers of its own, is not stored: the event cannot be merged with others. */
-void event_set_statement(struct event *event, const struct statement *said)
+void event_set_statement(struct event *event, const struct statement *statement)
 {
 	const char *const parts[PART_COUNT] = {
-		[PART_KIND] = said->kind,         [PART_NAME] = said->name,
-		[PART_STATE] = said->state,       [PART_FROM] = said->from,
-		[PART_LOCATION] = said->location, [PART_REASON] = said->reason,
-		[PART_WHY] = said->why,
+		[PART_KIND] = statement->kind,         [PART_NAME] = statement->name,
+		[PART_STATE] = statement->state,       [PART_FROM] = statement->from,
+		[PART_LOCATION] = statement->location, [PART_REASON] = statement->reason,
+		[PART_WHY] = statement->why,
 	};
 	size_t used = 0;
-	event->verb = said->verb;
+	event->verb = statement->verb;
 	memset(event->parts, 0, sizeof(event->parts));
-	for (size_t i = 0; i < PART_COUNT && said->all == 0; i++) {
+	for (size_t i = 0; i < PART_COUNT && statement->all == 0; i++) {
 		size_t len = parts[i] == NULL ? 0 : strlen(parts[i]);
 		if (used + len >= sizeof(event->parts)) {
 			memset(event->parts, 0, sizeof(event->parts));
@@ -179,28 +179,28 @@ struct statement event_statement(const struct event *event)
 	};
 }
 
-static void event_set_text(struct event *event, const struct statement *said)
+static void event_set_text(struct event *event, const struct statement *statement)
 {
 	/* A statement on several entities is similar to no other. */
-	if (said->also.count + said->also_on.count == 0)
-		event_set_statement(event, said);
-	sentence_print(said, event->text, sizeof(event->text));
+	if (statement->also.count + statement->also_on.count == 0)
+		event_set_statement(event, statement);
+	sentence_print(statement, event->text, sizeof(event->text));
 }
 
 struct event *event_add_statement(struct event_list *list, enum event_kind kind,
 				  enum severity severity, const char *subject,
-				  const struct statement *said)
+				  const struct statement *statement)
 {
 	struct event *event = event_add(list, kind, severity, subject);
-	event_set_text(event, said);
+	event_set_text(event, statement);
 	return event;
 }
 
 struct event *event_list_change(struct event_list *list, enum timeline_kind change,
-				const char *subject, const struct statement *said)
+				const char *subject, const struct statement *statement)
 {
 	struct event *event = event_add_statement(list, kinds[change], change_kind_severity(change),
-						  subject, said);
+						  subject, statement);
 	event->change = true;
 	return event;
 }
@@ -284,11 +284,11 @@ bool event_concerns(const struct event *event, const char *name)
 	if (name[0] == '\0')
 		return event->subject[0] == '\0';
 	char owner[EVENT_SUBJECT_SIZE];
-	const struct statement said = event_statement(event);
+	const struct statement statement = event_statement(event);
 	const char *const entities[] = { event->subject,      event_owner(event, owner),
 					 event_member(event), event->location,
-					 said.name,           said.from,
-					 said.location };
+					 statement.name,      statement.from,
+					 statement.location };
 	for (size_t i = 0; i < ARRAY_SIZE(entities); i++) {
 		if (same_text(entities[i], name))
 			return true;
@@ -540,12 +540,12 @@ static void event_check_flapping(struct events *events, struct event *event,
 	if (!first)
 		return;
 	char window[32];
-	struct event_list said = { 0 };
+	struct event_list scratch = { 0 };
 	char why[64];
 	snprintf(why, sizeof(why), "more than %d changes in %s", 2 * FLAPPING_FAILURES - 1,
 		 clock_duration(FLAPPING_WINDOW_MS, window, sizeof(window)));
 	struct event *flapping = event_add_statement(
-		&said, EVENT_FLAPPING, SEVERITY_WARNING, event->subject,
+		&scratch, EVENT_FLAPPING, SEVERITY_WARNING, event->subject,
 		&(struct statement){
 			.name = event->subject, .verb = VERB_IS, .state = "flapping", .why = why });
 	flapping->wall_ms = now_ms;
@@ -553,7 +553,7 @@ static void event_check_flapping(struct events *events, struct event *event,
 	flapping->owner_len = event->owner_len;
 	event_set_location(flapping, proxy ? event->location : "");
 	event_push(events, flapping);
-	event_list_done(&said);
+	event_list_done(&scratch);
 }
 
 static void event_process(struct events *events, struct event event, struct history *history,
@@ -629,7 +629,7 @@ bool events_can_explain(const struct problem *problem, enum timeline_kind kind)
 	const bool is_any = kind == TIMELINE_KIND_COUNT;
 	if (problem->lacks_reason)
 		return is_any || kind == TIMELINE_FAILURE;
-	for (size_t i = 0; problem->said.reason == NULL && i < ARRAY_SIZE(rows); i++) {
+	for (size_t i = 0; problem->statement.reason == NULL && i < ARRAY_SIZE(rows); i++) {
 		if (problem->id == rows[i].code && (is_any || kind == rows[i].kind))
 			return true;
 	}

@@ -150,11 +150,11 @@ enum event_kind event_kind_for(enum timeline_kind change);
 /* Adds an event with the text of a statement. Valid until the next one is added. Texts are cut to fit. */
 struct event *event_add_statement(struct event_list *list, enum event_kind kind,
 				  enum severity severity, const char *subject,
-				  const struct statement *said);
+				  const struct statement *statement);
 
 /* The same for a change of state. */
 struct event *event_list_change(struct event_list *list, enum timeline_kind change,
-				const char *subject, const struct statement *said);
+				const char *subject, const struct statement *statement);
 
 /* The same with a formatted text, which is not merged with others. */
 struct event *event_list_add(struct event_list *list, enum event_kind kind, enum severity severity,
@@ -168,7 +168,7 @@ void event_set_changed(struct event *event, const char *changed);
 void event_set_instance(struct event *event, const char *instance, bool named);
 
 /* Stores the statement of an event whose text has further details. */
-void event_set_statement(struct event *event, const struct statement *said);
+void event_set_statement(struct event *event, const struct statement *statement);
 
 /* The statement of an event; its texts live as long as the event. Without a stored one, the whole text is the state. */
 struct statement event_statement(const struct event *event);

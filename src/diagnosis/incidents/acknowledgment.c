@@ -70,9 +70,10 @@ static void acknowledgment_limit(const struct incident_update *update, struct li
 {
 	struct problem *p = &update->items[root->index];
 	struct live_ack *known = acknowledgment_find(it, p->acked_until_ms);
-	const int64_t percent = p->of_clients && p->said.all > 0
-					? (int64_t)MIN(p->said.some * 100 / p->said.all, 100)
-					: 0;
+	const int64_t percent =
+		p->of_clients && p->statement.all > 0
+			? (int64_t)MIN(p->statement.some * 100 / p->statement.all, 100)
+			: 0;
 	enum severity severity = p->severity;
 	if (root->index == it->lead)
 		severity = severity_worse(severity, live_incident_floor(update->after, it).current);

@@ -37,7 +37,7 @@ bool claim_is_same_daemon(const struct entity *a, const struct entity *b)
 bool claim_is_own_view(const struct fault_location *lost, const struct problem *p)
 {
 	return lost->is_lost_node && p->id == PROBLEM_NO_QUORUM &&
-	       same_text(p->said.name, lost->at.node);
+	       same_text(p->statement.name, lost->at.node);
 }
 
 static bool claim_is_hop_of(const struct path *path, const struct hop *hop, const struct entity *at)

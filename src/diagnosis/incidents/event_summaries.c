@@ -149,7 +149,7 @@ static const char *event_summaries_in_past(const struct summary_context *t,
 {
 	const struct live_incident main = live_incident_in_hindsight(incident);
 	const bool is_reboot = headline_is_clean_stop(incident) && incident->cost_count == 0 &&
-			       main.cause.said.also.count == 0;
+			       main.cause.statement.also.count == 0;
 	const int64_t away_ms = is_reboot
 					? event_summaries_away_ms(t->events, main.location.at.name,
 								  incident->seen_ms - SLACK_MS)

@@ -35,7 +35,7 @@ static enum likeness group_similar_compare(const struct problem *a, const struct
 {
 	bool same = a->severity == b->severity && a->id == b->id && a->incident == b->incident &&
 		    (a->acked_until_ms > 0) == (b->acked_until_ms > 0);
-	return same ? sentence_compare(&a->said, &b->said) : UNLIKE;
+	return same ? sentence_compare(&a->statement, &b->statement) : UNLIKE;
 }
 
 /* Adds a problem to the group of similar ones, or begins a group. */
@@ -69,7 +69,7 @@ static void group_similar_keep_reason(const struct problem *items,
 		const struct reason *reason = items[i].reason;
 		if (reason == NULL || reason->kind == REASON_UNKNOWN || reason->text == NULL)
 			continue;
-		const bool is_further = items[i].said.reason != reason->text;
+		const bool is_further = items[i].statement.reason != reason->text;
 		const char **part = is_further ? &merged->then : &merged->reason;
 		const char *where = merged->also_on.count > 0 ? reason->node : reason->name;
 		if (*part != NULL || same_text(merged->why, reason->text))
@@ -89,11 +89,11 @@ static void group_similar_describe(const struct problem *items, struct problem_g
 	size_t count = groups[first].size;
 	const struct statement **all = arena_array(arena, count, sizeof(const struct statement *));
 	for (size_t i = 0, next = first; i < count; i++, next = groups[next].next)
-		all[i] = &items[next].said;
+		all[i] = &items[next].statement;
 	struct statement *statement = arena_alloc(arena, sizeof(*statement));
 	*statement = sentence_merge(all, count, sentence_compare(all[0], all[1]), arena);
 	group_similar_keep_reason(items, groups, first, statement, arena);
-	groups[first].said = statement;
+	groups[first].statement = statement;
 	groups[first].words = sentence_whole(statement, arena);
 }
 
@@ -102,7 +102,8 @@ static size_t group_similar_least_size(const struct problem *items,
 {
 	const struct problem *a = &items[first];
 	const struct problem *b = groups[first].size < 2 ? a : &items[groups[first].next];
-	return same_text(a->said.why, b->said.why) ? GROUP_LEAST_OF_ONE_CAUSE : GROUP_LEAST;
+	return same_text(a->statement.why, b->statement.why) ? GROUP_LEAST_OF_ONE_CAUSE
+							     : GROUP_LEAST;
 }
 
 void group_similar_find(struct problems *problems, struct arena *arena)

@@ -68,7 +68,7 @@ struct incident_draft *opening_for_level(struct incident_update *update,
 			   .proxy = level->service },
 		.service = level->service,
 		.subject = level->service,
-		.said = { .name = level->service, .verb = VERB_IS, .state = "failing" },
+		.statement = { .name = level->service, .verb = VERB_IS, .state = "failing" },
 		.evidence = "no problem explains its state",
 		.since_ms = update->before == NULL ? -1 : update->now_ms,
 		.basis = BASIS_OBSERVED,
@@ -77,7 +77,7 @@ struct incident_draft *opening_for_level(struct incident_update *update,
 	if (!level->is_backend)
 		symptom.id = PROBLEM_RESOURCE_STOPPED;
 	symptom.code = problem_code_name(symptom.id);
-	symptom.text = sentence_whole(&symptom.said, update->scratch);
+	symptom.text = sentence_whole(&symptom.statement, update->scratch);
 	const struct incident_root root = {
 		.problem = &symptom,
 		.key = arena_printf(update->scratch, "%s:%s", symptom.code, symptom.subject),

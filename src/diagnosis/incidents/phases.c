@@ -139,9 +139,9 @@ static enum severity phases_worst(const struct incident_draft *draft)
 	return worst;
 }
 
-static size_t phases_extent(const struct statement *said)
+static size_t phases_extent(const struct statement *statement)
 {
-	return said->also.count + said->also_on.count;
+	return statement->also.count + statement->also_on.count;
 }
 
 /* Whether a count of failed servers may be too low: a new HAProxy checks them one by one. */
@@ -222,7 +222,7 @@ static bool phases_has_stood(const struct incident_update *update, const struct 
  * that holter has watched all along keeps its time. */
 static int64_t phases_date_cause(const struct incident_update *update,
 				 const struct live_incident *it, const struct incident_root *lead,
-				 const struct statement *said)
+				 const struct statement *statement)
 {
 	const struct problem *p = lead->problem;
 	const struct problem *known = &it->cause;
@@ -230,10 +230,10 @@ static int64_t phases_date_cause(const struct incident_update *update,
 	if (update->before == NULL)
 		return since_ms;
 	if (phases_has_stood(update, it) && phases_is_cause(it, lead) && !p->over && !known->over) {
-		if (phases_extent(said) > phases_extent(&known->said))
+		if (phases_extent(statement) > phases_extent(&known->statement))
 			return update->now_ms;
-		if (phases_extent(said) == phases_extent(&known->said) &&
-		    same_text(said->state, known->said.state) && known->since_ms >= 0)
+		if (phases_extent(statement) == phases_extent(&known->statement) &&
+		    same_text(statement->state, known->statement.state) && known->since_ms >= 0)
 			return known->since_ms;
 	}
 	/* A notice can be days old when it turns into a fault. */
@@ -253,12 +253,12 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 	if (has_changed && update->before != NULL)
 		it->active_ms = update->now_ms;
 	const size_t line = MIN(problem_group_leader(problems, lead->index), lead->index);
-	const struct statement *said = problem_statement(problems, line);
-	const int64_t since_ms = phases_date_cause(update, it, lead, said);
+	const struct statement *statement = problem_statement(problems, line);
+	const int64_t since_ms = phases_date_cause(update, it, lead, statement);
 	it->cause = *lead->problem;
 	it->location = lead->location;
 	it->cause_gone_ms = -1;
-	it->cause.said = *said;
+	it->cause.statement = *statement;
 	it->cause.since_ms = since_ms;
 	it->cause.text = text_or(problem_group_text(problems, line), it->cause.text);
 	if (!claim_is_same_location(&was, &it->location) &&
@@ -277,13 +277,13 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 	if (was.is_explained && !it->location.is_explained) {
 		it->location.is_explained = true;
 		if (phases_awaits_reason(&it->cause, &known)) {
-			it->cause.said.reason = known.said.reason;
-			it->cause.said.then = known.said.then;
+			it->cause.statement.reason = known.statement.reason;
+			it->cause.statement.then = known.statement.then;
 		}
 		it->cause.reason = known.reason;
-		if (known.said.why != NULL) {
-			it->cause.said.why = known.said.why;
-			it->cause.said.is_effect = known.said.is_effect;
+		if (known.statement.why != NULL) {
+			it->cause.statement.why = known.statement.why;
+			it->cause.statement.is_effect = known.statement.is_effect;
 		}
 	}
 }
@@ -317,11 +317,11 @@ static bool phases_is_main_cause(const struct incident_update *update,
 	if (it->cause.severity < former->severity || has_narrowed)
 		return false;
 	if (it->cause.id == former->id && same_text(it->cause.subject, former->subject))
-		return phases_extent(&it->cause.said) >= phases_extent(&former->said);
+		return phases_extent(&it->cause.statement) >= phases_extent(&former->statement);
 	if (!incident_is_within(update, it->rose_ms, DIAGNOSIS_MS))
 		return false;
 	if (it->cause.id == former->id)
-		return phases_extent(&it->cause.said) >= phases_extent(&former->said);
+		return phases_extent(&it->cause.statement) >= phases_extent(&former->statement);
 	return fault_location_strength(&it->location) > fault_location_strength(was);
 }
 
@@ -349,7 +349,7 @@ static bool phases_are_clients_served(const struct incident_update *update,
 	const struct live_incident *it = &draft->it;
 	return !draft->does_harm && costs_are_served(update, draft) &&
 	       !incident_is_failing(update, draft, it->location.at.name) &&
-	       !incident_is_failing(update, draft, text_or(it->cause.said.name, ""));
+	       !incident_is_failing(update, draft, text_or(it->cause.statement.name, ""));
 }
 
 static void phases_explain(const struct incident_update *update, struct incident_draft *draft)

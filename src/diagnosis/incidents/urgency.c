@@ -15,7 +15,7 @@ static enum urgency_harm urgency_find_harm(const struct live_incident *incident,
 	/* A resource can be down without a service that shows it. A node's problem lists those. */
 	const bool is_node_alone = incident->location.depth == DEPTH_NODE &&
 				   incident->cause.kind != PROBLEM_LOSS &&
-				   incident->cause.said.missed.count == 0;
+				   incident->cause.statement.missed.count == 0;
 	if (incident->phase == LIVE_FAILING && incident->severity == SEVERITY_CRITICAL &&
 	    live_incident_count_hit(incident) == 0 && !is_node_alone)
 		return URGENCY_OUTAGE;

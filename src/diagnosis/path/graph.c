@@ -379,19 +379,19 @@ struct statement path_statement(const struct path *path, uint32_t index)
 		[HOP_SERVER] = "server", [HOP_UNIT] = "unit",
 	};
 	const struct hop *hop = path_hop(path, index);
-	struct statement said = { .kind = nouns[hop->kind],
-				  .name = hop->name,
-				  .verb = faults[hop->fault].verb,
-				  .state = faults[hop->fault].predicate };
+	struct statement statement = { .kind = nouns[hop->kind],
+				       .name = hop->name,
+				       .verb = faults[hop->fault].verb,
+				       .state = faults[hop->fault].predicate };
 	if (hop->kind == HOP_HAPROXY)
-		said.name = "HAProxy";
+		statement.name = "HAProxy";
 	if (hop->fault == FAULT_NO_WRITES || hop->fault == FAULT_SLOW_WRITES ||
 	    hop->fault == FAULT_NO_DISK)
-		said.kind = NULL;
+		statement.kind = NULL;
 	if (hop->kind == HOP_HAPROXY || hop->kind == HOP_FRONTEND || hop->kind == HOP_UNIT ||
 	    hop->fault == FAULT_MISSING)
-		said.location = path_node_name(path, index);
-	return said;
+		statement.location = path_node_name(path, index);
+	return statement;
 }
 
 #define X(id, word) [id] = (word),

@@ -184,7 +184,7 @@ static const struct schema_line problem_lines[] = {
 	DETAIL("by-person", BOOL(problem.by_person)),
 	DETAIL("under-way", BOOL(problem.under_way)),
 	DETAIL("has-no-effect", BOOL(problem.has_no_effect)),
-	STATEMENT(problem.said, offsetof(SCHEMA_OWNER, later_verb)),
+	STATEMENT(problem.statement, offsetof(SCHEMA_OWNER, later_verb)),
 	DETAIL("brief", NAME(problem.brief)),
 	DETAIL("evidence", NAME(problem.evidence)),
 	DETAIL("since", TIME(problem.since_ms)),
@@ -200,9 +200,9 @@ void schema_complete_problem(struct diagnosed_problem *item, struct arena *arena
 	else if (p->brief == NULL)
 		p->brief = "PROBLEM"; /* the stand-in's would be wrong */
 	if (item->later_verb != NULL) {
-		p->said.state =
-			arena_printf(arena, "%s %s", item->later_verb, text_or(p->said.state, ""));
-		p->said.states = NULL;
+		p->statement.state = arena_printf(arena, "%s %s", item->later_verb,
+						  text_or(p->statement.state, ""));
+		p->statement.states = NULL;
 	}
 }
 

@@ -138,7 +138,7 @@ static bool stored_is_complete(const struct stored_incident *item)
 static struct problem stored_unpack_cause(struct problem cause, const struct reason *reason,
 					  struct arena *arena)
 {
-	cause.text = sentence_whole(&cause.said, arena);
+	cause.text = sentence_whole(&cause.statement, arena);
 	if (reason->kind != REASON_UNKNOWN)
 		cause.reason = reason;
 	return cause;

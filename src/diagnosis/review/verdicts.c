@@ -5,12 +5,13 @@
 
 #include "diagnosis/review/list.h"
 
-static struct finding *verdicts_add(struct review *review, const struct review_conf_message *said,
-				    const char *who, const char *verb)
+static struct finding *verdicts_add(struct review *review,
+				    const struct review_conf_message *message, const char *who,
+				    const char *verb)
 {
-	const struct conf_message *c = &said->conf_message;
+	const struct conf_message *c = &message->conf_message;
 	const char *subject = c->daemon == CONF_COROSYNC ? "syntax" : conf_daemons[c->daemon].file;
-	const char *evidence = said->source;
+	const char *evidence = message->source;
 	if (c->file != NULL)
 		subject = c->file;
 	if (c->line > 0) {
@@ -34,17 +35,17 @@ static struct finding *verdicts_add(struct review *review, const struct review_c
 void verdicts_report_refusals(struct review *review, enum conf_daemon daemon, bool quoted)
 {
 	const char *name = conf_daemons[daemon].name;
-	VEC_FOREACH (const struct review_conf_message, said, &review->conf_messages) {
-		if (said->conf_message.daemon != daemon ||
-		    (said->conf_message.is_quoted && !quoted))
+	VEC_FOREACH (const struct review_conf_message, message, &review->conf_messages) {
+		if (message->conf_message.daemon != daemon ||
+		    (message->conf_message.is_quoted && !quoted))
 			continue;
-		if (said->conf_message.grade == CONF_MESSAGE_REFUSAL)
-			verdicts_add(review, said, name, "refuses the file:");
-		else if (said->conf_message.grade == CONF_MESSAGE_UNKNOWN_WORD)
-			verdicts_add(review, said, name, "may refuse the file:")->effect =
+		if (message->conf_message.grade == CONF_MESSAGE_REFUSAL)
+			verdicts_add(review, message, name, "refuses the file:");
+		else if (message->conf_message.grade == CONF_MESSAGE_UNKNOWN_WORD)
+			verdicts_add(review, message, name, "may refuse the file:")->effect =
 				"only a newer version that knows this word starts with this file";
-		else if (said->conf_message.grade == CONF_MESSAGE_OUTDATED)
-			verdicts_add(review, said, name, "no longer accepts the file:")->effect =
+		else if (message->conf_message.grade == CONF_MESSAGE_OUTDATED)
+			verdicts_add(review, message, name, "no longer accepts the file:")->effect =
 				"only an older version starts with this file";
 	}
 }
@@ -61,18 +62,18 @@ void verdicts_check_keepalived(struct review *review)
 
 void verdicts_check_damage(struct review *review)
 {
-	VEC_FOREACH (const struct review_conf_message, said, &review->conf_messages) {
-		if (said->conf_message.grade == CONF_MESSAGE_DAMAGE)
-			verdicts_add(review, said, conf_daemons[said->conf_message.daemon].file,
-				     "has");
+	VEC_FOREACH (const struct review_conf_message, message, &review->conf_messages) {
+		if (message->conf_message.grade == CONF_MESSAGE_DAMAGE)
+			verdicts_add(review, message,
+				     conf_daemons[message->conf_message.daemon].file, "has");
 	}
 }
 
 void verdicts_check_warnings(struct review *review)
 {
-	VEC_FOREACH (const struct review_conf_message, said, &review->conf_messages) {
-		const struct conf_message *c = &said->conf_message;
+	VEC_FOREACH (const struct review_conf_message, message, &review->conf_messages) {
+		const struct conf_message *c = &message->conf_message;
 		if (c->grade == CONF_MESSAGE_WARNING || c->grade == CONF_MESSAGE_REMARK)
-			verdicts_add(review, said, conf_daemons[c->daemon].name, "warns:");
+			verdicts_add(review, message, conf_daemons[c->daemon].name, "warns:");
 	}
 }

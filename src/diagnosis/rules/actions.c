@@ -57,12 +57,12 @@ static void actions_describe_recovery(struct rule_context *ctx, struct problem *
 {
 	int32_t count = actions_count_failures(ctx, f);
 	p->over = true;
-	p->said.why = "recovered";
-	p->said.is_effect = true;
+	p->statement.why = "recovered";
+	p->statement.is_effect = true;
 	if (count < 2)
 		return;
-	p->said.why = rules_text(ctx, "recovered (fail count %d)", count);
-	p->said.whys = rules_text(ctx, "recovered (fail count %d each)", count);
+	p->statement.why = rules_text(ctx, "recovered (fail count %d)", count);
+	p->statement.whys = rules_text(ctx, "recovered (fail count %d each)", count);
 }
 
 /* A failure can put its node into standby (on-fail=standby), until it is cleaned up. */
@@ -77,8 +77,8 @@ static void actions_explain_standby(struct rule_context *ctx, const struct probl
 	    !fencing_is_on_fail(ctx->cluster->resources[resource].cib, f, "standby"))
 		return;
 	struct problem *standby = &ctx->items[hops_on_node(ctx, node, PROBLEM_NODE_STANDBY)];
-	standby->said.state = rules_words(ctx, "in standby after a failure of ", f->resource);
-	standby->said.states = "in standby after failures";
+	standby->statement.state = rules_words(ctx, "in standby after a failure of ", f->resource);
+	standby->statement.states = "in standby after failures";
 	rules_concern(ctx, standby, ENTITY_RESOURCE, f->resource);
 	hops_attach(ctx, p, standby->hop);
 }
@@ -96,7 +96,7 @@ static bool actions_explain_unpromoted(struct rule_context *ctx, struct problem 
 	    placement_role(ctx->cluster, unit, f->node) != PCMK_ROLE_UNPROMOTED ||
 	    !hops_has(ctx, HOP_RESOURCE, clone->id, PROBLEM_PROMOTED_TOO_FEW))
 		return false;
-	p->said.why = "restarted, but not promoted again yet";
+	p->statement.why = "restarted, but not promoted again yet";
 	hops_attach_resource(ctx, p, unit);
 	return true;
 }
@@ -114,7 +114,7 @@ static void actions_add_failed_action(struct rule_context *ctx, size_t i)
 		return;
 	bool old = ctx->resources.failure_old[i] != 0;
 	bool well = old && name != NULL && actions_is_running(ctx, f->resource);
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = text_or(name, "an operation"),
 		.verb = VERB_FAILED,
 		.location = text_or(f->node, "?"),
@@ -176,7 +176,7 @@ static void actions_add_fatal(struct rule_context *ctx, const struct pcmk_node *
 	struct problem *p = rules_add_on_node(ctx, resource, node->name);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = resource,
 		.state = fencing_failure_text(f),
 		.location = node->name,
@@ -220,24 +220,24 @@ static void actions_add_fail_count(struct rule_context *ctx, const struct cluste
 	if (p == NULL)
 		return;
 	const struct pcmk_failure *failure = resource_facts_failure(ctx, h->resource, h->node);
-	p->said = (struct statement){ .name = h->resource,
-				      .verb = VERB_CANNOT,
-				      .state = "run",
-				      .location = h->node,
-				      .why = actions_times_text(ctx, h),
-				      .then = resource_facts_expiry_text(ctx, r->cib, failure,
-									 h->last_failure.ms) };
+	p->statement = (struct statement){ .name = h->resource,
+					   .verb = VERB_CANNOT,
+					   .state = "run",
+					   .location = h->node,
+					   .why = actions_times_text(ctx, h),
+					   .then = resource_facts_expiry_text(ctx, r->cib, failure,
+									      h->last_failure.ms) };
 	if (reached) {
 		p->advice.first = rules_cleanup(ctx, h->resource, h->node);
 		next_step_offer_fix(ctx, p, h->resource, h->node, failure);
 	} else {
-		p->said.verb = VERB_HAS;
-		p->said.state =
+		p->statement.verb = VERB_HAS;
+		p->statement.state =
 			rules_text(ctx, "fail count %d/%d%s", h->fail_count, h->migration_threshold,
 				   pcmk_history_lag(ctx->pacemaker, lag, sizeof(lag)));
-		p->said.is_effect = true;
-		p->said.why = "the next failure bans it there";
-		p->said.whys = "the next failure bans them there";
+		p->statement.is_effect = true;
+		p->statement.why = "the next failure bans it there";
+		p->statement.whys = "the next failure bans them there";
 		p->advice.first = rules_look(ctx, "crm_failcount", "--query", "-r", h->resource,
 					     "-N", h->node);
 	}
@@ -300,13 +300,13 @@ static void actions_add_fencing_failed(struct rule_context *ctx, const struct pc
 	bool reason = f->exit_reason != NULL && f->exit_reason[0] != '\0';
 	if (back || node == NULL)
 		grade_note(p, GRADE_RECOVERED);
-	p->said = (struct statement){ .name = rules_words(ctx, "fencing of ", f->target),
-				      .verb = VERB_HAS,
-				      .state = "failed",
-				      .reason = reason ? f->exit_reason : NULL,
-				      .then = back           ? "the node has rejoined"
-					      : node == NULL ? "this node no longer exists"
-							     : NULL };
+	p->statement = (struct statement){ .name = rules_words(ctx, "fencing of ", f->target),
+					   .verb = VERB_HAS,
+					   .state = "failed",
+					   .reason = reason ? f->exit_reason : NULL,
+					   .then = back           ? "the node has rejoined"
+						   : node == NULL ? "this node no longer exists"
+								  : NULL };
 	p->evidence = actions_fencing_evidence(ctx, f);
 	if (back || node == NULL)
 		p->advice.first =
@@ -361,7 +361,7 @@ void rule_fencing_pending(struct rule_context *ctx)
 		struct problem *p = rules_add(ctx, ENTITY_NODE, f->target);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.name = f->target,
 			.verb = VERB_IS,
 			.state = "being fenced",
@@ -426,12 +426,12 @@ void rule_ticket(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		const char *loss = losses[actions_without_ticket(ctx, ticket->id, granted)];
-		p->said = (struct statement){ .kind = "ticket",
-					      .name = ticket->id,
-					      .verb = VERB_IS,
-					      .state = granted ? "in standby" : "not granted",
-					      .is_effect = true,
-					      .why = loss };
+		p->statement = (struct statement){ .kind = "ticket",
+						   .name = ticket->id,
+						   .verb = VERB_IS,
+						   .state = granted ? "in standby" : "not granted",
+						   .is_effect = true,
+						   .why = loss };
 		p->evidence =
 			rules_text(ctx, "pacemaker: ticket %s status=%s standby=%s", ticket->id,
 				   text_or(ticket->status, "?"), standby ? "true" : "false");
@@ -459,7 +459,7 @@ void rule_ticket_expired(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		const char *age = CLOCK_DURATION(now_ms - ticket->expires_ms);
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.kind = "ticket",
 			.name = ticket->id,
 			.state = rules_text(ctx, "expired %s ago and was not renewed", age),

@@ -44,7 +44,7 @@ struct problem *rules_add_about(struct rule_context *ctx, const char *subject, s
 		.code = problem_code_name(ctx->rule->id),
 		.subject = subject,
 		.kind = ctx->rule->kind,
-		.said = { .state = ctx->rule->help },
+		.statement = { .state = ctx->rule->help },
 		.evidence = "",
 		.since_ms = -1,
 		.family = ctx->run.family,

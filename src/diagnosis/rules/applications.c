@@ -93,7 +93,7 @@ static struct problem *applications_add(struct rule_context *ctx, const struct a
 	struct problem *p = rules_add(ctx, ENTITY_APPLICATION, a->resource);
 	if (p == NULL)
 		return NULL;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = a->title, .verb = VERB_COLON, .state = state, .why = a->why
 	};
 	if (grade_is_outage(ctx->rule))
@@ -243,11 +243,11 @@ void rule_storage_waits(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		grade_by_hop(p, ctx->path, p->hop);
-		p->said = (struct statement){ .kind = "file system",
-					      .name = directory,
-					      .verb = VERB_IS,
-					      .state = "blocked on all nodes",
-					      .why = rules_words(ctx, "waiting ", event) };
+		p->statement = (struct statement){ .kind = "file system",
+						   .name = directory,
+						   .verb = VERB_IS,
+						   .state = "blocked on all nodes",
+						   .why = rules_words(ctx, "waiting ", event) };
 		p->evidence = rules_text(ctx, "pacemaker: %s is started; DLM is waiting %s",
 					 p->subject, event);
 		p->advice.first = rules_look(ctx, "dlm_tool", "ls");

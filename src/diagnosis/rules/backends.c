@@ -154,9 +154,9 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 	p->servers_refuse = backends_checks_agree(reason) && reason->weightless == 0 &&
 			    (reason->refused || reason->rejected);
 	if (backends_checks_agree(reason))
-		p->said.reason = backends_down_text(ctx, reason->failed);
+		p->statement.reason = backends_down_text(ctx, reason->failed);
 	else
-		p->said.why = "no server is available";
+		p->statement.why = "no server is available";
 	if (reason->weightless == 0 && reason->row != CLUSTER_NONE) {
 		server_facts_add_unit(ctx, p, reason->row);
 		proxy_views_relate_server(ctx, p->hop, reason->row);
@@ -166,9 +166,10 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 			rules_manual_step(ctx, triage_check_login_fix(all[reason->row].row));
 	if (reason->weightless > 0) {
 		p->by_person = true;
-		p->said.reason = NULL;
-		p->said.why = reason->weightless == reason->count ? "all servers have weight 0"
-								  : "all UP servers have weight 0";
+		p->statement.reason = NULL;
+		p->statement.why = reason->weightless == reason->count
+					   ? "all servers have weight 0"
+					   : "all UP servers have weight 0";
 		p->advice.first =
 			rules_do(ctx, DO_SERVER_WEIGHT,
 				 proxy_views_server_subject(ctx, reason->weighted), "100%");
@@ -177,13 +178,13 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 	if (reason->failed != NULL || reason->idle == 0 || reason->idle < reason->count)
 		return;
 	if (reason->nameless == reason->count) {
-		p->said.why = reason->count == 1 ? "its server's name does not resolve"
-						 : "its servers' names do not resolve";
+		p->statement.why = reason->count == 1 ? "its server's name does not resolve"
+						      : "its servers' names do not resolve";
 		p->advice.then = rules_manual_step(ctx, HAPROXY_NAMES_ADVICE);
 		return;
 	}
 	if (reason->by_agent == reason->count) {
-		p->said.why = "agent checks have disabled its servers";
+		p->statement.why = "agent checks have disabled its servers";
 		p->advice.then = rules_manual_step(
 			ctx, "find out why the agents behind agent-port report this state");
 		return;
@@ -201,11 +202,11 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 				     : rules_text(ctx, "repeat for the other %zu servers", others));
 	const char *state = reason->maint == 0 ? "draining" : "in maintenance";
 	if ((reason->maint > 0 && reason->maint < reason->count) || reason->nameless > 0)
-		p->said.why = "all servers are out of rotation";
+		p->statement.why = "all servers are out of rotation";
 	else if (reason->count == 1)
-		p->said.why = rules_words(ctx, "its server is ", state);
+		p->statement.why = rules_words(ctx, "its server is ", state);
 	else
-		p->said.why = rules_text(ctx, "all %zu servers are %s", reason->count, state);
+		p->statement.why = rules_text(ctx, "all %zu servers are %s", reason->count, state);
 }
 
 /* The hop of the resource behind a backend's servers if it is down, else NULL. */
@@ -236,10 +237,10 @@ static void backends_blame_read_only(struct rule_context *ctx, struct problem *p
 		service == PATH_NONE ? PATH_NONE : path_root_cause(ctx->path, service);
 	if (root == PATH_NONE || path_hop(ctx->path, root)->fault != FAULT_READ_ONLY)
 		return;
-	const struct statement said = path_statement(ctx->path, root);
-	p->said.why = sentence_head(&said, ctx->arena);
+	const struct statement statement = path_statement(ctx->path, root);
+	p->statement.why = sentence_head(&statement, ctx->arena);
 	if (p->reason == NULL || p->reason->kind == REASON_UNKNOWN) {
-		const struct reason reason = { .kind = REASON_NOT_READY, .name = said.name };
+		const struct reason reason = { .kind = REASON_NOT_READY, .name = statement.name };
 		p->reason = arena_copy(ctx->arena, &reason, 1, sizeof(reason));
 	}
 	rules_concern(ctx, p, ENTITY_RESOURCE,
@@ -257,7 +258,7 @@ static void backends_add_purpose(struct rule_context *ctx, size_t row, struct pr
 	if (s->detour_server != 0) {
 		grade_note(p, GRADE_SERVED);
 		p->kind = PROBLEM_LESS;
-		p->said.is_down = false;
+		p->statement.is_down = false;
 		text = rules_words(ctx, s->detour, " is serving its clients");
 	} else if (roles_is_on_fallback(s) && s->purpose_basis < BASIS_OBSERVED) {
 		text = "all clients get an unchecked backup, probably a sorry page";
@@ -272,7 +273,8 @@ static void backends_add_purpose(struct rule_context *ctx, size_t row, struct pr
 		return;
 	if (managers_lack_majority(managers_count(ctx->cluster, s)))
 		text = rules_words(ctx, text, ", and ", roles_manager(s)->name, " is down");
-	p->said.why = p->said.why == NULL ? text : rules_words(ctx, text, "; ", p->said.why);
+	p->statement.why =
+		p->statement.why == NULL ? text : rules_words(ctx, text, "; ", p->statement.why);
 }
 
 /* Identifies why a server is down: the daemon that is gone, the socket that a daemon has closed, or
@@ -335,11 +337,11 @@ static void backends_add_unused(struct rule_context *ctx, enum purpose_reason re
 		p->kind = PROBLEM_SIGN;
 		p->has_no_effect = true;
 		p->brief = "UNUSED";
-		p->said = (struct statement){ .kind = "backend",
-					      .name = s->backend,
-					      .verb = VERB_IS,
-					      .state = state,
-					      .why = purpose_reason_text(reason) };
+		p->statement = (struct statement){ .kind = "backend",
+						   .name = s->backend,
+						   .verb = VERB_IS,
+						   .state = state,
+						   .why = purpose_reason_text(reason) };
 		p->evidence = server_facts_evidence(ctx, s->backend_row);
 	}
 }
@@ -359,11 +361,11 @@ static void backends_add_unpublished(struct rule_context *ctx, bool is_used)
 		struct problem *p = proxy_views_add_row(ctx, s->backend_row);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .kind = "backend",
-					      .name = s->backend,
-					      .verb = VERB_IS,
-					      .state = "unpublished",
-					      .why = "the frontends' rules skip it" };
+		p->statement = (struct statement){ .kind = "backend",
+						   .name = s->backend,
+						   .verb = VERB_IS,
+						   .state = "unpublished",
+						   .why = "the frontends' rules skip it" };
 		p->evidence = server_facts_evidence(ctx, s->backend_row);
 		p->advice.then = rules_manual_step(ctx, server_facts_publish_step(ctx, s->backend));
 		if (!is_used) {
@@ -394,12 +396,12 @@ void rule_backend_down(struct rule_context *ctx)
 		struct problem *p = proxy_views_add_row(ctx, s->row);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .kind = "backend",
-					      .name = s->subject,
-					      .verb = VERB_IS,
-					      .state = "down",
-					      .is_down = true,
-					      .then = proxy_views_seen_in(ctx, s) };
+		p->statement = (struct statement){ .kind = "backend",
+						   .name = s->subject,
+						   .verb = VERB_IS,
+						   .state = "down",
+						   .is_down = true,
+						   .then = proxy_views_seen_in(ctx, s) };
 		p->evidence = server_facts_evidence(ctx, s->row);
 		const bool is_idle = service_path_is_served(ctx, s->subject);
 		if (is_idle) {
@@ -412,9 +414,10 @@ void rule_backend_down(struct rule_context *ctx)
 		/* It is down in the HAProxys that were not read, too, only if its resource is, or its servers refuse. */
 		if ((p->by_person || backends_find_down_resource(ctx->path, s->subject) == NULL) &&
 		    !proxy_views_do_servers_refuse(ctx, p))
-			p->said.state = rules_words(ctx, p->said.state, proxy_views_only_here(ctx));
+			p->statement.state =
+				rules_words(ctx, p->statement.state, proxy_views_only_here(ctx));
 		if (is_idle)
-			p->said.state = "down in an HAProxy that has no clients";
+			p->statement.state = "down in an HAProxy that has no clients";
 		p->since_ms = server_facts_since_ms(ctx, proxy_views_row(ctx, s));
 	}
 	backends_grade_down(ctx);
@@ -562,7 +565,7 @@ static void backends_add_degraded(struct rule_context *ctx, const struct cluster
 	struct problem *p = most == NULL ? NULL : backends_problem(ctx, s);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.kind = "backend",
 		.name = s->backend,
 		.verb = VERB_HAS,
@@ -573,9 +576,9 @@ static void backends_add_degraded(struct rule_context *ctx, const struct cluster
 		.each = true,
 	};
 	if (s->purpose == PURPOSE_PRIMARY && roles_are_known(s))
-		p->said.state = rules_text(ctx, "lost %zu of %zu standby%s", down.count,
-					   down.count + s->standbys,
-					   down.count + s->standbys == 1 ? "" : "s");
+		p->statement.state = rules_text(ctx, "lost %zu of %zu standby%s", down.count,
+						down.count + s->standbys,
+						down.count + s->standbys == 1 ? "" : "s");
 	/* Without quorum everything may be about to stop, and without its address nobody reaches the service. */
 	if (ctx->haproxy_now && !rules_has(ctx, PROBLEM_NO_QUORUM) &&
 	    ctx->impact.down_vips.count == 0 &&
@@ -636,7 +639,7 @@ static void backends_add_margin(struct rule_context *ctx, const struct cluster_s
 	struct problem *p = most == NULL ? NULL : backends_problem(ctx, s);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.kind = "backend",
 		.name = s->backend,
 		.verb = VERB_HAS,

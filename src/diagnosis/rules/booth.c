@@ -44,13 +44,13 @@ static void booth_check_peer(struct rule_context *ctx, const struct booth_ticket
 		ctx, peer->address, (struct entity){ .kind = ENTITY_TICKET, .name = ticket->name });
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .kind = rules_words(ctx, "booth ", peer->kind),
-				      .name = peer->address,
-				      .verb = VERB_IS_NOT,
-				      .state = "responding",
-				      .is_effect = true,
-				      .why = rules_words(ctx, "ticket ", ticket->name,
-							 " may not fail over") };
+	p->statement = (struct statement){ .kind = rules_words(ctx, "booth ", peer->kind),
+					   .name = peer->address,
+					   .verb = VERB_IS_NOT,
+					   .state = "responding",
+					   .is_effect = true,
+					   .why = rules_words(ctx, "ticket ", ticket->name,
+							      " may not fail over") };
 	p->evidence = rules_text(ctx, "booth: %s last recv %s", peer->address, peer->heard.text);
 	p->advice.first = rules_look_on(ctx, peer->address, "booth", "status");
 	p->advice.then = rules_if(ctx, "start booth there, or restore the network, then verify",
@@ -107,9 +107,9 @@ static void booth_explain_ticket(struct rule_context *ctx, size_t problem,
 	p->evidence = rules_text(ctx, "%s; booth: leader %s", p->evidence,
 				 ticket->leader == NULL ? "NONE" : ticket->leader);
 	if (booth_is_held_elsewhere(tools, ticket)) {
-		p->said.state = rules_words(ctx, "granted to site ", ticket->leader);
-		p->said.is_effect = true;
-		p->said.why = "this site is passive";
+		p->statement.state = rules_words(ctx, "granted to site ", ticket->leader);
+		p->statement.is_effect = true;
+		p->statement.why = "this site is passive";
 		p->advice.first = rules_look(ctx, "booth", "list");
 		booth_mark_passive(ctx, problem);
 	} else if (ticket->leader == NULL && ticket->manual) {

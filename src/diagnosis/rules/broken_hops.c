@@ -70,9 +70,9 @@ static void broken_hops_report_haproxy(struct rule_context *ctx, const struct br
 	if (p == NULL)
 		return;
 	p->node = node;
-	p->said = path_statement(ctx->path, route->hop);
-	p->said.is_effect = true;
-	p->said.why = rules_words(ctx, "it holds VIP ", path_hop(ctx->path, route->vip)->name);
+	p->statement = path_statement(ctx->path, route->hop);
+	p->statement.is_effect = true;
+	p->statement.why = rules_words(ctx, "it holds VIP ", path_hop(ctx->path, route->vip)->name);
 	p->about.node = node;
 	p->evidence =
 		rules_words(ctx, source->name, ": state=", fetch_state_name(source->status.state),
@@ -83,7 +83,8 @@ static void broken_hops_report_haproxy(struct rule_context *ctx, const struct br
 	if (hop->suspected) {
 		grade_set_basis(p, BASIS_INFERRED);
 		/* It may be only holter's connection, and a move would interrupt working services. */
-		p->said.why = rules_words(ctx, p->said.why, ", and holter cannot reach the host");
+		p->statement.why =
+			rules_words(ctx, p->statement.why, ", and holter cannot reach the host");
 		p->advice.then =
 			rules_if(ctx, "try a service from a client; if it fails, move the VIP",
 				 broken_hops_move_step(ctx, route->vip));
@@ -120,9 +121,9 @@ static void broken_hops_report_missing(struct rule_context *ctx, const struct br
 				    : NULL;
 	if (p == NULL)
 		return;
-	p->said = path_statement(ctx->path, route->hop);
-	p->said.why = rules_words(ctx, "VIP ", vip, " is there, and its HAProxy lacks it");
-	p->said.whys = rules_words(ctx, "VIP ", vip, " is there, and its HAProxy lacks them");
+	p->statement = path_statement(ctx->path, route->hop);
+	p->statement.why = rules_words(ctx, "VIP ", vip, " is there, and its HAProxy lacks it");
+	p->statement.whys = rules_words(ctx, "VIP ", vip, " is there, and its HAProxy lacks them");
 	p->evidence =
 		rules_text(ctx, "haproxy:%s has backend %s, the HAProxy on %s does not",
 			   ctx->cluster->services[path_hop(ctx->path, route->service)->at].instance,
@@ -165,7 +166,7 @@ static void broken_hops_blame_colocation(struct rule_context *ctx, struct proble
 	remedy_add(&p->steps, ctx->arena,
 		   REMEDY_RUN(ctx->arena, REMEDY_RISK_STOPS, NULL, text, "cibadmin", "--modify",
 			      "--xml-text", xml));
-	p->said.then = rules_words(ctx, "colocation ", c->id, " keeps it there");
+	p->statement.then = rules_words(ctx, "colocation ", c->id, " keeps it there");
 	p->evidence = rules_words(ctx, "cib: ", c->id, " with-rsc-role=", c->with_role);
 }
 
@@ -191,7 +192,7 @@ void rule_vip_on_replica(struct rule_context *ctx)
 		const char *clone = path_hop(ctx->path, primary)->name;
 		const char *node = path_node_name(ctx->path, primary);
 		p->node = path_node_name(ctx->path, vip);
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.name = id,
 			.verb = VERB_IS,
 			.state = "on a replica",
@@ -248,7 +249,7 @@ static void broken_hops_report_unreached(struct rule_context *ctx, uint32_t vip,
 	if (p == NULL)
 		return;
 	p->node = node;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.kind = "VIP",
 		.name = text_or(own->address, own->id),
 		.verb = VERB_IS,
@@ -263,10 +264,10 @@ static void broken_hops_report_unreached(struct rule_context *ctx, uint32_t vip,
 	grade_by_hop(p, ctx->path, probe);
 	if (probed != NULL && own->address != NULL &&
 	    !facts_is_same_address(probed, own->address)) {
-		probed = p->said.name = arena_strdup(ctx->arena, probed);
+		probed = p->statement.name = arena_strdup(ctx->arena, probed);
 		hops_attach(ctx, p, hops_get(ctx, HOP_VIP, probed));
-		p->said.location = p->node = NULL;
-		p->said.why = rules_words(ctx, own->id, " has the address ", own->address);
+		p->statement.location = p->node = NULL;
+		p->statement.why = rules_words(ctx, own->id, " has the address ", own->address);
 		broken_hops_manual_step(ctx, p, MANUAL_OTHER,
 					rules_words(ctx, "check the ip parameter of ", own->id));
 		return;
@@ -326,7 +327,7 @@ static void broken_hops_explain_blocked(struct rule_context *ctx, struct problem
 					const struct network_probe *probe, const char *node)
 {
 	p->node = node;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.kind = "VIP",
 		.name = p->subject,
 		.verb = VERB_IS,
@@ -340,11 +341,11 @@ static void broken_hops_explain_blocked(struct rule_context *ctx, struct problem
 		rules_words(ctx, "probe: ", probe->url, ": ", text_or(probe->reason, "failed"),
 			    "; haproxy on ", node, ": ", probe->service, " has no new sessions");
 	if (!network_is_probe_diverted(ctx->cluster, probe, ctx->scratch)) {
-		p->said.then = "probably filtered on the way";
+		p->statement.then = "probably filtered on the way";
 		broken_hops_advise_unblock(ctx, p, node);
 		return;
 	}
-	p->said.then = rules_words(ctx, "ARP resolves it to another host, ", probe->mac);
+	p->statement.then = rules_words(ctx, "ARP resolves it to another host, ", probe->mac);
 	remedy_add(&p->steps, ctx->arena,
 		   remedy_manual(MANUAL_STOP_INTERFERENCE, p->subject, NULL,
 				 rules_words(ctx, "find the host with MAC ", probe->mac,

@@ -548,7 +548,7 @@ void causality_follow_path(struct rule_context *ctx)
 			p->cause = PROBLEM_NO_CAUSE;
 		/* A known cause replaces the rule's guess from timing. */
 		if (p->cause != PROBLEM_NO_CAUSE && p->id == PROBLEM_TRAFFIC_STOPPED) {
-			p->said.why = NULL;
+			p->statement.why = NULL;
 			p->advice.first = p->advice.then = NULL;
 		}
 	}

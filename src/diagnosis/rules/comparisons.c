@@ -43,7 +43,7 @@ static struct problem *comparisons_add_server(struct rule_context *ctx, size_t r
 				    : NULL;
 	if (p == NULL)
 		return NULL;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.kind = "server", .name = p->subject, .verb = VERB_IS, .state = state
 	};
 	p->evidence = rules_text(ctx, "haproxy:%s: %s has %" PRId64 " open sessions",
@@ -58,7 +58,7 @@ static struct problem *comparisons_add_worse(struct rule_context *ctx, size_t ro
 	struct problem *p =
 		comparisons_add_server(ctx, row, rules_text(ctx, "%s than its peers", how));
 	if (p != NULL)
-		p->said.states = rules_text(ctx, "%s than their peers", how);
+		p->statement.states = rules_text(ctx, "%s than their peers", how);
 	return p;
 }
 
@@ -86,13 +86,14 @@ static void comparisons_add_outlier(struct rule_context *ctx, size_t row, int64_
 	/* Slow responses arrive, unlike those of a server that is backed up. */
 	if (f->fault != OUTLIER_SLOW || f->own.failed == 0)
 		service_path_mark_losing(ctx, p, SEVERITY_WARNING);
-	p->said.why = f->fault == OUTLIER_SLOW
-			      ? rules_words(ctx, "its responses take ", CLOCK_DURATION(slow_ms))
-			      : rules_text(ctx,
-					   "%" PRId64 " of its %" PRId64
-					   " requests %s, and %" PRId64 " of its peers' %" PRId64,
-					   f->own.failed, f->own.all, fates[f->fault],
-					   f->peers.failed, f->peers.all);
+	p->statement.why =
+		f->fault == OUTLIER_SLOW
+			? rules_words(ctx, "its responses take ", CLOCK_DURATION(slow_ms))
+			: rules_text(ctx,
+				     "%" PRId64 " of its %" PRId64 " requests %s, and %" PRId64
+				     " of its peers' %" PRId64,
+				     f->own.failed, f->own.all, fates[f->fault], f->peers.failed,
+				     f->peers.all);
 }
 
 static const char *comparisons_intermittent_failure_evidence(struct rule_context *ctx, size_t row)
@@ -117,7 +118,7 @@ static void comparisons_check_stability(struct rule_context *ctx, size_t row)
 	struct problem *p = comparisons_add_server(ctx, row, "failing intermittently");
 	if (p == NULL)
 		return;
-	p->said.why =
+	p->statement.why =
 		rules_text(ctx, "checks or connections failed or stalled %zu times in %s",
 			   kept->intermittent.count, CLOCK_DURATION(kept->intermittent.series_ms));
 	p->evidence = comparisons_intermittent_failure_evidence(ctx, row);
@@ -128,7 +129,8 @@ static void comparisons_add_lagging(struct rule_context *ctx, size_t row)
 	const int64_t waiting = history_proxy(ctx->acks, ctx->cluster, row)->lag.waiting;
 	struct problem *p = comparisons_add_worse(ctx, row, "far slower");
 	if (p != NULL)
-		p->said.why = rules_text(ctx, "%" PRId64 " requests are waiting for it", waiting);
+		p->statement.why =
+			rules_text(ctx, "%" PRId64 " requests are waiting for it", waiting);
 }
 
 /* So many requests that wait for one server, and so many times as many as for any other, are no coincidence. */
@@ -225,7 +227,7 @@ static void comparisons_check_node(struct rule_context *ctx, size_t n)
 					    : NULL;
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.name = node->name,
 			.verb = VERB_IS,
 			.state = "responding only intermittently",
@@ -412,7 +414,7 @@ static void comparisons_add_unreachable(struct rule_context *ctx, const struct u
 						   NAMED_MAX, ctx->arena);
 	const char *others = statement_list_names(&(struct names){ view->up, view->up_count },
 						  NAMED_MAX, ctx->arena);
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.kind = "HAProxy",
 		.name = server->instance,
 		.verb = VERB_CANNOT,
@@ -429,9 +431,9 @@ static void comparisons_add_unreachable(struct rule_context *ctx, const struct u
 	p->advice.first = comparisons_connect_step(ctx, row);
 	if (view->elsewhere > 0) {
 		const struct hap_row *other = ctx->cluster->proxies[view->elsewhere - 1].row;
-		p->said.why = rules_words(ctx, "its haproxy.cfg has ", server->row->texts[HAP_ADDR],
-					  " instead of ",
-					  text_or(other->texts[HAP_ADDR], "another address"));
+		p->statement.why = rules_words(ctx, "its haproxy.cfg has ",
+					       server->row->texts[HAP_ADDR], " instead of ",
+					       text_or(other->texts[HAP_ADDR], "another address"));
 		p->advice.first = rules_show(ctx, DO_REVIEW);
 	}
 	proxy_views_concern_server(ctx, p, row);
@@ -555,10 +557,10 @@ static struct problem *comparisons_add_stopped(struct rule_context *ctx,
 	struct problem *p = proxy_views_add_row(ctx, s->backend_row);
 	if (p == NULL)
 		return NULL;
-	p->said = (struct statement){ .kind = "backend",
-				      .name = s->backend,
-				      .verb = VERB_IS_NO_LONGER,
-				      .state = "getting requests" };
+	p->statement = (struct statement){ .kind = "backend",
+					   .name = s->backend,
+					   .verb = VERB_IS_NO_LONGER,
+					   .state = "getting requests" };
 	p->evidence = rules_text(
 		ctx, "haproxy:%s: %s had %.1f sessions per second, and none for %s", s->instance,
 		s->backend, silence->rate, CLOCK_DURATION(clock_span_ms(silence->idle_s)));
@@ -608,9 +610,9 @@ static void comparisons_check_vip(struct rule_context *ctx, const struct silence
 	struct problem *p = comparisons_add_stopped(ctx, silence);
 	if (p == NULL)
 		return;
-	p->said.why = rules_words(ctx, "traffic stopped when ", vip->id, " started on ",
-				  ctx->cluster->nodes[vip->node].name, " with address ",
-				  text_or(vip->address, "?"), ", which is probably the cause");
+	p->statement.why = rules_words(ctx, "traffic stopped when ", vip->id, " started on ",
+				       ctx->cluster->nodes[vip->node].name, " with address ",
+				       text_or(vip->address, "?"), ", which is probably the cause");
 	p->advice.first = rules_look(ctx, "crm_resource", "--query-xml", "--resource", vip->id);
 	p->advice.then = rules_manual_step(
 		ctx, "check that clients use this address and can reach that node");
@@ -635,8 +637,8 @@ static void comparisons_check_reload(struct rule_context *ctx, size_t service,
 	struct problem *p = comparisons_add_stopped(ctx, &own);
 	if (p == NULL)
 		return;
-	p->said.why = rules_words(ctx, "traffic stopped when HAProxy ", s->instance,
-				  " was reloaded, which is probably the cause");
+	p->statement.why = rules_words(ctx, "traffic stopped when HAProxy ", s->instance,
+				       " was reloaded, which is probably the cause");
 	p->advice.then = rules_manual_step(
 		ctx, "check the frontend's bind and use_backend lines in haproxy.cfg");
 }
@@ -726,7 +728,7 @@ void rule_idle_timeout(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		p->of_clients = true;
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.name = row->proxy,
 			.verb = VERB_COLON,
 			.state = rules_text(ctx, "%" PRId64 " idle connections were closed", cut),

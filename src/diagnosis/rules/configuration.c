@@ -96,7 +96,7 @@ static bool configuration_none_works(struct rule_context *ctx)
 	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return true;
-	p->said = configuration_describe_useless(ctx, &found);
+	p->statement = configuration_describe_useless(ctx, &found);
 	p->has_no_effect = true;
 	rules_concern(ctx, p, ENTITY_RESOURCE, found.device);
 	p->evidence = rules_text(ctx, "pacemaker: %zu stonith resources; %s %s", found.devices,
@@ -151,7 +151,7 @@ static void configuration_check_node(struct rule_context *ctx, const struct fenc
 	struct problem *p = rules_add(ctx, ENTITY_NODE, node);
 	if (p == NULL)
 		return;
-	p->said = configuration_describe_cover(ctx, &cover, node);
+	p->statement = configuration_describe_cover(ctx, &cover, node);
 	rules_concern(ctx, p, ENTITY_RESOURCE, cover.device);
 	p->evidence = rules_text(ctx, "cib: %zu %s for %s; pacemaker: none %s", cover.devices,
 				 fencing->cib->level_count > 0 ? "fence devices or levels"
@@ -160,7 +160,7 @@ static void configuration_check_node(struct rule_context *ctx, const struct fenc
 	p->advice.first = rules_look(ctx, "stonith_admin", "--list", node);
 	hops_relate(ctx, p->hop, PART_OF, HOP_CLUSTER, "");
 	if (!cover.doubtful)
-		nodes_mark_unfenceable(ctx, node, p->said.why, causality_predict(ctx, p));
+		nodes_mark_unfenceable(ctx, node, p->statement.why, causality_predict(ctx, p));
 }
 
 /* Reports that no fencing device is configured, and nothing else fences. `cib` is NULL for a status text. */
@@ -171,21 +171,21 @@ static void configuration_none_configured(struct rule_context *ctx, const struct
 		return;
 	bool watchdog = cib != NULL && fencing_misses_watchdog(cib);
 	if (watchdog) {
-		p->said.state = "no node can be fenced";
-		p->said.why = "watchdog fencing is configured, but SBD is not running";
+		p->statement.state = "no node can be fenced";
+		p->statement.why = "watchdog fencing is configured, but SBD is not running";
 		p->evidence = rules_text(
 			ctx, "cib: no stonith resource, %s is set, have-watchdog is not true",
 			cib_option_name(ctx->cluster, "fencing-watchdog-timeout"));
 	} else {
-		p->said.state = "no fence device is configured";
-		p->said.why = "no node can be fenced";
+		p->statement.state = "no fence device is configured";
+		p->statement.why = "no node can be fenced";
 		p->evidence = cib == NULL
 				      ? "pcs: no stonith devices and stonith-enabled is not false"
 				      : "pacemaker: stonith_enabled=true; cib: no stonith "
 					"resource, no watchdog";
 	}
 	p->advice.first = rules_look(ctx, "stonith_admin", "--list-registered");
-	configuration_mark_lost_nodes(ctx, p, watchdog ? p->said.why : p->said.state);
+	configuration_mark_lost_nodes(ctx, p, watchdog ? p->statement.why : p->statement.state);
 	/* Pacemaker starts nothing before there is a fence device. */
 	p->has_no_effect = ctx->cluster->has_fence_device;
 }
@@ -239,9 +239,9 @@ static void configuration_describe_expiry(struct rule_context *ctx, struct probl
 		return;
 	grade_note(p, GRADE_HARMLESS);
 	if (c->expires.ms == CLOCK_UNKNOWN)
-		p->said.then = rules_words(ctx, "it expires at ", c->expires.text);
+		p->statement.then = rules_words(ctx, "it expires at ", c->expires.text);
 	else
-		p->said.then = rules_words(
+		p->statement.then = rules_words(
 			ctx, c->expires.ms < ctx->now_ms ? "it expired at " : "it expires at ",
 			CLOCK_RFC3339(c->expires.ms));
 }
@@ -286,7 +286,7 @@ static void configuration_note_use(struct rule_context *ctx, struct problem *p)
 	if (problem_has_fact(p, GRADE_HARMLESS) || !configuration_is_in_use(ctx, p))
 		return;
 	grade_note(p, GRADE_HARMLESS);
-	p->said.why = "a move or ban is in progress";
+	p->statement.why = "a move or ban is in progress";
 }
 
 /* crm_resource does not find a node that has gone, nor its constraints. */
@@ -331,7 +331,7 @@ static void configuration_keep_stale_banned(struct rule_context *ctx, struct pro
 			a->unit == unit ? application_on(a, ban->node) : NULL;
 		if (part == NULL || !part->out_of_sync)
 			continue;
-		p->said.then = rules_words(ctx, "keep it until ", ban->node, " is in sync");
+		p->statement.then = rules_words(ctx, "keep it until ", ban->node, " is in sync");
 		p->advice.first = a->advice.first;
 	}
 }
@@ -342,7 +342,7 @@ static void configuration_keep_vip_banned(struct rule_context *ctx, struct probl
 	if (!vip_ban_protects(ctx->cluster, ban->resource, ban->node))
 		return;
 	grade_note(p, GRADE_HARMLESS);
-	p->said.then = rules_words(ctx, "keep it until HAProxy works on ", ban->node);
+	p->statement.then = rules_words(ctx, "keep it until HAProxy works on ", ban->node);
 	p->advice.first = NULL;
 }
 
@@ -354,7 +354,7 @@ static void configuration_add_ban(struct rule_context *ctx, const struct pcmk_ba
 	if (p == NULL)
 		return;
 	p->node = ban->node;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = ban->resource,
 		.verb = VERB_IS,
 		.state = ban->promoted_only == TRI_TRUE ? "banned from promotion" : "banned",
@@ -382,7 +382,7 @@ static void configuration_add_constraint(struct rule_context *ctx, const struct 
 	if (p == NULL)
 		return;
 	p->node = c->node;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = c->resource,
 		.verb = VERB_IS,
 		.state = ban ? "banned" : "pinned",

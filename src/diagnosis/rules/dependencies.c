@@ -345,11 +345,12 @@ static void dependencies_follow_change(struct rule_context *ctx, size_t stopped,
 {
 	struct problem *p = &ctx->items[stopped];
 	grade_note(p, GRADE_IN_TRANSITION);
-	p->said = (struct statement){ .name = p->subject,
-				      .verb = VERB_IS_NOT,
-				      .state = "running yet",
-				      .why = rules_words(ctx, a->title, " must be available first"),
-				      .then = a->text };
+	p->statement =
+		(struct statement){ .name = p->subject,
+				    .verb = VERB_IS_NOT,
+				    .state = "running yet",
+				    .why = rules_words(ctx, a->title, " must be available first"),
+				    .then = a->text };
 	rules_concern(ctx, p, ENTITY_APPLICATION, a->resource);
 	hops_relate(ctx, p->hop, NEEDS, HOP_APPLICATION, a->resource);
 	for (size_t i = 0; i < a->node_count; i++) {
@@ -471,7 +472,7 @@ bool dependencies_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit
 	bool unpromoted = why->id == PROBLEM_TARGET_ROLE_UNPROMOTED;
 	grade_note(p, GRADE_PLANNED);
 	p->node = node;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = id,
 		.verb = VERB_IS_NOT,
 		.state = "running",

@@ -185,15 +185,16 @@ void down_resources_name_missed(struct rule_context *ctx)
 		size_t cause = down_resources_unnamed_cause(ctx, i);
 		if (cause == PROBLEM_NO_CAUSE)
 			continue;
-		struct names *missed = &ctx->items[cause].said.missed;
+		struct names *missed = &ctx->items[cause].statement.missed;
 		for (size_t k = lists[cause].count; k < missed->count; k++)
 			path_impact_add_name(ctx->arena, &lists[cause], missed->items[k]);
 		/* Users know a file system or backend by another name than its resource. */
 		const struct problem *p = &ctx->items[i];
-		path_impact_add_name(ctx->arena, &lists[cause],
-				     p->said.kind == NULL
-					     ? p->subject
-					     : rules_words(ctx, p->said.kind, " ", p->said.name));
+		path_impact_add_name(
+			ctx->arena, &lists[cause],
+			p->statement.kind == NULL
+				? p->subject
+				: rules_words(ctx, p->statement.kind, " ", p->statement.name));
 		*missed = path_impact_names(&lists[cause]);
 		subject_add_thing(&ctx->items[cause].down, p->about, ctx->arena);
 	}

@@ -13,7 +13,7 @@ static void expiry_add(struct rule_context *ctx, const char *instance,
 	struct problem *p = rules_add(ctx, ENTITY_CERTIFICATE, rules_words(ctx, certificate->file));
 	if (p == NULL)
 		return;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.kind = "certificate",
 		.name = p->subject,
 		.verb = VERB_HAS,

@@ -46,12 +46,12 @@ static struct problem *filesystems_add(struct rule_context *ctx, const struct mo
 	struct problem *p = rules_add_on_node(ctx, mount->resource, mount->node);
 	if (p == NULL)
 		return NULL;
-	p->said = (struct statement){ .kind = "file system",
-				      .name = mount->directory,
-				      .verb = VERB_IS,
-				      .state = state,
-				      .location = mount->node,
-				      .why = why };
+	p->statement = (struct statement){ .kind = "file system",
+					   .name = mount->directory,
+					   .verb = VERB_IS,
+					   .state = state,
+					   .location = mount->node,
+					   .why = why };
 	if (mounts_is_unwritable(mount))
 		hops_attach(ctx, p, hops_get(ctx, HOP_RESOURCE, mount->resource));
 	return p;
@@ -194,7 +194,7 @@ static void filesystems_check_unresponsive(struct rule_context *ctx, const struc
 	if (p == NULL)
 		return;
 	if (state == MOUNT_BROKEN)
-		p->said.reason = mount->facts.reason;
+		p->statement.reason = mount->facts.reason;
 	p->evidence = rules_text(ctx, "statfs: %s: %s", mount->directory, mount->facts.reason);
 	p->advice.first = filesystems_kernel_log(ctx, mount);
 }

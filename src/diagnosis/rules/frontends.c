@@ -29,18 +29,18 @@ static void frontends_add_limit(struct rule_context *ctx, const struct row_group
 		return;
 	if (grade_is_outage(ctx->rule))
 		grade_by_hop(p, ctx->path, hops_lookup(ctx, HOP_FRONTEND, row->proxy));
-	p->said = (struct statement){ .kind = frontends_row_kind(row),
-				      .name = s->subject,
-				      .verb = VERB_IS,
-				      .state = state,
-				      .then = proxy_views_seen_in(ctx, s) };
-	if (p->said.then == NULL)
-		p->said.then = effect;
+	p->statement = (struct statement){ .kind = frontends_row_kind(row),
+					   .name = s->subject,
+					   .verb = VERB_IS,
+					   .state = state,
+					   .then = proxy_views_seen_in(ctx, s) };
+	if (p->statement.then == NULL)
+		p->statement.then = effect;
 	p->advice.first = proxy_views_clients_step(ctx, ctx->cluster->proxies[s->row].instance);
 	p->advice.then = rules_manual_step(ctx, "if the traffic is legitimate, raise maxconn");
 	if (row->numbers[HAP_SLIM] > 0)
-		p->said.why = rules_text(ctx, "%" PRId64 " of %" PRId64 " sessions",
-					 row->numbers[HAP_SCUR], row->numbers[HAP_SLIM]);
+		p->statement.why = rules_text(ctx, "%" PRId64 " of %" PRId64 " sessions",
+					      row->numbers[HAP_SCUR], row->numbers[HAP_SLIM]);
 	p->evidence = server_facts_evidence(ctx, s->row);
 }
 
@@ -59,7 +59,7 @@ void rule_frontend_closed(struct rule_context *ctx)
 		struct problem *p = proxy_views_add_row(ctx, s->row);
 		if (p == NULL)
 			continue;
-		p->said =
+		p->statement =
 			(struct statement){ .kind = "frontend",
 					    .name = s->subject,
 					    .verb = VERB_IS_NOT,

@@ -35,22 +35,24 @@ static bool guests_name_replica(struct rule_context *ctx, struct problem *p)
 	struct replica replica;
 	if (!bundle_replica_of_node(ctx->cluster, p->subject, &replica))
 		return false;
-	p->said.kind = NULL;
-	p->said.name = resource_facts_base(ctx, replica.name);
-	p->said.location = p->node = text_or(p->node, replica.host);
+	p->statement.kind = NULL;
+	p->statement.name = resource_facts_base(ctx, replica.name);
+	p->statement.location = p->node = text_or(p->node, replica.host);
 	if (p->node == NULL)
-		p->said.name = rules_text(ctx, "%s replica %d", p->said.name, replica.number);
+		p->statement.name =
+			rules_text(ctx, "%s replica %d", p->statement.name, replica.number);
 	return true;
 }
 
 void guests_describe_unclean(struct rule_context *ctx, struct problem *p, size_t i)
 {
-	p->said = (struct statement){ .kind = "guest",
-				      .name = p->subject,
-				      .verb = VERB_IS,
-				      .state = "UNCLEAN",
-				      .why = "waiting for Pacemaker to recover its container",
-				      .whys = "waiting for Pacemaker to recover their containers" };
+	p->statement =
+		(struct statement){ .kind = "guest",
+				    .name = p->subject,
+				    .verb = VERB_IS,
+				    .state = "UNCLEAN",
+				    .why = "waiting for Pacemaker to recover its container",
+				    .whys = "waiting for Pacemaker to recover their containers" };
 	guests_name_replica(ctx, p);
 	p->advice.first = guests_why_step(ctx, ctx->resources.node_container[i]);
 }
@@ -61,12 +63,12 @@ static void guests_describe_trace(struct rule_context *ctx, struct problem *p,
 {
 	grade_note(p, GRADE_PLANNED);
 	p->has_no_effect = true;
-	p->said = (struct statement){ .kind = "remote node",
-				      .name = node->name,
-				      .verb = VERB_IS,
-				      .state = "orphaned",
-				      .why = "its connection resource no longer exists",
-				      .whys = "their connection resources no longer exist" };
+	p->statement = (struct statement){ .kind = "remote node",
+					   .name = node->name,
+					   .verb = VERB_IS,
+					   .state = "orphaned",
+					   .why = "its connection resource no longer exists",
+					   .whys = "their connection resources no longer exist" };
 	p->advice.first = rules_run(ctx, REMEDY_RISK_DATA, NULL, "crm_node", "--force", "--remove",
 				    node->name);
 }
@@ -79,7 +81,7 @@ static void guests_explain_connection(struct rule_context *ctx, struct problem *
 		resource_facts_failure(ctx, ctx->pacemaker->resources[connection].id, NULL);
 	const struct remedy_step *look =
 		rules_look_on(ctx, node, "systemctl", "status", "pacemaker_remote");
-	p->said.reason = resource_facts_failure_reason(ctx, failure);
+	p->statement.reason = resource_facts_failure_reason(ctx, failure);
 	if (failure != NULL && look != NULL)
 		rules_put_first(ctx, p, look, "once the cause is fixed");
 }
@@ -90,7 +92,7 @@ static void guests_explain_container(struct rule_context *ctx, struct problem *p
 {
 	const char *id = resource_facts_id(&ctx->pacemaker->resources[container]);
 	if (!guests_name_replica(ctx, p))
-		p->said.why = rules_words(ctx, "its container is ", id);
+		p->statement.why = rules_words(ctx, "its container is ", id);
 	else if (resource_facts_failure(ctx, p->subject, NULL) == NULL &&
 		 resource_facts_failure(ctx, id, NULL) == NULL)
 		grade_note(p, GRADE_IN_TRANSITION);
@@ -126,12 +128,13 @@ void guests_describe_offline(struct rule_context *ctx, struct problem *p, size_t
 	bool clean = resource == CLUSTER_NONE && node->pcmk->expected_up == TRI_FALSE;
 	if (on_purpose || clean || rules_has(ctx, PROBLEM_MAINTENANCE_MODE))
 		grade_note(p, GRADE_PLANNED);
-	p->said = (struct statement){ .kind = guests_is_guest(node->pcmk) ? "guest" : "remote node",
-				      .name = node->name,
-				      .verb = VERB_IS,
-				      .state = "offline" };
+	p->statement =
+		(struct statement){ .kind = guests_is_guest(node->pcmk) ? "guest" : "remote node",
+				    .name = node->name,
+				    .verb = VERB_IS,
+				    .state = "offline" };
 	if (on_purpose)
-		p->said.why = "its connection is disabled";
+		p->statement.why = "its connection is disabled";
 	else if (resource != CLUSTER_NONE && guests_is_guest(node->pcmk))
 		guests_explain_container(ctx, p, resource);
 	if (resource != CLUSTER_NONE)
@@ -198,8 +201,8 @@ static void guests_explain_by_host(struct rule_context *ctx, struct problem *p, 
 		path_relate(ctx->path, p->hop, PLACED_ON, ctx->items[hosts.gravest].hop);
 	} else if (hosts.taken > 0) {
 		grade_note(p, GRADE_SERVED);
-		p->said.why = "no node is left for another replica";
-		p->said.whys = "no node is left for more replicas";
+		p->statement.why = "no node is left for another replica";
+		p->statement.whys = "no node is left for more replicas";
 	}
 }
 
@@ -208,12 +211,12 @@ static void guests_explain_by_connection(struct rule_context *ctx, struct proble
 					 const char *connection)
 {
 	size_t stopped = hops_on(ctx, HOP_RESOURCE, connection, ANY_RESOURCE_DOWN);
-	if (!rules_has_code(ctx, stopped, PROBLEM_RESOURCE_STOPPED) || p->said.why != NULL ||
-	    p->said.reason != NULL)
+	if (!rules_has_code(ctx, stopped, PROBLEM_RESOURCE_STOPPED) || p->statement.why != NULL ||
+	    p->statement.reason != NULL)
 		return;
 	const struct problem *why = &ctx->items[stopped];
-	p->said.why = why->said.why;
-	p->said.whys = why->said.whys;
+	p->statement.why = why->statement.why;
+	p->statement.whys = why->statement.whys;
 	p->advice.first = why->advice.first;
 }
 
@@ -235,9 +238,9 @@ static void guests_describe_no_answer(struct rule_context *ctx, struct problem *
 	const char *name = ctx->cluster->nodes[guest].name;
 	const struct pcmk_failure *f = resource_facts_failure(ctx, name, NULL);
 	const char *id = resource_facts_id(&ctx->pacemaker->resources[container]);
-	p->said.verb = VERB_IS_NOT;
-	p->said.state = "responding";
-	p->said.why = rules_words(ctx, id, " starts, but its pacemaker_remote is unreachable");
+	p->statement.verb = VERB_IS_NOT;
+	p->statement.state = "responding";
+	p->statement.why = rules_words(ctx, id, " starts, but its pacemaker_remote is unreachable");
 	p->advice.first = rules_log_step(ctx, f->node, NULL, rules_words(ctx, name, "_start_0"));
 	p->advice.then =
 		rules_after(ctx,

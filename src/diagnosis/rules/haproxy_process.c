@@ -40,7 +40,7 @@ void rule_process_full(struct rule_context *ctx)
 		const uint32_t hop = hops_get(ctx, HOP_HAPROXY, source->instance);
 		hops_attach(ctx, p, hop);
 		grade_by_hop(p, ctx->path, hop);
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.kind = "HAProxy",
 			.name = source->instance,
 			.verb = VERB_IS_NOT,
@@ -120,7 +120,7 @@ static void haproxy_process_check_limit(struct rule_context *ctx,
 	if (p == NULL)
 		return;
 	p->of_clients = true;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.kind = "HAProxy",
 		.kinds = "HAProxy",
 		.name = source->instance,
@@ -226,13 +226,13 @@ static struct problem *haproxy_process_add(struct rule_context *ctx, const char 
 	struct problem *p = rules_add_haproxy(ctx, name);
 	if (p == NULL)
 		return NULL;
-	p->said = (struct statement){ .kind = "HAProxy",
-				      .kinds = fault->verb == VERB_COLON ? "HAProxy" : NULL,
-				      .name = name,
-				      .verb = fault->verb,
-				      .state = fault->state,
-				      .is_effect = fault->verb != VERB_COLON,
-				      .why = fault->why };
+	p->statement = (struct statement){ .kind = "HAProxy",
+					   .kinds = fault->verb == VERB_COLON ? "HAProxy" : NULL,
+					   .name = name,
+					   .verb = fault->verb,
+					   .state = fault->state,
+					   .is_effect = fault->verb != VERB_COLON,
+					   .why = fault->why };
 	p->evidence = rules_words(ctx, "haproxy:", name, ": ", evidence);
 	size_t words = 0;
 	while (fault->look[words] != NULL)
@@ -266,8 +266,8 @@ static void haproxy_process_check_rival(struct rule_context *ctx, const char *na
 	struct problem *p = kept->rival < 0 ? NULL : haproxy_process_add(ctx, name, -1, "");
 	if (p == NULL)
 		return;
-	p->said.why = rules_text(ctx, "process %" PRId64 " is also listening on port %d",
-				 kept->rival, kept->rival_port);
+	p->statement.why = rules_text(ctx, "process %" PRId64 " is also listening on port %d",
+				      kept->rival, kept->rival_port);
 	p->evidence = rules_text(ctx, "/proc/%" PRId64 ": port %d", kept->rival, kept->rival_port);
 	p->advice.first =
 		rules_look(ctx, "ss", "-ltnp", rules_text(ctx, "sport = :%d", kept->rival_port));
@@ -402,7 +402,7 @@ static void haproxy_process_add_failing_server(struct rule_context *ctx, size_t 
 	struct problem *p = proxy_views_add_row(ctx, at);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.kind = "server",
 		.name = p->subject,
 		.verb = VERB_IS,
@@ -462,11 +462,11 @@ static void haproxy_process_check_backend(struct rule_context *ctx, size_t backe
 	struct problem *p = why == NULL ? NULL : proxy_views_add_row(ctx, backend);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .kind = "backend",
-				      .name = row->proxy,
-				      .verb = VERB_IS,
-				      .state = "failing nearly every request",
-				      .why = why };
+	p->statement = (struct statement){ .kind = "backend",
+					   .name = row->proxy,
+					   .verb = VERB_IS,
+					   .state = "failing nearly every request",
+					   .why = why };
 	p->evidence = proxy_views_evidence(ctx, &all[backend], "failed", sum.failed, sum.all);
 	if (diversions_is_sink(ctx->acks, row->proxy))
 		proxy_views_show_rule(ctx, p);

@@ -59,10 +59,10 @@ static void history_check_writer(struct rule_context *ctx, const struct cluster_
 	struct problem *p = is_unseen ? rules_add(ctx, ENTITY_NODE, node->name) : NULL;
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .name = node->name,
-				      .verb = VERB_HAS,
-				      .state = "not joined the cluster",
-				      .why = "it is running, because it wrote this status" };
+	p->statement = (struct statement){ .name = node->name,
+					   .verb = VERB_HAS,
+					   .state = "not joined the cluster",
+					   .why = "it is running, because it wrote this status" };
 	p->evidence = rules_text(ctx, "pacemaker: %s online=false", node->name);
 	p->advice.first = rules_look_on(ctx, node->name, "corosync-quorumtool", "-s");
 }
@@ -82,7 +82,7 @@ void rule_node_pending_long(struct rule_context *ctx)
 			continue;
 		const char *age = CLOCK_DURATION(
 			(ctx->history == NULL ? ctx->status_ms : ctx->now_ms) - seen);
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.name = node->name,
 			.verb = VERB_HAS,
 			.state = rules_words(ctx, "been joining the cluster for ", age),
@@ -117,18 +117,18 @@ void rule_operation_pending_long(struct rule_context *ctx)
 					   ? r->pending
 					   : pcmk_role_name(r->role);
 		const char *age = CLOCK_DURATION(ctx->now_ms - seen);
-		p->said = (struct statement){ .name = p->about.name,
-					      .location = p->about.node,
-					      .verb = VERB_HAS,
-					      .is_dated = true,
-					      .state = rules_words(ctx, "been ", what, " for ",
-								   age) };
+		p->statement = (struct statement){ .name = p->about.name,
+						   .location = p->about.node,
+						   .verb = VERB_HAS,
+						   .is_dated = true,
+						   .state = rules_words(ctx, "been ", what, " for ",
+									age) };
 		p->evidence =
 			rules_text(ctx, "pacemaker: %s role=%s pending=%s", resource_facts_id(r),
 				   pcmk_role_name(r->role), text_or(r->pending, ""));
 		p->advice.first = rules_look(ctx, "crm_resource", "--list-operations", "-r", r->id);
 		if (pending_is_abandoned(ctx->cluster, i)) {
-			p->said.why =
+			p->statement.why =
 				"the monitor was removed while it ran, and only its record is left";
 			p->advice.first = rules_refresh(ctx, resource_facts_base(ctx, r->id), NULL);
 		}
@@ -156,7 +156,7 @@ static void history_add_looping(struct rule_context *ctx, const struct pcmk_hist
 	if (p == NULL)
 		return;
 	const char *span = CLOCK_DURATION(fails->last_ms - fails->begun_ms);
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = h->resource,
 		.verb = VERB_HAS,
 		.state = rules_text(ctx, "failed %" PRId64 " times in %s", times, span),
@@ -212,7 +212,7 @@ static void history_add_flapping(struct rule_context *ctx, size_t i, const char 
 	const size_t downs = flapping_count(&row->downs, FLAPPING_OUTAGES, ctx->now_ms);
 	/* For a server that is up the check only reports success. */
 	bool up = proxy->row->state == HAP_STATE_UP;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.kind = "server",
 		.name = subject,
 		.verb = VERB_WENT,
@@ -230,7 +230,7 @@ static void history_add_flapping(struct rule_context *ctx, size_t i, const char 
 	p->since_ms = row->downs.at_ms[row->downs.count - downs];
 	if (history_is_stable(ctx, row)) {
 		grade_note(p, GRADE_HARMLESS);
-		p->said.then = "now stable";
+		p->statement.then = "now stable";
 	} else if (up && history_is_out_of_step(ctx, row)) {
 		grade_note(p, GRADE_HARMLESS);
 	}
@@ -304,7 +304,7 @@ void rule_queue_growing(struct rule_context *ctx)
 		struct problem *p = proxy_views_add_proxy(ctx, proxy);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.name = p->subject,
 			.verb = VERB_HAS,
 			.state = "a growing queue",
@@ -363,7 +363,7 @@ void rule_drain_lost(struct rule_context *ctx)
 		struct problem *p = proxy_views_add_proxy(ctx, proxy);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.kind = "server",
 			.name = p->subject,
 			.verb = VERB_IS,
@@ -395,11 +395,11 @@ void rule_haproxy_reloaded(struct rule_context *ctx)
 		struct problem *p = rules_add_haproxy(ctx, name);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .kind = "HAProxy",
-					      .name = name,
-					      .verb = VERB_WAS,
-					      .state = "reloaded or restarted",
-					      .why = "counters were reset" };
+		p->statement = (struct statement){ .kind = "HAProxy",
+						   .name = name,
+						   .verb = VERB_WAS,
+						   .state = "reloaded or restarted",
+						   .why = "counters were reset" };
 		p->evidence = rules_text(ctx,
 					 "haproxy:%s: counters or uptime decreased, or the process "
 					 "changed: pid %" PRId64,

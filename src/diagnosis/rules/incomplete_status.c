@@ -41,7 +41,7 @@ void rule_servers_hidden(struct rule_context *ctx)
 		struct problem *p = proxy_views_add_row(ctx, service->backend_row);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.kind = "backend",
 			.name = row->proxy,
 			.verb = VERB_HAS,
@@ -70,11 +70,11 @@ void rule_server_state_unknown(struct rule_context *ctx)
 		struct problem *p = proxy_views_add_proxy(ctx, proxy);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .kind = "server",
-					      .name = p->subject,
-					      .verb = VERB_HAS,
-					      .state = "an unrecognized state",
-					      .reason = row->status };
+		p->statement = (struct statement){ .kind = "server",
+						   .name = p->subject,
+						   .verb = VERB_HAS,
+						   .state = "an unrecognized state",
+						   .reason = row->status };
 		p->evidence = rules_text(ctx, "haproxy:%s: %s status=\"%.60s\"", proxy->instance,
 					 p->subject, row->status);
 	}
@@ -96,7 +96,7 @@ static bool incomplete_status_check_nodes_only(struct rule_context *ctx, const s
 	struct problem *problem = running == 0 ? NULL : rules_add(ctx, ENTITY_CLUSTER, "");
 	if (problem == NULL)
 		return running > 0;
-	problem->said = (struct statement){
+	problem->statement = (struct statement){
 		.state = "the status lists none of the running resources",
 		.is_effect = true,
 		.why = "other resources may have failed",
@@ -133,7 +133,7 @@ static void incomplete_status_check_omitted(struct rule_context *ctx, const stru
 	struct problem *problem = omitted.count == 0 ? NULL : rules_add(ctx, ENTITY_CLUSTER, "");
 	if (problem == NULL)
 		return;
-	problem->said = (struct statement){
+	problem->statement = (struct statement){
 		.state = rules_words(ctx, "the status does not show ", missing),
 		.is_effect = true,
 		.why = "there may be other problems",
@@ -166,7 +166,7 @@ void rule_status_partial(struct rule_context *ctx)
 	struct problem *problem = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (problem == NULL)
 		return;
-	problem->said = (struct statement){
+	problem->statement = (struct statement){
 		.state = rules_text(ctx, "the status shows only %lld of %d %s",
 				    (long long)(of_nodes ? nodes : instances),
 				    (int)(of_nodes ? p->summary.nodes_configured

@@ -29,10 +29,10 @@ static void interrupted_add(struct rule_context *ctx, uint32_t root, const char 
 		ctx, subject, (struct entity){ .kind = ENTITY_RESOURCE, .name = hop->name });
 	if (p == NULL)
 		return;
-	p->said = path_statement(ctx->path, root);
-	p->said.location = p->node = path_node_name(ctx->path, root);
-	p->said.is_effect = true;
-	p->said.why = "clients are not served until Pacemaker has finished";
+	p->statement = path_statement(ctx->path, root);
+	p->statement.location = p->node = path_node_name(ctx->path, root);
+	p->statement.is_effect = true;
+	p->statement.why = "clients are not served until Pacemaker has finished";
 	p->evidence =
 		rules_words(ctx, "pacemaker: ", hop->name, " is ", path_fault_word(hop->fault));
 	p->under_way = true;

@@ -28,7 +28,7 @@ void rule_job(struct rule_context *ctx)
 	const char *node = cib_value(&cib->job, "holter-job-value-node");
 	if (stopped == NULL)
 		grade_note(p, GRADE_HARMLESS);
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.kind = "job",
 		.name = name,
 		.verb = stopped == NULL ? VERB_IS : VERB_HAS,

@@ -138,9 +138,9 @@ void rule_target_role_stopped(struct rule_context *ctx)
 			continue;
 		const char *address = kept_stopped_missed_address(ctx, whole, done);
 		if (placement_role(ctx->cluster, whole, NULL) != PCMK_ROLE_STOPPED)
-			p->said = kept_stopped_describe_running(ctx, whole, done);
+			p->statement = kept_stopped_describe_running(ctx, whole, done);
 		else if (address != NULL)
-			p->said = (struct statement){
+			p->statement = (struct statement){
 				.kind = "VIP",
 				.name = address,
 				.verb = VERB_IS,
@@ -151,9 +151,10 @@ void rule_target_role_stopped(struct rule_context *ctx)
 					resource_facts_id(r), " is disabled (target-role)"),
 			};
 		else
-			p->said = (struct statement){ .name = resource_facts_id(r),
-						      .verb = VERB_IS,
-						      .state = "disabled (target-role=Stopped)" };
+			p->statement =
+				(struct statement){ .name = resource_facts_id(r),
+						    .verb = VERB_IS,
+						    .state = "disabled (target-role=Stopped)" };
 		kept_stopped_offer_start(ctx, p, whole, i);
 		kept_stopped_attach(ctx, p, whole, done);
 		kept_stopped_explain_connection(ctx, p);
@@ -183,7 +184,7 @@ void rule_target_role_unpromoted(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		bool leads = placement_role(ctx->cluster, whole, NULL) == PCMK_ROLE_PROMOTED;
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.name = resource_facts_id(r),
 			.verb = VERB_IS,
 			.state = "limited to the Unpromoted role by target-role",
@@ -208,10 +209,10 @@ static void kept_stopped_add_no_node(struct rule_context *ctx, struct problem *p
 	struct no_node_reasons nowhere;
 	if (!no_node_can_take(ctx, leaf, PLACEMENT_RUNNING, &nowhere))
 		return;
-	p->said.why = rules_words(ctx, p->said.why, " and no node can run it: ",
-				  no_node_text(ctx, p, leaf, &nowhere, "it"));
-	p->said.whys = rules_words(ctx, p->said.whys, " and no node can run them: ",
-				   no_node_text(ctx, NULL, leaf, &nowhere, "each"));
+	p->statement.why = rules_words(ctx, p->statement.why, " and no node can run it: ",
+				       no_node_text(ctx, p, leaf, &nowhere, "it"));
+	p->statement.whys = rules_words(ctx, p->statement.whys, " and no node can run them: ",
+					no_node_text(ctx, NULL, leaf, &nowhere, "each"));
 	const struct remedy_step *shown = no_node_step(ctx, &nowhere, p->subject);
 	if (nowhere.by_person)
 		rules_in_turn(p, p->advice.first, ctx->items[nowhere.easiest].advice.first);
@@ -269,7 +270,7 @@ static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, s
 	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, id);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = id,
 		.verb = VERB_IS,
 		.state = "down",
@@ -282,12 +283,12 @@ static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, s
 	hops_attach_resource(ctx, p, leaf);
 	if (kept_stopped_may_be_fence_device(ctx->pacemaker, leaf)) {
 		grade_note(p, GRADE_UNCONFIRMED);
-		p->said.state = "stopped";
-		p->said.is_down = false;
-		p->said.why =
-			rules_words(ctx, p->said.why, ", and the status does not show its agent");
-		p->said.whys = rules_words(ctx, p->said.whys,
-					   ", and the status does not show their agents");
+		p->statement.state = "stopped";
+		p->statement.is_down = false;
+		p->statement.why = rules_words(ctx, p->statement.why,
+					       ", and the status does not show its agent");
+		p->statement.whys = rules_words(ctx, p->statement.whys,
+						", and the status does not show their agents");
 	}
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped managed=false", id);
 	p->advice.first = all ? ctx->items[rules_first(ctx, PROBLEM_MAINTENANCE_MODE)].advice.first
@@ -343,7 +344,7 @@ void rule_shutdown_lock(struct rule_context *ctx)
 		struct problem *p = rules_add(ctx, ENTITY_RESOURCE, id);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.name = id,
 			.verb = VERB_IS,
 			.state = "down",
@@ -380,7 +381,7 @@ void rule_resource_disabled(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		/* A backend often has the name of the group that serves it, and is up. */
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.kind = r->kind == PCMK_GROUP ? "group" : NULL,
 			.name = id,
 			.verb = VERB_IS,

@@ -170,7 +170,7 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 		rules_concern(ctx, p, ENTITY_NODE, hosts.items[i]);
 	if (p->about.kind == ENTITY_NODE)
 		p->unit = listeners_name(ctx, first);
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.kind = first->resource == CLUSTER_NONE ? "unit" : NULL,
 		.name = listeners_name(ctx, first),
 		.verb = state == LISTENER_FAILED ? VERB_HAS : VERB_IS,
@@ -178,14 +178,15 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 		.location = hosts.items[0],
 		.also_on = { hosts.items + 1, hosts.count - 1 },
 	};
-	p->said.is_effect = true;
+	p->statement.is_effect = true;
 	if (callers.count > 0)
-		p->said.why = rules_words(ctx, "it is used by ",
-					  statement_list_names(&callers, NAMED_MAX, ctx->arena));
+		p->statement.why =
+			rules_words(ctx, "it is used by ",
+				    statement_list_names(&callers, NAMED_MAX, ctx->arena));
 	else if (profile_of_manager(first->listener->name) != NULL)
-		p->said.why = "automatic failover depends on it";
+		p->statement.why = "automatic failover depends on it";
 	else if (state == LISTENER_SUSPENDED)
-		p->said.why = "connections are accepted but get no response";
+		p->statement.why = "connections are accepted but get no response";
 	p->evidence =
 		rules_words(ctx, first->host->name, ": ", first->listener->name,
 			    state == LISTENER_SUSPENDED ? " process state=T" : " has no process");
@@ -200,8 +201,8 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 			continue;
 		if (broken->fault == FAULT_CLOSED) {
 			/* This is also true of any stopped units in the same problem. */
-			p->said.verb = VERB_IS_NOT;
-			p->said.state = "accepting connections";
+			p->statement.verb = VERB_IS_NOT;
+			p->statement.state = "accepting connections";
 			listeners_add_check(ctx, p, broken);
 		} else {
 			listeners_add_step(ctx, p, broken);
@@ -253,10 +254,10 @@ static struct problem *listeners_add_refusal(struct rule_context *ctx, uint32_t 
 	struct problem *p = proxy_views_add_row(ctx, ctx->cluster->services[hop->at].backend_row);
 	if (p == NULL)
 		return NULL;
-	p->said = (struct statement){ .name = hop->name,
-				      .verb = VERB_IS,
-				      .state = "refusing logins",
-				      .reason = error_text_message(unit->log_reason) };
+	p->statement = (struct statement){ .name = hop->name,
+					   .verb = VERB_IS,
+					   .state = "refusing logins",
+					   .reason = error_text_message(unit->log_reason) };
 	p->evidence = rules_words(ctx, ctx->cluster->nodes[server->node].name, ": ",
 				  service_owner_name(unit), " logged \"", unit->log_reason, "\"");
 	struct remedy_step step =
@@ -376,12 +377,12 @@ static void listeners_compare_keys(struct rule_context *ctx, const struct cluste
 			: NULL;
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .kind = "server",
-				      .name = p->subject,
-				      .verb = VERB_HAS,
-				      .state = "different Fernet keys",
-				      .is_effect = true,
-				      .why = "tokens are rejected by the other servers" };
+	p->statement = (struct statement){ .kind = "server",
+					   .name = p->subject,
+					   .verb = VERB_HAS,
+					   .state = "different Fernet keys",
+					   .is_effect = true,
+					   .why = "tokens are rejected by the other servers" };
 	p->evidence = rules_text(ctx, "%s: %s does not match that of %zu of %zu peers", host->name,
 				 directory, unlike, peers);
 	struct remedy_step step =

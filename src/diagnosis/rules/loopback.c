@@ -39,11 +39,12 @@ void rule_corosync_loopback(struct rule_context *ctx)
 		return;
 	const char *name = quorum_name_here(ctx);
 	quorum_concern_here(ctx, p);
-	p->said = (struct statement){ .name = rules_words(ctx, "corosync on ", name),
-				      .verb = VERB_CANNOT,
-				      .state = "reach other nodes",
-				      .why = rules_words(ctx, "it is using the loopback address ",
-							 address) };
+	p->statement =
+		(struct statement){ .name = rules_words(ctx, "corosync on ", name),
+				    .verb = VERB_CANNOT,
+				    .state = "reach other nodes",
+				    .why = rules_words(ctx, "it is using the loopback address ",
+						       address) };
 	p->evidence =
 		rules_text(ctx, "corosync: node %lld has address %s", (long long)here->id, address);
 	p->advice.first = rules_look(ctx, "grep", "-n", "^127", "/etc/hosts");

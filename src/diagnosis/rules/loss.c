@@ -61,7 +61,7 @@ void rule_node_loss(struct rule_context *ctx)
 			p = rules_add(ctx, ENTITY_NODE, loss->node);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.kind = "losing",
 			.name = loss->node,
 			.either = true,

@@ -144,9 +144,9 @@ static void lost_requests_blame_unpublished(struct rule_context *ctx, const char
 		path_relate(ctx->path, p->hop, SERVED_BY, hops_get(ctx, HOP_BACKEND, *backend));
 	const struct names names = { found.items, found.count };
 	if (names.count > 0) {
-		p->said.why = rules_words(ctx, "the rules skip the unpublished ",
-					  names.count == 1 ? "backend " : "backends ",
-					  statement_list_names(&names, 3, ctx->arena));
+		p->statement.why = rules_words(ctx, "the rules skip the unpublished ",
+					       names.count == 1 ? "backend " : "backends ",
+					       statement_list_names(&names, 3, ctx->arena));
 		p->advice.then = rules_manual_step(
 			ctx,
 			server_facts_publish_step(ctx, names.count == 1 ? names.items[0] : "NAME"));
@@ -164,7 +164,7 @@ static struct problem *lost_requests_add_problem(struct rule_context *ctx,
 	if (p == NULL)
 		return NULL;
 	p->of_clients = true;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = row->proxy, .verb = VERB_COLON, .state = state, .why = mode->why
 	};
 	p->advice.then = rules_manual_step(ctx, mode->step);
@@ -174,8 +174,9 @@ static struct problem *lost_requests_add_problem(struct rule_context *ctx,
 	const bool may_be_name =
 		mode->code == PROBLEM_REQUESTS_BROKEN && hap_number(row, HAP_TLS_SESSIONS) > 0;
 	if (may_be_name)
-		p->said.why = "clients rejected the certificate's name, or their requests were "
-			      "oversized or invalid";
+		p->statement.why =
+			"clients rejected the certificate's name, or their requests were "
+			"oversized or invalid";
 	if (mode->code == PROBLEM_TLS_REFUSED || may_be_name)
 		p->advice.first = lost_requests_handshake_step(ctx, served->proxy);
 	if (mode->code == PROBLEM_NO_BACKEND)
@@ -202,15 +203,15 @@ static void lost_requests_add_silent(struct rule_context *ctx, const struct serv
 		last = row;
 	}
 	if (silent > 1 && others > 0)
-		p->said.why = rules_text(
+		p->statement.why = rules_text(
 			ctx, "%zu of %zu servers accept them but have stopped responding", silent,
 			served->servers);
 	if (silent != 1)
 		return;
 	const struct hap_row *server = ctx->cluster->proxies[last].row;
 	proxy_views_concern_server(ctx, p, last);
-	p->said.why = rules_words(ctx, "server ", server->name,
-				  " accepts them but has stopped responding");
+	p->statement.why = rules_words(ctx, "server ", server->name,
+				       " accepts them but has stopped responding");
 	if (others > 0)
 		p->advice.first =
 			rules_do(ctx, DO_SERVER_MAINT, proxy_views_server_subject(ctx, server));
@@ -270,7 +271,7 @@ static bool lost_requests_excuse_strays(struct rule_context *ctx,
 	const struct request_series *series = request_meters_find_strays(ctx->acks, s->backend);
 	if (series == NULL && s->purpose_basis == BASIS_DECLARED) {
 		grade_note(p, GRADE_HARMLESS);
-		p->said.why = "holter.conf declares it an error page";
+		p->statement.why = "holter.conf declares it an error page";
 		return true;
 	}
 	if (series == NULL || series->tracks->level == SEVERITY_CRITICAL)
@@ -279,16 +280,17 @@ static bool lost_requests_excuse_strays(struct rule_context *ctx,
 	const struct judge_sum strays = judge_segment(series->tracks);
 	if (strays.failed == 0)
 		return true;
-	p->said.some = strays.failed;
-	p->said.all = strays.all;
+	p->statement.some = strays.failed;
+	p->statement.all = strays.all;
 	const char *span = lost_requests_span_text(ctx, strays.ms);
 	if (s->purpose_basis == BASIS_DECLARED) {
-		p->said.state = rules_words(ctx, "requests were routed to it in the last ", span);
-		p->said.why = "holter.conf declares it an error page";
+		p->statement.state =
+			rules_words(ctx, "requests were routed to it in the last ", span);
+		p->statement.why = "holter.conf declares it an error page";
 		return true;
 	}
-	p->said.state = rules_words(ctx, "requests matched no rule in the last ", span);
-	p->said.why = "this default backend has no servers, so they get its error page";
+	p->statement.state = rules_words(ctx, "requests matched no rule in the last ", span);
+	p->statement.why = "this default backend has no servers, so they get its error page";
 	return true;
 }
 
@@ -324,14 +326,14 @@ static struct problem *lost_requests_add_loss(struct rule_context *ctx,
 		return NULL;
 	p->evidence = proxy_views_evidence(ctx, served->proxy, requests_fate_text(mode->fate),
 					   loss->lost, loss->all);
-	p->said.some = loss->lost;
-	p->said.all = loss->all;
+	p->statement.some = loss->lost;
+	p->statement.all = loss->all;
 	if (mode->of == SERVED_WITHOUT_SERVERS && lost_requests_excuse_strays(ctx, served, p))
 		return NULL;
 	if (mode->of == SERVED_WITHOUT_SERVERS)
 		proxy_views_show_rule(ctx, p);
 	if (mode->code == PROBLEM_REQUESTS_DENIED && lost_requests_are_returned(served->readings)) {
-		p->said.why = "an \"http-request return\" rule sent far more 5xx than usual";
+		p->statement.why = "an \"http-request return\" rule sent far more 5xx than usual";
 		p->advice.then = rules_manual_step(
 			ctx, "check the frontend's \"http-request return\" rules and their maps");
 	}
@@ -365,7 +367,7 @@ void rule_frontend_was_full(struct rule_context *ctx)
 			if (seen_ms >= 0 && ctx->now_ms - seen_ms >= PEAK_WARNING_MS)
 				grade_note(p, GRADE_HARMLESS);
 		}
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.name = p->subject,
 			.verb = VERB_COLON,
 			.state = rules_words(
@@ -420,8 +422,8 @@ static void lost_requests_add_recorded(struct rule_context *ctx, struct failure_
 								 CLOCK_DURATION(loss->span_ms)));
 	if (p == NULL)
 		return;
-	p->said.some = loss->lost;
-	p->said.all = loss->all;
+	p->statement.some = loss->lost;
+	p->statement.all = loss->all;
 	p->evidence = "the recording's count of failed requests";
 	service_path_count_loss(ctx, p, loss);
 }
@@ -460,7 +462,7 @@ static void lost_requests_mark_over(struct rule_context *ctx, struct problem *p,
 {
 	p->over = true;
 	p->since_ms = served->readings->last.ms - age_ms;
-	p->said.then = "this has stopped";
+	p->statement.then = "this has stopped";
 	grade_note(p, GRADE_RECOVERED);
 	/* Each switchover loses some requests, and a completed one leaves nothing to fix. */
 	const struct cluster_service *s = lost_requests_find_roles(ctx->cluster, served);
@@ -490,11 +492,11 @@ static void lost_requests_add_past(struct rule_context *ctx, const struct failur
 		return;
 	lost_requests_mark_over(ctx, p, served, loss.span_ms, judge->past_age_ms);
 	if (has_expired) {
-		p->said.then = "no requests since";
+		p->statement.then = "no requests since";
 		p->has_no_effect = true;
 		grade_note(p, GRADE_HARMLESS);
 	} else if (is_failure && !judge_is_alarmed(judge)) {
-		p->said.then = "requests are succeeding again";
+		p->statement.then = "requests are succeeding again";
 	}
 }
 
@@ -516,9 +518,10 @@ static const char *lost_requests_compare(struct rule_context *ctx,
 static void lost_requests_mark_steady(struct rule_context *ctx, struct problem *p,
 				      const struct failure_mode *mode)
 {
-	p->said.some = (p->said.some * 100 + p->said.all / 2) / MAX(p->said.all, 1);
-	p->said.all = 100;
-	p->said.state =
+	p->statement.some =
+		(p->statement.some * 100 + p->statement.all / 2) / MAX(p->statement.all, 1);
+	p->statement.all = 100;
+	p->statement.state =
 		rules_words(ctx, "requests ", requests_fate_text(mode->fate), " on average");
 	p->evidence = "HAProxy's counters since this share last changed";
 	p->kind = PROBLEM_SIGN;
@@ -564,7 +567,7 @@ static void lost_requests_add_verdict(struct rule_context *ctx, const struct fai
 		return;
 	}
 	if (mode->surge.least == 0)
-		p->said.then = lost_requests_compare(ctx, served, &loss);
+		p->statement.then = lost_requests_compare(ctx, served, &loss);
 	if (!served->is_current && lost_requests_has_failed_over(ctx, mode, served, loss.span_ms)) {
 		lost_requests_mark_over(ctx, p, served, loss.span_ms,
 					served->readings->quiet_ms[mode->lost[0]]);
@@ -627,10 +630,11 @@ static void lost_requests_add_length(struct rule_context *ctx, const struct fail
 	grade_note(p, GRADE_HARMLESS);
 	p->has_no_effect = true;
 	p->advice.first = NULL; /* the log has no failure to search for */
-	p->said.past =
+	p->statement.past =
 		change == SESSIONS_LONGER ? "sessions lasted longer" : "sessions ended early";
-	p->said.why = rules_words(ctx, "they lasted ",
-				  CLOCK_DURATION(session_length_mean_ms(length->usual)), " before");
+	p->statement.why =
+		rules_words(ctx, "they lasted ",
+			    CLOCK_DURATION(session_length_mean_ms(length->usual)), " before");
 	p->evidence = rules_words(ctx, "haproxy:", served->proxy->instance, ": by scur and stot, ",
 				  row->proxy, "'s mean session length has changed tenfold");
 }
@@ -712,9 +716,9 @@ static void lost_requests_add_lag(struct rule_context *ctx, const struct failure
 		return;
 	grade_note(p, GRADE_HARMLESS);
 	p->has_no_effect = true;
-	p->said.past = mode->past;
-	p->said.then = rules_words(ctx, "they took ", CLOCK_DURATION(served->series->lag.before_ms),
-				   " before");
+	p->statement.past = mode->past;
+	p->statement.then = rules_words(ctx, "they took ",
+					CLOCK_DURATION(served->series->lag.before_ms), " before");
 	p->evidence =
 		rules_words(ctx, "haproxy:", served->proxy->instance, ": the average rtime of ",
 			    served->proxy->row->proxy, " has risen tenfold");
@@ -737,12 +741,12 @@ void rule_clients_wait(struct rule_context *ctx)
 			rules_words(ctx, mode->around[0], value, mode->around[1]));
 		if (p == NULL)
 			continue;
-		p->said.past = mode->past;
+		p->statement.past = mode->past;
 		if (mode->level == HAP_RTIME &&
 		    lost_requests_is_polling(&ctx->haproxy.proxies[i]) &&
 		    lost_requests_too_slow_ms(ctx, mode, &ctx->haproxy.proxies[i]) < 0) {
 			grade_note(p, GRADE_HARMLESS);
-			p->said.why = "probably long polling, since all take equally long";
+			p->statement.why = "probably long polling, since all take equally long";
 		}
 		p->evidence = rules_words(ctx, "haproxy:", ctx->haproxy.proxies[i].proxy->instance,
 					  ": ", row->proxy, "/", row->name,

@@ -151,7 +151,7 @@ static bool next_step_find(struct rule_context *ctx, const struct pcmk_failure *
 	if (names->resource == CLUSTER_NONE ||
 	    ctx->pacemaker->resources[names->resource].agent == NULL)
 		return false;
-	const struct catalogue_said message = {
+	const struct catalogue_query message = {
 		.agent = ctx->pacemaker->resources[names->resource].agent,
 		.operation = failure->task,
 		.code = failure->rc,
@@ -262,8 +262,8 @@ static void next_step_offer_any(struct rule_context *ctx, struct problem *p, con
 	const struct catalogue_names names = { &known.found, next_step_find_name, &known };
 	/* Explains the agent's message, which was written for its author. A sign is listed below a problem that has the
 	 * explanation already. */
-	if (is_known && p->said.why == NULL && p->kind != PROBLEM_SIGN)
-		p->said.why = catalogue_fill_meaning(&names, ctx->arena);
+	if (is_known && p->statement.why == NULL && p->kind != PROBLEM_SIGN)
+		p->statement.why = catalogue_fill_meaning(&names, ctx->arena);
 	if (recovery != NULL && !(is_known && next_step_outlasts_recovery(known.found.row)))
 		return;
 	if (is_known)

@@ -294,7 +294,7 @@ static struct statement no_node_describe(struct rule_context *ctx, size_t n,
 					   .state = "banned",
 					   .location = ctx->cluster->nodes[n].name };
 	if (blocker->cause != PROBLEM_NO_CAUSE)
-		return ctx->items[blocker->cause].said;
+		return ctx->items[blocker->cause].statement;
 	if (!no_node_is_held(verdict->reason) && verdict->reason != PLACEMENT_APART &&
 	    !blocker->lonely)
 		return (struct statement){ .state = NULL };
@@ -386,10 +386,10 @@ void no_node_explain(struct rule_context *ctx, struct problem *p, size_t i,
 	size_t asked = placement_carries(ctx->cluster, i) ? pcmk_unit(ctx->pacemaker, i)
 							  : resource_facts_configured(ctx, i);
 	const char *timed = why->ban == NULL ? NULL : no_node_timed_constraint(ctx, i);
-	p->said.why = no_node_text(ctx, p, i, why, "it");
-	p->said.whys = no_node_text(ctx, NULL, i, why, "each");
+	p->statement.why = no_node_text(ctx, p, i, why, "it");
+	p->statement.whys = no_node_text(ctx, NULL, i, why, "each");
 	if (timed != NULL && strcmp(no_node_ban_name(ctx, why->ban), timed) == 0)
-		p->said.then =
+		p->statement.then =
 			rules_words(ctx, "constraint ", timed, " applies only at certain times");
 	if (failed)
 		return;
@@ -520,7 +520,7 @@ static const char *no_node_circle_text(struct rule_context *ctx, struct problem 
 
 void no_node_explain_circle(struct rule_context *ctx, struct problem *p, size_t i)
 {
-	if (p->said.reason != NULL)
+	if (p->statement.reason != NULL)
 		return;
 	const char *why = no_node_circle_text(ctx, p, i);
 	const char *timed = why == NULL ? no_node_timed_constraint(ctx, i) : NULL;
@@ -529,7 +529,7 @@ void no_node_explain_circle(struct rule_context *ctx, struct problem *p, size_t 
 				  " may currently prevent it from running");
 	if (why == NULL)
 		return;
-	p->said.why = why;
+	p->statement.why = why;
 	p->advice.first = rules_look(ctx, "crm_resource", "--constraints", "-r", p->subject);
 }
 

@@ -40,10 +40,10 @@ static void node_differences_add_clock(struct rule_context *ctx, const struct cl
 	if (p == NULL)
 		return;
 	const char *span = CLOCK_DURATION(off_ms < 0 ? -off_ms : off_ms);
-	p->said = (struct statement){ .name = rules_words(ctx, name, "'s clock"),
-				      .verb = VERB_IS,
-				      .state = rules_words(ctx, span,
-							   off_ms < 0 ? " behind" : " ahead") };
+	p->statement = (struct statement){ .name = rules_words(ctx, name, "'s clock"),
+					   .verb = VERB_IS,
+					   .state = rules_words(
+						   ctx, span, off_ms < 0 ? " behind" : " ahead") };
 	p->evidence =
 		rules_text(ctx, "pacemaker: last-rc-change of operations on %s, last_update %s",
 			   name, text_or(ctx->pacemaker->summary.last_update.text, "?"));
@@ -99,13 +99,13 @@ static void node_differences_add_feature_set(struct rule_context *ctx, const str
 	rules_concern(ctx, p, ENTITY_NODE, b->name);
 	if (node_differences_is_unreported(set)) {
 		grade_note(p, GRADE_HARMLESS);
-		p->said = (struct statement){ .name = b->name,
-					      .verb = VERB_HAS,
-					      .state = rules_words(
-						      ctx, "an older Pacemaker version than ",
-						      a->name, " or has just joined") };
+		p->statement = (struct statement){ .name = b->name,
+						   .verb = VERB_HAS,
+						   .state = rules_words(
+							   ctx, "an older Pacemaker version than ",
+							   a->name, " or has just joined") };
 	} else {
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.state = "nodes are running different Pacemaker versions",
 			.why = rules_text(ctx, "%s has feature set %s, %s has %s", a->name,
 					  node_differences_feature_set(a), b->name,

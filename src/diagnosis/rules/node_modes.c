@@ -25,10 +25,11 @@ void rule_node_standby(struct rule_context *ctx)
 		struct problem *p = rules_add(ctx, ENTITY_NODE, node->name);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .name = node->name,
-					      .verb = VERB_IS,
-					      .state = by_failure ? "in standby after a failure"
-								  : "in standby" };
+		p->statement =
+			(struct statement){ .name = node->name,
+					    .verb = VERB_IS,
+					    .state = by_failure ? "in standby after a failure"
+								: "in standby" };
 		nodes_add_effect(ctx, p, node);
 		p->evidence = rules_text(ctx, "pacemaker: %s standby%s=true", node->name,
 					 by_failure ? "_onfail" : "");
@@ -42,7 +43,7 @@ void rule_node_standby(struct rule_context *ctx)
 				"--delete", "-N", node->name);
 		/* Without the standby, the job would continue with a node that is not empty. */
 		if (jobs_is_working_on(ctx, node->name)) {
-			p->said.then = "a holter job is running there";
+			p->statement.then = "a holter job is running there";
 			p->advice.first = rules_show(ctx, DO_JOB_SHOW);
 		}
 	}
@@ -108,11 +109,12 @@ void rule_node_maintenance(struct rule_context *ctx)
 		struct problem *p = rules_add(ctx, ENTITY_NODE, node->name);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .name = node->name,
-					      .verb = VERB_IS,
-					      .state = "in maintenance",
-					      .is_effect = true,
-					      .why = "new failures there will not be recovered" };
+		p->statement =
+			(struct statement){ .name = node->name,
+					    .verb = VERB_IS,
+					    .state = "in maintenance",
+					    .is_effect = true,
+					    .why = "new failures there will not be recovered" };
 		p->evidence = rules_text(ctx, "pacemaker: %s maintenance=true", node->name);
 		node_modes_end_maintenance(ctx, p, i);
 		if (rules_has(ctx, PROBLEM_MAINTENANCE_MODE))
@@ -139,7 +141,7 @@ void rule_node_pending(struct rule_context *ctx)
 		struct problem *p = rules_add(ctx, ENTITY_NODE, node->name);
 		if (p == NULL)
 			continue;
-		p->said =
+		p->statement =
 			(struct statement){ .name = node->name,
 					    .verb = VERB_IS,
 					    .state = pcmk_is_without_pacemaker(node->pcmk)
@@ -159,10 +161,10 @@ void rule_node_health(struct rule_context *ctx)
 		struct problem *p = rules_add(ctx, ENTITY_NODE, node->name);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .name = node->name,
-					      .verb = VERB_HAS,
-					      .state = rules_words(ctx, node->pcmk->health,
-								   " health") };
+		p->statement = (struct statement){ .name = node->name,
+						   .verb = VERB_HAS,
+						   .state = rules_words(ctx, node->pcmk->health,
+									" health") };
 		p->evidence =
 			rules_text(ctx, "pacemaker: %s health=%s", node->name, node->pcmk->health);
 		for (size_t k = 0; node->cib != NULL && k < node->cib->attributes.count; k++) {

@@ -187,8 +187,9 @@ static void nodes_explain_condemned(struct rule_context *ctx, struct problem *p,
 	const char *until = nodes_condemned_until(ctx, node);
 	if (until == NULL)
 		return;
-	p->said.why = stage == FENCING_DUE ? asked : rules_words(ctx, asked, "; ", p->said.why);
-	p->said.whys = NULL;
+	p->statement.why =
+		stage == FENCING_DUE ? asked : rules_words(ctx, asked, "; ", p->statement.why);
+	p->statement.whys = NULL;
 	p->evidence = rules_words(ctx, p->evidence, "; cib: terminate=true");
 	const struct remedy_step *take_back =
 		rules_run(ctx, REMEDY_RISK_STOPS, NULL, "crm_attribute", "--delete", "-N",
@@ -216,7 +217,7 @@ static void nodes_describe_unclean(struct rule_context *ctx, struct problem *p,
 {
 	bool away = node->pcmk->online != TRI_TRUE;
 	enum fencing_stage stage = nodes_fencing_stage(ctx, node->name);
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = node->name,
 		.verb = VERB_IS,
 		.state = nodes_unclean_state(ctx, p, node->pcmk),
@@ -233,8 +234,8 @@ static void nodes_describe_unclean(struct rule_context *ctx, struct problem *p,
 	if (away) {
 		struct names without_primary =
 			down_resources_primaries_lost_with(ctx, node, &p->also);
-		p->said.missed = down_resources_of_node(ctx, node, &p->down);
-		p->said.then = impact_unwritable(&without_primary, ctx->arena);
+		p->statement.missed = down_resources_of_node(ctx, node, &p->down);
+		p->statement.then = impact_unwritable(&without_primary, ctx->arena);
 		nodes_offer_way_out(ctx, p, node->name, stage);
 	}
 	nodes_explain_condemned(ctx, p, node, stage);
@@ -270,8 +271,8 @@ static void nodes_explain_isolation(struct rule_context *ctx, struct problem *p,
 		why = rules_text(ctx, "with crypto_cipher/crypto_hash %s/%s instead of %s/%s",
 				 found.own->cipher, found.own->hash, found.others->cipher,
 				 found.others->hash);
-	p->said.why = rules_words(ctx, "corosync is running there, but ", why);
-	p->said.whys = NULL;
+	p->statement.why = rules_words(ctx, "corosync is running there, but ", why);
+	p->statement.whys = NULL;
 	p->advice = (struct advice){ .first = rules_look_on(ctx, node->name, "corosync-cfgtool",
 							    "-s") };
 }
@@ -283,14 +284,15 @@ static void nodes_explain_corosync(struct rule_context *ctx, struct problem *p, 
 	const struct opinion *opinion = nodes_find_silent(ctx, i);
 	if (opinion == NULL || (opinion->conf_error == NULL && !opinion->corosync_hangs))
 		return;
-	p->said.whys = NULL;
+	p->statement.whys = NULL;
 	if (opinion->conf_error == NULL) {
 		static const char hangs[] = "the host responds, but corosync does not";
-		p->said.why =
-			p->said.why == NULL ? hangs : rules_words(ctx, hangs, "; ", p->said.why);
+		p->statement.why = p->statement.why == NULL
+					   ? hangs
+					   : rules_words(ctx, hangs, "; ", p->statement.why);
 		return;
 	}
-	p->said.why = rules_words(ctx, "corosync cannot start there: ", opinion->conf_error);
+	p->statement.why = rules_words(ctx, "corosync cannot start there: ", opinion->conf_error);
 	p->advice.first = rules_look_on(ctx, node, "cat", "-n", "/etc/corosync/corosync.conf");
 	p->advice.then = rules_if(ctx, "once the file is fixed", nodes_start_step(ctx, node));
 }
@@ -305,7 +307,7 @@ static void nodes_add_unclean(struct rule_context *ctx, size_t i)
 	if (guests_is_guest(node->pcmk)) {
 		guests_describe_unclean(ctx, p, i);
 	} else if (node->pcmk->online != TRI_TRUE && cluster_lacks_quorum(ctx->cluster)) {
-		p->said = nodes_not_seen(ctx, p, node);
+		p->statement = nodes_not_seen(ctx, p, node);
 		p->advice.first = rules_look_on(ctx, node->name, "crm_mon", "-1");
 		nodes_explain_isolation(ctx, p, node);
 		hops_relate(ctx, p->hop, NEEDS, HOP_QUORUM, "");
@@ -313,10 +315,11 @@ static void nodes_add_unclean(struct rule_context *ctx, size_t i)
 		nodes_describe_unclean(ctx, p, node);
 		nodes_explain_corosync(ctx, p, i);
 		if (isolation_of(ctx->cluster, node).kind != ISOLATION_NONE) {
-			p->said.why = rules_words(
-				ctx, "it is running in another corosync partition",
-				p->said.why == NULL ? "" : "; ", text_or(p->said.why, ""));
-			p->said.whys = NULL;
+			p->statement.why =
+				rules_words(ctx, "it is running in another corosync partition",
+					    p->statement.why == NULL ? "" : "; ",
+					    text_or(p->statement.why, ""));
+			p->statement.whys = NULL;
 		}
 		hops_attach(ctx, p, hops_get(ctx, HOP_FENCING, ""));
 		hops_attach(ctx, p, hops_get(ctx, HOP_CLUSTER, ""));
@@ -334,8 +337,8 @@ void nodes_mark_unfenceable(struct rule_context *ctx, const char *node, const ch
 	    nodes_fencing_stage(ctx, node) != FENCING_DUE)
 		return;
 	struct problem *p = &ctx->items[lost];
-	p->said.why = rules_words(ctx, "fencing is required, but ", why);
-	p->said.whys = NULL;
+	p->statement.why = rules_words(ctx, "fencing is required, but ", why);
+	p->statement.whys = NULL;
 	p->steps = (struct remedy){ 0 };
 	rules_concern_subject_of(ctx, p, cause);
 	if (cause != PROBLEM_NO_CAUSE && ctx->items[cause].advice.first != NULL)
@@ -433,7 +436,7 @@ void nodes_add_effect(struct rule_context *ctx, struct problem *p, const struct 
 {
 	const char *alone = nodes_left_alone(ctx, p, node);
 	if (alone != NULL) {
-		p->said.then = alone;
+		p->statement.then = alone;
 		return;
 	}
 	struct names moving = { .count = 0 };
@@ -441,12 +444,12 @@ void nodes_add_effect(struct rule_context *ctx, struct problem *p, const struct 
 		moving = down_resources_moving(ctx, &p->down);
 	ctx->impact.moving_named = ctx->impact.moving_named || moving.count > 0;
 	bool is_known = node->instances == 0 && !rules_has(ctx, PROBLEM_MAINTENANCE_MODE);
-	p->said.missed = moving;
+	p->statement.missed = moving;
 	/* This is true of a clone, too, though it has one instance less. */
-	p->said.then = moving.count > 0 ? "Pacemaker is moving resources to other nodes"
-		       : is_known && path_impact_do_all_run(ctx->path)
-			       ? "resources are running on other nodes"
-			       : NULL;
+	p->statement.then = moving.count > 0 ? "Pacemaker is moving resources to other nodes"
+			    : is_known && path_impact_do_all_run(ctx->path)
+				    ? "resources are running on other nodes"
+				    : NULL;
 }
 
 /* Whether a lost node was fenced by a device, and has not come back. */
@@ -533,9 +536,9 @@ static void nodes_add_without_pacemaker(struct rule_context *ctx, size_t i)
 	if (p == NULL)
 		return;
 	grade_note(p, GRADE_UNCONFIRMED);
-	p->said = (struct statement){ .name = node->name,
-				      .verb = VERB_IS,
-				      .state = "running corosync but not Pacemaker" };
+	p->statement = (struct statement){ .name = node->name,
+					   .verb = VERB_IS,
+					   .state = "running corosync but not Pacemaker" };
 	p->is_departure_known = nodes_was_stopped(ctx, node->name);
 	p->evidence = rules_text(ctx, "pacemaker: %s pending=true expected_up=false", node->name);
 	p->advice.first = rules_look_on(ctx, node->name, "systemctl", "status", "pacemaker");
@@ -605,9 +608,9 @@ static void nodes_explain_fencing(struct rule_context *ctx, struct problem *p,
 	if (f == NULL)
 		return;
 	p->is_departure_known = true;
-	p->said.why = rules_words(ctx, f->resource, " ", fencing_failure_text(f), " there (",
-				  resource_facts_failure_reason(ctx, f), ")");
-	p->said.whys = NULL;
+	p->statement.why = rules_words(ctx, f->resource, " ", fencing_failure_text(f), " there (",
+				       resource_facts_failure_reason(ctx, f), ")");
+	p->statement.whys = NULL;
 }
 
 static void nodes_explain_leftover(struct rule_context *ctx, struct problem *p,
@@ -615,8 +618,9 @@ static void nodes_explain_leftover(struct rule_context *ctx, struct problem *p,
 {
 	if (!ctx->corosync_now || !isolation_is_leftover(ctx->cluster, node))
 		return;
-	p->said.why = "it is in the CIB but not in corosync.conf, probably a leftover entry";
-	p->said.whys = "they are in the CIB but not in corosync.conf, probably leftover entries";
+	p->statement.why = "it is in the CIB but not in corosync.conf, probably a leftover entry";
+	p->statement.whys =
+		"they are in the CIB but not in corosync.conf, probably leftover entries";
 	p->advice.first = rules_look(ctx, "corosync-cmapctl", "nodelist");
 	p->advice.then = rules_if(ctx, "if it is retired, remove it from the CIB",
 				  rules_run(ctx, REMEDY_RISK_STOPS, NULL, "crm_node", "--force",
@@ -631,10 +635,10 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 		return;
 	if (node->pcmk == NULL) { /* corosync cannot tell left from lost */
 		grade_note(p, GRADE_UNCONFIRMED);
-		p->said = (struct statement){ .kind = "node",
-					      .name = node->name,
-					      .verb = VERB_IS_NOT,
-					      .state = "in the corosync membership" };
+		p->statement = (struct statement){ .kind = "node",
+						   .name = node->name,
+						   .verb = VERB_IS_NOT,
+						   .state = "in the corosync membership" };
 		p->evidence =
 			rules_text(ctx, "corosync: node %lld is in the nodelist but not a member",
 				   (long long)node->coro->id);
@@ -646,9 +650,9 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 		else if (meant)
 			grade_note(p, GRADE_PLANNED);
 		if (node->pcmk->expected_up == TRI_TRUE && cluster_lacks_quorum(ctx->cluster)) {
-			p->said = nodes_not_seen(ctx, p, node);
+			p->statement = nodes_not_seen(ctx, p, node);
 		} else {
-			p->said = nodes_why_offline(ctx, node);
+			p->statement = nodes_why_offline(ctx, node);
 			p->is_departure_known = meant && nodes_was_stopped(ctx, node->name);
 			if (!meant)
 				nodes_explain_fencing(ctx, p, node->pcmk);
@@ -691,7 +695,7 @@ static void nodes_check_host(struct rule_context *ctx, size_t i)
 	if (p == NULL)
 		return;
 	grade_note(p, GRADE_UNCONFIRMED);
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.kind = "host",
 		.name = p->subject,
 		.verb = VERB_IS,

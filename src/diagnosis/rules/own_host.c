@@ -12,7 +12,7 @@ static void own_host_add(struct rule_context *ctx, enum own_task task, const cha
 	struct problem *p = fault->is_present ? rules_add(ctx, ENTITY_CLUSTER, "") : NULL;
 	if (p == NULL)
 		return;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = "holter", .verb = VERB_CANNOT, .state = what, .why = fault->reason
 	};
 	p->evidence = rules_words(ctx, "holter's own host: ", fault->reason);

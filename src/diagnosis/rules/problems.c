@@ -197,8 +197,8 @@ static void end_rule(struct rule_context *ctx)
 	if (p == NULL)
 		return;
 	p->has_no_effect = true;
-	p->said = (struct statement){ .state = rules_text(ctx, "%zu more like this not listed",
-							  kept) };
+	p->statement = (struct statement){ .state = rules_text(ctx, "%zu more like this not listed",
+							       kept) };
 }
 
 static uint8_t problems_family(const struct problem_rule *rule)
@@ -244,9 +244,9 @@ static void write_down(struct forest *forest, size_t i, size_t cause)
 	*p = forest->items[i];
 	p->cause = cause;
 	if (cause != PROBLEM_NO_CAUSE && p->effect != NULL)
-		p->said = *p->effect;
+		p->statement = *p->effect;
 	assert(p->text == NULL); /* rules give parts */
-	p->text = sentence_whole(&p->said, forest->arena);
+	p->text = sentence_whole(&p->statement, forest->arena);
 	for (size_t c = forest->first[i]; c != PROBLEM_NO_CAUSE; c = forest->next[c])
 		write_down(forest, c, place);
 }
@@ -325,9 +325,9 @@ static void problems_name_replica(struct rule_context *ctx, struct problem *p)
 	const char *host = bundle_host(ctx->cluster, node);
 	const char *label = bundle_label(ctx->cluster, p->about.name, ctx->arena);
 	if (label != p->about.name)
-		p->said.name = label;
+		p->statement.name = label;
 	if (host != node) {
-		p->said.location = host;
+		p->statement.location = host;
 		rules_concern(ctx, p, ENTITY_NODE, host);
 	}
 }

@@ -108,14 +108,14 @@ static void promoted_describe_waiting(struct rule_context *ctx, struct problem *
 	bool ticket = rules_has_code(ctx, cause, PROBLEM_TICKET_NOT_GRANTED);
 	rules_concern_subject_of(ctx, p, cause);
 	grade_note(p, GRADE_PLANNED);
-	p->said = (struct statement){ .name = p->subject,
-				      .verb = VERB_IS_NOT,
-				      .state = "promoted here" };
+	p->statement = (struct statement){ .name = p->subject,
+					   .verb = VERB_IS_NOT,
+					   .state = "promoted here" };
 	if (rules_cib(ctx) == NULL)
-		p->said.why = rules_words(ctx, "it may need ticket ", needed,
-					  " (unknown without the CIB)");
+		p->statement.why = rules_words(ctx, "it may need ticket ", needed,
+					       " (unknown without the CIB)");
 	else
-		p->said.why = rules_words(ctx, "it needs ", ticket ? "ticket " : "", needed);
+		p->statement.why = rules_words(ctx, "it needs ", ticket ? "ticket " : "", needed);
 	p->advice.first = rules_look(ctx, "crm_resource", "--constraints", "-r", p->subject);
 }
 
@@ -124,14 +124,15 @@ static void promoted_explain_ban(struct rule_context *ctx, struct problem *p,
 				 const struct no_node_reasons *why)
 {
 	if (why->cause != PROBLEM_NO_CAUSE)
-		p->said.why = sentence_head(&ctx->items[why->cause].said, ctx->arena);
+		p->statement.why = sentence_head(&ctx->items[why->cause].statement, ctx->arena);
 	rules_concern_subject_of(ctx, p, why->cause);
 	if (why->ban != NULL) {
 		const char *name = no_node_ban_name(ctx, why->ban);
-		p->said.why = p->said.why == NULL
-				      ? rules_words(ctx, "constraint ", name, " prevents promotion")
-				      : rules_words(ctx, p->said.why, "; constraint ", name,
-						    " prevents promotion on other nodes");
+		p->statement.why =
+			p->statement.why == NULL
+				? rules_words(ctx, "constraint ", name, " prevents promotion")
+				: rules_words(ctx, p->statement.why, "; constraint ", name,
+					      " prevents promotion on other nodes");
 		p->evidence = rules_text(ctx, "%s; constraint %s: %s not promoted on %s",
 					 p->evidence, name, why->ban->resource, why->ban->node);
 		p->advice.first =
@@ -180,7 +181,7 @@ static void promoted_explain(struct rule_context *ctx, struct problem *p, size_t
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[leaf];
 	if (promoted_may_have_score(ctx, unit))
 		return;
-	p->said.why = "its agent has not set a promotion score on any node";
+	p->statement.why = "its agent has not set a promotion score on any node";
 	/* Only the agent knows why: it logs as "drbd(shop)". */
 	p->advice.first = rules_log_step(ctx, r->nodes[0], resource_facts_base(ctx, r->id), NULL);
 	/* A database that has to wait first reports for what. */
@@ -188,7 +189,7 @@ static void promoted_explain(struct rule_context *ctx, struct problem *p, size_t
 		const struct application *a = &ctx->cluster->applications[i];
 		if (a->unit != unit || a->class != APPLICATION_TRANSITIONAL)
 			continue;
-		p->said.why = a->state;
+		p->statement.why = a->state;
 		p->advice.first = advice_or(a->advice.first, p->advice.first);
 		return;
 	}
@@ -208,10 +209,10 @@ static void promoted_add_not(struct rule_context *ctx, size_t unit, size_t leaf)
 	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, id);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .name = id,
-				      .verb = VERB_HAS,
-				      .state = "no promoted instance",
-				      .reason = resource_facts_failure_reason(ctx, failure) };
+	p->statement = (struct statement){ .name = id,
+					   .verb = VERB_HAS,
+					   .state = "no promoted instance",
+					   .reason = resource_facts_failure_reason(ctx, failure) };
 	p->evidence = rules_text(ctx, "pacemaker: no %s in %s has role=Promoted",
 				 resource_facts_id(&ctx->pacemaker->resources[leaf]), id);
 	p->advice.first = rules_look(ctx, "crm_simulate", "--live-check", "--show-scores");
@@ -247,13 +248,14 @@ static void promoted_add_left_unpromoted(struct rule_context *ctx, size_t unit, 
 	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, id);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .name = id,
-				      .verb = VERB_HAS,
-				      .state = "no promoted instance",
-				      .why = cause == PROBLEM_NO_CAUSE
-						     ? "it is unmanaged"
-						     : sentence_head(&ctx->items[cause].said,
-								     ctx->arena) };
+	p->statement =
+		(struct statement){ .name = id,
+				    .verb = VERB_HAS,
+				    .state = "no promoted instance",
+				    .why = cause == PROBLEM_NO_CAUSE
+						   ? "it is unmanaged"
+						   : sentence_head(&ctx->items[cause].statement,
+								   ctx->arena) };
 	p->evidence = rules_text(ctx, "pacemaker: no %s in %s has role=Promoted, managed=false",
 				 resource_facts_id(follower), id);
 	p->advice.first = cause == PROBLEM_NO_CAUSE ? resource_facts_manage_step(ctx, unit)
@@ -295,7 +297,7 @@ static void promoted_add_too_few(struct rule_context *ctx, size_t unit,
 	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, id);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = id,
 		.verb = VERB_HAS,
 		.state =

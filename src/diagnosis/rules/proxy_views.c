@@ -515,7 +515,8 @@ bool proxy_views_show_rule(struct rule_context *ctx, struct problem *p)
 	const char *others =
 		rule->others == 0 ? ""
 				  : rules_text(ctx, " (1 of %" PRId64 " routes)", rule->others + 1);
-	p->said.why = rules_words(ctx, p->said.why, "; ", route, " leads to it", lookup, others);
+	p->statement.why =
+		rules_words(ctx, p->statement.why, "; ", route, " leads to it", lookup, others);
 	/* "set map" changes an entry without its file. */
 	p->advice.then = rules_manual_step(
 		ctx, rule->map == NULL ? rules_words(ctx, "check that rule of ", rule->frontend,

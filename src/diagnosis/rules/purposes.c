@@ -87,10 +87,10 @@ static struct problem *purposes_add_writers(struct rule_context *ctx,
 	if (p == NULL)
 		return NULL;
 	const char *names = statement_list_names(&writers, NAMED_MAX, ctx->arena);
-	p->said = (struct statement){ .kind = "backend",
-				      .name = s->backend,
-				      .verb = VERB_IS,
-				      .state = rules_words(ctx, "sending writes to ", names) };
+	p->statement = (struct statement){ .kind = "backend",
+					   .name = s->backend,
+					   .verb = VERB_IS,
+					   .state = rules_words(ctx, "sending writes to ", names) };
 	p->evidence =
 		rules_words(ctx, "haproxy:", s->instance, ": ", s->backend, ": ", names, evidence);
 	return p;
@@ -107,7 +107,7 @@ static void purposes_check_failing(struct rule_context *ctx, const struct cluste
 		return;
 	p->of_clients = true;
 	grade_note(p, GRADE_UNCONFIRMED);
-	p->said.why =
+	p->statement.why =
 		rules_words(ctx, "only ", primary, " passes the health check for the primary");
 	p->advice.then =
 		rules_manual_step(ctx, "wait until HAProxy has marked the other servers down; a "
@@ -162,10 +162,11 @@ static void purposes_check_primaries(struct rule_context *ctx, const struct clus
 	struct problem *p = up.count < 2 ? NULL : purposes_add_writers(ctx, s, up, " are UP");
 	if (p == NULL)
 		return;
-	p->said.why = "each passes the health check for the primary, so their data will diverge";
+	p->statement.why =
+		"each passes the health check for the primary, so their data will diverge";
 	if (up.count == 2 && purposes_is_primary_starting(ctx, s)) {
 		grade_note(p, GRADE_IN_TRANSITION);
-		p->said.why =
+		p->statement.why =
 			"one is still starting, and will lose any writes when it becomes a replica";
 		p->advice.then =
 			advice_keep(ctx->arena, remedy_wait(GOAL_PROBLEM_GONE, NULL,
@@ -174,9 +175,9 @@ static void purposes_check_primaries(struct rule_context *ctx, const struct clus
 	}
 	if (s->purpose_basis < BASIS_OBSERVED) {
 		grade_set_basis(p, BASIS_INFERRED);
-		p->said.verb = VERB_HAS;
-		p->said.state = rules_text(ctx, "%zu active servers", up.count);
-		p->said.why = rules_words(
+		p->statement.verb = VERB_HAS;
+		p->statement.state = rules_text(ctx, "%zu active servers", up.count);
+		p->statement.why = rules_words(
 			ctx, statement_list_names(&up, NAMED_MAX, ctx->arena),
 			" pass a health check that probably only the primary should pass");
 		p->advice.then = rules_manual_step(
@@ -207,8 +208,8 @@ static void purposes_check_sessions(struct rule_context *ctx, const struct clust
 	if (p == NULL)
 		return;
 	grade_note(p, GRADE_UNCONFIRMED);
-	p->said.why = has_roles ? "sessions stayed open on a server that is not the primary"
-				: "sessions stayed open when HAProxy switched servers";
+	p->statement.why = has_roles ? "sessions stayed open on a server that is not the primary"
+				     : "sessions stayed open when HAProxy switched servers";
 	p->advice.then = rules_manual_step(
 		ctx,
 		rules_words(
@@ -256,7 +257,7 @@ void rule_backend_unknown(struct rule_context *ctx)
 				: NULL;
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.kind = "backend",
 			.name = name,
 			.verb = VERB_IS,
@@ -297,7 +298,7 @@ static void purposes_add_dead_end(struct rule_context *ctx, const struct network
 	if (p == NULL)
 		return;
 	const char *place = rules_text(ctx, "%s:%" PRId64, entry->file, entry->line);
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.kind = "frontend",
 		.name = entry->frontend,
 		.verb = VERB_IS,

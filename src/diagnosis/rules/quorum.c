@@ -43,16 +43,16 @@ void rule_no_dc(struct rule_context *ctx)
 	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .name = "the cluster",
-				      .verb = VERB_HAS,
-				      .state = "no DC",
-				      .is_effect = true,
-				      .why = "nothing is scheduled or recovered" };
+	p->statement = (struct statement){ .name = "the cluster",
+					   .verb = VERB_HAS,
+					   .state = "no DC",
+					   .is_effect = true,
+					   .why = "nothing is scheduled or recovered" };
 	p->evidence = "pacemaker: current_dc present=false";
 	p->advice.first = rules_look(ctx, "crmadmin", "-D");
 	if (is_deserted) {
-		p->said.is_effect = false;
-		p->said.why = "Pacemaker has no nodes from corosync, so nothing can run";
+		p->statement.is_effect = false;
+		p->statement.why = "Pacemaker has no nodes from corosync, so nothing can run";
 		p->advice.first = rules_look(ctx, "corosync-quorumtool", "-s");
 	}
 }
@@ -357,7 +357,7 @@ void rule_no_quorum(struct rule_context *ctx)
 	if (ignored)
 		grade_note(p, GRADE_IGNORED);
 	const struct unseen unseen = quorum_find_unseen(ctx);
-	p->said = quorum_describe_loss(ctx, policy, &unseen);
+	p->statement = quorum_describe_loss(ctx, policy, &unseen);
 	quorum_concern_here(ctx, p);
 	rules_concern(ctx, p, ENTITY_NODE, unseen.first);
 	rules_concern(ctx, p, ENTITY_NODE, unseen.second);
@@ -430,17 +430,17 @@ void rule_qdevice_lost(struct rule_context *ctx)
 		const char *name = quorum_name(ctx, without);
 		bool missing = strcmp(without->qdevice, "NR") == 0;
 		p->node = name;
-		p->said = (struct statement){ .name = "the quorum device",
-					      .verb = VERB_IS_NOT,
-					      .state = missing ? "registered" : "alive",
-					      .location = name,
-					      .then = missing ? NULL : "or it is not voting" };
+		p->statement = (struct statement){ .name = "the quorum device",
+						   .verb = VERB_IS_NOT,
+						   .state = missing ? "registered" : "alive",
+						   .location = name,
+						   .then = missing ? NULL : "or it is not voting" };
 		p->evidence =
 			rules_text(ctx, "corosync: Qdevice of %s is %s", name, without->qdevice);
 		p->advice.first =
 			rules_look_on(ctx, name, "systemctl", "status", "corosync-qdevice");
 	} else {
-		p->said = fault;
+		p->statement = fault;
 		p->evidence = rules_text(ctx, "corosync: qdevice model %s, votes %d",
 					 text_or(c->qdevice->model, "?"), c->qdevice->votes);
 		p->advice.first = rules_look(ctx, "corosync-qdevice-tool", "-s");
@@ -470,8 +470,8 @@ void rule_votes_missing(struct rule_context *ctx)
 	if (p == NULL)
 		return;
 	int32_t missing = c->expected_votes - c->total_votes;
-	p->said.state = rules_text(ctx, "%d of %d votes %s missing", missing, c->expected_votes,
-				   missing == 1 ? "is" : "are");
+	p->statement.state = rules_text(ctx, "%d of %d votes %s missing", missing,
+					c->expected_votes, missing == 1 ? "is" : "are");
 	p->evidence = rules_text(ctx, "corosync: Expected votes %d, Total votes %d",
 				 c->expected_votes, c->total_votes);
 	p->advice.first = rules_look(ctx, "corosync-quorumtool", "-l");
@@ -504,16 +504,16 @@ void rule_quorum_margin(struct rule_context *ctx)
 	if (ending == 1) {
 		which = "it";
 		rules_concern(ctx, p, ENTITY_NODE, quorum_name(ctx, last));
-		p->said.state = rules_words(ctx, "quorum depends on ", quorum_name(ctx, last));
+		p->statement.state = rules_words(ctx, "quorum depends on ", quorum_name(ctx, last));
 	} else if (c->total_votes == c->quorum) {
 		which = "one more node";
-		p->said.state = "there is no vote to spare";
+		p->statement.state = "there is no vote to spare";
 	} else {
 		which = rules_text(ctx, "one of %zu nodes", ending);
-		p->said.state = "there are too few votes to spare";
+		p->statement.state = "there are too few votes to spare";
 	}
-	p->said.is_effect = true;
-	p->said.why =
+	p->statement.is_effect = true;
+	p->statement.why =
 		rules_text(ctx, "if %s is lost, the cluster loses quorum (%d votes, %d needed)",
 			   which, c->total_votes, c->quorum);
 	p->evidence =
@@ -587,10 +587,10 @@ static void quorum_add_cut_off(struct rule_context *ctx)
 	struct problem *p = name == NULL ? NULL : rules_add(ctx, ENTITY_NODE, name);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .name = name,
-				      .verb = VERB_HAS,
-				      .state = "no link to any other node",
-				      .why = "it may be cut off" };
+	p->statement = (struct statement){ .name = name,
+					   .verb = VERB_HAS,
+					   .state = "no link to any other node",
+					   .why = "it may be cut off" };
 	p->evidence = "corosync: no link to another node is connected";
 	hops_attach(ctx, p, hops_get(ctx, HOP_CLUSTER, ""));
 	p->advice.first = rules_look(ctx, "corosync-cfgtool", "-s");
@@ -626,10 +626,10 @@ void rule_link_all_down(struct rule_context *ctx)
 					     : nodes_left(&ctx->history->nodes, p->subject);
 		p->is_departure_known =
 			left == HISTORY_STOPPED || left == HISTORY_WITHOUT_PACEMAKER;
-		p->said = (struct statement){ .kind = "all corosync links to",
-					      .kinds = "all corosync links to",
-					      .name = p->subject,
-					      .state = "are down" };
+		p->statement = (struct statement){ .kind = "all corosync links to",
+						   .kinds = "all corosync links to",
+						   .name = p->subject,
+						   .state = "are down" };
 		p->evidence = rules_text(ctx, "corosync: node %lld has %zu links, none connected",
 					 (long long)c->nodes[i].id, links[i].down);
 		p->advice.first = rules_look(ctx, "corosync-cfgtool", "-s");
@@ -645,7 +645,7 @@ static void quorum_add_link(struct rule_context *ctx, const struct coro_link *li
 		ctx, subject, (struct entity){ .kind = ENTITY_LINK, .name = subject, .node = to });
 	if (p == NULL)
 		return;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = rules_text(ctx, "link %d%s%s", link->id, to == NULL ? "" : " to ",
 				   text_or(to, "")),
 		.verb = VERB_IS,
@@ -676,10 +676,10 @@ static void quorum_add_own_link(struct rule_context *ctx, const struct coro_link
 		(struct entity){ .kind = ENTITY_LINK, .name = subject, .node = name });
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .name = rules_text(ctx, "link %d on %s", link->id,
-							 text_or(name, "this node")),
-				      .verb = VERB_IS,
-				      .state = "down to all other nodes" };
+	p->statement = (struct statement){ .name = rules_text(ctx, "link %d on %s", link->id,
+							      text_or(name, "this node")),
+					   .verb = VERB_IS,
+					   .state = "down to all other nodes" };
 	p->evidence =
 		rules_text(ctx, "corosync: link %d to all other nodes: not connected", link->id);
 	p->advice.first = rules_look(ctx, "corosync-cfgtool", "-s");
@@ -694,10 +694,10 @@ static void quorum_add_flapping_link(struct rule_context *ctx, int32_t id, const
 		(struct entity){ .kind = ENTITY_LINK, .name = subject, .node = node });
 	struct problem *down = p == NULL ? rules_added(ctx, subject) : NULL;
 	if (down != NULL)
-		down->said.then = "it is flapping";
+		down->statement.then = "it is flapping";
 	if (p == NULL)
 		return;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = rules_text(ctx, "link %d %s %s", id, is_own ? "on" : "to", node),
 		.verb = VERB_IS,
 		.state = "flapping",
@@ -763,7 +763,7 @@ static void quorum_blame_link(struct rule_context *ctx, int32_t link)
 	}
 	if (behind == 0)
 		return;
-	p->said.then = rules_words(ctx, "HAProxy reaches ", node->name, " over it, too");
+	p->statement.then = rules_words(ctx, "HAProxy reaches ", node->name, " over it, too");
 	if (behind == down)
 		hops_attach(ctx, p, hops_get(ctx, HOP_NODE, node->name));
 }
@@ -805,10 +805,10 @@ static void quorum_add_difference(struct rule_context *ctx, const char *name, co
 	struct problem *p = rules_add(ctx, ENTITY_NODE, name);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .name = name,
-				      .verb = VERB_IS,
-				      .state = state,
-				      .why = "corosync and Pacemaker disagree" };
+	p->statement = (struct statement){ .name = name,
+					   .verb = VERB_IS,
+					   .state = state,
+					   .why = "corosync and Pacemaker disagree" };
 	p->evidence = rules_text(ctx, "corosync: membership; pacemaker: online of %s", name);
 	p->advice.first = rules_look(ctx, "crm_node", "--list");
 }

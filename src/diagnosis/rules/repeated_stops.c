@@ -15,12 +15,12 @@ static void repeated_stops_describe(struct rule_context *ctx, struct problem *p,
 				    const struct network_host *host, const struct stops *stops)
 {
 	p->node = host->name;
-	p->said = (struct statement){ .name = daemon,
-				      .verb = VERB_IS,
-				      .state = "being stopped repeatedly",
-				      .location = p->node,
-				      .why = "it is stopped on request and does not crash",
-				      .then = stops_pace_text(stops, ctx->arena) };
+	p->statement = (struct statement){ .name = daemon,
+					   .verb = VERB_IS,
+					   .state = "being stopped repeatedly",
+					   .location = p->node,
+					   .why = "it is stopped on request and does not crash",
+					   .then = stops_pace_text(stops, ctx->arena) };
 	const struct reason reason = { .kind = REASON_KEPT_STOPPED,
 				       .node = host->name,
 				       .name = daemon };

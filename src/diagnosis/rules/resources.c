@@ -87,15 +87,16 @@ static void resources_add_failed(struct rule_context *ctx, size_t i, bool down)
 		grade_note(p, GRADE_SERVED);
 	resource_facts_grade_fence_device(p, r);
 	p->node = resource_facts_node_of(r);
-	p->said = (struct statement){ .name = resource_facts_id(r),
-				      .verb = VERB_HAS,
-				      .state = "failed",
-				      .location = p->node,
-				      .reason = resource_facts_failure_reason(ctx, failure),
-				      .then = ignored ? "its failures are ignored"
-					      : r->blocked == TRI_TRUE && !down
-						      ? resources_blocked_until(ctx, i, failure)
-						      : NULL };
+	p->statement =
+		(struct statement){ .name = resource_facts_id(r),
+				    .verb = VERB_HAS,
+				    .state = "failed",
+				    .location = p->node,
+				    .reason = resource_facts_failure_reason(ctx, failure),
+				    .then = ignored ? "its failures are ignored"
+					    : r->blocked == TRI_TRUE && !down
+						    ? resources_blocked_until(ctx, i, failure)
+						    : NULL };
 	p->evidence = rules_text(ctx, "pacemaker: %s failed=true%s role=%s", resource_facts_id(r),
 				 ignored ? " failure_ignored=true" : "", pcmk_role_name(r->role));
 	p->advice.first = resource_facts_next_step(ctx, r->id, true);
@@ -164,12 +165,13 @@ static void resources_describe_frozen(struct rule_context *ctx, struct problem *
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 	grade_note(p, GRADE_PLANNED);
 	p->node = resource_facts_node_of(r);
-	p->said = (struct statement){ .name = resource_facts_id(r),
-				      .verb = VERB_IS,
-				      .state = "frozen",
-				      .location = p->node,
-				      .why = rules_words(ctx, "ticket ", ctx->items[ticket].subject,
-							 " must be granted again") };
+	p->statement =
+		(struct statement){ .name = resource_facts_id(r),
+				    .verb = VERB_IS,
+				    .state = "frozen",
+				    .location = p->node,
+				    .why = rules_words(ctx, "ticket ", ctx->items[ticket].subject,
+						       " must be granted again") };
 	p->advice.first =
 		rules_look(ctx, "crm_ticket", "--info", "--ticket", ctx->items[ticket].subject);
 	rules_concern_subject_of(ctx, p, ticket);
@@ -192,7 +194,7 @@ static bool resources_describe_blocked(struct rule_context *ctx, struct problem 
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 	size_t ticket = r->failed == TRI_TRUE ? PROBLEM_NO_CAUSE : resources_frozen_by(ctx, i);
 	p->node = resource_facts_node_of(r);
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = resource_facts_id(r),
 		.verb = VERB_IS,
 		.state = "blocked",
@@ -206,8 +208,8 @@ static bool resources_describe_blocked(struct rule_context *ctx, struct problem 
 				 pcmk_role_name(r->role));
 	p->advice.first = resource_facts_next_step(ctx, r->id, true);
 	if (resource_facts_is_left_multiple(ctx, i)) {
-		p->said.why = "it is active on multiple nodes";
-		p->said.whys = "they are active on multiple nodes";
+		p->statement.why = "it is active on multiple nodes";
+		p->statement.whys = "they are active on multiple nodes";
 		resources_suggest_stop(ctx, p, r);
 		return false;
 	}
@@ -275,7 +277,7 @@ static void resources_explain_outside_start(struct rule_context *ctx, struct pro
 		.task = "probe",
 		.exit_reason = NEXT_STEP_STARTED_OUTSIDE,
 	};
-	p->said.then = rules_words(ctx, "it was started on ", h->node, " outside the cluster");
+	p->statement.then = rules_words(ctx, "it was started on ", h->node, " outside the cluster");
 	p->evidence = rules_words(ctx, p->evidence, "; a probe found it on ", h->node);
 	p->advice.first = rules_refresh(ctx, found.resource, NULL);
 	next_step_offer_fix(ctx, p, found.resource, h->node, &found);
@@ -294,7 +296,7 @@ void rule_resource_multiple(struct rule_context *ctx)
 		struct problem *p = rules_add(ctx, ENTITY_RESOURCE, resource_facts_id(r));
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.name = resource_facts_id(r),
 			.verb = VERB_IS,
 			.state = "active on multiple nodes",
@@ -343,9 +345,9 @@ static void resources_add_unmanaged_count(struct rule_context *ctx, size_t count
 						   text_or(node, ""));
 	if (p == NULL)
 		return;
-	p->said.state = rules_text(ctx, "%zu resource%s%s%s %s unmanaged as a result", count,
-				   count == 1 ? "" : "s", node == NULL ? "" : " on ",
-				   text_or(node, ""), count == 1 ? "is" : "are");
+	p->statement.state = rules_text(ctx, "%zu resource%s%s%s %s unmanaged as a result", count,
+					count == 1 ? "" : "s", node == NULL ? "" : " on ",
+					text_or(node, ""), count == 1 ? "is" : "are");
 	p->evidence = rules_text(ctx, "pacemaker: %zu resources managed=false", count);
 	p->kind = PROBLEM_SIGN; /* of the maintenance, and adds nothing to it */
 }
@@ -357,7 +359,7 @@ static void resources_describe_role(struct rule_context *ctx, struct problem *p,
 	bool leads_none = role == PCMK_ROLE_UNPROMOTED &&
 			  all[pcmk_unit(ctx->pacemaker, whole)].promotable == TRI_TRUE;
 	if (role == PCMK_ROLE_STOPPED || leads_none)
-		p->said.then = leads_none ? "no instance is promoted" : "it is not running";
+		p->statement.then = leads_none ? "no instance is promoted" : "it is not running";
 }
 
 static bool resources_is_blocked(const struct pacemaker *pacemaker, size_t whole)
@@ -394,7 +396,7 @@ static void resources_add_unmanaged(struct rule_context *ctx, size_t whole)
 	bool maintenance = resource_facts_is_in_maintenance(ctx, whole);
 	/* After a failed stop, for example, nobody has configured that. */
 	bool blocked = resources_is_blocked(ctx->pacemaker, whole);
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = resource_facts_id(r),
 		.verb = VERB_IS,
 		.state = maintenance ? "in maintenance" : "unmanaged",
@@ -457,7 +459,7 @@ void rule_resource_orphaned(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		bool runs = pcmk_is_running(r);
-		p->said =
+		p->statement =
 			(struct statement){ .name = resource_facts_id(r),
 					    .verb = VERB_IS,
 					    .state = runs ? "still running but no longer configured"

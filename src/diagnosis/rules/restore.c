@@ -27,7 +27,7 @@ static struct problem restore_problem(struct rule_context *ctx,
 				      const struct problem *counterpart)
 {
 	struct problem p = recorded->problem;
-	p.text = sentence_whole(&p.said, ctx->arena);
+	p.text = sentence_whole(&p.statement, ctx->arena);
 	if (p.since_ms >= 0)
 		p.since_ms = MIN(p.since_ms + ctx->acks->diagnosis_shift_ms, ctx->now_ms);
 	p.hop = hops_lookup(ctx, hops_kind_of(&p.about), p.about.name);
@@ -43,9 +43,9 @@ static struct problem restore_problem(struct rule_context *ctx,
 		return p;
 	}
 	/* A follower's own figures are newer. */
-	if (!ctx->acks->is_replay && counterpart->severity == p.severity && p.said.all > 0 &&
-	    counterpart->said.all > 0) {
-		p.said = counterpart->said;
+	if (!ctx->acks->is_replay && counterpart->severity == p.severity && p.statement.all > 0 &&
+	    counterpart->statement.all > 0) {
+		p.statement = counterpart->statement;
 		p.text = counterpart->text;
 		p.evidence = counterpart->evidence;
 	}

@@ -72,8 +72,8 @@ static void rules_sbd_offer_clear(struct rule_context *ctx, struct problem *p,
 static void rules_sbd_name_message(struct rule_context *ctx, struct problem *p,
 				   const struct uncleared *found)
 {
-	p->said.why = "its SBD slot is not clear";
-	p->said.whys = "their SBD slots are not clear";
+	p->statement.why = "its SBD slot is not clear";
+	p->statement.whys = "their SBD slots are not clear";
 	p->evidence = rules_text(ctx, "%s; sbd: %s has \"%s\" for %s", p->evidence, found->path,
 				 found->slot->message, found->slot->node);
 }
@@ -109,7 +109,7 @@ static void rules_sbd_add_loss(struct rule_context *ctx, struct sbd_loss loss)
 	struct problem *p = rules_add(ctx, ENTITY_NODE, loss.node);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = loss.node,
 		.verb = VERB_CANNOT,
 		.state = rules_words(ctx, "read SBD device ", loss.device->path),
@@ -130,7 +130,7 @@ void sbd_check_node(struct rule_context *ctx, const struct fencing *fencing, con
 	struct problem *p = why == NULL ? NULL : rules_add(ctx, ENTITY_NODE, node);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = node, .verb = VERB_CANNOT, .state = "be fenced", .why = why
 	};
 	p->evidence = rules_text(ctx, "sbd: %s", why);

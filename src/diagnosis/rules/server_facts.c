@@ -161,9 +161,9 @@ static void server_facts_add_cause(struct rule_context *ctx, struct problem *pro
 {
 	if (text == NULL)
 		return;
-	problem->said.why = problem->said.why == NULL || problem->said.why[0] == '\0'
-				    ? text
-				    : rules_words(ctx, problem->said.why, "; ", text);
+	problem->statement.why = problem->statement.why == NULL || problem->statement.why[0] == '\0'
+					 ? text
+					 : rules_words(ctx, problem->statement.why, "; ", text);
 }
 
 /* A unit such as xinetd is not the server, so its host does not name it for a closed port. */
@@ -207,7 +207,7 @@ void server_facts_add_unit(struct rule_context *ctx, struct problem *problem, si
 		server_facts_add_cause(ctx, problem,
 				       rules_words(ctx, reason.text, " on ", reason.node));
 	else if (reason.text != NULL)
-		problem->said.reason = reason.text;
+		problem->statement.reason = reason.text;
 	if (service->pacemaker || service_name(service, ctx->scratch) == NULL)
 		return;
 	const bool is_rejected = server->row->state == HAP_STATE_DOWN &&

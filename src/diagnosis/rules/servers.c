@@ -131,10 +131,11 @@ static const char *servers_ports_text(struct rule_context *ctx, const struct clu
 static void servers_describe_refusal(struct rule_context *ctx, struct problem *p, const char *ports)
 {
 	if (ports != NULL)
-		p->said = (struct statement){ .name = p->subject,
-					      .verb = VERB_IS,
-					      .state = rules_words(ctx, "refusing connections on ",
-								   ports) };
+		p->statement =
+			(struct statement){ .name = p->subject,
+					    .verb = VERB_IS,
+					    .state = rules_words(ctx, "refusing connections on ",
+								 ports) };
 	static const struct log_search units = { .form = LOG_JOURNAL,
 						 .identifiers = LOG_SEARCH_ONE("systemd"),
 						 .lines = 20 };
@@ -194,7 +195,7 @@ static void servers_check_node(struct rule_context *ctx, const struct node_serve
 			    : down->count == 2 ? "both"
 					       : rules_text(ctx, "all %zu", down->count);
 	const char *kind = servers_has_unchecked(ctx, node) ? " checked" : " backend";
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = node->name,
 		.verb = VERB_HAS,
 		.state = rules_words(ctx, count, kind, " servers down"),
@@ -251,7 +252,7 @@ void rule_server_started(struct rule_context *ctx)
 		const struct hap_row *row = proxy_views_row(ctx, s);
 		const char *check = proxy_views_check_text(ctx, row);
 		const char *id = resource_facts_id(c->resources[resource].pcmk);
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.kind = "server",
 			.name = s->subject,
 			.verb = VERB_IS,
@@ -298,7 +299,7 @@ void rule_server_down(struct rule_context *ctx)
 		if (standby != STANDBY_NONE || proxy_views_is_rejoining(ctx, s->row) ||
 		    proxy_views_is_planned(ctx, s->row))
 			grade_note(p, GRADE_HARMLESS);
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.kind = "server",
 			.name = s->subject,
 			.verb = VERB_IS,
@@ -330,7 +331,7 @@ void rule_server_checks(struct rule_context *ctx)
 		struct problem *p = proxy_views_add_row(ctx, i);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.kind = "server",
 			.name = p->subject,
 			.verb = VERB_IS,
@@ -357,7 +358,7 @@ void rule_server_standby(struct rule_context *ctx)
 			struct problem *p = proxy_views_add_row(ctx, at);
 			if (p == NULL)
 				continue;
-			p->said = (struct statement){
+			p->statement = (struct statement){
 				.kind = "server",
 				.name = p->subject,
 				.verb = VERB_IS,
@@ -399,12 +400,12 @@ static void servers_add_idle(struct rule_context *ctx, const struct row_groups *
 		struct problem *p = is_free_slot ? NULL : proxy_views_add_row(ctx, s->row);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .kind = "server",
-					      .name = s->subject,
-					      .verb = VERB_IS,
-					      .state = state,
-					      .reason = servers_idle_reason(ctx, s),
-					      .then = proxy_views_seen_in(ctx, s) };
+		p->statement = (struct statement){ .kind = "server",
+						   .name = s->subject,
+						   .verb = VERB_IS,
+						   .state = state,
+						   .reason = servers_idle_reason(ctx, s),
+						   .then = proxy_views_seen_in(ctx, s) };
 		p->evidence = server_facts_evidence(ctx, s->row);
 		p->since_ms = server_facts_since_ms(ctx, row);
 		hops_relate(ctx, p->hop, TRACKS, HOP_SERVER, other);
@@ -423,7 +424,7 @@ void rule_server_no_address(struct rule_context *ctx)
 			slots->count < 2 ? NULL : rules_add_about(ctx, row->proxy, backend);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.kind = "backend",
 			.name = row->proxy,
 			.verb = VERB_HAS,

@@ -158,8 +158,8 @@ void service_path_grade_resource(struct rule_context *ctx, struct problem *p, si
 		const char *node = is_held ? service_path_find_stray_vip(ctx, leaf) : NULL;
 		if (node == NULL)
 			return;
-		p->said.then = rules_words(ctx, "its address is still on ", node,
-					   ", and would not fail over");
+		p->statement.then = rules_words(ctx, "its address is still on ", node,
+						", and would not fail over");
 		p->kind = PROBLEM_RISK;
 	}
 	grade_note(p, GRADE_SERVED);
@@ -267,8 +267,8 @@ static bool service_path_mark_diverted(struct rule_context *ctx, size_t index)
 	const struct names names = path_impact_names(&victims);
 	if (names.count == 0 || p->id != PROBLEM_BACKEND_WITHOUT_SERVERS)
 		return names.count > 0;
-	p->said.why = rules_words(ctx, "it has no servers, and gets the requests for ",
-				  statement_list_names(&names, DEPENDENTS_NAMED, ctx->arena));
+	p->statement.why = rules_words(ctx, "it has no servers, and gets the requests for ",
+				       statement_list_names(&names, DEPENDENTS_NAMED, ctx->arena));
 	if (!proxy_views_show_rule(ctx, p))
 		p->advice.then = rules_manual_step(
 			ctx,
@@ -303,9 +303,9 @@ static bool service_path_mark_errors(struct rule_context *ctx, const struct prob
 		return false;
 	struct hop *hop = path_hop(ctx->path, service);
 	/* Scanners fail handshakes, too, so only the judge can tell that those are an outage. */
-	const bool has_share = p->said.all > 0 &&
+	const bool has_share = p->statement.all > 0 &&
 			       (p->id != PROBLEM_TLS_REFUSED || p->severity == SEVERITY_CRITICAL);
-	if (fails_all || (has_share && p->said.some * 100 >= p->said.all * DOWN_PERCENT))
+	if (fails_all || (has_share && p->statement.some * 100 >= p->statement.all * DOWN_PERCENT))
 		hop->fault = FAULT_ERRORS;
 	else if (hop->fault == FAULT_NONE)
 		hop->fault = FAULT_SOME_ERRORS;
@@ -478,7 +478,7 @@ static void service_path_name_dependents(struct rule_context *ctx, struct proble
 		state = dependents->is_counted ? " failing, probably as a result"
 					       : " probably failing as a result";
 	p->service = names.items[0];
-	p->said.then =
+	p->statement.then =
 		rules_words(ctx, statement_list_names(&names, DEPENDENTS_NAMED, ctx->scratch),
 			    names.count == 1 ? " is" : " are", state);
 }

@@ -60,12 +60,12 @@ static void silence_add_at(struct rule_context *ctx, const char *host, const cha
 	struct problem *p = rules_add(ctx, ENTITY_SOURCE, host);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .name = "holter",
-				      .verb = VERB_CANNOT,
-				      .state = rules_words(ctx, "check ", what),
-				      .location = location,
-				      .is_effect = true,
-				      .why = "problems there are not detected" };
+	p->statement = (struct statement){ .name = "holter",
+					   .verb = VERB_CANNOT,
+					   .state = rules_words(ctx, "check ", what),
+					   .location = location,
+					   .is_effect = true,
+					   .why = "problems there are not detected" };
 	p->evidence = rules_words(ctx, host, ": ", reason[0] == '\0' ? "no response" : reason);
 }
 

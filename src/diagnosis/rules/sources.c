@@ -156,15 +156,16 @@ void rule_permission_denied(struct rule_context *ctx)
 	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .name = "holter",
-				      .verb = VERB_CANNOT,
-				      .state = "read the cluster",
-				      .why = rules_words(ctx, "permission denied; ",
-							 sources_permission_advice(ctx, first)) };
+	p->statement =
+		(struct statement){ .name = "holter",
+				    .verb = VERB_CANNOT,
+				    .state = "read the cluster",
+				    .why = rules_words(ctx, "permission denied; ",
+						       sources_permission_advice(ctx, first)) };
 	if (first->section_kind == SECTION_PACEMAKER &&
 	    (first->host == NULL || first->barrier == BARRIER_NONE) &&
 	    !snapshot_is_sudo_default(first->status.failure))
-		p->said.then = "with ACLs enabled, the user also needs an ACL role";
+		p->statement.then = "with ACLs enabled, the user also needs an ACL role";
 	p->is_barred = sources_are_barred(snapshot);
 	p->evidence = sources_state_evidence(ctx, first);
 }
@@ -196,24 +197,24 @@ void rule_cluster_unreachable(struct rule_context *ctx)
 		return;
 	const bool is_file = failed == 1 && text_is_choice("file|cib", first->kind);
 	const bool is_reached = first->status.failure == FAILURE_TOO_LARGE;
-	p->said = (struct statement){ .name = "holter",
-				      .verb = VERB_CANNOT,
-				      .state = is_file      ? "read the file"
-					       : is_reached ? "read the cluster"
-							    : "reach the cluster",
-				      .why = sources_reason(first) };
+	p->statement = (struct statement){ .name = "holter",
+					   .verb = VERB_CANNOT,
+					   .state = is_file      ? "read the file"
+						    : is_reached ? "read the cluster"
+								 : "reach the cluster",
+					   .why = sources_reason(first) };
 	if (failed > 1)
-		p->said.why = rules_text(ctx, "none of the %zu sources is responding", failed);
+		p->statement.why = rules_text(ctx, "none of the %zu sources is responding", failed);
 	const enum barrier barrier = sources_shared_barrier(ctx->cluster->snapshot, first);
 	if (barrier_is_ssh(barrier)) {
-		p->said.state = "log in to the cluster";
-		p->said.why = barrier_cause(barrier);
-		p->said.then = barrier_advice(barrier);
+		p->statement.state = "log in to the cluster";
+		p->statement.why = barrier_cause(barrier);
+		p->statement.then = barrier_advice(barrier);
 	} else if (sources_may_lack_sudo(first)) {
-		p->said.then = sources_permission_advice(ctx, first);
+		p->statement.then = sources_permission_advice(ctx, first);
 	} else if (failed > 1 && visibility_reaches_no_host(ctx->cluster->snapshot)) {
-		p->said.why = "ssh fails for every host";
-		p->said.reason = sources_reason(first);
+		p->statement.why = "ssh fails for every host";
+		p->statement.reason = sources_reason(first);
 	}
 	p->is_barred = sources_are_barred(ctx->cluster->snapshot);
 	p->evidence = sources_state_evidence(ctx, first);
@@ -238,10 +239,10 @@ static void sources_add_not_running(struct rule_context *ctx, enum section_kind 
 		struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 		if (p == NULL)
 			return;
-		p->said = (struct statement){ .name = name,
-					      .verb = VERB_IS_NOT,
-					      .state = "running",
-					      .location = sources_host_text(source) };
+		p->statement = (struct statement){ .name = name,
+						   .verb = VERB_IS_NOT,
+						   .state = "running",
+						   .location = sources_host_text(source) };
 		p->node = source->host;
 		p->stopped_hosts = source->status.stopped_hosts;
 		p->stopped_at_once = source->status.stopped_at_once;
@@ -279,12 +280,12 @@ static const struct remedy_step *sources_daemon_step(struct rule_context *ctx,
 static void sources_explain_stopped(struct rule_context *ctx, struct problem *p,
 				    const struct network_host *host)
 {
-	p->said = (struct statement){ .name = "HAProxy",
-				      .verb = VERB_IS_NOT,
-				      .state = "running",
-				      .location = host->name,
-				      .reason = network_haproxy_reason(host),
-				      .then = p->said.then };
+	p->statement = (struct statement){ .name = "HAProxy",
+					   .verb = VERB_IS_NOT,
+					   .state = "running",
+					   .location = host->name,
+					   .reason = network_haproxy_reason(host),
+					   .then = p->statement.then };
 	p->brief = "NO HAPROXY";
 	p->advice.first = rules_look_on(ctx, host->login, "systemctl", "status",
 					facts_haproxy_unit(host->facts));
@@ -293,12 +294,12 @@ static void sources_explain_stopped(struct rule_context *ctx, struct problem *p,
 static void sources_explain_login(struct rule_context *ctx, struct problem *p,
 				  const struct snapshot_source *source)
 {
-	p->said.state = "log in";
-	p->said.location = host_name(source->host);
-	p->said.to_location = true;
-	p->said.why = barrier_cause(source->barrier);
-	p->said.then = rules_words(ctx, sources_daemon(source), " there is not monitored; ",
-				   barrier_advice(source->barrier));
+	p->statement.state = "log in";
+	p->statement.location = host_name(source->host);
+	p->statement.to_location = true;
+	p->statement.why = barrier_cause(source->barrier);
+	p->statement.then = rules_words(ctx, sources_daemon(source), " there is not monitored; ",
+					barrier_advice(source->barrier));
 }
 
 /* A HAProxy cannot respond if its host is dead, or Pacemaker does not run it there. */
@@ -339,7 +340,7 @@ static void sources_name_vips(struct rule_context *ctx, struct problem *p, size_
 		p->evidence = rules_words(ctx, p->evidence, "; its node holds VIP ", vip);
 		if (path_hop(ctx->path, entry->haproxy)->fault == FAULT_UNREADABLE &&
 		    !p->is_barred && ctx->cluster->snapshot->sources[source].section == NULL)
-			p->said.then = "the services behind its VIPs are unchecked";
+			p->statement.then = "the services behind its VIPs are unchecked";
 	}
 }
 
@@ -361,9 +362,9 @@ void rule_source_failed(struct rule_context *ctx)
 		struct problem *p = rules_add_source(ctx, source);
 		if (p == NULL)
 			continue;
-		p->said = sources_say(ctx, source, VERB_CANNOT, "read");
-		p->said.why = sources_reason(source);
-		p->said.then = source->section == NULL ? NULL : "showing older data";
+		p->statement = sources_say(ctx, source, VERB_CANNOT, "read");
+		p->statement.why = sources_reason(source);
+		p->statement.then = source->section == NULL ? NULL : "showing older data";
 		p->evidence = sources_state_evidence(ctx, source);
 		p->advice.first = sources_daemon_step(ctx, source);
 		const struct network_host *host = network_find_host(ctx->cluster, source->instance);
@@ -378,16 +379,16 @@ void rule_source_failed(struct rule_context *ctx)
 			sources_explain_stopped(ctx, p, host);
 		} else if (sources_is_denied(snapshot, source)) {
 			grade_note(p, GRADE_UNCHECKED);
-			p->said.reason = "permission denied";
-			p->said.why = sources_permission_advice(ctx, source);
+			p->statement.reason = "permission denied";
+			p->statement.why = sources_permission_advice(ctx, source);
 		} else if (barrier_is_ssh(visibility_barrier(source))) {
 			sources_explain_login(ctx, p, source);
 		} else if (p->is_barred || sources_may_lack_sudo(source)) {
-			p->said.then = sources_permission_advice(ctx, source);
+			p->statement.then = sources_permission_advice(ctx, source);
 		} else if (source->host != NULL && snapshot_is_silent(source) &&
 			   liveness_of(ctx->cluster, host_name(source->host)).has_fallen_silent) {
-			p->said.why = rules_words(ctx, host_name(source->host),
-						  " is not responding to ssh");
+			p->statement.why = rules_words(ctx, host_name(source->host),
+						       " is not responding to ssh");
 		}
 		if (source->section_kind == SECTION_HAPROXY) {
 			sources_relate_haproxy(ctx, p->hop, source);
@@ -406,9 +407,9 @@ void rule_no_stats_socket(struct rule_context *ctx)
 		struct problem *p = rules_add_source(ctx, source);
 		if (p == NULL)
 			continue;
-		p->said = sources_say(ctx, source, VERB_CANNOT, "read");
-		p->said.why = sources_reason(source);
-		p->said.then = "run \"holter doctor\" for the fix";
+		p->statement = sources_say(ctx, source, VERB_CANNOT, "read");
+		p->statement.why = sources_reason(source);
+		p->statement.then = "run \"holter doctor\" for the fix";
 		p->evidence = sources_state_evidence(ctx, source);
 		if (source->status.failure == FAILURE_PAGE_ELSEWHERE &&
 		    ctx->cluster->instance_count > 0) {
@@ -430,7 +431,7 @@ void rule_configuration_unread(struct rule_context *ctx)
 	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = "holter",
 		.verb = VERB_CANNOT,
 		.state = snapshot->cib == NULL ? "read Pacemaker's configuration"
@@ -495,14 +496,15 @@ void rule_source_empty(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		bool haproxy = source->section_kind == SECTION_HAPROXY;
-		p->said = (struct statement){ .name = source->name,
-					      .verb = VERB_REPORTS,
-					      .state = haproxy ? "no backend or server with a state"
-							       : "no nodes",
-					      .why = source->section->why_empty };
+		p->statement =
+			(struct statement){ .name = source->name,
+					    .verb = VERB_REPORTS,
+					    .state = haproxy ? "no backend or server with a state"
+							     : "no nodes",
+					    .why = source->section->why_empty };
 		if (!nothing) {
-			p->said.state = "only links";
-			p->said.then = "quorum state unknown";
+			p->statement.state = "only links";
+			p->statement.then = "quorum state unknown";
 		}
 		p->evidence = rules_text(ctx, "%s: state=%s, %s", source->name,
 					 fetch_state_name(source->status.state),
@@ -523,7 +525,7 @@ void rule_rows_malformed(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		const struct haproxy *haproxy = section->data.haproxy;
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.name = source->name,
 			.verb = VERB_HAS,
 			.state = rules_text(ctx, "%zu malformed rows in its statistics",
@@ -550,13 +552,14 @@ void rule_source_stale(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		const char *age = CLOCK_DURATION(fetch_age_ms(&source->status, ctx->now_ms));
-		p->said = sources_say(ctx, source, VERB_HAS, "no recent data from");
+		p->statement = sources_say(ctx, source, VERB_HAS, "no recent data from");
 		if (strcmp(source->kind, "file") == 0)
-			p->said = (struct statement){ .name = source->name,
-						      .verb = VERB_HAS,
-						      .state = rules_words(ctx, "data that is ",
-									   age, " old") };
-		p->said.why = "what is shown may be out of date";
+			p->statement =
+				(struct statement){ .name = source->name,
+						    .verb = VERB_HAS,
+						    .state = rules_words(ctx, "data that is ", age,
+									 " old") };
+		p->statement.why = "what is shown may be out of date";
 		p->evidence = rules_text(ctx, "%s: state=stale", source->name);
 		p->since_ms = source->status.confirmed_ms;
 	}
@@ -567,10 +570,11 @@ void rule_cluster_starting(struct rule_context *ctx)
 	struct problem *p = ctx->starting ? rules_add(ctx, ENTITY_CLUSTER, "") : NULL;
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .name = "the cluster",
-				      .verb = VERB_IS,
-				      .state = "starting",
-				      .why = "no DC has been elected and no node has joined yet" };
+	p->statement =
+		(struct statement){ .name = "the cluster",
+				    .verb = VERB_IS,
+				    .state = "starting",
+				    .why = "no DC has been elected and no node has joined yet" };
 	p->evidence = rules_text(ctx,
 				 "pacemaker: current_dc present=false, %lld nodes unclean=true "
 				 "online=false expected_up=%s",
@@ -585,7 +589,7 @@ static void sources_add_option(struct rule_context *ctx, const char *option, con
 	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
-	p->said = *statement;
+	p->statement = *statement;
 	p->evidence = rules_text(ctx, "pacemaker: cluster_options %s=%s", option, value);
 	/* An option that is true here is false by default, so it is deleted. */
 	p->advice.first =

@@ -234,7 +234,7 @@ static void stopped_relate(struct rule_context *ctx, struct problem *p, bool fai
 /* Pacemaker starts the resource as soon as `needed` is ready: nobody has to act. */
 static void stopped_describe_wait(struct rule_context *ctx, struct problem *p, size_t needed)
 {
-	p->said.why = no_node_follows_text(ctx, needed);
+	p->statement.why = no_node_follows_text(ctx, needed);
 	rules_concern(ctx, p, ENTITY_RESOURCE, ctx->pacemaker->resources[needed].id);
 	p->under_way = true;
 	p->advice.first = NULL;
@@ -290,7 +290,7 @@ static void stopped_add(struct rule_context *ctx, size_t i)
 		return;
 	resource_facts_grade_fence_device(p, r);
 	const char *why = stopped_find_reason(ctx, p, i, failure, NULL);
-	p->said = stopped_describe_down(ctx, p, resource_facts_id(r), failure, why);
+	p->statement = stopped_describe_down(ctx, p, resource_facts_id(r), failure, why);
 	stopped_offer_step(ctx, p, i, failure, NULL);
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped", resource_facts_id(r));
 	if (needed != CLUSTER_NONE)
@@ -366,8 +366,8 @@ static void stopped_describe_replica(struct rule_context *ctx, struct problem *p
 	if (!bundle_replica(ctx->pacemaker, partial->leaf, &replica))
 		return;
 	if (partial->has_incomplete_part && replica.host != NULL) {
-		p->said.why = rules_words(ctx, resource_facts_base(ctx, replica.name),
-					  " is down on ", replica.host);
+		p->statement.why = rules_words(ctx, resource_facts_base(ctx, replica.name),
+					       " is down on ", replica.host);
 		rules_concern(ctx, p, ENTITY_NODE, replica.host);
 		hops_relate(ctx, p->hop, PLACED_ON, HOP_NODE, replica.host);
 	}
@@ -387,37 +387,39 @@ static void stopped_describe_missing(struct rule_context *ctx, struct problem *p
 		const struct pcmk_resource *leaf = &ctx->pacemaker->resources[partial->leaf];
 		rules_concern(ctx, p, ENTITY_RESOURCE, leaf->id);
 		const char *hold = reason == NULL ? stopped_find_hold(ctx, p, partial->leaf) : NULL;
-		p->said = (struct statement){ .name = p->subject,
-					      .verb = VERB_IS,
-					      .state = "only partly running",
-					      .reason = reason,
-					      .why = rules_words(ctx, resource_facts_id(leaf),
-								 " is down on at least one node",
-								 hold == NULL ? "" : ": ",
-								 text_or(hold, "")) };
+		p->statement =
+			(struct statement){ .name = p->subject,
+					    .verb = VERB_IS,
+					    .state = "only partly running",
+					    .reason = reason,
+					    .why = rules_words(ctx, resource_facts_id(leaf),
+							       " is down on at least one node",
+							       hold == NULL ? "" : ": ",
+							       text_or(hold, "")) };
 		return;
 	}
 	const char *held = reason == NULL ? no_node_explain_held(ctx, p, partial->leaf, n) : NULL;
 	size_t starting = reason == NULL && held == NULL ? stopped_find_starting(ctx, partial->unit)
 							 : CLUSTER_NONE;
 	p->node = ctx->cluster->nodes[n].name;
-	p->said = (struct statement){ .name = p->subject,
-				      .verb = VERB_IS,
-				      .state = "down",
-				      .is_down = true,
-				      .location = p->node,
-				      .reason = reason,
-				      .why = text_or(held, "it should be running there"),
-				      .whys = text_or(held, "they should be running there") };
+	p->statement = (struct statement){ .name = p->subject,
+					   .verb = VERB_IS,
+					   .state = "down",
+					   .is_down = true,
+					   .location = p->node,
+					   .reason = reason,
+					   .why = text_or(held, "it should be running there"),
+					   .whys = text_or(held, "they should be running there") };
 	if (starting != CLUSTER_NONE) {
-		p->said.whys = NULL;
+		p->statement.whys = NULL;
 		stopped_describe_wait(ctx, p, starting);
 	} else if (reason == NULL && held == NULL &&
 		   pacemaker_omits(ctx->pacemaker, PCMK_OMITS_BANS)) {
 		grade_note(p, GRADE_UNCONFIRMED);
-		p->said.state = "stopped";
-		p->said.is_down = false;
-		p->said.why = p->said.whys = "the status does not show whether this is intended";
+		p->statement.state = "stopped";
+		p->statement.is_down = false;
+		p->statement.why = p->statement.whys =
+			"the status does not show whether this is intended";
 	}
 }
 
@@ -449,7 +451,7 @@ static void stopped_add_unit(struct rule_context *ctx, const struct partial *par
 		return;
 	const char *why = stopped_find_reason(ctx, p, failed, failure, node);
 	if (partial->running == 0)
-		p->said = stopped_describe_down(ctx, p, resource_facts_id(unit), failure, why);
+		p->statement = stopped_describe_down(ctx, p, resource_facts_id(unit), failure, why);
 	else
 		stopped_describe_missing(ctx, p, partial, n, why);
 	if (partial->running > 0)
@@ -495,7 +497,7 @@ static bool stopped_add_lasting(struct rule_context *ctx, size_t i)
 	if (p == NULL)
 		return true;
 	p->node = resource_facts_node_of(r->pcmk);
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = rules_words(ctx, "the ", noun, " of ", p->subject),
 		.verb = VERB_HAS,
 		.state = rules_words(ctx, "been pending for ", CLOCK_DURATION(lasts_ms)),
@@ -523,11 +525,11 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, id);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .name = id,
-				      .verb = VERB_WAS,
-				      .state = "down and is starting",
-				      .states = "down and are starting",
-				      .past = "down" };
+	p->statement = (struct statement){ .name = id,
+					   .verb = VERB_WAS,
+					   .state = "down and is starting",
+					   .states = "down and are starting",
+					   .past = "down" };
 	p->was_lost = true;
 	p->under_way = true;
 	const size_t unit = pcmk_unit(ctx->pacemaker, i);
@@ -540,7 +542,7 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 		service_path_grade_resource(ctx, p, i);
 	if (is_served || has_peer) {
 		p->node = resource_facts_node_of(&ctx->pacemaker->resources[i]);
-		p->said.location = p->node;
+		p->statement.location = p->node;
 		p->still_runs = true;
 	}
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Starting",
@@ -579,9 +581,10 @@ static void stopped_add_lost(struct rule_context *ctx, size_t n)
 			stopped_is_lost_whole(ctx, i) ? rules_add(ctx, ENTITY_RESOURCE, id) : NULL;
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .name = id,
-					      .verb = VERB_WAS,
-					      .state = rules_words(ctx, "lost with ", node->name) };
+		p->statement =
+			(struct statement){ .name = id,
+					    .verb = VERB_WAS,
+					    .state = rules_words(ctx, "lost with ", node->name) };
 		p->evidence = rules_text(ctx, "pacemaker: %s is on %s, which is %s", id, node->name,
 					 node->pcmk->unclean == TRI_TRUE ? "unclean" : "offline");
 		p->was_lost = true;
@@ -597,8 +600,8 @@ static void stopped_explain_turn(struct rule_context *ctx, struct problem *p)
 	const struct unit_work *unit = waiting_unit(ctx, p);
 	if (unit == NULL || p->under_way || problem_has_fact(p, GRADE_IN_TRANSITION))
 		return;
-	p->said.reason = p->said.whys = NULL;
-	p->said.why = "waiting for Pacemaker";
+	p->statement.reason = p->statement.whys = NULL;
+	p->statement.why = "waiting for Pacemaker";
 	if (unit->behind != NULL)
 		stopped_describe_wait(ctx, p, (size_t)(unit->behind - ctx->pacemaker->resources));
 }

@@ -129,11 +129,11 @@ static void temp_changes_report(struct rule_context *ctx, const struct temp_chan
 	struct problem *p = proxy_views_add_row(ctx, row);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .kind = "server",
-				      .name = p->subject,
-				      .verb = VERB_IS,
-				      .state = states[change->kind],
-				      .why = temp_changes_why(ctx, change, unit.service) };
+	p->statement = (struct statement){ .kind = "server",
+					   .name = p->subject,
+					   .verb = VERB_IS,
+					   .state = states[change->kind],
+					   .why = temp_changes_why(ctx, change, unit.service) };
 	p->evidence = rules_text(ctx, "holter: %s took %s out of rotation at %s", change->by,
 				 p->subject, CLOCK_RFC3339(change->at_ms));
 	temp_changes_add_steps(ctx, p, change, &ctx->cluster->proxies[row], &unit);
@@ -242,9 +242,10 @@ static void temp_changes_check_constraint(struct rule_context *ctx,
 	if (copy != NULL && copy->out_of_sync)
 		return;
 	struct problem *p = &ctx->items[leftover];
-	p->said.why = change->reason == TEMP_CHANGE_HAPROXY_DOWN
-			      ? "holter moved it away while HAProxy was down there"
-			      : "holter added the constraint for an action that did not finish";
+	p->statement.why =
+		change->reason == TEMP_CHANGE_HAPROXY_DOWN
+			? "holter moved it away while HAProxy was down there"
+			: "holter added the constraint for an action that did not finish";
 	p->advice.first = NULL;
 	p->evidence = rules_text(ctx, "holter: %s added constraint %s at %s", change->by, c->id,
 				 CLOCK_RFC3339(change->at_ms));

@@ -213,17 +213,17 @@ static void transitions_describe_comeback(struct rule_context *ctx, struct probl
 					  const struct comeback *back)
 {
 	if (back->fenced_ms < 0) {
-		p->said = (struct statement){ .name = back->node,
-					      .verb = VERB_IS,
-					      .state = "back and recovering" };
+		p->statement = (struct statement){ .name = back->node,
+						   .verb = VERB_IS,
+						   .state = "back and recovering" };
 		p->evidence = rules_words(ctx, "pacemaker: ", back->node, " has rejoined");
 		return;
 	}
-	p->said = (struct statement){ .name = back->node,
-				      .verb = VERB_WAS,
-				      .state = "fenced and has just rejoined",
-				      .states = "fenced and have just rejoined",
-				      .past = "fenced" };
+	p->statement = (struct statement){ .name = back->node,
+					   .verb = VERB_WAS,
+					   .state = "fenced and has just rejoined",
+					   .states = "fenced and have just rejoined",
+					   .past = "fenced" };
 	p->evidence = rules_words(ctx, "pacemaker: ", back->node, " was fenced ",
 				  CLOCK_DURATION(MAX(ctx->status_ms - back->fenced_ms, 0)),
 				  " ago, and has rejoined");

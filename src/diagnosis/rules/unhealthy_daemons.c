@@ -168,23 +168,25 @@ static struct statement unhealthy_state(struct rule_context *ctx,
 {
 	const struct daemon_fault *a = group->lead;
 	const char *label = condition_text_label(a->kind->condition);
-	struct statement said = { .name = group->daemons.items[0],
-				  .also = { group->daemons.items + 1, group->daemons.count - 1 },
-				  .verb = VERB_IS,
-				  .state = text_or(a->kind->state, label) };
+	struct statement statement = { .name = group->daemons.items[0],
+				       .also = { group->daemons.items + 1,
+						 group->daemons.count - 1 },
+				       .verb = VERB_IS,
+				       .state = text_or(a->kind->state, label) };
 	/* Here the location is that of the cause, and a headline needs both. */
 	if (daemon_faults_has(a, DAEMON_FAULT_HITS_ALL_MEMBERS))
-		said.state = rules_words(ctx, said.state, ": ", text_or(a->kind->cause, label));
-	said.location = group->hosts.items[0];
-	said.also_on = (struct names){ group->hosts.items + 1, group->hosts.count - 1 };
+		statement.state =
+			rules_words(ctx, statement.state, ": ", text_or(a->kind->cause, label));
+	statement.location = group->hosts.items[0];
+	statement.also_on = (struct names){ group->hosts.items + 1, group->hosts.count - 1 };
 	/* Each side of a partition names the other. */
 	if (group->hosts.count == 1 || a->kind->reason != REASON_PARTITIONED)
-		said.why = unhealthy_detail(ctx, a);
+		statement.why = unhealthy_detail(ctx, a);
 	if (a->kind->code == PROBLEM_DAEMON_CANNOT_WRITE)
-		said.state = group->count == 1 && a->daemon->is_only_log_unwritable
-				     ? "unable to log"
-				     : "unable to write";
-	return said;
+		statement.state = group->count == 1 && a->daemon->is_only_log_unwritable
+					  ? "unable to log"
+					  : "unable to write";
+	return statement;
 }
 
 static void unhealthy_add_reason(struct rule_context *ctx, struct problem *p,
@@ -306,7 +308,7 @@ static void unhealthy_summarize(struct rule_context *ctx, const struct problem *
 	struct daemon_fault *all = ctx->path->daemon_faults.items;
 	const struct datastore_condition *condition = group->lead->condition;
 	const char *state =
-		condition == NULL ? p->said.state : condition_text_label(condition->kind);
+		condition == NULL ? p->statement.state : condition_text_label(condition->kind);
 	const char *summary = rules_words(
 		ctx, state, " on ", statement_list_names(&group->hosts, NAMED_MAX, ctx->arena));
 	for (size_t i = 0; i < group->count; i++) {
@@ -321,7 +323,7 @@ static void unhealthy_report(struct rule_context *ctx, const struct unhealthy_gr
 	struct problem *p = unhealthy_add_problem(ctx, group);
 	if (p == NULL)
 		return;
-	p->said = unhealthy_state(ctx, group);
+	p->statement = unhealthy_state(ctx, group);
 	unhealthy_add_reason(ctx, p, group);
 	unhealthy_grade(ctx, p, group->lead);
 	unhealthy_summarize(ctx, p, group);

@@ -144,7 +144,7 @@ void rule_views_differ(struct rule_context *ctx)
 			p = rules_add_about(ctx, aspect->subject,
 					    (struct entity){ .kind = ENTITY_CLUSTER });
 		if (p != NULL) {
-			p->said.state = aspect->text;
+			p->statement.state = aspect->text;
 			p->evidence = evidence(ctx, camps, count);
 			p->advice.first = rules_look(ctx, aspect->command[0], aspect->command[1]);
 			views_concern_isolated(ctx, p);

@@ -70,7 +70,7 @@ static struct problem *vip_add_held(struct rule_context *ctx, const struct netwo
 	if (p == NULL)
 		return NULL;
 	p->node = vip->holder->name;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.kind = "VIP", .name = vip->address, .verb = VERB_IS, .location = p->node
 	};
 	grade_by_hop(p, ctx->path, hop);
@@ -85,13 +85,13 @@ static void vip_add_dropped(struct rule_context *ctx, const struct network_vip *
 	struct problem *p = vip_add_held(ctx, vip, hop);
 	if (p == NULL)
 		return;
-	p->said.state = "unreachable";
+	p->statement.state = "unreachable";
 	if (path_hop(ctx->path, hop)->suspected) {
 		grade_set_basis(p, BASIS_INFERRED);
-		p->said.state = "probably unreachable";
+		p->statement.state = "probably unreachable";
 	}
-	p->said.why = rules_words(ctx, "keepalived drops its packets because of ",
-				  text_or(vrrp->drop_setting, "its previous configuration"));
+	p->statement.why = rules_words(ctx, "keepalived drops its packets because of ",
+				       text_or(vrrp->drop_setting, "its previous configuration"));
 	p->evidence = rules_words(ctx, p->node,
 				  ": the firewall has the drop rule of vrrp_instance ", vrrp->name);
 	if (vrrp->drop_setting != NULL)
@@ -152,11 +152,11 @@ static struct problem *vip_suspect(struct rule_context *ctx, const struct cluste
 	if (p == NULL)
 		return NULL;
 	p->node = ctx->cluster->nodes[vip->node].name;
-	p->said = (struct statement){ .kind = "VIP",
-				      .name = vip->address,
-				      .verb = VERB_IS,
-				      .state = "probably unreachable",
-				      .location = p->node };
+	p->statement = (struct statement){ .kind = "VIP",
+					   .name = vip->address,
+					   .verb = VERB_IS,
+					   .state = "probably unreachable",
+					   .location = p->node };
 	p->evidence = rules_words(ctx, "pacemaker: ", vip->id, " is started on ", p->node,
 				  "; haproxy: no response from ", server->texts[HAP_ADDR]);
 	path_hop(ctx->path, hop)->fault = FAULT_UNREACHABLE;
@@ -183,8 +183,8 @@ static void vip_check_link(struct rule_context *ctx, uint32_t hop)
 	/* Without a node, the probe went to an address that the resource does not have. */
 	if (p == NULL || p->node == NULL)
 		return;
-	p->said.why = "that node's link to its subnet is down";
-	p->said.then = "IPaddr2 does not monitor the link";
+	p->statement.why = "that node's link to its subnet is down";
+	p->statement.then = "IPaddr2 does not monitor the link";
 	hops_relate(ctx, p->hop, NEEDS, HOP_NODE, ctx->cluster->nodes[vip->node].name);
 }
 
@@ -212,16 +212,16 @@ static void vip_add_unserved(struct rule_context *ctx, const struct network_vip 
 	p->evidence = rules_words(ctx, host->name,
 				  ": no socket listens on the ports that other hosts have for ",
 				  vip->address);
-	p->said.verb = VERB_HAS;
-	p->said.state = "no listener";
+	p->statement.verb = VERB_HAS;
+	p->statement.state = "no listener";
 	if (host->facts->haproxy == PROCESS_RUNNING) {
-		p->said.why = "HAProxy is not listening on it there";
+		p->statement.why = "HAProxy is not listening on it there";
 		p->advice.then = rules_manual_step(ctx, rules_words(ctx, "bind ", vip->address,
 								    " in haproxy.cfg on ",
 								    host->name, ", and reload it"));
 	} else {
-		p->said.why = "HAProxy is not running there";
-		p->said.then = vip_why_stays(ctx, vip);
+		p->statement.why = "HAProxy is not running there";
+		p->statement.then = vip_why_stays(ctx, vip);
 		p->advice.then =
 			rules_manual_step(ctx, rules_words(ctx, "start HAProxy on ", host->name,
 							   ", or keep the VIP off that host"));
@@ -266,17 +266,17 @@ static void vip_add_without_proxy(struct rule_context *ctx, const struct path_mi
 		return;
 	const char *node = path_node_name(ctx->path, found->hop);
 	const char *haproxy = resource_facts_id(c->resources[c->balancers[0]].pcmk);
-	p->said = (struct statement){ .kind = "VIP",
-				      .name = vip->address,
-				      .verb = VERB_HAS,
-				      .state = "no listener",
-				      .location = node,
-				      .why = "HAProxy is not running there" };
+	p->statement = (struct statement){ .kind = "VIP",
+					   .name = vip->address,
+					   .verb = VERB_HAS,
+					   .state = "no listener",
+					   .location = node,
+					   .why = "HAProxy is not running there" };
 	p->node = node;
-	p->said.then = vip_why_stays(ctx, network_find_vip(c, vip->address));
+	p->statement.then = vip_why_stays(ctx, network_find_vip(c, vip->address));
 	if (found->inferred) {
 		grade_set_basis(p, BASIS_INFERRED);
-		p->said.then = "its clients probably need HAProxy";
+		p->statement.then = "its clients probably need HAProxy";
 	}
 	p->evidence = rules_text(ctx, "pacemaker: %s is on %s, %s is not; cib: %s", vip->id, node,
 				 haproxy, vip_tie_words(ctx, found));
@@ -312,14 +312,14 @@ static void vip_add_duplicate(struct rule_context *ctx, const struct path_mispla
 		return;
 	const char **also = arena_alloc(ctx->arena, sizeof(*also));
 	*also = c->nodes[vip->node].name;
-	p->said = (struct statement){ .kind = "VIP",
-				      .name = vip->address,
-				      .verb = VERB_IS,
-				      .state = "active",
-				      .location = c->nodes[first->node].name,
-				      .also_on = { also, 1 },
-				      .is_effect = true,
-				      .why = "clients reach either node at random" };
+	p->statement = (struct statement){ .kind = "VIP",
+					   .name = vip->address,
+					   .verb = VERB_IS,
+					   .state = "active",
+					   .location = c->nodes[first->node].name,
+					   .also_on = { also, 1 },
+					   .is_effect = true,
+					   .why = "clients reach either node at random" };
 	rules_concern(ctx, p, ENTITY_NODE, c->nodes[first->node].name);
 	rules_concern(ctx, p, ENTITY_NODE, *also);
 	p->evidence = rules_text(ctx, "pacemaker: %s on %s, %s on %s; cib: both have this address",

@@ -74,7 +74,7 @@ static struct problem *vip_holders_add(struct rule_context *ctx, const struct ne
 	struct problem *p = rules_add_about(ctx, subject, about);
 	if (p == NULL)
 		return NULL;
-	p->said = (struct statement){ .kind = "VIP", .name = vip->address, .verb = VERB_IS };
+	p->statement = (struct statement){ .kind = "VIP", .name = vip->address, .verb = VERB_IS };
 	p->evidence = vip_holders_evidence(ctx, vip);
 	hops_attach(ctx, p, hops_get(ctx, HOP_VIP, subject));
 	for (size_t i = 0; i < vip->frontends.count; i++)
@@ -86,33 +86,33 @@ static struct problem *vip_holders_add(struct rule_context *ctx, const struct ne
 static struct statement vip_holders_why_unable(struct rule_context *ctx,
 					       const struct network_member *m)
 {
-	struct statement said = { .name = "keepalived",
-				  .verb = VERB_IS,
-				  .location = m->host->name };
+	struct statement statement = { .name = "keepalived",
+				       .verb = VERB_IS,
+				       .location = m->host->name };
 	if (m->vrrp == NULL)
-		return said;
+		return statement;
 	const struct vrrp_instance *faulty = network_find_faulty(m);
 	if (faulty->lacks_interface) {
-		said.name = rules_words(ctx, "keepalived's interface ",
-					text_or(faulty->interface, "?"));
-		said.verb = VERB_DOES_NOT;
-		said.state = "exist";
+		statement.name = rules_words(ctx, "keepalived's interface ",
+					     text_or(faulty->interface, "?"));
+		statement.verb = VERB_DOES_NOT;
+		statement.state = "exist";
 	} else if (m->host->facts->keepalived == PROCESS_STOPPED) {
-		said.state = "not running";
+		statement.state = "not running";
 	} else if (m->host->facts->keepalived == PROCESS_SUSPENDED) {
-		said.state = "suspended";
+		statement.state = "suspended";
 	} else if (m->vrrp->state == VRRP_FAULT) {
-		said.state = "in FAULT";
+		statement.state = "in FAULT";
 		if (network_is_haproxy_down(m->host))
-			said.reason = "HAProxy is down";
+			statement.reason = "HAProxy is down";
 		else if (faulty->fault_reason == VRRP_SCRIPT_FAILED)
-			said.reason = rules_words(ctx, "script ", text_or(faulty->script, "?"),
-						  " failed");
+			statement.reason = rules_words(ctx, "script ", text_or(faulty->script, "?"),
+						       " failed");
 		else if (faulty->fault_reason == VRRP_INTERFACE_DOWN)
-			said.reason = rules_words(ctx, text_or(faulty->interface, "its interface"),
-						  " is down");
+			statement.reason = rules_words(
+				ctx, text_or(faulty->interface, "its interface"), " is down");
 	}
-	return said;
+	return statement;
 }
 
 /* The same for all hosts, with one sentence for those that have the same trouble; or NULL. */
@@ -134,9 +134,9 @@ static const char *vip_holders_why_none(struct rule_context *ctx, const struct n
 			alike[count++] = &all[end];
 		if (all[i].state == NULL)
 			continue;
-		const struct statement said =
+		const struct statement statement =
 			sentence_merge(alike, count, ALIKE_BUT_FOR_LOCATION, ctx->scratch);
-		const char *one = sentence_whole(&said, ctx->arena);
+		const char *one = sentence_whole(&statement, ctx->arena);
 		text = text == NULL ? one : rules_words(ctx, text, "; ", one);
 	}
 	return text;
@@ -198,10 +198,10 @@ static void vip_holders_add_vanished(struct rule_context *ctx, const struct netw
 		return;
 	const struct cluster_vip *own = &ctx->cluster->vips[vip->vip];
 	grade_by_hop(p, ctx->path, hops_lookup(ctx, HOP_VIP, vip->address));
-	p->said.state = "missing";
-	p->said.location = p->node = ctx->cluster->nodes[own->node].name;
-	p->said.why = rules_words(ctx, "Pacemaker reports ", own->id, " as started",
-				  resource->unwatched ? " but is not monitoring it" : "");
+	p->statement.state = "missing";
+	p->statement.location = p->node = ctx->cluster->nodes[own->node].name;
+	p->statement.why = rules_words(ctx, "Pacemaker reports ", own->id, " as started",
+				       resource->unwatched ? " but is not monitoring it" : "");
 	p->advice.first = rules_refresh(ctx, own->id, NULL);
 	if (resource->unwatched)
 		p->advice.then = rules_manual_step(
@@ -214,9 +214,9 @@ static void vip_holders_add_abandoned(struct rule_context *ctx, const struct net
 	if (p == NULL)
 		return;
 	grade_by_hop(p, ctx->path, p->hop);
-	p->said.state = "not on any host";
+	p->statement.state = "not on any host";
 	if (!vip->keepalived) {
-		p->said.why =
+		p->statement.why =
 			rules_words(ctx, "HAProxy listens on it for ",
 				    statement_list_names(&vip->frontends, NAMED_MAX, ctx->arena),
 				    ", but no resource has this address");
@@ -225,7 +225,7 @@ static void vip_holders_add_abandoned(struct rule_context *ctx, const struct net
 			     "haproxy.cfg");
 		return;
 	}
-	p->said.why = vip_holders_why_none(ctx, vip);
+	p->statement.why = vip_holders_why_none(ctx, vip);
 	for (size_t i = 0; i < vip->member_count && p->advice.first == NULL; i++) {
 		if (vip_holders_why_unable(ctx, &vip->members[i]).state != NULL)
 			p->advice.first = vip_holders_repair(ctx, vip->members[i].host);
@@ -247,8 +247,9 @@ static void vip_holders_add_draft(struct rule_context *ctx, const struct network
 		return;
 	grade_set_basis(p, vip->basis);
 	p->kind = PROBLEM_DOUBT;
-	p->said.state = "not on any host";
-	p->said.why = "keepalived has probably not been reloaded since keepalived.conf changed";
+	p->statement.state = "not on any host";
+	p->statement.why =
+		"keepalived has probably not been reloaded since keepalived.conf changed";
 	p->advice.first = rules_manual_step(ctx, "if the change is ready, reload keepalived");
 }
 
@@ -297,22 +298,22 @@ static void vip_holders_explain_shared(struct rule_context *ctx, const struct ne
 				       struct problem *p)
 {
 	for (size_t i = 0; vip->keepalived && i < 2; i++) {
-		p->said.why = vip_holders_why_both(ctx, holders[i], holders[1 - i]);
+		p->statement.why = vip_holders_why_both(ctx, holders[i], holders[1 - i]);
 		p->advice.first = vip_holders_repair(ctx, holders[i]->host);
-		if (p->said.why != NULL) {
+		if (p->statement.why != NULL) {
 			vip_share_fault(ctx, p, vip_holders_fault_key(ctx, holders[i]));
 			return;
 		}
 	}
 	if (vip->keepalived) {
-		p->said.why = "each is master, so VRRP adverts are probably blocked";
+		p->statement.why = "each is master, so VRRP adverts are probably blocked";
 		p->advice.then = rules_manual_step(
 			ctx, "check that the firewalls allow IP protocol 112 between them");
 		return;
 	}
 	size_t node = ctx->cluster->vips[vip->vip].node;
 	const struct network_host *stray = holders[holders[0]->host->node == node]->host;
-	p->said.why = rules_words(ctx, "Pacemaker does not run it on ", stray->name);
+	p->statement.why = rules_words(ctx, "Pacemaker does not run it on ", stray->name);
 	p->advice.first =
 		rules_look_on(ctx, stray->login, "ip", "address", "show", "to", vip->address);
 	p->advice.then = rules_if(ctx, "remove it there",
@@ -338,9 +339,9 @@ static void vip_holders_add_shared(struct rule_context *ctx, const struct networ
 		holders[1] = holders[0];
 	if (vip->advertiser != NULL)
 		names[count++] = vip->advertiser;
-	p->said.state = "active";
-	p->said.location = names[0];
-	p->said.also_on = (struct names){ names + 1, count - 1 };
+	p->statement.state = "active";
+	p->statement.location = names[0];
+	p->statement.also_on = (struct names){ names + 1, count - 1 };
 	for (size_t i = 0; i < count; i++)
 		rules_concern(ctx, p, ENTITY_NODE, names[i]);
 	vip_holders_explain_shared(ctx, vip, holders, p);
@@ -369,20 +370,20 @@ static void vip_holders_add_haproxy_down(struct rule_context *ctx, const struct 
 	if (p == NULL)
 		return;
 	p->node = host->name;
-	p->said = (struct statement){ .name = "HAProxy",
-				      .verb = VERB_IS_NOT,
-				      .state = is_stopped ? "running" : "responding",
-				      .reason = network_haproxy_reason(host),
-				      .location = host->name };
+	p->statement = (struct statement){ .name = "HAProxy",
+					   .verb = VERB_IS_NOT,
+					   .state = is_stopped ? "running" : "responding",
+					   .reason = network_haproxy_reason(host),
+					   .location = host->name };
 	p->evidence = vip_holders_evidence(ctx, vip);
 	p->advice.first = rules_run(ctx, REMEDY_RISK_STOPS, host->login, "systemctl", "restart",
 				    facts_haproxy_unit(host->facts));
 	rules_concern(ctx, p, ENTITY_VIP, vip->address);
 	if (m->holds) {
 		grade_by_hop(p, ctx->path, p->hop);
-		p->said.is_effect = true;
-		p->said.why = rules_words(ctx, "it holds VIP ", vip->address);
-		p->said.then = vip_why_stays(ctx, vip);
+		p->statement.is_effect = true;
+		p->statement.why = rules_words(ctx, "it holds VIP ", vip->address);
+		p->statement.then = vip_why_stays(ctx, vip);
 		hops_attach_holder(ctx, p, host->node);
 		if (vip->keepalived)
 			p->advice.then =
@@ -452,13 +453,13 @@ void rule_vrrp_fault(struct rule_context *ctx)
 			struct problem *p = why == NULL ? NULL : vip_holders_add(ctx, vip, subject);
 			if (p == NULL)
 				continue;
-			p->said.verb = VERB_CANNOT;
-			p->said.state = m->holds ? "be released" : "fail over";
-			p->said.location = p->node = m->host->name;
-			p->said.to_location = !m->holds;
-			p->said.why = why;
+			p->statement.verb = VERB_CANNOT;
+			p->statement.state = m->holds ? "be released" : "fail over";
+			p->statement.location = p->node = m->host->name;
+			p->statement.to_location = !m->holds;
+			p->statement.why = why;
 			if (vip->holding == HOLDING_UNKNOWN)
-				p->said.then = "its holder is unknown";
+				p->statement.then = "its holder is unknown";
 			p->advice.first = vip_holders_repair(ctx, m->host);
 			vip_holders_relate(ctx, p->hop, m);
 			vip_share_fault(ctx, p, vip_holders_fault_key(ctx, m));
@@ -530,7 +531,7 @@ void rule_haproxy_conf_invalid(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		p->node = host->name;
-		p->said = (struct statement){
+		p->statement = (struct statement){
 			.name = "haproxy.cfg",
 			.verb = VERB_IS,
 			.state = "invalid",
@@ -587,7 +588,7 @@ static void vip_holders_add_dead(struct rule_context *ctx, const struct network_
 	if (p == NULL)
 		return;
 	p->node = host->name;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = id,
 		.verb = VERB_IS,
 		.state = "down",
@@ -659,23 +660,23 @@ void rule_probe_failed(struct rule_context *ctx)
 		struct problem *p = rules_add_about(ctx, probe->service, about);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .name = probe->service,
-					      .verb = VERB_IS,
-					      .state = "not responding to clients",
-					      .reason = probe->reason,
-					      .why = rules_words(ctx, "the probe of ", probe->url,
-								 " failed"),
-					      .whys = "their probes failed" };
+		p->statement = (struct statement){ .name = probe->service,
+						   .verb = VERB_IS,
+						   .state = "not responding to clients",
+						   .reason = probe->reason,
+						   .why = rules_words(ctx, "the probe of ",
+								      probe->url, " failed"),
+						   .whys = "their probes failed" };
 		if (probe->works == TRI_UNKNOWN) {
 			grade_note(p, GRADE_UNCHECKED);
 			grade_set_basis(p, BASIS_UNKNOWN);
-			p->said.verb = VERB_CANNOT;
-			p->said.state = "be probed";
-			p->said.why = p->said.whys = NULL;
+			p->statement.verb = VERB_CANNOT;
+			p->statement.state = "be probed";
+			p->statement.why = p->statement.whys = NULL;
 		} else if (probe->works == TRI_TRUE) {
 			grade_note(p, GRADE_PARTIAL);
 			p->kind = PROBLEM_LESS;
-			p->said.state = "failing intermittently";
+			p->statement.state = "failing intermittently";
 		}
 		const uint32_t hop = hops_lookup(ctx, HOP_PROBE, probe->url);
 		hops_attach(ctx, p, hop);

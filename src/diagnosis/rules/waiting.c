@@ -50,7 +50,7 @@ const struct unit_work *waiting_unit(const struct rule_context *ctx, const struc
 	if (unit == NULL || waiting_has_failed(ctx, p->about.name))
 		return NULL;
 	/* The agent decides on a promotion, and may have a reason against it. */
-	if (p->id == PROBLEM_RESOURCE_NOT_PROMOTED && p->said.why != NULL && !unit->is_busy)
+	if (p->id == PROBLEM_RESOURCE_NOT_PROMOTED && p->statement.why != NULL && !unit->is_busy)
 		return NULL;
 	return unit;
 }
@@ -85,7 +85,7 @@ static void waiting_add_transition(struct rule_context *ctx)
 	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
 	if (p == NULL)
 		return;
-	p->said = (struct statement){
+	p->statement = (struct statement){
 		.name = "Pacemaker",
 		.verb = VERB_IS,
 		.state = ctx->work.has_stops ? "restarting resources" : "starting resources",
@@ -97,8 +97,8 @@ static void waiting_add_transition(struct rule_context *ctx)
 		grade_note(p, GRADE_IN_TRANSITION);
 		return;
 	}
-	p->said.state = "stuck";
-	p->said.why = rules_words(ctx, waiting_action_text(ctx), " is overdue");
+	p->statement.state = "stuck";
+	p->statement.why = rules_words(ctx, waiting_action_text(ctx), " is overdue");
 	p->brief = "ACTION STUCK";
 }
 

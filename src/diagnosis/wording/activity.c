@@ -36,35 +36,36 @@ struct statement activity_statement(const struct running_transition *transition,
 				    struct arena *arena)
 {
 	const struct awaited_action *action = &transition->awaited;
-	struct statement said = { .name = "Pacemaker",
-				  .verb = VERB_IS,
-				  .state = tasks[action->task].doing };
+	struct statement statement = { .name = "Pacemaker",
+				       .verb = VERB_IS,
+				       .state = tasks[action->task].doing };
 	/* The recovery is not known before the fencing has ended. */
 	if (transition->total > 1 && action->task != AWAITED_FENCE)
-		said.then = arena_printf(arena, "%zu of about %zu actions done", transition->done,
-					 transition->total);
+		statement.then = arena_printf(arena, "%zu of about %zu actions done",
+					      transition->done, transition->total);
 	if (action->task == AWAITED_NOTHING)
-		return said;
-	said.reason = activity_timing(action, arena);
+		return statement;
+	statement.reason = activity_timing(action, arena);
 	if (action->is_retry) {
-		said.verb = VERB_KEEPS;
-		said.state = arena_printf(arena, "trying to %s %s",
-					  running_transition_task_name(action->task), action->node);
-		return said;
+		statement.verb = VERB_KEEPS;
+		statement.state =
+			arena_printf(arena, "trying to %s %s",
+				     running_transition_task_name(action->task), action->node);
+		return statement;
 	}
-	said.state = arena_printf(arena, "%s%s %s", action->is_overdue ? "stuck " : "", said.state,
-				  text_or(action->label, action->node));
+	statement.state = arena_printf(arena, "%s%s %s", action->is_overdue ? "stuck " : "",
+				       statement.state, text_or(action->label, action->node));
 	if (action->resource != NULL)
-		said.location = action->node;
-	return said;
+		statement.location = action->node;
+	return statement;
 }
 
 const char *activity_of_problem(const struct problems *problems, size_t root, struct arena *arena)
 {
 	if (running_transition_of(problems, root) == NULL)
 		return NULL;
-	const struct statement said = activity_statement(problems->transition, arena);
-	return sentence_whole(&said, arena);
+	const struct statement statement = activity_statement(problems->transition, arena);
+	return sentence_whole(&statement, arena);
 }
 
 const char *activity_of_incident(const struct problems *problems,

@@ -12,7 +12,8 @@
 struct age age_of_problem(const struct problems *problems, size_t index)
 {
 	const struct problem *items = problems->items;
-	struct age age = { items[index].since_ms, items[index].over, items[index].said.is_dated };
+	struct age age = { items[index].since_ms, items[index].over,
+			   items[index].statement.is_dated };
 	if (items[index].id != PROBLEM_BACKEND_DEGRADED)
 		return age;
 	/* It has lost so many servers since the last of them went down. */
@@ -41,7 +42,7 @@ struct age age_of_incident(const struct live_incident *incident)
 	if (headline_is_outdated(incident))
 		return (struct age){ .since_ms = incident->cause_gone_ms };
 	struct age age = { incident->cause.since_ms, incident->cause.over,
-			   incident->cause.said.is_dated };
+			   incident->cause.statement.is_dated };
 	/* The headline of a service's outage does not name the milder fault that it grew out of. */
 	const bool has_grown =
 		incident->phase == LIVE_FAILING && incident->severity == SEVERITY_CRITICAL &&
@@ -68,7 +69,7 @@ char *age_note(struct age age, int64_t now_ms, char *out, size_t size)
 {
 	const char *text = AGE_TEXT(age, now_ms);
 	out[0] = '\0';
-	if (text[0] != '\0' && !age.is_said)
+	if (text[0] != '\0' && !age.is_stated)
 		snprintf(out, size, " (%s)", text);
 	return out;
 }

@@ -10,7 +10,7 @@
 struct age {
 	int64_t since_ms; /* when the statement became true, or -1 */
 	bool is_past; /* it is about a moment that is over, and not about a state */
-	bool is_said; /* the statement has its own time, so no note follows it */
+	bool is_stated; /* the statement has its own time, so no note follows it */
 };
 
 /* That of a problem's own statement. */

@@ -72,45 +72,45 @@ static struct statement headline_generalize(const struct live_incident *incident
 {
 	const struct fault_location *location = &incident->location;
 	const struct problem *cause = &incident->cause;
-	const bool is_single = cause->said.also.count + cause->said.also_on.count == 0;
-	struct statement said = { .name = location->at.name, .location = location->at.node };
+	const bool is_single = cause->statement.also.count + cause->statement.also_on.count == 0;
+	struct statement statement = { .name = location->at.name, .location = location->at.node };
 	if (location->is_lost_node)
 		return (struct statement){ .name = location->at.node,
-					   .also = cause->said.also,
+					   .also = cause->statement.also,
 					   .verb = VERB_WAS,
 					   .state = "lost" };
 	if (is_single && headline_is_wandering(incident))
-		return (struct statement){ .name = text_or(cause->said.name, said.name),
+		return (struct statement){ .name = text_or(cause->statement.name, statement.name),
 					   .verb = VERB_IS,
 					   .state = "down" };
 	if (is_single && location->at.node != NULL && headline_is_resource_failure(cause->id)) {
-		said.name = text_or(cause->said.name, said.name);
-		said.verb = VERB_FAILED;
-		said.state = "";
+		statement.name = text_or(cause->statement.name, statement.name);
+		statement.verb = VERB_FAILED;
+		statement.state = "";
 	}
 	if (is_single && location->at.kind == ENTITY_UNIT && location->depth == DEPTH_SERVERS) {
-		said.verb = VERB_IS;
-		said.state = "unhealthy";
+		statement.verb = VERB_IS;
+		statement.state = "unhealthy";
 	}
 	if (location->at.kind != ENTITY_BACKEND || location->is_standing ||
 	    !headline_is_symptom(incident))
-		return said;
+		return statement;
 	const bool is_failing = incident->phase == LIVE_FAILING;
 	const bool is_outage = is_failing && incident->severity == SEVERITY_CRITICAL;
-	said.verb = VERB_IS;
+	statement.verb = VERB_IS;
 	if (is_single && location->at.node != NULL && !is_outage) {
-		said.state = "unhealthy";
+		statement.state = "unhealthy";
 	} else if (is_outage ||
 		   (cause->of_clients && (is_failing || cause->kind == PROBLEM_LOSS))) {
 		const bool is_other = !is_single || headline_is_beside_outage(incident);
 		if (is_other && live_incident_count_hit(incident) == 1)
-			said.name = live_incident_hit(incident, 0);
+			statement.name = live_incident_hit(incident, 0);
 		else if (is_other)
-			said.name = "more than one service";
-		said.state = "failing requests";
-		said.location = NULL;
+			statement.name = "more than one service";
+		statement.state = "failing requests";
+		statement.location = NULL;
 	}
-	return said;
+	return statement;
 }
 
 bool headline_is_general(const struct live_incident *incident)
@@ -120,12 +120,12 @@ bool headline_is_general(const struct live_incident *incident)
 
 static struct statement headline_cause(const struct live_incident *incident)
 {
-	struct statement said = incident->cause.said;
+	struct statement statement = incident->cause.statement;
 	if (headline_is_general(incident))
 		return headline_generalize(incident);
-	said.reason = said.why = said.whys = said.then = NULL;
-	said.missed = (struct names){ 0 };
-	return said;
+	statement.reason = statement.why = statement.whys = statement.then = NULL;
+	statement.missed = (struct names){ 0 };
+	return statement;
 }
 
 bool headline_is_recovery(const struct live_incident *incident)
@@ -168,15 +168,15 @@ static bool headline_is_past(const struct live_incident *incident)
 		headline_is_symptom(incident) && headline_is_general(incident));
 }
 
-struct statement headline_while_held(struct statement said)
+struct statement headline_while_held(struct statement statement)
 {
-	if (said.past != NULL)
-		said.state = said.states = said.past;
-	if (said.verb == VERB_IS)
-		said.verb = VERB_WAS;
-	if (said.verb == VERB_IS_NOT)
-		said.verb = VERB_WAS_NOT;
-	return said;
+	if (statement.past != NULL)
+		statement.state = statement.states = statement.past;
+	if (statement.verb == VERB_IS)
+		statement.verb = VERB_WAS;
+	if (statement.verb == VERB_IS_NOT)
+		statement.verb = VERB_WAS_NOT;
+	return statement;
 }
 
 struct statement headline_subject(const struct live_incident *incident)
@@ -185,30 +185,31 @@ struct statement headline_subject(const struct live_incident *incident)
 	if (!headline_is_outdated(incident))
 		return headline_is_past(incident) ? headline_while_held(cause) : cause;
 	const bool is_recovery = headline_is_recovery(incident);
-	struct statement said = { .name = "the cluster",
-				  .verb = VERB_IS,
-				  .state = is_recovery ? "recovering" : "working again" };
+	struct statement statement = { .name = "the cluster",
+				       .verb = VERB_IS,
+				       .state = is_recovery ? "recovering" : "working again" };
 	if (headline_is_unmonitored(incident->cause.id))
 		return (struct statement){ .name = "holter",
 					   .verb = VERB_IS,
 					   .state = "monitoring again" };
 	if (incident->location.depth == DEPTH_CLUSTER || cause.name == NULL)
-		return said;
+		return statement;
 	/* The cause may be about its fencing or its links. */
 	if (incident->location.depth == DEPTH_NODE) {
-		said.name = text_or(incident->location.at.node, cause.name);
-		if (same_text(said.name, cause.name))
-			said.also = cause.also;
+		statement.name = text_or(incident->location.at.node, cause.name);
+		if (same_text(statement.name, cause.name))
+			statement.also = cause.also;
 		if (incident->location.is_lost_node || incident->cause.id == PROBLEM_NODE_OFFLINE ||
 		    incident->cause.id == PROBLEM_NODE_UNCLEAN)
-			said.state = is_recovery ? "back and recovering" : "back";
-		return said;
+			statement.state = is_recovery ? "back and recovering" : "back";
+		return statement;
 	}
-	said.kind = cause.kind;
-	said.kinds = cause.kinds;
-	said.name = incident->cause.id == PROBLEM_HAPROXY_CONF_INVALID ? "HAProxy" : cause.name;
-	said.also = cause.also;
-	return said;
+	statement.kind = cause.kind;
+	statement.kinds = cause.kinds;
+	statement.name =
+		incident->cause.id == PROBLEM_HAPROXY_CONF_INVALID ? "HAProxy" : cause.name;
+	statement.also = cause.also;
+	return statement;
 }
 
 /* A service that is recovering is still counted, but is no longer failing. */
@@ -257,7 +258,7 @@ const char *headline_impact(const struct live_incidents *all, const struct live_
 	if (is_unseen)
 		return arena_printf(arena, "%s was failing when last seen", service);
 	if (!headline_is_outdated(incident) && (same_text(service, incident->location.at.name) ||
-						same_text(service, incident->cause.said.name)))
+						same_text(service, incident->cause.statement.name)))
 		return NULL;
 	return arena_printf(arena, "%s is %s", service, state);
 }
@@ -265,14 +266,15 @@ const char *headline_impact(const struct live_incidents *all, const struct live_
 const char *headline_text(const struct live_incidents *all, const struct live_incident *incident,
 			  struct arena *arena)
 {
-	const struct statement said = headline_subject(incident);
-	const char *subject = sentence_head(&said, arena);
+	const struct statement statement = headline_subject(incident);
+	const char *subject = sentence_head(&statement, arena);
 	const char *impact = headline_impact(all, incident, arena);
 	return impact == NULL ? subject : arena_printf(arena, "%s; %s", subject, impact);
 }
 
 /* If its verb has no past tense here, a statement that `is_over` says so in its `then`. */
-static struct statement headline_in_past(struct statement said, bool is_over, struct arena *arena)
+static struct statement headline_in_past(struct statement statement, bool is_over,
+					 struct arena *arena)
 {
 	static const struct {
 		enum verb verb;
@@ -290,19 +292,19 @@ static struct statement headline_in_past(struct statement said, bool is_over, st
 		[VERB_FAILED] = { VERB_FAILED, "" },
 		[VERB_WENT] = { VERB_WENT, "" },
 	};
-	const char *words = past[said.verb].words;
-	if (said.past != NULL)
-		said.state = said.states = said.past;
+	const char *words = past[statement.verb].words;
+	if (statement.past != NULL)
+		statement.state = statement.states = statement.past;
 	if (words == NULL) {
-		said.then = is_over && said.past == NULL ? "now resolved" : NULL;
-		return said;
+		statement.then = is_over && statement.past == NULL ? "now resolved" : NULL;
+		return statement;
 	}
-	if (said.also.count > 0)
-		said.state = text_or(said.states, said.state);
-	said.verb = past[said.verb].verb;
-	said.state = arena_printf(arena, "%s%s", words, text_or(said.state, ""));
-	said.states = NULL;
-	return said;
+	if (statement.also.count > 0)
+		statement.state = text_or(statement.states, statement.state);
+	statement.verb = past[statement.verb].verb;
+	statement.state = arena_printf(arena, "%s%s", words, text_or(statement.state, ""));
+	statement.states = NULL;
+	return statement;
 }
 
 /* The longest time and all requests. `count` gets the number of services that were seen to fail. */
@@ -356,30 +358,30 @@ bool headline_is_clean_stop(const struct live_incident *incident)
 static struct statement headline_event(const struct live_incident *past, bool is_over,
 				       struct arena *arena)
 {
-	const struct statement *cause = &past->cause.said;
-	struct statement said = { .name = cause->name, .also = cause->also };
+	const struct statement *cause = &past->cause.statement;
+	struct statement statement = { .name = cause->name, .also = cause->also };
 	if (headline_is_clean_stop(past))
-		said.state = "left the cluster";
+		statement.state = "left the cluster";
 	else if (past->cause.id == PROBLEM_NODE_RECOVERING && cause->past == NULL)
-		said.state = "rejoined the cluster";
+		statement.state = "rejoined the cluster";
 	else
 		return headline_in_past(headline_cause(past), is_over, arena);
-	return said;
+	return statement;
 }
 
 /* A statement about an incident, followed by what that has cost. */
-static const char *headline_with_costs(const struct live_incident *incident, struct statement said,
-				       struct arena *arena)
+static const char *headline_with_costs(const struct live_incident *incident,
+				       struct statement statement, struct arena *arena)
 {
 	const struct live_incident past = live_incident_in_hindsight(incident);
 	size_t count;
 	const struct service_cost sum = headline_sum_costs(incident, &count);
-	const bool is_named = same_text(sum.service, said.name) &&
-			      past.location.depth <= DEPTH_SERVERS && said.verb == VERB_WAS &&
-			      said.location == NULL;
+	const bool is_named = same_text(sum.service, statement.name) &&
+			      past.location.depth <= DEPTH_SERVERS && statement.verb == VERB_WAS &&
+			      statement.location == NULL;
 	struct bytes out = { 0 };
-	bytes_append_string(&out, sentence_whole(&said, arena));
-	const bool is_subject = count == 1 && same_text(sum.service, said.name);
+	bytes_append_string(&out, sentence_whole(&statement, arena));
+	const bool is_subject = count == 1 && same_text(sum.service, statement.name);
 	if (is_subject && !is_named)
 		bytes_printf(&out, "; it was %s", sum.was_down ? "down" : "failing");
 	if (is_subject)

@@ -14,7 +14,7 @@ struct statement headline_subject(const struct live_incident *incident);
 bool headline_is_held(const struct live_incident *incident);
 
 /* What is true of the cause during that time, even if it returns: "web was down". */
-struct statement headline_while_held(struct statement said);
+struct statement headline_while_held(struct statement statement);
 
 /* Whether the cause is gone, so that its own words would be false. */
 bool headline_is_outdated(const struct live_incident *incident);

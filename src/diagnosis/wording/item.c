@@ -170,31 +170,31 @@ const char *item_activity(const struct item *item, struct arena *arena)
 struct statement item_statement(const struct item *item)
 {
 	if (item->is_alone)
-		return item->cause->said;
+		return item->cause->statement;
 	if (item->incident == NULL)
 		return *problem_statement(item->problems, item->lead);
 	if (headline_is_outdated(item->incident))
 		return headline_subject(item->incident);
-	struct statement said = item->incident->cause.said;
+	struct statement statement = item->incident->cause.statement;
 	if (!item->is_current) {
-		said.missed = (struct names){ 0 };
-		said.then = NULL;
+		statement.missed = (struct names){ 0 };
+		statement.then = NULL;
 	}
 	/* The checks are passing again, so what made them fail is over. */
 	if (item->incident->location.is_passing &&
-	    item->incident->location.depth == DEPTH_SERVERS && said.reason != NULL)
-		said.why = said.whys = NULL;
+	    item->incident->location.depth == DEPTH_SERVERS && statement.reason != NULL)
+		statement.why = statement.whys = NULL;
 	/* These would describe as present what is over. */
 	const bool is_held = headline_is_held(item->incident);
 	if (is_held || (!item->is_current && item->cause->id == PROBLEM_RESOURCE_DEAD))
-		said.why = said.whys = NULL;
-	return is_held ? headline_while_held(said) : said;
+		statement.why = statement.whys = NULL;
+	return is_held ? headline_while_held(statement) : statement;
 }
 
 const char *item_text(const struct item *item, struct arena *arena)
 {
-	const struct statement said = item_statement(item);
-	return sentence_alert(&said, NULL, arena);
+	const struct statement statement = item_statement(item);
+	return sentence_alert(&statement, NULL, arena);
 }
 
 struct statement item_subject(const struct item *item)
@@ -210,16 +210,17 @@ static bool item_has_own_title(const struct item *item)
 	       incident->location.at.kind == ENTITY_BACKEND && headline_is_general(incident);
 }
 
-const char *item_title_below_headline(const struct item *item, const struct statement *said,
+const char *item_title_below_headline(const struct item *item, const struct statement *statement,
 				      struct arena *arena)
 {
-	return item_has_own_title(item) ? sentence_head(said, arena) : "";
+	return item_has_own_title(item) ? sentence_head(statement, arena) : "";
 }
 
-const char *item_detail(const struct item *item, const struct statement *said, struct arena *arena)
+const char *item_detail(const struct item *item, const struct statement *statement,
+			struct arena *arena)
 {
-	return item_has_own_title(item) ? sentence_alert(said, NULL, arena)
-					: sentence_rest(said, arena);
+	return item_has_own_title(item) ? sentence_alert(statement, NULL, arena)
+					: sentence_rest(statement, arena);
 }
 
 static const char *item_drop_words(const char *text, int columns, struct arena *arena)
@@ -238,7 +239,7 @@ static const char *item_drop_words(const char *text, int columns, struct arena *
 
 const char *item_headline(const struct item *item, int columns, struct arena *arena)
 {
-	const struct statement said = item_subject(item);
+	const struct statement statement = item_subject(item);
 	const struct live_incidents *all = item->problems->incidents;
 	if (item->incident != NULL) {
 		const char *whole = headline_text(all, item->incident, arena);
@@ -246,11 +247,11 @@ const char *item_headline(const struct item *item, int columns, struct arena *ar
 			return whole;
 		const char *impact = headline_impact(all, item->incident, arena);
 		const int room = impact == NULL ? 0 : columns - text_width(impact) - 2;
-		const char *brief = sentence_head_within(&said, room, arena);
+		const char *brief = sentence_head_within(&statement, room, arena);
 		if (impact != NULL && text_width(brief) <= room)
 			return arena_printf(arena, "%s; %s", brief, impact);
 	}
-	return item_drop_words(sentence_head_within(&said, columns, arena), columns, arena);
+	return item_drop_words(sentence_head_within(&statement, columns, arena), columns, arena);
 }
 
 const char *item_counts(const struct problems *problems, const struct item *shown,

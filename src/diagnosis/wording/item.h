@@ -65,11 +65,12 @@ const char *item_text(const struct item *item, struct arena *arena);
 /* What broke, as the headline says it. */
 struct statement item_subject(const struct item *item);
 
-/* What `said`, which is its statement or a part of it, adds to its subject; or "". */
-const char *item_detail(const struct item *item, const struct statement *said, struct arena *arena);
+/* What `statement`, which is its statement or a part of it, adds to its subject; or "". */
+const char *item_detail(const struct item *item, const struct statement *statement,
+			struct arena *arena);
 
-/* The shortest form of `said`, if that says more than its headline; or "". */
-const char *item_title_below_headline(const struct item *item, const struct statement *said,
+/* The shortest form of `statement`, if that says more than its headline; or "". */
+const char *item_title_below_headline(const struct item *item, const struct statement *statement,
 				      struct arena *arena);
 
 /* Its headline. To fit, it loses names of a list, the impact, and then words, but never part of one. */

@@ -68,9 +68,9 @@ static void item_impact_append(struct bytes *out, const struct item *item, enum 
 		if (live_incidents_state(item->problems, ENTITY_BACKEND, name)->outage == outage)
 			items[services.count++] = name;
 	}
-	const bool is_said = all == 1 && same_text(items[0], item->cause->said.name) &&
-			     (item->cause->said.is_down || item->cause->of_clients);
-	if (services.count == 0 || is_said)
+	const bool is_stated = all == 1 && same_text(items[0], item->cause->statement.name) &&
+			       (item->cause->statement.is_down || item->cause->of_clients);
+	if (services.count == 0 || is_stated)
 		return;
 	bytes_printf(out, "%s%s %s %s", out->len > 0 ? "; " : "", impact_names(&services, arena),
 		     services.count == 1 ? "is" : "are", state);
@@ -95,13 +95,13 @@ static const char *item_impact_bound(const struct item *item, const struct impac
 		return states;
 	if (impact->hit.count > 1 || impact->others.count > 0 || !(has_hit || impact->is_named))
 		return item->problems->users;
-	return impact->kind == IMPACT_ONLY && !item->cause->said.is_effect
+	return impact->kind == IMPACT_ONLY && !item->cause->statement.is_effect
 		       ? "nothing else is affected"
 		       : NULL;
 }
 
 /* Whether the title is about the entity that makes the services unreachable. */
-static bool item_impact_is_cause_said(const struct item *item, const struct impact *impact)
+static bool item_impact_is_cause_stated(const struct item *item, const struct impact *impact)
 {
 	const char *name = item_statement(item).name;
 	struct map vips = { 0 };
@@ -194,8 +194,9 @@ const char *item_impact_text(const struct item *item, struct arena *arena)
 		return item_impact_list_states(item, arena);
 	if (impact->kind == IMPACT_ONLY || impact->kind == IMPACT_AT_LEAST)
 		return item_impact_bound(item, impact, arena);
-	return item_impact_is_cause_said(item, impact) ? impact_without_cause(impact, arena)
-						       : item_impact_overall(item->problems, arena);
+	return item_impact_is_cause_stated(item, impact)
+		       ? impact_without_cause(impact, arena)
+		       : item_impact_overall(item->problems, arena);
 }
 
 static bool item_impact_has_dependents(const struct item *item)
@@ -227,39 +228,39 @@ static void item_impact_add_labels(struct map *set, const struct item *item,
 struct statement item_impact_statement(const struct item *item, struct arena *arena)
 {
 	const struct impact *impact = item_impact(item);
-	struct statement said = item_statement(item);
+	struct statement statement = item_statement(item);
 	struct map named = { 0 };
 	if (impact == NULL)
-		return said;
+		return statement;
 	/* Only what the impact's line names may leave the statement. */
 	const bool has_states = item_impact_has_states(item, impact);
 	item_impact_add_names(&named, has_states ? &item->incident->down : &impact->hit);
 	item_impact_add_names(&named, has_states ? &item->incident->failing : &impact->unwritable);
 	if (impact->kind == IMPACT_VIP_DOWN && !has_states)
 		item_impact_add_vips(&named, item->problems);
-	item_impact_add_labels(&named, item, &said.missed);
-	said.missed = item_impact_subtract(&said.missed, &named, arena);
+	item_impact_add_labels(&named, item, &statement.missed);
+	statement.missed = item_impact_subtract(&statement.missed, &named, arena);
 	map_done(&named);
 	/* It lists the dependents, too. */
 	if ((impact->kind == IMPACT_DEPENDENTS || impact->kind == IMPACT_LISTED) &&
 	    item_impact_has_dependents(item))
-		said.then = NULL;
+		statement.then = NULL;
 	/* The same for the databases that have lost their primary with a node. */
 	if (!has_states && impact->unwritable.count > 0 && item->cause->id == PROBLEM_NODE_UNCLEAN)
-		said.then = NULL;
-	return said;
+		statement.then = NULL;
+	return statement;
 }
 
 /* Whether the headline is about several services, and these are all that are hit. */
 static bool item_impact_names_all(const struct item *item, struct arena *arena)
 {
-	const struct statement said = item_statement(item);
+	const struct statement statement = item_statement(item);
 	const struct names *hit = &item->problems->impact.hit;
 	struct map named = { 0 };
-	if (said.name == NULL || hit->count < 2 || hit->count != said.also.count + 1)
+	if (statement.name == NULL || hit->count < 2 || hit->count != statement.also.count + 1)
 		return false;
-	map_set(&named, said.name, 0);
-	item_impact_add_names(&named, &said.also);
+	map_set(&named, statement.name, 0);
+	item_impact_add_names(&named, &statement.also);
 	const size_t others = item_impact_subtract(hit, &named, arena).count;
 	map_done(&named);
 	return others == 0;

@@ -126,17 +126,17 @@ struct statement login_statement(const struct login_gap *gap, struct arena *aren
 const char *login_line(const struct login_gap *gap, const char *key, bool is_explained, int columns,
 		       struct arena *arena)
 {
-	struct statement said = login_statement(gap, arena);
+	struct statement statement = login_statement(gap, arena);
 	if (!barrier_yields_to_input(gap->barrier))
-		return is_explained ? said.state : sentence_whole(&said, arena);
+		return is_explained ? statement.state : sentence_whole(&statement, arena);
 	const char *press = arena_printf(arena, ". Press %s to log in.", key);
 	const int room = columns - text_width(press);
-	said.then = NULL;
+	statement.then = NULL;
 	if (is_explained || gap->barrier == BARRIER_LOGIN)
-		said.why = NULL;
-	const char *line = sentence_whole(&said, arena);
+		statement.why = NULL;
+	const char *line = sentence_whole(&statement, arena);
 	if (text_width(line) > room)
-		line = said.state;
+		line = statement.state;
 	if (text_width(line) > room)
 		line = gap->where;
 	if (text_width(line) > room)

@@ -33,21 +33,21 @@ static const char *observations_time(const struct observer *o, int64_t at_ms)
 	return arena_strdup(o->arena, CLOCK_LOCAL(at_ms, is_recent ? CLOCK_TIME : CLOCK_STAMP));
 }
 
-static bool observations_is_said(const struct statement *said, const char *text)
+static bool observations_is_stated(const struct statement *statement, const char *text)
 {
-	const char *reason = text_or(said->reason, "");
+	const char *reason = text_or(statement->reason, "");
 	/* A rule may have left out a prefix or a period. */
 	const bool is_most = 4 * strlen(reason) > 3 * strlen(text) && strstr(text, reason) != NULL;
 	return is_most || strstr(reason, text) != NULL ||
-	       strstr(text_or(said->why, ""), text) != NULL ||
-	       strstr(text_or(said->then, ""), text) != NULL;
+	       strstr(text_or(statement->why, ""), text) != NULL ||
+	       strstr(text_or(statement->then, ""), text) != NULL;
 }
 
 /* An unrelated quote has no score (diagnosis/causes/relevance.h). */
 static bool observations_is_telling(const struct problem *p, const struct quote *quote)
 {
 	return quote->score > 0 && quote->score + SCORE_GAP_MAX > p->quotes.items[0].score &&
-	       !observations_is_said(&p->said, quote->text);
+	       !observations_is_stated(&p->statement, quote->text);
 }
 
 /* `same`: one record on several hosts. */

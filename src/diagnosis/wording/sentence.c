@@ -328,9 +328,9 @@ static const char *sentence_merge_similar(const struct statement *all, size_t co
 		is_merged[i] = true;
 		alike[found++] = &all[i];
 	}
-	const struct statement said =
+	const struct statement statement =
 		found == 1 ? all[first] : sentence_merge(alike, found, likeness, arena);
-	return sentence_head(&said, arena);
+	return sentence_head(&statement, arena);
 }
 
 const char *sentence_join(const struct statement *all, size_t count, size_t most,

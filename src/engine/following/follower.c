@@ -59,7 +59,7 @@ struct parsing {
 	size_t source; /* in `sources` */
 	const struct stream *stream; /* that it comes from */
 	uint64_t version;
-	int64_t said_ms;
+	int64_t received_ms;
 	struct bytes text;
 	size_t parsed; /* bytes that are parsed */
 	struct document *document;
@@ -252,7 +252,7 @@ static void follower_update_status(const struct follower *follower, struct shown
 		status->state = FETCH_OK;
 		status->reason[0] = '\0';
 		status->changed_ms = shown->section->taken_wall_ms;
-		status->confirmed_ms = MAX(seen_ms, source.said_ms) + follower->ahead_ms;
+		status->confirmed_ms = MAX(seen_ms, source.received_ms) + follower->ahead_ms;
 	}
 }
 
@@ -396,7 +396,7 @@ static void follower_set_section(struct follower *follower, struct section *sect
 	shown->read = parsing->version;
 	shown->error = section == NULL ? *err : (struct error){ "" };
 	if (section != NULL) {
-		section->taken_wall_ms = parsing->said_ms + follower->ahead_ms;
+		section->taken_wall_ms = parsing->received_ms + follower->ahead_ms;
 		section->took_ms = 0;
 	} else if (shown->source.section != SECTION_CIB) {
 		return;
@@ -424,10 +424,10 @@ static bool follower_begin_next(struct follower *follower)
 		*parsing = (struct parsing){ .source = i,
 					     .stream = stream,
 					     .version = source.version,
-					     .said_ms = source.said_ms };
+					     .received_ms = source.received_ms };
 		stream_text(stream, index, &kept);
-		bool restored =
-			recording_restore(source.form, &kept, source.said_ms, &parsing->text, &err);
+		bool restored = recording_restore(source.form, &kept, source.received_ms,
+						  &parsing->text, &err);
 		bytes_done(&kept);
 		if (restored)
 			parsing->document = document_begin(collector_for(shown->source.section),
@@ -449,7 +449,7 @@ static bool follower_correct_zone(struct follower *follower, const struct sectio
 	if (section == NULL || section->kind != SECTION_PACEMAKER ||
 	    !clock_parse(section->data.pacemaker->summary.last_update.text, &zone_utc, &local_ms))
 		return false;
-	if (state_read_is_utc(local_ms, follower->parsing.said_ms))
+	if (state_read_is_utc(local_ms, follower->parsing.received_ms))
 		zone = &zone_utc;
 	const bool differs = source->zone != zone;
 	source->zone = zone;

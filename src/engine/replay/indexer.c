@@ -120,17 +120,17 @@ static bool indexer_has_damage(const struct indexer *x)
 static void indexer_build(struct indexer *x, struct index_period *period)
 {
 	struct error err;
-	struct reported *said = timeline_maker_reported(x->maker);
-	const struct events_mark mark = index_events_begin(said);
+	struct reported *reported = timeline_maker_reported(x->maker);
+	const struct events_mark mark = index_events_begin(reported);
 	uptime_scan_begin_period(x->scan, period->from_ms);
 	const struct vec *unreadable = timeline_maker_read(x->maker, period->to_ms);
 	period->parts[INDEX_TRANSITIONS] = index_transitions_end(&x->transitions);
-	period->parts[INDEX_EVENTS] = index_events_write(said, mark, unreadable, period);
+	period->parts[INDEX_EVENTS] = index_events_write(reported, mark, unreadable, period);
 	period->parts[INDEX_COUNTERS] =
 		index_counters_write(x->saved, period, uptime_scan_cluster(x->scan));
 	period->parts[INDEX_INCIDENTS] = index_incidents_write(x->saved, period);
-	if (said->assumed.is_used)
-		bytes_append_string(&period->parts[INDEX_ZONE], said->assumed.zone->name);
+	if (reported->assumed.is_used)
+		bytes_append_string(&period->parts[INDEX_ZONE], reported->assumed.zone->name);
 	if (x->files.dir == NULL || indexer_has_damage(x))
 		return;
 	if (index_file_write(&x->files, period, &err))

@@ -67,40 +67,40 @@ static void index_events_code_resource(struct codec *c, struct reported_entity *
 	entity->companion = codec_text(c, entity->companion);
 }
 
-struct events_mark index_events_begin(struct reported *said)
+struct events_mark index_events_begin(struct reported *reported)
 {
-	VEC_FOREACH (struct reported_entity, entity, &said->entities) {
+	VEC_FOREACH (struct reported_entity, entity, &reported->entities) {
 		entity->is_learned = false;
 		entity->companion = NULL;
 	}
-	said->assumed.is_used = false;
-	return (struct events_mark){ said->events.count, said->operations.count };
+	reported->assumed.is_used = false;
+	return (struct events_mark){ reported->events.count, reported->operations.count };
 }
 
-struct bytes index_events_write(struct reported *said, struct events_mark mark,
+struct bytes index_events_write(struct reported *reported, struct events_mark mark,
 				const struct vec *notes, const struct index_period *period)
 {
 	struct codec c = { 0 };
-	struct reported_event *events = said->events.items;
-	struct reported_operation *operations = said->operations.items;
-	for (size_t i = mark.event; i < said->events.count; i++) {
+	struct reported_event *events = reported->events.items;
+	struct reported_operation *operations = reported->operations.items;
+	for (size_t i = mark.event; i < reported->events.count; i++) {
 		codec_int(&c, ITEM_EVENT);
 		index_events_code_event(&c, &events[i], period);
 	}
-	for (size_t i = mark.operation; i < said->operations.count; i++) {
+	for (size_t i = mark.operation; i < reported->operations.count; i++) {
 		codec_int(&c, ITEM_OPERATION);
 		index_events_code_operation(&c, &operations[i], period);
 	}
-	VEC_FOREACH (struct reported_entity, entity, &said->entities) {
+	VEC_FOREACH (struct reported_entity, entity, &reported->entities) {
 		if (!entity->is_learned && entity->companion == NULL)
 			continue;
 		codec_int(&c, ITEM_RESOURCE);
 		index_events_code_resource(&c, entity);
 	}
-	VEC_FOREACH (const char *const, id, &said->node_keys) {
+	VEC_FOREACH (const char *const, id, &reported->node_keys) {
 		codec_int(&c, ITEM_NODE);
 		codec_text(&c, *id);
-		codec_text(&c, reported_node_by_id(said, *id));
+		codec_text(&c, reported_node_by_id(reported, *id));
 	}
 	VEC_FOREACH (const char *const, note, notes) {
 		codec_int(&c, ITEM_NOTE);
@@ -113,7 +113,7 @@ struct events_reader {
 	struct codec codec;
 	const struct index_period *period;
 	size_t first_wanted; /* document */
-	struct reported *said;
+	struct reported *reported;
 	struct vec *notes;
 };
 
@@ -125,31 +125,32 @@ static void index_events_read_item(struct events_reader *r)
 		struct reported_event event = { 0 };
 		index_events_code_event(c, &event, r->period);
 		if (!c->is_damaged && event.source >= r->first_wanted)
-			VEC_PUSH(&r->said->events, struct reported_event, event);
+			VEC_PUSH(&r->reported->events, struct reported_event, event);
 	} else if (kind == ITEM_OPERATION) {
 		struct reported_operation operation = { 0 };
 		index_events_code_operation(c, &operation, r->period);
 		if (!c->is_damaged && operation.source >= r->first_wanted)
-			VEC_PUSH(&r->said->operations, struct reported_operation, operation);
+			VEC_PUSH(&r->reported->operations, struct reported_operation, operation);
 	} else if (kind == ITEM_RESOURCE) {
 		struct reported_entity entity = { 0 };
 		index_events_code_resource(c, &entity);
-		reported_learn_resource(r->said, entity.name, entity.unit, entity.agent,
+		reported_learn_resource(r->reported, entity.name, entity.unit, entity.agent,
 					entity.flags);
 		if (entity.companion != NULL)
-			reported_learn_companion(r->said, entity.name, entity.companion);
+			reported_learn_companion(r->reported, entity.name, entity.companion);
 	} else if (kind == ITEM_NODE) {
 		const char *id = codec_text(c, NULL);
-		reported_learn_node(r->said, id, codec_text(c, NULL));
+		reported_learn_node(r->reported, id, codec_text(c, NULL));
 	} else {
 		VEC_PUSH(r->notes, const char *, codec_name(c, NULL));
 	}
 }
 
-void index_events_read(const void *user, int64_t since_ms, struct reported *said, struct vec *notes)
+void index_events_read(const void *user, int64_t since_ms, struct reported *reported,
+		       struct vec *notes)
 {
 	const struct recording_index *index = user;
-	struct events_reader r = { .said = said, .notes = notes };
+	struct events_reader r = { .reported = reported, .notes = notes };
 	VEC_FOREACH (const struct index_period, period, &index->periods) {
 		if (period->to_ms <= since_ms)
 			continue;
@@ -159,13 +160,13 @@ void index_events_read(const void *user, int64_t since_ms, struct reported *said
 			if (document->at_ms < since_ms)
 				r.first_wanted = at + 1;
 			else if (saved_history_is_state(document))
-				reported_cover(said, NULL, document->at_ms, document->at_ms);
+				reported_cover(reported, NULL, document->at_ms, document->at_ms);
 		}
 		if (period->parts[INDEX_ZONE].len > 0)
-			time_zones_use(&said->assumed);
+			time_zones_use(&reported->assumed);
 		r.period = period;
 		r.codec = (struct codec){ .in = &period->parts[INDEX_EVENTS],
-					  .intern = said->intern };
+					  .intern = reported->intern };
 		while (codec_has_more(&r.codec))
 			index_events_read_item(&r);
 		codec_done(&r.codec);

@@ -16,13 +16,13 @@ struct events_mark {
 	size_t operation;
 };
 
-/* Call it before the period's states are read into `said`. */
-struct events_mark index_events_begin(struct reported *said);
+/* Call it before the period's states are read into `reported`. */
+struct events_mark index_events_begin(struct reported *reported);
 
 /* Returns the part. `notes`: sentences about unreadable documents. */
-struct bytes index_events_write(struct reported *said, struct events_mark mark,
+struct bytes index_events_write(struct reported *reported, struct events_mark mark,
 				const struct vec *notes, const struct index_period *period);
 
 /* Adds what the documents from `since_ms` on have reported. `user` is a struct recording_index. */
-void index_events_read(const void *user, int64_t since_ms, struct reported *said,
+void index_events_read(const void *user, int64_t since_ms, struct reported *reported,
 		       struct vec *notes);

@@ -26,7 +26,7 @@ struct incident_log_entry incident_log_describe(const struct live_incident *inci
 	const struct live_incident bare = { .cause = past.cause,
 					    .location = past.location,
 					    .began_ms = CLOCK_UNKNOWN };
-	const struct statement *said = &past.cause.said;
+	const struct statement *statement = &past.cause.statement;
 	const char **touched = arena_array(arena, incident->touched.count, sizeof(*touched));
 	const char **services = arena_array(arena, incident->cost_count, sizeof(*services));
 	for (size_t i = 0; i < incident->touched.count; i++)
@@ -40,7 +40,8 @@ struct incident_log_entry incident_log_describe(const struct live_incident *inci
 		.subject = past.cause.subject,
 		.what = headline_summary(&bare, arena),
 		/* That of a lost node is only the state of its fencing. */
-		.why = past.location.is_lost_node ? NULL : text_or(said->why, said->reason),
+		.why = past.location.is_lost_node ? NULL
+						  : text_or(statement->why, statement->reason),
 		.summary = incident->phase == LIVE_OVER ? headline_summary(incident, arena) : NULL,
 		.name = past.location.at.name,
 		.node = past.location.at.node,

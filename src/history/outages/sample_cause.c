@@ -9,16 +9,16 @@
 /* A problem's sentence without its effects, and without counts that hold only for a moment. */
 static const char *sample_cause_sentence(const struct problem *root, struct arena *arena)
 {
-	struct statement said = root->said;
-	said.missed.count = 0;
-	said.then = NULL;
-	if (root->of_clients && said.all > 0) {
-		said.all = 0;
-		said.verb = VERB_WAS;
-		said.state = "failing requests";
-		said.states = NULL;
+	struct statement statement = root->statement;
+	statement.missed.count = 0;
+	statement.then = NULL;
+	if (root->of_clients && statement.all > 0) {
+		statement.all = 0;
+		statement.verb = VERB_WAS;
+		statement.state = "failing requests";
+		statement.states = NULL;
 	}
-	return sentence_within(&said, AVAILABILITY_CAUSE_SIZE - 1, arena);
+	return sentence_within(&statement, AVAILABILITY_CAUSE_SIZE - 1, arena);
 }
 
 static bool sample_cause_is_proof(const struct diagnosed_service *service,

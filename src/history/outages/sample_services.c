@@ -150,9 +150,9 @@ static bool sample_services_is_unlogged(const struct sampler *s, uint32_t index)
 static void sample_services_blame_hop(const struct sampler *s, uint32_t index)
 {
 	const struct hop *root = path_hop(s->path, index);
-	const struct statement said = path_statement(s->path, index);
+	const struct statement statement = path_statement(s->path, index);
 	char cause[AVAILABILITY_CAUSE_SIZE];
-	sentence_print(&said, cause, sizeof(cause));
+	sentence_print(&statement, cause, sizeof(cause));
 	s->service->cause = arena_strdup(s->arena, cause);
 	sample_services_mark(s, SAMPLE_UNLOGGED, sample_services_is_unlogged(s, index));
 	sample_services_mark(s, SAMPLE_OF_VIP,

@@ -24,7 +24,7 @@ struct known_source {
 	uint16_t number; /* in this segment; 0: not named yet */
 	bool named; /* by this recorder */
 	uint64_t version;
-	int64_t said_ms;
+	int64_t received_ms;
 	char *lost; /* why it does not answer; NULL: it does */
 	/* The last document, plain or packed. */
 	struct bytes text;
@@ -190,11 +190,11 @@ static bool stream_on_document(struct stream *stream, const struct record *recor
 	    !pack_read_record(stream_get_unpacker(stream), record, payload, before, &text, err))
 		return false;
 	/* A segment begins with the last documents of the previous one. */
-	bool same = source->version > 0 && source->said_ms == record->wall_ms &&
+	bool same = source->version > 0 && source->received_ms == record->wall_ms &&
 		    text.len == before->len &&
 		    (text.len == 0 || memcmp(text.data, before->data, text.len) == 0);
 	source->version += !same;
-	source->said_ms = record->wall_ms;
+	source->received_ms = record->wall_ms;
 	stream_set_text(&source->lost, NULL);
 	stream->texts += text.len - source->raw;
 	source->raw = text.len;
@@ -222,7 +222,7 @@ static void stream_on_clock(struct stream *stream, const char *text)
 	int64_t by_ms = 0;
 	num_i64(text, -CLOCK_END_MS, CLOCK_END_MS, &by_ms);
 	VEC_FOREACH (struct known_source, source, &stream->sources)
-		source->said_ms += by_ms;
+		source->received_ms += by_ms;
 }
 
 /* "[segment N [idle]] [heartbeat]" */
@@ -483,7 +483,7 @@ struct stream_source stream_source(const struct stream *stream, size_t index)
 		.form = source->form,
 		.name = source->name,
 		.version = source->version,
-		.said_ms = source->said_ms,
+		.received_ms = source->received_ms,
 		.lost = source->lost,
 		.awaited = !source->named,
 		.gone = record_parse_off(source->lost) == RECORD_OFF_RETIRED ||

@@ -27,7 +27,7 @@ struct stream_source {
 	enum recording_form form; /* RECORDING_FORM_COUNT: unknown to this holter */
 	const char *name; /* the same for the stream's life */
 	uint64_t version; /* changes with each new document; 0: there is none */
-	int64_t said_ms; /* when this document was new, by the recorder's clock */
+	int64_t received_ms; /* when this document was new, by the recorder's clock */
 	const char *lost; /* why it does not answer; NULL: it does */
 	bool awaited; /* the document is that of an earlier recorder */
 	bool gone; /* the recorder does not ask it any more */

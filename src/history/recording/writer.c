@@ -22,8 +22,8 @@
 struct written {
 	char *label; /* "FORM NAME" */
 	struct bytes last; /* its last document */
-	int64_t said_ms; /* when that came, by the wall clock; -1: there is none */
-	int64_t said_mono_ms;
+	int64_t received_ms; /* when that came, by the wall clock; -1: there is none */
+	int64_t received_mono_ms;
 	struct record_chain chain; /* of that document, in this segment */
 	struct bytes lost; /* why it does not answer; empty: it does */
 };
@@ -135,9 +135,9 @@ void writer_begin(struct writer *writer, struct record_time now, const char *abo
 		writer_put_source(writer, now, i, out);
 		sources[i].chain.number = 0;
 		/* With its original time, since ages are counted from that. */
-		const struct record_time said = { sources[i].said_ms, now.mono_ms };
-		if (said.wall_ms != -1)
-			writer_put_last(writer, said, i, NULL, out);
+		const struct record_time received = { sources[i].received_ms, now.mono_ms };
+		if (received.wall_ms != -1)
+			writer_put_last(writer, received, i, NULL, out);
 		if (sources[i].lost.len > 0) {
 			struct record lost = { .kind = RECORD_LOST, .source = (uint16_t)(i + 1) };
 			writer_put_text(writer, &lost, now, NULL, sources[i].lost.data,
@@ -149,10 +149,10 @@ void writer_begin(struct writer *writer, struct record_time now, const char *abo
 void writer_set_clock(struct writer *writer, struct record_time now)
 {
 	VEC_FOREACH (struct written, source, &writer->sources) {
-		const int64_t ms = now.wall_ms - (now.mono_ms - source->said_mono_ms);
+		const int64_t ms = now.wall_ms - (now.mono_ms - source->received_mono_ms);
 		/* Readers recognize a copy by its exact time, so rounding must not change it. */
-		if (source->said_ms != -1 && llabs(ms - source->said_ms) >= CLOCK_SECOND_MS)
-			source->said_ms = MAX(ms, 0);
+		if (source->received_ms != -1 && llabs(ms - source->received_ms) >= CLOCK_SECOND_MS)
+			source->received_ms = MAX(ms, 0);
 	}
 }
 
@@ -174,7 +174,7 @@ uint16_t writer_source(struct writer *writer, struct record_time now, const char
 	}
 	struct written *source = vec_add(&writer->sources, sizeof(*source));
 	source->label = label.data;
-	source->said_ms = -1;
+	source->received_ms = -1;
 	writer_put_source(writer, now, writer->sources.count - 1, out);
 	return (uint16_t)writer->sources.count;
 }
@@ -189,8 +189,8 @@ void writer_document(struct writer *writer, struct record_time now, uint16_t num
 	struct bytes before = source->last;
 	source->last = (struct bytes){ 0 };
 	bytes_append(&source->last, text, len);
-	source->said_ms = now.wall_ms;
-	source->said_mono_ms = now.mono_ms;
+	source->received_ms = now.wall_ms;
+	source->received_mono_ms = now.mono_ms;
 	bytes_reset(&source->lost);
 	writer_put_last(writer, now, (size_t)number - 1, whole ? NULL : &before, out);
 	bytes_done(&before);

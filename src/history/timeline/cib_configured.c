@@ -35,7 +35,7 @@ static const char *const names[SW_COUNT] = {
 };
 
 struct reading {
-	struct reported *said;
+	struct reported *reported;
 	struct configured *out;
 	struct bytes text; /* scratch */
 };
@@ -53,14 +53,14 @@ struct frame {
 static const char *cib_configured_text(const struct reading *r, const struct element *element,
 				       int word)
 {
-	return reported_text(r->said, element_get(element, word));
+	return reported_text(r->reported, element_get(element, word));
 }
 
 /* Copies the scratch text, and empties it. */
 static const char *cib_configured_keep(struct reading *r)
 {
 	const char *kept =
-		r->text.len == 0 ? NULL : reported_name(r->said, r->text.data, r->text.len);
+		r->text.len == 0 ? NULL : reported_name(r->reported, r->text.data, r->text.len);
 	bytes_reset(&r->text);
 	return kept;
 }
@@ -250,7 +250,7 @@ static void cib_configured_learn_resource(const struct reading *r, const struct 
 	unsigned flags = (frame->cloned ? TIMELINE_CLONED : 0) |
 			 (same_text(class, "stonith") ? TIMELINE_DEVICE : 0) |
 			 (cib_is_address_agent(agent) ? TIMELINE_ADDRESS : 0);
-	reported_learn_resource(r->said, frame->owner, frame->unit, agent, flags);
+	reported_learn_resource(r->reported, frame->owner, frame->unit, agent, flags);
 }
 
 /* Notes the owner of an element, and of everything in it. */
@@ -265,7 +265,7 @@ static void cib_configured_note_owner(struct reading *r, const struct element *e
 	} else if (word == SW_NODE && id != NULL) {
 		frame->owned_by = OWNED_BY_NODE;
 		frame->owner = cib_configured_text(r, element, SW_UNAME);
-		reported_learn_node(r->said, id, frame->owner);
+		reported_learn_node(r->reported, id, frame->owner);
 	} else if (cib_configured_is_owner(word) && id != NULL) {
 		frame->owned_by = OWNED_BY_RESOURCE;
 		frame->owner = id;
@@ -314,7 +314,7 @@ static void cib_configured_add_element(struct reading *r, const struct element *
 	cib_configured_note_owner(r, element, id, frame);
 	struct configured_item item = {
 		.id = id,
-		.element = element->name != NULL ? reported_text(r->said, element->name)
+		.element = element->name != NULL ? reported_text(r->reported, element->name)
 						 : element_word(element->word),
 		.name = element->word == SW_NODE ? frame->owner
 						 : cib_configured_text(r, element, SW_NAME),
@@ -330,7 +330,7 @@ static void cib_configured_add_element(struct reading *r, const struct element *
 	const char *score = element_get(element, SW_SCORE);
 	if (element->word == SW_RSC_COLOCATION && item.resource != NULL &&
 	    (score == NULL || pcmk_infinity(score) > 0))
-		reported_learn_companion(r->said, item.resource,
+		reported_learn_companion(r->reported, item.resource,
 					 cib_configured_text(r, element, SW_WITH_RSC));
 	item.says = cib_configured_keep(r);
 	frame->set = item.element;
@@ -361,11 +361,11 @@ static void cib_configured_add_children(struct reading *r, const struct element 
 	}
 }
 
-void cib_list_configured(struct reported *said, const struct element *configuration,
+void cib_list_configured(struct reported *reported, const struct element *configuration,
 			 struct configured *out)
 {
 	const struct frame outside = { .item = -1, .set = "", .owned_by = OWNED_BY_NONE };
-	struct reading reading = { .said = said, .out = out };
+	struct reading reading = { .reported = reported, .out = out };
 	cib_configured_add_children(&reading, configuration, &outside);
 	bytes_done(&reading.text);
 }

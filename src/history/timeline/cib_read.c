@@ -63,7 +63,7 @@ struct known {
 #define SECONDS_MAX (INT64_C(1) << 40)
 
 struct cib_reader {
-	struct reported *said;
+	struct reported *reported;
 	struct known known;
 	struct state last; /* the document before */
 	struct state before; /* the last one with quorum, if `last` has none; else empty */
@@ -90,14 +90,14 @@ struct cib_reader {
 static const char *cib_read_text(const struct cib_reader *r, const struct element *element,
 				 int word)
 {
-	return reported_text(r->said, element_get(element, word));
+	return reported_text(r->reported, element_get(element, word));
 }
 
 static const char *cib_read_attribute(const struct cib_reader *r,
 				      const struct record_source *source, int word)
 {
 	struct slice slice = xml_attribute(source->attributes, word);
-	return reported_name(r->said, slice.s, slice.len);
+	return reported_name(r->reported, slice.s, slice.len);
 }
 
 /* Adds a hash. False if it is known. */
@@ -157,13 +157,13 @@ static bool cib_read_is_here(const struct state *state, const char *name)
 static void cib_read_check_clock(const struct cib_reader *r,
 				 const struct reported_operation *operation, int64_t began_ms)
 {
-	const char *dc = reported_node_by_id(r->said, r->now.dc);
+	const char *dc = reported_node_by_id(r->reported, r->now.dc);
 	bool since = r->any && r->last.at_ms <= r->now.at_ms &&
 		     operation->task != OPERATION_MONITOR && cib_read_is_here(&r->last, r->node) &&
 		     cib_read_is_here(&r->now, r->node);
 	if (dc == r->node || r->now.at_ms == CLOCK_UNKNOWN)
 		return;
-	clocks_add_sample(&r->said->clocks, r->node, began_ms,
+	clocks_add_sample(&r->reported->clocks, r->node, began_ms,
 			  since ? r->last.at_ms - CLOCK_SECOND_MS : INT64_MIN,
 			  r->now.at_ms + CLOCK_SECOND_MS);
 }
@@ -175,11 +175,11 @@ static void cib_read_operation(void *user, const struct status_entry *entry,
 	enum operation_task task;
 	if (entry->privates != r->listed) {
 		r->listed = entry->privates;
-		reported_learn_privates(r->said, entry->privates);
+		reported_learn_privates(r->reported, entry->privates);
 	}
 	if (r->entry != entry->id) {
 		r->entry = entry->id;
-		r->resource = reported_text(r->said, entry->id);
+		r->resource = reported_text(r->reported, entry->id);
 	}
 	/* Pending operations have not happened yet. */
 	if (r->node == NULL || r->resource == NULL || o->changed_s <= 0 ||
@@ -197,7 +197,8 @@ static void cib_read_operation(void *user, const struct status_entry *entry,
 		return;
 	int64_t took = record_number(source, SW_EXEC_TIME, 0);
 	took = took < 0 || took > INT32_MAX ? -1 : took;
-	struct reported_operation *operation = vec_add(&r->said->operations, sizeof(*operation));
+	struct reported_operation *operation =
+		vec_add(&r->reported->operations, sizeof(*operation));
 	*operation = (struct reported_operation){
 		.ended_ms = reported_ended_ms(task, same_text(entry->class, "systemd"),
 					      o->changed_s * 1000, took),
@@ -217,7 +218,7 @@ static void cib_read_operation(void *user, const struct status_entry *entry,
 		.source = r->source,
 	};
 	struct slice key = xml_attribute(source->attributes, SW_TRANSITION_KEY);
-	operation->decision = reported_decision(r->said, key.s, key.len, &operation->expected);
+	operation->decision = reported_decision(r->reported, key.s, key.len, &operation->expected);
 	cib_read_check_clock(r, operation, o->changed_s * 1000);
 }
 
@@ -226,7 +227,7 @@ static void cib_read_configuration(void *user, const struct element *configurati
 	struct cib_reader *r = user;
 	map_reserve(&r->configured.ids, r->last_configured.ids.used);
 	map_reserve(&r->configured.pairs, r->last_configured.pairs.used);
-	cib_list_configured(r->said, configuration, &r->configured);
+	cib_list_configured(r->reported, configuration, &r->configured);
 }
 
 /* A configuration of the same version is the same, and is not read again. */
@@ -256,9 +257,9 @@ static const char *cib_read_node_name(const struct cib_reader *r,
 {
 	const char *id = text_or(state->id, "");
 	if (state->name != NULL)
-		return reported_text(r->said, state->name);
-	return id[strspn(id, "0123456789")] != '\0' ? reported_text(r->said, id)
-						    : reported_node_by_id(r->said, id);
+		return reported_text(r->reported, state->name);
+	return id[strspn(id, "0123456789")] != '\0' ? reported_text(r->reported, id)
+						    : reported_node_by_id(r->reported, id);
 }
 
 static void cib_read_node(void *user, const struct status_node_state *state)
@@ -267,7 +268,7 @@ static void cib_read_node(void *user, const struct status_node_state *state)
 	r->node = r->wants_nothing_else ? NULL : cib_read_node_name(r, state);
 	if (r->node == NULL)
 		return;
-	reported_learn_node(r->said, reported_text(r->said, state->id), r->node);
+	reported_learn_node(r->reported, reported_text(r->reported, state->id), r->node);
 	if (state->corosync_s == -1)
 		return;
 	bool works = state->corosync_s != 0 && state->pacemaker_s != 0;
@@ -301,10 +302,10 @@ static struct reported_event *cib_read_add_event(struct cib_reader *r, enum time
 						 const char *node)
 {
 	struct reported_event *event =
-		reported_add(r->said, kind, r->newer->at_ms, node, r->source);
+		reported_add(r->reported, kind, r->newer->at_ms, node, r->source);
 	int64_t gap = r->newer->at_ms - r->older->at_ms;
 	event->earlier_ms = (int32_t)MIN(gap, INT32_MAX);
-	event->by = reported_node_by_id(r->said, r->newer->dc);
+	event->by = reported_node_by_id(r->reported, r->newer->dc);
 	return event;
 }
 
@@ -340,11 +341,11 @@ static void cib_read_add_attribute(struct cib_reader *r, const struct attribute 
 {
 	struct reported_event *event = cib_read_add_event(r, TIMELINE_ATTRIBUTE, attribute->node);
 	if (action_note_is_attribute(attribute->name)) {
-		own_actions_report(r->said, event, attribute->name, text_or(after, ""));
+		own_actions_report(r->reported, event, attribute->name, text_or(after, ""));
 		return;
 	}
 	event->subject = attribute->name;
-	event->text = reported_change(r->said, attribute->name, text_or(before, "(unset)"),
+	event->text = reported_change(r->reported, attribute->name, text_or(before, "(unset)"),
 				      text_or(after, "(unset)"));
 }
 
@@ -382,11 +383,11 @@ static long long cib_read_count_changes(const struct cib_reader *r)
 static const char *cib_read_author(struct cib_reader *r)
 {
 	const char *by =
-		reported_author(r->said, r->newer->user, r->newer->client, r->newer->origin);
+		reported_author(r->reported, r->newer->user, r->newer->client, r->newer->origin);
 	long long count = cib_read_count_changes(r);
 	if (count < 2 || by[0] == '\0' || r->newer->at_ms - r->older->at_ms < TOGETHER_MS)
 		return by;
-	return arena_printf(r->said->arena, "the last of %lld changes: %s", count, by);
+	return arena_printf(r->reported->arena, "the last of %lld changes: %s", count, by);
 }
 
 static void cib_read_add_change(struct cib_reader *r, const struct configured_change *change)
@@ -394,15 +395,16 @@ static void cib_read_add_change(struct cib_reader *r, const struct configured_ch
 	struct reported_event *event = cib_read_add_event(r, TIMELINE_CONFIGURATION, change->node);
 	const char *tool = NULL;
 	if (r->newer->client != NULL && r->newer->origin != NULL)
-		tool = arena_printf(r->said->arena, "%s on %s", r->newer->client, r->newer->origin);
-	reported_set_change(r->said, event, change, cib_read_author(r), tool);
+		tool = arena_printf(r->reported->arena, "%s on %s", r->newer->client,
+				    r->newer->origin);
+	reported_set_change(r->reported, event, change, cib_read_author(r), tool);
 	event->severity = change->severity;
 	event->local_ms = r->newer->written_ms;
 	event->since_ms = r->older->at_ms;
 	/* The document was written at once: nothing else has happened since the change. */
 	if (r->newer->updates == 0 && event->earlier_ms > 1500)
 		event->earlier_ms = 1500;
-	event->subject = reported_text(r->said, r->newer->version);
+	event->subject = reported_text(r->reported, r->newer->version);
 	event->several = cib_read_count_changes(r) > 1;
 }
 
@@ -424,7 +426,8 @@ static void cib_read_compare(struct cib_reader *r)
 	cib_read_compare_nodes(r);
 	cib_read_compare_attributes(r);
 	if (r->older->dc != NULL && r->newer->dc != NULL && r->older->dc != r->newer->dc)
-		cib_read_add_event(r, TIMELINE_NEW_DC, reported_node_by_id(r->said, r->newer->dc));
+		cib_read_add_event(r, TIMELINE_NEW_DC,
+				   reported_node_by_id(r->reported, r->newer->dc));
 	enum timeline_kind quorum = compare_quorum(r->older->quorum, r->newer->quorum);
 	if (quorum != TIMELINE_KIND_COUNT)
 		cib_read_add_event(r, quorum, NULL);
@@ -434,7 +437,8 @@ static void cib_read_compare(struct cib_reader *r)
 	const struct configured *before = forward ? &r->last_configured : &r->configured;
 	const struct configured *after = forward ? &r->configured : &r->last_configured;
 	configured_compare(before, after, &change);
-	r->said->has_removals = r->said->has_removals || cib_read_has_removal(before, after);
+	r->reported->has_removals =
+		r->reported->has_removals || cib_read_has_removal(before, after);
 	if (change.count > 0)
 		cib_read_add_change(r, &change);
 }
@@ -449,7 +453,7 @@ static void cib_read_state_done(struct state *state)
 static bool cib_read_has_lost_dc(const struct cib_reader *r, const struct state *state,
 				 const struct state *other)
 {
-	const char *dc = reported_node_by_id(r->said, other->dc);
+	const char *dc = reported_node_by_id(r->reported, other->dc);
 	return dc != NULL && cib_read_find_node(state, dc)->seen.standing == NODE_LOST;
 }
 
@@ -499,10 +503,10 @@ static void cib_read_keep(struct cib_reader *r)
 	r->any = true;
 }
 
-struct cib_reader *cib_reader_new(struct reported *said)
+struct cib_reader *cib_reader_new(struct reported *reported)
 {
 	struct cib_reader *reader = xcalloc(1, sizeof(*reader));
-	reader->said = said;
+	reader->reported = reported;
 	reader->follower = (struct document_follower){
 		reader, cib_read_root, cib_read_configuration, cib_read_node, cib_read_operation,
 	};
@@ -540,8 +544,8 @@ static bool cib_read_document(struct cib_reader *r, const char *text, size_t len
 		cib_read_node_attributes(r, &document->states[i]);
 	/* Only the status, which comes after the configuration, shows which of its values are private. */
 	struct configured_item *items = r->configured.items.items;
-	for (size_t i = 0; r->said->privates.count > 0 && i < r->configured.items.count; i++)
-		reported_hide_private(r->said, &items[i]);
+	for (size_t i = 0; r->reported->privates.count > 0 && i < r->configured.items.count; i++)
+		reported_hide_private(r->reported, &items[i]);
 	return document != NULL;
 }
 
@@ -556,7 +560,7 @@ bool cib_reader_read(struct cib_reader *r, const char *document, size_t len, int
 		int64_t offset_ms;
 		if (now->updates == 0 && now->written_ms != 0 && now->at_ms != CLOCK_UNKNOWN &&
 		    time_zones_offset(now->written_ms, now->at_ms, &offset_ms))
-			time_zones_learn(&r->said->offsets, now->at_ms, offset_ms);
+			time_zones_learn(&r->reported->offsets, now->at_ms, offset_ms);
 		cib_read_keep(r);
 		return true;
 	}
@@ -565,10 +569,10 @@ bool cib_reader_read(struct cib_reader *r, const char *document, size_t len, int
 	return false;
 }
 
-bool cib_read_configured(struct reported *said, const char *text, size_t len,
+bool cib_read_configured(struct reported *reported, const char *text, size_t len,
 			 struct configured *out, struct error *err)
 {
-	struct cib_reader *r = cib_reader_new(said);
+	struct cib_reader *r = cib_reader_new(reported);
 	r->wants_nothing_else = true;
 	bool ok = cib_read_document(r, text, len, err);
 	*out = r->configured;

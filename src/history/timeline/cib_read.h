@@ -17,7 +17,7 @@ struct configured;
 struct element;
 struct reported;
 
-struct cib_reader *cib_reader_new(struct reported *said);
+struct cib_reader *cib_reader_new(struct reported *reported);
 void cib_reader_free(struct cib_reader *reader); /* or NULL */
 
 /* Reads the next document, of the source with this number. False with `err` if it is damaged; the events so far are kept. */
@@ -26,9 +26,9 @@ bool cib_reader_read(struct cib_reader *reader, const char *text, size_t len, in
 
 /* Reads only the configuration of a CIB, to compare it with another one. False with `err` if the CIB is damaged. `out` must be empty, and
  * needs configured_done() in both cases. */
-bool cib_read_configured(struct reported *said, const char *text, size_t len,
+bool cib_read_configured(struct reported *reported, const char *text, size_t len,
 			 struct configured *out, struct error *err);
 
-/* Adds everything in <configuration> to `out`, and notes its nodes and resources in `said`. */
-void cib_list_configured(struct reported *said, const struct element *configuration,
+/* Adds everything in <configuration> to `out`, and notes its nodes and resources in `reported`. */
+void cib_list_configured(struct reported *reported, const struct element *configuration,
 			 struct configured *out);

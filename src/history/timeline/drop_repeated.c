@@ -59,7 +59,7 @@ static enum entity drop_entity(enum timeline_kind kind)
 }
 
 struct sieve {
-	const struct reported *said;
+	const struct reported *reported;
 	struct timeline_event *events; /* the kept ones come first */
 	struct map lasts; /* by entity: its last kept event */
 	struct map gone; /* by node: the last kept event that shows its absence */
@@ -81,8 +81,9 @@ static const char *drop_key(const struct sieve *sieve, enum entity entity,
 		return entity == ENTITY_DC ? "DC" : "quorum";
 	/* All HAProxys see the same switchover. */
 	if (entity == ENTITY_PRIMARY)
-		return arena_printf(sieve->said->arena, "%d %s", (int)entity, event->backend);
-	return arena_printf(sieve->said->arena, "%d %s %s", (int)entity, text_or(event->node, ""),
+		return arena_printf(sieve->reported->arena, "%d %s", (int)entity, event->backend);
+	return arena_printf(sieve->reported->arena, "%d %s %s", (int)entity,
+			    text_or(event->node, ""),
 			    entity == ENTITY_NODE || entity == ENTITY_DAEMON ? "" : event->subject);
 }
 
@@ -96,7 +97,7 @@ static bool drop_is_gone_since(const struct sieve *sieve, const char *node,
 /* Whether a node was there all the time since `last`, and so knew the state. */
 static bool drop_somebody_stayed(const struct sieve *sieve, const struct timeline_event *last)
 {
-	VEC_FOREACH (const char *const, name, &sieve->said->members) {
+	VEC_FOREACH (const char *const, name, &sieve->reported->members) {
 		if (!drop_is_gone_since(sieve, *name, last))
 			return true;
 	}
@@ -142,9 +143,9 @@ static void drop_forget_backend(struct sieve *sieve, const struct timeline_event
 	map_set(&sieve->lasts, drop_key(sieve, ENTITY_SERVER, &backend), MAP_NONE);
 }
 
-void drop_repeated(const struct reported *said, struct vec *events)
+void drop_repeated(const struct reported *reported, struct vec *events)
 {
-	struct sieve sieve = { .said = said, .events = events->items };
+	struct sieve sieve = { .reported = reported, .events = events->items };
 	size_t kept = 0;
 	vec_sort(events, sizeof(*sieve.events), drop_by_time);
 	for (size_t i = 0; i < events->count; i++) {

@@ -23,7 +23,7 @@ static const char *const words[W_COUNT] = {
 };
 
 struct parser {
-	struct reported *said;
+	struct reported *reported;
 	const struct xml_attributes *attributes;
 	uint32_t source;
 };
@@ -31,7 +31,7 @@ struct parser {
 static const char *fencing_read_text(const struct parser *p, int word)
 {
 	struct slice slice = xml_attribute(p->attributes, word);
-	return reported_name(p->said, slice.s, slice.len);
+	return reported_name(p->reported, slice.s, slice.len);
 }
 
 /* Old versions write times without a zone: it is the cluster's. */
@@ -44,7 +44,7 @@ static bool fencing_read_time(const struct parser *p, int64_t *at_ms)
 		return true;
 	if (!clock_parse(completed, &zone_utc, at_ms))
 		return false;
-	*at_ms = reported_instant(p->said, *at_ms);
+	*at_ms = reported_instant(p->reported, *at_ms);
 	return true;
 }
 
@@ -68,22 +68,23 @@ static bool fencing_read_start(void *user, int word, UNUSED const char *name,
 		return true;
 	/* The time is in whole seconds. */
 	struct reported_event *event =
-		reported_add(p->said, failed ? TIMELINE_FENCING_FAILED : TIMELINE_FENCED,
+		reported_add(p->reported, failed ? TIMELINE_FENCING_FAILED : TIMELINE_FENCED,
 			     at_ms + 500, target, p->source);
 	event->earlier_ms = 500;
 	event->later_ms = 500;
 	const char *client = fencing_read_text(p, W_CLIENT);
 	event->asked = client == NULL ? NULL : reported_fencing_tool(client, strlen(client));
-	event->text = delegate == NULL ? action
-				       : arena_printf(p->said->arena, "%s by %s", action, delegate);
+	event->text = delegate == NULL
+			      ? action
+			      : arena_printf(p->reported->arena, "%s by %s", action, delegate);
 	return true;
 }
 
-bool fencing_read(struct reported *said, const char *document, size_t len, uint32_t source,
+bool fencing_read(struct reported *reported, const char *document, size_t len, uint32_t source,
 		  struct error *err)
 {
 	static const struct xml_handler handler = { .start = fencing_read_start };
-	struct parser p = { .said = said, .source = source };
+	struct parser p = { .reported = reported, .source = source };
 	struct xml_reader *reader = xml_reader_new(words, W_COUNT, &handler, &p);
 	p.attributes = xml_reader_attributes(reader);
 	bool ok = xml_reader_feed(reader, document, len, err) && xml_reader_end(reader, err);

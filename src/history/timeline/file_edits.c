@@ -20,9 +20,9 @@
 #include "model/network/facts.h"
 
 /* Each report repeats the last edit. */
-static bool file_edits_is_known(const struct reported *said, const struct timeline_clue *clue)
+static bool file_edits_is_known(const struct reported *reported, const struct timeline_clue *clue)
 {
-	VEC_FOREACH (const struct timeline_clue, known, &said->clues) {
+	VEC_FOREACH (const struct timeline_clue, known, &reported->clues) {
 		if (known->kind == CLUE_EDITED && known->at_ms == clue->at_ms &&
 		    known->values == clue->values)
 			return true;
@@ -30,8 +30,8 @@ static bool file_edits_is_known(const struct reported *said, const struct timeli
 	return false;
 }
 
-static void file_edits_add(struct reported *said, const char *host, const struct network_edit *edit,
-			   uint32_t source, struct arena *scratch)
+static void file_edits_add(struct reported *reported, const char *host,
+			   const struct network_edit *edit, uint32_t source, struct arena *scratch)
 {
 	const struct old_value change = { .kind = OLD_VALUE_FILE,
 					  .owner = host,
@@ -44,7 +44,7 @@ static void file_edits_add(struct reported *said, const char *host, const struct
 		.at_ms = edit->at_ms,
 		.from_ms = edit->at_ms,
 		.to_ms = edit->at_ms + CLOCK_MINUTE_MS / 2,
-		.text = reported_text(said, causes_change_text(&change, NULL, scratch)),
+		.text = reported_text(reported, causes_change_text(&change, NULL, scratch)),
 		.names_node = true,
 		.source = source,
 		.count = 1,
@@ -53,9 +53,9 @@ static void file_edits_add(struct reported *said, const char *host, const struct
 	for (size_t i = 0; i < ARRAY_SIZE(values); i++)
 		clue.values = hash_text(clue.values, values[i]);
 	if (edit->section != NULL && text_has_prefix_of("backend |listen ", edit->section))
-		clue.resource = reported_text(said, strchr(edit->section, ' ') + 1);
-	if (!file_edits_is_known(said, &clue))
-		VEC_PUSH(&said->clues, struct timeline_clue, clue);
+		clue.resource = reported_text(reported, strchr(edit->section, ' ') + 1);
+	if (!file_edits_is_known(reported, &clue))
+		VEC_PUSH(&reported->clues, struct timeline_clue, clue);
 }
 
 static bool file_edits_can_harm(const struct network_edit *edit)
@@ -64,7 +64,7 @@ static bool file_edits_can_harm(const struct network_edit *edit)
 	return edit->is_loaded && (!is_known || edits_effects(edit) != 0);
 }
 
-void file_edits_read(struct reported *said, const char *text, size_t len, uint32_t source)
+void file_edits_read(struct reported *reported, const char *text, size_t len, uint32_t source)
 {
 	static const char mark[] = "\nedit\t";
 	struct network_facts facts;
@@ -81,7 +81,7 @@ void file_edits_read(struct reported *said, const char *text, size_t len, uint32
 		/* The first line stands for the others in its section. */
 		if (last == NULL || last->program != edit->program ||
 		    !same_or_none(last->section, edit->section))
-			file_edits_add(said, facts.host, edit, source, scratch);
+			file_edits_add(reported, facts.host, edit, source, scratch);
 		last = edit;
 	}
 	arena_free(scratch);

@@ -67,7 +67,7 @@ void log_boots_read_mark(struct log_boots *boots, struct slice line)
 	boots->marked = boots->marked || slice_begins_one_of(line, marks);
 }
 
-void log_boots_read_line(struct log_boots *boots, struct reported *said,
+void log_boots_read_line(struct log_boots *boots, struct reported *reported,
 			 const struct log_position *position, const struct log_line *line)
 {
 	int64_t at_ms = position->at_ms;
@@ -77,7 +77,7 @@ void log_boots_read_line(struct log_boots *boots, struct reported *said,
 	if (boots->marked || (boot && boots->has_kernel) ||
 	    (slice_is(line->program, "systemd-logind") &&
 	     slice_begins(line->text, "New seat seat0")))
-		node_times_add(&said->boots, position->host, at_ms, TIMELINE_KIND_COUNT);
+		node_times_add(&reported->boots, position->host, at_ms, TIMELINE_KIND_COUNT);
 	boots->marked = false;
 	if (boot && (boots->booted_ms == 0 || at_ms - boots->booted_ms > STARTING_MS)) {
 		boots->clue = 0;
@@ -86,10 +86,10 @@ void log_boots_read_line(struct log_boots *boots, struct reported *said,
 			struct timeline_clue clue = log_clues_make(position, CLUE_DEAD, 0);
 			clue.from_ms = boots->last_ms;
 			clue.text = "it went down without logging a shutdown";
-			clue.quote = reported_quote(said, position->whole.s, position->whole.len,
-						    position->number);
-			VEC_PUSH(&said->clues, struct timeline_clue, clue);
-			boots->clue = said->clues.count;
+			clue.quote = reported_quote(reported, position->whole.s,
+						    position->whole.len, position->number);
+			VEC_PUSH(&reported->clues, struct timeline_clue, clue);
+			boots->clue = reported->clues.count;
 		}
 		boots->booted_ms = at_ms;
 		boots->ending_ms = 0;
@@ -98,9 +98,9 @@ void log_boots_read_line(struct log_boots *boots, struct reported *said,
 	} else if (slice_is(line->program, "pacemakerd") &&
 		   slice_has(line->text, "Tracking existing ")) {
 		/* Only pacemakerd had ended: its daemons and the machine kept running. */
-		struct timeline_clue *clues = said->clues.items;
+		struct timeline_clue *clues = reported->clues.items;
 		if (boots->clue > 0)
-			clues[boots->clue - 1] = clues[--said->clues.count];
+			clues[boots->clue - 1] = clues[--reported->clues.count];
 		boots->clue = 0;
 	}
 	/* pacemakerd logs other lines before "Starting Pacemaker". */
@@ -117,11 +117,11 @@ struct signs {
 	struct map first_runs; /* by node: its first operation, if it has no `runs` */
 };
 
-static struct signs log_boots_find_signs(const struct reported *said)
+static struct signs log_boots_find_signs(const struct reported *reported)
 {
-	const struct reported_operation *operations = said->operations.items;
+	const struct reported_operation *operations = reported->operations.items;
 	struct signs signs = { 0 };
-	VEC_FOREACH (const struct reported_event, event, &said->events) {
+	VEC_FOREACH (const struct reported_event, event, &reported->events) {
 		enum timeline_kind kind = event->kind;
 		if (KIND_IN(kind, KIND(NODE_JOINED) | KIND(PACEMAKER_STARTED)))
 			node_times_add(&signs.returns, event->node, event->at_ms, kind);
@@ -130,11 +130,11 @@ static struct signs log_boots_find_signs(const struct reported *said)
 		else if (KIND_IN(kind, KINDS_GONE))
 			node_times_add(&signs.ends, event->node, event->at_ms, kind);
 	}
-	VEC_FOREACH (const struct timeline_clue, clue, &said->clues) {
+	VEC_FOREACH (const struct timeline_clue, clue, &reported->clues) {
 		if (clue->kind == CLUE_FENCING)
 			node_times_add(&signs.ends, clue->node, clue->at_ms, TIMELINE_KIND_COUNT);
 	}
-	for (size_t i = 0; i < said->operations.count; i++) {
+	for (size_t i = 0; i < reported->operations.count; i++) {
 		size_t first = map_get(&signs.first_runs, operations[i].by);
 		if (operations[i].by != NULL &&
 		    (first == MAP_NONE || operations[i].ended_ms < operations[first].ended_ms))
@@ -171,10 +171,10 @@ static bool log_boots_was_dead(const struct signs *signs, const struct timeline_
 }
 
 /* Whether Pacemaker ran on the node until then. A start just before that is of the same boot, from another log. */
-static bool log_boots_was_in_cluster(const struct reported *said, const struct signs *signs,
+static bool log_boots_was_in_cluster(const struct reported *reported, const struct signs *signs,
 				     const struct timeline_clue *clue)
 {
-	const struct reported_operation *operations = said->operations.items;
+	const struct reported_operation *operations = reported->operations.items;
 	const struct node_time *runs = signs->runs.items;
 	size_t i = node_times_find(&signs->runs, clue->node, clue->from_ms + 1);
 	for (; i > 0 && strcmp(runs[i - 1].node, clue->node) == 0; i--) {
@@ -188,13 +188,13 @@ static bool log_boots_was_in_cluster(const struct reported *said, const struct s
 }
 
 /* Whether no source reports the loss of the node: all nodes went down at once, or the logs of the others are missing. */
-static bool log_boots_is_unseen(const struct reported *said, const struct signs *signs,
+static bool log_boots_is_unseen(const struct reported *reported, const struct signs *signs,
 				const struct timeline_clue *clue)
 {
 	return log_boots_find_first(signs, TIMELINE_NODE_LOST, clue) == INT64_MAX &&
 	       log_boots_find_first(signs, TIMELINE_NODE_LEFT, clue) == INT64_MAX &&
 	       log_boots_find_first(signs, TIMELINE_FENCED, clue) == INT64_MAX &&
-	       log_boots_was_in_cluster(said, signs, clue);
+	       log_boots_was_in_cluster(reported, signs, clue);
 }
 
 /* Whether the others had lost the node long before its last line, and not seen it since. */
@@ -208,27 +208,27 @@ static bool log_boots_was_away(const struct signs *signs, const struct timeline_
 }
 
 /* Whether a machine was dead before anybody noticed. Adds the loss if only the machine's own log shows it. */
-static bool log_boots_settle_clue(struct reported *said, const struct signs *signs,
+static bool log_boots_settle_clue(struct reported *reported, const struct signs *signs,
 				  const struct timeline_clue *clue)
 {
-	if (!log_boots_is_unseen(said, signs, clue))
+	if (!log_boots_is_unseen(reported, signs, clue))
 		return log_boots_was_dead(signs, clue,
 					  log_boots_find_first(signs, TIMELINE_NODE_LOST, clue));
 	int64_t away_ms = clue->to_ms - clue->from_ms;
 	struct reported_event *event =
-		reported_add(said, TIMELINE_NODE_LOST, clue->from_ms, clue->node, clue->source);
+		reported_add(reported, TIMELINE_NODE_LOST, clue->from_ms, clue->node, clue->source);
 	event->later_ms = away_ms > INT32_MAX ? INT32_MAX : (int32_t)away_ms;
 	event->by = clue->by;
 	event->raw = clue->quote;
 	return log_boots_was_dead(signs, clue, clue->from_ms);
 }
 
-void log_boots_settle(struct reported *said)
+void log_boots_settle(struct reported *reported)
 {
-	struct timeline_clue *clues = said->clues.items;
-	struct signs signs = log_boots_find_signs(said);
+	struct timeline_clue *clues = reported->clues.items;
+	struct signs signs = log_boots_find_signs(reported);
 	size_t kept = 0;
-	for (size_t i = 0; i < said->clues.count; i++) {
+	for (size_t i = 0; i < reported->clues.count; i++) {
 		const struct timeline_clue *clue = &clues[i];
 		if (clue->kind != CLUE_DEAD) {
 			clues[kept++] = *clue;
@@ -237,29 +237,30 @@ void log_boots_settle(struct reported *said)
 		const bool was_away = log_boots_was_away(&signs, clue);
 		/* Without the kernel's lines, the first ones of a boot look like the last before it. */
 		if (!was_away || clue->to_ms - clue->from_ms >= BOOT_LEAST_MS)
-			node_times_add(&said->last_lines, clue->node, clue->from_ms,
+			node_times_add(&reported->last_lines, clue->node, clue->from_ms,
 				       TIMELINE_KIND_COUNT);
-		if (clue->node != NULL && !was_away && log_boots_settle_clue(said, &signs, clue))
+		if (clue->node != NULL && !was_away &&
+		    log_boots_settle_clue(reported, &signs, clue))
 			clues[kept++] = *clue;
 	}
-	said->clues.count = kept;
-	node_times_sort(&said->last_lines);
+	reported->clues.count = kept;
+	node_times_sort(&reported->last_lines);
 	vec_done(&signs.ends);
 	vec_done(&signs.runs);
 	vec_done(&signs.returns);
 	map_done(&signs.first_runs);
 }
 
-void log_boots_mark_returns(struct reported *said, struct timeline_event *events, size_t count)
+void log_boots_mark_returns(struct reported *reported, struct timeline_event *events, size_t count)
 {
-	node_times_sort(&said->boots);
+	node_times_sort(&reported->boots);
 	for (size_t i = 0; i < count; i++) {
 		struct timeline_event *back = &events[i];
 		if (back->kind != TIMELINE_NODE_JOINED || back->cause == TIMELINE_NO_CAUSE ||
 		    events[back->cause].kind != TIMELINE_NODE_LEFT)
 			continue;
 		const struct node_time *boot =
-			node_times_next(&said->boots, back->node, events[back->cause].at_ms);
+			node_times_next(&reported->boots, back->node, events[back->cause].at_ms);
 		if (boot != NULL && boot->at_ms <= back->at_ms)
 			back->flags |= TIMELINE_BOOTED;
 	}

@@ -34,7 +34,7 @@ static const int64_t lasts[] = {
 };
 
 struct finder {
-	struct reported *said;
+	struct reported *reported;
 	const struct log_position *position;
 	const struct log_line *line;
 	struct timeline_clue clue; /* made from the line */
@@ -43,7 +43,7 @@ struct finder {
 
 static const char *log_clues_name(const struct finder *f, struct slice piece)
 {
-	return reported_name(f->said, piece.s, piece.len);
+	return reported_name(f->reported, piece.s, piece.len);
 }
 
 /* Makes a part of the line a value of the clue, which tells it from others of its kind. */
@@ -64,7 +64,7 @@ static bool log_clues_check_pause(struct finder *f, const struct slice *p)
 	f->clue.from_ms -= ms;
 	ms = ms < 1000 ? ms : ms / 1000 * 1000;
 	f->clue.values = (uint64_t)ms;
-	f->clue.text = arena_printf(f->said->arena, "it was paused for %s", CLOCK_DURATION(ms));
+	f->clue.text = arena_printf(f->reported->arena, "it was paused for %s", CLOCK_DURATION(ms));
 	return true;
 }
 
@@ -73,7 +73,7 @@ static bool log_clues_check_told(struct finder *f, const struct slice *p)
 {
 	bool known = p->len > 0 && *p->s != '<';
 	log_clues_note(f, *p);
-	f->clue.text = arena_printf(f->said->arena, "it was notified that %.*s had fenced it",
+	f->clue.text = arena_printf(f->reported->arena, "it was notified that %.*s had fenced it",
 				    known ? (int)p->len : 12, known ? p->s : "another node");
 	return true;
 }
@@ -123,15 +123,15 @@ static bool log_clues_check_segfault(struct finder *f, const struct slice *p)
 		return false;
 	const char *blank = memrchr(p->s, ' ', (size_t)(end - p->s));
 	const char *begin = blank == NULL ? p->s : blank + 1;
-	f->clue.process = reported_name(f->said, begin, (size_t)(end - begin));
+	f->clue.process = reported_name(f->reported, begin, (size_t)(end - begin));
 	log_clues_note(f, slice_between(begin, end));
-	f->clue.text = arena_printf(f->said->arena, "%s crashed", f->clue.process);
+	f->clue.text = arena_printf(f->reported->arena, "%s crashed", f->clue.process);
 	return true;
 }
 
 static bool log_clues_set_process(struct finder *f, const struct slice *p)
 {
-	f->clue.process = reported_name(f->said, p->s, p->len);
+	f->clue.process = reported_name(f->reported, p->s, p->len);
 	return true;
 }
 
@@ -171,8 +171,8 @@ static bool log_clues_is_host_card(struct finder *f, UNUSED const struct slice *
 /* False if the kernel has already reported the process that it ended. */
 static bool log_clues_is_first_report(struct finder *f, UNUSED const struct slice *p)
 {
-	const struct timeline_clue *clues = f->said->clues.items;
-	size_t end = f->said->clues.count;
+	const struct timeline_clue *clues = f->reported->clues.items;
+	size_t end = f->reported->clues.count;
 	for (size_t i = end; i > 0 && end - i < REPEATED_MAX; i--) {
 		if (clues[i - 1].kind == CLUE_MEMORY && clues[i - 1].node == f->position->host &&
 		    f->position->at_ms - clues[i - 1].at_ms < CLOCK_MINUTE_MS)
@@ -184,8 +184,8 @@ static bool log_clues_is_first_report(struct finder *f, UNUSED const struct slic
 /* False if the reason for the end of corosync was already logged. */
 static bool log_clues_is_first_end(struct finder *f, UNUSED const struct slice *p)
 {
-	const struct timeline_clue *clues = f->said->clues.items;
-	size_t end = f->said->clues.count;
+	const struct timeline_clue *clues = f->reported->clues.items;
+	size_t end = f->reported->clues.count;
 	for (size_t i = end; i > 0 && end - i < REPEATED_MAX; i--) {
 		if (clues[i - 1].kind <= CLUE_KILLED && clues[i - 1].node == f->position->host &&
 		    f->position->at_ms - clues[i - 1].at_ms <
@@ -203,11 +203,11 @@ static bool log_clues_check_agent(struct finder *f, UNUSED const struct slice *p
 	    !parsed.is_error)
 		return false;
 	f->clue.node = NULL;
-	f->clue.text = log_plain(parsed.text.s, parsed.text.len, f->said->intern);
+	f->clue.text = log_plain(parsed.text.s, parsed.text.len, f->reported->intern);
 	f->clue.values = hash_text(0, f->clue.text);
-	if (f->said->clues.count == 0)
+	if (f->reported->clues.count == 0)
 		return true;
-	const struct timeline_clue *last = vec_last(&f->said->clues, sizeof(*last));
+	const struct timeline_clue *last = vec_last(&f->reported->clues, sizeof(*last));
 	return last->kind != CLUE_AGENT || last->by != f->position->host ||
 	       last->values == f->clue.values || f->position->at_ms - last->at_ms > DEATH_MS;
 }
@@ -224,9 +224,9 @@ static bool log_clues_check_barred(struct finder *f, const struct slice *p)
 	f->clue.resource = log_clues_name(f, p[0]);
 	log_clues_note(f, p[0]);
 	f->clue.node = log_clues_name(f, p[1]);
-	f->clue.text =
-		arena_printf(f->said->arena, "%s is banned there until its failures are cleaned up",
-			     f->clue.resource);
+	f->clue.text = arena_printf(f->reported->arena,
+				    "%s is banned there until its failures are cleaned up",
+				    f->clue.resource);
 	return true;
 }
 
@@ -244,8 +244,8 @@ static bool log_clues_set_device(struct finder *f, struct slice action, struct s
 {
 	log_clues_note(f, device);
 	f->clue.node = log_clues_name(f, target);
-	f->clue.text =
-		arena_printf(f->said->arena, "fence device %.*s failed", (int)device.len, device.s);
+	f->clue.text = arena_printf(f->reported->arena, "fence device %.*s failed", (int)device.len,
+				    device.s);
 	return slice_is(action, "reboot") || slice_is(action, "off");
 }
 
@@ -325,9 +325,10 @@ static void log_clues_quote_command(struct finder *f, struct slice user, struct 
 	size_t before = (size_t)(command.s - f->position->whole.s);
 	f->clue.user = user.len == 0 ? NULL : log_clues_name(f, user);
 	log_clues_note(f, slice_of(text));
-	f->clue.text = reported_text(f->said, text);
-	f->clue.quote.line = arena_printf(f->said->arena, "%.*s%s", (int)MIN(before, LOG_QUOTE_MAX),
-					  f->position->whole.s, text);
+	f->clue.text = reported_text(f->reported, text);
+	f->clue.quote.line =
+		arena_printf(f->reported->arena, "%.*s%s", (int)MIN(before, LOG_QUOTE_MAX),
+			     f->position->whole.s, text);
 	f->clue.quote.number = f->position->number;
 }
 
@@ -343,7 +344,7 @@ static bool log_clues_set_command(struct finder *f, struct slice user, struct sl
 static bool log_clues_check_audit(struct finder *f, const struct slice *p)
 {
 	log_clues_quote_command(f, p[0], p[2]);
-	f->clue.text = arena_printf(f->said->arena, "holter %s", f->clue.text);
+	f->clue.text = arena_printf(f->reported->arena, "holter %s", f->clue.text);
 	return true;
 }
 
@@ -381,7 +382,7 @@ static bool log_clues_check_ansible_service(struct finder *f, const struct slice
 	const struct slice name = slice_before(p[1], " ");
 	log_clues_note(f, name);
 	log_clues_note(f, p[2]);
-	f->clue.text = arena_printf(f->said->arena, "ansible: %.*s %.*s", (int)name.len, name.s,
+	f->clue.text = arena_printf(f->reported->arena, "ansible: %.*s %.*s", (int)name.len, name.s,
 				    (int)p[2].len, p[2].s);
 	return !slice_is(p[2], "None");
 }
@@ -415,8 +416,8 @@ static bool log_clues_check_fence_request(struct finder *f, const struct slice *
 	log_clues_note(f, client);
 	log_clues_note(f, p[1]);
 	log_clues_note(f, p[2]);
-	f->clue.text = arena_printf(f->said->arena, "%.*s: %.*s %.*s", (int)client.len, client.s,
-				    (int)p[1].len, p[1].s, (int)p[2].len, p[2].s);
+	f->clue.text = arena_printf(f->reported->arena, "%.*s: %.*s %.*s", (int)client.len,
+				    client.s, (int)p[1].len, p[1].s, (int)p[2].len, p[2].s);
 	if (!slice_is(p[1], "on") && reported_fencing_tool(p[0].s, p[0].len) != NULL)
 		f->clue.fences = log_clues_name(f, p[2]);
 	return !pcmk_is_daemon(log_clues_name(f, client));
@@ -535,14 +536,14 @@ static const char *log_clues_fill(struct finder *f, const char *text, const stru
 		len += part.len;
 	}
 	secret_mask_line(out, len, masked, sizeof(masked));
-	return reported_text(f->said, masked);
+	return reported_text(f->reported, masked);
 }
 
 /* Whether the clue is known already, because a log was written twice, or a program repeats itself. Counts it there. */
-static bool log_clues_is_repeated(struct reported *said, const struct timeline_clue *clue)
+static bool log_clues_is_repeated(struct reported *reported, const struct timeline_clue *clue)
 {
-	struct timeline_clue *items = said->clues.items;
-	size_t end = said->clues.count;
+	struct timeline_clue *items = reported->clues.items;
+	size_t end = reported->clues.count;
 	for (size_t i = end; i > 0 && end - i < REPEATED_MAX; i--) {
 		struct timeline_clue *last = &items[i - 1];
 		if (clue_fact(last) != clue_fact(clue) || last->node != clue->node ||
@@ -630,13 +631,13 @@ static bool log_clues_read_row(struct finder *f, const struct log_meaning *meani
 	if (!meaning->found.has_clue)
 		return false;
 	const struct catalogue_row *row =
-		log_meaning_find_clue(catalogue_shared(), f->line, f->said->arena, &found);
+		log_meaning_find_clue(catalogue_shared(), f->line, f->reported->arena, &found);
 	const enum clue_kind kind = row == NULL ? CLUE_KIND_COUNT : clue_kind_find(row->clue);
 	if (kind == CLUE_KIND_COUNT)
 		return false;
 	f->clue = log_clues_make(f->position, kind, lasts[kind]);
-	f->clue.text = reported_text(f->said, found.means);
-	f->clue.values = log_meaning_digest(&found, row->reason, f->said->arena);
+	f->clue.text = reported_text(f->reported, found.means);
+	f->clue.values = log_meaning_digest(&found, row->reason, f->reported->arena);
 	return true;
 }
 
@@ -647,9 +648,9 @@ static bool log_clues_read_message(struct finder *f, const struct log_meaning *m
 	    meaning->row->explains == NULL || meaning->means == NULL)
 		return false;
 	f->clue = log_clues_make(f->position, CLUE_MESSAGE, meaning->row->lasts_ms);
-	f->clue.node = text_or(reported_text(f->said, meaning->node), f->position->host);
+	f->clue.node = text_or(reported_text(f->reported, meaning->node), f->position->host);
 	f->clue.text = meaning->means;
-	f->clue.values = log_meaning_digest(meaning, meaning->row->means, f->said->arena);
+	f->clue.values = log_meaning_digest(meaning, meaning->row->means, f->reported->arena);
 	f->clue.resource = meaning->resource;
 	f->clue.service = meaning->unit;
 	f->clue.explains = log_clues_parse_events(meaning->row->explains);
@@ -667,18 +668,18 @@ static bool log_clues_match_rows(struct finder *f)
 	return false;
 }
 
-void log_clues_read(struct reported *said, const struct log_position *position,
+void log_clues_read(struct reported *reported, const struct log_position *position,
 		    const struct log_line *line)
 {
-	struct finder f = { .said = said, .position = position, .line = line };
+	struct finder f = { .reported = reported, .position = position, .line = line };
 	struct log_meaning meaning;
-	log_meaning_find(catalogue_shared(), line, said->arena, &meaning);
+	log_meaning_find(catalogue_shared(), line, reported->arena, &meaning);
 	if (!(log_clues_read_row(&f, &meaning) || log_clues_match_rows(&f) ||
 	      log_clues_read_message(&f, &meaning)) ||
-	    log_clues_is_repeated(said, &f.clue))
+	    log_clues_is_repeated(reported, &f.clue))
 		return;
 	if (f.clue.quote.line == NULL)
-		f.clue.quote = reported_quote(said, position->whole.s, position->whole.len,
+		f.clue.quote = reported_quote(reported, position->whole.s, position->whole.len,
 					      position->number);
-	VEC_PUSH(&said->clues, struct timeline_clue, f.clue);
+	VEC_PUSH(&reported->clues, struct timeline_clue, f.clue);
 }

@@ -27,7 +27,7 @@ static void log_read_checked_server(struct log_reader *r, const struct slice *p)
 	struct slice parts[3] = { 0 };
 	struct reported_event *event = log_read_add_server(r, r->kind, p[0]);
 	if (log_match(p[1], ", reason: {}, info: \"{}\"{}", parts))
-		event->text = arena_printf(r->said->arena, "%.*s: %.*s", (int)parts[0].len,
+		event->text = arena_printf(r->reported->arena, "%.*s: %.*s", (int)parts[0].len,
 					   parts[0].s, (int)parts[1].len, parts[1].s);
 	else if (log_match(p[1], ", reason: {}, {}", parts))
 		event->text = log_read_name(r, parts[0]);

@@ -199,7 +199,7 @@ const struct catalogue_step *log_meaning_steps(const struct log_meaning *meaning
 }
 
 /* Completes a meaning by its row. */
-static bool log_meaning_complete(struct log_meaning *meaning, const struct catalogue_said *said,
+static bool log_meaning_complete(struct log_meaning *meaning, const struct catalogue_query *query,
 				 struct arena *arena)
 {
 	const struct catalogue_row *row = meaning->found.row;
@@ -208,7 +208,7 @@ static bool log_meaning_complete(struct log_meaning *meaning, const struct catal
 		return false;
 	}
 	meaning->row = row;
-	log_meaning_mask(&meaning->found, (struct slice){ said->text, said->len }, arena);
+	log_meaning_mask(&meaning->found, (struct slice){ query->text, query->len }, arena);
 	log_meaning_set_subjects(meaning, arena);
 	struct log_names own = { meaning, arena };
 	const struct catalogue_names names = { &meaning->found, log_meaning_find_name, &own };
@@ -217,7 +217,7 @@ static bool log_meaning_complete(struct log_meaning *meaning, const struct catal
 }
 
 /* Who has logged a line. The scheduler's messages also come from crm_verify and other tools. */
-static struct catalogue_said log_meaning_said(const struct log_line *line, struct arena *arena)
+static struct catalogue_query log_meaning_query(const struct log_line *line, struct arena *arena)
 {
 	struct slice program = line->program;
 	if (slice_begins(program, "crm_") || slice_is(program, "cibadmin"))
@@ -226,7 +226,7 @@ static struct catalogue_said log_meaning_said(const struct log_line *line, struc
 		program = log_daemon(program);
 	else if (slice_is(program, "haproxy-systemd-wrapper"))
 		program = slice_of("haproxy");
-	return (struct catalogue_said){
+	return (struct catalogue_query){
 		.sender = program.len == 0 ? CATALOGUE_ANYONE : CATALOGUE_LOGGED,
 		/* Agents log as "Filesystem(shop)": their own name, and that of the resource. */
 		.agent = slice_ends(program, ")")
@@ -242,24 +242,24 @@ static struct catalogue_said log_meaning_said(const struct log_line *line, struc
 }
 
 /* Turns to the words that Pacemaker quotes in a line, if it does. Returns the resource whose they are, or an empty piece. */
-static struct slice log_meaning_unquote(const struct log_line *line, struct catalogue_said *said)
+static struct slice log_meaning_unquote(const struct log_line *line, struct catalogue_query *query)
 {
 	struct failure_line parsed;
 	const struct slice none = { 0 };
-	if (said->agent != NULL)
+	if (query->agent != NULL)
 		return slice_before(slice_after(line->program, "("), ")");
 	if (!slice_ends(line->text, " ]") || !failure_lines_parse(line, &parsed) ||
 	    parsed.voice == FAILURE_SERVICE)
 		return none;
-	*said = (struct catalogue_said){ .sender = CATALOGUE_SOME_AGENT,
-					 .code = -1,
-					 .text = parsed.text.s,
-					 .len = parsed.text.len };
+	*query = (struct catalogue_query){ .sender = CATALOGUE_SOME_AGENT,
+					   .code = -1,
+					   .text = parsed.text.s,
+					   .len = parsed.text.len };
 	if (parsed.voice == FAILURE_AGENT || parsed.voice == FAILURE_OUTPUT)
 		return parsed.speaker;
-	said->sender = CATALOGUE_LOGGED;
-	said->program = parsed.voice == FAILURE_ALERT ? "haproxy" : "fence_agent";
-	said->program_len = strlen(said->program);
+	query->sender = CATALOGUE_LOGGED;
+	query->program = parsed.voice == FAILURE_ALERT ? "haproxy" : "fence_agent";
+	query->program_len = strlen(query->program);
 	return parsed.voice == FAILURE_ALERT ? parsed.speaker : none;
 }
 
@@ -276,10 +276,10 @@ static bool log_meaning_fits(const struct catalogue_row *row, const struct log_l
 bool log_meaning_find(const struct catalogue *catalogue, const struct log_line *line,
 		      struct arena *arena, struct log_meaning *out)
 {
-	struct catalogue_said said = log_meaning_said(line, arena);
-	const struct slice resource = log_meaning_unquote(line, &said);
+	struct catalogue_query query = log_meaning_query(line, arena);
+	const struct slice resource = log_meaning_unquote(line, &query);
 	*out = (struct log_meaning){ .sender = line->program, .host = line->host };
-	if (!catalogue_find(catalogue, &said, &out->found) ||
+	if (!catalogue_find(catalogue, &query, &out->found) ||
 	    !log_meaning_fits(out->found.row, line))
 		return false;
 	out->resource = log_meaning_copy(resource, arena);
@@ -287,7 +287,7 @@ bool log_meaning_find(const struct catalogue *catalogue, const struct log_line *
 	out->is_relayed =
 		out->found.row->role == CATALOGUE_FAILED_OPERATION ||
 		(resource.len > 0 && slice_is(log_daemon(line->program), "pacemaker-controld"));
-	return log_meaning_complete(out, &said, arena);
+	return log_meaning_complete(out, &query, arena);
 }
 
 /* The exit code in "not installed (REASON)" or "5 (not installed)", if it shows a cause; or -1. */
@@ -309,16 +309,17 @@ static int32_t log_meaning_code(const char *result)
 bool log_meaning_find_code(const struct catalogue *catalogue, const struct log_meaning *failure,
 			   struct arena *arena, struct log_meaning *out)
 {
-	const struct catalogue_said said = { .agent = "",
-					     .operation = failure->operation,
-					     .code = log_meaning_code(text_or(failure->result, "")),
-					     .text = "" };
+	const struct catalogue_query query = { .agent = "",
+					       .operation = failure->operation,
+					       .code = log_meaning_code(
+						       text_or(failure->result, "")),
+					       .text = "" };
 	*out = (struct log_meaning){ .node = failure->node,
 				     .resource = failure->resource,
 				     .is_relayed = true };
 	return failure->row->role == CATALOGUE_FAILED_OPERATION &&
-	       catalogue_find(catalogue, &said, &out->found) &&
-	       log_meaning_complete(out, &said, arena);
+	       catalogue_find(catalogue, &query, &out->found) &&
+	       log_meaning_complete(out, &query, arena);
 }
 
 bool log_meaning_find_exit_reason(const struct catalogue *catalogue,
@@ -328,7 +329,7 @@ bool log_meaning_find_exit_reason(const struct catalogue *catalogue,
 	const struct slice reason =
 		failure_lines_exit_reason(slice_of(text_or(failure->result, "")));
 	agent = text_or(log_meaning_part(failure, "agent", arena), agent);
-	struct catalogue_said said = {
+	struct catalogue_query query = {
 		.sender = agent == NULL ? CATALOGUE_SOME_AGENT : CATALOGUE_LOGGED,
 		.agent = agent,
 		.operation = failure->operation,
@@ -340,21 +341,21 @@ bool log_meaning_find_exit_reason(const struct catalogue *catalogue,
 				     .resource = failure->resource,
 				     .is_relayed = true };
 	return failure->row->role == CATALOGUE_FAILED_OPERATION && reason.len > 0 &&
-	       catalogue_find(catalogue, &said, &out->found) && out->found.text != NULL &&
-	       log_meaning_complete(out, &said, arena);
+	       catalogue_find(catalogue, &query, &out->found) && out->found.text != NULL &&
+	       log_meaning_complete(out, &query, arena);
 }
 
 const struct catalogue_row *log_meaning_find_clue(const struct catalogue *catalogue,
 						  const struct log_line *line, struct arena *arena,
 						  struct log_meaning *out)
 {
-	struct catalogue_said said = log_meaning_said(line, arena);
+	struct catalogue_query query = log_meaning_query(line, arena);
 	struct log_meaning meaning = { .sender = line->program, .host = line->host };
-	said.sender = CATALOGUE_LOGGED;
-	said.only_clues = true;
-	if (!catalogue_find(catalogue, &said, &meaning.found) || meaning.found.row->clue == NULL ||
+	query.sender = CATALOGUE_LOGGED;
+	query.only_clues = true;
+	if (!catalogue_find(catalogue, &query, &meaning.found) || meaning.found.row->clue == NULL ||
 	    !log_meaning_fits(meaning.found.row, line) ||
-	    !log_meaning_complete(&meaning, &said, arena))
+	    !log_meaning_complete(&meaning, &query, arena))
 		return NULL;
 	*out = meaning;
 	out->means = log_meaning_fill(&meaning, meaning.row->reason, arena);

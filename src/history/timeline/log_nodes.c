@@ -61,7 +61,7 @@ static const char *log_nodes_name(struct log_reader *r, struct slice name)
 	if (!slice_is(name, "(null)"))
 		return log_read_name(r, name);
 	const struct slice id = slice_before(slice_after(r->line->details, "nodeid="), " ");
-	return id.len == 0 ? NULL : reported_node_by_id(r->said, log_read_name(r, id));
+	return id.len == 0 ? NULL : reported_node_by_id(r->reported, log_read_name(r, id));
 }
 
 /* "Node NODE state is now lost", up to 1.1.14 "Node NODE[2] - state is now lost (was member)" */
@@ -84,7 +84,7 @@ static void log_read_node_state(struct log_reader *r, const struct slice *p)
 		/* corosync logs the id of a node that is gone, and then Pacemaker its name. */
 		bool is_named = r->gone != NULL && r->at_ms - r->gone_ms <= NAMED_MS;
 		if (is_named)
-			reported_learn_node(r->said, r->gone, node);
+			reported_learn_node(r->reported, r->gone, node);
 		r->gone = NULL;
 		if (is_named && r->stopped_ms != 0 && r->at_ms - r->stopped_ms <= STOPPED_MS)
 			log_read_add_event(r, TIMELINE_NODE_LEFT, node)->earlier_ms = 20000;
@@ -118,8 +118,8 @@ static void log_read_peer_fencing(struct log_reader *r, const struct slice *p)
 	const struct slice client = slice_after(outcome, " by client ");
 	event->asked = client.s != NULL ? reported_fencing_tool(client.s, client.len)
 					: reported_fencing_tool(p[3].s, p[3].len);
-	event->text = arena_printf(r->said->arena, "%.*s%s%.*s%s%.*s", (int)action.len, action.s,
-				   nobody ? "" : " by ", nobody ? 0 : (int)by.len, by.s,
+	event->text = arena_printf(r->reported->arena, "%.*s%s%.*s%s%.*s", (int)action.len,
+				   action.s, nobody ? "" : " by ", nobody ? 0 : (int)by.len, by.s,
 				   why.len > 0 ? ": " : "", (int)why.len, why.s);
 }
 
@@ -192,7 +192,7 @@ static void log_read_attribute(struct log_reader *r, const struct slice *p)
 	/* A node that starts learns the attributes of others, which were set long ago. */
 	bool learned = r->started_ms != 0 && r->at_ms - r->started_ms <= FIRST_SIGHT_MS &&
 		       slice_is(was, "(unset)") && !slice_is(p[1], r->host) &&
-		       !own_actions_is_new(r->said, name, log_read_name(r, now), r->at_ms);
+		       !own_actions_is_new(r->reported, name, log_read_name(r, now), r->at_ms);
 	if (!learned && slice_is(p[0], "shutdown") && !slice_is(now, "(unset)") &&
 	    !slice_is(now, "0"))
 		log_read_leaving(r, &p[1]);
@@ -201,13 +201,13 @@ static void log_read_attribute(struct log_reader *r, const struct slice *p)
 	struct reported_event *event =
 		log_read_add_event(r, TIMELINE_ATTRIBUTE, log_read_name(r, p[1]));
 	if (action_note_is_attribute(name)) {
-		own_actions_report(r->said, event, name, log_read_name(r, now));
+		own_actions_report(r->reported, event, name, log_read_name(r, now));
 		return;
 	}
 	event->subject = name;
 	const char *before = log_read_name(r, was);
 	const char *after = log_read_name(r, now);
-	event->text = reported_change(r->said, name, before, after);
+	event->text = reported_change(r->reported, name, before, after);
 	/* The line of a secret is not quoted, either. */
 	if (reported_is_secret(name, before, after))
 		event->raw.line = NULL;
@@ -221,7 +221,7 @@ static void log_read_old_attribute(struct log_reader *r, const struct slice *p)
 		return;
 	struct reported_event *event = log_read_add_event(r, TIMELINE_ATTRIBUTE, r->host);
 	event->subject = name;
-	event->text = reported_change(r->said, name, "?", log_read_name(r, p[2]));
+	event->text = reported_change(r->reported, name, "?", log_read_name(r, p[2]));
 }
 
 /* "Token has not been received in 975 ms": since then a node has been silent. */
@@ -242,7 +242,7 @@ static bool log_read_next_node(const struct log_reader *r, struct slice *ids, co
 		return false;
 	char id[16];
 	snprintf(id, sizeof(id), "%.*s", (int)len, ids->s);
-	*node = reported_node_by_id(r->said, id);
+	*node = reported_node_by_id(r->reported, id);
 	len += len < ids->len && ids->s[len] == ' ';
 	*ids = slice_skip(*ids, len);
 	return true;
@@ -257,7 +257,7 @@ static bool log_read_is_id(struct slice piece)
 /* "A new membership (1.2f) was formed. Members joined: 3 left: 2": nodes leave on purpose, unless the next line reports that they failed. */
 static void log_read_membership(struct log_reader *r, const struct slice *p)
 {
-	clocks_add_mark(&r->said->clocks, log_read_name(r, p[0]), r->host, r->at_ms);
+	clocks_add_mark(&r->reported->clocks, log_read_name(r, p[0]), r->host, r->at_ms);
 	struct slice ids = slice_after(p[1], "left: ");
 	const char *node;
 	if (ids.s == NULL)
@@ -307,14 +307,14 @@ static void log_read_plugin_loss(struct log_reader *r, const struct slice *p)
 static void log_read_single_member(struct log_reader *r, const struct slice *p)
 {
 	if (log_read_is_id(p[0]))
-		reported_learn_node(r->said, log_read_name(r, p[0]), r->host);
+		reported_learn_node(r->reported, log_read_name(r, p[0]), r->host);
 }
 
 static void log_read_link(struct log_reader *r, const struct slice *p)
 {
 	const char *id = log_read_name(r, p[0]);
-	reported_set_link(r->said, log_read_add_event(r, r->kind, r->host), log_read_name(r, p[1]),
-			  reported_node_by_id(r->said, id), id);
+	reported_set_link(r->reported, log_read_add_event(r, r->kind, r->host),
+			  log_read_name(r, p[1]), reported_node_by_id(r->reported, id), id);
 }
 
 /* "Marking ringid 1 interface 10.0.1.1 FAULTY", where both are used at once "Marking seqid 812 ringid 1 …", "Automatically recovered ring
@@ -322,11 +322,11 @@ static void log_read_link(struct log_reader *r, const struct slice *p)
 static void log_read_ring(struct log_reader *r, const struct slice *p)
 {
 	const struct log_position position = log_read_position(r);
-	reported_set_link(r->said, log_read_add_event(r, r->kind, r->host), log_read_name(r, p[0]),
-			  NULL, NULL);
+	reported_set_link(r->reported, log_read_add_event(r, r->kind, r->host),
+			  log_read_name(r, p[0]), NULL, NULL);
 	/* It can also explain the loss of a node. */
 	if (r->kind == TIMELINE_LINK_DOWN)
-		log_clues_read(r->said, &position, r->line);
+		log_clues_read(r->reported, &position, r->line);
 }
 
 const struct log_row log_rows_of_nodes[] = {

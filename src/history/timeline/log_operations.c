@@ -74,11 +74,11 @@ static int log_read_parse_result(struct slice words)
 static void log_operations_add_reason(struct log_reader *r, struct reported_operation *operation,
 				      struct slice result)
 {
-	struct reported *said = r->said;
+	struct reported *reported = r->reported;
 	const struct failure_question question = {
 		.operation = reported_task_name(operation->task),
 		.resource = operation->resource,
-		.agent = reported_entity(said, operation->resource)->agent,
+		.agent = reported_entity(reported, operation->resource)->agent,
 		.node = operation->node,
 		.host = r->line->host,
 		.result = failure_lines_plain(result),
@@ -89,11 +89,11 @@ static void log_operations_add_reason(struct log_reader *r, struct reported_oper
 		operation->reason = log_read_name(r, question.result);
 	else
 		operation->reason =
-			log_read_join(said, question.result, slice_of(answer.reason->text));
+			log_read_join(reported, question.result, slice_of(answer.reason->text));
 	operation->has_timed_out = reported_is_timeout(operation->reason);
 	if (answer.first != NULL)
 		operation->first_error =
-			log_plain(answer.first->text, strlen(answer.first->text), said->intern);
+			log_plain(answer.first->text, strlen(answer.first->text), reported->intern);
 }
 
 /* `words`: the result as it is logged. */
@@ -103,7 +103,8 @@ log_read_add_operation(struct log_reader *r, enum operation_task task, int64_t i
 {
 	struct slice key[3];
 	struct pcmk_key split;
-	struct reported_operation *operation = vec_add(&r->said->operations, sizeof(*operation));
+	struct reported_operation *operation =
+		vec_add(&r->reported->operations, sizeof(*operation));
 	*operation = (struct reported_operation){
 		.ended_ms = r->at_ms,
 		.within_ms = r->within_ms,
@@ -188,10 +189,10 @@ static void log_read_error(struct log_reader *r, const struct slice *p)
 /* "Transition 10 action 25 (RSC_start_0 on NODE) confirmed: ok | rc=0 call-id=89": the DC logs successes, too. */
 static void log_read_confirmation(struct log_reader *r, const struct slice *p)
 {
-	size_t before = r->said->operations.count;
+	size_t before = r->reported->operations.count;
 	log_read_add_result(r, p[0], log_read_name(r, p[1]), p[2]);
-	if (r->said->operations.count > before)
-		((struct reported_operation *)r->said->operations.items)[before].call =
+	if (r->reported->operations.count > before)
+		((struct reported_operation *)r->reported->operations.items)[before].call =
 			log_read_detail(r, "call-id=");
 }
 
@@ -204,7 +205,7 @@ static void log_read_oldest_result(struct log_reader *r, const struct slice *p)
 /* "Action 4 (RSC_stop_0) on NODE failed (target: 0 vs. rc: 1): Error": the same in 1.1 */
 static void log_read_old_error(struct log_reader *r, const struct slice *p)
 {
-	const char *text = arena_printf(r->said->arena, "%.*s (%.*s)", (int)p[4].len, p[4].s,
+	const char *text = arena_printf(r->reported->arena, "%.*s (%.*s)", (int)p[4].len, p[4].s,
 					(int)p[5].len, p[5].s);
 	log_read_add_result(r, p[1], log_read_name(r, p[2]), slice_of(text));
 }
@@ -242,7 +243,7 @@ static void log_read_local_request(struct log_reader *r, const struct slice *p)
 	for (size_t i = 0; i < ARRAY_SIZE(words) && operation->decision == NULL; i++) {
 		const struct slice key = slice_before(slice_after(r->line->details, words[i]), " ");
 		operation->decision =
-			reported_decision(r->said, key.s, key.len, &operation->expected);
+			reported_decision(r->reported, key.s, key.len, &operation->expected);
 	}
 }
 

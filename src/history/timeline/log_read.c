@@ -18,7 +18,7 @@
 
 const char *log_read_name(struct log_reader *r, struct slice piece)
 {
-	return reported_name(r->said, piece.s, piece.len);
+	return reported_name(r->reported, piece.s, piece.len);
 }
 
 struct log_position log_read_position(const struct log_reader *r)
@@ -30,14 +30,14 @@ struct log_position log_read_position(const struct log_reader *r)
 struct log_quote log_read_quote(const struct log_reader *r)
 {
 	size_t len = MIN(r->whole.len, LOG_QUOTE_MAX);
-	return (struct log_quote){ arena_strndup(r->said->arena, r->whole.s, len), r->number };
+	return (struct log_quote){ arena_strndup(r->reported->arena, r->whole.s, len), r->number };
 }
 
 struct reported_event *log_read_add_event(struct log_reader *r, enum timeline_kind kind,
 					  const char *node)
 {
 	struct reported_event *event =
-		reported_add(r->said, kind, r->at_ms, node, r->origin->source);
+		reported_add(r->reported, kind, r->at_ms, node, r->origin->source);
 	event->earlier_ms = r->within_ms;
 	event->later_ms = r->within_ms;
 	event->by = r->host;
@@ -49,11 +49,11 @@ static void log_read_configuration(struct log_reader *r, struct slice text)
 {
 	const char *by;
 	struct configured_change *change = &r->changes.change;
-	if (!log_changes_read(&r->changes, r->said, text, &by))
+	if (!log_changes_read(&r->changes, r->reported, text, &by))
 		return;
 	struct reported_event *event = log_read_add_event(r, TIMELINE_CONFIGURATION, change->node);
-	reported_set_change(r->said, event, change, by, by);
-	event->subject = reported_text(r->said, r->changes.version);
+	reported_set_change(r->reported, event, change, by, by);
+	event->subject = reported_text(r->reported, r->changes.version);
 	event->vague = true;
 	*change = (struct configured_change){ .count = 0 };
 }
@@ -89,11 +89,11 @@ static const char *log_read_find_host(struct log_reader *r, struct slice host)
 {
 	const bool is_address = log_read_is_address(host);
 	const char *known =
-		is_address ? reported_node_by_id(r->said, log_read_name(r, host)) : NULL;
+		is_address ? reported_node_by_id(r->reported, log_read_name(r, host)) : NULL;
 	if (known != NULL)
 		return known;
 	for (int with_domain = 1; with_domain >= 0; with_domain--) {
-		VEC_FOREACH (const char *const, name, &r->said->node_names) {
+		VEC_FOREACH (const char *const, name, &r->reported->node_names) {
 			if (slice_is(host, *name))
 				return *name;
 		}
@@ -108,11 +108,11 @@ static const char *log_read_find_host(struct log_reader *r, struct slice host)
 /* Sets the host of a line. A central log has the lines of several nodes: each covers the time of its own. */
 static void log_read_set_host(struct log_reader *r, struct slice host)
 {
-	const struct vec *names = &r->said->node_names;
+	const struct vec *names = &r->reported->node_names;
 	if (r->host == NULL || host.len != r->logged_host.len ||
 	    memcmp(host.s, r->logged_host.s, host.len) != 0) {
 		if (r->host != NULL && text_is_among(names->items, names->count, r->host))
-			reported_cover(r->said, r->host, r->last_from_ms, r->last_to_ms);
+			reported_cover(r->reported, r->host, r->last_from_ms, r->last_to_ms);
 		r->host = log_read_find_host(r, host);
 		r->logged_host = host;
 		r->last_from_ms = r->at_ms;
@@ -120,10 +120,10 @@ static void log_read_set_host(struct log_reader *r, struct slice host)
 	r->last_to_ms = r->at_ms;
 }
 
-const char *log_read_join(struct reported *said, struct slice result, struct slice reason)
+const char *log_read_join(struct reported *reported, struct slice result, struct slice reason)
 {
-	return reported_text(said, arena_printf(said->arena, "%.*s: %.*s", (int)result.len,
-						result.s, (int)reason.len, reason.s));
+	return reported_text(reported, arena_printf(reported->arena, "%.*s: %.*s", (int)result.len,
+						    result.s, (int)reason.len, reason.s));
 }
 
 /* Notes what the line says about a failure that follows. `is_late`: also about one just before, as the controller logs it. */
@@ -133,8 +133,8 @@ static void log_read_failure_lines(struct log_reader *r, bool is_late)
 	if (!failure_lines_parse(r->line, &parsed) ||
 	    !failure_lines_add(&r->failure_lines, r->line, &parsed, r->at_ms, 0) || !is_late)
 		return;
-	struct reported_operation *operations = r->said->operations.items;
-	const size_t end = r->said->operations.count;
+	struct reported_operation *operations = r->reported->operations.items;
+	const size_t end = r->reported->operations.count;
 	for (size_t i = end; i > 0 && end - i < FAILURE_SPEAKERS_MAX; i--) {
 		struct reported_operation *o = &operations[i - 1];
 		if (!slice_is(parsed.speaker, o->resource) ||
@@ -142,7 +142,7 @@ static void log_read_failure_lines(struct log_reader *r, bool is_late)
 			continue;
 		const struct slice result = slice_of(text_or(o->reason, ""));
 		if (o->result > 0 && result.len > 0 && failure_lines_exit_reason(result).len == 0)
-			o->reason = log_read_join(r->said, result, parsed.text);
+			o->reason = log_read_join(r->reported, result, parsed.text);
 		return;
 	}
 }
@@ -174,7 +174,7 @@ static void log_read_line(struct log_reader *r, const struct log_line *line)
 	}
 	/* The line of an event has its own reason. */
 	const struct log_position position = log_read_position(r);
-	log_clues_read(r->said, &position, line);
+	log_clues_read(r->reported, &position, line);
 }
 
 /* Places a line with whole seconds near the middle of its second, and after the line before it. */
@@ -202,23 +202,23 @@ static bool log_read_is_cut_in_result(const struct log_line *line, const char *e
 	return false;
 }
 
-size_t log_read(struct reported *said, const struct log_origin *origin, const char *text,
+size_t log_read(struct reported *reported, const struct log_origin *origin, const char *text,
 		size_t len, struct time_zones *offsets)
 {
-	struct log_reader r = { .said = said, .origin = origin };
+	struct log_reader r = { .reported = reported, .origin = origin };
 	struct log_clock clock;
 	struct log_steps steps = { .started = false };
 	struct log_boots boots = { .marked = false };
 	size_t lines = 0;
 	size_t reversed;
 	int64_t first = 0;
-	text = log_clock_order(text, len, said->arena, &reversed);
+	text = log_clock_order(text, len, reported->arena, &reversed);
 	struct slice rest = { text, len };
 	const struct log_wrap wrap = log_wrap_find(text, len);
-	log_clock_begin(&clock, text, len, origin->until_ms, origin->zone, &said->assumed);
+	log_clock_begin(&clock, text, len, origin->until_ms, origin->zone, &reported->assumed);
 	for (size_t joined, before = 0; rest.len > 0; before += joined) {
 		struct log_line line;
-		r.whole = log_wrap_join(&wrap, &rest, said->arena, &joined);
+		r.whole = log_wrap_join(&wrap, &rest, reported->arena, &joined);
 		r.number = (uint32_t)(reversed > 0 ? reversed - before - joined : before) + 1;
 		if (log_line_split(r.whole.s, r.whole.len, &line) &&
 		    (rest.len > 0 || !log_read_is_cut_in_result(&line, text + len))) {
@@ -226,19 +226,19 @@ size_t log_read(struct reported *said, const struct log_origin *origin, const ch
 			r.within_ms = 50;
 			if (!line.has_fraction)
 				log_read_set_time(&r);
-			log_corosync_drop_location(&line, said->arena);
-			log_steps_read(&steps, said, &line, r.at_ms);
+			log_corosync_drop_location(&line, reported->arena);
+			log_steps_read(&steps, reported, &line, r.at_ms);
 			log_read_line(&r, &line);
 			const struct log_position position = log_read_position(&r);
-			log_boots_read_line(&boots, said, &position, &line);
+			log_boots_read_line(&boots, reported, &position, &line);
 			first = lines++ == 0 ? r.at_ms : first;
 		} else {
 			log_boots_read_mark(&boots, r.whole);
 		}
 	}
 	if (lines > 0) {
-		reported_cover(said, r.host, first, r.at_ms);
-		VEC_ADD(&said->logs, struct reported_log, origin->source, first, r.at_ms);
+		reported_cover(reported, r.host, first, r.at_ms);
+		VEC_ADD(&reported->logs, struct reported_log, origin->source, first, r.at_ms);
 	}
 	log_clock_share_zone(&clock, offsets);
 	map_done(&r.remotes);

@@ -27,7 +27,7 @@ struct log_position {
 
 /* log_clues.c finds clues in lines of the kernel, systemd, sbd, sudo, corosync and Pacemaker, and errors that any program can have. Adds a clue
  * if the line is one. */
-void log_clues_read(struct reported *said, const struct log_position *position,
+void log_clues_read(struct reported *reported, const struct log_position *position,
 		    const struct log_line *line);
 
 /* A clue of this line about its host, without text and quote. It can explain events for `lasts_ms`. */
@@ -48,7 +48,7 @@ struct log_boots {
 /* Reads a line without a time: journalctl writes "-- Boot 5f3c… --" or "-- Reboot --" between two boots. */
 void log_boots_read_mark(struct log_boots *boots, struct slice line);
 
-void log_boots_read_line(struct log_boots *boots, struct reported *said,
+void log_boots_read_line(struct log_boots *boots, struct reported *reported,
 			 const struct log_position *position, const struct log_line *line);
 
 /* log_changes.c reads changes of the configuration from the log of Pacemaker's CIB manager, which has each changed element, and then the
@@ -65,7 +65,7 @@ struct log_changes {
 
 /* Reads a line of the CIB manager. True if the line shows that somebody has changed the configuration: `change` has the changes then, and
  * `by` gets "crm_resource on node1". The caller empties `change`. */
-bool log_changes_read(struct log_changes *changes, struct reported *said, struct slice text,
+bool log_changes_read(struct log_changes *changes, struct reported *reported, struct slice text,
 		      const char **by);
 
 /* log_steps.c corrects times that were logged by a wrong clock before a program set it, for example after a boot without network. Has the
@@ -78,8 +78,8 @@ struct log_steps {
 	int64_t started_ms; /* by the clock at that time */
 };
 
-/* Reads the next line of a log, before anything from that line is added to `said`. */
-void log_steps_read(struct log_steps *steps, struct reported *said, const struct log_line *line,
+/* Reads the next line of a log, before anything from that line is added to `reported`. */
+void log_steps_read(struct log_steps *steps, struct reported *reported, const struct log_line *line,
 		    int64_t at_ms);
 
 enum {
@@ -96,7 +96,7 @@ enum {
 };
 
 struct log_reader {
-	struct reported *said;
+	struct reported *reported;
 	const struct log_origin *origin;
 	const char *host;
 	struct slice whole; /* the line */
@@ -141,7 +141,7 @@ struct log_position log_read_position(const struct log_reader *r);
 struct log_quote log_read_quote(const struct log_reader *r);
 
 /* A result with its reason: "error: no such file". */
-const char *log_read_join(struct reported *said, struct slice result, struct slice reason);
+const char *log_read_join(struct reported *reported, struct slice result, struct slice reason);
 
 /* Adds an event at the time of the line. */
 struct reported_event *log_read_add_event(struct log_reader *r, enum timeline_kind kind,

@@ -50,20 +50,21 @@ static int64_t log_steps_find(const struct log_line *line, bool *ahead)
 }
 
 /* Corrects the times that were logged before the clock was set. */
-static void log_steps_correct(struct reported *said, const struct log_steps *since, int64_t step_ms)
+static void log_steps_correct(struct reported *reported, const struct log_steps *since,
+			      int64_t step_ms)
 {
-	struct reported_operation *operations = said->operations.items;
-	struct reported_event *events = said->events.items;
-	struct timeline_clue *clues = said->clues.items;
-	for (size_t i = since->operations; i < said->operations.count; i++)
+	struct reported_operation *operations = reported->operations.items;
+	struct reported_event *events = reported->events.items;
+	struct timeline_clue *clues = reported->clues.items;
+	for (size_t i = since->operations; i < reported->operations.count; i++)
 		operations[i].ended_ms += step_ms;
-	for (size_t i = since->events; i < said->events.count; i++)
+	for (size_t i = since->events; i < reported->events.count; i++)
 		events[i].at_ms += step_ms;
-	for (size_t i = since->clues; i < said->clues.count; i++)
+	for (size_t i = since->clues; i < reported->clues.count; i++)
 		reported_shift_clue(&clues[i], step_ms);
 }
 
-void log_steps_read(struct log_steps *steps, struct reported *said, const struct log_line *line,
+void log_steps_read(struct log_steps *steps, struct reported *reported, const struct log_line *line,
 		    int64_t at_ms)
 {
 	bool ahead;
@@ -71,13 +72,13 @@ void log_steps_read(struct log_steps *steps, struct reported *said, const struct
 	if (step_ms != 0) {
 		int64_t wrong_ms = at_ms - (ahead ? 0 : step_ms);
 		if (steps->started && wrong_ms - steps->started_ms < WRONG_MS)
-			log_steps_correct(said, steps, step_ms);
+			log_steps_correct(reported, steps, step_ms);
 		steps->started = false;
 	} else if (slice_is(line->program, "kernel") && slice_has(line->text, "Linux version ")) {
 		*steps = (struct log_steps){
-			.operations = said->operations.count,
-			.events = said->events.count,
-			.clues = said->clues.count,
+			.operations = reported->operations.count,
+			.events = reported->events.count,
+			.clues = reported->clues.count,
 			.started = true,
 			.started_ms = at_ms,
 		};

@@ -145,15 +145,15 @@ static void merge_add_report(struct arena *arena, struct group *group,
 }
 
 /* Fills `joined` with the times at which nodes were back: struct node_time. */
-static void merge_group(struct reported *said, struct vec *groups, struct vec *joined)
+static void merge_group(struct reported *reported, struct vec *groups, struct vec *joined)
 {
-	VEC_FOREACH (const struct reported_event, event, &said->events) {
+	VEC_FOREACH (const struct reported_event, event, &reported->events) {
 		if (event->kind == TIMELINE_NODE_JOINED)
 			node_times_add(joined, event->node, event->at_ms, event->kind);
 	}
 	node_times_sort(joined);
-	vec_sort(&said->events, sizeof(struct reported_event), merge_by_entity_and_time);
-	VEC_FOREACH (const struct reported_event, event, &said->events) {
+	vec_sort(&reported->events, sizeof(struct reported_event), merge_by_entity_and_time);
+	VEC_FOREACH (const struct reported_event, event, &reported->events) {
 		struct group *last = groups->count > 0 ? vec_last(groups, sizeof(*last)) : NULL;
 		if (last == NULL || !merge_is_same_event(last, event, joined)) {
 			last = vec_add(groups, sizeof(*last));
@@ -161,7 +161,7 @@ static void merge_group(struct reported *said, struct vec *groups, struct vec *j
 			last->from_ms = event->at_ms - event->earlier_ms;
 			last->to_ms = event->at_ms + event->later_ms;
 		}
-		merge_add_report(said->arena, last, event);
+		merge_add_report(reported->arena, last, event);
 	}
 }
 
@@ -214,12 +214,12 @@ static bool merge_is_of_proxy(enum timeline_kind kind)
 }
 
 /* HAProxy calls a server BACKEND/SERVER, and allows no slash in either name. */
-static const char *merge_backend(struct reported *said, const struct reported_event *e)
+static const char *merge_backend(struct reported *reported, const struct reported_event *e)
 {
 	if (!merge_is_of_proxy(e->kind) && e->kind != TIMELINE_CLIENTS_FAILED)
 		return NULL;
 	const char *subject = text_or(e->subject, "");
-	return reported_name(said, subject, strcspn(subject, "/"));
+	return reported_name(reported, subject, strcspn(subject, "/"));
 }
 
 static const char *merge_server(const struct reported_event *e)
@@ -232,7 +232,7 @@ static const char *merge_server(const struct reported_event *e)
 	return slash == NULL ? subject : slash + 1;
 }
 
-static const char *merge_sentence(struct reported *said, const struct reported_event *e)
+static const char *merge_sentence(struct reported *reported, const struct reported_event *e)
 {
 	const char *node = text_or(e->node, "?");
 	const bool proxy = merge_is_of_proxy(e->kind);
@@ -240,18 +240,18 @@ static const char *merge_sentence(struct reported *said, const struct reported_e
 	    e->kind == TIMELINE_CLIENTS_FAILED)
 		return e->text;
 	if (e->kind == TIMELINE_ATTRIBUTE)
-		return arena_printf(said->arena, "attribute %s on %s: %s", e->subject, node,
+		return arena_printf(reported->arena, "attribute %s on %s: %s", e->subject, node,
 				    e->text);
 	struct statement words =
 		change_statement(e->kind, merge_is_of_node(e->kind) ? node : e->subject);
 	if (merge_is_of_node(e->kind))
 		words.reason = e->text;
 	else if (e->subject != NULL)
-		words.reason = arena_printf(said->arena, "reported by %s%s",
+		words.reason = arena_printf(reported->arena, "reported by %s%s",
 					    proxy ? "HAProxy on " : "", node);
 	if (proxy)
 		words.why = e->text;
-	return sentence_whole(&words, said->arena);
+	return sentence_whole(&words, reported->arena);
 }
 
 /* Facts from earlier events of the node. */
@@ -262,24 +262,25 @@ struct merge_past {
 };
 
 /* "reboot by node1: billing-app failed there" */
-static struct clue_reasons merge_add_reasons(struct reported *said, struct reported_event *event,
+static struct clue_reasons merge_add_reasons(struct reported *reported,
+					     struct reported_event *event,
 					     const struct merge_past *past)
 {
 	const struct clue_question question = {
 		.kind = event->kind,
 		.node = event->node,
 		.resource = event->kind == TIMELINE_SERVER_DOWN ? event->subject : NULL,
-		.backend = merge_backend(said, event),
+		.backend = merge_backend(reported, event),
 		.at_ms = event->at_ms,
 		.after_ms = past->same_ms,
 		.known = past->was_tried ? CLUE_WAS_TRIED : 0,
 	};
-	const struct clue_reasons reasons = reported_reasons(said, &question, NULL);
-	const char *why = clue_reasons_format(&reasons, said->arena);
+	const struct clue_reasons reasons = reported_reasons(reported, &question, NULL);
+	const char *why = clue_reasons_format(&reasons, reported->arena);
 	if (why == NULL || event->text == NULL)
 		event->text = text_or(why, event->text);
 	else
-		event->text = arena_printf(said->arena, "%s: %s", event->text, why);
+		event->text = arena_printf(reported->arena, "%s: %s", event->text, why);
 	return reasons;
 }
 
@@ -292,7 +293,7 @@ static const char *merge_subject(const struct reported_event *e)
 	return text_or(e->subject, "");
 }
 
-static void merge_add_event(struct reported *said, const struct group *group,
+static void merge_add_event(struct reported *reported, const struct group *group,
 			    enum timeline_kind kind, const struct merge_past *past,
 			    struct vec *events)
 {
@@ -300,16 +301,16 @@ static void merge_add_event(struct reported *said, const struct group *group,
 	struct clue_reasons reasons = { 0 };
 	e.kind = kind;
 	if (e.asked != NULL)
-		e.text = arena_printf(said->arena, "%s, requested by %s", e.text, e.asked);
+		e.text = arena_printf(reported->arena, "%s, requested by %s", e.text, e.asked);
 	/* What a node logs after the request is only its effect. */
 	const bool is_taken_down = kind == TIMELINE_NODE_LOST && past->was_requested;
 	if (!is_taken_down && (merge_is_of_node(kind) || kind == TIMELINE_SERVER_DOWN))
-		reasons = merge_add_reasons(said, &e, past);
+		reasons = merge_add_reasons(reported, &e, past);
 	/* The log gives a reason only if nobody wanted the stop. */
 	if (kind == TIMELINE_PACEMAKER_STOPPED && e.text != NULL)
 		e.severity = SEVERITY_WARNING;
 	/* The writer's clock is more exact than the moment at which somebody read the configuration. */
-	const struct zone *zone = time_zones_zone(&said->offsets);
+	const struct zone *zone = time_zones_zone(&reported->offsets);
 	int64_t written = zone == NULL ? 0 : zone_instant(zone, e.local_ms);
 	if (e.local_ms != 0 && zone != NULL && written <= e.at_ms + SLACK_MS &&
 	    written >= e.since_ms - SLACK_MS) {
@@ -319,7 +320,7 @@ static void merge_add_event(struct reported *said, const struct group *group,
 		e.later_ms = 1000;
 	}
 	if (kind == TIMELINE_NODE_LOST && e.noticed)
-		e.at_ms -= said->silence_ms;
+		e.at_ms -= reported->silence_ms;
 	const bool is_wanted = e.asked != NULL || (kind == TIMELINE_FENCED && past->was_requested);
 	struct timeline_event *event = vec_add(events, sizeof(*event));
 	*event = (struct timeline_event){
@@ -332,13 +333,13 @@ static void merge_add_event(struct reported *said, const struct group *group,
 		.resource = e.resource,
 		.flags = (is_wanted ? TIMELINE_WANTED : 0) | (e.by_drbd ? TIMELINE_BY_DRBD : 0),
 		.subject = merge_subject(&e),
-		.backend = merge_backend(said, &e),
+		.backend = merge_backend(reported, &e),
 		.server = merge_server(&e),
 		.peer = e.peer,
 		.attribute = kind == TIMELINE_ATTRIBUTE ? e.subject : NULL,
 		.failures = e.failures,
 		.reasons = reasons,
-		.text = merge_sentence(said, &e),
+		.text = merge_sentence(reported, &e),
 		.changed = e.changed,
 		.settings = e.settings,
 		.change = e.change,
@@ -351,8 +352,8 @@ static void merge_add_event(struct reported *said, const struct group *group,
 		.cause = TIMELINE_NO_CAUSE,
 	};
 	if (is_taken_down)
-		event->text =
-			arena_printf(said->arena, "%s went down for a requested fencing", e.node);
+		event->text = arena_printf(reported->arena, "%s went down for a requested fencing",
+					   e.node);
 }
 
 /* Fencing is retried for one reason. `failed`: the times of failed attempts, by node. An event before the return of a node
@@ -381,10 +382,10 @@ static struct merge_past merge_find_past(const struct group *items, size_t at,
 }
 
 /* Lists when operators requested the fencing of nodes: struct node_time. */
-static struct vec merge_find_requests(const struct reported *said)
+static struct vec merge_find_requests(const struct reported *reported)
 {
 	struct vec requests = { 0 };
-	VEC_FOREACH (const struct timeline_clue, clue, &said->clues)
+	VEC_FOREACH (const struct timeline_clue, clue, &reported->clues)
 		node_times_add(&requests, clue->fences, clue->at_ms, TIMELINE_FENCED);
 	node_times_sort(&requests);
 	return requests;
@@ -405,15 +406,15 @@ static bool merge_was_requested(const struct vec *requests, const struct vec *fa
 	return failure == NULL || failure->at_ms > event->at_ms;
 }
 
-void merge_events(struct reported *said, struct vec *events)
+void merge_events(struct reported *reported, struct vec *events)
 {
 	struct vec groups = { 0 };
 	struct vec failed = { 0 };
 	struct vec joined = { 0 };
-	said->clues.count = clues_sort(said->clues.items, said->clues.count);
-	merge_group(said, &groups, &joined);
+	reported->clues.count = clues_sort(reported->clues.items, reported->clues.count);
+	merge_group(reported, &groups, &joined);
 	struct vec shutdowns = merge_find_shutdowns(&groups);
-	struct vec requests = merge_find_requests(said);
+	struct vec requests = merge_find_requests(reported);
 	const struct group *items = groups.items;
 	for (size_t i = 0; i < groups.count; i++) {
 		if (items[i].best.kind == TIMELINE_FENCING_FAILED)
@@ -426,8 +427,8 @@ void merge_events(struct reported *said, struct vec *events)
 		past.was_requested =
 			merge_was_requested(&requests, &failed, &items[i].best, past.same_ms);
 		if (!items[i].best.own)
-			merge_add_event(said, &items[i], merge_kind(&shutdowns, &items[i]), &past,
-					events);
+			merge_add_event(reported, &items[i], merge_kind(&shutdowns, &items[i]),
+					&past, events);
 	}
 	vec_done(&requests);
 	vec_done(&failed);

@@ -109,7 +109,7 @@ static const char *networks_describe(const struct fault *fault, struct arena *ar
 }
 
 /* Adds links of one network that failed at once. `faults`: struct fault. */
-static void networks_add_fault(struct reported *said, struct vec *faults,
+static void networks_add_fault(struct reported *reported, struct vec *faults,
 			       const struct failure *failures, size_t count,
 			       const struct failure *end)
 {
@@ -132,7 +132,7 @@ static void networks_add_fault(struct reported *said, struct vec *faults,
 		.quote = event->raw,
 	};
 	if (event->raw.line != NULL)
-		clue.quote = reported_quote(said, event->raw.line, strlen(event->raw.line),
+		clue.quote = reported_quote(reported, event->raw.line, strlen(event->raw.line),
 					    event->raw.number);
 	struct fault fault = { .clue = clue };
 	if (from && to) {
@@ -153,25 +153,25 @@ static void networks_add_fault(struct reported *said, struct vec *faults,
 }
 
 /* Adds an event of a link. Names its other end if the link failed before a log showed which node has that id. */
-static void networks_add_link(struct reported *said, struct reported_event *event,
+static void networks_add_link(struct reported *reported, struct reported_event *event,
 			      struct vec *links)
 {
 	if (event->peer_id != NULL)
-		reported_set_link(said, event, event->link,
-				  reported_node_by_id(said, event->peer_id), event->peer_id);
+		reported_set_link(reported, event, event->link,
+				  reported_node_by_id(reported, event->peer_id), event->peer_id);
 	const char *to = event->peer != NULL ? event->peer : event->peer_id;
 	if (to != NULL && event->node != NULL)
 		VEC_ADD(links, struct failure, .event = event, .network = event->link,
 			.from = event->node, .to = to);
 }
 
-void networks_find_failures(struct reported *said)
+void networks_find_failures(struct reported *reported)
 {
 	struct vec links = { 0 };
 	struct vec faults = { 0 };
-	VEC_FOREACH (struct reported_event, event, &said->events) {
+	VEC_FOREACH (struct reported_event, event, &reported->events) {
 		if (KIND_IN(event->kind, KIND(LINK_DOWN) | KIND(LINK_UP)) && event->link != NULL)
-			networks_add_link(said, event, &links);
+			networks_add_link(reported, event, &links);
 	}
 	vec_sort(&links, sizeof(struct failure), networks_by_network_and_time);
 	const struct failure *failures = links.items;
@@ -183,11 +183,12 @@ void networks_find_failures(struct reported *said)
 		       failures[end].event->kind == TIMELINE_LINK_DOWN &&
 		       failures[end].event->at_ms - failures[i].event->at_ms <= TOGETHER_MS)
 			end++;
-		networks_add_fault(said, &faults, failures + i, end - i, failures + links.count);
+		networks_add_fault(reported, &faults, failures + i, end - i,
+				   failures + links.count);
 	}
 	VEC_FOREACH (struct fault, fault, &faults) {
-		fault->clue.text = networks_describe(fault, said->arena);
-		VEC_PUSH(&said->clues, struct timeline_clue, fault->clue);
+		fault->clue.text = networks_describe(fault, reported->arena);
+		VEC_PUSH(&reported->clues, struct timeline_clue, fault->clue);
 		vec_done(&fault->networks);
 	}
 	vec_done(&faults);

@@ -37,12 +37,12 @@ static struct slice nodelist_value(struct slice line, const char *key)
 }
 
 /* Copies the value if the line has one for this key. */
-static void nodelist_read_name(struct reported *said, struct slice line, const char *key,
+static void nodelist_read_name(struct reported *reported, struct slice line, const char *key,
 			       const char **out)
 {
 	struct slice value = nodelist_value(line, key);
 	if (value.len > 0)
-		*out = reported_name(said, value.s, value.len);
+		*out = reported_name(reported, value.s, value.len);
 }
 
 /* The settings in corosync.conf for how long a node can be silent until it is given up. */
@@ -67,7 +67,7 @@ static int64_t nodelist_silence_ms(const struct timeouts *timeouts)
 	return token + (timeouts->consensus_ms > 0 ? timeouts->consensus_ms : token * 6 / 5);
 }
 
-void nodelist_read(struct reported *said, const char *text, size_t len)
+void nodelist_read(struct reported *reported, const char *text, size_t len)
 {
 	/* The defaults of corosync 3. */
 	struct timeouts timeouts = { .token_ms = 3000, .coefficient_ms = 650 };
@@ -80,16 +80,16 @@ void nodelist_read(struct reported *said, const char *text, size_t len)
 		nodelist_read_ms(line, "token_coefficient", &timeouts.coefficient_ms);
 		nodelist_read_ms(line, "consensus", &timeouts.consensus_ms);
 		timeouts.nodes += nodelist_value(line, "nodeid").len > 0;
-		nodelist_read_name(said, line, "nodeid", &id);
-		nodelist_read_name(said, line, "ring0_addr", &address);
-		nodelist_read_name(said, line, "name", &name);
+		nodelist_read_name(reported, line, "nodeid", &id);
+		nodelist_read_name(reported, line, "ring0_addr", &address);
+		nodelist_read_name(reported, line, "name", &name);
 		if (slice_is(line, "}")) {
-			reported_learn_node(said, id, name);
+			reported_learn_node(reported, id, name);
 			/* A log may name the node by its address. */
-			reported_learn_node(said, address, name);
+			reported_learn_node(reported, address, name);
 			id = name = address = NULL;
 		}
 	}
 	if (timeouts.nodes > 0)
-		said->silence_ms = nodelist_silence_ms(&timeouts);
+		reported->silence_ms = nodelist_silence_ms(&timeouts);
 }

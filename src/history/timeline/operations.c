@@ -48,7 +48,7 @@ static int operations_by_instance_and_time(const void *a, const void *b)
 
 /* The state of a resource on a node, by the operations so far. */
 struct instance {
-	struct reported *said;
+	struct reported *reported;
 	struct vec *events;
 	const struct vec *absences;
 	const struct map *connections;
@@ -66,7 +66,7 @@ static struct timeline_event *operations_add_event(struct instance *instance,
 						   enum timeline_kind kind,
 						   const struct reported_operation *o)
 {
-	const struct reported_entity entity = *reported_entity(instance->said, o->resource);
+	const struct reported_entity entity = *reported_entity(instance->reported, o->resource);
 	struct timeline_event *event = vec_add(instance->events, sizeof(*event));
 	*event = (struct timeline_event){
 		.at_ms = o->ended_ms,
@@ -90,7 +90,7 @@ static struct timeline_event *operations_add_event(struct instance *instance,
 		event->flags |= TIMELINE_CONNECTION;
 	if ((event->flags & TIMELINE_ADDRESS) != 0)
 		event->companion =
-			reported_entity(instance->said, text_or(entity.unit, o->resource))
+			reported_entity(instance->reported, text_or(entity.unit, o->resource))
 				->companion;
 	return event;
 }
@@ -99,7 +99,7 @@ static struct timeline_event *operations_add_event(struct instance *instance,
 static void operations_add(struct instance *instance, enum timeline_kind kind,
 			   const struct reported_operation *o)
 {
-	struct arena *arena = instance->said->arena;
+	struct arena *arena = instance->reported->arena;
 	struct timeline_event *event = operations_add_event(instance, kind, o);
 	struct statement words = change_statement(kind, timeline_event_name(event));
 	words.location = timeline_event_location(event);
@@ -127,12 +127,12 @@ static void operations_find_absences(const struct vec *events, struct vec *absen
 /* The connection to a remote node is a resource with the name of the node. Other resources can have the name of a node, too: of a cluster
  * member, which needs no connection, or of a node on which they ran. Maps names to true (a connection) or false; the first entry of a name
  * counts. */
-static void operations_find_connections(const struct reported *said, const struct vec *events,
+static void operations_find_connections(const struct reported *reported, const struct vec *events,
 					const struct vec *done, struct map *connections)
 {
-	VEC_FOREACH (const char *const, member, &said->members)
+	VEC_FOREACH (const char *const, member, &reported->members)
 		map_add(connections, *member, false);
-	VEC_FOREACH (const char *const, name, &said->node_names)
+	VEC_FOREACH (const char *const, name, &reported->node_names)
 		map_add(connections, *name, true);
 	VEC_FOREACH (const struct operation_done, operation, done) {
 		if (strcmp(operation->best.resource, operation->best.node) == 0)
@@ -176,7 +176,7 @@ static void operations_note_start(struct instance *instance, const struct report
 		event->within_ms = began - instance->since_ms < 2000 ? 1000 : SLACK_MS;
 		event->flags |= TIMELINE_EARLIER;
 		event->text =
-			arena_printf(instance->said->arena, "%s stopped on %s for a restart",
+			arena_printf(instance->reported->arena, "%s stopped on %s for a restart",
 				     timeline_event_name(event), timeline_event_location(event));
 	}
 	operations_add(instance, TIMELINE_START, o);
@@ -198,7 +198,8 @@ static int64_t operations_unseen_ms(const struct instance *instance,
 		int64_t *last_ms = e->watch == WATCH_ENDS ? &ended_ms : &begun_ms;
 		if ((e->node == NULL || same_text(e->node, o->node)) &&
 		    (e->resource == NULL || same_text(e->resource, o->resource) ||
-		     same_text(e->resource, reported_entity(instance->said, o->resource)->unit)) &&
+		     same_text(e->resource,
+			       reported_entity(instance->reported, o->resource)->unit)) &&
 		    e->at_ms <= o->ended_ms && e->at_ms > *last_ms)
 			*last_ms = e->at_ms;
 	}
@@ -212,8 +213,8 @@ static int64_t operations_unseen_ms(const struct instance *instance,
 static const char *operations_why_text(const struct instance *instance,
 				       const struct clue_reasons *reasons)
 {
-	const char *why = clue_reasons_format(reasons, instance->said->arena);
-	return why == NULL ? "" : arena_printf(instance->said->arena, " (%s)", why);
+	const char *why = clue_reasons_format(reasons, instance->reported->arena);
+	return why == NULL ? "" : arena_printf(instance->reported->arena, " (%s)", why);
 }
 
 /* A monitor notices the end of a resource some time after it. */
@@ -227,8 +228,8 @@ static void operations_add_end(struct instance *instance, const struct reported_
 	event->severity = SEVERITY_WARNING;
 	event->reasons = *reasons;
 	event->has_only_reasons = true;
-	event->detail = clue_reasons_format(reasons, instance->said->arena);
-	event->text = arena_printf(instance->said->arena, "%s was found stopped on %s%s",
+	event->detail = clue_reasons_format(reasons, instance->reported->arena);
+	event->text = arena_printf(instance->reported->arena, "%s was found stopped on %s%s",
 				   timeline_event_name(event), timeline_event_location(event),
 				   operations_why_text(instance, reasons));
 	instance->ended = true;
@@ -264,7 +265,7 @@ static const char *operations_exit_reason(const char *result)
 static void operations_format_failure(const struct instance *instance, struct timeline_event *event,
 				      const char *task, const char *result)
 {
-	struct arena *arena = instance->said->arena;
+	struct arena *arena = instance->reported->arena;
 	const char *why = operations_why_text(instance, &event->reasons);
 	event->headline = arena_printf(arena, "%s of %s failed on %s", task,
 				       timeline_event_name(event), timeline_event_location(event));
@@ -303,12 +304,13 @@ static void operations_note_failure(struct instance *instance, const struct repo
 		.kind = not_running ? TIMELINE_STOP : kind,
 		.node = o->node,
 		.resource = o->resource,
-		.agent = reported_entity(instance->said, o->resource)->agent,
+		.agent = reported_entity(instance->reported, o->resource)->agent,
 		.at_ms = o->ended_ms,
 		.known = (late && operations_were_slow(instance, o) ? CLUE_WAS_LATE : 0) |
 			 (operations_exit_reason(o->reason) != NULL ? CLUE_WAS_TOLD : 0),
 	};
-	struct clue_reasons reasons = reported_reasons(instance->said, &question, o->first_error);
+	struct clue_reasons reasons =
+		reported_reasons(instance->reported, &question, o->first_error);
 	if (not_running) {
 		operations_add_end(instance, o, &reasons);
 		reasons = (struct clue_reasons){ 0 };
@@ -319,7 +321,7 @@ static void operations_note_failure(struct instance *instance, const struct repo
 	if (o->task == OPERATION_STOP)
 		event->severity = SEVERITY_CRITICAL;
 	if (o->reason != NULL)
-		event->detail = log_plain(o->reason, strlen(o->reason), instance->said->intern);
+		event->detail = log_plain(o->reason, strlen(o->reason), instance->reported->intern);
 	event->exit_reason = operations_exit_reason(event->detail);
 	event->reasons = reasons;
 	operations_format_failure(instance, event, tasks[o->task].name,
@@ -331,7 +333,7 @@ static void operations_note_failure(struct instance *instance, const struct repo
 static void operations_note_found(struct instance *instance, const struct reported_operation *o)
 {
 	struct timeline_event *event = operations_add_event(instance, TIMELINE_START, o);
-	event->text = arena_printf(instance->said->arena, "%s was found running on %s",
+	event->text = arena_printf(instance->reported->arena, "%s was found running on %s",
 				   timeline_event_name(event), timeline_event_location(event));
 	instance->started = o;
 	instance->failed = NULL;
@@ -381,27 +383,27 @@ static bool operations_is_reload_record(const struct operation_done *items, size
 	return false;
 }
 
-static struct vec operations_find_watches(const struct reported *said)
+static struct vec operations_find_watches(const struct reported *reported)
 {
 	struct vec watches = { 0 };
-	VEC_FOREACH (const struct reported_event, event, &said->events) {
+	VEC_FOREACH (const struct reported_event, event, &reported->events) {
 		if (event->kind == TIMELINE_CONFIGURATION && event->watch != WATCH_AS_BEFORE)
 			VEC_PUSH(&watches, const struct reported_event *, event);
 	}
 	return watches;
 }
 
-void operations_add_events(struct reported *said, struct vec *events)
+void operations_add_events(struct reported *reported, struct vec *events)
 {
 	struct vec done = { 0 };
-	struct vec watches = operations_find_watches(said);
+	struct vec watches = operations_find_watches(reported);
 	struct vec absences = { 0 };
 	struct vec quick = { 0 };
 	struct map connections = { 0 };
-	operations_merge(said, &done);
-	struct replicas replicas = replicas_find(&done, said->arena);
+	operations_merge(reported, &done);
+	struct replicas replicas = replicas_find(&done, reported->arena);
 	const struct instance unknown = {
-		.said = said,
+		.reported = reported,
 		.events = events,
 		.absences = &absences,
 		.connections = &connections,
@@ -413,7 +415,7 @@ void operations_add_events(struct reported *said, struct vec *events)
 	operations_find_absences(events, &absences);
 	VEC_FOREACH (struct timeline_event, event, events)
 		replicas_label_guest(&replicas, event);
-	operations_find_connections(said, events, &done, &connections);
+	operations_find_connections(reported, events, &done, &connections);
 	operations_find_quick(&done, &quick);
 	struct operation_done *items = done.items;
 	vec_sort(&done, sizeof(*items), operations_by_instance_and_time);

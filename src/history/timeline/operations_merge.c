@@ -167,14 +167,14 @@ static bool operations_is_answered(struct operation_done *items, size_t end,
 }
 
 /* "database:2" is an instance of a clone: only some sources number them. */
-static void operations_drop_instance_numbers(struct reported *said)
+static void operations_drop_instance_numbers(struct reported *reported)
 {
-	VEC_FOREACH (struct reported_operation, o, &said->operations) {
+	VEC_FOREACH (struct reported_operation, o, &reported->operations) {
 		const char *name = o->resource;
 		const char *colon = strrchr(name, ':');
 		if (colon != NULL && colon > name && colon[1] != '\0' &&
 		    strspn(colon + 1, "0123456789") == strlen(colon + 1))
-			o->resource = reported_name(said, name, (size_t)(colon - name));
+			o->resource = reported_name(reported, name, (size_t)(colon - name));
 	}
 }
 
@@ -189,15 +189,15 @@ bool operations_is_well(const struct reported_operation *o)
 }
 
 /* A successful monitor is no event, and would be mistaken for one that fails soon after it. */
-static void operations_drop_good_monitors(struct reported *said)
+static void operations_drop_good_monitors(struct reported *reported)
 {
-	struct reported_operation *operations = said->operations.items;
+	struct reported_operation *operations = reported->operations.items;
 	size_t kept = 0;
-	for (size_t i = 0; i < said->operations.count; i++) {
+	for (size_t i = 0; i < reported->operations.count; i++) {
 		if (operations[i].task != OPERATION_MONITOR || !operations_is_well(&operations[i]))
 			operations[kept++] = operations[i];
 	}
-	said->operations.count = kept;
+	reported->operations.count = kept;
 }
 
 static bool operations_is_same_request(const struct reported_operation *a,
@@ -212,19 +212,19 @@ static bool operations_is_same_request(const struct reported_operation *a,
  * results, too. Other nodes log the same request, and sorting has made all requests of one entity
  * neighbours. A stop takes no time and mostly ended before the node did, unless its agent had
  * trouble. */
-static bool operations_is_cut_short(const struct reported *said, size_t request)
+static bool operations_is_cut_short(const struct reported *reported, size_t request)
 {
-	const struct reported_operation *all = said->operations.items;
+	const struct reported_operation *all = reported->operations.items;
 	const struct reported_operation *o = &all[request];
 	size_t first = request;
 	if (o->task != OPERATION_START && o->task != OPERATION_PROMOTE &&
-	    !clues_have_message(said->clues.items, said->clues.count, o->node, o->resource,
+	    !clues_have_message(reported->clues.items, reported->clues.count, o->node, o->resource,
 				o->ended_ms))
 		return false;
 	while (first > 0 && operations_is_same_request(&all[first - 1], o))
 		first--;
-	for (size_t i = first; i < said->operations.count && operations_is_same_request(&all[i], o);
-	     i++) {
+	for (size_t i = first;
+	     i < reported->operations.count && operations_is_same_request(&all[i], o); i++) {
 		if (same_text(all[i].by, o->node))
 			return true;
 	}
@@ -286,17 +286,17 @@ static void operations_add_report(struct reported_operation *best,
 		best->first_error = NULL;
 }
 
-void operations_merge(struct reported *said, struct vec *done)
+void operations_merge(struct reported *reported, struct vec *done)
 {
-	const struct reported_operation *operations = said->operations.items;
-	operations_drop_instance_numbers(said);
-	operations_drop_good_monitors(said);
-	vec_sort(&said->operations, sizeof(*operations), operations_by_name_and_time);
-	for (size_t i = 0; i < said->operations.count; i++) {
+	const struct reported_operation *operations = reported->operations.items;
+	operations_drop_instance_numbers(reported);
+	operations_drop_good_monitors(reported);
+	vec_sort(&reported->operations, sizeof(*operations), operations_by_name_and_time);
+	for (size_t i = 0; i < reported->operations.count; i++) {
 		const struct reported_operation *o = &operations[i];
 		if (o->result == RESULT_UNKNOWN &&
 		    (operations_is_answered(done->items, done->count, o) ||
-		     operations_is_cut_short(said, i)))
+		     operations_is_cut_short(reported, i)))
 			continue;
 		struct operation_done *same = operations_find_same(done, o);
 		if (same != NULL) {

@@ -16,19 +16,20 @@
 /* Clocks of nodes differ by this much. */
 #define SLACK_MS 2000
 
-void own_actions_report(struct reported *said, struct reported_event *event, const char *name,
+void own_actions_report(struct reported *reported, struct reported_event *event, const char *name,
 			const char *value)
 {
-	event->subject = reported_text(said, name);
-	event->text = reported_text(said, value);
+	event->subject = reported_text(reported, name);
+	event->text = reported_text(reported, value);
 }
 
-bool own_actions_is_new(struct reported *said, const char *name, const char *value, int64_t at_ms)
+bool own_actions_is_new(struct reported *reported, const char *name, const char *value,
+			int64_t at_ms)
 {
 	struct action_note note;
 	if (!text_has_prefix(name, ACTION_NOTE_BEGUN))
 		return action_note_is_attribute(name);
-	return action_note_parse_begin(value, said->arena, &note) &&
+	return action_note_parse_begin(value, reported->arena, &note) &&
 	       llabs(at_ms - note.id) <= SLACK_MS;
 }
 
@@ -116,32 +117,33 @@ static void own_actions_add_event(const struct own_action *action, struct arena 
 		.cause = TIMELINE_NO_CAUSE);
 }
 
-void own_actions_take(struct reported *said, struct vec *events)
+void own_actions_take(struct reported *reported, struct vec *events)
 {
 	struct own_actions all = { 0 };
-	VEC_FOREACH (const struct reported_event, report, &said->events) {
+	VEC_FOREACH (const struct reported_event, report, &reported->events) {
 		if (own_actions_is_report(report, ACTION_NOTE_BEGUN))
-			own_actions_read_begin(&all, report, said->arena);
+			own_actions_read_begin(&all, report, reported->arena);
 	}
 	struct own_action *actions = all.items.items;
-	struct reported_event *reports = said->events.items;
+	struct reported_event *reports = reported->events.items;
 	size_t kept = 0;
-	VEC_FOREACH (const struct reported_event, report, &said->events) {
+	VEC_FOREACH (const struct reported_event, report, &reported->events) {
 		if (own_actions_is_report(report, ACTION_NOTE_ENDED)) {
 			const size_t at =
-				map_get(&all.indexes,
-					own_actions_key(report, ACTION_NOTE_ENDED, said->arena));
+				map_get(&all.indexes, own_actions_key(report, ACTION_NOTE_ENDED,
+								      reported->arena));
 			if (actions != NULL && at != MAP_NONE)
-				action_note_parse_end(report->text, said->arena, actions[at].note);
+				action_note_parse_end(report->text, reported->arena,
+						      actions[at].note);
 		} else if (!own_actions_is_report(report, ACTION_NOTE_BEGUN) &&
 			   !(report->kind == TIMELINE_ACTION &&
 			     own_actions_is_noted(&all, report))) {
 			reports[kept++] = *report;
 		}
 	}
-	said->events.count = kept;
+	reported->events.count = kept;
 	VEC_FOREACH (const struct own_action, action, &all.items)
-		own_actions_add_event(action, said->arena, events);
+		own_actions_add_event(action, reported->arena, events);
 	vec_done(&all.items);
 	map_done(&all.indexes);
 }
@@ -226,7 +228,7 @@ static void own_actions_sign(struct timeline_event *action, struct timeline_even
 		action->changed = arena_printf(arena, "%s %s", action->changed, change->changed);
 }
 
-void own_actions_link(struct reported *said, struct timeline_event *events, size_t count)
+void own_actions_link(struct reported *reported, struct timeline_event *events, size_t count)
 {
 	/* The newest first: an action whose end is unknown must not claim what a later one did. */
 	for (size_t at = count; at-- > 0;) {
@@ -244,11 +246,11 @@ void own_actions_link(struct reported *said, struct timeline_event *events, size
 				event->cause = at;
 			if (event->cause != TIMELINE_NO_CAUSE ||
 			    event->at_ms + event->within_ms < action->at_ms ||
-			    !own_actions_has_done(action->action, event, said->arena))
+			    !own_actions_has_done(action->action, event, reported->arena))
 				continue;
 			event->cause = at;
 			if (event->kind == TIMELINE_CONFIGURATION)
-				own_actions_sign(action, event, said->arena);
+				own_actions_sign(action, event, reported->arena);
 		}
 	}
 }

@@ -16,16 +16,17 @@ struct timeline_event;
 struct vec;
 
 /* Turns a new report of an ATTRIBUTE into that of a note. Both strings are copied. */
-void own_actions_report(struct reported *said, struct reported_event *event, const char *name,
+void own_actions_report(struct reported *reported, struct reported_event *event, const char *name,
 			const char *value);
 
 /* Whether an attribute that a starting node has learned at this time is worth a report: the
  * beginning of an action at that moment, or an outcome, which has no time. */
-bool own_actions_is_new(struct reported *said, const char *name, const char *value, int64_t at_ms);
+bool own_actions_is_new(struct reported *reported, const char *name, const char *value,
+			int64_t at_ms);
 
 /* Removes these reports, and those of an audit log about the same actions. Appends the actions to
  * `events` (struct timeline_event). */
-void own_actions_take(struct reported *said, struct vec *events);
+void own_actions_take(struct reported *reported, struct vec *events);
 
 /* Makes each action the cause and author of what its note names. The events are sorted by time. */
-void own_actions_link(struct reported *said, struct timeline_event *events, size_t count);
+void own_actions_link(struct reported *reported, struct timeline_event *events, size_t count);

@@ -108,10 +108,10 @@ static bool partition_is_known(const struct vec *absences, const char *node, int
 }
 
 /* Lists by time the events that show which node was cut off, and the losses that nodes report of others. */
-static void partition_list_moments(const struct reported *said, struct vec *moments,
+static void partition_list_moments(const struct reported *reported, struct vec *moments,
 				   struct vec *losses)
 {
-	VEC_FOREACH (const struct reported_event, event, &said->events) {
+	VEC_FOREACH (const struct reported_event, event, &reported->events) {
 		const struct moment moment = { event->at_ms, event };
 		if (KIND_IN(event->kind, KIND(QUORUM_LOST) | KIND(FENCED) |
 						 KIND(PACEMAKER_STARTED) | KIND(NODE_JOINED)))
@@ -125,10 +125,10 @@ static void partition_list_moments(const struct reported *said, struct vec *mome
 }
 
 /* Whether the node has this clue already. The last clues are sorted by the time of the loss. */
-static bool partition_has_clue(const struct reported *said, const struct reported_event *loss)
+static bool partition_has_clue(const struct reported *reported, const struct reported_event *loss)
 {
-	const struct timeline_clue *clues = said->clues.items;
-	for (size_t i = said->clues.count;
+	const struct timeline_clue *clues = reported->clues.items;
+	for (size_t i = reported->clues.count;
 	     i > 0 && clues[i - 1].kind == CLUE_DEAF && loss->at_ms <= clues[i - 1].to_ms; i--) {
 		if (same_text(clues[i - 1].node, loss->node))
 			return true;
@@ -137,16 +137,16 @@ static bool partition_has_clue(const struct reported *said, const struct reporte
 }
 
 /* A node that reports the loss of others still runs. */
-static void partition_add_clue(struct reported *said, const struct reported_event *loss,
+static void partition_add_clue(struct reported *reported, const struct reported_event *loss,
 			       const struct reported_event *own)
 {
-	if (own->raw.line == NULL || partition_has_clue(said, loss))
+	if (own->raw.line == NULL || partition_has_clue(reported, loss))
 		return;
-	VEC_ADD(&said->clues, struct timeline_clue, .kind = CLUE_DEAF, .at_ms = own->at_ms,
+	VEC_ADD(&reported->clues, struct timeline_clue, .kind = CLUE_DEAF, .at_ms = own->at_ms,
 		.from_ms = loss->at_ms - NOTICE_MS, .to_ms = loss->at_ms + NOTICE_MS,
 		.node = loss->node, .text = "it kept running but lost contact with the other nodes",
 		.by = own->by, .source = own->source, .count = 1,
-		.quote = reported_quote(said, own->raw.line, strlen(own->raw.line),
+		.quote = reported_quote(reported, own->raw.line, strlen(own->raw.line),
 					own->raw.number));
 }
 
@@ -180,11 +180,11 @@ static const struct reported_event *partition_find_answer(const struct vec *mome
 }
 
 /* Finds nodes that were cut off: each side reports the loss of the other. */
-static void partition_find_absences(struct reported *said, struct vec *absences)
+static void partition_find_absences(struct reported *reported, struct vec *absences)
 {
 	struct vec moments = { 0 };
 	struct vec losses = { 0 };
-	partition_list_moments(said, &moments, &losses);
+	partition_list_moments(reported, &moments, &losses);
 	VEC_FOREACH (const struct moment, moment, &losses) {
 		const struct reported_event *loss = moment->event;
 		if (partition_is_known(absences, loss->node, loss->at_ms))
@@ -196,7 +196,7 @@ static void partition_find_absences(struct reported *said, struct vec *absences)
 		int cut_off =
 			partition_compare_cut_off(&moments, loss->node, loss->by, loss->at_ms);
 		if (cut_off >= 0)
-			partition_add_clue(said, loss, answer);
+			partition_add_clue(reported, loss, answer);
 		if (cut_off > 0)
 			VEC_ADD(absences, struct absence,
 				MIN(answer->at_ms, loss->at_ms) - SLACK_MS,
@@ -214,17 +214,17 @@ static bool partition_is_about_others(const struct reported_event *event)
 	return KIND_IN(event->kind, KIND(QUORUM_LOST) | KIND(QUORUM_GAINED) | KIND(NEW_DC));
 }
 
-void partition_drop(struct reported *said)
+void partition_drop(struct reported *reported)
 {
 	struct vec absences = { 0 };
-	struct reported_event *events = said->events.items;
+	struct reported_event *events = reported->events.items;
 	size_t kept = 0;
-	partition_find_absences(said, &absences);
-	for (size_t i = 0; i < said->events.count; i++) {
+	partition_find_absences(reported, &absences);
+	for (size_t i = 0; i < reported->events.count; i++) {
 		if (events[i].by == NULL || !partition_is_about_others(&events[i]) ||
 		    !partition_is_known(&absences, events[i].by, events[i].at_ms))
 			events[kept++] = events[i];
 	}
-	said->events.count = kept;
+	reported->events.count = kept;
 	vec_done(&absences);
 }

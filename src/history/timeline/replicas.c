@@ -117,7 +117,7 @@ void replicas_label_guest(const struct replicas *replicas, struct timeline_event
 	if (event->host == NULL)
 		return;
 	event->label = arena_printf(replicas->arena, "%s on %s", replica->inner, event->host);
-	struct statement said = change_statement(event->kind, event->label);
-	said.reason = event->detail;
-	event->text = sentence_whole(&said, replicas->arena);
+	struct statement reported = change_statement(event->kind, event->label);
+	reported.reason = event->detail;
+	event->text = sentence_whole(&reported, replicas->arena);
 }

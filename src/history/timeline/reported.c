@@ -20,33 +20,33 @@
 #include "diagnosis/wording/configured.h"
 #include "model/cib.h"
 
-void reported_begin(struct reported *said)
+void reported_begin(struct reported *reported)
 {
-	*said = (struct reported){ .arena = arena_new() };
-	said->intern = intern_new(said->arena);
-	said->assumed = time_zones_assume(NULL, said->arena);
+	*reported = (struct reported){ .arena = arena_new() };
+	reported->intern = intern_new(reported->arena);
+	reported->assumed = time_zones_assume(NULL, reported->arena);
 }
 
-void reported_end(struct reported *said)
+void reported_end(struct reported *reported)
 {
-	vec_done(&said->operations);
-	vec_done(&said->events);
-	vec_done(&said->spans);
-	vec_done(&said->clues);
-	vec_done(&said->logs);
-	vec_done(&said->boots);
-	vec_done(&said->last_lines);
-	vec_done(&said->node_names);
-	vec_done(&said->node_keys);
-	vec_done(&said->members);
-	vec_done(&said->privates);
-	map_done(&said->node_ids);
-	map_done(&said->entity_indexes);
-	vec_done(&said->entities);
-	time_zones_done(&said->offsets);
-	clocks_done(&said->clocks);
-	intern_free(said->intern);
-	arena_free(said->arena);
+	vec_done(&reported->operations);
+	vec_done(&reported->events);
+	vec_done(&reported->spans);
+	vec_done(&reported->clues);
+	vec_done(&reported->logs);
+	vec_done(&reported->boots);
+	vec_done(&reported->last_lines);
+	vec_done(&reported->node_names);
+	vec_done(&reported->node_keys);
+	vec_done(&reported->members);
+	vec_done(&reported->privates);
+	map_done(&reported->node_ids);
+	map_done(&reported->entity_indexes);
+	vec_done(&reported->entities);
+	time_zones_done(&reported->offsets);
+	clocks_done(&reported->clocks);
+	intern_free(reported->intern);
+	arena_free(reported->arena);
 }
 
 static const struct {
@@ -89,20 +89,20 @@ bool reported_recorded_task(const char *name, int64_t interval_ms, enum operatio
 	return true;
 }
 
-const char *reported_name(struct reported *said, const char *s, size_t len)
+const char *reported_name(struct reported *reported, const char *s, size_t len)
 {
-	return s == NULL ? NULL : intern_bytes(said->intern, s, len);
+	return s == NULL ? NULL : intern_bytes(reported->intern, s, len);
 }
 
-const char *reported_text(struct reported *said, const char *s)
+const char *reported_text(struct reported *reported, const char *s)
 {
-	return intern_string(said->intern, s);
+	return intern_string(reported->intern, s);
 }
 
-int64_t reported_instant(struct reported *said, int64_t local_ms)
+int64_t reported_instant(struct reported *reported, int64_t local_ms)
 {
-	const struct zone *zone = time_zones_zone(&said->offsets);
-	return zone_instant(zone != NULL ? zone : time_zones_use(&said->assumed), local_ms);
+	const struct zone *zone = time_zones_zone(&reported->offsets);
+	return zone_instant(zone != NULL ? zone : time_zones_use(&reported->assumed), local_ms);
 }
 
 const char *reported_fencing_tool(const char *client, size_t len)
@@ -111,24 +111,25 @@ const char *reported_fencing_tool(const char *client, size_t len)
 	return len >= sizeof(tool) - 1 && memcmp(client, tool, sizeof(tool) - 1) == 0 ? tool : NULL;
 }
 
-struct log_quote reported_quote(struct reported *said, const char *line, size_t len,
+struct log_quote reported_quote(struct reported *reported, const char *line, size_t len,
 				uint32_t number)
 {
 	char text[LOG_QUOTE_MAX];
-	return (struct log_quote){
-		arena_strdup(said->arena, secret_mask_line(line, len, text, sizeof(text))), number
-	};
+	return (struct log_quote){ arena_strdup(reported->arena,
+						secret_mask_line(line, len, text, sizeof(text))),
+				   number };
 }
 
-struct reported_event *reported_add(struct reported *said, enum timeline_kind kind, int64_t at_ms,
-				    const char *node, uint32_t source)
+struct reported_event *reported_add(struct reported *reported, enum timeline_kind kind,
+				    int64_t at_ms, const char *node, uint32_t source)
 {
-	VEC_ADD(&said->events, struct reported_event, .kind = kind, .at_ms = at_ms, .node = node,
-		.source = source);
-	return vec_last(&said->events, sizeof(struct reported_event));
+	VEC_ADD(&reported->events, struct reported_event, .kind = kind, .at_ms = at_ms,
+		.node = node, .source = source);
+	return vec_last(&reported->events, sizeof(struct reported_event));
 }
 
-const char *reported_decision(struct reported *said, const char *key, size_t len, int32_t *expected)
+const char *reported_decision(struct reported *reported, const char *key, size_t len,
+			      int32_t *expected)
 {
 	const char *end = key == NULL ? NULL : key + len;
 	const char *colons[3];
@@ -146,7 +147,7 @@ const char *reported_decision(struct reported *said, const char *key, size_t len
 		snprintf(decision, sizeof(decision), "%.*s%.*s", (int)(colons[1] - colons[0] - 1),
 			 colons[0] + 1, (int)(end - colons[2]), colons[2]);
 	return wrote > 0 && wrote < (int)sizeof(decision)
-		       ? reported_name(said, decision, (size_t)wrote)
+		       ? reported_name(reported, decision, (size_t)wrote)
 		       : NULL;
 }
 
@@ -159,46 +160,48 @@ int64_t reported_ended_ms(enum operation_task task, bool is_unit, int64_t change
 	return changed_ms + 500 + (!is_end && took_ms > 0 ? took_ms : 0);
 }
 
-void reported_learn_node(struct reported *said, const char *id, const char *name)
+void reported_learn_node(struct reported *reported, const char *id, const char *name)
 {
-	if (id == NULL || name == NULL || !map_add(&said->node_ids, id, said->node_names.count))
+	if (id == NULL || name == NULL ||
+	    !map_add(&reported->node_ids, id, reported->node_names.count))
 		return;
-	VEC_PUSH(&said->node_names, const char *, name);
-	VEC_PUSH(&said->node_keys, const char *, id);
+	VEC_PUSH(&reported->node_names, const char *, name);
+	VEC_PUSH(&reported->node_keys, const char *, id);
 	/* A remote node's id is its name. */
 	if (id[0] != '\0' && id[strspn(id, "0123456789")] == '\0')
-		VEC_PUSH(&said->members, const char *, name);
+		VEC_PUSH(&reported->members, const char *, name);
 }
 
-const char *reported_node_by_id(const struct reported *said, const char *id)
+const char *reported_node_by_id(const struct reported *reported, const char *id)
 {
-	size_t index = map_get(&said->node_ids, id);
-	const char *const *names = said->node_names.items;
+	size_t index = map_get(&reported->node_ids, id);
+	const char *const *names = reported->node_names.items;
 	return index == MAP_NONE ? NULL : names[index];
 }
 
-void reported_learn_privates(struct reported *said, const char *names)
+void reported_learn_privates(struct reported *reported, const char *names)
 {
-	if (names != NULL && !text_is_among(said->privates.items, said->privates.count, names))
-		VEC_PUSH(&said->privates, const char *, reported_text(said, names));
+	if (names != NULL &&
+	    !text_is_among(reported->privates.items, reported->privates.count, names))
+		VEC_PUSH(&reported->privates, const char *, reported_text(reported, names));
 }
 
-void reported_hide_private(const struct reported *said, struct configured_item *item)
+void reported_hide_private(const struct reported *reported, struct configured_item *item)
 {
 	if (item->owned_by != OWNED_BY_RESOURCE || item->value == NULL || item->name == NULL)
 		return;
-	VEC_FOREACH (const char *const, list, &said->privates) {
+	VEC_FOREACH (const char *const, list, &reported->privates) {
 		if (text_has_word(*list, item->name))
 			item->is_private = true;
 	}
 }
 
-const char *reported_author(struct reported *said, const char *user, const char *client,
+const char *reported_author(struct reported *reported, const char *user, const char *client,
 			    const char *origin)
 {
 	if (user == NULL)
 		return "";
-	return arena_printf(said->arena, "%s%s%s%s%s", user, client == NULL ? "" : ", ",
+	return arena_printf(reported->arena, "%s%s%s%s%s", user, client == NULL ? "" : ", ",
 			    text_or(client, ""), origin == NULL ? "" : " on ", text_or(origin, ""));
 }
 
@@ -214,24 +217,24 @@ bool reported_is_timeout(const char *result)
 }
 
 /* Returns NULL for "". */
-static const char *reported_keep(struct reported *said, const char *s)
+static const char *reported_keep(struct reported *reported, const char *s)
 {
-	return s == NULL || s[0] == '\0' ? NULL : reported_text(said, s);
+	return s == NULL || s[0] == '\0' ? NULL : reported_text(reported, s);
 }
 
-void reported_set_change(struct reported *said, struct reported_event *event,
+void reported_set_change(struct reported *reported, struct reported_event *event,
 			 const struct configured_change *change, const char *author,
 			 const char *tool)
 {
-	event->change = text_or(reported_keep(said, change->text), "configuration changed");
+	event->change = text_or(reported_keep(reported, change->text), "configuration changed");
 	event->author = author;
 	event->tool = tool;
-	event->text = reported_with_author(said->arena, event->change, author);
-	event->resource = reported_keep(said, change->resource);
-	event->changed = reported_keep(said, change->names);
+	event->text = reported_with_author(reported->arena, event->change, author);
+	event->resource = reported_keep(reported, change->resource);
+	event->changed = reported_keep(reported, change->names);
 	event->settings = change->settings[0] == '\0'
 				  ? NULL
-				  : arena_printf(said->arena, "%s" CONFIGURED_END "%s", author,
+				  : arena_printf(reported->arena, "%s" CONFIGURED_END "%s", author,
 						 change->settings);
 	event->watch = change->watch;
 	event->by_drbd = change->by_drbd;
@@ -244,38 +247,38 @@ bool reported_is_secret(const char *name, const char *before, const char *after)
 	       secret_is_pair(name, len, after, strlen(after));
 }
 
-const char *reported_change(struct reported *said, const char *name, const char *before,
+const char *reported_change(struct reported *reported, const char *name, const char *before,
 			    const char *after)
 {
 	if (reported_is_secret(name, before, after))
 		return "changed";
-	return arena_printf(said->arena, "%s -> %s", before, after);
+	return arena_printf(reported->arena, "%s -> %s", before, after);
 }
 
-void reported_set_link(struct reported *said, struct reported_event *event, const char *link,
+void reported_set_link(struct reported *reported, struct reported_event *event, const char *link,
 		       const char *peer, const char *peer_id)
 {
 	event->link = link;
 	event->peer = peer;
 	event->peer_id = peer == NULL ? peer_id : NULL;
 	if (peer != NULL)
-		event->subject = arena_printf(said->arena, "link %s to %s", link, peer);
+		event->subject = arena_printf(reported->arena, "link %s to %s", link, peer);
 	else if (peer_id != NULL)
-		event->subject = arena_printf(said->arena, "link %s to node %s", link, peer_id);
+		event->subject = arena_printf(reported->arena, "link %s to node %s", link, peer_id);
 	else
-		event->subject = arena_printf(said->arena, "link %s", link);
+		event->subject = arena_printf(reported->arena, "link %s", link);
 }
 
-void reported_cover(struct reported *said, const char *node, int64_t from_ms, int64_t to_ms)
+void reported_cover(struct reported *reported, const char *node, int64_t from_ms, int64_t to_ms)
 {
-	VEC_FOREACH (struct timeline_cover, span, &said->spans) {
+	VEC_FOREACH (struct timeline_cover, span, &reported->spans) {
 		if (same_or_none(span->node, node)) {
 			span->from_ms = MIN(span->from_ms, from_ms);
 			span->to_ms = MAX(span->to_ms, to_ms);
 			return;
 		}
 	}
-	VEC_ADD(&said->spans, struct timeline_cover, node, from_ms, to_ms);
+	VEC_ADD(&reported->spans, struct timeline_cover, node, from_ms, to_ms);
 }
 
 void reported_shift_clue(struct timeline_clue *clue, int64_t by_ms)
@@ -285,30 +288,31 @@ void reported_shift_clue(struct timeline_clue *clue, int64_t by_ms)
 	clue->to_ms += by_ms;
 }
 
-void reported_correct(struct reported *said, struct vec *sentences)
+void reported_correct(struct reported *reported, struct vec *sentences)
 {
-	const struct clocks *clocks = &said->clocks;
-	if (!clocks_settle(&said->clocks))
+	const struct clocks *clocks = &reported->clocks;
+	if (!clocks_settle(&reported->clocks))
 		return;
-	clocks_list_wrong(clocks, said->arena, sentences);
-	VEC_FOREACH (struct reported_operation, o, &said->operations)
+	clocks_list_wrong(clocks, reported->arena, sentences);
+	VEC_FOREACH (struct reported_operation, o, &reported->operations)
 		o->ended_ms -= clocks_off_ms(clocks, o->by, o->ended_ms);
-	VEC_FOREACH (struct reported_event, event, &said->events)
+	VEC_FOREACH (struct reported_event, event, &reported->events)
 		event->at_ms -= clocks_off_ms(clocks, event->by, event->at_ms);
-	VEC_FOREACH (struct timeline_clue, clue, &said->clues)
+	VEC_FOREACH (struct timeline_clue, clue, &reported->clues)
 		reported_shift_clue(clue, -clocks_off_ms(clocks, clue->by, clue->at_ms));
-	VEC_FOREACH (struct timeline_cover, span, &said->spans) {
+	VEC_FOREACH (struct timeline_cover, span, &reported->spans) {
 		span->from_ms -= clocks_off_ms(clocks, span->node, span->from_ms);
 		span->to_ms -= clocks_off_ms(clocks, span->node, span->to_ms);
 	}
 }
 
-struct clue_reasons reported_reasons(const struct reported *said,
+struct clue_reasons reported_reasons(const struct reported *reported,
 				     const struct clue_question *question, const char *first_error)
 {
 	const struct timeline_clue *clues[CLUES_TOLD];
 	struct clue_reasons reasons = { 0 };
-	const size_t count = clues_find(said->clues.items, said->clues.count, question, clues);
+	const size_t count =
+		clues_find(reported->clues.items, reported->clues.count, question, clues);
 	size_t given = 0;
 	for (size_t i = 0; i < count; i++) {
 		const char *line = clues[i]->quote.line;
@@ -328,34 +332,36 @@ struct clue_reasons reported_reasons(const struct reported *said,
 	return reasons;
 }
 
-struct reported_entity *reported_entity(struct reported *said, const char *name)
+struct reported_entity *reported_entity(struct reported *reported, const char *name)
 {
-	size_t at = map_add_or_get(&said->entity_indexes, name, said->entities.count);
-	if (at == said->entities.count)
-		VEC_ADD(&said->entities, struct reported_entity, .name = name);
-	return (struct reported_entity *)said->entities.items + at;
+	size_t at = map_add_or_get(&reported->entity_indexes, name, reported->entities.count);
+	if (at == reported->entities.count)
+		VEC_ADD(&reported->entities, struct reported_entity, .name = name);
+	return (struct reported_entity *)reported->entities.items + at;
 }
 
-void reported_learn_resource(struct reported *said, const char *resource, const char *unit,
+void reported_learn_resource(struct reported *reported, const char *resource, const char *unit,
 			     const char *agent, unsigned flags)
 {
-	struct reported_entity *entity = reported_entity(said, reported_text(said, resource));
+	struct reported_entity *entity =
+		reported_entity(reported, reported_text(reported, resource));
 	entity->flags = flags;
-	entity->unit = text_or(reported_text(said, unit), entity->unit);
-	entity->agent = text_or(reported_text(said, agent), entity->agent);
+	entity->unit = text_or(reported_text(reported, unit), entity->unit);
+	entity->agent = text_or(reported_text(reported, agent), entity->agent);
 	entity->is_learned = true;
 }
 
-void reported_learn_companion(struct reported *said, const char *resource, const char *companion)
+void reported_learn_companion(struct reported *reported, const char *resource,
+			      const char *companion)
 {
-	struct reported_entity *entity = reported_entity(said, resource);
+	struct reported_entity *entity = reported_entity(reported, resource);
 	entity->companion = companion;
 }
 
-bool reported_is_systemd(const struct reported *said, const char *resource)
+bool reported_is_systemd(const struct reported *reported, const char *resource)
 {
-	const struct reported_entity *entities = said->entities.items;
-	const size_t at = map_get(&said->entity_indexes, resource);
+	const struct reported_entity *entities = reported->entities.items;
+	const size_t at = map_get(&reported->entity_indexes, resource);
 	return at != MAP_NONE && text_has_prefix(text_or(entities[at].agent, ""), "systemd:");
 }
 

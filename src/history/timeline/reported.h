@@ -144,33 +144,33 @@ struct reported {
 	struct vec privates; /* const char *: lists of parameters that agents call private */
 };
 
-void reported_begin(struct reported *said);
-void reported_end(struct reported *said);
+void reported_begin(struct reported *reported);
+void reported_end(struct reported *reported);
 
-/* Returns a copy of a name that lives as long as `said`, and is the same pointer for the same bytes. */
-const char *reported_name(struct reported *said, const char *s, size_t len);
+/* Returns a copy of a name that lives as long as `reported`, and is the same pointer for the same bytes. */
+const char *reported_name(struct reported *reported, const char *s, size_t len);
 
 /* The same for a string. NULL stays NULL in both. */
-const char *reported_text(struct reported *said, const char *s);
+const char *reported_text(struct reported *reported, const char *s);
 
 /* Converts a time that the cluster wrote without a zone. */
-int64_t reported_instant(struct reported *said, int64_t local_ms);
+int64_t reported_instant(struct reported *reported, int64_t local_ms);
 
 /* The tool with which a person had a node fenced, by the client that requested it, "stonith_admin.812@node1". NULL: a controller of the
  * cluster or of a file system did. */
 const char *reported_fencing_tool(const char *client, size_t len);
 
 /* A line of a log for people, without its secrets. */
-struct log_quote reported_quote(struct reported *said, const char *line, size_t len,
+struct log_quote reported_quote(struct reported *reported, const char *line, size_t len,
 				uint32_t number);
 
 /* Adds an event; its other fields are zero. Valid until the next call. */
-struct reported_event *reported_add(struct reported *said, enum timeline_kind kind, int64_t at_ms,
-				    const char *node, uint32_t source);
+struct reported_event *reported_add(struct reported *reported, enum timeline_kind kind,
+				    int64_t at_ms, const char *node, uint32_t source);
 
 /* The decision in a transition key, "ACTION:TRANSITION:EXPECTED:CONTROLLER": the same for everything that one transition does. NULL: not a
  * key. `expected` gets the expected result if the key has one. */
-const char *reported_decision(struct reported *said, const char *key, size_t len,
+const char *reported_decision(struct reported *reported, const char *key, size_t len,
 			      int32_t *expected);
 
 /* Returns the end of an operation. `changed_ms` is the second that Pacemaker records: the begin of the operation, but for a
@@ -178,19 +178,19 @@ const char *reported_decision(struct reported *said, const char *key, size_t len
 int64_t reported_ended_ms(enum operation_task task, bool is_unit, int64_t changed_ms,
 			  int64_t took_ms);
 
-void reported_learn_node(struct reported *said, const char *id, const char *name);
+void reported_learn_node(struct reported *reported, const char *id, const char *name);
 
 /* NULL if the id is NULL or unknown. */
-const char *reported_node_by_id(const struct reported *said, const char *id);
+const char *reported_node_by_id(const struct reported *reported, const char *id);
 
 /* Notes the parameters that an agent calls private, "a b"; NULL: none. */
-void reported_learn_privates(struct reported *said, const char *names);
+void reported_learn_privates(struct reported *reported, const char *names);
 
 /* Marks the value as a secret if any agent calls this parameter of a resource private. */
-void reported_hide_private(const struct reported *said, struct configured_item *item);
+void reported_hide_private(const struct reported *reported, struct configured_item *item);
 
 /* "root, crmsh on node1": who changed the configuration, with which tool and where; "" if unknown. */
-const char *reported_author(struct reported *said, const char *user, const char *client,
+const char *reported_author(struct reported *reported, const char *user, const char *client,
 			    const char *origin);
 
 /* "CHANGE (AUTHOR)" */
@@ -201,7 +201,7 @@ const char *reported_with_author(struct arena *arena, const char *change, const 
 bool reported_is_timeout(const char *result);
 
 /* Notes a change of the configuration. `author`: as from reported_author(); `tool`: "crmsh on node1", or NULL. */
-void reported_set_change(struct reported *said, struct reported_event *event,
+void reported_set_change(struct reported *reported, struct reported_event *event,
 			 const struct configured_change *change, const char *author,
 			 const char *tool);
 
@@ -209,25 +209,25 @@ void reported_set_change(struct reported *said, struct reported_event *event,
 bool reported_is_secret(const char *name, const char *before, const char *after);
 
 /* "OLD -> NEW" for an attribute, or only "changed" if one of them is a secret. */
-const char *reported_change(struct reported *said, const char *name, const char *before,
+const char *reported_change(struct reported *reported, const char *name, const char *before,
 			    const char *after);
 
 /* Sets the ends of a link's event, and its subject: "link 1 to node3". */
-void reported_set_link(struct reported *said, struct reported_event *event, const char *link,
+void reported_set_link(struct reported *reported, struct reported_event *event, const char *link,
 		       const char *peer, const char *peer_id);
 
 /* Moves all times of a clue. */
 void reported_shift_clue(struct timeline_clue *clue, int64_t by_ms);
 
 /* Corrects the times of clocks that were wrong, and adds a sentence for each clock. */
-void reported_correct(struct reported *said, struct vec *sentences);
+void reported_correct(struct reported *reported, struct vec *sentences);
 
 /* Notes that a source has data of a node for this time. */
-void reported_cover(struct reported *said, const char *node, int64_t from_ms, int64_t to_ms);
+void reported_cover(struct reported *reported, const char *node, int64_t from_ms, int64_t to_ms);
 
 /* The possible reasons of an event, from the clues in time: at most two. The clues are sorted. `first_error` is that of a failed
  * operation, or NULL. */
-struct clue_reasons reported_reasons(const struct reported *said,
+struct clue_reasons reported_reasons(const struct reported *reported,
 				     const struct clue_question *question, const char *first_error);
 
 /* A resource, group or clone in configurations and states. */
@@ -241,17 +241,18 @@ struct reported_entity {
 };
 
 /* Finds an entity by its name. One that is new has no fields yet. Valid until the next call. */
-struct reported_entity *reported_entity(struct reported *said, const char *name);
+struct reported_entity *reported_entity(struct reported *reported, const char *name);
 
 /* Notes a resource; the names are copied. NULL: `unit` or `agent` stays as it was. */
-void reported_learn_resource(struct reported *said, const char *resource, const char *unit,
+void reported_learn_resource(struct reported *reported, const char *resource, const char *unit,
 			     const char *agent, unsigned flags);
 
-/* Both names must live as long as `said`. */
-void reported_learn_companion(struct reported *said, const char *resource, const char *companion);
+/* Both names must live as long as `reported`. */
+void reported_learn_companion(struct reported *reported, const char *resource,
+			      const char *companion);
 
 /* Whether a resource is known to be a systemd unit. */
-bool reported_is_systemd(const struct reported *said, const char *resource);
+bool reported_is_systemd(const struct reported *reported, const char *resource);
 
 /* Times of events of nodes, in an order in which those of one node are found at once: there can be thousands of boots, and each looks for
  * events around it. */
@@ -308,4 +309,4 @@ int operations_compare_instances(const struct reported_operation *a,
 bool operations_is_well(const struct reported_operation *operation);
 
 /* Fills `done` (struct operation_done), sorted by resource and time. */
-void operations_merge(struct reported *said, struct vec *done);
+void operations_merge(struct reported *reported, struct vec *done);

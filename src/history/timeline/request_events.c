@@ -26,7 +26,7 @@ struct alarm {
 };
 
 struct collecting {
-	struct reported *said;
+	struct reported *reported;
 	struct vec alarms; /* struct alarm */
 };
 
@@ -35,8 +35,8 @@ static void request_events_take(void *user, const char *haproxy, const struct fa
 	struct collecting *c = user;
 	struct alarm *alarm = vec_add(&c->alarms, sizeof(*alarm));
 	alarm->span = *span;
-	alarm->span.proxy = reported_text(c->said, span->proxy);
-	alarm->haproxy = reported_text(c->said, haproxy);
+	alarm->span.proxy = reported_text(c->reported, span->proxy);
+	alarm->haproxy = reported_text(c->reported, haproxy);
 	if (span->level == SEVERITY_CRITICAL && span->requests > 0)
 		alarm->lost_ms = (int64_t)((double)(span->to_ms - span->from_ms) *
 					   (double)span->failed / (double)span->requests);
@@ -70,7 +70,7 @@ static bool request_events_join(struct alarm *event, const struct alarm *next)
 	return true;
 }
 
-static void request_events_report(struct reported *said, const struct saved_history *saved,
+static void request_events_report(struct reported *reported, const struct saved_history *saved,
 				  const struct alarm *alarm)
 {
 	const struct failed_requests *span = &alarm->span;
@@ -81,23 +81,24 @@ static void request_events_report(struct reported *said, const struct saved_hist
 	       strcmp(saved->documents[source].source, alarm->haproxy) != 0)
 		source++;
 	struct reported_event *event = reported_add(
-		said, TIMELINE_CLIENTS_FAILED, span->from_ms,
-		reported_text(said, colon == NULL ? alarm->haproxy : colon + 1), source);
+		reported, TIMELINE_CLIENTS_FAILED, span->from_ms,
+		reported_text(reported, colon == NULL ? alarm->haproxy : colon + 1), source);
 	event->later_ms = span->is_coarse ? CLOCK_MINUTE_MS : POLL_MS;
 	event->failures = (struct timeline_failures){ span_ms, alarm->lost_ms, !span->is_coarse };
 	event->severity = span->level;
 	event->subject = event->resource = span->proxy;
-	const char *of =
-		span->is_uncounted ? "" : arena_printf(said->arena, " of %" PRId64, span->requests);
+	const char *of = span->is_uncounted
+				 ? ""
+				 : arena_printf(reported->arena, " of %" PRId64, span->requests);
 	event->text =
-		arena_printf(said->arena, "clients of %s: %" PRId64 "%s requests failed in %s",
+		arena_printf(reported->arena, "clients of %s: %" PRId64 "%s requests failed in %s",
 			     span->proxy, span->failed, of, CLOCK_DURATION(span_ms));
 }
 
-void request_events_add(struct reported *said, const struct saved_history *saved,
+void request_events_add(struct reported *reported, const struct saved_history *saved,
 			const struct past_requests *requests, int64_t from_ms, int64_t to_ms)
 {
-	struct collecting c = { .said = said };
+	struct collecting c = { .reported = reported };
 	past_requests_read(requests, from_ms, to_ms,
 			   &(struct numbers_taker){ .failed = request_events_take, .user = &c });
 	vec_sort(&c.alarms, sizeof(struct alarm), request_events_compare);
@@ -106,7 +107,7 @@ void request_events_add(struct reported *said, const struct saved_history *saved
 		end = first + 1;
 		while (end < c.alarms.count && request_events_join(&alarms[first], &alarms[end]))
 			end++;
-		request_events_report(said, saved, &alarms[first]);
+		request_events_report(reported, saved, &alarms[first]);
 	}
 	vec_done(&c.alarms);
 }

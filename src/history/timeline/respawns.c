@@ -36,10 +36,10 @@ static bool respawn_is_of(const struct timeline_event *event, const struct timel
 }
 
 /* Whether the cluster had used the node again before this time. */
-static bool respawn_was_used(const struct reported *said, const struct timeline_clue *ended,
+static bool respawn_was_used(const struct reported *reported, const struct timeline_clue *ended,
 			     int64_t until_ms)
 {
-	VEC_FOREACH (const struct reported_operation, o, &said->operations) {
+	VEC_FOREACH (const struct reported_operation, o, &reported->operations) {
 		if (same_text(o->node, ended->node) && o->ended_ms > ended->at_ms + RESPAWN_MS &&
 		    o->ended_ms < until_ms - RESPAWN_MS)
 			return true;
@@ -62,16 +62,17 @@ static int64_t respawn_find(const struct vec *events, enum timeline_kind kind, c
 
 /* Whether the node was fenced because of the daemon. If it was lost again after its return, and the others knew of that, it was fenced for
  * that. */
-static bool respawn_was_fenced(const struct reported *said, const struct vec *events,
+static bool respawn_was_fenced(const struct reported *reported, const struct vec *events,
 			       const struct timeline_clue *ended, int64_t back_ms)
 {
 	int64_t fenced_ms = respawn_find(events, TIMELINE_FENCED, ended->node, ended->at_ms - 1000);
 	int64_t again_ms = respawn_find(events, TIMELINE_NODE_LOST, ended->node, back_ms + LOSS_MS);
-	return fenced_ms <= ended->at_ms + FENCING_MS && again_ms > fenced_ms - said->silence_ms &&
-	       !respawn_was_used(said, ended, fenced_ms);
+	return fenced_ms <= ended->at_ms + FENCING_MS &&
+	       again_ms > fenced_ms - reported->silence_ms &&
+	       !respawn_was_used(reported, ended, fenced_ms);
 }
 
-static void respawn_merge(struct reported *said, struct vec *events,
+static void respawn_merge(struct reported *reported, struct vec *events,
 			  const struct timeline_clue *ended, int64_t back_ms)
 {
 	struct timeline_event *items = events->items;
@@ -95,13 +96,13 @@ static void respawn_merge(struct reported *said, struct vec *events,
 	restart.detail = ended->text;
 	restart.reasons = (struct clue_reasons){ { ended->text }, { clue_fact(ended) } };
 	restart.has_only_reasons = true;
-	restart.text = arena_printf(said->arena, "Pacemaker restarted on %s (%s)", ended->node,
+	restart.text = arena_printf(reported->arena, "Pacemaker restarted on %s (%s)", ended->node,
 				    ended->text);
 	VEC_PUSH(events, struct timeline_event, restart);
 }
 
 /* A node that is lost without a known reason, but goes on with its log, works until it is fenced: only its corosync hangs. */
-static void respawn_mark_hung(const struct reported *said, struct vec *events)
+static void respawn_mark_hung(const struct reported *reported, struct vec *events)
 {
 	VEC_FOREACH (struct timeline_event, event, events) {
 		if (event->kind != TIMELINE_NODE_LOST || event->detail != NULL)
@@ -109,7 +110,7 @@ static void respawn_mark_hung(const struct reported *said, struct vec *events)
 		const char *node = event->node;
 		int64_t lost_ms = event->at_ms;
 		const struct node_time *line =
-			node_times_next(&said->last_lines, node, lost_ms + LOSS_MS);
+			node_times_next(&reported->last_lines, node, lost_ms + LOSS_MS);
 		if (line != NULL &&
 		    line->at_ms < respawn_find(events, TIMELINE_FENCED, node, lost_ms) &&
 		    line->at_ms < respawn_find(events, TIMELINE_NODE_JOINED, node, lost_ms))
@@ -117,16 +118,16 @@ static void respawn_mark_hung(const struct reported *said, struct vec *events)
 	}
 }
 
-void respawns_merge(struct reported *said, struct vec *events)
+void respawns_merge(struct reported *reported, struct vec *events)
 {
-	VEC_FOREACH (const struct timeline_clue, clue, &said->clues) {
+	VEC_FOREACH (const struct timeline_clue, clue, &reported->clues) {
 		if (clue->kind != CLUE_KILLED || clue->node == NULL)
 			continue;
 		int64_t back_ms =
 			respawn_find(events, TIMELINE_NODE_JOINED, clue->node, clue->at_ms - 1000);
 		if (respawn_is_daemon(clue->process) && back_ms <= clue->at_ms + RESPAWN_MS &&
-		    !respawn_was_fenced(said, events, clue, back_ms)) {
-			respawn_merge(said, events, clue, back_ms);
+		    !respawn_was_fenced(reported, events, clue, back_ms)) {
+			respawn_merge(reported, events, clue, back_ms);
 			continue;
 		}
 		/* Resources do not end with a daemon of the cluster: they work until their node is fenced. */
@@ -136,5 +137,5 @@ void respawns_merge(struct reported *said, struct vec *events)
 				event->flags |= TIMELINE_SERVES_ON;
 		}
 	}
-	respawn_mark_hung(said, events);
+	respawn_mark_hung(reported, events);
 }

@@ -127,12 +127,12 @@ static void rotated_list_gaps(const struct turn *turns, size_t count, struct are
 	}
 }
 
-void rotated_find_gaps(const struct reported *said, const struct saved_history *saved,
+void rotated_find_gaps(const struct reported *reported, const struct saved_history *saved,
 		       struct vec *notes)
 {
-	struct turn *turns = xcalloc(said->logs.count + 1, sizeof(*turns));
+	struct turn *turns = xcalloc(reported->logs.count + 1, sizeof(*turns));
 	size_t known = 0;
-	VEC_FOREACH (const struct reported_log, log, &said->logs) {
+	VEC_FOREACH (const struct reported_log, log, &reported->logs) {
 		const struct saved_document *document = &saved->documents[log->source];
 		turns[known] = (struct turn){ .node = document->node,
 					      .name = document->source,
@@ -145,7 +145,7 @@ void rotated_find_gaps(const struct reported *said, const struct saved_history *
 		for (end = i + 1; end < known && rotated_compare_names(&turns[i], &turns[end]) == 0;
 		     end++)
 			;
-		rotated_list_gaps(turns + i, end - i, said->arena, notes);
+		rotated_list_gaps(turns + i, end - i, reported->arena, notes);
 	}
 	free(turns);
 }

@@ -55,7 +55,7 @@ struct last {
 };
 
 struct state_reader {
-	struct reported *said;
+	struct reported *reported;
 	const struct state_watcher *watcher; /* or NULL */
 	const struct zone *zone; /* or NULL */
 	struct vec lasts; /* struct last */
@@ -78,8 +78,8 @@ struct state_reader {
 static struct reported_event *state_read_add_event(const struct state_reader *r,
 						   enum timeline_kind kind, const char *node)
 {
-	struct reported_event *event =
-		reported_add(r->said, kind, r->at_ms, reported_text(r->said, node), r->source);
+	struct reported_event *event = reported_add(r->reported, kind, r->at_ms,
+						    reported_text(r->reported, node), r->source);
 	event->earlier_ms = (int32_t)MIN(r->unseen_ms, INT32_MAX);
 	return event;
 }
@@ -92,9 +92,9 @@ static int64_t state_read_time(const struct state_reader *r, const struct stamp 
 		return stamp->ms;
 	if (stamp->text == NULL || !clock_parse(stamp->text, &zone_utc, &ms))
 		return CLOCK_UNKNOWN;
-	if (r->has_offset && time_zones_zone(&r->said->offsets) == NULL)
+	if (r->has_offset && time_zones_zone(&r->reported->offsets) == NULL)
 		return ms - r->offset_ms;
-	return reported_instant(r->said, ms);
+	return reported_instant(r->reported, ms);
 }
 
 /* Notes an operation; false if it is known. */
@@ -108,7 +108,7 @@ static bool state_read_note_operation(struct state_reader *r,
 			   operation->call, operation->result, changed_ms);
 	if (len <= 0 || (size_t)len >= sizeof(key) || map_get(&r->operations, key) != MAP_NONE)
 		return false;
-	return map_add(&r->operations, arena_strdup(r->said->arena, key), 0);
+	return map_add(&r->operations, arena_strdup(r->reported->arena, key), 0);
 }
 
 /* Adds an operation if it ended since the document before. `reason`: why it failed, or NULL. */
@@ -131,18 +131,18 @@ static void state_read_operation(struct state_reader *r, const char *node, const
 		.result = from->rc,
 		.interval_ms = from->interval_ms,
 		.call = from->call,
-		.node = reported_text(r->said, node),
-		.resource = reported_text(r->said, resource),
-		.reason = reported_text(r->said, reason),
+		.node = reported_text(r->reported, node),
+		.resource = reported_text(r->reported, resource),
+		.reason = reported_text(r->reported, reason),
 		.has_timed_out = reported_is_timeout(reason),
 		.source = r->source,
 	};
 	operation.by = operation.node;
 	if (!state_read_note_operation(r, &operation, changed_ms))
 		return;
-	operation.ended_ms = reported_ended_ms(task, reported_is_systemd(r->said, resource),
+	operation.ended_ms = reported_ended_ms(task, reported_is_systemd(r->reported, resource),
 					       changed_ms, from->exec_ms);
-	VEC_PUSH(&r->said->operations, struct reported_operation, operation);
+	VEC_PUSH(&r->reported->operations, struct reported_operation, operation);
 }
 
 /* Sets the time of a configuration change if it happened since the reading before. The time is written in an unknown zone, but zones differ
@@ -219,9 +219,9 @@ static void state_read_compare_node(struct state_reader *r, const struct pacemak
 static void state_read_describe_change(const struct state_reader *r, struct reported_event *event,
 				       const struct configured_change *change)
 {
-	event->node = reported_text(r->said, change->node);
+	event->node = reported_text(r->reported, change->node);
 	event->severity = change->severity;
-	reported_set_change(r->said, event, change, r->by, NULL);
+	reported_set_change(r->reported, event, change, r->by, NULL);
 }
 
 static bool state_read_is_shut_down(const struct pacemaker *status)
@@ -256,20 +256,21 @@ static void state_read_add_configuration(struct state_reader *r,
 	if (!is_changed && r->options.count == 0)
 		return;
 	struct reported_event *event = state_read_add_event(r, TIMELINE_CONFIGURATION, NULL);
-	r->by = is_changed ? reported_author(r->said, is->change_user, is->change_client,
+	r->by = is_changed ? reported_author(r->reported, is->change_user, is->change_client,
 					     is->change_origin)
 			   : "";
 	state_read_describe_change(r, event, &r->options);
 	event->own = r->options.count == 0 &&
 		     (!change->is_by_user || state_read_is_rewritten(r, before, now));
 	/* Unique for each change: an option that is set and reset within seconds makes two events. */
-	event->subject = is_changed ? reported_with_author(r->said->arena,
-							   reported_text(r->said, written), r->by)
-				    : arena_printf(r->said->arena, "%s %s", event->text,
-						   text_or(written, ""));
+	event->subject = is_changed
+				 ? reported_with_author(r->reported->arena,
+							reported_text(r->reported, written), r->by)
+				 : arena_printf(r->reported->arena, "%s %s", event->text,
+						text_or(written, ""));
 	state_read_date_change(r, event, before, now);
 	if (is_changed)
-		r->changed = r->said->events.count;
+		r->changed = r->reported->events.count;
 }
 
 static void state_read_add_quorum(const struct state_reader *r, enum timeline_kind kind)
@@ -308,8 +309,9 @@ bool state_reader_is_fenced(const struct state_reader *r)
 
 struct reported_event *state_reader_changed(const struct state_reader *r)
 {
-	return r->changed == 0 ? NULL
-			       : (struct reported_event *)r->said->events.items + r->changed - 1;
+	return r->changed == 0
+		       ? NULL
+		       : (struct reported_event *)r->reported->events.items + r->changed - 1;
 }
 
 void state_reader_describe_change(struct state_reader *r, const struct configured_change *change)
@@ -329,10 +331,11 @@ static void state_read_infer_operation(struct state_reader *r, enum operation_ta
 				       const char *resource, const char *node)
 {
 	int64_t half_ms = r->unseen_ms / 2 < INT32_MAX ? r->unseen_ms / 2 : INT32_MAX;
-	VEC_ADD(&r->said->operations, struct reported_operation, .ended_ms = r->at_ms - half_ms,
+	VEC_ADD(&r->reported->operations, struct reported_operation, .ended_ms = r->at_ms - half_ms,
 		.within_ms = (int32_t)half_ms, .took_ms = -1, .task = task, .interval_ms = -1,
-		.call = -1, .node = reported_text(r->said, node),
-		.resource = reported_text(r->said, resource), .logged = true, .source = r->source);
+		.call = -1, .node = reported_text(r->reported, node),
+		.resource = reported_text(r->reported, resource), .logged = true,
+		.source = r->source);
 }
 
 /* A resource on one node, in two statuses. Instances of a clone swap their positions, so they are paired by id and node. */
@@ -356,7 +359,7 @@ static void state_read_pair_instances(const struct state_reader *r, struct insta
 	for (size_t i = 0; i < resource->node_count; i++) {
 		char name[1024];
 		snprintf(name, sizeof(name), "%s %s", resource->id, resource->nodes[i]);
-		size_t at = map_add_or_get(&pairs->by_name, reported_text(r->said, name),
+		size_t at = map_add_or_get(&pairs->by_name, reported_text(r->reported, name),
 					   pairs->items.count);
 		struct instance_pair *pair =
 			at < pairs->items.count ? (struct instance_pair *)pairs->items.items + at
@@ -439,7 +442,7 @@ static void state_read_learn_resources(struct state_reader *r, const struct pace
 			    now->resources[up].kind == PCMK_BUNDLE)
 				flags |= TIMELINE_CLONED;
 		}
-		reported_learn_resource(r->said, resource->id, unit, resource->agent, flags);
+		reported_learn_resource(r->reported, resource->id, unit, resource->agent, flags);
 	}
 }
 
@@ -479,7 +482,7 @@ static void state_read_compare_notes(const struct state_reader *r, const struct 
 		const struct pcmk_attribute *a = &now->attributes[i];
 		if (action_note_is_attribute(a->name) && a->value != NULL &&
 		    !same_text(pcmk_attribute(before, a->name), a->value))
-			own_actions_report(r->said,
+			own_actions_report(r->reported,
 					   state_read_add_event(r, TIMELINE_ATTRIBUTE, now->name),
 					   a->name, a->value);
 	}
@@ -512,8 +515,8 @@ static struct reported_event *state_read_add_proxy(const struct state_reader *r,
 {
 	struct reported_event *event = state_read_add_event(r, kind, node);
 	event->subject = row->type == HAP_SERVER
-				 ? arena_printf(r->said->arena, "%s/%s", row->proxy, row->name)
-				 : reported_text(r->said, row->proxy);
+				 ? arena_printf(r->reported->arena, "%s/%s", row->proxy, row->name)
+				 : reported_text(r->reported, row->proxy);
 	event->resource = event->subject;
 	return event;
 }
@@ -532,7 +535,7 @@ static void state_read_add_row(const struct state_reader *r, const struct hap_ro
 	struct reported_event *event = state_read_add_proxy(r, row, kind, node);
 	int64_t since_ms = row->numbers[HAP_LASTCHG] * 1000;
 	if (kind == TIMELINE_SERVER_DOWN)
-		event->text = change_check_text(row, r->said->arena);
+		event->text = change_check_text(row, r->reported->arena);
 	else if (KIND_IN(kind, KIND(SERVER_MAINTENANCE) | KIND(SERVER_DRAIN)))
 		event->text = state_read_idle_text(row);
 	/* HAProxy knows the time of the last change, in seconds. */
@@ -644,7 +647,7 @@ static void state_read_add_role(const struct state_reader *r, struct role_change
 
 static void state_read_end_backend(const struct state_reader *r, struct row_comparison *rows)
 {
-	state_read_add_role(r, role_change_conclude(&rows->tally, rows->now, r->said->arena),
+	state_read_add_role(r, role_change_conclude(&rows->tally, rows->now, r->reported->arena),
 			    rows->node);
 }
 
@@ -658,7 +661,7 @@ static void state_read_compare_row(const struct state_reader *r, struct row_comp
 	if (service != rows->tally.service)
 		state_read_end_backend(r, rows);
 	role_change_tally(&rows->tally, service, old, row, rows->elapsed_s);
-	if (role_change_find(service, old, row, r->said->arena, &role)) {
+	if (role_change_find(service, old, row, r->reported->arena, &role)) {
 		state_read_add_role(r, role, rows->node);
 		return;
 	}
@@ -715,9 +718,9 @@ static const char *state_read_node_name(const struct state_reader *r, const stru
 {
 	char id[24];
 	snprintf(id, sizeof(id), "%" PRId64, node->id);
-	const char *name =
-		text_or(reported_node_by_id(r->said, id), reported_text(r->said, node->name));
-	return name != NULL ? name : arena_printf(r->said->arena, "node %s", id);
+	const char *name = text_or(reported_node_by_id(r->reported, id),
+				   reported_text(r->reported, node->name));
+	return name != NULL ? name : arena_printf(r->reported->arena, "node %s", id);
 }
 
 static void state_read_add_link(void *user, const struct corosync *now,
@@ -728,7 +731,8 @@ static void state_read_add_link(void *user, const struct corosync *now,
 	struct reported_event *event = state_read_add_event(
 		r, link->connected == 1 ? TIMELINE_LINK_UP : TIMELINE_LINK_DOWN,
 		here == NULL ? NULL : state_read_node_name(r, here));
-	reported_set_link(r->said, event, arena_printf(r->said->arena, "%" PRId32, link->id),
+	reported_set_link(r->reported, event,
+			  arena_printf(r->reported->arena, "%" PRId32, link->id),
 			  peer == NULL ? NULL : state_read_node_name(r, peer), NULL);
 }
 
@@ -739,9 +743,9 @@ static void state_read_corosync(struct state_reader *r, const struct corosync *b
 	for (size_t i = 0; i < now->node_count; i++) {
 		const struct coro_node *node = &now->nodes[i];
 		if (node->name != NULL)
-			reported_learn_node(r->said,
-					    arena_printf(r->said->arena, "%" PRId64, node->id),
-					    reported_text(r->said, node->name));
+			reported_learn_node(r->reported,
+					    arena_printf(r->reported->arena, "%" PRId64, node->id),
+					    reported_text(r->reported, node->name));
 	}
 	if (before != NULL)
 		state_read_add_quorum(r, compare_quorum(before->quorate, now->quorate));
@@ -761,13 +765,13 @@ static struct last *state_read_find_last(struct state_reader *r,
 	return vec_last(&r->lasts, sizeof(struct last));
 }
 
-struct state_reader *state_reader_new(struct reported *said, const struct state_watcher *watcher,
-				      const struct zone *zone)
+struct state_reader *state_reader_new(struct reported *reported,
+				      const struct state_watcher *watcher, const struct zone *zone)
 {
 	struct state_reader *reader = xcalloc(1, sizeof(*reader));
 	reader->watcher = watcher;
 	reader->zone = zone;
-	reader->said = said;
+	reader->reported = reported;
 	return reader;
 }
 

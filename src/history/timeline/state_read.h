@@ -41,8 +41,8 @@ struct state_watcher {
 };
 
 /* `zone`: of times without one. It and the watcher may be NULL. */
-struct state_reader *state_reader_new(struct reported *said, const struct state_watcher *watcher,
-				      const struct zone *zone);
+struct state_reader *state_reader_new(struct reported *reported,
+				      const struct state_watcher *watcher, const struct zone *zone);
 void state_reader_free(struct state_reader *reader); /* or NULL */
 
 /* Reads the next document (SAVED_STATUS, SAVED_COROSYNC or SAVED_HAPROXY) of the source with this number. `seen_ms`: until then the source was

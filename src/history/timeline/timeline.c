@@ -55,7 +55,7 @@ struct timeline_maker {
 	struct timeline_span span;
 	const struct state_watcher *watcher; /* or NULL */
 	const struct zone *zone; /* in which states are parsed, or NULL */
-	struct reported said;
+	struct reported reported;
 	struct cib_reader *cibs;
 	struct state_reader *states;
 	struct silences *silences;
@@ -71,7 +71,7 @@ struct timeline_maker {
 /* The time line with the memory that it refers to. */
 struct made {
 	struct timeline timeline; /* first */
-	struct reported said;
+	struct reported reported;
 	struct vec events;
 	struct vec notes;
 	struct vec corrections; /* const char * */
@@ -142,15 +142,15 @@ static void timeline_order_documents(struct timeline_maker *m)
 static void timeline_begin(struct timeline_maker *m, const struct zone *zone)
 {
 	const struct saved_history *saved = m->saved;
-	reported_begin(&m->said);
-	m->said.assumed = time_zones_assume(zone, m->said.arena);
+	reported_begin(&m->reported);
+	m->reported.assumed = time_zones_assume(zone, m->reported.arena);
 	if (m->watcher != NULL)
 		m->zone = m->watcher->zone;
-	m->cibs = cib_reader_new(&m->said);
-	m->states = state_reader_new(&m->said, m->watcher, m->zone);
+	m->cibs = cib_reader_new(&m->reported);
+	m->states = state_reader_new(&m->reported, m->watcher, m->zone);
 	m->silences = saved_history_silences_new(saved);
 	for (size_t i = 0; i < saved->note_count - saved->late_note_count; i++)
-		timeline_add_note(m, arena_strdup(m->said.arena, saved->notes[i]));
+		timeline_add_note(m, arena_strdup(m->reported.arena, saved->notes[i]));
 	timeline_order_documents(m);
 }
 
@@ -188,14 +188,14 @@ static void timeline_read_log(struct timeline_maker *m, const struct saved_docum
 	struct time_zones *offsets = timeline_node_offsets(m, document->node);
 	origin.zone = time_zones_zone(offsets);
 	if (origin.zone == NULL)
-		origin.zone = time_zones_zone(&m->said.offsets);
+		origin.zone = time_zones_zone(&m->reported.offsets);
 	bool is_empty = text->len < 64 &&
 			slice_has((struct slice){ text->data, text->len }, "-- No entries");
-	if (log_read(&m->said, &origin, text->data, text->len, offsets) == 0 && !is_empty)
+	if (log_read(&m->reported, &origin, text->data, text->len, offsets) == 0 && !is_empty)
 		timeline_add_note(
-			m, arena_printf(m->said.arena,
+			m, arena_printf(m->reported.arena,
 					"%s has no line with a timestamp that holter can read",
-					timeline_source_name(m->said.arena, document)));
+					timeline_source_name(m->reported.arena, document)));
 }
 
 /* The time until which the source is known to be unchanged: a recorder reads it again and again, but not while the source is
@@ -215,7 +215,7 @@ static int64_t timeline_seen_until(const struct timeline_maker *m,
 static void timeline_cover_state(struct timeline_maker *m, const struct saved_document *document)
 {
 	if (document->at_ms != CLOCK_UNKNOWN)
-		reported_cover(&m->said, NULL, document->at_ms, document->at_ms);
+		reported_cover(&m->reported, NULL, document->at_ms, document->at_ms);
 }
 
 static bool timeline_read_whole_state(struct timeline_maker *m, uint32_t at,
@@ -234,7 +234,7 @@ static bool timeline_read_whole_state(struct timeline_maker *m, uint32_t at,
 	const struct slice behind = slice_after(rest, "</fence_history>");
 	if (behind.s != NULL)
 		fencing = slice_between(rest.s, behind.s);
-	return fencing_read(&m->said, fencing.s, fencing.len, at, err);
+	return fencing_read(&m->reported, fencing.s, fencing.len, at, err);
 }
 
 static bool timeline_read_state(struct timeline_maker *m, uint32_t at, struct error *err)
@@ -260,7 +260,7 @@ static bool timeline_read_configured(struct timeline_maker *m, size_t at, struct
 {
 	struct bytes text = { 0 };
 	bool ok = saved_history_read(m->saved, at, &text, err) &&
-		  cib_read_configured(&m->said, text.data, text.len, out, err);
+		  cib_read_configured(&m->reported, text.data, text.len, out, err);
 	bytes_done(&text);
 	return ok;
 }
@@ -298,12 +298,13 @@ static bool timeline_read_configuration(struct timeline_maker *m, size_t at, str
 /* Adds the actions that were done with holter. Their outcomes include the time for which services were interrupted. */
 static void timeline_read_actions(struct timeline_maker *m, uint32_t at, const struct bytes *text)
 {
-	struct arena *arena = m->said.arena;
+	struct arena *arena = m->reported.arena;
 	struct vec actions = { 0 };
 	audit_read(text->data, text->len, arena, &actions);
 	VEC_FOREACH (const struct audit_action, action, &actions) {
-		struct reported_event *event = reported_add(
-			&m->said, TIMELINE_ACTION, action->at_ms, m->saved->documents[at].node, at);
+		struct reported_event *event =
+			reported_add(&m->reported, TIMELINE_ACTION, action->at_ms,
+				     m->saved->documents[at].node, at);
 		event->later_ms = 1000;
 		event->subject = action->command;
 		event->author = action->user;
@@ -325,22 +326,24 @@ static bool timeline_read_document(struct timeline_maker *m, uint32_t at, struct
 		return timeline_read_state(m, at, err);
 	bool ok = saved_history_read(m->saved, at, &text, err);
 	if (!ok && text.len > 0 && (turn == TURN_JOURNAL || turn == TURN_LOG)) {
-		timeline_add_note(m, arena_printf(m->said.arena,
+		timeline_add_note(m, arena_printf(m->reported.arena,
 						  "%s; only the intact data was read", err->text));
 		ok = true;
 	}
 	if (ok && text.len > 0) {
 		switch (turn) {
-		case TURN_NODELIST: nodelist_read(&m->said, text.data, text.len); break;
+		case TURN_NODELIST: nodelist_read(&m->reported, text.data, text.len); break;
 		case TURN_CIB:
 			ok = cib_reader_read(m->cibs, text.data, text.len, document->at_ms, at,
 					     err);
-			reported_cover(&m->said, NULL, document->at_ms, document->at_ms);
+			reported_cover(&m->reported, NULL, document->at_ms, document->at_ms);
 			m->newest_ms = document->at_ms;
 			break;
-		case TURN_FENCING: ok = fencing_read(&m->said, text.data, text.len, at, err); break;
+		case TURN_FENCING:
+			ok = fencing_read(&m->reported, text.data, text.len, at, err);
+			break;
 		case TURN_ACTIONS: timeline_read_actions(m, at, &text); break;
-		case TURN_EDITS: file_edits_read(&m->said, text.data, text.len, at); break;
+		case TURN_EDITS: file_edits_read(&m->reported, text.data, text.len, at); break;
 		default: timeline_read_log(m, document, at, &text); break;
 		}
 	}
@@ -415,9 +418,9 @@ static void timeline_cut(struct timeline *timeline, struct timeline_event *event
 /* Keeps the clues of the span. The others were needed only to find causes. */
 static void timeline_list_clues(struct made *made, const struct timeline_span *span)
 {
-	struct timeline_clue *clues = made->said.clues.items;
+	struct timeline_clue *clues = made->reported.clues.items;
 	size_t kept = 0;
-	for (size_t i = 0; i < made->said.clues.count; i++) {
+	for (size_t i = 0; i < made->reported.clues.count; i++) {
 		if ((span->since_ms == CLOCK_UNKNOWN || clues[i].at_ms >= span->since_ms) &&
 		    (span->until_ms == CLOCK_UNKNOWN || clues[i].at_ms <= span->until_ms))
 			clues[kept++] = clues[i];
@@ -430,7 +433,7 @@ static void timeline_list_clues(struct made *made, const struct timeline_span *s
 
 static bool timeline_has_data_of(const struct timeline_maker *m, const char *node)
 {
-	VEC_FOREACH (const struct timeline_cover, span, &m->said.spans) {
+	VEC_FOREACH (const struct timeline_cover, span, &m->reported.spans) {
 		if (same_text(span->node, node))
 			return true;
 	}
@@ -447,17 +450,17 @@ static bool timeline_has_data_of(const struct timeline_maker *m, const char *nod
 static bool timeline_note_absent_nodes(struct timeline_maker *m)
 {
 	struct name_list names = name_list_new(SIZE_MAX, NULL);
-	VEC_FOREACH (const char *const, member, &m->said.members) {
+	VEC_FOREACH (const char *const, member, &m->reported.members) {
 		if (!timeline_has_data_of(m, *member))
 			name_list_add(&names, *member);
 	}
 	const size_t count = names.count;
 	if (count > 0)
 		timeline_add_note(m,
-				  arena_printf(m->said.arena,
+				  arena_printf(m->reported.arena,
 					       "no logs or scheduler inputs from %.511s: only what "
 					       "other nodes reported about %s is listed",
-					       name_list_take(&names, m->said.arena),
+					       name_list_take(&names, m->reported.arena),
 					       count == 1 ? "it" : "them"));
 	return count > 0;
 }
@@ -478,47 +481,47 @@ static struct timeline *timeline_finish(struct timeline_maker *m)
 	struct made *made = xcalloc(1, sizeof(*made));
 	/* A recorder that watched the cluster all the time has seen what ran on each node. */
 	made->timeline.partial = timeline_note_absent_nodes(m) && !m->saved->watched;
-	made->timeline.has_removals = m->said.has_removals;
-	rotated_find_gaps(&m->said, m->saved, &m->notes);
+	made->timeline.has_removals = m->reported.has_removals;
+	rotated_find_gaps(&m->reported, m->saved, &m->notes);
 	const size_t missing = m->notes.count;
 	for (size_t i = m->saved->note_count - m->saved->late_note_count; i < m->saved->note_count;
 	     i++)
-		timeline_add_note(m, arena_strdup(m->said.arena, m->saved->notes[i]));
+		timeline_add_note(m, arena_strdup(m->reported.arena, m->saved->notes[i]));
 	made->timeline.late_note_count = m->notes.count - missing;
-	made->said = m->said;
+	made->reported = m->reported;
 	made->notes = m->notes;
-	reported_correct(&made->said, &made->corrections);
-	partition_drop(&made->said);
-	networks_find_failures(&made->said);
-	log_boots_settle(&made->said);
-	own_actions_take(&made->said, &made->events);
-	merge_events(&made->said, &made->events);
-	respawns_merge(&made->said, &made->events);
-	drop_repeated(&made->said, &made->events);
-	operations_add_events(&made->said, &made->events);
+	reported_correct(&made->reported, &made->corrections);
+	partition_drop(&made->reported);
+	networks_find_failures(&made->reported);
+	log_boots_settle(&made->reported);
+	own_actions_take(&made->reported, &made->events);
+	merge_events(&made->reported, &made->events);
+	respawns_merge(&made->reported, &made->events);
+	drop_repeated(&made->reported, &made->events);
+	operations_add_events(&made->reported, &made->events);
 	struct timeline_event *events = made->events.items;
 	size_t count = made->events.count;
 	vec_sort(&made->events, sizeof(*events), timeline_by_time);
 	cause_find(events, count);
-	log_boots_mark_returns(&made->said, events, count);
-	own_actions_link(&made->said, events, count);
+	log_boots_mark_returns(&made->reported, events, count);
+	own_actions_link(&made->reported, events, count);
 	if (count > 0) {
 		timeline_cut(&made->timeline, events, count, &m->span);
 		timeline_name_events(events + made->timeline.earlier_count, made->timeline.count);
 	}
 	const char **sources =
-		arena_array(made->said.arena, m->saved->document_count, sizeof(*sources));
+		arena_array(made->reported.arena, m->saved->document_count, sizeof(*sources));
 	for (size_t i = 0; i < m->saved->document_count; i++)
-		sources[i] = timeline_source_name(made->said.arena, &m->saved->documents[i]);
+		sources[i] = timeline_source_name(made->reported.arena, &m->saved->documents[i]);
 	timeline_list_clues(made, &m->span);
-	made->timeline.covers = made->said.spans.items;
-	made->timeline.cover_count = made->said.spans.count;
+	made->timeline.covers = made->reported.spans.items;
+	made->timeline.cover_count = made->reported.spans.count;
 	made->timeline.sources = sources;
 	made->timeline.notes = made->notes.items;
 	made->timeline.note_count = made->notes.count;
 	made->timeline.corrections = made->corrections.items;
 	made->timeline.correction_count = made->corrections.count;
-	made->timeline.assumed = made->said.assumed;
+	made->timeline.assumed = made->reported.assumed;
 	timeline_free_readers(m);
 	return &made->timeline;
 }
@@ -555,8 +558,8 @@ void timeline_insert(struct timeline *timeline, struct timeline_event *added, si
 	/* Events after the span are not needed any more. */
 	made->events.count = timeline->earlier_count + timeline->count;
 	for (size_t i = 0; i < count; i++) {
-		added[i].subject = arena_strdup(made->said.arena, added[i].subject);
-		added[i].text = arena_strdup(made->said.arena, added[i].text);
+		added[i].subject = arena_strdup(made->reported.arena, added[i].subject);
+		added[i].text = arena_strdup(made->reported.arena, added[i].text);
 		vec_push(&made->events, sizeof(*added));
 	}
 	struct timeline_event *all = made->events.items;
@@ -593,7 +596,7 @@ void timeline_free(struct timeline *timeline)
 	struct made *made = (struct made *)timeline;
 	if (made == NULL)
 		return;
-	reported_end(&made->said);
+	reported_end(&made->reported);
 	vec_done(&made->events);
 	vec_done(&made->notes);
 	vec_done(&made->corrections);
@@ -632,8 +635,8 @@ static bool timeline_match_inputs(struct timeline_maker *m, size_t log)
 	}
 	bool shows = has_inputs && saved_history_read(m->saved, log, &text, &ignored) &&
 		     text.len > 0 &&
-		     log_clock_match_inputs(text.data, text.len, &saved, m->said.assumed,
-					    &m->said.offsets);
+		     log_clock_match_inputs(text.data, text.len, &saved, m->reported.assumed,
+					    &m->reported.offsets);
 	bytes_done(&text);
 	map_done(&saved);
 	return shows;
@@ -642,7 +645,7 @@ static bool timeline_match_inputs(struct timeline_maker *m, size_t log)
 /* Scheduler inputs are dated in UTC. Logs that are read in a wrong zone would have each of their events a second time. */
 static void timeline_find_log_zone(struct timeline_maker *m)
 {
-	if (time_zones_zone(&m->said.offsets) != NULL)
+	if (time_zones_zone(&m->reported.offsets) != NULL)
 		return;
 	for (size_t i = m->count; i-- > 0;) {
 		enum saved_form form = m->saved->documents[m->order[i]].form;
@@ -669,7 +672,7 @@ static void timeline_read_until(struct timeline_maker *m, enum turn turn, int64_
 		struct error err;
 		if (timeline_read_document(m, at, &err))
 			continue;
-		timeline_add_note(m, arena_printf(m->said.arena, "cannot read %s: %s",
+		timeline_add_note(m, arena_printf(m->reported.arena, "cannot read %s: %s",
 						  m->saved->documents[at].source, err.text));
 	}
 }
@@ -697,12 +700,12 @@ struct timeline *timeline_make_indexed(const struct saved_history *saved,
 	timeline_read_until(&maker, TURN_STATE, span->since_ms - 1);
 	while (timeline_is_due(&maker, TURN_STATE, INT64_MAX))
 		maker.next++;
-	index->read(index->user, span->since_ms, &maker.said, &notes);
+	index->read(index->user, span->since_ms, &maker.reported, &notes);
 	VEC_FOREACH (const char *const, note, &notes)
 		timeline_add_note(&maker, *note);
 	vec_done(&notes);
 	timeline_read_until(&maker, TURN_NONE, INT64_MAX);
-	request_events_add(&maker.said, saved, index->requests,
+	request_events_add(&maker.reported, saved, index->requests,
 			   span->since_ms - TIMELINE_COUNTERS_MS,
 			   span->until_ms == CLOCK_UNKNOWN ? INT64_MAX : span->until_ms);
 	return timeline_finish(&maker);
@@ -721,7 +724,7 @@ struct timeline_maker *timeline_maker_new(const struct saved_history *saved, int
 
 struct reported *timeline_maker_reported(struct timeline_maker *maker)
 {
-	return &maker->said;
+	return &maker->reported;
 }
 
 const struct vec *timeline_maker_read(struct timeline_maker *maker, int64_t to_ms)
@@ -737,7 +740,7 @@ void timeline_maker_free(struct timeline_maker *maker)
 	if (maker == NULL)
 		return;
 	timeline_free_readers(maker);
-	reported_end(&maker->said);
+	reported_end(&maker->reported);
 	vec_done(&maker->notes);
 	free(maker);
 }

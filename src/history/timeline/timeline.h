@@ -61,7 +61,8 @@ struct timeline *timeline_make(const struct saved_history *saved, const struct t
 /* Takes the place of a recording's states. */
 struct timeline_index {
 	/* Adds what they report from a time on, and sentences about the unreadable ones. */
-	void (*read)(const void *user, int64_t since_ms, struct reported *said, struct vec *notes);
+	void (*read)(const void *user, int64_t since_ms, struct reported *reported,
+		     struct vec *notes);
 	const void *user;
 	const struct past_requests *requests;
 };

@@ -488,25 +488,25 @@ struct catalogue_piece {
 };
 
 /* Returns the position of a piece in a text from `at` on, whatever the case of letters; SIZE_MAX: not found. */
-static size_t catalogue_find_piece(const struct catalogue_said *said, size_t at,
+static size_t catalogue_find_piece(const struct catalogue_query *query, size_t at,
 				   const struct catalogue_piece *piece)
 {
-	const char *text = said->text;
+	const char *text = query->text;
 	if (piece->len == 0)
-		return piece->is_last ? said->len : at;
+		return piece->is_last ? query->len : at;
 	const int first = *piece->s | 0x20;
-	for (; at + piece->len <= said->len; at++) {
+	for (; at + piece->len <= query->len; at++) {
 		size_t end = at + piece->len;
 		if ((text[at] | 0x20) == first &&
 		    strncasecmp(text + at, piece->s, piece->len) == 0 &&
 		    !(piece->is_first && at > 0 && catalogue_is_inside(text[at - 1], text[at])) &&
 		    !(piece->begins && !catalogue_is_clause(text, at)) &&
-		    !(piece->is_last && end < said->len &&
+		    !(piece->is_last && end < query->len &&
 		      catalogue_is_inside(text[end - 1], text[end])))
 			return at;
 	}
-	for (; said->is_cut && piece->is_last && at + CATALOGUE_DISTINCT <= said->len; at++) {
-		if (strncasecmp(text + at, piece->s, said->len - at) == 0)
+	for (; query->is_cut && piece->is_last && at + CATALOGUE_DISTINCT <= query->len; at++) {
+		if (strncasecmp(text + at, piece->s, query->len - at) == 0)
 			return at;
 	}
 	return SIZE_MAX;
@@ -546,7 +546,7 @@ static void catalogue_trim_part(struct catalogue_part *part, bool is_first, bool
 	part->len = word;
 }
 
-static bool catalogue_match(const struct catalogue_text *text, const struct catalogue_said *said,
+static bool catalogue_match(const struct catalogue_text *text, const struct catalogue_query *query,
 			    struct catalogue_part *parts)
 {
 	struct catalogue_gap gap = { .behind = text->pattern };
@@ -558,12 +558,12 @@ static bool catalogue_match(const struct catalogue_text *text, const struct cata
 		const struct catalogue_piece piece = { gap.behind, next.before, is_first,
 						       is_first && text->begins,
 						       next.behind == NULL };
-		size_t found = catalogue_find_piece(said, at, &piece);
+		size_t found = catalogue_find_piece(query, at, &piece);
 		if (found == SIZE_MAX)
 			return false;
 		if (!is_first && count < CATALOGUE_PARTS_MAX) {
 			parts[count] = (struct catalogue_part){ gap.name, gap.name_len,
-								said->text + at, found - at };
+								query->text + at, found - at };
 			catalogue_trim_part(&parts[count++], at == 0,
 					    piece.is_last && piece.len == 0);
 		}
@@ -603,33 +603,33 @@ static bool catalogue_is_pacemakers(const struct catalogue_row *row)
 }
 
 static bool catalogue_has_program(const struct catalogue_row *row,
-				  const struct catalogue_said *said)
+				  const struct catalogue_query *query)
 {
-	if (said->program_len == strlen(PACEMAKER) && catalogue_is_pacemakers(row) &&
-	    memcmp(said->program, PACEMAKER, said->program_len) == 0)
+	if (query->program_len == strlen(PACEMAKER) && catalogue_is_pacemakers(row) &&
+	    memcmp(query->program, PACEMAKER, query->program_len) == 0)
 		return true;
-	return catalogue_has_name(row->program, said->program, said->program_len);
+	return catalogue_has_name(row->program, query->program, query->program_len);
 }
 
 static bool catalogue_fits_failure(const struct catalogue_row *row,
-				   const struct catalogue_said *said)
+				   const struct catalogue_query *query)
 {
 	char code[16];
-	if (row->operation != NULL && said->operation != NULL &&
-	    !text_has_word(row->operation, said->operation))
+	if (row->operation != NULL && query->operation != NULL &&
+	    !text_has_word(row->operation, query->operation))
 		return false;
-	if (row->code == NULL || said->code < 0)
+	if (row->code == NULL || query->code < 0)
 		return true;
-	snprintf(code, sizeof(code), "%" PRId32, said->code);
+	snprintf(code, sizeof(code), "%" PRId32, query->code);
 	return text_has_word(row->code, code);
 }
 
-static bool catalogue_is_from(const struct catalogue_row *row, const struct catalogue_said *said)
+static bool catalogue_is_from(const struct catalogue_row *row, const struct catalogue_query *query)
 {
 	return (row->agent == NULL ||
-		catalogue_has_name(row->agent, said->agent,
-				   said->agent == NULL ? 0 : strlen(said->agent))) &&
-	       (row->program == NULL || catalogue_has_program(row, said));
+		catalogue_has_name(row->agent, query->agent,
+				   query->agent == NULL ? 0 : strlen(query->agent))) &&
+	       (row->program == NULL || catalogue_has_program(row, query));
 }
 
 static bool catalogue_is_for_any_agent(const struct catalogue_row *row)
@@ -640,27 +640,27 @@ static bool catalogue_is_for_any_agent(const struct catalogue_row *row)
 /* Whether a text may claim a message if it matches. The less is known about the sender, the more the words have to prove. Only the
  * author of a site's row knows how distinct it is. */
 static bool catalogue_may_claim(const struct catalogue_text *text,
-				const struct catalogue_said *said)
+				const struct catalogue_query *query)
 {
 	const struct catalogue_row *row = text->row;
-	const bool is_named = said->sender <= CATALOGUE_LOGGED;
-	if ((said->only_clues && row->clue == NULL) || !catalogue_fits_failure(row, said))
+	const bool is_named = query->sender <= CATALOGUE_LOGGED;
+	if ((query->only_clues && row->clue == NULL) || !catalogue_fits_failure(row, query))
 		return false;
-	if (said->sender == CATALOGUE_EXIT_REASON || row->is_sites)
-		return !is_named || catalogue_is_from(row, said);
+	if (query->sender == CATALOGUE_EXIT_REASON || row->is_sites)
+		return !is_named || catalogue_is_from(row, query);
 	if (catalogue_is_for_any_agent(row))
-		return (said->agent != NULL || said->sender == CATALOGUE_SOME_AGENT) &&
+		return (query->agent != NULL || query->sender == CATALOGUE_SOME_AGENT) &&
 		       text->words >= CATALOGUE_DISTINCT &&
-		       (row->operation == NULL || said->operation != NULL);
+		       (row->operation == NULL || query->operation != NULL);
 	if (is_named || (row->agent == NULL && row->program == NULL))
-		return catalogue_is_from(row, said);
-	if (row->code != NULL && said->code < 0)
+		return catalogue_is_from(row, query);
+	if (row->code != NULL && query->code < 0)
 		return false;
 	if (text->words >= CATALOGUE_UNIQUE)
 		return true;
 	/* A whole message: "Quorum lost", and "failed" as the state of a systemd unit. */
-	return text->words == said->len &&
-	       (said->sender == CATALOGUE_SOME_AGENT || strchr(text->pattern, ' ') != NULL);
+	return text->words == query->len &&
+	       (query->sender == CATALOGUE_SOME_AGENT || strchr(text->pattern, ' ') != NULL);
 }
 
 /* A row with the name of the agent or program has priority over one with "NAME*", then comes "*", then a row without a name. */
@@ -676,12 +676,12 @@ static unsigned catalogue_rank(const struct catalogue_row *row)
 
 /* The kind of failures with this exit code, whatever the agent says; NULL: there is none. */
 static const struct catalogue_row *catalogue_find_code(const struct catalogue *catalogue,
-						       const struct catalogue_said *said)
+						       const struct catalogue_query *query)
 {
-	for (size_t i = 0; said->agent != NULL && said->code > 0 && i < catalogue->count; i++) {
+	for (size_t i = 0; query->agent != NULL && query->code > 0 && i < catalogue->count; i++) {
 		const struct catalogue_row *row = &catalogue->rows[i];
-		if (row->texts.count == 0 && row->code != NULL && catalogue_is_from(row, said) &&
-		    catalogue_fits_failure(row, said))
+		if (row->texts.count == 0 && row->code != NULL && catalogue_is_from(row, query) &&
+		    catalogue_fits_failure(row, query))
 			return row;
 	}
 	return NULL;
@@ -721,18 +721,18 @@ static bool catalogue_match_state(const char *pattern, const char *message, cons
 }
 
 static void catalogue_search_states(const struct catalogue_index *index,
-				    const struct catalogue_said *said,
+				    const struct catalogue_query *query,
 				    struct catalogue_found *found)
 {
 	static const struct catalogue_part no_parts[CATALOGUE_PARTS_MAX];
-	if (said->sender != CATALOGUE_ANYONE &&
-	    !catalogue_has_name("haproxy*", said->program, said->program_len))
+	if (query->sender != CATALOGUE_ANYONE &&
+	    !catalogue_has_name("haproxy*", query->program, query->program_len))
 		return;
-	const char *state = said->len == 0 ? NULL : termination_find(said->text, said->len);
+	const char *state = query->len == 0 ? NULL : termination_find(query->text, query->len);
 	for (size_t i = 0; state != NULL && i < index->state_count; i++) {
 		const struct catalogue_text *text = &index->states[i];
-		if (catalogue_match_state(text->pattern, said->text, state) &&
-		    catalogue_may_claim(text, said))
+		if (catalogue_match_state(text->pattern, query->text, state) &&
+		    catalogue_may_claim(text, query))
 			catalogue_choose(found, text, no_parts);
 	}
 	/* "S*" is meant to yield to "SC". */
@@ -740,23 +740,23 @@ static void catalogue_search_states(const struct catalogue_index *index,
 }
 
 /* Returns false if the best text is that of several senders. */
-static bool catalogue_search(const struct catalogue *catalogue, const struct catalogue_said *said,
+static bool catalogue_search(const struct catalogue *catalogue, const struct catalogue_query *query,
 			     struct catalogue_found *found)
 {
 	const char *tied = NULL;
 	struct windows_search search = { .index = catalogue->index->windows,
-					 .text = said->text,
-					 .len = said->len };
+					 .text = query->text,
+					 .len = query->len };
 	*found = (struct catalogue_found){ 0 };
-	catalogue_search_states(catalogue->index, said, found);
+	catalogue_search_states(catalogue->index, query, found);
 	for (uint32_t at; windows_next(&search, &at);) {
 		const struct catalogue_text *text = &catalogue->index->texts[at];
 		const bool is_suspect = text->row->role == CATALOGUE_SUSPECT;
 		if (text->pattern == found->text || (is_suspect && found->is_suspect) ||
-		    !catalogue_may_claim(text, said))
+		    !catalogue_may_claim(text, query))
 			continue;
 		struct catalogue_part parts[CATALOGUE_PARTS_MAX] = { 0 };
-		if (!catalogue_match(text, said, parts))
+		if (!catalogue_match(text, query, parts))
 			continue;
 		found->is_suspect |= is_suspect;
 		found->has_clue |= text->row->clue != NULL;
@@ -767,21 +767,21 @@ static bool catalogue_search(const struct catalogue *catalogue, const struct cat
 }
 
 /* Whether a line's program may be only a log tag or a container's name. */
-static bool catalogue_is_under_tag(const struct catalogue_said *said)
+static bool catalogue_is_under_tag(const struct catalogue_query *query)
 {
-	return said->sender == CATALOGUE_LOGGED && said->agent == NULL && !said->only_clues &&
-	       said->program_len > 0 &&
-	       !catalogue_has_name(QUOTING_PROGRAMS, said->program, said->program_len);
+	return query->sender == CATALOGUE_LOGGED && query->agent == NULL && !query->only_clues &&
+	       query->program_len > 0 &&
+	       !catalogue_has_name(QUOTING_PROGRAMS, query->program, query->program_len);
 }
 
-static void catalogue_search_by_text(const struct catalogue *catalogue, struct catalogue_said said,
-				     struct catalogue_found *found)
+static void catalogue_search_by_text(const struct catalogue *catalogue,
+				     struct catalogue_query query, struct catalogue_found *found)
 {
 	struct catalogue_found other = { 0 };
-	said.sender = CATALOGUE_ANYONE;
-	if (said.is_request)
-		catalogue_search_states(catalogue->index, &said, &other);
-	else if (!catalogue_search(catalogue, &said, &other))
+	query.sender = CATALOGUE_ANYONE;
+	if (query.is_request)
+		catalogue_search_states(catalogue->index, &query, &other);
+	else if (!catalogue_search(catalogue, &query, &other))
 		return;
 	if (other.row != NULL && other.row->program != NULL && other.words >= CATALOGUE_UNIQUE)
 		*found = other;
@@ -790,34 +790,34 @@ static void catalogue_search_by_text(const struct catalogue *catalogue, struct c
 #define SCREEN_WIDTH_MAX 300
 
 /* The length of the mark with which less or systemctl ends a line that it has cut, or 0. */
-static size_t catalogue_measure_cut_mark(const struct catalogue_said *said)
+static size_t catalogue_measure_cut_mark(const struct catalogue_query *query)
 {
 	static const char *const marks[] = { ">", "\u2026" };
 	for (size_t i = 0; i < ARRAY_SIZE(marks); i++) {
 		const size_t len = strlen(marks[i]);
-		if (said->len > len && memcmp(said->text + said->len - len, marks[i], len) == 0)
-			return memchr(said->text, '<', said->len) == NULL ? len : 0;
+		if (query->len > len && memcmp(query->text + query->len - len, marks[i], len) == 0)
+			return memchr(query->text, '<', query->len) == NULL ? len : 0;
 	}
 	return 0;
 }
 
 /* The index has only whole texts. What is left of the message must fit a single row. */
-static void catalogue_search_cut(const struct catalogue *catalogue, struct catalogue_said said,
+static void catalogue_search_cut(const struct catalogue *catalogue, struct catalogue_query query,
 				 struct catalogue_found *found)
 {
 	struct catalogue_found only = { 0 };
-	const size_t mark = catalogue_measure_cut_mark(&said);
-	if (mark == 0 || said.len > SCREEN_WIDTH_MAX || said.only_clues)
+	const size_t mark = catalogue_measure_cut_mark(&query);
+	if (mark == 0 || query.len > SCREEN_WIDTH_MAX || query.only_clues)
 		return;
-	said.len -= mark;
-	said.is_cut = true;
-	if (catalogue_is_under_tag(&said))
-		said.sender = CATALOGUE_ANYONE;
+	query.len -= mark;
+	query.is_cut = true;
+	if (catalogue_is_under_tag(&query))
+		query.sender = CATALOGUE_ANYONE;
 	for (size_t i = 0; i < catalogue->index->text_count; i++) {
 		const struct catalogue_text *text = &catalogue->index->texts[i];
 		struct catalogue_part parts[CATALOGUE_PARTS_MAX] = { 0 };
-		if (text->row->role == CATALOGUE_SUSPECT || !catalogue_may_claim(text, &said) ||
-		    !catalogue_match(text, &said, parts))
+		if (text->row->role == CATALOGUE_SUSPECT || !catalogue_may_claim(text, &query) ||
+		    !catalogue_match(text, &query, parts))
 			continue;
 		if (only.row != NULL && only.row != text->row)
 			return;
@@ -841,14 +841,14 @@ static enum reason_kind catalogue_classify(const struct catalogue_row *row, cons
 /* The kind "because-REASON" for an error that the message has, and its row's text has not. The
  * diagnosis of a running cluster reads errors with the same functions, so the two agree. */
 static const struct catalogue_row *catalogue_find_cause(const struct catalogue *catalogue,
-							const struct catalogue_said *said,
+							const struct catalogue_query *query,
 							const struct catalogue_found *found)
 {
 	const struct catalogue_row *row = found->row;
 	char text[CAUSE_MAX_BYTES];
-	if (row->role != CATALOGUE_FAULT || row->is_sites || said->is_request || said->only_clues)
+	if (row->role != CATALOGUE_FAULT || row->is_sites || query->is_request || query->only_clues)
 		return NULL;
-	snprintf(text, sizeof(text), "%.*s", (int)MIN(said->len, sizeof(text) - 1), said->text);
+	snprintf(text, sizeof(text), "%.*s", (int)MIN(query->len, sizeof(text) - 1), query->text);
 	const enum reason_kind kind = catalogue_classify(row, text);
 	if (kind == REASON_UNKNOWN || kind == catalogue_classify(row, found->text))
 		return NULL;
@@ -861,48 +861,48 @@ static const struct catalogue_row *catalogue_find_cause(const struct catalogue *
 	return NULL;
 }
 
-bool catalogue_find(const struct catalogue *catalogue, const struct catalogue_said *said,
+bool catalogue_find(const struct catalogue *catalogue, const struct catalogue_query *query,
 		    struct catalogue_found *found)
 {
 	/* Apache and nginx have the same words, but not the same steps: only a row for anyone is safe then. */
-	if (!catalogue_search(catalogue, said, found) && said->sender > CATALOGUE_LOGGED) {
-		const struct catalogue_said any = { .sender = CATALOGUE_LOGGED,
-						    .agent = said->sender == CATALOGUE_SOME_AGENT
-								     ? ""
-								     : NULL,
-						    .operation = said->operation,
-						    .code = -1,
-						    .text = said->text,
-						    .len = said->len };
+	if (!catalogue_search(catalogue, query, found) && query->sender > CATALOGUE_LOGGED) {
+		const struct catalogue_query any = { .sender = CATALOGUE_LOGGED,
+						     .agent = query->sender == CATALOGUE_SOME_AGENT
+								      ? ""
+								      : NULL,
+						     .operation = query->operation,
+						     .code = -1,
+						     .text = query->text,
+						     .len = query->len };
 		catalogue_search(catalogue, &any, found);
 	}
 	const bool is_general =
 		found->row == NULL || (found->row->program == NULL && !found->row->is_sites);
-	if (is_general && catalogue_is_under_tag(said))
-		catalogue_search_by_text(catalogue, *said, found);
-	if (found->row == NULL && !said->is_request)
-		catalogue_search_cut(catalogue, *said, found);
+	if (is_general && catalogue_is_under_tag(query))
+		catalogue_search_by_text(catalogue, *query, found);
+	if (found->row == NULL && !query->is_request)
+		catalogue_search_cut(catalogue, *query, found);
 	if (found->row == NULL)
-		found->row = catalogue_find_code(catalogue, said);
+		found->row = catalogue_find_code(catalogue, query);
 	else
-		found->cause = catalogue_find_cause(catalogue, said, found);
+		found->cause = catalogue_find_cause(catalogue, query, found);
 	return found->row != NULL;
 }
 
 const char *catalogue_text_of(const struct catalogue *catalogue, const struct catalogue_row *row,
 			      const char *message)
 {
-	const struct catalogue_said said = { .text = message, .len = strlen(message) };
+	const struct catalogue_query query = { .text = message, .len = strlen(message) };
 	struct windows_search search = { .index = catalogue->index->windows,
-					 .text = said.text,
-					 .len = said.len };
+					 .text = query.text,
+					 .len = query.len };
 	for (uint32_t at; windows_next(&search, &at);) {
 		const struct catalogue_text *text = &catalogue->index->texts[at];
 		struct catalogue_part parts[CATALOGUE_PARTS_MAX];
-		if (text->row == row && catalogue_match(text, &said, parts))
+		if (text->row == row && catalogue_match(text, &query, parts))
 			return text->pattern;
 	}
-	const char *state = termination_find(said.text, said.len);
+	const char *state = termination_find(query.text, query.len);
 	for (size_t i = 0; state != NULL && i < row->line_count; i++) {
 		const struct catalogue_line *line = &row->lines[i];
 		if (line->field == ROW_STATE && catalogue_match_state(line->value, message, state))

@@ -44,7 +44,7 @@ enum catalogue_sender {
 	CATALOGUE_ANYONE,
 };
 
-struct catalogue_said {
+struct catalogue_query {
 	enum catalogue_sender sender;
 	bool only_clues; /* rows without the field `clue` are ignored */
 	bool is_request; /* a line of an access log, whose text a client has chosen */
@@ -81,7 +81,7 @@ struct catalogue_found {
 /* Finds the row of a message. Rows that name the agent or program have priority, then those of the site, then the one with
  * the longest text. If the sender is unknown, the text must be one that only one sender has. Such a text is also found
  * under another program's name, which may be a log tag or a container. False if there is no row. */
-bool catalogue_find(const struct catalogue *catalogue, const struct catalogue_said *said,
+bool catalogue_find(const struct catalogue *catalogue, const struct catalogue_query *query,
 		    struct catalogue_found *found);
 
 /* The row whose steps help. A message's own are meant for its usual cause. */

@@ -285,45 +285,45 @@ static bool conf_messages_is_in_newer_section(const struct conf_messages *all, s
 /* Regrades HAProxy's refusal of what a newer version has or may have added, and of what depends on
  * that. */
 static enum conf_message_grade conf_messages_allow_for_newer(struct conf_messages *all,
-							     const struct conf_message *said)
+							     const struct conf_message *diagnostic)
 {
-	if (said->line == 0 || said->line > all->lines.count)
+	if (diagnostic->line == 0 || diagnostic->line > all->lines.count)
 		return CONF_MESSAGE_REFUSAL;
 	/* Before 2.2, HAProxy does not print its version with an alert. */
 	const char *version = text_or(all->version, "2.0");
 	struct arena *arena = all->arena;
-	const char *line = conf_messages_line(all, said->line);
-	const char *sign = strstr(said->text, "unknown ") != NULL ? "unknown " : "got '";
-	const char *missing = conf_messages_quoted(said->text, "no such ACL", arena);
+	const char *line = conf_messages_line(all, diagnostic->line);
+	const char *sign = strstr(diagnostic->text, "unknown ") != NULL ? "unknown " : "got '";
+	const char *missing = conf_messages_quoted(diagnostic->text, "no such ACL", arena);
 	enum conf_message_grade grade = CONF_MESSAGE_UNKNOWN_WORD;
-	if (newer_keywords_is_haproxy_word(conf_messages_quoted(said->text, sign, arena),
+	if (newer_keywords_is_haproxy_word(conf_messages_quoted(diagnostic->text, sign, arena),
 					   version) ||
 	    newer_keywords_is_haproxy_line(line, version) ||
 	    map_get(&all->newer_acls, missing) != MAP_NONE ||
-	    conf_messages_is_in_newer_section(all, said->line))
+	    conf_messages_is_in_newer_section(all, diagnostic->line))
 		grade = CONF_MESSAGE_UNDECIDED;
 	else if (all->known_words == NULL ||
-		 !haproxy_typos_may_be_newer(said->text, line, all->known_words, arena))
+		 !haproxy_typos_may_be_newer(diagnostic->text, line, all->known_words, arena))
 		return CONF_MESSAGE_REFUSAL;
-	const char *acl = conf_messages_quoted(said->text, "parsing ACL", arena);
+	const char *acl = conf_messages_quoted(diagnostic->text, "parsing ACL", arena);
 	if (*acl != '\0')
 		map_add(&all->newer_acls, acl, 0);
-	const char *word = haproxy_typos_find_word(said->text, line, arena);
+	const char *word = haproxy_typos_find_word(diagnostic->text, line, arena);
 	if (grade == CONF_MESSAGE_UNKNOWN_WORD && *word != '\0' && text_has_prefix(line, word))
-		map_add(&all->newer_sections, arena_printf(arena, "%zu", said->line), 0);
+		map_add(&all->newer_sections, arena_printf(arena, "%zu", diagnostic->line), 0);
 	return grade;
 }
 
 static enum conf_message_grade conf_messages_regrade(struct conf_messages *all,
-						     const struct conf_message *said)
+						     const struct conf_message *diagnostic)
 {
 	if (all->daemon == CONF_KEEPALIVED &&
 	    newer_keywords_is_keepalived_word(
-		    conf_messages_quoted(said->text, "Unknown keyword", all->arena)))
+		    conf_messages_quoted(diagnostic->text, "Unknown keyword", all->arena)))
 		return CONF_MESSAGE_UNDECIDED;
-	if (all->daemon == CONF_HAPROXY && said->grade == CONF_MESSAGE_REFUSAL)
-		return conf_messages_allow_for_newer(all, said);
-	return said->grade;
+	if (all->daemon == CONF_HAPROXY && diagnostic->grade == CONF_MESSAGE_REFUSAL)
+		return conf_messages_allow_for_newer(all, diagnostic);
+	return diagnostic->grade;
 }
 
 static bool conf_messages_has_any(const char *text, const char *choices)
@@ -349,7 +349,7 @@ static int conf_messages_by_number(const void *a, const void *b)
  * - an error in a line's own syntax
  * - a wrong name or mode, since the copy keeps those */
 static bool conf_messages_is_proven(const struct conf_messages *all,
-				    const struct conf_message *said, bool is_parsing)
+				    const struct conf_message *diagnostic, bool is_parsing)
 {
 	static const char syntax[] = "unknown |unexpected |expects |only supports |unmatched |"
 				     "out of section|Missing LF|NUL character";
@@ -359,33 +359,36 @@ static bool conf_messages_is_proven(const struct conf_messages *all,
 	const struct haproxy_cfg *copy = all->copy;
 	if (all->withheld.count == 0 && copy->first_gap == 0)
 		return true;
-	if (conf_messages_has_any(said->text, names))
+	if (conf_messages_has_any(diagnostic->text, names))
 		return !copy->lacks_names;
 	if (!is_parsing)
 		return false;
 	const bool is_changed = all->withheld.count > 0 &&
-				bsearch(&said->line, all->withheld.items, all->withheld.count,
+				bsearch(&diagnostic->line, all->withheld.items, all->withheld.count,
 					sizeof(size_t), conf_messages_by_number) != NULL;
-	const bool is_above_gaps =
-		copy->first_gap == 0 || (said->line > 0 && said->line < copy->first_gap);
-	return (is_above_gaps && !is_changed) || conf_messages_has_any(said->text, syntax);
+	const bool is_above_gaps = copy->first_gap == 0 ||
+				   (diagnostic->line > 0 && diagnostic->line < copy->first_gap);
+	return (is_above_gaps && !is_changed) || conf_messages_has_any(diagnostic->text, syntax);
 }
 
 /* Regrades what HAProxy reports about a reduced copy, and notes the lines that it stopped at. */
-static void conf_messages_weigh(struct conf_messages *all, struct conf_message *said,
+static void conf_messages_weigh(struct conf_messages *all, struct conf_message *diagnostic,
 				bool is_parsing)
 {
-	if (said->grade == CONF_MESSAGE_REFUSAL && !conf_messages_is_proven(all, said, is_parsing))
-		said->grade = CONF_MESSAGE_UNPROVEN;
+	if (diagnostic->grade == CONF_MESSAGE_REFUSAL &&
+	    !conf_messages_is_proven(all, diagnostic, is_parsing))
+		diagnostic->grade = CONF_MESSAGE_UNPROVEN;
 	/* What a warning misses may be in a gap. */
-	if (said->grade == CONF_MESSAGE_WARNING && all->copy->first_gap > 0 &&
-	    conf_messages_has_any(said->text, "without |has no |missing |no cookie|needs "))
-		said->grade = CONF_MESSAGE_NOISE;
-	all->is_refused |= said->grade == CONF_MESSAGE_REFUSAL;
-	if (is_parsing && said->line > 0 &&
-	    (said->grade == CONF_MESSAGE_OUTDATED || said->grade == CONF_MESSAGE_UNDECIDED ||
-	     said->grade == CONF_MESSAGE_UNKNOWN_WORD || said->grade == CONF_MESSAGE_UNPROVEN)) {
-		VEC_PUSH(&all->excused, size_t, said->line);
+	if (diagnostic->grade == CONF_MESSAGE_WARNING && all->copy->first_gap > 0 &&
+	    conf_messages_has_any(diagnostic->text, "without |has no |missing |no cookie|needs "))
+		diagnostic->grade = CONF_MESSAGE_NOISE;
+	all->is_refused |= diagnostic->grade == CONF_MESSAGE_REFUSAL;
+	if (is_parsing && diagnostic->line > 0 &&
+	    (diagnostic->grade == CONF_MESSAGE_OUTDATED ||
+	     diagnostic->grade == CONF_MESSAGE_UNDECIDED ||
+	     diagnostic->grade == CONF_MESSAGE_UNKNOWN_WORD ||
+	     diagnostic->grade == CONF_MESSAGE_UNPROVEN)) {
+		VEC_PUSH(&all->excused, size_t, diagnostic->line);
 		vec_sort(&all->excused, sizeof(size_t), conf_messages_by_number);
 	}
 }

@@ -10,29 +10,29 @@
 #include "parsers/haproxy_model.h"
 #include "parsers/sanitize/conf_messages.h"
 
-static void haproxy_tls_complain(struct conf_message *said, const struct haproxy_line *line,
+static void haproxy_tls_complain(struct conf_message *message, const struct haproxy_line *line,
 				 const char *text)
 {
-	if (said->text != NULL) {
-		said->repeats++;
+	if (message->text != NULL) {
+		message->repeats++;
 		return;
 	}
-	*said = (struct conf_message){ .daemon = CONF_HAPROXY,
-				       .grade = CONF_MESSAGE_REFUSAL,
-				       .file = line->file,
-				       .line = line->number,
-				       .text = text };
+	*message = (struct conf_message){ .daemon = CONF_HAPROXY,
+					  .grade = CONF_MESSAGE_REFUSAL,
+					  .file = line->file,
+					  .line = line->number,
+					  .text = text };
 }
 
 static void haproxy_tls_judge_servers(const struct haproxy_model *model,
 				      const struct haproxy_proxy *proxy, struct arena *arena,
-				      struct conf_message *said)
+				      struct conf_message *message)
 {
 	for (size_t i = 0; i < proxy->server_count; i++) {
 		const struct haproxy_server *server = &proxy->servers[i];
 		if (haproxy_model_lacks_ca(model, server))
 			haproxy_tls_complain(
-				said, server->line,
+				message, server->line,
 				arena_printf(arena,
 					     "server %s/%s uses TLS without ca-file or verify none",
 					     proxy->name, server->name));
@@ -50,7 +50,7 @@ static bool haproxy_tls_lacks_certificate(const struct haproxy_bind *bind)
 }
 
 static void haproxy_tls_judge_binds(const struct haproxy_proxy *proxy, struct arena *arena,
-				    struct conf_message *said)
+				    struct conf_message *message)
 {
 	for (size_t i = 0; i < proxy->section.line_count; i++) {
 		if (strcmp(proxy->section.lines[i].words[0], "ssl-f-use") == 0)
@@ -59,7 +59,7 @@ static void haproxy_tls_judge_binds(const struct haproxy_proxy *proxy, struct ar
 	for (size_t i = 0; i < proxy->bind_count; i++) {
 		const struct haproxy_bind *bind = &proxy->binds[i];
 		if (haproxy_tls_lacks_certificate(bind))
-			haproxy_tls_complain(said, bind->line,
+			haproxy_tls_complain(message, bind->line,
 					     arena_printf(arena,
 							  "bind %s of %s has ssl, but no crt",
 							  bind->address, proxy->name));

@@ -65,16 +65,19 @@ static struct author author_with_logins(const struct world_cluster *wc, const ch
 static struct author author_of_change(const struct world_cluster *wc, const struct event *change,
 				      struct arena *arena)
 {
-	const struct statement said = event_statement(change);
-	const char *tool = said.reason == NULL ? "" : arena_printf(arena, " via %s", said.reason);
-	if (said.location == NULL)
-		return (struct author){ .words = arena_printf(arena, "%s%s", said.name, tool) };
-	const char *text = arena_printf(arena, "%s%s on %s", said.name, tool, said.location);
-	if (strcmp(said.name, "root") != 0 ||
-	    !host_check(said.location, strlen(said.location), NULL))
+	const struct statement statement = event_statement(change);
+	const char *tool =
+		statement.reason == NULL ? "" : arena_printf(arena, " via %s", statement.reason);
+	if (statement.location == NULL)
+		return (struct author){ .words =
+						arena_printf(arena, "%s%s", statement.name, tool) };
+	const char *text =
+		arena_printf(arena, "%s%s on %s", statement.name, tool, statement.location);
+	if (strcmp(statement.name, "root") != 0 ||
+	    !host_check(statement.location, strlen(statement.location), NULL))
 		return (struct author){ .words = text };
 	return author_with_logins(wc, arena_printf(arena, "%s; to see who was logged in", text),
-				  said.location, arena);
+				  statement.location, arena);
 }
 
 /* The name of the changed item in events; NULL: no person can have changed it. */

@@ -56,9 +56,9 @@ struct card_rows card_rows_find(const struct world_cluster *wc, const struct ite
 	struct vec rows = { 0 };
 	const struct problem_card card = problem_card_brief(wc, item, now_ms, arena);
 	const struct answers answers =
-		answers_find(item, &card, &card.said,
+		answers_find(item, &card, &card.statement,
 			     has_path ? item_impact_beside_path(item, arena) : card.users, arena);
-	struct card_rows all = { .title = item_title_below_headline(item, &card.said, arena) };
+	struct card_rows all = { .title = item_title_below_headline(item, &card.statement, arena) };
 	card_rows_add_causes(&rows, &answers, &card.observed);
 	all.causes = rows.count;
 	card_rows_add_steps(&rows, &card, arena);

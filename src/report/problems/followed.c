@@ -22,7 +22,7 @@ struct effect_group {
 static bool followed_belongs(const struct effect_group *group, const struct problem *problem,
 			     enum likeness *likeness)
 {
-	*likeness = sentence_compare(&group->first->said, &problem->said);
+	*likeness = sentence_compare(&group->first->statement, &problem->statement);
 	return group->first->id == problem->id && *likeness != UNLIKE &&
 	       (group->likeness == UNLIKE || group->likeness == *likeness);
 }
@@ -44,22 +44,22 @@ static size_t followed_add(struct effect_group groups[FOLLOWED_MAX], size_t coun
 		group->likeness = likeness;
 	group->statements = arena_grow(arena, group->statements, group->count, &group->cap,
 				       sizeof(const struct statement *));
-	group->statements[group->count++] = &problem->said;
+	group->statements[group->count++] = &problem->statement;
 	return i == count ? count + 1 : count;
 }
 
 static struct effect_line followed_make_line(const struct effect_group *group, struct arena *arena)
 {
-	const struct statement said =
+	const struct statement statement =
 		group->count == 1
-			? group->first->said
+			? group->first->statement
 			: sentence_merge(group->statements, group->count, group->likeness, arena);
 	return (struct effect_line){
 		.first = group->first,
 		.count = group->count,
 		.felt = group->first->kind <= PROBLEM_LESS,
-		.words = sentence_whole(&said, arena),
-		.brief = sentence_head(&said, arena),
+		.words = sentence_whole(&statement, arena),
+		.brief = sentence_head(&statement, arena),
 	};
 }
 

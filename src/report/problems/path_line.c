@@ -27,10 +27,11 @@ static enum mark path_line_mark(enum hop_state state)
 /* "stopped", "not responding"; "" without a fault. */
 static const char *path_line_fault(const struct path *path, uint32_t hop, struct arena *arena)
 {
-	const struct statement said = path_statement(path, hop);
+	const struct statement statement = path_statement(path, hop);
 	if (path_hop(path, hop)->fault == FAULT_NONE)
 		return "";
-	return said.verb == VERB_IS_NOT ? arena_printf(arena, "not %s", said.state) : said.state;
+	return statement.verb == VERB_IS_NOT ? arena_printf(arena, "not %s", statement.state)
+					     : statement.state;
 }
 
 struct path_stop path_line_stop(const struct world_cluster *wc, uint32_t index, struct arena *arena)

@@ -211,12 +211,12 @@ const char *planned_summary(const struct world_cluster *wc, const struct live_in
 			down_ms = MAX(down_ms, incident->costs[k].failing_ms);
 		}
 		const struct names names = { services, incident->cost_count };
-		const char *said = arena_printf(
+		const char *sentence = arena_printf(
 			arena, "%s %s%s", CLOCK_LOCAL(incident->began_ms, CLOCK_MINUTES),
 			action_note_deed(note, arena), action_note_reason(note, arena));
 		if (names.count == 0)
-			return said;
-		return arena_printf(arena, "%s; %s down for %s, as planned", said,
+			return sentence;
+		return arena_printf(arena, "%s; %s down for %s, as planned", sentence,
 				    statement_list_names(&names, NAMED_MOST, arena),
 				    planned_time(down_ms, 500, arena));
 	}

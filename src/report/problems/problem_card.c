@@ -238,10 +238,11 @@ static void problem_card_move_fencing(struct problem_card *card, const struct it
 		timing = activity_statement(transition, arena).reason;
 	if (item->is_current)
 		card->cluster =
-			text_or(card->said.also.count > 0 ? card->said.whys : NULL, card->said.why);
+			text_or(card->statement.also.count > 0 ? card->statement.whys : NULL,
+				card->statement.why);
 	if (item->is_current && timing != NULL)
 		card->cluster = arena_printf(arena, "%s (%s)", card->cluster, timing);
-	card->said.why = card->said.whys = NULL;
+	card->statement.why = card->statement.whys = NULL;
 }
 
 /* An incident keeps its cause's evidence, but only a current problem has the results of steps. */
@@ -249,7 +250,7 @@ static struct observations problem_card_observe(const struct item *item, int64_t
 						struct arena *arena)
 {
 	struct problem cause = *item->cause;
-	cause.said = item_statement(item);
+	cause.statement = item_statement(item);
 	if (item->lead != PROBLEM_NO_CAUSE) {
 		cause.excerpts = item->problems->items[item->lead].excerpts;
 		cause.excerpt_count = item->problems->items[item->lead].excerpt_count;
@@ -263,7 +264,7 @@ static struct problem_card problem_card_make(const struct world_cluster *wc,
 {
 	const struct problem *cause = problem_with_steps(item->cause);
 	struct problem_card card = {
-		.said = item_impact_statement(item, arena),
+		.statement = item_impact_statement(item, arena),
 		.users = item_impact_text(item, arena),
 		.cluster = item_activity(item, arena),
 		.known = problem_card_known(item, now_ms, arena),
@@ -272,8 +273,8 @@ static struct problem_card problem_card_make(const struct world_cluster *wc,
 						     : problem_card_by(wc, item->lead, arena),
 		.step = "",
 	};
-	if (cause->id == PROBLEM_NODE_UNCLEAN && card.said.why != NULL && item->incident != NULL &&
-	    item->incident->location.is_lost_node)
+	if (cause->id == PROBLEM_NODE_UNCLEAN && card.statement.why != NULL &&
+	    item->incident != NULL && item->incident->location.is_lost_node)
 		problem_card_move_fencing(&card, item, arena);
 	if (!item->is_recovering)
 		card.observed = problem_card_observe(item, now_ms, arena);
@@ -337,9 +338,9 @@ static void problem_card_drop_repeats(struct problem_card *card, const struct it
 		card->cluster = NULL;
 	if (item->cause->id == PROBLEM_TRANSITION_RUNNING && card->cluster != NULL &&
 	    item->problems->transition->awaited.is_overdue)
-		card->said.why = NULL;
+		card->statement.why = NULL;
 	if (item->cause->id == PROBLEM_NODE_STANDBY && card->cluster != NULL)
-		card->said.then = NULL;
+		card->statement.then = NULL;
 	if (item->incident != NULL && item->incident->phase == LIVE_RECOVERING &&
 	    !item->cause->over)
 		card->observed.count = 0;

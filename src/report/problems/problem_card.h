@@ -15,7 +15,7 @@
 
 /* NULL: there is nothing to show. Texts live as long as the problems and the arena. */
 struct problem_card {
-	struct statement said; /* without what `users` and `cluster` say */
+	struct statement statement; /* without what `users` and `cluster` say */
 	const char *users; /* who is affected */
 	const char *cluster; /* what Pacemaker is doing, or has to do */
 	const char *known; /* who has acknowledged it */

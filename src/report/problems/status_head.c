@@ -23,16 +23,16 @@ static void status_head_add_lost(struct status_head *head, const struct world_cl
 {
 	const struct login_gap gap = login_find_gap(wc->problems, arena);
 	if (gap.barrier != BARRIER_NONE) {
-		const struct statement said = login_statement(&gap, arena);
-		status_head_add_caveat(head, MARK_UNKNOWN, sentence_whole(&said, arena));
+		const struct statement statement = login_statement(&gap, arena);
+		status_head_add_caveat(head, MARK_UNKNOWN, sentence_whole(&statement, arena));
 		if (gap.total != NULL || !verdict_has_unexplained_loss(wc, now_ms))
 			return;
 	}
 	/* Without any data, the card has said why, and nothing can look current. */
-	const bool is_said = head->first.cause != NULL &&
-			     head->first.cause->id == PROBLEM_CLUSTER_UNREACHABLE &&
-			     visibility_has_nothing(wc->snapshot);
-	if (is_said || verdict_sole_cause(wc) != NULL ||
+	const bool is_stated = head->first.cause != NULL &&
+			       head->first.cause->id == PROBLEM_CLUSTER_UNREACHABLE &&
+			       visibility_has_nothing(wc->snapshot);
+	if (is_stated || verdict_sole_cause(wc) != NULL ||
 	    planned_covers_sources(head->planned, wc, now_ms))
 		return;
 	enum mark mark = MARK_NONE;

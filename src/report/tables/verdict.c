@@ -624,7 +624,7 @@ const struct statement *verdict_lost_saying(const struct world_cluster *wc, int6
 		*mark = MARK_UNKNOWN;
 	if (denial != NULL) {
 		*said = (struct statement){ .state = "NO ACCESS",
-					    .why = denial->said.why,
+					    .why = denial->statement.why,
 					    .then = seen ? "all data shown may be stale" : NULL };
 		return said;
 	}
