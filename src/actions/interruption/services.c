@@ -115,8 +115,8 @@ static void service_add_parts(struct used_services *s, const struct cluster *clu
 
 /* Adds the resources that must be on the same node as the latest service, which serves on `host`. A
  * colocation by a node attribute can leave them on another one. */
-static void service_add_companions(struct used_services *s, const struct cluster *cluster,
-				   const char *id, const char *host)
+static void service_add_colocated(struct used_services *s, const struct cluster *cluster,
+				  const char *id, const char *host)
 {
 	for (size_t i = map_get(&cluster->hard_constraints_of, id); i != MAP_NONE;
 	     i = cluster->hard_constraints[i].next == 0 ? MAP_NONE
@@ -193,8 +193,8 @@ void service_find_used(struct used_services *out, const struct cluster *cluster,
 		service->name = arena_strndup(arena, name, name_base_len(name));
 		service->leader = service_has_leader(p, i);
 		service_add_parts(out, cluster, i, service->leader, true, NULL);
-		service_add_companions(out, cluster, p->resources[i].id,
-				       service_find_host(cluster, i, service->leader));
+		service_add_colocated(out, cluster, p->resources[i].id,
+				      service_find_host(cluster, i, service->leader));
 		if (p->resources[i].id != NULL)
 			map_add(&out->units, arena_strdup(arena, p->resources[i].id),
 				out->services.count - 1);

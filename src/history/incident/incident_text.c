@@ -132,7 +132,7 @@ struct mention {
 	const struct outage *outage;
 	size_t addresses; /* that it stands for, as the longest of them; 0 or 1: it stands for itself */
 	size_t services; /* the same for services */
-	const char *companion; /* of all these addresses, or NULL */
+	const char *colocated_with; /* of all these addresses, or NULL */
 };
 
 /* Whether a mention is of services, which people know better than resources. */
@@ -153,7 +153,7 @@ static int incident_text_compare_mentions(const void *a, const void *b)
 
 static char *incident_text_mention_name(const struct mention *mention, char *out, size_t size)
 {
-	const char *whose = mention->companion;
+	const char *whose = mention->colocated_with;
 	if (mention->services > 1)
 		snprintf(out, size, "%zu services", mention->services);
 	else if (mention->addresses <= 1)
@@ -199,9 +199,9 @@ static struct vec incident_text_find_mentions(const struct incident *incident)
 		else if (folded.addresses++ == 0)
 			folded = (struct mention){ .outage = outage,
 						   .addresses = 1,
-						   .companion = outage->companion };
-		else if (!same_text(folded.companion, outage->companion))
-			folded.companion = NULL;
+						   .colocated_with = outage->colocated_with };
+		else if (!same_text(folded.colocated_with, outage->colocated_with))
+			folded.colocated_with = NULL;
 	}
 	if (folded.outage != NULL)
 		VEC_PUSH(&mentions, struct mention, folded);

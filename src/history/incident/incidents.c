@@ -681,7 +681,7 @@ static size_t incident_count_services(const struct availability *states)
 	return count;
 }
 
-/* `services`: the number that HAProxy has; 0 if their own outages are known. Events do not tell what a companion runs, but its name mostly does. */
+/* `services`: the number that HAProxy has; 0 if their own outages are known. Events do not tell what a colocated resource runs, but its name mostly does. */
 static void incident_mark_addresses(const struct timeline *timeline, size_t services,
 				    struct vec *missed)
 {
@@ -696,8 +696,9 @@ static void incident_mark_addresses(const struct timeline *timeline, size_t serv
 				    ? map_get(&addresses, outage->name)
 				    : MAP_NONE;
 		outage->is_address = at != MAP_NONE;
-		outage->companion = at == MAP_NONE ? NULL : timeline->events[at].companion;
-		outage->services = profile_names_has_haproxy(outage->companion) ? services : 0;
+		outage->colocated_with =
+			at == MAP_NONE ? NULL : timeline->events[at].colocated_with;
+		outage->services = profile_names_has_haproxy(outage->colocated_with) ? services : 0;
 	}
 	map_done(&addresses);
 }

@@ -36,8 +36,8 @@ struct outage {
 	bool at_most; /* the resource may have run on a node without logs */
 	bool is_recorded; /* a service's, as in the availability report */
 	bool is_address;
-	const char *companion; /* of an address: see struct timeline_event */
-	size_t services; /* that may be behind the address, if its companion is HAProxy; 0: unknown */
+	const char *colocated_with; /* of an address: see struct timeline_event */
+	size_t services; /* that may be behind the address, if it is colocated with HAProxy; 0: unknown */
 	size_t event; /* the event that began it */
 	size_t incident; /* index; INCIDENT_NONE while it is in none */
 };

@@ -43,14 +43,14 @@ struct instance {
 	bool role_known; /* also before its first promotion or demotion */
 	size_t next; /* the next instance on the same node, or MAP_NONE */
 	size_t sibling; /* the next instance of the same entity, or MAP_NONE */
-	bool has_companion; /* it is an address, and in the list of its companion */
+	bool is_colocated; /* it is an address, and listed in `colocated_vips` */
 	size_t next_address; /* the next instance in that list, or MAP_NONE */
 };
 
 struct entity {
 	const char *name;
 	const char *unit; /* the outermost group or clone around it, or its name */
-	const char *companion; /* of an address: see struct timeline_event */
+	const char *colocated_with; /* of an address: see struct timeline_event */
 	bool backend;
 	bool cloned;
 	size_t running; /* nodes where it runs; backend: HAProxys that have a server for it */
@@ -78,7 +78,8 @@ struct walk {
 	struct map nodes; /* by node: its first instance */
 	size_t loss; /* the event that `sign_ms` is of, or TIMELINE_NO_CAUSE */
 	int64_t sign_ms;
-	struct map companions; /* by unit: the first instance of an address that must run with it */
+	struct map
+		colocated_vips; /* by unit: the first instance of an address that must run with it */
 	int64_t *
 		within_ms; /* by event: outages_within_ms(); a lost node begins thousands of outages */
 };
@@ -113,7 +114,7 @@ static size_t outages_find_entity(struct walk *w, const char *name,
 	entity->backend = backend;
 	if (event != NULL) {
 		entity->unit = text_or(event->unit, name);
-		entity->companion = event->companion;
+		entity->colocated_with = event->colocated_with;
 		entity->cloned = (event->flags & TIMELINE_CLONED) != 0;
 	}
 	return at;
@@ -131,11 +132,11 @@ static size_t outages_find_instance(struct walk *w, size_t entity, const char *n
 		map_set(&w->nodes, node, at);
 	}
 	struct instance *instance = outages_instance_at(w, at);
-	const char *companion = outages_entity_at(w, entity)->companion;
-	if (companion != NULL && !instance->has_companion) {
-		instance->has_companion = true;
-		instance->next_address = map_get(&w->companions, companion);
-		map_set(&w->companions, companion, at);
+	const char *colocated_with = outages_entity_at(w, entity)->colocated_with;
+	if (colocated_with != NULL && !instance->is_colocated) {
+		instance->is_colocated = true;
+		instance->next_address = map_get(&w->colocated_vips, colocated_with);
+		map_set(&w->colocated_vips, colocated_with, at);
 	}
 	return at;
 }
@@ -229,19 +230,19 @@ static void outages_end(struct walk *w, enum availability_kind kind, const char 
 }
 
 /* Nobody can use an address without the resource that it must run with, such as HAProxy. */
-static void outages_set_addresses(struct walk *w, const struct instance *companion, size_t event,
+static void outages_set_addresses(struct walk *w, const struct instance *with, size_t event,
 				  int64_t at_ms)
 {
-	const char *unit = outages_entity_at(w, companion->entity)->unit;
-	for (size_t i = map_get(&w->companions, unit); i != MAP_NONE;
+	const char *unit = outages_entity_at(w, with->entity)->unit;
+	for (size_t i = map_get(&w->colocated_vips, unit); i != MAP_NONE;
 	     i = outages_instance_at(w, i)->next_address) {
 		const struct instance *instance = outages_instance_at(w, i);
 		struct entity *address = outages_entity_at(w, instance->entity);
-		if (instance->state != STATE_RUNS || !same_text(instance->node, companion->node) ||
-		    !same_text(address->companion, unit))
+		if (instance->state != STATE_RUNS || !same_text(instance->node, with->node) ||
+		    !same_text(address->colocated_with, unit))
 			continue;
-		address->doubtful = companion->state == STATE_FAILED;
-		if (companion->state == STATE_RUNS)
+		address->doubtful = with->state == STATE_FAILED;
+		if (with->state == STATE_RUNS)
 			outages_end(w, AVAILABILITY_RESOURCE, address->name, at_ms);
 		else
 			outages_begin(w, AVAILABILITY_RESOURCE, address->name, event, at_ms);
@@ -375,7 +376,8 @@ static void outages_infer_earlier(struct walk *w)
 {
 	for (size_t i = 0; i < w->timeline->earlier_count; i++) {
 		const struct timeline_event *event = &w->timeline->earlier[i];
-		if (event->companion == NULL || outages_is_unlisted(w->states, event->resource) ||
+		if (event->colocated_with == NULL ||
+		    outages_is_unlisted(w->states, event->resource) ||
 		    (event->kind != TIMELINE_START && event->kind != TIMELINE_STOP))
 			continue;
 		size_t entity = outages_find_entity(w, event->resource, event);
@@ -709,6 +711,6 @@ void outages_find(const struct timeline *timeline, const struct availability *st
 	map_done(&w.entity_indexes);
 	map_done(&w.instance_indexes);
 	map_done(&w.nodes);
-	map_done(&w.companions);
+	map_done(&w.colocated_vips);
 	arena_free(w.arena);
 }

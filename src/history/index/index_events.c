@@ -64,14 +64,14 @@ static void index_events_code_resource(struct codec *c, struct reported_entity *
 	entity->flags = (unsigned)codec_number(c, entity->flags, 0, UINT32_MAX);
 	entity->unit = codec_text(c, entity->unit);
 	entity->agent = codec_text(c, entity->agent);
-	entity->companion = codec_text(c, entity->companion);
+	entity->colocated_with = codec_text(c, entity->colocated_with);
 }
 
 struct events_mark index_events_begin(struct reported *reported)
 {
 	VEC_FOREACH (struct reported_entity, entity, &reported->entities) {
 		entity->is_learned = false;
-		entity->companion = NULL;
+		entity->colocated_with = NULL;
 	}
 	reported->assumed.is_used = false;
 	return (struct events_mark){ reported->events.count, reported->operations.count };
@@ -92,7 +92,7 @@ struct bytes index_events_write(struct reported *reported, struct events_mark ma
 		index_events_code_operation(&c, &operations[i], period);
 	}
 	VEC_FOREACH (struct reported_entity, entity, &reported->entities) {
-		if (!entity->is_learned && entity->companion == NULL)
+		if (!entity->is_learned && entity->colocated_with == NULL)
 			continue;
 		codec_int(&c, ITEM_RESOURCE);
 		index_events_code_resource(&c, entity);
@@ -136,8 +136,8 @@ static void index_events_read_item(struct events_reader *r)
 		index_events_code_resource(c, &entity);
 		reported_learn_resource(r->reported, entity.name, entity.unit, entity.agent,
 					entity.flags);
-		if (entity.companion != NULL)
-			reported_learn_companion(r->reported, entity.name, entity.companion);
+		if (entity.colocated_with != NULL)
+			reported_learn_colocation(r->reported, entity.name, entity.colocated_with);
 	} else if (kind == ITEM_NODE) {
 		const char *id = codec_text(c, NULL);
 		reported_learn_node(r->reported, id, codec_text(c, NULL));

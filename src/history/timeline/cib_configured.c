@@ -330,8 +330,8 @@ static void cib_configured_add_element(struct reading *r, const struct element *
 	const char *score = element_get(element, SW_SCORE);
 	if (element->word == SW_RSC_COLOCATION && item.resource != NULL &&
 	    (score == NULL || pcmk_infinity(score) > 0))
-		reported_learn_companion(r->reported, item.resource,
-					 cib_configured_text(r, element, SW_WITH_RSC));
+		reported_learn_colocation(r->reported, item.resource,
+					  cib_configured_text(r, element, SW_WITH_RSC));
 	item.says = cib_configured_keep(r);
 	frame->set = item.element;
 	if (id != NULL && map_add(&r->out->ids, id, r->out->items.count)) {

@@ -58,7 +58,8 @@ struct timeline_event {
 	const char *label; /* what texts call the subject, if it is a part of a replica; or NULL */
 	const char *host; /* of the node, if that is a replica's guest; or NULL */
 	const char *unit; /* the outermost group or clone around the resource; or NULL */
-	const char *companion; /* the resource or clone that an address must run with, or NULL */
+	const char
+		*colocated_with; /* the resource or clone that an address must run with, or NULL */
 	unsigned flags; /* enum timeline_flag */
 	const char
 		*subject; /* the entity that the event is about: never NULL, "" for the cluster */

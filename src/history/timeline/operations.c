@@ -89,9 +89,9 @@ static struct timeline_event *operations_add_event(struct instance *instance,
 	if (map_get(instance->connections, o->resource) == true)
 		event->flags |= TIMELINE_CONNECTION;
 	if ((event->flags & TIMELINE_ADDRESS) != 0)
-		event->companion =
+		event->colocated_with =
 			reported_entity(instance->reported, text_or(entity.unit, o->resource))
-				->companion;
+				->colocated_with;
 	return event;
 }
 

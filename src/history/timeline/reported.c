@@ -351,11 +351,11 @@ void reported_learn_resource(struct reported *reported, const char *resource, co
 	entity->is_learned = true;
 }
 
-void reported_learn_companion(struct reported *reported, const char *resource,
-			      const char *companion)
+void reported_learn_colocation(struct reported *reported, const char *resource,
+			       const char *colocated_with)
 {
 	struct reported_entity *entity = reported_entity(reported, resource);
-	entity->companion = companion;
+	entity->colocated_with = colocated_with;
 }
 
 bool reported_is_systemd(const struct reported *reported, const char *resource)

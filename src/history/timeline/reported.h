@@ -237,7 +237,7 @@ struct reported_entity {
 	bool is_learned; /* set by reported_learn_resource(); the index clears it */
 	const char *unit; /* the outermost group or clone around it, or NULL */
 	const char *agent; /* "systemd:nginx", or NULL */
-	const char *companion; /* with which it must run on a node, or NULL */
+	const char *colocated_with; /* with which it must run on a node, or NULL */
 };
 
 /* Finds an entity by its name. One that is new has no fields yet. Valid until the next call. */
@@ -248,8 +248,8 @@ void reported_learn_resource(struct reported *reported, const char *resource, co
 			     const char *agent, unsigned flags);
 
 /* Both names must live as long as `reported`. */
-void reported_learn_companion(struct reported *reported, const char *resource,
-			      const char *companion);
+void reported_learn_colocation(struct reported *reported, const char *resource,
+			       const char *colocated_with);
 
 /* Whether a resource is known to be a systemd unit. */
 bool reported_is_systemd(const struct reported *reported, const char *resource);

@@ -161,10 +161,10 @@ static bool vip_flags_is_application(const struct cluster *c, size_t resource)
 }
 
 /* For each resource: whether it is colocated with an application, or starts after a promotion. */
-static const bool *vip_flags_find_companions(struct cluster_join *join)
+static const bool *vip_flags_find_colocated(struct cluster_join *join)
 {
 	const struct cluster *c = join->cluster;
-	bool *is_companion = arena_array(join->scratch, c->resource_count, sizeof(bool));
+	bool *is_colocated = arena_array(join->scratch, c->resource_count, sizeof(bool));
 	for (size_t i = 0; i < c->hard_constraint_count; i++) {
 		const struct hard_constraint *constraint = &c->hard_constraints[i];
 		if (constraint->apart ||
@@ -174,31 +174,31 @@ static const bool *vip_flags_find_companions(struct cluster_join *join)
 		for (size_t k = 0; k < constraint->with_count; k++) {
 			const size_t with = cluster_resource_first(c, constraint->with[k]);
 			if (own != CLUSTER_NONE)
-				is_companion[own] |= vip_flags_is_application(c, with);
+				is_colocated[own] |= vip_flags_is_application(c, with);
 			if (with != CLUSTER_NONE)
-				is_companion[with] |= vip_flags_is_application(c, own);
+				is_colocated[with] |= vip_flags_is_application(c, own);
 		}
 	}
-	return is_companion;
+	return is_colocated;
 }
 
 /* An NFS server or a database on a wildcard has only its constraints to show for its VIP. */
 static void vip_flags_claim_for_resources(struct cluster_join *join)
 {
 	const struct cluster *c = join->cluster;
-	const bool *is_companion = NULL;
+	const bool *is_colocated = NULL;
 	for (size_t i = 0; i < c->vip_count; i++) {
 		const struct cluster_vip *vip = &c->vips[i];
 		if (vip->resource == CLUSTER_NONE ||
 		    !vips_has(c, vip->address, VIP_BOUND | VIP_COVERED | VIP_CLAIMED))
 			continue;
-		if (is_companion == NULL)
-			is_companion = vip_flags_find_companions(join);
+		if (is_colocated == NULL)
+			is_colocated = vip_flags_find_colocated(join);
 		const int32_t parent = c->pacemaker->resources[vip->resource].parent;
 		const size_t whole = parent < 0 ? vip->resource : (size_t)parent;
 		if (placement_is_kept_with_haproxy(c, vip))
 			vip_flags_set(join->links, vip->address, VIP_CLAIMED, false);
-		else if (is_companion[vip->resource] || is_companion[whole] ||
+		else if (is_colocated[vip->resource] || is_colocated[whole] ||
 			 vip_flags_is_application(c, whole))
 			vip_flags_set(join->links, vip->address, VIP_CLAIMED, true);
 	}

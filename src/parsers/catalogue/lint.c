@@ -338,7 +338,7 @@ static void lint_step(struct lint *lint, const char *step)
 /* Rows */
 
 /* Why the current field has no effect in its row, or NULL. */
-static const char *lint_missing_companion(const struct lint *lint)
+static const char *lint_missing_field(const struct lint *lint)
 {
 	const struct catalogue_row *row = lint->row;
 	const bool is_kind = row->texts.count == 0;
@@ -366,7 +366,7 @@ static void lint_line(struct lint *lint)
 {
 	const enum catalogue_field field = lint->line->field;
 	const char *value = lint->line->value;
-	const char *missing = lint_missing_companion(lint);
+	const char *missing = lint_missing_field(lint);
 	if (missing != NULL) {
 		lint_warn(lint, "%s", missing);
 		return;
