@@ -313,7 +313,7 @@ void engine_want_service(struct engine *engine, const char *word)
 
 void engine_allow_drbd_peers(struct engine *engine)
 {
-	opinions_allow_peers(engine->tools);
+	node_polls_allow_peers(engine->tools);
 }
 
 void engine_give_up(struct engine *engine, const char *reason)

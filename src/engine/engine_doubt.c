@@ -56,7 +56,7 @@ bool engine_is_in_doubt(const struct engine *engine, bool is_first_look)
 void engine_look_again(struct engine *engine)
 {
 	if (engine_doubts_views(engine))
-		opinions_query_again(engine->views);
+		node_polls_query_again(engine->views);
 	engine_poller_changed(engine);
 	for (size_t i = 0; i < engine->pollers.count; i++) {
 		struct poller *poller = engine_poller(engine, i);

@@ -47,8 +47,8 @@ struct engine {
 	struct requests_file *requests; /* NULL: the series are not kept */
 	struct inventory_file *inventory; /* NULL like `network` */
 	struct services_asked *services; /* NULL: not needed */
-	struct opinions *views; /* NULL: not needed */
-	struct opinions *tools; /* NULL: the nodes cannot be queried */
+	struct node_polls *views; /* NULL: not needed */
+	struct node_polls *tools; /* NULL: the nodes cannot be queried */
 	struct mounts_asked *mounts; /* NULL: not needed, or the nodes cannot be queried */
 	struct probes *probes; /* NULL: none is configured */
 	struct host_discovery *host_discovery; /* NULL: the cluster is followed */

@@ -167,13 +167,13 @@ void engine_add_sources(struct engine *engine, const struct discovery *discovery
 	bool here = engine_is_asked_here(discovery);
 	if ((!options->once || options->diagnoses) && !engine_is_tapped(engine)) {
 		engine->views =
-			opinions_new(engine->settings, SECTION_OPINION, here, &engine->scheduler);
-		engine_add_follow_up(engine, &opinions_follow_up, engine->views);
+			node_polls_new(engine->settings, SECTION_OPINION, here, &engine->scheduler);
+		engine_add_follow_up(engine, &node_polls_follow_up, engine->views);
 	}
 	if (!engine_is_tapped(engine)) {
 		engine->tools =
-			opinions_new(engine->settings, SECTION_TOOLS, here, &engine->scheduler);
-		engine_add_follow_up(engine, &opinions_follow_up, engine->tools);
+			node_polls_new(engine->settings, SECTION_TOOLS, here, &engine->scheduler);
+		engine_add_follow_up(engine, &node_polls_follow_up, engine->tools);
 	}
 	engine_add_services(engine, discovery);
 	engine_add_clients(engine);

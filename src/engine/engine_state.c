@@ -106,7 +106,7 @@ enum dialect engine_dialect(const struct engine *engine)
 
 bool engine_has_tools(const struct engine *engine, int64_t since_mono_ms)
 {
-	return opinions_are_read_since(engine->tools, since_mono_ms);
+	return node_polls_are_read_since(engine->tools, since_mono_ms);
 }
 
 const char *engine_recording(const struct engine *engine)

@@ -93,22 +93,22 @@ struct loss_round *loss_round_new(const struct source *pacemaker,
  *
  * Nodes are asked at different moments, so a difference may only mean that one was asked earlier. It is a problem if the
  * same nodes still disagree in the next round. */
-extern const struct follow_up_kind opinions_follow_up;
-struct opinions;
+extern const struct follow_up_kind node_polls_follow_up;
+struct node_polls;
 
 /* Makes a poller for each host, for SECTION_OPINION or SECTION_TOOLS. Settings are borrowed. If sources are on this machine
  * (`here`), it is asked in addition to the hosts; for tools also if there are no hosts. */
-struct opinions *opinions_new(const struct cluster_settings *cluster, enum section_kind section,
-			      bool here, struct query_scheduler *scheduler);
+struct node_polls *node_polls_new(const struct cluster_settings *cluster, enum section_kind section,
+				  bool here, struct query_scheduler *scheduler);
 
 /* See engine_allow_drbd_peers(). NULL is fine. */
-void opinions_allow_peers(struct opinions *opinions);
+void node_polls_allow_peers(struct node_polls *polls);
 
 /* In a single reading: one more round, with the nodes that have responded. */
-void opinions_query_again(struct opinions *opinions);
+void node_polls_query_again(struct node_polls *polls);
 
 /* Whether enough nodes have responded since then, all have failed, or the few seconds that they get are over. True for NULL. */
-bool opinions_are_read_since(const struct opinions *opinions, int64_t since_mono_ms);
+bool node_polls_are_read_since(const struct node_polls *polls, int64_t since_mono_ms);
 
 /* Queries the file systems that the cluster has mounted, on this host and on the configured ones: at intervals, and at once after a
  * move. A tap gets them as one document. */

@@ -22,9 +22,9 @@ const struct query_kind query_kinds[QUERY_COUNT] = {
 	[QUERY_TOOLS] = { "storage and fencing", QUERY_FACTS, .is_polled = true,
 		.timeout_ms = SECONDS(30), .once_timeout_ms = SECONDS(5),
 		.patience_ms = SECONDS(3), .is_refreshed = true },
-	[QUERY_OPINION] = { NULL, QUERY_BACKGROUND, .is_polled = true, .is_refreshed = true },
+	[QUERY_NODE_POLL] = { NULL, QUERY_BACKGROUND, .is_polled = true, .is_refreshed = true },
 	/* The same in a one-shot command, which has to wait for it. */
-	[QUERY_OPINION_ROUND] = { "membership", QUERY_FACTS, .once_runs = 1,
+	[QUERY_NODE_POLL_ROUND] = { "membership", QUERY_FACTS, .once_runs = 1,
 		.timeout_ms = SECONDS(3) },
 	/* Each query of a blocked mount takes 4s, and may leave a process behind. */
 	[QUERY_MOUNTS] = { "file systems", QUERY_FACTS, .once_runs = 1, .obeys_interval = true,
