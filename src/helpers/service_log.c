@@ -250,7 +250,7 @@ const char *service_log_find_reason(const struct service_asked *asked, const str
 	service_log_read(asked, owner, claim, &ranking);
 	/* systemd reports that a unit has failed, and not why; but it opens a socket unit's port. */
 	const struct log_ranking_kind *best = log_ranking_find_reason(
-		&ranking, unit_name_is_socket(owner->unit) ? VOICE_SYSTEMD : VOICE_AGENT,
+		&ranking, unit_name_is_socket(owner->unit) ? LOG_SENDER_SYSTEMD : LOG_SENDER_AGENT,
 		claim != CLAIM_LISTENS);
 	if (best == NULL)
 		return NULL;

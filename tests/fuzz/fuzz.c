@@ -1057,7 +1057,7 @@ static void rank_records(struct vec *lines, const struct log_agent *agent, struc
 	if (agent == NULL && records > lines->count)
 		fail("a log has more records than lines");
 	const struct log_ranking_kind *reason =
-		log_ranking_find_reason(&novelty, VOICE_AGENT, true);
+		log_ranking_find_reason(&novelty, LOG_SENDER_AGENT, true);
 	if (reason != NULL && reason->count == 0)
 		fail("a reason is from before the fault");
 }

@@ -31,7 +31,8 @@ static void assert_reason_since(int64_t from_ms, const struct log_agent *agent, 
 	log_ranking_skip_earlier_runs(&ranking, &lines);
 	log_ranking_add_lines(&ranking, "a.log", &lines, agent);
 	log_ranking_finish(&ranking);
-	const struct log_ranking_kind *best = log_ranking_find_reason(&ranking, VOICE_AGENT, true);
+	const struct log_ranking_kind *best =
+		log_ranking_find_reason(&ranking, LOG_SENDER_AGENT, true);
 	assert_string_equal(best == NULL ? "" : best->record.text, expected);
 	vec_done(&lines);
 }
@@ -241,7 +242,7 @@ static void in_a_young_log_the_frequent_error_is_the_reason(UNUSED void **state)
 		repeat(&lines, 2, until_s, 1, "ERROR the header is big");
 		log_ranking_add_lines(&ranking, "a.log", &lines, NULL);
 		log_ranking_finish(&ranking);
-		assert_int_equal(log_ranking_find_reason(&ranking, VOICE_AGENT, false)->count,
+		assert_int_equal(log_ranking_find_reason(&ranking, LOG_SENDER_AGENT, false)->count,
 				 until_s - 1);
 		vec_done(&lines);
 	}

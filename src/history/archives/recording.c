@@ -65,7 +65,7 @@ struct position {
 };
 
 /* Whether a source answers. Its name is the same in all segments. */
-struct voice {
+struct source_status {
 	const char *name;
 	int64_t silent_ms; /* since when it does not answer; CLOCK_UNKNOWN: it does */
 	const char *reason; /* … and why, or NULL */
@@ -83,7 +83,7 @@ struct recording {
 	size_t gap; /* index of the last gap among the silences, plus 1; 0: there is none */
 	bool gap_is_inferred; /* from missing records: it may have begun later */
 	bool skipped; /* segments are missing before the next record */
-	struct vec voices; /* struct voice */
+	struct vec statuses; /* struct voice */
 	struct bytes recorder; /* text of the last BEGIN: it differs between processes */
 	const char *diagnosis; /* the name of that source, if this recorder has it */
 	bool ended; /* the last record is an END */
@@ -134,7 +134,7 @@ static void recording_free(void *user)
 	vec_done(&recording->segments);
 	vec_done(&recording->positions);
 	vec_done(&recording->last);
-	vec_done(&recording->voices);
+	vec_done(&recording->statuses);
 	bytes_done(&recording->recorder);
 	free(recording);
 }
@@ -239,56 +239,56 @@ static void recording_note_gaps(struct saved_list *list)
 		store_note(list, "nothing was recorded in %zu more periods", count - GAP_NOTES_MAX);
 }
 
-static struct voice *recording_get_voice(struct recording *recording, const char *name)
+static struct source_status *recording_get_status(struct recording *recording, const char *name)
 {
-	struct voice *voice = FIND_BY((struct voice *)recording->voices.items,
-				      recording->voices.count, name, name);
-	if (voice != NULL)
-		return voice;
-	voice = vec_add(&recording->voices, sizeof(*voice));
-	*voice = (struct voice){ .name = name, .silent_ms = CLOCK_UNKNOWN };
-	return voice;
+	struct source_status *status = FIND_BY((struct source_status *)recording->statuses.items,
+					       recording->statuses.count, name, name);
+	if (status != NULL)
+		return status;
+	status = vec_add(&recording->statuses, sizeof(*status));
+	*status = (struct source_status){ .name = name, .silent_ms = CLOCK_UNKNOWN };
+	return status;
 }
 
-static void recording_mark_silent(struct voice *voice, int64_t at_ms, const char *reason)
+static void recording_mark_silent(struct source_status *status, int64_t at_ms, const char *reason)
 {
-	if (voice->silent_ms == CLOCK_UNKNOWN)
-		voice->silent_ms = at_ms;
-	voice->reason = text_or(reason, voice->reason);
+	if (status->silent_ms == CLOCK_UNKNOWN)
+		status->silent_ms = at_ms;
+	status->reason = text_or(reason, status->reason);
 }
 
 /* A brief silence of Pacemaker is mostly an election. One of HAProxy may be an outage, and so may
  * one in which Pacemaker was not running. */
-static bool recording_may_hide_outage(const struct voice *voice)
+static bool recording_may_hide_outage(const struct source_status *status)
 {
-	if (voice->awaited)
+	if (status->awaited)
 		return false;
-	if (text_has_prefix(voice->name, "haproxy"))
+	if (text_has_prefix(status->name, "haproxy"))
 		return true;
-	return record_parse_stopped(voice->reason).count > 0;
+	return record_parse_stopped(status->reason).count > 0;
 }
 
 /* Until a new recorder has heard from a source, the last document of the old one proves nothing. */
 static void recording_mark_answering(struct recording *recording, struct saved_list *list,
-				     struct voice *voice, int64_t at_ms)
+				     struct source_status *status, int64_t at_ms)
 {
-	const int64_t shortest_ms = recording_may_hide_outage(voice) ? 1 : RECORDING_START_MS;
-	if (voice->silent_ms != CLOCK_UNKNOWN && at_ms - voice->silent_ms >= shortest_ms)
-		store_add_silence(list, voice->silent_ms, at_ms, voice->name, voice->reason);
-	else if (voice->awaited)
-		recording_add_gap(recording, list, voice->silent_ms, at_ms, false);
-	voice->awaited = false;
-	voice->silent_ms = CLOCK_UNKNOWN;
-	voice->reason = NULL;
+	const int64_t shortest_ms = recording_may_hide_outage(status) ? 1 : RECORDING_START_MS;
+	if (status->silent_ms != CLOCK_UNKNOWN && at_ms - status->silent_ms >= shortest_ms)
+		store_add_silence(list, status->silent_ms, at_ms, status->name, status->reason);
+	else if (status->awaited)
+		recording_add_gap(recording, list, status->silent_ms, at_ms, false);
+	status->awaited = false;
+	status->silent_ms = CLOCK_UNKNOWN;
+	status->reason = NULL;
 }
 
 /* A source that has failed and then turns out to be retired has two silences. */
 static void recording_mark_lost(struct recording *recording, struct saved_list *list,
-				struct voice *voice, int64_t at_ms, const char *reason)
+				struct source_status *status, int64_t at_ms, const char *reason)
 {
-	if (voice->reason != NULL && record_parse_off(voice->reason) != record_parse_off(reason))
-		recording_mark_answering(recording, list, voice, at_ms);
-	recording_mark_silent(voice, at_ms, reason);
+	if (status->reason != NULL && record_parse_off(status->reason) != record_parse_off(reason))
+		recording_mark_answering(recording, list, status, at_ms);
+	recording_mark_silent(status, at_ms, reason);
 }
 
 /* A copy of a value in the text of a BEGIN, or NULL. */
@@ -327,9 +327,9 @@ static void recording_read_begin(struct recording *recording, struct saved_list 
 		recording_end_diagnosis(recording, list);
 		if (recording->seen_ms != CLOCK_UNKNOWN)
 			recording_add_gap(recording, list, recording->seen_ms, at_ms, false);
-		VEC_FOREACH (struct voice, voice, &recording->voices) {
-			recording_mark_silent(voice, at_ms, NULL);
-			voice->awaited = true;
+		VEC_FOREACH (struct source_status, status, &recording->statuses) {
+			recording_mark_silent(status, at_ms, NULL);
+			status->awaited = true;
 		}
 	}
 	bytes_done(&recording->recorder);
@@ -361,10 +361,10 @@ static void recording_end_silences(struct recording *recording, struct saved_lis
 	list->until_ms = recording->seen_ms;
 	if (recording->ended || is_idle || since_ms >= GAP_MS || since_ms < -GAP_MS)
 		store_add_silence(list, recording->seen_ms, INT64_MAX, NULL, NULL);
-	VEC_FOREACH (const struct voice, voice, &recording->voices) {
-		if (voice->silent_ms != CLOCK_UNKNOWN)
-			store_add_silence(list, voice->silent_ms, INT64_MAX, voice->name,
-					  voice->reason);
+	VEC_FOREACH (const struct source_status, status, &recording->statuses) {
+		if (status->silent_ms != CLOCK_UNKNOWN)
+			store_add_silence(list, status->silent_ms, INT64_MAX, status->name,
+					  status->reason);
 	}
 }
 
@@ -379,10 +379,10 @@ static const char *recording_read_text(struct reader *reader, size_t index, stru
 	return kept;
 }
 
-/* `voice`: of the source that the record is about, or NULL. */
+/* `status`: of the source that the record is about, or NULL. */
 static void recording_add_note(struct recording *recording, struct saved_list *list,
 			       struct reader *reader, size_t index, const struct record *record,
-			       struct voice *voice)
+			       struct source_status *status)
 {
 	const int64_t at_ms = record->wall_ms;
 	int64_t by_ms;
@@ -395,11 +395,11 @@ static void recording_add_note(struct recording *recording, struct saved_list *l
 	if (record->kind == RECORD_GAP &&
 	    num_i64(recording_read_text(reader, index, list->arena), 0, at_ms, &by_ms))
 		recording_read_gap(recording, list, at_ms - by_ms, at_ms);
-	else if (record->kind == RECORD_LOST && voice != NULL)
-		recording_mark_lost(recording, list, voice, at_ms,
+	else if (record->kind == RECORD_LOST && status != NULL)
+		recording_mark_lost(recording, list, status, at_ms,
 				    recording_read_text(reader, index, list->arena));
-	else if (record->kind == RECORD_BACK && voice != NULL)
-		recording_mark_answering(recording, list, voice, at_ms);
+	else if (record->kind == RECORD_BACK && status != NULL)
+		recording_mark_answering(recording, list, status, at_ms);
 }
 
 static void recording_add_record(struct recording *recording, struct saved_list *list,
@@ -412,19 +412,19 @@ static void recording_add_record(struct recording *recording, struct saved_list 
 	/* These belong to the status before them, and do not prove that a source answered. */
 	const bool is_extra = source.form == RECORDING_MOUNTS || source.form == RECORDING_NETWORK ||
 			      source.form == RECORDING_DIAGNOSIS;
-	struct voice *voice = is_named && source.form != RECORDING_CIB && !is_extra
-				      ? recording_get_voice(recording, source.name)
-				      : NULL;
+	struct source_status *status = is_named && source.form != RECORDING_CIB && !is_extra
+					       ? recording_get_status(recording, source.name)
+					       : NULL;
 	if (record->kind != RECORD_DOCUMENT) {
-		recording_add_note(recording, list, reader, index, record, voice);
+		recording_add_note(recording, list, reader, index, record, status);
 		return;
 	}
 	/* Several CIBs can have the time of one status: the last one counts. */
-	if (!is_named || (voice != NULL && recording_is_known(recording, segment, record)))
+	if (!is_named || (status != NULL && recording_is_known(recording, segment, record)))
 		return;
-	if (voice != NULL) {
+	if (status != NULL) {
 		recording_advance(recording, list, record->wall_ms);
-		recording_mark_answering(recording, list, voice, record->wall_ms);
+		recording_mark_answering(recording, list, status, record->wall_ms);
 	} else if (is_extra && record->wall_ms > recording->seen_ms) {
 		recording_advance(recording, list, record->wall_ms);
 	}

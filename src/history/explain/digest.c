@@ -178,7 +178,7 @@ static const char *digest_key(struct digest *digest, const struct item *item, co
 {
 	const struct log_line *parts = &item->line->parts;
 	struct arena *arena = digest->scratch;
-	if (item->has_failure_line && (gist == NULL || item->failure_line.voice != FAILURE_SERVICE))
+	if (item->has_failure_line && (gist == NULL || item->failure_line.kind != FAILURE_SERVICE))
 		return arena_printf(arena, "%s %s %s", text_or(digest_subject(digest, item), ""),
 				    text_or(digest_node(digest, item), ""),
 				    digest_shape(digest, item->failure_line.text));

@@ -123,13 +123,13 @@ static bool failure_lines_parse_output(const struct log_line *line, struct slice
 	const struct slice reason = slice_after(out->text, "ocf-exit-reason:");
 	if (!failure_lines_find_resource(line, head, &out->speaker))
 		return false;
-	out->voice = FAILURE_OUTPUT;
+	out->kind = FAILURE_OUTPUT;
 	if (reason.s != NULL) {
-		out->voice = FAILURE_AGENT;
+		out->kind = FAILURE_AGENT;
 		out->text = slice_before(reason, "\\n");
 	} else if (slice_ends(head, "] error output") && slice_begins(out->text, "[ALERT]")) {
 		/* "[ALERT] (814) : config : parsing [/etc/haproxy/haproxy.cfg:69] : unknown keyword 'bimd'" */
-		out->voice = FAILURE_ALERT;
+		out->kind = FAILURE_ALERT;
 		out->text = slice_after(out->text, ") : ");
 	} else if (!slice_ends(head, "] error output") && !slice_ends(head, ":stderr") &&
 		   !slice_has(head, "@")) {
@@ -145,7 +145,7 @@ static bool failure_lines_parse_output(const struct log_line *line, struct slice
 static void failure_lines_set_fence_agent(struct failure_line *out, struct slice name)
 {
 	static const char *const marks[] = { "ERROR: ", "Failed: " };
-	out->voice = FAILURE_FENCE_AGENT;
+	out->kind = FAILURE_FENCE_AGENT;
 	out->speaker = name;
 	out->is_error = failure_lines_is_error(out->text);
 	for (size_t i = 0; i < ARRAY_SIZE(marks); i++) {
@@ -179,9 +179,7 @@ bool failure_lines_parse(const struct log_line *line, struct failure_line *out)
 	static const char *const cluster[] = { "pacemaker", "corosync", "crm", "sbd",
 					       "kernel",    "systemd",  NULL };
 	const struct slice program = log_daemon(line->program);
-	*out = (struct failure_line){ .voice = FAILURE_AGENT,
-				      .text = line->text,
-				      .is_error = true };
+	*out = (struct failure_line){ .kind = FAILURE_AGENT, .text = line->text, .is_error = true };
 	if (slice_ends(program, ")"))
 		return failure_lines_find_own(line, &out->speaker, &out->text);
 	if (program.len == 0 || slice_begins(program, "pacemaker"))
@@ -190,7 +188,7 @@ bool failure_lines_parse(const struct log_line *line, struct failure_line *out)
 		failure_lines_set_fence_agent(out, program);
 		return true;
 	}
-	out->voice = FAILURE_SERVICE;
+	out->kind = FAILURE_SERVICE;
 	out->speaker = program;
 	return line->level == LOG_FAILS && !slice_begins_one_of(program, cluster);
 }
@@ -229,19 +227,19 @@ static struct failure_speaker *failure_lines_speaker(struct failure_lines *lines
 						     const struct log_line *line,
 						     const struct failure_line *parsed)
 {
-	const enum failure_voice voice =
-		parsed->voice < FAILURE_FENCE_AGENT ? FAILURE_AGENT : parsed->voice;
+	const enum failure_line_kind kind =
+		parsed->kind < FAILURE_FENCE_AGENT ? FAILURE_AGENT : parsed->kind;
 	const struct slice host = slice_before(line->host, ".");
 	struct failure_speaker *oldest = lines->speakers;
 	for (size_t i = 0; i < FAILURE_SPEAKERS_MAX; i++) {
 		struct failure_speaker *speaker = &lines->speakers[i];
-		if (speaker->voice == voice && slice_is(parsed->speaker, speaker->name) &&
+		if (speaker->kind == kind && slice_is(parsed->speaker, speaker->name) &&
 		    slice_is(host, speaker->host))
 			return speaker;
 		if (speaker->turn < oldest->turn)
 			oldest = speaker;
 	}
-	*oldest = (struct failure_speaker){ .voice = voice };
+	*oldest = (struct failure_speaker){ .kind = kind };
 	failure_lines_copy(oldest->name, sizeof(oldest->name), parsed->speaker);
 	failure_lines_copy(oldest->host, sizeof(oldest->host), host);
 	return oldest;
@@ -286,8 +284,8 @@ bool failure_lines_add(struct failure_lines *lines, const struct log_line *line,
 				   slice_before(line->program, "("));
 	failure_lines_copy(quote.text, sizeof(quote.text), parsed->text);
 	const bool has_reason = failure_lines_is_within(&speaker->last, at_ms, FAILURE_OUTPUT_MS);
-	if (parsed->voice == FAILURE_OUTPUT || (parsed->voice == FAILURE_ALERT && has_reason)) {
-		if (parsed->voice == FAILURE_OUTPUT && *speaker->first_output.text == '\0' &&
+	if (parsed->kind == FAILURE_OUTPUT || (parsed->kind == FAILURE_ALERT && has_reason)) {
+		if (parsed->kind == FAILURE_OUTPUT && *speaker->first_output.text == '\0' &&
 		    failure_lines_is_error(parsed->text))
 			speaker->first_output = quote;
 		if (!has_reason)
@@ -318,13 +316,13 @@ static bool failure_lines_fits(const struct failure_speaker *speaker,
 	if (speaker->turn == 0 || !failure_lines_is_there(speaker, question) ||
 	    (*speaker->operation != '\0' && strcmp(speaker->operation, question->operation) != 0))
 		return false;
-	if (speaker->voice == FAILURE_FENCE_AGENT)
+	if (speaker->kind == FAILURE_FENCE_AGENT)
 		return failure_lines_is_within(&speaker->last, question->at_ms, FENCE_AGENT_MS) &&
 		       (resource == NULL || failure_lines_is_device(speaker->name, question));
 	if (resource == NULL)
 		return false;
 	/* A service that runs logs errors of its clients all day. */
-	if (speaker->voice == FAILURE_SERVICE)
+	if (speaker->kind == FAILURE_SERVICE)
 		return strcmp(question->operation, "start") == 0 &&
 		       failure_lines_is_within(&speaker->first, question->at_ms, SERVICE_MS) &&
 		       failure_lines_is_service(slice_of(speaker->name), resource, question->agent);
@@ -341,7 +339,7 @@ static struct failure_speaker *failure_lines_latest(struct failure_lines *lines,
 	struct failure_speaker *latest = NULL;
 	for (size_t i = 0; i < FAILURE_SPEAKERS_MAX; i++) {
 		struct failure_speaker *speaker = &lines->speakers[i];
-		if ((speaker->voice == FAILURE_AGENT) == is_agent &&
+		if ((speaker->kind == FAILURE_AGENT) == is_agent &&
 		    (latest == NULL || speaker->turn > latest->turn) &&
 		    failure_lines_fits(speaker, question))
 			latest = speaker;

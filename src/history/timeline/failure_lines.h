@@ -19,7 +19,7 @@
 /* An agent may run on for this long after it has logged what is wrong. */
 #define FAILURE_BEFORE_MS INT64_C(120000)
 
-enum failure_voice {
+enum failure_line_kind {
 	FAILURE_AGENT, /* a resource agent logs an error, or gives an exit reason */
 	FAILURE_ALERT, /* its output has an alert of HAProxy, of which only the first counts */
 	FAILURE_OUTPUT, /* its other output */
@@ -29,7 +29,7 @@ enum failure_voice {
 
 /* What a line contributes. The pieces are in the line. */
 struct failure_line {
-	enum failure_voice voice;
+	enum failure_line_kind kind;
 	struct slice speaker; /* the resource; for a fence agent or a service, its name */
 	struct slice text;
 	bool is_error; /* fence agents also print harmless warnings and their usage */
@@ -54,7 +54,7 @@ struct failure_quote {
 
 /* What one speaker has said during its last operation. */
 struct failure_speaker {
-	enum failure_voice voice; /* FAILURE_AGENT for all lines about a resource */
+	enum failure_line_kind kind; /* FAILURE_AGENT for all lines about a resource */
 	char name[128];
 	char host[64];
 	char agent[64]; /* as it logs itself: "IPaddr2"; empty: unknown */

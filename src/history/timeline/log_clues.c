@@ -199,7 +199,7 @@ static bool log_clues_is_first_end(struct finder *f, UNUSED const struct slice *
 static bool log_clues_check_agent(struct finder *f, UNUSED const struct slice *p)
 {
 	struct failure_line parsed;
-	if (!failure_lines_parse(f->line, &parsed) || parsed.voice != FAILURE_FENCE_AGENT ||
+	if (!failure_lines_parse(f->line, &parsed) || parsed.kind != FAILURE_FENCE_AGENT ||
 	    !parsed.is_error)
 		return false;
 	f->clue.node = NULL;

@@ -249,18 +249,18 @@ static struct slice log_meaning_unquote(const struct log_line *line, struct cata
 	if (query->agent != NULL)
 		return slice_before(slice_after(line->program, "("), ")");
 	if (!slice_ends(line->text, " ]") || !failure_lines_parse(line, &parsed) ||
-	    parsed.voice == FAILURE_SERVICE)
+	    parsed.kind == FAILURE_SERVICE)
 		return none;
 	*query = (struct catalogue_query){ .sender = CATALOGUE_SOME_AGENT,
 					   .code = -1,
 					   .text = parsed.text.s,
 					   .len = parsed.text.len };
-	if (parsed.voice == FAILURE_AGENT || parsed.voice == FAILURE_OUTPUT)
+	if (parsed.kind == FAILURE_AGENT || parsed.kind == FAILURE_OUTPUT)
 		return parsed.speaker;
 	query->sender = CATALOGUE_LOGGED;
-	query->program = parsed.voice == FAILURE_ALERT ? "haproxy" : "fence_agent";
+	query->program = parsed.kind == FAILURE_ALERT ? "haproxy" : "fence_agent";
 	query->program_len = strlen(query->program);
-	return parsed.voice == FAILURE_ALERT ? parsed.speaker : none;
+	return parsed.kind == FAILURE_ALERT ? parsed.speaker : none;
 }
 
 /* Whether a row may claim the line, by what the catalogue does not see of it. */

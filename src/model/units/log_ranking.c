@@ -45,10 +45,10 @@ enum {
 	SCORE_EARLY_MAX = 3 * SCORE_EARLY,
 };
 
-static const int voice_scores[VOICE_COUNT] = {
-	[VOICE_RELAYED] = -1,
-	[VOICE_AGENT] = -6,
-	[VOICE_SYSTEMD] = -18,
+static const int sender_scores[LOG_SENDER_COUNT] = {
+	[LOG_SENDER_RELAYED] = -1,
+	[LOG_SENDER_AGENT] = -6,
+	[LOG_SENDER_SYSTEMD] = -18,
 };
 
 /* Drops a client's data, and replaces each word that has a digit. `is_loose`: also paths and what
@@ -121,7 +121,7 @@ static size_t log_ranking_count_variants(const struct log_ranking *n, const char
 
 static bool log_ranking_is_failed_exit(const struct log_record *record)
 {
-	return record->voice == VOICE_SYSTEMD &&
+	return record->sender == LOG_SENDER_SYSTEMD &&
 	       strstr(record->text, "process exited, code=exited") != NULL;
 }
 
@@ -166,7 +166,7 @@ static enum error_rank log_ranking_rank_record(const struct log_record *record)
 {
 	const enum error_rank rank = error_text_rank(record->text);
 	/* It needs no level: it went to stderr during an action. */
-	if (rank == ERROR_RANK_WEAK && record->voice == VOICE_RELAYED)
+	if (rank == ERROR_RANK_WEAK && record->sender == LOG_SENDER_RELAYED)
 		return ERROR_RANK_STRONG;
 	return rank;
 }
@@ -174,7 +174,7 @@ static enum error_rank log_ranking_rank_record(const struct log_record *record)
 /* Also before the fault, whose first second can have the end of the previous run. */
 static void log_ranking_follow_stop(struct log_ranking_pass *pass, const struct log_record *record)
 {
-	if (record->voice != VOICE_SYSTEMD ||
+	if (record->sender != LOG_SENDER_SYSTEMD ||
 	    !text_has_prefix_of("Stopping |Stopped |Starting |Started ", record->text))
 		return;
 	pass->is_stopping = text_has_prefix(record->text, "Stopping ");
@@ -219,13 +219,13 @@ static void log_ranking_add_current(struct log_ranking_pass *pass, const struct 
 		kind->rank = log_ranking_rank_record(record);
 		kind->follows_error = is_in_burst && pass->details > 0;
 	}
-	if (record->voice == VOICE_SYSTEMD)
+	if (record->sender == LOG_SENDER_SYSTEMD)
 		log_ranking_follow_unit(pass, record);
 	else
 		pass->last = (size_t)(kind - (struct log_ranking_kind *)n->kinds.items) + 1;
 	kind->is_of_stop = pass->is_stopping && (is_first || kind->is_of_stop || kind->is_at_stop);
 	kind->is_at_stop = false;
-	if (is_first || record->voice <= kind->record.voice)
+	if (is_first || record->sender <= kind->record.sender)
 		kind->record = *record;
 	if (!is_in_burst)
 		pass->burst_ms = record->at_ms;
@@ -298,7 +298,7 @@ static bool log_ranking_has_worked(const struct log_ranking *n, const struct log
 {
 	for (const struct log_record *next = started + 1;
 	     next < end && next->at_ms - started->at_ms < OCCASION_MS; next++) {
-		if (next->voice == VOICE_SYSTEMD)
+		if (next->sender == LOG_SENDER_SYSTEMD)
 			return false;
 	}
 	return started->at_ms + NOTICED_MS <= (n->onset_ms == 0 ? n->until_ms : n->onset_ms);
@@ -319,7 +319,7 @@ void log_ranking_skip_earlier_runs(struct log_ranking *n, const struct vec *line
 	log_record_split(lines, NULL, n->arena, &records);
 	const struct log_record *all = records.items;
 	for (size_t i = 0; i < records.count; i++) {
-		if (all[i].voice != VOICE_SYSTEMD)
+		if (all[i].sender != LOG_SENDER_SYSTEMD)
 			continue;
 		const bool has_failed = log_ranking_is_failed_exit(&all[i]) ||
 					strstr(all[i].text, "Failed with result") != NULL;
@@ -405,7 +405,7 @@ static size_t log_ranking_score(const struct log_ranking *n, const struct log_ra
 	if (log_ranking_is_superseded(n, kind))
 		return 0;
 	const int score = QUOTE_SCORE_PLAIN + grade * QUOTE_SCORE_STEP +
-			  voice_scores[kind->record.voice] + log_ranking_score_words(kind) +
+			  sender_scores[kind->record.sender] + log_ranking_score_words(kind) +
 			  log_ranking_score_time(n, kind) + (kind->is_of_stop ? SCORE_STOP : 0) +
 			  (grade == 0 && kind->follows_error ? SCORE_DETAIL : 0);
 	return (size_t)score;
@@ -432,7 +432,8 @@ static void log_ranking_mark_last_error(struct log_ranking *n)
 	VEC_FOREACH (struct log_ranking_kind, kind, &n->kinds) {
 		const int64_t lead_ms = n->exited_ms - kind->record.at_ms;
 		if (n->exited_ms != 0 && kind->rank != ERROR_RANK_NONE &&
-		    kind->record.voice == VOICE_DAEMON && lead_ms >= 0 && lead_ms <= BURST_MS &&
+		    kind->record.sender == LOG_SENDER_DAEMON && lead_ms >= 0 &&
+		    lead_ms <= BURST_MS &&
 		    (last == NULL || kind->record.at_ms >= last->record.at_ms))
 			last = kind;
 	}
@@ -482,17 +483,18 @@ static bool log_ranking_outnumbers(const struct log_ranking *n, const struct log
 }
 
 const struct log_ranking_kind *log_ranking_find_reason(const struct log_ranking *n,
-						       enum log_voice farthest, bool has_ended)
+						       enum log_sender farthest, bool has_ended)
 {
 	const struct log_ranking_kind *best = NULL;
 	VEC_FOREACH (const struct log_ranking_kind, kind, &n->kinds) {
 		if (kind->is_usual && (!has_ended || (best != NULL && !best->is_usual)))
 			break;
 		/* An agent has a level for each of its own messages. */
-		const enum error_rank least =
-			kind->record.voice == VOICE_AGENT ? ERROR_RANK_STRONG : ERROR_RANK_WEAK;
+		const enum error_rank least = kind->record.sender == LOG_SENDER_AGENT
+						      ? ERROR_RANK_STRONG
+						      : ERROR_RANK_WEAK;
 		if (kind->rank >= least && !log_ranking_is_harmless(n, kind) &&
-		    kind->record.voice <= farthest &&
+		    kind->record.sender <= farthest &&
 		    (best == NULL || kind->rank > best->rank ||
 		     (!has_ended && log_ranking_outnumbers(n, kind, best))))
 			best = kind;

@@ -72,7 +72,7 @@ void log_ranking_add_lines(struct log_ranking *ranking, const char *source, cons
 /* Ends the search. Sorts `kinds`, the best first, and moves them into the arena. */
 void log_ranking_finish(struct log_ranking *ranking);
 
-/* After that: the clearest error up to this voice, or NULL. A daemon that has ended may have done
+/* After that: the clearest error up to this sender, or NULL. A daemon that has ended may have done
  * so before, so if it has only usual errors, those count. */
 const struct log_ranking_kind *log_ranking_find_reason(const struct log_ranking *ranking,
-						       enum log_voice farthest, bool has_ended);
+						       enum log_sender farthest, bool has_ended);

@@ -153,7 +153,7 @@ static bool log_record_continue(struct log_splitter *s, const struct log_record 
 	if (!s->is_open)
 		return false;
 	struct log_record *last = vec_last(s->out, sizeof(*last));
-	if (last->voice != next->voice || !log_record_has_same_writer(last->line, next->line))
+	if (last->sender != next->sender || !log_record_has_same_writer(last->line, next->line))
 		return false;
 	const char *more = log_record_find_continuation(s, last, next->text);
 	if (more != NULL && *more != '\0' && strlen(last->text) < RECORD_LEN_MAX)
@@ -228,7 +228,7 @@ static void log_record_add_relayed(struct log_splitter *s, const struct excerpt_
 			*end = '\0';
 		if (!text_has_prefix_of(noise, text))
 			log_record_add(s, (struct log_record){ line->at_ms, line->text, text,
-							       VOICE_RELAYED });
+							       LOG_SENDER_RELAYED });
 		text = end == NULL ? NULL : end + 2;
 	}
 }
@@ -250,7 +250,7 @@ static void log_record_split_agent(struct log_splitter *s, const struct vec *lin
 		else
 			log_record_add(s, (struct log_record){ line->at_ms, line->text,
 							       log_record_skip_blanks(end + 2),
-							       VOICE_AGENT });
+							       LOG_SENDER_AGENT });
 	}
 }
 
@@ -258,7 +258,7 @@ void log_record_split(const struct vec *lines, const struct log_agent *agent, st
 		      struct vec *out)
 {
 	struct log_splitter s = { .arena = arena, .out = out };
-	enum log_voice voice = VOICE_DAEMON;
+	enum log_sender sender = LOG_SENDER_DAEMON;
 	if (agent != NULL) {
 		log_record_split_agent(&s, lines, agent);
 		return;
@@ -266,9 +266,9 @@ void log_record_split(const struct vec *lines, const struct log_agent *agent, st
 	VEC_FOREACH (const struct excerpt_line, line, lines) {
 		const char *text = log_record_skip_writer(line->text);
 		if (text_has_prefix_of("systemd[1]:|systemd-coredump[", line->text))
-			voice = VOICE_SYSTEMD;
+			sender = LOG_SENDER_SYSTEMD;
 		else if (text != line->text)
-			voice = VOICE_DAEMON;
-		log_record_add(&s, (struct log_record){ line->at_ms, line->text, text, voice });
+			sender = LOG_SENDER_DAEMON;
+		log_record_add(&s, (struct log_record){ line->at_ms, line->text, text, sender });
 	}
 }

@@ -9,20 +9,20 @@
 #include "base/vec.h"
 #include "model/excerpt.h"
 
-/* Who is speaking, from the closest to a fault to the farthest. */
-enum log_voice {
-	VOICE_DAEMON,
-	VOICE_RELAYED, /* the output of a program that a resource agent ran */
-	VOICE_AGENT,
-	VOICE_SYSTEMD,
-	VOICE_COUNT
+/* Who wrote a record, from the closest to a fault to the farthest. */
+enum log_sender {
+	LOG_SENDER_DAEMON,
+	LOG_SENDER_RELAYED, /* the output of a program that a resource agent ran */
+	LOG_SENDER_AGENT,
+	LOG_SENDER_SYSTEMD,
+	LOG_SENDER_COUNT
 };
 
 struct log_record {
 	int64_t at_ms; /* 0: unknown */
 	const char *line; /* its first one, whole */
 	const char *text; /* without "PROGRAM[PID]:" and what precedes that */
-	enum log_voice voice;
+	enum log_sender sender;
 };
 
 /* Selects one resource's messages in Pacemaker's log. */

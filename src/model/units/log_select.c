@@ -94,7 +94,7 @@ static void log_select_pick(struct log_picks *picks, int64_t at_ms, const char *
 static void log_select_pick_kinds(const struct log_search *search,
 				  const struct log_ranking *ranking, struct log_picks *picks)
 {
-	const bool has_error = log_ranking_find_reason(ranking, VOICE_SYSTEMD, false) != NULL;
+	const bool has_error = log_ranking_find_reason(ranking, LOG_SENDER_SYSTEMD, false) != NULL;
 	VEC_FOREACH (const struct log_ranking_kind, kind, &ranking->kinds) {
 		/* A pattern can ask for chatter. */
 		if (kind->count == 0 || (kind->score == 0 && search->patterns.count == 0) ||
