@@ -504,7 +504,7 @@ static void do_run_loop(struct doing *d, bool read_only)
 		.timeout_ms = limit_ms >= READ_TIMEOUT_MS ? limit_ms / 2 : -1,
 		.once = settings_bool(d->settings, OPT_PREVIEW),
 		.acts = true,
-		.brief = true,
+		.is_one_shot = true,
 		.changed = do_changed,
 		.user = d,
 	};

@@ -130,7 +130,7 @@ static bool export_save(struct screen *screen, const struct world *world, const 
 	}
 	/* Waiting for a busy disk would hold up the keys. */
 	if (!whole_file_end(&file, EXPORT_MODE,
-			    overwrites ? WHOLE_FILE_BRIEF : WHOLE_FILE_BRIEF_NEW, err))
+			    overwrites ? WHOLE_FILE_REPLACE_NO_SYNC : WHOLE_FILE_NEW_NO_SYNC, err))
 		return false;
 	export_report(screen, what, file.path);
 	return true;

@@ -24,7 +24,7 @@ void engine_add_follow_up(struct engine *engine, const struct follow_up_kind *ki
 static void engine_add_losses(struct engine *engine, const struct source *asked)
 {
 	const struct engine_options *options = &engine->options;
-	if (engine->queries_loss || options->brief || options->for_job)
+	if (engine->queries_loss || options->is_one_shot || options->for_job)
 		return;
 	if (!options->once || options->still) {
 		struct node_loss *node_loss = node_loss_new(asked, &engine->scheduler);
@@ -67,7 +67,8 @@ void engine_add_clients(struct engine *engine)
 void engine_add_mounts(struct engine *engine, const struct source *pacemaker)
 {
 	const struct engine_options *options = &engine->options;
-	if (engine->mounts != NULL || (options->brief && options->acts) || engine_is_tapped(engine))
+	if (engine->mounts != NULL || (options->is_one_shot && options->acts) ||
+	    engine_is_tapped(engine))
 		return;
 	engine->mounts = mounts_new(pacemaker, engine->settings->mounts, &engine->scheduler);
 	if (engine->mounts != NULL)
@@ -119,13 +120,13 @@ void engine_add_services(struct engine *engine, const struct discovery *discover
 		.helper = discovery->service_helper,
 		.here = engine_is_served_here(discovery),
 		.live = engine_is_live(discovery),
-		.idle = options->brief && options->acts,
+		.idle = options->is_one_shot && options->acts,
 	};
 	engine->services = services_new(&services, &engine->scheduler);
 	engine_add_follow_up(engine, &services_follow_up, engine->services);
 	/* `status` has time for baselines, as it has for logs. `check` does not. */
 	const bool seeks_baselines = !options->once || options->explains_fencing;
-	if (!options->brief && !options->for_job && engine->settings->services == NULL &&
+	if (!options->is_one_shot && !options->for_job && engine->settings->services == NULL &&
 	    engine->settings->network_count == 0)
 		engine_add_follow_up(
 			engine, &trait_watch_follow_up,
@@ -175,7 +176,7 @@ void engine_add_network(struct engine *engine, const struct discovery *discovery
 	engine_add_follow_up(engine, &network_hosts_follow_up, engine->network);
 	engine_add_follow_up(engine, &usage_follow_up,
 			     usage_new(engine->inventory, &engine->scheduler.polling.tap,
-				       !engine->options.brief));
+				       !engine->options.is_one_shot));
 	engine->probes = probes_new(engine->settings, &engine->scheduler);
 	if (engine->probes != NULL)
 		engine_add_follow_up(engine, &probes_follow_up, engine->probes);

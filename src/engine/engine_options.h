@@ -26,7 +26,7 @@ struct engine_options {
 	bool still; /* … of a saved history: what is worked out of it beside that is still asked for */
 	bool exports; /* metrics are written of it: what only these tell is asked besides */
 	bool acts; /* commands are planned by it: what they need is asked besides */
-	bool brief; /* only until one of them is done: what the loss of a node would do interests nobody */
+	bool is_one_shot; /* only until one of them is done: what the loss of a node would do interests nobody */
 	bool for_job; /* node losses are not simulated: a job has its own previews */
 	enum dialect dialect; /* in which commands are shown; a fleet sets it */
 	bool database_login; /* that setting; a fleet sets it */

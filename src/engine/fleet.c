@@ -93,7 +93,7 @@ static bool fleet_watches_recorder(const struct fleet *fleet, const struct disco
 {
 	const struct engine_options *options = &fleet->options;
 	if (fleet->simulation != NULL || options->records || options->for_job ||
-	    (options->brief && options->acts))
+	    (options->is_one_shot && options->acts))
 		return false;
 	for (size_t i = 0; i < found->count; i++) {
 		const enum source_kind kind = found->items[i].source.kind;

@@ -277,8 +277,8 @@ const char *read_once_state_error(const struct read_once *reading)
 	return reading->state == STATE_GOOD ? NULL : reading->state_error.text;
 }
 
-static bool read_once_save_histories(const struct read_once *reading, const char *path, bool brief,
-				     struct error *err)
+static bool read_once_save_histories(const struct read_once *reading, const char *path,
+				     bool skips_sync, struct error *err)
 {
 	size_t count = fleet_count(reading->fleet);
 	struct state_part *parts = arena_array(reading->arena, count, sizeof(*parts));
@@ -288,7 +288,7 @@ static bool read_once_save_histories(const struct read_once *reading, const char
 		parts[i] = (struct state_part){ .cluster = read_once_part_name(reading, i),
 						.history = history };
 	}
-	return state_write(path, parts, count, brief, err);
+	return state_write(path, parts, count, skips_sync, err);
 }
 
 static int64_t read_once_lock_ms(const struct read_once *reading)

@@ -166,7 +166,7 @@ void recall_causes(struct recall *recall, const struct source *pacemaker)
 	    recall_has_recent_fencing(cluster->pacemaker))
 		recall_start(recall, pacemaker, NULL, "2h", QUERY_FENCING);
 
-	if (recall->saved_cibs != NULL || recall->options.brief || problems == NULL ||
+	if (recall->saved_cibs != NULL || recall->options.is_one_shot || problems == NULL ||
 	    !saved_cibs_may_help(pacemaker, cluster->cib))
 		return;
 	const struct saved_cibs_options options = {

@@ -21,7 +21,7 @@ struct recall_options {
 
 	/* As in struct engine_options: */
 	bool once;
-	bool brief;
+	bool is_one_shot;
 	bool recalls;
 	bool patient;
 	bool explains_fencing;

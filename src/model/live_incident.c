@@ -153,7 +153,7 @@ static struct problem live_incident_copy_cause(const struct problem *p, struct a
 		.hop = UINT32_MAX,
 		.statement = live_incident_copy_statement(p->statement, arena),
 		.text = arena_strdup(arena, p->text),
-		.brief = arena_strdup(arena, p->brief),
+		.short_title = arena_strdup(arena, p->short_title),
 		.evidence = arena_strdup(arena, p->evidence),
 		.reason = live_incident_copy_reason(p->reason, arena),
 		.differences = live_incident_copy_differences(p, arena),

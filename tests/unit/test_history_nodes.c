@@ -61,7 +61,7 @@ static void expect_down(struct history *h, int64_t fenced_ms, enum severity seve
 	assert(found != NULL);
 	assert_string_equal(found->text, text);
 	assert_int_equal(found->severity, severity);
-	assert_string_equal(found->brief == NULL ? "" : found->brief,
+	assert_string_equal(found->short_title == NULL ? "" : found->short_title,
 			    strstr(text, "ctl2 was fenced") == text ? "ctl2 FENCED" : "");
 	problems_free(problems);
 	cluster_free(cluster);

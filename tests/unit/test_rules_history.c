@@ -110,7 +110,7 @@ static void users_get_the_losses_of_other_problems_too(void **state)
 	judged = refusals_look(h, 30, false);
 	assert_string_equal(judged.problems->items[0].code, "node-offline");
 	assert_string_equal(judged.problems->users, "galera is losing some requests");
-	assert_string_equal(letters_of(judged.problems).brief, "SOME REQUESTS FAIL");
+	assert_string_equal(letters_of(judged.problems).narrow, "SOME REQUESTS FAIL");
 	const struct world_cluster wc = { .cluster = judged.cluster,
 					  .problems = judged.problems,
 					  .snapshot = judged.cluster->snapshot };

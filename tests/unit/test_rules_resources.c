@@ -480,7 +480,7 @@ static void all_else_runs_only_beside_the_one_loss_that_is_named(void **state)
 			plane_stop(builder_resource(p.b, NULL, PCMK_PRIMITIVE, names[i],
 						    "ocf:pacemaker:Dummy"));
 		struct judged judged = judged_build(p.b);
-		assert_string_equal(letters_of(judged.problems).brief, briefs[count - 1]);
+		assert_string_equal(letters_of(judged.problems).narrow, briefs[count - 1]);
 		judged_done(&judged);
 	}
 }

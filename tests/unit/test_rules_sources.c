@@ -278,7 +278,8 @@ static void a_dead_haproxy_is_not_called_unmonitored(void **state)
 		assert_non_null(p);
 		const struct item item =
 			item_of_problem(judged.problems, (size_t)(p - judged.problems->items));
-		assert_string_equal(tile_brief(&item), is_dead ? "NO HAPROXY" : "NOT MONITORED");
+		assert_string_equal(tile_short_title(&item),
+				    is_dead ? "NO HAPROXY" : "NOT MONITORED");
 		judged_done(&judged);
 	}
 }

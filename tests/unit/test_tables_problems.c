@@ -692,7 +692,7 @@ static void the_verdict_on_a_maintenance_mode_has_its_risk_and_its_least_age(voi
 	assert_true(shown_has(*state, 2, "not be detected or recovered (for at least 31d)"));
 	world->now_ms -= 3600000;
 	assert_true(shown_has(*state, 2, "not be detected or recovered (for at least 30d)"));
-	assert_string_equal(letters_of(((struct shown *)*state)->w.problems).brief,
+	assert_string_equal(letters_of(((struct shown *)*state)->w.problems).narrow,
 			    "UP, FAILOVER OFF");
 	shown_press(*state, "1");
 	assert_true(shown_has(*state, LINE_ANY, "by       possibly root (last change Wed 25 Nov"));
@@ -925,17 +925,17 @@ static void the_short_form_of_a_loss_says_how_far_it_goes(void **state)
 {
 	struct shown *f = *state;
 	show_lab(f, "node-unclean", 120, 40);
-	assert_string_equal(letters_of(f->w.problems).brief, "ALL SERVICES DOWN?");
+	assert_string_equal(letters_of(f->w.problems).narrow, "ALL SERVICES DOWN?");
 	assert_string_equal(letters_of(f->w.problems).wide, "all 4 services may be down");
 	show_lab(f, "no-quorum", 120, 40);
 	assert_string_equal(letters_of(f->w.problems).wide, "SERVICES UNKNOWN: SEE node2");
-	assert_string_equal(letters_of(f->w.problems).brief, "OUTAGE? SEE node2");
-	assert_string_equal(f->w.problems->items[0].brief, "node1: NO QUORUM");
+	assert_string_equal(letters_of(f->w.problems).narrow, "OUTAGE? SEE node2");
+	assert_string_equal(f->w.problems->items[0].short_title, "node1: NO QUORUM");
 	show_lab(f, "http-all-down", 120, 40);
-	assert_string_equal(letters_of(f->w.problems).brief, "web, api, database");
+	assert_string_equal(letters_of(f->w.problems).narrow, "web, api, database");
 	assert_string_equal(letters_of(f->w.problems).wide, "web, api, database LIKELY DOWN");
 	show_lab(f, "failed-blocked", 120, 40);
-	assert_string_equal(letters_of(f->w.problems).brief, "ALL ELSE UP");
+	assert_string_equal(letters_of(f->w.problems).narrow, "ALL ELSE UP");
 }
 
 static void the_tile_of_a_node_has_the_mark_of_its_row_and_the_reason(void **state)

@@ -348,10 +348,10 @@ static void each_problem_has_a_short_form(void **state)
 	const struct problem_rule *rules = problem_rules(&count);
 	for (size_t i = 0; i < count; i++) {
 		struct bigtext big;
-		if (strlen(rules[i].brief) > 16 ||
-		    !bigtext_fit(&big, rules[i].brief, 75, 4, 1, false))
+		if (strlen(rules[i].short_title) > 16 ||
+		    !bigtext_fit(&big, rules[i].short_title, 75, 4, 1, false))
 			fail_msg("%s: \"%s\" is too long", problem_code_name(rules[i].id),
-				 rules[i].brief);
+				 rules[i].short_title);
 	}
 }
 
@@ -492,8 +492,9 @@ static void an_application_without_takeover_is_named_and_marked(void **state)
 {
 	struct built built = built_hana(false);
 	struct arena *arena = arena_new();
-	assert_string_equal(problem_rule_find(built.problems->items[0].code)->brief, "NO FAILOVER");
-	assert_string_equal(letters_of(built.problems).brief, "SAP HANA UP, NO SPARE");
+	assert_string_equal(problem_rule_find(built.problems->items[0].code)->short_title,
+			    "NO FAILOVER");
+	assert_string_equal(letters_of(built.problems).narrow, "SAP HANA UP, NO SPARE");
 	const struct tile_set set = tile_resources(&built.wc, BUILDER_NOW_MS, arena);
 	assert_int_equal(set.items[0].mark, MARK_CRITICAL);
 	assert_string_equal(set.items[0].word, "unprotected");

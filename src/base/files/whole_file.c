@@ -145,7 +145,7 @@ bool whole_file_begin(struct whole_file *file, const char *path, struct error *e
 static bool whole_file_rename(const struct whole_file *file, enum whole_file_end how,
 			      struct error *err)
 {
-	if (how != WHOLE_FILE_NEW && how != WHOLE_FILE_BRIEF_NEW)
+	if (how != WHOLE_FILE_NEW && how != WHOLE_FILE_NEW_NO_SYNC)
 		return rename(file->part, file->target) == 0 ||
 		       whole_file_fail(file->path, errno, err);
 	/* link() fails if the name exists. */
@@ -160,9 +160,9 @@ bool whole_file_end(struct whole_file *file, mode_t mode, enum whole_file_end ho
 {
 	int fd = fileno(file->out);
 	bool drop = how == WHOLE_FILE_DROP;
-	const bool is_brief = how == WHOLE_FILE_BRIEF || how == WHOLE_FILE_BRIEF_NEW;
+	const bool skips_sync = how == WHOLE_FILE_REPLACE_NO_SYNC || how == WHOLE_FILE_NEW_NO_SYNC;
 	bool ok = !drop && fflush(file->out) == 0 && ferror(file->out) == 0 &&
-		  fchmod(fd, mode) == 0 && (is_brief || fsync(fd) == 0);
+		  fchmod(fd, mode) == 0 && (skips_sync || fsync(fd) == 0);
 	int number = errno;
 	if (fclose(file->out) == EOF && ok) {
 		number = errno;

@@ -28,9 +28,9 @@ struct whole_file {
 enum whole_file_end {
 	WHOLE_FILE_DROP = 0, /* discards the part */
 	WHOLE_FILE_REPLACE, /* replaces a file of this name */
-	WHOLE_FILE_BRIEF, /* the same, without waiting for the disk: after a power failure, there may be the old file or none */
+	WHOLE_FILE_REPLACE_NO_SYNC, /* the same, without waiting for the disk: after a power failure, there may be the old file or none */
 	WHOLE_FILE_NEW, /* fails if the name exists */
-	WHOLE_FILE_BRIEF_NEW, /* the same, without waiting for the disk */
+	WHOLE_FILE_NEW_NO_SYNC, /* the same, without waiting for the disk */
 };
 
 /* False with `err` if the file cannot be written, or is not a regular one. */

@@ -26,7 +26,7 @@ static const char *cause_letters_service(const struct problem *problem,
 					 struct arena *arena)
 {
 	const bool is_backend = problem->about.kind == ENTITY_BACKEND;
-	if (rule->brief_state != NULL || problem->about.proxy == NULL ||
+	if (rule->short_state != NULL || problem->about.proxy == NULL ||
 	    (!is_backend && problem->about.kind != ENTITY_SERVER))
 		return NULL;
 	const char *more = others > 0 && is_backend ? arena_printf(arena, " +%zu", others) : "";
@@ -50,11 +50,11 @@ static const char *cause_letters_behind(const struct item *item, const struct st
 static const char *cause_letters_named(const struct statement *statement,
 				       const struct problem_rule *rule, struct arena *arena)
 {
-	if (rule->brief_state == NULL || statement->name == NULL)
+	if (rule->short_state == NULL || statement->name == NULL)
 		return NULL;
 	if (statement->also.count > 0)
-		return arena_printf(arena, "%zu %s", statement->also.count + 1, rule->brief_plural);
-	return arena_printf(arena, "%s %s", statement->name, rule->brief_state);
+		return arena_printf(arena, "%zu %s", statement->also.count + 1, rule->short_plural);
+	return arena_printf(arena, "%s %s", statement->name, rule->short_state);
 }
 
 bool cause_letters_fit(struct bigtext *big, const struct item *item, int width, int height,
@@ -84,11 +84,11 @@ bool cause_letters_fit(struct bigtext *big, const struct item *item, int width, 
 	const char *const named[] = {
 		head,
 		impact == NULL ? NULL : impact_letters_choose(impact, arena).cause,
-		is_single ? item->cause->brief : NULL,
+		is_single ? item->cause->short_title : NULL,
 		cause_letters_named(&statement, rule, arena),
 		cause_letters_service(item->cause, rule, statement.also.count, arena),
 	};
-	const char *const general[] = { is_single ? NULL : rule->brief_plural, rule->brief };
+	const char *const general[] = { is_single ? NULL : rule->short_plural, rule->short_title };
 	return bigtext_choose(big, named, ARRAY_SIZE(named), width, height, ascii) ||
 	       bigtext_choose(big, general, ARRAY_SIZE(general), width, height, ascii);
 }

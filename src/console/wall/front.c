@@ -78,7 +78,7 @@ static bool front_fit_impact(struct bigtext *big, const struct item *item, int w
 	const struct live_incident *incident = item->incident;
 	const struct impact *impact = item_impact(item);
 	const struct impact_letters letters =
-		impact == NULL ? (struct impact_letters){ .brief = NULL }
+		impact == NULL ? (struct impact_letters){ .narrow = NULL }
 			       : impact_letters_choose(impact, picture->arena);
 	const bool has_hit = incident != NULL && live_incident_count_hit(incident) > 0;
 	const char *const forms[] = {
@@ -86,7 +86,7 @@ static bool front_fit_impact(struct bigtext *big, const struct item *item, int w
 			: NULL,
 		has_hit ? front_count_failing(item, picture->arena) : NULL,
 		letters.wide,
-		letters.brief,
+		letters.narrow,
 	};
 	/* The impact's own words would say that they are still failing. */
 	const size_t count = has_hit && item->is_recovering ? 1 : ARRAY_SIZE(forms);

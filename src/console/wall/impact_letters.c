@@ -15,8 +15,8 @@
 #define WORD_MOST 12
 
 /* The bytes of a line of narrow block letters on a wall of 80 columns, and of 120. */
-#define BRIEF_MOST 18
-#define WIDE_MOST  30
+#define NARROW_MOST 18
+#define WIDE_MOST   30
 
 /* `name` and `rest` if they fit into so many bytes, else `otherwise`. */
 static const char *impact_letters_fit(const char *name, const char *rest, size_t most,
@@ -31,12 +31,12 @@ static struct impact_letters impact_letters_partition(const struct impact *impac
 {
 	const char *unseen = impact->others.items[0];
 	struct impact_letters letters = {
-		.brief = "SERVICES UNKNOWN",
+		.narrow = "SERVICES UNKNOWN",
 		.wide = arena_printf(arena, "SERVICES UNKNOWN: SEE %s", unseen),
 	};
 	if (impact->kind != IMPACT_PARTITIONED)
-		letters.brief = impact_letters_fit("OUTAGE? SEE ", unseen, BRIEF_MOST,
-						   letters.brief, arena);
+		letters.narrow = impact_letters_fit("OUTAGE? SEE ", unseen, NARROW_MOST,
+						    letters.narrow, arena);
 	return letters;
 }
 
@@ -48,16 +48,16 @@ static struct impact_letters impact_letters_unreachable(const struct impact *imp
 		const bool is_short =
 			impact->others.count == 1 && strlen(impact->others.items[0]) <= WORD_MOST;
 		return (struct impact_letters){
-			.brief = arena_printf(arena, "%s DOWN",
-					      is_short ? impact->others.items[0] : "VIP")
+			.narrow = arena_printf(arena, "%s DOWN",
+					       is_short ? impact->others.items[0] : "VIP")
 		};
 	}
 	if (impact->certainty == IMPACT_CERTAIN)
-		return (struct impact_letters){ .brief = "SERVICES DOWN" };
+		return (struct impact_letters){ .narrow = "SERVICES DOWN" };
 	if (count == 1)
-		return (struct impact_letters){ .brief = "SERVICE DOWN?" };
+		return (struct impact_letters){ .narrow = "SERVICE DOWN?" };
 	return (struct impact_letters){
-		.brief = impact->hits_all ? "ALL SERVICES DOWN?" : "SERVICE DOWN?",
+		.narrow = impact->hits_all ? "ALL SERVICES DOWN?" : "SERVICE DOWN?",
 		.wide = arena_printf(arena, "%s may be down", impact_count_services(impact, arena)),
 	};
 }
@@ -70,7 +70,7 @@ static void impact_letters_list(struct impact_letters *letters, const struct nam
 	for (size_t named = 1; named <= names->count && strlen(list) <= WIDE_MOST; named++) {
 		const size_t rest = names->count - named;
 		const char *text = rest == 0 ? list : arena_printf(arena, "%s +%zu", list, rest);
-		letters->brief = impact_letters_fit(text, "", BRIEF_MOST, letters->brief, arena);
+		letters->narrow = impact_letters_fit(text, "", NARROW_MOST, letters->narrow, arena);
 		letters->wide = impact_letters_fit(text, state, WIDE_MOST, letters->wide, arena);
 		if (rest > 0)
 			list = arena_printf(arena, "%s, %s", list, names->items[named]);
@@ -82,8 +82,8 @@ static struct impact_letters impact_letters_backends(const struct impact *impact
 						     struct arena *arena)
 {
 	if (impact->certainty == IMPACT_POSSIBLE)
-		return (struct impact_letters){ .brief = "CLIENTS FAIL?" };
-	struct impact_letters letters = { .brief = "CLIENTS FAIL" };
+		return (struct impact_letters){ .narrow = "CLIENTS FAIL?" };
+	struct impact_letters letters = { .narrow = "CLIENTS FAIL" };
 	if (impact->hit.count == 1)
 		return letters;
 	impact_letters_list(&letters, &impact->hit,
@@ -102,35 +102,35 @@ static const char *impact_letters_affected(const struct impact *impact, struct a
 	/* "All else" needs a first headline with the name of all that is lost. */
 	if (is_all && impact->is_named)
 		return "ALL ELSE UP";
-	return impact_letters_fit(impact->hit.items[0], " AFFECTED", BRIEF_MOST, "1 AFFECTED",
+	return impact_letters_fit(impact->hit.items[0], " AFFECTED", NARROW_MOST, "1 AFFECTED",
 				  arena);
 }
 
 static struct impact_letters impact_letters_up(const struct impact *impact)
 {
 	if (impact->risk == RISK_OF_NO_FAILOVER)
-		return (struct impact_letters){ .brief = "UP, FAILOVER OFF",
+		return (struct impact_letters){ .narrow = "UP, FAILOVER OFF",
 						.wide = "NO OUTAGE SEEN, FAILOVER OFF" };
 	if (impact->lacks_spare_node)
-		return (struct impact_letters){ .brief = "UP, NO REDUNDANCY",
+		return (struct impact_letters){ .narrow = "UP, NO REDUNDANCY",
 						.wide = "SERVICES UP, NO SPARE NODE" };
-	return (struct impact_letters){ .brief = "ALL STILL UP" };
+	return (struct impact_letters){ .narrow = "ALL STILL UP" };
 }
 
 /* The headline of its problem does not name the application. */
 static struct impact_letters impact_letters_unprotected(const char *label, struct arena *arena)
 {
 	return (struct impact_letters){
-		.brief = strlen(label) <= strlen("SAP HANA")
-				 ? arena_printf(arena, "%s UP, NO SPARE", label)
-				 : "UP, NO FAILOVER",
+		.narrow = strlen(label) <= strlen("SAP HANA")
+				  ? arena_printf(arena, "%s UP, NO SPARE", label)
+				  : "UP, NO FAILOVER",
 		.wide = arena_printf(arena, "%s UP, NO FAILOVER", label),
 	};
 }
 
 struct impact_letters impact_letters_choose(const struct impact *impact, struct arena *arena)
 {
-	struct impact_letters letters = { .brief = NULL };
+	struct impact_letters letters = { .narrow = NULL };
 	const char *who = impact_names(&impact->hit, arena);
 	switch (impact->kind) {
 	case IMPACT_UNKNOWN:
@@ -146,20 +146,20 @@ struct impact_letters impact_letters_choose(const struct impact *impact, struct 
 	case IMPACT_UNWATCHED:
 	case IMPACT_ALL_UP: return impact_letters_up(impact);
 	case IMPACT_AT_LEAST:
-	case IMPACT_ONLY: letters.brief = impact_letters_affected(impact, arena); break;
+	case IMPACT_ONLY: letters.narrow = impact_letters_affected(impact, arena); break;
 	case IMPACT_TAKEOVER:
-	case IMPACT_MOVING: letters.brief = "SHORT OUTAGE"; break;
+	case IMPACT_MOVING: letters.narrow = "SHORT OUTAGE"; break;
 	case IMPACT_FULL:
-		letters.brief = "CLIENTS WAIT/FAIL";
+		letters.narrow = "CLIENTS WAIT/FAIL";
 		letters.wide = impact_short(impact, arena);
 		break;
 	case IMPACT_LISTED:
 	case IMPACT_DEPENDENTS:
-		letters.brief = "SERVICES FAIL";
+		letters.narrow = "SERVICES FAIL";
 		impact_letters_list(&letters, &impact->hit, " FAILING", arena);
 		break;
 	case IMPACT_REQUESTS_FAIL:
-		letters.brief = "SOME REQUESTS FAIL";
+		letters.narrow = "SOME REQUESTS FAIL";
 		letters.wide =
 			impact->hit.count == 1
 				? arena_printf(arena, "%s is losing some requests",
@@ -168,13 +168,13 @@ struct impact_letters impact_letters_choose(const struct impact *impact, struct 
 					       impact->hit.count);
 		break;
 	case IMPACT_PRIMARY_UP:
-		letters.brief = "primary is up";
+		letters.narrow = "primary is up";
 		if (impact->risk == RISK_OF_NO_FAILOVER)
 			letters.wide = impact_short(impact, arena);
 		break;
 	case IMPACT_UNCHECKED:
-		letters.brief = impact_letters_fit(who, " MAY FAIL", BRIEF_MOST,
-						   "REQUESTS MAY FAIL", arena);
+		letters.narrow = impact_letters_fit(who, " MAY FAIL", NARROW_MOST,
+						    "REQUESTS MAY FAIL", arena);
 		letters.wide = arena_printf(arena, "%s REQUESTS MAY FAIL", who);
 		break;
 	}

@@ -12,7 +12,7 @@
 struct arena;
 
 struct impact_letters {
-	const char *brief; /* for 80 columns: "SERVICES DOWN"; or NULL */
+	const char *narrow; /* for 80 columns: "SERVICES DOWN"; or NULL */
 	const char *wide; /* for 120 columns, if that says more; or NULL */
 	const char *cause; /* the first headline, if these two name the services; or NULL */
 };

@@ -116,7 +116,7 @@ static enum role tile_role(enum mark mark)
 /* What more there is to say in so many columns; "" rather than part of a sentence. */
 static const char *text_within(const struct tile *tile, int columns)
 {
-	const char *const forms[] = { tile->text, tile->thought, tile->brief };
+	const char *const forms[] = { tile->text, tile->thought, tile->short_title };
 	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
 		if (forms[i] != NULL && text_width(forms[i]) <= columns)
 			return forms[i];
@@ -130,9 +130,9 @@ static void draw_line(const struct tile *tile, int name_width, struct surface *s
 {
 	int name = text_width(tile->name);
 	int room = rect.width - 1;
-	bool brief = tile->brief != NULL && name + text_width(tile->word) > room &&
-		     text_width(tile->brief) < text_width(tile->word);
-	const char *state = brief ? tile->brief : tile->word;
+	bool brief = tile->short_title != NULL && name + text_width(tile->word) > room &&
+		     text_width(tile->short_title) < text_width(tile->word);
+	const char *state = brief ? tile->short_title : tile->word;
 	int word = text_width(state);
 	if (name < name_width)
 		name = name_width;
@@ -164,7 +164,7 @@ static void make_page(struct page *page, const struct tile *tile, enum role role
 		      size_t lines)
 {
 	const char *const forms[] = { tile->text, text_or(tile->thought, tile->text),
-				      text_or(tile->brief, "") };
+				      text_or(tile->short_title, "") };
 	for (size_t i = 0; i < ARRAY_SIZE(forms) && (i == 0 || page->count > lines); i++) {
 		page_begin(page, width);
 		if (!is_beside(tile, width))
@@ -213,7 +213,7 @@ struct rows {
 
 static void tiles_make_rows(struct rows *rows, const struct tile *tile, enum letters letters)
 {
-	const char *state = text_or(tile->brief, tile->word);
+	const char *state = text_or(tile->short_title, tile->word);
 	snprintf(rows->both, sizeof(rows->both), "%s: %s", tile->name, state);
 	rows->texts[0] = letters == LETTERS_BESIDE ? rows->both : state;
 	rows->texts[1] = NULL;

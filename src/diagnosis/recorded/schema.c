@@ -185,7 +185,7 @@ static const struct schema_line problem_lines[] = {
 	DETAIL("under-way", BOOL(problem.under_way)),
 	DETAIL("has-no-effect", BOOL(problem.has_no_effect)),
 	STATEMENT(problem.statement, offsetof(SCHEMA_OWNER, later_verb)),
-	DETAIL("brief", NAME(problem.brief)),
+	DETAIL("brief", NAME(problem.short_title)),
 	DETAIL("evidence", NAME(problem.evidence)),
 	DETAIL("since", TIME(problem.since_ms)),
 	{ .key = NULL },
@@ -197,8 +197,8 @@ void schema_complete_problem(struct diagnosed_problem *item, struct arena *arena
 	struct problem *p = &item->problem;
 	if (p->code == NULL)
 		p->code = problem_code_name(p->id);
-	else if (p->brief == NULL)
-		p->brief = "PROBLEM"; /* the stand-in's would be wrong */
+	else if (p->short_title == NULL)
+		p->short_title = "PROBLEM"; /* the stand-in's would be wrong */
 	if (item->later_verb != NULL) {
 		p->statement.state = arena_printf(arena, "%s %s", item->later_verb,
 						  text_or(p->statement.state, ""));

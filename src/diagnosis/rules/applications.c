@@ -72,7 +72,7 @@ static void applications_relate(struct rule_context *ctx, const struct problem *
 }
 
 /* The wall names the one copy that leaves an application without failover: "sued1 OUT OF SYNC". NULL: there is no such one. */
-static const char *applications_brief(struct rule_context *ctx, const struct application *a)
+static const char *applications_short_title(struct rule_context *ctx, const struct application *a)
 {
 	const struct application_node *bad = NULL;
 	size_t count = 0;
@@ -99,7 +99,7 @@ static struct problem *applications_add(struct rule_context *ctx, const struct a
 	if (grade_is_outage(ctx->rule))
 		grade_by_hop(p, ctx->path, p->hop);
 	p->evidence = applications_evidence(ctx, a);
-	p->brief = applications_brief(ctx, a);
+	p->short_title = applications_short_title(ctx, a);
 	for (size_t i = 0; i < a->node_count; i++) {
 		if (a->nodes[i].role != APPLICATION_NONE)
 			rules_concern(ctx, p, ENTITY_NODE, a->nodes[i].node);

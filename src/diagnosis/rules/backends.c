@@ -336,7 +336,7 @@ static void backends_add_unused(struct rule_context *ctx, enum purpose_reason re
 		grade_note(p, GRADE_HARMLESS);
 		p->kind = PROBLEM_SIGN;
 		p->has_no_effect = true;
-		p->brief = "UNUSED";
+		p->short_title = "UNUSED";
 		p->statement = (struct statement){ .kind = "backend",
 						   .name = s->backend,
 						   .verb = VERB_IS,

@@ -9,7 +9,7 @@
 #include "model/severity.h"
 
 /* The rules in the order in which they run: a rule sees only the problems of those before it.
- * X(function, code, severity, kind, brief, help, further fields of struct problem_rule …).
+ * X(function, code, severity, kind, short_title, help, further fields of struct problem_rule …).
  * For an outage, the severity is only what the manual lists: the path decides it (grade.h). */
 #define PROBLEM_RULES(X) \
 	X(rule_cannot_poll, PROBLEM_HOLTER_CANNOT_POLL, SEVERITY_UNKNOWN, PROBLEM_UNREAD, \
@@ -71,12 +71,12 @@
 	  .is_hazard = true) \
 	X(rule_node_unclean, PROBLEM_NODE_UNCLEAN, SEVERITY_CRITICAL, PROBLEM_RISK, "NODE LOST", \
 	  "A node is UNCLEAN. Its resources cannot fail over until it is fenced.", \
-	  .brief_state = "LOST", .brief_plural = "NODES LOST") \
+	  .short_state = "LOST", .short_plural = "NODES LOST") \
 	X(rule_node_offline, PROBLEM_NODE_OFFLINE, SEVERITY_CRITICAL, PROBLEM_RISK, \
 	  "NODE OFFLINE", \
 	  "A node that should be up is offline. This is a warning after a clean shutdown, if " \
 	  "only Pacemaker has stopped, or for an unresponsive host outside Pacemaker.", \
-	  .brief_state = "OFFLINE", .brief_plural = "NODES OFFLINE") \
+	  .short_state = "OFFLINE", .short_plural = "NODES OFFLINE") \
 	X(rule_node_standby, PROBLEM_NODE_STANDBY, SEVERITY_WARNING, PROBLEM_RISK, "NODE STANDBY", \
 	  "A node is in standby.", .is_leftover = true, .option = "standby") \
 	X(rule_node_maintenance, PROBLEM_NODE_MAINTENANCE, SEVERITY_WARNING, PROBLEM_RISK, \
@@ -118,11 +118,11 @@
 	  "RSC FAILED", \
 	  "A resource has failed. This is a warning if its failures are ignored, or if " \
 	  "clients do not need it.", \
-	  .brief_state = "FAILED", .brief_plural = "RESOURCES FAILED") \
+	  .short_state = "FAILED", .short_plural = "RESOURCES FAILED") \
 	X(rule_resource_blocked, PROBLEM_RESOURCE_BLOCKED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "RSC BLOCKED", \
 	  "A resource has failed, and Pacemaker does nothing more until it is cleaned up.", \
-	  .brief_state = "BLOCKED", .brief_plural = "RESOURCES BLOCKED", .is_hazard = true) \
+	  .short_state = "BLOCKED", .short_plural = "RESOURCES BLOCKED", .is_hazard = true) \
 	X(rule_target_role_stopped, PROBLEM_TARGET_ROLE_STOPPED, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "DISABLED", "A resource is disabled: its target-role is Stopped.", .is_leftover = true, \
 	  .option = "target-role") \
@@ -136,13 +136,13 @@
 	  "RSC LOCKED", \
 	  "A resource is locked to a node that was shut down (shutdown-lock), and will not " \
 	  "start elsewhere.", \
-	  .brief_state = "LOCKED", .brief_plural = "RESOURCES LOCKED") \
+	  .short_state = "LOCKED", .short_plural = "RESOURCES LOCKED") \
 	X(rule_resource_stopped, PROBLEM_RESOURCE_STOPPED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "RESOURCE DOWN", \
 	  "A resource that should be running is stopped. To allow for a move, a running " \
 	  "holter waits 10s, or 2s if a service is down, unless something has failed. Waiting " \
 	  "for a ticket or a disabled resource is a warning.", \
-	  .brief_state = "DOWN", .brief_plural = "RESOURCES DOWN") \
+	  .short_state = "DOWN", .short_plural = "RESOURCES DOWN") \
 	X(rule_two_primaries, PROBLEM_TWO_PRIMARIES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "TWO PRIMARIES", \
 	  "Two nodes are primary for the same database or storage, so their data will " \
@@ -213,7 +213,7 @@
 	  "RESOURCE DOWN", \
 	  "A resource's unit or program has stopped, but Pacemaker still reports it as " \
 	  "started.", \
-	  .brief_state = "DOWN", .brief_plural = "RESOURCES DOWN") \
+	  .short_state = "DOWN", .short_plural = "RESOURCES DOWN") \
 	X(rule_resource_orphaned, PROBLEM_RESOURCE_ORPHANED, SEVERITY_WARNING, PROBLEM_SIGN, \
 	  "ORPHANED", "A resource was removed from the configuration, but still exists.") \
 	X(rule_failed_action, PROBLEM_FAILED_ACTION, SEVERITY_WARNING, PROBLEM_SIGN, \
@@ -289,7 +289,7 @@
 	  "SERVICE DOWN", \
 	  "A backend has no available server. While no client needs it, this is a warning, or " \
 	  "a notice if it has never worked.", \
-	  .brief_state = "DOWN", .brief_plural = "SERVICES DOWN") \
+	  .short_state = "DOWN", .short_plural = "SERVICES DOWN") \
 	X(rule_process_full, PROBLEM_HAPROXY_FULL, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "HAPROXY FULL", "HAProxy has reached its global maxconn.") \
 	X(rule_process_limited, PROBLEM_HAPROXY_LIMITED, SEVERITY_WARNING, PROBLEM_LESS, \
@@ -521,7 +521,8 @@
 	  "instance left.", \
 	  .of_pacemaker = true)
 
-#define X(function, code, severity, kind, brief, help, ...) void function(struct rule_context *ctx);
+#define X(function, code, severity, kind, short_title, help, ...) \
+	void function(struct rule_context *ctx);
 PROBLEM_RULES(X)
 PROBLEM_HISTORY_RULES(X)
 PROBLEM_SCHEDULER_RULES(X)

@@ -658,7 +658,7 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 				nodes_explain_fencing(ctx, p, node->pcmk);
 			nodes_add_effect(ctx, p, node);
 			if (nodes_is_fenced(ctx, node))
-				p->brief = rules_words(ctx, node->name, " FENCED");
+				p->short_title = rules_words(ctx, node->name, " FENCED");
 		}
 		p->evidence = nodes_evidence(ctx, node);
 	}

@@ -36,8 +36,8 @@
 
 #define RULE(find_, code_, severity_, kind_, brief_, help_, ...) \
 	{ \
-		.id = code_, .severity = severity_, .kind = kind_, .brief = brief_, .help = help_, \
-		.find = find_, __VA_ARGS__ \
+		.id = code_, .severity = severity_, .kind = kind_, .short_title = brief_, \
+		.help = help_, .find = find_, __VA_ARGS__ \
 	}
 #define X(...) RULE(__VA_ARGS__),
 #define H(...) RULE(__VA_ARGS__, .needs_history = true),

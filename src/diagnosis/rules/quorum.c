@@ -362,7 +362,7 @@ void rule_no_quorum(struct rule_context *ctx)
 	rules_concern(ctx, p, ENTITY_NODE, unseen.first);
 	rules_concern(ctx, p, ENTITY_NODE, unseen.second);
 	if (unseen.seen == 1 && unseen.first != NULL && quorum_here(ctx) != NULL)
-		p->brief = rules_words(ctx, quorum_here(ctx), ": NO QUORUM");
+		p->short_title = rules_words(ctx, quorum_here(ctx), ": NO QUORUM");
 	if (corosync && ctx->corosync->total_votes >= 0 && ctx->corosync->quorum >= 0)
 		p->evidence = rules_text(ctx, "corosync: Quorate=No, votes %d of %d, quorum %d%s",
 					 ctx->corosync->total_votes, ctx->corosync->expected_votes,
@@ -655,7 +655,7 @@ static void quorum_add_link(struct rule_context *ctx, const struct coro_link *li
 		       : left == 1 ? "only one link left"
 				   : rules_text(ctx, "%zu links left", left),
 	};
-	p->brief = to == NULL ? NULL : rules_text(ctx, "%s: LINK %d DOWN", to, link->id);
+	p->short_title = to == NULL ? NULL : rules_text(ctx, "%s: LINK %d DOWN", to, link->id);
 	p->evidence = rules_text(ctx, "corosync: link %d%s%s: %s", link->id,
 				 link->address == NULL ? "" : " ", text_or(link->address, ""),
 				 text_or(link->status, "not connected"));
@@ -703,7 +703,7 @@ static void quorum_add_flapping_link(struct rule_context *ctx, int32_t id, const
 		.state = "flapping",
 		.why = rules_words(ctx, "it went down twice in ", CLOCK_DURATION(apart_ms)),
 	};
-	p->brief = rules_text(ctx, "%s: LINK %d FLAPS", node, id);
+	p->short_title = rules_text(ctx, "%s: LINK %d FLAPS", node, id);
 	p->evidence = rules_text(ctx, "corosync: link %d is connected again", id);
 	p->advice.first = rules_look(ctx, "corosync-cfgtool", "-s");
 	/* The problem ends without a change of the cluster, so the rules must run again. */

@@ -32,11 +32,11 @@ struct problem_rule {
 	enum problem_code id;
 	enum severity severity;
 	enum problem_kind kind;
-	const char *brief; /* in capitals: at most 16, which fit on a row of 80 columns */
+	const char *short_title; /* in capitals: at most 16, which fit on a row of 80 columns */
 	/* Optional variants of "NODE LOST": what follows a name ("LOST"), and the form for several
 	 * entities ("NODES LOST"). */
-	const char *brief_state;
-	const char *brief_plural;
+	const char *short_state;
+	const char *short_plural;
 	const char *help;
 	/* Adds the problems that it finds; called again until its list is done (base/slices.h). */
 	void (*find)(struct rule_context *context);

@@ -286,7 +286,7 @@ static void sources_explain_stopped(struct rule_context *ctx, struct problem *p,
 					   .location = host->name,
 					   .reason = network_haproxy_reason(host),
 					   .then = p->statement.then };
-	p->brief = "NO HAPROXY";
+	p->short_title = "NO HAPROXY";
 	p->advice.first = rules_look_on(ctx, host->login, "systemctl", "status",
 					facts_haproxy_unit(host->facts));
 }

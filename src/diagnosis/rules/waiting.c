@@ -99,7 +99,7 @@ static void waiting_add_transition(struct rule_context *ctx)
 	}
 	p->statement.state = "stuck";
 	p->statement.why = rules_words(ctx, waiting_action_text(ctx), " is overdue");
-	p->brief = "ACTION STUCK";
+	p->short_title = "ACTION STUCK";
 }
 
 static const struct remedy_step *waiting_find_step(struct rule_context *ctx)

@@ -263,8 +263,8 @@ bool state_write(const char *path, const struct state_part *parts, size_t count,
 		ok = file_history_save(parts[i].history, parts[i].cluster, out);
 	ok = out != NULL && fclose(out) == 0 && ok;
 	if (ok)
-		ok = state_put_text(path, text, len, brief ? WHOLE_FILE_BRIEF : WHOLE_FILE_REPLACE,
-				    err);
+		ok = state_put_text(path, text, len,
+				    brief ? WHOLE_FILE_REPLACE_NO_SYNC : WHOLE_FILE_REPLACE, err);
 	else
 		error_set(err, "cannot write %s: %s", path, strerror(errno));
 	free(text);

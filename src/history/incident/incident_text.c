@@ -381,8 +381,8 @@ static void incident_text_add_impact(const struct timeline_event *main,
 char *incident_group_line(const struct incidents *incidents, size_t root, char *out, size_t size)
 {
 	const struct outage key = { .incident = root };
-	const struct outage *items = incidents->brief.items;
-	const size_t count = incidents->brief.count;
+	const struct outage *items = incidents->brief_outages.items;
+	const size_t count = incidents->brief_outages.count;
 	struct incident work = { .planned = true };
 	for (size_t i = sorted_find(&key, items, count, sizeof(key), incident_text_compare_roots);
 	     i < count && items[i].incident == root; i++) {

@@ -712,9 +712,9 @@ static void incident_keep_brief_outages(struct incidents *incidents)
 		if (incidents->of[outage->event] == INCIDENT_NONE &&
 		    outage->lost_ms >= NOTICED_MS && outage->to_ms != CLOCK_UNKNOWN &&
 		    timeline_event_is_work(&incidents->timeline->events[copy.incident]))
-			VEC_PUSH(&incidents->brief, struct outage, copy);
+			VEC_PUSH(&incidents->brief_outages, struct outage, copy);
 	}
-	incident_merge_outages(&incidents->brief);
+	incident_merge_outages(&incidents->brief_outages);
 }
 
 void incidents_assign_outages(struct incidents *incidents)
@@ -995,7 +995,7 @@ void incidents_done(struct incidents *incidents)
 {
 	availability_done(&incidents->availability);
 	vec_done(&incidents->missed);
-	vec_done(&incidents->brief);
+	vec_done(&incidents->brief_outages);
 	vec_done(&incidents->found);
 	event_groups_done(&incidents->groups);
 	free(incidents->of);

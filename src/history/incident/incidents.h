@@ -79,7 +79,8 @@ struct incidents {
 		shown; /* by event: whether reports list it (history/incident/focus.h); NULL: all */
 	struct availability availability; /* by the events and the states */
 	struct vec missed; /* struct outage */
-	struct vec brief; /* the same, of work that was no incident; their `incident` is its root */
+	struct vec
+		brief_outages; /* the same, of work that was no incident; their `incident` is its root */
 	struct vec found;
 	struct arena *arena; /* for copies from the states, which the caller goes on to correct */
 };

@@ -108,7 +108,7 @@ bool index_file_write(const struct index_files *files, const struct index_period
 		bytes_done(&head);
 		bytes_done(&body);
 		owned_set_owner(fileno(file.out), AT_FDCWD, file.part);
-		ok = whole_file_end(&file, 0600, WHOLE_FILE_BRIEF, err);
+		ok = whole_file_end(&file, 0600, WHOLE_FILE_REPLACE_NO_SYNC, err);
 	}
 	bytes_done(&path);
 	return ok;

@@ -150,9 +150,9 @@ static void update_see_listener(struct update *u, const struct link_listener *li
 	    (former != NULL && former->is_seen && strcmp(former->name, item.name) == 0) ||
 	    (former != NULL && update_is_intruder(u, listener, former)))
 		return;
-	const struct network_listener *brief =
+	const struct network_listener *legacy =
 		FIND_BY(facts->listeners, facts->listener_count, name, item.daemon.unit);
-	item.is_stateless = brief != NULL && brief->is_stateless;
+	item.is_stateless = legacy != NULL && legacy->is_stateless;
 	item.is_used = listener->is_used;
 	item.resource = update_resource_id(u, owner);
 	/* One report can lack what another one has shown. */
@@ -161,7 +161,7 @@ static void update_see_listener(struct update *u, const struct link_listener *li
 			item.daemon = former->daemon;
 		if (item.daemon.logs.count == 0)
 			item.daemon.logs = former->daemon.logs;
-		if (brief == NULL)
+		if (legacy == NULL)
 			item.is_stateless =
 				former->is_stateless &&
 				same_or_none(former->daemon.program, item.daemon.program);

@@ -151,18 +151,18 @@ static void listeners_add_daemon(struct host_listeners *all, const struct networ
 }
 
 /* Earlier releases, and so their recordings, report only a unit or a resource for a port. */
-static void listeners_add_brief(struct host_listeners *all, const struct network_listener *brief)
+static void listeners_add_legacy(struct host_listeners *all, const struct network_listener *legacy)
 {
-	if (brief->state != LISTENER_RUNNING && brief->state != LISTENER_SUSPENDED)
+	if (legacy->state != LISTENER_RUNNING && legacy->state != LISTENER_SUSPENDED)
 		return;
 	struct network_daemon *daemon = arena_alloc(all->join->arena, sizeof(*daemon));
-	daemon->state = brief->state;
-	if (brief->is_resource)
-		daemon->resource = brief->name;
+	daemon->state = legacy->state;
+	if (legacy->is_resource)
+		daemon->resource = legacy->name;
 	else
-		daemon->unit = brief->name;
+		daemon->unit = legacy->name;
 	listeners_add_reported(all, listeners_get_owner(all, daemon),
-			       &(struct network_socket){ .at = brief->at });
+			       &(struct network_socket){ .at = legacy->at });
 }
 
 static void listeners_add_remembered(struct host_listeners *all, const struct inventory_item *item)
@@ -176,13 +176,13 @@ static void listeners_add_remembered(struct host_listeners *all, const struct in
 	if (facts == NULL || owner->daemon != &item->daemon)
 		return;
 	const struct network_daemon *now = inventory_find_daemon(facts, &item->daemon);
-	const struct network_listener *brief =
+	const struct network_listener *legacy =
 		FIND_BY(facts->listeners, facts->listener_count, name, item->daemon.unit);
 	if (now != NULL) {
 		owner->state = now->state;
 		owner->setup = now->setup;
-	} else if (brief != NULL) {
-		owner->state = brief->state;
+	} else if (legacy != NULL) {
+		owner->state = legacy->state;
 	}
 }
 
@@ -209,7 +209,7 @@ bool join_listeners(struct cluster_join *join)
 		listeners_add_daemon(&all, &facts->daemons[i]);
 	for (size_t i = 0; facts != NULL && facts->daemon_count == 0 && i < facts->listener_count;
 	     i++)
-		listeners_add_brief(&all, &facts->listeners[i]);
+		listeners_add_legacy(&all, &facts->listeners[i]);
 
 	const struct inventory *inventory = inventory_of(join->cluster->snapshot);
 	bool is_here = false;

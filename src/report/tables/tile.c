@@ -209,20 +209,21 @@ static const char *tile_add_users(const char *text, const char *users, struct ar
 	return users == NULL ? text : arena_printf(arena, "%s; %s", text, users);
 }
 
-const char *tile_brief(const struct item *item)
+const char *tile_short_title(const struct item *item)
 {
 	const struct problem_rule *rule = problem_rule_of(item->cause->id);
 	if (rule == NULL)
 		return NULL;
 	if (item->is_recovering)
 		return "RECOVERING";
-	if (rule->brief_plural != NULL && item_subject(item).also.count > 0)
-		return rule->brief_plural;
+	if (rule->short_plural != NULL && item_subject(item).also.count > 0)
+		return rule->short_plural;
 	/* A problem's own form would hide the others of its line, and a longer one may not fit. */
-	const char *own = text_or(item->cause->brief, rule->brief);
-	return item_subject(item).also.count == 0 && text_width(own) <= text_width(rule->brief)
+	const char *own = text_or(item->cause->short_title, rule->short_title);
+	return item_subject(item).also.count == 0 &&
+			       text_width(own) <= text_width(rule->short_title)
 		       ? own
-		       : rule->brief;
+		       : rule->short_title;
 }
 
 struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)
@@ -246,7 +247,7 @@ struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct 
 		return tile;
 	const struct statement subject = item_subject(first);
 	const char *users = item_impact_text(first, arena);
-	tile.brief = tile_brief(first);
+	tile.short_title = tile_short_title(first);
 	tile.since_ms = first->age.since_ms;
 	tile.text = tile_add_users(item_text(first, arena), users, arena);
 	const struct impact *impact = item_impact(first);

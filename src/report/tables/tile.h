@@ -21,7 +21,7 @@ struct tile {
 	const char *name;
 	const char *word; /* the state: "UNCLEAN (offline)" */
 	/* a cluster's problem, for block letters; or NULL */
-	const char *brief;
+	const char *short_title;
 	const char *text; /* details, if there is room; or "" */
 	const char *thought; /* short form of the text, if there is no room for all; or NULL */
 	int64_t since_ms; /* of a cluster: since when the text is true, or -1 */
@@ -42,7 +42,7 @@ struct tile_set tile_applications(const struct world_cluster *wc, int64_t now_ms
 				  struct arena *arena);
 
 /* An item's short form, for block letters: "NO HAPROXY"; or NULL. */
-const char *tile_brief(const struct item *item);
+const char *tile_short_title(const struct item *item);
 
 /* A cluster as a whole. It is "LOST" if none of its sources answers any more. */
 struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct arena *arena);
