@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "engine/readied.h"
+#include "engine/ended_drains.h"
 
 #include "base/arena.h"
 #include "base/bytes.h"
@@ -10,7 +10,7 @@
 #include "engine/stored/state.h"
 #include "history/timeline/audit_read.h"
 
-static bool readied_is_any_lost(const struct history *history, int64_t since_ms)
+static bool ended_drains_is_any_lost(const struct history *history, int64_t since_ms)
 {
 	for (size_t i = 0; i < history->rows.count; i++) {
 		const struct history_row *row = history->rows.items[i];
@@ -20,9 +20,9 @@ static bool readied_is_any_lost(const struct history *history, int64_t since_ms)
 	return false;
 }
 
-void readied_excuse(struct history *history, const char *cluster, int64_t since_ms)
+void ended_drains_apply(struct history *history, const char *cluster, int64_t since_ms)
 {
-	if (!readied_is_any_lost(history, since_ms))
+	if (!ended_drains_is_any_lost(history, since_ms))
 		return;
 	struct arena *arena = arena_new();
 	struct bytes text = { 0 };

@@ -12,4 +12,4 @@ struct history;
 
 /* Takes back the lost drains of the servers that an action has made ready since `since_ms`, the
  * time of the look before. */
-void readied_excuse(struct history *history, const char *cluster, int64_t since_ms);
+void ended_drains_apply(struct history *history, const char *cluster, int64_t since_ms);
