@@ -153,7 +153,8 @@ void engine_add_sources(struct engine *engine, const struct discovery *discovery
 	engine_add_follow_up(engine, &haproxy_follow_up, engine->server_states);
 	engine->certificate_ends = certificate_ends_new(&engine->scheduler);
 	engine_add_follow_up(engine, &certificate_ends_follow_up, engine->certificate_ends);
-	engine_add_follow_up(engine, &rivals_follow_up, rivals_new(engine->joiner, options->once));
+	engine_add_follow_up(engine, &duplicate_haproxy_follow_up,
+			     duplicate_haproxy_new(engine->joiner, options->once));
 	engine_add_network(engine, discovery);
 	if (options->acts)
 		haproxy_asked_want_weights(engine->server_states);

@@ -67,9 +67,9 @@ struct usage *usage_new(struct inventory_file *inventory, const struct document_
 			bool saves);
 
 /* Checks whether another HAProxy of this machine listens on the same port as one that is read, and notes that in the joiner's history. */
-extern const struct follow_up_kind rivals_follow_up;
-struct rivals;
-struct rivals *rivals_new(struct joiner *joiner, bool single);
+extern const struct follow_up_kind duplicate_haproxy_follow_up;
+struct duplicate_haproxy;
+struct duplicate_haproxy *duplicate_haproxy_new(struct joiner *joiner, bool single);
 
 /* Asks the scheduler for the effects of the loss of each node: two runs at a time, at the lowest priority, as soon as
  * the cluster has changed in a way that matters (loss_key()), also while it keeps changing. If that would take too

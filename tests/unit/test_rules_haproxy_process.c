@@ -28,7 +28,7 @@ static struct judged judge_at(struct history *history, int64_t now_ms)
 static void a_second_process_on_a_port_is_named(void **state)
 {
 	struct history *history = history_new();
-	history_rival(history, "lb1", 4711, 443);
+	history_duplicate_haproxy(history, "lb1", 4711, 443);
 	struct judged judged = judge_at(history, NOW);
 	const struct problem *p = judged_find(&judged, "port-shared", "lb1");
 	assert_non_null(strstr(p->text, "process 4711 is also listening on port 443"));

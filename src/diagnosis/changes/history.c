@@ -185,7 +185,7 @@ struct history_instance *history_instance_add(struct history *history, const cha
 	return instance;
 }
 
-void history_rival(struct history *history, const char *instance, int64_t pid, int port)
+void history_duplicate_haproxy(struct history *history, const char *instance, int64_t pid, int port)
 {
 	struct history_instance *kept = history_instance_add(history, text_or(instance, ""));
 	kept->rival = pid;

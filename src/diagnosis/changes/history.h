@@ -271,7 +271,8 @@ struct history_row *history_row_add(struct history *history, const char *instanc
 struct served_readings *history_row_served(struct history_row *row);
 struct outlier_server *history_row_peer(struct history_row *row);
 /* Notes another HAProxy on one of this one's ports. */
-void history_rival(struct history *history, const char *instance, int64_t pid, int port);
+void history_duplicate_haproxy(struct history *history, const char *instance, int64_t pid,
+			       int port);
 struct history_instance *history_instance_add(struct history *history, const char *name);
 
 /* file.c */

@@ -260,8 +260,8 @@ static void haproxy_process_check_tally(struct rule_context *ctx, const char *na
 				    haproxy_process_tally_text(ctx, tally, key));
 }
 
-static void haproxy_process_check_rival(struct rule_context *ctx, const char *name,
-					const struct history_instance *kept)
+static void haproxy_process_check_duplicate(struct rule_context *ctx, const char *name,
+					    const struct history_instance *kept)
 {
 	struct problem *p = kept->rival < 0 ? NULL : haproxy_process_add(ctx, name, -1, "");
 	if (p == NULL)
@@ -294,7 +294,7 @@ static void haproxy_process_check_history(struct rule_context *ctx, const char *
 		haproxy_process_add(ctx, name, kept->apart.from_ms,
 				    "ConnectedPeers is below ActivePeers");
 	if (code == PROBLEM_PORT_SHARED)
-		haproxy_process_check_rival(ctx, name, kept);
+		haproxy_process_check_duplicate(ctx, name, kept);
 	/* Free slots of a template are looked up again and again. */
 	if (code == PROBLEM_NAMES_NOT_RESOLVED && ctx->haproxy.free_slots.count == 0 &&
 	    haproxy_process_has_grown(ctx, &kept->unresolved) &&
