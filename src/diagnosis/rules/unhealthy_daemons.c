@@ -10,7 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/daemon_faults.h"
-#include "diagnosis/remedy/cures.h"
+#include "diagnosis/remedy/daemon_fixes.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
@@ -330,11 +330,11 @@ static void unhealthy_report(struct rule_context *ctx, const struct unhealthy_gr
 	if (p->about.kind != ENTITY_RESOURCE)
 		rules_concern(ctx, p, ENTITY_RESOURCE, unhealthy_resource(ctx, group->lead));
 	unhealthy_relate_peers(ctx, p, group->lead);
-	cures_add(group->lead, &p->steps, ctx->arena);
+	daemon_fixes_add(group->lead, &p->steps, ctx->arena);
 	for (size_t i = 0; i < group->count; i++) {
 		unhealthy_attach(ctx, p, group->items[i]);
 		if (group->items[i]->datastore.host != group->lead->datastore.host)
-			cures_add(group->items[i], &p->steps, ctx->arena);
+			daemon_fixes_add(group->items[i], &p->steps, ctx->arena);
 	}
 }
 

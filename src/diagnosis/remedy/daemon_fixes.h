@@ -9,4 +9,4 @@ struct daemon_fault;
 struct arena;
 struct remedy;
 
-void cures_add(const struct daemon_fault *fault, struct remedy *steps, struct arena *arena);
+void daemon_fixes_add(const struct daemon_fault *fault, struct remedy *steps, struct arena *arena);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "diagnosis/remedy/cures.h"
+#include "diagnosis/remedy/daemon_fixes.h"
 
 #include <inttypes.h>
 #include <libgen.h>
@@ -15,214 +15,218 @@
 #define ARGUMENTS_MAX 5
 #define WORDS_MAX     20
 
-enum cure_form {
-	CURE_LOOK,
-	CURE_RUN,
-	CURE_OPEN, /* it changes the setting that the condition names, and so lets writes in */
-	CURE_END_SESSION, /* its argument is followed by the session's ID in parentheses */
-	CURE_MANUAL,
+enum daemon_fix_form {
+	DAEMON_FIX_LOOK,
+	DAEMON_FIX_RUN,
+	DAEMON_FIX_OPEN, /* it changes the setting that the condition names, and so lets writes in */
+	DAEMON_FIX_END_SESSION, /* its argument is followed by the session's ID in parentheses */
+	DAEMON_FIX_MANUAL,
 };
 
 /* Each row that fits is a step. Its text follows "on HOST, ". */
-static const struct cure {
+static const struct daemon_fix {
 	enum reason_kind reason;
-	enum cure_form form;
+	enum daemon_fix_form form;
 	const char *profile; /* NULL: any */
 	const char *text;
 	const char *arguments[ARGUMENTS_MAX]; /* for the application's client */
-} cures[] = {
+} fixes[] = {
 	{ REASON_READ_ONLY,
-	  CURE_OPEN,
+	  DAEMON_FIX_OPEN,
 	  "MySQL",
 	  "turn off read_only",
 	  { "SET GLOBAL read_only = OFF" } },
 	{ REASON_READ_ONLY,
-	  CURE_OPEN,
+	  DAEMON_FIX_OPEN,
 	  "PostgreSQL",
 	  "turn off default_transaction_read_only",
 	  { "ALTER SYSTEM SET default_transaction_read_only = off", "-c",
 	    "SELECT pg_reload_conf()" } },
 	{ REASON_READ_ONLY,
-	  CURE_MANUAL,
+	  DAEMON_FIX_MANUAL,
 	  NULL,
 	  "turn off read-only mode, unless another server is the primary",
 	  { 0 } },
 	{ REASON_REJECTING,
-	  CURE_OPEN,
+	  DAEMON_FIX_OPEN,
 	  "MySQL",
 	  "accept queries again",
 	  { "SET GLOBAL wsrep_reject_queries = NONE" } },
 	{ REASON_REJECTING,
-	  CURE_OPEN,
+	  DAEMON_FIX_OPEN,
 	  "MySQL",
 	  "leave offline mode",
 	  { "SET GLOBAL offline_mode = OFF" } },
 	{ REASON_REJECTING,
-	  CURE_LOOK,
+	  DAEMON_FIX_LOOK,
 	  "Redis",
 	  "show how many replicas are connected",
 	  { "info", "replication" } },
 	{ REASON_REJECTING,
-	  CURE_MANUAL,
+	  DAEMON_FIX_MANUAL,
 	  NULL,
 	  "find out from its log why it is not ready for clients",
 	  { 0 } },
 
 	{ REASON_PARTITIONED,
-	  CURE_LOOK,
+	  DAEMON_FIX_LOOK,
 	  "MySQL",
 	  "show the members that it sees",
 	  { "SHOW STATUS LIKE \"wsrep%\"" } },
 	{ REASON_PARTITIONED,
-	  CURE_MANUAL,
+	  DAEMON_FIX_MANUAL,
 	  "MySQL",
 	  "restore the connection to the other members; bootstrap only if none of them is Primary",
 	  { 0 } },
-	{ REASON_PARTITIONED, CURE_LOOK, "RabbitMQ", "show the partitions", { "cluster_status" } },
 	{ REASON_PARTITIONED,
-	  CURE_MANUAL,
+	  DAEMON_FIX_LOOK,
+	  "RabbitMQ",
+	  "show the partitions",
+	  { "cluster_status" } },
+	{ REASON_PARTITIONED,
+	  DAEMON_FIX_MANUAL,
 	  "RabbitMQ",
 	  "restore the connection to the other members, then restart those on the side whose "
 	  "changes can be lost",
 	  { 0 } },
 
 	{ REASON_DONOR,
-	  CURE_LOOK,
+	  DAEMON_FIX_LOOK,
 	  "MySQL",
 	  "look for a backup or a state transfer",
 	  { "SHOW PROCESSLIST" } },
 	{ REASON_DONOR,
-	  CURE_MANUAL,
+	  DAEMON_FIX_MANUAL,
 	  "MySQL",
 	  "let a backup or state transfer finish; without one, release the read lock or turn off "
 	  "wsrep_desync",
 	  { 0 } },
 	{ REASON_FLOW_CONTROL,
-	  CURE_LOOK,
+	  DAEMON_FIX_LOOK,
 	  "MySQL",
 	  "show what replication is waiting for",
 	  { "SHOW PROCESSLIST" } },
 	{ REASON_FLOW_CONTROL,
-	  CURE_MANUAL,
+	  DAEMON_FIX_MANUAL,
 	  "MySQL",
 	  "end the lock or load that is delaying replication",
 	  { 0 } },
 
 	{ REASON_CONNECTIONS_FULL,
-	  CURE_LOOK,
+	  DAEMON_FIX_LOOK,
 	  "MySQL",
 	  "show who has the connections",
 	  { "SHOW PROCESSLIST" } },
 	{ REASON_CONNECTIONS_FULL,
-	  CURE_LOOK,
+	  DAEMON_FIX_LOOK,
 	  "PostgreSQL",
 	  "show who has the connections",
 	  { "SELECT usename, client_addr, state, count(*) FROM pg_stat_activity GROUP BY 1, 2, "
 	    "3" } },
 	{ REASON_CONNECTIONS_FULL,
-	  CURE_MANUAL,
+	  DAEMON_FIX_MANUAL,
 	  NULL,
 	  "close the unneeded connections, or raise the limit",
 	  { 0 } },
 
-	{ REASON_LOCKED, CURE_LOOK, "MySQL", "show the sessions", { "SHOW PROCESSLIST" } },
+	{ REASON_LOCKED, DAEMON_FIX_LOOK, "MySQL", "show the sessions", { "SHOW PROCESSLIST" } },
 	{ REASON_LOCKED,
-	  CURE_LOOK,
+	  DAEMON_FIX_LOOK,
 	  "PostgreSQL",
 	  "show who is blocking whom",
 	  { "SELECT pid, pg_blocking_pids(pid), usename, state, xact_start FROM "
 	    "pg_stat_activity" } },
 	{ REASON_LOCKED,
-	  CURE_END_SESSION,
+	  DAEMON_FIX_END_SESSION,
 	  "PostgreSQL",
 	  "end the blocking session, which rolls back its transaction",
 	  { "SELECT pg_terminate_backend" } },
 	{ REASON_LOCKED,
-	  CURE_MANUAL,
+	  DAEMON_FIX_MANUAL,
 	  "Redis",
 	  "let the failover finish, or end the pause with CLIENT UNPAUSE",
 	  { 0 } },
 	{ REASON_LOCKED,
-	  CURE_MANUAL,
+	  DAEMON_FIX_MANUAL,
 	  "MySQL",
 	  "end the blocking backup or transaction, or restore the replica that commits wait for",
 	  { 0 } },
 	{ REASON_LOCKED,
-	  CURE_MANUAL,
+	  DAEMON_FIX_MANUAL,
 	  "PostgreSQL",
 	  "end the blocking transaction, or restore the standby that commits wait for",
 	  { 0 } },
 
 	{ REASON_MEMORY_ALARM,
-	  CURE_LOOK,
+	  DAEMON_FIX_LOOK,
 	  "RabbitMQ",
 	  "show the memory use and its limit",
 	  { "status" } },
 	{ REASON_MEMORY_ALARM,
-	  CURE_MANUAL,
+	  DAEMON_FIX_MANUAL,
 	  "RabbitMQ",
 	  "drain the longest queues, or raise vm_memory_high_watermark",
 	  { 0 } },
 	{ REASON_DISK_ALARM,
-	  CURE_LOOK,
+	  DAEMON_FIX_LOOK,
 	  "RabbitMQ",
 	  "show the free space and its limit",
 	  { "status" } },
 	{ REASON_DISK_ALARM,
-	  CURE_MANUAL,
+	  DAEMON_FIX_MANUAL,
 	  "RabbitMQ",
 	  "free up space in the data directory, or lower disk_free_limit",
 	  { 0 } },
 
-	{ REASON_NO_MEMORY, CURE_LOOK, "Redis", "show the memory use", { "info", "memory" } },
+	{ REASON_NO_MEMORY, DAEMON_FIX_LOOK, "Redis", "show the memory use", { "info", "memory" } },
 	{ REASON_NO_MEMORY,
-	  CURE_MANUAL,
+	  DAEMON_FIX_MANUAL,
 	  "Redis",
 	  "raise maxmemory, or delete unneeded keys",
 	  { 0 } },
 	{ REASON_CANNOT_SAVE,
-	  CURE_LOOK,
+	  DAEMON_FIX_LOOK,
 	  "Redis",
 	  "show the data directory",
 	  { "config", "get", "dir" } },
 	{ REASON_CANNOT_SAVE,
-	  CURE_MANUAL,
+	  DAEMON_FIX_MANUAL,
 	  "Redis",
 	  "check the space and permissions of the data directory; a restart would lose the unsaved "
 	  "data",
 	  { 0 } },
-	{ REASON_CANNOT_SAVE, CURE_RUN, "Redis", "save again", { "bgsave" } },
+	{ REASON_CANNOT_SAVE, DAEMON_FIX_RUN, "Redis", "save again", { "bgsave" } },
 
 	{ REASON_NO_RESPONSE,
-	  CURE_MANUAL,
+	  DAEMON_FIX_MANUAL,
 	  NULL,
 	  "check its log, its storage and the load, and end any command that is blocking it",
 	  { 0 } },
 	{ REASON_NO_MAJORITY,
-	  CURE_LOOK,
+	  DAEMON_FIX_LOOK,
 	  "RabbitMQ",
 	  "show the running members",
 	  { "cluster_status" } },
 	{ REASON_NO_MAJORITY,
-	  CURE_MANUAL,
+	  DAEMON_FIX_MANUAL,
 	  NULL,
 	  "restore the connection to the other members, or start them",
 	  { 0 } },
 
 	{ REASON_DETACHED,
-	  CURE_MANUAL,
+	  DAEMON_FIX_MANUAL,
 	  NULL,
 	  "unless it was promoted, fix what has stopped replication, and resume it",
 	  { 0 } },
 	{ REASON_LAGGING,
-	  CURE_MANUAL,
+	  DAEMON_FIX_MANUAL,
 	  NULL,
 	  "check for paused replay, locks and a slow disk or link; do not promote it meanwhile",
 	  { 0 } },
 };
 
 /* The first step for anything about replication or roles. */
-static const struct cure replication_looks[] = {
+static const struct daemon_fix replication_looks[] = {
 	{ .profile = "MySQL", .arguments = { "SHOW SLAVE STATUS", "--vertical" } },
 	{ .profile = "PostgreSQL",
 	  .arguments = { "SELECT pg_is_in_recovery(), pg_last_wal_receive_lsn(), "
@@ -230,21 +234,22 @@ static const struct cure replication_looks[] = {
 	{ .profile = "Redis", .arguments = { "info", "replication" } },
 };
 
-struct cure_line {
+struct daemon_fix_line {
 	const char *words[WORDS_MAX];
 	size_t count;
 };
 
-static void cures_append(struct cure_line *line, const char *const *words, size_t count)
+static void daemon_fixes_append(struct daemon_fix_line *line, const char *const *words,
+				size_t count)
 {
 	for (size_t i = 0; i < count && words[i] != NULL; i++)
 		line->words[line->count++] = words[i];
 }
 
-#define APPEND(line, ...) cures_append((line), REMEDY_WORDS(__VA_ARGS__))
+#define APPEND(line, ...) daemon_fixes_append((line), REMEDY_WORDS(__VA_ARGS__))
 
 /* The command that reaches a server from its host, up to the statement. */
-static struct cure_line cures_client(const struct daemon_fault *a, struct arena *arena)
+static struct daemon_fix_line daemon_fixes_client(const struct daemon_fault *a, struct arena *arena)
 {
 	const struct datastore_report *report = a->datastore.report;
 	const struct network_daemon *daemon =
@@ -252,7 +257,7 @@ static struct cure_line cures_client(const struct daemon_fault *a, struct arena 
 	const char *port = arena_printf(arena, "%" PRId64, datastore_local_port(report));
 	const char *address = datastore_local_address(report);
 	const bool is_postgresql = same_text(report->profile, "PostgreSQL");
-	struct cure_line line = { .count = 0 };
+	struct daemon_fix_line line = { .count = 0 };
 	if (daemon->container != NULL && text_is_choice("podman|docker", daemon->engine))
 		APPEND(&line, daemon->engine, "exec",
 		       is_postgresql ? "--user=postgres" : "--user=root", daemon->container);
@@ -283,8 +288,8 @@ static struct cure_line cures_client(const struct daemon_fault *a, struct arena 
 	return line;
 }
 
-static struct remedy_step cures_manual_step(const struct daemon_fault *a, const char *text,
-					    struct arena *arena)
+static struct remedy_step daemon_fixes_manual_step(const struct daemon_fault *a, const char *text,
+						   struct arena *arena)
 {
 	const char *host = a->datastore.host->name;
 	struct remedy_step step = remedy_manual(MANUAL_REPAIR_DATABASE, daemon_faults_name(a), host,
@@ -293,22 +298,22 @@ static struct remedy_step cures_manual_step(const struct daemon_fault *a, const 
 	return step;
 }
 
-static struct remedy_step cures_command(const struct daemon_fault *a, const struct cure *cure,
-					struct arena *arena)
+static struct remedy_step daemon_fixes_command(const struct daemon_fault *a,
+					       const struct daemon_fix *fix, struct arena *arena)
 {
 	const char *host = a->datastore.host->name;
 	const char *text = arena_printf(arena, "on %s, %s", host,
-					text_or(cure->text, "show the state of replication"));
-	struct cure_line line = cures_client(a, arena);
-	if (cure->form == CURE_END_SESSION)
-		APPEND(&line, arena_printf(arena, "%s(%" PRId64 ")", cure->arguments[0],
+					text_or(fix->text, "show the state of replication"));
+	struct daemon_fix_line line = daemon_fixes_client(a, arena);
+	if (fix->form == DAEMON_FIX_END_SESSION)
+		APPEND(&line, arena_printf(arena, "%s(%" PRId64 ")", fix->arguments[0],
 					   a->condition->session));
 	else
-		cures_append(&line, cure->arguments, ARGUMENTS_MAX);
+		daemon_fixes_append(&line, fix->arguments, ARGUMENTS_MAX);
 	const enum remedy_risk risk =
-		cure->form == CURE_END_SESSION ? REMEDY_RISK_DATA : REMEDY_RISK_STOPS;
+		fix->form == DAEMON_FIX_END_SESSION ? REMEDY_RISK_DATA : REMEDY_RISK_STOPS;
 	struct remedy_step step =
-		cure->form == CURE_LOOK
+		fix->form == DAEMON_FIX_LOOK
 			? remedy_inspect(arena, host, text, line.words, line.count)
 			: remedy_run(arena, risk, host, text, line.words, line.count);
 	if (same_text(a->datastore.report->profile, "Redis"))
@@ -316,20 +321,21 @@ static struct remedy_step cures_command(const struct daemon_fault *a, const stru
 	return step;
 }
 
-static bool cures_fits(const struct daemon_fault *a, const struct cure *cure)
+static bool daemon_fixes_fits(const struct daemon_fault *a, const struct daemon_fix *fix)
 {
-	if (cure->reason != a->kind->reason ||
-	    (cure->profile != NULL && !same_text(cure->profile, a->datastore.report->profile)))
+	if (fix->reason != a->kind->reason ||
+	    (fix->profile != NULL && !same_text(fix->profile, a->datastore.report->profile)))
 		return false;
-	if (cure->form == CURE_END_SESSION)
+	if (fix->form == DAEMON_FIX_END_SESSION)
 		return a->condition->session > 0;
-	if (cure->form != CURE_OPEN)
+	if (fix->form != DAEMON_FIX_OPEN)
 		return true;
 	return a->may_write && a->condition->subject != NULL &&
-	       text_has_word(cure->arguments[0], a->condition->subject);
+	       text_has_word(fix->arguments[0], a->condition->subject);
 }
 
-static void cures_add_disk(const struct daemon_fault *a, struct remedy *steps, struct arena *arena)
+static void daemon_fixes_add_disk(const struct daemon_fault *a, struct remedy *steps,
+				  struct arena *arena)
 {
 	const char *host = a->datastore.host->name;
 	const char *mount = daemon_faults_mount(a);
@@ -360,7 +366,7 @@ static void cures_add_disk(const struct daemon_fault *a, struct remedy *steps, s
 }
 
 /* NULL unless a server has the wrong role. */
-static const char *cures_role_text(const struct daemon_fault *a, struct arena *arena)
+static const char *daemon_fixes_role_text(const struct daemon_fault *a, struct arena *arena)
 {
 	const enum reason_kind reason = a->kind->reason;
 	if (a->kind->code == PROBLEM_TWO_PRIMARIES)
@@ -379,28 +385,30 @@ static const char *cures_role_text(const struct daemon_fault *a, struct arena *a
 	return NULL;
 }
 
-void cures_add(const struct daemon_fault *a, struct remedy *steps, struct arena *arena)
+void daemon_fixes_add(const struct daemon_fault *a, struct remedy *steps, struct arena *arena)
 {
 	if (daemon_faults_mount(a) != NULL)
-		cures_add_disk(a, steps, arena);
+		daemon_fixes_add_disk(a, steps, arena);
 	if (a->datastore.report == NULL)
 		return;
-	const char *role_text = cures_role_text(a, arena);
+	const char *role_text = daemon_fixes_role_text(a, arena);
 	for (size_t i = 0; i < ARRAY_SIZE(replication_looks); i++) {
 		if ((role_text != NULL || a->kind->code == PROBLEM_REPLICA_BEHIND) &&
 		    same_text(replication_looks[i].profile, a->datastore.report->profile))
-			remedy_add(steps, arena, cures_command(a, &replication_looks[i], arena));
+			remedy_add(steps, arena,
+				   daemon_fixes_command(a, &replication_looks[i], arena));
 	}
 	if (role_text != NULL)
-		remedy_add(steps, arena, cures_manual_step(a, role_text, arena));
-	for (const struct cure *cure = cures; cure < cures + ARRAY_SIZE(cures); cure++) {
-		if (!cures_fits(a, cure))
+		remedy_add(steps, arena, daemon_fixes_manual_step(a, role_text, arena));
+	for (const struct daemon_fix *fix = fixes; fix < fixes + ARRAY_SIZE(fixes); fix++) {
+		if (!daemon_fixes_fits(a, fix))
 			continue;
 		remedy_add(steps, arena,
-			   cure->form == CURE_MANUAL ? cures_manual_step(a, cure->text, arena)
-						     : cures_command(a, cure, arena));
+			   fix->form == DAEMON_FIX_MANUAL
+				   ? daemon_fixes_manual_step(a, fix->text, arena)
+				   : daemon_fixes_command(a, fix, arena));
 		/* The remaining rows are for a setting that is unknown. */
-		if (cure->form == CURE_OPEN)
+		if (fix->form == DAEMON_FIX_OPEN)
 			return;
 	}
 }
