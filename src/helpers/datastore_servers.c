@@ -30,7 +30,7 @@
 #define UNIX_LISTENING "00010000"
 
 static const struct datastore_kind kinds[] = {
-#define X(name, ...) { .asker = &(name), __VA_ARGS__ },
+#define X(name, ...) { .driver = &(name), __VA_ARGS__ },
 	DATASTORE_KINDS(X)
 #undef X
 };

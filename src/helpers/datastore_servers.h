@@ -8,13 +8,13 @@
 #include <stdbool.h>
 
 #include "base/vec.h"
-#include "helpers/datastores/asker.h"
+#include "helpers/datastores/driver.h"
 
 struct arena;
 
 /* Lists have the form "a|b", and may be NULL. */
 struct datastore_kind {
-	const struct datastore_asker *asker;
+	const struct datastore_driver *driver;
 	const char *profile; /* its name in model/profile.h */
 	const char *programs; /* the names of its listening process */
 	const char *required; /* its command line has one of these words, */

@@ -46,7 +46,7 @@ struct datastore_worker {
 	struct arena *arena;
 	struct datastore_target target;
 	struct datastore_link link;
-	void *memory; /* the asker's */
+	void *memory; /* the driver's */
 	int64_t polls;
 	int64_t started_ms; /* monotonic */
 	int64_t silent_ms; /* since when its polls have been timing out; 0: they are not */
@@ -104,10 +104,10 @@ static enum datastore_access datastore_worker_visit(const struct datastore_worke
 						    struct datastore_poll *poll)
 {
 	if (!w->server->is_published)
-		return w->server->kind->asker->ask(poll);
+		return w->server->kind->driver->ask(poll);
 	const int home = datastore_worker_open_network(getpid(), poll->arena);
 	datastore_worker_enter_network(datastore_worker_open_network(w->server->pid, poll->arena));
-	const enum datastore_access access = w->server->kind->asker->ask(poll);
+	const enum datastore_access access = w->server->kind->driver->ask(poll);
 	datastore_worker_enter_network(home);
 	return access;
 }
@@ -152,7 +152,7 @@ static void datastore_worker_judge_silence(struct datastore_worker *w, struct da
 	if (poll->report.is_undecided)
 		return;
 	poll->report.role = w->role;
-	asker_report(poll, DATASTORE_UNRESPONSIVE, NULL, 0);
+	driver_report(poll, DATASTORE_UNRESPONSIVE, NULL, 0);
 }
 
 /* Returns the pause before the next poll. */
@@ -213,7 +213,7 @@ static void datastore_worker_run(struct datastore_worker *w)
 	setpgid(0, 0);
 	/* Root's groups would add to the server's rights in target_read_file(). */
 	setgroups(0, NULL);
-	w->memory = arena_alloc(w->arena, w->server->kind->asker->memory_size);
+	w->memory = arena_alloc(w->arena, w->server->kind->driver->memory_size);
 	w->started_ms = clock_mono_ms();
 	for (int pause_ms = 0; poll(&parent, 1, pause_ms) <= 0 && datastore_worker_has_target(w);) {
 		alarm((unsigned)(deadline_scale_ms(WATCHDOG_MS) / 1000));

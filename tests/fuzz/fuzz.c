@@ -878,7 +878,7 @@ static void ask_redis(const char *data, size_t len, void *memory, struct arena *
 static void feed_redis(const char *data, size_t len)
 {
 	struct arena *arena = arena_new();
-	void *memory = arena_alloc(arena, redis_asker.memory_size);
+	void *memory = arena_alloc(arena, redis_driver.memory_size);
 	char *text = arena_strndup(arena, data, len);
 	const char *reply = arena_printf(arena, "$%zu\r\n%s\r\n-MISCONF\r\n", strlen(text), text);
 	ask_redis(data, len, memory, arena);

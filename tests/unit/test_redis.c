@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The Redis asker, on the replies of real servers with some lines overridden. */
+/* The Redis driver, on the replies of real servers with some lines overridden. */
 
 #include <stdlib.h>
 #include <string.h>
@@ -25,7 +25,7 @@ static void *memory;
 static int set_up(void **state)
 {
 	arena = arena_new();
-	memory = arena_alloc(arena, redis_asker.memory_size);
+	memory = arena_alloc(arena, redis_driver.memory_size);
 	fake = (struct clock_fake){ .mono_us = 1 };
 	clock_use_fake(&fake);
 	return 0;
@@ -101,7 +101,7 @@ static void one_poll_shows_each_condition(void **state)
 		  DATASTORE_REPLICATION_STOPPED },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
-		memset(memory, 0, redis_asker.memory_size);
+		memset(memory, 0, redis_driver.memory_size);
 		if (condition_with(cases[i].role, cases[i].lines) != cases[i].expected)
 			fail_msg("%s with %s", cases[i].role, cases[i].lines);
 	}

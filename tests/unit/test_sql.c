@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The parsers and trends of the MariaDB and PostgreSQL askers. */
+/* The parsers and trends of the MariaDB and PostgreSQL drivers. */
 
 #include <stdlib.h>
 #include <sys/socket.h>

@@ -59,9 +59,9 @@ static void datastore_session_set_findings(struct datastore_poll *poll,
 	report->is_undecided = found->is_undecided;
 	report->condition_count = report->follower_count = 0;
 	for (size_t i = 0; i < found->condition_count; i++)
-		asker_add_condition(poll, found->conditions[i]);
+		driver_add_condition(poll, found->conditions[i]);
 	for (size_t i = 0; i < found->follower_count; i++)
-		asker_add_follower(poll, found->followers[i]);
+		driver_add_follower(poll, found->followers[i]);
 }
 
 static int datastore_session_receive(struct datastore_poll *poll,

@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "helpers/datastores/asker.h"
+#include "helpers/datastores/driver.h"
 
 /* The caller can have no descriptor from this number on. */
 #define DATASTORE_SESSION_FD_LIMIT 16

@@ -134,7 +134,7 @@ static bool mysql_lasts(const struct mysql_memory *memory, struct trend_state *s
 static void mysql_report_full(struct datastore_poll *poll)
 {
 	const struct mysql_memory *memory = poll->memory;
-	asker_report(poll, DATASTORE_CONNECTIONS_FULL, "max_connections", memory->max_connections);
+	driver_report(poll, DATASTORE_CONNECTIONS_FULL, "max_connections", memory->max_connections);
 }
 
 /* The setting that forbids writes, or NULL. */
@@ -166,9 +166,9 @@ static void mysql_check_flow_control(struct datastore_poll *poll, const struct s
 	const int64_t percent = trend_measure_pauses(&memory->pauses, paused_ms, clock_mono_ms());
 	const int64_t requested = mysql_get_number(status, "wsrep_flow_control_sent");
 	if (percent > 0) {
-		asker_report(poll, DATASTORE_FLOW_CONTROL, NULL, percent);
+		driver_report(poll, DATASTORE_FLOW_CONTROL, NULL, percent);
 		if (requested > memory->pauses_requested || mysql_requests_pause(status))
-			asker_report(poll, DATASTORE_THROTTLING, NULL, 0);
+			driver_report(poll, DATASTORE_THROTTLING, NULL, 0);
 	}
 	if (percent == 0 &&
 	    (memory->pauses.streak_ms > 0 || mysql_is_set(status, "wsrep_flow_control_active")))
@@ -196,16 +196,16 @@ static void mysql_check_waits(struct datastore_poll *poll, const struct sql_tabl
 	const struct sql_table waits = mysql_find_waits(poll, status);
 	const int64_t sessions = sql_get_number(&waits, 0, "sessions");
 	const char *awaited = sessions == 0 ? NULL : sql_get_text(&waits, 0, "awaited");
-	const int64_t blocked = asker_count_blocked(
+	const int64_t blocked = driver_count_blocked(
 		poll, &memory->waits,
-		(struct asker_waits){ .cause = sessions > 0,
-				      .sessions = sessions,
-				      .lasting = sql_get_number(&waits, 0, "lasting") });
+		(struct driver_waits){ .cause = sessions > 0,
+				       .sessions = sessions,
+				       .lasting = sql_get_number(&waits, 0, "lasting") });
 	const bool is_donor = mysql_get_number(status, "wsrep_local_state") == GALERA_DONOR;
 	if (mysql_lasts(memory, &memory->donor, is_donor))
-		asker_report(poll, DATASTORE_DONOR, NULL, blocked);
+		driver_report(poll, DATASTORE_DONOR, NULL, blocked);
 	else if (blocked > 0)
-		asker_report(poll, DATASTORE_BLOCKED, awaited, blocked);
+		driver_report(poll, DATASTORE_BLOCKED, awaited, blocked);
 }
 
 static void mysql_check_galera(struct datastore_poll *poll, const struct sql_table *variables,
@@ -217,12 +217,12 @@ static void mysql_check_galera(struct datastore_poll *poll, const struct sql_tab
 	const bool is_unready = is_primary && !mysql_is_set(status, "wsrep_ready");
 	poll->report.role = DATASTORE_MEMBER;
 	if (mysql_lasts(memory, &memory->non_primary, !is_primary))
-		asker_report(poll, DATASTORE_NON_PRIMARY, NULL,
-			     mysql_get_number(status, "wsrep_cluster_size"));
+		driver_report(poll, DATASTORE_NON_PRIMARY, NULL,
+			      mysql_get_number(status, "wsrep_cluster_size"));
 	if (mysql_is_set(variables, "wsrep_reject_queries"))
-		asker_report(poll, DATASTORE_REJECTING, "wsrep_reject_queries", 0);
+		driver_report(poll, DATASTORE_REJECTING, "wsrep_reject_queries", 0);
 	else if (mysql_lasts(memory, &memory->unready, is_unready))
-		asker_report(poll, DATASTORE_REJECTING, "wsrep_ready", 0);
+		driver_report(poll, DATASTORE_REJECTING, "wsrep_ready", 0);
 	mysql_check_flow_control(poll, status);
 }
 
@@ -274,10 +274,10 @@ static void mysql_check_sources(struct datastore_poll *poll, const struct sql_ta
 	if (report->role != DATASTORE_MEMBER)
 		report->role = report->upstream == NULL ? DATASTORE_PRIMARY : DATASTORE_REPLICA;
 	if (mysql_lasts(memory, &memory->stopped, stopped.subject != NULL))
-		asker_add_condition(poll, stopped);
+		driver_add_condition(poll, stopped);
 	/* The figure spikes for a moment when a long transaction arrives. */
 	if (mysql_lasts(memory, &memory->lagging, lag_s > 0) && lag_s >= TREND_LASTING_MS / 1000)
-		report->lag.seconds = asker_round(lag_s);
+		report->lag.seconds = driver_round(lag_s);
 }
 
 /* MySQL 8.0.22 has introduced new words, and 8.4 has dropped the old ones. */
@@ -338,16 +338,16 @@ static enum datastore_access mysql_query_state(struct datastore_poll *poll)
 	memory->has_just_started = mysql_get_number(&status, "Uptime") < TREND_LASTING_MS / 1000;
 	const char *read_only = mysql_find_read_only(&variables);
 	if (read_only != NULL)
-		asker_report(poll, DATASTORE_READ_ONLY, read_only, 0);
+		driver_report(poll, DATASTORE_READ_ONLY, read_only, 0);
 	/* The count includes this connection, which then has the administrator's extra slot. */
 	memory->max_connections = mysql_get_number(&variables, "max_connections");
-	const bool is_refusing =
-		asker_confirms_rise(poll, &memory->refusals,
-				    mysql_get_number(&status, "Connection_errors_max_connections"));
+	const bool is_refusing = driver_confirms_rise(
+		poll, &memory->refusals,
+		mysql_get_number(&status, "Connection_errors_max_connections"));
 	if (is_refusing || mysql_get_number(&status, "Threads_connected") > memory->max_connections)
 		mysql_report_full(poll);
 	if (mysql_is_set(&variables, "offline_mode"))
-		asker_report(poll, DATASTORE_REJECTING, "offline_mode", 0);
+		driver_report(poll, DATASTORE_REJECTING, "offline_mode", 0);
 	if (mysql_is_set(&variables, "wsrep_on") && mysql_is_set(&status, "wsrep_provider_name"))
 		mysql_check_galera(poll, &variables, &status);
 	mysql_check_waits(poll, &status);
@@ -595,4 +595,4 @@ static enum datastore_access mysql_poll(struct datastore_poll *poll)
 	return outcome == SQL_OK ? poll->report.access : sql_to_access(outcome);
 }
 
-const struct datastore_asker mysql_asker = { sizeof(struct mysql_memory), mysql_poll };
+const struct datastore_driver mysql_driver = { sizeof(struct mysql_memory), mysql_poll };

@@ -101,7 +101,7 @@ static struct datastore_lag postgresql_measure_lag(const struct postgresql_memor
 {
 	const int64_t due_ms = memory->sampled_ms - MIN(delay_s, INT32_MAX) * 1000;
 	const struct datastore_lag lag = trend_measure_lag(&memory->wal, position, due_ms);
-	return (struct datastore_lag){ asker_round(lag.seconds), asker_round(lag.bytes) };
+	return (struct datastore_lag){ driver_round(lag.seconds), driver_round(lag.bytes) };
 }
 
 static void postgresql_check_replica(struct datastore_poll *poll,
@@ -125,9 +125,9 @@ static void postgresql_check_replica(struct datastore_poll *poll,
 	const bool is_disconnected = postgresql_get_flag(sample, "should_stream") &&
 				     !sql_cell_is(&sample->state, 0, "receiver", "streaming");
 	if (trend_lasts(&memory->disconnected, is_disconnected) && !has_wal)
-		asker_report(poll, DATASTORE_REPLICATION_STOPPED, "WAL receiver", 0);
+		driver_report(poll, DATASTORE_REPLICATION_STOPPED, "WAL receiver", 0);
 	if (trend_lasts(&memory->paused, postgresql_get_flag(sample, "is_paused")))
-		asker_report(poll, DATASTORE_REPLICATION_STOPPED, "WAL replay", 0);
+		driver_report(poll, DATASTORE_REPLICATION_STOPPED, "WAL replay", 0);
 }
 
 static void postgresql_check_followers(struct datastore_poll *poll,
@@ -139,7 +139,7 @@ static void postgresql_check_followers(struct datastore_poll *poll,
 			.address = sql_get_text(followers, row, "address"),
 			.lag = postgresql_measure_lag(poll->memory, received, 0),
 		};
-		asker_add_follower(poll, follower);
+		driver_add_follower(poll, follower);
 	}
 }
 
@@ -147,15 +147,15 @@ static void postgresql_check_followers(struct datastore_poll *poll,
 static void postgresql_check_blocker(struct datastore_poll *poll, const struct sql_table *blocker)
 {
 	struct postgresql_memory *memory = poll->memory;
-	struct asker_waits waits = { .sessions = sql_get_number(blocker, 0, "waiters"),
-				     .lasting = sql_get_number(blocker, 0, "lasting") };
+	struct driver_waits waits = { .sessions = sql_get_number(blocker, 0, "waiters"),
+				      .lasting = sql_get_number(blocker, 0, "lasting") };
 	if (sql_cell_is(blocker, 0, "is_old", "t"))
 		waits.cause = hash_text(0, sql_get_text(blocker, 0, "xact_start")) | 1;
 	const char *state = sql_get_text(blocker, 0, "state");
 	const char *user = sql_get_text(blocker, 0, "usename");
 	struct datastore_condition blocked = { .kind = DATASTORE_BLOCKED,
-					       .figure = asker_count_blocked(poll, &memory->waits,
-									     waits) };
+					       .figure = driver_count_blocked(poll, &memory->waits,
+									      waits) };
 	/* In a gap, a passing blocker must not get the blame. */
 	if (waits.cause != 0 || waits.lasting > 0) {
 		blocked.subject = state[0] == '\0' ? NULL : state;
@@ -163,7 +163,7 @@ static void postgresql_check_blocker(struct datastore_poll *poll, const struct s
 		blocked.user = user[0] == '\0' ? NULL : user;
 	}
 	if (blocked.figure > 0)
-		asker_add_condition(poll, blocked);
+		driver_add_condition(poll, blocked);
 }
 
 static enum sql_outcome postgresql_check_waits(struct datastore_poll *poll,
@@ -172,8 +172,8 @@ static enum sql_outcome postgresql_check_waits(struct datastore_poll *poll,
 	/* Commits that wait for a standby keep their locks, so they come first. */
 	const int64_t commits = postgresql_get_number(sample, "commit_waiters");
 	if (commits > 0) {
-		asker_report(poll, DATASTORE_BLOCKED, "synchronous replication",
-			     asker_round(commits));
+		driver_report(poll, DATASTORE_BLOCKED, "synchronous replication",
+			      driver_round(commits));
 		return SQL_OK;
 	}
 	struct sql_table blocker = { 0 };
@@ -194,8 +194,8 @@ static enum sql_outcome postgresql_check_limits(struct datastore_poll *poll)
 	const enum sql_outcome outcome =
 		postgresql_wire_query(poll->link, POSTGRESQL_FULL_DATABASE, poll->arena, &full);
 	if (outcome == SQL_OK && trend_lasts(&memory->limited, sql_count_rows(&full) > 0))
-		asker_report(poll, DATASTORE_DATABASE_FULL, sql_get_text(&full, 0, "datname"),
-			     sql_get_number(&full, 0, "datconnlimit"));
+		driver_report(poll, DATASTORE_DATABASE_FULL, sql_get_text(&full, 0, "datname"),
+			      sql_get_number(&full, 0, "datconnlimit"));
 	return outcome;
 }
 
@@ -208,8 +208,8 @@ static void postgresql_check_slots(struct datastore_poll *poll,
 		postgresql_get_number(sample, "slots") - postgresql_get_number(sample, "clients");
 	memory->max_connections = postgresql_get_number(sample, "max_connections");
 	if (left < 0)
-		asker_report(poll, DATASTORE_CONNECTIONS_FULL, "max_connections",
-			     memory->max_connections);
+		driver_report(poll, DATASTORE_CONNECTIONS_FULL, "max_connections",
+			      memory->max_connections);
 }
 
 static enum sql_outcome postgresql_query_state(struct datastore_poll *poll)
@@ -233,7 +233,7 @@ static enum sql_outcome postgresql_query_state(struct datastore_poll *poll)
 	if (poll->report.role == DATASTORE_REPLICA)
 		postgresql_check_replica(poll, &sample);
 	if (postgresql_get_flag(&sample, "is_read_only"))
-		asker_report(poll, DATASTORE_READ_ONLY, "default_transaction_read_only", 0);
+		driver_report(poll, DATASTORE_READ_ONLY, "default_transaction_read_only", 0);
 	postgresql_check_followers(poll, &sample.followers);
 	postgresql_check_slots(poll, &sample);
 	return SQL_OK;
@@ -419,10 +419,10 @@ static enum datastore_access postgresql_poll(struct datastore_poll *poll)
 	if (outcome == SQL_FULL && memory->sampled_ms != 0)
 		poll->report.role = memory->was_replica ? DATASTORE_REPLICA : DATASTORE_PRIMARY;
 	if (outcome == SQL_FULL)
-		asker_report(poll, DATASTORE_CONNECTIONS_FULL, "max_connections",
-			     memory->max_connections);
+		driver_report(poll, DATASTORE_CONNECTIONS_FULL, "max_connections",
+			      memory->max_connections);
 	return sql_to_access(outcome);
 }
 
-const struct datastore_asker postgresql_asker = { sizeof(struct postgresql_memory),
-						  postgresql_poll };
+const struct datastore_driver postgresql_driver = { sizeof(struct postgresql_memory),
+						    postgresql_poll };

@@ -83,7 +83,7 @@ static void rabbitmq_report_partition(struct datastore_poll *poll, struct rabbit
 	qsort(state->peers, state->peer_count, sizeof(state->peers[0]), rabbitmq_by_name);
 	for (size_t i = 0; i < state->peer_count; i++)
 		bytes_printf(&peers, "%s%s", i > 0 ? ", " : "", state->peers[i]);
-	asker_add_condition(
+	driver_add_condition(
 		poll, (struct datastore_condition){ .kind = DATASTORE_PARTITIONED,
 						    .subject = arena_take(poll->arena, &peers),
 						    .figure = (int64_t)state->peer_count });
@@ -96,11 +96,11 @@ static enum datastore_access rabbitmq_report(struct datastore_poll *poll,
 		return DATASTORE_NOT_ASKED;
 	poll->report.role = DATASTORE_MEMBER;
 	if (state->has_memory_alarm)
-		asker_add_condition(poll,
-				    (struct datastore_condition){ .kind = DATASTORE_MEMORY_ALARM });
+		driver_add_condition(
+			poll, (struct datastore_condition){ .kind = DATASTORE_MEMORY_ALARM });
 	if (state->has_disk_alarm)
-		asker_add_condition(poll,
-				    (struct datastore_condition){ .kind = DATASTORE_DISK_ALARM });
+		driver_add_condition(poll,
+				     (struct datastore_condition){ .kind = DATASTORE_DISK_ALARM });
 	if (state->peer_count > 0)
 		rabbitmq_report_partition(poll, state);
 	return state->coverage == RABBITMQ_COMPLETE ? DATASTORE_CHECKED : DATASTORE_PARTLY_CHECKED;
@@ -140,7 +140,7 @@ static void rabbitmq_check_majority(struct datastore_poll *poll, struct erlang_s
 	}
 	const char *names = name_list_take(&lost, poll->arena);
 	if (2 * lost.count >= members.count && rabbitmq_uses_raft(session))
-		asker_report(poll, DATASTORE_NO_MAJORITY, names, 0);
+		driver_report(poll, DATASTORE_NO_MAJORITY, names, 0);
 }
 
 static int rabbitmq_talk(struct datastore_poll *poll, const void *argument)
@@ -224,4 +224,4 @@ static enum datastore_access rabbitmq_poll(struct datastore_poll *poll)
 	return state.coverage == RABBITMQ_UNKNOWN ? access : rabbitmq_report(poll, &state);
 }
 
-const struct datastore_asker rabbitmq_asker = { sizeof(struct rabbitmq_memory), rabbitmq_poll };
+const struct datastore_driver rabbitmq_driver = { sizeof(struct rabbitmq_memory), rabbitmq_poll };

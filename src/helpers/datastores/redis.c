@@ -129,10 +129,10 @@ static void redis_check_memory(struct datastore_poll *poll, const char *info)
 	if (memory->refused_ms != 0 && clock_mono_ms() - memory->refused_ms < REFUSAL_AGE_MS)
 		margin = MAX(margin, limit / 10);
 	if (used > limit - margin)
-		asker_add_condition(poll,
-				    (struct datastore_condition){ .kind = DATASTORE_OUT_OF_MEMORY,
-								  .subject = policy,
-								  .figure = limit });
+		driver_add_condition(poll,
+				     (struct datastore_condition){ .kind = DATASTORE_OUT_OF_MEMORY,
+								   .subject = policy,
+								   .figure = limit });
 }
 
 /* False if the server has not responded. */
@@ -151,7 +151,7 @@ static bool redis_check_saving(struct datastore_poll *poll, const char *info)
 		return false;
 	if (text_has_prefix(reply, "-MISCONF"))
 		failure.kind = DATASTORE_CANNOT_SAVE;
-	asker_add_condition(poll, failure);
+	driver_add_condition(poll, failure);
 	return true;
 }
 
@@ -194,7 +194,7 @@ static void redis_check_rejections(struct datastore_poll *poll, const char *info
 	const char *reason = NULL;
 	for (size_t i = 0; i < ARRAY_SIZE(rejections); i++) {
 		const char *key = arena_printf(poll->arena, "\nerrorstat_%s:count=", rejections[i]);
-		if (asker_confirms_rise(poll, &memory->rejected[i], redis_number(info, key)))
+		if (driver_confirms_rise(poll, &memory->rejected[i], redis_number(info, key)))
 			reason = rejections[i];
 	}
 	if (redis_lacks_replicas(poll, info))
@@ -202,10 +202,10 @@ static void redis_check_rejections(struct datastore_poll *poll, const char *info
 	else if (redis_is_cluster_down(poll, info))
 		reason = "CLUSTERDOWN";
 	if (reason != NULL)
-		asker_report(poll, DATASTORE_REJECTING, reason, 0);
-	if (asker_confirms_rise(poll, &memory->rejected_connections,
-				redis_number(info, "\nrejected_connections:")))
-		asker_report(poll, DATASTORE_CONNECTIONS_FULL, "maxclients", memory->clients_max);
+		driver_report(poll, DATASTORE_REJECTING, reason, 0);
+	if (driver_confirms_rise(poll, &memory->rejected_connections,
+				 redis_number(info, "\nrejected_connections:")))
+		driver_report(poll, DATASTORE_CONNECTIONS_FULL, "maxclients", memory->clients_max);
 }
 
 /* "id=7 ... idle=3 flags=b ... cmd=set ...". BLPOP and its like block by design, as may a module. */
@@ -226,7 +226,7 @@ static void redis_check_waits(struct datastore_poll *poll, const char *info)
 	const int64_t blocked = redis_number(info, "\nblocked_clients:");
 	const int64_t changes = redis_number(info, "\nrdb_changes_since_last_save:");
 	const bool is_writing = memory->polls > 0 && changes > memory->changes;
-	struct asker_waits waits = { 0 };
+	struct driver_waits waits = { 0 };
 	memory->changes = changes;
 	memory->idle_blocked = MIN(memory->idle_blocked, blocked);
 	if (blocked > memory->idle_blocked && !is_writing &&
@@ -237,9 +237,9 @@ static void redis_check_waits(struct datastore_poll *poll, const char *info)
 		memory->idle_blocked = blocked - waits.sessions;
 	}
 	waits.cause = waits.sessions > 0;
-	const int64_t writers = asker_count_blocked(poll, &memory->waits, waits);
+	const int64_t writers = driver_count_blocked(poll, &memory->waits, waits);
 	if (writers > 0)
-		asker_report(poll, DATASTORE_BLOCKED, "writes are paused", writers);
+		driver_report(poll, DATASTORE_BLOCKED, "writes are paused", writers);
 }
 
 static void redis_check_link(struct datastore_poll *poll, const char *info)
@@ -256,7 +256,7 @@ static void redis_check_link(struct datastore_poll *poll, const char *info)
 	const int64_t down_s = redis_number(info, "\nmaster_link_down_since_seconds:");
 	if ((down_s >= LINK_DOWN_S && down_s <= redis_number(info, "\nuptime_in_seconds:")) ||
 	    clock_mono_ms() - memory->link_down_ms >= LINK_DOWN_S * 1000)
-		asker_add_condition(
+		driver_add_condition(
 			poll, (struct datastore_condition){ .kind = DATASTORE_REPLICATION_STOPPED,
 							    .subject = "link" });
 }
@@ -280,7 +280,7 @@ static struct datastore_lag redis_find_lag(const struct redis_memory *memory, co
 	}
 	if (seconds < LAG_MIN_S)
 		return (struct datastore_lag){ 0 };
-	return (struct datastore_lag){ asker_round(seconds), asker_round(written - offset) };
+	return (struct datastore_lag){ driver_round(seconds), driver_round(written - offset) };
 }
 
 /* "slave0:ip=10.0.0.2,port=6379,state=online,offset=1442,lag=1". Cuts `info` into lines. */
@@ -291,11 +291,11 @@ static void redis_add_followers(struct datastore_poll *poll, char *info)
 	for (const char *line; (line = strsep(&info, "\n")) != NULL;) {
 		if (!text_has_prefix(line, "slave") || strstr(line, ":ip=") == NULL)
 			continue;
-		asker_add_follower(poll, (struct datastore_follower){
-						 .address = redis_find(line, ":ip=", poll->arena),
-						 .port = redis_number(line, ",port="),
-						 .lag = redis_find_lag(memory, line, written),
-					 });
+		driver_add_follower(poll, (struct datastore_follower){
+						  .address = redis_find(line, ":ip=", poll->arena),
+						  .port = redis_number(line, ",port="),
+						  .lag = redis_find_lag(memory, line, written),
+					  });
 	}
 	memory->offsets[memory->polls++ % OFFSETS] =
 		(struct redis_offset){ clock_mono_ms(), written };
@@ -337,12 +337,12 @@ static enum datastore_access redis_give_up(struct datastore_poll *poll, const ch
 	if (poll->tls_client == NULL)
 		link_close(poll->link);
 	if (text_has_prefix(reply, "-ERR max number of clients")) {
-		asker_report(poll, DATASTORE_CONNECTIONS_FULL, "maxclients", memory->clients_max);
+		driver_report(poll, DATASTORE_CONNECTIONS_FULL, "maxclients", memory->clients_max);
 		return DATASTORE_PARTLY_CHECKED;
 	}
 	if (!text_has_prefix(reply, "-BUSY"))
 		return DATASTORE_UNSUPPORTED;
-	asker_report(poll, DATASTORE_UNRESPONSIVE, "busy with a script", 0);
+	driver_report(poll, DATASTORE_UNRESPONSIVE, "busy with a script", 0);
 	return DATASTORE_NO_RESPONSE;
 }
 
@@ -461,5 +461,5 @@ static enum datastore_access redis_poll(struct datastore_poll *poll)
 	return redis_query_with_password(poll);
 }
 
-const struct datastore_asker redis_asker = { .memory_size = sizeof(struct redis_memory),
-					     .ask = redis_poll };
+const struct datastore_driver redis_driver = { .memory_size = sizeof(struct redis_memory),
+					       .ask = redis_poll };

@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "helpers/datastores/asker.h"
+#include "helpers/datastores/driver.h"
 #include "helpers/datastores/login_client.h"
 #include "helpers/datastores/sql.h"
 
