@@ -43,8 +43,8 @@
 #include "model/units/triage.h"
 
 /* Replaces the noted logs with those of the listening service. */
-static void service_asked_find_logs(struct service_asked *asked, const struct owner *owner,
-				    struct arena *arena)
+static void service_answer_find_logs(struct service_args *asked, const struct owner *owner,
+				     struct arena *arena)
 {
 	size_t most = owner->output == NULL ? SERVICE_LOGS_MAX : SERVICE_LOGS_MAX - 1;
 	asked->log_count = owner_logs(owner, arena, asked->logs, most);
@@ -85,7 +85,7 @@ static bool service_is_here(const char *address)
 }
 
 /* `last_ms`: the last of several failed starts. */
-static void service_failures_print(const struct service_asked *asked, const struct owner *owner,
+static void service_failures_print(const struct service_args *asked, const struct owner *owner,
 				   int64_t at_ms, int64_t last_ms, struct arena *arena)
 {
 	const struct node_service service = {
@@ -106,7 +106,7 @@ static void service_failures_print(const struct service_asked *asked, const stru
 }
 
 /* Finds systemd's warnings about a unit: "1798052044.123456 node1 systemd[1]: web.service: Failed with result 'exit-code'." */
-static void service_failures_find(const struct service_asked *asked, const struct owner *owner,
+static void service_failures_find(const struct service_args *asked, const struct owner *owner,
 				  int64_t since_ms, struct arena *arena)
 {
 	const char *const argv[] = { "journalctl",
@@ -254,7 +254,7 @@ static bool service_has_failed(const struct unit_state *state)
 }
 
 /* For a container without a unit: only its last exit is known, until it starts again. */
-static void service_failures_find_exit(const struct service_asked *asked, const struct owner *owner,
+static void service_failures_find_exit(const struct service_args *asked, const struct owner *owner,
 				       int64_t since_ms, struct arena *arena)
 {
 	struct unit_state state = service_query_container(owner, arena);
@@ -275,15 +275,15 @@ static bool service_failures(int argc, char **argv)
 	worker_as_root(argc, argv);
 	owner_list(arena, &listeners);
 	for (int i = 3; i < argc && ok; i++) {
-		struct service_asked asked;
-		ok = service_asked_read(arena_strdup(arena, argv[i]), &asked) &&
+		struct service_args asked;
+		ok = service_args_read(arena_strdup(arena, argv[i]), &asked) &&
 		     asked.server != NULL;
 		if (!ok || !service_is_here(asked.address))
 			continue;
 		const struct listener *listener = owner_find(&listeners, asked.address, arena);
 		struct owner owner = listener == NULL ? asked.noted : listener->owner;
 		if (listener != NULL)
-			service_asked_find_logs(&asked, &owner, arena);
+			service_answer_find_logs(&asked, &owner, arena);
 		bool known = owner_is_known(&owner) ||
 			     (asked.proxy != NULL && owner_guess(asked.proxy, arena, &owner));
 		if (!known || owner_is_pacemaker(&owner) || owner.shared_unit != SHARED_UNIT_NONE)
@@ -361,7 +361,7 @@ static void service_print_owner(const struct owner *owner, struct arena *arena)
 }
 
 /* From when on a log line can be the reason: this run wrote it, around the time of the failure. */
-static int64_t service_failing_since(const struct service_asked *asked,
+static int64_t service_failing_since(const struct service_args *asked,
 				     const struct unit_state *state)
 {
 	const int64_t begun_ms = MAX(state->begun_ms, 0);
@@ -376,7 +376,7 @@ static int64_t service_failing_since(const struct service_asked *asked,
 }
 
 /* `listener` NULL: the owner is not listening. */
-static void service_print_reason(const struct service_asked *asked, const struct owner *owner,
+static void service_print_reason(const struct service_args *asked, const struct owner *owner,
 				 const struct unit_state *state, const struct listener *listener,
 				 struct arena *arena)
 {
@@ -406,17 +406,17 @@ static void service_print_stops(const struct owner *owner, struct arena *arena)
 		printf("stopped %" PRId64 "\n", stops.at_ms[i]);
 }
 
-static void service_print_logs(struct service_asked *asked, const struct owner *owner,
+static void service_print_logs(struct service_args *asked, const struct owner *owner,
 			       struct arena *arena)
 {
-	service_asked_find_logs(asked, owner, arena);
+	service_answer_find_logs(asked, owner, arena);
 	for (size_t i = 0; i < asked->log_count; i++)
 		printf("log %s\n", asked->logs[i]);
 }
 
 /* Prints who is listening, and returns whether that is a service. A shared unit is not printed as a
  * unit, so that no release offers to restart it. */
-static bool service_print_listener(struct service_asked *asked, const struct owner *owner,
+static bool service_print_listener(struct service_args *asked, const struct owner *owner,
 				   struct arena *arena)
 {
 	if (owner->shared_unit != SHARED_UNIT_NONE && !owner_is_pacemaker(owner)) {
@@ -470,9 +470,8 @@ static bool service_is_only_inetd_port(const struct listener *listener, const st
 }
 
 /* For a port whose unit is not the server. */
-static void service_print_held_reason(const struct service_asked *asked,
-				      const struct vec *listeners, const struct listener *listener,
-				      struct arena *arena)
+static void service_print_held_reason(const struct service_args *asked, const struct vec *listeners,
+				      const struct listener *listener, struct arena *arena)
 {
 	const struct owner *owner = &listener->owner;
 	if (!service_is_only_inetd_port(listener, listeners)) {
@@ -484,7 +483,7 @@ static void service_print_held_reason(const struct service_asked *asked,
 	service_print_reason(asked, owner, &state, listener, arena);
 }
 
-static void service_answer_up(struct service_asked *asked, const struct vec *listeners,
+static void service_answer_up(struct service_args *asked, const struct vec *listeners,
 			      const struct listener *listener, struct arena *arena)
 {
 	const struct owner *owner = &listener->owner;
@@ -516,7 +515,7 @@ static void service_answer_up(struct service_asked *asked, const struct vec *lis
 static void service_answer_ports(const struct vec *listeners, struct arena *arena)
 {
 	VEC_FOREACH (struct listener, listener, listeners) {
-		struct service_asked asked = { .address = listener->address };
+		struct service_args asked = { .address = listener->address };
 		if (!owner_is_known(&listener->owner))
 			continue;
 		owner_examine(listener, arena);
@@ -526,7 +525,7 @@ static void service_answer_ports(const struct vec *listeners, struct arena *aren
 }
 
 /* Reports the noted or guessed owner of a port on which it is not listening. */
-static void service_answer_down(const struct service_asked *asked, const struct owner *owner,
+static void service_answer_down(const struct service_args *asked, const struct owner *owner,
 				struct arena *arena)
 {
 	printf("found %s\n", owner_is_known(&asked->noted) ? "noted" : "guessed");
@@ -545,7 +544,7 @@ static void service_answer_down(const struct service_asked *asked, const struct 
 }
 
 /* Finds who should own the port: by the caller's note, else by the backend's name. */
-static bool service_find_expected(const struct service_asked *asked, struct arena *arena,
+static bool service_find_expected(const struct service_args *asked, struct arena *arena,
 				  struct owner *out)
 {
 	*out = asked->noted;
@@ -572,7 +571,7 @@ enum service_tenure {
 };
 
 /* Compares a listener with the expected owner of its port, which is returned in `expected`. */
-static enum service_tenure service_judge_tenure(const struct service_asked *asked,
+static enum service_tenure service_judge_tenure(const struct service_args *asked,
 						const struct owner *owner, struct arena *arena,
 						struct owner *expected)
 {
@@ -633,7 +632,7 @@ static void service_print_port_owner(const char *error, struct arena *arena)
 	vec_done(&listeners);
 }
 
-static void service_answer_resource(const struct service_asked *asked, struct arena *arena)
+static void service_answer_resource(const struct service_args *asked, struct arena *arena)
 {
 	struct owner owner = asked->noted;
 	const struct unit_state state = service_query_state(&owner, arena);
@@ -663,7 +662,7 @@ static void service_answer_resource(const struct service_asked *asked, struct ar
 	suspects_print(&failing, arena);
 }
 
-static void service_answer_one(struct service_asked *asked, const struct vec *listeners,
+static void service_answer_one(struct service_args *asked, const struct vec *listeners,
 			       struct arena *arena)
 {
 	const struct listener *listener = owner_find(listeners, asked->address, arena);
@@ -698,7 +697,7 @@ static void service_answer_one(struct service_asked *asked, const struct vec *li
 }
 
 /* Listing the ports is slow on a busy node, and a resource or a log needs none. */
-static bool service_needs_ports(const struct service_asked *asked, size_t count)
+static bool service_needs_ports(const struct service_args *asked, size_t count)
 {
 	for (size_t i = 0; i < count; i++) {
 		if (asked[i].resource == NULL && asked[i].command == NULL)
@@ -709,7 +708,7 @@ static bool service_needs_ports(const struct service_asked *asked, size_t count)
 
 /* Only root can read logs and other users' processes, and query the engines: sudo is used only if that is needed. */
 static void service_get_rights(int argc, char **argv, const struct vec *listeners,
-			       const struct service_asked *asked, size_t count, struct arena *arena)
+			       const struct service_args *asked, size_t count, struct arena *arena)
 {
 	bool needed = count == 0;
 	for (size_t i = 0; i < count && !needed; i++) {
@@ -725,8 +724,8 @@ static void service_get_rights(int argc, char **argv, const struct vec *listener
 /* For all searches of logs together, so that a slow journal does not hold up the reasons. */
 #define SEARCHES_MS 2000
 
-static void service_print_all(struct service_asked *asked, size_t count,
-			      const struct vec *listeners, struct arena *arena)
+static void service_print_all(struct service_args *asked, size_t count, const struct vec *listeners,
+			      struct arena *arena)
 {
 	printf("%s %d\nroot %s\n", SERVICE_WIRE_MAGIC, SERVICE_WIRE_VERSION,
 	       as_root_is_login() ? "yes" : "no");
@@ -752,11 +751,11 @@ bool service_answer(int argc, char **argv)
 		return service_failures(argc, argv);
 	struct arena *arena = arena_new();
 	struct vec listeners = { 0 };
-	struct service_asked *asked = arena_array(arena, (size_t)argc, sizeof(*asked));
+	struct service_args *asked = arena_array(arena, (size_t)argc, sizeof(*asked));
 	size_t count = 0;
 	bool all = argc == 2 && strcmp(argv[1], "all") == 0;
 	while (!all && count + 1 < (size_t)argc &&
-	       service_asked_read(arena_strdup(arena, argv[count + 1]), &asked[count]))
+	       service_args_read(arena_strdup(arena, argv[count + 1]), &asked[count]))
 		count++;
 	bool ok = all || (count > 0 && count + 1 == (size_t)argc);
 	if (ok) {

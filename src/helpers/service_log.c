@@ -103,7 +103,7 @@ static struct owner service_log_restrict(const struct owner *owner, enum service
 	return open;
 }
 
-void service_log_print(const struct service_asked *asked, const struct owner *owner,
+void service_log_print(const struct service_args *asked, const struct owner *owner,
 		       enum service_claim claim, struct arena *arena)
 {
 	struct bytes text = { 0 };
@@ -177,7 +177,7 @@ static void service_log_add(struct log_ranking *ranking, const char *source, str
 }
 
 /* What a resource's agent has logged, and what the programs that it ran have printed. */
-static void service_log_read_agent(const struct service_asked *asked, struct log_ranking *ranking)
+static void service_log_read_agent(const struct service_args *asked, struct log_ranking *ranking)
 {
 	const char *const paths[] = { asked->agent_log, LOG_ACCESS_PACEMAKER,
 				      LOG_ACCESS_OLD_PACEMAKER };
@@ -198,7 +198,7 @@ static void service_log_read_agent(const struct service_asked *asked, struct log
 	}
 }
 
-void service_log_read(const struct service_asked *asked, const struct owner *owner,
+void service_log_read(const struct service_args *asked, const struct owner *owner,
 		      enum service_claim claim, struct log_ranking *ranking)
 {
 	struct arena *arena = ranking->arena;
@@ -227,7 +227,7 @@ void service_log_read(const struct service_asked *asked, const struct owner *own
 /* If nobody knows since when a service fails, only errors from this long ago are usual. */
 #define UNKNOWN_ONSET_MS CLOCK_HOUR_MS
 
-static int64_t service_log_find_healthy(const struct service_asked *asked)
+static int64_t service_log_find_healthy(const struct service_args *asked)
 {
 	if (asked->worked_ms != 0)
 		return asked->worked_ms;
@@ -236,7 +236,7 @@ static int64_t service_log_find_healthy(const struct service_asked *asked)
 	return clock_wall_ms() - UNKNOWN_ONSET_MS;
 }
 
-const char *service_log_find_reason(const struct service_asked *asked, const struct owner *owner,
+const char *service_log_find_reason(const struct service_args *asked, const struct owner *owner,
 				    enum service_claim claim, int64_t since_ms, int64_t until_ms,
 				    struct arena *arena)
 {

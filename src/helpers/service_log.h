@@ -7,7 +7,7 @@
 
 #include <stdint.h>
 
-#include "helpers/service_asked.h"
+#include "helpers/service_args.h"
 #include "model/units/log_ranking.h"
 
 struct arena;
@@ -20,15 +20,15 @@ enum service_claim {
 };
 
 /* Prints the last lines of the newest file in `asked`, or else of the owner's journal. */
-void service_log_print(const struct service_asked *asked, const struct owner *owner,
+void service_log_print(const struct service_args *asked, const struct owner *owner,
 		       enum service_claim claim, struct arena *arena);
 
 /* The error that was logged between two times, masked, or NULL. `until_ms` 0: until now. */
-const char *service_log_find_reason(const struct service_asked *asked, const struct owner *owner,
+const char *service_log_find_reason(const struct service_args *asked, const struct owner *owner,
 				    enum service_claim claim, int64_t since_ms, int64_t until_ms,
 				    struct arena *arena);
 
 /* Reads and ranks the files in `asked`, the owner's journal and output, and the messages of the
  * resource's agent. */
-void service_log_read(const struct service_asked *asked, const struct owner *owner,
+void service_log_read(const struct service_args *asked, const struct owner *owner,
 		      enum service_claim claim, struct log_ranking *ranking);

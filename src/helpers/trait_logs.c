@@ -33,7 +33,7 @@ struct trait_logs {
 	struct arena *arena;
 	struct remote_mounts mounts;
 	int64_t from_ms;
-	struct service_asked asked;
+	struct service_args asked;
 };
 
 static bool trait_logs_is_of_clients(const char *path)
@@ -53,7 +53,7 @@ static bool trait_logs_is_local(const struct trait_logs *logs, const char *path)
 /* A link could lead to a log that the daemon's user may not read. */
 static void trait_logs_add_file(struct trait_logs *logs, const char *path)
 {
-	struct service_asked *asked = &logs->asked;
+	struct service_args *asked = &logs->asked;
 	struct stat info;
 	if (asked->log_count < SERVICE_LOGS_MAX && log_access_has_name(path) &&
 	    !trait_logs_is_of_clients(path) &&

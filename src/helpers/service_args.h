@@ -13,7 +13,7 @@
 
 #define SERVICE_LOGS_MAX 8
 
-struct service_asked {
+struct service_args {
 	const char *address;
 	bool down;
 	int64_t failing_ms; /* wall clock: when it began to fail at the earliest; 0: not given */
@@ -36,4 +36,4 @@ struct service_asked {
 };
 
 /* Parses an argument, which is cut into its words. False if it is invalid. */
-bool service_asked_read(char *text, struct service_asked *out);
+bool service_args_read(char *text, struct service_args *out);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "helpers/service_asked.h"
+#include "helpers/service_args.h"
 
 #include <string.h>
 #include <sys/param.h>
@@ -12,10 +12,10 @@
 #include "helpers/proc/deadline.h"
 #include "model/units/unit_name.h"
 
-bool service_asked_read(char *text, struct service_asked *out)
+bool service_args_read(char *text, struct service_args *out)
 {
 	int64_t seconds;
-	*out = (struct service_asked){ .address = strsep(&text, " "), .noted.group = "" };
+	*out = (struct service_args){ .address = strsep(&text, " "), .noted.group = "" };
 	for (char *word; (word = strsep(&text, " ")) != NULL;) {
 		const char *value = strchr(word, '=');
 		if (value == NULL || value[1] == '-')
