@@ -18,13 +18,13 @@
 #include "base/text.h"
 #include "helpers/container_engine.h"
 #include "helpers/daemon_files.h"
-#include "helpers/daemon_remains.h"
 #include "helpers/disk_watch.h"
 #include "helpers/owner.h"
 #include "helpers/owner_cache.h"
 #include "helpers/proc/daemons.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/proc/process.h"
+#include "helpers/stopped_daemons.h"
 #include "model/network/endpoints.h"
 #include "model/units/services.h"
 #include "model/units/unit_name.h"
@@ -240,7 +240,7 @@ static bool daemon_watch_search(struct daemon_watch *watch, const struct daemon_
 		const struct vec remembered = { .items = watch->daemons.items,
 						.count = watch->remembered };
 		daemon_watch_group(&s, &found);
-		found.remembered = daemon_remains_add(&remembered, s.arena, &found.daemons);
+		found.remembered = stopped_daemons_add(&remembered, s.arena, &found.daemons);
 		daemon_watch_keep(watch, &found);
 	}
 	vec_done(&found.daemons);
@@ -287,7 +287,7 @@ static bool daemon_watch_is_due(const struct daemon_watch *watch, int64_t now_ms
 	if (!watch->is_complete || watch->pause_ms < PAUSE_SETTLED_MS)
 		return true;
 	return now_ms - watch->searched_ms >= AGE_MAX_MS ||
-	       daemon_remains_stamp() != watch->remains_stamp;
+	       stopped_daemons_stamp() != watch->stopped_stamp;
 }
 
 bool daemon_watch_refresh(struct daemon_watch *watch, const struct vec *keepalived)
@@ -307,7 +307,7 @@ bool daemon_watch_refresh(struct daemon_watch *watch, const struct vec *keepaliv
 	}
 	const int64_t cpu_ms = daemon_watch_cpu_ms();
 	const bool is_current = watch->is_complete && !has_changed;
-	watch->remains_stamp = daemon_remains_stamp();
+	watch->stopped_stamp = stopped_daemons_stamp();
 	watch->searched_ms = now_ms;
 	watch->is_complete = daemon_watch_search(watch, first) || is_current;
 	watch->is_late = !watch->is_complete && output_programs_are_late();

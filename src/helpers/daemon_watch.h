@@ -22,7 +22,7 @@ struct daemon_watch {
 	struct vec pids; /* int64_t: of each running one, or 0 */
 	size_t remembered; /* how many of `daemons` were recalled or seen running */
 	uint64_t stamp; /* of the sockets and keepalived at the last search */
-	uint64_t remains_stamp; /* daemon_remains_stamp() at that time */
+	uint64_t stopped_stamp; /* stopped_daemons_stamp() at that time */
 	int64_t searched_ms; /* monotonic */
 	bool is_late; /* the last search ran out of time */
 	bool is_complete;

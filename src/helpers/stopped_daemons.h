@@ -14,9 +14,9 @@
 struct arena;
 
 /* Changes when a unit or a container starts, stops or is removed. Runs no program. */
-uint64_t daemon_remains_stamp(void);
+uint64_t stopped_daemons_stamp(void);
 
 /* Both lists have struct network_daemon, and `daemons` the running ones. Appends those of
  * `remembered` that are gone, then other units and containers that have stopped or failed. Returns
  * how many of `daemons` come before those others. */
-size_t daemon_remains_add(const struct vec *remembered, struct arena *arena, struct vec *daemons);
+size_t stopped_daemons_add(const struct vec *remembered, struct arena *arena, struct vec *daemons);

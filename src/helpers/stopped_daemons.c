@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "helpers/daemon_remains.h"
+#include "helpers/stopped_daemons.h"
 
 #include <errno.h>
 #include <string.h>
@@ -36,7 +36,7 @@ struct remains {
 	bool is_listed[ARRAY_SIZE(engines)];
 };
 
-uint64_t daemon_remains_stamp(void)
+uint64_t stopped_daemons_stamp(void)
 {
 	static const char *const directories[] = {
 		"/run/systemd/units", /* has a link for each active unit */
@@ -56,13 +56,13 @@ uint64_t daemon_remains_stamp(void)
 	return stamp;
 }
 
-static const char *daemon_remains_file(const struct network_daemon *daemon)
+static const char *stopped_daemons_file(const struct network_daemon *daemon)
 {
 	return daemon->configs.count > 0 ? daemon->configs.items[0] : NULL;
 }
 
-static bool daemon_remains_is_same(const struct network_daemon *known,
-				   const struct network_daemon *daemon)
+static bool stopped_daemons_is_same(const struct network_daemon *known,
+				    const struct network_daemon *daemon)
 {
 	if (daemon->container != NULL)
 		return same_text(known->container, daemon->container);
@@ -70,20 +70,20 @@ static bool daemon_remains_is_same(const struct network_daemon *known,
 		return same_text(known->unit, daemon->unit) ||
 		       text_is_among(known->aliases.items, known->aliases.count, daemon->unit);
 	return same_text(known->program, daemon->program) &&
-	       same_text(daemon_remains_file(known), daemon_remains_file(daemon));
+	       same_text(stopped_daemons_file(known), stopped_daemons_file(daemon));
 }
 
-static bool daemon_remains_is_among(const struct vec *daemons, const struct network_daemon *daemon)
+static bool stopped_daemons_is_among(const struct vec *daemons, const struct network_daemon *daemon)
 {
 	VEC_FOREACH (const struct network_daemon, known, daemons) {
-		if (daemon_remains_is_same(known, daemon))
+		if (stopped_daemons_is_same(known, daemon))
 			return true;
 	}
 	return false;
 }
 
 /* Lists the units that have failed, or that are down although a target or Pacemaker wants them. */
-static void daemon_remains_list_units(struct arena *arena, struct vec *out)
+static void stopped_daemons_list_units(struct arena *arena, struct vec *out)
 {
 	static const char *const argv[] = { "systemctl",
 					    "list-units",
@@ -113,8 +113,8 @@ static void daemon_remains_list_units(struct arena *arena, struct vec *out)
 	vec_done(&links);
 }
 
-static void daemon_remains_judge_unit(const char *unit, struct arena *arena,
-				      struct network_daemon *daemon)
+static void stopped_daemons_judge_unit(const char *unit, struct arena *arena,
+				       struct network_daemon *daemon)
 {
 	daemon->aliases = unit_show_aliases(unit, arena);
 	daemon->is_clustered = unit_show_is_controlled(unit);
@@ -124,7 +124,7 @@ static void daemon_remains_judge_unit(const char *unit, struct arena *arena,
 }
 
 /* An engine that is down still has its containers. `engine` NULL: any. */
-static bool daemon_remains_has_all_containers(const struct remains *r, const char *engine)
+static bool stopped_daemons_has_all_containers(const struct remains *r, const char *engine)
 {
 	bool has_any = false;
 	for (size_t i = 0; i < ARRAY_SIZE(engines); i++) {
@@ -137,7 +137,7 @@ static bool daemon_remains_has_all_containers(const struct remains *r, const cha
 	return has_any;
 }
 
-static void daemon_remains_judge_container(const struct remains *r, struct network_daemon *daemon)
+static void stopped_daemons_judge_container(const struct remains *r, struct network_daemon *daemon)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(engines); i++) {
 		VEC_FOREACH (const struct container, container, &r->containers[i]) {
@@ -150,13 +150,13 @@ static void daemon_remains_judge_container(const struct remains *r, struct netwo
 			return;
 		}
 	}
-	if (daemon_remains_has_all_containers(r, daemon->engine)) {
+	if (stopped_daemons_has_all_containers(r, daemon->engine)) {
 		daemon->state = LISTENER_STOPPED;
 		daemon->setup = SETUP_REMOVED;
 	}
 }
 
-static enum daemon_setup daemon_remains_judge_file(const char *path, struct arena *arena)
+static enum daemon_setup stopped_daemons_judge_file(const char *path, struct arena *arena)
 {
 	struct stat info;
 	if (!host_path_may_test(path, arena))
@@ -167,19 +167,19 @@ static enum daemon_setup daemon_remains_judge_file(const char *path, struct aren
 }
 
 /* False if nothing can be left of it. */
-static bool daemon_remains_judge(const struct remains *r, struct network_daemon *daemon)
+static bool stopped_daemons_judge(const struct remains *r, struct network_daemon *daemon)
 {
 	const char *unit = unit_show_find(&r->units, daemon->unit, r->arena);
-	const char *file = daemon_remains_file(daemon);
+	const char *file = stopped_daemons_file(daemon);
 	daemon->state = LISTENER_UNKNOWN;
 	daemon->setup = SETUP_UNKNOWN;
 	daemon->socket_count = 0;
 	if (unit != NULL)
-		daemon_remains_judge_unit(unit, r->arena, daemon);
+		stopped_daemons_judge_unit(unit, r->arena, daemon);
 	if (daemon->state != LISTENER_UNKNOWN)
 		return true;
 	if (daemon->container != NULL) {
-		daemon_remains_judge_container(r, daemon);
+		stopped_daemons_judge_container(r, daemon);
 		return true;
 	}
 	if (daemon->unit != NULL && daemon->shared_unit == SHARED_UNIT_NONE)
@@ -187,13 +187,13 @@ static bool daemon_remains_judge(const struct remains *r, struct network_daemon 
 	if (file == NULL)
 		return false;
 	daemon->state = LISTENER_STOPPED;
-	daemon->setup = daemon_remains_judge_file(file, r->arena);
+	daemon->setup = stopped_daemons_judge_file(file, r->arena);
 	return true;
 }
 
 /* Sets the program and the files if a unit starts HAProxy or keepalived. */
-static void daemon_remains_read_command(const char *unit, struct arena *arena,
-					struct network_daemon *daemon)
+static void stopped_daemons_read_command(const char *unit, struct arena *arena,
+					 struct network_daemon *daemon)
 {
 	const char *program = unit_show_program(unit, arena);
 	if (!text_is_choice("haproxy|haproxy-systemd-wrapper|keepalived", program))
@@ -204,13 +204,13 @@ static void daemon_remains_read_command(const char *unit, struct arena *arena,
 	daemon->configs = daemons_list_files(&words, arena);
 }
 
-static void daemon_remains_add_unit(const char *unit, struct arena *arena, struct vec *daemons)
+static void stopped_daemons_add_unit(const char *unit, struct arena *arena, struct vec *daemons)
 {
 	struct network_daemon daemon = { .unit = unit_show_text(unit, "Id", arena) };
-	daemon_remains_judge_unit(unit, arena, &daemon);
-	if (daemon.state == LISTENER_UNKNOWN || daemon_remains_is_among(daemons, &daemon))
+	stopped_daemons_judge_unit(unit, arena, &daemon);
+	if (daemon.state == LISTENER_UNKNOWN || stopped_daemons_is_among(daemons, &daemon))
 		return;
-	daemon_remains_read_command(unit, arena, &daemon);
+	stopped_daemons_read_command(unit, arena, &daemon);
 	daemon.shared_unit = shared_unit_of_name(daemon.unit);
 	/* Tasks and services that start on demand come and go, and others never apply to this host. */
 	const bool is_transient =
@@ -221,8 +221,8 @@ static void daemon_remains_add_unit(const char *unit, struct arena *arena, struc
 		VEC_PUSH(daemons, struct network_daemon, daemon);
 }
 
-static void daemon_remains_add_containers(const char *engine, const struct vec *containers,
-					  struct vec *daemons)
+static void stopped_daemons_add_containers(const char *engine, const struct vec *containers,
+					   struct vec *daemons)
 {
 	const size_t end = daemons->count + DOWN_MAX;
 	VEC_FOREACH (const struct container, container, containers) {
@@ -231,19 +231,19 @@ static void daemon_remains_add_containers(const char *engine, const struct vec *
 						       .state = container->state,
 						       .setup = SETUP_REMAINS };
 		if (daemon.state != LISTENER_UNKNOWN && daemons->count < end &&
-		    !daemon_remains_is_among(daemons, &daemon))
+		    !stopped_daemons_is_among(daemons, &daemon))
 			VEC_PUSH(daemons, struct network_daemon, daemon);
 	}
 }
 
-static struct remains daemon_remains_query(const struct vec *remembered, const struct vec *running,
-					   struct arena *arena)
+static struct remains stopped_daemons_query(const struct vec *remembered, const struct vec *running,
+					    struct arena *arena)
 {
 	struct remains r = { .arena = arena };
 	struct vec names = { 0 };
-	daemon_remains_list_units(arena, &names);
+	stopped_daemons_list_units(arena, &names);
 	VEC_FOREACH (const struct network_daemon, daemon, remembered) {
-		if (daemon->unit != NULL && !daemon_remains_is_among(running, daemon))
+		if (daemon->unit != NULL && !stopped_daemons_is_among(running, daemon))
 			VEC_PUSH(&names, const char *, daemon->unit);
 	}
 	r.units = unit_show_run(PROPERTIES, &names, arena);
@@ -253,21 +253,21 @@ static struct remains daemon_remains_query(const struct vec *remembered, const s
 	return r;
 }
 
-size_t daemon_remains_add(const struct vec *remembered, struct arena *arena, struct vec *daemons)
+size_t stopped_daemons_add(const struct vec *remembered, struct arena *arena, struct vec *daemons)
 {
-	struct remains r = daemon_remains_query(remembered, daemons, arena);
+	struct remains r = stopped_daemons_query(remembered, daemons, arena);
 	const size_t end = daemons->count + DOWN_MAX;
 	VEC_FOREACH (const struct network_daemon, known, remembered) {
 		struct network_daemon daemon = *known;
-		if (daemons->count < end && !daemon_remains_is_among(daemons, known) &&
-		    daemon_remains_judge(&r, &daemon))
+		if (daemons->count < end && !stopped_daemons_is_among(daemons, known) &&
+		    stopped_daemons_judge(&r, &daemon))
 			VEC_PUSH(daemons, struct network_daemon, daemon);
 	}
 	const size_t count = daemons->count;
 	for (size_t i = 0; i < r.units.count; i++)
-		daemon_remains_add_unit(r.units.items[i], arena, daemons);
+		stopped_daemons_add_unit(r.units.items[i], arena, daemons);
 	for (size_t i = 0; i < ARRAY_SIZE(engines); i++) {
-		daemon_remains_add_containers(engines[i], &r.containers[i], daemons);
+		stopped_daemons_add_containers(engines[i], &r.containers[i], daemons);
 		vec_done(&r.containers[i]);
 	}
 	return count;
