@@ -21,7 +21,7 @@
 #include "model/placement/placement.h"
 #include "model/topology.h"
 #include "model/tri.h"
-#include "report/tables/datastore_standing.h"
+#include "report/tables/datastore_status.h"
 #include "report/tables/list.h"
 #include "report/tables/words.h"
 #include "views/details_page.h"
@@ -449,7 +449,7 @@ static void details_node_add_stores(struct details *d, const char *node)
 			if (shown++ == 0)
 				details_section(d, "Databases", "reported by the servers");
 			details_marked(
-				d, datastore_standing_of_member(d->wc, member).mark, "",
+				d, datastore_status_of_member(d->wc, member).mark, "",
 				arena_printf(d->arena, "%s: %s", group->title, member->text));
 		}
 	}

@@ -12,7 +12,7 @@
 #include "model/datastores/datastore_words.h"
 #include "model/problem.h"
 #include "report/tables/cell.h"
-#include "report/tables/datastore_standing.h"
+#include "report/tables/datastore_status.h"
 #include "report/tables/list.h"
 #include "report/tables/table.h"
 #include "report/tables/words.h"
@@ -113,7 +113,7 @@ static void applications_subject(const struct world_cluster *wc, size_t row, str
 	if (item.group != NULL) {
 		const struct datastore_list_member *member = item.member;
 		if (member == NULL)
-			member = datastore_standing_of_group(wc, item.group).member;
+			member = datastore_status_of_group(wc, item.group).member;
 		*out = (struct subject){ .kind = SUBJECT_NONE };
 		if (member->datastore.host->node != CLUSTER_NONE)
 			subject_set(out, SUBJECT_NODE, member->node);
@@ -137,11 +137,11 @@ static enum mark applications_mark(const struct world_cluster *wc, size_t row)
 {
 	const struct application_row item = applications_find_row(wc, row);
 	if (item.node != NULL)
-		return datastore_standing_part_mark(wc, item.node, item.member);
+		return datastore_status_part_mark(wc, item.node, item.member);
 	if (item.member != NULL)
-		return datastore_standing_of_member(wc, item.member).mark;
+		return datastore_status_of_member(wc, item.member).mark;
 	if (item.group != NULL)
-		return datastore_standing_of_group(wc, item.group).mark;
+		return datastore_status_of_group(wc, item.group).mark;
 	return words_application_mark(wc, item.application);
 }
 
@@ -160,7 +160,7 @@ CELL(applications_get_role)
 	if (item.member != NULL)
 		return cell_text(datastore_words_role(item.member->datastore.report->role));
 	if (item.group != NULL)
-		return cell_text(datastore_standing_of_group(wc, item.group).state);
+		return cell_text(datastore_status_of_group(wc, item.group).state);
 	return cell_text(words_application_state(wc, item.application));
 }
 
@@ -211,7 +211,7 @@ CELL(applications_get_text)
 	if (item.node != NULL)
 		return cell_text(note);
 	if (item.group != NULL)
-		return cell_text(datastore_standing_of_group(wc, item.group).text);
+		return cell_text(datastore_status_of_group(wc, item.group).text);
 	return cell_text(words_application_text(wc, item.application));
 }
 

@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "diagnosis/path/vip_uses.h"
 #include "model/placement/placement.h"
-#include "report/tables/datastore_standing.h"
+#include "report/tables/datastore_status.h"
 #include "report/tables/matrix_builder.h"
 #include "report/tables/words.h"
 
@@ -194,9 +194,9 @@ static const char *matrix_resources_copy_word(const struct matrix_builder *b,
 					      const struct application_node *part,
 					      const struct datastore_list_member *member)
 {
-	struct datastore_standing reported = { .mark = MARK_NONE };
+	struct datastore_status reported = { .mark = MARK_NONE };
 	if (member != NULL)
-		reported = datastore_standing_of_member(b->wc, member);
+		reported = datastore_status_of_member(b->wc, member);
 	if (reported.mark >= MARK_WARNING)
 		return reported.state;
 	if (part->out_of_sync)
@@ -237,7 +237,7 @@ static void matrix_resources_add_application(struct matrix_builder *b, const str
 		if (cell == NULL || cell->mark != MARK_OK)
 			continue;
 		const struct datastore_list_member *member = datastore_list_find(c, a, part->node);
-		const enum mark mark = datastore_standing_part_mark(b->wc, part, member);
+		const enum mark mark = datastore_status_part_mark(b->wc, part, member);
 		cell->mark = mark > MARK_OFF ? mark : MARK_OK;
 		cell->word = matrix_resources_copy_word(b, a, part, member);
 		cell->is_standby = part->role == APPLICATION_SECONDARY;

@@ -20,7 +20,7 @@
 #include "model/roles.h"
 #include "model/world.h"
 #include "report/tables/cell.h"
-#include "report/tables/datastore_standing.h"
+#include "report/tables/datastore_status.h"
 
 struct state {
 	const char *word;
@@ -199,18 +199,18 @@ static bool words_application_is_read_only(const struct world_cluster *wc,
 }
 
 /* A fault that Pacemaker misses: one that the servers report, or else that the path infers. */
-static struct datastore_standing words_application_find_fault(const struct world_cluster *wc,
-							      const struct application *a)
+static struct datastore_status words_application_find_fault(const struct world_cluster *wc,
+							    const struct application *a)
 {
-	const struct datastore_standing reported =
-		datastore_standing_of_group(wc, datastore_list_group_of(wc->cluster, a));
+	const struct datastore_status reported =
+		datastore_status_of_group(wc, datastore_list_group_of(wc->cluster, a));
 	if (reported.text != NULL && mark_severity(reported.mark) > application_severity(a))
 		return reported;
 	if (words_application_is_read_only(wc, a))
-		return (struct datastore_standing){ .mark = MARK_CRITICAL,
-						    .state = path_fault_word(FAULT_READ_ONLY),
-						    .text = "probably read-only or not synced" };
-	return (struct datastore_standing){ 0 };
+		return (struct datastore_status){ .mark = MARK_CRITICAL,
+						  .state = path_fault_word(FAULT_READ_ONLY),
+						  .text = "probably read-only or not synced" };
+	return (struct datastore_status){ 0 };
 }
 
 const char *words_application_fault(const struct world_cluster *wc, const struct application *a)
@@ -249,8 +249,7 @@ enum application_takeover words_application_takeover(const struct world_cluster 
 		const struct application_node *part = &a->nodes[a->parts[i]];
 		const struct datastore_list_member *member =
 			datastore_list_find(wc->cluster, a, part->node);
-		sound[part->copy] +=
-			datastore_standing_part_mark(wc, part, member) != MARK_CRITICAL;
+		sound[part->copy] += datastore_status_part_mark(wc, part, member) != MARK_CRITICAL;
 	}
 	/* Among equals, the one that is lost may be a sound one. */
 	if (sound[COPY_READY] == 0 && !(a->equals && sound[COPY_SERVES] > 1))
