@@ -23,11 +23,11 @@
 #include "helpers/proc/output_read.h"
 #include "model/network/sock_diag.h"
 
-#define FOLLOWED_MAX 64
+#define EFFECT_LINES_MAX 64
 
 /* Lives until the process exits. */
 static struct {
-	const char *paths[FOLLOWED_MAX];
+	const char *paths[EFFECT_LINES_MAX];
 	size_t count;
 } followed;
 
@@ -107,7 +107,8 @@ bool unix_sockets_is_facility(const char *path, struct arena *arena)
 
 bool unix_sockets_follow(const char *path)
 {
-	if (followed.count == FOLLOWED_MAX || text_is_among(followed.paths, followed.count, path))
+	if (followed.count == EFFECT_LINES_MAX ||
+	    text_is_among(followed.paths, followed.count, path))
 		return false;
 	struct arena *arena = arena_new();
 	const bool may_test = host_path_may_test(path, arena);

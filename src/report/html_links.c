@@ -17,7 +17,7 @@
 #include "model/names.h"
 #include "model/problem.h"
 #include "report/html.h"
-#include "report/problems/followed.h"
+#include "report/problems/effect_lines.h"
 #include "report/tables/list.h"
 #include "report/tables/table.h"
 #include "report/text_table.h"
@@ -233,7 +233,7 @@ const struct html_links *html_links_of_effects(const struct html_links *links,
 	struct html_links *narrow = html_links_narrow(links, arena);
 	ITEM_FOREACH_ROOT (root, item) {
 		const size_t end = problem_effects_end(item->problems, root);
-		for (size_t i = followed_begin(item, root); i < end; i++)
+		for (size_t i = effect_lines_begin(item, root); i < end; i++)
 			html_links_allow_problem(narrow, &item->problems->items[i]);
 	}
 	map_give(&narrow->named, arena);

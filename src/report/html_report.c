@@ -18,7 +18,7 @@
 #include "report/html_parts.h"
 #include "report/list.h"
 #include "report/node_grid.h"
-#include "report/problems/followed.h"
+#include "report/problems/effect_lines.h"
 #include "report/problems/planned.h"
 #include "report/problems/problem_card.h"
 #include "report/report.h"
@@ -148,18 +148,18 @@ static void html_report_put_consequences(FILE *out, const struct problems *probl
 					 const struct html_links *links, size_t cause,
 					 struct arena *arena)
 {
-	struct effect_line followed[FOLLOWED_MAX];
+	struct effect_line effects[EFFECT_LINES_MAX];
 	const struct item item = item_of_problem(problems, cause);
-	const size_t count = followed_problems(&item, arena, followed);
+	const size_t count = effect_lines_list(&item, arena, effects);
 	const struct html_links *named = html_links_of_effects(links, &item, arena);
 	size_t shown_count = 0;
 	for (size_t i = 0; i < count; i++) {
-		if (followed_repeats(&followed[i], &problems->items[cause]))
+		if (effect_lines_repeats(&effects[i], &problems->items[cause]))
 			continue;
 		fputs(shown_count++ == 0 ? "<div class=\"more\">effects:</div>\n<ul><li>" : "<li>",
 		      out);
-		html_mark(out, mark_of_severity(followed[i].first->severity));
-		html_linked(out, named, followed[i].words);
+		html_mark(out, mark_of_severity(effects[i].first->severity));
+		html_linked(out, named, effects[i].words);
 		fputs("</li>\n", out);
 	}
 	fputs(shown_count > 0 ? "</ul>" : "", out);

@@ -16,7 +16,7 @@
 #include "diagnosis/wording/sentence.h"
 #include "report/problems/answers.h"
 #include "report/problems/author.h"
-#include "report/problems/followed.h"
+#include "report/problems/effect_lines.h"
 #include "report/problems/problem_card.h"
 #include "report/tables/verdict.h"
 #include "report/tables/words.h"
@@ -191,9 +191,9 @@ static void put_family(struct sheet *sheet, const struct world_cluster *wc, cons
 	ITEM_FOREACH_ROOT (root, item) {
 		const bool is_counted = item_is_group(item) && item_covers(item, root);
 		const size_t end = problem_effects_end(problems, root);
-		for (size_t i = followed_begin(item, root); i < end; i++) {
+		for (size_t i = effect_lines_begin(item, root); i < end; i++) {
 			const struct item effect = item_of_problem(problems, i);
-			if (followed_is_folded(problems, i))
+			if (effect_lines_is_folded(problems, i))
 				continue;
 			if (!is_counted && shown++ < CONSEQUENCES_WHOLE)
 				put_line(sheet, &effect,

@@ -11,7 +11,7 @@
 #include "diagnosis/wording/item_impact.h"
 #include "diagnosis/wording/sentence.h"
 #include "report/problems/answers.h"
-#include "report/problems/followed.h"
+#include "report/problems/effect_lines.h"
 #include "report/problems/problem_card.h"
 #include "report/tables/words.h"
 #include "views/parts.h"
@@ -46,7 +46,7 @@ static bool overview_card_add_title(struct page *page, const struct overview_car
 	const enum mark mark = mark_of_severity(item->severity);
 	struct arena *arena = arena_new();
 	const char *age = AGE_NOTE(item->age, card->now_ms);
-	const char *follow = followed_note(folded, arena);
+	const char *follow = effect_lines_note(folded, arena);
 	const char *known = problem_card_known(item, card->now_ms, arena);
 	const char *whole = sentence_whole(statement, arena);
 	const int room = page->width - indent - text_width(follow) - text_width(age);

@@ -11,7 +11,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/mem.h"
-#include "report/problems/followed.h"
+#include "report/problems/effect_lines.h"
 #include "report/problems/planned.h"
 #include "report/tables/list.h"
 #include "report/tables/words.h"
@@ -148,10 +148,11 @@ static size_t count_effects(const struct overview_row *row)
 	struct item whole = row->item;
 	size_t count = 0;
 	if (!row->is_unfolded)
-		return followed_count(&whole);
+		return effect_lines_count(&whole);
 	whole.is_alone = false;
 	ITEM_FOREACH_ROOT (root, &whole)
-		count += problem_effects_end(whole.problems, root) - followed_begin(&whole, root);
+		count += problem_effects_end(whole.problems, root) -
+			 effect_lines_begin(&whole, root);
 	return count;
 }
 
@@ -183,7 +184,7 @@ static void overview_problems_add_row(struct overview_problems *state, size_t at
 		overview_card_add(&state->page, &card, lines);
 	else
 		overview_card_add_line(&state->page, &card, OVERVIEW_CARD_INDENT,
-				       row->is_unfolded ? 0 : followed_count(item));
+				       row->is_unfolded ? 0 : effect_lines_count(item));
 	const size_t end = item->is_alone ? problem_effects_end(item->problems, item->lead) : 0;
 	for (size_t i = item->lead + 1; i < end; i++) {
 		card.item = item_of_problem(item->problems, i);
@@ -256,7 +257,7 @@ static const char *overview_problems_hint(const struct overview_problems *state,
 	const struct overview_row *row =
 		state->count == 0 ? NULL : &state->rows[state->list.cursor];
 	if (row == NULL || row->is_unfolded || row->is_over ||
-	    (!item_is_group(&row->item) && followed_count(&row->item) == 0))
+	    (!item_is_group(&row->item) && effect_lines_count(&row->item) == 0))
 		return "";
 	return arena_printf(arena, " (%s lists each)", binding_key_label(BINDING_UNFOLD, key));
 }

@@ -19,7 +19,7 @@
 #include "diagnosis/wording/headline.h"
 #include "model/reason.h"
 #include "report/html_parts.h"
-#include "report/problems/followed.h"
+#include "report/problems/effect_lines.h"
 #include "report/problems/problem_card.h"
 #include "report/tables/verdict.h"
 #include "support/shown.h"
@@ -231,9 +231,9 @@ static void a_standing_risk_neither_hides_a_warning_nor_makes_it_critical(void *
 static void other_roots_are_folded_and_not_counted(void **state)
 {
 	const struct item first = item_first(make_two());
-	struct effect_line lines[FOLLOWED_MAX];
+	struct effect_line lines[EFFECT_LINES_MAX];
 	assert_string_equal(item_counts(first.problems, NULL, arena), "1 critical, 1 warning");
-	assert_int_equal(followed_problems(&first, arena, lines), 1);
+	assert_int_equal(effect_lines_list(&first, arena, lines), 1);
 	assert_string_equal(lines[0].words, "api is off");
 }
 

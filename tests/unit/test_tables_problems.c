@@ -14,7 +14,7 @@
 #include "diagnosis/incidents/group_similar.h"
 #include "diagnosis/rules/problems.h"
 #include "report/problems/author.h"
-#include "report/problems/followed.h"
+#include "report/problems/effect_lines.h"
 #include "report/tables/list.h"
 #include "report/tables/tile.h"
 #include "report/tables/verdict.h"
@@ -129,12 +129,12 @@ static void effects_on_users_are_listed_first(void **state)
 						 .cause = 0 };
 	const struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
 	const struct item first = item_first(&problems);
-	struct effect_line followed[FOLLOWED_MAX];
-	assert_int_equal(followed_problems(&first, arena, followed), 4);
-	assert_string_equal(followed[0].brief, "vip is down");
-	assert_string_equal(followed[1].words, "services api and web have lost 1 server");
-	assert_int_equal(followed[1].count, 2);
-	assert_string_equal(followed[2].words, "ctl2 has no connected link");
+	struct effect_line lines[EFFECT_LINES_MAX];
+	assert_int_equal(effect_lines_list(&first, arena, lines), 4);
+	assert_string_equal(lines[0].brief, "vip is down");
+	assert_string_equal(lines[1].words, "services api and web have lost 1 server");
+	assert_int_equal(lines[1].count, 2);
+	assert_string_equal(lines[2].words, "ctl2 has no connected link");
 	arena_free(arena);
 }
 
@@ -151,16 +151,16 @@ static void two_rules_that_state_the_same_effect_share_a_line(void **state)
 	};
 	const struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
 	const struct item first = item_first(&problems);
-	struct effect_line followed[FOLLOWED_MAX];
+	struct effect_line effects[EFFECT_LINES_MAX];
 	items[2].statement.reason = "connection refused";
-	assert_int_equal(followed_problems(&first, arena, followed), 1);
-	assert_string_equal(followed[0].words, "db is down on ctl1");
-	assert_int_equal(followed[0].count, 2);
+	assert_int_equal(effect_lines_list(&first, arena, effects), 1);
+	assert_string_equal(effects[0].words, "db is down on ctl1");
+	assert_int_equal(effects[0].count, 2);
 	items[2].statement.location = "ctl3";
-	assert_int_equal(followed_problems(&first, arena, followed), 2);
+	assert_int_equal(effect_lines_list(&first, arena, effects), 2);
 	items[2].statement = down;
 	items[2].statement.name = "mail";
-	assert_int_equal(followed_problems(&first, arena, followed), 2);
+	assert_int_equal(effect_lines_list(&first, arena, effects), 2);
 	arena_free(arena);
 }
 
@@ -201,20 +201,20 @@ static void an_effect_that_repeats_its_cause_is_recognised(void **state)
 	};
 	const struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
 	const struct item first = item_first(&problems);
-	struct effect_line followed[FOLLOWED_MAX];
-	assert_int_equal(followed_problems(&first, arena, followed), 2);
-	assert_true(followed_repeats(&followed[0], &items[0]));
-	assert_false(followed_repeats(&followed[1], &items[0]));
-	assert_int_equal(followed_count(&first), 1);
+	struct effect_line effects[EFFECT_LINES_MAX];
+	assert_int_equal(effect_lines_list(&first, arena, effects), 2);
+	assert_true(effect_lines_repeats(&effects[0], &items[0]));
+	assert_false(effect_lines_repeats(&effects[1], &items[0]));
+	assert_int_equal(effect_lines_count(&first), 1);
 
 	/* The problem of a node includes all of its servers. */
 	items[0].id = PROBLEM_NODE_SERVERS_DOWN;
 	items[1].id = PROBLEM_SERVER_DOWN;
 	items[1].kind = PROBLEM_SIGN;
-	assert_int_equal(followed_problems(&first, arena, followed), 2);
-	assert_false(followed_repeats(&followed[0], &items[0]));
-	assert_true(followed_repeats(&followed[1], &items[0]));
-	assert_int_equal(followed_count(&first), 1);
+	assert_int_equal(effect_lines_list(&first, arena, effects), 2);
+	assert_false(effect_lines_repeats(&effects[0], &items[0]));
+	assert_true(effect_lines_repeats(&effects[1], &items[0]));
+	assert_int_equal(effect_lines_count(&first), 1);
 	arena_free(arena);
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "report/problems/followed.h"
+#include "report/problems/effect_lines.h"
 
 #include <string.h>
 
@@ -19,8 +19,8 @@ struct effect_group {
 };
 
 /* Whether a problem belongs to a group: servers with one cause are counted together, whatever their checks report. */
-static bool followed_belongs(const struct effect_group *group, const struct problem *problem,
-			     enum likeness *likeness)
+static bool effect_lines_belongs(const struct effect_group *group, const struct problem *problem,
+				 enum likeness *likeness)
 {
 	*likeness = sentence_compare(&group->first->statement, &problem->statement);
 	return group->first->id == problem->id && *likeness != UNLIKE &&
@@ -28,14 +28,14 @@ static bool followed_belongs(const struct effect_group *group, const struct prob
 }
 
 /* Adds a problem to the group that it belongs to, or to a new one if there is room. Returns the number of groups. */
-static size_t followed_add(struct effect_group groups[FOLLOWED_MAX], size_t count,
-			   const struct problem *problem, struct arena *arena)
+static size_t effect_lines_add(struct effect_group groups[EFFECT_LINES_MAX], size_t count,
+			       const struct problem *problem, struct arena *arena)
 {
 	enum likeness likeness = UNLIKE;
 	size_t i = 0;
-	while (i < count && !followed_belongs(&groups[i], problem, &likeness))
+	while (i < count && !effect_lines_belongs(&groups[i], problem, &likeness))
 		i++;
-	if (i == FOLLOWED_MAX)
+	if (i == EFFECT_LINES_MAX)
 		return count;
 	struct effect_group *group = &groups[i];
 	if (i == count)
@@ -48,7 +48,8 @@ static size_t followed_add(struct effect_group groups[FOLLOWED_MAX], size_t coun
 	return i == count ? count + 1 : count;
 }
 
-static struct effect_line followed_make_line(const struct effect_group *group, struct arena *arena)
+static struct effect_line effect_lines_make_one(const struct effect_group *group,
+						struct arena *arena)
 {
 	const struct statement statement =
 		group->count == 1
@@ -63,7 +64,7 @@ static struct effect_line followed_make_line(const struct effect_group *group, s
 	};
 }
 
-static bool followed_is_lost(const struct problem *effect)
+static bool effect_lines_is_lost(const struct problem *effect)
 {
 	return effect->id == PROBLEM_RESOURCE_NOT_PROMOTED ||
 	       (effect->id == PROBLEM_RESOURCE_STOPPED && effect->was_lost);
@@ -71,34 +72,34 @@ static bool followed_is_lost(const struct problem *effect)
 
 /* The causes whose sentence can include an effect: a lost node names the resources that are down, a node counts its servers, and a
  * failed resource names the action. */
-static bool followed_can_include(const struct problem *cause)
+static bool effect_lines_can_include(const struct problem *cause)
 {
 	return cause->id == PROBLEM_NODE_UNCLEAN || cause->id == PROBLEM_NODE_SERVERS_DOWN ||
 	       cause->id == PROBLEM_RESOURCE_FAILED;
 }
 
-bool followed_repeats(const struct effect_line *followed, const struct problem *cause)
+bool effect_lines_repeats(const struct effect_line *line, const struct problem *cause)
 {
-	const struct problem *first = followed->first;
+	const struct problem *first = line->first;
 	if (cause->id == PROBLEM_NODE_UNCLEAN)
-		return followed_is_lost(first);
+		return effect_lines_is_lost(first);
 	if (cause->id == PROBLEM_NODE_SERVERS_DOWN)
 		return first->kind == PROBLEM_SIGN;
-	return cause->id == PROBLEM_RESOURCE_FAILED && followed->count == 1 &&
+	return cause->id == PROBLEM_RESOURCE_FAILED && line->count == 1 &&
 	       first->id == PROBLEM_FAILED_ACTION &&
 	       subject_thing_is(&first->about, ENTITY_RESOURCE, cause->about.name) &&
 	       same_text(first->about.node, cause->node);
 }
 
 /* Problems that people notice come first; of the others, the line that stands for most problems. */
-static bool followed_is_before(const struct effect_group *a, const struct effect_group *b)
+static bool effect_lines_is_before(const struct effect_group *a, const struct effect_group *b)
 {
 	if (a->first->kind != b->first->kind)
 		return a->first->kind < b->first->kind;
 	return a->first->kind > PROBLEM_LESS && a->count > b->count;
 }
 
-bool followed_is_folded(const struct problems *problems, size_t effect)
+bool effect_lines_is_folded(const struct problems *problems, size_t effect)
 {
 	const struct problem *p = &problems->items[effect];
 	return p->id == PROBLEM_RESOURCE_FAILED && p->kind == PROBLEM_SIGN &&
@@ -106,99 +107,99 @@ bool followed_is_folded(const struct problems *problems, size_t effect)
 	       problems->items[p->cause].id == PROBLEM_RESOURCE_FAILED;
 }
 
-size_t followed_begin(const struct item *item, size_t root)
+size_t effect_lines_begin(const struct item *item, size_t root)
 {
 	return item_covers(item, root) ? root + 1 : root;
 }
 
-static size_t followed_add_all(struct effect_group groups[FOLLOWED_MAX], size_t count,
-			       const struct item *item, bool felt, struct arena *arena)
+static size_t effect_lines_add_all(struct effect_group groups[EFFECT_LINES_MAX], size_t count,
+				   const struct item *item, bool felt, struct arena *arena)
 {
 	const struct problems *problems = item->problems;
 	ITEM_FOREACH_ROOT (root, item) {
 		const size_t end = problem_effects_end(problems, root);
-		for (size_t i = followed_begin(item, root); i < end; i++) {
+		for (size_t i = effect_lines_begin(item, root); i < end; i++) {
 			if ((problems->items[i].kind <= PROBLEM_LESS) == felt &&
-			    !followed_is_folded(problems, i))
-				count = followed_add(groups, count, &problems->items[i], arena);
+			    !effect_lines_is_folded(problems, i))
+				count = effect_lines_add(groups, count, &problems->items[i], arena);
 		}
 	}
 	return count;
 }
 
-bool followed_is_same(const struct statement *a, const struct statement *b)
+bool effect_lines_is_same(const struct statement *a, const struct statement *b)
 {
 	return same_text(a->name, b->name) && same_or_none(a->location, b->location) &&
 	       sentence_compare(a, b) != UNLIKE;
 }
 
 /* Two rules can state the same about the same entities. */
-static bool followed_is_duplicate(const struct effect_group *a, const struct effect_group *b)
+static bool effect_lines_is_duplicate(const struct effect_group *a, const struct effect_group *b)
 {
 	for (size_t i = 0; a->count == b->count && i < a->count; i++) {
-		if (!followed_is_same(a->statements[i], b->statements[i]))
+		if (!effect_lines_is_same(a->statements[i], b->statements[i]))
 			return false;
 	}
 	return a->count == b->count;
 }
 
 /* Returns the number of lines. */
-static size_t followed_make_lines(struct effect_group *groups, size_t count, struct arena *arena,
-				  struct effect_line out[FOLLOWED_MAX])
+static size_t effect_lines_make_all(struct effect_group *groups, size_t count, struct arena *arena,
+				    struct effect_line out[EFFECT_LINES_MAX])
 {
 	size_t lines = 0;
 	for (size_t i = 0; i < count; i++) {
 		size_t same = 0;
-		while (same < lines && !followed_is_duplicate(&groups[same], &groups[i]))
+		while (same < lines && !effect_lines_is_duplicate(&groups[same], &groups[i]))
 			same++;
 		if (same < lines) {
 			out[same].count += groups[i].count;
 			continue;
 		}
 		groups[lines] = groups[i];
-		out[lines++] = followed_make_line(&groups[i], arena);
+		out[lines++] = effect_lines_make_one(&groups[i], arena);
 	}
 	return lines;
 }
 
-size_t followed_problems(const struct item *item, struct arena *arena,
-			 struct effect_line out[FOLLOWED_MAX])
+size_t effect_lines_list(const struct item *item, struct arena *arena,
+			 struct effect_line out[EFFECT_LINES_MAX])
 {
-	struct effect_group groups[FOLLOWED_MAX];
+	struct effect_group groups[EFFECT_LINES_MAX];
 	/* If there are too many kinds, those that people notice come first. */
-	size_t count = followed_add_all(groups, 0, item, true, arena);
-	count = followed_add_all(groups, count, item, false, arena);
+	size_t count = effect_lines_add_all(groups, 0, item, true, arena);
+	count = effect_lines_add_all(groups, count, item, false, arena);
 	for (size_t i = 1; i < count; i++) {
 		struct effect_group group = groups[i];
 		size_t at = i;
-		for (; at > 0 && followed_is_before(&group, &groups[at - 1]); at--)
+		for (; at > 0 && effect_lines_is_before(&group, &groups[at - 1]); at--)
 			groups[at] = groups[at - 1];
 		groups[at] = group;
 	}
-	return followed_make_lines(groups, count, arena, out);
+	return effect_lines_make_all(groups, count, arena, out);
 }
 
-size_t followed_count(const struct item *item)
+size_t effect_lines_count(const struct item *item)
 {
 	const struct problem *problem = item->cause;
 	size_t left = 0;
 	ITEM_FOREACH_ROOT (root, item) {
 		const size_t end = problem_effects_end(item->problems, root);
-		for (size_t i = followed_begin(item, root); i < end; i++)
-			left += !followed_is_folded(item->problems, i);
+		for (size_t i = effect_lines_begin(item, root); i < end; i++)
+			left += !effect_lines_is_folded(item->problems, i);
 	}
-	if (left == 0 || !followed_can_include(problem))
+	if (left == 0 || !effect_lines_can_include(problem))
 		return left;
-	struct effect_line followed[FOLLOWED_MAX];
+	struct effect_line effects[EFFECT_LINES_MAX];
 	struct arena *arena = arena_new();
-	size_t count = followed_problems(item, arena, followed);
+	size_t count = effect_lines_list(item, arena, effects);
 	for (size_t i = 0; i < count; i++)
-		left -= followed_repeats(&followed[i], problem) ? followed[i].count : 0;
+		left -= effect_lines_repeats(&effects[i], problem) ? effects[i].count : 0;
 	arena_free(arena);
 	return left;
 }
 
-const char *followed_note(size_t count, struct arena *arena)
+const char *effect_lines_note(size_t count, struct arena *arena)
 {
 	return count == 0 ? ""
 			  : arena_printf(arena, " (+%zu effect%s)", count, count == 1 ? "" : "s");

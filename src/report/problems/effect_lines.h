@@ -13,7 +13,7 @@
 #include "diagnosis/wording/item.h"
 
 /* More kinds than any screen shows. */
-#define FOLLOWED_MAX 12
+#define EFFECT_LINES_MAX 12
 
 struct effect_line {
 	const struct problem *first;
@@ -24,24 +24,24 @@ struct effect_line {
 };
 
 /* Where the problems below an item begin, for one of its roots. They last until problem_effects_end(). */
-size_t followed_begin(const struct item *item, size_t root);
+size_t effect_lines_begin(const struct item *item, size_t root);
 
 /* Returns the number of lines; problems beyond them are left out. */
-size_t followed_problems(const struct item *item, struct arena *arena,
-			 struct effect_line out[FOLLOWED_MAX]);
+size_t effect_lines_list(const struct item *item, struct arena *arena,
+			 struct effect_line out[EFFECT_LINES_MAX]);
 
 /* Whether two statements differ at most in their reasons. */
-bool followed_is_same(const struct statement *a, const struct statement *b);
+bool effect_lines_is_same(const struct statement *a, const struct statement *b);
 
 /* Whether summaries omit an effect: a part of a replica that has failed with its container. */
-bool followed_is_folded(const struct problems *problems, size_t effect);
+bool effect_lines_is_folded(const struct problems *problems, size_t effect);
 
 /* Whether a line only repeats its cause: "db failed on ctl1" below "db has failed on ctl1". A failed action is a problem of its own, but
  * needs no line below that of its resource. */
-bool followed_repeats(const struct effect_line *followed, const struct problem *cause);
+bool effect_lines_repeats(const struct effect_line *line, const struct problem *cause);
 
 /* The number of problems below an item, without those that only repeat it. */
-size_t followed_count(const struct item *item);
+size_t effect_lines_count(const struct item *item);
 
 /* " (+3 effects)", for the end of a line that does not show them; "" for none. */
-const char *followed_note(size_t count, struct arena *arena);
+const char *effect_lines_note(size_t count, struct arena *arena);
