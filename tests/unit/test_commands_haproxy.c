@@ -258,7 +258,8 @@ static void an_inherited_drain_is_nobodys_wish(void **state)
 		builder_server_state(b, builder_row(b, HAP_SERVER, "web", "s1", statuses[i]),
 				     SERVER_INHERITED_DRAIN);
 		struct cluster *cluster = builder_join(b, NULL, 0);
-		assert_int_equal(server_given_state(cluster, &cluster->proxies[0]), HAP_STATE_UP);
+		assert_int_equal(server_settings_state(cluster, &cluster->proxies[0]),
+				 HAP_STATE_UP);
 		cluster_free(cluster);
 	}
 }

@@ -31,7 +31,7 @@ static enum hap_state carry_over_state(const struct cluster *cluster,
 {
 	if (server->state != NULL && (server->state->admin & SERVER_CONFIGURED_MAINT) != 0)
 		return HAP_STATE_UP;
-	return server_given_state(cluster, server);
+	return server_settings_state(cluster, server);
 }
 
 static const char *carry_over_word(enum hap_state state)
@@ -279,7 +279,7 @@ const char *carry_over_aim(const struct cluster *cluster, struct step *step, str
 		    weight != step->change.weight)
 			return "the new configuration has another weight";
 	} else if (step->change.state == HAP_STATE_DRAIN &&
-		   server_given_state(cluster, server) == HAP_STATE_MAINT) {
+		   server_settings_state(cluster, server) == HAP_STATE_MAINT) {
 		return "the new configuration disables this server";
 	}
 	return NULL;

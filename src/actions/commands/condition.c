@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "actions/commands/lookup.h"
-#include "actions/commands/server_given.h"
+#include "actions/commands/server_settings.h"
 #include "base/find_text.h"
 #include "base/same.h"
 #include "model/bundle.h"
@@ -437,7 +437,7 @@ static int8_t judge_server(const struct cluster *cluster, const struct cluster_p
 	const bool stays_down = proxy->standby != STANDBY_NONE &&
 				cluster->services[proxy->service - 1].resource == CLUSTER_NONE;
 	if (condition->state == HAP_STATE_UP)
-		return tri_of(server_given_state(cluster, proxy) == HAP_STATE_UP &&
+		return tri_of(server_settings_state(cluster, proxy) == HAP_STATE_UP &&
 			      (!condition->wanted || stays_down ||
 			       (row->state != HAP_STATE_DOWN && !is_on_trial(row))));
 	/* A server that is down and drained says DOWN. */
@@ -445,7 +445,7 @@ static int8_t judge_server(const struct cluster *cluster, const struct cluster_p
 		return TRI_TRUE;
 	/* One whose name does not resolve says MAINT. */
 	if (condition->state == HAP_STATE_DRAIN && row->state == HAP_STATE_MAINT)
-		return tri_of(server_given_state(cluster, proxy) == HAP_STATE_DRAIN);
+		return tri_of(server_settings_state(cluster, proxy) == HAP_STATE_DRAIN);
 	return tri_of(row->state == condition->state);
 }
 
@@ -474,7 +474,7 @@ static int8_t judge_row(const struct cluster *cluster, const struct cluster_prox
 	case CONDITION_WEIGHT: return judge_weight(proxy, condition->number);
 	default:
 		if (row->state == HAP_STATE_OPEN &&
-		    server_given_hides_pause(cluster, proxy->instance))
+		    server_settings_hides_pause(cluster, proxy->instance))
 			return TRI_TRUE; /* it took the command, and nothing else tells */
 		return tri_of((row->state == HAP_STATE_OPEN || row->state == HAP_STATE_FULL) ==
 			      condition->wanted);

@@ -209,7 +209,7 @@ static bool is_left_drained(const struct command_input *input, const struct clus
 static bool stays_drained(const struct command_input *input, const struct cluster_proxy *proxy)
 {
 	return !is_ours(input, proxy) &&
-	       server_given_state(input->cluster, proxy) == HAP_STATE_DRAIN;
+	       server_settings_state(input->cluster, proxy) == HAP_STATE_DRAIN;
 }
 
 /* In the HAProxies that answer now; or in those that do not, which may run on this very node and come last: one that

@@ -227,7 +227,7 @@ static void tell_followed(const struct cluster *cluster, const struct cluster_pr
 	error_set(idle, "%s/%s tracks another server and is %s%s%s%s", row->proxy, row->name,
 		  status_of(row), told ? "" : " (via ", told ? "" : via, told ? "" : ")");
 	size_t len = strlen(idle->text);
-	if (root != proxy && server_given_state(cluster, root) != HAP_STATE_UP)
+	if (root != proxy && server_settings_state(cluster, root) != HAP_STATE_UP)
 		snprintf(idle->text + len, sizeof(idle->text) - len,
 			 "; run server-ready %s/%s to clear this", root->row->proxy,
 			 root->row->name);
@@ -317,7 +317,7 @@ static struct unreadiness look_unready(const struct cluster *cluster,
 	enum hap_state state = proxy->row->state;
 	bool unchecked = server_is_unchecked(cluster, proxy);
 	return (struct unreadiness){
-		.given = server_given_state(cluster, proxy) != HAP_STATE_UP,
+		.given = server_settings_state(cluster, proxy) != HAP_STATE_UP,
 		.hidden = state == HAP_STATE_DOWN && proxy->state == NULL && !unchecked &&
 			  server_followed(cluster, proxy) == NULL,
 		.forced = unchecked && (state == HAP_STATE_DOWN || state == HAP_STATE_NOLB),
@@ -353,7 +353,7 @@ static bool needs_state(const struct command_input *input, const struct cluster_
 	bool follows = row->status != NULL && strstr(row->status, "(via ") != NULL;
 	if (follows)
 		tell_followed(input->cluster, proxy, idle);
-	return !follows && server_given_state(input->cluster, proxy) != state;
+	return !follows && server_settings_state(input->cluster, proxy) != state;
 }
 
 static bool needs_drain(const struct command_input *input, const struct cluster_proxy *proxy,
@@ -536,7 +536,7 @@ static bool is_open(const struct hap_row *row)
 static bool needs_enable(const struct command_input *input, const struct cluster_proxy *proxy,
 			 UNUSED struct error *idle)
 {
-	return !is_open(proxy->row) || server_given_hides_pause(input->cluster, proxy->instance);
+	return !is_open(proxy->row) || server_settings_hides_pause(input->cluster, proxy->instance);
 }
 
 static bool enable_row(UNUSED const struct command_input *input, struct plan *plan,

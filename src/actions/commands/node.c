@@ -48,7 +48,7 @@ static void note_drained(const struct cluster *cluster, const struct cluster_nod
 {
 	size_t drained = 0;
 	for (size_t i = 0; i < node->server_count; i++)
-		drained += server_given_state(cluster, &cluster->proxies[node->servers[i]]) ==
+		drained += server_settings_state(cluster, &cluster->proxies[node->servers[i]]) ==
 			   HAP_STATE_DRAIN;
 	if (drained > 0)
 		plan_note_add(

@@ -193,7 +193,7 @@ bool server_set_state(struct plan *plan, const struct cluster *cluster,
 		plan_haproxy(plan, server_state_text(plan, name, state), proxy->instance, &change);
 	step->many = arena_printf(plan->arena, "%s in HAProxy %s",
 				  server_state_text(plan, "servers", state), proxy->instance);
-	server_undo(plan, step, change.kind, server_given_state(cluster, proxy));
+	server_undo(plan, step, change.kind, server_settings_state(cluster, proxy));
 	if (state != HAP_STATE_UP)
 		server_note_old_sessions(plan, cluster, proxy);
 	/* Who comes out of maintenance is up, whatever it was before, and no check takes it down again. */

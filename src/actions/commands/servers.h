@@ -9,7 +9,7 @@
 
 #include "actions/commands/command.h"
 #include "actions/commands/plan.h"
-#include "actions/commands/server_given.h"
+#include "actions/commands/server_settings.h"
 
 /* Whether the names of a row can stand in a line to the runtime socket: HAProxy's own configuration takes no
  * other characters, so that any other name is not one. False with `err`. */

@@ -339,7 +339,7 @@ static void service_expect_up(const struct command_input *input, struct plan *pl
 		service_enable_server(plan, server, name, checked);
 	/* Another server that was down before may be down on purpose. */
 	bool named = strcmp(row->proxy, target->server->row->proxy) == 0 &&
-		     server_given_state(c, server) == HAP_STATE_UP;
+		     server_settings_state(c, server) == HAP_STATE_UP;
 	if (!taken_out && !named)
 		return;
 	struct condition up = server_condition(plan, CONDITION_SERVER, server);

@@ -9,7 +9,7 @@
 #include "actions/commands/balancers.h"
 #include "actions/commands/condition.h"
 #include "actions/commands/lookup.h"
-#include "actions/commands/server_given.h"
+#include "actions/commands/server_settings.h"
 #include "actions/jobs/values.h"
 #include "base/arena.h"
 #include "base/attr.h"
@@ -399,7 +399,7 @@ static const char *conditions_server_fault(const struct path *path, size_t row)
 	const struct cluster_proxy *server = &path->cluster->proxies[row];
 	const enum hop_fault fault = path_server_fault(path, row);
 	const bool is_disabled = fault == FAULT_OUT_OF_ROTATION &&
-				 server_given_state(path->cluster, server) != HAP_STATE_UP;
+				 server_settings_state(path->cluster, server) != HAP_STATE_UP;
 	if (fault == FAULT_DOWN || is_disabled ||
 	    (server->failing && server->standby == STANDBY_NONE))
 		return "is not up";

@@ -17,7 +17,8 @@ const struct cluster_proxy *server_followed(const struct cluster *cluster,
 
 /* Returns the state that was set for the server itself. UP: none, even if it is out of use because of the server that
  * it follows, its weight, or a missing address. If it is down, only `proxy->state` has whether it is drained. */
-enum hap_state server_given_state(const struct cluster *cluster, const struct cluster_proxy *proxy);
+enum hap_state server_settings_state(const struct cluster *cluster,
+				     const struct cluster_proxy *proxy);
 
 /* Whether no check and no agent ever changes the server's health, so that a command's effect lasts. */
 bool server_is_unchecked(const struct cluster *cluster, const struct cluster_proxy *proxy);
@@ -26,4 +27,4 @@ bool server_is_unchecked(const struct cluster *cluster, const struct cluster_pro
 int64_t server_weight(const struct cluster_proxy *proxy);
 
 /* Whether this HAProxy reports even a paused frontend as "OPEN": 2.3 to 2.6.5 do. */
-bool server_given_hides_pause(const struct cluster *cluster, const char *instance);
+bool server_settings_hides_pause(const struct cluster *cluster, const char *instance);

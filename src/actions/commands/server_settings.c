@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "actions/commands/server_given.h"
+#include "actions/commands/server_settings.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -23,7 +23,7 @@ const struct cluster_proxy *server_followed(const struct cluster *cluster,
 }
 
 /* Whether the server is in maintenance because of a tracked server or a failed name resolution, not by a command. */
-static bool server_given_inherits_maint(const struct hap_row *row)
+static bool server_settings_inherits_maint(const struct hap_row *row)
 {
 	return row->status != NULL && (strstr(row->status, "(via ") != NULL ||
 				       strstr(row->status, "(resolution)") != NULL);
@@ -31,8 +31,8 @@ static bool server_given_inherits_maint(const struct hap_row *row)
 
 /* Whether a drained server was not drained by a command. HAProxy 1.5 reports a server of weight 0 as drained, and has
  * no servers' state. */
-static bool server_given_inherits_drain(const struct cluster *cluster,
-					const struct cluster_proxy *proxy)
+static bool server_settings_inherits_drain(const struct cluster *cluster,
+					   const struct cluster_proxy *proxy)
 {
 	if (proxy->state != NULL && server_is_drained(proxy->state))
 		return (proxy->state->admin & SERVER_FORCED_DRAIN) == 0;
@@ -41,25 +41,27 @@ static bool server_given_inherits_drain(const struct cluster *cluster,
 	       (proxy->state == NULL && proxy->row->numbers[HAP_WEIGHT] == 0);
 }
 
-enum hap_state server_given_state(const struct cluster *cluster, const struct cluster_proxy *proxy)
+enum hap_state server_settings_state(const struct cluster *cluster,
+				     const struct cluster_proxy *proxy)
 {
 	const struct hap_row *row = proxy->row;
 	uint32_t admin = proxy->state == NULL ? 0 : proxy->state->admin;
 	bool drained = (admin & SERVER_FORCED_DRAIN) != 0;
 	switch (row->state) {
 	case HAP_STATE_MAINT:
-		if (!server_given_inherits_maint(row) || (admin & SERVER_FORCED_MAINT) != 0)
+		if (!server_settings_inherits_maint(row) || (admin & SERVER_FORCED_MAINT) != 0)
 			return HAP_STATE_MAINT;
 		return drained ? HAP_STATE_DRAIN : HAP_STATE_UP;
 	case HAP_STATE_DRAIN:
-		return server_given_inherits_drain(cluster, proxy) ? HAP_STATE_UP : HAP_STATE_DRAIN;
+		return server_settings_inherits_drain(cluster, proxy) ? HAP_STATE_UP
+								      : HAP_STATE_DRAIN;
 	case HAP_STATE_DOWN: return drained ? HAP_STATE_DRAIN : HAP_STATE_UP;
 	default: return HAP_STATE_UP;
 	}
 }
 
 /* Whether this HAProxy reports the checks of any server. If not, a missing column does not prove that there are none. */
-static bool server_given_reports_checks(const struct cluster *cluster, const char *instance)
+static bool server_settings_reports_checks(const struct cluster *cluster, const char *instance)
 {
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		const struct cluster_proxy *p = &cluster->proxies[i];
@@ -84,7 +86,7 @@ bool server_is_unchecked(const struct cluster *cluster, const struct cluster_pro
 	/* Up to 2.4, HAProxy reports a server that is never checked as initialising forever. */
 	return (check == NULL || strcmp(check, "INI") == 0) &&
 	       row->texts[HAP_AGENT_STATUS] == NULL &&
-	       server_given_reports_checks(cluster, proxy->instance);
+	       server_settings_reports_checks(cluster, proxy->instance);
 }
 
 int64_t server_weight(const struct cluster_proxy *proxy)
@@ -97,7 +99,7 @@ int64_t server_weight(const struct cluster_proxy *proxy)
 	return proxy->state == NULL ? -1 : proxy->state->weight;
 }
 
-bool server_given_hides_pause(const struct cluster *cluster, const char *instance)
+bool server_settings_hides_pause(const struct cluster *cluster, const char *instance)
 {
 	static const char *const versions[] = { "2.3",   "2.4",   "2.5",   "2.6.0", "2.6.1",
 						"2.6.2", "2.6.3", "2.6.4", "2.6.5", NULL };
