@@ -19,9 +19,9 @@ RETIRED = ("mend(s|ed|ing)?", "folders?", "persons?", "people", "somebody", "nob
 PATTERN = re.compile(rf"(?<![\w=./\"-])({'|'.join(RETIRED)})(?![\w=-])", re.IGNORECASE)
 
 # The private words that have left the names of files, types and functions. Some are harmless elsewhere in a name, but not as its module.
-PRIVATE = ("ailing", "ailments?", "askers?", "bonds?", "census", "companions?", "cures?", "distress", "dut(y|ies)", "folders?", "inquir(y|ies)", "keepers?",
-           "lapses?", "ledger", "lineup", "mends?", "messenger", "novelty", "papers?", "roster", "said", "sayings?", "sightings?", "spells?", "stopgaps?",
-           "succession", "surveys?", "suspicions?", "testimony", "things?", "tolls?", "trials?", "troubles?", "twins?", "voices?", "wiring")
+PRIVATE = ("ailing", "ailments?", "askers?", "bonds?", "census", "companions?", "cures?", "distress", "dut(y|ies)", "folders?", "foresee", "inquir(y|ies)",
+           "keepers?", "lapses?", "ledger", "lineup", "mends?", "messenger", "novelty", "papers?", "roster", "said", "sayings?", "sightings?", "spells?",
+           "stopgaps?", "succession", "surveys?", "suspicions?", "testimony", "things?", "tolls?", "trials?", "troubles?", "twins?", "voices?", "wiring")
 PRIVATE_MODULES = ("account", "blame", "complaint", "concern", "contrast", "courses?", "daemon_remains", "followed", "opinions", "proof", "readied",
                    "rivals", "scene", "story", "tie")
 PRIVATE_NAME = re.compile(rf"(?<![a-z])({'|'.join(PRIVATE)})(?![a-z])|(?:^|/)({'|'.join(PRIVATE_MODULES)})[_.]", re.IGNORECASE)

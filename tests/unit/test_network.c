@@ -908,7 +908,7 @@ static void assert_reload_verdict(const char *second_server, const char *expecte
 	assert_string_equal(plan_note(plan, 0), "weights that were set at run time are reset");
 	struct preview preview = { .arena = plan->arena, .ok = true, .foreseen = true };
 	enum severity severity;
-	preview_foresee_lags(&preview, plan, cluster);
+	preview_predict_lags(&preview, plan, cluster);
 	assert_string_equal(summary_text(plan, &preview, &severity), expected);
 	assert_int_equal(preview_is_within(&preview, 1000, &err), severity == SEVERITY_OK);
 	assert_true(preview_is_within(&preview, 5000, &err));

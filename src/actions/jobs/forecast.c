@@ -180,9 +180,9 @@ static void job_forecast_take_transition(const struct job_forecast *f, size_t at
 	const struct cluster *cluster = engine_cluster(f->options.engine);
 	const struct transition **all = f->tour->transitions.items;
 	then->transitions = (struct vec){ .items = &all[at], .count = 1 };
-	then->forecast = preview_foresee_part(f->tour, cluster, at, at + 1);
+	then->forecast = preview_predict_part(f->tour, cluster, at, at + 1);
 	/* The tour does not drain, so the lags are those of the node's own preview. */
-	preview_foresee_lags(then, f->plan, cluster);
+	preview_predict_lags(then, f->plan, cluster);
 	const struct forecast_input input = { .cluster = cluster,
 					      .transitions = all,
 					      .transition_count = at + 1,
@@ -342,7 +342,7 @@ static void job_forecast_on_tour(void *user, struct preview *preview)
 {
 	struct job_forecast *f = user;
 	f->job = NULL;
-	preview_foresee(preview, f->tour_plan, engine_path(f->options.engine));
+	preview_predict(preview, f->tour_plan, engine_path(f->options.engine));
 	if (preview->foreseen && preview->transitions.count == 2 * f->turns.used) {
 		f->tour = preview;
 		f->sums.count = 0;

@@ -211,14 +211,14 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 		   const struct path *judged);
 
 /* The part of that for which services and resources are interrupted, and for how long. */
-void preview_foresee(struct preview *preview, const struct plan *plan, const struct path *path);
+void preview_predict(struct preview *preview, const struct plan *plan, const struct path *path);
 
 /* The part that sets `lags`, from the transitions and `traffic`. */
-void preview_foresee_lags(struct preview *preview, const struct plan *plan,
+void preview_predict_lags(struct preview *preview, const struct plan *plan,
 			  const struct cluster *cluster);
 
 /* The interruptions that the transitions from `first` up to `end` add to those before them. */
-struct forecast preview_foresee_part(struct preview *preview, const struct cluster *cluster,
+struct forecast preview_predict_part(struct preview *preview, const struct cluster *cluster,
 				     size_t first, size_t end);
 
 /* preview_better.c: looks for a way that costs clients less; `input` is what the foresight was made from. */

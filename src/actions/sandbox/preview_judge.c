@@ -507,7 +507,7 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 	if (!plan->supposed)
 		left_behind_judge(preview, plan, cluster);
 	struct path *built = judged == NULL ? path_build(cluster) : NULL;
-	preview_foresee(preview, plan, judged == NULL ? built : judged);
+	preview_predict(preview, plan, judged == NULL ? built : judged);
 	path_free(built);
 	preview_judge_idle(preview);
 }

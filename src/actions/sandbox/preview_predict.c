@@ -23,7 +23,7 @@
 #define NEAR_TENTHS 7
 
 /* How long the other members take to notice a lost one. */
-static struct span preview_foresee_notice(const struct cluster *cluster)
+static struct span preview_predict_notice(const struct cluster *cluster)
 {
 	/* Members of corosync; it has no remote or guest nodes. */
 	const struct pacemaker *pacemaker = cluster->pacemaker;
@@ -39,7 +39,7 @@ static struct span preview_foresee_notice(const struct cluster *cluster)
 }
 
 /* Warns of operations that take nearly as long as their timeout, after which they fail. */
-static void preview_foresee_warn_of_limits(struct preview *preview,
+static void preview_predict_warn_of_limits(struct preview *preview,
 					   const struct transition *transition)
 {
 	for (size_t i = 0; i < transition->count; i++) {
@@ -60,7 +60,7 @@ static void preview_foresee_warn_of_limits(struct preview *preview,
 }
 
 /* Appends the interruptions that `all` has beyond those of its `earlier` part. */
-static void preview_foresee_subtract(const struct forecast *all, const struct forecast *earlier,
+static void preview_predict_subtract(const struct forecast *all, const struct forecast *earlier,
 				     struct vec *out)
 {
 	for (size_t i = 0; i < all->count; i++) {
@@ -78,7 +78,7 @@ static void preview_foresee_subtract(const struct forecast *all, const struct fo
 	}
 }
 
-struct forecast preview_foresee_part(struct preview *preview, const struct cluster *cluster,
+struct forecast preview_predict_part(struct preview *preview, const struct cluster *cluster,
 				     size_t first, size_t end)
 {
 	struct forecast_input input = { .cluster = cluster,
@@ -91,14 +91,14 @@ struct forecast preview_foresee_part(struct preview *preview, const struct clust
 	forecast_compute(&input, preview->arena, &earlier);
 	input.transition_count = end;
 	forecast_compute(&input, preview->arena, &part);
-	preview_foresee_subtract(&part, &earlier, &added);
+	preview_predict_subtract(&part, &earlier, &added);
 	part.count = added.count;
 	part.items = vec_give(&added, sizeof(*part.items), preview->arena);
 	return part;
 }
 
 /* Finds the further interruptions by the undo: each move is an interruption of its own. */
-static void preview_foresee_return(struct preview *preview, const struct path *path,
+static void preview_predict_return(struct preview *preview, const struct path *path,
 				   const struct forecast_input *there)
 {
 	struct forecast_input both = *there;
@@ -113,12 +113,12 @@ static void preview_foresee_return(struct preview *preview, const struct path *p
 	transitions[both.transition_count++] = preview->back;
 	both.transitions = transitions;
 	forecast_compute(&both, preview->arena, &all);
-	preview_foresee_subtract(&all, &preview->forecast, &preview->again);
+	preview_predict_subtract(&all, &preview->forecast, &preview->again);
 	traffic_replace_outages(&preview->undo_traffic, path, &both, preview->arena);
 }
 
 /* Whether the plan fences a working member. Corosync has to notice only the loss of such a node. */
-static bool preview_foresee_fences_member(const struct plan *plan, const struct cluster *cluster)
+static bool preview_predict_fences_member(const struct plan *plan, const struct cluster *cluster)
 {
 	for (size_t i = 0; i < plan->steps.count; i++) {
 		const struct step *step = plan_step(plan, i);
@@ -133,7 +133,7 @@ static bool preview_foresee_fences_member(const struct plan *plan, const struct 
 	return false;
 }
 
-void preview_foresee_lags(struct preview *preview, const struct plan *plan,
+void preview_predict_lags(struct preview *preview, const struct plan *plan,
 			  const struct cluster *cluster)
 {
 	const struct check_lag_input input = {
@@ -145,7 +145,7 @@ void preview_foresee_lags(struct preview *preview, const struct plan *plan,
 	preview->lags = check_lag_find(&input, preview->arena);
 }
 
-void preview_foresee(struct preview *preview, const struct plan *plan, const struct path *path)
+void preview_predict(struct preview *preview, const struct plan *plan, const struct path *path)
 {
 	const struct cluster *cluster = path->cluster;
 	const struct transition *const *transitions = preview->transitions.items;
@@ -154,7 +154,7 @@ void preview_foresee(struct preview *preview, const struct plan *plan, const str
 		.transitions = transitions,
 		.transition_count = preview->transitions.count,
 		.durations = &preview->durations,
-		.notice = preview_foresee_notice(cluster),
+		.notice = preview_predict_notice(cluster),
 	};
 	const char **lost = arena_array(preview->arena, plan->steps.count + 1, sizeof(*lost));
 	for (size_t i = 0; plan->supposed && i < plan->steps.count; i++) {
@@ -163,7 +163,7 @@ void preview_foresee(struct preview *preview, const struct plan *plan, const str
 			lost[input.lost_count++] = step->simulate_node;
 	}
 	input.lost = lost;
-	input.fences = !plan->supposed && preview_foresee_fences_member(plan, cluster);
+	input.fences = !plan->supposed && preview_predict_fences_member(plan, cluster);
 	preview->foreseen = preview->ok;
 	for (size_t i = 0; i < input.transition_count; i++)
 		preview->foreseen = preview->foreseen && transitions[i] != NULL;
@@ -173,14 +173,14 @@ void preview_foresee(struct preview *preview, const struct plan *plan, const str
 	else
 		input.transition_count = 0;
 	traffic_judge(preview, plan, path, &input);
-	preview_foresee_lags(preview, plan, cluster);
-	preview_foresee_return(preview, path, &input);
+	preview_predict_lags(preview, plan, cluster);
+	preview_predict_return(preview, path, &input);
 	for (size_t i = 0; i < input.transition_count; i++)
-		preview_foresee_warn_of_limits(preview, transitions[i]);
+		preview_predict_warn_of_limits(preview, transitions[i]);
 	preview_find_better(preview, plan, &input);
 }
 
-static bool preview_foresee_check(const struct interruption *items, size_t count, int64_t limit_ms,
+static bool preview_predict_check(const struct interruption *items, size_t count, int64_t limit_ms,
 				  struct error *err)
 {
 	char text[256];
@@ -198,14 +198,14 @@ bool preview_is_within(const struct preview *preview, int64_t limit_ms, struct e
 		return error_set(err, "downtime is unknown: %s", preview->error.text);
 	if (!preview->foreseen)
 		return error_set(err, "downtime is unknown");
-	if (!preview_foresee_check(preview->forecast.items, preview->forecast.count, limit_ms, err))
+	if (!preview_predict_check(preview->forecast.items, preview->forecast.count, limit_ms, err))
 		return false;
 	VEC_FOREACH (const struct preview_backend, backend, &preview->backends) {
 		if (backend->left == 0)
 			return error_set(err, "service %s would have no servers left",
 					 backend->backend);
 	}
-	if (!preview_foresee_check(preview->traffic.outages, preview->traffic.count, limit_ms, err))
+	if (!preview_predict_check(preview->traffic.outages, preview->traffic.count, limit_ms, err))
 		return false;
 	for (size_t i = 0; i < preview->lags.count; i++) {
 		if (check_lag_estimate_ms(&preview->lags.items[i]) > limit_ms)
