@@ -28,7 +28,7 @@ TARGETS = [
            ["parsers/cib_status/[!p]*.c", "parsers/cib_document/[!h]*.c", "model/cib_rule.c", "base/xml/reader.c", "base/xml/repair.c", "base/xml/found.c"], 87),
     Target("csv", "haproxy", ["haproxy/*", "lab/*/haproxy.txt", "saved/stats*"],
            ["base/csv.c", "parsers/haproxy_table.c",
-            "base/files/folded.c", "base/files/latin.c", "base/files/mail.c", "base/files/prompt_cut.c", "base/files/starts.c"], 80),
+            "base/files/folded.c", "base/files/latin.c", "base/files/mail.c", "base/files/prompt_cut.c", "base/files/line_prefixes.c"], 80),
     Target("show-info", "haproxy", ["haproxy/*info*", "haproxy/*socket*", "lab/*/haproxy.txt"],
            ["collectors/haproxy.c"], 62),
     Target("server-states", "server-states", ["server-states/*"], ["collectors/server_states.c"], 82),

@@ -174,7 +174,7 @@ struct decode {
 	struct bytes partial; /* an incomplete character */
 	struct bytes clean;
 
-	struct decode_starts starts;
+	struct decode_prefixes prefixes;
 	struct margin margin;
 	struct decode_prompt prompt;
 	struct decode_folded folded;
@@ -203,7 +203,7 @@ void decode_free(struct decode *decode)
 	bytes_done(&decode->clean);
 	bytes_done(&decode->margin.out);
 	mail_done(&decode->mail);
-	starts_done(&decode->starts);
+	line_prefixes_done(&decode->prefixes);
 	prompt_done(&decode->prompt);
 	folded_done(&decode->folded);
 	latin_done(&decode->latin);
@@ -307,7 +307,7 @@ static const char *decode_replace_marked(struct decode *decode, const char *p, c
 static bool decode_pass_on(struct decode *decode, const char *data, size_t len, bool end,
 			   struct error *err)
 {
-	starts_cut(&decode->starts, &data, &len, end);
+	line_prefixes_cut(&decode->prefixes, &data, &len, end);
 	decode_margin_cut(&decode->margin, &data, &len);
 	prompt_cut(&decode->prompt, &data, &len, end);
 	folded_join(&decode->folded, &data, &len, end);

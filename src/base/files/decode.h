@@ -11,7 +11,7 @@
  * blanks;
  * - ends lines with LF that end with CR alone (CR LF stays: every parser accepts it);
  * - removes the "> " that mail programs put in front of quoted lines;
- * - removes the numbers and names that tools write in front of lines (starts.c);
+ * - removes the numbers and names that tools write in front of lines (line_prefixes.c);
  * - removes blanks in front of all lines, and behind them up to the width of a terminal;
  * - empties lines with a shell's prompt and command, or a fence of Markdown (prompt_cut.c);
  * - joins rows of HAProxy's statistics that a terminal has broken (folded.c).

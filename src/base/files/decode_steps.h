@@ -83,7 +83,7 @@ void folded_done(struct decode_folded *folded);
  * frame that is the same in all lines. */
 
 /* Zero-initialise. */
-struct decode_starts {
+struct decode_prefixes {
 	bool are_known; /* the first two lines have come */
 	bool are_there; /* … and begin alike */
 	bool in_line; /* behind the start of a line */
@@ -93,9 +93,9 @@ struct decode_starts {
 	struct bytes out;
 };
 
-void starts_cut(struct decode_starts *starts, const char **data, size_t *len, bool end);
+void line_prefixes_cut(struct decode_prefixes *prefixes, const char **data, size_t *len, bool end);
 
-void starts_done(struct decode_starts *starts);
+void line_prefixes_done(struct decode_prefixes *prefixes);
 
 /* Empties lines that were copied from a terminal or a page together with a file: a shell's prompts with their commands, and the
  * fences that Markdown puts around code. The numbers of the other lines stay. */

@@ -16,7 +16,7 @@
 /* A document whose first line is longer has none of this. */
 #define HELD_MAX ((size_t)64 * 1024)
 
-static size_t starts_count_blanks(const char *s, size_t len)
+static size_t line_prefixes_count_blanks(const char *s, size_t len)
 {
 	size_t n = 0;
 	while (n < len && (s[n] == ' ' || s[n] == '\t'))
@@ -25,10 +25,10 @@ static size_t starts_count_blanks(const char *s, size_t len)
 }
 
 /* Length of this number in front of a line, "     1\t", "1:"; 0: the line has another one, or none. */
-static size_t starts_number_len(const char *line, size_t len, int64_t number)
+static size_t line_prefixes_number_len(const char *line, size_t len, int64_t number)
 {
 	int64_t value;
-	size_t begin = starts_count_blanks(line, len);
+	size_t begin = line_prefixes_count_blanks(line, len);
 	size_t end = begin;
 	while (end < len && isdigit((unsigned char)line[end]))
 		end++;
@@ -40,14 +40,14 @@ static size_t starts_number_len(const char *line, size_t len, int64_t number)
 }
 
 /* Length of a name in front of a line, "node1: " of clush, "pcmk-1  | " of compose, or of a frame, "| ", "│". */
-static size_t starts_word_len(const char *line, size_t len)
+static size_t line_prefixes_word_len(const char *line, size_t len)
 {
 	static const char frame[] = "│";
 	size_t name = 0;
 	while (name < len && (isalnum((unsigned char)line[name]) ||
 			      (line[name] != '\0' && strchr("._-", line[name]) != NULL)))
 		name++;
-	size_t n = name + starts_count_blanks(line + name, len - name);
+	size_t n = name + line_prefixes_count_blanks(line + name, len - name);
 	if (name > 0 && name + 1 < len && line[name] == ':' && line[name + 1] == ' ')
 		return name + 2;
 	if (n < len && line[n] == '|')
@@ -56,95 +56,98 @@ static size_t starts_word_len(const char *line, size_t len)
 }
 
 /* Length of what is in front of this line, which may have its end. */
-static size_t starts_len(const struct decode_starts *starts, const char *line, size_t len)
+static size_t line_prefixes_len(const struct decode_prefixes *prefixes, const char *line,
+				size_t len)
 {
-	const struct bytes *word = &starts->word;
+	const struct bytes *word = &prefixes->word;
 	while (len > 0 && (line[len - 1] == '\n' || line[len - 1] == '\r'))
 		len--;
 	if (word->len == 0)
-		return starts_number_len(line, len, starts->number + 1);
+		return line_prefixes_number_len(line, len, prefixes->number + 1);
 	/* An empty line has no blank behind the name. */
 	size_t most = len + 1 == word->len && word->data[len] == ' ' ? len : word->len;
 	return len >= most && memcmp(line, word->data, most) == 0 ? most : 0;
 }
 
 /* Looks at the first two lines with text: both must begin alike. Returns whether they are there. */
-static bool starts_seek(struct decode_starts *starts, const char *text, size_t text_len, bool end)
+static bool line_prefixes_seek(struct decode_prefixes *prefixes, const char *text, size_t text_len,
+			       bool end)
 {
 	const char *at = text;
 	const char *last = at + text_len;
-	bytes_reset(&starts->word);
-	starts->number = 0;
+	bytes_reset(&prefixes->word);
+	prefixes->number = 0;
 	for (int lines = 0; lines < 2;) {
 		const char *newline = memchr(at, '\n', (size_t)(last - at));
 		size_t len = (size_t)((newline == NULL ? last : newline) - at);
 		if (newline == NULL && len < START_MAX && !end && text_len < HELD_MAX)
 			return false;
 		bool is_empty =
-			starts_count_blanks(at, len) + (len > 0 && at[len - 1] == '\r') >= len;
-		if (!is_empty && lines == 0 && starts_number_len(at, len, 1) == 0)
-			bytes_append(&starts->word, at, starts_word_len(at, len));
-		if (!is_empty && starts_len(starts, at, len) == 0)
+			line_prefixes_count_blanks(at, len) + (len > 0 && at[len - 1] == '\r') >=
+			len;
+		if (!is_empty && lines == 0 && line_prefixes_number_len(at, len, 1) == 0)
+			bytes_append(&prefixes->word, at, line_prefixes_word_len(at, len));
+		if (!is_empty && line_prefixes_len(prefixes, at, len) == 0)
 			break;
-		starts->number += !is_empty;
+		prefixes->number += !is_empty;
 		lines += !is_empty;
-		starts->are_there = lines == 2;
+		prefixes->are_there = lines == 2;
 		if (newline == NULL && lines < 2 && !end && text_len < HELD_MAX)
 			return false;
 		if (newline == NULL)
 			break;
 		at = newline + 1;
 	}
-	starts->number = 0;
+	prefixes->number = 0;
 	return true;
 }
 
 /* Takes a line, or its first part, without what is in front of it. */
-static void starts_take_line(struct decode_starts *starts, const char *line, size_t len)
+static void line_prefixes_take_line(struct decode_prefixes *prefixes, const char *line, size_t len)
 {
-	size_t cut = starts->in_line ? 0 : starts_len(starts, line, len);
-	starts->number += cut > 0;
-	bytes_append(&starts->out, line + cut, len - cut);
+	size_t cut = prefixes->in_line ? 0 : line_prefixes_len(prefixes, line, len);
+	prefixes->number += cut > 0;
+	bytes_append(&prefixes->out, line + cut, len - cut);
 }
 
-void starts_cut(struct decode_starts *starts, const char **data, size_t *len, bool end)
+void line_prefixes_cut(struct decode_prefixes *prefixes, const char **data, size_t *len, bool end)
 {
-	struct bytes *held = &starts->held;
+	struct bytes *held = &prefixes->held;
 	/* Most documents come in one piece, and need no copy. */
-	if (!starts->are_known && held->len == 0 && *len > 0)
-		starts->are_known = starts_seek(starts, *data, *len, end);
-	if (starts->are_known && !starts->are_there)
+	if (!prefixes->are_known && held->len == 0 && *len > 0)
+		prefixes->are_known = line_prefixes_seek(prefixes, *data, *len, end);
+	if (prefixes->are_known && !prefixes->are_there)
 		return;
 	if (*len > 0)
 		bytes_append(held, *data, *len);
-	bytes_reset(&starts->out);
+	bytes_reset(&prefixes->out);
 	if (held->len == 0)
 		return;
-	if (!starts->are_known)
-		starts->are_known = starts_seek(starts, held->data, held->len, end);
+	if (!prefixes->are_known)
+		prefixes->are_known = line_prefixes_seek(prefixes, held->data, held->len, end);
 	const char *at = held->data;
 	const char *last = at + held->len;
-	while (starts->are_known && at < last) {
+	while (prefixes->are_known && at < last) {
 		const char *newline = memchr(at, '\n', (size_t)(last - at));
-		const char *to = !starts->are_there || newline == NULL ? last : newline + 1;
-		if (starts->are_there && newline == NULL && !starts->in_line && !end &&
+		const char *to = !prefixes->are_there || newline == NULL ? last : newline + 1;
+		if (prefixes->are_there && newline == NULL && !prefixes->in_line && !end &&
 		    (size_t)(last - at) < START_MAX)
 			break;
-		if (starts->are_there)
-			starts_take_line(starts, at, (size_t)(to - at));
+		if (prefixes->are_there)
+			line_prefixes_take_line(prefixes, at, (size_t)(to - at));
 		else
-			bytes_append(&starts->out, at, (size_t)(to - at));
-		starts->in_line = newline == NULL;
+			bytes_append(&prefixes->out, at, (size_t)(to - at));
+		prefixes->in_line = newline == NULL;
 		at = to;
 	}
 	bytes_consume(held, (size_t)(at - held->data));
-	*data = starts->out.data == NULL ? "" : starts->out.data;
-	*len = starts->out.len;
+	*data = prefixes->out.data == NULL ? "" : prefixes->out.data;
+	*len = prefixes->out.len;
 }
 
-void starts_done(struct decode_starts *starts)
+void line_prefixes_done(struct decode_prefixes *prefixes)
 {
-	bytes_done(&starts->word);
-	bytes_done(&starts->held);
-	bytes_done(&starts->out);
+	bytes_done(&prefixes->word);
+	bytes_done(&prefixes->held);
+	bytes_done(&prefixes->out);
 }
