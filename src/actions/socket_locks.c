@@ -11,10 +11,10 @@
 #include "actions/request.h"
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/hidden_args.h"
 #include "base/io/io.h"
 #include "base/io/timer.h"
 #include "base/mem.h"
-#include "base/neutral.h"
 #include "base/program.h"
 #include "base/same.h"
 #include "base/vec.h"
@@ -78,7 +78,7 @@ const char *const *socket_locks_command(const char *directory, const struct sour
 	/* sudo shows its arguments while the lock is held, and HAProxy's name is in the directory's. */
 	struct bytes script = { 0 };
 	bytes_append_string(&script, "set --");
-	neutral_append_word(&script, directory);
+	hidden_args_append_word(&script, directory);
 	bytes_printf(&script, "; %s", lock_script);
 	const bool has_socket = source != NULL && source_has_socket_file(source);
 	const char *const argv[] = {

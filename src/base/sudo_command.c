@@ -7,7 +7,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
-#include "base/neutral.h"
+#include "base/hidden_args.h"
 #include "base/program.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -66,7 +66,7 @@ static bool sudo_command_is_all_sudo(const char *line)
 const char *const *sudo_command_as_root(const char *const *argv, bool outlives, struct arena *arena)
 {
 	const bool is_line =
-		neutral_is_script(argv) && argv[3] == NULL && sudo_command_is_all_sudo(argv[2]);
+		hidden_args_is_script(argv) && argv[3] == NULL && sudo_command_is_all_sudo(argv[2]);
 	if (!is_line && !same_text(argv[0], "sudo"))
 		return NULL;
 	const char *script = arena_printf(arena, "%s; " SUDO_FUNCTION "%s",

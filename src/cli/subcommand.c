@@ -16,12 +16,12 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/hidden_args.h"
 #include "base/io/host_access.h"
 #include "base/io/password_loan.h"
 #include "base/io/ssh_login.h"
 #include "base/io/tty_prompt.h"
 #include "base/log.h"
-#include "base/neutral.h"
 #include "base/program.h"
 #include "base/text.h"
 #include "cli/commit.h"
@@ -336,7 +336,7 @@ int subcommand_main(const struct subcommand *table, int argc, char **argv)
 	program_note_sudo_command();
 	/* Options and files can name a daemon, as in --haproxy. */
 	const int shown = argc > 1 && subcommand_find(table, argv[1]) != NULL ? 2 : 1;
-	argv = neutral_hide_arguments(argv, shown);
+	argv = hidden_args_erase(argv, shown);
 	program_search_sbin();
 	tty_prompt_enable();
 	host_access_inherit();

@@ -9,7 +9,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/channel_wire.h"
-#include "base/neutral.h"
+#include "base/hidden_args.h"
 #include "base/program.h"
 
 #define HELPER_MISSING "echo \"$n: not found\" >&2; exit 127"
@@ -166,7 +166,7 @@ static const char *ask_stream_by_sudo(const char *const *arguments, struct arena
 	struct bytes command = { 0 };
 	bytes_append_string(&script, "exec \"$0\"");
 	for (; *arguments != NULL; arguments++)
-		neutral_append_word(&script, *arguments);
+		hidden_args_append_word(&script, *arguments);
 	bytes_append_string(&command, SUDO_FULL " sh -c ");
 	bytes_append_quoted(&command, arena_take(arena, &script));
 	bytes_append_string(&command, " \"$f/$n\"");

@@ -16,7 +16,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/channel_wire.h"
-#include "base/neutral.h"
+#include "base/hidden_args.h"
 #include "base/program.h"
 #include "base/same.h"
 #include "base/sudo_command.h"
@@ -171,7 +171,7 @@ static const char *const *as_root_try_role(const char *self, const char *role,
 	if (access(role, X_OK) == -1)
 		return NULL;
 	const bool is_query = text_has_prefix(words[0], "holter-") && rights_may_split(words);
-	const char *const *split = neutral_split(words, arena);
+	const char *const *split = hidden_args_split(words, arena);
 	/* A site's rule may restrict a role's arguments. */
 	const bool may_split = is_query && as_root_is_listed(role, split, arena);
 	const char *rules = may_split ? as_root_list_rules() : NULL;
@@ -235,16 +235,16 @@ static bool as_root_continue(const char *self, const char *const *words, struct 
 		return false;
 	}
 	if (strcmp(words[0], "holter-service-ask") == 0)
-		as_root_by_own_rule(self, neutral_split(arguments, arena));
+		as_root_by_own_rule(self, hidden_args_split(arguments, arena));
 	if (!as_root_is_listed(self, arguments, arena))
 		return false;
 
 	/* Under noexec, the shell exits as if sudo had refused it. */
 	struct bytes script = { 0 };
 	bytes_append_string(&script, "env true 2>/dev/null || exit 1; exec");
-	neutral_append_word(&script, self);
+	hidden_args_append_word(&script, self);
 	for (size_t i = 0; arguments[i] != NULL; i++)
-		neutral_append_word(&script, arguments[i]);
+		hidden_args_append_word(&script, arguments[i]);
 	as_root_by_own_rule("sh", (const char *const[]){ "-c", arena_take(arena, &script), NULL });
 	if (!is_worker)
 		as_root_by_own_rule(self, arguments);

@@ -9,7 +9,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
-#include "base/neutral.h"
+#include "base/hidden_args.h"
 #include "base/text.h"
 #include "helpers/daemon_check.h"
 #include "helpers/proc/output_read.h"
@@ -43,7 +43,7 @@ static bool corosync_check_is_running(struct arena *arena)
 static int corosync_check_run(const struct corosync_check *check, const char *text,
 			      const char **output)
 {
-	char words[][32] = { NEUTRAL_CHECK_NAME, "-t", "-c", DAEMON_CHECK_FILE };
+	char words[][32] = { HIDDEN_ARGS_CHECK_NAME, "-t", "-c", DAEMON_CHECK_FILE };
 	char *argv[] = { words[0], words[1], check->has_option ? words[2] : NULL, words[3], NULL };
 	int fd;
 	const pid_t child = daemon_check_fork(&fd);

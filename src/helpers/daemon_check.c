@@ -11,7 +11,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/confine.h"
-#include "base/neutral.h"
+#include "base/hidden_args.h"
 #include "base/program.h"
 #include "helpers/proc/child.h"
 
@@ -40,7 +40,7 @@ void daemon_check_exec(const char *name, char **argv, bool may_show_name, struct
 	const char *program = program_find(name, arena);
 	if (program == NULL)
 		_exit(127);
-	const char *copy = neutral_copy_program(program, arena);
+	const char *copy = hidden_args_copy_program(program, arena);
 	alarm(DEADLINE_S);
 	if (confine_check()) {
 		if (copy != program)

@@ -18,7 +18,7 @@ pid_t daemon_check_fork(int *fd);
 #define DAEMON_CHECK_FILE "/proc/self/fd/499"
 void daemon_check_make_file(const char *text);
 
-/* In the child: runs a copy of the program (base/neutral.h). If a policy forbids that, it runs the
+/* In the child: runs a copy of the program (base/hidden_args.h). If a policy forbids that, it runs the
  * original only with `may_show_name`. Exits with 127 if it cannot. */
 _Noreturn void daemon_check_exec(const char *name, char **argv, bool may_show_name,
 				 struct arena *arena);

@@ -13,7 +13,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
-#include "base/neutral.h"
+#include "base/hidden_args.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "helpers/daemon_check.h"
@@ -99,7 +99,7 @@ static char **haproxy_check_make_argv(const struct names *files, bool has_aliase
 {
 	char **argv = arena_array(arena, 2 * files->count + 3, sizeof(*argv));
 	size_t count = 0;
-	argv[count++] = arena_strdup(arena, NEUTRAL_CHECK_NAME);
+	argv[count++] = arena_strdup(arena, HIDDEN_ARGS_CHECK_NAME);
 	argv[count++] = arena_strdup(arena, "-c");
 	for (size_t i = 0; i < files->count; i++) {
 		const int fd = has_aliases ? open(files->items[i], O_PATH | O_CLOEXEC) : -1;

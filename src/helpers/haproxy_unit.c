@@ -9,7 +9,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "base/neutral.h"
+#include "base/hidden_args.h"
 #include "base/text.h"
 #include "helpers/haproxy_check.h"
 #include "helpers/owner.h"
@@ -126,7 +126,7 @@ const char *haproxy_unit_read_failure(const struct haproxy_unit *unit, struct ar
 		"--no-pager",
 		"--output=cat",
 		arena_printf(arena, "--since=@%" PRId64, (failed_ms - LAST_WORDS_MS) / 1000),
-		neutral_select_unit(unit->name, arena),
+		hidden_args_select_unit(unit->name, arena),
 		NULL,
 	};
 	char *rest = output_run_text(arena, argv);

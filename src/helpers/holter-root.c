@@ -13,7 +13,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
-#include "base/neutral.h"
+#include "base/hidden_args.h"
 #include "base/num.h"
 #include "base/program.h"
 #include "base/text.h"
@@ -113,9 +113,9 @@ static int holter_root_run(const char *self, char **words, struct arena *arena)
 int main(int argc, char **argv)
 {
 	const char *self = program_self();
-	argv = neutral_hide_arguments(argv, 1);
+	argv = hidden_args_erase(argv, 1);
 	const int given_count = argc;
-	argc = neutral_join(argc, argv);
+	argc = hidden_args_join(argc, argv);
 	as_root_exit_if_noexec();
 	if (argc == 2 && strcmp(argv[1], AS_ROOT_PROBE) == 0)
 		return EXIT_SUCCESS;

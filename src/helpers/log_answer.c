@@ -12,7 +12,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "base/neutral.h"
+#include "base/hidden_args.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -78,7 +78,7 @@ static void log_answer_read_journal(const struct log_search *search, struct log_
 	const char *argv[2 * LOG_SEARCH_LIST_MAX + 3];
 	size_t count = 0;
 	for (size_t i = 0; i < search->units.count; i++)
-		argv[count++] = neutral_select_unit(search->units.items[i], r->arena);
+		argv[count++] = hidden_args_select_unit(search->units.items[i], r->arena);
 	for (size_t i = 0; i < search->identifiers.count; i++)
 		argv[count++] =
 			arena_printf(r->arena, "--identifier=%s", search->identifiers.items[i]);

@@ -9,8 +9,8 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/hidden_args.h"
 #include "base/mem.h"
-#include "base/neutral.h"
 #include "base/program.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -20,8 +20,8 @@ void reader_begin(const char *name, int *argc, char ***argv)
 	char *shown = (*argv)[0];
 	const size_t room = strlen(shown) + 1;
 	prctl(PR_SET_NAME, name);
-	*argv = neutral_hide_arguments(*argv, 0);
-	*argc = neutral_join(*argc, *argv);
+	*argv = hidden_args_erase(*argv, 0);
+	*argc = hidden_args_join(*argc, *argv);
 	snprintf(shown, room, "%s", name);
 	program_begin();
 	/* There, the dynamic loader's next argument is our file (packaging/static/start.c). */

@@ -18,7 +18,7 @@ int holter_haproxy_ask_main(int argc, char **argv);
 int holter_service_ask_main(int argc, char **argv);
 
 /* A helper's first call. From then on, the process list shows only `name`, which must be no longer
- * than the helper's own (base/neutral.h), and the process holds no directory. Replaces the
+ * than the helper's own (base/hidden_args.h), and the process holds no directory. Replaces the
  * arguments of main() with a joined copy. */
 void reader_begin(const char *name, int *argc, char ***argv);
 

@@ -17,7 +17,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/find_text.h"
-#include "base/neutral.h"
+#include "base/hidden_args.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -117,7 +117,7 @@ static void service_failures_find(const struct service_args *asked, const struct
 				     "--lines=1000",
 				     arena_printf(arena, "--since=@%" PRId64, since_ms / 1000),
 				     "_PID=1",
-				     neutral_select_unit(owner->unit, arena),
+				     hidden_args_select_unit(owner->unit, arena),
 				     NULL };
 	struct bytes text = { 0 };
 	int64_t first_ms = 0;

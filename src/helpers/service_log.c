@@ -13,7 +13,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "base/neutral.h"
+#include "base/hidden_args.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "helpers/log_access.h"
@@ -59,7 +59,7 @@ static bool service_log_read_journal(const struct owner *owner, struct arena *ar
 				 "--lines=200" };
 	size_t count = 5;
 	if (service_log_is_plain_unit(owner)) {
-		argv[count++] = neutral_select_unit(owner->unit, arena);
+		argv[count++] = hidden_args_select_unit(owner->unit, arena);
 	} else if (owner->unit != NULL) {
 		argv[count++] = arena_printf(arena, "_SYSTEMD_UNIT=%s", owner->unit);
 		argv[count++] = "+";
@@ -142,7 +142,7 @@ static size_t service_log_match(const struct owner *owner, struct arena *arena,
 {
 	size_t count = 0;
 	if (service_log_is_plain_unit(owner)) {
-		matches[count++] = neutral_select_unit(owner->unit, arena);
+		matches[count++] = hidden_args_select_unit(owner->unit, arena);
 		return count;
 	}
 	if (owner->unit != NULL && unit_name_is_socket(owner->unit)) {

@@ -7,7 +7,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "base/neutral.h"
+#include "base/hidden_args.h"
 #include "base/same.h"
 #include "helpers/container_engine.h"
 #include "helpers/proc/output_read.h"
@@ -33,7 +33,7 @@ struct stops stop_requests_of_unit(const char *unit, struct arena *arena)
 		"--output=short-unix",
 		arena_printf(arena, "--since=@%" PRId64, stop_requests_since_s()),
 		"_UID=0",
-		neutral_select_unit(unit, arena),
+		hidden_args_select_unit(unit, arena),
 		"JOB_TYPE=stop",
 		"JOB_RESULT=done",
 		NULL,

@@ -7,7 +7,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
-#include "base/neutral.h"
+#include "base/hidden_args.h"
 #include "base/num.h"
 #include "base/program.h"
 #include "base/same.h"
@@ -41,7 +41,7 @@ static void unit_show_query_loaded(const char *properties, const struct vec *nam
 {
 	struct vec patterns = { 0 };
 	VEC_FOREACH (const char *const, name, names)
-		VEC_PUSH(&patterns, const char *, neutral_match_unit(*name, arena));
+		VEC_PUSH(&patterns, const char *, hidden_args_match_unit(*name, arena));
 	unit_show_query(properties, &patterns, arena, units);
 }
 

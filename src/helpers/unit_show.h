@@ -4,7 +4,7 @@
 /* Queries systemd about many units at once. A unit is then the text of its properties, with a newline
  * before each.
  *
- * `systemctl show` gets patterns that no health check mistakes for a daemon (base/neutral.h). They
+ * `systemctl show` gets patterns that no health check mistakes for a daemon (base/hidden_args.h). They
  * match only the loaded units: those that run, have failed, or are enabled or needed. */
 
 #pragma once

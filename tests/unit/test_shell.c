@@ -10,7 +10,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
-#include "base/neutral.h"
+#include "base/hidden_args.h"
 #include "base/shell.h"
 #include "support/test.h"
 
@@ -121,7 +121,7 @@ static void login_shells_join_split_words(void **state)
 	bytes_append_string(&line, "env printf '%s:'");
 	for (int i = 0; i < COMMANDS; i++) {
 		const char *word = random_daemon_word(&seed, arena);
-		neutral_append_word(&line, word);
+		hidden_args_append_word(&line, word);
 		bytes_printf(&expected, "%s:", word);
 	}
 	assert_names_no_daemon(line.data);
@@ -143,11 +143,11 @@ static void a_helper_joins_split_words(void **state)
 	unsigned seed = 3;
 	for (int i = 0; i < 10 * COMMANDS; i++) {
 		const char *const words[] = { random_daemon_word(&seed, arena), NULL };
-		const char *const *split = neutral_split(words, arena);
+		const char *const *split = hidden_args_split(words, arena);
 		char *argv[] = { arena_strdup(arena, "helper"), arena_strdup(arena, split[0]),
 				 arena_strdup(arena, split[1]), NULL };
 		assert_names_no_daemon(split[1]);
-		assert_int_equal(neutral_join(3, argv), 2);
+		assert_int_equal(hidden_args_join(3, argv), 2);
 		assert_string_equal(argv[1], words[0]);
 		assert_null(argv[2]);
 	}
@@ -167,8 +167,8 @@ static void a_wrapped_script_gets_its_arguments_and_shows_none(void **state)
 		words[i] = random_daemon_word(&seed, arena);
 		expected = arena_printf(arena, "%s%s:", expected, words[i]);
 	}
-	for (const char *const *word = neutral_wrap(words, arena); *word != NULL; word++)
-		neutral_append_word(&line, *word);
+	for (const char *const *word = hidden_args_wrap(words, arena); *word != NULL; word++)
+		hidden_args_append_word(&line, *word);
 	assert_output("eval \"$SCRIPT\"", line.data, arena_printf(arena, "%s0\n", expected));
 	bytes_done(&line);
 	arena_free(arena);

@@ -17,6 +17,7 @@
 #include "base/clock.h"
 #include "base/files/unpack.h"
 #include "base/files/whole_file.h"
+#include "base/hidden_args.h"
 #include "base/io/host_access.h"
 #include "base/io/io_job.h"
 #include "base/io/loader.h"
@@ -25,7 +26,6 @@
 #include "base/io/sudo_dialog.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "base/neutral.h"
 #include "base/program.h"
 #include "base/same.h"
 #include "base/secret.h"
@@ -184,8 +184,8 @@ static void session_append_command(struct bytes *out, const struct request *requ
 	const char *const *argv = request->reader != NULL ? request->reader : request->as_root;
 	if (argv == NULL)
 		argv = sudo_command_as_root(request->argv, request->effect == EFFECT_ACT, arena);
-	if (neutral_is_script(argv))
-		session_append_argv(out, neutral_wrapper);
+	if (hidden_args_is_script(argv))
+		session_append_argv(out, hidden_args_wrapper);
 	session_append_argv(out, argv);
 	arena_free(arena);
 }

@@ -18,9 +18,9 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/confine.h"
+#include "base/hidden_args.h"
 #include "base/io/password_loan.h"
 #include "base/mem.h"
-#include "base/neutral.h"
 #include "base/program.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -210,8 +210,8 @@ static int spawn_isolated(pid_t *pid, const char *path, int out, char **argv, ch
 		signal(number, SIG_DFL);
 	sigemptyset(&none);
 	sigprocmask(SIG_SETMASK, &none, NULL);
-	const char *copy = neutral_copy_program(path, arena);
-	argv[0] = arena_strdup(arena, NEUTRAL_CHECK_NAME);
+	const char *copy = hidden_args_copy_program(path, arena);
+	argv[0] = arena_strdup(arena, HIDDEN_ARGS_CHECK_NAME);
 	if (dup2(out, STDOUT_FILENO) != -1 && dup2(out, STDERR_FILENO) != -1 && confine_isolate() &&
 	    spawn_limit_memory()) {
 		execve(copy, argv, env);
@@ -239,7 +239,7 @@ bool spawn_start(const struct spawn *spawn, pid_t *pid, struct error *err)
 		die("cannot prepare to start %s: %s", name, strerror(rc));
 
 	const char *path = find_program(spawn->argv[0], arena, &rc);
-	char **argv = copy_words(neutral_wrap(spawn->argv, arena), arena);
+	char **argv = copy_words(hidden_args_wrap(spawn->argv, arena), arena);
 	char **env = make_environment(spawn, arena);
 	if (path != NULL && spawn->isolated)
 		rc = spawn_isolated(pid, path, spawn->out, argv, env, arena);

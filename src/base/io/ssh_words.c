@@ -9,7 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "base/neutral.h"
+#include "base/hidden_args.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -241,12 +241,12 @@ static bool ssh_words_is_neutral(const char *word)
 /* ssh and the login shell show a stream's line while it lasts. Its script names no daemon. */
 static void ssh_words_add_stream(struct bytes *line, const char *const *argv)
 {
-	const size_t plain_count = neutral_is_script(argv) ? 4 : 0;
+	const size_t plain_count = hidden_args_is_script(argv) ? 4 : 0;
 	for (size_t i = 0; argv[i] != NULL; i++) {
 		if (i < plain_count || ssh_words_is_neutral(argv[i]))
 			add_word(line, argv[i]);
 		else
-			neutral_append_word(line, argv[i]);
+			hidden_args_append_word(line, argv[i]);
 	}
 }
 
@@ -255,7 +255,7 @@ const char *ssh_command_line(const struct request *request, struct arena *arena)
 	const char *const *argv = request->argv;
 	const bool is_stream = request->kind == REQUEST_STREAM;
 	const bool is_query = request->kind == REQUEST_COMMAND && request->effect == EFFECT_READ;
-	const bool is_wrapped = is_query && neutral_is_script(argv);
+	const bool is_wrapped = is_query && hidden_args_is_script(argv);
 	struct bytes line = { 0 };
 	if (request->mark != NULL)
 		bytes_printf(&line, "echo %s; ", request->mark);
@@ -268,8 +268,8 @@ const char *ssh_command_line(const struct request *request, struct arena *arena)
 	bytes_append_string(&line, REMOTE_ENVIRONMENT);
 	for (size_t i = 0; request->env != NULL && request->env[i] != NULL; i++)
 		add_variable(&line, request->env[i]);
-	for (size_t i = 0; is_wrapped && neutral_wrapper[i] != NULL; i++)
-		add_word(&line, neutral_wrapper[i]);
+	for (size_t i = 0; is_wrapped && hidden_args_wrapper[i] != NULL; i++)
+		add_word(&line, hidden_args_wrapper[i]);
 	if (is_query)
 		bytes_printf(&line, " timeout -k 1 %lld",
 			     (long long)(request->timeout_ms + 999) / 1000);

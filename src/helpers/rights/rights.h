@@ -26,7 +26,7 @@ enum rights rights_for(const char *const *words);
 /* Whether `role` allows a command that needs the role `needed`. */
 bool rights_include(enum rights role, enum rights needed);
 
-/* Whether a command may reach sudo in split words (base/neutral.h). Its log must show a change in
+/* Whether a command may reach sudo in split words (base/hidden_args.h). Its log must show a change in
  * plain ones. */
 bool rights_may_split(const char *const *words);
 

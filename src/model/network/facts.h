@@ -385,7 +385,7 @@ struct network_facts {
 	const struct network_daemon *daemons;
 	size_t daemon_count;
 	bool has_all_sockets; /* nothing listens but `daemons`; false for an earlier release */
-	bool has_neutral_names; /* its reader follows base/neutral.h, unlike those up to ce83af368 */
+	bool has_neutral_names; /* its reader follows base/hidden_args.h, unlike those up to ce83af368 */
 	bool has_plain_arguments; /* it would, but the site's sudo rule allows no split arguments */
 	bool reached[FACTS_LIMIT_COUNT];
 	struct names full_queues; /* "ADDRESS:PORT" of those whose accept queue was full */

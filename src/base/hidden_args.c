@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "base/neutral.h"
+#include "base/hidden_args.h"
 
 #include <fcntl.h>
 #include <string.h>
@@ -25,7 +25,7 @@
 
 #define COPY_PIECE ((size_t)1 << 24)
 
-char **neutral_hide_arguments(char **argv, int first)
+char **hidden_args_erase(char **argv, int first)
 {
 	static struct arena *volatile arena; /* the reference that leak checkers look for */
 	struct vec copy = { 0 };
@@ -40,23 +40,23 @@ char **neutral_hide_arguments(char **argv, int first)
 }
 
 /* Unlike isalnum(), the same in every locale: another process joins what this one has split. */
-static bool neutral_is_alnum(char c)
+static bool hidden_args_is_alnum(char c)
 {
 	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
 }
 
 /* The number of letters and digits in a row after `c`, which follows `run` of them. */
-static int neutral_extend_run(int run, char c)
+static int hidden_args_extend_run(int run, char c)
 {
-	return neutral_is_alnum(c) ? run % RUN_MAX + 1 : 0;
+	return hidden_args_is_alnum(c) ? run % RUN_MAX + 1 : 0;
 }
 
-static const char *neutral_split_word(const char *word, struct arena *arena)
+static const char *hidden_args_split_word(const char *word, struct arena *arena)
 {
 	char *const split = arena_alloc(arena, 2 * strlen(word) + 1);
 	char *out = split;
-	for (int run = 0; *word != '\0'; run = neutral_extend_run(run, *word++)) {
-		if (run == RUN_MAX && (neutral_is_alnum(*word) || *word == SEPARATOR))
+	for (int run = 0; *word != '\0'; run = hidden_args_extend_run(run, *word++)) {
+		if (run == RUN_MAX && (hidden_args_is_alnum(*word) || *word == SEPARATOR))
 			*out++ = SEPARATOR;
 		*out++ = *word;
 	}
@@ -64,45 +64,45 @@ static const char *neutral_split_word(const char *word, struct arena *arena)
 	return split;
 }
 
-const char *const *neutral_split(const char *const *arguments, struct arena *arena)
+const char *const *hidden_args_split(const char *const *arguments, struct arena *arena)
 {
 	struct vec words = { 0 };
 	VEC_PUSH(&words, const char *, SPLIT_OPTION);
 	for (; *arguments != NULL; arguments++)
-		VEC_PUSH(&words, const char *, neutral_split_word(*arguments, arena));
+		VEC_PUSH(&words, const char *, hidden_args_split_word(*arguments, arena));
 	VEC_PUSH(&words, const char *, NULL);
 	return vec_give(&words, sizeof(const char *), arena);
 }
 
-static void neutral_join_word(char *word)
+static void hidden_args_join_word(char *word)
 {
 	char *out = word;
-	for (int run = 0; *word != '\0'; run = neutral_extend_run(run, *word++)) {
+	for (int run = 0; *word != '\0'; run = hidden_args_extend_run(run, *word++)) {
 		if (run != RUN_MAX || *word != SEPARATOR)
 			*out++ = *word;
 	}
 	*out = '\0';
 }
 
-int neutral_join(int argc, char **argv)
+int hidden_args_join(int argc, char **argv)
 {
 	if (argc < 2 || strcmp(argv[1], SPLIT_OPTION) != 0)
 		return argc;
 	for (int i = 2; i < argc; i++) {
-		neutral_join_word(argv[i]);
+		hidden_args_join_word(argv[i]);
 		argv[i - 1] = argv[i];
 	}
 	argv[argc - 1] = NULL;
 	return argc - 1;
 }
 
-void neutral_append_word(struct bytes *line, const char *word)
+void hidden_args_append_word(struct bytes *line, const char *word)
 {
 	bytes_append_string(line, word[0] == '\0' ? " ''" : " ");
-	for (int run = 0; *word != '\0'; run = neutral_extend_run(run, *word++)) {
-		if (run == RUN_MAX && neutral_is_alnum(*word))
+	for (int run = 0; *word != '\0'; run = hidden_args_extend_run(run, *word++)) {
+		if (run == RUN_MAX && hidden_args_is_alnum(*word))
 			bytes_append_string(line, "\"\"");
-		if (neutral_is_alnum(*word) || strchr("@_+:,./-", *word) != NULL ||
+		if (hidden_args_is_alnum(*word) || strchr("@_+:,./-", *word) != NULL ||
 		    (unsigned char)*word > 0x7f)
 			bytes_append(line, word, 1);
 		else if ((unsigned char)*word < ' ')
@@ -112,7 +112,7 @@ void neutral_append_word(struct bytes *line, const char *word)
 	}
 }
 
-const char *neutral_match_unit(const char *unit, struct arena *arena)
+const char *hidden_args_match_unit(const char *unit, struct arena *arena)
 {
 	if (strchr(unit, '[') != NULL)
 		return unit;
@@ -122,7 +122,7 @@ const char *neutral_match_unit(const char *unit, struct arena *arena)
 	struct bytes pattern = { 0 };
 	int run = 0;
 	for (const char *c = unit; c < end; c++) {
-		run = neutral_is_alnum(*c) ? run % (RUN_MAX + 1) + 1 : 0;
+		run = hidden_args_is_alnum(*c) ? run % (RUN_MAX + 1) + 1 : 0;
 		bytes_printf(&pattern, run > RUN_MAX ? "[%c]" : "%c", *c);
 	}
 	/* systemd completes a name, but not a pattern. Before 229, it needs a literal type. */
@@ -130,9 +130,9 @@ const char *neutral_match_unit(const char *unit, struct arena *arena)
 	return arena_take(arena, &pattern);
 }
 
-const char *neutral_select_unit(const char *unit, struct arena *arena)
+const char *hidden_args_select_unit(const char *unit, struct arena *arena)
 {
-	return arena_printf(arena, "--unit=%s", neutral_match_unit(unit, arena));
+	return arena_printf(arena, "--unit=%s", hidden_args_match_unit(unit, arena));
 }
 
 /* One line without an exclamation mark, for csh. */
@@ -143,22 +143,22 @@ static const char wrapper_script[] =
 	"export \"holter_script=set --$a; $s\"; exec $p -c \"eval \\\"\\$holter_script\\\"\" "
 	"\"$n\"";
 
-const char *const neutral_wrapper[] = { "sh", "-c", wrapper_script, "holter-wrapper", NULL };
+const char *const hidden_args_wrapper[] = { "sh", "-c", wrapper_script, "holter-wrapper", NULL };
 
-bool neutral_is_script(const char *const *argv)
+bool hidden_args_is_script(const char *const *argv)
 {
 	return same_text(argv[0], "sh") && same_text(argv[1], "-c") && argv[2] != NULL;
 }
 
-const char *const *neutral_wrap(const char *const *argv, struct arena *arena)
+const char *const *hidden_args_wrap(const char *const *argv, struct arena *arena)
 {
-	if (!neutral_is_script(argv))
+	if (!hidden_args_is_script(argv))
 		return argv;
-	return program_join_arguments(neutral_wrapper, ARRAY_SIZE(neutral_wrapper) - 1, argv,
-				      arena);
+	return program_join_arguments(hidden_args_wrapper, ARRAY_SIZE(hidden_args_wrapper) - 1,
+				      argv, arena);
 }
 
-const char *neutral_copy_program(const char *path, struct arena *arena)
+const char *hidden_args_copy_program(const char *path, struct arena *arena)
 {
 	const int original = open(path, O_RDONLY | O_CLOEXEC);
 	if (original == -1)
