@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Fetches a resource agent's metadata to learn which parameters and actions it supports. */
+
 #include "actions/agent_query.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Publishes an action's start, outcome and downtime in the cluster for other operators to see. */
+
 #include "actions/announce.h"
 
 #include <stdlib.h>

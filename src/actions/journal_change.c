@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses a command line from the undo journal back into the change that it makes. */
+
 #include "actions/journal_change.h"
 
 #include <string.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Acquires, renews and releases the cluster-wide action lock. The lock is an expiring lease in the
+ * CIB, updated by compare-and-swap with cibadmin. */
+
 #include "actions/lease.h"
 
 #include <limits.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Takes and releases the locks that keep two actions from changing a cluster at the same time. */
+
 #include "actions/lock.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs a read-only command for the operator, and captures its output. */
+
 #include "actions/look.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Verifies the host of every node that a plan needs before the first step runs. */
+
 #include "actions/preflight.h"
 
 #include <stdlib.h>

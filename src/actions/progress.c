@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects whether a failover is still making progress, or is stuck or looping. */
+
 #include "actions/progress.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Executes a plan's steps, logs them for audit and undo, and waits for the expected outcome. */
+
 #include "actions/run.h"
 
 #include <stdlib.h>

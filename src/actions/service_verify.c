@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Watches real traffic after an action to confirm that the affected services work. */
+
 #include "actions/service_verify.h"
 
 #include <inttypes.h>

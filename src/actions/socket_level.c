@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Checks that each HAProxy stats socket has the level, such as admin, that a plan needs. */
+
 #include "actions/socket_level.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Holds flock(1) locks on the DC and on HAProxy hosts while an action runs. */
+
 #include "actions/socket_locks.h"
 
 #include <libgen.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Adds steps that keep servers drained when an action makes Pacemaker move or restart HAProxy. */
+
 #include "actions/successors.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Warns when a plan needs a sudo command that the packaged sudoers rules do not allow. */
+
 #include "actions/sudo_note.h"
 
 #include "actions/request.h"

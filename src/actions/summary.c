@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes the one-line summary of a preview: what stops or moves, and for how long. */
+
 #include "actions/summary.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The state machine of one action: plan, preview, confirm, lock, check again and run. */
+
 #include "actions/task.h"
 
 #include <stdlib.h>

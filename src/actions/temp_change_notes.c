@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Remembers an action's temporary changes, such as a drain, so that forgotten ones get reported. */
+
 #include "actions/temp_change_notes.h"
 
 #include <stdlib.h>

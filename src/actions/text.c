@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Formats the confirmation text of an action, with its warnings, steps, undo and effects. */
+
 #include "actions/text.h"
 
 #include <stdio.h>

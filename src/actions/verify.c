@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Polls the cluster after an action, and decides whether it reached the expected state. */
+
 #include "actions/verify.h"
 
 #include <stdio.h>

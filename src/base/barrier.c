@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Explains why an ssh login or sudo failed, and how to fix it. */
+
 #include "base/barrier.h"
 
 #include <limits.h>

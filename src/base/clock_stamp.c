@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Saves the wall and boot clocks together, so that a file's age is right after a clock step. */
+
 #include "base/clock_stamp.h"
 
 #include <fcntl.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Sandboxes a program that only validates a file, such as `haproxy -c`. */
+
 #include "base/confine.h"
 
 #include <endian.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Encodes and decodes the tab-separated lines of holter's state files. */
+
 #include "base/fields.h"
 
 #include <stdlib.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Compiles and matches the case-insensitive filters that users type, such as "web down" or
+ * "!backup". */
+
 #include "base/filter.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Linear search of an array of structs by a string member. */
+
 #include "base/find_text.h"
 
 #include <stdint.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Hides and splits command-line arguments, so that a health check such as `pgrep haproxy` never
+ * matches one of holter's processes. */
+
 #include "base/hidden_args.h"
 
 #include <fcntl.h>

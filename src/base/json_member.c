@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* A minimal JSON scanner that extracts one member of an object without a library. */
+
 #include "base/json_member.h"
 
 #include <stdbool.h>

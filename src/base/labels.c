@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses and looks up cluster labels such as "site:berlin". */
+
 #include "base/labels.h"
 
 #include <ctype.h>

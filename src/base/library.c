@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Loads optional shared libraries on demand with dlopen(). */
+
 #include "base/library.h"
 
 #include <dlfcn.h>

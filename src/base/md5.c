@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Computes MD5 digests for authentication protocols that require them. */
+
 #include "base/md5.h"
 
 #include "base/bytes.h"

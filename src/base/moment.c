@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses times that users type, such as "2h" or "yesterday 08:00". */
+
 #include "base/moment.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds lists of names for sentences, such as "a, b and 3 more". */
+
 #include "base/name_list.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Table-driven serialization of structs to and from tab-separated lines. */
+
 #include "base/schema.h"
 
 #include <inttypes.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lists where client programs take passwords on their command lines, so that those can be
+ * masked. */
+
 #include "base/secret_clients.h"
 
 #include <string.h>

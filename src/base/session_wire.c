@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Encodes and decodes the messages between holter and a node reader that it has uploaded. */
+
 #include "base/session_wire.h"
 
 #include <inttypes.h>

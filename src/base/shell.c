@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Quotes command lines for a shell, and splits them back into words. */
+
 #include "base/shell.h"
 
 #include <string.h>

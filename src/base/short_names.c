@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Substitutes short names for long node names while a screen or page is drawn. */
+
 #include "base/short_names.h"
 
 #include <limits.h>

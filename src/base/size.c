@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Formats a byte count in readable units. */
+
 #include "base/size.h"
 
 #include <stdbool.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Compares, searches and trims strings that have a length instead of a terminating NUL. */
+
 #include "base/slice.h"
 
 bool slice_is_one_of(struct slice text, const char *const *words)

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Classifies OpenSSH's error messages, such as a denied login or a changed host key. */
+
 #include "base/ssh_error.h"
 
 #include <fnmatch.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Recognizes and rewrites the sudo calls in holter's commands and scripts. */
+
 #include "base/sudo_command.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses `sudo -l` to tell whether a command is allowed, and whether it needs a password. */
+
 #include "base/sudo_list.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Moves a long-running process to "/" so that it blocks no unmount, and resolves relative paths. */
+
 #include "base/workdir.h"
 
 #include <limits.h>

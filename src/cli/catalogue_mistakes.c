@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Prints the errors in the message catalog's files. */
+
 #include "cli/catalogue_mistakes.h"
 
 #include <string.h>

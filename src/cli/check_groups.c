@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lets `holter check` report a whole site in one sentence when most of its clusters are not OK. */
+
 #include "cli/check_groups.h"
 
 #include "base/arena.h"

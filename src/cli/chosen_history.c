@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Opens the history that a command should read: a live cluster's, a recording or an archive. */
+
 #include "cli/chosen_history.h"
 
 #include <string.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter demo`: runs the console on a simulated cluster, while a separate process (demo_past.c)
+ * records its last days. */
+
 #include "cli/list.h"
 
 #include <inttypes.h>
@@ -24,8 +27,6 @@
 #include "console/console.h"
 #include "engine/simulation.h"
 #include "model/remedy.h"
-
-/* `holter demo`: shows a simulated cluster. Meanwhile a separate process (cli/demo_past.c) records its last days. */
 
 #define PAST_MS ((int64_t)5 * 60 * 1000) /* time limit of that process */
 #define TICK_MS 250 /* each step of an action waits for a tick */

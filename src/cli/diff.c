@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter diff`: compares two cluster states, or previews the effects of a new configuration
+ * (--effects). */
+
 #include "cli/list.h"
 
 #include <limits.h>
@@ -38,8 +41,6 @@
 #include "report/grid.h"
 #include "report/json.h"
 #include "report/report.h"
-
-/* `holter diff`: compares two states of a cluster, or previews the effects of a changed configuration (--effects). */
 
 /* One of the two states. */
 struct side {

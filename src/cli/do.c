@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter do`: previews, confirms and runs one operator command, or undoes an earlier one. */
+
 #include "cli/do.h"
 
 #include <stdio.h>

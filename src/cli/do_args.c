@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Expands the arguments of `holter do`: aliases from pcs and crmsh, and lists of resources. */
+
 #include "cli/do_args.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs a command such as `holter status` on saved files instead of a live cluster. */
+
 #include "cli/file_state.h"
 
 #include <string.h>

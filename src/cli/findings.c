@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Prints the findings of `holter review` as text, JSON, a table or HTML. */
+
 #include "cli/findings.h"
 
 #include <string.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter fix`: walks the operator through each problem's steps, or runs the safe ones
+ * unattended. */
+
 #include "cli/fix.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Keeps `holter fix` from running an action that is useless, disruptive or repeated too often. */
+
 #include "cli/fix_guard.h"
 
 #include "actions/journal.h"

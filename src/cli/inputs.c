@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Opens the files on the command line, and detects what each contains, such as a status or a
+ * log. */
+
 #include "cli/inputs.h"
 
 #include <errno.h>

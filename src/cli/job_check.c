@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter job check`: tests agents and fence devices on each node, and saves which nodes passed. */
+
 #include "cli/job_check.h"
 
 #include <stdio.h>

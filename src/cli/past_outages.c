@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Computes the outages in a recording or archive, for the commands that report on them. */
+
 #include "cli/past_outages.h"
 
 #include <stdio.h>

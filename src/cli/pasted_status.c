@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lets `holter explain` diagnose `pcs status` or crm_mon output that was pasted with a log. */
+
 #include "cli/pasted_status.h"
 
 #include "base/clock.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Validates one haproxy.cfg, keepalived.conf or corosync.conf, and adds it to a review. */
+
 #include "cli/review_conf.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs the installed daemon's own syntax check, such as `haproxy -c`, on a file in a sandbox. */
+
 #include "cli/review_daemon.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Converts the output of `pcs config` or `crm configure show` to a CIB for review. */
+
 #include "cli/review_file.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Groups the HAProxy files of a review into one configuration for each daemon. */
+
 #include "cli/review_haproxy.h"
 
 #include <fnmatch.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Collects the files that a reviewed keepalived.conf may include. */
+
 #include "cli/review_includes.h"
 
 #include <dirent.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Loads the most recent cluster state from a saved CIB, an archive or a recording. */
+
 #include "cli/saved_cluster.h"
 
 #include "base/clock.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs previews and failure simulations on a saved CIB synchronously, for one-shot commands. */
+
 #include "cli/simulator.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Waits for the user's answer on the terminal without blocking the event loop. */
+
 #include "cli/typed_answer.h"
 
 #include <poll.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds and parses the script that tests what a login may run on a host, with and without sudo. */
+
 #include "collectors/access.h"
 
 #include <inttypes.h>

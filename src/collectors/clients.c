@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Queries HAProxy's sessions and log for the clients of one backend. */
+
 #include "collectors/clients.h"
 
 #include <string.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Feeds a source's raw output to the right parser. Saved files are decoded first, and any text
+ * around their XML is skipped. */
+
 #include "collectors/document.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Speeds up replay by parsing only the HAProxy rows that changed since the last recorded table. */
+
 #include "collectors/next_haproxy.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Speeds up replay by parsing only the crm_mon elements that changed since the last status. */
+
 #include "collectors/next_status.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Collects Pacemaker's status from a saved CIB, without any of Pacemaker's tools. */
+
 #include "collectors/pacemaker_cib.h"
 
 #include <string.h>

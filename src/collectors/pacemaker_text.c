@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Collects Pacemaker's status from saved text, such as the output of `pcs status`. */
+
 #include "collectors/pacemaker_text.h"
 
 #include "base/arena.h"

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Locates nodes and resources in crm_mon's raw XML, so that two statuses can be compared
+ * cheaply. */
+
 #include "collectors/status_spans.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Selects the configured clusters that match the command line, and builds their settings. */
+
 #include "config/chosen.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses the options that describe a site's services: `probe`, `needs` and `backend`. */
+
 #include "config/dependencies.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Converts between the names and values of command dialects, such as pcs and crmsh. */
+
 #include "config/dialect.h"
 
 #include "base/same.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses the address and login of a remote `holter serve` to follow. */
+
 #include "config/follow.h"
 
 #include <ctype.h>

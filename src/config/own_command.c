@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses a custom command that the user has defined in holter.conf. */
+
 #include "config/own_command.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads a password or key file, and refuses one that others can read. */
+
 #include "config/secret.h"
 
 #include <errno.h>

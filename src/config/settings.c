@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Merges the configuration files with the command line, and prints the result. */
+
 #include "config/settings.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Maps between the American and British spellings of option and theme names. */
+
 #include "config/spelling.h"
 
 #include <stddef.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads the clusters to follow from Prometheus file_sd target lists. */
+
 #include "config/targets.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The dialog that previews an action, asks for confirmation, and follows it as it runs. */
+
 #include "console/action_dialog.h"
 
 #include <ctype.h>

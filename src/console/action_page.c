@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lays out the action dialog's content: downtime bars, warnings, steps and progress. */
+
 #include "console/action_dialog.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Warns when someone else has changed the CIB since the operator opened the current view. */
+
 #include "console/changes_by_others.h"
 
 #include <stdio.h>

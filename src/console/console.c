@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs the interactive console: connects the terminal, the screen and the cluster engines, and
+ * restores the last session's layout. */
+
 #include "console/console.h"
 
 #include <stdlib.h>
@@ -30,9 +33,6 @@
 #include "engine/stored/state.h"
 #include "ui/keymap.h"
 #include "views/details.h"
-
-/* The console connects the screen and its actions with the display. It keeps the screen's arrangement as text, for the next run and for
- * configuration files. */
 
 /* Parts of the arrangement that are restored only on request, unlike sorting and columns: the view, and the filters. Filters
  * of an earlier run are only offered when the user types one, so that no rows are missing that nobody has hidden today. */

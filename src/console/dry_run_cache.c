@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Caches the what-if preview on a details page, and reruns it when the cluster changes. */
+
 #include "console/dry_run_cache.h"
 
 #include <stdlib.h>

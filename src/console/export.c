@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The palette's ":export" command, which writes the status or an incident to a file. */
+
 #include "console/export.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Stores named filters, and expands "@NAME" where a filter is typed. */
+
 #include "console/filters.h"
 
 #include <stdlib.h>

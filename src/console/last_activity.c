@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Tells a returning user what has changed since their last key press. */
+
 #include "console/last_activity.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads and writes the file that keeps each cluster's console layout between sessions. */
+
 #include "console/saved_state.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Holds the console's current view and tabs, and dispatches each key press. */
+
 #include "console/screen.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The console's back and forward navigation history. */
+
 #include "console/trail.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Turns a custom command from holter.conf into a plan for the selected rows. */
+
 #include "console/user_commands.h"
 
 #include "base/arena.h"

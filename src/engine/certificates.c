@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Fetches the details of HAProxy's certificates, such as expiry dates, over its stats socket. */
+
 #include "engine/certificates.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Rereads the CIB whenever Pacemaker's status shows that the configuration has changed. */
+
 #include "engine/cib_poller.h"
 
 #include <stdint.h>

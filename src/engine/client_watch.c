@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Queries the clients of a backend for as long as a page shows them. */
+
 #include "engine/list.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Gathers logs, scheduler inputs and configuration files from the nodes of a live cluster. */
+
 #include "engine/collect_logs.h"
 
 #include <assert.h>

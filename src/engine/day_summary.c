@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs `holter report` in the background to get the availability of the last day or month. */
+
 #include "engine/day_summary.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds and parses the shell script that detects a host's cluster daemons and HAProxy sockets. */
+
 #include "engine/discovery_report.h"
 
 #include <string.h>

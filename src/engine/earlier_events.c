@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs `holter events` in the background to load the events from before holter started. */
+
 #include "engine/earlier_events.h"
 
 #include <inttypes.h>

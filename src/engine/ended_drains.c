@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Uses the audit log to tell a drain that an operator ended from one that a reload lost. */
+
 #include "engine/ended_drains.h"
 
 #include "base/arena.h"

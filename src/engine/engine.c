@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Starts and stops the monitoring of one cluster, and takes the requests of screens and
+ * commands. */
+
 #include "engine/engine.h"
 
 #include <assert.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs extra queries on HAProxy's stats socket, such as `show servers state`, when they are
+ * needed. */
+
 #include "engine/list.h"
 
 #include <stdlib.h>

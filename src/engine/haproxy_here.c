@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Discovers a host's HAProxy instances, and the stats socket or page of each. */
+
 #include "engine/haproxy_here.h"
 
 #include <ctype.h>

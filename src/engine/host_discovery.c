@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Probes the configured hosts for HAProxy, Pacemaker and corosync, and adds or retires sources. */
+
 #include "engine/host_discovery.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Verifies that a host really is a node of this cluster, and not of a clone with the same names. */
+
 #include "engine/identity.h"
 
 #include <arpa/inet.h>

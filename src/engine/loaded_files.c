@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Fetches the configuration files that a running HAProxy has loaded, also from a container. */
+
 #include "engine/loaded_files.h"
 
 #include <string.h>

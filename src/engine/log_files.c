@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Fetches syslog files for the time before a host's journal begins. */
+
 #include "engine/log_files.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Rereads the nodes' logs after a failure whose reason the status does not give. */
+
 #include "engine/logged_reasons.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs the node reader on each load balancer and VIP host, and collects its reports. */
+
 #include "engine/network_hosts.h"
 
 #include <inttypes.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Identifies a cluster that is reached in a new way, so that its existing state files are
+ * reused. */
+
 #include "engine/new_route.h"
 
 #include <stdio.h>

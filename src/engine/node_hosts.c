@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Maps node names to verified ssh hosts, and routes every node command to the right one. */
+
 #include "engine/node_hosts.h"
 
 #include <fcntl.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Polls each node separately, for its own view of membership and quorum or for the output of tools
+ * such as drbdsetup. */
+
 #include "engine/list.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Creates and controls the poller of one source. The other poller_*.c files run its cycle. */
+
 #include "engine/poller.h"
 
 #include <stdio.h>

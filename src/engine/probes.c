@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Sends the configured health probes to services, and publishes their results. */
+
 #include "engine/probes.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Schedules follow-up queries: runs each when its inputs change, and retries with backoff. */
+
 #include "engine/query.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The table of intervals, timeouts and priorities for each kind of follow-up query. */
+
 #include "engine/query_kinds.h"
 
 #include <stddef.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs the on-demand queries that a view asks for, and keeps their results while it is open. */
+
 #include "engine/list.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Polls every cluster until its status is settled, for one-shot commands such as `holter check`. */
+
 #include "engine/read_once.h"
 
 #include <errno.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Loads recent history at startup, so that a problem's cause is found even if it predates
+ * holter. */
+
 #include "engine/recall.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Passes an engine's polls and diagnoses to the recorder. */
+
 #include "engine/recording_writer.h"
 
 #include <stdlib.h>

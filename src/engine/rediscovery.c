@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Matches newly discovered HAProxy instances to the known sources, and retires obsolete ones. */
+
 #include "engine/rediscovery.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Logs when a source becomes unreadable, for services that have no screen. */
+
 #include "engine/source_log.h"
 
 #include <stdio.h>

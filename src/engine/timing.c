@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Computes polling intervals, retry backoff, and when data counts as stale. */
+
 #include "engine/timing.h"
 
 #include <sys/param.h>

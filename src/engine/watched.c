@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Keeps a temporary recording of a console session, so that the user can step back in time. */
+
 #include "engine/watched.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Passively captures VRRP advertisements to see which other hosts claim to be master. */
+
 #include "helpers/adverts.h"
 
 #include <arpa/inet.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reruns a helper through sudo when it needs root and the sudoers rules allow it. */
+
 #include "helpers/as_root.h"
 
 #include <fcntl.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Samples the connections of local daemons to learn which services each one calls. */
+
 #include "helpers/calls.h"
 
 #include <arpa/inet.h>

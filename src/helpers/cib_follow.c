@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Watches the CIB for changes with cibadmin and crm_mon where holter-cib-watch is not installed. */
+
 #include "helpers/cib_follow.h"
 
 #include <poll.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Keeps the previous version of a daemon's configuration, to report what an edit changed. */
+
 #include "helpers/conf_watch.h"
 
 #include <stdlib.h>

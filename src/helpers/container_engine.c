@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lists containers and reads their logs with docker or podman, without waking an idle engine. */
+
 #include "helpers/container_engine.h"
 
 #include <inttypes.h>

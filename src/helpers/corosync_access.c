@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Predicts whether corosync would accept this user's connection. */
+
 #include "helpers/corosync_access.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs a stopped corosync's configuration check, to find out why it cannot start. */
+
 #include "helpers/corosync_check.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Forks a sandboxed copy of a daemon to validate its configuration. */
+
 #include "helpers/daemon_check.h"
 
 #include <string.h>

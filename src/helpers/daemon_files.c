@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds a running daemon's executable, configuration files, logs and pid file through /proc. */
+
 #include "helpers/daemon_files.h"
 
 #include <dirent.h>

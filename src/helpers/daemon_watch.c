@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Maintains the list of a host's daemons, and rescans only when something may have changed. */
+
 #include "helpers/daemon_watch.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Identifies the database and broker processes on this host, and their sockets. */
+
 #include "helpers/datastore_servers.h"
 
 #include <arpa/inet.h>

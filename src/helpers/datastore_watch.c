@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Starts and supervises one worker process for each local database or broker. */
+
 #include "helpers/datastore_watch.h"
 
 #include <poll.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The loop of the worker process that polls one database or broker. */
+
 #include "helpers/datastore_worker.h"
 
 #include <fcntl.h>

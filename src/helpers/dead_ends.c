@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds use_backend map entries that route to a backend that does not exist. */
+
 #include "helpers/dead_ends.h"
 
 #include <string.h>

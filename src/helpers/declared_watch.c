@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Tracks the proxies and servers in HAProxy's files, for comparison with the running process. */
+
 #include "helpers/declared_watch.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects cheaply whether a host's HAProxy setup has changed, so that discovery can be skipped. */
+
 #include "helpers/discovery_worker.h"
 
 #include <string.h>

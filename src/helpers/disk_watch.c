@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects a full or read-only file system that a daemon writes to. */
+
 #include "helpers/disk_watch.h"
 
 #include <fcntl.h>

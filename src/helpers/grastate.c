@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads grastate.dat of a stopped Galera node, to help choose the node to bootstrap from. */
+
 #include "helpers/grastate.h"
 
 #include <inttypes.h>

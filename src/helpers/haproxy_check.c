@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs `haproxy -c` on the node's configuration in a sandbox, and extracts the first alert. */
+
 #include "helpers/haproxy_check.h"
 
 #include <fcntl.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Watches the maps, certificates and error pages that haproxy.cfg refers to for changes. */
+
 #include "helpers/haproxy_inputs.h"
 
 #include <errno.h>

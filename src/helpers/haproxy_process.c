@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Inspects a running HAProxy through /proc for its listening sockets and configuration. */
+
 #include "helpers/haproxy_process.h"
 
 #include <inttypes.h>

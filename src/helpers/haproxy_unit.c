@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Queries systemd for HAProxy's unit, its command line, and why it failed. */
+
 #include "helpers/haproxy_unit.h"
 
 #include <inttypes.h>

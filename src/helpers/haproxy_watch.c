@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Monitors a host's HAProxy: whether it runs, and whether its configuration would load. */
+
 #include "helpers/haproxy_watch.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lists this host's IP and MAC addresses. */
+
 #include "helpers/host_addresses.h"
 
 #include <arpa/inet.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Caches one scan for HAProxy and keepalived processes, for all the watchers that need it. */
+
 #include "helpers/host_scan.h"
 
 #include "base/arena.h"

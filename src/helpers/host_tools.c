@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects which diagnostic programs and units a host lacks, so that no step suggests them. */
+
 #include "helpers/host_tools.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Caches the host's network interfaces, and refreshes them when the kernel reports a change. */
+
 #include "helpers/interface_watch.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Loads keepalived.conf and its include files on a node. */
+
 #include "helpers/keepalived_host.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Searches and follows keepalived's log in the background. */
+
 #include "helpers/keepalived_log.h"
 
 #include <sys/param.h>

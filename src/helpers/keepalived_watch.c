@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Monitors a host's keepalived: its processes, its configuration and its VRRP states. */
+
 #include "helpers/keepalived_watch.h"
 
 #include <errno.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Monitors the units and resources that listen on this host, for exits, suspension and full
+ * queues. */
+
 #include "helpers/listener_watch.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Opens log files for a caller, and restricts which ones can be read through sudo. */
+
 #include "helpers/log_access.h"
 
 #include <fcntl.h>

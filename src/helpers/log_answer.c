@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Searches a log file or the journal on holter's request, and prints the matching lines. */
+
 #include "helpers/log_answer.h"
 
 #include <inttypes.h>

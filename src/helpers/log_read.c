@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Samples a log around the time of a fault, seeking by timestamp instead of reading it all. */
+
 #include "helpers/log_read.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Splits raw log text into lines, and parses their timestamps. */
+
 #include "helpers/log_text.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Copies a file or a command's output with passwords and other secrets masked. */
+
 #include "helpers/masked.h"
 
 #include <errno.h>

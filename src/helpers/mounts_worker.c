@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reports the usage and state of mounted file systems without starting a shell. */
+
 #include "helpers/mounts_worker.h"
 
 #include <glob.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The node reader's main loop: sends the host's VIPs, daemons and load balancer state whenever they
+ * change. */
+
 #include "helpers/network_answer.h"
 
 #include <poll.h>

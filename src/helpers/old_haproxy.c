@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Counts the connections that old HAProxy processes still hold after a reload. They are read from
+ * the kernel, because the stats socket reaches only the new process. */
+
 #include "helpers/old_haproxy.h"
 
 #include <arpa/inet.h>

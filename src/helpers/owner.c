@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Maps a listening port to its process, systemd unit, container and Pacemaker resource. */
+
 #include "helpers/owner.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Caches the owners of listening ports until the set of sockets changes. */
+
 #include "helpers/owner_cache.h"
 
 #include "base/arena.h"

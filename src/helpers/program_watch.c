@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Notices that a Pacemaker resource's server process has died, before the next monitor does. */
+
 #include "helpers/program_watch.h"
 
 #include <errno.h>

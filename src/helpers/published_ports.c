@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Asks docker or podman which host ports their containers publish. */
+
 #include "helpers/published_ports.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Startup code that the node helpers share, whether installed separately or as holter-reader. */
+
 #include "helpers/reader.h"
 
 #include <stdio.h>

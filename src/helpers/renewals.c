@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects certificates that were renewed on disk, but that HAProxy has not loaded yet. */
+
 #include "helpers/renewals.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads the names of the monitored groups from a Redis Sentinel's configuration. */
+
 #include "helpers/sentinel_conf.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reports the unit or container behind a server address, its state, and why it failed. */
+
 #include "helpers/service_answer.h"
 
 #include <ifaddrs.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses the arguments of holter-service-ask. */
+
 #include "helpers/service_args.h"
 
 #include <string.h>

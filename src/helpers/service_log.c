@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads the log of a unit, container or resource agent, to find why it failed. */
+
 #include "helpers/service_log.h"
 
 #include <inttypes.h>

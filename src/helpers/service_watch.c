@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Schedules the node reader's scans for daemons, listeners, databases and their connections. */
+
 #include "helpers/service_watch.h"
 
 #include <sys/param.h>

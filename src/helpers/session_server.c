@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs on a node without the package: executes holter's commands and streams their output back. */
+
 #include "helpers/session_server.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs `ss` to list TCP sockets, and caches its output. */
+
 #include "helpers/socket_list.h"
 
 #include <sys/param.h>

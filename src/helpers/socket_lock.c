@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Takes the action lock on HAProxy's socket directory on behalf of an unprivileged login. */
+
 #include "helpers/socket_lock.h"
 
 #include <errno.h>

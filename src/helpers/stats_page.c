@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Answers stats socket queries from the local HTTP stats page, for an HAProxy without a socket. */
+
 #include "helpers/stats_page.h"
 
 #include <arpa/inet.h>

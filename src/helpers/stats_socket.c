@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Locates, verifies and connects to HAProxy's stats socket on a node. */
+
 #include "helpers/stats_socket.h"
 
 #include <errno.h>

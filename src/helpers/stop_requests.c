@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds when a unit or container was last stopped on purpose, as opposed to crashing. */
+
 #include "helpers/stop_requests.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds daemons that are no longer running, from their stopped or failed units and containers. */
+
 #include "helpers/stopped_daemons.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Checks a failing service's host for common causes: full disks, OOM kills and exhausted limits. */
+
 #include "helpers/suspects.h"
 
 #include <dirent.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Hashes Keystone's Fernet keys, so that nodes can be compared without revealing the keys. */
+
 #include "helpers/token_keys.h"
 
 #include <dirent.h>

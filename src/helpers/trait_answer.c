@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Collects the facts about each requested daemon that can be compared with its peers'. */
+
 #include "helpers/trait_answer.h"
 
 #include <grp.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Describes a daemon's files and file systems, for comparison with its peers. */
+
 #include "helpers/trait_files.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads a daemon's rlimits and cgroup limits, and how close it is to each. */
+
 #include "helpers/trait_limits.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Locates a daemon's logs, and extracts the messages that first appeared with a fault. */
+
 #include "helpers/trait_logs.h"
 
 #include <string.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Describes a daemon's processes, such as their user, ports and workers, for comparison with
+ * peers. */
+
 #include "helpers/trait_processes.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Helpers that the trait_*.c files share to hash and format a daemon's facts. */
+
 #include "helpers/trait_target.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Decides from a systemd unit's processes whether the unit is the server on a port. */
+
 #include "helpers/unit_processes.h"
 
 #include <dirent.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs `systemctl show` for many units, and parses their properties. */
+
 #include "helpers/unit_show.h"
 
 #include <string.h>

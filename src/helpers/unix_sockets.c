@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds the Unix sockets that local daemons use to call each other. */
+
 #include "helpers/unix_sockets.h"
 
 #include <inttypes.h>

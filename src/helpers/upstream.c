@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects a Redis replica that has lost the connection to its master, from the kernel's TCP
+ * table. */
+
 #include "helpers/upstream.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The request loop that the long-running workers on a node share. */
+
 #include "helpers/worker.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Encodes, parses and describes the node attributes that announce an action to other operators. */
+
 #include "model/action_note.h"
 
 #include <inttypes.h>

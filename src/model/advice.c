@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Constructors for the suggested steps that a rule attaches to a problem. */
+
 #include "model/advice.h"
 
 #include "base/arena.h"

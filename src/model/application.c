@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The names and severities of the states of replicated applications, such as Galera or DRBD. */
+
 #include "model/application.h"
 
 #include <assert.h>

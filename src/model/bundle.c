@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Maps a bundle's container, guest node and inner resource to one replica with a readable label. */
+
 #include "model/bundle.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The table of Pacemaker's cluster properties and meta attributes, with lookups and validation. */
+
 #include "model/cib_option.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Evaluates Pacemaker's rule expressions on node attributes, dates and resources. */
+
 #include "model/cib_rule.h"
 
 #include <ctype.h>

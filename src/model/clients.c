@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Aggregates a backend's sessions and failed requests by client. */
+
 #include "model/clients.h"
 
 #include <string.h>

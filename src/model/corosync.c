@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Queries on corosync's state: nodes, links, votes and quorum flags. */
+
 #include "model/corosync.h"
 
 #include "base/text.h"

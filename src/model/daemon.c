@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Tells from a failed poll whether the daemon is stopped, or merely unreachable. */
+
 #include "model/daemon.h"
 
 #include "base/text.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Computes an entity's availability and its status bar for the last day or month. */
+
 #include "model/day.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Works out whether a node could be fenced right now, and if not, why. */
+
 #include "model/fencing.h"
 
 #include <inttypes.h>

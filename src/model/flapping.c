@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Counts recent failures to decide whether something is flapping. */
+
 #include "model/flapping.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Diagnoses why a running corosync is not in the membership, by comparing both sides' views. */
+
 #include "model/isolation.h"
 
 #include "base/num.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Copies, orders and queries the incidents that holter is tracking. */
+
 #include "model/live_incident.h"
 
 #include <stdlib.h>

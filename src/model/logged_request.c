@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses one line of HAProxy's access log. */
+
 #include "model/logged_request.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Remembers the ssh host and user for each node, to prefix suggested commands with ssh and sudo. */
+
 #include "model/logins.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Gets and sets struct members through descriptor tables, for generic parsers and writers. */
+
 #include "model/members.h"
 
 #include "model/pacemaker.h"

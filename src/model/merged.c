@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Looks up and sums a backend or server across all the HAProxy instances that have it. */
+
 #include "model/merged.h"
 
 enum server_use merged_server_use(const struct cluster_proxy *server)

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Shortens node names for display by dropping the domain and the prefix that they all share. */
+
 #include "model/node_names.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Decides whether a cluster needs the output of node tools such as drbdsetup, sbd or booth. */
+
 #include "model/node_tools.h"
 
 #include <stdio.h>

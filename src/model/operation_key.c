@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Splits an operation key such as "web_monitor_10000" into resource, action and interval. */
+
 #include "model/operation_key.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Substitutes the selected row's names for placeholders such as {node} in custom commands. */
+
 #include "model/placeholder.h"
 
 #include <string.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The table of known applications, recognized by their unit, program, health check, port or
+ * name. */
+
 #include "model/profile.h"
 
 #include <string.h>

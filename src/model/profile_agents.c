@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The table of known resource and fence agents, and how each behaves. */
+
 #include "model/profile_agents.h"
 
 #include <stdio.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Infers what a backend, unit or resource is from naming conventions, such as OpenStack's or
+ * SAP's. */
+
 #include "model/profile_names.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The names and descriptions of a backend's purposes, such as fallback or error page. */
+
 #include "model/purpose.h"
 
 #include <fnmatch.h>

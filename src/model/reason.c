@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The names of the reasons for a failure, and small queries on them. */
+
 #include "model/reason.h"
 
 #include "base/arena.h"

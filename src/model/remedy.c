@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Constructs, validates and compares the steps that fix a problem. */
+
 #include "model/remedy.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Masks the query string and likely personal data in a logged HTTP request. */
+
 #include "model/request_path.h"
 
 #include <stdbool.h>

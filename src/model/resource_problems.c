@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* An index from resource IDs to their problems. */
+
 #include "model/resource_problems.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Tells primaries from replicas among a backend's servers by their health check results. */
+
 #include "model/roles.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lookups and names for the transition that Pacemaker is running. */
+
 #include "model/running_transition.h"
 
 #include "base/same.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Formats the lists of names in a problem's statement. */
+
 #include "model/statement.h"
 
 #include "base/arena.h"

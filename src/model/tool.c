@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Facts about the programs that suggested steps run, such as whether one needs root. */
+
 #include "model/tool.h"
 
 #include "base/attr.h"

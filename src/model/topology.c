@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Selects the fencing topology levels that Pacemaker would use for a node. */
+
 #include "model/topology.h"
 
 #include <regex.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The table of daemon facts that can be compared between peers, and the wording of a difference. */
+
 #include "model/trait.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Classifies a source's data as current, stale, unreachable or absent by design. */
+
 #include "model/visibility.h"
 
 #include "base/same.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Recognizes HAProxy backends that only serve ACME challenges, such as Let's Encrypt's. */
+
 #include "parsers/acme_routes.h"
 
 #include <string.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds holter's model of the configuration from a parsed CIB: resources, constraints and
+ * nodes. */
+
 #include "parsers/cib_model.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses corosync.conf, or the output of corosync-cmapctl, into keys and values. */
+
 #include "parsers/corosync_conf.h"
 
 #include <stdio.h>

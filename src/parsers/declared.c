@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Extracts the proxies and servers that a new HAProxy process would start with. */
+
 #include "parsers/declared.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Converts journal exports and the JSON logs of Docker and Loki to plain log lines. */
+
 #include "parsers/exported.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Recovers HAProxy's CSV statistics from text that was aligned with `column -t`. */
+
 #include "parsers/haproxy_columns.h"
 
 #include <ctype.h>

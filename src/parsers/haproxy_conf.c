@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The lexer for haproxy.cfg: quoting, environment variables and .if conditions. */
+
 #include "parsers/haproxy_conf.h"
 
 #include <assert.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses the sessions and stick table entries from `show sess` and `show table`. */
+
 #include "parsers/haproxy_dumps.h"
 
 #include <arpa/inet.h>

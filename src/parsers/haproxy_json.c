@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Converts HAProxy's JSON statistics to the plain format that the other parsers read. */
+
 #include "parsers/haproxy_json.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses haproxy.cfg into proxies, binds and servers, with their defaults applied. */
+
 #include "parsers/haproxy_model.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Picks the newest of several HAProxy statistics dumps in one file, and refuses a mix of hosts. */
+
 #include "parsers/haproxy_readings.h"
 
 #include <string.h>

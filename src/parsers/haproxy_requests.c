@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Extracts one backend's failed requests from HAProxy's access log. */
+
 #include "parsers/haproxy_requests.h"
 
 #include <string.h>

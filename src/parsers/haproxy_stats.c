@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds the stats sockets and stats pages that haproxy.cfg declares, and their logins. */
+
 #include "parsers/haproxy_stats.h"
 
 #include <inttypes.h>

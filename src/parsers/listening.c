@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Extracts bind addresses, routing rules and health check settings from haproxy.cfg. */
+
 #include "parsers/listening.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses a node's package versions, enabled units, agents, kernel and SBD settings for a review. */
+
 #include "parsers/machine.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses the output of sbd, booth, the quorum device's tool and MariaDB's client. */
+
 #include "parsers/node_tools.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads crm_mon's own command line from its XML, to learn which sections were left out. */
+
 #include "parsers/pacemaker_request.h"
 
 #include <string.h>

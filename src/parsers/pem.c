@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads a PEM certificate's validity dates with a minimal DER parser. */
+
 #include "parsers/pem.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses a node's report on the units and containers behind HAProxy's servers. */
+
 #include "parsers/services.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses the transition summary that older versions of crm_simulate print only as text. */
+
 #include "parsers/simulate_text.h"
 
 #include <ctype.h>

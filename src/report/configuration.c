@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes the cluster's configuration as text or JSON for `holter config`. */
+
 #include "report/configuration.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Renders a report of titled sections and lines as text, Markdown or HTML. */
+
 #include "report/doc.h"
 
 #include <stdarg.h>

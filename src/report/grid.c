@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* A generic table of text cells, with writers for JSON and HTML. */
+
 #include "report/grid.h"
 
 #include <assert.h>

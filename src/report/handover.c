@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Selects and formats the incidents and open items for a shift handover. */
+
 #include "report/handover.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* HTML building blocks: the page frame, the style sheet, escaping and links. */
+
 #include "report/html.h"
 
 #include <assert.h>

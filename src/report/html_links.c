@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Links the names of nodes, services and resources in the HTML report to their details. */
+
 #include "report/html_links.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Assembles the HTML status report for one cluster or many. */
+
 #include "report/html_report.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes the list of incidents, or a postmortem page for one of them. */
+
 #include "report/incident.h"
 
 #include <inttypes.h>

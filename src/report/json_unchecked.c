@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes the parts of a cluster that holter could not check as JSON. */
+
 #include "report/json_unchecked.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Escapes text for Markdown, and writes code spans and tables. */
+
 #include "report/markdown.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Converts the overview's resource-by-node matrix to a table for reports. */
+
 #include "report/node_grid.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes a cluster's status or one incident as Markdown for a ticket or a chat. */
+
 #include "report/summary.h"
 
 #include <limits.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Exports one of the console's tables, such as nodes or resources, for CSV and spreadsheets. */
+
 #include "report/table_report.h"
 
 #include <assert.h>

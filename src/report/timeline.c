@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes the timeline of `holter events` as text, HTML, JSON or a table. */
+
 #include "report/timeline.h"
 
 #include <stdlib.h>

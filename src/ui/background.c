@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Queries the terminal's background color, and picks the reply out of the keyboard input. */
+
 #include "ui/background.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds the OSC 52 escape sequence that copies text, with wrappers for tmux and screen. */
+
 #include "ui/clipboard.h"
 
 #include <string.h>

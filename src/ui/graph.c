@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Draws graphs, sparklines and bars with text characters. */
+
 #include "ui/graph.h"
 
 #include <sys/param.h>

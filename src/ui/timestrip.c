@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Draws the time bar of a replay, with its problems and the current position. */
+
 #include "ui/timestrip.h"
 
 #include <sys/param.h>

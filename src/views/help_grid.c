@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lays out the help's quick reference of keys in columns. */
+
 #include "views/help_grid.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Draws the resource-by-node matrix, including its folded rows and columns. */
+
 #include "views/matrix_draw.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Fits the resource-by-node matrix into the available space, and folds what does not fit. */
+
 #include "views/matrix_layout.h"
 
 #include <inttypes.h>

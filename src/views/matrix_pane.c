@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Handles selection, keys and clicks in the overview's matrix. */
+
 #include "views/matrix_pane.h"
 
 #include <stdlib.h>

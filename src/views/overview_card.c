@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lays out a problem on the overview, and trims its card to the available lines. */
+
 #include "views/overview_card.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Draws a service's path as a chain of hops that wraps across lines. */
+
 #include "views/path_row.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Draws the table of services, each with a strip of its availability over the last day. */
+
 #include "views/service_list.h"
 
 #include "base/text.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* A scrollable table widget with a selection, marked rows and fitted column widths. */
+
 #include "views/table_pane.h"
 
 #include <stdio.h>

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
 """What users read has none of the words that doc/dev/words.md retires: the program's texts, the catalog's explanations, and the manuals.
-The prose of a step has no command line and no placeholder. No name in src has a private word.
+The prose of a step has no command line and no placeholder. No name in src has a private word, and each .c file there opens with a comment.
 The pages that a new user reads first stay short, and the pages for users name releases, not commits."""
 
 import os
@@ -55,6 +55,8 @@ KEPT = {
     ("src/diagnosis/rules/vip_holders.c", ": haproxy -c: "),  # evidence
     ("src/model/applications/hana.c", "(hdbnsutil -sr_enable or -sr_register)"),  # what was never done
 }
+
+OPENING_COMMENT = re.compile(r"(?:/\* (?:SPDX|Copyright).*\n)+\n/\* \S")
 
 LITERAL = r'"(?:\\.|[^"\\\n])*"'
 C_TOKEN = re.compile(rf"/\*.*?\*/|'(?:\\.|[^'\\])+'|(?P<text>{LITERAL}(?:[\s\\]*{LITERAL})*)", re.DOTALL)
@@ -110,9 +112,21 @@ def findings():
                         yield str(path.relative_to(TOP)), number, f'"{match[1]}" {fault}', text
 
 
+def exempt_files():
+    return set((TOP / ".ci/lint-exempt").read_text(encoding="utf-8").splitlines())
+
+
+def files_without_comment():
+    exempt = exempt_files()
+    for path in sorted(TOP.glob("src/**/*.c")):
+        name = str(path.relative_to(TOP))
+        if name not in exempt and not OPENING_COMMENT.match(path.read_text(encoding="utf-8")):
+            yield name
+
+
 def private_names():
     """The files of the first release keep their names, and so does the code that uses those."""
-    exempt = set((TOP / ".ci/lint-exempt").read_text(encoding="utf-8").splitlines())
+    exempt = exempt_files()
     exempt |= {path[:-1] + "h" for path in exempt if path.endswith(".c")}
     names = {str(path.relative_to(TOP)): set(re.findall(r"\w+", C_TOKEN.sub(" ", path.read_text(encoding="utf-8")))) for path in TOP.glob("src/**/*.[ch]")}
     kept = KEPT_NAMES.union(*(names[path] for path in exempt & names.keys()))
@@ -134,6 +148,9 @@ def main():
     unused, failed = set(KEPT), False
     for fault in page_faults():
         print(f"FAIL: {fault}")
+        failed = True
+    for path in files_without_comment():
+        print(f"FAIL: {path} does not open with a comment that says what it does (CONTRIBUTING.md)")
         failed = True
     for path, name in private_names():
         print(f"FAIL: {path}: {name} has a private word (doc/dev/words.md)")

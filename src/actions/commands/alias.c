@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Translates the pcs and crmsh names of commands to holter's own. */
+
 #include "actions/commands/alias.h"
 
 #include "actions/commands/lookup.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Rates how risky a plan is, adds its warnings, and sets the outcome to verify afterward. */
+
 #include "actions/commands/assess.h"
 
 #include <string.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Selects the HAProxy instances that get a server command such as a drain, and warns about those
+ * that will miss it. */
+
 #include "actions/commands/balancers.h"
 
 #include <ctype.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Plans the steps that reapply runtime drains, maintenance states and weights after HAProxy is
+ * replaced by a new process. */
+
 #include "actions/commands/carry_over.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Plans the cibadmin steps that create or delete constraints, such as cli-ban-web-on-node1. */
+
 #include "actions/commands/constraints.h"
 
 #include <string.h>

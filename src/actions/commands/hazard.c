@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Warns when a configuration change removes a safeguard, such as a resource's only monitor. */
+
 #include "actions/commands/hazard.h"
 
 #include <string.h>

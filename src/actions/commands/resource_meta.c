@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Resolves meta attributes such as target-role across a group, clone or bundle and its members. */
+
 #include "actions/commands/resource_meta.h"
 
 #include "actions/commands/lookup.h"

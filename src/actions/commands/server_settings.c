@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Separates the state and weight that an operator set for an HAProxy server from the effects of
+ * health checks, tracking and slow start. */
+
 #include "actions/commands/server_settings.h"
 
 #include <ctype.h>

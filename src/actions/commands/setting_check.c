@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Validates a setting's name and value before a command writes it to the CIB. */
+
 #include "actions/commands/setting_check.h"
 
 #include <string.h>

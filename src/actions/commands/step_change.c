@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Copies and compares the typed changes that steps make, such as a ban or a server's new state. */
+
 #include "actions/commands/step_change.h"
 
 #include <string.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Plans stopping, starting and managing a whole group, clone or bundle, including members that
+ * override its meta attributes. */
+
 #include "actions/commands/top_level.h"
 
 #include <string.h>

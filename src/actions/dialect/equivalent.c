@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Shows a step as the pcs or crmsh command that would do the same, if there is one. */
+
 #include "actions/dialect/equivalent.h"
 
 #include <ctype.h>

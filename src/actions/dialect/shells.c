@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Helpers that pcs.c and crm.c share to build their command lines. */
+
 #include "actions/dialect/shells.h"
 
 #include "actions/commands/resource_meta.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Predicts requests that fail because HAProxy's health checks notice a failover late. */
+
 #include "actions/interruption/check_lag.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Estimates how long a start, stop or fencing will take from how long earlier ones took. */
+
 #include "actions/interruption/durations.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds the periods in a simulated action when no host runs all the resources of a service. */
+
 #include "actions/interruption/gaps.h"
 
 #include "actions/interruption/schedule.h"

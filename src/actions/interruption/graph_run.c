@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Simulates Pacemaker executing a transition graph, to find when each action starts and ends. */
+
 #include "actions/interruption/graph_run.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Extracts the durations of past operations and fencings from Pacemaker's log. */
+
 #include "actions/interruption/logged.h"
 
 #include <string.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Measures each service's actual downtime while an action runs, by watching its resources stop and
+ * start. The result is a range when the exact times are unknown. */
+
 #include "actions/interruption/measured.h"
 
 #include <stdio.h>

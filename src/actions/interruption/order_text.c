@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Summarizes the order of an action's stops and starts, such as "haproxy stops on 3 nodes". */
+
 #include "actions/interruption/order_text.h"
 
 #include <string.h>

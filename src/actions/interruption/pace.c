@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs a plan's simulated transitions with the shortest, likely or longest operation times. */
+
 #include "actions/interruption/pace.h"
 
 #include "base/arena.h"

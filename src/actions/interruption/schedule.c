@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds a step-by-step table of which resource runs on which host during a simulated action. */
+
 #include "actions/interruption/schedule.h"
 
 #include <stdio.h>

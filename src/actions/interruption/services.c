@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Groups resources into the services that clients use, such as a VIP with its HAProxy, so that
+ * downtime can be computed for each service. */
+
 #include "actions/interruption/services.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses the transition graph XML that crm_simulate saves. */
+
 #include "actions/interruption/transition.h"
 
 #include <stdlib.h>

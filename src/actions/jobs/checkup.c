@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs the harmless tests of `holter job check`: validate-all for resource agents, and monitor for
+ * fence devices. */
+
 #include "actions/jobs/checkup.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Evaluates the conditions that a job requires or waits for, such as `rebooted {node}`. */
+
 #include "actions/jobs/conditions.h"
 
 #include <stdio.h>

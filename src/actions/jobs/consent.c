@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Decides which values from the CIB a user must review before resuming a job. */
+
 #include "actions/jobs/consent.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Stores and reads the results of failover drills and checks in a property set of the CIB. */
+
 #include "actions/jobs/drill_record.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Previews the cost of stopping a node, moving a resource or draining a server, without acting. */
+
 #include "actions/jobs/dry_run.h"
 
 #include <stdlib.h>

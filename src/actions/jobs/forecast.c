@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Predicts the downtime and warnings of a whole job by simulating it node by node. */
+
 #include "actions/jobs/forecast.h"
 
 #include <stdlib.h>

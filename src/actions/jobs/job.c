@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Looks up jobs by name, validates their stages, and fills in each stage's arguments. */
+
 #include "actions/jobs/job.h"
 
 #include <stdio.h>

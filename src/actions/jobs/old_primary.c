@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Job stages that remove PGSQL.lock once a former PostgreSQL primary can safely rejoin. */
+
 #include "actions/jobs/old_primary.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Picks the next node for rolling maintenance: replicas first, then primaries, and the DC last. */
+
 #include "actions/jobs/order_next.h"
 
 #include <string.h>

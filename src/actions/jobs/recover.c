@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Picks the guided recovery that fits the cluster's state and the user's arguments, and starts
+ * it. */
+
 #include "actions/jobs/recover.h"
 
 #include <string.h>

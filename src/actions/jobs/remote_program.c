@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs a job's program on a node so that it survives a lost ssh connection, and polls its
+ * result. */
+
 #include "actions/jobs/remote_program.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Helpers for all kinds of job stages: progress reports, timers, time limits and ending a stage. */
+
 #include "actions/jobs/stage.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Converts a job's progress to and from the "holter-job" property set in the CIB. */
+
 #include "actions/jobs/state.h"
 
 #include <stdio.h>

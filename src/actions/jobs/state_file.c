@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Saves a job's progress with cibadmin, and keeps a local copy for when the cluster is down. */
+
 #include "actions/jobs/state_file.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Matches free-form words such as "node1 reboot" to the commands and jobs that they may mean. */
+
 #include "actions/jobs/suggest.h"
 
 #include <assert.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Job stages that hand the SAP HANA primary to the other site and register the old one again. */
+
 #include "actions/jobs/takeover.h"
 
 #include <string.h>

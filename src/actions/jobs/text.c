@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Formats a job's plan, its progress and where it stopped. */
+
 #include "actions/jobs/text.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses and validates the jobs that users define in the configuration file. */
+
 #include "actions/jobs/user_jobs.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Stores a job's variables, and substitutes placeholders such as {node} in its stages. */
+
 #include "actions/jobs/values.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Simulates the same step with other target nodes, to find one with less downtime. */
+
 #include "actions/sandbox/alternatives.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Prepares a preview: copies the CIB, and runs the scheduler on it without the plan. */
+
 #include "actions/sandbox/baseline.h"
 
 #include <stdio.h>

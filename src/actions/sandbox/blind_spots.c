@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Warns when an action stops a resource that a service might need, though no link proves it. */
+
 #include "actions/sandbox/blind_spots.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Predicts when an action takes down something that servers call directly, such as a cache. */
+
 #include "actions/sandbox/callees.h"
 
 #include "base/arena.h"

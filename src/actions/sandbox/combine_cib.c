@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds a CIB from one file's configuration and another's status. */
+
 #include "actions/sandbox/combine_cib.h"
 
 #include <stdio.h>

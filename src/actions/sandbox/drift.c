@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds runtime changes to HAProxy, such as a new maxconn, that a restart would lose. */
+
 #include "actions/sandbox/drift.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Loads past operation durations from saved scheduler inputs and recordings in the background. */
+
 #include "actions/sandbox/durations_from_history.h"
 
 #include <limits.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Searches Pacemaker's log on a node for the durations of past operations. */
+
 #include "actions/sandbox/log_durations.h"
 
 #include <string.h>

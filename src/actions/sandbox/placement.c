@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Tracks which node runs each resource instance as a preview applies stops and starts. */
+
 #include "actions/sandbox/placement.h"
 
 #include <string.h>

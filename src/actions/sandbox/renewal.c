@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Warns which of HAProxy's runtime changes an action would lose by restarting or moving it. */
+
 #include "actions/sandbox/renewal.h"
 
 #include <inttypes.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Predicts which client-facing services an action interrupts, by tracing each one from its VIP
+ * through HAProxy to its servers. */
+
 #include "actions/sandbox/traffic.h"
 
 #include <string.h>

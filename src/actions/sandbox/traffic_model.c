@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Tells whether a server, an HAProxy or a VIP works at a given point of a simulated action. */
+
 #include "actions/sandbox/traffic_model.h"
 
 #include <string.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Turns a saved or pasted file into clean UTF-8 text, whether it was compressed, mailed or copied
+ * from a terminal. */
+
 #include "base/files/decode.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Iterates over a process's open file descriptors in /proc. */
+
 #include "base/files/descriptors.h"
 
 #include <dirent.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lists the files in a drop-in directory such as conf.d, in a stable order. */
+
 #include "base/files/dir_files.h"
 
 #include <dirent.h>

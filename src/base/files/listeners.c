@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects two unrelated local processes that listen on the same TCP port. */
+
 #include "base/files/listeners.h"
 
 #include <dirent.h>

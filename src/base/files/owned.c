@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Creates files and directories with their parent directory's owner, even when run as root. */
+
 #include "base/files/owned.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Scans /proc for processes with a given name. */
+
 #include "base/files/process_names.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Streaming decompression of gzip, bzip2, xz and zstd. */
+
 #define ZLIB_CONST /* for const input */
 
 #include "base/files/unpack.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Replaces a file atomically through a temporary file, and reads whole files into memory. */
+
 #include "base/files/whole_file.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* A minimal zip writer that never seeks. */
+
 #include "base/files/zip.h"
 
 #include <assert.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Holds a request until a callback has chosen its host or refused it. */
+
 #include "base/io/gate.h"
 
 #include <stdio.h>

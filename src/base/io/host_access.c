@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Tracks the ssh and sudo state of each host, and avoids retries that would lock the user out. */
+
 #include "base/io/host_access.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds the shell script that uploads and starts the node reader, and interprets its failures. */
+
 #include "base/io/loader.h"
 
 #include <string.h>

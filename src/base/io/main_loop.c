@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Sets up a command's event loop, and cleans up on SIGTERM, SIGINT and SIGHUP. */
+
 #include "base/io/main_loop.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads a sudo password from the terminal into protected memory, and sends it to sudo. */
+
 #include "base/io/password.h"
 
 #include <errno.h>

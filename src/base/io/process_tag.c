@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Makes an ID for this process that is valid across hosts, and checks whether its owner has
+ * exited. */
+
 #include "base/io/process_tag.h"
 
 #include <errno.h>

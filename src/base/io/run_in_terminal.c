@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs another holter in the foreground of this terminal, and waits for it to exit. */
+
 #include "base/io/run_in_terminal.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Passes signals from their handler to the event loop. */
+
 #include "base/io/signal_watch.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Starts and stops a private ssh-agent, so that a key's passphrase is typed only once. */
+
 #include "base/io/ssh_agent.h"
 
 #include <errno.h>

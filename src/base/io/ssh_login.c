@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Gives ssh the terminal when a login needs a password, a passphrase or a host key confirmation. */
+
 #include "base/io/ssh_login.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Sends the password when a remote sudo prompts for it, and detects a rejection. */
+
 #include "base/io/sudo_dialog.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Keeps many timers in a binary heap on top of a single libqb timer. */
+
 #include "base/io/timer.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* A nonblocking GnuTLS client for probes that switch to TLS in the middle of their protocol. */
+
 #include "base/io/tls.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Pauses the event loop and the screen while the user answers a prompt on the terminal. */
+
 #include "base/io/tty_prompt.h"
 
 #include <assert.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Splits an http or https URL into its scheme, host and port. */
+
 #include "base/io/url.h"
 
 #include <ctype.h>

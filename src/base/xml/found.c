@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Extracts Pacemaker's XML documents from pasted text that has prompts or wrapped lines. */
+
 #include "base/xml/found.h"
 
 #include <ctype.h>

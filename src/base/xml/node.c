@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Small accessors for libxml2 element trees. */
+
 #include "base/xml/node.h"
 
 #include <string.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Fixes the invalid characters that Pacemaker's tools write into XML attributes, such as a bare
+ * "<". */
+
 #include "base/xml/repair.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Locates elements and attributes in a CIB's raw text, for edits that must keep the rest intact. */
+
 #include "base/xml/span.h"
 
 #include <string.h>

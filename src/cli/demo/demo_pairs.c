@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Sets attributes and other name-value pairs in the demo's CIB. */
+
 #include "cli/demo/demo_pairs.h"
 
 #include <stdio.h>

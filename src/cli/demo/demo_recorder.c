@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes the simulated cluster's states to a recording. */
+
 #include "cli/demo/demo_recorder.h"
 
 #include <stdlib.h>

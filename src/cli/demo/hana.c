@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Simulates a two-site SAP HANA cluster that loses replication, fails over and recovers. */
+
 #include "cli/demo/hana.h"
 
 #include <inttypes.h>

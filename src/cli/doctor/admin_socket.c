@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Suggests a safe path for an admin-level HAProxy stats socket. */
+
 #include "cli/doctor/admin_socket.h"
 
 #include <string.h>

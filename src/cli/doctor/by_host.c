@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Gives `holter doctor` separate settings for each host, so that each is tested on its own. */
+
 #include "cli/doctor/by_host.h"
 
 #include "base/arena.h"

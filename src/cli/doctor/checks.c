@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Evaluates the access checks of `holter doctor` for one host, and suggests a fix for each
+ * failure. */
+
 #include "cli/doctor/checks.h"
 
 #include <assert.h>

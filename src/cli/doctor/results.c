@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Prints the results of `holter doctor` as text or JSON. */
+
 #include "cli/doctor/results.h"
 
 #include "base/arena.h"

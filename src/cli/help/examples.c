@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The table of usage examples, common options and manual pages for each subcommand. */
+
 #include "cli/help/examples.h"
 
 #include <stdio.h>

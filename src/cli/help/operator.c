@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Prints the help for one command of `holter do`, with generated examples. */
+
 #include "cli/help/operator.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Prints the list of options in a subcommand's help. */
+
 #include "cli/help/options.h"
 
 #include <stdio.h>

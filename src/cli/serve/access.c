@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses the listen address of `holter serve`, and checks each request's host and login. */
+
 #include "cli/serve/access.h"
 
 #include <arpa/inet.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Matches the alerts that on-problem has been sent to the current incidents, even if ids change. */
+
 #include "cli/serve/alert.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reference-counted HTTP response bodies, with their ETag and a gzip copy. */
+
 #include "cli/serve/body.h"
 
 #include <limits.h>

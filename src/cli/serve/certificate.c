@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Checks a TLS certificate and its key, to explain why HTTPS cannot start. */
+
 #include "cli/serve/certificate.h"
 
 #include <string.h>

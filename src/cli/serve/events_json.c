@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes the recent events of the served clusters as JSON. */
+
 #include "cli/serve/events_json.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Queues notifications, runs the on-problem command for each, and retries with backoff. */
+
 #include "cli/serve/hook_runner.h"
 
 #include <limits.h>

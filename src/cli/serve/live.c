@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Adds the script and the content security policy that make the HTML report update itself. */
+
 #include "cli/serve/live.h"
 
 #include <stdio.h>

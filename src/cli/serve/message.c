@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Formats a notification for the on-problem command, as environment variables and as JSON. */
+
 #include "cli/serve/message.h"
 
 #include <stdlib.h>

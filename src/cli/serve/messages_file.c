@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Saves sent and pending notifications, so that a restart neither repeats nor loses one. */
+
 #include "cli/serve/messages_file.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Decides when on-problem hears that an incident began, got worse or ended, and damps flapping. */
+
 #include "cli/serve/notification_filter.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Saves the ongoing outages, so that a restart of `holter serve` does not look like a recovery. */
+
 #include "cli/serve/outages_file.h"
 
 #include <unistd.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Maps URL paths to the pages of `holter serve`, and caches each until its data changes. */
+
 #include "cli/serve/pages.h"
 
 #include <inttypes.h>

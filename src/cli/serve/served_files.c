@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Picks and locks the name under which `holter serve` stores each cluster's state files. */
+
 #include "cli/serve/served_files.h"
 
 #include <fcntl.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* A single-threaded HTTP server on libmicrohttpd, with limits that keep slow clients harmless. */
+
 #include "cli/serve/server.h"
 
 #include <errno.h>

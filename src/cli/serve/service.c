@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The main loop of `holter serve`, which connects the engines, the HTTP server and
+ * notifications. */
+
 #include "cli/serve/service.h"
 
 #include <stdio.h>

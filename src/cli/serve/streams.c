@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Streams recordings and HAProxy's counters over HTTP to clients that use --follow. */
+
 #include "cli/serve/streams.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Draws the colored status band at the top of the wall display. */
+
 #include "console/wall/band.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Shortens a problem to fit the wall's block letters, such as "NODE3 LOST". */
+
 #include "console/wall/cause_letters.h"
 
 #include "base/arena.h"

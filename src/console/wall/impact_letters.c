@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Shortens the impact on users to fit the wall's block letters, such as "SERVICES DOWN". */
+
 #include "console/wall/impact_letters.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Fits a cluster's problems, impact and next step into the text lines of the wall's front page. */
+
 #include "console/wall/lines.h"
 
 #include <limits.h>

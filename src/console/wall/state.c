@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Computes a cluster's status and urgency for the wall, where stale data never shows as OK. */
+
 #include "console/wall/state.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Describes a configuration change that may have caused a problem, with its old and new values. */
+
 #include "diagnosis/causes/change_text.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lists the daemons to examine for a problem: the failing ones, their peers and their neighbors. */
+
 #include "diagnosis/causes/daemon_list.h"
 
 #include <string.h>

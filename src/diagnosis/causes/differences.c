@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Attaches to each problem how its failing daemon differs from its peers or its earlier self. */
+
 #include "diagnosis/causes/causes.h"
 
 #include "base/find_text.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects log lines that name a different backend, resource or node than the problem's. */
+
 #include "diagnosis/causes/mentions.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Filters out log lines that are unrelated to a problem, such as those of an earlier incident. */
+
 #include "diagnosis/causes/relevance.h"
 
 #include <string.h>

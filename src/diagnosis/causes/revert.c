@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds the step that undoes a suspected change, such as "restore nic of vip to eth0". */
+
 #include "diagnosis/causes/revert.h"
 
 #include <string.h>

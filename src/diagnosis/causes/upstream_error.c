@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Follows a failing server's calls to the daemon that logged the original error. */
+
 #include "diagnosis/causes/upstream_error.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Divides a frontend's cache hits among its services, since HAProxy counts them for no backend. */
+
 #include "diagnosis/changes/cache_hits.h"
 
 #include <sys/param.h>

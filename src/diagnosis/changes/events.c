@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Keeps a cluster's list of recent events, and merges those that repeat or flap. */
+
 #include "diagnosis/changes/events.h"
 
 #include <assert.h>

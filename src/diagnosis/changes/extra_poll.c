@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Decides whether a one-shot command should poll again to confirm a suspected fault. */
+
 #include "diagnosis/changes/extra_poll.h"
 
 #include <sys/param.h>

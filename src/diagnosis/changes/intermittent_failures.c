@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Counts a server's occasional failed checks and connections, which point to packet loss or
+ * load. */
+
 #include "diagnosis/changes/intermittent_failures.h"
 
 #include <sys/param.h>

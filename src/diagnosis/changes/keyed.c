@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* A map from string keys to structs that keeps the order of insertion. */
+
 #include "diagnosis/changes/keyed.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects a slow HTTP server from the requests that pile up on it. */
+
 #include "diagnosis/changes/lag.h"
 
 #include <sys/param.h>

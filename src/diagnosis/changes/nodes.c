@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Tracks each node over time: whether it was stopped or fenced, its clock offset and its
+ * failures. */
+
 #include "diagnosis/changes/nodes.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Remembers the previous value of each changed setting, so that a bad change can be reverted. */
+
 #include "diagnosis/changes/old_values.h"
 
 #include <inttypes.h>

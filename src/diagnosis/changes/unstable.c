@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds servers that flap or lag more than the others in their backend. */
+
 #include "diagnosis/changes/unstable.h"
 
 #include "diagnosis/changes/history.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Resumes the incidents from a recording or from before a restart. */
+
 #include "diagnosis/incidents/adopt.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Decides whether an open incident explains a new problem, by following the service path. */
+
 #include "diagnosis/incidents/claim.h"
 
 #include "base/same.h"

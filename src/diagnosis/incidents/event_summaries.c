@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Keeps one summary line in the event list for each incident and action. */
+
 #include "diagnosis/incidents/event_summaries.h"
 
 #include <inttypes.h>

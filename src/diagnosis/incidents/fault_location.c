@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds where a root cause sits on the service path, and how deep below the clients that is. */
+
 #include "diagnosis/incidents/fault_location.h"
 
 #include "base/same.h"

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Sets each service's alarm level from its state and failed requests. A level rises at once, and
+ * falls only after a hold time. */
+
 #include "diagnosis/incidents/levels.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Derives the state of each service, resource and node from the open incidents and alarm levels. */
+
 #include "diagnosis/incidents/live_states.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Recognizes the problems and downtime that an action's preview announced. */
+
 #include "diagnosis/incidents/predicted.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Groups each poll's problems into incidents, and carries those over from poll to poll. */
+
 #include "diagnosis/incidents/tracker.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Rates how urgent an open incident is for notifications. */
+
 #include "diagnosis/incidents/urgency.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds a resource's dependency tree from orders, colocations and groups. */
+
 #include "diagnosis/listing/depends.h"
 
 #include "base/arena.h"

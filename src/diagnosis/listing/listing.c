@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lays out the CIB's configuration as the lines of `holter config`. */
+
 #include "diagnosis/listing/listing.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Describes constraints and rules in English. */
+
 #include "diagnosis/listing/phrase.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds the parts of the configuration that match a name given to `holter config`. */
+
 #include "diagnosis/listing/selection.h"
 
 #include <regex.h>

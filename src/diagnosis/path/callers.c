@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Traces a call between two daemons back to the services whose requests cause it. */
+
 #include "diagnosis/path/callers.h"
 
 #include "diagnosis/path/builder.h"

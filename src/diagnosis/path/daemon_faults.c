@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects faults in running daemons, such as broken replication, a second primary or a full
+ * disk. */
+
 #include "diagnosis/path/daemon_faults.h"
 
 #include <sys/param.h>

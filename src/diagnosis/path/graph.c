@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Stores the service path as a graph, and propagates faults through it to find each service's state
+ * and root cause. */
+
 #include "diagnosis/path/graph.h"
 
 #include <stdlib.h>

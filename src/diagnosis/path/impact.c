@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Computes which services and VIPs clients have lost, from the solved service path. */
+
 #include "diagnosis/path/impact.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds and infers dependencies between services, such as a web backend that needs a database. */
+
 #include "diagnosis/path/needs.h"
 
 #include "model/cluster.h"

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Decides whether a Pacemaker resource or application is serving, from the states of its
+ * instances. */
+
 #include "diagnosis/path/resource_health.h"
 
 #include "model/application.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Classifies each database server by its use, such as taking writes, backup or replica. */
+
 #include "diagnosis/path/serving_roles.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Recognizes a ban that must stay because it keeps a VIP off a node with a broken HAProxy. */
+
 #include "diagnosis/path/vip_ban.h"
 
 #include "base/find_text.h"

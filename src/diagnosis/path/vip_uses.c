@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lists the services behind each VIP. */
+
 #include "diagnosis/path/vip_uses.h"
 
 #include <stdio.h>

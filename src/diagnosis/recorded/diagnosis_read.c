@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses and validates a diagnosis from a recording. */
+
 #include "base/bytes.h"
 #include "base/error.h"
 #include "base/text.h"

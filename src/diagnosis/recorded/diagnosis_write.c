@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Serializes the current problems, services and incidents for a recording. */
+
 #include "base/bytes.h"
 #include "diagnosis/recorded/diagnosis.h"
 #include "diagnosis/recorded/schema.h"

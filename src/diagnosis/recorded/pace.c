@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Rate-limits how often the diagnosis is written to a recording. */
+
 #include "diagnosis/recorded/pace.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The tables that map a recorded diagnosis's keys to struct members. */
+
 #include "diagnosis/recorded/schema.h"
 
 #include "base/arena.h"

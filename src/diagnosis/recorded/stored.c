@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Serializes live incidents for recordings and state files, and reads them back. */
+
 #include "diagnosis/recorded/stored.h"
 
 #include <string.h>

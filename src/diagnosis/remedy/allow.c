@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Decides whether a step is safe enough for `holter fix --yes` to run unattended. */
+
 #include "diagnosis/remedy/allow.h"
 
 #include "base/clock.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Suggests the manual steps for a database or broker fault, such as ending a blocking session. */
+
 #include "diagnosis/remedy/daemon_fixes.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Fills in the real host, container, unit, file and port in a suggested command. */
+
 #include "diagnosis/remedy/destination.h"
 
 #include <inttypes.h>

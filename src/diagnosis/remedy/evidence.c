@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Drops suggested steps that the evidence does not support, such as restarting a healthy server. */
+
 #include "diagnosis/remedy/evidence.h"
 
 #include <string.h>

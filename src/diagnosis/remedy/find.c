@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Picks the remedy for each root cause, and assembles the problem's final list of steps. */
+
 #include "diagnosis/remedy/find.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Helpers that all remedies use to add steps. */
+
 #include "diagnosis/remedy/finder.h"
 
 #include <inttypes.h>

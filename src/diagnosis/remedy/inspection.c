@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Drops suggested diagnostic commands that a host cannot run, or that would print nothing. */
+
 #include "diagnosis/remedy/inspection.h"
 
 #include "base/same.h"

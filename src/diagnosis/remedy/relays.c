@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Directs the steps at the upstream daemon when a server only passes its errors on. */
+
 #include "diagnosis/remedy/relays.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Tracks which steps the operator has already taken, and whether each had its effect. */
+
 #include "diagnosis/remedy/sequence.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Computes request totals, rates and response times from HAProxy's counters. */
+
 #include "diagnosis/requests/counts.h"
 
 #include "base/attr.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Decides whether a proxy's error rate has risen significantly, and sets the alarm level. */
+
 #include "diagnosis/requests/judge.h"
 
 #include <math.h>

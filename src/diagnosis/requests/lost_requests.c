@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Defines each way in which requests fail or wait, and how to count it from HAProxy's counters. */
+
 #include "diagnosis/requests/lost_requests.h"
 
 #include <sys/param.h>

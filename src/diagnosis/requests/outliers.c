@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds a server that fails or responds slowly much more often than its peers. */
+
 #include "diagnosis/requests/outliers.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Sums a proxy's counter increases over all HAProxys into one series that survives reloads. */
+
 #include "diagnosis/requests/request_series.h"
 
 #include <string.h>

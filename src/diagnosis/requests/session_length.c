@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects a tenfold change in the mean length of a backend's sessions. */
+
 #include "diagnosis/requests/session_length.h"
 
 #include <stdbool.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Helpers that the checks of `holter review` use to inspect resources and add findings. */
+
 #include "diagnosis/review/check.h"
 
 #include <ctype.h>

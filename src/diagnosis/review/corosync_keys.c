@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The table of valid corosync.conf keys, with lookups for misspelled and misplaced ones. */
+
 #include "diagnosis/review/corosync_keys.h"
 
 #include <ctype.h>

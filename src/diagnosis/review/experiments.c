@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Plans the simulated failures of `holter review`, and turns their results into findings. */
+
 #include "diagnosis/review/experiments.h"
 
 #include <string.h>

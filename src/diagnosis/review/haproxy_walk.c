@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs a review check on every proxy section of each haproxy.cfg. */
+
 #include "diagnosis/review/haproxy_walk.h"
 
 #include <ctype.h>

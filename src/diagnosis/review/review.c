@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Gathers the inputs of `holter review`, runs all checks, and sorts their findings. */
+
 #include "diagnosis/review/review.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Links each problem to its cause, using the service path and a table of what can cause what. */
+
 #include "diagnosis/rules/causality.h"
 
 #include "base/attr.h"

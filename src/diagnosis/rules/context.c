@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Helpers that the problem rules share to build texts and query the cluster. */
+
 #include "diagnosis/rules/context.h"
 
 #include <assert.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Explains a stopped resource by what it waits for: another stopped resource or a ticket. */
+
 #include "diagnosis/rules/dependencies.h"
 
 #include <string.h>

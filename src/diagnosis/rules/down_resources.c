@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lists the resources that are down because of a lost node, for that problem's text. */
+
 #include "diagnosis/rules/down_resources.h"
 
 #include <string.h>

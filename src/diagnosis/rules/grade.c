@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Assigns each problem its severity, from its impact and the strength of its evidence. */
+
 #include "diagnosis/rules/grade.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Explains an offline guest, bundle or remote node by the state of its container or connection. */
+
 #include "diagnosis/rules/guests.h"
 
 #include "base/same.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds or creates the hop on the service path that each problem belongs to. */
+
 #include "diagnosis/rules/hops.h"
 
 #include "base/arena.h"

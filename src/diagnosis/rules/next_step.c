@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Looks up a resource agent's exit reason in the message catalog, to suggest a fix. */
+
 #include "diagnosis/rules/next_step.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Explains why no node can run or promote a resource, such as bans on all the online ones. */
+
 #include "diagnosis/rules/no_node.h"
 
 #include <string.h>

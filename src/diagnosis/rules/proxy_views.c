@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Combines what several HAProxy instances report about the same server into one problem. */
+
 #include "diagnosis/rules/proxy_views.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Helpers for the resource rules: a resource's configuration, failures and intended state. */
+
 #include "diagnosis/rules/resource_facts.h"
 
 #include <string.h>

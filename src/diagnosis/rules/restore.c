@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Replaces the rules' results with the recorded diagnosis during replay or --follow. */
+
 #include "diagnosis/rules/restore.h"
 
 #include <sys/param.h>

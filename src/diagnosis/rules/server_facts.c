@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Explains why an HAProxy server is down, from its health check and its unit or container. */
+
 #include "diagnosis/rules/server_facts.h"
 
 #include <inttypes.h>

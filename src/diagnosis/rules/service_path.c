@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds the service path for the rules, and marks the faults that they have found on it. */
+
 #include "diagnosis/rules/service_path.h"
 
 #include "base/arena.h"

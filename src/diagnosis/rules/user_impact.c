@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Works out what the current problems mean for users, such as which services are down. */
+
 #include "diagnosis/rules/user_impact.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds Pacemaker's pending actions and fencings, and whether each is overdue. */
+
 #include "diagnosis/transition/awaited.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Infers which starts and promotions Pacemaker has yet to run in the current transition. */
+
 #include "diagnosis/transition/backlog.h"
 
 #include <sys/param.h>

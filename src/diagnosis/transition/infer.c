@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reconstructs the transition that Pacemaker is running from its status and the CIB. */
+
 #include "diagnosis/transition/infer.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Identifies what set off a transition, such as a node joining or a configuration change. */
+
 #include "diagnosis/transition/trigger.h"
 
 #include <sys/param.h>

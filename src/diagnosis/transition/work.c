@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Queries on a resource's part in the running transition. */
+
 #include "diagnosis/transition/work.h"
 
 bool work_includes(const struct pacemaker_work *work, int64_t at_ms)

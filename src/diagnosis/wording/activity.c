@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Describes what Pacemaker is busy with, and how long that usually takes. */
+
 #include "diagnosis/wording/activity.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Computes and formats how long a problem or incident has lasted. */
+
 #include "diagnosis/wording/age.h"
 
 #include <stdio.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The names, severities and wording of each kind of cluster change, such as a start or a
+ * fencing. */
+
 #include "diagnosis/wording/change.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects the changes between two states of one node, resource or HAProxy row. */
+
 #include "diagnosis/wording/compare.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Compares two CIB configurations, and describes each difference in a sentence. */
+
 #include "diagnosis/wording/configured.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Counts the working nodes, resources and servers for a cluster's summary. */
+
 #include "diagnosis/wording/counted.h"
 
 #include <inttypes.h>

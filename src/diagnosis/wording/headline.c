@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes the headline and the summary of a live incident. */
+
 #include "diagnosis/wording/headline.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Puts the impact on users into a sentence, such as "web is unreachable". */
+
 #include "diagnosis/wording/impact.h"
 
 #include <string.h>

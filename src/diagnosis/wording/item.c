@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Iterates over the entries of the problem list: open incidents first, then notices. */
+
 #include "diagnosis/wording/item.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes the impact line of a listed problem, without repeating what its title says. */
+
 #include "diagnosis/wording/item_impact.h"
 
 #include "base/arena.h"

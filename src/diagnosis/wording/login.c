@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes the one line that says what holter cannot read without a login. */
+
 #include "diagnosis/wording/login.h"
 
 #include "base/arena.h"

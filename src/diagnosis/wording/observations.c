@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Selects and formats the evidence shown with a problem: log lines and differences from peers. */
+
 #include "diagnosis/wording/observations.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lists the problems for scripts, with severities raised to match their services' alarm levels. */
+
 #include "diagnosis/wording/rated.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Tells a switchover from a failure in backends whose standby servers are DOWN by design. */
+
 #include "diagnosis/wording/role_change.h"
 
 #include <stdlib.h>

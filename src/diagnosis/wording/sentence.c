@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Renders a typed statement as an English sentence that fits a given width. */
+
 #include "diagnosis/wording/sentence.h"
 
 #include <inttypes.h>

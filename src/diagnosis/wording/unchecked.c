@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lists the parts of a cluster that holter could not check, so that an OK can name them. */
+
 #include "diagnosis/wording/unchecked.h"
 
 #include "base/text.h"

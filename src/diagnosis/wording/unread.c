@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Explains on which hosts the node reader is missing or lacks rights, and what that hides. */
+
 #include "diagnosis/wording/unread.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Turns a recording that is streamed from another host into live snapshots. */
+
 #include "engine/following/follower.h"
 
 #include <stdio.h>

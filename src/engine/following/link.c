@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Maintains the HTTP connection to a followed host, and reconnects with backoff. */
+
 #include "engine/following/link.h"
 
 #include <stdio.h>

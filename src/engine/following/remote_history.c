@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Downloads a followed host's recording into a temporary directory. */
+
 #include "engine/following/remote_history.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds the missing periods of a recording's index by replaying them. */
+
 #include "engine/replay/indexer.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Merges the log lines of a saved history by time, for replay. */
+
 #include "engine/replay/logs.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Drives the console from a recording or archive, frozen at a moment that the user can move. */
+
 #include "engine/replay/replay.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Rebuilds each source's data as of a given time in a saved history. */
+
 #include "engine/replay/replay_state.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads the open incidents from the end of a recording, so that a restart continues them. */
+
 #include "engine/replay/resume.h"
 
 #include "diagnosis/incidents/adopt.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Replays a whole saved history in the background, to find its events and severity over time. */
+
 #include "engine/replay/scan.h"
 
 #include <stdlib.h>

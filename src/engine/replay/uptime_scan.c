@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs the diagnosis on every recorded state, as the input for availability reports. */
+
 #include "engine/replay/uptime_scan.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads and writes the file of review findings that an operator has accepted. */
+
 #include "engine/stored/accepted.h"
 
 #include <inttypes.h>

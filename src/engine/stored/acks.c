@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes a problem's acknowledgment to the state file that all of the user's holters share. */
+
 #include "engine/stored/acks.h"
 
 #include <limits.h>

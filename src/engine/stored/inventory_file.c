@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Loads, merges and saves the file that remembers a cluster's inventory. */
+
 #include "engine/stored/inventory_file.h"
 
 #include <inttypes.h>

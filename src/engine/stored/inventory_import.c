@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Imports the state files of earlier releases into the inventory. */
+
 #include "engine/stored/inventory_import.h"
 
 #include <dirent.h>

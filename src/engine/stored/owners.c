@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Gives clusters with the same name separate state files, and remembers which owns which. */
+
 #include "engine/stored/owners.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Locates a cluster's recording directory, and checks whether a recorder is writing to it. */
+
 #include "engine/stored/recordings.h"
 
 #include <limits.h>

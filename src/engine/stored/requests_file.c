@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Saves the request statistics across restarts, so that alarms and baselines survive. */
+
 #include "engine/stored/requests_file.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Fingerprints a cluster by its nodes and addresses, since many share a name like "hacluster". */
+
 #include "engine/stored/site.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Talks to a database in an unprivileged child process, and returns the result to the parent. */
+
 #include "helpers/datastores/datastore_session.h"
 
 #include <signal.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Records rejected database logins, and backs off so that no account gets locked. */
+
 #include "helpers/datastores/denials.h"
 
 #include <fcntl.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Helpers that the database drivers share to report conditions such as lag or blocked sessions. */
+
 #include "helpers/datastores/driver.h"
 
 #include <sys/param.h>

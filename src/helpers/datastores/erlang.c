@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* A minimal client for Erlang's distribution protocol, used to query RabbitMQ. */
+
 #include "helpers/datastores/erlang.h"
 
 #include <errno.h>

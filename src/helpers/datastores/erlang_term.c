@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Encodes remote calls and decodes replies in Erlang's External Term Format. */
+
 #include "helpers/datastores/erlang_term.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Socket I/O with a deadline for a connection to a database or broker. */
+
 #include "helpers/datastores/link.h"
 
 #include <arpa/inet.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lets a database's own client program authenticate a connection that holter then uses. */
+
 #include "helpers/datastores/login_client.h"
 
 #include <errno.h>

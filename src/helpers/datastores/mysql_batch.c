@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs queries through the mysql client program when the server requires TLS. */
+
 #include "helpers/datastores/mysql_batch.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds MySQL credentials in option files, health check settings and resource parameters. */
+
 #include "helpers/datastores/mysql_logins.h"
 
 #include <string.h>

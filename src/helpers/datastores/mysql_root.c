@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Checks whether trying MySQL's root account without a password could lock that account. */
+
 #include "helpers/datastores/mysql_root.h"
 
 #include <errno.h>

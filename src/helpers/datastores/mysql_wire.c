@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* A minimal client for the MySQL wire protocol. */
+
 #include "helpers/datastores/mysql_wire.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Looks up a password in a .pgpass file. */
+
 #include "helpers/datastores/pgpass.h"
 
 #include <inttypes.h>

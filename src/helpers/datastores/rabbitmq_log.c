@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Tails RabbitMQ's log file across rotations. */
+
 #include "helpers/datastores/rabbitmq_log.h"
 
 #include <fcntl.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses RabbitMQ's resource alarms and network partitions from log lines or RPC replies. */
+
 #include "helpers/datastores/rabbitmq_state.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs commands through redis-cli when the server requires TLS. */
+
 #include "helpers/datastores/redis_cli.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds and parses a running server's redis.conf, for its password and TLS files. */
+
 #include "helpers/datastores/redis_conf.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Result sets and error handling that the MySQL and PostgreSQL clients share. */
+
 #include "helpers/datastores/sql.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Connects to an SQL server's Unix socket, logs in once, and runs the driver's queries. */
+
 #include "helpers/datastores/sql_login.h"
 
 #include <errno.h>

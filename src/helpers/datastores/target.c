@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads a database process's files and environment safely, also inside a container. */
+
 #include "helpers/datastores/target.h"
 
 #include <errno.h>

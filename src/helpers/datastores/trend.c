@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Tracks symptoms and counters across polls, so that only lasting ones are reported. */
+
 #include "helpers/datastores/trend.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Drops root privileges in a child process before it parses a server's responses. */
+
 #include "helpers/datastores/unprivileged.h"
 
 #include <dirent.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Forks a child process with a channel to its parent. */
+
 #include "helpers/proc/child.h"
 
 #include <fcntl.h>

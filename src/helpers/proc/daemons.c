@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds HAProxy and keepalived processes in /proc, and reads their arguments and files. */
+
 #include "helpers/proc/daemons.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Scales a helper's timeouts with --timeout, and exits when holter has gone away. */
+
 #include "helpers/proc/deadline.h"
 
 #include <errno.h>

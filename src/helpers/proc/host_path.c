@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Translates a container's paths to host paths, and checks which paths a caller may read. */
+
 #include "helpers/proc/host_path.h"
 
 #include <errno.h>

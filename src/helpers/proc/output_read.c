@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs a program or reads a small file, and captures the text within limits. */
+
 #include "helpers/proc/output_read.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads a process's state, children, open files and environment from /proc. */
+
 #include "helpers/proc/process.h"
 
 #include <dirent.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Tells whether a path is on a file system that can hang, such as NFS. */
+
 #include "helpers/proc/remote_mounts.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds the process behind each listening socket by searching /proc. */
+
 #include "helpers/proc/socket_owners.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The allow list of the commands that each sudo role may run as root. */
+
 #include "helpers/rights/rights.h"
 
 #include <ctype.h>

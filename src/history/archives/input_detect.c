@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects what an input path holds, such as a CIB, a log, an archive or a recording. */
+
 #include "history/archives/input_detect.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Splits the files of a support archive into documents, such as CIBs, statuses and logs. */
+
 #include "history/archives/intake.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Recognizes the useful files in a crm_report, sosreport or supportconfig by their paths. */
+
 #include "history/archives/parts_found.h"
 
 #include <fnmatch.h>

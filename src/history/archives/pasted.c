@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects whether pasted text has a Pacemaker status, log lines, or both. */
+
 #include "history/archives/pasted.h"
 
 #include "base/arena.h"

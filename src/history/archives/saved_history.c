@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Opens recordings, archives and directories as one time-ordered list of documents. */
+
 #include "history/archives/saved_history.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Helpers with which the readers of archives and recordings add documents, gaps and notes. */
+
 #include "history/archives/store.h"
 
 #include "base/arena.h"

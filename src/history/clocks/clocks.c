@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Estimates each node's clock error from events that several nodes recorded. */
+
 #include "history/clocks/clocks.h"
 
 #include <stdlib.h>

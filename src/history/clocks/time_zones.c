@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Infers the time zone of log timestamps that have none, including daylight saving changes. */
+
 #include "history/clocks/time_zones.h"
 
 #include <stdlib.h>

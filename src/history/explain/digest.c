@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Condenses a log for `holter explain`: counts repeated messages, and groups the lines that belong
+ * to one failure. */
+
 #include "history/explain/digest.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Recovers log lines from pasted text that was quoted, wrapped or stripped of timestamps. */
+
 #include "history/explain/paste.h"
 
 #include <ctype.h>

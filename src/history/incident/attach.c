@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Matches the events from logs to recorded incidents, by time and subject. */
+
 #include "history/incident/attach.h"
 
 #include <stdlib.h>

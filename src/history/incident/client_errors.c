@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Counts the requests that failed during an incident, from HAProxy's recorded counters. */
+
 #include "history/incident/client_errors.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Filters events and incidents down to one resource or node. */
+
 #include "history/incident/focus.h"
 
 #include <string.h>

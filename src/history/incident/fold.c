@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Collapses an incident's similar events into lines such as "5 resources started on node1". */
+
 #include "history/incident/fold.h"
 
 #include <stdbool.h>

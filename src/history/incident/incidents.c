@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Groups a timeline's events into incidents, with their outages, causes and end times. */
+
 #include "history/incident/incidents.h"
 
 #include <stdio.h>

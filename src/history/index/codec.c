@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The binary encoding of numbers and strings in a recording's index. */
+
 #include "history/index/codec.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Divides a recording into index periods, and works out which of them must be rebuilt. */
+
 #include "history/index/index.h"
 
 #include <string.h>

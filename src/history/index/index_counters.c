@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Stores HAProxy's session, request and error counts in a recording's index, and reads them
+ * back. */
+
 #include "history/index/index_counters.h"
 
 #include "history/archives/saved_history.h"

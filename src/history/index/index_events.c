@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Stores a period's events and resource operations in a recording's index, and reads them back, so
+ * that a timeline needs no replay. */
+
 #include "history/index/index_events.h"
 
 #include "base/attr.h"

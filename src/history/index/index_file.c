@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads and writes the compressed index file of one period. */
+
 #include "history/index/index_file.h"
 
 #include <errno.h>

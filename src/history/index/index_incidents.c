@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Stores the recorded incidents in a recording's index, and reads them back. */
+
 #include "history/index/index_incidents.h"
 
 #include "base/arena.h"

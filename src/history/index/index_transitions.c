@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Stores each entity's state changes in a recording's index, and plays them back. */
+
 #include "history/index/index_transitions.h"
 
 #include "base/arena.h"

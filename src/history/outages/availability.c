@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Accumulates each entity's outages and unknown periods, and sums up its downtime. */
+
 #include "history/outages/availability.h"
 
 #include <stdio.h>

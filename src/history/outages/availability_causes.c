@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Assigns a root cause to each service outage from the recorded diagnosis. */
+
 #include "history/outages/availability_causes.h"
 
 #include <stdio.h>

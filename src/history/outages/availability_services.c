@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Derives the start and end of a service's outages from its sampled states. */
+
 #include "history/outages/availability_services.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Collects the incidents in a recording, and keeps the final state of each. */
+
 #include "history/outages/incident_log.h"
 
 #include <stdlib.h>

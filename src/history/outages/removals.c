@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Tracks when nodes, resources and services were removed, so that this time is not downtime. */
+
 #include "history/outages/removals.h"
 
 void removals_done(struct removals *removals)

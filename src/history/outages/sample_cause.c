@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Extracts the cause of a service's outage from one recorded diagnosis. */
+
 #include "history/outages/sample_cause.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Corrects a service's sampled state with the hosts' own reports of their VIPs and HAProxy. */
+
 #include "history/outages/sample_hosts.h"
 
 #include "base/same.h"

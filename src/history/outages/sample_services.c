@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Samples whether each service was up at a recorded moment, and what had failed if not. */
+
 #include "history/outages/sample_services.h"
 
 #include "base/arena.h"

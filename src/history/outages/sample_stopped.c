@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Samples a cluster while Pacemaker is stopped on all nodes, and so reports no status. */
+
 #include "history/outages/sample_stopped.h"
 
 #include "base/arena.h"

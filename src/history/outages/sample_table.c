@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Holds the latest sampled state of each entity, and tracks which ones have changed. */
+
 #include "history/outages/sample_table.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Samples the state of every node, resource and server at one moment, for availability reports. */
+
 #include "history/outages/sample_take.h"
 
 #include <string.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Computes how old a recording's segment files are, to decide when to delete them. It relies on the
+ * monotonic clock, so that a jump of the wall clock cannot expire them early. */
+
 #include "history/recording/age.h"
 
 #include <sys/param.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Strips secrets and bulk from a CIB before it is recorded, and restores a usable CIB for
+ * replay. */
+
 #include "history/recording/cib.h"
 
 #include <stdio.h>

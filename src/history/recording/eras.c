@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Decides which timestamps in a recording to trust when the recorder's wall clock has jumped. */
+
 #include "history/recording/eras.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Times each fencing from successive statuses, since Pacemaker does not record its start. */
+
 #include "history/recording/fencings.h"
 
 #include <stdlib.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Strips the counters from HAProxy's statistics before recording, and restores the table for
+ * replay. */
+
 #include "history/recording/haproxy_state.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Removes timestamps and latencies from a document, so that only real changes get recorded. */
+
 #include "history/recording/normalize.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads HAProxy's counters and the operation durations from a recording. */
+
 #include "history/recording/numbers.h"
 
 #include <errno.h>

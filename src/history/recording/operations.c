@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Encodes and decodes the durations of resource operations in a recording. */
+
 #include "history/recording/operations.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Compresses documents with zstd, whole or as a delta from the previous version. */
+
 #include "history/recording/pack.h"
 
 #include <stdlib.h>

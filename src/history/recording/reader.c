@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads the records and documents of one segment file, and skips damaged parts. */
+
 #include "history/recording/reader.h"
 
 #include <assert.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Encodes, decodes and checksums the header of each record in a recording. */
+
 #include "history/recording/record.h"
 
 #include <endian.h>

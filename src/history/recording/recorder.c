@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Decides what to record for a cluster and when, starts new segments, and survives write errors. */
+
 #include "history/recording/recorder.h"
 
 #include <inttypes.h>

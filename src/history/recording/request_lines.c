@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Formats and parses the recorded lines of request counts and request alarms. */
+
 #include "history/recording/request_lines.h"
 
 #include <inttypes.h>

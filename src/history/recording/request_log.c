@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Buffers each backend's request counts and alarm periods until they are due to be recorded. */
+
 #include "history/recording/request_log.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Corrects a recording's timestamps for wall clock steps as it is read. */
+
 #include "history/recording/retime.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Iterates over the records in a segment file, and resynchronizes after damage. */
+
 #include "history/recording/scanner.h"
 
 #include <stdlib.h>

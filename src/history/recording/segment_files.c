@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Transfers a recording's segment files over HTTP, on both the sending and the receiving side. */
+
 #include "history/recording/segment_files.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Creates, locks and rotates a recording's segment files, and enforces its size and age limits. */
+
 #include "history/recording/segments.h"
 
 #include <dirent.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses a live recording as it arrives from `holter serve`. */
+
 #include "history/recording/stream.h"
 
 #include <inttypes.h>

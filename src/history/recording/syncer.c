@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Flushes recording files to disk in a background thread. */
+
 #include "history/recording/syncer.h"
 
 #include <errno.h>

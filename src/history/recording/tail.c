@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Follows a growing recording like `tail -f`, for streaming it to clients. */
+
 #include "history/recording/tail.h"
 
 #include <errno.h>

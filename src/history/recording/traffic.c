@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Encodes and decodes the increases of HAProxy's counters in a recording. */
+
 #include "history/recording/traffic.h"
 
 #include <inttypes.h>

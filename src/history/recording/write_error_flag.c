@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Uses directory locks to tell other processes that a recorder cannot write. */
+
 #include "history/recording/write_error_flag.h"
 
 #include <fcntl.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Serializes documents into records, as deltas where possible. */
+
 #include "history/recording/writer.h"
 
 #include <stdlib.h>

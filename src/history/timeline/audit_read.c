@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses holter's audit log into the actions that operators ran. */
+
 #include "history/timeline/audit_read.h"
 
 #include <string.h>

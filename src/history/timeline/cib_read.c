@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Extracts events from a series of saved CIBs, such as Pacemaker's scheduler inputs. */
+
 #include "history/timeline/cib_read.h"
 
 #include <stdio.h>

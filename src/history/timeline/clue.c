@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Matches log lines that may explain an event, such as an OOM kill, to that event by node and
+ * time. */
+
 #include "history/timeline/clue.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Small queries on a timeline event, such as its log quotes. */
+
 #include "history/timeline/event.h"
 
 #include "base/same.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Summarizes an event with its consequences, such as a lost node, its fencing and the failover. */
+
 #include "history/timeline/event_group.h"
 
 #include <stdarg.h>

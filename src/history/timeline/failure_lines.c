@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds the log line with the real reason for a failed operation, such as the agent's error. */
+
 #include "history/timeline/failure_lines.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Completes log timestamps that lack a year or a time zone, or that have localized month names. */
+
 #include "history/timeline/log_clock.h"
 
 #include <stdio.h>

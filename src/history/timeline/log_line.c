@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses a syslog, journal, Pacemaker or corosync line into its time, host, program and message. */
+
 #include "history/timeline/log_line.h"
 
 #include <ctype.h>

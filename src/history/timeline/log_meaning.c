@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Looks up a log line in the message catalog, and fills in its explanation and advice. */
+
 #include "history/timeline/log_meaning.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Merges the lines of several logs around one moment, without Pacemaker's routine noise. */
+
 #include "history/timeline/nearby.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Adds the actions that were run with holter to a timeline, and links them to their effects. */
+
 #include "history/timeline/own_actions.h"
 
 #include <stdlib.h>

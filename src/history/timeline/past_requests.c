@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads the request alarms of a recording, and computes them for recordings that predate alarms. */
+
 #include "history/timeline/past_requests.h"
 
 #include <string.h>

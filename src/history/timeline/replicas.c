@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Maps bundle replicas in a log to the hosts that ran them at the time. */
+
 #include "history/timeline/replicas.h"
 
 #include <string.h>

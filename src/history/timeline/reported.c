@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Collects the raw events and operations from all sources, before they are merged into a
+ * timeline. */
+
 #include "history/timeline/reported.h"
 
 #include <stdio.h>

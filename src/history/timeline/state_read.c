@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Extracts events by comparing a recording's successive Pacemaker, corosync and HAProxy states. */
+
 #include "history/timeline/state_read.h"
 
 #include <inttypes.h>

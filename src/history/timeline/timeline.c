@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds a cluster's timeline: reads all saved documents and logs, then merges their events. */
+
 #include "history/timeline/timeline.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Judges a node's DRBD disk and connections from the output of drbdsetup. */
+
 #include "model/applications/drbd_replica.h"
 
 #include <string.h>

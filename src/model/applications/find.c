@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Recognizes applications such as Galera or SAP HANA by their resource agents. */
+
 #include "model/applications/find.h"
 
 #include <stdlib.h>

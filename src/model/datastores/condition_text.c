@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Describes database conditions, such as replication lag or a blocking lock. */
+
 #include "model/datastores/condition_text.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The names of a database's roles, conditions and access states. */
+
 #include "model/datastores/datastore_words.h"
 
 #define X(id, word) word,

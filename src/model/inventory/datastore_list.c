@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Groups the reporting database and broker servers by the application that they belong to. */
+
 #include "model/inventory/datastore_list.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects resources whose daemon has died while Pacemaker still shows them as started. */
+
 #include "model/inventory/dead.h"
 
 #include <string.h>

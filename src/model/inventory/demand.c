@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Tracks whether each backend is in use, so that an unused one that is down raises no outage. */
+
 #include "model/inventory/demand.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects a stopped database that could come back as a second primary. */
+
 #include "model/inventory/former_primary.h"
 
 #include "base/same.h"

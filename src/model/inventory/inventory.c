@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Stores, serializes and looks up the daemons, VIPs and backends that holter has seen at a site. */
+
 #include "model/inventory/inventory.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Resolves an HAProxy server's address to its host, daemon, unit and Pacemaker resource. */
+
 #include "model/inventory/links.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds the arguments that ask a node reader to check the daemons that its host used to run. */
+
 #include "model/inventory/recall.h"
 
 #include <inttypes.h>

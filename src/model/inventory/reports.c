@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Looks up a database's own status report for an HAProxy server, a resource or an application. */
+
 #include "model/inventory/reports.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Updates the inventory from the latest poll, and marks what has gone as missing or retired. */
+
 #include "model/inventory/update.h"
 
 #include <string.h>

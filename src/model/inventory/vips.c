@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds the HAProxy backends and daemons that clients reach through each VIP. */
+
 #include "model/inventory/vips.h"
 
 #include "base/arena.h"

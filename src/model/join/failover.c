@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Infers that a backend's one active server follows a Pacemaker resource from node to node. */
+
 #include "model/join/failover.h"
 
 #include "base/same.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lists the mounts of Filesystem resources, and judges whether each is full or read-only. */
+
 #include "model/mounts/mounts.h"
 
 #include <stdlib.h>

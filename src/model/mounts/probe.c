@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds and parses the shell script that checks a node's mount points. */
+
 #include "model/mounts/probe.h"
 
 #include <string.h>

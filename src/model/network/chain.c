@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Follows connections from daemon to daemon, such as web server to application to database. */
+
 #include "model/network/chain.h"
 
 #include "base/find_text.h"

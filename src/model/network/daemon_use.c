@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Decides whether a daemon is meant to run on a host, or is only installed there. */
+
 #include "model/network/daemon_use.h"
 
 #include <glob.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Diffs two versions of haproxy.cfg or keepalived.conf, with secrets masked. */
+
 #include "model/network/edits.h"
 
 #include <stdio.h>

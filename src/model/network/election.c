@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Predicts keepalived's VRRP election: whether a backup would take over a VIP if the master's
+ * checks failed and lowered its priority. */
+
 #include "model/network/election.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses a socket address that is either an IP address and port or a Unix socket path. */
+
 #include "model/network/endpoints.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Serializes and parses a host's report of its addresses, listeners, HAProxy and keepalived. */
+
 #include "model/network/facts.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Searches the output of iptables-save for a rule that blocks a port or a VIP. */
+
 #include "model/network/firewall.h"
 
 #include <stdbool.h>

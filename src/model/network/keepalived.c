@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses keepalived's log for VRRP state changes and the results of track scripts. */
+
 #include "model/network/keepalived.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses keepalived.conf into its VRRP instances, VIPs and checks. */
+
 #include "model/network/keepalived.h"
 
 #include <stdlib.h>

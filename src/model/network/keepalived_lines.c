@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Preprocesses keepalived.conf: expands includes, $NAME parameters and @host conditions. */
+
 #include "model/network/keepalived_lines.h"
 
 #include <ctype.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Gathers evidence that an unreachable host is still alive, from corosync, VRRP, ssh and
+ * HAProxy. */
+
 #include "model/network/liveness.h"
 
 #include <string.h>

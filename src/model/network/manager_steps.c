@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds the status and promotion commands for a failover manager such as Redis Sentinel. */
+
 #include "model/network/manager_steps.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds the systemd unit of a backend's failover manager on a host. */
+
 #include "model/network/managers.h"
 
 #include "model/network/network.h"

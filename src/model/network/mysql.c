@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The MySQL handshake of a health probe. */
+
 #include "model/network/mysql.h"
 
 #include <stdint.h>

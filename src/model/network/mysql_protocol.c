@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds the MySQL packets that the probe and the node reader both send. */
+
 #include "model/network/mysql_protocol.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Joins the hosts' reports with the cluster, to find each VIP's holder and HAProxy's listeners. */
+
 #include "model/network/network.h"
 
 #include <assert.h>

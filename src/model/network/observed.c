@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Derives dependencies between backends from the connections that their servers make. */
+
 #include "model/network/observed.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Attributes the connections of old HAProxy processes to servers after a reload. */
+
 #include "model/network/old_sessions.h"
 
 #include <sys/param.h>

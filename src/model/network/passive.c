@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Recognizes nodes where HAProxy is stopped by design, because Pacemaker runs it elsewhere. */
+
 #include "model/network/passive.h"
 
 #include <string.h>

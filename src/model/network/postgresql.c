@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The PostgreSQL startup exchange of a health probe. */
+
 #include "model/network/postgresql.h"
 
 #include <arpa/inet.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Tells a site's real daemon from an ordinary user's process with the same name. */
+
 #include "model/network/site_process.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lists the kernel's sockets over netlink. */
+
 #include "model/network/sock_diag.h"
 
 #include <linux/netlink.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads listening and connected TCP sockets from the kernel. */
+
 #include "model/network/tcp_table.h"
 
 #include <linux/inet_diag.h>

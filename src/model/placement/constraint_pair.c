@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Flattens colocation and order constraints, including resource sets, into pairs of resources. */
+
 #include "model/placement/constraint_pair.h"
 
 #include "base/vec.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects when DLM blocks cluster file systems such as GFS2, pending fencing or quorum. */
+
 #include "model/placement/dlm.h"
 
 #include <string.h>

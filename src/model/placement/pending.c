@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Recognizes operations that Pacemaker has canceled, but still lists as pending. */
+
 #include "model/placement/pending.h"
 
 #include "base/same.h"

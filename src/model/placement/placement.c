@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Decides whether a resource can run on a node, by trying each possible reason against it. */
+
 #include "model/placement/placement.h"
 
 #include "model/placement/question.h"

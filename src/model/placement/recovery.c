@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects problems that need a guided manual recovery, such as a DRBD split brain. */
+
 #include "model/placement/recovery.h"
 
 #include <string.h>

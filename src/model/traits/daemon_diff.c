@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Ranks how a failing daemon differs from its healthy peers, and from when it last worked. */
+
 #include "model/traits/daemon_diff.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Merges and ranks the log messages from all the daemons that are involved in a problem. */
+
 #include "model/traits/daemon_logs.h"
 
 #include <stdbool.h>

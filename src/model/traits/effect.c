@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Decides whether a change, such as an edited file, took effect just before a daemon failed. */
+
 #include "model/traits/effect.h"
 
 #include <ctype.h>

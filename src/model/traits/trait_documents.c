@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Serializes and parses the reports of daemons' traits, and of their differences. */
+
 #include "model/traits/trait_documents.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses `podman events` and `docker events` for the times when a container was stopped. */
+
 #include "model/units/container_events.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Classifies other programs' error messages, such as a refused connection or a Python exception. */
+
 #include "model/units/error_text.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Masks secrets and client data in log messages before they are shown or stored. */
+
 #include "model/units/log_privacy.h"
 
 #include <ctype.h>

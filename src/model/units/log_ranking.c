@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Ranks a daemon's log messages by how likely each is to explain a fault. New errors near the start
+ * of the fault rank high, and messages that it also logged while healthy rank last. */
+
 #include "model/units/log_ranking.h"
 
 #include <ctype.h>

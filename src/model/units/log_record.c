@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Joins multiline log messages, such as tracebacks, into single records. */
+
 #include "model/units/log_record.h"
 
 #include <ctype.h>

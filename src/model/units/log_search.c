@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Converts between a structured log search and a command line such as journalctl or grep. */
+
 #include "model/units/log_search.h"
 
 #include <ctype.h>

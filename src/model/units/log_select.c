@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Filters log lines by a search's patterns, and picks the most relevant ones. */
+
 #include "model/units/log_select.h"
 
 #include <regex.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds the suggested steps that show a log. */
+
 #include "model/units/log_step.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds the Pacemaker resource that manages a given systemd unit or container. */
+
 #include "model/units/managed.h"
 
 #include <ctype.h>

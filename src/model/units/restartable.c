@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Decides whether holter may restart a server's unit or container, and explains a refusal. */
+
 #include "model/units/restartable.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Looks up the unit or container behind an HAProxy server, and describes its state. */
+
 #include "model/units/services.h"
 
 #include <inttypes.h>

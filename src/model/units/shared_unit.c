@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Recognizes units that only host a server's process, such as docker or cron, and must not be
+ * restarted. */
+
 #include "model/units/shared_unit.h"
 
 #include <stdio.h>

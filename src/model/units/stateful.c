@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Decides whether a service may hold data, which makes an automatic restart unsafe. */
+
 #include "model/units/stateful.h"
 
 #include <string.h>

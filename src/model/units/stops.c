@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Tracks deliberate stops of a unit or container, and detects when they recur. */
+
 #include "model/units/stops.h"
 
 #include <stdlib.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Picks the most likely reason for a failure from the unit's state, its log and the health
+ * check. */
+
 #include "model/units/triage.h"
 
 #include <signal.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Loads the catalog of known log messages, and finds the row that matches a message. A row is a
+ * block of "FIELD: VALUE" lines in a file, and an empty line separates two rows. */
+
 #include "parsers/catalogue/catalogue.h"
 
 #include <ctype.h>
@@ -28,9 +31,6 @@
 #include "parsers/catalogue/gap.h"
 #include "parsers/catalogue/termination.h"
 #include "parsers/catalogue/windows.h"
-
-/* Reads the files of the catalogue, and finds messages in it. A file has rows of lines "FIELD: VALUE", with an empty line
- * between them. */
 
 #define FILE_MAX_BYTES (16 << 20)
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Substitutes {NAME} placeholders in the catalog's explanations and commands. */
+
 #include "parsers/catalogue/fill.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds the next {} or {NAME} placeholder in a catalog pattern. */
+
 #include "parsers/catalogue/gap.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Warns about likely mistakes in catalog rows, such as a misspelled placeholder. */
+
 #include "parsers/catalogue/lint.h"
 
 #include <ctype.h>

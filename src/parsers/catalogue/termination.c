@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds the termination state, such as "SC--", in a line of HAProxy's access log. */
+
 #include "parsers/catalogue/termination.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* A Wu-Manber multi-pattern search that narrows down which catalog rows may match a line. */
+
 #include "parsers/catalogue/windows.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Resolves the templates, tags and attribute sets in a CIB's configuration. */
+
 #include "parsers/cib_document/cib_resolve.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses a CIB as a stream, into a configuration tree and compact operation histories. */
+
 #include "parsers/cib_document/document.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* A lightweight element tree for the configuration section of a CIB. */
+
 #include "parsers/cib_document/element.h"
 
 #include "base/arena.h"

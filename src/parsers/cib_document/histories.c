@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Keeps a live CIB's operation histories in compact form, and applies Pacemaker's diffs to them. */
+
 #include "parsers/cib_document/histories.h"
 
 #include <stdlib.h>

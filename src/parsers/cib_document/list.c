@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Arena-allocated lists, name-value pairs and sorting for the CIB parser. */
+
 #include "parsers/cib_document/list.h"
 
 #include <string.h>

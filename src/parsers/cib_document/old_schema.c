@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Upgrades the option names of a Pacemaker 1.1 CIB to the current ones. */
+
 #include "parsers/cib_document/old_schema.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses <lrm_resource> and <lrm_rsc_op> elements into compact records. */
+
 #include "parsers/cib_document/record.h"
 
 #include <string.h>

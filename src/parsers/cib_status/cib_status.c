@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The entry point for computing from a CIB the status that crm_mon would show. */
+
 #include "parsers/cib_status/cib_status.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Creates a clone's instances, and assigns each to the node whose history has it. */
+
 #include "parsers/cib_status/clones.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Creates the remote and guest nodes, and their implicit connection resources. */
+
 #include "parsers/cib_status/connections.h"
 
 #include "model/pacemaker.h"

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Applies the outcome of a resource's history: where it is active, what is blocked, who is
+ * fenced. */
+
 #include "parsers/cib_status/effects.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads fail counts from node attributes, and applies failure-timeout. */
+
 #include "parsers/cib_status/fail_counts.h"
 
 #include <string.h>

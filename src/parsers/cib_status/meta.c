@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Resolves a resource's meta attributes, including defaults and inherited values. */
+
 #include "parsers/cib_status/meta.h"
 
 #include <string.h>

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Determines from the CIB whether each node is online, pending or unclean, and reads its
+ * attributes. */
+
 #include "parsers/cib_status/nodes.h"
 
 #include <ctype.h>

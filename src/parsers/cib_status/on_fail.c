@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Determines the on-fail policy that applies to a failed operation. */
+
 #include "parsers/cib_status/on_fail.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Replays a resource's recorded operations to find its role and its failures. */
+
 #include "parsers/cib_status/operations.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Converts the computed status to holter's model, in the order in which crm_mon lists it. */
+
 #include "parsers/cib_status/output.h"
 
 #include <inttypes.h>

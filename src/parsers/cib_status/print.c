@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Serializes a computed status as crm_mon XML. */
+
 #include "parsers/cib_status/print.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Maps operation exit codes and statuses to the names that each Pacemaker version prints. */
+
 #include "parsers/cib_status/result_names.h"
 
 #include <stdbool.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Evaluates the CIB's nvpair sets by their scores and rules. */
+
 #include "parsers/cib_status/sets.h"
 
 #include "base/text.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds the tree of resources, and looks them up by ID. */
+
 #include "parsers/cib_status/tree.h"
 
 #include <string.h>

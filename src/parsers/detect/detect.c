@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Identifies a file's type from its first bytes, such as a CIB, a log or haproxy.cfg. */
+
 #include "parsers/detect/detect.h"
 
 #include <fnmatch.h>

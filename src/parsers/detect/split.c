@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Splits pasted text into its configuration files, XML documents and other output. */
+
 #include "parsers/detect/split.h"
 
 #include <ctype.h>

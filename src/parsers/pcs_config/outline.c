@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses the indented text of `pcs config` into a tree of lines. */
+
 #include "parsers/pcs_config/outline.h"
 
 #include <string.h>

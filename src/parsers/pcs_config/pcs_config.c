@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Rebuilds a CIB's configuration from the output of `pcs config`. */
+
 #include "parsers/pcs_config/pcs_config.h"
 
 #include <stdlib.h>

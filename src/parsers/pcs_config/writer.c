@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Helpers that add CIB elements and attributes for the lines of `pcs config`. */
+
 #include "parsers/pcs_config/writer.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses the messages of a daemon's configuration check, and rates how serious each is. */
+
 #include "parsers/sanitize/conf_messages.h"
 
 #include <stdlib.h>

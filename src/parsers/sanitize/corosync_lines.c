@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Comments out lines in a copy of corosync.conf before `corosync -t` checks it. */
+
 #include "parsers/sanitize/corosync_lines.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Escapes untrusted `crm configure show` output, so that crmsh can convert it safely. */
+
 #include "parsers/sanitize/crm_show.h"
 
 #include <ctype.h>

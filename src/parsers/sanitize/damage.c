@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds invisible characters in a configuration file that would confuse its daemon. */
+
 #include "parsers/sanitize/damage.h"
 
 #include <string.h>

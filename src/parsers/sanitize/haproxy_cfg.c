@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Makes a copy of an untrusted haproxy.cfg that is safe to pass to `haproxy -c`. */
+
 #include "parsers/sanitize/haproxy_cfg.h"
 
 #include <arpa/inet.h>

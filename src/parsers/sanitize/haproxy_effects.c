@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Detects haproxy.cfg directives that run code or write files even during `haproxy -c`. */
+
 #include "parsers/sanitize/haproxy_effects.h"
 
 #include <stdlib.h>

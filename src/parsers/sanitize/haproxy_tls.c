@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds TLS mistakes in haproxy.cfg, such as an ssl bind without a certificate. */
+
 #include "parsers/sanitize/haproxy_tls.h"
 
 #include <string.h>

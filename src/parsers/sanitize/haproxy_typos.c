@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Decides whether an unknown haproxy.cfg keyword is a typo, or may be from a newer version. */
+
 #include "parsers/sanitize/haproxy_typos.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Makes a copy of an untrusted keepalived.conf that is safe to pass to `keepalived -t`. */
+
 #include "parsers/sanitize/keepalived_conf.h"
 
 #include <ctype.h>

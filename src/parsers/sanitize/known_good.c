@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Minimal valid configurations, used to test that a daemon's own syntax check works at all. */
+
 #include "parsers/sanitize/known_good.h"
 
 #include "model/tri.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lists the keywords that newer HAProxy and keepalived releases have added. */
+
 #include "parsers/sanitize/newer_keywords.h"
 
 #include <fnmatch.h>

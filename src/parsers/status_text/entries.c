@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Picks the lines of a Pacemaker status out of pasted text, and rejoins wrapped ones. */
+
 #include "parsers/status_text/entries.h"
 
 #include <ctype.h>

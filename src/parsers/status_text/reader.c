@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Helpers that the parsers of a text status share to copy strings and read times. */
+
 #include "parsers/status_text/reader.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* A word scanner for the lines of a text status. */
+
 #include "parsers/status_text/scan.h"
 
 #include <string.h>

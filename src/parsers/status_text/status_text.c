@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Parses the text of `crm_mon -1`, `pcs status` and `crm status` into holter's model. */
+
 #include "parsers/status_text/status_text.h"
 
 #include <stdlib.h>

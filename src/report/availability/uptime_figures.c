@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Computes an availability report's numbers: uptime percentages, outages and the error budget. */
+
 #include "report/availability/uptime_figures.h"
 
 #include <inttypes.h>

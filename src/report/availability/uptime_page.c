@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes the availability report as a printable HTML page. */
+
 #include "report/availability/uptime_page.h"
 
 #include <stdlib.h>

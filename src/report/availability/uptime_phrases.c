@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Formats the percentages and sentences of the availability report. */
+
 #include "report/availability/uptime_phrases.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes the availability report as JSON or tables, and dispatches to its other formats. */
+
 #include "report/availability/uptime_report.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes the availability report as plain text. */
+
 #include "report/availability/uptime_text.h"
 
 #include <stdlib.h>

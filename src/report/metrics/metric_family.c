@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes metric families, labels and values in the Prometheus and OpenMetrics text formats. */
+
 #include "report/metrics/metric_family.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds the labeled lines of a problem card, such as its impact and cause. */
+
 #include "report/problems/answers.h"
 
 #include "base/same.h"

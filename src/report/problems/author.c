@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds who deliberately caused a problem, such as the operator who put a node in standby. */
+
 #include "report/problems/author.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Flattens a problem card into label and text rows for HTML and Markdown. */
+
 #include "report/problems/card_rows.h"
 
 #include "base/same.h"

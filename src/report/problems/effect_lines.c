@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Groups a problem's effects into a few lines, such as "services api and web have lost 1
+ * server". */
+
 #include "report/problems/effect_lines.h"
 
 #include <string.h>

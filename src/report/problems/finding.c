@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Formats the selected entity's problem, or its next command, for copying to the clipboard. */
+
 #include "report/problems/finding.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reduces a service's path to one line of hops, from its VIP to the point of failure. */
+
 #include "report/problems/path_line.h"
 
 #include "base/arena.h"

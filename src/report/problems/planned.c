@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Shows a running action's expected downtime as progress, instead of as new problems. */
+
 #include "report/problems/planned.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Assembles a problem's card: what is wrong, who is affected, why, and what to do. */
+
 #include "report/problems/problem_card.h"
 
 #include <stdio.h>

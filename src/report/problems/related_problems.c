@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds the problems that affect a node, resource or service, for its details page. */
+
 #include "report/problems/related_problems.h"
 
 #include <string.h>

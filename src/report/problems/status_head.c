@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Collects the opening lines of a status: the first problem, lost sources and caveats. */
+
 #include "report/problems/status_head.h"
 
 #include <limits.h>

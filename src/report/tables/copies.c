@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Shows a backend or server that several HAProxy instances have as a single table row. */
+
 #include "report/tables/copies.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Computes the status mark and text that screens show for a database or broker. */
+
 #include "report/tables/datastore_status.h"
 
 #include "diagnosis/path/daemon_faults.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Groups clusters by a label such as "site", and counts the healthy ones in each group. */
+
 #include "report/tables/groups.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Accessors for the overview's matrix of resources and services by node. */
+
 #include "report/tables/matrix.h"
 
 #include "base/arena.h"

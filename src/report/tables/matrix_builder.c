@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Helpers that the matrix_*.c files share to add rows and fill cells. */
+
 #include "report/tables/matrix_builder.h"
 
 #include <string.h>

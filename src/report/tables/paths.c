@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The table of services, with each one's status, VIPs, servers and traffic. */
+
 #include "report/tables/paths.h"
 
 #include <stdio.h>

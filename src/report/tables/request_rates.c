@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Looks up a proxy's recent request and error rates for display. */
+
 #include "report/tables/request_rates.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Computes the status mark and word that all screens show for a service. */
+
 #include "report/tables/service_status.h"
 
 #include <sys/param.h>

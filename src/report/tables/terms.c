@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Lists the names, addresses and ports by which a search can find a row. */
+
 #include "report/tables/terms.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Builds the status tiles of clusters, nodes, services and resources for the wall and web pages. */
+
 #include "report/tables/tile.h"
 
 #include <stdio.h>
