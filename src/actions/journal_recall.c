@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Uses the journal for a new plan: the duration of the same action last time, and the undo steps that are left of
- * earlier evacuations, stops and moves. */
+/* Consults the journal for a new plan: how long the same action took last time, and which undo
+ * steps remain from earlier evacuations, stops and moves. */
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Asks the scheduler whether a step would move a resource again, before the step is done. */
+/* Asks the scheduler in advance whether a step would move a resource again. */
 
 #include "actions/verify.h"
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* One pass over a text notes the spans of its secrets. Each syntax has a function, which gets a name and returns where the pass goes on. */
+/* Finds and masks passwords and other secrets in a text, in one pass. Each syntax has a function
+ * that gets a name and returns where the pass continues. */
 
 #include "base/secret.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* `holter record --earlier`: adds the time before a recording from the scheduler's saved inputs. */
+/* `holter record --earlier`: backfills a recording from the scheduler's saved inputs. */
 
 #include "cli/list.h"
 

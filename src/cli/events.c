@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* `holter events`: what happened in a cluster, as one time line. */
+/* `holter events`: prints a timeline of what happened in a cluster. */
 
 #include "cli/list.h"
 

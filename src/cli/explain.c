@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* `holter explain`: what the lines of a log mean, and what helps. */
+/* `holter explain`: explains the lines of a log, and suggests fixes. */
 
 #include "cli/list.h"
 

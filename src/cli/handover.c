@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* `holter handover`: what the next person on duty must know. */
+/* `holter handover`: summarizes a shift for the next operator on call. */
 
 #include "cli/list.h"
 

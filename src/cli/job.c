@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* `holter job`: previews, starts and resumes work of many steps, and asks the person on the way. */
+/* `holter job`: previews, starts and resumes multistep jobs, and prompts the operator as needed. */
 
 #include "cli/do.h"
 

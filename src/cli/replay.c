@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* `holter replay`: the console on a moment of the past. */
+/* `holter replay`: opens the console on a recording or an archive. */
 
 #include "cli/list.h"
 

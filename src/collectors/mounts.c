@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The file systems of the cluster. A live source is one node, and its subject has the directories, one on each line. A file is the
- * document of a recording, with those of all nodes. */
+/* Collects the state of the cluster's file systems. A live source is one node, and its subject
+ * lists the directories, one per line. A file comes from a recording, and covers all nodes. */
 
 #include "model/mounts/mounts.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Goes to moments of the past: by keys, by a typed time, or by a click on the time line. */
+/* Jumps to another time in a replay: by key, by a typed time, or by a click on the timeline. */
 
 #include "console/screen_parts.h"
 

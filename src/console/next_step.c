@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Walks through the steps of a problem by one key: an inspection opens a page with its output, an action its preview, and a manual
- * step a dialog that asks whether it is done. */
+/* Steps through a problem's fix with one key. An inspection opens a page with its output, an action
+ * opens its preview, and a manual step opens a dialog that asks whether it is done. */
 
 #include "console/act.h"
 

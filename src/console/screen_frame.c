@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The frame around the views, with the state of the world: verdict, lost sources, ages, the time. */
+/* Fills the frame around the views: the overall status, lost sources, data ages and the time. */
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Finds a second HAProxy of this machine that listens on the same port as one that is read. */
+/* Finds a second HAProxy on this host that listens on the same port as a monitored one. */
 
 #include "engine/list.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Decides whether a single reading needs a second look, and takes it. */
+/* Decides whether a one-shot command must poll again before its result is certain, and does so. */
 
 #include "diagnosis/changes/extra_poll.h"
 #include "diagnosis/changes/history.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What an engine has read so far, and what it still waits for. */
+/* Reports what an engine has read so far, and what it is still waiting for. */
 
 #include "base/io/timer.h"
 #include "base/same.h"

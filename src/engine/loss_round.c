@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Asks the scheduler once what the loss of each node would stop, for a single reading. */
+/* Simulates the loss of each node once, for a one-shot command. */
 
 #include "engine/list.h"
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Asks the scheduler what the loss of each node would stop, whenever the cluster has changed in a way that matters. */
+/* Simulates the loss of each node with the scheduler, again after each relevant change in the
+ * cluster. */
 
 #include "engine/list.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* When a source's data is too old, and when its response is too late. */
+/* Decides when a source's data is stale, and when its response is overdue. */
 
 #include <stdlib.h>
 #include <sys/param.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Takes a result into the status and the section: a response, a helper's report or a failure. */
+/* Updates a source's status and data from a response, a helper's report or a failure. */
 
 #include <stdio.h>
 #include <sys/param.h>

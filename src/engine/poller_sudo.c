@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* When a source that refuses this user is queried with sudo. */
+/* Decides when to retry a source with sudo after it has refused this user. */
 
 #include <stdio.h>
 #include <unistd.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Notices stale data and silent helpers, and changes the host for that. */
+/* Notices stale data and silent helpers, and switches to another host. */
 
 #include "base/clock.h"
 #include "base/log.h"

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* keepalived programs nftables without nft(8), which is often not installed, so this queries the
- * kernel. Its table has a set "vips", and a chain "in" with the rule "ip daddr @vips drop". */
+/* Finds keepalived's nftables rule that drops traffic to its VIPs. It queries the kernel, because
+ * keepalived needs no nft(8), so that is often not installed. The table has a set "vips", and a
+ * chain "in" with the rule "ip daddr @vips drop". */
 
 #include "helpers/drop_rule.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The actions that steps can have holter take. */
+/* Describes the actions that holter itself can run for a step. */
 
 #include <string.h>
 

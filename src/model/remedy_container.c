@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Moves a step into a container. */
+/* Rewrites a step's command to run inside a container. */
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reads lines such as "runtime.members.1.status (str) = joined". */
+/* Parses corosync's runtime keys, such as "runtime.members.1.status (str) = joined". */
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The top of the page: the problem, its effect on users, and the next step. */
+/* Writes the top of the HTML report: the problem, its impact on users, and the next step. */
 
 #include "report/html_parts.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What each database and broker says about itself. */
+/* Writes the status that each database and broker reports into the JSON snapshot. */
 
 #include "model/datastores/datastore_words.h"
 #include "model/inventory/datastore_list.h"

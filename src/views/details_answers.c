@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The answers that the pages of nodes, services and servers open with. */
+/* Writes the summary lines at the top of the details page of a node, service or server. */
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Who uses a backend or server, and which of its requests fail. */
+/* Shows a backend's or server's clients and failed requests on its details page. */
 
 #include <inttypes.h>
 #include <stdio.h>

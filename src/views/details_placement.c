@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The answers that a resource's page opens with: why it runs where it does or does not run, and
- * what a move would cost. */
+/* Writes the top of a resource's details page: why it runs where it does, or not at all, and what a
+ * move would cost. */
 
 #include <sys/param.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The part of the Logs view that has all of a problem's observations. */
+/* Shows all the evidence for a problem in the Logs view: log lines and differences from peers. */
 
 #include "views/parts.h"
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Acts on the daemons that a host reports: HAProxy, keepalived, and the units and resources that listen on it. */
+/* Commands for the daemons on a host: HAProxy, keepalived, and the units and resources that listen
+ * there. */
 
 #include <assert.h>
 #include <inttypes.h>

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Recovers copies that only a person can make again: an old primary of PostgreSQL by PAF, and a broken replica of MySQL
- * or MariaDB. holter shows the known facts, waits, and lets the agent start the copy. It never skips an event only to
- * make an error disappear. */
+/* Guided recoveries for replicas that an operator has to rebuild: a former PostgreSQL primary under
+ * PAF, and a broken MySQL or MariaDB replica. holter shows the known facts, waits, and lets the
+ * agent start the replica. It never skips a replication event just to make an error disappear. */
 
 #include "actions/jobs/list.h"
 #include "actions/jobs/recover.h"

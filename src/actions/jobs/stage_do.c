@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* DO: runs an operator command as a task (actions/task.h). */
+/* The job stage DO, which runs an operator command as a task (actions/task.h). */
 
 #include "actions/jobs/stage.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* RUN: runs a program on a node. */
+/* The job stage RUN, which runs a program on a node. */
 
 #include "actions/jobs/stage.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Warns of problems on a node that an action empties, which no scheduler knows of: a database will not start there
- * again by itself, or the others can no longer start without it. */
+/* Warns about risks of emptying a node that the scheduler cannot see: a database will not restart
+ * there automatically, or its peers cannot start without it. */
 
 #include <string.h>
 

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* SAP's central services (ASCS, SCS) hold the locks of all users in memory, and read them from the enqueue
- * replication server (ERS) when they start on another node. If the ERS has stopped by then, the locks are lost. */
+/* Warns when an action would lose SAP's lock table. The central services (ASCS, SCS) keep it in
+ * memory, and read it from the enqueue replication server (ERS) when they start on another node. If
+ * the ERS has stopped by then, the locks are lost. */
 
 #include <string.h>
 #include <strings.h>

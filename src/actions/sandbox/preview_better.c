@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Looks for another way that interrupts less: a switchover first, an evacuation, another node. */
+/* Looks for an alternative with less downtime: a switchover first, an evacuation, or another
+ * node. */
 
 #include <string.h>
 

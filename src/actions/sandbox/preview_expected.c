@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The places that a preview expects for the resources that change, indexed by name. */
+/* Indexes by name the nodes on which a preview expects the changed resources to end up. */
 
 #include "actions/sandbox/preview.h"
 #include "base/find_text.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A step of decode.h: joins rows of HAProxy's statistics that a terminal has broken. */
+/* A step of decode.h: rejoins rows of HAProxy's statistics that a terminal has wrapped. */
 
 #include "base/files/decode_steps.h"
 

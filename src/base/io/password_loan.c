@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The socket has two messages for each password: its hosts, one on each line, and its text.
- * The child sends back the name of each host that has a wrong one. */
+/* Shares sudo passwords with a child holter over a socket. Each password takes two messages: its
+ * hosts, one per line, and its text. The child sends back the name of each host that rejects
+ * one. */
 
 #include "base/io/password_loan.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Writes operations of the demo's resources, from which previews learn how long each takes. */
+/* Generates past operations for the demo's resources, from which previews learn their durations. */
 
 #include "cli/demo/demo_state.h"
 

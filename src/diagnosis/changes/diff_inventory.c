@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Events for what the inventory has retired. */
+/* Adds an event for each item that the inventory has retired, such as a removed daemon. */
 
 #include "base/arena.h"
 #include "base/text.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Compares the nodes: their standby and maintenance, and whether they exist. */
+/* Detects nodes that were added or removed, or that entered or left standby or maintenance. */
 
 #include <string.h>
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Compares HAProxy, each instance by itself, since each has its own view of the servers. */
+/* Detects HAProxy's changes, separately for each instance, since each has its own view of the
+ * servers. */
 
 #include <string.h>
 

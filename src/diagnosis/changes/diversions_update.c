@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The functions of diversions.h, which need the whole history. */
+/* Charges requests that were lost in front of a service to that service (diversions.h). */
 
 #include <math.h>
 #include <stdlib.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The history as a whole, and its observation of HAProxy. history_problems.c and nodes.c have the other parts. */
+/* Remembers a cluster's state across polls, and tracks HAProxy's rows. Problems are tracked in
+ * history_problems.c, and nodes in nodes.c. */
 
 #include "diagnosis/changes/history.h"
 

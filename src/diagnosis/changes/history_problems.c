@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The part of a history on problems: since when each exists, who has acknowledged it, and which
- * entities flap. */
+/* Tracks problems over time: when each began, who has acknowledged it, and which entities flap. */
 
 #include "diagnosis/changes/history.h"
 

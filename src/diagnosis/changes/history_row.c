@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Access to the history of a row of HAProxy. */
+/* Looks up what the history knows about one HAProxy frontend, backend or server. */
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Fills the history from the events before holter's start: former values of settings, and logged reasons of failures. */
+/* Seeds the history from the events before holter started: former values of settings, and the
+ * logged reasons for failures. */
 
 #include <string.h>
 #include <sys/param.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Lookups of diagnosis/changes/request_meters.h, which the updates of meters and diversions both need. */
+/* Looks up a proxy's request meter, for the updates of both meters and diversions. */
 
 #include <stdlib.h>
 #include <string.h>

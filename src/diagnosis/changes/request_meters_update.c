@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The functions of request_meters.h, which need the whole history. */
+/* Feeds each poll's HAProxy counters into the request meters (request_meters.h). */
 
 #include <math.h>
 #include <stdlib.h>

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* An acknowledgment names one problem. It also covers what that problem turns into within its
- * incident. Both last until the problem or the incident gets worse. */
+/* Applies acknowledgments to incidents. An acknowledgment names one problem, and also covers
+ * whatever that turns into within its incident. It lasts until the problem or the incident gets
+ * worse. */
 
 #include <sys/param.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What each incident costs the clients. */
+/* Adds up what each incident has cost its services, such as downtime and failed requests. */
 
 #include <sys/param.h>
 

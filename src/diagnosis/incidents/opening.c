@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* New incidents. */
+/* Opens an incident for a fault that no existing one explains. */
 
 #include <inttypes.h>
 

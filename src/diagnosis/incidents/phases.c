@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The course of one incident. A better explanation or a worse state shows at once. An improvement
- * shows once it has lasted, and never takes it below the levels of its services (levels.h). */
+/* Moves an incident through its phases. A better explanation or a worse state shows at once. An
+ * improvement shows once it has lasted, and never takes the incident below the levels of its
+ * services (levels.h). */
 
 #include <sys/param.h>
 

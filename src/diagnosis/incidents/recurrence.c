@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Keeps an incident's outages apart. What is left of a fault can keep its incident open for days. If
- * clients fail again, the earlier outage becomes an incident of its own that is over. The open one
- * keeps the id, because alerts and acknowledgments follow it. */
+/* Splits an incident when its clients fail a second time. Leftover problems can keep an incident
+ * open for days, so the earlier outage becomes a separate, closed incident. The open one keeps the
+ * id, because alerts and acknowledgments follow it. */
 
 #include <inttypes.h>
 

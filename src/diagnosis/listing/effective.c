@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Source: pe__unpack_resource() and pcmk__unpack_action_meta() of Pacemaker. */
+/* Computes the effective settings of a resource and its operations, including inherited values and
+ * defaults. Source: pe__unpack_resource() and pcmk__unpack_action_meta() of Pacemaker. */
 
 #include "diagnosis/listing/effective.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Gives each daemon fault a hop, and links what depends on its daemon. */
+/* Adds each daemon fault to the service path, and links the hops that depend on that daemon. */
 
 #include "base/arena.h"
 #include "diagnosis/path/builder.h"

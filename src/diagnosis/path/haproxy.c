@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The hops that HAProxy reports, from the process to the units behind its servers. */
+/* Adds HAProxy to the service path, from its process down to the units behind its servers. */
 
 #include "diagnosis/path/haproxy.h"
 

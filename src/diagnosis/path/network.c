@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The hops and links that come from the hosts' kernels, keepalived, haproxy.cfg, the probes and the needs. */
+/* Adds to the service path what the hosts' kernels, keepalived, haproxy.cfg, the probes and the
+ * declared needs show. */
 
 #include "model/network/network.h"
 

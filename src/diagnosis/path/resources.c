@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The hops that Pacemaker reports: nodes, resources and VIPs. */
+/* Adds Pacemaker's nodes, resources and VIPs to the service path. */
 
 #include "base/arena.h"
 #include "base/same.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Every problem above a notice has a step. If nothing is known that would fix it, that is a wait or
- * a closer look at its subject, and never a guess at a repair. */
+/* Gives a step to every problem above a notice that has no known fix. That step is to wait or to
+ * inspect, and never a guess at a repair. */
 
 #include "base/text.h"
 #include "diagnosis/remedy/finder.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The step that follows from each typed reason, for servers and resources alike. */
+/* Maps each reason for a failure to the step that fixes it, for servers and resources alike. */
 
 #include "base/text.h"
 #include "diagnosis/remedy/finder.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Steps for a backend that selects a role. They use the application's own tools: holter does not
- * fail it over. */
+/* Steps for a backend whose health check selects a role, such as the primary. They use the
+ * application's own tools, because holter does not fail it over. */
 
 #include "model/roles.h"
 #include "model/network/managers.h"

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Whether the clients of each port in haproxy.cfg get where they should, and no further. */
+/* Checks that each port in haproxy.cfg routes its clients where it should, and exposes nothing
+ * more. */
 
 #include <string.h>
 

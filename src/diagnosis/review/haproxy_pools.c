@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Whether a backend in haproxy.cfg can talk to its servers, and survives the loss of one. */
+/* Checks that each backend in haproxy.cfg can talk to its servers, and survives the loss of one. */
 
 #include <string.h>
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What passes `haproxy -c` today, but can prevent a later start, or leave a server without an address. */
+/* Finds settings that pass `haproxy -c` today, but can prevent a later start or leave a server
+ * without an address. */
 
 #include <ctype.h>
 #include <string.h>

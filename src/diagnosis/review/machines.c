@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Problems outside the cluster's configuration: versions that differ, services that the system starts too, times of SBD. */
+/* Finds risks outside the CIB: mismatched versions, cluster services that systemd also starts, and
+ * SBD's timeouts. */
 
 #include <stdio.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Things that only one resource may manage: an address, a device, a configuration file, a systemd unit. */
+/* Finds two resources that manage the same address, device, configuration file or systemd unit. */
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What HAProxy, keepalived and corosync report about their own files. */
+/* Turns the messages of `haproxy -c`, `keepalived -t` and `corosync -t` into findings. */
 
 #include "diagnosis/review/list.h"
 

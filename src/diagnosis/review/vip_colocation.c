@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A Pacemaker VIP that is certain not to follow its HAProxy. */
+/* Finds a Pacemaker VIP that will not follow its HAProxy to another node. */
 
 #include "base/arena.h"
 #include "base/same.h"

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Adds a problem of the current rule, at the hop of its subject. */
+/* Creates a problem for the current rule, and attaches it to its subject's hop on the service
+ * path. */
 
 #include <string.h>
 #include <sys/param.h>

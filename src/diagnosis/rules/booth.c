@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What booth adds to the tickets of a geo cluster: which site holds one, and whether its peers respond. */
+/* Adds booth's view to ticket problems: which site holds the ticket, and whether its peers
+ * respond. */
 
 #include "base/clock.h"
 #include "base/find_text.h"

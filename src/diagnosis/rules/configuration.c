@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Rules that need the configuration, in part or in all: on nodes without a fencing device, and on constraints that moves and
- * bans have left behind. */
+/* Rules that need the CIB's configuration: nodes without a fencing device, and constraints left
+ * over from moves and bans. */
 
 #include "base/clock.h"
 #include "base/map.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Rules on states that last, grow or repeat. They run only with a history that has observed this cluster; the first also if
- * the CIB has enough. */
+/* Rules on states that last, grow or repeat. They need a history of this cluster, except that the
+ * first also runs if the CIB has enough data. */
 
 #include <inttypes.h>
 #include <sys/param.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reports a job of holter: it explains what is out of use meanwhile, and is easily forgotten once it has stopped. */
+/* Reports an unfinished holter job. It explains why something is out of service, and a stopped one
+ * is easily forgotten. */
 
 #include "base/same.h"
 #include "diagnosis/rules/context.h"

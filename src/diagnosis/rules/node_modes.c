@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Rules on nodes that are online, but do not take part fully: in standby, in maintenance, joining, or ill. */
+/* Rules on nodes that are online but not fully in use: in standby, in maintenance, joining or
+ * unhealthy. */
 
 #include "base/text.h"
 #include "diagnosis/rules/context.h"

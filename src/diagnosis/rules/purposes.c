@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Rules that follow from what a backend is for: writes go to two servers, or a map leads to
- * none. */
+/* Rules on backends that do not do their job: writes go to two servers, or a map routes to a
+ * missing backend. */
 
 #include <inttypes.h>
 #include <string.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What SBD's devices add to the problems of nodes: a lost device, and a fencing message that keeps sbd, and so Pacemaker, from starting. */
+/* Adds SBD's state to node problems: a lost device, or a fencing message that keeps sbd, and so
+ * Pacemaker, from starting. */
 
 #include "base/same.h"
 #include "diagnosis/rules/context.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The rule on follow-up queries that should be answered and are not. The problems that an answer
- * would show are missing with it, and that must not look like health. */
+/* Reports follow-up queries that get no response. Any problem that they would reveal stays hidden,
+ * and that must not look like health. */
 
 #include <string.h>
 

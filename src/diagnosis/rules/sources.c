@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Rules on the sources themselves, and on a cluster that has not formed yet. */
+/* Rules on sources that cannot be read, and on a cluster that has not formed yet. */
 
 #include <string.h>
 

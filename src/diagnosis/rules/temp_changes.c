@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Temporary changes by holter that nothing else would revert: servers out of rotation, and constraints. */
+/* Reports temporary changes by holter that are still in place: servers out of rotation, and
+ * constraints. */
 
 #include <inttypes.h>
 #include <sys/param.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Rules on what the hosts and the probes report (model/network/network.h): who holds a VIP, who could take it over, which units have died, and
- * what clients get. */
+/* Rules on the reports of hosts and probes (model/network/network.h): which host holds a VIP, which
+ * could take it over, which units have died, and what clients get. */
 
 #include <inttypes.h>
 #include <string.h>

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Problems that only wait for Pacemaker. They become effects of what has set it to work, or else of
- * one problem for the transition. The step is to wait, until an action is overdue. */
+/* Handles problems that Pacemaker is already working on. They become effects of whatever triggered
+ * the transition, or else of one problem for the transition itself. The step is to wait, until an
+ * action is overdue. */
 
 #include "base/same.h"
 #include "base/text.h"

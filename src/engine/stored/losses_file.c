@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The file is described in doc/formats/README.md. */
+/* Caches the results of the node loss simulations in a state file (doc/formats/README.md). */
 
 #include "engine/stored/losses_file.h"
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The file is described in doc/formats/README.md. Its times are read by the current clock. */
+/* Loads and saves the state file of holter's temporary changes, such as drains
+ * (doc/formats/README.md). Its times are read by the current clock. */
 
 #include "engine/stored/temp_changes.h"
 

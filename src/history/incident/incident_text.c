@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The sentences about an incident, which lists, pages and handovers share. */
+/* Writes the sentences about a past incident that lists, pages and handovers share. */
 
 #include "history/incident/incidents.h"
 

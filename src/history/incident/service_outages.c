@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Gives each incident the outages of services that the availability report has. */
+/* Attaches the service outages of the availability report to their incidents. */
 
 #include <stdlib.h>
 #include <sys/param.h>

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A status shows a resource as running while it stops, and arrives late when the cluster is busy. Operations have the exact times, so a
- * service that was down with a resource takes them from there. */
+/* Refines the times of a service's outage with those of Pacemaker's operations. A status is less
+ * exact: it shows a resource as running while it stops, and arrives late when the cluster is
+ * busy. */
 
 #include <stdio.h>
 #include <sys/param.h>

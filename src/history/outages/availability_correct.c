@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Merges the outages found in the states of a cluster with those by its events: see availability.h. */
+/* Merges the outages found in a cluster's states with those found in its events
+ * (availability.h). */
 
 #include <stdio.h>
 #include <stdlib.h>

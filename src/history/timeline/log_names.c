@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The names of daemons and months in lines of logs. */
+/* Recognizes the names of daemons and months in log lines. */
 
 #include "history/timeline/log_line.h"
 

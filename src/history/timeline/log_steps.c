@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Corrects times that a wrong clock has logged before it was set. */
+/* Corrects the timestamps that a host logged before its clock was stepped to the right time. */
 
 #include "history/timeline/log_reader.h"
 

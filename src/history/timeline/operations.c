@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Makes events of resources from their operations. */
+/* Turns Pacemaker's operations into resource events, such as starts, stops and failures. */
 
 #include "history/timeline/steps.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Merges the reports of operations. */
+/* Merges the reports of the same operation from different sources, such as a log and a CIB. */
 
 #include "history/timeline/steps.h"
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Finds nodes that were cut off from the others, and drops their reports about these. */
+/* Finds nodes that were cut off from the cluster, and drops what they reported about the other
+ * nodes. */
 
 #include "history/timeline/steps.h"
 

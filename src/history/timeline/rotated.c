@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Notes the rotated logs that are missing. */
+/* Finds gaps in the timeline where a rotated log is missing. */
 
 #include "history/timeline/steps.h"
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Derives the state of an application from its copies, the worst first; the same for all kinds. */
+/* Derives an application's overall state from its replicas, worst case first, for all kinds
+ * alike. */
 
 #include <stdio.h>
 #include <string.h>

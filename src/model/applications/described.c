@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Applications that holter does not know, but the configuration describes by attributes of the nodes. */
+/* Supports applications that holter does not know, and that holter.conf describes by their node
+ * attributes. */
 
 #include "base/bytes.h"
 #include "base/text.h"

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* PostgreSQL by ocf:heartbeat:pgsql. The primary's monitor writes the state of the standbys. A permanent attribute, which remains after a
- * full stop, decides who may become primary. Source: ClusterLabs/resource-agents, heartbeat/pgsql. */
+/* Reads PostgreSQL's replication state from the node attributes of ocf:heartbeat:pgsql. The
+ * primary's monitor writes the state of each standby. A permanent attribute, which survives a full
+ * stop, decides which node may be promoted. Source: ClusterLabs/resource-agents,
+ * heartbeat/pgsql. */
 
 #include <string.h>
 #include <sys/param.h>

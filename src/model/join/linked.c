@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Replaces what names have suggested about backends and HAProxys with what the links show. */
+/* Replaces guesses from the names of backends and HAProxys with the links that the hosts have
+ * reported. */
 
 #include "base/arena.h"
 #include "base/find_text.h"

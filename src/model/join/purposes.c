@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The purposes that no health check shows: declared, unused, error page and fallback. */
+/* Classifies backends in ways that no health check shows: declared in holter.conf, unused, error
+ * page or fallback. */
 
 #include "base/find_text.h"
 #include "model/join/steps.h"

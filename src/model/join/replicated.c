@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The applications that Pacemaker does not run: one for each backend that selects a primary. They
- * are for display and for job conditions. Their problems are those of their backends. */
+/* Creates an application for each backend that selects a primary outside of Pacemaker. These are
+ * for display and for job conditions; their problems are those of their backends. */
 
 #include "base/arena.h"
 #include "base/same.h"

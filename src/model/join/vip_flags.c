@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Finds out whose address each VIP is (model/inventory/vips.h). */
+/* Finds out what each VIP is for, such as HAProxy or a database (model/inventory/vips.h). */
 
 #include "base/arena.h"
 #include "base/find_text.h"

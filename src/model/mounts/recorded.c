@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The file systems of a cluster as a document of a recording. */
+/* Serializes and parses the state of a cluster's file systems for a recording. */
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What a mandatory order between two clones does to the instances of the later one. */
+/* Works out how a mandatory order between two clones affects the instances of the second. */
 
 #include "base/same.h"
 #include "base/text.h"

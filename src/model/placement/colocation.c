@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reasons from colocation and order constraints (cluster.hard_constraints): other resources keep
- * one off a node. */
+/* Checks whether colocation or order constraints (cluster.hard_constraints) keep a resource off a
+ * node. */
 
 #include "base/num.h"
 #include "model/cluster.h"

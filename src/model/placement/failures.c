@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reasons from a resource's own failures (cluster.bars). */
+/* Checks whether a resource's own failures (cluster.bars) keep it off a node. */
 
 #include <string.h>
 

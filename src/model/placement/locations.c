@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reasons from location constraints and tickets. */
+/* Checks whether location constraints or tickets keep a resource off a node. */
 
 #include <string.h>
 

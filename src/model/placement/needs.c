@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reasons by the requirements of a resource: quorum and fencing. */
+/* Checks whether a resource cannot run because it requires quorum or fencing. */
 
 #include "base/attr.h"
 #include "base/same.h"

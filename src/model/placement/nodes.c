@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reasons from the state of a node, which keep off all resources, or most. */
+/* Checks whether a node's state, such as standby, keeps resources off it. */
 
 #include <limits.h>
 #include <string.h>

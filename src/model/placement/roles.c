@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The roles of resources on nodes. */
+/* Finds whether a resource is running or promoted on a node, for the placement checks. */
 
 #include "base/attr.h"
 #include "base/num.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Constraints. pcs 0.11.6 changed their format: "a with b (score:1)" became "resource 'a' with
- * resource 'b'", with the attributes below it. */
+/* Converts the constraints in `pcs config`. pcs 0.11.6 changed their format: "a with b (score:1)"
+ * became "resource 'a' with resource 'b'", with the attributes below it. */
 
 #include "parsers/pcs_config/writer.h"
 

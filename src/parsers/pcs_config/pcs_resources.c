@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Resources and their operations. */
+/* Converts the resources and operations in `pcs config` to CIB elements. */
 
 #include "parsers/pcs_config/writer.h"
 

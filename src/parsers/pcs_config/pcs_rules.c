@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Rules and their expressions. */
+/* Converts the rules and expressions in `pcs config` to CIB elements. */
 
 #include "parsers/pcs_config/writer.h"
 

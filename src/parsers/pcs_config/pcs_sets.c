@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Sets of pairs. */
+/* Converts the sets of name-value pairs in `pcs config`, such as meta attributes, to CIB
+ * elements. */
 
 #include "parsers/pcs_config/writer.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The failed actions of a status, in each of their three forms. */
+/* Parses the failed actions in a text status, in each of their three formats. */
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The nodes of a status, and their attributes. */
+/* Parses the nodes and node attributes in a text status. */
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What each database and broker says about itself. */
+/* Exports the status that each database and broker reports as metrics. */
 
 #include "base/attr.h"
 #include "model/datastores/datastore_words.h"

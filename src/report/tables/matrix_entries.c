@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The rows through which clients enter: VIPs and HAProxy, whether Pacemaker runs them or not. */
+/* Adds the matrix rows for VIPs and HAProxy, whether Pacemaker runs them or not. */
 
 #include <inttypes.h>
 #include <sys/param.h>

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The rows of Pacemaker's resources: one for each that is in no other, and one for all fence
- * devices. */
+/* Adds a matrix row for each top-level Pacemaker resource, and one for all fence devices. */
 
 #include <string.h>
 #include <sys/param.h>
