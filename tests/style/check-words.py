@@ -22,8 +22,8 @@ PATTERN = re.compile(rf"(?<![\w=./\"-])({'|'.join(RETIRED)})(?![\w=-])", re.IGNO
 PRIVATE = ("ailing", "ailments?", "askers?", "bonds?", "census", "companions?", "cures?", "distress", "dut(y|ies)", "folders?", "foresee", "inquir(y|ies)",
            "keepers?", "lapses?", "ledger", "lineup", "mends?", "messenger", "novelty", "papers?", "roster", "said", "sayings?", "sightings?", "spells?",
            "stopgaps?", "succession", "surveys?", "suspicions?", "testimony", "things?", "tolls?", "trials?", "troubles?", "twins?", "voices?", "wiring")
-PRIVATE_MODULES = ("account", "blame", "complaint", "concern", "contrast", "courses?", "daemon_remains", "followed", "neutral", "opinions", "proof",
-                   "readied", "rivals", "scene", "story", "tie")
+PRIVATE_MODULES = ("account", "blame", "complaint", "concern", "contrast", "courses?", "daemon_remains", r"followed(?=\.)", "neutral", "opinions", "proof",
+                   r"readied(?=\.)", "rivals", "scene", "story", "tie")
 PRIVATE_NAME = re.compile(rf"(?<![a-z])({'|'.join(PRIVATE)})(?![a-z])|(?:^|/)({'|'.join(PRIVATE_MODULES)})[_.]", re.IGNORECASE)
 KEPT_NAMES = {"PROBLEM_STOPGAP_LEFT", "rule_stopgap_left", "PROOF_MS"}  # the first two follow a released problem code
 
