@@ -16,7 +16,7 @@ done
 
 # The words of the palette that are no operator command.
 cd "$HOLTER_SRCDIR/src/console"
-words=$(sed -n 's/^\t{ \.name = "\([a-z]*!*\)",$/\1/p' palette.c script_record.c)
+words=$(sed -n 's/^\t{ \.name = "\([a-z]*!*\)",$/\1/p' palette_line.c script_record.c)
 [ -n "$words" ] || { echo 'FAIL: the palette has no words'; failed=1; }
 for word in $words; do
     printf '%s\n' "$manual" | sed -n '/^In the palette/,/^\.SH/p' | grep -q -F -w -e "$word" ||
