@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "console/palette.h"
+#include "console/file_names.h"
 
 #include <dirent.h>
 #include <stdlib.h>
