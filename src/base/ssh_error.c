@@ -76,6 +76,11 @@ bool ssh_error_wants_input(const char *message)
 	       fnmatch("*Permission denied (*keyboard-interactive*", message, 0) == 0;
 }
 
+bool ssh_error_is_booting(const char *message)
+{
+	return strstr(message, "System is booting up") != NULL;
+}
+
 bool ssh_error_has_changed_key(const char *message)
 {
 	return strstr(message, "REMOTE HOST IDENTIFICATION HAS CHANGED") != NULL;

@@ -31,5 +31,8 @@ enum barrier ssh_error_find_barrier(const char *message);
 /* Whether ssh would have asked a question on a terminal. */
 bool ssh_error_wants_input(const char *message);
 
+/* Whether pam_nologin has denied the login, whatever the password. It takes LogLevel=INFO. */
+bool ssh_error_is_booting(const char *message);
+
 /* With StrictHostKeyChecking=no, ssh only warns of that. */
 bool ssh_error_has_changed_key(const char *message);

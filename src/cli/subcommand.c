@@ -19,7 +19,7 @@
 #include "base/hidden_args.h"
 #include "base/io/host_access.h"
 #include "base/io/password_loan.h"
-#include "base/io/ssh_login.h"
+#include "base/io/ssh_dialog.h"
 #include "base/io/tty_prompt.h"
 #include "base/log.h"
 #include "base/program.h"
@@ -329,7 +329,7 @@ static int subcommand_dispatch(const struct subcommand *table, int argc, char **
 
 int subcommand_main(const struct subcommand *table, int argc, char **argv)
 {
-	ssh_login_exit_if_askpass(argv[1]);
+	ssh_dialog_exit_if_askpass(argv[1]);
 	setlocale(LC_CTYPE, "");
 	log_init();
 	program_begin();

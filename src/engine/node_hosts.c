@@ -15,6 +15,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/host.h"
+#include "base/io/host_access.h"
 #include "base/io/io.h"
 #include "base/mem.h"
 #include "base/same.h"
@@ -558,8 +559,10 @@ const char *const *node_hosts_login(const struct cluster_settings *cluster, size
 
 static void node_hosts_configure(struct node_hosts *all, const char *const *names, size_t count)
 {
-	for (size_t i = 0; i < count; i++)
+	for (size_t i = 0; i < count; i++) {
 		node_hosts_get(all, names[i])->configured = true;
+		host_access_set_cluster(host_access_of(names[i]), all->gate.cluster);
+	}
 }
 
 struct io_gate *node_hosts_new(struct io *io, const struct cluster_settings *cluster, bool watches,

@@ -129,7 +129,8 @@ class Login(LoginCase):
         self.assert_exit(console, 0)
 
     def test_the_console_makes_way_for_each_prompt(self):
-        self.boot(ssh="PubkeyAuthentication no", sshd="KbdInteractiveAuthentication no\nPermitRootLogin yes\n")
+        # Hosts whose keys need no confirmation share no password.
+        self.boot(ssh="PubkeyAuthentication no\nStrictHostKeyChecking no", sshd="KbdInteractiveAuthentication no\nPermitRootLogin yes\n")
         console = self.terminal(hosts="root@one,root@two,root@three")
         for count in 1, 2, 3:
             wait_until(lambda: console.written().count("password:") == count, console.written)

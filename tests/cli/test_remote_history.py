@@ -117,6 +117,19 @@ class History(sshd_case.SshdCase):
                                input=PASSWORD, capture_output=True, text=True, check=False)
         self.assertEqual(found.stdout, "")
 
+    def test_nor_does_a_login_password(self):
+        self.put("/etc/ssh/ssh_config", f"{SSH}PubkeyAuthentication no\nKbdInteractiveAuthentication no\n")
+        self.set_rule("NOPASSWD: ALL")
+        console = self.terminal("oper@two,oper")
+        wait_until(lambda: console.cursor_line().endswith("'s password:"), console.written, console)
+        console.keys("-l", PASSWORD + "\r")
+        console.see("3/3 online")
+        console.keys("7")
+        console.see("history since")
+        # A second process shares only the connection for which the password was typed.
+        self.assertEqual(self.log("sshd").count("Accepted password"), 3)
+        self.check_console(console)
+
     def test_one_key_replays_an_event(self):
         console = self.open_console("root")
         console.see(EVENT)

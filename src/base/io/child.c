@@ -376,6 +376,11 @@ bool child_write(struct child *child, const char *data, size_t len)
 	       TEMP_FAILURE_RETRY(write(child->in, data, len)) == (ssize_t)len;
 }
 
+pid_t child_pid(const struct child *child)
+{
+	return child->pid;
+}
+
 bool child_exited(const struct child *child)
 {
 	return child->exited;

@@ -41,6 +41,8 @@ void child_send(struct child *child, const char *data, size_t len);
 /* See stream_write(). */
 bool child_write(struct child *child, const char *data, size_t len);
 
+pid_t child_pid(const struct child *child);
+
 /* Whether it has exited. */
 bool child_exited(const struct child *child);
 

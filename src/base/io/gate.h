@@ -17,7 +17,7 @@ struct io_gate {
 	/* The job was canceled or timed out while it waited. */
 	void (*withdraw)(struct io_gate *gate, struct io_job *job);
 
-	const char *cluster; /* its name: a sudo password goes to no other */
+	const char *cluster; /* its name: a password goes to no other */
 };
 
 /* Starts the job on this host (NULL: this machine), over the connection that is open now. If that connection ends first, the job fails:

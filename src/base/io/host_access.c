@@ -206,6 +206,12 @@ void host_access_note_denial(struct host_access *access, enum barrier barrier, c
 	host_access_set_failure(access, barrier, reason, retry_ms);
 }
 
+void host_access_set_cluster(struct host_access *access, const char *cluster)
+{
+	if (access->ssh.cluster == NULL)
+		access->ssh.cluster = xstrdup(cluster);
+}
+
 void host_access_set_control(struct host_access *access, const char *control)
 {
 	free(access->ssh.control);
@@ -288,6 +294,8 @@ void host_access_retry(void)
 	for (struct host_access *each = hosts; each != NULL; each = each->next) {
 		if (each->ssh.barrier != BARRIER_NONE)
 			host_access_clear_failure(each);
+		if (!password_is_usable(each->ssh.password))
+			each->ssh.password = NULL;
 		/* A new probe could count as another failure, on top of a mistyped password. */
 		if (each->sudo.password != NULL &&
 		    each->sudo.password->state == PASSWORD_REJECTED) {

@@ -29,6 +29,12 @@ struct host_access {
 		bool has_worked; /* since the last denial */
 		bool has_changed_key;
 		char *control; /* the socket of a master that took the user's input, or NULL */
+		char *cluster; /* whose login password it may get; NULL: it is not configured */
+		struct password
+			*password; /* that it has accepted, or the user's last one; or NULL */
+		unsigned rejections; /* passwords sent since it last accepted one */
+		bool needs_own_password; /* it has rejected that of its peers */
+		bool needs_code; /* it asks for something else too, such as a one-time code */
 	} ssh;
 
 	struct sudo_access {
@@ -71,6 +77,9 @@ void host_access_note_login(struct host_access *access);
 void host_access_note_timeout(struct host_access *access, const char *reason);
 void host_access_note_denial(struct host_access *access, enum barrier barrier, const char *reason);
 void host_access_clear_failure(struct host_access *access);
+
+/* The user has listed this host for this cluster, whose name is copied. The first one counts. */
+void host_access_set_cluster(struct host_access *access, const char *cluster);
 
 /* Copies the path, which may be NULL. */
 void host_access_set_control(struct host_access *access, const char *control);

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <stdbool.h>
+#include <sys/types.h>
 
 #include "base/error.h"
 #include "base/io/request.h"
@@ -28,6 +29,9 @@ bool stream_send(struct io_job *job, const char *data, size_t len);
 
 /* The same at once and without a copy, for at most PIPE_BUF bytes. False if none was written. */
 bool stream_write(struct io_job *job, const char *data, size_t len);
+
+/* The process of a stream on this host; -1 if it could not be started. */
+pid_t stream_pid(const struct io_job *job);
 
 /* Sends an empty frame to each stream that `needs_heartbeat`, while the loop is not running. */
 void stream_keep_all_alive(struct io *io);

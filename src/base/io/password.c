@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reads a sudo password from the terminal into protected memory, and sends it to sudo. */
+/* Reads a password from the terminal into protected memory, and sends it to sudo or ssh. */
 
 #include "base/io/password.h"
 
@@ -18,8 +18,11 @@
 #include "base/mem.h"
 #include "base/same.h"
 
+/* As much as ssh reads. */
+#define TEXT_SIZE 1024
+
 /* sudo reads no further, and would take the rest as a second attempt. */
-#define TEXT_SIZE 256
+#define SUDO_TEXT_MAX 256
 
 #define PROOF_MS 10000
 
@@ -36,27 +39,40 @@ static char *password_allocate_text(void)
 	return text;
 }
 
-/* The length of a whole line, or 0. */
-static size_t password_read(struct io *io, struct password_question question, bool is_correction,
-			    char *text)
+void password_print_warning(struct password_question question, bool is_correction)
 {
-	const char *host = question.host;
-	const unsigned rejections = question.rejections;
-	tty_prompt_begin(false);
-	if (rejections >= PASSWORD_TRIES_MAX)
+	if (question.rejections >= PASSWORD_TRIES_MAX)
 		tty_prompt_print(
 			"[holter] %u wrong passwords so far; one more may lock the account\n",
-			rejections);
+			question.rejections);
 	else if (question.differs_from_peers)
-		tty_prompt_print("[holter] the last password is wrong for %s\n", host);
+		tty_prompt_print("[holter] the last password is wrong for %s\n", question.host);
 	else if (is_correction)
-		tty_prompt_print("[holter] wrong password (tried on %s only); try again\n", host);
+		tty_prompt_print("[holter] wrong password (tried on %s only); try again\n",
+				 question.host);
+}
+
+bool password_type(struct io *io, struct password *password)
+{
+	explicit_bzero(password->text, TEXT_SIZE);
+	const ssize_t len = tty_prompt_read(io, password->text, TEXT_SIZE);
+	password->len = len > 0 && password->text[len - 1] == '\n' ? (size_t)len : 0;
+	return password->len > 0;
+}
+
+/* False if the user gives none. */
+static bool password_read(struct io *io, struct password_question question, bool is_correction,
+			  struct password *password)
+{
+	tty_prompt_begin(false);
+	password_print_warning(question, is_correction);
 	tty_prompt_print("[holter] sudo password for %s on %s (Enter skips): ", question.account,
-			 host);
-	const ssize_t len = tty_prompt_read(io, text, TEXT_SIZE);
+			 question.host);
+	if (!password_type(io, password) || password->len == 1 || password->len > SUDO_TEXT_MAX)
+		password->len = 0;
 	tty_prompt_print("\n");
 	tty_prompt_end();
-	return len > 1 && text[len - 1] == '\n' ? (size_t)len : 0;
+	return password->len > 0;
 }
 
 struct password *password_new_empty(void)
@@ -71,18 +87,15 @@ struct password *password_new_empty(void)
 struct password *password_ask(struct io *io, struct password_question question, const char *realm)
 {
 	struct password *password = password_new_empty();
-	password->realm = realm == NULL ? NULL : xstrdup(realm);
-	password->len = password_read(io, question, false, password->text);
-	if (password->len == 0)
+	password_set_realm(password, realm);
+	if (!password_read(io, question, false, password))
 		password_discard(password, PASSWORD_SKIPPED);
 	return password;
 }
 
 bool password_ask_again(struct io *io, struct password_question question, struct password *password)
 {
-	explicit_bzero(password->text, TEXT_SIZE);
-	password->len = password_read(io, question, true, password->text);
-	return password->len > 0;
+	return password_read(io, question, true, password);
 }
 
 struct password *password_receive(int fd)
@@ -94,6 +107,12 @@ struct password *password_receive(int fd)
 	else
 		password->len = (size_t)len;
 	return password;
+}
+
+void password_set_realm(struct password *password, const char *realm)
+{
+	free(password->realm);
+	password->realm = realm == NULL ? NULL : xstrdup(realm);
 }
 
 struct password *password_find(const char *realm)
@@ -121,6 +140,12 @@ bool password_send(const struct password *password, struct io_job *stream)
 	       stream_write(stream, password->text, password->len);
 }
 
+bool password_write(const struct password *password, int fd)
+{
+	return password_is_usable(password) && password->len > 0 &&
+	       write(fd, password->text, password->len) == (ssize_t)password->len;
+}
+
 void password_discard(struct password *password, enum password_state why)
 {
 	if (!password_is_usable(password))
@@ -134,17 +159,13 @@ void password_discard(struct password *password, enum password_state why)
 void password_forget_discarded(void)
 {
 	for (struct password *each = passwords; each != NULL; each = each->next) {
-		if (password_is_usable(each))
-			continue;
-		free(each->realm);
-		each->realm = NULL;
+		if (!password_is_usable(each))
+			password_set_realm(each, NULL);
 	}
 }
 
 void password_stop_sharing(void)
 {
-	for (struct password *each = passwords; each != NULL; each = each->next) {
-		free(each->realm);
-		each->realm = NULL;
-	}
+	for (struct password *each = passwords; each != NULL; each = each->next)
+		password_set_realm(each, NULL);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A password for sudo. Its text exists once, in a page that is left out of swap, core dumps and
+/* A password for sudo or ssh. Its text exists once, in a page that is left out of swap, core dumps and
  * children. The kernel copies it there from the terminal, and from there to a stream. */
 
 #pragma once
@@ -28,6 +28,7 @@ struct password {
 	char *realm; /* the cluster, login and account that share it; NULL: no further host gets it */
 	enum password_state state;
 	int64_t accepted_ms; /* monotonic: the last time */
+	bool needs_code; /* ssh: the first host that accepted it has asked for more */
 	char *text; /* with its newline */
 	size_t len;
 };
@@ -49,13 +50,22 @@ struct password *password_ask(struct io *io, struct password_question question, 
 bool password_ask_again(struct io *io, struct password_question question,
 			struct password *password);
 
-/* For a sudo that turns out to need none. It is usable, but is never sent. */
+/* Within a prompt: prints what has happened to the last password, if anything. */
+void password_print_warning(struct password_question question, bool is_correction);
+
+/* Within a prompt: replaces the text with a line, which may be empty. False if there is none. */
+bool password_type(struct io *io, struct password *password);
+
+/* It is usable, but is not sent until it has a text. A sudo that needs no password keeps it so. */
 struct password *password_new_empty(void);
 
 /* Takes the next message of a socket as its text (base/io/password_loan.h). */
 struct password *password_receive(int fd);
 
-/* NULL if the user has not been asked. */
+/* `realm` is copied, and may be NULL. */
+void password_set_realm(struct password *password, const char *realm);
+
+/* The newest one; NULL if the user has not been asked. */
 struct password *password_find(const char *realm);
 
 /* False for NULL. */
@@ -66,6 +76,9 @@ bool password_needs_first_attempt(const struct password *password);
 
 /* Writes it to a stream's standard input. */
 bool password_send(const struct password *password, struct io_job *stream);
+
+/* Writes it to a socket or a pipe. */
+bool password_write(const struct password *password, int fd);
 
 /* Erases the text. */
 void password_discard(struct password *password, enum password_state why);

@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Shares sudo passwords with a child holter over a socket. Each password takes two messages: its
- * hosts, one per line, and its text. The child sends back the name of each host that rejects
- * one. */
+/* Shares passwords with a child holter over a socket. Each password takes two messages: its hosts,
+ * one per line, and its text. The child sends back the name of each host that rejects one. For a
+ * login password, each name follows LOGIN_PREFIX. */
 
 #include "base/io/password_loan.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -19,10 +20,13 @@
 #include "base/io/host_access.h"
 #include "base/io/password.h"
 #include "base/io/tty_prompt.h"
+#include "base/text.h"
 #include "base/vec.h"
 
 #define HOST_SIZE  1024
 #define HOSTS_SIZE 65536
+
+#define LOGIN_PREFIX "ssh "
 
 /* The parent's end of a socket. */
 struct loan {
@@ -33,6 +37,7 @@ struct loan {
 struct borrowed {
 	const struct host_access *access;
 	struct password *password;
+	bool is_login; /* it is for ssh, not for sudo */
 };
 
 static struct vec loans; /* struct loan */
@@ -49,14 +54,24 @@ bool password_loan_awaits_login(const char *host)
 	return !sudo->is_probed || host_access_needs_password(access, false);
 }
 
-/* The password has changed, so this process must not try it either. */
-static void password_loan_note_rejection(const struct loan *loan, const char *host)
+static struct host_access *password_loan_read_name(const char *name, bool *is_login)
 {
-	struct host_access *access = host_access_of(host);
-	struct password *password = access->sudo.password;
+	*is_login = text_has_prefix(name, LOGIN_PREFIX);
+	return host_access_of(name + (*is_login ? strlen(LOGIN_PREFIX) : 0));
+}
+
+/* The password has changed, so this process must not try it either. */
+static void password_loan_note_rejection(const struct loan *loan, const char *name)
+{
+	bool is_login;
+	struct host_access *access = password_loan_read_name(name, &is_login);
+	struct password *password = is_login ? access->ssh.password : access->sudo.password;
 	if (!password_is_usable(password) || password->accepted_ms > loan->begun_ms)
 		return;
-	access->sudo.rejections++;
+	if (is_login)
+		access->ssh.rejections++;
+	else
+		access->sudo.rejections++;
 	password_discard(password, PASSWORD_REJECTED);
 }
 
@@ -80,26 +95,28 @@ void password_loan_read_reports(void)
 }
 
 /* NULL if the host has none to hand over. One without text stands for a sudo that needs none. */
-static const struct password *password_loan_find_password(const char *host)
+static const struct password *password_loan_find_password(const char *host, bool is_login)
 {
 	const struct host_access *access = host_access_of(host);
-	const struct password *password = access->sudo.password;
+	const struct password *password = is_login ? access->ssh.password : access->sudo.password;
 	if (!password_is_usable(password) || access->ssh.has_changed_key)
 		return NULL;
+	if (is_login)
+		return access->ssh.rejections == 0 ? password : NULL;
 	return access->sudo.has_accepted || password->len == 0 ? password : NULL;
 }
 
 /* Sends the password of hosts[index] with all of its hosts, unless an earlier one has it too. */
-static bool password_loan_send(int fd, const char *const *hosts, size_t index)
+static bool password_loan_send(int fd, const char *const *hosts, size_t index, bool is_login)
 {
-	const struct password *password = password_loan_find_password(hosts[index]);
+	const struct password *password = password_loan_find_password(hosts[index], is_login);
 	struct bytes names = { 0 };
 	for (size_t i = 0; password != NULL && hosts[i] != NULL; i++) {
-		if (password_loan_find_password(hosts[i]) != password)
+		if (password_loan_find_password(hosts[i], is_login) != password)
 			continue;
 		if (i < index)
 			break;
-		bytes_printf(&names, "%s\n", hosts[i]);
+		bytes_printf(&names, "%s%s\n", is_login ? LOGIN_PREFIX : "", hosts[i]);
 	}
 	const bool is_named = names.len > 0 && names.len < HOSTS_SIZE &&
 			      send(fd, names.data, names.len, MSG_DONTWAIT | MSG_NOSIGNAL) != -1;
@@ -119,8 +136,10 @@ int password_loan_open(const char *const *hosts)
 	password_loan_read_reports();
 	if (hosts == NULL || socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, fds) == -1)
 		return -1;
-	for (size_t i = 0; hosts[i] != NULL; i++)
-		has_any = password_loan_send(fds[0], hosts, i) || has_any;
+	for (size_t i = 0; hosts[i] != NULL; i++) {
+		has_any = password_loan_send(fds[0], hosts, i, false) || has_any;
+		has_any = password_loan_send(fds[0], hosts, i, true) || has_any;
+	}
 	/* Before glibc 2.29, a descriptor that is already in its place would be closed on exec. */
 	const int theirs = has_any ? fcntl(fds[1], F_DUPFD_CLOEXEC, PASSWORD_LOAN_FD + 1) : -1;
 	close(fds[1]);
@@ -161,9 +180,13 @@ void password_loan_take(void)
 		names[len] = '\0';
 		for (const char *host = strtok_r(names, "\n", &rest); host != NULL;
 		     host = strtok_r(NULL, "\n", &rest)) {
-			struct host_access *access = host_access_of(host);
-			host_access_set_password(access, password);
-			VEC_ADD(&borrowed, struct borrowed, access, password);
+			bool is_login;
+			struct host_access *access = password_loan_read_name(host, &is_login);
+			if (is_login)
+				access->ssh.password = password;
+			else
+				host_access_set_password(access, password);
+			VEC_ADD(&borrowed, struct borrowed, access, password, is_login);
 		}
 	}
 }
@@ -171,10 +194,16 @@ void password_loan_take(void)
 void password_loan_report(void)
 {
 	VEC_FOREACH (const struct borrowed, each, &borrowed) {
-		if (each->password->state == PASSWORD_REJECTED ||
-		    each->access->sudo.needs_own_password)
-			send(PASSWORD_LOAN_FD, each->access->host, strlen(each->access->host),
-			     MSG_DONTWAIT | MSG_NOSIGNAL);
+		char name[HOST_SIZE];
+		const bool is_wrong = each->is_login
+					      ? each->password->state == PASSWORD_REJECTED &&
+							each->access->ssh.rejections > 0
+					      : each->password->state == PASSWORD_REJECTED ||
+							each->access->sudo.needs_own_password;
+		snprintf(name, sizeof(name), "%s%s", each->is_login ? LOGIN_PREFIX : "",
+			 each->access->host);
+		if (is_wrong)
+			send(PASSWORD_LOAN_FD, name, strlen(name), MSG_DONTWAIT | MSG_NOSIGNAL);
 	}
 }
 

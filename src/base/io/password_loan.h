@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Lets a holter that this one starts use its sudo passwords. They pass through a socket that only
+/* Lets a holter that this one starts use its passwords. They pass through a socket that only
  * the two processes have, from one protected page (base/io/password.h) to the other. */
 
 #pragma once

@@ -13,7 +13,7 @@ struct lent;
 
 /* Starts this program with these words (NULL-terminated; the first is its name). Calls `ended` once from the loop with its exit
  * status, or 128 and the signal, and with its standard error; the struct is freed by then. NULL with `err` if it cannot be started.
- * It gets the sudo passwords of `logins`, as for password_loan_open(). */
+ * It gets the passwords of `logins`, as for password_loan_open(). */
 struct lent *run_in_terminal_begin(qb_loop_t *loop, const char *const *argv,
 				   const char *const *logins,
 				   void (*ended)(void *user, int status, const char *words),

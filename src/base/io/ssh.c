@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/epoll.h>
 #include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -18,9 +19,11 @@
 #include "base/io/host_access.h"
 #include "base/io/io_job.h"
 #include "base/io/ssh_agent.h"
+#include "base/io/ssh_dialog.h"
 #include "base/io/ssh_login.h"
 #include "base/io/ssh_words.h"
 #include "base/io/tty_prompt.h"
+#include "base/io/wait.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/same.h"
@@ -48,6 +51,9 @@
 /* A login hangs if it takes this many times as long as the slowest one that has succeeded. */
 #define HUNG_FACTOR   3
 #define HUNG_CHECK_MS 500
+
+/* How often a link checks whether another one has finished trying their password. */
+#define PASSWORD_TURN_MS 20
 
 enum link_state { LINK_DOWN = 0, LINK_CONNECTING, LINK_UP };
 
@@ -80,6 +86,11 @@ struct link {
 	char refusal[256]; /* why that was not let in */
 	enum barrier barrier; /* likewise */
 	bool wants_input; /* the user could get past it */
+	bool lacks_only_password; /* as far as that attempt has shown */
+	bool has_tried_password; /* in the background, for this connection */
+	struct ssh_dialog dialog; /* open during that attempt */
+	struct watch questions; /* of the dialog */
+	const struct password *password; /* which the dialog is for, or NULL */
 	const char *doing;
 	enum link_state state;
 	enum ssh_mode way;
@@ -182,8 +193,17 @@ static const char *explain(const struct outcome *outcome, char *out, size_t size
 	return out;
 }
 
+/* As ssh_dialog_end(). */
+static bool ssh_end_dialog(struct link *link, const char *errors)
+{
+	watch_del(link->io, &link->questions);
+	link->password = NULL;
+	return ssh_dialog_end(&link->dialog, errors);
+}
+
 static void link_down(struct link *link, const char *reason)
 {
+	ssh_end_dialog(link, "");
 	log_info("ssh %s: %s", link->host, reason);
 	timer_stop(&link->limit);
 	timer_stop(&link->watch);
@@ -332,6 +352,7 @@ static void ssh_open(void *user)
 	if (link->io->login_wait_ms > 0)
 		timer_start(link->io, &link->watch, link->io->login_wait_ms, ssh_check_login, link);
 	link->barrier = BARRIER_NONE;
+	link->has_tried_password = false;
 	link_connect(link, host_access_of(link->host)->ssh.control);
 }
 
@@ -377,13 +398,52 @@ static bool ssh_ask_user(struct link *link, struct host_access *access)
 	return false;
 }
 
-/* No way without the user is left. */
-static void ssh_deny(struct link *link)
+static void ssh_on_question(void *user, int fd UNUSED, uint32_t events UNUSED)
 {
+	struct link *link = user;
+	ssh_dialog_answer(&link->dialog, link->io, stream_pid(link->master));
+}
+
+static void ssh_deny(void *user);
+
+/* Logs in with a password that has worked, now or in this link's turn. False if there is none. */
+static bool ssh_try_password(struct link *link, struct host_access *access)
+{
+	const struct password *password = ssh_dialog_find_password(access, &link->configured);
+	if (password == NULL || link->has_tried_password)
+		return false;
+	for (const struct link *each = link->io->links; each != NULL; each = each->next) {
+		if (each->password == password && password_needs_first_attempt(password)) {
+			timer_start(link->io, &link->again, PASSWORD_TURN_MS, ssh_deny, link);
+			return true;
+		}
+	}
+	if (!ssh_dialog_open(&link->dialog, access, &link->configured, link->own_control,
+			     link->words))
+		return false;
+	if (watch_add(link->io, &link->questions, link->dialog.listener, EPOLLIN, ssh_on_question,
+		      link) != 0) {
+		ssh_dialog_end(&link->dialog, "");
+		return false;
+	}
+	link->has_tried_password = true;
+	link->password = password;
+	link_connect(link, NULL);
+	return true;
+}
+
+/* No way without a secret is left. */
+static void ssh_deny(void *user)
+{
+	struct link *link = user;
 	struct host_access *access = host_access_of(link->host);
-	const bool asks = link->wants_input && tty_prompt_is_possible(false);
+	const bool asks =
+		link->wants_input && tty_prompt_is_possible(false) &&
+		!(link->lacks_only_password && ssh_dialog_is_declined(access, &link->configured));
 	const bool has_new_key = link->wants_input && !link->configured.names_agent &&
 				 ssh_agent_key_count() > link->agent_keys;
+	if (link->wants_input && !has_new_key && ssh_try_password(link, access))
+		return;
 	link->wants_input = false;
 	/* The user has unlocked it for another host meanwhile. */
 	if (has_new_key) {
@@ -449,6 +509,7 @@ static void ssh_note_refusal(struct link *link, const char *errors, const char *
 {
 	link->barrier = ssh_error_find_barrier(errors);
 	link->wants_input = ssh_error_wants_input(errors);
+	link->lacks_only_password = strstr(errors, SSH_ERROR_NEEDS_INPUT) == NULL;
 	/* If a jump host refuses, the last lines only say that the connection was closed. */
 	if (ssh_error_find_barrier(reason) == BARRIER_NONE)
 		snprintf(link->refusal, sizeof(link->refusal), "%s, at a jump host",
@@ -471,16 +532,23 @@ static void master_done(void *user, const struct outcome *outcome)
 	bool connecting = link->state == LINK_CONNECTING && !link->io->ending;
 	explain(outcome, reason, sizeof(reason));
 	link->master = NULL;
+	const bool had_dialog = link->password != NULL;
+	const bool has_verdict = ssh_end_dialog(link, outcome->stderr_text);
+	const bool is_denied = ssh_error_find_barrier(outcome->stderr_text) != BARRIER_NONE;
 	if (ssh_is_own_fault(outcome)) {
 		ssh_fail_queue_here(link, reason);
 		link_down(link, reason);
+	} else if (connecting && had_dialog && (is_denied || !has_verdict)) {
+		/* A host that may be booting gets its second try later. */
+		link->wants_input = has_verdict;
+		ssh_deny(link);
 	} else if (connecting && link->way == SSH_MODE_OWN &&
 		   strstr(outcome->stderr_text, "Bad configuration option") != NULL) {
 		link->own_way = SSH_MODE_OLD;
 		link_connect(link, NULL);
 	} else if (connecting && link->way == SSH_MODE_THEIRS) {
 		ssh_miss_master(link);
-	} else if (connecting && ssh_error_find_barrier(outcome->stderr_text) != BARRIER_NONE) {
+	} else if (connecting && is_denied) {
 		ssh_note_refusal(link, outcome->stderr_text, reason);
 		ask_settings(link);
 	} else if (connecting && ssh_has_timed_out(link, outcome)) {
@@ -497,6 +565,7 @@ static bool master_frame(void *user, const char *data UNUSED, size_t len UNUSED)
 	if (link->state != LINK_CONNECTING)
 		return true;
 	log_info("ssh %s: connected", link->host);
+	ssh_end_dialog(link, NULL);
 	link->has_control = access(link->own_control, F_OK) == 0;
 	link->greets = link->master->greeting.len > 0;
 	link->room = SESSIONS_MAX;
@@ -526,7 +595,9 @@ static void link_connect(struct link *link, const char *control)
 						       .done = master_done,
 						       .errors = ssh_on_master_errors };
 	struct error err;
-	const enum ssh_asks asks = tty_prompt_is_enabled() ? SSH_ASKS_ASKPASS : SSH_ASKS_NOBODY;
+	enum ssh_asks asks = tty_prompt_is_enabled() ? SSH_ASKS_ASKPASS : SSH_ASKS_NOBODY;
+	if (link->password != NULL)
+		asks = SSH_ASKS_HOLTER;
 	const bool uses_agent = control == NULL && ssh_agent_key_count() > 0;
 	link->state = LINK_CONNECTING;
 	timer_start(link->io, &link->limit, CONNECT_LIMIT_MS, connect_limit, link);
@@ -552,8 +623,9 @@ static void link_connect(struct link *link, const char *control)
 		.kind = REQUEST_STREAM,
 		.argv = ssh_master_argv(link->way, asks, link->host, link->control, agent,
 					link->words),
-		.env = ssh_login_environment(link->way, variable, link->words),
+		.env = ssh_dialog_environment(&link->dialog, link->way, variable, link->words),
 		.has_no_terminal = true,
+		.keeps_last_errors = asks == SSH_ASKS_HOLTER, /* the verdict follows a banner */
 		.mark = ssh_mark,
 		.max_bytes = SAID_MAX_BYTES,
 	};
@@ -570,6 +642,7 @@ static struct link *link_new(struct io *io, const char *host)
 	link->host = arena_strdup(link->arena, host);
 	link->doing = arena_printf(link->arena, "connecting to %s over ssh", host);
 	link->room = SESSIONS_MAX;
+	link->questions.fd = -1;
 	link->next = io->links;
 	io->links = link;
 	return link;
@@ -986,6 +1059,7 @@ void ssh_free(struct io *io)
 		timer_stop(&link->limit);
 		timer_stop(&link->watch);
 		timer_stop(&link->again);
+		ssh_end_dialog(link, "");
 		bytes_done(&link->said);
 		arena_free(link->words);
 		arena_free(link->arena);

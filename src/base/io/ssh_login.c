@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Gives ssh the terminal when a login needs a password, a passphrase or a host key confirmation. */
+/* Runs ssh in the foreground if a login needs a password, a passphrase or a host key confirmation. */
 
 #include "base/io/ssh_login.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
@@ -18,15 +17,12 @@
 #include "base/bytes.h"
 #include "base/files/private_folder.h"
 #include "base/io/child.h"
+#include "base/io/host_access.h"
 #include "base/io/ssh_agent.h"
+#include "base/io/ssh_dialog.h"
 #include "base/io/tty_prompt.h"
 #include "base/io/wait.h"
 #include "base/mem.h"
-#include "base/program.h"
-#include "base/ssh_error.h"
-#include "base/text.h"
-
-#define ASKPASS_VARIABLE "HOLTER_ASKPASS"
 
 /* Of what a login shell prints. */
 #define GREETING_MAX 65536
@@ -37,44 +33,12 @@ struct master {
 	char *control;
 	pid_t pid; /* also its process group; 0: it is not running */
 	int input; /* it exits when this is closed, however holter ends */
+	bool has_terminal;
+	struct ssh_dialog dialog; /* during the login */
 };
 
 static struct master *masters;
 static struct folder *sockets;
-
-const char *const *ssh_login_environment(enum ssh_mode mode, const char *extra, struct arena *arena)
-{
-	const char **variables = arena_array(arena, 6, sizeof(*variables));
-	size_t count = 0;
-	if (extra != NULL)
-		variables[count++] = extra;
-	/* A script may supply a jump host's password in this way. */
-	if (program_self() == NULL ||
-	    (!tty_prompt_is_enabled() && getenv("SSH_ASKPASS_REQUIRE") != NULL))
-		return variables;
-	variables[count++] = arena_printf(arena, "SSH_ASKPASS=%s", program_self());
-	variables[count++] = "SSH_ASKPASS_REQUIRE=force";
-	variables[count++] = ASKPASS_VARIABLE "=1";
-	/* Before OpenSSH 8.4, only a display turns askpass on. */
-	if (mode == SSH_MODE_OLD && getenv("DISPLAY") == NULL)
-		variables[count] = "DISPLAY=none";
-	return variables;
-}
-
-void ssh_login_exit_if_askpass(const char *question)
-{
-	if (getenv(ASKPASS_VARIABLE) == NULL || question == NULL)
-		return;
-	/* A mere notice, such as to touch a security key. */
-	if (getenv("SSH_ASKPASS_PROMPT") != NULL)
-		exit(EXIT_FAILURE);
-	fputs(SSH_ERROR_NEEDS_INPUT "\n", stderr);
-	/* ssh does without these, but would answer any other question with an empty password. */
-	if (!text_has_prefix(question, "Enter passphrase") && strstr(question, "(yes/no") == NULL &&
-	    getppid() > 1)
-		kill(getppid(), SIGTERM);
-	exit(EXIT_FAILURE);
-}
 
 /* Returns the status of waitpid(). */
 static int ssh_login_stop(struct master *master)
@@ -119,10 +83,7 @@ static void ssh_login_relay_errors(struct pollfd *errors, struct outcome *end)
 		errors->fd = -1;
 		return;
 	}
-	for (ssize_t i = 0; i < len; i++) {
-		if ((unsigned char)piece[i] < ' ' && strchr("\t\r\n", piece[i]) == NULL)
-			piece[i] = '?';
-	}
+	tty_prompt_clean(piece, (size_t)len);
 	piece[len] = '\0';
 	tty_prompt_print("%s", piece);
 	/* The reason comes last, after a banner of any length. */
@@ -133,15 +94,28 @@ static void ssh_login_relay_errors(struct pollfd *errors, struct outcome *end)
 }
 
 /* Whether the host has printed the mark and the empty frame. */
-static bool ssh_login_await(struct io *io, int output, int errors, struct outcome *end)
+static bool ssh_login_await(struct io *io, struct master *master, int output, int errors,
+			    struct outcome *end)
 {
+	struct ssh_dialog *dialog = &master->dialog;
 	struct pollfd fds[] = { { .fd = output, .events = POLLIN },
-				{ .fd = errors, .events = POLLIN } };
+				{ .fd = errors, .events = POLLIN },
+				{ .fd = dialog->has_user ? dialog->listener : -1,
+				  .events = POLLIN } };
 	struct bytes greeting = { 0 };
 	bool is_up = false;
 	while (!is_up && greeting.len < GREETING_MAX && tty_prompt_wait(io, fds, ARRAY_SIZE(fds))) {
 		if (fds[1].revents != 0) {
 			ssh_login_relay_errors(&fds[1], end);
+			continue;
+		}
+		if (fds[2].revents != 0) {
+			if (!ssh_dialog_answer(dialog, io, master->pid)) {
+				end->stderr_text[0] = '\0';
+				break;
+			}
+			if (master->has_terminal)
+				tty_prompt_hand_over(master->pid);
 			continue;
 		}
 		const ssize_t len = read_some(output, io->chunk, IO_CHUNK);
@@ -166,6 +140,7 @@ static bool ssh_login_run(struct io *io, struct master *master, const char *cons
 			 pipe2(errors, O_CLOEXEC) == -1 ||
 			 !spawn_start(&(struct spawn){ .argv = argv,
 						       .env = env,
+						       .has_no_terminal = !master->has_terminal,
 						       .in = input[0],
 						       .out = output[1],
 						       .err = errors[1] },
@@ -174,9 +149,10 @@ static bool ssh_login_run(struct io *io, struct master *master, const char *cons
 	close_fd(&input[0]);
 	close_fd(&output[1]);
 	close_fd(&errors[1]);
-	if (!end->unstarted)
+	if (!end->unstarted && master->has_terminal)
 		tty_prompt_hand_over(master->pid);
-	const bool is_up = !end->unstarted && ssh_login_await(io, output[0], errors[0], end);
+	const bool is_up =
+		!end->unstarted && ssh_login_await(io, master, output[0], errors[0], end);
 	close_fd(&output[0]);
 	close_fd(&errors[0]);
 	return is_up;
@@ -200,11 +176,20 @@ const char *ssh_login_ask(struct io *io, enum ssh_mode mode, const char *host,
 	ssh_agent_provide(settings);
 	const char *const *argv = ssh_master_argv(mode, SSH_ASKS_USER, host, master->control,
 						  ssh_agent_socket(settings), arena);
-	const char *const env[] = { ssh_agent_variable(settings, arena), NULL };
+	struct ssh_dialog *dialog = &master->dialog;
+	const char *const plain[] = { ssh_agent_variable(settings, arena), NULL };
+	const char *const *env = plain;
+	dialog->has_user =
+		ssh_dialog_open(dialog, host_access_of(host), settings, master->control, arena);
+	if (dialog->has_user)
+		env = ssh_dialog_environment(dialog, mode, plain[0], arena);
+	/* Before OpenSSH 8.4, ssh uses askpass only without a terminal, which a proxy may need. */
+	master->has_terminal = !dialog->has_user || mode != SSH_MODE_OLD || settings->has_proxy;
 	tty_prompt_print("[holter] logging in to %s\n", host);
 	const bool is_up = ssh_login_run(io, master, argv, env, end);
 	ssh_agent_note_login();
 	const int status = is_up ? 0 : ssh_login_stop(master);
+	ssh_dialog_end(dialog, is_up ? NULL : end->stderr_text);
 	if (WIFSIGNALED(status) && WTERMSIG(status) == SIGINT)
 		tty_prompt_interrupt();
 	tty_prompt_end();

@@ -86,6 +86,8 @@ const char *const *ssh_master_argv(enum ssh_mode way, enum ssh_asks asks, const 
 		[SSH_ASKS_ASKPASS] = { "-oPasswordAuthentication=no",
 				       "-oKbdInteractiveAuthentication=no", CONNECT_TIMEOUT,
 				       "-oLogLevel=ERROR" },
+		[SSH_ASKS_HOLTER] = { "-oStrictHostKeyChecking=yes", "-oNumberOfPasswordPrompts=1",
+				      CONNECT_TIMEOUT, "-oLogLevel=INFO" },
 		[SSH_ASKS_USER] = { "-oLogLevel=INFO" },
 	};
 	if (way == SSH_MODE_THEIRS)
@@ -153,11 +155,22 @@ struct ssh_settings ssh_words_read_settings(const char *settings, struct arena *
 {
 	const char *agent = ssh_words_find_setting(settings, "identityagent ", arena);
 	const char *adds = ssh_words_find_setting(settings, "addkeystoagent ", arena);
-	return (struct ssh_settings){
+	const char *checks = ssh_words_find_setting(settings, "stricthostkeychecking ", arena);
+	const char *user = ssh_words_find_setting(settings, "user ", arena);
+	const char *host = ssh_words_find_setting(settings, "hostkeyalias ", arena);
+	if (host == NULL)
+		host = ssh_words_find_setting(settings, "hostname ", arena);
+	struct ssh_settings found = {
 		.names_agent = agent != NULL && !same_text(agent, "SSH_AUTH_SOCK"),
 		.adds_keys = adds != NULL && !text_is_choice("false|no", adds),
 		.jumps = ssh_words_find_setting(settings, "proxyjump ", arena) != NULL,
+		.accepts_new_keys = checks == NULL || !text_is_choice("ask|true|yes", checks),
 	};
+	found.has_proxy =
+		found.jumps || ssh_words_find_setting(settings, "proxycommand ", arena) != NULL;
+	snprintf(found.user, sizeof(found.user), "%s", text_or(user, ""));
+	snprintf(found.host, sizeof(found.host), "%s", text_or(host, ""));
+	return found;
 }
 
 const char *const *ssh_probe_argv(const char *path, struct arena *arena)

@@ -30,6 +30,7 @@ enum ssh_mode {
 enum ssh_asks {
 	SSH_ASKS_NOBODY = 0,
 	SSH_ASKS_ASKPASS, /* but it begins no password login, which the server would count */
+	SSH_ASKS_HOLTER, /* for a password that has worked, and only of a host whose key is known */
 	SSH_ASKS_USER,
 };
 
@@ -43,6 +44,10 @@ struct ssh_settings {
 	bool names_agent; /* IdentityAgent */
 	bool adds_keys; /* AddKeysToAgent */
 	bool jumps; /* ProxyJump */
+	bool has_proxy; /* that, or ProxyCommand */
+	bool accepts_new_keys; /* StrictHostKeyChecking lets ssh do so without asking */
+	char user[256]; /* these two as ssh's prompts name them; "": unknown */
+	char host[256];
 };
 
 /* Has ssh tell the person's configuration for a host, and finds in it where an open master would be; NULL: nowhere. */

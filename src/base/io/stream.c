@@ -164,6 +164,12 @@ bool stream_write(struct io_job *job, const char *data, size_t len)
 	       child_write(stream->child, data, len);
 }
 
+pid_t stream_pid(const struct io_job *job)
+{
+	const struct stream *stream = job->state;
+	return stream->child == NULL ? -1 : child_pid(stream->child);
+}
+
 void stream_keep_all_alive(struct io *io)
 {
 	for (struct io_job *job = io->jobs; job != NULL; job = job->next) {

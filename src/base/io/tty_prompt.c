@@ -83,14 +83,8 @@ static void tty_prompt_block_signals(void)
 	sigprocmask(SIG_BLOCK, &blocked, &current.mask);
 }
 
-void tty_prompt_begin(bool echoes)
+static void tty_prompt_set_modes(bool echoes)
 {
-	tty_prompt_block_signals();
-	current.begun_ms = clock_mono_ms();
-	current.tty = open("/dev/tty", O_RDWR | O_CLOEXEC);
-	if (screen.suspend != NULL)
-		screen.suspend(screen.user);
-	tcgetattr(STDIN_FILENO, &current.modes);
 	struct termios modes = current.modes;
 	modes.c_iflag |= ICRNL;
 	modes.c_lflag |= ICANON;
@@ -99,6 +93,17 @@ void tty_prompt_begin(bool echoes)
 	modes.c_cc[VSUSP] = _POSIX_VDISABLE;
 	/* Keys that were meant for the console must not become a wrong password. */
 	tcsetattr(STDIN_FILENO, TCSAFLUSH, &modes);
+}
+
+void tty_prompt_begin(bool echoes)
+{
+	tty_prompt_block_signals();
+	current.begun_ms = clock_mono_ms();
+	current.tty = open("/dev/tty", O_RDWR | O_CLOEXEC);
+	if (screen.suspend != NULL)
+		screen.suspend(screen.user);
+	tcgetattr(STDIN_FILENO, &current.modes);
+	tty_prompt_set_modes(echoes);
 }
 
 void tty_prompt_end(void)
@@ -126,6 +131,21 @@ void tty_prompt_print(const char *format, ...)
 	va_start(args, format);
 	vdprintf(current.tty, format, args);
 	va_end(args);
+}
+
+void tty_prompt_clean(char *text, size_t len)
+{
+	for (size_t i = 0; i < len; i++) {
+		if ((unsigned char)text[i] < ' ' && text[i] != '\t' && text[i] != '\r' &&
+		    text[i] != '\n')
+			text[i] = '?';
+	}
+}
+
+void tty_prompt_take_back(bool echoes)
+{
+	tcsetpgrp(STDIN_FILENO, getpgrp());
+	tty_prompt_set_modes(echoes);
 }
 
 void tty_prompt_hand_over(pid_t group)

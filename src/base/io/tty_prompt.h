@@ -49,10 +49,16 @@ void tty_prompt_end(void);
 
 void tty_prompt_print(const char *format, ...) PRINTF_LIKE(1, 2);
 
+/* Replaces the control characters in a text of ssh's, except for tabs and line ends. */
+void tty_prompt_clean(char *text, size_t len);
+
 /* Lets another process group read the terminal. */
 void tty_prompt_hand_over(pid_t group);
 
-#define TTY_PROMPT_FDS_MAX 2
+/* Reads it here again, and discards what was typed so far. */
+void tty_prompt_take_back(bool echoes);
+
+#define TTY_PROMPT_FDS_MAX 3
 
 /* As poll(2), and keeps the streams of `io` alive. False if the user has canceled or walked away,
  * which also closes the window. */

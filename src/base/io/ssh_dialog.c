@@ -1,0 +1,375 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Both ends of the askpass socket, and the rules for sending a login password again. */
+
+#include "base/io/ssh_dialog.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/files/whole_file.h"
+#include "base/host.h"
+#include "base/io/host_access.h"
+#include "base/io/password.h"
+#include "base/io/password_loan.h"
+#include "base/io/tty_prompt.h"
+#include "base/io/wait.h"
+#include "base/mem.h"
+#include "base/program.h"
+#include "base/same.h"
+#include "base/ssh_error.h"
+#include "base/text.h"
+
+/* The socket's path; empty if there is none. */
+#define ASKPASS_VARIABLE "HOLTER_ASKPASS"
+
+#define QUESTION_SIZE 4096
+#define REALM_SIZE    1024
+#define STAT_MAX      4096
+
+/* The askpass program sends its question as soon as it has connected. */
+#define QUESTION_MS 2000
+
+static bool ssh_dialog_is_confirmation(const char *question)
+{
+	return strstr(question, "(yes/no") != NULL ||
+	       text_has_prefix(question, "Please type 'yes'");
+}
+
+/* Whether ssh asks this by itself, and sends the answer to no host. */
+static bool ssh_dialog_is_local(const char *question)
+{
+	return text_has_prefix(question, "Enter passphrase") ||
+	       ssh_dialog_is_confirmation(question);
+}
+
+/* `attach` is bind() or connect(). -1 if that fails. */
+static int ssh_dialog_make_socket(const char *path, int flags, __typeof__(bind) *attach)
+{
+	struct sockaddr_un address = { .sun_family = AF_UNIX };
+	if (path[0] != '/' || strlen(path) >= sizeof(address.sun_path))
+		return -1;
+	memcpy(address.sun_path, path, strlen(path));
+	int fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC | flags, 0);
+	if (fd != -1 && attach(fd, (const struct sockaddr *)&address, sizeof(address)) == -1)
+		close_fd(&fd);
+	return fd;
+}
+
+/* The askpass program. */
+
+const char *const *ssh_dialog_environment(const struct ssh_dialog *dialog, enum ssh_mode mode,
+					  const char *extra, struct arena *arena)
+{
+	const char **variables = arena_array(arena, 6, sizeof(*variables));
+	size_t count = 0;
+	if (extra != NULL)
+		variables[count++] = extra;
+	/* A script may supply a jump host's password in this way. */
+	if (program_self() == NULL ||
+	    (!tty_prompt_is_enabled() && getenv("SSH_ASKPASS_REQUIRE") != NULL))
+		return variables;
+	variables[count++] = arena_printf(arena, "SSH_ASKPASS=%s", program_self());
+	variables[count++] = "SSH_ASKPASS_REQUIRE=force";
+	variables[count++] = arena_printf(arena, ASKPASS_VARIABLE "=%s", text_or(dialog->path, ""));
+	/* Before OpenSSH 8.4, only a display turns askpass on. */
+	if (mode == SSH_MODE_OLD && getenv("DISPLAY") == NULL)
+		variables[count] = "DISPLAY=none";
+	return variables;
+}
+
+static bool ssh_dialog_relay(const char *path, const char *question)
+{
+	struct pollfd reply = { .fd = ssh_dialog_make_socket(path, 0, connect), .events = POLLIN };
+	if (reply.fd == -1 || send(reply.fd, question, strlen(question) + 1, MSG_NOSIGNAL) == -1 ||
+	    TEMP_FAILURE_RETRY(poll(&reply, 1, -1)) != 1)
+		return false;
+	return password_write(password_receive(reply.fd), STDOUT_FILENO);
+}
+
+void ssh_dialog_exit_if_askpass(const char *question)
+{
+	const char *path = getenv(ASKPASS_VARIABLE);
+	const char *kind = getenv("SSH_ASKPASS_PROMPT");
+	const pid_t ssh = getppid();
+	if (path == NULL || question == NULL)
+		return;
+	/* A mere notice, such as to touch a security key. */
+	if (path[0] != '\0' && same_text(kind, "none"))
+		fprintf(stderr, "%s\n", question);
+	if (kind != NULL)
+		exit(EXIT_FAILURE);
+	if (ssh_dialog_relay(path, question))
+		exit(EXIT_SUCCESS);
+	/* Whoever would read this may be gone, and ssh still has to end. */
+	signal(SIGPIPE, SIG_IGN);
+	fputs(SSH_ERROR_NEEDS_INPUT "\n", stderr);
+	/* ssh would answer the host with an empty password. */
+	if (!ssh_dialog_is_local(question) && ssh > 1 && getppid() == ssh)
+		kill(ssh, SIGTERM);
+	exit(EXIT_FAILURE);
+}
+
+/* Passwords. */
+
+/* NULL if the host shares no password with others. */
+static const char *ssh_dialog_realm(const struct host_access *access,
+				    const struct ssh_settings *settings, char out[REALM_SIZE])
+{
+	if (access->ssh.cluster == NULL)
+		return NULL;
+	snprintf(out, REALM_SIZE, "\nssh %s\n%s", settings->user, access->ssh.cluster);
+	return out;
+}
+
+static struct password *ssh_dialog_find_shared(const struct host_access *access,
+					       const struct ssh_settings *settings)
+{
+	char buffer[REALM_SIZE];
+	const char *realm = ssh_dialog_realm(access, settings, buffer);
+	return realm == NULL ? NULL : password_find(realm);
+}
+
+/* The password that the host may get without a question, or NULL. */
+static struct password *ssh_dialog_find_stored(const struct host_access *access,
+					       const struct ssh_settings *settings)
+{
+	password_loan_read_reports();
+	if (access->ssh.has_changed_key || access->ssh.rejections >= PASSWORD_TRIES_MAX)
+		return NULL;
+	if (password_is_usable(access->ssh.password))
+		return access->ssh.password;
+	/* The attempt before this one may have added the host's key, which nobody has verified. */
+	if (access->ssh.needs_own_password || settings->accepts_new_keys)
+		return NULL;
+	struct password *shared = ssh_dialog_find_shared(access, settings);
+	return password_is_usable(shared) && shared->accepted_ms != 0 ? shared : NULL;
+}
+
+struct password *ssh_dialog_find_password(const struct host_access *access,
+					  const struct ssh_settings *settings)
+{
+	struct password *password = ssh_dialog_find_stored(access, settings);
+	if (password == NULL || access->ssh.needs_code)
+		return NULL;
+	return password == access->ssh.password || !password->needs_code ? password : NULL;
+}
+
+bool ssh_dialog_is_declined(const struct host_access *access, const struct ssh_settings *settings)
+{
+	const struct password *password = access->ssh.password;
+	if (password == NULL)
+		password = ssh_dialog_find_shared(access, settings);
+	return password != NULL && password->accepted_ms == 0;
+}
+
+static void ssh_dialog_accept(const struct ssh_dialog *dialog)
+{
+	struct password *password = dialog->password;
+	dialog->access->ssh.password = password;
+	dialog->access->ssh.rejections = 0;
+	password->accepted_ms = clock_mono_ms();
+	/* It may end with a one-time code, so it is proven only once it has worked twice. */
+	if (dialog->is_typed)
+		password->needs_code = dialog->has_other_question;
+	else
+		password->state = PASSWORD_ACCEPTED;
+}
+
+static void ssh_dialog_reject(struct ssh_dialog *dialog)
+{
+	struct password *password = dialog->password;
+	dialog->is_pending = false;
+	if (dialog->is_typed)
+		return;
+	if (password == dialog->access->ssh.password) {
+		/* It was changed, so no other host may try it. */
+		password_discard(password, PASSWORD_REJECTED);
+		return;
+	}
+	dialog->access->ssh.needs_own_password = true;
+	/* A directory counts the failures of all hosts together. */
+	if (password->state == PASSWORD_UNPROVEN)
+		password_set_realm(password, NULL);
+	else if (password->state == PASSWORD_ACCEPTED)
+		password->state = PASSWORD_UNPROVEN;
+}
+
+/* Questions. */
+
+static bool ssh_dialog_ask(struct io *io, const char *question, struct password *answer)
+{
+	tty_prompt_take_back(ssh_dialog_is_confirmation(question));
+	tty_prompt_print("%s", question);
+	const bool has_line = password_type(io, answer);
+	if (!has_line || !ssh_dialog_is_confirmation(question))
+		tty_prompt_print("\n");
+	tty_prompt_take_back(true);
+	return has_line;
+}
+
+static bool ssh_dialog_ask_password(struct ssh_dialog *dialog, struct io *io, const char *question)
+{
+	char realm[REALM_SIZE];
+	struct host_access *access = dialog->access;
+	const bool is_correction = dialog->is_typed;
+	if (dialog->password != NULL && access->ssh.rejections >= PASSWORD_TRIES_MAX)
+		return false;
+	if (!is_correction) {
+		const bool has_shared =
+			password_is_usable(ssh_dialog_find_shared(access, dialog->settings));
+		dialog->is_typed = true;
+		dialog->password = password_new_empty();
+		if (!has_shared)
+			password_set_realm(dialog->password,
+					   ssh_dialog_realm(access, dialog->settings, realm));
+	}
+	password_print_warning(
+		(struct password_question){ .host = host_name(access->host),
+					    .rejections = access->ssh.rejections,
+					    .differs_from_peers =
+						    !is_correction && access->ssh.rejections > 0 },
+		is_correction);
+	return ssh_dialog_ask(io, question, dialog->password) && dialog->password->len > 1;
+}
+
+static bool ssh_dialog_send_password(struct ssh_dialog *dialog, struct io *io, int fd,
+				     const char *question)
+{
+	struct password *stored = NULL;
+	if (dialog->is_pending && !dialog->has_user)
+		return false; /* ssh's errors will tell whether the password is to blame */
+	if (dialog->is_pending)
+		ssh_dialog_reject(dialog);
+	/* Only in the background does ssh run with StrictHostKeyChecking=yes. */
+	if (dialog->password == NULL && !(dialog->has_user && dialog->settings->accepts_new_keys))
+		stored = ssh_dialog_find_stored(dialog->access, dialog->settings);
+	if (stored != NULL)
+		dialog->password = stored;
+	else if (!dialog->has_user || !ssh_dialog_ask_password(dialog, io, question))
+		return false;
+	dialog->is_pending = password_write(dialog->password, fd);
+	/* It counts as a failure until the host has accepted it. */
+	dialog->access->ssh.rejections += dialog->is_pending;
+	return dialog->is_pending;
+}
+
+static bool ssh_dialog_send_other(struct io *io, int fd, const char *question)
+{
+	struct password *answer = password_new_empty();
+	const bool is_sent = ssh_dialog_ask(io, question, answer) && password_write(answer, fd);
+	password_discard(answer, PASSWORD_SKIPPED);
+	return is_sent;
+}
+
+/* By the kernel's account, whether the process at the other end is a child of this one. */
+static bool ssh_dialog_is_from(int fd, pid_t parent, struct arena *arena)
+{
+	struct ucred peer = { 0 };
+	socklen_t size = sizeof(peer);
+	struct bytes stat = { 0 };
+	struct error err;
+	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0)
+		whole_file_read(arena_printf(arena, "/proc/%d/stat", peer.pid), STAT_MAX, &stat,
+				&err);
+	/* "PID (NAME) STATE PARENT ..." */
+	const char *name_end = strrchr(text_or(arena_take(arena, &stat), ""), ')');
+	return name_end != NULL && strlen(name_end) > strlen(") S") &&
+	       text_has_prefix(name_end + strlen(") S"), arena_printf(arena, " %d ", parent));
+}
+
+/* With keyboard-interactive, ssh has named the login only since OpenSSH 8.5. */
+static bool ssh_dialog_wants_password(const struct ssh_settings *settings, const char *question,
+				      struct arena *arena)
+{
+	const char *login = arena_printf(arena, "%s@%s", settings->user, settings->host);
+	return settings->user[0] != '\0' &&
+	       (same_text(question, arena_printf(arena, "%s's password: ", login)) ||
+		same_text(question, arena_printf(arena, "(%s) Password: ", login)) ||
+		same_text(question, "Password: "));
+}
+
+static bool ssh_dialog_take_question(struct ssh_dialog *dialog, struct io *io, int fd, pid_t master,
+				     char *question)
+{
+	struct arena *arena = arena_new();
+	const bool is_own = ssh_dialog_is_from(fd, master, arena);
+	const bool is_password =
+		is_own && ssh_dialog_wants_password(dialog->settings, question, arena);
+	arena_free(arena);
+	if (is_password)
+		return ssh_dialog_send_password(dialog, io, fd, question);
+	dialog->has_other_question |= is_own && !ssh_dialog_is_local(question);
+	tty_prompt_clean(question, strlen(question));
+	return dialog->has_user && ssh_dialog_send_other(io, fd, question);
+}
+
+bool ssh_dialog_answer(struct ssh_dialog *dialog, struct io *io, pid_t master)
+{
+	char question[QUESTION_SIZE] = "";
+	struct pollfd peer = { .fd = accept4(dialog->listener, NULL, NULL, SOCK_CLOEXEC),
+			       .events = POLLIN };
+	if (peer.fd == -1)
+		return errno == EAGAIN;
+	const bool is_answered = TEMP_FAILURE_RETRY(poll(&peer, 1, QUESTION_MS)) == 1 &&
+				 recv(peer.fd, question, sizeof(question) - 1, MSG_DONTWAIT) > 0 &&
+				 ssh_dialog_take_question(dialog, io, peer.fd, master, question);
+	/* Before the askpass program exits, or ssh would go on to its next method. */
+	if (!is_answered && dialog->has_user)
+		kill(-master, SIGKILL);
+	close_fd(&peer.fd);
+	return is_answered;
+}
+
+bool ssh_dialog_open(struct ssh_dialog *dialog, struct host_access *access,
+		     const struct ssh_settings *settings, const char *control, struct arena *arena)
+{
+	if (program_self() == NULL || getenv("SSH_ASKPASS_REQUIRE") != NULL)
+		return false;
+	const char *path = arena_printf(arena, "%s.ask", control);
+	int fd = ssh_dialog_make_socket(path, SOCK_NONBLOCK, bind);
+	if (fd == -1 || listen(fd, 1) == -1) {
+		close_fd(&fd);
+		return false;
+	}
+	*dialog = (struct ssh_dialog){
+		.access = access, .settings = settings, .path = path, .listener = fd
+	};
+	return true;
+}
+
+bool ssh_dialog_end(struct ssh_dialog *dialog, const char *errors)
+{
+	struct host_access *access = dialog->access;
+	if (access == NULL)
+		return true;
+	close_fd(&dialog->listener);
+	unlink(dialog->path);
+	if (errors == NULL || dialog->has_other_question)
+		access->ssh.needs_code = dialog->has_other_question;
+	/* In the background, another question ends the login before the host has decided. */
+	const bool lacks_code = dialog->has_other_question && !dialog->has_user;
+	const bool is_denied = errors != NULL && ssh_error_find_barrier(errors) == BARRIER_LOGIN &&
+			       !ssh_error_is_booting(errors);
+	const bool has_verdict = !dialog->is_pending || errors == NULL || is_denied;
+	if (dialog->is_pending && is_denied && !lacks_code)
+		ssh_dialog_reject(dialog);
+	if (dialog->is_pending && errors == NULL) {
+		ssh_dialog_accept(dialog);
+	} else if (dialog->is_typed) {
+		password_discard(dialog->password, PASSWORD_SKIPPED);
+		access->ssh.password = dialog->password;
+	}
+	*dialog = (struct ssh_dialog){ 0 };
+	return has_verdict;
+}
