@@ -18,7 +18,7 @@ import unittest
 
 import cli_case
 import overlap
-from cli_case import HOLTER, LONG_TIMEOUT, run, wait_until
+from cli_case import HOLTER, LONG_TIMEOUT, run, wait_for_diagnosis, wait_until
 from test_haproxy import HAPROXY, a_free_port
 
 POLL_S = 6
@@ -332,7 +332,11 @@ class Live(cli_case.Case):
 
         def replay():
             return run("replay", f"{self.directory}/recordings/local", env=self.env).stdout
+        # A replay of readings whose diagnosis is not on disk yet makes its own.
+        wait_for_diagnosis(f"{self.directory}/recordings")
         wait_until(lambda: "[backend-down]" in replay(), "the first diagnosis", recorder, pause=0.1)
+        recorder.terminate()
+        recorder.wait()
         self.assertRegex(replay(), r"backend orders is down(.|\n)*backend extra is down but probably unused")
 
     def test_a_report_omits_an_unused_backend(self):
