@@ -4,8 +4,11 @@
 """The HTML report: it needs nothing from elsewhere, and a browser shows it without overflow and with readable contrast on a
 telephone, a laptop and a large screen, light and dark."""
 
+import atexit
 import base64
+import collections
 import contextlib
+import functools
 import html
 import html.parser
 import json
@@ -14,12 +17,13 @@ import re
 import select
 import shutil
 import subprocess
+import tempfile
 import time
 import unittest
 import unittest.mock
 
 import test_replay
-from cli_case import DEADLINE, SOURCE, STATUS, Case, main, run, wait_until
+from cli_case import DEADLINE, SOURCE, STATUS, Case, main, remove, run, wait_until
 from test_serve import Service
 
 LAB = os.path.join(SOURCE, "tests", "fixtures", "lab", "node-unclean")
@@ -243,35 +247,31 @@ class Page(Written):
                          f'srcdoc="{html.escape(page)}"></iframe>'
                          for name, page, width in shown for scheme in ("light", "dark"))
         path = self.write("frames.html", f"<!DOCTYPE html><meta charset=utf-8><body>{frames}<script>{LOOK}</script>")
-        done = subprocess.run(["chromium", "--headless", "--no-sandbox", "--disable-gpu", "--no-first-run", "--disable-background-networking",
-                               f"--user-data-dir={self.folder.name}/profile", "--dump-dom", f"file://{path}"],
-                              capture_output=True, text=True, timeout=DEADLINE, check=False)
-        found = json.loads(html.unescape(re.search("FOUND(.*)END", done.stdout)[1]))
+        browser = Browser(f"file://{path}")
+        self.addCleanup(browser.close)
+        found = json.loads(wait_until(lambda: re.search("FOUND(.*)END", browser.text()))[1])
         self.assertEqual(len(found), 12)
         self.assertEqual({frame["name"]: frame["faults"] for frame in found if frame["faults"]}, {})
         self.assertEqual(len({frame["ground"] for frame in found}), 2, "light and dark")
 
 
-class Browser:
+class Chromium:
     """A headless Chromium that is told what to do through two pipes, which it has as 3 and 4 (--remote-debugging-pipe)."""
 
-    def __init__(self, folder, url):
+    def __init__(self):
+        self.profile = tempfile.mkdtemp()
         commands, self.out = os.pipe()
         self.answers, answers = os.pipe()
         self.process = subprocess.Popen(  # dash redirects no descriptor above 9
             ["bash", "-c", f'exec "$@" 3<&{commands} 4>&{answers}', "bash", "chromium", "--headless", "--no-sandbox", "--disable-gpu", "--no-first-run",
-             "--disable-background-networking", f"--user-data-dir={folder}/profile", "--remote-debugging-pipe"],
+             "--disable-background-networking", "--disable-component-update", "--disable-extensions", f"--user-data-dir={self.profile}",
+             "--remote-debugging-pipe", "about:blank"],
             pass_fds=(commands, answers), stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
         os.close(commands)
         os.close(answers)
         self.buffer = b""
         self.count = 0
-        self.asked = set()
-        self.session = {}
-        page = self.call("Target.createTarget", url="about:blank")["targetId"]
-        self.session = {"sessionId": self.call("Target.attachToTarget", targetId=page, flatten=True)["sessionId"]}
-        self.call("Network.enable")
-        self.call("Page.navigate", url=url)
+        self.asked = collections.defaultdict(set)  # URLs, by session
 
     def read(self):
         while b"\0" not in self.buffer:
@@ -281,15 +281,45 @@ class Browser:
         message, _, self.buffer = self.buffer.partition(b"\0")
         return json.loads(message)
 
-    def call(self, method, **params):
+    def call(self, session, method, **params):
         self.count += 1
-        os.write(self.out, json.dumps({"id": self.count, "method": method, "params": params, **self.session}).encode() + b"\0")
+        os.write(self.out, json.dumps({"id": self.count, "method": method, "params": params, **session}).encode() + b"\0")
         while (message := self.read()).get("id") != self.count:
             if message.get("id") == 0:
                 raise EOFError("the browser has ended")
             if message.get("method") == "Network.requestWillBeSent":
-                self.asked.add(message["params"]["request"]["url"])
+                self.asked[message["sessionId"]].add(message["params"]["request"]["url"])
         return message.get("result", {})
+
+    def close(self):
+        self.process.terminate()
+        self.process.communicate(timeout=DEADLINE)  # its children have this pipe, too, and write to the profile until they end
+        os.close(self.out)
+        os.close(self.answers)
+        remove(self.profile)
+
+
+@functools.cache
+def shared_chromium():
+    """Its start costs several times as much as a test."""
+    chromium = Chromium()
+    atexit.register(chromium.close)
+    return chromium
+
+
+class Browser:
+    """A new tab."""
+
+    def __init__(self, url):
+        self.chromium = shared_chromium()
+        self.target = self.chromium.call({}, "Target.createTarget", url="about:blank")
+        self.session = self.chromium.call({}, "Target.attachToTarget", **self.target, flatten=True)
+        self.asked = self.chromium.asked[self.session["sessionId"]]
+        self.call("Network.enable")
+        self.call("Page.navigate", url=url)
+
+    def call(self, method, **params):
+        return self.chromium.call(self.session, method, **params)
 
     def value(self, expression):
         return self.call("Runtime.evaluate", expression=expression, returnByValue=True).get("result", {}).get("value")
@@ -299,10 +329,7 @@ class Browser:
         return self.value("document.readyState === 'complete' && document.title + document.body.innerText") or ""
 
     def close(self):
-        self.process.terminate()
-        self.process.communicate(timeout=DEADLINE)  # its children have this pipe, too, and write to the profile until they end
-        os.close(self.out)
-        os.close(self.answers)
+        self.chromium.call({}, "Target.closeTarget", **self.target)
 
 
 @unittest.skipUnless(shutil.which("chromium"), "there is no chromium here")
@@ -314,7 +341,7 @@ class Paper(Written):
     def setUp(self):
         super().setUp()
         self.assertIn("Nodes", self.page)
-        self.browser = Browser(self.folder.name, f"file://{self.write('page.html', self.page)}")
+        self.browser = Browser(f"file://{self.write('page.html', self.page)}")
         self.addCleanup(self.browser.close)
         self.browser.call("Emulation.setDeviceMetricsOverride", width=self.WIDTH, height=1000, deviceScaleFactor=1, mobile=False)
         self.browser.call("Emulation.setEmulatedMedia", media="print", features=[{"name": "prefers-color-scheme", "value": "dark"}])
@@ -335,7 +362,7 @@ class Paper(Written):
 class Screen(Written):
     def test_what_matters_is_on_the_first_screen(self):
         self.assertIn("Nodes", self.page)
-        browser = Browser(self.folder.name, f"file://{self.write('page.html', self.page)}")
+        browser = Browser(f"file://{self.write('page.html', self.page)}")
         self.addCleanup(browser.close)
         for width, height, last in (1280, 720, ".matrix tr.critical"), (390, 844, ".now"):
             with self.subTest(width=width):
@@ -344,7 +371,7 @@ class Screen(Written):
                 self.assertLess(browser.value(f"document.querySelector('{last}').getBoundingClientRect().bottom"), height)
 
     def test_the_grid_keeps_its_words_whole_and_in_sight(self):
-        browser = Browser(self.folder.name, f"file://{self.write('page.html', self.page.replace('>node', '>controller-'))}")
+        browser = Browser(f"file://{self.write('page.html', self.page.replace('>node', '>controller-'))}")
         self.addCleanup(browser.close)
         for width in 360, 600, 768, 1000, 1400:
             with self.subTest(width=width):
@@ -361,7 +388,7 @@ class Screen(Written):
         page = run("snapshot", "--format=html", f"--pacemaker=exec:cat {lab}/crm_mon.xml", f"--corosync=exec:cat {lab}/corosync.txt",
                    f"--haproxy=lb=exec:cat {lab}/haproxy.txt").stdout
         self.assertIn("Nodes", page)
-        browser = Browser(self.folder.name, f"file://{self.write('page.html', page)}")
+        browser = Browser(f"file://{self.write('page.html', page)}")
         self.addCleanup(browser.close)
         letters = []
         for width, height in (390, 844), (1280, 800), (1920, 1080):
@@ -380,7 +407,7 @@ class Live(Service):
     def test_the_page_tells_a_change_by_itself_and_asks_nobody_else(self):
         process = self.serve()
         address = f"http://127.0.0.1:{self.port}/"
-        browser = Browser(self.folder.name, address)
+        browser = Browser(address)
         self.addCleanup(browser.close)
         wait_until(lambda: "n1" in browser.text())
         self.assertNotIn("standby", browser.text())
@@ -398,7 +425,7 @@ class Visit(Service):
 
     def visit(self, *args):
         self.serve(*args)
-        self.browser = Browser(self.folder.name, f"http://127.0.0.1:{self.port}/")
+        self.browser = Browser(f"http://127.0.0.1:{self.port}/")
         self.addCleanup(self.browser.close)
         wait_until(lambda: "n1" in self.browser.text())
 
