@@ -5,8 +5,13 @@
 
 The cards are those that the real rules give for the tapes and in the rules' own tests
 (tests/gallery/cards.c). Of several, the gallery keeps the fullest one of the most realistic source.
-`text` is the line of `check` and of a notification."""
+`text` is the line of `check` and of a notification.
 
+A tape is costly to play, so its steps are checked here, too."""
+
+import functools
+import json
+import lzma
 import os
 import pathlib
 import re
@@ -14,10 +19,13 @@ import subprocess
 import tempfile
 
 from cli_case import BUILD, DEADLINE, SOURCE, Case, main
+from test_printed import OF_THE_CLUSTER, commands_of, objection
 
 TESTS = pathlib.Path(SOURCE, "tests")
 GOLDEN = TESTS / "golden/gallery.txt"
 TOGETHER = pathlib.Path(BUILD, "tests/support/together")
+JUDGE = pathlib.Path(BUILD, "holter-judge")
+TAPES = sorted(TESTS.glob("tapes/cases/*.xz"))
 ENVIRONMENT = {**os.environ, "TZ": "UTC", "LC_ALL": "C.UTF-8", "HOLTER_SRCDIR": SOURCE, "HOLTER_BUILDDIR": BUILD}
 OTHER_TESTS = """active_passive applications booth causes comparisons daemon_faults dlm history jobs listeners loss mounts network node_reasons opinion
     path profile remedy_find sbd silence stability vips""".split()
@@ -28,16 +36,31 @@ LABELED = re.compile(r"(headline|text|recovering|over): ")
 def sources():
     """Lists of commands, the most realistic first."""
     tests = [path.name for path in sorted(TESTS.glob("unit/test_rules_*.c"))] + [f"test_{name}.c" for name in OTHER_TESTS]
-    return ([[pathlib.Path(BUILD, "holter-judge"), tape] for tape in sorted(TESTS.glob("tapes/cases/*.xz"))],
+    return ([[JUDGE, tape] for tape in TAPES],
             [[TOGETHER, "test_situations.c"]],
             [[TOGETHER, test] for test in tests])
 
 
+@functools.cache
+def play(*command):
+    """Returns its output, and the text of its cards."""
+    with tempfile.NamedTemporaryFile("r", encoding="utf-8", errors="replace") as file:
+        done = subprocess.run(command, env={**ENVIRONMENT, "HOLTER_CARDS": file.name}, cwd=BUILD, capture_output=True, timeout=DEADLINE, check=True)
+        return done.stdout, file.read()
+
+
 def cards_of(command):
     """Pairs of "CODE, PHASE" and its lines."""
-    with tempfile.NamedTemporaryFile("r", encoding="utf-8", errors="replace") as file:
-        subprocess.run(command, env={**ENVIRONMENT, "HOLTER_CARDS": file.name}, cwd=BUILD, capture_output=True, timeout=DEADLINE, check=True)
-        return [(entry.splitlines()[0], entry.splitlines()[1:]) for entry in re.split(r"(?m)^== ", file.read())[1:]]
+    return [(entry.splitlines()[0], entry.splitlines()[1:]) for entry in re.split(r"(?m)^== ", play(*command)[1])[1:]]
+
+
+def clusters_of(tape):
+    """The cluster's JSON after each change."""
+    return [each["snapshot"]["clusters"][0] for each in map(json.loads, play(JUDGE, tape)[0].splitlines()) if "snapshot" in each]
+
+
+def problems_of_incidents(cluster):
+    return [cluster["problems"][index] for incident in cluster["incidents"] for index in incident["problems"]]
 
 
 def collect():
@@ -77,6 +100,26 @@ class Gallery(Case):
 
     def test_each_card_fits_in_nine_lines(self):
         self.assertEqual([key for key, lines in self.gallery.items() if sum(not LABELED.match(line) for line in lines) > CARD_LINES], [])
+
+
+class Steps(Case):
+    def test_each_problem_of_an_incident_has_one(self):
+        for tape in TAPES:
+            with self.subTest(tape.name):
+                problems = [problem for cluster in clusters_of(tape) for problem in problems_of_incidents(cluster) if problem["severity"] != "info"]
+                self.assertTrue(problems)
+                self.assertEqual([problem for problem in problems if not problem["steps"]], [])
+
+    def test_ssh_goes_where_holter_has_logged_in(self):
+        seen = set()
+        for tape in TAPES:
+            hosts = set(re.findall(r'"host": ?"([^"]+)"', lzma.decompress(tape.read_bytes()).decode(errors="replace")))
+            for line in set().union(*map(commands_of, clusters_of(tape))):
+                seen.add(line)
+                with self.subTest(tape=tape.name, line=line):
+                    self.assertIsNone(objection(line, hosts))
+                    self.assertIsNone(OF_THE_CLUSTER.match(line), "a jump host has no such tool")
+        self.assertGreater(len(seen), 20)
 
 
 if __name__ == "__main__":

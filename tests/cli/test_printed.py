@@ -1,15 +1,16 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""The commands in the steps of real faults name a real host, have no placeholders, and can be read. tests/unit/test_demo_watch.c has the demo's."""
+"""The commands in the steps of real faults name a real host, have no placeholders, and can be read.
+
+test_gallery.py checks those of the tapes, and tests/unit/test_demo_watch.c the demo's."""
 
 import json
 import pathlib
 import re
 import shlex
-import subprocess
 
-from cli_case import BUILD, DEADLINE, SOURCE, Case, main, run
+from cli_case import SOURCE, Case, main, run
 
 TESTS = pathlib.Path(SOURCE, "tests")
 PLACEHOLDER = re.compile(r"\{[\w|/-]+\}|\(null\)|(?<![\w./-])(NODE|HOST|NAME|FILE|CONFIG|CLUSTER|MEMBER|RESOURCE|\w*ADDRESS|\w*PORT)(?![\w./=-])")
@@ -42,20 +43,6 @@ class Printed(Case):
         for line, expected in (("ssh n1 \"grep 'a b' log\"", None), ("ssh db-0 uptime", "unknown host"), ("patronictl -c CONFIG list", "placeholder"),
                                ("ssh n1 'grep '\\''a b'\\'' log'", "nested quotes"), ("ssh n1 \"mysql -e \\\"like 'a'\\\"\"", "nested quotes")):
             self.assertEqual(objection(line, {"n1"}), expected, line)
-
-    def test_on_the_tapes_ssh_goes_where_holter_has_logged_in(self):
-        seen = set()
-        for tape in sorted((TESTS / "tapes/cases").iterdir()):
-            text = subprocess.check_output(["xz", "--decompress", "--stdout", tape], text=True, errors="replace")
-            hosts = set(re.findall(r'"host": ?"([^"]+)"', text))
-            output = subprocess.run([f"{BUILD}/holter-judge", tape], capture_output=True, text=True, timeout=DEADLINE, check=True).stdout
-            clusters = [each["snapshot"]["clusters"][0] for each in map(json.loads, output.splitlines()) if "snapshot" in each]
-            for line in set().union(*map(commands_of, clusters)):
-                seen.add(line)
-                with self.subTest(tape=tape.name, line=line):
-                    self.assertIsNone(objection(line, hosts))
-                    self.assertIsNone(OF_THE_CLUSTER.match(line), "a jump host has no such tool")
-        self.assertGreater(len(seen), 20)
 
     def test_in_the_fixtures_ssh_goes_to_a_node_that_is_no_replica(self):
         fixtures, seen = TESTS / "fixtures", set()

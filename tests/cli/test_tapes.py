@@ -19,8 +19,6 @@ HEALTHY = CSV.replace("DOWN", "UP")
 START_MS = 1_800_000_000_000
 REQUEST = re.compile(r"^ *[\d.]+s (\w+) +[-+][\d.]+s (.*)\n", re.MULTILINE)
 
-PROBLEM = re.compile(r"^ {10,}(?:warning|unknown|critical) .*", re.MULTILINE)
-
 
 def judge(*words):
     return subprocess.run([os.path.join(BUILD, "holter-judge"), *words], capture_output=True, text=True, env=ENVIRONMENT, timeout=DEADLINE, check=False)
@@ -67,9 +65,6 @@ class Faults(TapeCase):
 
     def check(self, name):
         tape = TESTS / "tapes/cases" / f"{name}.xz"
-        problems = PROBLEM.findall(self.output("--problems", tape))
-        self.assertTrue(problems)
-        self.assertEqual([line for line in problems if " | step: " not in line], [])
         output = self.output("--headlines", "--requests", "--frames", tape, "--on-problem-after=5s")
         answers = [answer for answer, _ in REQUEST.findall(output)]
         self.assertGreater(answers.count("current"), 0.9 * len(answers), "holter's requests have changed: record the tape again")
