@@ -40,10 +40,11 @@ standby=false; unclean=false; on=n1; failure= role=Started
 [ ! -e "$LAB/standby" ] || [ ! -e "$LAB/starts" ] ||
     [ "$(grep -c 'crm_simulate.*--live-check' "$LAB/calls")" -ge "$(cat "$LAB/starts")" ] || role=Starting
 [ ! -e "$LAB/failure" ] || failure=$(sed "s/NOW/$(date -u '+%Y-%m-%d %H:%M:%SZ')/" "$LAB/failure")
+read -r epoch <"$LAB/epoch"
 cat <<END
 <pacemaker-result api-version="2.25" request="crm_mon"><summary><stack type="corosync"/>
 <current_dc present="true" version="2.1.5" name="n2" id="2" with_quorum="true"/>
-<last_change time="$(cat "$LAB/epoch")" user="ann" client="cibadmin" origin="n2"/>
+<last_change time="$epoch" user="ann" client="cibadmin" origin="n2"/>
 <cluster_options stonith-enabled="true" symmetric-cluster="true" no-quorum-policy="stop" maintenance-mode="false"/></summary>
 <nodes><node name="n1" id="1" online="true" standby="$standby" standby_onfail="false" maintenance="false" pending="false"
  unclean="$unclean" shutdown="false" expected_up="true" is_dc="false" resources_running="1" type="member"/>
@@ -57,8 +58,8 @@ END
 CIBADMIN = TOOL + r"""
 case $1 in
 --empty) rm -f "$LAB/changed"; echo '<cib crm_feature_set="3.16.1"/>' ;; # a preview begins with that
-*) cat <<END
-<cib crm_feature_set="$(cat "$LAB/feature_set")" validate-with="pacemaker-3.9" epoch="$(cat "$LAB/epoch")" num_updates="0"
+*) read -r feature_set <"$LAB/feature_set"; read -r epoch <"$LAB/epoch"; cat <<END
+<cib crm_feature_set="$feature_set" validate-with="pacemaker-3.9" epoch="$epoch" num_updates="0"
  admin_epoch="0" update-user="ann" update-client="cibadmin" update-origin="n2"><configuration><crm_config/><nodes>
 <node id="1" uname="n1"/><node id="2" uname="n2"/></nodes><resources><primitive id="vip" class="ocf" type="IPaddr2"/>
 </resources><constraints/></configuration>$(cat "$LAB/status")</cib>

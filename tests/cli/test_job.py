@@ -163,7 +163,7 @@ class OfTheConfiguration(Do):
 
     def test_who_has_taken_a_job_is_named(self):
         self.put("conf", 'job "release" { stages = {"wait away n1"} }\n')
-        self.put("bin/crm_mon", self.get("bin/crm_mon").replace('$(cat "$LAB/epoch")', "$$"), 0o755)
+        self.put("bin/crm_mon", self.get("bin/crm_mon").replace("$epoch", "$$"), 0o755)
         other = '<cluster_property_set id="holter-job"><nvpair id="a" name="holter-job-owner" value="1.2.3"/>'
         other += '<nvpair id="b" name="holter-job-by" value="ann on n2 (process 7)"/></cluster_property_set>'
         for kept, said in (("", "it was stopped from elsewhere"), (other, "ann on n2 (process 7) has taken over the job")):
