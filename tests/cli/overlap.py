@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""Runs a file's tests in several processes, so that their waits for real daemons overlap.
+"""Runs a file's tests in several processes, so that their waits for real daemons overlap, and no file takes a minute.
 
 It saves no CPU. A test that only waits for holter's own timers belongs on the fake clock instead."""
 

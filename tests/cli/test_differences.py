@@ -66,7 +66,7 @@ export REMOTE=${{@: -1}}
 REMOTE=${{REMOTE//"/usr/local/libexec/holter"/{os.path.dirname(HELPER)}}}
 [[ $REMOTE = *holter-loader* ]] && exit 80
 echo "$REMOTE" >>$LAB/commands
-exec {SOURCE}/tests/support/bin/ssh "${{@:1:$#-1}}" 'exec nsenter -n -m -u -p -t $(cat $LAB/$STAND_IN_HOST) sh -c "$REMOTE"'
+exec {SOURCE}/tests/support/bin/ssh "${{@:1:$#-1}}" 'read -r p <$LAB/$STAND_IN_HOST; exec nsenter -n -m -u -p -t $p sh -c "$REMOTE"'
 """
 
 UNIT = """MainPID=0
@@ -290,4 +290,4 @@ class Reader(Site):
 
 
 if __name__ == "__main__":
-    overlap.main(2)
+    overlap.main(3)

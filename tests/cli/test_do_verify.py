@@ -6,7 +6,7 @@
 import os
 import re
 
-from cli_case import main
+import overlap
 from do_case import CRM_ATTRIBUTE, CRM_SIMULATE, TOOL, Do
 
 
@@ -87,4 +87,4 @@ queries=$(grep -c 'crm_simulate.*--live-check' "$LAB/calls") edit=
 
 
 if __name__ == "__main__":
-    main()
+    overlap.main(2)

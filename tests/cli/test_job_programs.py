@@ -6,8 +6,9 @@
 import subprocess
 import time
 
+import overlap
 import recover_case
-from cli_case import main, wait_until
+from cli_case import wait_until
 
 
 class OnNodes(recover_case.Recovery):
@@ -115,4 +116,4 @@ class Stored(recover_case.Recovery):
 
 
 if __name__ == "__main__":
-    main()
+    overlap.main(2)

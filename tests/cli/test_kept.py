@@ -3,6 +3,7 @@
 # Copyright The holter authors
 """What earlier releases have stored opens whole: tests/released has it, as tests/released/add lets each release write it."""
 
+import functools
 import glob
 import json
 import os
@@ -11,12 +12,19 @@ import shutil
 import subprocess
 import time
 
+import overlap
 import promises
 import stored
 import test_console
-from cli_case import DEADLINE, SOURCE, holter_argv, main
+from cli_case import DEADLINE, SOURCE, holter_argv
 from do_case import CIBADMIN, Screen
 from test_lock import LEASE
+
+
+def releases_with(name):
+    releases = [release for release in promises.releases() if os.path.exists(f"{promises.RELEASED}/{release}/stored/{name}")]
+    assert releases, name
+    return releases
 
 
 class Kept(Screen):
@@ -30,9 +38,7 @@ class Kept(Screen):
 
     def versions(self, name=""):
         """Gives this user what each release has stored, one after the other; only those releases that have a file of this name."""
-        releases = [release for release in promises.releases() if os.path.exists(f"{promises.RELEASED}/{release}/stored/{name}")]
-        self.assertTrue(releases)
-        for release in releases:
+        for release in releases_with(name):
             shutil.rmtree(f"{self.lab}/state", ignore_errors=True)
             stored.restore(self, release)
             yield release
@@ -270,13 +276,13 @@ class Kept(Screen):
                 self.assertTrue(any("waiting for another action (standby by " in line for line in action.stdout))
                 action.terminate()
 
-    def test_settings_are_undone(self):
+    def undo_settings(self, release):
         option, env = stored.in_shop(self)
-        for _ in self.versions("journal-shop"):
-            for command, part in reversed(stored.SETTINGS):
-                self.assertNotEqual(part in self.get("state/holter/shop.xml"), part in stored.SHOP, command)
-                self.assertEqual(promises.explain(promises.run(self, "undo", "--yes", option, env=env)), "", command)
-                self.assertEqual(part in self.get("state/holter/shop.xml"), part in stored.SHOP, command)
+        stored.restore(self, release)
+        for command, part in reversed(stored.SETTINGS):
+            self.assertNotEqual(part in self.get("state/holter/shop.xml"), part in stored.SHOP, command)
+            self.assertEqual(promises.explain(promises.run(self, "undo", "--yes", option, env=env)), "", command)
+            self.assertEqual(part in self.get("state/holter/shop.xml"), part in stored.SHOP, command)
 
     def test_recorded_mounts_and_networks(self):
         for _ in self.versions("recordings/shop"):
@@ -322,5 +328,10 @@ class Kept(Screen):
             self.assertRegex(done.stdout, r"at stage 2 of 2: run on n1: update-firmware\non n1: update-firmware\nJob firmware is done")
 
 
+# Each takes seconds, so they are separate tests that can run side by side.
+for each in releases_with("journal-shop"):
+    setattr(Kept, f"test_settings_of_{each.replace('-', '_')}_are_undone", functools.partialmethod(Kept.undo_settings, each))
+
+
 if __name__ == "__main__":
-    main()
+    overlap.main(3)

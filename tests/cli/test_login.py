@@ -11,6 +11,7 @@ import subprocess
 import threading
 
 import cli_case
+import overlap
 import sshd_case
 from cli_case import HOLTER, LONG_TIMEOUT, wait_until
 from login_case import ASKS, PASSWORD, PHRASE, SSH, THREE, LoginCase, await_end, find_holter
@@ -217,4 +218,4 @@ def environments_with(name):
 
 
 if __name__ == "__main__":
-    sshd_case.main()
+    overlap.main(2, sshd_case.main)

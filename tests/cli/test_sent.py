@@ -13,6 +13,7 @@ import subprocess
 import tempfile
 
 import cli_case
+import overlap
 import sshd_case
 from cli_case import BUILD, DEADLINE, HOLTER, LONG_TIMEOUT, wait_until
 from sshd_case import SUDOERS
@@ -184,4 +185,4 @@ class Bare(sshd_case.SshdCase):
 
 
 if __name__ == "__main__":
-    sshd_case.main()
+    overlap.main(3, sshd_case.main)

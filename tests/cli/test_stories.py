@@ -1,13 +1,14 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""A sample of the seeded stories (tests/stories/README.md)."""
+"""A sample of the seeded stories (tests/stories/README.md). test_more_stories.py has a larger one."""
 
 import os
 import re
 import subprocess
 
-from cli_case import BUILD, DEADLINE, Case, main
+import overlap
+from cli_case import BUILD, DEADLINE, Case
 
 RARE = {
     "holter restarts while one server fails some requests": 933806,
@@ -137,16 +138,13 @@ class Stories(Case):
         self.assertRegex(play("--show", *words), r"(?s)end critical [^\n]*down for 3\ds.*end warning [^\n]*down for 3\ds")
 
     def test_no_story_violates_an_invariant(self):
-        for first in range(1, 151, 10):
-            self.assertEqual(play(str(first), "10"), "0 of 10 stories failed\n")
+        self.assertEqual(play("1", "30"), "0 of 30 stories failed\n")
 
     def test_no_fault_of_a_frontend_violates_an_invariant(self):
-        for first in range(1, 31, 10):
-            self.assertEqual(play("--frontends", str(first), "10"), "0 of 10 stories failed\n")
+        self.assertEqual(play("--frontends", "1", "10"), "0 of 10 stories failed\n")
 
     def test_no_mixed_story_violates_an_invariant(self):
-        for first in range(1, 31, 10):
-            self.assertEqual(play("--mixed", str(first), "10"), "0 of 10 stories failed\n")
+        self.assertEqual(play("--mixed", "1", "10"), "0 of 10 stories failed\n")
 
     def test_the_usual_errors_do_not_prolong_an_outage(self):
         self.assertRegex(play("--show", "--noise", "--mixed", "7003072"), r"(?s)156s CLIENTS.* 17\ds ok")
@@ -235,4 +233,4 @@ class Stories(Case):
 
 
 if __name__ == "__main__":
-    main()
+    overlap.main(2)

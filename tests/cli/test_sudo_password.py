@@ -12,6 +12,7 @@ import subprocess
 import tempfile
 import threading
 
+import overlap
 import sshd_case
 import test_lock
 from cli_case import HOLTER, LONG_TIMEOUT, wait_until
@@ -212,4 +213,4 @@ def mappings_with(pid, text):
 
 
 if __name__ == "__main__":
-    sshd_case.main()
+    overlap.main(2, sshd_case.main)

@@ -7,6 +7,7 @@ import json
 import os
 
 import cli_case
+import overlap
 import test_console
 from cli_case import CSV, LONG_TIMEOUT, wait_until
 from test_follow import Followed
@@ -164,4 +165,4 @@ class Targets(Followed):
 
 
 if __name__ == "__main__":
-    cli_case.main()
+    overlap.main(2)

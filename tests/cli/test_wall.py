@@ -14,7 +14,7 @@ import tempfile
 import termios
 import unittest
 
-import cli_case
+import overlap
 from cli_case import holter_argv, wait_until
 
 sys.dont_write_bytecode = True
@@ -221,4 +221,4 @@ class Wall(test_console.Console):
 
 
 if __name__ == "__main__":
-    cli_case.main()
+    overlap.main(2)
