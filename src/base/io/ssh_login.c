@@ -83,8 +83,8 @@ static void ssh_login_relay_errors(struct pollfd *errors, struct outcome *end)
 		errors->fd = -1;
 		return;
 	}
-	tty_prompt_clean(piece, (size_t)len);
 	piece[len] = '\0';
+	tty_prompt_clean(piece, (size_t)len);
 	tty_prompt_print("%s", piece);
 	/* The reason comes last, after a banner of any length. */
 	size_t used = strlen(end->stderr_text);

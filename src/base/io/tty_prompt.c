@@ -20,6 +20,7 @@
 #include "base/clock.h"
 #include "base/io/list.h"
 #include "base/io/wait.h"
+#include "base/text.h"
 
 /* As long as sshd's LoginGraceTime. */
 #define PATIENCE_MS 120000
@@ -135,10 +136,14 @@ void tty_prompt_print(const char *format, ...)
 
 void tty_prompt_clean(char *text, size_t len)
 {
-	for (size_t i = 0; i < len; i++) {
-		if ((unsigned char)text[i] < ' ' && text[i] != '\t' && text[i] != '\r' &&
-		    text[i] != '\n')
-			text[i] = '?';
+	for (size_t at = 0, size; at < len; at += size) {
+		uint32_t code = 0;
+		size = text[at] == '\0' ? 1 : text_next(text + at, &code);
+		/* A carriage return alone would let a host overwrite its name in a prompt. */
+		const bool ends_line = code == '\n' || (code == '\r' && text[at + 1] == '\n');
+		if (!ends_line && code != '\t' &&
+		    (text_code_is_unsafe(code) || (size == 1 && code > 0x7F)))
+			memset(text + at, '?', size);
 	}
 }
 

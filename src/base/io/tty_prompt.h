@@ -49,7 +49,7 @@ void tty_prompt_end(void);
 
 void tty_prompt_print(const char *format, ...) PRINTF_LIKE(1, 2);
 
-/* Replaces the control characters in a text of ssh's, except for tabs and line ends. */
+/* Replaces what could control the terminal, except for tabs and line ends. `text[len]` is NUL. */
 void tty_prompt_clean(char *text, size_t len);
 
 /* Lets another process group read the terminal. */
