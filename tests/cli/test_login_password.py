@@ -53,6 +53,22 @@ class LoginPassword(LoginCase):
         wait_until(lambda: self.log("holter").count(": connected") >= count, console.written, console)
         console.see(r"^( . haproxy:\w+ live ?)+$")
 
+    def await_prompt(self, console, warning):
+        """A console that has run for a while asks only after a key."""
+        if "Press r" in console.see(f"{warning}|Press r to log in"):
+            console.keys("r")
+        console.see(warning)
+
+    def change_password(self):
+        self.addCleanup(self.set_password, PASSWORD)
+        self.set_password(PHRASE)
+
+    def disconnect_one(self):
+        os.kill(int(subprocess.check_output(["pgrep", "--oldest", "--full", "^sshd(-session)?: oper@"])), signal.SIGTERM)
+
+    def are_all_denied(self):
+        return all(re.search(f"ssh {host}: .*Permission denied", self.log("holter")) for host in THREE.split(","))
+
     def check_one_prompt(self):
         console = self.terminal("status", hosts=THREE)
         self.reply(console, 1, PASSWORD)
@@ -131,7 +147,7 @@ class LoginPassword(LoginCase):
         first = console.see("logging in to")
         passwords = [PHRASE, PASSWORD] if "odd" in first else [PASSWORD, PHRASE]
         self.reply(console, 1, passwords[0])
-        console.see("the last password is wrong for")
+        self.await_prompt(console, "the last password is wrong for")
         self.answer(console, LOGIN, passwords[1])
         self.await_logins(console, 2)
         self.disconnect()
@@ -153,17 +169,50 @@ class LoginPassword(LoginCase):
         console = self.terminal(hosts=THREE)
         self.reply(console, 1, PASSWORD)
         self.await_logins(console, 3)
-        self.addCleanup(self.set_password, PASSWORD)
-        self.set_password(PHRASE)
-        os.kill(int(subprocess.check_output(["pgrep", "--oldest", "--full", "^sshd(-session)?: oper@"])), 15)
-        console.see("the last password is wrong for")
+        self.change_password()
+        self.disconnect_one()
+        self.await_prompt(console, "the last password is wrong for")
         self.answer(console, LOGIN, PHRASE)
         self.await_logins(console, 4)
         self.disconnect()
         self.await_logins(console, 7)
         self.assertEqual(self.failures(), 1)
 
+    def test_a_mistyped_replacement_uses_up_the_tries_of_all_hosts(self):
+        self.prepare()
+        console = self.terminal(hosts=THREE)
+        self.reply(console, 1, PASSWORD)
+        self.await_logins(console, 3)
+        self.change_password()
+        self.disconnect_one()
+        self.await_prompt(console, "the last password is wrong for")
+        self.answer(console, LOGIN, "wrong")
+        console.see("Press r to log in")
+        self.disconnect()
+        wait_until(self.are_all_denied, console.written, console)
+        self.assertEqual(self.failures(), 2)
+        self.await_prompt(console, "2 wrong passwords so far")
+
+    def test_separate_copies_of_a_changed_password_fail_twice_in_all(self):
+        def skip_prompts():
+            if re.search(LOGIN, console.cursor_line()):
+                console.keys("Enter")
+            return self.are_all_denied()
+
+        self.prepare(ssh="StrictHostKeyChecking accept-new")
+        console = self.terminal(hosts=THREE)
+        for count in 1, 2, 3:
+            self.reply(console, count, PASSWORD)
+        self.await_logins(console, 3)
+        self.change_password()
+        self.disconnect()
+        wait_until(skip_prompts, console.written, console)
+        self.assertEqual(self.failures(), 2)
+
     def test_a_host_that_is_booting_does_not_discredit_it(self):
+        def retry_until(condition):
+            wait_until(lambda: console.keys("r") or condition(), console.written, console, pause=0.2)
+
         self.prepare(sshd=INTERACTIVE, pam=PAM + "account required pam_nologin.so\n")
         console = self.terminal()
         self.reply(console, 1, PASSWORD)
@@ -171,10 +220,10 @@ class LoginPassword(LoginCase):
         self.addCleanup(pathlib.Path("/run/nologin").unlink, missing_ok=True)
         pathlib.Path("/run/nologin").write_text("System is booting up.\n")
         self.disconnect()
-        console.see("Press r to log in")
+        # A login takes two connections. When the fifth login begins, three have been denied.
+        retry_until(lambda: self.connections() > 2 * 4)
         os.unlink("/run/nologin")
-        console.keys("r")
-        self.await_logins(console, 2)
+        retry_until(lambda: self.log("holter").count(": connected") == 2)
 
     def test_a_one_time_code_is_asked_for_each_host(self):
         self.prepare(sshd=INTERACTIVE, pam=WITH_CODE)
@@ -194,6 +243,13 @@ class LoginPassword(LoginCase):
             self.reply(console, count, PASSWORD)
         self.assert_exit(console, 0)
         self.assertEqual((self.prompts(console), self.log("sshd").count("Accepted"), self.log("sshd").count("Failed")), (2, 3, 0))
+
+    def test_a_question_cannot_control_the_terminal(self):
+        self.prepare()
+        question = r"mine\r\033[2K\302\233\233\342\200\256 forged:"
+        proxy = self.write("proxy", f'"$SSH_ASKPASS" "$(printf \'{question}\')" >/dev/null\n')
+        self.put("/etc/ssh/ssh_config", f"ProxyCommand /bin/sh {proxy}\n")
+        self.answer(self.terminal("status"), r"^mine\?\?\[2K\?{6} forged:$", "")
 
     def test_another_user_does_not_get_it(self):
         self.prepare(rules="ALL ALL = (ALL) NOPASSWD: ALL")

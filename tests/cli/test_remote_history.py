@@ -117,7 +117,7 @@ class History(sshd_case.SshdCase):
                                input=PASSWORD, capture_output=True, text=True, check=False)
         self.assertEqual(found.stdout, "")
 
-    def test_nor_does_a_login_password(self):
+    def open_with_login_password(self):
         self.put("/etc/ssh/ssh_config", f"{SSH}PubkeyAuthentication no\nKbdInteractiveAuthentication no\n")
         self.set_rule("NOPASSWD: ALL")
         console = self.terminal("oper@two,oper")
@@ -126,6 +126,10 @@ class History(sshd_case.SshdCase):
         console.see("3/3 online")
         console.keys("7")
         console.see("history since")
+        return console
+
+    def test_nor_does_a_login_password(self):
+        console = self.open_with_login_password()
         # A second process shares only the connection for which the password was typed.
         self.assertEqual(self.log("sshd").count("Accepted password"), 3)
         self.check_console(console)
@@ -188,6 +192,16 @@ class History(sshd_case.SshdCase):
             console.keys("7")
             console.lose("no saved state was found")
         self.assertEqual(self.sudo_failures(), 1)
+
+    def test_so_is_a_changed_login_password(self):
+        console = self.open_with_login_password()
+        self.set_password("another one")
+        for _ in range(3):
+            console.keys("-l", "@30min\r")
+            console.see("HISTORY")
+            console.keys("Escape")
+            console.see("history since", lost="HISTORY")
+        self.assertEqual(self.log("sshd").count("Failed password"), 1)
 
     def test_what_the_console_has_watched_is_replayed_without_the_nodes(self):
         for path in glob.glob("/run/node/pengine/*"):

@@ -212,6 +212,35 @@ void host_access_set_cluster(struct host_access *access, const char *cluster)
 		access->ssh.cluster = xstrdup(cluster);
 }
 
+static unsigned host_access_recent_failures(const struct host_access *access)
+{
+	return clock_mono_ms() - access->ssh.failed_ms < DENIAL_MS ? access->ssh.failures : 0;
+}
+
+unsigned host_access_count_failures(const char *user)
+{
+	unsigned count = 0;
+	for (const struct host_access *each = hosts; each != NULL; each = each->next) {
+		if (same_text(each->ssh.user, user))
+			count += host_access_recent_failures(each);
+	}
+	return count;
+}
+
+void host_access_note_password_failure(struct host_access *access, bool has_verdict)
+{
+	access->ssh.failures = MAX(host_access_recent_failures(access) + has_verdict, 1);
+	access->ssh.failed_ms = clock_mono_ms();
+}
+
+void host_access_clear_password_failures(const char *user)
+{
+	for (struct host_access *each = hosts; each != NULL; each = each->next) {
+		if (same_text(each->ssh.user, user))
+			each->ssh.failures = 0;
+	}
+}
+
 void host_access_set_control(struct host_access *access, const char *control)
 {
 	free(access->ssh.control);

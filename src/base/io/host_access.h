@@ -30,9 +30,11 @@ struct host_access {
 		bool has_changed_key;
 		char *control; /* the socket of a master that took the user's input, or NULL */
 		char *cluster; /* whose login password it may get; NULL: it is not configured */
-		struct password
-			*password; /* that it has accepted, or the user's last one; or NULL */
+		char *user; /* whose password it was last sent, or NULL */
+		struct password *password; /* that it has accepted, or was last typed; or NULL */
 		unsigned rejections; /* passwords sent since it last accepted one */
+		unsigned failures; /* its share of host_access_count_failures() */
+		int64_t failed_ms; /* monotonic: the last of them */
 		bool needs_own_password; /* it has rejected that of its peers */
 		bool needs_code; /* it asks for something else too, such as a one-time code */
 	} ssh;
@@ -80,6 +82,14 @@ void host_access_clear_failure(struct host_access *access);
 
 /* The user has listed this host for this cluster, whose name is copied. The first one counts. */
 void host_access_set_cluster(struct host_access *access, const char *cluster);
+
+/* The recent failures of this user's login passwords since one was last accepted. A directory counts
+ * them for all hosts together, whichever cluster they are in. */
+unsigned host_access_count_failures(const char *user);
+
+/* Without a verdict, as after a timeout, a host counts only once: it is probably just sick. */
+void host_access_note_password_failure(struct host_access *access, bool has_verdict);
+void host_access_clear_password_failures(const char *user);
 
 /* Copies the path, which may be NULL. */
 void host_access_set_control(struct host_access *access, const char *control);

@@ -68,10 +68,12 @@ static void password_loan_note_rejection(const struct loan *loan, const char *na
 	struct password *password = is_login ? access->ssh.password : access->sudo.password;
 	if (!password_is_usable(password) || password->accepted_ms > loan->begun_ms)
 		return;
-	if (is_login)
+	if (is_login) {
 		access->ssh.rejections++;
-	else
+		host_access_note_password_failure(access, true);
+	} else {
 		access->sudo.rejections++;
+	}
 	password_discard(password, PASSWORD_REJECTED);
 }
 
@@ -100,6 +102,8 @@ static const struct password *password_loan_find_password(const char *host, bool
 	const struct host_access *access = host_access_of(host);
 	const struct password *password = is_login ? access->ssh.password : access->sudo.password;
 	if (!password_is_usable(password) || access->ssh.has_changed_key)
+		return NULL;
+	if (is_login && host_access_count_failures(access->ssh.user) >= PASSWORD_TRIES_MAX)
 		return NULL;
 	if (is_login)
 		return access->ssh.rejections == 0 ? password : NULL;

@@ -52,7 +52,7 @@
 #define HUNG_FACTOR   3
 #define HUNG_CHECK_MS 500
 
-/* How often a link checks whether another one has finished trying their password. */
+/* How often a link checks whether others have finished trying a password. */
 #define PASSWORD_TURN_MS 20
 
 enum link_state { LINK_DOWN = 0, LINK_CONNECTING, LINK_UP };
@@ -404,20 +404,26 @@ static void ssh_on_question(void *user, int fd UNUSED, uint32_t events UNUSED)
 	ssh_dialog_answer(&link->dialog, link->io, stream_pid(link->master));
 }
 
-static void ssh_deny(void *user);
-
-/* Logs in with a password that has worked, now or in this link's turn. False if there is none. */
-static bool ssh_try_password(struct link *link, struct host_access *access)
+/* Whether logins that are under way could use up the tries that a directory allows this user.
+ * `password` is NULL for a prompt, whose warning has to know how they have ended. */
+static bool ssh_must_wait(const struct link *link, const struct password *password)
 {
-	const struct password *password = ssh_dialog_find_password(access, &link->configured);
-	if (password == NULL || link->has_tried_password)
-		return false;
+	const char *user = link->configured.user;
+	unsigned tries = host_access_count_failures(user);
 	for (const struct link *each = link->io->links; each != NULL; each = each->next) {
-		if (each->password == password && password_needs_first_attempt(password)) {
-			timer_start(link->io, &link->again, PASSWORD_TURN_MS, ssh_deny, link);
+		if (each->password == NULL || !same_text(each->configured.user, user))
+			continue;
+		if (password == NULL || ++tries >= PASSWORD_TRIES_MAX ||
+		    (each->password == password && password_needs_first_attempt(password)))
 			return true;
-		}
 	}
+	return false;
+}
+
+/* Begins a login with a password that has worked. False if that is not possible. */
+static bool ssh_try_password(struct link *link, struct host_access *access,
+			     const struct password *password)
+{
 	if (!ssh_dialog_open(&link->dialog, access, &link->configured, link->own_control,
 			     link->words))
 		return false;
@@ -437,19 +443,29 @@ static void ssh_deny(void *user)
 {
 	struct link *link = user;
 	struct host_access *access = host_access_of(link->host);
+	const struct password *password =
+		link->wants_input && !link->has_tried_password
+			? ssh_dialog_find_password(access, &link->configured)
+			: NULL;
 	const bool asks =
 		link->wants_input && tty_prompt_is_possible(false) &&
 		!(link->lacks_only_password && ssh_dialog_is_declined(access, &link->configured));
 	const bool has_new_key = link->wants_input && !link->configured.names_agent &&
 				 ssh_agent_key_count() > link->agent_keys;
-	if (link->wants_input && !has_new_key && ssh_try_password(link, access))
-		return;
-	link->wants_input = false;
 	/* The user has unlocked it for another host meanwhile. */
 	if (has_new_key) {
+		link->wants_input = false;
 		link_connect(link, NULL);
 		return;
 	}
+	if ((password != NULL || asks) && ssh_must_wait(link, password)) {
+		timer_stop(&link->limit); /* those logins have their own */
+		timer_start(link->io, &link->again, PASSWORD_TURN_MS, ssh_deny, link);
+		return;
+	}
+	if (password != NULL && ssh_try_password(link, access, password))
+		return;
+	link->wants_input = false;
 	if (asks && ssh_ask_user(link, access)) {
 		link_connect(link, access->ssh.control);
 		return;

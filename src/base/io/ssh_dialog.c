@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
@@ -94,7 +95,10 @@ static bool ssh_dialog_relay(const char *path, const char *question)
 	if (reply.fd == -1 || send(reply.fd, question, strlen(question) + 1, MSG_NOSIGNAL) == -1 ||
 	    TEMP_FAILURE_RETRY(poll(&reply, 1, -1)) != 1)
 		return false;
-	return password_write(password_receive(reply.fd), STDOUT_FILENO);
+	struct password *answer = password_receive(reply.fd);
+	const bool is_relayed = password_write(answer, STDOUT_FILENO);
+	password_discard(answer, PASSWORD_SKIPPED);
+	return is_relayed;
 }
 
 void ssh_dialog_exit_if_askpass(const char *question)
@@ -140,12 +144,20 @@ static struct password *ssh_dialog_find_shared(const struct host_access *access,
 	return realm == NULL ? NULL : password_find(realm);
 }
 
+/* How many of the PASSWORD_TRIES_MAX are used up, by the host's count or by a directory's. */
+static unsigned ssh_dialog_count_tries(const struct host_access *access,
+				       const struct ssh_settings *settings)
+{
+	return MAX(access->ssh.rejections, host_access_count_failures(settings->user));
+}
+
 /* The password that the host may get without a question, or NULL. */
 static struct password *ssh_dialog_find_stored(const struct host_access *access,
 					       const struct ssh_settings *settings)
 {
 	password_loan_read_reports();
-	if (access->ssh.has_changed_key || access->ssh.rejections >= PASSWORD_TRIES_MAX)
+	if (access->ssh.has_changed_key ||
+	    ssh_dialog_count_tries(access, settings) >= PASSWORD_TRIES_MAX)
 		return NULL;
 	if (password_is_usable(access->ssh.password))
 		return access->ssh.password;
@@ -168,7 +180,8 @@ struct password *ssh_dialog_find_password(const struct host_access *access,
 bool ssh_dialog_is_declined(const struct host_access *access, const struct ssh_settings *settings)
 {
 	const struct password *password = access->ssh.password;
-	if (password == NULL)
+	/* The user is asked only once for the replacement of a password that has changed. */
+	if (password == NULL || password->state == PASSWORD_REJECTED)
 		password = ssh_dialog_find_shared(access, settings);
 	return password != NULL && password->accepted_ms == 0;
 }
@@ -178,6 +191,7 @@ static void ssh_dialog_accept(const struct ssh_dialog *dialog)
 	struct password *password = dialog->password;
 	dialog->access->ssh.password = password;
 	dialog->access->ssh.rejections = 0;
+	host_access_clear_password_failures(dialog->settings->user);
 	password->accepted_ms = clock_mono_ms();
 	/* It may end with a one-time code, so it is proven only once it has worked twice. */
 	if (dialog->is_typed)
@@ -190,6 +204,7 @@ static void ssh_dialog_reject(struct ssh_dialog *dialog)
 {
 	struct password *password = dialog->password;
 	dialog->is_pending = false;
+	host_access_note_password_failure(dialog->access, true);
 	if (dialog->is_typed)
 		return;
 	if (password == dialog->access->ssh.password) {
@@ -198,7 +213,7 @@ static void ssh_dialog_reject(struct ssh_dialog *dialog)
 		return;
 	}
 	dialog->access->ssh.needs_own_password = true;
-	/* A directory counts the failures of all hosts together. */
+	/* It makes way for the next one that the user types. */
 	if (password->state == PASSWORD_UNPROVEN)
 		password_set_realm(password, NULL);
 	else if (password->state == PASSWORD_ACCEPTED)
@@ -223,7 +238,8 @@ static bool ssh_dialog_ask_password(struct ssh_dialog *dialog, struct io *io, co
 	char realm[REALM_SIZE];
 	struct host_access *access = dialog->access;
 	const bool is_correction = dialog->is_typed;
-	if (dialog->password != NULL && access->ssh.rejections >= PASSWORD_TRIES_MAX)
+	const unsigned tries = ssh_dialog_count_tries(access, dialog->settings);
+	if (dialog->password != NULL && tries >= PASSWORD_TRIES_MAX)
 		return false;
 	if (!is_correction) {
 		const bool has_shared =
@@ -236,7 +252,7 @@ static bool ssh_dialog_ask_password(struct ssh_dialog *dialog, struct io *io, co
 	}
 	password_print_warning(
 		(struct password_question){ .host = host_name(access->host),
-					    .rejections = access->ssh.rejections,
+					    .rejections = tries,
 					    .differs_from_peers =
 						    !is_correction && access->ssh.rejections > 0 },
 		is_correction);
@@ -258,6 +274,8 @@ static bool ssh_dialog_send_password(struct ssh_dialog *dialog, struct io *io, i
 		dialog->password = stored;
 	else if (!dialog->has_user || !ssh_dialog_ask_password(dialog, io, question))
 		return false;
+	free(dialog->access->ssh.user);
+	dialog->access->ssh.user = xstrdup(dialog->settings->user);
 	dialog->is_pending = password_write(dialog->password, fd);
 	/* It counts as a failure until the host has accepted it. */
 	dialog->access->ssh.rejections += dialog->is_pending;
@@ -300,14 +318,17 @@ static bool ssh_dialog_wants_password(const struct ssh_settings *settings, const
 }
 
 static bool ssh_dialog_take_question(struct ssh_dialog *dialog, struct io *io, int fd, pid_t master,
-				     char *question)
+				     struct arena *arena)
 {
-	struct arena *arena = arena_new();
+	char question[QUESTION_SIZE] = "";
+	struct pollfd peer = { .fd = fd, .events = POLLIN };
 	const bool is_own = ssh_dialog_is_from(fd, master, arena);
-	const bool is_password =
-		is_own && ssh_dialog_wants_password(dialog->settings, question, arena);
-	arena_free(arena);
-	if (is_password)
+	/* Another process must not even hold up the loop. */
+	if ((!is_own && !dialog->has_user) ||
+	    TEMP_FAILURE_RETRY(poll(&peer, 1, QUESTION_MS)) != 1 ||
+	    recv(fd, question, sizeof(question) - 1, MSG_DONTWAIT) <= 0)
+		return false;
+	if (is_own && ssh_dialog_wants_password(dialog->settings, question, arena))
 		return ssh_dialog_send_password(dialog, io, fd, question);
 	dialog->has_other_question |= is_own && !ssh_dialog_is_local(question);
 	tty_prompt_clean(question, strlen(question));
@@ -316,18 +337,16 @@ static bool ssh_dialog_take_question(struct ssh_dialog *dialog, struct io *io, i
 
 bool ssh_dialog_answer(struct ssh_dialog *dialog, struct io *io, pid_t master)
 {
-	char question[QUESTION_SIZE] = "";
-	struct pollfd peer = { .fd = accept4(dialog->listener, NULL, NULL, SOCK_CLOEXEC),
-			       .events = POLLIN };
-	if (peer.fd == -1)
+	const int fd = accept4(dialog->listener, NULL, NULL, SOCK_CLOEXEC);
+	if (fd == -1)
 		return errno == EAGAIN;
-	const bool is_answered = TEMP_FAILURE_RETRY(poll(&peer, 1, QUESTION_MS)) == 1 &&
-				 recv(peer.fd, question, sizeof(question) - 1, MSG_DONTWAIT) > 0 &&
-				 ssh_dialog_take_question(dialog, io, peer.fd, master, question);
+	struct arena *arena = arena_new();
+	const bool is_answered = ssh_dialog_take_question(dialog, io, fd, master, arena);
+	arena_free(arena);
 	/* Before the askpass program exits, or ssh would go on to its next method. */
 	if (!is_answered && dialog->has_user)
 		kill(-master, SIGKILL);
-	close_fd(&peer.fd);
+	close(fd);
 	return is_answered;
 }
 
@@ -359,11 +378,16 @@ bool ssh_dialog_end(struct ssh_dialog *dialog, const char *errors)
 		access->ssh.needs_code = dialog->has_other_question;
 	/* In the background, another question ends the login before the host has decided. */
 	const bool lacks_code = dialog->has_other_question && !dialog->has_user;
-	const bool is_denied = errors != NULL && ssh_error_find_barrier(errors) == BARRIER_LOGIN &&
-			       !ssh_error_is_booting(errors);
+	const bool is_booting = errors != NULL && ssh_error_is_booting(errors);
+	const bool is_denied =
+		errors != NULL && !is_booting && ssh_error_find_barrier(errors) == BARRIER_LOGIN;
 	const bool has_verdict = !dialog->is_pending || errors == NULL || is_denied;
 	if (dialog->is_pending && is_denied && !lacks_code)
 		ssh_dialog_reject(dialog);
+	else if (dialog->is_pending && is_booting)
+		access->ssh.rejections--; /* pam_nologin does not blame the password */
+	else if (dialog->is_pending && errors != NULL)
+		host_access_note_password_failure(access, false);
 	if (dialog->is_pending && errors == NULL) {
 		ssh_dialog_accept(dialog);
 	} else if (dialog->is_typed) {
