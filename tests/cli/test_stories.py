@@ -154,10 +154,20 @@ class Stories(Case):
         self.assertIn("begin critical tls-refused", play("--event=60-100:tls", *words))
         self.assertNotIn("NOTIFY", play("--event=60-100:scan:1/1:200", *words))
 
-    def test_rare_kinds_of_stories(self):
-        for kind, seed in RARE.items():
+    def check_rare_kinds(self, third):
+        """Each of this file's processes gets a third."""
+        for kind, seed in list(RARE.items())[third::3]:
             with self.subTest(kind):
                 self.assertEqual(play(*str(seed).split()), "0 of 1 stories failed\n")
+
+    def test_rare_kinds_of_stories_1(self):
+        self.check_rare_kinds(0)
+
+    def test_rare_kinds_of_stories_2(self):
+        self.check_rare_kinds(1)
+
+    def test_rare_kinds_of_stories_3(self):
+        self.check_rare_kinds(2)
 
     def test_by_default_a_warning_without_client_impact_waits_two_minutes(self):
         words = "--show", "--healthy", "--rate=0.1", "--services=1", "--interval=2", "1"
@@ -233,4 +243,4 @@ class Stories(Case):
 
 
 if __name__ == "__main__":
-    overlap.main(2)
+    overlap.main(3)
