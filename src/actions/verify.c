@@ -107,7 +107,7 @@ bool verify_is_proven(const struct cluster *cluster, const struct condition *c,
 	if (c->kind == CONDITION_SERVER && balancers_is_passive(cluster, c->instance))
 		return true;
 	return action_has_data_since(cluster->snapshot, c, since_mono_ms, since_ms) &&
-	       condition_judge(cluster, c) == TRI_TRUE;
+	       condition_judge_result(cluster, c) == TRI_TRUE;
 }
 
 static bool verify_holds(const struct verification *verification, const struct cluster *cluster,

@@ -35,18 +35,23 @@ static struct built evacuated(void)
 	return built;
 }
 
-static struct builder *one_resource(const char *meta)
+static struct builder *one_resource_as(enum pcmk_role role, const char *meta)
 {
 	char cib[512];
 	struct builder *b = builder_new();
 	builder_pacemaker(b);
 	builder_node(b, "node1", "1", PCMK_NODE_MEMBER);
 	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "mail", "ocf:heartbeat:Dummy"),
-		    PCMK_ROLE_STARTED, "node1");
+		    role, "node1");
 	snprintf(cib, sizeof(cib), "<resources><primitive id=\"mail\">%s</primitive></resources>",
 		 meta);
 	builder_cib(b, cib);
 	return b;
+}
+
+static struct builder *one_resource(const char *meta)
+{
+	return one_resource_as(PCMK_ROLE_STARTED, meta);
 }
 
 /* The steps of a plan in words, with bars between. */
@@ -251,12 +256,15 @@ static void a_resource_that_is_back_already_is_not_moved(void **state)
 		  .change = { .kind = CHANGE_UNCONSTRAIN, .name = "cli-prefer-mail" } },
 	};
 	const struct back back = { .summary = "move mail to node2", .undo = undo, .undo_count = 2 };
-	struct built built = built_new(one_resource(""));
-	struct plan *plan = back_plan(&back, built.cluster, BUILDER_NOW_MS);
-	check_steps(plan, "wait until mail is running on node1|remove constraint cli-prefer-mail");
-	assert_string_equal(plan_note(plan, 0), "mail is already back on node1");
-	plan_free(plan);
-	built_done(&built);
+	static const enum pcmk_role roles[] = { PCMK_ROLE_STARTED, PCMK_ROLE_STARTING };
+	for (size_t i = 0; i < ARRAY_SIZE(roles); i++) {
+		struct built built = built_new(one_resource_as(roles[i], ""));
+		struct plan *plan = back_plan(&back, built.cluster, BUILDER_NOW_MS);
+		check_steps(plan, "wait until mail is running on node1|remove constraint cli-prefer-mail");
+		assert_string_equal(plan_note(plan, 0), "mail is already back on node1");
+		plan_free(plan);
+		built_done(&built);
+	}
 }
 
 int main(void)

@@ -574,6 +574,23 @@ static void a_server_is_back_only_when_it_serves(void **state)
 	}
 }
 
+static void a_pending_start_meets_no_condition(void **state)
+{
+	static const char *const conditions[] = { "runs web-clone", "led web-clone",
+						  "on web-clone@node1", "instances-run node1" };
+	for (size_t i = 0; i < 2 * ARRAY_SIZE(conditions); i++) {
+		const bool is_pending = i % 2 == 1;
+		struct plane p = { .b = builder_new() };
+		builder_pacemaker(p.b);
+		builder_node(p.b, "node1", "1", PCMK_NODE_MEMBER);
+		struct pcmk_resource *clone = builder_resource(p.b, NULL, PCMK_CLONE, "web-clone", NULL);
+		builder_run(p.b, builder_resource(p.b, clone, PCMK_PRIMITIVE, "web", "ocf:heartbeat:Dummy"),
+			    is_pending ? PCMK_ROLE_STARTING : PCMK_ROLE_STARTED, "node1");
+		expect(&p, conditions[i / 2], is_pending ? TRI_FALSE : TRI_TRUE,
+		       is_pending ? "web is still Starting on node1" : "");
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -596,6 +613,7 @@ int main(void)
 		cmocka_unit_test(a_job_of_an_earlier_release_can_continue),
 		cmocka_unit_test(a_node_answers_how_its_program_is),
 		cmocka_unit_test(a_server_is_back_only_when_it_serves),
+		cmocka_unit_test(a_pending_start_meets_no_condition),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -24,6 +24,10 @@
 static const struct condition vip_on_n2 = {
 	.kind = CONDITION_ON_NODE, .name = "vip", .place = "n2", .wanted = true
 };
+static const struct condition vip_runs = { .kind = CONDITION_RUNNING, .name = "vip" };
+static const struct condition vip_demoted = {
+	.kind = CONDITION_ON_NODE, .name = "vip", .place = "n2", .as_promoted = true
+};
 static const struct condition n1_online = { .kind = CONDITION_ONLINE,
 					    .name = "n1",
 					    .wanted = true };
@@ -152,6 +156,36 @@ static void a_start_that_has_only_begun_is_not_verified(void **state)
 	assert_holds(fake);
 }
 
+static void a_resource_that_is_starting_is_not_running_yet(void **state)
+{
+	struct fake_engine *fake = *state;
+	begin(fake, &vip_runs, status(fake, ONLINE, "Starting", "n2"));
+	assert_waits(fake, status(fake, ONLINE, "Starting", "n2"));
+	assert_waits(fake, status(fake, ONLINE, "Stopping", "n2"));
+	assert_holds(fake);
+}
+
+static void a_failed_start_is_not_verified(void **state)
+{
+	struct fake_engine *fake = *state;
+	struct fake_reply failed = status(fake, ONLINE, "Started", "n2");
+	const char *flag = strstr(failed.output, "failed='false'");
+	failed.output = arena_printf(fake->arena, "%.*sfailed='true'%s", (int)(flag - failed.output),
+				     failed.output, flag + strlen("failed='false'"));
+	begin(fake, &vip_runs, failed);
+	fake_io_advance(fake->io, 7000);
+	assert_int_equal(verdict, VERIFY_DIFFERENT);
+	assert_string_equal(reason, "expected that vip is running, but vip has failed on n2");
+}
+
+static void a_demotion_that_has_only_begun_is_not_verified(void **state)
+{
+	struct fake_engine *fake = *state;
+	begin(fake, &vip_demoted, status(fake, ONLINE, "Promoted", "n2"));
+	assert_waits(fake, status(fake, ONLINE, "Demoting", "n2"));
+	assert_holds(fake);
+}
+
 static void a_node_that_is_still_joining_is_waited_for(void **state)
 {
 	struct fake_engine *fake = *state;
@@ -180,6 +214,9 @@ int main(void)
 		FAKE_ENGINE_TEST(a_status_that_cannot_be_read_is_no_other_outcome),
 		FAKE_ENGINE_TEST(an_operation_in_progress_is_waited_for),
 		FAKE_ENGINE_TEST(a_start_that_has_only_begun_is_not_verified),
+		FAKE_ENGINE_TEST(a_resource_that_is_starting_is_not_running_yet),
+		FAKE_ENGINE_TEST(a_failed_start_is_not_verified),
+		FAKE_ENGINE_TEST(a_demotion_that_has_only_begun_is_not_verified),
 		FAKE_ENGINE_TEST(a_node_that_is_still_joining_is_waited_for),
 		FAKE_ENGINE_TEST(a_node_that_never_joins_fails_at_the_limit),
 	};

@@ -118,17 +118,38 @@ static int8_t judge_resource(const struct cluster *cluster, const struct conditi
 	}
 }
 
-/* crm_mon lists a resource on its node as soon as the start begins, which can still fail. */
-static bool condition_is_starting(const struct cluster *cluster, size_t index, const char *node)
+/* Returns a leaf whose operation is pending or has failed, and on which the condition depends; or
+ * NULL. crm_mon lists a resource on its node from the moment that its start begins until a failed
+ * start has been cleaned up, and as no longer promoted once its demotion begins. */
+static const struct pcmk_resource *condition_find_unsettled(const struct cluster *cluster,
+							    const struct condition *c)
 {
+	const bool is_anywhere = c->kind == CONDITION_RUNNING;
+	const size_t index = is_anywhere || c->kind == CONDITION_ON_NODE
+				     ? lookup_resource_id(cluster, c->name)
+				     : CLUSTER_NONE;
+	if (index == CLUSTER_NONE)
+		return NULL;
+	const struct pcmk_resource *failed = NULL;
+	bool has_sound = false;
 	for (size_t i = lookup_first_leaf(cluster, index); i != CLUSTER_NONE;
 	     i = lookup_next_leaf(cluster, index, i)) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
-		if (r->role == PCMK_ROLE_STARTING && r->node_count > 0 &&
-		    same_text(bundle_host(cluster, r->nodes[0]), bundle_host(cluster, node)))
-			return true;
+		if (r->node_count == 0 ||
+		    (!is_anywhere &&
+		     !same_text(bundle_host(cluster, r->nodes[0]), bundle_host(cluster, c->place))))
+			continue;
+		if (r->role >= PCMK_ROLE_STARTING)
+			return r;
+		if (r->failed == TRI_TRUE && r->failure_ignored != TRI_TRUE)
+			failed = r;
+		else if (!bundle_is_support(cluster->pacemaker, i))
+			has_sound = true;
 	}
-	return false;
+	if (!is_anywhere)
+		return c->wanted ? failed : NULL;
+	/* A clone runs without one of its instances, but a group needs each member. */
+	return has_sound && cluster->resources[index].pcmk->kind > PCMK_GROUP ? NULL : failed;
 }
 
 static int8_t judge_on_node(const struct cluster *cluster, const struct condition *condition)
@@ -143,8 +164,6 @@ static int8_t judge_on_node(const struct cluster *cluster, const struct conditio
 	/* While it is on its way it is in two places, or a part of it is. */
 	if (condition->wanted && cluster->resources[index].pcmk->kind <= PCMK_GROUP)
 		there = there && nodes.count == 1;
-	if (condition->wanted && condition_is_starting(cluster, index, condition->place))
-		there = false;
 	arena_free(arena);
 	return tri_of(there == condition->wanted);
 }
@@ -522,6 +541,14 @@ int8_t condition_judge(const struct cluster *cluster, const struct condition *co
 	return proxy == NULL ? TRI_UNKNOWN : judge_row(cluster, proxy, condition);
 }
 
+int8_t condition_judge_result(const struct cluster *cluster, const struct condition *condition)
+{
+	const int8_t holds = condition_judge(cluster, condition);
+	if (holds != TRI_TRUE)
+		return holds;
+	return tri_of(condition_find_unsettled(cluster, condition) == NULL);
+}
+
 static const char *not_if(bool wanted)
 {
 	return wanted ? "" : "not ";
@@ -705,8 +732,6 @@ static char *on_node_found(const struct cluster *cluster, const struct condition
 	size_t len = strlen(out);
 	if (hindrance != NULL)
 		snprintf(out + len, size - len, ", and %s %s", c->place, hindrance);
-	else if (index != CLUSTER_NONE && condition_is_starting(cluster, index, c->place))
-		snprintf(out, size, "%s is still starting on %s", c->name, c->place);
 	arena_free(arena);
 	return out;
 }
@@ -783,9 +808,26 @@ static const struct cluster_proxy *condition_find_busy(const struct cluster *clu
 	return NULL;
 }
 
+/* NULL unless only an operation keeps the condition from being a result. */
+static char *condition_unsettled_found(const struct cluster *cluster, const struct condition *c,
+				       char *out, size_t size)
+{
+	const struct pcmk_resource *r = condition_judge(cluster, c) == TRI_TRUE
+						? condition_find_unsettled(cluster, c)
+						: NULL;
+	if (r == NULL)
+		return NULL;
+	const bool is_pending = r->role >= PCMK_ROLE_STARTING;
+	snprintf(out, size, "%s %s%s on %s", r->id, is_pending ? "is still " : "has failed",
+		 is_pending ? pcmk_role_name(r->role) : "", bundle_host(cluster, r->nodes[0]));
+	return out;
+}
+
 char *condition_found(const struct cluster *cluster, const struct condition *c, char *out,
 		      size_t size)
 {
+	if (condition_unsettled_found(cluster, c, out, size) != NULL)
+		return out;
 	const struct cluster_proxy *busy = condition_find_busy(cluster, c);
 	if (busy != NULL && condition_sessions_found(cluster, busy, out, size) != NULL)
 		return out;

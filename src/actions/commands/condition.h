@@ -79,6 +79,11 @@ struct condition {
  * thing. */
 int8_t condition_judge(const struct cluster *cluster, const struct condition *condition);
 
+/* The same for whoever waits for it or verifies it: also TRI_FALSE while an operation that brings
+ * it about is pending or has failed. Plans use condition_judge(), since Pacemaker's tools count a
+ * resource as active from the moment that its start begins. */
+int8_t condition_judge_result(const struct cluster *cluster, const struct condition *condition);
+
 /* The server or frontend that it is about, or NULL. */
 const struct cluster_proxy *condition_find_row(const struct cluster *cluster,
 					       const struct condition *condition);

@@ -47,6 +47,15 @@ static PRINTF_LIKE(3, 4) void conditions_set(struct job_verdict *out, int8_t hol
 	out->holds = holds;
 }
 
+/* For a condition that holds by the resource's location: its operation must have succeeded, too. */
+static void conditions_deny_unsettled(const struct cluster *cluster, const struct condition *c,
+				      struct job_verdict *out)
+{
+	char found[sizeof(out->why)];
+	if (condition_judge_result(cluster, c) == TRI_FALSE)
+		deny(out, "%s", condition_found(cluster, c, found, sizeof(found)));
+}
+
 /* The head of a function that judges a condition: it may leave parameters unused. */
 #define JUDGE(name) \
 	static void name(UNUSED const struct job_view *view, UNUSED const char *subject, \
@@ -376,7 +385,7 @@ JUDGE(conditions_judge_copies_in_sync)
 JUDGE(conditions_judge_instances_run)
 {
 	const struct cluster *c = view->cluster;
-	for (size_t i = 0; i < c->resource_count; i++) {
+	for (size_t i = 0; i < c->resource_count && out->holds != TRI_FALSE; i++) {
 		const struct pcmk_resource *r = c->resources[i].pcmk;
 		bool whole = r->parent < 0 && (r->kind == PCMK_CLONE || r->kind == PCMK_BUNDLE);
 		if (!whole || r->disabled == TRI_TRUE || r->managed == TRI_FALSE)
@@ -384,13 +393,14 @@ JUDGE(conditions_judge_instances_run)
 		struct arena *arena = arena_new();
 		struct place_set hosts;
 		lookup_nodes(c, i, false, arena, &hosts);
-		const bool is_missing =
-			hosts.count < placement_wanted(c, i) && !place_set_has(&hosts, subject);
-		arena_free(arena);
-		if (is_missing) {
+		const struct condition here = {
+			.kind = CONDITION_ON_NODE, .name = r->id, .place = subject, .wanted = true
+		};
+		if (place_set_has(&hosts, subject))
+			conditions_deny_unsettled(c, &here, out);
+		else if (hosts.count < placement_wanted(c, i))
 			deny(out, "%s is not running on %s yet", r->id, subject);
-			return;
-		}
+		arena_free(arena);
 	}
 }
 
@@ -460,6 +470,8 @@ JUDGE(conditions_judge_runs)
 		doubt(out, "no such resource: %s", subject);
 	else if (holds == TRI_FALSE)
 		deny(out, "%s is not running on any node", subject);
+	else
+		conditions_deny_unsettled(view->cluster, &runs, out);
 }
 
 /* A resource without roles counts as led where it runs. */
@@ -479,6 +491,15 @@ JUDGE(conditions_judge_led)
 		deny(out,
 		     promotable ? "no instance of %s is promoted" : "%s is not running on any node",
 		     subject);
+	const struct condition led = {
+		.kind = promotable ? CONDITION_ON_NODE : CONDITION_RUNNING,
+		.name = view->cluster->resources[index].pcmk->id,
+		.place = leaders.count == 0 ? NULL : leaders.names[0],
+		.wanted = true,
+		.as_promoted = promotable,
+	};
+	if (leaders.count > 0)
+		conditions_deny_unsettled(view->cluster, &led, out);
 	arena_free(arena);
 }
 
@@ -506,6 +527,8 @@ JUDGE(conditions_judge_on)
 	else if (holds == TRI_FALSE)
 		deny(out, "%s %s on %s", id,
 		     there.as_promoted ? "is not promoted" : "is not running", at + 1);
+	else
+		conditions_deny_unsettled(view->cluster, &there, out);
 	arena_free(arena);
 }
 
