@@ -1566,7 +1566,7 @@ static bool warned(const struct scene *scene, const char *const *promoted, size_
 							    .name = "app",
 							    .nodes = { promoted, count },
 							    .promoted = { promoted, count } });
-	preview_judge_applications(&preview, cluster);
+	preview_judge_applications(&preview, cluster, NULL);
 	const char *const *warnings = preview.warnings.items;
 	if (expected == NULL)
 		assert_int_equal(preview.warnings.count, 0);

@@ -260,7 +260,9 @@ static void a_resource_that_is_back_already_is_not_moved(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(roles); i++) {
 		struct built built = built_new(one_resource_as(roles[i], ""));
 		struct plan *plan = back_plan(&back, built.cluster, BUILDER_NOW_MS);
-		check_steps(plan, "wait until mail is running on node1|remove constraint cli-prefer-mail");
+		check_steps(
+			plan,
+			"wait until mail is running on node1|remove constraint cli-prefer-mail");
 		assert_string_equal(plan_note(plan, 0), "mail is already back on node1");
 		plan_free(plan);
 		built_done(&built);

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/jobs/conditions.h"
 #include "actions/sandbox/preview.h"
 #include "base/arena.h"
 #include "base/text.h"
@@ -181,7 +182,7 @@ static const char *promote(const char *node)
 							    .name = "r",
 							    .nodes = { &node, 1 },
 							    .promoted = { &node, 1 } });
-	preview_judge_applications(&preview, wc.cluster);
+	preview_judge_applications(&preview, wc.cluster, wc.problems->path);
 	assert_int_equal(preview.data_at_risk, preview.data_loss != NULL);
 	vec_done(&preview.expected);
 	map_done(&preview.expected_ids);
@@ -204,12 +205,43 @@ static void a_preview_warns_of_a_stale_replica(UNUSED void **state)
 	assert_non_null(strstr(promote("n2"), "which is not replicating"));
 }
 
+static int8_t may_leave(const char *condition)
+{
+	const struct job_view view = { .cluster = wc.cluster, .path = wc.problems->path };
+	return job_conditions_judge(&view, condition).holds;
+}
+
+static bool is_broker_stop_a_risk(void)
+{
+	struct preview preview = { .arena = judged.problems->arena };
+	preview_add_expected(&preview,
+			     &(struct condition){ .kind = CONDITION_PLACED, .name = "q" });
+	preview_judge_applications(&preview, wc.cluster, wc.problems->path);
+	vec_done(&preview.expected);
+	map_done(&preview.expected_ids);
+	vec_done(&preview.warnings);
+	return preview.data_at_risk;
+}
+
+static void jobs_and_previews_count_no_copy_with_a_critical_fault(UNUSED void **state)
+{
+	look(true, PRIMARY RABBIT("checked member"), REPLICA RABBIT("checked member"));
+	assert_int_equal(may_leave("copies-elsewhere n1"), TRI_TRUE);
+	assert_false(is_broker_stop_a_risk());
+	look(true, PRIMARY RABBIT("checked member"), REPLICA ALARMED);
+	assert_string_equal(cell(3, "takeover"), "no");
+	assert_int_equal(may_leave("copies-elsewhere n1"), TRI_FALSE);
+	assert_int_equal(may_leave("copies-elsewhere n2"), TRI_TRUE);
+	assert_true(is_broker_stop_a_risk());
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_application_shows_what_its_servers_report),
 		cmocka_unit_test(servers_outside_pacemaker_are_listed),
 		cmocka_unit_test(a_copy_with_a_critical_fault_cannot_take_over),
+		cmocka_unit_test(jobs_and_previews_count_no_copy_with_a_critical_fault),
 		cmocka_unit_test(a_node_shows_its_servers_outside_pacemaker),
 		cmocka_unit_test(an_unknown_lag_is_not_zero),
 		cmocka_unit_test(only_what_was_not_checked_is_named),

@@ -583,9 +583,12 @@ static void a_pending_start_meets_no_condition(void **state)
 		struct plane p = { .b = builder_new() };
 		builder_pacemaker(p.b);
 		builder_node(p.b, "node1", "1", PCMK_NODE_MEMBER);
-		struct pcmk_resource *clone = builder_resource(p.b, NULL, PCMK_CLONE, "web-clone", NULL);
-		builder_run(p.b, builder_resource(p.b, clone, PCMK_PRIMITIVE, "web", "ocf:heartbeat:Dummy"),
-			    is_pending ? PCMK_ROLE_STARTING : PCMK_ROLE_STARTED, "node1");
+		struct pcmk_resource *clone =
+			builder_resource(p.b, NULL, PCMK_CLONE, "web-clone", NULL);
+		builder_run(
+			p.b,
+			builder_resource(p.b, clone, PCMK_PRIMITIVE, "web", "ocf:heartbeat:Dummy"),
+			is_pending ? PCMK_ROLE_STARTING : PCMK_ROLE_STARTED, "node1");
 		expect(&p, conditions[i / 2], is_pending ? TRI_FALSE : TRI_TRUE,
 		       is_pending ? "web is still Starting on node1" : "");
 	}

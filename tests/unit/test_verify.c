@@ -170,8 +170,9 @@ static void a_failed_start_is_not_verified(void **state)
 	struct fake_engine *fake = *state;
 	struct fake_reply failed = status(fake, ONLINE, "Started", "n2");
 	const char *flag = strstr(failed.output, "failed='false'");
-	failed.output = arena_printf(fake->arena, "%.*sfailed='true'%s", (int)(flag - failed.output),
-				     failed.output, flag + strlen("failed='false'"));
+	failed.output =
+		arena_printf(fake->arena, "%.*sfailed='true'%s", (int)(flag - failed.output),
+			     failed.output, flag + strlen("failed='false'"));
 	begin(fake, &vip_runs, failed);
 	fake_io_advance(fake->io, 7000);
 	assert_int_equal(verdict, VERIFY_DIFFERENT);

@@ -19,6 +19,7 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/path/daemon_faults.h"
 #include "diagnosis/path/haproxy.h"
 #include "diagnosis/path/impact.h"
 #include "diagnosis/path/resource_health.h"
@@ -145,12 +146,14 @@ JUDGE(conditions_judge_fencing)
 }
 
 /* Whether another node has a copy that serves, or could. */
-static bool conditions_has_other_copy(const struct application *a, const char *node)
+static bool conditions_has_other_copy(const struct path *path, const struct application *a,
+				      const char *node)
 {
 	for (size_t i = 0; i < a->node_count; i++) {
 		enum application_copy copy = a->nodes[i].copy;
 		if (strcmp(a->nodes[i].node, node) != 0 &&
-		    (copy == COPY_SERVES || copy == COPY_READY))
+		    (copy == COPY_SERVES || copy == COPY_READY) &&
+		    !daemon_faults_is_impaired(path, a, a->nodes[i].node))
 			return true;
 	}
 	return false;
@@ -165,7 +168,8 @@ JUDGE(conditions_judge_copies_elsewhere)
 		if (on == NULL || (on->copy != COPY_SERVES && on->copy != COPY_READY))
 			continue;
 		bool leads = on->role == APPLICATION_PRIMARY;
-		if (!conditions_has_other_copy(a, subject) || (leads && a->takeover == TAKEOVER_NO))
+		if (!conditions_has_other_copy(view->path, a, subject) ||
+		    (leads && a->takeover == TAKEOVER_NO))
 			deny(out, "no other node has a replica of %s that could take over%s%s",
 			     a->title, a->why == NULL ? "" : ": ", text_or(a->why, ""));
 		else if (leads && a->takeover == TAKEOVER_UNKNOWN)

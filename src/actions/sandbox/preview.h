@@ -229,7 +229,8 @@ void preview_find_better(struct preview *preview, const struct plan *plan,
 bool preview_is_within(const struct preview *preview, int64_t limit_ms, struct error *err);
 
 /* The part of that for databases and storage: warns where they would have no leader, or one without the data. */
-void preview_judge_applications(struct preview *preview, const struct cluster *cluster);
+void preview_judge_applications(struct preview *preview, const struct cluster *cluster,
+				const struct path *judged);
 
 /* lock_table.c: warns where SAP loses the locks of its users. */
 void lock_table_judge(struct preview *preview, const struct cluster *cluster);

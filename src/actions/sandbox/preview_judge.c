@@ -15,6 +15,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/build.h"
+#include "diagnosis/path/daemon_faults.h"
 #include "model/bundle.h"
 #include "model/cluster.h"
 #include "model/inventory/datastore_list.h"
@@ -285,13 +286,13 @@ static const char *new_leader(const struct place_set *now, const struct place_se
 }
 
 /* All nodes serve: what counts is how many are left. */
-static void judge_members(struct preview *preview, const struct application *a,
+static void judge_members(struct preview *preview, const struct application *a, bool has_successor,
 			  const struct place_set *now, const struct place_set *then)
 {
 	if (now->count > 0 && then->count == 0) {
 		warn(preview, "this leaves no node serving %s", a->title);
 		/* Who is left behind has less than the one that leaves. */
-		preview->data_at_risk = preview->data_at_risk || a->takeover != TAKEOVER_YES;
+		preview->data_at_risk = preview->data_at_risk || !has_successor;
 	} else if (now->count > 1 && then->count == 1) {
 		warn(preview, "this leaves only %s serving %s, with no other node to take over",
 		     then->names[0], a->title);
@@ -302,8 +303,7 @@ static void judge_members(struct preview *preview, const struct application *a,
 static void judge_spare(struct preview *preview, const struct application *a,
 			const struct condition *c)
 {
-	if (a->takeover != TAKEOVER_YES || c->promoted.count != 1 ||
-	    application_on(a, c->promoted.names[0]) == NULL)
+	if (c->promoted.count != 1 || application_on(a, c->promoted.names[0]) == NULL)
 		return;
 	for (size_t i = 0; i < a->node_count; i++) {
 		const struct application_node *node = &a->nodes[i];
@@ -316,7 +316,7 @@ static void judge_spare(struct preview *preview, const struct application *a,
 	     c->promoted.names[0]);
 }
 
-static void judge_leader(struct preview *preview, const struct application *a,
+static void judge_leader(struct preview *preview, const struct application *a, bool has_successor,
 			 const struct place_set *now, const struct place_set *then)
 {
 	const char *next = new_leader(now, then);
@@ -330,9 +330,9 @@ static void judge_leader(struct preview *preview, const struct application *a,
 	else if (then->count > 0)
 		return;
 	/* The one that leaves may have the only good data. */
-	if (a->takeover != TAKEOVER_YES) {
+	if (!has_successor) {
 		warn(preview, "this stops the only up-to-date replica of %s: %s", a->title,
-		     a->text);
+		     a->takeover == TAKEOVER_YES ? "the others report critical faults" : a->text);
 		preview->data_at_risk = true;
 	}
 }
@@ -412,7 +412,8 @@ static void preview_judge_replicas(struct preview *preview, const struct cluster
 	}
 }
 
-void preview_judge_applications(struct preview *preview, const struct cluster *cluster)
+void preview_judge_applications(struct preview *preview, const struct cluster *cluster,
+				const struct path *judged)
 {
 	preview->data_at_risk = false;
 	preview->data_loss = NULL;
@@ -428,15 +429,18 @@ void preview_judge_applications(struct preview *preview, const struct cluster *c
 			preview_judge_replicas(preview, cluster, a, &promoted, c);
 		if (a->takeover == TAKEOVER_NONE)
 			continue;
+		const bool has_successor = daemon_faults_takeover(judged, a) == TAKEOVER_YES;
 		if (a->equals)
-			judge_members(preview, a, promoted.count > 0 ? &promoted : &nodes,
+			judge_members(preview, a, has_successor,
+				      promoted.count > 0 ? &promoted : &nodes,
 				      promoted.count > 0 ? &c->promoted : &c->nodes);
 		else
-			judge_leader(preview, a, &promoted, &c->promoted);
+			judge_leader(preview, a, has_successor, &promoted, &c->promoted);
 		if (a->equals)
 			continue;
 		preview_judge_promotions(preview, a, &promoted, c);
-		judge_spare(preview, a, c);
+		if (has_successor)
+			judge_spare(preview, a, c);
 	}
 }
 
@@ -501,7 +505,7 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 	judge_unmanaged(preview, plan, cluster);
 	judge_blocked(preview);
 	judge_quorum(preview, plan, cluster);
-	preview_judge_applications(preview, cluster);
+	preview_judge_applications(preview, cluster, judged);
 	preview_judge_rivals(preview, cluster);
 	lock_table_judge(preview, cluster);
 	if (!plan->supposed)

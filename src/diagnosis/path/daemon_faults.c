@@ -12,6 +12,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/resource_health.h"
+#include "model/inventory/datastore_list.h"
 #include "model/inventory/links.h"
 #include "model/mounts/mounts.h"
 #include "model/profile.h"
@@ -419,4 +420,39 @@ const char *daemon_faults_mount(const struct daemon_fault *a)
 const char *daemon_faults_mount_state(const struct daemon_fault *a)
 {
 	return disks[a->daemon->unwritable].state;
+}
+
+bool daemon_faults_is_impaired(const struct path *path, const struct application *application,
+			       const char *node)
+{
+	if (path == NULL || path->daemon_faults.count == 0)
+		return false;
+	const struct datastore_list_member *member =
+		datastore_list_find(path->cluster, application, node);
+	VEC_FOREACH (const struct daemon_fault, fault, &path->daemon_faults) {
+		if (member != NULL && fault->datastore.report == member->datastore.report &&
+		    fault->mark == MARK_CRITICAL)
+			return true;
+	}
+	return false;
+}
+
+enum application_takeover daemon_faults_takeover(const struct path *path,
+						 const struct application *a)
+{
+	/* Once the primary is lost, its replicas report that as a fault of their own. */
+	if (a->takeover != TAKEOVER_YES || application_severity(a) == SEVERITY_CRITICAL)
+		return a->takeover;
+	size_t sound[COPY_BAD + 1] = { 0 };
+	bool has_impaired = false;
+	for (size_t i = 0; i < a->part_count; i++) {
+		const struct application_node *part = &a->nodes[a->parts[i]];
+		if (daemon_faults_is_impaired(path, a, part->node))
+			has_impaired = true;
+		else
+			sound[part->copy]++;
+	}
+	/* Among equals, the one that is lost may be a sound one. */
+	const bool has_successor = sound[COPY_READY] > 0 || (a->equals && sound[COPY_SERVES] > 1);
+	return has_impaired && !has_successor ? TAKEOVER_NO : TAKEOVER_YES;
 }

@@ -7,6 +7,7 @@
 #pragma once
 
 #include "diagnosis/path/serving_roles.h"
+#include "model/application.h"
 #include "model/problem.h"
 #include "model/reason.h"
 
@@ -70,3 +71,12 @@ const char *daemon_faults_mount(const struct daemon_fault *fault);
 
 /* If there is one: "full", "read-only". */
 const char *daemon_faults_mount_state(const struct daemon_fault *fault);
+
+/* Whether the application's server on this node reports a critical fault, which Pacemaker may miss.
+ * Only a path that the rules have judged has such faults. `path` may be NULL. */
+bool daemon_faults_is_impaired(const struct path *path, const struct application *application,
+			       const char *node);
+
+/* As application.takeover, but such a server does not count. */
+enum application_takeover daemon_faults_takeover(const struct path *path,
+						 const struct application *a);

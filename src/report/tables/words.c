@@ -13,6 +13,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/path/daemon_faults.h"
 #include "diagnosis/path/graph.h"
 #include "model/live_incident.h"
 #include "model/merged.h"
@@ -241,21 +242,12 @@ enum mark words_application_mark(const struct world_cluster *wc, const struct ap
 enum application_takeover words_application_takeover(const struct world_cluster *wc,
 						     const struct application *a)
 {
-	if (a->takeover != TAKEOVER_YES ||
-	    words_application_find_fault(wc, a).mark != MARK_CRITICAL)
-		return a->takeover;
-	size_t sound[COPY_BAD + 1] = { 0 };
-	for (size_t i = 0; i < a->part_count; i++) {
-		const struct application_node *part = &a->nodes[a->parts[i]];
-		const struct datastore_list_member *member =
-			datastore_list_find(wc->cluster, a, part->node);
-		sound[part->copy] += datastore_status_part_mark(wc, part, member) != MARK_CRITICAL;
-	}
-	/* Among equals, the one that is lost may be a sound one. */
-	if (sound[COPY_READY] == 0 && !(a->equals && sound[COPY_SERVES] > 1))
-		return TAKEOVER_NO;
+	const enum application_takeover takeover =
+		daemon_faults_takeover(wc->problems == NULL ? NULL : wc->problems->path, a);
 	/* That is only inferred from health checks, which can be broken themselves. */
-	return words_application_is_read_only(wc, a) ? TAKEOVER_UNKNOWN : TAKEOVER_YES;
+	if (takeover == TAKEOVER_YES && words_application_is_read_only(wc, a))
+		return TAKEOVER_UNKNOWN;
+	return takeover;
 }
 
 bool words_node_lacks_quorum(const struct cluster *cluster, const struct cluster_node *node)
