@@ -14,15 +14,19 @@
 #define FIRST_PAUSE_MS 5000
 #define PAUSE_FACTOR   4
 
-/* Returns whether the text has changed. */
+/* Returns whether the text has changed. It is kept as a copy, which has no room to spare: with many
+ * open incidents, a buffer that has doubled wastes up to a megabyte. */
 static bool pace_rewrite(struct bytes *text, const struct problems *problems,
 			 enum diagnosis_detail detail)
 {
-	struct bytes old = *text;
-	*text = (struct bytes){ 0 };
-	diagnosis_write(problems, detail, text);
-	const bool differs = !same_text(old.data, text->data);
-	bytes_done(&old);
+	struct bytes next = { 0 };
+	diagnosis_write(problems, detail, &next);
+	const bool differs = !same_text(text->data, next.data);
+	if (differs) {
+		bytes_done(text);
+		bytes_append(text, next.data, next.len);
+	}
+	bytes_done(&next);
 	return differs;
 }
 
