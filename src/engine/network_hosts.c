@@ -56,6 +56,8 @@ struct network_hosts {
 	bool is_full; /* a host without an HAProxy is beyond the limit */
 	bool has_changed; /* see network_hosts_take_change() */
 	bool has_nodes; /* the hosts without a HAProxy were added */
+	bool has_followed; /* a snapshot */
+	struct watched_host *early; /* see network_hosts_start_early(); or NULL */
 	struct section *silence; /* shown for a host that owes a report */
 };
 
@@ -145,6 +147,8 @@ static bool network_hosts_show_unread(struct network_hosts *all, struct watched_
 static void network_hosts_update(struct watched_host *host)
 {
 	struct network_hosts *all = host->query.context;
+	if (host == all->early)
+		return;
 	struct section *section = network_hosts_current(host);
 	if (section == NULL &&
 	    (network_hosts_show_unread(all, host) || network_hosts_is_unread(host)))
@@ -331,12 +335,20 @@ static void network_hosts_add_haproxy(struct network_hosts *all, const struct di
 					       is_discovered ? "\ndiscovered" : "");
 }
 
+static void network_hosts_drop_early(struct network_hosts *all)
+{
+	if (all->early != NULL)
+		query_remove(&all->early->query);
+	all->early = NULL;
+}
+
 void network_hosts_add(struct network_hosts *all, const struct discovered *item)
 {
 	const struct source *source = &item->source;
 	struct utsname here;
 	if (source->section != SECTION_HAPROXY)
 		return;
+	network_hosts_drop_early(all);
 	if ((source->kind == SOURCE_UNIX || source->kind == SOURCE_SSH) &&
 	    strchr(source->target, '\n') == NULL)
 		network_hosts_add_haproxy(all, item);
@@ -363,7 +375,11 @@ static void network_hosts_add_nodes(struct network_hosts *all)
 {
 	const struct cluster_settings *c = all->cluster;
 	struct utsname here;
+	struct watched_host *early = all->early;
 	all->has_nodes = true;
+	all->early = NULL;
+	if (early != NULL && early->query.status.state != FETCH_NEVER)
+		network_hosts_ended(early);
 	if (all->here && uname(&here) == 0)
 		network_hosts_add_login(all, here.nodename, NULL, false);
 	network_hosts_add_list(all, c->pacemaker.hosts, c->pacemaker.host_count);
@@ -406,12 +422,45 @@ static void network_hosts_defer(const struct network_hosts *all, const struct sn
 	}
 }
 
+static bool network_hosts_is_remembered(const struct network_hosts *all, const char *name)
+{
+	INVENTORY_FOREACH(item, inventory_file_get(all->inventory))
+	{
+		if (item->presence != PRESENCE_RETIRED && host_is_same(item->host, name))
+			return true;
+	}
+	return false;
+}
+
+/* Only the CIB shows whether this node's report is needed, and both take about as long. So a
+ * one-shot command starts a helper that it has needed before at once, and uses its report only
+ * if the CIB calls for it. Other hosts or an HAProxy would change the helper's arguments. */
+static void network_hosts_start_early(struct network_hosts *all, const struct snapshot *snapshot)
+{
+	const struct cluster_settings *c = all->cluster;
+	struct utsname here;
+	if (all->scheduler->polling.once && all->here && all->hosts->count == 0 &&
+	    c->host_count + c->pacemaker.host_count + visibility_count_haproxies(snapshot) == 0 &&
+	    uname(&here) == 0 && network_hosts_is_remembered(all, here.nodename))
+		all->early = network_hosts_add_login(all, here.nodename, NULL, false);
+}
+
+static bool network_hosts_has_vips(const struct snapshot *snapshot)
+{
+	return snapshot->cib != NULL && snapshot->cib->data.cib->address_count > 0;
+}
+
 static void network_hosts_follow(void *user, const struct snapshot *snapshot)
 {
 	struct network_hosts *all = user;
 	network_hosts_add_servers(all, snapshot);
-	if (!all->has_nodes && snapshot->cib != NULL && snapshot->cib->data.cib->address_count > 0)
+	if (!all->has_nodes && network_hosts_has_vips(snapshot))
 		network_hosts_add_nodes(all);
+	else if (snapshot->cib != NULL || snapshot_awaited(snapshot) == NULL)
+		network_hosts_drop_early(all);
+	else if (!all->has_followed)
+		network_hosts_start_early(all, snapshot);
+	all->has_followed = true;
 	network_hosts_defer(all, snapshot);
 }
 
@@ -460,8 +509,13 @@ static void network_hosts_refresh(void *user)
 
 static void network_hosts_publish(void *user, struct snapshot *snapshot)
 {
-	const struct network_hosts *all = user;
+	struct network_hosts *all = user;
+	/* An early report must be in the same snapshot as the CIB, which may be joined at once. */
+	if (all->early != NULL && network_hosts_has_vips(snapshot))
+		network_hosts_add_nodes(all);
 	QUERY_FOREACH (const struct watched_host, host, all->hosts) {
+		if (host == all->early)
+			continue;
 		snapshot_add_network(snapshot, host->source.name, host->source.host, host->shown);
 		snapshot->network[snapshot->network_count - 1].reader =
 			io_reader_state(all->scheduler->polling.io, host->source.host);

@@ -3,18 +3,22 @@
 
 /* The query scheduler, in a whole engine on the fake clock. */
 
+#include <stdlib.h>
 #include <string.h>
+#include <sys/utsname.h>
 #include <time.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
 #include "diagnosis/changes/history.h"
 #include "model/loss.h"
+#include "model/network/facts.h"
 #include "model/node_tools.h"
 #include "model/problem.h"
 #include "model/units/service_wire.h"
 #include "model/units/services.h"
 #include "support/fake_engine.h"
+#include "support/state_directory.h"
 #include "support/test.h"
 
 #define NODE(name, id) \
@@ -494,11 +498,72 @@ static void a_single_reading_waits_out_an_election(void **state)
 	assert_false(fake_engine_has_problem(*state, "views-differ"));
 }
 
+#define HELPER    "holter-service-ask*network"
+#define STATUS_MS 30
+
+/* Runs a one-shot command on a node without HAProxy, and returns the time that it took. */
+static int64_t check_node(bool has_vip, int64_t helper_ms)
+{
+	void *state;
+	struct utsname here;
+	assert_int_equal(uname(&here), 0);
+	fake_engine_setup(&state);
+	setenv("XDG_STATE_HOME", state_directory(), 1);
+	struct fake_engine *fake = state;
+	fake->settings.name = "lab";
+	fake->options.once = true;
+	fake->discovery.service_helper = "holter-service-ask";
+	fake_engine_add(fake, SECTION_PACEMAKER, "local");
+	const char *configuration = arena_printf(
+		fake->arena,
+		"<cib epoch='1' admin_epoch='0' num_updates='0'><configuration><resources>"
+		"<primitive id='r' class='ocf' provider='heartbeat' type='%s'>"
+		"<instance_attributes id='p'><nvpair id='i' name='%s' value='192.0.2.1'/>"
+		"</instance_attributes></primitive></resources></configuration></cib>",
+		has_vip ? "IPaddr2" : "Dummy", has_vip ? "ip" : "fake");
+	const char *report = arena_printf(
+		fake->arena, "holter-network\t1\nhost\t%s\tunknown\tunknown\t\t\nend\n",
+		here.nodename);
+	fake_io_reply(fake->io, "crm_mon", (struct fake_reply){ GOOD, .delay_ms = STATUS_MS });
+	fake_io_reply(fake->io, "cibadmin",
+		      (struct fake_reply){ configuration, .delay_ms = STATUS_MS });
+	fake_io_reply(fake->io, HELPER, (struct fake_reply){ report, .delay_ms = helper_ms });
+	fake_engine_start(fake);
+	int64_t took_ms = 0;
+	for (; took_ms < 1000 && !engine_is_settled(fake->engine); took_ms++)
+		fake_io_advance(fake->io, 1);
+
+	const struct snapshot *snapshot = engine_cluster(fake->engine)->snapshot;
+	size_t reports = 0;
+	for (size_t i = 0; i < snapshot->network_count; i++) {
+		const struct section *section = snapshot->network[i].section;
+		assert_non_null(section);
+		reports += section->data.network->host != NULL;
+	}
+	assert_int_equal(reports, has_vip);
+	assert_in_range(fake_io_count(fake->io, HELPER), has_vip, 1);
+	assert_int_equal(fake_io_running(fake->io, HELPER), has_vip);
+	fake_engine_teardown(&state);
+	return took_ms;
+}
+
+static void a_known_node_is_queried_along_with_its_cib(UNUSED void **state)
+{
+	assert_int_equal(check_node(true, 20), STATUS_MS + 20);
+	assert_int_equal(check_node(true, 20), STATUS_MS);
+	assert_int_equal(check_node(true, 40), 40);
+	/* Without a VIP, the report is neither used nor awaited. */
+	assert_int_equal(check_node(false, 20), STATUS_MS);
+	assert_int_equal(check_node(false, 40), STATUS_MS);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_query_has_its_default_timeout_and_says_why),
 		cmocka_unit_test(an_explicit_timeout_reaches_each_query),
+		cmocka_unit_test_setup_teardown(a_known_node_is_queried_along_with_its_cib,
+						state_directory_make, state_directory_remove),
 		FAKE_ENGINE_TEST(a_hung_query_leaves_half_of_the_timeout_to_the_next),
 		FAKE_ENGINE_TEST(the_reason_of_a_failure_does_not_time_out_with_the_servers),
 		FAKE_ENGINE_TEST(the_reason_of_a_failure_comes_first_and_goes_with_it),
