@@ -574,19 +574,20 @@ static void request_meters_end_alarm(struct request_series *series)
 	}
 }
 
-/* A process that ended unseen has taken its counts along, so the others' say nothing about the rate
- * of that time. Returns the time that a frontend's requests of the round usually take. */
-static int64_t request_meters_find_counted_ms(const struct request_meter *meter)
+/* The time that a frontend's requests of the round have taken. If that is in doubt, it is the time
+ * that they usually take, so that the rate stays. A process that ended unseen has taken its counts
+ * along. An HAProxy that responds late has the requests of rounds that have ended without it. */
+static int64_t request_meters_find_counted_ms(const struct request_meter *meter, int64_t late_ms)
 {
 	const struct request_increase *round = &meter->round;
 	const struct judge *judge = &meter->series.tracks[REQUEST_REFUSALS];
 	const struct judge_sum sum = request_series_sum(round, HAP_FRONTEND, REQUEST_REFUSALS);
-	if (meter->signs.reloaded_ms <= meter->signs.read_ms || sum.ms <= TALLY_GAP_MS ||
-	    judge->recent_good < 1)
+	const bool is_reloaded = meter->signs.reloaded_ms > meter->signs.read_ms;
+	if (MAX(is_reloaded ? sum.ms : 0, late_ms) <= TALLY_GAP_MS || judge->recent_good < 1)
 		return round->counted_ms;
 	const double ms =
 		(double)sum.all * judge->recent_ms / (judge->recent_good + judge->recent_failed);
-	return (int64_t)MIN(ms + 1, (double)sum.ms);
+	return (int64_t)MIN(ms + 1, (double)(sum.ms + late_ms));
 }
 
 /* `service` is the backend if that has servers, or NULL. */
@@ -608,8 +609,10 @@ static void request_meters_end_round(struct history *history, struct request_met
 	/* The polls of several HAProxys cover the same time. */
 	if (!round->is_hanging)
 		round->ms = MIN(round->ms, gap_ms);
+	const int64_t late_ms = MAX(round->counted_ms - round->ms, 0);
+	round->counted_ms -= late_ms;
 	if (series->type == HAP_FRONTEND && history->is_continuous && meter->rounds > 0)
-		round->counted_ms = request_meters_find_counted_ms(meter);
+		round->counted_ms = request_meters_find_counted_ms(meter, late_ms);
 	const bool is_left = service != NULL && diversions_follow_exit(history, meter);
 	/* The sink's judge has already waited out a burst. */
 	const bool is_proven = service != NULL &&

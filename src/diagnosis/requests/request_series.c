@@ -201,7 +201,7 @@ size_t request_series_verdict(const struct request_series *s, const struct failu
 /* The successes that a reload has discarded are not missing. */
 static int64_t request_series_counted_ms(const struct request_increase *more)
 {
-	return more->counted_ms > 0 ? MIN(more->counted_ms, more->ms) : more->ms;
+	return more->counted_ms > 0 ? more->counted_ms : more->ms;
 }
 
 /* Handshakes are compared with each other: requests go on over open connections and other ports. */

@@ -19,7 +19,7 @@
 
 struct request_increase {
 	int64_t ms;
-	int64_t counted_ms; /* the part of `ms` after a reload of a frontend; 0: all of it */
+	int64_t counted_ms; /* in which a frontend has counted them, as after a reload; 0: `ms` */
 	int64_t all; /* without failed handshakes */
 	int64_t handshakes; /* completed ones */
 	int64_t lost[FAILURE_MODE_COUNT]; /* by the index of the failure mode */
