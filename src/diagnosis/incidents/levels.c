@@ -193,11 +193,10 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 	level->is_in_doubt |= signs->is_waiting || signs->failed_ms >= due_ms || is_unread;
 	if (is_untried)
 		return true;
-	/* A service that had clients gets a second hold in which to serve one. */
+	/* A service that had clients gets a second hold, unless it has served one late in the first. */
 	const bool had_clients = incident_is_within(update, signs->served_ms, HANG_DOUBT_MS);
 	if (level->severity == SEVERITY_CRITICAL && had_clients &&
-	    signs->served_ms < level->better_ms - update->hold_ms &&
-	    now_ms < due_ms + update->hold_ms)
+	    signs->served_ms < due_ms - update->hold_ms / 2 && now_ms < due_ms + update->hold_ms)
 		return true;
 	/* After holter's restart, a restored level counts as failing until there is a success. */
 	const bool is_unsampled = signs->served_ms == 0 && signs->failed_ms == 0;
