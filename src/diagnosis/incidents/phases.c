@@ -233,8 +233,13 @@ static int64_t phases_date_cause(const struct incident_update *update,
 	if (phases_has_stood(update, it) && phases_is_cause(it, lead) && !p->over && !known->over) {
 		if (phases_extent(statement) > phases_extent(&known->statement))
 			return update->now_ms;
+		/* A relapse before any client was served continues the outage, in whatever state. */
+		const bool is_relapse = it->phase == LIVE_FAILING && !it->is_served &&
+					history_seen_ms(update->history, p->code, p->subject) >
+						MAX(known->since_ms, it->seen_ms) + update->hold_ms;
 		if (phases_extent(statement) == phases_extent(&known->statement) &&
-		    same_text(statement->state, known->statement.state) && known->since_ms >= 0)
+		    (is_relapse || same_text(statement->state, known->statement.state)) &&
+		    known->since_ms >= 0)
 			return known->since_ms;
 	}
 	/* A notice can be days old when it turns into a fault. */
