@@ -109,6 +109,11 @@ RARE = {
     "a scan begins as denials end": "--frontends --noise 9100077",
     "a lower share of errors follows an outage": "--mixed 9211148",
     "no request ends in the first seconds after holter's restart": "--mixed 9901197",
+    "denials begin just after the busy HAProxy is back in sight": "--mixed 9950901",
+    "a VIP's node is lost a second after the VIP has returned": "--mixed 9952563",
+    "a reload renews the age of a node's dead servers": "--mixed 9951698",
+    "a clone stops again before its servers are up": "--mixed 10102298",
+    "a deploy splits a server's fault in two": "--mixed 10104591",
 }
 
 

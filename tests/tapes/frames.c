@@ -350,6 +350,7 @@ static uint64_t frames_digest(const struct problems *problems)
 	for (size_t i = 0; i < all->open_count; i++) {
 		const struct live_incident *it = &all->items[i];
 		digest = hash_mix(hash_mix(digest, it->phase), it->cause.id);
+		digest = hash_mix(digest, (uint64_t)it->cause.since_ms);
 		digest = hash_mix(hash_mix(digest, live_incident_count_hit(it)), it->is_cause_over);
 		digest = hash_text(hash_mix(digest, it->cause.statement.also.count),
 				   text_or(it->location.at.node, ""));
