@@ -114,6 +114,7 @@ RARE = {
     "a reload renews the age of a node's dead servers": "--mixed 9951698",
     "a clone stops again before its servers are up": "--mixed 10102298",
     "a deploy splits a server's fault in two": "--mixed 10104591",
+    "a VIP crashes while a lost node is being fenced": "--mixed 10203809",
 }
 
 

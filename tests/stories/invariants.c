@@ -323,17 +323,37 @@ static bool invariants_is_retold(const struct moment *m, const struct trace_mess
 	       strcmp(message->text, message->previous->text) != 0;
 }
 
-/* Whether Pacemaker has been unable to start what these services need, so that waiting did not
- * help. Each such event is news once. */
-static bool invariants_needs_operator(const struct moment *m, const struct trace_message *message)
+/* Whether Pacemaker has been unable to start what a message's services need. */
+static bool invariants_needs_operator(const struct story_event *event,
+				      const struct trace_message *message)
+{
+	return event->kind >= STORY_RESOURCE && event->kind <= STORY_HAPROXY && event->share >= 1 &&
+	       (event->kind != STORY_RESOURCE || (event->services & message->services) != 0);
+}
+
+/* Whether a fault has just begun during a fault of another kind. */
+static bool invariants_is_second_cause(const struct moment *m, const struct story_event *event)
+{
+	if (event->kind > STORY_NODE ||
+	    event->from_s < m->at_s - m->bounds.detect_s - m->bounds.tell_s)
+		return false;
+	VEC_FOREACH (const struct story_event, first, &m->trace->story->events) {
+		if (first->kind <= STORY_NODE && first->kind != event->kind &&
+		    first->from_s < event->from_s && first->until_s > event->from_s)
+			return true;
+	}
+	return false;
+}
+
+/* A second cause is news once, and so is a failed start, after which waiting does not help. */
+static bool invariants_has_new_cause(const struct moment *m, const struct trace_message *message)
 {
 	int untold = 0;
 	int first_s = m->at_s;
 	VEC_FOREACH (const struct story_event, event, &m->trace->story->events) {
-		if (event->kind < STORY_RESOURCE || event->kind > STORY_HAPROXY ||
-		    event->share < 1 || event->from_s > m->at_s ||
-		    event->until_s < message->previous->at_s ||
-		    (event->kind == STORY_RESOURCE && (event->services & message->services) == 0))
+		if (event->from_s > m->at_s || event->until_s < message->previous->at_s ||
+		    !(invariants_needs_operator(event, message) ||
+		      invariants_is_second_cause(m, event)))
 			continue;
 		untold++;
 		first_s = MIN(first_s, event->from_s);
@@ -348,7 +368,7 @@ static bool invariants_needs_operator(const struct moment *m, const struct trace
 static bool invariants_is_worse(const struct moment *m, const struct trace_message *message)
 {
 	return invariants_tells_more(m, message) ||
-	       ((message->services == 0 || invariants_needs_operator(m, message)) &&
+	       ((message->services == 0 || invariants_has_new_cause(m, message)) &&
 		strcmp(message->text, message->previous->text) != 0);
 }
 
