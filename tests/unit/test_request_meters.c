@@ -28,6 +28,7 @@ struct traffic {
 	int aborts; /* of the first one's, by their clients */
 	int cancels; /* of streams that the last one has responded to */
 	bool is_late; /* that HAProxy has not responded to this poll yet */
+	bool is_standby_late; /* the second one has not */
 };
 
 struct counters {
@@ -46,6 +47,8 @@ static struct {
 	int rate; /* requests to each server in a poll */
 	unsigned seed;
 	bool is_tcp;
+	bool has_frontend;
+	int64_t denied[2]; /* by the frontend of each HAProxy */
 	int64_t polls;
 	int64_t reloads;
 	int64_t failed;
@@ -107,6 +110,15 @@ static void add_counters(struct hap_row *row, const struct counters *c, size_t c
 	row->numbers[HAP_TTIME] = 20000 * sum.timeouts / (sum.good + sum.timeouts + 1);
 }
 
+static void add_frontend(struct builder *b, size_t haproxy)
+{
+	struct hap_row *row = builder_row(b, HAP_FRONTEND, "www", "FRONTEND", "OPEN");
+	add_counters(row, watch.counters[haproxy], SERVERS);
+	row->numbers[HAP_DREQ] = row->numbers[HAP_HRSP_4XX] = watch.denied[haproxy];
+	row->numbers[HAP_STOT] += watch.denied[haproxy];
+	row->numbers[HAP_REQ_TOT] += watch.denied[haproxy];
+}
+
 /* Returns the severity of the problems about requests. */
 static enum severity poll_once(const struct traffic *traffic)
 {
@@ -120,6 +132,8 @@ static enum severity poll_once(const struct traffic *traffic)
 		info->uptime_s += watch.polls * 2;
 		info->pid += watch.reloads;
 		info->idle_percent = 90;
+		if (watch.has_frontend)
+			add_frontend(b, n);
 		for (size_t i = 0; i < SERVERS; i++) {
 			const char *status =
 				i == 0 && traffic->status != NULL ? traffic->status : "UP";
@@ -133,7 +147,8 @@ static enum severity poll_once(const struct traffic *traffic)
 	watch.built = built_new(b);
 	const int64_t now_ms = BUILDER_NOW_MS + watch.polls * POLL_MS;
 	for (size_t n = 0; n < 2; n++) {
-		if (!traffic->is_late || n != traffic->haproxy)
+		if (!(traffic->is_late && n == traffic->haproxy) &&
+		    !(traffic->is_standby_late && n == 1))
 			watch.read_ms[n] = now_ms;
 		watch.built.snapshot->sources[n].status.confirmed_ms = watch.read_ms[n];
 	}
@@ -444,6 +459,45 @@ static void one_servers_partial_failure_rarely_ends_by_chance(void **state)
 	assert_in_range(ends, 0, failed / 10000);
 }
 
+static void begin_with_frontend(void)
+{
+	begin(6, 1);
+	watch.has_frontend = true;
+	PLAY(20, ALL(0));
+}
+
+/* Returns the worst severity while the first HAProxy denies all requests. */
+static enum severity deny_all(int polls)
+{
+	const int rate = watch.rate;
+	enum severity worst = SEVERITY_OK;
+	watch.rate = 0;
+	while (polls-- > 0) {
+		watch.denied[0] += SERVERS * rate;
+		worst = severity_worse(worst, PLAY(1, ALL(0)));
+	}
+	watch.rate = rate;
+	return worst;
+}
+
+static void a_late_haproxy_does_not_raise_the_usual_rate(void **state)
+{
+	begin_with_frontend();
+	PLAY(100, .is_late = true);
+	assert_int_equal(PLAY(2, ALL(0)), SEVERITY_OK);
+	assert_int_equal(deny_all(4), SEVERITY_CRITICAL);
+	end();
+}
+
+static void a_scan_of_a_late_standby_is_no_outage(void **state)
+{
+	begin_with_frontend();
+	PLAY(27, .is_standby_late = true);
+	watch.denied[1] += 200;
+	assert_int_equal(PLAY(10, ALL(0)), SEVERITY_OK);
+	end();
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -466,6 +520,8 @@ int main(void)
 		cmocka_unit_test(stragglers_count_only_toward_their_incident),
 		cmocka_unit_test(one_servers_own_requests_end_its_failure),
 		cmocka_unit_test(one_servers_partial_failure_rarely_ends_by_chance),
+		cmocka_unit_test(a_late_haproxy_does_not_raise_the_usual_rate),
+		cmocka_unit_test(a_scan_of_a_late_standby_is_no_outage),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

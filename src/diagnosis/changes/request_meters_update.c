@@ -582,12 +582,17 @@ static int64_t request_meters_find_counted_ms(const struct request_meter *meter,
 	const struct request_increase *round = &meter->round;
 	const struct judge *judge = &meter->series.tracks[REQUEST_REFUSALS];
 	const struct judge_sum sum = request_series_sum(round, HAP_FRONTEND, REQUEST_REFUSALS);
-	const bool is_reloaded = meter->signs.reloaded_ms > meter->signs.read_ms;
-	if (MAX(is_reloaded ? sum.ms : 0, late_ms) <= TALLY_GAP_MS || judge->recent_good < 1)
+	if (judge->recent_good < 1)
 		return round->counted_ms;
-	const double ms =
-		(double)sum.all * judge->recent_ms / (judge->recent_good + judge->recent_failed);
-	return (int64_t)MIN(ms + 1, (double)(sum.ms + late_ms));
+	if (meter->signs.reloaded_ms > meter->signs.read_ms && sum.ms > TALLY_GAP_MS) {
+		const double all = judge->recent_good + judge->recent_failed;
+		return (int64_t)MIN((double)sum.all * judge->recent_ms / all + 1, (double)sum.ms);
+	}
+	if (late_ms <= TALLY_GAP_MS)
+		return round->counted_ms;
+	/* Only successes add time: a scan of a standby would otherwise seem to have replaced them. */
+	const double ms = (double)(sum.all - sum.failed) * judge->recent_ms / judge->recent_good;
+	return MAX((int64_t)MIN(ms, (double)(sum.ms + late_ms)), sum.ms);
 }
 
 /* `service` is the backend if that has servers, or NULL. */
