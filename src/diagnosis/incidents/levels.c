@@ -198,7 +198,7 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 	if (level->severity == SEVERITY_CRITICAL && had_clients &&
 	    signs->served_ms < due_ms - update->hold_ms / 2 && now_ms < due_ms + update->hold_ms)
 		return true;
-	/* After holter's restart, a restored level counts as failing until there is a success. */
+	/* A backend that has had no request counts as failing at holter's start or the last reload. */
 	const bool is_unsampled = signs->served_ms == 0 && signs->failed_ms == 0;
 	const int64_t failed_ms = is_unsampled ? signs->reloaded_ms : signs->failed_ms;
 	/* With little traffic, a hold can pass without any request. Only time between polls counts. */

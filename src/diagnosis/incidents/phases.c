@@ -219,6 +219,16 @@ static bool phases_has_stood(const struct incident_update *update, const struct 
 	       phases_is_recounting(update, &it->cause, 2 * update->hold_ms);
 }
 
+/* Whether the cause has gone and returned within one outage, which then keeps its age. */
+static bool phases_is_relapse(const struct incident_update *update, const struct live_incident *it)
+{
+	const int64_t seen_ms = history_seen_ms(update->history, it->cause.code, it->cause.subject);
+	const int64_t returned_ms =
+		seen_ms < 0 && it->cause_gone_ms >= 0 ? update->now_ms : seen_ms;
+	return it->phase == LIVE_FAILING && !it->is_served &&
+	       returned_ms > MAX(it->cause.since_ms, it->seen_ms) + update->hold_ms;
+}
+
 /* Since when the lead's line has been true. HAProxy forgets that when it is reloaded, so a statement
  * that holter has watched all along keeps its time. */
 static int64_t phases_date_cause(const struct incident_update *update,
@@ -233,12 +243,9 @@ static int64_t phases_date_cause(const struct incident_update *update,
 	if (phases_has_stood(update, it) && phases_is_cause(it, lead) && !p->over && !known->over) {
 		if (phases_extent(statement) > phases_extent(&known->statement))
 			return update->now_ms;
-		/* A relapse before any client was served continues the outage, in whatever state. */
-		const bool is_relapse = it->phase == LIVE_FAILING && !it->is_served &&
-					history_seen_ms(update->history, p->code, p->subject) >
-						MAX(known->since_ms, it->seen_ms) + update->hold_ms;
 		if (phases_extent(statement) == phases_extent(&known->statement) &&
-		    (is_relapse || same_text(statement->state, known->statement.state)) &&
+		    (same_text(statement->state, known->statement.state) ||
+		     phases_is_relapse(update, it)) &&
 		    known->since_ms >= 0)
 			return known->since_ms;
 	}
