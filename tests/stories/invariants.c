@@ -226,8 +226,8 @@ static bool invariants_begins_fault(const struct story *story, const struct stor
 		return event->kind < STORY_RESTART && event->kind != STORY_RELOAD;
 	VEC_FOREACH (const struct story_event, fault, &story->events) {
 		if (fault->kind <= STORY_FREEZE && fault->from_s < event->from_s &&
-		    fault->until_s > event->until_s && (fault->nodes & event->nodes) != 0 &&
-		    (fault->services & event->services) != 0)
+		    fault->until_s > event->until_s && (fault->nodes & ~event->nodes) == 0 &&
+		    (fault->services & ~event->services) == 0)
 			return true;
 	}
 	return false;
