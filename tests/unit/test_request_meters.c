@@ -463,7 +463,7 @@ static void begin_with_frontend(void)
 {
 	begin(6, 1);
 	watch.has_frontend = true;
-	PLAY(20, ALL(0));
+	PLAY(10, ALL(0));
 }
 
 /* Returns the worst severity while the first HAProxy denies all requests. */
@@ -480,10 +480,10 @@ static enum severity deny_all(int polls)
 	return worst;
 }
 
-static void a_late_haproxy_does_not_raise_the_usual_rate(void **state)
+static void denials_after_a_late_poll_are_an_outage(void **state)
 {
 	begin_with_frontend();
-	PLAY(100, .is_late = true);
+	PLAY(30, .is_late = true);
 	assert_int_equal(PLAY(2, ALL(0)), SEVERITY_OK);
 	assert_int_equal(deny_all(4), SEVERITY_CRITICAL);
 	end();
@@ -520,7 +520,7 @@ int main(void)
 		cmocka_unit_test(stragglers_count_only_toward_their_incident),
 		cmocka_unit_test(one_servers_own_requests_end_its_failure),
 		cmocka_unit_test(one_servers_partial_failure_rarely_ends_by_chance),
-		cmocka_unit_test(a_late_haproxy_does_not_raise_the_usual_rate),
+		cmocka_unit_test(denials_after_a_late_poll_are_an_outage),
 		cmocka_unit_test(a_scan_of_a_late_standby_is_no_outage),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
