@@ -29,6 +29,8 @@ struct traffic {
 	int cancels; /* of streams that the last one has responded to */
 	bool is_late; /* that HAProxy has not responded to this poll yet */
 	bool is_standby_late; /* the second one has not */
+	bool is_renamed; /* the backend */
+	bool has_lost_haproxy; /* the second one */
 };
 
 struct counters {
@@ -126,6 +128,7 @@ static enum severity poll_once(const struct traffic *traffic)
 	if (watch.polls++ > 0)
 		built_done(&watch.built);
 	serve(traffic);
+	const char *backend = traffic->is_renamed ? "new" : "api";
 	struct builder *b = builder_new();
 	for (size_t n = 0; n < 2; n++) {
 		struct hap_info *info = builder_haproxy(b, n == 0 ? "lb1" : "lb2");
@@ -137,12 +140,12 @@ static enum severity poll_once(const struct traffic *traffic)
 		for (size_t i = 0; i < SERVERS; i++) {
 			const char *status =
 				i == 0 && traffic->status != NULL ? traffic->status : "UP";
-			struct hap_row *row = builder_row(b, HAP_SERVER, "api", names[i], status);
+			struct hap_row *row = builder_row(b, HAP_SERVER, backend, names[i], status);
 			row->texts[HAP_CHECK_STATUS] = status == traffic->status ? "L7STS" : "L7OK";
 			add_counters(row, &watch.counters[n][i], 1);
 		}
-		add_counters(builder_row(b, HAP_BACKEND, "api", "BACKEND", "UP"), watch.counters[n],
-			     SERVERS);
+		add_counters(builder_row(b, HAP_BACKEND, backend, "BACKEND", "UP"),
+			     watch.counters[n], SERVERS);
 	}
 	watch.built = built_new(b);
 	const int64_t now_ms = BUILDER_NOW_MS + watch.polls * POLL_MS;
@@ -152,6 +155,8 @@ static enum severity poll_once(const struct traffic *traffic)
 			watch.read_ms[n] = now_ms;
 		watch.built.snapshot->sources[n].status.confirmed_ms = watch.read_ms[n];
 	}
+	if (traffic->has_lost_haproxy)
+		watch.built.snapshot->sources[1].status.state = FETCH_FAILED;
 	history_observe(watch.history, watch.built.cluster, now_ms);
 	watch.built.problems = problems_judge(watch.built.cluster, watch.history, now_ms, NULL);
 	history_note(watch.history, watch.built.problems, now_ms);
@@ -226,6 +231,18 @@ static void an_outage_ends_with_the_first_good_poll(void **state)
 		assert_all_were_counted(outages);
 	}
 	end();
+}
+
+static void a_removed_backend_is_held_only_if_an_haproxy_may_still_have_it(void **state)
+{
+	for (int is_lost = 0; is_lost <= 1; is_lost++) {
+		begin(2, 1);
+		assert_int_equal(PLAY(20, ALL(100)), SEVERITY_CRITICAL);
+		PLAY(5, .is_renamed = true, .has_lost_haproxy = is_lost);
+		const struct live_incidents *all = watch.built.problems->incidents;
+		assert_int_equal(live_incidents_level(all, "api") != NULL, is_lost);
+		end();
+	}
 }
 
 static void a_periodic_check_reports_what_has_ended(void **state)
@@ -502,6 +519,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_outage_ends_with_the_first_good_poll),
+		cmocka_unit_test(a_removed_backend_is_held_only_if_an_haproxy_may_still_have_it),
 		cmocka_unit_test(a_periodic_check_reports_what_has_ended),
 		cmocka_unit_test(a_stream_that_ends_beside_a_hang_was_served),
 		cmocka_unit_test(requests_that_hang_at_a_reload_count_as_failed),

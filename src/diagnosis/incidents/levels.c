@@ -153,6 +153,15 @@ static bool levels_is_still_down(const struct problems *problems, const struct s
 	       levels_is_unconfirmed(problems, service);
 }
 
+/* Whether every HAProxy responds without this backend, so that no request can show its recovery. */
+static bool levels_is_removed(const struct path *path, const struct service_level *level)
+{
+	const struct snapshot *snapshot = path->cluster->snapshot;
+	return level->is_backend && path_service(path, level->service) == PATH_NONE &&
+	       visibility_count_haproxies(snapshot) > 0 &&
+	       visibility_has_all(snapshot, SECTION_HAPROXY);
+}
+
 /* For a level that is no longer observed: returns whether it still holds. */
 static bool levels_hold(const struct incident_update *update, struct service_level *level)
 {
@@ -185,6 +194,8 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 					       (signs->failed_ms > level->better_ms || is_untried));
 	if (now_ms < due_ms)
 		return true;
+	if (levels_is_removed(update->problems->path, level))
+		return false;
 	const bool may_hang = is_blocked && now_ms - signs->served_ms > update->hold_ms;
 	const int64_t doubt_ms = may_hang ? HANG_DOUBT_MS : DOUBT_MS;
 	if (level->severity < SEVERITY_WARNING || now_ms >= due_ms + doubt_ms)
