@@ -573,6 +573,10 @@ static void lost_requests_add_verdict(struct rule_context *ctx, const struct fai
 					served->readings->quiet_ms[mode->lost[0]]);
 		return;
 	}
+	/* It may have been a notice for months before this alarm. */
+	const int64_t seen_ms = ctx->history == NULL ? -1 : rules_seen_ms(ctx, p->subject);
+	if (judge == served->series->tracks && seen_ms >= 0 && seen_ms < served->series->alarm_ms)
+		p->since_ms = served->series->alarm_ms;
 	if (served->series->is_failing_over && mode->is_of_server && !loss.is_total)
 		grade_note(p, GRADE_PARTIAL);
 	/* A stray success does not end a frontend's outage. */
