@@ -115,6 +115,8 @@ RARE = {
     "a clone stops again before its servers are up": "--mixed 10102298",
     "a deploy splits a server's fault in two": "--mixed 10104591",
     "a VIP crashes while a lost node is being fenced": "--mixed 10203809",
+    "a deploy and a reload each hide a frozen server": "--mixed 10300636",
+    "a notice turns into an outage within another incident": "--mixed 10301660",
 }
 
 

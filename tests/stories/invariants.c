@@ -219,18 +219,19 @@ static bool invariants_told(const struct moment *m)
 	return untold == 0;
 }
 
-/* Maintenance hides a server's fault, which then begins a second time. */
-static bool invariants_begins_fault(const struct story *story, const struct story_event *event)
+/* How often the screen has left OK since then. Maintenance or a reload can hide a fault for a while. */
+static int invariants_count_alarms(const struct moment *m, int since_s)
 {
-	if (event->kind != STORY_DEPLOY)
-		return event->kind < STORY_RESTART && event->kind != STORY_RELOAD;
-	VEC_FOREACH (const struct story_event, fault, &story->events) {
-		if (fault->kind <= STORY_FREEZE && fault->from_s < event->from_s &&
-		    fault->until_s > event->until_s && (fault->nodes & ~event->nodes) == 0 &&
-		    (fault->services & ~event->services) == 0)
-			return true;
+	int count = 0;
+	bool was_ok = true;
+	for (int at_s = MAX(since_s, 0); at_s <= m->at_s; at_s++) {
+		const struct trace_second *then = &m->trace->seconds[at_s];
+		if (!then->has_screen)
+			continue;
+		count += was_ok && then->status >= SEVERITY_WARNING;
+		was_ok = then->status < SEVERITY_WARNING;
 	}
-	return false;
+	return count;
 }
 
 /* How long the end of an open alert may take. One without services can be about any fault. */
@@ -240,8 +241,10 @@ static int invariants_end_bound_s(const struct moment *m, const struct trace_mes
 	const uint32_t told = invariants_find_told(open);
 	int times = invariants_count_outages(m, told, open->at_s - FLAPPING_WINDOW_S, m->at_s);
 	VEC_FOREACH (const struct story_event, event, &m->trace->story->events)
-		times += told == 0 && event->from_s <= m->at_s &&
-			 invariants_begins_fault(m->trace->story, event);
+		times += told == 0 && event->from_s <= m->at_s && event->kind < STORY_RESTART &&
+			 event->kind != STORY_RELOAD;
+	if (told == 0)
+		times = MAX(times, invariants_count_alarms(m, open->at_s - FLAPPING_WINDOW_S));
 	if (times >= FLAPPING_OUTAGES)
 		return bounds->tell_s + bounds->flapping_s;
 	if ((told == 0 || m->trace->story->kills) &&
