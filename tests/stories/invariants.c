@@ -219,18 +219,12 @@ static bool invariants_told(const struct moment *m)
 	return untold == 0;
 }
 
-/* How often the screen has left OK since then. Maintenance or a reload can hide a fault for a while. */
-static int invariants_count_alarms(const struct moment *m, int since_s)
+/* How often an alert has begun since then. Maintenance or a reload can hide its fault for a while. */
+static int invariants_count_begins(const struct trace_message *message, int since_s)
 {
 	int count = 0;
-	bool was_ok = true;
-	for (int at_s = MAX(since_s, 0); at_s <= m->at_s; at_s++) {
-		const struct trace_second *then = &m->trace->seconds[at_s];
-		if (!then->has_screen)
-			continue;
-		count += was_ok && then->status >= SEVERITY_WARNING;
-		was_ok = then->status < SEVERITY_WARNING;
-	}
+	for (; message != NULL && message->at_s >= since_s; message = message->previous)
+		count += message->what == TRACE_BEGIN;
 	return count;
 }
 
@@ -244,7 +238,7 @@ static int invariants_end_bound_s(const struct moment *m, const struct trace_mes
 		times += told == 0 && event->from_s <= m->at_s && event->kind < STORY_RESTART &&
 			 event->kind != STORY_RELOAD;
 	if (told == 0)
-		times = MAX(times, invariants_count_alarms(m, open->at_s - FLAPPING_WINDOW_S));
+		times = MAX(times, invariants_count_begins(open, open->at_s - FLAPPING_WINDOW_S));
 	if (times >= FLAPPING_OUTAGES)
 		return bounds->tell_s + bounds->flapping_s;
 	if ((told == 0 || m->trace->story->kills) &&
