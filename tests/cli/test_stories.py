@@ -117,6 +117,7 @@ RARE = {
     "a VIP crashes while a lost node is being fenced": "--mixed 10203809",
     "a deploy and a reload each hide a frozen server": "--mixed 10300636",
     "a notice turns into an outage within another incident": "--mixed 10301660",
+    "a reload hides one of two frozen nodes for longer": "--mixed 10400643",
 }
 
 
@@ -161,6 +162,14 @@ class Stories(Case):
         words = "--show", "--healthy", "--services=1", "--rate=10", "--interval=2", "--seconds=150", "--event=60-61:reload", "1"
         self.assertIn("begin critical tls-refused", play("--event=60-100:tls", *words))
         self.assertNotIn("NOTIFY", play("--event=60-100:scan:1/1:200", *words))
+
+    def test_each_listen_section_is_charged_with_its_own_failed_handshakes(self):
+        for services in ("123", "2"):
+            with self.subTest(services):
+                shown = play("--show", "--services=3", "--rate=30", "--seconds=120", f"--event=30-70:tls:{services}/123", "3")
+                lost = sum(map(int, re.findall(r"CLIENTS +\w+: (\d+) of", shown)))
+                counted = int(re.search(r"end critical .*; (\d+) requests failed", shown)[1])
+                self.assertAlmostEqual(counted / lost, 1, delta=0.1)
 
     def check_rare_kinds(self, third):
         """Each of this file's processes gets a third."""

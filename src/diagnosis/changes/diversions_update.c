@@ -229,20 +229,43 @@ static bool diversions_is_proven(const struct request_meter *service)
 	       service->series.tracks->recent_good >= MISSING_LEAST;
 }
 
-static bool diversions_is_victim(const struct history *history, const struct request_meter *service)
+/* Whether a service's lull began with an outage that has lasted for `span_ms`. */
+static bool diversions_is_victim(const struct request_meter *service, int64_t span_ms)
 {
 	const struct diversion_lull *lull = &service->lull;
 	if (lull->is_charged || request_series_is_diverted(&service->series))
 		return true;
-	/* A listen section's clients pass no other frontend. */
-	if (history->sink.is_frontend && !diversions_is_sink(history, service->name) &&
-	    request_meters_find(history, HAP_FRONTEND, service->name) != NULL)
-		return false;
 	/* Either may have been judged a round earlier, and a round has both states. */
 	const double slack_ms = 2 * (double)service->round.ms;
-	const double early_ms = (double)(lull->ms - history->sink.span_ms);
+	const double early_ms = (double)(lull->ms - span_ms);
 	return diversions_is_proven(service) && !judge_is_alarmed(service->series.tracks) &&
 	       early_ms <= slack_ms + EARLY_GAPS / lull->rate && -early_ms <= slack_ms + LATE_MS;
+}
+
+/* Whether the sink has taken a service's requests. A listen section's pass no other frontend. */
+static bool diversions_is_taken(const struct history *history, const struct request_meter *service,
+				const struct cluster *cluster, const struct cluster_proxy *proxy)
+{
+	const struct diversion_sink *sink = &history->sink;
+	const bool is_new =
+		!service->lull.is_charged && !request_series_is_diverted(&service->series);
+	if (is_new && sink->is_frontend && !diversions_is_sink(history, service->name) &&
+	    request_meters_find(history, HAP_FRONTEND, service->name) != NULL)
+		return false;
+	return diversions_has_sink(history) && diversions_is_behind(sink, cluster, proxy) &&
+	       diversions_is_victim(service, sink->span_ms);
+}
+
+/* Whether a listen section's own frontend has refused its requests. There is only one sink, but a
+ * bad certificate breaks all sections at once. */
+static bool diversions_is_refused(const struct history *history,
+				  const struct request_meter *service)
+{
+	const struct request_meter *own = request_meters_find(history, HAP_FRONTEND, service->name);
+	const struct judge *outage = own == NULL || own->turn != history->turn
+					     ? NULL
+					     : diversions_find_outage(&own->series);
+	return outage != NULL && diversions_is_victim(service, judge_segment(outage).ms);
 }
 
 bool diversions_charge(struct history *history, struct request_meter *service,
@@ -258,9 +281,8 @@ bool diversions_charge(struct history *history, struct request_meter *service,
 		history->sink.has_takers |= may_take && round->all > request_series_failed(round);
 		return false;
 	}
-	if (!diversions_has_sink(history) ||
-	    !diversions_is_behind(&history->sink, cluster, proxy) ||
-	    !diversions_is_victim(history, service)) {
+	const bool is_refused = diversions_is_refused(history, service);
+	if (!is_refused && !diversions_is_taken(history, service, cluster, proxy)) {
 		lull->is_charged = false;
 		return false;
 	}
@@ -270,13 +292,13 @@ bool diversions_charge(struct history *history, struct request_meter *service,
 	lull->is_charged = true;
 	history->sink.has_takers = false;
 	service->ended = judge_plus(service->ended, (struct judge_sum){ lost, lost, 0 });
-	const int64_t uncounted = history->sink.has_servers ? 0 : lost;
+	const int64_t uncounted = history->sink.has_servers && !is_refused ? 0 : lost;
 	service->diverted = requests_clamp(service->diverted + uncounted);
 	service->recent += (double)uncounted;
 	if (lost > 0)
 		service->clean_ms = 0;
 	/* A listen section has the alarm of its own frontend. */
-	if (diversions_is_sink(history, service->name))
+	if (is_refused || diversions_is_sink(history, service->name))
 		return false;
 	round->lost[request_series_index(PROBLEM_TRAFFIC_STOPPED)] = lost;
 	round->all += lost;
