@@ -50,7 +50,8 @@ class Bare(sshd_case.SshdCase):
         if hasattr(self, "holter"):
             self.holter.kill()
         wait_until(lambda: not processes("holter-(loader|reader|session)"))
-        self.assertEqual([path for directory in DIRECTORIES for path in glob.glob(f"{directory}/holter.????????")], [])
+        # The file's other processes share some of these directories, and can have a file there for a moment.
+        wait_until(lambda: not any(glob.glob(f"{directory}/holter.????????") for directory in DIRECTORIES))
 
     def assert_reads(self, *options, vip, user="member"):
         """HAProxy's socket is root's, and only the reader finds the VIP, unless an earlier run has remembered it."""
