@@ -234,11 +234,18 @@ static int invariants_end_bound_s(const struct moment *m, const struct trace_mes
 	const struct expect_bounds *bounds = &m->bounds;
 	const uint32_t told = invariants_find_told(open);
 	int times = invariants_count_outages(m, told, open->at_s - FLAPPING_WINDOW_S, m->at_s);
-	VEC_FOREACH (const struct story_event, event, &m->trace->story->events)
-		times += told == 0 && event->from_s <= m->at_s && event->kind < STORY_RESTART &&
-			 event->kind != STORY_RELOAD;
+	int faults = 0, pauses = 0;
+	VEC_FOREACH (const struct story_event, event, &m->trace->story->events) {
+		if (event->from_s > m->at_s)
+			continue;
+		if (event->kind == STORY_RELOAD || event->kind == STORY_DEPLOY)
+			pauses++;
+		else if (event->kind < STORY_RESTART)
+			faults++;
+	}
+	const int begins = invariants_count_begins(open, open->at_s - FLAPPING_WINDOW_S);
 	if (told == 0)
-		times = MAX(times, invariants_count_begins(open, open->at_s - FLAPPING_WINDOW_S));
+		times = MAX(faults, MIN(begins, faults + pauses));
 	if (times >= FLAPPING_OUTAGES)
 		return bounds->tell_s + bounds->flapping_s;
 	if ((told == 0 || m->trace->story->kills) &&
@@ -329,9 +336,11 @@ static bool invariants_needs_operator(const struct story_event *event,
 }
 
 /* Whether a fault has just begun during a fault of another kind. */
-static bool invariants_is_second_cause(const struct moment *m, const struct story_event *event)
+static bool invariants_is_second_cause(const struct moment *m, const struct story_event *event,
+				       const struct trace_message *message)
 {
 	if (event->kind > STORY_NODE ||
+	    (event->kind <= STORY_RESOURCE && (event->services & message->services) == 0) ||
 	    event->from_s < m->at_s - m->bounds.detect_s - m->bounds.tell_s)
 		return false;
 	VEC_FOREACH (const struct story_event, first, &m->trace->story->events) {
@@ -350,7 +359,7 @@ static bool invariants_has_new_cause(const struct moment *m, const struct trace_
 	VEC_FOREACH (const struct story_event, event, &m->trace->story->events) {
 		if (event->from_s > m->at_s || event->until_s < message->previous->at_s ||
 		    !(invariants_needs_operator(event, message) ||
-		      invariants_is_second_cause(m, event)))
+		      invariants_is_second_cause(m, event, message)))
 			continue;
 		untold++;
 		first_s = MIN(first_s, event->from_s);
