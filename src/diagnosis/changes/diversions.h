@@ -40,6 +40,7 @@ struct diversion_lull {
 	double rate; /* per ms, before that */
 	double missing; /* requests that are still to be charged */
 	bool is_charged;
+	bool is_refused; /* by its own frontend, so the sink has no part in it */
 };
 
 /* What a backend's frontend has served beside the backend's alarm. Zero-initialize it. */

@@ -256,15 +256,17 @@ static bool diversions_is_taken(const struct history *history, const struct requ
 	       diversions_is_victim(service, sink->span_ms);
 }
 
-/* Whether a listen section's own frontend has refused its requests. There is only one sink, but a
- * bad certificate breaks all sections at once. */
+/* Whether a listen section's own frontend has refused its requests, without being the sink. There
+ * is only one of those, but a bad certificate breaks all sections at once. */
 static bool diversions_is_refused(const struct history *history,
 				  const struct request_meter *service)
 {
 	const struct request_meter *own = request_meters_find(history, HAP_FRONTEND, service->name);
-	const struct judge *outage = own == NULL || own->turn != history->turn
-					     ? NULL
-					     : diversions_find_outage(&own->series);
+	if (own == NULL || own->turn != history->turn ||
+	    diversions_is_sink(history, service->name) ||
+	    request_series_is_diverted(&service->series))
+		return false;
+	const struct judge *outage = diversions_find_outage(&own->series);
 	return outage != NULL && diversions_is_victim(service, judge_segment(outage).ms);
 }
 
@@ -276,12 +278,15 @@ bool diversions_charge(struct history *history, struct request_meter *service,
 	if (round->ms <= 0)
 		return false;
 	/* A single run may not know whose requests the sink has taken. */
-	const bool may_take = lull->is_charged || !history->is_continuous;
+	const bool may_take = (lull->is_charged && !lull->is_refused) || !history->is_continuous;
 	if (!diversions_follow_lull(service)) {
 		history->sink.has_takers |= may_take && round->all > request_series_failed(round);
 		return false;
 	}
 	const bool is_refused = diversions_is_refused(history, service);
+	if (lull->is_refused && !is_refused)
+		lull->is_charged = false;
+	lull->is_refused = is_refused;
 	if (!is_refused && !diversions_is_taken(history, service, cluster, proxy)) {
 		lull->is_charged = false;
 		return false;
@@ -290,7 +295,8 @@ bool diversions_charge(struct history *history, struct request_meter *service,
 	const bool is_first = !lull->is_charged;
 	lull->missing -= (double)lost;
 	lull->is_charged = true;
-	history->sink.has_takers = false;
+	if (!is_refused)
+		history->sink.has_takers = false;
 	service->ended = judge_plus(service->ended, (struct judge_sum){ lost, lost, 0 });
 	const int64_t uncounted = history->sink.has_servers && !is_refused ? 0 : lost;
 	service->diverted = requests_clamp(service->diverted + uncounted);
