@@ -171,6 +171,12 @@ class Stories(Case):
                 counted = int(re.search(r"end critical .*; (\d+) requests failed", shown)[1])
                 self.assertAlmostEqual(counted / lost, 1, delta=0.1)
 
+    def test_a_section_whose_handshakes_have_recovered_is_not_charged_with_those_of_another(self):
+        events = ["20-45:tls:1/123", "32-110:tls:2/123", "44-100:vip:1/123:1"]
+        shown = play("--show", "--services=3", "--rate=30", "--seconds=130", *(f"--event={each}" for each in events), "3")
+        ends = dict(re.findall(r"end critical tls-refused:(\w+): (\S+)", shown))
+        self.assertEqual(ends, {"web": "ip-192.0.2.1", "api": "api"})
+
     def check_rare_kinds(self, third):
         """Each of this file's processes gets a third."""
         for kind, seed in list(RARE.items())[third::3]:
