@@ -334,4 +334,4 @@ for each in releases_with("journal-shop"):
 
 
 if __name__ == "__main__":
-    overlap.main(3)
+    overlap.main(4)
