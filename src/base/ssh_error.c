@@ -63,16 +63,14 @@ enum barrier ssh_error_find_barrier(const char *message)
 	if (strstr(message, "Host key verification failed") != NULL)
 		return BARRIER_HOST_KEY;
 	if (strstr(message, "Permission denied (") != NULL ||
-	    strstr(message, "Too many authentication") != NULL ||
-	    strstr(message, SSH_ERROR_NEEDS_INPUT) != NULL)
+	    strstr(message, "Too many authentication") != NULL)
 		return BARRIER_LOGIN;
 	return BARRIER_NONE;
 }
 
 bool ssh_error_wants_input(const char *message)
 {
-	return strstr(message, SSH_ERROR_NEEDS_INPUT) != NULL ||
-	       fnmatch("*Permission denied (*password*", message, 0) == 0 ||
+	return fnmatch("*Permission denied (*password*", message, 0) == 0 ||
 	       fnmatch("*Permission denied (*keyboard-interactive*", message, 0) == 0;
 }
 

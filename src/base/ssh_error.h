@@ -22,13 +22,10 @@ enum ssh_error ssh_error_classify(const char *message);
 /* Whether ssh failed on this host: at a socket, its configuration file or its user. */
 bool ssh_error_is_local(const char *message);
 
-/* What holter adds to ssh's errors when it declines a question. */
-#define SSH_ERROR_NEEDS_INPUT "the login needs input on a terminal"
-
 /* BARRIER_NONE unless the same attempt would be denied again. */
 enum barrier ssh_error_find_barrier(const char *message);
 
-/* Whether ssh would have asked a question on a terminal. */
+/* Whether a host that has denied the login offers a method that takes a password. */
 bool ssh_error_wants_input(const char *message);
 
 /* Whether pam_nologin has denied the login, whatever the password. It takes LogLevel=INFO. */

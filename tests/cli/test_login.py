@@ -44,9 +44,30 @@ class Login(LoginCase):
         self.boot(sshd="KbdInteractiveAuthentication no\n")
         self.assertIn("login was denied", self.batch("check", hosts="oper@behind"))
         self.assertNotRegex(self.log("sshd"), "Failed (password|none)")
+        self.assertIn("ssh oper@behind: the login needs input on a terminal", self.log("holter"))
         console = self.terminal("status", hosts="root@behind")
         self.answer(console, "oper@localhost's password:", PASSWORD)
         self.assert_exit(console, 0)
+
+    def test_a_declined_question_is_a_denial_but_its_wording_is_not(self):
+        self.boot()
+        reason = "the login needs input on a terminal"
+        # The proxy stands in for a question of ssh's own, such as for a PIN.
+        self.put("/etc/ssh/ssh_config", f"""ProxyCommand /bin/sh {self.write("asks", 'exec "$SSH_ASKPASS" PIN:')}\n""")
+        self.assertIn("login was denied", self.batch("check"))
+        self.assertIn(f"ssh oper@one: {reason}\n", self.log("holter"))
+        self.put("/etc/ssh/ssh_config", f"""ProxyCommand /bin/sh {self.write("prints", f"echo {reason} >&2")}\n""")
+        text = self.batch("check")
+        self.assertIn("CRITICAL", text)
+        self.assertNotIn("login was denied", text)
+
+    def test_a_locked_key_is_named_before_the_denial(self):
+        self.boot(ssh="IdentityFile /run/locked", sshd="PasswordAuthentication no\nKbdInteractiveAuthentication no\n")
+        console = self.terminal("check")
+        console.see("Enter passphrase")
+        console.keys("C-d")
+        console.ended()
+        self.assertRegex(self.log("holter"), "ssh oper@one: the login needs input on a terminal; .*Permission denied")
 
     def test_a_report_without_a_recording_asks_for_nothing(self):
         self.boot(ssh="IdentityFile /run/locked")

@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/epoll.h>
 #include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -19,10 +18,8 @@
 #include "base/io/host_access.h"
 #include "base/io/io_job.h"
 #include "base/io/ssh_agent.h"
-#include "base/io/ssh_dialog.h"
-#include "base/io/ssh_login.h"
+#include "base/io/ssh_auth.h"
 #include "base/io/ssh_words.h"
-#include "base/io/tty_prompt.h"
 #include "base/io/wait.h"
 #include "base/log.h"
 #include "base/mem.h"
@@ -83,14 +80,7 @@ struct link {
 	const char *host;
 	const char *control;
 	const char *own_control; /* where our own master has it */
-	char refusal[256]; /* why that was not let in */
-	enum barrier barrier; /* likewise */
-	bool wants_input; /* the user could get past it */
-	bool lacks_only_password; /* as far as that attempt has shown */
-	bool has_tried_password; /* in the background, for this connection */
-	struct ssh_dialog dialog; /* open during that attempt */
-	struct watch questions; /* of the dialog */
-	const struct password *password; /* which the dialog is for, or NULL */
+	struct ssh_auth auth;
 	const char *doing;
 	enum link_state state;
 	enum ssh_mode way;
@@ -102,7 +92,6 @@ struct link {
 	struct bytes said; /* the answer */
 	bool is_configured; /* the next member has been read */
 	struct ssh_settings configured;
-	int agent_keys; /* ssh_agent_key_count() when the last attempt began */
 	struct request request;
 	struct io_job *master;
 	struct timer limit;
@@ -193,17 +182,9 @@ static const char *explain(const struct outcome *outcome, char *out, size_t size
 	return out;
 }
 
-/* As ssh_dialog_end(). */
-static bool ssh_end_dialog(struct link *link, const char *errors)
-{
-	watch_del(link->io, &link->questions);
-	link->password = NULL;
-	return ssh_dialog_end(&link->dialog, errors);
-}
-
 static void link_down(struct link *link, const char *reason)
 {
-	ssh_end_dialog(link, "");
+	ssh_auth_cancel(&link->auth);
 	log_info("ssh %s: %s", link->host, reason);
 	timer_stop(&link->limit);
 	timer_stop(&link->watch);
@@ -351,8 +332,7 @@ static void ssh_open(void *user)
 	timer_stop(&link->watch);
 	if (link->io->login_wait_ms > 0)
 		timer_start(link->io, &link->watch, link->io->login_wait_ms, ssh_check_login, link);
-	link->barrier = BARRIER_NONE;
-	link->has_tried_password = false;
+	ssh_auth_reset(&link->auth);
 	link_connect(link, host_access_of(link->host)->ssh.control);
 }
 
@@ -377,101 +357,23 @@ static bool ssh_has_timed_out(const struct link *link, const struct outcome *out
 	       host_access_of(link->host)->ssh.failure[0] != '\0';
 }
 
-/* Lets the user log in. Otherwise updates the link's refusal. */
-static bool ssh_ask_user(struct link *link, struct host_access *access)
-{
-	struct outcome end;
-	const char *control =
-		ssh_login_ask(link->io, link->own_way, link->host, &link->configured, &end);
-	access->ssh.has_changed_key |= ssh_error_has_changed_key(end.stderr_text);
-	host_access_set_control(access, control);
-	if (control != NULL)
-		host_access_note_input();
-	if (control != NULL || end.stderr_text[0] == '\0')
-		return control != NULL;
-	ssh_reason(end.stderr_text, link->refusal, sizeof(link->refusal));
-	const enum barrier barrier = ssh_error_find_barrier(end.stderr_text);
-	if (barrier != BARRIER_NONE)
-		link->barrier = barrier;
-	else /* a jump host has let the user in, and the node may be back soon */
-		access->ssh.has_worked = true;
-	return false;
-}
-
-static void ssh_on_question(void *user, int fd UNUSED, uint32_t events UNUSED)
-{
-	struct link *link = user;
-	ssh_dialog_answer(&link->dialog, link->io, stream_pid(link->master));
-}
-
-/* Whether logins that are under way could use up the tries that a directory allows this user.
- * `password` is NULL for a prompt, whose warning has to know how they have ended. */
-static bool ssh_must_wait(const struct link *link, const struct password *password)
-{
-	const char *user = link->configured.user;
-	unsigned tries = host_access_count_failures(user);
-	for (const struct link *each = link->io->links; each != NULL; each = each->next) {
-		if (each->password == NULL || !same_text(each->configured.user, user))
-			continue;
-		if (password == NULL || ++tries >= PASSWORD_TRIES_MAX ||
-		    (each->password == password && password_needs_first_attempt(password)))
-			return true;
-	}
-	return false;
-}
-
-/* Begins a login with a password that has worked. False if that is not possible. */
-static bool ssh_try_password(struct link *link, struct host_access *access,
-			     const struct password *password)
-{
-	if (!ssh_dialog_open(&link->dialog, access, &link->configured, link->own_control,
-			     link->words))
-		return false;
-	if (watch_add(link->io, &link->questions, link->dialog.listener, EPOLLIN, ssh_on_question,
-		      link) != 0) {
-		ssh_dialog_end(&link->dialog, "");
-		return false;
-	}
-	link->has_tried_password = true;
-	link->password = password;
-	link_connect(link, NULL);
-	return true;
-}
-
 /* No way without a secret is left. */
-static void ssh_deny(void *user)
+static void ssh_escalate(void *user)
 {
 	struct link *link = user;
-	struct host_access *access = host_access_of(link->host);
-	const struct password *password =
-		link->wants_input && !link->has_tried_password
-			? ssh_dialog_find_password(access, &link->configured)
-			: NULL;
-	const bool asks =
-		link->wants_input && tty_prompt_is_possible(false) &&
-		!(link->lacks_only_password && ssh_dialog_is_declined(access, &link->configured));
-	const bool has_new_key = link->wants_input && !link->configured.names_agent &&
-				 ssh_agent_key_count() > link->agent_keys;
-	/* The user has unlocked it for another host meanwhile. */
-	if (has_new_key) {
-		link->wants_input = false;
-		link_connect(link, NULL);
-		return;
-	}
-	if ((password != NULL || asks) && ssh_must_wait(link, password)) {
+	struct ssh_auth *auth = &link->auth;
+	switch (ssh_auth_advance(auth, link->own_way, link->own_control, link->words)) {
+	case SSH_AUTH_RETRY: link_connect(link, NULL); break;
+	case SSH_AUTH_SHARE: link_connect(link, host_access_of(link->host)->ssh.control); break;
+	case SSH_AUTH_WAIT:
 		timer_stop(&link->limit); /* those logins have their own */
-		timer_start(link->io, &link->again, PASSWORD_TURN_MS, ssh_deny, link);
-		return;
+		timer_start(link->io, &link->again, PASSWORD_TURN_MS, ssh_escalate, link);
+		break;
+	case SSH_AUTH_GIVE_UP:
+		link_down(link, auth->refusal);
+		host_access_note_denial(host_access_of(link->host), auth->barrier, auth->refusal);
+		break;
 	}
-	if (password != NULL && ssh_try_password(link, access, password))
-		return;
-	link->wants_input = false;
-	if (asks && ssh_ask_user(link, access)) {
-		link_connect(link, access->ssh.control);
-		return;
-	}
-	link_down(link, link->refusal);
-	host_access_note_denial(access, link->barrier, link->refusal);
 }
 
 /* A host that lets nobody in without a person may have a connection of that person's. */
@@ -486,10 +388,10 @@ static void settings_done(void *user, const struct outcome *outcome)
 	link->configured = ssh_words_read_settings(settings, link->words);
 	link->is_configured = true;
 	bytes_reset(&link->said);
-	if (link->barrier == BARRIER_NONE) /* no attempt has been made yet */
+	if (link->auth.barrier == BARRIER_NONE) /* no attempt has been made yet */
 		link_connect(link, NULL);
 	else if (path == NULL)
-		ssh_deny(link);
+		ssh_escalate(link);
 	else
 		link_connect(link, path);
 }
@@ -515,23 +417,10 @@ static void ask_settings(struct link *link)
 static void ssh_miss_master(struct link *link)
 {
 	host_access_set_control(host_access_of(link->host), NULL);
-	if (link->barrier == BARRIER_NONE)
+	if (link->auth.barrier == BARRIER_NONE)
 		link_connect(link, NULL);
 	else
-		ssh_deny(link);
-}
-
-static void ssh_note_refusal(struct link *link, const char *errors, const char *reason)
-{
-	link->barrier = ssh_error_find_barrier(errors);
-	link->wants_input = ssh_error_wants_input(errors);
-	link->lacks_only_password = strstr(errors, SSH_ERROR_NEEDS_INPUT) == NULL;
-	/* If a jump host refuses, the last lines only say that the connection was closed. */
-	if (ssh_error_find_barrier(reason) == BARRIER_NONE)
-		snprintf(link->refusal, sizeof(link->refusal), "%s, at a jump host",
-			 barrier_cause(link->barrier));
-	else
-		snprintf(link->refusal, sizeof(link->refusal), "%s", reason);
+		ssh_escalate(link);
 }
 
 static void ssh_on_master_errors(void *user, const char *text)
@@ -544,28 +433,24 @@ static void ssh_on_master_errors(void *user, const char *text)
 static void master_done(void *user, const struct outcome *outcome)
 {
 	struct link *link = user;
-	char reason[sizeof(link->refusal)];
+	char reason[sizeof(link->auth.refusal)];
 	bool connecting = link->state == LINK_CONNECTING && !link->io->ending;
 	explain(outcome, reason, sizeof(reason));
 	link->master = NULL;
-	const bool had_dialog = link->password != NULL;
-	const bool has_verdict = ssh_end_dialog(link, outcome->stderr_text);
-	const bool is_denied = ssh_error_find_barrier(outcome->stderr_text) != BARRIER_NONE;
+	const enum ssh_auth_failure failure = ssh_auth_fail(&link->auth, outcome->stderr_text);
 	if (ssh_is_own_fault(outcome)) {
 		ssh_fail_queue_here(link, reason);
 		link_down(link, reason);
-	} else if (connecting && had_dialog && (is_denied || !has_verdict)) {
-		/* A host that may be booting gets its second try later. */
-		link->wants_input = has_verdict;
-		ssh_deny(link);
+	} else if (connecting && failure == SSH_AUTH_PASSWORD_FAILED) {
+		ssh_escalate(link);
 	} else if (connecting && link->way == SSH_MODE_OWN &&
 		   strstr(outcome->stderr_text, "Bad configuration option") != NULL) {
 		link->own_way = SSH_MODE_OLD;
 		link_connect(link, NULL);
 	} else if (connecting && link->way == SSH_MODE_THEIRS) {
 		ssh_miss_master(link);
-	} else if (connecting && is_denied) {
-		ssh_note_refusal(link, outcome->stderr_text, reason);
+	} else if (connecting && failure == SSH_AUTH_DENIED) {
+		ssh_auth_note_denial(&link->auth, outcome->stderr_text);
 		ask_settings(link);
 	} else if (connecting && ssh_has_timed_out(link, outcome)) {
 		ssh_time_out(link, reason);
@@ -581,7 +466,7 @@ static bool master_frame(void *user, const char *data UNUSED, size_t len UNUSED)
 	if (link->state != LINK_CONNECTING)
 		return true;
 	log_info("ssh %s: connected", link->host);
-	ssh_end_dialog(link, NULL);
+	ssh_auth_succeed(&link->auth);
 	link->has_control = access(link->own_control, F_OK) == 0;
 	link->greets = link->master->greeting.len > 0;
 	link->room = SESSIONS_MAX;
@@ -611,9 +496,7 @@ static void link_connect(struct link *link, const char *control)
 						       .done = master_done,
 						       .errors = ssh_on_master_errors };
 	struct error err;
-	enum ssh_asks asks = tty_prompt_is_enabled() ? SSH_ASKS_ASKPASS : SSH_ASKS_NOBODY;
-	if (link->password != NULL)
-		asks = SSH_ASKS_HOLTER;
+	const enum ssh_asks asks = ssh_auth_asks(&link->auth);
 	const bool uses_agent = control == NULL && ssh_agent_key_count() > 0;
 	link->state = LINK_CONNECTING;
 	timer_start(link->io, &link->limit, CONNECT_LIMIT_MS, connect_limit, link);
@@ -625,7 +508,6 @@ static void link_connect(struct link *link, const char *control)
 	const char *variable =
 		uses_agent ? ssh_agent_variable(&link->configured, link->words) : NULL;
 	if (control == NULL) {
-		link->agent_keys = ssh_agent_key_count();
 		link->way = link->own_way;
 		link->control = link->own_control;
 		host_access_of(link->host)->ssh.has_changed_key = false;
@@ -639,7 +521,8 @@ static void link_connect(struct link *link, const char *control)
 		.kind = REQUEST_STREAM,
 		.argv = ssh_master_argv(link->way, asks, link->host, link->control, agent,
 					link->words),
-		.env = ssh_dialog_environment(&link->dialog, link->way, variable, link->words),
+		.env = ssh_auth_begin(&link->auth, link->way, link->own_control, variable,
+				      link->words),
 		.has_no_terminal = true,
 		.keeps_last_errors = asks == SSH_ASKS_HOLTER, /* the verdict follows a banner */
 		.mark = ssh_mark,
@@ -648,6 +531,7 @@ static void link_connect(struct link *link, const char *control)
 	link->master = io_job_begin(link->io, &stream_kind, &link->request, &callbacks, link, &err);
 	if (link->master == NULL)
 		die("cannot open a connection: %s", err.text);
+	link->auth.master = link->master;
 }
 
 static struct link *link_new(struct io *io, const char *host)
@@ -658,7 +542,7 @@ static struct link *link_new(struct io *io, const char *host)
 	link->host = arena_strdup(link->arena, host);
 	link->doing = arena_printf(link->arena, "connecting to %s over ssh", host);
 	link->room = SESSIONS_MAX;
-	link->questions.fd = -1;
+	ssh_auth_init(&link->auth, io, link->host, &link->configured);
 	link->next = io->links;
 	io->links = link;
 	return link;
@@ -1075,7 +959,7 @@ void ssh_free(struct io *io)
 		timer_stop(&link->limit);
 		timer_stop(&link->watch);
 		timer_stop(&link->again);
-		ssh_end_dialog(link, "");
+		ssh_auth_cancel(&link->auth);
 		bytes_done(&link->said);
 		arena_free(link->words);
 		arena_free(link->arena);

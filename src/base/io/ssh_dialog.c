@@ -6,6 +6,7 @@
 #include "base/io/ssh_dialog.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -33,6 +34,10 @@
 
 /* The socket's path; empty if there is none. */
 #define ASKPASS_VARIABLE "HOLTER_ASKPASS"
+
+/* The file that reports a declined question. ssh closes inherited descriptors, and a socket would
+ * hold up the login while a prompt for another host stops the loop. */
+#define REPORT_VARIABLE "HOLTER_ASKPASS_REPORT"
 
 #define QUESTION_SIZE 4096
 #define REALM_SIZE    1024
@@ -70,9 +75,10 @@ static int ssh_dialog_make_socket(const char *path, int flags, __typeof__(bind) 
 /* The askpass program. */
 
 const char *const *ssh_dialog_environment(const struct ssh_dialog *dialog, enum ssh_mode mode,
-					  const char *extra, struct arena *arena)
+					  const char *report, const char *extra,
+					  struct arena *arena)
 {
-	const char **variables = arena_array(arena, 6, sizeof(*variables));
+	const char **variables = arena_array(arena, 7, sizeof(*variables));
 	size_t count = 0;
 	if (extra != NULL)
 		variables[count++] = extra;
@@ -83,10 +89,22 @@ const char *const *ssh_dialog_environment(const struct ssh_dialog *dialog, enum 
 	variables[count++] = arena_printf(arena, "SSH_ASKPASS=%s", program_self());
 	variables[count++] = "SSH_ASKPASS_REQUIRE=force";
 	variables[count++] = arena_printf(arena, ASKPASS_VARIABLE "=%s", text_or(dialog->path, ""));
+	variables[count++] = arena_printf(arena, REPORT_VARIABLE "=%s", text_or(report, ""));
 	/* Before OpenSSH 8.4, only a display turns askpass on. */
 	if (mode == SSH_MODE_OLD && getenv("DISPLAY") == NULL)
 		variables[count] = "DISPLAY=none";
 	return variables;
+}
+
+bool ssh_dialog_take_report(const char *report)
+{
+	return unlink(report) == 0;
+}
+
+enum barrier ssh_dialog_find_barrier(const char *errors, bool has_declined)
+{
+	const enum barrier barrier = ssh_error_find_barrier(errors);
+	return barrier == BARRIER_NONE && has_declined ? BARRIER_LOGIN : barrier;
 }
 
 static bool ssh_dialog_relay(const char *path, const char *question)
@@ -115,9 +133,9 @@ void ssh_dialog_exit_if_askpass(const char *question)
 		exit(EXIT_FAILURE);
 	if (ssh_dialog_relay(path, question))
 		exit(EXIT_SUCCESS);
-	/* Whoever would read this may be gone, and ssh still has to end. */
-	signal(SIGPIPE, SIG_IGN);
-	fputs(SSH_ERROR_NEEDS_INPUT "\n", stderr);
+	int report = open(text_or(getenv(REPORT_VARIABLE), ""),
+			  O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	close_fd(&report);
 	/* ssh would answer the host with an empty password. */
 	if (!ssh_dialog_is_local(question) && ssh > 1 && getppid() == ssh)
 		kill(ssh, SIGTERM);
@@ -367,7 +385,7 @@ bool ssh_dialog_open(struct ssh_dialog *dialog, struct host_access *access,
 	return true;
 }
 
-bool ssh_dialog_end(struct ssh_dialog *dialog, const char *errors)
+bool ssh_dialog_end(struct ssh_dialog *dialog, const char *errors, bool has_declined)
 {
 	struct host_access *access = dialog->access;
 	if (access == NULL)
@@ -379,8 +397,8 @@ bool ssh_dialog_end(struct ssh_dialog *dialog, const char *errors)
 	/* In the background, another question ends the login before the host has decided. */
 	const bool lacks_code = dialog->has_other_question && !dialog->has_user;
 	const bool is_booting = errors != NULL && ssh_error_is_booting(errors);
-	const bool is_denied =
-		errors != NULL && !is_booting && ssh_error_find_barrier(errors) == BARRIER_LOGIN;
+	const bool is_denied = errors != NULL && !is_booting &&
+			       ssh_dialog_find_barrier(errors, has_declined) == BARRIER_LOGIN;
 	const bool has_verdict = !dialog->is_pending || errors == NULL || is_denied;
 	if (dialog->is_pending && is_denied && !lacks_code)
 		ssh_dialog_reject(dialog);

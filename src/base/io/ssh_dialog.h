@@ -13,6 +13,7 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
+#include "base/barrier.h"
 #include "base/io/ssh_words.h"
 
 struct arena;
@@ -33,10 +34,17 @@ struct ssh_dialog {
 };
 
 /* The environment that makes holter ssh's askpass program. Without an open dialog, that declines all
- * questions, because BatchMode does not reach a ProxyJump host. `extra` is one more variable, or
- * NULL. */
+ * questions, because BatchMode does not reach a ProxyJump host. When it declines one, it creates
+ * the file `report`. `extra` is one more variable. Either may be NULL. */
 const char *const *ssh_dialog_environment(const struct ssh_dialog *dialog, enum ssh_mode mode,
-					  const char *extra, struct arena *arena);
+					  const char *report, const char *extra,
+					  struct arena *arena);
+
+/* Whether that program has declined a question since the last call. */
+bool ssh_dialog_take_report(const char *report);
+
+/* As ssh_error_find_barrier(). A declined question is a barrier even if ssh has printed nothing. */
+enum barrier ssh_dialog_find_barrier(const char *errors, bool has_declined);
 
 /* For main(): in that program, prints the answer to ssh's question or declines it, and exits. */
 void ssh_dialog_exit_if_askpass(const char *question);
@@ -58,4 +66,4 @@ bool ssh_dialog_answer(struct ssh_dialog *dialog, struct io *io, pid_t master);
 
 /* Closes the dialog if it is open. `errors` are ssh's, or NULL if the login has succeeded. False if
  * the host has neither accepted nor rejected a password that it was sent. */
-bool ssh_dialog_end(struct ssh_dialog *dialog, const char *errors);
+bool ssh_dialog_end(struct ssh_dialog *dialog, const char *errors, bool has_declined);

@@ -182,14 +182,14 @@ const char *ssh_login_ask(struct io *io, enum ssh_mode mode, const char *host,
 	dialog->has_user =
 		ssh_dialog_open(dialog, host_access_of(host), settings, master->control, arena);
 	if (dialog->has_user)
-		env = ssh_dialog_environment(dialog, mode, plain[0], arena);
+		env = ssh_dialog_environment(dialog, mode, NULL, plain[0], arena);
 	/* Before OpenSSH 8.4, ssh uses askpass only without a terminal, which a proxy may need. */
 	master->has_terminal = !dialog->has_user || mode != SSH_MODE_OLD || settings->has_proxy;
 	tty_prompt_print("[holter] logging in to %s\n", host);
 	const bool is_up = ssh_login_run(io, master, argv, env, end);
 	ssh_agent_note_login();
 	const int status = is_up ? 0 : ssh_login_stop(master);
-	ssh_dialog_end(dialog, is_up ? NULL : end->stderr_text);
+	ssh_dialog_end(dialog, is_up ? NULL : end->stderr_text, false);
 	if (WIFSIGNALED(status) && WTERMSIG(status) == SIGINT)
 		tty_prompt_interrupt();
 	tty_prompt_end();

@@ -22,6 +22,7 @@ struct io_job;
 struct job_kind;
 struct link;
 struct session;
+struct ssh_auth;
 struct sudo_probe;
 struct work;
 
@@ -58,6 +59,7 @@ struct io {
 	struct watch
 		work_watch; /* of a descriptor that is always ready; unused while there is no work */
 	struct link *links; /* connections with other hosts */
+	struct ssh_auth *password_logins; /* of those, the ones that are trying a password */
 	struct channel *channels;
 	struct session *sessions;
 	const char *const *helper_directories; /* NULL before io_use_readers() */

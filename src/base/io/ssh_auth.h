@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The authentication of one host's connection, which can take several attempts. The caller runs
+ * the master of each attempt; this module decides what the next one may use. */
+
+#pragma once
+
+#include <stdbool.h>
+
+#include "base/barrier.h"
+#include "base/io/ssh_dialog.h"
+#include "base/io/ssh_words.h"
+#include "base/io/wait.h"
+
+struct ssh_auth {
+	enum barrier barrier; /* BARRIER_NONE until an attempt is denied */
+	char refusal[256]; /* why it was, for the user */
+	struct io_job *master; /* the caller sets it for each attempt */
+
+	/* Private. */
+	struct ssh_auth *next; /* in io->password_logins, while `password` is set */
+	struct io *io;
+	const char *host;
+	const struct ssh_settings *settings;
+	int agent_keys; /* ssh_agent_key_count() when the last login began */
+	const char *report; /* where the askpass program reports during an attempt */
+	bool has_declined; /* a question of the last attempt */
+	bool wants_input; /* the user could get past the barrier */
+	bool lacks_only_password; /* as far as the denied attempt has shown */
+	bool has_tried_password; /* in the background, for this connection */
+	const struct password *password; /* that is being tried, or NULL */
+	struct ssh_dialog dialog; /* open meanwhile */
+	struct watch questions; /* of the dialog */
+};
+
+enum ssh_auth_failure {
+	SSH_AUTH_OTHER = 0, /* nothing suggests a denial */
+	SSH_AUTH_DENIED,
+	SSH_AUTH_PASSWORD_FAILED, /* a stored password has not led to a login */
+};
+
+enum ssh_auth_step {
+	SSH_AUTH_GIVE_UP = 0,
+	SSH_AUTH_WAIT, /* for other hosts' logins; then call ssh_auth_advance() again */
+	SSH_AUTH_RETRY, /* with a new key or a stored password */
+	SSH_AUTH_SHARE, /* the master that the user has just opened, which host_access_of() names */
+};
+
+/* `host` and `settings` must outlast it. `settings` must be filled in before ssh_auth_advance(). */
+void ssh_auth_init(struct ssh_auth *auth, struct io *io, const char *host,
+		   const struct ssh_settings *settings);
+
+/* Forgets the attempts for the previous connection. */
+void ssh_auth_reset(struct ssh_auth *auth);
+
+/* Begins an attempt, and returns its master's environment, with `extra` unless that is NULL.
+ * `control` is the socket for a master of holter's own. `arena` must outlast the attempt. */
+const char *const *ssh_auth_begin(struct ssh_auth *auth, enum ssh_mode mode, const char *control,
+				  const char *extra, struct arena *arena);
+
+/* How that master must handle questions. */
+enum ssh_asks ssh_auth_asks(const struct ssh_auth *auth);
+
+/* Each of these ends the attempt, if one is under way. `errors` are those of its master. */
+void ssh_auth_succeed(struct ssh_auth *auth);
+void ssh_auth_cancel(struct ssh_auth *auth);
+enum ssh_auth_failure ssh_auth_fail(struct ssh_auth *auth, const char *errors);
+
+/* After SSH_AUTH_DENIED: sets the barrier and the refusal. */
+void ssh_auth_note_denial(struct ssh_auth *auth, const char *errors);
+
+/* Chooses the next step once no way without a secret is left. It may prompt the user. */
+enum ssh_auth_step ssh_auth_advance(struct ssh_auth *auth, enum ssh_mode mode, const char *control,
+				    struct arena *arena);
