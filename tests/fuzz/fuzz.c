@@ -512,6 +512,20 @@ static void feed_network(const char *data, size_t len)
 	arena_free(arena);
 }
 
+/* Incidents that were read can be stored again. */
+static void store_incidents(const struct live_incidents *all)
+{
+	for (enum stored_detail detail = STORED_FACTS; detail <= STORED_MEMORY; detail++) {
+		struct bytes text = { 0 };
+		stored_write(all, detail, &text);
+		struct live_incidents *again = stored_read(&text);
+		if (detail != STORED_FACTS && (again == NULL) != (all == NULL))
+			fail("incidents that were written cannot be read");
+		live_incidents_unref(again);
+		bytes_done(&text);
+	}
+}
+
 static void feed_diagnosis(const char *data, size_t len)
 {
 	struct arena *arena = arena_new();
@@ -528,6 +542,7 @@ static void feed_diagnosis(const char *data, size_t len)
 		headline_text(all, &all->items[i], arena);
 		incident_log_describe(&all->items[i], arena);
 	}
+	store_incidents(all);
 	live_incidents_unref(all);
 	bytes_done(&text);
 	arena_free(arena);
@@ -605,6 +620,33 @@ static size_t read_piece(void *user, uint64_t offset, void *out, size_t len)
 	return len;
 }
 
+/* As the text of a RECORD_BEGIN, and of a RECORD_LOST. */
+static void parse_note(const char *text)
+{
+	char written[64];
+	int64_t late_ms;
+	record_find_value(text, "cluster");
+	if (!text_has_prefix(text, record_off_prefix(record_parse_off(text))))
+		fail("a source is off without the prefix for that");
+	if (record_is_late(text, &late_ms) && late_ms < 0)
+		fail("a source is late by a negative time");
+	const struct record_stopped stopped = record_parse_stopped(text);
+	record_format_stopped(stopped.count, stopped.reason, written, sizeof(written));
+	if (record_parse_stopped(written).count != stopped.count)
+		fail("a count of stopped hosts changes when it is written");
+}
+
+static void check_head(const struct reader_record *one, const char *segment)
+{
+	unsigned char head[RECORD_HEAD_SIZE];
+	const char *stored = segment + one->at - sizeof(head);
+	record_encode(&one->record, head);
+	if (!record_is_start(stored, sizeof(head)) || memcmp(head, stored, sizeof(head)) != 0)
+		fail("a record's head changes when it is written");
+	if (record_time_of(&one->record).mono_ms < 0)
+		fail("a record has a negative time");
+}
+
 /* A segment of a recording: each record has its text, or the reason why it has none. */
 static void feed_recording(const char *data, size_t len)
 {
@@ -625,6 +667,9 @@ static void feed_recording(const char *data, size_t len)
 		const bool is_read = reader_text(reader, i, &text, &err);
 		if (!is_read && err.text[0] == '\0')
 			fail("a record is refused without a word");
+		check_head(&records[i], data);
+		if (records[i].record.kind != RECORD_DOCUMENT)
+			parse_note(text_or(text.data, ""));
 		if (is_read && records[i].record.kind == RECORD_DOCUMENT) {
 			const struct bytes *borrowed = reader_peek(reader, i, &err);
 			if (borrowed == NULL || borrowed->len != text.len)
@@ -633,6 +678,10 @@ static void feed_recording(const char *data, size_t len)
 		bytes_done(&text);
 	}
 	reader_free(reader);
+	/* A checksum keeps mutations out of a record's text. */
+	struct arena *arena = arena_new();
+	parse_note(arena_strndup(arena, data, len));
+	arena_free(arena);
 }
 
 /* Corrects the checksums of possible records: made-up input has wrong ones, and would be refused for that alone. */
@@ -1047,6 +1096,8 @@ static void rank_records(struct vec *lines, const struct log_agent *agent, struc
 	struct log_ranking novelty = { arena, FAULT_MS, FAULT_MS, FAULT_MS + CLOCK_DAY_MS,
 				       .onset_ms = FAULT_MS + CLOCK_MINUTE_MS };
 	size_t records = 0;
+	if (agent == NULL)
+		log_ranking_skip_earlier_runs(&novelty, lines);
 	log_ranking_add_lines(&novelty, "a.log", lines, agent);
 	log_ranking_finish(&novelty);
 	VEC_FOREACH (const struct log_ranking_kind, kind, &novelty.kinds) {

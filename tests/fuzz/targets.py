@@ -54,7 +54,7 @@ TARGETS = [
     Target("pcs-config", "pcs-config", ["pcs-config/*.txt"], ["parsers/pcs_config/*.c"], 90),
     Target("stats-forms", "haproxy", ["posted/stats*"], ["parsers/haproxy_columns.c", "parsers/haproxy_json.c"], 88),
     Target("network", "network-files", ["network/*"], ["model/network/facts.c", "model/network/keepalived.c", "parsers/listening.c"], 50),
-    Target("diagnosis", "diagnosis", ["diagnosis/*"], ["diagnosis/recorded/diagnosis_read.c", "diagnosis/recorded/stored.c"], 60),
+    Target("diagnosis", "diagnosis", ["diagnosis/*"], ["diagnosis/recorded/diagnosis_read.c", "diagnosis/recorded/stored.c"], 90),
     Target("sql", "sql", ["sql/*"], ["helpers/datastores/*sql_wire.c", "helpers/datastores/mysql_logins.c"], 60),
     Target("simulate", "simulate", ["simulate/*"], ["parsers/simulate.c"], 90),
     Target("transition", "transition", ["transition/*"], ["actions/interruption/transition.c", "actions/interruption/graph_run.c"], 95),
@@ -79,7 +79,7 @@ TARGETS = [
     Target("settled", "settled", ["cib/*", "status/*", "lab/*/cib.xml"], ["history/archives/settled.c"], 70),
     Target("messages", "messages", ["messages/*"], ["cli/serve/messages_file.c", "base/fields.c"], 57),
     Target("recorded-cib", "recorded-cib", ["cib/*", "status/*", "lab/*/cib.xml"], ["history/recording/cib.c"], 85),
-    Target("recording", "recording", ["recording/*"], ["history/recording/reader.c", "history/recording/record.c"], 64),
+    Target("recording", "recording", ["recording/*"], ["history/recording/reader.c", "history/recording/record.c"], 89),
     Target("stream", "stream", ["recording/*"], ["history/recording/stream.c"], 60),
 ]
 
