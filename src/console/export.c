@@ -75,13 +75,13 @@ static bool export_find_incident(struct screen *screen, const struct world *worl
 	return summary_find_incident(view_cluster(world), &subject, world->now_ms, out);
 }
 
-/* The clusters that the view is about. */
+/* The clusters that the view is about. The world must have a current one. */
 static struct world export_select_clusters(const struct screen *screen, const struct world *world)
 {
 	struct world shown = *world;
 	if (screen_view(screen)->several)
 		return shown;
-	shown.clusters = view_cluster(world);
+	shown.clusters = &world->clusters[world->current];
 	shown.count = 1;
 	shown.current = 0;
 	shown.worst_first = NULL;
