@@ -183,7 +183,8 @@ static struct password *ssh_dialog_find_stored(const struct host_access *access,
 	if (access->ssh.needs_own_password || settings->accepts_new_keys)
 		return NULL;
 	struct password *shared = ssh_dialog_find_shared(access, settings);
-	return password_is_usable(shared) && shared->accepted_ms != 0 ? shared : NULL;
+	const bool has_worked = shared != NULL && shared->accepted_ms != 0;
+	return has_worked && password_is_usable(shared) ? shared : NULL;
 }
 
 struct password *ssh_dialog_find_password(const struct host_access *access,
