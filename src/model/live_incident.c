@@ -338,6 +338,8 @@ const struct live_incident *live_incident_earlier_outage(const struct problems *
 {
 	const struct live_incidents *all = live_incident_list(problems);
 	const struct live_incident *last = live_incident_last_ended(problems);
+	if (last == NULL)
+		return NULL;
 	size_t count = 0;
 	for (const struct live_incident *it = last + 1; it < all->items + all->count; it++) {
 		/* A brief outage can end before its services are counted. */
