@@ -39,6 +39,9 @@ const char *problem_command(const struct problem *problem)
 
 static bool problem_begins_as_advised(const struct problem *p, const struct remedy_step *first)
 {
+	/* The rule does not know of the change, whose undo comes first. */
+	if (first == NULL && p->change != NULL && p->steps.count > 0)
+		return false;
 	if (first == NULL || p->advice.first == NULL)
 		return first == p->advice.first;
 	return remedy_is_same(first, p->advice.first);

@@ -268,6 +268,19 @@ static void a_reload_is_blamed_for_the_section_that_it_has_changed(void **state)
 	}
 }
 
+static void the_undo_of_an_edit_replaces_the_advice_of_the_rule(void **state)
+{
+	struct judged judged =
+		judge_balancer("DOWN", EDIT("1763999990000", "1", "backend web"), NULL);
+	struct problem p = *problem_with_steps(judged_find(&judged, "backend-down", "web"));
+	const struct remedy_step advised = remedy_manual(MANUAL_OTHER, NULL, NULL, "fix the rules");
+	p.advice = (struct advice){ .then = &advised };
+	assert_mentions(PROBLEM_OTHERWISE(&p), "restore \"server a :8080\"");
+	p.change = NULL;
+	assert_string_equal(PROBLEM_OTHERWISE(&p), advised.text);
+	judged_done(&judged);
+}
+
 static void the_file_of_another_haproxy_is_not_blamed(void **state)
 {
 	struct judged own = judge_balancer(
@@ -540,6 +553,7 @@ int main(void)
 		cmocka_unit_test(only_options_that_place_resources_are_blamed),
 		cmocka_unit_test(no_constraint_is_blamed_for_a_fault_of_replication),
 		cmocka_unit_test(a_reload_is_blamed_for_the_section_that_it_has_changed),
+		cmocka_unit_test(the_undo_of_an_edit_replaces_the_advice_of_the_rule),
 		cmocka_unit_test(the_file_of_another_haproxy_is_not_blamed),
 		cmocka_unit_test(an_invalid_file_is_not_blamed_on_the_edit_of_another_host),
 		cmocka_unit_test(an_edit_that_cannot_have_the_effect_is_only_a_note),
