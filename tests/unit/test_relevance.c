@@ -259,6 +259,36 @@ static void an_ordinary_start_or_stop_is_no_evidence(UNUSED void **state)
 	cluster_free(cluster);
 }
 
+static void an_ordinary_reload_of_haproxy_is_no_evidence(UNUSED void **state)
+{
+	static const struct {
+		const char *text;
+		enum problem_code id;
+		bool is_shown;
+	} rows[] = {
+		{ "Proxy www stopped (cumulated conns: FE: 9, BE: 0).", PROBLEM_NO_BACKEND, false },
+		{ "Proxy www stopped (cumulated conns: FE: 9, BE: 0).", PROBLEM_FRONTEND_CLOSED,
+		  true },
+		{ "Former worker (807) exited with code 0 (Exit)", PROBLEM_NO_BACKEND, false },
+		{ "Former worker (807) exited with code 139", PROBLEM_NO_BACKEND, true },
+		{ "New worker (3693) forked", PROBLEM_NO_BACKEND, false },
+		{ "Loading success.", PROBLEM_NO_BACKEND, false },
+		{ "Loading failure!", PROBLEM_NO_BACKEND, true },
+	};
+	struct cluster *cluster = builder_join(make_site(), NULL, 0);
+	const struct causes causes = make_causes(cluster);
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		const struct problem p = { .id = rows[i].id };
+		const struct quote quote = { rows[i].text, "haproxy.service", AGO(1),
+					     .score = 150 };
+		const struct quotes sorted =
+			relevance_sort_quotes(&causes, &p, (struct quotes){ &quote, 1 });
+		if ((sorted.items[0].score > 0) != rows[i].is_shown)
+			fail_msg("row %zu: %s", i, rows[i].text);
+	}
+	cluster_free(cluster);
+}
+
 static void systemds_verdict_is_shown_only_without_a_better_line(UNUSED void **state)
 {
 	static const struct quote quotes[] = {
@@ -313,6 +343,7 @@ int main(void)
 		cmocka_unit_test(a_first_look_dates_a_fault_by_its_health_checks),
 		cmocka_unit_test(only_its_own_recovery_shows_when_a_service_worked),
 		cmocka_unit_test(an_ordinary_start_or_stop_is_no_evidence),
+		cmocka_unit_test(an_ordinary_reload_of_haproxy_is_no_evidence),
 		cmocka_unit_test(systemds_verdict_is_shown_only_without_a_better_line),
 		cmocka_unit_test(a_victims_requests_are_no_evidence),
 	};

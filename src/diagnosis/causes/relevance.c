@@ -130,6 +130,18 @@ static bool relevance_is_routine(const char *text)
 	       error_text_rank(text) == ERROR_RANK_NONE && !error_text_is_complaint(text);
 }
 
+/* What HAProxy logs at each reload. The old worker stops all its proxies, which is news only if a
+ * frontend is closed. */
+static bool relevance_is_of_reload(const struct problem *p, const char *text)
+{
+	if (text_has_prefix(text, "Proxy ") && strstr(text, " stopped (") != NULL)
+		return p->id != PROBLEM_FRONTEND_CLOSED;
+	if (text_has_prefix(text, "Former worker "))
+		return strstr(text, " exited with code 0 ") != NULL;
+	return text_has_prefix_of(
+		"New worker |Loading success.|haproxy version is |path to executable is ", text);
+}
+
 /* systemd's verdict on a unit, which says less than any better line. */
 static bool relevance_is_verdict(const char *text)
 {
@@ -147,7 +159,7 @@ static struct relevance relevance_begin(const struct causes *causes, const struc
  * much older than both is from when the service worked. */
 static bool relevance_accept(struct relevance *r, const struct mention *line, int64_t at_ms)
 {
-	if (relevance_is_routine(line->text) ||
+	if (relevance_is_routine(line->text) || relevance_is_of_reload(r->problem, line->text) ||
 	    (r->from_ms != 0 && relevance_is_verdict(line->text)) ||
 	    mentions_is_of_other(r->causes->cluster, r->problem, line, r->causes->scratch))
 		return false;
