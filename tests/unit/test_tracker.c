@@ -608,6 +608,21 @@ static void a_known_reason_is_kept(void **state)
 	assert_int_equal(only()->cause.reason->kind, REASON_CONFIG);
 }
 
+static void what_prevented_a_start_is_dropped_once_it_begins(void **state)
+{
+	struct problem stopped = make(PROBLEM_RESOURCE_STOPPED,
+				      (struct entity){ ENTITY_RESOURCE, "db", NULL, NULL });
+	struct problem blocked = because(stopped, REASON_CONFIG);
+	blocked.statement.why = "Pacemaker cannot start it";
+	SEE(30, blocked);
+	SEE(10, stopped);
+	assert_string_equal(only()->cause.statement.why, blocked.statement.why);
+	stopped.under_way = true;
+	SEE(10, stopped);
+	assert_null(only()->cause.statement.why);
+	assert_int_equal(only()->cause.reason->kind, REASON_CONFIG);
+}
+
 static void only_an_improvement_waits(void **state)
 {
 	SEE(1, server_down("neutron", "ctl2"));
@@ -1035,6 +1050,7 @@ int main(void)
 		TEST(a_fault_is_not_dated_from_a_lost_drain),
 		TEST(a_fault_is_dated_from_its_notice_only_if_that_is_recent),
 		TEST(a_known_reason_is_kept),
+		TEST(what_prevented_a_start_is_dropped_once_it_begins),
 		TEST(only_an_improvement_waits),
 		TEST(a_single_reading_does_not_wait),
 		TEST(a_flapping_fault_is_one_incident),

@@ -294,7 +294,10 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 			it->cause.statement.then = known.statement.then;
 		}
 		it->cause.reason = known.reason;
-		if (known.statement.why != NULL) {
+		/* "Pacemaker cannot start it" is out of date once the start has begun. */
+		const bool is_starting = known.id == PROBLEM_RESOURCE_STOPPED && !known.under_way &&
+					 it->cause.under_way;
+		if (known.statement.why != NULL && !is_starting) {
 			it->cause.statement.why = known.statement.why;
 			it->cause.statement.is_effect = known.statement.is_effect;
 		}
