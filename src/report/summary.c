@@ -283,7 +283,7 @@ static void summary_put_live(struct report_doc *doc, const struct summary_incide
 	report_doc_part(doc, "Impact by service", is_over ? "No service was seen to fail." : NULL);
 	for (size_t i = 0; i < MIN(live->cost_count, LINES_MOST); i++)
 		report_doc_line(doc, 0, "%s: %s", live->costs[i].service,
-				headline_service_cost(&live->costs[i], doc->arena));
+				headline_service_cost(live, &live->costs[i], doc->arena));
 	if (live->cost_count > LINES_MOST)
 		report_doc_more(doc, "%zu more", live->cost_count - LINES_MOST);
 }

@@ -31,9 +31,10 @@ static void details_incident_add_times(struct details *d, const struct live_inci
 		details_rowf(d, "relapses", ROLE_TEXT, "%u", incident->relapses);
 }
 
-static void details_incident_add_cost(struct details *d, const struct service_cost *cost)
+static void details_incident_add_cost(struct details *d, const struct live_incident *incident,
+				      const struct service_cost *cost)
 {
-	details_row(d, cost->service, ROLE_TEXT, headline_service_cost(cost, d->arena));
+	details_row(d, cost->service, ROLE_TEXT, headline_service_cost(incident, cost, d->arena));
 	details_link(d, SUBJECT_PATH, cost->service);
 }
 
@@ -66,7 +67,7 @@ void details_incident(struct details *d, const struct subject *subject)
 	}
 	details_section(d, "Impact", "as seen by holter");
 	for (size_t i = 0; i < incident->cost_count; i++)
-		details_incident_add_cost(d, &incident->costs[i]);
+		details_incident_add_cost(d, incident, &incident->costs[i]);
 	if (incident->cost_count == 0)
 		details_say(d, ROLE_DIM, "No service was seen to fail.");
 	details_incident_add_times(d, incident);

@@ -173,7 +173,7 @@ static void the_summary_follows_the_end(void **state)
 	assert_everywhere(" ctl3 was lost; nova_api was down for 8s");
 	shown_press(&shown, "Enter");
 	const char *at = assert_has(console(), "ctl3 is UNCLEAN");
-	at = assert_has(at, "down for 8s; 31 requests failed");
+	at = assert_has(at, "down for 8s; at least 31 requests failed");
 	assert_has(at, "ended");
 
 	shown_press(&shown, "Esc");

@@ -84,9 +84,9 @@ static struct event event_summaries_make(const struct summary_context *t, const 
 	const size_t count = incident->cost_count;
 	parts.outage_count = MIN(count, EVENT_OUTAGES_MAX);
 	for (size_t i = 0; i < parts.outage_count; i++)
-		parts.outages[i] =
-			arena_printf(t->arena, "%s: %s", incident->costs[i].service,
-				     headline_service_cost(&incident->costs[i], t->arena));
+		parts.outages[i] = arena_printf(
+			t->arena, "%s: %s", incident->costs[i].service,
+			headline_service_cost(incident, &incident->costs[i], t->arena));
 	if (count > EVENT_OUTAGES_MAX)
 		parts.outages[EVENT_OUTAGES_MAX - 1] =
 			arena_printf(t->arena, "and %zu more", count - EVENT_OUTAGES_MAX + 1);

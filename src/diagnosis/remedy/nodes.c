@@ -101,9 +101,9 @@ void remedy_put_silent_host(struct remedy_finder *f, const char *host)
 			      "let holter log in to %s, so that it can examine that host", host);
 		return;
 	}
+	/* It may be down all the same: a dead node stays a member until the token times out. */
 	remedy_repair(f, MANUAL_UNBLOCK, host, host,
-		      "check the route and ssh access from here to %s, which is %srunning (%s)",
-		      host, liveness_is_certain(witness) ? "" : "probably ",
+		      "check the route and ssh access from here to %s (%s)", host,
 		      liveness_text(witness));
 }
 

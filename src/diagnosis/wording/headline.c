@@ -371,6 +371,20 @@ static struct statement headline_event(const struct live_incident *past, bool is
 	return statement;
 }
 
+/* Only HAProxy counts requests, and those of an outage in front of it never get there. */
+static void headline_add_requests(struct bytes *out, const struct live_incident *incident,
+				  int64_t count)
+{
+	bool was_down = false;
+	for (size_t i = 0; i < incident->cost_count; i++)
+		was_down |= incident->costs[i].was_down;
+	const bool is_partial =
+		was_down && live_incident_in_hindsight(incident).location.depth >= DEPTH_FRONT;
+	if (count > 0)
+		bytes_printf(out, "; %s%" PRId64 " request%s failed", is_partial ? "at least " : "",
+			     count, count == 1 ? "" : "s");
+}
+
 /* A statement about an incident, followed by what that has cost. */
 static const char *headline_with_costs(const struct live_incident *incident,
 				       struct statement statement, struct arena *arena)
@@ -395,9 +409,7 @@ static const char *headline_with_costs(const struct live_incident *incident,
 				      incident->ended_ms - incident->began_ms);
 	if (count > 0 && incident->outage_count > 1)
 		bytes_printf(&out, " in total, over %u outages", incident->outage_count);
-	if (sum.failed_requests > 0)
-		bytes_printf(&out, "; %" PRId64 " request%s failed", sum.failed_requests,
-			     sum.failed_requests == 1 ? "" : "s");
+	headline_add_requests(&out, incident, sum.failed_requests);
 	return arena_take(arena, &out);
 }
 
@@ -418,7 +430,8 @@ const char *headline_so_far(const struct live_incident *incident, struct arena *
 	return headline_with_costs(incident, headline_subject(incident), arena);
 }
 
-const char *headline_service_cost(const struct service_cost *cost, struct arena *arena)
+const char *headline_service_cost(const struct live_incident *incident,
+				  const struct service_cost *cost, struct arena *arena)
 {
 	struct bytes text = { 0 };
 	/* A service can lose a few requests without ever being seen to fail. */
@@ -428,8 +441,6 @@ const char *headline_service_cost(const struct service_cost *cost, struct arena 
 			     cost->is_failing ? " so far" : "");
 	else
 		bytes_append_string(&text, "degraded");
-	if (cost->failed_requests > 0)
-		bytes_printf(&text, "; %" PRId64 " request%s failed", cost->failed_requests,
-			     cost->failed_requests == 1 ? "" : "s");
+	headline_add_requests(&text, incident, cost->failed_requests);
 	return arena_take(arena, &text);
 }
