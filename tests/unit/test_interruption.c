@@ -540,7 +540,7 @@ static void requests_that_fail_in_haproxy_are_counted(void **state)
 		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n1", 4000, 0, 1, 4 },
 		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n1", 5000, 0, 500, 5 },
 	};
-	assert_string_equal(measure(readings, 5, false, NULL), "3 requests failed in HAProxy");
+	assert_string_equal(measure(readings, 5, false, NULL), "3 requests failed meanwhile");
 }
 
 /* The estimate is the median of the newest three, in any order of adding. */

@@ -612,7 +612,7 @@ const char *measured_text(const struct measured *w, const struct cluster *cluste
 		text = measured_join(text, gone, arena);
 	if (w->failed > 0)
 		text = measured_join(text,
-				     arena_printf(arena, "%lld request%s failed in HAProxy",
+				     arena_printf(arena, "%lld request%s failed meanwhile",
 						  (long long)w->failed, w->failed == 1 ? "" : "s"),
 				     arena);
 	return text;
