@@ -325,7 +325,9 @@ class Kept(Screen):
             self.begin_round()
             done = stored.run_job(self, "resume")
             self.assertEqual((done.returncode, done.stderr), (0, ""), done.stdout)
-            self.assertRegex(done.stdout, r"at stage 2 of 2: run on n1: update-firmware\non n1: update-firmware\nJob firmware is done")
+            # On a busy host, the command can outlast a poll.
+            shown = done.stdout.replace("  waiting: the command is running\n", "", 1)
+            self.assertRegex(shown, r"at stage 2 of 2: run on n1: update-firmware\non n1: update-firmware\nJob firmware is done")
 
 
 # Each takes seconds, so they are separate tests that can run side by side.
