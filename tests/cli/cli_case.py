@@ -9,6 +9,7 @@ import pathlib
 import re
 import shutil
 import signal
+import socket
 import subprocess
 import sys
 import tempfile
@@ -103,6 +104,12 @@ class WatchedProcess(subprocess.Popen):
         if status is not None and -status in CRASH_SIGNALS and -status != self.sent:
             CRASHES.add(f"{signal.Signals(-status).name}: {self.args}")
         return status
+
+
+def is_listening(path):
+    """A UNIX socket's file exists before its daemon listens."""
+    with socket.socket(socket.AF_UNIX) as client:
+        return client.connect_ex(path) == 0
 
 
 def wait_until(condition, what="", process=None, pause=0.01):

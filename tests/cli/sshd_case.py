@@ -14,7 +14,7 @@ import sys
 import unittest
 
 import cli_case
-from cli_case import BUILD, HOLTER, LONG_TIMEOUT, SOURCE, Case, wait_until
+from cli_case import BUILD, HOLTER, LONG_TIMEOUT, SOURCE, Case, is_listening, wait_until
 
 UNSHARE = ["unshare", "--net", "--mount", "--pid", "--uts", "--fork", "--kill-child", "--mount-proc"]
 IS_INSIDE = "HOLTER_TEST_UNSHARED" in os.environ
@@ -79,7 +79,7 @@ class SshdCase(Case):
     def start_haproxy(self):
         pathlib.Path(SOCKET).unlink(missing_ok=True)
         self.haproxy = self.start("/usr/sbin/haproxy", "-db", "-f", "/etc/haproxy/haproxy.cfg")
-        wait_until(lambda: os.path.exists(SOCKET))
+        wait_until(lambda: is_listening(SOCKET))
 
     def set_sudoers(self, text):
         pathlib.Path("/etc/sudoers").write_text(f"Defaults !syslog, logfile={self.folder.name}/sudo.log\n{text}")

@@ -15,7 +15,7 @@ import unittest.mock
 
 import cli_case
 import sshd_case
-from cli_case import HOLTER, LONG_TIMEOUT, wait_until
+from cli_case import HOLTER, LONG_TIMEOUT, is_listening, wait_until
 from sshd_case import SOCKET, read
 from tmux_console import Console
 
@@ -94,7 +94,7 @@ class Live(Details, sshd_case.SshdCase):
         with open(LOG, "w") as log:
             os.chmod(LOG, 0o600)
             self.start("/usr/sbin/haproxy", "-db", "-f", "/etc/haproxy/haproxy.cfg", stdout=log)
-        wait_until(lambda: os.path.exists(SOCKET))
+        wait_until(lambda: is_listening(SOCKET))
 
     def setUp(self):
         super().setUp()

@@ -14,7 +14,7 @@ import time
 import unittest
 
 import test_serve
-from cli_case import SOURCE, STATUS, Case, holter_argv, main, run, wait_until
+from cli_case import SOURCE, STATUS, Case, holter_argv, is_listening, main, run, wait_until
 
 HAPROXY = shutil.which("haproxy", path=f"{os.environ['PATH']}:/usr/sbin")
 NODES = ("n1", "n2", "n3")
@@ -121,7 +121,7 @@ class Certificate(test_serve.Service):
         haproxy = subprocess.Popen([HAPROXY, "-q", "-db", "-f", config])
         self.addCleanup(haproxy.wait)
         self.addCleanup(haproxy.kill)
-        wait_until(lambda: os.path.exists(f"{path}.sock"), process=haproxy)
+        wait_until(lambda: is_listening(f"{path}.sock"), process=haproxy)
         self.serve(sources=["--pacemaker=off", "--corosync=off", f"--haproxy=unix:{path}.sock"])
 
         def alarms():
