@@ -78,6 +78,9 @@ class Help(Case):
         self.assertIn("--host", options(found["Cluster options"]))
         self.assertEqual(list(sections("do"))[:3], ["Common options", "Examples", "Commands"])
 
+    def test_the_longest_list_of_choices_is_whole(self):
+        self.assertRegex(run("snapshot", "--help").stdout, r"(?m)^  --format=text\|.*\|openmetrics\n {30}output format")
+
     def test_an_operator_command_has_its_own_help(self):
         shown = run("do", "move", "--help").stdout
         self.assertRegex(shown, r"^Usage: holter do move RESOURCE\.\.\. \[NODE\]")

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "cli/help/examples.h"
 
+#define INDENT       2
 #define NAME_COLUMNS 28
 #define TEXT_COLUMNS 50
 
@@ -20,7 +21,7 @@ static void options_print_wrapped(const char *text)
 	while (*text != '\0') {
 		int len = (int)strcspn(text, " ");
 		if (column > 0 && column + 1 + len > TEXT_COLUMNS) {
-			printf("\n  %*s", NAME_COLUMNS, "");
+			printf("\n%*s", INDENT + NAME_COLUMNS, "");
 			column = 0;
 		}
 		column += printf("%s%.*s", column > 0 ? " " : "", len, text);
@@ -31,17 +32,15 @@ static void options_print_wrapped(const char *text)
 void help_print_option(enum option_id id)
 {
 	const struct option_row *row = option_row(id);
-	char left[64];
-	if (row->argument == NULL)
-		snprintf(left, sizeof(left), "--%s", row->name);
-	else if (row->type == OPTION_TEXT && row->argument[0] == '[')
-		snprintf(left, sizeof(left), "--%s[=%s", row->name, row->argument + 1);
+	int width = printf("%*s--%s", INDENT, "", row->name) - INDENT;
+	if (row->argument != NULL && row->type == OPTION_TEXT && row->argument[0] == '[')
+		width += printf("[=%s", row->argument + 1);
+	else if (row->argument != NULL)
+		width += printf("=%s", row->argument);
+	if (width >= NAME_COLUMNS)
+		printf("\n%*s", INDENT + NAME_COLUMNS, "");
 	else
-		snprintf(left, sizeof(left), "--%s=%s", row->name, row->argument);
-	if (text_width(left) >= NAME_COLUMNS)
-		printf("  %s\n  %*s", left, NAME_COLUMNS, "");
-	else
-		printf("  %s%*s", left, NAME_COLUMNS - text_width(left), "");
+		printf("%*s", NAME_COLUMNS - width, "");
 
 	options_print_wrapped(row->help);
 	if (row->fallback != NULL && row->type != OPTION_SWITCH)
