@@ -81,6 +81,9 @@ class Help(Case):
     def test_the_longest_list_of_choices_is_whole(self):
         self.assertRegex(run("snapshot", "--help").stdout, r"(?m)^  --format=text\|.*\|openmetrics\n {30}output format")
 
+    def test_an_ellipsis_takes_one_column(self):
+        self.assertRegex(run("snapshot", "--help").stdout, r"(?m)^  --host=HOST,… {15}read")
+
     def test_an_operator_command_has_its_own_help(self):
         shown = run("do", "move", "--help").stdout
         self.assertRegex(shown, r"^Usage: holter do move RESOURCE\.\.\. \[NODE\]")

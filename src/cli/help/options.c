@@ -32,11 +32,15 @@ static void options_print_wrapped(const char *text)
 void help_print_option(enum option_id id)
 {
 	const struct option_row *row = option_row(id);
-	int width = printf("%*s--%s", INDENT, "", row->name) - INDENT;
-	if (row->argument != NULL && row->type == OPTION_TEXT && row->argument[0] == '[')
-		width += printf("[=%s", row->argument + 1);
-	else if (row->argument != NULL)
-		width += printf("=%s", row->argument);
+	const char *argument = text_or(row->argument, "");
+	const char *sign = row->argument == NULL ? "" : "=";
+	if (row->type == OPTION_TEXT && argument[0] == '[') {
+		sign = "[=";
+		argument++;
+	}
+	const int width =
+		printf("%*s--%s%s", INDENT, "", row->name, sign) - INDENT + text_width(argument);
+	fputs(argument, stdout);
 	if (width >= NAME_COLUMNS)
 		printf("\n%*s", INDENT + NAME_COLUMNS, "");
 	else
