@@ -39,7 +39,7 @@ const char *problem_command(const struct problem *problem)
 
 static bool problem_begins_as_advised(const struct problem *p, const struct remedy_step *first)
 {
-	/* The rule does not know of the change, whose undo comes first. */
+	/* The rule does not know of the change, so the steps decide: an undo may come first. */
 	if (first == NULL && p->change != NULL && p->steps.count > 0)
 		return false;
 	if (first == NULL || p->advice.first == NULL)

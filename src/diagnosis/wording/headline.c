@@ -371,7 +371,7 @@ static struct statement headline_event(const struct live_incident *past, bool is
 	return statement;
 }
 
-/* Only HAProxy counts requests, and those of an outage in front of it never get there. */
+/* Only HAProxy counts requests. A fault of a VIP, a resource or a node may have kept some from it. */
 static void headline_add_requests(struct bytes *out, const struct live_incident *incident,
 				  int64_t count)
 {
