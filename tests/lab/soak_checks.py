@@ -13,6 +13,7 @@ from interruptions import SHORTEST
 
 AGREE_S = 30
 # Flapping can be a warning for ten minutes, and an incident that has relapsed ends a minute later.
+HISTORY_DESCRIPTORS = 4  # of a console's temporary recording, which also has a thread
 INCIDENTS_END_S = 690
 
 
@@ -100,6 +101,9 @@ def steady_usage(host):
 
 
 def usage_returns(host, first):
+    if not host.has_console_history:
+        console = first["console"]
+        first = {**first, "console": console._replace(descriptors=console.descriptors - HISTORY_DESCRIPTORS, threads=console.threads - 1)}
     until_none("descriptors and children to return to their first counts", 90,
                lambda: [f"{name}: {now}, at first {first[name]}" for name, now in host.usage().items() if now != first[name]])
 

@@ -266,3 +266,5 @@ def runtime_directory_removed(lab, host):
     shutil.rmtree(host.home / "removed")
     host.runtime.mkdir(0o700, exist_ok=True)
     drop_ssh_sessions(lab)
+    until("the console to give up its history", 30, lambda: "the console keeps no history" in host.read("disk/console.log"))
+    host.has_console_history = False

@@ -62,6 +62,7 @@ class Host(contextlib.ExitStack):
         self.recording = self.recordings / "lab"
         self.logs = [self.disk / f"{name}.log" for name in PROGRAMS]
         self.screens, self.pids = {}, {}
+        self.has_console_history = True
         libraries = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
         assert libraries, "libfaketime is not installed (scripts/ensure-packages soak)"
         # The zone has daylight saving time, which a clock step can cross.
