@@ -13,8 +13,8 @@ from interruptions import SHORTEST
 
 AGREE_S = 30
 # Flapping can be a warning for ten minutes, and an incident that has relapsed ends a minute later.
-HISTORY_DESCRIPTORS = 4  # of a console's temporary recording, which also has a thread
 INCIDENTS_END_S = 690
+HISTORY_DESCRIPTORS = 4  # of a console's temporary recording, which also has a thread
 
 
 def until_none(what, seconds, find_faults):
