@@ -165,6 +165,13 @@ def remove(folder):
     wait_until(is_removed, f"{folder} is written to again and again")
 
 
+def temporary_folder(test):
+    """Returns a folder that is removed after whatever the test starts later has been stopped."""
+    folder = tempfile.mkdtemp()
+    test.addCleanup(remove, folder)
+    return folder
+
+
 class Case(unittest.TestCase):
     def setUp(self):
         self.folder = tempfile.TemporaryDirectory()

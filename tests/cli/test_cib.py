@@ -6,11 +6,10 @@
 import os
 import shutil
 import subprocess
-import tempfile
 import unittest
 import xml.etree.ElementTree as ET
 
-from cli_case import DEADLINE, SOURCE, have_scheduler, holter_argv, main
+from cli_case import DEADLINE, SOURCE, have_scheduler, holter_argv, main, temporary_folder
 
 NODE = """<node_state id="{0}" uname="node{0}" in_ccm="true" crmd="online" join="member" expected="member"><lrm id="{0}">
 <lrm_resources/></lrm>{1}</node_state>"""
@@ -38,9 +37,7 @@ def database(**values):
 @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
 class OnCib(unittest.TestCase):
     def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.folder = folder.name
+        self.folder = temporary_folder(self)
         self.path = f"{self.folder}/cib.xml"
         self.environment = {"PATH": f"{os.environ['PATH']}:/usr/sbin", "LC_ALL": "C.UTF-8", "HOME": self.folder, "CIB_file": self.path,
                             "XDG_STATE_HOME": f"{self.folder}/state", "XDG_RUNTIME_DIR": self.folder}

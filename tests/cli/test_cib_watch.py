@@ -10,14 +10,13 @@ import random
 import re
 import shutil
 import subprocess
-import tempfile
 import threading
 import time
 import unittest
 import xml.etree.ElementTree as ElementTree
 
 import cli_case
-from cli_case import DEADLINE
+from cli_case import DEADLINE, temporary_folder
 
 SOURCE = os.environ.get("HOLTER_SRCDIR", os.path.join(os.path.dirname(__file__), "..", ".."))
 BUILD = os.environ.get("HOLTER_BUILDDIR", os.path.join(SOURCE, "build"))
@@ -155,9 +154,8 @@ class Cluster:
 @unittest.skipUnless(shutil.which("crm_diff"), "crm_diff is not installed")
 class Following(unittest.TestCase):
     def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.now, self.next, self.message, self.changes = (os.path.join(folder.name, name) for name in ("now", "next", "message", "changes"))
+        folder = temporary_folder(self)
+        self.now, self.next, self.message, self.changes = (os.path.join(folder, name) for name in ("now", "next", "message", "changes"))
         os.mkfifo(self.changes)
 
     def tell(self, fifo, patchset):

@@ -20,7 +20,7 @@ import unittest
 import unittest.mock
 
 import cli_case
-from cli_case import DEADLINE, holter_argv, remove, wait_until
+from cli_case import DEADLINE, holter_argv, temporary_folder, wait_until
 
 SOURCE = os.environ.get("HOLTER_SRCDIR", os.path.join(os.path.dirname(__file__), "..", ".."))
 BUILD = os.environ.get("HOLTER_BUILDDIR", os.path.join(SOURCE, "build"))
@@ -244,22 +244,21 @@ class Console(unittest.TestCase):
         self.assertEqual(terminal.child.wait(DEADLINE), 128 + signal.SIGHUP)
 
     def test_nothing_is_left_when_the_terminal_goes_away(self):
-        with tempfile.TemporaryDirectory() as folder:
-            mark = os.path.join(folder, "child")
-            terminal = self.open(f"--pacemaker=exec:sh -c 'echo $$ >{mark}; exec sleep 1000'", "--corosync=off", "--haproxy=off")
-            terminal.wait_for(b"Waiting" if not self.command else b"holter")
-            terminal.read_until(lambda seen: os.path.exists(mark) and os.path.getsize(mark) > 0)
-            with open(mark, encoding="ascii") as text:
-                child = int(text.read())
-            os.kill(child, 0)  # it is there
-            os.close(terminal.slave)
-            os.close(terminal.master)
-            self.assertEqual(terminal.child.wait(DEADLINE), 128 + signal.SIGHUP)
-            wait_until(lambda: not is_running(child), "its child lives on")
+        folder = temporary_folder(self)
+        mark = os.path.join(folder, "child")
+        terminal = self.open(f"--pacemaker=exec:sh -c 'echo $$ >{mark}; exec sleep 1000'", "--corosync=off", "--haproxy=off")
+        terminal.wait_for(b"Waiting" if not self.command else b"holter")
+        terminal.read_until(lambda seen: os.path.exists(mark) and os.path.getsize(mark) > 0)
+        with open(mark, encoding="ascii") as text:
+            child = int(text.read())
+        os.kill(child, 0)  # it is there
+        os.close(terminal.slave)
+        os.close(terminal.master)
+        self.assertEqual(terminal.child.wait(DEADLINE), 128 + signal.SIGHUP)
+        wait_until(lambda: not is_running(child), "its child lives on")
 
     def test_a_terminal_that_nobody_reads_costs_nothing(self):
-        folder = tempfile.mkdtemp()
-        self.addCleanup(remove, folder)
+        folder = temporary_folder(self)
         mark = os.path.join(folder, "read")
         terminal = self.open(f"--pacemaker=exec:sh -c 'echo >>{mark}; exec cat {LAB}/healthy/crm_mon.xml'",
                              "--corosync=off", "--haproxy=off", "--interval=200ms")
@@ -281,8 +280,7 @@ class Console(unittest.TestCase):
 
     @unittest.skipUnless(shutil.which("cc"), "there is no compiler")
     def test_a_clock_that_steps_is_told_and_stops_nothing(self):
-        folder = tempfile.mkdtemp()
-        self.addCleanup(remove, folder)
+        folder = temporary_folder(self)
         shim, step, mark = (os.path.join(folder, name) for name in ("step.so", "step", "read"))
         subprocess.run(["cc", "-shared", "-fPIC", "-o", shim, os.path.join(SOURCE, "tests", "support", "step.c")], check=True)
 
@@ -330,22 +328,22 @@ class Console(unittest.TestCase):
         self.assert_given_back(terminal)
 
     def test_a_terminal_that_nobody_reads_stops_nothing(self):
-        with tempfile.TemporaryDirectory() as folder:
-            mark = os.path.join(folder, "read")
-            terminal = self.open(f"--pacemaker=exec:sh -c 'echo x >>{mark}; exec cat {LAB}/healthy/crm_mon.xml'",
-                                 "--corosync=off", "--haproxy=off", "--interval=10ms")
-            terminal.wait_for(b"node1")
+        folder = temporary_folder(self)
+        mark = os.path.join(folder, "read")
+        terminal = self.open(f"--pacemaker=exec:sh -c 'echo x >>{mark}; exec cat {LAB}/healthy/crm_mon.xml'",
+                             "--corosync=off", "--haproxy=off", "--interval=10ms")
+        terminal.wait_for(b"node1")
 
-            def readings():
-                return os.path.getsize(mark)
+        def readings():
+            return os.path.getsize(mark)
 
-            # Nobody reads from now on: the pty's buffer fills, and readings go on all the same.
-            for key in b"123456" * 50:
-                os.write(terminal.master, bytes([key]))
-            before = readings()
-            wait_until(lambda: readings() >= before + 40, "the console has stopped", terminal.child)
-            terminal.child.send_signal(signal.SIGTERM)
-            self.assertEqual(terminal.child.wait(DEADLINE), 128 + signal.SIGTERM)
+        # Nobody reads from now on: the pty's buffer fills, and readings go on all the same.
+        for key in b"123456" * 50:
+            os.write(terminal.master, bytes([key]))
+        before = readings()
+        wait_until(lambda: readings() >= before + 40, "the console has stopped", terminal.child)
+        terminal.child.send_signal(signal.SIGTERM)
+        self.assertEqual(terminal.child.wait(DEADLINE), 128 + signal.SIGTERM)
 
     def test_it_is_stopped_and_goes_on(self):
         terminal = self.open()
@@ -385,14 +383,14 @@ class Console(unittest.TestCase):
         terminal.press(b"X", b"X")
 
     def test_hostile_names_send_no_escape_of_theirs(self):
-        with tempfile.TemporaryDirectory() as folder:
-            path = os.path.join(folder, "s.xml")
-            with open(f"{LAB}/healthy/crm_mon.xml", encoding="utf-8") as text, open(path, "w", encoding="utf-8") as out:
-                out.write(text.read().replace("node1", "no&#x9b;31mde&#xad;1"))
-            terminal = self.open(f"--pacemaker=file:{path}", "--corosync=off", "--haproxy=off")
-            terminal.wait_for(b"31mde")
-            self.assertNotIn("\x9b".encode(), terminal.drawn())
-            self.assertNotIn("\xad".encode(), terminal.drawn())
+        folder = temporary_folder(self)
+        path = os.path.join(folder, "s.xml")
+        with open(f"{LAB}/healthy/crm_mon.xml", encoding="utf-8") as text, open(path, "w", encoding="utf-8") as out:
+            out.write(text.read().replace("node1", "no&#x9b;31mde&#xad;1"))
+        terminal = self.open(f"--pacemaker=file:{path}", "--corosync=off", "--haproxy=off")
+        terminal.wait_for(b"31mde")
+        self.assertNotIn("\x9b".encode(), terminal.drawn())
+        self.assertNotIn("\xad".encode(), terminal.drawn())
 
     def test_no_color_means_no_colour(self):
         terminal = self.open(env={"NO_COLOR": "1"})
@@ -416,14 +414,14 @@ class Console(unittest.TestCase):
                 self.assertEqual(terminal.quit(), 0)
 
     def test_a_theme_that_is_broken_is_named_with_its_line(self):
-        with tempfile.TemporaryDirectory() as folder:
-            path = os.path.join(folder, "bad.theme")
-            with open(path, "w", encoding="utf-8") as out:
-                out.write('# a comment\nok = "green"\nbroken = "red"\n')
-            terminal = self.open("--pacemaker=off", f"--theme={path}")
-            terminal.wait_for(b"bad.theme:3")
-            terminal.wait_for(b"using the default theme")
-            self.assertEqual(terminal.quit(), 0)
+        folder = temporary_folder(self)
+        path = os.path.join(folder, "bad.theme")
+        with open(path, "w", encoding="utf-8") as out:
+            out.write('# a comment\nok = "green"\nbroken = "red"\n')
+        terminal = self.open("--pacemaker=off", f"--theme={path}")
+        terminal.wait_for(b"bad.theme:3")
+        terminal.wait_for(b"using the default theme")
+        self.assertEqual(terminal.quit(), 0)
 
     def test_themes_keep_to_the_terminal(self):
         for theme in ("default", "dark", "light", "contrast", "colorblind", "colorblind-light"):
@@ -442,19 +440,19 @@ class Console(unittest.TestCase):
 
     def test_themes_change_while_it_runs(self):
         """Each in its turn, with other colours; after the last the first."""
-        with tempfile.TemporaryDirectory() as folder:
-            os.mkdir(os.path.join(folder, "holter"))
-            os.symlink(os.path.abspath(os.path.join(SOURCE, "themes")), os.path.join(folder, "holter", "themes"))
-            terminal = self.open(env={"XDG_CONFIG_HOME": folder})
-            terminal.wait_for(b"node1")
-            shown = {}
-            for theme in ("light", "mono", "colorblind", "colorblind-light", "contrast", "dark", "default"):
-                terminal.press(b"t", f"theme {theme}".encode())
-                frame = next(frame for frame in terminal.drawn().split(FRAME_BEGIN) if f"theme {theme}".encode() in frame)
-                shown[theme] = frozenset(re.findall(rb"[34]8;5;\d+", frame))
-            self.assertEqual(terminal.quit(), 0)
-            self.assertEqual(shown["mono"], frozenset())
-            self.assertEqual(len(set(shown.values())), len(shown))
+        folder = temporary_folder(self)
+        os.mkdir(os.path.join(folder, "holter"))
+        os.symlink(os.path.abspath(os.path.join(SOURCE, "themes")), os.path.join(folder, "holter", "themes"))
+        terminal = self.open(env={"XDG_CONFIG_HOME": folder})
+        terminal.wait_for(b"node1")
+        shown = {}
+        for theme in ("light", "mono", "colorblind", "colorblind-light", "contrast", "dark", "default"):
+            terminal.press(b"t", f"theme {theme}".encode())
+            frame = next(frame for frame in terminal.drawn().split(FRAME_BEGIN) if f"theme {theme}".encode() in frame)
+            shown[theme] = frozenset(re.findall(rb"[34]8;5;\d+", frame))
+        self.assertEqual(terminal.quit(), 0)
+        self.assertEqual(shown["mono"], frozenset())
+        self.assertEqual(len(set(shown.values())), len(shown))
 
     def test_a_theme_that_is_not_there_is_a_mistake(self):
         terminal = self.open("--pacemaker=off", "--theme=drak")
@@ -493,8 +491,7 @@ class SlowLink(unittest.TestCase):
 
     def test_the_clock_is_all_that_is_sent_while_nothing_changes(self):
         # Nothing else may change with time: no message about a missing home, no age of the data, and no date.
-        home = tempfile.mkdtemp()
-        self.addCleanup(remove, home)
+        home = temporary_folder(self)
         with open(f"{home}/status.xml", "w", encoding="utf-8") as out:
             out.write(cli_case.STATUS)
         terminal = self.open(f"file:{home}/status.xml", env={"HOME": home, "TZ": f"NOON{time.gmtime().tm_hour - 12:+}"})
@@ -518,8 +515,7 @@ class SlowLink(unittest.TestCase):
 
     def test_what_changes_all_the_time_is_sent_twice_a_second(self):
         # It goes when the console has gone, which runs the tool in it.
-        folder = tempfile.mkdtemp()
-        self.addCleanup(remove, folder)
+        folder = temporary_folder(self)
         path = os.path.join(folder, "tool")
         with open(path, "w") as tool:
             tool.write(f"#!/bin/sh\ndate +%N >{folder}/now\nsed \"s/node2/$(cat {folder}/now)/g\" "

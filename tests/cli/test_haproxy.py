@@ -8,11 +8,10 @@ import os
 import shutil
 import socket
 import subprocess
-import tempfile
 import unittest
 
 import cli_case
-from cli_case import DEADLINE, holter_argv, wait_until
+from cli_case import DEADLINE, holter_argv, temporary_folder, wait_until
 from tmux_console import Console
 
 HAPROXY = shutil.which("haproxy", path=os.environ["PATH"] + ":/usr/sbin")
@@ -50,9 +49,7 @@ def a_free_port():
 @unittest.skipUnless(HAPROXY, "haproxy is not installed")
 class Reload(unittest.TestCase):
     def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.folder = folder.name
+        self.folder = temporary_folder(self)
         self.port = a_free_port()
         self.running = []
         self.addCleanup(self.stop)
@@ -158,9 +155,7 @@ class Acting(unittest.TestCase):
     """What is promised of a command and of its undo, by a real haproxy."""
 
     def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.folder = folder.name
+        self.folder = temporary_folder(self)
         self.port = a_free_port()
         path = os.path.join(self.folder, "haproxy.cfg")
         with open(path, "w", encoding="utf-8") as out:

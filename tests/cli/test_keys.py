@@ -12,7 +12,7 @@ import tempfile
 import unittest
 
 import cli_case
-from cli_case import DEADLINE
+from cli_case import DEADLINE, temporary_folder
 
 SOURCE = os.environ.get("HOLTER_SRCDIR", os.path.join(os.path.dirname(__file__), "..", ".."))
 BUILD = os.environ.get("HOLTER_BUILDDIR", os.path.join(SOURCE, "build"))
@@ -29,10 +29,9 @@ NODES = [f"{name}-{i}" for name in ("controller", "galera-bundle", "rabbitmq-bun
 @unittest.skipUnless(shutil.which("tmux"), "tmux is not installed")
 class Keys(unittest.TestCase):
     def open(self, *command, term="screen-256color", columns=120, lines=40):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.state = os.path.join(folder.name, "state")
-        console = Console(folder.name, ["env", f"TERM={term}", f"XDG_STATE_HOME={self.state}", HOLTER, *command],
+        folder = temporary_folder(self)
+        self.state = os.path.join(folder, "state")
+        console = Console(folder, ["env", f"TERM={term}", f"XDG_STATE_HOME={self.state}", HOLTER, *command],
                           columns=columns, lines=lines)
         self.addCleanup(console.close)
         return console
@@ -135,14 +134,12 @@ class Keys(unittest.TestCase):
         """A console that finds this state file."""
         with tempfile.TemporaryDirectory() as keep:
             kept = shutil.copy(path, keep)
-            folder = tempfile.TemporaryDirectory()
-            self.addCleanup(folder.cleanup)
-            state = os.path.join(folder.name, "state", "holter")
+            folder = temporary_folder(self)
+            state = os.path.join(folder, "state", "holter")
             os.makedirs(state)
             shutil.copy(kept, state)
-        console = Console(folder.name, ["env", "TERM=screen-256color", f"XDG_STATE_HOME={os.path.dirname(state)}", HOLTER,
-                                        f"--pacemaker=exec:cat {LAB}/healthy/crm_mon.xml", "--corosync=off",
-                                        "--haproxy=off"])
+        console = Console(folder, ["env", "TERM=screen-256color", f"XDG_STATE_HOME={os.path.dirname(state)}", HOLTER,
+                                   f"--pacemaker=exec:cat {LAB}/healthy/crm_mon.xml", "--corosync=off", "--haproxy=off"])
         self.addCleanup(console.close)
         return console
 
@@ -170,9 +167,8 @@ class Keys(unittest.TestCase):
 
     def clusters(self, *args):
         """A console of two clusters, each with its zone."""
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        path = os.path.join(folder.name, "holter.conf")
+        folder = temporary_folder(self)
+        path = os.path.join(folder, "holter.conf")
         with open(path, "w", encoding="utf-8") as out:
             for name, situation, zone in (("north", "healthy", "Asia/Tokyo"), ("south", "node-unclean", "America/New_York")):
                 out.write(f'cluster "{name}" {{ pacemaker = "file:{LAB}/{situation}/crm_mon.xml"\n'

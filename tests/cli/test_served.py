@@ -28,7 +28,7 @@ from collections import namedtuple
 
 import cli_case
 import overlap
-from cli_case import DEADLINE, SOURCE, run, wait_until
+from cli_case import DEADLINE, SOURCE, run, temporary_folder, wait_until
 from test_clock_steps import make_clock
 from test_haproxy import HAPROXY, a_free_port
 
@@ -201,9 +201,7 @@ def listeners(port):
 
 class Case(unittest.TestCase):
     def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.folder = folder.name
+        self.folder = temporary_folder(self)
 
     def check(self, *sources, clock=None):
         balancers = [f"--haproxy=lb{n}={source}" for n, source in enumerate(sources)]

@@ -10,12 +10,11 @@ import shutil
 import signal
 import subprocess
 import sys
-import tempfile
 import termios
 import unittest
 
 import overlap
-from cli_case import holter_argv, wait_until
+from cli_case import holter_argv, temporary_folder, wait_until
 
 sys.dont_write_bytecode = True
 import test_console  # noqa: E402  (its tests run in the class below, and not by themselves)
@@ -30,9 +29,7 @@ class Wall(test_console.Console):
     least = (60, 16)
 
     def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.folder = folder.name
+        self.folder = temporary_folder(self)
         self.now = os.path.join(self.folder, "now.xml")
         self.readings = os.path.join(self.folder, "readings")
 
@@ -144,9 +141,8 @@ class Wall(test_console.Console):
         # A word of each tile: 99 are read while nothing is heard of one.
         for columns, rows, words, count in ((80, 24, r"100 clusters: .*99 OK", 1), (320, 90, r"site\d\d +OK\b", 99)):
             with self.subTest(columns=columns):
-                folder = tempfile.TemporaryDirectory()
-                self.addCleanup(folder.cleanup)
-                console = tmux_console.Console(folder.name, holter_argv("wall", f"--config={path}", "--page-time=0"),
+                folder = temporary_folder(self)
+                console = tmux_console.Console(folder, holter_argv("wall", f"--config={path}", "--page-time=0"),
                                                columns=columns, lines=rows)
                 self.addCleanup(console.close)
                 wait_until(lambda: len(re.findall(words, console.screen())) == count, console.written, console)
