@@ -75,6 +75,10 @@ def main():
         bad = max(bad, 1)
     for test, why in result.skipped:
         print(f"SKIP: {test.id().split('.')[-1]}: {why}")
+    # Readers of a long log may get only its end.
+    for test, trace in result.failures + result.errors:
+        cause = re.findall(r"^\w[\w.]*(?:: .*)?$", trace, re.M)
+        print(f"FAILED: {test.id()}: {cause[0] if cause else ''}"[:300])
     print(f"{result.testsRun - bad - skipped} passed, {bad} failed, {skipped} skipped")
     EXIT_STATUS.append(int(bad > 0))
     raise SystemExit(bad > 0)

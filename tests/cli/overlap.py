@@ -38,7 +38,8 @@ def main(processes, run_here=cli_case.main):
     if SHARE in os.environ or len(sys.argv) > 1:
         run_here()
     with concurrent.futures.ThreadPoolExecutor(processes) as pool:
-        outputs, counts = zip(*pool.map(run_share, range(processes)))
+        failures_last = sorted(pool.map(run_share, range(processes)), key=lambda share: share[1][1])
+    outputs, counts = zip(*failures_last)
     passed, failed, skipped = map(sum, zip(*counts))
     print(*outputs, f"{passed} passed, {failed} failed, {skipped} skipped", sep="")
     sys.exit(failed > 0)
