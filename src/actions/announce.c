@@ -196,7 +196,7 @@ static bool announce_would_prompt(const struct engine *engine, const struct plan
 
 /* A node loses its attributes when it leaves. Returns another one if this action removes a node. */
 static const char *announce_find_holder(const struct action_note *note,
-					const struct pacemaker *status)
+					const struct pacemaker *status, struct arena *arena)
 {
 	if (!action_note_has(note->changed, ACTION_NOTE_FENCING, note->node) &&
 	    !action_note_has(note->changed, ACTION_NOTE_PACEMAKER, note->node))
@@ -205,7 +205,7 @@ static const char *announce_find_holder(const struct action_note *note,
 		const struct pcmk_node *node = &status->nodes[i];
 		if (node->type <= PCMK_NODE_MEMBER && node->online == TRI_TRUE &&
 		    !same_text(node->name, note->node))
-			return node->name;
+			return arena_strdup(arena, node->name);
 	}
 	return NULL;
 }
@@ -251,7 +251,7 @@ struct announcement *announce_new(const struct announce_options *options)
 	if (options->preview != NULL)
 		announce_read_preview(&a->note, options->preview, arena);
 	a->note.limit_ms += a->note.most_ms;
-	a->holder = announce_find_holder(&a->note, cluster->pacemaker);
+	a->holder = announce_find_holder(&a->note, cluster->pacemaker, arena);
 	const struct action_notes earlier = action_note_list(cluster->pacemaker, arena);
 	for (size_t i = 0; i < earlier.count; i++)
 		a->has_earlier = a->has_earlier || same_text(earlier.items[i].user, a->note.user);

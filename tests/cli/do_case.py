@@ -210,6 +210,8 @@ class Do(unittest.TestCase):
         self.environment = {
             "PATH": f"{self.lab}/bin:{os.environ['PATH']}", "LC_ALL": "C.UTF-8", "LAB": self.lab,
             "XDG_STATE_HOME": f"{self.lab}/state", "SSH_CLIENT": "10.0.0.9 5022 22", "HOME": "/nonexistent",
+            # An action outlives many polls. glibc overwrites what they free, so a stale pointer shows.
+            "MALLOC_PERTURB_": "165",
         }
 
     def store_jobs(self):

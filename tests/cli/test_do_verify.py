@@ -61,6 +61,11 @@ queries=$(grep -c 'crm_simulate.*--live-check' "$LAB/calls") edit=
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
         self.assertIn("done and verified", result.stdout)
 
+    def test_another_node_keeps_the_audit_record_to_its_end(self):
+        self.put("bin/attrd_updater", '#!/bin/sh\nfor last; do :; done\necho "$last" | cat -v >>"$LAB/holders"\n', 0o755)
+        self.start_node(1, 0)
+        self.assertEqual(self.get("holders").splitlines(), ["--node=n2", "--node=n2"])
+
     def test_a_node_that_never_joins_fails_at_the_limit(self):
         result = self.start_node(1, 1000, "--wait=5s")
         self.assertNotEqual(result.returncode, 0, result.stdout)

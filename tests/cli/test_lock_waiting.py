@@ -57,8 +57,6 @@ class Console(Screen):
     def test_the_title_outlives_the_plan_that_was_confirmed(self):
         held = 'while [ -e "$LAB/held" ]; do : >"$LAB/waits"; sleep 0.05; done'
         self.put("bin/crm_simulate", CRM_SIMULATE.replace("before=", f'case $* in *--live-check*) ;; *) {held} ;; esac\nbefore=', 1), 0o755)
-        # glibc overwrites freed memory.
-        self.environment["MALLOC_PERTURB_"] = "165"
         terminal = self.open()
         self.press(terminal, b":standby n1\r", b"Type the name")
         self.put("held")
