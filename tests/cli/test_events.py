@@ -773,6 +773,7 @@ class Live(Told):
         line = f"{stamp} mars pacemaker-controld[8]:  notice: Result of start operation for desk on mars: ok"
         self.tool("journalctl", f'case "$*" in *haproxy*) ;; *) echo "{line}" ;; esac')
         self.tool("stonith_admin", "echo 'not here' >&2; exit 1")
+        self.tool("ls", "exit 2")  # hides this host's log files
         self.tool("tail", "exit 1")
         self.tool("tar", "exit 2")
 
