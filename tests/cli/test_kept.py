@@ -336,4 +336,4 @@ for each in releases_with("journal-shop"):
 
 
 if __name__ == "__main__":
-    overlap.main(4)
+    overlap.main(6)

@@ -239,4 +239,4 @@ def environments_with(name):
 
 
 if __name__ == "__main__":
-    overlap.main(2, sshd_case.main)
+    overlap.main(3, sshd_case.main)

@@ -260,4 +260,4 @@ esac
 
 
 if __name__ == "__main__":
-    overlap.main(2, sshd_case.main)
+    overlap.main(3, sshd_case.main)

@@ -16,7 +16,8 @@ import tarfile
 import unittest
 
 sys.dont_write_bytecode = True
-from cli_case import Case, have_scheduler, main, run  # noqa: E402
+import overlap  # noqa: E402
+from cli_case import Case, have_scheduler, run  # noqa: E402
 from review_cases import CIB, FAKE_HAPROXY  # noqa: E402
 
 PATH = f"{os.environ['PATH']}:/usr/sbin:/sbin"
@@ -722,4 +723,4 @@ class Names(Files):
 
 
 if __name__ == "__main__":
-    main()
+    overlap.main(2)
