@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""Lets a build store its files as people do, on the cluster of do_case.Do: tests/released has them of each release, and test_kept.py opens them."""
+"""Lets a build store its files as people do, on the cluster of do_case.Do: tests/released has them of each release, and test_kept*.py open them."""
 
 import contextlib
 import os

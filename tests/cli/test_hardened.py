@@ -346,4 +346,4 @@ class Host(sshd_case.SshdCase):
 
 
 if __name__ == "__main__":
-    overlap.main(9, sshd_case.main)
+    overlap.main(8, sshd_case.main)

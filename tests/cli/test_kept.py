@@ -3,7 +3,6 @@
 # Copyright The holter authors
 """What earlier releases have stored opens whole: tests/released has it, as tests/released/add lets each release write it."""
 
-import functools
 import glob
 import json
 import os
@@ -276,14 +275,6 @@ class Kept(Screen):
                 self.assertTrue(any("waiting for another action (standby by " in line for line in action.stdout))
                 action.terminate()
 
-    def undo_settings(self, release):
-        option, env = stored.in_shop(self)
-        stored.restore(self, release)
-        for command, part in reversed(stored.SETTINGS):
-            self.assertNotEqual(part in self.get("state/holter/shop.xml"), part in stored.SHOP, command)
-            self.assertEqual(promises.explain(promises.run(self, "undo", "--yes", option, env=env)), "", command)
-            self.assertEqual(part in self.get("state/holter/shop.xml"), part in stored.SHOP, command)
-
     def test_recorded_mounts_and_networks(self):
         for _ in self.versions("recordings/shop"):
             self.assertRegex(stored.recorded_problems(self), "(?s)(?=.*/ is full).*in FAULT")
@@ -330,10 +321,5 @@ class Kept(Screen):
             self.assertRegex(shown, r"at stage 2 of 2: run on n1: update-firmware\non n1: update-firmware\nJob firmware is done")
 
 
-# Each takes seconds, so they are separate tests that can run side by side.
-for each in releases_with("journal-shop"):
-    setattr(Kept, f"test_settings_of_{each.replace('-', '_')}_are_undone", functools.partialmethod(Kept.undo_settings, each))
-
-
 if __name__ == "__main__":
-    overlap.main(6)
+    overlap.main(3)
