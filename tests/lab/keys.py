@@ -214,6 +214,7 @@ def frame(function):
         step("m", r"now selects text|has no mouse"),
         step("m", r"now selects rows|has no mouse"),
         step("t", r"theme \w+|keeping the mono theme"),
+        step("6", r"Failed actions"),  # in Events, < replays the selected row
         *[step(key, f"{re.escape(key)} {UNKNOWN}") for key in "<>,.{}"],  # they are of the past
         step("@", r"or 10min \(ago\)"),
         step("Esc", r"holter", r"or 10min \(ago\)"),
