@@ -131,7 +131,9 @@ def live_through(lab, diary):
 @contextlib.contextmanager
 def running(lab, node, *words):
     """Runs holter as a service in a node. It ends with the command that has started it there, and so with the test."""
-    process = subprocess.Popen([*lab.tool, "exec", node, *ENDING, lab.holter, *words], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+    # In a shared state directory, it would resolve the alerts that an earlier run has left open.
+    holter = ["env", f"XDG_STATE_HOME={lab.empty_folder()}", lab.holter]
+    process = subprocess.Popen([*lab.tool, "exec", node, *ENDING, *holter, *words], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                                stderr=subprocess.STDOUT, text=True)
     try:
         yield process
