@@ -230,7 +230,9 @@ def console_keeps_and_marks_what_a_stopped_corosync_said(lab):
                 console.see(r"node2\b.*member")
             finally:
                 lab.do("service", "node1", "corosync", "continue")
-            console.see(r"corosync live", 60)
+            console.see(r"corosync (live|polling)", 30)
+            # If the pause was too short for the tools to fail, the watcher returns after a minute.
+            console.see(r"corosync live", 90)
             console.keys("q")
             console.ended()
     finally:
