@@ -3,9 +3,12 @@
 
 /* How a node went, by the fencing that a status tells of. */
 
+#include "base/arena.h"
 #include "base/attr.h"
+#include "base/clock.h"
 #include "diagnosis/changes/diff.h"
 #include "diagnosis/changes/events.h"
+#include "model/action_note.h"
 #include "model/cluster.h"
 #include "support/builder.h"
 #include "support/test.h"
@@ -70,6 +73,41 @@ static void an_old_fencing_is_no_news(UNUSED void **state)
 	}
 }
 
+/* The number of events when ctl2 shows the notes of an action that began this long ago. */
+static size_t count_action_events(int64_t ago_ms)
+{
+	struct arena *arena = arena_new();
+	struct action_note note;
+	assert_true(action_note_parse_begin("1/1/bob/standby,ctl3/", arena, &note));
+	note.id = BUILDER_NOW_MS - ago_ms;
+	note.outcome = NOTE_DONE;
+	note.took_ms = 1000;
+
+	struct builder *b = builder_new();
+	struct pcmk_node *node = builder_node(b, "ctl2", "2", PCMK_NODE_MEMBER);
+	node->online = node->expected_up = TRI_TRUE;
+	builder_attribute(b, node, ACTION_NOTE_BEGUN "bob", action_note_format_begin(&note, arena));
+	builder_attribute(b, node, ACTION_NOTE_ENDED "bob", action_note_format_end(&note, arena));
+	struct cluster *before = at(TRI_TRUE, NEVER);
+	struct cluster *now = builder_join(b, NULL, 0);
+	struct event_list list = { 0 };
+	diff_documents(before, now, NULL, &list);
+	const size_t count = list.count;
+	event_list_done(&list);
+	cluster_free(before);
+	cluster_free(now);
+	arena_free(arena);
+	return count;
+}
+
+static void an_old_action_is_not_repeated_after_a_partition(UNUSED void **state)
+{
+	assert_int_equal(count_action_events(20 * CLOCK_MINUTE_MS), 0);
+	assert_int_equal(count_action_events(2000), 1);
+	/* The operator's clock is behind. */
+	assert_int_equal(count_action_events(CLOCK_MINUTE_MS), 1);
+}
+
 /* corosync may go on without Pacemaker, and stops a moment after it where the whole node does. */
 static void a_node_whose_pacemaker_stops_does_not_join(UNUSED void **state)
 {
@@ -94,6 +132,7 @@ int main(void)
 	static const struct CMUnitTest tests[] = {
 		cmocka_unit_test(how_a_node_went_is_told_by_its_fencing),
 		cmocka_unit_test(an_old_fencing_is_no_news),
+		cmocka_unit_test(an_old_action_is_not_repeated_after_a_partition),
 		cmocka_unit_test(a_node_whose_pacemaker_stops_does_not_join),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

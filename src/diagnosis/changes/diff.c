@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/clock.h"
 #include "base/find_text.h"
 #include "base/mem.h"
 #include "base/same.h"
@@ -16,6 +17,9 @@
 #include "model/action_note.h"
 #include "model/subject.h"
 #include "model/visibility.h"
+
+/* An action is dated by the clock of the operator's host, which may be this far behind. */
+#define ACTION_SKEW_MS (2 * CLOCK_MINUTE_MS)
 
 static void diff_sources(struct diff *d)
 {
@@ -85,6 +89,19 @@ static bool diff_has_ended(const struct action_notes *notes, const struct action
 	return false;
 }
 
+/* A node's notes leave the status with it, and return if it was only partitioned. */
+static bool diff_is_old_action(const struct diff *d, const struct action_note *action)
+{
+	const struct snapshot *before = d->before->snapshot;
+	const int64_t end_ms = action->id + action_note_span_ms(action);
+	for (size_t i = 0; i < before->source_count; i++) {
+		const struct section *section = before->sources[i].section;
+		if (section != NULL && section->data.pacemaker == d->before->pacemaker)
+			return section->taken_wall_ms > end_ms + ACTION_SKEW_MS;
+	}
+	return false;
+}
+
 static void diff_add_action(struct diff *d, const struct action_note *action)
 {
 	struct event *event = event_list_add(d->out, EVENT_CLUSTER, SEVERITY_INFO, action->command,
@@ -105,7 +122,7 @@ static bool diff_actions(struct diff *d)
 	bool is_own = false;
 	for (size_t i = now.count; i-- > 0;) {
 		const struct action_note *action = &now.items[i];
-		if (diff_has_ended(&before, action))
+		if (diff_has_ended(&before, action) || diff_is_old_action(d, action))
 			continue;
 		if (action->outcome != NOTE_OPEN)
 			diff_add_action(d, action);
