@@ -73,7 +73,7 @@ class Walk:
         self.state = f"{folder}/state"
         self.log = f"{folder}/log"
         self.known = collections.Counter()
-        self.begun = time_of_day()
+        self.opened = self.begun = time_of_day()
         self.may_be_critical = set()
         self.accident = False
         console.see("node1")
@@ -90,10 +90,10 @@ class Walk:
         return ("", []) if heading is None else (lines[heading], list(filter(ROW.match, lines[heading:])))
 
     def unfold(self):
-        """Opens the first line of the situation that tells several events at once: the walk knows each by itself. Who looks again
-        opens the next."""
+        """Opens the first folded line since the console started, so that the walk sees each event. The next call opens
+        the next. It can be an earlier situation's, since a fault that recurs within a minute reopens its incident."""
         _, rows = self.table()
-        folded = next((i for i, line in enumerate(rows) if FOLDED in line and is_since(line, self.begun)), None)
+        folded = next((i for i, line in enumerate(rows) if FOLDED in line and is_since(line, self.opened)), None)
         if folded is not None:
             # Home resumes following. Otherwise new events scroll off the top once the selection reaches the bottom.
             self.console.keys("Home", *["Down"] * folded, "+", "Home")
