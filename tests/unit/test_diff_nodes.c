@@ -3,7 +3,9 @@
 
 /* How a node went, by the fencing that a status tells of. */
 
-#include "base/arena.h"
+#include <inttypes.h>
+#include <stdio.h>
+
 #include "base/attr.h"
 #include "base/clock.h"
 #include "diagnosis/changes/diff.h"
@@ -73,39 +75,45 @@ static void an_old_fencing_is_no_news(UNUSED void **state)
 	}
 }
 
-/* The number of events when ctl2 shows the notes of an action that began this long ago. */
-static size_t count_action_events(int64_t ago_ms)
+/* ctl2 has the notes of an action that began this long ago. Both are valid until the next call with
+ * another age, since the builder does not copy them. */
+static struct cluster *with_action(int64_t ago_ms, enum note_outcome outcome)
 {
-	struct arena *arena = arena_new();
-	struct action_note note;
-	assert_true(action_note_parse_begin("1/1/bob/standby,ctl3/", arena, &note));
-	note.id = BUILDER_NOW_MS - ago_ms;
-	note.outcome = NOTE_DONE;
-	note.took_ms = 1000;
-
+	static char begun[64];
+	static char ended[64];
 	struct builder *b = builder_new();
 	struct pcmk_node *node = builder_node(b, "ctl2", "2", PCMK_NODE_MEMBER);
 	node->online = node->expected_up = TRI_TRUE;
-	builder_attribute(b, node, ACTION_NOTE_BEGUN "bob", action_note_format_begin(&note, arena));
-	builder_attribute(b, node, ACTION_NOTE_ENDED "bob", action_note_format_end(&note, arena));
-	struct cluster *before = at(TRI_TRUE, NEVER);
-	struct cluster *now = builder_join(b, NULL, 0);
+	snprintf(begun, sizeof(begun), "1/%" PRId64 "/bob/standby,ctl3/", BUILDER_NOW_MS - ago_ms);
+	builder_attribute(b, node, ACTION_NOTE_BEGUN "bob", begun);
+	snprintf(ended, sizeof(ended), "1/%" PRId64 "/done/1000/", BUILDER_NOW_MS - ago_ms);
+	if (outcome == NOTE_DONE)
+		builder_attribute(b, node, ACTION_NOTE_ENDED "bob", ended);
+	return builder_join(b, NULL, 0);
+}
+
+/* The number of events when that action appears as done. Frees `before`. */
+static size_t count_events(struct cluster *before, int64_t ago_ms)
+{
+	struct cluster *now = with_action(ago_ms, NOTE_DONE);
 	struct event_list list = { 0 };
 	diff_documents(before, now, NULL, &list);
 	const size_t count = list.count;
 	event_list_done(&list);
 	cluster_free(before);
 	cluster_free(now);
-	arena_free(arena);
 	return count;
 }
 
 static void an_old_action_is_not_repeated_after_a_partition(UNUSED void **state)
 {
-	assert_int_equal(count_action_events(20 * CLOCK_MINUTE_MS), 0);
-	assert_int_equal(count_action_events(2000), 1);
-	/* The operator's clock is behind. */
-	assert_int_equal(count_action_events(CLOCK_MINUTE_MS), 1);
+	const int64_t old_ms = 20 * CLOCK_MINUTE_MS;
+	assert_int_equal(count_events(at(TRI_TRUE, NEVER), old_ms), 0);
+	assert_int_equal(count_events(at(TRI_TRUE, NEVER), 2000), 1);
+	assert_int_equal(count_events(with_action(2000, NOTE_DONE), 2000), 0);
+	/* The operator's clock is behind: a little, or a lot for an action that was seen running. */
+	assert_int_equal(count_events(at(TRI_TRUE, NEVER), CLOCK_MINUTE_MS), 1);
+	assert_int_equal(count_events(with_action(old_ms, NOTE_OPEN), old_ms), 1);
 }
 
 /* corosync may go on without Pacemaker, and stops a moment after it where the whole node does. */

@@ -79,17 +79,17 @@ static void diff_option(struct diff *d, int8_t now, int8_t bad, const char *on, 
 			       "", "%s", now == TRI_TRUE ? on : off);
 }
 
-/* Whether an action had its outcome in this list. */
-static bool diff_has_ended(const struct action_notes *notes, const struct action_note *action)
+static const struct action_note *diff_find_action(const struct action_notes *notes, int64_t id)
 {
 	for (size_t i = 0; i < notes->count; i++) {
-		if (notes->items[i].id == action->id && notes->items[i].outcome != NOTE_OPEN)
-			return true;
+		if (notes->items[i].id == id)
+			return &notes->items[i];
 	}
-	return false;
+	return NULL;
 }
 
-/* A node's notes leave the status with it, and return if it was only partitioned. */
+/* Whether an action ended well before the previous status. A node's notes disappear during a
+ * partition, and return afterward. */
 static bool diff_is_old_action(const struct diff *d, const struct action_note *action)
 {
 	const struct snapshot *before = d->before->snapshot;
@@ -122,12 +122,14 @@ static bool diff_actions(struct diff *d)
 	bool is_own = false;
 	for (size_t i = now.count; i-- > 0;) {
 		const struct action_note *action = &now.items[i];
-		if (diff_has_ended(&before, action) || diff_is_old_action(d, action))
+		const struct action_note *known = diff_find_action(&before, action->id);
+		const bool is_open = action->outcome == NOTE_OPEN;
+		if (known != NULL && known->outcome != NOTE_OPEN)
 			continue;
-		if (action->outcome != NOTE_OPEN)
+		if (is_open && d->now->snapshot->wall_ms > action->id + action_note_span_ms(action))
+			continue;
+		if (!is_open && (known != NULL || !diff_is_old_action(d, action)))
 			diff_add_action(d, action);
-		else if (d->now->snapshot->wall_ms > action->id + action_note_span_ms(action))
-			continue;
 		is_own = is_own || (same_text(action->holder, summary->change_origin) &&
 				    action_note_has(action->tools, "", summary->change_client));
 	}
