@@ -91,7 +91,7 @@ class Walk:
 
     def unfold(self):
         """Opens the first folded line since the console started, so that the walk sees each event. The next call opens
-        the next. It can be an earlier situation's, since a fault that recurs within a minute reopens its incident."""
+        the next. The line may belong to an earlier situation, since a fault that recurs within a minute reopens its incident."""
         _, rows = self.table()
         folded = next((i for i, line in enumerate(rows) if FOLDED in line and is_since(line, self.opened)), None)
         if folded is not None:
