@@ -34,7 +34,8 @@ class Several(Keys, Do):
             terminal = self.open(prod="\tread-only = yes\n")
             terminal.wait_for(b"An action was interrupted", b"here: holter is in read-only mode", b"READ-ONLY")
             self.press(terminal, keys, b"Enter does nothing here")
-            self.press(terminal, b"\x1b", b"hat if")
+            self.assertNotIn("command", terminal.screen())
+            self.press(terminal, b"\x1b", b"command")  # the footer is back, whatever is selected
             self.press(terminal, b"u", b"holter is in read-only mode")
             self.assertEqual(terminal.quit(), 0)
         self.assertEqual((self.acts(), self.get("acted")), ([], ""))
