@@ -182,6 +182,9 @@ class ReadOnly(do_case.Do):
                     # In what has opened now, too.
                     for inside in (b"\t", b"\r", b"w", b"\x1b", b"\x1b"):
                         self.press(terminal, inside)
+                elif key == b"e":
+                    # Otherwise the next keys would be the name of the exported file.
+                    self.press(terminal, b"\x1b")
         # Only what changes is drawn again, and Services has the same footer as Nodes.
         terminal.press(b"2", b"member")
         terminal.press(b"\x0c", b"member", b"hat if", b"uit")
