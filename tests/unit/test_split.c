@@ -93,7 +93,9 @@ static void a_part_keeps_its_line_numbers_and_loses_the_remark(UNUSED void **sta
 	assert_int_equal(split_copy(text, &runs, 1, &second).first_line, 4);
 	assert_string_equal(first.data, "backend a\n mode tcp\n");
 	assert_string_equal(second.data, "\n\n\nglobal_defs {\n}\n");
-	assert_true(find_run(&runs, first.len, 1)->has_remark);
+	const struct split_run *next = find_run(&runs, first.len, 1);
+	assert_non_null(next);
+	assert_true(next->has_remark);
 	vec_done(&runs);
 	bytes_done(&first);
 	bytes_done(&second);
