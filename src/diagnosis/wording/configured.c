@@ -252,11 +252,12 @@ static void configured_add_name(struct configured_change *change,
 				const struct configured_item *item)
 {
 	char name[CONFIGURED_TEXT_SIZE];
-	size_t len = strlen(change->names);
-	const char *blank = len > 0 ? " " : "";
-	if (len + strlen(blank) + configured_item_name(item, name, sizeof(name)) <
-	    sizeof(change->names))
-		snprintf(change->names + len, sizeof(change->names) - len, "%s%s", blank, name);
+	const size_t len = strlen(change->names);
+	const size_t room = sizeof(change->names) - len;
+	if (configured_item_name(item, name, sizeof(name)) >= sizeof(name))
+		return;
+	if ((size_t)snprintf(change->names + len, room, "%s%s", len > 0 ? " " : "", name) >= room)
+		change->names[len] = '\0';
 }
 
 /* `names`: the kind, owner, part and name, as in history/timeline/events_wire.h. A fact without a value is not set. */
