@@ -70,8 +70,9 @@ def build():
     if not all(os.path.exists(f"{directory}/build/{goal}") for goal in goals):
         os.makedirs(f"{directory}/build", exist_ok=True)
         # The options are quoted for a shell. The flags of a calling make are not meant for this one.
-        script = (f'git -C "$1" archive "$2" | tar -x && ./autogen.sh && cd build && ../configure {options} && export MAKEFLAGS=-j"$(nproc)" && '
-                  f'make && make {" ".join(goals)}')
+        # A compiler that is newer than the release can have new warnings.
+        script = (f'git -C "$1" archive "$2" | tar -x && ./autogen.sh && cd build && ../configure {options} --disable-werror && '
+                  f'export MAKEFLAGS=-j"$(nproc)" && make && make {" ".join(goals)}')
         with open(f"{directory}/build.log", "w", encoding="utf-8") as log:
             done = subprocess.run(["bash", "-o", "pipefail", "-c", script, "bash", os.path.abspath(measure.SOURCE), commit], cwd=directory,
                                   stdout=log, stderr=log, check=False)
