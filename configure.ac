@@ -100,6 +100,16 @@ AC_ARG_WITH([sanitizers],
   [AS_HELP_STRING([--with-sanitizers=LIST], [build with sanitizers: asan, ubsan])],
   [], [with_sanitizers=no])
 
+# C23 where the compiler has it. Cluster nodes build holter with their distribution's compiler, back to
+# RHEL 8's gcc 8, so the sources must be valid C11 too.
+AC_MSG_CHECKING([for the C standard])
+holter_saved_cflags=$CFLAGS
+CFLAGS="$CFLAGS -std=gnu23"
+AC_COMPILE_IFELSE([AC_LANG_PROGRAM()], [C_STANDARD=gnu23], [C_STANDARD=gnu11])
+CFLAGS=$holter_saved_cflags
+AC_MSG_RESULT([$C_STANDARD])
+AC_SUBST([C_STANDARD])
+
 # Warnings go into WARNING_CFLAGS and not into CFLAGS, where -Werror would break later probes.
 AC_DEFUN([HOLTER_CFLAG], [
   AC_MSG_CHECKING([whether $CC accepts $1])
@@ -152,7 +162,7 @@ AC_OUTPUT
 
 AC_MSG_NOTICE([
   holter $PACKAGE_VERSION
-    compiler                 $CC $CFLAGS
+    compiler                 $CC -std=$C_STANDARD $CFLAGS
     warnings as errors       $enable_werror
     sanitizers               $with_sanitizers
     holter-corosync-watch    $have_corosync (libquorum, libvotequorum, libcmap, libcfg)
