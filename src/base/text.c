@@ -99,8 +99,9 @@ static int width_of(const char *s, size_t len)
 {
 	int width = 0;
 	uint32_t code;
-	for (size_t n, done = 0; done < len && s[done] != '\0'; done += n) {
-		bool plain = (s[done] & 0x80) == 0; /* as most are */
+	const unsigned char *b = (const unsigned char *)s;
+	for (size_t n, done = 0; done < len && b[done] != 0; done += n) {
+		bool plain = b[done] < 0x80; /* as most are */
 		n = plain ? 1 : text_next(s + done, &code);
 		width += plain ? 1 : text_code_width(code);
 	}

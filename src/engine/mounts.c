@@ -218,9 +218,10 @@ static void mounts_follow_list(struct mounts_asked *asked)
 	for (size_t i = 0; i < asked->list.count;) {
 		struct bytes directories = { 0 };
 		const char *name = asked->list.items[i].node;
-		for (size_t end = mounts_node_end(&asked->list, i); i < end; i++)
-			bytes_printf(&directories, "%s%s", directories.len > 0 ? "\n" : "",
-				     asked->list.items[i].directory);
+		const size_t end = mounts_node_end(&asked->list, i);
+		bytes_printf(&directories, "%s", asked->list.items[i].directory);
+		while (++i < end)
+			bytes_printf(&directories, "\n%s", asked->list.items[i].directory);
 		mounts_want_node(asked, name, directories.data);
 		bytes_done(&directories);
 	}

@@ -360,11 +360,12 @@ static void haproxy_conf_reset_variables(struct haproxy_conf *conf,
 					 const struct haproxy_words *words)
 {
 	struct variable kept[HAPROXY_CONF_WORDS];
-	for (size_t i = 1; i < words->count; i++)
+	const size_t count = words->count;
+	for (size_t i = 1; i < count; i++)
 		kept[i] = haproxy_conf_find_variable(conf, words->items[i]);
 	map_done(&conf->names);
 	conf->whole = !words->is_conditional;
-	for (size_t i = 1; i < words->count; i++)
+	for (size_t i = 1; i < count; i++)
 		haproxy_conf_set_variable(conf, words->items[i], kept[i]);
 }
 
