@@ -186,11 +186,13 @@ class History(sshd_case.SshdCase):
     def test_a_changed_password_is_tried_once(self):
         console = self.open_console("oper", asks=True)
         self.set_password("another one")
+        # The console's offer to log in again comes once, and can replace the replay's answer.
+        refusal = "no saved state was found|sudo rejected the password; press r"
         for _ in range(3):
-            console.keys("-l", "@30min\r")
-            console.see("no saved state was found")
-            console.keys("7")
-            console.lose("no saved state was found")
+            console.keys("-l", "@30min")
+            console.see("30min", lost=refusal)
+            console.keys("Enter")
+            console.see(refusal)
         self.assertEqual(self.sudo_failures(), 1)
 
     def test_so_is_a_changed_login_password(self):
