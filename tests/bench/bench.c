@@ -11,7 +11,7 @@
 
 #define TEXT_SIZE  64
 #define PACE_NAMES 100000
-#define PACE_MS    15.0 /* what sorting them takes on the machine of doc/performance.md */
+#define PACE_MS    15.0 /* what sorting them takes on the reference machine */
 
 double bench_cpu_ms(void)
 {

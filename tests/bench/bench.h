@@ -26,10 +26,10 @@ void bench_row(const char *what, const char *peer, const char *holter, const cha
 void bench_ratio(const char *what, const char *peer, double theirs, double ours, double ratio,
 		 double most);
 
-/* How many times longer this machine needs now than the one of doc/performance.md, at least 1. */
+/* How many times longer this machine needs now than the reference one, at least 1. */
 double bench_pace(void);
 
-/* A row in which `ours` may be at most `limit`, in milliseconds of the machine of doc/performance.md. */
+/* A row in which `ours` may be at most `limit`, in milliseconds of the reference machine. */
 void bench_limit(const char *what, double ours, double limit);
 
 /* A row that tells how a cost grows, without a limit of its own. */

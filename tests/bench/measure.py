@@ -36,7 +36,7 @@ def fail(what, ours, peer="", ratio=""):
 
 def limit(what, ours, most, unit, note=""):
     if unit.startswith("ms"):
-        # It holds for the machine of doc/performance.md.
+        # It holds for the reference machine.
         pace = subprocess.run([os.path.join(BUILD, "tests", "bench", "bench_pace")], capture_output=True, text=True, check=True)
         most *= float(pace.stdout)
     row(what, f"limit {most:.4g} {unit}", f"{ours:.1f} {unit}{note}", f"{ours / most:.2f}", 0 <= ours <= most)
