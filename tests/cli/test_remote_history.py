@@ -188,11 +188,13 @@ class History(sshd_case.SshdCase):
         self.set_password("another one")
         # The console's offer to log in again comes once, and can replace the replay's answer.
         refusal = "no saved state was found|sudo rejected the password; press r"
+        answers = []
         for _ in range(3):
             console.keys("-l", "@30min")
             console.see("30min", lost=refusal)
             console.keys("Enter")
-            console.see(refusal)
+            answers.append(console.see(refusal))
+        self.assertGreaterEqual(sum("no saved state was found" in line for line in answers), 2, answers)
         self.assertEqual(self.sudo_failures(), 1)
 
     def test_so_is_a_changed_login_password(self):
