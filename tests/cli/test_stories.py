@@ -125,7 +125,14 @@ def play(*words):
     return subprocess.run([os.path.join(BUILD, "holter-stories"), *words], stdout=subprocess.PIPE, text=True, timeout=DEADLINE, check=False).stdout
 
 
-class Stories(Case):
+class SeedRanges(Case):
+    def check_seeds(self, first, last, *options):
+        """Ten to a process, because each has one deadline, and sanitizers make a story much slower."""
+        for start in range(first, last, 10):
+            self.assertEqual(play(*options, str(start), "10"), "0 of 10 stories failed\n")
+
+
+class Stories(SeedRanges):
     def test_no_fold_hides_a_failing_service(self):
         frames = play("--services=30", "--show-frames", "--seconds=90", "--event=30-60:haproxy:1/123", "3")
         self.assertRegex(frames, r"\n ✗ \d+ more failing: .*\n")
@@ -147,13 +154,13 @@ class Stories(Case):
         self.assertRegex(play("--show", *words), r"(?s)end critical [^\n]*down for 3\ds.*end warning [^\n]*down for 3\ds")
 
     def test_no_story_violates_an_invariant(self):
-        self.assertEqual(play("1", "30"), "0 of 30 stories failed\n")
+        self.check_seeds(1, 30)
 
     def test_no_fault_of_a_frontend_violates_an_invariant(self):
-        self.assertEqual(play("--frontends", "1", "10"), "0 of 10 stories failed\n")
+        self.check_seeds(1, 10, "--frontends")
 
     def test_no_mixed_story_violates_an_invariant(self):
-        self.assertEqual(play("--mixed", "1", "10"), "0 of 10 stories failed\n")
+        self.check_seeds(1, 10, "--mixed")
 
     def test_the_usual_errors_do_not_prolong_an_outage(self):
         self.assertRegex(play("--show", "--noise", "--mixed", "7003072"), r"(?s)156s CLIENTS.* 17\ds ok")
