@@ -64,10 +64,7 @@ enum option_type {
  * may be left out, and is then "". A default of NULL means that nothing is set. */
 #define OPTIONS(X) \
 	X(OPT_HOST, "host", OPTION_SOURCE, "HOST,…", FOR_READING | FOR_REHEARSE | FOR_REPLAY, \
-	  false, NULL, \
-	  "read the cluster on these hosts over ssh: Pacemaker, corosync and every HAProxy, " \
-	  "found " \
-	  "as auto finds them locally") \
+	  false, NULL, "read Pacemaker, corosync and every HAProxy on these hosts over ssh") \
 	X(OPT_PACEMAKER, "pacemaker", OPTION_SOURCE, "SPEC", \
 	  FOR_READING | FOR_REHEARSE | FOR_REPLAY, false, "auto", \
 	  "Pacemaker status source: auto, off, local, ssh:HOST[,HOST]…, file:PATH, cib:PATH or " \
@@ -169,7 +166,7 @@ enum option_type {
 	  "output format") \
 	X(OPT_TABLE, "table", OPTION_TEXT, "NAME", FOR_SNAPSHOT | FOR_REPORT, false, NULL, \
 	  "table to print as CSV, xlsx or Markdown: nodes, resources, problems, servers and " \
-	  "others for snapshot; availability or interruptions for report") \
+	  "others for status and snapshot; availability or interruptions for report") \
 	X(OPT_SINCE, "since", OPTION_TEXT, "TIME", \
 	  FOR_EVENTS | FOR_REPORT | FOR_HANDOVER | FOR_INCIDENT, false, NULL, \
 	  "start of the period: a duration (2h) or a time (2026-12-20T08:00:00Z, 08:00, " \
