@@ -127,8 +127,8 @@ def play(*words):
 
 class SeedRanges(Case):
     def check_seeds(self, first, last, *options):
-        """Ten to a process, because each has one deadline, and sanitizers make a story much slower."""
-        for start in range(first, last, 10):
+        """Plays ten seeds per process: it has one deadline, and sanitizers slow a story down."""
+        for start in range(first, last + 1, 10):
             self.assertEqual(play(*options, str(start), "10"), "0 of 10 stories failed\n")
 
 
