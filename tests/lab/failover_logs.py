@@ -12,9 +12,10 @@ FILES = "/var/log/*/*.log", "/srv/disk/*.log", "/srv/disk/*/*.log"
 # The test runs a local holter as a transient unit.
 ALLOWED = re.compile(r"^journal: (sshd|sudo|holter[\w-]*)\b|^journal: systemd.* holter-\w+\.service")
 # These depend on what else this machine is doing, or on timers and health checks that a short run without holter can miss.
-# pidof complains of any process that exits while it reads /proc, such as another track script.
+# pidof reports and skips any process that exits while it reads /proc, such as another track script
+# or a child of holter.
 TIMING = re.compile("CPU load|throttle|was not scheduled|Token has not been received|Retransmit List|timer expired|already running, expect idle|"
-                    "cib_process_ping|pcmk__procfs_pid_of|is (UP|DOWN), reason|pidof.*: can't read from ")
+                    r"cib_process_ping|pcmk__procfs_pid_of|is (UP|DOWN), reason|\bpidof\[\d+\]: can't read from \d+/stat$")
 
 
 def read(lab):
