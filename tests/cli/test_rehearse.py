@@ -5,6 +5,7 @@
 
 import bz2
 import os
+import re
 import subprocess
 import unittest
 
@@ -169,6 +170,8 @@ class Rehearsal(Rehearsing):
         terminal.wait_for(b"controller-0", b"um-policy", b"loss of any one")
         self.press(terminal, b":evacuate controller-0\r", b"Type the name")
         self.press(terminal, b"controller-0\r", b"Stop before the next")
+        # The button already works before step 1 begins, when there is nothing to undo.
+        terminal.read_until(lambda _: re.search(r"step \d+ of", terminal.screen()))
         self.press(terminal, b"\t\r", b"stopped before step")
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"u", b"restore the previous state of keystone_public/controller-0", b"Do it")
