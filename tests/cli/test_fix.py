@@ -7,7 +7,7 @@ import json
 import os
 import subprocess
 
-from cli_case import DEADLINE, HOLTER, main, wait_until
+from cli_case import DEADLINE, HOLTER, holter_argv, main, wait_until
 from do_case import MOVE, STATUS, TOOL, Do
 from test_clock_steps import YEAR, make_clock
 
@@ -73,6 +73,9 @@ class Fix(Do):
                 counts = f"{self.served + self.failed},{self.served},{self.failed}"
                 return f"# pxname,svname,status,weight,type,stot,hrsp_2xx,hrsp_5xx,\napp,n1,UP,1,2,{counts},\napp,BACKEND,UP,1,1,{counts},\n"
 
+        # With a local socket, holter could blame a change to the files of another test's HAProxy.
+        sources = self.use_named_host()
+        self.command = lambda *words: holter_argv(self.subcommand, *sources, *words)
         traffic = self.balancer.stats = Traffic()
         self.subcommand = "check"
         self.fix(0)
