@@ -8,7 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
-#include <unistd.h>
 
 #include "actions/commands/command.h"
 #include "actions/lock.h"
@@ -16,18 +15,20 @@
 #include "actions/sandbox/preview.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/io/host_access.h"
 #include "base/io/io.h"
+#include "base/io/process_tag.h"
 #include "base/io/timer.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "base/same.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "base/user.h"
 #include "collectors/collector.h"
 #include "engine/engine.h"
 #include "model/live_incident.h"
+#include "model/network/action_note_list.h"
 #include "model/profile_names.h"
 
 #define TOOL_TIMEOUT_MS 3000
@@ -40,8 +41,8 @@ struct announcement {
 	const struct engine *engine;
 	struct arena *arena;
 	struct action_note note;
-	const char *holder; /* the node for the attributes; NULL: the one where the tools run */
-	bool has_earlier; /* the cluster has a note of this login */
+	const char *holder; /* the node for the attributes */
+	bool has_earlier; /* it has another action's note */
 	bool is_written;
 
 	struct request request;
@@ -127,8 +128,6 @@ static void announce_read_plan(struct action_note *note, const struct plan *plan
 				announce_add(&note->tools, "", step->argv[0], arena);
 		}
 	}
-	VEC_FOREACH (const struct step, step, &plan->steps)
-		note->limit_ms += step->limit_ms;
 }
 
 static void announce_add_outages(struct action_note *note, const struct interruption *outages,
@@ -175,14 +174,6 @@ static void announce_read_preview(struct action_note *note, const struct preview
 		announce_add(list, "", backend->backend, arena);
 }
 
-/* If ACLs refuse an attribute, Pacemaker retries it without end. */
-static bool announce_is_allowed(const struct engine *engine, const struct cib *cib)
-{
-	const struct source *source = engine_source(engine, SECTION_PACEMAKER, NULL);
-	return source->sudo || (source->kind == SOURCE_LOCAL && geteuid() == 0) ||
-	       (cib != NULL && !value_true(cib_value(&cib->properties, "enable-acl")));
-}
-
 /* Whether only the note would make holter ask for a password, as for a drain. */
 static bool announce_would_prompt(const struct engine *engine, const struct plan *plan)
 {
@@ -194,20 +185,33 @@ static bool announce_would_prompt(const struct engine *engine, const struct plan
 	return host_access_acts_by_password(host) && host_access_of(host)->sudo.password == NULL;
 }
 
-/* A node loses its attributes when it leaves. Returns another one if this action removes a node. */
-static const char *announce_find_holder(const struct action_note *note,
-					const struct pacemaker *status, struct arena *arena)
+/* What is lost if a node's note is replaced: nothing, an old action, a recent one, a running one. */
+static int64_t announce_worth(const struct action_notes *notes, const char *node)
 {
-	if (!action_note_has(note->changed, ACTION_NOTE_FENCING, note->node) &&
-	    !action_note_has(note->changed, ACTION_NOTE_PACEMAKER, note->node))
-		return NULL;
+	const struct action_note *note = FIND_BY(notes->items, notes->count, holder, node);
+	if (note == NULL)
+		return 0;
+	return note->id + (action_note_is_running(note, clock_wall_ms()) ? CLOCK_DAY_MS : 0);
+}
+
+/* Each node keeps one note, and loses it when it leaves. The lock keeps others from choosing at the
+ * same time. NULL if no node will stay. */
+static const char *announce_find_holder(const struct action_note *note,
+					const struct action_notes *earlier,
+					const struct pacemaker *status)
+{
+	const char *best = NULL;
 	for (size_t i = 0; i < status->node_count; i++) {
 		const struct pcmk_node *node = &status->nodes[i];
-		if (node->type <= PCMK_NODE_MEMBER && node->online == TRI_TRUE &&
-		    !same_text(node->name, note->node))
-			return arena_strdup(arena, node->name);
+		const bool stays =
+			node->type <= PCMK_NODE_MEMBER && node->online == TRI_TRUE &&
+			!action_note_has(note->changed, ACTION_NOTE_FENCING, node->name) &&
+			!action_note_has(note->changed, ACTION_NOTE_PACEMAKER, node->name);
+		if (stays && (best == NULL ||
+			      announce_worth(earlier, node->name) < announce_worth(earlier, best)))
+			best = node->name;
 	}
-	return NULL;
+	return best;
 }
 
 static const char *announce_mask(const char *text, struct arena *arena)
@@ -222,7 +226,6 @@ struct announcement *announce_new(const struct announce_options *options)
 	const struct plan *plan = options->plan;
 	if (cluster == NULL || cluster->pacemaker == NULL || !action_lock_is_needed(plan) ||
 	    !action_lock_has_cluster(options->engine) ||
-	    !announce_is_allowed(options->engine, cluster->cib) ||
 	    announce_would_prompt(options->engine, plan))
 		return NULL;
 	struct announcement *a = xcalloc(1, sizeof(*a));
@@ -242,19 +245,23 @@ struct announcement *announce_new(const struct announce_options *options)
 		.verb = plan->verb,
 		.object = announce_mask(text_or(plan->object, ""), arena),
 		.tools = "",
-		.limit_ms = options->wait_ms,
+		.limit_ms = ACTION_NOTE_EXPIRY_MS,
 		.services = "",
 		.effects = "",
+		.owner = process_tag_make(arena),
 	};
 	announce_read_plan(&a->note, plan, arena);
 	announce_add(&a->note.effects, "", plan->target, arena);
 	if (options->preview != NULL)
 		announce_read_preview(&a->note, options->preview, arena);
-	a->note.limit_ms += a->note.most_ms;
-	a->holder = announce_find_holder(&a->note, cluster->pacemaker, arena);
-	const struct action_notes earlier = action_note_list(cluster->pacemaker, arena);
-	for (size_t i = 0; i < earlier.count; i++)
-		a->has_earlier = a->has_earlier || same_text(earlier.items[i].user, a->note.user);
+	const struct action_notes earlier = action_note_list(cluster, arena);
+	a->holder =
+		arena_strdup(arena, announce_find_holder(&a->note, &earlier, cluster->pacemaker));
+	if (a->holder == NULL) {
+		announce_free(a);
+		return NULL;
+	}
+	a->has_earlier = announce_worth(&earlier, a->holder) > 0;
 	return a;
 }
 
@@ -265,28 +272,33 @@ static void announce_on_exit(void *user, const struct outcome *outcome)
 	a->job = NULL;
 	const bool has_worked = collector_outcome_check(outcome, 0, &err);
 	/* A late write can still arrive, and would then need its outcome. */
-	a->is_written = has_worked || outcome->transport == TRANSPORT_TIMEOUT;
+	a->is_written |= has_worked || outcome->transport == TRANSPORT_TIMEOUT;
 	if (!has_worked)
 		log_warning("cannot record the action in the cluster: %s", err.text);
 	timer_start(a->io, &a->timer, 0, a->next, a);
 }
 
-/* Sets an attribute, or deletes it if `value` is NULL. */
-static void announce_write(struct announcement *a, const char *prefix, const char *value,
+/* Sets an attribute, or deletes it if `value` is NULL. Either can create it, and only then does
+ * Pacemaker decide whether it is private. */
+static void announce_write(struct announcement *a, const char *name, const char *value,
 			   void (*next)(void *announcement))
 {
 	static const struct io_callbacks callbacks = { .done = announce_on_exit };
 	const struct engine *engine = a->engine;
 	struct error err;
-	const char **argv = arena_array(a->arena, 5, sizeof(*argv));
-	argv[0] = "attrd_updater";
-	argv[1] = arena_printf(a->arena, "--name=%s",
-			       action_note_attribute(prefix, a->note.user, a->arena));
-	argv[2] = value == NULL ? "--delete" : arena_printf(a->arena, "--update=%s", value);
-	argv[3] = a->holder == NULL ? NULL : arena_printf(a->arena, "--node=%s", a->holder);
-	const struct step step = { .kind = STEP_TOOL, .argv = argv };
+	const char *const argv[] = {
+		"attrd_updater",
+		"--private",
+		arena_printf(a->arena, "--name=%s", name),
+		value == NULL ? "--delete" : arena_printf(a->arena, "--update=%s", value),
+		arena_printf(a->arena, "--node=%s", a->holder),
+		NULL,
+	};
+	const struct step step = {
+		.kind = STEP_TOOL,
+		.argv = arena_copy(a->arena, argv, ARRAY_SIZE(argv), sizeof(*argv)),
+	};
 	a->next = next;
-	a->is_written = false;
 	bytes_reset(&a->output);
 	if (action_request(&step, engine_source(engine, SECTION_PACEMAKER, NULL),
 			   engine_gate(engine), true, a->arena, &a->request, &err)) {
@@ -305,11 +317,35 @@ static void announce_finish(void *user)
 	a->done(a->user);
 }
 
+static void announce_renew(void *user);
+
+static void announce_await_renewal(void *user)
+{
+	struct announcement *a = user;
+	timer_start(a->io, &a->timer, ACTION_NOTE_RENEW_MS, announce_renew, a);
+}
+
+static void announce_renew(void *user)
+{
+	struct announcement *a = user;
+	a->note.took_ms = clock_wall_ms() - a->note.id;
+	announce_write(a, ACTION_NOTE_ENDED, action_note_format_end(&a->note, a->arena),
+		       announce_await_renewal);
+}
+
+static void announce_begun(void *user)
+{
+	struct announcement *a = user;
+	if (a->is_written)
+		announce_await_renewal(a);
+	announce_finish(a);
+}
+
 static void announce_write_begin(void *user)
 {
 	struct announcement *a = user;
 	announce_write(a, ACTION_NOTE_BEGUN, action_note_format_begin(&a->note, a->arena),
-		       announce_finish);
+		       announce_begun);
 }
 
 void announce_begin(struct announcement *a, void (*done)(void *user), void *user)
@@ -352,6 +388,16 @@ static void announce_read_costs(struct action_note *note, const struct live_inci
 	}
 }
 
+static void announce_write_end(void *user)
+{
+	struct announcement *a = user;
+	if (a->is_written)
+		announce_write(a, ACTION_NOTE_ENDED, action_note_format_end(&a->note, a->arena),
+			       announce_finish);
+	else
+		announce_finish(a);
+}
+
 void announce_end(struct announcement *a, enum note_outcome outcome, int64_t took_ms,
 		  void (*done)(void *user), void *user)
 {
@@ -361,11 +407,10 @@ void announce_end(struct announcement *a, enum note_outcome outcome, int64_t too
 	a->note.took_ms = took_ms;
 	announce_read_costs(&a->note, live_incident_list(engine_world(a->engine).problems),
 			    a->arena);
-	if (a->is_written)
-		announce_write(a, ACTION_NOTE_ENDED, action_note_format_end(&a->note, a->arena),
-			       announce_finish);
-	else
-		timer_start(a->io, &a->timer, 0, announce_finish, a);
+	/* A renewal that is under way must not arrive after the outcome. */
+	a->next = announce_write_end;
+	if (a->job == NULL)
+		timer_start(a->io, &a->timer, 0, announce_write_end, a);
 }
 
 void announce_free(struct announcement *a)

@@ -22,14 +22,13 @@ struct announce_options {
 	const struct preview *preview; /* or NULL */
 	const char *command;
 	const char *reason; /* or NULL */
-	int64_t wait_ms; /* for its outcome */
 };
 
 /* For an action that begins now. NULL if it changes nothing, or the cluster cannot keep its
  * record. The plan is borrowed. */
 struct announcement *announce_new(const struct announce_options *options);
 
-/* Each calls `done` from the loop, within a few seconds. */
+/* Each calls `done` from the loop, within a few seconds. In between, the note is renewed. */
 void announce_begin(struct announcement *announcement, void (*done)(void *user), void *user);
 void announce_end(struct announcement *announcement, enum note_outcome outcome, int64_t took_ms,
 		  void (*done)(void *user), void *user);

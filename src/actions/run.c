@@ -859,7 +859,6 @@ static void run_begin_written(struct action_run *run, const struct error *err)
 			.preview = o->preview,
 			.command = o->command,
 			.reason = o->reason,
-			.wait_ms = run_limit_ms(run),
 		});
 	if (run->announcement != NULL)
 		announce_begin(run->announcement, run_next_step, run);

@@ -536,6 +536,11 @@ static void job_removed(void *user, enum job_kept kept, const char *why)
 	job_finish(l, EXIT_SUCCESS);
 }
 
+static void job_removal_waits(UNUSED void *user, const char *why)
+{
+	job_printf("waiting: %s", why);
+}
+
 static void job_remove(struct leading *l)
 {
 	struct error err;
@@ -544,6 +549,7 @@ static void job_remove(struct leading *l)
 		.engine = l->engine,
 		.cluster = arena_strdup(l->arena, engine_world(l->engine).name),
 		.done = job_removed,
+		.waits = job_removal_waits,
 		.user = l,
 	};
 	if (!job_read_state(l))

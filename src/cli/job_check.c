@@ -108,6 +108,14 @@ static void job_check_done(void *user)
 	bytes_done(&records);
 }
 
+/* Standard output may be JSON. */
+static void job_check_on_wait(UNUSED void *user, const char *why)
+{
+	char clean[LINE_SIZE];
+	fprintf(stderr, "holter: waiting to record the results: %s\n",
+		text_clean(why, clean, sizeof(clean)));
+}
+
 struct checking *job_check_new(const struct job_check_options *options, const char *const *words,
 			       size_t count, struct error *err)
 {
@@ -135,6 +143,7 @@ struct checking *job_check_new(const struct job_check_options *options, const ch
 							     .engine = options->engine,
 							     .cluster = options->cluster,
 							     .done = job_check_on_saved,
+							     .waits = job_check_on_wait,
 							     .user = c };
 	c->checkup = checkup_new(&checkup, &c->tests);
 	c->state_file = job_state_file_new(&file_options);

@@ -6,6 +6,7 @@
 #include <assert.h>
 #include <ctype.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -387,6 +388,12 @@ bool source_parse(const char *spec, enum section_kind section, struct arena *are
 bool source_is_live(const struct source *source)
 {
 	return source->kind == SOURCE_LOCAL || source->kind == SOURCE_SSH;
+}
+
+bool source_has_daemons(const struct source *source)
+{
+	return source->kind == SOURCE_SSH ||
+	       (source->kind == SOURCE_LOCAL && getenv("CIB_file") == NULL);
 }
 
 static bool is_program(const char *word, const char *name)

@@ -115,6 +115,9 @@ const char *source_kind_name(enum source_kind kind); /* "local", "ssh" … */
 /* True where the source's own tools are asked, here or over ssh: LOCAL and SSH. */
 bool source_is_live(const struct source *source);
 
+/* Whether those tools reach running daemons, and not the file in $CIB_file. */
+bool source_has_daemons(const struct source *source);
+
 /* EXEC: how many words of a command lead to the cluster: those before "crm_mon", as "ssh node1" or "podman exec one". Other tools are
  * asked that way, too. SIZE_MAX: it names no crm_mon, or the source is none. */
 size_t source_way(const struct source *source);

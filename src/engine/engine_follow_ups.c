@@ -64,6 +64,23 @@ void engine_add_clients(struct engine *engine)
 	engine_add_follow_up(engine, &client_watch_follow_up, engine->clients);
 }
 
+static const struct source *engine_find_pacemaker(void *user)
+{
+	return engine_source(user, SECTION_PACEMAKER, NULL);
+}
+
+void engine_add_notes(struct engine *engine)
+{
+	const struct note_watch_options options = { .joiner = engine->joiner,
+						    .find_pacemaker = engine_find_pacemaker,
+						    .user = engine };
+	/* `status` shows a running action. `check` does not, and has no time to spare. */
+	const bool is_shown = !engine->options.once || engine->options.explains_fencing;
+	if (is_shown && !engine_is_tapped(engine))
+		engine_add_follow_up(engine, &note_watch_follow_up,
+				     note_watch_new(&options, &engine->scheduler));
+}
+
 void engine_add_mounts(struct engine *engine, const struct source *pacemaker)
 {
 	const struct engine_options *options = &engine->options;

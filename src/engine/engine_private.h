@@ -110,6 +110,7 @@ void engine_shown_changed(void *user);
 void engine_add_follow_up(struct engine *engine, const struct follow_up_kind *kind, void *asked);
 void engine_add_questions(struct engine *engine, const struct poller *pacemaker);
 void engine_add_clients(struct engine *engine);
+void engine_add_notes(struct engine *engine);
 void engine_add_mounts(struct engine *engine, const struct source *pacemaker);
 
 /* Whether this machine is a node, and asked with its own tools. */

@@ -178,4 +178,5 @@ void engine_add_sources(struct engine *engine, const struct discovery *discovery
 	}
 	engine_add_services(engine, discovery);
 	engine_add_clients(engine);
+	engine_add_notes(engine);
 }

@@ -66,6 +66,19 @@ struct usage;
 struct usage *usage_new(struct inventory_file *inventory, const struct document_hook *tap,
 			bool saves);
 
+/* Reads the notes of the operators' actions (model/action_note.h). */
+extern const struct follow_up_kind note_watch_follow_up;
+struct note_watch;
+
+struct note_watch_options {
+	struct joiner *joiner;
+	const struct source *(*find_pacemaker)(void *user); /* it can return NULL */
+	void *user;
+};
+
+struct note_watch *note_watch_new(const struct note_watch_options *options,
+				  struct query_scheduler *scheduler);
+
 /* Checks whether another HAProxy of this machine listens on the same port as one that is read, and notes that in the joiner's history. */
 extern const struct follow_up_kind duplicate_haproxy_follow_up;
 struct duplicate_haproxy;

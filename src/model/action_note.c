@@ -7,7 +7,6 @@
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -17,13 +16,11 @@
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/text.h"
-#include "model/pacemaker.h"
 
 #define VERSION "1/"
 
 /* helpers/rights/rights.c allows the same. */
-#define NAME_CHARS  "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
-#define VALUE_CHARS NAME_CHARS "@"
+#define VALUE_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-@"
 
 /* In bytes, before encoding. */
 #define USER_SIZE 64
@@ -33,8 +30,8 @@
 #define ID_MAX       INT64_C(99999999999999)
 #define DURATION_MAX CLOCK_DAY_MS
 
-/* A status with more is not holter's work. */
-#define NOTES_MAX 64
+/* The operator's clock may be ahead by this much. */
+#define SKEW_MS 3000
 
 /* Stands in for a limit that a log has cut off. */
 #define USUAL_LIMIT_MS 60000
@@ -50,16 +47,6 @@ static const struct {
 bool action_note_is_attribute(const char *name)
 {
 	return text_has_prefix_of(ACTION_NOTE_BEGUN "|" ACTION_NOTE_ENDED, name);
-}
-
-const char *action_note_attribute(const char *prefix, const char *user, struct arena *arena)
-{
-	char *name = arena_printf(arena, "%s%.32s", prefix, user);
-	for (char *at = name; *at != '\0'; at++) {
-		if (strchr(NAME_CHARS, *at) == NULL)
-			*at = '_';
-	}
-	return name;
 }
 
 static void action_note_put_text(struct bytes *out, const char *text, size_t size)
@@ -104,6 +91,7 @@ const char *action_note_format_begin(const struct action_note *note, struct aren
 		     note->limit_ms);
 	action_note_put_list(&out, note->services);
 	action_note_put_list(&out, note->effects);
+	action_note_put_text(&out, text_or(note->owner, ""), USER_SIZE);
 	return arena_take(arena, &out);
 }
 
@@ -180,6 +168,7 @@ bool action_note_parse_begin(const char *value, struct arena *arena, struct acti
 	note->limit_ms = action_note_next_number(&rest, DURATION_MAX);
 	note->services = action_note_next_text(&rest, LIST_SIZE, arena);
 	note->effects = action_note_next_text(&rest, LIST_SIZE, arena);
+	note->owner = action_note_next_text(&rest, USER_SIZE, arena);
 	return note->id > 0 && note->user[0] != '\0' && note->command[0] != '\0';
 }
 
@@ -218,11 +207,16 @@ bool action_note_parse_end(const char *value, struct arena *arena, struct action
 	if (action_note_next_number(&rest, ID_MAX) != note->id)
 		return false;
 	action_note_next(&rest, word, sizeof(word));
+	const int64_t took_ms = action_note_next_number(&rest, DURATION_MAX);
+	if (strcmp(word, outcomes[NOTE_OPEN].word) == 0) {
+		note->limit_ms = MAX(note->limit_ms, took_ms + ACTION_NOTE_EXPIRY_MS);
+		return true;
+	}
 	for (enum note_outcome i = NOTE_DONE; i < NOTE_OUTCOME_COUNT; i++) {
 		if (strcmp(word, outcomes[i].word) != 0)
 			continue;
 		note->outcome = i;
-		note->took_ms = action_note_next_number(&rest, DURATION_MAX);
+		note->took_ms = took_ms;
 		action_note_parse_impact(rest, arena, note);
 		return true;
 	}
@@ -245,51 +239,10 @@ enum note_outcome action_note_parse_audit(const char *value)
 	return outcome;
 }
 
-static int action_note_newest_first(const void *a, const void *b)
+bool action_note_is_running(const struct action_note *note, int64_t now_ms)
 {
-	return num_cmp(&((const struct action_note *)b)->id, &((const struct action_note *)a)->id);
-}
-
-static void action_note_read_begin(struct action_notes *notes, const struct pcmk_node *node,
-				   const char *value, struct arena *arena)
-{
-	if (notes->items == NULL)
-		notes->items = arena_array(arena, NOTES_MAX, sizeof(*notes->items));
-	if (notes->count < NOTES_MAX &&
-	    action_note_parse_begin(value, arena, &notes->items[notes->count]))
-		notes->items[notes->count++].holder = node->name;
-}
-
-static void action_note_read_end(struct action_notes *notes, UNUSED const struct pcmk_node *node,
-				 const char *value, struct arena *arena)
-{
-	for (size_t i = 0; i < notes->count; i++)
-		action_note_parse_end(value, arena, &notes->items[i]);
-}
-
-static void action_note_read_all(struct action_notes *notes, const struct pacemaker *status,
-				 const char *prefix, struct arena *arena,
-				 void (*read)(struct action_notes *, const struct pcmk_node *,
-					      const char *, struct arena *))
-{
-	for (size_t i = 0; status != NULL && i < status->node_count; i++) {
-		const struct pcmk_node *node = &status->nodes[i];
-		for (size_t k = 0; k < node->attribute_count; k++) {
-			if (text_has_prefix(node->attributes[k].name, prefix))
-				read(notes, node, text_or(node->attributes[k].value, ""), arena);
-		}
-	}
-}
-
-struct action_notes action_note_list(const struct pacemaker *status, struct arena *arena)
-{
-	struct action_notes notes = { 0 };
-	action_note_read_all(&notes, status, ACTION_NOTE_BEGUN, arena, action_note_read_begin);
-	if (notes.count == 0)
-		return notes;
-	action_note_read_all(&notes, status, ACTION_NOTE_ENDED, arena, action_note_read_end);
-	qsort(notes.items, notes.count, sizeof(*notes.items), action_note_newest_first);
-	return notes;
+	return note->outcome == NOTE_OPEN && !note->is_abandoned && now_ms >= note->id - SKEW_MS &&
+	       now_ms <= note->id + action_note_span_ms(note);
 }
 
 int64_t action_note_span_ms(const struct action_note *note)

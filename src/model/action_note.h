@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The audit record of an action as the cluster keeps it, in two transient node attributes for each
- * login. Every console reads them with the status, and every node logs them. Whoever can set an
- * attribute can write one, so a note decides only what screens say, and never an alarm. The format
- * is in doc/formats/README.md. Pure. */
+/* The audit record of an action as the cluster keeps it, in two private node attributes. Any other
+ * attribute would abort the running transition. Every node logs them, and engine/note_watch.c reads
+ * them. Whoever can set an attribute can write one, so a note decides only what screens say, and
+ * never an alarm. The format is in doc/formats/README.md. Pure. */
 
 #pragma once
 
@@ -15,11 +15,18 @@
 #include "model/action_verb.h"
 
 struct arena;
-struct pacemaker;
 
-/* Each is followed by the login. */
-#define ACTION_NOTE_BEGUN "holter-action-"
-#define ACTION_NOTE_ENDED "holter-result-"
+/* pacemaker-attrd cannot list its attributes, so the names are fixed, and each node keeps one note.
+ * Statuses and logs from 1.1.0 have ordinary attributes, with "-LOGIN" after these names. */
+#define ACTION_NOTE_BEGUN "holter-action"
+#define ACTION_NOTE_ENDED "holter-result"
+
+/* The name of the network document that has them. */
+#define ACTION_NOTE_DOCUMENT "notes"
+
+/* A running action renews its note, which otherwise expires with its holter. */
+#define ACTION_NOTE_RENEW_MS  3000
+#define ACTION_NOTE_EXPIRY_MS 8000
 
 /* What an action changes outside of the configuration, before the name of a node or a server. */
 #define ACTION_NOTE_FENCING   "#fencing@"
@@ -35,7 +42,7 @@ struct pacemaker;
 
 /* X(enumerator, word in the attribute, in the audit log, words for people) */
 #define ACTION_NOTE_OUTCOMES(X) \
-	X(NOTE_OPEN, "", "begun", "no outcome recorded") \
+	X(NOTE_OPEN, "running", "begun", "no outcome recorded") \
 	X(NOTE_DONE, "done", "done", "done") \
 	X(NOTE_REFUSED, "refused", "refused", "refused") \
 	X(NOTE_FAILED, "failed", "failed", "failed") \
@@ -65,33 +72,29 @@ struct action_note {
 	int64_t limit_ms; /* without an outcome by then, it is not taken to be running */
 	const char *services; /* list: those that are predicted to be down for a while */
 	const char *effects; /* list: resources, VIPs and backends that it affects */
+	const char *owner; /* its holter, as in base/io/process_tag.h */
 
 	enum note_outcome outcome;
 	int64_t took_ms; /* unless it is open */
 	int64_t down_ms; /* the longest measured outage of a service; 0: none, or unknown */
 	int64_t down_count; /* of such services */
 	const char *down; /* list: the first ACTION_NOTE_NAMED of them, if `down_ms` is set */
-	const char *holder; /* the node that has the attribute; only from action_note_list() */
-};
-
-struct action_notes {
-	struct action_note *items; /* the newest first */
-	size_t count;
+	/* Only from action_note_list(): */
+	const char *holder; /* the node that has the attributes */
+	bool is_abandoned; /* its holter is known to be gone */
 };
 
 bool action_note_is_attribute(const char *name);
 
-/* `prefix` is ACTION_NOTE_BEGUN or ACTION_NOTE_ENDED. */
-const char *action_note_attribute(const char *prefix, const char *user, struct arena *arena);
-
-/* The values of the two attributes. Long texts and lists are shortened. */
+/* The values of the two attributes. Long texts and lists are shortened. Without an outcome, the
+ * second one renews the note for its `took_ms`. */
 const char *action_note_format_begin(const struct action_note *note, struct arena *arena);
 const char *action_note_format_end(const struct action_note *note, struct arena *arena);
 
 /* False if this is no note, or of an unknown version. */
 bool action_note_parse_begin(const char *value, struct arena *arena, struct action_note *note);
 
-/* Sets the outcome, if the value is the end of this note. */
+/* Sets the outcome or extends the limit, if the value belongs to this note. */
 bool action_note_parse_end(const char *value, struct arena *arena, struct action_note *note);
 
 /* The fixed start of `outcome` in the audit log, and the reverse: NOTE_OUTCOME_COUNT if it is
@@ -99,8 +102,7 @@ bool action_note_parse_end(const char *value, struct arena *arena, struct action
 const char *action_note_audit_word(enum note_outcome outcome);
 enum note_outcome action_note_parse_audit(const char *value);
 
-/* The last action of each login. `status` may be NULL. */
-struct action_notes action_note_list(const struct pacemaker *status, struct arena *arena);
+bool action_note_is_running(const struct action_note *note, int64_t now_ms);
 
 /* How long it has run at most. */
 int64_t action_note_span_ms(const struct action_note *note);

@@ -62,9 +62,9 @@ queries=$(grep -c 'crm_simulate.*--live-check' "$LAB/calls") edit=
         self.assertIn("done and verified", result.stdout)
 
     def test_another_node_keeps_the_audit_record_to_its_end(self):
-        self.put("bin/attrd_updater", '#!/bin/sh\nfor last; do :; done\necho "$last" | cat -v >>"$LAB/holders"\n', 0o755)
+        self.put("bin/attrd_updater", '#!/bin/sh\n[ "$1" = --query ] || echo "$2 $4" | cat -v >>"$LAB/holders"\n', 0o755)
         self.start_node(1, 0)
-        self.assertEqual(self.get("holders").splitlines(), ["--node=n2", "--node=n2"])
+        self.assertEqual(set(self.get("holders").splitlines()), {"--name=holter-action --node=n2", "--name=holter-result --node=n2"})
 
     def test_a_node_that_never_joins_fails_at_the_limit(self):
         result = self.start_node(1, 1000, "--wait=5s")

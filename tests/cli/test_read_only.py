@@ -87,6 +87,8 @@ def reads(line):
         return True
     if words[0] == "cibadmin":
         return words[1] in ("--query", "--empty")
+    if words[0] == "attrd_updater":
+        return words[1:3] == ["--query", "--all"] and len(words) == 4
     if words[0] == "crm_simulate":
         return any(word.startswith(("--live-check", "--xml-file")) for word in words)
     return words[0] == "crm_resource" and words[1] in ("--why", "--constraints", "--locate")
@@ -97,7 +99,7 @@ class ReadOnly(do_case.Do):
         super().setUp()
         self.web = Web()
         self.addCleanup(self.web.close)
-        for tool in ("crm_ticket", "crm_node", "crm_diff", "stonith_admin", "crm_resource"):
+        for tool in ("crm_ticket", "crm_node", "crm_diff", "stonith_admin", "crm_resource", "attrd_updater"):
             self.put(f"bin/{tool}", do_case.TOOL, 0o755)
         self.put("bin/sudo", do_case.TOOL + "exit 1\n", 0o755)  # who is not root tries it where something is refused
         self.put("bin/sh", SHELL, 0o755)
@@ -134,7 +136,8 @@ class ReadOnly(do_case.Do):
         # It starts itself to read the day before, and is read-only there too.
         # The node reader describes this host's daemons, and has no way to act.
         reader = f"{os.path.dirname(HOLTER)}/holter-service-ask"
-        self.assertLessEqual(programs, {HOLTER, reader, "sudo", "crm_mon", "cibadmin", "crm_simulate", "crm_resource", "tail", "journalctl", "sh"})
+        tools = {"crm_mon", "cibadmin", "crm_simulate", "crm_resource", "attrd_updater"}
+        self.assertLessEqual(programs, {HOLTER, reader, "sudo", *tools, "tail", "journalctl", "sh"})
         run = list(self.run_by_shells())
         self.assertTrue(run or "sh" not in programs, "a shell ran unseen")
         folder = re.compile(FOLDER.format(re.escape(self.lab)))

@@ -114,7 +114,7 @@ class Sudo(Do):
         calls = self.by_sudo()[before:]
         lease = [call for call in calls if "--xpath=/cib/status" in call]
         self.assertTrue(lease and all(allows("HOLTER_ACT", call) for call in lease), lease)
-        notes = [call for call in calls if call.startswith("attrd_updater ")]
+        notes = [call for call in calls if call.startswith("attrd_updater --private ")]
         self.assertEqual([allows("HOLTER_ACT", call) for call in notes], [True, True], notes)
         acts = [call for call in calls if not allows("HOLTER_READ", call) and call not in lease + notes]
         self.assertEqual(acts, [act.replace("\t", " ") for act in self.acts()])
@@ -153,7 +153,8 @@ class Sudo(Do):
                                r"|crm_attribute --type=crm_config --name=(dc-deadtime |startup-fencing |stonith-enabled --update=N)")
         given = planned() | {"systemctl restart haproxy", "systemctl reload haproxy", "systemctl kill haproxy --signal=KILL",
                              "systemctl restart keepalived", "holter-haproxy-ask --lock /var/lib/haproxy/stats",
-                             "cibadmin --query --xpath=/cib/status --no-children", "attrd_updater --name=holter-action-ada --delete",
+                             "cibadmin --query --xpath=/cib/status --no-children",
+                             "attrd_updater --private --name=holter-action --delete --node=n1",
                              'cibadmin --modify --xpath=/cib/status --xml-text=<status holter-lock=""/>'}
         calls = {call for call in given if not parameter.match(call)}
         self.assertGreater(len(calls), 80)

@@ -49,11 +49,13 @@ static void a_hostile_reason_stays_one_clean_field(void **state)
 	struct action_note read;
 	note.reason = "a/b, 5% \"ü\" \033[2J\n -> $(x) --node=n1";
 	const char *value = action_note_format_begin(&note, arena);
-	const char *const words[] = { "attrd_updater",
-				      arena_printf(arena, "--name=%s",
-						   action_note_attribute(ACTION_NOTE_BEGUN,
-									 "AD\\o p", arena)),
-				      arena_printf(arena, "--update=%s", value), NULL };
+	const char *update = arena_printf(arena, "--update=%s", value);
+	const char *const words[] = { "attrd_updater", "--private", "--name=holter-action",
+				      update,          "--node=n1", NULL };
+	/* Without --private, it would abort the running transition. */
+	assert_int_equal(rights_for((const char *const[]){ "attrd_updater", "--name=holter-action",
+							   update, "--node=n1", NULL }),
+			 RIGHTS_NONE);
 	assert_int_equal(rights_for(words), RIGHTS_ACT);
 	assert_int_equal(rights_for((const char *const[]){ "attrd_updater", "--name=terminate",
 							   "--update=true", NULL }),
@@ -195,10 +197,10 @@ static void noted_begin(struct noted *n, enum note_outcome outcome)
 	struct pcmk_node *node = builder_node(b, "n1", "1", PCMK_NODE_MEMBER);
 	note.outcome = outcome;
 	note.took_ms = 9000;
-	builder_attribute(b, node, ACTION_NOTE_BEGUN "oper",
+	builder_attribute(b, node, ACTION_NOTE_BEGUN "-oper",
 			  action_note_format_begin(&note, n->arena));
 	if (outcome != NOTE_OPEN)
-		builder_attribute(b, node, ACTION_NOTE_ENDED "oper",
+		builder_attribute(b, node, ACTION_NOTE_ENDED "-oper",
 				  action_note_format_end(&note, n->arena));
 	builder_resource(b, NULL, PCMK_PRIMITIVE, "web", "ocf:pacemaker:Dummy");
 	builder_resource(b, NULL, PCMK_PRIMITIVE, "mail", "ocf:pacemaker:Dummy");

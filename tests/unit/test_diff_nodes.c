@@ -85,10 +85,10 @@ static struct cluster *with_action(int64_t ago_ms, enum note_outcome outcome)
 	struct pcmk_node *node = builder_node(b, "ctl2", "2", PCMK_NODE_MEMBER);
 	node->online = node->expected_up = TRI_TRUE;
 	snprintf(begun, sizeof(begun), "1/%" PRId64 "/bob/standby,ctl3/", BUILDER_NOW_MS - ago_ms);
-	builder_attribute(b, node, ACTION_NOTE_BEGUN "bob", begun);
+	builder_attribute(b, node, ACTION_NOTE_BEGUN "-bob", begun);
 	snprintf(ended, sizeof(ended), "1/%" PRId64 "/done/1000/", BUILDER_NOW_MS - ago_ms);
 	if (outcome == NOTE_DONE)
-		builder_attribute(b, node, ACTION_NOTE_ENDED "bob", ended);
+		builder_attribute(b, node, ACTION_NOTE_ENDED "-bob", ended);
 	return builder_join(b, NULL, 0);
 }
 

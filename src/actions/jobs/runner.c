@@ -201,6 +201,7 @@ static void runner_record_failover(struct job_run *run)
 							    .engine = run->options.engine,
 							    .cluster = run->options.cluster,
 							    .done = runner_on_record_written,
+							    .waits = stage_on_write_delayed,
 							    .user = run };
 	run->record_file = job_state_file_new(&record_file);
 	run->begun = true;

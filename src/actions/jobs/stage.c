@@ -80,6 +80,11 @@ static void stage_end_with(struct job_run *run, enum job_outcome outcome, const 
 	stage_arm(run, 0);
 }
 
+void stage_on_write_delayed(void *run, const char *why)
+{
+	stage_report_wait(run, why);
+}
+
 static void stage_on_written(void *user, enum job_kept outcome, const char *why)
 {
 	struct job_run *run = user;
@@ -298,6 +303,7 @@ void stage_open(struct job_run *run)
 							     .engine = o->engine,
 							     .cluster = o->cluster,
 							     .done = stage_on_written,
+							     .waits = stage_on_write_delayed,
 							     .user = run };
 	const struct job_program_options away = {
 		.io = o->io, .engine = o->engine, .done = stage_on_answer, .user = run

@@ -84,6 +84,7 @@ const char *stage_text(const struct job_run *run, const char *text);
 void stage_report(struct job_run *run, const char *fmt, ...) PRINTF_LIKE(2, 3);
 /* Reports the reason of a wait, once until it changes. */
 void stage_report_wait(struct job_run *run, const char *why);
+void stage_on_write_delayed(void *run, const char *why); /* the same, as a callback */
 
 /* Whether all sources were read since the stage began; else requests that. */
 bool stage_is_fresh(struct job_run *run);

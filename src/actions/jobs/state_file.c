@@ -15,14 +15,21 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/io/io.h"
+#include "base/io/timer.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "collectors/collector.h"
 #include "engine/engine.h"
 #include "engine/stored/owners.h"
 #include "engine/stored/state.h"
+#include "model/cluster.h"
+#include "model/pacemaker.h"
 #include "model/snapshot.h"
+#include "model/tri.h"
+
+#define LOOK_MS 100
 
 struct job_state_file {
 	struct job_state_file_options options;
@@ -30,6 +37,8 @@ struct job_state_file {
 	struct arena *arena; /* of one writing */
 	struct request request;
 	struct io_job *job;
+	struct timer timer; /* until the request is sent */
+	const char *awaited; /* the resource that it was last said to wait for, or NULL */
 	/* the copy for this host, written after the cluster has accepted the state */
 	struct bytes copy;
 	bool writes_records; /* writes drill records, not a state */
@@ -48,6 +57,7 @@ void job_state_file_free(struct job_state_file *file)
 	if (file == NULL)
 		return;
 	io_cancel(file->job);
+	timer_stop(&file->timer);
 	bytes_done(&file->copy);
 	arena_free(file->arena);
 	free(file->cluster);
@@ -56,7 +66,7 @@ void job_state_file_free(struct job_state_file *file)
 
 bool job_state_file_is_writing(const struct job_state_file *file)
 {
-	return file->job != NULL;
+	return file->job != NULL || timer_runs(&file->timer);
 }
 
 /* The copy is only for people while the cluster does not answer: the job does not depend on it. */
@@ -93,18 +103,63 @@ static void job_state_file_on_done(void *user, const struct outcome *outcome)
 	file->options.done(file->options.user, kept, err.text);
 }
 
+/* A resource with a running operation, or NULL. One on a lost node ends only with its fencing,
+ * which a job may be about to confirm. */
+static const struct pcmk_resource *job_state_file_find_busy(const struct cluster *cluster)
+{
+	if (cluster == NULL || cluster->pacemaker == NULL ||
+	    !snapshot_is_current(cluster->snapshot, SECTION_PACEMAKER))
+		return NULL;
+	const struct pacemaker *status = cluster->pacemaker;
+	for (size_t i = 0; i < status->resource_count; i++) {
+		const struct pcmk_resource *r = &status->resources[i];
+		if (!pcmk_is_under_way(r) || r->node_count == 0)
+			continue;
+		const struct cluster_node *node = cluster_node_find(cluster, r->nodes[0]);
+		if (node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_TRUE &&
+		    node->pcmk->unclean != TRI_TRUE)
+			return r;
+	}
+	return NULL;
+}
+
+/* Any change of the configuration aborts the transition, and Pacemaker then starts nothing until
+ * its slowest operation has ended. So the write waits until none is running. */
+static void job_state_file_send(void *user)
+{
+	static const struct io_callbacks callbacks = { .done = job_state_file_on_done };
+	struct job_state_file *file = user;
+	const struct job_state_file_options *o = &file->options;
+	const struct pcmk_resource *busy = job_state_file_find_busy(engine_cluster(o->engine));
+	struct error err;
+	if (busy != NULL) {
+		if (!same_text(file->awaited, busy->id)) {
+			file->awaited = arena_strdup(file->arena, busy->id);
+			o->waits(o->user,
+				 arena_printf(file->arena,
+					      "Pacemaker is running an operation of %s on %s",
+					      busy->id, busy->nodes[0]));
+		}
+		timer_start(o->io, &file->timer, LOOK_MS, job_state_file_send, file);
+		return;
+	}
+	file->job = io_start(o->io, &file->request, &callbacks, file, &err);
+	if (file->job == NULL)
+		o->done(o->user, JOB_NOT_KEPT, err.text);
+}
+
 static bool job_state_file_start(struct job_state_file *file, const char *const *argv,
 				 struct error *err)
 {
-	static const struct io_callbacks callbacks = { .done = job_state_file_on_done };
 	const struct engine *engine = file->options.engine;
 	const struct step step = { .kind = STEP_TOOL, .argv = argv };
 	if (!action_request(&step, engine_source(engine, SECTION_PACEMAKER, NULL),
 			    engine_gate(engine), true, file->arena, &file->request, err))
 		return false;
 	file->request.cluster = engine_io_cluster(engine);
-	file->job = io_start(file->options.io, &file->request, &callbacks, file, err);
-	return file->job != NULL;
+	file->awaited = NULL;
+	timer_start(file->options.io, &file->timer, 0, job_state_file_send, file);
+	return true;
 }
 
 /* Prepares a writing: the arguments of cibadmin, which are valid until the next one. */

@@ -26,6 +26,7 @@ struct job_state_file_options {
 	struct engine *engine; /* of the cluster */
 	const char *cluster; /* its name, which is copied */
 	void (*done)(void *user, enum job_kept kept, const char *why); /* called from the loop */
+	void (*waits)(void *user, const char *why); /* a write is put off until Pacemaker is idle */
 	void *user;
 };
 

@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/diff_common.h"
 #include "model/action_note.h"
+#include "model/network/action_note_list.h"
 #include "model/subject.h"
 #include "model/visibility.h"
 
@@ -113,12 +114,12 @@ static void diff_add_action(struct diff *d, const struct action_note *action)
 }
 
 /* Reports the actions with holter that have ended. Returns whether one that ran meanwhile has made
- * the last change of the configuration, by its tool and node. */
+ * the last change of the configuration, by its tool. */
 static bool diff_actions(struct diff *d)
 {
 	const struct pcmk_summary *summary = &d->now->pacemaker->summary;
-	const struct action_notes before = action_note_list(d->before->pacemaker, d->arena);
-	const struct action_notes now = action_note_list(d->now->pacemaker, d->arena);
+	const struct action_notes before = action_note_list(d->before, d->arena);
+	const struct action_notes now = action_note_list(d->now, d->arena);
 	bool is_own = false;
 	for (size_t i = now.count; i-- > 0;) {
 		const struct action_note *action = &now.items[i];
@@ -130,8 +131,7 @@ static bool diff_actions(struct diff *d)
 			continue;
 		if (!is_open && (known != NULL || !diff_is_old_action(d, action)))
 			diff_add_action(d, action);
-		is_own = is_own || (same_text(action->holder, summary->change_origin) &&
-				    action_note_has(action->tools, "", summary->change_client));
+		is_own = is_own || action_note_has(action->tools, "", summary->change_client);
 	}
 	return is_own;
 }

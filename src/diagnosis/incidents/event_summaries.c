@@ -17,6 +17,7 @@
 #include "diagnosis/incidents/predicted.h"
 #include "diagnosis/wording/headline.h"
 #include "model/live_incident.h"
+#include "model/network/action_note_list.h"
 
 /* The sources show one fault at different polls. */
 #define SLACK_MS 10000
@@ -379,7 +380,7 @@ static bool event_summaries_adopt(const struct summary_context *t)
 /* An action that had ended before holter looked is among the logs' summaries. */
 static struct action_notes event_summaries_list_actions(const struct summary_context *t)
 {
-	struct action_notes notes = action_note_list(t->cluster->pacemaker, t->arena);
+	struct action_notes notes = action_note_list(t->cluster, t->arena);
 	size_t kept = 0;
 	for (size_t i = 0; i < notes.count; i++) {
 		const struct action_note *action = &notes.items[i];

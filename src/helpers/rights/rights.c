@@ -48,6 +48,7 @@ static const struct {
 	{ RIGHTS_READ, "crm_simulate",
 	  "--run --output-as=xml --live-check --node-fail=[^ ]+( --quorum=false)?" },
 	{ RIGHTS_READ, "crm_resource", "--(why|constraints) --resource=[^ ]+ --output-as=xml" },
+	{ RIGHTS_READ, "attrd_updater", "--query --all --name=holter-(action|result)" },
 	{ RIGHTS_READ, "stonith_admin", "--history=\\* --verbose --output-as=xml" },
 	{ RIGHTS_STATUS, "corosync-qdevice-tool", "-sv" },
 	{ RIGHTS_STATUS, "drbdsetup", "status --json" },
@@ -102,8 +103,8 @@ static const struct {
 	  "]+'\\))\\])? --xml-text=<status holter-lock=\"[A-Za-z0-9._@/-]*\"/>" },
 	/* The notes of actions/announce.c. */
 	{ RIGHTS_ACT, "attrd_updater",
-	  "--name=holter-(action|result)-[A-Za-z0-9._-]+ "
-	  "(--delete|--update=[A-Za-z0-9._@%,/-]+)( --node=[^ ]+)?" },
+	  "--private --name=holter-(action|result) (--delete|--update=[A-Za-z0-9._@%,/-]+) "
+	  "--node=[^ ]+" },
 	{ RIGHTS_ACT, "stonith_admin", "--(reboot|fence|confirm)=[^ ]+" },
 	{ RIGHTS_ACT, "stonith_admin", "--cleanup --history=[^ ]+" },
 	{ RIGHTS_ACT, "holter-haproxy-ask",

@@ -10,10 +10,13 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/bytes.h"
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "history/timeline/reported.h"
 #include "model/action_note.h"
+#include "model/network/facts.h"
 
 /* Clocks of nodes differ by this much. */
 #define SLACK_MS 2000
@@ -23,6 +26,30 @@ void own_actions_report(struct reported *reported, struct reported_event *event,
 {
 	event->subject = reported_text(reported, name);
 	event->text = reported_text(reported, value);
+}
+
+void own_actions_read(struct reported *reported, struct recorded_notes *last,
+		      const struct bytes *text, int64_t at_ms, uint32_t source)
+{
+	struct network_facts facts;
+	struct error err;
+	if (!facts_read(text->data, text->len, reported->arena, &facts, &err))
+		return;
+	/* The notes in the first document may be of any age. */
+	for (size_t i = 0; last->at_ms != 0 && i < facts.note_count; i++) {
+		const struct network_note *note = &facts.notes[i];
+		if (FIND_BY(last->items, last->count, begun, note->begun) == NULL) {
+			struct reported_event *event = reported_add(reported, TIMELINE_ATTRIBUTE,
+								    at_ms, note->node, source);
+			event->earlier_ms = (int32_t)MIN(at_ms - last->at_ms, INT32_MAX);
+			own_actions_report(reported, event, ACTION_NOTE_BEGUN, note->begun);
+		}
+		own_actions_report(
+			reported,
+			reported_add(reported, TIMELINE_ATTRIBUTE, at_ms, note->node, source),
+			ACTION_NOTE_ENDED, text_or(note->ended, ""));
+	}
+	*last = (struct recorded_notes){ facts.notes, facts.note_count, at_ms };
 }
 
 bool own_actions_is_new(struct reported *reported, const char *name, const char *value,
@@ -54,15 +81,13 @@ struct own_actions {
 	struct map indexes; /* by own_actions_key() */
 };
 
-/* "LOGIN/VERSION/ID", which the beginning and the end have in common. */
-static const char *own_actions_key(const struct reported_event *report, const char *prefix,
-				   struct arena *arena)
+/* "VERSION/ID", which the beginning and the end have in common. */
+static const char *own_actions_key(const struct reported_event *report, struct arena *arena)
 {
 	const char *id = report->text + strcspn(report->text, "/");
 	const size_t len =
 		(size_t)(id - report->text) + (*id == '\0' ? 0 : 1 + strcspn(id + 1, "/"));
-	return arena_printf(arena, "%s/%.*s", report->subject + strlen(prefix), (int)len,
-			    report->text);
+	return arena_strndup(arena, report->text, len);
 }
 
 static void own_actions_read_begin(struct own_actions *all, const struct reported_event *report,
@@ -71,8 +96,8 @@ static void own_actions_read_begin(struct own_actions *all, const struct reporte
 	struct action_note note;
 	if (!action_note_parse_begin(report->text, arena, &note))
 		return;
-	const size_t at = map_add_or_get(
-		&all->indexes, own_actions_key(report, ACTION_NOTE_BEGUN, arena), all->items.count);
+	const size_t at =
+		map_add_or_get(&all->indexes, own_actions_key(report, arena), all->items.count);
 	if (at == all->items.count)
 		VEC_ADD(&all->items, struct own_action, .first = *report);
 	struct own_action *action = (struct own_action *)all->items.items + at;
@@ -132,8 +157,7 @@ void own_actions_take(struct reported *reported, struct vec *events)
 	VEC_FOREACH (const struct reported_event, report, &reported->events) {
 		if (own_actions_is_report(report, ACTION_NOTE_ENDED)) {
 			const size_t at =
-				map_get(&all.indexes, own_actions_key(report, ACTION_NOTE_ENDED,
-								      reported->arena));
+				map_get(&all.indexes, own_actions_key(report, reported->arena));
 			if (actions != NULL && at != MAP_NONE)
 				action_note_parse_end(report->text, reported->arena,
 						      actions[at].note);

@@ -10,6 +10,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct bytes;
+struct network_note;
 struct reported;
 struct reported_event;
 struct timeline_event;
@@ -18,6 +20,17 @@ struct vec;
 /* Turns a new report of an ATTRIBUTE into that of a note. Both strings are copied. */
 void own_actions_report(struct reported *reported, struct reported_event *event, const char *name,
 			const char *value);
+
+/* A recording's last document of notes. */
+struct recorded_notes {
+	const struct network_note *items;
+	size_t count;
+	int64_t at_ms; /* 0: there was none */
+};
+
+/* Reports what is new in the next such document. */
+void own_actions_read(struct reported *reported, struct recorded_notes *last,
+		      const struct bytes *text, int64_t at_ms, uint32_t source);
 
 /* Whether an attribute that a starting node has learned at this time is worth a report: the
  * beginning of an action at that moment, or an outcome, which has no time. */

@@ -30,6 +30,7 @@
 #include "history/timeline/sorted.h"
 #include "history/timeline/state_read.h"
 #include "history/timeline/steps.h"
+#include "model/action_note.h"
 
 /* A recorder reads each source at least this often (interval_ms of the collectors). */
 #define LOOKS_MS 5000
@@ -43,6 +44,7 @@ enum turn {
 	TURN_JOURNAL, /* mostly names its time zone */
 	TURN_LOG,
 	TURN_ACTIONS,
+	TURN_NOTES,
 	TURN_EDITS,
 	TURN_NONE,
 };
@@ -66,6 +68,7 @@ struct timeline_maker {
 	size_t next; /* index of `order` */
 	size_t configuration; /* the last document of a configuration, plus 1; 0: none yet */
 	int64_t newest_ms; /* of the documents that contain their own time */
+	struct recorded_notes action_notes;
 	struct vec zones; /* struct zone_of_node */
 	struct vec notes; /* const char * */
 };
@@ -79,9 +82,9 @@ struct made {
 	struct vec corrections; /* const char * */
 };
 
-static enum turn timeline_turn(enum saved_form form)
+static enum turn timeline_turn(const struct saved_document *document)
 {
-	switch (form) {
+	switch (document->form) {
 	case SAVED_COROSYNC_CONF: return TURN_NODELIST;
 	case SAVED_CIB: return TURN_CIB;
 	case SAVED_FENCING: return TURN_FENCING;
@@ -93,7 +96,8 @@ static enum turn timeline_turn(enum saved_form form)
 	case SAVED_LOG:
 	case SAVED_COROSYNC_LOG: return TURN_LOG;
 	case SAVED_ACTIONS: return TURN_ACTIONS;
-	case SAVED_NETWORK: return TURN_EDITS;
+	case SAVED_NETWORK:
+		return same_text(document->source, ACTION_NOTE_DOCUMENT) ? TURN_NOTES : TURN_EDITS;
 	default: return TURN_NONE;
 	}
 }
@@ -103,13 +107,13 @@ static enum turn timeline_turn(enum saved_form form)
 static bool timeline_is_wanted(const struct timeline_maker *m, size_t at)
 {
 	const struct saved_document *documents = m->saved->documents;
-	enum turn turn = timeline_turn(documents[at].form);
+	enum turn turn = timeline_turn(&documents[at]);
 	if (documents[at].settled_ms != 0)
 		return false;
 	if (m->span.since_ms == CLOCK_UNKNOWN || documents[at].at_ms >= m->span.since_ms ||
 	    turn == TURN_NODELIST || turn == TURN_FENCING)
 		return true;
-	if (turn != TURN_CIB && turn != TURN_STATE)
+	if (turn != TURN_CIB && turn != TURN_STATE && turn != TURN_NOTES)
 		return false;
 	for (size_t i = at + 1; i < m->saved->document_count; i++) {
 		if (documents[i].form == documents[at].form && documents[i].settled_ms == 0 &&
@@ -129,7 +133,7 @@ static void timeline_order_documents(struct timeline_maker *m)
 {
 	struct vec turns[TURN_NONE] = { { 0 } };
 	for (size_t i = 0; i < m->saved->document_count; i++) {
-		const enum turn turn = timeline_turn(m->saved->documents[i].form);
+		const enum turn turn = timeline_turn(&m->saved->documents[i]);
 		if (turn != TURN_NONE && timeline_is_wanted(m, i))
 			VEC_PUSH(&turns[turn], uint32_t, (uint32_t)i);
 	}
@@ -323,7 +327,7 @@ static bool timeline_read_document(struct timeline_maker *m, uint32_t at, struct
 	struct bytes text = { 0 };
 	if (document->form == SAVED_CONFIGURATION)
 		return timeline_read_configuration(m, at, err);
-	enum turn turn = timeline_turn(document->form);
+	enum turn turn = timeline_turn(document);
 	if (turn == TURN_STATE)
 		return timeline_read_state(m, at, err);
 	bool ok = saved_history_read(m->saved, at, &text, err);
@@ -345,6 +349,10 @@ static bool timeline_read_document(struct timeline_maker *m, uint32_t at, struct
 			ok = fencing_read(&m->reported, text.data, text.len, at, err);
 			break;
 		case TURN_ACTIONS: timeline_read_actions(m, at, &text); break;
+		case TURN_NOTES:
+			own_actions_read(&m->reported, &m->action_notes, &text, document->at_ms,
+					 at);
+			break;
 		case TURN_EDITS: file_edits_read(&m->reported, text.data, text.len, at); break;
 		default: timeline_read_log(m, document, at, &text); break;
 		}
@@ -441,8 +449,8 @@ static bool timeline_has_data_of(const struct timeline_maker *m, const char *nod
 	}
 	for (size_t i = 0; i < m->saved->document_count; i++) {
 		const struct saved_document *document = &m->saved->documents[i];
-		if (same_text(document->node, node) && timeline_turn(document->form) != TURN_NONE &&
-		    timeline_turn(document->form) != TURN_NODELIST)
+		if (same_text(document->node, node) && timeline_turn(document) != TURN_NONE &&
+		    timeline_turn(document) != TURN_NODELIST)
 			return true;
 	}
 	return false;
@@ -611,7 +619,7 @@ static void timeline_note_privates(struct timeline_maker *m)
 	struct error ignored;
 	struct configured newest = { 0 };
 	size_t i = m->count;
-	while (i > 0 && timeline_turn(m->saved->documents[m->order[i - 1]].form) != TURN_CIB)
+	while (i > 0 && timeline_turn(&m->saved->documents[m->order[i - 1]]) != TURN_CIB)
 		i--;
 	if (i > 0)
 		(void)timeline_read_configured(m, m->order[i - 1], &newest, &ignored);
@@ -663,7 +671,7 @@ static bool timeline_is_due(const struct timeline_maker *m, enum turn turn, int6
 	if (m->next == m->count)
 		return false;
 	const struct saved_document *document = &m->saved->documents[m->order[m->next]];
-	const enum turn own = timeline_turn(document->form);
+	const enum turn own = timeline_turn(document);
 	return own < turn || (own == turn && document->at_ms <= until_ms);
 }
 

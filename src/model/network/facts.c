@@ -374,6 +374,8 @@ static const struct schema_line host_lines[] = {
 		      NUMBER(line), TEXT(key), NAME(backend)) },
 	{ SCHEMA_NAMES("idle-backend", idle_backends) },
 	{ SCHEMA_NAMES("quiet-backend", quiet_backends) },
+	{ SCHEMA_LIST("action-note", notes, note_count, NAME(node), NAME(begun), TEXT(ended),
+		      BOOL(is_abandoned)) },
 	{ SCHEMA_LIST("edit", edits, edit_count, WORD(program, program_words), NAME(file),
 		      TIME(at_ms), BOOL(is_loaded), TEXT(section), TEXT(was), TEXT(is)) },
 	{ .key = "stopped",

@@ -319,6 +319,14 @@ struct network_old {
 	size_t peer_count;
 };
 
+/* The two attributes of an action note, as one node has them (model/action_note.h). */
+struct network_note {
+	const char *node;
+	const char *begun;
+	const char *ended; /* or NULL */
+	bool is_abandoned; /* its holter ran on the host that wrote this document, and is gone */
+};
+
 struct network_facts {
 	const char *
 		host; /* its own name; NULL: the document is of no host, or the host did not respond */
@@ -401,6 +409,8 @@ struct network_facts {
 	/* By enum demand_level (model/inventory/demand.h). */
 	struct names idle_backends;
 	struct names quiet_backends;
+	const struct network_note *notes;
+	size_t note_count;
 };
 
 /* False if haproxy.cfg has an edit that the running HAProxy lacks. */

@@ -19,6 +19,7 @@
 #include "diagnosis/changes/old_values.h"
 #include "diagnosis/rules/problems.h"
 #include "model/action_note.h"
+#include "model/network/action_note_list.h"
 #include "model/problem.h"
 #include "report/tables/cell.h"
 
@@ -207,7 +208,7 @@ static struct author author_of_action(const struct world_cluster *wc, const stru
 	const struct event *event = author_find_action(wc, p, name);
 	if (event != NULL && event->logged != TIMELINE_ACTION)
 		return (struct author){ .words = NULL };
-	const struct action_notes notes = action_note_list(wc->cluster->pacemaker, arena);
+	const struct action_notes notes = action_note_list(wc->cluster, arena);
 	for (size_t i = 0; i < notes.count; i++) {
 		const struct action_note *note = &notes.items[i];
 		const int64_t end_ms = note->id + action_note_span_ms(note);

@@ -16,6 +16,7 @@
 #include "diagnosis/incidents/predicted.h"
 #include "diagnosis/wording/age.h"
 #include "model/action_note.h"
+#include "model/network/action_note_list.h"
 #include "report/tables/verdict.h"
 
 /* Incidents end this soon after their services are back. */
@@ -65,7 +66,8 @@ static bool planned_is_on_course(const struct action_note *note, const struct wo
 {
 	const bool is_open = note->outcome == NOTE_OPEN;
 	bool has_effects = false;
-	if ((!is_open && note->outcome != NOTE_DONE) || now_ms < note->id - PREDICTED_SLACK_MS ||
+	if ((!is_open && note->outcome != NOTE_DONE) || note->is_abandoned ||
+	    now_ms < note->id - PREDICTED_SLACK_MS ||
 	    now_ms > note->id + action_note_span_ms(note) + (is_open ? 0 : AFTERMATH_MS))
 		return false;
 	for (size_t i = 0; i < wc->problems->count; i++) {
@@ -99,7 +101,7 @@ const struct action_note *planned_find(const struct world_cluster *wc, int64_t n
 {
 	if (wc == NULL || wc->cluster == NULL || wc->problems == NULL)
 		return NULL;
-	const struct action_notes notes = action_note_list(wc->cluster->pacemaker, arena);
+	const struct action_notes notes = action_note_list(wc->cluster, arena);
 	for (size_t i = 0; i < notes.count; i++) {
 		if (planned_is_on_course(&notes.items[i], wc, now_ms))
 			return &notes.items[i];
@@ -198,8 +200,7 @@ const char *planned_line(const struct action_note *note, const struct world_clus
 const char *planned_summary(const struct world_cluster *wc, const struct live_incident *incident,
 			    struct arena *arena)
 {
-	const struct action_notes notes =
-		action_note_list(wc->cluster == NULL ? NULL : wc->cluster->pacemaker, arena);
+	const struct action_notes notes = action_note_list(wc->cluster, arena);
 	for (size_t i = 0; i < notes.count; i++) {
 		const struct action_note *note = &notes.items[i];
 		if (note->outcome != NOTE_DONE ||

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The last actions that operators have run with holter. Pure. */
+
+#pragma once
+
+#include "model/action_note.h"
+
+struct cluster;
+
+struct action_notes {
+	struct action_note *items; /* the newest first */
+	size_t count;
+};
+
+/* `cluster` may be NULL. */
+struct action_notes action_note_list(const struct cluster *cluster, struct arena *arena);
