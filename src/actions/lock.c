@@ -49,6 +49,7 @@ struct action_lock {
 	enum lock_part part; /* the one that is being taken */
 	const char *path; /* NULL: the user has no state directory */
 	int file; /* or -1 */
+	bool is_file_busy; /* another process has it, so only the lease can let this one go on */
 	struct lease *lease; /* or NULL */
 	struct socket_locks *sockets; /* NULL once they are released */
 
@@ -71,9 +72,7 @@ bool action_lock_is_needed(const struct plan *plan)
 bool action_lock_has_cluster(const struct engine *engine)
 {
 	const struct source *source = engine_source(engine, SECTION_PACEMAKER, NULL);
-	if (source == NULL || !source_is_live(source))
-		return false;
-	if (source->kind == SOURCE_LOCAL && getenv("CIB_file") != NULL)
+	if (source == NULL || !source_has_daemons(source))
 		return false;
 	const struct snapshot *snapshot = engine_world(engine).snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
@@ -151,6 +150,13 @@ static void lock_wait(struct action_lock *lock, bool alive, const char *holder)
 	timer_start(lock->options.io, &lock->timer, RETRY_MS, lock_try, lock);
 }
 
+static void lock_wait_for_file(struct action_lock *lock)
+{
+	const pid_t pid = state_find_holder(lock->path);
+	lock_wait(lock, true,
+		  pid == 0 ? NULL : arena_printf(lock->arena, "your process %d", (int)pid));
+}
+
 static void lock_on_lost(void *user)
 {
 	const struct action_lock *lock = user;
@@ -162,6 +168,11 @@ static void lock_on_attempt(void *user, enum lock_attempt attempt, const char *d
 	struct action_lock *lock = user;
 	if (attempt == LOCK_BUSY || attempt == LOCK_UNDECIDED) {
 		lock_wait(lock, attempt == LOCK_BUSY, detail);
+		return;
+	}
+	if (attempt == LOCK_UNAVAILABLE && lock->is_file_busy) {
+		lock->part = PART_FILE;
+		lock_wait_for_file(lock);
 		return;
 	}
 	if (detail != NULL)
@@ -193,6 +204,18 @@ static void lock_try_lease(struct action_lock *lock)
 	lease_try(lock->lease);
 }
 
+/* A suspended holter keeps the file, but loses its lease. So where there is one, it decides. */
+static void lock_try_file(struct action_lock *lock)
+{
+	const struct engine *engine = lock->options.engine;
+	lock->is_file_busy = lock->path != NULL && !state_hold(lock->path, &lock->file);
+	if (lock->is_file_busy &&
+	    (!action_lock_has_cluster(engine) || lock_find_dc(engine) != NULL))
+		lock_wait_for_file(lock);
+	else
+		lock_on_attempt(lock, LOCK_TAKEN, NULL);
+}
+
 static void lock_try(void *user)
 {
 	struct action_lock *lock = user;
@@ -200,10 +223,8 @@ static void lock_try(void *user)
 		lock_try_lease(lock);
 	else if (lock->part == PART_SOCKETS)
 		socket_locks_try(lock->sockets);
-	else if (lock->path == NULL || state_hold(lock->path, &lock->file))
-		lock_on_attempt(lock, LOCK_TAKEN, NULL);
 	else
-		lock_on_attempt(lock, LOCK_BUSY, NULL);
+		lock_try_file(lock);
 }
 
 struct action_lock *action_lock_new(const struct action_lock_options *options)

@@ -122,6 +122,20 @@ class Cluster(Actions):
         first.send_signal(signal.SIGCONT)
         self.read_until(first, "another action may have taken over the lock")
 
+    def test_a_suspended_holder_does_not_keep_its_own_user_out(self):
+        first = self.hold("ann")
+        first.send_signal(signal.SIGSTOP)
+        self.finish(self.start("ann", "server-drain", "app/n1", "--yes=app/n1", "--wait=5s"), 0)
+        first.send_signal(signal.SIGCONT)
+        self.read_until(first, "another action may have taken over the lock")
+
+    def test_without_a_lease_the_users_own_holder_is_named(self):
+        self.put("denied")
+        first = self.hold("ann")
+        second = self.start("ann", "server-drain", "app/n1", "--yes=app/n1", "--wait=1s")
+        self.assertIn(f"holter: another action (your process {first.pid}) is in progress", self.finish(second, 1))
+        self.assertEqual(self.balancer.lines, [])
+
     def test_a_lapsed_lease_that_cannot_be_renewed_is_lost(self):
         first = self.hold("ann")
         first.send_signal(signal.SIGSTOP)

@@ -14,6 +14,7 @@
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include "base/arena.h"
@@ -24,8 +25,10 @@
 #include "base/files/owned.h"
 #include "base/files/whole_file.h"
 #include "base/hash.h"
+#include "base/lines.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/num.h"
 #include "config/settings.h"
 #include "diagnosis/changes/history.h"
 
@@ -201,6 +204,29 @@ bool state_hold(const char *path, int *lock)
 	bool taken = errno == EWOULDBLOCK || errno == EINTR;
 	close(fd);
 	return !taken;
+}
+
+pid_t state_find_holder(const char *path)
+{
+	char name[PATH_MAX];
+	char inode[64];
+	struct stat file;
+	struct bytes locks = { 0 };
+	int64_t pid = 0;
+	snprintf(name, sizeof(name), "%s.lock", path);
+	if (stat(name, &file) != 0)
+		return 0;
+	/* "1: FLOCK  ADVISORY  WRITE 4711 fe:01:1234 0 EOF" */
+	snprintf(inode, sizeof(inode), " %02x:%02x:%ju ", major(file.st_dev), minor(file.st_dev),
+		 (uintmax_t)file.st_ino);
+	whole_file_read("/proc/locks", (size_t)1 << 24, &locks, NULL);
+	for (struct slice rest = slice_of_bytes(&locks), line; lines_next(&rest, &line);) {
+		const struct slice number = slice_before(slice_after(line, " WRITE "), inode);
+		if (num_i64_bytes(number.s, number.len, 1, INT32_MAX, &pid))
+			break;
+	}
+	bytes_done(&locks);
+	return (pid_t)pid;
 }
 
 bool state_is_held(const char *path, int lock)

@@ -11,6 +11,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/types.h>
 
 #include "base/error.h"
 
@@ -44,6 +45,9 @@ void state_unlock(int lock); /* -1 is fine */
  * PATH.lock, and not on the file, which is another one after each writing. False where another process has it; nothing is waited
  * for. Where nothing can be written, or the file system knows no locks, it is true, and `*lock` is -1. */
 bool state_hold(const char *path, int *lock);
+
+/* The process that holds it, or 0 if that is unknown. */
+pid_t state_find_holder(const char *path);
 
 /* Whether a lock from state_hold() still excludes others. It does not once its file is removed. */
 bool state_is_held(const char *path, int lock);
