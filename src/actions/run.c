@@ -990,19 +990,49 @@ bool action_run_is_acting(const struct action_run *run)
 	return run->job != NULL || run->simulation_acts;
 }
 
+/* Ends all that could continue the run, including an unfinished write to the journal. */
+static void run_cancel(struct action_run *run)
+{
+	timer_stop(&run->timer);
+	timer_stop(&run->write_timer);
+	preflight_free(run->preflight);
+	service_verify_free(run->service_verify);
+	verify_free(run->verification);
+	would_move_free(run->would_move);
+	io_cancel(run->job);
+	run->preflight = NULL;
+	run->service_verify = NULL;
+	run->verification = NULL;
+	run->would_move = NULL;
+	run->job = NULL;
+}
+
+void action_run_interrupt(struct action_run *run, void (*recorded)(void *user), void *user)
+{
+	struct error err;
+	run_cancel(run);
+	if (!run->ended) {
+		run->ended = true;
+		run->result.outcome = RUN_STOPPED;
+		const char *outcome = arena_printf(run->arena, "%s: holter was interrupted",
+						   action_note_audit_word(NOTE_STOPPED));
+		if (!run_audit(run, NULL, outcome, &err))
+			run_report(run, "%s", err.text);
+	}
+	if (run->announcement == NULL)
+		recorded(user);
+	else
+		announce_end(run->announcement, run_note_outcome(run->result.outcome),
+			     clock_mono_ms() - run->begun_ms, recorded, user);
+}
+
 void action_run_free(struct action_run *run)
 {
 	if (run == NULL)
 		return;
-	timer_stop(&run->timer);
+	run_cancel(run);
 	announce_free(run->announcement);
-	preflight_free(run->preflight);
-	service_verify_free(run->service_verify);
 	temp_change_notes_free(run->temp_changes);
-	verify_free(run->verification);
-	would_move_free(run->would_move);
-	io_cancel(run->job);
-	timer_stop(&run->write_timer); /* drops an unfinished write */
 	run_release_entry(run);
 	vec_done(&run->learned);
 	vec_done(&run->missed);

@@ -99,6 +99,11 @@ bool action_run_can_stop(const struct action_run *run);
 /* Stops before the next step and calls `done`. A running tool is waited for; a wait ends at once. */
 void action_run_stop(struct action_run *run);
 
+/* For a holter that has to exit: ends the run where it is, as action_run_free() does, and records
+ * that in the audit log and the cluster. Calls `recorded` in place of `done`, at once or within a
+ * few seconds. */
+void action_run_interrupt(struct action_run *run, void (*recorded)(void *user), void *user);
+
 /* Ends the run without `done`; the journal then shows it as interrupted. This also ends a running tool: ask
  * action_run_is_acting() first. */
 void action_run_free(struct action_run *run); /* NULL is fine */

@@ -616,6 +616,14 @@ static void task_start_run(struct task *task, const char *refusal)
 	task_set_stage(task, TASK_RUNNING);
 }
 
+void task_interrupt(struct task *task, void (*recorded)(void *user), void *user)
+{
+	if (task != NULL && task->stage == TASK_RUNNING)
+		action_run_interrupt(task->run, recorded, user);
+	else
+		recorded(user);
+}
+
 void task_update(struct task *task)
 {
 	const struct cluster *cluster = engine_cluster(task->options.engine);

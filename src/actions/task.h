@@ -135,3 +135,6 @@ void task_run(struct task *task);
 
 /* Call this after each reading of the cluster. */
 void task_update(struct task *task);
+
+/* As action_run_interrupt(), if the task is running. `task` may be NULL. */
+void task_interrupt(struct task *task, void (*recorded)(void *user), void *user);

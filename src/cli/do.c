@@ -436,13 +436,19 @@ static void do_changed(void *user)
 		task_update(d->task);
 }
 
-static void do_interrupted(void *data, int signal)
+static void do_exit_by_signal(void *user)
+{
+	struct doing *d = user;
+	do_end(d, 128 + d->loop.signal);
+}
+
+static void do_interrupted(void *data, UNUSED int signal)
 {
 	struct doing *d = data;
 	if (d->task != NULL && d->task->stage == TASK_RUNNING)
 		fprintf(stderr,
 			"holter: interrupted; the journal shows which steps were completed\n");
-	do_end(d, 128 + signal);
+	task_interrupt(d->task, do_exit_by_signal, d);
 }
 
 /* Asks for the value that a next step leaves to a person: "holter do set-parameter web-ip nic". NULL: there is no

@@ -734,11 +734,17 @@ static void job_read_timeout(void *data)
 		job_refuse(l, "could not read the cluster status within --timeout", EXIT_UNKNOWN);
 }
 
-static void job_end_timeout(void *data)
+static void job_exit_by_signal(void *data)
 {
 	struct leading *l = data;
 	job_error("interrupted; to continue: holter job resume");
 	job_finish(l, 128 + l->signal);
+}
+
+static void job_end_timeout(void *data)
+{
+	struct leading *l = data;
+	job_run_interrupt(l->run, job_exit_by_signal, l);
 }
 
 static void job_interrupted(void *data, int signal)

@@ -258,6 +258,12 @@ void act_update(struct console_actions *act, const struct world *world)
 
 /* The end. */
 
+void act_interrupt(struct console_actions *act, void (*recorded)(void *user), void *user)
+{
+	task_interrupt(act == NULL || act->running == NULL ? NULL : act->running->task, recorded,
+		       user);
+}
+
 static bool answer_quit(struct question *question, UNUSED const struct world *world, size_t button)
 {
 	if (button == 1)

@@ -20,6 +20,9 @@ struct settings;
 struct console_actions *act_new(struct display *display, struct screen *screen,
 				const struct settings *settings);
 
+/* Before the console exits: task_interrupt() for the running action. `act` may be NULL. */
+void act_interrupt(struct console_actions *act, void (*recorded)(void *user), void *user);
+
 /* Ends running actions; the journal then has them as interrupted. */
 void act_free(struct console_actions *act); /* NULL is fine */
 

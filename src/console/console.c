@@ -578,12 +578,19 @@ static void console_close(void *user)
 	console->act = NULL;
 }
 
+static void console_finish(void *user, void (*stop)(void *display), void *display)
+{
+	const struct console *console = user;
+	act_interrupt(console->act, stop, display);
+}
+
 static const struct display_owner owner = {
 	.open = console_open,
 	.resize = console_resize,
 	.draw = console_draw,
 	.key = console_on_key,
 	.say = console_show_message,
+	.finish = console_finish,
 	.close = console_close,
 	.may_renumber = console_may_renumber,
 	.recalls = true,

@@ -69,4 +69,7 @@ void job_run_answer(struct job_run *run, bool yes);
 /* Stops the job before its next step, on a person's request; `done` follows. */
 void job_run_stop(struct job_run *run, const char *why);
 
+/* If there is no more time to wait for that: task_interrupt() for its command. */
+void job_run_interrupt(struct job_run *run, void (*recorded)(void *user), void *user);
+
 const struct job_state *job_run_state(const struct job_run *run);

@@ -345,6 +345,11 @@ void job_run_stop(struct job_run *run, const char *why)
 	runner_interrupt(run, JOB_STOPPED, why);
 }
 
+void job_run_interrupt(struct job_run *run, void (*recorded)(void *user), void *user)
+{
+	task_interrupt(run->task, recorded, user);
+}
+
 void job_run_answer(struct job_run *run, bool yes)
 {
 	if (run->at != AT_QUESTION)

@@ -48,6 +48,7 @@ struct display {
 	struct clock_watch clock;
 	char clock_words[CLOCK_WATCH_SIZE];
 	int status;
+	bool is_quitting;
 	bool slow_link;
 	enum barrier barrier; /* that the user was last told of */
 	struct lent *lent; /* another holter has the terminal; NULL: it is ours */
@@ -67,10 +68,23 @@ struct display {
 	struct timer discovery_timer;
 };
 
+static void display_stop(void *user)
+{
+	const struct display *display = user;
+	qb_loop_stop(display->loop);
+}
+
 void display_quit(struct display *display, int status)
 {
+	/* A terminal that has hung up keeps saying so. */
+	if (display->is_quitting)
+		return;
+	display->is_quitting = true;
 	display->status = status;
-	qb_loop_stop(display->loop);
+	if (display->owner->finish == NULL)
+		display_stop(display);
+	else
+		display->owner->finish(display->user, display_stop, display);
 }
 
 static void frame_due(void *data);

@@ -33,6 +33,8 @@ struct display_owner {
 	/* Called with something to tell the person: which theme it is now, or what is wrong with its file. May
 	 * be NULL. */
 	void (*say)(void *user, const char *text);
+	/* Called at the first display_quit(). The loop runs until it calls `stop`. May be NULL. */
+	void (*finish)(void *user, void (*stop)(void *display), void *display);
 	/* Called once at the end, while what the calls below give still lives. May be NULL. */
 	void (*close)(void *user);
 	bool read_only; /* nothing can act, whatever the settings say */

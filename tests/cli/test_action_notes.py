@@ -1,0 +1,152 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""How other operators learn of an action, and of its end. A stand-in keeps the private attributes; tests/lab has the real pacemaker-attrd."""
+
+import json
+import os
+import signal
+import subprocess
+import time
+
+from cli_case import DEADLINE, holter_argv, main, wait_for_diagnosis, wait_until
+from do_case import CRM_ATTRIBUTE, Screen
+
+# It takes only private attributes. Each is a file with the line that a query prints.
+ATTRD_UPDATER = r"""#!/bin/sh
+name=${3#--name=} node=${4#--node=}
+case $1 in
+--query) cat "$LAB/attrd/$name"@* 2>/dev/null || { echo "Could not query value of $name: attribute does not exist" >&2; exit 78; } ;;
+--private)
+    name=${2#--name=} value=${3#--update=}
+    [ "$3" != --delete ] || value=
+    echo "name=\"$name\" host=\"$node\" value=\"$value\"" >"$LAB/attrd.$$" && mv "$LAB/attrd.$$" "$LAB/attrd/$name@$node" ;;
+*) exit 64 ;;
+esac
+"""
+# The step does not end while this file exists.
+HOLD = """#!/bin/sh
+[ -n "$CIB_file" ] || { : >"$LAB/holding"; while [ -e "$LAB/hold" ]; do sleep 0.05; done; }
+"""
+
+
+class Notes(Screen):
+    def setUp(self):
+        super().setUp()
+        os.mkdir(f"{self.lab}/attrd")
+        self.put("bin/attrd_updater", ATTRD_UPDATER, 0o755)
+        self.put("bin/crm_attribute", HOLD + CRM_ATTRIBUTE, 0o755)
+        self.sources = ["--pacemaker=local", "--corosync=off", f"--haproxy=lb=unix:{self.lab}/haproxy.sock"]
+
+    def start(self, argv):
+        process = subprocess.Popen(argv, env=self.environment, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        self.addCleanup(process.wait)
+        self.addCleanup(process.kill)
+        return process
+
+    def hold(self):
+        self.put("hold")
+        self.addCleanup(self.release)
+
+    def release(self):
+        if os.path.exists(f"{self.lab}/hold"):
+            os.remove(f"{self.lab}/hold")
+
+    def start_held_standby(self):
+        self.hold()
+        process = self.start(self.command("standby", "n1", "--yes"))
+        wait_until(lambda: os.path.exists(f"{self.lab}/holding"), process=process)
+        return process
+
+    def holter(self, *words):
+        return subprocess.run(holter_argv(*words), capture_output=True, text=True, env=self.environment, timeout=DEADLINE, check=False).stdout
+
+    def status(self):
+        return self.holter("status", *self.sources)
+
+    def outcome(self, node="n1"):
+        path = f"attrd/holter-result@{node}"
+        return self.get(path).split("/")[2] if os.path.exists(f"{self.lab}/{path}") else None
+
+    def put_note(self, node, age_s, result=None):
+        """As from another host, whose processes holter cannot see."""
+        begun = int((time.time() - age_s) * 1000)
+        self.put(f"attrd/holter-action@{node}",
+                 f'name="holter-action" host="{node}" value="1/{begun}/ada/move,vip,n2/////move/vip,to,n2/0/0/8000///1.1.0/"\n')
+        if result:
+            self.put(f"attrd/holter-result@{node}", f'name="holter-result" host="{node}" value="1/{begun}/{result}/"\n')
+
+    def test_a_running_action_is_shown_and_renewed_until_it_ends(self):
+        action = self.start_held_standby()
+        self.assertIn("PLANNED", self.status())
+        wait_until(lambda: self.outcome() == "running", process=action)
+        self.release()
+        self.assertEqual(action.wait(), 0)
+        self.assertEqual(self.outcome(), "done")
+        self.assertNotIn("PLANNED", self.status())
+
+    def test_an_interrupted_action_says_so_and_can_be_continued(self):
+        action = self.start_held_standby()
+        action.send_signal(signal.SIGHUP)
+        self.assertEqual(action.wait(), 128 + signal.SIGHUP)
+        self.assertEqual(self.outcome(), "stopped")
+        self.assertIn('outcome="stopped: holter was interrupted"', self.get("state/holter/audit.log").splitlines()[-1])
+        self.assertEqual([line[2] for line in self.journal() if line[0] == "entry"], ["begun"])
+        self.assertNotIn("PLANNED", self.status())
+
+    def test_a_console_that_is_hung_up_ends_its_action(self):
+        self.hold()
+        terminal = self.open()
+        self.preview(terminal, b":standby n1\r", b"Type the name")
+        terminal.type(b"n1\r")
+        terminal.read_until(lambda _: os.path.exists(f"{self.lab}/holding"))
+        terminal.child.send_signal(signal.SIGHUP)
+        terminal.read_until(lambda _: self.outcome() == "stopped")
+
+    def test_the_note_of_a_killed_holter_ends_at_once(self):
+        action = self.start_held_standby()
+        action.kill()
+        action.wait()
+        self.assertNotIn("PLANNED", self.status())
+
+    def test_a_note_from_elsewhere_lasts_only_while_it_is_renewed(self):
+        self.put_note("n1", 100, "running/99000")
+        self.assertIn("ada is moving vip to n2", self.status())
+        self.put_note("n1", 100, "running/90000")
+        self.assertNotIn("ada is moving", self.status())
+
+    def test_a_new_note_replaces_the_oldest_one_that_has_ended(self):
+        self.put_note("n1", 100, "running/200000")
+        self.put_note("n2", 50, "done/1000")
+        self.assertEqual(self.do("server-drain", "app/n1", "--yes=app/n1").returncode, 0)
+        self.assertIn("/ada/", self.get("attrd/holter-action@n1"))
+        self.assertIn("/server-drain,", self.get("attrd/holter-action@n2"))
+
+    def test_a_recording_has_the_actions_of_its_time(self):
+        def actions():
+            events = json.loads(self.holter("events", f"{self.lab}/recording/local", "--format=json"))["events"]
+            return [event["text"].partition(" ")[2].partition(" after")[0] for event in events if event["kind"] == "action"]
+
+        self.put_note("n2", 5000, "done/1000")
+        recorder = self.start(holter_argv("record", *self.sources, f"--recordings={self.lab}/recording"))
+        wait_for_diagnosis(f"{self.lab}/recording")
+        self.assertEqual(self.do("standby", "n1", "--yes").returncode, 0)
+        os.remove(f"{self.lab}/state/holter/audit.log")
+        wait_until(lambda: actions() == ['ran "standby n1" with holter: done'], actions, process=recorder)
+
+    def test_a_job_saves_its_progress_only_while_no_operation_is_running(self):
+        self.store_jobs()
+        self.put("bin/crm_mon", self.get("bin/crm_mon").replace("read -r epoch", '[ ! -e "$LAB/busy" ] || role=Starting\nread -r epoch'), 0o755)
+        self.put("busy")
+        self.put("conf", 'job "release" { stages = {"do server-drain app/n1"} }\n')
+        with subprocess.Popen(holter_argv("job", *self.sources, f"--config={self.lab}/conf", "release", "--yes"), env=self.environment, text=True,
+                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as job:
+            self.assertTrue(any("waiting: Pacemaker is running an operation of vip on n1" in line for line in job.stdout))
+            self.assertEqual(self.get("job"), "")
+            os.remove(f"{self.lab}/busy")
+            wait_until(lambda: "release" in self.get("job"), process=job)
+            job.terminate()
+
+
+if __name__ == "__main__":
+    main()
