@@ -45,6 +45,18 @@ class Checks(unittest.TestCase):
         self.assertEqual(errors(status=3, after=state("elm", range(1, 25))), ["unannounced outage"])
         self.assertEqual(errors(before=state("ash", drained=["web/node1"])), ["drain lost"])
 
+    def test_a_recovery_beside_the_action(self):
+        def beside(second, *aborts):
+            return {"started": {"recovery-slow": 7, "recovery-second": second}, "aborts": aborts}
+
+        drain = {"verb": "server-drain", "operands": ["web/a"], "server": "web/node1", "outcome": "done and verified", "operations": [],
+                 "after": state("ash", drained=["web/node1"]), "returned": 2}
+        self.assertEqual(errors(recovery=beside(3), **drain), [])
+        self.assertEqual(errors(recovery=beside(8), **drain), ["recovery delayed"])
+        self.assertEqual(errors(recovery=beside(3), **{**drain, "returned": 8}), ["late"])
+        self.assertEqual(errors(recovery=beside(8, "Transition 3 aborted by cli-prefer-door")), [])
+        self.assertEqual(errors(recovery=beside(8, "Transition 3 aborted by status-1-holter-action-ada")), ["recovery delayed"])
+
     def test_a_warning_excuses_a_lost_drain_only_on_a_node(self):
         warned = {"before": state("ash", drained=["web/node1"]), "warnings": ["web/node1 (drained) may get clients again"]}
         self.assertEqual(errors(**warned), ["drain lost"])

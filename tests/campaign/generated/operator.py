@@ -15,7 +15,7 @@ import xml.etree.ElementTree as ElementTree
 from typing import Optional
 
 import noise
-from generated import operator_checks
+from generated import operator_checks, recovery
 from generated.checks import REFUSED
 from generated.links import Json
 from generated.plan import NODES
@@ -43,6 +43,7 @@ class Operator(Trial):
         self.record["sequences"] = []
         noise.start(self.scene.services, self.plan.seed, noise.HTTP)
         try:
+            self.lab.run(NODES[0], recovery.UNTHROTTLE)
             self.settle()
             self.state = self.observe(time.time())
             for number in itertools.count():
@@ -148,6 +149,20 @@ class Operator(Trial):
         self.settle()
         self.state = self.observe(begun)
 
+    def begin_recovery(self, spared: list[str]) -> None:
+        """On a node that the action leaves running."""
+        node = next(name for name in map(self.scene.name_of, NODES) if name not in self.state["standby"] + spared)
+        self.lab.run(NODES[0], recovery.begin(node))
+        self.wait(lambda: self.lab.run(NODES[0], "exec crm_mon -1").count(" Starting ") >= 2, "the recovery has begun")
+
+    def end_recovery(self, begun: float) -> Json:
+        """When each of its resources had started, and what aborted a transition meanwhile."""
+        script = f"exec journalctl --output=cat --identifier=pacemaker-controld --since=@{begun:.3f}"
+        seen = {"started": {resource: at for at, task, resource in self.operations(begun) if task == "start" and resource.startswith(recovery.PREFIX)},
+                "aborts": [line for node in NODES for line in self.lab.run(node, script).splitlines() if " aborted" in line]}
+        self.lab.run(NODES[0], recovery.REMOVE)
+        return seen
+
     def run_holter(self, *words: str) -> tuple[int, list[tuple[float, str]]]:
         """Its exit status, and each line with its time."""
         with subprocess.Popen(["timeout", str(DEADLINE_S), *self.route.argv(self.home, *words)], env=self.holter.environment, text=True,
@@ -164,14 +179,21 @@ class Operator(Trial):
         done = note_crash(execute(self.route.argv(self.home, *words, "--preview", "--format=json"), DEADLINE_S, env=self.holter.environment))
         status, lines = done.returncode, [(time.time(), line) for line in (done.stdout + done.stderr).splitlines()]
         preview = json.loads(done.stdout) if status == 0 else None
+        kind = (undone or action)["verb"]
+        is_beside_recovery = bool(preview) and (kind == "server-drain" or len(self.record["actions"]) % 2 == 1)
+        if is_beside_recovery:
+            self.begin_recovery((undone or action)["operands"][:1])
         begun = time.time()
         if preview:
             # An inverse must work without overriding a warning.
             status, lines = self.run_holter(*words, "--yes" if verb in ("restore", "clear") else f"--yes={preview['target']}")
         returned = time.time()
         self.settle()
+        action["operations"] = [each for each in self.operations(begun) if not each[2].startswith(recovery.PREFIX)]
+        if is_beside_recovery:
+            action["recovery"] = self.end_recovery(begun)
         self.state = self.observe(begun)
-        action.update(preview=preview, status=status, lines=lines, returned=returned, after=self.state, operations=self.operations(begun))
+        action.update(preview=preview, status=status, lines=lines, returned=returned, after=self.state)
         self.record["actions"].append(action)
         save(f"{self.directory}/record.json", self.record)
         return action

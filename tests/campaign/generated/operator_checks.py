@@ -6,6 +6,7 @@
 import itertools
 import re
 
+from generated import recovery
 from generated.checks import REFUSED, Result, down_in, failed_in, listed, predicted
 from generated.links import Json
 from generated.plan import Plan
@@ -118,10 +119,26 @@ def downtime_errors(plan: Plan, action: Json) -> list[str]:
     return errors
 
 
+def is_of_haproxy(action: Json) -> bool:
+    return bool((action["undoes"] or action)["verb"] == "server-drain")
+
+
+def recovery_errors(action: Json) -> list[str]:
+    """Typed by hand, a command for HAProxy aborts no transition, and one for Pacemaker only by what it changes."""
+    if "recovery" not in action:
+        return []
+    started, aborts = action["recovery"]["started"], action["recovery"]["aborts"]
+    is_held_up = is_of_haproxy(action) and started[recovery.SECOND] > started[recovery.SLOW]
+    return ["recovery delayed"] if is_held_up or any("holter-" in line for line in aborts) else []
+
+
 def delay_of(action: Json) -> float:
     """From holter's first step, Pacemaker's last operation or the last failure of a service that recovered, until holter's exit."""
     after, down = action["after"], failed_in(action["after"], "settled")
     moments = [at for at, line in action["lines"] if line.startswith("step 1 of")] + [at for at, _, _ in action["operations"]]
+    # Pacemaker takes up a change only after the operations that are running.
+    if "recovery" in action and not is_of_haproxy(action):
+        moments += action["recovery"]["started"].values()
     moments += [end for client, _, end, error in after["requests"] if error and client.partition("@")[0] not in down]
     return float(action["returned"] - max(moments, default=after["begun"]))
 
@@ -143,7 +160,7 @@ def action_errors(plan: Plan, action: Json) -> list[str]:
         errors += listed("false success, still failing", failing - lasting - earlier)
     if delay_of(action) > RETURN_S:
         errors.append("late")
-    return errors + listed("drain lost", lost_drains(action)) + downtime_errors(plan, action)
+    return errors + listed("drain lost", lost_drains(action)) + downtime_errors(plan, action) + recovery_errors(action)
 
 
 def label_of(action: Json) -> str:
