@@ -143,6 +143,33 @@ AS_IF([test "$with_sanitizers" != no], [
 AC_SUBST([SANITIZER_CFLAGS])
 AM_CONDITIONAL([SANITIZERS], [test "$with_sanitizers" != no])
 
+# The helpers run as root, so every build is hardened, whatever the compiler's defaults are. CFLAGS and LDFLAGS come later, and can override this.
+# HOLTER_HARDEN(FLAG, [PROLOGUE])
+AC_DEFUN([HOLTER_HARDEN], [
+  AC_MSG_CHECKING([whether to add $1])
+  holter_saved_cflags=$CFLAGS
+  CFLAGS="$CFLAGS -Werror"
+  m4_ifblank([$2], [CFLAGS="$CFLAGS $1"])
+  AC_COMPILE_IFELSE([AC_LANG_PROGRAM([$2])],
+    [AC_MSG_RESULT([yes]); HARDENING_CFLAGS="$HARDENING_CFLAGS $1"],
+    [AC_MSG_RESULT([no])])
+  CFLAGS=$holter_saved_cflags
+])
+HARDENING_CFLAGS=
+HARDENING_LDFLAGS=
+# The sanitizers check more, and fortified functions would hide errors from them.
+AS_IF([test "$with_sanitizers" = no], [
+  HARDENING_CFLAGS="-fPIE -fstack-protector-strong"
+  HARDENING_LDFLAGS="-pie -Wl,-z,relro,-z,now"
+  HOLTER_HARDEN([-fstack-clash-protection])
+  HOLTER_HARDEN([-D_FORTIFY_SOURCE=2], [[
+#if defined _FORTIFY_SOURCE || !defined __OPTIMIZE__
+#error It is set already, or needs the optimizer.
+#endif]])
+])
+AC_SUBST([HARDENING_CFLAGS])
+AC_SUBST([HARDENING_LDFLAGS])
+
 # The compiler writes what each object depends on into a file, which must exist before. automake starts three processes for each of a
 # thousand: most of what configure takes where programs start slowly.
 AC_CONFIG_COMMANDS_PRE([
