@@ -19,6 +19,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/hash.h"
+#include "base/io/process_tag.h"
 #include "base/io/timer.h"
 #include "base/mem.h"
 #include "base/same.h"
@@ -49,7 +50,7 @@ struct action_lock {
 	enum lock_part part; /* the one that is being taken */
 	const char *path; /* NULL: the user has no state directory */
 	int file; /* or -1 */
-	bool is_file_busy; /* another process has it, so only the lease can let this one go on */
+	pid_t suspended; /* the process that has the file instead, or 0 */
 	struct lease *lease; /* or NULL */
 	struct socket_locks *sockets; /* NULL once they are released */
 
@@ -150,13 +151,6 @@ static void lock_wait(struct action_lock *lock, bool alive, const char *holder)
 	timer_start(lock->options.io, &lock->timer, RETRY_MS, lock_try, lock);
 }
 
-static void lock_wait_for_file(struct action_lock *lock)
-{
-	const pid_t pid = state_find_holder(lock->path);
-	lock_wait(lock, true,
-		  pid == 0 ? NULL : arena_printf(lock->arena, "your process %d", (int)pid));
-}
-
 static void lock_on_lost(void *user)
 {
 	const struct action_lock *lock = user;
@@ -170,9 +164,13 @@ static void lock_on_attempt(void *user, enum lock_attempt attempt, const char *d
 		lock_wait(lock, attempt == LOCK_BUSY, detail);
 		return;
 	}
-	if (attempt == LOCK_UNAVAILABLE && lock->is_file_busy) {
-		lock->part = PART_FILE;
-		lock_wait_for_file(lock);
+	if (attempt == LOCK_UNAVAILABLE && lock->suspended != 0) {
+		lock->options.done(
+			lock->options.user,
+			arena_printf(
+				lock->arena,
+				"another action (your process %d) is suspended; resume or kill it",
+				(int)lock->suspended));
 		return;
 	}
 	if (detail != NULL)
@@ -204,16 +202,23 @@ static void lock_try_lease(struct action_lock *lock)
 	lease_try(lock->lease);
 }
 
-/* A suspended holter keeps the file, but loses its lease. So where there is one, it decides. */
 static void lock_try_file(struct action_lock *lock)
 {
 	const struct engine *engine = lock->options.engine;
-	lock->is_file_busy = lock->path != NULL && !state_hold(lock->path, &lock->file);
-	if (lock->is_file_busy &&
-	    (!action_lock_has_cluster(engine) || lock_find_dc(engine) != NULL))
-		lock_wait_for_file(lock);
-	else
+	if (lock->path == NULL || state_hold(lock->path, &lock->file)) {
 		lock_on_attempt(lock, LOCK_TAKEN, NULL);
+		return;
+	}
+	const pid_t pid = state_find_holder(lock->path);
+	if (!process_tag_is_suspended(pid)) {
+		lock_wait(lock, true,
+			  pid == 0 ? NULL : arena_printf(lock->arena, "your process %d", (int)pid));
+		return;
+	}
+	/* It keeps the file, but loses its lease to this login as to any other. */
+	const bool has_lease = action_lock_has_cluster(engine) && lock_find_dc(engine) == NULL;
+	lock->suspended = pid;
+	lock_on_attempt(lock, has_lease ? LOCK_TAKEN : LOCK_UNAVAILABLE, NULL);
 }
 
 static void lock_try(void *user)

@@ -134,6 +134,9 @@ class Cluster(Actions):
         first = self.hold("ann")
         second = self.start("ann", "server-drain", "app/n1", "--yes=app/n1", "--wait=1s")
         self.assertIn(f"holter: another action (your process {first.pid}) is in progress", self.finish(second, 1))
+        first.send_signal(signal.SIGSTOP)
+        third = self.start("ann", "server-drain", "app/n1", "--yes=app/n1")
+        self.assertIn(f"holter: another action (your process {first.pid}) is suspended; resume or kill it", self.finish(third, 1))
         self.assertEqual(self.balancer.lines, [])
 
     def test_a_lapsed_lease_that_cannot_be_renewed_is_lost(self):

@@ -33,8 +33,8 @@ const char *process_tag_make(struct arena *arena)
 			    (long long)getpid(), process_tag_host());
 }
 
-/* Whether a process has exited, and its parent has not waited for it yet. */
-static bool process_tag_is_zombie(long long pid)
+/* `state` is a letter of proc_pid_stat(5). */
+static bool process_tag_has_state(long long pid, char state)
 {
 	char text[512];
 	snprintf(text, sizeof(text), "/proc/%lld/stat", pid);
@@ -45,7 +45,12 @@ static bool process_tag_is_zombie(long long pid)
 	close(fd);
 	text[len < 0 ? 0 : len] = '\0';
 	const char *name_end = strrchr(text, ')');
-	return name_end != NULL && strncmp(name_end, ") Z", 3) == 0;
+	return name_end != NULL && name_end[1] == ' ' && name_end[2] == state;
+}
+
+bool process_tag_is_suspended(pid_t pid)
+{
+	return process_tag_has_state(pid, 'T');
 }
 
 bool process_tag_is_dead(const char *tag)
@@ -58,5 +63,5 @@ bool process_tag_is_dead(const char *tag)
 	if (pid <= 0 || pid > INT_MAX || *end != '.' ||
 	    strtoull(end + 1, NULL, 16) != process_tag_host())
 		return false;
-	return (kill((pid_t)pid, 0) == -1 && errno == ESRCH) || process_tag_is_zombie(pid);
+	return (kill((pid_t)pid, 0) == -1 && errno == ESRCH) || process_tag_has_state(pid, 'Z');
 }

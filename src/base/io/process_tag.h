@@ -6,6 +6,7 @@
 #pragma once
 
 #include <stdbool.h>
+#include <sys/types.h>
 
 struct arena;
 
@@ -14,3 +15,6 @@ const char *process_tag_make(struct arena *arena);
 
 /* Whether a tag was made on this host, by a process that has exited. NULL is fine. */
 bool process_tag_is_dead(const char *tag);
+
+/* Whether a process of this host was stopped, as by Ctrl-Z. */
+bool process_tag_is_suspended(pid_t pid);
