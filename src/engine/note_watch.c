@@ -16,6 +16,7 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/io/callbacks.h"
+#include "base/io/host_access.h"
 #include "base/io/process_tag.h"
 #include "base/lines.h"
 #include "base/mem.h"
@@ -34,6 +35,12 @@
 
 /* sudo logs each refusal, and a missing tool does not appear soon. */
 #define REFUSED_MS (10 * CLOCK_MINUTE_MS)
+
+/* attrd_updater has other statuses for a daemon that is down. */
+#define EXIT_SUDO_REFUSED 1
+
+/* While an action is running. */
+#define RUNNING_INTERVAL_MS 1000
 
 /* attrd_updater's error for a name that was never set. Its exit status depends on the version. */
 #define NEVER_SET "attribute does not exist"
@@ -129,7 +136,7 @@ static void note_watch_take_answers(struct note_watch *watch)
 	vec_done(&notes);
 	query_end(&watch->query, NULL, false);
 	if (is_any_running && !watch->query.scheduler->polling.once)
-		query_repeat(&watch->query, 0);
+		query_repeat(&watch->query, RUNNING_INTERVAL_MS);
 }
 
 /* Ends the run if attrd_updater has failed. */
@@ -139,9 +146,7 @@ static bool note_watch_check(struct note_watch *watch, const struct outcome *out
 	if (collector_outcome_check(outcome, 0, &err) ||
 	    strstr(outcome->stderr_text, NEVER_SET) != NULL)
 		return true;
-	const enum fetch_failure failure =
-		collector_classify(note_watch_source(watch), &watch->request, outcome);
-	if (snapshot_is_denial(failure) ||
+	if (outcome->exit_status == EXIT_SUDO_REFUSED ||
 	    collector_tool_is_missing("attrd_updater", outcome, &err))
 		query_hold(watch->query.scheduler, QUERY_NOTES, clock_mono_ms() + REFUSED_MS);
 	query_end(&watch->query, err.text, outcome->transport == TRANSPORT_TIMEOUT);
@@ -202,6 +207,14 @@ struct note_watch *note_watch_new(const struct note_watch_options *options,
 	return watch;
 }
 
+/* A site's own sudo rules may not have the query, and sudo mails a refused command to root. */
+static bool note_watch_may_query(const struct source *source)
+{
+	const struct host_access *access = host_access_of(source->host);
+	return !source->sudo || host_access_grant(access, "attrd_updater") != SUDO_GRANT_NONE ||
+	       host_access_grant(access, "holter-root-read") != SUDO_GRANT_NONE;
+}
+
 /* Each step of an action shows as an event, or as another version of the CIB. */
 static void note_watch_follow(void *user, const struct snapshot *snapshot)
 {
@@ -212,6 +225,7 @@ static void note_watch_follow(void *user, const struct snapshot *snapshot)
 	if (snapshot->cib != NULL)
 		key = hash_mix(key, (uint64_t)snapshot->cib->version[1]);
 	const bool is_readable = source != NULL && source_has_daemons(source) &&
+				 note_watch_may_query(source) &&
 				 snapshot_is_current(snapshot, SECTION_PACEMAKER);
 	query_want(&watch->query, is_readable ? hash_mix(key, 1) | 1 : 0);
 }
