@@ -161,6 +161,8 @@ static bool job_read_state(struct leading *l)
 			  : job_copy_read(l->engine, &l->state, &err);
 	if (!ok)
 		job_refuse(l, err.text, EXIT_UNKNOWN);
+	else
+		job_copy_catch_up(l->engine, &l->state);
 	return ok;
 }
 
@@ -536,11 +538,7 @@ static void job_removed(void *user, enum job_kept kept, const char *why)
 	job_finish(l, EXIT_SUCCESS);
 }
 
-static void job_removal_waits(UNUSED void *user, const char *why)
-{
-	job_printf("waiting: %s", why);
-}
-
+/* This cannot wait for Pacemaker's operations: the job might begin its next stage first. */
 static void job_remove(struct leading *l)
 {
 	struct error err;
@@ -549,7 +547,6 @@ static void job_remove(struct leading *l)
 		.engine = l->engine,
 		.cluster = arena_strdup(l->arena, engine_world(l->engine).name),
 		.done = job_removed,
-		.waits = job_removal_waits,
 		.user = l,
 	};
 	if (!job_read_state(l))

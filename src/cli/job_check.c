@@ -36,6 +36,7 @@ struct checking {
 	size_t unknown;
 	struct checkup *checkup;
 	struct job_state_file *state_file;
+	bool has_waited; /* for Pacemaker, before it writes */
 };
 
 static PRINTF_LIKE(1, 2) void job_check_print(const char *fmt, ...)
@@ -109,9 +110,13 @@ static void job_check_done(void *user)
 }
 
 /* Standard output may be JSON. */
-static void job_check_on_wait(UNUSED void *user, const char *why)
+static void job_check_on_wait(void *user, const char *why)
 {
+	struct checking *c = user;
 	char clean[LINE_SIZE];
+	if (c->has_waited)
+		return;
+	c->has_waited = true;
 	fprintf(stderr, "holter: waiting to record the results: %s\n",
 		text_clean(why, clean, sizeof(clean)));
 }

@@ -134,18 +134,51 @@ class Notes(Screen):
         os.remove(f"{self.lab}/state/holter/audit.log")
         wait_until(lambda: actions() == ['ran "standby n1" with holter: done'], actions, process=recorder)
 
-    def test_a_job_saves_its_progress_only_while_no_operation_is_running(self):
+    def test_a_console_lists_another_operators_action(self):
+        terminal = self.open()
+        self.assertEqual(self.do("server-drain", "app/n1", "--yes=app/n1", "--reason=new disk").returncode, 0)
+        self.press(terminal, b"7", b'ran "server-drain app/n1" ("new disk")')
+        self.press(terminal, b"/with holter\r", b'with holter ("new disk"): done after')
+
+    def start_job(self, *words):
+        job = subprocess.Popen(holter_argv("job", *self.sources, f"--config={self.lab}/conf", *words, "--yes"), env=self.environment, text=True,
+                               stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        self.addCleanup(job.stdout.close)
+        self.addCleanup(job.wait)
+        self.addCleanup(job.kill)
+        return job
+
+    def define_job(self, busy_if):
+        """vip is starting while that shell condition holds."""
         self.store_jobs()
-        self.put("bin/crm_mon", self.get("bin/crm_mon").replace("read -r epoch", '[ ! -e "$LAB/busy" ] || role=Starting\nread -r epoch'), 0o755)
+        self.balancer.peers = "app,n2,1,UP,40,2,\n"
+        self.put("bin/crm_mon", self.get("bin/crm_mon").replace("read -r epoch", f"! {{ {busy_if}; }} || role=Starting\nread -r epoch"), 0o755)
+        self.put("conf", 'job "release" { stages = {"do server-drain app/n1", "do server-maint app/n1"} }\n')
+
+    def await_delay(self, job):
+        self.assertTrue(any("waiting: Pacemaker is running an operation of vip on n1" in line for line in job.stdout))
+
+    def test_a_job_saves_its_progress_only_while_no_operation_is_running(self):
+        self.define_job('[ -e "$LAB/busy" ]')
         self.put("busy")
-        self.put("conf", 'job "release" { stages = {"do server-drain app/n1"} }\n')
-        with subprocess.Popen(holter_argv("job", *self.sources, f"--config={self.lab}/conf", "release", "--yes"), env=self.environment, text=True,
-                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as job:
-            self.assertTrue(any("waiting: Pacemaker is running an operation of vip on n1" in line for line in job.stdout))
-            self.assertEqual(self.get("job"), "")
-            os.remove(f"{self.lab}/busy")
-            wait_until(lambda: "release" in self.get("job"), process=job)
-            job.terminate()
+        job = self.start_job("release")
+        self.await_delay(job)
+        self.assertEqual(self.get("job"), "")
+        os.remove(f"{self.lab}/busy")
+        wait_until(lambda: "release" in self.get("job"), process=job)
+
+    def test_a_job_that_is_killed_meanwhile_repeats_no_stage(self):
+        self.define_job('[ -e "$LAB/attrd/holter-action@n1" ] && [ ! -e "$LAB/idle" ]')
+        job = self.start_job("release")
+        self.await_delay(job)
+        job.kill()
+        job.wait()
+        self.assertIn('name="holter-job-stage" value="0"', self.get("job"))
+        self.put("idle")
+        self.balancer.state = "UP"
+        resumed = self.start_job("resume")
+        wait_until(lambda: len(self.balancer.lines) == 2, resumed.stdout.read, process=resumed)
+        self.assertEqual(self.balancer.lines, ["set server app/n1 state drain", "set server app/n1 state maint"])
 
 
 if __name__ == "__main__":

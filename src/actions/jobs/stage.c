@@ -80,8 +80,13 @@ static void stage_end_with(struct job_run *run, enum job_outcome outcome, const 
 	stage_arm(run, 0);
 }
 
-void stage_on_write_delayed(void *run, const char *why)
+void stage_on_write_delayed(void *user, const char *why)
 {
+	struct job_run *run = user;
+	/* The wait counts against no time limit. */
+	run->entered_ms = clock_mono_ms();
+	if (run->keep_since_ms != 0)
+		run->keep_since_ms = run->entered_ms;
 	stage_report_wait(run, why);
 }
 

@@ -5,6 +5,7 @@
 
 #include "actions/jobs/state_file.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -18,7 +19,6 @@
 #include "base/io/timer.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "base/same.h"
 #include "base/text.h"
 #include "collectors/collector.h"
 #include "engine/engine.h"
@@ -38,9 +38,8 @@ struct job_state_file {
 	struct request request;
 	struct io_job *job;
 	struct timer timer; /* until the request is sent */
-	const char *awaited; /* the resource that it was last said to wait for, or NULL */
-	/* the copy for this host, written after the cluster has accepted the state */
-	struct bytes copy;
+	const char *const *argv; /* of a write that has had to wait, or NULL */
+	struct bytes copy; /* of the state, for this host */
 	bool writes_records; /* writes drill records, not a state */
 };
 
@@ -69,7 +68,7 @@ bool job_state_file_is_writing(const struct job_state_file *file)
 	return file->job != NULL || timer_runs(&file->timer);
 }
 
-/* The copy is only for people while the cluster does not answer: the job does not depend on it. */
+/* A failure does not stop the job, whose state is in the cluster. */
 static void job_state_file_write_copy(const struct job_state_file *file)
 {
 	struct error err = { "" };
@@ -123,43 +122,43 @@ static const struct pcmk_resource *job_state_file_find_busy(const struct cluster
 	return NULL;
 }
 
+static void job_state_file_look_again(void *user);
+
 /* Any change of the configuration aborts the transition, and Pacemaker then starts nothing until
  * its slowest operation has ended. So the write waits until none is running. */
-static void job_state_file_send(void *user)
-{
-	static const struct io_callbacks callbacks = { .done = job_state_file_on_done };
-	struct job_state_file *file = user;
-	const struct job_state_file_options *o = &file->options;
-	const struct pcmk_resource *busy = job_state_file_find_busy(engine_cluster(o->engine));
-	struct error err;
-	if (busy != NULL) {
-		if (!same_text(file->awaited, busy->id)) {
-			file->awaited = arena_strdup(file->arena, busy->id);
-			o->waits(o->user,
-				 arena_printf(file->arena,
-					      "Pacemaker is running an operation of %s on %s",
-					      busy->id, busy->nodes[0]));
-		}
-		timer_start(o->io, &file->timer, LOOK_MS, job_state_file_send, file);
-		return;
-	}
-	file->job = io_start(o->io, &file->request, &callbacks, file, &err);
-	if (file->job == NULL)
-		o->done(o->user, JOB_NOT_KEPT, err.text);
-}
-
 static bool job_state_file_start(struct job_state_file *file, const char *const *argv,
 				 struct error *err)
 {
-	const struct engine *engine = file->options.engine;
+	static const struct io_callbacks callbacks = { .done = job_state_file_on_done };
+	const struct job_state_file_options *o = &file->options;
+	const struct pcmk_resource *busy = job_state_file_find_busy(engine_cluster(o->engine));
+	if (busy != NULL && o->waits != NULL) {
+		char why[512];
+		/* holter may be interrupted meanwhile, and a resumed job must not repeat a stage. */
+		if (file->argv == NULL && file->copy.len > 0)
+			job_state_file_write_copy(file);
+		file->argv = argv;
+		timer_start(o->io, &file->timer, LOOK_MS, job_state_file_look_again, file);
+		snprintf(why, sizeof(why), "Pacemaker is running an operation of %s on %s",
+			 busy->id, busy->nodes[0]);
+		o->waits(o->user, why);
+		return true;
+	}
 	const struct step step = { .kind = STEP_TOOL, .argv = argv };
-	if (!action_request(&step, engine_source(engine, SECTION_PACEMAKER, NULL),
-			    engine_gate(engine), true, file->arena, &file->request, err))
+	if (!action_request(&step, engine_source(o->engine, SECTION_PACEMAKER, NULL),
+			    engine_gate(o->engine), true, file->arena, &file->request, err))
 		return false;
-	file->request.cluster = engine_io_cluster(engine);
-	file->awaited = NULL;
-	timer_start(file->options.io, &file->timer, 0, job_state_file_send, file);
-	return true;
+	file->request.cluster = engine_io_cluster(o->engine);
+	file->job = io_start(o->io, &file->request, &callbacks, file, err);
+	return file->job != NULL;
+}
+
+static void job_state_file_look_again(void *user)
+{
+	struct job_state_file *file = user;
+	struct error err;
+	if (!job_state_file_start(file, file->argv, &err))
+		file->options.done(file->options.user, JOB_NOT_KEPT, err.text);
 }
 
 /* Prepares a writing: the arguments of cibadmin, which are valid until the next one. */
@@ -170,6 +169,7 @@ static const char **state_file_prepare(struct job_state_file *file, const struct
 	file->arena = arena_new();
 	bytes_reset(&file->copy);
 	file->writes_records = false;
+	file->argv = NULL;
 	const char **argv = arena_array(file->arena, 6, sizeof(*argv));
 	argv[0] = "cibadmin";
 	if (state != NULL) {
@@ -232,4 +232,18 @@ bool job_copy_read(const struct engine *engine, struct job_state *state, struct 
 		  job_state_read_text(state, text_or(text.data, ""), text.len, err);
 	bytes_done(&text);
 	return ok;
+}
+
+void job_copy_catch_up(const struct engine *engine, struct job_state *state)
+{
+	struct error err;
+	struct job_state copy;
+	job_state_init(&copy);
+	if (state->name != NULL && job_copy_read(engine, &copy, &err) &&
+	    copy.begun_ms == state->begun_ms && copy.since_ms > state->since_ms) {
+		/* The next write must name the owner that the cluster has. */
+		copy.owner = state->owner;
+		job_state_copy(state, &copy);
+	}
+	job_state_done(&copy);
 }

@@ -26,7 +26,8 @@ struct job_state_file_options {
 	struct engine *engine; /* of the cluster */
 	const char *cluster; /* its name, which is copied */
 	void (*done)(void *user, enum job_kept kept, const char *why); /* called from the loop */
-	void (*waits)(void *user, const char *why); /* a write is put off until Pacemaker is idle */
+	/* Called again and again while a write waits for Pacemaker's operations. NULL: none waits. */
+	void (*waits)(void *user, const char *why);
 	void *user;
 };
 
@@ -52,3 +53,6 @@ bool job_state_file_write_records(struct job_state_file *file, const char *recor
 
 /* Reads the copy on this host; the name stays NULL if there is none. */
 bool job_copy_read(const struct engine *engine, struct job_state *state, struct error *err);
+
+/* Takes the progress from that copy, if it is of the same job and never reached the cluster. */
+void job_copy_catch_up(const struct engine *engine, struct job_state *state);
