@@ -46,6 +46,16 @@ static bool markdown_is_active_colon(const char *colon)
 	       (len > 0 && colon[1 + len] == ':' && (len != 2 || strspn(colon + 1, DIGITS) != 2));
 }
 
+/* Whether a hyphen makes a reference to an issue, as in GitHub's "GH-12" and GitLab's "GL-12". */
+static bool markdown_is_active_hyphen(const char *word, const char *hyphen)
+{
+	if (hyphen - word < 2 || strspn(hyphen + 1, DIGITS) == 0)
+		return false;
+	const char *prefix = hyphen - 2;
+	return (prefix == word || !markdown_is_alnum(prefix[-1])) &&
+	       (strncasecmp(prefix, "gh", 2) == 0 || strncasecmp(prefix, "gl", 2) == 0);
+}
+
 /* Whether a renderer could make more than text of the character at `s`, in a word that begins at
  * `word`. */
 static bool markdown_is_active(const char *word, const char *s)
@@ -53,6 +63,7 @@ static bool markdown_is_active(const char *word, const char *s)
 	switch (*s) {
 	case '_': return s == word || !markdown_is_alnum(s[-1]) || !markdown_is_alnum(s[1]);
 	case ':': return markdown_is_active_colon(s);
+	case '-': return markdown_is_active_hyphen(word, s);
 	case '.': return s - word >= 3 && strncasecmp(s - 3, "www", 3) == 0;
 	/* Entities, and GitLab's references. */
 	case '&':

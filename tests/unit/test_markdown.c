@@ -178,13 +178,16 @@ static void any_text_is_shown_as_it_is(void **state)
 
 static void ordinary_words_get_no_markup(void **state)
 {
-	static const char text[] =
-		"192.0.2.10 (nova_api/ctl-1) is down: 3 of 5 failed at 03:12:44, 99.9% & more!";
+	static const char text[] = "192.0.2.10 (nova_api/ctl-1) is down: 3 of 5 failed at "
+				   "03:12:44, 99.9% & more! high-1 gh-pages";
 	char *prose = written(markdown_text, text);
 	assert_string_equal(prose, text);
 	free(prose);
 	prose = written(markdown_text, "failed (db@n1), see #12: :x:");
 	assert_string_equal(prose, "failed (`db@n1`), see `#12`: `:x:`");
+	free(prose);
+	prose = written(markdown_text, "GH-12, (gh-3) and db/GL-45");
+	assert_string_equal(prose, "`GH-12`, (`gh-3`) and `db/GL-45`");
 	free(prose);
 }
 
