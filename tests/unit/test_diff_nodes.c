@@ -116,6 +116,45 @@ static void an_old_action_is_not_repeated_after_a_partition(UNUSED void **state)
 	assert_int_equal(count_events(with_action(old_ms, NOTE_OPEN), old_ms), 1);
 }
 
+/* ctl2 has changed the configuration at this time, with the tool of the action that may be running. */
+static struct cluster *changed_at(const char *time, bool is_acting)
+{
+	static char begun[80];
+	struct builder *b = builder_new();
+	struct pcmk_summary *summary = builder_pacemaker(b);
+	struct pcmk_node *node = builder_node(b, "ctl2", "2", PCMK_NODE_MEMBER);
+	summary->last_change.text = time;
+	summary->change_user = "root";
+	summary->change_client = "crm_attribute";
+	summary->change_origin = "ctl2";
+	snprintf(begun, sizeof(begun), "1/%" PRId64 "/bob/standby,ctl3////crm_attribute/",
+		 BUILDER_NOW_MS - 2000);
+	if (is_acting)
+		builder_attribute(b, node, ACTION_NOTE_BEGUN "bob", begun);
+	return builder_join(b, NULL, 0);
+}
+
+static void expect_change(bool is_acting, const char *expected)
+{
+	struct cluster *before = changed_at("earlier", is_acting);
+	struct cluster *now = changed_at("later", is_acting);
+	struct event_list list = { 0 };
+	diff_documents(before, now, NULL, &list);
+	assert_int_equal(list.count, 1);
+	assert_string_equal(list.items[0].text, expected);
+	event_list_done(&list);
+	cluster_free(before);
+	cluster_free(now);
+}
+
+static void a_change_during_an_action_is_listed_and_marked(UNUSED void **state)
+{
+	expect_change(false, "root changed the configuration on ctl2 (crm_attribute)");
+	expect_change(
+		true,
+		"root changed the configuration on ctl2 (crm_attribute); bob's action was running");
+}
+
 /* corosync may go on without Pacemaker, and stops a moment after it where the whole node does. */
 static void a_node_whose_pacemaker_stops_does_not_join(UNUSED void **state)
 {
@@ -141,6 +180,7 @@ int main(void)
 		cmocka_unit_test(how_a_node_went_is_told_by_its_fencing),
 		cmocka_unit_test(an_old_fencing_is_no_news),
 		cmocka_unit_test(an_old_action_is_not_repeated_after_a_partition),
+		cmocka_unit_test(a_change_during_an_action_is_listed_and_marked),
 		cmocka_unit_test(a_node_whose_pacemaker_stops_does_not_join),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -14,7 +14,6 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/diff_common.h"
-#include "model/action_note.h"
 #include "model/network/action_note_list.h"
 #include "model/subject.h"
 #include "model/visibility.h"
@@ -113,14 +112,13 @@ static void diff_add_action(struct diff *d, const struct action_note *action)
 	event_set_changed(event, action->changed);
 }
 
-/* Reports the actions with holter that have ended. Returns whether one that ran meanwhile has made
- * the last change of the configuration, by its tool. */
-static bool diff_actions(struct diff *d)
+/* Reports the actions with holter that have ended. Returns the login of one that ran meanwhile, or
+ * NULL. */
+static const char *diff_actions(struct diff *d)
 {
-	const struct pcmk_summary *summary = &d->now->pacemaker->summary;
 	const struct action_notes before = action_note_list(d->before, d->arena);
 	const struct action_notes now = action_note_list(d->now, d->arena);
-	bool is_own = false;
+	const char *user = NULL;
 	for (size_t i = now.count; i-- > 0;) {
 		const struct action_note *action = &now.items[i];
 		const struct action_note *known = diff_find_action(&before, action->id);
@@ -131,13 +129,15 @@ static bool diff_actions(struct diff *d)
 			continue;
 		if (!is_open && (known != NULL || !diff_is_old_action(d, action)))
 			diff_add_action(d, action);
-		is_own = is_own || action_note_has(action->tools, "", summary->change_client);
+		user = action->user;
 	}
-	return is_own;
+	return user;
 }
 
 static void diff_summary(struct diff *d)
 {
+	/* A note can change while the status does not. */
+	const char *acting = d->before->pacemaker == NULL ? NULL : diff_actions(d);
 	if (!diff_pacemaker(d))
 		return;
 	const struct pcmk_summary *before = &d->before->pacemaker->summary;
@@ -154,16 +154,21 @@ static void diff_summary(struct diff *d)
 		event_list_add(d->out, EVENT_CLUSTER, SEVERITY_INFO, "",
 			       "no-quorum-policy changed to %s (was %s)", now->no_quorum_policy,
 			       before->no_quorum_policy);
-	const bool is_own = diff_actions(d);
-	if (change.is_by_user && !is_own &&
-	    !cluster_is_agent(d->now, now->change_user, now->change_client) && !d->is_set_alike)
-		event_add_statement(d->out, EVENT_CHANGE, SEVERITY_INFO, "",
-				    &(struct statement){ .name = now->change_user == NULL
-									 ? "an unknown user"
-									 : now->change_user,
-							 .state = "changed the configuration",
-							 .location = now->change_origin,
-							 .reason = now->change_client });
+	/* A colleague may have used the same tool on the same node, so only the time is certain. */
+	if (change.is_by_user && !cluster_is_agent(d->now, now->change_user, now->change_client) &&
+	    !d->is_set_alike)
+		event_add_statement(
+			d->out, EVENT_CHANGE, SEVERITY_INFO, "",
+			&(struct statement){
+				.name = now->change_user == NULL ? "an unknown user"
+								 : now->change_user,
+				.state = "changed the configuration",
+				.location = now->change_origin,
+				.reason = now->change_client,
+				.then = acting == NULL
+						? NULL
+						: arena_printf(d->arena, "%s's action was running",
+							       acting) });
 }
 
 static const char *fencing_key(struct diff *d, const struct pcmk_fencing *f)
