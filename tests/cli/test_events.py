@@ -285,8 +285,8 @@ class Events(Told):
 
         line = "ada moved shop to venus; {}; shop moved to venus".format
         self.assertEqual(move(""), [line("shop down for 6s")])
-        self.assertEqual(move("7000/2/till,wiki/"), [line("till and wiki down for 7s, as planned")])
-        # A note cannot hide a longer outage.
+        # A note hides no outage, whether it reports a longer or a shorter one.
+        self.assertEqual(move("7000/2/till,wiki/"), [line("shop down for 6s; the action reported till and wiki down for 7s")])
         self.assertEqual(move("500/1/till/"), [line("shop down for 6s; the action reported till down for 1s")])
 
     def test_what_followed_has_its_cause_and_stands_below_it(self):

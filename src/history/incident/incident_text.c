@@ -26,9 +26,6 @@
 /* Below this, a time is exact for people. */
 #define ABOUT_MS 2000
 
-/* Logs count from the start of a stop to the end of a start, which is longer than clients see. */
-#define NOTE_SLACK_MS 5000
-
 /* Appends to `out`, and cuts the text if there is no room. */
 static void PRINTF_LIKE(3, 4) incident_text_add(char *out, size_t size, const char *fmt, ...)
 {
@@ -342,20 +339,8 @@ static int incident_text_compare_roots(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-/* Whether an action's note accounts for all outages in the logs. Anybody may have written it. */
-static bool incident_text_is_note_complete(const struct action_note *note,
-					   const struct incident *incident)
-{
-	for (size_t i = 0; i < incident->outage_count; i++) {
-		const struct outage *outage = &incident->outages[i];
-		if (outage->to_ms == CLOCK_UNKNOWN ||
-		    outage->lost_ms > note->down_ms + NOTE_SLACK_MS)
-			return false;
-	}
-	return true;
-}
-
-/* Adds the outages, and the services that an action has seen go down. A recording knows best. */
+/* Adds the outages. Anybody may have written an action's note, so what that reports comes on top,
+ * unless a recording knows better. */
 static void incident_text_add_impact(const struct timeline_event *main,
 				     const struct incident *incident, char *out, size_t size)
 {
@@ -363,18 +348,14 @@ static void incident_text_add_impact(const struct timeline_event *main,
 	const bool is_recorded = incident->outage_count > 0 && incident->outages->is_recorded;
 	const bool has_note = main->action != NULL && main->action->down_ms > 0 &&
 			      incident->planned && !is_recorded;
-	const bool is_complete = has_note && incident_text_is_note_complete(main->action, incident);
-	if (!is_complete && incident->outage_count > 0)
+	if (incident->outage_count > 0)
 		incident_text_add(out, size, "; %s",
 				  incident_missed(incident, missed, sizeof(missed)));
 	if (!has_note)
 		return;
 	struct arena *arena = arena_new();
-	struct action_note note = *main->action;
-	if (!is_complete)
-		note.most_ms = 0; /* it did not go as planned */
-	incident_text_add(out, size, "; %s%s", is_complete ? "" : "the action reported ",
-			  action_note_impact(&note, arena));
+	incident_text_add(out, size, "; the action reported %s",
+			  action_note_impact(main->action, arena));
 	arena_free(arena);
 }
 

@@ -913,9 +913,6 @@ static void incident_explain(const struct finder *f, struct incident *incident)
 	else if (incident_states_detail(main))
 		incident_add_reason(incident, (struct incident_reason){ .text = main->detail,
 									.is_stated = true });
-	/* What else was logged at that time does not explain an action's own downtime. */
-	if (main->kind == TIMELINE_ACTION && incident->planned)
-		return;
 	const struct timeline_event *change = incident_changed_find(f->incidents, incident);
 	if (change != NULL && !KIND_IN(main->kind, KIND(CONFIGURATION) | KIND(ACTION)))
 		incident_add_reason(incident, (struct incident_reason){ .text = change->text });
