@@ -75,14 +75,6 @@ static void screen_frame_verdict(const struct world *world, const struct world_c
 		when = arena_printf(arena, "%s: %s", wc->name, when);
 	const char *age = screen_frame_leftover_age(&verdict, wc, world->now_ms, arena);
 	width -= VERDICT_MARGIN + text_width(when) + text_width(age);
-	const struct action_note *planned = of_all ? NULL : planned_find(wc, world->now_ms, arena);
-	if (planned != NULL) {
-		chrome->verdict = MARK_BUSY;
-		chrome->verdict_text = arena_printf(
-			arena, "%s%s", when,
-			planned_line(planned, wc, world->now_ms, width + text_width(age), arena));
-		return;
-	}
 	chrome->verdict = verdict.mark;
 	chrome->verdict_warning = verdict.earlier;
 	chrome->verdict_text =
@@ -136,7 +128,8 @@ void screen_frame(const struct world *world, const struct view *view, struct are
 		return;
 	if (wc->demo)
 		chrome->demo = text_or(wc->demo_text, "DEMO");
-	if (!planned_covers_sources(planned_find(wc, world->now_ms, arena), wc, world->now_ms))
-		screen_frame_banner(world, wc, view, width, arena, chrome);
+	screen_frame_banner(world, wc, view, width, arena, chrome);
+	chrome->planned =
+		of_all ? planned_line_of_all(world, arena) : planned_line(wc, world->now_ms, arena);
 	parts_sources(wc, world->now_ms, arena, chrome);
 }

@@ -64,7 +64,7 @@ static size_t html_now_put_others(FILE *out, const struct world_cluster *wc,
 {
 	size_t count = 0;
 	ITEM_FOREACH (item, wc->problems) {
-		if (!status_head_lists(head, wc, &item) || count++ >= OTHERS_MOST)
+		if (!status_head_lists(head, &item) || count++ >= OTHERS_MOST)
 			continue;
 		fputs(count == 1 ? "<ul class=\"others\">\n<li>" : "<li>", out);
 		html_mark(out, mark_of_severity(item.severity));
@@ -82,7 +82,7 @@ static void html_now_put_last_incident(FILE *out, const struct world_cluster *wc
 	const struct live_incident *last = item_last_incident(wc->problems);
 	LIVE_INCIDENT_FOREACH_ENDED (ended, last, wc->problems)
 		html_between(out, ended == last ? "<p>Last incident: " : "<p>Before that: ",
-			     planned_summary(wc, ended, arena), "</p>\n");
+			     item_summary(ended, arena), "</p>\n");
 }
 
 static void html_now_put_counts(FILE *out, const struct world_cluster *wc)
@@ -131,6 +131,15 @@ static void html_now_put_answer(FILE *out, const struct world_cluster *wc,
 	}
 }
 
+static void html_now_put_planned(FILE *out, const char *line)
+{
+	if (line == NULL)
+		return;
+	fputs("<p>", out);
+	html_mark(out, MARK_BUSY);
+	html_between(out, "", line, "</p>\n");
+}
+
 static void html_now_put_details_link(FILE *out, const struct problems *problems, size_t more,
 				      const char *details)
 {
@@ -152,6 +161,7 @@ void html_now(FILE *out, const struct world_cluster *wc, const struct html_links
 	if (head.first.cause == NULL)
 		html_now_put_counts(out, wc);
 	const size_t more = html_now_put_others(out, wc, &head, links, arena);
+	html_now_put_planned(out, planned_line(wc, now_ms, arena));
 	html_now_put_last_incident(out, wc, arena);
 	if ((head.first.cause != NULL || more > 0) && wc->problems->count > 0)
 		html_now_put_details_link(out, wc->problems, more, details);
@@ -164,15 +174,14 @@ void html_now_several(FILE *out, const struct world *world, size_t worst, const 
 	const struct world_cluster *wc = &world->clusters[worst];
 	const struct status_head head = status_head_find(wc, world->now_ms, arena);
 	const struct verdict all = verdict_of_all(world, arena);
-	/* One cluster's planned work must not cover another's outage. */
 	const struct verdict own = verdict_of(wc, arena);
-	const bool is_sum =
-		head.planned != NULL || (own.first.cause == NULL && all.mark == own.mark);
+	const bool is_sum = own.first.cause == NULL && all.mark == own.mark;
 	html_now_begin(out, is_sum ? all.mark : head.mark, is_sum ? all.word : head.state);
-	if (!is_sum || head.planned != NULL) {
+	if (!is_sum) {
 		fprintf(out, "<p class=\"whose\">Cluster <a href=\"%s\">", href);
 		html_between(out, "", wc->name, "</a></p>\n");
 	}
 	html_now_put_answer(out, wc, &head, is_sum ? all.text : "", NULL, world->now_ms, arena);
+	html_now_put_planned(out, planned_line_of_all(world, arena));
 	fputs("</section>\n", out);
 }

@@ -21,7 +21,6 @@
 #include "report/list.h"
 #include "report/node_grid.h"
 #include "report/problems/effect_lines.h"
-#include "report/problems/planned.h"
 #include "report/problems/problem_card.h"
 #include "report/report.h"
 #include "report/table_report.h"
@@ -326,10 +325,8 @@ static void html_report_put_all(FILE *out, const struct world *world, bool in_fi
 static void html_report_put_head(FILE *out, const struct world *world,
 				 const struct world_cluster *wc, struct arena *arena)
 {
-	const char *state = wc == NULL ? verdict_of_all(world, arena).word
-			    : planned_find(wc, world->now_ms, arena) != NULL
-				    ? PLANNED_STATE
-				    : verdict_of(wc, arena).word;
+	const char *state =
+		wc == NULL ? verdict_of_all(world, arena).word : verdict_of(wc, arena).word;
 	const char *title =
 		wc != NULL ? arena_printf(arena, "Cluster %s", text_or(wc->label, wc->name))
 			   : arena_printf(arena, "%zu cluster%s", world->count,

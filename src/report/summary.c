@@ -85,6 +85,12 @@ static void summary_put_answer(struct report_doc *doc, const struct world_cluste
 			i == 0 ? "Caveat" : "";
 }
 
+static void summary_put_planned(struct report_doc *doc, const char *line)
+{
+	if (line != NULL)
+		report_doc_line(doc, 0, "%s", line);
+}
+
 static void summary_put_others(struct report_doc *doc, const struct world_cluster *wc,
 			       const struct status_head *head, int64_t now_ms)
 {
@@ -92,7 +98,7 @@ static void summary_put_others(struct report_doc *doc, const struct world_cluste
 	const bool has_problem = wc->problems != NULL && item_worst(wc->problems) > SEVERITY_INFO;
 	report_doc_part(doc, has_problem ? "Other problems" : "Notices", NULL);
 	ITEM_FOREACH (item, wc->problems) {
-		if (status_head_lists(head, wc, &item) && count++ < OTHERS_MOST)
+		if (status_head_lists(head, &item) && count++ < OTHERS_MOST)
 			report_doc_line(doc, 0, "%s%s", item_text(&item, doc->arena),
 					AGE_NOTE(item.age, now_ms))
 				->label = has_problem ? severity_name(item.severity) : NULL;
@@ -110,12 +116,13 @@ static void summary_put_cluster(struct report_doc *doc, const struct world_clust
 				    summary_demo_note(doc, wc), CLOCK_LOCAL(now_ms, CLOCK_STAMP));
 	report_doc_part(doc, NULL, NULL);
 	summary_put_answer(doc, wc, &head, now_ms);
+	summary_put_planned(doc, planned_line(wc, now_ms, doc->arena));
 	report_doc_part(doc, NULL, NULL);
 	report_doc_table(doc, node_grid_make(wc, NODE_GRID_COLUMNS_MOST, NULL, now_ms, doc->arena));
 	summary_put_others(doc, wc, &head, now_ms);
 	report_doc_part(doc, "Recent incidents", NULL);
 	LIVE_INCIDENT_FOREACH_ENDED (ended, item_last_incident(wc->problems), wc->problems)
-		report_doc_line(doc, 0, "%s", planned_summary(wc, ended, doc->arena));
+		report_doc_line(doc, 0, "%s", item_summary(ended, doc->arena));
 }
 
 static void summary_put_list(struct report_doc *doc, const struct world *world, const size_t *order)
@@ -149,6 +156,8 @@ static void summary_put_clusters(struct report_doc *doc, const struct world *wor
 	doc->span = report_doc_text(doc, "%zu clusters at %s", world->count,
 				    CLOCK_LOCAL(world->now_ms, CLOCK_STAMP));
 	summary_put_list(doc, world, order);
+	report_doc_part(doc, NULL, NULL);
+	summary_put_planned(doc, planned_line_of_all(world, doc->arena));
 	for (size_t i = 0; i < MIN(world->count, CARDS_MOST); i++) {
 		const struct world_cluster *wc = &world->clusters[order[i]];
 		const struct status_head head = status_head_find(wc, world->now_ms, doc->arena);

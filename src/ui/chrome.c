@@ -9,6 +9,7 @@
 
 #include "base/attr.h"
 #include "base/text.h"
+#include "ui/spacing.h"
 #include "ui/timestrip.h"
 
 #define BANNER_INDENT 3 /* of its text, behind the sign */
@@ -262,6 +263,17 @@ static int draw_lost(const struct chrome *chrome, struct surface *surface, int y
 	return y;
 }
 
+void chrome_draw_planned(const char *text, struct surface *surface, int x, int y)
+{
+	const enum role role = role_of_mark(MARK_BUSY);
+	const struct rect line = line_at(surface, y, ROLE_TEXT);
+	if (text == NULL)
+		return;
+	surface_text(surface, line, x, y, 1, role, mark_glyph(MARK_BUSY, surface->ascii));
+	surface_cut(surface, line, x + SPACE_SIGN, y, surface->width - 2 * x - SPACE_SIGN, role,
+		    text);
+}
+
 /* Bytes of a source's name before its instance. */
 static size_t group_bytes(const char *name)
 {
@@ -490,8 +502,8 @@ struct rect chrome_draw(const struct chrome *chrome, struct surface *surface,
 		timestrip_draw(chrome->timestrip, surface, top++);
 	if (chrome->banner != NULL)
 		top = draw_lost(chrome, surface, top);
-	if (surface->height >= AIRY)
-		line_at(surface, top++, ROLE_TEXT);
+	if (chrome->planned != NULL || surface->height >= AIRY)
+		chrome_draw_planned(chrome->planned, surface, 1, top++);
 	chrome_draw_keys(chrome, surface, --bottom, hits);
 	chrome_draw_sources(chrome, surface, --bottom);
 	return (struct rect){ 1, top, surface->width - 2, bottom - top };

@@ -9,10 +9,8 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
-#include "base/clock.h"
 #include "base/mem.h"
 #include "report/problems/effect_lines.h"
-#include "report/problems/planned.h"
 #include "report/tables/list.h"
 #include "report/tables/words.h"
 #include "ui/keymap.h"
@@ -95,15 +93,9 @@ static void find_causes(struct overview_problems *state, const struct world_clus
 {
 	const struct live_incident *last = item_last_incident(wc->problems);
 	struct item item = item_first(wc->problems);
-	struct arena *arena = arena_new();
-	const struct action_note *planned =
-		planned_find(wc, wc->world != NULL ? wc->world->now_ms : clock_wall_ms(), arena);
 	state->count = 0;
-	state->is_planned = planned != NULL;
-	for (; item.incident != NULL; item = item_next(&item)) {
-		if (!planned_covers(planned, wc, &item))
-			overview_problems_push_item(state, &item);
-	}
+	for (; item.incident != NULL; item = item_next(&item))
+		overview_problems_push_item(state, &item);
 	LIVE_INCIDENT_FOREACH_ENDED (ended, last, wc->problems)
 		overview_problems_push(
 			state, (struct overview_row){ .item = item_of_incident(wc->problems, ended),
@@ -112,13 +104,10 @@ static void find_causes(struct overview_problems *state, const struct world_clus
 	/* Notices give way to an outage. */
 	const bool is_critical = item_first(wc->problems).severity == SEVERITY_CRITICAL;
 	for (; item.cause != NULL; item = item_next(&item)) {
-		if (planned_covers(planned, wc, &item))
-			continue;
 		if (item.severity > SEVERITY_INFO ||
 		    (!is_critical && !overview_problems_is_covered(&item)))
 			overview_problems_push_item(state, &item);
 	}
-	arena_free(arena);
 	const struct list_rows rows = { .count = state->count, .key = cause_key, .user = state };
 	list_follow(&state->list, &rows);
 }
@@ -156,12 +145,12 @@ static size_t count_effects(const struct overview_row *row)
 	return count;
 }
 
-static void overview_problems_add_summary(struct page *page, const struct world_cluster *wc,
-					  const struct live_incident *incident, bool ascii)
+static void overview_problems_add_summary(struct page *page, const struct live_incident *incident,
+					  bool ascii)
 {
 	struct arena *arena = arena_new();
 	page_pair(page, ROLE_DIM, 0, mark_glyph(MARK_OK, ascii), ROLE_TEXT, OVERVIEW_CARD_INDENT,
-		  planned_summary(wc, incident, arena));
+		  item_summary(incident, arena));
 	arena_free(arena);
 }
 
@@ -179,7 +168,7 @@ static void overview_problems_add_row(struct overview_problems *state, size_t at
 				      .ascii = ascii };
 	state->lines[at] = state->page.count;
 	if (row->is_over)
-		overview_problems_add_summary(&state->page, state->wc, item->incident, ascii);
+		overview_problems_add_summary(&state->page, item->incident, ascii);
 	else if (lines > 0 && (item->severity > SEVERITY_INFO || row->is_unfolded))
 		overview_card_add(&state->page, &card, lines);
 	else
@@ -281,8 +270,6 @@ static void draw_heading(const struct overview_problems *state, const struct wor
 	}
 	if (wc->problems == NULL)
 		snprintf(title, sizeof(title), "Problems: not checked yet");
-	else if (count == 0 && state->is_planned)
-		snprintf(title, sizeof(title), "Problems: only planned work");
 	else if (count == 0)
 		snprintf(title, sizeof(title), "Problems: none");
 	else if (effects > 0)

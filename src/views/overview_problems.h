@@ -20,7 +20,6 @@ struct overview_problems {
 	bool idle; /* the selected row is elsewhere */
 	int reserved; /* lines that it leaves to the grid, where that costs only a card's extras */
 	bool framed; /* the first problem has a frame, whose bottom is an empty line of the page */
-	bool is_planned; /* the effects of a running action are left out */
 	struct keyset unfolded; /* items whose roots and effects are all shown */
 	const struct world_cluster *wc; /* that is being drawn */
 	size_t capacity;

@@ -230,7 +230,7 @@ def operators_see_each_others_actions(lab):
             there = next(node for node in NODES if node != lab.running("slow")[0][0])
             with held(gate):
                 move = ada.start("move", "slow", there, "--yes=slow")
-                console.see(f"PLANNED +ada is moving slow to {there}")
+                console.see(f"PLANNED: ada is moving slow to {there}")
                 lab.out("node2", "crm_attribute", "--node=node1", "--name=news", "--update=by-hand")
             output = move.communicate(timeout=180)[0]
             assert move.returncode == 0, output

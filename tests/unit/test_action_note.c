@@ -8,7 +8,6 @@
 
 #include "base/arena.h"
 #include "base/text.h"
-#include "console/wall/board.h"
 #include "console/wall/state.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/incidents/event_summaries.h"
@@ -16,11 +15,8 @@
 #include "model/action_note.h"
 #include "report/html_parts.h"
 #include "report/problems/author.h"
-#include "report/problems/planned.h"
-#include "support/big_words.h"
 #include "support/builder.h"
 #include "support/built.h"
-#include "support/surface_dump.h"
 #include "support/test.h"
 
 #define BEGUN INT64_C(1764000000000)
@@ -131,12 +127,10 @@ static void an_outcome_has_the_measured_downtime(void **state)
 	note.down_count = 2;
 	note.down = "shop wiki";
 	read = reread(&note, arena);
-	assert_string_equal(action_note_impact(&read, arena),
-			    "shop and wiki down for 8s, as planned");
+	assert_string_equal(action_note_impact(&read, arena), "shop and wiki down for 8s");
 	note.down_count = 5;
 	read = reread(&note, arena);
-	assert_string_equal(action_note_impact(&read, arena), "5 services down for 8s, as planned");
-	note.most_ms = 7000;
+	assert_string_equal(action_note_impact(&read, arena), "5 services down for 8s");
 	static const char *const forged[] = { "shop", "shop is fine", "a; b", "a;b c", "a  b" };
 	for (size_t i = 0; i < ARRAY_SIZE(forged); i++) {
 		note.down_count = 2;
@@ -197,6 +191,9 @@ static void noted_begin(struct noted *n, enum note_outcome outcome)
 	struct pcmk_node *node = builder_node(b, "n1", "1", PCMK_NODE_MEMBER);
 	note.outcome = outcome;
 	note.took_ms = 9000;
+	note.down_ms = 7000;
+	note.down_count = 1;
+	note.down = "shop";
 	builder_attribute(b, node, ACTION_NOTE_BEGUN "-oper",
 			  action_note_format_begin(&note, n->arena));
 	if (outcome != NOTE_OPEN)
@@ -234,145 +231,26 @@ static void noted_end(struct noted *n)
 	arena_free(n->arena);
 }
 
-static bool noted_is_planned(struct noted *n, int64_t after_ms)
-{
-	return planned_find(&n->wc, BEGUN + after_ms, n->arena) != NULL;
-}
-
-static void predicted_downtime_is_planned_until_it_overruns(void **state)
+static void a_predicted_outage_is_critical_on_the_page_and_the_wall(void **state)
 {
 	struct noted n;
+	char *page = NULL;
+	size_t size = 0;
 	noted_begin(&n, NOTE_OPEN);
-	const struct action_note *note = planned_find(&n.wc, BEGUN + 7000, n.arena);
-	assert_non_null(note);
-	assert_string_equal(planned_line(note, &n.wc, BEGUN + 7000, 120, n.arena),
-			    "PLANNED  oper is moving web to n2 (\"new disk\"): shop and wiki down "
-			    "6s of about 12s");
-	assert_string_equal(
-		planned_line(note, &n.wc, BEGUN + 16000, 76, n.arena),
-		"PLANNED  oper is moving web to n2: shop and wiki down 15s of up to 20s");
-	assert_true(text_width(planned_line(note, &n.wc, BEGUN + 7000, 55, n.arena)) <= 55);
-	assert_true(noted_is_planned(&n, 21000));
-	assert_false(noted_is_planned(&n, 25000));
-	noted_end(&n);
-}
-
-static void a_page_shows_it_as_planned_until_it_overruns(void **state)
-{
-	for (int64_t after_ms = 7000; after_ms <= 25000; after_ms += 18000) {
-		struct noted n;
-		char *page = NULL;
-		size_t size = 0;
-		noted_begin(&n, NOTE_OPEN);
-		FILE *out = open_memstream(&page, &size);
-		html_now(out, &n.wc, NULL, BEGUN + after_ms, "details", n.arena);
-		fclose(out);
-		const bool is_planned = after_ms == 7000;
-		assert_int_equal(strstr(page, "PLANNED") != NULL, is_planned);
-		assert_int_equal(strstr(page, "oper is moving web to n2") != NULL, is_planned);
-		assert_int_equal(strstr(page, "critical") == NULL, is_planned);
-		free(page);
-		noted_end(&n);
-	}
-}
-
-static void the_wall_shows_who_is_doing_what_until_it_overruns(void **state)
-{
-	static const struct board_options options = { .page_ms = 0 };
-	struct noted n;
-	bool rings;
-	noted_begin(&n, NOTE_OPEN);
-	n.incident.id = "1";
-	n.incidents.references = 1;
-	n.incidents.service_count = 3;
-	n.items[0].statement =
-		(struct statement){ .name = "web", .verb = VERB_IS, .state = "down" };
-	n.incident.cause = n.items[0];
 	n.problems.verdict = SEVERITY_CRITICAL;
 	for (size_t i = 0; i < n.wc.snapshot->source_count; i++)
-		n.built.snapshot->sources[i].status.interval_ms = 60000;
-	for (int width = 80; width <= 240; width += 80) {
-		struct world world = { .clusters = &n.wc, .count = 1, .now_ms = BEGUN + 7000 };
-		struct board *board = board_new(&options, width, width * 3 / 10);
-		struct bytes dump = { 0 };
-		const struct surface *wall = board_draw(board, &world, 0, &rings);
-		const char *large = big_words_read(wall, n.arena);
-		surface_dump(wall, &dump);
-		assert_non_null(strstr(large, "PLANNED"));
-		assert_non_null(
-			strstr(large, width == 80 ? "BY OPER" : "OPER IS MOVING WEB TO N2"));
-		assert_non_null(strstr(dump.data,
-				       "oper is moving web to n2 (\"new disk\"): shop and wiki"));
-		assert_null(strstr(dump.data, "CRITICAL"));
-		assert_int_equal(wall->cells[3 * wall->width].role, ROLE_BANNER_WARNING);
-		assert_true(strstr(large, "2 SERVICES FAILING") != NULL ||
-			    strstr(large, "2 OF 3 SERVICES FAILING") != NULL);
-		world.now_ms = BEGUN + 25000;
-		large = big_words_read(board_draw(board, &world, 0, &rings), n.arena);
-		assert_null(strstr(large, "PLANNED"));
-		assert_non_null(strstr(large, "DOWN"));
-		bytes_done(&dump);
-		board_free(board);
-	}
-	noted_end(&n);
-}
-
-static void a_note_calms_the_wall_only_about_what_it_explains(void **state)
-{
-	struct noted n;
-	noted_begin(&n, NOTE_OPEN);
-	for (size_t i = 0; i < n.wc.snapshot->source_count; i++)
 		n.built.snapshot->sources[i].status.confirmed_ms = BEGUN + 7000;
-	n.problems.verdict = n.incident.severity = SEVERITY_WARNING;
-	n.incident.down.count = 0;
-	struct wall_state wall = wall_state_of(&n.wc, BEGUN + 7000, n.arena);
-	assert_string_equal(wall.word, "PLANNED");
-	assert_int_equal(wall.mark, MARK_BUSY);
-	/* A warning from before the action. */
-	n.incident.began_ms = n.incident.outage_ms = BEGUN - 60000;
-	assert_true(noted_is_planned(&n, 7000));
-	wall = wall_state_of(&n.wc, BEGUN + 7000, n.arena);
-	assert_string_equal(wall.word, "WARNING");
-	assert_int_equal(wall.unhandled, MARK_WARNING);
+	FILE *out = open_memstream(&page, &size);
+	html_now(out, &n.wc, NULL, BEGUN + 7000, "details", n.arena);
+	fclose(out);
+	assert_non_null(strstr(page, "CRITICAL"));
+	assert_non_null(strstr(page, "PLANNED: oper is moving web to n2"));
+	const struct wall_state wall = wall_state_of(&n.wc, BEGUN + 7000, n.arena);
+	assert_string_equal(wall.word, "CRITICAL");
+	assert_int_equal(wall.unhandled, MARK_CRITICAL);
+	assert_int_equal(wall_state_urgency(&n.wc, BEGUN + 7000, n.arena), URGENCY_ALARM);
+	free(page);
 	noted_end(&n);
-}
-
-static void what_was_not_predicted_is_an_alarm(void **state)
-{
-	static const char *const other[] = { "shop", "billing" };
-	struct noted n;
-	noted_begin(&n, NOTE_OPEN);
-	const struct live_incident as_planned = n.incident;
-	n.incident.down = (struct names){ other, 2 };
-	assert_false(noted_is_planned(&n, 7000));
-	n.incident = as_planned;
-	n.incident.began_ms = n.incident.outage_ms = BEGUN - 60000;
-	assert_false(noted_is_planned(&n, 7000));
-	n.incident = as_planned;
-	n.items[0].about.name = "mail";
-	assert_false(noted_is_planned(&n, 7000));
-	n.items[0].about.name = "web";
-	assert_true(noted_is_planned(&n, 7000));
-	n.items[1] = n.items[0];
-	n.items[1].id = PROBLEM_RESOURCE_FAILED;
-	n.items[1].cause = 0;
-	n.problems.count = 2;
-	assert_false(noted_is_planned(&n, 7000));
-	noted_end(&n);
-}
-
-static void an_action_that_has_ended_covers_only_a_recovery(void **state)
-{
-	for (enum note_outcome outcome = NOTE_DONE; outcome < NOTE_OUTCOME_COUNT; outcome++) {
-		struct noted n;
-		noted_begin(&n, outcome);
-		assert_false(noted_is_planned(&n, 10000));
-		n.incident.is_served = true;
-		n.incident.lead = PROBLEM_NO_CAUSE;
-		assert_int_equal(noted_is_planned(&n, 10000), outcome == NOTE_DONE);
-		assert_false(noted_is_planned(&n, 60000));
-		noted_end(&n);
-	}
 }
 
 static void a_standby_is_the_operators_only_if_the_action_made_it(void **state)
@@ -395,29 +273,42 @@ static void a_standby_is_the_operators_only_if_the_action_made_it(void **state)
 	noted_end(&n);
 }
 
-static void its_predicted_outage_is_no_second_line_in_the_history(void **state)
+static void a_predicted_outage_keeps_its_own_line_in_events(void **state)
 {
-	for (int64_t down_ms = 8000; down_ms <= 48000; down_ms += 40000) {
+	struct noted n;
+	noted_begin(&n, NOTE_DONE);
+	struct service_cost cost = { .service = "shop", .was_down = true, .failing_ms = 8000 };
+	n.incident.id = "web";
+	n.incident.peak = SEVERITY_CRITICAL;
+	n.incident.location.depth = DEPTH_DAEMON;
+	n.incident.costs = &cost;
+	n.incident.cost_count = 1;
+	struct events *events = events_new();
+	event_summaries_follow(events, n.wc.cluster, &n.problems, BEGUN + 9000);
+	assert_int_equal(event_rows_count(events), 2);
+	const struct event *outage = event_rows_at(events, 0).event;
+	assert_true(event_summaries_is_of(outage, &n.incident));
+	assert_int_equal(outage->severity, SEVERITY_CRITICAL);
+	assert_string_equal(
+		event_rows_at(events, 1).event->text,
+		"oper moved web to n2 (\"new disk\"); the action reported shop down for 7s");
+	events_free(events);
+	noted_end(&n);
+}
+
+static void only_harmless_events_are_folded_under_an_action(void **state)
+{
+	for (enum severity severity = SEVERITY_OK; severity < SEVERITY_COUNT; severity++) {
 		struct noted n;
-		noted_begin(&n, NOTE_DONE);
-		struct service_cost cost = { .service = "shop",
-					     .was_down = true,
-					     .failing_ms = down_ms };
-		n.incident.id = "web";
-		n.incident.peak = SEVERITY_CRITICAL;
-		n.incident.location.depth = DEPTH_DAEMON;
-		n.incident.costs = &cost;
-		n.incident.cost_count = 1;
+		struct event_list list = { 0 };
 		struct events *events = events_new();
-		event_summaries_follow(events, n.wc.cluster, &n.problems, BEGUN + 9000);
-		const size_t count = event_rows_count(events);
-		const char *text = event_rows_at(events, count - 1).event->text;
-		assert_int_equal(count, down_ms == 8000 ? 1 : 2);
-		assert_true(text_has_prefix(text, "oper moved web to n2"));
-		assert_int_equal(strstr(text, "; shop down for 8s, as planned") != NULL,
-				 down_ms == 8000);
-		assert_int_equal(event_summaries_of_cause(events, &n.incident) != NULL,
-				 down_ms == 8000);
+		noted_begin(&n, NOTE_OPEN);
+		n.incidents = (struct live_incidents){ 0 };
+		event_list_add(&list, EVENT_PROXY, severity, "web", "web has changed");
+		events_add(events, &list, NULL, BEGUN + 2000);
+		event_summaries_follow(events, n.wc.cluster, &n.problems, BEGUN + 2000);
+		assert_int_equal(events_newest(events, 0)->summary != 0, severity <= SEVERITY_INFO);
+		event_list_done(&list);
 		events_free(events);
 		noted_end(&n);
 	}
@@ -426,19 +317,15 @@ static void its_predicted_outage_is_no_second_line_in_the_history(void **state)
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
-		cmocka_unit_test(its_predicted_outage_is_no_second_line_in_the_history),
 		cmocka_unit_test(only_a_typed_verb_changes_its_tense),
 		cmocka_unit_test(an_undo_has_no_nested_quotes),
 		cmocka_unit_test(an_outcome_has_the_measured_downtime),
 		cmocka_unit_test(an_audit_outcome_is_read_by_its_fixed_start),
 		cmocka_unit_test(a_hostile_reason_stays_one_clean_field),
 		cmocka_unit_test(a_note_that_is_cut_off_has_only_whole_fields),
-		cmocka_unit_test(predicted_downtime_is_planned_until_it_overruns),
-		cmocka_unit_test(a_page_shows_it_as_planned_until_it_overruns),
-		cmocka_unit_test(the_wall_shows_who_is_doing_what_until_it_overruns),
-		cmocka_unit_test(a_note_calms_the_wall_only_about_what_it_explains),
-		cmocka_unit_test(what_was_not_predicted_is_an_alarm),
-		cmocka_unit_test(an_action_that_has_ended_covers_only_a_recovery),
+		cmocka_unit_test(a_predicted_outage_is_critical_on_the_page_and_the_wall),
+		cmocka_unit_test(a_predicted_outage_keeps_its_own_line_in_events),
+		cmocka_unit_test(only_harmless_events_are_folded_under_an_action),
 		cmocka_unit_test(a_standby_is_the_operators_only_if_the_action_made_it),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

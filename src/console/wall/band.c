@@ -15,7 +15,6 @@
 #include "console/wall/cause_letters.h"
 #include "console/wall/state.h"
 #include "diagnosis/wording/counted.h"
-#include "model/action_note.h"
 #include "model/day.h"
 #include "report/problems/problem_card.h"
 #include "report/tables/verdict.h"
@@ -79,21 +78,13 @@ static bool band_fit_cause(struct bigtext *big, const struct wall_state *state,
 	const int least = bigtext_least_height(surface->ascii);
 	const int width = surface->width - 2 * SPACE_MARGIN;
 	const int height = MAX(surface->height / CAUSE_SHARE, least);
-	const char *forms[2] = { NULL };
 	if (surface->height < least + REST_LEAST)
 		return false;
-	if (state->is_blind) {
-		forms[0] = "NO LIVE DATA";
-	} else if (state->planned != NULL) {
-		forms[0] = action_note_deed(state->planned, arena);
-		forms[1] = arena_printf(arena, "BY %s", state->planned->user);
-	} else if (state->lead.cause != NULL) {
+	if (state->lead.cause != NULL && !state->is_blind)
 		return cause_letters_fit(big, &state->lead, width, height, surface->ascii, arena);
-	} else if (state->lost != NULL) {
-		forms[0] = "DATA MISSING";
-	}
-	return bigtext_squeeze(big, forms[0], width, height, surface->ascii) ||
-	       bigtext_squeeze(big, forms[1], width, height, surface->ascii);
+	return state->lost != NULL &&
+	       bigtext_squeeze(big, state->is_blind ? "NO LIVE DATA" : "DATA MISSING", width,
+			       height, surface->ascii);
 }
 
 /* Leaves out whole parts until the rest fits. The plain line has them all. */
@@ -168,11 +159,9 @@ static int band_draw_rows(const struct band *band, struct surface *surface, int 
 	const int width = surface->width - 2 * SPACE_MARGIN;
 	struct bigtext_row cause = { .count = 1 };
 	struct bigtext_row status;
-	bool has_cause = band_fit_cause(&cause.parts[0], state, surface, arena);
-	const int rest = band->needs_name || state->planned != NULL ? REST_NEEDED : REST_BOTH;
+	const bool has_cause = band_fit_cause(&cause.parts[0], state, surface, arena);
+	const int rest = band->needs_name ? REST_NEEDED : REST_BOTH;
 	const bool has_room = surface->height >= 2 * least + rest;
-	/* "BY ANNA" needs "PLANNED" above it. */
-	has_cause = has_cause && (has_room || state->planned == NULL);
 	const int lines = has_cause ? MIN(surface->height / STATUS_SHARE, cause.parts[0].height)
 				    : surface->height / CAUSE_SHARE;
 	const bool has_status =
@@ -199,7 +188,7 @@ static const char *band_clock(const struct picture *picture)
 static const char *band_aside(const struct wall_state *state, const struct picture *picture)
 {
 	const int64_t now_ms = picture->world->now_ms;
-	if (state->mark < MARK_UNKNOWN && state->planned == NULL)
+	if (state->mark < MARK_UNKNOWN)
 		return band_clock(picture);
 	if (state->since_ms != CLOCK_UNKNOWN)
 		return band_age(now_ms - state->since_ms, picture->arena);

@@ -107,7 +107,7 @@ static void front_take(struct rect *rect, int lines)
 static void front_draw_impact(const struct wall_state *state, const struct picture *picture,
 			      int spare, struct surface *surface, struct rect *rect)
 {
-	const struct item *item = state->planned != NULL ? &state->downtime : &state->lead;
+	const struct item *item = &state->lead;
 	struct bigtext big;
 	int most = MAX(surface->height / IMPACT_SHARE, bigtext_least_height(picture->ascii));
 	if (item->cause == NULL || state->is_blind ||

@@ -16,7 +16,6 @@
 #include "diagnosis/wording/impact.h"
 #include "diagnosis/wording/item_impact.h"
 #include "diagnosis/wording/sentence.h"
-#include "report/problems/planned.h"
 #include "report/problems/problem_card.h"
 #include "report/tables/verdict.h"
 #include "ui/spacing.h"
@@ -161,10 +160,6 @@ void wall_lines_add_lead(struct page *page, const struct wall_state *state,
 	const struct item *lead = &state->lead;
 	if (state->is_blind)
 		wall_lines_add_loss(page, state, picture, lines);
-	if (state->planned != NULL)
-		page_add(page, ROLE_STRONG, 0,
-			 planned_line(state->planned, picture_cluster(picture),
-				      picture->world->now_ms, INT_MAX, picture->arena));
 	if (lead->cause != NULL) {
 		/* What was last seen is old, but not that holter cannot see it. */
 		const bool is_old = state->is_blind && lead->cause->kind != PROBLEM_UNREAD &&
@@ -179,10 +174,9 @@ void wall_lines_add_lead(struct page *page, const struct wall_state *state,
 }
 
 /* Of the notices, only an operator's own changes are listed, and only while all is calm. */
-static bool wall_lines_lists(const struct item *item, const struct wall_state *state,
-			     const struct world_cluster *wc)
+static bool wall_lines_lists(const struct item *item, const struct wall_state *state)
 {
-	if (item->cause == state->lead.cause || planned_covers(state->planned, wc, item))
+	if (item->cause == state->lead.cause)
 		return false;
 	return item->severity > SEVERITY_INFO ||
 	       (item->cause->by_person && state->mark < MARK_BUSY);
@@ -221,7 +215,7 @@ static void wall_lines_add_ended(struct page *page, const struct world_cluster *
 	int count = 0;
 	LIVE_INCIDENT_FOREACH_ENDED (ended, last, wc->problems) {
 		if (count++ == ENDED_MOST ||
-		    !wall_lines_try(page, &line, planned_summary(wc, ended, picture->arena),
+		    !wall_lines_try(page, &line, item_summary(ended, picture->arena),
 				    count == 1 ? end + 1 : end))
 			break;
 	}
@@ -236,7 +230,7 @@ void wall_lines_add_others(struct page *page, const struct wall_state *state,
 	if (wc == NULL || lines <= 0)
 		return;
 	ITEM_FOREACH (item, wc->problems) {
-		if (wall_lines_lists(&item, state, wc))
+		if (wall_lines_lists(&item, state))
 			VEC_PUSH(&others, struct item, item);
 	}
 	const size_t rounds = (others.count + (size_t)lines - 1) / (size_t)lines;

@@ -10,8 +10,8 @@
 #include "console/wall/state.h"
 #include "ui/page.h"
 
-/* What the band is about: the problem with its age, impact and next step, or the planned action;
- * and what holter cannot read. The next step and the longer forms need `lines` to spare. */
+/* What the band is about: the problem with its age, impact and next step, and
+ * what holter cannot read. The next step and the longer forms need `lines` to spare. */
 void wall_lines_add_lead(struct page *page, const struct wall_state *state,
 			 const struct picture *picture, int lines);
 

@@ -8,10 +8,7 @@
 #include <sys/param.h>
 
 #include "base/clock.h"
-#include "model/action_note.h"
 #include "model/visibility.h"
-#include "report/problems/planned.h"
-#include "report/tables/table.h"
 #include "report/tables/verdict.h"
 
 /* An acknowledged problem gives way to one that is as severe. */
@@ -71,41 +68,6 @@ static void wall_state_add_loss(struct wall_state *state, enum mark lost)
 	}
 }
 
-/* Whoever can set a node attribute can claim an action. So it changes the words, but the band stays
- * filled for its downtime, and for all that it does not explain. `lost` is the mark of the loss. */
-static void wall_state_add_plan(struct wall_state *state, const struct action_note *note,
-				const struct world_cluster *wc, enum mark lost, int64_t now_ms)
-{
-	struct wall_state plan = { .word = PLANNED_STATE,
-				   .plain = PLANNED_STATE,
-				   .text = "",
-				   .planned = note,
-				   .since_ms = note->id };
-	bool has_effects = false;
-	if (state->lost != NULL && !planned_covers_sources(note, wc, now_ms)) {
-		plan.lost = state->lost;
-		plan.unhandled = lost;
-	}
-	ITEM_FOREACH (item, wc->problems) {
-		if (item.severity <= SEVERITY_INFO)
-			continue;
-		const bool is_covered = planned_covers(note, wc, &item);
-		const bool is_downtime =
-			is_covered &&
-			(item.severity == SEVERITY_CRITICAL ||
-			 (item.incident != NULL && live_incident_count_hit(item.incident) > 0));
-		has_effects = has_effects || is_covered;
-		if (is_downtime && plan.downtime.cause == NULL)
-			plan.downtime = item;
-		if (!item.is_acked && (is_downtime || !is_covered))
-			plan.unhandled = MAX(plan.unhandled,
-					     MIN(mark_of_severity(item.severity), MARK_WARNING));
-	}
-	plan.mark = MAX(plan.unhandled, MARK_BUSY);
-	if (has_effects || state->mark < MARK_UNKNOWN)
-		*state = plan;
-}
-
 struct wall_state wall_state_of(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)
 {
 	const struct verdict verdict = verdict_uncounted(wc, arena);
@@ -121,7 +83,6 @@ struct wall_state wall_state_of(const struct world_cluster *wc, int64_t now_ms, 
 	if (state.lead.cause != NULL)
 		wall_state_choose_lead(&state, wc);
 	enum mark lost = MARK_NONE;
-	const struct action_note *planned = planned_find(wc, now_ms, arena);
 	state.lost = verdict_lost_saying(wc, now_ms, arena, &lost);
 	state.is_blind = state.lost != NULL && wall_state_is_blind(wc, now_ms, &state.since_ms);
 	if (state.lost != NULL)
@@ -129,9 +90,6 @@ struct wall_state wall_state_of(const struct world_cluster *wc, int64_t now_ms, 
 	/* No acknowledgment is about data that has just stopped coming. */
 	if (state.lost != NULL && verdict_has_unexplained_loss(wc, now_ms))
 		state.unhandled = MAX(state.unhandled, lost);
-	/* The note is part of Pacemaker's status, and old along with it. */
-	if (planned != NULL && !state.is_blind && !layer_is_late(wc, LAYER_PACEMAKER, now_ms))
-		wall_state_add_plan(&state, planned, wc, lost, now_ms);
 	return state;
 }
 
@@ -147,29 +105,28 @@ int64_t wall_state_least_age(const struct world_cluster *wc, const struct item *
 }
 
 /* False only if wall_state_of() would find it calm, and give it the verdict's mark. */
-static bool wall_state_may_matter(const struct world_cluster *wc, int64_t now_ms,
-				  struct arena *arena)
+static bool wall_state_may_matter(const struct world_cluster *wc, int64_t now_ms)
 {
 	for (size_t i = 0; i < wc->snapshot->source_count; i++) {
 		if (source_is_lost(&wc->snapshot->sources[i], now_ms))
 			return true;
 	}
-	return verdict_mark(wc) >= MARK_UNKNOWN || planned_find(wc, now_ms, arena) != NULL;
+	return verdict_mark(wc) >= MARK_UNKNOWN;
 }
 
 enum mark wall_state_mark(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)
 {
-	return wall_state_may_matter(wc, now_ms, arena) ? wall_state_of(wc, now_ms, arena).mark
-							: verdict_mark(wc);
+	return wall_state_may_matter(wc, now_ms) ? wall_state_of(wc, now_ms, arena).mark
+						 : verdict_mark(wc);
 }
 
 enum wall_urgency wall_state_urgency(const struct world_cluster *wc, int64_t now_ms,
 				     struct arena *arena)
 {
-	if (!wall_state_may_matter(wc, now_ms, arena))
+	if (!wall_state_may_matter(wc, now_ms))
 		return URGENCY_CALM;
 	const struct wall_state state = wall_state_of(wc, now_ms, arena);
 	if (state.mark == MARK_CRITICAL && !state.is_acked)
 		return URGENCY_ALARM;
-	return state.mark >= MARK_UNKNOWN || state.planned != NULL ? URGENCY_NOTABLE : URGENCY_CALM;
+	return state.mark >= MARK_UNKNOWN ? URGENCY_NOTABLE : URGENCY_CALM;
 }

@@ -9,18 +9,14 @@
 #include "diagnosis/wording/item.h"
 #include "model/world.h"
 
-struct action_note;
-
 /* Texts live in the arena of the call. */
 struct wall_state {
 	enum mark mark;
 	enum mark unhandled; /* the worst that is not acknowledged, which fills the band */
-	const char *word; /* "CRITICAL", "PLANNED", "LOST" */
+	const char *word; /* "CRITICAL", "LOST" */
 	const char *plain; /* the same as the console has it: "CRITICAL risk, WARNING" */
 	const char *text; /* "no problems"; NULL: the verdict's counts, which are costly */
 	struct item lead; /* what the page is about; without a `cause` if that is no problem */
-	const struct action_note *planned; /* or NULL */
-	struct item downtime; /* that `planned` is causing; or without a `cause` */
 	const struct statement *lost; /* what holter cannot read; or NULL */
 	bool is_blind; /* no source is responding */
 	bool is_acked; /* all that is as severe as the status is acknowledged */
@@ -41,7 +37,7 @@ int64_t wall_state_least_age(const struct world_cluster *wc, const struct item *
 /* Only the most urgent clusters are shown in turn. */
 enum wall_urgency {
 	URGENCY_CALM = 0,
-	URGENCY_NOTABLE, /* a warning, planned work, or something that is acknowledged */
+	URGENCY_NOTABLE, /* a warning, or something that is acknowledged */
 	URGENCY_ALARM,
 };
 

@@ -10,7 +10,6 @@
 #include "base/text.h"
 #include "console/wall/state.h"
 #include "diagnosis/wording/sentence.h"
-#include "model/action_note.h"
 #include "model/problem.h"
 #include "ui/bigtext.h"
 #include "ui/page.h"
@@ -396,11 +395,7 @@ struct tile tiles_cluster(const struct picture *picture, size_t cluster)
 	const struct world_cluster *wc = &world->clusters[cluster];
 	const struct wall_state state = wall_state_of(wc, world->now_ms, picture->arena);
 	struct tile tile = tile_cluster(wc, world->now_ms, picture->arena);
-	if (state.planned != NULL)
-		tile = (struct tile){ .name = tile.name,
-				      .text = action_note_deed(state.planned, picture->arena),
-				      .since_ms = state.since_ms };
-	else if (state.lost != NULL && (state.lead.cause == NULL || state.is_blind))
+	if (state.lost != NULL && (state.lead.cause == NULL || state.is_blind))
 		tile = (struct tile){ .name = tile.name,
 				      .text = sentence_whole(state.lost, picture->arena),
 				      .thought = sentence_head(state.lost, picture->arena),

@@ -14,13 +14,17 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/events.h"
-#include "diagnosis/incidents/predicted.h"
 #include "diagnosis/wording/headline.h"
+#include "model/action_note.h"
+#include "model/cluster.h"
 #include "model/live_incident.h"
 #include "model/network/action_note_list.h"
 
 /* The sources show one fault at different polls. */
 #define SLACK_MS 10000
+
+/* The operator's clock may be ahead by this much. */
+#define SKEW_MS 3000
 
 /* HAProxy and the incidents follow an action within this time. */
 #define AFTERMATH_MS 30000
@@ -63,19 +67,6 @@ static const char *event_summaries_action_id(const struct summary_context *t,
 					     const struct action_note *action)
 {
 	return arena_printf(t->arena, "%s@%" PRId64, action->user, action->id);
-}
-
-/* The id of the action that has predicted an incident, or NULL. */
-static const char *event_summaries_find_action(const struct summary_context *t,
-					       const struct live_incident *incident)
-{
-	for (size_t i = 0; i < t->actions.count; i++) {
-		const struct action_note *action = &t->actions.items[i];
-		if (action->outcome <= NOTE_DONE &&
-		    predicted_has_incident(action, t->cluster, incident))
-			return event_summaries_action_id(t, action);
-	}
-	return NULL;
 }
 
 static struct event event_summaries_make(const struct summary_context *t, const char *id,
@@ -189,53 +180,23 @@ static struct event event_summaries_of_incident(const struct summary_context *t,
 	return summary;
 }
 
-/* What this console has measured, in the words that the action's own note has in the logs. */
-static const char *event_summaries_cost(struct action_note note, const struct live_incident *outage,
-					struct arena *arena)
-{
-	note.down_ms = note.down_count = 0;
-	note.down = "";
-	for (size_t i = 0; i < outage->cost_count; i++) {
-		const struct service_cost *cost = &outage->costs[i];
-		if (!cost->was_down && cost->failing_ms > 0)
-			return headline_cost(outage, arena);
-		if (!cost->was_down)
-			continue;
-		note.down_ms = MAX(note.down_ms, MAX(cost->failing_ms, 1));
-		if (!action_note_has(note.down, "", cost->service))
-			note.down = arena_printf(arena, "%s%s%s", note.down,
-						 note.down_count++ == 0 ? "" : " ", cost->service);
-	}
-	return note.down_ms == 0 ? ""
-				 : arena_printf(arena, "; %s", action_note_impact(&note, arena));
-}
-
 static struct event event_summaries_of_action(const struct summary_context *t,
 					      const struct action_note *action)
 {
-	struct vec costs = { 0 };
-	for (size_t i = 0; i < t->all->count; i++) {
-		const struct live_incident *incident = &t->all->items[i];
-		if (incident->merged_into != NULL ||
-		    !predicted_has_incident(action, t->cluster, incident))
-			continue;
-		for (size_t k = 0; k < incident->cost_count; k++)
-			VEC_PUSH(&costs, struct service_cost, incident->costs[k]);
-	}
-	const struct live_incident outage = { .costs = costs.items, .cost_count = costs.count };
-	const bool is_running = action->outcome == NOTE_OPEN &&
-				t->now_ms <= action->id + action_note_span_ms(action);
-	const char *text = arena_printf(t->arena, "%s%s%s",
-					is_running ? action_note_deed(action, t->arena)
-						   : action_note_summary(action, t->arena),
-					is_running ? action_note_reason(action, t->arena) : "",
-					event_summaries_cost(*action, &outage, t->arena));
+	static const struct live_incident no_outage;
+	const char *impact = action_note_impact(action, t->arena);
+	const bool is_running = action_note_is_running(action, t->now_ms);
+	const char *text =
+		is_running ? arena_printf(t->arena, "%s%s", action_note_deed(action, t->arena),
+					  action_note_reason(action, t->arena))
+			   : action_note_summary(action, t->arena);
+	if (impact != NULL)
+		text = arena_printf(t->arena, "%s; the action reported %s", text, impact);
 	const char *command = is_running ? action_note_author(action, t->arena)
 					 : action_note_sentence(action, t->arena);
 	struct event summary = event_summaries_make(
 		t, event_summaries_action_id(t, action), text_or(action->node, ""),
-		(struct event_incident){ .headline = text, .reason = "" }, &outage);
-	vec_done(&costs);
+		(struct event_incident){ .headline = text, .reason = "" }, &no_outage);
 	event_set_statement(&summary, &(struct statement){ .state = command });
 	summary.logged = TIMELINE_ACTION;
 	summary.wall_ms = MIN(action->id, t->now_ms);
@@ -272,7 +233,7 @@ static bool event_summaries_update(const struct summary_context *t,
 	if (old == NULL ? !event_summaries_is_news(incident)
 			: old->lasted_ms > 0 && incident->phase == LIVE_OVER)
 		return false;
-	const char *heir = text_or(incident->merged_into, event_summaries_find_action(t, incident));
+	const char *heir = incident->merged_into;
 	if (heir == NULL && !live_incident_is_withdrawn(incident))
 		return event_summaries_put(events, incident->id,
 					   event_summaries_of_incident(t, incident));
@@ -319,20 +280,19 @@ static enum event_fit event_summaries_fit(const struct event *event,
 		       : FIT_NONE;
 }
 
-/* A failure is never an action's own. */
+/* A note may be wrong, so neither a fault nor somebody's change is folded under it. */
 static bool event_summaries_is_effect(const struct event *event, const struct action_note *action)
 {
 	char owner[EVENT_SUBJECT_SIZE];
 	if (event->logged == TIMELINE_ACTION)
 		return same_text(event->subject, action->command);
-	if (event->wall_ms < action->id - PREDICTED_SLACK_MS || event->kind == EVENT_CHANGE ||
-	    (event->kind == EVENT_RESOURCE && event->severity >= SEVERITY_WARNING))
+	if (event->wall_ms < action->id - SKEW_MS || event->kind == EVENT_CHANGE ||
+	    event_shown_severity(event) > SEVERITY_INFO)
 		return false;
 	event_owner(event, owner);
 	return action_note_has(action->effects, "", owner) ||
 	       action_note_has(action->changed, "", owner) ||
-	       (action->node[0] != '\0' && event->severity < SEVERITY_CRITICAL &&
-		event_concerns(event, action->node));
+	       (action->node[0] != '\0' && event_concerns(event, action->node));
 }
 
 /* The number of the summary that fits an event best, or 0. */
@@ -345,8 +305,7 @@ static uint64_t event_summaries_choose(const struct summary_context *t, const st
 		const enum event_fit fit = event_summaries_fit(event, incident);
 		if (fit <= best)
 			continue;
-		const char *id = text_or(event_summaries_find_action(t, incident), incident->id);
-		const uint64_t summary = event_summaries_number(t->events, id);
+		const uint64_t summary = event_summaries_number(t->events, incident->id);
 		if (summary != 0) {
 			chosen = summary;
 			best = fit;
@@ -419,21 +378,4 @@ void event_summaries_follow(struct events *events, const struct cluster *cluster
 bool event_summaries_is_of(const struct event *event, const struct live_incident *incident)
 {
 	return event->part == EVENT_SUMMARY && event->digest == hash_text(1, incident->id);
-}
-
-const struct event *event_summaries_of_cause(const struct events *events,
-					     const struct live_incident *incident)
-{
-	if (events == NULL || incident->id == NULL ||
-	    event_summaries_number(events, incident->id) != 0)
-		return NULL;
-	for (size_t i = events->summaries.count; i-- > 0;) {
-		const struct event *summary = ring_get(&events->summaries, i);
-		const int64_t after_ms = incident->began_ms - summary->wall_ms;
-		if (summary->logged == TIMELINE_ACTION && summary->outage_count > 0 &&
-		    after_ms >= -PREDICTED_SLACK_MS &&
-		    after_ms <= summary->lasted_ms + PREDICTED_SLACK_MS)
-			return summary;
-	}
-	return NULL;
 }

@@ -19,7 +19,3 @@ void event_summaries_follow(struct events *events, const struct cluster *cluster
 			    const struct problems *problems, int64_t now_ms);
 
 bool event_summaries_is_of(const struct event *event, const struct live_incident *incident);
-
-/* The summary of the action that has predicted an incident, or NULL. `events` may be NULL. */
-const struct event *event_summaries_of_cause(const struct events *events,
-					     const struct live_incident *incident);

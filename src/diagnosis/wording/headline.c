@@ -332,7 +332,8 @@ static void headline_add_duration(struct bytes *out, const char *text, int64_t m
 	bytes_printf(out, "%s %s", text, CLOCK_DURATION(MAX((ms + 500) / 1000, 1) * 1000));
 }
 
-const char *headline_cost(const struct live_incident *incident, struct arena *arena)
+/* "; 11 services were down for up to 8s", or "" if none was seen to fail. */
+static const char *headline_cost(const struct live_incident *incident, struct arena *arena)
 {
 	size_t count;
 	const struct service_cost sum = headline_sum_costs(incident, &count);

@@ -45,6 +45,3 @@ const char *headline_so_far(const struct live_incident *incident, struct arena *
 /* "down for 8s; 75 requests failed" */
 const char *headline_service_cost(const struct live_incident *incident,
 				  const struct service_cost *cost, struct arena *arena);
-
-/* "; 11 services were down for up to 8s", or "" if none was seen to fail. */
-const char *headline_cost(const struct live_incident *incident, struct arena *arena);

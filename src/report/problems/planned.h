@@ -1,39 +1,20 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* An action that is running with holter, as a console shows it: the effects that its preview has
- * predicted are no separate problems. Only screens ask this, so alarms do not depend on it. */
+/* The line that tells other operators of a running action. Anyone who can write a note can claim an
+ * action, and a real fault can begin during one. So it is only ever added to a status. */
 
 #pragma once
 
-#include "diagnosis/wording/item.h"
-#include "model/world.h"
+#include <stdint.h>
 
-struct action_note;
+struct arena;
+struct world;
+struct world_cluster;
 
-/* The action that is running as predicted, or whose services are just recovering. NULL if there is
- * none, it has overrun its preview, or something else has failed or is critical. */
-const struct action_note *planned_find(const struct world_cluster *wc, int64_t now_ms,
-				       struct arena *arena);
+/* `PLANNED: oper is moving web to node2 (expected downtime about 12s): "new disk"`, or NULL if no
+ * action is known to be running. `wc` may be NULL. */
+const char *planned_line(const struct world_cluster *wc, int64_t now_ms, struct arena *arena);
 
-/* Whether an item is an expected effect of what planned_find() has returned, which may be NULL. */
-bool planned_covers(const struct action_note *note, const struct world_cluster *wc,
-		    const struct item *item);
-
-/* Whether that action explains each source that is lost. */
-bool planned_covers_sources(const struct action_note *note, const struct world_cluster *wc,
-			    int64_t now_ms);
-
-#define PLANNED_STATE "PLANNED"
-
-/* "oper is moving web to node2: shop and wiki down 6s of about 12s" */
-const char *planned_sentence(const struct action_note *note, const struct world_cluster *wc,
-			     int64_t now_ms, struct arena *arena);
-
-/* The same after the state, with the number of other problems, and shortened to fit. */
-const char *planned_line(const struct action_note *note, const struct world_cluster *wc,
-			 int64_t now_ms, int columns, struct arena *arena);
-
-/* As item_summary(), but names the action if the incident was its predicted downtime. */
-const char *planned_summary(const struct world_cluster *wc, const struct live_incident *incident,
-			    struct arena *arena);
+/* The same for all clusters, in one line: "PLANNED in shop: … · PLANNED in mail: …" */
+const char *planned_line_of_all(const struct world *world, struct arena *arena);

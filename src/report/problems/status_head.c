@@ -11,7 +11,6 @@
 #include "diagnosis/wording/login.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/visibility.h"
-#include "report/problems/planned.h"
 #include "report/tables/verdict.h"
 
 static void status_head_add_caveat(struct status_head *head, enum mark mark, const char *text)
@@ -34,8 +33,7 @@ static void status_head_add_lost(struct status_head *head, const struct world_cl
 	const bool is_stated = head->first.cause != NULL &&
 			       head->first.cause->id == PROBLEM_CLUSTER_UNREACHABLE &&
 			       visibility_has_nothing(wc->snapshot);
-	if (is_stated || verdict_sole_cause(wc) != NULL ||
-	    planned_covers_sources(head->planned, wc, now_ms))
+	if (is_stated || verdict_sole_cause(wc) != NULL)
 		return;
 	enum mark mark = MARK_NONE;
 	const char *lost = verdict_lost(wc, now_ms, arena, &mark);
@@ -49,13 +47,8 @@ struct status_head status_head_find(const struct world_cluster *wc, int64_t now_
 	struct status_head head = { .mark = verdict.mark,
 				    .state = verdict_state(&verdict, arena),
 				    .text = verdict.text,
-				    .others = "",
-				    .planned = planned_find(wc, now_ms, arena) };
-	if (head.planned != NULL) {
-		head.mark = MARK_BUSY;
-		head.state = PLANNED_STATE;
-		head.text = planned_sentence(head.planned, wc, now_ms, arena);
-	} else if (verdict.first.cause != NULL) {
+				    .others = "" };
+	if (verdict.first.cause != NULL) {
 		head.first = verdict.first;
 		head.text = item_headline(&head.first, INT_MAX, arena);
 		head.others = item_counts(wc->problems, &head.first, arena);
@@ -68,11 +61,9 @@ struct status_head status_head_find(const struct world_cluster *wc, int64_t now_
 	return head;
 }
 
-bool status_head_lists(const struct status_head *head, const struct world_cluster *wc,
-		       const struct item *item)
+bool status_head_lists(const struct status_head *head, const struct item *item)
 {
-	if (head->first.cause == NULL)
-		return !planned_covers(head->planned, wc, item);
-	return item->severity > SEVERITY_INFO &&
-	       (item->cause != head->first.cause || item->incident != head->first.incident);
+	return head->first.cause == NULL ||
+	       (item->severity > SEVERITY_INFO &&
+		(item->cause != head->first.cause || item->incident != head->first.incident));
 }

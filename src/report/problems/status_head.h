@@ -8,18 +8,15 @@
 #include "diagnosis/wording/item.h"
 #include "model/world.h"
 
-struct action_note;
-
 #define STATUS_HEAD_CAVEATS_MOST 3
 
 /* Texts live as long as the problems and the arena. */
 struct status_head {
 	enum mark mark;
-	const char *state; /* "CRITICAL", "PLANNED" */
+	const char *state; /* "CRITICAL" */
 	const char *text; /* "ctl2 was lost; 5 of 13 services failing", "no problems" */
 	const char *others; /* "1 more critical, 2 warnings", or "" */
 	struct item first; /* whose card follows; without a `cause` if there is none */
-	const struct action_note *planned; /* or NULL */
 	/* What holter cannot see, so that the answer may be incomplete. */
 	struct status_caveat {
 		enum mark mark;
@@ -32,5 +29,4 @@ struct status_head status_head_find(const struct world_cluster *wc, int64_t now_
 				    struct arena *arena);
 
 /* Whether an item is listed below the headline and its card. Notices give way to a problem. */
-bool status_head_lists(const struct status_head *head, const struct world_cluster *wc,
-		       const struct item *item);
+bool status_head_lists(const struct status_head *head, const struct item *item);
