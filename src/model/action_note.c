@@ -277,10 +277,8 @@ const char *action_note_impact(const struct action_note *note, struct arena *are
 	else if (note->down_count == ACTION_NOTE_NAMED && blank != NULL)
 		who = arena_printf(arena, "%.*s and%s", (int)(blank - note->down), note->down,
 				   blank);
-	const bool is_planned = note->outcome == NOTE_DONE && note->down_ms <= note->most_ms;
-	return arena_printf(arena, "%s down for %s%s", who,
-			    CLOCK_DURATION(MAX((note->down_ms + 500) / 1000, 1) * 1000),
-			    is_planned ? ", as planned" : "");
+	return arena_printf(arena, "%s down for %s", who,
+			    CLOCK_DURATION(MAX((note->down_ms + 500) / 1000, 1) * 1000));
 }
 
 /* An undo quotes what it reverses, and screens shorten no names between quotation marks. */
