@@ -129,7 +129,7 @@ void screen_frame(const struct world *world, const struct view *view, struct are
 	if (wc->demo)
 		chrome->demo = text_or(wc->demo_text, "DEMO");
 	screen_frame_banner(world, wc, view, width, arena, chrome);
-	chrome->planned =
-		of_all ? planned_line_of_all(world, arena) : planned_line(wc, world->now_ms, arena);
+	chrome->planned = of_all ? planned_line_of_all(PLANNED_LABEL, world, arena)
+				 : planned_line(PLANNED_LABEL, wc, world->now_ms, arena);
 	parts_sources(wc, world->now_ms, arena, chrome);
 }

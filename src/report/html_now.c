@@ -161,7 +161,7 @@ void html_now(FILE *out, const struct world_cluster *wc, const struct html_links
 	if (head.first.cause == NULL)
 		html_now_put_counts(out, wc);
 	const size_t more = html_now_put_others(out, wc, &head, links, arena);
-	html_now_put_planned(out, planned_line(wc, now_ms, arena));
+	html_now_put_planned(out, planned_line("Planned", wc, now_ms, arena));
 	html_now_put_last_incident(out, wc, arena);
 	if ((head.first.cause != NULL || more > 0) && wc->problems->count > 0)
 		html_now_put_details_link(out, wc->problems, more, details);
@@ -182,6 +182,6 @@ void html_now_several(FILE *out, const struct world *world, size_t worst, const 
 		html_between(out, "", wc->name, "</a></p>\n");
 	}
 	html_now_put_answer(out, wc, &head, is_sum ? all.text : "", NULL, world->now_ms, arena);
-	html_now_put_planned(out, planned_line_of_all(world, arena));
+	html_now_put_planned(out, planned_line_of_all("Planned", world, arena));
 	fputs("</section>\n", out);
 }

@@ -116,7 +116,7 @@ static void summary_put_cluster(struct report_doc *doc, const struct world_clust
 				    summary_demo_note(doc, wc), CLOCK_LOCAL(now_ms, CLOCK_STAMP));
 	report_doc_part(doc, NULL, NULL);
 	summary_put_answer(doc, wc, &head, now_ms);
-	summary_put_planned(doc, planned_line(wc, now_ms, doc->arena));
+	summary_put_planned(doc, planned_line(PLANNED_LABEL, wc, now_ms, doc->arena));
 	report_doc_part(doc, NULL, NULL);
 	report_doc_table(doc, node_grid_make(wc, NODE_GRID_COLUMNS_MOST, NULL, now_ms, doc->arena));
 	summary_put_others(doc, wc, &head, now_ms);
@@ -157,7 +157,7 @@ static void summary_put_clusters(struct report_doc *doc, const struct world *wor
 				    CLOCK_LOCAL(world->now_ms, CLOCK_STAMP));
 	summary_put_list(doc, world, order);
 	report_doc_part(doc, NULL, NULL);
-	summary_put_planned(doc, planned_line_of_all(world, doc->arena));
+	summary_put_planned(doc, planned_line_of_all(PLANNED_LABEL, world, doc->arena));
 	for (size_t i = 0; i < MIN(world->count, CARDS_MOST); i++) {
 		const struct world_cluster *wc = &world->clusters[order[i]];
 		const struct status_head head = status_head_find(wc, world->now_ms, doc->arena);

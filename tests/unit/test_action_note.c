@@ -244,7 +244,7 @@ static void a_predicted_outage_is_critical_on_the_page_and_the_wall(void **state
 	html_now(out, &n.wc, NULL, BEGUN + 7000, "details", n.arena);
 	fclose(out);
 	assert_non_null(strstr(page, "CRITICAL"));
-	assert_non_null(strstr(page, "PLANNED: oper is moving web to n2"));
+	assert_non_null(strstr(page, "Planned: oper is moving web to n2"));
 	const struct wall_state wall = wall_state_of(&n.wc, BEGUN + 7000, n.arena);
 	assert_string_equal(wall.word, "CRITICAL");
 	assert_int_equal(wall.unhandled, MARK_CRITICAL);

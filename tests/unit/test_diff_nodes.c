@@ -130,7 +130,7 @@ static struct cluster *changed_at(const char *time, bool is_acting)
 	snprintf(begun, sizeof(begun), "1/%" PRId64 "/bob/standby,ctl3////crm_attribute/",
 		 BUILDER_NOW_MS - 2000);
 	if (is_acting)
-		builder_attribute(b, node, ACTION_NOTE_BEGUN "-bob", begun);
+		builder_attribute(b, node, "holter-action-bob", begun);
 	return builder_join(b, NULL, 0);
 }
 

@@ -44,14 +44,13 @@ static struct action_note claim_all(const struct scene *w, struct arena *arena)
 /* Replaces the attributes of the first node by the note, or by none. */
 static void put_note(struct scene *w, const struct action_note *note, struct arena *arena)
 {
-	struct pcmk_node *node = (struct pcmk_node *)w->cluster->pacemaker->nodes;
+	struct pcmk_node *node = (struct pcmk_node *)(uintptr_t)w->cluster->pacemaker->nodes;
 	node->attribute_count = 0;
 	if (note == NULL)
 		return;
 	const struct pcmk_attribute both[] = {
-		{ .name = ACTION_NOTE_BEGUN "-oper",
-		  .value = action_note_format_begin(note, arena) },
-		{ .name = ACTION_NOTE_ENDED "-oper", .value = action_note_format_end(note, arena) },
+		{ .name = "holter-action-oper", .value = action_note_format_begin(note, arena) },
+		{ .name = "holter-result-oper", .value = action_note_format_end(note, arena) },
 	};
 	node->attributes = arena_copy(arena, both, ARRAY_SIZE(both), sizeof(*both));
 	node->attribute_count = note->outcome == NOTE_OPEN ? 1 : 2;
@@ -60,7 +59,7 @@ static void put_note(struct scene *w, const struct action_note *note, struct are
 static const char *line_of(struct scene *w, const struct action_note *note, struct arena *arena)
 {
 	put_note(w, note, arena);
-	return planned_line(&w->wc, w->world.now_ms, arena);
+	return planned_line(PLANNED_LABEL, &w->wc, w->world.now_ms, arena);
 }
 
 static void the_line_has_the_predicted_downtime_and_the_reason(UNUSED void **state)
@@ -151,8 +150,8 @@ static void expect_one_more_line(struct scene *w, const struct world *world, con
 	char *without = output_of(world, output);
 	put_note(w, &note, arena);
 	char *with = output_of(world, output);
-	assert_null(strstr(without, "PLANNED"));
-	if (strstr(with, "PLANNED") == NULL || strstr(with, DEED) == NULL)
+	assert_null(strstr(without, DEED));
+	if (strcasestr(with, "PLANNED") == NULL || strstr(with, DEED) == NULL)
 		fail_msg("the %s does not name the action:\n%s", output, with);
 	expect_all_lines(without, with);
 	put_note(w, NULL, arena);

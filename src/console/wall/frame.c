@@ -81,10 +81,11 @@ struct rect frame_draw(const struct frame *frame, const struct picture *picture,
 	const int top = 1 + (page->of_all ? band_draw_of_all(picture, frame->flash, surface, 1)
 					  : band_draw(picture, frame->flash, surface, 1));
 	/* It takes the empty line below the band, so that nothing has to give way. */
-	chrome_draw_planned(page->of_all ? planned_line_of_all(picture->world, picture->arena)
-					 : planned_line(picture_cluster(picture),
-							picture->world->now_ms, picture->arena),
-			    surface, SPACE_MARGIN, top - 1);
+	chrome_draw_planned(
+		page->of_all ? planned_line_of_all(PLANNED_LABEL, picture->world, picture->arena)
+			     : planned_line(PLANNED_LABEL, picture_cluster(picture),
+					    picture->world->now_ms, picture->arena),
+		surface, SPACE_MARGIN, top - 1);
 	chrome_draw_keys(&chrome, surface, end, &hits);
 	if (!page->of_all && picture->world->count > 1)
 		frame_draw_others(picture, surface, --end);

@@ -44,18 +44,19 @@ static void planned_append(struct bytes *out, const struct action_note *note, st
 		bytes_printf(out, ": \"%s\"", note->reason);
 }
 
-const char *planned_line(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)
+const char *planned_line(const char *label, const struct world_cluster *wc, int64_t now_ms,
+			 struct arena *arena)
 {
 	const struct action_note *note = planned_find(wc, now_ms, arena);
 	if (note == NULL)
 		return NULL;
 	struct bytes line = { 0 };
-	bytes_append_string(&line, "PLANNED: ");
+	bytes_printf(&line, "%s: ", label);
 	planned_append(&line, note, arena);
 	return arena_take(arena, &line);
 }
 
-const char *planned_line_of_all(const struct world *world, struct arena *arena)
+const char *planned_line_of_all(const char *label, const struct world *world, struct arena *arena)
 {
 	struct bytes line = { 0 };
 	for (size_t i = 0; i < world->count; i++) {
@@ -63,7 +64,7 @@ const char *planned_line_of_all(const struct world *world, struct arena *arena)
 		const struct action_note *note = planned_find(wc, world->now_ms, arena);
 		if (note == NULL)
 			continue;
-		bytes_printf(&line, "%sPLANNED in %s: ", line.len > 0 ? " · " : "", wc->name);
+		bytes_printf(&line, "%s%s in %s: ", line.len > 0 ? " · " : "", label, wc->name);
 		planned_append(&line, note, arena);
 	}
 	return line.len == 0 ? NULL : arena_take(arena, &line);

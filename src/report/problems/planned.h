@@ -12,9 +12,13 @@ struct arena;
 struct world;
 struct world_cluster;
 
+/* The web page writes "Planned", like its other labels: there, capitals are the status. */
+#define PLANNED_LABEL "PLANNED"
+
 /* `PLANNED: oper is moving web to node2 (expected downtime about 12s): "new disk"`, or NULL if no
  * action is known to be running. `wc` may be NULL. */
-const char *planned_line(const struct world_cluster *wc, int64_t now_ms, struct arena *arena);
+const char *planned_line(const char *label, const struct world_cluster *wc, int64_t now_ms,
+			 struct arena *arena);
 
 /* The same for all clusters, in one line: "PLANNED in shop: … · PLANNED in mail: …" */
-const char *planned_line_of_all(const struct world *world, struct arena *arena);
+const char *planned_line_of_all(const char *label, const struct world *world, struct arena *arena);
