@@ -280,7 +280,7 @@ static enum event_fit event_summaries_fit(const struct event *event,
 		       : FIT_NONE;
 }
 
-/* A note may be wrong, so neither a fault nor somebody's change is folded under it. */
+/* A note may be wrong, so neither a fault nor a user's change is folded under it. */
 static bool event_summaries_is_effect(const struct event *event, const struct action_note *action)
 {
 	char owner[EVENT_SUBJECT_SIZE];

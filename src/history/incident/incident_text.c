@@ -339,7 +339,7 @@ static int incident_text_compare_roots(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-/* Adds the outages. Anybody may have written an action's note, so what that reports comes on top,
+/* Adds the outages. Anyone may have written an action's note, so what that reports comes on top,
  * unless a recording knows better. */
 static void incident_text_add_impact(const struct timeline_event *main,
 				     const struct incident *incident, char *out, size_t size)
