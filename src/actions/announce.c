@@ -29,7 +29,6 @@
 #include "engine/engine.h"
 #include "model/live_incident.h"
 #include "model/network/action_note_list.h"
-#include "model/profile_names.h"
 
 #define TOOL_TIMEOUT_MS 3000
 
@@ -160,14 +159,7 @@ static void announce_read_preview(struct action_note *note, const struct preview
 		const char *id =
 			arena_strndup(arena, action->resource, strcspn(action->resource, ":"));
 		announce_add(list, "", id, arena);
-		announce_add(list, ACTION_NOTE_SERVERS, action->from, arena);
-		if (!profile_names_has_haproxy(id))
-			continue;
-		announce_add(list, ACTION_NOTE_HAPROXY, action->from, arena);
-		announce_add(list, ACTION_NOTE_HAPROXY, action->to, arena);
 	}
-	VEC_FOREACH (const struct preview_balancer, balancer, &preview->balancers)
-		announce_add(list, ACTION_NOTE_HAPROXY, balancer->node, arena);
 	VEC_FOREACH (const struct preview_address, address, &preview->addresses)
 		announce_add(list, "", address->address, arena);
 	VEC_FOREACH (const struct preview_backend, backend, &preview->backends)

@@ -33,10 +33,6 @@ struct arena;
 #define ACTION_NOTE_PACEMAKER "#pacemaker@"
 #define ACTION_NOTE_SERVER    "#server@"
 
-/* Among its effects, before the name of a node. */
-#define ACTION_NOTE_HAPROXY "#haproxy@"
-#define ACTION_NOTE_SERVERS "#servers@"
-
 /* A line of a log has room for few names. */
 #define ACTION_NOTE_NAMED 2
 
