@@ -7,12 +7,15 @@ import contextlib
 import datetime
 import json
 import os
+import pathlib
 import re
 import subprocess
+import time
 
 import cli_case
 from cli_case import STATUS, wait_until
 from test_follow import Followed
+from test_replay import BEGIN, segment
 
 STANDBY = STATUS.replace('standby="false"', 'standby="true"')
 
@@ -78,6 +81,23 @@ class Gaps(Followed):
             return self.run_holter("replay", self.folder_of_recordings, *args).stdout
         self.assertIn("nothing was recorded at this time", replayed(f"--at={inside.isoformat()}Z"))
         self.assertNotIn("nothing was recorded at this time", replayed())
+
+    def test_a_full_disk_deletes_no_earlier_day(self):
+        disk = self.mount_small_disk()
+        self.folder_of_recordings = f"{disk}/recordings"
+        folder = pathlib.Path(self.folder_of_recordings, "local")
+        folder.mkdir(parents=True)
+        for number, days in enumerate((200, 6, 4, 2), 1):
+            at = int(time.time()) - days * 86400
+            name = f"{number:08}-{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime(at))}.rec"
+            (folder / name).write_bytes(segment((1, at - BEGIN, 0, b"host a\n"), (9, at - BEGIN + 60, 0, b"terminated")))
+        expired, *kept = sorted(folder.iterdir())
+        self.record()
+        with contextlib.suppress(OSError), open(f"{disk}/fill", "wb") as file:
+            file.write(bytes(1 << 20))
+        self.put(STATUS.replace("<node ", f'<node note="{os.urandom(16384).hex()}" ', 1))
+        wait_until(lambda: any(int(path.name[:8]) > 6 for path in folder.glob("*.rec")), "a second attempt to resume")
+        self.assertEqual([path.exists() for path in (expired, *kept)], [False, True, True, True])
 
     def test_a_killed_recorder(self):
         recorder = self.record()

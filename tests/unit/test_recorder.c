@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The recording of a cluster: only new documents are written, by one writer and within its size, even if the disk is full. */
+/* The recording of a cluster: only new documents are written, by one writer and within its size. */
 
 #include <errno.h>
 #include <signal.h>

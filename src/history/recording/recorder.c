@@ -118,8 +118,8 @@ static void recorder_begin_segment(struct recorder *recorder)
 			     recorder->about, &recorder->out);
 		if (recorder->gap.open)
 			recorder_put_gap(recorder);
-		ok = segments_write(recorder->segments, recorder->latest, recorder->out.data,
-				    recorder->out.len, &err);
+		ok = segments_write(recorder->segments, recorder->out.data, recorder->out.len,
+				    &err);
 		bytes_reset(&recorder->out);
 	}
 	if (ok) {
@@ -147,9 +147,9 @@ static void recorder_flush(struct recorder *recorder)
 {
 	struct error err;
 	recorder->requests.is_overtaken |= recorder->out.len > 0;
-	bool failed = !recorder->gap.open && recorder->out.len > 0 &&
-		      !segments_write(recorder->segments, recorder->latest, recorder->out.data,
-				      recorder->out.len, &err);
+	bool failed =
+		!recorder->gap.open && recorder->out.len > 0 &&
+		!segments_write(recorder->segments, recorder->out.data, recorder->out.len, &err);
 	bytes_reset(&recorder->out);
 	if (!failed)
 		return;

@@ -327,10 +327,9 @@ static int64_t *segments_find_ages(const struct segments *segments, const struct
 }
 
 /* Removes the oldest segments until `room` more bytes fit, segments that are too old, and empty ones, whose writing
- * failed. On a full disk removes at least `least`, but none of the last day: whatever has filled the disk may take the
- * space again, and the day of the incident is the one that matters. Returns the number of removed segments. */
-static size_t segments_clean_up(const struct segments *segments, uint64_t room,
-				struct record_time now, size_t least)
+ * failed. A full disk is no reason: whatever has filled it would take that space too. */
+static void segments_clean_up(const struct segments *segments, uint64_t room,
+			      struct record_time now)
 {
 	struct vec files = { 0 };
 	struct error err;
@@ -346,10 +345,7 @@ static size_t segments_clean_up(const struct segments *segments, uint64_t room,
 	for (size_t i = 0; i < files.count; i++) {
 		const struct segment_file *file = (const struct segment_file *)files.items + i;
 		bool old = ages[i] > segments->max_age_ms;
-		bool spare = removed < least && ages[i] > CLOCK_DAY_MS;
-		if (segments->fd != -1 && file->number == segments->number)
-			break;
-		if (!old && !spare && file->size > 0 && sum <= segments->max_bytes)
+		if (!old && file->size > 0 && sum <= segments->max_bytes)
 			continue;
 		removed += segments_remove_file(segments, file);
 		sum -= file->size;
@@ -358,7 +354,6 @@ static size_t segments_clean_up(const struct segments *segments, uint64_t room,
 	vec_done(&files);
 	if (removed > 0)
 		segments_sweep_index(segments);
-	return removed;
 }
 
 static uint64_t segments_size_limit(const struct segments *segments)
@@ -375,7 +370,7 @@ bool segments_begin(struct segments *segments, struct record_time now, struct er
 	segments_close_file(segments);
 	if (!segments_is_locked(segments) && !segments_attach(segments, err))
 		return false;
-	segments_clean_up(segments, segments_size_limit(segments), now, 0);
+	segments_clean_up(segments, segments_size_limit(segments), now);
 	gmtime_r(&seconds, &utc);
 	size_t len = (size_t)snprintf(name, sizeof(name), "%08u-", segments->number + 1);
 	strftime(name + len, sizeof(name) - len, "%Y%m%dT%H%M%SZ.rec", &utc);
@@ -397,23 +392,16 @@ bool segments_is_full(const struct segments *segments, int64_t wall_ms)
 	       wall_ms / CLOCK_DAY_MS != segments->begun_ms / CLOCK_DAY_MS;
 }
 
-bool segments_write(struct segments *segments, struct record_time now, const char *data, size_t len,
-		    struct error *err)
+bool segments_write(struct segments *segments, const char *data, size_t len, struct error *err)
 {
-	for (;;) {
-		int why = owned_write(segments->fd, data, len);
-		if (why == 0)
-			break;
-		/* Remove the incomplete record. */
-		if (ftruncate(segments->fd, (off_t)segments->size) == -1)
-			log_warning("cannot truncate an incomplete record: %s", strerror(errno));
-		bool full = why == ENOSPC || why == EDQUOT;
-		if (full && segments_clean_up(segments, 0, now, 1) > 0)
-			continue;
-		return error_set(err, "cannot write to %s: %s", segments->dir, strerror(why));
+	const int why = owned_write(segments->fd, data, len);
+	if (why == 0) {
+		segments->size += len;
+		return true;
 	}
-	segments->size += len;
-	return true;
+	if (ftruncate(segments->fd, (off_t)segments->size) == -1)
+		log_warning("cannot truncate an incomplete record: %s", strerror(errno));
+	return error_set(err, "cannot write to %s: %s", segments->dir, strerror(why));
 }
 
 /* Bytes of the lock file. A running recorder locks one of them. */

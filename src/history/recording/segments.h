@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The files of a recording. Its one writer keeps them within a size and an age, and makes space if the disk is full. */
+/* The files of a recording. Its one writer keeps them within a size and an age, and removes none for any other reason. */
 
 #pragma once
 
@@ -59,9 +59,8 @@ bool segments_is_locked(const struct segments *segments);
 /* Whether a new file is due: there is none, or it is of another day, or large enough. */
 bool segments_is_full(const struct segments *segments, int64_t wall_ms);
 
-/* Appends to the file, whole or not at all. If the disk is full, removes the oldest segments, but not this one. */
-bool segments_write(struct segments *segments, struct record_time now, const char *data, size_t len,
-		    struct error *err);
+/* Appends to the file, whole or not at all. */
+bool segments_write(struct segments *segments, const char *data, size_t len, struct error *err);
 
 /* Shows other processes whether records are being written. It is a lock, so it needs no disk space, and ends with a killed process. */
 void segments_set_writing(struct segments *segments, bool writing);
