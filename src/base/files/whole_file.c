@@ -7,9 +7,12 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <libgen.h>
+#include <linux/limits.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 #include "base/bytes.h"
@@ -143,6 +146,43 @@ bool whole_file_begin(struct whole_file *file, const char *path, struct error *e
 	return true;
 }
 
+/* In a directory such as /tmp, anyone can create a file in advance, in order to own its successor. */
+static bool whole_file_may_be_planted(const char *path, const struct stat *file)
+{
+	char copy[PATH_MAX];
+	struct stat dir;
+	snprintf(copy, sizeof(copy), "%s", path);
+	return stat(dirname(copy), &dir) == -1 ||
+	       ((dir.st_mode & S_ISVTX) != 0 && file->st_uid != geteuid() &&
+		file->st_uid != dir.st_uid);
+}
+
+#define ACL_ATTRIBUTE "system.posix_acl_access"
+
+/* Gives the part the owner, group and ACL of the file that it will replace, and returns the mode
+ * that goes with them. Without such a file, returns `mode`. */
+static mode_t whole_file_inherit(int fd, const char *target, mode_t mode)
+{
+	char acl[XATTR_SIZE_MAX];
+	struct stat old;
+	if (lstat(target, &old) == -1)
+		return mode;
+	if (!S_ISREG(old.st_mode) || whole_file_may_be_planted(target, &old))
+		return stat(target, &old) == 0 ? mode & (old.st_mode | S_IRWXU) : mode;
+	const ssize_t acl_len = lgetxattr(target, ACL_ATTRIBUTE, acl, sizeof(acl));
+	/* The part may have one from its directory. */
+	(void)fremovexattr(fd, ACL_ATTRIBUTE);
+	/* Only root can give a file away. */
+	const bool has_group =
+		fchown(fd, old.st_uid, old.st_gid) == 0 || fchown(fd, (uid_t)-1, old.st_gid) == 0;
+	if (has_group &&
+	    (acl_len <= 0 || fsetxattr(fd, ACL_ATTRIBUTE, acl, (size_t)acl_len, 0) == 0))
+		return old.st_mode & ACCESSPERMS;
+	/* The bits now apply to other people, so they get only what everyone had. */
+	const mode_t common = acl_len > 0 ? 0 : old.st_mode >> 3 & old.st_mode & S_IRWXO;
+	return (old.st_mode & S_IRWXU) | common << 3 | common;
+}
+
 /* Gives the part its final name. */
 static bool whole_file_rename(const struct whole_file *file, enum whole_file_end how,
 			      struct error *err)
@@ -164,7 +204,8 @@ bool whole_file_end(struct whole_file *file, mode_t mode, enum whole_file_end ho
 	bool drop = how == WHOLE_FILE_DROP;
 	const bool skips_sync = how == WHOLE_FILE_REPLACE_NO_SYNC || how == WHOLE_FILE_NEW_NO_SYNC;
 	bool ok = !drop && fflush(file->out) == 0 && ferror(file->out) == 0 &&
-		  fchmod(fd, mode) == 0 && (skips_sync || fsync(fd) == 0);
+		  fchmod(fd, whole_file_inherit(fd, file->target, mode)) == 0 &&
+		  (skips_sync || fsync(fd) == 0);
 	int number = errno;
 	if (fclose(file->out) == EOF && ok) {
 		number = errno;

@@ -36,7 +36,8 @@ enum whole_file_end {
 /* False with `err` if the file cannot be written, or is not a regular one. */
 bool whole_file_begin(struct whole_file *file, const char *path, struct error *err);
 
-/* Completes the file, with this mode. False with `err` if it was not written; always true for DROP. */
+/* Completes the file. `mode` is for a new one: a replaced file keeps its mode, owner, group and ACL, or gets less access where
+ * that is not possible. Until then, only the writer can read the part. False with `err` if it was not written; always true for DROP. */
 bool whole_file_end(struct whole_file *file, mode_t mode, enum whole_file_end how,
 		    struct error *err);
 
