@@ -7,6 +7,7 @@
 #include <libxml/parser.h>
 #include <libxml/tree.h>
 #include <limits.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/bytes.h"
@@ -86,14 +87,12 @@ static void drop_instruction(void *user UNUSED, const xmlChar *target UNUSED,
 {
 }
 
-static void *parse_failed(const xmlParserCtxt *parser, const struct refusal *refusal,
-			  struct error *err)
+static void *parse_failed(xmlParserCtxt *parser, const struct refusal *refusal, struct error *err)
 {
 	if (refusal->doctype)
 		return error_null(err, "the XML has a DOCTYPE, which Pacemaker never writes");
-	/* Read from the context itself: xmlCtxtGetLastError() takes a pointer that is not const. */
-	const xmlError *last = &parser->lastError;
-	if (last->message == NULL)
+	const xmlError *last = xmlCtxtGetLastError(parser);
+	if (last == NULL || last->message == NULL)
 		return error_null(err, "not XML");
 	char words[256];
 	text_clean(last->message, words, sizeof(words));

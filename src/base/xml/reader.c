@@ -196,6 +196,16 @@ static void on_start(void *user, const xmlChar *name, const xmlChar *prefix,
 		stop(reader, err.text);
 }
 
+/* In bytes as they were fed. The successor of this function counts after the conversion to UTF-8,
+ * which would cut the rest of a Latin-1 document in the wrong place. */
+static size_t xml_reader_position(const struct xml_reader *reader)
+{
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
+	return (size_t)xmlByteConsumed(reader->parser);
+#pragma GCC diagnostic pop
+}
+
 /* libxml2 sees to it that it is the element that began last. */
 static void on_end(void *user, UNUSED const xmlChar *name, UNUSED const xmlChar *prefix,
 		   UNUSED const xmlChar *uri)
@@ -204,7 +214,7 @@ static void on_end(void *user, UNUSED const xmlChar *name, UNUSED const xmlChar 
 	reader->since_token = 0;
 	reader->depth--;
 	if (reader->depth == 0)
-		reader->over_at = (size_t)xmlByteConsumed(reader->parser);
+		reader->over_at = xml_reader_position(reader);
 
 	struct error err;
 	if (reader->handler->end != NULL &&
