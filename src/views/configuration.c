@@ -6,6 +6,7 @@
 #include "views/configuration.h"
 
 #include "base/arena.h"
+#include "base/hash.h"
 #include "views/list.h"
 #include "views/parts.h"
 
@@ -15,7 +16,7 @@
 /* A large configuration has many lines, so the page is made again only if one of these has changed. */
 struct configured {
 	struct page page; /* first: it is the view's text */
-	const char *cluster; /* NULL: the page has no configuration */
+	uint64_t cluster; /* a hash of its name, which a poll frees; 0: there is no configuration */
 	int64_t version[2];
 	int width;
 	int64_t made_ms;
@@ -44,7 +45,7 @@ static bool view_configuration_is_current(const struct configured *s,
 					  const struct world_cluster *wc, int width, int64_t now_ms)
 {
 	const struct cib *cib = wc->cluster->cib;
-	return s->cluster == wc->name && s->version[0] == cib->admin_epoch &&
+	return s->cluster == hash_text(1, wc->name) && s->version[0] == cib->admin_epoch &&
 	       s->version[1] == cib->epoch && s->width == width && now_ms >= s->made_ms &&
 	       now_ms - s->made_ms < AGAIN_MS;
 }
@@ -69,7 +70,7 @@ static void view_configuration_make(struct configured *s, const struct world_clu
 		page_add(&s->page, ROLE_SECTION, 1, listing.lines[i].text);
 	}
 	arena_free(arena);
-	s->cluster = wc->name;
+	s->cluster = hash_text(1, wc->name);
 	s->version[0] = cib->admin_epoch;
 	s->version[1] = cib->epoch;
 	s->width = width;
@@ -82,7 +83,7 @@ static void view_configuration_draw(const struct world *world, void *state, stru
 	struct configured *s = state;
 	const struct world_cluster *wc = view_cluster(world);
 	if (wc == NULL || wc->cluster == NULL || wc->cluster->cib == NULL) {
-		s->cluster = NULL;
+		s->cluster = 0;
 		page_begin(&s->page, rect.width);
 		page_add(&s->page, ROLE_DIM, 1, "The Pacemaker configuration is unavailable.");
 	} else if (!view_configuration_is_current(s, wc, rect.width, world->now_ms)) {

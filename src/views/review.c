@@ -6,6 +6,7 @@
 #include "diagnosis/review/review.h"
 #include "base/attr.h"
 #include "base/find_text.h"
+#include "base/hash.h"
 #include "base/short_names.h"
 #include "model/problem.h"
 #include "ui/page.h"
@@ -24,7 +25,7 @@
 struct reviewed {
 	struct page page; /* first: it is the view's text */
 	struct findings *findings; /* NULL: no review has ended yet */
-	const char *cluster; /* whose findings they are */
+	uint64_t cluster; /* whose findings they are: a hash of its name, which a poll frees */
 	int64_t version[2]; /* of its configuration */
 	size_t accepted; /* number of accepted findings then */
 	int64_t looked_ms;
@@ -38,9 +39,10 @@ static bool review_is_current(const struct reviewed *s, const struct world_clust
 			      int64_t now_ms)
 {
 	const struct cib *cib = wc->cluster->cib;
-	return s->findings != NULL && s->cluster == wc->name && s->version[0] == cib->admin_epoch &&
-	       s->version[1] == cib->epoch && s->accepted == wc->accepted_count &&
-	       now_ms >= s->looked_ms && now_ms - s->looked_ms < AGAIN_MS;
+	return s->findings != NULL && s->cluster == hash_text(1, wc->name) &&
+	       s->version[0] == cib->admin_epoch && s->version[1] == cib->epoch &&
+	       s->accepted == wc->accepted_count && now_ms >= s->looked_ms &&
+	       now_ms - s->looked_ms < AGAIN_MS;
 }
 
 static void review_stop(struct reviewed *s)
@@ -77,7 +79,7 @@ static void review_update(struct reviewed *s, const struct world_cluster *wc, in
 	review_findings_free(s->findings);
 	s->findings = review_end(s->review, &wish);
 	s->review = NULL;
-	s->cluster = wc->name;
+	s->cluster = hash_text(1, wc->name);
 	s->version[0] = wc->cluster->cib->admin_epoch;
 	s->version[1] = wc->cluster->cib->epoch;
 	s->accepted = wc->accepted_count;
@@ -143,7 +145,7 @@ static void review_draw(const struct world *world, void *state, struct surface *
 	}
 	review_update(s, wc, world->now_ms);
 	page_addf(&s->page, ROLE_SECTION, 1, "Configuration risks");
-	if (s->findings == NULL || s->cluster != wc->name) {
+	if (s->findings == NULL || s->cluster != hash_text(1, wc->name)) {
 		page_add(&s->page, ROLE_DIM, 1, "Reviewing the configuration…");
 		page_draw(&s->page, surface, rect);
 		return;

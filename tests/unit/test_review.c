@@ -104,6 +104,18 @@ static void any_attribute_may_be_missing(void **state)
 	bytes_done(&file);
 }
 
+/* The console shows findings until the next review has ended, which may be many polls later. */
+static void findings_outlive_their_cluster(void **state)
+{
+	struct cluster *c = cluster_with(NODES "<resources><primitive id='web' class='ocf' "
+					       "provider='heartbeat' type='apache'/></resources>");
+	struct findings *findings = review_of(c, false);
+	assert_ptr_not_equal(find(findings, "no-monitor")->subject, c->cib->resources[0].id);
+	cluster_free(c);
+	assert_string_equal(find(findings, "no-monitor")->subject, "web");
+	review_findings_free(findings);
+}
+
 static void a_review_leaves_out_resources_without_an_id(void **state)
 {
 	struct cluster *c = cluster_with(
@@ -201,6 +213,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(any_attribute_may_be_missing),
+		cmocka_unit_test(findings_outlive_their_cluster),
 		cmocka_unit_test(an_old_port_of_a_server_is_a_finding),
 		cmocka_unit_test(a_review_leaves_out_resources_without_an_id),
 		cmocka_unit_test(a_secret_is_in_no_command),

@@ -33,7 +33,7 @@ struct finding *review_add(struct review *review, const char *subject, const cha
 	finding->effect = review->check->effect;
 	finding->source = review->check->source;
 	finding->problem = review->check->problem;
-	finding->subject = text_or(subject, "");
+	finding->subject = arena_strdup(review->arena, text_or(subject, ""));
 	return finding;
 }
 
