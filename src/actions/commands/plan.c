@@ -73,19 +73,31 @@ struct step *plan_socket(struct plan *plan, const char *text, const char *instan
 	return step;
 }
 
+/* A plan outlives the cluster that it was made from. */
+static struct condition plan_copy_condition(struct plan *plan, const struct condition *from)
+{
+	struct condition copy = *from;
+	copy.name = arena_strdup(plan->arena, from->name);
+	copy.place = arena_strdup(plan->arena, from->place);
+	copy.instance = arena_strdup(plan->arena, from->instance);
+	copy.operation = arena_strdup(plan->arena, from->operation);
+	copy.value = arena_strdup(plan->arena, from->value);
+	return copy;
+}
+
 struct step *plan_wait(struct plan *plan, const char *text, const struct condition *until,
 		       int64_t limit_ms)
 {
 	struct step *step = add_step(plan, STEP_WAIT, text);
-	step->until = *until;
+	step->until = plan_copy_condition(plan, until);
 	step->limit_ms = limit_ms;
 	return step;
 }
 
 void plan_expect(struct plan *plan, const struct condition *condition)
 {
-	struct condition *expected = vec_push(&plan->expected, sizeof(*expected));
-	*expected = *condition;
+	const struct condition copy = plan_copy_condition(plan, condition);
+	VEC_PUSH(&plan->expected, struct condition, copy);
 }
 
 static void add_text(struct plan *plan, struct vec *texts, const char *fmt, va_list args)
