@@ -13,6 +13,7 @@
 
 #include "base/files/whole_file.h"
 #include "base/text.h"
+#include "cli/serve/redacted.h"
 #include "config/settings.h"
 #include "engine/read_once.h"
 #include "model/visibility.h"
@@ -100,7 +101,13 @@ static bool snapshot_write_file(const struct form *form, const struct world *wor
 		return false;
 	mode_t mask = umask(0);
 	umask(mask);
-	if (snapshot_write_form(form, world, file.out, err))
+	/* node_exporter serves a file of metrics to anyone. */
+	struct redacted redacted = { 0 };
+	if (form->format->is_metrics)
+		world = redacted_make(&redacted, world, REDACTED_ALL);
+	const bool ok = snapshot_write_form(form, world, file.out, err);
+	redacted_done(&redacted);
+	if (ok)
 		return whole_file_end(&file, 0666 & ~mask, WHOLE_FILE_REPLACE, err);
 	whole_file_end(&file, 0, WHOLE_FILE_DROP, NULL);
 	return error_prefix(err, "%s", path);

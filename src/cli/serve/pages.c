@@ -25,6 +25,7 @@
 #include "cli/serve/events_json.h"
 #include "cli/serve/live.h"
 #include "cli/serve/live_script.h"
+#include "cli/serve/redacted.h"
 #include "config/cluster.h"
 #include "report/html_report.h"
 #include "report/report.h"
@@ -289,16 +290,22 @@ static struct body *pages_write_page(const struct pages *pages, const struct kin
 	FILE *out = body_open_draft(&draft);
 	if (out == NULL)
 		return NULL;
-	const struct world world = pages->options.look(pages->options.user);
+	const struct world whole = pages->options.look(pages->options.user);
+	const struct world *world = of->selected != NULL ? of->selected : &whole;
+	struct redacted redacted = { 0 };
+	if (pages->options.is_for_strangers)
+		world = redacted_make(&redacted, world,
+				      kind->write_one != NULL ? of->cluster : REDACTED_ALL);
 	bool ok;
 	if (of->selected != NULL)
-		ok = html_selected_page(of->selected, of->labels, out, &err);
+		ok = html_selected_page(world, of->labels, out, &err);
 	else if (kind->write_one != NULL)
-		ok = kind->write_one(&world, of->cluster, out, &err);
+		ok = kind->write_one(world, of->cluster, out, &err);
 	else if (kind->write != NULL)
-		ok = kind->write(&world, out, &err);
+		ok = kind->write(world, out, &err);
 	else
-		ok = report_format_find(kind->format)->write(&world, out, &err);
+		ok = report_format_find(kind->format)->write(world, out, &err);
+	redacted_done(&redacted);
 	if (fclose(out) != 0 || !ok) {
 		log_error("cannot generate %s: %s", kind->path, err.text);
 		bytes_done(&draft);
@@ -431,6 +438,10 @@ bool pages_is_read(const struct pages *pages, size_t cluster)
 static struct body *pages_find_incident(struct pages *pages, const struct kind *kind,
 					size_t cluster, const char *time, unsigned *status)
 {
+	if (pages->options.is_for_strangers)
+		return pages_make_note(pages, status, 403,
+				       "another user's recording needs a login: set login-file for "
+				       "holter serve\n");
 	const struct world world = pages->options.look(pages->options.user);
 	const char *recording = kind->write_one != NULL || world.count == 1
 					? pages->options.recording(pages->options.user, cluster)
@@ -454,9 +465,8 @@ static bool pages_fits_query(struct pages *pages, const struct kind *kind,
 	       pages_find_cluster(pages, query->path + strlen(kind->path), cluster);
 }
 
-struct body *pages_find(void *user, const struct server_query *query, unsigned *status)
+struct body *pages_find(struct pages *pages, const struct server_query *query, unsigned *status)
 {
-	struct pages *pages = user;
 	bool health = strcmp(query->path, "/healthz") == 0;
 	size_t cluster = 0;
 	size_t i = 0;

@@ -22,6 +22,7 @@ struct pages_options {
 	const char *const *(*report_options)(void *user, size_t cluster);
 	void *user;
 	struct io *io; /* runs the process that writes pages of incidents */
+	bool is_for_strangers; /* see redacted.h; they also get no page of a recording */
 };
 
 struct pages *pages_new(const struct pages_options *options);
@@ -36,8 +37,8 @@ void pages_changed(struct pages *pages);
 /* Whether a client reads the page of this cluster: it was requested recently. For several clusters. */
 bool pages_is_read(const struct pages *pages, size_t cluster);
 
-/* server_options.find; `user` is a struct pages. */
-struct body *pages_find(void *user, const struct server_query *query, unsigned *status);
+/* As server_options.find. */
+struct body *pages_find(struct pages *pages, const struct server_query *query, unsigned *status);
 
 /* The pages of incidents in recordings, which `holter incident` writes in a process of its own. */
 struct incident_pages *incident_pages_new(struct io *io);

@@ -26,6 +26,7 @@
 #include "base/text.h"
 #include "cli/serve/access.h"
 #include "cli/serve/body.h"
+#include "cli/serve/peer.h"
 
 /* RHEL 8 has libmicrohttpd 0.9.59. */
 #if MHD_VERSION >= 0x00097002
@@ -126,6 +127,12 @@ static void server_client_end(struct server *server, struct client *client)
 	client->fd = -1;
 }
 
+static int server_socket(const struct server *server, struct MHD_Connection *connection)
+{
+	return server->mhd->get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD)
+		->connect_fd;
+}
+
 static void server_on_connection(void *user, struct MHD_Connection *connection, void **context,
 				 enum MHD_ConnectionNotificationCode what)
 {
@@ -141,8 +148,7 @@ static void server_on_connection(void *user, struct MHD_Connection *connection, 
 	if (server->client_count >= SERVER_CLIENTS)
 		server_client_end(server, TAILQ_FIRST(&server->clients));
 	client = xcalloc(1, sizeof(*client));
-	client->fd = server->mhd->get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD)
-			     ->connect_fd;
+	client->fd = server_socket(server, connection);
 	server_client_link(server, client);
 	*context = client;
 }
@@ -408,6 +414,7 @@ static server_result server_answer(struct server *server, struct MHD_Connection 
 		.since = server_argument(server, connection, "since"),
 		.incident = server_argument(server, connection, "incident"),
 		.accept = text_or(server_header(server, connection, "Accept"), ""),
+		.is_stranger = login == NULL && !peer_is_trusted(server_socket(server, connection)),
 	};
 	server_result result;
 	if (server_answer_stream(server, connection, &query, &result))

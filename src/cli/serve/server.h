@@ -37,6 +37,7 @@ struct server_query {
 	const char *incident; /* time of the requested incident; "": none */
 	const struct labels *labels; /* the arguments that can be labels, like "?site=berlin" */
 	const char *accept; /* header Accept; "" if missing */
+	bool is_stranger; /* it has no login, and is not known to come from this user or root */
 };
 
 /* Answers that last as long as the client reads them. */
@@ -54,7 +55,7 @@ struct server_options {
 	const struct listen_address *listen;
 	const char *certificate; /* PEM; NULL: plain HTTP */
 	const char *key;
-	const char *login; /* access_login(), or NULL: everybody may read */
+	const char *login; /* access_login(), or NULL: everybody may ask */
 	/* Returns a page, never NULL, and sets its status. The page is borrowed: the server takes a reference for as long as it
 	 * needs it. */
 	struct body *(*find)(void *user, const struct server_query *query, unsigned *status);

@@ -40,6 +40,7 @@ struct service {
 	struct outages_file outages;
 	struct source_log source_log;
 	struct pages *pages;
+	struct pages *redacted_pages; /* for strangers */
 	struct streams *streams; /* NULL: a simulation has no recording */
 	struct server *server;
 	struct clock_watch clock;
@@ -58,12 +59,14 @@ static void service_changed(void *user)
 {
 	struct service *service = user;
 	pages_changed(service->pages);
+	pages_changed(service->redacted_pages);
 	served_files_note(&service->files, service->fleet);
 	outages_file_update(&service->outages);
 	if (service->settled || !fleet_is_settled(service->fleet))
 		return;
 	service->settled = true;
 	pages_open(service->pages);
+	pages_open(service->redacted_pages);
 }
 
 /* Call it before ages are shown or judged. Returns whether the clock was set. */
@@ -96,6 +99,26 @@ static const char *const *service_report_options(void *user, size_t cluster)
 {
 	const struct service *service = user;
 	return engine_report_options(fleet_engine(service->fleet, cluster));
+}
+
+static void service_make_pages(struct service *service)
+{
+	struct pages_options options = { .look = service_world,
+					 .recording = service_recording,
+					 .report_options = service_report_options,
+					 .user = service,
+					 .io = service->loop.io };
+	service->pages = pages_new(&options);
+	options.is_for_strangers = true;
+	service->redacted_pages = pages_new(&options);
+}
+
+static struct body *service_find_page(void *user, const struct server_query *query,
+				      unsigned *status)
+{
+	const struct service *service = user;
+	return pages_find(query->is_stranger ? service->redacted_pages : service->pages, query,
+			  status);
 }
 
 static void service_discovery_due(void *data)
@@ -190,7 +213,9 @@ static void service_tick(void *data)
 	/* HAProxy's counters of followed clusters are read only while their pages are read. A single cluster is always open. */
 	const size_t count = fleet_count(service->fleet);
 	for (size_t i = 0; count > 1 && i < count; i++)
-		fleet_open(service->fleet, i, pages_is_read(service->pages, i));
+		fleet_open(service->fleet, i,
+			   pages_is_read(service->pages, i) ||
+				   pages_is_read(service->redacted_pages, i));
 	server_tick(service->server);
 }
 
@@ -238,11 +263,9 @@ bool service_run(const struct settings *settings, const struct service_options *
 	main_loop_init_graceful(&service.loop, true,
 				&(struct main_loop_shutdown){ .is_service = true });
 	fleet_prepare_ssh(settings, service.loop.io);
-	service.pages = pages_new(&(struct pages_options){ service_world, service_recording,
-							   service_report_options, &service,
-							   service.loop.io });
-	server_options.find = pages_find;
-	server_options.user = service.pages;
+	service_make_pages(&service);
+	server_options.find = service_find_page;
+	server_options.user = &service;
 	if (simulation == NULL) {
 		service.streams = streams_new(settings);
 		server_options.streams = streams_offer(service.streams);
@@ -263,6 +286,7 @@ bool service_run(const struct settings *settings, const struct service_options *
 	server_free(service.server);
 	streams_free(service.streams);
 	pages_free(service.pages);
+	pages_free(service.redacted_pages);
 	source_log_done(&service.source_log);
 	fleet_free(service.fleet);
 	if (simulation != NULL && service.server != NULL)

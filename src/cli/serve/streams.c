@@ -227,6 +227,11 @@ static void *streams_open_stream(void *user, const struct server_query *query, u
 	const bool counters = text_has_prefix(query->path, COUNTERS);
 	if (!counters && !text_has_prefix(query->path, RECORDING))
 		return NULL;
+	if (query->is_stranger && !counters) {
+		*status = 403;
+		return error_null(why, "another user's recording needs a login: set login-file for "
+				       "holter serve, and follow-login-file here");
+	}
 	*status = 404;
 	return counters ? streams_open_counters(user, query, why)
 			: streams_open_recording(user, query, why);
