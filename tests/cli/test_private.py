@@ -86,12 +86,13 @@ class Recordings(Followed):
 class LogLines(Logs):
     def test_only_the_own_user_gets_a_daemons_log(self):
         self.serve("web")
-        self.log("n2", records("ERROR login failed for customer jdoe1970", [0, 0, 0]))
+        self.log("n2", records("ERROR Too many open files for customer jdoe1970", [0, 0, 0]))
         self.fail_n2("web", "stop web")
         port = start(self, *holter_argv("serve", "--listen=127.0.0.1:0", *self.sources), env=self.environment)
         wait_until(lambda: all("jdoe1970" in fetch(0, port, path)[1] for path in ("/snapshot.json", "/")))
         pages = {path: fetch(NOBODY, port, path) for path in ("/", "/cluster/local", "/snapshot.json", "/events.json", "/metrics")}
         self.assertEqual([path for path, (status, text) in pages.items() if status != 200 or "jdoe1970" in text], [])
+        self.assertIn("too many open files", pages["/"][1])
         self.assertIn("web/n2", [problem["subject"] for problem in json.loads(pages["/snapshot.json"][1])["clusters"][0]["problems"]])
 
 

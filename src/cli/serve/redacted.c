@@ -10,10 +10,12 @@
 #include "base/arena.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/wording/impact.h"
+#include "diagnosis/wording/observations.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/day.h"
 #include "model/live_incident.h"
 #include "model/reason.h"
+#include "model/units/error_text.h"
 
 /* In place of the quote: the kinds that a log line can prove, in holter's own words. */
 static const char *const reason_texts[REASON_KIND_COUNT] = {
@@ -61,6 +63,11 @@ static void redacted_problem(struct problem *p, struct arena *arena)
 		reason->healthy &= ~(1U << SUSPECT_LOG);
 		p->reason = reason;
 	}
+	const char *logged = observations_has_quote(p)
+				     ? reason_texts[error_text_kind(p->quotes.items[0].text)]
+				     : NULL;
+	if (p->statement.reason == NULL && logged != NULL)
+		p->statement.reason = arena_printf(arena, "the log suggests: %s", logged);
 	p->text = sentence_whole(&p->statement, arena);
 	p->effect = NULL;
 	p->evidence = "";
