@@ -51,7 +51,11 @@ static bool log_create_if_due(void)
 	if (clock_mono_ms() - log_file.missing_ms < CREATE_AFTER_MS)
 		return false;
 	const int fd = open(log_file.path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-	if (fd != -1 && fchown(fd, (uid_t)-1, log_file.opened.st_gid) == 0)
+	const gid_t group = log_file.opened.st_gid;
+	struct stat created;
+	/* A service's system call filter can forbid fchown(). */
+	if (fd != -1 && fstat(fd, &created) == 0 &&
+	    (created.st_gid == group || fchown(fd, (uid_t)-1, group) == 0))
 		(void)fchmod(fd, log_file.opened.st_mode & 0666);
 	return fd != -1 && close(fd) == 0;
 }

@@ -157,6 +157,19 @@ static bool whole_file_may_be_planted(const char *path, const struct stat *file)
 		file->st_uid != dir.st_uid);
 }
 
+/* Returns whether the part has the old file's group. A service's system call filter can forbid
+ * fchown(), so it is called only for a change. */
+static bool whole_file_take_ids(int fd, const struct stat *old)
+{
+	struct stat part;
+	if (fstat(fd, &part) == -1)
+		return false;
+	/* Only root can give a file away, and it may have given this one to its directory's owner. */
+	const uid_t owner = part.st_uid == 0 ? old->st_uid : part.st_uid;
+	return (owner == part.st_uid && old->st_gid == part.st_gid) ||
+	       fchown(fd, owner, old->st_gid) == 0;
+}
+
 #define ACL_ATTRIBUTE "system.posix_acl_access"
 
 /* Gives the part the owner, group and ACL of the file that it will replace, and returns the mode
@@ -172,10 +185,7 @@ static mode_t whole_file_inherit(int fd, const char *target, mode_t mode)
 	const ssize_t acl_len = lgetxattr(target, ACL_ATTRIBUTE, acl, sizeof(acl));
 	/* The part may have one from its directory. */
 	(void)fremovexattr(fd, ACL_ATTRIBUTE);
-	/* Only root can give a file away. */
-	const bool has_group =
-		fchown(fd, old.st_uid, old.st_gid) == 0 || fchown(fd, (uid_t)-1, old.st_gid) == 0;
-	if (has_group &&
+	if (whole_file_take_ids(fd, &old) &&
 	    (acl_len <= 0 || fsetxattr(fd, ACL_ATTRIBUTE, acl, (size_t)acl_len, 0) == 0))
 		return old.st_mode & ACCESSPERMS;
 	/* The bits now apply to other people, so they get only what everyone had. */
