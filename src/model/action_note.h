@@ -118,7 +118,7 @@ const char *action_note_summary(const struct action_note *note, struct arena *ar
 /* `oper ran "standby node3" with holter ("new disk"): done after 3s` */
 const char *action_note_sentence(const struct action_note *note, struct arena *arena);
 
-/* "shop and wiki down for 8s, as planned", or NULL if it has no measured outage. */
+/* "shop and wiki down for 8s", or NULL if it has no measured outage. */
 const char *action_note_impact(const struct action_note *note, struct arena *arena);
 
 /* ` ("new disk")`, or "". */

@@ -16,6 +16,7 @@
 #include "model/excerpt.h"
 #include "model/live_incident.h"
 #include "model/reason.h"
+#include "model/trait.h"
 #include "support/scenes.h"
 #include "support/test.h"
 
@@ -25,7 +26,7 @@
 
 static void taint_problem(struct problem *p)
 {
-	static const struct reason reason = { REASON_NO_MEMORY, .text = PRIVATE,
+	static const struct reason reason = { REASON_NO_MEMORY, .subject = PRIVATE, .text = PRIVATE,
 					      .log_line = PRIVATE };
 	static const struct quote quote = { PRIVATE " 1", "a.log", .count = 1,
 					    .score = QUOTE_SCORE_ERROR };
@@ -35,6 +36,8 @@ static void taint_problem(struct problem *p)
 	};
 	static const struct old_value change = { OLD_VALUE_PARAMETER, .name = "data",
 						 .was = PRIVATE, .is = PRIVATE };
+	static const struct difference difference = { "n1", "api", .name = PRIVATE,
+						      .value = PRIVATE };
 	static struct remedy_step step = { REMEDY_MANUAL, .text = PRIVATE };
 	p->text = p->evidence = p->statement.reason = p->statement.then = PRIVATE;
 	if (p->about.kind == ENTITY_RESOURCE)
@@ -44,6 +47,8 @@ static void taint_problem(struct problem *p)
 	p->excerpts = &excerpt;
 	p->excerpt_count = 1;
 	p->change = &change;
+	p->differences = &difference;
+	p->difference_count = 1;
 	p->steps = (struct remedy){ &step, 1, 1 };
 	p->advice.then = &step;
 	p->on_demand = NULL;

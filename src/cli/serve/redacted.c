@@ -57,7 +57,7 @@ static void redacted_problem(struct problem *p, struct arena *arena)
 	if (p->reason != NULL) {
 		struct reason *reason = arena_copy(arena, p->reason, 1, sizeof(*reason));
 		reason->text = p->statement.reason = reason_texts[reason->kind];
-		reason->log_line = NULL;
+		reason->subject = reason->log_line = NULL;
 		reason->unit = NULL;
 		/* "The log does not say why" holds only beside its lines. */
 		reason->healthy &= ~(1U << SUSPECT_LOG);
@@ -75,6 +75,8 @@ static void redacted_problem(struct problem *p, struct arena *arena)
 	p->excerpts = NULL;
 	p->excerpt_count = 0;
 	p->change = NULL;
+	p->differences = NULL;
+	p->difference_count = 0;
 	p->steps =
 		(struct remedy){ .items = arena_copy(arena, &status_step, 1, sizeof(status_step)),
 				 .count = 1 };
