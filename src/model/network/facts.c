@@ -346,6 +346,8 @@ static const struct schema_line host_lines[] = {
 	{ SCHEMA_FLAG("keepalived-denied", is_keepalived_denied) },
 	{ SCHEMA_FLAG("keepalived-draft", has_keepalived_draft) },
 	{ SCHEMA_FLAG("log-late", is_log_late) },
+	{ SCHEMA_LINE("keepalived-pid", COUNT(keepalived_pid)) },
+	{ SCHEMA_FLAG("socket-forwarded", is_socket_forwarded) },
 	{ SCHEMA_FLAG("needs-nonlocal-bind", needs_nonlocal_bind) },
 	{ SCHEMA_LINE("denied-port", RANGE(denied_port, 1, PORT_MAX, 0)) },
 	{ SCHEMA_FLAG("selinux", enforces_selinux) },

@@ -342,6 +342,7 @@ struct network_facts {
 		loopback; /* those added to the loopback, which several hosts may share (anycast, direct routing) */
 
 	enum network_process keepalived;
+	int64_t keepalived_pid; /* of its newest process; 0: unknown */
 	bool expects_keepalived; /* it starts at boot, or was seen running */
 	bool is_keepalived_denied; /* only root can read its configuration */
 	bool has_keepalived_draft; /* keepalived.conf has changed since its last known load */
@@ -351,6 +352,7 @@ struct network_facts {
 
 	/* The HAProxy that has the socket which holter reads. */
 	enum network_process haproxy;
+	bool is_socket_forwarded; /* another program listens there, so nothing below is known */
 	bool is_haproxy_unused; /* only its file was found (model/network/daemon_use.h) */
 	bool has_haproxy_sample; /* with that: the file is its package's */
 	int64_t haproxy_pid; /* of its newest process; 0: unknown, and then so is `old` */
