@@ -10,8 +10,10 @@
 #include "actions/commands/server_settings.h"
 #include "base/find_text.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "model/bundle.h"
 #include "model/names.h"
+#include "model/network/network.h"
 #include "model/network/old_sessions.h"
 #include "model/tri.h"
 #include "model/visibility.h"
@@ -529,8 +531,24 @@ static int8_t condition_judge_renewed(const struct snapshot *snapshot, const str
 		      (info->pid != c->number || info->uptime_s < c->uptime_s));
 }
 
+static int8_t condition_judge_replaced(const struct cluster *cluster, const struct condition *c)
+{
+	const struct network *network = network_of(cluster);
+	const struct network_host *host =
+		FIND_BY(network->hosts, network->host_count, name, c->place);
+	if (host == NULL)
+		return TRI_UNKNOWN;
+	const struct network_facts *facts = host->facts;
+	if (c->instance == NULL)
+		return tri_of(facts->keepalived == PROCESS_RUNNING &&
+			      (c->number == 0 || facts->keepalived_pid != c->number));
+	return tri_of(facts->haproxy == PROCESS_RUNNING && facts->haproxy_pid != c->number);
+}
+
 int8_t condition_judge(const struct cluster *cluster, const struct condition *condition)
 {
+	if (condition->kind == CONDITION_RENEWED && condition->place != NULL)
+		return condition_judge_replaced(cluster, condition);
 	if (condition->kind == CONDITION_RENEWED)
 		return condition_judge_renewed(cluster->snapshot, condition);
 	if (condition->kind == CONDITION_ANSWERS)
@@ -688,7 +706,9 @@ char *condition_text(const struct condition *c, char *out, size_t size)
 		break;
 	case CONDITION_ANSWERS: snprintf(out, size, "HAProxy %s is responding", c->instance); break;
 	case CONDITION_RENEWED:
-		snprintf(out, size, "HAProxy %s has a new process", c->instance);
+		snprintf(out, size, "%s %s has a new process",
+			 c->instance == NULL ? "keepalived on" : "HAProxy",
+			 text_or(c->instance, c->place));
 		break;
 	default: return node_text(c, out, size);
 	}
@@ -764,7 +784,7 @@ static char *opposite_text(const struct condition *c, char *out, size_t size)
 	case CONDITION_NO_FENCING_FAILURE:
 	case CONDITION_NO_FAILURE: snprintf(out, size, "at least one remains"); return out;
 	case CONDITION_FENCED: snprintf(out, size, "%s has not been fenced", c->name); return out;
-	case CONDITION_RENEWED: snprintf(out, size, "the old one is still serving"); return out;
+	case CONDITION_RENEWED: snprintf(out, size, "no new one has taken over"); return out;
 	case CONDITION_ANSWERS: snprintf(out, size, "it is not responding"); return out;
 	default: break;
 	}

@@ -51,7 +51,8 @@ enum condition_kind {
 	CONDITION_WEIGHT, /* its weight is `number` */
 	CONDITION_FRONTEND, /* frontend `name` of `instance` takes connections: `wanted` */
 	CONDITION_ANSWERS, /* HAProxy `instance` does */
-	CONDITION_RENEWED, /* it is no longer the process with PID `number` and `uptime_s` */
+	CONDITION_RENEWED, /* it is no longer the process with PID `number` and `uptime_s`; with `place`, that host
+			    * reports another PID for it, or without `instance` for keepalived */
 	CONDITION_KIND_COUNT
 };
 
