@@ -70,6 +70,9 @@ bool action_has_data_since(const struct snapshot *snapshot, const struct conditi
 {
 	enum section_kind wanted = condition_is_of_haproxy(c) ? SECTION_HAPROXY : SECTION_PACEMAKER;
 	bool found = false;
+	/* Any report with keepalived's new process is recent enough. */
+	if (c->kind == CONDITION_RENEWED && c->instance == NULL)
+		return true;
 	if (c->kind == CONDITION_CONSTRAINT || condition_is_setting(c))
 		return section_is_since(snapshot->cib, since_mono_ms, since_ms);
 	for (size_t i = 0; i < snapshot->source_count; i++) {
