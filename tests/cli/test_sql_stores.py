@@ -268,6 +268,16 @@ class Mysql(Stores):
         self.check(3306, "needs-login unknown")
         self.assertEqual(self.sql(3306, "select 1"), "1")
 
+    def test_root_is_not_guessed_if_the_policy_is_encrypted(self):
+        self.sh(f"""mkdir /mnt/upper /mnt/work; cd {MYSQL}/..; mount -t overlay -o lowerdir=.,upperdir=/mnt/upper,workdir=/mnt/work none $PWD; cd $PWD
+                    echo '{{"components": "file://component_keyring_file"}}' >bin/mysqld.my
+                    echo '{{"path": "/mnt/3306/keyring", "read_only": false}}' >lib/plugin/component_keyring_file.cnf""")
+        self.start(3306)
+        self.sql(3306, f"alter tablespace mysql encryption = 'Y'; {self.LOCKOUT}")
+        self.password = SECRET
+        self.check(3306, "needs-login unknown")
+        self.assertEqual(self.sql(3306, "select 1"), "1")
+
     def test_a_locked_account_is_tried_again(self):
         self.start(3306, "")
         self.sql(3306, f"create user monitor identified by '{SECRET}' account lock; grant replication client on *.* to monitor")

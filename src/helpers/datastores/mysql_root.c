@@ -5,6 +5,7 @@
 
 #include "helpers/datastores/mysql_root.h"
 
+#include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <string.h>
@@ -17,6 +18,10 @@
 
 /* The accounts are near the start of the data dictionary. */
 #define SEARCH_MAX ((size_t)64 << 20)
+
+/* FSP_SPACE_FLAGS in InnoDB's first page, which is never encrypted: its offset, and one of its bits. */
+#define SPACE_FLAGS_AT  54
+#define SPACE_ENCRYPTED (UINT32_C(1) << 13)
 
 /* A read ends at a line of /proc/PID/maps or at an InnoDB page, so it splits no word. */
 static bool mysql_root_file_has(const char *path, const char *word)
@@ -37,6 +42,18 @@ static bool mysql_root_file_has(const char *path, const char *word)
 	return is_found;
 }
 
+/* Whether a search of a tablespace would find a word that it has. */
+static bool mysql_root_is_legible(const char *path)
+{
+	uint32_t flags;
+	const int fd = open(path, O_RDONLY | O_CLOEXEC);
+	if (fd == -1)
+		return false;
+	const bool is_read = pread(fd, &flags, sizeof(flags), SPACE_FLAGS_AT) == sizeof(flags);
+	close(fd);
+	return is_read && (ntohl(flags) & SPACE_ENCRYPTED) == 0;
+}
+
 /* The word is a key in mysql.user's column User_attributes. */
 bool mysql_root_may_lock_out(const struct datastore_target *target, struct arena *arena)
 {
@@ -45,10 +62,11 @@ bool mysql_root_may_lock_out(const struct datastore_target *target, struct arena
 		host_path_open(target->root, target_absolute(target, "mysql.ibd", arena), arena);
 	if (file == -1)
 		return errno != ENOENT;
+	const char *path = arena_printf(arena, "/proc/self/fd/%d", file);
 	const bool has_lockout = fstat(file, &info) == -1 || !S_ISREG(info.st_mode) ||
 				 info.st_uid != target->uid || (size_t)info.st_size > SEARCH_MAX ||
-				 mysql_root_file_has(arena_printf(arena, "/proc/self/fd/%d", file),
-						     "Password_locking");
+				 !mysql_root_is_legible(path) ||
+				 mysql_root_file_has(path, "Password_locking");
 	close(file);
 	return has_lockout;
 }
