@@ -20,6 +20,7 @@
 #include "base/same.h"
 #include "helpers/owner.h"
 #include "helpers/owner_cache.h"
+#include "helpers/proc/deadline.h"
 #include "helpers/proc/process.h"
 #include "helpers/unix_sockets.h"
 #include "model/network/endpoints.h"
@@ -36,6 +37,7 @@
 /* The search for a connection's process covers so much of each daemon. */
 #define PROCESSES_MAX 256
 #define FILES_MAX     4096
+#define SEARCH_MS     1000 /* for all of them: it delays the heartbeat */
 
 /* Glances at a table get one part in so many of the time: 0.3s of CPU in the first minute. */
 #define GLANCE_PARTS_FIRST 20
@@ -404,8 +406,14 @@ static void calls_search(struct calls *calls, enum calls_table table)
 	if (calls_has_new_connection(&s, &index->examined[table])) {
 		if (!index->has_processes)
 			calls_index_processes(index, s.arena);
-		VEC_FOREACH (const struct calls_process, process, &index->processes)
+		const int64_t end_ms = clock_mono_ms() + deadline_scale_ms(SEARCH_MS);
+		VEC_FOREACH (const struct calls_process, process, &index->processes) {
+			if (clock_mono_ms() >= end_ms) {
+				calls->is_cut = true;
+				break;
+			}
 			calls_examine_process(&s, process);
+		}
 	}
 	vec_done(&index->examined[table]);
 	index->examined[table] = s.connections;
@@ -420,7 +428,7 @@ void calls_sample(struct calls *calls, const struct network_facts *facts)
 		calls->arena = arena_new();
 	if (calls->index == NULL || calls->has_new_socket)
 		calls->eager_ms = clock_mono_ms();
-	calls->has_new_socket = false;
+	calls->has_new_socket = calls->is_cut = false;
 	calls_index_free(calls->index);
 	calls->index = calls_index_new(facts);
 	calls_glance(calls);

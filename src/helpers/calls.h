@@ -15,6 +15,7 @@ struct calls {
 	struct arena *arena; /* of those, and of `facilities` */
 	struct map facilities; /* paths, see unix_sockets_is_facility() */
 	struct calls_index *index; /* the listeners at the last sample */
+	bool is_cut; /* a search since the last sample has run out of time */
 	bool has_new_socket; /* a UNIX socket has been followed since then */
 	int64_t eager_ms; /* monotonic: when it last had new daemons to learn about */
 	int64_t glance_ms; /* monotonic: when the next glance is due; 0: never */

@@ -21,8 +21,11 @@
 #include "helpers/haproxy_check.h"
 #include "helpers/proc/deadline.h"
 #include "helpers/proc/output_read.h"
+#include "helpers/proc/process.h"
 #include "helpers/renewals.h"
 #include "helpers/service_watch.h"
+#include "helpers/stats_socket.h"
+#include "helpers/unix_sockets.h"
 #include "model/network/daemon_use.h"
 #include "model/page_wire.h"
 #include "parsers/haproxy_model.h"
@@ -73,8 +76,56 @@ static bool haproxy_watch_has_socket(const struct haproxy_watch *w,
 	return has;
 }
 
+/* The HAProxy process that has a socket open. NULL also if its files are hidden from this user. */
+static const struct daemon_process *
+haproxy_watch_find_holder(const struct haproxy_watch *w, const char *inode, struct arena *arena)
+{
+	VEC_FOREACH (const struct daemon_process, process, &w->scan->daemons.haproxy) {
+		struct vec inodes = { 0 };
+		if (inode != NULL)
+			process_list_sockets(process->pid, arena, &inodes);
+		const bool has = text_is_among(inodes.items, inodes.count, inode);
+		vec_done(&inodes);
+		if (has)
+			return process;
+	}
+	return NULL;
+}
+
+/* The process itself, or its master. NULL if root must not parse their files. */
+static const struct daemon_process *haproxy_watch_find_head(const struct haproxy_watch *w,
+							    const struct daemon_process *holder,
+							    struct arena *arena)
+{
+	struct process worker = { .parent = 0 };
+	process_read(holder->pid, arena, &worker);
+	VEC_FOREACH (const struct daemon_process, process, &w->scan->daemons.haproxy) {
+		if ((process == holder || process->pid == worker.parent) && !process->untrusted &&
+		    process->files.count > 0)
+			return process;
+	}
+	return NULL;
+}
+
+/* The oldest process whose files have the socket. Of several HAProxys with the same path, it is
+ * the one that has bound `name`. */
+static const struct daemon_process *
+haproxy_watch_find_by_files(const struct haproxy_watch *w, const char *name, struct arena *arena)
+{
+	const struct daemon_process *found = NULL;
+	VEC_FOREACH (const struct daemon_process, process, &w->scan->daemons.haproxy) {
+		const char *suffix = arena_printf(arena, ".%d.tmp", (int)process->pid);
+		if ((found == NULL || strstr(name, suffix) != NULL) && !process->untrusted &&
+		    process->files.count > 0 &&
+		    (same_text(process->files.items[0], w->conf.file) ||
+		     haproxy_watch_has_socket(w, process, arena)))
+			found = process;
+	}
+	return found;
+}
+
 /* The oldest process of our HAProxy, which is its master if it has one; or NULL. */
-static const struct daemon_process *haproxy_watch_find_master(const struct haproxy_watch *w,
+static const struct daemon_process *haproxy_watch_find_master(struct haproxy_watch *w,
 							      struct arena *arena)
 {
 	if (w->socket == NULL)
@@ -82,15 +133,21 @@ static const struct daemon_process *haproxy_watch_find_master(const struct hapro
 	VEC_FOREACH (const struct daemon_process, process, &w->scan->daemons.haproxy) {
 		if (geteuid() != 0 && daemons_is_contained(process->pid, arena))
 			host_scan_as_root(w->scan);
-		if (!process->untrusted && process->files.count > 0 &&
-		    (same_text(process->files.items[0], w->conf.file) ||
-		     haproxy_watch_has_socket(w, process, arena)))
-			return process;
 	}
+	const struct unix_listener listener = unix_sockets_find_listener(w->socket, arena);
+	const struct daemon_process *holder = haproxy_watch_find_holder(w, listener.inode, arena);
+	/* HAProxy binds "PATH.PID.tmp" and renames it, unlike ssh or socat. Any user can see that. */
+	w->is_forwarded = holder == NULL && listener.inode != NULL &&
+			  !same_text(strrchr(listener.name, '.'), ".tmp");
+	if (w->is_forwarded)
+		return NULL;
+	const struct daemon_process *master =
+		holder != NULL ? haproxy_watch_find_head(w, holder, arena)
+			       : haproxy_watch_find_by_files(w, text_or(listener.name, ""), arena);
 	/* Their files may be unreadable. */
-	if (w->scan->daemons.haproxy.count > 0)
+	if (master == NULL && w->scan->daemons.haproxy.count > 0)
 		host_scan_as_root(w->scan);
-	return NULL;
+	return master;
 }
 
 static struct daemon_process haproxy_watch_unit_start(const struct haproxy_unit *unit)
@@ -119,8 +176,11 @@ static bool haproxy_watch_is_our_unit(const struct haproxy_watch *w,
 	/* HAProxy was seen running, by this unit or by none. */
 	if (w->conf.start.pid != 0 && unit->changed_ms == 0)
 		return same_text(unit->name, w->unit.found.name);
-	return is_container ? w->scan->daemons.haproxy.count == 0
-			    : haproxy_watch_has_socket(w, &start, arena);
+	if (!is_container)
+		return haproxy_watch_has_socket(w, &start, arena);
+	/* A container's files are out of sight, so a socket that the user has named needs its owner. */
+	return w->scan->daemons.haproxy.count == 0 &&
+	       (w->is_discovered || stats_socket_has_owner(w->socket));
 }
 
 /* All zeros if none is ours. */
@@ -170,6 +230,8 @@ static bool haproxy_watch_find(struct haproxy_watch *w, struct arena *arena,
 			       struct daemon_process *out)
 {
 	const struct daemon_process *master = haproxy_watch_find_master(w, arena);
+	if (w->is_forwarded)
+		return false;
 	if (master == NULL && access(haproxy_default[0], R_OK) == -1 && errno == EACCES)
 		host_scan_as_root(w->scan);
 	haproxy_watch_search_unit(w, master);
@@ -333,8 +395,10 @@ void haproxy_watch_search(struct haproxy_watch *w, struct arena *arena)
 	if (!haproxy_watch_find(w, arena, &master))
 		return;
 	daemons_read_haproxy(&master, arena, &files);
-	if (files.changed_ms == 0)
+	if (files.changed_ms == 0) {
+		h->worker = master.pid;
 		return;
+	}
 	if (files.changed_ms != h->changed_ms) {
 		/* `master` may point to the names that the load frees. */
 		master.files = haproxy_watch_copy_names(&master.files, arena);
@@ -410,6 +474,9 @@ static void haproxy_watch_refresh_old(struct haproxy_watch *w)
 void haproxy_watch_report(struct haproxy_watch *w, struct arena *arena, struct network_facts *facts)
 {
 	const struct haproxy_watch_conf *h = &w->conf;
+	facts->is_socket_forwarded = w->is_forwarded;
+	if (w->is_forwarded)
+		return;
 	haproxy_watch_refresh_old(w);
 	facts->proxies = h->proxies;
 	facts->proxy_count = h->proxy_count;
@@ -424,7 +491,7 @@ void haproxy_watch_report(struct haproxy_watch *w, struct arena *arena, struct n
 	if (w->socket != NULL && w->scan->daemons.haproxy.count == 0 &&
 	    access(w->socket, W_OK) == 0)
 		facts->haproxy = host_scan_process(w->scan, 0, arena);
-	if (w->socket == NULL || (h->file == NULL && w->unit.found.name == NULL))
+	if (w->socket == NULL || (h->file == NULL && h->worker == 0 && w->unit.found.name == NULL))
 		return;
 	facts->haproxy = host_scan_process(w->scan, h->worker, arena);
 	facts->is_haproxy_unused =

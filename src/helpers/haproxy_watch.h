@@ -61,6 +61,7 @@ struct haproxy_watch {
 	struct service_watch *services; /* remembers an HAProxy that is down */
 	const char *socket; /* the stats socket that holter reads, or NULL */
 	bool is_discovered; /* the user has not named that socket */
+	bool is_forwarded; /* another program listens there */
 	bool is_expected; /* some search has found it in use */
 	struct haproxy_watch_conf conf;
 	struct haproxy_watch_unit unit;

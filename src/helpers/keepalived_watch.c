@@ -212,7 +212,8 @@ void keepalived_watch_report(struct keepalived_watch *w, const struct ifaddrs *i
 			v->heard = TRI_UNKNOWN;
 		}
 	}
-	facts->keepalived = host_scan_process(w->scan, newest == NULL ? 0 : newest->pid, arena);
+	facts->keepalived_pid = newest == NULL ? 0 : newest->pid;
+	facts->keepalived = host_scan_process(w->scan, (pid_t)facts->keepalived_pid, arena);
 	facts->expects_keepalived = w->is_expected;
 	facts->instances = all;
 	facts->instance_count = w->instance_count;

@@ -21,6 +21,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "helpers/proc/daemons.h"
+#include "helpers/proc/deadline.h"
 #include "helpers/proc/process.h"
 #include "model/network/tcp_table.h"
 
@@ -34,8 +35,12 @@
 /* With more, the connections are reported as uncounted. */
 #define PEERS_MAX 1024
 
+/* Likewise if their files take longer to list, which delays the heartbeat. */
+#define COUNT_LIMIT_MS 1000
+
 struct old_haproxy_count {
 	struct arena *scratch;
+	int64_t end_ms; /* monotonic */
 	struct map inodes; /* of the old processes' sockets, in decimal */
 	struct map listeners; /* by old_haproxy_key() */
 	struct map indexes; /* the same, to indexes into `peers` */
@@ -78,7 +83,7 @@ static void old_haproxy_find(const struct vec *processes, const struct daemon_pr
 	map_done(&masters);
 }
 
-/* Unlike process_list_sockets(), this has no limit. False if the files are hidden. */
+/* Unlike process_list_sockets(), this is limited only by time. False if the files are hidden. */
 static bool old_haproxy_add_inodes(struct old_haproxy_count *count, int64_t pid)
 {
 	static const char prefix[] = "socket:[";
@@ -86,7 +91,8 @@ static bool old_haproxy_add_inodes(struct old_haproxy_count *count, int64_t pid)
 	DIR *fds = opendir(arena_printf(count->scratch, "/proc/%" PRId64 "/fd", pid));
 	if (fds == NULL)
 		return errno == ENOENT;
-	for (const struct dirent *entry; is_visible && (entry = readdir(fds)) != NULL;) {
+	for (const struct dirent *entry;
+	     is_visible && clock_mono_ms() < count->end_ms && (entry = readdir(fds)) != NULL;) {
 		char link[32] = "";
 		const char *inode = link + strlen(prefix);
 		if (readlinkat(dirfd(fds), entry->d_name, link, sizeof(link) - 1) == -1)
@@ -160,11 +166,13 @@ static int old_haproxy_by_peer(const void *a, const void *b)
 
 static void old_haproxy_count_connections(struct old_haproxy *old, const struct vec *pids)
 {
-	struct old_haproxy_count count = { .scratch = arena_new() };
+	struct old_haproxy_count count = { .scratch = arena_new(),
+					   .end_ms = clock_mono_ms() +
+						     deadline_scale_ms(COUNT_LIMIT_MS) };
 	VEC_FOREACH (const int64_t, pid, pids)
 		old->needs_root |= !old_haproxy_add_inodes(&count, *pid);
 	old->found.is_counted =
-		!old->needs_root &&
+		!old->needs_root && clock_mono_ms() < count.end_ms &&
 		tcp_table_visit(TCP_TABLE_LISTENING, old_haproxy_add_listener, &count) &&
 		tcp_table_visit(TCP_TABLE_OPEN, old_haproxy_add_connection, &count);
 	if (!old->found.is_counted)

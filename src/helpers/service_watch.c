@@ -128,7 +128,7 @@ void service_watch_report(struct service_watch *w, struct arena *arena, struct n
 	facts->keys.port_count = w->key_ports.count;
 	facts->calls = w->calls.items.items;
 	facts->call_count = w->calls.items.count;
-	facts->reached[FACTS_LIMIT_CALLS] = w->calls_due_ms == 0;
+	facts->reached[FACTS_LIMIT_CALLS] = w->calls_due_ms == 0 || w->calls.is_cut;
 }
 
 const struct network_daemon *service_watch_find_daemon(struct service_watch *w, const char *program)

@@ -85,6 +85,16 @@ static bool stats_socket_verify(int handle, struct verified_socket *last)
 	return stats_socket_is_same(&file, &last->file);
 }
 
+bool stats_socket_has_owner(const char *path)
+{
+	const int handle = open(path, O_PATH | O_CLOEXEC);
+	if (handle == -1)
+		return false;
+	const bool has = stats_socket_verify(handle, &(struct verified_socket){ .starter = 0 });
+	close(handle);
+	return has;
+}
+
 /* Through the handle, because the path may lead elsewhere by now. */
 static int stats_socket_connect_handle(int handle, uid_t starter)
 {

@@ -16,6 +16,9 @@ int stats_socket_connect(const char *path);
  * about any other path: it is EACCES, or ECONNREFUSED if no HAProxy is running. */
 int stats_socket_connect_verified(const char *path);
 
+/* Whether a path passes that check, also for an HAProxy in another network namespace. */
+bool stats_socket_has_owner(const char *path);
+
 /* For HAProxy's own directories: verifies only a link, which a container may have put there. */
 int stats_socket_connect_in_place(const char *path);
 

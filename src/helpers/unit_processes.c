@@ -5,7 +5,6 @@
 
 #include "helpers/unit_processes.h"
 
-#include <dirent.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,7 +12,9 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/files/descriptors.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "helpers/proc/output_read.h"
@@ -79,32 +80,24 @@ static const struct unit_process *unit_processes_find(const struct vec *all, int
 }
 
 /* Only root and the process's own user can see its open files. */
-static bool unit_processes_has_socket(int64_t pid, const char *inode)
+static bool unit_processes_has_socket(int64_t pid, const char *inode, struct arena *arena)
 {
-	char path[64];
-	char wanted[64];
+	struct descriptors walk;
 	bool found = false;
-	snprintf(path, sizeof(path), "/proc/%" PRId64 "/fd", pid);
-	snprintf(wanted, sizeof(wanted), "socket:[%s]", text_or(inode, ""));
-	DIR *files = opendir(path);
-	if (files == NULL)
-		return false;
-	for (const struct dirent *entry; !found && (entry = readdir(files)) != NULL;) {
-		char target[sizeof(wanted)];
-		ssize_t len = readlinkat(dirfd(files), entry->d_name, target, sizeof(target) - 1);
-		target[len < 0 ? 0 : len] = '\0';
-		found = strcmp(target, wanted) == 0;
-	}
-	closedir(files);
+	descriptors_open(&walk, process_directory(pid, arena));
+	while (!found && !output_programs_are_late() && descriptors_next(&walk))
+		found = same_text(walk.inode, inode);
+	descriptors_close(&walk);
 	return found;
 }
 
 /* Marks the processes with the socket, and returns the oldest one, or NULL. */
-static const struct unit_process *unit_processes_find_listener(struct vec *all, const char *inode)
+static const struct unit_process *unit_processes_find_listener(struct vec *all, const char *inode,
+							       struct arena *arena)
 {
 	const struct unit_process *oldest = NULL;
 	VEC_FOREACH (struct unit_process, process, all) {
-		process->listens = unit_processes_has_socket(process->pid, inode);
+		process->listens = unit_processes_has_socket(process->pid, inode, arena);
 		if (process->listens && (oldest == NULL || process->started < oldest->started))
 			oldest = process;
 	}
@@ -168,13 +161,13 @@ static enum shared_unit unit_processes_decide(const char *unit, int64_t main_pid
 	const struct unit_process *leader = unit_processes_find(all, main_pid);
 	if (leader != NULL && shared_unit_of_program(leader->name) != SHARED_UNIT_NONE)
 		return shared_unit_of_program(leader->name);
-	if (leader != NULL && unit_processes_has_socket(main_pid, inode))
+	if (leader != NULL && unit_processes_has_socket(main_pid, inode, arena))
 		return SHARED_UNIT_NONE;
 	VEC_FOREACH (const struct unit_process, process, all) {
 		if (shared_unit_of_program(process->name) != SHARED_UNIT_NONE)
 			return shared_unit_of_program(process->name);
 	}
-	const struct unit_process *listener = unit_processes_find_listener(all, inode);
+	const struct unit_process *listener = unit_processes_find_listener(all, inode, arena);
 	if (listener == NULL)
 		return unit_processes_are_one_program(all) ? SHARED_UNIT_NONE : SHARED_UNIT_UNKNOWN;
 	/* A unit made from an init script has no main process. */

@@ -14,7 +14,15 @@ struct vec;
 
 typedef void (*unix_sockets_fn)(void *user, const char *path, uint32_t inode);
 
-/* Visits the client's end of each connection to a socket file. */
+struct unix_listener {
+	const char *inode; /* of the socket, in decimal; NULL: none is known */
+	const char *name; /* as it was bound */
+};
+
+/* What listens at a path in our network namespace, whatever name it was bound to. */
+struct unix_listener unix_sockets_find_listener(const char *path, struct arena *arena);
+
+/* Visits the client's end of each connection to a socket file, with that file's current path. */
 void unix_sockets_visit_clients(unix_sockets_fn visit, void *user);
 
 /* Whether a socket is a facility of the host, as those of the journal, D-Bus and the name services

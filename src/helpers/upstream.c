@@ -63,6 +63,10 @@ static void upstream_match(const struct upstream_search *s, pid_t pid, struct up
 			out->is_missing = false;
 			break;
 		}
+		if (output_programs_are_late()) {
+			out->is_missing = false;
+			break;
+		}
 		/* Its listener proves that we can see its sockets. */
 		out->is_missing |= map_get(&s->listeners, walk.inode) != MAP_NONE;
 	}

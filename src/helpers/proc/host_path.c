@@ -107,6 +107,14 @@ const char *host_path_find_mount_id(int64_t pid, const char *path, struct arena 
 								    : NULL;
 }
 
+const char *host_path_find_device(const char *path, struct arena *arena)
+{
+	struct host_path_mount mount;
+	return host_path_find_mount(arena, getpid(), path, NULL, &mount)
+		       ? arena_strdup(arena, mount.device)
+		       : NULL;
+}
+
 /* The type follows " - ". */
 static bool host_path_has_local_mount(int64_t pid, const char *id, struct arena *arena,
 				      struct host_path_mount *out)

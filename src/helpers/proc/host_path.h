@@ -26,6 +26,10 @@ int host_path_open(const char *root, const char *path, struct arena *arena);
 /* The ID of the mount under a path of a process, as in /proc/PID/mountinfo; or NULL. */
 const char *host_path_find_mount_id(int64_t pid, const char *path, struct arena *arena);
 
+/* The device of the file system under a path without links, as "MAJOR:MINOR"; or NULL. On Btrfs
+ * and overlays, stat(2) has another number than the kernel's own. */
+const char *host_path_find_device(const char *path, struct arena *arena);
+
 /* Where we have that mount's file system, or else the process. NULL: it is remote or detached. */
 const char *host_path_find_local_mount(int64_t pid, const char *id, struct arena *arena);
 

@@ -76,6 +76,8 @@ static void socket_owners_examine(struct socket_owners *s, const struct process 
 	for (size_t misses = 0; s->unknown > 0 && misses < misses_max && descriptors_next(&walk);) {
 		const size_t at = map_get(&s->by_inode, walk.inode);
 		misses = at == MAP_NONE ? misses + 1 : 0;
+		if (misses > QUICK_PASS_FILES && output_programs_are_late())
+			break;
 		if (at == MAP_NONE || s->all[at].pid != 0)
 			continue;
 		s->unheld -= s->all[at].is_unheld;
