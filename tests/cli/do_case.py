@@ -111,7 +111,7 @@ wc -c <"$LAB/network"
 cat "$LAB/network"
 while echo 0; do sleep 0.2; done
 """
-NAMED_NETWORK = "holter-network\t1\nhost\tlb1\tunknown\trunning\t\t\naddress\t192.0.2.1\nend\n"
+NAMED_NETWORK = "holter-network\t1\nhost\tlb1\tunknown\trunning\t/etc/haproxy/haproxy.cfg\t\naddress\t192.0.2.1\nend\n"
 
 
 class Balancer:

@@ -14,7 +14,7 @@ import subprocess
 import overlap
 import sshd_case
 import test_console
-from cli_case import DEADLINE, run, wait_until
+from cli_case import DEADLINE, LONG_TIMEOUT, run, wait_until
 from sshd_case import SOCKET
 
 CONF = "/etc/haproxy/haproxy.cfg"
@@ -251,6 +251,49 @@ esac
         self.assertRegex(self.preview(), "No outage(?!.*Warnings)")
         self.reload()
         self.connect()
+
+    def test_a_command_that_changes_no_process_is_not_verified(self):
+        self.launch("-W")
+        self.write("systemctl", "#!/bin/sh\n")
+        status, shown = self.do("haproxy-reload", "localhost", "--yes", "--wait=1s")
+        self.assertIn("no new one has taken over", shown)
+        self.assertNotEqual(status, 0)
+
+    def refusal(self, path, command="haproxy-restart"):
+        done = run("do", command, "localhost", "--preview", f"--haproxy=lb=ssh:member@localhost:{path}", "--pacemaker=off", "--corosync=off",
+                   LONG_TIMEOUT, env=self.environment)
+        return done.stderr
+
+    def start_other_haproxy(self, path):
+        old = os.stat(path).st_ino if os.path.exists(path) else 0
+        conf = self.write("other.cfg", f"global\n stats socket {path} mode 666 level admin\n maxconn 20\nlisten wiki\n bind 127.0.0.1:8005\n")
+        other = subprocess.Popen(["/usr/sbin/haproxy", "-db", "-f", conf], stderr=subprocess.DEVNULL)
+        self.addCleanup(other.wait)
+        self.addCleanup(other.kill)
+        wait_until(lambda: os.path.exists(path) and os.stat(path).st_ino != old and ":8005" in listeners())
+
+    def test_the_packaged_unit_is_not_taken_for_another_haproxy(self):
+        self.launch("-W")
+        self.start_other_haproxy("/run/haproxy/other.sock")
+        self.assertIn("has no known unit or container", self.refusal("/run/haproxy/other.sock"))
+        self.assertEqual(self.refusal(SOCKET), "")
+
+    def test_a_socket_belongs_to_the_haproxy_that_has_it_open(self):
+        self.launch("-W")
+        os.link(SOCKET, f"{SOCKET}.kept")
+        self.addCleanup(os.rename, f"{SOCKET}.kept", SOCKET)
+        self.start_other_haproxy(SOCKET)
+        self.assertIn("has no known unit or container", self.refusal(SOCKET))
+        self.assertEqual(self.refusal(f"{SOCKET}.kept"), "")
+
+    def test_a_forwarded_socket_is_refused_even_at_the_configured_path(self):
+        self.launch("-W")
+        os.rename(SOCKET, f"{SOCKET}.far")
+        self.addCleanup(os.rename, f"{SOCKET}.far", SOCKET)
+        self.start(self.need("socat"), f"unix-listen:{SOCKET},fork,mode=666,unlink-close=0", f"unix-connect:{SOCKET}.far")
+        wait_until(worker)
+        for command in "haproxy-restart", "haproxy-reload":
+            self.assertIn("belongs to another program on", self.refusal(SOCKET, command))
 
     def test_a_stats_page_is_refused_in_the_preview(self):
         self.launch("-W")

@@ -146,14 +146,26 @@ static void a_check_port_and_a_shared_port_have_their_own_daemons(void **state)
 	cluster_free(c);
 }
 
-static void haproxy_is_linked_to_its_resource(void **state)
+static struct cluster *join_with_haproxy(const char *state)
 {
 	struct builder *b = begin(NULL);
 	struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, "k", NULL);
 	site_resource(b, clone, "r", "systemd:q", "n2");
 	site_resource(b, clone, "r", "systemd:q", "n1");
-	struct cluster *c = site_join(
-		b, "daemon haproxy running\nunit q.service none\nsocket * 80 any\n", "", NULL);
+	char lines[128];
+	snprintf(lines, sizeof(lines),
+		 "host n1 unknown %s  \ndaemon haproxy running\nunit q.service none\nsocket * 80 "
+		 "any\n",
+		 state);
+	return site_join(b, lines, "", NULL);
+}
+
+static void haproxy_is_linked_to_its_resource_only_if_it_has_the_socket(void **state)
+{
+	struct cluster *c = join_with_haproxy("unknown");
+	assert_null(links_of_instance(c, "lb1").owner);
+	cluster_free(c);
+	c = join_with_haproxy("running");
 	assert_string_equal(describe(c, links_of_instance(c, "lb1")), "n1 q.service k observed -");
 	assert_int_equal(c->instances[0].resource, 2);
 	assert_int_equal(c->balancer_count, 2);
@@ -464,7 +476,7 @@ int main(void)
 		cmocka_unit_test(an_address_leads_to_its_socket),
 		cmocka_unit_test(a_server_is_on_the_host_with_its_address),
 		cmocka_unit_test(a_check_port_and_a_shared_port_have_their_own_daemons),
-		cmocka_unit_test(haproxy_is_linked_to_its_resource),
+		cmocka_unit_test(haproxy_is_linked_to_its_resource_only_if_it_has_the_socket),
 		cmocka_unit_test(a_killed_daemon_is_one_warning),
 		cmocka_unit_test(a_server_at_a_vip_is_explained_by_its_holder),
 		cmocka_unit_test(backends_with_the_same_addresses_are_one_service),

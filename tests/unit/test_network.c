@@ -213,8 +213,10 @@ static void postgresql_is_judged_by_its_first_messages(void **state)
 	}
 }
 
-#define HOST(name, address) "host\t" name "\trunning\trunning\t\t\naddress\t" address "\n"
-#define HOLDS               "address\t192.0.2.100\n"
+#define CONF_FILE "/etc/haproxy/haproxy.cfg"
+#define HOST(name, address) \
+	"host\t" name "\trunning\trunning\t" CONF_FILE "\t\naddress\t" address "\n"
+#define HOLDS "address\t192.0.2.100\n"
 #define VRRP(state) \
 	"vrrp\tshop\teth0\t51\t100\t1000\t7\t1\t0\t0\nvip\t192.0.2.100\nstate\t" state \
 	"\tnone\t\t-1\t\nproxy\tshop\t\t\t0\t-1\nbind\t192.0.2.100\t80\n" \
@@ -715,7 +717,7 @@ static void an_address_on_the_loopback_is_there(void **state)
 static void a_dead_haproxy_is_one_problem(void **state)
 {
 	struct judged judged =
-		judge_pair("host\tlb1\trunning\tsuspended\t\t\n" HOLDS VRRP("MASTER"),
+		judge_pair("host\tlb1\trunning\tsuspended\t" CONF_FILE "\t\n" HOLDS VRRP("MASTER"),
 			   LB2 VRRP("BACKUP"), "probe\thttp://192.0.2.100/\t\t0\ttimed out\n");
 	assert_cause(&judged, judged_find(&judged, "probe-failed", "shop"), "haproxy-down",
 		     "haproxy:lb1");
@@ -723,7 +725,7 @@ static void a_dead_haproxy_is_one_problem(void **state)
 	judged_done(&judged);
 }
 
-#define WITHOUT_HAPROXY(name) "host\t" name "\trunning\tsuspended\t\t\n"
+#define WITHOUT_HAPROXY(name) "host\t" name "\trunning\tsuspended\t" CONF_FILE "\t\n"
 
 static void a_haproxy_that_is_down_explains_keepalived(void **state)
 {
@@ -832,7 +834,7 @@ static void assert_planned(const struct judged *judged, const char *name, const 
 }
 
 #define WEIGHTED(keepalived, haproxy, priority, weight, fault_reason) \
-	"host\tlb1\t" keepalived "\t" haproxy "\t\t\nvrrp\tshop\teth0\t51\t" priority \
+	"host\tlb1\t" keepalived "\t" haproxy "\t" CONF_FILE "\t\nvrrp\tshop\teth0\t51\t" priority \
 	"\t1000\t7\t1\t" weight "\t0\nvip\t192.0.2.100\nstate\tFAULT\t" fault_reason "\t\t-1\t\n"
 #define RANKED(keepalived, haproxy, priority, fault_reason) \
 	WEIGHTED(keepalived, haproxy, priority, "0", fault_reason)
@@ -874,18 +876,78 @@ static void the_restart_of_a_backup_warns_that_it_takes_the_vip(void **state)
 
 static void a_hung_haproxy_is_restarted_once_its_configuration_is_valid(void **state)
 {
-	struct judged judged = judge_pair(
-		"host\tlb1\trunning\tsuspended\t\t\n" HOLDS VRRP("MASTER"), LB2 VRRP("BACKUP"), "");
+	struct judged judged =
+		judge_pair("host\tlb1\trunning\tsuspended\t" CONF_FILE "\t\n" HOLDS VRRP("MASTER"),
+			   LB2 VRRP("BACKUP"), "");
 	assert_steps(&judged.problems->items[0], "do haproxy-restart lb1 (unattended)");
 	assert_planned(&judged, "haproxy-restart", "lb1", "systemctl kill haproxy --signal=KILL");
 	assert_planned(&judged, "haproxy-reload", "lb2", "systemctl reload haproxy");
 	assert_planned(&judged, "keepalived-restart", "lb2", "systemctl restart keepalived");
 	judged_done(&judged);
 
-	judged = judge_pair("host\tlb1\trunning\tsuspended\t\tline 3\n" HOLDS VRRP("MASTER"),
+	judged = judge_pair("host\tlb1\trunning\tsuspended\t" CONF_FILE
+			    "\tline 3\n" HOLDS VRRP("MASTER"),
 			    LB2 VRRP("BACKUP"), "");
 	assert_planned(&judged, "haproxy-restart", "lb1", "fix haproxy.cfg on lb1 first: line 3");
 	judged_done(&judged);
+}
+
+#define DAEMON(program, lines) "daemon\t" program "\trunning\n" lines "socket\t*\t80\tany\n"
+
+static void only_a_proven_target_is_restarted(void **state)
+{
+	static const struct {
+		const char *command;
+		const char *lb1;
+		const char *planned;
+	} cases[] = {
+		{ "haproxy-restart", LB1 DAEMON("haproxy", "unit\tedge.service\tnone\n"),
+		  "systemctl restart -- edge.service" },
+		{ "haproxy-restart",
+		  "host\tlb1\trunning\tunknown\t\t\n" DAEMON("haproxy",
+							     "unit\tedge.service\tnone\n"),
+		  "cannot tell which process on lb1 owns the socket of HAProxy lb1" },
+		{ "haproxy-restart", LB1 DAEMON("haproxy", "unit\tsession-3.scope\tsession\n"),
+		  "HAProxy on lb1 has no known unit or container" },
+		{ "keepalived-restart",
+		  LB1 VRRP("BACKUP") DAEMON("keepalived", "container\tvrrp\tdocker\n"),
+		  "docker restart -- vrrp" },
+		{ "keepalived-restart",
+		  LB1 VRRP("BACKUP") DAEMON("keepalived", "unit\tsession-3.scope\tsession\n"),
+		  "keepalived on lb1 has no unit or container of its own" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct snapshot *snapshot =
+			with_late_haproxy((struct fetch_status){ 0 }, cases[i].lb1, 0);
+		snapshot->network[0].host = NULL;
+		struct judged judged = { .cluster = join_cluster_build(snapshot, NULL, 0) };
+		assert_planned(&judged, cases[i].command, "lb1", cases[i].planned);
+		cluster_free(judged.cluster);
+		snapshot_unref(snapshot);
+	}
+
+	struct judged judged =
+		judge_pair("host\tlb1\trunning\tsuspended\t/srv/lb.cfg\t\n" HOLDS VRRP("MASTER"),
+			   LB2 VRRP("BACKUP"), "");
+	assert_steps(&judged.problems->items[0], "other");
+	judged_done(&judged);
+}
+
+static void keepalived_is_verified_by_its_new_process(void **state)
+{
+	struct judged old = judge_pair(LB1 "keepalived-pid\t7\n" VRRP("BACKUP"), LB2, "");
+	struct judged new = judge_pair(LB1 "keepalived-pid\t9\n" VRRP("BACKUP"), LB2, "");
+	struct error err;
+	const struct command_input input = { .cluster = old.cluster,
+					     .command = command_find("keepalived-restart", &err),
+					     .values = { "lb1" } };
+	struct plan *plan = command_plan(&input, &err);
+	assert_int_equal(plan->expected.count, 1);
+	assert_int_equal(condition_judge(old.cluster, plan->expected.items), TRI_FALSE);
+	assert_int_equal(condition_judge(new.cluster, plan->expected.items), TRI_TRUE);
+	plan_free(plan);
+	judged_done(&old);
+	judged_done(&new);
 }
 
 static void assert_reload_verdict(const char *second_server, const char *expected)
@@ -1268,6 +1330,8 @@ int main(void)
 		cmocka_unit_test(an_outage_does_not_reach_back_to_when_a_stray_vip_served),
 		cmocka_unit_test(the_steps_for_a_probe_follow_from_how_it_fails),
 		cmocka_unit_test(only_a_second_heartbeat_shows_that_haproxy_hangs),
+		cmocka_unit_test(only_a_proven_target_is_restarted),
+		cmocka_unit_test(keepalived_is_verified_by_its_new_process),
 		cmocka_unit_test(
 			a_report_from_before_a_host_fell_silent_does_not_make_it_reachable),
 	};

@@ -17,7 +17,7 @@
 
 #define VIP "192.0.2.100"
 #define HOST(name, keepalived, haproxy, error) \
-	"host\t" name "\t" keepalived "\t" haproxy "\t\t" error "\n"
+	"host\t" name "\t" keepalived "\t" haproxy "\t/etc/haproxy/haproxy.cfg\t" error "\n"
 #define HEALTHY(name) HOST(name, "running", "running", "")
 #define HOLDS         "address\t" VIP "\n"
 #define VRRP(id, priority, password, nopreempt) \
@@ -488,7 +488,7 @@ static void a_limit_of_one_process_is_fixed_in_its_file_and_reloaded_only_there(
 {
 	assert_rows(
 		about(PROBLEM_HAPROXY_FULL, ENTITY_SOURCE, "haproxy:lb1"),
-		&(struct row){ "host\tlb1\trunning\trunning\t/srv/lb.cfg\t\n",
+		&(struct row){ "host\tlb1\trunning\trunning\t/srv/lb.cfg\t\nhaproxy-unit\tlb\t\n",
 			       "fix-file /srv/lb.cfg; haproxy-reload lb1; !haproxy-reload lb2" },
 		1);
 }
@@ -506,7 +506,8 @@ static void a_vrrp_fault_is_repaired_only_on_its_own_host(void **state)
 static void a_limit_from_the_socket_is_reloaded_away_but_not_unattended(void **state)
 {
 	assert_rows(about(PROBLEM_HAPROXY_LIMITED, ENTITY_SOURCE, "haproxy:lb1"),
-		    &(struct row){ "host\tlb1\trunning\trunning\t/srv/lb.cfg\t\nsets-no-limit\n",
+		    &(struct row){ "host\tlb1\trunning\trunning\t/srv/"
+				   "lb.cfg\t\nhaproxy-unit\tlb\t\nsets-no-limit\n",
 				   "haproxy-reload lb1 (low); fix-file" },
 		    1);
 }

@@ -104,7 +104,7 @@ static void a_unit_is_restarted_unattended_only_if_nothing_that_works_is_hit(voi
 		{ RUNS "shares 192.0.2.1:81\n", "service-restart web/oak (stops)" },
 		{ RUNS "stops api.service\n", "service-restart web/oak (stops)" },
 		{ UNIT("80", "guessed", "web", "active running"),
-		  "service-restart web/oak (stops)" },
+		  "!service-restart; other web/oak on oak" },
 		{ FAILED "pacemaker yes\n", "!service-restart; inspect on oak" },
 		{ FAILED "taken nginx.service\n",
 		  "free-port nginx.service on oak; service-restart" },

@@ -151,7 +151,7 @@ static void a_down_server_is_explained_by_its_unit_or_container(UNUSED void **st
 		{ "10.0.0.2:9292",
 		  "server api/ctl2 is down in HAProxy: unit glance-api on ctl2 (guessed from its "
 		  "name) was stopped 16m ago",
-		  "holter do service-restart api/ctl2", false },
+		  NULL, false },
 		{ "10.0.0.2:5000",
 		  "server api/ctl2 is down in HAProxy: unit apache2 on ctl2 is running but failing "
 		  "its "
@@ -180,7 +180,10 @@ static void a_down_server_is_explained_by_its_unit_or_container(UNUSED void **st
 		}
 		assert(down != NULL);
 		assert_string_equal(down->text, rows[i].words);
-		assert_string_equal(problem_command(down), rows[i].command);
+		if (rows[i].command == NULL)
+			assert_null(problem_command(down));
+		else
+			assert_string_equal(problem_command(down), rows[i].command);
 		problems_free(problems);
 		cluster_free(cluster);
 	}
@@ -332,7 +335,7 @@ static void a_restart_is_proved_by_checks(UNUSED void **state)
 		{ "10.0.0.2:6385", "api/ctl2", NULL, NULL },
 		{ "10.0.0.2:8774", "api/ctl2", NULL, NULL },
 		{ "10.0.0.2:5000", "ctl2", NULL, NULL },
-		{ "10.0.0.2:9292", "api/ctl2", NULL, NULL },
+		{ "10.0.0.2:9292", "api/ctl2", "glance-api.service on ctl2 is only a guess", NULL },
 		{ "10.0.0.2:3306", "api/ctl2", "Pacemaker manages the service behind api/ctl2",
 		  NULL },
 		{ "10.0.0.2:7777", "api/ctl2", "the service behind api/ctl2 is unknown", NULL },

@@ -53,12 +53,13 @@ static struct plan *plan;
 
 static const char *report(const struct site *site, bool is_first)
 {
-	const char *haproxy =
-		arena_printf(arena,
-			     "proxy %s   0 -1\nbind 10.0.0.9 80\n%sdaemon haproxy "
-			     "running\n%ssocket 10.0.0.9 80 any\n",
-			     is_first ? "shop" : "store", site->redispatches ? "redispatch\n" : "",
-			     text_or(site->runner, "unit p.service none\n"));
+	const char *haproxy = arena_printf(arena,
+					   "host n%d unknown running /h.cfg \nproxy %s   0 "
+					   "-1\nbind 10.0.0.9 80\n%sdaemon haproxy "
+					   "running\n%ssocket 10.0.0.9 80 any\n",
+					   is_first ? 1 : 2, is_first ? "shop" : "store",
+					   site->redispatches ? "redispatch\n" : "",
+					   text_or(site->runner, "unit p.service none\n"));
 	const char *server =
 		site->hides_owner ? SITE_DAEMON("", "* 81") : SITE_UNIT("q.service", "* 81");
 	if (site->calls != NULL)

@@ -30,9 +30,10 @@
 #define WITH(vip, other) \
 	"<rsc_colocation id='c' rsc='" vip "' with-rsc='" other "' score='INFINITY'/>"
 
-#define HOLDS(address)                  "address " address "\n"
-#define HOST(name, keepalived, haproxy) "host " name " " keepalived " " haproxy " /h.cfg \n"
-#define CONF(address)                   "proxy web   0 -1\nbind " address " 80\n"
+#define HOLDS(address) "address " address "\n"
+#define HOST(name, keepalived, haproxy) \
+	"host " name " " keepalived " " haproxy " /etc/haproxy/haproxy.cfg \n"
+#define CONF(address) "proxy web   0 -1\nbind " address " 80\n"
 #define HAPROXY_FOR(address, family) \
 	CONF(address) \
 	"daemon haproxy running\nunit q.service none\nsocket " address " 80 " family "\n"

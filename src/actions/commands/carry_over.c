@@ -11,7 +11,7 @@
 #include "actions/commands/servers.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "model/names.h"
+#include "model/inventory/links.h"
 #include "model/server_state.h"
 #include "model/statement.h"
 
@@ -202,22 +202,13 @@ static void carry_over_await(struct plan *plan, const struct snapshot_source *fr
 	wait->go_on = wait->needed = true;
 }
 
-static bool carry_over_is_local(const struct cluster_proxy *server)
-{
-	char host[NAMES_MAX];
-	char key[ADDRESS_KEY_SIZE];
-	const char *address = text_or(server->row->texts[HAP_ADDR], "");
-	return same_text(address, "unix") || (address_host(address, host, sizeof(host)) &&
-					      address_key(host, key) && address_key_is_local(key));
-}
-
 /* On another host, a loopback address or UNIX socket is another server. */
 static bool carry_over_is_shared(const struct cluster_proxy *server,
 				 const struct snapshot_source *from,
 				 const struct snapshot_source *to)
 {
 	return carry_over_is_server_of(server, from->instance) &&
-	       (from == to || !carry_over_is_local(server));
+	       (from == to || !links_is_local(server));
 }
 
 bool carry_over_add(const struct cluster *c, struct plan *plan, const struct snapshot_source *from,

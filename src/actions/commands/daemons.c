@@ -18,13 +18,11 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "model/bundle.h"
 #include "model/cib.h"
 #include "model/haproxy.h"
-#include "model/inventory/links.h"
+#include "model/inventory/runner.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
-#include "model/profile_agents.h"
 #include "model/profile_names.h"
 #include "model/tri.h"
 #include "model/units/managed.h"
@@ -55,78 +53,6 @@ static const struct network_host *daemons_find_host(const struct command_input *
 			  input->values[0]);
 }
 
-/* The instance of Pacemaker's HAProxy on the node, or CLUSTER_NONE. */
-static size_t daemons_find_resource(const struct command_input *input)
-{
-	const struct cluster *c = input->cluster;
-	for (size_t i = 0; i < c->balancer_count; i++) {
-		const struct pcmk_resource *r = c->resources[c->balancers[i]].pcmk;
-		if (r->node_count > 0 && same_text(r->nodes[0], input->values[0]))
-			return c->balancers[i];
-	}
-	return CLUSTER_NONE;
-}
-
-/* The bundle whose container is the node's HAProxy, or NULL. */
-static const struct cluster_resource *daemons_find_bundle(const struct command_input *input)
-{
-	struct replica replica;
-	if (!bundle_replica(input->cluster->pacemaker, daemons_find_resource(input), &replica) ||
-	    replica.inner != CLUSTER_NONE)
-		return NULL;
-	const struct cluster_resource *bundle = &input->cluster->resources[replica.bundle];
-	return profile_agents_has(bundle->pcmk->bundle_type, AGENT_DOCKER_CLI) ? bundle : NULL;
-}
-
-/* What runs an HAProxy. Each member can be NULL. */
-struct haproxy_runner {
-	const char *unit; /* without ".service" */
-	const char *container;
-	const char *engine;
-};
-
-static struct haproxy_runner daemons_observe_runner(const struct cluster *c,
-						    const struct network_host *host,
-						    struct arena *arena)
-{
-	const struct link_owner *owner =
-		host->haproxy == NULL ? NULL : links_of_instance(c, host->haproxy->instance).owner;
-	struct haproxy_runner runner = { 0 };
-	if (owner == NULL)
-		return runner;
-	const struct network_daemon *daemon = owner->daemon;
-	const char *suffix = strrchr(text_or(daemon->unit, ""), '.');
-	if (daemon->shared_unit == SHARED_UNIT_NONE && same_text(suffix, ".service") &&
-	    daemon->unit[0] != '-')
-		runner.unit = arena_strndup(arena, daemon->unit, (size_t)(suffix - daemon->unit));
-	if (text_is_choice("podman|docker", daemon->engine)) {
-		runner.container = daemon->container;
-		runner.engine = daemon->engine;
-	}
-	return runner;
-}
-
-/* As its host reports it, or else as Pacemaker is configured. */
-static struct haproxy_runner daemons_find_runner(const struct command_input *input,
-						 const struct network_host *host,
-						 struct arena *arena)
-{
-	const struct cluster *c = input->cluster;
-	const size_t resource = daemons_find_resource(input);
-	const struct cluster_resource *bundle = daemons_find_bundle(input);
-	struct haproxy_runner runner = daemons_observe_runner(c, host, arena);
-	if (runner.unit != NULL || runner.container != NULL)
-		return runner;
-	if (bundle != NULL) {
-		runner.container = c->resources[resource].pcmk->id;
-		runner.engine = bundle->pcmk->bundle_type;
-	} else if (resource == CLUSTER_NONE || text_is_choice("systemd:haproxy|service:haproxy",
-							      c->resources[resource].pcmk->agent)) {
-		runner.unit = facts_haproxy_unit(host->facts);
-	}
-	return runner;
-}
-
 static bool daemons_check_config(const struct network_host *host, struct error *err)
 {
 	if (host == NULL || host->facts->haproxy_error == NULL)
@@ -135,11 +61,13 @@ static bool daemons_check_config(const struct network_host *host, struct error *
 			 host->facts->haproxy_error);
 }
 
-static bool daemons_check_balancer(const struct network_host *host, struct error *err)
+static bool daemons_check_balancer(const struct cluster *cluster, const struct network_host *host,
+				   struct error *err)
 {
-	if (host->haproxy == NULL)
-		return error_set(err, "holter knows of no HAProxy on %s", host->name);
-	return daemons_check_config(host, err);
+	struct arena *arena = arena_new();
+	const bool is_known = runner_is_known(runner_of_haproxy(cluster, host, arena, err));
+	arena_free(arena);
+	return daemons_check_config(host, err) && is_known;
 }
 
 /* The host of a command that applies, and needs one. */
@@ -199,13 +127,20 @@ static struct step *daemons_add_systemctl(const struct command_input *input, str
 }
 
 static struct step *daemons_signal_container(const struct command_input *input, struct plan *plan,
-					     const struct haproxy_runner *runner,
-					     const char *signal)
+					     const struct runner *runner, const char *signal)
 {
 	return DAEMONS_RUN(input, plan,
 			   arena_printf(plan->arena, "send SIG%s to %s", signal, runner->container),
 			   runner->engine, "kill", arena_printf(plan->arena, "--signal=%s", signal),
 			   "--", runner->container);
+}
+
+static struct step *daemons_add_restart(const struct command_input *input, struct plan *plan,
+					const struct runner *runner, const char *text)
+{
+	if (runner->unit != NULL)
+		return daemons_add_systemctl(input, plan, "restart", runner->unit);
+	return DAEMONS_RUN(input, plan, text, runner->engine, "restart", "--", runner->container);
 }
 
 /* A suspended HAProxy ignores systemd's stop until its timeout. Under Pacemaker that is a failed stop, for which the node is fenced. */
@@ -214,7 +149,7 @@ static void daemons_kill_suspended(const struct command_input *input, struct pla
 	const struct network_host *host = daemons_find_host(input, NULL);
 	if (host == NULL || host->facts->haproxy != PROCESS_SUSPENDED)
 		return;
-	const struct haproxy_runner runner = daemons_find_runner(input, host, plan->arena);
+	const struct runner runner = runner_of_haproxy(input->cluster, host, plan->arena, NULL);
 	if (runner.container != NULL) {
 		/* Otherwise the agent kills it, just before its stop times out. */
 		daemons_signal_container(input, plan, &runner, "KILL")->go_on = true;
@@ -228,13 +163,25 @@ static void daemons_kill_suspended(const struct command_input *input, struct pla
 	DAEMONS_RUN(input, plan, "kill haproxy", "systemctl", "kill", runner.unit, "--signal=KILL");
 }
 
-static void daemons_expect_answer(struct plan *plan, const struct network_host *host)
+/* A command that succeeds proves nothing: it may have reached another process, or none. */
+static void daemons_expect_new_haproxy(struct plan *plan, const struct network_host *host)
 {
-	const struct condition answers = {
-		.kind = CONDITION_ANSWERS,
-		.instance = arena_strdup(plan->arena, host->haproxy->instance),
-	};
-	plan_expect(plan, &answers);
+	const struct section *section = host->haproxy->section;
+	const struct hap_info *info = section == NULL ? NULL : section->data.haproxy->info;
+	struct condition renewed = { .kind = CONDITION_RENEWED,
+				     .instance =
+					     arena_strdup(plan->arena, host->haproxy->instance) };
+	/* With nbproc, each query can reach another process. */
+	if (info != NULL && info->processes <= 1) {
+		renewed.number = info->pid;
+		renewed.uptime_s = info->uptime_s;
+	} else if (host->facts->haproxy_pid != 0) {
+		renewed.place = arena_strdup(plan->arena, host->name);
+		renewed.number = host->facts->haproxy_pid;
+	} else {
+		renewed.kind = CONDITION_ANSWERS;
+	}
+	plan_expect(plan, &renewed);
 }
 
 static bool daemons_can_restart_haproxy(const struct command_input *input, struct error *err)
@@ -242,11 +189,11 @@ static bool daemons_can_restart_haproxy(const struct command_input *input, struc
 	const struct cluster *c = input->cluster;
 	if (c->balancer_count == 0) {
 		const struct network_host *host = daemons_find_host(input, err);
-		return host != NULL && daemons_check_balancer(host, err);
+		return host != NULL && daemons_check_balancer(c, host, err);
 	}
-	const size_t resource = daemons_find_resource(input);
+	const size_t resource = runner_find_resource(c, input->values[0], err);
 	if (resource == CLUSTER_NONE)
-		return error_set(err, "Pacemaker does not run HAProxy on %s", input->values[0]);
+		return false;
 	if (c->resources[resource].pcmk->managed == TRI_FALSE)
 		return error_set(err, "HAProxy on %s is unmanaged", input->values[0]);
 	return daemons_check_config(daemons_find_host(input, NULL), err);
@@ -256,7 +203,8 @@ static bool daemons_can_restart_haproxy(const struct command_input *input, struc
 static void daemons_plan_ban(const struct command_input *input, struct plan *plan)
 {
 	const struct cluster *c = input->cluster;
-	const struct pcmk_resource *r = c->resources[daemons_find_resource(input)].pcmk;
+	const struct pcmk_resource *r =
+		c->resources[runner_find_resource(c, input->values[0], NULL)].pcmk;
 	while (r->parent >= 0)
 		r = c->resources[r->parent].pcmk;
 	const char *id = arena_strdup(plan->arena, r->id);
@@ -287,8 +235,10 @@ static void daemons_plan_ban(const struct command_input *input, struct plan *pla
 		plan_expect(plan, &there);
 	else /* only the preview knows where it starts: see actions/successors.h */
 		plan->renews = NULL;
-	if (plan->renews != NULL)
-		carry_over_plan(input, plan, daemons_known_host(input)->haproxy);
+	if (plan->renews == NULL)
+		return;
+	carry_over_plan(input, plan, daemons_known_host(input)->haproxy);
+	daemons_expect_new_haproxy(plan, daemons_known_host(input));
 }
 
 /* Whether a failing check keeps a VIP off a host whose priority is otherwise the higher one. */
@@ -348,18 +298,13 @@ static bool daemons_plan_haproxy_restart(const struct command_input *input, stru
 	if (host->facts->keepalived != PROCESS_STOPPED &&
 	    host->facts->keepalived != PROCESS_SUSPENDED)
 		daemons_note_preemption(input, plan, host, true);
-	const struct haproxy_runner runner = daemons_find_runner(input, host, plan->arena);
-	struct step *restart;
-	if (runner.unit != NULL)
-		restart = daemons_add_systemctl(input, plan, "restart", runner.unit);
-	else
-		restart = DAEMONS_RUN(input, plan, "restart HAProxy's container", runner.engine,
-				      "restart", "--", runner.container);
-	restart->undo_reason = "a restart cannot be undone";
+	const struct runner runner = runner_of_haproxy(input->cluster, host, plan->arena, NULL);
+	daemons_add_restart(input, plan, &runner, "restart HAProxy's container")->undo_reason =
+		"a restart cannot be undone";
 	plan->restarts_haproxy = plan->renews;
 	if (plan->renews != NULL)
 		carry_over_plan(input, plan, host->haproxy);
-	daemons_expect_answer(plan, host);
+	daemons_expect_new_haproxy(plan, host);
 	return true;
 }
 
@@ -372,29 +317,24 @@ static bool daemons_unit_reloads(const struct network_host *host, const char *un
 static bool daemons_can_reload_haproxy(const struct command_input *input, struct error *err)
 {
 	const struct network_host *host = daemons_find_host(input, err);
-	if (host == NULL || !daemons_check_balancer(host, err))
+	if (host == NULL || !daemons_check_balancer(input->cluster, host, err))
 		return false;
 	if (network_is_haproxy_down(host))
 		return error_set(err, "HAProxy on %s is not running; see haproxy-restart",
 				 host->name);
 	struct arena *arena = arena_new();
-	const struct haproxy_runner runner = daemons_find_runner(input, host, arena);
-	const bool is_known = runner.unit != NULL || runner.container != NULL;
+	const struct runner runner = runner_of_haproxy(input->cluster, host, arena, NULL);
 	const bool reloads = daemons_unit_reloads(host, runner.unit) || runner.container != NULL;
 	arena_free(arena);
-	if (is_known && !reloads)
-		return error_set(err, "%s.service on %s has no ExecReload; use haproxy-restart",
-				 host->facts->haproxy_unit, host->name);
-	return is_known ||
-	       error_set(err, "HAProxy on %s has no known unit or container; see haproxy-restart",
-			 host->name);
+	return reloads || error_set(err, "%s.service on %s has no ExecReload; use haproxy-restart",
+				    host->facts->haproxy_unit, host->name);
 }
 
 /* SIGUSR2 reloads a master process, and the systemd wrapper of older versions. */
 static void daemons_reload_container(const struct command_input *input, struct plan *plan,
-				     const struct haproxy_runner *runner)
+				     const struct runner *runner,
+				     const struct cluster_resource *bundle)
 {
-	const struct cluster_resource *bundle = daemons_find_bundle(input);
 	const struct cib_storage *storage =
 		bundle == NULL || bundle->cib == NULL ? NULL : bundle->cib->storage;
 	daemons_signal_container(input, plan, runner, "USR2");
@@ -418,13 +358,15 @@ static bool daemons_plan_haproxy_reload(const struct command_input *input, struc
 {
 	const struct network_host *host = daemons_known_host(input);
 	plan_summarize(plan, ACTION_OTHER, "reload HAProxy on %s", host->name);
-	const struct haproxy_runner runner = daemons_find_runner(input, host, plan->arena);
+	const struct runner runner = runner_of_haproxy(input->cluster, host, plan->arena, NULL);
+	const struct cluster_resource *bundle = runner_find_bundle(
+		input->cluster, runner_find_resource(input->cluster, host->name, NULL));
 	if (runner.container != NULL &&
-	    (!daemons_unit_reloads(host, runner.unit) || daemons_find_bundle(input) != NULL))
-		daemons_reload_container(input, plan, &runner);
+	    (!daemons_unit_reloads(host, runner.unit) || bundle != NULL))
+		daemons_reload_container(input, plan, &runner, bundle);
 	else
 		daemons_add_systemctl(input, plan, "reload", runner.unit);
-	daemons_expect_answer(plan, host);
+	daemons_expect_new_haproxy(plan, host);
 	plan->renews = arena_strdup(plan->arena, host->haproxy->instance);
 	carry_over_plan(input, plan, host->haproxy);
 	plan_note_add(plan, "open connections finish in the old process");
@@ -434,9 +376,15 @@ static bool daemons_plan_haproxy_reload(const struct command_input *input, struc
 static bool daemons_can_restart_keepalived(const struct command_input *input, struct error *err)
 {
 	const struct network_host *host = daemons_find_host(input, err);
-	if (host != NULL && host->facts->instance_count == 0)
+	if (host == NULL)
+		return false;
+	if (host->facts->instance_count == 0)
 		return error_set(err, "keepalived has no VRRP instance on %s", host->name);
-	return host != NULL;
+	struct arena *arena = arena_new();
+	const bool is_known = runner_is_known(runner_of_keepalived(host, arena));
+	arena_free(arena);
+	return is_known ||
+	       error_set(err, "keepalived on %s has no unit or container of its own", host->name);
 }
 
 static bool daemons_plan_keepalived_restart(const struct command_input *input, struct plan *plan,
@@ -457,11 +405,14 @@ static bool daemons_plan_keepalived_restart(const struct command_input *input, s
 			  host->name);
 	}
 	daemons_note_preemption(input, plan, host, !network_is_haproxy_down(host));
-	const char *unit = network_keepalived_unit(host);
-	const char *suffix = strrchr(unit, '.');
-	if (suffix != NULL)
-		unit = arena_strndup(plan->arena, unit, (size_t)(suffix - unit));
-	daemons_add_systemctl(input, plan, "restart", unit);
+	const struct runner runner = runner_of_keepalived(host, plan->arena);
+	daemons_add_restart(input, plan, &runner, "restart keepalived's container");
+	const struct condition renewed = { .kind = CONDITION_RENEWED,
+					   .place = arena_strdup(plan->arena, host->name),
+					   .number = host->facts->keepalived_pid };
+	/* The node package of 1.1.0 reports no PID. */
+	if (renewed.number != 0 || host->facts->keepalived == PROCESS_STOPPED)
+		plan_expect(plan, &renewed);
 	return true;
 }
 

@@ -18,6 +18,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/inventory/former_primary.h"
+#include "model/inventory/runner.h"
 #include "model/network/old_sessions.h"
 #include "model/tri.h"
 #include "model/units/restartable.h"
@@ -69,6 +70,10 @@ static bool service_find(const struct command_input *input, struct service_targe
 		const struct node_service *service = restartable.service;
 		if (!restartable_check(c, server, &restartable, err))
 			ok = false;
+		else if (runner_is_out_of_sight(c, server))
+			ok = error_set(err,
+				       "%s is on the host of HAProxy %s, whose socket is forwarded",
+				       input->values[0], server->instance);
 		else if (out->service != NULL && !service_is_same(service, out->service))
 			ok = error_set(err, "%s is served by several units; specify BACKEND/SERVER",
 				       input->values[0]);
@@ -368,11 +373,6 @@ static void service_add_notes(struct plan *plan, const struct service_target *ta
 {
 	const struct node_service *s = target->service;
 	const char *name = service_unit_name(s);
-	/* If the guess is wrong, only a unit that runs has something to lose. */
-	if (s->found == SERVICE_GUESSED)
-		(service_is_down(s) ? plan_note_add : plan_warn)(
-			plan, "%s was guessed by name: nothing is listening on the port of %s/%s",
-			name, target->server->row->proxy, target->server->row->name);
 	for (size_t i = 0; i < s->shares.count; i++)
 		plan_note_add(plan, "%s also stops, because it is served by %s too",
 			      s->shares.items[i], name);

@@ -17,6 +17,7 @@
 #include "diagnosis/causes/causes.h"
 #include "model/bundle.h"
 #include "model/inventory/links.h"
+#include "model/inventory/runner.h"
 #include "model/names.h"
 #include "model/network/chain.h"
 #include "model/network/endpoints.h"
@@ -217,7 +218,8 @@ static void daemon_list_add_host(struct daemon_list_search *s, const struct netw
 {
 	const struct link_host *host = links_find_host(s->cluster, reporter->name);
 	const struct network_facts *facts = reporter->facts;
-	if (reporter->haproxy != NULL || facts->haproxy != PROCESS_UNKNOWN) {
+	if ((reporter->haproxy != NULL || facts->haproxy != PROCESS_UNKNOWN) &&
+	    !runner_is_unmatched(reporter)) {
 		const struct server_link link = links_of_instance(
 			s->cluster,
 			reporter->haproxy == NULL ? reporter->name : reporter->haproxy->instance);

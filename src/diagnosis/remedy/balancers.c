@@ -102,6 +102,13 @@ void remedy_for_down_haproxy(struct remedy_finder *f)
 	balancers_put_haproxy_restart(f, host);
 }
 
+/* A host reports on only one HAProxy, which its commands then mean. */
+static bool balancers_has_other_haproxy(const struct cluster *c, const char *node)
+{
+	const struct network_host *host = network_host_of_node(c, map_get(&c->names, node));
+	return host != NULL && host->haproxy != NULL;
+}
+
 void remedy_for_hung_haproxy(struct remedy_finder *f)
 {
 	const struct problem *p = f->problem;
@@ -121,7 +128,7 @@ void remedy_for_hung_haproxy(struct remedy_finder *f)
 		remedy_put_advice(f);
 	else if (host != NULL)
 		balancers_put_haproxy_restart(f, host);
-	else
+	else if (!balancers_has_other_haproxy(f->cluster, p->about.node))
 		remedy_do(f, DO_HAPROXY_RESTART, p->about.node)->risk = REMEDY_RISK_STOPS;
 }
 

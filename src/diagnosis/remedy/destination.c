@@ -9,16 +9,17 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/advice.h"
 #include "model/bundle.h"
+#include "model/inventory/runner.h"
+#include "model/network/daemon_use.h"
 #include "model/network/network.h"
 #include "model/profile.h"
 #include "model/units/log_step.h"
-
-#define PACKAGED_HAPROXY_CONF "/etc/haproxy/haproxy.cfg"
 
 /* The index of the word after an option; 0: there is none. */
 static size_t destination_find_value(const struct names *words, const char *option)
@@ -199,15 +200,93 @@ static void destination_name_files(const struct network_facts *facts, struct rem
 {
 	for (size_t i = 1; facts->haproxy_conf != NULL && i < step->words.count; i++) {
 		/* One file of several is no configuration, so leave a longer list as it is. */
-		if (same_text(step->words.items[i], PACKAGED_HAPROXY_CONF) &&
+		if (same_text(step->words.items[i], DAEMON_USE_HAPROXY_FILE) &&
 		    facts->more_confs.count == 0)
 			destination_set_word(step, i, facts->haproxy_conf, arena);
+	}
+}
+
+/* Whether a step reads the unit, log or file that HAProxy usually has. */
+static bool destination_assumes_haproxy(const struct remedy_step *step)
+{
+	for (size_t i = 0; i < step->words.count; i++) {
+		if (text_is_choice("haproxy|/var/log/haproxy.log|" DAEMON_USE_HAPROXY_FILE,
+				   step->words.items[i]))
+			return true;
+	}
+	return false;
+}
+
+/* Only the operator knows how to reach a daemon whose unit or container is unknown. */
+static void destination_leave_to_operator(struct remedy_step *step, const char *verb,
+					  const struct network_host *host, bool is_haproxy,
+					  struct arena *arena)
+{
+	const char *text =
+		is_haproxy && host->haproxy != NULL
+			? arena_printf(arena, "find what runs HAProxy %s, and %s it",
+				       host->haproxy->instance, verb)
+			: arena_printf(arena, "find what runs %s on %s, and %s it",
+				       is_haproxy ? "HAProxy" : "keepalived", host->name, verb);
+	const enum remedy_risk risk = step->risk;
+	*step = remedy_manual(MANUAL_OTHER, NULL, host->name, text);
+	step->risk = risk;
+}
+
+static struct runner destination_find_runner(const struct cluster *cluster,
+					     const struct network_host *host, bool is_haproxy,
+					     struct arena *arena)
+{
+	return is_haproxy ? runner_of_haproxy(cluster, host, arena, NULL)
+			  : runner_of_keepalived(host, arena);
+}
+
+/* holter would refuse its own command without a proven target. */
+static void destination_check_action(const struct cluster *cluster, struct remedy_step *step,
+				     struct arena *arena)
+{
+	const bool is_reload = step->action == DO_HAPROXY_RELOAD;
+	const bool is_haproxy = is_reload || step->action == DO_HAPROXY_RESTART;
+	if (!is_haproxy && step->action != DO_KEEPALIVED_RESTART)
+		return;
+	const struct network_host *host = destination_find_host(cluster, step);
+	if (host == NULL)
+		return;
+	const bool is_known =
+		step->action == DO_HAPROXY_RESTART && cluster->balancer_count > 0
+			? runner_find_resource(cluster, host->name, NULL) != CLUSTER_NONE
+			: runner_is_known(
+				  destination_find_runner(cluster, host, is_haproxy, arena));
+	if (!is_known)
+		destination_leave_to_operator(step, is_reload ? "reload" : "restart", host,
+					      is_haproxy, arena);
+}
+
+/* "systemctl restart haproxy" and "systemctl stop keepalived" assume the packaged unit. */
+static void destination_name_runner(const struct cluster *cluster, const struct network_host *host,
+				    struct remedy_step *step, struct arena *arena)
+{
+	const char *const *words = step->words.items;
+	if (step->words.count != 3 || !same_text(words[0], "systemctl") ||
+	    !text_is_choice("haproxy|keepalived", words[2]))
+		return;
+	const bool is_haproxy = same_text(words[2], "haproxy");
+	const struct runner runner = destination_find_runner(cluster, host, is_haproxy, arena);
+	if (runner.unit != NULL) {
+		destination_set_word(step, 2, runner.unit, arena);
+	} else if (runner.container != NULL) {
+		const char *const command[] = { runner.engine, words[1], runner.container, NULL };
+		step->words.items =
+			arena_copy(arena, command, ARRAY_SIZE(command), sizeof(*command));
+	} else {
+		destination_leave_to_operator(step, words[1], host, is_haproxy, arena);
 	}
 }
 
 bool destination_resolve(const struct cluster *cluster, struct remedy_step *step,
 			 struct arena *arena)
 {
+	destination_check_action(cluster, step, arena);
 	if (step->action != DO_NOTHING || step->words.count == 0)
 		return true;
 	if (!remedy_enter_replica(cluster, step, arena))
@@ -216,12 +295,14 @@ bool destination_resolve(const struct cluster *cluster, struct remedy_step *step
 	if (host == NULL)
 		return remedy_is_valid(step);
 	destination_join_server(host->facts, step, arena);
-	if (step->kind == REMEDY_INSPECT) {
-		destination_name_files(host->facts, step, arena);
-		if (!destination_name_unit(cluster, host->facts, step, arena))
-			return false;
+	if (step->kind != REMEDY_INSPECT) {
+		destination_name_runner(cluster, host, step, arena);
+		return remedy_is_valid(step);
 	}
-	return remedy_is_valid(step);
+	if (runner_is_unmatched(host) && destination_assumes_haproxy(step))
+		return false;
+	destination_name_files(host->facts, step, arena);
+	return destination_name_unit(cluster, host->facts, step, arena) && remedy_is_valid(step);
 }
 
 static const struct remedy_step *destination_resolve_advised(const struct cluster *cluster,
@@ -233,7 +314,8 @@ static const struct remedy_step *destination_resolve_advised(const struct cluste
 	struct remedy_step step = *advised;
 	if (!destination_resolve(cluster, &step, arena))
 		return NULL;
-	if (step.node == advised->node && step.words.items == advised->words.items)
+	if (step.kind == advised->kind && step.node == advised->node &&
+	    step.words.items == advised->words.items)
 		return advised;
 	return advice_keep(arena, step);
 }

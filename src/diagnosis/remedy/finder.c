@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/text.h"
+#include "model/inventory/runner.h"
 #include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/tri.h"
@@ -67,6 +68,10 @@ void remedy_put_config_fix(struct remedy_finder *f, const char *instance, const 
 	if (host != NULL && host->facts->haproxy_error != NULL)
 		path = text_or(facts_find_invalid_file(host->facts, f->arena), path);
 	const char *node = host == NULL ? instance : host->name;
+	if (known != NULL && runner_is_unmatched(known)) {
+		path = "haproxy.cfg";
+		node = instance;
+	}
 	if (text == NULL)
 		text = remedy_text(f, "fix %s on %s", path, text_or(node, "each load balancer"));
 	struct remedy_step *step = remedy_manual_step(f, MANUAL_FIX_FILE, path, node, text);

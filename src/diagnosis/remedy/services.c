@@ -15,6 +15,7 @@
 #include "diagnosis/remedy/relays.h"
 #include "model/advice.h"
 #include "model/haproxy.h"
+#include "model/inventory/runner.h"
 #include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
@@ -90,7 +91,9 @@ static void services_add_faulty(struct remedy_finder *f, struct faulty_servers *
 /* A database that runs and fails its check may be a donor, a replica or in recovery, which a restart would undo. */
 static bool services_can_restart(const struct faulty_server *server)
 {
-	return server->restartable.answer == RESTARTABLE_YES && !server->reason.is_of_checker &&
+	const enum restartable_answer answer = server->restartable.answer;
+	return (answer == RESTARTABLE_YES || answer == RESTARTABLE_UNPROVEN) &&
+	       !server->reason.is_of_checker &&
 	       (server->stateful < STATEFUL_YES || service_is_down(server->restartable.service));
 }
 
@@ -124,10 +127,17 @@ static void services_put_restart(struct remedy_finder *f, const struct faulty_se
 				    "if %s was the primary, promote a replica first: after a "
 				    "restart, the replicas would copy its old data",
 				    server->node));
-	struct remedy_step *step = remedy_do(f, DO_SERVICE_RESTART, server->name);
-	step->text =
+	const char *text =
 		remedy_text(f, "%s %s on %s", is_stopped ? "start" : "restart",
 			    text_or(service_name(unit, f->scratch), server->name), server->node);
+	if (server->restartable.answer == RESTARTABLE_UNPROVEN ||
+	    runner_is_out_of_sight(f->cluster, server->proxy)) {
+		remedy_repair(f, MANUAL_OTHER, server->name, server->node,
+			      "%s, if that is the service behind %s", text, server->name);
+		return;
+	}
+	struct remedy_step *step = remedy_do(f, DO_SERVICE_RESTART, server->name);
+	step->text = text;
 	step->node = server->node;
 	step->server = server->proxy;
 	step->unit = unit->unit;
@@ -136,8 +146,7 @@ static void services_put_restart(struct remedy_finder *f, const struct faulty_se
 	if (hap_gets_clients(server->proxy->row))
 		remedy_set_goal(step, GOAL_PROBLEM_GONE, NULL);
 	if (server->is_serving ||
-	    (!service_is_down(unit) &&
-	     (unit->found == SERVICE_GUESSED || unit->shares.count + unit->stops.count > 0)))
+	    (!service_is_down(unit) && unit->shares.count + unit->stops.count > 0))
 		step->risk = REMEDY_RISK_STOPS;
 }
 

@@ -169,6 +169,15 @@ static const struct link_host *links_host_of_instance(const struct cluster *clus
 	return links_find_host(cluster, instance);
 }
 
+bool links_is_local(const struct cluster_proxy *server)
+{
+	char host[NAMES_MAX];
+	char key[ADDRESS_KEY_SIZE];
+	const char *address = text_or(server->row->texts[HAP_ADDR], "");
+	return same_text(address, "unix") || (address_host(address, host, sizeof(host)) &&
+					      address_key(host, key) && address_key_is_local(key));
+}
+
 static const struct link_host *links_host_of_address(const struct cluster *cluster,
 						     const struct cluster_proxy *server,
 						     const char *key)
@@ -286,8 +295,8 @@ static int links_rate_haproxy(const struct link_listener *listener)
 	    links_is_removed(listener))
 		return 0;
 	const bool is_ours = facts != NULL && links_is_bound_by(facts, &listener->socket.at);
-	if (!is_ours && facts != NULL && facts->haproxy == PROCESS_STOPPED &&
-	    listener->item == NULL)
+	/* Whatever listens while ours is stopped is another, even on the same port. */
+	if (facts != NULL && facts->haproxy == PROCESS_STOPPED && listener->item == NULL)
 		return 0;
 	return 1 + (listener->item == NULL) + 2 * is_ours;
 }
@@ -308,6 +317,22 @@ const struct link_listener *links_find_haproxy(const struct link_host *host)
 	return best;
 }
 
+bool links_reads_host(const struct snapshot_source *source)
+{
+	return source->section_kind == SECTION_HAPROXY && text_is_choice("unix|ssh", source->kind);
+}
+
+/* Whether a host has found no process for an instance's socket. Its only HAProxy may be another. */
+static bool links_is_unmatched(const struct cluster *cluster, const struct link_host *host,
+			       const char *instance)
+{
+	const struct snapshot_source *source = FIND_BY(
+		cluster->snapshot->sources, cluster->snapshot->source_count, instance, instance);
+	return source != NULL && links_reads_host(source) && host->facts != NULL &&
+	       ((host->facts->haproxy == PROCESS_UNKNOWN && host->facts->proxy_count == 0) ||
+		network_find_host(cluster, instance) == NULL);
+}
+
 struct server_link links_of_instance(const struct cluster *cluster, const char *instance)
 {
 	const struct cluster_instance *read =
@@ -316,7 +341,10 @@ struct server_link links_of_instance(const struct cluster *cluster, const char *
 	const size_t node = read == NULL ? CLUSTER_NONE : read->node;
 	struct server_link link = links_begin(node, node == CLUSTER_NONE ? GAP_HOST : GAP_REPORT);
 	if (host != NULL)
-		link = links_follow(cluster, host, links_find_haproxy(host));
+		link = links_follow(cluster, host,
+				    links_is_unmatched(cluster, host, instance)
+					    ? NULL
+					    : links_find_haproxy(host));
 	if (link.gap != GAP_NONE && read != NULL && read->resource != CLUSTER_NONE) {
 		link.basis = LINK_INFERRED;
 		link.leaf = read->resource;

@@ -93,6 +93,9 @@ bool links_is_missing(const struct link_listener *listener);
 /* Whether a remembered listener's unit or container was deleted. */
 bool links_is_removed(const struct link_listener *listener);
 
+/* Whether a server is on its HAProxy's own host: at a loopback address or a UNIX socket. */
+bool links_is_local(const struct cluster_proxy *server);
+
 /* What gets a server's requests. */
 struct server_link links_of_server(const struct cluster *cluster,
 				   const struct cluster_proxy *server);
@@ -107,6 +110,9 @@ size_t links_resource_of(const struct cluster *cluster, const struct cluster_pro
 /* What responds to its health check. False unless that is known to have another port. */
 bool links_of_check(const struct cluster *cluster, const struct cluster_proxy *server,
 		    struct server_link *out);
+
+/* Whether a source is an HAProxy that is read on its own host, which can then tell its process. */
+bool links_reads_host(const struct snapshot_source *source);
 
 /* What runs an HAProxy, also one that has never responded. */
 struct server_link links_of_instance(const struct cluster *cluster, const char *instance);

@@ -79,7 +79,9 @@ static enum restartable_answer restartable_decide(const struct cluster *cluster,
 	if (cluster->pacemaker == NULL &&
 	    (service->clustered || restartable_expects_status(cluster)))
 		return RESTARTABLE_NO_STATUS;
-	return managed_needs_cib(cluster, service) ? RESTARTABLE_NO_CIB : RESTARTABLE_YES;
+	if (managed_needs_cib(cluster, service))
+		return RESTARTABLE_NO_CIB;
+	return service->found == SERVICE_GUESSED ? RESTARTABLE_UNPROVEN : RESTARTABLE_YES;
 }
 
 struct restartable restartable_judge(const struct cluster *cluster,
@@ -205,6 +207,11 @@ static bool restartable_refuse(const struct cluster *cluster, const struct resta
 				 "a resource agent may manage %s, but the CIB is unavailable: use "
 				 "a Pacemaker source that provides it",
 				 names->owner);
+	case RESTARTABLE_UNPROVEN:
+		return error_set(err,
+				 "%s on %s is only a guess for the service behind %s: if that is "
+				 "right, restart it manually",
+				 names->owner, names->node, names->server);
 	}
 	return restartable_refuse_unreported(cluster, names, err);
 }

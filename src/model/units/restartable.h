@@ -25,6 +25,7 @@ enum restartable_answer {
 	RESTARTABLE_HAS_DEPENDENT, /* systemd would also restart a resource, or Pacemaker itself */
 	RESTARTABLE_NO_STATUS, /* Pacemaker may manage it, and its status is unknown */
 	RESTARTABLE_NO_CIB, /* an agent may manage it, and its parameters are unknown */
+	RESTARTABLE_UNPROVEN, /* only its name ties the unit to the server */
 };
 
 struct restartable {
