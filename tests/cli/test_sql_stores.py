@@ -269,9 +269,10 @@ class Mysql(Stores):
         self.assertEqual(self.sql(3306, "select 1"), "1")
 
     def test_root_is_not_guessed_if_the_policy_is_encrypted(self):
-        self.sh(f"""mkdir /mnt/upper /mnt/work; cd {MYSQL}/..; mount -t overlay -o lowerdir=.,upperdir=/mnt/upper,workdir=/mnt/work none $PWD; cd $PWD
+        self.sh(f"""mkdir /mnt/upper /mnt/work; install -d -o mysql /mnt/keys; install -o mysql /dev/null /mnt/keys/ring
+                    cd {MYSQL}/..; mount -t overlay -o lowerdir=.,upperdir=/mnt/upper,workdir=/mnt/work none $PWD; cd $PWD
                     echo '{{"components": "file://component_keyring_file"}}' >bin/mysqld.my
-                    echo '{{"path": "/mnt/3306/keyring", "read_only": false}}' >lib/plugin/component_keyring_file.cnf""")
+                    echo '{{"path": "/mnt/keys/ring", "read_only": false}}' >lib/plugin/component_keyring_file.cnf""")
         self.start(3306)
         self.sql(3306, f"alter tablespace mysql encryption = 'Y'; {self.LOCKOUT}")
         self.password = SECRET
