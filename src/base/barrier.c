@@ -21,6 +21,7 @@ static const struct {
 	[BARRIER_LOGIN] = { "the ssh login was denied",
 			    "check the user name; without a terminal, use a key, and ssh-add if it "
 			    "has a passphrase" },
+	[BARRIER_EXPIRED] = { "the password has expired", "log in once with ssh, and change it" },
 	[BARRIER_SUDO_PASSWORD] = { "sudo needs a password",
 				    "enter it when holter asks on a terminal, " OR_ROLE },
 	[BARRIER_SUDO_REJECTED] = { "sudo rejected the password",

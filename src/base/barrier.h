@@ -12,6 +12,7 @@ enum barrier {
 
 	BARRIER_HOST_KEY, /* unknown or changed */
 	BARRIER_LOGIN,
+	BARRIER_EXPIRED, /* the account's password, even for a login with a key */
 
 	BARRIER_SUDO_PASSWORD, /* holter has none */
 	BARRIER_SUDO_REJECTED,
@@ -23,7 +24,7 @@ enum barrier {
 
 static inline bool barrier_is_ssh(enum barrier barrier)
 {
-	return barrier == BARRIER_HOST_KEY || barrier == BARRIER_LOGIN;
+	return barrier != BARRIER_NONE && barrier < BARRIER_SUDO_PASSWORD;
 }
 
 static inline bool barrier_is_sudo(enum barrier barrier)

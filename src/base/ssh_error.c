@@ -62,6 +62,8 @@ enum barrier ssh_error_find_barrier(const char *message)
 {
 	if (strstr(message, "Host key verification failed") != NULL)
 		return BARRIER_HOST_KEY;
+	if (strstr(message, "Password change required but no TTY") != NULL)
+		return BARRIER_EXPIRED;
 	if (strstr(message, "Permission denied (") != NULL ||
 	    strstr(message, "Too many authentication") != NULL)
 		return BARRIER_LOGIN;
@@ -72,6 +74,16 @@ bool ssh_error_wants_input(const char *message)
 {
 	return fnmatch("*Permission denied (*password*", message, 0) == 0 ||
 	       fnmatch("*Permission denied (*keyboard-interactive*", message, 0) == 0;
+}
+
+bool ssh_error_wants_security_key(const char *message)
+{
+	return fnmatch("*signing failed for *-SK* \"*\": *", message, 0) == 0;
+}
+
+bool ssh_error_is_from_proxy(const char *message)
+{
+	return strstr(message, "Connection closed by") != NULL;
 }
 
 bool ssh_error_is_booting(const char *message)

@@ -28,6 +28,12 @@ enum barrier ssh_error_find_barrier(const char *message);
 /* Whether a host that has denied the login offers a method that takes a password. */
 bool ssh_error_wants_input(const char *message);
 
+/* Whether ssh itself, not an agent, has failed to sign with a security key. */
+bool ssh_error_wants_security_key(const char *message);
+
+/* For a denied login through a proxy: whether it was denied there, and never reached the host. */
+bool ssh_error_is_from_proxy(const char *message);
+
 /* Whether pam_nologin has denied the login, whatever the password. It takes LogLevel=INFO. */
 bool ssh_error_is_booting(const char *message);
 

@@ -31,6 +31,18 @@ Host *
   KexAlgorithms curve25519-sha256
 """
 THREE = "oper@one,oper@two,oper@three"
+LOGIN = r"^(oper@localhost's password|\(oper@localhost\) Password):$"
+INTERACTIVE = "PasswordAuthentication no\nKbdInteractiveAuthentication yes\n"
+# Like OpenSSH 7.4, in which an option of its own, on by default, also turns keyboard-interactive on.
+OLD_SSH = """#!/bin/bash
+case ${*,,} in
+*sessiontype* | *remotecommand* | *knownhostscommand*) echo Bad configuration option >&2; exit 255 ;;
+-g*) /usr/bin/ssh "$@" | grep -v ^sessiontype; exit ;;
+*challengeresponseauthentication=no*) ;;
+*) set -- -oKbdInteractiveAuthentication=yes "$@" ;;
+esac
+exec env --unset=SSH_ASKPASS_REQUIRE /usr/bin/ssh "$@"
+"""
 
 
 class LoginCase(sshd_case.SshdCase):
@@ -98,6 +110,42 @@ class LoginCase(sshd_case.SshdCase):
     def disconnect(self):
         for pid in subprocess.check_output(["pgrep", "--full", "^sshd(-session)?: oper@"]).split():
             os.kill(int(pid), 15)
+
+
+class PasswordCase(LoginCase):
+    def prepare(self, ssh="", sshd="KbdInteractiveAuthentication no\n", pam=PAM, rules="oper ALL = (ALL) NOPASSWD: ALL"):
+        self.put("/etc/pam.d/sshd", pam)
+        self.boot(rules, f"PubkeyAuthentication no\n{ssh}", f"UsePAM yes\n{sshd}")
+
+    def set_password(self, password):
+        subprocess.run(["chpasswd", "--crypt-method=SHA256"], input=f"oper:{password}\n", text=True, check=True)
+
+    def prompts(self, console):
+        return len(re.findall(LOGIN, console.written(), re.MULTILINE))
+
+    def reply(self, console, count, text):
+        wait_until(lambda: self.prompts(console) == count, console.written, console)
+        self.answer(console, LOGIN, text)
+
+    def failures(self):
+        """All hosts share one tally, as with a directory."""
+        return len(re.findall(r"V$", subprocess.check_output(["faillock", "--user", "oper"], text=True), re.MULTILINE))
+
+    def await_logins(self, console, count):
+        wait_until(lambda: self.log("holter").count(": connected") >= count, console.written, console)
+        console.see(r"^( . haproxy:\w+ live ?)+$")
+
+    def await_prompt(self, console, warning):
+        """A console that has run for a while asks only after a key."""
+        if "Press r" in console.see(f"{warning}|Press r to log in"):
+            console.keys("r")
+        console.see(warning)
+
+    def use_ssh(self, script):
+        self.put("/usr/libexec/ssh", script)
+        os.chmod("/usr/libexec/ssh", 0o755)
+        self.addCleanup(os.environ.update, PATH=os.environ["PATH"])
+        os.environ["PATH"] = "/usr/libexec:" + os.environ["PATH"]
 
 
 def await_end(program):

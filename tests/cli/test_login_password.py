@@ -13,51 +13,21 @@ import subprocess
 import overlap
 import sshd_case
 from cli_case import wait_until
-from login_case import ASKS, PAM, PASSWORD, PHRASE, THREE, LoginCase, await_end, find_holter
+from login_case import ASKS, INTERACTIVE, LOGIN, OLD_SSH, PAM, PASSWORD, PHRASE, THREE, PasswordCase, await_end, find_holter
 from test_sudo_password import mappings_with
 
-LOGIN = r"^(oper@localhost's password|\(oper@localhost\) Password):$"
-INTERACTIVE = "PasswordAuthentication no\nKbdInteractiveAuthentication yes\n"
 # pam_stress accepts any answer to a prompt of its own.
 CODE = "STRESS Password:$"
 WITH_CODE = "auth requisite pam_unix.so nodelay\nauth sufficient pam_stress.so\n" + PAM
 
 
-class LoginPassword(LoginCase):
-    def prepare(self, ssh="", sshd="KbdInteractiveAuthentication no\n", pam=PAM, rules="oper ALL = (ALL) NOPASSWD: ALL"):
-        self.put("/etc/pam.d/sshd", pam)
-        self.boot(rules, f"PubkeyAuthentication no\n{ssh}", f"UsePAM yes\n{sshd}")
-
+class LoginPassword(PasswordCase):
     def add_odd_host(self, path, text):
         """The host "odd" has another sshd, which sees this text in that file."""
         pathlib.Path("/etc/ssh/ssh_config").write_text("Host odd\n  Port 23\n" + sshd_case.read("/etc/ssh/ssh_config"))
         self.start("unshare", "--mount", "sh", "-ec", f'mount --bind {self.write("odd", text)} {path}; exec "$@"', "sh", "/usr/sbin/sshd", "-D", "-p", "23",
                    "-f", f"{self.folder.name}/sshd_config", "-E", f"{self.folder.name}/odd.log")
         wait_until(lambda: "listening" in self.log("odd"))
-
-    def set_password(self, password):
-        subprocess.run(["chpasswd", "--crypt-method=SHA256"], input=f"oper:{password}\n", text=True, check=True)
-
-    def prompts(self, console):
-        return len(re.findall(LOGIN, console.written(), re.MULTILINE))
-
-    def reply(self, console, count, text):
-        wait_until(lambda: self.prompts(console) == count, console.written, console)
-        self.answer(console, LOGIN, text)
-
-    def failures(self):
-        """All hosts share one tally, as with a directory."""
-        return len(re.findall(r"V$", subprocess.check_output(["faillock", "--user", "oper"], text=True), re.MULTILINE))
-
-    def await_logins(self, console, count):
-        wait_until(lambda: self.log("holter").count(": connected") >= count, console.written, console)
-        console.see(r"^( . haproxy:\w+ live ?)+$")
-
-    def await_prompt(self, console, warning):
-        """A console that has run for a while asks only after a key."""
-        if "Press r" in console.see(f"{warning}|Press r to log in"):
-            console.keys("r")
-        console.see(warning)
 
     def change_password(self):
         self.addCleanup(self.set_password, PASSWORD)
@@ -85,11 +55,7 @@ class LoginPassword(LoginCase):
 
     def test_it_also_serves_an_ssh_that_cannot_be_forced_to_use_askpass(self):
         self.prepare()
-        self.put("/usr/libexec/ssh", '#!/bin/sh\ncase $* in *SessionType*) echo Bad configuration option >&2; exit 255; esac\n'
-                 'exec env --unset=SSH_ASKPASS_REQUIRE /usr/bin/ssh "$@"\n')
-        os.chmod("/usr/libexec/ssh", 0o755)
-        self.addCleanup(os.environ.update, PATH=os.environ["PATH"])
-        os.environ["PATH"] = "/usr/libexec:" + os.environ["PATH"]
+        self.use_ssh(OLD_SSH)
         self.check_one_prompt()
 
     def test_a_restart_of_sshd_needs_no_question_and_the_password_is_in_one_page(self):

@@ -182,6 +182,98 @@ static void all_that_wait_for_a_host_fail_with_it(void **state)
 	assert_int_equal(calls("master down"), 2);
 }
 
+/* Asks the hosts at once. Returns the number of logins, and the last host's outcome. */
+static int ask_together(struct io_run *run, const char *const hosts[3], struct outcome *last)
+{
+	const char *argv[3][4];
+	struct request requests[3];
+	struct typed_answer answers[3] = { 0 };
+	int logins = 0;
+	io_run_freeze(run, false); /* a link that waits for its turn polls */
+	for (size_t i = 0; i < 3; i++) {
+		requests[i] = on_host(hosts[i], "true", argv[i]);
+		ask(run, &answers[i], &requests[i]);
+	}
+	for (size_t i = 0; i < 3; i++) {
+		char line[64];
+		run_until_done(run, &answers[i]);
+		*last = answers[i].outcome;
+		typed_answer_done(&answers[i]);
+		snprintf(line, sizeof(line), "master %s", hosts[i]);
+		logins += calls(line);
+	}
+	return logins;
+}
+
+static void a_jump_host_that_denies_the_login_is_tried_once(void **state)
+{
+	static const char *const hosts[] = { "a-behind-denied1", "b-behind-denied1",
+					     "c-behind-denied1" };
+	struct outcome last;
+	assert_int_equal(ask_together(*state, hosts, &last), 1);
+	assert_string_equal(last.reason,
+			    "ssh c-behind-denied1: the ssh login was denied, at a jump host");
+	host_access_retry();
+	assert_int_equal(ask_together(*state, hosts, &last), 2);
+}
+
+static void another_hosts_failure_keeps_no_host_out(void **state)
+{
+	static const char *const hosts[][3] = {
+		{ "denied-behind-a", "down-behind-a", "node-behind-a" },
+		{ "a-behind-denied2", "b-behind-denied3", "node-behind-b" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(hosts); i++) {
+		struct outcome last;
+		assert_int_equal(ask_together(*state, hosts[i], &last), 3);
+		assert_int_equal(last.exit_status, 0);
+	}
+}
+
+static bool has_begun_login(void *line)
+{
+	return calls(line) > 0;
+}
+
+static void a_silent_host_does_not_block_its_jump_host(void **state)
+{
+	struct io_run *run = *state;
+	const char *argv[2][4];
+	struct typed_answer answers[2] = { 0 };
+	const struct request silent = on_host("silent-behind-c", "true", argv[0]);
+	const struct request other = on_host("node-behind-c", "true", argv[1]);
+	char line[] = "master silent-behind-c";
+	ask(run, &answers[0], &silent);
+	run_until(run, has_begun_login, line);
+	ask(run, &answers[1], &other);
+	io_run_advance(run, 2000);
+	io_run_freeze(run, false);
+	run_until_done(run, &answers[1]);
+	assert_int_equal(answers[1].outcome.exit_status, 0);
+	io_cancel(answers[0].job);
+	typed_answer_done(&answers[1]);
+}
+
+static void a_proxy_that_is_named_after_its_host_is_not_shared(void **state)
+{
+	static const struct {
+		const char *settings;
+		bool is_shared;
+	} cases[] = {
+		{ "proxyjump gate\n", true },
+		{ "proxyjump gate-%h\n", false },
+		{ "proxycommand ssh -W %h:%p gate\n", true },
+		{ "proxycommand ssh -W %h:%p gate-%n\n", false },
+	};
+	struct arena *arena = arena_new();
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		const char *one = ssh_words_read_settings(cases[i].settings, "one", arena).proxy;
+		const char *two = ssh_words_read_settings(cases[i].settings, "two", arena).proxy;
+		assert_int_equal(strcmp(one, two) == 0, cases[i].is_shared);
+	}
+	arena_free(arena);
+}
+
 static bool is_dropped_up(void *io)
 {
 	return io_host_is_up(io, "dropped");
@@ -580,7 +672,7 @@ static void hosts_with_unusual_connections_answer_as_others(void **state)
 		typed_answer_done(&answer);
 	}
 	assert_int_equal(calls("master theirs"), 1);
-	assert_int_equal(calls("master old"), 2);
+	assert_int_equal(calls("master old"), 1);
 }
 
 /* A request that a server refuses because of its limit of sessions is sent again later. */
@@ -671,6 +763,10 @@ int main(void)
 		SSH_TEST(a_host_has_one_connection),
 		SSH_TEST(ssh_says_why_in_its_own_words),
 		SSH_TEST(all_that_wait_for_a_host_fail_with_it),
+		SSH_TEST(a_jump_host_that_denies_the_login_is_tried_once),
+		SSH_TEST(another_hosts_failure_keeps_no_host_out),
+		SSH_TEST(a_silent_host_does_not_block_its_jump_host),
+		cmocka_unit_test(a_proxy_that_is_named_after_its_host_is_not_shared),
 		SSH_TEST(a_host_that_timed_out_is_not_waited_for_until_it_is_back),
 		SSH_TEST(a_login_hangs_only_in_comparison_with_another),
 		SSH_TEST(a_deadline_tells_what_was_waited_for),

@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/host.h"
+#include "base/io/ssh_proxy.h"
 #include "base/io/tty_prompt.h"
 #include "base/mem.h"
 #include "base/same.h"
@@ -23,8 +24,8 @@
 /* A host that is booting can deny a login that has worked, until sssd or NFS is up. */
 #define FIRST_DENIAL_MS (30 * CLOCK_SECOND_MS)
 
-/* ssh gives up before it authenticates, so the host counts no failure. */
-#define HOST_KEY_MS (10 * CLOCK_SECOND_MS)
+/* For a denial that the host does not count as a failure. */
+#define HARMLESS_DENIAL_MS (10 * CLOCK_SECOND_MS)
 
 /* Lines of "HOST FACT [VALUE]". It has nothing secret. */
 #define VARIABLE "HOLTER_ACCESS"
@@ -44,6 +45,8 @@ static void host_access_export(void)
 			bytes_printf(&text, "%s denied %s\n", host, each->ssh.failure);
 		if (each->ssh.has_changed_key)
 			bytes_printf(&text, "%s changed-key\n", host);
+		if (each->ssh.key != NULL)
+			bytes_printf(&text, "%s key %s\n", host, each->ssh.key);
 		if (each->sudo.is_closed)
 			bytes_printf(&text, "%s no-sudo\n", host);
 	}
@@ -65,6 +68,8 @@ void host_access_inherit(void)
 			host_access_note_denial(access, BARRIER_LOGIN, text_or(value, fact));
 		else if (same_text(fact, "changed-key"))
 			access->ssh.has_changed_key = true;
+		else if (same_text(fact, "key"))
+			host_access_set_key(access, text_or(value, ""));
 		else if (same_text(fact, "no-sudo"))
 			host_access_note_refusal(access, true);
 	}
@@ -198,8 +203,11 @@ void host_access_note_timeout(struct host_access *access, const char *reason)
 void host_access_note_denial(struct host_access *access, enum barrier barrier, const char *reason)
 {
 	int64_t retry_ms = host_access_retry_time();
-	if (barrier == BARRIER_HOST_KEY)
-		retry_ms = clock_mono_ms() + HOST_KEY_MS;
+	/* ssh checks a host key before it authenticates, and sshd an expiry after. But a stored
+	 * password would fail once it has been changed. */
+	if (barrier == BARRIER_HOST_KEY ||
+	    (barrier == BARRIER_EXPIRED && access->ssh.password == NULL))
+		retry_ms = clock_mono_ms() + HARMLESS_DENIAL_MS;
 	else if (access->ssh.has_worked)
 		retry_ms = clock_mono_ms() + FIRST_DENIAL_MS;
 	access->ssh.has_worked = false;
@@ -239,6 +247,22 @@ void host_access_clear_password_failures(const char *user)
 		if (same_text(each->ssh.user, user))
 			each->ssh.failures = 0;
 	}
+}
+
+void host_access_set_key(struct host_access *access, const char *key)
+{
+	free(access->ssh.key);
+	access->ssh.key = xstrdup(key);
+	host_access_export();
+}
+
+void host_access_note_new_key(struct host_access *access)
+{
+	free(access->ssh.key);
+	access->ssh.key = NULL;
+	access->ssh.has_new_key = true;
+	access->ssh.password = NULL;
+	host_access_set_password(access, NULL);
 }
 
 void host_access_set_control(struct host_access *access, const char *control)
@@ -320,6 +344,7 @@ void host_access_hold_denials(void)
 void host_access_retry(void)
 {
 	password_forget_discarded();
+	ssh_proxy_retry();
 	for (struct host_access *each = hosts; each != NULL; each = each->next) {
 		if (each->ssh.barrier != BARRIER_NONE)
 			host_access_clear_failure(each);

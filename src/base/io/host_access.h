@@ -27,7 +27,9 @@ struct host_access {
 		enum barrier barrier; /* BARRIER_NONE: the host is dead */
 		int64_t retry_ms;
 		bool has_worked; /* since the last denial */
-		bool has_changed_key;
+		bool has_changed_key; /* it differs from known_hosts */
+		char *key; /* its fingerprint (base/io/ssh_key.h), or another text if that is unknown; or NULL */
+		bool has_new_key; /* it may have been replaced, so it shares no password with its peers */
 		char *control; /* the socket of a master that took the user's input, or NULL */
 		char *cluster; /* whose login password it may get; NULL: it is not configured */
 		char *user; /* whose password it was last sent, or NULL */
@@ -90,6 +92,12 @@ unsigned host_access_count_failures(const char *user);
 /* Without a verdict, as after a timeout, a host counts only once: it is probably just sick. */
 void host_access_note_password_failure(struct host_access *access, bool has_verdict);
 void host_access_clear_password_failures(const char *user);
+
+/* Copies it. */
+void host_access_set_key(struct host_access *access, const char *key);
+
+/* Takes the host's key and its passwords away. */
+void host_access_note_new_key(struct host_access *access);
 
 /* Copies the path, which may be NULL. */
 void host_access_set_control(struct host_access *access, const char *control);

@@ -19,7 +19,9 @@
 #include "base/io/io_job.h"
 #include "base/io/ssh_agent.h"
 #include "base/io/ssh_auth.h"
+#include "base/io/ssh_key.h"
 #include "base/io/ssh_words.h"
+#include "base/io/tty_prompt.h"
 #include "base/io/wait.h"
 #include "base/log.h"
 #include "base/mem.h"
@@ -49,8 +51,8 @@
 #define HUNG_FACTOR   3
 #define HUNG_CHECK_MS 500
 
-/* How often a link checks whether others have finished trying a password. */
-#define PASSWORD_TURN_MS 20
+/* How often a link checks whether others have finished trying a password or a jump host. */
+#define TURN_MS 20
 
 enum link_state { LINK_DOWN = 0, LINK_CONNECTING, LINK_UP };
 
@@ -83,15 +85,12 @@ struct link {
 	struct ssh_auth auth;
 	const char *doing;
 	enum link_state state;
-	enum ssh_mode way;
-	enum ssh_mode own_way; /* which this ssh supports */
 	bool has_control; /* `own_control` existed when the connection came up */
 	bool greets; /* its shell says something before each answer */
-	struct request settings; /* asks where the person's own master is */
+	struct request settings; /* asks for the user's configuration */
 	struct io_job *asking;
 	struct bytes said; /* the answer */
-	bool is_configured; /* the next member has been read */
-	struct ssh_settings configured;
+	struct ssh_settings configured; /* zeroed until it has been read for this connection */
 	struct request request;
 	struct io_job *master;
 	struct timer limit;
@@ -301,7 +300,9 @@ static void ssh_drop(void *user)
 
 /* Connecting. */
 
-static void link_connect(struct link *link, const char *control);
+static void ssh_log_in(void *user);
+static void ssh_share(struct link *link, const char *control);
+static void ask_settings(struct link *link, const char *const *argv);
 
 /* Stops waiting for a login that hangs. It continues in the background, and may still succeed. */
 static void ssh_check_login(void *user)
@@ -327,13 +328,18 @@ static void ssh_open(void *user)
 	}
 	arena_free(link->words);
 	link->words = arena_new();
+	link->configured = (struct ssh_settings){ 0 };
 	link->connection++;
 	link->begun_ms = clock_mono_ms();
 	timer_stop(&link->watch);
 	if (link->io->login_wait_ms > 0)
 		timer_start(link->io, &link->watch, link->io->login_wait_ms, ssh_check_login, link);
 	ssh_auth_reset(&link->auth);
-	link_connect(link, host_access_of(link->host)->ssh.control);
+	const char *control = host_access_of(link->host)->ssh.control;
+	if (control != NULL)
+		ssh_share(link, control);
+	else
+		ask_settings(link, ssh_settings_argv(link->host, link->words));
 }
 
 /* Requests for a host that has timed out fail at once. To keep that verdict current, the link
@@ -362,47 +368,68 @@ static void ssh_escalate(void *user)
 {
 	struct link *link = user;
 	struct ssh_auth *auth = &link->auth;
-	switch (ssh_auth_advance(auth, link->own_way, link->own_control, link->words)) {
-	case SSH_AUTH_RETRY: link_connect(link, NULL); break;
-	case SSH_AUTH_SHARE: link_connect(link, host_access_of(link->host)->ssh.control); break;
+	switch (ssh_auth_advance(auth, link->own_control, link->words)) {
+	case SSH_AUTH_RETRY: ssh_log_in(link); break;
+	case SSH_AUTH_SHARE: ssh_share(link, host_access_of(link->host)->ssh.control); break;
 	case SSH_AUTH_WAIT:
 		timer_stop(&link->limit); /* those logins have their own */
-		timer_start(link->io, &link->again, PASSWORD_TURN_MS, ssh_escalate, link);
+		timer_start(link->io, &link->again, TURN_MS, ssh_escalate, link);
 		break;
 	case SSH_AUTH_GIVE_UP:
-		link_down(link, auth->refusal);
-		host_access_note_denial(host_access_of(link->host), auth->barrier, auth->refusal);
+		link_down(link, auth->denial.reason);
+		host_access_note_denial(host_access_of(link->host), auth->denial.barrier,
+					auth->denial.reason);
 		break;
 	}
 }
 
 /* A host that lets nobody in without a person may have a connection of that person's. */
+static void ssh_on_denial(struct link *link)
+{
+	if (link->configured.control != NULL)
+		ssh_share(link, link->configured.control);
+	else
+		ssh_escalate(link);
+}
+
+/* First for the host. If holter's own agent may be needed, then for each jump host on the way. */
 static void settings_done(void *user, const struct outcome *outcome)
 {
 	struct link *link = user;
+	struct ssh_settings *configured = &link->configured;
 	link->asking = NULL;
 	bytes_append(&link->said, "", 1);
 	const bool has_run = outcome->transport == TRANSPORT_OK && outcome->exit_status == 0;
-	const char *settings = has_run ? link->said.data : "";
-	const char *path = ssh_control_path(settings, link->words);
-	link->configured = ssh_words_read_settings(settings, link->words);
-	link->is_configured = true;
+	const struct ssh_settings found =
+		ssh_words_read_settings(has_run ? link->said.data : "", link->host, link->words);
 	bytes_reset(&link->said);
-	if (link->auth.barrier == BARRIER_NONE) /* no attempt has been made yet */
-		link_connect(link, NULL);
-	else if (path == NULL)
-		ssh_escalate(link);
+	if (configured->text == NULL) {
+		*configured = found;
+		configured->reports_key &= ssh_key_is_wanted(host_access_of(link->host));
+		configured->lends_agent &= tty_prompt_is_enabled() || ssh_agent_key_count() > 0;
+	} else {
+		configured->lends_agent = found.keeps_agent;
+		configured->skips_agent |= !found.keeps_agent;
+	}
+	if (configured->lends_agent && found.jumps != NULL)
+		ask_settings(link, ssh_words_jump_settings_argv(found.jumps, link->words));
 	else
-		link_connect(link, path);
+		ssh_log_in(link);
 }
 
-static void ask_settings(struct link *link)
+static void connect_limit(void *user);
+
+static void ask_settings(struct link *link, const char *const *argv)
 {
 	static const struct io_callbacks callbacks = { .done = settings_done };
 	struct error err;
+	link->state = LINK_CONNECTING;
+	if (link->configured.text == NULL)
+		timer_start(link->io, &link->limit, CONNECT_LIMIT_MS, connect_limit, link);
 	link->settings = (struct request){
 		.kind = REQUEST_COMMAND,
-		.argv = ssh_settings_argv(link->host, link->words),
+		.argv = argv,
+		.has_no_terminal = true,
 		.timeout_ms = FORWARD_LIMIT_MS,
 		.max_bytes = SETTINGS_MAX_BYTES,
 		.answer = &link->said,
@@ -417,8 +444,8 @@ static void ask_settings(struct link *link)
 static void ssh_miss_master(struct link *link)
 {
 	host_access_set_control(host_access_of(link->host), NULL);
-	if (link->auth.barrier == BARRIER_NONE)
-		link_connect(link, NULL);
+	if (link->auth.denial.barrier == BARRIER_NONE)
+		ask_settings(link, ssh_settings_argv(link->host, link->words));
 	else
 		ssh_escalate(link);
 }
@@ -433,7 +460,7 @@ static void ssh_on_master_errors(void *user, const char *text)
 static void master_done(void *user, const struct outcome *outcome)
 {
 	struct link *link = user;
-	char reason[sizeof(link->auth.refusal)];
+	char reason[sizeof(link->auth.denial.reason)];
 	bool connecting = link->state == LINK_CONNECTING && !link->io->ending;
 	explain(outcome, reason, sizeof(reason));
 	link->master = NULL;
@@ -443,15 +470,10 @@ static void master_done(void *user, const struct outcome *outcome)
 		link_down(link, reason);
 	} else if (connecting && failure == SSH_AUTH_PASSWORD_FAILED) {
 		ssh_escalate(link);
-	} else if (connecting && link->way == SSH_MODE_OWN &&
-		   strstr(outcome->stderr_text, "Bad configuration option") != NULL) {
-		link->own_way = SSH_MODE_OLD;
-		link_connect(link, NULL);
-	} else if (connecting && link->way == SSH_MODE_THEIRS) {
+	} else if (connecting && link->control != link->own_control) {
 		ssh_miss_master(link);
 	} else if (connecting && failure == SSH_AUTH_DENIED) {
-		ssh_auth_note_denial(&link->auth, outcome->stderr_text);
-		ask_settings(link);
+		ssh_on_denial(link);
 	} else if (connecting && ssh_has_timed_out(link, outcome)) {
 		ssh_time_out(link, reason);
 	} else {
@@ -489,42 +511,23 @@ static void connect_limit(void *user)
 	ssh_time_out(link, "connection timed out after 20s");
 }
 
-/* `control` is the socket of a master to share, or NULL. */
-static void link_connect(struct link *link, const char *control)
+static void link_connect(struct link *link, const char *const *argv, const char *const *env)
 {
 	static const struct io_callbacks callbacks = { .frame = master_frame,
 						       .done = master_done,
 						       .errors = ssh_on_master_errors };
 	struct error err;
-	const enum ssh_asks asks = ssh_auth_asks(&link->auth);
-	const bool uses_agent = control == NULL && ssh_agent_key_count() > 0;
 	link->state = LINK_CONNECTING;
 	timer_start(link->io, &link->limit, CONNECT_LIMIT_MS, connect_limit, link);
-	if (uses_agent && !link->is_configured) {
-		ask_settings(link);
-		return;
-	}
-	const char *agent = uses_agent ? ssh_agent_socket(&link->configured) : NULL;
-	const char *variable =
-		uses_agent ? ssh_agent_variable(&link->configured, link->words) : NULL;
-	if (control == NULL) {
-		link->way = link->own_way;
-		link->control = link->own_control;
-		host_access_of(link->host)->ssh.has_changed_key = false;
-	} else {
-		link->way = SSH_MODE_THEIRS;
-		link->control = arena_strdup(link->words, control);
-	}
 	/* A master that was killed has left its socket there, and the next one would hold no connection. */
 	unlink(link->own_control);
 	link->request = (struct request){
 		.kind = REQUEST_STREAM,
-		.argv = ssh_master_argv(link->way, asks, link->host, link->control, agent,
-					link->words),
-		.env = ssh_auth_begin(&link->auth, link->way, link->own_control, variable,
-				      link->words),
+		.argv = argv,
+		.env = env,
 		.has_no_terminal = true,
-		.keeps_last_errors = asks == SSH_ASKS_HOLTER, /* the verdict follows a banner */
+		/* The verdict follows a banner. */
+		.keeps_last_errors = ssh_auth_asks(&link->auth) == SSH_ASKS_HOLTER,
 		.mark = ssh_mark,
 		.max_bytes = SAID_MAX_BYTES,
 	};
@@ -532,6 +535,36 @@ static void link_connect(struct link *link, const char *control)
 	if (link->master == NULL)
 		die("cannot open a connection: %s", err.text);
 	link->auth.master = link->master;
+}
+
+/* `control` is the socket of a master that is open already. */
+static void ssh_share(struct link *link, const char *control)
+{
+	link->control = arena_strdup(link->words, control);
+	link_connect(link, ssh_words_share_argv(link->host, link->control, link->words), NULL);
+}
+
+/* Makes an attempt in the background, with a master of holter's own. */
+static void ssh_log_in(void *user)
+{
+	struct link *link = user;
+	const struct ssh_settings *settings = &link->configured;
+	switch (ssh_auth_take_turn(&link->auth)) {
+	case SSH_AUTH_TURN_NOW: break;
+	case SSH_AUTH_TURN_LATER:
+		timer_start(link->io, &link->again, TURN_MS, ssh_log_in, link);
+		return;
+	case SSH_AUTH_TURN_DENIED: ssh_on_denial(link); return;
+	}
+	const bool uses_agent = ssh_agent_key_count() > 0;
+	const char *agent = uses_agent ? ssh_agent_socket(settings) : NULL;
+	const char *variable = uses_agent ? ssh_agent_variable(settings, link->words) : NULL;
+	link->control = link->own_control;
+	host_access_of(link->host)->ssh.has_changed_key = false;
+	link_connect(link,
+		     ssh_master_argv(settings, ssh_auth_asks(&link->auth), link->host,
+				     link->control, agent, link->words),
+		     ssh_auth_begin(&link->auth, link->control, variable, link->words));
 }
 
 static struct link *link_new(struct io *io, const char *host)

@@ -5,9 +5,11 @@
 
 #include "base/io/ssh_agent.h"
 
+#include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -29,6 +31,10 @@
 /* From the agent protocol (draft-miller-ssh-agent). */
 #define REQUEST_IDENTITIES 11
 #define IDENTITIES_ANSWER  12
+#define REMOVE_IDENTITY    18
+#define HEADER_SIZE        5 /* the length and the type */
+
+#define REPLY_SIZE 65536
 
 /* ssh-agent runs this once it listens, and exits by itself if this is killed. It is often setgid,
  * which clears PR_SET_PDEATHSIG. */
@@ -45,11 +51,12 @@ static bool ssh_agent_await(int fd, int limit_ms)
 	return TEMP_FAILURE_RETRY(poll(&input, 1, limit_ms)) == 1;
 }
 
-/* -1 if no agent listens there. One that does not tell is taken to have a key. */
-static int ssh_agent_count(const char *path)
+/* Returns the length of the reply, 0 if there is none, or -1 if no agent listens there. */
+static ssize_t ssh_agent_call(const char *path, unsigned char type, const void *body, size_t len,
+			      unsigned char reply[static REPLY_SIZE])
 {
-	static const unsigned char request[] = { 0, 0, 0, 1, REQUEST_IDENTITIES };
-	unsigned char reply[9]; /* the length, the type and the count */
+	const unsigned char header[HEADER_SIZE] = { 0, 0, (unsigned char)((len + 1) >> 8),
+						    (unsigned char)(len + 1), type };
 	struct sockaddr_un address = { .sun_family = AF_UNIX };
 	if (path == NULL || path[0] == '\0' || strlen(path) >= sizeof(address.sun_path))
 		return -1;
@@ -59,12 +66,48 @@ static int ssh_agent_count(const char *path)
 		close_fd(&fd);
 		return -1;
 	}
-	const bool has_replied = send(fd, request, sizeof(request), MSG_NOSIGNAL) > 0 &&
-				 ssh_agent_await(fd, REPLY_MS) &&
-				 recv(fd, reply, sizeof(reply), 0) == sizeof(reply) &&
-				 reply[4] == IDENTITIES_ANSWER;
+	ssize_t reply_len = 0;
+	if (send(fd, header, sizeof(header), MSG_NOSIGNAL) > 0 &&
+	    send(fd, body, len, MSG_NOSIGNAL) != -1 && ssh_agent_await(fd, REPLY_MS))
+		reply_len = recv(fd, reply, REPLY_SIZE, 0);
 	close_fd(&fd);
-	return has_replied ? reply[7] << 8 | reply[8] : 1;
+	return MAX(reply_len, 0);
+}
+
+static size_t ssh_agent_read_number(const unsigned char *at)
+{
+	uint32_t number;
+	memcpy(&number, at, sizeof(number));
+	return ntohl(number);
+}
+
+/* -1 if no agent listens there. One that does not tell is taken to have a key. */
+static int ssh_agent_count(const char *path)
+{
+	unsigned char reply[REPLY_SIZE];
+	const ssize_t len = ssh_agent_call(path, REQUEST_IDENTITIES, "", 0, reply);
+	if (len == -1)
+		return -1;
+	if (len < HEADER_SIZE + 4 || reply[4] != IDENTITIES_ANSWER)
+		return 1;
+	return reply[7] << 8 | reply[8];
+}
+
+/* The list is a count, and then a key and a comment for each. Each of those begins with its length,
+ * and so does the name of the type with which a key begins. */
+static void ssh_agent_remove_security_keys(const char *path)
+{
+	unsigned char list[REPLY_SIZE];
+	unsigned char reply[REPLY_SIZE];
+	const ssize_t len = ssh_agent_call(path, REQUEST_IDENTITIES, "", 0, list);
+	for (int64_t at = HEADER_SIZE + 4; at + 8 + 3 <= len;) {
+		const int64_t size = 4 + (int64_t)ssh_agent_read_number(list + at);
+		if (at + size + 4 > len)
+			break;
+		if (memcmp(list + at + 8, "sk-", 3) == 0)
+			ssh_agent_call(path, REMOVE_IDENTITY, list + at, (size_t)size, reply);
+		at += size + 4 + (int64_t)ssh_agent_read_number(list + at + size);
+	}
 }
 
 static void ssh_agent_stop(void)
@@ -118,7 +161,7 @@ static void ssh_agent_start(void)
 
 void ssh_agent_provide(const struct ssh_settings *settings)
 {
-	if (settings->names_agent || ssh_agent_count(getenv(CHILD_AGENT_VARIABLE)) >= 0)
+	if (settings->skips_agent || ssh_agent_count(getenv(CHILD_AGENT_VARIABLE)) >= 0)
 		return;
 	ssh_agent_stop();
 	unsetenv(CHILD_AGENT_VARIABLE);
@@ -130,6 +173,7 @@ void ssh_agent_provide(const struct ssh_settings *settings)
 
 void ssh_agent_note_login(void)
 {
+	ssh_agent_remove_security_keys(getenv(CHILD_AGENT_VARIABLE));
 	const int count = ssh_agent_count(getenv(CHILD_AGENT_VARIABLE));
 	key_count = MAX(count, 0);
 }
@@ -143,12 +187,13 @@ int ssh_agent_key_count(void)
 
 const char *ssh_agent_socket(const struct ssh_settings *settings)
 {
-	return settings->names_agent ? NULL : getenv(CHILD_AGENT_VARIABLE);
+	return settings->skips_agent ? NULL : getenv(CHILD_AGENT_VARIABLE);
 }
 
 const char *ssh_agent_variable(const struct ssh_settings *settings, struct arena *arena)
 {
 	const char *path = ssh_agent_socket(settings);
-	return path == NULL || !settings->jumps ? NULL
-						: arena_printf(arena, "SSH_AUTH_SOCK=%s", path);
+	return path == NULL || !settings->lends_agent
+		       ? NULL
+		       : arena_printf(arena, "SSH_AUTH_SOCK=%s", path);
 }

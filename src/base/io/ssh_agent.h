@@ -13,7 +13,8 @@
 /* Starts the agent for a login on the terminal, unless it runs or the user's own is to be used. */
 void ssh_agent_provide(const struct ssh_settings *settings);
 
-/* Call it after such a login, which may have added a key. */
+/* Call it during and after such a login, which may have added a key. It removes a security key again:
+ * the agent could ask for neither its PIN nor a touch. */
 void ssh_agent_note_login(void);
 
 /* 0 without an agent. */
@@ -22,6 +23,5 @@ int ssh_agent_key_count(void);
 /* The agent's socket for a host with these settings, or NULL. */
 const char *ssh_agent_socket(const struct ssh_settings *settings);
 
-/* "SSH_AUTH_SOCK=..." if a ProxyJump host needs the agent too, or NULL. A ProxyCommand does not get
- * it, because it could forward it. */
+/* "SSH_AUTH_SOCK=..." if a ProxyJump host needs the agent too, or NULL. */
 const char *ssh_agent_variable(const struct ssh_settings *settings, struct arena *arena);

@@ -8,14 +8,13 @@
 
 #include <stdbool.h>
 
-#include "base/barrier.h"
 #include "base/io/ssh_dialog.h"
+#include "base/io/ssh_proxy.h"
 #include "base/io/ssh_words.h"
 #include "base/io/wait.h"
 
 struct ssh_auth {
-	enum barrier barrier; /* BARRIER_NONE until an attempt is denied */
-	char refusal[256]; /* why it was, for the user */
+	struct ssh_denial denial; /* BARRIER_NONE until an attempt is denied */
 	struct io_job *master; /* the caller sets it for each attempt */
 
 	/* Private. */
@@ -24,9 +23,10 @@ struct ssh_auth {
 	const char *host;
 	const struct ssh_settings *settings;
 	int agent_keys; /* ssh_agent_key_count() when the last login began */
+	struct ssh_proxy *proxy; /* that the attempt is trying, or NULL */
+	struct ssh_proxy *denier; /* that has denied the last one, or NULL */
+	const char *control; /* the socket of holter's own master during an attempt */
 	const char *report; /* where the askpass program reports during an attempt */
-	bool has_declined; /* a question of the last attempt */
-	bool wants_input; /* the user could get past the barrier */
 	bool lacks_only_password; /* as far as the denied attempt has shown */
 	bool has_tried_password; /* in the background, for this connection */
 	const struct password *password; /* that is being tried, or NULL */
@@ -34,9 +34,15 @@ struct ssh_auth {
 	struct watch questions; /* of the dialog */
 };
 
+enum ssh_auth_turn {
+	SSH_AUTH_TURN_NOW = 0,
+	SSH_AUTH_TURN_LATER, /* another host is trying the same jump host */
+	SSH_AUTH_TURN_DENIED, /* as that one was; the denial is set */
+};
+
 enum ssh_auth_failure {
 	SSH_AUTH_OTHER = 0, /* nothing suggests a denial */
-	SSH_AUTH_DENIED,
+	SSH_AUTH_DENIED, /* the denial is set */
 	SSH_AUTH_PASSWORD_FAILED, /* a stored password has not led to a login */
 };
 
@@ -47,17 +53,20 @@ enum ssh_auth_step {
 	SSH_AUTH_SHARE, /* the master that the user has just opened, which host_access_of() names */
 };
 
-/* `host` and `settings` must outlast it. `settings` must be filled in before ssh_auth_advance(). */
+/* `host` and `settings` must outlast it. `settings` must be filled in before ssh_auth_take_turn(). */
 void ssh_auth_init(struct ssh_auth *auth, struct io *io, const char *host,
 		   const struct ssh_settings *settings);
 
 /* Forgets the attempts for the previous connection. */
 void ssh_auth_reset(struct ssh_auth *auth);
 
-/* Begins an attempt, and returns its master's environment, with `extra` unless that is NULL.
- * `control` is the socket for a master of holter's own. `arena` must outlast the attempt. */
-const char *const *ssh_auth_begin(struct ssh_auth *auth, enum ssh_mode mode, const char *control,
-				  const char *extra, struct arena *arena);
+/* Whether an attempt may begin. A client of another master is none. */
+enum ssh_auth_turn ssh_auth_take_turn(struct ssh_auth *auth);
+
+/* Begins it, and returns its master's environment, with `extra` unless that is NULL. `control` is
+ * the master's socket. That and `arena` must outlast the attempt. */
+const char *const *ssh_auth_begin(struct ssh_auth *auth, const char *control, const char *extra,
+				  struct arena *arena);
 
 /* How that master must handle questions. */
 enum ssh_asks ssh_auth_asks(const struct ssh_auth *auth);
@@ -67,9 +76,6 @@ void ssh_auth_succeed(struct ssh_auth *auth);
 void ssh_auth_cancel(struct ssh_auth *auth);
 enum ssh_auth_failure ssh_auth_fail(struct ssh_auth *auth, const char *errors);
 
-/* After SSH_AUTH_DENIED: sets the barrier and the refusal. */
-void ssh_auth_note_denial(struct ssh_auth *auth, const char *errors);
-
 /* Chooses the next step once no way without a secret is left. It may prompt the user. */
-enum ssh_auth_step ssh_auth_advance(struct ssh_auth *auth, enum ssh_mode mode, const char *control,
+enum ssh_auth_step ssh_auth_advance(struct ssh_auth *auth, const char *control,
 				    struct arena *arena);

@@ -7,6 +7,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,6 +18,7 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/files/whole_file.h"
@@ -24,6 +26,7 @@
 #include "base/io/host_access.h"
 #include "base/io/password.h"
 #include "base/io/password_loan.h"
+#include "base/io/ssh_key.h"
 #include "base/io/tty_prompt.h"
 #include "base/io/wait.h"
 #include "base/mem.h"
@@ -32,7 +35,7 @@
 #include "base/ssh_error.h"
 #include "base/text.h"
 
-/* The socket's path; empty if there is none. */
+/* The socket's path. Without one, it is "none" if holter has a terminal, and otherwise empty. */
 #define ASKPASS_VARIABLE "HOLTER_ASKPASS"
 
 /* The file that reports a declined question. ssh closes inherited descriptors, and a socket would
@@ -74,11 +77,11 @@ static int ssh_dialog_make_socket(const char *path, int flags, __typeof__(bind) 
 
 /* The askpass program. */
 
-const char *const *ssh_dialog_environment(const struct ssh_dialog *dialog, enum ssh_mode mode,
-					  const char *report, const char *extra,
-					  struct arena *arena)
+const char *const *ssh_dialog_environment(const struct ssh_dialog *dialog,
+					  const struct ssh_settings *settings, const char *report,
+					  const char *extra, struct arena *arena)
 {
-	const char **variables = arena_array(arena, 7, sizeof(*variables));
+	const char **variables = arena_array(arena, 8, sizeof(*variables));
 	size_t count = 0;
 	if (extra != NULL)
 		variables[count++] = extra;
@@ -88,10 +91,16 @@ const char *const *ssh_dialog_environment(const struct ssh_dialog *dialog, enum 
 		return variables;
 	variables[count++] = arena_printf(arena, "SSH_ASKPASS=%s", program_self());
 	variables[count++] = "SSH_ASKPASS_REQUIRE=force";
-	variables[count++] = arena_printf(arena, ASKPASS_VARIABLE "=%s", text_or(dialog->path, ""));
+	variables[count++] =
+		arena_printf(arena, ASKPASS_VARIABLE "=%s",
+			     text_or(dialog->path, tty_prompt_is_enabled() ? "none" : ""));
 	variables[count++] = arena_printf(arena, REPORT_VARIABLE "=%s", text_or(report, ""));
+	/* A security key is left to the user's login: it serves one host at a time, and may wait for
+	 * a touch that nobody would see a request for. */
+	if (!dialog->has_user && tty_prompt_is_possible(false))
+		variables[count++] = "SSH_SK_HELPER=/dev/null";
 	/* Before OpenSSH 8.4, only a display turns askpass on. */
-	if (mode == SSH_MODE_OLD && getenv("DISPLAY") == NULL)
+	if (settings->is_old && getenv("DISPLAY") == NULL)
 		variables[count] = "DISPLAY=none";
 	return variables;
 }
@@ -126,12 +135,10 @@ void ssh_dialog_exit_if_askpass(const char *question)
 	const pid_t ssh = getppid();
 	if (path == NULL || question == NULL)
 		return;
-	/* A mere notice, such as to touch a security key. */
-	if (path[0] != '\0' && same_text(kind, "none"))
-		fprintf(stderr, "%s\n", question);
-	if (kind != NULL)
+	/* A notice, as to touch a security key, is declined only if the user can log in instead. */
+	if (kind != NULL && (path[0] == '\0' || !same_text(kind, "none")))
 		exit(EXIT_FAILURE);
-	if (ssh_dialog_relay(path, question))
+	if (kind == NULL && ssh_dialog_relay(path, question))
 		exit(EXIT_SUCCESS);
 	int report = open(text_or(getenv(REPORT_VARIABLE), ""),
 			  O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
@@ -148,7 +155,7 @@ void ssh_dialog_exit_if_askpass(const char *question)
 static const char *ssh_dialog_realm(const struct host_access *access,
 				    const struct ssh_settings *settings, char out[REALM_SIZE])
 {
-	if (access->ssh.cluster == NULL)
+	if (access->ssh.cluster == NULL || access->ssh.has_new_key)
 		return NULL;
 	snprintf(out, REALM_SIZE, "\nssh %s\n%s", settings->user, access->ssh.cluster);
 	return out;
@@ -213,7 +220,9 @@ static void ssh_dialog_accept(const struct ssh_dialog *dialog)
 	host_access_clear_password_failures(dialog->settings->user);
 	password->accepted_ms = clock_mono_ms();
 	/* It may end with a one-time code, so it is proven only once it has worked twice. */
-	if (dialog->is_typed)
+	if (dialog->has_new_password)
+		password_discard(password, PASSWORD_REJECTED);
+	else if (dialog->is_typed)
 		password->needs_code = dialog->has_other_question;
 	else
 		password->state = PASSWORD_ACCEPTED;
@@ -286,8 +295,9 @@ static bool ssh_dialog_send_password(struct ssh_dialog *dialog, struct io *io, i
 		return false; /* ssh's errors will tell whether the password is to blame */
 	if (dialog->is_pending)
 		ssh_dialog_reject(dialog);
-	/* Only in the background does ssh run with StrictHostKeyChecking=yes. */
-	if (dialog->password == NULL && !(dialog->has_user && dialog->settings->accepts_new_keys))
+	ssh_key_check(dialog->access, dialog->settings, dialog->control, false);
+	/* Only in the background does ssh insist on a known key, whatever its configuration. */
+	if (dialog->password == NULL && !(dialog->has_user && dialog->settings->trusts_any_key))
 		stored = ssh_dialog_find_stored(dialog->access, dialog->settings);
 	if (stored != NULL)
 		dialog->password = stored;
@@ -325,15 +335,19 @@ static bool ssh_dialog_is_from(int fd, pid_t parent, struct arena *arena)
 	       text_has_prefix(name_end + strlen(") S"), arena_printf(arena, " %d ", parent));
 }
 
-/* With keyboard-interactive, ssh has named the login only since OpenSSH 8.5. */
-static bool ssh_dialog_wants_password(const struct ssh_settings *settings, const char *question,
-				      struct arena *arena)
+/* Which of the prompts for the login's password it is, from 1; or 0. With keyboard-interactive, ssh
+ * has named the login only since OpenSSH 8.5. */
+static int ssh_dialog_find_prompt(const struct ssh_settings *settings, const char *question,
+				  struct arena *arena)
 {
 	const char *login = arena_printf(arena, "%s@%s", settings->user, settings->host);
-	return settings->user[0] != '\0' &&
-	       (same_text(question, arena_printf(arena, "%s's password: ", login)) ||
-		same_text(question, arena_printf(arena, "(%s) Password: ", login)) ||
-		same_text(question, "Password: "));
+	const char *const prompts[] = { arena_printf(arena, "%s's password: ", login),
+					arena_printf(arena, "(%s) Password: ", login),
+					"Password: " };
+	int number = ARRAY_SIZE(prompts);
+	while (number > 0 && !same_text(question, prompts[number - 1]))
+		number--;
+	return number;
 }
 
 static bool ssh_dialog_take_question(struct ssh_dialog *dialog, struct io *io, int fd, pid_t master,
@@ -347,8 +361,15 @@ static bool ssh_dialog_take_question(struct ssh_dialog *dialog, struct io *io, i
 	    TEMP_FAILURE_RETRY(poll(&peer, 1, QUESTION_MS)) != 1 ||
 	    recv(fd, question, sizeof(question) - 1, MSG_DONTWAIT) <= 0)
 		return false;
-	if (is_own && ssh_dialog_wants_password(dialog->settings, question, arena))
+	const int prompt = is_own ? ssh_dialog_find_prompt(dialog->settings, question, arena) : 0;
+	/* For the user, ssh repeats a prompt after a wrong password. So another prompt belongs to
+	 * another method (AuthenticationMethods), which may want another password. */
+	if (dialog->prompt == 0 || !dialog->has_user)
+		dialog->prompt = prompt;
+	if (prompt != 0 && prompt == dialog->prompt)
 		return ssh_dialog_send_password(dialog, io, fd, question);
+	dialog->has_new_password |=
+		is_own && fnmatch("*new *password*", question, FNM_CASEFOLD) == 0;
 	dialog->has_other_question |= is_own && !ssh_dialog_is_local(question);
 	tty_prompt_clean(question, strlen(question));
 	return dialog->has_user && ssh_dialog_send_other(io, fd, question);
@@ -380,9 +401,11 @@ bool ssh_dialog_open(struct ssh_dialog *dialog, struct host_access *access,
 		close_fd(&fd);
 		return false;
 	}
-	*dialog = (struct ssh_dialog){
-		.access = access, .settings = settings, .path = path, .listener = fd
-	};
+	*dialog = (struct ssh_dialog){ .access = access,
+				       .settings = settings,
+				       .control = control,
+				       .path = path,
+				       .listener = fd };
 	return true;
 }
 
@@ -393,6 +416,11 @@ bool ssh_dialog_end(struct ssh_dialog *dialog, const char *errors, bool has_decl
 		return true;
 	close_fd(&dialog->listener);
 	unlink(dialog->path);
+	/* sshd reports that only once it has accepted the password. */
+	if (errors != NULL && ssh_error_find_barrier(errors) == BARRIER_EXPIRED) {
+		ssh_key_check(access, dialog->settings, dialog->control, true);
+		errors = NULL;
+	}
 	if (errors == NULL || dialog->has_other_question)
 		access->ssh.needs_code = dialog->has_other_question;
 	/* In the background, another question ends the login before the host has decided. */

@@ -25,20 +25,23 @@ struct ssh_dialog {
 	struct host_access *access; /* NULL: the dialog is not open */
 	const struct ssh_settings *settings;
 	bool has_user; /* between tty_prompt_begin() and tty_prompt_end() */
-	const char *path; /* of the socket */
+	const char *control; /* the master's socket */
+	const char *path; /* of the dialog's */
 	int listener;
 	struct password *password; /* that was last sent, or NULL */
+	int prompt; /* which of the prompts for a password has asked for it, from 1; or 0 */
 	bool is_pending; /* the host has not rejected it */
 	bool is_typed; /* in this dialog */
 	bool has_other_question; /* from the host, such as for a one-time code */
+	bool has_new_password; /* one of those was for a new password */
 };
 
 /* The environment that makes holter ssh's askpass program. Without an open dialog, that declines all
  * questions, because BatchMode does not reach a ProxyJump host. When it declines one, it creates
  * the file `report`. `extra` is one more variable. Either may be NULL. */
-const char *const *ssh_dialog_environment(const struct ssh_dialog *dialog, enum ssh_mode mode,
-					  const char *report, const char *extra,
-					  struct arena *arena);
+const char *const *ssh_dialog_environment(const struct ssh_dialog *dialog,
+					  const struct ssh_settings *settings, const char *report,
+					  const char *extra, struct arena *arena);
 
 /* Whether that program has declined a question since the last call. */
 bool ssh_dialog_take_report(const char *report);
@@ -57,7 +60,7 @@ struct password *ssh_dialog_find_password(const struct host_access *access,
 bool ssh_dialog_is_declined(const struct host_access *access, const struct ssh_settings *settings);
 
 /* Listens beside the master's socket `control`. False if that fails, or if the user has told ssh
- * how to ask. `settings` and `arena` must outlast the dialog. */
+ * how to ask. `settings`, `control` and `arena` must outlast the dialog. */
 bool ssh_dialog_open(struct ssh_dialog *dialog, struct host_access *access,
 		     const struct ssh_settings *settings, const char *control, struct arena *arena);
 

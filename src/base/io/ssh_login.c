@@ -16,10 +16,12 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/files/private_folder.h"
+#include "base/host.h"
 #include "base/io/child.h"
 #include "base/io/host_access.h"
 #include "base/io/ssh_agent.h"
 #include "base/io/ssh_dialog.h"
+#include "base/io/ssh_key.h"
 #include "base/io/tty_prompt.h"
 #include "base/io/wait.h"
 #include "base/mem.h"
@@ -78,19 +80,25 @@ static struct master *ssh_login_get_master(const char *host)
 static void ssh_login_relay_errors(struct pollfd *errors, struct outcome *end)
 {
 	char piece[OUTCOME_STDERR_SIZE / 2];
-	const ssize_t len = read_some(errors->fd, piece, sizeof(piece) - 1);
-	if (len <= 0) {
+	const ssize_t count = read_some(errors->fd, piece, sizeof(piece) - 1);
+	if (count <= 0) {
 		errors->fd = -1;
 		return;
 	}
+	/* ssh begins a notice with a carriage return, and the terminal adds its own. */
+	size_t len = 0;
+	for (ssize_t i = 0; i < count; i++) {
+		piece[len] = piece[i];
+		len += piece[i] != '\r';
+	}
 	piece[len] = '\0';
-	tty_prompt_clean(piece, (size_t)len);
+	tty_prompt_clean(piece, len);
 	tty_prompt_print("%s", piece);
 	/* The reason comes last, after a banner of any length. */
 	size_t used = strlen(end->stderr_text);
-	if (used + (size_t)len >= sizeof(end->stderr_text))
+	if (used + len >= sizeof(end->stderr_text))
 		used = 0;
-	memcpy(end->stderr_text + used, piece, (size_t)len + 1);
+	memcpy(end->stderr_text + used, piece, len + 1);
 }
 
 /* Whether the host has printed the mark and the empty frame. */
@@ -105,6 +113,8 @@ static bool ssh_login_await(struct io *io, struct master *master, int output, in
 	struct bytes greeting = { 0 };
 	bool is_up = false;
 	while (!is_up && greeting.len < GREETING_MAX && tty_prompt_wait(io, fds, ARRAY_SIZE(fds))) {
+		/* The ssh of a jump host can add a key to the agent, too. */
+		ssh_agent_note_login();
 		if (fds[1].revents != 0) {
 			ssh_login_relay_errors(&fds[1], end);
 			continue;
@@ -129,6 +139,18 @@ static bool ssh_login_await(struct io *io, struct master *master, int output, in
 	return is_up;
 }
 
+/* As pipe2(). ssh prints a notice, as to touch a security key, only to a terminal. The user's own
+ * will not do: a host could control it, and the master would go on writing there. */
+static bool ssh_login_open_terminal(int ends[2])
+{
+	const int flags = O_RDWR | O_NOCTTY | O_CLOEXEC;
+	char name[64];
+	ends[0] = posix_openpt(flags);
+	if (unlockpt(ends[0]) == 0 && ptsname_r(ends[0], name, sizeof(name)) == 0)
+		ends[1] = open(name, flags);
+	return ends[1] != -1;
+}
+
 static bool ssh_login_run(struct io *io, struct master *master, const char *const *argv,
 			  const char *const *env, struct outcome *end)
 {
@@ -137,7 +159,7 @@ static bool ssh_login_run(struct io *io, struct master *master, const char *cons
 	int errors[2] = { -1, -1 };
 	struct error err;
 	end->unstarted = pipe2(input, O_CLOEXEC) == -1 || pipe2(output, O_CLOEXEC) == -1 ||
-			 pipe2(errors, O_CLOEXEC) == -1 ||
+			 !ssh_login_open_terminal(errors) ||
 			 !spawn_start(&(struct spawn){ .argv = argv,
 						       .env = env,
 						       .has_no_terminal = !master->has_terminal,
@@ -158,11 +180,12 @@ static bool ssh_login_run(struct io *io, struct master *master, const char *cons
 	return is_up;
 }
 
-const char *ssh_login_ask(struct io *io, enum ssh_mode mode, const char *host,
-			  const struct ssh_settings *settings, struct outcome *end)
+const char *ssh_login_ask(struct io *io, const char *host, const struct ssh_settings *settings,
+			  struct outcome *end)
 {
 	static unsigned count;
 	struct error err;
+	struct host_access *access = host_access_of(host);
 	struct master *master = ssh_login_get_master(host);
 	*end = (struct outcome){ .exit_status = -1 };
 	ssh_login_stop(master);
@@ -174,21 +197,24 @@ const char *ssh_login_ask(struct io *io, enum ssh_mode mode, const char *host,
 
 	tty_prompt_begin(true);
 	ssh_agent_provide(settings);
-	const char *const *argv = ssh_master_argv(mode, SSH_ASKS_USER, host, master->control,
+	const char *const *argv = ssh_master_argv(settings, SSH_ASKS_USER, host, master->control,
 						  ssh_agent_socket(settings), arena);
 	struct ssh_dialog *dialog = &master->dialog;
 	const char *const plain[] = { ssh_agent_variable(settings, arena), NULL };
 	const char *const *env = plain;
-	dialog->has_user =
-		ssh_dialog_open(dialog, host_access_of(host), settings, master->control, arena);
+	dialog->has_user = ssh_dialog_open(dialog, access, settings, master->control, arena);
 	if (dialog->has_user)
-		env = ssh_dialog_environment(dialog, mode, NULL, plain[0], arena);
+		env = ssh_dialog_environment(dialog, settings, NULL, plain[0], arena);
 	/* Before OpenSSH 8.4, ssh uses askpass only without a terminal, which a proxy may need. */
-	master->has_terminal = !dialog->has_user || mode != SSH_MODE_OLD || settings->has_proxy;
+	master->has_terminal = !dialog->has_user || !settings->is_old || settings->proxy != NULL;
 	tty_prompt_print("[holter] logging in to %s\n", host);
+	if (access->ssh.has_new_key && access->ssh.password == NULL)
+		tty_prompt_print("[holter] the host key of %s may have changed\n", host_name(host));
 	const bool is_up = ssh_login_run(io, master, argv, env, end);
 	ssh_agent_note_login();
 	const int status = is_up ? 0 : ssh_login_stop(master);
+	if (is_up)
+		ssh_key_check(access, settings, master->control, true);
 	ssh_dialog_end(dialog, is_up ? NULL : end->stderr_text, false);
 	if (WIFSIGNALED(status) && WTERMSIG(status) == SIGINT)
 		tty_prompt_interrupt();

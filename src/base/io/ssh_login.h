@@ -18,5 +18,5 @@ struct io;
 /* Opens a master on the terminal, which lasts as long as the process. Returns its socket, valid
  * until the next login to this host. NULL with ssh's errors in `end`, which are empty if the user
  * has given up. */
-const char *ssh_login_ask(struct io *io, enum ssh_mode mode, const char *host,
-			  const struct ssh_settings *settings, struct outcome *end);
+const char *ssh_login_ask(struct io *io, const char *host, const struct ssh_settings *settings,
+			  struct outcome *end);

@@ -3,6 +3,7 @@
 
 #include "base/io/ssh_words.h"
 
+#include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -59,8 +60,7 @@ static const char *const *copy_words(const char *const *words, size_t count, str
 	return argv;
 }
 
-/* As a client of an open master the connection needs nobody who could log in. */
-static const char *const *through_theirs(const char *host, const char *control, struct arena *arena)
+const char *const *ssh_words_share_argv(const char *host, const char *control, struct arena *arena)
 {
 	const char *const words[] = {
 		THROUGH_MASTER(control), "-T", "-a", "-x", "--", host, MASTER_COMMAND, NULL,
@@ -72,62 +72,6 @@ static void ssh_words_append(struct vec *argv, const char *const *words)
 {
 	for (; *words != NULL; words++)
 		VEC_PUSH(argv, const char *, *words);
-}
-
-const char *const *ssh_master_argv(enum ssh_mode way, enum ssh_asks asks, const char *host,
-				   const char *control, const char *agent, struct arena *arena)
-{
-	/* Against what would keep the master from running a command, or from holding the connection. */
-	static const char *const plain_session[] = { "-oSessionType=default", "-oStdinNull=no",
-						     "-oForkAfterAuthentication=no", NULL };
-	/* ConnectTimeout would include the user's time at a jump host's prompt. */
-	static const char *const input[][5] = {
-		[SSH_ASKS_NOBODY] = { "-oBatchMode=yes", CONNECT_TIMEOUT, "-oLogLevel=ERROR" },
-		[SSH_ASKS_ASKPASS] = { "-oPasswordAuthentication=no",
-				       "-oKbdInteractiveAuthentication=no", CONNECT_TIMEOUT,
-				       "-oLogLevel=ERROR" },
-		[SSH_ASKS_HOLTER] = { "-oStrictHostKeyChecking=yes", "-oNumberOfPasswordPrompts=1",
-				      CONNECT_TIMEOUT, "-oLogLevel=INFO" },
-		[SSH_ASKS_USER] = { "-oLogLevel=INFO" },
-	};
-	if (way == SSH_MODE_THEIRS)
-		return through_theirs(host, control, arena);
-	const char *const first[] = { "ssh", "-M", "-S", escape(control, "", arena), NULL };
-	const char *const last[] = {
-		"-T",
-		"-a",
-		"-x",
-		"-oServerAliveInterval=5",
-		"-oServerAliveCountMax=3",
-		"-oControlPersist=no",
-		"-oClearAllForwardings=yes",
-		"-oPermitLocalCommand=no",
-		"-oRemoteCommand=none",
-		"-oStreamLocalBindUnlink=yes",
-		"--",
-		host,
-		MASTER_COMMAND,
-		NULL,
-	};
-	struct vec argv = { 0 };
-	ssh_words_append(&argv, first);
-	if (way == SSH_MODE_OWN)
-		ssh_words_append(&argv, plain_session);
-	ssh_words_append(&argv, input[asks]);
-	if (agent != NULL) {
-		VEC_PUSH(&argv, const char *,
-			 arena_printf(arena, "-oIdentityAgent=\"%s\"", escape(agent, "", arena)));
-		VEC_PUSH(&argv, const char *, "-oAddKeysToAgent=yes");
-	}
-	ssh_words_append(&argv, last);
-	VEC_PUSH(&argv, const char *, NULL);
-	return vec_give(&argv, sizeof(const char *), arena);
-}
-
-const char *const *ssh_settings_argv(const char *host, struct arena *arena)
-{
-	const char *const words[] = { "ssh", "-G", "--", host, NULL };
-	return copy_words(words, ARRAY_SIZE(words), arena);
 }
 
 /* `name` ends with a blank. NULL if it is not set. */
@@ -145,31 +89,167 @@ static const char *ssh_words_find_setting(const char *settings, const char *name
 	return arena_strndup(arena, at, strcspn(at, "\r\n"));
 }
 
-const char *ssh_control_path(const char *settings, struct arena *arena)
+/* Overrides what would keep the master from running a command, or from holding the connection.
+ * ssh rejects an option that it does not know, so this names only those that the user has set. */
+static void ssh_words_append_overrides(struct vec *argv, const char *settings, struct arena *arena)
 {
-	const char *path = ssh_words_find_setting(settings, "controlpath ", arena);
-	return path == NULL || path[0] == '\0' || strcmp(path, "none") == 0 ? NULL : path;
+	static const struct {
+		const char *name;
+		const char *value;
+	} plain[] = {
+		{ "remotecommand ", "none" },
+		{ "sessiontype ", "default" },
+		{ "stdinnull ", "no" },
+		{ "forkafterauthentication ", "no" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(plain); i++) {
+		const char *value = ssh_words_find_setting(settings, plain[i].name, arena);
+		if (!same_text(text_or(value, plain[i].value), plain[i].value))
+			VEC_PUSH(argv, const char *,
+				 arena_printf(arena, "-o%s%s", plain[i].name, plain[i].value));
+	}
 }
 
-struct ssh_settings ssh_words_read_settings(const char *settings, struct arena *arena)
+const char *ssh_words_key_file(const char *control, struct arena *arena)
 {
-	const char *agent = ssh_words_find_setting(settings, "identityagent ", arena);
-	const char *adds = ssh_words_find_setting(settings, "addkeystoagent ", arena);
-	const char *checks = ssh_words_find_setting(settings, "stricthostkeychecking ", arena);
-	const char *user = ssh_words_find_setting(settings, "user ", arena);
-	const char *host = ssh_words_find_setting(settings, "hostkeyalias ", arena);
-	if (host == NULL)
-		host = ssh_words_find_setting(settings, "hostname ", arena);
-	struct ssh_settings found = {
-		.names_agent = agent != NULL && !same_text(agent, "SSH_AUTH_SOCK"),
-		.adds_keys = adds != NULL && !text_is_choice("false|no", adds),
-		.jumps = ssh_words_find_setting(settings, "proxyjump ", arena) != NULL,
-		.accepts_new_keys = checks == NULL || !text_is_choice("ask|true|yes", checks),
+	return arena_printf(arena, "%s.key", control);
+}
+
+/* ssh runs this with the key that the host has presented, before it authenticates. */
+static const char *ssh_words_key_option(const char *control, struct arena *arena)
+{
+	return arena_printf(arena, "-oKnownHostsCommand=/bin/sh -c 'echo %%f >\"$0\"; :' \"%s\"",
+			    escape(ssh_words_key_file(control, arena), "\"\\", arena));
+}
+
+const char *const *ssh_master_argv(const struct ssh_settings *settings, enum ssh_asks asks,
+				   const char *host, const char *control, const char *agent,
+				   struct arena *arena)
+{
+	static const char *const input[][6] = {
+		[SSH_ASKS_NOBODY] = { "-oBatchMode=yes", CONNECT_TIMEOUT, "-oLogLevel=ERROR" },
+		/* Before OpenSSH 8.7, the third option would turn the second back on. */
+		[SSH_ASKS_ASKPASS] = { "-oPasswordAuthentication=no",
+				       "-oKbdInteractiveAuthentication=no",
+				       "-oChallengeResponseAuthentication=no", CONNECT_TIMEOUT,
+				       "-oLogLevel=ERROR" },
+		[SSH_ASKS_HOLTER] = { "-oStrictHostKeyChecking=yes",
+				      "-oNoHostAuthenticationForLocalhost=no",
+				      "-oNumberOfPasswordPrompts=1", CONNECT_TIMEOUT,
+				      "-oLogLevel=INFO" },
+		/* ConnectTimeout would include the user's time at a jump host's prompt. With several
+		 * tries, a wrong password brings the same prompt again, and not the next method's. */
+		[SSH_ASKS_USER] = { "-oNumberOfPasswordPrompts=3", "-oLogLevel=INFO" },
 	};
-	found.has_proxy =
-		found.jumps || ssh_words_find_setting(settings, "proxycommand ", arena) != NULL;
-	snprintf(found.user, sizeof(found.user), "%s", text_or(user, ""));
-	snprintf(found.host, sizeof(found.host), "%s", text_or(host, ""));
+	const char *const first[] = { "ssh", "-M", "-S", escape(control, "", arena), NULL };
+	const char *const last[] = {
+		"-T",
+		"-a",
+		"-x",
+		"-oServerAliveInterval=5",
+		"-oServerAliveCountMax=3",
+		"-oControlPersist=no",
+		"-oClearAllForwardings=yes",
+		"-oPermitLocalCommand=no",
+		"-oStreamLocalBindUnlink=yes",
+		"--",
+		host,
+		MASTER_COMMAND,
+		NULL,
+	};
+	struct vec argv = { 0 };
+	ssh_words_append(&argv, first);
+	ssh_words_append_overrides(&argv, settings->text, arena);
+	ssh_words_append(&argv, input[asks]);
+	if (settings->reports_key)
+		VEC_PUSH(&argv, const char *, ssh_words_key_option(control, arena));
+	if (agent != NULL) {
+		VEC_PUSH(&argv, const char *,
+			 arena_printf(arena, "-oIdentityAgent=\"%s\"", escape(agent, "", arena)));
+		VEC_PUSH(&argv, const char *,
+			 asks == SSH_ASKS_USER ? "-oAddKeysToAgent=yes" : "-oAddKeysToAgent=no");
+	}
+	/* OpenSSH 10.5 passes an IdentityAgent on to the proxy, which could forward it. */
+	if (agent != NULL && settings->command != NULL)
+		VEC_PUSH(&argv, const char *,
+			 arena_printf(arena, "-oProxyCommand=env -u SSH_AUTH_SOCK %s",
+				      settings->command));
+	ssh_words_append(&argv, last);
+	VEC_PUSH(&argv, const char *, NULL);
+	return vec_give(&argv, sizeof(const char *), arena);
+}
+
+const char *const *ssh_settings_argv(const char *host, struct arena *arena)
+{
+	const char *const words[] = { "ssh", "-G", "--", host, NULL };
+	return copy_words(words, ARRAY_SIZE(words), arena);
+}
+
+const char *const *ssh_words_jump_settings_argv(const char *jumps, struct arena *arena)
+{
+	const char *comma = strrchr(jumps, ',');
+	const char *last = comma == NULL ? jumps : comma + 1;
+	/* Only a URI can name a port. */
+	if (fnmatch("ssh://*", last, 0) != 0 && strchr(last, ':') != NULL)
+		last = arena_printf(arena, "ssh://%s", last);
+	if (comma == NULL)
+		return ssh_settings_argv(last, arena);
+	const char *const words[] = {
+		"ssh", "-G", "-J", arena_strndup(arena, jumps, (size_t)(comma - jumps)),
+		"--",  last, NULL,
+	};
+	return copy_words(words, ARRAY_SIZE(words), arena);
+}
+
+/* Whether the setting has one of the values of "a|b". */
+static bool ssh_words_has_setting(const char *settings, const char *name, const char *values,
+				  struct arena *arena)
+{
+	return text_is_choice(values, ssh_words_find_setting(settings, name, arena));
+}
+
+/* A proxy names the host once, as its destination. If it does so again, each host has its own. */
+static const char *ssh_words_name_proxy(const struct ssh_settings *settings, const char *host,
+					struct arena *arena)
+{
+	const char *command = settings->command;
+	if (settings->jumps != NULL)
+		command = arena_printf(arena, "%s %%h", settings->jumps);
+	if (command == NULL)
+		return NULL;
+	const bool is_own = fnmatch("*%[hn]*%[hn]*", command, 0) == 0;
+	return arena_printf(arena, "%s\n%s", is_own ? host : settings->user, command);
+}
+
+struct ssh_settings ssh_words_read_settings(const char *text, const char *host, struct arena *arena)
+{
+	const char *agent = ssh_words_find_setting(text, "identityagent ", arena);
+	const char *adds = ssh_words_find_setting(text, "addkeystoagent ", arena);
+	const char *command = ssh_words_find_setting(text, "proxycommand ", arena);
+	const char *control = ssh_words_find_setting(text, "controlpath ", arena);
+	struct ssh_settings found = {
+		.text = arena_strdup(arena, text),
+		.control = same_text(text_or(control, "none"), "none") ? NULL : control,
+		.jumps = ssh_words_find_setting(text, "proxyjump ", arena),
+		.command = command,
+		.user = text_or(ssh_words_find_setting(text, "user ", arena), ""),
+		.host = text_or(ssh_words_find_setting(text, "hostkeyalias ", arena),
+				text_or(ssh_words_find_setting(text, "hostname ", arena), "")),
+		.is_old = ssh_words_find_setting(text, "sessiontype ", arena) == NULL,
+		.skips_agent = agent != NULL && !same_text(agent, "SSH_AUTH_SOCK"),
+		.adds_keys = adds != NULL && !text_is_choice("false|no", adds),
+		.keeps_agent = command == NULL &&
+			       ssh_words_has_setting(text, "forwardagent ", "no", arena),
+		.accepts_new_keys = !ssh_words_has_setting(text, "stricthostkeychecking ",
+							   "ask|true|yes", arena),
+	};
+	found.proxy = ssh_words_name_proxy(&found, host, arena);
+	found.trusts_any_key =
+		found.accepts_new_keys ||
+		ssh_words_has_setting(text, "nohostauthenticationforlocalhost ", "yes", arena);
+	found.reports_key =
+		!found.is_old && ssh_words_find_setting(text, "knownhostscommand ", arena) == NULL;
+	found.lends_agent = found.jumps != NULL;
 	return found;
 }
 

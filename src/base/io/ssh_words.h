@@ -19,13 +19,6 @@ struct arena;
 /* The line behind which a host's answer begins, where its shell says something before that (a greeting of .bashrc). */
 extern const char ssh_mark[];
 
-/* What a connection is made by. */
-enum ssh_mode {
-	SSH_MODE_OWN = 0, /* a master of ours */
-	SSH_MODE_OLD, /* the same, with an ssh before 8.7: it does not know all options that a person may have set */
-	SSH_MODE_THEIRS, /* the master that the person has open already */
-};
-
 /* What a master does if the login needs input. */
 enum ssh_asks {
 	SSH_ASKS_NOBODY = 0,
@@ -34,26 +27,45 @@ enum ssh_asks {
 	SSH_ASKS_USER,
 };
 
-/* The master: it holds the connection until its standard input ends, and prints the mark and an empty frame once it
- * stands. `agent` is the socket of holter's own agent, or NULL. */
-const char *const *ssh_master_argv(enum ssh_mode mode, enum ssh_asks asks, const char *host,
-				   const char *control, const char *agent, struct arena *arena);
-
 /* From the user's configuration for a host. */
 struct ssh_settings {
-	bool names_agent; /* IdentityAgent */
+	const char *text; /* the output of `ssh -G` */
+	const char *control; /* where the user's own master would be, or NULL */
+	const char *jumps; /* ProxyJump, or NULL */
+	const char *command; /* ProxyCommand, or NULL */
+	const char *proxy; /* equal for hosts behind the same ProxyJump or ProxyCommand; or NULL */
+	const char *user; /* these two as ssh's prompts name them; "": unknown */
+	const char *host;
+	bool is_old; /* ssh is older than 8.7 */
 	bool adds_keys; /* AddKeysToAgent */
-	bool jumps; /* ProxyJump */
-	bool has_proxy; /* that, or ProxyCommand */
+	bool keeps_agent; /* neither ssh nor a ProxyCommand can forward the agent */
 	bool accepts_new_keys; /* StrictHostKeyChecking lets ssh do so without asking */
-	char user[256]; /* these two as ssh's prompts name them; "": unknown */
-	char host[256];
+	bool trusts_any_key; /* that, or it does not check the key at a loopback address */
+
+	/* The caller may change these. */
+	bool skips_agent; /* holter's own: IdentityAgent is set, or a jump host could get it */
+	bool reports_key; /* the master writes the host key's fingerprint to ssh_words_key_file() */
+	bool lends_agent; /* the ssh of each ProxyJump host may use holter's own agent */
 };
 
-/* Has ssh tell the person's configuration for a host, and finds in it where an open master would be; NULL: nowhere. */
+/* The master: it holds the connection until its standard input ends, and prints the mark and an empty frame once it
+ * stands. `agent` is the socket of holter's own agent, or NULL. */
+const char *const *ssh_master_argv(const struct ssh_settings *settings, enum ssh_asks asks,
+				   const char *host, const char *control, const char *agent,
+				   struct arena *arena);
+
+/* The same as a client of a master that is open already, so it needs no login. */
+const char *const *ssh_words_share_argv(const char *host, const char *control, struct arena *arena);
+
+const char *ssh_words_key_file(const char *control, struct arena *arena);
+
+/* These make ssh print the user's configuration: for a host, or for the last one of a ProxyJump. */
 const char *const *ssh_settings_argv(const char *host, struct arena *arena);
-const char *ssh_control_path(const char *settings, struct arena *arena);
-struct ssh_settings ssh_words_read_settings(const char *settings, struct arena *arena);
+const char *const *ssh_words_jump_settings_argv(const char *jumps, struct arena *arena);
+
+/* The strings belong to `arena`. */
+struct ssh_settings ssh_words_read_settings(const char *text, const char *host,
+					    struct arena *arena);
 
 /* Asks the host whether this user may connect to a UNIX socket there: exit status 0. */
 const char *const *ssh_probe_argv(const char *path, struct arena *arena);

@@ -199,7 +199,7 @@ static bool sudo_provide_password(struct io_job *job, struct host_access *access
 	if (sudo->account[0] == '\0')
 		return true;
 	const char *realm = NULL;
-	if (!sudo->needs_own_password)
+	if (!sudo->needs_own_password && !access->ssh.has_new_key)
 		realm = sudo_realm(request, sudo->account, buffer, sizeof(buffer));
 	struct password *password = realm == NULL ? NULL : password_find(realm);
 	if (password == NULL && tty_prompt_is_possible(is_for_action)) {

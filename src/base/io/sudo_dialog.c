@@ -70,6 +70,7 @@ void sudo_dialog_read(struct sudo_dialog *dialog, const char *errors)
 	if (dialog->password == NULL || dialog->stage >= DIALOG_MISTYPED ||
 	    dialog->prompts <= earlier)
 		return;
+	/* The host may also have lost the password while the loader waited for its connection. */
 	password_loan_read_reports();
 	if (dialog->stage == DIALOG_ANSWERED) {
 		sudo_dialog_reject(dialog);
@@ -79,7 +80,8 @@ void sudo_dialog_read(struct sudo_dialog *dialog, const char *errors)
 		/* sudo needed none only because of a ticket, which has expired. */
 		host_access_set_password(dialog->access, NULL);
 		dialog->access->sudo.is_prompt_probed = false;
-	} else if (password_send(dialog->password, dialog->stream)) {
+	} else if (dialog->password == dialog->access->sudo.password &&
+		   password_send(dialog->password, dialog->stream)) {
 		dialog->stage = DIALOG_ANSWERED;
 		dialog->connection = ssh_connection(dialog->stream->io, dialog->access->host);
 		return;
