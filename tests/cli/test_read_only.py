@@ -31,7 +31,7 @@ FOLDER = (r"umask 077|id -u|\[ -w {0} \]|trap .+|exit 1|(mkdir|rm -rf) {0}/holte
           r"grep -q <actions {0}/holter-tool-\d+/said")
 
 # A user other than root lists the rules of sudo.
-RULES = re.compile("exec sudo -n -l")
+RULES = re.compile(r"exec sudo -n -l|id -un|u=\S+|sed -n .+ /etc/security/faillock.conf|\[ -s \S+ \]|continue|for d in .+")
 # What finds Pacemaker's log and reads its end. The parts of a pipe are traced at once, so that their words mix.
 LOG = re.compile(r"\[ -n (\S+ )?\]|\[ ! -f (\S+ )?\]|exec tail -c \d+ -- \S+|"
                  r"(\+|sed|-n|s/\^PCMK_logfile=//p|/etc/(sysconfig|default)/pacemaker|\$p|tr|-d|\"'| )+")

@@ -30,12 +30,31 @@ class SudoPassword(LoginCase):
         return lines
 
     def test_without_a_terminal_sudo_is_tried_once_and_named_once(self):
-        self.boot("Defaults noninteractive_auth\noper ALL = (ALL) ALL")
+        self.boot()
         text = self.batch("doctor", hosts=THREE)
-        self.assertEqual((self.sudo_failures(), text.count("sudo needs a password")), (3, 1), text)
+        self.assertEqual((self.log("sudo").count("password is required"), text.count("sudo needs a password")), (3, 1), text)
         self.assertLessEqual(text.count("\n"), 23, text)
-        self.assertIn("sudo needs a password", self.batch("check"))
-        self.assertEqual(self.sudo_failures(), 4)
+
+    def test_periodic_checks_cannot_lock_the_account_and_notice_a_repair_at_once(self):
+        self.boot()
+        cluster = 'cluster a {\n pacemaker = "ssh:oper@one"\n corosync = "ssh:oper@one"\n sudo = yes\n}\n'
+        for arguments, failures in (self.arguments, 1), (lambda _: (f"--config={self.write('holter.conf', cluster)}",), 2):
+            subprocess.run(["faillock", "--reset"], check=True)
+            self.set_sudoers("Defaults !fqdn, noninteractive_auth\noper ALL = (ALL) ALL\n")
+            self.arguments = arguments
+            for _ in range(3):
+                self.assertIn("sudo needs a password", self.batch("check"))
+            self.assertEqual(self.sudo_failures(), failures)
+        del self.arguments
+        self.set_sudoers("Defaults !fqdn, noninteractive_auth\noper ALL = (ALL) NOPASSWD: ALL\n")
+        self.assertIn("CLUSTER OK", self.batch("check"))
+
+    def test_a_check_begins_no_authentication_where_sudo_would_not(self):
+        self.boot()
+        self.put("/etc/pam.d/sudo", f"auth optional pam_exec.so log={self.folder.name}/pam.log /bin/echo begun\n{PAM}")
+        for _ in range(2):
+            self.assertIn("sudo needs a password", self.batch("check"))
+        self.assertEqual((self.log("pam"), self.sudo_failures()), ("", 0))
 
     def test_one_password_serves_all_hosts(self):
         self.boot()

@@ -12,6 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/clock.h"
 #include "base/host.h"
 #include "base/io/gate.h"
 #include "base/io/host_access.h"
@@ -31,22 +32,41 @@
 /* How often a job looks whether another host's login is over. */
 #define LOOK_MS 20
 
-/* sudo mails a refused command to root, but not a refused listing. */
-static const char rules_script[] = "[ \"$(id -u)\" = 0 ] || exec sudo -n -l";
-
 #define ASKS_FOR     "asks for "
 #define ASKS_NOTHING "holter-is-root"
 
 /* Starts sudo, and kills it at its prompt. PAM would count any other end as a failure, so sudo's
  * input is a pipe that stays open. The prompt gets a newline, for `read`. One line, for csh. */
 /* clang-format off */
-static const char prompt_script[] =
-	"n=$(printf '\\n.'); "
-	": | sh -c 'exec sudo -S -p \"holter-%%$$ %p$0\" sh -c \"echo " ASKS_NOTHING "\" "
-		"0<>/proc/self/fd/0' \"$n\" 2>&1 | "
-	"while read -r l; do case $l in *" ASKS_NOTHING ") echo " ASKS_NOTHING ";; "
-		"*holter-%[1-9]*) l=${l##*holter-%}; kill -KILL \"${l%% *}\"; "
-			"printf '" ASKS_FOR "%s' \"${l#* }\"; exit;; esac; done";
+#define KILL_AT_PROMPT(arguments) \
+	"n=$(printf '\\n.'); " \
+	": | sh -c 'exec sudo -S -p \"holter-%%$$ %p$0\" " arguments " " \
+		"0<>/proc/self/fd/0' \"$n\" 2>&1 | " \
+	"while read -r l; do case $l in *" ASKS_NOTHING ") echo " ASKS_NOTHING ";; " \
+		"*holter-%[1-9]*) l=${l##*holter-%}; kill -KILL \"${l%% *}\"; " \
+			"printf '" ASKS_FOR "%s' \"${l#* }\"; exit;; esac; done"
+
+static const char prompt_script[] = KILL_AT_PROMPT("sh -c \"echo " ASKS_NOTHING "\"");
+
+/* One more failure could lock the account: pam_faillock counts three in 15 minutes by default. */
+#define EXIT_NEAR_LOCKOUT 3
+
+/* sudo mails a refused command to root, but not a refused listing.
+ *
+ * With sudo 1.9.9 or noninteractive_auth, `sudo -n` fails in PAM, and a periodic check would lock the
+ * account. The user's own tally shows that, as failures of sudo without a terminal. Then a sudo that
+ * is killed at its prompt goes first. Elsewhere it must not, since PAM may send a push notification. */
+static const char rules_script[] =
+	"[ \"$(id -u)\" = 0 ] && exit 0; u=$(id -un); "
+	"asks() { " KILL_AT_PROMPT("-l") "; }; "
+	"for d in /run/faillock /var/log/faillock "
+		"$(sed -n 's/^dir *= *//p' /etc/security/faillock.conf 2>/dev/null); do "
+		"[ -s \"$d/$u\" ] && c=$(faillock --dir \"$d\" --user \"$u\" | "
+			"grep -Ec ' (SVC +sudo|TTY) +V$') || continue; "
+		"[ -n \"$(asks)\" ] || break; "
+		"echo '" SUDO_NEEDS_PASSWORD "' >&2; "
+		"[ $c -gt 1 ] && [ -n \"$(find \"$d/$u\" -mmin -16)\" ] && exit 3; exit 1; "
+	"done; exec sudo -n -l";
 /* clang-format on */
 
 struct sudo_probe {
@@ -98,7 +118,8 @@ static void sudo_take_rules(const struct sudo_probe *probe, struct host_access *
 		access->sudo.rules = xstrdup(text_or(probe->answer.data, ""));
 	access->sudo.shell_needs_password = host_access_grant(access, "sh") == SUDO_GRANT_PASSWORD;
 	if (sudo_command_needs_password(end->stderr_text))
-		host_access_note_refusal(access, !probe->io->expects_sudo);
+		host_access_note_refusal(access, !probe->io->expects_sudo ||
+							 end->exit_status == EXIT_NEAR_LOCKOUT);
 	else if (host_access_needs_password(access, false))
 		host_access_note_refusal(access, false);
 }
@@ -238,6 +259,20 @@ static void sudo_turn_off(struct io_job *job, const struct sudo_access *sudo)
 		job->note_end = sudo_note_end;
 }
 
+/* Until a rule has worked, one command at a time tries sudo, since each may count as a failure. */
+static bool sudo_awaits_first_command(const struct io_job *job, const struct sudo_access *sudo)
+{
+	if (sudo->has_working_rule || !request_calls_sudo(job->request))
+		return false;
+	for (const struct io_job *each = job->io->jobs; each != NULL; each = each->next) {
+		if (each != job && each->note_end == sudo_note_end && each->outcome.bytes == 0 &&
+		    clock_mono_ms() - each->started_ms < PROBE_TIMEOUT_MS &&
+		    same_or_none(each->passed.host, job->request->host))
+			return true;
+	}
+	return false;
+}
+
 static bool sudo_is_ready(struct io_job *job, bool is_from_loop)
 {
 	struct io *io = job->io;
@@ -251,7 +286,8 @@ static bool sudo_is_ready(struct io_job *job, bool is_from_loop)
 		return false;
 	}
 	if (!sudo_provide_password(job, access, is_from_loop) ||
-	    session_awaits_first_attempt(io, access))
+	    session_awaits_first_attempt(io, access) ||
+	    sudo_awaits_first_command(job, &access->sudo))
 		return false;
 	if (access->sudo.was_refused || access->sudo.shell_needs_password)
 		sudo_turn_off(job, &access->sudo);
