@@ -18,11 +18,11 @@ STANDBY = "crm_attribute --node=n2 --name=standby"
 
 
 class Leading(Recovery):
-    def lead(self, *words, status=0):
+    def lead(self, *words, typed=(), status=0):
         """Returns what was shown, and what was done: the first words of each. Pacemaker's tools do the same on any node, and the next one is
         asked where one is slow to answer."""
         # Each of them has a limit of its own.
-        code, shown = self.talk(list(words), *((f"{command} n2: ", "", None) for command in ("evacuate", "restore")))
+        code, shown = self.talk(list(words), ("evacuate n2: ", "", None), *typed, ("restore n2: ", "", None))
         self.assertEqual(code, status, shown + self.get("acts"))
         return shown, [re.sub("^n[123]: (?=crm_)", "", " ".join(act.split()[:4])) for act in self.get("acts").splitlines()]
 
@@ -73,13 +73,14 @@ class Patch(Leading):
         self.assertFalse(os.path.exists(f"{self.lab}/PGSQL.lock"))
         self.check_sudo()
 
-    def test_one_that_has_only_ended_its_log_is_rewound(self):
+    def test_one_that_has_only_ended_its_log_gets_a_copy_and_keeps_its_data(self):
         self.told("rewinds=yes\nat=0/40000A0 fork=0/40000A0\n")
-        self.then("pg_rewind", *self.taken)
+        self.then("pg_basebackup", *self.taken)
         self.comes_back()
         shown, acts = self.lead("drill", "n2", "--yes")
         self.assertIn("n2 failed over and back:", shown)
         self.assertEqual(acts.count("n2: runuser -u postgres"), 2, shown)
+        self.assertNotIn("pg_rewind", self.get("acts"))
         self.assertFalse(os.path.exists(f"{self.lab}/PGSQL.lock"))
 
     def test_data_goes_only_where_a_person_says_so(self):
@@ -130,16 +131,14 @@ class Hana(Leading):
         down = node("n2", "stop", **hana("n2", "1:P:master1::worker:", "UNDEFINED", "SFAIL", "n1", master__db=150))
         back = node("n2", "start", **hana("n2", "4:S:master1:master:worker:master", "DEMOTED", "SOK", "n1", master__db=100))
         self.then("--ban", taken, down, node("n3"))
-        self.then("-sr_register", taken, down, node("n3"))
         self.then(f"{STANDBY} --delete --lifetime=reboot", taken, back, node("n3"))
 
     def test_the_other_site_takes_over_before_the_node_is_patched(self):
         self.start("sync")
-        shown, acts = self.lead("patch", "n2", "--no-reboot", "--run=true", "--yes")
+        shown, acts = self.lead("patch", "n2", "--no-reboot", "--run=true", "--yes", typed=[("type: n2 is registered", "n2 is registered", None)])
         self.assertNotIn("not a planned takeover", shown)
-        self.assertEqual(acts, ["crm_resource --ban --resource=db-clone", STANDBY, "crm_resource --clear --resource=db-clone", "n2: su - qasadm",
-                                STANDBY, STANDBY], shown)
-        self.assertIn("--name=SITE2 --remoteHost=n1 --remoteInstance=00 --replicationMode=sync", self.get("acts"))
+        self.assertEqual(acts, ["crm_resource --ban --resource=db-clone", STANDBY, "crm_resource --clear --resource=db-clone", STANDBY, STANDBY], shown)
+        self.assertIn("--name=SITE2 --remoteHost=n1 --remoteInstance=00 --replicationMode=sync", shown)
         self.assertNotIn("cli-ban", self.get("cib.xml"))
 
     def test_what_was_not_replicated_yet_goes_only_where_a_person_says_so(self):

@@ -6,11 +6,12 @@ whole, so nothing is done twice, and nothing before it was asked."""
 
 import json
 import os
+import re
 import subprocess
 import time
 
 from cli_case import DEADLINE, main
-from recover_case import Recovery, node
+from recover_case import Recovery, node, pairs
 
 BEGIN = ("Start?", "y")
 CLEANUP = "crm_resource --cleanup --resource=db --node="
@@ -29,16 +30,16 @@ def hana(name, role, state, sync, other, **more):
 
 
 class Databases(Recovery):
-    def test_a_primary_of_hana_is_registered_and_then_cleaned_up(self):
+    def test_a_primary_of_hana_is_registered_by_the_operator_and_then_cleaned_up(self):
         leads = node("n1", "promote", **hana("n1", "4:P:master1:master:worker:master", "PROMOTED", "PRIM", "n2", master__db=150))
         waits = hana("n2", "1:P:master1::worker:", "WAITING4REG", "SFAIL", "n1", master__db=-9000)
         self.cluster("suse:SAPHana", leads, node("n2", ("start", "waits for registration"), "stop", **waits), SID="QAS", InstanceNumber="00",
                      AUTOMATED_REGISTER="false")
-        self.then("-sr_register", leads, node("n2", ("start", "waits for registration"), "stop", **waits))
         self.then(CLEANUP, leads, node("n2", "start", **hana("n2", "4:S:master1:master:worker:master", "DEMOTED", "SOK", "n1", master__db=100)))
-        shown, acts = self.recover(BEGIN, typed("replace the data of n2"))
-        self.assertEqual(acts, ["n2: su - qasadm -c hdbnsutil -sr_register --name=SITE2 --remoteHost=n1 --remoteInstance=00 "
-                                "--replicationMode=sync --operationMode=logreplay", "n1: " + CLEANUP + "n2"], shown)
+        shown, acts = self.recover(BEGIN, typed("replace the data of n2"), ("type: n2 is registered", "n2 is registered"))
+        self.assertIn("ssh n2 \"su - qasadm -c 'hdbnsutil -sr_register --name=SITE2 --remoteHost=n1 --remoteInstance=00 "
+                      "--replicationMode=sync --operationMode=logreplay'\"", shown)
+        self.assertEqual(acts, ["n1: " + CLEANUP + "n2"], shown)
 
     def test_an_old_primary_of_paf(self):
         leads = node("n1", "promote", master__db=1001)
@@ -118,11 +119,19 @@ class Galera(Recovery):
 
     def test_a_member_that_is_gone_for_good_is_left_out(self):
         self.stopped("off")
+        self.put("off", "n3")
         gone = "--node=n3 --lifetime=reboot --name=db-last-committed"
         self.then("--update=0", node("n1", "start", master__db=100), node("n2", "promote", master__db=100), node("n3", state="off"))
         self.then("--delete", node("n1", "promote", master__db=100), node("n2", "promote", master__db=100), node("n3", state="off"))
         shown, acts = self.recover(BEGIN, typed("n3 has nothing newer"), words=["db", "gone"])
         self.assertEqual(acts, [f"n2: crm_attribute {gone} --update=0", f"n2: crm_attribute {gone} --delete"], shown)
+
+    def test_a_member_that_responds_outside_the_cluster_is_not_gone(self):
+        self.stopped("off")
+        self.sources = ("--pacemaker=ssh:n3,n1", *self.sources[1:])
+        shown, acts = self.recover(words=["db", "gone"], status=1)
+        self.assertIn("n3 may still be running Galera", shown)
+        self.assertEqual(acts, [], shown)
 
 
 class Drbd(Recovery):
@@ -161,7 +170,6 @@ class Drbd(Recovery):
     def test_two_sides_are_united(self):
         """Only drbdsetup reports the end of the resync, and the job must not wait a minute for its next regular run."""
         leads = self.split()
-        self.then("connect --discard-my-data", leads, node("n2", "start", master__db=1000))
         self.then("cstate", leads, node("n2", "start", master__db=1000), says="StandAlone")
         self.then("connect r0", leads, node("n2", "start", master__db=10000), **{
             "drbd-n1": self.tools("Primary", "Connected", "n2", peer_disk="Inconsistent"),
@@ -173,12 +181,25 @@ class Drbd(Recovery):
             self.put("drbd-n2", self.tools("Secondary", "Connected", "n1"))
             ended.append(time.monotonic())
         code, shown = self.talk(["recover", "db", "n2"], (*BEGIN, None), (*typed("discard the data of n2"), None),
+                                ("type: n2 is reconnected", "n2 is reconnected", None),
                                 ("is not in sync", "", end_resync))
         self.assertEqual(code, 0, shown)
         self.assertLess(time.monotonic() - ended[0], 50, shown)
-        self.assertEqual(self.get("acts").splitlines(), [
-            "n2: drbdadm disconnect r0", "n2: drbdadm secondary r0", "n2: drbdadm connect --discard-my-data r0", "n1: drbdadm cstate r0",
-            "n1: drbdadm connect r0"], shown)
+        self.assertEqual(self.get("acts").splitlines(), ["n1: drbdadm cstate r0", "n1: drbdadm connect r0"], shown)
+        # Pasted into a shell, all of the manual step runs on its node.
+        self.put("acts")
+        subprocess.run("ssh -- " + re.search("ssh (n2 .*discard-my-data[^\r]*)", shown)[1], shell=True, check=True, env=self.environment, timeout=DEADLINE)
+        self.assertEqual(self.get("acts").splitlines(), ["n2: drbdadm disconnect r0", "n2: drbdadm secondary r0", "n2: drbdadm connect --discard-my-data r0"])
+
+    def test_a_job_of_an_earlier_release_discards_nothing_when_it_is_resumed(self):
+        self.split()
+        stored = {"format": 1, "name": "recover-drbd", "digest": "fc180fbd4d165d28", "owner": "1.2", "stage": 2, "stopped": "interrupted",
+                  "value-node": "n2", "value-other": "n1", "value-resource": "db", "value-drbd_resource": "r0", "value-why": "split brain"}
+        job = pairs("job", {f"holter-job-{name}": value for name, value in stored.items()})
+        self.put("cib.xml", self.get("cib.xml").replace("</crm_config>", f'<cluster_property_set id="holter-job">{job}</cluster_property_set></crm_config>'))
+        code, shown = self.talk(["resume"], ("[y/N]", "y", None), ("type: n2 is reconnected", "y", None))
+        self.assertIn("--discard-my-data", shown)
+        self.assertEqual((code, self.get("acts")), (1, ""), shown)
 
 
 class Nodes(Recovery):

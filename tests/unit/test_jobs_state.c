@@ -23,7 +23,8 @@ static void every_released_job_resumes_at_its_stage(UNUSED void **state)
 		{ "recover-drbd", "0dc128536cddae8e" },    { "recover-hana", "91b37286e1922bd0" },
 		{ "recover-pgsql", "a2fb83f8fff02123" },   { "recover-paf", "90bdf806655fe6dd" },
 		{ "recover-mysql", "6818dae0bd2f1ade" },   { "patch", "fa029be726e24520" },
-		{ "drill", "aa4802c1dca87aa0" },
+		{ "drill", "aa4802c1dca87aa0" },           { "recover-drbd", "fc180fbd4d165d28" },
+		{ "recover-hana", "6717997608f0ba67" },    { "recover-pgsql", "4bd6979bccef3e04" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(released); i++) {
 		struct error err;
@@ -37,6 +38,24 @@ static void every_released_job_resumes_at_its_stage(UNUSED void **state)
 			fail_msg("%s", err.text);
 		assert_int_equal(read.stage, 1);
 		job_state_done(&read);
+	}
+}
+
+static void no_job_runs_a_command_that_discards_data(UNUSED void **state)
+{
+	static const char *const words[] = { "--discard-my-data", "{register}", "pg_rewind" };
+	for (size_t i = 0; i < job_count(); i++) {
+		const struct job *job = job_at(i);
+		for (const struct job_stage *s = job->stages; s < job->stages + job->stage_count;
+		     s++) {
+			for (size_t k = 0; k < ARRAY_SIZE(words); k++) {
+				assert_true(s->kind != JOB_RUN ||
+					    strstr(s->words, words[k]) == NULL);
+				/* --yes answers a question without a sentence. */
+				if (s->shows != NULL && strstr(s->shows, words[k]) != NULL)
+					assert_non_null(s->sentence);
+			}
+		}
 	}
 }
 
@@ -120,6 +139,7 @@ int main(void)
 		cmocka_unit_test(control_characters_hide_nothing_of_a_stored_command),
 		cmocka_unit_test(consent_does_not_reach_past_a_confirmation_of_data_loss),
 		cmocka_unit_test(every_released_job_resumes_at_its_stage),
+		cmocka_unit_test(no_job_runs_a_command_that_discards_data),
 		cmocka_unit_test(only_the_questions_of_built_in_jobs_may_change),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -50,7 +50,7 @@
 	"ends=$(echo \"$log\" | tail -n 1 | grep -c CHECKPOINT_SHUTDOWN); " \
 	"written=$(echo \"$log\" | grep -Ecv \"^rmgr: (XLOG|Standby) \"); "
 
-/* Prints "follows", "rewinds" or "diverged", with the end of the old primary's data and the point where the new one began. Only reads from
+/* Prints "follows", "rewinds" (it has diverged, but by no client's writes) or "diverged", with the end of the old primary's data and the point where the new one began. Only reads from
  * both. */
 const char old_primary_compare[] = AS_POSTGRES(
 	"if [ ! -e \"$5/PGSQL.lock\" ]; then echo follows=yes; exit; fi; " NUMBER LOOK_HERE
@@ -60,23 +60,16 @@ const char old_primary_compare[] = AS_POSTGRES(
 	"elif [ \"$down\" = 1 ] && [ \"$ends\" -gt 0 ] && [ \"$written\" = 0 ]; then "
 	"echo rewinds=yes; else echo diverged=yes; fi; echo \"at=$at fork=$fork\"");
 
-/* Keeps the old data, since it can have changes that the new primary lacks. The copy gets its final name when it is
+/* Keeps the old data, since it can have changes that the new primary lacks; pg_rewind would overwrite it. The copy gets its final name when it is
  * complete: the agent, as root, writes into the configuration there. The first check is for a node that was repaired
  * after a failed attempt. */
-#define COPY \
-	"d=$(readlink -f \"$1\") || exit 2; t=$(date +%s); if pg_ctl -D \"$d\" status >/dev/null " \
-	"2>&1; then echo \"PostgreSQL is running on $d\"; exit 2; fi; if mountpoint -q \"$d\"; " \
-	"then echo \"$d is a mount point: copy the data manually\"; exit 2; fi; pg_basebackup -h " \
-	"\"$2\" -U \"$3\" -D \"$d.new-$t\" -X stream -c fast || exit 2; if [ -e \"$d\" ]; then " \
-	"mv \"$d\" \"$d.old-$t\" || exit 2; echo \"the old data is kept in $d.old-$t\"; fi; mv " \
-	"\"$d.new-$t\" \"$d\""
-
-const char old_primary_copy[] = AS_POSTGRES(COPY);
-
-/* pg_rewind needs checksums or wal_log_hints; else the data is copied. */
-const char old_primary_rewind[] = AS_POSTGRES(
-	"pg_rewind --target-pgdata=\"$1\" --source-server=\"host=$2 user=$3 dbname=postgres "
-	"connect_timeout=10\" && exit; " COPY);
+const char old_primary_copy[] = AS_POSTGRES(
+	"d=$(readlink -f \"$1\") || exit 2; t=$(date +%s); if pg_ctl -D \"$d\" status >/dev/null "
+	"2>&1; then echo \"PostgreSQL is running on $d\"; exit 2; fi; if mountpoint -q \"$d\"; "
+	"then echo \"$d is a mount point: copy the data manually\"; exit 2; fi; pg_basebackup -h "
+	"\"$2\" -U \"$3\" -D \"$d.new-$t\" -X stream -c fast || exit 2; if [ -e \"$d\" ]; then "
+	"mv \"$d\" \"$d.old-$t\" || exit 2; echo \"the old data is kept in $d.old-$t\"; fi; mv "
+	"\"$d.new-$t\" \"$d\"");
 
 /* Whether a node (NULL: any) is the primary of this application, if that is PostgreSQL with a lock. */
 static bool old_primary_is_led(const struct application *a, const char *node)

@@ -21,7 +21,6 @@ struct job_values;
 
 /* Programs of the stages. */
 extern const char old_primary_compare[];
-extern const char old_primary_rewind[];
 extern const char old_primary_copy[];
 
 /* `where` is appended to the texts: ", if it has led {postgresql}", or "". */
@@ -40,8 +39,8 @@ extern const char old_primary_copy[];
 	  .given = OLD_PRIMARY, \
 	  .limit_ms = CLOCK_MINUTE_MS }, \
 	{ .kind = JOB_RUN, \
-	  .text = "rewind {node} or resync it from {other}, if only the end of its WAL differs", \
-	  .words = old_primary_rewind, \
+	  .text = "copy the data from {other} to {node} and keep its old data, if only the end of its WAL differs", \
+	  .words = old_primary_copy, \
 	  .on = "{node}", \
 	  .outputs = "", \
 	  .given = "rewinds", \

@@ -3,7 +3,7 @@
 
 /* Guided recoveries: jobs for problems that model/placement/recovery.h finds in a cluster. Each is a table of stages in a file of its own; shared
  * here are the choice of the recovery and the values of its stages. Decisions that can lose data are an ASK with a `sentence`, which --yes
- * does not answer. */
+ * does not answer. A RUN keeps a copy of what it replaces; any other command that discards data is an ASK's `shows`. */
 
 #pragma once
 

@@ -2,7 +2,8 @@
 /* Copyright The holter authors */
 
 /* Recovers DRBD from a split brain: two nodes have written alone, and the data of one of them is discarded. Only a person can decide which,
- * so the command line names the node. DRBD refuses to discard the data of a primary, or of a device in use. */
+ * so the command line names the node. holter cannot keep a copy of a disk, so that person also runs the command. DRBD refuses to discard
+ * the data of a primary, or of a device in use. */
 
 #include "actions/jobs/list.h"
 #include "actions/jobs/recover.h"
@@ -19,12 +20,14 @@ static const struct job_stage stages[] = {
 	  .on = "{node}",
 	  .shows = "drbdadm status {drbd_resource}",
 	  .sentence = "discard the data of {node}" },
-	{ .kind = JOB_RUN,
-	  .text = "reconnect {node}, discarding its changes",
-	  .words = "sh -c 'drbdadm disconnect \"$1\"; drbdadm secondary \"$1\" && "
-		   "drbdadm connect --discard-my-data \"$1\"' holter {drbd_resource}",
+	{ .kind = JOB_ASK,
+	  .text = "manual step: reconnect {node}, discarding its changes",
+	  .words = "Once {node} is backed up, run this command in another terminal. Done?",
 	  .on = "{node}",
-	  .limit_ms = CLOCK_MINUTE_MS },
+	  .shows =
+		  "sh -c 'drbdadm disconnect {drbd_resource}; drbdadm secondary {drbd_resource} && "
+		  "drbdadm connect --discard-my-data {drbd_resource}'",
+	  .sentence = "{node} is reconnected" },
 	{ .kind = JOB_RUN,
 	  .text = "reconnect {other}, if it is StandAlone",
 	  .words = "sh -c 'if drbdadm cstate \"$1\" | grep -q StandAlone; then "

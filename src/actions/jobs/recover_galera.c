@@ -8,6 +8,7 @@
 #include "actions/jobs/recover.h"
 #include "base/attr.h"
 #include "model/cluster.h"
+#include "model/network/liveness.h"
 #include "model/tri.h"
 
 #define TOLD "--node={node} --lifetime=reboot --name={resource}-last-committed"
@@ -28,7 +29,7 @@ static const struct job_stage stages[] = {
 	  .text = "confirm starting without {node}",
 	  .words = "{title} will start without {node}, using the data on {other} and the other "
 		   "members. Any data that exists only on {node} will be lost. Make sure that it "
-		   "stopped before the others, and never let it start on its own",
+		   "is down and stopped before the others, and never let it start on its own",
 	  .sentence = "{node} has nothing newer",
 	  .given = "chosen" },
 	{ .kind = JOB_RUN,
@@ -55,14 +56,20 @@ static const struct job_stage stages[] = {
 	  .limit_ms = 120 * CLOCK_MINUTE_MS },
 };
 
-/* Sets "standby" if the member is online, and only its standby keeps Galera off it. */
+/* Sets "standby" if the member is online, and only its standby keeps Galera off it. A member that
+ * is out of Pacemaker's sight but alive may be the Primary component. */
 static bool recover_galera_prepare(const struct cluster *cluster, const struct recovery *due,
-				   struct job_values *values, UNUSED struct error *err)
+				   struct job_values *values, struct error *err)
 {
-	const struct cluster_node *node = cluster_node_find(cluster, due->node);
-	if (node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_TRUE &&
-	    node->pcmk->standby == TRI_TRUE)
-		job_value_set(values, "standby", "yes");
+	const struct pcmk_node *node = pcmk_node_find(cluster->pacemaker, due->node);
+	const enum liveness_witness witness = liveness_of(cluster, due->node).witness;
+	if (node != NULL && node->online == TRI_TRUE)
+		job_value_set(values, "standby", node->standby == TRI_TRUE ? "yes" : NULL);
+	else if (job_value(values, "chosen") != NULL && liveness_is_certain(witness))
+		return error_set(err,
+				 "%s may still be running Galera: %s; power it off, or start its "
+				 "cluster services",
+				 due->node, liveness_text(witness));
 	return true;
 }
 

@@ -21,11 +21,7 @@ static const struct job_stage stages[] = {
 	  .words = "{why}. It will then resync from {other}. If it was not in sync at the "
 		   "takeover, its last transactions exist nowhere else and will be lost",
 	  .sentence = "replace the data of {node}" },
-	{ .kind = JOB_RUN,
-	  .text = "register {node} as secondary of {other}",
-	  .words = "sh -c {register}",
-	  .on = "{node}",
-	  .limit_ms = CLOCK_HOUR_MS },
+	TAKEOVER_REGISTERS("{other}"),
 	{ .kind = JOB_DO, .words = "cleanup {resource} {node}", .until = "online {node}" },
 	{ .kind = JOB_WAIT,
 	  .text = "wait until {node} is in sync",

@@ -63,8 +63,9 @@ static const struct job_stage mysql_stages[] = {
 	  .limit_ms = CLOCK_MINUTE_MS },
 	{ .kind = JOB_ASK,
 	  .text = "copy the data from {other} to {node}",
-	  .words = "{title} on {node} is not replicating from {other}. Fix the cause or copy the "
-		   "data from {other} again. Do not skip events: the replica would diverge. Done?",
+	  .words = "{title} on {node} is not replicating from {other}. Fix the cause, or back it "
+		   "up and copy the data from {other} again. Do not skip events: the replica would "
+		   "diverge. Done?",
 	  .sentence = "the data of {node} is good" },
 	START_AGAIN,
 };

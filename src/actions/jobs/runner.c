@@ -22,6 +22,7 @@
 #include "base/clock.h"
 #include "base/io/process_tag.h"
 #include "base/mem.h"
+#include "base/shell.h"
 #include "base/text.h"
 #include "base/user.h"
 #include "engine/engine.h"
@@ -139,7 +140,8 @@ static void runner_work_wait(struct job_run *run)
 		runner_apply_verdict(run, &verdict);
 }
 
-/* The command line of a manual step, with the login that holter uses, and sudo if that needs it. */
+/* The command line of a manual step, with the login that holter uses, and sudo if that needs it.
+ * NULL if it has none, or if that is unfit for a terminal. */
 static const char *runner_with_login(struct job_run *run, const struct job_stage *stage)
 {
 	const struct logins *logins = &engine_cluster(run->options.engine)->snapshot->logins;
@@ -149,9 +151,12 @@ static const char *runner_with_login(struct job_run *run, const struct job_stage
 		return command;
 	const char *host = logins_host(logins, node);
 	if (command == NULL)
-		return arena_printf(run->arena, "ssh %s", host);
-	const bool needs_sudo = logins_need_sudo(logins, node, LOGIN_CHANGES, "sh");
-	return arena_printf(run->arena, "ssh %s %s%s", host, needs_sudo ? "sudo " : "", command);
+		return shell_command_on(run->arena, host, NULL, 0);
+	if (logins_need_sudo(logins, node, LOGIN_CHANGES, "sh"))
+		command = arena_printf(run->arena, "sudo %s", command);
+	const char *const *words = shell_split(command, run->arena, NULL);
+	return words == NULL ? NULL
+			     : shell_command_on(run->arena, host, words, job_count_words(words));
 }
 
 static void runner_work_ask(struct job_run *run)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Job stages that hand the SAP HANA primary to the other site and register the old one again. */
+/* Job stages that hand the SAP HANA primary to the other site and have the old one registered again. */
 
 #include "actions/jobs/takeover.h"
 
@@ -43,21 +43,18 @@ void takeover_set_values(const struct cluster *cluster, struct job_values *value
 {
 	static const char *const names[] = { TAKEOVER, "takes", "register", "asynchronous" };
 	const char *node = job_value(values, JOB_NODE);
-	const char *known = job_value(values, node == NULL ? JOB_TODO : "boot");
 	const struct application_node *leader;
 	const struct application *a = takeover_find(cluster, node, &leader);
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
 		job_value_set(values, names[i], NULL);
 	/* A job for one resource has no nodes. */
-	if (a == NULL || (node == NULL && known == NULL))
+	if (a == NULL || (node == NULL && job_value(values, JOB_TODO) == NULL))
 		return;
-	const char *line = takeover_registration(leader->rejoin, leader->node, values->arena);
 	job_value_set(values, TAKEOVER, cluster->resources[a->unit].pcmk->id);
 	job_value_set(values, "takes", node == NULL ? "the other site" : leader->successor);
 	job_value_add(values, JOB_FIXES, a->resource);
-	if (known == NULL || line == NULL)
-		return;
-	job_value_set(values, "register", line);
+	job_value_set(values, "register",
+		      takeover_registration(leader->rejoin, leader->node, values->arena));
 	if (leader->rejoins_async)
 		job_value_set(values, "asynchronous", "yes");
 }

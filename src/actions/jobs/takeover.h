@@ -45,15 +45,20 @@ struct job_values;
 	  .words = "{takes} has taken over {" TAKEOVER "}, but replication was asynchronous: the last transactions on {node} may exist nowhere else. They will be lost when it resyncs from {takes}", \
 	  .sentence = "replace the data of {node}", \
 	  .given = "asynchronous" }, \
-	{ .kind = JOB_RUN, \
-	  .text = "register the former primary on {node} as secondary of {takes}", \
-	  .words = "sh -c {register}", \
+	TAKEOVER_REGISTERS("{takes}")
+
+/* A secondary overwrites its data with the primary's, and holter cannot keep a copy of it. */
+#define TAKEOVER_REGISTERS(primary) \
+	{ .kind = JOB_ASK, \
+	  .text = "manual step: register the former primary on {node} as secondary of " primary, \
+	  .words = "Registering {node} replaces its data with that of " primary ". Back up what only {node} has, then run this command in another terminal. Done?", \
 	  .on = "{node}", \
-	  .given = "register", \
-	  .limit_ms = CLOCK_HOUR_MS }
+	  .shows = "{register}", \
+	  .sentence = "{node} is registered", \
+	  .given = "register" }
 /* clang-format on */
 
-/* Sets the values of these stages, for `begin_round` of a job. A node where holter cannot log in is not registered. */
+/* Sets the values of these stages, for `begin_round` of a job. */
 void takeover_set_values(const struct cluster *cluster, struct job_values *values);
 
 struct remedy_step;
