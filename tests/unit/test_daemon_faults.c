@@ -451,6 +451,84 @@ static void no_command_makes_a_second_server_writable(void **state)
 	}
 }
 
+#define MANAGED(role) STORE("resource db\n", "MySQL", "3306", role) READ_ONLY
+
+enum switchover {
+	AT_REST,
+	STOPS_VIP,
+	BANNED,
+	MOVED,
+	IN_STANDBY,
+	OUTSCORED,
+	PEER_UNSEEN,
+	SWITCHOVER_COUNT
+};
+
+/* MySQL is promoted on n1, where its agent may have been notified of a demotion. */
+static struct builder *switchover_new(enum switchover stage, struct arena *arena)
+{
+	struct builder *b = builder_new();
+	builder_pacemaker(b)->quorate = TRI_TRUE;
+	struct pcmk_node *n1 = builder_node(b, "n1", "1", PCMK_NODE_MEMBER);
+	n1->standby = tri_of(stage == IN_STANDBY);
+	builder_attribute(b, n1, "master-db", "2");
+	builder_attribute(b, builder_node(b, "n2", "2", PCMK_NODE_MEMBER), "master-db",
+			  stage == OUTSCORED ? "3600" : "1");
+	struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, "db-clone", NULL);
+	clone->promotable = TRI_TRUE;
+	builder_run(b, site_resource(b, clone, "db", "ocf:site:db", NULL), PCMK_ROLE_PROMOTED,
+		    "n1");
+	builder_run(b, site_resource(b, clone, "db", "ocf:site:db", NULL), PCMK_ROLE_UNPROMOTED,
+		    "n2");
+	builder_run(b, site_resource(b, NULL, "vip", "ocf:heartbeat:IPaddr2", NULL),
+		    stage == STOPS_VIP ? PCMK_ROLE_STOPPING : PCMK_ROLE_STARTED, "n1");
+	site_resource(b, NULL, "fence", "stonith:fence_xvm", "n2");
+	if (stage == BANNED)
+		builder_ban(b, "cli-ban-db-clone-on-n1", "db-clone", "n1")->promoted_only =
+			TRI_TRUE;
+	builder_cib(
+		b,
+		arena_printf(arena,
+			     "<resources><master id='db-clone'>"
+			     "<primitive id='db' class='ocf' provider='site' type='db'/></master>"
+			     "<primitive id='fence' class='stonith' type='fence_xvm'/>"
+			     "<primitive id='vip' class='ocf' provider='heartbeat' type='IPaddr2'/>"
+			     "</resources><constraints><rsc_location id='l' rsc='db-clone' "
+			     "role='Promoted' "
+			     "node='%s' score='INFINITY'/></constraints>",
+			     stage == MOVED ? "n2" : "n1"));
+	return b;
+}
+
+static void no_command_opens_a_primary_that_may_be_demoted(void **state)
+{
+	struct arena *arena = arena_new();
+	for (enum switchover stage = 0; stage < SWITCHOVER_COUNT; stage++) {
+		struct judged judged = judge(switchover_new(stage, arena), MANAGED("primary"),
+					     stage == PEER_UNSEEN ? NULL : MANAGED("replica"));
+		assert_steps(judge_first(&judged, PROBLEM_DATABASE_IMPAIRED),
+			     stage == AT_REST       ? "inspect; run-command"
+			     : stage == PEER_UNSEEN ? "repair-database"
+						    : "wait; repair-database");
+		judged_done(&judged);
+	}
+	arena_free(arena);
+}
+
+static void a_galera_is_opened_only_if_no_unseen_member_can_be_a_replica(void **state)
+{
+	static const char *const rows[][2] = {
+		{ GALERA, "run-command" },
+		{ GALERA READ_ONLY, "run-command; run-command" },
+		{ NULL, "repair-database" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct judged judged = judge(mysql_site(), GALERA READ_ONLY, rows[i][0]);
+		assert_steps(judge_first(&judged, PROBLEM_DATABASE_IMPAIRED), rows[i][1]);
+		judged_done(&judged);
+	}
+}
+
 static void no_step_starts_a_former_primary(void **state)
 {
 	static const char *const rows[][2] = {
@@ -551,6 +629,8 @@ int main(void)
 		cmocka_unit_test(a_replica_without_a_primary_is_not_blamed),
 		cmocka_unit_test(a_report_from_before_a_switchover_is_waited_out),
 		cmocka_unit_test(no_command_makes_a_second_server_writable),
+		cmocka_unit_test(no_command_opens_a_primary_that_may_be_demoted),
+		cmocka_unit_test(a_galera_is_opened_only_if_no_unseen_member_can_be_a_replica),
 		cmocka_unit_test(no_step_starts_a_former_primary),
 		cmocka_unit_test(both_sides_of_a_partition_are_one_daemon),
 		cmocka_unit_test(a_broker_must_listen_where_its_peers_do),

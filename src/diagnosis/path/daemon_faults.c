@@ -16,6 +16,7 @@
 #include "model/inventory/links.h"
 #include "model/mounts/mounts.h"
 #include "model/profile.h"
+#include "model/visibility.h"
 
 #define PAUSED_PERCENT   80
 #define WAITING_SESSIONS 3
@@ -167,22 +168,44 @@ struct daemon_faults_peers {
 	int64_t paused_percent;
 	int64_t most_lost; /* members that one of them is cut off from */
 	bool has_source; /* one may be the primary, writable or not */
-	bool is_complete; /* every server has reported */
+	bool has_open_member; /* another member of its Galera accepts writes */
 	bool has_upstream; /* Galera replicates from another site */
 	bool has_rival; /* any other server of its kind accepts writes, peer or not */
 	bool has_writer;
 	bool has_throttler;
+	enum daemon_opening opening; /* of the server whose peers they are */
 };
 
 static bool daemon_faults_are_all_reported(const struct cluster *c, const struct serving_role *role)
 {
-	if (role->server == CLUSTER_NONE)
-		return network_of(c)->unreported.count == 0;
-	SERVICE_FOREACH_SERVER (server, c, &c->services[c->proxies[role->server].service - 1]) {
-		if (reports_of_server(c, server).report == NULL)
-			return false;
+	if (role->has_unseen_peer || network_of(c)->unreported.count > 0 ||
+	    !visibility_has_all(c->snapshot, SECTION_PACEMAKER))
+		return false;
+	VEC_FOREACH (const size_t, row, &role->servers) {
+		SERVICE_FOREACH_SERVER (server, c, &c->services[c->proxies[*row].service - 1]) {
+			if (reports_of_server(c, server).report == NULL)
+				return false;
+		}
 	}
 	return true;
+}
+
+static enum daemon_opening daemon_faults_judge_opening(const struct cluster *c,
+						       const struct serving_role *role,
+						       const struct daemon_faults_peers *peers)
+{
+	if (role->is_changing || role->may_be_demoted)
+		return DAEMON_OPENING_EARLY;
+	const enum datastore_role own = role->datastore.report->role;
+	if (own == DATASTORE_MEMBER && peers->has_open_member)
+		return DAEMON_OPENING_SAFE;
+	/* A Galera without an open member may be the replica of another site. */
+	const bool is_source =
+		own == DATASTORE_MEMBER || (own == DATASTORE_PRIMARY && !peers->has_source);
+	return is_source && !role->is_unpromoted && !peers->has_rival &&
+			       daemon_faults_are_all_reported(c, role)
+		       ? DAEMON_OPENING_SAFE
+		       : DAEMON_OPENING_RISKY;
 }
 
 static struct daemon_faults_peers daemon_faults_find_peers(const struct cluster *c,
@@ -191,7 +214,6 @@ static struct daemon_faults_peers daemon_faults_find_peers(const struct cluster 
 {
 	const struct serving_role *all = roles->items;
 	struct daemon_faults_peers peers = { .first = (size_t)(role - all) };
-	peers.is_complete = daemon_faults_are_all_reported(c, role);
 	for (size_t i = 0; role->datastore.report != NULL && i < roles->count; i++) {
 		const struct datastore_report *report = all[i].datastore.report;
 		if (report == NULL)
@@ -215,6 +237,8 @@ static struct daemon_faults_peers daemon_faults_find_peers(const struct cluster 
 		peers.has_throttler |= reports_condition(report, DATASTORE_THROTTLING) != NULL;
 		if (&all[i] == role)
 			continue;
+		peers.has_open_member |=
+			report->role == DATASTORE_MEMBER && serving_roles_is_writable(report);
 		peers.has_source |=
 			report->role != DATASTORE_REPLICA || serving_roles_is_writable(report);
 		if (report->role == DATASTORE_PRIMARY && serving_roles_is_writable(report) &&
@@ -363,6 +387,7 @@ static void daemon_faults_add(const struct daemon_fault_kind *kind,
 		.leaf = serving_role->leaf,
 		.server = serving_role->server,
 		.hop = PATH_NONE,
+		.opening = peers->opening,
 	};
 	if (serving_role->is_changing && daemon_faults_may_pass(&a) &&
 	    !daemon_faults_has(&a, DAEMON_FAULT_OK_IN_BACKUP))
@@ -372,11 +397,6 @@ static void daemon_faults_add(const struct daemon_fault_kind *kind,
 	int64_t figure = a.condition == NULL ? 0 : a.condition->figure;
 	if (kind->reason == REASON_FLOW_CONTROL)
 		figure = peers->paused_percent;
-	const enum datastore_role role =
-		a.datastore.report == NULL ? DATASTORE_ROLE_UNKNOWN : a.datastore.report->role;
-	a.may_write =
-		role == DATASTORE_MEMBER || (role == DATASTORE_PRIMARY && peers->is_complete &&
-					     !peers->has_source && !peers->has_rival);
 	a.hits_clients = daemon_faults_hits_clients(&a, serving_role, peers);
 	a.is_grave = a.hits_clients && !serving_role->is_inferred &&
 		     (figure >= kind->grave_from ||
@@ -390,9 +410,10 @@ void daemon_faults_find(const struct cluster *c, const struct vec *roles,
 {
 	if (role->level == SERVING_ROLE_NONE)
 		return;
-	const struct daemon_faults_peers peers = daemon_faults_find_peers(c, roles, role);
+	struct daemon_faults_peers peers = daemon_faults_find_peers(c, roles, role);
 	const struct daemon_fault_kind *service = NULL;
 	if (role->datastore.report != NULL) {
+		peers.opening = daemon_faults_judge_opening(c, role, &peers);
 		service = daemon_faults_judge_service(role, &peers);
 		daemon_faults_add(service, role, &peers, out);
 		if (service != &misdirected)

@@ -32,6 +32,14 @@ struct daemon_fault_kind {
 	int64_t grave_from; /* a lower figure is a warning */
 };
 
+/* What would come of letting writes into a server. */
+enum daemon_opening {
+	DAEMON_OPENING_RISKY =
+		0, /* another copy may be the primary, also one that holter cannot see */
+	DAEMON_OPENING_EARLY, /* Pacemaker may be changing the roles */
+	DAEMON_OPENING_SAFE,
+};
+
 struct daemon_fault {
 	const struct daemon_fault_kind *kind;
 	struct hosted_datastore datastore; /* its report is NULL for other daemons */
@@ -44,7 +52,7 @@ struct daemon_fault {
 	uint32_t hop;
 	bool hits_clients;
 	bool is_grave;
-	bool may_write; /* that is known not to make it a second primary */
+	enum daemon_opening opening;
 
 	/* Set once it is reported as a problem. */
 	enum mark mark;

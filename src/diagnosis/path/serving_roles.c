@@ -5,6 +5,7 @@
 
 #include "diagnosis/path/serving_roles.h"
 
+#include <stdio.h>
 #include <sys/param.h>
 
 #include "base/same.h"
@@ -14,6 +15,7 @@
 #include "model/inventory/links.h"
 #include "model/names.h"
 #include "model/network/endpoints.h"
+#include "model/placement/placement.h"
 #include "model/profile.h"
 #include "model/units/triage.h"
 
@@ -201,23 +203,67 @@ static size_t serving_roles_find_leaf(const struct cluster *c, const struct serv
 	return CLUSTER_NONE;
 }
 
+static int64_t serving_roles_promotion_score(const struct cluster *c, const struct pcmk_resource *r)
+{
+	char name[NAMES_MAX];
+	snprintf(name, sizeof(name), "master-%.*s", (int)name_base_len(r->id), r->id);
+	return value_score(
+		pcmk_attribute(pcmk_node_find(c->pacemaker, bundle_host(c, r->nodes[0])), name));
+}
+
+/* Whether a constraint such as that of a move wants the promoted role on another node. */
+static bool serving_roles_is_wanted_elsewhere(const struct cluster *c, size_t leaf,
+					      const char *node)
+{
+	int32_t up = (int32_t)leaf;
+	uint32_t next = 0;
+	for (const struct cluster_claim *claim;
+	     (claim = placement_next_claim(c, &up, &next)) != NULL;) {
+		if (claim->constraint->node != NULL && !same_text(claim->constraint->node, node) &&
+		    value_is_promoted(claim->role) && value_score(claim->score) >= PCMK_INFINITY)
+			return true;
+	}
+	return false;
+}
+
+/* An agent may close its database as soon as it is notified of a demotion. A notification leaves no
+ * record, so until the demotion itself begins, only its reasons show. */
+static bool serving_roles_may_be_demoted(const struct cluster *c, size_t leaf, int64_t best_score)
+{
+	const struct pcmk_resource *r = &c->pacemaker->resources[leaf];
+	const struct cluster_node *node = cluster_node_find(c, bundle_host(c, r->nodes[0]));
+	if (node == NULL || r->managed == TRI_FALSE)
+		return false;
+	return placement_judge(c, leaf, (size_t)(node - c->nodes), PLACEMENT_PROMOTED).reason !=
+		       PLACEMENT_OPEN ||
+	       r->failed == TRI_TRUE || pcmk_is_told_to_follow(r) ||
+	       serving_roles_is_wanted_elsewhere(c, leaf, node->name) ||
+	       serving_roles_promotion_score(c, r) < best_score;
+}
+
 static void serving_roles_rate_resource(const struct cluster *c, struct serving_role *role)
 {
 	const size_t unit = pcmk_unit(c->pacemaker, role->leaf);
 	const struct datastore_report *report = role->datastore.report;
-	bool is_promoted = false;
+	size_t promoted = CLUSTER_NONE;
+	int64_t best_score = 0;
 	for (size_t i = unit, end = pcmk_subtree_end(c->pacemaker, unit); i < end; i++) {
 		const struct pcmk_resource *r = &c->pacemaker->resources[i];
-		if (!pcmk_is_leaf(r))
-			continue;
 		role->is_changing |= pcmk_is_under_way(r);
-		is_promoted |= r->role == PCMK_ROLE_PROMOTED &&
-			       bundle_is_on(c, r, role->datastore.host->name);
+		if (r->id == NULL || r->node_count == 0)
+			continue;
+		role->has_unseen_peer |=
+			reports_of_resource(c, unit, bundle_host(c, r->nodes[0])).report == NULL;
+		best_score = MAX(best_score, serving_roles_promotion_score(c, r));
+		if (r->role == PCMK_ROLE_PROMOTED && bundle_is_on(c, r, role->datastore.host->name))
+			promoted = i;
 	}
 	if (!cluster_is_promotable(c, unit) || (report != NULL && report->role == DATASTORE_MEMBER))
 		return;
-	role->is_unpromoted = !is_promoted;
-	role->level = is_promoted ? SERVING_ROLE_WRITER : SERVING_ROLE_READER;
+	role->is_unpromoted = promoted == CLUSTER_NONE;
+	role->level = role->is_unpromoted ? SERVING_ROLE_READER : SERVING_ROLE_WRITER;
+	role->may_be_demoted =
+		!role->is_unpromoted && serving_roles_may_be_demoted(c, promoted, best_score);
 }
 
 /* Clients that bypass HAProxy. */

@@ -30,6 +30,8 @@ struct serving_role {
 	bool is_inferred; /* only a VIP on its host suggests that it has any */
 	bool is_unpromoted;
 	bool is_changing; /* Pacemaker is working on its resource */
+	bool may_be_demoted; /* it is promoted, and Pacemaker has a reason to end that */
+	bool has_unseen_peer; /* an instance of its resource runs without a report */
 };
 
 /* A struct serving_role for each database and broker, and for each daemon that cannot write its

@@ -47,7 +47,7 @@ static const struct daemon_fix {
 	{ REASON_READ_ONLY,
 	  DAEMON_FIX_MANUAL,
 	  NULL,
-	  "turn off read-only mode, unless another server is the primary",
+	  "leave the server read-only until you know that no other copy is the primary",
 	  { 0 } },
 	{ REASON_REJECTING,
 	  DAEMON_FIX_OPEN,
@@ -78,7 +78,8 @@ static const struct daemon_fix {
 	{ REASON_PARTITIONED,
 	  DAEMON_FIX_MANUAL,
 	  "MySQL",
-	  "restore the connection to the other members; bootstrap only if none of them is Primary",
+	  "restore the connection to the other members; bootstrap only if you know that none "
+	  "of them is Primary",
 	  { 0 } },
 	{ REASON_PARTITIONED,
 	  DAEMON_FIX_LOOK,
@@ -146,7 +147,7 @@ static const struct daemon_fix {
 	{ REASON_LOCKED,
 	  DAEMON_FIX_MANUAL,
 	  "Redis",
-	  "let the failover finish, or end the pause with CLIENT UNPAUSE",
+	  "let the failover finish; only without one, end the pause with CLIENT UNPAUSE",
 	  { 0 } },
 	{ REASON_LOCKED,
 	  DAEMON_FIX_MANUAL,
@@ -332,7 +333,7 @@ static bool daemon_fixes_fits(const struct daemon_fault *a, const struct daemon_
 		return a->condition->session > 0;
 	if (fix->form != DAEMON_FIX_OPEN)
 		return true;
-	return a->may_write && a->condition->subject != NULL &&
+	return a->opening == DAEMON_OPENING_SAFE && a->condition->subject != NULL &&
 	       text_has_word(fix->arguments[0], a->condition->subject);
 }
 
@@ -387,12 +388,31 @@ static const char *daemon_fixes_role_text(const struct daemon_fault *a, struct a
 	return NULL;
 }
 
-void daemon_fixes_add(const struct daemon_fault *a, struct remedy *steps, struct arena *arena)
+/* Whether the steps for a fault may let writes in, or change a role. */
+static bool daemon_fixes_is_about_roles(const struct daemon_fault *a)
+{
+	const enum reason_kind reason = a->kind->reason;
+	return reason == REASON_READ_ONLY || reason == REASON_REJECTING ||
+	       reason == REASON_WRONG_ROLE;
+}
+
+void daemon_fixes_add(const struct daemon_fault *a, bool is_idle, struct remedy *steps,
+		      struct arena *arena)
 {
 	if (daemon_faults_mount(a) != NULL)
 		daemon_fixes_add_disk(a, steps, arena);
 	if (a->datastore.report == NULL)
 		return;
+	const bool is_early =
+		daemon_fixes_is_about_roles(a) && (!is_idle || a->opening == DAEMON_OPENING_EARLY);
+	if (is_early)
+		remedy_add(
+			steps, arena,
+			remedy_wait(GOAL_PROBLEM_GONE, NULL,
+				    arena_printf(arena,
+						 "wait for Pacemaker, which may be changing the "
+						 "role of %s on %s",
+						 daemon_faults_name(a), a->datastore.host->name)));
 	const char *role_text = daemon_fixes_role_text(a, arena);
 	for (size_t i = 0; i < ARRAY_SIZE(replication_looks); i++) {
 		if ((role_text != NULL || a->kind->code == PROBLEM_REPLICA_BEHIND) &&
@@ -403,8 +423,15 @@ void daemon_fixes_add(const struct daemon_fault *a, struct remedy *steps, struct
 	if (role_text != NULL)
 		remedy_add(steps, arena, daemon_fixes_manual_step(a, role_text, arena));
 	for (const struct daemon_fix *fix = fixes; fix < fixes + ARRAY_SIZE(fixes); fix++) {
-		if (!daemon_fixes_fits(a, fix))
+		if (!daemon_fixes_fits(a, fix) || (is_early && fix->form == DAEMON_FIX_OPEN))
 			continue;
+		/* Only the scheduler knows every reason for a demotion that has not begun. */
+		if (fix->form == DAEMON_FIX_OPEN && a->leaf != CLUSTER_NONE &&
+		    a->datastore.report->role == DATASTORE_PRIMARY)
+			remedy_add(steps, arena,
+				   REMEDY_LOOK(arena, a->datastore.host->name,
+					       "check that Pacemaker has nothing left to do",
+					       "crm_resource", "--wait"));
 		remedy_add(steps, arena,
 			   fix->form == DAEMON_FIX_MANUAL
 				   ? daemon_fixes_manual_step(a, fix->text, arena)

@@ -9,4 +9,6 @@ struct daemon_fault;
 struct arena;
 struct remedy;
 
-void daemon_fixes_add(const struct daemon_fault *fault, struct remedy *steps, struct arena *arena);
+/* `is_idle`: Pacemaker is not known to be running a transition. */
+void daemon_fixes_add(const struct daemon_fault *fault, bool is_idle, struct remedy *steps,
+		      struct arena *arena);
