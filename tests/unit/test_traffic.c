@@ -260,7 +260,7 @@ static void a_missing_link_is_stated(void **state)
 	assert_string_equal(preview->traffic.doubt, "holter could not see what runs server shop/s1 "
 						    "(its process has no known unit or container)");
 	assert_int_equal(action_risk(plan, preview), RISK_STOPS);
-	assert_true(preview_is_within(preview, INT64_MAX, NULL));
+	assert_false(preview_is_within(preview, INT64_MAX, NULL));
 }
 
 static void a_service_is_named_if_it_loses_what_it_calls(void **state)

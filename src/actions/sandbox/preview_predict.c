@@ -198,6 +198,8 @@ bool preview_is_within(const struct preview *preview, int64_t limit_ms, struct e
 		return error_set(err, "downtime is unknown: %s", preview->error.text);
 	if (!preview->foreseen)
 		return error_set(err, "downtime is unknown");
+	if (preview->traffic.doubt != NULL)
+		return error_set(err, "the impact is unknown: %s", preview->traffic.doubt);
 	if (!preview_predict_check(preview->forecast.items, preview->forecast.count, limit_ms, err))
 		return false;
 	VEC_FOREACH (const struct preview_backend, backend, &preview->backends) {
