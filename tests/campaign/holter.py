@@ -90,6 +90,8 @@ class Holter:
         with open(f"{self.home}/holter/holter.conf", "w") as file:
             if self.lab.patience_s:
                 print(f'timeout = "{self.lab.patience_s}s"', file=file)
+            if self.scene.safe_to_restart:
+                print(f'safe-to-restart = "{self.scene.safe_to_restart}"', file=file)
             print(f'recordings = "{self.recordings}"', 'cluster "lab" {', *settings, "}", sep="\n", file=file)
 
     def install(self, node):

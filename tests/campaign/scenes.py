@@ -43,6 +43,7 @@ class Scene:
     login = "root"  # the user in the jump host's ssh configuration. Any other has full sudo rights.
     node_package = True
     database_login = False  # only where `holter doctor` prints that setting
+    safe_to_restart = ""  # holter's setting: the site's own applications that hold no data
     vip = VIP  # its node is {front}
     vip_home = "node1"  # without Pacemaker: where it is before each case, or None
     balancers = NODES  # where HAProxy can run
@@ -149,6 +150,7 @@ class Scene:
 class Units(Scene):
     """The lab's cluster with real units: web is a unit and api a container behind HAProxy, and billing is a group on a file system."""
     name = "units"
+    safe_to_restart = "web,api"
     programs = ("/usr/bin/podman", "/usr/sbin/iptables", "/usr/bin/dbus-daemon")
     services = (Service("web", VIP, 80, clients.http_request, ("vip",)), Service("api", VIP, 8000, clients.http_request, ("vip",)),
                 Service("billing", SECOND_VIP, 8090, clients.http_request, ("billing-fs", "billing-ip", "billing-app")))
@@ -215,6 +217,7 @@ defaults
 class Keepalived(Scene):
     """Two HAProxys whose VIP keepalived holds, and no Pacemaker. node1 has the higher priority."""
     name = "keepalived"
+    safe_to_restart = "web"
     programs = ("/usr/sbin/keepalived", "/usr/sbin/iptables", "/usr/bin/dbus-daemon")
     services = (Service("web", VIP, 80, clients.http_request), Service("api", VIP, 8000, clients.http_request))
     balancers = NODES[:2]
@@ -329,6 +332,7 @@ class Postgresql(Scene):
 class Control(Scene):
     """An OpenStack control tier, with HAProxy as TripleO configures it. RabbitMQ is a single broker, on node3."""
     name = "control"
+    safe_to_restart = "keystone"
     programs = ("/usr/bin/keystone-manage", "/usr/bin/placement-manage", "/usr/bin/uwsgi_python3", "/usr/lib/galera/libgalera_smm.so", "/usr/sbin/mariadbd",
                 "/usr/bin/memcached", "/usr/lib/rabbitmq/bin/rabbitmq-server", "/usr/sbin/iptables", "/usr/bin/dbus-daemon",
                 "/usr/lib/python3/dist-packages/pymysql", "/usr/lib/python3/dist-packages/amqp")

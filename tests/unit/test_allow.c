@@ -75,11 +75,14 @@ static const struct remedy_step *find_restart(const struct judged *judged)
 	return NULL;
 }
 
-static void assert_sites(const struct site *sites, size_t count)
+/* `declared` is safe-to-restart for a site that has none of its own. */
+static void assert_sites(const struct site *sites, size_t count, const char *declared)
 {
 	struct arena *arena = arena_new();
 	for (size_t i = 0; i < count; i++) {
-		struct judged judged = judge_site(&sites[i], arena);
+		struct site site = sites[i];
+		site.permits.safe_to_restart = text_or(site.permits.safe_to_restart, declared);
+		struct judged judged = judge_site(&site, arena);
 		const struct remedy_step *restart = find_restart(&judged);
 		assert_non_null(restart);
 		if (restart->allow != sites[i].expected)
@@ -93,7 +96,8 @@ static void assert_sites(const struct site *sites, size_t count)
 static void only_what_is_known_to_hold_no_data_is_restarted(void **state)
 {
 	static const struct site sites[] = {
-		{ ALLOW_YES, .unit = CRASHED("shop") },
+		{ DENY_HOLDS_DATA, .unit = CRASHED("shop") },
+		{ ALLOW_YES, CRASHED("shop"), .permits.safe_to_restart = "shop" },
 		{ ALLOW_YES, CRASHED("nginx"), .mode = "tcp" },
 		{ DENY_HOLDS_DATA, CRASHED("shop"), .mode = "tcp" },
 		{ DENY_HOLDS_DATA, CRASHED("nginx-store"), .mode = "tcp" },
@@ -108,7 +112,7 @@ static void only_what_is_known_to_hold_no_data_is_restarted(void **state)
 		{ ALLOW_YES, CRASHED("etcd"), .permits.safe_to_restart = "shop" },
 		{ DENY_HOLDS_DATA, CRASHED("etcd"), .permits.safe_to_restart = ",sho,shops," },
 	};
-	assert_sites(sites, ARRAY_SIZE(sites));
+	assert_sites(sites, ARRAY_SIZE(sites), NULL);
 }
 
 static void only_what_has_crashed_or_hangs_is_restarted(void **state)
@@ -132,7 +136,7 @@ static void only_what_has_crashed_or_hangs_is_restarted(void **state)
 		{ DENY_PLANNED, EXITED("137"), .age_s = 3600 },
 		{ DENY_PLANNED, .unit = EXITED("0") },
 	};
-	assert_sites(sites, ARRAY_SIZE(sites));
+	assert_sites(sites, ARRAY_SIZE(sites), "shop");
 }
 
 static void a_planned_outage_is_ended_only_on_request(void **state)
@@ -142,10 +146,10 @@ static void a_planned_outage_is_ended_only_on_request(void **state)
 		{ ALLOW_YES, STATE("inactive dead"), .peer_result = "", .permits.reverts = true },
 		{ DENY_PLANNED, STATE("inactive dead"), .permits.reverts = true },
 		{ DENY_PLANNED, STATE("inactive dead"), .permits.safe_to_restart = "shop" },
-		{ DENY_HOLDS_DATA, STATE("inactive dead"), .mode = "tcp", .peer_result = "",
-		  .permits.reverts = true },
+		{ DENY_HOLDS_DATA, STATE("inactive dead"), .peer_result = "",
+		  .permits = { .reverts = true, .safe_to_restart = "mail" } },
 	};
-	assert_sites(sites, ARRAY_SIZE(sites));
+	assert_sites(sites, ARRAY_SIZE(sites), "shop");
 }
 
 static void a_replica_is_promoted_before_a_crashed_redis_primary_returns(void **state)

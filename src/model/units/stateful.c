@@ -30,14 +30,6 @@ bool stateful_is_declared_safe(const struct cluster *cluster, const char *name)
 	return false;
 }
 
-/* Whether a server shares its requests with others, so that none can have data of its own. */
-static bool stateful_is_pool_member(const struct cluster_service *s,
-				    const struct cluster_proxy *server)
-{
-	return s->is_http && !purpose_selects_role(s->purpose) && s->servers_wanted == 0 &&
-	       s->standbys == 0 && s->servers_total - s->backups > 1 && !hap_is_backup(server->row);
-}
-
 /* The backend of a server if this unit serves it, else NULL. */
 static const struct cluster_service *stateful_served_by(const struct cluster *c,
 							const struct cluster_proxy *server,
@@ -106,10 +98,8 @@ enum stateful stateful_judge_server(const struct cluster *c, const struct cluste
 	const enum stateful data = stateful_find_data(c, &c->nodes[server->node], unit);
 	if (data != STATEFUL_UNKNOWN)
 		return data;
-	if (profile_has(profile_of_unit(unit->unit), PROFILE_STATELESS) ||
-	    stateful_is_pool_member(&c->services[server->service - 1], server))
-		return STATEFUL_NO;
-	return STATEFUL_UNKNOWN;
+	return profile_has(profile_of_unit(unit->unit), PROFILE_STATELESS) ? STATEFUL_NO
+									   : STATEFUL_UNKNOWN;
 }
 
 bool stateful_is_safe_resource(const struct cluster *c, size_t leaf)

@@ -13,7 +13,7 @@ struct cluster_proxy;
 
 /* From harmless to dangerous. */
 enum stateful {
-	STATEFUL_NO = 0, /* declared so, a profile without data, or a member of an HTTP pool */
+	STATEFUL_NO = 0, /* declared so, or a profile without data */
 	STATEFUL_UNKNOWN,
 	STATEFUL_YES,
 	STATEFUL_SECOND_PRIMARY, /* it may return as a primary beside its successor */

@@ -45,6 +45,7 @@ def proxy(name, port, mode, backend):
 
 class Kolla(BalancedSite):
     name = "kolla"
+    safe_to_restart = "nova_api_back"
     template = "Kolla-Ansible's roles loadbalancer and haproxy-config"
     programs = ("/usr/sbin/mariadbd", "/usr/lib/galera/libgalera_smm.so", "/usr/lib/python3/dist-packages/pymysql", "/usr/sbin/keepalived", "/usr/bin/socat",
                 "/usr/sbin/iptables", "/usr/bin/dbus-daemon")
