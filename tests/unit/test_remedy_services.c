@@ -65,6 +65,7 @@ static void assert_site(struct builder *b, const char *units, struct problem pro
 			const char *expected)
 {
 	struct snapshot *snapshot = builder_snapshot(b);
+	snapshot->permits.safe_to_restart = "web.service";
 	if (units != NULL)
 		remedies_add_units(snapshot, "oak", units);
 	struct cluster *cluster = recorded_cluster(snapshot);
