@@ -62,6 +62,8 @@ static void put_condition(struct bytes *out, const struct condition *c)
 		[CONDITION_ON_NODE] = "?on node",
 		[CONDITION_STOPPED] = "stopped",
 		[CONDITION_RUNNING] = "running",
+		[CONDITION_SETTLED] = "settled",
+		[CONDITION_PROBED] = "probed",
 		[CONDITION_MANAGED] = "?managed",
 		[CONDITION_STANDBY] = "?standby",
 		[CONDITION_NODE_MAINTENANCE] = "?maintenance",

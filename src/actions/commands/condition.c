@@ -396,6 +396,31 @@ static int8_t condition_judge_setting(const struct cluster *cluster, const struc
 	return tri_of(same_or_none(cib_own_value(pairs, c->place), c->value));
 }
 
+static int8_t condition_judge_settled(const struct cluster *cluster, const struct condition *c)
+{
+	for (size_t i = 0; i < cluster->resource_count; i++) {
+		const struct pcmk_resource *r = cluster->resources[i].pcmk;
+		if (r->role >= PCMK_ROLE_STARTING && has_id(r->id, c->name) &&
+		    pcmk_is_on(r, c->place))
+			return TRI_FALSE;
+	}
+	return TRI_TRUE;
+}
+
+int64_t condition_last_call(const struct cluster *cluster, const char *id, const char *node)
+{
+	int64_t last = -1;
+	for (size_t i = 0; i < cluster->pacemaker->history_count; i++) {
+		const struct pcmk_history *h = &cluster->pacemaker->history[i];
+		for (size_t k = 0; k < h->operation_count; k++) {
+			if (h->operations[k].call > last && has_id(h->resource, id) &&
+			    is_at(h->node, node))
+				last = h->operations[k].call;
+		}
+	}
+	return last;
+}
+
 static int8_t judge_pacemaker(const struct cluster *cluster, const struct condition *condition)
 {
 	if (cluster->pacemaker == NULL)
@@ -408,6 +433,10 @@ static int8_t judge_pacemaker(const struct cluster *cluster, const struct condit
 	case CONDITION_STOPPED:
 	case CONDITION_RUNNING:
 	case CONDITION_MANAGED: return judge_resource(cluster, condition);
+	case CONDITION_SETTLED: return condition_judge_settled(cluster, condition);
+	case CONDITION_PROBED:
+		return tri_of(condition_last_call(cluster, condition->name, condition->place) >
+			      condition->number);
 	case CONDITION_MAINTENANCE_MODE:
 		return equals(cluster->pacemaker->summary.maintenance_mode, condition->wanted);
 	case CONDITION_FENCING:
@@ -673,6 +702,12 @@ char *condition_text(const struct condition *c, char *out, size_t size)
 		break;
 	case CONDITION_STOPPED: snprintf(out, size, "%s is stopped", c->name); break;
 	case CONDITION_RUNNING: snprintf(out, size, "%s is running", c->name); break;
+	case CONDITION_SETTLED:
+		snprintf(out, size, "%s has %ssettled on %s", c->name, not_if(c->wanted), c->place);
+		break;
+	case CONDITION_PROBED:
+		snprintf(out, size, "%s has %sbeen probed", c->name, not_if(c->wanted));
+		break;
 	case CONDITION_MANAGED:
 		snprintf(out, size, "%s is %smanaged", c->name, not_if(c->wanted));
 		break;

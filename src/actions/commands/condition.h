@@ -22,6 +22,8 @@ enum condition_kind {
 			    * there, where `as_promoted`: `wanted` */
 	CONDITION_STOPPED, /* nothing of resource `name` runs */
 	CONDITION_RUNNING, /* something of it does */
+	CONDITION_SETTLED, /* none of its instances on node `place` is starting, stopping or changing its role; `wanted` is set */
+	CONDITION_PROBED, /* its history on node `place` has a later call than `number`; `wanted` is set */
 	CONDITION_MANAGED, /* `wanted`, for all of it */
 	CONDITION_STANDBY, /* of node `name`: `wanted` */
 	CONDITION_NODE_MAINTENANCE,
@@ -84,6 +86,9 @@ int8_t condition_judge(const struct cluster *cluster, const struct condition *co
  * it about is pending or has failed. Plans use condition_judge(), since Pacemaker's tools count a
  * resource as active from the moment that its start begins. */
 int8_t condition_judge_result(const struct cluster *cluster, const struct condition *condition);
+
+/* The ID of the last call in a resource's history on a node; -1: there is none. */
+int64_t condition_last_call(const struct cluster *cluster, const char *id, const char *node);
 
 /* The server or frontend that it is about, or NULL. */
 const struct cluster_proxy *condition_find_row(const struct cluster *cluster,
