@@ -8,8 +8,9 @@ import re
 import subprocess
 import unittest
 
-from cli_case import SOURCE, Case, have_scheduler, main, run
+from cli_case import HOLTER, SOURCE, Case, have_scheduler, main, run
 from do_case import MOVE, TOOL, Do
+from recover_case import RUN, Recovery, node
 from test_verdicts import CUT, cib, dummy, meta, ran, state
 
 # After the cleanup, the scheduler has work for three queries, and then the probe has its result.
@@ -43,6 +44,35 @@ class Verification(Do):
         done = self.clean_up(FAILURE)
         self.assertEqual(done.returncode, 3, done.stdout)
         self.assertIn("no such interface", done.stderr)
+
+
+class Starting(Recovery):
+    """The start of db has failed on n1, and Pacemaker is trying it again there."""
+
+    def setUp(self):
+        super().setUp()
+        self.started = node("n1", ("start", "no license"), "stop", "start")
+        pending = self.started.replace('call-id="3"', 'call-id="-1"').replace('"0:0;1:3', '"-1:193;1:3').replace(
+            f':3:0:{RUN}" rc-code="0" op-status="0"', f':3:0:{RUN}" rc-code="193" op-status="-1"')
+        pending = re.sub('<lrm_rsc_op id="db_last_0" operation_key="db_stop_0".*?/>', "", pending)
+        self.cluster("heartbeat:Dummy", pending, node("n2"), clone=False)
+
+    def command(self, *words):
+        return [HOLTER, "do", *words, *self.sources]
+
+    def test_a_cleanup_waits_for_the_start(self):
+        def end_start():
+            self.assertEqual(self.get("acts"), "")
+            self.change(self.started, node("n2"))
+        self.then("--cleanup", node("n1", "start"), node("n2"))
+        code, shown = self.talk(["cleanup", "db", "--yes"], ("[1/2] wait until db is no longer starting on n1", "", end_start))
+        self.assertEqual((code, self.get("acts")), (0, "n1: crm_resource --cleanup --resource=db\n"), shown)
+
+    def test_only_if_it_covers_that_start(self):
+        for words, waits in ("refresh db n1", True), ("node-cleanup n1", True), ("refresh db n2", False):
+            shown = self.talk([*words.split(), "--preview"])[1]
+            self.assertIn("re-probe", shown)
+            self.assertEqual("wait until db is no longer starting" in shown, waits, shown)
 
 
 @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
@@ -80,13 +110,17 @@ class Guests(Case):
         self.assertEqual(done.returncode, 0, done.stderr)
         return json.loads(done.stdout)
 
-    def test_the_preview_names_the_guests_that_are_fenced(self):
-        for command, guests in (("refresh rabbitmq-bundle node2", ["rabbitmq-bundle-1"]), ("refresh guest1", ["guest1"]),
-                                ("cleanup rabbitmq-bundle node2", []), ("refresh vm1", []), ("refresh remote1", []), ("refresh", [])):
+    def test_a_refresh_unmanages_only_what_runs_a_guest_that_it_covers(self):
+        for command, shield, guest in ("refresh rabbitmq-bundle node2", "rabbitmq-bundle", "rabbitmq-bundle-1"), ("refresh guest1", "vm1", "guest1"):
             with self.subTest(command):
                 preview = self.preview(command)
-                self.assertEqual([fencing["node"].split()[0] for fencing in preview["fencing"]], guests)
-                self.assertEqual("to avoid the restart, unmanage" in str(preview["warnings"]), bool(guests))
+                self.assertRegex(str(preview["steps"]), f"unmanage {shield}.*--refresh.*until {guest} has been probed.*delete-parameter=is-managed")
+                self.assertEqual((preview["fencing"], preview["changes"]), ([], []))
+        for command in "cleanup rabbitmq-bundle node2", "refresh vm1", "refresh remote1", "refresh":
+            with self.subTest(command):
+                preview = self.preview(command)
+                self.assertNotIn("unmanage", str(preview["steps"]))
+                self.assertEqual(preview["fencing"], [])
 
     def test_a_bundle_is_unmanaged_until_its_connection_is_probed(self):
         for command in "cleanup rabbitmq-bundle-0 node3", "cleanup rabbitmq", "node-cleanup node3", "cleanup", "fail-count reset rabbitmq-bundle":
@@ -95,12 +129,12 @@ class Guests(Case):
                 self.assertRegex(str(preview["steps"]), "unmanage rabbitmq-bundle.*--cleanup.*until rabbitmq-bundle-0 is running.*delete-parameter=is-managed")
                 self.assertEqual((preview["fencing"], preview["changes"]), ([], []))
 
-    def test_the_restart_of_a_replica_is_an_outage_but_leaves_no_member_behind(self):
+    def test_the_refresh_of_a_replica_is_no_outage_and_leaves_no_member_behind(self):
         self.write("cib.xml", GALERA)
         for _ in "start", "promote":
             subprocess.run(["crm_simulate", f"--xml-file={self.cib}", "--simulate", "--in-place"], capture_output=True, check=True)
         shown = run("do", "refresh", "db", "n1", "--preview", f"--pacemaker=cib:{self.cib}", "--corosync=off", "--haproxy=off").stdout
-        self.assertIn("Short outage", shown)
+        self.assertIn("No outage", shown)
         self.assertNotIn("cannot restart without", shown)
         self.assertEqual(re.findall(r"cannot restart without (\w+)", str(self.preview("standby n2")["warnings"])), ["n2"])
 

@@ -45,29 +45,29 @@ def fail_connection(lab):
     lab.wait("resource app guest", "stable")
 
 
-def check(lab, command, restarts, status=0):
+def check(lab, command, status=0):
     before = stops(lab)
     done = lab.run("node1", "env", f"XDG_STATE_HOME={lab.empty_folder()}", lab.holter, *command.split(), "--haproxy=off")
     shown = f"{command}: exit {done.returncode}: {done.stdout}{done.stderr}"
     assert lab.running("app") == [("guest", "Started")], f"verified too early: {shown}"
     lab.wait("stable")
-    assert (done.returncode, stops(lab) > before) == (status, restarts), shown
-    assert status != 0 or ("No outage" not in shown) == restarts, shown
+    assert (done.returncode, stops(lab) > before) == (status, False), shown
+    assert status != 0 or "No outage" in shown, shown
 
 
 @test
-def a_cleanup_restarts_a_guest_only_if_the_preview_says_so(lab):
+def a_cleanup_or_refresh_restarts_no_guest(lab):
     try:
         add_guest(lab)
         for words in "box", "guest node2", "":
-            check(lab, f"do refresh {words} --yes", restarts=False)
-        check(lab, "do refresh guest --yes=guest", restarts=True)
+            check(lab, f"do refresh {words} --yes")
+        check(lab, "do refresh guest --yes=guest")
         fail_connection(lab)
-        check(lab, "do node-cleanup node1 --yes=node1", restarts=True)
+        check(lab, "do node-cleanup node1 --yes=node1")
         fail_connection(lab)
         for words in "unmanage box --yes=box", "cleanup guest --yes", "manage box --yes=box":
-            check(lab, f"do {words}", restarts=False)
+            check(lab, f"do {words}")
         fail_connection(lab)
-        check(lab, "fix failed-action-old:guest@node1 --yes", restarts=False, status=4)
+        check(lab, "fix failed-action-old:guest@node1 --yes", status=4)
     finally:
         lab.renew()

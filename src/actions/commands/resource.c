@@ -17,6 +17,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/bundle.h"
+#include "model/names.h"
 #include "model/pacemaker.h"
 #include "model/placement/constraint_pair.h"
 #include "model/tri.h"
@@ -374,18 +375,6 @@ static void resource_list_failed(const struct cluster *cluster, struct map *fail
 	}
 }
 
-static void resource_warn_of_guest(const struct cluster *cluster, struct plan *plan,
-				   const struct pcmk_node *guest)
-{
-	const size_t container = lookup_resource_id(cluster, guest->container);
-	if (container == CLUSTER_NONE || cluster->resources[container].pcmk->managed == TRI_FALSE)
-		return;
-	plan_warn(plan,
-		  "Pacemaker fences a guest node whose connection is re-probed; to avoid the "
-		  "restart, unmanage %s first and manage it afterward",
-		  cluster->resources[lookup_whole(cluster, container)].pcmk->id);
-}
-
 /* Without its connection's history, a guest node is offline with active resources, and Pacemaker
  * restarts its container before the probe can correct that (ClusterLabs/pacemaker#1271). For a
  * container or the connection of a remote node, it waits for the probe. */
@@ -406,41 +395,38 @@ static void resource_find_guests(const struct cluster *cluster, const struct ste
 	map_done(&failed);
 }
 
-/* The bundle that is unmanaged during a cleanup, so that its guest is not fenced; or NULL. After a
- * refresh, nothing would show when that is over. */
-static const char *resource_find_shield(const struct cluster *cluster, const struct step *step,
+/* The bundle or container that has to be unmanaged, so that a guest is not fenced. NULL: it is
+ * unmanaged already. */
+static const char *resource_find_shield(const struct cluster *cluster,
 					const struct pcmk_node *guest)
 {
-	struct replica replica;
-	if (step->call.kind != STEP_CALL_CLEANUP || cluster->cib == NULL ||
-	    guest->unclean == TRI_TRUE || !bundle_replica_of_node(cluster, guest->name, &replica))
+	const size_t container = lookup_resource_id(cluster, guest->container);
+	if (container == CLUSTER_NONE || cluster->resources[container].pcmk->managed == TRI_FALSE)
 		return NULL;
-	const struct pcmk_resource *bundle = cluster->resources[replica.bundle].pcmk;
-	return bundle->managed == TRI_FALSE ? NULL : bundle->id;
+	return cluster->resources[lookup_whole(cluster, container)].pcmk->id;
 }
 
-/* Unmanages the bundles of the guests, and adds the other guests' names to `erased`. Returns the
- * last of those bundles, or NULL. */
-static const char *resource_shield_guests(const struct command_input *input, struct plan *plan,
-					  const struct step *step, const struct vec *guests,
-					  struct vec *erased)
+/* Unmanages what runs the guests, and adds the other guests' names to `erased`. An UNCLEAN guest
+ * has to be fenced anyway. Returns whether it has unmanaged any. */
+static bool resource_shield_guests(const struct command_input *input, struct plan *plan,
+				   const struct vec *guests, struct vec *erased)
 {
-	const char *last = NULL;
+	struct map shields = { 0 };
 	VEC_FOREACH (const struct pcmk_node *const, guest, guests) {
-		const char *bundle = resource_find_shield(input->cluster, step, *guest);
-		if (bundle == NULL) {
+		const char *shield = resource_find_shield(input->cluster, *guest);
+		if (shield == NULL || (*guest)->unclean == TRI_TRUE) {
 			VEC_PUSH(erased, const char *, arena_strdup(plan->arena, (*guest)->name));
-			resource_warn_of_guest(input->cluster, plan, *guest);
-		} else if (!same_text(bundle, last)) {
-			last = arena_strdup(plan->arena, bundle);
-			top_level_manage(input, plan, last, false);
+		} else if (map_add(&shields, shield, 0)) {
+			top_level_manage(input, plan, arena_strdup(plan->arena, shield), false);
 			plan_note_add(plan,
-				      "%s is unmanaged during the cleanup, or Pacemaker would "
-				      "restart its replica",
-				      last);
+				      "%s is unmanaged during the re-probe, or Pacemaker would "
+				      "restart the guest node",
+				      shield);
 		}
 	}
-	return last;
+	const bool has_shield = shields.used > 0;
+	map_done(&shields);
+	return has_shield;
 }
 
 /* The last healthy member of a group whose history the step erases; NULL if none, or no group. */
@@ -516,6 +502,48 @@ static void resource_end_shield(struct plan *plan, size_t first, size_t count)
 	last->settles = plan->steps.count - 1 - first;
 }
 
+/* A controller that deletes a resource during its start can crash (seen with Pacemaker 2.1.5). */
+static void resource_await_operations(const struct cluster *cluster, struct plan *plan,
+				      const struct step *step)
+{
+	for (size_t i = 0; i < cluster->resource_count; i++) {
+		const struct pcmk_resource *r = cluster->resources[i].pcmk;
+		if (r->role < PCMK_ROLE_STARTING || r->id == NULL || r->node_count == 0 ||
+		    (step->simulate_node != NULL && !pcmk_is_on(r, step->simulate_node)))
+			continue;
+		const char *whole = cluster->resources[lookup_outermost(cluster, i)].pcmk->id;
+		size_t at = 0;
+		if ((step->simulate_resource != NULL &&
+		     !lookup_is_within(cluster, step->simulate_resource, whole)) ||
+		    (step->call.kind == STEP_CALL_CLEANUP &&
+		     next_failure(cluster, whole, r->nodes[0], &at) == NULL))
+			continue;
+		const struct condition settled = { .kind = CONDITION_SETTLED,
+						   .name = arena_strndup(plan->arena, r->id,
+									 name_base_len(r->id)),
+						   .place = arena_strdup(plan->arena, r->nodes[0]),
+						   .wanted = true };
+		plan_wait(plan,
+			  arena_printf(plan->arena, "wait until %s is no longer %s on %s",
+				       settled.name, pcmk_role_name(r->role), settled.place),
+			  &settled, 0);
+	}
+}
+
+/* A refresh erases no failure, so only a new call shows that a guest's connection was probed. */
+static void resource_await_connection(const struct cluster *cluster, struct plan *plan,
+				      const char *guest)
+{
+	const struct pcmk_resource *r = cluster->resources[lookup_resource_id(cluster, guest)].pcmk;
+	const char *host = r->node_count == 0 ? NULL : r->nodes[0];
+	const struct condition probed = { .kind = CONDITION_PROBED,
+					  .name = guest,
+					  .place = arena_strdup(plan->arena, host),
+					  .number = condition_last_call(cluster, guest, host),
+					  .wanted = true };
+	resource_await_probe(plan, &probed);
+}
+
 /* Adds a step that erases history, with what the guest nodes behind it need. */
 static void resource_add_forget(const struct command_input *input, struct plan *plan,
 				struct step step)
@@ -523,31 +551,34 @@ static void resource_add_forget(const struct command_input *input, struct plan *
 	const struct condition gone = { .kind = CONDITION_NO_FAILURE,
 					.name = step.simulate_resource,
 					.place = step.simulate_node };
+	resource_await_operations(input->cluster, plan, &step);
 	const size_t first = plan->steps.count;
 	struct vec guests = { 0 };
 	struct vec erased = { 0 };
 	resource_find_guests(input->cluster, &step, &guests);
-	const char *bundle = resource_shield_guests(input, plan, &step, &guests, &erased);
+	const bool is_shielded = resource_shield_guests(input, plan, &guests, &erased);
 	resource_find_restarts(input->cluster, plan, &step, &erased);
 	if (erased.count > 0) {
 		VEC_PUSH(&erased, const char *, NULL);
 		step.simulate_erased = vec_give(&erased, sizeof(const char *), plan->arena);
 	}
 	const size_t settings = plan->steps.count - first;
-	step.go_on = bundle != NULL;
+	step.go_on = is_shielded;
 	VEC_PUSH(&plan->steps, struct step, step);
 	plan_expect(plan, &gone);
-	if (bundle != NULL)
+	if (is_shielded)
 		resource_await_probe(plan, &gone);
 	VEC_FOREACH (const struct pcmk_node *const, guest, &guests) {
 		const struct condition back = { .kind = CONDITION_RUNNING,
 						.name = arena_strdup(plan->arena, (*guest)->name) };
 		plan_expect(plan, &back);
-		if (bundle != NULL)
+		if (is_shielded && step.call.kind == STEP_CALL_REFRESH)
+			resource_await_connection(input->cluster, plan, back.name);
+		if (is_shielded)
 			resource_await_probe(plan, &back);
 	}
 	vec_done(&guests);
-	if (bundle != NULL)
+	if (is_shielded)
 		resource_end_shield(plan, first, settings);
 }
 
