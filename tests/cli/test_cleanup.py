@@ -65,14 +65,14 @@ class Starting(Recovery):
             self.assertEqual(self.get("acts"), "")
             self.change(self.started, node("n2"))
         self.then("--cleanup", node("n1", "start"), node("n2"))
-        code, shown = self.talk(["cleanup", "db", "--yes"], ("[1/2] wait until db is no longer starting on n1", "", end_start))
+        code, shown = self.talk(["cleanup", "db", "--yes"], ("step 1 of 2: wait for the pending operation of db on n1", "", end_start))
         self.assertEqual((code, self.get("acts")), (0, "n1: crm_resource --cleanup --resource=db\n"), shown)
 
     def test_only_if_it_covers_that_start(self):
         for words, waits in ("refresh db n1", True), ("node-cleanup n1", True), ("refresh db n2", False):
             shown = self.talk([*words.split(), "--preview"])[1]
             self.assertIn("re-probe", shown)
-            self.assertEqual("wait until db is no longer starting" in shown, waits, shown)
+            self.assertEqual("wait for the pending operation" in shown, waits, shown)
 
 
 @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")

@@ -188,7 +188,9 @@ class Drbd(Recovery):
         self.assertEqual(self.get("acts").splitlines(), ["n1: drbdadm cstate r0", "n1: drbdadm connect r0"], shown)
         # Pasted into a shell, all of the manual step runs on its node.
         self.put("acts")
-        subprocess.run("ssh -- " + re.search("ssh (n2 .*discard-my-data[^\r]*)", shown)[1], shell=True, check=True, env=self.environment, timeout=DEADLINE)
+        self.then("--discard-my-data", leads, node("n2", "start", master__db=10000))
+        pasted = re.search("ssh n2 .*discard-my-data[^\r]*", shown)[0]
+        subprocess.run('ssh() { STAND_IN_HOST=$1 sh -c "$2"; }; ' + pasted, shell=True, check=True, env=self.environment, timeout=DEADLINE)
         self.assertEqual(self.get("acts").splitlines(), ["n2: drbdadm disconnect r0", "n2: drbdadm secondary r0", "n2: drbdadm connect --discard-my-data r0"])
 
     def test_a_job_of_an_earlier_release_discards_nothing_when_it_is_resumed(self):

@@ -524,8 +524,8 @@ static void resource_await_operations(const struct cluster *cluster, struct plan
 						   .place = arena_strdup(plan->arena, r->nodes[0]),
 						   .wanted = true };
 		plan_wait(plan,
-			  arena_printf(plan->arena, "wait until %s is no longer %s on %s",
-				       settled.name, pcmk_role_name(r->role), settled.place),
+			  arena_printf(plan->arena, "wait for the pending operation of %s on %s",
+				       settled.name, settled.place),
 			  &settled, 0);
 	}
 }
