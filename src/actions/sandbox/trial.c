@@ -10,6 +10,7 @@
 #include "actions/sandbox/sandbox.h"
 #include "base/attr.h"
 #include "base/map.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/xml/edit.h"
 #include "model/names.h"
@@ -84,11 +85,15 @@ static bool is_failure_in(const char *name, const struct scope *scope)
 	return false;
 }
 
+/* A probe that finds its resource running is stored under the same ID, but has not failed. */
 static bool is_last_failure(const struct xml_element *operation)
 {
 	static const char suffix[] = "_last_failure_0";
 	const char *id = xml_edit_get(operation, "id");
-	size_t len = id == NULL ? 0 : strlen(id);
+	const bool found_running = same_text(xml_edit_get(operation, "operation"), "monitor") &&
+				   same_text(xml_edit_get(operation, "interval"), "0") &&
+				   text_is_choice("0|8", xml_edit_get(operation, "rc-code"));
+	size_t len = id == NULL || found_running ? 0 : strlen(id);
 	return len >= sizeof(suffix) - 1 && strcmp(id + len - (sizeof(suffix) - 1), suffix) == 0;
 }
 
