@@ -92,9 +92,11 @@ class Groups(Case):
 
     def test_a_probe_that_found_its_resource_running_is_no_failure(self):
         probed = ran("web", 1, task="monitor").replace("web_last_0", "web_last_failure_0").replace("1:1:0:a", "1:1:7:a")
+        probed = probed.replace('op-digest="a"', 'op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"')  # that of no parameters
         path = self.write("cib.xml", cib(state(1, CUT + probed) + state(2), dummy("web"), '<rsc_location id="home" rsc="web" node="n1" score="1"/>'))
         shown = run("do", "refresh", "web", "--preview", f"--pacemaker=cib:{path}", "--corosync=off", "--haproxy=off").stdout
-        self.assertIn("no resource starts, stops or moves", shown)
+        self.assertIn("\nNo outage", shown)
+        self.assertNotIn("web starts", shown)
 
     def test_nothing_else_does(self):
         for shown in self.preview("cleanup v6 n2"), self.preview("cleanup v6", "v6"), self.preview("cleanup v6", web=meta("web", is_managed="false")):
