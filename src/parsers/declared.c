@@ -28,7 +28,10 @@ struct declared_reader {
 	struct arena *arena;
 	const char *state_base; /* or NULL, as the next one */
 	const char *state_file;
+	const char *local_peer; /* the same */
 	size_t room; /* for more servers */
+	const struct haproxy_model *model;
+	struct map sticky; /* the tables of "stick" rules */
 };
 
 /* "ADDRESS", "ADDRESS:PORT" or "ADDRESS:+OFFSET". A name with "_" in front is an SRV record. */
@@ -107,6 +110,52 @@ static const char *declared_find_state_file(const struct declared_reader *r,
 	return arena_printf(r->arena, "%s/%s", r->state_base, name);
 }
 
+static void declared_find_sticky(struct declared_reader *r, const struct haproxy_proxy *from)
+{
+	for (size_t i = 0; i < from->section.line_count; i++) {
+		const struct haproxy_line *line = &from->section.lines[i];
+		if (strcmp(line->words[0], "stick") == 0)
+			map_add(&r->sticky,
+				text_or(haproxy_model_option(line, "table"), from->name), 0);
+	}
+}
+
+static void declared_read_peers(const struct declared_reader *r,
+				const struct haproxy_section *section, struct declared_table *out)
+{
+	const char **names = arena_array(r->arena, section->line_count, sizeof(*names));
+	out->peers = (struct names){ names, 0 };
+	for (size_t i = 0; i < section->line_count; i++) {
+		const struct haproxy_line *line = &section->lines[i];
+		if (line->count < 2 || !text_is_choice("peer|server", line->words[0]))
+			continue;
+		names[out->peers.count++] = line->words[1];
+		out->has_local_peer |= same_text(line->words[1], r->local_peer) ||
+				       strstr(line->words[1], "HAPROXY_LOCALPEER") != NULL;
+	}
+}
+
+static struct declared_table declared_read_table(const struct declared_reader *r,
+						 const struct haproxy_proxy *from)
+{
+	struct declared_table table = { .exists = false };
+	const char *peers = NULL;
+	for (size_t i = 0; i < from->section.line_count; i++) {
+		if (strcmp(from->section.lines[i].words[0], "stick-table") != 0)
+			continue;
+		table.exists = true;
+		table.picks_servers = map_get(&r->sticky, from->name) != MAP_NONE;
+		peers = haproxy_model_option(&from->section.lines[i], "peers");
+	}
+	for (size_t i = 0; peers != NULL && i < r->model->section_count; i++) {
+		const struct haproxy_line *head = r->model->sections[i].head;
+		if (head != NULL && strcmp(head->words[0], "peers") == 0 &&
+		    same_text(head->words[1], peers))
+			declared_read_peers(r, &r->model->sections[i], &table);
+	}
+	return table;
+}
+
 static struct declared_proxy declared_read_proxy(struct declared_reader *r,
 						 const struct haproxy_proxy *from)
 {
@@ -117,6 +166,7 @@ static struct declared_proxy declared_read_proxy(struct declared_reader *r,
 		.is_backend = (from->kind & HAPROXY_BACKEND) != 0,
 		.is_disabled = from->is_disabled,
 		.is_unpublished = from->settings[HAPROXY_UNPUBLISHED] != NULL,
+		.table = declared_read_table(r, from),
 	};
 	proxy.is_known = !from->is_uncertain && from->settings[HAPROXY_PROCESS] == NULL &&
 			 declared_read_servers(r, from, &proxy);
@@ -132,14 +182,18 @@ static struct declared_proxy declared_read_proxy(struct declared_reader *r,
 const struct declared_proxy *declared_read(const struct haproxy_model *model, struct arena *arena,
 					   size_t *count)
 {
-	struct declared_reader r = { .arena = arena, .room = SERVERS_MAX };
+	struct declared_reader r = { .arena = arena, .room = SERVERS_MAX, .model = model };
 	bool has_all_names = !model->is_template;
 	for (size_t i = 0; i < model->line_count; i++) {
 		if (strcmp(model->lines[i].words[0], "server-state-base") == 0)
 			r.state_base = model->lines[i].words[1];
 		else if (strcmp(model->lines[i].words[0], "server-state-file") == 0)
 			r.state_file = model->lines[i].words[1];
+		else if (strcmp(model->lines[i].words[0], "localpeer") == 0)
+			r.local_peer = model->lines[i].words[1];
 	}
+	for (size_t i = 0; i < model->proxy_count; i++)
+		declared_find_sticky(&r, &model->proxies[i]);
 	struct declared_proxy *proxies = arena_array(arena, model->proxy_count, sizeof(*proxies));
 	size_t listed = 0;
 	for (size_t i = 0; i < model->proxy_count; i++) {
@@ -148,6 +202,7 @@ const struct declared_proxy *declared_read(const struct haproxy_model *model, st
 		has_all_names &= model->proxies[i].section.head->unknown == 0;
 		proxies[listed++] = declared_read_proxy(&r, &model->proxies[i]);
 	}
+	map_done(&r.sticky);
 	*count = has_all_names ? listed : 0;
 	return proxies;
 }

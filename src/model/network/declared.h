@@ -10,6 +10,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "model/statement.h"
+
 /* A "server" line, or one slot of a "server-template". */
 struct declared_server {
 	const char *name;
@@ -20,6 +22,14 @@ struct declared_server {
 	/* From the server-state-file, where that overrides the line: */
 	bool is_saved_enabled;
 	int64_t saved_port;
+};
+
+/* A proxy's own "stick-table". */
+struct declared_table {
+	bool exists;
+	bool picks_servers; /* a "stick" rule uses it */
+	bool has_local_peer; /* whatever the host's name is */
+	struct names peers; /* of the section that it names */
 };
 
 struct declared_proxy {
@@ -34,4 +44,5 @@ struct declared_proxy {
 	int64_t maxconn; /* of a frontend; 0: the global one; -1: unknown */
 	const struct declared_server *servers;
 	size_t server_count;
+	struct declared_table table;
 };
