@@ -39,7 +39,7 @@ struct engine {
 	struct cib_poller cib;
 	struct haproxy_asked *server_states;
 	struct query_lane *certificate_ends;
-	struct haproxy_asked *tables; /* NULL: no metrics are written */
+	struct haproxy_asked *tables; /* NULL: it neither writes metrics nor acts */
 	struct addresses_asked *addresses; /* NULL: no live Pacemaker or corosync */
 	struct questions *questions; /* NULL: no source to ask */
 	struct client_watch *clients; /* NULL: the cluster is followed, or read only once */

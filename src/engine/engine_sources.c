@@ -158,7 +158,7 @@ void engine_add_sources(struct engine *engine, const struct discovery *discovery
 	engine_add_network(engine, discovery);
 	if (options->acts)
 		haproxy_asked_want_weights(engine->server_states);
-	if (options->exports) {
+	if (options->exports || options->acts) {
 		engine->tables = haproxy_asked_new(SECTION_HAPROXY_TABLES, &engine->scheduler);
 		engine_add_follow_up(engine, &haproxy_follow_up, engine->tables);
 	}

@@ -81,7 +81,8 @@ bool engine_is_settled(const struct engine *engine)
 bool engine_has_server_states(const struct engine *engine)
 {
 	return !timer_runs(&engine->publish_timer) &&
-	       !query_is_awaited(&engine->scheduler, QUERY_SERVER_STATES);
+	       !query_is_awaited(&engine->scheduler, QUERY_SERVER_STATES) &&
+	       !query_is_awaited(&engine->scheduler, QUERY_TABLES);
 }
 
 bool engine_has_services(const struct engine *engine)

@@ -27,7 +27,7 @@ struct addresses_asked *addresses_new(const struct source *source,
  *
  * - Why servers are out of use: only while some are, when these change, and again now and then.
  * - The addresses of its servers, if the level of its socket hides them in the statistics.
- * - Its stick tables and name servers, if metrics are written.
+ * - Its stick tables and name servers, for metrics and previews.
  *
  * Skips sources that were added after the newest snapshot. */
 extern const struct follow_up_kind haproxy_follow_up;
