@@ -63,6 +63,14 @@ struct profile_unique {
 	const char *what;
 };
 
+/* The highest promotion score that an agent gives a replica beside a working primary. */
+struct profile_score {
+	int32_t most; /* 0: unknown */
+	/* In either of these cases, it is 1: */
+	const char *only_with; /* neither this parameter nor a replica's OCF_CHECK_LEVEL is set */
+	const char *unless; /* this parameter is true */
+};
+
 struct profile_agent {
 	const char *type;
 	const char *providers; /* that publish it, as "a|b"; NULL: heartbeat */
@@ -72,6 +80,9 @@ struct profile_agent {
 	const char *address[PROFILE_PARAMETERS]; /* the parameter with it, then its former name */
 	struct profile_option options[PROFILE_PARAMETERS];
 	struct profile_unique unique[PROFILE_PARAMETERS];
+	struct profile_score replica_score;
+	const char
+		*attribute; /* a pattern for the node attributes that it sets by default, or NULL */
 	int64_t token_ms; /* the token timeout that its cloud recommends, or 0 */
 	int64_t fencing_ms; /* how long `cloud` can take to fence a node, or 0 */
 	const char *cloud;

@@ -5,15 +5,19 @@
 
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/review/check.h"
 #include "diagnosis/review/list.h"
+#include "model/bundle.h"
+#include "model/names.h"
 #include "model/pacemaker.h"
 #include "model/placement/placement.h"
 #include "model/profile_names.h"
+#include "model/promotion_score.h"
 
 /* Whether a clone has only one instance. */
 static bool clones_is_single(const struct cib_resource *clone)
@@ -98,6 +102,42 @@ void clones_check_promotable(struct review *review)
 		else
 			finding->command =
 				fix_command_meta(review, clone->id, "promotable", "true");
+	}
+}
+
+/* The score of a primary, or 0 if there is none. */
+static int32_t clones_primary_score(const struct cluster *c, const char *id)
+{
+	for (size_t i = 0; i < c->resource_count; i++) {
+		const struct pcmk_resource *r = c->resources[i].pcmk;
+		if (r->role == PCMK_ROLE_PROMOTED && r->node_count > 0 && name_is_of(r->id, id))
+			return promotion_score_on(c, id, bundle_host(c, r->nodes[0]));
+	}
+	return 0;
+}
+
+/* With its extended check, mysql scores a replica by its lag, but each monitor resets the primary's
+ * score to 2. */
+void clones_check_replica_score(struct review *review)
+{
+	REVIEW_FOREACH_RESOURCE (r, review) {
+		const char *parameter =
+			profile_agents_find_stock(r->agent)->replica_score.only_with;
+		if (parameter == NULL ||
+		    clones_find_primary(review, (uint32_t)(r - review->cib->resources)) == NULL)
+			continue;
+		const int32_t most = promotion_score_of_replica(r->agent, r);
+		if (most <= MAX(clones_primary_score(review->cluster, r->id), 1))
+			continue;
+		struct finding *finding = review_add(
+			review, r->id,
+			"a replica of %s can get a higher promotion score than the primary", r->id);
+		finding->evidence = review_text(
+			review, "cib: with %s or OCF_CHECK_LEVEL, %s gives a replica up to %d",
+			parameter, r->agent, (int)most);
+		finding->remedy = review_text(
+			review, "remove %s from %s, and OCF_CHECK_LEVEL from its replicas' monitor",
+			parameter, r->id);
 	}
 }
 

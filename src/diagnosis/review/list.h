@@ -157,6 +157,9 @@
 	X(check_notify_missing, "notify-missing", SEVERITY_CRITICAL, \
 	  "a promotion fails, or two instances are promoted", "the agent's documentation", \
 	  .suits_excerpt = true) \
+	X(clones_check_replica_score, "replica-outranks-primary", SEVERITY_WARNING, \
+	  "whenever a replica starts, it takes over from the primary", "the agent's source", \
+	  .suits_excerpt = true) \
 	X(check_ascs_with_ers, "ascs-with-ers", SEVERITY_WARNING, \
 	  "if this node is lost, SAP loses its locks", "SAP: high availability of ASCS and ERS") \
 	X(check_enabled_at_boot, "enabled-at-boot", SEVERITY_WARNING, \
