@@ -166,6 +166,40 @@ static void an_unchanged_haproxy_loses_nothing(UNUSED void **state)
 	}
 }
 
+#define TABLE       " stick-table type ip size 1"
+#define STICK       "\n stick on dst\n"
+#define PEERS(name) " peers lbs" STICK "peers lbs\n peer " name " 10.0.0.1:1024\n"
+
+/* This HAProxy does not list its tables, so each may have entries. */
+static void only_a_peer_keeps_a_stick_table(UNUSED void **state)
+{
+	static const struct {
+		const char *lines;
+		const char *reloaded;
+		const char *moved;
+	} rows[] = {
+		{ S1 S2 TABLE STICK, "shop", "shop" },
+		{ S1 S2 TABLE PEERS("n1"), NULL, "shop" },
+		{ S1 S2 TABLE PEERS("misnamed"), "shop", "shop" },
+		{ S1 S2 " stick on src table seen\nbackend seen\n" TABLE "\n", "seen", "seen" },
+		{ S1 S2 TABLE "\n", NULL, NULL },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows) * 2; i++) {
+		const struct site site = { .lines = rows[i / 2].lines };
+		const char *lost = i % 2 == 0 ? rows[i / 2].reloaded : rows[i / 2].moved;
+		if (i % 2 == 0)
+			reload(site);
+		else
+			restart_on("n2", site);
+		const struct preview_doubt *doubts = preview->doubts.items;
+		assert_int_equal(preview->doubts.count, lost != NULL);
+		if (lost == NULL)
+			continue;
+		assert_string_equal(doubts->subject, lost);
+		assert_non_null(strstr(preview->traffic.doubt, doubts->reason));
+	}
+}
+
 static void each_difference_is_named_and_counted(UNUSED void **state)
 {
 	static const struct {
@@ -322,6 +356,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_unchanged_haproxy_loses_nothing),
+		cmocka_unit_test(only_a_peer_keeps_a_stick_table),
 		cmocka_unit_test(each_difference_is_named_and_counted),
 		cmocka_unit_test(a_state_file_keeps_only_what_it_has),
 		cmocka_unit_test(an_edit_may_explain_a_difference),

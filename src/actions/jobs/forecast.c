@@ -12,6 +12,7 @@
 #include "actions/interruption/forecast.h"
 #include "actions/jobs/job.h"
 #include "actions/jobs/values.h"
+#include "actions/sandbox/feedback.h"
 #include "actions/sandbox/preview.h"
 #include "actions/sandbox/traffic.h"
 #include "actions/summary.h"
@@ -261,7 +262,16 @@ static void job_forecast_report_preview(struct job_forecast *f, const struct pre
 		job_forecast_keep_warning(f, plan_warning(f->plan, i));
 	VEC_FOREACH (const char *, warning, &preview->warnings)
 		job_forecast_keep_warning(f, *warning);
-	if (preview->traffic.doubt != NULL)
+	const char *on_return = job_forecast_on_return(f);
+	const char *doubt =
+		f->options.returns
+			? feedback_doubt_return(preview, f->plan, engine_cluster(f->options.engine),
+						f->node, f->arena)
+			: NULL;
+	if (doubt != NULL)
+		on_return = on_return == NULL ? arena_printf(f->arena, "Impact unknown: %s", doubt)
+					      : arena_printf(f->arena, "%s; %s", on_return, doubt);
+	if (preview->traffic.doubt != NULL || doubt != NULL)
 		job_forecast_keep_warning(f, JOB_IMPACT_UNKNOWN);
 	action_lines(f->plan, preview, &lines);
 	const struct action_line *first = lines.items;
@@ -273,7 +283,7 @@ static void job_forecast_report_preview(struct job_forecast *f, const struct pre
 		.node = f->node,
 		.known = true,
 		.text = job_forecast_add_failovers(f, text, &preview->forecast),
-		.on_return = job_forecast_on_return(f),
+		.on_return = on_return,
 		.stops = job_forecast_stop(preview, f->arena),
 		.warnings = all == NULL ? NULL : all + reported,
 		.warning_count = f->warnings.count - reported,

@@ -60,4 +60,4 @@ const char *job_forecast_total(const struct job_forecast *forecast, struct arena
 /* The warning for an unknown impact. It names no server, so that one confirmation covers a job
  * wherever the resources are by then. */
 #define JOB_IMPACT_UNKNOWN \
-	"impact unknown: services may need what stops; holter do --preview shows why"
+	"impact unknown: not every effect can be predicted; holter do --preview shows why"

@@ -96,6 +96,9 @@ void preview_free(struct preview *preview)
 	vec_done(&preview->addresses);
 	vec_done(&preview->warnings);
 	vec_done(&preview->notes);
+	vec_done(&preview->doubts);
+	vec_done(&preview->watched);
+	map_done(&preview->bystanders);
 	vec_done(&preview->stopped);
 	vec_done(&preview->prevented);
 	vec_done(&preview->transitions);

@@ -71,6 +71,12 @@ struct preview_stop {
 	bool meant; /* the plan is to stop it */
 };
 
+/* What the simulation cannot know, although clients may notice it. */
+struct preview_doubt {
+	const char *subject; /* a resource or a backend */
+	const char *reason;
+};
+
 struct preview_address {
 	const char *address;
 	const char *from; /* a node, or NULL: it was on none */
@@ -88,6 +94,7 @@ struct traffic_impact {
 	struct map resources; /* the IDs of what stops on the routes of `outages` */
 	struct names unknown; /* the services that may fail, too */
 	const char *doubt; /* why the impact is incomplete, or NULL */
+	bool sees_all; /* that is only by preview.doubts, so a verification can tell */
 };
 
 /* The outage of a service, or NULL. */
@@ -117,6 +124,12 @@ struct preview {
 	struct vec addresses; /* of struct preview_address */
 	struct vec warnings; /* of const char * */
 	struct vec notes; /* the same */
+	struct vec doubts; /* struct preview_doubt, one for each subject; `traffic` has them too */
+	/* From feedback_judge(): */
+	bool feeds_back; /* an agent sets a node attribute that the scheduler reads */
+	int64_t dampen_ms; /* the longest that attrd holds one back */
+	struct vec watched; /* struct condition: the places that depend on those */
+	struct map bystanders; /* the IDs of the resources that the plan has no effect on */
 	const struct renewed_row
 		*renewed; /* from renewal_judge(), for the cluster of preview_judge() */
 	size_t drift_count; /* how often a new HAProxy process differs from the running one */
@@ -196,6 +209,13 @@ void preview_add_expected(struct preview *preview, const struct condition *condi
 
 /* The condition for a resource or one of its instances; NULL if the plan does not change it, or `id` is NULL. */
 const struct condition *preview_find_expected(const struct preview *preview, const char *id);
+
+/* Adds a doubt, unless the subject has one. The texts are copied. */
+void preview_add_doubt(struct preview *preview, const char *subject, const char *fmt, ...)
+	PRINTF_LIKE(3, 4);
+
+/* Whether the plan has no effect on a resource or its instance. `preview` may be NULL. */
+bool preview_is_bystander(const struct preview *preview, const char *id);
 
 /* Whether a node is off afterward: by the plan, or because the scheduler has it fenced. */
 bool preview_loses_node(const struct preview *preview, const struct plan *plan, const char *node);

@@ -164,6 +164,7 @@ static bool preview_better_risks_more(const struct preview *a, const struct prev
 {
 	return a->ok != b->ok || (b->ends_quorum && !a->ends_quorum) ||
 	       (b->data_at_risk && !a->data_at_risk) || b->drift_count > a->drift_count ||
+	       b->doubts.count > a->doubts.count ||
 	       (b->data_loss != NULL && a->data_loss == NULL) || preview_better_loses_more(a, b) ||
 	       preview_better_empties_more(a, b) || preview_better_prevents_more(a, b) ||
 	       preview_better_fences_more(a, b) || preview_better_interrupts_more(a, b);

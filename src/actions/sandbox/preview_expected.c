@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Indexes by name the nodes on which a preview expects the changed resources to end up. */
+/* Keeps what a preview expects: where the changed resources end up, and what is in doubt. */
 
 #include "actions/sandbox/preview.h"
 #include "base/find_text.h"
@@ -22,6 +22,22 @@ const struct condition *preview_find_expected(const struct preview *preview, con
 	const struct condition *conditions = preview->expected.items;
 	const size_t at = name_find_instance(&preview->expected_ids, id);
 	return at == MAP_NONE ? NULL : &conditions[at];
+}
+
+void preview_add_doubt(struct preview *preview, const char *subject, const char *fmt, ...)
+{
+	const struct preview_doubt *doubts = preview->doubts.items;
+	char reason[512];
+	if (FIND_BY(doubts, preview->doubts.count, subject, subject) != NULL)
+		return;
+	TEXT_FORMAT(reason, fmt);
+	VEC_ADD(&preview->doubts, struct preview_doubt, arena_strdup(preview->arena, subject),
+		arena_strdup(preview->arena, reason));
+}
+
+bool preview_is_bystander(const struct preview *preview, const char *id)
+{
+	return preview != NULL && name_find_instance(&preview->bystanders, id) != MAP_NONE;
 }
 
 bool preview_loses_node(const struct preview *preview, const struct plan *plan, const char *node)

@@ -7,7 +7,9 @@
 #include <string.h>
 
 #include "actions/commands/lookup.h"
+#include "actions/sandbox/feedback.h"
 #include "actions/sandbox/preview.h"
+#include "actions/sandbox/reach.h"
 #include "actions/sandbox/renewal.h"
 #include "base/arena.h"
 #include "base/attr.h"
@@ -484,6 +486,40 @@ static void preview_judge_idle(struct preview *preview)
 	}
 }
 
+static void preview_judge_agents(struct preview *preview, const struct plan *plan,
+				 const struct cluster *cluster)
+{
+	struct vec runs = reach_find_runs(preview, plan, cluster);
+	/* Until a fenced node is back, no place is final. */
+	if (runs.count > 0 && !preview->passing)
+		feedback_judge(preview, plan, cluster, &runs);
+	reach_find_bystanders(preview, plan, cluster, &runs);
+	vec_done(&runs);
+}
+
+#define DOUBTS_NAMED 3
+
+/* The verdict, the JSON, jobs and `fix` all take an unknown impact from `traffic`. */
+static void preview_judge_doubts(struct preview *preview)
+{
+	struct traffic_impact *t = &preview->traffic;
+	struct vec names = { 0 };
+	size_t reasons = 0;
+	t->sees_all = t->doubt == NULL;
+	for (size_t i = 0; i < t->unknown.count; i++)
+		VEC_PUSH(&names, const char *, t->unknown.items[i]);
+	VEC_FOREACH (const struct preview_doubt, doubt, &preview->doubts) {
+		if (!text_is_among(t->unknown.items, t->unknown.count, doubt->subject))
+			VEC_PUSH(&names, const char *, doubt->subject);
+		if (t->doubt == NULL)
+			t->doubt = doubt->reason;
+		else if (++reasons < DOUBTS_NAMED)
+			t->doubt = arena_printf(preview->arena, "%s; %s", t->doubt, doubt->reason);
+	}
+	t->unknown.count = names.count;
+	t->unknown.items = vec_give(&names, sizeof(const char *), preview->arena);
+}
+
 void preview_judge(struct preview *preview, const struct plan *plan, const struct cluster *cluster,
 		   const struct path *judged)
 {
@@ -514,4 +550,7 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 	preview_predict(preview, plan, judged == NULL ? built : judged);
 	path_free(built);
 	preview_judge_idle(preview);
+	if (preview->asked && preview->ok && cluster->pacemaker != NULL)
+		preview_judge_agents(preview, plan, cluster);
+	preview_judge_doubts(preview);
 }

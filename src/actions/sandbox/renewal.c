@@ -9,12 +9,14 @@
 #include <string.h>
 
 #include "actions/sandbox/drift.h"
+#include "actions/sandbox/stick_tables.h"
 #include "base/arena.h"
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/network/network.h"
+#include "model/placement/placement.h"
 #include "model/visibility.h"
 
 #define RENEWAL_NAMED 10
@@ -199,10 +201,6 @@ static void renewal_judge_source(struct renewal *r, const struct snapshot_source
 	const struct network_host *successor = renewal_find_successor(r, node);
 	const struct network_facts *facts = host == NULL ? NULL : host->facts;
 	const bool has_other_files = successor != NULL && successor->facts->declared_count > 0;
-	r->title = host != NULL ? arena_printf(arena, "HAProxy on %s", host->name)
-		   : node != CLUSTER_NONE
-			   ? arena_printf(arena, "HAProxy on %s", c->nodes[node].name)
-			   : arena_printf(arena, "HAProxy %s", source->instance);
 	r->is_edited = facts != NULL && !facts_is_haproxy_conf_loaded(facts);
 
 	struct drift_report own = drift_find(c, source, facts, arena);
@@ -233,6 +231,36 @@ static bool renewal_ends_process(const struct preview *preview, const struct pla
 	       preview_starts_haproxy(preview, c, name) || preview_loses_node(preview, plan, name);
 }
 
+static const char *renewal_title(const struct cluster *c, const struct snapshot_source *source,
+				 size_t node, struct arena *arena)
+{
+	const struct network_host *host = network_find_host(c, source->instance);
+	return host != NULL           ? arena_printf(arena, "HAProxy on %s", host->name)
+	       : node != CLUSTER_NONE ? arena_printf(arena, "HAProxy on %s", c->nodes[node].name)
+				      : arena_printf(arena, "HAProxy %s", source->instance);
+}
+
+/* Whether the clients of a node's HAProxy get another process: its VIP leaves, or it `ends` while
+ * it has clients. */
+static bool renewal_hands_over(const struct preview *preview, const struct cluster *c, size_t node,
+			       bool ends)
+{
+	bool has_vip = false;
+	bool others_have = false;
+	for (size_t i = 0; node != CLUSTER_NONE && i < c->vip_count; i++) {
+		const struct cluster_vip *vip = &c->vips[i];
+		if (vip->node == CLUSTER_NONE || !placement_leads_to_haproxy(c, vip))
+			continue;
+		const struct condition *end = preview_find_expected(preview, vip->id);
+		if (vip->node == node && end != NULL &&
+		    !place_set_has(&end->nodes, c->nodes[node].name))
+			return end->nodes.count > 0;
+		has_vip |= vip->node == node;
+		others_have |= vip->node != node;
+	}
+	return ends && (has_vip || !others_have);
+}
+
 const struct renewed_row *renewal_judge(struct preview *preview, const struct plan *plan,
 					const struct cluster *c)
 {
@@ -244,9 +272,14 @@ const struct renewed_row *renewal_judge(struct preview *preview, const struct pl
 		    visibility_of(source) != VISIBILITY_SEEN)
 			continue;
 		const size_t node = cluster_source_node(c, source);
-		if (same_text(plan->renews, source->instance) ||
-		    renewal_ends_process(preview, plan, c, node))
+		const bool renews = same_text(plan->renews, source->instance);
+		const bool stops = renewal_ends_process(preview, plan, c, node);
+		r.title = renewal_title(c, source, node, preview->arena);
+		if (renews || stops)
 			renewal_judge_source(&r, source, node);
+		if (renewal_hands_over(preview, c, node, renews || stops))
+			stick_tables_judge(preview, c, source, r.title,
+					   renews && !stops && plan->restarts_haproxy == NULL);
 	}
 	return r.rows;
 }

@@ -16,7 +16,7 @@ struct renewed_row {
 	size_t new_servers; /* of a backend: enabled ones that only the files have */
 };
 
-/* Adds the warnings and notes, after `balancers` is set. Returns an item for each of
+/* Adds the warnings, notes and doubts, after `balancers` is set. Returns an item for each of
  * cluster.proxies, in the preview's arena; NULL: none changes. */
 const struct renewed_row *renewal_judge(struct preview *preview, const struct plan *plan,
 					const struct cluster *cluster);
