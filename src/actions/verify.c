@@ -11,6 +11,7 @@
 
 #include "actions/commands/balancers.h"
 #include "actions/progress.h"
+#include "actions/sandbox/preview.h"
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
@@ -183,6 +184,8 @@ static void verify_end(struct verification *verification, enum verify_verdict ve
 		if (strstr(why.data, line) == NULL)
 			bytes_printf(&why, "%s%s", why.len == 0 ? "" : "; ", line);
 	}
+	if (verdict != VERIFY_HOLDS && why.len == 0)
+		bytes_append_string(&why, "the cluster has not settled yet");
 	if (verdict != VERIFY_HOLDS && cluster != NULL)
 		verify_add_failures(verification, cluster, &why);
 	char *text = xstrdup(why.data);
@@ -192,11 +195,12 @@ static void verify_end(struct verification *verification, enum verify_verdict ve
 	free(text);
 }
 
-/* Whether the scheduler has an action that it can carry out. */
-static bool verify_has_work(const struct simulated *simulated)
+/* Whether the scheduler has an action that it can carry out, other than for a bystander. */
+static bool verify_has_work(const struct simulated *simulated, const struct preview *preview)
 {
 	for (size_t i = 0; i < simulated->action_count; i++) {
-		if (!simulated->actions[i].blocked)
+		if (!simulated->actions[i].blocked &&
+		    !preview_is_bystander(preview, simulated->actions[i].resource))
 			return true;
 	}
 	return false;
@@ -222,7 +226,7 @@ static void verify_scheduler_done(void *user, const struct outcome *outcome)
 	bool rests = ok && simulated.action_count == 0 && simulated.fencing_count == 0;
 	/* What is stuck for another reason, or cannot be queried, must not delay every cleanup. */
 	if (verification->options.settles)
-		rests = !ok || !verify_has_work(&simulated);
+		rests = !ok || !verify_has_work(&simulated, verification->options.preview);
 	verification->rests = rests ? verification->rests + 1 : 0;
 	if (verification->rests == RESTS_NEEDED) {
 		verification->rested_ms = verification->asked_ms;
@@ -266,6 +270,22 @@ static const struct pcmk_resource *verify_find_under_way(const struct cluster *c
 			return &p->resources[i];
 	}
 	return NULL;
+}
+
+/* Whether the scheduler's input is about to change: an agent is at work, or attrd is holding back
+ * what one has set. */
+static bool verify_awaits_agents(const struct verification *verification,
+				 const struct cluster *cluster)
+{
+	const struct verify_options *o = &verification->options;
+	const struct preview *preview = o->settles ? o->preview : NULL;
+	for (size_t i = 0; i < cluster->resource_count; i++) {
+		const struct pcmk_resource *r = cluster->resources[i].pcmk;
+		if (progress_busy_node(cluster, r) != NULL && !preview_is_bystander(preview, r->id))
+			return true;
+	}
+	return preview != NULL &&
+	       verification->asked_ms - verification->begun_ms < preview->dampen_ms;
 }
 
 /* Whether a node has yet to join or leave as the action expects. That takes up to corosync's token
@@ -391,26 +411,21 @@ static void verify_tick(void *data)
 	struct verification *verification = data;
 	int64_t now = clock_mono_ms();
 	const struct cluster *cluster = engine_cluster(verification->options.engine);
-	const char *node;
 	const bool settles = verification->options.settles && verification->can_query;
 	const bool holds = cluster != NULL && verify_all_hold(verification, cluster);
 	if (holds && !settles) {
 		verify_end(verification, VERIFY_HOLDS);
 		return;
 	}
-	if (holds && now - verification->begun_ms >= verification->options.limit_ms) {
-		verify_end(verification, VERIFY_UNSETTLED);
-		return;
-	}
 	if (verification->options.is_outcome && cluster != NULL &&
 	    verify_end_if_unseen(verification, cluster))
 		return;
-	if (!holds && verify_is_late(verification, cluster)) {
+	if (verify_is_late(verification, cluster)) {
 		verify_end(verification, VERIFY_LATE);
 		return;
 	}
 	/* The scheduler counts operations that have begun as done, so its answer is only valid after they end. */
-	if (cluster != NULL && (verify_find_under_way(cluster, &node) != NULL ||
+	if (cluster != NULL && (verify_awaits_agents(verification, cluster) ||
 				verify_awaits_membership(verification, cluster)))
 		verification->rests = 0;
 	if (cluster != NULL && verify_is_at_rest(verification, cluster)) {
@@ -438,6 +453,7 @@ struct verification *verify_new(const struct verify_options *options)
 	verification->begun_ms = clock_mono_ms();
 	verification->advanced_ms = verification->begun_ms;
 	verification->seen_ms = verification->begun_ms;
+	verification->of_pacemaker = options->settles;
 	/* Pacemaker's scheduler knows nothing of HAProxy's sessions and servers. */
 	for (size_t i = 0; i < options->count; i++)
 		verification->of_pacemaker = verification->of_pacemaker ||

@@ -17,15 +17,15 @@
 
 struct engine;
 struct io;
+struct preview;
 struct snapshot;
 struct verification;
 struct would_move;
 
 enum verify_verdict {
 	VERIFY_HOLDS = 0,
-	VERIFY_UNSETTLED, /* with `settles`: all hold at the time limit, but the cluster is busy */
 	VERIFY_DIFFERENT, /* the cluster is idle, but a condition does not hold */
-	VERIFY_LATE, /* a condition does not hold at the time limit */
+	VERIFY_LATE, /* at the time limit, a condition does not hold, or it has not settled */
 	VERIFY_UNSEEN, /* only sources that are out of reach could decide */
 };
 
@@ -38,8 +38,10 @@ struct verify_options {
 	int64_t since_ms; /* the same by the wall clock, for documents with their own times */
 	int64_t acted_ms; /* wall clock; earlier failures are not the reason */
 	int64_t limit_ms;
-	/* The conditions count only once the scheduler is idle, too, or at the time limit. */
+	/* The conditions count only once the scheduler is idle, too. With a `preview`, that is after
+	 * its dampening, and its bystanders can be busy. */
 	bool settles;
+	const struct preview *preview; /* or NULL */
 	bool is_outcome; /* no step depends on it, so it can end with VERIFY_UNSEEN */
 	/* If not NULL, an operation that is under way at the time limit is waited for, and reported here. Pacemaker
 	 * ends each operation by its timeout. The limit then also begins anew with any progress (actions/progress.h). */

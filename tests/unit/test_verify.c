@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "actions/sandbox/preview.h"
 #include "actions/verify.h"
 #include "base/arena.h"
 #include "base/clock.h"
@@ -33,6 +34,7 @@ static const struct condition n1_online = { .kind = CONDITION_ONLINE,
 					    .wanted = true };
 
 static struct verification *verification;
+static struct preview settling; /* with `feeds_back`, the next verification waits for that */
 static int verdict;
 static const char *reason;
 
@@ -86,9 +88,12 @@ static void begin(struct fake_engine *fake, const struct condition *expected,
 							    .since_ms = clock_wall_ms(),
 							    .acted_ms = clock_wall_ms(),
 							    .limit_ms = LIMIT_MS,
+							    .settles = settling.feeds_back,
+							    .preview = &settling,
 							    .is_outcome = true,
 							    .done = on_done,
 							    .user = fake });
+	settling.feeds_back = false;
 }
 
 /* Twice as long as the scheduler needs to decide. */
@@ -207,6 +212,52 @@ static void a_node_that_never_joins_fails_at_the_limit(void **state)
 	assert_non_null(strstr(reason, "expected that n1 is online"));
 }
 
+static void schedule_start(struct fake_engine *fake, const char *resource)
+{
+	const char *text = arena_printf(
+		fake->arena,
+		"<pacemaker-result><cluster_status><nodes/><resources/></cluster_status><actions>"
+		"<rsc_action action='start' resource='%s' node='n1'/></actions></pacemaker-result>",
+		resource);
+	fake_io_reply(fake->io, SCHEDULER, (struct fake_reply){ .output = text });
+}
+
+static void a_move_after_the_dampening_is_reported(void **state)
+{
+	struct fake_engine *fake = *state;
+	settling = (struct preview){ .feeds_back = true, .dampen_ms = 5000 };
+	begin(fake, &vip_on_n2, status(fake, ONLINE, "Started", "n2"));
+	fake_io_advance(fake->io, 5000);
+	assert_int_equal(verdict, PENDING);
+	fake_io_reply(fake->io, STATUS, status(fake, ONLINE, "Started", "n1"));
+	fake_io_advance(fake->io, 3000);
+	assert_int_equal(verdict, VERIFY_DIFFERENT);
+}
+
+static void a_later_transition_that_never_ends_is_not_verified(void **state)
+{
+	struct fake_engine *fake = *state;
+	settling = (struct preview){ .feeds_back = true };
+	begin(fake, &vip_on_n2, status(fake, ONLINE, "Started", "n2"));
+	schedule_start(fake, "db:1");
+	fake_io_advance(fake->io, LIMIT_MS * 3);
+	assert_int_equal(verdict, VERIFY_LATE);
+	assert_string_equal(reason, "the cluster has not settled yet");
+}
+
+static void the_recovery_of_a_bystander_is_not_waited_for(void **state)
+{
+	struct fake_engine *fake = *state;
+	settling = (struct preview){ .feeds_back = true };
+	map_add(&settling.bystanders, "vip", 0);
+	map_add(&settling.bystanders, "db", 0);
+	begin(fake, &n1_online, status(fake, ONLINE, "Starting", "n2"));
+	schedule_start(fake, "db:1");
+	fake_io_advance(fake->io, 3000);
+	assert_int_equal(verdict, VERIFY_HOLDS);
+	map_done(&settling.bystanders);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -220,6 +271,9 @@ int main(void)
 		FAKE_ENGINE_TEST(a_demotion_that_has_only_begun_is_not_verified),
 		FAKE_ENGINE_TEST(a_node_that_is_still_joining_is_waited_for),
 		FAKE_ENGINE_TEST(a_node_that_never_joins_fails_at_the_limit),
+		FAKE_ENGINE_TEST(a_move_after_the_dampening_is_reported),
+		FAKE_ENGINE_TEST(a_later_transition_that_never_ends_is_not_verified),
+		FAKE_ENGINE_TEST(the_recovery_of_a_bystander_is_not_waited_for),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
