@@ -35,6 +35,7 @@
 #include <unistd.h>
 
 #include "actions/journal_change.h"
+#include "actions/journal_reserve.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
@@ -586,9 +587,11 @@ const struct journal_entry *journal_entry_of(const struct journal *journal, int6
 	return NULL;
 }
 
-/* Writes a journal that was read: `entry` (or NULL) in the place of what has this id, at the end where nothing has. */
+/* Writes a journal that was read: `entry` (or NULL) in the place of what has this id, at the end where nothing has.
+ * `reserve` may be NULL. */
 static bool rewrite(const char *cluster, const struct journal *journal, int64_t id,
-		    const struct journal_entry *entry, struct error *err)
+		    const struct journal_entry *entry, struct journal_reserve *reserve,
+		    struct error *err)
 {
 	struct bytes text = { 0 };
 	bool written = entry == NULL;
@@ -606,7 +609,8 @@ static bool rewrite(const char *cluster, const struct journal *journal, int64_t 
 	if (!written)
 		put_entry(&text, entry);
 	const char *path = state_path("journal-", cluster, journal->arena, err);
-	bool ok = path != NULL && state_write_text(path, text.data, text.len, err);
+	bool ok = path != NULL && (state_write_text(path, text.data, text.len, err) ||
+				   journal_reserve_spend(reserve, path, text.data, text.len, err));
 	bytes_done(&text);
 	return ok;
 }
@@ -617,7 +621,7 @@ static bool mend(struct journal *journal, const char *cluster, struct error *err
 	char aside[PATH_MAX];
 	const char *path = state_path("journal-", cluster, journal->arena, err);
 	if (path == NULL || !state_set_aside(path, aside, err) ||
-	    !rewrite(cluster, journal, 0, NULL, err))
+	    !rewrite(cluster, journal, 0, NULL, NULL, err))
 		return error_prefix(err, "%s", journal->notice);
 	journal->notice = arena_printf(journal->arena,
 				       "line %zu of the journal was corrupt; using the intact part "
@@ -717,7 +721,7 @@ int journal_begin(const char *cluster, struct journal_entry *entry, int64_t of, 
 	bool due = (of == 0 || take_over(&journal, of, err)) &&
 		   (undo_of == 0 || is_left(&journal, undo_of, err));
 	int held = due ? journal_lock(cluster, entry->id, busy, err) : -1;
-	if (held != -1 && !rewrite(cluster, &journal, entry->id, entry, err)) {
+	if (held != -1 && !rewrite(cluster, &journal, entry->id, entry, NULL, err)) {
 		close(held);
 		held = -1;
 	}
@@ -726,14 +730,14 @@ int journal_begin(const char *cluster, struct journal_entry *entry, int64_t of, 
 }
 
 /* Puts `entry` (or nothing, where it is NULL) in the place of what has this id. */
-static bool replace(const char *cluster, int64_t id, const struct journal_entry *entry, bool *busy,
-		    struct error *err)
+static bool replace(const char *cluster, int64_t id, const struct journal_entry *entry,
+		    struct journal_reserve *reserve, bool *busy, struct error *err)
 {
 	struct journal journal;
 	int lock;
 	if (!open_journal(&journal, cluster, &lock, busy, err))
 		return false;
-	bool ok = rewrite(cluster, &journal, id, entry, err);
+	bool ok = rewrite(cluster, &journal, id, entry, reserve, err);
 	close_journal(&journal, lock);
 	return ok;
 }
@@ -741,12 +745,18 @@ static bool replace(const char *cluster, int64_t id, const struct journal_entry 
 bool journal_write(const char *cluster, const struct journal_entry *entry, bool *busy,
 		   struct error *err)
 {
-	return replace(cluster, entry->id, entry, busy, err);
+	return replace(cluster, entry->id, entry, NULL, busy, err);
+}
+
+bool journal_write_end(const char *cluster, const struct journal_entry *entry,
+		       struct journal_reserve *reserve, bool *busy, struct error *err)
+{
+	return replace(cluster, entry->id, entry, reserve, busy, err);
 }
 
 bool journal_forget(const char *cluster, int64_t id, bool *busy, struct error *err)
 {
-	return replace(cluster, id, NULL, busy, err);
+	return replace(cluster, id, NULL, NULL, busy, err);
 }
 
 bool journal_mark_undone(const char *cluster, int64_t id, const struct step *left, size_t count,
@@ -769,7 +779,7 @@ bool journal_mark_undone(const char *cluster, int64_t id, const struct step *lef
 			if (count < found->undo_count)
 				undone.left_count = 0;
 		}
-		ok = rewrite(cluster, &journal, id, &undone, err);
+		ok = rewrite(cluster, &journal, id, &undone, NULL, err);
 	}
 	close_journal(&journal, lock);
 	return ok;

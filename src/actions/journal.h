@@ -18,6 +18,7 @@
 #include "base/vec.h"
 
 struct engine;
+struct journal_reserve;
 
 #define JOURNAL_ENTRIES_MAX 50
 
@@ -93,6 +94,10 @@ int journal_begin(const char *cluster, struct journal_entry *entry, int64_t of, 
 /* Writes an entry into a cluster's journal: in the place of the one with its id, else behind the last. */
 bool journal_write(const char *cluster, const struct journal_entry *entry, bool *busy,
 		   struct error *err);
+
+/* The same for an action's last write, which spends the reserve if the disk is full. */
+bool journal_write_end(const char *cluster, const struct journal_entry *entry,
+		       struct journal_reserve *reserve, bool *busy, struct error *err);
 
 /* Takes the entry with this id out. */
 bool journal_forget(const char *cluster, int64_t id, bool *busy, struct error *err);

@@ -16,9 +16,11 @@
 #include "actions/commands/command.h"
 #include "actions/commands/servers.h"
 #include "actions/journal.h"
+#include "actions/journal_reserve.h"
 #include "actions/lock.h"
 #include "actions/preflight.h"
 #include "actions/request.h"
+#include "actions/sandbox/preview.h"
 #include "actions/service_verify.h"
 #include "actions/temp_change_notes.h"
 #include "actions/verify.h"
@@ -81,6 +83,7 @@ struct action_run {
 
 	enum journal_state state;
 	int held; /* descriptor that marks the journal entry as under way, or -1 */
+	struct journal_reserve reserve;
 
 	journal_write_fn write; /* the write that is under way */
 	journal_written_fn written;
@@ -168,6 +171,8 @@ static bool run_begin_entry(struct action_run *run, bool *busy, struct error *er
 {
 	struct journal_entry entry = run_make_entry(run);
 	const struct journal_entry *of = run->options.continues;
+	if (!journal_reserve_take(&run->reserve, run->options.stored_name, entry.total, err))
+		return false;
 	run->held = journal_begin(run->options.stored_name, &entry, of == NULL ? 0 : of->id,
 				  run->options.undo_of, busy, err);
 	run->id = entry.id;
@@ -178,6 +183,12 @@ static bool run_update_entry(struct action_run *run, bool *busy, struct error *e
 {
 	const struct journal_entry entry = run_make_entry(run);
 	return journal_write(run->options.stored_name, &entry, busy, err);
+}
+
+static bool run_end_entry(struct action_run *run, bool *busy, struct error *err)
+{
+	const struct journal_entry entry = run_make_entry(run);
+	return journal_write_end(run->options.stored_name, &entry, &run->reserve, busy, err);
 }
 
 static bool run_withdraw_entry(struct action_run *run, bool *busy, struct error *err)
@@ -260,7 +271,7 @@ static void run_write_end(struct action_run *run, journal_written_fn written)
 	if (refused && run->held == -1)
 		written(run, NULL);
 	else
-		run_write_journal(run, refused ? run_withdraw_entry : run_update_entry, written);
+		run_write_journal(run, refused ? run_withdraw_entry : run_end_entry, written);
 }
 
 static void run_release_entry(struct action_run *run)
@@ -268,6 +279,7 @@ static void run_release_entry(struct action_run *run)
 	if (run->held != -1)
 		close(run->held);
 	run->held = -1;
+	journal_reserve_drop(&run->reserve);
 }
 
 static void run_report_done(void *data)
@@ -571,8 +583,10 @@ static void run_start_verification(struct action_run *run,
 		.acted_ms = run->begun_wall_ms,
 		.limit_ms = limit_ms,
 		.settles = run->settling,
+		.preview = run->options.preview,
 		.is_outcome = at_end,
-		.waits = strict ? NULL : run_waits_longer,
+		/* Pacemaker's operations delay nothing that is done without it. */
+		.waits = strict || !preview_asks(run->options.plan) ? NULL : run_waits_longer,
 		.owed = at_end && run->options.owed != NULL ? run_owed : NULL,
 		.done = run_verified,
 		.user = run,
@@ -589,7 +603,10 @@ static int64_t run_limit_ms(const struct action_run *run)
 static void run_verify(struct action_run *run)
 {
 	const struct action_options *o = &run->options;
-	size_t count = o->plan->expected.count + o->expected_count + run->learned.count;
+	const struct vec *watched =
+		run->settling && o->preview != NULL ? &o->preview->watched : &(struct vec){ 0 };
+	const size_t count =
+		o->plan->expected.count + o->expected_count + watched->count + run->learned.count;
 	const struct condition **all = arena_array(run->arena, count + 1, sizeof(*all));
 	size_t n = 0;
 	for (size_t i = 0; i < o->plan->expected.count; i++) {
@@ -599,12 +616,16 @@ static void run_verify(struct action_run *run)
 			all[n++] = c;
 	}
 	/* The preview covers one transition: a promotion, for one, may follow it. */
-	for (size_t i = 0; !run->settling && i < o->expected_count; i++)
-		all[n++] = &o->expected[i];
+	for (size_t i = 0; !run->settling && i < o->expected_count; i++) {
+		if (!preview_is_bystander(o->preview, o->expected[i].name))
+			all[n++] = &o->expected[i];
+	}
+	VEC_FOREACH (const struct condition, place, watched)
+		all[n++] = place;
 	VEC_FOREACH (const struct condition, learned, &run->learned)
 		all[n++] = learned;
 	/* After a failed step the expected outcome cannot come. */
-	if (n == 0 || (run->missed.count > 0 && run->missed_as == RUN_FAILED)) {
+	if ((n == 0 && !run->settling) || (run->missed.count > 0 && run->missed_as == RUN_FAILED)) {
 		run_finish(run, RUN_DONE, "");
 		return;
 	}
@@ -616,7 +637,8 @@ static void run_verify(struct action_run *run)
 		run_finish(run, RUN_DONE, "");
 		return;
 	}
-	run_report(run, run->settling ? "waiting for the re-probe" : "verifying the result");
+	run_report(run,
+		   run->settling ? "waiting for the cluster to settle" : "verifying the result");
 	run_start_verification(run, all, n, run_limit_ms(run), o->wait_ms >= 0);
 }
 
@@ -672,7 +694,10 @@ static void run_prove(struct action_run *run)
 
 static void run_outcome_holds(struct action_run *run)
 {
-	if (!run->settling && run->options.simulation == NULL && plan_reprobes(run->options.plan)) {
+	const struct action_options *o = &run->options;
+	const bool goes_on =
+		plan_reprobes(o->plan) || (o->preview != NULL && o->preview->feeds_back);
+	if (!run->settling && o->simulation == NULL && goes_on) {
 		run->settling = true;
 		run_verify(run);
 	} else if (run->service_verify != NULL) {
@@ -692,9 +717,7 @@ static void run_verified(void *user, enum verify_verdict verdict, const char *wh
 	if (run->step >= plan->steps.count) {
 		if (verdict == VERIFY_UNSEEN)
 			run->unseen = arena_strdup(run->arena, why);
-		if (verdict == VERIFY_UNSETTLED)
-			run_note_kept(run, "the cluster has not settled yet");
-		if (verdict == VERIFY_HOLDS || verdict == VERIFY_UNSETTLED)
+		if (verdict == VERIFY_HOLDS)
 			run_outcome_holds(run);
 		else
 			run_finish(run, outcome, why);

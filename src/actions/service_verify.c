@@ -251,6 +251,7 @@ static void service_verify_add_previewed(struct service_verify *verify, const st
 		const struct condition running = { .kind = CONDITION_RUNNING,
 						   .name = previewed[i].name };
 		if (previewed[i].kind == CONDITION_PLACED &&
+		    !preview_is_bystander(preview, previewed[i].name) &&
 		    condition_judge(path->cluster, &running) == TRI_FALSE)
 			service_verify_add_started(verify, path, previewed[i].name);
 	}
@@ -363,7 +364,7 @@ static void service_verify_note_blindness(struct service_verify *verify, const s
 	if (verify->awaits_visibility)
 		verify->blind =
 			"holter could not read HAProxy, so it has checked only the resources";
-	else if (c->service_count == 0)
+	else if (c->service_count == 0 && !preview->traffic.sees_all)
 		verify->blind = arena_strdup(verify->arena, preview->traffic.doubt);
 }
 
