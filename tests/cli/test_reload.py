@@ -234,6 +234,29 @@ esac
         self.reload()
         self.assertNotIn("Warnings", self.preview())
 
+    def use_table(self, rule, peer=None):
+        self.put(CONF, f"{sshd_case.read(CONF)} stick-table type ip size 9 store conn_cnt {'peers lbs' if peer else ''}\n {rule}\n"
+                       + (f"peers lbs\n peer {peer} 127.0.0.1:8010\n" if peer else ""))
+        self.launch("-W")
+
+    def test_a_stick_table_without_peers_is_a_doubt_once_it_has_entries(self):
+        self.use_table("stick on dst")
+        self.assertNotIn("stick table", self.preview())
+        self.connect()
+        self.assertRegex(self.preview(), "Impact unknown.*web may be affected.*no peer to keep the entries of stick table web, so clients")
+
+    def test_a_local_peer_keeps_a_stick_table_only_across_a_reload(self):
+        self.put(CONF, f"global\n localpeer here\n{sshd_case.read(CONF)}")
+        self.use_table("stick on dst", "here")
+        self.connect()
+        self.assertRegex(self.preview(), "No outage(?!.*stick table)")
+        self.assertRegex(self.preview("haproxy-restart"), "no connected peer to keep the entries of stick table web")
+
+    def test_lost_counters_are_no_outage(self):
+        self.use_table("tcp-request connection track-sc0 src")
+        self.connect()
+        self.assertRegex(self.preview(), "No outage(?!.*Warnings).*stick table web, so its counters start over")
+
     def test_losing_the_only_servers_is_an_outage(self):
         self.configure(())
         self.launch("-W")
