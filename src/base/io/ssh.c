@@ -335,6 +335,8 @@ static void ssh_open(void *user)
 	if (link->io->login_wait_ms > 0)
 		timer_start(link->io, &link->watch, link->io->login_wait_ms, ssh_check_login, link);
 	ssh_auth_reset(&link->auth);
+	/* A denial at a jump host makes no attempt that would replace it. */
+	unlink(ssh_words_key_file(link->own_control, link->words));
 	const char *control = host_access_of(link->host)->ssh.control;
 	if (control != NULL)
 		ssh_share(link, control);
@@ -489,12 +491,17 @@ static bool master_frame(void *user, const char *data UNUSED, size_t len UNUSED)
 		return true;
 	log_info("ssh %s: connected", link->host);
 	ssh_auth_succeed(&link->auth);
+	struct host_access *host = host_access_of(link->host);
+	const struct ssh_settings *settings = &link->configured;
+	/* The user's master reports no key, but the denied attempt before it has. */
+	if (same_text(link->control, settings->control))
+		ssh_key_check(host, settings, link->own_control, true);
 	link->has_control = access(link->own_control, F_OK) == 0;
 	link->greets = link->master->greeting.len > 0;
 	link->room = SESSIONS_MAX;
 	timer_stop(&link->limit);
 	timer_stop(&link->watch);
-	host_access_note_login(host_access_of(link->host));
+	host_access_note_login(host);
 	const int64_t took_ms = MAX(clock_mono_ms() - link->begun_ms, 1);
 	link->io->slowest_login_ms = MAX(link->io->slowest_login_ms, took_ms);
 	link->state = LINK_UP;

@@ -15,6 +15,7 @@ struct ssh_settings;
 bool ssh_key_is_wanted(const struct host_access *access);
 
 /* Takes the key from the master with the socket `control`, once that asks for a password, and once
- * it has logged in. If it may be another key than before, the host loses its passwords. */
+ * it has logged in or the user's master has taken its place. If it may be another key than before,
+ * the host loses its passwords. */
 void ssh_key_check(struct host_access *access, const struct ssh_settings *settings,
 		   const char *control, bool is_logged_in);
