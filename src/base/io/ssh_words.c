@@ -189,15 +189,25 @@ const char *const *ssh_words_jump_settings_argv(const char *jumps, struct arena 
 {
 	const char *comma = strrchr(jumps, ',');
 	const char *last = comma == NULL ? jumps : comma + 1;
-	/* Only a URI can name a port. */
-	if (fnmatch("ssh://*", last, 0) != 0 && strchr(last, ':') != NULL)
-		last = arena_printf(arena, "ssh://%s", last);
-	if (comma == NULL)
-		return ssh_settings_argv(last, arena);
-	const char *const words[] = {
-		"ssh", "-G", "-J", arena_strndup(arena, jumps, (size_t)(comma - jumps)),
-		"--",  last, NULL,
-	};
+	/* "[ssh://][USER@]HOST[:PORT]". An address is in brackets, which no Host line would match. */
+	const char *user = last + (text_has_prefix(last, "ssh://") ? strlen("ssh://") : 0);
+	const char *at = strrchr(user, '@');
+	const char *host = at == NULL ? user : at + 1;
+	const char *name = host + (host[0] == '[');
+	const size_t len = strcspn(name, host[0] == '[' ? "]" : ":/");
+	const char *port = strchr(name + len, ':');
+	const char *words[9] = { "ssh", "-G" };
+	size_t count = 2;
+	if (comma != NULL) {
+		words[count++] = "-J";
+		words[count++] = arena_strndup(arena, jumps, (size_t)(comma - jumps));
+	}
+	if (port != NULL) {
+		words[count++] = "-p";
+		words[count++] = arena_strndup(arena, port + 1, strcspn(port + 1, "/"));
+	}
+	words[count++] = "--";
+	words[count] = arena_printf(arena, "%.*s%.*s", (int)(host - user), user, (int)len, name);
 	return copy_words(words, ARRAY_SIZE(words), arena);
 }
 
