@@ -117,6 +117,10 @@ class History(sshd_case.SshdCase):
                                input=PASSWORD, capture_output=True, text=True, check=False)
         self.assertEqual(found.stdout, "")
 
+    def test_nor_do_they_if_ssh_accepts_any_key_and_reports_none(self):
+        self.put("/etc/ssh/ssh_config", f"{SSH}IdentityFile /run/key\nStrictHostKeyChecking no\nKnownHostsCommand /bin/true\n")
+        self.check_console(self.open_console("oper", asks=True))
+
     def open_with_login_password(self):
         self.put("/etc/ssh/ssh_config", f"{SSH}PubkeyAuthentication no\nKbdInteractiveAuthentication no\n")
         self.set_rule("NOPASSWD: ALL")

@@ -41,6 +41,8 @@ static void host_access_export(void)
 		const char *host = text_or(each->host, "");
 		if (each->ssh.control != NULL)
 			bytes_printf(&text, "%s control %s\n", host, each->ssh.control);
+		else if (each->ssh.lent_control != NULL && each->sudo.password != NULL)
+			bytes_printf(&text, "%s control %s\n", host, each->ssh.lent_control);
 		if (each->ssh.barrier != BARRIER_NONE)
 			bytes_printf(&text, "%s denied %s\n", host, each->ssh.failure);
 		if (each->ssh.has_changed_key)
@@ -272,6 +274,12 @@ void host_access_set_control(struct host_access *access, const char *control)
 	host_access_export();
 }
 
+void host_access_lend_control(struct host_access *access, const char *control)
+{
+	access->ssh.lent_control = control;
+	host_access_export();
+}
+
 void host_access_note_refusal(struct host_access *access, bool is_closed)
 {
 	access->sudo.is_probed = true;
@@ -295,6 +303,7 @@ void host_access_set_password(struct host_access *access, struct password *passw
 	access->sudo.has_accepted = false;
 	if (password_is_usable(password))
 		access->sudo.changed_ms = clock_mono_ms();
+	host_access_export();
 }
 
 void host_access_note_acceptance(struct host_access *access, struct password *password)

@@ -31,6 +31,7 @@ struct host_access {
 		char *key; /* its fingerprint (base/io/ssh_key.h), or another text if that is unknown; or NULL */
 		bool has_new_key; /* it may have been replaced, so it shares no password with its peers */
 		char *control; /* the socket of a master that took the user's input, or NULL */
+		const char *lent_control; /* see host_access_lend_control() */
 		char *cluster; /* whose login password it may get; NULL: it is not configured */
 		char *user; /* whose password it was last sent, or NULL */
 		struct password *password; /* that it has accepted, or was last typed; or NULL */
@@ -101,6 +102,10 @@ void host_access_note_new_key(struct host_access *access);
 
 /* Copies the path, which may be NULL. */
 void host_access_set_control(struct host_access *access, const char *control);
+
+/* Names a running master for a child that borrows the sudo password, and could not tell whether a
+ * connection of its own has the same host key. The path must last until the next call; NULL: none. */
+void host_access_lend_control(struct host_access *access, const char *control);
 
 /* `sudo -n` has failed for lack of a password. */
 void host_access_note_refusal(struct host_access *access, bool is_closed);

@@ -181,9 +181,20 @@ static const char *explain(const struct outcome *outcome, char *out, size_t size
 	return out;
 }
 
+/* The next master gets another socket, or a child could follow it to another host key. */
+static void ssh_end_loan(struct link *link)
+{
+	struct host_access *host = host_access_of(link->host);
+	if (!same_text(host->ssh.lent_control, link->own_control))
+		return;
+	host_access_lend_control(host, NULL);
+	link->own_control = NULL;
+}
+
 static void link_down(struct link *link, const char *reason)
 {
 	ssh_auth_cancel(&link->auth);
+	ssh_end_loan(link);
 	log_info("ssh %s: %s", link->host, reason);
 	timer_stop(&link->limit);
 	timer_stop(&link->watch);
@@ -496,6 +507,9 @@ static bool master_frame(void *user, const char *data UNUSED, size_t len UNUSED)
 	/* The user's master reports no key, but the denied attempt before it has. */
 	if (same_text(link->control, settings->control))
 		ssh_key_check(host, settings, link->own_control, true);
+	else if (settings->trusts_any_key && !settings->reports_key &&
+		 link->control == link->own_control)
+		host_access_lend_control(host, link->own_control);
 	link->has_control = access(link->own_control, F_OK) == 0;
 	link->greets = link->master->greeting.len > 0;
 	link->room = SESSIONS_MAX;
@@ -1000,6 +1014,7 @@ void ssh_free(struct io *io)
 		timer_stop(&link->watch);
 		timer_stop(&link->again);
 		ssh_auth_cancel(&link->auth);
+		ssh_end_loan(link);
 		bytes_done(&link->said);
 		arena_free(link->words);
 		arena_free(link->arena);
