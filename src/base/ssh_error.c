@@ -86,6 +86,12 @@ bool ssh_error_is_from_proxy(const char *message)
 	return strstr(message, "Connection closed by") != NULL;
 }
 
+bool ssh_error_has_passed_proxy(const char *message)
+{
+	return strstr(message, "open failed") != NULL ||
+	       strstr(message, "stdio forwarding failed") != NULL;
+}
+
 bool ssh_error_is_booting(const char *message)
 {
 	return strstr(message, "System is booting up") != NULL;

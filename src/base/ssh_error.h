@@ -34,6 +34,9 @@ bool ssh_error_wants_security_key(const char *message);
 /* For a denied login through a proxy: whether it was denied there, and never reached the host. */
 bool ssh_error_is_from_proxy(const char *message);
 
+/* Whether a jump host has accepted the login, and then failed to reach the next host. */
+bool ssh_error_has_passed_proxy(const char *message);
+
 /* Whether pam_nologin has denied the login, whatever the password. It takes LogLevel=INFO. */
 bool ssh_error_is_booting(const char *message);
 

@@ -146,8 +146,10 @@ enum ssh_auth_failure ssh_auth_fail(struct ssh_auth *auth, const char *errors)
 		return SSH_AUTH_OTHER;
 	struct ssh_proxy *proxy = auth->proxy;
 	const bool had_password = auth->password != NULL;
+	/* A jump host can accept another key after a question was declined. */
 	const bool has_declined =
-		ssh_dialog_take_report(auth->report) || ssh_error_wants_security_key(errors);
+		(ssh_dialog_take_report(auth->report) || ssh_error_wants_security_key(errors)) &&
+		!ssh_error_has_passed_proxy(errors);
 	const bool has_verdict = ssh_auth_end(auth, errors, has_declined);
 	const enum barrier barrier = ssh_dialog_find_barrier(errors, has_declined);
 	if (barrier == BARRIER_NONE && has_verdict) {
