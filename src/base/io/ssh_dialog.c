@@ -132,16 +132,16 @@ void ssh_dialog_exit_if_askpass(const char *question)
 {
 	const char *path = getenv(ASKPASS_VARIABLE);
 	const char *kind = getenv("SSH_ASKPASS_PROMPT");
+	const char *report_path = text_or(getenv(REPORT_VARIABLE), "");
 	const pid_t ssh = getppid();
 	if (path == NULL || question == NULL)
 		return;
 	/* A notice, as to touch a security key, is declined only if the user can log in instead. */
-	if (kind != NULL && (path[0] == '\0' || !same_text(kind, "none")))
+	if (kind != NULL && (path[0] == '\0' || report_path[0] == '\0' || !same_text(kind, "none")))
 		exit(EXIT_FAILURE);
 	if (kind == NULL && ssh_dialog_relay(path, question))
 		exit(EXIT_SUCCESS);
-	int report = open(text_or(getenv(REPORT_VARIABLE), ""),
-			  O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	int report = open(report_path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	close_fd(&report);
 	/* ssh would answer the host with an empty password. */
 	if (!ssh_dialog_is_local(question) && ssh > 1 && getppid() == ssh)
