@@ -161,8 +161,11 @@ const char *const *ssh_master_argv(const struct ssh_settings *settings, enum ssh
 	ssh_words_append(&argv, first);
 	ssh_words_append_overrides(&argv, settings->text, arena);
 	ssh_words_append(&argv, input[asks]);
-	if (settings->reports_key)
+	if (settings->reports_key) {
 		VEC_PUSH(&argv, const char *, ssh_words_key_option(control, arena));
+		/* The next login would prefer a key that this one has learned, and look like a change. */
+		VEC_PUSH(&argv, const char *, "-oUpdateHostKeys=no");
+	}
 	if (agent != NULL) {
 		VEC_PUSH(&argv, const char *,
 			 arena_printf(arena, "-oIdentityAgent=\"%s\"", escape(agent, "", arena)));
