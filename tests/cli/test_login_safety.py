@@ -66,13 +66,13 @@ class LoginSafety(PasswordCase):
         self.assertEqual(self.connections(), 2)
 
     def test_a_jump_host_that_forwards_agents_does_not_get_holters(self):
-        self.boot(ssh="IdentityFile /run/locked\nHost far\n  ProxyJump root@near:22\n"
-                  "Host near\n  ForwardAgent yes\n  ControlMaster auto\n  ControlPath /run/near\n  ControlPersist 60")
-        self.addCleanup(subprocess.run, ["ssh", "-qO", "exit", "root@near"], check=False)
+        self.boot(ssh="IdentityFile /run/locked\nHost far\n  ProxyJump root@127.0.0.1\n"
+                  "Host 127.0.0.1\n  ForwardAgent yes\n  ControlMaster auto\n  ControlPath /run/near\n  ControlPersist 60")
+        self.addCleanup(subprocess.run, ["ssh", "-qO", "exit", "root@127.0.0.1"], check=False)
         console = self.terminal(hosts="root@far")
         self.answer_each(console, "Enter passphrase", 2, PHRASE)
         console.see(r"\bweb\b")
-        listed = subprocess.run(["ssh", "-oBatchMode=yes", "root@near", "ssh-add -l; echo end"], capture_output=True, text=True, check=True)
+        listed = subprocess.run(["ssh", "-oBatchMode=yes", "root@127.0.0.1", "ssh-add -l; echo end"], capture_output=True, text=True, check=True)
         self.assertNotIn("ED25519", listed.stdout)
 
     def test_a_proxy_command_gets_no_agent_although_its_hosts_share_the_key(self):
@@ -122,6 +122,22 @@ class LoginSafety(PasswordCase):
         console.keys("r")
         self.answer(console, ASKS, PASSWORD)
         self.await_readers(console, 2)
+
+    def test_the_sudo_password_does_not_reach_a_new_key_through_the_users_master(self):
+        def log_in():
+            subprocess.run(["ssh", "-fNM", "-i/run/key", "oper@one"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, check=True)
+
+        self.boot(ssh=f"ControlPath /run/theirs\n{UNVERIFIED}", sshd=KEYS_ONLY)
+        self.addCleanup(subprocess.run, ["ssh", "-qO", "exit", "oper@one"], capture_output=True, check=False)
+        log_in()
+        console = self.terminal()
+        self.answer(console, ASKS, PASSWORD)
+        self.await_readers(console, 1)
+        self.reinstall()
+        wait_until(lambda: not os.path.exists("/run/theirs"))
+        log_in()
+        wait_until(lambda: console.keys("r") or self.log("holter").count(": connected") == 2, console.written, console)
+        self.assertIn("the host key has changed", self.log("holter"))
 
     def test_an_old_ssh_that_accepts_any_key_sends_a_password_once(self):
         self.prepare(ssh=UNVERIFIED)

@@ -230,6 +230,41 @@ static void another_hosts_failure_keeps_no_host_out(void **state)
 	}
 }
 
+static void a_dead_host_is_no_denial_at_its_jump_host(void **state)
+{
+	static const char *const hosts[] = { "gone-behind-d", "a-behind-d", "b-behind-d" };
+	struct typed_answer answer = { 0 };
+	const char *argv[4];
+	const struct request request = on_host(hosts[0], "true", argv);
+	struct outcome last;
+	ask(*state, &answer, &request);
+	run_until_done(*state, &answer);
+	typed_answer_done(&answer);
+	ask_together(*state, hosts, &last);
+	assert_int_equal(last.exit_status, 0);
+	assert_int_equal(host_access_barrier(hosts[0]), BARRIER_NONE);
+}
+
+static void a_jump_host_is_looked_up_by_its_bare_name(void **state UNUSED)
+{
+	static const char *const cases[][2] = {
+		{ "gate", "-- gate" },
+		{ "me@[10.0.0.1]", "-- me@10.0.0.1" },
+		{ "[2001:db8::1]", "-- 2001:db8::1" },
+		{ "a:2,me@ad@[2001:db8::1]:23", "-J a:2 -p 23 -- me@ad@2001:db8::1" },
+		{ "ssh://me@gate:24/", "-p 24 -- me@gate" },
+	};
+	struct arena *arena = arena_new();
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		const char *const *word = ssh_words_jump_settings_argv(cases[i][0], arena) + 2;
+		const char *line = *word;
+		while (*++word != NULL)
+			line = arena_printf(arena, "%s %s", line, *word);
+		assert_string_equal(line, cases[i][1]);
+	}
+	arena_free(arena);
+}
+
 static bool has_begun_login(void *line)
 {
 	return calls(line) > 0;
@@ -765,6 +800,8 @@ int main(void)
 		SSH_TEST(all_that_wait_for_a_host_fail_with_it),
 		SSH_TEST(a_jump_host_that_denies_the_login_is_tried_once),
 		SSH_TEST(another_hosts_failure_keeps_no_host_out),
+		SSH_TEST(a_dead_host_is_no_denial_at_its_jump_host),
+		cmocka_unit_test(a_jump_host_is_looked_up_by_its_bare_name),
 		SSH_TEST(a_silent_host_does_not_block_its_jump_host),
 		cmocka_unit_test(a_proxy_that_is_named_after_its_host_is_not_shared),
 		SSH_TEST(a_host_that_timed_out_is_not_waited_for_until_it_is_back),
