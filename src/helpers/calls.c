@@ -401,7 +401,7 @@ static void calls_search(struct calls *calls, enum calls_table table)
 	if (table == CALLS_TCP)
 		tcp_table_visit_from(TCP_TABLE_ESTABLISHED, CLIENT_PORTS, calls_visit_tcp, &s);
 	else
-		unix_sockets_visit_clients(calls_visit_unix, &s);
+		calls->is_cut |= !unix_sockets_visit_clients(calls_visit_unix, &s);
 	vec_sort(&s.connections, sizeof(struct calls_connection), calls_by_inode);
 	if (calls_has_new_connection(&s, &index->examined[table])) {
 		if (!index->has_processes)

@@ -14,6 +14,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/files/descriptors.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -41,10 +42,13 @@
 /* An error may not be in any file, as with a host name that does not resolve. */
 #define RECHECK_MS 60000
 
+/* For the search through the descriptors of all HAProxys. A listener is among the first. */
+#define HOLDER_LIMIT_MS 1000
+
 static const char *const haproxy_default[] = { "/etc/haproxy/haproxy.cfg" };
 
-static bool haproxy_watch_is_socket(const char *asked, const char *root, const char *path,
-				    struct arena *arena)
+static bool haproxy_watch_is_file(const char *asked, const char *root, const char *path,
+				  struct arena *arena)
 {
 	struct stat a;
 	struct stat b;
@@ -70,8 +74,8 @@ static bool haproxy_watch_has_socket(const struct haproxy_watch *w,
 	const struct haproxy_model *model = haproxy_model_of_text(text.data, text.len, arena);
 	bool has = haproxy_watch_takes_any(w) && text.len > 0;
 	for (size_t i = 0; !has && i < model->socket_count; i++)
-		has = haproxy_watch_is_socket(w->socket, process->root, model->sockets[i]->words[2],
-					      arena);
+		has = haproxy_watch_is_file(w->socket, process->root, model->sockets[i]->words[2],
+					    arena);
 	bytes_done(&text);
 	return has;
 }
@@ -81,11 +85,15 @@ static const struct daemon_process *
 haproxy_watch_find_holder(const struct haproxy_watch *w, const char *inode, struct arena *arena)
 {
 	VEC_FOREACH (const struct daemon_process, process, &w->scan->daemons.haproxy) {
-		struct vec inodes = { 0 };
-		if (inode != NULL)
-			process_list_sockets(process->pid, arena, &inodes);
-		const bool has = text_is_among(inodes.items, inodes.count, inode);
-		vec_done(&inodes);
+		const int64_t end_ms =
+			clock_mono_ms() + deadline_scale_ms(HOLDER_LIMIT_MS) /
+						  (int64_t)w->scan->daemons.haproxy.count;
+		struct descriptors walk;
+		bool has = false;
+		descriptors_open(&walk, process_directory(process->pid, arena));
+		while (inode != NULL && !has && clock_mono_ms() < end_ms && descriptors_next(&walk))
+			has = same_text(walk.inode, inode);
+		descriptors_close(&walk);
 		if (has)
 			return process;
 	}
@@ -108,7 +116,7 @@ static const struct daemon_process *haproxy_watch_find_head(const struct haproxy
 }
 
 /* The oldest process whose files have the socket. Of several HAProxys with the same path, it is
- * the one that has bound `name`. */
+ * the one that has bound `name`. In a container, a file's name says nothing. */
 static const struct daemon_process *
 haproxy_watch_find_by_files(const struct haproxy_watch *w, const char *name, struct arena *arena)
 {
@@ -117,7 +125,7 @@ haproxy_watch_find_by_files(const struct haproxy_watch *w, const char *name, str
 		const char *suffix = arena_printf(arena, ".%d.tmp", (int)process->pid);
 		if ((found == NULL || strstr(name, suffix) != NULL) && !process->untrusted &&
 		    process->files.count > 0 &&
-		    (same_text(process->files.items[0], w->conf.file) ||
+		    ((*process->root == '\0' && same_text(process->files.items[0], w->conf.file)) ||
 		     haproxy_watch_has_socket(w, process, arena)))
 			found = process;
 	}
@@ -137,7 +145,7 @@ static const struct daemon_process *haproxy_watch_find_master(struct haproxy_wat
 	const struct unix_listener listener = unix_sockets_find_listener(w->socket, arena);
 	const struct daemon_process *holder = haproxy_watch_find_holder(w, listener.inode, arena);
 	/* HAProxy binds "PATH.PID.tmp" and renames it, unlike ssh or socat. Any user can see that. */
-	w->is_forwarded = holder == NULL && listener.inode != NULL &&
+	w->is_forwarded = holder == NULL && listener.name != NULL &&
 			  !same_text(strrchr(listener.name, '.'), ".tmp");
 	if (w->is_forwarded)
 		return NULL;
@@ -380,6 +388,20 @@ static bool haproxy_watch_is_in_use(const struct haproxy_watch *w)
 	       daemon_use_is_expected("haproxy", w->conf.is_sample);
 }
 
+/* Containers use the same names for different files. `master` has no PID if it was not found. */
+static bool haproxy_watch_is_ours(const struct haproxy_watch *w,
+				  const struct daemon_process *master,
+				  const struct daemon_process *process, struct arena *arena)
+{
+	if (process->files.count == 0 || !same_text(process->files.items[0], w->conf.file))
+		return false;
+	if (master->pid == 0)
+		return process->untrusted ||
+		       haproxy_watch_is_file(w->conf.file, process->root, w->conf.file, arena);
+	return same_text(process_read_link(process->pid, "ns/mnt", arena),
+			 process_read_link(master->pid, "ns/mnt", arena));
+}
+
 void haproxy_watch_search(struct haproxy_watch *w, struct arena *arena)
 {
 	struct haproxy_watch_conf *h = &w->conf;
@@ -415,7 +437,7 @@ void haproxy_watch_search(struct haproxy_watch *w, struct arena *arena)
 	int64_t loaded_ms = 0;
 	VEC_FOREACH (const struct daemon_process, process, &w->scan->daemons.haproxy) {
 		if (haproxy_watch_takes_any(w) ||
-		    (process->files.count > 0 && strcmp(process->files.items[0], h->file) == 0)) {
+		    haproxy_watch_is_ours(w, &master, process, arena)) {
 			h->worker = process->pid;
 			loaded_ms = process->started_ms;
 		}

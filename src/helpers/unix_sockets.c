@@ -17,14 +17,18 @@
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/un.h>
+#include <unistd.h>
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/hash.h"
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "helpers/owner.h"
+#include "helpers/proc/deadline.h"
 #include "helpers/proc/host_path.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/proc/process.h"
@@ -34,6 +38,9 @@
 
 /* With more, the paths are looked up again. */
 #define LOCATED_MAX 1024
+
+/* No search for a file takes longer, or begins later: they delay the heartbeat. */
+#define SEARCH_MS 500
 
 /* A socket's file, as "MAJOR:MINOR INODE". The kernel reports the low 32 bits of the inode. */
 #define FILE_FORMAT "%s %" PRIu32
@@ -139,17 +146,43 @@ static struct unix_listener unix_sockets_pick(const struct vec *listeners, const
 	return (struct unix_listener){ .inode = NULL };
 }
 
+/* A connection has its listener's name in any network namespace. NULL: unknown, or systemd has
+ * bound it for a daemon. Root connects to no path that a user of sudo has chosen. */
+static const char *unix_sockets_ask_name(const char *path, struct arena *arena)
+{
+	struct sockaddr_un address = { .sun_family = AF_UNIX };
+	if (getenv("SUDO_UID") != NULL || strlen(path) >= sizeof(address.sun_path))
+		return NULL;
+	memcpy(address.sun_path, path, strlen(path));
+	const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+	if (fd == -1)
+		return NULL;
+	struct sockaddr_un bound = { 0 };
+	struct ucred creator;
+	socklen_t bound_size = sizeof(bound);
+	socklen_t creator_size = sizeof(creator);
+	const bool is_known =
+		connect(fd, (const struct sockaddr *)&address, sizeof(address)) == 0 &&
+		getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &creator, &creator_size) == 0 &&
+		creator.pid != 1 && getpeername(fd, (struct sockaddr *)&bound, &bound_size) == 0;
+	close(fd);
+	return is_known ? arena_printf(arena, "%.*s", (int)sizeof(bound.sun_path), bound.sun_path)
+			: NULL;
+}
+
 struct unix_listener unix_sockets_find_listener(const char *path, struct arena *arena)
 {
 	struct vec listeners = unix_sockets_dump(TCP_LISTEN, arena);
-	const struct unix_listener found = unix_sockets_pick(&listeners, path, arena);
+	struct unix_listener found = unix_sockets_pick(&listeners, path, arena);
 	vec_done(&listeners);
+	if (found.inode == NULL)
+		found.name = unix_sockets_ask_name(path, arena);
 	return found;
 }
 
 /* Looks for a socket's file at an absolute path, and beside it. NULL: it is not there. */
 static const char *unix_sockets_search_near(const struct unix_socket *one, const char *path,
-					    struct arena *arena)
+					    int64_t end_ms, struct arena *arena)
 {
 	if (!host_path_may_test(path, arena))
 		return NULL;
@@ -160,7 +193,8 @@ static const char *unix_sockets_search_near(const struct unix_socket *one, const
 	DIR *directory = opendir(parent);
 	if (directory == NULL)
 		return NULL;
-	for (const struct dirent *entry; found == NULL && (entry = readdir(directory)) != NULL;) {
+	for (const struct dirent *entry;
+	     found == NULL && clock_mono_ms() < end_ms && (entry = readdir(directory)) != NULL;) {
 		if ((uint32_t)entry->d_ino != one->file_inode)
 			continue;
 		const char *other = arena_printf(arena, "%s%s", parent, entry->d_name);
@@ -172,17 +206,20 @@ static const char *unix_sockets_search_near(const struct unix_socket *one, const
 }
 
 /* A relative name starts from its server's working directory. The file shows which one that is. */
-static const char *unix_sockets_search_relative(const struct unix_socket *one, struct arena *arena)
+static const char *unix_sockets_search_relative(const struct unix_socket *one, int64_t end_ms,
+						struct arena *arena)
 {
 	const char *found = NULL;
 	struct vec processes = { 0 };
 	struct map tried = { 0 };
 	process_list(arena, &processes);
 	VEC_FOREACH (const struct process, process, &processes) {
+		if (found != NULL || clock_mono_ms() >= end_ms)
+			break;
 		const char *start = process_read_link(process->pid, "cwd", arena);
-		if (found == NULL && start[0] == '/' && map_add(&tried, start, 0))
+		if (start[0] == '/' && map_add(&tried, start, 0))
 			found = unix_sockets_search_near(
-				one, arena_printf(arena, "%s/%s", start, one->name), arena);
+				one, arena_printf(arena, "%s/%s", start, one->name), end_ms, arena);
 	}
 	map_done(&tried);
 	vec_done(&processes);
@@ -190,14 +227,18 @@ static const char *unix_sockets_search_relative(const struct unix_socket *one, s
 	return found == NULL ? NULL : arena_strdup(arena, realpath(found, real));
 }
 
-/* A file that is gone or out of reach keeps its absolute name. NULL: it has none. */
-static const char *unix_sockets_locate(const struct unix_socket *one, struct arena *arena)
+/* A file that is gone or out of reach keeps its absolute name. NULL: it has none, or it is too late to search. */
+static const char *unix_sockets_locate(const struct unix_socket *one, int64_t last_ms,
+				       struct arena *arena)
 {
 	/* A new socket can get the inode of a deleted one. */
 	const char *key = arena_printf(arena, "%s %s", one->file, one->name);
 	const size_t at = map_get(&located.by_file, key);
 	if (at != MAP_NONE)
 		return located.paths[at];
+	if (clock_mono_ms() >= last_ms)
+		return NULL;
+	const int64_t end_ms = clock_mono_ms() + deadline_scale_ms(SEARCH_MS);
 	if (located.by_file.used % LOCATED_MAX == 0) {
 		map_done(&located.by_file);
 		arena_free(located.arena);
@@ -205,24 +246,27 @@ static const char *unix_sockets_locate(const struct unix_socket *one, struct are
 	}
 	const char *path =
 		one->name[0] == '/'
-			? text_or(unix_sockets_search_near(one, one->name, arena), one->name)
-			: unix_sockets_search_relative(one, arena);
+			? text_or(unix_sockets_search_near(one, one->name, end_ms, arena),
+				  one->name)
+			: unix_sockets_search_relative(one, end_ms, arena);
 	located.paths[located.by_file.used] = arena_strdup(located.arena, path);
 	map_add(&located.by_file, arena_strdup(located.arena, key), located.by_file.used);
 	return path;
 }
 
-void unix_sockets_visit_clients(unix_sockets_fn visit, void *user)
+bool unix_sockets_visit_clients(unix_sockets_fn visit, void *user)
 {
 	struct arena *arena = arena_new();
 	struct vec connections = unix_sockets_dump(TCP_ESTABLISHED, arena);
+	const int64_t last_ms = clock_mono_ms() + deadline_scale_ms(SEARCH_MS);
 	VEC_FOREACH (const struct unix_socket, one, &connections) {
-		const char *path = unix_sockets_locate(one, arena);
+		const char *path = unix_sockets_locate(one, last_ms, arena);
 		if (path != NULL)
 			visit(user, path, one->inode);
 	}
 	vec_done(&connections);
 	arena_free(arena);
+	return clock_mono_ms() < last_ms;
 }
 
 /* A socket unit has a facility's owner and mode by default. Links are the packages' aliases. */

@@ -16,14 +16,16 @@ typedef void (*unix_sockets_fn)(void *user, const char *path, uint32_t inode);
 
 struct unix_listener {
 	const char *inode; /* of the socket, in decimal; NULL: none is known */
-	const char *name; /* as it was bound */
+	const char *name; /* as it was bound; NULL: unknown */
 };
 
-/* What listens at a path in our network namespace, whatever name it was bound to. */
+/* What listens at a path, whatever name it was bound to. Outside of our network namespace, or
+ * without unix_diag, it has no inode, and this connects to learn its name. */
 struct unix_listener unix_sockets_find_listener(const char *path, struct arena *arena);
 
-/* Visits the client's end of each connection to a socket file, with that file's current path. */
-void unix_sockets_visit_clients(unix_sockets_fn visit, void *user);
+/* Visits the client's end of each connection to a socket file, with that file's current path.
+ * False if time ran out. */
+bool unix_sockets_visit_clients(unix_sockets_fn visit, void *user);
 
 /* Whether a socket is a facility of the host, as those of the journal, D-Bus and the name services
  * are: it is root's, everyone may connect, and no unit of the site's own mentions it. */

@@ -318,6 +318,14 @@ esac
         for command in "haproxy-restart", "haproxy-reload":
             self.assertIn("belongs to another program on", self.refusal(SOCKET, command))
 
+    def test_a_forwarder_in_another_network_namespace_is_refused(self):
+        self.launch("-W")
+        os.rename(SOCKET, f"{SOCKET}.far")
+        self.addCleanup(os.rename, f"{SOCKET}.far", SOCKET)
+        self.start("unshare", "--net", self.need("socat"), f"unix-listen:{SOCKET},fork,mode=666,unlink-close=0", f"unix-connect:{SOCKET}.far")
+        wait_until(worker)
+        self.assertIn("belongs to another program on", self.refusal(SOCKET))
+
     def test_a_stats_page_is_refused_in_the_preview(self):
         self.launch("-W")
         done = run("do", "server-maint", "web/one", "--preview", "--haproxy=http://127.0.0.1:8404/stats", "--pacemaker=off", "--corosync=off")
