@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "diagnosis/path/graph.h"
 #include "diagnosis/path/vip_uses.h"
+#include "diagnosis/remedy/destination.h"
 #include "diagnosis/review/review.h"
 #include "model/inventory/vips.h"
 #include "model/network/firewall.h"
@@ -214,6 +215,20 @@ static void a_dead_haproxy_says_why_its_vip_stays(void **state)
 		      PROBLEM_HAPROXY_DOWN,
 		      "weight 2 is too small to move the VIP (priorities 150 and 100)",
 		      "do haproxy-restart n2 (low)");
+}
+
+static void no_advice_restarts_haproxy_behind_pacemaker(void **state)
+{
+	for (int is_managed = 0; is_managed < 2; is_managed++) {
+		struct builder *b = build_pacemaker(2);
+		struct cluster *c =
+			site_join(is_managed ? add_clone(b, "n2") : b, HOLDS(A) HAPROXY("*"),
+				  HOST("n2", "unknown", "suspended") HOLDS(B) HAPROXY("*"), NULL);
+		struct remedy_step step = REMEDY_RUN(arena, REMEDY_RISK_STOPS, "n2", NULL,
+						     "systemctl", "restart", "haproxy");
+		assert_int_equal(destination_resolve(c, &step, arena), !is_managed);
+		cluster_free(c);
+	}
 }
 
 static void a_holder_without_a_listener_is_an_outage(void **state)
@@ -459,6 +474,7 @@ int main(void)
 		cmocka_unit_test(moving_a_vip_away_from_another_daemon_interrupts_it),
 		cmocka_unit_test(a_killed_keepalived_is_one_cause_for_all_vips),
 		cmocka_unit_test(a_sync_group_has_one_fault),
+		cmocka_unit_test(no_advice_restarts_haproxy_behind_pacemaker),
 		cmocka_unit_test(a_wrong_interface_is_fixed_before_the_restart),
 		cmocka_unit_test(a_failed_keepalived_restarts_unattended_only_if_its_vips_are_down),
 		cmocka_unit_test(settings_that_drop_packets),

@@ -283,6 +283,18 @@ static void destination_name_runner(const struct cluster *cluster, const struct 
 	}
 }
 
+/* Behind Pacemaker's back, a restart is a failure. The remedies offer haproxy-restart instead. */
+static bool destination_bypasses_pacemaker(const struct cluster *cluster,
+					   const struct network_host *host,
+					   const struct remedy_step *step)
+{
+	const char *const *words = step->words.items;
+	return step->words.count == 3 && same_text(words[0], "systemctl") &&
+	       same_text(words[1], "restart") &&
+	       (same_text(words[2], "haproxy") || same_text(words[2], host->facts->haproxy_unit)) &&
+	       cluster->balancer_count > 0 && host->node != CLUSTER_NONE;
+}
+
 bool destination_resolve(const struct cluster *cluster, struct remedy_step *step,
 			 struct arena *arena)
 {
@@ -295,6 +307,8 @@ bool destination_resolve(const struct cluster *cluster, struct remedy_step *step
 	if (host == NULL)
 		return remedy_is_valid(step);
 	destination_join_server(host->facts, step, arena);
+	if (destination_bypasses_pacemaker(cluster, host, step))
+		return false;
 	if (step->kind != REMEDY_INSPECT) {
 		destination_name_runner(cluster, host, step, arena);
 		return remedy_is_valid(step);
