@@ -894,6 +894,8 @@ static void a_hung_haproxy_is_restarted_once_its_configuration_is_valid(void **s
 
 #define DAEMON(program, lines) "daemon\t" program "\trunning\n" lines "socket\t*\t80\tany\n"
 
+#define BINDS_ANY "proxy\tshop\t\t\t0\t-1\nbind\t*\t80\n"
+
 static void only_a_proven_target_is_restarted(void **state)
 {
 	static const struct {
@@ -901,8 +903,21 @@ static void only_a_proven_target_is_restarted(void **state)
 		const char *lb1;
 		const char *planned;
 	} cases[] = {
-		{ "haproxy-restart", LB1 DAEMON("haproxy", "unit\tedge.service\tnone\n"),
+		{ "haproxy-restart", LB1 BINDS_ANY DAEMON("haproxy", "unit\tedge.service\tnone\n"),
 		  "systemctl restart -- edge.service" },
+		{ "haproxy-restart", LB1 DAEMON("haproxy", "unit\twiki.service\tnone\n"),
+		  "HAProxy on lb1 has no known unit or container" },
+		{ "haproxy-restart",
+		  LB1 "haproxy-unit\tedge\t\n" DAEMON("haproxy", "unit\twiki.service\tnone\n"),
+		  "systemctl restart -- edge.service" },
+		{ "keepalived-restart",
+		  LB1 VRRP("BACKUP") "daemon\tkeepalived\tstopped\ncontainer\told\tdocker\nsetup\tr"
+				     "emains\n" DAEMON("keepalived", "container\tvrrp\tdocker\n"),
+		  "docker restart -- vrrp" },
+		{ "keepalived-restart",
+		  LB1 VRRP("BACKUP") "daemon\tkeepalived\tstopped\ncontainer\told\tdocker\nsetup\tr"
+				     "emoved\n",
+		  "systemctl restart keepalived" },
 		{ "haproxy-restart",
 		  "host\tlb1\trunning\tunknown\t\t\n" DAEMON("haproxy",
 							     "unit\tedge.service\tnone\n"),
@@ -948,6 +963,37 @@ static void keepalived_is_verified_by_its_new_process(void **state)
 	plan_free(plan);
 	judged_done(&old);
 	judged_done(&new);
+}
+
+static struct cluster *with_uptime(int64_t uptime_s, int64_t read_ms)
+{
+	struct builder *b = builder_new();
+	builder_haproxy(b, "lb1")->uptime_s = uptime_s;
+	struct snapshot *snapshot = builder_snapshot(b);
+	snapshot->sources[0].section->begun_mono_ms = read_ms;
+	add_document(snapshot, "network:lb1", LB1);
+	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
+	snapshot_unref(snapshot);
+	return cluster;
+}
+
+static void a_haproxy_with_the_same_pid_is_verified_by_its_start(void **state)
+{
+	struct cluster *before = with_uptime(10, 100000);
+	struct cluster *same = with_uptime(69, 160000);
+	struct cluster *restarted = with_uptime(55, 160000);
+	struct error err;
+	const struct command_input input = { .cluster = before,
+					     .command = command_find("haproxy-restart", &err),
+					     .values = { "lb1" } };
+	struct plan *plan = command_plan(&input, &err);
+	assert_int_equal(plan->expected.count, 1);
+	assert_int_equal(condition_judge(same, plan->expected.items), TRI_FALSE);
+	assert_int_equal(condition_judge(restarted, plan->expected.items), TRI_TRUE);
+	plan_free(plan);
+	cluster_free(before);
+	cluster_free(same);
+	cluster_free(restarted);
 }
 
 static void assert_reload_verdict(const char *second_server, const char *expected)
@@ -1332,6 +1378,7 @@ int main(void)
 		cmocka_unit_test(only_a_second_heartbeat_shows_that_haproxy_hangs),
 		cmocka_unit_test(only_a_proven_target_is_restarted),
 		cmocka_unit_test(keepalived_is_verified_by_its_new_process),
+		cmocka_unit_test(a_haproxy_with_the_same_pid_is_verified_by_its_start),
 		cmocka_unit_test(
 			a_report_from_before_a_host_fell_silent_does_not_make_it_reachable),
 	};

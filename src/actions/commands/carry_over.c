@@ -196,6 +196,7 @@ static void carry_over_await(struct plan *plan, const struct snapshot_source *fr
 		.instance = arena_strdup(plan->arena, to->instance),
 		.number = info->pid,
 		.uptime_s = info->uptime_s,
+		.since_ms = from->section->begun_mono_ms + from->section->took_ms,
 	};
 	struct step *wait =
 		plan_wait(plan, "wait for the new HAProxy process", &renewed, NEW_PROCESS_MS);

@@ -5,9 +5,11 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "actions/commands/lookup.h"
 #include "actions/commands/server_settings.h"
+#include "base/clock.h"
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -547,7 +549,8 @@ static int8_t judge_answers(const struct snapshot *snapshot, const char *instanc
 	return TRI_UNKNOWN;
 }
 
-/* After a container's restart, the PID is the same again. */
+/* After a container's restart, the PID is the same again, but the start is later. `since_ms` is
+ * when the old uptime was read, on the monotonic clock. */
 static int8_t condition_judge_renewed(const struct snapshot *snapshot, const struct condition *c)
 {
 	const struct snapshot_source *source =
@@ -556,8 +559,12 @@ static int8_t condition_judge_renewed(const struct snapshot *snapshot, const str
 	    source->section->data.haproxy->info == NULL)
 		return TRI_UNKNOWN;
 	const struct hap_info *info = source->section->data.haproxy->info;
-	return tri_of(info->stopping <= 0 &&
-		      (info->pid != c->number || info->uptime_s < c->uptime_s));
+	/* Both uptimes are rounded. */
+	const int64_t passed_s =
+		(source->section->begun_mono_ms - c->since_ms) / CLOCK_SECOND_MS - 2;
+	const bool is_younger =
+		info->uptime_s >= 0 && info->uptime_s < c->uptime_s + MAX(passed_s, 0);
+	return tri_of(info->stopping <= 0 && (info->pid != c->number || is_younger));
 }
 
 static int8_t condition_judge_replaced(const struct cluster *cluster, const struct condition *c)

@@ -175,6 +175,7 @@ static void daemons_expect_new_haproxy(struct plan *plan, const struct network_h
 	if (info != NULL && info->processes <= 1) {
 		renewed.number = info->pid;
 		renewed.uptime_s = info->uptime_s;
+		renewed.since_ms = section->begun_mono_ms + section->took_ms;
 	} else if (host->facts->haproxy_pid != 0) {
 		renewed.place = arena_strdup(plan->arena, host->name);
 		renewed.number = host->facts->haproxy_pid;

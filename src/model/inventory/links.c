@@ -273,7 +273,7 @@ bool links_of_check(const struct cluster *cluster, const struct cluster_proxy *s
 	return true;
 }
 
-static bool links_is_bound_by(const struct network_facts *facts, const struct network_endpoint *at)
+bool links_is_bound_by(const struct network_facts *facts, const struct network_endpoint *at)
 {
 	for (size_t i = 0; i < facts->proxy_count; i++) {
 		for (size_t k = 0; k < facts->proxies[i].bind_count; k++) {

@@ -93,6 +93,9 @@ bool links_is_missing(const struct link_listener *listener);
 /* Whether a remembered listener's unit or container was deleted. */
 bool links_is_removed(const struct link_listener *listener);
 
+/* Whether the configuration of the HAProxy that holter reads binds an address. */
+bool links_is_bound_by(const struct network_facts *facts, const struct network_endpoint *at);
+
 /* Whether a server is on its HAProxy's own host: at a loopback address or a UNIX socket. */
 bool links_is_local(const struct cluster_proxy *server);
 

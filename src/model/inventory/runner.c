@@ -42,6 +42,33 @@ static bool runner_is_elsewhere(const struct network_daemon *daemon)
 	return daemon != NULL && (daemon->unit != NULL || daemon->container != NULL);
 }
 
+static bool runner_has_unit(const struct network_daemon *daemon, const char *unit)
+{
+	return unit != NULL && text_has_prefix(text_or(daemon->unit, ""), unit) &&
+	       same_text(daemon->unit + strlen(unit), ".service");
+}
+
+/* A link leads to the likeliest HAProxy, which may be another. The reported unit is proven by its
+ * PID, except that of a container. */
+static bool runner_is_ours(const struct network_facts *facts, const struct link_listener *listener)
+{
+	const struct network_daemon *daemon = listener->owner->daemon;
+	return runner_has_unit(daemon, facts->haproxy_unit) ||
+	       (links_is_bound_by(facts, &listener->socket.at) &&
+		(facts->haproxy_unit == NULL ||
+		 (daemon->container != NULL && listener->item == NULL)));
+}
+
+/* Whether it is proven to be another. `listener` may be NULL. */
+static bool runner_is_neighbor(const struct network_facts *facts,
+			       const struct link_listener *listener)
+{
+	return listener != NULL && listener->item == NULL && facts->haproxy_unit != NULL &&
+	       listener->owner->daemon->unit != NULL &&
+	       !runner_has_unit(listener->owner->daemon, facts->haproxy_unit) &&
+	       !links_is_bound_by(facts, &listener->socket.at);
+}
+
 bool runner_is_unmatched(const struct network_host *host)
 {
 	const struct network_facts *facts = host->facts;
@@ -116,6 +143,11 @@ size_t runner_find_resource(const struct cluster *cluster, const char *node, str
 		if (!runner_check_socket(cluster, host, err))
 			return CLUSTER_NONE;
 		link = links_of_instance(cluster, host->haproxy->instance);
+		if (runner_is_neighbor(host->facts, link.listener)) {
+			error_set(err, "cannot tell whether Pacemaker runs %s.service on %s",
+				  host->facts->haproxy_unit, node);
+			return CLUSTER_NONE;
+		}
 	}
 	return runner_pick_resource(cluster, node, &link, err);
 }
@@ -160,11 +192,13 @@ struct runner runner_of_haproxy(const struct cluster *cluster, const struct netw
 	}
 	if (!runner_check_socket(cluster, host, err))
 		return runner;
-	const struct link_owner *owner = links_of_instance(cluster, host->haproxy->instance).owner;
+	const struct server_link link = links_of_instance(cluster, host->haproxy->instance);
 	/* Behind a TCP socket, the host has only the default file to go by. */
 	const struct network_daemon *daemon =
-		owner == NULL || host->facts->haproxy == PROCESS_UNKNOWN ? NULL : owner->daemon;
-	runner = runner_observe(daemon, arena);
+		link.owner == NULL || host->facts->haproxy == PROCESS_UNKNOWN ? NULL
+									      : link.owner->daemon;
+	if (daemon != NULL && runner_is_ours(host->facts, link.listener))
+		runner = runner_observe(daemon, arena);
 	if (!runner_is_known(runner))
 		runner = runner_of_configured(cluster, host, daemon);
 	if (runner_is_known(runner))

@@ -760,7 +760,17 @@ const struct vrrp_instance *network_find_faulty(const struct network_member *mem
 
 const struct network_daemon *network_find_keepalived(const struct network_host *host)
 {
-	return FIND_BY(host->facts->daemons, host->facts->daemon_count, program, "keepalived");
+	const struct network_daemon *down = NULL;
+	for (size_t i = 0; i < host->facts->daemon_count; i++) {
+		const struct network_daemon *daemon = &host->facts->daemons[i];
+		if (!same_text(daemon->program, "keepalived") || daemon->setup == SETUP_REMOVED)
+			continue;
+		if (daemon->state == LISTENER_RUNNING || daemon->state == LISTENER_SUSPENDED)
+			return daemon;
+		if (down == NULL)
+			down = daemon;
+	}
+	return down;
 }
 
 const char *network_keepalived_unit(const struct network_host *host)
