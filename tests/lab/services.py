@@ -226,7 +226,12 @@ def a_service_on_a_node_that_no_configuration_names_is_restarted(lab):
         lab.wait("server web/node2 DOWN on node1")
         told = problems_of(lab, nodes=["node1"])
         assert told and not any("unit web" in text for text, _ in told), told
-        done = holter(lab, "do", "service-restart", "web/node2", "--yes=node2", nodes=["node1"])
+        # Nothing has noted the port's owner, so only the operator can confirm the unit.
+        for yes in "--yes", "--yes=node2":
+            refused = holter(lab, "do", "service-restart", "web/node2", yes, nodes=["node1"])
+            assert refused.returncode != 0 and "web.service" in refused.stderr, refused.stdout + refused.stderr
+            assert lab.run("jump", *on("node2", "systemctl", "is-active", "web")).stdout == "inactive\n"
+        done = holter(lab, "do", "service-restart", "web/node2", "--yes=web.service", nodes=["node1"])
         assert done.returncode == 0, done.stdout + done.stderr
         lab.wait("server web/node2 UP on node1")
 

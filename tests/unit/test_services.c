@@ -335,7 +335,7 @@ static void a_restart_is_proved_by_checks(UNUSED void **state)
 		{ "10.0.0.2:6385", "api/ctl2", NULL, NULL },
 		{ "10.0.0.2:8774", "api/ctl2", NULL, NULL },
 		{ "10.0.0.2:5000", "ctl2", NULL, NULL },
-		{ "10.0.0.2:9292", "api/ctl2", "glance-api.service on ctl2 is only a guess", NULL },
+		{ "10.0.0.2:9292", "api/ctl2", NULL, NULL },
 		{ "10.0.0.2:3306", "api/ctl2", "Pacemaker manages the service behind api/ctl2",
 		  NULL },
 		{ "10.0.0.2:7777", "api/ctl2", "the service behind api/ctl2 is unknown", NULL },

@@ -68,7 +68,10 @@ static bool service_find(const struct command_input *input, struct service_targe
 		const struct cluster_proxy *server = &c->proxies[indices[i]];
 		const struct restartable restartable = restartable_judge(c, server);
 		const struct node_service *service = restartable.service;
-		if (!restartable_check(c, server, &restartable, err))
+		/* The operator confirms a guess by name. One that runs has something to lose. */
+		const bool may_confirm =
+			restartable.answer == RESTARTABLE_UNPROVEN && service_is_down(service);
+		if (!may_confirm && !restartable_check(c, server, &restartable, err))
 			ok = false;
 		else if (runner_is_out_of_sight(c, server))
 			ok = error_set(err,
@@ -414,6 +417,13 @@ static bool service_plan_restart(const struct command_input *input, struct plan 
 	plan_summarize(plan, ACTION_RESTART, "%s on %s", service_unit_name(s), target.node->name);
 	plan->risk = RISK_LOW;
 	plan->slack_ms = SERVICE_START_MS;
+	if (s->found == SERVICE_GUESSED) {
+		plan->target = arena_strdup(plan->arena, service_unit_name(s));
+		plan->risk = RISK_STOPS;
+		plan_warn(plan,
+			  "%s was guessed by name: confirm that it is the service behind %s/%s",
+			  plan->target, target.server->row->proxy, target.server->row->name);
+	}
 	service_warn_of_data_loss(c, plan, &target);
 	const struct cluster_proxy **servers =
 		arena_array(plan->arena, target.node->server_count, sizeof(*servers));
