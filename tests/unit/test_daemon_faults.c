@@ -3,6 +3,7 @@
 
 /* Databases that are running and do not work, from their hosts' reports to problems and steps. */
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "actions/jobs/job.h"
@@ -507,11 +508,34 @@ static void no_command_opens_a_primary_that_may_be_demoted(void **state)
 		struct judged judged = judge(switchover_new(stage, arena), MANAGED("primary"),
 					     stage == PEER_UNSEEN ? NULL : MANAGED("replica"));
 		assert_steps(judge_first(&judged, PROBLEM_DATABASE_IMPAIRED),
-			     stage == AT_REST       ? "inspect; run-command"
+			     stage == AT_REST       ? "run-command"
 			     : stage == PEER_UNSEEN ? "repair-database"
 						    : "wait; repair-database");
 		judged_done(&judged);
 	}
+	arena_free(arena);
+}
+
+/* The switchover that holter has not seen ends during crm_resource's wait. */
+static void the_command_opens_only_a_server_that_is_still_promoted(void **state)
+{
+	static const char *const roles[] = { "n1", "n11 Promoted", "n1 Promoted", "n1 Master" };
+	struct arena *arena = arena_new();
+	struct judged judged =
+		judge(switchover_new(AT_REST, arena), MANAGED("primary"), MANAGED("replica"));
+	const struct remedy *steps = &judge_first(&judged, PROBLEM_DATABASE_IMPAIRED)->steps;
+	const struct names *words = &steps->items[steps->count - 1].words;
+	assert_string_equal(words->items[0], "sh");
+	assert_string_equal(words->items[6], "mysql");
+	for (size_t i = 0; i < ARRAY_SIZE(roles); i++) {
+		const char *script =
+			arena_printf(arena,
+				     "crm_resource() { echo resource db is running on: %s; }; set "
+				     "%s %s true; (%s) >/dev/null",
+				     roles[i], words->items[4], words->items[5], words->items[2]);
+		assert_int_equal(system(script) == 0, i >= 2); /* NOLINT(cert-env33-c) */
+	}
+	judged_done(&judged);
 	arena_free(arena);
 }
 
@@ -630,6 +654,7 @@ int main(void)
 		cmocka_unit_test(a_report_from_before_a_switchover_is_waited_out),
 		cmocka_unit_test(no_command_makes_a_second_server_writable),
 		cmocka_unit_test(no_command_opens_a_primary_that_may_be_demoted),
+		cmocka_unit_test(the_command_opens_only_a_server_that_is_still_promoted),
 		cmocka_unit_test(a_galera_is_opened_only_if_no_unseen_member_can_be_a_replica),
 		cmocka_unit_test(no_step_starts_a_former_primary),
 		cmocka_unit_test(both_sides_of_a_partition_are_one_daemon),

@@ -12,10 +12,13 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/daemon_faults.h"
+#include "model/bundle.h"
+#include "model/cluster.h"
+#include "model/names.h"
 #include "model/units/log_step.h"
 
 #define ARGUMENTS_MAX 5
-#define WORDS_MAX     20
+#define WORDS_MAX     24
 
 enum daemon_fix_form {
 	DAEMON_FIX_LOOK,
@@ -337,6 +340,46 @@ static bool daemon_fixes_fits(const struct daemon_fault *a, const struct daemon_
 	       text_has_word(fix->arguments[0], a->condition->subject);
 }
 
+#define AWAIT_IDLE  "crm_resource --wait"
+#define LOCATE      "crm_resource --locate -r \"$1\""
+#define IS_PROMOTED "grep -F -e \": $2 Promoted\" -e \": $2 Master\""
+
+/* Runs a command only if resource $1 stays promoted on node $2. Only the scheduler knows every
+ * reason for a demotion that has not begun, and its wait also succeeds after a switchover. */
+static const char if_promoted[] =
+	AWAIT_IDLE " && " LOCATE " | " IS_PROMOTED " && shift 2 && \"$@\"";
+
+/* The instance that Pacemaker has promoted on a primary's host, or NULL. */
+static const struct pcmk_resource *daemon_fixes_find_promoted(const struct cluster *c,
+							      const struct daemon_fault *a)
+{
+	if (a->leaf == CLUSTER_NONE || a->datastore.report->role != DATASTORE_PRIMARY)
+		return NULL;
+	const size_t unit = pcmk_unit(c->pacemaker, a->leaf);
+	for (size_t i = unit, end = pcmk_subtree_end(c->pacemaker, unit); i < end; i++) {
+		const struct pcmk_resource *r = &c->pacemaker->resources[i];
+		if (r->id != NULL && r->role == PCMK_ROLE_PROMOTED &&
+		    bundle_is_on(c, r, a->datastore.host->name))
+			return r;
+	}
+	return NULL;
+}
+
+/* The check is part of the command, so that it cannot be skipped or grow stale. */
+static void daemon_fixes_guard(const struct cluster *c, const struct daemon_fault *a,
+			       struct remedy_step *step, struct arena *arena)
+{
+	const struct pcmk_resource *r = daemon_fixes_find_promoted(c, a);
+	if (r == NULL)
+		return;
+	struct daemon_fix_line line = { .count = 0 };
+	APPEND(&line, "sh", "-c", if_promoted, "sh",
+	       arena_strndup(arena, r->id, name_base_len(r->id)), r->nodes[0]);
+	daemon_fixes_append(&line, step->words.items, step->words.count);
+	step->words = remedy_copy_argv(arena, line.words, line.count);
+	step->text = arena_printf(arena, "%s if it is still promoted", step->text);
+}
+
 static void daemon_fixes_add_disk(const struct daemon_fault *a, struct remedy *steps,
 				  struct arena *arena)
 {
@@ -396,8 +439,8 @@ static bool daemon_fixes_is_about_roles(const struct daemon_fault *a)
 	       reason == REASON_WRONG_ROLE;
 }
 
-void daemon_fixes_add(const struct daemon_fault *a, bool is_idle, struct remedy *steps,
-		      struct arena *arena)
+void daemon_fixes_add(const struct cluster *c, const struct daemon_fault *a, bool is_idle,
+		      struct remedy *steps, struct arena *arena)
 {
 	if (daemon_faults_mount(a) != NULL)
 		daemon_fixes_add_disk(a, steps, arena);
@@ -425,17 +468,12 @@ void daemon_fixes_add(const struct daemon_fault *a, bool is_idle, struct remedy 
 	for (const struct daemon_fix *fix = fixes; fix < fixes + ARRAY_SIZE(fixes); fix++) {
 		if (!daemon_fixes_fits(a, fix) || (is_early && fix->form == DAEMON_FIX_OPEN))
 			continue;
-		/* Only the scheduler knows every reason for a demotion that has not begun. */
-		if (fix->form == DAEMON_FIX_OPEN && a->leaf != CLUSTER_NONE &&
-		    a->datastore.report->role == DATASTORE_PRIMARY)
-			remedy_add(steps, arena,
-				   REMEDY_LOOK(arena, a->datastore.host->name,
-					       "check that Pacemaker has nothing left to do",
-					       "crm_resource", "--wait"));
-		remedy_add(steps, arena,
-			   fix->form == DAEMON_FIX_MANUAL
-				   ? daemon_fixes_manual_step(a, fix->text, arena)
-				   : daemon_fixes_command(a, fix, arena));
+		struct remedy_step step = fix->form == DAEMON_FIX_MANUAL
+						  ? daemon_fixes_manual_step(a, fix->text, arena)
+						  : daemon_fixes_command(a, fix, arena);
+		if (fix->form == DAEMON_FIX_OPEN)
+			daemon_fixes_guard(c, a, &step, arena);
+		remedy_add(steps, arena, step);
 		/* The remaining rows are for a setting that is unknown. */
 		if (fix->form == DAEMON_FIX_OPEN)
 			return;

@@ -5,10 +5,11 @@
 
 #pragma once
 
+struct cluster;
 struct daemon_fault;
 struct arena;
 struct remedy;
 
 /* `is_idle`: Pacemaker is not known to be running a transition. */
-void daemon_fixes_add(const struct daemon_fault *fault, bool is_idle, struct remedy *steps,
-		      struct arena *arena);
+void daemon_fixes_add(const struct cluster *cluster, const struct daemon_fault *fault, bool is_idle,
+		      struct remedy *steps, struct arena *arena);

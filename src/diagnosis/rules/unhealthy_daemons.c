@@ -331,11 +331,12 @@ static void unhealthy_report(struct rule_context *ctx, const struct unhealthy_gr
 		rules_concern(ctx, p, ENTITY_RESOURCE, unhealthy_resource(ctx, group->lead));
 	unhealthy_relate_peers(ctx, p, group->lead);
 	const bool is_idle = ctx->work.transition == NULL;
-	daemon_fixes_add(group->lead, is_idle, &p->steps, ctx->arena);
+	daemon_fixes_add(ctx->cluster, group->lead, is_idle, &p->steps, ctx->arena);
 	for (size_t i = 0; i < group->count; i++) {
 		unhealthy_attach(ctx, p, group->items[i]);
 		if (group->items[i]->datastore.host != group->lead->datastore.host)
-			daemon_fixes_add(group->items[i], is_idle, &p->steps, ctx->arena);
+			daemon_fixes_add(ctx->cluster, group->items[i], is_idle, &p->steps,
+					 ctx->arena);
 	}
 }
 
