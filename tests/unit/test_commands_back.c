@@ -165,6 +165,87 @@ static void a_restart_leaves_nothing_stopped(void **state)
 	arena_free(arena);
 }
 
+static struct built guest_as(int8_t managed)
+{
+	struct builder *b = builder_new();
+	builder_pacemaker(b);
+	builder_node(b, "node1", "1", PCMK_NODE_MEMBER);
+	struct pcmk_node *guest = builder_node(b, "guest", "guest", PCMK_NODE_REMOTE);
+	guest->container = "vm";
+	guest->resources_running = 1;
+	struct pcmk_resource *vm =
+		builder_resource(b, NULL, PCMK_PRIMITIVE, "vm", "ocf:heartbeat:VirtualDomain");
+	builder_run(b, vm, PCMK_ROLE_STARTED, "node1");
+	vm->managed = managed;
+	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "guest", "ocf:pacemaker:remote"),
+		    PCMK_ROLE_STARTED, "node1");
+	builder_cib(b, managed == TRI_TRUE
+			       ? "<resources><primitive id='vm'/></resources>"
+			       : "<resources><primitive id='vm'><meta_attributes id='m'><nvpair "
+				 "id='i' name='is-managed' "
+				 "value='false'/></meta_attributes></primitive></resources>");
+	return built_new(b);
+}
+
+static void check_ends_shield(const struct plan *plan)
+{
+	static const char manage[] = "--delete-parameter=is-managed";
+	const char *reason;
+	size_t count;
+	for (size_t begun = 1; begun < plan->steps.count; begun++) {
+		const struct step *undo = plan_undo(plan, begun, plan->arena, &count, &reason);
+		assert_int_equal(count, 1);
+		assert_string_equal(undo->argv[3], manage);
+	}
+	assert_string_equal(plan_step(plan, plan->steps.count - 1)->argv[3], manage);
+	assert_null(plan_undo(plan, plan->steps.count, plan->arena, &count, &reason));
+	assert_string_equal(reason, "deleted history cannot be restored");
+}
+
+static void an_interrupted_refresh_leaves_nothing_unmanaged(void **state)
+{
+	const char *words[] = { "guest" };
+	const char *reason;
+	struct error err;
+	struct built before = guest_as(TRI_TRUE);
+	struct built after = guest_as(TRI_FALSE);
+	struct plan *plan = plan_words(&before, "refresh guest", &err);
+	check_ends_shield(plan);
+	struct command_input input = { .cluster = after.cluster };
+	input.earlier = plan_undo(plan, 2, plan->arena, &input.earlier_count, &reason);
+	assert_true(command_read(plan->command, words, 1, &input, &err));
+	struct plan *rest = command_plan(&input, &err);
+	assert_int_equal(rest->steps.count, plan->steps.count);
+	check_ends_shield(rest);
+	plan_free(rest);
+	plan_free(plan);
+	built_done(&after);
+	built_done(&before);
+}
+
+static void a_refresh_waits_only_for_an_operation_that_can_end(void **state)
+{
+	for (size_t is_online = 0; is_online < 2; is_online++) {
+		struct error err;
+		struct builder *b = builder_new();
+		builder_pacemaker(b);
+		builder_node(b, "node1", "1", PCMK_NODE_MEMBER)->online = tri_of(is_online);
+		builder_run(
+			b, builder_resource(b, NULL, PCMK_PRIMITIVE, "mail", "ocf:heartbeat:Dummy"),
+			PCMK_ROLE_STOPPING, "node1");
+		builder_cib(b, "<resources><primitive id='mail'><operations>"
+			       "<op id='o' name='stop' interval='0' timeout='90s'/>"
+			       "</operations></primitive></resources>");
+		struct built built = built_new(b);
+		struct plan *plan = plan_words(&built, "refresh mail", &err);
+		assert_int_equal(plan->steps.count, 1 + is_online);
+		assert_int_equal(plan_step(plan, 0)->go_on, is_online);
+		assert_int_equal(plan_step(plan, 0)->limit_ms, is_online ? 90000 : 0);
+		plan_free(plan);
+		built_done(&built);
+	}
+}
+
 static void who_did_it_and_what_was_changed_since_is_told(void **state)
 {
 	static const char *const standby[] = { "crm_attribute", "--node=node1", "--name=standby",
@@ -275,6 +356,8 @@ int main(void)
 		cmocka_unit_test(a_haproxy_that_does_not_answer_keeps_none_waiting),
 		cmocka_unit_test(what_goes_on_is_taken_back_as_a_whole),
 		cmocka_unit_test(a_restart_leaves_nothing_stopped),
+		cmocka_unit_test(an_interrupted_refresh_leaves_nothing_unmanaged),
+		cmocka_unit_test(a_refresh_waits_only_for_an_operation_that_can_end),
 		cmocka_unit_test(who_did_it_and_what_was_changed_since_is_told),
 		cmocka_unit_test(a_move_is_taken_back_by_another),
 		cmocka_unit_test(a_resource_that_is_back_already_is_not_moved),

@@ -393,10 +393,12 @@ struct plan *command_plan(const struct command_input *typed, struct error *err)
 	else if (input->force && !(command->options & COMMAND_FORCE))
 		error_set(err, "%s has no option --force", command->name);
 	else if (plan_targets(input, plan, err)) {
-		/* The command's row can say why none of its steps can be undone. */
+		/* The command's row can say why its steps cannot be undone. A meta attribute that it
+		 * sets meanwhile still can be. */
 		struct step *steps = plan->steps.items;
 		for (size_t i = 0; i < plan->steps.count; i++) {
-			if (command->not_undoable != NULL && steps[i].kind != STEP_WAIT)
+			if (command->not_undoable != NULL && steps[i].kind != STEP_WAIT &&
+			    steps[i].change.kind != CHANGE_META)
 				steps[i].undo_reason = command->not_undoable;
 		}
 		command_warn_cut_off(input->cluster, plan);

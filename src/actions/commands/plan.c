@@ -371,7 +371,8 @@ const struct step *plan_undo(const struct plan *plan, size_t steps, struct arena
 		bool settled = is_settled(plan, steps, i);
 		if (step->undo_reason != NULL)
 			*reason = step->undo_reason;
-		if (step->undo_reason != NULL && !settled) {
+		/* Erased history is no reason to leave a resource unmanaged. */
+		if (step->undo_reason != NULL && !settled && step->simulate != SIMULATE_FORGET) {
 			vec_done(&undo);
 			return NULL;
 		}

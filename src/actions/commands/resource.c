@@ -4,6 +4,7 @@
 /* Commands on a resource where it is: start, stop, restart, manage, unmanage, maintenance, cleanup, refresh, fail counts. */
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "actions/commands/command.h"
 #include "actions/commands/list.h"
@@ -22,7 +23,8 @@
 #include "model/placement/constraint_pair.h"
 #include "model/tri.h"
 
-#define PROBE_LIMIT_MS ((int64_t)120000)
+#define PROBE_LIMIT_MS       ((int64_t)120000)
+#define OPERATION_TIMEOUT_MS ((int64_t)20000) /* Pacemaker's default */
 
 #define TARGET_ROLE "target-role"
 #define MAINTENANCE "maintenance"
@@ -396,14 +398,35 @@ static void resource_find_guests(const struct cluster *cluster, const struct ste
 }
 
 /* The bundle or container that has to be unmanaged, so that a guest is not fenced. NULL: it is
- * unmanaged already. */
+ * unmanaged already, and not one of the `shields`. */
 static const char *resource_find_shield(const struct cluster *cluster,
-					const struct pcmk_node *guest)
+					const struct pcmk_node *guest, const struct map *shields)
 {
 	const size_t container = lookup_resource_id(cluster, guest->container);
-	if (container == CLUSTER_NONE || cluster->resources[container].pcmk->managed == TRI_FALSE)
+	if (container == CLUSTER_NONE)
 		return NULL;
-	return cluster->resources[lookup_whole(cluster, container)].pcmk->id;
+	const char *id = cluster->resources[lookup_whole(cluster, container)].pcmk->id;
+	const bool is_managed = cluster->resources[container].pcmk->managed != TRI_FALSE;
+	return is_managed || map_get(shields, id) != MAP_NONE ? id : NULL;
+}
+
+/* Takes over what an interrupted run has left unmanaged, with that run's undo. */
+static void resource_resume_shields(const struct command_input *input, struct plan *plan,
+				    struct map *shields)
+{
+	for (size_t i = 0; i < input->earlier_count; i++) {
+		const struct step *undo = &input->earlier[i];
+		if (undo->change.kind != CHANGE_META)
+			continue;
+		const char *id = arena_strdup(plan->arena, undo->change.entity);
+		map_add(shields, id, 0);
+		struct step *step =
+			set_meta(input, plan, arena_printf(plan->arena, "keep %s unmanaged", id),
+				 id, undo->change.name, "false");
+		step->undo = undo;
+		step->undo_count = 1;
+		step->undo_reason = NULL;
+	}
 }
 
 /* Unmanages what runs the guests, and adds the other guests' names to `erased`. An UNCLEAN guest
@@ -412,8 +435,9 @@ static bool resource_shield_guests(const struct command_input *input, struct pla
 				   const struct vec *guests, struct vec *erased)
 {
 	struct map shields = { 0 };
+	resource_resume_shields(input, plan, &shields);
 	VEC_FOREACH (const struct pcmk_node *const, guest, guests) {
-		const char *shield = resource_find_shield(input->cluster, *guest);
+		const char *shield = resource_find_shield(input->cluster, *guest, &shields);
 		if (shield == NULL || (*guest)->unclean == TRI_TRUE) {
 			VEC_PUSH(erased, const char *, arena_strdup(plan->arena, (*guest)->name));
 		} else if (map_add(&shields, shield, 0)) {
@@ -498,11 +522,27 @@ static void resource_end_shield(struct plan *plan, size_t first, size_t count)
 {
 	for (size_t i = first + count; i-- > first;)
 		plan_add_steps(plan, plan_step(plan, i)->undo, plan_step(plan, i)->undo_count);
-	struct step *last = vec_last(&plan->steps, sizeof(*last));
-	last->settles = plan->steps.count - 1 - first;
+	/* Repeating one of these does no harm, so none may prevent an undo. */
+	struct step *steps = plan->steps.items;
+	for (size_t i = first + count; i < plan->steps.count; i++)
+		steps[i].undo_reason = NULL;
+	steps[plan->steps.count - 1].settles = plan->steps.count - 1 - first;
 }
 
-/* A controller that deletes a resource during its start can crash (seen with Pacemaker 2.1.5). */
+/* The longest that an operation of a resource may take. */
+static int64_t resource_timeout_ms(const struct cluster *cluster, const struct cib_resource *r)
+{
+	if (r == NULL)
+		return PROBE_LIMIT_MS;
+	int64_t longest_ms = value_ms(cib_value(&cluster->cib->operation_defaults, "timeout"),
+				      OPERATION_TIMEOUT_MS);
+	for (size_t i = 0; i < r->operation_count; i++)
+		longest_ms = MAX(longest_ms, r->operations[i].timeout_ms);
+	return longest_ms;
+}
+
+/* A controller that deletes a resource during its start can crash (seen with Pacemaker 2.1.5).
+ * A record that outlasts the timeout is stale, and erasing it is the cure. */
 static void resource_await_operations(const struct cluster *cluster, struct plan *plan,
 				      const struct step *step)
 {
@@ -518,6 +558,9 @@ static void resource_await_operations(const struct cluster *cluster, struct plan
 		    (step->call.kind == STEP_CALL_CLEANUP &&
 		     next_failure(cluster, whole, r->nodes[0], &at) == NULL))
 			continue;
+		const struct pcmk_node *node = pcmk_node_find(cluster->pacemaker, r->nodes[0]);
+		if (node == NULL || node->online != TRI_TRUE)
+			continue;
 		const struct condition settled = { .kind = CONDITION_SETTLED,
 						   .name = arena_strndup(plan->arena, r->id,
 									 name_base_len(r->id)),
@@ -526,7 +569,8 @@ static void resource_await_operations(const struct cluster *cluster, struct plan
 		plan_wait(plan,
 			  arena_printf(plan->arena, "wait for the pending operation of %s on %s",
 				       settled.name, settled.place),
-			  &settled, 0);
+			  &settled, resource_timeout_ms(cluster, cluster->resources[i].cib))
+			->go_on = true;
 	}
 }
 
