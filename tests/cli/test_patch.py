@@ -80,7 +80,7 @@ class Patch(Leading):
         shown, acts = self.lead("drill", "n2", "--yes")
         self.assertIn("n2 failed over and back:", shown)
         self.assertEqual(acts.count("n2: runuser -u postgres"), 2, shown)
-        self.assertNotIn("pg_rewind", self.get("acts"))
+        self.assertNotIn("pg_rewind -", self.get("acts"))
         self.assertFalse(os.path.exists(f"{self.lab}/PGSQL.lock"))
 
     def test_data_goes_only_where_a_person_says_so(self):

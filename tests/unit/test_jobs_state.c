@@ -43,7 +43,7 @@ static void every_released_job_resumes_at_its_stage(UNUSED void **state)
 
 static void no_job_runs_a_command_that_discards_data(UNUSED void **state)
 {
-	static const char *const words[] = { "--discard-my-data", "{register}", "pg_rewind" };
+	static const char *const words[] = { "--discard-my-data", "{register}", "pg_rewind -" };
 	for (size_t i = 0; i < job_count(); i++) {
 		const struct job *job = job_at(i);
 		for (const struct job_stage *s = job->stages; s < job->stages + job->stage_count;

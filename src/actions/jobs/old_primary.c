@@ -60,16 +60,33 @@ const char old_primary_compare[] = AS_POSTGRES(
 	"elif [ \"$down\" = 1 ] && [ \"$ends\" -gt 0 ] && [ \"$written\" = 0 ]; then "
 	"echo rewinds=yes; else echo diverged=yes; fi; echo \"at=$at fork=$fork\"");
 
-/* Keeps the old data, since it can have changes that the new primary lacks; pg_rewind would overwrite it. The copy gets its final name when it is
- * complete: the agent, as root, writes into the configuration there. The first check is for a node that was repaired
- * after a failed attempt. */
+#define MANUAL_WAY "back it up, run pg_rewind, then holter job resume --skip"
+
+/* The first check is for a node that was repaired after a failed attempt. */
+#define CHECK_DIRECTORY \
+	"if pg_ctl -D \"$d\" status >/dev/null 2>&1; then " \
+	"echo \"PostgreSQL is running on $d\"; exit 2; fi; " \
+	"if mountpoint -q \"$d\"; then echo \"$d is a mount point; " MANUAL_WAY "\"; exit 2; fi; "
+
+/* Removes the partial copy of a killed attempt. Without $d, a copy may be complete, so it stays.
+ * The old data tells the size of the new one, to which a tenth is added for the WAL. */
+#define CHECK_ROOM \
+	"if [ -d \"$d\" ]; then rm -rf -- " \
+	"\"$d\".new-[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]; " \
+	"need=$(($(du -smx \"$d\" | cut -f 1) * 11 / 10)); " \
+	"free=$(df -m --output=avail \"$d/..\" | tail -n 1 | tr -d \" \"); " \
+	"if [ \"$free\" -lt \"$need\" ]; then " \
+	"echo \"a copy of $d needs $need MiB, but only $free MiB are free; free up space, " \
+	"or " MANUAL_WAY "\"; exit 2; fi; fi; "
+
+/* Keeps the old data, since it can have changes that the new primary lacks; pg_rewind would
+ * overwrite it. The copy gets its final name when it is complete: the agent, as root, writes into
+ * the configuration there. */
 const char old_primary_copy[] = AS_POSTGRES(
-	"d=$(readlink -f \"$1\") || exit 2; t=$(date +%s); if pg_ctl -D \"$d\" status >/dev/null "
-	"2>&1; then echo \"PostgreSQL is running on $d\"; exit 2; fi; if mountpoint -q \"$d\"; "
-	"then echo \"$d is a mount point: copy the data manually\"; exit 2; fi; pg_basebackup -h "
-	"\"$2\" -U \"$3\" -D \"$d.new-$t\" -X stream -c fast || exit 2; if [ -e \"$d\" ]; then "
-	"mv \"$d\" \"$d.old-$t\" || exit 2; echo \"the old data is kept in $d.old-$t\"; fi; mv "
-	"\"$d.new-$t\" \"$d\"");
+	"d=$(readlink -f \"$1\") || exit 2; t=$(date +%s); " CHECK_DIRECTORY CHECK_ROOM
+	"pg_basebackup -h \"$2\" -U \"$3\" -D \"$d.new-$t\" -X stream -c fast || exit 2; "
+	"if [ -e \"$d\" ]; then mv \"$d\" \"$d.old-$t\" || exit 2; "
+	"echo \"the old data is kept in $d.old-$t\"; fi; mv \"$d.new-$t\" \"$d\"");
 
 /* Whether a node (NULL: any) is the primary of this application, if that is PostgreSQL with a lock. */
 static bool old_primary_is_led(const struct application *a, const char *node)

@@ -119,10 +119,10 @@ static const struct released_job {
 	const char *today;
 	size_t lacks; /* the index of a stage that was added since */
 } released[] = {
-	{ "b70d7125015b19bd", "c20e0220d92d7826",
+	{ "b70d7125015b19bd", "f47c292f5e55c1fd",
 	  4 }, /* drill, without the wait for the other nodes */
-	{ "6ce00def8746e07a", "c3afc94bef67d60b", LACKS_NONE }, /* patch */
-	{ "60486ab0c340276f", "c20e0220d92d7826", LACKS_NONE }, /* drill */
+	{ "6ce00def8746e07a", "9c6dc04511703a8e", LACKS_NONE }, /* patch */
+	{ "60486ab0c340276f", "f47c292f5e55c1fd", LACKS_NONE }, /* drill */
 	{ "110fe52ca1f1b3be", "6639d7b013897dfe", LACKS_NONE }, /* recover-quorum */
 	{ "5ef4d3dce54e3afa", "b33cabd4b6bb2d9f", LACKS_NONE }, /* recover-fencing */
 	{ "5eec3f9e2dd90179", "b71a9129f7b32252", LACKS_NONE }, /* recover-node */
@@ -130,15 +130,15 @@ static const struct released_job {
 	{ "8049cdbfd950a711", "f1e00d1fe8d36aac", LACKS_NONE }, /* recover-galera */
 	{ "0dc128536cddae8e", "e9d37ccd9d9fa232", LACKS_NONE }, /* recover-drbd */
 	{ "91b37286e1922bd0", "ae35d76707b1d8f2", LACKS_NONE }, /* recover-hana */
-	{ "a2fb83f8fff02123", "a2c1f041a5220983", LACKS_NONE }, /* recover-pgsql */
+	{ "a2fb83f8fff02123", "c456ab536d104490", LACKS_NONE }, /* recover-pgsql */
 	{ "90bdf806655fe6dd", "44a1816026d76291", LACKS_NONE }, /* recover-paf */
 	{ "6818dae0bd2f1ade", "f8b421fc9d5a3256", LACKS_NONE }, /* recover-mysql */
 	/* These ran a command that discards data. The stage that replaces it has the same index. */
-	{ "fa029be726e24520", "c3afc94bef67d60b", LACKS_NONE }, /* patch */
-	{ "aa4802c1dca87aa0", "c20e0220d92d7826", LACKS_NONE }, /* drill */
+	{ "fa029be726e24520", "9c6dc04511703a8e", LACKS_NONE }, /* patch */
+	{ "aa4802c1dca87aa0", "f47c292f5e55c1fd", LACKS_NONE }, /* drill */
 	{ "fc180fbd4d165d28", "e9d37ccd9d9fa232", LACKS_NONE }, /* recover-drbd */
 	{ "6717997608f0ba67", "ae35d76707b1d8f2", LACKS_NONE }, /* recover-hana */
-	{ "4bd6979bccef3e04", "a2c1f041a5220983", LACKS_NONE }, /* recover-pgsql */
+	{ "4bd6979bccef3e04", "c456ab536d104490", LACKS_NONE }, /* recover-pgsql */
 };
 
 /* Whether a text is NULL, or has only words that mean nothing to a shell, an option parser, a path
