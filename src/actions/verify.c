@@ -449,6 +449,8 @@ struct verification *verify_new(const struct verify_options *options)
 	struct verification *verification = xcalloc(1, sizeof(*verification));
 	const struct source *source = engine_source(options->engine, SECTION_PACEMAKER, NULL);
 	verification->options = *options;
+	if (options->settles && options->preview != NULL)
+		verification->options.limit_ms += options->preview->dampen_ms;
 	verification->arena = arena_new();
 	verification->begun_ms = clock_mono_ms();
 	verification->advanced_ms = verification->begun_ms;

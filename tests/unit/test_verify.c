@@ -234,6 +234,15 @@ static void a_move_after_the_dampening_is_reported(void **state)
 	assert_int_equal(verdict, VERIFY_DIFFERENT);
 }
 
+static void the_dampening_does_not_use_up_the_limit(void **state)
+{
+	struct fake_engine *fake = *state;
+	settling = (struct preview){ .feeds_back = true, .dampen_ms = LIMIT_MS };
+	begin(fake, &vip_on_n2, status(fake, ONLINE, "Started", "n2"));
+	fake_io_advance(fake->io, LIMIT_MS + 3000);
+	assert_int_equal(verdict, VERIFY_HOLDS);
+}
+
 static void a_later_transition_that_never_ends_is_not_verified(void **state)
 {
 	struct fake_engine *fake = *state;
@@ -272,6 +281,7 @@ int main(void)
 		FAKE_ENGINE_TEST(a_node_that_is_still_joining_is_waited_for),
 		FAKE_ENGINE_TEST(a_node_that_never_joins_fails_at_the_limit),
 		FAKE_ENGINE_TEST(a_move_after_the_dampening_is_reported),
+		FAKE_ENGINE_TEST(the_dampening_does_not_use_up_the_limit),
 		FAKE_ENGINE_TEST(a_later_transition_that_never_ends_is_not_verified),
 		FAKE_ENGINE_TEST(the_recovery_of_a_bystander_is_not_waited_for),
 	};
