@@ -224,7 +224,7 @@ static void a_drained_server_is_no_failure_of_a_start(void **state)
 	static const char stat[] = "Name: HAProxy\nPid: 1\n\n# pxname,svname,status,type,\n"
 				   "web,s1,DOWN,2,\nweb,s2,DRAIN,2,\nweb,BACKEND,DOWN,1,\n\n";
 	struct fake_engine *fake = *state;
-	struct plan plan = { 0 };
+	struct plan plan = { .arena = arena_new() };
 	fake_engine_add(fake, SECTION_HAPROXY, "lb=unix:/run/lb.sock");
 	fake_io_reply(fake->io, "show stat", (struct fake_reply){ .output = stat });
 	fake_engine_start(fake);
@@ -233,6 +233,7 @@ static void a_drained_server_is_no_failure_of_a_start(void **state)
 				   .kind = CONDITION_FRONTEND, .name = "web", .wanted = true });
 	verify = service_verify_new(engine_path(fake->engine), &plan, NULL);
 	vec_done(&plan.expected);
+	arena_free(plan.arena);
 	result = "pending";
 	service_verify_start(verify,
 			     &(struct service_verify_options){ fake_io_get(fake->io), fake->engine,
