@@ -76,7 +76,9 @@ class LoginSafety(PasswordCase):
         self.assertNotIn("ED25519", listed.stdout)
 
     def test_a_proxy_command_gets_no_agent_although_its_hosts_share_the_key(self):
-        proxy = self.write("proxy", f'echo "agent $SSH_AUTH_SOCK." >>{self.folder.name}/proxy.log\nexec ssh -F none -i /run/key -W localhost:22 localhost\n')
+        # On a busy host, the default key exchange can outlast holter's ConnectTimeout.
+        hop = "ssh -F none -oKexAlgorithms=curve25519-sha256 -i /run/key -W localhost:22 localhost"
+        proxy = self.write("proxy", f'echo "agent $SSH_AUTH_SOCK." >>{self.folder.name}/proxy.log\nexec {hop}\n')
         self.boot(ssh=f"IdentityFile /run/locked\nProxyCommand sh {proxy}")
         # As with OpenSSH 10.5.
         self.use_ssh('#!/bin/sh\ncase $* in *IdentityAgent*) export SSH_AUTH_SOCK=leaked; esac\nexec /usr/bin/ssh "$@"\n')
