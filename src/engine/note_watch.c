@@ -39,8 +39,8 @@
 /* attrd_updater has other statuses for a daemon that is down. */
 #define EXIT_SUDO_REFUSED 1
 
-/* While an action is running. */
-#define RUNNING_INTERVAL_MS 1000
+/* While an action is running, or the cluster keeps changing. */
+#define BUSY_INTERVAL_MS 1000
 
 /* attrd_updater's error for a name that was never set. Its exit status depends on the version. */
 #define NEVER_SET "attribute does not exist"
@@ -49,6 +49,7 @@ struct note_watch {
 	struct note_watch_options options;
 	struct query query;
 	struct arena *arena; /* of one run */
+	int64_t started_ms; /* monotonic */
 	struct request request;
 	struct bytes begun; /* attrd_updater's output for each attribute */
 	struct bytes ended;
@@ -136,7 +137,7 @@ static void note_watch_take_answers(struct note_watch *watch)
 	vec_done(&notes);
 	query_end(&watch->query, NULL, false);
 	if (is_any_running && !watch->query.scheduler->polling.once)
-		query_repeat(&watch->query, RUNNING_INTERVAL_MS);
+		query_repeat(&watch->query, BUSY_INTERVAL_MS);
 }
 
 /* Ends the run if attrd_updater has failed. */
@@ -191,6 +192,7 @@ static void note_watch_start(void *owner)
 	struct note_watch *watch = owner;
 	arena_free(watch->arena);
 	watch->arena = arena_new();
+	watch->started_ms = clock_mono_ms();
 	bytes_reset(&watch->begun);
 	bytes_reset(&watch->ended);
 	note_watch_send(watch, "--name=" ACTION_NOTE_BEGUN, &watch->begun, &callbacks);
@@ -221,18 +223,22 @@ static void note_watch_follow(void *user, const struct snapshot *snapshot)
 	struct note_watch *watch = user;
 	const struct source *source = note_watch_source(watch);
 	const struct events *events = joiner_events(watch->options.joiner);
-	uint64_t key = events == NULL ? 0 : events->last_number;
+	/* Unlike the scheduler's spacing, this does not delay the refresh before an action. */
+	if (clock_mono_ms() - watch->started_ms < BUSY_INTERVAL_MS && watch->arena != NULL)
+		return;
+	uint64_t key = hash_mix(1, events == NULL ? 0 : events->last_number);
 	if (snapshot->cib != NULL)
 		key = hash_mix(key, (uint64_t)snapshot->cib->version[1]);
 	const bool is_readable = source != NULL && source_has_daemons(source) &&
 				 note_watch_may_query(source) &&
 				 snapshot_is_current(snapshot, SECTION_PACEMAKER);
-	query_want(&watch->query, is_readable ? hash_mix(key, 1) | 1 : 0);
+	query_want(&watch->query, is_readable ? key | 1 : 0);
 }
 
-static void note_watch_joined(void *user, const struct cluster *cluster)
+static void note_watch_look(void *user, const struct cluster *cluster)
 {
-	note_watch_follow(user, cluster->snapshot);
+	if (cluster != NULL)
+		note_watch_follow(user, cluster->snapshot);
 }
 
 static void note_watch_publish(void *user, struct snapshot *snapshot)
@@ -256,6 +262,7 @@ static void note_watch_free(void *user)
 const struct follow_up_kind note_watch_follow_up = {
 	.publish = note_watch_publish,
 	.follow = note_watch_follow,
-	.joined = note_watch_joined,
+	.joined = note_watch_look,
+	.tick = note_watch_look,
 	.free = note_watch_free,
 };

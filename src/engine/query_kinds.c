@@ -57,7 +57,8 @@ const struct query_kind query_kinds[QUERY_COUNT] = {
 		.timeout_ms = SECONDS(5), .interval_ms = MINUTES(10), .retry_ms = SECONDS(5) },
 	/* The interval is for an action that changes nothing that holter can see. */
 	[QUERY_NOTES] = { NULL, QUERY_BACKGROUND, .is_refreshed = true,
-		.timeout_ms = SECONDS(5), .cost = 20, .interval_ms = MINUTES(1) },
+		.timeout_ms = SECONDS(5), .interval_ms = MINUTES(1),
+		.retry_ms = SECONDS(2), .retry_max_ms = MINUTES(1) },
 	/* The same in a one-shot command, which has to wait for it. */
 	[QUERY_NOTES_ROUND] = { NULL, QUERY_FACTS, .once_runs = 1, .timeout_ms = SECONDS(3) },
 	/* A probe has its own timeout, which is the measurement. */
