@@ -19,6 +19,7 @@
 #include "base/io/timer.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "collectors/collector.h"
 #include "engine/engine.h"
@@ -38,7 +39,7 @@ struct job_state_file {
 	struct request request;
 	struct io_job *job;
 	struct timer timer; /* until the request is sent */
-	const char *const *argv; /* of a write that has had to wait, or NULL */
+	const char *const *argv; /* of that request */
 	struct bytes copy; /* of the state, for this host */
 	bool writes_records; /* writes drill records, not a state */
 };
@@ -134,9 +135,6 @@ static bool job_state_file_start(struct job_state_file *file, const char *const 
 	const struct pcmk_resource *busy = job_state_file_find_busy(engine_cluster(o->engine));
 	if (busy != NULL && o->waits != NULL) {
 		char why[512];
-		/* holter may be interrupted meanwhile, and a resumed job must not repeat a stage. */
-		if (file->argv == NULL && file->copy.len > 0)
-			job_state_file_write_copy(file);
 		file->argv = argv;
 		timer_start(o->io, &file->timer, LOOK_MS, job_state_file_look_again, file);
 		snprintf(why, sizeof(why), "Pacemaker is running an operation of %s on %s",
@@ -169,7 +167,6 @@ static const char **state_file_prepare(struct job_state_file *file, const struct
 	file->arena = arena_new();
 	bytes_reset(&file->copy);
 	file->writes_records = false;
-	file->argv = NULL;
 	const char **argv = arena_array(file->arena, 6, sizeof(*argv));
 	argv[0] = "cibadmin";
 	if (state != NULL) {
@@ -196,7 +193,11 @@ bool job_state_file_write(struct job_state_file *file, const struct job_state *s
 	const char **argv = state_file_prepare(file, state);
 	argv[1] = "--replace";
 	argv[2] = arena_printf(file->arena, "--xpath=%s", job_state_xpath(owner, file->arena));
-	return job_state_file_start(file, argv, err);
+	const bool ok = job_state_file_start(file, argv, err);
+	/* holter may be interrupted while it waits, and a resumed job must not repeat a stage. */
+	if (timer_runs(&file->timer) && same_text(owner, state->owner))
+		job_state_file_write_copy(file);
+	return ok;
 }
 
 bool job_state_file_remove(struct job_state_file *file, const char *owner, struct error *err)
@@ -239,11 +240,8 @@ void job_copy_catch_up(const struct engine *engine, struct job_state *state)
 	struct error err;
 	struct job_state copy;
 	job_state_init(&copy);
-	if (state->name != NULL && job_copy_read(engine, &copy, &err) &&
-	    copy.begun_ms == state->begun_ms && copy.since_ms > state->since_ms) {
-		/* The next write must name the owner that the cluster has. */
-		copy.owner = state->owner;
+	if (job_copy_read(engine, &copy, &err) && same_text(copy.owner, state->owner) &&
+	    copy.since_ms > state->since_ms)
 		job_state_copy(state, &copy);
-	}
 	job_state_done(&copy);
 }

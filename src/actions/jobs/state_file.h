@@ -54,5 +54,5 @@ bool job_state_file_write_records(struct job_state_file *file, const char *recor
 /* Reads the copy on this host; the name stays NULL if there is none. */
 bool job_copy_read(const struct engine *engine, struct job_state *state, struct error *err);
 
-/* Takes the progress from that copy, if it is of the same job and never reached the cluster. */
+/* Takes the progress from that copy, if the job's owner wrote it and it never reached the cluster. */
 void job_copy_catch_up(const struct engine *engine, struct job_state *state);
