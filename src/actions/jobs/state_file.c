@@ -193,11 +193,10 @@ bool job_state_file_write(struct job_state_file *file, const struct job_state *s
 	const char **argv = state_file_prepare(file, state);
 	argv[1] = "--replace";
 	argv[2] = arena_printf(file->arena, "--xpath=%s", job_state_xpath(owner, file->arena));
-	const bool ok = job_state_file_start(file, argv, err);
 	/* holter may be interrupted while it waits, and a resumed job must not repeat a stage. */
-	if (timer_runs(&file->timer) && same_text(owner, state->owner))
+	if (same_text(owner, state->owner))
 		job_state_file_write_copy(file);
-	return ok;
+	return job_state_file_start(file, argv, err);
 }
 
 bool job_state_file_remove(struct job_state_file *file, const char *owner, struct error *err)
