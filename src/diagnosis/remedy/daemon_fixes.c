@@ -346,8 +346,8 @@ static bool daemon_fixes_fits(const struct daemon_fault *a, const struct daemon_
 
 /* Runs a command only if resource $1 stays promoted on node $2. Only the scheduler knows every
  * reason for a demotion that has not begun, and its wait also succeeds after a switchover. */
-static const char if_promoted[] =
-	AWAIT_IDLE " && " LOCATE " | " IS_PROMOTED " && shift 2 && \"$@\"";
+static const char if_promoted[] = AWAIT_IDLE " && " LOCATE " | " IS_PROMOTED
+					     " || { echo not promoted; exit 1; }; shift 2; \"$@\"";
 
 /* The instance that Pacemaker has promoted on a primary's host, or NULL. */
 static const struct pcmk_resource *daemon_fixes_find_promoted(const struct cluster *c,

@@ -5,6 +5,8 @@
 
 #pragma once
 
+#include <stdbool.h>
+
 struct cluster;
 struct daemon_fault;
 struct arena;
