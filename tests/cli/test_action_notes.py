@@ -153,10 +153,13 @@ class Notes(Screen):
         self.store_jobs()
         self.balancer.peers = "app,n2,1,UP,40,2,\n"
         self.put("bin/crm_mon", self.get("bin/crm_mon").replace("read -r epoch", f"! {{ {busy_if}; }} || role=Starting\nread -r epoch"), 0o755)
+        removes = """case $1$2 in --delete*holter-job*) grep -qF "$(echo "${2##*value=}" | cut -d\\' -f2)" "$LAB/job" && : | put job ;; esac"""
+        self.put("bin/cibadmin", self.get("bin/cibadmin").replace("case $1 in\n", f"{removes}\ncase $1 in\n"), 0o755)
         self.put("conf", 'job "release" { stages = {"do server-drain app/n1", "do server-maint app/n1"} }\n')
 
     def await_delay(self, job):
-        self.assertTrue(any("waiting: Pacemaker is running an operation of vip on n1" in line for line in job.stdout))
+        seen = []
+        self.assertTrue(any(seen.append(line) or "waiting: Pacemaker is running an operation of vip on n1" in line for line in job.stdout), seen)
 
     def test_a_job_saves_its_progress_only_while_no_operation_is_running(self):
         self.define_job('[ -e "$LAB/busy" ]')
@@ -179,6 +182,20 @@ class Notes(Screen):
         resumed = self.start_job("resume")
         wait_until(lambda: len(self.balancer.lines) == 2, resumed.stdout.read, process=resumed)
         self.assertEqual(self.balancer.lines, ["set server app/n1 state drain", "set server app/n1 state maint"])
+
+    def test_a_job_that_is_killed_after_its_last_stage_only_ends(self):
+        self.define_job('grep -q "stage. value=.1" "$LAB/job" && [ ! -e "$LAB/idle" ]')
+        job = self.start_job("release")
+        self.await_delay(job)
+        job.kill()
+        job.wait()
+        self.assertIn('name="holter-job-stage" value="1"', self.get("job"))
+        self.put("idle")
+        self.balancer.state = "UP"
+        resumed = self.start_job("resume")
+        self.assertEqual(resumed.wait(), 0, resumed.stdout.read())
+        self.assertEqual(self.balancer.lines, ["set server app/n1 state drain", "set server app/n1 state maint"])
+        self.assertEqual(self.get("job"), "")
 
 
 if __name__ == "__main__":

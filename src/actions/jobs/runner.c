@@ -407,6 +407,8 @@ struct job_run *job_run_new(const struct job_run_options *options, const struct 
 	run->since_ms = state->stopped != NULL ? clock_wall_ms() : state->round_ms;
 	run->skips = skip;
 	stage_enter(run, run->state.stage);
+	if (job_value(&own->values, JOB_ENDED) != NULL)
+		stage_finish(run);
 	return run;
 }
 

@@ -12,6 +12,7 @@
 #include "actions/request.h"
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "engine/engine.h"
 #include "model/tri.h"
@@ -129,8 +130,11 @@ void stage_write_again(struct job_run *run)
 	struct error err;
 	const char *owner = run->doubtful ? run->state.owner : run->owner_before;
 	bool ok;
+	/* holter may be interrupted while it waits, and a resumed job must not repeat a stage. */
+	if (same_text(owner, run->state.owner))
+		job_state_file_copy(run->state_file, &run->state);
 	if (run->at == AT_ENDING && run->outcome == JOB_FINISHED)
-		ok = job_state_file_remove(run->state_file, run->state.owner, &err);
+		ok = job_state_file_remove(run->state_file, owner, &err);
 	else if (owner == NULL)
 		ok = job_state_file_begin(run->state_file, &run->state, &err);
 	else
@@ -186,6 +190,7 @@ void stage_finish(struct job_run *run)
 {
 	run->outcome = JOB_FINISHED;
 	run->text = "done";
+	job_value_set(&run->state.values, JOB_ENDED, "yes");
 	stage_write(run, AT_ENDING);
 }
 

@@ -178,6 +178,13 @@ static const char **state_file_prepare(struct job_state_file *file, const struct
 	return argv;
 }
 
+void job_state_file_copy(struct job_state_file *file, const struct job_state *state)
+{
+	bytes_reset(&file->copy);
+	job_state_write_text(state, &file->copy);
+	job_state_file_write_copy(file);
+}
+
 bool job_state_file_begin(struct job_state_file *file, const struct job_state *state,
 			  struct error *err)
 {
@@ -193,9 +200,6 @@ bool job_state_file_write(struct job_state_file *file, const struct job_state *s
 	const char **argv = state_file_prepare(file, state);
 	argv[1] = "--replace";
 	argv[2] = arena_printf(file->arena, "--xpath=%s", job_state_xpath(owner, file->arena));
-	/* holter may be interrupted while it waits, and a resumed job must not repeat a stage. */
-	if (same_text(owner, state->owner))
-		job_state_file_write_copy(file);
 	return job_state_file_start(file, argv, err);
 }
 

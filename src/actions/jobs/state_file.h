@@ -36,6 +36,9 @@ void job_state_file_free(struct job_state_file *file); /* NULL is fine */
 
 bool job_state_file_is_writing(const struct job_state_file *file);
 
+/* Saves the state on this host alone. Not during a writing. */
+void job_state_file_copy(struct job_state_file *file, const struct job_state *state);
+
 /* Only one writing at a time; each calls `done`. False with `err` if it cannot start. */
 
 /* Creates the state of a job; fails if there is one. */

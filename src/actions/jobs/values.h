@@ -17,6 +17,7 @@ struct arena;
 #define JOB_DONE  "done" /* EACH: the nodes that are done */
 #define JOB_LATE  "late" /* set if a wait of this round reached its limit */
 #define JOB_AGAIN "again" /* one letter more each time that programs may run again */
+#define JOB_ENDED "ended" /* set after the last stage, until the state is removed */
 /* EACH: applications whose old primary the job repairs, with blanks between them */
 #define JOB_FIXES "mends"
 
