@@ -90,21 +90,22 @@ static int64_t journal_recall_evacuations(const struct journal *journal, const c
 	return begun_ms;
 }
 
-/* If the same move was interrupted before, its constraint is still there; if it was the restart of a service, servers are still out of use.
- * Passes on the steps that take this back. */
+/* An interrupted move leaves its constraint, a service's restart leaves servers out of use, and a
+ * cleanup leaves a guest unmanaged. Passes the steps that take this back to the same command. */
 static void journal_recall_interrupted(const struct journal *journal, struct command_input *input)
 {
+	static const char self_reverting[] = "service-restart cleanup refresh node-cleanup";
+	const bool reverts = text_has_word(self_reverting, input->command->name);
 	const struct journal_entry *left = NULL;
 	for (size_t i = 0; input->earlier_count == 0 && i < journal->entries.count; i++) {
 		const struct journal_entry *entry = journal_entry_at(journal, i);
-		bool restarts = journal_recall_is_command(entry, "service-restart");
 		if (entry->under_way || !journal_recall_is_same_input(&entry->input, input) ||
-		    (!restarts && !journal_recall_is_command(entry, "move")))
+		    (!reverts && !journal_recall_is_command(entry, "move")))
 			continue;
 		if (entry->state == JOURNAL_DONE || entry->state == JOURNAL_UNDONE)
 			left = NULL;
 		else if (left == NULL && entry->undo_count > 0 &&
-			 (restarts || entry->state == JOURNAL_BEGUN))
+			 (reverts || entry->state == JOURNAL_BEGUN))
 			left = entry;
 	}
 	if (left != NULL) {

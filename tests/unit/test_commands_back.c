@@ -7,10 +7,12 @@
 #include <string.h>
 
 #include "actions/commands/back.h"
+#include "actions/journal.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "model/tri.h"
 #include "support/plan.h"
+#include "support/state_directory.h"
 #include "support/test.h"
 
 /* node1 is evacuated; lb1 runs there, and with it in standby no more. */
@@ -223,6 +225,32 @@ static void an_interrupted_refresh_leaves_nothing_unmanaged(void **state)
 	built_done(&before);
 }
 
+static void a_repeated_refresh_manages_only_what_it_left_unmanaged(void **state)
+{
+	const char *words[] = { "guest" };
+	struct error err;
+	bool busy;
+	struct built before = guest_as(TRI_TRUE);
+	struct built after = guest_as(TRI_FALSE);
+	struct plan *plan = plan_words(&before, "refresh guest", &err);
+	struct journal_entry entry = { .id = 1, .summary = "x", .command = "refresh guest" };
+	entry.undo = plan_undo(plan, 2, plan->arena, &entry.undo_count, &entry.undo_reason);
+	entry.input.cluster = after.cluster;
+	assert_true(command_read(plan->command, words, 1, &entry.input, &err));
+	for (entry.state = 0; entry.state < JOURNAL_STATE_COUNT; entry.state++) {
+		assert_true(journal_write("lab", &entry, &busy, &err));
+		struct plan *again = journal_plan(&entry.input, "lab", &err);
+		if (entry.state == JOURNAL_BEGUN || entry.state == JOURNAL_STOPPED)
+			check_ends_shield(again);
+		else
+			assert_int_equal(again->steps.count, 1);
+		plan_free(again);
+	}
+	plan_free(plan);
+	built_done(&after);
+	built_done(&before);
+}
+
 static void a_refresh_waits_only_for_an_operation_that_can_end(void **state)
 {
 	for (size_t is_online = 0; is_online < 2; is_online++) {
@@ -240,7 +268,7 @@ static void a_refresh_waits_only_for_an_operation_that_can_end(void **state)
 		struct plan *plan = plan_words(&built, "refresh mail", &err);
 		assert_int_equal(plan->steps.count, 1 + is_online);
 		assert_int_equal(plan_step(plan, 0)->go_on, is_online);
-		assert_int_equal(plan_step(plan, 0)->limit_ms, is_online ? 90000 : 0);
+		assert_int_equal(plan_step(plan, 0)->limit_ms, is_online ? 4 * 90000 : 0);
 		plan_free(plan);
 		built_done(&built);
 	}
@@ -357,6 +385,9 @@ int main(void)
 		cmocka_unit_test(what_goes_on_is_taken_back_as_a_whole),
 		cmocka_unit_test(a_restart_leaves_nothing_stopped),
 		cmocka_unit_test(an_interrupted_refresh_leaves_nothing_unmanaged),
+		cmocka_unit_test_setup_teardown(
+			a_repeated_refresh_manages_only_what_it_left_unmanaged,
+			state_directory_make, state_directory_remove),
 		cmocka_unit_test(a_refresh_waits_only_for_an_operation_that_can_end),
 		cmocka_unit_test(who_did_it_and_what_was_changed_since_is_told),
 		cmocka_unit_test(a_move_is_taken_back_by_another),

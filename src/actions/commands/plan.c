@@ -223,6 +223,16 @@ void plan_add_steps(struct plan *plan, const struct step *steps, size_t count)
 	}
 }
 
+const struct step *plan_copy_tool_step(struct plan *plan, const struct step *from)
+{
+	struct step *step = arena_array(plan->arena, 1, sizeof(*step));
+	*step = (struct step){ .kind = STEP_TOOL,
+			       .text = arena_strdup(plan->arena, from->text),
+			       .argv = copy_argv(plan->arena, from->argv) };
+	plan_set_change(step, &from->change, plan->arena);
+	return step;
+}
+
 void plan_date(struct plan *plan, const struct cluster *cluster)
 {
 	const char *of = NULL;

@@ -242,6 +242,9 @@ void plan_date(struct plan *plan, const struct cluster *cluster);
  * expected. */
 void plan_add_steps(struct plan *plan, const struct step *steps, size_t count);
 
+/* A copy that lives as long as the plan, without being one of its steps. */
+const struct step *plan_copy_tool_step(struct plan *plan, const struct step *from);
+
 /* A plan of such steps. The caller frees it. */
 struct plan *plan_of_steps(const struct command *command, const char *summary,
 			   const struct step *steps, size_t count, int64_t now_ms);

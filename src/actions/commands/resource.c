@@ -423,7 +423,7 @@ static void resource_resume_shields(const struct command_input *input, struct pl
 		struct step *step =
 			set_meta(input, plan, arena_printf(plan->arena, "keep %s unmanaged", id),
 				 id, undo->change.name, "false");
-		step->undo = undo;
+		step->undo = plan_copy_tool_step(plan, undo);
 		step->undo_count = 1;
 		step->undo_reason = NULL;
 	}
@@ -529,7 +529,7 @@ static void resource_end_shield(struct plan *plan, size_t first, size_t count)
 	steps[plan->steps.count - 1].settles = plan->steps.count - 1 - first;
 }
 
-/* The longest that an operation of a resource may take. */
+/* The longest that a recovery in place may take: a demotion, a stop, a start and a promotion. */
 static int64_t resource_timeout_ms(const struct cluster *cluster, const struct cib_resource *r)
 {
 	if (r == NULL)
@@ -538,7 +538,7 @@ static int64_t resource_timeout_ms(const struct cluster *cluster, const struct c
 				      OPERATION_TIMEOUT_MS);
 	for (size_t i = 0; i < r->operation_count; i++)
 		longest_ms = MAX(longest_ms, r->operations[i].timeout_ms);
-	return longest_ms;
+	return 4 * longest_ms;
 }
 
 /* A controller that deletes a resource during its start can crash (seen with Pacemaker 2.1.5).
