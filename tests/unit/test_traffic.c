@@ -260,6 +260,13 @@ static void a_missing_link_is_stated(void **state)
 	assert_string_equal(preview->traffic.doubt, "holter could not see what runs server shop/s1 "
 						    "(its process has no known unit or container)");
 	assert_int_equal(action_risk(plan, preview), RISK_STOPS);
+	/* At worst, s1 stops, and s2 takes over once its check has failed. */
+	assert_false(preview_is_within(preview, 1000, NULL));
+	assert_true(preview_is_within(preview, 60000, NULL));
+
+	begin((struct site){ .hides_owner = true, .is_single = true });
+	place("other", "n2");
+	assert_true(text_has_prefix(verdict(), "Impact unknown: "));
 	assert_false(preview_is_within(preview, INT64_MAX, NULL));
 }
 

@@ -6,9 +6,11 @@
 #include "actions/sandbox/blind_spots.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "actions/commands/lookup.h"
 #include "actions/commands/plan.h"
+#include "actions/interruption/check_lag.h"
 #include "actions/interruption/services.h"
 #include "actions/sandbox/callees.h"
 #include "base/same.h"
@@ -97,6 +99,7 @@ void blind_spots_add(struct blind_spots *spots, const char *service, const char 
 {
 	char text[512];
 	blind_spots_name(spots, service);
+	spots->worst_ms = INT64_MAX;
 	if (spots->reason != NULL)
 		return;
 	TEXT_FORMAT(text, fmt);
@@ -164,11 +167,46 @@ static void blind_spots_check_calls(struct blind_spots *spots, const char *servi
 	}
 }
 
+/* Whether a server runs outside Pacemaker, as far as holter knows, and is expected to stay. */
+static bool blind_spots_seems_to_stay(const struct traffic_model *w,
+				      const struct modeled_server *server)
+{
+	return server->leaf == CLUSTER_NONE && server->serves &&
+	       !traffic_model_is_lost(w, server, w->schedule.ticks.count - 1);
+}
+
+static bool blind_spots_has_safe_server(const struct blind_spots *spots,
+					const struct cluster_service *backend)
+{
+	TRAFFIC_MODEL_FOREACH_SERVER (server, spots->w, backend) {
+		if (blind_spots_seems_to_stay(spots->w, server) && server->taken == TAKEN_NOT &&
+		    !server->is_restarted &&
+		    !blind_spots_may_stop(spots, &server->link, server->host))
+			return true;
+	}
+	return false;
+}
+
+/* If another server is safe, losing this one costs only the time until its check fails. */
+static void blind_spots_add_server(struct blind_spots *spots, const struct cluster_service *backend,
+				   const struct modeled_server *server, bool has_safe_server)
+{
+	const struct hap_row *row = server->proxy->row;
+	const struct check_lag lag = { .fall = row->numbers[HAP_CHECK_FALL] };
+	const int64_t bound_ms = MAX(spots->worst_ms, check_lag_estimate_ms(&lag));
+	blind_spots_add(spots, backend->shared_name,
+			"holter could not see what runs server %s/%s (%s)", row->proxy, row->name,
+			gap_reasons[server->link.gap]);
+	if (has_safe_server && row->state != HAP_STATE_NO_CHECK)
+		spots->worst_ms = bound_ms;
+}
+
 void blind_spots_check_backend(struct blind_spots *spots, const struct cluster_service *backend,
 			       bool is_routed)
 {
 	const struct traffic_model *w = spots->w;
 	const size_t last = w->schedule.ticks.count - 1;
+	const bool has_safe_server = blind_spots_has_safe_server(spots, backend);
 	TRAFFIC_MODEL_FOREACH_SERVER (server, w, backend) {
 		const struct hap_row *row = server->proxy->row;
 		if (row->state == HAP_STATE_NO_CHECK && server->serves &&
@@ -178,12 +216,9 @@ void blind_spots_check_backend(struct blind_spots *spots, const struct cluster_s
 				spots, backend->shared_name,
 				"server %s/%s stops, but stays in rotation without a health check",
 				row->proxy, row->name);
-		if (server->leaf == CLUSTER_NONE && server->serves &&
-		    !traffic_model_is_lost(w, server, last) &&
+		if (blind_spots_seems_to_stay(w, server) &&
 		    blind_spots_may_stop(spots, &server->link, server->host))
-			blind_spots_add(spots, backend->shared_name,
-					"holter could not see what runs server %s/%s (%s)",
-					row->proxy, row->name, gap_reasons[server->link.gap]);
+			blind_spots_add_server(spots, backend, server, has_safe_server);
 		blind_spots_check_calls(spots, backend->shared_name, server);
 	}
 	blind_spots_check_haproxy(spots, backend, is_routed);

@@ -18,6 +18,7 @@ struct blind_spots {
 	struct vec services; /* const char * */
 	struct map listed;
 	const char *reason; /* the first */
+	int64_t worst_ms; /* the downtime if every doubt comes true; INT64_MAX: no bound */
 	bool has_unknown_address; /* something stops that may be a server on no known host */
 };
 

@@ -94,6 +94,7 @@ struct traffic_impact {
 	struct map resources; /* the IDs of what stops on the routes of `outages` */
 	struct names unknown; /* the services that may fail, too */
 	const char *doubt; /* why the impact is incomplete, or NULL */
+	int64_t doubt_ms; /* the most downtime that this can hide; INT64_MAX: no bound */
 	bool sees_all; /* that is only by preview.doubts, so a verification can tell */
 };
 

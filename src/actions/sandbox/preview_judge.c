@@ -511,6 +511,7 @@ static void preview_judge_doubts(struct preview *preview)
 	VEC_FOREACH (const struct preview_doubt, doubt, &preview->doubts) {
 		if (!text_is_among(t->unknown.items, t->unknown.count, doubt->subject))
 			VEC_PUSH(&names, const char *, doubt->subject);
+		t->doubt_ms = INT64_MAX;
 		if (t->doubt == NULL)
 			t->doubt = doubt->reason;
 		else if (++reasons < DOUBTS_NAMED)

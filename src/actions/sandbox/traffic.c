@@ -556,6 +556,7 @@ static void traffic_run(struct judge *j)
 	traffic_follow_needs(j);
 	blind_spots_check_vips(&j->blind);
 	blind_spots_check_clones(&j->blind);
+	out->doubt_ms = j->blind.worst_ms;
 	out->doubt = blind_spots_end(&j->blind, &out->unknown);
 	vec_sort(&j->outages, sizeof(*out->outages), forecast_longest_first);
 	out->count = j->outages.count;
