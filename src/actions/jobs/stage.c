@@ -12,7 +12,6 @@
 #include "actions/request.h"
 #include "base/arena.h"
 #include "base/clock.h"
-#include "base/same.h"
 #include "base/text.h"
 #include "engine/engine.h"
 #include "model/tri.h"
@@ -131,10 +130,10 @@ void stage_write_again(struct job_run *run)
 	const char *owner = run->doubtful ? run->state.owner : run->owner_before;
 	bool ok;
 	/* holter may be interrupted while it waits, and a resumed job must not repeat a stage. */
-	if (same_text(owner, run->state.owner))
+	if (run->kept)
 		job_state_file_copy(run->state_file, &run->state);
 	if (run->at == AT_ENDING && run->outcome == JOB_FINISHED)
-		ok = job_state_file_remove(run->state_file, owner, &err);
+		ok = job_state_file_remove(run->state_file, run->owner_before, &err);
 	else if (owner == NULL)
 		ok = job_state_file_begin(run->state_file, &run->state, &err);
 	else
