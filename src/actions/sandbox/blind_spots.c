@@ -16,6 +16,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/graph.h"
+#include "diagnosis/path/haproxy.h"
 #include "model/network/network.h"
 #include "model/tri.h"
 
@@ -175,16 +176,18 @@ static bool blind_spots_seems_to_stay(const struct traffic_model *w,
 	       !traffic_model_is_lost(w, server, w->schedule.ticks.count - 1);
 }
 
-static bool blind_spots_has_safe_server(const struct blind_spots *spots,
-					const struct cluster_service *backend)
+/* Whether a server is known to serve, and depends on nothing that the action touches. */
+static bool blind_spots_is_safe(const struct blind_spots *spots,
+				const struct modeled_server *server)
 {
-	TRAFFIC_MODEL_FOREACH_SERVER (server, spots->w, backend) {
-		if (blind_spots_seems_to_stay(spots->w, server) && server->taken == TAKEN_NOT &&
-		    !server->is_restarted &&
-		    !blind_spots_may_stop(spots, &server->link, server->host))
-			return true;
-	}
-	return false;
+	const struct traffic_model *w = spots->w;
+	const size_t row = (size_t)(server->proxy - w->cluster->proxies);
+	if (server->proxy->row->state != HAP_STATE_UP || path_does_serve(w->path, row) != TRI_TRUE)
+		return false;
+	if (server->tracked != NULL || server->vip != NULL || server->check_leaf != CLUSTER_NONE)
+		return false;
+	return blind_spots_seems_to_stay(w, server) && server->taken == TAKEN_NOT &&
+	       !server->is_restarted && !blind_spots_may_stop(spots, &server->link, server->host);
 }
 
 /* If another server is safe, losing this one costs only the time until its check fails. */
@@ -206,7 +209,9 @@ void blind_spots_check_backend(struct blind_spots *spots, const struct cluster_s
 {
 	const struct traffic_model *w = spots->w;
 	const size_t last = w->schedule.ticks.count - 1;
-	const bool has_safe_server = blind_spots_has_safe_server(spots, backend);
+	bool has_safe_server = false;
+	TRAFFIC_MODEL_FOREACH_SERVER (server, w, backend)
+		has_safe_server |= blind_spots_is_safe(spots, server);
 	TRAFFIC_MODEL_FOREACH_SERVER (server, w, backend) {
 		const struct hap_row *row = server->proxy->row;
 		if (row->state == HAP_STATE_NO_CHECK && server->serves &&

@@ -198,7 +198,7 @@ bool preview_is_within(const struct preview *preview, int64_t limit_ms, struct e
 		return error_set(err, "downtime is unknown: %s", preview->error.text);
 	if (!preview->foreseen)
 		return error_set(err, "downtime is unknown");
-	if (preview->traffic.doubt != NULL && preview->traffic.doubt_ms >= limit_ms)
+	if (preview->traffic.doubt_ms == INT64_MAX || preview->traffic.doubt_ms > limit_ms)
 		return error_set(err, "the impact is unknown: %s", preview->traffic.doubt);
 	if (!preview_predict_check(preview->forecast.items, preview->forecast.count, limit_ms, err))
 		return false;
