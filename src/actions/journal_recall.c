@@ -90,6 +90,20 @@ static int64_t journal_recall_evacuations(const struct journal *journal, const c
 	return begun_ms;
 }
 
+/* Whether a later command has changed a meta attribute that `left` would take back. */
+static bool journal_recall_overrides(const struct journal_entry *later,
+				     const struct journal_entry *left)
+{
+	for (size_t i = 0; i < left->undo_count; i++) {
+		const struct step_change *change = &left->undo[i].change;
+		for (size_t j = 0; change->kind == CHANGE_META && j < later->undo_count; j++) {
+			if (step_change_overlaps(change, &later->undo[j].change))
+				return true;
+		}
+	}
+	return false;
+}
+
 /* An interrupted move leaves its constraint, a service's restart leaves servers out of use, and a
  * cleanup leaves a guest unmanaged. Passes the steps that take this back to the same command. */
 static void journal_recall_interrupted(const struct journal *journal, struct command_input *input)
@@ -99,10 +113,15 @@ static void journal_recall_interrupted(const struct journal *journal, struct com
 	const struct journal_entry *left = NULL;
 	for (size_t i = 0; input->earlier_count == 0 && i < journal->entries.count; i++) {
 		const struct journal_entry *entry = journal_entry_at(journal, i);
+		if (left != NULL && journal_recall_overrides(entry, left))
+			left = NULL;
 		if (entry->under_way || !journal_recall_is_same_input(&entry->input, input) ||
 		    (!reverts && !journal_recall_is_command(entry, "move")))
 			continue;
-		if (entry->state == JOURNAL_DONE || entry->state == JOURNAL_UNDONE)
+		/* Only its verification has failed. */
+		const bool has_reverted = entry->state == JOURNAL_STOPPED &&
+					  entry->done == entry->total && entry->undo_count == 0;
+		if (entry->state == JOURNAL_DONE || entry->state == JOURNAL_UNDONE || has_reverted)
 			left = NULL;
 		else if (left == NULL && entry->undo_count > 0 &&
 			 (reverts || entry->state == JOURNAL_BEGUN))

@@ -246,6 +246,20 @@ static void a_repeated_refresh_manages_only_what_it_left_unmanaged(void **state)
 			assert_int_equal(again->steps.count, 1);
 		plan_free(again);
 	}
+
+	/* The operator has taken over since. */
+	entry.state = JOURNAL_BEGUN;
+	assert_true(journal_write("lab", &entry, &busy, &err));
+	struct plan *unmanage = plan_words(&before, "unmanage vm", &err);
+	struct journal_entry later = {
+		.id = 2, .state = JOURNAL_DONE, .summary = "x", .command = "unmanage vm"
+	};
+	later.undo = plan_undo(unmanage, 1, plan->arena, &later.undo_count, &later.undo_reason);
+	assert_true(journal_write("lab", &later, &busy, &err));
+	struct plan *plain = journal_plan(&entry.input, "lab", &err);
+	assert_int_equal(plain->steps.count, 1);
+	plan_free(plain);
+	plan_free(unmanage);
 	plan_free(plan);
 	built_done(&after);
 	built_done(&before);

@@ -728,7 +728,7 @@ static bool can_node_cleanup(const struct command_input *input, struct error *er
 	size_t at = 0;
 	if (lookup_node(input->cluster, node, err) == NULL)
 		return false;
-	return next_failure(input->cluster, NULL, node, &at) != NULL ||
+	return input->earlier_count > 0 || next_failure(input->cluster, NULL, node, &at) != NULL ||
 	       error_set(err, "no failures are recorded on %s", node);
 }
 
