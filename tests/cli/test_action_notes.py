@@ -171,7 +171,7 @@ class Notes(Screen):
         wait_until(lambda: "release" in self.get("job"), process=job)
 
     def test_a_job_that_is_killed_meanwhile_repeats_no_stage(self):
-        self.define_job('[ -e "$LAB/attrd/holter-action@n1" ] && [ ! -e "$LAB/idle" ]')
+        self.define_job('grep -q "stage. value=.0" "$LAB/job" && [ ! -e "$LAB/idle" ]')
         job = self.start_job("release")
         self.await_delay(job)
         job.kill()
