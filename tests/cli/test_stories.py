@@ -60,12 +60,12 @@ RARE = {
     "handshakes begin to fail during a failover, and holter is killed": "--mixed 7007532",
     "holter is killed soon after its start, and after a reload that breaks handshakes": "--mixed 7007790",
     "most failed handshakes of a new process come while holter is stopped": "--mixed 7007164",
-    "an HAProxy crashes out of sight, and handshakes fail soon after": "--mixed 7007721",
+    "an HAProxy crashes out of sight, and handshakes fail soon after": "--mixed --variant=plain 7007721",
     "a deploy seems to end by a reload": "--mixed 7008596",
     "a node is lost while an unrelated warning fades": "--mixed 7006201",
     "a new HAProxy finds a node's dead servers one by one": "--mixed 7007048",
     "all HAProxys are lost, one of them during an earlier outage": "--mixed 7101945",
-    "a new HAProxy inherits a drain that has ended out of sight": "--mixed 7102083",
+    "a new HAProxy inherits a drain that has ended out of sight": "--mixed --variant=plain 7102083",
     "a new process takes the servers of a quiet outage for up": "--mixed 7200618",
     "a VIP stops in front of a backend that is down": "--mixed 7200661",
     "a low share ends beside the usual errors": "--mixed 7200878",
@@ -73,7 +73,7 @@ RARE = {
     "a new outage and a failed start are told one after the other": "--mixed 7201309",
     "a cause recovers above a service that is down": "--mixed 7202268",
     "a warning turns critical as the notifier looks": "--frontends 7050181",
-    "a fault ends out of sight, just after a reload": "--mixed 8000971",
+    "a fault ends out of sight, just after a reload": "--mixed --variant=plain 8000971",
     "denials follow failed handshakes on a quiet service": "--mixed 8001809",
     "HAProxy's alarm expires while Pacemaker and its VIP are out of sight": "--mixed 8003096",
     "the health checks of a flapping backend pass again": "--mixed 8003312",
@@ -83,10 +83,10 @@ RARE = {
     "handshakes fail soon after a scan": "--mixed 8007893",
     "a service that is served again loses servers during another's outage": "--mixed 8007960",
     "a VIP is stopped between two failed starts": "--mixed 8010586",
-    "HAProxy restarts while a VIP cannot start": "--mixed 8012581",
-    "a burst follows an outage": "--mixed 8030810",
+    "HAProxy restarts while a VIP cannot start": "--mixed --variant=plain 8012581",
+    "a burst follows an outage": "--mixed --variant=plain 8030810",
     "a fault goes on for some seconds out of sight": "--mixed 8100806",
-    "a scan begins as handshakes succeed again": "--mixed 8102505",
+    "a scan begins as handshakes succeed again": "--mixed --variant=plain 8102505",
     "an earlier outage of an open incident is closed": "--mixed 8200592",
     "chance errors precede a low share": "--mixed 8200888",
     "an HAProxy stays silent after lost access, while a node is fenced": "--mixed 8201911",
@@ -95,29 +95,31 @@ RARE = {
     "handshakes fail as a quiet service's VIP returns": "--mixed 8400466",
     "two reloads follow each other while servers are down": "--mixed 8401910",
     "handshakes fail before and after a VIP's outage": "--mixed 8501379",
-    "handshakes begin to fail during a heavy scan": "--mixed 8801651",
+    "handshakes begin to fail during a heavy scan": "--mixed --variant=plain 8801651",
     "handshakes begin to fail while one server hangs": "--mixed 8503702",
-    "polls without requests follow the first failed handshake": "--mixed 8802250",
+    "polls without requests follow the first failed handshake": "--mixed --variant=plain 8802250",
     "a burst comes and goes out of sight": "--mixed 8600805",
     "a brief fault ends out of sight, just after a reload": "--mixed 8603036",
     "a burst follows a fault that was out of sight": "--mixed 8501224",
     "denials follow a low share": "--mixed 8500531",
     "chance errors follow a low share": "--mixed 8800804",
     "a server's first request after its return has an ordinary error": "--mixed 8602116",
-    "a service's hold ends as HAProxy starts again": "--mixed 8603239",
-    "Pacemaker is first read after HAProxy": "--mixed 8809703",
+    "a service's hold ends as HAProxy starts again": "--mixed --variant=plain 8603239",
+    "Pacemaker is first read after HAProxy": "--mixed --variant=plain 8809703",
     "a scan begins as denials end": "--frontends --noise 9100077",
     "a lower share of errors follows an outage": "--mixed 9211148",
     "no request ends in the first seconds after holter's restart": "--mixed 9901197",
     "denials begin just after the busy HAProxy is back in sight": "--mixed 9950901",
     "a VIP's node is lost a second after the VIP has returned": "--mixed 9952563",
-    "a reload renews the age of a node's dead servers": "--mixed 9951698",
-    "a clone stops again before its servers are up": "--mixed 10102298",
+    "a reload renews the age of a node's dead servers": "--mixed --variant=plain 9951698",
+    "a clone stops again before its servers are up": "--mixed --variant=plain 10102298",
     "a deploy splits a server's fault in two": "--mixed 10104591",
-    "a VIP crashes while a lost node is being fenced": "--mixed 10203809",
+    "a VIP crashes while a lost node is being fenced": "--mixed --variant=plain 10203809",
     "a deploy and a reload each hide a frozen server": "--mixed 10300636",
     "a notice turns into an outage within another incident": "--mixed 10301660",
     "a reload hides one of two frozen nodes for longer": "--mixed 10400643",
+    "redispatched TCP sessions follow a reload": "--variant=tcp 36",
+    "HAProxy is reloaded while all TCP sessions hang": "--variant=tcp 72",
 }
 
 
@@ -161,6 +163,24 @@ class Stories(SeedRanges):
 
     def test_no_mixed_story_violates_an_invariant(self):
         self.check_seeds(1, 10, "--mixed")
+
+    def test_a_backend_that_returns_503_to_everybody_is_an_outage(self):
+        self.check_seeds(1, 10, "--variant=return")
+
+    def test_port_checks_without_a_client_are_no_outage(self):
+        self.check_seeds(1, 10, "--variant=port-checks")
+
+    def test_a_quiet_tls_outage_is_not_ok(self):
+        self.check_seeds(1, 10, "--variant=quiet-tls")
+
+    def test_a_reload_that_keeps_the_counters_replays_no_outage(self):
+        self.check_seeds(1, 10, "--variant=kept-counters")
+
+    def test_no_fault_of_a_tcp_service_violates_an_invariant(self):
+        self.check_seeds(1, 10, "--variant=tcp")
+
+    def test_hosts_that_die_one_by_one_bring_no_good_news(self):
+        self.check_seeds(1, 10, "--variant=one-by-one")
 
     def test_the_usual_errors_do_not_prolong_an_outage(self):
         self.assertRegex(play("--show", "--noise", "--mixed", "7003072"), r"(?s)156s CLIENTS.* 17\ds ok")
@@ -246,7 +266,7 @@ class Stories(SeedRanges):
         self.assertNotRegex(timeline, "worse .*was fenced")
 
     def test_errors_that_begin_as_a_flapping_node_rejoins_are_told(self):
-        self.assertRegex(play("--show", "--mixed", "7200429"), r"21\ds NOTIFY +begin critical application-errors:web")
+        self.assertRegex(play("--show", "--mixed", "--variant=plain", "7200429"), r"21\ds NOTIFY +begin critical application-errors:web")
 
     def test_a_holter_that_has_just_started_knows_how_many_successes_denials_replace(self):
         twin = play("--show", "--mixed", "8001475").partition("a second holter")[2]

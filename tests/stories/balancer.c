@@ -58,6 +58,31 @@ void balancer_start(struct balancer *balancer, int started_s, bool is_used)
 	}
 }
 
+static void balancer_load_row(struct balancer_row *row, const struct balancer_row *old)
+{
+	const struct balancer_row fresh = *row;
+	*row = *old;
+	row->scur = 0;
+	row->is_up = fresh.is_up;
+	row->changed_s = fresh.changed_s;
+}
+
+void balancer_reload(struct balancer *balancer, int now_s)
+{
+	const struct balancer old = *balancer;
+	balancer_start(balancer, now_s, false);
+	if (balancer->story->variant != VARIANT_KEPT)
+		return;
+	for (int i = 0; i < balancer->story->service_count; i++) {
+		struct balancer_backend *backend = &balancer->backends[i];
+		backend->denied = old.backends[i].denied;
+		balancer_load_row(&backend->row, &old.backends[i].row);
+		for (int node = 0; node < STORY_NODES; node++)
+			balancer_load_row(&backend->servers[node].row,
+					  &old.backends[i].servers[node].row);
+	}
+}
+
 /* A check without a response fails after `inter`, and the next one starts `inter` later. */
 static void balancer_check(struct balancer_server *server, enum app_state state, int step)
 {
@@ -91,15 +116,22 @@ static void balancer_update_row(const struct balancer *balancer, struct balancer
 		return;
 	row->downtime += !is_up;
 	row->rate = row->stot - row->earlier_stot;
+	row->rate_max = MAX(row->rate_max, row->rate);
 	row->earlier_stot = row->stot;
 }
 
-static void balancer_count_timeouts(struct balancer_row *row, int64_t connecting, int64_t waiting)
+static bool balancer_is_tcp(const struct balancer *balancer)
+{
+	return balancer->story->variant == VARIANT_TCP;
+}
+
+static void balancer_count_timeouts(const struct balancer *balancer, struct balancer_row *row,
+				    int64_t connecting, int64_t waiting)
 {
 	row->scur -= connecting + waiting;
 	row->econ += connecting;
 	row->wretr += connecting * BALANCER_RETRIES;
-	row->eresp += waiting;
+	*(balancer_is_tcp(balancer) ? &row->srv_abrt : &row->eresp) += waiting;
 }
 
 void balancer_tick(struct balancer *balancer, int service, const struct app *apps,
@@ -122,8 +154,8 @@ void balancer_tick(struct balancer *balancer, int service, const struct app *app
 		/* HAProxy's own 503s and 504s are not among a server's responses. */
 		const int connecting = server->connecting[slot], waiting = server->waiting[slot];
 		server->connecting[slot] = server->waiting[slot] = 0;
-		balancer_count_timeouts(&server->row, connecting, waiting);
-		balancer_count_timeouts(&backend->row, connecting, waiting);
+		balancer_count_timeouts(balancer, &server->row, connecting, waiting);
+		balancer_count_timeouts(balancer, &backend->row, connecting, waiting);
 		backend->row.hrsp_5xx += connecting + waiting;
 		traffic->counted += connecting + waiting;
 	}
@@ -219,9 +251,17 @@ bool balancer_refuse(struct balancer *balancer, int service, const struct door *
 		     struct traffic *traffic)
 {
 	struct balancer_backend *backend = &balancer->backends[service];
-	if (!door->fails_tls && !door->denies)
+	if (door->fails_tls) {
+		backend->failed_handshakes += requests;
+	} else if (door->denies) {
+		backend->denied += requests;
+	} else if (door->returns) {
+		backend->row.stot += requests;
+		backend->row.returned += requests;
+		backend->row.hrsp_5xx += requests;
+	} else {
 		return false;
-	*(door->fails_tls ? &backend->failed_handshakes : &backend->denied) += requests;
+	}
 	traffic->failed += requests;
 	traffic->counted += requests;
 	return true;
@@ -240,9 +280,19 @@ double balancer_risk(const struct balancer *balancer, int service, const struct 
 	return up == 0 ? 1 : sum / up;
 }
 
+bool balancer_stalls(const struct balancer *balancer, int service, const struct app *apps)
+{
+	for (int node = 0; node < STORY_NODES; node++) {
+		if (balancer->backends[service].servers[node].row.is_up &&
+		    (apps[node].state == APP_HANGING || apps[node].state == APP_FROZEN))
+			return true;
+	}
+	return false;
+}
+
 /* holter finds columns by name, so they are grouped by the function that prints them. */
 #define HEADER \
-	"# pxname,svname,scur,smax,stot,bin,bout,rate,req_tot,hrsp_2xx,hrsp_5xx," \
+	"# pxname,svname,scur,smax,stot,bin,bout,rate,rate_max,req_tot,hrsp_2xx,hrsp_5xx," \
 	"hrsp_1xx,hrsp_3xx,hrsp_4xx,hrsp_other,dresp,eint,pid,mode," \
 	"econ,eresp,wretr,wredis,chkdown,lastchg,downtime,lbtot,lastsess,rtime,ttime," \
 	"qcur,qmax,cli_abrt,srv_abrt,qtime,ctime,bck," \
@@ -254,23 +304,38 @@ double balancer_risk(const struct balancer *balancer, int service, const struct 
 #define NO_TLS      ",,\n"
 #define CELL        "%" PRId64 ","
 
-static void balancer_print_traffic(const struct balancer_row *row, bool is_frontend,
-				   struct bytes *out)
+/* A TCP session that has failed has sent its request, but gets no error page. */
+static void balancer_print_traffic(const struct balancer *balancer, const struct balancer_row *row,
+				   bool is_frontend, struct bytes *out)
 {
-	const int64_t ended = row->hrsp_2xx + row->hrsp_5xx;
-	bytes_printf(out, CELL CELL CELL CELL CELL CELL CELL CELL CELL "0,0,0,0,0,0,1,http,",
-		     row->scur, row->smax, row->stot, ended * 90, ended * 400, row->rate,
-		     is_frontend ? row->stot : ended, row->hrsp_2xx, row->hrsp_5xx);
+	const bool is_tcp = balancer_is_tcp(balancer);
+	const int64_t ended =
+		is_tcp ? row->hrsp_2xx + row->econ + row->srv_abrt : row->hrsp_2xx + row->hrsp_5xx;
+	bytes_printf(out, CELL CELL CELL CELL CELL CELL, row->scur, row->smax, row->stot,
+		     ended * 90, (is_tcp ? row->hrsp_2xx : ended) * 400, row->rate);
+	/* The peak is one way to tell loaded counters from new ones. */
+	if (balancer->story->variant == VARIANT_KEPT)
+		bytes_printf(out, "%" PRId64, row->rate_max);
+	bytes_append_string(out, ",");
+	if (is_tcp)
+		bytes_printf(out, "%s,,,,,,,0,0,1,tcp,", is_frontend ? "0" : "");
+	else
+		bytes_printf(out, CELL CELL CELL "0,0,0,0,0,0,1,http,",
+			     is_frontend ? row->stot : ended, row->hrsp_2xx, row->hrsp_5xx);
 }
 
-static void balancer_print_upstream(const struct balancer_row *row, int now_s, struct bytes *out)
+static void balancer_print_upstream(const struct balancer *balancer, const struct balancer_row *row,
+				    struct bytes *out)
 {
-	balancer_print_traffic(row, false, out);
-	bytes_printf(out, CELL CELL CELL CELL CELL "%d," CELL CELL "%d,%s,0,0,0,0,0,0,0,",
+	const int now_s = balancer_now_s(balancer);
+	const int64_t balanced = row->stot - row->returned;
+	const char *times = balancer_is_tcp(balancer) ? "0,21" : "20,21";
+	balancer_print_traffic(balancer, row, false, out);
+	bytes_printf(out, CELL CELL CELL CELL CELL "%d," CELL CELL "%d,%s,0,0,0," CELL "0,0,0,",
 		     row->econ, row->eresp, row->wretr, row->wredis, row->chkdown,
-		     now_s - row->changed_s, row->downtime, row->stot,
-		     row->stot == 0 ? -1 : now_s - row->used_s,
-		     row->hrsp_2xx == 0 ? "0,0" : "20,21");
+		     now_s - row->changed_s, row->downtime, balanced,
+		     balanced == 0 ? -1 : now_s - row->used_s, row->hrsp_2xx == 0 ? "0,0" : times,
+		     row->srv_abrt);
 }
 
 static void balancer_print_server(const struct balancer *balancer, int service, int node,
@@ -288,7 +353,7 @@ static void balancer_print_server(const struct balancer *balancer, int service, 
 	const struct balancer_server *server = &balancer->backends[service].servers[node];
 	bytes_printf(out, "%s,%s,", balancer->story->services[service].name,
 		     balancer->story->hosts[node]);
-	balancer_print_upstream(&server->row, balancer_now_s(balancer), out);
+	balancer_print_upstream(balancer, &server->row, out);
 	bytes_printf(out, "%s,2,%d,%d,,,,1,1,198.51.100.%d:%d," CELL "%s%s,%d,%d,%d," NO_TLS,
 		     server->is_in_maintenance ? "MAINT" : states[server->health], service + 2,
 		     node + 1, node + 1, 8000 + service, server->row.chkfail,
@@ -303,22 +368,26 @@ static void balancer_print_service(const struct balancer *balancer, int service,
 	const char *name = balancer->story->services[service].name;
 	int nodes[STORY_NODES];
 	const int up = balancer_list_up(backend, nodes);
+	const bool is_tcp = balancer_is_tcp(balancer);
+	const int frontend_id =
+		service + 2 + balancer->story->has_backend_rules * STORY_SERVICES_MAX;
 	bytes_printf(out, "%s,FRONTEND,", name);
 	struct balancer_row frontend = backend->row;
 	frontend.stot += backend->denied;
-	balancer_print_traffic(&frontend, true, out);
+	balancer_print_traffic(balancer, &frontend, true, out);
 	bytes_printf(out, NO_UPSTREAM "OPEN,0,%d,0,500000," CELL "0,,,," NO_CHECK CELL CELL "\n",
-		     service + 2, backend->denied, frontend.stot, backend->failed_handshakes);
+		     frontend_id, backend->denied, is_tcp ? 0 : frontend.stot,
+		     backend->failed_handshakes);
 	/* With `option socket-stats`, which tells holter the service's VIP. */
 	if (balancer->story->has_cluster)
 		bytes_printf(out,
-			     "%s,sock-1,,,,,,,,,,,,,,0,0,1,http," NO_UPSTREAM
+			     "%s,sock-1,,,,,,,,,,,,,,,0,0,1,%s," NO_UPSTREAM
 			     "OPEN,3,%d,1,,0,0,,,192.0.2.%d:80," NO_CHECK NO_TLS,
-			     name, service + 2, service + 1);
+			     name, is_tcp ? "tcp" : "http", frontend_id, service + 1);
 	for (int node = 0; node < STORY_NODES; node++)
 		balancer_print_server(balancer, service, node, out);
 	bytes_printf(out, "%s,BACKEND,", name);
-	balancer_print_upstream(&backend->row, balancer_now_s(balancer), out);
+	balancer_print_upstream(balancer, &backend->row, out);
 	bytes_printf(out, "%s,1,%d,0,50000,0,,%d,%d,," NO_CHECK NO_TLS, up > 0 ? "UP" : "DOWN",
 		     service + 2, up, up);
 }
@@ -326,9 +395,10 @@ static void balancer_print_service(const struct balancer *balancer, int service,
 void balancer_print(const struct balancer *balancer, struct bytes *out)
 {
 	bytes_printf(out,
-		     "Name: HAProxy\nVersion: 2.6.12\nNbproc: 1\nProcess_num: 1\nPid: "
+		     "Name: HAProxy\nVersion: %s\nNbproc: 1\nProcess_num: 1\nPid: "
 		     "%d\nUptime_sec: %d\nnode: %s\nStopping: 0\nStart_time_sec: %d\n\n" HEADER,
-		     balancer->pid, balancer_now_s(balancer) - balancer->started_s,
+		     balancer->story->variant == VARIANT_KEPT ? "3.2.26" : "2.6.12", balancer->pid,
+		     balancer_now_s(balancer) - balancer->started_s,
 		     balancer->story->has_cluster ? balancer->story->hosts[balancer->node] : "lb1",
 		     STORY_EPOCH_S + balancer->started_s);
 	for (int i = 0; i < balancer->story->service_count; i++)

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* One HAProxy 2.6 process in HTTP mode, with a round-robin `listen` section for each service. */
+/* One HAProxy process, with a round-robin `listen` section for each service. Its counters move as
+ * those of version 2.6 do. */
 
 #pragma once
 
@@ -28,6 +29,7 @@ struct app {
 /* What happens in front of a service's backend. */
 struct door {
 	bool fails_tls, denies;
+	bool returns; /* the backend answers with 503 itself */
 	double knocks; /* failed handshakes per second that are no client's */
 };
 
@@ -41,7 +43,8 @@ struct traffic {
 /* The counters have their columns' names. */
 struct balancer_row {
 	int64_t scur, smax, stot, econ, eresp, wretr, wredis, hrsp_2xx, hrsp_5xx, chkfail, chkdown,
-		downtime, rate;
+		downtime, rate, rate_max, srv_abrt;
+	int64_t returned; /* the part of `stot` that a rule has answered */
 	int64_t earlier_stot;
 	int changed_s, used_s;
 	bool is_up;
@@ -74,6 +77,9 @@ struct balancer {
 /* Starts a new process. One that started before the story has had its usual traffic, if `is_used`. */
 void balancer_start(struct balancer *balancer, int started_s, bool is_used);
 
+/* Starts a new process, which loads the counters of the old one if the site has a `stats-file`. */
+void balancer_reload(struct balancer *balancer, int now_s);
+
 /* Runs a step's health checks and timeouts. `apps` has one entry for each node. */
 void balancer_tick(struct balancer *balancer, int service, const struct app *apps,
 		   struct traffic *traffic);
@@ -81,12 +87,15 @@ void balancer_tick(struct balancer *balancer, int service, const struct app *app
 void balancer_serve(struct balancer *balancer, int service, const struct app *apps, int requests,
 		    struct dice *dice, struct traffic *traffic);
 
-/* Returns whether the frontend turns all clients away, and then counts these. */
+/* Returns whether a handshake or a rule turns all clients away, and then counts these. */
 bool balancer_refuse(struct balancer *balancer, int service, const struct door *door, int requests,
 		     struct traffic *traffic);
 
 /* The chance that a fault fails the next request. */
 double balancer_risk(const struct balancer *balancer, int service, const struct app *apps);
+
+/* Whether a server in the rotation accepts connections, and does not respond. */
+bool balancer_stalls(const struct balancer *balancer, int service, const struct app *apps);
 
 /* Appends the response to "show info; show stat". */
 void balancer_print(const struct balancer *balancer, struct bytes *out);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What the clients' log requires of holter at each second. README.md explains the bounds. */
+/* What the clients' log requires of holter at each second. The promises are those of doc/alarms.md. */
 
 #pragma once
 
@@ -20,10 +20,12 @@ struct expect_bounds {
 /* Sets of services. */
 struct expectation {
 	uint32_t warning; /* at least */
+	uint32_t missing; /* at least a warning too, for their missing successes */
 	uint32_t critical;
 	uint32_t held; /* they were critical, and there has been no evidence of a recovery */
 	uint32_t served; /* no longer critical */
 	uint32_t healthy; /* no longer failing at all */
+	bool has_only_worsened; /* servers have died, and nothing has succeeded again */
 	bool has_names; /* this run of holter has read an HAProxy, which alone names the services */
 	bool is_in_sight; /* every source is */
 };

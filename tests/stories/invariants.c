@@ -104,6 +104,11 @@ static bool invariants_floor(const struct moment *m)
 	return m->due->warning == 0 || m->shown->status >= SEVERITY_WARNING;
 }
 
+static bool invariants_missing(const struct moment *m)
+{
+	return m->due->missing == 0 || m->shown->status >= SEVERITY_WARNING;
+}
+
 static bool invariants_held(const struct moment *m)
 {
 	return m->due->held == 0 || m->shown->status == SEVERITY_CRITICAL;
@@ -119,6 +124,23 @@ static bool invariants_ceiling(const struct moment *m)
 	       invariants_has_had(m, CLUSTER_FAULTS, m->bounds.recover_s);
 }
 
+static bool invariants_replay(const struct moment *m)
+{
+	const uint32_t blind = 1U << STORY_NO_STATS | 1U << STORY_NO_ACCESS;
+	const uint32_t harmless = blind | 1U << STORY_RELOAD | 1U << STORY_RESTART;
+	if (m->trace->story->variant != VARIANT_KEPT || m->shown->status < SEVERITY_WARNING)
+		return true;
+	uint32_t kinds = 0; /* since the site was last well */
+	for (int i = 0; i <= m->at_s && (kinds & ~harmless) == 0; i++) {
+		const struct trace_second *then = &m->shown[-i];
+		if (story_has(kinds, STORY_RELOAD) && then->kinds == 0 && then->has_screen &&
+		    then->status == SEVERITY_OK && m->due[-i].served == m->services)
+			return m->shown->failing == 0 && (kinds & blind) != 0;
+		kinds |= then->kinds;
+	}
+	return true;
+}
+
 /* The two poll at other instants, so they can differ on a brief hazard, or near a threshold. */
 static bool invariants_uptime(const struct moment *m)
 {
@@ -132,9 +154,7 @@ static bool invariants_uptime(const struct moment *m)
 	const struct expectation later_due = invariants_due_for(&later, m->bounds.see_s);
 	const bool is_well = (due.served & later_due.served) == m->services &&
 			     !invariants_has_had(m, CLUSTER_FAULTS, m->bounds.recover_s);
-	/* Refusals are proven by missing successes, and each has its own sample of their rate. */
-	const bool is_refused = invariants_has_had(m, 1U << STORY_TLS | 1U << STORY_DENY, 0);
-	const uint32_t critical = due.critical & (is_refused ? later_due.critical : m->services);
+	const uint32_t critical = due.critical & later_due.critical;
 	if (!due.is_in_sight || !later_due.is_in_sight || (critical == 0 && !is_well))
 		return true;
 	for (int i = 0; i <= m->bounds.see_s; i++) {
@@ -162,6 +182,13 @@ static bool invariants_headline(const struct moment *m)
 	return (m->shown->recovering & failing) == 0 &&
 	       (failing == 0 || (!invariants_claims_recovery(m->shown->headline) &&
 				 strstr(m->shown->headline, "confirming that") == NULL));
+}
+
+static bool invariants_news(const struct moment *m)
+{
+	if (m->due->has_only_worsened && m->shown->has_good_news)
+		return false;
+	return (m->due->critical | m->due->held) == 0 || !trace_is_good_news(m->shown->headline);
 }
 
 static bool invariants_is_count_right(const struct moment *m, const char *text, uint32_t listed)
@@ -293,6 +320,9 @@ static bool invariants_level(const struct moment *m)
 		if (invariants_is_steady(m, bound_s) && invariants_due_for(m, bound_s).is_in_sight)
 			return false;
 	}
+	/* Port checks alone are nothing to wake anybody for. */
+	if (m->shown->status == SEVERITY_UNKNOWN && m->trace->story->variant == VARIANT_PORT_CHECKS)
+		return true;
 	return highest >= m->shown->status || !invariants_is_steady(m, rise_s);
 }
 
@@ -411,7 +441,9 @@ static bool invariants_quiet(const struct moment *m)
 	const int first_fault_s = m->trace->story->first_fault_s;
 	if (first_fault_s >= 0 && m->at_s >= first_fault_s)
 		return true;
-	return m->shown->status != SEVERITY_CRITICAL &&
+	/* Such a site has no noise that could be a warning. */
+	const bool is_calm = m->trace->story->variant == VARIANT_PORT_CHECKS;
+	return m->shown->status < (is_calm ? SEVERITY_WARNING : SEVERITY_CRITICAL) &&
 	       m->end - m->trace->messages <= 1 + m->at_s / DAY_S;
 }
 

@@ -10,10 +10,13 @@
 /* X(name, what a violation means) */
 #define INVARIANTS(X) \
 	X(floor, "the status is below what clients get") \
+	X(missing, "successes have stopped without a warning") \
 	X(held, "the status fell without evidence") \
 	X(ceiling, "the alarm outlasts the recovery") \
+	X(replay, "counters that a reload has kept raise an alarm") \
 	X(uptime, "a holter that started later has another status") \
 	X(headline, "a text claims a recovery while clients fail") \
+	X(news, "a headline has good news without a recovery") \
 	X(count, "the failing services, their list and their count disagree") \
 	X(told, "an outage has no open critical alert") \
 	X(ended, "an outage's alert outlasts the recovery") \

@@ -15,7 +15,7 @@
 #define USAGE \
 	"usage: holter-stories [--show] [--problems] [--figures] [--noise] [--healthy]\n" \
 	"                      [--kill] [--reroute] [--mixed]\n" \
-	"         [--show-frames] [--frontends]\n" \
+	"         [--show-frames] [--frontends] [--variant=NAME]\n" \
 	"         [--services=N] [--seconds=N] [--interval=N] [--rate=N] [--usual=SHARE]\n" \
 	"         [--event=FROM-UNTIL:KIND[:SERVICES/NODES[:SHARE]]]... SEED [COUNT]\n"
 
@@ -68,19 +68,21 @@ static bool main_check(const struct trace *trace, const struct trace *twin)
 	static const char *const texts[] = { INVARIANTS(X) };
 #undef X
 	const uint64_t seed = trace->story->seed;
+	const char *variant = story_variant_word(trace->story->variant);
 	if (trace->has_crashed || (twin != NULL && twin->has_crashed)) {
-		printf("crash: holter failed (seed %" PRIu64 ")\n", seed);
+		printf("crash: holter failed (seed %" PRIu64 ", %s)\n", seed, variant);
 		return false;
 	}
 	bool ok = !trace->has_wrong_frame;
 	if (!ok)
-		printf("the frame above is from seed %" PRIu64 "\n", seed);
+		printf("the frame above is from seed %" PRIu64 ", %s\n", seed, variant);
 	int violated_s[INVARIANT_COUNT];
 	invariants_check(trace, twin, violated_s);
 	for (int i = 0; i < INVARIANT_COUNT; i++) {
 		if (violated_s[i] < 0)
 			continue;
-		printf("%s (seed %" PRIu64 " at %ds)\n", texts[i], seed, violated_s[i]);
+		printf("%s (seed %" PRIu64 " at %ds, %s)\n", texts[i], seed, violated_s[i],
+		       variant);
 		ok = false;
 	}
 	return ok;
@@ -143,6 +145,7 @@ static void main_read_options(int argc, char **argv)
 		{ "rate", required_argument, NULL, 'r' },
 		{ "usual", required_argument, NULL, 'u' },
 		{ "event", required_argument, NULL, 'e' },
+		{ "variant", required_argument, NULL, 'v' },
 		{ 0 },
 	};
 	struct story_options *story = &options.story;
@@ -166,6 +169,10 @@ static void main_read_options(int argc, char **argv)
 		case 'e':
 			if (!story_parse_event(optarg,
 					       vec_add(&story->events, sizeof(struct story_event))))
+				main_usage();
+			break;
+		case 'v':
+			if (!story_parse_variant(optarg, &story->variant))
 				main_usage();
 			break;
 		default: main_usage();

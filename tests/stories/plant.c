@@ -5,8 +5,6 @@
 
 #include <sys/param.h>
 
-#define UPTIME_S 86400
-
 void plant_start(struct plant *plant, const struct story *story)
 {
 	plant->story = story;
@@ -17,7 +15,7 @@ void plant_start(struct plant *plant, const struct story *story)
 		struct balancer *balancer = &plant->balancers[node];
 		balancer->story = story;
 		balancer->node = balancer->pid = node;
-		balancer_start(balancer, -UPTIME_S, node == 0);
+		balancer_start(balancer, -story->uptime_s, node == 0);
 		plant->is_running[node] = true;
 	}
 }
@@ -44,6 +42,7 @@ static void plant_apply(struct plant *plant, const struct story_event *event, in
 	case STORY_ERRORS: app->fault_share = MAX(app->fault_share, event->share); break;
 	case STORY_TLS: plant->doors[service].fails_tls = true; break;
 	case STORY_DENY: plant->doors[service].denies = true; break;
+	case STORY_RETURN: plant->doors[service].returns = true; break;
 	case STORY_SCAN: plant->doors[service].knocks += event->share; break;
 	case STORY_NOISE: app->noise_share += event->share; break;
 	case STORY_DEPLOY: app->is_in_maintenance = true; break;
@@ -99,8 +98,10 @@ static void plant_begin_second(struct plant *plant, int now_s)
 	}
 	for (int node = 0; node < (story->has_cluster ? STORY_BALANCERS : 1); node++) {
 		const bool works = plant->crm.haproxy[node].works;
-		if (works && (!plant->is_running[node] || story_has(plant->kinds, STORY_RELOAD)))
+		if (works && !plant->is_running[node])
 			balancer_start(&plant->balancers[node], now_s, false);
+		else if (works && story_has(plant->kinds, STORY_RELOAD))
+			balancer_reload(&plant->balancers[node], now_s);
 		plant->is_running[node] = works;
 	}
 }
@@ -125,7 +126,6 @@ static void plant_step_service(struct plant *plant, int service, struct truth *t
 		struct balancer *balancer = &plant->balancers[truth->entry];
 		const struct door *door = &plant->doors[service];
 		truth->fails_tls |= door->fails_tls;
-		truth->is_scanned |= door->knocks > plant->story->services[service].knocks;
 		truth->is_denied |= door->denies;
 		balancer->backends[service].failed_handshakes +=
 			dice_poisson(&plant->strangers, door->knocks / STORY_STEPS);
@@ -133,6 +133,8 @@ static void plant_step_service(struct plant *plant, int service, struct truth *t
 			balancer_serve(balancer, service, apps, requests, &plant->dice,
 				       &truth->traffic);
 			risk = balancer_risk(balancer, service, apps);
+			truth->is_aborted |= plant->story->variant == VARIANT_TCP &&
+					     balancer_stalls(balancer, service, apps);
 		}
 		truth->is_shown_down &= !balancer->backends[service].row.is_up;
 	}

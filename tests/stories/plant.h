@@ -16,8 +16,8 @@ struct truth {
 	bool is_shown_down; /* by that balancer, or without one by Pacemaker */
 	bool has_no_server; /* in one of the balancers */
 	bool fails_tls; /* no handshake succeeds */
-	bool is_scanned;
-	bool is_denied; /* by a rule, which lets no request pass */
+	bool is_denied; /* by a frontend's rule, which lets no request pass */
+	bool is_aborted; /* TCP sessions time out, which HAProxy counts as aborts */
 };
 
 struct plant {

@@ -12,12 +12,13 @@
 #include "stories/dice.h"
 
 #define ALL          UINT32_MAX
-#define SETTLE_S     1500
+#define SETTLE_S     1500 /* a flapping alert and a flapping server can each take ten minutes */
 #define DRAIN_LOST_S 3600 /* how long holter warns of it */
 #define BLIND_S      40 /* a timeout and the longest backoff */
 #define TAIL_S       50
 #define HEALTHY_S    600
 #define TWIN_AHEAD_S 15
+#define DAY_S        86400
 #define DEPLOY_S     20 /* for each server */
 
 const char *story_kind_word(enum story_kind kind)
@@ -28,6 +29,14 @@ const char *story_kind_word(enum story_kind kind)
 	return words[kind];
 }
 
+const char *story_variant_word(enum story_variant variant)
+{
+#define X(id, word) [id] = word,
+	static const char *const words[] = { STORY_VARIANTS(X) };
+#undef X
+	return words[variant];
+}
+
 static void story_add(struct story *story, struct story_event event)
 {
 	VEC_PUSH(&story->events, struct story_event, event);
@@ -35,6 +44,7 @@ static void story_add(struct story *story, struct story_event event)
 		return;
 	story->seconds = MAX(story->seconds, event.until_s + TAIL_S);
 	story->has_cluster = story->has_cluster || event.kind >= STORY_RESOURCE;
+	story->has_backend_rules = story->has_backend_rules || event.kind == STORY_RETURN;
 	if (story->first_fault_s < 0 || event.from_s < story->first_fault_s)
 		story->first_fault_s = event.from_s;
 }
@@ -178,6 +188,104 @@ static void story_draw_frontend_faults(struct story *story, struct dice *dice)
 	}
 }
 
+static void story_vary_site(struct story *story, const struct story_options *options,
+			    struct dice *dice)
+{
+	static const double knocks[] = { 0.5, 1.5, 6, 12, 50 }, quiet_rates[] = { 0.3, 0.5, 1 };
+	switch (story->variant) {
+	/* Without haproxy.cfg, only a `listen` section tells holter which VIP leads to a backend. */
+	case VARIANT_RETURN: story->has_cluster = false; break;
+	case VARIANT_PORT_CHECKS:
+		story->services[0].rate = story->services[0].usual_share = 0;
+		story->services[0].knocks = DICE_PICK(dice, knocks);
+		story->uptime_s = dice_one_in(dice, 2) ? dice_between(dice, 1, 60) : DAY_S;
+		break;
+	case VARIANT_QUIET_TLS:
+		if (options->rate <= 0)
+			story->services[0].rate = DICE_PICK(dice, quiet_rates);
+		break;
+	/* The totals of a young process could all be new. */
+	case VARIANT_KEPT:
+		story->uptime_s = dice_one_in(dice, 4) ? DAY_S : dice_between(dice, 10, 60);
+		break;
+	default: break;
+	}
+}
+
+/* The reload comes once the recovery is due. holter may not look again for some minutes. */
+static void story_draw_late_reload(struct story *story, struct dice *dice)
+{
+	static const enum story_kind gaps[] = { STORY_RELOAD, STORY_NO_STATS, STORY_RESTART };
+	const enum story_kind gap = DICE_PICK(dice, gaps);
+	const int at_s = story->seconds + dice_between(dice, -20, 20);
+	const int until_s = at_s + (gap == STORY_RELOAD ? 1 : dice_between(dice, 5, 240));
+	story_add(story, (struct story_event){ STORY_RELOAD, at_s, at_s + 1, ALL, ALL, 0 });
+	if (gap != STORY_RELOAD)
+		story_add(story, (struct story_event){ gap, at_s, until_s, ALL, ALL, 0 });
+	story->seconds = until_s + BLIND_S + TAIL_S;
+}
+
+static void story_draw_dying_hosts(struct story *story, struct dice *dice)
+{
+	const int first = dice_between(dice, 0, STORY_NODES - 1);
+	const int gap_s = dice_between(dice, 2, 30), from_s = dice_between(dice, 12, 30);
+	const int until_s = from_s + STORY_NODES * gap_s + 2 * TAIL_S;
+	for (int i = 0; i < STORY_NODES; i++)
+		story_add(story, (struct story_event){ STORY_DEAD, from_s + i * gap_s, until_s, ALL,
+						       1U << (first + i) % STORY_NODES, 1 });
+	story->seconds = until_s;
+}
+
+/* Changes the faults that the seed has drawn. */
+static void story_vary_faults(struct story *story, struct dice *dice)
+{
+	static const enum story_kind of_tcp[] = { STORY_DEAD, STORY_HANG, STORY_FREEZE };
+	struct story_event *first = story->events.items;
+	VEC_FOREACH (struct story_event, event, &story->events) {
+		if (story->variant == VARIANT_TCP && event->kind == STORY_ERRORS)
+			event->kind = DICE_PICK(dice, of_tcp);
+		if (story->variant == VARIANT_RETURN && (event == first || dice_one_in(dice, 3))) {
+			event->kind = STORY_RETURN;
+			story->has_backend_rules = true;
+		}
+	}
+	if (story->variant == VARIANT_QUIET_TLS) {
+		first->kind = STORY_TLS;
+		first->services = 1;
+		first->until_s = first->from_s + dice_between(dice, 50, 120);
+		story->seconds = MAX(story->seconds, first->until_s + TAIL_S);
+	}
+}
+
+static void story_draw_events(struct story *story, struct dice *dice, struct dice *variant_dice)
+{
+	if (story->variant == VARIANT_ONE_BY_ONE) {
+		story_draw_dying_hosts(story, variant_dice);
+		story_draw_disturbances(story, dice);
+		return;
+	}
+	story_draw_faults(story, dice);
+	story_vary_faults(story, variant_dice);
+	story_draw_disturbances(story, dice);
+	story->settle_s = dice_one_in(dice, 12) ? SETTLE_S : 0;
+	if (story->variant == VARIANT_KEPT)
+		story_draw_late_reload(story, variant_dice);
+}
+
+/* Drops the options that contradict the variant, or would hide what it shows. */
+static struct story_options story_fit_options(struct story_options options)
+{
+	const enum story_variant variant = options.variant = MAX(options.variant, VARIANT_PLAIN);
+	options.is_healthy |= variant == VARIANT_PORT_CHECKS;
+	options.has_noise &=
+		variant != VARIANT_PORT_CHECKS && variant != VARIANT_TCP && variant != VARIANT_KEPT;
+	options.has_frontend_faults &= variant == VARIANT_PLAIN || variant == VARIANT_RETURN ||
+				       variant == VARIANT_QUIET_TLS;
+	if (variant == VARIANT_TCP || variant == VARIANT_KEPT)
+		options.usual_share = 0;
+	return options;
+}
+
 static int story_compare_events(const void *a, const void *b)
 {
 	return ((const struct story_event *)a)->from_s - ((const struct story_event *)b)->from_s;
@@ -213,24 +321,28 @@ struct story_options story_mix(uint64_t seed, struct story_options options)
 	options.reroutes |= dice_one_in(&dice, 2);
 	options.is_healthy |= dice_one_in(&dice, 20);
 	options.has_noise |= dice_one_in(&dice, 5) || options.is_healthy;
+	if (options.variant == VARIANT_UNSET && !options.is_healthy && dice_one_in(&dice, 4))
+		options.variant = (enum story_variant)dice_between(&dice, VARIANT_PLAIN + 1,
+								   VARIANT_COUNT - 1);
 	return options;
 }
 
-struct story story_make(uint64_t seed, const struct story_options *options)
+struct story story_make(uint64_t seed, const struct story_options *wanted)
 {
-	struct dice dice = { seed };
+	const struct story_options fitted = story_fit_options(*wanted), *options = &fitted;
+	struct dice dice = { seed }, variant_dice = { ~seed << 8 };
 	struct story story = { .seed = seed,
+			       .variant = options->variant,
+			       .uptime_s = DAY_S,
 			       .kills = options->kills,
 			       .reroutes = options->reroutes,
 			       .first_fault_s = -1 };
 	story_draw_site(&story, options, &dice);
+	story_vary_site(&story, options, &variant_dice);
 	VEC_FOREACH (const struct story_event, event, &options->events)
 		story_add(&story, *event);
-	if (!options->is_healthy && options->events.count == 0) {
-		story_draw_faults(&story, &dice);
-		story_draw_disturbances(&story, &dice);
-		story.settle_s = dice_one_in(&dice, 12) ? SETTLE_S : 0;
-	}
+	if (!options->is_healthy && options->events.count == 0)
+		story_draw_events(&story, &dice, &variant_dice);
 	story_name_nodes(&story);
 	if (options->seconds > 0)
 		story.seconds = MAX(story.seconds, options->seconds);
@@ -254,6 +366,15 @@ struct story story_make(uint64_t seed, const struct story_options *options)
 void story_done(struct story *story)
 {
 	vec_done(&story->events);
+}
+
+bool story_parse_variant(const char *word, enum story_variant *variant)
+{
+	for (*variant = VARIANT_PLAIN; *variant < VARIANT_COUNT; ++*variant) {
+		if (strcmp(word, story_variant_word(*variant)) == 0)
+			return true;
+	}
+	return false;
 }
 
 static uint32_t story_parse_set(char **at, char separator)

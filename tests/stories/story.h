@@ -17,8 +17,6 @@
 #define STORY_STEPS        10 /* of the simulation, per second */
 #define STORY_EPOCH_S      1772445600
 
-/* The end of a flapping alert and of a flapping server can each take ten minutes. */
-
 /* X(enumerator, word). The faults come first. */
 #define STORY_EVENTS(X) \
 	X(STORY_DEAD, "dead") /* servers refuse connections */ \
@@ -27,6 +25,7 @@
 	X(STORY_FREEZE, "freeze") /* their checks time out too */ \
 	X(STORY_TLS, "tls") /* every handshake fails */ \
 	X(STORY_DENY, "deny") /* a rule denies every request */ \
+	X(STORY_RETURN, "return") /* a backend's own rule answers every request with 503 */ \
 	/* With a share of 1, these three cannot start again. Each ends with a cleanup. */ \
 	X(STORY_RESOURCE, "resource") \
 	X(STORY_VIP, "vip") \
@@ -42,6 +41,20 @@
 
 #define X(id, word) id,
 enum story_kind { STORY_EVENTS(X) STORY_KIND_COUNT };
+#undef X
+
+/* X(enumerator, word). A variant is a kind of site, or of faults, that a plain story lacks. */
+#define STORY_VARIANTS(X) \
+	X(VARIANT_PLAIN, "plain") \
+	X(VARIANT_RETURN, "return") /* backends' rules cause some of the faults */ \
+	X(VARIANT_PORT_CHECKS, "port-checks") /* a frontend gets them, and never had a client */ \
+	X(VARIANT_QUIET_TLS, "quiet-tls") /* handshakes fail, at up to one request a second */ \
+	X(VARIANT_KEPT, "kept-counters") /* reloads keep them, and one follows the faults */ \
+	X(VARIANT_TCP, "tcp") /* every service has short TCP sessions */ \
+	X(VARIANT_ONE_BY_ONE, "one-by-one") /* the hosts' servers die in turn, and stay dead */
+
+#define X(id, word) id,
+enum story_variant { VARIANT_UNSET, STORY_VARIANTS(X) VARIANT_COUNT };
 #undef X
 
 struct story_event {
@@ -60,6 +73,7 @@ struct story_service {
 
 /* What the seed does not decide. Zero leaves a number to the seed. */
 struct story_options {
+	enum story_variant variant;
 	bool has_noise;
 	bool has_frontend_faults;
 	bool is_healthy;
@@ -71,7 +85,10 @@ struct story_options {
 
 struct story {
 	uint64_t seed;
+	enum story_variant variant;
+	int uptime_s; /* of HAProxy, when the story begins */
 	bool has_cluster;
+	bool has_backend_rules; /* which need a `frontend` and a `backend` in place of a `listen` */
 	/* What HAProxy calls each node, and what Pacemaker does. Only some clusters have long names. */
 	char hosts[STORY_NODES][16], nodes[STORY_NODES][32];
 	bool kills; /* a restart begins with SIGKILL */
@@ -87,7 +104,7 @@ struct story {
 	int twin_s; /* when a second holter starts; 0: never */
 };
 
-/* Lets the seed add options: frontend faults, SIGKILL, a new route, noise, no fault. */
+/* Lets the seed add options: frontend faults, SIGKILL, a new route, noise, no fault, a variant. */
 struct story_options story_mix(uint64_t seed, struct story_options options);
 
 struct story story_make(uint64_t seed, const struct story_options *options);
@@ -96,7 +113,10 @@ void story_done(struct story *story);
 /* Reads "FROM-UNTIL:KIND[:SERVICES/NODES[:SHARE]]", where a set is digits from 1: "60-90:dead:1/23". */
 bool story_parse_event(const char *text, struct story_event *event);
 
+bool story_parse_variant(const char *word, enum story_variant *variant);
+
 const char *story_kind_word(enum story_kind kind);
+const char *story_variant_word(enum story_variant variant);
 
 static inline bool story_has(uint32_t set, int member)
 {

@@ -80,6 +80,17 @@ uint32_t trace_find_outage(const struct trace *trace, const struct world_cluster
 	return set;
 }
 
+bool trace_is_good_news(const char *text)
+{
+	static const char *const phrases[] = { "recovering", "recovered", "working again",
+					       " is back",   " are back", "all services are up" };
+	for (size_t i = 0; i < ARRAY_SIZE(phrases); i++) {
+		if (strstr(text, phrases[i]) != NULL)
+			return true;
+	}
+	return false;
+}
+
 void trace_add_screen(struct trace *trace, const struct world_cluster *wc)
 {
 	struct trace_second *now = &trace->seconds[trace->length_s];
@@ -94,7 +105,9 @@ void trace_add_screen(struct trace *trace, const struct world_cluster *wc)
 		const struct statement statement = headline_subject(incident);
 		const uint32_t listed = trace_find_services(trace, incident->down) |
 					trace_find_services(trace, incident->failing);
+		const char *headline = headline_text(all, incident, arena);
 		now->failing |= listed;
+		now->has_good_news |= trace_is_good_news(headline);
 		if (strstr(text_or(statement.state, ""), "recovering") != NULL)
 			now->recovering |= listed | trace_find_service(trace, statement.name) |
 					   trace_find_services(trace, statement.also);
@@ -105,8 +118,7 @@ void trace_add_screen(struct trace *trace, const struct world_cluster *wc)
 		if (i > 0)
 			continue;
 		now->listed = listed;
-		snprintf(now->headline, sizeof(now->headline), "%s",
-			 headline_text(all, incident, arena));
+		snprintf(now->headline, sizeof(now->headline), "%s", headline);
 	}
 	arena_free(arena);
 }
@@ -218,7 +230,8 @@ void trace_print(const struct trace *trace)
 {
 	const struct story *story = trace->story;
 	const struct story_event *events = story->events.items;
-	printf("seed %" PRIu64 ": %s, interval %ds, delay %ds; requests per second:", story->seed,
+	printf("seed %" PRIu64 ": %s, %s, interval %ds, delay %ds; requests per second:",
+	       story->seed, story_variant_word(story->variant),
 	       story->has_cluster ? "a cluster" : "one HAProxy", story->interval_s, story->delay_s);
 	for (int i = 0; i < story->service_count; i++)
 		printf(" %s %g", story->services[i].name, story->services[i].rate);

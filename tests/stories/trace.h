@@ -29,6 +29,7 @@ struct trace_second {
 	uint32_t outage; /* those that it lists as critical */
 	uint32_t listed; /* those of the headline's incident */
 	uint32_t recovering; /* those that any headline calls so */
+	bool has_good_news; /* in any headline */
 	uint64_t digest; /* of the incidents and their root problems */
 	char headline[TRACE_TEXT_SIZE];
 };
@@ -72,6 +73,9 @@ static inline struct truth *trace_truth(const struct trace *trace, int at_s, int
 
 /* The services that any incident lists as critical. */
 uint32_t trace_find_outage(const struct trace *trace, const struct world_cluster *wc);
+
+/* Whether a text says that something has become better. */
+bool trace_is_good_news(const char *text);
 
 /* Both add to the second that is being played, which is `length_s`. */
 void trace_add_screen(struct trace *trace, const struct world_cluster *wc);
