@@ -524,6 +524,36 @@ print(talk.makefile().read().replace(":{self.servers[0].server_address[1]},", ":
                 self.assertTrue(client.recv(4096))
         self.assertRegex(self.check(source), "CRITICAL: frontend web is mapping /shop to shpo")
 
+    def check_returns(self, proxies, before, after):
+        """Returns what a check says after the paths in `after`, if the last one followed those in `before`."""
+        port = self.start(Situation("frontend www\n    bind 127.0.0.1:{0}\n    " + proxies, ["works"], 0, 0, None))
+        for paths in before, after:
+            for path in paths:
+                with socket.create_connection(("127.0.0.1", port)) as client:
+                    client.sendall(f"GET {path} HTTP/1.0\r\n\r\n".encode())
+                    wait_for_end(client)
+            said = self.check(f"unix:{self.folder}/socket")
+        return said
+
+    APP = "default_backend app\nbackend app\n    server a 127.0.0.1:{1}\n    "
+    RETURN = "http-request return status 503 if {{ path /closed }}"
+    PAGE = "use_backend page if {{ path /closed }}\n    " + APP + "\nbackend page\n    " + RETURN
+
+    def test_a_backends_own_5xx_are_failures(self):
+        self.assertRegex(self.check_returns(self.APP + self.RETURN, ["/"] * 100, ["/closed"] * 40),
+                         'CRITICAL: app: 40 of 40 requests refused .*"http-request return" rule')
+
+    def test_a_backends_own_successes_are_no_failures(self):
+        self.assertRegex(self.check_returns(self.APP + self.RETURN.replace("503", "200"), ["/"] * 100, ["/closed"] * 40), "^CLUSTER OK")
+
+    def test_strays_on_a_maintenance_page_are_no_failures(self):
+        paths = ["/", "/", "/closed"] * 50
+        self.assertRegex(self.check_returns(self.PAGE, paths, paths), "^CLUSTER OK")
+
+    def test_a_health_endpoint_may_fail(self):
+        proxies = f"default_backend health\nbackend health\n    {self.RETURN}\n    http-request return status 200"
+        self.assertRegex(self.check_returns(proxies, ["/"] * 100, ["/closed"] * 200), "^CLUSTER OK")
+
     def test_without_an_earlier_reading_there_are_two(self):
         port = self.start(SITUATIONS["no-backend"])
         with traffic(port, 3):

@@ -822,6 +822,28 @@ static void a_frontends_own_errors_are_an_outage_if_they_replace_successes(void 
 	}
 }
 
+static void a_page_that_returns_5xx_is_an_outage_if_it_replaces_successes(void **state)
+{
+	for (int64_t good = 0; good <= 12; good += 12) {
+		struct shop s = { .has_page = true };
+		shop_open(&s);
+		shop_play(&s, 30, 12, 0);
+		for (int i = 0; i < 4; i++) {
+			for (size_t row = FRONTEND; row <= PAGE; row++) {
+				s.numbers[row][HAP_STOT] += 12;
+				s.numbers[row][HAP_REQ_TOT] += 12;
+				s.numbers[row][HAP_HRSP_5XX] += 12;
+			}
+			shop_play(&s, 1, good, 0);
+		}
+		assert_judged(&s.judged, PROBLEM_REQUESTS_DENIED,
+			      good == 0 ? SEVERITY_CRITICAL : SEVERITY_OK,
+			      good == 0 ? "\"http-request return\" rule" : NULL);
+		assert_int_equal(s.judged.problems->verdict == SEVERITY_OK, good > 0);
+		shop_close(&s);
+	}
+}
+
 static void a_monitor_that_fails_turns_no_client_away(void **state)
 {
 	struct shop s = { .has_page = true };
@@ -1038,6 +1060,7 @@ int main(void)
 		cmocka_unit_test(a_page_shows_the_rule_or_entry_that_leads_to_it),
 		cmocka_unit_test(a_backend_that_is_left_recovers_only_if_its_frontend_serves_more),
 		cmocka_unit_test(a_frontends_own_errors_are_an_outage_if_they_replace_successes),
+		cmocka_unit_test(a_page_that_returns_5xx_is_an_outage_if_it_replaces_successes),
 		cmocka_unit_test(a_monitor_that_fails_turns_no_client_away),
 		cmocka_unit_test(the_late_errors_of_a_tarpit_are_no_missing_route),
 		cmocka_unit_test(a_handshake_is_repeated_at_the_bind_that_has_tls),

@@ -40,6 +40,7 @@ struct seen_instance {
 	int64_t astray;
 	int64_t recent_astray;
 	int64_t unrelayed; /* as in struct request_meter_reading */
+	int64_t paged; /* likewise */
 };
 
 /* A frontend or backend in the cluster that is observed. */
@@ -563,6 +564,9 @@ static void history_read_served(struct history_row *const *rows, const struct cl
 	seen->astray += sign * requests_count_errors(&served->previous, &served->last);
 	seen->unrelayed +=
 		sign * requests_increase(&served->previous, &served->last, SERVED_ERRORS);
+	/* One that has also returned a success is a health endpoint. */
+	if (sign < 0 && requests_count_servers(proxy, in_front) == 0 && counts.of[SERVED_GOOD] == 0)
+		seen->paged += requests_count_returned(&served->previous, &served->last);
 	seen->recent_astray += sign * requests_count_errors(first, &served->last);
 }
 
@@ -602,6 +606,7 @@ static void history_add_meters(struct observation *o)
 			.uptime_ms = clock_span_ms(seen->signs.is.uptime_s),
 			.astray = MAX(MIN(seen->astray, seen->recent_astray), 0),
 			.unrelayed = MAX(seen->unrelayed, 0),
+			.paged = seen->paged,
 		};
 		request_meters_add(o->history, o->cluster, proxies[i].index,
 				   seen->is_new ? &reading : NULL);

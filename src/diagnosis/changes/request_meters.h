@@ -108,6 +108,7 @@ struct request_meter_reading {
 	int64_t uptime_ms; /* negative: unknown */
 	int64_t astray; /* see request_series_count() */
 	int64_t unrelayed; /* the 5xx of its frontends that no backend has counted */
+	int64_t paged; /* the 5xx of its backends that do nothing but return one */
 };
 
 /* The meter of a name, or NULL. */

@@ -288,10 +288,11 @@ static void request_meters_share_response_time(struct request_series *series,
 }
 
 /* A 5xx of "http-request return" is a denial, but HAProxy counts it only as intercepted, like a
- * redirect, a cache hit or the response of a monitor-uri. A monitor that fails turns no client away. */
+ * redirect, a cache hit or the response of a monitor-uri. A monitor that fails turns no client away.
+ * A maintenance page fails all of its requests by design, so those count as denials too. */
 static void request_meters_count_returned(struct request_meter *meter,
 					  const struct served_readings *r, int64_t unrelayed,
-					  struct request_increase *more)
+					  int64_t paged, struct request_increase *more)
 {
 	const int64_t *total = r->last.of;
 	if (meter->series.type != HAP_FRONTEND)
@@ -306,7 +307,7 @@ static void request_meters_count_returned(struct request_meter *meter,
 			    requests_increase(&r->previous, &r->last, SERVED_REDIRECTED);
 	const int64_t errors = requests_increase(&r->previous, &r->last, SERVED_ERRORS);
 	more->lost[request_series_index(PROBLEM_REQUESTS_DENIED)] +=
-		MAX(MIN(own, MIN(errors, unrelayed)), 0);
+		MIN(MAX(MIN(own, unrelayed), 0) + paged, errors);
 }
 
 static struct request_increase request_meters_count(struct request_meter *meter,
@@ -316,7 +317,7 @@ static struct request_increase request_meters_count(struct request_meter *meter,
 {
 	const struct served_readings *r = served->readings;
 	struct request_increase more = request_series_count(served, reading->astray);
-	request_meters_count_returned(meter, r, reading->unrelayed, &more);
+	request_meters_count_returned(meter, r, reading->unrelayed, reading->paged, &more);
 	const struct network_proxy *conf = NULL;
 	if (!meter->series.was_brief && requests_increase(&r->previous, &r->last, SERVED_CUT) > 0)
 		conf = network_find_proxy(cluster, served->proxy->instance, meter->name);
@@ -412,7 +413,7 @@ static void request_meters_seed(struct request_meter *meter, const struct served
 	struct served_proxy then = *served;
 	then.readings = &earlier;
 	struct request_increase totals = request_series_count(&then, SERVED_MOST);
-	request_meters_count_returned(meter, &earlier, SERVED_MOST, &totals);
+	request_meters_count_returned(meter, &earlier, SERVED_MOST, 0, &totals);
 	totals.ms = MAX(uptime_ms, 0);
 	if (meter->seen_ms == 0)
 		request_series_seed(&meter->series, &totals, pace);

@@ -60,7 +60,8 @@
 	X(SERVED_QUICKEST_MS, OWN, HAP_RTIME) /* requests_add() keeps the lowest; -1: unknown */ \
 	X(SERVED_SESSION_MS, OWN, HAP_TTIME) \
 	X(SERVED_UPGRADED, SERVERS, HAP_HRSP_1XX) /* when they begin; also "100 Continue" */ \
-	X(SERVED_UPGRADES_ENDED, OWN, HAP_HRSP_1XX)
+	X(SERVED_UPGRADES_ENDED, OWN, HAP_HRSP_1XX) \
+	X(SERVED_SERVERS_BEGUN, SERVERS, HAP_STOT)
 
 #define X(id, whose, column) id,
 enum requests_count { SERVED_COUNTS(X) SERVED_COUNT };

@@ -512,6 +512,21 @@ static int64_t lost_requests_count_released(const struct served_counts *before,
 	return MAX(MIN(excess, before->of[SERVED_DENIED]), 0);
 }
 
+int64_t requests_count_returned(const struct served_counts *before, const struct served_counts *now)
+{
+	static const enum requests_count relayed[SERVED_TERMS] = { SERVED_SERVERS_ERRORS,
+								   SERVED_UNANSWERED,
+								   SERVED_WITHHELD };
+	static const enum requests_count other[SERVED_TERMS] = { SERVED_UNCONNECTED, SERVED_DENIED,
+								 SERVED_LEFT, SERVED_INTERNAL };
+	const int64_t errors = requests_increase(before, now, SERVED_ERRORS) -
+			       lost_requests_add_up(relayed, before, now);
+	/* A server counts a 5xx when it begins, and its backend when it ends, which can be a poll later. */
+	const int64_t unsent = requests_increase(before, now, SERVED_BEGUN) -
+			       requests_increase(before, now, SERVED_SERVERS_BEGUN);
+	return MAX(MIN(errors, unsent) - lost_requests_add_up(other, before, now), 0);
+}
+
 int64_t requests_count_lost(const struct failure_mode *mode, const struct served_proxy *served,
 			    const struct served_counts *before)
 {
@@ -524,6 +539,8 @@ int64_t requests_count_lost(const struct failure_mode *mode, const struct served
 		lost = lost_requests_count_mute(served, before, lost);
 	if (mode->code == PROBLEM_NO_BACKEND)
 		lost -= lost_requests_count_released(before, now);
+	if (mode->code == PROBLEM_ANSWERS_WITHHELD && served->servers > 0)
+		lost += requests_count_returned(before, now);
 	/* When a queue first fills up, the sum gains all of its server's earlier errors. */
 	if (mode->lost[0] == SERVED_QUEUES_FULL)
 		lost = MIN(lost, requests_increase(before, now, SERVED_SERVERS_UNCONNECTED));

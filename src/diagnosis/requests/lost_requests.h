@@ -97,6 +97,10 @@ struct served_proxy {
 int64_t requests_count_lost(const struct failure_mode *mode, const struct served_proxy *served,
 			    const struct served_counts *before);
 
+/* The 5xx of a backend's "http-request return" between two readings. They have no counter. */
+int64_t requests_count_returned(const struct served_counts *before,
+				const struct served_counts *now);
+
 /* How TCP sessions have ended since the previous reading. */
 enum served_ending {
 	SERVED_ENDED_WELL, /* bytes went out, or they were as brief as port checks; also for HTTP */

@@ -390,7 +390,9 @@
 	  "A frontend is returning internal errors: a header does not fit in its buffer, or a " \
 	  "rule is failing.") \
 	X(rule_requests_lost, PROBLEM_ANSWERS_WITHHELD, SEVERITY_CRITICAL, PROBLEM_LOSS, \
-	  "REPLY DENIED", "An HAProxy rule (http-response deny) is blocking responses.") \
+	  "REPLY DENIED", \
+	  "A rule in a backend is blocking responses (http-response deny) or returning 5xx " \
+	  "(http-request return).") \
 	X(rule_requests_lost, PROBLEM_TLS_REFUSED, SEVERITY_CRITICAL, PROBLEM_LOSS, "TLS REFUSED", \
 	  "Failed TLS handshakes have surged, and successful ones have dropped. This is a " \
 	  "warning if many still succeed.") \

@@ -302,13 +302,16 @@ static const char *lost_requests_unit_text(const struct failure_mode *mode,
 	return served->proxy->row->numbers[HAP_HRSP_5XX] < 0 ? "connections" : "requests";
 }
 
-/* Whether most of a frontend's denials are its own error responses. `r` may be NULL. */
-static bool lost_requests_are_returned(const struct served_readings *r)
+/* Whether most of what a proxy's rules have refused got a returned 5xx. `r` may be NULL. */
+static bool lost_requests_are_returned(const struct failure_mode *mode,
+				       const struct served_readings *r)
 {
-	return r != NULL && MIN(r->last.of[SERVED_OWN_PAGES], r->last.of[SERVED_ERRORS]) > 0 &&
-	       (r->last.of[SERVED_DENIED] <= 0 ||
-		MIN(requests_more(r, SERVED_OWN_PAGES), requests_more(r, SERVED_ERRORS)) >
-			requests_more(r, SERVED_DENIED));
+	const enum requests_count denials = mode->lost[0];
+	if (r == NULL || (denials != SERVED_DENIED && denials != SERVED_WITHHELD))
+		return false;
+	return (r->last.of[denials] <= 0 && r->last.of[SERVED_ERRORS] > 0) ||
+	       MIN(requests_more(r, SERVED_OWN_PAGES), requests_more(r, SERVED_ERRORS)) >
+		       requests_more(r, denials);
 }
 
 /* NULL if there is nothing more to say about the problem. */
@@ -332,10 +335,11 @@ static struct problem *lost_requests_add_loss(struct rule_context *ctx,
 		return NULL;
 	if (mode->of == SERVED_WITHOUT_SERVERS)
 		proxy_views_show_rule(ctx, p);
-	if (mode->code == PROBLEM_REQUESTS_DENIED && lost_requests_are_returned(served->readings)) {
+	if (lost_requests_are_returned(mode, served->readings)) {
 		p->statement.why = "an \"http-request return\" rule sent far more 5xx than usual";
-		p->advice.then = rules_manual_step(
-			ctx, "check the frontend's \"http-request return\" rules and their maps");
+		p->advice.then =
+			rules_manual_step(ctx, "check the \"http-request return\" rules, and the "
+					       "routes and maps that lead to them");
 	}
 	for (size_t i = 1; i <= served->servers && loss->level != SEVERITY_INFO; i++)
 		path_relate(ctx->path, p->hop, SERVED_BY,
