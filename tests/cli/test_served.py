@@ -649,16 +649,36 @@ web,BACKEND,UP,1,$good,$good,$good,0,0,0,,,
             with self.subTest(name):
                 self.assertRegex(self.check_denials(*words), f"^CLUSTER {wanted}")
 
-    def test_totals_from_a_stats_file_are_no_recovery(self):
-        """HAProxy 3 can carry its counters over a reload. Its highest rate shows that they are not all new."""
-        path = pathlib.Path(self.folder, "stats")
-        for pid, uptime_s, requests, errors, wanted in ((7, 90000, 900000, 0, "OK"), (7, 90060, 900600, 600, "CRITICAL"),
-                                                        (8, 30, 901200, 1200, "CRITICAL")):
-            counters = f"{requests},{requests},{requests - errors},{errors},20"
-            path.write_text(f"Name: HAProxy\nPid: {pid}\nUptime_sec: {uptime_s}\n\n# pxname,svname,status,type,stot,req_tot,hrsp_2xx,hrsp_5xx,rate_max,\n"
+    def check_totals(self, *polls):
+        """Each poll is a minute later, with a PID, an uptime, the process's own requests, and a backend's requests and errors."""
+        path, state = pathlib.Path(self.folder, "stats"), pathlib.Path(self.folder, "holter/counted")
+        state.unlink(missing_ok=True)
+        for pid, uptime_s, own, requests, errors in polls:
+            counters = f"{requests},{requests},{requests - errors},{errors},10"
+            path.write_text(f"Name: HAProxy\nPid: {pid}\nUptime_sec: {uptime_s}\nCumReq: {own}\n\n"
+                            "# pxname,svname,status,type,stot,req_tot,hrsp_2xx,hrsp_5xx,rate_max,\n"
                             f"web,a,UP,2,{counters},\nweb,BACKEND,UP,1,{counters},\n\n", encoding="utf-8")
-            self.assertRegex(self.check(f"exec:cat {path}"), f"^CLUSTER {wanted}")
-            self.make_older(f"{self.folder}/holter/counted")
+            said = self.check(f"exec:cat {path}")
+            self.make_older(state)
+        return said
+
+    def test_totals_from_a_stats_file_are_no_recovery(self):
+        """HAProxy 3 can carry its counters over a reload."""
+        polls = (7, 90000, 900000, 900000, 0), (7, 90060, 900600, 900600, 600), (8, 30, 300, 901200, 1200)
+        for count, wanted in enumerate(("OK", "CRITICAL", "CRITICAL"), 1):
+            self.assertRegex(self.check_totals(*polls[:count]), f"^CLUSTER {wanted}")
+
+    def test_a_reload_counts_each_failure_once(self):
+        before = (7, 600, 1500, 1500, 300), (7, 660, 2000, 2000, 300)
+        for name, after, wanted in (("kept", (8, 30, 9000, 2500, 300), "OK"),
+                                    ("kept, with a new outage", (8, 30, 200, 2200, 500), "CRITICAL: web: 200 of 200 "),
+                                    ("dumped before the last check", (8, 30, 100, 1900, 300), "OK"),
+                                    ("the same on a stats page", (8, 30, "", 1900, 300), "OK"),
+                                    ("reset", (8, 30, 500, 500, 0), "OK"),
+                                    ("reset, with a new outage", (8, 30, 300, 300, 300), "CRITICAL: .*web: 300 of 300 "),
+                                    ("reset, with more requests than ever", (8, 30, 2500, 2500, 1500), "CRITICAL: web: 1500 of 2500 ")):
+            with self.subTest(name):
+                self.assertRegex(self.check_totals(*before, after), f"^CLUSTER {wanted}")
 
     def check_sessions(self, port, polls, longest_ms=5400000):
         """Returns what a check says of a TCP service. Each of its polls gets the next of these stot, scur, bout and ttime."""

@@ -36,6 +36,7 @@ struct seen_instance {
 	int64_t saved_uptime_ms; /* of a saved answer that is read alone; -1: there will be others */
 	bool is_same_moment; /* this saved answer has the uptime of the last one */
 	bool is_file;
+	int64_t accepted; /* see requests_are_own() */
 	/* The errors of its frontends less those of its backends: in this poll, and recently. */
 	int64_t astray;
 	int64_t recent_astray;
@@ -504,6 +505,9 @@ static void history_begin_instance(struct observation *o, struct seen_instance *
 	seen->comparable = !another && !seen->reloaded;
 	seen->interval_ms = source == NULL ? 0 : source->status.interval_ms;
 	seen->is_file = source != NULL && strcmp(source->kind, "file") == 0;
+	if (info != NULL)
+		seen->accepted = requests_clamp(MAX(info->numbers[HAP_PROCESS_CUMREQ],
+						    info->numbers[HAP_PROCESS_CUMCONNS]));
 	seen->saved_uptime_ms =
 		o->history->single && seen->is_file && uptime > 0 ? clock_span_ms(uptime) : -1;
 	seen->is_same_moment = seen->saved_uptime_ms >= 0 && kept->uptime_s == uptime;
@@ -533,7 +537,7 @@ static void history_read_served(struct history_row *const *rows, const struct cl
 {
 	struct served_readings *served = history_row_served(*rows);
 	const struct served_counts counts = requests_count(proxy, in_front, seen->read_ms);
-	const int64_t before_ms = served->last.ms;
+	const struct served_counts before = served->last;
 	bool again =
 		seen->is_same_moment && counts.of[SERVED_BEGUN] == served->last.of[SERVED_BEGUN];
 	if (seen->reloaded)
@@ -551,12 +555,18 @@ static void history_read_served(struct history_row *const *rows, const struct cl
 		requests_note_start(served, clock_span_ms(seen->signs.is.uptime_s));
 	if (seen->saved_uptime_ms >= 0 && requests_span_ms(served) < 0)
 		requests_count_from_start(served, seen->saved_uptime_ms);
-	/* A process that began after the last reading has counted only new requests. */
-	const int64_t gap_ms = seen->read_ms - before_ms;
-	if (seen->reloaded && !seen->is_file && before_ms >= 0 && gap_ms > 0 &&
-	    gap_ms <= SERVED_OLD_MS && seen->signs.is.uptime_s <= gap_ms / 1000 + 2 &&
-	    requests_fit_uptime(&counts, gap_ms))
-		served->previous.ms = before_ms;
+	/* A process that began after the last reading has either carried on its counters, or counted
+	 * only new requests. One that has loaded older counters cannot be compared. */
+	const int64_t gap_ms = seen->read_ms - before.ms;
+	if (seen->reloaded && !seen->is_file && before.ms >= 0 && gap_ms > 0 &&
+	    gap_ms <= SERVED_OLD_MS && seen->signs.is.uptime_s <= gap_ms / 1000 + 2) {
+		if (requests_are_continued(&before, &counts)) {
+			served->previous = before;
+			served->previous.of[SERVED_OPEN] = 0; /* the former process keeps those */
+		} else if (requests_are_own(&counts, seen->accepted, gap_ms)) {
+			served->previous.ms = before.ms;
+		}
+	}
 
 	const int sign = proxy->row->type == HAP_FRONTEND ? 1 : -1;
 	const struct served_counts *first =
@@ -604,6 +614,7 @@ static void history_add_meters(struct observation *o)
 			.is_file = seen->is_file,
 			.interval_ms = seen->interval_ms,
 			.uptime_ms = clock_span_ms(seen->signs.is.uptime_s),
+			.accepted = seen->accepted,
 			.astray = MAX(MIN(seen->astray, seen->recent_astray), 0),
 			.unrelayed = MAX(seen->unrelayed, 0),
 			.paged = seen->paged,

@@ -106,6 +106,7 @@ struct request_meter_reading {
 	bool is_file;
 	int64_t interval_ms; /* of its polls; 0: unknown */
 	int64_t uptime_ms; /* negative: unknown */
+	int64_t accepted; /* see requests_are_own() */
 	int64_t astray; /* see request_series_count() */
 	int64_t unrelayed; /* the 5xx of its frontends that no backend has counted */
 	int64_t paged; /* the 5xx of its backends that do nothing but return one */

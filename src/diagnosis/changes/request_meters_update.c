@@ -519,9 +519,10 @@ void request_meters_add(struct history *history, const struct cluster *cluster, 
 	if (reading->is_reloaded || meter->rounds == 0)
 		request_meters_note_reload(&meter->signs, own->read_ms);
 	if (own->type == HAP_FRONTEND && history->is_continuous)
-		cache_hits_credit(history, cluster, index,
-				  reading->is_reloaded &&
-					  requests_fit_uptime(&r->last, reading->uptime_ms));
+		cache_hits_credit(
+			history, cluster, index,
+			reading->is_reloaded && r->previous.of[SERVED_BEGUN] == 0 &&
+				requests_are_own(&r->last, reading->accepted, reading->uptime_ms));
 	own->meter.next_round = meter->rounds + 1;
 	own->meter.due_ms = 0;
 	meter->round_ms = MAX(meter->round_ms, r->last.ms);
@@ -549,7 +550,7 @@ void request_meters_add(struct history *history, const struct cluster *cluster, 
 	const int64_t gap_ms = r->last.ms - meter->seen_ms;
 	const bool is_new = !reading->is_file && reading->uptime_ms > 0 &&
 			    reading->uptime_ms < gap_ms && gap_ms <= SERVED_OLD_MS &&
-			    requests_fit_uptime(&r->last, reading->uptime_ms);
+			    requests_are_own(&r->last, reading->accepted, reading->uptime_ms);
 	const bool has_refused =
 		!reading->is_file && request_meters_has_only_refused(meter, r, &more);
 	if (has_refused)

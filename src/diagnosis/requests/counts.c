@@ -374,9 +374,26 @@ void requests_add_server(struct served_readings *backend, struct served_silence 
 	}
 }
 
-bool requests_fit_uptime(const struct served_counts *counts, int64_t uptime_ms)
+bool requests_are_continued(const struct served_counts *before, const struct served_counts *now)
+{
+	static const enum requests_count kept[] = { SERVED_BEGUN,         SERVED_BYTES_OUT,
+						    SERVED_GOOD,          SERVED_REDIRECTED,
+						    SERVED_BLAMED,        SERVED_ERRORS,
+						    SERVED_DENIED,        SERVED_UNCONNECTED,
+						    SERVED_SERVERS_BEGUN, SERVED_SERVERS_ERRORS };
+	bool is_lower = false;
+	for (size_t i = 0; i < ARRAY_SIZE(kept); i++)
+		is_lower |= now->of[kept[i]] < before->of[kept[i]];
+	return !is_lower;
+}
+
+bool requests_are_own(const struct served_counts *counts, int64_t accepted, int64_t uptime_ms)
 {
 	const int64_t peak = counts->of[SERVED_RATE_PEAK];
+	/* HAProxy keeps counting between "show info" and the row, for which a second is allowed. */
+	if (accepted > 0)
+		return counts->of[SERVED_BEGUN] - peak <= accepted;
+	/* The stats page has no "show info", but its peak rate is also the process's own. */
 	return peak < 0 || counts->of[SERVED_BEGUN] / (MAX(uptime_ms, 0) / 1000 + 2) <= 2 * peak;
 }
 

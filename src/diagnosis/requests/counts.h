@@ -185,8 +185,12 @@ void requests_note_start(struct served_readings *readings, int64_t uptime_ms);
 /* Whether HTTP requests have succeeded in the last seconds, with no failure then or since. `readings` may be NULL. */
 bool requests_are_succeeding(const struct served_readings *readings);
 
-/* Whether a process can have counted all of this itself, and not loaded it from a `stats-file`. */
-bool requests_fit_uptime(const struct served_counts *counts, int64_t uptime_ms);
+/* Whether a new process may have carried on a row's counters, as with a `stats-file`: none is lower. */
+bool requests_are_continued(const struct served_counts *before, const struct served_counts *now);
+
+/* Whether a process can have counted all of this itself. `accepted`: its own connections or
+ * requests, whichever are more, which no `stats-file` keeps; 0: unknown. */
+bool requests_are_own(const struct served_counts *counts, int64_t accepted, int64_t uptime_ms);
 
 /* Makes HAProxy's start the first reading, for a saved answer that nothing follows. */
 void requests_count_from_start(struct served_readings *readings, int64_t uptime_ms);
