@@ -591,6 +591,17 @@ class Recorded(Case):
         for _ in range(2):
             self.assertIn("web: 30 of 60 requests failed", self.snapshot("application-errors", "Name: HAProxy"))
 
+    def test_a_single_sample_has_the_share_since_the_start(self):
+        path = pathlib.Path(self.folder, "sample.csv")
+        for requests, errors, percent in (10000, 3100, 31), (10000, 99, None), (30, 9, None):
+            counters = f"{requests},{requests - errors},{errors}"
+            path.write_text(f"# pxname,svname,status,type,stot,hrsp_2xx,hrsp_5xx,\nweb,a,UP,2,{counters},\nweb,BACKEND,UP,1,{counters},\n", encoding="utf-8")
+            cluster = json.loads(run("status", str(path), "--format=json").stdout)["clusters"][0]
+            self.assertEqual(cluster["state"], "ok")
+            self.assertEqual([problem["code"] for problem in cluster["problems"]], ["application-errors"] if percent else [])
+            if percent:
+                self.assertIn(f"requests ({percent}%) have failed since HAProxy started", str(cluster["problems"]))
+
     def play(self, name, polls, items="", has_state=True):
         """Each poll is a minute's PID, requests and errors. Returns what the last check says."""
         totals, path = {}, pathlib.Path(self.folder, name)
@@ -754,7 +765,8 @@ web,BACKEND,UP,1,$good,$good,$good,0,0,0,,,
 
     def test_a_table_without_its_time_leaves_that_open(self):
         self.assertRegex(self.snapshot("application-errors", "# pxname"),
-                         r"Problems: none .* checks skipped in this snapshot: HAProxy client errors \(needs two samples\)")
+                         r"no problems .* info web: 30 of 60 requests \(50%\) have failed since HAProxy started "
+                         r".* checks skipped in this snapshot: HAProxy client errors \(needs two samples\)")
 
     def test_a_replica_answers_the_check_for_the_primary_with_503(self):
         path = f"{self.folder}/answer"

@@ -647,6 +647,37 @@ static void lost_requests_add_length(struct rule_context *ctx, const struct fail
 				  row->proxy, "'s mean session length has changed tenfold");
 }
 
+/* Fewer errors since HAProxy's start may be those of its first seconds. */
+#define TOTAL_ERRORS_LEAST 10
+
+/* One sample does not show when the errors came, so their share is only a notice. */
+static void lost_requests_add_totals(struct rule_context *ctx, const struct failure_mode *mode)
+{
+	if (mode->code != PROBLEM_APPLICATION_ERRORS ||
+	    (ctx->acks != NULL && ctx->acks->is_continuous))
+		return;
+	for (size_t i = 0; i < ctx->haproxy.proxy_count; i++) {
+		const struct served_proxy *served = &ctx->haproxy.proxies[i];
+		const struct served_counts totals =
+			requests_count(served->proxy, served->servers, 0);
+		const int64_t errors = totals.of[SERVED_SERVERS_ERRORS];
+		const int64_t all = MAX(totals.of[SERVED_REQUESTS], errors);
+		/* If nearly all have failed, rule_server_fails() reports that. */
+		if (errors < MAX(TOTAL_ERRORS_LEAST, all / 100) || errors >= all - all / 10)
+			continue;
+		struct problem *p = lost_requests_add_problem(ctx, mode, served, NULL);
+		if (p == NULL)
+			continue;
+		lost_requests_mark_steady(ctx, p, mode);
+		p->statement.some = errors;
+		p->statement.all = all;
+		p->statement.state =
+			rules_text(ctx, "requests (%.2g%%) have failed since HAProxy started",
+				   100.0 * (double)errors / (double)all);
+		p->evidence = proxy_views_evidence(ctx, served->proxy, "failed", errors, all);
+	}
+}
+
 /* Reports each series once, for a HAProxy that has recently lost requests if there is one. */
 void rule_requests_lost(struct rule_context *ctx)
 {
@@ -659,6 +690,7 @@ void rule_requests_lost(struct rule_context *ctx)
 		ctx->uncounted_first =
 			ctx->uncounted++ == 0 ? ctx->skipped_count : ctx->uncounted_first;
 		rules_skip(ctx);
+		lost_requests_add_totals(ctx, mode);
 		return;
 	}
 	const struct served_proxy *proxies = ctx->haproxy.proxies;
