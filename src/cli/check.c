@@ -398,17 +398,19 @@ static void check_append_failing(struct bytes *line, const struct problems *prob
 	bytes_append_string(line, " fail");
 }
 
-/* It also names the first backend that has become far slower. */
+/* It also names the first backend that has become far slower, or whose sessions end early. */
 static void check_append_slow(struct bytes *line, const struct problems *problems)
 {
 	for (size_t i = 0; i < problems->count; i++) {
 		const struct problem *p = &problems->items[i];
-		if (p->id != PROBLEM_ANSWERS_SLOW || p->severity != SEVERITY_INFO ||
+		const bool is_brief = p->id == PROBLEM_ANSWERS_CUT && p->statement.all <= 0;
+		if ((p->id != PROBLEM_ANSWERS_SLOW && !is_brief) || p->severity != SEVERITY_INFO ||
 		    !p->has_no_effect)
 			continue;
 		bytes_append_string(line, "; ");
 		check_append_text(line, p->statement.name);
-		bytes_append_string(line, " has become slow");
+		bytes_append_string(line,
+				    is_brief ? "'s sessions are ending early" : " has become slow");
 		return;
 	}
 }

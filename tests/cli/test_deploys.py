@@ -100,7 +100,7 @@ class Deploys(Case):
         self.do("server-ready", "web/a")
         self.do("server-drain", "web/a")
         self.load()
-        self.assertRegex(self.check(), r"WARNING: server web/a .*\(drain-lost\)")
+        self.assertRegex(self.check(), r"WARNING: server web/a .*it was drained at the last check before an HAProxy reload.*\(drain-lost\)")
 
     def test_a_drained_server_may_be_stopped_again_and_again(self):
         self.assertIn(" OK: ", self.check())

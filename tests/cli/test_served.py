@@ -530,7 +530,7 @@ print(talk.makefile().read().replace(":{self.servers[0].server_address[1]},", ":
         for paths in before, after:
             for path in paths:
                 with socket.create_connection(("127.0.0.1", port)) as client:
-                    client.sendall(f"GET {path} HTTP/1.0\r\n\r\n".encode())
+                    client.sendall(f"GET {path} HTTP/1.1\r\nhost: shop\r\nconnection: close\r\n\r\n".encode())
                     wait_for_end(client)
             said = self.check(f"unix:{self.folder}/socket")
         return said
@@ -553,6 +553,21 @@ print(talk.makefile().read().replace(":{self.servers[0].server_address[1]},", ":
     def test_a_health_endpoint_may_fail(self):
         proxies = f"default_backend health\nbackend health\n    {self.RETURN}\n    http-request return status 200"
         self.assertRegex(self.check_returns(proxies, ["/"] * 100, ["/closed"] * 200), "^CLUSTER OK")
+
+    def test_a_cache_does_not_hide_requests_without_a_route(self):
+        proxies = ("http-request cache-use pages\n    http-response set-header cache-control max-age=600\n    http-response cache-store pages\n"
+                   "    use_backend app if {{ path / }}\nbackend app\n    server a 127.0.0.1:{1}\n"
+                   "cache pages\n    total-max-size 1")
+        said = self.check_returns(proxies, ["/"] * 100, ["/", "/other"] * 50)
+        self.assertEqual(next(csv.DictReader(self.ask("show stat").splitlines()))["cache_hits"], "149")
+        self.assertRegex(said, "CRITICAL: www: 50 of 100 requests refused .*no rule routed them")
+
+    def test_the_5xx_of_a_frontend_with_a_monitor_are_not_checked(self):
+        proxies = f"monitor-uri /up\n    {self.RETURN}\n    {self.APP}"
+        self.assertRegex(self.check_returns(proxies, ["/up"] * 100, ["/up", "/closed"] * 20), "^CLUSTER OK.*denied requests not checked")
+
+    def test_a_monitor_alone_leaves_nothing_unchecked(self):
+        self.assertRegex(self.check_returns(f"monitor-uri /up\n    {self.APP}", ["/up"] * 100, ["/up"] * 20), "^CLUSTER OK(?!.*denied)")
 
     def test_without_an_earlier_reading_there_are_two(self):
         port = self.start(SITUATIONS["no-backend"])
@@ -655,8 +670,8 @@ web,BACKEND,UP,1,$good,$good,$good,0,0,0,,,
     def test_a_first_check_finds_denials_that_have_replaced_the_clients(self):
         for name, words, wanted in (("over open connections", (144000, 100, 0, 0), "CRITICAL: www: .* requests refused"),
                                     ("for most of the hour", (54000, 90000, 0, 40), "CRITICAL: www: .* requests refused"),
-                                    ("a scraper beside clients", (54000, 90000, 15, 40), "OK"),
-                                    ("a scraper on a quiet frontend", (100, 140000, 0, 40), "OK")):
+                                    ("a scraper beside clients", (54000, 90000, 15, 40), "OK(?!.*denied)"),
+                                    ("a scraper on a quiet frontend", (100, 140000, 0, 40), "OK.*denied requests not checked")):
             with self.subTest(name):
                 self.assertRegex(self.check_denials(*words), f"^CLUSTER {wanted}")
 
@@ -721,6 +736,22 @@ web,BACKEND,UP,1,$good,$good,$good,0,0,0,,,
         os.remove(f"{self.folder}/stats/00")
         self.make_older(f"{self.folder}/holter/counted")
         self.assertRegex(self.check_sessions(6379, [(20 + 3 * n, 10, 40, 1500 + 300 * n) for n in range(13)]), "^CLUSTER OK")
+
+    def test_a_periodic_check_notices_websockets_that_close_at_once(self):
+        path = pathlib.Path(self.folder, "stats")
+        for last_open in 1, 200:
+            state = pathlib.Path(self.folder, f"state{last_open}")
+            for minute, open_now in enumerate([200] * 8 + [last_open] * 2):
+                begun = 1000 + 300 * minute
+                rows = "".join(f"web,{name},UP,{kind},{open_now},{begun},{ended},{ended},0,0,\n"
+                               for name, kind, ended in (("a", 2, begun), ("BACKEND", 1, begun - open_now)))
+                path.write_text(f"Name: HAProxy\nPid: 7\nUptime_sec: {600 + 60 * minute}\n\n"
+                                f"# pxname,svname,status,type,scur,stot,req_tot,hrsp_1xx,hrsp_2xx,hrsp_5xx,\n{rows}\n", encoding="utf-8")
+                said = run("check", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=exec:cat {path}", f"--state={state}").stdout
+                state.write_text(state.read_text(encoding="utf-8").replace("\nclocks", "\nno-clocks"), encoding="utf-8")
+                self.make_older(state)
+            self.assertRegex(said, "^CLUSTER OK")
+            self.assertEqual("sessions are ending early" in said, last_open == 1, said)
 
     def test_the_usual_share_survives_a_reload(self):
         self.assertRegex(self.play("same", [(7, 2000, 120), (8, 1000, 60)]), "^CLUSTER OK.*web")

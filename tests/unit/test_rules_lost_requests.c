@@ -673,6 +673,21 @@ static void a_tenfold_change_of_the_session_length_is_a_notice(void **state)
 	}
 }
 
+static void sessions_that_stay_open_are_an_alarm_without_a_cause(void **state)
+{
+	for (int64_t ended = 0; ended <= 30; ended += 30) {
+		struct shop s = { .history = history_new(), .is_tcp = true };
+		for (int poll = 0; poll < 70; poll++) {
+			shop_turn_sessions(&s, 30, poll < 60 ? 30 : ended);
+			shop_poll(&s, 2);
+		}
+		assert_judged(&s.judged, PROBLEM_ANSWERS_STOPPED,
+			      ended == 0 ? SEVERITY_CRITICAL : SEVERITY_OK,
+			      ended == 0 ? "are still open; they usually end sooner" : NULL);
+		shop_close(&s);
+	}
+}
+
 static void empty_connections_may_be_due_to_the_certificate_only_with_tls(void **state)
 {
 	for (int has_tls = 0; has_tls <= 1; has_tls++) {
@@ -1054,6 +1069,7 @@ int main(void)
 		cmocka_unit_test(a_tenfold_response_time_is_a_notice_even_if_it_is_short),
 		cmocka_unit_test(refused_upgrades_are_an_outage_and_a_scanner_beside_them_is_none),
 		cmocka_unit_test(a_tenfold_change_of_the_session_length_is_a_notice),
+		cmocka_unit_test(sessions_that_stay_open_are_an_alarm_without_a_cause),
 		cmocka_unit_test(empty_connections_may_be_due_to_the_certificate_only_with_tls),
 		cmocka_unit_test(a_page_raises_its_alarm_together_with_its_service),
 		cmocka_unit_test(a_page_does_not_wait_for_a_distant_poll),

@@ -81,11 +81,13 @@ static const struct word levels[] = {
 #define JUDGE(X)      X(is_total) X(past_age_ms) X(idle_ms) X(recent_good) X(recent_ms)
 #define SILENCE(X)    X(silence.ms) X(silence.begun) X(silence.answered) X(silence.all)
 
-#define PEER_BAD(X)   X(last.bad[0]) X(last.bad[1]) X(last.bad[2]) X(last.bad[3])
-#define PEER_TIMES(X) X(last.mean_ms) X(slow_ms)
-#define PEER(X)       X(last.requests) PEER_BAD(X) PEER_TIMES(X) X(last.bytes_in) X(last.bytes_out)
-#define DELAY(X)      X(requests) X(ms) X(before_ms) X(span_ms)
-#define PEER_NUMBERS  25
+#define PEER_BAD(X)        X(last.bad[0]) X(last.bad[1]) X(last.bad[2]) X(last.bad[3])
+#define PEER_TIMES(X)      X(last.mean_ms) X(slow_ms)
+#define PEER(X)            X(last.requests) PEER_BAD(X) PEER_TIMES(X) X(last.bytes_in) X(last.bytes_out)
+#define DELAY(X)           X(requests) X(ms) X(before_ms) X(span_ms)
+#define SESSION_SUM(X, of) X(of.open_ms) X(of.ended) X(of.ms)
+#define SESSIONS(X)        SESSION_SUM(X, usual) SESSION_SUM(X, recent) X(changed_ms)
+#define PEER_NUMBERS       25
 
 #define PUT(member) file_put_number(w, (int64_t)item->member);
 #define SET(member) item->member = (__typeof__(item->member))*n++;
@@ -222,6 +224,17 @@ static void file_save_knocks(struct writing *w, const struct request_meter *item
 		file_put_number(w, (int64_t)(item->series.tracks[i].recent_failed + 0.5));
 }
 
+static void file_save_sessions(struct writing *w, const struct request_meter *meter)
+{
+	const struct session_length *item = &meter->series.sessions;
+	if (meter->series.type != HAP_BACKEND || item->usual.open_ms < 1)
+		return;
+	file_begin_line(w, "sessions");
+	file_put_text(w, meter->name);
+	file_put_number(w, meter->seen_ms);
+	SESSIONS(PUT)
+}
+
 static void file_save_meter(struct writing *w, const struct request_meter *item)
 {
 	const struct request_series *series = &item->series;
@@ -241,6 +254,7 @@ static void file_save_meter(struct writing *w, const struct request_meter *item)
 		file_put_judge(w, &series->tracks[i]);
 	}
 	file_save_knocks(w, item);
+	file_save_sessions(w, item);
 }
 
 static void file_save_trail(struct writing *w, const struct history_row *item)
@@ -698,6 +712,21 @@ static bool file_read_knocks(struct reading *r)
 	return true;
 }
 
+/* An earlier release copies this line unchanged, so it counts only if it has the series' time. */
+static bool file_read_sessions(struct reading *r)
+{
+	const int64_t *n = file_read_counts(r, 2, 8);
+	if (n == NULL)
+		return false;
+	struct request_meter *meter =
+		request_meters_find(r->history, HAP_BACKEND, r->line.items[1]);
+	if (meter != NULL && meter->seen_ms == *n++) {
+		struct session_length *item = &meter->series.sessions;
+		SESSIONS(SET)
+	}
+	return true;
+}
+
 static bool file_read_outcomes(struct reading *r)
 {
 	const int64_t *n = file_read_counts(r, 5, 3);
@@ -908,6 +937,7 @@ static void file_read_line(struct reading *r, struct slice line)
 		{ "suspicion", file_read_outlier_sums },
 		{ "delay", file_read_delay },
 		{ "knocks", file_read_knocks },
+		{ "sessions", file_read_sessions },
 	};
 	const struct slice word = slice_before(line, "\t");
 	r->lines++;

@@ -288,7 +288,7 @@ static void request_meters_share_response_time(struct request_series *series,
 }
 
 /* A 5xx of "http-request return" is a denial, but HAProxy counts it only as intercepted, like a
- * redirect, a cache hit or the response of a monitor-uri. A monitor that fails turns no client away.
+ * redirect or the response of a monitor-uri. A monitor that fails turns no client away.
  * A maintenance page fails all of its requests by design, so those count as denials too. */
 static void request_meters_count_returned(struct request_meter *meter,
 					  const struct served_readings *r, int64_t unrelayed,

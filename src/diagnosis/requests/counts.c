@@ -111,6 +111,11 @@ struct served_counts requests_count(const struct cluster_proxy *proxy, size_t in
 				     : counts_sum_servers(proxy - servers, servers, whose, column);
 	}
 	requests_bound(&counts);
+	/* A cache hit is a service's response to a client. */
+	counts.of[SERVED_OWN_PAGES] =
+		MAX(counts.of[SERVED_OWN_PAGES] -
+			    requests_clamp(hap_number(proxy->row, HAP_CACHE_HITS)),
+		    -1);
 	counts.of[SERVED_DROPPED] = counts_dropped(&counts);
 	if (proxy->row->numbers[HAP_HRSP_5XX] < 0) {
 		counts.of[SERVED_REQUESTS] = counts.of[SERVED_BEGUN];

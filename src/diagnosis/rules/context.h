@@ -324,6 +324,7 @@ void transitions_relate_moves(struct rule_context *ctx);
 
 /* Finds frontends and backends, with their counters; before the rules. */
 void lost_requests_prepare(struct rule_context *ctx);
+bool lost_requests_has_unclear_denials(const struct rule_context *ctx);
 
 /* Adds the effect of a node that takes no resources: it is lost, stopped or in standby. */
 void nodes_add_effect(struct rule_context *ctx, struct problem *p, const struct cluster_node *node);

@@ -371,6 +371,11 @@ void rule_drain_lost(struct rule_context *ctx)
 			.why = rules_text(ctx, "an HAProxy %s cleared its %s state", event,
 					  row->was_maint ? "maintenance" : "drain"),
 		};
+		/* Between two checks, a command may have ended it first. */
+		if (!ctx->history->is_continuous)
+			p->statement.why =
+				rules_text(ctx, "it was %s at the last check before an HAProxy %s",
+					   row->was_maint ? "in maintenance" : "drained", event);
 		p->evidence =
 			rules_text(ctx, "haproxy:%s: %s status=\"%s\" after a %s", proxy->instance,
 				   p->subject, text_or(proxy->row->status, "?"), event);

@@ -398,6 +398,30 @@ static bool lost_requests_has_level(const struct request_series *series)
 	return false;
 }
 
+bool lost_requests_has_unclear_denials(const struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->haproxy.proxy_count; i++) {
+		const struct served_proxy *served = &ctx->haproxy.proxies[i];
+		const struct served_readings *r = served->readings;
+		const struct request_meter *meter =
+			served->series == NULL || served->series->type != HAP_FRONTEND
+				? NULL
+				: request_meters_find(ctx->acks, HAP_FRONTEND,
+						      served->proxy->row->proxy);
+		if (meter == NULL || lost_requests_has_level(served->series))
+			continue;
+		const int64_t returned =
+			MIN(requests_more(r, SERVED_OWN_PAGES), requests_more(r, SERVED_ERRORS));
+		/* A running holter knows how many successes were due. */
+		const bool has_only_denied =
+			!served->is_current && returned + requests_more(r, SERVED_DENIED) > 0 &&
+			requests_more(r, SERVED_GOOD) + requests_more(r, SERVED_REDIRECTED) == 0;
+		if (has_only_denied || (meter->answers_itself && returned > 0))
+			return true;
+	}
+	return false;
+}
+
 /* Whether there were requests, and no HAProxy was read twice: what became of them is not known. */
 static bool lost_requests_is_uncounted(const struct rule_context *ctx)
 {
@@ -587,8 +611,17 @@ static void lost_requests_add_verdict(struct rule_context *ctx, const struct fai
 	if (mode->type == HAP_FRONTEND && loss.level == SEVERITY_CRITICAL)
 		p->kind = PROBLEM_LOSS;
 	service_path_count_loss(ctx, p, &loss);
-	if (mode->of == SERVED_HANGING)
-		lost_requests_add_silent(ctx, served, p);
+	if (mode->of != SERVED_HANGING)
+		return;
+	lost_requests_add_silent(ctx, served, p);
+	/* Until some time out, these may also be a client's new pool of long-lived connections. */
+	if (served->proxy->row->numbers[HAP_HRSP_5XX] < 0 && !served->readings->is_timing_out) {
+		p->statement.state =
+			rules_words(ctx, "connections of the last ",
+				    lost_requests_span_text(ctx, loss.span_ms), " are still open");
+		p->statement.why = "they usually end sooner";
+		p->statement.then = NULL;
+	}
 }
 
 static bool lost_requests_has_lost(const struct failure_mode *mode,

@@ -515,6 +515,7 @@ struct problems *problems_end(struct rule_context *ctx)
 	problems->uncounted_first = ctx->uncounted_first;
 	problems->uncounted = ctx->uncounted;
 	problems->has_open_requests = problems_has_open_requests(ctx);
+	problems->has_unclear_denials = lost_requests_has_unclear_denials(ctx);
 	const bool is_first_look = is_recorded || ctx->history == NULL || ctx->history->is_replay;
 	tracker_update(problems, items, is_first_look ? NULL : ctx->history, ctx->now_ms);
 	if (is_recorded)

@@ -147,13 +147,24 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster, bool is_m
 
 #define HOSTS_NAMED 3
 
-static const char *const part_names[UNCHECKED_PART_COUNT] = {
-	"Pacemaker",       "corosync",       "HAProxy",         "file systems",
-	"keepalived",      "haproxy.cfg",    "open requests",   "standbys",
-	"database writes", "units",          "RabbitMQ",        "replication",
-	"certificates",    "corosync links", "fencing history", "agreement between nodes",
-	"node redundancy"
-};
+static const char *const part_names[UNCHECKED_PART_COUNT] = { "Pacemaker",
+							      "corosync",
+							      "HAProxy",
+							      "file systems",
+							      "keepalived",
+							      "haproxy.cfg",
+							      "open requests",
+							      "denied requests",
+							      "standbys",
+							      "database writes",
+							      "units",
+							      "RabbitMQ",
+							      "replication",
+							      "certificates",
+							      "corosync links",
+							      "fencing history",
+							      "agreement between nodes",
+							      "node redundancy" };
 
 /* Whether unread_describe() says all that there is to say about a part. */
 static bool counted_is_explained(const struct cluster *cluster, enum unchecked_part part)

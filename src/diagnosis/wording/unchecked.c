@@ -269,6 +269,7 @@ struct unchecked unchecked_find(const struct cluster *cluster, const struct prob
 	found.parts[UNCHECKED_KEEPALIVED] = unchecked_has_vrrp_host(cluster);
 	found.parts[UNCHECKED_HAPROXY_CONF] = unchecked_has_draft(cluster);
 	found.parts[UNCHECKED_OPEN_REQUESTS] = problems != NULL && problems->has_open_requests;
+	found.parts[UNCHECKED_DENIALS] = problems != NULL && problems->has_unclear_denials;
 	found.parts[UNCHECKED_STANDBYS] = cluster->has_assumed_standbys;
 	found.parts[UNCHECKED_CERTIFICATES] = unchecked_has_certificates(cluster->snapshot);
 	found.parts[UNCHECKED_REPLICATION] = unchecked_has_replication(cluster);
@@ -293,11 +294,11 @@ size_t unchecked_keys(const struct cluster *cluster, const struct problems *prob
 		      const char *keys[static UNCHECKED_PART_COUNT])
 {
 	static const char *const all[UNCHECKED_PART_COUNT] = {
-		"pacemaker",       "corosync",     "haproxy",         "filesystems",
-		"keepalived",      "haproxy-conf", "open-requests",   "standbys",
-		"database-writes", "units",        "rabbitmq",        "replication",
-		"certificates",    "links",        "fencing-history", "node-views",
-		"node-loss"
+		"pacemaker",   "corosync",        "haproxy",       "filesystems",
+		"keepalived",  "haproxy-conf",    "open-requests", "denials",
+		"standbys",    "database-writes", "units",         "rabbitmq",
+		"replication", "certificates",    "links",         "fencing-history",
+		"node-views",  "node-loss"
 	};
 	const struct unchecked found = unchecked_find(cluster, problems);
 	size_t count = 0;

@@ -19,6 +19,7 @@ enum unchecked_part {
 	UNCHECKED_KEEPALIVED,
 	UNCHECKED_HAPROXY_CONF,
 	UNCHECKED_OPEN_REQUESTS,
+	UNCHECKED_DENIALS,
 	UNCHECKED_STANDBYS, /* a dead one may fail a role check just as a working one does */
 	UNCHECKED_WRITES, /* only a database itself knows whether it accepts them */
 	UNCHECKED_UNITS, /* and all else that takes the node reader */
