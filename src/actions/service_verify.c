@@ -19,7 +19,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/needs.h"
-#include "diagnosis/requests/judge.h"
+#include "diagnosis/requests/share_detector.h"
 #include "diagnosis/wording/sentence.h"
 #include "engine/engine.h"
 #include "model/inventory/links.h"
@@ -63,7 +63,7 @@ struct verified_service {
 	bool has_traffic; /* just before the action, or since */
 	bool is_base_fresh; /* `base` was read after the action */
 	struct vec backends; /* const struct cluster_service *, during one tick */
-	struct judge usual; /* knows the errors before the action */
+	struct request_sum usual; /* the requests before the action */
 	struct responses base; /* when the sample began */
 	struct responses last_failure; /* at the last reading with one, or else `base` */
 	int64_t sampled_ms; /* monotonic; 0: it has not begun */
@@ -402,9 +402,11 @@ struct service_verify *service_verify_new(const struct path *path, const struct 
 	VEC_FOREACH (struct verified_service, service, &verify->services) {
 		service_verify_note_member(verify, path->cluster, service);
 		const struct responses before = service_verify_count(path->cluster, service);
-		judge_seed(&service->usual,
-			   (struct judge_sum){ before.failed, before.failed + before.good, 0 },
-			   &(struct judge_policy){ 0 });
+		struct share_detector seeded = { 0 };
+		share_detector_seed(
+			&seeded,
+			(struct request_sum){ before.failed, before.failed + before.good, 0 });
+		service->usual = seeded.verdict.usual;
 	}
 	if (preview != NULL)
 		service_verify_note_blindness(verify, path->cluster, preview);
@@ -547,31 +549,30 @@ static enum service_verify_verdict service_verify_wait(const struct service_veri
 		       : SERVICE_VERIFY_FAILS;
 }
 
-static struct judge_sum service_verify_sum(struct responses from, struct responses to)
+static struct request_sum service_verify_sum(struct responses from, struct responses to)
 {
 	const int64_t failed = to.failed - from.failed;
-	return (struct judge_sum){ failed, failed + to.good - from.good, SAMPLE_MS };
+	return (struct request_sum){ failed, failed + to.good - from.good, SAMPLE_MS };
 }
 
 /* Never usual, even if the counters before the action include the outage that it repairs. */
-static bool service_verify_mostly_fails(struct judge_sum sample)
+static bool service_verify_mostly_fails(struct request_sum sample)
 {
 	return sample.failed >= SAMPLE_LEAST && 2 * sample.failed >= sample.all;
 }
 
 /* Whether the alarm would go off for these requests, and for more than the usual errors. */
 static bool service_verify_is_alarming(const struct cluster *c, const struct verified_service *s,
-				       struct judge_sum sample)
+				       struct request_sum sample)
 {
-	const struct judge_policy policy = {
-		.pace = JUDGE_ONCE,
+	const struct share_rules rules = {
+		.pace = DETECTOR_ONCE,
 		.tolerated = purpose_find_tolerated(c->snapshot->purposes,
 						    c->snapshot->purpose_count, s->name),
 	};
-	struct judge judge = s->usual;
-	judge_add(&judge, sample, &policy);
 	return service_verify_mostly_fails(sample) ||
-	       (judge_is_suspect(&s->usual, sample) && judge_is_alarmed(&judge));
+	       (share_detector_is_hint(s->usual, sample) &&
+		share_detector_grade(s->usual, sample, &rules) >= SEVERITY_WARNING);
 }
 
 static void service_verify_begin_sample(struct verified_service *s, struct responses now)
@@ -597,11 +598,11 @@ static void service_verify_extend_sample(struct verified_service *s, struct resp
 /* Whether a sample is good enough to end early. */
 static bool service_verify_is_clear(const struct verified_service *s, struct responses now)
 {
-	const struct judge_sum sample = service_verify_sum(s->base, now);
+	const struct request_sum sample = service_verify_sum(s->base, now);
 	if (now.good - s->last_failure.good >= (sample.failed == 0 ? SAMPLE_LEAST : CLEAN_LEAST))
 		return true;
 	return sample.all >= NOISY_LEAST && !service_verify_mostly_fails(sample) &&
-	       !judge_is_suspect(&s->usual, sample);
+	       !share_detector_is_hint(s->usual, sample);
 }
 
 /* Watches the responses, unless there is no reason for doubt. */

@@ -13,7 +13,7 @@ static inline void series_feed(struct request_series *series, const struct serve
 	const struct request_increase more = request_series_count(served, 0);
 	series->type = served->proxy->row->type;
 	if (served->readings->previous.ms < 0)
-		request_series_seed(series, &more, JUDGE_PERIODIC);
+		request_series_seed(series, &more, DETECTOR_PERIODIC);
 	else
-		request_series_add(series, &more, JUDGE_PERIODIC);
+		request_series_add(series, &more, DETECTOR_PERIODIC);
 }

@@ -610,36 +610,63 @@ static void the_samples_of_an_earlier_release_continue_its_alarm(void **state)
 		struct history *back = NULL;
 		struct error err;
 		assert_true(file_history_load(text, strlen(text), "x", &back, &err));
-		assert_int_equal(request_meters_get(back, HAP_BACKEND, "app")->series.tracks->level,
-				 before == 0 ? SEVERITY_WARNING : SEVERITY_OK);
+		assert_int_equal(
+			request_meters_get(back, HAP_BACKEND, "app")->series.failures.verdict.level,
+			before == 0 ? SEVERITY_WARNING : SEVERITY_OK);
 		history_free(back);
 	}
 }
 
 /* An earlier release keeps their line while it updates the series. */
-static void knocks_are_read_only_if_they_are_as_new_as_their_series(void **state)
+static void runs_are_read_only_if_they_are_as_new_as_their_series(void **state)
 {
 	for (int is_stale = 0; is_stale <= 1; is_stale++) {
 		struct history *h = history_new();
 		struct request_meter *course = request_meters_get(h, HAP_FRONTEND, "www");
 		course->seen_ms = 5000;
-		course->series.tracks[REQUEST_REFUSALS] =
-			(struct judge){ .usual = { 9, 9, 9000 }, .recent_failed = 9 };
+		struct detector_record record = { .usual = { 9, 9, 9000 },
+						  .recent.failed = 9,
+						  .runs[RUN_FLOOD] = { 7, 8, 6000 } };
+		request_series_restore(&course->series, REQUEST_REFUSALS, &record);
 		size_t len;
 		char *data = saved(h, h, &len);
 		if (is_stale)
-			strstr(data, "knocks\twww\t5000")[strlen("knocks\twww\t")] = '4';
+			strstr(data, "runs\twww\t5000")[strlen("runs\twww\t")] = '4';
 		struct history *back = NULL;
 		struct error err;
 		assert_true(file_history_load(data, len, "one\t%\n", &back, &err));
 		course = request_meters_get(back, HAP_FRONTEND, "www");
-		assert_int_equal(course->series.tracks[REQUEST_REFUSALS].usual.failed, 9);
-		assert_int_equal(course->series.tracks[REQUEST_REFUSALS].recent_failed,
-				 is_stale ? 0 : 9);
+		record = request_series_save(&course->series, REQUEST_REFUSALS);
+		assert_int_equal(record.usual.failed, 9);
+		assert_int_equal(record.recent.failed, is_stale ? 0 : 9);
+		assert_int_equal(record.runs[RUN_FLOOD].failed, is_stale ? 0 : 7);
 		history_free(back);
 		history_free(h);
 		free(data);
 	}
+}
+
+static void an_outage_and_the_port_checks_in_a_file_of_1_1_0_go_on(void **state)
+{
+	static const char text[] =
+		"holter-history\t1\tx\n"
+		"series\twww\tfrontend\tqueue-timeout\tqueue-timeout\t5000\t0\t-1\t0\n"
+		"track\t4\tok\t0\t0\t0\t600\t60000\t0\t900\t90000\t0\t0\t0\t1\t100\t10000\n"
+		"track\t5\tcritical\t1\t0\t0\t600\t60000\t0\t900\t90000\t0\t0\t0\t20\t21\t2000\t40"
+		"\t40\t4000\n"
+		"knocks\twww\t5000\t0\t0\t0\t0\t0\t30\t30\n"
+		"end\t4\n";
+	struct history *back = NULL;
+	struct error err;
+	assert_true(file_history_load(text, strlen(text), "x", &back, &err));
+	const struct request_series *series =
+		&request_meters_get(back, HAP_FRONTEND, "www")->series;
+	assert_int_equal(request_series_verdict(series, 4)->level, SEVERITY_OK);
+	assert_int_equal(request_series_verdict(series, 4)->usual.all, 1000);
+	assert_int_equal(request_series_verdict(series, 5)->level, SEVERITY_CRITICAL);
+	assert_int_equal(request_series_verdict(series, 5)->current.failed, 60);
+	assert_int_equal(request_series_save(series, 5).recent.failed, 30);
+	history_free(back);
 }
 
 static void a_damaged_line_is_reported_and_the_rest_is_used(void **state)
@@ -793,7 +820,8 @@ int main(void)
 		cmocka_unit_test(a_file_gives_back_what_was_saved),
 		cmocka_unit_test(an_older_file_is_read),
 		cmocka_unit_test(the_samples_of_an_earlier_release_continue_its_alarm),
-		cmocka_unit_test(knocks_are_read_only_if_they_are_as_new_as_their_series),
+		cmocka_unit_test(runs_are_read_only_if_they_are_as_new_as_their_series),
+		cmocka_unit_test(an_outage_and_the_port_checks_in_a_file_of_1_1_0_go_on),
 		cmocka_unit_test(a_damaged_line_is_reported_and_the_rest_is_used),
 		cmocka_unit_test(lines_of_a_later_version_are_kept),
 		cmocka_unit_test(states_are_words_and_were_numbers),

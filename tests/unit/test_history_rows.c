@@ -100,10 +100,12 @@ static void check_segments(bool by_file)
 		int64_t at_ms = NOW + moments[i].at_s * 1000;
 		struct cluster *cluster = answering(moments[i].well, moments[i].errors, at_ms);
 		history_observe(h, cluster, at_ms);
-		const struct judge *judges[] = { history_served_proxy(h, cluster, 1).series->tracks,
-						 history_proxy(h, cluster, 0)->trail.judge };
+		const struct share_detector *detectors[] = {
+			&history_served_proxy(h, cluster, 1).series->failures,
+			history_proxy(h, cluster, 0)->trail.detector
+		};
 		for (size_t k = 0; k < (i == 0 ? 1 : 2); k++) {
-			const struct judge_sum sum = judge_segment(judges[k]);
+			const struct request_sum sum = detectors[k]->verdict.current;
 			assert_int_equal(sum.ms, moments[i].span_s * 1000);
 			assert_int_equal(sum.all, moments[i].all_lately);
 			assert_int_equal(sum.failed, moments[i].errors_lately);

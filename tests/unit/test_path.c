@@ -677,11 +677,12 @@ static void the_downtime_of_a_service_is_that_of_its_path(void **state)
 
 static void a_loss_is_over_when_enough_requests_have_succeeded(void **state)
 {
-	struct judge judge = { 0 };
+	struct share_detector detector = { 0 };
 	for (int second = 0; second <= 20; second++) {
-		judge_add(&judge, (struct judge_sum){ second <= 10 ? 3 : 0, 10, 1000 },
-			  &(struct judge_policy){ .pace = JUDGE_PERIODIC });
-		assert_int_equal(judge.past.failed > 0, second >= 15);
+		share_detector_add(&detector,
+				   (struct request_sum){ second <= 10 ? 3 : 0, 10, 1000 },
+				   &(struct share_rules){ .pace = DETECTOR_PERIODIC });
+		assert_int_equal(detector.verdict.past.failed > 0, second >= 15);
 	}
 }
 

@@ -40,8 +40,8 @@ static void add_round(struct recorder *r, struct request_increase round)
 {
 	r->now_ms += POLL_MS;
 	r->meter.round = round;
-	r->meter.ended = (struct judge_sum){ request_series_failed(&round), round.all, 0 };
-	request_series_add(&r->meter.series, &round, JUDGE_CONTINUOUS);
+	r->meter.ended = (struct request_sum){ request_series_failed(&round), round.all, 0 };
+	request_series_add(&r->meter.series, &round, DETECTOR_CONTINUOUS);
 	request_log_add(&r->log, &r->meter, r->now_ms);
 	request_log_tick(&r->log, r->now_ms, read_back, r);
 }

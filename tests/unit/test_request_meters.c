@@ -257,14 +257,14 @@ static void a_periodic_check_reports_what_has_ended(void **state)
 
 static void add_ended(void *user, const struct request_meter *meter)
 {
-	struct judge_sum *sum = user;
+	struct request_sum *sum = user;
 	sum->all += meter->ended.all;
 	sum->failed += meter->ended.failed;
 }
 
 static void a_stream_that_ends_beside_a_hang_was_served(void **state)
 {
-	struct judge_sum sum = { 0 };
+	struct request_sum sum = { 0 };
 	begin(4, 1);
 	watch.history->meter_tap = (struct request_meter_tap){ .round = add_ended, .user = &sum };
 	PLAY(10, .hangs = true);
@@ -280,7 +280,7 @@ static void a_stream_that_ends_beside_a_hang_was_served(void **state)
 
 static void requests_that_hang_at_a_reload_count_as_failed(void **state)
 {
-	struct judge_sum sum = { 0 };
+	struct request_sum sum = { 0 };
 	begin(4, 1);
 	watch.history->meter_tap = (struct request_meter_tap){ .round = add_ended, .user = &sum };
 	PLAY(10, .hangs = true);

@@ -169,7 +169,7 @@ static void a_loss_has_ended_when_several_more_would_have_failed(void **state)
 		b.rows[0].numbers[HAP_HRSP_5XX] += rows[i].failed;
 		numbers[HAP_BOUT] += 1000;
 		backend_read(&b, 11000 + rows[i].after_ms, true);
-		assert_int_equal(!judge_is_alarmed(b.series.tracks), rows[i].has_recovered);
+		assert_int_equal(!request_series_is_failing(&b.series), rows[i].has_recovered);
 	}
 }
 
@@ -252,7 +252,7 @@ static void a_loss_is_total_if_nearly_all_requests_have_failed_for_two_seconds(v
 		backend_read(&b, 31000 + rows[i].after_ms, true);
 		const struct served_loss loss =
 			request_series_loss(&b.series, requests_mode_find(PROBLEM_QUEUE_TIMEOUT));
-		assert_int_equal(judge_segment(b.series.tracks).failed, rows[i].refused);
+		assert_int_equal(b.series.failures.verdict.current.failed, rows[i].refused);
 		assert_int_equal(loss.is_total, rows[i].is_total);
 		assert_int_equal(loss.level, rows[i].level);
 	}
@@ -274,8 +274,8 @@ static void a_loss_is_total_only_if_it_is_in_each_haproxy_with_requests(void **s
 		struct request_series series = { .type = HAP_BACKEND };
 		struct request_increase sum = *rows[i].first;
 		request_series_merge(&sum, rows[i].second);
-		request_series_add(&series, &sum, JUDGE_CONTINUOUS);
-		assert_int_equal(series.tracks->is_total, rows[i].is_total);
+		request_series_add(&series, &sum, DETECTOR_CONTINUOUS);
+		assert_int_equal(series.failures.verdict.is_total, rows[i].is_total);
 	}
 }
 

@@ -393,15 +393,16 @@ static void frequent_checks_notice_lasting_failures_beside_steady_successes(void
 	shop_close(&s);
 }
 
-static void a_flood_of_failed_handshakes_needs_no_history(void **state)
+static void failed_handshakes_without_any_success_are_unknown(void **state)
 {
 	static const struct {
 		int64_t rate, uptime_s;
 		enum severity severity;
 	} rows[] = {
-		{ 10, 15, SEVERITY_CRITICAL }, { 10, 420, SEVERITY_CRITICAL },
-		{ 10, 3600, SEVERITY_OK }, /* a standby's port checks */
-		{ 3, 100, SEVERITY_OK },       { 3, 420, SEVERITY_OK },
+		{ 10, 15, SEVERITY_UNKNOWN },   { 10, 420, SEVERITY_UNKNOWN },
+		{ 10, 3600, SEVERITY_UNKNOWN }, { 3, 100, SEVERITY_UNKNOWN },
+		{ 1, 3600, SEVERITY_INFO }, /* a standby's port checks */
+		{ 1, 10, SEVERITY_OK },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct shop s = { .history = history_new(),
@@ -410,20 +411,26 @@ static void a_flood_of_failed_handshakes_needs_no_history(void **state)
 		s.numbers[FRONTEND][HAP_TLS_FAILURES] = rows[i].rate * rows[i].uptime_s;
 		shop_poll(&s, 0);
 		shop_poll(&s, 2);
-		assert_judged(&s.judged, PROBLEM_TLS_REFUSED, rows[i].severity, NULL);
+		const struct problem *p = assert_judged(&s.judged, PROBLEM_TLS_REFUSED,
+							rows[i].severity, "none has succeeded");
+		assert_true(p == NULL || p->statement.why == NULL);
 		shop_close(&s);
 	}
 }
 
-static void the_port_checks_of_a_new_standby_do_not_stay_critical(void **state)
+static void the_port_checks_of_a_new_standby_are_unknown_until_a_client_succeeds(void **state)
 {
-	struct shop s = { .history = history_new(), .started_s = -15, .knocks = 10 };
+	struct shop s = {
+		.history = history_new(), .started_s = -15, .knocks = 10, .has_tls = true
+	};
 	s.numbers[FRONTEND][HAP_TLS_FAILURES] = 150;
 	shop_poll(&s, 0);
-	shop_play(&s, 200, 0, 0);
-	assert_judged(&s.judged, PROBLEM_TLS_REFUSED, SEVERITY_CRITICAL, NULL);
-	shop_play(&s, 150, 0, 0);
-	assert_in_range(shop_play(&s, 300, 0, 0), SEVERITY_OK, SEVERITY_INFO);
+	assert_int_equal(shop_play(&s, 400, 0, 0), SEVERITY_UNKNOWN);
+	assert_judged(&s.judged, PROBLEM_TLS_REFUSED, SEVERITY_UNKNOWN, NULL);
+	shop_play(&s, 1, SERVERS, 0);
+	assert_no_problem(&s.judged, "tls-refused");
+	shop_play(&s, 3, 0, 0); /* the hold of its incident */
+	assert_int_equal(shop_play(&s, 300, 0, 0), SEVERITY_OK);
 	shop_close(&s);
 }
 
@@ -432,10 +439,10 @@ static void an_upgrade_keeps_a_tls_outage(void **state)
 	for (int64_t failed = 0; failed <= 360; failed += 360) {
 		struct shop s = { .has_tls = true };
 		shop_open(&s);
-		struct judge *tracks =
-			request_meters_get(s.history, HAP_FRONTEND, "shop")->series.tracks;
+		struct request_series *series =
+			&request_meters_get(s.history, HAP_FRONTEND, "shop")->series;
 		for (size_t i = REQUEST_BACKEND_TRACKS; i < REQUEST_TRACKS; i++)
-			tracks[i] = (struct judge){ 0 };
+			request_series_restore(series, i, &(struct detector_record){ 0 });
 		s.numbers[FRONTEND][HAP_TLS_FAILURES] += failed / 6;
 		shop_poll(&s, 60);
 		assert_judged(&s.judged, PROBLEM_TLS_REFUSED,
@@ -716,10 +723,10 @@ static void a_page_raises_its_alarm_together_with_its_service(void **state)
 		shop_divert(&s, 1, rows[i][0], MAX(42 - rows[i][0], 15));
 		const enum severity first = rows[i][0] < 21 ? SEVERITY_CRITICAL : SEVERITY_OK;
 		assert_judged(&s.judged, PROBLEM_BACKEND_WITHOUT_SERVERS, first, NULL);
-		assert_int_equal(
-			request_meters_find(s.history, HAP_BACKEND, "shop")->series.tracks->level ==
-				SEVERITY_CRITICAL,
-			first == SEVERITY_CRITICAL);
+		assert_int_equal(request_meters_find(s.history, HAP_BACKEND, "shop")
+						 ->series.failures.verdict.level ==
+					 SEVERITY_CRITICAL,
+				 first == SEVERITY_CRITICAL);
 		shop_divert(&s, 1, rows[i][1], 42);
 		assert_judged(&s.judged, PROBLEM_BACKEND_WITHOUT_SERVERS, SEVERITY_CRITICAL,
 			      rows[i][1] == 0 ? "requests for shop" : "the backend has no servers");
@@ -803,12 +810,13 @@ static void a_backend_that_is_left_recovers_only_if_its_frontend_serves_more(voi
 		shop_open(&s);
 		shop_apologize(&s, 30, MAX(rows[i].before, 12), 0);
 		shop_apologize(&s, 10, rows[i].before, 12);
-		const struct judge *judge =
-			request_meters_find(s.history, HAP_BACKEND, "page")->series.tracks;
-		assert_int_equal(judge->level, SEVERITY_CRITICAL);
+		const struct request_verdict *verdict =
+			&request_meters_find(s.history, HAP_BACKEND, "page")
+				 ->series.failures.verdict;
+		assert_int_equal(verdict->level, SEVERITY_CRITICAL);
 		assert_service(&s, rows[i].before == 0 ? HOP_DOWN : HOP_OK, HOP_SERVICE);
 		shop_intercept(&s, 10, rows[i].after, HAP_HRSP_5XX, rows[i].refused);
-		assert_int_equal(judge->level, rows[i].is_over ? SEVERITY_OK : SEVERITY_CRITICAL);
+		assert_int_equal(verdict->level, rows[i].is_over ? SEVERITY_OK : SEVERITY_CRITICAL);
 		assert_int_equal(s.judged.problems->verdict == SEVERITY_OK, rows[i].is_over);
 		shop_close(&s);
 	}
@@ -1055,8 +1063,9 @@ int main(void)
 		cmocka_unit_test(a_dip_in_handshakes_counts_once_it_has_outlasted_a_scan),
 		cmocka_unit_test(port_checks_and_a_scan_are_no_outage_when_the_clients_have_left),
 		cmocka_unit_test(frequent_checks_notice_lasting_failures_beside_steady_successes),
-		cmocka_unit_test(a_flood_of_failed_handshakes_needs_no_history),
-		cmocka_unit_test(the_port_checks_of_a_new_standby_do_not_stay_critical),
+		cmocka_unit_test(failed_handshakes_without_any_success_are_unknown),
+		cmocka_unit_test(
+			the_port_checks_of_a_new_standby_are_unknown_until_a_client_succeeds),
 		cmocka_unit_test(an_upgrade_keeps_a_tls_outage),
 		cmocka_unit_test(a_tls_outage_spares_a_service_of_another_mode),
 		cmocka_unit_test(one_fault_that_is_counted_in_two_ways_is_one_steady_outage),

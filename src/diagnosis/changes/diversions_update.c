@@ -29,12 +29,12 @@
 /* A frontend's successes have risen if they are so many standard deviations, and a quarter, more. */
 #define RISE_DEVIATIONS 4
 
-/* The track that has an outage, or NULL. */
-static const struct judge *diversions_find_outage(const struct request_series *series)
+/* The verdict that has an outage, or NULL. */
+static const struct request_verdict *diversions_find_outage(const struct request_series *series)
 {
 	for (size_t i = REQUEST_TRACKS; series != NULL && i-- > 0;) {
-		if (series->tracks[i].level == SEVERITY_CRITICAL)
-			return &series->tracks[i];
+		if (request_series_verdict(series, i)->level == SEVERITY_CRITICAL)
+			return request_series_verdict(series, i);
 	}
 	return NULL;
 }
@@ -55,17 +55,17 @@ bool diversions_may_cut_off(const struct history *history, const struct request_
 	/* A listen section's clients pass no other frontend. */
 	const struct request_meter *own = request_meters_find(history, HAP_FRONTEND, service->name);
 	if (own != NULL)
-		return judge_has_onset(&own->series.tracks[REQUEST_REFUSALS]);
+		return request_series_all_refusals(&own->series)->has_onset;
 	return history->sink.onset_turn > 0 && history->sink.onset_turn + 1 >= history->turn;
 }
 
 bool diversions_is_left(const struct history *history, const struct request_meter *page)
 {
-	const struct judge *judge = page->series.tracks;
-	const struct judge_sum sum = judge_segment(judge);
-	const double rate = (double)sum.all / (double)MAX(sum.ms - judge->idle_ms, 1);
-	return history->sink.meter == page && history->sink.has_takers &&
-	       judge->idle_ms >= LEFT_MS && rate * (double)judge->idle_ms >= MISSING_LEAST;
+	const int64_t idle_ms = page->series.failures.verdict.idle_ms;
+	const struct request_sum sum = page->series.failures.verdict.current;
+	const double rate = (double)sum.all / (double)MAX(sum.ms - idle_ms, 1);
+	return history->sink.meter == page && history->sink.has_takers && idle_ms >= LEFT_MS &&
+	       rate * (double)idle_ms >= MISSING_LEAST;
 }
 
 /* The frontend whose errors in the last round come closest to a backend's, or NULL. */
@@ -88,10 +88,10 @@ bool diversions_follow_exit(const struct history *history, struct request_meter 
 	const struct request_increase *round = &backend->round;
 	const int64_t failed = request_series_failed(round);
 	/* A reload discards the counts of a poll, so the next ones would seem to be a rise. */
-	if (!judge_is_alarmed(backend->series.tracks) || round->is_hanging ||
+	if (!request_series_is_failing(&backend->series) || round->is_hanging ||
 	    request_series_is_diverted(&backend->series) ||
 	    backend->signs.reloaded_ms > backend->signs.read_ms) {
-		if (judge_is_alarmed(backend->series.tracks) && e->frontend != NULL) {
+		if (request_series_is_failing(&backend->series) && e->frontend != NULL) {
 			e->counted = e->frontend->successes;
 			e->idle_ms = 0;
 		} else {
@@ -156,10 +156,12 @@ static bool diversions_is_behind(const struct diversion_sink *sink, const struct
 }
 
 /* Whether a backend with servers is like a page: holter has seen it idle, and then only fail. */
-static bool diversions_is_sudden(const struct request_meter *backend, const struct judge *outage)
+static bool diversions_is_sudden(const struct request_meter *backend,
+				 const struct request_verdict *outage)
 {
-	return outage == backend->series.tracks && outage->is_total && outage->usual.all == 0 &&
-	       outage->recent_good < 1 && outage->recent_ms >= LEFT_MS;
+	return outage == &backend->series.failures.verdict && outage->is_total &&
+	       outage->usual.all == 0 && backend->series.successes.good < 1 &&
+	       backend->series.successes.ms >= LEFT_MS;
 }
 
 void diversions_note_sink(struct history *history, struct request_meter *meter,
@@ -167,17 +169,17 @@ void diversions_note_sink(struct history *history, struct request_meter *meter,
 			  bool has_servers, bool is_error_page)
 {
 	struct diversion_sink *sink = &history->sink;
-	const struct judge *refusals = &meter->series.tracks[REQUEST_REFUSALS];
-	if (!judge_is_alarmed(refusals) && judge_has_onset(refusals))
+	const struct shortfall_detector *refusals = request_series_all_refusals(&meter->series);
+	if (!request_verdict_is_alarm(&refusals->verdict) && refusals->has_onset)
 		sink->onset_turn = history->turn;
-	const struct judge *outage = diversions_find_outage(
+	const struct request_verdict *outage = diversions_find_outage(
 		is_error_page ? request_meters_find_strays(history, meter->name) : &meter->series);
 	if (outage == NULL || (has_servers && !diversions_is_sudden(meter, outage))) {
 		if (sink->meter == meter)
 			sink->meter = NULL;
 		return;
 	}
-	const int64_t span_ms = judge_segment(outage).ms;
+	const int64_t span_ms = outage->current.ms;
 	if (sink->meter != meter && diversions_has_sink(history) && sink->span_ms <= span_ms)
 		return;
 	if (sink->meter != meter && history->is_continuous)
@@ -203,9 +205,8 @@ void diversions_note_sink(struct history *history, struct request_meter *meter,
 static bool diversions_follow_lull(struct request_meter *service)
 {
 	struct diversion_lull *lull = &service->lull;
-	const struct judge *judge = service->series.tracks;
 	if (lull->ms == 0)
-		lull->rate = judge->recent_good / MAX(judge->recent_ms, 1);
+		lull->rate = recent_requests_expect(&service->series.successes, 1);
 	const double expected = lull->rate * (double)service->round.ms;
 	if (2 * (double)service->round.all >= expected) {
 		*lull = (struct diversion_lull){ 0 };
@@ -224,9 +225,8 @@ static bool diversions_is_proven(const struct request_meter *service)
 	const double got = expected - lull->missing;
 	if (service->signs.reloaded_ms > service->signs.read_ms && lull->ms <= service->round.ms)
 		return false;
-	/* A log-likelihood ratio, which is the number of missing requests if none has come. */
-	return lull->missing + got * log(MAX(got, 1) / expected) >= MISSING_LEAST &&
-	       service->series.tracks->recent_good >= MISSING_LEAST;
+	return request_sum_surprise(got, expected) >= MISSING_LEAST &&
+	       service->series.successes.good >= MISSING_LEAST;
 }
 
 /* Whether a service's lull began with an outage that has lasted for `span_ms`. */
@@ -238,7 +238,7 @@ static bool diversions_is_victim(const struct request_meter *service, int64_t sp
 	/* Either may have been judged a round earlier, and a round has both states. */
 	const double slack_ms = 2 * (double)service->round.ms;
 	const double early_ms = (double)(lull->ms - span_ms);
-	return diversions_is_proven(service) && !judge_is_alarmed(service->series.tracks) &&
+	return diversions_is_proven(service) && !request_series_is_failing(&service->series) &&
 	       early_ms <= slack_ms + EARLY_GAPS / lull->rate && -early_ms <= slack_ms + LATE_MS;
 }
 
@@ -266,8 +266,8 @@ static bool diversions_is_refused(const struct history *history,
 	    diversions_is_sink(history, service->name) ||
 	    request_series_is_diverted(&service->series))
 		return false;
-	const struct judge *outage = diversions_find_outage(&own->series);
-	return outage != NULL && diversions_is_victim(service, judge_segment(outage).ms);
+	const struct request_verdict *outage = diversions_find_outage(&own->series);
+	return outage != NULL && diversions_is_victim(service, outage->current.ms);
 }
 
 bool diversions_charge(struct history *history, struct request_meter *service,
@@ -297,7 +297,7 @@ bool diversions_charge(struct history *history, struct request_meter *service,
 	lull->is_charged = true;
 	if (!is_refused)
 		history->sink.has_takers = false;
-	service->ended = judge_plus(service->ended, (struct judge_sum){ lost, lost, 0 });
+	service->ended = request_sum_plus(service->ended, (struct request_sum){ lost, lost, 0 });
 	const int64_t uncounted = history->sink.has_servers && !is_refused ? 0 : lost;
 	service->diverted = requests_clamp(service->diverted + uncounted);
 	service->recent += (double)uncounted;

@@ -116,29 +116,21 @@ bool extra_poll_for_requests(const struct served_proxy *backend)
 	       extra_poll_awaits_bytes(backend);
 }
 
-/* Whether this run has yet to see a critical share. The fault may have ended since the last. */
-static bool extra_poll_is_unconfirmed(const struct served_proxy *backend)
-{
-	const struct judge *judge = backend->series->tracks;
-	const struct served_readings *r = backend->readings;
-	const struct series *shares = &backend->series->shares;
-	if (judge->level != SEVERITY_CRITICAL || r == NULL || shares->count == 0)
-		return false;
-	const double latest = series_at(shares, shares->count - 1) / 1000.0;
-	return !extra_poll_has_looked_twice(r) || latest < judge_ratio(judge_segment(judge)) / 2;
-}
-
 static bool extra_poll_for_servers(const struct history *history, const struct cluster *cluster,
 				   const struct cluster_service *service)
 {
 	struct outlier_server *readings[PEERS_MAX];
-	if (cluster->proxies[service->backend_row].row->numbers[HAP_RATE] <= 0)
-		return false;
+	const int64_t *numbers = cluster->proxies[service->backend_row].row->numbers;
 	const struct served_proxy served =
 		history_served_proxy(history, cluster, service->backend_row);
-	if (served.series != NULL &&
-	    (judge_is_undecided(served.series->tracks) || extra_poll_is_unconfirmed(&served)))
+	/* With less than a request a second, HAProxy's rate is 0 most of the time. */
+	const bool has_clients =
+		numbers[HAP_RATE] > 0 ||
+		(numbers[HAP_LASTSESS] >= 0 && numbers[HAP_LASTSESS] <= SERVED_PAUSE_MS / 1000);
+	if (has_clients && served.series != NULL && served.series->failures.verdict.is_undecided)
 		return true;
+	if (numbers[HAP_RATE] <= 0)
+		return false;
 	const struct outlier_group group = history_peers(history, cluster, service, readings);
 	for (size_t i = 0; i < group.count; i++) {
 		if (outliers_find(&group, i).verdict == OUTLIER_UNDECIDED)
@@ -161,11 +153,12 @@ static bool extra_poll_for_frontends(const struct history *history, const struct
 		const struct served_proxy served = history_served_proxy(history, cluster, i);
 		if (served.series == NULL)
 			continue;
-		if (judge_may_turn_total(&served.series->tracks[REQUEST_REFUSALS]))
-			return true;
 		for (size_t k = 1; k < REQUEST_TRACKS; k++) {
-			if (judge_is_alarmed(&served.series->tracks[k]) &&
-			    !extra_poll_has_looked_twice(served.readings))
+			const struct request_verdict *verdict =
+				request_series_verdict(served.series, k);
+			if (verdict->is_undecided ||
+			    (request_verdict_is_alarm(verdict) &&
+			     !extra_poll_has_looked_twice(served.readings)))
 				return true;
 		}
 	}
@@ -205,7 +198,7 @@ static bool extra_poll_for_page(const struct history *history, const struct serv
 	if (backend->series == NULL || backend->servers > 0 ||
 	    !diversions_is_sink(history, backend->proxy->row->proxy) || !history->sink.has_takers)
 		return false;
-	const int64_t idle_ms = backend->series->tracks->idle_ms;
+	const int64_t idle_ms = backend->series->failures.verdict.idle_ms;
 	return !extra_poll_has_looked_twice(backend->readings) ||
 	       (idle_ms > 0 && idle_ms < SERVED_PAUSE_MS);
 }

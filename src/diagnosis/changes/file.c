@@ -8,6 +8,7 @@
 #include "diagnosis/changes/history.h"
 
 #include <inttypes.h>
+#include <math.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -78,7 +79,7 @@ static const struct word levels[] = {
 #define DRAINED(X)    X(drained_ms) X(readied_ms)
 #define TRAIL(X)      X(trail.failures) X(trail.lost) X(trail.served)
 #define METER(X)      X(seen_ms) X(series.alarm_ms) X(series.response_ms) X(series.was_brief)
-#define JUDGE(X)      X(is_total) X(past_age_ms) X(idle_ms) X(recent_good) X(recent_ms)
+#define RECORD(X)     X(is_total) X(past_age_ms) X(idle_ms) X(recent.good) X(recent.ms)
 #define SILENCE(X)    X(silence.ms) X(silence.begun) X(silence.answered) X(silence.all)
 
 #define PEER_BAD(X)        X(last.bad[0]) X(last.bad[1]) X(last.bad[2]) X(last.bad[3])
@@ -185,15 +186,15 @@ static void file_save_row(struct writing *w, const struct history_row *item)
 	file_put_number(w, item->drain_lost_ms);
 }
 
-static void file_put_sum(struct writing *w, struct judge_sum sum)
+static void file_put_sum(struct writing *w, struct request_sum sum)
 {
 	fprintf(w->out, "\t%" PRId64 "\t%" PRId64 "\t%" PRId64, sum.failed, sum.all, sum.ms);
 }
 
-static void file_put_judge(struct writing *w, const struct judge *item)
+static void file_put_record(struct writing *w, const struct detector_record *item)
 {
 	file_put_word(w, levels, (int)item->level);
-	JUDGE(PUT)
+	RECORD(PUT)
 	file_put_sum(w, item->usual);
 	file_put_sum(w, item->past);
 	for (size_t i = 0; i < item->count; i++)
@@ -208,20 +209,33 @@ static void file_save_delay(struct writing *w, const struct served_delay *item)
 	DELAY(PUT)
 }
 
-static bool file_is_blank(const struct judge *judge)
+/* NULL adds nothing. */
+static void file_put_detector(struct writing *w, const struct share_detector *detector)
 {
-	return judge->count == 0 && judge->usual.all + judge->past.all == 0;
+	if (detector == NULL)
+		return;
+	const struct detector_record record = share_detector_save(detector);
+	file_put_record(w, &record);
 }
 
-static void file_save_knocks(struct writing *w, const struct request_meter *item)
+static void file_save_track(struct writing *w, const struct request_meter *meter, size_t track)
 {
-	if (item->series.tracks[REQUEST_REFUSALS].recent_failed < 1)
+	const struct detector_record record = request_series_save(&meter->series, track);
+	file_begin_line(w, "track"); /* of the series above */
+	file_put_number(w, (int64_t)track);
+	file_put_record(w, &record);
+	int64_t refusals = llround(record.recent.failed);
+	for (size_t i = 0; i < DETECTOR_RUNS; i++)
+		refusals += record.runs[i].failed;
+	if (refusals == 0)
 		return;
-	file_begin_line(w, "knocks");
-	file_put_text(w, item->name);
-	file_put_number(w, item->seen_ms);
-	for (size_t i = 0; i < REQUEST_TRACKS; i++)
-		file_put_number(w, (int64_t)(item->series.tracks[i].recent_failed + 0.5));
+	file_begin_line(w, "runs");
+	file_put_text(w, meter->name);
+	file_put_number(w, meter->seen_ms);
+	file_put_number(w, (int64_t)track);
+	file_put_number(w, llround(record.recent.failed));
+	for (size_t i = 0; i < DETECTOR_RUNS; i++)
+		file_put_sum(w, record.runs[i]);
 }
 
 static void file_save_sessions(struct writing *w, const struct request_meter *meter)
@@ -238,7 +252,8 @@ static void file_save_sessions(struct writing *w, const struct request_meter *me
 static void file_save_meter(struct writing *w, const struct request_meter *item)
 {
 	const struct request_series *series = &item->series;
-	if (file_is_blank(series->tracks) && file_is_blank(&series->tracks[REQUEST_REFUSALS]))
+	if (request_verdict_is_blank(&series->failures.verdict) &&
+	    request_verdict_is_blank(&request_series_all_refusals(series)->verdict))
 		return;
 	file_begin_line(w, "series");
 	file_put_text(w, item->name);
@@ -247,13 +262,10 @@ static void file_save_meter(struct writing *w, const struct request_meter *item)
 	file_put_text(w, problem_code_name(requests_mode_at(series->past)->code));
 	METER(PUT)
 	file_save_delay(w, &series->delay);
-	const int tracks = series->type == HAP_FRONTEND ? REQUEST_TRACKS : REQUEST_BACKEND_TRACKS;
-	for (int i = 0; i < tracks; i++) {
-		file_begin_line(w, "track"); /* of the series above */
-		file_put_number(w, i);
-		file_put_judge(w, &series->tracks[i]);
-	}
-	file_save_knocks(w, item);
+	const size_t tracks =
+		series->type == HAP_FRONTEND ? REQUEST_TRACKS : REQUEST_BACKEND_TRACKS;
+	for (size_t i = 0; i < tracks; i++)
+		file_save_track(w, item, i);
 	file_save_sessions(w, item);
 }
 
@@ -263,8 +275,7 @@ static void file_save_trail(struct writing *w, const struct history_row *item)
 		return;
 	file_begin_row(w, "outcomes", item);
 	TRAIL(PUT)
-	if (item->trail.judge != NULL)
-		file_put_judge(w, item->trail.judge);
+	file_put_detector(w, item->trail.detector);
 }
 
 static void file_save_silence(struct writing *w, const struct history_row *item)
@@ -278,14 +289,13 @@ static void file_save_silence(struct writing *w, const struct history_row *item)
 static void file_save_outlier_sums(struct writing *w, const struct history_row *row, int fault)
 {
 	const struct outlier_track *item = &row->peer->tracks[fault];
-	if (item->judge == NULL && item->shared.all == 0)
+	if (item->detector == NULL && item->shared.all == 0)
 		return;
 	file_begin_row(w, "suspicion", row);
 	file_put_number(w, fault);
 	file_put_number(w, item->is_proven);
 	file_put_sum(w, item->shared);
-	if (item->judge != NULL)
-		file_put_judge(w, item->judge);
+	file_put_detector(w, item->detector);
 }
 
 static void file_save_peer(struct writing *w, const struct history_row *row)
@@ -601,33 +611,44 @@ static const int64_t *file_read_counts(struct reading *r, size_t first, size_t c
 	return r->numbers;
 }
 
-static bool file_read_sum(struct reading *r, size_t first, struct judge_sum *sum)
+static bool file_read_sum(struct reading *r, size_t first, struct request_sum *sum)
 {
 	const int64_t *n = file_read_counts(r, first, 3);
 	if (n == NULL || n[0] > n[1])
 		return false;
-	*sum = (struct judge_sum){ n[0], n[1], n[2] };
+	*sum = (struct request_sum){ n[0], n[1], n[2] };
 	return true;
 }
 
-/* Reads the rest of a line. `out` is unchanged if that is damaged. */
-static bool file_read_judge(struct reading *r, size_t first, struct judge *out)
+/* Reads the rest of a line. */
+static bool file_read_record(struct reading *r, size_t first, struct detector_record *item)
 {
-	struct judge *item = &(struct judge){ 0 };
+	*item = (struct detector_record){ 0 };
 	const int64_t *n = file_read_counts(r, first + 1, 5);
 	int level;
 	if (n == NULL || !file_read_word(r->line.items[first], levels, ARRAY_SIZE(levels), &level))
 		return false;
 	item->level = (enum severity)level;
-	JUDGE(SET)
+	RECORD(SET)
 	if (!file_read_sum(r, first + 6, &item->usual) || !file_read_sum(r, first + 9, &item->past))
 		return false;
 	for (size_t at = first + 12; at < r->line.count; at += 3) {
-		if (item->count == JUDGE_SLICES ||
+		if (item->count == DETECTOR_SLICES ||
 		    !file_read_sum(r, at, &item->slices[item->count++]))
 			return false;
 	}
-	*out = *item;
+	return true;
+}
+
+/* The same for a server, whose detector is added if it is missing. */
+static bool file_read_detector(struct reading *r, size_t first, struct share_detector **detector)
+{
+	struct detector_record record;
+	if (!file_read_record(r, first, &record))
+		return false;
+	if (*detector == NULL)
+		*detector = xcalloc(1, sizeof(**detector));
+	share_detector_restore(*detector, &record);
 	return true;
 }
 
@@ -635,7 +656,7 @@ static bool file_read_judge(struct reading *r, size_t first, struct judge *out)
  * it. */
 static size_t file_read_failure_mode(const char *code)
 {
-	for (size_t i = 0; requests_mode_at(i)->surge.least == 0; i++) {
+	for (size_t i = 0; requests_mode_at(i)->refusal.kind == REFUSAL_NONE; i++) {
 		if (strcmp(code, problem_code_name(requests_mode_at(i)->code)) == 0)
 			return i;
 	}
@@ -666,24 +687,26 @@ static bool file_read_answers(struct reading *r)
 	const int64_t *n = file_read_numbers(r, 5, 6) == NULL ? NULL : file_read_counts(r, 5, 6);
 	if (n == NULL)
 		return false;
-	const struct judge_sum before = { n[2], n[1], 0 };
-	const struct judge_sum more = { n[5] - n[2], n[4] - n[1], n[3] - n[0] };
+	const struct request_sum before = { n[2], n[1], 0 };
+	const struct request_sum more = { n[5] - n[2], n[4] - n[1], n[3] - n[0] };
 	const struct history_row *row = file_row(r);
 	if (row == NULL || row->type != HAP_BACKEND || row->read_ms <= 0 ||
 	    row->read_ms >= CLOCK_END_MS || before.failed > before.all || more.failed <= 0 ||
 	    more.failed > more.all || more.ms <= 0)
 		return true;
-	static const struct judge_policy policy = { .pace = JUDGE_PERIODIC, .are_responses = true };
-	struct judge judge = { 0 };
-	judge_seed(&judge, before, &policy);
-	judge_add(&judge, more, &policy);
+	struct share_detector detector = { 0 };
+	share_detector_seed(&detector, before);
+	share_detector_add(
+		&detector, more,
+		&(struct share_rules){ .pace = DETECTOR_PERIODIC, .suspect = SHARE_CRAWLER });
 	struct request_meter *meter =
-		judge_is_alarmed(&judge) ? request_meters_get(r->history, HAP_BACKEND, row->proxy)
-					 : NULL;
+		request_verdict_is_alarm(&detector.verdict)
+			? request_meters_get(r->history, HAP_BACKEND, row->proxy)
+			: NULL;
 	if (meter == NULL || meter->seen_ms != 0)
 		return true;
 	meter->seen_ms = row->read_ms;
-	meter->series.tracks[0] = judge;
+	meter->series.failures = detector;
 	meter->series.dominant = meter->series.latest =
 		request_series_index(PROBLEM_APPLICATION_ERRORS);
 	return true;
@@ -694,22 +717,52 @@ static bool file_read_track(struct reading *r)
 	const int64_t *n = file_read_counts(r, 1, 1);
 	if (n == NULL || r->meter == NULL)
 		return false;
-	return *n >= REQUEST_TRACKS || file_read_judge(r, 2, &r->meter->series.tracks[*n]);
+	const size_t track = (size_t)*n;
+	struct detector_record record;
+	if (track >= REQUEST_TRACKS)
+		return true;
+	if (!file_read_record(r, 2, &record))
+		return false;
+	request_series_restore(&r->meter->series, track, &record);
+	return true;
 }
 
-/* An earlier release keeps this line unchanged, so it counts only if it is as new as its series. */
+/* Whether the line is about the series above. An earlier release copies lines that it does not know. */
+static bool file_is_current(const struct reading *r, int64_t seen_ms)
+{
+	return r->meter != NULL && r->meter->seen_ms == seen_ms &&
+	       strcmp(r->meter->name, r->line.items[1]) == 0;
+}
+
+static bool file_read_runs(struct reading *r)
+{
+	const int64_t *n = file_read_counts(r, 2, 3);
+	if (n == NULL)
+		return false;
+	const size_t track = (size_t)n[1];
+	if (!file_is_current(r, n[0]) || track >= REQUEST_TRACKS)
+		return true;
+	struct detector_record record = request_series_save(&r->meter->series, track);
+	record.recent.failed = (double)n[2];
+	for (size_t i = 0; i < DETECTOR_RUNS; i++) {
+		if (!file_read_sum(r, 5 + 3 * i, &record.runs[i]))
+			return false;
+	}
+	request_series_restore(&r->meter->series, track, &record);
+	return true;
+}
+
+/* Release 1.1.0 has the recent refusals of all tracks in one line. */
 static bool file_read_knocks(struct reading *r)
 {
 	const size_t count = r->line.count < 4 ? 0 : MIN(r->line.count - 3, REQUEST_TRACKS);
 	const int64_t *n = count == 0 ? NULL : file_read_counts(r, 2, 1 + count);
-	if (n == NULL)
-		return false;
-	if (r->meter == NULL || r->meter->series.type != HAP_FRONTEND ||
-	    r->meter->seen_ms != n[0] || strcmp(r->meter->name, r->line.items[1]) != 0)
-		return true;
-	for (size_t i = 0; i < count; i++)
-		r->meter->series.tracks[i].recent_failed = (double)n[1 + i];
-	return true;
+	for (size_t i = 0; n != NULL && file_is_current(r, n[0]) && i < count; i++) {
+		struct detector_record record = request_series_save(&r->meter->series, i);
+		record.recent.failed = (double)n[1 + i];
+		request_series_restore(&r->meter->series, i, &record);
+	}
+	return n != NULL;
 }
 
 /* An earlier release copies this line unchanged, so it counts only if it has the series' time. */
@@ -735,11 +788,7 @@ static bool file_read_outcomes(struct reading *r)
 		return false;
 	TRAIL(SET)
 	item->trail.is_read = true;
-	if (r->line.count == 8)
-		return true;
-	if (item->trail.judge == NULL)
-		item->trail.judge = xcalloc(1, sizeof(*item->trail.judge));
-	return file_read_judge(r, 8, item->trail.judge);
+	return r->line.count == 8 || file_read_detector(r, 8, &item->trail.detector);
 }
 
 /* An earlier release keeps this line unchanged, so it counts only if it is the newest reading. */
@@ -824,10 +873,8 @@ static bool file_read_outlier_sums(struct reading *r)
 		return false;
 	if (r->line.count == 10)
 		return true;
-	if (track->judge == NULL)
-		track->judge = xcalloc(1, sizeof(*track->judge));
 	track->is_proven = is_proven;
-	return file_read_judge(r, 10, track->judge);
+	return file_read_detector(r, 10, &track->detector);
 }
 
 static bool file_read_delay(struct reading *r)
@@ -937,6 +984,7 @@ static void file_read_line(struct reading *r, struct slice line)
 		{ "suspicion", file_read_outlier_sums },
 		{ "delay", file_read_delay },
 		{ "knocks", file_read_knocks },
+		{ "runs", file_read_runs },
 		{ "sessions", file_read_sessions },
 	};
 	const struct slice word = slice_before(line, "\t");
@@ -993,21 +1041,24 @@ static void file_inherit_tls_alarm(struct history *history, const struct history
 		return;
 	const struct history_instance *instance = history_instance(history, row->instance);
 	const size_t track = request_series_track(requests_mode_find(PROBLEM_TLS_REFUSED));
-	struct judge *tracks = request_meters_get(history, HAP_FRONTEND, row->proxy)->series.tracks;
-	if (instance == NULL || !file_is_blank(&tracks[REQUEST_REFUSALS]) ||
-	    requests_more(r, SERVED_TLS_FAILED) <= judge_segment(&tracks[track]).failed)
+	struct request_series *series =
+		&request_meters_get(history, HAP_FRONTEND, row->proxy)->series;
+	if (instance == NULL ||
+	    !request_verdict_is_blank(&request_series_all_refusals(series)->verdict) ||
+	    requests_more(r, SERVED_TLS_FAILED) <=
+		    request_series_verdict(series, track)->current.failed)
 		return;
 	const int64_t span_ms = requests_span_ms(r);
 	const int64_t uptime_ms = requests_clamp(clock_span_ms(instance->uptime_s));
 	const struct request_increase before =
 		file_count_handshakes(&(struct served_counts){ 0 }, &r->first, uptime_ms - span_ms);
 	const struct request_increase more = file_count_handshakes(&r->first, &r->last, span_ms);
-	struct request_series series = { .type = HAP_FRONTEND };
-	request_series_seed(&series, &before, JUDGE_PERIODIC);
-	/* Without an alarm, the judge would learn these failures as those of port checks. */
-	series.tracks[track].level = SEVERITY_WARNING;
-	request_series_add(&series, &more, JUDGE_PERIODIC);
-	tracks[track] = series.tracks[track];
+	struct request_series seeded = { .type = HAP_FRONTEND };
+	request_series_seed(&seeded, &before, DETECTOR_PERIODIC);
+	struct detector_record record = request_series_save(&seeded, track);
+	record.level = SEVERITY_WARNING;
+	record.slices[record.count++] = request_series_sum(&more, HAP_FRONTEND, track);
+	request_series_restore(series, track, &record);
 }
 
 bool file_history_load(const char *data, size_t len, const char *cluster, struct history **out,

@@ -75,7 +75,7 @@ struct history *history_new(void)
 static void history_row_done(struct history_row *row)
 {
 	free(row->served);
-	free(row->trail.judge);
+	free(row->trail.detector);
 	outliers_clear(row->peer, true);
 	free(row->peer);
 	free(row->sessions);
@@ -99,7 +99,8 @@ static void history_row_copy(struct history *to, const struct history_row *row)
 	copy->proxy = key + (row->proxy - row->key);
 	copy->name = key + (row->name - row->key);
 	copy->served = history_copy_bytes(row->served, sizeof(*row->served));
-	copy->trail.judge = history_copy_bytes(row->trail.judge, sizeof(*row->trail.judge));
+	copy->trail.detector =
+		history_copy_bytes(row->trail.detector, sizeof(*row->trail.detector));
 	if (row->meter.whole != NULL) {
 		copy->meter.whole = request_meters_get(to, row->type, row->proxy);
 		copy->meter.whole->series = row->meter.whole->series;
@@ -707,9 +708,9 @@ struct served_proxy history_served_proxy(const struct history *history,
 	served.is_current = history->is_continuous;
 	if (row->meter.whole != NULL) {
 		served.series = &row->meter.whole->series;
-		served.level = served.series->tracks->level;
+		served.level = served.series->failures.verdict.level;
 		served.delay = served.series->delay;
-		served.usual = judge_usual(served.series->tracks);
+		served.usual = request_verdict_usual_share(&served.series->failures.verdict);
 	}
 	return served;
 }

@@ -22,7 +22,7 @@ struct request_meter_tally {
 	int64_t recent; /* of those, the ones beyond the usual since the last long pause */
 };
 
-/* What the latest requests suggest, before the judge has enough of them. A time is 0 for never. */
+/* What the latest requests suggest, before a detector has enough of them. A time is 0 for never. */
 struct request_meter_signs {
 	int64_t read_ms; /* of the last round */
 	int64_t served_ms; /* of the last round with a success */
@@ -45,7 +45,7 @@ struct request_meter {
 	uint64_t rounds;
 	int64_t round_ms; /* of the latest reading in `round`; 0: it is empty */
 	struct request_increase round;
-	struct judge_sum ended; /* in `round`: a request that hangs counts once, by its outcome */
+	struct request_sum ended; /* in `round`: a request that hangs counts once, by its outcome */
 	double cached; /* hits in frontends' caches that are not in `ended` yet */
 	uint64_t carrier; /* a hash of the HAProxy that had most of the last requests */
 	uint64_t witness; /* a hash of the HAProxy that had the last failure */
@@ -61,7 +61,8 @@ struct request_meter {
 	double recent;
 	int64_t clean_ms;
 	struct request_series series;
-	struct judge_sum relayed; /* a frontend's requests and backend errors; of strays: judged */
+	struct request_sum
+		relayed; /* a frontend's requests and backend errors; of strays: judged */
 	int64_t usual_failed; /* of strays: `failed` of the frontend's default backend, as judged */
 	const char *error_page; /* of strays: the end of `name`; else NULL */
 };
@@ -96,7 +97,7 @@ struct request_meter_server {
 	bool has_left; /* the rotation since its last failure, if only for a restart */
 	bool is_cleared; /* its failures so far belong to an alarm that is over */
 	bool keeps_up; /* in the last poll, it served as many requests as it got */
-	struct judge *judge; /* NULL until it loses a request */
+	struct share_detector *detector; /* NULL until it loses a request */
 };
 
 /* A new reading of one HAProxy. */

@@ -40,7 +40,8 @@ const struct request_series *request_meters_find_strays(const struct history *hi
 	for (size_t i = 0; i < history->meters.count; i++) {
 		const struct request_meter *meter = history->meters.items[i];
 		if (meter->turn == history->turn && same_text(meter->error_page, backend) &&
-		    (worst == NULL || meter->series.tracks->level > worst->tracks->level))
+		    (worst == NULL ||
+		     meter->series.failures.verdict.level > worst->failures.verdict.level))
 			worst = &meter->series;
 	}
 	return worst;

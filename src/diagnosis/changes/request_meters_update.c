@@ -45,16 +45,16 @@
 /* Unless another share is declared, since scanners get an error page all day. */
 #define STRAYS_TOLERATED 0.2
 
-static enum judge_pace request_meters_pace(const struct history *history)
+static enum detector_pace request_meters_pace(const struct history *history)
 {
 	if (history->is_continuous)
-		return JUDGE_CONTINUOUS;
-	return history->single ? JUDGE_ONCE : JUDGE_PERIODIC;
+		return DETECTOR_CONTINUOUS;
+	return history->single ? DETECTOR_ONCE : DETECTOR_PERIODIC;
 }
 
 /* `elapsed_ms` is negative if the last poll was of another process. */
 static void request_meters_read_server(struct request_meter_server *s, const struct hap_row *row,
-				       int64_t elapsed_ms, enum judge_pace pace)
+				       int64_t elapsed_ms, enum detector_pace pace)
 {
 	const int64_t *numbers = row->numbers;
 	const int64_t errors = requests_clamp(numbers[HAP_HRSP_5XX]);
@@ -79,20 +79,21 @@ static void request_meters_read_server(struct request_meter_server *s, const str
 	s->is_cleared = s->has_left || (failures == 0 && s->is_cleared);
 	s->keeps_up = served >= MAX(s->begun - before.begun, KEEPS_UP_LEAST);
 
-	const struct judge_policy policy = { .pace = pace };
-	if (s->judge == NULL && s->lost > 0 && numbers[HAP_HRSP_5XX] >= 0 && pace != JUDGE_ONCE) {
-		s->judge = xcalloc(1, sizeof(*s->judge));
-		judge_seed(s->judge,
-			   (struct judge_sum){ before.lost, before.lost + before.served, 0 },
-			   &policy);
+	if (s->detector == NULL && s->lost > 0 && numbers[HAP_HRSP_5XX] >= 0 &&
+	    pace != DETECTOR_ONCE) {
+		s->detector = xcalloc(1, sizeof(*s->detector));
+		share_detector_seed(
+			s->detector,
+			(struct request_sum){ before.lost, before.lost + before.served, 0 });
 	}
-	if (s->judge == NULL)
+	if (s->detector == NULL)
 		return;
-	const bool was_alarmed = judge_is_alarmed(s->judge);
-	judge_add(s->judge, (struct judge_sum){ lost, lost + served, elapsed_ms }, &policy);
+	const bool was_alarmed = request_verdict_is_alarm(&s->detector->verdict);
+	share_detector_add(s->detector, (struct request_sum){ lost, lost + served, elapsed_ms },
+			   &(struct share_rules){ .pace = pace });
 	if (!hap_gets_clients(row))
-		judge_close(s->judge);
-	s->is_cleared |= was_alarmed && !judge_is_alarmed(s->judge);
+		share_detector_close(s->detector);
+	s->is_cleared |= was_alarmed && !request_verdict_is_alarm(&s->detector->verdict);
 }
 
 /* Whether requests have stopped coming, and another HAProxy has served some since. */
@@ -149,7 +150,7 @@ static void request_meters_drop_timeouts(struct history_row *own, struct served_
 static void request_meters_read_servers(struct history_row *const *rows,
 					const struct served_proxy *served,
 					const struct request_meter_reading *reading,
-					enum judge_pace pace)
+					enum detector_pace pace)
 {
 	struct history_row *own = rows[served->servers];
 	const struct served_readings *r = own->served;
@@ -167,7 +168,7 @@ static void request_meters_read_servers(struct history_row *const *rows,
 		const struct hap_row *row = (served->proxy - served->servers)[i].row;
 		request_meters_read_server(&server->trail, row, elapsed_ms, pace);
 		request_meters_drop_timeouts(own, &server->silence, row);
-		if (pace != JUDGE_CONTINUOUS) {
+		if (pace != DETECTOR_CONTINUOUS) {
 			requests_add_server(own->served, &server->silence, row,
 					    reading->is_comparable);
 			continue;
@@ -193,7 +194,7 @@ static void request_meters_read_servers(struct history_row *const *rows,
 
 static void request_meters_compare_servers(struct history_row *const *rows,
 					   const struct served_proxy *served, bool is_alone,
-					   enum judge_pace pace)
+					   enum detector_pace pace)
 {
 	if (!outliers_are_comparable(served->proxy, served->servers))
 		return;
@@ -203,7 +204,8 @@ static void request_meters_compare_servers(struct history_row *const *rows,
 	for (size_t i = 0; i < served->servers; i++)
 		kept[i] = history_row_peer(rows[i]);
 	/* In a single run, the bad server's own errors would pass for the usual ones. */
-	const double usual = pace == JUDGE_ONCE ? 0 : judge_usual(series->tracks);
+	const double usual =
+		pace == DETECTOR_ONCE ? 0 : request_verdict_usual_share(&series->failures.verdict);
 	const struct outlier_group group = { served->proxy - served->servers, kept, served->servers,
 					     MAX(usual, series->tolerated) };
 	outliers_add(&group, is_alone || r->previous.ms < 0 ? -1 : r->last.ms - r->previous.ms,
@@ -236,7 +238,7 @@ static bool request_meters_is_cause_gone(struct request_meter *meter,
 	if (mode->of == SERVED_AFTER_DOWN)
 		return !meter->has_failed;
 	const bool is_of_server = mode->is_of_server || mode->of == SERVED_HANGING;
-	return (is_of_server || !judge_is_alarmed(meter->series.tracks)) &&
+	return (is_of_server || !request_series_is_failing(&meter->series)) &&
 	       cleared > FAILURE_SCORE_TIMES * (staying + leaving);
 }
 
@@ -335,7 +337,7 @@ static bool request_meters_has_bad_server(struct history_row *const *rows,
 	size_t peers = 0;
 	for (size_t i = 0; i < served->servers; i++) {
 		const struct request_meter_server *server = &rows[i]->trail;
-		if (server->judge != NULL && server->judge->is_total) {
+		if (server->detector != NULL && server->detector->verdict.is_total) {
 			worst = MAX(worst, server->losses);
 			continue;
 		}
@@ -354,7 +356,7 @@ static void request_meters_add_increase(struct history_row *const *rows,
 {
 	struct history_row *own = rows[served->servers];
 	struct request_meter *meter = own->meter.whole;
-	const bool is_alarmed = judge_is_alarmed(meter->series.tracks);
+	const bool is_alarmed = request_series_is_failing(&meter->series);
 	const int64_t ended = request_series_failed(more);
 	const int64_t timeouts = own->meter.backlog.hung > 0 ? own->served->timeouts : 0;
 	request_meters_tally(own, MAX(ended, timeouts), more->all);
@@ -384,29 +386,26 @@ static void request_meters_add_increase(struct history_row *const *rows,
 	request_series_merge(&meter->round, more);
 }
 
-static bool request_meters_is_blank(const struct judge *judge)
-{
-	return judge->count == 0 && judge->usual.ms + judge->usual.all + judge->past.all == 0;
-}
-
 /* An earlier release's file has a frontend's series without its last tracks. */
 static void request_meters_seed_blanks(struct request_meter *meter,
-				       const struct request_increase *totals, enum judge_pace pace)
+				       const struct request_increase *totals,
+				       enum detector_pace pace)
 {
 	struct request_series *series = &meter->series;
 	for (size_t i = REQUEST_BACKEND_TRACKS; series->type == HAP_FRONTEND && i < REQUEST_TRACKS;
 	     i++) {
-		if (!request_meters_is_blank(&series->tracks[i]))
+		const struct request_verdict *verdict = request_series_verdict(series, i);
+		if (!request_verdict_is_blank(verdict) || verdict->usual.ms > 0)
 			continue;
 		struct request_series seeded = { .type = HAP_FRONTEND };
 		request_series_seed(&seeded, totals, pace);
-		series->tracks[i] = seeded.tracks[i];
+		series->refusals[i - 1] = seeded.refusals[i - 1];
 	}
 }
 
 /* Takes the usual shares from the counters of the previous reading. */
 static void request_meters_seed(struct request_meter *meter, const struct served_proxy *served,
-				int64_t uptime_ms, enum judge_pace pace)
+				int64_t uptime_ms, enum detector_pace pace)
 {
 	const struct served_readings earlier = { .previous.ms = -1,
 						 .last = served->readings->previous };
@@ -447,7 +446,8 @@ static void request_meters_tally_relayed(struct request_meter *meter,
 	const int64_t errors = frontend->readings->last.of[SERVED_ERRORS] < 0
 				       ? all.all
 				       : request_series_failed(&all) - request_series_failed(own);
-	meter->relayed = judge_plus(meter->relayed, (struct judge_sum){ errors, all.all, all.ms });
+	meter->relayed =
+		request_sum_plus(meter->relayed, (struct request_sum){ errors, all.all, all.ms });
 	const struct served_readings *r = frontend->readings;
 	if (r->last.of[SERVED_ERRORS] < 0)
 		return;
@@ -478,7 +478,7 @@ static bool request_meters_has_only_refused(const struct request_meter *meter,
 	return meter->series.type == HAP_FRONTEND && r->never_succeeded &&
 	       r->last.ms > meter->seen_ms && r->last.ms - meter->seen_ms <= totals->ms &&
 	       request_series_sum(totals, HAP_FRONTEND, REQUEST_REFUSALS).failed >=
-		       JUDGE_TOTAL_LEAST;
+		       DETECTOR_TOTAL_LEAST;
 }
 
 void request_meters_add(struct history *history, const struct cluster *cluster, size_t index,
@@ -545,7 +545,7 @@ void request_meters_add(struct history *history, const struct cluster *cluster, 
 		return;
 	}
 	more.ms = MAX(reading->uptime_ms, 0);
-	const struct judge *failures = meter->series.tracks;
+	const struct request_verdict *failures = &meter->series.failures.verdict;
 	/* A process that began after the last round, as after a failover, has only new requests. */
 	const int64_t gap_ms = r->last.ms - meter->seen_ms;
 	const bool is_new = !reading->is_file && reading->uptime_ms > 0 &&
@@ -557,8 +557,8 @@ void request_meters_add(struct history *history, const struct cluster *cluster, 
 		more = request_meters_take_refusals(&more, gap_ms);
 	if (is_new || has_refused || (r->never_succeeded && meter->seen_ms == 0))
 		request_meters_add_increase(rows, &served, &more, reading);
-	else if (failures->count == 0 && failures->past.all == 0 &&
-		 meter->series.tracks[REQUEST_REFUSALS].count == 0)
+	else if (failures->current.all + failures->past.all == 0 &&
+		 request_series_all_refusals(&meter->series)->verdict.current.all == 0)
 		request_series_seed(&meter->series, &more, request_meters_pace(history));
 	else
 		request_meters_seed_blanks(meter, &more, request_meters_pace(history));
@@ -567,12 +567,12 @@ void request_meters_add(struct history *history, const struct cluster *cluster, 
 /* Ends the failures, and the retries and aborts that came with them. */
 static void request_meters_end_alarm(struct request_series *series)
 {
-	judge_close(series->tracks);
+	request_series_close(series, 0);
 	request_series_retire_name(series);
 	for (size_t i = 0; i < FAILURE_MODE_COUNT; i++) {
 		const struct failure_mode *mode = requests_mode_at(i);
-		if (mode->is_of_server && mode->surge.least > 0)
-			judge_close(&series->tracks[request_series_track(mode)]);
+		if (mode->is_of_server && mode->refusal.kind != REFUSAL_NONE)
+			request_series_close(series, request_series_track(mode));
 	}
 }
 
@@ -582,18 +582,17 @@ static void request_meters_end_alarm(struct request_series *series)
 static int64_t request_meters_find_counted_ms(const struct request_meter *meter, int64_t late_ms)
 {
 	const struct request_increase *round = &meter->round;
-	const struct judge *judge = &meter->series.tracks[REQUEST_REFUSALS];
-	const struct judge_sum sum = request_series_sum(round, HAP_FRONTEND, REQUEST_REFUSALS);
-	if (judge->recent_good < 1)
+	const struct shortfall_detector *detector = request_series_all_refusals(&meter->series);
+	const struct request_sum sum = request_series_sum(round, HAP_FRONTEND, REQUEST_REFUSALS);
+	const double all_ms = shortfall_detector_usual_ms(detector, sum.all, true);
+	if (all_ms < 0)
 		return round->counted_ms;
-	if (meter->signs.reloaded_ms > meter->signs.read_ms && sum.ms > TALLY_GAP_MS) {
-		const double all = judge->recent_good + judge->recent_failed;
-		return (int64_t)MIN((double)sum.all * judge->recent_ms / all + 1, (double)sum.ms);
-	}
+	if (meter->signs.reloaded_ms > meter->signs.read_ms && sum.ms > TALLY_GAP_MS)
+		return (int64_t)MIN(all_ms + 1, (double)sum.ms);
 	if (late_ms <= TALLY_GAP_MS)
 		return round->counted_ms;
 	/* Only successes add time: a scan of a standby would otherwise seem to have replaced them. */
-	const double ms = (double)(sum.all - sum.failed) * judge->recent_ms / judge->recent_good;
+	const double ms = shortfall_detector_usual_ms(detector, request_sum_good(sum), false);
 	return MAX((int64_t)MIN(ms, (double)(sum.ms + late_ms)), sum.ms);
 }
 
@@ -605,12 +604,14 @@ static void request_meters_end_round(struct history *history, struct request_met
 	struct request_series *series = &meter->series;
 	struct request_increase *round = &meter->round;
 	const int64_t gap_ms = MAX(meter->round_ms - meter->seen_ms, 0);
-	const bool was_alarmed = judge_is_alarmed(series->tracks);
+	const bool was_alarmed = request_series_is_failing(series);
 	/* What an earlier run saw long ago says nothing about the present. */
 	const int64_t old_ms = history->is_continuous ? RESTART_MS : SERVED_OLD_MS;
 	for (size_t i = 0; meter->rounds == 0 && gap_ms > old_ms && i < REQUEST_TRACKS; i++) {
-		judge_close(&series->tracks[i]);
-		series->tracks[i].past_age_ms = SERVED_OLD_MS;
+		request_series_close(series, i);
+		struct detector_record record = request_series_save(series, i);
+		record.past_age_ms = SERVED_OLD_MS;
+		request_series_restore(series, i, &record);
 		series->delay.requests = 0;
 	}
 	/* The polls of several HAProxys cover the same time. */
@@ -621,18 +622,19 @@ static void request_meters_end_round(struct history *history, struct request_met
 	if (series->type == HAP_FRONTEND && history->is_continuous && meter->rounds > 0)
 		round->counted_ms = request_meters_find_counted_ms(meter, late_ms);
 	const bool is_left = service != NULL && diversions_follow_exit(history, meter);
-	/* The sink's judge has already waited out a burst. */
+	/* The sink's detector has already waited out a burst. */
 	const bool is_proven = service != NULL &&
 			       diversions_charge(history, meter, cluster, service) &&
 			       history->is_continuous;
 	request_series_add(series, round,
-			   is_proven ? JUDGE_PERIODIC : request_meters_pace(history));
-	if (is_left && judge_is_alarmed(series->tracks))
+			   is_proven ? DETECTOR_PERIODIC : request_meters_pace(history));
+	if (is_left && request_series_is_failing(series))
 		request_meters_end_alarm(series);
-	if (!was_alarmed && judge_is_alarmed(series->tracks))
+	if (!was_alarmed && request_series_is_failing(series))
 		series->alarm_ms = meter->round_ms;
-	if (!judge_is_alarmed(series->tracks))
-		meter->recent -= 2 * judge_usual(series->tracks) * (double)round->all;
+	if (!request_series_is_failing(series))
+		meter->recent -= 2 * request_verdict_usual_share(&series->failures.verdict) *
+				 (double)round->all;
 	if (meter->clean_ms > TALLY_GAP_MS || meter->recent < 0)
 		meter->recent = 0;
 	meter->clean_ms += round->ms;
@@ -640,8 +642,8 @@ static void request_meters_end_round(struct history *history, struct request_met
 	meter->round_ms = 0;
 	meter->rounds++;
 	const int64_t failed = request_series_failed(round);
-	const struct judge_sum sum = { failed, MAX(round->all, failed), round->ms };
-	if (history->is_continuous && judge_is_suspect(series->tracks, sum))
+	const struct request_sum sum = { failed, MAX(round->all, failed), round->ms };
+	if (history->is_continuous && share_detector_is_hint(series->failures.verdict.usual, sum))
 		meter->signs.failed_ms = meter->seen_ms;
 	meter->signs.is_waiting = history->is_continuous && round->is_waiting;
 	meter->signs.may_be_cut_off = history->is_continuous && service != NULL &&
@@ -653,13 +655,13 @@ static void request_meters_end_round(struct history *history, struct request_met
 	meter->ended.all = requests_clamp(meter->ended.all + cached);
 	if (history->meter_tap.round != NULL)
 		history->meter_tap.round(history->meter_tap.user, meter);
-	meter->ended = (struct judge_sum){ 0 };
+	meter->ended = (struct request_sum){ 0 };
 	*round = (struct request_increase){ 0 };
 }
 
 static bool request_meters_is_error_page(const struct cluster *c, const struct request_meter *meter)
 {
-	if (meter->series.type != HAP_BACKEND || !judge_is_alarmed(meter->series.tracks))
+	if (meter->series.type != HAP_BACKEND || !request_series_is_failing(&meter->series))
 		return false;
 	const struct cluster_service *s =
 		FIND_BY(c->services, c->service_count, backend, meter->name);
@@ -682,7 +684,7 @@ void request_meters_judge(struct history *history, const struct cluster *cluster
 			     served.servers == 0 && request_meters_is_error_page(cluster, meter));
 	if (!history->is_continuous || meter->round_ms > 0 || own->served == NULL)
 		return;
-	const struct judge *failures = meter->series.tracks;
+	const struct request_verdict *failures = &meter->series.failures.verdict;
 	struct history_row *const *rows = &history->by_proxy[index - served.servers];
 	struct served_readings *r = own->served;
 	/* A new process takes its servers for up until it has checked them. */
@@ -696,20 +698,20 @@ void request_meters_judge(struct history *history, const struct cluster *cluster
 				rows[i]->trail.failure_score = 0;
 		}
 	}
-	if (judge_is_alarmed(failures) && meter->has_failed && r->success.ms < r->last.ms)
+	if (request_verdict_is_alarm(failures) && meter->has_failed && r->success.ms < r->last.ms)
 		own->meter.backlog.stragglers = requests_clamp(r->last.of[SERVED_OPEN]);
 	if (failures->level == own->meter.level)
 		return;
-	if (own->meter.level >= SEVERITY_WARNING && !judge_is_alarmed(failures))
+	if (own->meter.level >= SEVERITY_WARNING && !request_verdict_is_alarm(failures))
 		request_meters_clear_servers(rows, served.servers);
-	r->changed = failures->count == 0 ? r->last : r->previous;
+	r->changed = failures->current.all == 0 ? r->last : r->previous;
 	own->meter.level = failures->level;
 }
 
 /* The errors among a frontend's requests that remain if `usual` fails its share of the others. It
  * explains no more than it has failed since the last call. */
 static int64_t request_meters_count_unexplained(struct request_meter *strays,
-						struct judge_sum relayed,
+						struct request_sum relayed,
 						const struct request_meter *usual)
 {
 	if (usual == NULL)
@@ -718,7 +720,7 @@ static int64_t request_meters_count_unexplained(struct request_meter *strays,
 	strays->usual_failed = usual->failed;
 	const double share = request_series_is_diverted(&usual->series)
 				     ? 0
-				     : judge_ratio(judge_segment(usual->series.tracks));
+				     : request_sum_share(usual->series.failures.verdict.current);
 	if (share >= 1)
 		return least;
 	const double excess = (double)relayed.failed - share * (double)relayed.all;
@@ -738,9 +740,9 @@ static void request_meters_add_strays(struct history *history, const struct requ
 	strays->turn = history->turn;
 	if (frontend->round_ms > 0)
 		return;
-	const struct judge_sum more = { MAX(frontend->relayed.failed - strays->relayed.failed, 0),
-					MAX(frontend->relayed.all - strays->relayed.all, 0),
-					frontend->relayed.ms - strays->relayed.ms };
+	const struct request_sum more = { MAX(frontend->relayed.failed - strays->relayed.failed, 0),
+					  MAX(frontend->relayed.all - strays->relayed.all, 0),
+					  frontend->relayed.ms - strays->relayed.ms };
 	strays->relayed = frontend->relayed;
 	if (more.ms <= 0)
 		return;

@@ -112,7 +112,7 @@ struct served_loss {
 	int64_t span_ms;
 	int64_t usual; /* the loss per 1000 requests before that */
 	bool is_total; /* no request has succeeded in this time */
-	enum severity level; /* by the judge of its series; SEVERITY_OK: it has none */
+	enum severity level; /* by the verdict of its series; SEVERITY_OK: it has none */
 };
 
 /* The responses since they became far slower than before. */
@@ -133,7 +133,7 @@ enum served_output {
 	SERVED_OUTPUT_SEEN,
 };
 
-/* Readings of one row. The judge gets the increase from `previous` to `last`. Tables and metrics
+/* Readings of one row. The detectors get the increase from `previous` to `last`. Tables and metrics
  * show rates, which they take from `first`. */
 struct served_readings {
 	struct served_counts first; /* one or two minutes old */

@@ -9,6 +9,7 @@
 
 #include "base/attr.h"
 #include "base/same.h"
+#include "diagnosis/requests/share_detector.h"
 #include "model/names.h"
 #include "model/profile.h"
 
@@ -152,7 +153,7 @@ static const struct failure_mode modes[] = {
 		.lost = { SERVED_BLAMED },
 		.but = { SERVED_DENIED, SERVED_LEFT },
 		.fate = SERVED_BLAMED_CLIENT,
-		.surge = { .least = 100, .percent = 20, .times = 3 },
+		.refusal = { .kind = REFUSAL_PLAIN, .least = 100, .share = 0.2, .times = 3 },
 		.why = "a recent change may have broken a page or login",
 	},
 	{
@@ -160,7 +161,7 @@ static const struct failure_mode modes[] = {
 		.type = HAP_BACKEND,
 		.lost = { SERVED_REDIRECTED },
 		.fate = SERVED_SENT_ELSEWHERE,
-		.surge = { .least = 100, .percent = 90, .times = 3, .is_served = true },
+		.refusal = { .kind = REFUSAL_REDIRECT, .least = 100, .share = 0.9, .times = 3 },
 		.why = "the servers may be causing a redirect loop",
 		.step = "trace the redirects of a failing URL; if HAProxy terminates TLS, many "
 			"applications need the X-Forwarded-Proto header",
@@ -170,7 +171,7 @@ static const struct failure_mode modes[] = {
 		.type = HAP_FRONTEND,
 		.lost = { SERVED_DENIED },
 		.fate = SERVED_REFUSED,
-		.surge = { .least = 100, .percent = 20, .times = 10 },
+		.refusal = { .kind = REFUSAL_PLAIN, .least = 100, .share = 0.2, .times = 10 },
 		.why = "a deny or tarpit rule matched far more than usual",
 		.step = "\"show table\" on the HAProxy socket lists the affected clients",
 	},
@@ -179,7 +180,7 @@ static const struct failure_mode modes[] = {
 		.type = HAP_FRONTEND,
 		.lost = { SERVED_TURNED_AWAY, SERVED_TURNED_AWAY_LATER },
 		.fate = SERVED_REFUSED,
-		.surge = { .least = 100, .percent = 20, .times = 10 },
+		.refusal = { .kind = REFUSAL_PLAIN, .least = 100, .share = 0.2, .times = 10 },
 		.why = "a \"tcp-request ... reject\" rule matched far more than usual",
 		.step = "\"show table\" on the HAProxy socket lists the affected clients",
 	},
@@ -188,7 +189,7 @@ static const struct failure_mode modes[] = {
 		.type = HAP_FRONTEND,
 		.lost = { SERVED_DROPPED },
 		.fate = SERVED_REFUSED,
-		.surge = { .least = 20, .percent = 20, .times = 5 },
+		.refusal = { .kind = REFUSAL_PLAIN, .least = 20, .share = 0.2, .times = 5 },
 		.why = "their connections ended before a session began",
 		.step = "check the frontend's log, accept-proxy in its bind lines, and maxsslconn",
 	},
@@ -197,7 +198,7 @@ static const struct failure_mode modes[] = {
 		.type = HAP_FRONTEND,
 		.lost = { SERVED_BROKEN, SERVED_HTTP2_CONNECTIONS, SERVED_HTTP2_REQUESTS },
 		.fate = SERVED_REFUSED,
-		.surge = { .least = 20, .percent = 5, .times = 5 },
+		.refusal = { .kind = REFUSAL_PLAIN, .least = 20, .share = 0.05, .times = 5 },
 		.why = "they were too large (an oversized cookie, for example), too slow or not "
 		       "HTTP",
 		.step = "\"show errors\" on the HAProxy socket prints the most recent one",
@@ -207,11 +208,7 @@ static const struct failure_mode modes[] = {
 		.type = HAP_FRONTEND,
 		.lost = { SERVED_TLS_FAILED },
 		.fate = SERVED_FAILED,
-		.surge = { .least = 20,
-			   .percent = 20,
-			   .times = 2,
-			   .is_common = true,
-			   .needs_only_dip = true },
+		.refusal = { .kind = REFUSAL_HANDSHAKE, .least = 20, .share = 0.2, .times = 2 },
 		.why = "certificate rejected, or no common TLS version",
 		.step = "check the frontend's certificate, its chain, and ssl-min-ver",
 	},
@@ -223,7 +220,7 @@ static const struct failure_mode modes[] = {
 		.fate = SERVED_GIVEN_UP,
 		.is_of_server = true,
 		.can_be_late = true,
-		.surge = { .least = 20, .percent = 10, .times = 5 },
+		.refusal = { .kind = REFUSAL_PLAIN, .least = 20, .share = 0.1, .times = 5 },
 		.why = "clients gave up before the response arrived",
 	},
 	{
@@ -232,7 +229,7 @@ static const struct failure_mode modes[] = {
 		.lost = { SERVED_RETRIED },
 		.fate = SERVED_DELAYED,
 		.is_of_server = true,
-		.surge = { .least = 20, .percent = 5, .is_served = true },
+		.refusal = { .kind = REFUSAL_RETRY, .least = 20, .share = 0.05 },
 		.why = "a server refused or ignored the first attempt, which adds latency",
 	},
 	{
@@ -425,7 +422,7 @@ static bool lost_requests_expects_bytes(const struct served_proxy *served)
 			return true;
 	}
 	const struct served_counts *first = &served->readings->first;
-	return requests_more(served->readings, SERVED_OPEN) >= JUDGE_TOTAL_LEAST &&
+	return requests_more(served->readings, SERVED_OPEN) >= DETECTOR_TOTAL_LEAST &&
 	       requests_count_answered(first) >= LOST_LEAST && first->of[SERVED_BYTES_OUT] > 0 &&
 	       first->of[SERVED_SESSION_MS] >= 0 && first->of[SERVED_SESSION_MS] < SERVED_DELAY_MS;
 }
@@ -469,7 +466,7 @@ struct served_loss requests_count_hanging(const struct served_proxy *served)
 	int64_t timeouts = served->readings->is_timing_out ? aborts : 0;
 	if (!tcp)
 		timeouts = lost_requests_since_success(served->readings, SERVED_UNANSWERED);
-	silent.is_total = silent.lost + timeouts >= JUDGE_TOTAL_LEAST &&
+	silent.is_total = silent.lost + timeouts >= DETECTOR_TOTAL_LEAST &&
 			  last->ms - served->readings->success.ms >= SERVED_PAUSE_MS;
 	/* The requests of the last second are not counted as lost yet. */
 	if (silent.is_total)
@@ -603,15 +600,15 @@ bool requests_are_undecided(const struct served_proxy *served)
 
 enum severity requests_loss_severity(const struct served_loss *loss)
 {
-	static const struct judge_policy policy = { .pace = JUDGE_ONCE };
 	if (loss->is_total)
 		return SEVERITY_CRITICAL;
 	if (loss->level != SEVERITY_OK)
 		return loss->level;
-	struct judge judge = { 0 };
-	judge_seed(&judge, (struct judge_sum){ loss->usual, 1000, 0 }, &policy);
-	judge_add(&judge, (struct judge_sum){ loss->lost, MAX(loss->all, loss->lost), 0 }, &policy);
-	return judge_is_alarmed(&judge) ? judge.level : SEVERITY_OK;
+	const enum severity level = share_detector_grade(
+		(struct request_sum){ loss->usual, 1000, 0 },
+		(struct request_sum){ loss->lost, MAX(loss->all, loss->lost), 0 },
+		&(struct share_rules){ .pace = DETECTOR_ONCE });
+	return level >= SEVERITY_WARNING ? level : SEVERITY_OK;
 }
 
 /* HAProxy's averages do not change while there are no requests. */

@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 #include "diagnosis/requests/counts.h"
-#include "diagnosis/requests/judge.h"
+#include "diagnosis/requests/shortfall_detector.h"
 #include "model/cluster.h"
 #include "model/problem.h"
 #include "model/severity.h"
@@ -60,7 +60,7 @@ struct failure_mode {
 	enum served_fate fate; /* of these requests */
 	bool is_of_server; /* HAProxy also counts them for the server that had them */
 	bool can_be_late; /* they may be counted at a timeout, after the fault has ended */
-	struct judge_surge surge; /* of an outcome that is no failure in itself */
+	struct refusal refusal; /* of an outcome that is no failure in itself */
 	/* Or seen in one reading: a number has reached a limit. `level` 0: this failure mode is
 	 * counted. */
 	enum hap_number level;
@@ -74,7 +74,7 @@ struct failure_mode {
 };
 
 /* The number of failure modes that are counted. They come first, and the failures before the
- * surges. */
+ * refusals. */
 #define FAILURE_MODE_COUNT 24
 
 const struct failure_mode *requests_mode_find(enum problem_code code); /* or NULL */

@@ -119,8 +119,8 @@ static struct outlier_counters outliers_count_http(const struct hap_row *row)
 
 static void outliers_acquit(struct outlier_track *t)
 {
-	free(t->judge);
-	t->judge = NULL;
+	free(t->detector);
+	t->detector = NULL;
 	t->is_proven = false;
 }
 
@@ -135,28 +135,30 @@ void outliers_clear(struct outlier_server *server, bool is_all)
 }
 
 /* Returns whether the increase has ended an alarm. */
-static bool outliers_feed(struct outlier_track *t, struct judge_sum more, double limit)
+static bool outliers_feed(struct outlier_track *t, struct request_sum more, double limit)
 {
-	t->shared = judge_plus(t->shared, more);
-	if (t->judge == NULL && judge_ratio(more) < limit)
+	t->shared = request_sum_plus(t->shared, more);
+	if (t->detector == NULL && request_sum_share(more) < limit)
 		return false;
-	if (t->judge == NULL)
-		t->judge = xcalloc(1, sizeof(*t->judge));
+	if (t->detector == NULL)
+		t->detector = xcalloc(1, sizeof(*t->detector));
 	/* A burst would reach the peers too, so there is none to wait out. */
-	const bool was_alarmed = judge_is_alarmed(t->judge);
-	judge_add(t->judge, more,
-		  &(struct judge_policy){ .pace = was_alarmed ? JUDGE_CONTINUOUS : JUDGE_ONCE,
-					  .tolerated = limit });
-	if (judge_is_alarmed(t->judge))
+	const struct request_verdict *verdict = &t->detector->verdict;
+	const bool was_alarmed = request_verdict_is_alarm(verdict);
+	share_detector_add(
+		t->detector, more,
+		&(struct share_rules){ .pace = was_alarmed ? DETECTOR_CONTINUOUS : DETECTOR_ONCE,
+				       .tolerated = limit });
+	if (request_verdict_is_alarm(verdict))
 		return false;
-	if (was_alarmed || judge_ratio(judge_segment(t->judge)) < limit ||
-	    t->judge->idle_ms >= CLOCK_MINUTE_MS)
+	if (was_alarmed || request_sum_share(verdict->current) < limit ||
+	    verdict->idle_ms >= CLOCK_MINUTE_MS)
 		outliers_acquit(t);
 	return was_alarmed;
 }
 
 static void outliers_count(const struct outlier_group *group, size_t server, int64_t elapsed_ms,
-			   struct judge_sum more[static OUTLIER_FAULTS])
+			   struct request_sum more[static OUTLIER_FAULTS])
 {
 	struct outlier_server *s = group->kept[server];
 	const struct hap_row *row = group->servers[server].row;
@@ -174,7 +176,8 @@ static void outliers_count(const struct outlier_group *group, size_t server, int
 		s->slow_ms = ms;
 	for (size_t fault = 0; fault < OUTLIER_FAULTS; fault++) {
 		const int64_t bad = MAX(s->last.bad[fault] - last.bad[fault], 0);
-		more[fault] = (struct judge_sum){ bad, MAX(all, bad), s->is_read ? elapsed_ms : 0 };
+		more[fault] =
+			(struct request_sum){ bad, MAX(all, bad), s->is_read ? elapsed_ms : 0 };
 	}
 	s->is_read = true;
 }
@@ -186,19 +189,19 @@ static void outliers_restart(const struct outlier_group *group, enum outlier_fau
 		const struct outlier_track *t = &group->kept[i]->tracks[fault];
 		const bool is_awaited = group->servers[i].row->numbers[HAP_SCUR] > 0 &&
 					t->shared.all == 0 && t->shared.ms < AWAITED_MS;
-		if (t->judge != NULL || (is_awaited && fault == OUTLIER_SLOW))
+		if (t->detector != NULL || (is_awaited && fault == OUTLIER_SLOW))
 			return;
 	}
 	for (size_t i = 0; i < group->count; i++)
-		group->kept[i]->tracks[fault].shared = (struct judge_sum){ 0 };
+		group->kept[i]->tracks[fault].shared = (struct request_sum){ 0 };
 }
 
 /* A server's requests in the shared time, since their last change. */
-static struct judge_sum outliers_sample(const struct outlier_track *t)
+static struct request_sum outliers_sample(const struct outlier_track *t)
 {
-	if (t->judge == NULL || !judge_is_alarmed(t->judge))
+	if (t->detector == NULL || !request_verdict_is_alarm(&t->detector->verdict))
 		return t->shared;
-	const struct judge_sum segment = judge_segment(t->judge);
+	const struct request_sum segment = t->detector->verdict.current;
 	return t->is_proven || segment.all < t->shared.all ? segment : t->shared;
 }
 
@@ -211,14 +214,14 @@ static struct outlier_finding outliers_compare(const struct outlier_group *group
 	size_t healthy = 0;
 	int64_t weights = 0;
 	for (size_t i = 0; i < group->count; i++) {
-		const struct judge_sum peer = outliers_sample(&group->kept[i]->tracks[fault]);
+		const struct request_sum peer = outliers_sample(&group->kept[i]->tracks[fault]);
 		if (i == server || peer.all == 0)
 			continue;
 		others++;
-		if (judge_ratio(peer) * SHARE_TIMES > judge_ratio(f.own))
+		if (request_sum_share(peer) * SHARE_TIMES > request_sum_share(f.own))
 			continue;
 		healthy++;
-		f.peers = judge_plus(f.peers, peer);
+		f.peers = request_sum_plus(f.peers, peer);
 		weights += MAX(outliers_number(group->servers[i].row, HAP_WEIGHT), 1);
 	}
 	if (own->is_proven && healthy * 2 >= others)
@@ -239,21 +242,21 @@ static void outliers_prove(const struct outlier_group *group, size_t server,
 			   enum outlier_fault fault)
 {
 	struct outlier_track *t = &group->kept[server]->tracks[fault];
-	if (t->judge == NULL || !judge_is_alarmed(t->judge))
+	if (t->detector == NULL || !request_verdict_is_alarm(&t->detector->verdict))
 		return;
 	const struct outlier_finding f = outliers_compare(group, server, fault);
 	if (f.verdict == OUTLIER_PROVEN)
 		return;
-	t->is_proven =
-		f.verdict == OUTLIER_UNDECIDED && f.own.failed >= limits[fault].least &&
-		judge_segment(t->judge).ms >= limits[fault].least_ms &&
-		judge_difference(f.own, f.peers) >= PEERS_EVIDENCE &&
-		(fault != OUTLIER_ERRORS || judge_excess(f.own, group->usual) >= USUAL_EVIDENCE);
+	t->is_proven = f.verdict == OUTLIER_UNDECIDED && f.own.failed >= limits[fault].least &&
+		       t->detector->verdict.current.ms >= limits[fault].least_ms &&
+		       request_sum_difference(f.own, f.peers) >= PEERS_EVIDENCE &&
+		       (fault != OUTLIER_ERRORS ||
+			request_sum_excess(f.own, group->usual) >= USUAL_EVIDENCE);
 }
 
 void outliers_add(const struct outlier_group *group, int64_t elapsed_ms, bool is_from_zero)
 {
-	struct judge_sum more[PEERS_MAX][OUTLIER_FAULTS];
+	struct request_sum more[PEERS_MAX][OUTLIER_FAULTS];
 	for (size_t i = 0; i < group->count; i++) {
 		struct outlier_server *s = group->kept[i];
 		if (elapsed_ms < 0) {
@@ -275,7 +278,7 @@ void outliers_add(const struct outlier_group *group, int64_t elapsed_ms, bool is
 		for (size_t i = 0; has_recovery && i < group->count; i++)
 			group->kept[i]->tracks[fault].shared = more[i][fault];
 		for (size_t i = 0; i < group->count; i++) {
-			if (more[i][fault].ms > 0 && judge_ratio(more[i][fault]) >= limit / 2)
+			if (more[i][fault].ms > 0 && request_sum_share(more[i][fault]) >= limit / 2)
 				outliers_prove(group, i, fault);
 		}
 		outliers_restart(group, fault);
@@ -286,7 +289,7 @@ struct outlier_finding outliers_find(const struct outlier_group *group, size_t s
 {
 	struct outlier_finding worst = { .verdict = OUTLIER_NONE };
 	for (enum outlier_fault fault = 0; fault < OUTLIER_FAULTS; fault++) {
-		if (group->kept[server]->tracks[fault].judge == NULL ||
+		if (group->kept[server]->tracks[fault].detector == NULL ||
 		    !hap_gets_clients(group->servers[server].row))
 			continue;
 		const struct outlier_finding finding = outliers_compare(group, server, fault);

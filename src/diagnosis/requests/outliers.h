@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Finds the bad server among its peers. The judge (judge.h) decides when a server's bad responses
+/* Finds the bad server among its peers. A share detector decides when a server's bad responses
  * begin and end, and its test compares them with the peers'. A TCP session counts as a request. */
 
 #pragma once
 
-#include "diagnosis/requests/judge.h"
+#include "diagnosis/requests/share_detector.h"
 #include "model/cluster.h"
 
 /* Larger backends are not compared, because the cost is quadratic. */
@@ -29,8 +29,8 @@ struct outlier_counters {
 };
 
 struct outlier_track {
-	struct judge *judge; /* NULL unless the server is a suspect */
-	struct judge_sum shared; /* over the same time as its peers': since there is a suspect */
+	struct share_detector *detector; /* NULL unless the server is a suspect */
+	struct request_sum shared; /* over the same time as its peers': since there is a suspect */
 	bool is_proven;
 };
 
@@ -54,8 +54,8 @@ enum outlier_verdict { OUTLIER_NONE = 0, OUTLIER_UNDECIDED, OUTLIER_PROVEN };
 struct outlier_finding {
 	enum outlier_verdict verdict;
 	enum outlier_fault fault;
-	struct judge_sum own;
-	struct judge_sum peers; /* the healthy ones together */
+	struct request_sum own;
+	struct request_sum peers; /* the healthy ones together */
 };
 
 /* Whether the `count` servers in front of a backend's row can be compared. */

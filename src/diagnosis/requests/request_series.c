@@ -22,8 +22,8 @@
 /* A rule that has denied so many requests since HAProxy's start, and let none pass, is wrong. */
 #define DENIED_LEAST 15
 
-static const struct judge_surge refusals = {
-	.least = 100, .percent = 20, .times = 10, .is_common = true
+static const struct refusal any_refusal = {
+	.kind = REFUSAL_COMMON, .least = 100, .share = 0.2, .times = 10
 };
 
 /* The body of a stream lasts at least about a second. */
@@ -43,7 +43,7 @@ int64_t request_series_failed(const struct request_increase *increase)
 {
 	int64_t failed = 0;
 	for (size_t i = 0; i < FAILURE_MODE_COUNT; i++) {
-		if (increase->lost[i] > 0 && requests_mode_at(i)->surge.least == 0)
+		if (increase->lost[i] > 0 && requests_mode_at(i)->refusal.kind == REFUSAL_NONE)
 			failed += increase->lost[i];
 	}
 	return failed;
@@ -178,24 +178,53 @@ void request_series_merge(struct request_increase *round, const struct request_i
 size_t request_series_track(const struct failure_mode *mode)
 {
 	size_t track = 0;
-	for (const struct failure_mode *w = requests_mode_at(0); mode->surge.least > 0 && w <= mode;
-	     w++)
-		track += w->type == mode->type && w->surge.least > 0;
+	for (const struct failure_mode *w = requests_mode_at(0);
+	     mode->refusal.kind != REFUSAL_NONE && w <= mode; w++)
+		track += w->type == mode->type && w->refusal.kind != REFUSAL_NONE;
 	return track;
 }
 
 static bool request_series_is_refusal(const struct failure_mode *mode)
 {
-	return mode->type == HAP_FRONTEND && mode->surge.least > 0;
+	return mode->type == HAP_FRONTEND && mode->refusal.kind != REFUSAL_NONE;
 }
 
-size_t request_series_verdict(const struct request_series *s, const struct failure_mode *mode)
+size_t request_series_find_track(const struct request_series *s, const struct failure_mode *mode)
 {
 	const size_t own = request_series_track(mode);
-	const bool is_worse = s->tracks[REQUEST_REFUSALS].level > s->tracks[own].level;
+	const bool is_worse = request_series_all_refusals(s)->verdict.level >
+			      request_series_verdict(s, own)->level;
 	return s->refusal != 0 && mode == requests_mode_at(s->refusal) && is_worse
 		       ? REQUEST_REFUSALS
 		       : own;
+}
+
+void request_series_close(struct request_series *s, size_t track)
+{
+	if (track == 0)
+		share_detector_close(&s->failures);
+	else
+		shortfall_detector_close(&s->refusals[track - 1]);
+}
+
+struct detector_record request_series_save(const struct request_series *s, size_t track)
+{
+	if (track > 0)
+		return shortfall_detector_save(&s->refusals[track - 1]);
+	struct detector_record record = share_detector_save(&s->failures);
+	record.recent = s->successes;
+	return record;
+}
+
+void request_series_restore(struct request_series *s, size_t track,
+			    const struct detector_record *record)
+{
+	if (track > 0) {
+		shortfall_detector_restore(&s->refusals[track - 1], record);
+		return;
+	}
+	share_detector_restore(&s->failures, record);
+	s->successes = record->recent;
 }
 
 /* The successes that a reload has discarded are not missing. */
@@ -205,84 +234,81 @@ static int64_t request_series_counted_ms(const struct request_increase *more)
 }
 
 /* Handshakes are compared with each other: requests go on over open connections and other ports. */
-static struct judge_sum request_series_sum_surge(const struct request_increase *more, size_t mode)
+static struct request_sum request_series_sum_mode(const struct request_increase *more, size_t mode)
 {
 	const int64_t lost = more->lost[mode];
 	const int64_t ms = request_series_counted_ms(more);
 	if (requests_mode_at(mode)->code == PROBLEM_TLS_REFUSED)
-		return (struct judge_sum){ lost, lost + more->handshakes, ms };
-	return (struct judge_sum){ MIN(lost, more->all), more->all, ms };
+		return (struct request_sum){ lost, lost + more->handshakes, ms };
+	return (struct request_sum){ MIN(lost, more->all), more->all, ms };
 }
 
-static struct judge_sum request_series_sum_refusals(const struct request_increase *more)
+static struct request_sum request_series_sum_refusals(const struct request_increase *more)
 {
 	const int64_t all = more->all + more->lost[request_series_index(PROBLEM_TLS_REFUSED)];
 	int64_t refused = 0;
 	for (size_t i = 0; i < FAILURE_MODE_COUNT; i++)
 		refused += request_series_is_refusal(requests_mode_at(i)) ? more->lost[i] : 0;
-	return (struct judge_sum){ MIN(refused, all), all, request_series_counted_ms(more) };
+	return (struct request_sum){ MIN(refused, all), all, request_series_counted_ms(more) };
 }
 
-struct judge_sum request_series_sum(const struct request_increase *more, enum hap_type type,
-				    size_t track)
+struct request_sum request_series_sum(const struct request_increase *more, enum hap_type type,
+				      size_t track)
 {
 	if (track == REQUEST_REFUSALS)
 		return request_series_sum_refusals(more);
 	for (size_t i = 0; track > 0 && i < FAILURE_MODE_COUNT; i++) {
 		if (requests_mode_at(i)->type == type &&
 		    request_series_track(requests_mode_at(i)) == track)
-			return request_series_sum_surge(more, i);
+			return request_series_sum_mode(more, i);
 	}
 	const int64_t failed = request_series_failed(more);
-	return (struct judge_sum){ failed, MAX(more->all, failed), more->ms };
+	return (struct request_sum){ failed, MAX(more->all, failed), more->ms };
 }
 
-static void request_series_feed(struct request_series *s, const struct request_increase *more,
-				enum judge_pace pace,
-				void (*feed)(struct judge *, struct judge_sum,
-					     const struct judge_policy *))
+static enum share_suspect request_series_find_suspect(const struct request_series *s,
+						      const struct request_increase *round,
+						      enum detector_pace pace)
 {
-	const bool is_frontend = s->type == HAP_FRONTEND;
-	const struct judge_sum refused =
-		is_frontend ? request_series_sum_refusals(more) : (struct judge_sum){ 0 };
-	struct judge *track = s->tracks;
-	feed(track++, request_series_sum(more, s->type, 0),
-	     &(struct judge_policy){
-		     .pace = pace,
-		     .tolerated = s->tolerated,
-		     .is_unrouted = is_frontend &&
-				    s->dominant != request_series_index(PROBLEM_FRONTEND_ERRORS),
-		     .are_responses =
-			     s->dominant == request_series_index(PROBLEM_APPLICATION_ERRORS),
-		     .has_bad_server = more->has_bad_server,
-		     .is_hanging = more->is_hanging });
+	const enum problem_code code = requests_mode_at(s->dominant)->code;
+	if (round->has_bad_server)
+		return SHARE_NOTHING;
+	if (s->type == HAP_FRONTEND && code != PROBLEM_FRONTEND_ERRORS)
+		return SHARE_SCAN;
+	/* A declared share already allows for crawlers, and a single check cannot wait for one. */
+	const bool can_wait = s->tolerated <= 0 && pace != DETECTOR_ONCE;
+	return code == PROBLEM_APPLICATION_ERRORS && can_wait ? SHARE_CRAWLER : SHARE_CHANCE;
+}
+
+static void
+request_series_feed_refusals(struct request_series *s, const struct request_increase *more,
+			     enum detector_pace pace,
+			     void (*feed)(struct shortfall_detector *, struct request_sum,
+					  const struct shortfall_rules *))
+{
+	struct shortfall_detector *all = &s->refusals[REQUEST_REFUSALS - 1];
+	if (s->type == HAP_FRONTEND)
+		feed(all, request_series_sum_refusals(more),
+		     &(struct shortfall_rules){ .pace = pace, .refusal = any_refusal });
+	struct shortfall_detector *detector = s->refusals;
 	const struct failure_mode *mode = requests_mode_at(0);
 	for (size_t i = 0; i < FAILURE_MODE_COUNT; i++, mode++) {
-		if (mode->type != s->type || mode->surge.least == 0)
+		if (mode->type != s->type || mode->refusal.kind == REFUSAL_NONE)
 			continue;
-		struct judge_policy policy = {
-			.pace = pace,
-			.has_knocks = is_frontend,
-			.is_barren =
-				mode->code == PROBLEM_TLS_REFUSED && refused.failed == refused.all,
-			.surge = mode->surge,
-		};
-		if (mode->code == PROBLEM_REQUESTS_DENIED && more->denies_all)
-			policy.surge.least = 0;
-		feed(track++, request_series_sum_surge(more, i), &policy);
+		feed(detector++, request_series_sum_mode(more, i),
+		     &(struct shortfall_rules){
+			     .pace = pace,
+			     .refusal = mode->refusal,
+			     .is_proven = mode->code == PROBLEM_REQUESTS_DENIED && more->denies_all,
+			     .is_unused = request_sum_good(all->verdict.usual) == 0 });
 	}
-	if (is_frontend)
-		feed(&s->tracks[REQUEST_REFUSALS], refused,
-		     &(struct judge_policy){ .pace = pace,
-					     .has_knocks = true,
-					     .has_parts = true,
-					     .surge = refusals });
 }
 
 void request_series_seed(struct request_series *s, const struct request_increase *totals,
-			 enum judge_pace pace)
+			 enum detector_pace pace)
 {
-	request_series_feed(s, totals, pace, judge_seed);
+	share_detector_seed(&s->failures, request_series_sum(totals, s->type, 0));
+	request_series_feed_refusals(s, totals, pace, shortfall_detector_seed);
 	if (totals->timing.requests >= MEAN_LEAST)
 		s->delay.before_ms = MAX(totals->timing.ms, 1);
 }
@@ -291,13 +317,13 @@ void request_series_seed(struct request_series *s, const struct request_increase
 static void request_series_name(struct request_series *s, const struct request_increase *round,
 				int64_t failed)
 {
-	const bool is_alarmed = judge_is_alarmed(s->tracks);
+	const bool is_alarmed = request_series_is_failing(s);
 	const float age =
 		is_alarmed ? (float)failed / NAMING_FAILURES : (float)round->ms / NAMING_MS;
 	size_t heaviest = s->dominant;
 	for (size_t i = 0; i < FAILURE_MODE_COUNT; i++)
 		s->weights[i] /= 1 + age;
-	for (size_t i = 0; failed > 0 && requests_mode_at(i)->surge.least == 0; i++) {
+	for (size_t i = 0; failed > 0 && requests_mode_at(i)->refusal.kind == REFUSAL_NONE; i++) {
 		s->weights[i] += (float)round->lost[i];
 		if (s->weights[i] > s->weights[heaviest])
 			heaviest = i;
@@ -312,7 +338,7 @@ static void request_series_name(struct request_series *s, const struct request_i
  * much. */
 static void request_series_name_refusals(struct request_series *s)
 {
-	if (!judge_is_alarmed(&s->tracks[REQUEST_REFUSALS])) {
+	if (!request_verdict_is_alarm(&request_series_all_refusals(s)->verdict)) {
 		s->refusal = 0;
 		return;
 	}
@@ -321,11 +347,10 @@ static void request_series_name_refusals(struct request_series *s)
 	for (size_t i = 0; i < FAILURE_MODE_COUNT; i++) {
 		if (!request_series_is_refusal(requests_mode_at(i)))
 			continue;
-		const struct judge *judge = &s->tracks[request_series_track(requests_mode_at(i))];
-		const struct judge_sum sum = judge_segment(judge);
-		const double rate = (double)sum.failed / (double)MAX(sum.ms, 1);
-		const double earlier = judge->recent_failed / MAX(judge->recent_ms, 1);
-		const double rise = MAX(rate - earlier, rate / 10) * (i == named ? 2 : 1);
+		const struct shortfall_detector *d =
+			&s->refusals[request_series_track(requests_mode_at(i)) - 1];
+		const double rate = request_sum_rate(d->verdict.current);
+		const double rise = MAX(d->unusual_rate, rate / 10) * (i == named ? 2 : 1);
 		if (rise > most) {
 			most = rise;
 			s->refusal = i;
@@ -335,7 +360,7 @@ static void request_series_name_refusals(struct request_series *s)
 
 bool request_series_is_diverted(const struct request_series *s)
 {
-	return judge_is_alarmed(s->tracks) &&
+	return request_series_is_failing(s) &&
 	       requests_mode_at(s->dominant)->code == PROBLEM_TRAFFIC_STOPPED;
 }
 
@@ -364,48 +389,60 @@ static void request_series_time(struct served_delay *delay, const struct request
 int64_t request_series_lag_ms(const struct request_series *s)
 {
 	return s->lag.requests >= LAG_LEAST && s->lag.span_ms >= LAG_SPAN_MS &&
-			       s->tracks->idle_ms < CLOCK_MINUTE_MS
+			       s->failures.verdict.idle_ms < CLOCK_MINUTE_MS
 		       ? s->lag.ms
 		       : -1;
 }
 
 void request_series_add(struct request_series *s, const struct request_increase *round,
-			enum judge_pace pace)
+			enum detector_pace pace)
 {
 	const int64_t failed = request_series_failed(round);
-	const bool was_alarmed = judge_is_alarmed(s->tracks);
+	const bool was_alarmed = request_series_is_failing(s);
 	request_series_name(s, round, failed);
 	request_series_time(&s->delay, round, SERVED_DELAY_MS);
 	request_series_time(&s->lag, round, LAG_MS);
 	session_length_add(&s->sessions,
 			   (struct session_sum){ round->sessions.open_ms, round->sessions.ended,
 						 (double)round->ms });
-	request_series_feed(s, round, pace, judge_add);
+	const struct request_sum sum = request_series_sum(round, s->type, 0);
+	share_detector_add(
+		&s->failures, sum,
+		&(struct share_rules){ .pace = pace,
+				       .suspect = request_series_find_suspect(s, round, pace),
+				       .tolerated = s->tolerated,
+				       .is_hanging = round->is_hanging });
+	/* The first polls of an outage come before its alarm. */
+	if (!request_series_is_failing(s) && request_sum_share(sum) < 0.9)
+		recent_requests_add(&s->successes, (double)request_sum_good(sum), 0, sum.ms);
+	request_series_feed_refusals(s, round, pace, shortfall_detector_add);
 	request_series_name_refusals(s);
 	/* Sessions that hang or fail say nothing about their usual length. */
-	if (judge_is_alarmed(s->tracks))
+	if (request_series_is_failing(s))
 		s->sessions = (struct session_length){ 0 };
-	if (was_alarmed && !judge_is_alarmed(s->tracks))
+	if (was_alarmed && !request_series_is_failing(s))
 		request_series_retire_name(s);
 	series_push(&s->shares, round->all == 0 ? -1 : failed * 1000 / MAX(round->all, failed));
-	series_push(&s->usual_shares, (int64_t)(judge_usual(s->tracks) * 1000));
+	series_push(&s->usual_shares,
+		    (int64_t)(request_verdict_usual_share(&s->failures.verdict) * 1000));
 }
 
 struct served_loss request_series_loss(const struct request_series *s,
 				       const struct failure_mode *mode)
 {
-	const struct judge *judge = &s->tracks[request_series_verdict(s, mode)];
+	const size_t track = request_series_find_track(s, mode);
+	const struct request_verdict *verdict = request_series_verdict(s, track);
 	const bool is_part = request_series_is_refusal(mode) && s->refusal != 0 &&
 			     mode != requests_mode_at(s->refusal) &&
-			     judge->level <= s->tracks[REQUEST_REFUSALS].level;
-	if (judge->level == SEVERITY_OK || is_part ||
-	    (judge == s->tracks && mode != requests_mode_at(s->dominant)))
+			     verdict->level <= request_series_all_refusals(s)->verdict.level;
+	if (verdict->level == SEVERITY_OK || is_part ||
+	    (track == 0 && mode != requests_mode_at(s->dominant)))
 		return (struct served_loss){ 0 };
-	const struct judge_sum sum = judge_segment(judge);
-	return (struct served_loss){ .lost = sum.failed,
-				     .all = sum.all,
-				     .span_ms = sum.ms,
-				     .usual = (int64_t)(judge_usual(judge) * 1000 + 0.5),
-				     .is_total = judge->is_total,
-				     .level = judge->level };
+	const double usual = request_verdict_usual_share(verdict);
+	return (struct served_loss){ .lost = verdict->current.failed,
+				     .all = verdict->current.all,
+				     .span_ms = verdict->current.ms,
+				     .usual = (int64_t)(usual * 1000 + 0.5),
+				     .is_total = verdict->is_total,
+				     .level = verdict->level };
 }

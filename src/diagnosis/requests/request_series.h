@@ -2,16 +2,17 @@
 /* Copyright The holter authors */
 
 /* The requests of one frontend or backend, by name, across HAProxy's processes and hosts. Each
- * HAProxy adds its increases, and a round of them is judged together (judge.h). Pure. */
+ * HAProxy adds its increases, and a round of them goes to the detectors (detector.h). Pure. */
 
 #pragma once
 
 #include "diagnosis/requests/lost_requests.h"
 #include "diagnosis/requests/session_length.h"
+#include "diagnosis/requests/share_detector.h"
 #include "model/series.h"
 
-/* The first track has all kinds of failure together, and each of the next has one failure mode with
- * a surge. A frontend's last track has all of its surges, since one fault can show as several of
+/* The first track has all kinds of failure together, and each of the next has one kind of
+ * refusal. A frontend's last track has all of its refusals, since one fault can show as several of
  * them. Files keep this order. */
 #define REQUEST_TRACKS         7
 #define REQUEST_BACKEND_TRACKS 5
@@ -26,8 +27,8 @@ struct request_increase {
 	struct served_delay
 		timing; /* the responses of the slowest HAProxy, whether delayed or not */
 	struct session_sum sessions; /* without its `ms` */
-	bool is_hanging; /* as in struct judge_policy */
-	bool has_bad_server; /* likewise */
+	bool is_hanging; /* as in struct share_rules */
+	bool has_bad_server; /* one fails all of its requests, and its peers do not */
 	bool is_waiting; /* a server is silent, but may not have been for long enough to hang */
 	bool denies_all; /* a rule has done so since HAProxy's start */
 };
@@ -41,7 +42,9 @@ struct request_backlog {
 /* Zero-initialize it, and set `type`. */
 struct request_series {
 	enum hap_type type;
-	struct judge tracks[REQUEST_TRACKS];
+	struct share_detector failures; /* track 0 */
+	struct shortfall_detector refusals[REQUEST_TRACKS - 1]; /* the other tracks */
+	struct recent_requests successes; /* without those of alarms; it has no failures */
 	/* Indexes of the failure modes that dominate the failures: now, in the last round that had
 	 * any, and in the last alarm. */
 	size_t dominant;
@@ -49,7 +52,7 @@ struct request_series {
 	size_t past;
 	size_t refusal; /* the failure mode that names the alarm of REQUEST_REFUSALS; 0: none */
 	float weights[FAILURE_MODE_COUNT];
-	double tolerated; /* as in struct judge_policy */
+	double tolerated; /* as in struct share_rules */
 	int64_t response_ms; /* the usual response time; -1: unknown */
 	struct served_delay delay;
 	struct served_delay lag; /* the same from a shorter time, for a notice; it is not saved */
@@ -78,11 +81,11 @@ void request_series_merge(struct request_increase *round, const struct request_i
 /* All kinds of failure together. */
 int64_t request_series_failed(const struct request_increase *increase);
 
-/* As judge_seed() and judge_add(), for each track. */
+/* Seeds, or adds to, the detector of each track. */
 void request_series_seed(struct request_series *series, const struct request_increase *totals,
-			 enum judge_pace pace);
+			 enum detector_pace pace);
 void request_series_add(struct request_series *series, const struct request_increase *round,
-			enum judge_pace pace);
+			enum detector_pace pace);
 
 /* Call it when an alarm ends, so that its failures do not name the next. */
 void request_series_retire_name(struct request_series *series);
@@ -98,11 +101,38 @@ size_t request_series_index(enum problem_code code);
 size_t request_series_track(const struct failure_mode *mode);
 
 /* The track that speaks for a failure mode now. */
-size_t request_series_verdict(const struct request_series *series, const struct failure_mode *mode);
+size_t request_series_find_track(const struct request_series *series,
+				 const struct failure_mode *mode);
+
+static inline const struct request_verdict *
+request_series_verdict(const struct request_series *series, size_t track)
+{
+	return track == 0 ? &series->failures.verdict : &series->refusals[track - 1].verdict;
+}
+
+/* Whether the failures have a warning or worse. */
+static inline bool request_series_is_failing(const struct request_series *series)
+{
+	return request_verdict_is_alarm(&series->failures.verdict);
+}
+
+/* The detector of all of a frontend's refusals. */
+static inline const struct shortfall_detector *
+request_series_all_refusals(const struct request_series *series)
+{
+	return &series->refusals[REQUEST_REFUSALS - 1];
+}
+
+/* Ends a track's alarm on other evidence. */
+void request_series_close(struct request_series *series, size_t track);
+
+struct detector_record request_series_save(const struct request_series *series, size_t track);
+void request_series_restore(struct request_series *series, size_t track,
+			    const struct detector_record *record);
 
 /* What a track counts of an increase. */
-struct judge_sum request_series_sum(const struct request_increase *increase, enum hap_type type,
-				    size_t track);
+struct request_sum request_series_sum(const struct request_increase *increase, enum hap_type type,
+				      size_t track);
 
 /* The current loss, if it has a level and this failure mode names it; else none. */
 struct served_loss request_series_loss(const struct request_series *series,

@@ -658,7 +658,7 @@ static void comparisons_check_steady(struct rule_context *ctx, struct silence si
 		return;
 	const struct served_proxy served =
 		history_served_proxy(ctx->acks, ctx->cluster, s->backend_row);
-	if (served.series != NULL && judge_is_alarmed(served.series->tracks))
+	if (served.series != NULL && request_series_is_failing(served.series))
 		return;
 	if (served.readings != NULL && served.readings->last.of[SERVED_USUAL_GOOD] > 0)
 		silence.rate = (double)served.readings->last.of[SERVED_USUAL_GOOD] / 1000;

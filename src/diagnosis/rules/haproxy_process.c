@@ -336,8 +336,8 @@ static struct tried haproxy_process_count_tried(const struct rule_context *ctx, 
 	const struct history_row *kept =
 		ctx->history == NULL ? NULL : history_proxy(ctx->history, ctx->cluster, server);
 	struct tried tried;
-	if (kept != NULL && kept->trail.judge != NULL) {
-		const struct judge_sum sum = judge_segment(kept->trail.judge);
+	if (kept != NULL && kept->trail.detector != NULL) {
+		const struct request_sum sum = kept->trail.detector->verdict.current;
 		const bool is_burst = ctx->history->is_continuous && sum.ms < FAILING_MS &&
 				      sum.failed >= sum.all - sum.all / 10;
 		if (sum.all >= TRIED_LEAST && !is_burst)
@@ -358,16 +358,16 @@ static bool haproxy_process_is_cleared(const struct rule_context *ctx, size_t se
 {
 	const struct history_row *kept =
 		ctx->history == NULL ? NULL : history_proxy(ctx->history, ctx->cluster, server);
-	if (kept == NULL || kept->trail.judge == NULL)
+	if (kept == NULL || kept->trail.detector == NULL)
 		return kept != NULL && kept->trail.is_cleared;
 	/* Ordinary errors after its return must not bring back the totals of an old fault. */
-	const struct judge_sum recent = judge_segment(kept->trail.judge);
+	const struct request_sum recent = kept->trail.detector->verdict.current;
 	const int64_t *numbers = ctx->cluster->proxies[server].row->numbers;
 	const bool has_just_returned = numbers[HAP_CHKDOWN] > 0 && numbers[HAP_LASTCHG] >= 0 &&
 				       numbers[HAP_LASTCHG] < RETURN_S;
 	return kept->trail.is_cleared || recent.all > 2 * recent.failed ||
 	       (ctx->history->is_continuous && has_just_returned &&
-		recent.failed < JUDGE_TOTAL_LEAST);
+		recent.failed < DETECTOR_TOTAL_LEAST);
 }
 
 static bool haproxy_process_nearly_all_failed(const struct tried *tried)

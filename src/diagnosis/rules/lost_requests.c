@@ -274,10 +274,10 @@ static bool lost_requests_excuse_strays(struct rule_context *ctx,
 		p->statement.why = "holter.conf declares it an error page";
 		return true;
 	}
-	if (series == NULL || series->tracks->level == SEVERITY_CRITICAL)
+	if (series == NULL || series->failures.verdict.level == SEVERITY_CRITICAL)
 		return false;
-	grade_note(p, judge_is_alarmed(series->tracks) ? GRADE_PARTIAL : GRADE_HARMLESS);
-	const struct judge_sum strays = judge_segment(series->tracks);
+	grade_note(p, request_series_is_failing(series) ? GRADE_PARTIAL : GRADE_HARMLESS);
+	const struct request_sum strays = series->failures.verdict.current;
 	if (strays.failed == 0)
 		return true;
 	p->statement.some = strays.failed;
@@ -392,7 +392,7 @@ void rule_frontend_was_full(struct rule_context *ctx)
 static bool lost_requests_has_level(const struct request_series *series)
 {
 	for (size_t i = 0; series != NULL && i < REQUEST_TRACKS; i++) {
-		if (series->tracks[i].level != SEVERITY_OK)
+		if (request_series_verdict(series, i)->level != SEVERITY_OK)
 			return true;
 	}
 	return false;
@@ -503,27 +503,28 @@ static void lost_requests_mark_over(struct rule_context *ctx, struct problem *p,
 
 /* Only a periodic check reports a recovery. A running holter has it in its incident. */
 static void lost_requests_add_past(struct rule_context *ctx, const struct failure_mode *mode,
-				   const struct served_proxy *served, const struct judge *judge)
+				   const struct served_proxy *served,
+				   const struct request_verdict *verdict)
 {
-	const bool is_failure = mode->surge.least == 0;
-	const bool has_expired = judge->count == 0 && judge->idle_ms >= CLOCK_MINUTE_MS;
-	if (judge->past.failed == 0 ||
+	const bool is_failure = mode->refusal.kind == REFUSAL_NONE;
+	const bool has_expired = verdict->current.all == 0 && verdict->idle_ms >= CLOCK_MINUTE_MS;
+	if (verdict->past.failed == 0 ||
 	    (is_failure && mode != requests_mode_at(served->series->past)) ||
-	    judge->past_age_ms >= (has_expired ? EXPIRED_MS : CLOCK_MINUTE_MS) ||
+	    verdict->past_age_ms >= (has_expired ? EXPIRED_MS : CLOCK_MINUTE_MS) ||
 	    (served->is_current && !has_expired))
 		return;
-	const struct served_loss loss = { .lost = judge->past.failed,
-					  .all = judge->past.all + judge_segment(judge).all,
-					  .span_ms = judge->past.ms + judge->past_age_ms };
+	const struct served_loss loss = { .lost = verdict->past.failed,
+					  .all = verdict->past.all + verdict->current.all,
+					  .span_ms = verdict->past.ms + verdict->past_age_ms };
 	struct problem *p = lost_requests_add_loss(ctx, mode, served, &loss);
 	if (p == NULL)
 		return;
-	lost_requests_mark_over(ctx, p, served, loss.span_ms, judge->past_age_ms);
+	lost_requests_mark_over(ctx, p, served, loss.span_ms, verdict->past_age_ms);
 	if (has_expired) {
 		p->statement.then = "no requests since";
 		p->has_no_effect = true;
 		grade_note(p, GRADE_HARMLESS);
-	} else if (is_failure && !judge_is_alarmed(judge)) {
+	} else if (is_failure && !request_verdict_is_alarm(verdict)) {
 		p->statement.then = "requests are succeeding again";
 	}
 }
@@ -565,7 +566,7 @@ static bool lost_requests_is_premature(const struct rule_context *ctx,
 	if (!ctx->acks->is_continuous || page->readings == NULL ||
 	    ctx->now_ms - page->readings->previous.ms > 2 * SERVED_PAUSE_MS ||
 	    page->readings->last.ms != page->series->alarm_ms || page->readings->previous.ms < 0 ||
-	    judge_segment(page->series->tracks).ms >
+	    page->series->failures.verdict.current.ms >
 		    page->readings->last.ms - page->readings->previous.ms)
 		return false;
 	for (size_t i = 0; i < ctx->haproxy.proxy_count; i++) {
@@ -576,13 +577,37 @@ static bool lost_requests_is_premature(const struct rule_context *ctx,
 	return true;
 }
 
+/* Port checks fail handshakes just as a rejected certificate does. Only missing successes point to
+ * a cause. Returns whether the problem is complete, because it is no alarm. */
+static bool lost_requests_omit_cause(struct problem *p, const struct failure_mode *mode,
+				     const struct served_proxy *served, enum severity level)
+{
+	const size_t track = request_series_find_track(served->series, mode);
+	if (served->series->refusals[track - 1].is_ambiguous)
+		p->statement.why = NULL;
+	if (level >= SEVERITY_WARNING)
+		return false;
+	p->statement = (struct statement){
+		.name = p->statement.name,
+		.verb = VERB_COLON,
+		.state = "TLS handshakes are failing, and none has succeeded yet",
+		.then = "holter cannot tell port checks from clients"
+	};
+	p->kind = PROBLEM_DOUBT;
+	p->of_clients = false;
+	p->has_no_effect = true;
+	grade_note(p, level == SEVERITY_INFO ? GRADE_HARMLESS : GRADE_UNCHECKED);
+	return true;
+}
+
 static void lost_requests_add_verdict(struct rule_context *ctx, const struct failure_mode *mode,
-				      const struct served_proxy *served, const struct judge *judge)
+				      const struct served_proxy *served,
+				      const struct request_verdict *verdict)
 {
 	const struct served_loss loss = request_series_loss(served->series, mode);
 	if (loss.level == SEVERITY_OK) {
-		if (mode->surge.least == 0 || served->series->refusal == 0)
-			lost_requests_add_past(ctx, mode, served, judge);
+		if (mode->refusal.kind == REFUSAL_NONE || served->series->refusal == 0)
+			lost_requests_add_past(ctx, mode, served, verdict);
 		return;
 	}
 	if (mode->of == SERVED_WITHOUT_SERVERS && lost_requests_is_premature(ctx, served))
@@ -590,11 +615,14 @@ static void lost_requests_add_verdict(struct rule_context *ctx, const struct fai
 	struct problem *p = lost_requests_add_loss(ctx, mode, served, &loss);
 	if (p == NULL)
 		return;
+	if (mode->refusal.kind == REFUSAL_HANDSHAKE &&
+	    lost_requests_omit_cause(p, mode, served, loss.level))
+		return;
 	if (loss.level == SEVERITY_INFO) {
 		lost_requests_mark_steady(ctx, p, mode);
 		return;
 	}
-	if (mode->surge.least == 0)
+	if (mode->refusal.kind == REFUSAL_NONE)
 		p->statement.then = lost_requests_compare(ctx, served, &loss);
 	if (!served->is_current && lost_requests_has_failed_over(ctx, mode, served, loss.span_ms)) {
 		lost_requests_mark_over(ctx, p, served, loss.span_ms,
@@ -603,7 +631,8 @@ static void lost_requests_add_verdict(struct rule_context *ctx, const struct fai
 	}
 	/* It may have been a notice for months before this alarm. */
 	const int64_t seen_ms = ctx->history == NULL ? -1 : rules_seen_ms(ctx, p->subject);
-	if (judge == served->series->tracks && seen_ms >= 0 && seen_ms < served->series->alarm_ms)
+	if (verdict == &served->series->failures.verdict && seen_ms >= 0 &&
+	    seen_ms < served->series->alarm_ms)
 		p->since_ms = served->series->alarm_ms;
 	if (served->series->is_failing_over && mode->is_of_server && !loss.is_total)
 		grade_note(p, GRADE_PARTIAL);
@@ -632,10 +661,11 @@ static bool lost_requests_has_lost(const struct failure_mode *mode,
 	return requests_count_lost(mode, served, &served->readings->first) > 0;
 }
 
-static const struct judge *lost_requests_judge(const struct failure_mode *mode,
-					       const struct served_proxy *served)
+static const struct request_verdict *lost_requests_find_verdict(const struct failure_mode *mode,
+								const struct served_proxy *served)
 {
-	return &served->series->tracks[request_series_verdict(served->series, mode)];
+	return request_series_verdict(served->series,
+				      request_series_find_track(served->series, mode));
 }
 
 /* An ACME client listens only during a renewal, and scanners try its path at any time. */
@@ -732,8 +762,9 @@ void rule_requests_lost(struct rule_context *ctx)
 		const struct request_series *series = proxies[i].series;
 		if (series == NULL || series->type != mode->type)
 			continue;
-		const struct judge *judge = lost_requests_judge(mode, &proxies[i]);
-		if ((judge->level == SEVERITY_OK && judge->past.failed == 0) ||
+		const struct request_verdict *verdict =
+			lost_requests_find_verdict(mode, &proxies[i]);
+		if ((verdict->level == SEVERITY_OK && verdict->past.failed == 0) ||
 		    proxy_views_is_outdated(ctx, proxies[i].proxy) ||
 		    lost_requests_is_between_renewals(ctx->cluster, mode, &proxies[i]))
 			continue;
@@ -748,7 +779,7 @@ void rule_requests_lost(struct rule_context *ctx)
 	}
 	VEC_FOREACH (const size_t, i, &chosen)
 		lost_requests_add_verdict(ctx, mode, &proxies[*i],
-					  lost_requests_judge(mode, &proxies[*i]));
+					  lost_requests_find_verdict(mode, &proxies[*i]));
 	vec_done(&chosen);
 	for (size_t i = 0; mode->code == PROBLEM_ANSWERS_CUT && i < ctx->haproxy.proxy_count; i++)
 		lost_requests_add_length(ctx, mode, &proxies[i], SESSIONS_SHORTER);

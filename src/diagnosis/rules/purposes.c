@@ -280,10 +280,9 @@ static bool purposes_is_refusing(const struct rule_context *ctx, const char *fro
 		    requests_mode_at(series->dominant)->code != PROBLEM_NO_BACKEND ||
 		    !same_text(ctx->haproxy.proxies[i].proxy->row->proxy, frontend))
 			continue;
-		const struct judge *judge = series->tracks;
-		const struct judge_sum sum = judge_segment(judge);
-		return judge->usual.failed == 0 && sum.failed >= REFUSED_LEAST &&
-		       judge_ratio(sum) >= REFUSED_SHARE;
+		const struct request_sum sum = series->failures.verdict.current;
+		return series->failures.verdict.usual.failed == 0 && sum.failed >= REFUSED_LEAST &&
+		       request_sum_share(sum) >= REFUSED_SHARE;
 	}
 	return false;
 }

@@ -261,7 +261,8 @@ static bool service_path_mark_diverted(struct rule_context *ctx, size_t index)
 		if (hop->losing == SEVERITY_OK)
 			VEC_PUSH(&ctx->path->losing, uint32_t, service);
 		hop->losing = (uint8_t)severity_worse(hop->losing, served->level);
-		hop->fault = served->series->tracks->is_total ? FAULT_ERRORS : FAULT_SOME_ERRORS;
+		hop->fault = served->series->failures.verdict.is_total ? FAULT_ERRORS
+								       : FAULT_SOME_ERRORS;
 		map_add(&ctx->hops.breaks, hop->name, index);
 		path_impact_add_name(ctx->arena, &victims, hop->name);
 		rules_concern(ctx, p, ENTITY_BACKEND, hop->name);
@@ -304,7 +305,7 @@ static bool service_path_mark_errors(struct rule_context *ctx, const struct prob
 	if (service == PATH_NONE)
 		return false;
 	struct hop *hop = path_hop(ctx->path, service);
-	/* Scanners fail handshakes, too, so only the judge can tell that those are an outage. */
+	/* Scanners fail handshakes, too, so only missing successes can tell that those are an outage. */
 	const bool has_share = p->statement.all > 0 &&
 			       (p->id != PROBLEM_TLS_REFUSED || p->severity == SEVERITY_CRITICAL);
 	if (fails_all || (has_share && p->statement.some * 100 >= p->statement.all * DOWN_PERCENT))

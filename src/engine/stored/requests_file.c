@@ -35,8 +35,9 @@ static uint64_t requests_file_hash_alarms(const struct history *history)
 	for (size_t i = 0; i < history->meters.count; i++) {
 		const struct request_meter *meter = history->meters.items[i];
 		for (size_t k = 0; k < REQUEST_TRACKS; k++) {
-			const struct judge *track = &meter->series.tracks[k];
-			if (judge_is_alarmed(track))
+			const struct request_verdict *track =
+				request_series_verdict(&meter->series, k);
+			if (request_verdict_is_alarm(track))
 				hash = hash_mix(hash + i * REQUEST_TRACKS + k, track->level);
 		}
 	}

@@ -29,7 +29,7 @@ struct logged_proxy {
 	char *key;
 	int64_t seen_ms; /* of its last round */
 	uint64_t haproxy;
-	struct judge_sum ended; /* since the counts were written */
+	struct request_sum ended; /* since the counts were written */
 	struct failed_requests open; /* the current part of its alarm, up to the last failure */
 	int64_t later; /* requests since then, which count if more fail */
 	struct vec closed; /* struct failed_requests: the parts that wait to be written */
@@ -93,21 +93,22 @@ static void request_log_save_part(struct logged_proxy *proxy)
 }
 
 /* The last `ms` of a sum, as if its requests had come evenly. */
-static struct judge_sum request_log_clip(struct judge_sum sum, int64_t ms)
+static struct request_sum request_log_clip(struct request_sum sum, int64_t ms)
 {
 	if (sum.ms <= ms)
 		return sum;
 	const double part = (double)ms / (double)sum.ms;
-	return (struct judge_sum){ (int64_t)(part * (double)sum.failed + 0.5),
-				   (int64_t)(part * (double)sum.all + 0.5), ms };
+	return (struct request_sum){ (int64_t)(part * (double)sum.failed + 0.5),
+				     (int64_t)(part * (double)sum.all + 0.5), ms };
 }
 
-/* The judge needs some polls to be sure, so a higher level reaches back over its whole segment. */
-static void request_log_raise(struct logged_proxy *proxy, const struct judge *judge, int64_t now_ms)
+/* A detector needs some polls to be sure, so a higher level reaches back to where it began. */
+static void request_log_raise(struct logged_proxy *proxy, const struct request_verdict *verdict,
+			      int64_t now_ms)
 {
 	struct failed_requests *open = &proxy->open;
 	const int64_t open_ms = now_ms - open->from_ms;
-	const struct judge_sum segment = request_log_clip(judge_segment(judge), open_ms);
+	const struct request_sum segment = request_log_clip(verdict->current, open_ms);
 	/* If the open part has the whole segment, its own figures stay: clipping only estimates. */
 	if (open->failed > 0 && segment.ms == open_ms && segment.failed <= open->failed)
 		return;
@@ -115,14 +116,14 @@ static void request_log_raise(struct logged_proxy *proxy, const struct judge *ju
 	open->requests += proxy->later - segment.all;
 	open->failed -= segment.failed;
 	request_log_close_part(proxy);
-	open->to_ms = MAX(now_ms - judge->idle_ms, open->from_ms);
+	open->to_ms = MAX(now_ms - verdict->idle_ms, open->from_ms);
 	open->requests = segment.all;
 	open->failed = segment.failed;
 	proxy->later = 0;
 }
 
-static void request_log_extend(struct logged_proxy *proxy, struct judge_sum round, bool is_hanging,
-			       int64_t now_ms)
+static void request_log_extend(struct logged_proxy *proxy, struct request_sum round,
+			       bool is_hanging, int64_t now_ms)
 {
 	proxy->later += round.all;
 	/* Clients that are blocked send no new requests, but a part needs a failure. */
@@ -140,14 +141,14 @@ static void request_log_extend(struct logged_proxy *proxy, struct judge_sum roun
 	proxy->later = 0;
 }
 
-/* The failure mode that names the verdict. A surge, such as of denials, counts once it is an
+/* The failure mode that names the verdict. Refusals, such as denials, count once they are an
  * outage. */
 static size_t request_log_find_failure_mode(const struct request_series *series)
 {
-	for (size_t i = 0; i < FAILURE_MODE_COUNT && series->tracks->level != SEVERITY_CRITICAL;
-	     i++) {
+	for (size_t i = 0;
+	     i < FAILURE_MODE_COUNT && series->failures.verdict.level != SEVERITY_CRITICAL; i++) {
 		const struct failure_mode *mode = requests_mode_at(i);
-		if (mode->type == series->type && mode->surge.least > 0 &&
+		if (mode->type == series->type && mode->refusal.kind != REFUSAL_NONE &&
 		    request_series_loss(series, mode).level == SEVERITY_CRITICAL)
 			return i;
 	}
@@ -159,9 +160,10 @@ static void request_log_follow(struct logged_proxy *proxy, const struct request_
 {
 	const struct request_increase *round = &meter->round;
 	const size_t mode = request_log_find_failure_mode(&meter->series);
-	const size_t track = request_series_verdict(&meter->series, requests_mode_at(mode));
-	const struct judge *judge = &meter->series.tracks[track];
-	const enum severity level = judge_is_alarmed(judge) ? judge->level : SEVERITY_OK;
+	const size_t track = request_series_find_track(&meter->series, requests_mode_at(mode));
+	const struct request_verdict *verdict = request_series_verdict(&meter->series, track);
+	const enum severity level =
+		request_verdict_is_alarm(verdict) ? verdict->level : SEVERITY_OK;
 	struct failed_requests *open = &proxy->open;
 	const bool follows_gap = now_ms - round->ms - proxy->seen_ms > QUIET_MS;
 	if (level < open->level || (follows_gap && open->level != SEVERITY_OK)) {
@@ -172,16 +174,16 @@ static void request_log_follow(struct logged_proxy *proxy, const struct request_
 	}
 	if (level == SEVERITY_OK)
 		return;
-	const struct judge_sum sum = request_series_sum(round, meter->series.type, track);
+	const struct request_sum sum = request_series_sum(round, meter->series.type, track);
 	/* An outcome such as a 4xx counts as served, unless it is the outage. */
 	if (track != 0 && meter->series.type == HAP_BACKEND && level == SEVERITY_CRITICAL) {
-		const int64_t lost = level > open->level ? judge_segment(judge).failed : sum.failed;
+		const int64_t lost = level > open->level ? verdict->current.failed : sum.failed;
 		proxy->ended.failed += MAX(lost - meter->ended.failed, 0);
 	}
 	if (open->level != SEVERITY_OK)
 		request_log_extend(proxy, sum, round->is_hanging, now_ms);
 	if (level > open->level)
-		request_log_raise(proxy, judge, now_ms);
+		request_log_raise(proxy, verdict, now_ms);
 	open->level = level;
 	open->code = problem_code_name(requests_mode_at(mode)->code);
 	proxy->haproxy = track == 0 && meter->witness != 0 ? meter->witness : meter->carrier;
@@ -265,7 +267,7 @@ static void request_log_write_counts(struct request_log *log, int64_t now_ms, bo
 			request_lines_put_count(&text, request_log_uncounted_ms(log, now_ms),
 						proxy->open.proxy, proxy->ended.all,
 						proxy->ended.failed);
-		proxy->ended = (struct judge_sum){ 0 };
+		proxy->ended = (struct request_sum){ 0 };
 		if (proxy->is_forgotten || now_ms - proxy->seen_ms > REQUEST_LOG_LATE_MS)
 			keyed_drop(&log->proxies, i);
 	}

@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Collects what a recording stores of the request series (diagnosis/changes/request_meters.h): each
- * backend's counts, and the times in which the judge had an alarm. It judges nothing itself. Pure,
+ * backend's counts, and the times in which a detector had an alarm. It judges nothing itself. Pure,
  * and all times are monotonic. */
 
 #pragma once
@@ -34,7 +34,7 @@ struct request_log {
 /* `haproxy`: a hash of the one that it is about, as in struct request_meter; 0: all of them. */
 typedef void request_log_write_fn(void *user, uint64_t haproxy, const struct bytes *text);
 
-/* `read_ms`: when the round's counters were read, which is the time that the judge goes by. */
+/* `read_ms`: when the round's counters were read, which is the time that the detectors go by. */
 void request_log_add(struct request_log *log, const struct request_meter *meter, int64_t read_ms);
 
 /* For a meter that is dropped. The next tick writes all that is left of it, so the log is no

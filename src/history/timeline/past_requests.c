@@ -11,7 +11,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/map.h"
-#include "diagnosis/requests/judge.h"
+#include "diagnosis/requests/share_detector.h"
 #include "history/recording/request_lines.h"
 #include "model/purpose.h"
 
@@ -21,7 +21,7 @@
 /* The time between two counts of a backend's requests, usually five minutes. */
 struct window {
 	int64_t to_ms;
-	struct judge_sum sum;
+	struct request_sum sum;
 	bool is_partial; /* as in struct traffic */
 };
 
@@ -33,7 +33,7 @@ struct old_proxy {
 	struct vec minutes; /* struct failed_requests: the errors, still without their requests */
 	struct vec bursts; /* struct failed_requests */
 	bool is_diagnosed;
-	struct judge_sum usual;
+	struct request_sum usual;
 	double tolerated;
 };
 
@@ -195,23 +195,23 @@ static void past_requests_match(struct old_proxy *proxy)
 
 static int past_requests_compare_shares(const void *a, const void *b)
 {
-	const double x = judge_ratio(*(const struct judge_sum *)a);
-	const double y = judge_ratio(*(const struct judge_sum *)b);
+	const double x = request_sum_share(*(const struct request_sum *)a);
+	const double y = request_sum_share(*(const struct request_sum *)b);
 	return (x > y) - (x < y);
 }
 
 /* The better half of the windows, so that outages do not become usual. */
-static struct judge_sum past_requests_find_usual(const struct vec *windows)
+static struct request_sum past_requests_find_usual(const struct vec *windows)
 {
-	struct judge_sum usual = { 0 };
+	struct request_sum usual = { 0 };
 	struct vec sums = { 0 };
 	VEC_FOREACH (const struct window, window, windows) {
 		if (!window->is_partial && window->sum.all > 0)
-			VEC_PUSH(&sums, struct judge_sum, window->sum);
+			VEC_PUSH(&sums, struct request_sum, window->sum);
 	}
-	vec_sort(&sums, sizeof(struct judge_sum), past_requests_compare_shares);
+	vec_sort(&sums, sizeof(struct request_sum), past_requests_compare_shares);
 	sums.count -= sums.count / 2;
-	VEC_FOREACH (const struct judge_sum, sum, &sums) {
+	VEC_FOREACH (const struct request_sum, sum, &sums) {
 		usual.failed = MIN(usual.failed + sum->failed, REQUEST_LINES_COUNT_MOST);
 		usual.all = MIN(usual.all + sum->all, REQUEST_LINES_COUNT_MOST);
 	}
@@ -222,13 +222,10 @@ static struct judge_sum past_requests_find_usual(const struct vec *windows)
 static enum severity past_requests_judge(const struct old_proxy *proxy,
 					 const struct failed_requests *span)
 {
-	const struct judge_policy policy = { .tolerated = proxy->tolerated };
-	const struct judge_sum sum = { span->failed, MAX(span->requests, span->failed),
-				       MAX(span->to_ms - span->from_ms, 0) };
-	struct judge judge = { 0 };
-	judge_seed(&judge, proxy->usual, &policy);
-	judge_add(&judge, sum, &policy);
-	return judge.level;
+	const struct request_sum sum = { span->failed, MAX(span->requests, span->failed),
+					 MAX(span->to_ms - span->from_ms, 0) };
+	return share_detector_grade(proxy->usual, sum,
+				    &(struct share_rules){ .tolerated = proxy->tolerated });
 }
 
 /* Failures began late in their first minute if it has fewer of them than the next. */
@@ -273,10 +270,10 @@ static struct failed_requests past_requests_sum_run(const struct failed_requests
 {
 	struct failed_requests run = { .from_ms = bursts->from_ms,
 				       .to_ms = bursts[count - 1].to_ms };
-	struct judge_sum sum = { 0 };
+	struct request_sum sum = { 0 };
 	for (const struct failed_requests *b = bursts; b < bursts + count; b++)
-		sum = judge_plus(sum, (struct judge_sum){ b->failed, b->requests,
-							  MAX(b->to_ms - b->from_ms, 1) });
+		sum = request_sum_plus(sum, (struct request_sum){ b->failed, b->requests,
+								  MAX(b->to_ms - b->from_ms, 1) });
 	const double scale = MAX((double)(run.to_ms - run.from_ms) / (double)MAX(sum.ms, 1), 1);
 	run.requests = (int64_t)MIN(scale * (double)sum.all, (double)REQUEST_LINES_COUNT_MOST);
 	run.failed = MIN(sum.failed, run.requests);

@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* The request series of a recording. Releases up to ce83af368 stored only HAProxy's counters and
- * unjudged bursts, so the judge (diagnosis/requests/judge.h) gives their verdict now. Pure. */
+ * unjudged bursts, so diagnosis/requests/share_detector.h gives their verdict now. Pure. */
 
 #pragma once
 

@@ -28,7 +28,7 @@ struct request_rates request_rates(const struct served_proxy *served)
 	int64_t most = 0;
 	for (size_t i = 0; i < FAILURE_MODE_COUNT; i++) {
 		const struct failure_mode *mode = requests_mode_at(i);
-		if (mode->type != HAP_BACKEND || mode->surge.least > 0)
+		if (mode->type != HAP_BACKEND || mode->refusal.kind != REFUSAL_NONE)
 			continue;
 		int64_t lost = requests_count_lost(mode, served, from);
 		lost = mode->of == SERVED_HANGING ? requests_count_hanging(served).lost

@@ -1,24 +1,24 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Both sides of the judge on seeded random traffic: healthy backends stay calm, and faults are found
- * in time. JUDGE_SEED selects other traffic. */
+/* Both sides of the detectors on seeded random traffic: healthy backends stay calm, and faults are found
+ * in time. DETECTOR_SEED selects other traffic. */
 
 #include <math.h>
 #include <stdlib.h>
 #include <sys/param.h>
 
 #include "base/attr.h"
-#include "diagnosis/requests/judge.h"
 #include "diagnosis/requests/lost_requests.h"
+#include "diagnosis/requests/share_detector.h"
 #include "support/test.h"
 
 #define POLL_S 2
 #define TRIALS 300
 
 struct backend {
-	struct judge judge;
-	struct judge_policy policy;
+	struct share_detector detector;
+	struct share_rules rules;
 	double rate; /* requests a second */
 };
 
@@ -34,26 +34,26 @@ static int64_t draw_poisson(double mean)
 	return count;
 }
 
-static struct judge_sum draw(const struct backend *b, double share, int64_t seconds)
+static struct request_sum draw(const struct backend *b, double share, int64_t seconds)
 {
 	const double mean = b->rate * (double)seconds;
 	const int64_t failed = draw_poisson(mean * share);
-	return (struct judge_sum){ failed, failed + draw_poisson(mean * (1 - share)),
-				   seconds * 1000 };
+	return (struct request_sum){ failed, failed + draw_poisson(mean * (1 - share)),
+				     seconds * 1000 };
 }
 
 static enum severity play(struct backend *b, double share, int seconds)
 {
 	for (; seconds > 0; seconds -= POLL_S)
-		judge_add(&b->judge, draw(b, share, POLL_S), &b->policy);
-	return b->judge.level;
+		share_detector_add(&b->detector, draw(b, share, POLL_S), &b->rules);
+	return b->detector.verdict.level;
 }
 
 /* HAProxy has run for a day, and holter for up to five minutes. */
 static struct backend begin(double rate, double share)
 {
 	struct backend b = { .rate = rate };
-	judge_seed(&b.judge, draw(&b, share, 86400), &b.policy);
+	share_detector_seed(&b.detector, draw(&b, share, 86400));
 	play(&b, share, (int)(lrand48() % 300));
 	return b;
 }
@@ -72,12 +72,12 @@ static void a_day_of_bursty_errors_is_calm(void **state)
 				until = now + (int)(lrand48() % 20);
 				burst = MAX(0.09 * drand48(), shares[i / 5]);
 			}
-			const bool was_alarmed = judge_is_alarmed(&b.judge);
+			const bool was_alarmed = request_verdict_is_alarm(&b.detector.verdict);
 			critical += play(&b, now < until ? burst : shares[i / 5], POLL_S) ==
 				    SEVERITY_CRITICAL;
-			if (was_alarmed || !judge_is_alarmed(&b.judge))
+			if (was_alarmed || !request_verdict_is_alarm(&b.detector.verdict))
 				continue;
-			const struct judge_sum sum = judge_segment(&b.judge);
+			const struct request_sum sum = b.detector.verdict.current;
 			print_message("%d of %d failed in %ds, usually %g\n", (int)sum.failed,
 				      (int)sum.all, (int)(sum.ms / 1000), shares[i / 5]);
 			warnings++;
@@ -135,9 +135,10 @@ static void a_steady_share_has_its_level(void **state)
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct backend b = { .rate = 100,
-				     .policy = { .tolerated = rows[i].tolerated,
-						 .is_unrouted = rows[i].is_unrouted } };
-		judge_seed(&b.judge, draw(&b, rows[i].share, 3600), &b.policy);
+				     .rules = { .tolerated = rows[i].tolerated,
+						.suspect = rows[i].is_unrouted ? SHARE_SCAN
+									       : SHARE_CHANCE } };
+		share_detector_seed(&b.detector, draw(&b, rows[i].share, 3600));
 		assert_int_equal(play(&b, rows[i].share, 300), rows[i].level);
 	}
 }
@@ -145,11 +146,11 @@ static void a_steady_share_has_its_level(void **state)
 /* A check polls for up to seven seconds. */
 static enum severity check_once(double usual, double share)
 {
-	struct backend b = { .rate = 40, .policy.pace = JUDGE_ONCE };
-	judge_seed(&b.judge, draw(&b, usual, 3600), &b.policy);
-	for (int poll = 0; poll < 7 && (poll == 0 || judge_is_undecided(&b.judge)); poll++)
-		judge_add(&b.judge, draw(&b, share, 1), &b.policy);
-	return b.judge.level;
+	struct backend b = { .rate = 40, .rules.pace = DETECTOR_ONCE };
+	share_detector_seed(&b.detector, draw(&b, usual, 3600));
+	for (int poll = 0; poll < 7 && (poll == 0 || b.detector.verdict.is_undecided); poll++)
+		share_detector_add(&b.detector, draw(&b, share, 1), &b.rules);
+	return b.detector.verdict.level;
 }
 
 static void a_single_check_tells_a_steady_share_from_a_rise(void **state)
@@ -168,7 +169,7 @@ static void a_bad_release_never_becomes_usual(void **state)
 {
 	struct backend b = begin(10, 0.005);
 	assert_int_equal(play(&b, 0.05, 86400), SEVERITY_WARNING);
-	assert_true(judge_usual(&b.judge) < 0.006);
+	assert_true(request_verdict_usual_share(&b.detector.verdict) < 0.006);
 }
 
 static void a_burst_expires_only_without_requests(void **state)
@@ -176,16 +177,17 @@ static void a_burst_expires_only_without_requests(void **state)
 	struct backend b = begin(10, 0);
 	play(&b, 1, 10);
 	b.rate = 0;
-	b.policy.is_hanging = true;
+	b.rules.is_hanging = true;
 	assert_int_equal(play(&b, 0, 300), SEVERITY_CRITICAL);
-	b.policy.is_hanging = false;
+	b.rules.is_hanging = false;
 	assert_int_equal(play(&b, 0, 50), SEVERITY_CRITICAL);
 	assert_int_equal(play(&b, 0, 20), SEVERITY_OK);
 }
 
 static void a_periodic_check_waits_out_a_scan_but_not_a_lost_route(void **state)
 {
-	static const struct judge_policy policy = { .pace = JUDGE_PERIODIC, .is_unrouted = true };
+	static const struct share_rules rules = { .pace = DETECTOR_PERIODIC,
+						  .suspect = SHARE_SCAN };
 	static const struct {
 		int64_t failed[2]; /* of 5000 in each run */
 		enum severity level[2];
@@ -195,31 +197,33 @@ static void a_periodic_check_waits_out_a_scan_but_not_a_lost_route(void **state)
 		{ { 1500, 1500 }, { SEVERITY_CRITICAL, SEVERITY_CRITICAL } },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct judge judge = { 0 };
-		judge_add(&judge, (struct judge_sum){ 15, 5000, 60000 }, &policy);
+		struct share_detector detector = { 0 };
+		share_detector_add(&detector, (struct request_sum){ 15, 5000, 60000 }, &rules);
 		for (size_t run = 0; run < 2; run++) {
-			judge_add(&judge, (struct judge_sum){ rows[i].failed[run], 5000, 60000 },
-				  &policy);
-			assert_int_equal(judge.level, rows[i].level[run]);
+			share_detector_add(&detector,
+					   (struct request_sum){ rows[i].failed[run], 5000, 60000 },
+					   &rules);
+			assert_int_equal(detector.verdict.level, rows[i].level[run]);
 		}
 	}
 }
 
 /* Twelve errors in 12s, every five minutes, beside a request a second. */
-static int count_crawler_alarms(enum judge_pace pace, int poll_s)
+static int count_crawler_alarms(enum detector_pace pace, int poll_s)
 {
-	struct backend b = { .rate = 1, .policy = { .pace = pace, .are_responses = true } };
+	struct backend b = { .rate = 1, .rules = { .pace = pace, .suspect = SHARE_CRAWLER } };
 	const int start = 60 + (int)(lrand48() % 220);
 	int alarms = 0;
 	for (int now = 0; now < 1500; now += poll_s) {
-		struct judge_sum more = draw(&b, 0, poll_s);
+		struct request_sum more = draw(&b, 0, poll_s);
 		for (int s = now % 300; s < now % 300 + poll_s; s++)
 			more.failed += s >= start && s < start + 12;
 		more.all += more.failed;
-		const bool was_alarmed = judge_is_alarmed(&b.judge);
-		judge_add(&b.judge, more, &b.policy);
+		const bool was_alarmed = request_verdict_is_alarm(&b.detector.verdict);
+		share_detector_add(&b.detector, more, &b.rules);
 		/* By chance, no other client may come for some seconds. That is a total loss. */
-		alarms += !was_alarmed && judge_is_alarmed(&b.judge) && !b.judge.is_total;
+		alarms += !was_alarmed && request_verdict_is_alarm(&b.detector.verdict) &&
+			  !b.detector.verdict.is_total;
 	}
 	return alarms;
 }
@@ -230,43 +234,47 @@ static void a_crawler_is_no_fault_but_errors_that_go_on_are(void **state)
 	int continuous = 0;
 	int periodic = 0;
 	for (int trial = 0; trial < TRIALS; trial++) {
-		continuous += count_crawler_alarms(JUDGE_CONTINUOUS, POLL_S);
-		periodic += count_crawler_alarms(JUDGE_PERIODIC, 60);
+		continuous += count_crawler_alarms(DETECTOR_CONTINUOUS, POLL_S);
+		periodic += count_crawler_alarms(DETECTOR_PERIODIC, 60);
 	}
 	assert_in_range(continuous, 0, 5 * TRIALS / 100);
 	assert_in_range(periodic, 0, 5 * TRIALS / 10);
 
 	struct backend b = begin(1, 0);
-	b.policy.are_responses = true;
+	b.rules.suspect = SHARE_CRAWLER;
 	for (int poll = 0; poll < 8; poll++)
-		judge_add(&b.judge, (struct judge_sum){ 2, 4, 2000 }, &b.policy);
-	assert_int_equal(b.judge.level, SEVERITY_CRITICAL);
+		share_detector_add(&b.detector, (struct request_sum){ 2, 4, 2000 }, &b.rules);
+	assert_int_equal(b.detector.verdict.level, SEVERITY_CRITICAL);
 }
 
 static void a_periodic_check_does_not_wait_if_most_requests_fail(void **state)
 {
-	static const struct judge_policy policy = { .pace = JUDGE_PERIODIC, .are_responses = true };
+	static const struct share_rules rules = { .pace = DETECTOR_PERIODIC,
+						  .suspect = SHARE_CRAWLER };
 	for (int all = 14; all <= 28; all++) {
-		struct judge judge = { 0 };
-		judge_seed(&judge, (struct judge_sum){ 0, 20000, 86400000 }, &policy);
-		judge_add(&judge, (struct judge_sum){ 0, all, 60000 }, &policy);
-		judge_add(&judge, (struct judge_sum){ 14, all, 60000 }, &policy);
-		assert_int_equal(judge.level, SEVERITY_CRITICAL);
+		struct share_detector detector = { 0 };
+		share_detector_seed(&detector, (struct request_sum){ 0, 20000, 86400000 });
+		share_detector_add(&detector, (struct request_sum){ 0, all, 60000 }, &rules);
+		share_detector_add(&detector, (struct request_sum){ 14, all, 60000 }, &rules);
+		assert_int_equal(detector.verdict.level, SEVERITY_CRITICAL);
 	}
 }
 
 /* Polls of 20 requests, of which first one in 200 fails, and then one in 30. */
 static void the_time_to_a_warning_does_not_depend_on_the_uptime(void **state)
 {
-	static const struct judge_policy policy = { 0 };
+	static const struct share_rules rules = { 0 };
 	for (int uptime = 0; uptime <= 300; uptime += 10) {
-		struct judge judge = { 0 };
-		judge_seed(&judge, (struct judge_sum){ 4320, 864000, 86400000 }, &policy);
+		struct share_detector detector = { 0 };
+		share_detector_seed(&detector, (struct request_sum){ 4320, 864000, 86400000 });
 		for (int poll = 0; poll < uptime; poll++)
-			judge_add(&judge, (struct judge_sum){ poll % 10 == 0, 20, 2000 }, &policy);
+			share_detector_add(&detector,
+					   (struct request_sum){ poll % 10 == 0, 20, 2000 },
+					   &rules);
 		int polls = 0;
-		for (; polls < 100 && !judge_is_alarmed(&judge); polls++)
-			judge_add(&judge, (struct judge_sum){ polls % 3 < 2, 20, 2000 }, &policy);
+		for (; polls < 100 && !request_verdict_is_alarm(&detector.verdict); polls++)
+			share_detector_add(&detector,
+					   (struct request_sum){ polls % 3 < 2, 20, 2000 }, &rules);
 		assert_in_range(polls, 20, 23);
 	}
 }
@@ -275,12 +283,13 @@ static void the_time_to_a_warning_does_not_depend_on_the_uptime(void **state)
 static void a_small_rise_must_be_clearly_above_its_limit(void **state)
 {
 	struct backend b = { 0 };
-	judge_seed(&b.judge, (struct judge_sum){ 8640, 864000, 86400000 }, &b.policy);
+	share_detector_seed(&b.detector, (struct request_sum){ 8640, 864000, 86400000 });
 	for (int poll = 1; poll <= 150; poll++) {
-		judge_add(&b.judge, (struct judge_sum){ poll % 5 < 3, 20, 2000 }, &b.policy);
-		assert_true(poll > 75 || !judge_is_alarmed(&b.judge));
+		share_detector_add(&b.detector, (struct request_sum){ poll % 5 < 3, 20, 2000 },
+				   &b.rules);
+		assert_true(poll > 75 || !request_verdict_is_alarm(&b.detector.verdict));
 	}
-	assert_int_equal(b.judge.level, SEVERITY_WARNING);
+	assert_int_equal(b.detector.verdict.level, SEVERITY_WARNING);
 }
 
 /* Scans of up to 30s come every ten minutes, on average. */
@@ -288,11 +297,11 @@ static void a_day_of_knocks_and_scans_is_calm(void **state)
 {
 	static const double knocks[] = { 0, 0.1, 0.5, 1.5 };
 	for (int i = 0; i < 20; i++) {
-		struct judge_policy policy = {
-			.has_knocks = true, .surge = requests_mode_find(PROBLEM_TLS_REFUSED)->surge
+		struct shortfall_rules rules = {
+			.refusal = requests_mode_find(PROBLEM_TLS_REFUSED)->refusal
 		};
 		const struct backend clients = { .rate = pow(10, i % 5 - 2) };
-		struct judge judge = { 0 };
+		struct shortfall_detector detector = { 0 };
 		double scan = 0;
 		for (int now = 0, until = 0; now < 86400; now += POLL_S) {
 			if (now > until + 60 && lrand48() % (540 / POLL_S) == 0) {
@@ -300,125 +309,173 @@ static void a_day_of_knocks_and_scans_is_calm(void **state)
 				scan = pow(50, drand48());
 			}
 			const int seconds = now == 0 ? 86400 : POLL_S;
-			struct judge_sum more = draw(&clients, 0, seconds);
-			policy.is_barren = more.all == 0;
+			struct request_sum more = draw(&clients, 0, seconds);
 			more.failed =
 				draw_poisson((knocks[i / 5] + (now < until ? scan : 0)) * seconds);
 			more.all += more.failed;
-			(now == 0 ? judge_seed : judge_add)(&judge, more, &policy);
-			if (judge_is_alarmed(&judge))
+			(now == 0 ? shortfall_detector_seed : shortfall_detector_add)(&detector,
+										      more, &rules);
+			if (request_verdict_is_alarm(&detector.verdict))
 				fail_msg("site %d has an alarm after %ds", i, now);
 		}
 	}
 }
 
 /* Evenly spaced handshakes, by their number a minute. */
-static void shake(struct judge *judge, const struct judge_policy *policy, int64_t good,
-		  int64_t failed, int64_t seconds)
+static void shake(struct shortfall_detector *detector, const struct shortfall_rules *rules,
+		  int64_t good, int64_t failed, int64_t seconds)
 {
-	const int64_t step = policy->pace == JUDGE_CONTINUOUS ? POLL_S : 60;
+	const int64_t step = rules->pace == DETECTOR_CONTINUOUS ? POLL_S : 60;
 	for (int64_t now = 0; now < seconds; now += step) {
 		const int64_t bad = failed * (now + step) / 60 - failed * now / 60;
 		const int64_t fine = good * (now + step) / 60 - good * now / 60;
-		judge_add(judge, (struct judge_sum){ bad, bad + fine, step * 1000 }, policy);
+		shortfall_detector_add(detector,
+				       (struct request_sum){ bad, bad + fine, step * 1000 }, rules);
 	}
 }
 
 static void failed_handshakes_count_if_they_last(void **state)
 {
 	static const struct {
-		enum judge_pace pace;
+		enum detector_pace pace;
 		int64_t usual, knocks, good, failed, seconds, calm_s;
 		enum severity level;
 	} rows[] = {
-		{ JUDGE_CONTINUOUS, 1, 0, 0, 6, 240, 0, SEVERITY_CRITICAL },
-		{ JUDGE_CONTINUOUS, 1, 0, 0, 6, 3600, 0, SEVERITY_CRITICAL },
-		{ JUDGE_CONTINUOUS, 1, 0, 0, 600, 30, 0, SEVERITY_OK }, /* a scan */
-		{ JUDGE_CONTINUOUS, 1, 6, 0, 6, 600, 0, SEVERITY_OK },
-		{ JUDGE_CONTINUOUS, 0, 0, 0, 6, 600, 0, SEVERITY_WARNING }, /* no client is known */
-		{ JUDGE_PERIODIC, 1, 0, 0, 30, 60, 0, SEVERITY_CRITICAL },
-		{ JUDGE_PERIODIC, 1, 30, 0, 30, 60, 0, SEVERITY_OK },
+		{ DETECTOR_CONTINUOUS, 1, 0, 0, 6, 240, 0, SEVERITY_CRITICAL },
+		{ DETECTOR_CONTINUOUS, 1, 0, 0, 6, 3600, 0, SEVERITY_CRITICAL },
+		{ DETECTOR_CONTINUOUS, 1, 0, 0, 600, 30, 0, SEVERITY_OK }, /* a scan */
+		{ DETECTOR_CONTINUOUS, 1, 6, 0, 6, 600, 0, SEVERITY_OK },
+		{ DETECTOR_CONTINUOUS, 0, 0, 0, 6, 600, 0,
+		  SEVERITY_WARNING }, /* no client is known */
+		{ DETECTOR_PERIODIC, 1, 0, 0, 30, 60, 0, SEVERITY_CRITICAL },
+		{ DETECTOR_PERIODIC, 1, 30, 0, 30, 60, 0, SEVERITY_OK },
 		/* Only the port checks remain, or the fault does. */
-		{ JUDGE_CONTINUOUS, 1, 2, 0, 600, 180, 180, SEVERITY_OK },
-		{ JUDGE_CONTINUOUS, 1, 30, 0, 600, 180, 180, SEVERITY_OK },
-		{ JUDGE_CONTINUOUS, 1, 30, 0, 600, 360, 0, SEVERITY_CRITICAL },
+		{ DETECTOR_CONTINUOUS, 1, 2, 0, 600, 180, 180, SEVERITY_OK },
+		{ DETECTOR_CONTINUOUS, 1, 30, 0, 600, 180, 180, SEVERITY_OK },
+		{ DETECTOR_CONTINUOUS, 1, 30, 0, 600, 360, 0, SEVERITY_CRITICAL },
 		/* As many succeed as ever. */
-		{ JUDGE_CONTINUOUS, 120, 0, 120, 60, 240, 0, SEVERITY_WARNING },
-		{ JUDGE_CONTINUOUS, 120, 0, 120, 60, 7200, 0, SEVERITY_WARNING },
-		{ JUDGE_CONTINUOUS, 120, 0, 120, 60, 90, 0, SEVERITY_OK },
-		{ JUDGE_CONTINUOUS, 120, 0, 120, 20, 600, 0, SEVERITY_OK },
-		{ JUDGE_CONTINUOUS, 120, 60, 120, 60, 600, 0, SEVERITY_OK },
-		{ JUDGE_PERIODIC, 120, 0, 120, 60, 300, 0, SEVERITY_WARNING },
-		{ JUDGE_PERIODIC, 120, 0, 120, 60, 60, 0, SEVERITY_OK },
+		{ DETECTOR_CONTINUOUS, 120, 0, 120, 60, 240, 0, SEVERITY_WARNING },
+		{ DETECTOR_CONTINUOUS, 120, 0, 120, 60, 7200, 0, SEVERITY_WARNING },
+		{ DETECTOR_CONTINUOUS, 120, 0, 120, 60, 90, 0, SEVERITY_OK },
+		{ DETECTOR_CONTINUOUS, 120, 0, 120, 20, 600, 0, SEVERITY_OK },
+		{ DETECTOR_CONTINUOUS, 120, 60, 120, 60, 600, 0, SEVERITY_OK },
+		{ DETECTOR_PERIODIC, 120, 0, 120, 60, 300, 0, SEVERITY_WARNING },
+		{ DETECTOR_PERIODIC, 120, 0, 120, 60, 60, 0, SEVERITY_OK },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		const struct judge_policy policy = {
+		const struct shortfall_rules rules = {
 			.pace = rows[i].pace,
-			.has_knocks = true,
-			.surge = requests_mode_find(PROBLEM_TLS_REFUSED)->surge,
+			.refusal = requests_mode_find(PROBLEM_TLS_REFUSED)->refusal,
 		};
 		const int64_t knocks = 1440 * rows[i].knocks;
-		struct judge judge = { 0 };
-		judge_seed(&judge,
-			   (struct judge_sum){ knocks, knocks + 1440 * rows[i].usual, 86400000 },
-			   &policy);
-		shake(&judge, &policy, rows[i].usual, rows[i].knocks, 600);
-		shake(&judge, &policy, rows[i].good, rows[i].failed, rows[i].seconds);
-		shake(&judge, &policy, 0, rows[i].knocks, rows[i].calm_s);
-		if (judge.level != rows[i].level)
-			fail_msg("row %zu has level %d", i, judge.level);
+		struct shortfall_detector detector = { 0 };
+		shortfall_detector_seed(
+			&detector,
+			(struct request_sum){ knocks, knocks + 1440 * rows[i].usual, 86400000 },
+			&rules);
+		shake(&detector, &rules, rows[i].usual, rows[i].knocks, 600);
+		shake(&detector, &rules, rows[i].good, rows[i].failed, rows[i].seconds);
+		shake(&detector, &rules, 0, rows[i].knocks, rows[i].calm_s);
+		if (detector.verdict.level != rows[i].level)
+			fail_msg("row %zu has level %d", i, detector.verdict.level);
 	}
 }
 
 static void a_single_check_needs_missing_successes_only_for_what_scans_cause(void **state)
 {
 	for (int is_common = 0; is_common <= 1; is_common++) {
-		const struct judge_policy policy = {
-			.pace = JUDGE_ONCE,
-			.has_knocks = true,
-			.surge = { .least = 20,
-				   .percent = 20,
-				   .times = 10,
-				   .is_common = is_common },
+		const struct shortfall_rules rules = {
+			.pace = DETECTOR_ONCE,
+			.refusal = { is_common ? REFUSAL_COMMON : REFUSAL_PLAIN, 20, 0.2, 10 },
 		};
-		struct judge judge = { 0 };
-		judge_seed(&judge, (struct judge_sum){ 0, 36000, 3600000 }, &policy);
-		judge_add(&judge, (struct judge_sum){ 40, 60, 2000 }, &policy);
-		assert_int_equal(judge.level, is_common ? SEVERITY_OK : SEVERITY_WARNING);
+		struct shortfall_detector detector = { 0 };
+		shortfall_detector_seed(&detector, (struct request_sum){ 0, 36000, 3600000 },
+					&rules);
+		shortfall_detector_add(&detector, (struct request_sum){ 40, 60, 2000 }, &rules);
+		assert_int_equal(detector.verdict.level,
+				 is_common ? SEVERITY_OK : SEVERITY_WARNING);
 	}
 }
 
 static void a_long_poll_warns_only_if_its_failures_go_on(void **state)
 {
 	for (int goes_on = 0; goes_on <= 1; goes_on++) {
-		const struct judge_policy policy = { 0 };
-		struct judge judge = { 0 };
-		judge_seed(&judge, (struct judge_sum){ 5000, 1000000, 86400000 }, &policy);
-		judge_add(&judge, (struct judge_sum){ 300, 6000, 60000 }, &policy);
-		assert_false(judge_is_alarmed(&judge));
-		judge_add(&judge, (struct judge_sum){ goes_on ? 10 : 1, 200, 2000 }, &policy);
-		assert_int_equal(judge_is_alarmed(&judge), goes_on);
+		const struct share_rules rules = { 0 };
+		struct share_detector detector = { 0 };
+		share_detector_seed(&detector, (struct request_sum){ 5000, 1000000, 86400000 });
+		share_detector_add(&detector, (struct request_sum){ 300, 6000, 60000 }, &rules);
+		assert_false(request_verdict_is_alarm(&detector.verdict));
+		share_detector_add(&detector, (struct request_sum){ goes_on ? 10 : 1, 200, 2000 },
+				   &rules);
+		assert_int_equal(request_verdict_is_alarm(&detector.verdict), goes_on);
 	}
 }
 
 static void a_heavy_scan_hides_no_outage(void **state)
 {
 	for (int64_t good = 0; good <= 60; good += 60) {
-		const struct judge_policy policy = {
-			.has_knocks = true,
-			.surge = requests_mode_find(PROBLEM_TLS_REFUSED)->surge,
+		const struct shortfall_rules rules = {
+			.refusal = requests_mode_find(PROBLEM_TLS_REFUSED)->refusal,
 		};
-		struct judge judge = { 0 };
-		judge_seed(&judge, (struct judge_sum){ 0, 86400, 86400000 }, &policy);
-		shake(&judge, &policy, 60, 3000, 12);
-		shake(&judge, &policy, good, 3000, 18);
-		assert_int_equal(judge.level, good == 0 ? SEVERITY_CRITICAL : SEVERITY_OK);
+		struct shortfall_detector detector = { 0 };
+		shortfall_detector_seed(&detector, (struct request_sum){ 0, 86400, 86400000 },
+					&rules);
+		shake(&detector, &rules, 60, 3000, 12);
+		shake(&detector, &rules, good, 3000, 18);
+		assert_int_equal(detector.verdict.level,
+				 good == 0 ? SEVERITY_CRITICAL : SEVERITY_OK);
+	}
+}
+
+/* A client each second, or fewer, and then only failed handshakes. */
+static void a_quiet_outage_warns_once_ten_successes_are_missing(void **state)
+{
+	const struct shortfall_rules rules = {
+		.refusal = requests_mode_find(PROBLEM_TLS_REFUSED)->refusal
+	};
+	for (int64_t rate = 18; rate <= 60; rate += 42) {
+		struct shortfall_detector detector = { 0 };
+		shake(&detector, &rules, rate, 0, 60);
+		struct shortfall_detector scanned = detector;
+		shake(&detector, &rules, 0, rate, 12 * 60 / rate);
+		assert_int_equal(detector.verdict.level, SEVERITY_WARNING);
+		assert_false(detector.is_ambiguous);
+		shake(&detector, &rules, 0, rate, 6 * 60 / rate);
+		assert_int_equal(detector.verdict.level, SEVERITY_CRITICAL);
+		shake(&scanned, &rules, rate, rate, 60);
+		assert_int_equal(scanned.verdict.level, SEVERITY_OK);
+	}
+}
+
+/* Between two checks, 40 of 78 requests have failed. */
+static void a_check_takes_a_critical_level_from_its_own_polls(void **state)
+{
+	static const struct {
+		int64_t failed, good;
+		enum severity level;
+	} rows[] = { { 0, 0, SEVERITY_CRITICAL },
+		     { 0, 2, SEVERITY_OK },
+		     { 1, 2, SEVERITY_CRITICAL } };
+	const struct share_rules rules = { .pace = DETECTOR_PERIODIC };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct share_detector detector = { 0 };
+		share_detector_seed(&detector, (struct request_sum){ 0, 100, 60000 });
+		share_detector_add(&detector, (struct request_sum){ 40, 78, 60000 }, &rules);
+		share_detector_add(&detector, (struct request_sum){ 0, rows[i].good, 1000 },
+				   &rules);
+		share_detector_add(&detector,
+				   (struct request_sum){ rows[i].failed, rows[i].failed, 1000 },
+				   &rules);
+		assert_int_equal(detector.verdict.level, rows[i].level);
+		assert_int_equal(detector.verdict.past.failed,
+				 rows[i].level == SEVERITY_OK ? 40 : 0);
+		assert_int_equal(detector.verdict.is_undecided, rows[i].failed == 0);
 	}
 }
 
 int main(void)
 {
-	const char *seed = getenv("JUDGE_SEED");
+	const char *seed = getenv("DETECTOR_SEED");
 	srand48(seed == NULL ? 1 : strtol(seed, NULL, 10));
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_day_of_bursty_errors_is_calm),
@@ -437,6 +494,8 @@ int main(void)
 		cmocka_unit_test(a_periodic_check_does_not_wait_if_most_requests_fail),
 		cmocka_unit_test(the_time_to_a_warning_does_not_depend_on_the_uptime),
 		cmocka_unit_test(a_small_rise_must_be_clearly_above_its_limit),
+		cmocka_unit_test(a_quiet_outage_warns_once_ten_successes_are_missing),
+		cmocka_unit_test(a_check_takes_a_critical_level_from_its_own_polls),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
