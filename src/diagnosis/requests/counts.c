@@ -69,9 +69,13 @@ static int64_t counts_sum_servers(const struct cluster_proxy *servers, size_t co
 	int64_t sum = 0;
 	for (size_t i = 0; i < count; i++) {
 		int64_t number = counts_bounded(counts_read(servers[i].row, column));
-		/* HAProxy counts the bytes of a session when it ends. */
-		if (whose == SILENT_SERVERS && servers[i].row->numbers[HAP_SCUR] > 0)
-			number -= servers[i].row->numbers[HAP_SCUR];
+		/* HAProxy counts the bytes of a session when it ends. A server also counts each
+		 * attempt to connect, even if another server then takes the session. */
+		const int64_t *numbers = servers[i].row->numbers;
+		if (whose == SILENT_SERVERS)
+			number -= requests_clamp(numbers[HAP_SCUR]) +
+				  requests_clamp(numbers[HAP_WRETR]) +
+				  requests_clamp(numbers[HAP_WREDIS]);
 		if (number > 0 && counts_includes(servers[i].row, whose))
 			sum += number;
 	}
