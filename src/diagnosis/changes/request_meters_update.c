@@ -364,9 +364,13 @@ static void request_meters_add_increase(struct history_row *const *rows,
 	const int64_t failed = request_series_failed(more);
 	if (!is_alarmed && ended > 2 * failed)
 		request_meters_clear_servers(rows, served->servers);
-	/* A new process takes some seconds to show that a hang continues. */
+	/* A new process takes some seconds to show that a hang continues. It counts a TCP session when
+	 * that begins, which is no success while no byte goes out. */
+	const struct served_readings *r = own->served;
+	const bool is_mute = r->last.of[SERVED_ERRORS] < 0 && r->last.of[SERVED_BYTES_OUT] == 0 &&
+			     r->quiet_ms[SERVED_BEGUN] == 0 && r->last.of[SERVED_OPEN] > 0;
 	if (is_alarmed && requests_mode_at(meter->series.dominant)->of == SERVED_HANGING)
-		more->is_hanging |= reading->is_reloaded || own->served->is_waiting;
+		more->is_hanging |= reading->is_reloaded || r->is_waiting || is_mute;
 	more->has_bad_server = failed > 0 && request_meters_has_bad_server(rows, served);
 	if (more->all > failed)
 		meter->signs.served_ms = MAX(meter->signs.served_ms, own->read_ms);
