@@ -27,11 +27,20 @@ static void balancer_add_past(struct balancer_row *row, int64_t count, int64_t e
 	row->used_s = 0;
 }
 
+static int64_t balancer_count_requests(const struct balancer *balancer)
+{
+	int64_t count = 0;
+	for (int i = 0; i < balancer->story->service_count; i++)
+		count += balancer->backends[i].row.stot + balancer->backends[i].denied;
+	return count;
+}
+
 /* Without a state file, a server begins up, and its first failed check takes it down. */
 void balancer_start(struct balancer *balancer, int started_s, bool is_used)
 {
 	const struct balancer_row fresh = { .is_up = true, .changed_s = started_s };
 	balancer->pid += 100;
+	balancer->loaded = 0;
 	balancer->started_s = started_s;
 	for (int i = 0; i < balancer->story->service_count; i++) {
 		const struct story_service *service = &balancer->story->services[i];
@@ -81,6 +90,7 @@ void balancer_reload(struct balancer *balancer, int now_s)
 			balancer_load_row(&backend->servers[node].row,
 					  &old.backends[i].servers[node].row);
 	}
+	balancer->loaded = balancer_count_requests(balancer);
 }
 
 /* A check without a response fails after `inter`, and the next one starts `inter` later. */
@@ -396,11 +406,14 @@ void balancer_print(const struct balancer *balancer, struct bytes *out)
 {
 	bytes_printf(out,
 		     "Name: HAProxy\nVersion: %s\nNbproc: 1\nProcess_num: 1\nPid: "
-		     "%d\nUptime_sec: %d\nnode: %s\nStopping: 0\nStart_time_sec: %d\n\n" HEADER,
+		     "%d\nUptime_sec: %d\nnode: %s\nStopping: 0\nStart_time_sec: %d\n",
 		     balancer->story->variant == VARIANT_KEPT ? "3.2.26" : "2.6.12", balancer->pid,
 		     balancer_now_s(balancer) - balancer->started_s,
 		     balancer->story->has_cluster ? balancer->story->hosts[balancer->node] : "lb1",
 		     STORY_EPOCH_S + balancer->started_s);
+	/* No stats-file keeps the totals of the process. */
+	bytes_printf(out, "CumReq: %" PRId64 "\n\n" HEADER,
+		     balancer_count_requests(balancer) - balancer->loaded);
 	for (int i = 0; i < balancer->story->service_count; i++)
 		balancer_print_service(balancer, i, out);
 	bytes_append_string(out, "\n");

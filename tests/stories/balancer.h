@@ -70,6 +70,7 @@ struct balancer_backend {
 struct balancer {
 	const struct story *story;
 	int node, pid, started_s;
+	int64_t loaded; /* the requests that a former process has counted */
 	int step; /* the caller keeps it current */
 	struct balancer_backend backends[STORY_SERVICES_MAX];
 };
