@@ -324,12 +324,13 @@ static void denials_replace_successes_across_an_idle_poll(UNUSED void **state)
 	assert_int_equal(outage.failed, 30);
 	assert_string_equal(outage.code, "requests-denied");
 	assert_int_equal(record_denials(0, 1, 0).failed, 10);
+	assert_int_equal(record_denials(2, 1, 0).failed, 10);
 }
 
 static void denials_beside_successes_or_on_an_idle_site_are_no_alarm(UNUSED void **state)
 {
 	assert_int_equal(record_denials(0, 4, 10).failed, 0);
-	assert_int_equal(record_denials(2, 1, 0).failed, 0);
+	assert_int_equal(record_denials(100, 1, 0).failed, 0);
 	assert_int_equal(record_denials(300, 4, 0).failed, 0);
 }
 

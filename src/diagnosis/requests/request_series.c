@@ -300,7 +300,8 @@ request_series_feed_refusals(struct request_series *s, const struct request_incr
 			     .pace = pace,
 			     .refusal = mode->refusal,
 			     .is_proven = mode->code == PROBLEM_REQUESTS_DENIED && more->denies_all,
-			     .is_unused = request_sum_good(all->verdict.usual) == 0 });
+			     .is_unused = s->type == HAP_FRONTEND &&
+					  request_sum_good(all->verdict.usual) == 0 });
 	}
 }
 

@@ -72,7 +72,8 @@ static bool shortfall_has_succeeded(const struct shortfall_state *s)
 /* The recent rate knows of new port checks, and the usual one is more exact. */
 static double shortfall_flood_rate(const struct shortfall_state *s)
 {
-	return FLOOD_TIMES * fmax(request_sum_rate(s->alarm.usual), shortfall_port_checks(s));
+	const double recent = s->recent.failed / fmax(s->recent.ms, HISTORY_MS);
+	return FLOOD_TIMES * fmax(request_sum_rate(s->alarm.usual), recent);
 }
 
 static bool shortfall_is_flood(const struct shortfall_state *s, struct request_sum sum)
@@ -345,7 +346,7 @@ void shortfall_detector_add(struct shortfall_detector *d, struct request_sum inc
 	if (shortfall_proves_dip(s, refusal))
 		shortfall_raise(s, SEVERITY_WARNING, RUN_DIP);
 	shortfall_raise(s, shortfall_prove_flood(s, rules), RUN_FLOOD);
-	if (rules->pace == DETECTOR_CONTINUOUS && shortfall_has_succeeded(s))
+	if (rules->pace == DETECTOR_CONTINUOUS && !rules->is_unused)
 		shortfall_learn_late(s, unserved, increase);
 	else
 		shortfall_learn(s, increase);
