@@ -369,10 +369,11 @@ static void request_meters_add_increase(struct history_row *const *rows,
 	const struct served_readings *r = own->served;
 	const bool is_mute = r->last.of[SERVED_ERRORS] < 0 && r->last.of[SERVED_BYTES_OUT] == 0 &&
 			     r->quiet_ms[SERVED_BEGUN] == 0 && r->last.of[SERVED_OPEN] > 0;
-	if (is_alarmed && requests_mode_at(meter->series.dominant)->of == SERVED_HANGING)
+	const enum served_of of = requests_mode_at(meter->series.dominant)->of;
+	if (is_alarmed && (of == SERVED_HANGING || of == SERVED_MUTE))
 		more->is_hanging |= reading->is_reloaded || r->is_waiting || is_mute;
 	more->has_bad_server = failed > 0 && request_meters_has_bad_server(rows, served);
-	if (more->all > failed)
+	if (more->all > failed && !(is_mute && more->is_hanging))
 		meter->signs.served_ms = MAX(meter->signs.served_ms, own->read_ms);
 	if (failed > 0 || (!is_alarmed && own->served->quiet_ms[SERVED_RETRIED] == 0))
 		meter->witness = hash_text(1, own->instance);

@@ -162,7 +162,8 @@ static void share_follow_rise(struct share_state *s)
 		if (c.evidence > best.evidence)
 			best = c;
 	}
-	if (share_is_rise(best.before, best.evidence))
+	if (share_is_rise(request_sum_plus(s->alarm.usual, share_range(s, 0, best.at)),
+			  best.evidence))
 		share_cut(s, best.at);
 }
 
@@ -262,10 +263,12 @@ static enum severity share_prove(const struct share_state *s, const struct share
 	    share_may_be_robot(s, rules, l))
 		return SEVERITY_OK;
 
-	/* After lost access, one long poll may have had only a burst. */
+	/* After lost access, the first slice is one long poll, which may have had only a burst. */
+	const bool is_repeated =
+		share >= HIGH_SHARE || s->count == DETECTOR_SLICES ||
+		share_sustained(share_range(s, 1, s->count), l) >= SEVERITY_WARNING;
 	const bool has_lasted = rules->pace != DETECTOR_CONTINUOUS || rules->is_hanging ||
-				(sum.ms >= LASTING_MS && (s->count > 1 || share >= HIGH_SHARE) &&
-				 !share_is_fading(s, l));
+				(sum.ms >= LASTING_MS && is_repeated && !share_is_fading(s, l));
 	const bool is_final =
 		rules->pace == DETECTOR_ONCE && request_sum_excess(sum, l->usual) >= EVIDENCE_FAIR;
 	const double needed = is_final || rules->suspect == SHARE_NOTHING ? 0 : EVIDENCE_WEAK;

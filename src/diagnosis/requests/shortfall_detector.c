@@ -232,6 +232,16 @@ static void shortfall_follow_back(struct shortfall_state *s, struct request_sum 
 	shortfall_extend(&s->runs[RUN_DIP], back, calm <= 0);
 }
 
+/* Whether a warning's refusals are only a robot's, as when a scan outlasts an outage. */
+static bool shortfall_is_served(const struct shortfall_state *s, const struct refusal *refusal)
+{
+	const struct request_sum dip = s->runs[RUN_DIP];
+	const double expected = shortfall_expected(s, dip);
+	return s->alarm.level == SEVERITY_WARNING && refusal->kind != REFUSAL_RETRY &&
+	       s->runs[RUN_FLOOD].ms < FLOOD_MS && expected >= ROBOT_LEAST &&
+	       (double)request_sum_good(dip) >= NEARLY_ALL * expected;
+}
+
 /* Learns from a poll, unless a fault may be in it. */
 static void shortfall_learn(struct shortfall_state *s, struct request_sum increase)
 {
@@ -243,7 +253,7 @@ static void shortfall_learn(struct shortfall_state *s, struct request_sum increa
 	/* A scan must not pass for the usual port checks, or it would hide an outage for minutes. */
 	const struct request_sum flood = s->runs[RUN_FLOOD];
 	const int64_t good = request_sum_good(increase);
-	if (flood.ms <= FLOOD_MS && flood.failed >= ALARM_LEAST && shortfall_is_flood(s, flood)) {
+	if (flood.ms <= FLOOD_MS && flood.failed >= FEW_LEAST && shortfall_is_flood(s, flood)) {
 		const double usual = shortfall_port_checks(s) * (double)increase.ms;
 		recent_requests_add(&s->recent, (double)good, usual, increase.ms);
 		return;
@@ -272,7 +282,8 @@ static enum severity shortfall_grade_unused(const struct shortfall_state *s,
 					    const struct shortfall_rules *rules)
 {
 	if (rules->refusal.kind != REFUSAL_HANDSHAKE || !rules->is_unused ||
-	    s->alarm.usual.failed < rules->refusal.least || s->calm_ms >= LASTING_MS)
+	    s->alarm.usual.failed < rules->refusal.least || s->runs[RUN_UNSERVED].failed == 0 ||
+	    s->calm_ms >= LASTING_MS)
 		return SEVERITY_OK;
 	const bool is_fast = shortfall_port_checks(s) > STORM_RATE || s->storm_ms >= SCAN_MS;
 	return is_fast ? SEVERITY_UNKNOWN : SEVERITY_INFO;
@@ -289,8 +300,9 @@ static void shortfall_conclude(struct shortfall_detector *d, enum detector_pace 
 	d->unusual_rate = shortfall_unusual(s, dip) / (double)MAX(dip.ms, 1);
 	d->has_onset = dry.failed >= FEW_LEAST && dry.ms < CLOCK_MINUTE_MS &&
 		       shortfall_unusual(s, dry) > HALF * (double)dry.failed;
-	d->verdict.is_undecided |= !is_outage && d->has_onset && dry.ms < HALF * LASTING_MS &&
-				   request_sum_rate(dry) > STORM_RATE;
+	/* In HAProxy's totals, a long outage passes for port checks. Its successes are still missed. */
+	d->verdict.is_undecided |= !is_outage && (d->has_onset || shortfall_missing(s, dry) >= 1) &&
+				   dry.ms < HALF * LASTING_MS && request_sum_rate(dry) > STORM_RATE;
 }
 
 /* An alarm's requests are those of the run that has proved its level. */
@@ -341,6 +353,8 @@ void shortfall_detector_add(struct shortfall_detector *d, struct request_sum inc
 	shortfall_follow_flood(s, increase, refusal);
 	if (detector_is_alarmed(&s->alarm) && !may_be_mixed)
 		shortfall_follow_back(s, increase, rules);
+	if (shortfall_is_served(s, refusal))
+		s->alarm.level = SEVERITY_OK;
 
 	shortfall_raise(s, shortfall_prove_dry(s, rules), RUN_DRY);
 	if (shortfall_proves_dip(s, refusal))
@@ -364,7 +378,7 @@ void shortfall_detector_add(struct shortfall_detector *d, struct request_sum inc
 		shortfall_detector_close(d);
 	if (d->verdict.level == SEVERITY_OK && shortfall_grade_unused(s, rules) != SEVERITY_OK) {
 		d->verdict.level = shortfall_grade_unused(s, rules);
-		d->verdict.current = s->alarm.usual;
+		d->verdict.current = s->runs[RUN_UNSERVED];
 	}
 }
 

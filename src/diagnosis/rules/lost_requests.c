@@ -587,12 +587,14 @@ static bool lost_requests_omit_cause(struct problem *p, const struct failure_mod
 		p->statement.why = NULL;
 	if (level >= SEVERITY_WARNING)
 		return false;
-	p->statement = (struct statement){
-		.name = p->statement.name,
-		.verb = VERB_COLON,
-		.state = "TLS handshakes are failing, and none has succeeded yet",
-		.then = "holter cannot tell port checks from clients"
-	};
+	p->statement.why = NULL;
+	p->statement.then = "none has succeeded yet, so these may be port checks";
+	/* A notice can stand for months, so its text must not change with each poll. */
+	if (level == SEVERITY_INFO) {
+		p->statement.state = "TLS handshakes are failing";
+		p->statement.some = p->statement.all = 0;
+		p->evidence = "HAProxy's counters since it started";
+	}
 	p->kind = PROBLEM_DOUBT;
 	p->of_clients = false;
 	p->has_no_effect = true;
