@@ -401,7 +401,7 @@ bool requests_are_own(const struct served_counts *counts, int64_t accepted, int6
 	const int64_t peak = counts->of[SERVED_RATE_PEAK];
 	/* HAProxy keeps counting between "show info" and the row, for which a second is allowed. */
 	if (accepted > 0)
-		return counts->of[SERVED_BEGUN] - peak <= accepted;
+		return counts->of[SERVED_BEGUN] - MAX(peak, 0) <= accepted;
 	/* The stats page has no "show info", but its peak rate is also the process's own. */
 	return peak < 0 || counts->of[SERVED_BEGUN] / (MAX(uptime_ms, 0) / 1000 + 2) <= 2 * peak;
 }
