@@ -7,6 +7,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
@@ -188,6 +189,7 @@ void live_incident_detach(struct live_incident *incident, struct arena *arena)
 	incident->roots = arena_copy(arena, incident->roots, incident->root_count, sizeof(size_t));
 	incident->down = live_incident_copy_names(incident->down, arena);
 	incident->failing = live_incident_copy_names(incident->failing, arena);
+	incident->services = (struct names){ 0 };
 	incident->members = live_incident_copy_names(incident->members, arena);
 	incident->costs = arena_copy(arena, incident->costs, incident->cost_count,
 				     sizeof(struct service_cost));
@@ -272,21 +274,31 @@ const struct live_state *live_incidents_state(const struct problems *problems,
 	return found == NULL ? &unaffected : found;
 }
 
+enum service_health live_incident_hit_health(const struct live_incidents *all,
+					     const struct live_incident *incident, size_t index)
+{
+	const struct service_level *level =
+		live_incidents_level(all, live_incident_hit(incident, index));
+	/* Without a level, its VIP is on a silent node that Pacemaker has yet to miss. */
+	return level != NULL ? level->health : HEALTH_DEGRADED;
+}
+
 struct live_floor live_incident_floor(const struct live_incidents *all,
 				      const struct live_incident *incident)
 {
-	const size_t count = live_incident_count_hit(incident);
-	struct live_floor floor = { .is_unseen = count > 0 };
-	for (size_t i = 0; i < count; i++) {
+	struct live_floor floor = { 0 };
+	for (size_t i = 0; i < live_incident_count_hit(incident); i++) {
 		const struct service_level *level =
 			live_incidents_level(all, live_incident_hit(incident, i));
-		floor.is_unseen = floor.is_unseen && level != NULL && level->is_unseen;
+		const enum service_health health = live_incident_hit_health(all, incident, i);
+		floor.best = i == 0 ? health : MIN(floor.best, health);
+		floor.worst = MAX(floor.worst, health);
 		if (level == NULL)
 			continue;
 		floor.held = severity_worse(floor.held, level->severity);
-		if (!live_incident_is_improving(level))
-			floor.current = severity_worse(floor.current, level->severity);
+		floor.current = severity_worse(floor.current, level->current);
 	}
+	floor.is_unseen = floor.best == HEALTH_UNKNOWN && floor.worst == HEALTH_UNKNOWN;
 	return floor;
 }
 
@@ -377,7 +389,7 @@ enum severity live_incident_severity_of(const struct problems *problems, size_t 
 	const struct live_incident *incident = live_incident_of(problems, p);
 	if (incident == NULL || incident->lead != index || incident->is_waiting)
 		return p->severity;
-	return severity_worse(p->severity, incident->severity);
+	return severity_worse(p->severity, live_incident_shown_severity(incident));
 }
 
 const size_t *live_incident_order(const struct problems *problems, struct arena *arena)
@@ -406,4 +418,12 @@ const char *live_incident_phase_word(enum live_phase phase)
 	static const char *const words[LIVE_PHASE_COUNT] = { LIVE_PHASES(X) };
 #undef X
 	return words[phase];
+}
+
+const char *live_incident_health_word(enum service_health health)
+{
+#define X(id, word) [id] = (word),
+	static const char *const words[HEALTH_COUNT] = { SERVICE_HEALTHS(X) };
+#undef X
+	return words[health];
 }

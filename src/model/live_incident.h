@@ -47,46 +47,54 @@ struct fault_location {
 	bool is_lost_node;
 };
 
-/* The alarm of a failing service (diagnosis/incidents/levels.h). */
+/* The states of a service (doc/alarms.md), from good to bad. X(enumerator, word on screens) */
+#define SERVICE_HEALTHS(X) \
+	X(HEALTH_OK, "OK") \
+	X(HEALTH_RECOVERING, "recovering") /* requests or checks succeed, but not yet for long */ \
+	X(HEALTH_UNKNOWN, "unknown") /* it was failing when holter lost sight of it */ \
+	X(HEALTH_DEGRADED, "degraded") /* some requests fail, or it is only probably down */ \
+	X(HEALTH_DOWN, "down")
+
+#define X(id, word) id,
+enum service_health { SERVICE_HEALTHS(X) HEALTH_COUNT };
+#undef X
+
+/* Where a service's failure has shown, and so where its end has to show. */
+enum level_witness {
+	SEEN_IN_CHECKS, /* health checks, probes or the hosts' reports */
+	SEEN_IN_REQUESTS,
+	SEEN_IN_PACEMAKER, /* in its status, and in no backend */
+	SEEN_IN_MOVE, /* Pacemaker is stopping what the service needs */
+};
+
+/* The alarm of a service that is not OK (diagnosis/incidents/levels.h). */
 struct service_level {
 	const char *service;
-	/* A notice if the failure is only inferred, or an operator has stopped the service. */
-	enum severity severity;
-	bool is_down; /* else some of its requests fail, or it is probably down */
 	bool is_backend; /* else it is a Pacemaker resource */
-	bool is_by_pacemaker; /* its status shows the outage, and no backend does */
-	bool is_moving; /* Pacemaker is stopping what it needs */
-	bool is_unseen; /* holter has lost sight of it, and this is its last known level */
-	bool is_in_doubt; /* it seems better, but requests still fail or wait */
-	int64_t better_ms; /* wall clock: since when it has been seen to be better, or -1 */
+	enum service_health health;
+	enum level_witness witness;
+
+	/* What scripts see until the alarm ends. The severity is a notice if the failure is only
+	 * inferred, or an operator has stopped the service. */
+	enum severity severity;
+	bool was_down;
+
+	enum severity current; /* lower than `severity` while only the hold keeps that up */
+	int64_t better_ms; /* wall clock: since when no symptom has called for `severity`, or -1 */
 };
 
 static inline bool live_incident_is_improving(const struct service_level *level)
 {
-	return level->better_ms >= 0 && !level->is_in_doubt;
-}
-
-/* How an open incident affects a service, from good to bad. */
-enum live_outage {
-	OUTAGE_NONE,
-	OUTAGE_OVER, /* it has failed earlier in the incident */
-	OUTAGE_RECOVERING, /* it seems to work again, but that has not lasted yet */
-	OUTAGE_FAILING, /* some of its requests fail, or it is probably down */
-	OUTAGE_DOWN,
-};
-
-/* Whether headlines count it among the failing services. */
-static inline bool live_incident_is_counted(enum live_outage outage)
-{
-	return outage >= OUTAGE_RECOVERING;
+	return level->current < level->severity;
 }
 
 /* The state of a service, resource or node in the open incidents (incidents/live_states.h). */
 struct live_state {
 	enum entity_kind kind;
 	const char *name;
-	enum severity severity;
-	enum live_outage outage;
+	enum severity severity; /* on screens */
+	enum service_health health; /* headlines count a service unless this is OK */
+	bool was_hit; /* a service that has failed in an open incident, now or earlier */
 	bool is_cause; /* an incident began here, even if that fault is gone */
 };
 
@@ -96,10 +104,17 @@ struct service_cost {
 	bool was_down; /* else only some of its requests failed */
 	bool is_failing; /* at the last update */
 	bool was_listed; /* as down or failing, even if its level was only held; not recorded */
+	bool is_twin; /* a group or VIP whose backend has a cost too; not recorded */
 	int64_t failing_ms;
 	int64_t failed_requests; /* 0: none were counted */
 	int64_t counted; /* the service's running total of those at the last update */
 };
+
+/* A service can lose a few requests without ever being seen to fail. */
+static inline bool live_incident_was_hit(const struct service_cost *cost)
+{
+	return cost->was_down || cost->failing_ms > 0;
+}
 
 /* A problem that has been an incident's cause, and how bad the incident was when it last was. */
 struct live_stage {
@@ -144,12 +159,16 @@ struct live_incident {
 	const size_t *roots; /* all that are no effect of another problem; `lead` is the first */
 	size_t root_count;
 	bool is_acked; /* all of these are acknowledged */
-	bool is_waiting; /* only aftermath is left, so the step is to wait */
-	bool is_served; /* none of its services is failing now, even if their levels are held */
-	bool is_cause_over; /* the cause is gone, but its clients are not served yet */
+	bool is_waiting; /* only aftermath is left, and no client fails, so the step is to wait */
 
 	struct names down; /* services, while it is failing */
 	struct names failing; /* services that lose some requests, or are probably down */
+
+	/* For screens, and not recorded (incidents/live_states.h). */
+	struct names services; /* of both lists, without a group or VIP whose backend is there */
+	enum service_health health; /* the worst of theirs */
+	bool is_recovering; /* clients are served again, and no critical problem is left */
+
 	struct service_cost *costs; /* of each service that was among those */
 	size_t cost_count;
 
@@ -218,6 +237,12 @@ const struct live_incident *live_incident_find(const struct problems *problems, 
 const struct live_incident *live_incident_of(const struct problems *problems,
 					     const struct problem *problem);
 
+/* The severity that screens show. Scripts see the hold, but a recovery never looks critical. */
+static inline enum severity live_incident_shown_severity(const struct live_incident *incident)
+{
+	return incident->is_recovering ? SEVERITY_WARNING : incident->severity;
+}
+
 /* The severity with which screens mark a problem: a cause is as severe as its incident. */
 enum severity live_incident_severity_of(const struct problems *problems, size_t index);
 
@@ -247,6 +272,10 @@ static inline const char *live_incident_hit(const struct live_incident *incident
 	return index < down ? incident->down.items[index] : incident->failing.items[index - down];
 }
 
+/* The state of that service. */
+enum service_health live_incident_hit_health(const struct live_incidents *all,
+					     const struct live_incident *incident, size_t index);
+
 /* Puts copies of these levels in `all`. */
 void live_incidents_set_levels(struct live_incidents *all, const struct service_level *levels,
 			       size_t count);
@@ -267,6 +296,8 @@ int live_incidents_compare_states(const void *left, const void *right);
 struct live_floor {
 	enum severity held; /* the incident is at least this severe */
 	enum severity current; /* without the services that are getting better */
+	enum service_health best; /* OK without services */
+	enum service_health worst;
 	bool is_unseen; /* they are all out of sight */
 };
 
@@ -282,3 +313,4 @@ struct names live_incident_outage(const struct live_incidents *all,
 bool live_incident_is_withdrawn(const struct live_incident *incident);
 
 const char *live_incident_phase_word(enum live_phase phase);
+const char *live_incident_health_word(enum service_health health);

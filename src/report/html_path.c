@@ -76,7 +76,7 @@ void html_path_of_outages(FILE *out, const struct world_cluster *wc, struct aren
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const struct hop *hop = path_hop(path, *service);
 		const bool is_broken = hop->state == HOP_DOWN ||
-				       service_status_of(wc, *service).outage >= OUTAGE_FAILING;
+				       service_status_of(wc, *service).health > HEALTH_RECOVERING;
 		if (is_broken && !same_text(hop->name, first) &&
 		    html_path_exists(wc, hop->name, arena))
 			names[count++] = hop->name;

@@ -140,8 +140,8 @@ static const char *node_grid_describe_rest(const struct node_grid *g)
 	bool is_any_recovering = false;
 	for (size_t i = g->row_count; i < matrix->row_count; i++) {
 		const struct matrix_row *row = &matrix->rows[g->rows[i]];
-		is_any_recovering |= row->outage == OUTAGE_RECOVERING;
-		if (live_incident_is_counted(row->outage))
+		is_any_recovering |= row->health == HEALTH_RECOVERING;
+		if (row->health != HEALTH_OK)
 			names[failing.count++] = matrix_short_name(row);
 		else
 			rows[MAX(row->mark, MARK_OK)]++;

@@ -293,8 +293,7 @@ static void details_answer_add_status(struct details *d, uint32_t service)
 				: arena_printf(d->arena, ", with %zu of %zu servers up",
 					       service_up(d->wc, backend), backend->servers_total);
 	const char *state = hop->state == HOP_DOWN && status.mark != MARK_CRITICAL ? "probably down"
-			    : status.outage == OUTAGE_FAILING                      ? "failing"
-			    : status.outage == OUTAGE_DOWN || hop->state == HOP_DOWN ? "down"
+			    : status.health == HEALTH_DOWN || hop->state == HOP_DOWN ? "down"
 										     : "degraded";
 	const char *because = hop->probable ? ", probably because" : ":";
 	const bool is_in_backend =
@@ -309,10 +308,9 @@ static void details_answer_add_status(struct details *d, uint32_t service)
 	else if (hop->state >= HOP_DEGRADED)
 		details_rowf(d, "status", ROLE_WARNING, "%s is %s%s; the cause is unknown.",
 			     hop->name, state, servers);
-	else if (status.outage >= OUTAGE_FAILING)
-		details_rowf(d, "status", ROLE_WARNING,
-			     "%s was %s; holter is confirming that it has recovered.", hop->name,
-			     state);
+	else if (status.health != HEALTH_OK)
+		details_rowf(d, "status", ROLE_WARNING, "%s is %s.", hop->name,
+			     live_incident_health_word(status.health));
 	else if (cause != NULL)
 		details_rowf(d, "status", ROLE_TEXT, "%s is probably up%s, but %s.", hop->name,
 			     servers, cause);

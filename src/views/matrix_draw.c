@@ -313,16 +313,16 @@ static void matrix_draw_failing_fold(const struct matrix_canvas *canvas, size_t 
 	const int room = layout->rect.width - SPACE_SIGN - text_width(tail) - text_width(", …");
 	bool is_any_recovering = false;
 	for (size_t i = 0, seen = 0; seen < failing; i++) {
-		const enum live_outage outage = matrix->rows[layout->rows[i]].outage;
-		if (!matrix_draw_is_folded(layout, i) || !live_incident_is_counted(outage))
+		const enum service_health health = matrix->rows[layout->rows[i]].health;
+		if (!matrix_draw_is_folded(layout, i) || health == HEALTH_OK)
 			continue;
 		seen++;
-		is_any_recovering |= outage == OUTAGE_RECOVERING;
+		is_any_recovering |= health == HEALTH_RECOVERING;
 	}
 	bytes_printf(&text, "%zu more %s", failing, is_any_recovering ? "affected" : "failing");
 	for (size_t i = 0, seen = 0; seen < failing; i++) {
 		const struct matrix_row *row = &matrix->rows[layout->rows[i]];
-		if (!matrix_draw_is_folded(layout, i) || !live_incident_is_counted(row->outage))
+		if (!matrix_draw_is_folded(layout, i) || row->health == HEALTH_OK)
 			continue;
 		const char *before = seen++ == 0 ? ": " : ", ";
 		worst = MAX(worst, row->mark);
@@ -390,7 +390,7 @@ static void matrix_draw_fold(const struct matrix_canvas *canvas, int y)
 	for (size_t i = 0, seen = 0; seen < tally.failing || i < layout->top + layout->row_count;
 	     i++) {
 		const struct matrix_row *row = &matrix->rows[layout->rows[i]];
-		const bool is_failing = live_incident_is_counted(row->outage);
+		const bool is_failing = row->health != HEALTH_OK;
 		seen += is_failing;
 		failing += is_failing && matrix_draw_is_folded(layout, i);
 		if (is_failing || !matrix_draw_is_folded(layout, i))

@@ -103,9 +103,9 @@ def check_headlines(record: Json) -> Iterator[str]:
         failing = [service for service, start, end in lasting if start + DETECT_S < until and verdict["time"] < end]
         for incident in open_incidents(verdict)[:1]:
             headline, listed = incident["headline"], {*incident["down"], *incident["failing"]}
-            if failing and re.search("recovering|confirming that|all services are up", headline):
+            if failing and re.search("recovering|all services are up", headline):
                 yield f"'{headline}' at {at(record, verdict['time'])}, while every request to {failing[0]} fails"
-            if (count := re.search(r"(\d+) of \d+ services (?:still )?(?:failing|affected)", headline)) and int(count[1]) != len(listed):
+            if (count := re.search(r"(\d+) of \d+ services (?:down|degraded|recovering|failing|affected)", headline)) and int(count[1]) != len(listed):
                 yield f"'{headline}' at {at(record, verdict['time'])} lists {len(listed)}"
 
 

@@ -42,8 +42,6 @@ static const char *cards_name_phase(const struct item *item)
 {
 	if (item->incident == NULL)
 		return item->is_alone ? "unfolded" : "notice";
-	if (headline_is_outdated(item->incident) && !item->is_recovering)
-		return "back";
 	return live_incident_phase_word(item->incident->phase);
 }
 
@@ -52,7 +50,7 @@ static void cards_print_later(FILE *out, const struct item *item, struct arena *
 {
 	struct live_incident later = *item->incident;
 	later.phase = LIVE_RECOVERING;
-	later.down.count = later.failing.count = 0;
+	later.down.count = later.failing.count = later.services.count = 0;
 	fprintf(out, "recovering: %s\n", headline_text(item->problems->incidents, &later, arena));
 	later.phase = LIVE_OVER;
 	later.ended_ms = MAX(later.began_ms, 1);
@@ -72,7 +70,7 @@ static void cards_print(FILE *out, const struct world_cluster *wc, const struct 
 	overview_card_add(&page, &card, OVERVIEW_CARD_LINES);
 	cards_print_page(out, &page);
 	fprintf(out, "text: %s\n", item_text(item, arena));
-	if (item->incident != NULL && !item->is_standing && !headline_is_outdated(item->incident))
+	if (item->incident != NULL && !item->is_standing && !headline_is_recovery(item->incident))
 		cards_print_later(out, item, arena);
 	page_done(&page);
 	arena_free(arena);

@@ -55,8 +55,8 @@ static bool frames_has_label(const char *row, const char *name)
 
 bool frames_says_outage(const char *line)
 {
-	static const char *const words[] = { " FAILING", " RECOVERING", "when last seen",
-					     "  DOWN\n" };
+	static const char *const words[] = { " DEGRADED", " RECOVERING", " UNKNOWN",
+					     "when last seen", "  DOWN\n" };
 	const size_t len = strcspn(line, "\n") + 1;
 	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
 		if (memmem(line, len, words[i], strlen(words[i])) != NULL)
@@ -129,14 +129,15 @@ static unsigned frames_check_services(const struct frame *frame, const struct pr
 	unsigned violated = 0;
 	size_t rowless = 0;
 	for (size_t i = 0; i < all->open_count; i++) {
-		for (size_t k = 0; k < live_incident_count_hit(&all->items[i]); k++) {
-			const char *name = live_incident_hit(&all->items[i], k);
+		for (size_t k = 0; k < all->items[i].services.count; k++) {
+			const char *name = all->items[i].services.items[k];
 			const struct frame_row row = frames_find_row(frame, name);
 			/* Without HAProxy, a row of that name may be only its resource's. */
 			const struct service_level *level = live_incidents_level(all, name);
-			rowless += row.line < 0 || (level != NULL && level->is_unseen &&
-						    (row.mark < mark_of_severity(level->severity) ||
-						     frames_fold_names(frame, name)));
+			rowless +=
+				row.line < 0 || (level != NULL && level->health == HEALTH_UNKNOWN &&
+						 (row.mark < mark_of_severity(level->severity) ||
+						  frames_fold_names(frame, name)));
 			violated |= (unsigned)frames_looks_healthy(row) << FRAME_marked;
 			violated |= (unsigned)(frame->has_grid && row.line > unaffected)
 				    << FRAME_ordered;
@@ -180,7 +181,7 @@ static bool frames_has_healthy_node(const struct frame *frame, const char *node)
 static bool frames_hides_cause(const struct frame *frame, const struct live_incident *incident)
 {
 	if (incident == NULL || incident->phase == LIVE_STANDING ||
-	    headline_is_outdated(incident) || incident->location.depth <= DEPTH_MARGIN ||
+	    headline_is_recovery(incident) || incident->location.depth <= DEPTH_MARGIN ||
 	    incident->severity < SEVERITY_WARNING)
 		return false;
 	const struct entity *at = &incident->location.at;
@@ -351,13 +352,13 @@ static uint64_t frames_digest(const struct problems *problems)
 		const struct live_incident *it = &all->items[i];
 		digest = hash_mix(hash_mix(digest, it->phase), it->cause.id);
 		digest = hash_mix(digest, (uint64_t)it->cause.since_ms);
-		digest = hash_mix(hash_mix(digest, live_incident_count_hit(it)), it->is_cause_over);
+		digest = hash_mix(hash_mix(digest, live_incident_count_hit(it)), it->is_recovering);
 		digest = hash_text(hash_mix(digest, it->cause.statement.also.count),
 				   text_or(it->location.at.node, ""));
 	}
 	digest = hash_mix(digest, frames_logs_count(problems));
 	for (size_t i = 0; i < all->level_count; i++)
-		digest = hash_mix(digest, live_incident_is_improving(&all->levels[i]));
+		digest = hash_mix(digest, all->levels[i].health);
 	return digest;
 }
 

@@ -245,6 +245,31 @@ static void a_removed_backend_is_held_only_if_an_haproxy_may_still_have_it(void 
 	}
 }
 
+/* Whether any of these polls calls the service recovering. */
+static bool is_ever_recovering(int polls)
+{
+	bool found = false;
+	while (polls-- > 0) {
+		PLAY(1, ALL(0));
+		found |=
+			live_incidents_state(watch.built.problems, ENTITY_BACKEND, "api")->health ==
+			HEALTH_RECOVERING;
+	}
+	return found;
+}
+
+static void only_a_success_leads_to_recovering(void **state)
+{
+	for (int rate = 0; rate <= 2; rate += 2) {
+		begin(2, 1);
+		assert_int_equal(PLAY(20, ALL(100)), SEVERITY_CRITICAL);
+		watch.rate = rate;
+		assert_int_equal(is_ever_recovering(200), rate > 0);
+		assert_null(live_incidents_level(watch.built.problems->incidents, "api"));
+		end();
+	}
+}
+
 static void a_periodic_check_reports_what_has_ended(void **state)
 {
 	begin(2, 1);
@@ -520,6 +545,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_outage_ends_with_the_first_good_poll),
 		cmocka_unit_test(a_removed_backend_is_held_only_if_an_haproxy_may_still_have_it),
+		cmocka_unit_test(only_a_success_leads_to_recovering),
 		cmocka_unit_test(a_periodic_check_reports_what_has_ended),
 		cmocka_unit_test(a_stream_that_ends_beside_a_hang_was_served),
 		cmocka_unit_test(requests_that_hang_at_a_reload_count_as_failed),

@@ -825,11 +825,55 @@ static void nothing_is_recovering_while_its_clients_fail(void **state)
 {
 	services_hit = 1;
 	SEE(30, on_node(PROBLEM_NODE_UNCLEAN, "ctl2"));
-	SEE(10, server_down("neutron", "ctl2"));
-	assert_non_null(strstr(headline(), "ctl2 is back; 1 of"));
+	for (int second = 0; second < 10; second++) {
+		SEE(1, server_down("neutron", "ctl2"));
+		assert_false(only()->is_waiting);
+		assert_false(only()->is_recovering);
+		assert_int_equal(only()->health, HEALTH_DOWN);
+		assert_non_null(strstr(headline(), " services down"));
+	}
+	assert_int_equal(only()->cause.id, PROBLEM_SERVER_DOWN);
+}
+
+static void a_cause_that_gives_way_to_a_critical_problem_is_not_awaited(void **state)
+{
+	struct problem failed = on_resource(PROBLEM_RESOURCE_FAILED, "db", SEVERITY_CRITICAL);
+	failed.about.node = "ctl2";
+	SEE(10, on_node(PROBLEM_NODE_SERVERS_DOWN, "ctl2"));
+	SEE(1, failed);
+	assert_false(only()->is_waiting);
+	assert_int_equal(only()->cause.id, PROBLEM_RESOURCE_FAILED);
+}
+
+static void only_scripts_see_a_recovery_as_critical(void **state)
+{
+	services_hit = 1;
+	SEE(30, make(PROBLEM_BACKEND_DOWN, errors("neutron").about));
+	const char *service = arena_strdup(scene.arena, live_incident_hit(only(), 0));
+	assert_int_equal(item_worst(problems), SEVERITY_CRITICAL);
+	CALM(2);
+	assert_int_equal(problems->verdict, SEVERITY_CRITICAL);
+	assert_int_equal(only()->down.count, 1);
+	assert_int_equal(item_worst(problems), SEVERITY_WARNING);
+	assert_non_null(strstr(headline(), " services recovering"));
+	const struct live_state *row = live_incidents_state(problems, ENTITY_BACKEND, service);
+	assert_int_equal(row->health, HEALTH_RECOVERING);
+	assert_int_equal(row->severity, SEVERITY_WARNING);
+
+	SEE(1, make(PROBLEM_BACKEND_DOWN, errors("neutron").about));
+	assert_int_equal(only()->health, HEALTH_DOWN);
+	assert_int_equal(item_worst(problems), SEVERITY_CRITICAL);
+}
+
+static void a_failover_does_not_make_a_lost_node_recover(void **state)
+{
+	services_hit = 1;
+	SEE(30, on_node(PROBLEM_NODE_UNCLEAN, "ctl2"));
 	services_hit = 0;
-	SEE(5, server_down("neutron", "ctl2"));
-	assert_string_equal(headline(), "ctl2 is back and recovering");
+	SEE(2, on_node(PROBLEM_NODE_UNCLEAN, "ctl2"));
+	assert_int_equal(only()->health, HEALTH_RECOVERING);
+	assert_int_equal(item_worst(problems), SEVERITY_CRITICAL);
+	assert_null(strstr(headline(), "recovering"));
 }
 
 static void lost_sight_ends_no_outage(void **state)
@@ -997,6 +1041,13 @@ int main(void)
 		cmocka_unit_test_setup_teardown(a_failing_service_without_a_problem_is_an_incident,
 						set_up, tear_down),
 		cmocka_unit_test_setup_teardown(nothing_is_recovering_while_its_clients_fail,
+						set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			a_cause_that_gives_way_to_a_critical_problem_is_not_awaited, set_up,
+			tear_down),
+		cmocka_unit_test_setup_teardown(only_scripts_see_a_recovery_as_critical, set_up,
+						tear_down),
+		cmocka_unit_test_setup_teardown(a_failover_does_not_make_a_lost_node_recover,
 						set_up, tear_down),
 		cmocka_unit_test_setup_teardown(lost_sight_ends_no_outage, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(regained_access_makes_no_aftermath, set_up,

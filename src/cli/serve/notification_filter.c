@@ -181,10 +181,11 @@ static void notification_filter_describe(const struct look *look, struct alert *
 	struct arena *arena = look->index.arena;
 	struct message *message = &alert->message;
 	const bool is_served = news->current.severity < incident->severity;
-	const char *impact =
-		is_served ? NULL : headline_impact(problems->incidents, incident, arena);
+	const char *impact = is_served || incident->is_recovering
+				     ? NULL
+				     : headline_impact(problems->incidents, incident, arena);
 	const struct statement statement =
-		news->cause == &incident->cause && headline_is_outdated(incident)
+		news->cause == &incident->cause && headline_is_recovery(incident)
 			? headline_subject(incident)
 			: news->cause->statement;
 	const char *text = sentence_alert(&statement, impact, arena);
@@ -350,11 +351,11 @@ static bool notification_filter_knows_cause(const struct alert *alert, const str
 	return alert->topics.count == 0 || alert_has_topic(alert, cause, NULL);
 }
 
-/* Whether clients fail although the incident's cause is gone. That may be its aftermath, or a new
- * fault that looks like one, so messages name the problem that is left. */
+/* Whether clients fail although the incident's cause has just gone, so that messages name the
+ * problem that is left. */
 static bool notification_filter_outlasts_cause(const struct urgency *news)
 {
-	return news->incident->is_waiting && news->current.outage.count > 0 &&
+	return news->incident->cause_gone_ms >= 0 && news->current.outage.count > 0 &&
 	       news->cause != NULL && news->cause != &news->incident->cause;
 }
 
@@ -557,7 +558,7 @@ static bool notification_filter_owes_code(const struct urgency *news,
 static bool notification_filter_is_acute(const struct alert *alert, const struct urgency *news)
 {
 	const struct live_incident *incident = news->incident;
-	return alert->gone_ms < 0 && news->cause == &incident->cause && !incident->is_waiting &&
+	return alert->gone_ms < 0 && news->cause == &incident->cause &&
 	       incident->cause_gone_ms < 0 && !news->awaits_cleanup &&
 	       news->current.severity >= alert->message.severity;
 }

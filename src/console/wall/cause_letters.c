@@ -68,11 +68,12 @@ bool cause_letters_fit(struct bigtext *big, const struct item *item, int width, 
 	const bool is_single = statement.also.count == 0;
 	const char *head = sentence_head(&subject, arena);
 	/* The short forms of the rules would say that it is still broken. */
-	if (item->is_recovering || rule == NULL) {
+	if (item_has_recovery(item) || rule == NULL) {
 		const char *const forms[] = {
-			head, is_single && statement.name != NULL && rule != NULL
-				      ? arena_printf(arena, "%s RECOVERING", statement.name)
-				      : NULL
+			head,
+			item->is_recovering && is_single && statement.name != NULL && rule != NULL
+				? arena_printf(arena, "%s RECOVERING", statement.name)
+				: NULL
 		};
 		return bigtext_choose(big, forms, ARRAY_SIZE(forms), width, height, ascii) ||
 		       (rule != NULL && bigtext_squeeze(big, "RECOVERING", width, height, ascii));

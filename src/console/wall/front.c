@@ -54,21 +54,14 @@ static void draw_nothing(const struct picture *picture, struct surface *surface,
 	}
 }
 
-/* "10 SERVICES FAILING", for a narrow wall; NULL if the headline has to qualify that. */
+/* "10 services down", for a narrow wall; NULL for a single one. */
 static const char *front_count_failing(const struct item *item, struct arena *arena)
 {
 	const struct live_incident *incident = item->incident;
-	const size_t count = live_incident_count_hit(incident);
-	const char *word = "FAILING";
-	for (size_t i = 0; i < count; i++) {
-		if (live_incidents_state(item->problems, ENTITY_BACKEND,
-					 live_incident_hit(incident, i))
-			    ->outage == OUTAGE_RECOVERING)
-			word = "AFFECTED";
-	}
-	return count < 2 || live_incident_floor(item->problems->incidents, incident).is_unseen
+	return incident->services.count < 2
 		       ? NULL
-		       : arena_printf(arena, "%zu SERVICES %s", count, word);
+		       : arena_printf(arena, "%zu services %s", incident->services.count,
+				      headline_health(item->problems->incidents, incident));
 }
 
 /* The headline's own count if it fits, so that the wall and the console have the same figure. */
@@ -89,7 +82,8 @@ static bool front_fit_impact(struct bigtext *big, const struct item *item, int w
 		letters.narrow,
 	};
 	/* The impact's own words would say that they are still failing. */
-	const size_t count = has_hit && item->is_recovering ? 1 : ARRAY_SIZE(forms);
+	const size_t count =
+		has_hit && incident->health == HEALTH_RECOVERING ? 2 : ARRAY_SIZE(forms);
 	for (size_t i = 0; i < count; i++) {
 		if (bigtext_squeeze(big, forms[i], width, height, picture->ascii))
 			return true;

@@ -153,7 +153,7 @@ void adopt_recorded(struct problems *problems, struct problem *items,
 	arena_free(update.scratch);
 	live_incidents_unref(problems->incidents);
 	recorded->updated_ms = now_ms;
-	live_states_update(recorded);
+	live_states_update(recorded, problems);
 	problems->incidents = recorded;
 }
 

@@ -59,7 +59,7 @@ static bool costs_is_failing(const struct incident_update *update, const char *s
 	const struct service_level *level = live_incidents_level(update->after, service);
 	const uint32_t hop = path_service(update->problems->path, service);
 	if (level == NULL || level->better_ms < 0)
-		return level == NULL || !level->is_unseen;
+		return level == NULL || level->health != HEALTH_UNKNOWN;
 	return hop != PATH_NONE && path_impact_is_hit(path_hop(update->problems->path, hop));
 }
 
@@ -109,8 +109,9 @@ static void costs_list(struct incident_services *list, const char *name, struct 
 static void costs_charge(const struct incident_update *update, struct incident_draft *draft,
 			 const struct service_level *level)
 {
-	draft->does_harm |= level->is_unseen || costs_is_failing(update, level->service);
-	costs_list(level->is_down ? &draft->down : &draft->failing, level->service,
+	draft->does_harm |=
+		level->health == HEALTH_UNKNOWN || costs_is_failing(update, level->service);
+	costs_list(level->was_down ? &draft->down : &draft->failing, level->service,
 		   update->scratch);
 }
 
@@ -127,7 +128,8 @@ static void costs_charge_service(struct incident_update *update, uint32_t index,
 	const char *name = levels_name(path, index);
 	const struct service_level *level = live_incidents_level(update->after, name);
 	if (level != NULL && path_impact_is_hit(service)) {
-		if (level->better_ms < 0 && !level->is_unseen && map_add(charged, name, 0))
+		if (level->better_ms < 0 && level->health != HEALTH_UNKNOWN &&
+		    map_add(charged, name, 0))
 			costs_charge(update, draft, level);
 	} else if (costs_is_recent(update, draft) &&
 		   request_meters_count_failed(update->history, service->name).recent >=
@@ -346,6 +348,9 @@ void costs_count(struct incident_update *update)
 			all->are_all_served = false;
 		costs_charge_service(update, *index, &charged);
 	}
+	struct map twins = levels_find_twins(path);
+	all->service_count -= twins.used;
+	map_done(&twins);
 	/* After a restart, the services are unknown until an HAProxy responds. */
 	if (update->before != NULL && all->level_count > 0 &&
 	    levels_is_blind(path->cluster->snapshot, SECTION_HAPROXY))

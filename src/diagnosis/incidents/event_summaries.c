@@ -162,7 +162,7 @@ static struct event event_summaries_of_incident(const struct summary_context *t,
 	const bool is_over = incident->phase == LIVE_OVER;
 	const bool is_past = is_over ||
 			     (incident->cost_count > 0 && incident->phase < LIVE_FAILING) ||
-			     headline_is_outdated(incident) || headline_is_clean_stop(incident) ||
+			     headline_is_recovery(incident) || headline_is_clean_stop(incident) ||
 			     incident->cause.id == PROBLEM_NODE_RECOVERING;
 	const struct live_incident main = live_incident_in_hindsight(incident);
 	const struct event_incident parts = {

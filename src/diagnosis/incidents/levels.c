@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Sets each service's alarm level from its state and failed requests. A level rises at once, and
- * falls only after a hold time. */
+/* Moves each service through its states, and sets its alarm level. A level rises at once, and falls
+ * only after a hold time. */
 
 #include "diagnosis/incidents/levels.h"
 
@@ -19,6 +19,28 @@
  * level of their own. With little traffic, a hang or a frontend's fault takes longer to get one. */
 #define DOUBT_MS      30000
 #define HANG_DOUBT_MS 60000
+
+/* What one update shows of a service. */
+enum level_sign {
+	SIGN_OUTAGE, /* most requests fail, or nothing serves it */
+	SIGN_FAILURES,
+	SIGN_NEITHER, /* its symptom is gone, but nothing has succeeded since */
+	SIGN_SUCCESS,
+	SIGN_BLIND, /* no source covers it */
+	SIGN_COUNT,
+};
+
+/* The next state. Only a success leads to recovering, and only the end of the hold to OK. */
+static const enum service_health transitions[HEALTH_COUNT][SIGN_COUNT] = {
+	/* clang-format off */
+	/*                       outage       failures         neither          success            blind */
+	[HEALTH_OK]         = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_OK,       HEALTH_OK,         HEALTH_OK },
+	[HEALTH_DEGRADED]   = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_DEGRADED, HEALTH_RECOVERING, HEALTH_UNKNOWN },
+	[HEALTH_DOWN]       = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_DOWN,     HEALTH_RECOVERING, HEALTH_UNKNOWN },
+	[HEALTH_RECOVERING] = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_DEGRADED, HEALTH_RECOVERING, HEALTH_UNKNOWN },
+	[HEALTH_UNKNOWN]    = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_DEGRADED, HEALTH_RECOVERING, HEALTH_UNKNOWN },
+	/* clang-format on */
+};
 
 int64_t levels_hold_ms(const struct snapshot *snapshot)
 {
@@ -49,6 +71,24 @@ const char *levels_name(const struct path *path, uint32_t service)
 {
 	const char *name = path_hop(path, service)->name;
 	return path_impact_is_duplicate(path, service) ? path_impact_shared_name(path, name) : name;
+}
+
+struct map levels_find_twins(const struct path *path)
+{
+	const struct cluster *c = path->cluster;
+	struct map twins = { 0 };
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const uint32_t at = path_hop(path, *service)->at;
+		size_t top = at == PATH_NONE ? CLUSTER_NONE : c->services[at].resource;
+		if (top == CLUSTER_NONE)
+			continue;
+		while (c->pacemaker->resources[top].parent >= 0)
+			top = (size_t)c->pacemaker->resources[top].parent;
+		const uint32_t twin = path_service(path, c->pacemaker->resources[top].id);
+		if (twin != PATH_NONE && path_hop(path, twin)->at == PATH_NONE)
+			map_add(&twins, path_hop(path, twin)->name, *service);
+	}
+	return twins;
 }
 
 static bool levels_is_by_pacemaker(const struct path *path, uint32_t service)
@@ -116,17 +156,38 @@ bool levels_is_served(const struct path *path, const char *name)
 	return !path_impact_is_hit(hop) && hop->state != HOP_UNKNOWN && hop->mark != MARK_UNKNOWN;
 }
 
+static enum level_witness levels_find_witness(const struct path *path, uint32_t service)
+{
+	const struct hop *hop = path_hop(path, service);
+	if (path_has_fault(path, hop->root, FAULT_STOPPING))
+		return SEEN_IN_MOVE;
+	if (levels_is_by_pacemaker(path, service))
+		return SEEN_IN_PACEMAKER;
+	return path_impact_is_counted(hop) ? SEEN_IN_REQUESTS : SEEN_IN_CHECKS;
+}
+
+/* The sign of a service that has a symptom. An outage that is only inferred counts as failures. */
+static enum level_sign levels_read_symptom(const struct hop *hop)
+{
+	return hop->state == HOP_DOWN && (!hop->probable || path_impact_is_counted(hop))
+		       ? SIGN_OUTAGE
+		       : SIGN_FAILURES;
+}
+
 /* Whether holter could not tell if this service had recovered. */
 static bool levels_is_unseen(const struct path *path, const struct service_level *level,
 			     bool has_successes)
 {
 	const struct snapshot *snapshot = path->cluster->snapshot;
 	const uint32_t service = path_service(path, level->service);
+	/* A node that shuts down stops its resources, and then stops reporting on them. */
+	if (level->severity <= SEVERITY_INFO || level->witness == SEEN_IN_MOVE)
+		return false;
 	if (service == PATH_NONE)
 		return levels_is_blind(snapshot,
 				       level->is_backend ? SECTION_HAPROXY : SECTION_PACEMAKER);
 	/* Health checks pass behind a VIP that is down. */
-	if (level->is_by_pacemaker && !has_successes &&
+	if (level->witness == SEEN_IN_PACEMAKER && !has_successes &&
 	    levels_is_blind(snapshot, SECTION_PACEMAKER))
 		return true;
 	return levels_has_lost_visibility(path, service);
@@ -141,15 +202,16 @@ static void levels_raise(struct vec *levels, struct map *index, struct service_l
 		VEC_PUSH(levels, struct service_level, level);
 	else if (level.severity > items[at].severity)
 		items[at] = level;
-	else if (level.is_unseen) /* The end of another symptom will not show that it is over. */
-		items[at].is_by_pacemaker |= level.is_by_pacemaker;
+	else if (level.health == HEALTH_UNKNOWN) /* Another symptom's end will not end this one. */
+		items[at].witness = MAX(items[at].witness, level.witness);
 }
 
 /* An outage that is too new to raise a level is still no recovery, as between two failed starts. */
 static bool levels_is_still_down(const struct problems *problems, const struct service_level *level)
 {
 	const uint32_t service = path_service(problems->path, level->service);
-	return service != PATH_NONE && path_impact_is_outage(problems->path, service) &&
+	return level->was_down && service != PATH_NONE &&
+	       path_impact_is_outage(problems->path, service) &&
 	       levels_is_unconfirmed(problems, service);
 }
 
@@ -162,47 +224,28 @@ static bool levels_is_removed(const struct path *path, const struct service_leve
 	       visibility_has_all(snapshot, SECTION_HAPROXY);
 }
 
-/* For a level that is no longer observed: returns whether it still holds. */
-static bool levels_hold(const struct incident_update *update, struct service_level *level)
+/* A new HAProxy process takes its servers for up, and has no counts yet. */
+static bool levels_is_untried(const struct incident_update *update,
+			      const struct request_meter_signs *signs)
 {
-	const struct request_meter_signs *signs =
-		request_meters_find_signs(update->history, level->service);
+	return signs->served_ms < signs->reloaded_ms &&
+	       signs->read_ms - signs->reloaded_ms < update->hold_ms;
+}
+
+/* Whether a level outlasts its hold, because its fault may have given way to one that has no level
+ * yet. `is_blocked`: requests wait, or a frontend may be refusing them. */
+static bool levels_is_extended(const struct incident_update *update,
+			       const struct service_level *level,
+			       const struct request_meter_signs *signs, bool is_blocked)
+{
 	const int64_t now_ms = update->now_ms;
-	const bool has_successes = now_ms - signs->served_ms <= 2 * update->hold_ms;
-	/* Only a success shows that a frontend's new failures are not this service's clients. */
-	const bool is_cut_off = signs->may_be_cut_off && !has_successes &&
-				(level->better_ms < 0 || signs->served_ms < level->better_ms);
-	const bool is_blocked = signs->is_waiting || is_cut_off;
-	/* Requests that begin to wait only later may just be slow. */
-	const bool keeps_waiting =
-		is_cut_off || (signs->is_waiting && (level->better_ms < 0 || level->is_in_doubt));
-	level->is_in_doubt = false;
-	/* A node that shuts down stops its resources, and then stops reporting on them. */
-	level->is_unseen = level->severity > SEVERITY_INFO && !level->is_moving &&
-			   levels_is_unseen(update->problems->path, level, has_successes);
-	if (level->is_unseen || (level->is_down && levels_is_still_down(update->problems, level))) {
-		level->better_ms = -1;
-		return true;
-	}
-	if (level->better_ms < 0 || level->better_ms > now_ms)
-		level->better_ms = now_ms;
 	const int64_t due_ms = level->better_ms + update->hold_ms;
-	/* A new process takes its servers for up, and has no counts yet. */
-	const bool is_untried = signs->served_ms < signs->reloaded_ms &&
-				signs->read_ms - signs->reloaded_ms < update->hold_ms;
-	level->is_in_doubt = keeps_waiting || (signs->served_ms < level->better_ms &&
-					       (signs->failed_ms > level->better_ms || is_untried));
-	if (now_ms < due_ms)
-		return true;
-	if (levels_is_removed(update->problems->path, level))
-		return false;
 	const bool may_hang = is_blocked && now_ms - signs->served_ms > update->hold_ms;
-	const int64_t doubt_ms = may_hang ? HANG_DOUBT_MS : DOUBT_MS;
-	if (level->severity < SEVERITY_WARNING || now_ms >= due_ms + doubt_ms)
+	if (level->severity < SEVERITY_WARNING ||
+	    levels_is_removed(update->problems->path, level) ||
+	    now_ms >= due_ms + (may_hang ? HANG_DOUBT_MS : DOUBT_MS))
 		return false;
-	const bool is_unread = now_ms - signs->read_ms > update->hold_ms;
-	level->is_in_doubt |= signs->is_waiting || signs->failed_ms >= due_ms || is_unread;
-	if (is_untried)
+	if (is_blocked || levels_is_untried(update, signs))
 		return true;
 	/* A service that had clients gets a second hold, unless it has served one late in the first. */
 	const bool had_clients = incident_is_within(update, signs->served_ms, HANG_DOUBT_MS);
@@ -214,7 +257,68 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 	const int64_t failed_ms = is_unsampled ? signs->reloaded_ms : signs->failed_ms;
 	/* With little traffic, a hold can pass without any request. Only time between polls counts. */
 	const int64_t quiet_ms = (signs->served_ms < failed_ms ? 2 : 1) * update->hold_ms;
-	return is_blocked || (failed_ms > 0 && signs->read_ms - failed_ms < quiet_ms);
+	return failed_ms > 0 && signs->read_ms - failed_ms < quiet_ms;
+}
+
+/* Whether requests have failed or waited since the symptom went, so that the level still counts. */
+static bool levels_is_in_doubt(const struct incident_update *update,
+			       const struct service_level *level,
+			       const struct request_meter_signs *signs)
+{
+	const int64_t due_ms = level->better_ms + update->hold_ms;
+	if (signs->served_ms < level->better_ms &&
+	    (signs->failed_ms > level->better_ms || levels_is_untried(update, signs)))
+		return true;
+	/* Requests that begin to wait only during the hold may just be slow. */
+	if (update->now_ms < due_ms)
+		return signs->is_waiting && !live_incident_is_improving(level);
+	return signs->is_waiting || signs->failed_ms >= due_ms ||
+	       update->now_ms - signs->read_ms > update->hold_ms;
+}
+
+/* The sign of a service that is in sight, and whose symptom is gone or milder. */
+static enum level_sign levels_read_improvement(const struct problems *problems,
+					       const struct service_level *level,
+					       const struct request_meter_signs *signs)
+{
+	const uint32_t service = path_service(problems->path, level->service);
+	if (service == PATH_NONE || levels_has_lost_visibility(problems->path, service))
+		return SIGN_NEITHER;
+	const struct hop *hop = path_hop(problems->path, service);
+	if (hop->state == HOP_DOWN || hop->losing > SEVERITY_INFO)
+		return levels_read_symptom(hop);
+	/* Health checks can pass throughout, so they do not show that failed requests are over. */
+	const bool has_failed =
+		level->witness == SEEN_IN_REQUESTS || signs->failed_ms > level->better_ms;
+	const bool has_succeeded = !has_failed || signs->served_ms > signs->failed_ms;
+	return has_succeeded && live_incident_is_improving(level) ? SIGN_SUCCESS : SIGN_NEITHER;
+}
+
+/* Advances a level as if its symptom were gone. Returns whether it still holds. */
+static bool levels_hold(const struct incident_update *update, struct service_level *level)
+{
+	const struct request_meter_signs *signs =
+		request_meters_find_signs(update->history, level->service);
+	const int64_t now_ms = update->now_ms;
+	const bool has_successes = now_ms - signs->served_ms <= 2 * update->hold_ms;
+	const bool is_unseen = levels_is_unseen(update->problems->path, level, has_successes);
+	if (is_unseen || levels_is_still_down(update->problems, level)) {
+		level->health = transitions[level->health][is_unseen ? SIGN_BLIND : SIGN_OUTAGE];
+		level->current = level->severity;
+		level->better_ms = -1;
+		return true;
+	}
+	/* Only a success shows that a frontend's new failures are not this service's clients. */
+	const bool is_cut_off = signs->may_be_cut_off && !has_successes &&
+				(level->better_ms < 0 || signs->served_ms < level->better_ms);
+	if (level->better_ms < 0 || level->better_ms > now_ms)
+		level->better_ms = now_ms;
+	level->current = is_cut_off || levels_is_in_doubt(update, level, signs) ? level->severity
+										: SEVERITY_OK;
+	level->health =
+		transitions[level->health][levels_read_improvement(update->problems, level, signs)];
+	return now_ms < level->better_ms + update->hold_ms ||
+	       levels_is_extended(update, level, signs, signs->is_waiting || is_cut_off);
 }
 
 void levels_update(const struct incident_update *update)
@@ -232,11 +336,12 @@ void levels_update(const struct incident_update *update)
 			continue;
 		struct service_level level = {
 			.service = levels_name(path, *service),
-			.severity = severity,
-			.is_down = hop->state == HOP_DOWN && !hop->probable,
 			.is_backend = hop->at != PATH_NONE,
-			.is_by_pacemaker = levels_is_by_pacemaker(path, *service),
-			.is_moving = path_has_fault(path, hop->root, FAULT_STOPPING),
+			.health = transitions[HEALTH_OK][levels_read_symptom(hop)],
+			.witness = levels_find_witness(path, *service),
+			.severity = severity,
+			.was_down = hop->state == HOP_DOWN && !hop->probable,
+			.current = severity,
 			.better_ms = -1,
 		};
 		levels_raise(&levels, &index, level);

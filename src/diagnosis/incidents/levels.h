@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Symptoms raise the alarm. Each service has a level, which comes from its state and its failed
+/* Symptoms raise the alarm. Each service has a state and a level, which come from its path and its
  * requests alone. A higher level shows at once. A lower one must be seen, and must last.
  *
  * The levels are the floor of the status, `check`, metrics, notifications and the bell. Incidents
@@ -9,6 +9,7 @@
 
 #pragma once
 
+#include "base/map.h"
 #include "model/live_incident.h"
 #include "model/snapshot.h"
 
@@ -23,6 +24,10 @@ const char *levels_name(const struct path *path, uint32_t service);
 
 /* Whether a service is seen to work. One that was removed or is out of sight is not. */
 bool levels_is_served(const struct path *path, const char *name);
+
+/* Maps each group or VIP that is a service of its own to the hop of a backend that it serves. The
+ * caller frees the map. */
+struct map levels_find_twins(const struct path *path);
 
 struct incident_update;
 

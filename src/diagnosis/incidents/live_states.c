@@ -10,53 +10,105 @@
 
 #include "base/arena.h"
 #include "base/vec.h"
+#include "diagnosis/incidents/levels.h"
+#include "diagnosis/path/graph.h"
 #include "diagnosis/wording/headline.h"
 
-static struct live_state live_states_of_service(const struct live_incidents *all,
-						const struct live_incident *incident, size_t index)
+static bool live_states_is_recovering(const struct problems *problems,
+				      const struct live_incident *incident)
 {
-	const char *name = live_incident_hit(incident, index);
-	const struct service_level *level = live_incidents_level(all, name);
-	/* Without a level, it is behind a silent node, or listed until its recovery has lasted. */
-	const bool is_better =
-		level != NULL ? live_incident_is_improving(level) : incident->better_ms >= 0;
-	struct live_state state = { .kind = ENTITY_BACKEND,
-				    .name = name,
-				    .severity =
-					    level != NULL ? level->severity : incident->severity,
-				    .outage = OUTAGE_RECOVERING };
-	if (!is_better)
-		state.outage = index < incident->down.count ? OUTAGE_DOWN : OUTAGE_FAILING;
-	return state;
+	for (size_t i = 0; i < incident->root_count; i++) {
+		if (problems->items[incident->roots[i]].severity == SEVERITY_CRITICAL)
+			return false;
+	}
+	if (incident->health != HEALTH_OK)
+		return incident->health == HEALTH_RECOVERING;
+	/* A fault that hit no service, such as a VIP on two nodes, has a hold too. */
+	return headline_is_recovery(incident) ||
+	       (incident->is_waiting && incident->severity == SEVERITY_CRITICAL);
+}
+
+/* The name of the backend that a group or VIP serves, if that is among `names`; else NULL. */
+static const char *live_states_find_backend(const struct path *path, const struct map *twins,
+					    const struct map *names, const char *service)
+{
+	const size_t hop = map_get(twins, service);
+	const char *backend = hop == MAP_NONE ? NULL : levels_name(path, (uint32_t)hop);
+	return backend != NULL && map_get(names, backend) != MAP_NONE ? backend : NULL;
+}
+
+static void live_states_mark_twins(const struct path *path, const struct map *twins,
+				   struct live_incident *incident)
+{
+	struct map hit = { 0 };
+	for (size_t i = 0; i < incident->cost_count; i++) {
+		if (live_incident_was_hit(&incident->costs[i]))
+			map_add(&hit, incident->costs[i].service, i);
+	}
+	for (size_t i = 0; i < incident->cost_count; i++) {
+		struct service_cost *cost = &incident->costs[i];
+		cost->is_twin |= live_states_find_backend(path, twins, &hit, cost->service) != NULL;
+	}
+	map_done(&hit);
+}
+
+/* Adds the states of an incident's services, and lists each service once. */
+static void live_states_add_services(const struct live_incidents *all, const struct path *path,
+				     const struct map *twins, struct live_incident *incident,
+				     struct vec *out)
+{
+	const size_t count = live_incident_count_hit(incident);
+	const char **services = arena_array(all->arena, count, sizeof(*services));
+	struct map hit = { 0 };
+	incident->services = (struct names){ services, 0 };
+	for (size_t i = 0; i < count; i++)
+		map_add(&hit, live_incident_hit(incident, i), i);
+	for (size_t i = 0; i < count; i++) {
+		struct live_state state = { .kind = ENTITY_BACKEND,
+					    .name = live_incident_hit(incident, i),
+					    .health = live_incident_hit_health(all, incident, i),
+					    .was_hit = true };
+		const struct service_level *level = live_incidents_level(all, state.name);
+		state.severity = level != NULL ? level->severity : incident->severity;
+		if (state.health == HEALTH_RECOVERING)
+			state.severity = MIN(state.severity, SEVERITY_WARNING);
+		VEC_PUSH(out, struct live_state, state);
+		const char *backend = live_states_find_backend(path, twins, &hit, state.name);
+		if (backend == NULL) {
+			services[incident->services.count++] = state.name;
+			continue;
+		}
+		state.name = live_incident_hit(incident, map_get(&hit, backend));
+		VEC_PUSH(out, struct live_state, state);
+	}
+	map_done(&hit);
 }
 
 static struct live_state live_states_of_cause(const struct live_incident *incident)
 {
 	const struct entity *at = &incident->location.at;
-	const enum severity severity = MIN(incident->cause.severity, incident->severity);
+	const enum severity severity =
+		MIN(incident->cause.severity, live_incident_shown_severity(incident));
 	return (struct live_state){
 		.kind = at->kind == ENTITY_APPLICATION ? ENTITY_RESOURCE : at->kind,
 		.name = at->name,
-		.severity = headline_is_outdated(incident) ? SEVERITY_OK : severity,
+		.severity = headline_is_recovery(incident) ? SEVERITY_OK : severity,
 		.is_cause = true,
 	};
 }
 
-static void live_states_collect(const struct live_incidents *all,
-				const struct live_incident *incident, struct vec *out)
+static void live_states_add_cause_and_costs(const struct live_incident *incident, struct vec *out)
 {
 	/* A risk, a setting or a source that holter cannot read has broken nothing. */
 	if (incident->location.at.name != NULL && incident->location.depth > DEPTH_MARGIN &&
 	    incident->phase != LIVE_STANDING)
 		VEC_PUSH(out, struct live_state, live_states_of_cause(incident));
-	for (size_t i = 0; i < live_incident_count_hit(incident); i++)
-		VEC_PUSH(out, struct live_state, live_states_of_service(all, incident, i));
 	for (size_t i = 0; i < incident->cost_count; i++) {
 		const struct service_cost *cost = &incident->costs[i];
 		const struct live_state state = { .kind = ENTITY_BACKEND,
 						  .name = cost->service,
-						  .outage = OUTAGE_OVER };
-		if (cost->was_listed || cost->was_down || cost->failing_ms > 0)
+						  .was_hit = true };
+		if (cost->was_listed || live_incident_was_hit(cost))
 			VEC_PUSH(out, struct live_state, state);
 	}
 }
@@ -64,18 +116,25 @@ static void live_states_collect(const struct live_incidents *all,
 static void live_states_merge(struct live_state *into, const struct live_state *from)
 {
 	into->severity = severity_worse(into->severity, from->severity);
-	into->outage = MAX(into->outage, from->outage);
+	into->health = MAX(into->health, from->health);
+	into->was_hit |= from->was_hit;
 	into->is_cause |= from->is_cause;
 }
 
-void live_states_update(struct live_incidents *all)
+void live_states_update(struct live_incidents *all, const struct problems *problems)
 {
+	struct map twins = levels_find_twins(problems->path);
 	struct vec found = { 0 };
+	for (size_t i = 0; twins.used > 0 && i < all->count; i++)
+		live_states_mark_twins(problems->path, &twins, &all->items[i]);
 	for (size_t i = 0; i < all->open_count; i++) {
 		struct live_incident *incident = &all->items[i];
-		incident->is_served = live_incident_floor(all, incident).current == SEVERITY_OK;
-		live_states_collect(all, incident, &found);
+		incident->health = live_incident_floor(all, incident).worst;
+		incident->is_recovering = live_states_is_recovering(problems, incident);
+		live_states_add_services(all, problems->path, &twins, incident, &found);
+		live_states_add_cause_and_costs(incident, &found);
 	}
+	map_done(&twins);
 	if (found.count > 1)
 		qsort(found.items, found.count, sizeof(struct live_state),
 		      live_incidents_compare_states);

@@ -8,5 +8,6 @@
 
 #include "model/live_incident.h"
 
-/* Sets the states of `all`, once its incidents and levels are final. */
-void live_states_update(struct live_incidents *all);
+/* Sets the states of `all`, and what screens show of each incident, once its incidents and levels
+ * are final. The incidents' roots are indices into `problems`. */
+void live_states_update(struct live_incidents *all, const struct problems *problems);

@@ -62,7 +62,7 @@ struct incident_draft *opening_for_level(struct incident_update *update,
 {
 	struct problem symptom = {
 		.severity = level->severity,
-		.id = level->is_down ? PROBLEM_BACKEND_DOWN : PROBLEM_BACKEND_DEGRADED,
+		.id = level->was_down ? PROBLEM_BACKEND_DOWN : PROBLEM_BACKEND_DEGRADED,
 		.about = { .kind = ENTITY_BACKEND,
 			   .name = level->service,
 			   .proxy = level->service },

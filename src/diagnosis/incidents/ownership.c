@@ -301,8 +301,8 @@ static bool ownership_is_part(const struct incident_update *update,
 	if (part->first == NULL && ownership_has_become_effect(update, whole, part))
 		return true;
 	/* Requests that had begun to succeed again have nothing left to be masked. */
-	if (part->first == NULL && part->it.location.depth == DEPTH_CLIENTS && part->it.is_served &&
-	    !ownership_was_symptom(whole, part))
+	if (part->first == NULL && part->it.location.depth == DEPTH_CLIENTS &&
+	    part->it.health <= HEALTH_RECOVERING && !ownership_was_symptom(whole, part))
 		return false;
 	if (ownership_is_foreign(&whole->it, &part->it.cause))
 		return false;

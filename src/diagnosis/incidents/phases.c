@@ -7,7 +7,6 @@
 
 #include <sys/param.h>
 
-#include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
@@ -85,51 +84,6 @@ static bool phases_can_see_cause(const struct incident_update *update,
 	       !levels_is_blind(update->problems->path->cluster->snapshot, source);
 }
 
-/* Whether a problem has a reason of its own, so that it will not end by waiting. */
-static bool phases_is_fault(const struct problems *problems, const struct incident_root *root)
-{
-	const struct fault_location *location = &root->location;
-	const struct running_transition *transition = running_transition_of(problems, root->index);
-	if (location->is_primary)
-		return true;
-	if (transition != NULL)
-		return transition->awaited.is_overdue;
-	return phases_is_given_up(problems, root) ||
-	       (root->problem->severity == SEVERITY_CRITICAL && location->depth == DEPTH_DAEMON &&
-		location->is_explained && !location->is_passing);
-}
-
-/* Whether the effects of a cause that is gone have had their time to end. */
-static bool phases_is_overdue(const struct incident_update *update,
-			      const struct incident_draft *draft, const struct incident_root *lead)
-{
-	const struct live_incident *it = &draft->it;
-	const int64_t limit_ms = incident_aftermath_ms(it);
-	if (it->cause_gone_ms < 0)
-		return false;
-	if (!draft->does_harm || lead->location.is_passing)
-		return !incident_is_within(update, it->active_ms, limit_ms);
-	/* Failed checks or requests are only symptoms, so their end promises nothing. */
-	const bool was_symptom = it->location.depth <= DEPTH_SERVERS;
-	return !incident_is_within(update, it->cause_gone_ms,
-				   was_symptom ? update->hold_ms : limit_ms);
-}
-
-/* Whether the cause was seen to end, and the lead is only one of its effects. */
-static bool phases_is_aftermath(const struct incident_update *update,
-				const struct incident_draft *draft,
-				const struct incident_root *lead)
-{
-	const struct live_incident *it = &draft->it;
-	const struct fault_location *location = &lead->location;
-	if (draft->is_new || !update->is_continuous || it->location.depth <= DEPTH_MARGIN ||
-	    it->cause.kind == PROBLEM_UNREAD || !phases_can_see_cause(update, it))
-		return false;
-	if (phases_is_fault(update->problems, lead) || phases_is_overdue(update, draft, lead))
-		return false;
-	return !phases_is_cause(it, lead) && location->depth < it->location.depth;
-}
-
 static enum severity phases_worst(const struct incident_draft *draft)
 {
 	if (draft->first == NULL)
@@ -138,6 +92,38 @@ static enum severity phases_worst(const struct incident_draft *draft)
 	for (const struct incident_root *root = draft->first; root != NULL; root = root->next)
 		worst = severity_worse(worst, root->problem->severity);
 	return worst;
+}
+
+/* Whether a problem has a reason of its own, so that it will not end by waiting. */
+static bool phases_is_fault(const struct problems *problems, const struct incident_root *root)
+{
+	const struct running_transition *transition = running_transition_of(problems, root->index);
+	if (root->location.is_primary)
+		return true;
+	return transition != NULL ? transition->awaited.is_overdue
+				  : phases_is_given_up(problems, root);
+}
+
+/* Whether the cause was seen to end, and all that is left should end by itself. A cause that gives
+ * way to an outage or a critical problem has not ended: all hosts may have followed the first. */
+static bool phases_is_aftermath(const struct incident_update *update,
+				const struct incident_draft *draft,
+				const struct incident_root *lead)
+{
+	const struct live_incident *it = &draft->it;
+	if (draft->does_harm || phases_worst(draft) == SEVERITY_CRITICAL ||
+	    !phases_can_see_cause(update, it))
+		return false;
+	if (lead == NULL)
+		return true;
+	if (!update->is_continuous || it->location.depth <= DEPTH_MARGIN ||
+	    it->cause.kind == PROBLEM_UNREAD || phases_is_fault(update->problems, lead))
+		return false;
+	if (it->cause_gone_ms >= 0 &&
+	    !incident_is_within(update, it->active_ms, incident_aftermath_ms(it)))
+		return false;
+	return !draft->is_new && !phases_is_cause(it, lead) &&
+	       lead->location.depth < it->location.depth;
 }
 
 static size_t phases_extent(const struct statement *statement)
@@ -212,9 +198,9 @@ static bool phases_is_elsewhere(const struct problem *now, const struct problem 
 static bool phases_has_stood(const struct incident_update *update, const struct live_incident *it)
 {
 	const int64_t missed_ms = it->cause_gone_ms >= 0 ? it->cause_gone_ms : it->empty_ms;
-	if (!update->is_continuous || it->seen_ms == update->now_ms || headline_is_outdated(it))
+	if (!update->is_continuous || it->seen_ms == update->now_ms || headline_is_recovery(it))
 		return false;
-	return missed_ms < 0 || (it->phase == LIVE_FAILING && !it->is_served) ||
+	return missed_ms < 0 || (it->phase == LIVE_FAILING && it->health > HEALTH_RECOVERING) ||
 	       incident_is_within(update, missed_ms, 2 * update->hold_ms) ||
 	       phases_is_recounting(update, &it->cause, 2 * update->hold_ms);
 }
@@ -225,7 +211,7 @@ static bool phases_is_relapse(const struct incident_update *update, const struct
 	const int64_t seen_ms = history_seen_ms(update->history, it->cause.code, it->cause.subject);
 	const int64_t returned_ms =
 		seen_ms < 0 && it->cause_gone_ms >= 0 ? update->now_ms : seen_ms;
-	return it->phase == LIVE_FAILING && !it->is_served &&
+	return it->phase == LIVE_FAILING && it->health > HEALTH_RECOVERING &&
 	       returned_ms > MAX(it->cause.since_ms, it->seen_ms) + update->hold_ms;
 }
 
@@ -377,10 +363,7 @@ static void phases_explain(const struct incident_update *update, struct incident
 	}
 	const struct incident_root *lead = phases_choose_lead(draft);
 	it->lead = lead == NULL ? PROBLEM_NO_CAUSE : lead->index;
-	if (lead == NULL)
-		it->is_waiting = !draft->does_harm && phases_can_see_cause(update, it);
-	else
-		it->is_waiting = phases_is_aftermath(update, draft, lead);
+	it->is_waiting = phases_is_aftermath(update, draft, lead);
 	if (lead != NULL && !it->is_waiting && phases_replaces_cause(update, draft, lead))
 		phases_set_cause(update, it, lead);
 	else if (it->cause_gone_ms < 0)
@@ -393,9 +376,6 @@ static void phases_explain(const struct incident_update *update, struct incident
 	if (has_risen)
 		it->rose_ms = update->now_ms;
 	it->has_main_cause = !draft->is_new && !has_risen && !phases_is_main_cause(update, it);
-	it->is_cause_over = it->is_waiting &&
-			    !incident_is_within(update, it->cause_gone_ms, update->hold_ms) &&
-			    (it->is_cause_over || !phases_are_clients_served(update, draft));
 	if (update->before != NULL && phases_is_spreading(update, draft))
 		it->active_ms = update->now_ms;
 }
@@ -470,40 +450,13 @@ static void phases_note_time(const struct incident_update *update, int64_t *sinc
 		*since_ms = update->now_ms;
 }
 
-/* An incident lists its last services until its improvement has lasted. One that still has a level
- * now belongs to another incident, and must not be counted or reported twice. */
-static struct names phases_drop_reassigned(const struct incident_update *update,
-					   struct names services)
-{
-	const char **items = arena_array(update->scratch, services.count, sizeof(*items));
-	struct names kept = { items, 0 };
-	for (size_t i = 0; i < services.count; i++) {
-		const struct service_level *before =
-			update->before == NULL
-				? NULL
-				: live_incidents_level(update->before, services.items[i]);
-		/* A level that has run out its hold needs no second one. */
-		if (live_incidents_level(update->after, services.items[i]) == NULL &&
-		    (before == NULL || before->better_ms < 0 ||
-		     incident_is_within(update, before->better_ms, update->hold_ms)))
-			items[kept.count++] = services.items[i];
-	}
-	return kept;
-}
-
 /* Lowers nothing that a service's level still holds. */
 static void phases_apply_floor(const struct incident_update *update, struct incident_draft *draft)
 {
 	struct live_incident *it = &draft->it;
-	const bool has_services = draft->down.count + draft->failing.count > 0;
-	if (has_services || draft->does_harm || it->phase != LIVE_FAILING) {
-		it->down = (struct names){ draft->down.items, draft->down.count };
-		it->failing = (struct names){ draft->failing.items, draft->failing.count };
-	} else {
-		it->down = phases_drop_reassigned(update, it->down);
-		it->failing = phases_drop_reassigned(update, it->failing);
-	}
-	if (!has_services)
+	it->down = (struct names){ draft->down.items, draft->down.count };
+	it->failing = (struct names){ draft->failing.items, draft->failing.count };
+	if (live_incident_count_hit(it) == 0)
 		return;
 	it->phase = LIVE_FAILING;
 	it->severity = severity_worse(it->severity, live_incident_floor(update->after, it).held);
@@ -523,7 +476,7 @@ static void phases_grade(const struct incident_update *update, struct incident_d
 	it->phase = is_confirmed ? phase : MAX(it->phase, phase);
 	it->severity = is_confirmed ? severity : severity_worse(it->severity, severity);
 	phases_apply_floor(update, draft);
-	it->is_served = live_incident_floor(update->after, it).current == SEVERITY_OK;
+	it->health = live_incident_floor(update->after, it).worst;
 	it->peak = severity_worse(it->peak, it->severity);
 	if (is_confirmed && it->phase != LIVE_FAILING && phases_is_over(update, it, hold_ms)) {
 		it->phase = LIVE_OVER;
@@ -558,6 +511,7 @@ void phases_advance(struct incident_update *update, struct incident_draft *draft
 	it->lead = PROBLEM_NO_CAUSE;
 	if (it->phase == LIVE_OVER) {
 		it->down = it->failing = (struct names){ 0 };
+		it->health = HEALTH_OK;
 		return;
 	}
 	phases_explain(update, draft);

@@ -144,7 +144,7 @@ static int tracker_compare(const void *left, const void *right)
 		tracker_rank(&b->it) - tracker_rank(&a->it),
 		b->it.ended_ms - a->it.ended_ms,
 		/* An outage that is only held must not hide one that continues. */
-		a->it.phase == LIVE_FAILING ? a->it.is_served - b->it.is_served : 0,
+		(a->it.health == HEALTH_RECOVERING) - (b->it.health == HEALTH_RECOVERING),
 		a->it.is_acked - b->it.is_acked,
 		(int64_t)b->it.cost_count - (int64_t)a->it.cost_count,
 		/* Risks are found as the sources answer, so their age means little. */
@@ -185,7 +185,7 @@ static void tracker_publish(struct incident_update *update, struct problems *pro
 		all->open_count += it->phase != LIVE_OVER;
 		problems->verdict = severity_worse(problems->verdict, it->severity);
 	}
-	live_states_update(all);
+	live_states_update(all, problems);
 	problems->incidents = all;
 }
 

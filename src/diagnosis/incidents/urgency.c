@@ -82,7 +82,7 @@ struct urgency urgency_of(const struct problems *problems, const struct live_inc
 		urgency.lead = &problems->items[incident->lead];
 	const bool is_acked = incident->is_acked || urgency.lead->acked_until_ms > now_ms;
 	/* Nobody is paged about a cause that is gone. */
-	if (is_acked || (incident->is_waiting && severity == SEVERITY_CRITICAL))
+	if (is_acked || (incident->cause_gone_ms >= 0 && severity == SEVERITY_CRITICAL))
 		urgency.cause = urgency.lead = worst;
 	if (!is_acked)
 		severity = severity_worse(severity, urgency.floor.current);

@@ -28,8 +28,22 @@ struct stored_incident {
 	size_t main_location_count;
 };
 
+/* A struct service_level in the released fields of its line. */
+struct stored_level {
+	const char *service;
+	enum severity severity;
+	bool is_down;
+	bool is_backend;
+	bool is_moving;
+	bool is_unseen;
+	int64_t better_ms;
+	bool is_by_pacemaker;
+};
+
 struct stored_list {
-	struct live_incidents all; /* without its items */
+	struct live_incidents all; /* without its items and levels */
+	struct stored_level *levels;
+	size_t level_count;
 	struct stored_incident *items;
 	size_t count;
 };

@@ -24,7 +24,7 @@ static void stored_drop_memory(struct live_incident *it)
 {
 	it->active_ms = it->empty_ms = CLOCK_UNKNOWN;
 	/* It dates the statement that the cause is back. */
-	if (it->phase != LIVE_RECOVERING && !it->is_cause_over)
+	if (it->phase != LIVE_RECOVERING && !it->is_recovering)
 		it->cause_gone_ms = CLOCK_UNKNOWN;
 	it->ack_count = 0;
 }
@@ -64,10 +64,50 @@ static bool stored_is_recent(struct live_incidents *all, const struct live_incid
 	return all->items[all->open_count].ended_ms - MAX(it->ended_ms, it->empty_ms) < RECENT_MS;
 }
 
+static struct stored_level stored_pack_level(const struct service_level *level,
+					     enum stored_detail detail)
+{
+	/* A follower takes a service that has this time for recovering. */
+	const bool has_time = detail == STORED_MEMORY || level->health == HEALTH_RECOVERING;
+	return (struct stored_level){ .service = level->service,
+				      .severity = level->severity,
+				      .is_down = level->was_down,
+				      .is_backend = level->is_backend,
+				      .is_moving = level->witness == SEEN_IN_MOVE,
+				      .is_unseen = level->health == HEALTH_UNKNOWN,
+				      .better_ms = has_time ? level->better_ms : -1,
+				      .is_by_pacemaker = level->witness == SEEN_IN_PACEMAKER };
+}
+
+static struct service_level stored_unpack_level(const struct stored_level *stored)
+{
+	struct service_level level = { .service = stored->service,
+				       .is_backend = stored->is_backend,
+				       .health = stored->is_down ? HEALTH_DOWN : HEALTH_DEGRADED,
+				       .severity = stored->severity,
+				       .was_down = stored->is_down,
+				       .current = stored->severity,
+				       .better_ms = stored->better_ms };
+	if (stored->is_by_pacemaker)
+		level.witness = SEEN_IN_PACEMAKER;
+	if (stored->is_moving)
+		level.witness = SEEN_IN_MOVE;
+	if (stored->is_unseen) {
+		level.health = HEALTH_UNKNOWN;
+	} else if (stored->better_ms >= 0) {
+		level.health = HEALTH_RECOVERING;
+		level.current = SEVERITY_OK;
+	}
+	return level;
+}
+
 static struct stored_list stored_pack_all(const struct live_incidents *all,
 					  enum stored_detail detail, struct arena *arena)
 {
-	struct stored_list list = { .all = *all };
+	struct stored_list list = { .all = *all, .level_count = all->level_count };
+	list.levels = arena_array(arena, all->level_count, sizeof(*list.levels));
+	for (size_t i = 0; i < all->level_count; i++)
+		list.levels[i] = stored_pack_level(&all->levels[i], detail);
 	list.items = arena_array(arena, all->count, sizeof(*list.items));
 	for (size_t i = 0; i < all->count; i++) {
 		const struct live_incident *it = &all->items[i];
@@ -80,12 +120,6 @@ static struct stored_list stored_pack_all(const struct live_incidents *all,
 	list.all.updated_ms = CLOCK_UNKNOWN;
 	for (size_t i = 0; i < list.count; i++)
 		stored_drop_memory(&list.items[i].it);
-	/* The format has no doubt, so a reader would take such a service for recovering. */
-	list.all.levels = arena_copy(arena, all->levels, all->level_count, sizeof(*all->levels));
-	for (size_t i = 0; i < all->level_count; i++) {
-		if (all->levels[i].is_in_doubt)
-			list.all.levels[i].better_ms = -1;
-	}
 	return list;
 }
 
@@ -148,7 +182,10 @@ static struct problem stored_unpack_cause(struct problem cause, const struct rea
 
 static bool stored_unpack_all(const struct stored_list *list, struct live_incidents *all)
 {
-	live_incidents_set_levels(all, list->all.levels, list->all.level_count);
+	struct service_level *levels = arena_array(all->arena, list->level_count, sizeof(*levels));
+	for (size_t i = 0; i < list->level_count; i++)
+		levels[i] = stored_unpack_level(&list->levels[i]);
+	live_incidents_set_levels(all, levels, list->level_count);
 	all->items = arena_array(all->arena, list->count, sizeof(*all->items));
 	for (size_t i = 0; i < list->count; i++) {
 		struct stored_incident *item = &list->items[i];
@@ -168,6 +205,7 @@ static bool stored_unpack_all(const struct stored_list *list, struct live_incide
 							     &item->causes[1].reason, all->arena);
 			it->main_location = *item->main_locations;
 		}
+		it->health = live_incident_floor(all, it).worst;
 		live_incident_detach(it, all->arena);
 		all->open_count += is_open;
 	}

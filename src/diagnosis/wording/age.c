@@ -41,7 +41,7 @@ struct age age_of_line(const struct problems *problems, size_t root)
 
 struct age age_of_incident(const struct live_incident *incident)
 {
-	if (headline_is_outdated(incident))
+	if (headline_is_recovery(incident))
 		return (struct age){ .since_ms = incident->cause_gone_ms };
 	struct age age = { incident->cause.since_ms, incident->cause.over,
 			   incident->cause.statement.is_dated };

@@ -105,8 +105,8 @@ static struct statement headline_generalize(const struct live_incident *incident
 	} else if (is_outage ||
 		   (cause->of_clients && (is_failing || cause->kind == PROBLEM_LOSS))) {
 		const bool is_other = !is_single || headline_is_beside_outage(incident);
-		if (is_other && live_incident_count_hit(incident) == 1)
-			statement.name = live_incident_hit(incident, 0);
+		if (is_other && incident->services.count == 1)
+			statement.name = incident->services.items[0];
 		else if (is_other)
 			statement.name = "more than one service";
 		statement.state = "failing requests";
@@ -139,35 +139,18 @@ bool headline_is_recovery(const struct live_incident *incident)
 	return incident->phase == LIVE_RECOVERING;
 }
 
-bool headline_is_outdated(const struct live_incident *incident)
-{
-	/* "Failed" stays true, and so does "down" while Pacemaker is only trying again. */
-	const bool is_still_true =
-		headline_is_resource_failure(incident->cause.id) || headline_is_wandering(incident);
-	return headline_is_recovery(incident) ||
-	       (incident->is_cause_over && !is_still_true && !incident->location.is_passing &&
-		incident->location.depth > DEPTH_SERVERS);
-}
-
-/* Whether an outage's clients are served again, and only its level is still held. */
-static bool headline_is_served(const struct live_incident *incident)
-{
-	return incident->severity == SEVERITY_CRITICAL && incident->is_served &&
-	       !headline_is_outdated(incident);
-}
-
 bool headline_is_held(const struct live_incident *incident)
 {
-	return headline_is_served(incident) && incident->cause_gone_ms >= 0 &&
-	       incident->better_ms >= 0 && incident->cause.id != PROBLEM_NODE_RECOVERING;
+	return incident->is_recovering && incident->cause_gone_ms >= 0 &&
+	       incident->cause.id != PROBLEM_NODE_RECOVERING;
 }
 
 /* A server can stay down after its clients are served again. */
 static bool headline_is_past(const struct live_incident *incident)
 {
 	return headline_is_held(incident) ||
-	       (headline_is_served(incident) && live_incident_count_hit(incident) > 0 &&
-		headline_is_symptom(incident) && headline_is_general(incident));
+	       (incident->is_recovering && headline_is_symptom(incident) &&
+		headline_is_general(incident));
 }
 
 struct statement headline_while_held(struct statement statement)
@@ -184,12 +167,11 @@ struct statement headline_while_held(struct statement statement)
 struct statement headline_subject(const struct live_incident *incident)
 {
 	const struct statement cause = headline_cause(incident);
-	if (!headline_is_outdated(incident))
+	if (!headline_is_recovery(incident))
 		return headline_is_past(incident) ? headline_while_held(cause) : cause;
-	const bool is_recovery = headline_is_recovery(incident);
 	struct statement statement = { .name = "the cluster",
 				       .verb = VERB_IS,
-				       .state = is_recovery ? "recovering" : "working again" };
+				       .state = "recovering" };
 	if (headline_is_unmonitored(incident->cause.id))
 		return (struct statement){ .name = "holter",
 					   .verb = VERB_IS,
@@ -203,7 +185,7 @@ struct statement headline_subject(const struct live_incident *incident)
 			statement.also = cause.also;
 		if (incident->location.is_lost_node || incident->cause.id == PROBLEM_NODE_OFFLINE ||
 		    incident->cause.id == PROBLEM_NODE_UNCLEAN)
-			statement.state = is_recovery ? "back and recovering" : "back";
+			statement.state = "back and recovering";
 		return statement;
 	}
 	statement.kind = cause.kind;
@@ -214,53 +196,35 @@ struct statement headline_subject(const struct live_incident *incident)
 	return statement;
 }
 
-/* A service that is recovering is still counted, but is no longer failing. */
-static const char *headline_count_state(const struct live_incidents *all,
-					const struct live_incident *incident)
+const char *headline_health(const struct live_incidents *all, const struct live_incident *incident)
 {
-	const size_t count = live_incident_count_hit(incident);
-	size_t improving = 0;
-	for (size_t i = 0; i < count; i++) {
-		const struct service_level *level =
-			live_incidents_level(all, live_incident_hit(incident, i));
-		improving += level != NULL ? live_incident_is_improving(level)
-					   : incident->better_ms >= 0;
-	}
-	if (headline_is_outdated(incident))
-		return improving > 0 ? "still affected" : "still failing";
-	/* This word changes only along with the subject, so that the headline stays calm. */
-	const bool has_changed = headline_subject(incident).verb != headline_cause(incident).verb;
-	return has_changed ? "affected" : "failing";
+	const struct live_floor floor = live_incident_floor(all, incident);
+	/* The cause is still critical, or another service still fails. */
+	if (floor.best == HEALTH_RECOVERING && !incident->is_recovering)
+		return "affected";
+	if (floor.is_unseen)
+		return "failing when last seen";
+	return floor.best == floor.worst ? live_incident_health_word(floor.worst) : "failing";
 }
 
 const char *headline_impact(const struct live_incidents *all, const struct live_incident *incident,
 			    struct arena *arena)
 {
-	const size_t count = incident->down.count + incident->failing.count;
+	const size_t count = incident->services.count;
 	const bool is_wide = incident->location.depth >= DEPTH_NODE;
 	if (incident->phase == LIVE_CONTAINED && is_wide && all->are_all_served)
 		return "all services are up";
 	if (count == 0)
 		return NULL;
-	const struct live_floor floor = live_incident_floor(all, incident);
-	const bool is_unseen = floor.is_unseen;
-	if (headline_is_outdated(incident) && floor.current == SEVERITY_OK &&
-	    (floor.held > SEVERITY_OK || incident->better_ms >= 0))
-		return count == 1
-			       ? arena_printf(arena, "confirming that %s has recovered",
-					      live_incident_hit(incident, 0))
-			       : arena_printf(arena, "confirming that %zu services have recovered",
-					      count);
-	const char *state = headline_count_state(all, incident);
+	const char *state = headline_health(all, incident);
 	if (all->service_count > 1)
-		return arena_printf(arena, "%zu of %zu services %s%s", count,
-				    MAX(count, all->service_count), state,
-				    is_unseen ? " when last seen" : "");
-	const char *service = live_incident_hit(incident, 0);
-	if (is_unseen)
-		return arena_printf(arena, "%s was failing when last seen", service);
-	if (!headline_is_outdated(incident) && (same_text(service, incident->location.at.name) ||
-						same_text(service, incident->cause.statement.name)))
+		return arena_printf(arena, "%zu of %zu services %s", count,
+				    MAX(count, all->service_count), state);
+	const char *service = incident->services.items[0];
+	if (incident->health == HEALTH_UNKNOWN)
+		return arena_printf(arena, "%s was %s", service, state);
+	if (!incident->is_recovering && (same_text(service, incident->location.at.name) ||
+					 same_text(service, incident->cause.statement.name)))
 		return NULL;
 	return arena_printf(arena, "%s is %s", service, state);
 }
@@ -317,7 +281,7 @@ static struct service_cost headline_sum_costs(const struct live_incident *incide
 	for (size_t i = 0; i < incident->cost_count; i++) {
 		const struct service_cost *cost = &incident->costs[i];
 		sum.failed_requests += cost->failed_requests;
-		if (cost->failing_ms == 0 && !cost->was_down)
+		if (cost->is_twin || !live_incident_was_hit(cost))
 			continue;
 		++*count;
 		sum.service = cost->service;
@@ -425,7 +389,7 @@ const char *headline_summary(const struct live_incident *incident, struct arena 
 const char *headline_so_far(const struct live_incident *incident, struct arena *arena)
 {
 	if (incident->phase == LIVE_OVER || incident->has_main_cause ||
-	    headline_is_outdated(incident) || headline_is_clean_stop(incident) ||
+	    headline_is_recovery(incident) || headline_is_clean_stop(incident) ||
 	    incident->cause.id == PROBLEM_NODE_RECOVERING)
 		return headline_summary(incident, arena);
 	return headline_with_costs(incident, headline_subject(incident), arena);
@@ -435,8 +399,7 @@ const char *headline_service_cost(const struct live_incident *incident,
 				  const struct service_cost *cost, struct arena *arena)
 {
 	struct bytes text = { 0 };
-	/* A service can lose a few requests without ever being seen to fail. */
-	if (cost->failing_ms > 0 || cost->was_down || cost->is_failing)
+	if (live_incident_was_hit(cost) || cost->is_failing)
 		bytes_printf(&text, "%s for %s%s", cost->was_down ? "down" : "failing",
 			     CLOCK_DURATION(MAX((cost->failing_ms + 500) / 1000, 1) * 1000),
 			     cost->is_failing ? " so far" : "");

@@ -7,7 +7,7 @@
 
 #include "model/live_incident.h"
 
-/* What broke, without the reason: "controller-1 was lost". Once the cause is gone, what is back. */
+/* What broke, without the reason: "controller-1 was lost". During a recovery, what is back. */
 struct statement headline_subject(const struct live_incident *incident);
 
 /* Whether an outage and its cause have just gone, and holter is waiting to see if that lasts. */
@@ -16,16 +16,16 @@ bool headline_is_held(const struct live_incident *incident);
 /* What is true of the cause during that time, even if it returns: "web was down". */
 struct statement headline_while_held(struct statement statement);
 
-/* Whether the cause is gone, so that its own words would be false. */
-bool headline_is_outdated(const struct live_incident *incident);
-
-/* Whether its clients are served, too. */
+/* Whether the cause is gone and its clients are served, so that its own words would be false. */
 bool headline_is_recovery(const struct live_incident *incident);
 
 /* Whether the subject is more general than the cause's own statement, which is then worth showing too. */
 bool headline_is_general(const struct live_incident *incident);
 
-/* Who is affected, in words that only change with the phase: "11 of 13 services failing"; or NULL. */
+/* The state of its services, or a word that covers their different states. */
+const char *headline_health(const struct live_incidents *all, const struct live_incident *incident);
+
+/* Who is affected: "11 of 13 services down"; or NULL. */
 const char *headline_impact(const struct live_incidents *all, const struct live_incident *incident,
 			    struct arena *arena);
 

@@ -29,7 +29,7 @@ struct item item_of_incident(const struct problems *problems, const struct live_
 		.incident = incident,
 		.cause = is_current ? lead : cause,
 		.lead = incident->lead,
-		.severity = incident->severity,
+		.severity = live_incident_shown_severity(incident),
 		.age = age_of_incident(incident),
 		.is_current = is_current,
 		.is_first = incident == live_incident_first(problems),
@@ -111,12 +111,18 @@ enum severity item_worst(const struct problems *problems)
 	enum severity worst = SEVERITY_OK;
 	bool leaves_out = false;
 	for (size_t i = 0; i < all->open_count; i++) {
-		if (item_is_barred(problems, &all->items[i]))
-			leaves_out = true;
-		else
-			worst = severity_worse(worst, all->items[i].severity);
+		const struct live_incident *incident = &all->items[i];
+		const bool is_barred = item_is_barred(problems, incident);
+		leaves_out |= is_barred || incident->is_recovering;
+		if (!is_barred)
+			worst = severity_worse(worst, live_incident_shown_severity(incident));
 	}
 	return leaves_out ? worst : problems->verdict;
+}
+
+bool item_has_recovery(const struct item *item)
+{
+	return item->incident != NULL && item->incident->is_recovering;
 }
 
 const struct live_incident *item_last_incident(const struct problems *problems)
@@ -175,7 +181,7 @@ struct statement item_statement(const struct item *item)
 		return item->cause->statement;
 	if (item->incident == NULL)
 		return *problem_statement(item->problems, item->lead);
-	if (headline_is_outdated(item->incident))
+	if (headline_is_recovery(item->incident))
 		return headline_subject(item->incident);
 	struct statement statement = item->incident->cause.statement;
 	if (!item->is_current) {

@@ -14,7 +14,7 @@ struct item {
 	const struct live_incident *incident; /* NULL for a notice, or for one problem on its own */
 	const struct problem *cause; /* may be a remembered one, without steps; NULL: no item */
 	size_t lead; /* the problem whose steps and evidence apply, or PROBLEM_NO_CAUSE */
-	enum severity severity;
+	enum severity severity; /* on screens */
 	struct age age; /* of its statement */
 	bool is_current; /* `lead` is the cause */
 	bool is_first; /* `problems->impact` is about it */
@@ -28,8 +28,11 @@ struct item {
 struct item item_first(const struct problems *problems);
 struct item item_next(const struct item *item);
 
-/* The cluster's status without a missing login. */
+/* The cluster's status on screens: without a missing login, and without the hold of a recovery. */
 enum severity item_worst(const struct problems *problems);
+
+/* Whether screens call it RECOVERING, even if a mild cause remains. */
+bool item_has_recovery(const struct item *item);
 
 #define ITEM_FOREACH(it, problems) \
 	for (struct item it = item_first(problems); (it).cause != NULL; (it) = item_next(&(it)))

@@ -59,31 +59,33 @@ const struct impact *item_impact(const struct item *item)
 }
 
 /* Adds the incident's services that are in this state. */
-static void item_impact_append(struct bytes *out, const struct item *item, enum live_outage outage,
-			       const char *state, struct arena *arena)
+static void item_impact_append(struct bytes *out, const struct item *item,
+			       enum service_health health, struct arena *arena)
 {
-	const size_t all = live_incident_count_hit(item->incident);
-	const char **items = arena_array(arena, all, sizeof(*items));
+	const struct names *all = &item->incident->services;
+	const char **items = arena_array(arena, all->count, sizeof(*items));
 	struct names services = { items, 0 };
-	for (size_t i = 0; i < all; i++) {
-		const char *name = live_incident_hit(item->incident, i);
-		if (live_incidents_state(item->problems, ENTITY_BACKEND, name)->outage == outage)
-			items[services.count++] = name;
+	for (size_t i = 0; i < all->count; i++) {
+		if (live_incidents_state(item->problems, ENTITY_BACKEND, all->items[i])->health ==
+		    health)
+			items[services.count++] = all->items[i];
 	}
-	const bool is_stated = all == 1 && same_text(items[0], item->cause->statement.name) &&
+	const bool is_stated = all->count == 1 &&
+			       same_text(items[0], item->cause->statement.name) &&
 			       (item->cause->statement.is_down || item->cause->of_clients);
 	if (services.count == 0 || is_stated)
 		return;
 	bytes_printf(out, "%s%s %s %s", out->len > 0 ? "; " : "", impact_names(&services, arena),
-		     services.count == 1 ? "is" : "are", state);
+		     services.count == 1 ? "is" : "are",
+		     health == HEALTH_UNKNOWN ? "in an unknown state"
+					      : live_incident_health_word(health));
 }
 
 static const char *item_impact_list_states(const struct item *item, struct arena *arena)
 {
 	struct bytes out = { 0 };
-	item_impact_append(&out, item, OUTAGE_DOWN, "down", arena);
-	item_impact_append(&out, item, OUTAGE_FAILING, "failing", arena);
-	item_impact_append(&out, item, OUTAGE_RECOVERING, "recovering", arena);
+	for (enum service_health health = HEALTH_DOWN; health > HEALTH_OK; health--)
+		item_impact_append(&out, item, health, arena);
 	return out.len == 0 ? NULL : arena_take(arena, &out);
 }
 
@@ -119,14 +121,13 @@ static bool item_impact_is_cause_stated(const struct item *item, const struct im
 /* Whether the impact would call a service something else than its row does. */
 static bool item_impact_needs_states(const struct item *item, const struct impact *impact)
 {
-	const size_t count = item->incident == NULL ? 0 : live_incident_count_hit(item->incident);
-	for (size_t i = 0; i < count; i++) {
-		const char *name = live_incident_hit(item->incident, i);
-		if (live_incidents_state(item->problems, ENTITY_BACKEND, name)->outage ==
-		    OUTAGE_RECOVERING)
-			return true;
-	}
-	return count > 0 && impact->kind == IMPACT_LISTED && impact->certainty == IMPACT_CERTAIN;
+	const struct live_incident *incident = item->incident;
+	if (incident == NULL || incident->health == HEALTH_OK)
+		return false;
+	/* The impact also names a group beside its backend. */
+	return live_incident_floor(item->problems->incidents, incident).best == HEALTH_RECOVERING ||
+	       incident->services.count < live_incident_count_hit(incident) ||
+	       (impact->kind == IMPACT_LISTED && impact->certainty == IMPACT_CERTAIN);
 }
 
 /* A service that has other names in other HAProxys is listed once. */
@@ -271,8 +272,7 @@ static bool item_impact_names_all(const struct item *item, struct arena *arena)
 const char *item_impact_service(const struct item *item)
 {
 	const struct impact *impact = item_impact(item);
-	if (item->lead == PROBLEM_NO_CAUSE ||
-	    (item->incident != NULL && headline_is_outdated(item->incident)))
+	if (item->lead == PROBLEM_NO_CAUSE || item->is_recovering)
 		return NULL;
 	const char *service = item->problems->items[item->lead].service;
 	if (service == NULL && impact != NULL && impact->kind == IMPACT_VIP_DOWN &&

@@ -142,7 +142,7 @@ static enum hop_state metrics_own_held_state(const struct world_cluster *wc,
 		live_incidents_level(wc->problems->incidents, service->name);
 	if (level == NULL || level->severity == SEVERITY_INFO || service->state == HOP_DOWN)
 		return service->state;
-	return level->is_down ? HOP_DOWN : HOP_DEGRADED;
+	return level->was_down ? HOP_DOWN : HOP_DEGRADED;
 }
 
 static void metrics_own_put_services(struct metrics *m, const struct world_cluster *wc)

@@ -85,11 +85,11 @@ static void path_line_add_route(struct path_line *line, const struct world_clust
 		/* Its checks pass or prove nothing, and yet its clients fail. */
 		const bool is_beyond = path_hop(path, service)->state >= HOP_DEGRADED &&
 				       path_hop(path, service)->via != route;
-		const bool is_unexplained = status.outage >= OUTAGE_FAILING && !is_broken;
+		const bool is_unexplained = status.health > HEALTH_RECOVERING && !is_broken;
 		if (hop->kind == HOP_BACKEND && hop->state < HOP_DEGRADED &&
 		    ((is_beyond && hop->state == HOP_OK) || is_unexplained)) {
 			stop.mark = status.mark;
-			stop.detail = status.outage == OUTAGE_DOWN ? "down" : "failing";
+			stop.detail = status.health == HEALTH_DOWN ? "down" : "degraded";
 		}
 		is_broken |= hop->state >= HOP_DEGRADED;
 		if (hop->kind == HOP_VIP && hop->state == HOP_DOWN && hop->fault == FAULT_NONE)

@@ -202,12 +202,10 @@ static void problem_card_add_steps(struct problem_card *card, const struct world
 				   const struct item *item, struct arena *arena)
 {
 	const bool is_held = item->incident != NULL && item->incident->is_waiting &&
-			     item->incident->location.depth > DEPTH_SERVERS &&
-			     !headline_is_outdated(item->incident);
+			     item->incident->location.depth > DEPTH_SERVERS && !item->is_recovering;
 	if (item->lead == PROBLEM_NO_CAUSE || is_held) {
 		card->step = "next";
-		/* Until an improvement has lasted, the title still states the fault. */
-		card->otherwise = headline_is_outdated(item->incident)
+		card->otherwise = item_has_recovery(item)
 					  ? "wait while holter confirms the recovery"
 					  : "wait while holter checks whether this has ended";
 		return;

@@ -54,6 +54,8 @@ CELL(get_verdict)
 	scratch[0] = '\0';
 	cell_append(scratch, SCRATCH_SIZE, "", verdict.word);
 	struct field field = cell_text_as(scratch, mark_severity(verdict.mark));
+	if (item_has_recovery(&verdict.first))
+		field.plain = verdict_word(cluster_at(wc, row)->problems->verdict);
 	arena_free(arena);
 	return field;
 }

@@ -46,7 +46,8 @@ struct matrix_row {
 	uint32_t cell_count;
 	enum matrix_kind kind;
 	enum mark mark;
-	enum live_outage outage; /* of its service */
+	enum service_health health; /* of its service */
+	bool was_hit; /* as in struct live_state */
 	uint8_t urgency; /* 0: neither it nor a cell needs attention */
 	bool is_cause; /* of an open incident */
 	bool is_stale;
@@ -121,8 +122,7 @@ static inline struct matrix_cell *matrix_cells(const struct matrix *matrix,
 /* The row's name where its alias has no room. A failing service has the name that the card uses. */
 static inline const char *matrix_short_name(const struct matrix_row *row)
 {
-	return row->service != NULL && live_incident_is_counted(row->outage) ? row->service
-									     : row->name;
+	return row->service != NULL && row->health != HEALTH_OK ? row->service : row->name;
 }
 
 /* NULL if the row has nothing in this column. */

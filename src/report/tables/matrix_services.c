@@ -186,7 +186,8 @@ static void matrix_services_rate(struct matrix_builder *b, uint32_t service)
 	struct matrix_row *row = b->row;
 	const bool is_worst = status.mark >= row->mark;
 	row->mark = MAX(row->mark, status.mark);
-	row->outage = MAX(row->outage, status.outage);
+	row->health = MAX(row->health, status.health);
+	row->was_hit |= status.was_hit;
 	matrix_note_cause(b, ENTITY_BACKEND, path_impact_shared_name(b->path, hop->name));
 	if (row->cell_count == 0 && row->state != NULL)
 		return;
@@ -194,8 +195,8 @@ static void matrix_services_rate(struct matrix_builder *b, uint32_t service)
 	const bool has_news =
 		hop->losing >= SEVERITY_WARNING ||
 		(hop->state != HOP_DEGRADED && (hop->state != HOP_OK || hop->mark != MARK_OK));
-	if (live_incident_is_counted(status.outage) ||
-	    (is_worst && status.mark >= MARK_UNKNOWN && has_news))
+	if (status.health == row->health &&
+	    (status.health != HEALTH_OK || (is_worst && status.mark >= MARK_UNKNOWN && has_news)))
 		row->state = status.word;
 }
 
@@ -247,7 +248,7 @@ void matrix_services_join(struct matrix_builder *b, size_t resource)
 	const bool is_plain = b->row->alias == NULL || b->row->mark == MARK_OK;
 	matrix_services_add_backend(b, backend);
 	/* The card names the member that has failed, and the headline counts the service. */
-	if (b->row->service != NULL && (is_plain || live_incident_is_counted(b->row->outage)))
+	if (b->row->service != NULL && (is_plain || b->row->health != HEALTH_OK))
 		b->row->alias = b->row->service;
 }
 
@@ -257,15 +258,15 @@ static void matrix_services_add_unreported(struct matrix_builder *b)
 	const struct live_incidents *all = live_incident_list(b->wc->problems);
 	for (size_t i = 0; i < all->state_count; i++) {
 		const struct live_state *state = &all->states[i];
-		if (!live_incident_is_counted(state->outage) ||
-		    path_service(b->path, state->name) != PATH_NONE)
+		if (state->health == HEALTH_OK || path_service(b->path, state->name) != PATH_NONE)
 			continue;
 		struct matrix_row *row =
 			matrix_begin_row(b, MATRIX_SERVICE, state->name, state->name);
 		if (cluster_resource_first(b->cluster, state->name) != CLUSTER_NONE)
 			row->alias = "backend";
 		row->mark = mark_of_severity(state->severity);
-		row->outage = state->outage;
+		row->health = state->health;
+		row->was_hit = true;
 		row->state = "failing when last seen";
 	}
 }

@@ -59,13 +59,13 @@ static void matrix_measure_row(struct matrix *m, struct matrix_row *row)
 	m->urgent_rows += row->urgency > 0;
 	m->tally.rows[row->kind]++;
 	m->tally.marks[row->mark]++;
-	m->tally.failing += live_incident_is_counted(row->outage);
+	m->tally.failing += row->health != HEALTH_OK;
 }
 
 /* A cause comes before the services that were hit, or after them once it is healthy. */
 static uint8_t matrix_listing_key(const struct matrix_row *row)
 {
-	const bool is_high = row->outage != OUTAGE_NONE || (row->is_cause && row->mark != MARK_OK);
+	const bool is_high = row->was_hit || (row->is_cause && row->mark != MARK_OK);
 	const int group = 2 * is_high + row->is_cause;
 	return (uint8_t)(group * MATRIX_KIND_COUNT + MATRIX_KIND_COUNT - row->kind);
 }
@@ -73,8 +73,7 @@ static uint8_t matrix_listing_key(const struct matrix_row *row)
 /* Marked rows do not trade places when their cells change. */
 static uint8_t matrix_ranking_key(const struct matrix_row *row)
 {
-	const int own =
-		row->is_cause && row->urgency > 0 ? 2 : live_incident_is_counted(row->outage);
+	const int own = row->is_cause && row->urgency > 0 ? 2 : row->health != HEALTH_OK;
 	const uint8_t urgency =
 		row->mark >= MARK_UNKNOWN ? matrix_urgency(row->mark, row->mark) : row->urgency;
 	return own == 0 ? urgency

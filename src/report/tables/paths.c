@@ -170,7 +170,7 @@ CELL(paths_get_state)
 	const struct service_status status = service_status_of(wc, service);
 	/* What is only a notice about a server shows in the row's mark. */
 	const bool is_up = path_hop(wc->problems->path, service)->mark == MARK_OK &&
-			   !live_incident_is_counted(status.outage);
+			   status.health == HEALTH_OK;
 	struct field field =
 		cell_text_as(status.word, is_up ? SEVERITY_OK : mark_severity(status.mark));
 	field.plain = status.released_word;

@@ -82,14 +82,20 @@ static const char *service_status_path_word(const struct path *path, uint32_t se
 
 /* The word that the card has for a service that the incidents count. */
 static const char *service_status_outage_word(const struct path *path, uint32_t service,
-					      enum live_outage outage)
+					      enum service_health health)
 {
+	static const char *const words[HEALTH_COUNT] = {
+		[HEALTH_RECOVERING] = "RECOVERING",
+		[HEALTH_UNKNOWN] = "UNKNOWN",
+		[HEALTH_DEGRADED] = "DEGRADED",
+		[HEALTH_DOWN] = "DOWN",
+	};
 	const struct hop *hop = path_hop(path, service);
-	if (outage == OUTAGE_RECOVERING)
-		return "RECOVERING";
-	if (outage == OUTAGE_DOWN || service_status_lacks_backend(path, service))
-		return "DOWN";
-	return hop->probable && !path_impact_is_counted(hop) ? "FAILING?" : "FAILING";
+	if (health != HEALTH_DEGRADED)
+		return words[health];
+	if (service_status_lacks_backend(path, service))
+		return words[HEALTH_DOWN];
+	return hop->probable && !path_impact_is_counted(hop) ? "DEGRADED?" : words[health];
 }
 
 struct service_status service_status_of(const struct world_cluster *wc, uint32_t service)
@@ -99,13 +105,14 @@ struct service_status service_status_of(const struct world_cluster *wc, uint32_t
 	const struct live_state *state = live_incidents_state(
 		wc->problems, ENTITY_BACKEND, path_impact_shared_name(path, hop->name));
 	enum mark mark = service_status_path_mark(wc, service);
-	struct service_status status = { .outage = state->outage,
+	struct service_status status = { .health = state->health,
+					 .was_hit = state->was_hit,
 					 .released_word =
 						 service_status_path_word(path, service, mark) };
-	if (live_incident_is_counted(state->outage)) {
-		status.word = service_status_outage_word(path, service, state->outage);
+	if (state->health != HEALTH_OK) {
+		status.word = service_status_outage_word(path, service, state->health);
 	} else if (hop->state != HOP_DOWN) {
-		status.word = hop->losing >= SEVERITY_WARNING ? "FAILING" : status.released_word;
+		status.word = hop->losing >= SEVERITY_WARNING ? "DEGRADED" : status.released_word;
 	} else {
 		/* The rules are still waiting to see whether this outage lasts. */
 		mark = MIN(mark, MARK_WARNING);

@@ -11,11 +11,12 @@
 
 struct service_status {
 	enum mark mark;
-	enum live_outage outage;
-	/* "UP", "DEGRADED", "FAILING", "DOWN", "RECOVERING" or "UNKNOWN". An inference ends with a
+	enum service_health health; /* by the incidents */
+	bool was_hit; /* as in struct live_state */
+	/* "UP", "DEGRADED", "DOWN", "RECOVERING" or "UNKNOWN". An inference ends with a
 	 * question mark. */
 	const char *word;
-	const char *released_word; /* for filters: the same without FAILING and RECOVERING */
+	const char *released_word; /* for filters and scripts: by the path alone */
 };
 
 /* In these, `service` is a hop of wc->problems->path. */

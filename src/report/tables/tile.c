@@ -112,8 +112,8 @@ static void tile_add_service(const struct world_cluster *wc, size_t index, int64
 	if (service->servers_total > 0 && summary == NULL && service->purpose != PURPOSE_UNUSED &&
 	    service_reach(wc, service) == REACH_WELL && !words_service_is_unchecked(wc, service) &&
 	    words_service_losing(wc, service) < SEVERITY_WARNING &&
-	    live_incidents_state(wc->problems, ENTITY_BACKEND, service->shared_name)->outage !=
-		    OUTAGE_RECOVERING)
+	    live_incidents_state(wc->problems, ENTITY_BACKEND, service->shared_name)->health !=
+		    HEALTH_RECOVERING)
 		tile->word = arena_printf(arena, "%s %s", tile->word,
 					  words_service_servers(wc, service, roles, sizeof(roles)));
 	size_t failing = words_service_count_failing(cluster, service);
@@ -216,7 +216,7 @@ const char *tile_short_title(const struct item *item)
 	const struct problem_rule *rule = problem_rule_of(item->cause->id);
 	if (rule == NULL)
 		return NULL;
-	if (item->is_recovering)
+	if (item_has_recovery(item))
 		return "RECOVERING";
 	if (rule->short_plural != NULL && item_subject(item).also.count > 0)
 		return rule->short_plural;

@@ -30,6 +30,8 @@
 	(CLOCK_DAY_MS / 2) /* a time without a zone is at most this much later than in UTC */
 #define HOST_COLUMNS 20
 
+#define RECOVERING "RECOVERING"
+
 /* True where the data is older than a source in order can have it, whatever its state says. */
 static bool is_overdue(const struct fetch_status *status, int64_t age_ms)
 {
@@ -264,6 +266,8 @@ struct verdict verdict_uncounted(const struct world_cluster *wc, struct arena *a
 		const struct item first = item_first(problems);
 		if (first.cause != NULL) {
 			verdict.first = first;
+			if (severity == SEVERITY_WARNING && item_has_recovery(&first))
+				verdict.word = RECOVERING;
 			verdict.text = NULL;
 		}
 	}
@@ -305,7 +309,7 @@ const char *verdict_state(const struct verdict *verdict, struct arena *arena)
 		return verdict->word;
 	return arena_printf(arena, "%s %s, %s", verdict->word,
 			    worst.is_standing ? "risk" : "elsewhere",
-			    verdict_word(first->severity));
+			    item_has_recovery(first) ? RECOVERING : verdict_word(first->severity));
 }
 
 /* Appends a part whole or not at all. It may be NULL or empty. */

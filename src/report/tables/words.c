@@ -589,28 +589,30 @@ const char *words_service_current(const struct world_cluster *wc,
 const char *words_service_outage(const struct world_cluster *wc,
 				 const struct cluster_service *service)
 {
-	const enum live_outage outage =
-		live_incidents_state(wc->problems, ENTITY_BACKEND, service->shared_name)->outage;
-	if (!live_incident_is_counted(outage) || service->purpose == PURPOSE_UNUSED ||
+	const enum service_health health =
+		live_incidents_state(wc->problems, ENTITY_BACKEND, service->shared_name)->health;
+	if (health == HEALTH_OK || service->purpose == PURPOSE_UNUSED ||
 	    roles_is_on_fallback(service) || service_reach(wc, service) != REACH_WELL ||
 	    wc->cluster->proxies[service->backend_row].row->state != HAP_STATE_UP)
 		return NULL;
-	if (outage == OUTAGE_RECOVERING)
+	if (health == HEALTH_RECOVERING)
 		return "RECOVERING";
+	if (health == HEALTH_UNKNOWN)
+		return "UNKNOWN";
 	if (words_service_losing(wc, service) >= SEVERITY_WARNING)
-		return "FAILING";
+		return health == HEALTH_DOWN ? "DOWN" : "DEGRADED";
 	if (words_service_is_unchecked(wc, service))
 		return NULL;
-	return outage == OUTAGE_DOWN ? reaches[REACH_NONE] : "FAILING";
+	return health == HEALTH_DOWN ? reaches[REACH_NONE] : "DEGRADED";
 }
 
 const char *service_word(const struct world_cluster *wc, const struct cluster_service *service)
 {
 	const char *word = words_service_current(wc, service);
-	const enum live_outage outage =
-		live_incidents_state(wc->problems, ENTITY_BACKEND, service->shared_name)->outage;
+	const enum service_health health =
+		live_incidents_state(wc->problems, ENTITY_BACKEND, service->shared_name)->health;
 	/* The rules are still waiting to see whether this outage lasts. */
-	if (word == reaches[REACH_NONE] && !live_incident_is_counted(outage) &&
+	if (word == reaches[REACH_NONE] && health == HEALTH_OK &&
 	    service_mark(wc, service) < MARK_CRITICAL)
 		return reaches[REACH_UNSURE];
 	return text_or(words_service_outage(wc, service), word);
