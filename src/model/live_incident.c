@@ -189,7 +189,9 @@ void live_incident_detach(struct live_incident *incident, struct arena *arena)
 	incident->roots = arena_copy(arena, incident->roots, incident->root_count, sizeof(size_t));
 	incident->down = live_incident_copy_names(incident->down, arena);
 	incident->failing = live_incident_copy_names(incident->failing, arena);
+	/* These are derived after each update, and only for an open incident. */
 	incident->services = (struct names){ 0 };
+	incident->is_recovering = false;
 	incident->members = live_incident_copy_names(incident->members, arena);
 	incident->costs = arena_copy(arena, incident->costs, incident->cost_count,
 				     sizeof(struct service_cost));
@@ -274,13 +276,24 @@ const struct live_state *live_incidents_state(const struct problems *problems,
 	return found == NULL ? &unaffected : found;
 }
 
-enum service_health live_incident_hit_health(const struct live_incidents *all,
-					     const struct live_incident *incident, size_t index)
+struct live_state live_incident_hit_state(const struct live_incidents *all,
+					  const struct live_incident *incident, size_t index)
 {
-	const struct service_level *level =
-		live_incidents_level(all, live_incident_hit(incident, index));
-	/* Without a level, its VIP is on a silent node that Pacemaker has yet to miss. */
-	return level != NULL ? level->health : HEALTH_DEGRADED;
+	struct live_state state = { .kind = ENTITY_BACKEND,
+				    .name = live_incident_hit(incident, index),
+				    .severity = incident->severity,
+				    .health = HEALTH_DOWN,
+				    .is_inferred = true,
+				    .was_hit = true };
+	const struct service_level *level = live_incidents_level(all, state.name);
+	/* Its VIP is on a silent node that Pacemaker has yet to miss. */
+	if (level == NULL)
+		return state;
+	state.health = level->health;
+	state.is_inferred = level->health == HEALTH_DOWN && !level->was_down;
+	state.severity = level->health == HEALTH_RECOVERING ? MIN(level->severity, SEVERITY_WARNING)
+							    : level->severity;
+	return state;
 }
 
 struct live_floor live_incident_floor(const struct live_incidents *all,
@@ -288,11 +301,11 @@ struct live_floor live_incident_floor(const struct live_incidents *all,
 {
 	struct live_floor floor = { 0 };
 	for (size_t i = 0; i < live_incident_count_hit(incident); i++) {
-		const struct service_level *level =
-			live_incidents_level(all, live_incident_hit(incident, i));
-		const enum service_health health = live_incident_hit_health(all, incident, i);
-		floor.best = i == 0 ? health : MIN(floor.best, health);
-		floor.worst = MAX(floor.worst, health);
+		const struct live_state state = live_incident_hit_state(all, incident, i);
+		const struct service_level *level = live_incidents_level(all, state.name);
+		floor.best = i == 0 ? state.health : MIN(floor.best, state.health);
+		floor.worst = MAX(floor.worst, state.health);
+		floor.is_inferred |= state.is_inferred;
 		if (level == NULL)
 			continue;
 		floor.held = severity_worse(floor.held, level->severity);

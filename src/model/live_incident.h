@@ -52,7 +52,7 @@ struct fault_location {
 	X(HEALTH_OK, "OK") \
 	X(HEALTH_RECOVERING, "recovering") /* requests or checks succeed, but not yet for long */ \
 	X(HEALTH_UNKNOWN, "unknown") /* it was failing when holter lost sight of it */ \
-	X(HEALTH_DEGRADED, "degraded") /* some requests fail, or it is only probably down */ \
+	X(HEALTH_DEGRADED, "degraded") /* some requests fail */ \
 	X(HEALTH_DOWN, "down")
 
 #define X(id, word) id,
@@ -94,6 +94,7 @@ struct live_state {
 	const char *name;
 	enum severity severity; /* on screens */
 	enum service_health health; /* headlines count a service unless this is OK */
+	bool is_inferred; /* it is only probably down */
 	bool was_hit; /* a service that has failed in an open incident, now or earlier */
 	bool is_cause; /* an incident began here, even if that fault is gone */
 };
@@ -272,9 +273,9 @@ static inline const char *live_incident_hit(const struct live_incident *incident
 	return index < down ? incident->down.items[index] : incident->failing.items[index - down];
 }
 
-/* The state of that service. */
-enum service_health live_incident_hit_health(const struct live_incidents *all,
-					     const struct live_incident *incident, size_t index);
+/* The state of that service by its own level. */
+struct live_state live_incident_hit_state(const struct live_incidents *all,
+					  const struct live_incident *incident, size_t index);
 
 /* Puts copies of these levels in `all`. */
 void live_incidents_set_levels(struct live_incidents *all, const struct service_level *levels,
@@ -298,6 +299,7 @@ struct live_floor {
 	enum severity current; /* without the services that are getting better */
 	enum service_health best; /* OK without services */
 	enum service_health worst;
+	bool is_inferred; /* one is only probably down */
 	bool is_unseen; /* they are all out of sight */
 };
 

@@ -250,25 +250,26 @@ def dummy(name, more=""):
 class Twins(Verdicts):
     GROUP = ('<group id="wiki-group"><primitive id="ip" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="i">'
              '<nvpair id="a" name="ip" value="192.0.2.5"/></instance_attributes></primitive>'
-             '<primitive id="httpd" class="ocf" provider="heartbeat" type="apache"/></group>')
+             '<primitive id="httpd" class="ocf" provider="heartbeat" type="apache"><instance_attributes id="h">'
+             '<nvpair id="p" name="port" value="80"/></instance_attributes></primitive></group>')
 
-    def status(self, address, *args):
+    def status(self, port, *args):
         """The group is stopped, and so is the only server of wiki."""
-        stats = (f"# pxname,svname,scur,status,weight,type,addr,\nwiki,w,0,DOWN,1,2,{address}:80,\nwiki,BACKEND,0,DOWN,0,1,,\n"
-                 "shop,s,1,UP,1,2,192.0.2.9:80,\nshop,BACKEND,1,UP,1,1,,\n")
+        stats = (f"# pxname,svname,scur,status,weight,type,addr,\nwiki,n1,0,DOWN,1,2,192.0.2.1:{port},\nwiki,BACKEND,0,DOWN,0,1,,\n"
+                 "shop,s,1,UP,1,2,192.0.2.9:81,\nshop,BACKEND,1,UP,1,1,,\n")
         return run("status", "--corosync=off", f"--pacemaker=cib:{self.write('cib.xml', cib(resources=self.GROUP))}",
                    f"--haproxy=file:{self.write('stats.csv', stats)}", *args).stdout
 
     def test_a_backend_and_its_group_are_one_service(self):
-        status = self.status("192.0.2.5")
+        status = self.status(80)
         self.assertIn("1 of 2 services down", status)
         self.assertNotIn("wiki and wiki-group", status)
 
     def test_another_group_counts_by_itself(self):
-        self.assertIn(" of 3 services down", self.status("192.0.2.6"))
+        self.assertIn(" of 3 services down", self.status(8099))
 
     def test_scripts_see_both(self):
-        incidents = json.loads(self.status("192.0.2.5", "--format=json"))["clusters"][0]["incidents"]
+        incidents = json.loads(self.status(80, "--format=json"))["clusters"][0]["incidents"]
         self.assertEqual(sorted(name for incident in incidents for name in incident["down"]), ["wiki", "wiki-group"])
 
 

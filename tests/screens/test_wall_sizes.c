@@ -284,7 +284,7 @@ static void a_problem_from_before_the_start_has_a_least_age(void **state)
 static void assert_whole_words(const char *large, const char *plain, struct arena *arena)
 {
 	static const char own[] =
-		"WAS|LOST|NODE|SEC|MIN|HOURS|DAYS|OF|SERVICES|FAILING|DOWN|MAY|BE|"
+		"WAS|LOST|NODE|SEC|MIN|HOURS|DAYS|OF|SERVICES|FAILING|DEGRADED|DOWN|MAY|BE|"
 		"ALL|NO|LIVE|DATA|MISSING|ACK|CONNECTION|REFUSED|NOT|MONITORED|OLD|STALE";
 	char *rest = arena_strdup(arena, large);
 	for (char *word; (word = strsep(&rest, " |\n:,?()")) != NULL;) {

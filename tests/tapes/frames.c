@@ -55,8 +55,8 @@ static bool frames_has_label(const char *row, const char *name)
 
 bool frames_says_outage(const char *line)
 {
-	static const char *const words[] = { " DEGRADED", " RECOVERING", " UNKNOWN",
-					     "when last seen", "  DOWN\n" };
+	static const char *const words[] = { " DEGRADED", " RECOVERING",    " UNKNOWN",
+					     " DOWN?",    "when last seen", "  DOWN\n" };
 	const size_t len = strcspn(line, "\n") + 1;
 	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
 		if (memmem(line, len, words[i], strlen(words[i])) != NULL)

@@ -135,8 +135,9 @@ static void an_incident_without_a_problem_says_to_wait(void **state)
 {
 	bring_node_back();
 	assert_int_equal(item_first(shown.w.problems).lead, PROBLEM_NO_CAUSE);
-	assert_has(status_line(INT_MAX), "CRITICAL  ctl3 was lost");
-	assert_everywhere("wait while holter checks whether this has ended");
+	assert_has(status_line(INT_MAX), "RECOVERING  ctl3 was lost");
+	assert_int_equal(shown.w.problems->verdict, SEVERITY_CRITICAL);
+	assert_everywhere("wait while holter confirms the recovery");
 	shown_press(&shown, "+");
 	assert_has(console(), "Problems: 1 ");
 	shown_press(&shown, "Enter");
@@ -148,7 +149,7 @@ static void an_incident_without_a_problem_can_be_acknowledged(void **state)
 	static const struct actor actor = { 0 };
 	screen_set_actor(shown.screen, &actor);
 	bring_node_back();
-	assert_has(console(), "wait while holter checks whether this has ended");
+	assert_has(console(), "wait while holter confirms the recovery");
 	shown_press(&shown, "A");
 	assert_has(console(), "ack node-unclean:ctl3");
 

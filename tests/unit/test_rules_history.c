@@ -114,7 +114,7 @@ static void users_get_the_losses_of_other_problems_too(void **state)
 	const struct world_cluster wc = { .cluster = judged.cluster,
 					  .problems = judged.problems,
 					  .snapshot = judged.cluster->snapshot };
-	assert_string_equal(service_word(&wc, judged.cluster->services), "FAILING");
+	assert_string_equal(service_word(&wc, judged.cluster->services), "DEGRADED");
 	assert_int_equal(service_mark(&wc, judged.cluster->services), MARK_WARNING);
 	judged_done(&judged);
 	judged = refusals_look(h, 35, true);

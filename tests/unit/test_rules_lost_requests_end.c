@@ -180,7 +180,7 @@ static void services_show_no_errors_after_their_recovery(void **state)
 	play(&w, 10, (struct traffic){ .other_errors = RATE / 2 });
 	play(&w, 14, (struct traffic){ .errors = RATE, .other_errors = RATE / 2 });
 	assert_string_equal(service_row(&w, "api"), "DOWN 100%");
-	assert_string_equal(service_row(&w, "other"), "FAILING 50%");
+	assert_string_equal(service_row(&w, "other"), "DEGRADED 50%");
 	play(&w, POLL_S, (struct traffic){ 0 });
 	static const char *const names[] = { "api", "other" };
 	bool is_up[ARRAY_SIZE(names)] = { false };

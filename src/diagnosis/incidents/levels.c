@@ -24,7 +24,7 @@
 enum level_sign {
 	SIGN_OUTAGE, /* most requests fail, or nothing serves it */
 	SIGN_FAILURES,
-	SIGN_NEITHER, /* its symptom is gone, but nothing has succeeded since */
+	SIGN_NEITHER, /* its symptom is gone, but nothing shows that it works */
 	SIGN_SUCCESS,
 	SIGN_BLIND, /* no source covers it */
 	SIGN_COUNT,
@@ -33,12 +33,12 @@ enum level_sign {
 /* The next state. Only a success leads to recovering, and only the end of the hold to OK. */
 static const enum service_health transitions[HEALTH_COUNT][SIGN_COUNT] = {
 	/* clang-format off */
-	/*                       outage       failures         neither          success            blind */
-	[HEALTH_OK]         = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_OK,       HEALTH_OK,         HEALTH_OK },
-	[HEALTH_DEGRADED]   = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_DEGRADED, HEALTH_RECOVERING, HEALTH_UNKNOWN },
-	[HEALTH_DOWN]       = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_DOWN,     HEALTH_RECOVERING, HEALTH_UNKNOWN },
-	[HEALTH_RECOVERING] = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_DEGRADED, HEALTH_RECOVERING, HEALTH_UNKNOWN },
-	[HEALTH_UNKNOWN]    = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_DEGRADED, HEALTH_RECOVERING, HEALTH_UNKNOWN },
+	/*                      outage       failures         neither            success            blind */
+	[HEALTH_OK]         = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_OK,         HEALTH_OK,         HEALTH_OK },
+	[HEALTH_DEGRADED]   = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_DEGRADED,   HEALTH_RECOVERING, HEALTH_UNKNOWN },
+	[HEALTH_DOWN]       = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_DOWN,       HEALTH_RECOVERING, HEALTH_UNKNOWN },
+	[HEALTH_RECOVERING] = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_RECOVERING, HEALTH_RECOVERING, HEALTH_UNKNOWN },
+	[HEALTH_UNKNOWN]    = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_DEGRADED,   HEALTH_RECOVERING, HEALTH_UNKNOWN },
 	/* clang-format on */
 };
 
@@ -166,12 +166,10 @@ static enum level_witness levels_find_witness(const struct path *path, uint32_t 
 	return path_impact_is_counted(hop) ? SEEN_IN_REQUESTS : SEEN_IN_CHECKS;
 }
 
-/* The sign of a service that has a symptom. An outage that is only inferred counts as failures. */
+/* The sign of a service that has a symptom. */
 static enum level_sign levels_read_symptom(const struct hop *hop)
 {
-	return hop->state == HOP_DOWN && (!hop->probable || path_impact_is_counted(hop))
-		       ? SIGN_OUTAGE
-		       : SIGN_FAILURES;
+	return hop->state == HOP_DOWN ? SIGN_OUTAGE : SIGN_FAILURES;
 }
 
 /* Whether holter could not tell if this service had recovered. */
@@ -277,21 +275,30 @@ static bool levels_is_in_doubt(const struct incident_update *update,
 }
 
 /* The sign of a service that is in sight, and whose symptom is gone or milder. */
-static enum level_sign levels_read_improvement(const struct problems *problems,
+static enum level_sign levels_read_improvement(const struct incident_update *update,
 					       const struct service_level *level,
 					       const struct request_meter_signs *signs)
 {
-	const uint32_t service = path_service(problems->path, level->service);
-	if (service == PATH_NONE || levels_has_lost_visibility(problems->path, service))
+	const struct path *path = update->problems->path;
+	const uint32_t service = path_service(path, level->service);
+	if (service == PATH_NONE || levels_has_lost_visibility(path, service))
 		return SIGN_NEITHER;
-	const struct hop *hop = path_hop(problems->path, service);
+	const struct hop *hop = path_hop(path, service);
 	if (hop->state == HOP_DOWN || hop->losing > SEVERITY_INFO)
 		return levels_read_symptom(hop);
-	/* Health checks can pass throughout, so they do not show that failed requests are over. */
-	const bool has_failed =
-		level->witness == SEEN_IN_REQUESTS || signs->failed_ms > level->better_ms;
-	const bool has_succeeded = !has_failed || signs->served_ms > signs->failed_ms;
-	return has_succeeded && live_incident_is_improving(level) ? SIGN_SUCCESS : SIGN_NEITHER;
+	if (signs->failed_ms > MAX(signs->served_ms, level->better_ms))
+		return level->was_down ? SIGN_OUTAGE : SIGN_FAILURES;
+	if (!live_incident_is_improving(level))
+		return SIGN_NEITHER;
+	/* Checks pass, and a VIP starts, while a rule denies every client. So they count only for a
+	 * service without clients. Behind a VIP that is down, HAProxy sees none for a long time. */
+	const int64_t used_ms = MAX(signs->served_ms, signs->failed_ms);
+	if (used_ms == 0 || (level->witness == SEEN_IN_CHECKS &&
+			     !incident_is_within(update, used_ms, HANG_DOUBT_MS)))
+		return SIGN_SUCCESS;
+	return signs->served_ms > MAX(signs->failed_ms, level->better_ms - update->hold_ms / 2)
+		       ? SIGN_SUCCESS
+		       : SIGN_NEITHER;
 }
 
 /* Advances a level as if its symptom were gone. Returns whether it still holds. */
@@ -315,8 +322,7 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 		level->better_ms = now_ms;
 	level->current = is_cut_off || levels_is_in_doubt(update, level, signs) ? level->severity
 										: SEVERITY_OK;
-	level->health =
-		transitions[level->health][levels_read_improvement(update->problems, level, signs)];
+	level->health = transitions[level->health][levels_read_improvement(update, level, signs)];
 	return now_ms < level->better_ms + update->hold_ms ||
 	       levels_is_extended(update, level, signs, signs->is_waiting || is_cut_off);
 }

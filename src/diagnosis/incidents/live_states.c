@@ -64,14 +64,7 @@ static void live_states_add_services(const struct live_incidents *all, const str
 	for (size_t i = 0; i < count; i++)
 		map_add(&hit, live_incident_hit(incident, i), i);
 	for (size_t i = 0; i < count; i++) {
-		struct live_state state = { .kind = ENTITY_BACKEND,
-					    .name = live_incident_hit(incident, i),
-					    .health = live_incident_hit_health(all, incident, i),
-					    .was_hit = true };
-		const struct service_level *level = live_incidents_level(all, state.name);
-		state.severity = level != NULL ? level->severity : incident->severity;
-		if (state.health == HEALTH_RECOVERING)
-			state.severity = MIN(state.severity, SEVERITY_WARNING);
+		struct live_state state = live_incident_hit_state(all, incident, i);
 		VEC_PUSH(out, struct live_state, state);
 		const char *backend = live_states_find_backend(path, twins, &hit, state.name);
 		if (backend == NULL) {
@@ -116,7 +109,11 @@ static void live_states_add_cause_and_costs(const struct live_incident *incident
 static void live_states_merge(struct live_state *into, const struct live_state *from)
 {
 	into->severity = severity_worse(into->severity, from->severity);
-	into->health = MAX(into->health, from->health);
+	/* An observed state counts for more than the same one inferred. */
+	if (2 * from->health - from->is_inferred > 2 * into->health - into->is_inferred) {
+		into->health = from->health;
+		into->is_inferred = from->is_inferred;
+	}
 	into->was_hit |= from->was_hit;
 	into->is_cause |= from->is_cause;
 }

@@ -375,7 +375,8 @@ static void phases_explain(const struct incident_update *update, struct incident
 			       !it->location.is_passing && it->cause_gone_ms < 0;
 	if (has_risen)
 		it->rose_ms = update->now_ms;
-	it->has_main_cause = !draft->is_new && !has_risen && !phases_is_main_cause(update, it);
+	it->has_main_cause = incident_is_late_effect(it) ||
+			     (!draft->is_new && !has_risen && !phases_is_main_cause(update, it));
 	if (update->before != NULL && phases_is_spreading(update, draft))
 		it->active_ms = update->now_ms;
 }

@@ -101,11 +101,15 @@ static void tracker_list_roots(const struct incident_update *update, struct inci
 /* A restart now would interrupt what is recovering by itself. */
 void tracker_advise_waiting(const struct incident_update *update, const struct live_incident *it)
 {
-	for (size_t i = 0; it->is_waiting && i < it->root_count; i++) {
+	const bool is_explained =
+		it->is_waiting || (it->has_main_cause && incident_is_late_effect(it));
+	for (size_t i = 0; is_explained && i < it->root_count; i++) {
 		struct problem *p = &update->items[it->roots[i]];
 		problem_with_steps(p);
 		if (p->reason != NULL && p->reason->kind == REASON_UNKNOWN)
 			p->reason = NULL;
+		if (!it->is_waiting)
+			continue;
 		if (p->steps.count > 0 && p->steps.items[0].kind == REMEDY_WAIT) {
 			p->steps.count = 1;
 			continue;

@@ -85,6 +85,14 @@ static inline bool incident_is_failing(const struct incident_update *update,
 	return level != NULL && (level->better_ms < 0 || !has_services);
 }
 
+/* Requests can keep failing for a while after the daemon that they need is back. `it` must have a
+ * main location. */
+static inline bool incident_is_late_effect(const struct live_incident *it)
+{
+	return it->location.depth == DEPTH_CLIENTS && it->main_location.depth > DEPTH_SERVERS &&
+	       !it->main_location.is_standing;
+}
+
 /* tracker.c: replaces the steps of an aftermath with a wait. */
 void tracker_advise_waiting(const struct incident_update *update, const struct live_incident *it);
 

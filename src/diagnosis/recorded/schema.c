@@ -18,6 +18,7 @@ static const char *const reasons[] = { REASON_KINDS(X) };
 static const char *const hop_kinds[] = { HOP_KINDS(X) };
 static const char *const hop_states[] = { HOP_STATES(X) };
 static const char *const phases[] = { LIVE_PHASES(X) };
+static const char *const healths[] = { SERVICE_HEALTHS(X) };
 static const char *const depths[] = { FAULT_DEPTHS(X) };
 #undef X
 
@@ -351,6 +352,13 @@ static const struct stored_incident blank_incident = {
 		.empty_ms = CLOCK_UNKNOWN },
 };
 
+#define SCHEMA_OWNER struct stored_level
+static const struct schema_line level_lines[] = {
+	FACT("level-state", WORD(health, healths)),
+	{ .key = NULL },
+};
+#undef SCHEMA_OWNER
+
 #define SCHEMA_OWNER struct stored_list
 static const struct schema_line list_lines[] = {
 	FACT("services", COUNT(all.service_count)),
@@ -359,7 +367,7 @@ static const struct schema_line list_lines[] = {
 	{ SCHEMA_LIST("level", levels, level_count, NAME(service), WORD(severity, severities),
 		      BOOL(is_down), BOOL(is_backend), BOOL(is_moving), BOOL(is_unseen),
 		      RANGE(better_ms, -1, CLOCK_END_MS, -1), BOOL(is_by_pacemaker)),
-	  .is_essential = true },
+	  .lines = level_lines, .is_essential = true },
 	{ SCHEMA_LIST("incident", items, count, NAME(it.id)), .lines = incident_lines,
 	  .blank = &blank_incident, .is_essential = true },
 	{ .key = NULL },

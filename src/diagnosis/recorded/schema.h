@@ -38,6 +38,7 @@ struct stored_level {
 	bool is_unseen;
 	int64_t better_ms;
 	bool is_by_pacemaker;
+	enum service_health health; /* on a line of its own; OK if an earlier release wrote none */
 };
 
 struct stored_list {

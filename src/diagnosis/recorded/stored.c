@@ -67,7 +67,7 @@ static bool stored_is_recent(struct live_incidents *all, const struct live_incid
 static struct stored_level stored_pack_level(const struct service_level *level,
 					     enum stored_detail detail)
 {
-	/* A follower takes a service that has this time for recovering. */
+	/* An earlier release takes a service that has this time for recovering. */
 	const bool has_time = detail == STORED_MEMORY || level->health == HEALTH_RECOVERING;
 	return (struct stored_level){ .service = level->service,
 				      .severity = level->severity,
@@ -76,7 +76,8 @@ static struct stored_level stored_pack_level(const struct service_level *level,
 				      .is_moving = level->witness == SEEN_IN_MOVE,
 				      .is_unseen = level->health == HEALTH_UNKNOWN,
 				      .better_ms = has_time ? level->better_ms : -1,
-				      .is_by_pacemaker = level->witness == SEEN_IN_PACEMAKER };
+				      .is_by_pacemaker = level->witness == SEEN_IN_PACEMAKER,
+				      .health = level->health };
 }
 
 static struct service_level stored_unpack_level(const struct stored_level *stored)
@@ -98,6 +99,8 @@ static struct service_level stored_unpack_level(const struct stored_level *store
 		level.health = HEALTH_RECOVERING;
 		level.current = SEVERITY_OK;
 	}
+	if (stored->health != HEALTH_OK)
+		level.health = stored->health;
 	return level;
 }
 

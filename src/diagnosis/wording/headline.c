@@ -21,21 +21,6 @@ static bool headline_is_resource_failure(enum problem_code code)
 	       code == PROBLEM_FAILED_ACTION || code == PROBLEM_FAILED_ACTION_OLD;
 }
 
-static bool headline_is_unmonitored(enum problem_code code)
-{
-	switch (code) {
-	case PROBLEM_CLUSTER_UNREACHABLE:
-	case PROBLEM_CONFIGURATION_UNREAD:
-	case PROBLEM_HOLTER_CANNOT_POLL:
-	case PROBLEM_NO_STATS_SOCKET:
-	case PROBLEM_PERMISSION_DENIED:
-	case PROBLEM_SOURCE_FAILED:
-	case PROBLEM_SOURCE_SILENT:
-	case PROBLEM_SOURCE_STALE: return true;
-	default: return false;
-	}
-}
-
 /* Whether the cause only says that some of a service's requests or health checks fail. */
 static bool headline_is_symptom(const struct live_incident *incident)
 {
@@ -166,13 +151,17 @@ struct statement headline_while_held(struct statement statement)
 
 struct statement headline_subject(const struct live_incident *incident)
 {
+	if (!headline_is_recovery(incident) && headline_is_past(incident)) {
+		const struct live_incident past = live_incident_in_hindsight(incident);
+		return headline_while_held(headline_cause(&past));
+	}
 	const struct statement cause = headline_cause(incident);
 	if (!headline_is_recovery(incident))
-		return headline_is_past(incident) ? headline_while_held(cause) : cause;
+		return cause;
 	struct statement statement = { .name = "the cluster",
 				       .verb = VERB_IS,
 				       .state = "recovering" };
-	if (headline_is_unmonitored(incident->cause.id))
+	if (incident->cause.kind == PROBLEM_UNREAD && incident->location.depth != DEPTH_CLUSTER)
 		return (struct statement){ .name = "holter",
 					   .verb = VERB_IS,
 					   .state = "monitoring again" };
@@ -204,7 +193,9 @@ const char *headline_health(const struct live_incidents *all, const struct live_
 		return "affected";
 	if (floor.is_unseen)
 		return "failing when last seen";
-	return floor.best == floor.worst ? live_incident_health_word(floor.worst) : "failing";
+	return floor.best == floor.worst && !floor.is_inferred
+		       ? live_incident_health_word(floor.worst)
+		       : "failing";
 }
 
 const char *headline_impact(const struct live_incidents *all, const struct live_incident *incident,

@@ -60,14 +60,16 @@ const struct impact *item_impact(const struct item *item)
 
 /* Adds the incident's services that are in this state. */
 static void item_impact_append(struct bytes *out, const struct item *item,
-			       enum service_health health, struct arena *arena)
+			       enum service_health health, bool is_inferred, const char *word,
+			       struct arena *arena)
 {
 	const struct names *all = &item->incident->services;
 	const char **items = arena_array(arena, all->count, sizeof(*items));
 	struct names services = { items, 0 };
 	for (size_t i = 0; i < all->count; i++) {
-		if (live_incidents_state(item->problems, ENTITY_BACKEND, all->items[i])->health ==
-		    health)
+		const struct live_state *state =
+			live_incidents_state(item->problems, ENTITY_BACKEND, all->items[i]);
+		if (state->health == health && state->is_inferred == is_inferred)
 			items[services.count++] = all->items[i];
 	}
 	const bool is_stated = all->count == 1 &&
@@ -76,16 +78,17 @@ static void item_impact_append(struct bytes *out, const struct item *item,
 	if (services.count == 0 || is_stated)
 		return;
 	bytes_printf(out, "%s%s %s %s", out->len > 0 ? "; " : "", impact_names(&services, arena),
-		     services.count == 1 ? "is" : "are",
-		     health == HEALTH_UNKNOWN ? "in an unknown state"
-					      : live_incident_health_word(health));
+		     services.count == 1 ? "is" : "are", word);
 }
 
 static const char *item_impact_list_states(const struct item *item, struct arena *arena)
 {
 	struct bytes out = { 0 };
-	for (enum service_health health = HEALTH_DOWN; health > HEALTH_OK; health--)
-		item_impact_append(&out, item, health, arena);
+	item_impact_append(&out, item, HEALTH_DOWN, false, "down", arena);
+	item_impact_append(&out, item, HEALTH_DOWN, true, "probably down", arena);
+	item_impact_append(&out, item, HEALTH_DEGRADED, false, "degraded", arena);
+	item_impact_append(&out, item, HEALTH_UNKNOWN, false, "in an unknown state", arena);
+	item_impact_append(&out, item, HEALTH_RECOVERING, false, "recovering", arena);
 	return out.len == 0 ? NULL : arena_take(arena, &out);
 }
 

@@ -82,7 +82,7 @@ static const char *service_status_path_word(const struct path *path, uint32_t se
 
 /* The word that the card has for a service that the incidents count. */
 static const char *service_status_outage_word(const struct path *path, uint32_t service,
-					      enum service_health health)
+					      const struct live_state *state)
 {
 	static const char *const words[HEALTH_COUNT] = {
 		[HEALTH_RECOVERING] = "RECOVERING",
@@ -90,12 +90,9 @@ static const char *service_status_outage_word(const struct path *path, uint32_t 
 		[HEALTH_DEGRADED] = "DEGRADED",
 		[HEALTH_DOWN] = "DOWN",
 	};
-	const struct hop *hop = path_hop(path, service);
-	if (health != HEALTH_DEGRADED)
-		return words[health];
-	if (service_status_lacks_backend(path, service))
+	if (state->health > HEALTH_UNKNOWN && service_status_lacks_backend(path, service))
 		return words[HEALTH_DOWN];
-	return hop->probable && !path_impact_is_counted(hop) ? "DEGRADED?" : words[health];
+	return state->is_inferred ? "DOWN?" : words[state->health];
 }
 
 struct service_status service_status_of(const struct world_cluster *wc, uint32_t service)
@@ -110,7 +107,7 @@ struct service_status service_status_of(const struct world_cluster *wc, uint32_t
 					 .released_word =
 						 service_status_path_word(path, service, mark) };
 	if (state->health != HEALTH_OK) {
-		status.word = service_status_outage_word(path, service, state->health);
+		status.word = service_status_outage_word(path, service, state);
 	} else if (hop->state != HOP_DOWN) {
 		status.word = hop->losing >= SEVERITY_WARNING ? "DEGRADED" : status.released_word;
 	} else {

@@ -589,8 +589,9 @@ const char *words_service_current(const struct world_cluster *wc,
 const char *words_service_outage(const struct world_cluster *wc,
 				 const struct cluster_service *service)
 {
-	const enum service_health health =
-		live_incidents_state(wc->problems, ENTITY_BACKEND, service->shared_name)->health;
+	const struct live_state *state =
+		live_incidents_state(wc->problems, ENTITY_BACKEND, service->shared_name);
+	const enum service_health health = state->health;
 	if (health == HEALTH_OK || service->purpose == PURPOSE_UNUSED ||
 	    roles_is_on_fallback(service) || service_reach(wc, service) != REACH_WELL ||
 	    wc->cluster->proxies[service->backend_row].row->state != HAP_STATE_UP)
@@ -603,7 +604,9 @@ const char *words_service_outage(const struct world_cluster *wc,
 		return health == HEALTH_DOWN ? "DOWN" : "DEGRADED";
 	if (words_service_is_unchecked(wc, service))
 		return NULL;
-	return health == HEALTH_DOWN ? reaches[REACH_NONE] : "DEGRADED";
+	if (health == HEALTH_DEGRADED)
+		return "DEGRADED";
+	return state->is_inferred ? "DOWN?" : reaches[REACH_NONE];
 }
 
 const char *service_word(const struct world_cluster *wc, const struct cluster_service *service)
