@@ -290,7 +290,8 @@ struct live_state live_incident_hit_state(const struct live_incidents *all,
 	if (level == NULL)
 		return state;
 	state.health = level->health;
-	state.is_inferred = level->health == HEALTH_DOWN && !level->was_down;
+	state.is_inferred = level->health == HEALTH_DOWN && !level->was_down &&
+			    level->witness != SEEN_IN_REQUESTS;
 	state.severity = level->health == HEALTH_RECOVERING ? MIN(level->severity, SEVERITY_WARNING)
 							    : level->severity;
 	return state;

@@ -109,8 +109,7 @@ static void costs_list(struct incident_services *list, const char *name, struct 
 static void costs_charge(const struct incident_update *update, struct incident_draft *draft,
 			 const struct service_level *level)
 {
-	draft->does_harm |=
-		level->health == HEALTH_UNKNOWN || costs_is_failing(update, level->service);
+	draft->does_harm |= level->better_ms < 0 || costs_is_failing(update, level->service);
 	costs_list(level->was_down ? &draft->down : &draft->failing, level->service,
 		   update->scratch);
 }

@@ -38,7 +38,7 @@ static const enum service_health transitions[HEALTH_COUNT][SIGN_COUNT] = {
 	[HEALTH_DEGRADED]   = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_DEGRADED,   HEALTH_RECOVERING, HEALTH_UNKNOWN },
 	[HEALTH_DOWN]       = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_DOWN,       HEALTH_RECOVERING, HEALTH_UNKNOWN },
 	[HEALTH_RECOVERING] = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_RECOVERING, HEALTH_RECOVERING, HEALTH_UNKNOWN },
-	[HEALTH_UNKNOWN]    = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_DEGRADED,   HEALTH_RECOVERING, HEALTH_UNKNOWN },
+	[HEALTH_UNKNOWN]    = { HEALTH_DOWN, HEALTH_DEGRADED, HEALTH_UNKNOWN,    HEALTH_RECOVERING, HEALTH_UNKNOWN },
 	/* clang-format on */
 };
 
@@ -166,10 +166,11 @@ static enum level_witness levels_find_witness(const struct path *path, uint32_t 
 	return path_impact_is_counted(hop) ? SEEN_IN_REQUESTS : SEEN_IN_CHECKS;
 }
 
-/* The sign of a service that has a symptom. */
+/* The sign of a service that has a symptom. A counted share overrules an inferred outage. */
 static enum level_sign levels_read_symptom(const struct hop *hop)
 {
-	return hop->state == HOP_DOWN ? SIGN_OUTAGE : SIGN_FAILURES;
+	const bool is_partial = hop->probable && hop->fault == FAULT_SOME_ERRORS;
+	return hop->state == HOP_DOWN && !is_partial ? SIGN_OUTAGE : SIGN_FAILURES;
 }
 
 /* Whether holter could not tell if this service had recovered. */
@@ -290,15 +291,16 @@ static enum level_sign levels_read_improvement(const struct incident_update *upd
 		return level->was_down ? SIGN_OUTAGE : SIGN_FAILURES;
 	if (!live_incident_is_improving(level))
 		return SIGN_NEITHER;
+	if (level->witness == SEEN_IN_REQUESTS)
+		return signs->served_ms > signs->failed_ms ? SIGN_SUCCESS : SIGN_NEITHER;
 	/* Checks pass, and a VIP starts, while a rule denies every client. So they count only for a
-	 * service without clients. Behind a VIP that is down, HAProxy sees none for a long time. */
+	 * service without clients. Behind a VIP that is down, HAProxy cannot tell if it has any. */
 	const int64_t used_ms = MAX(signs->served_ms, signs->failed_ms);
-	if (used_ms == 0 || (level->witness == SEEN_IN_CHECKS &&
-			     !incident_is_within(update, used_ms, HANG_DOUBT_MS)))
-		return SIGN_SUCCESS;
-	return signs->served_ms > MAX(signs->failed_ms, level->better_ms - update->hold_ms / 2)
-		       ? SIGN_SUCCESS
-		       : SIGN_NEITHER;
+	const bool is_idle = level->witness == SEEN_IN_CHECKS
+				     ? !incident_is_within(update, used_ms, HANG_DOUBT_MS)
+				     : !level->is_backend;
+	return is_idle || signs->served_ms > MAX(signs->failed_ms, level->better_ms) ? SIGN_SUCCESS
+										     : SIGN_NEITHER;
 }
 
 /* Advances a level as if its symptom were gone. Returns whether it still holds. */

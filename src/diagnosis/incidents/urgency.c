@@ -7,6 +7,7 @@
 
 #include <sys/param.h>
 
+#include "diagnosis/incidents/fault_location.h"
 #include "model/problem_alerting.h"
 
 static enum urgency_harm urgency_find_harm(const struct live_incident *incident,
@@ -81,10 +82,10 @@ struct urgency urgency_of(const struct problems *problems, const struct live_inc
 	if (incident->lead != PROBLEM_NO_CAUSE)
 		urgency.lead = &problems->items[incident->lead];
 	const bool is_acked = incident->is_acked || urgency.lead->acked_until_ms > now_ms;
-	/* Nobody is paged about a cause that is gone. Symptoms take turns, and are one fault. */
-	const bool is_gone =
-		incident->cause_gone_ms >= 0 && incident->location.depth > DEPTH_CLIENTS;
-	if (is_acked || (is_gone && severity == SEVERITY_CRITICAL))
+	/* Nobody is paged about a cause that is gone, and has left only its effects. */
+	if (is_acked ||
+	    (severity == SEVERITY_CRITICAL && incident->cause_gone_ms >= 0 &&
+	     fault_location_of(problems, incident->lead).depth < incident->location.depth))
 		urgency.cause = urgency.lead = worst;
 	if (!is_acked)
 		severity = severity_worse(severity, urgency.floor.current);

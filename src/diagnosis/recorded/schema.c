@@ -355,6 +355,7 @@ static const struct stored_incident blank_incident = {
 #define SCHEMA_OWNER struct stored_level
 static const struct schema_line level_lines[] = {
 	FACT("level-state", WORD(health, healths)),
+	FACT("level-is-counted", BOOL(is_counted)),
 	{ .key = NULL },
 };
 #undef SCHEMA_OWNER

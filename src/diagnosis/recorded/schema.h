@@ -38,7 +38,9 @@ struct stored_level {
 	bool is_unseen;
 	int64_t better_ms;
 	bool is_by_pacemaker;
-	enum service_health health; /* on a line of its own; OK if an earlier release wrote none */
+	/* These have lines of their own, which earlier releases do not write. */
+	enum service_health health;
+	bool is_counted;
 };
 
 struct stored_list {

@@ -74,10 +74,12 @@ static struct stored_level stored_pack_level(const struct service_level *level,
 				      .is_down = level->was_down,
 				      .is_backend = level->is_backend,
 				      .is_moving = level->witness == SEEN_IN_MOVE,
-				      .is_unseen = level->health == HEALTH_UNKNOWN,
+				      .is_unseen = level->health == HEALTH_UNKNOWN &&
+						   level->better_ms < 0,
 				      .better_ms = has_time ? level->better_ms : -1,
 				      .is_by_pacemaker = level->witness == SEEN_IN_PACEMAKER,
-				      .health = level->health };
+				      .health = level->health,
+				      .is_counted = level->witness == SEEN_IN_REQUESTS };
 }
 
 static struct service_level stored_unpack_level(const struct stored_level *stored)
@@ -89,6 +91,8 @@ static struct service_level stored_unpack_level(const struct stored_level *store
 				       .was_down = stored->is_down,
 				       .current = stored->severity,
 				       .better_ms = stored->better_ms };
+	if (stored->is_counted)
+		level.witness = SEEN_IN_REQUESTS;
 	if (stored->is_by_pacemaker)
 		level.witness = SEEN_IN_PACEMAKER;
 	if (stored->is_moving)

@@ -130,11 +130,13 @@ bool headline_is_held(const struct live_incident *incident)
 	       incident->cause.id != PROBLEM_NODE_RECOVERING;
 }
 
-/* A server can stay down after its clients are served again. */
+/* A server can stay down after its clients are served again, which ends only "failing requests". */
 static bool headline_is_past(const struct live_incident *incident)
 {
+	const bool is_of_requests =
+		incident->severity == SEVERITY_CRITICAL || incident->cause.of_clients;
 	return headline_is_held(incident) ||
-	       (incident->is_recovering && headline_is_symptom(incident) &&
+	       (incident->is_recovering && is_of_requests && headline_is_symptom(incident) &&
 		headline_is_general(incident));
 }
 
@@ -193,6 +195,10 @@ const char *headline_health(const struct live_incidents *all, const struct live_
 		return "affected";
 	if (floor.is_unseen)
 		return "failing when last seen";
+	/* A node's services fail and return one by one, and the headline must not follow each. */
+	if (incident->location.depth >= DEPTH_NODE && !incident->is_recovering)
+		return incident->cost_count > live_incident_count_hit(incident) ? "affected"
+										: "failing";
 	return floor.best == floor.worst && !floor.is_inferred
 		       ? live_incident_health_word(floor.worst)
 		       : "failing";

@@ -77,8 +77,9 @@ static void item_impact_append(struct bytes *out, const struct item *item,
 			       (item->cause->statement.is_down || item->cause->of_clients);
 	if (services.count == 0 || is_stated)
 		return;
+	const char *const verbs[2][2] = { { "are", "is" }, { "were", "was" } };
 	bytes_printf(out, "%s%s %s %s", out->len > 0 ? "; " : "", impact_names(&services, arena),
-		     services.count == 1 ? "is" : "are", word);
+		     verbs[health == HEALTH_UNKNOWN][services.count == 1], word);
 }
 
 static const char *item_impact_list_states(const struct item *item, struct arena *arena)
@@ -87,7 +88,7 @@ static const char *item_impact_list_states(const struct item *item, struct arena
 	item_impact_append(&out, item, HEALTH_DOWN, false, "down", arena);
 	item_impact_append(&out, item, HEALTH_DOWN, true, "probably down", arena);
 	item_impact_append(&out, item, HEALTH_DEGRADED, false, "degraded", arena);
-	item_impact_append(&out, item, HEALTH_UNKNOWN, false, "in an unknown state", arena);
+	item_impact_append(&out, item, HEALTH_UNKNOWN, false, "failing when last seen", arena);
 	item_impact_append(&out, item, HEALTH_RECOVERING, false, "recovering", arena);
 	return out.len == 0 ? NULL : arena_take(arena, &out);
 }
