@@ -279,13 +279,16 @@ static void shortfall_learn_late(struct shortfall_state *s, struct request_sum u
 
 /* Port checks and rejected certificates look alike, and without any success nothing tells them apart. */
 static enum severity shortfall_grade_unused(const struct shortfall_state *s,
-					    const struct shortfall_rules *rules)
+					    const struct shortfall_rules *rules,
+					    enum severity shown)
 {
 	if (rules->refusal.kind != REFUSAL_HANDSHAKE || !rules->is_unused ||
 	    s->alarm.usual.failed < rules->refusal.least || s->runs[RUN_UNSERVED].failed == 0 ||
 	    s->calm_ms >= LASTING_MS)
 		return SEVERITY_OK;
-	const bool is_fast = shortfall_port_checks(s) > STORM_RATE || s->storm_ms >= SCAN_MS;
+	/* A rate near the limit must not make the status flap. */
+	const bool is_fast = shown == SEVERITY_UNKNOWN || shortfall_port_checks(s) > STORM_RATE ||
+			     s->storm_ms >= SCAN_MS;
 	return is_fast ? SEVERITY_UNKNOWN : SEVERITY_INFO;
 }
 
@@ -341,6 +344,7 @@ void shortfall_detector_add(struct shortfall_detector *d, struct request_sum inc
 {
 	struct shortfall_state *s = &d->state;
 	const struct refusal *refusal = &rules->refusal;
+	const enum severity shown = d->verdict.level;
 	detector_age(&s->alarm, increase, shortfall_port_checks(s));
 	/* The poll in which an outage ends still has some of its refusals. */
 	const bool may_be_mixed = s->runs[RUN_DRY].all > 0 && s->runs[RUN_BACK].all == 0 &&
@@ -376,8 +380,9 @@ void shortfall_detector_add(struct shortfall_detector *d, struct request_sum inc
 	}
 	if (is_usual || detector_has_expired(&s->alarm, dip))
 		shortfall_detector_close(d);
-	if (d->verdict.level == SEVERITY_OK && shortfall_grade_unused(s, rules) != SEVERITY_OK) {
-		d->verdict.level = shortfall_grade_unused(s, rules);
+	const enum severity unused = shortfall_grade_unused(s, rules, shown);
+	if (unused > d->verdict.level) {
+		d->verdict.level = unused;
 		d->verdict.current = s->runs[RUN_UNSERVED];
 	}
 }

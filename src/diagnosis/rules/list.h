@@ -395,7 +395,7 @@
 	  "(http-request return).") \
 	X(rule_requests_lost, PROBLEM_TLS_REFUSED, SEVERITY_CRITICAL, PROBLEM_LOSS, "TLS REFUSED", \
 	  "Failed TLS handshakes have surged, and successful ones have dropped. This is a " \
-	  "warning if many still succeed.") \
+	  "warning if many still succeed, and unknown if none ever has.") \
 	X(rule_requests_lost, PROBLEM_CLIENT_ERRORS, SEVERITY_WARNING, PROBLEM_LESS, "4XX ERRORS", \
 	  "Client errors (4xx) have surged, and successful responses have dropped.") \
 	X(rule_requests_lost, PROBLEM_REQUESTS_REDIRECTED, SEVERITY_WARNING, PROBLEM_LESS, \
