@@ -152,7 +152,9 @@ static void frames_ages_note_outages(struct frames_ages *ages, bool is_hit, bool
 static bool frames_ages_joins_outages(struct frames_ages *ages, const struct frame *page,
 				      int64_t now_ms, struct arena *arena)
 {
-	bool is_certain = false;
+	bool is_certain = strstr(page->text, " services degraded") != NULL ||
+			  strstr(page->text, " is failing requests") != NULL;
+	bool is_possible = false;
 	bool is_too_long = false;
 	unsigned summaries = 0;
 	FRAMES_FOREACH_LINE (at, page) {
@@ -161,8 +163,12 @@ static bool frames_ages_joins_outages(struct frames_ages *ages, const struct fra
 		    !text_has_prefix(line, "Before that: ")) {
 			const bool is_down = strstr(line, "  DOWN") != NULL ||
 					     strstr(line, "  UNREACHABLE") != NULL;
-			is_certain |=
-				frames_says_outage(at) || (is_down && strchr(line, '?') == NULL);
+			/* A row also has these words for a lost server or source. */
+			const bool is_vague = strstr(line, " DEGRADED") != NULL ||
+					      strstr(line, " UNKNOWN") != NULL;
+			is_possible |= is_vague;
+			is_certain |= (frames_says_outage(at) && !is_vague) ||
+				      (is_down && strchr(line, '?') == NULL);
 			continue;
 		}
 		summaries++;
@@ -171,7 +177,8 @@ static bool frames_ages_joins_outages(struct frames_ages *ages, const struct fra
 			ages->longest_ms + JITTER_MS;
 	}
 	const bool is_calm = strstr(page->text, "\n● OK") != NULL;
-	const bool is_hit = is_certain || strstr(page->text, "\n✗ CRITICAL") != NULL ||
+	const bool is_hit = is_certain || is_possible ||
+			    strstr(page->text, "\n✗ CRITICAL") != NULL ||
 			    strstr(page->text, " is failing") != NULL ||
 			    strstr(page->text, " services failing") != NULL;
 	/* After a restart, holter remembers more than these frames have shown. */

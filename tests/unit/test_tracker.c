@@ -830,8 +830,9 @@ static void nothing_is_recovering_while_its_clients_fail(void **state)
 		assert_false(only()->is_waiting);
 		assert_false(only()->is_recovering);
 		assert_int_equal(only()->health, HEALTH_DOWN);
-		assert_non_null(strstr(headline(), " services down"));
+		assert_null(strstr(headline(), "back"));
 	}
+	assert_non_null(strstr(headline(), " services down"));
 	assert_int_equal(only()->cause.id, PROBLEM_SERVER_DOWN);
 }
 

@@ -291,8 +291,12 @@ static enum level_sign levels_read_improvement(const struct incident_update *upd
 		return level->was_down ? SIGN_OUTAGE : SIGN_FAILURES;
 	if (!live_incident_is_improving(level))
 		return SIGN_NEITHER;
+	/* After a reload, successes show at once, but requests that hang do not. */
 	if (level->witness == SEEN_IN_REQUESTS)
-		return signs->served_ms > signs->failed_ms ? SIGN_SUCCESS : SIGN_NEITHER;
+		return signs->served_ms >
+				       MAX(signs->failed_ms, signs->reloaded_ms + update->hold_ms)
+			       ? SIGN_SUCCESS
+			       : SIGN_NEITHER;
 	/* Checks pass, and a VIP starts, while a rule denies every client. So they count only for a
 	 * service without clients. Behind a VIP that is down, HAProxy cannot tell if it has any. */
 	const int64_t used_ms = MAX(signs->served_ms, signs->failed_ms);

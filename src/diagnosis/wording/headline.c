@@ -190,15 +190,15 @@ struct statement headline_subject(const struct live_incident *incident)
 const char *headline_health(const struct live_incidents *all, const struct live_incident *incident)
 {
 	const struct live_floor floor = live_incident_floor(all, incident);
+	/* A node's services fail and return one by one, and the headline must not follow each. */
+	const bool is_wide = incident->location.depth >= DEPTH_NODE;
+	if (floor.is_unseen)
+		return "failing when last seen";
+	if (is_wide && floor.worst > HEALTH_RECOVERING)
+		return "failing";
 	/* The cause is still critical, or another service still fails. */
 	if (floor.best == HEALTH_RECOVERING && !incident->is_recovering)
 		return "affected";
-	if (floor.is_unseen)
-		return "failing when last seen";
-	/* A node's services fail and return one by one, and the headline must not follow each. */
-	if (incident->location.depth >= DEPTH_NODE && !incident->is_recovering)
-		return incident->cost_count > live_incident_count_hit(incident) ? "affected"
-										: "failing";
 	return floor.best == floor.worst && !floor.is_inferred
 		       ? live_incident_health_word(floor.worst)
 		       : "failing";
