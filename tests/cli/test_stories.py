@@ -142,7 +142,7 @@ class Stories(SeedRanges):
 
     def test_a_fold_does_not_call_recovering_services_failing(self):
         frames = play("--services=30", "--show-frames", "--seconds=120", "--event=30-60:haproxy:1/123", "3")
-        said = re.findall(r"25 more are (\w+) .*\n(?:.*\n)*? ✗ \d+ more (\w+):", frames)
+        said = re.findall(r"25 more are (\w+) .*\n(?:.*\n)*? [✗▲] \d+ more (\w+):", frames)
         self.assertEqual(set(said), {("down", "failing"), ("recovering", "affected")})
 
     def test_an_outage_is_younger_than_the_fault_that_it_grew_from(self):
