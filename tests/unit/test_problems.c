@@ -210,7 +210,7 @@ static void commands_are_safe_to_paste(void **state)
 	judged_done(&judged);
 }
 
-static void very_many_problems_are_cut_and_counted(void **state)
+static void very_many_problems_are_all_listed(void **state)
 {
 	enum { MANY = 1500 };
 	static char subjects[MANY][8];
@@ -232,9 +232,9 @@ static void very_many_problems_are_cut_and_counted(void **state)
 	snapshot->sources[0].section->data.pacemaker = &many;
 	struct judged judged = { .cluster = join_cluster_build(snapshot, NULL, 0) };
 	judged.problems = problems_judge(judged.cluster, NULL, BUILDER_NOW_MS, NULL);
-	assert_int_equal(judged.problems->count, 1001);
-	assert_string_equal(judged_find(&judged, "leftover-constraint", "")->text,
-			    "500 more like this not listed");
+	assert_int_equal(judged.problems->count, MANY);
+	for (size_t i = 0; i < MANY; i++)
+		assert_non_null(judged.problems->items[i].statement.name);
 	snapshot_unref(snapshot);
 	judged_done(&judged);
 }
@@ -464,7 +464,7 @@ int main(void)
 		cmocka_unit_test(a_daemon_that_hangs_is_looked_at),
 		cmocka_unit_test(stale_source_is_told_and_not_compared),
 		cmocka_unit_test(commands_are_safe_to_paste),
-		cmocka_unit_test(very_many_problems_are_cut_and_counted),
+		cmocka_unit_test(very_many_problems_are_all_listed),
 		cmocka_unit_test(any_cluster_gives_a_well_formed_list),
 		cmocka_unit_test(slices_give_the_same_problems),
 		cmocka_unit_test(long_lists_are_judged_in_slices),

@@ -13,10 +13,6 @@
 #include "base/text.h"
 #include "diagnosis/rules/hops.h"
 
-/* Problems of one rule beyond this limit are only counted. An operator reads the first ten, and a lost cluster of 20,000
- * resources must not take a second to check. */
-#define PROBLEMS_PER_RULE_MAX 1000
-
 /* Problems are large, and arena_grow() would touch four times the memory that they need. */
 static void rules_add_grow(struct rule_context *ctx)
 {
@@ -31,10 +27,6 @@ struct problem *rules_add_about(struct rule_context *ctx, const char *subject, s
 {
 	if (!map_add(&ctx->run.subjects, subject, ctx->count))
 		return NULL;
-	if (ctx->run.added == PROBLEMS_PER_RULE_MAX) {
-		ctx->run.omitted++;
-		return NULL;
-	}
 	ctx->run.added++;
 	if (ctx->count == ctx->cap)
 		rules_add_grow(ctx);

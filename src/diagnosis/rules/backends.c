@@ -452,7 +452,7 @@ static struct down_servers backends_count_down(const struct rule_context *ctx, s
 	return down;
 }
 
-/* The current rule's problem of a backend, added if it is new; NULL: the rule has reached its limit. */
+/* The current rule's problem of a backend, added if it is new. */
 static struct problem *backends_problem(struct rule_context *ctx, const struct cluster_service *s)
 {
 	struct problem *p = proxy_views_add_row(ctx, s->backend_row);

@@ -32,10 +32,8 @@ void rules_concern_subject_of(struct rule_context *ctx, struct problem *p, size_
 
 struct problem *rules_added(struct rule_context *ctx, const char *subject)
 {
-	size_t at = map_get(&ctx->run.subjects, subject);
-	/* A problem that was kept back has the index of another one. */
-	return at < ctx->count && strcmp(ctx->items[at].subject, subject) == 0 ? &ctx->items[at]
-									       : NULL;
+	const size_t at = map_get(&ctx->run.subjects, subject);
+	return at == MAP_NONE ? NULL : &ctx->items[at];
 }
 
 void rules_skip(struct rule_context *ctx)

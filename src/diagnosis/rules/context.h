@@ -97,7 +97,6 @@ struct rule_haproxy {
 struct rule_run {
 	uint8_t family; /* of its problems */
 	size_t added; /* problems */
-	size_t omitted; /* problems beyond the limit */
 	struct map subjects; /* of its problems */
 	struct map servers; /* its problems by "backend/server", if it needs them */
 	struct row_groups row_groups; /* if it merges the reports of several HAProxys itself */
@@ -152,7 +151,7 @@ struct rule_context {
 };
 
 /* Adds a problem of the current rule about an entity, with its severity and nothing else; NULL if
- * the rule has reached its limit, or has one on this subject. Valid until the next call. */
+ * the rule already has one on this subject. Valid until the next call. */
 struct problem *rules_add(struct rule_context *ctx, enum entity_kind kind, const char *name);
 
 /* The same, if the subject in reports is not just the name of the entity. */

@@ -187,20 +187,6 @@ void problems_cancel(struct rule_context *context)
 	judgement_free(context);
 }
 
-static void end_rule(struct rule_context *ctx)
-{
-	if (ctx->run.omitted == 0)
-		return;
-	size_t kept = ctx->run.omitted;
-	ctx->run.added = 0; /* room for one more */
-	struct problem *p = rules_add(ctx, ENTITY_CLUSTER, "");
-	if (p == NULL)
-		return;
-	p->has_no_effect = true;
-	p->statement = (struct statement){ .state = rules_text(ctx, "%zu more like this not listed",
-							       kept) };
-}
-
 static uint8_t problems_family(const struct problem_rule *rule)
 {
 	if (rule->find == rule_requests_lost)
@@ -221,8 +207,6 @@ static void try_rule(struct rule_context *ctx, const struct problem_rule *rule)
 		problems_clear_run(&ctx->run);
 	ctx->run.family = problems_family(rule);
 	rule->find(ctx);
-	if (ctx->slices.at == 0)
-		end_rule(ctx);
 }
 
 /* The problems as a forest, to write them down with consequences behind their causes. */
