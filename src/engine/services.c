@@ -218,11 +218,13 @@ static void services_find_evidence_queries(struct services_asked *asked,
 					   const struct problems *problems)
 {
 	struct arena *arena = asked->suspects_arena;
+	const struct failure_index failures = causes_index_failures(cluster, arena);
 	asked->evidence_query_count = 0;
 	for (size_t i = 0;
 	     i < problems->count && asked->evidence_query_count < CAUSES_EXAMINED_MOST; i++) {
 		struct evidence_query found;
-		if (causes_find_evidence_query(cluster, &problems->items[i], arena, &found))
+		if (causes_find_evidence_query(cluster, failures, &problems->items[i], arena,
+					       &found))
 			asked->evidence_queries[asked->evidence_query_count++] =
 				(struct evidence_query){ .node = arena_strdup(arena, found.node),
 							 .question = found.question,

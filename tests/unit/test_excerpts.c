@@ -54,8 +54,9 @@ static const char *answer(const char *question, const char *lines)
 static struct evidence_query evidence_query_of(const struct judged *judged)
 {
 	struct evidence_query query;
-	assert_true(causes_find_evidence_query(judged->cluster, failed(judged), remedies_arena(),
-					       &query));
+	assert_true(causes_find_evidence_query(
+		judged->cluster, causes_index_failures(judged->cluster, remedies_arena()),
+		failed(judged), remedies_arena(), &query));
 	return query;
 }
 

@@ -737,7 +737,8 @@ static void the_node_of_a_probed_vip_is_examined(void **state)
 	const struct problem *p =
 		assert_judged(&judged, PROBLEM_PROBE_FAILED, SEVERITY_CRITICAL, "/srv is full");
 	assert_steps(p, "free-space");
-	assert_true(causes_find_evidence_query(judged.cluster, p, arena, &query));
+	assert_true(causes_find_evidence_query(
+		judged.cluster, causes_index_failures(judged.cluster, arena), p, arena, &query));
 	assert_string_equal(query.question, "192.0.2.5:5432 ago=10");
 	judged_done(&judged);
 	arena_free(arena);

@@ -20,10 +20,17 @@ struct history;
 /* Operators read the first problems only, and each costs a search. */
 #define CAUSES_EXAMINED_MOST 32
 
+/* Pacemaker's failed actions by resource. Each list is in their order, and ends with MAP_NONE. */
+struct failure_index {
+	const size_t *first; /* per resource; NULL: no action has failed */
+	const size_t *next; /* per failed action */
+};
+
 /* Problems that the rules have found and linked to their causes, before their texts are made. */
 struct causes {
 	const struct cluster *cluster;
 	const struct history *history; /* or NULL */
+	struct failure_index failures;
 	struct problem *problems;
 	size_t count;
 	int64_t now_ms;
@@ -76,6 +83,9 @@ struct evidence_query {
 void causes_append_hints(const struct cluster *cluster, size_t resource, struct arena *arena,
 			 struct bytes *question);
 
+struct failure_index causes_index_failures(const struct cluster *cluster, struct arena *arena);
+
 /* False if no node can add to a problem. The texts are in `arena` or the cluster. */
-bool causes_find_evidence_query(const struct cluster *cluster, const struct problem *problem,
-				struct arena *arena, struct evidence_query *out);
+bool causes_find_evidence_query(const struct cluster *cluster, struct failure_index failures,
+				const struct problem *problem, struct arena *arena,
+				struct evidence_query *out);

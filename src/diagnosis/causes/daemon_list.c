@@ -42,6 +42,7 @@
 
 struct daemon_list_search {
 	const struct cluster *cluster;
+	struct failure_index failures;
 	struct arena *arena;
 	struct daemon_list daemon_list;
 	int64_t now_ms;
@@ -432,7 +433,7 @@ static bool daemon_list_mark(struct daemon_list_search *s, const struct problem 
 		query = (struct evidence_query){ .node = daemon_list_find_node(p),
 						 .name = p->about.name };
 	else
-		causes_find_evidence_query(s->cluster, p, s->arena, &query);
+		causes_find_evidence_query(s->cluster, s->failures, p, s->arena, &query);
 	if (query.node != NULL)
 		daemon_list_add_failures(s, p, &query);
 	VEC_FOREACH (struct daemon_list_member, member, &s->daemon_list.members) {
@@ -607,6 +608,7 @@ struct daemon_list daemon_list_find(const struct cluster *cluster, const struct 
 	struct vec *members = &s.daemon_list.members;
 	if (cluster->links == NULL || network->host_count == 0)
 		return s.daemon_list;
+	s.failures = causes_index_failures(cluster, arena);
 	s.is_called = daemon_list_find_called_ports(network, arena);
 	for (size_t i = 0; i < network->host_count; i++)
 		daemon_list_add_host(&s, &network->hosts[i]);

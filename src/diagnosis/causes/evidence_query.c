@@ -13,6 +13,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/find_text.h"
+#include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/bundle.h"
@@ -28,27 +29,51 @@
 /* A probe comes every second, so an older error is not about it. */
 #define PROBED_S 10
 
+struct failure_index causes_index_failures(const struct cluster *c, struct arena *arena)
+{
+	if (c->pacemaker == NULL || c->pacemaker->failure_count == 0)
+		return (struct failure_index){ 0 };
+	/* The last list has the failures of unknown resources. */
+	size_t *first = arena_array_raw(arena, c->resource_count + 1, sizeof(*first));
+	size_t *next = arena_array_raw(arena, c->pacemaker->failure_count, sizeof(*next));
+	for (size_t i = 0; i <= c->resource_count; i++)
+		first[i] = MAP_NONE;
+	for (size_t i = c->pacemaker->failure_count; i-- > 0;) {
+		const size_t failed = cluster_resource_first(c, c->pacemaker->failures[i].resource);
+		size_t *head = &first[MIN(failed, c->resource_count)];
+		next[i] = *head;
+		*head = i;
+	}
+	return (struct failure_index){ first, next };
+}
+
+static bool evidence_query_can_explain(const struct pcmk_failure *f, const struct problem *p)
+{
+	if (f->node == NULL || f->last_change.ms <= 0 ||
+	    (p->about.node != NULL && !same_text(p->about.node, f->node)))
+		return false;
+	/* Only a failed start keeps a resource stopped, or matters after its recovery. */
+	return (p->id != PROBLEM_RESOURCE_STOPPED && p->id != PROBLEM_FAILED_ACTION_OLD) ||
+	       same_text(f->task, "start");
+}
+
 /* The latest failure within the resource of a problem, or NULL. */
 static const struct pcmk_failure *evidence_query_find_failure(const struct cluster *c,
+							      struct failure_index failures,
 							      const struct problem *p)
 {
 	const size_t first = cluster_resource_first(c, subject_resource(&p->about));
 	const struct pcmk_failure *latest = NULL;
-	if (first == CLUSTER_NONE)
+	if (first == CLUSTER_NONE || failures.first == NULL)
 		return NULL;
 	const size_t end = pcmk_subtree_end(c->pacemaker, first);
-	for (size_t i = 0; i < c->pacemaker->failure_count; i++) {
-		const struct pcmk_failure *f = &c->pacemaker->failures[i];
-		const size_t failed = cluster_resource_first(c, f->resource);
-		if (failed < first || failed >= end || f->node == NULL || f->last_change.ms <= 0 ||
-		    (p->about.node != NULL && !same_text(p->about.node, f->node)))
-			continue;
-		/* Only a failed start keeps a resource stopped, or matters after its recovery. */
-		if ((p->id == PROBLEM_RESOURCE_STOPPED || p->id == PROBLEM_FAILED_ACTION_OLD) &&
-		    !same_text(f->task, "start"))
-			continue;
-		if (latest == NULL || f->last_change.ms > latest->last_change.ms)
-			latest = f;
+	for (size_t resource = first; resource < end; resource++) {
+		for (size_t i = failures.first[resource]; i != MAP_NONE; i = failures.next[i]) {
+			const struct pcmk_failure *f = &c->pacemaker->failures[i];
+			if (evidence_query_can_explain(f, p) &&
+			    (latest == NULL || f->last_change.ms > latest->last_change.ms))
+				latest = f;
+		}
 	}
 	return latest;
 }
@@ -147,10 +172,11 @@ void causes_append_hints(const struct cluster *c, size_t resource, struct arena 
 	}
 }
 
-static bool evidence_query_for_resource(const struct cluster *c, const struct problem *p,
-					struct arena *arena, struct evidence_query *out)
+static bool evidence_query_for_resource(const struct cluster *c, struct failure_index failures,
+					const struct problem *p, struct arena *arena,
+					struct evidence_query *out)
 {
-	const struct pcmk_failure *f = evidence_query_find_failure(c, p);
+	const struct pcmk_failure *f = evidence_query_find_failure(c, failures, p);
 	if (f == NULL)
 		return false;
 	const char *id = arena_strndup(arena, f->resource, strcspn(f->resource, ": \n"));
@@ -244,8 +270,9 @@ static bool evidence_query_for_probe(const struct cluster *c, const struct probl
 	return true;
 }
 
-bool causes_find_evidence_query(const struct cluster *cluster, const struct problem *problem,
-				struct arena *arena, struct evidence_query *out)
+bool causes_find_evidence_query(const struct cluster *cluster, struct failure_index failures,
+				const struct problem *problem, struct arena *arena,
+				struct evidence_query *out)
 {
 	if (problem->severity < SEVERITY_WARNING)
 		return false;
@@ -256,7 +283,7 @@ bool causes_find_evidence_query(const struct cluster *cluster, const struct prob
 	case PROBLEM_RESOURCE_FAILED:
 	case PROBLEM_RESOURCE_LOOPING:
 	case PROBLEM_RESOURCE_STOPPED:
-		return evidence_query_for_resource(cluster, problem, arena, out);
+		return evidence_query_for_resource(cluster, failures, problem, arena, out);
 	case PROBLEM_PROBE_FAILED: return evidence_query_for_probe(cluster, problem, arena, out);
 	case PROBLEM_UNIT_DOWN:
 	case PROBLEM_VIP_SHARED:

@@ -67,7 +67,8 @@ static void excerpts_set_time(const struct causes *causes, const struct problem 
 {
 	const int64_t onset_ms = relevance_onset_ms(causes->cluster, p, causes->now_ms);
 	struct evidence_query failure;
-	if (causes_find_evidence_query(causes->cluster, p, causes->scratch, &failure) &&
+	if (causes_find_evidence_query(causes->cluster, causes->failures, p, causes->scratch,
+				       &failure) &&
 	    failure.until_ms != 0 && same_text(failure.node, excerpt->node)) {
 		excerpt->from_ms = failure.from_ms;
 		excerpt->until_ms = failure.until_ms;

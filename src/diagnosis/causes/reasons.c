@@ -119,7 +119,8 @@ static bool reasons_triage_evidence_query(const struct causes *causes, const str
 					  struct reason *out)
 {
 	struct evidence_query query;
-	if (!causes_find_evidence_query(causes->cluster, p, causes->arena, &query))
+	if (!causes_find_evidence_query(causes->cluster, causes->failures, p, causes->arena,
+					&query))
 		return false;
 	const struct node_service *unit = service_reported(causes->cluster, query.node, query.key);
 	*out = (struct reason){ .node = query.node };

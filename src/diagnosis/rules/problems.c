@@ -344,6 +344,7 @@ static struct causes problems_get_causes(const struct rule_context *ctx)
 	return (struct causes){
 		.cluster = ctx->cluster,
 		.history = ctx->acks,
+		.failures = causes_index_failures(ctx->cluster, ctx->scratch),
 		.problems = ctx->items,
 		.count = ctx->count,
 		.now_ms = ctx->now_ms,
