@@ -578,6 +578,24 @@ static void services_tally_server(struct remedy_finder *f, uint32_t index, struc
 		s->working.items[s->working.count++].proxy = proxy;
 }
 
+static struct service_tally services_tally(struct remedy_finder *f, uint32_t backend)
+{
+	struct service_tally tally = { .total = 0 };
+	const struct hop *own =
+		f->problem->hop == PATH_NONE ? NULL : path_hop(f->path, f->problem->hop);
+	/* Each of a backend's thousands of servers can have a problem, so they must not search it. */
+	if (own != NULL && own->kind == HOP_SERVER && own->at != PATH_NONE &&
+	    f->cluster->proxies[own->at].service == path_hop(f->path, backend)->at + 1) {
+		services_tally_server(f, f->problem->hop, &tally);
+		return tally;
+	}
+	PATH_FOREACH_LINK (link, f->path, backend) {
+		if (path_hop(f->path, link->to)->kind == HOP_SERVER)
+			services_tally_server(f, link->to, &tally);
+	}
+	return tally;
+}
+
 /* Puts all servers of a backend back, if an operator has taken them all out. */
 static bool services_put_all_back(struct remedy_finder *f, const struct service_tally *s)
 {
@@ -829,11 +847,7 @@ void remedy_for_service(struct remedy_finder *f)
 	const uint32_t resource = path_needed(f->path, backend, HOP_RESOURCE);
 	if (resource != PATH_NONE && path_hop(f->path, resource)->state == HOP_DOWN)
 		return;
-	struct service_tally tally = { .total = 0 };
-	PATH_FOREACH_LINK (link, f->path, backend) {
-		if (path_hop(f->path, link->to)->kind == HOP_SERVER)
-			services_tally_server(f, link->to, &tally);
-	}
+	struct service_tally tally = services_tally(f, backend);
 	if (services_put_all_back(f, &tally))
 		return;
 	const uint32_t at = path_hop(f->path, backend)->at;
