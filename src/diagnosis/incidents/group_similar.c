@@ -5,10 +5,15 @@
 
 #include "diagnosis/incidents/group_similar.h"
 
+#include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/map.h"
+#include "base/mem.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/problem.h"
 #include "model/reason.h"
@@ -17,18 +22,22 @@
 #define GROUP_LEAST              3
 #define GROUP_LEAST_OF_ONE_CAUSE 2
 
-/* A problem is compared with this many groups, the latest ones. If there are more, few problems are alike. */
+/* Similar problems have the same location or the same name. */
+enum similar_key { KEY_LOCATION, KEY_NAME, KEY_COUNT };
+
+/* A problem is compared with this many groups of each key, the latest ones. If there are more, few problems are alike. */
 #define GROUPS_TRIED 8
 
 struct similar_group {
-	size_t first;
 	size_t last;
 	enum likeness likeness; /* of its members; UNLIKE: it has one */
+	size_t earlier[KEY_COUNT]; /* the group before it with the same key, or MAP_NONE */
 };
 
+/* A group is known by its first problem. */
 struct met {
-	struct similar_group groups[GROUPS_TRIED];
-	size_t count;
+	struct similar_group *groups;
+	struct map latest[KEY_COUNT];
 };
 
 static enum likeness group_similar_compare(const struct problem *a, const struct problem *b)
@@ -38,25 +47,50 @@ static enum likeness group_similar_compare(const struct problem *a, const struct
 	return same ? sentence_compare(&a->statement, &b->statement) : UNLIKE;
 }
 
+/* The earliest group that a problem fits, among the one at `at` and those before it. */
+static size_t group_similar_search(const struct problem *items, const struct met *met, size_t cause,
+				   enum similar_key key, size_t at)
+{
+	size_t first = cause;
+	for (size_t tried = 0; at != MAP_NONE && tried < GROUPS_TRIED; tried++) {
+		const struct similar_group *group = &met->groups[at];
+		const enum likeness likeness = group_similar_compare(&items[at], &items[cause]);
+		if (likeness != UNLIKE &&
+		    (group->likeness == UNLIKE || group->likeness == likeness))
+			first = at;
+		at = group->earlier[key];
+	}
+	return first;
+}
+
 /* Adds a problem to the group of similar ones, or begins a group. */
 static void group_similar_join(const struct problem *items, struct problem_group *groups,
 			       struct met *met, size_t cause)
 {
-	size_t tried = met->count < GROUPS_TRIED ? met->count : GROUPS_TRIED;
-	for (size_t i = 0; i < tried; i++) {
-		struct similar_group *group = &met->groups[i];
-		enum likeness likeness = group_similar_compare(&items[group->first], &items[cause]);
-		if (likeness == UNLIKE ||
-		    (group->likeness != UNLIKE && group->likeness != likeness))
-			continue;
-		group->likeness = likeness;
-		groups[cause].first = group->first;
-		groups[group->last].next = cause;
-		groups[group->first].size++;
-		group->last = cause;
+	const struct statement *statement = &items[cause].statement;
+	const char *const keys[KEY_COUNT] = {
+		[KEY_LOCATION] = text_or(statement->from, text_or(statement->location, "")),
+		[KEY_NAME] = text_or(statement->name, ""),
+	};
+	struct similar_group own = { .last = cause };
+	size_t first = cause;
+	for (enum similar_key key = 0; key < KEY_COUNT; key++) {
+		own.earlier[key] = map_get(&met->latest[key], keys[key]);
+		const size_t found = group_similar_search(items, met, cause, key, own.earlier[key]);
+		first = MIN(first, found);
+	}
+	if (first == cause) {
+		met->groups[cause] = own;
+		map_set(&met->latest[KEY_LOCATION], keys[KEY_LOCATION], cause);
+		map_set(&met->latest[KEY_NAME], keys[KEY_NAME], cause);
 		return;
 	}
-	met->groups[met->count++ % GROUPS_TRIED] = (struct similar_group){ cause, cause, UNLIKE };
+	struct similar_group *group = &met->groups[first];
+	group->likeness = group_similar_compare(&items[first], &items[cause]);
+	groups[cause].first = first;
+	groups[group->last].next = cause;
+	groups[first].size++;
+	group->last = cause;
 }
 
 /* Reasons differ in times, addresses and process IDs, and some hosts have not reported yet. The
@@ -110,12 +144,16 @@ void group_similar_find(struct problems *problems, struct arena *arena)
 {
 	const struct problem *items = problems->items;
 	struct problem_group *groups = arena_array(arena, problems->count, sizeof(*groups));
-	struct met met = { .count = 0 };
+	struct met met = { .groups =
+				   xreallocarray(NULL, problems->count + 1, sizeof(*met.groups)) };
 	for (size_t i = 0; i < problems->count; i++) {
 		groups[i] = (struct problem_group){ i, PROBLEM_NO_CAUSE, 1, NULL, NULL };
 		if (items[i].cause == PROBLEM_NO_CAUSE)
 			group_similar_join(items, groups, &met, i);
 	}
+	free(met.groups);
+	map_done(&met.latest[KEY_LOCATION]);
+	map_done(&met.latest[KEY_NAME]);
 	memset(problems->lines, 0, sizeof(problems->lines));
 	for (size_t i = 0; i < problems->count; i++) {
 		size_t first = groups[i].first;
