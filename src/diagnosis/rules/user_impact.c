@@ -21,13 +21,14 @@
 #include "model/snapshot.h"
 #include "model/visibility.h"
 
+/* A sentence has room for this many names. */
 #define NAMED_MAX 8
 
 /* The services and resources that are affected. */
 struct loss_list {
 	struct impact_list names;
 	enum problem_code first; /* of the problem that is listed first */
-	bool has_more; /* than NAMED_MAX */
+	struct map known; /* the same as a set */
 	bool are_named; /* the first problem explains all of them */
 };
 
@@ -35,12 +36,9 @@ struct loss_list {
 static void user_impact_add_loss(const struct rule_context *ctx, struct loss_list *losses,
 				 const char *name, size_t problem)
 {
-	if (text_is_among(losses->names.items, losses->names.count, name))
+	if (!map_add(&losses->known, name, 0))
 		return;
-	if (losses->names.count == NAMED_MAX)
-		losses->has_more = true;
-	else
-		path_impact_add_name(ctx->arena, &losses->names, name);
+	path_impact_add_name(ctx->arena, &losses->names, name);
 	losses->are_named =
 		losses->are_named && rules_has_code(ctx, rules_root(ctx, problem), losses->first);
 }
@@ -88,8 +86,6 @@ static void user_impact_add_down_hops(const struct rule_context *ctx, struct los
 	VEC_FOREACH (const uint32_t, resource, &path->down_resources) {
 		const struct pcmk_resource *r =
 			ctx->cluster->resources[path_hop(path, *resource)->at].pcmk;
-		if (losses->has_more)
-			return;
 		if (!pacemaker_is_fence_device(r) && r->orphaned != TRI_TRUE &&
 		    !resource_facts_is_connection(ctx, r->id))
 			user_impact_add_loss(ctx, losses, resource_facts_id(r),
@@ -97,8 +93,6 @@ static void user_impact_add_down_hops(const struct rule_context *ctx, struct los
 	}
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const struct hop *hop = path_hop(path, *service);
-		if (losses->has_more)
-			return;
 		/* A service without HAProxy goes by its resources, and errors count as lost requests. */
 		if (hop->state == HOP_DOWN && hop->at != PATH_NONE &&
 		    path_hop(path, hop->root)->fault != FAULT_ERRORS)
@@ -112,7 +106,7 @@ static struct loss_list user_impact_find_losses(const struct rule_context *ctx,
 						const struct problem *worst)
 {
 	struct loss_list losses = { .first = worst->id, .are_named = true };
-	for (size_t i = 0; i < ctx->count && !losses.has_more; i++) {
+	for (size_t i = 0; i < ctx->count; i++) {
 		const struct problem *p = &ctx->items[i];
 		if (p->kind != PROBLEM_LOSS || p->severity < SEVERITY_WARNING || p->over)
 			continue;
@@ -124,6 +118,7 @@ static struct loss_list user_impact_find_losses(const struct rule_context *ctx,
 				i);
 	}
 	user_impact_add_down_hops(ctx, &losses);
+	map_give(&losses.known, ctx->scratch);
 	return losses;
 }
 
@@ -341,7 +336,7 @@ static struct names user_impact_find_failing(struct rule_context *ctx,
 	struct impact_list failing = { 0 };
 	VEC_FOREACH (const uint32_t, hop, &ctx->path->losing) {
 		const char *name = path_hop(ctx->path, *hop)->name;
-		if (!text_is_among(losses->names.items, losses->names.count, name))
+		if (map_get(&losses->known, name) == MAP_NONE)
 			path_impact_add_name(ctx->arena, &failing, name);
 	}
 	return path_impact_names(&failing);
@@ -396,10 +391,9 @@ static struct impact user_impact_of_losses(struct rule_context *ctx, const struc
 {
 	struct impact impact = { .kind = IMPACT_AT_LEAST,
 				 .hit = path_impact_names(&losses->names),
-				 .hits_more = losses->has_more,
 				 .others = *failing };
-	if (user_impact_do_clients_suffer(ctx) || !losses->are_named || impact.hits_more ||
-	    user_impact_is_unwatched(ctx) ||
+	if (user_impact_do_clients_suffer(ctx) || !losses->are_named ||
+	    impact.hit.count > NAMED_MAX || user_impact_is_unwatched(ctx) ||
 	    path_impact_of_unchecked(ctx->path, ctx->arena).kind != IMPACT_UNKNOWN)
 		return impact;
 	if (worst->id == PROBLEM_BACKEND_DOWN && unchecked_count_haproxies(ctx->cluster) > 0)
