@@ -93,6 +93,38 @@ def statistics(count):
     return "\n".join(rows) + "\n\n"
 
 
+def outage_statistics(backends, servers, down):
+    """HAProxy, where the first `down` servers of each backend have just gone down. Each server has a host of its own."""
+    rows = ["# pxname,svname,scur,stot,status,weight,act,bck,lastchg,pid,iid,sid,type,check_status,addr,mode,"]
+    for backend in range(backends):
+        for server in range(servers):
+            status, check, age = ("DOWN", "L4CON", 1) if server < down else ("UP", "L4OK", 9000)
+            host = backend * servers + server
+            rows.append(f"app{backend:05},s{server},0,100,{status},1,1,0,{age},1,{backend + 2},{server + 1},2,{check},"
+                        f"10.1.{host // 250}.{host % 250 + 1}:80,http,")
+        up = servers - down
+        rows.append(f"app{backend:05},BACKEND,0,300,{'UP' if up else 'DOWN'},{up},{up},0,{9000 if up else 1},1,{backend + 2},0,1,,,http,")
+    return "\n".join(rows) + "\n\n"
+
+
+def outage_status(count, state, node_count):
+    """What crm_mon prints if all resources are "started", have "failed", or are "stopped" for no known reason."""
+    now = time.asctime(time.gmtime())
+    nodes = "".join(f'<node name="node{id}" id="{id}" type="member" online="true" expected_up="true"/>' for id in range(1, node_count + 1))
+    resources, failures = [], []
+    for i in range(count):
+        node = f"node{1 + i % node_count}"
+        place = 'role="Stopped" active="false">' if state == "stopped" else f'role="Started" active="true" nodes_running_on="1"><node name="{node}"/>'
+        resources.append(f'<resource id="vm{i:05}" resource_agent="ocf:heartbeat:VirtualDomain" managed="true" '
+                         f'failed="{str(state == "failed").lower()}" {place}</resource>')
+        if state == "failed":
+            failures.append(f'<failure op_key="vm{i:05}_monitor_10000" node="{node}" exitstatus="error" exitreason="cannot read the disk" exitcode="1" '
+                            f'call="{i + 1}" status="complete" last-rc-change="{now}" queued="0" exec="20" interval="10000" task="monitor"/>')
+    return ('<pacemaker-result api-version="2.25" request="crm_mon"><summary><current_dc present="true" name="node1" id="1" with_quorum="true"/>'
+            f'<last_update time="{now}"/><cluster_options stonith-enabled="true"/></summary><nodes>{nodes}</nodes>'
+            f'<resources>{"".join(resources)}</resources><failures>{"".join(failures)}</failures><status code="0" message="OK"/></pacemaker-result>')
+
+
 def lost_node_log(count):
     """node1 runs all resources, and is lost and fenced. They restart on node2, a thousand in a second, and some fail there."""
     def operation(ms, i, node, task="start", result="ok"):
