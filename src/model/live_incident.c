@@ -191,6 +191,7 @@ void live_incident_detach(struct live_incident *incident, struct arena *arena)
 	incident->failing = live_incident_copy_names(incident->failing, arena);
 	/* These are derived after each update, and only for an open incident. */
 	incident->services = (struct names){ 0 };
+	memset(incident->by_health, 0, sizeof(incident->by_health));
 	incident->is_recovering = false;
 	incident->members = live_incident_copy_names(incident->members, arena);
 	incident->costs = arena_copy(arena, incident->costs, incident->cost_count,

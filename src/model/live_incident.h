@@ -167,7 +167,11 @@ struct live_incident {
 
 	/* For screens, and not recorded (incidents/live_states.h). */
 	struct names services; /* of both lists, without a group or VIP whose backend is there */
+	/* The same by `health` and `is_inferred` of their states, so that no frame sorts them. */
+	struct names by_health[HEALTH_COUNT][2];
 	enum service_health health; /* the worst of theirs */
+	enum service_health best_health;
+	bool has_inferred; /* one is only probably down */
 	bool is_recovering; /* clients are served again, and no critical problem is left */
 
 	struct service_cost *costs; /* of each service that was among those */

@@ -61,7 +61,7 @@ static const char *front_count_failing(const struct item *item, struct arena *ar
 	return incident->services.count < 2
 		       ? NULL
 		       : arena_printf(arena, "%zu services %s", incident->services.count,
-				      headline_health(item->problems->incidents, incident));
+				      headline_health(incident));
 }
 
 /* The headline's own count if it fits, so that the wall and the console have the same figure. */

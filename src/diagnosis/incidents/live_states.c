@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/vec.h"
 #include "diagnosis/incidents/levels.h"
+#include "diagnosis/incidents/update.h"
 #include "diagnosis/path/graph.h"
 #include "diagnosis/wording/headline.h"
 
@@ -118,6 +119,22 @@ static void live_states_merge(struct live_state *into, const struct live_state *
 	into->is_cause |= from->is_cause;
 }
 
+static void live_states_sort_services(struct live_incidents *all, struct live_incident *incident)
+{
+	const struct problems owner = { .incidents = all };
+	struct incident_services lists[HEALTH_COUNT][2] = { 0 };
+	for (size_t i = 0; i < incident->services.count; i++) {
+		const char *name = incident->services.items[i];
+		const struct live_state *state = live_incidents_state(&owner, ENTITY_BACKEND, name);
+		struct incident_services *list = &lists[state->health][state->is_inferred];
+		list->items =
+			arena_grow(all->arena, list->items, list->count, &list->cap, sizeof(name));
+		list->items[list->count++] = name;
+		incident->by_health[state->health][state->is_inferred] =
+			(struct names){ list->items, list->count };
+	}
+}
+
 void live_states_update(struct live_incidents *all, const struct problems *problems)
 {
 	struct map twins = levels_find_twins(problems->path);
@@ -126,7 +143,10 @@ void live_states_update(struct live_incidents *all, const struct problems *probl
 		live_states_mark_twins(problems->path, &twins, &all->items[i]);
 	for (size_t i = 0; i < all->open_count; i++) {
 		struct live_incident *incident = &all->items[i];
-		incident->health = live_incident_floor(all, incident).worst;
+		const struct live_floor floor = live_incident_floor(all, incident);
+		incident->health = floor.worst;
+		incident->best_health = floor.best;
+		incident->has_inferred = floor.is_inferred;
 		incident->is_recovering = live_states_is_recovering(problems, incident);
 		live_states_add_services(all, problems->path, &twins, incident, &found);
 		live_states_add_cause_and_costs(incident, &found);
@@ -145,5 +165,7 @@ void live_states_update(struct live_incidents *all, const struct problems *probl
 	}
 	all->states = states;
 	all->state_count = count;
+	for (size_t i = 0; i < all->open_count; i++)
+		live_states_sort_services(all, &all->items[i]);
 	vec_done(&found);
 }

@@ -187,21 +187,20 @@ struct statement headline_subject(const struct live_incident *incident)
 	return statement;
 }
 
-const char *headline_health(const struct live_incidents *all, const struct live_incident *incident)
+const char *headline_health(const struct live_incident *incident)
 {
-	const struct live_floor floor = live_incident_floor(all, incident);
+	const bool is_mixed = incident->best_health != incident->health;
 	/* A node's services fail and return one by one, and the headline must not follow each. */
 	const bool is_wide = incident->location.depth >= DEPTH_NODE;
-	if (floor.is_unseen)
+	if (!is_mixed && incident->health == HEALTH_UNKNOWN)
 		return "failing when last seen";
-	if (is_wide && floor.worst > HEALTH_RECOVERING)
+	if (is_wide && incident->health > HEALTH_RECOVERING)
 		return "failing";
 	/* The cause is still critical, or another service still fails. */
-	if (floor.best == HEALTH_RECOVERING && !incident->is_recovering)
+	if (incident->best_health == HEALTH_RECOVERING && !incident->is_recovering)
 		return "affected";
-	return floor.best == floor.worst && !floor.is_inferred
-		       ? live_incident_health_word(floor.worst)
-		       : "failing";
+	return is_mixed || incident->has_inferred ? "failing"
+						  : live_incident_health_word(incident->health);
 }
 
 const char *headline_impact(const struct live_incidents *all, const struct live_incident *incident,
@@ -213,7 +212,7 @@ const char *headline_impact(const struct live_incidents *all, const struct live_
 		return "all services are up";
 	if (count == 0)
 		return NULL;
-	const char *state = headline_health(all, incident);
+	const char *state = headline_health(incident);
 	if (all->service_count > 1)
 		return arena_printf(arena, "%zu of %zu services %s", count,
 				    MAX(count, all->service_count), state);

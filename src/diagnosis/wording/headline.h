@@ -23,7 +23,7 @@ bool headline_is_recovery(const struct live_incident *incident);
 bool headline_is_general(const struct live_incident *incident);
 
 /* The state of its services, or a word that also covers different or inferred ones. */
-const char *headline_health(const struct live_incidents *all, const struct live_incident *incident);
+const char *headline_health(const struct live_incident *incident);
 
 /* Who is affected: "11 of 13 services down"; or NULL. */
 const char *headline_impact(const struct live_incidents *all, const struct live_incident *incident,

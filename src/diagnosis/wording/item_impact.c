@@ -63,17 +63,9 @@ static void item_impact_append(struct bytes *out, const struct item *item,
 			       enum service_health health, bool is_inferred, const char *word,
 			       struct arena *arena)
 {
-	const struct names *all = &item->incident->services;
-	const char **items = arena_array(arena, all->count, sizeof(*items));
-	struct names services = { items, 0 };
-	for (size_t i = 0; i < all->count; i++) {
-		const struct live_state *state =
-			live_incidents_state(item->problems, ENTITY_BACKEND, all->items[i]);
-		if (state->health == health && state->is_inferred == is_inferred)
-			items[services.count++] = all->items[i];
-	}
-	const bool is_stated = all->count == 1 &&
-			       same_text(items[0], item->cause->statement.name) &&
+	const struct names services = item->incident->by_health[health][is_inferred];
+	const bool is_stated = item->incident->services.count == 1 && services.count == 1 &&
+			       same_text(services.items[0], item->cause->statement.name) &&
 			       (item->cause->statement.is_down || item->cause->of_clients);
 	if (services.count == 0 || is_stated)
 		return;
@@ -129,7 +121,7 @@ static bool item_impact_needs_states(const struct item *item, const struct impac
 	if (incident == NULL || incident->health == HEALTH_OK)
 		return false;
 	/* The impact also names a group beside its backend. */
-	return live_incident_floor(item->problems->incidents, incident).best == HEALTH_RECOVERING ||
+	return incident->best_health == HEALTH_RECOVERING ||
 	       incident->services.count < live_incident_count_hit(incident) ||
 	       (impact->kind == IMPACT_LISTED && impact->certainty == IMPACT_CERTAIN);
 }
@@ -232,22 +224,32 @@ static void item_impact_add_labels(struct map *set, const struct item *item,
 	}
 }
 
-struct statement item_impact_statement(const struct item *item, struct arena *arena)
+/* Only what the impact's line names may leave the statement. */
+static struct names item_impact_find_unnamed(const struct item *item, const struct impact *impact,
+					     const struct names *missed, bool has_states,
+					     struct arena *arena)
 {
-	const struct impact *impact = item_impact(item);
-	struct statement statement = item_statement(item);
 	struct map named = { 0 };
-	if (impact == NULL)
-		return statement;
-	/* Only what the impact's line names may leave the statement. */
-	const bool has_states = item_impact_has_states(item, impact);
 	item_impact_add_names(&named, has_states ? &item->incident->down : &impact->hit);
 	item_impact_add_names(&named, has_states ? &item->incident->failing : &impact->unwritable);
 	if (impact->kind == IMPACT_VIP_DOWN && !has_states)
 		item_impact_add_vips(&named, item->problems);
-	item_impact_add_labels(&named, item, &statement.missed);
-	statement.missed = item_impact_subtract(&statement.missed, &named, arena);
+	item_impact_add_labels(&named, item, missed);
+	const struct names rest = item_impact_subtract(missed, &named, arena);
 	map_done(&named);
+	return rest;
+}
+
+struct statement item_impact_statement(const struct item *item, struct arena *arena)
+{
+	const struct impact *impact = item_impact(item);
+	struct statement statement = item_statement(item);
+	if (impact == NULL)
+		return statement;
+	const bool has_states = item_impact_has_states(item, impact);
+	if (statement.missed.count > 0)
+		statement.missed = item_impact_find_unnamed(item, impact, &statement.missed,
+							    has_states, arena);
 	/* It lists the dependents, too. */
 	if ((impact->kind == IMPACT_DEPENDENTS || impact->kind == IMPACT_LISTED) &&
 	    item_impact_has_dependents(item))
