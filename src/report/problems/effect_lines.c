@@ -51,20 +51,15 @@ static size_t effect_lines_add(struct effect_group groups[EFFECT_LINES_MAX], siz
 	return i == count ? count + 1 : count;
 }
 
-static struct effect_line effect_lines_make_one(const struct effect_group *group,
-						struct arena *arena)
+static void effect_lines_describe(struct effect_line *line, const struct effect_group *group,
+				  struct arena *arena)
 {
 	const struct statement statement =
 		group->count == 1
 			? group->first->statement
 			: sentence_merge(group->statements, group->count, group->likeness, arena);
-	return (struct effect_line){
-		.first = group->first,
-		.count = group->count,
-		.felt = group->first->kind <= PROBLEM_LESS,
-		.words = sentence_whole(&statement, arena),
-		.brief = sentence_head(&statement, arena),
-	};
+	line->words = sentence_whole(&statement, arena);
+	line->brief = sentence_head(&statement, arena);
 }
 
 static bool effect_lines_is_lost(const struct problem *effect)
@@ -146,8 +141,8 @@ static bool effect_lines_is_duplicate(const struct effect_group *a, const struct
 	return a->count == b->count;
 }
 
-/* Returns the number of lines. */
-static size_t effect_lines_make_all(struct effect_group *groups, size_t count, struct arena *arena,
+/* Returns the number of lines, and leaves the group of each at its index. */
+static size_t effect_lines_make_all(struct effect_group *groups, size_t count,
 				    struct effect_line out[EFFECT_LINES_MAX])
 {
 	size_t lines = 0;
@@ -160,15 +155,19 @@ static size_t effect_lines_make_all(struct effect_group *groups, size_t count, s
 			continue;
 		}
 		groups[lines] = groups[i];
-		out[lines++] = effect_lines_make_one(&groups[i], arena);
+		out[lines++] =
+			(struct effect_line){ .first = groups[i].first,
+					      .count = groups[i].count,
+					      .felt = groups[i].first->kind <= PROBLEM_LESS };
 	}
 	return lines;
 }
 
-size_t effect_lines_list(const struct item *item, struct arena *arena,
-			 struct effect_line out[EFFECT_LINES_MAX])
+/* The lines without their words, which cost the most. */
+static size_t effect_lines_find(const struct item *item, struct arena *arena,
+				struct effect_group groups[EFFECT_LINES_MAX],
+				struct effect_line out[EFFECT_LINES_MAX])
 {
-	struct effect_group groups[EFFECT_LINES_MAX];
 	/* If there are too many kinds, those that people notice come first. */
 	size_t count = effect_lines_add_all(groups, 0, item, true, arena);
 	count = effect_lines_add_all(groups, count, item, false, arena);
@@ -179,7 +178,17 @@ size_t effect_lines_list(const struct item *item, struct arena *arena,
 			groups[at] = groups[at - 1];
 		groups[at] = group;
 	}
-	return effect_lines_make_all(groups, count, arena, out);
+	return effect_lines_make_all(groups, count, out);
+}
+
+size_t effect_lines_list(const struct item *item, struct arena *arena,
+			 struct effect_line out[EFFECT_LINES_MAX])
+{
+	struct effect_group groups[EFFECT_LINES_MAX];
+	const size_t count = effect_lines_find(item, arena, groups, out);
+	for (size_t i = 0; i < count; i++)
+		effect_lines_describe(&out[i], &groups[i], arena);
+	return count;
 }
 
 size_t effect_lines_count(const struct item *item)
@@ -194,8 +203,9 @@ size_t effect_lines_count(const struct item *item)
 	if (left == 0 || !effect_lines_can_include(problem))
 		return left;
 	struct effect_line effects[EFFECT_LINES_MAX];
+	struct effect_group groups[EFFECT_LINES_MAX];
 	struct arena *arena = arena_new();
-	size_t count = effect_lines_list(item, arena, effects);
+	size_t count = effect_lines_find(item, arena, groups, effects);
 	for (size_t i = 0; i < count; i++)
 		left -= effect_lines_repeats(&effects[i], problem) ? effects[i].count : 0;
 	arena_free(arena);
