@@ -34,6 +34,8 @@ void overview_problems_done(struct overview_problems *state)
 	page_done(&state->page);
 	free(state->rows);
 	free(state->lines);
+	live_incidents_unref(state->counted);
+	free(state->effects);
 	*state = (struct overview_problems){ 0 };
 }
 
@@ -89,10 +91,36 @@ static bool overview_problems_is_covered(const struct item *notice)
 	return service->severity > SEVERITY_INFO && !notice->cause->by_person;
 }
 
+static void overview_problems_count_effects(struct overview_problems *state,
+					    const struct problems *problems)
+{
+	if (problems == NULL || problems->incidents == state->counted)
+		return;
+	const struct live_incidents *all = live_incident_list(problems);
+	live_incidents_unref(state->counted);
+	state->counted = live_incidents_ref(problems->incidents);
+	state->effects =
+		xreallocarray(state->effects, all->open_count + 1, sizeof(*state->effects));
+	for (size_t i = 0; i < all->open_count; i++) {
+		const struct item item = item_of_incident(problems, &all->items[i]);
+		state->effects[i] = effect_lines_count(&item);
+	}
+}
+
+/* The number of effects that a folded row stands for. */
+static size_t overview_problems_effects(const struct overview_problems *state,
+					const struct overview_row *row)
+{
+	return row->item.incident == NULL || row->is_over
+		       ? effect_lines_count(&row->item)
+		       : state->effects[row->item.incident - state->counted->items];
+}
+
 static void find_causes(struct overview_problems *state, const struct world_cluster *wc)
 {
 	const struct live_incident *last = item_last_incident(wc->problems);
 	struct item item = item_first(wc->problems);
+	overview_problems_count_effects(state, wc->problems);
 	state->count = 0;
 	for (; item.incident != NULL; item = item_next(&item))
 		overview_problems_push_item(state, &item);
@@ -132,12 +160,12 @@ static enum role headline_role(const struct overview_problems *state, const stru
 }
 
 /* How many problems are below an item. Unfolded, that includes those that only repeat it. */
-static size_t count_effects(const struct overview_row *row)
+static size_t count_effects(const struct overview_problems *state, const struct overview_row *row)
 {
 	struct item whole = row->item;
 	size_t count = 0;
 	if (!row->is_unfolded)
-		return effect_lines_count(&whole);
+		return overview_problems_effects(state, row);
 	whole.is_alone = false;
 	ITEM_FOREACH_ROOT (root, &whole)
 		count += problem_effects_end(whole.problems, root) -
@@ -173,7 +201,8 @@ static void overview_problems_add_row(struct overview_problems *state, size_t at
 		overview_card_add(&state->page, &card, lines);
 	else
 		overview_card_add_line(&state->page, &card, OVERVIEW_CARD_INDENT,
-				       row->is_unfolded ? 0 : effect_lines_count(item));
+				       row->is_unfolded ? 0
+							: overview_problems_effects(state, row));
 	const size_t end = item->is_alone ? problem_effects_end(item->problems, item->lead) : 0;
 	for (size_t i = item->lead + 1; i < end; i++) {
 		card.item = item_of_problem(item->problems, i);
@@ -246,7 +275,7 @@ static const char *overview_problems_hint(const struct overview_problems *state,
 	const struct overview_row *row =
 		state->count == 0 ? NULL : &state->rows[state->list.cursor];
 	if (row == NULL || row->is_unfolded || row->is_over ||
-	    (!item_is_group(&row->item) && effect_lines_count(&row->item) == 0))
+	    (!item_is_group(&row->item) && overview_problems_effects(state, row) == 0))
 		return "";
 	return arena_printf(arena, " (%s lists each)", binding_key_label(BINDING_UNFOLD, key));
 }
@@ -266,7 +295,7 @@ static void draw_heading(const struct overview_problems *state, const struct wor
 		    (has_incident && row->item.severity <= SEVERITY_INFO))
 			continue;
 		count++;
-		effects += count_effects(row);
+		effects += count_effects(state, row);
 	}
 	if (wc->problems == NULL)
 		snprintf(title, sizeof(title), "Problems: not checked yet");

@@ -25,6 +25,8 @@ struct overview_problems {
 	size_t capacity;
 	size_t *lines; /* the line of the page on which each begins, and the page's end */
 	struct rect seen; /* where they were drawn last */
+	struct live_incidents *counted; /* a reference, or NULL */
+	size_t *effects; /* for each of those that are open; a large outage has too many to count in each frame */
 };
 
 void overview_problems_done(struct overview_problems *state);
