@@ -220,7 +220,7 @@ static void details_hops_add_single(struct details *d, uint32_t service, uint32_
 			details_hops_join(name, service_status_of(d->wc, *user).word, d->arena));
 		details_link(d, SUBJECT_PATH, name);
 	}
-	details_problems_of(d, related_problems_of_path(d->wc, service, d->arena));
+	DETAILS_PROBLEMS_OF(d, related_problems_of_path(d->wc, service, d->arena));
 }
 
 /* NULL for a service without HAProxy. */
@@ -259,7 +259,7 @@ void details_hops(struct details *d, const struct subject *subject)
 		      service_status_of(d->wc, service).word);
 	details_answer_service(d, hop->name);
 	details_hops_add_path(&walk, service);
-	details_problems_of(d, related_problems_of_path(d->wc, service, d->arena));
+	DETAILS_PROBLEMS_OF(d, related_problems_of_path(d->wc, service, d->arena));
 	details_clients(d, details_hops_find_backend(d->cluster, hop->name), NULL);
 	details_hops_add_other_routes(&walk, service);
 	details_hops_add_outages(d, hop->name);

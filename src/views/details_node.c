@@ -513,7 +513,7 @@ void details_node(struct details *d, const struct cluster_node *node)
 	short_names_resume(names);
 	if (details_answer_begin(d))
 		details_answer_dry_run(d, "safe to reboot?", DRY_RUN_STOP, node->name, NULL);
-	details_problems_of(d, related_problems_of_node(d->wc, node, d->arena));
+	DETAILS_PROBLEMS_OF(d, related_problems_of_node(d->wc, node, d->arena));
 	add_applications(d, node->name);
 	details_node_add_stores(d, node->name);
 	if (is_plain_host)

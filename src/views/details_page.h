@@ -133,6 +133,9 @@ void details_observations(struct details *d, struct observations all);
 void details_problems(struct details *d, const char *name);
 void details_problems_of(struct details *d, const enum problem_relation *relations);
 
+/* The same, unless they are told elsewhere. Then `relations`, a search of all problems, is not evaluated. */
+#define DETAILS_PROBLEMS_OF(d, relations) ((d)->told ? (void)0 : details_problems_of(d, relations))
+
 void details_events(struct details *d, const char *name);
 void details_logs(struct details *d, const char *name);
 /* What a node is for an application: "SAP HANA QAS  secondary of SUED, SOK". */

@@ -294,7 +294,7 @@ void details_resource(struct details *d, size_t index)
 	details_placement_answers(d, index);
 	if (name != NULL && !d->brief)
 		details_resource_add_lock(d, name);
-	details_problems_of(d, related_problems_of_resource(d->wc, index, d->arena));
+	DETAILS_PROBLEMS_OF(d, related_problems_of_resource(d->wc, index, d->arena));
 	add_application(d, index);
 	details_resource_add_uses(d, index);
 	details_places(d, index);
