@@ -49,6 +49,8 @@ struct overview {
 	struct overview_problems problems;
 	struct matrix_pane grid;
 	struct table_pane sources;
+	struct served_loss loss;
+	struct live_incidents *summed; /* the poll that `loss` is of */
 	bool has_chosen_grid; /* the user has gone there */
 	bool is_grid_shown; /* in the last frame */
 };
@@ -66,6 +68,7 @@ static void done(void *state)
 	overview_problems_done(&o->problems);
 	matrix_pane_done(&o->grid);
 	table_pane_done(&o->sources);
+	live_incidents_unref(o->summed);
 }
 
 /* Brings the problems and the grid up to date. */
@@ -162,12 +165,15 @@ static size_t overview_choose_facts(struct fact *facts, size_t count, size_t mos
 	return MIN(kept, most);
 }
 
-static int draw_facts(const struct world_cluster *wc, int64_t now_ms, struct surface *surface,
-		      struct rect rect, size_t most)
+static int draw_facts(struct overview *o, const struct world_cluster *wc, int64_t now_ms,
+		      struct surface *surface, struct rect rect, size_t most)
 {
 	struct fact facts[FACTS_MAX];
 	struct arena *arena = arena_new();
-	const size_t count = overview_choose_facts(facts, facts_make(wc, arena, facts), most);
+	if (overview_problems_note_poll(&o->summed, wc->problems))
+		o->loss = facts_sum_loss(wc);
+	const size_t count =
+		overview_choose_facts(facts, facts_make_with_loss(wc, o->loss, arena, facts), most);
 	for (size_t i = 0; i < count; i++) {
 		int y = rect.y + (int)i;
 		bool calm = facts[i].mark == MARK_OK || facts[i].mark == MARK_OFF;
@@ -321,7 +327,7 @@ static void draw_stacked(struct overview *o, const struct world_cluster *wc, int
 	const int facts = most(rect.height - 1 - kept, least(rect.height - 1, FACTS_FIRST));
 	if (facts >= FACTS_LEAST) {
 		const struct rect inside = parts_section(surface, rect, "Cluster");
-		take(&rect, 1 + draw_facts(wc, now_ms, surface, inside, (size_t)facts), 1);
+		take(&rect, 1 + draw_facts(o, wc, now_ms, surface, inside, (size_t)facts), 1);
 	}
 	draw_changes(wc, now_ms, surface, &rect);
 	quieten(o, wc, surface, others);
@@ -347,7 +353,7 @@ static struct rect draw_right(struct overview *o, const struct world_cluster *wc
 			      struct surface *surface, struct rect rect)
 {
 	struct rect facts = parts_section(surface, rect, "Cluster");
-	take(&rect, 1 + draw_facts(wc, now_ms, surface, facts, FACTS_MAX), 1);
+	take(&rect, 1 + draw_facts(o, wc, now_ms, surface, facts, FACTS_MAX), 1);
 	draw_changes(wc, now_ms, surface, &rect);
 	draw_sources(o, wc, now_ms, surface, &rect);
 	return rect;

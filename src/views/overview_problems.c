@@ -23,6 +23,7 @@
 struct overview_row {
 	struct item item;
 	size_t head; /* the row that it was unfolded from, or its own */
+	size_t effects; /* that it stands for while it is folded */
 	bool is_unfolded;
 	bool is_over; /* the summary of the last incident */
 };
@@ -34,8 +35,8 @@ void overview_problems_done(struct overview_problems *state)
 	page_done(&state->page);
 	free(state->rows);
 	free(state->lines);
-	live_incidents_unref(state->counted);
-	free(state->effects);
+	live_incidents_unref(state->listed);
+	vec_done(&state->items);
 	*state = (struct overview_problems){ 0 };
 }
 
@@ -65,10 +66,11 @@ static void overview_problems_push(struct overview_problems *state, struct overv
 }
 
 /* An unfolded item has a row for each root, so that each one's steps can be reached. */
-static void overview_problems_push_item(struct overview_problems *state, const struct item *item)
+static void overview_problems_push_item(struct overview_problems *state, struct overview_row row)
 {
 	char scratch[SCRATCH_SIZE];
-	struct overview_row row = { .item = *item, .head = state->count };
+	const struct item whole = row.item, *item = &whole;
+	row.head = state->count;
 	row.is_unfolded = !keyset_is_empty(&state->unfolded) &&
 			  keyset_has(&state->unfolded, overview_problems_item_key(item, scratch));
 	row.item.is_alone = row.is_unfolded && item->is_current;
@@ -91,50 +93,48 @@ static bool overview_problems_is_covered(const struct item *notice)
 	return service->severity > SEVERITY_INFO && !notice->cause->by_person;
 }
 
-static void overview_problems_count_effects(struct overview_problems *state,
-					    const struct problems *problems)
+bool overview_problems_note_poll(struct live_incidents **seen, const struct problems *problems)
 {
-	if (problems == NULL || problems->incidents == state->counted)
-		return;
-	const struct live_incidents *all = live_incident_list(problems);
-	live_incidents_unref(state->counted);
-	state->counted = live_incidents_ref(problems->incidents);
-	state->effects =
-		xreallocarray(state->effects, all->open_count + 1, sizeof(*state->effects));
-	for (size_t i = 0; i < all->open_count; i++) {
-		const struct item item = item_of_incident(problems, &all->items[i]);
-		state->effects[i] = effect_lines_count(&item);
-	}
+	struct live_incidents *current = problems == NULL ? NULL : problems->incidents;
+	const bool is_new = current == NULL || current != *seen;
+	live_incidents_ref(current);
+	live_incidents_unref(*seen);
+	*seen = current;
+	return is_new;
 }
 
-/* The number of effects that a folded row stands for. */
-static size_t overview_problems_effects(const struct overview_problems *state,
-					const struct overview_row *row)
+/* A large outage has too many problems to go through for each frame. */
+static void overview_problems_list_items(struct overview_problems *state,
+					 const struct problems *problems)
 {
-	return row->item.incident == NULL || row->is_over
-		       ? effect_lines_count(&row->item)
-		       : state->effects[row->item.incident - state->counted->items];
+	if (!overview_problems_note_poll(&state->listed, problems))
+		return;
+	vec_done(&state->items);
+	ITEM_FOREACH (item, problems)
+		VEC_ADD(&state->items, struct overview_row, .item = item,
+			.effects = effect_lines_count(&item));
 }
 
 static void find_causes(struct overview_problems *state, const struct world_cluster *wc)
 {
 	const struct live_incident *last = item_last_incident(wc->problems);
-	struct item item = item_first(wc->problems);
-	overview_problems_count_effects(state, wc->problems);
+	overview_problems_list_items(state, wc->problems);
+	const struct overview_row *items = state->items.items;
+	size_t i = 0;
 	state->count = 0;
-	for (; item.incident != NULL; item = item_next(&item))
-		overview_problems_push_item(state, &item);
+	for (; i < state->items.count && items[i].item.incident != NULL; i++)
+		overview_problems_push_item(state, items[i]);
 	LIVE_INCIDENT_FOREACH_ENDED (ended, last, wc->problems)
 		overview_problems_push(
 			state, (struct overview_row){ .item = item_of_incident(wc->problems, ended),
 						      .head = state->count,
 						      .is_over = true });
 	/* Notices give way to an outage. */
-	const bool is_critical = item_first(wc->problems).severity == SEVERITY_CRITICAL;
-	for (; item.cause != NULL; item = item_next(&item)) {
-		if (item.severity > SEVERITY_INFO ||
-		    (!is_critical && !overview_problems_is_covered(&item)))
-			overview_problems_push_item(state, &item);
+	for (; i < state->items.count; i++) {
+		const bool is_critical = items[0].item.severity == SEVERITY_CRITICAL;
+		if (items[i].item.severity > SEVERITY_INFO ||
+		    (!is_critical && !overview_problems_is_covered(&items[i].item)))
+			overview_problems_push_item(state, items[i]);
 	}
 	const struct list_rows rows = { .count = state->count, .key = cause_key, .user = state };
 	list_follow(&state->list, &rows);
@@ -160,12 +160,12 @@ static enum role headline_role(const struct overview_problems *state, const stru
 }
 
 /* How many problems are below an item. Unfolded, that includes those that only repeat it. */
-static size_t count_effects(const struct overview_problems *state, const struct overview_row *row)
+static size_t count_effects(const struct overview_row *row)
 {
 	struct item whole = row->item;
 	size_t count = 0;
 	if (!row->is_unfolded)
-		return overview_problems_effects(state, row);
+		return row->effects;
 	whole.is_alone = false;
 	ITEM_FOREACH_ROOT (root, &whole)
 		count += problem_effects_end(whole.problems, root) -
@@ -201,8 +201,7 @@ static void overview_problems_add_row(struct overview_problems *state, size_t at
 		overview_card_add(&state->page, &card, lines);
 	else
 		overview_card_add_line(&state->page, &card, OVERVIEW_CARD_INDENT,
-				       row->is_unfolded ? 0
-							: overview_problems_effects(state, row));
+				       row->is_unfolded ? 0 : row->effects);
 	const size_t end = item->is_alone ? problem_effects_end(item->problems, item->lead) : 0;
 	for (size_t i = item->lead + 1; i < end; i++) {
 		card.item = item_of_problem(item->problems, i);
@@ -275,7 +274,7 @@ static const char *overview_problems_hint(const struct overview_problems *state,
 	const struct overview_row *row =
 		state->count == 0 ? NULL : &state->rows[state->list.cursor];
 	if (row == NULL || row->is_unfolded || row->is_over ||
-	    (!item_is_group(&row->item) && overview_problems_effects(state, row) == 0))
+	    (!item_is_group(&row->item) && row->effects == 0))
 		return "";
 	return arena_printf(arena, " (%s lists each)", binding_key_label(BINDING_UNFOLD, key));
 }
@@ -295,7 +294,7 @@ static void draw_heading(const struct overview_problems *state, const struct wor
 		    (has_incident && row->item.severity <= SEVERITY_INFO))
 			continue;
 		count++;
-		effects += count_effects(state, row);
+		effects += count_effects(row);
 	}
 	if (wc->problems == NULL)
 		snprintf(title, sizeof(title), "Problems: not checked yet");

@@ -6,6 +6,7 @@
 
 #pragma once
 
+#include "base/vec.h"
 #include "ui/keyset.h"
 #include "ui/list.h"
 #include "ui/page.h"
@@ -25,9 +26,13 @@ struct overview_problems {
 	size_t capacity;
 	size_t *lines; /* the line of the page on which each begins, and the page's end */
 	struct rect seen; /* where they were drawn last */
-	struct live_incidents *counted; /* a reference, or NULL */
-	size_t *effects; /* for each of those that are open; a large outage has too many to count in each frame */
+	struct vec items; /* struct overview_row: one for each item, folded */
+	struct live_incidents *listed; /* the poll that `items` borrows from */
 };
+
+/* Whether the problems may be of another poll than at the last call. Each poll has its own incidents,
+ * so `seen` keeps a reference to them, which the caller drops in the end. It begins as NULL. */
+bool overview_problems_note_poll(struct live_incidents **seen, const struct problems *problems);
 
 void overview_problems_done(struct overview_problems *state);
 

@@ -420,41 +420,36 @@ static void name_unchecked(struct bytes *out, const struct cluster *cluster)
 			     i + 1 == count ? ")" : "");
 }
 
-/* "31 of 40 requests lost", if that is enough to be a problem; else NULL. */
-static const char *facts_lost(const struct cluster *cluster, const struct history *history,
-			      struct arena *arena, enum mark *mark)
+struct served_loss facts_sum_loss(const struct world_cluster *wc)
 {
+	const struct cluster *cluster = wc->cluster;
 	struct served_loss loss = { 0 };
 	for (size_t i = 0; i < cluster->service_count; i++) {
-		const struct served_proxy side =
-			history_served_proxy(history, cluster, cluster->services[i].backend_row);
+		const struct served_proxy side = history_served_proxy(
+			wc->history, cluster, cluster->services[i].backend_row);
 		const struct request_rates account = request_rates(&side);
 		loss.lost += account.refused + account.failed + account.cut;
 		loss.all += account.all;
 		loss.level = MAX(loss.level, account.level);
 	}
-	*mark = mark_of_severity(loss.lost > 0 ? loss.level : SEVERITY_OK);
-	return *mark < MARK_WARNING ? NULL
-				    : arena_printf(arena, "%" PRId64 "/%" PRId64 " requests lost",
-						   loss.lost, loss.all);
+	return loss;
 }
 
-/* Returns true if something is lost. */
-static bool facts_add_lost(struct facts *facts, const struct cluster *cluster,
-			   const struct history *history)
+/* Adds "31/40 requests lost" if that is enough to be a problem, and returns whether it is. */
+static bool facts_add_lost(struct facts *facts, struct served_loss loss)
 {
-	enum mark mark;
-	const char *words = facts_lost(cluster, history, facts->arena, &mark);
-	if (words == NULL)
+	const enum mark mark = mark_of_severity(loss.lost > 0 ? loss.level : SEVERITY_OK);
+	if (mark < MARK_WARNING)
 		return false;
 	size_t begin = next_part(facts, ", ");
-	bytes_append_string(&facts->text, words);
+	bytes_printf(&facts->text, "%" PRId64 "/%" PRId64 " requests lost", loss.lost, loss.all);
 	blame(facts, begin, mark);
 	return true;
 }
 
 static void add_haproxy(struct facts *facts, const struct cluster *cluster,
-			const struct history *history, const struct path *path)
+			const struct history *history, const struct path *path,
+			struct served_loss loss)
 {
 	const struct counted_tally servers = counted_tally_servers(cluster, true);
 	const struct cluster_counts *counts = &servers.counts;
@@ -476,7 +471,7 @@ static void add_haproxy(struct facts *facts, const struct cluster *cluster,
 			MARK_INFO) &&
 	    mark == MARK_OK)
 		mark = MARK_INFO;
-	mark = worse(mark, facts_add_lost(facts, cluster, history));
+	mark = worse(mark, facts_add_lost(facts, loss));
 	add_count(facts, counts->haproxy.servers_maint, "in maintenance");
 	add_count(facts, counts->haproxy.servers_drain, "draining");
 	add_count(facts, counts->haproxy.servers_nolb, "not load-balanced (NOLB)");
@@ -905,13 +900,20 @@ static void facts_mark_summaries(struct facts *facts, size_t first)
 
 size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fact out[FACTS_MAX])
 {
+	return facts_make_with_loss(wc, facts_sum_loss(wc), arena, out);
+}
+
+size_t facts_make_with_loss(const struct world_cluster *wc, struct served_loss loss,
+			    struct arena *arena, struct fact out[FACTS_MAX])
+{
 	const struct cluster *cluster = wc->cluster;
 	struct facts facts = { .items = out, .arena = arena };
 	add_nodes(&facts, cluster, wc->history);
 	add_resources(&facts, cluster);
 	facts_add_vips(&facts, cluster);
 	facts_add_daemons(&facts, cluster);
-	add_haproxy(&facts, cluster, wc->history, wc->problems == NULL ? NULL : wc->problems->path);
+	add_haproxy(&facts, cluster, wc->history, wc->problems == NULL ? NULL : wc->problems->path,
+		    loss);
 	facts_mark_summaries(&facts, 0);
 	for (size_t i = 0; i < facts.count; i++)
 		out[i].mark = words_limit_mark(wc, out[i].mark);

@@ -9,6 +9,7 @@
 #include <stddef.h>
 
 #include "base/arena.h"
+#include "diagnosis/requests/counts.h"
 #include "model/cluster.h"
 #include "report/tables/table.h"
 
@@ -37,7 +38,13 @@ struct fact {
  * texts live in the arena; parts of them are as the source wrote them. The cluster must have been read. */
 size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fact out[FACTS_MAX]);
 
-/* The same for a page of details, with the servers that holter could not match to a node. */
+/* The recent requests of all services. That is most of the cost of facts_make() on a large site, and
+ * changes only with a poll. */
+struct served_loss facts_sum_loss(const struct world_cluster *wc);
+size_t facts_make_with_loss(const struct world_cluster *wc, struct served_loss loss,
+			    struct arena *arena, struct fact out[FACTS_MAX]);
+
+/* The facts for a page of details, with the servers that holter could not match to a node. */
 size_t facts_make_all(const struct world_cluster *wc, struct arena *arena,
 		      struct fact out[FACTS_MAX]);
 
