@@ -7,9 +7,10 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/mem.h"
 #include "base/num.h"
 #include "base/same.h"
-#include "base/text.h"
+#include "history/incident/attach.h"
 #include "history/incident/incidents.h"
 #include "history/outages/incident_log.h"
 #include "history/timeline/sorted.h"
@@ -30,8 +31,10 @@ static int service_outages_compare_starts(const void *a, const void *b)
 }
 
 /* The main event of the incident that the recorder blamed for an outage: the last one to begin
- * before it, or else the first one after. TIMELINE_NO_CAUSE if there is none. */
-static size_t service_outages_find_recorded(const struct incidents *incidents, const char *service,
+ * before it, or else the first one after. TIMELINE_NO_CAUSE if there is none. `hit` has the
+ * services of each incident. */
+static size_t service_outages_find_recorded(const struct incidents *incidents,
+					    const struct map *hit, const char *service,
 					    const struct availability_outage *outage)
 {
 	const struct incident last = { .from_ms = MIN(outage->to_ms + BEFORE_MS,
@@ -44,7 +47,7 @@ static size_t service_outages_find_recorded(const struct incidents *incidents, c
 		const struct incident_log_entry *entry = incident->recorded;
 		if (entry == NULL || incident->planned != outage->planned ||
 		    incident_log_until_ms(entry) <= outage->from_ms ||
-		    !text_is_among(entry->services.items, entry->services.count, service))
+		    map_get(&hit[i], service) == MAP_NONE)
 			continue;
 		found = incident->main;
 		if (incident->from_ms <= outage->from_ms + BEFORE_MS)
@@ -97,12 +100,13 @@ static size_t service_outages_find_near(const struct incidents *incidents, const
 }
 
 /* The event that ties an outage to its incident, or TIMELINE_NO_CAUSE. */
-static size_t service_outages_find_event(const struct incidents *incidents,
+static size_t service_outages_find_event(const struct incidents *incidents, const struct map *hit,
 					 const struct availability *availability,
 					 const struct availability_entity *service,
 					 const struct availability_outage *outage)
 {
-	const size_t recorded = service_outages_find_recorded(incidents, service->name, outage);
+	const size_t recorded =
+		service_outages_find_recorded(incidents, hit, service->name, outage);
 	if (recorded != TIMELINE_NO_CAUSE)
 		return recorded;
 	/* A move that ends the outage of a hung HAProxy is not its incident. */
@@ -142,14 +146,15 @@ static void service_outages_drop_replaced(struct vec *missed,
 	missed->count = kept;
 }
 
-static void service_outages_add(struct incidents *incidents,
+static void service_outages_add(struct incidents *incidents, const struct map *hit,
 				const struct availability *availability,
 				const struct availability_entity *service)
 {
 	size_t event = TIMELINE_NO_CAUSE;
 	int64_t ended_ms = 0;
 	VEC_FOREACH (const struct availability_outage, o, &service->outages) {
-		const size_t own = service_outages_find_event(incidents, availability, service, o);
+		const size_t own =
+			service_outages_find_event(incidents, hit, availability, service, o);
 		const size_t former = event;
 		/* One that continues another needs no event of its own. */
 		if (own != TIMELINE_NO_CAUSE || o->from_ms - ended_ms > SLACK_MS)
@@ -190,11 +195,17 @@ static void service_outages_extend(struct incidents *incidents)
 
 void service_outages_assign(struct incidents *incidents, const struct availability *availability)
 {
+	struct map *hit = xcalloc(incidents->count, sizeof(*hit));
+	for (size_t i = 0; i < incidents->count; i++)
+		hit[i] = attach_index_services(incidents->items[i].recorded);
 	service_outages_drop_replaced(&incidents->missed, availability);
 	VEC_FOREACH (const struct availability_entity, entity, &availability->entities) {
 		if (entity->kind == AVAILABILITY_SERVICE)
-			service_outages_add(incidents, availability, entity);
+			service_outages_add(incidents, hit, availability, entity);
 	}
+	for (size_t i = 0; i < incidents->count; i++)
+		map_done(&hit[i]);
+	free(hit);
 	incidents_assign_outages(incidents);
 	service_outages_extend(incidents);
 }
