@@ -124,10 +124,33 @@ static int64_t status_ms(const struct cluster *cluster, int64_t now_ms)
 	return CLOCK_UNKNOWN;
 }
 
+/* The problems as a forest, to write them down with consequences behind their causes. */
+struct forest {
+	const struct problem *items;
+	size_t *first; /* child, PROBLEM_NO_CAUSE: none */
+	size_t *next; /* sibling */
+	struct problem *out;
+	size_t *places; /* of each item in `out` */
+	struct arena *arena;
+	size_t count;
+	size_t root; /* the next one to write down, or PROBLEM_NO_CAUSE */
+};
+
+/* A run, with what the rules do not need to see. */
+struct judgement {
+	struct rule_context ctx; /* must be first */
+	struct forest forest;
+};
+
+static struct forest *problems_forest(struct rule_context *ctx)
+{
+	return &((struct judgement *)ctx)->forest;
+}
+
 struct rule_context *problems_begin(const struct cluster *cluster, const struct history *history,
 				    int64_t now_ms, const struct problem_limits *limits)
 {
-	struct rule_context *ctx = xcalloc(1, sizeof(*ctx));
+	struct rule_context *ctx = xcalloc(1, sizeof(struct judgement));
 	*ctx = (struct rule_context){
 		.cluster = cluster,
 		.pacemaker = cluster->pacemaker,
@@ -209,17 +232,6 @@ static void try_rule(struct rule_context *ctx, const struct problem_rule *rule)
 	rule->find(ctx);
 }
 
-/* The problems as a forest, to write them down with consequences behind their causes. */
-struct forest {
-	const struct problem *items;
-	size_t *first; /* child, PROBLEM_NO_CAUSE: none */
-	size_t *next; /* sibling */
-	struct problem *out;
-	size_t *places; /* of each item in `out` */
-	struct arena *arena;
-	size_t count;
-};
-
 static void write_down(struct forest *forest, size_t i, size_t cause)
 {
 	size_t place = forest->count++;
@@ -236,7 +248,7 @@ static void write_down(struct forest *forest, size_t i, size_t cause)
 }
 
 /* Puts grave problems first and keeps the order of the rules among equals, at each level. */
-static struct problem *ordered(struct rule_context *ctx)
+static void problems_order(struct rule_context *ctx)
 {
 	struct forest forest = {
 		.items = ctx->items,
@@ -261,11 +273,25 @@ static struct problem *ordered(struct rule_context *ctx)
 			forest.first[parent] = i;
 		}
 	}
-	for (size_t c = forest.first[root]; c != PROBLEM_NO_CAUSE; c = forest.next[c])
-		write_down(&forest, c, PROBLEM_NO_CAUSE);
-	service_path_note_causes(ctx, forest.places);
-	ctx->count = forest.count;
-	return forest.out;
+	forest.root = forest.first[root];
+	*problems_forest(ctx) = forest;
+}
+
+static void problems_write_down(struct rule_context *ctx)
+{
+	struct forest *forest = problems_forest(ctx);
+	for (size_t i; slices_next(&ctx->slices, ctx->count, &i);) {
+		/* A root is written with all of its effects, which puts the list ahead of `i`. */
+		if (i < forest->count || forest->root == PROBLEM_NO_CAUSE)
+			continue;
+		write_down(forest, forest->root, PROBLEM_NO_CAUSE);
+		forest->root = forest->next[forest->root];
+	}
+}
+
+static void problems_note_causes(struct rule_context *ctx)
+{
+	service_path_note_causes(ctx, problems_forest(ctx)->places);
 }
 
 static enum severity verdict(const struct rule_context *ctx)
@@ -400,11 +426,24 @@ static void (*const preparations[])(struct rule_context *ctx) = {
 
 /* What comes behind them. */
 static void (*const conclusions[])(struct rule_context *ctx) = {
-	dependencies_relate,        guests_relate,           transitions_relate_moves,
-	causality_follow_relations, problems_try_last_rules, service_path_conclude,
-	sbd_explain_slots,          booth_explain_tickets,   down_resources_name_missed,
-	nodes_protect_clients,      problems_locate,         remember,
-	problems_add_causes,        problems_find_steps,     problems_add_excerpts,
+	dependencies_relate,
+	guests_relate,
+	transitions_relate_moves,
+	causality_follow_relations,
+	problems_try_last_rules,
+	service_path_conclude,
+	sbd_explain_slots,
+	booth_explain_tickets,
+	down_resources_name_missed,
+	nodes_protect_clients,
+	problems_locate,
+	remember,
+	problems_add_causes,
+	problems_find_steps,
+	problems_add_excerpts,
+	problems_order,
+	problems_write_down,
+	problems_note_causes,
 };
 
 #define RULES_END (ARRAY_SIZE(preparations) + ARRAY_SIZE(rules))
@@ -479,7 +518,8 @@ struct problems *problems_end(struct rule_context *ctx)
 	assert(ctx->slices.step == STEPS);
 	struct problems *problems = xcalloc(1, sizeof(*problems));
 	problems->arena = ctx->arena;
-	struct problem *items = ordered(ctx);
+	struct problem *items = problems_forest(ctx)->out;
+	ctx->count = problems_forest(ctx)->count;
 	remedy_find_end(ctx->remedies, items, ctx->count);
 	problems->items = items;
 	problems->count = ctx->count;
