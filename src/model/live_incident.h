@@ -173,6 +173,7 @@ struct live_incident {
 	enum service_health best_health;
 	bool has_inferred; /* one is only probably down */
 	bool is_recovering; /* clients are served again, and no critical problem is left */
+	uint32_t raised_line; /* see rated_find_raised_line() */
 
 	struct service_cost *costs; /* of each service that was among those */
 	size_t cost_count;

@@ -14,6 +14,7 @@
 #include "diagnosis/incidents/update.h"
 #include "diagnosis/path/graph.h"
 #include "diagnosis/wording/headline.h"
+#include "diagnosis/wording/rated.h"
 
 static bool live_states_is_recovering(const struct problems *problems,
 				      const struct live_incident *incident)
@@ -139,6 +140,8 @@ void live_states_update(struct live_incidents *all, const struct problems *probl
 {
 	struct map twins = levels_find_twins(problems->path);
 	struct vec found = { 0 };
+	struct problems tracked = *problems;
+	tracked.incidents = all;
 	for (size_t i = 0; twins.used > 0 && i < all->count; i++)
 		live_states_mark_twins(problems->path, &twins, &all->items[i]);
 	for (size_t i = 0; i < all->open_count; i++) {
@@ -148,6 +151,7 @@ void live_states_update(struct live_incidents *all, const struct problems *probl
 		incident->best_health = floor.best;
 		incident->has_inferred = floor.is_inferred;
 		incident->is_recovering = live_states_is_recovering(problems, incident);
+		incident->raised_line = rated_find_raised_line(&tracked, incident);
 		live_states_add_services(all, problems->path, &twins, incident, &found);
 		live_states_add_cause_and_costs(incident, &found);
 	}

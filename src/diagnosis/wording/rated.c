@@ -57,26 +57,34 @@ bool rated_is_acked(const struct rated_problem *rated)
 	return rated->problem->acked_until_ms != 0;
 }
 
+uint32_t rated_find_raised_line(const struct problems *problems, const struct live_incident *it)
+{
+	const size_t bearer =
+		rated_is_held(problems, it) ? rated_find_bearer(problems, it) : PROBLEM_NO_CAUSE;
+	return bearer == PROBLEM_NO_CAUSE ? 0 : (uint32_t)rated_line(problems, bearer) + 1;
+}
+
 enum severity rated_severity(const struct problems *problems, size_t index)
 {
 	const struct live_incidents *all = live_incident_list(problems);
 	const struct problem *p = &problems->items[index];
 	enum severity severity = p->severity;
 	for (size_t i = 0; p->cause == PROBLEM_NO_CAUSE && i < all->open_count; i++) {
-		const struct live_incident *it = &all->items[i];
-		if (it->severity <= severity || !rated_is_held(problems, it))
-			continue;
-		const size_t bearer = rated_find_bearer(problems, it);
-		if (bearer != PROBLEM_NO_CAUSE &&
-		    rated_line(problems, bearer) == rated_line(problems, index))
-			severity = it->severity;
+		if (all->items[i].raised_line == rated_line(problems, index) + 1)
+			severity = MAX(severity, all->items[i].severity);
 	}
 	return severity;
 }
 
+/* What has raised a line. */
+struct rated_raise {
+	const struct live_incident *incident; /* or NULL */
+	size_t bearer;
+};
+
 /* Sets the incident of each raised line, and returns the causes that no problem stands for. */
 static struct rated_list rated_find_held(const struct problems *problems,
-					 const struct live_incident **raised, struct arena *arena)
+					 struct rated_raise *raised, struct arena *arena)
 {
 	const struct live_incidents *all = live_incident_list(problems);
 	struct rated_list gone = { .items = arena_array(arena, all->open_count,
@@ -88,9 +96,9 @@ static struct rated_list rated_find_held(const struct problems *problems,
 			continue;
 		const size_t bearer = rated_find_bearer(problems, it);
 		if (bearer != PROBLEM_NO_CAUSE) {
-			const struct live_incident **line = &raised[rated_line(problems, bearer)];
-			if (*line == NULL || it->severity > (*line)->severity)
-				*line = it;
+			struct rated_raise *line = &raised[rated_line(problems, bearer)];
+			if (line->incident == NULL || it->severity > line->incident->severity)
+				*line = (struct rated_raise){ it, bearer };
 			continue;
 		}
 		if (!map_add(&known,
@@ -139,14 +147,14 @@ struct rated_list rated_list(const struct problems *problems, struct arena *aren
 	struct rated_list list = { 0 };
 	if (problems == NULL)
 		return list;
-	const struct live_incident **raised =
-		arena_array(arena, problems->count, sizeof(const struct live_incident *));
+	struct rated_raise *raised = arena_array(arena, problems->count, sizeof(*raised));
 	const struct rated_list gone = rated_find_held(problems, raised, arena);
 	list.items = arena_array(arena, problems->count + gone.count, sizeof(*list.items));
 	list.positions = arena_array(arena, problems->count, sizeof(*list.positions));
 	for (enum severity severity = SEVERITY_COUNT; severity-- > 0;) {
 		for (size_t i = 0; i < problems->count; i = problem_effects_end(problems, i)) {
-			const struct live_incident *it = raised[rated_line(problems, i)];
+			const struct rated_raise *line = &raised[rated_line(problems, i)];
+			const struct live_incident *it = line->incident;
 			const enum severity held = it == NULL ? SEVERITY_OK : it->severity;
 			if (severity_worse(problems->items[i].severity, held) != severity)
 				continue;
@@ -155,7 +163,7 @@ struct rated_list rated_list(const struct problems *problems, struct arena *aren
 				continue;
 			struct rated_problem *rated = &list.items[list.positions[i]];
 			rated->held = it;
-			rated->is_bearer = rated_find_bearer(problems, it) == i;
+			rated->is_bearer = line->bearer == i;
 			if (!it->is_acked && it->lead != i)
 				rated_drop_ack(rated, arena);
 		}

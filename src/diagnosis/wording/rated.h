@@ -32,6 +32,10 @@ struct rated_list {
 /* Whether alerts may skip it. For a held incident's cause, all of that must be acknowledged. */
 bool rated_is_acked(const struct rated_problem *rated);
 
+/* The line that takes an open incident's severity, as 1 + the index of its first problem; or 0. That
+ * is too slow for each row of a table, so the tracker stores it for rated_severity(). */
+uint32_t rated_find_raised_line(const struct problems *problems, const struct live_incident *it);
+
 enum severity rated_severity(const struct problems *problems, size_t index);
 
 /* Borrows from the problems, which may be NULL. */
