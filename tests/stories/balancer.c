@@ -411,9 +411,9 @@ void balancer_print(const struct balancer *balancer, struct bytes *out)
 		     balancer_now_s(balancer) - balancer->started_s,
 		     balancer->story->has_cluster ? balancer->story->hosts[balancer->node] : "lb1",
 		     STORY_EPOCH_S + balancer->started_s);
-	/* No stats-file keeps the totals of the process. */
+	/* No stats-file keeps the totals of the process. They include this query. */
 	bytes_printf(out, "CumReq: %" PRId64 "\n\n" HEADER,
-		     balancer_count_requests(balancer) - balancer->loaded);
+		     balancer_count_requests(balancer) - balancer->loaded + 1);
 	for (int i = 0; i < balancer->story->service_count; i++)
 		balancer_print_service(balancer, i, out);
 	bytes_append_string(out, "\n");
