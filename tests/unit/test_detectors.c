@@ -447,6 +447,35 @@ static void a_quiet_outage_warns_once_ten_successes_are_missing(void **state)
 	}
 }
 
+/* The state is saved between runs, which poll once each. */
+static enum severity check_handshakes(struct shortfall_detector *detector, int runs, int64_t good,
+				      int64_t failed, int64_t ms)
+{
+	const struct shortfall_rules rules = {
+		.pace = DETECTOR_PERIODIC,
+		.refusal = requests_mode_find(PROBLEM_TLS_REFUSED)->refusal
+	};
+	for (int run = 0; run < runs; run++) {
+		const struct detector_record record = shortfall_detector_save(detector);
+		shortfall_detector_restore(detector, &record);
+		shortfall_detector_add(detector, (struct request_sum){ failed, failed + good, ms },
+				       &rules);
+	}
+	return detector->verdict.level;
+}
+
+static void checks_find_a_quiet_outage_but_do_not_join_two_scans(void **state)
+{
+	struct shortfall_detector detector = { 0 };
+	assert_int_equal(check_handshakes(&detector, 60, 1, 0, 60000), SEVERITY_OK);
+	struct shortfall_detector scanned = detector;
+	assert_int_equal(check_handshakes(&detector, 7, 0, 3, 60000), SEVERITY_CRITICAL);
+	for (int scan = 0; scan < 2; scan++) {
+		assert_int_equal(check_handshakes(&scanned, 1, 0, 30, 10000), SEVERITY_OK);
+		assert_int_equal(check_handshakes(&scanned, 24, 0, 0, 10000), SEVERITY_OK);
+	}
+}
+
 /* Between two checks, 40 of 78 requests have failed. */
 static void a_check_takes_a_critical_level_from_its_own_polls(void **state)
 {
@@ -454,8 +483,9 @@ static void a_check_takes_a_critical_level_from_its_own_polls(void **state)
 		int64_t failed, good;
 		enum severity level;
 	} rows[] = { { 0, 0, SEVERITY_CRITICAL },
-		     { 0, 2, SEVERITY_OK },
-		     { 1, 2, SEVERITY_CRITICAL } };
+		     { 0, 1, SEVERITY_CRITICAL },
+		     { 0, 3, SEVERITY_OK },
+		     { 1, 3, SEVERITY_CRITICAL } };
 	const struct share_rules rules = { .pace = DETECTOR_PERIODIC };
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct share_detector detector = { 0 };
@@ -495,6 +525,7 @@ int main(void)
 		cmocka_unit_test(the_time_to_a_warning_does_not_depend_on_the_uptime),
 		cmocka_unit_test(a_small_rise_must_be_clearly_above_its_limit),
 		cmocka_unit_test(a_quiet_outage_warns_once_ten_successes_are_missing),
+		cmocka_unit_test(checks_find_a_quiet_outage_but_do_not_join_two_scans),
 		cmocka_unit_test(a_check_takes_a_critical_level_from_its_own_polls),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

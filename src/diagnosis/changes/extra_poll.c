@@ -127,8 +127,11 @@ static bool extra_poll_for_servers(const struct history *history, const struct c
 	const bool has_clients =
 		numbers[HAP_RATE] > 0 ||
 		(numbers[HAP_LASTSESS] >= 0 && numbers[HAP_LASTSESS] <= SERVED_PAUSE_MS / 1000);
-	if (has_clients && served.series != NULL && served.series->failures.verdict.is_undecided)
-		return true;
+	for (size_t k = 0; has_clients && served.series != NULL && k < REQUEST_BACKEND_TRACKS;
+	     k++) {
+		if (request_series_verdict(served.series, k)->is_undecided)
+			return true;
+	}
 	if (numbers[HAP_RATE] <= 0)
 		return false;
 	const struct outlier_group group = history_peers(history, cluster, service, readings);

@@ -234,6 +234,8 @@ static void file_save_track(struct writing *w, const struct request_meter *meter
 	file_put_number(w, meter->seen_ms);
 	file_put_number(w, (int64_t)track);
 	file_put_number(w, llround(record.recent.failed));
+	file_put_number(w, record.idle_failed);
+	file_put_number(w, record.slack_ms);
 	for (size_t i = 0; i < DETECTOR_RUNS; i++)
 		file_put_sum(w, record.runs[i]);
 }
@@ -736,7 +738,7 @@ static bool file_is_current(const struct reading *r, int64_t seen_ms)
 
 static bool file_read_runs(struct reading *r)
 {
-	const int64_t *n = file_read_counts(r, 2, 3);
+	const int64_t *n = file_read_counts(r, 2, 5);
 	if (n == NULL)
 		return false;
 	const size_t track = (size_t)n[1];
@@ -744,8 +746,10 @@ static bool file_read_runs(struct reading *r)
 		return true;
 	struct detector_record record = request_series_save(&r->meter->series, track);
 	record.recent.failed = (double)n[2];
+	record.idle_failed = n[3];
+	record.slack_ms = n[4];
 	for (size_t i = 0; i < DETECTOR_RUNS; i++) {
-		if (!file_read_sum(r, 5 + 3 * i, &record.runs[i]))
+		if (!file_read_sum(r, 7 + 3 * i, &record.runs[i]))
 			return false;
 	}
 	request_series_restore(&r->meter->series, track, &record);

@@ -88,10 +88,11 @@ struct request_verdict detector_conclude(const struct detector_alarm *alarm,
 				     .idle_ms = alarm->idle.ms };
 	const struct request_sum fresh = alarm->fresh;
 	/* A fault that began and ended between two checks fills the counters like one that goes on.
-	 * The level itself stays, so that the next failure confirms it. */
+	 * It is past if a fresh request should have failed, and none has. The level itself stays,
+	 * so that the next failure confirms it. */
 	v.is_undecided =
 		pace != DETECTOR_CONTINUOUS && v.level == SEVERITY_CRITICAL && fresh.failed == 0;
-	if (v.is_undecided && fresh.all > 0) {
+	if (v.is_undecided && (double)fresh.all * request_sum_share(current) >= 1) {
 		v.level = SEVERITY_OK;
 		v.is_total = false;
 		v.past = (struct request_sum){ current.failed,
@@ -109,7 +110,8 @@ struct detector_record detector_save(const struct detector_alarm *alarm)
 					 .usual = alarm->usual,
 					 .past = alarm->past,
 					 .past_age_ms = alarm->past_age_ms,
-					 .idle_ms = alarm->idle.ms };
+					 .idle_ms = alarm->idle.ms,
+					 .idle_failed = alarm->idle.failed };
 }
 
 struct detector_alarm detector_restore(const struct detector_record *record)
@@ -118,5 +120,6 @@ struct detector_alarm detector_restore(const struct detector_record *record)
 					.usual = record->usual,
 					.past = record->past,
 					.past_age_ms = record->past_age_ms,
-					.idle.ms = record->idle_ms };
+					.idle = { record->idle_failed, record->idle_failed,
+						  record->idle_ms } };
 }

@@ -81,6 +81,8 @@ struct detector_record {
 	struct request_sum past;
 	int64_t past_age_ms;
 	int64_t idle_ms;
+	int64_t idle_failed;
+	int64_t slack_ms;
 	struct recent_requests recent;
 	size_t count;
 	struct request_sum slices[DETECTOR_SLICES]; /* the parts of `current`, the oldest first */

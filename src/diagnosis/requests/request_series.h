@@ -56,7 +56,7 @@ struct request_series {
 	int64_t response_ms; /* the usual response time; -1: unknown */
 	struct served_delay delay;
 	struct served_delay lag; /* the same from a shorter time, for a notice; it is not saved */
-	struct session_length sessions; /* not saved either */
+	struct session_length sessions;
 	int64_t alarm_ms; /* when its last alarm began; 0: unknown */
 	bool is_failing_over; /* only servers that are about to leave the rotation lose requests */
 	bool was_brief; /* its responses have been, so it serves no streams */

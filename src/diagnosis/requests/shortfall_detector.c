@@ -209,12 +209,15 @@ static void shortfall_follow_back(struct shortfall_state *s, struct request_sum 
 {
 	const struct request_sum back = request_sum_plus(s->runs[RUN_BACK], increase);
 	const struct request_sum dip = s->runs[RUN_DIP];
-	const struct request_sum before = { dip.failed - back.failed, dip.all - back.all,
-					    dip.ms - back.ms };
+	/* The runs of a damaged state file need not contain each other. */
+	const int64_t failed = MAX(dip.failed - back.failed, 0);
+	const struct request_sum before = { failed, MAX(dip.all - back.all, failed),
+					    MAX(dip.ms - back.ms, 0) };
 	const double good = (double)request_sum_good(back);
 	const double noise = sqrt(shortfall_port_checks(s) * (double)back.ms);
 	const double unusual = fmax(shortfall_unusual(s, back) - noise, 0);
-	const double calm = rules->refusal.share * good - unusual / HALF; /* evidence */
+	/* The refusals that a warning would have had by now, less twice those that came. */
+	const double calm = rules->refusal.share * good - unusual / HALF;
 	const bool is_outage = s->alarm.level == SEVERITY_CRITICAL;
 	const bool holds =
 		is_outage ? good > fmin(unusual, HALF * shortfall_expected(s, back)) : calm > 0;
@@ -243,17 +246,20 @@ static bool shortfall_is_served(const struct shortfall_state *s, const struct re
 }
 
 /* Learns from a poll, unless a fault may be in it. */
-static void shortfall_learn(struct shortfall_state *s, struct request_sum increase)
+static void shortfall_learn(struct shortfall_state *s, struct request_sum increase,
+			    const struct refusal *refusal)
 {
 	const struct request_sum dip = s->runs[RUN_DIP];
 	const bool may_be_refused = dip.ms < FLOOD_MS && dip.failed >= FEW_LEAST &&
 				    shortfall_weigh(s, dip) >= EVIDENCE_HINT;
 	if (detector_is_alarmed(&s->alarm) || may_be_refused)
 		return;
-	/* A scan must not pass for the usual port checks, or it would hide an outage for minutes. */
+	/* A flood must not pass for the usual port checks before it has had the time and the count
+	 * to be an alarm. A scan would otherwise hide an outage for minutes. */
 	const struct request_sum flood = s->runs[RUN_FLOOD];
+	const bool is_young = flood.ms - increase.ms < FLOOD_MS || flood.failed <= refusal->least;
 	const int64_t good = request_sum_good(increase);
-	if (flood.ms <= FLOOD_MS && flood.failed >= FEW_LEAST && shortfall_is_flood(s, flood)) {
+	if (is_young && flood.failed >= FEW_LEAST && shortfall_is_flood(s, flood)) {
 		const double usual = shortfall_port_checks(s) * (double)increase.ms;
 		recent_requests_add(&s->recent, (double)good, usual, increase.ms);
 		return;
@@ -266,7 +272,7 @@ static void shortfall_learn(struct shortfall_state *s, struct request_sum increa
  * show it. A running holter therefore learns from it only once it has ended, or has lasted so long
  * that the clients have left. `unserved` is that time before this poll. */
 static void shortfall_learn_late(struct shortfall_state *s, struct request_sum unserved,
-				 struct request_sum increase)
+				 struct request_sum increase, const struct refusal *refusal)
 {
 	const bool has_success = request_sum_good(increase) > 0;
 	if (!has_success && unserved.ms + increase.ms < FLOOD_MS)
@@ -274,7 +280,7 @@ static void shortfall_learn_late(struct shortfall_state *s, struct request_sum u
 	/* A VIP that was down has brought no requests, and the frontend may fail as it returns. */
 	const bool was_outage = has_success && shortfall_missing(s, unserved) >= ALARM_LEAST;
 	const bool is_due = unserved.ms < FLOOD_MS && !was_outage;
-	shortfall_learn(s, is_due ? request_sum_plus(unserved, increase) : increase);
+	shortfall_learn(s, is_due ? request_sum_plus(unserved, increase) : increase, refusal);
 }
 
 /* Port checks and rejected certificates look alike, and without any success nothing tells them apart. */
@@ -365,9 +371,9 @@ void shortfall_detector_add(struct shortfall_detector *d, struct request_sum inc
 		shortfall_raise(s, SEVERITY_WARNING, RUN_DIP);
 	shortfall_raise(s, shortfall_prove_flood(s, rules), RUN_FLOOD);
 	if (rules->pace == DETECTOR_CONTINUOUS && !rules->is_unused)
-		shortfall_learn_late(s, unserved, increase);
+		shortfall_learn_late(s, unserved, increase, refusal);
 	else
-		shortfall_learn(s, increase);
+		shortfall_learn(s, increase, refusal);
 	shortfall_conclude(d, rules->pace);
 
 	/* 4xx responses or redirects that have stayed for a day are how the service works now. */
@@ -409,6 +415,7 @@ struct detector_record shortfall_detector_save(const struct shortfall_detector *
 {
 	struct detector_record record = detector_save(&d->state.alarm);
 	record.recent = d->state.recent;
+	record.slack_ms = llround(d->state.slack_ms);
 	record.is_total = record.level == SEVERITY_CRITICAL;
 	record.count = detector_is_alarmed(&d->state.alarm);
 	record.slices[0] = d->state.runs[RUN_DIP];
@@ -430,6 +437,6 @@ void shortfall_detector_restore(struct shortfall_detector *d, const struct detec
 		s->runs[RUN_DIP] = current;
 	else
 		detector_learn(&s->alarm, current);
-	s->slack_ms = s->runs[RUN_FLOOD].failed > 0 ? LASTING_MS : 0;
+	s->slack_ms = (double)record->slack_ms;
 	shortfall_conclude(d, DETECTOR_CONTINUOUS);
 }
