@@ -113,7 +113,7 @@ bool action_request(const struct step *step, const struct source *source, struct
 				 "\"holter doctor\" for the fix",
 				 source->name);
 	if (!tool && ask_is_socket(source)) {
-		const char *question = step->question == NULL ? "" : step->question;
+		const char *question = text_or(step->question, "");
 		const struct source admin = source_for_actions(source);
 		ask_socket(&admin,
 			   arena_printf(arena, "%s%s%s\n", step->line,
@@ -242,7 +242,7 @@ bool action_answer(const struct step *step, const struct outcome *outcome, const
 	if (step->silent != NULL)
 		return is_silent(step->silent, outcome, err);
 	err->text[0] = '\0';
-	text_one_line(answer == NULL ? "" : answer, len, words, sizeof(words));
+	text_one_line(text_or(answer, ""), len, words, sizeof(words));
 	if (collector_outcome_check(outcome, 0, &failed))
 		return step->kind != STEP_SOCKET || socket_answer(step, words, number, err);
 	if (outcome->exit_status > 0 && outcome->stderr_text[0] == '\0' && words[0] != '\0')

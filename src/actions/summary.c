@@ -150,12 +150,12 @@ static struct tally summary_count_changes(const struct preview *preview)
 		const struct simulated_action *a = &preview_change_at(preview, i)->action;
 		if (a->blocked || preview_change_at(preview, i)->is_support)
 			continue;
-		tally.moved += strcmp(a->action, "move") == 0 || strcmp(a->action, "migrate") == 0;
+		tally.moved += text_is_choice("move|migrate", a->action);
 		tally.paused += strcmp(a->action, "move") == 0;
 		tally.stopped += strcmp(a->action, "stop") == 0;
 		tally.promoted += strcmp(a->action, "promote") == 0;
 		tally.restarted +=
-			strcmp(a->action, "restart") == 0 || strcmp(a->action, "recover") == 0 ||
+			text_is_choice("restart|recover", a->action) ||
 			(strcmp(a->action, "stop") == 0 && summary_restarts(preview, a->resource));
 	}
 	return tally;

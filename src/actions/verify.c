@@ -20,6 +20,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "engine/engine.h"
@@ -147,12 +148,11 @@ static void verify_add_failures(const struct verification *verification,
 		    f->last_change.ms < verification->options.acted_ms / 1000 * 1000)
 			continue;
 		const char *name = pcmk_failed_name(f);
-		bytes_printf(why, "; %s %s failed on %s: %s%s%s",
-			     name == NULL ? "a resource" : name,
-			     f->task == NULL ? "operation" : f->task,
-			     f->node == NULL ? "a node" : f->node, pcmk_failure_result(f),
+		bytes_printf(why, "; %s %s failed on %s: %s%s%s", text_or(name, "a resource"),
+			     text_or(f->task, "operation"), text_or(f->node, "a node"),
+			     pcmk_failure_result(f),
 			     f->exit_reason == NULL || f->exit_reason[0] == '\0' ? "" : ", ",
-			     f->exit_reason == NULL ? "" : f->exit_reason);
+			     text_or(f->exit_reason, ""));
 	}
 	for (size_t i = 0; p != NULL && i < p->node_count; i++) {
 		if (p->nodes[i].unclean == TRI_TRUE)
@@ -167,7 +167,7 @@ static void verify_end(struct verification *verification, enum verify_verdict ve
 	const struct cluster *cluster = engine_cluster(verification->options.engine);
 	const char *owed = verdict == VERIFY_HOLDS ? NULL : verify_owed(verification);
 	struct bytes why = { 0 };
-	bytes_append_string(&why, owed == NULL ? "" : owed);
+	bytes_append_string(&why, text_or(owed, ""));
 	for (size_t i = 0; verdict != VERIFY_HOLDS && i < verification->options.count; i++) {
 		const struct condition *c = verification->options.conditions[i];
 		char wanted[512];
@@ -218,8 +218,8 @@ static void verify_scheduler_done(void *user, const struct outcome *outcome)
 	}
 	struct arena *arena = arena_new();
 	bool ok = collector_outcome_check(outcome, 0, &err) &&
-		  simulate_parse(verification->answer.data == NULL ? "" : verification->answer.data,
-				 verification->answer.len, arena, &simulated, &err);
+		  simulate_parse(text_or(verification->answer.data, ""), verification->answer.len,
+				 arena, &simulated, &err);
 	if (!ok)
 		log_info("could not check with the scheduler whether the cluster has settled: %s",
 			 err.text);

@@ -154,7 +154,7 @@ static const char *meant_subject(const struct world_cluster *wc, const struct ch
 			return match->subject;
 		found = problem->subject;
 	}
-	return found == NULL ? match->subject : found;
+	return text_or(found, match->subject);
 }
 
 /* Warns of a subject that may be mistyped. It is never refused: scripts acknowledge ahead of their

@@ -25,6 +25,7 @@
 #include "base/error.h"
 #include "base/mem.h"
 #include "base/moment.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "cli/chosen_history.h"
 #include "cli/json.h"
@@ -123,7 +124,7 @@ static int diff_print_effects(const char *format, const struct side sides[2], st
 	struct bytes loaded = { 0 };
 	struct simulator *simulator = NULL;
 	const char *path = NULL;
-	if (strcmp(format, "text") != 0 && strcmp(format, "json") != 0) {
+	if (!text_is_choice("text|json", format)) {
 		error_set(err, "--effects supports only the text and json formats");
 		return DIFF_TROUBLE;
 	}

@@ -127,7 +127,7 @@ static void record_report_error(struct recorder *recorder, size_t index)
 		return;
 	recorder->clusters[index].troubled = error != NULL;
 	fprintf(stderr, "holter: %s: %s\n", fleet_name(recorder->fleet, index),
-		error != NULL ? error : "recording continues");
+		text_or(error, "recording continues"));
 }
 
 static int64_t record_current_period(void)

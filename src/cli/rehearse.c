@@ -16,6 +16,7 @@
 #include "base/clock.h"
 #include "base/io/io.h"
 #include "base/log.h"
+#include "base/text.h"
 #include "collectors/collector.h"
 #include "collectors/document.h"
 #include "collectors/list.h"
@@ -111,8 +112,7 @@ static void on_done(void *user, const struct outcome *outcome)
 	if (!ok && read_next(r))
 		return;
 	if (ok)
-		ok = sandbox_load(r->sandbox, r->text.data == NULL ? "" : r->text.data, r->text.len,
-				  &r->error);
+		ok = sandbox_load(r->sandbox, text_or(r->text.data, ""), r->text.len, &r->error);
 	if (ok && r->live != NULL)
 		ok = sandbox_set_time(r->sandbox, clock_wall_ms(), &r->error);
 	if (ok) {

@@ -48,8 +48,7 @@ static int snapshot_exit_status(const struct world *world)
 static bool snapshot_is_special(const char *path)
 {
 	struct stat st;
-	return text_has_prefix(path, "/dev/std") || text_has_prefix(path, "/dev/fd/") ||
-	       text_has_prefix(path, "/proc/") ||
+	return text_has_prefix_of("/dev/std|/dev/fd/|/proc/", path) ||
 	       (stat(path, &st) == 0 && !S_ISREG(st.st_mode) && !S_ISDIR(st.st_mode));
 }
 

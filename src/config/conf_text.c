@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/files/decode.h"
+#include "base/text.h"
 
 #define MAX_BYTES ((size_t)512 * 1024)
 
@@ -211,7 +212,7 @@ bool conf_text_read(const char *path, struct bytes *out, bool *missing, struct e
 	struct bytes raw = *out;
 	*out = (struct bytes){ 0 };
 	bytes_append(out, "", 0);
-	bool decoded = decode_whole(raw.data == NULL ? "" : raw.data, raw.len, MAX_BYTES, out, err);
+	bool decoded = decode_whole(text_or(raw.data, ""), raw.len, MAX_BYTES, out, err);
 	bytes_done(&raw);
 	if (!decoded)
 		return error_prefix(err, "%s", path);

@@ -218,5 +218,5 @@ bool cluster_config_switch(const struct cluster_config *config, enum cluster_opt
 {
 	const char *text = cluster_config_text(config, id);
 	bool on = false;
-	return option_bool(text == NULL ? cluster_rows[id].fallback : text, &on) && on;
+	return option_bool(text_or(text, cluster_rows[id].fallback), &on) && on;
 }

@@ -70,7 +70,7 @@ static void complain(cfg_t *cfg, const char *fmt, va_list args)
 		const char *nearest = text_nearest(word, role_names);
 		snprintf(text, sizeof(text),
 			 "expected a role, \"base\" or \"ground\", found \"%s\"%s%s%s", word,
-			 nearest != NULL ? "; did you mean \"" : "", nearest != NULL ? nearest : "",
+			 nearest != NULL ? "; did you mean \"" : "", text_or(nearest, ""),
 			 nearest != NULL ? "\"?" : "");
 	}
 	error_set(reading.err, "%s:%d: %s", reading.path, cfg->line, text);

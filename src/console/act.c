@@ -145,8 +145,7 @@ static void undo_entry(struct console_actions *act, const struct world *world, c
 			screen_message(act->screen, "nothing to undo");
 		} else if (entry->undo_count == 0) {
 			screen_message(act->screen, "cannot undo: %s",
-				       entry->undo_reason == NULL ? "nothing was changed"
-								  : entry->undo_reason);
+				       text_or(entry->undo_reason, "nothing was changed"));
 		} else if (!journal_is_of(entry, display_engine(act->display, world->current),
 					  &err)) {
 			/* The next undo offers the action before it. */

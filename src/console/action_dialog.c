@@ -457,8 +457,7 @@ static struct act_dialog *action_dialog_new(struct console_actions *act, const s
 	};
 	d->act = act;
 	d->position = action_dialog_claim_step(act);
-	d->task = task_new(&options,
-			   cluster == NULL ? world->clusters[world->current].name : cluster);
+	d->task = task_new(&options, text_or(cluster, world->clusters[world->current].name));
 	d->forbidden = action_dialog_is_forbidden(act, world);
 	d->several = world->count > 1;
 	return d;

@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "config/option.h"
 #include "config/settings.h"
 #include "console/action_dialog.h"
@@ -66,7 +67,7 @@ static enum palette_argument argument_of(enum argument_kind kind)
 static bool action_words_cut_force(char *value)
 {
 	char *blank = strrchr(value, ' ');
-	if (blank == NULL || strcmp(blank, " --force") != 0)
+	if (!same_text(blank, " --force"))
 		return false;
 	*blank = '\0';
 	return true;

@@ -38,7 +38,7 @@ static bool can_be_typed(const char *name)
 
 static bool answers(const char *name, const char *typed)
 {
-	bool itself = strcmp(name, ".") == 0 || strcmp(name, "..") == 0;
+	bool itself = text_is_choice(".|..", name);
 	bool hidden = name[0] == '.' && typed[0] != '.';
 	return !itself && !hidden && text_has_prefix(name, typed) && can_be_typed(name);
 }

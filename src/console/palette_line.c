@@ -11,6 +11,7 @@
 #include "actions/commands/lookup.h"
 #include "base/attr.h"
 #include "base/find_text.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "config/theme_file.h"
@@ -67,7 +68,7 @@ static bool palette_is_known_as(const struct cluster_resource *resource, const c
 	const char *address = resource->cib == NULL ? NULL : cib_address_parameter(resource->cib);
 	const char *id = resource->pcmk->id;
 	size_t len = id == NULL ? 0 : strlen(id);
-	if (address != NULL && strcmp(address, name) == 0)
+	if (same_text(address, name))
 		return true;
 	return len > 0 && strncmp(name, id, len) == 0 && name[len] == ':' &&
 	       name[len + 1] != '\0' &&

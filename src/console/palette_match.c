@@ -243,7 +243,7 @@ static void palette_offer_entities(struct choice *choice, const struct world_clu
 		}
 		const char *entity = proxy != NULL ? palette_proxy_name(proxy->row, name)
 						   : palette_thing_name(table, wc, row, name);
-		const bool is_meant = meant != NULL && strcmp(meant, entity) == 0;
+		const bool is_meant = same_text(meant, entity);
 		palette_begin_match(&match, choice->is_port ? "" : entity,
 				    is_meant ? entity : choice->typed);
 		match.needs_equal |= choice->is_port;

@@ -87,8 +87,7 @@ static void certificates_read_names(struct certificates *c)
 	if (*first == '#')
 		return;
 	/* Some versions report a refusal as a lack of memory. */
-	if (text_has_prefix(first, "Permission denied") ||
-	    text_has_prefix(first, "Can't allocate memory"))
+	if (text_has_prefix_of("Permission denied|Can't allocate memory", first))
 		c->refusal = "listing them requires a socket with level operator or admin";
 	c->next = c->names.len;
 }

@@ -31,9 +31,8 @@ void cib_poller_init(struct cib_poller *cib, const struct source *pacemaker,
 	struct source source = source_for_tools(pacemaker);
 	if (!source_is_live(pacemaker) && source_way(pacemaker) == SIZE_MAX &&
 	    source.kind != SOURCE_CIB) {
-		cib->reason = pacemaker->no_cib != NULL
-				      ? pacemaker->no_cib
-				      : "a saved status does not contain the configuration";
+		cib->reason = text_or(pacemaker->no_cib,
+				      "a saved status does not contain the configuration");
 		return;
 	}
 	source.section = SECTION_CIB;

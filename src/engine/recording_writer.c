@@ -13,6 +13,7 @@
 #include "base/clock_watch.h"
 #include "base/files/decode.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "collectors/source.h"
 #include "config.h"
 #include "diagnosis/changes/history.h"
@@ -92,7 +93,7 @@ bool recording_writer_take_document(struct recording_writer *writer, const struc
 		return false;
 	bool saved = source->kind == SOURCE_FILE || source->kind == SOURCE_EXEC;
 	if (saved && decode_whole(text, len, DOCUMENT_MAX, &plain, &err)) {
-		text = plain.data == NULL ? "" : plain.data;
+		text = text_or(plain.data, "");
 		len = plain.len;
 	}
 	const struct record_time time = recording_writer_now();

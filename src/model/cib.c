@@ -235,7 +235,7 @@ const char *cib_refusal_reason(const struct cib *cib, const char *resource, cons
 
 bool cib_is_agents(const char *name)
 {
-	return text_has_prefix(name, "hana_") || text_has_prefix(name, "lpa_");
+	return text_has_prefix_of("hana_|lpa_", name);
 }
 
 bool cib_is_heartbeat(const char *name)
@@ -275,7 +275,7 @@ const char *cib_connected_node(const struct cib_resource *r)
 	if (r->kind == CIB_TEMPLATE)
 		return NULL;
 	const char *guest = cib_value(&r->meta, "remote-node");
-	bool is_remote = r->agent != NULL && strcmp(r->agent, "ocf:pacemaker:remote") == 0;
+	bool is_remote = same_text(r->agent, "ocf:pacemaker:remote");
 	return guest == NULL && is_remote ? r->id : guest;
 }
 
@@ -300,8 +300,7 @@ const char *cib_meta_around(const struct cib *cib, const struct cib_resource *r,
 
 bool cib_is_fencing(const struct cib_resource *resource)
 {
-	return resource->kind == CIB_PRIMITIVE && resource->class_name != NULL &&
-	       strcmp(resource->class_name, "stonith") == 0;
+	return resource->kind == CIB_PRIMITIVE && same_text(resource->class_name, "stonith");
 }
 
 /* How Pacemaker splits a list of hosts, and a map of hosts to ports ("n1:1,2;n2:3"). */
@@ -343,7 +342,7 @@ int8_t cib_can_fence(const struct cib_resource *device, const char *node)
 	bool told = list != NULL || map != NULL;
 	if (!known)
 		return TRI_UNKNOWN;
-	if (check != NULL && strcmp(check, "none") == 0)
+	if (same_text(check, "none"))
 		return TRI_TRUE;
 	if (check == NULL ? !told : strcmp(check, "static-list") != 0)
 		return TRI_UNKNOWN;

@@ -96,7 +96,7 @@ const char *cib_option_name(const struct cluster *cluster, const char *name)
 		if (p->nodes[i].dc == TRI_TRUE && features > 0 && cib_options_are_renamed(features))
 			return name;
 	}
-	return earlier == NULL ? name : earlier;
+	return text_or(earlier, name);
 }
 
 const char *const cib_option_metas[] = { "allow-migrate",

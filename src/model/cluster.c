@@ -159,8 +159,7 @@ size_t cluster_active_count(const struct cluster *cluster, size_t leaf)
 
 bool cluster_is_agent(const struct cluster *cluster, const char *user, const char *client)
 {
-	if (user == NULL || strcmp(user, "root") != 0 ||
-	    (client != NULL && strcmp(client, "crm_attribute") != 0))
+	if (!same_text(user, "root") || (client != NULL && strcmp(client, "crm_attribute") != 0))
 		return false;
 	for (size_t i = 0; i < cluster->application_count; i++) {
 		if (cluster->applications[i].writes)

@@ -9,6 +9,7 @@
 
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/text.h"
 #include "model/pacemaker.h"
 
 /* Writes a magnitude with at most four characters of number, so that columns stay narrow: "512",
@@ -63,7 +64,7 @@ const char *field_text(const struct field *field, char *buffer)
 	static const char *const bytes[] = { " B", " KiB", " MiB", " GiB", " TiB", " PiB", " EiB" };
 	buffer[0] = '\0';
 	switch (field->type) {
-	case FIELD_TEXT: return field->text == NULL ? buffer : field->text;
+	case FIELD_TEXT: return text_or(field->text, buffer);
 	case FIELD_COUNT: field_count_text(field, buffer); break;
 	case FIELD_BYTES: scaled(field->number, 1024, bytes, ARRAY_SIZE(bytes), buffer); break;
 	case FIELD_RATE: rate_text(field->number, buffer); break;

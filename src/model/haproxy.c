@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/same.h"
+#include "base/text.h"
 
 #define X(id, column, json) [id] = { column, json },
 static const char *const numbers[][2] = { HAP_NUMBERS(X) };
@@ -178,8 +179,8 @@ static bool is_same(const struct hap_row *a, const struct hap_row *b)
 
 static const char *key_of(struct arena *arena, const struct hap_row *row)
 {
-	const char *proxy = row->proxy == NULL ? "?" : row->proxy;
-	const char *name = row->name == NULL ? "?" : row->name;
+	const char *proxy = text_or(row->proxy, "?");
+	const char *name = text_or(row->name, "?");
 	const size_t name_size = strlen(name) + 1;
 	char *key = arena_alloc(arena, strlen(proxy) + name_size + 2);
 	key[0] = (char)('A' + row->type);

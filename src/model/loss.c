@@ -10,6 +10,8 @@
 #include "base/hash.h"
 #include "base/map.h"
 #include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "model/application.h"
 #include "model/cib.h"
 #include "model/cluster.h"
@@ -230,23 +232,17 @@ static size_t unit_of(const struct units *units, const char *resource)
 	return unit;
 }
 
-static bool is_word(const char *s, const char *word)
-{
-	return s != NULL && strcmp(s, word) == 0;
-}
-
 static void apply(struct unit *unit, const struct simulated_action *a)
 {
-	if (is_word(a->action, "stop")) {
+	if (same_text(a->action, "stop")) {
 		unit->left--;
 		unit->promoted_left -= value_is_promoted(a->role);
-	} else if (is_word(a->action, "start")) {
+	} else if (same_text(a->action, "start")) {
 		unit->left++;
-	} else if (is_word(a->action, "promote")) {
-		unit->left += !value_is_promoted(a->role) && a->role != NULL &&
-			      is_word(a->role, "Stopped");
+	} else if (same_text(a->action, "promote")) {
+		unit->left += !value_is_promoted(a->role) && same_text(a->role, "Stopped");
 		unit->promoted_left++;
-	} else if (is_word(a->action, "demote")) {
+	} else if (same_text(a->action, "demote")) {
 		unit->promoted_left--;
 	}
 }
@@ -286,7 +282,7 @@ static void name_lost(struct lost *lost, const struct pacemaker *p, const struct
 			continue;
 		const char *joint = named == 0 ? "" : named + 1 == lost->stops ? " and " : ", ";
 		names = arena_printf(arena, "%s%s%s%s", names, joint,
-				     p->resources[i].id == NULL ? "?" : p->resources[i].id,
+				     text_or(p->resources[i].id, "?"),
 				     units->items[i].left > 0 ? " (promoted)" : "");
 		named++;
 	}

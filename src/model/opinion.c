@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "base/same.h"
 #include "model/cluster.h"
 
 /* The name that this cluster knows a corosync node by. */
@@ -66,8 +67,7 @@ const char *opinion_dc(const struct cluster *cluster, const struct opinion *opin
 		return "no DC";
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
-		if (node->pcmk != NULL && node->pcmk->id != NULL &&
-		    strcmp(node->pcmk->id, opinion->dc) == 0)
+		if (node->pcmk != NULL && same_text(node->pcmk->id, opinion->dc))
 			return node->name;
 	}
 	return opinion->dc;

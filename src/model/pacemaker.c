@@ -115,7 +115,7 @@ bool pcmk_is_daemon(const char *client)
 
 const char *pcmk_change_client(const char *user, const char *client)
 {
-	return user != NULL && client != NULL && strcmp(user, client) == 0 ? NULL : client;
+	return same_text(user, client) ? NULL : client;
 }
 
 bool pcmk_is_own_change(const char *user, const char *client)
@@ -245,7 +245,7 @@ enum severity pacemaker_failure_severity(const struct pcmk_resource *r)
 
 const char *pcmk_failed_name(const struct pcmk_failure *failure)
 {
-	return failure->resource != NULL ? failure->resource : failure->key;
+	return text_or(failure->resource, failure->key);
 }
 
 const char *pcmk_failure_result(const struct pcmk_failure *failure)
@@ -256,7 +256,7 @@ const char *pcmk_failure_result(const struct pcmk_failure *failure)
 		return status;
 	if (failure->rc == 0)
 		return "reported as failed";
-	return failure->rc_text == NULL ? "failed" : failure->rc_text;
+	return text_or(failure->rc_text, "failed");
 }
 
 #define UNFENCING_ACTION "on"
@@ -316,8 +316,7 @@ const struct pcmk_failure *pcmk_failed_stop(const struct pacemaker *pacemaker, c
 {
 	for (size_t i = 0; pacemaker != NULL && i < pacemaker->failure_count; i++) {
 		const struct pcmk_failure *f = &pacemaker->failures[i];
-		if (f->node != NULL && strcmp(f->node, node) == 0 && f->resource != NULL &&
-		    f->task != NULL && strcmp(f->task, "stop") == 0)
+		if (same_text(f->node, node) && f->resource != NULL && same_text(f->task, "stop"))
 			return f;
 	}
 	return NULL;

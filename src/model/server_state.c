@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/text.h"
+
 #define X(bit, word) { bit, word },
 const struct server_admin_word server_admin_words[] = { SERVER_ADMINS(X){ 0, NULL } };
 #undef X
@@ -15,7 +17,7 @@ static void add(char out[static SERVER_REASON_SIZE], const char *words, const ch
 		const char *end)
 {
 	size_t len = strlen(out);
-	const char *cut = name == NULL ? "" : name;
+	const char *cut = text_or(name, "");
 	snprintf(out + len, SERVER_REASON_SIZE - len, "%s%s%.80s%s", len > 0 ? " and " : "", words,
 		 cut, end);
 }
@@ -23,7 +25,7 @@ static void add(char out[static SERVER_REASON_SIZE], const char *words, const ch
 static void add_followed(const struct hap_row *row, char out[static SERVER_REASON_SIZE])
 {
 	const char *other = row->texts[HAP_TRACKED];
-	add(out, "tracks ", other == NULL ? "another server" : other, "");
+	add(out, "tracks ", text_or(other, "another server"), "");
 }
 
 /* Who forced it. An agent's word is kept as a command's is. */

@@ -395,7 +395,7 @@ static void cib_model_find_addresses(struct build *b)
 		if (all[group].kind != CIB_GROUP)
 			continue;
 		for (; end < count && all[end].parent == (int32_t)group; end++)
-			address = address == NULL ? all[end].address : address;
+			address = text_or(address, all[end].address);
 		for (size_t i = group + 1; i < end; i++) {
 			if (cib_shares_address(&all[i]))
 				all[i].address = address;
@@ -740,7 +740,7 @@ static void cib_model_read_status(struct build *b)
 	struct vec refusals = { 0 };
 	for (size_t i = 0; i < b->document->state_count; i++) {
 		const struct status_node_state *state = &b->document->states[i];
-		const char *node = b->node_names[i] == NULL ? state->name : b->node_names[i];
+		const char *node = text_or(b->node_names[i], state->name);
 		for (size_t e = 0; e < state->count; e++) {
 			cib_model_hide_privates(b, &state->entries[e]);
 			if (node != NULL)

@@ -319,13 +319,13 @@ static void judge_qdevice(struct reader *r)
 	char *save = NULL;
 	for (char *word = strtok_r(cell, ",", &save); word != NULL;
 	     word = strtok_r(NULL, ",", &save)) {
-		if (strcmp(word, "A") == 0 || strcmp(word, "NA") == 0)
+		if (text_is_choice("A|NA", word))
 			q->alive = tri_of(word[0] == 'A');
-		else if (strcmp(word, "V") == 0 || strcmp(word, "NV") == 0)
+		else if (text_is_choice("V|NV", word))
 			q->casts_vote = tri_of(word[0] == 'V');
 		else if (strcmp(word, "MW") == 0)
 			q->master_wins = TRI_TRUE;
-		else if (strcmp(word, "NMW") == 0 || strcmp(word, "MNW") == 0)
+		else if (text_is_choice("NMW|MNW", word))
 			q->master_wins = TRI_FALSE;
 	}
 }

@@ -519,8 +519,7 @@ static bool haproxy_table_read_check(struct haproxy_table *table, struct hap_row
 		row->numbers[check->code] = -1;
 
 	const struct hap_row *last = status == NULL ? NULL : haproxy_table_find_last(table, row);
-	if (last == NULL || last->texts[check->status] == NULL ||
-	    strcmp(last->texts[check->status], status) != 0)
+	if (last == NULL || !same_text(last->texts[check->status], status))
 		return true;
 	const char *words = last->texts[check->words];
 	if (row->texts[check->words] == NULL && words != NULL)

@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "base/xml/reader.h"
 #include "parsers/simulate_text.h"
@@ -62,11 +64,6 @@ static const char *text(const struct parser *p, int word)
 	return slice.s == NULL ? NULL : arena_strndup(p->arena, slice.s, slice.len);
 }
 
-static bool is_word(const char *s, const char *word)
-{
-	return s != NULL && strcmp(s, word) == 0;
-}
-
 static void take_fencing(struct parser *p)
 {
 	const char *task = text(p, W_TASK);
@@ -90,19 +87,19 @@ static void take_action(struct parser *p)
 	a->from = text(p, W_SOURCE);
 	a->to = text(p, W_DEST);
 	a->reason = text(p, W_REASON);
-	a->blocked = is_word(text(p, W_BLOCKED), "true");
+	a->blocked = same_text(text(p, W_BLOCKED), "true");
 	if (a->action == NULL || a->resource == NULL) {
 		p->actions.count--;
 		return;
 	}
 	/* What starts or stops has one node; what changes its role where it is has a source only. */
-	if (is_word(a->action, "stop"))
-		a->from = a->from != NULL ? a->from : node;
+	if (same_text(a->action, "stop"))
+		a->from = text_or(a->from, node);
 	else if (a->to == NULL)
-		a->to = is_word(a->action, "start") && node != NULL ? node
-			: a->from != NULL                           ? a->from
-								    : node;
-	if (a->from == NULL && !is_word(a->action, "start"))
+		a->to = same_text(a->action, "start") && node != NULL ? node
+			: a->from != NULL                             ? a->from
+								      : node;
+	if (a->from == NULL && !same_text(a->action, "start"))
 		a->from = node;
 }
 

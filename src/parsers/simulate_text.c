@@ -91,7 +91,7 @@ static bool simulate_text_read_action(char *line, struct simulated_action *actio
 static bool simulate_text_read_line(char *line, struct vec *actions, struct vec *fencing)
 {
 	line += strspn(line, " *");
-	if (text_has_prefix(line, "Fence ") || text_has_prefix(line, "Shutdown "))
+	if (text_has_prefix_of("Fence |Shutdown ", line))
 		return simulate_text_read_fencing(
 			line, vec_add(fencing, sizeof(struct simulated_fencing)));
 	return simulate_text_read_action(line, vec_add(actions, sizeof(struct simulated_action)));

@@ -14,6 +14,7 @@
 #include "base/clock.h"
 #include "base/find_text.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "model/bundle.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
@@ -220,7 +221,7 @@ static void tell_origin(struct plan *plan, const struct back *back, int64_t now_
 	clock_rfc3339(back->done_ms, time, sizeof(time));
 	clock_duration(now_ms > back->done_ms ? now_ms - back->done_ms : 0, age, sizeof(age));
 	plan_note_add(plan, "originally run by %s at %s (%s ago)",
-		      back->user == NULL ? "an unknown user" : back->user, time, age);
+		      text_or(back->user, "an unknown user"), time, age);
 }
 
 /* Where the present state is not the one that was left, somebody had a reason for that. */

@@ -10,6 +10,7 @@
 #include "actions/commands/settings.h"
 #include "base/attr.h"
 #include "base/find_text.h"
+#include "base/same.h"
 #include "model/cib_option.h"
 #include "model/tri.h"
 
@@ -63,7 +64,7 @@ static bool is_ticket(const struct cluster *cluster, const char *id)
 		return true;
 	for (size_t i = 0; cluster->cib != NULL && i < cluster->cib->constraint_count; i++) {
 		const char *ticket = cluster->cib->constraints[i].ticket;
-		if (ticket != NULL && strcmp(ticket, id) == 0)
+		if (same_text(ticket, id))
 			return true;
 	}
 	return false;

@@ -218,8 +218,8 @@ static int8_t judge_fenced(const struct cluster *cluster, const struct condition
 {
 	for (size_t i = 0; i < cluster->pacemaker->fencing_count; i++) {
 		const struct pcmk_fencing *f = &cluster->pacemaker->fencing[i];
-		if (f->target != NULL && strcmp(f->target, condition->name) == 0 &&
-		    pacemaker_fencing_is_down(f) && f->completed.ms > condition->since_ms)
+		if (same_text(f->target, condition->name) && pacemaker_fencing_is_down(f) &&
+		    f->completed.ms > condition->since_ms)
 			return TRI_TRUE;
 	}
 	return cluster->pacemaker->fencing_unavailable == TRI_TRUE ? TRI_UNKNOWN : TRI_FALSE;
@@ -251,7 +251,7 @@ static int8_t judge_fencing_failures(const struct cluster *cluster,
 
 static bool is_at(const char *node, const char *place)
 {
-	return place == NULL || (node != NULL && strcmp(node, place) == 0);
+	return place == NULL || same_text(node, place);
 }
 
 static bool condition_has_fail_count(const struct cluster *cluster,
@@ -277,8 +277,7 @@ static int8_t judge_failures(const struct cluster *cluster, const struct conditi
 		bool of_it = condition->name == NULL ||
 			     (f->resource != NULL &&
 			      lookup_is_within(cluster, f->resource, condition->name));
-		if (of_it && (condition->place == NULL ||
-			      (f->node != NULL && strcmp(f->node, condition->place) == 0)))
+		if (of_it && is_at(f->node, condition->place))
 			return TRI_FALSE;
 	}
 	return TRI_TRUE;
@@ -317,7 +316,7 @@ static const char *not_looked_at(const struct cluster *cluster, const struct con
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
 		char id[NAMES_MAX];
 		snprintf(id, sizeof(id), "%.*s", r->id == NULL ? 0 : (int)name_base_len(r->id),
-			 r->id == NULL ? "" : r->id);
+			 text_or(r->id, ""));
 		if (!pcmk_is_leaf(r) || r->managed != TRI_TRUE || !pcmk_is_running(r) ||
 		    lookup_monitor_ms(cluster, id) <= 0)
 			continue;
@@ -344,7 +343,7 @@ static int8_t judge_ticket(const struct cluster *cluster, const struct condition
 			continue;
 		if (condition->kind == CONDITION_TICKET_STANDBY)
 			return equals(t->standby, condition->wanted);
-		bool granted = t->status != NULL && strcmp(t->status, "granted") == 0;
+		bool granted = same_text(t->status, "granted");
 		return tri_of(granted == condition->wanted);
 	}
 	return tri_of(!condition->wanted);
@@ -543,7 +542,7 @@ static int8_t judge_answers(const struct snapshot *snapshot, const char *instanc
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->instance != NULL && strcmp(source->instance, instance) == 0)
+		if (same_text(source->instance, instance))
 			return tri_of(visibility_of(source) == VISIBILITY_SEEN);
 	}
 	return TRI_UNKNOWN;
@@ -654,7 +653,7 @@ static char *haproxy_text(const struct condition *c, char *out, size_t size)
 static char *condition_parameter_text(const struct condition *c, const char *value, char *out,
 				      size_t size)
 {
-	const char *shown = value == NULL ? "not set" : value;
+	const char *shown = text_or(value, "not set");
 	if (c->kind == CONDITION_PROPERTY)
 		snprintf(out, size, "%s is %s", c->place, shown);
 	else if (c->kind != CONDITION_OPERATION)
@@ -726,16 +725,16 @@ char *condition_text(const struct condition *c, char *out, size_t size)
 		break;
 	case CONDITION_NO_FENCING_FAILURE:
 		snprintf(out, size, "the history has no failed fencing%s%s",
-			 c->name == NULL ? "" : " of ", c->name == NULL ? "" : c->name);
+			 c->name == NULL ? "" : " of ", text_or(c->name, ""));
 		break;
 	case CONDITION_NO_FAILURE:
 		snprintf(out, size, "no failures remain for %s%s%s",
-			 c->name == NULL ? "any resource" : c->name, c->place == NULL ? "" : " on ",
-			 c->place == NULL ? "" : c->place);
+			 text_or(c->name, "any resource"), c->place == NULL ? "" : " on ",
+			 text_or(c->place, ""));
 		break;
 	case CONDITION_WELL:
 		snprintf(out, size, "nothing has failed%s%s", c->place == NULL ? "" : " on ",
-			 c->place == NULL ? "" : c->place);
+			 text_or(c->place, ""));
 		break;
 	case CONDITION_CONSTRAINT:
 		snprintf(out, size, "%s is %s", c->name, c->wanted ? "present" : "removed");
@@ -762,7 +761,7 @@ static char *row_found(const struct cluster_proxy *proxy, const struct condition
 		       size_t size)
 {
 	const struct hap_row *row = proxy == NULL ? NULL : proxy->row;
-	const char *place = c->place == NULL ? "" : c->place;
+	const char *place = text_or(c->place, "");
 	const char *slash = c->place == NULL ? "" : "/";
 	if (row != NULL && c->kind == CONDITION_WEIGHT && server_weight(proxy) >= 0)
 		snprintf(out, size, "%s%s%s has weight %lld", place, slash, c->name,
@@ -805,11 +804,11 @@ static char *well_found(const struct cluster *cluster, const struct condition *c
 	const char *unseen = cluster->pacemaker == NULL ? NULL : not_looked_at(cluster, c);
 	const char *name = f == NULL ? NULL : pcmk_failed_name(f);
 	if (f != NULL)
-		snprintf(out, size, "%s has failed on %s", name == NULL ? "a resource" : name,
-			 f->node == NULL ? "a node" : f->node);
+		snprintf(out, size, "%s has failed on %s", text_or(name, "a resource"),
+			 text_or(f->node, "a node"));
 	else
 		snprintf(out, size, "%s has not been monitored yet",
-			 unseen == NULL ? "the cluster" : unseen);
+			 text_or(unseen, "the cluster"));
 	return out;
 }
 

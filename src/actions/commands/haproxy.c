@@ -15,6 +15,7 @@
 #include "base/attr.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/text.h"
 
 #define WEIGHT_MAX 256
 #define PERCENT_MAX \
@@ -207,7 +208,7 @@ static bool plan_rows(const struct command_input *input, struct plan *plan,
 
 static const char *status_of(const struct hap_row *row)
 {
-	return row->status == NULL ? "unknown" : row->status;
+	return text_or(row->status, "unknown");
 }
 
 /* Says that a server has its state from another one, and from which in the end. */

@@ -10,6 +10,7 @@
 
 #include "actions/commands/place_set.h"
 #include "base/arena.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/bundle.h"
 #include "model/names.h"
@@ -108,7 +109,7 @@ const char *lookup_resource_name(const struct cluster *cluster, const char *word
 			return word;
 		found = id;
 	}
-	return found == NULL ? word : found;
+	return text_or(found, word);
 }
 
 /* More names are no help. */
@@ -448,7 +449,7 @@ int64_t lookup_monitor_ms(const struct cluster *cluster, const char *id)
 	const struct cib_resource *r = lookup_cib(cluster, id);
 	for (size_t i = 0; r != NULL && i < r->operation_count; i++) {
 		const struct cib_operation *op = &r->operations[i];
-		if (op->name != NULL && strcmp(op->name, "monitor") == 0 && op->interval_ms > 0 &&
+		if (same_text(op->name, "monitor") && op->interval_ms > 0 &&
 		    op->enabled != TRI_FALSE)
 			return op->interval_ms;
 	}

@@ -13,6 +13,8 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/host.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "model/cib_option.h"
 #include "model/loss.h"
 #include "model/network/liveness.h"
@@ -134,8 +136,8 @@ static int64_t last_fenced_ms(const struct cluster *cluster, const char *node)
 	int64_t last_ms = CLOCK_UNKNOWN;
 	for (size_t i = 0; i < p->fencing_count; i++) {
 		const struct pcmk_fencing *f = &p->fencing[i];
-		if (f->target != NULL && strcmp(f->target, node) == 0 &&
-		    pacemaker_fencing_is_down(f) && f->completed.ms > last_ms)
+		if (same_text(f->target, node) && pacemaker_fencing_is_down(f) &&
+		    f->completed.ms > last_ms)
 			last_ms = f->completed.ms;
 	}
 	return last_ms;
@@ -297,8 +299,7 @@ static void await_fencing(const struct cluster *cluster, const char *node, struc
 	plan->slack_ms = timeout_ms > 0 ? timeout_ms : STONITH_TIMEOUT_MS;
 	for (size_t i = 0; i < p->fencing_count; i++) {
 		const struct pcmk_fencing *f = &p->fencing[i];
-		if (f->target == NULL || strcmp(f->target, node) != 0 ||
-		    f->outcome != PCMK_FENCING_PENDING)
+		if (!same_text(f->target, node) || f->outcome != PCMK_FENCING_PENDING)
 			continue;
 		plan_note_add(plan,
 			      "Pacemaker will recover the resources of %s once the pending fencing "
@@ -360,7 +361,7 @@ static bool can_fencing_cleanup(const struct command_input *input, struct error 
 	const struct condition gone = { .kind = CONDITION_NO_FENCING_FAILURE, .name = name };
 	return condition_judge(input->cluster, &gone) != TRI_TRUE ||
 	       error_set(err, "no fencing%s%s has failed", name == NULL ? "" : " of ",
-			 name == NULL ? "" : name);
+			 text_or(name, ""));
 }
 
 static bool plan_fencing_cleanup(const struct command_input *input, struct plan *plan,
@@ -370,10 +371,10 @@ static bool plan_fencing_cleanup(const struct command_input *input, struct plan 
 	const struct condition gone = { .kind = CONDITION_NO_FENCING_FAILURE, .name = name };
 	plan->risk = RISK_LOW;
 	plan_summarize(plan, ACTION_OTHER, "clean up the fencing history%s%s",
-		       name == NULL ? "" : " of ", name == NULL ? "" : name);
+		       name == NULL ? "" : " of ", text_or(name, ""));
 	struct step *step =
 		plan_tool(plan, "delete the fencing history", "stonith_admin", "--cleanup",
-			  option_word(plan, "history", name == NULL ? "*" : name), NULL);
+			  option_word(plan, "history", text_or(name, "*")), NULL);
 	step->call = (struct step_call){ .kind = STEP_CALL_FENCING_CLEANUP, .node = name };
 	step->simulate = SIMULATE_NOTHING;
 	plan_expect(plan, &gone);

@@ -15,6 +15,7 @@
 #include "actions/commands/settings.h"
 #include "base/attr.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "model/bundle.h"
 #include "model/tri.h"
 
@@ -541,9 +542,8 @@ static const struct cib_constraint *find_made(const struct command_input *input,
 		return NULL;
 	for (size_t i = 0; i < cib->constraint_count; i++) {
 		const struct cib_constraint *c = &cib->constraints[i];
-		if (strncmp(c->id, kind, strlen(kind)) == 0 && c->resource != NULL &&
-		    strcmp(c->resource, target->id) == 0 && c->node != NULL &&
-		    is_taken_back(input, c->id))
+		if (strncmp(c->id, kind, strlen(kind)) == 0 && same_text(c->resource, target->id) &&
+		    c->node != NULL && is_taken_back(input, c->id))
 			return c;
 	}
 	return NULL;
@@ -578,8 +578,7 @@ static struct command_input move_input(const struct command_input *input,
 				       const struct place_target *target)
 {
 	struct command_input away = *input;
-	if (target->successor != NULL && away.values[1] != NULL &&
-	    strcmp(away.values[1], target->successor) == 0)
+	if (same_text(away.values[1], target->successor))
 		away.values[1] = NULL;
 	return away;
 }
@@ -627,8 +626,7 @@ static bool is_left_over(const struct cib_constraint *c, const char *id, const c
 {
 	bool ours = strncmp(c->id, PREFER, strlen(PREFER)) == 0 ||
 		    strncmp(c->id, BAN, strlen(BAN)) == 0;
-	return ours && c->resource != NULL && strcmp(c->resource, id) == 0 &&
-	       (node == NULL || (c->node != NULL && strcmp(c->node, node) == 0));
+	return ours && same_text(c->resource, id) && (node == NULL || same_text(c->node, node));
 }
 
 static bool has_left_overs(const struct cluster *cluster, const char *id, const char *node)
@@ -662,8 +660,7 @@ static size_t clear_each(const struct command_input *input, struct plan *plan, c
 		const struct condition gone = { .kind = CONDITION_CONSTRAINT,
 						.name = arena_strdup(plan->arena, c->id) };
 		plan_note_add(plan, "removes constraint %s (score %s on %s%s)", c->id,
-			      c->score == NULL ? "unknown" : c->score,
-			      c->node == NULL ? "some nodes" : c->node,
+			      text_or(c->score, "unknown"), text_or(c->node, "some nodes"),
 			      known || c->node == NULL ? "" : ", which no longer exists");
 		if (known)
 			constraint_undo_clear(plan, step, c);
@@ -698,7 +695,7 @@ static bool can_clear(const struct command_input *input, struct error *err)
 	return has_left_overs(cluster, id, node) ||
 	       ((node == NULL || lookup_node(cluster, node, err) != NULL) &&
 		error_set(err, "%s has no move or ban constraints%s%s", id,
-			  node == NULL ? "" : " on ", node == NULL ? "" : node));
+			  node == NULL ? "" : " on ", text_or(node, "")));
 }
 
 static bool plan_clear(const struct command_input *input, struct plan *plan,
@@ -710,7 +707,7 @@ static bool plan_clear(const struct command_input *input, struct plan *plan,
 	const char *resource = option_word(plan, "resource", id);
 	const char *text =
 		arena_printf(plan->arena, "remove the move and ban constraints of %s%s%s", id,
-			     node == NULL ? "" : " on ", node == NULL ? "" : node);
+			     node == NULL ? "" : " on ", text_or(node, ""));
 	struct step *step =
 		node == NULL ? plan_tool(plan, text, "crm_resource", "--clear", resource, NULL)
 			     : plan_tool(plan, text, "crm_resource", "--clear", resource,

@@ -339,9 +339,8 @@ static void note_probes(const struct cluster *cluster, struct plan *plan, const 
 		const char *name = pcmk_failed_name(f);
 		if (count++ < PROBES_NAMED)
 			plan_note_add(plan, "%s will be re-probed on %s, where its %s failed",
-				      name == NULL ? "a resource" : name,
-				      bundle_host(cluster, f->node),
-				      f->task == NULL ? "operation" : f->task);
+				      text_or(name, "a resource"), bundle_host(cluster, f->node),
+				      text_or(f->task, "operation"));
 	}
 	if (count > PROBES_NAMED)
 		plan_note_add(plan, "%zu more resources will be re-probed", count - PROBES_NAMED);
@@ -631,7 +630,7 @@ static void forget(const struct command_input *input, struct plan *plan, enum st
 		   const char *id, const char *node)
 {
 	const char *all = kind == STEP_CALL_CLEANUP ? "failed resources" : "all resources";
-	const char *what = id == NULL ? all : id;
+	const char *what = text_or(id, all);
 	const char *text =
 		node == NULL
 			? arena_printf(plan->arena,
@@ -706,8 +705,7 @@ static bool plan_forget(const struct command_input *input, struct plan *plan,
 	}
 	plan_summarize(plan, ACTION_OTHER, "%s %s%s%s",
 		       kind == STEP_CALL_CLEANUP ? "clean up" : "refresh",
-		       id == NULL ? "all resources" : id, node == NULL ? "" : " on ",
-		       node == NULL ? "" : node);
+		       text_or(id, "all resources"), node == NULL ? "" : " on ", text_or(node, ""));
 	if (kind == STEP_CALL_CLEANUP)
 		note_probes(input->cluster, plan, whole, node);
 	if (kind == STEP_CALL_CLEANUP && node != NULL)

@@ -11,6 +11,7 @@
 #include "actions/sandbox/preview.h"
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
 #include "model/profile_agents.h"
@@ -42,8 +43,7 @@ static bool lock_table_is_changed(const struct preview *preview, const char *id,
 	for (size_t i = 0; i < preview->changes.count; i++) {
 		const struct simulated_action *a = &preview_change_at(preview, i)->action;
 		const char *node = start ? a->to : a->from;
-		bool moves = a->action != NULL && strcmp(a->action, "promote") != 0 &&
-			     strcmp(a->action, "demote") != 0;
+		bool moves = a->action != NULL && !text_is_choice("promote|demote", a->action);
 		if (same_text(a->resource, id) && node != NULL && moves && !a->blocked)
 			return true;
 	}

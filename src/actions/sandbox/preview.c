@@ -336,8 +336,7 @@ static bool moves(const struct preview *preview)
 	for (size_t i = 0; i < preview->changes.count; i++) {
 		const struct preview_change *change = preview_change_at(preview, i);
 		if (!change->anyway && !change->action.blocked &&
-		    (strcmp(change->action.action, "move") == 0 ||
-		     strcmp(change->action.action, "migrate") == 0))
+		    text_is_choice("move|migrate", change->action.action))
 			return true;
 	}
 	return false;
@@ -593,8 +592,7 @@ static bool leave_out(struct preview_job *job, const struct step *step,
 	preview->goes_back =
 		arena_strdup(preview->arena, preview_change_text(&change, text, sizeof(text)));
 	/* Who is the better leader an agent tells anew after a promotion. */
-	bool may_stay =
-		strcmp(action->action, "promote") == 0 || strcmp(action->action, "demote") == 0;
+	bool may_stay = text_is_choice("promote|demote", action->action);
 	if (!may_stay) {
 		const char **warning = vec_push(&preview->warnings, sizeof(*warning));
 		*warning = arena_printf(preview->arena, "%s: without it, %s", step->kept,
@@ -885,7 +883,7 @@ char *preview_change_text(const struct preview_change *change, char *out, size_t
 	const char *to = text_or(change->to_host, text_or(a->to, "nowhere"));
 	const char *from = text_or(change->from_host, text_or(a->from, "nowhere"));
 	const char *r = a->resource;
-	if (strcmp(a->action, "move") == 0 || strcmp(a->action, "migrate") == 0)
+	if (text_is_choice("move|migrate", a->action))
 		snprintf(out, size, "%s moves from %s to %s", r, from, to);
 	else if (strcmp(a->action, "start") == 0)
 		snprintf(out, size, "%s starts on %s", r, to);

@@ -109,8 +109,7 @@ static bool preview_better_interrupts_more(const struct preview *confirmed,
 {
 	VEC_FOREACH (const struct preview_change, change, &preview->changes) {
 		const char *resource = change->action.resource;
-		bool begins = strcmp(change->action.action, "start") == 0 ||
-			      strcmp(change->action.action, "promote") == 0;
+		bool begins = text_is_choice("start|promote", change->action.action);
 		if (!change->anyway && !begins && !preview_better_changes(confirmed, resource) &&
 		    !preview_better_was_stopped(confirmed, resource))
 			return true;

@@ -328,7 +328,7 @@ static void judge_leader(struct preview *preview, const struct application *a, b
 	/* That nobody leads is said of all that can be promoted. */
 	if (part != NULL && !part->current)
 		warn(preview, "%s is expected to take over %s, but may fail: %s", next, a->title,
-		     part->note == NULL ? "it is not in sync" : part->note);
+		     text_or(part->note, "it is not in sync"));
 	else if (then->count > 0)
 		return;
 	/* The one that leaves may have the only good data. */

@@ -200,7 +200,7 @@ bool sandbox_load(struct sandbox *sandbox, const char *text, size_t len, struct 
 	struct bytes plain = { 0 };
 	struct xml_edit *cib = NULL;
 	if (decode_whole(text, len, CIB_MAX, &plain, err))
-		cib = read_cib(plain.data == NULL ? "" : plain.data, plain.len, err);
+		cib = read_cib(text_or(plain.data, ""), plain.len, err);
 	else
 		error_prefix(err, "cannot read the CIB");
 	bytes_done(&plain);
@@ -211,7 +211,7 @@ bool sandbox_load_file(struct sandbox *sandbox, const char *path, struct error *
 {
 	struct bytes text = { 0 };
 	bool ok = whole_file_read(path, CIB_MAX, &text, err) &&
-		  sandbox_load(sandbox, text.data == NULL ? "" : text.data, text.len, err);
+		  sandbox_load(sandbox, text_or(text.data, ""), text.len, err);
 	bytes_done(&text);
 	return ok;
 }
@@ -241,7 +241,7 @@ static bool is_remote(const struct sandbox *sandbox, const char *node)
 	const struct xml_element *status = xml_edit_child(xml_edit_root(sandbox->cib), "status");
 	const struct xml_element *state = xml_edit_child_with(status, "node_state", "uname", node);
 	const char *remote = state == NULL ? NULL : xml_edit_get(state, "remote_node");
-	return remote != NULL && strcmp(remote, "true") == 0;
+	return same_text(remote, "true");
 }
 
 /* A guest has no configured connection. It is fenced by a stop, which the fencer does not record. */
@@ -292,7 +292,7 @@ static bool take_next(struct sandbox *sandbox, struct error *err)
 	struct bytes text = { 0 };
 	struct xml_edit *cib = NULL;
 	if (folder_read(sandbox->folder, TOOL_NEXT, CIB_MAX, &text, err))
-		cib = read_cib(text.data == NULL ? "" : text.data, text.len, err);
+		cib = read_cib(text_or(text.data, ""), text.len, err);
 	bytes_done(&text);
 	folder_remove(sandbox->folder, TOOL_NEXT);
 	if (cib == NULL)

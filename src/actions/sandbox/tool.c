@@ -41,8 +41,7 @@ const struct transition *tool_graph_take(struct folder *folder, struct arena *ar
 	struct error err;
 	struct transition *transition = arena_alloc(arena, sizeof(*transition));
 	bool ok = folder_read(folder, TOOL_GRAPH, MAX_BYTES, &text, &err) &&
-		  transition_parse(text.data == NULL ? "" : text.data, text.len, arena, transition,
-				   &err);
+		  transition_parse(text_or(text.data, ""), text.len, arena, transition, &err);
 	if (!ok)
 		log_info("cannot estimate downtime: %s", err.text);
 	bytes_done(&text);
@@ -154,7 +153,7 @@ static bool prepare_there(struct tool *tool, const char *const *argv, struct err
 	words[1] = "-c";
 	words[2] = script;
 	words[3] = "holter";
-	words[4] = tool->written == NULL ? "-" : tool->written;
+	words[4] = text_or(tool->written, "-");
 	memcpy(words + 5, argv, count * sizeof(*words));
 	if (!folder_read(tool->dir, TOOL_CIB, FILE_MAX, &tool->copy, err))
 		return false;
@@ -251,7 +250,7 @@ bool tool_check_scheduler(const struct tool *tool, const struct outcome *outcome
 
 const char *tool_output(const struct tool *tool)
 {
-	return tool->output.data == NULL ? "" : tool->output.data;
+	return text_or(tool->output.data, "");
 }
 
 void tool_done(struct tool *tool)

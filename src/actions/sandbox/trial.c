@@ -139,7 +139,7 @@ void trial_forget(struct xml_edit *cib, const char *resource, const char *node)
 							: xml_edit_child(status, "node_state");
 	     state != NULL; state = xml_edit_next(state, "node_state")) {
 		const char *name = xml_edit_get(state, "uname");
-		if (node != NULL && (name == NULL || strcmp(name, node) != 0))
+		if (node != NULL && !same_text(name, node))
 			continue;
 		struct xml_element *at = NULL;
 		while ((at = xml_edit_walk(state, at, "lrm_resource")) != NULL) {

@@ -244,8 +244,7 @@ static void adapt_operation(struct demo *demo, const struct xml_element *state,
 	const char *name = xml_edit_get(operation, "operation");
 	xml_edit_set(operation, "crm-debug-origin", NULL);
 	set_number(operation, "last-rc-change", demo->acted_ms / 1000);
-	set_number(operation, "exec-time",
-		   days_before_duration(&demo->random, name == NULL ? "" : name));
+	set_number(operation, "exec-time", days_before_duration(&demo->random, text_or(name, "")));
 	const char *reason = xml_edit_get(operation, "exit-reason");
 	if (reason == NULL || reason[0] == '\0')
 		return;
@@ -359,7 +358,7 @@ void demo_edit_adapt(void *user, struct xml_edit *cib)
 			const char *id = xml_edit_get(resource, "id");
 			for (struct xml_element *operation = xml_edit_child(resource, "lrm_rsc_op");
 			     operation != NULL; operation = xml_edit_next(operation, "lrm_rsc_op"))
-				adapt_operation(demo, state, operation, id == NULL ? "" : id);
+				adapt_operation(demo, state, operation, text_or(id, ""));
 		}
 	}
 	elect(demo, cib);

@@ -220,8 +220,7 @@ static const char *monitor_of(const struct pacemaker *pacemaker, const char *res
 			continue;
 		for (size_t k = history->operation_count; k-- > 0;) {
 			const struct pcmk_operation *operation = &history->operations[k];
-			if (operation->task != NULL && strcmp(operation->task, "monitor") == 0 &&
-			    operation->interval_ms > 0)
+			if (same_text(operation->task, "monitor") && operation->interval_ms > 0)
 				return arena_printf(arena, "%s_monitor_%" PRId64, resource,
 						    operation->interval_ms);
 		}

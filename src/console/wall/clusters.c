@@ -140,7 +140,7 @@ static struct tile tile_of_group(const struct picture *picture, const struct clu
 		const struct tile worst = tiles_cluster(picture, group->worst);
 		tile.text = arena_printf(picture->arena, "%s: %s", worst.name, worst.text);
 		tile.thought = arena_printf(picture->arena, "%s: %s", worst.name,
-					    worst.thought == NULL ? worst.text : worst.thought);
+					    text_or(worst.thought, worst.text));
 	}
 	return tile;
 }

@@ -187,7 +187,7 @@ static const struct remedy_step *hana_register_step(const struct hana *h, const 
 		return NULL;
 	const char *register_it = app_command(
 		a, "hdbnsutil", "-sr_register", app_text(a, "--name=%s", site),
-		app_text(a, "--remoteHost=%s", host == NULL ? leader->node->name : host),
+		app_text(a, "--remoteHost=%s", text_or(host, leader->node->name)),
 		app_text(a, "--remoteInstance=%s", instance),
 		app_text(a, "--replicationMode=%s", hana_mode(h, n, site, &replication)),
 		app_text(a, "--operationMode=%s", hana_mode(h, n, site, &operation)));
@@ -263,9 +263,9 @@ static void hana_judge_secondary(const struct hana *h, struct app_node *n,
 		app_say(h->a, n, role, COPY_UNKNOWN, "the sync state of %s is unknown", name);
 	else if (word == NULL)
 		app_say(h->a, n, role, COPY_BAD, "the agent does not report %s as in sync", name);
-	else if (strcmp(word, "SREG") == 0 || strcmp(word, "SWAIT") == 0)
+	else if (text_is_choice("SREG|SWAIT", word))
 		app_say(h->a, n, role, COPY_BUSY, "%s is joining replication", name);
-	else if (strcmp(word, "SNA") == 0 || strcmp(word, "DR") == 0)
+	else if (text_is_choice("SNA|DR", word))
 		app_say(h->a, n, role, COPY_SPARE, "%s is configured not to take over", name);
 	else if (strcmp(word, "SFAIL") == 0 && !app_has_run_for(h->a, n, RESYNC_MS))
 		hana_set_resync(h, n, role);

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/find_text.h"
 #include "base/host.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/bundle.h"
 #include "model/join/steps.h"
@@ -44,7 +45,7 @@ static const struct cib_resource *find_configuration(struct cluster_join *join, 
 	const struct cib *cib = join->cluster->cib;
 	const struct cib_resource *all = cib->resources;
 	size_t at = join->cib_next;
-	if (at >= cib->resource_count || all[at].id == NULL || strcmp(all[at].id, id) != 0)
+	if (at >= cib->resource_count || !same_text(all[at].id, id))
 		at = name_find_instance(&cib->resource_ids, id);
 	if (at == MAP_NONE || all[at].kind == CIB_TEMPLATE)
 		return NULL;
@@ -302,7 +303,7 @@ bool join_instances(struct cluster_join *join)
 	     (haproxy = snapshot_haproxy(join->cluster->snapshot, &source)) != NULL; source++) {
 		const struct snapshot_source *s = &cluster->snapshot->sources[source];
 		struct cluster_instance *instance = &instances[cluster->instance_count++];
-		instance->name = s->instance == NULL ? s->name : s->instance;
+		instance->name = text_or(s->instance, s->name);
 		instance->resource = CLUSTER_NONE;
 		instance->node = join_cib_find_reporter(join, instance->name);
 		if (instance->node == CLUSTER_NONE)

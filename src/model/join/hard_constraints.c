@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/text.h"
 #include "model/join/steps.h"
 #include "model/pacemaker.h"
 
@@ -46,7 +47,7 @@ static enum pcmk_role hard_constraints_second_role(const struct cluster_join *jo
 						   const struct cib_constraint *c)
 {
 	const struct cluster *cluster = join->cluster;
-	enum pcmk_role role = value_role_named(c->with_role == NULL ? c->role : c->with_role);
+	enum pcmk_role role = value_role_named(text_or(c->with_role, c->role));
 	size_t then = cluster_resource_first(cluster, c->with);
 	if (role != PCMK_ROLE_PROMOTED || c->with_role != NULL || then == CLUSTER_NONE)
 		return role;
@@ -84,7 +85,7 @@ static void hard_constraints_add_sets(struct cluster_join *join, const struct ci
 	bool order = c->kind == CIB_ORDER;
 	for (size_t s = 0; s < c->set_count; s++) {
 		const struct cib_set *set = &c->sets[s];
-		int together = pcmk_infinity(set->score == NULL ? c->score : set->score);
+		int together = pcmk_infinity(text_or(set->score, c->score));
 		enum pcmk_role role = value_role_named(order ? set->action : set->role);
 		struct hard_constraint constraint = { .role = role,
 						      .apart = !order && together < 0,

@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "model/join/steps.h"
 
 /* Finds where a resource is not started again because of a result of its agent. Source: lib/pengine/unpack.c and
@@ -49,7 +50,7 @@ static const char *locations_result(const struct cluster_join *join, const struc
 	const char *reason =
 		probe ? cib_refusal_reason(join->cluster->cib, h->resource, h->node) : NULL;
 	if (reason == NULL || op->rc_text == NULL)
-		return reason == NULL ? op->rc_text : reason;
+		return text_or(reason, op->rc_text);
 	return arena_printf(join->arena, "%s, %s", op->rc_text, reason);
 }
 
@@ -104,8 +105,8 @@ static void locations_add_claims(struct cluster_join *join, const struct cib_con
 	locations_add_claim(join, &c->resource, claim);
 	for (size_t s = 0; s < c->set_count; s++) {
 		const struct cib_set *set = &c->sets[s];
-		claim.role = set->role == NULL ? c->role : set->role;
-		claim.score = set->score == NULL ? c->score : set->score;
+		claim.role = text_or(set->role, c->role);
+		claim.score = text_or(set->score, c->score);
 		for (size_t i = 0; i < set->resource_count; i++)
 			locations_add_claim(join, &set->resources[i], claim);
 	}

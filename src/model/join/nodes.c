@@ -13,6 +13,7 @@
 #include "base/attr.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "model/inventory/inventory.h"
 #include "model/join/steps.h"
 #include "model/names.h"
@@ -23,7 +24,7 @@ static const char *pcmk_name(const struct pcmk_node *node)
 {
 	if (node->name != NULL)
 		return node->name;
-	return node->id != NULL ? node->id : "?";
+	return text_or(node->id, "?");
 }
 
 /* How the CIB calls the node with corosync's id; NULL: it does not know it. */

@@ -8,6 +8,8 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "model/join/steps.h"
 #include "model/visibility.h"
 
@@ -220,7 +222,7 @@ static void add_backend(struct cluster_join *join, const struct hap_row *row, co
 		.first_server = at,
 		.backend_row = at,
 	};
-	if (run->proxy != NULL && strcmp(run->proxy, row->proxy) == 0) {
+	if (same_text(run->proxy, row->proxy)) {
 		service.first_server = run->first;
 		service.servers_total = run->count;
 		service.servers_up = run->up;
@@ -303,7 +305,7 @@ bool join_proxies(struct cluster_join *join)
 	if (haproxy == NULL)
 		return false;
 	const struct snapshot_source *source = &join->cluster->snapshot->sources[join->source];
-	const char *instance = source->instance == NULL ? source->name : source->instance;
+	const char *instance = text_or(source->instance, source->name);
 	const bool is_stale = visibility_is_lost(source);
 	if (join->cursor == 0) {
 		const char *host = haproxy->info == NULL ? NULL : haproxy->info->node;

@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/text.h"
 #include "model/join/steps.h"
 
 static void begin(struct cluster_join *join)
@@ -112,7 +113,7 @@ static const char *resource_key(struct cluster_join *join, size_t i)
 	char replica[16];
 	struct key key = {
 		.prefix = parent == NULL ? NULL : join->resources[r->parent].key,
-		.id = r->id == NULL ? "?" : r->id,
+		.id = text_or(r->id, "?"),
 	};
 	if (r->kind == PCMK_REPLICA) {
 		snprintf(replica, sizeof(replica), "%d", r->instance);

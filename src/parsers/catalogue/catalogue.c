@@ -634,7 +634,7 @@ static bool catalogue_is_from(const struct catalogue_row *row, const struct cata
 
 static bool catalogue_is_for_any_agent(const struct catalogue_row *row)
 {
-	return same_text(row->agent, "*") || same_text(row->agent, "ocf:*");
+	return text_is_choice("*|ocf:*", row->agent);
 }
 
 /* Whether a text may claim a message if it matches. The less is known about the sender, the more the words have to prove. Only the

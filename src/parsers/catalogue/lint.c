@@ -320,7 +320,7 @@ static void lint_change(struct lint *lint, const char *command)
 	const char *const *words = catalogue_fill_command(command, &names, lint->scratch, &count);
 	if (words == NULL || count == 0)
 		return;
-	if (strcmp(words[0], "holter") == 0 || strcmp(words[0], "do") == 0)
+	if (text_is_choice("holter|do", words[0]))
 		lint_warn(lint, "write the operator command without \"holter do\"");
 	else if (!lint->vocabulary->check_change(words, count, &err))
 		lint_warn(lint, "%s", err.text);

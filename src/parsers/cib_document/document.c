@@ -15,6 +15,7 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/secret.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "base/xml/reader.h"
 #include "model/cib.h"
@@ -236,7 +237,7 @@ static void document_status_start(struct document_reader *reader, int word)
 static bool document_root_start(struct document_reader *reader, int word, const char *name,
 				struct error *err)
 {
-	if (strcmp(name, "pacemaker-result") == 0 || strcmp(name, "crm_mon") == 0)
+	if (text_is_choice("pacemaker-result|crm_mon", name))
 		return error_set(err, "this is the output of crm_mon, not a CIB: use file:PATH");
 	if (word != SW_CIB)
 		return error_set(err, "the root element is <%s>, not <cib>", name);

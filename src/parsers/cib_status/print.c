@@ -9,6 +9,7 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/same.h"
 #include "model/members.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
@@ -193,7 +194,7 @@ static void print_histories(const struct pacemaker *status, struct bytes *out)
 	bytes_append_string(out, "<node_history>\n");
 	for (size_t i = 0; i < status->history_count; i++) {
 		const struct pcmk_history *h = &status->history[i];
-		if (node == NULL || strcmp(node, h->node) != 0) {
+		if (!same_text(node, h->node)) {
 			if (node != NULL)
 				print_close(out, "node");
 			node = h->node;
