@@ -74,7 +74,7 @@ static struct step_change journal_change_of_resource(const char *const *argv, st
 static struct step_change journal_change_of_location(const struct xml_element *location)
 {
 	const struct xml_element *rule = xml_edit_child(location, "rule");
-	const struct xml_element *node = rule == NULL ? NULL : xml_edit_child(rule, "expression");
+	const struct xml_element *node = xml_edit_child(rule, "expression");
 	const char *score = xml_edit_get(rule == NULL ? location : rule, "score");
 	const struct step_change change = {
 		.kind = value_score(score) < 0 ? CHANGE_BAN : CHANGE_PREFER,
@@ -83,7 +83,7 @@ static struct step_change journal_change_of_location(const struct xml_element *l
 		.value =
 			node == NULL ? xml_edit_get(location, "node") : xml_edit_get(node, "value"),
 		.promoted = value_is_promoted(xml_edit_get(location, "role")),
-		.expires = rule != NULL && xml_edit_child(rule, "date_expression") != NULL,
+		.expires = xml_edit_child(rule, "date_expression") != NULL,
 		.as_xml = true,
 	};
 	return change.entity == NULL || change.value == NULL ? unknown : change;

@@ -56,6 +56,5 @@ bool progress_look(struct progress *progress, const struct cluster *cluster)
 void progress_done(struct progress *progress)
 {
 	map_done(&progress->states);
-	if (progress->arena != NULL)
-		arena_free(progress->arena);
+	arena_free(progress->arena);
 }

@@ -250,7 +250,7 @@ static const struct hap_row *client_watch_find_server(const struct cluster *clus
 		const struct hap_row *row = cluster->proxies[service->first_server + i].row;
 		if (same_text(row->name, name))
 			return row;
-		if (address != NULL && same_text(row->texts[HAP_ADDR], address))
+		if (same_text(row->texts[HAP_ADDR], address))
 			found = row;
 	}
 	return found;

@@ -48,7 +48,7 @@ static const char *day_summary_text(const json_t *object, const char *key)
 static bool day_summary_time(const json_t *object, const char *key, int64_t *out_ms)
 {
 	const char *text = day_summary_text(object, key);
-	return text != NULL && clock_parse(text, NULL, out_ms);
+	return clock_parse(text, NULL, out_ms);
 }
 
 /* Adds the spans of a list. Those marked as planned get the state DAY_PLANNED. */

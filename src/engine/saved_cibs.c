@@ -177,7 +177,6 @@ bool saved_cibs_may_help(const struct source *pacemaker, const struct cib *cib)
 {
 	int64_t written_ms;
 	return (pacemaker->kind == SOURCE_LOCAL || pacemaker->kind == SOURCE_SSH) && cib != NULL &&
-	       cib->last_written.text != NULL &&
 	       clock_parse(cib->last_written.text, &zone_utc, &written_ms) &&
 	       clock_wall_ms() - written_ms < RECENT_MS + ZONES_MS;
 }

@@ -252,7 +252,7 @@ static void trait_watch_compare(struct trait_update *u, const struct problem *pr
 			continue;
 		const struct traits *traits = trait_watch_current(u, peer);
 		trait_watch_hear(u, peer, DAEMON_LOG_PEER);
-		if (traits == NULL || trait_find(traits, TRAIT_STARTED, "") == NULL)
+		if (trait_find(traits, TRAIT_STARTED, "") == NULL)
 			continue;
 		if (baseline == NULL && diff.peer_count == 0 && same_text(peer->key, m->key))
 			trait_watch_query_files(traits, peer->host, question);

@@ -247,8 +247,7 @@ bool cib_is_heartbeat(const char *name)
 bool cib_condemns(const char *value)
 {
 	int64_t asked_s;
-	return value_true(value) ||
-	       (value != NULL && num_i64(value, INT64_MIN, INT64_MAX, &asked_s) && asked_s > 0);
+	return value_true(value) || (num_i64(value, INT64_MIN, INT64_MAX, &asked_s) && asked_s > 0);
 }
 
 bool cib_is_address_agent(const char *agent)

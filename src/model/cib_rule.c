@@ -179,7 +179,7 @@ static int8_t cib_rule_expression_holds(const struct cib_expression *e,
 	case CIB_EXPRESSION_RESOURCE: return tri_of(cib_rule_resource_holds(e, subject));
 	case CIB_EXPRESSION_OPERATION:
 		return tri_of(
-			subject->task != NULL && same_text(e->name, subject->task) &&
+			same_text(e->name, subject->task) &&
 			(e->interval == NULL || value_ms(e->interval, 0) == subject->interval_ms));
 	case CIB_EXPRESSION_RULE: return cib_rule_holds(e->rule, subject);
 	default: return TRI_UNKNOWN;

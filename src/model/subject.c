@@ -79,7 +79,7 @@ const char *subject_of_link(const char *node, int id, struct arena *arena)
 
 bool subject_thing_is(const struct entity *thing, enum entity_kind kind, const char *name)
 {
-	return thing->kind == kind && name != NULL && same_text(thing->name, name);
+	return thing->kind == kind && same_text(thing->name, name);
 }
 
 const char *subject_resource(const struct entity *thing)

@@ -215,8 +215,8 @@ static void declared_apply_state(struct declared_server *server, char *const *wo
 	if (server->is_disabled && num_i64(words[STATE_ADMIN], 0, INT32_MAX, &number))
 		server->is_saved_enabled = (number & SERVER_CONFIGURED_MAINT) != 0 &&
 					   (number & SERVER_FORCED_MAINT) == 0;
-	if (server->port != 0 && words[STATE_PORT] != NULL &&
-	    num_i64(words[STATE_PORT], 1, UINT16_MAX, &number) && number != server->port)
+	if (server->port != 0 && num_i64(words[STATE_PORT], 1, UINT16_MAX, &number) &&
+	    number != server->port)
 		server->saved_port = number;
 }
 

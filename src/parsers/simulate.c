@@ -61,7 +61,7 @@ struct parser {
 static const char *text(const struct parser *p, int word)
 {
 	struct slice slice = xml_attribute(p->attributes, word);
-	return slice.s == NULL ? NULL : arena_strndup(p->arena, slice.s, slice.len);
+	return arena_strndup(p->arena, slice.s, slice.len);
 }
 
 static void take_fencing(struct parser *p)

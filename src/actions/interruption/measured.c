@@ -230,7 +230,7 @@ static bool measured_has_stopped(const struct measured *w, const struct cluster 
 				 const struct availability_entity *seen)
 {
 	const struct pacemaker *p = cluster->pacemaker;
-	size_t node = seen->location == NULL ? MAP_NONE : map_get(&cluster->names, seen->location);
+	size_t node = map_get(&cluster->names, seen->location);
 	if (node == MAP_NONE || !measured_is_online(cluster, node))
 		return true;
 	for (size_t i = 0; i < cluster->resource_count; i++) {

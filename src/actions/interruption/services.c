@@ -143,7 +143,7 @@ size_t service_find_behind(const struct used_services *services, const struct cl
 	if (p == NULL || backend->resource == CLUSTER_NONE)
 		return MAP_NONE;
 	const char *id = p->resources[pcmk_unit(p, backend->resource)].id;
-	return id == NULL ? MAP_NONE : map_get(&services->units, id);
+	return map_get(&services->units, id);
 }
 
 /* Of several HAProxys, the one that takes longest to use a server again counts. */

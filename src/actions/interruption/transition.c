@@ -125,7 +125,7 @@ static struct slice transition_slice(const struct parser *p, int word)
 static const char *transition_text(const struct parser *p, int word)
 {
 	struct slice s = transition_slice(p, word);
-	return s.s == NULL ? NULL : arena_strndup(p->arena, s.s, s.len);
+	return arena_strndup(p->arena, s.s, s.len);
 }
 
 static int64_t transition_number(const struct parser *p, int word, int64_t otherwise)

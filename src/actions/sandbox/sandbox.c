@@ -58,7 +58,7 @@ struct sandbox *sandbox_new(struct io *io, const char *host, struct error *err)
 	sandbox->tool = (struct tool){
 		.io = io,
 		.dir = folder,
-		.host = host == NULL ? NULL : xstrdup(host),
+		.host = xstrdup(host),
 	};
 	return sandbox;
 }
@@ -171,7 +171,7 @@ static struct xml_edit *read_cib(const char *text, size_t len, struct error *err
 	const struct xml_element *configuration = xml_edit_child(root, "configuration");
 	if (strcmp(xml_edit_name(root), "cib") != 0) {
 		error_set(err, "not a CIB: its root is <%.40s>", xml_edit_name(root));
-	} else if (configuration == NULL || xml_edit_child(configuration, "nodes") == NULL) {
+	} else if (xml_edit_child(configuration, "nodes") == NULL) {
 		error_set(err, "not a CIB: it has no <configuration> with <nodes>");
 	} else {
 		drop_made_up(configuration);

@@ -380,8 +380,7 @@ bool traffic_model_serves(const struct traffic_model *w, const struct modeled_se
 	/* A passive server comes up once its resource arrives. */
 	return tick != TICK_BEFORE && server->proxy->row->state == HAP_STATE_DOWN &&
 	       !traffic_model_passes_check(w, server, TICK_BEFORE) &&
-	       !traffic_model_is_lost(w, server, tick) &&
-	       (server->proxy->state == NULL || !server_is_drained(server->proxy->state));
+	       !traffic_model_is_lost(w, server, tick) && !server_is_drained(server->proxy->state);
 }
 
 const struct modeled_haproxy *traffic_model_haproxy_of(const struct traffic_model *w,

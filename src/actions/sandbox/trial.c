@@ -43,8 +43,7 @@ static struct scope make_scope(const struct xml_edit *cib, const char *resource)
 	struct scope scope = { .resource = resource };
 	const struct xml_element *configuration =
 		xml_edit_child(xml_edit_root(cib), "configuration");
-	const struct xml_element *resources =
-		configuration == NULL ? NULL : xml_edit_child(configuration, "resources");
+	const struct xml_element *resources = xml_edit_child(configuration, "resources");
 	if (resource == NULL || resources == NULL)
 		return scope;
 	const struct xml_element *at = xml_edit_child(resources, NULL);
@@ -120,11 +119,9 @@ static void forget_operations(struct xml_element *resource)
 static void forget_attributes(const struct xml_element *state, const struct scope *scope)
 {
 	const struct xml_element *transient = xml_edit_child(state, "transient_attributes");
-	const struct xml_element *set =
-		transient == NULL ? NULL : xml_edit_child(transient, "instance_attributes");
+	const struct xml_element *set = xml_edit_child(transient, "instance_attributes");
 	struct xml_element *next;
-	for (struct xml_element *pair = set == NULL ? NULL : xml_edit_child(set, "nvpair");
-	     pair != NULL; pair = next) {
+	for (struct xml_element *pair = xml_edit_child(set, "nvpair"); pair != NULL; pair = next) {
 		next = xml_edit_next(pair, "nvpair");
 		if (is_failure_in(xml_edit_get(pair, "name"), scope))
 			xml_edit_remove(pair);

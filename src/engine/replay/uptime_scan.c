@@ -117,7 +117,7 @@ static void uptime_scan_read_configuration(struct uptime_scan *scan)
 	if (state->cib != NULL && same_or_none(changed, scan->configured))
 		return;
 	free(scan->configured);
-	scan->configured = changed == NULL ? NULL : xstrdup(changed);
+	scan->configured = xstrdup(changed);
 	replay_state_use_configuration(state);
 	replay_state_read(state);
 }

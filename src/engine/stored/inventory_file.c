@@ -110,7 +110,7 @@ static void inventory_file_set_name(struct inventory_file *file, const char *nam
 	free(file->name);
 	free(file->path);
 	file->name = xstrdup(name);
-	file->path = path == NULL ? NULL : xstrdup(path);
+	file->path = xstrdup(path);
 }
 
 /* Adds the site's files to what is known, unless that has turned out to be another cluster's.

@@ -125,7 +125,7 @@ static enum drbd_replica_state drbd_replica_judge_link(const char *disk,
 	if (strcmp(link->connection, "Connected") != 0)
 		return REPLICA_DISCONNECTED;
 	/* On a congested link, the primary stops sending its writes. */
-	if (link->replication != NULL && text_is_choice("Ahead|Behind", link->replication))
+	if (text_is_choice("Ahead|Behind", link->replication))
 		return REPLICA_OUTDATED;
 	return strcmp(disk, "UpToDate") == 0 ? REPLICA_IN_SYNC : REPLICA_UNKNOWN;
 }

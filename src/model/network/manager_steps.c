@@ -74,8 +74,7 @@ static struct target manager_steps_locate(const struct cluster *c, const struct 
 	const char *node = c->nodes[server->node].name;
 	const char *endpoint = server->row->texts[HAP_ADDR];
 	struct target to = { .values[AT_NODE] = node };
-	if (endpoint == NULL || !address_host(endpoint, address, sizeof(address)) ||
-	    names_address_port(endpoint) <= 0)
+	if (!address_host(endpoint, address, sizeof(address)) || names_address_port(endpoint) <= 0)
 		return to;
 	to.values[AT_ADDRESS] = to.values[AT_SENTINEL_ADDRESS] = arena_strdup(arena, address);
 	to.values[AT_PORT] = arena_printf(arena, "%d", names_address_port(endpoint));

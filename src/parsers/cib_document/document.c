@@ -132,10 +132,8 @@ static const char *document_pair_value(const struct document_reader *reader,
 		reader->document->hidden += is_configured;
 		return CIB_MASK;
 	}
-	return value.s == NULL
-		       ? NULL
-		       : arena_strndup(reader->model == NULL ? reader->arena : reader->model,
-				       value.s, value.len);
+	return arena_strndup(reader->model == NULL ? reader->arena : reader->model, value.s,
+			     value.len);
 }
 
 /* Whether names that have no word are kept, too. */

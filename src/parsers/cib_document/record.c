@@ -19,7 +19,7 @@ static const char *record_copy(const struct record_source *source, int word)
 	if (source->arena == NULL)
 		return record_shared(source, word);
 	struct slice value = xml_attribute(source->attributes, word);
-	return value.s == NULL ? NULL : arena_strndup(source->arena, value.s, value.len);
+	return arena_strndup(source->arena, value.s, value.len);
 }
 
 const char *record_plain(const struct record_source *source, int word)

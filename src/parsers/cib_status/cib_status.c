@@ -82,8 +82,7 @@ static int64_t cib_status_document_time_s(const struct cib_document *document)
 	if (made > 0)
 		return made;
 	made = document->latest_s;
-	if (written != NULL && clock_parse(written, &zone_utc, &written_ms) &&
-	    written_ms / 1000 > made)
+	if (clock_parse(written, &zone_utc, &written_ms) && written_ms / 1000 > made)
 		made = written_ms / 1000;
 	return made;
 }

@@ -28,7 +28,7 @@ struct stamp status_text_reader_time(struct status_reader *reader, struct slice 
 	    isalpha((unsigned char)stamp.text[0]))
 		stamp.text = arena_printf(reader->arena, "%.*s %s", (int)day, stamp.text,
 					  stamp.text + day);
-	if (stamp.text == NULL || !clock_parse(stamp.text, reader->zone, &stamp.ms))
+	if (!clock_parse(stamp.text, reader->zone, &stamp.ms))
 		stamp.ms = CLOCK_UNKNOWN;
 	return stamp;
 }
