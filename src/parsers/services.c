@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/text.h"
@@ -57,6 +58,29 @@ static void services_read_entry(struct services_build *b, char *value)
 		VEC_ADD(&b->entries, struct excerpt_line, at_ms, arena_strdup(b->arena, value));
 }
 
+/* The member that takes a key's value as it is; NULL for any other key. */
+static const char **services_find_text(struct node_service *item, const char *key)
+{
+	const struct {
+		const char *key;
+		const char **text;
+	} texts[] = {
+		{ "unit", &item->unit },
+		{ "container", &item->container },
+		{ "engine", &item->engine },
+		{ "resource", &item->resource },
+		{ "taken", &item->intruder },
+		{ "said", &item->log_reason },
+		{ "firewall", &item->firewall_rule },
+		{ "full", &item->full_mount },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(texts); i++) {
+		if (strcmp(key, texts[i].key) == 0)
+			return texts[i].text;
+	}
+	return NULL;
+}
+
 static void services_read_fact(struct services_build *b, struct node_service *item, const char *key,
 			       char *value)
 {
@@ -64,24 +88,15 @@ static void services_read_fact(struct services_build *b, struct node_service *it
 		if (strcmp(services_lists[i], key) == 0 && b->words[i].count < WORDS_MAX)
 			VEC_PUSH(&b->words[i], const char *, arena_strdup(b->arena, value));
 	}
-	if (strcmp(key, "unit") == 0) {
-		item->unit = arena_strdup(b->arena, value);
+	const char **const text = services_find_text(item, key);
+	if (text != NULL) {
+		*text = arena_strdup(b->arena, value);
 	} else if (strcmp(key, "config") == 0 && value[0] == '/') {
 		item->config = arena_strdup(b->arena, value);
-	} else if (strcmp(key, "container") == 0) {
-		item->container = arena_strdup(b->arena, value);
-	} else if (strcmp(key, "engine") == 0) {
-		item->engine = arena_strdup(b->arena, value);
-	} else if (strcmp(key, "resource") == 0) {
-		item->resource = arena_strdup(b->arena, value);
-	} else if (strcmp(key, "taken") == 0) {
-		item->intruder = arena_strdup(b->arena, value);
 	} else if (strcmp(key, "held") == 0) { /* "KIND NAME" */
 		item->found = SERVICE_LISTENS;
 		item->shared_unit = shared_unit_parse(strsep(&value, " "));
 		item->held_by = arena_strdup(b->arena, text_or(value, "an unknown unit"));
-	} else if (strcmp(key, "said") == 0) {
-		item->log_reason = arena_strdup(b->arena, value);
 	} else if (strcmp(key, "since") == 0) {
 		num_i64(value, 0, CLOCK_END_MS, &item->since_ms);
 	} else if (strcmp(key, "begun") == 0) {
@@ -126,6 +141,25 @@ static void services_read_galera(struct services_build *b, struct galera_state *
 	state->is_safe = strcmp(value, "1") == 0;
 }
 
+/* The member that a key with the value "yes" or "no" sets; NULL for any other key. */
+static bool *services_find_flag(struct node_service *item, const char *key)
+{
+	const struct {
+		const char *key;
+		bool *flag;
+	} flags[] = {
+		{ "pacemaker", &item->pacemaker },   { "closed", &item->closed },
+		{ "controlled", &item->controlled }, { "clustered", &item->clustered },
+		{ "successor", &item->successor },   { "filtered", &item->filtered },
+		{ "searched", &item->is_searched },  { "masked", &item->is_masked },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(flags); i++) {
+		if (strcmp(key, flags[i].key) == 0)
+			return flags[i].flag;
+	}
+	return NULL;
+}
+
 static void services_read_line(struct services_build *b, const char *key, char *value)
 {
 	if (strcmp(key, "root") == 0) {
@@ -142,34 +176,17 @@ static void services_read_line(struct services_build *b, const char *key, char *
 	if (b->items.count == 0)
 		return;
 	struct node_service *item = vec_last(&b->items, sizeof(*item));
-	if (strcmp(key, "found") == 0)
+	bool *const flag = services_find_flag(item, key);
+	if (flag != NULL)
+		*flag = strcmp(value, "yes") == 0;
+	else if (strcmp(key, "found") == 0)
 		item->found = strcmp(value, "listens") == 0 ? SERVICE_LISTENS
 			      : strcmp(value, "noted") == 0 ? SERVICE_NOTED
 							    : SERVICE_GUESSED;
-	else if (strcmp(key, "pacemaker") == 0)
-		item->pacemaker = strcmp(value, "yes") == 0;
-	else if (strcmp(key, "closed") == 0)
-		item->closed = strcmp(value, "yes") == 0;
-	else if (strcmp(key, "controlled") == 0)
-		item->controlled = strcmp(value, "yes") == 0;
-	else if (strcmp(key, "clustered") == 0)
-		item->clustered = strcmp(value, "yes") == 0;
-	else if (strcmp(key, "successor") == 0)
-		item->successor = strcmp(value, "yes") == 0;
-	else if (strcmp(key, "filtered") == 0)
-		item->filtered = strcmp(value, "yes") == 0;
-	else if (strcmp(key, "searched") == 0)
-		item->is_searched = strcmp(value, "yes") == 0;
-	else if (strcmp(key, "masked") == 0)
-		item->is_masked = strcmp(value, "yes") == 0;
 	else if (strcmp(key, "galera") == 0)
 		services_read_galera(b, &item->galera, value);
 	else if (strcmp(key, "entry") == 0)
 		services_read_entry(b, value);
-	else if (strcmp(key, "firewall") == 0)
-		item->firewall_rule = arena_strdup(b->arena, value);
-	else if (strcmp(key, "full") == 0)
-		item->full_mount = arena_strdup(b->arena, value);
 	else if (text_is_choice("healthy|fault", key))
 		services_read_suspect(b, item, strcmp(key, "healthy") == 0, value);
 	else
