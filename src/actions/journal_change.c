@@ -11,6 +11,7 @@
 #include "base/attr.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "base/xml/edit.h"
@@ -20,9 +21,7 @@ static const struct step_change unknown = { .kind = CHANGE_OTHER };
 
 static bool journal_change_has(const char *const *argv, const char *word)
 {
-	while (*argv != NULL && strcmp(*argv, word) != 0)
-		argv++;
-	return *argv != NULL;
+	return slice_is_one_of(slice_of(word), argv);
 }
 
 /* The value of an option such as "--node=", or NULL. */

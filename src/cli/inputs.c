@@ -23,6 +23,7 @@
 #include "base/mem.h"
 #include "base/name_list.h"
 #include "base/text.h"
+#include "cli/typed_answer.h"
 #include "history/archives/input_detect.h"
 #include "history/archives/saved_history.h"
 #include "history/explain/digest.h"
@@ -337,5 +338,5 @@ const char *inputs_command(const struct inputs *inputs)
 		return "review";
 	if ((kinds & (FILES_STATE | FILES_SAVED_HISTORY)) == 0)
 		return "explain";
-	return isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1 ? "console" : "status";
+	return typed_answer_is_possible() ? "console" : "status";
 }

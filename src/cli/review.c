@@ -22,6 +22,7 @@
 #include "base/files/whole_file.h"
 #include "base/same.h"
 #include "base/shell.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "cli/chosen_history.h"
@@ -161,7 +162,7 @@ static const struct finding *review_find(const char *which, const struct finding
 	const char *subject = which[len] == ':' ? which + len + 1 : NULL;
 	for (size_t i = 0; i < findings->count; i++) {
 		const struct finding *finding = &findings->items[i];
-		if (strlen(finding->code) == len && strncmp(finding->code, which, len) == 0 &&
+		if (slice_is((struct slice){ which, len }, finding->code) &&
 		    (subject == NULL || strcmp(finding->subject, subject) == 0))
 			return finding;
 	}

@@ -11,6 +11,7 @@
 
 #include "actions/jobs/suggest.h"
 #include "base/arena.h"
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -152,10 +153,8 @@ static bool palette_runs_first_match(const struct palette *palette, const struct
 {
 	struct subject subject;
 	const char *name = palette->typed;
-	for (size_t i = 0; i < world->count; i++) {
-		if (same_text(world->clusters[i].name, name))
-			return false;
-	}
+	if (FIND_BY(world->clusters, world->count, name, name) != NULL)
+		return false;
 	return palette->chosen == 0 && palette->count > 0 && name[0] != '\0' &&
 	       strchr(name, ' ') == NULL && palette->words[0].score >= FUZZY_HOLDS &&
 	       !palette_is_command(palette->screen->actor, name) &&

@@ -7,6 +7,7 @@
 
 #include <stdlib.h>
 
+#include "base/find_text.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -22,20 +23,14 @@ static bool rediscovery_is_wanted(const struct rediscovery *s, size_t count, con
 {
 	if (haproxy_here_is_page(spec) && haproxy_here_has_sockets(s->found, s->found_count))
 		return false;
-	for (size_t i = 0; i < count; i++) {
-		if (same_text(s->found[i].spec, spec))
-			return true;
-	}
-	return false;
+	return FIND_BY(s->found, count, spec, spec) != NULL;
 }
 
 static bool rediscovery_is_new(const struct rediscovery *s, size_t at)
 {
 	const char *spec = s->found[at].spec;
-	for (size_t i = 0; i < s->known_count; i++) {
-		if (same_text(s->known[i].spec, spec))
-			return false;
-	}
+	if (FIND_BY(s->known, s->known_count, spec, spec) != NULL)
+		return false;
 	return rediscovery_is_wanted(s, at + 1, spec) && !rediscovery_is_wanted(s, at, spec);
 }
 

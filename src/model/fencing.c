@@ -15,6 +15,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/cib_option.h"
@@ -241,7 +242,7 @@ int8_t fencing_device_works(const struct cluster *cluster, size_t device, const 
 
 static bool fencing_is_id(const char *known, const char *id, size_t len)
 {
-	return known != NULL && strlen(known) == len && memcmp(known, id, len) == 0;
+	return known != NULL && slice_is((struct slice){ id, len }, known);
 }
 
 /* Whether a level can name this: a resource, or the nodes' own watchdogs. */

@@ -10,6 +10,7 @@
 #include "base/hash.h"
 #include "base/map.h"
 #include "base/mem.h"
+#include "base/name_list.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/application.h"
@@ -273,22 +274,18 @@ static bool is_lost(const struct unit *unit)
 static void name_lost(struct lost *lost, const struct pacemaker *p, const struct units *units,
 		      struct arena *arena)
 {
-	const char *names = "";
-	size_t named = 0;
-	for (size_t i = 0; i < p->resource_count; i++)
-		lost->stops += is_lost(&units->items[i]);
-	for (size_t i = 0; i < p->resource_count && named < NAMED_MOST; i++) {
+	const char *named[NAMED_MOST];
+	size_t count = 0;
+	for (size_t i = 0; i < p->resource_count; i++) {
 		if (!is_lost(&units->items[i]))
 			continue;
-		const char *joint = named == 0 ? "" : named + 1 == lost->stops ? " and " : ", ";
-		names = arena_printf(arena, "%s%s%s%s", names, joint,
-				     text_or(p->resources[i].id, "?"),
-				     units->items[i].left > 0 ? " (promoted)" : "");
-		named++;
+		if (count < NAMED_MOST)
+			named[count] = arena_printf(arena, "%s%s", text_or(p->resources[i].id, "?"),
+						    units->items[i].left > 0 ? " (promoted)" : "");
+		count++;
 	}
-	if (lost->stops > NAMED_MOST)
-		names = arena_printf(arena, "%s and %zu more", names, lost->stops - NAMED_MOST);
-	lost->names = names;
+	lost->stops += count;
+	lost->names = name_list_join(named, count, NAMED_MOST, arena);
 }
 
 struct lost loss_work_out(const char *node, const struct simulated *simulated,

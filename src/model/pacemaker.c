@@ -12,6 +12,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -144,11 +145,7 @@ bool pcmk_is_starting(const struct pacemaker *pacemaker)
 
 static bool pacemaker_has_history_of(const struct pacemaker *pacemaker, const char *node)
 {
-	for (size_t i = 0; i < pacemaker->history_count; i++) {
-		if (same_text(pacemaker->history[i].node, node))
-			return true;
-	}
-	return false;
+	return FIND_BY(pacemaker->history, pacemaker->history_count, node, node) != NULL;
 }
 
 bool pacemaker_has_erased_history(const struct pacemaker *now, const struct pacemaker *before)
@@ -330,11 +327,7 @@ bool pacemaker_has_timed_out(const struct pcmk_failure *failure)
 
 const struct pcmk_node *pcmk_node_find(const struct pacemaker *pacemaker, const char *name)
 {
-	for (size_t i = 0; i < pacemaker->node_count; i++) {
-		if (same_text(pacemaker->nodes[i].name, name))
-			return &pacemaker->nodes[i];
-	}
-	return NULL;
+	return FIND_BY(pacemaker->nodes, pacemaker->node_count, name, name);
 }
 
 const char *pcmk_attribute(const struct pcmk_node *node, const char *name)

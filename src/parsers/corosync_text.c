@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/num.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "model/tri.h"
 #include "parsers/corosync_links.h"
@@ -158,8 +159,7 @@ static bool take_key(struct reader *r, char *line)
 		    !text_has_prefix(line, keys[i].key))
 			continue;
 		char *value = colon + 1;
-		while (*value == ' ' || *value == '\t')
-			value++;
+		value += strspn(value, " \t");
 		r->found->quorum = r->found->quorum || keys[i].quorum;
 		keys[i].set(r, value);
 		return true;
@@ -200,7 +200,7 @@ static void set_name(struct reader *r, struct corosync_node *node, char *rest)
 {
 	static const char local[] = " (local)";
 	size_t len = strlen(rest);
-	if (len >= sizeof(local) - 1 && strcmp(rest + len - (sizeof(local) - 1), local) == 0) {
+	if (slice_ends(slice_of(rest), local)) {
 		len -= sizeof(local) - 1;
 		rest[len] = '\0';
 		r->build->data.local_id = node->node.id;
@@ -349,12 +349,8 @@ void corosync_read_text(char *text, struct corosync_build *build, struct corosyn
 	struct reader r = { .build = build, .found = found, .members_told = -1 };
 	*found = (struct corosync_found){ .quorum = false };
 	corosync_links_init(&r.links, build);
-	for (char *next; text != NULL; text = next) {
-		next = strchr(text, '\n');
-		if (next != NULL)
-			*next++ = '\0';
-		take_line(&r, corosync_trim(text));
-	}
+	while (text != NULL)
+		take_line(&r, corosync_trim(strsep(&text, "\n")));
 	judge_qdevice(&r);
 	forget_garbage(&r);
 	corosync_links_end(&r.links);

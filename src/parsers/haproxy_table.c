@@ -165,9 +165,7 @@ static struct slice haproxy_table_trimmed(struct slice cell, const char *in_fron
 		cell.s++;
 		cell.len--;
 	}
-	while (cell.len > 0 && cell.s[cell.len - 1] == ' ')
-		cell.len--;
-	return cell;
+	return slice_trim_right(cell, " ");
 }
 
 bool haproxy_table_is_heading(struct slice cell, const char *name)

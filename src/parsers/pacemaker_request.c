@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/slice.h"
 #include "model/pacemaker.h"
 
 #define ALL_SECTIONS \
@@ -33,7 +34,7 @@ static const struct {
 
 static bool pacemaker_request_is(const char *word, size_t len, const char *name)
 {
-	return strlen(name) == len && memcmp(word, name, len) == 0;
+	return slice_is((struct slice){ word, len }, name);
 }
 
 static unsigned pacemaker_request_apply(unsigned omitted, bool excludes, const char *word,

@@ -143,7 +143,7 @@ void pacemaker_row_operation(struct pacemaker_attrs *attrs, struct pcmk_operatio
 static const char *exit_reason(struct pacemaker_attrs *attrs)
 {
 	struct slice value = attr_slice(attrs, W_EXITREASON);
-	if (value.len == 0 || (value.len == 4 && memcmp(value.s, "none", 4) == 0))
+	if (value.len == 0 || (slice_is(value, "none")))
 		return NULL;
 	struct bytes plain = { 0 };
 	pcmk_exit_reason_append(&plain, value.s, value.len);

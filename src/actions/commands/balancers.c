@@ -13,6 +13,7 @@
 #include "base/arena.h"
 #include "base/find_text.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "model/network/passive.h"
 #include "model/placement/placement.h"
 #include "model/visibility.h"
@@ -36,7 +37,7 @@ static bool balancers_restarts_with(const struct cluster *cluster, const char *i
 	const char *name = node->name;
 	size_t len = strlen(instance);
 	size_t node_len = strlen(name);
-	return len >= node_len && strcmp(instance + len - node_len, name) == 0 &&
+	return slice_ends(slice_of(instance), name) &&
 	       (len == node_len || !isalnum((unsigned char)instance[len - node_len - 1]));
 }
 
@@ -171,12 +172,7 @@ static bool balancers_has_haproxy(const struct cluster *cluster, size_t node)
 		if (cluster->instances[i].node == node)
 			return true;
 	}
-	for (size_t i = 0; i < cluster->balancer_count; i++) {
-		if (pcmk_is_on(cluster->resources[cluster->balancers[i]].pcmk,
-			       cluster->nodes[node].name))
-			return true;
-	}
-	return false;
+	return passive_is_active(cluster, node);
 }
 
 /* The HAProxys that get the command, and the addresses that lead to them. */

@@ -23,8 +23,7 @@
 /* Whether a resource has this id, whatever its instance's number. */
 static bool has_id(const char *id, const char *wanted)
 {
-	size_t len = id == NULL ? 0 : name_base_len(id);
-	return id != NULL && len == strlen(wanted) && memcmp(id, wanted, len) == 0;
+	return id != NULL && name_is_of(id, wanted);
 }
 
 void placement_of(const struct cluster *cluster, const char *id, struct arena *arena,

@@ -27,8 +27,7 @@ static bool is_base(const char *id, const char *base)
 {
 	if (id == NULL) /* a broken document has such */
 		return false;
-	size_t len = name_base_len(id);
-	return strcmp(id, base) == 0 || (len == strlen(base) && memcmp(id, base, len) == 0);
+	return strcmp(id, base) == 0 || name_is_of(id, base);
 }
 
 size_t lookup_resource_id(const struct cluster *cluster, const char *id)
@@ -221,8 +220,7 @@ const char *lookup_hindrance(const struct cluster_node *node)
 
 bool lookup_is_without_quorum(const struct cluster *cluster)
 {
-	return (cluster->pacemaker != NULL && cluster->pacemaker->summary.quorate == TRI_FALSE) ||
-	       (cluster->corosync != NULL && cluster->corosync->quorate == TRI_FALSE);
+	return cluster_lacks_quorum(cluster);
 }
 
 size_t lookup_whole(const struct cluster *cluster, size_t index)

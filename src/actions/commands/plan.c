@@ -10,6 +10,7 @@
 
 #include "base/bytes.h"
 #include "base/mem.h"
+#include "base/program.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/visibility.h"
@@ -145,18 +146,6 @@ void plan_summarize(struct plan *plan, enum action_verb verb, const char *fmt, .
 					       action_verb_forms(verb).imperative, plan->object);
 }
 
-/* The words of a command line, which ends with NULL. */
-static const char *const *copy_argv(struct arena *arena, const char *const *from)
-{
-	size_t count = 0;
-	while (from[count] != NULL)
-		count++;
-	const char **argv = arena_array(arena, count + 1, sizeof(*argv));
-	for (size_t i = 0; i < count; i++)
-		argv[i] = arena_strdup(arena, from[i]);
-	return argv;
-}
-
 struct condition *plan_find_expected(const struct plan *plan, const struct condition *condition)
 {
 	VEC_FOREACH (struct condition, known, &plan->expected) {
@@ -215,7 +204,7 @@ void plan_add_steps(struct plan *plan, const struct step *steps, size_t count)
 				? plan_socket(plan, from->text, from->instance, from->line)
 				: plan_tool(plan, from->text, from->argv[0], NULL);
 		if (from->kind == STEP_TOOL)
-			step->argv = copy_argv(plan->arena, from->argv);
+			step->argv = program_join_arguments(NULL, 0, from->argv, plan->arena);
 		step->undo_reason = TAKEN_BACK;
 		step->go_on = from->go_on;
 		plan_set_change(step, &from->change, plan->arena);
@@ -228,7 +217,7 @@ const struct step *plan_copy_tool_step(struct plan *plan, const struct step *fro
 	struct step *step = arena_array(plan->arena, 1, sizeof(*step));
 	*step = (struct step){ .kind = STEP_TOOL,
 			       .text = arena_strdup(plan->arena, from->text),
-			       .argv = copy_argv(plan->arena, from->argv) };
+			       .argv = program_join_arguments(NULL, 0, from->argv, plan->arena) };
 	plan_set_change(step, &from->change, plan->arena);
 	return step;
 }

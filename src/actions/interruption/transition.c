@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/num.h"
+#include "base/slice.h"
 #include "base/vec.h"
 #include "base/xml/reader.h"
 #include "model/names.h"
@@ -38,7 +39,7 @@ const char *transition_work_name(enum work work)
 enum work transition_work_of(const char *operation, size_t len, bool recurring)
 {
 	for (size_t i = WORK_START; operation != NULL && i < WORK_COUNT; i++) {
-		if (strlen(names[i]) == len && memcmp(names[i], operation, len) == 0)
+		if (slice_is((struct slice){ operation, len }, names[i]))
 			return i == WORK_MONITOR && !recurring ? WORK_PROBE : (enum work)i;
 	}
 	return WORK_OTHER;

@@ -11,6 +11,7 @@
 #include "base/attr.h"
 #include "base/map.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/xml/edit.h"
 #include "model/names.h"
@@ -25,7 +26,7 @@ struct scope {
 static bool is_id(const struct xml_element *element, const char *id, size_t len)
 {
 	const char *found = xml_edit_get(element, "id");
-	return found != NULL && strlen(found) == len && strncmp(found, id, len) == 0;
+	return found != NULL && slice_is((struct slice){ id, len }, found);
 }
 
 /* The element below `top`, or `top` itself, with this id. */
@@ -65,7 +66,7 @@ static bool is_in(const struct scope *scope, const char *id, size_t len)
 	if (scope->resource == NULL)
 		return true;
 	if (scope->whole == NULL)
-		return strlen(scope->resource) == len && strncmp(scope->resource, id, len) == 0;
+		return slice_is((struct slice){ id, len }, scope->resource);
 	return holds(scope->whole, id, len) || is_of_bundle(scope->whole, id, len);
 }
 
@@ -87,13 +88,11 @@ static bool is_failure_in(const char *name, const struct scope *scope)
 /* A probe that finds its resource running is stored under the same ID, but has not failed. */
 static bool is_last_failure(const struct xml_element *operation)
 {
-	static const char suffix[] = "_last_failure_0";
 	const char *id = xml_edit_get(operation, "id");
 	const bool found_running = same_text(xml_edit_get(operation, "operation"), "monitor") &&
 				   same_text(xml_edit_get(operation, "interval"), "0") &&
 				   text_is_choice("0|8", xml_edit_get(operation, "rc-code"));
-	size_t len = id == NULL || found_running ? 0 : strlen(id);
-	return len >= sizeof(suffix) - 1 && strcmp(id + len - (sizeof(suffix) - 1), suffix) == 0;
+	return id != NULL && !found_running && slice_ends(slice_of(id), "_last_failure_0");
 }
 
 /* Takes the failure out, and what else was written of the same call: a start that failed is the last operation, too. */
@@ -132,9 +131,8 @@ void trial_forget(struct xml_edit *cib, const char *resource, const char *node)
 {
 	const struct scope scope = make_scope(cib, resource);
 	const struct xml_element *status = xml_edit_child(xml_edit_root(cib), "status");
-	for (struct xml_element *state = status == NULL ? NULL
-							: xml_edit_child(status, "node_state");
-	     state != NULL; state = xml_edit_next(state, "node_state")) {
+	for (struct xml_element *state = xml_edit_child(status, "node_state"); state != NULL;
+	     state = xml_edit_next(state, "node_state")) {
 		const char *name = xml_edit_get(state, "uname");
 		if (node != NULL && !same_text(name, node))
 			continue;
@@ -169,8 +167,7 @@ void trial_set_attribute(struct xml_edit *cib, const char *node, const char *nam
 			 const char *value)
 {
 	const struct xml_element *status = xml_edit_child(xml_edit_root(cib), "status");
-	struct xml_element *state =
-		status == NULL ? NULL : xml_edit_child_with(status, "node_state", "uname", node);
+	struct xml_element *state = xml_edit_child_with(status, "node_state", "uname", node);
 	if (state == NULL)
 		return;
 	struct xml_element *transient = xml_edit_need(state, "transient_attributes");
@@ -216,8 +213,7 @@ void trial_join_all(struct xml_edit *cib)
 void trial_confirm(struct xml_edit *cib, const char *node)
 {
 	const struct xml_element *status = xml_edit_child(xml_edit_root(cib), "status");
-	struct xml_element *state =
-		status == NULL ? NULL : xml_edit_child_with(status, "node_state", "uname", node);
+	struct xml_element *state = xml_edit_child_with(status, "node_state", "uname", node);
 	static const char *const gone[] = { "lrm", "transient_attributes" };
 	if (state == NULL)
 		return;

@@ -12,6 +12,7 @@
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "model/applications/app.h"
 #include "model/pacemaker.h"
@@ -431,7 +432,7 @@ static void hana_find_sid(const struct app *a, char *sid, size_t size)
 				continue;
 			const char *begin = name + strlen(prefix);
 			size_t len = (size_t)(end - begin);
-			bool same = strlen(sid) == len && strncmp(sid, begin, len) == 0;
+			bool same = slice_is((struct slice){ begin, len }, sid);
 			if (len >= size || (sid[0] != '\0' && !same)) {
 				sid[0] = '\0';
 				return;

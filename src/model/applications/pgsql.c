@@ -180,9 +180,7 @@ static bool pgsql_is_locked(const struct app *a, const struct app_node *n)
 	for (size_t i = 0; i < p->failure_count; i++) {
 		const struct pcmk_failure *f = &p->failures[i];
 		if (f->resource != NULL && f->node != NULL && f->exit_reason != NULL &&
-		    name_base_len(f->resource) == strlen(a->id) &&
-		    strncmp(f->resource, a->id, strlen(a->id)) == 0 &&
-		    strcmp(f->node, n->node->name) == 0 &&
+		    name_is_of(f->resource, a->id) && strcmp(f->node, n->node->name) == 0 &&
 		    strstr(f->exit_reason, "PGSQL.lock") != NULL)
 			return true;
 	}

@@ -25,6 +25,7 @@
 #include "base/map.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/units/error_text.h"
@@ -514,7 +515,7 @@ static size_t catalogue_find_piece(const struct catalogue_query *query, size_t a
 
 static bool catalogue_is_named(const struct catalogue_part *part, const char *name)
 {
-	return part->name_len == strlen(name) && memcmp(part->name, name, part->name_len) == 0;
+	return slice_is((struct slice){ part->name, part->name_len }, name);
 }
 
 /* A name is one word, although the message may have others before or after it. */

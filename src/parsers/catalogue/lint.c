@@ -15,6 +15,7 @@
 #include "base/files/dir_files.h"
 #include "base/map.h"
 #include "base/num.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "parsers/catalogue/fill.h"
@@ -230,11 +231,7 @@ static const char *lint_nearest_name(const struct lint *lint, const char *name)
 
 static bool lint_is_cluster_name(const char *name)
 {
-	for (const char *const *known = cluster_names; *known != NULL; known++) {
-		if (strcmp(*known, name) == 0)
-			return true;
-	}
-	return false;
+	return slice_is_one_of(slice_of(name), cluster_names);
 }
 
 /* Short parameter names, such as "name" or "init", are a typo away from other words. */

@@ -10,6 +10,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/same.h"
+#include "model/cib.h"
 #include "model/members.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
@@ -26,15 +27,6 @@ static void print_escaped(struct bytes *out, const char *s)
 	}
 }
 
-static void print_text(struct bytes *out, const char *name, const char *value)
-{
-	if (value == NULL)
-		return;
-	bytes_printf(out, " %s=\"", name);
-	print_escaped(out, value);
-	bytes_append_string(out, "\"");
-}
-
 /* Appends the members of a struct that are known as attributes. */
 static void print_members(struct bytes *out, const struct member *members, const void *of)
 {
@@ -43,9 +35,9 @@ static void print_members(struct bytes *out, const struct member *members, const
 		if (m->attribute == NULL)
 			continue;
 		if (m->type == MEMBER_TEXT || m->type == MEMBER_STAMP)
-			print_text(out, m->attribute, value.text);
+			cib_xml_attribute(out, m->attribute, value.text);
 		else if (m->type == MEMBER_TRUTH && value.number != TRI_UNKNOWN)
-			print_text(out, m->attribute, value.number ? "true" : "false");
+			cib_xml_attribute(out, m->attribute, value.number ? "true" : "false");
 		else if (value.number != -1)
 			bytes_printf(out, " %s=\"%lld\"", m->attribute, (long long)value.number);
 	}
@@ -70,7 +62,7 @@ static void print_close(struct bytes *out, const char *element)
 static void print_node_name(struct bytes *out, const char *name, const char *end)
 {
 	bytes_append_string(out, "<node");
-	print_text(out, "name", name);
+	cib_xml_attribute(out, "name", name);
 	bytes_append_string(out, end);
 }
 
@@ -127,9 +119,9 @@ static void print_nodes(const struct pacemaker *status, struct bytes *out)
 	for (size_t i = 0; i < status->node_count; i++) {
 		const struct pcmk_node *n = &status->nodes[i];
 		bytes_append_string(out, "<node");
-		print_text(out, "name", n->name);
-		print_text(out, "id", n->id);
-		print_text(out, "type", types[n->type]);
+		cib_xml_attribute(out, "name", n->name);
+		cib_xml_attribute(out, "id", n->id);
+		cib_xml_attribute(out, "type", types[n->type]);
 		print_members(out, pcmk_node_members, n);
 		bytes_append_string(out, "/>\n");
 	}
@@ -157,10 +149,10 @@ static const char *const kinds[] = {
 static void print_resource(const struct pcmk_resource *r, struct bytes *out)
 {
 	bytes_printf(out, "<%s", kinds[r->kind]);
-	print_text(out, "id", r->id);
+	cib_xml_attribute(out, "id", r->id);
 	/* Both halves of a migration have the same role. */
 	if (r->kind == PCMK_PRIMITIVE)
-		print_text(out, "role", pcmk_role_name(r->role));
+		cib_xml_attribute(out, "role", pcmk_role_name(r->role));
 	print_members(out, pcmk_resource_members, r);
 	print_members(out, pcmk_resource_details, r);
 	bytes_append_string(out, ">\n");
@@ -224,7 +216,7 @@ static void print_failures(const struct pacemaker *status, struct bytes *out)
 		bytes_reset(&reason);
 		if (f->exit_reason != NULL)
 			print_escaped(&reason, f->exit_reason);
-		print_text(out, "exitreason", f->exit_reason == NULL ? NULL : reason.data);
+		cib_xml_attribute(out, "exitreason", f->exit_reason == NULL ? NULL : reason.data);
 		bytes_append_string(out, "/>\n");
 	}
 	print_close(out, "failures");
@@ -242,7 +234,7 @@ void cib_status_print_with(const struct pacemaker *status, const struct bytes *f
 			   struct bytes *out)
 {
 	bytes_append_string(out, "<pacemaker-result");
-	print_text(out, "api-version", status->api_version);
+	cib_xml_attribute(out, "api-version", status->api_version);
 	bytes_append_string(out, ">\n<summary>\n");
 	for (size_t i = 0; i < ARRAY_SIZE(summary); i++)
 		print_list(out, summary[i].element, summary[i].members, &status->summary, 1, 0);

@@ -11,6 +11,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "parsers/haproxy_conf.h"
@@ -131,13 +132,6 @@ static bool haproxy_typos_is_near_offer(const char *word, const char *alert, str
 	return text_nearest(word, offers) != NULL;
 }
 
-static bool haproxy_typos_is_known(const char *word, const char *const *known)
-{
-	while (*known != NULL && strcmp(*known, word) != 0)
-		known++;
-	return *known != NULL;
-}
-
 bool haproxy_typos_may_be_newer(const char *alert, const char *line, const char *const *known,
 				struct arena *arena)
 {
@@ -149,7 +143,7 @@ bool haproxy_typos_may_be_newer(const char *alert, const char *line, const char 
 	if (!islower((unsigned char)word[0]) || word[strspn(word, KEYWORD_CHARS)] != '\0' ||
 	    haproxy_typos_is_near_offer(word, alert, arena))
 		return false;
-	if (!haproxy_typos_is_known(word, known))
+	if (!slice_is_one_of(slice_of(word), known))
 		return !haproxy_typos_is_near(word, known);
 	/* Releases give old words new uses, as in "mode log". But a line that begins with one is in
 	 * the wrong section, or is the rest of a wrapped line. */

@@ -14,8 +14,7 @@
 
 const char *status_text_reader_copy(struct status_reader *reader, struct slice span)
 {
-	while (span.len > 0 && span.s[span.len - 1] == ' ')
-		span.len--;
+	span = slice_trim_right(span, " ");
 	return span.len == 0 ? NULL : intern_bytes(reader->intern, span.s, span.len);
 }
 

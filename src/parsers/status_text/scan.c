@@ -86,8 +86,7 @@ bool scan_is(struct slice span, const char *word)
 
 bool scan_ends_with(const char *s, const char *end)
 {
-	size_t len = strlen(s);
-	return len >= strlen(end) && strcmp(s + len - strlen(end), end) == 0;
+	return slice_ends(slice_of(s), end);
 }
 
 const char *scan_find_last(const char *s, const char *words)
