@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "model/roles.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
@@ -167,8 +168,7 @@ static void put_server(struct traffic *t, const struct cluster_proxy *proxy)
 	const struct hap_row *r = proxy->row;
 	char words[SCRATCH_SIZE];
 	struct bytes text = { 0 };
-	bytes_printf(&text, "%s %s", r->name,
-		     r->status == NULL ? "in an unknown state" : r->status);
+	bytes_printf(&text, "%s %s", r->name, text_or(r->status, "in an unknown state"));
 	if (proxy->node != CLUSTER_NONE &&
 	    strcmp(t->wc->cluster->nodes[proxy->node].name, r->name) != 0)
 		bytes_printf(&text, " on %s", t->wc->cluster->nodes[proxy->node].name);
@@ -244,7 +244,7 @@ static void put_frontend(struct sheet *sheet, const struct cluster_proxy *proxy,
 	const struct hap_row *r = proxy->row;
 	struct bytes text = { 0 };
 	bytes_printf(&text, "frontend %s %s on %s", r->proxy,
-		     r->status == NULL ? "in an unknown state" : r->status, proxy->instance);
+		     text_or(r->status, "in an unknown state"), proxy->instance);
 	if (r->numbers[HAP_SCUR] >= 0)
 		bytes_printf(&text, ": %" PRId64 " sessions", r->numbers[HAP_SCUR]);
 	if (r->numbers[HAP_SCUR] >= 0 && r->numbers[HAP_SLIM] >= 0)

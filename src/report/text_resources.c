@@ -119,7 +119,7 @@ static void put_fail_counts(struct tree *tree, size_t index)
 		if (history->migration_threshold > 0 &&
 		    history->migration_threshold < PCMK_INFINITY)
 			bytes_printf(&text, " of %" PRId32, history->migration_threshold);
-		bytes_printf(&text, " on %s", history->node == NULL ? "?" : history->node);
+		bytes_printf(&text, " on %s", text_or(history->node, "?"));
 		struct field last = cell_stamp(&history->last_failure, scratch);
 		if (last.type == FIELD_TEXT)
 			bytes_printf(&text, ", last failure %s", last.text);
@@ -167,7 +167,7 @@ static void put_resource(struct tree *tree, size_t index, bool with_nodes)
 		[COLUMN_NODES] =
 			with_nodes ? resource_nodes(tree->cluster, index, nodes, sizeof(nodes))
 				   : "",
-		[COLUMN_AGENT] = agent == NULL ? "" : agent,
+		[COLUMN_AGENT] = text_or(agent, ""),
 	};
 	put_row(tree, words_resource_mark(tree->wc, index), r->depth, cells);
 	if (flags[0] != '\0' && !flags_fit)

@@ -160,8 +160,7 @@ static void diff_summary(struct diff *d)
 		event_add_statement(
 			d->out, EVENT_CHANGE, SEVERITY_INFO, "",
 			&(struct statement){
-				.name = now->change_user == NULL ? "an unknown user"
-								 : now->change_user,
+				.name = text_or(now->change_user, "an unknown user"),
 				.state = "changed the configuration",
 				.location = now->change_origin,
 				.reason = now->change_client,
@@ -184,7 +183,7 @@ static void add_fencing(struct diff *d, const struct pcmk_fencing *f)
 {
 	const char *target = diff_name(f->target);
 	const char *action = diff_name(f->action);
-	const char *by = f->delegate != NULL ? f->delegate : f->origin;
+	const char *by = text_or(f->delegate, f->origin);
 	const char *why =
 		f->exit_reason != NULL && f->exit_reason[0] != '\0' ? f->exit_reason : NULL;
 	bool done = pacemaker_fencing_is_down(f);
@@ -201,9 +200,8 @@ static void add_fencing(struct diff *d, const struct pcmk_fencing *f)
 	}
 	struct statement said =
 		change_statement(done ? TIMELINE_FENCED : TIMELINE_FENCING_FAILED, target);
-	said.reason =
-		arena_printf(d->arena, "%s%s%s%s%s", action, by == NULL ? "" : " by ",
-			     by == NULL ? "" : by, why == NULL ? "" : ": ", why == NULL ? "" : why);
+	said.reason = arena_printf(d->arena, "%s%s%s%s%s", action, by == NULL ? "" : " by ",
+				   text_or(by, ""), why == NULL ? "" : ": ", text_or(why, ""));
 	event_add_statement(d->out, EVENT_FENCING, done ? SEVERITY_WARNING : SEVERITY_CRITICAL,
 			    target, &said);
 }

@@ -4,6 +4,7 @@
 /* Failed actions: new ones, and those that were cleaned up. */
 
 #include "base/same.h"
+#include "base/text.h"
 #include "diagnosis/changes/diff_common.h"
 
 static const char *resource_of(const struct pcmk_failure *f)
@@ -55,7 +56,7 @@ const char *diff_failure_words(struct diff *d, const char *resource, const char 
 		return NULL;
 	const struct pcmk_failure *f = &d->now->pacemaker->failures[i];
 	bool reason = f->exit_reason != NULL && f->exit_reason[0] != '\0';
-	return arena_printf(d->arena, "%s: %s%s%s", f->task == NULL ? "action" : f->task,
+	return arena_printf(d->arena, "%s: %s%s%s", text_or(f->task, "action"),
 			    pcmk_failure_result(f), reason ? ", " : "",
 			    reason ? f->exit_reason : "");
 }

@@ -38,7 +38,7 @@
 
 static void event_copy(char *out, size_t size, const char *text)
 {
-	snprintf(out, size, "%s", text == NULL ? "" : text);
+	snprintf(out, size, "%s", text_or(text, ""));
 	text_trim_partial(out);
 }
 

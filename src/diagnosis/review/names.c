@@ -123,7 +123,7 @@ static void names_check_metas(struct review *review, const char *const *options,
 		finding->evidence =
 			meant == NULL ? "cib: it is a cluster property"
 				      : review_text(review, "cib: the closest match is %s", meant);
-		names_move_value(review, finding, pair, meant == NULL ? pair->name : meant,
+		names_move_value(review, finding, pair, text_or(meant, pair->name),
 				 meant == NULL ? &review->cib->properties : pairs,
 				 meant == NULL ? fix_command_option(review, pair->name, pair->value)
 					       : fix_command_meta(review, id, meant, pair->value),

@@ -161,7 +161,7 @@ static void options_report_forgetful(struct review *review, const struct cib_res
 	long long threshold = (long long)options_threshold(r);
 	int64_t better_ms = options_monitor_ms(r) * threshold * 3;
 	struct finding *finding = review_add(
-		review, from == NULL ? r->id : from,
+		review, text_or(from, r->id),
 		"failures of %s%s expire before the fail count can reach %lld", r->id,
 		others == 0 ? "" : review_text(review, " and %zu more", others), threshold);
 	finding->evidence = review_text(

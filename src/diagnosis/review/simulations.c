@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/review/list.h"
 #include "model/names.h"
@@ -78,7 +79,7 @@ static void simulations_check_return(struct review *review, size_t first,
 		    review_is_reported(review, "not-interleaved", cib_top(review->cib, r)->id) ||
 		    simulations_find_location(review, r, false) != NULL)
 			continue;
-		reason = reason == NULL ? simulations[i].reason : reason;
+		reason = text_or(reason, simulations[i].reason);
 		if (count == 0 || strcmp(names[count - 1], r->id) != 0)
 			names[count++] = r->id;
 	}

@@ -6,6 +6,7 @@
 
 #include "base/clock.h"
 #include "base/find_text.h"
+#include "base/text.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
 #include "model/node_tools.h"
@@ -106,7 +107,7 @@ static void booth_explain_ticket(struct rule_context *ctx, size_t problem,
 	if (ticket == NULL || here == NULL || here->standby == TRI_TRUE)
 		return;
 	p->evidence = rules_text(ctx, "%s; booth: leader %s", p->evidence,
-				 ticket->leader == NULL ? "NONE" : ticket->leader);
+				 text_or(ticket->leader, "NONE"));
 	if (booth_is_held_elsewhere(tools, ticket)) {
 		p->statement.state = rules_words(ctx, "granted to site ", ticket->leader);
 		p->statement.is_effect = true;

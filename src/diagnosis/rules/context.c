@@ -12,6 +12,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "model/bundle.h"
@@ -168,15 +169,15 @@ const struct remedy_step *rules_log_step(struct rule_context *ctx, const char *n
 	}
 	for (size_t i = 0; i < snapshot->source_count && log == NULL; i++)
 		log = snapshot->sources[i].log;
-	if (log != NULL && strcmp(log, "none") == 0) {
+	if (same_text(log, "none")) {
 		const struct log_search journal = {
 			.form = LOG_JOURNAL,
 			.units = LOG_SEARCH_ONE("pacemaker"),
-			.patterns = LOG_SEARCH_ONE(words == NULL ? resource : words),
+			.patterns = LOG_SEARCH_ONE(text_or(words, resource)),
 		};
 		return log_step_advise(ctx->arena, node, &journal);
 	}
-	struct log_search file = { .paths = LOG_SEARCH_ONE(log == NULL ? PCMK_LOG : log) };
+	struct log_search file = { .paths = LOG_SEARCH_ONE(text_or(log, PCMK_LOG)) };
 	struct log_search_list *patterns = &file.patterns;
 	patterns->items[patterns->count++] =
 		resource == NULL ? words : rules_words(ctx, "(", resource, ")");
@@ -260,7 +261,7 @@ static int64_t rule_context_last_done_ms(const struct pacemaker *pacemaker, cons
 	int64_t last_ms = -1;
 	for (size_t i = 0; i < pacemaker->history_count; i++) {
 		const struct pcmk_history *h = &pacemaker->history[i];
-		if (h->node == NULL || strcmp(h->node, node) != 0)
+		if (!same_text(h->node, node))
 			continue;
 		for (size_t k = 0; k < h->operation_count; k++) {
 			if (h->operations[k].last_change.ms > last_ms)

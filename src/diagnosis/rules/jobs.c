@@ -5,6 +5,7 @@
  * is easily forgotten. */
 
 #include "base/same.h"
+#include "base/text.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
 #include "model/cib.h"
@@ -36,7 +37,7 @@ void rule_job(struct rule_context *ctx)
 		.state = stopped != NULL ? "stopped"
 			 : node != NULL  ? rules_words(ctx, "running on ", node)
 					 : "running",
-		.why = stopped != NULL ? stopped : by,
+		.why = text_or(stopped, by),
 	};
 	p->evidence = rules_text(ctx, "pacemaker: cluster_property_set %s", CIB_JOB_SET);
 	rules_concern(ctx, p, ENTITY_NODE, node);

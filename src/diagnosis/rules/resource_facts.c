@@ -39,7 +39,7 @@ size_t resource_facts_whole(const struct pacemaker *pacemaker, size_t i,
 
 const char *resource_facts_id(const struct pcmk_resource *resource)
 {
-	return resource->id == NULL ? "?" : resource->id;
+	return text_or(resource->id, "?");
 }
 
 const char *resource_facts_unit_id(const struct rule_context *ctx, size_t i)
@@ -114,7 +114,7 @@ const struct pcmk_failure *resource_facts_failure(const struct rule_context *ctx
 	for (size_t i = map_get(&ctx->resources.failures, resource_facts_base(ctx, resource));
 	     i != MAP_NONE; i = ctx->resources.failure_next[i]) {
 		const struct pcmk_failure *f = &ctx->pacemaker->failures[i];
-		if (node != NULL && (f->node == NULL || strcmp(f->node, node) != 0))
+		if (node != NULL && !same_text(f->node, node))
 			continue;
 		if (latest == NULL || resource_facts_is_later(f, latest))
 			latest = f;
@@ -368,7 +368,7 @@ static bool resource_facts_is_old(const struct rule_context *ctx, const struct p
 	size_t unit = pcmk_unit(ctx->pacemaker, resource);
 	bool once = unit == resource;
 	/* After a failed promotion the agent starts again, but still no instance is promoted. */
-	if (f->task != NULL && strcmp(f->task, "promote") == 0 &&
+	if (same_text(f->task, "promote") &&
 	    placement_role(ctx->cluster, unit, NULL) != PCMK_ROLE_PROMOTED)
 		return false;
 	for (size_t i = cluster_history_first(ctx->cluster, resource); i != CLUSTER_NONE;
@@ -382,8 +382,8 @@ static bool resource_facts_is_old(const struct rule_context *ctx, const struct p
 static const char *resource_facts_failure_key(struct rule_context *ctx,
 					      const struct pcmk_failure *f)
 {
-	return arena_printf(ctx->scratch, "%s\n%s\n%d\n%lld", f->key == NULL ? "" : f->key,
-			    f->node == NULL ? "" : f->node, f->call, (long long)f->last_change.ms);
+	return arena_printf(ctx->scratch, "%s\n%s\n%d\n%lld", text_or(f->key, ""),
+			    text_or(f->node, ""), f->call, (long long)f->last_change.ms);
 }
 
 /* A history that is older than the failures proves nothing about later ones: the numbers of calls restart with Pacemaker, so

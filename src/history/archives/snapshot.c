@@ -166,7 +166,7 @@ static void snapshot_put_cell(struct bytes *out, const json_t *row, const char *
 {
 	char in_ms[64];
 	const char *end = strrchr(key, '_');
-	const bool is_s = end != NULL && strcmp(end, "_s") == 0;
+	const bool is_s = same_text(end, "_s");
 	snprintf(in_ms, sizeof(in_ms), "%.*s_ms", is_s ? (int)(end - key) : 0, key);
 	const json_t *value = json_object_get(row, is_s ? in_ms : key);
 	if (json_is_integer(value)) {
@@ -323,7 +323,7 @@ static void *snapshot_open(const char *path, struct saved_list *list, struct err
 		const char *schema = snapshot_get_text(root, "schema");
 		if (root == NULL) {
 			error_set(err, "%s is damaged: line %d: %s", path, wrong.line, wrong.text);
-		} else if (schema == NULL || strcmp(schema, SCHEMA) != 0) {
+		} else if (!same_text(schema, SCHEMA)) {
 			error_set(err, "%s is not a holter snapshot: its schema is %s", path,
 				  text_or(schema, "missing"));
 			json_decref(root);

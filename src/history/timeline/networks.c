@@ -3,6 +3,7 @@
 
 /* Finds networks that failed between running nodes. */
 
+#include "base/text.h"
 #include "history/timeline/steps.h"
 
 #include <stdlib.h>
@@ -159,7 +160,7 @@ static void networks_add_link(struct reported *reported, struct reported_event *
 	if (event->peer_id != NULL)
 		reported_set_link(reported, event, event->link,
 				  reported_node_by_id(reported, event->peer_id), event->peer_id);
-	const char *to = event->peer != NULL ? event->peer : event->peer_id;
+	const char *to = text_or(event->peer, event->peer_id);
 	if (to != NULL && event->node != NULL)
 		VEC_ADD(links, struct failure, .event = event, .network = event->link,
 			.from = event->node, .to = to);

@@ -8,6 +8,7 @@
 
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/text.h"
 #include "base/zone.h"
 #include "model/action_note.h"
 #include "model/members.h"
@@ -186,8 +187,7 @@ static void metrics_pacemaker_put_constraints(struct metrics *m, const struct wo
 		if (c->kind != CIB_LOCATION)
 			continue;
 		if (c->set_count == 0)
-			metrics_pacemaker_put_constraint(
-				m, c, c->resource == NULL ? c->pattern : c->resource);
+			metrics_pacemaker_put_constraint(m, c, text_or(c->resource, c->pattern));
 		for (size_t s = 0; s < c->set_count; s++) {
 			for (size_t r = 0; r < c->sets[s].resource_count; r++)
 				metrics_pacemaker_put_constraint(m, c, c->sets[s].resources[r]);

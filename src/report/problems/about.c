@@ -23,7 +23,7 @@ bool constraint_ends(const struct cluster *cluster, const char *id, const char *
 	const struct cib *cib = cluster->cib;
 	for (size_t i = 0; pacemaker != NULL && i < pacemaker->ban_count; i++) {
 		const struct pcmk_ban *ban = &pacemaker->bans[i];
-		if (ban->id == NULL || strcmp(ban->id, id) != 0)
+		if (!same_text(ban->id, id))
 			continue;
 		*resource = ban->resource;
 		*node = ban->node;
@@ -31,7 +31,7 @@ bool constraint_ends(const struct cluster *cluster, const char *id, const char *
 	}
 	for (size_t i = 0; cib != NULL && i < cib->constraint_count; i++) {
 		const struct cib_constraint *c = &cib->constraints[i];
-		if (c->kind != CIB_LOCATION || c->id == NULL || strcmp(c->id, id) != 0)
+		if (c->kind != CIB_LOCATION || !same_text(c->id, id))
 			continue;
 		*resource = c->resource;
 		*node = c->node;

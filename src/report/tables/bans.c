@@ -17,8 +17,7 @@ static const char *key(const struct world_cluster *wc, size_t row, char *scratch
 {
 	const struct pcmk_ban *ban = ban_at(wc, row);
 	/* One rule gives a ban for each node that it matches, all with its id. */
-	snprintf(scratch, SCRATCH_SIZE, "%s %s", ban->id == NULL ? "" : ban->id,
-		 ban->node == NULL ? "" : ban->node);
+	snprintf(scratch, SCRATCH_SIZE, "%s %s", text_or(ban->id, ""), text_or(ban->node, ""));
 	return scratch;
 }
 

@@ -245,8 +245,7 @@ static void add_stopped(struct facts *facts, const struct cluster *cluster)
 				   cluster->placed[i]) {
 			idle++;
 		} else if (stopped++ < NAMED_MOST) {
-			bytes_printf(&names, "%s%s", stopped == 1 ? "" : ", ",
-				     r->id == NULL ? "?" : r->id);
+			bytes_printf(&names, "%s%s", stopped == 1 ? "" : ", ", text_or(r->id, "?"));
 		}
 	}
 	if (add_count(facts, stopped, "stopped"))
@@ -355,7 +354,7 @@ static bool add_down_services(struct facts *facts, const struct cluster *cluster
 		const struct cluster_service *s = &cluster->services[i];
 		if (!path_has_fault(path, path_backend(path, i), FAULT_DOWN))
 			continue;
-		first = first == NULL ? s->name : first;
+		first = text_or(first, s->name);
 		others = others || strcmp(first, s->name) != 0;
 	}
 	if (first == NULL)

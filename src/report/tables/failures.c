@@ -8,6 +8,7 @@
 
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/text.h"
 #include "model/bundle.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
@@ -18,8 +19,8 @@ ROWS(failure_at, struct pcmk_failure, table_pacemaker(wc), failures, failure_cou
 static const char *key(const struct world_cluster *wc, size_t row, char *scratch)
 {
 	const struct pcmk_failure *f = failure_at(wc, row);
-	snprintf(scratch, SCRATCH_SIZE, "%s %s %d", f->key == NULL ? "?" : f->key,
-		 f->node == NULL ? "" : f->node, (int)f->call);
+	snprintf(scratch, SCRATCH_SIZE, "%s %s %d", text_or(f->key, "?"), text_or(f->node, ""),
+		 (int)f->call);
 	return scratch;
 }
 

@@ -8,6 +8,7 @@
 
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/text.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
 #include "report/tables/table.h"
@@ -17,9 +18,9 @@ ROWS(event_at, struct pcmk_fencing, table_pacemaker(wc), fencing, fencing_count)
 static const char *key(const struct world_cluster *wc, size_t row, char *scratch)
 {
 	const struct pcmk_fencing *e = event_at(wc, row);
-	const char *when = e->completed.text == NULL ? "pending" : e->completed.text;
-	snprintf(scratch, SCRATCH_SIZE, "%s %s %s", e->target == NULL ? "" : e->target, when,
-		 e->client == NULL ? "" : e->client);
+	const char *when = text_or(e->completed.text, "pending");
+	snprintf(scratch, SCRATCH_SIZE, "%s %s %s", text_or(e->target, ""), when,
+		 text_or(e->client, ""));
 	return scratch;
 }
 

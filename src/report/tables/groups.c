@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/map.h"
+#include "base/text.h"
 
 /* The clusters of a smaller group are listed one by one, however many have a problem. */
 #define DOWN_LEAST 5
@@ -19,7 +20,7 @@ static const char *groups_name(const struct world *world, const struct world_clu
 	const char *value = wc->labels == NULL || world->group_by == NULL
 				    ? NULL
 				    : labels_value(wc->labels, world->group_by);
-	return value == NULL ? "" : value;
+	return text_or(value, "");
 }
 
 /* By name; the group without a name is last. */

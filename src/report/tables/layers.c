@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/same.h"
 #include "model/merged.h"
 #include "model/roles.h"
 #include "report/tables/cell.h"
@@ -212,8 +213,7 @@ static bool is_cut(const struct coro_node *node, const char *address)
 {
 	for (size_t i = 0; i < node->link_count; i++) {
 		const struct coro_link *link = &node->links[i];
-		if (link->connected == TRI_FALSE && link->address != NULL &&
-		    strcmp(link->address, address) == 0)
+		if (link->connected == TRI_FALSE && same_text(link->address, address))
 			return true;
 	}
 	return false;

@@ -188,7 +188,7 @@ CELL(service_nodes)
 		return list;
 	return (struct field){ .type = FIELD_TEXT,
 			       .text = scratch + used,
-			       .plain = list.text != NULL ? list.text : "" };
+			       .plain = text_or(list.text, "") };
 }
 
 /* Of the requests of the last minute or two, or since a recovery. */

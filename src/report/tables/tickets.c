@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/text.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
 #include "report/tables/table.h"
@@ -13,7 +14,7 @@ ROWS(ticket_at, struct pcmk_ticket, table_pacemaker(wc), tickets, ticket_count)
 static const char *key(const struct world_cluster *wc, size_t row, UNUSED char *scratch)
 {
 	const struct pcmk_ticket *ticket = ticket_at(wc, row);
-	return ticket->id == NULL ? "" : ticket->id;
+	return text_or(ticket->id, "");
 }
 
 static enum mark mark(const struct world_cluster *wc, size_t row)

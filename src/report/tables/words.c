@@ -255,8 +255,7 @@ bool words_node_lacks_quorum(const struct cluster *cluster, const struct cluster
 	const char *policy =
 		cluster->pacemaker == NULL ? NULL : cluster->pacemaker->summary.no_quorum_policy;
 	return node->coro != NULL && node->coro->member == TRI_TRUE &&
-	       cluster->corosync->quorate == TRI_FALSE &&
-	       (policy == NULL || strcmp(policy, "ignore") != 0);
+	       cluster->corosync->quorate == TRI_FALSE && !same_text(policy, "ignore");
 }
 
 enum mark node_failed_mark(const struct cluster_node *node)
@@ -389,8 +388,7 @@ char *haproxy_busiest(const struct haproxy *haproxy, char *out, size_t size)
 	out[0] = '\0';
 	for (size_t i = 0; i < count; i++) {
 		char piece[SCRATCH_SIZE];
-		snprintf(piece, sizeof(piece), "%s %" PRId64,
-			 busiest[i]->proxy == NULL ? "?" : busiest[i]->proxy,
+		snprintf(piece, sizeof(piece), "%s %" PRId64, text_or(busiest[i]->proxy, "?"),
 			 busiest[i]->numbers[HAP_SCUR]);
 		cell_append(out, size, ", ", piece);
 	}
