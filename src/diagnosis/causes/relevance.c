@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/causes/mentions.h"
@@ -69,11 +70,7 @@ int64_t relevance_onset_ms(const struct cluster *c, const struct problem *p, int
 
 static bool relevance_has_hit(const struct live_incident *incident, const char *service)
 {
-	for (size_t i = 0; i < incident->cost_count; i++) {
-		if (same_text(incident->costs[i].service, service))
-			return true;
-	}
-	return false;
+	return FIND_BY(incident->costs, incident->cost_count, service, service) != NULL;
 }
 
 static bool relevance_is_caused_at(const struct live_incident *incident, const struct problem *p)

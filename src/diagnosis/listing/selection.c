@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/listing/depends.h"
@@ -172,10 +173,8 @@ static bool selection_check_name(const struct cib *cib, const char *name, struct
 				 struct error *err)
 {
 	const char *const *names = selection_names(cib, arena);
-	for (size_t i = 0; names[i] != NULL; i++) {
-		if (strcmp(names[i], name) == 0)
-			return true;
-	}
+	if (slice_is_one_of(slice_of(name), names))
+		return true;
 	const char *nearest = text_nearest(name, names);
 	if (nearest != NULL)
 		return error_set(err, "%s is not in the configuration; did you mean %s?", name,

@@ -173,11 +173,8 @@ void remedy_for_haproxy_setting(struct remedy_finder *f)
 static bool balancers_has_expired(const struct snapshot_source *haproxy, const char *file)
 {
 	const struct section *section = haproxy->expired;
-	for (size_t i = 0; section != NULL && i < section->data.expired->count; i++) {
-		if (same_text(section->data.expired->items[i].file, file))
-			return true;
-	}
-	return false;
+	return section != NULL && FIND_BY(section->data.expired->items,
+					  section->data.expired->count, file, file) != NULL;
 }
 
 void remedy_for_expired_certificate(struct remedy_finder *f)

@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/secret.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/review/list.h"
@@ -35,11 +36,7 @@ static const char *const *names_of_options(struct review *review)
 
 static bool names_is_among(const char *name, const char *const *known)
 {
-	for (size_t i = 0; known[i] != NULL; i++) {
-		if (strcmp(name, known[i]) == 0)
-			return true;
-	}
-	return false;
+	return slice_is_one_of(slice_of(name), known);
 }
 
 /* Whether a name is set here, and not only inherited. */

@@ -38,8 +38,7 @@ static void broken_hops_find(struct rule_context *ctx, enum hop_kind kind, enum 
 				.vip = path_needed(ctx->path, link->to, HOP_VIP),
 				.hop = path_needed(ctx->path, link->to, kind),
 			};
-			if (route.vip != PATH_NONE && route.hop != PATH_NONE &&
-			    path_hop(ctx->path, route.hop)->fault == fault)
+			if (route.vip != PATH_NONE && path_has_fault(ctx->path, route.hop, fault))
 				report(ctx, &route);
 		}
 	}

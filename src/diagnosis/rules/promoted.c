@@ -15,6 +15,7 @@
 #include "diagnosis/rules/no_node.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/wording/sentence.h"
+#include "model/bundle.h"
 #include "model/placement/placement.h"
 
 /* The instances of a promotable clone or bundle. */
@@ -34,7 +35,7 @@ static bool promoted_may_lead(const struct rule_context *ctx, size_t leaf)
 		const struct cluster_node *node = cluster_node_find(ctx->cluster, r->nodes[n]);
 		if (node == NULL)
 			return false;
-		bool inner = node->pcmk != NULL && node->pcmk->type == PCMK_NODE_BUNDLE;
+		bool inner = bundle_is_guest(node);
 		if ((!inner && !placement_is_open(ctx->cluster, node->pcmk, leaf)) ||
 		    placement_ban(ctx->cluster, leaf, r->nodes[n], true) != NULL)
 			return false;

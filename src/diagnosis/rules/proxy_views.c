@@ -16,6 +16,7 @@
 #include "diagnosis/path/callers.h"
 #include "diagnosis/path/daemon_faults.h"
 #include "diagnosis/rules/hops.h"
+#include "diagnosis/rules/server_facts.h"
 #include "diagnosis/wording/unchecked.h"
 #include "model/bundle.h"
 #include "model/inventory/links.h"
@@ -178,15 +179,6 @@ const char *proxy_views_only_here(struct rule_context *ctx)
 	return rules_words(ctx, " in ", c->nodes[c->instances[0].node].name, "'s HAProxy");
 }
 
-bool proxy_views_is_balancer_on(const struct cluster *c, size_t node)
-{
-	for (size_t i = 0; i < c->balancer_count; i++) {
-		if (pcmk_is_on(c->resources[c->balancers[i]].pcmk, c->nodes[node].name))
-			return true;
-	}
-	return false;
-}
-
 const char *proxy_views_evidence(struct rule_context *ctx, const struct cluster_proxy *proxy,
 				 const char *what, int64_t some, int64_t all)
 {
@@ -325,8 +317,7 @@ const char *proxy_views_check_text(struct rule_context *ctx, const struct hap_ro
 	if (text == NULL || text[0] == '\0')
 		text = row->texts[HAP_CHECK_DESC];
 	/* The agent has taken the server down, and the check itself may succeed. */
-	if (row->status != NULL && strstr(row->status, "(agent)") != NULL &&
-	    row->texts[HAP_LAST_AGT] != NULL) {
+	if (server_facts_is_set_by_agent(row) && row->texts[HAP_LAST_AGT] != NULL) {
 		status = row->texts[HAP_AGENT_STATUS];
 		text = row->texts[HAP_LAST_AGT];
 	} else if (triage_is_rising(row)) {

@@ -42,9 +42,6 @@ const char *proxy_views_seen_in(struct rule_context *ctx, const struct row_group
 /* " in node1's HAProxy" if only that one of several was read, else "". */
 const char *proxy_views_only_here(struct rule_context *ctx);
 
-/* Whether Pacemaker runs a HAProxy on a node. */
-bool proxy_views_is_balancer_on(const struct cluster *c, size_t node);
-
 /* The evidence for failed requests: "haproxy:lb1: web/node2 12 of 40 failed" */
 const char *proxy_views_evidence(struct rule_context *ctx, const struct cluster_proxy *proxy,
 				 const char *what, int64_t some, int64_t all);

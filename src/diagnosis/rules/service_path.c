@@ -385,7 +385,7 @@ bool service_path_fails_inside(const struct path *path, uint32_t service)
 	if (path_hop(path, service)->state < HOP_DEGRADED ||
 	    path_failed_need(path, service) != PATH_NONE)
 		return false;
-	if (root->fault == FAULT_ERRORS || root->fault == FAULT_SOME_ERRORS)
+	if (path_impact_is_counted(root))
 		return true;
 	return backend != PATH_NONE && (root->kind == HOP_BACKEND || root->kind == HOP_SERVER) &&
 	       service_path_rejects_checks(path, backend);

@@ -320,7 +320,7 @@ static void sources_relate_haproxy(struct rule_context *ctx, uint32_t hop,
 			path_relate(ctx->path, hop, RUNS_IN,
 				    hops_get_instance(ctx, haproxy->id, c->nodes[node].name));
 	}
-	if (c->balancer_count == 0 || proxy_views_is_balancer_on(c, node))
+	if (c->balancer_count == 0 || passive_is_active(c, node))
 		return;
 	hops_relate(ctx, hop, NEEDS, HOP_NODE, c->nodes[node].name);
 	hops_relate(ctx, hop, NEEDS, HOP_QUORUM, "");

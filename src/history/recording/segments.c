@@ -208,10 +208,7 @@ bool segments_is_removed(const struct segments *segments)
 
 bool segments_is_empty(const struct segments *segments)
 {
-	struct vec files = { 0 };
-	const bool is_empty = !segments_list(segments->dir, &files, NULL) || files.count == 0;
-	vec_done(&files);
-	return is_empty;
+	return !segments_has(segments->dir);
 }
 
 bool segments_is_locked(const struct segments *segments)

@@ -246,7 +246,7 @@ struct uptime_budget uptime_find_budget(const struct availability_entity *entity
 		MAX(entity->failed + unreached - uptime_scale(requests, failed_ppm), 0);
 	budget.is_estimated = unreached > 0;
 	const bool is_met = budget.used_ms <= budget.allowed_ms && budget.excess_failures == 0;
-	budget.met = is_met ? TRI_TRUE : TRI_FALSE;
+	budget.met = tri_of(is_met);
 	/* Planned downtime accounts for at most the requests of its time. */
 	const int64_t planned_ms = availability_lost_ms(entity, true);
 	const double planned_requests =

@@ -92,9 +92,7 @@ static bool tells_state(enum problem_code code, enum hap_state state, bool *fits
 /* "nova_api/ctl2" */
 static bool is_server(const struct hap_row *row, const char *words)
 {
-	size_t len = strlen(row->proxy);
-	return row->type == HAP_SERVER && strncmp(words, row->proxy, len) == 0 &&
-	       words[len] == '/' && strcmp(words + len + 1, row->name) == 0;
+	return row->type == HAP_SERVER && hap_is_called(row, words);
 }
 
 /* A server of the backend "nova_api" that is out of use: what is done about a backend is done with these. */

@@ -22,6 +22,7 @@
 #include "model/network/action_note_list.h"
 #include "model/problem.h"
 #include "report/tables/cell.h"
+#include "report/tables/table.h"
 
 /* A change of the configuration and its effect are seen within this time. */
 #define TOGETHER_MS INT64_C(5000)
@@ -97,7 +98,7 @@ static const char *author_changed_name(const struct problem *p, struct arena *ar
 /* The author of the last change of the configuration, which may be another change; or NULL. */
 static const char *author_of_last_change(const struct world_cluster *wc, struct arena *arena)
 {
-	const struct pacemaker *p = wc->cluster == NULL ? NULL : wc->cluster->pacemaker;
+	const struct pacemaker *p = table_pacemaker(wc);
 	const char *user = p == NULL ? NULL : p->summary.change_user;
 	if (user == NULL || pcmk_is_own_change(user, p->summary.change_client))
 		return NULL;

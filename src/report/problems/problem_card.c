@@ -23,6 +23,7 @@
 #include "model/reason.h"
 #include "model/remedy.h"
 #include "report/problems/author.h"
+#include "report/tables/table.h"
 #include "report/tables/words.h"
 
 /* An event this much older than a problem is of an earlier one. */
@@ -47,7 +48,7 @@ static bool problem_card_is_of(const struct world_cluster *wc, const struct even
 {
 	if (strcmp(event->subject, text_or(problem->about.name, problem->subject)) == 0)
 		return true;
-	const struct pacemaker *pacemaker = wc->cluster == NULL ? NULL : wc->cluster->pacemaker;
+	const struct pacemaker *pacemaker = table_pacemaker(wc);
 	size_t i = !problem->lacks_reason || pacemaker == NULL
 			   ? CLUSTER_NONE
 			   : cluster_resource_first(wc->cluster, event->subject);
@@ -178,7 +179,7 @@ static bool problem_card_is_explained(const struct item *item)
 	const uint32_t service =
 		path == NULL || backend == NULL ? PATH_NONE : path_service(path, backend);
 	const uint32_t root = service == PATH_NONE ? PATH_NONE : path_root_cause(path, service);
-	return root != PATH_NONE && path_hop(path, root)->fault == FAULT_READ_ONLY;
+	return path_has_fault(path, root, FAULT_READ_ONLY);
 }
 
 static const char *problem_card_explain(const struct world_cluster *wc, const struct item *item,

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/find_text.h"
 #include "base/text.h"
 #include "report/tables/list.h"
 
@@ -49,10 +50,9 @@ size_t table_find_subject(const struct table *table, const struct world_cluster 
 
 const struct column *table_column(const struct table *table, const char *name)
 {
-	for (size_t i = 0; i < table->column_count; i++) {
-		if (strcmp(table->columns[i].name, name) == 0)
-			return &table->columns[i];
-	}
+	const struct column *column = FIND_BY(table->columns, table->column_count, name, name);
+	if (column != NULL)
+		return column;
 	return name[0] == '@' && table->name_column != NULL ? table->name_column(name) : NULL;
 }
 

@@ -14,6 +14,7 @@
 #include "diagnosis/wording/impact.h"
 #include "diagnosis/wording/item_impact.h"
 #include "diagnosis/wording/sentence.h"
+#include "model/bundle.h"
 #include "model/live_incident.h"
 #include "model/placement/placement.h"
 #include "model/problem.h"
@@ -72,7 +73,7 @@ struct tile_set tile_nodes(const struct world_cluster *wc, int64_t now_ms, struc
 	struct tile_set set = tile_make_set(cluster == NULL ? 0 : cluster->node_count, arena);
 	for (size_t i = 0; cluster != NULL && i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
-		if (node->pcmk != NULL && node->pcmk->type == PCMK_NODE_BUNDLE)
+		if (bundle_is_guest(node))
 			continue;
 		const bool alone = words_node_lacks_quorum(cluster, node);
 		const char *state = alone ? "no quorum" : node_state_word(cluster, node);

@@ -20,11 +20,7 @@
 size_t resource_end(const struct cluster *cluster, size_t index)
 {
 	assert(index < cluster->resource_count);
-	size_t end = index + 1;
-	while (end < cluster->resource_count &&
-	       cluster->resources[end].pcmk->depth > cluster->resources[index].pcmk->depth)
-		end++;
-	return end;
+	return pcmk_subtree_end(cluster->pacemaker, index);
 }
 
 static void sum_leaf(struct resource_sum *sum, const struct cluster_resource *resource)
@@ -400,8 +396,7 @@ static void add_other(struct node_set *set, const char *name)
 static bool is_inner_node(const struct cluster *cluster, size_t index,
 			  const struct cluster_node *node)
 {
-	return node->pcmk != NULL && node->pcmk->type == PCMK_NODE_BUNDLE &&
-	       !pcmk_is_leaf(cluster->resources[index].pcmk);
+	return bundle_is_guest(node) && !pcmk_is_leaf(cluster->resources[index].pcmk);
 }
 
 void node_set_add(struct node_set *set, const struct cluster *cluster, size_t resource)
