@@ -286,15 +286,21 @@ static bool keepalived_is_haproxys(const struct cluster *c, const struct network
 	       (vips_has(c, vip->address, VIP_BOUND) || !vips_has(c, vip->address, VIP_CLAIMED));
 }
 
-void keepalived_check_tracking(struct review *review)
+/* Checks HAProxy's VIPs, and then those of saved files. */
+static void keepalived_check_all(struct review *review,
+				 void (*check)(struct review *, const struct network_vip *))
 {
 	const struct network *network = network_of(review->cluster);
 	for (size_t i = 0; i < network->vip_count; i++) {
-		const struct network_vip *vip = &network->vips[i];
-		if (keepalived_is_haproxys(review->cluster, vip))
-			keepalived_check_members(review, vip);
+		if (keepalived_is_haproxys(review->cluster, &network->vips[i]))
+			check(review, &network->vips[i]);
 	}
-	keepalived_check_saved(review, keepalived_check_members);
+	keepalived_check_saved(review, check);
+}
+
+void keepalived_check_tracking(struct review *review)
+{
+	keepalived_check_all(review, keepalived_check_members);
 }
 
 static void keepalived_check_accept(struct review *review, const struct network_vip *vip)
@@ -327,12 +333,7 @@ static void keepalived_check_accept(struct review *review, const struct network_
 
 void keepalived_check_drops(struct review *review)
 {
-	const struct network *network = network_of(review->cluster);
-	for (size_t i = 0; i < network->vip_count; i++) {
-		if (keepalived_is_haproxys(review->cluster, &network->vips[i]))
-			keepalived_check_accept(review, &network->vips[i]);
-	}
-	keepalived_check_saved(review, keepalived_check_accept);
+	keepalived_check_all(review, keepalived_check_accept);
 }
 
 /* A list that has the host among others is harmless, and common in generated files. A loopback

@@ -364,13 +364,20 @@ void rule_node_unclean(struct rule_context *ctx)
  * hour without history it may have returned and been stopped cleanly. */
 #define FENCED_AWAY_MS ((int64_t)3600 * 1000)
 
+/* `fencing` may be NULL. */
+static bool nodes_is_recent_fencing(const struct rule_context *ctx,
+				    const struct pcmk_fencing *fencing, int64_t span_ms)
+{
+	return fencing != NULL && fencing->completed.ms >= 0 &&
+	       ctx->now_ms - fencing->completed.ms < span_ms;
+}
+
 static bool nodes_was_lost_lately(const struct rule_context *ctx, const struct cluster_node *node)
 {
 	const struct pcmk_fencing *f = fencing_find_departure(ctx->cluster, node->name);
-	return f != NULL && f->client != NULL &&
+	return nodes_is_recent_fencing(ctx, f, FENCED_AWAY_MS) && f->client != NULL &&
 	       (text_has_prefix_of("pacemaker-controld|crmd", f->client) ||
-		f->outcome == PCMK_FENCING_CONFIRMED) &&
-	       f->completed.ms >= 0 && ctx->now_ms - f->completed.ms < FENCED_AWAY_MS;
+		f->outcome == PCMK_FENCING_CONFIRMED);
 }
 
 static enum history_left nodes_how_left(const struct rule_context *ctx, const char *node)
@@ -410,9 +417,8 @@ static bool nodes_stays_away(const struct rule_context *ctx, const struct cluste
 static bool nodes_may_be_booting(const struct rule_context *ctx, const struct cluster_node *node)
 {
 	const struct pcmk_fencing *fenced = fencing_find_departure(ctx->cluster, node->name);
-	return nodes_stays_away(ctx, node) && fenced != NULL &&
-	       fenced->outcome != PCMK_FENCING_CONFIRMED && fenced->completed.ms >= 0 &&
-	       ctx->now_ms - fenced->completed.ms < BOOT_MS;
+	return nodes_stays_away(ctx, node) && nodes_is_recent_fencing(ctx, fenced, BOOT_MS) &&
+	       fenced->outcome != PCMK_FENCING_CONFIRMED;
 }
 
 /* Names the resources that were unmanaged when Pacemaker stopped on the node: they may still run there. NULL: none. */
@@ -525,8 +531,7 @@ static struct statement nodes_why_offline(const struct rule_context *ctx,
 static bool nodes_was_just_fenced(const struct rule_context *ctx, const struct cluster_node *node)
 {
 	const struct pcmk_fencing *fenced = fencing_find_departure(ctx->cluster, node->name);
-	return fenced != NULL && fenced->completed.ms >= 0 &&
-	       ctx->now_ms - fenced->completed.ms < TOKEN_MAX_MS;
+	return nodes_is_recent_fencing(ctx, fenced, TOKEN_MAX_MS);
 }
 
 static void nodes_add_without_pacemaker(struct rule_context *ctx, size_t i)

@@ -65,10 +65,14 @@ static const char *cib_configured_keep(struct reading *r)
 	return kept;
 }
 
+static bool cib_configured_has_members(int word)
+{
+	return word == SW_GROUP || word == SW_CLONE || word == SW_MASTER || word == SW_BUNDLE;
+}
+
 static bool cib_configured_is_owner(int word)
 {
-	return word == SW_PRIMITIVE || word == SW_GROUP || word == SW_CLONE || word == SW_MASTER ||
-	       word == SW_BUNDLE || word == SW_TEMPLATE;
+	return word == SW_PRIMITIVE || word == SW_TEMPLATE || cib_configured_has_members(word);
 }
 
 static bool cib_configured_is_shell(int word)
@@ -156,11 +160,6 @@ static struct configured_hash cib_configured_hash_id(const char *id)
 {
 	uint32_t hash = id == NULL ? 0 : (uint32_t)hash_text(0, id);
 	return (struct configured_hash){ .all = hash, .open = hash };
-}
-
-static bool cib_configured_has_members(int word)
-{
-	return word == SW_GROUP || word == SW_CLONE || word == SW_MASTER || word == SW_BUNDLE;
 }
 
 /* Lists the resources in another one, in the order in which those of a group start. */
