@@ -66,8 +66,6 @@ struct problem *rules_add_on_node(struct rule_context *ctx, const char *resource
 /* The name of the node that a HAProxy runs on, or NULL. */
 static const char *rules_add_haproxy_node(const struct cluster *c, const char *instance)
 {
-	if (instance == NULL)
-		return NULL;
 	const struct cluster_instance *found =
 		FIND_BY(c->instances, c->instance_count, name, instance);
 	return found == NULL || found->node == CLUSTER_NONE ? NULL : c->nodes[found->node].name;

@@ -32,7 +32,7 @@ void rule_process_full(struct rule_context *ctx)
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		const struct hap_info *info = haproxy_process_info(source);
-		if (info == NULL || !hap_is_full(info))
+		if (!hap_is_full(info))
 			continue;
 		struct problem *p = rules_add_source(ctx, source);
 		if (p == NULL)

@@ -28,8 +28,7 @@ static int64_t history_earliest_ms(const struct rule_context *ctx)
 {
 	int64_t written_ms;
 	const char *written = rules_cib(ctx)->last_written.text;
-	if (written == NULL || !clock_parse(written, &zone_utc, &written_ms) ||
-	    written_ms != ctx->status_ms)
+	if (!clock_parse(written, &zone_utc, &written_ms) || written_ms != ctx->status_ms)
 		return ctx->status_ms;
 	int64_t sure_ms = written_ms - ZONE_MOST_MS;
 	for (size_t i = 0; i < ctx->cluster->node_count; i++) {

@@ -80,7 +80,7 @@ static const char *digest_quote(struct arena *arena, struct slice text)
 
 static const char *digest_keep(struct digest *digest, const char *text)
 {
-	return text == NULL ? NULL : arena_strdup(digest->arena, text);
+	return arena_strdup(digest->arena, text);
 }
 
 static struct digest_help digest_help(struct digest *digest, const struct log_meaning *meaning)

@@ -246,9 +246,7 @@ static bool cib_read_root(void *user, const struct element *cib)
 	now->origin = cib_read_text(r, cib, SW_UPDATE_ORIGIN);
 	now->dc = cib_read_text(r, cib, SW_DC_UUID);
 	now->quorum = value_tri(element_get(cib, SW_HAVE_QUORUM));
-	const char *written = element_get(cib, SW_CIB_LAST_WRITTEN);
-	if (written != NULL)
-		clock_parse(written, &zone_utc, &now->written_ms);
+	clock_parse(element_get(cib, SW_CIB_LAST_WRITTEN), &zone_utc, &now->written_ms);
 	r->wants_configuration = !r->any || strcmp(now->version, r->last.version) != 0;
 	return r->wants_configuration;
 }

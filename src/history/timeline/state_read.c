@@ -92,7 +92,7 @@ static int64_t state_read_time(const struct state_reader *r, const struct stamp 
 	int64_t ms;
 	if (stamp->ms != CLOCK_UNKNOWN)
 		return stamp->ms;
-	if (stamp->text == NULL || !clock_parse(stamp->text, &zone_utc, &ms))
+	if (!clock_parse(stamp->text, &zone_utc, &ms))
 		return CLOCK_UNKNOWN;
 	if (r->has_offset && time_zones_zone(&r->reported->offsets) == NULL)
 		return ms - r->offset_ms;

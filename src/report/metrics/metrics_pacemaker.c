@@ -152,8 +152,7 @@ static void metrics_pacemaker_put_last_change(struct metrics *m, const struct wo
 {
 	const struct stamp *change = &metrics_status(wc)->summary.last_change;
 	int64_t ms = change->ms;
-	if (ms != CLOCK_UNKNOWN ||
-	    (change->text != NULL && clock_parse(change->text, &zone_utc, &ms)))
+	if (ms != CLOCK_UNKNOWN || clock_parse(change->text, &zone_utc, &ms))
 		metrics_put_known(m, ms / 1000, NULL);
 }
 

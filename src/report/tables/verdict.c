@@ -654,7 +654,7 @@ int64_t verdict_least_age(const struct world_cluster *wc, const struct problem *
 	const struct stamp *stamp = &wc->cluster->pacemaker->summary.last_change;
 	int64_t ms = stamp->ms;
 	if (ms == CLOCK_UNKNOWN) {
-		if (stamp->text == NULL || !clock_parse(stamp->text, &zone_utc, &ms))
+		if (!clock_parse(stamp->text, &zone_utc, &ms))
 			return -1;
 		ms += WESTMOST_MS;
 	}
