@@ -17,8 +17,8 @@
 
 /* Where a reason puts the fault, seen from the program that fails. */
 enum fault_site {
+	SITE_PROGRAM = 0, /* or its host; the site of most reasons */
 	SITE_UNKNOWN,
-	SITE_PROGRAM, /* or its host */
 	SITE_NETWORK,
 	SITE_DATABASE, /* which is reachable, and rejects it */
 };
@@ -34,44 +34,37 @@ bool evidence_points_to_peer(const struct reason *reason)
 
 static enum fault_site evidence_site(const struct reason *reason)
 {
+	static const enum fault_site sites[REASON_KIND_COUNT] = {
+		[REASON_UNKNOWN] = SITE_UNKNOWN,       [REASON_BAD_LINK] = SITE_NETWORK,
+		[REASON_DETACHED] = SITE_NETWORK,      [REASON_FILTERED] = SITE_NETWORK,
+		[REASON_FORBIDDEN] = SITE_NETWORK,     [REASON_NO_SOCKETS] = SITE_NETWORK,
+		[REASON_PACKET_LOSS] = SITE_NETWORK,   [REASON_PARTITIONED] = SITE_NETWORK,
+		[REASON_UNREACHABLE] = SITE_NETWORK,   [REASON_ACCESS_RULE] = SITE_DATABASE,
+		[REASON_HOST_BLOCKED] = SITE_DATABASE, [REASON_LOCKED] = SITE_DATABASE,
+		[REASON_LOGIN] = SITE_DATABASE,        [REASON_READ_ONLY] = SITE_DATABASE,
+	};
 	if (evidence_points_to_peer(reason))
 		return SITE_NETWORK;
-	switch (reason == NULL ? REASON_UNKNOWN : reason->kind) {
-	case REASON_UNKNOWN: return SITE_UNKNOWN;
-	case REASON_BAD_LINK:
-	case REASON_DETACHED:
-	case REASON_FILTERED:
-	case REASON_FORBIDDEN:
-	case REASON_NO_SOCKETS:
-	case REASON_PACKET_LOSS:
-	case REASON_PARTITIONED:
-	case REASON_UNREACHABLE: return SITE_NETWORK;
-	case REASON_ACCESS_RULE:
-	case REASON_HOST_BLOCKED:
-	case REASON_LOCKED:
-	case REASON_LOGIN:
-	case REASON_READ_ONLY: return SITE_DATABASE;
-	default: return SITE_PROGRAM;
-	}
+	return reason == NULL ? SITE_UNKNOWN : sites[reason->kind];
 }
 
 static enum server_sign evidence_sign(const struct problem *p)
 {
-	switch (p->id) {
-	case PROBLEM_ANSWERS_CUT:
-	case PROBLEM_ANSWERS_MISSING:
-	case PROBLEM_APPLICATION_ERRORS:
-	case PROBLEM_SERVER_FAILS_REQUESTS:
-	case PROBLEM_SERVER_FLAPPING:
-	case PROBLEM_SERVER_OUTLIER: return SIGN_ERRORS;
-	case PROBLEM_ANSWERS_SLOW:
-	case PROBLEM_ANSWERS_STOPPED:
-	case PROBLEM_CLIENTS_LEAVE:
-	case PROBLEM_CONNECTIONS_CLOSED:
-	case PROBLEM_QUEUE_SLOW:
-	case PROBLEM_QUEUE_TIMEOUT: return SIGN_DELAY;
-	default: return SIGN_NONE;
-	}
+	static const enum server_sign signs[PROBLEM_CODE_COUNT] = {
+		[PROBLEM_ANSWERS_CUT] = SIGN_ERRORS,
+		[PROBLEM_ANSWERS_MISSING] = SIGN_ERRORS,
+		[PROBLEM_APPLICATION_ERRORS] = SIGN_ERRORS,
+		[PROBLEM_SERVER_FAILS_REQUESTS] = SIGN_ERRORS,
+		[PROBLEM_SERVER_FLAPPING] = SIGN_ERRORS,
+		[PROBLEM_SERVER_OUTLIER] = SIGN_ERRORS,
+		[PROBLEM_ANSWERS_SLOW] = SIGN_DELAY,
+		[PROBLEM_ANSWERS_STOPPED] = SIGN_DELAY,
+		[PROBLEM_CLIENTS_LEAVE] = SIGN_DELAY,
+		[PROBLEM_CONNECTIONS_CLOSED] = SIGN_DELAY,
+		[PROBLEM_QUEUE_SLOW] = SIGN_DELAY,
+		[PROBLEM_QUEUE_TIMEOUT] = SIGN_DELAY,
+	};
+	return signs[p->id];
 }
 
 bool evidence_is_of_servers(const struct problem *p)

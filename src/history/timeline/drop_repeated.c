@@ -32,31 +32,27 @@ enum entity {
 	ENTITY_TWICE
 };
 
-static enum entity drop_entity(enum timeline_kind kind)
-{
-	switch (kind) {
-	case TIMELINE_NODE_LOST:
-	case TIMELINE_NODE_LEFT:
-	case TIMELINE_NODE_JOINED: return ENTITY_NODE;
-	case TIMELINE_QUORUM_LOST:
-	case TIMELINE_QUORUM_GAINED: return ENTITY_QUORUM;
-	case TIMELINE_NEW_DC: return ENTITY_DC;
-	case TIMELINE_PACEMAKER_STARTED:
-	case TIMELINE_PACEMAKER_STOPPED: return ENTITY_DAEMON;
-	case TIMELINE_RAN_TWICE: return ENTITY_TWICE;
-	case TIMELINE_LINK_DOWN:
-	case TIMELINE_LINK_UP: return ENTITY_LINK;
-	case TIMELINE_SERVER_DOWN:
-	case TIMELINE_SERVER_UP:
-	case TIMELINE_SERVER_MAINTENANCE:
-	case TIMELINE_SERVER_DRAIN:
-	case TIMELINE_BACKEND_DOWN:
-	case TIMELINE_TWO_PRIMARIES:
-	case TIMELINE_BACKEND_UP: return ENTITY_SERVER;
-	case TIMELINE_SWITCHOVER: return ENTITY_PRIMARY;
-	default: return ENTITY_NONE;
-	}
-}
+static const enum entity entities[TIMELINE_KIND_COUNT] = {
+	[TIMELINE_NODE_LOST] = ENTITY_NODE,
+	[TIMELINE_NODE_LEFT] = ENTITY_NODE,
+	[TIMELINE_NODE_JOINED] = ENTITY_NODE,
+	[TIMELINE_QUORUM_LOST] = ENTITY_QUORUM,
+	[TIMELINE_QUORUM_GAINED] = ENTITY_QUORUM,
+	[TIMELINE_NEW_DC] = ENTITY_DC,
+	[TIMELINE_PACEMAKER_STARTED] = ENTITY_DAEMON,
+	[TIMELINE_PACEMAKER_STOPPED] = ENTITY_DAEMON,
+	[TIMELINE_RAN_TWICE] = ENTITY_TWICE,
+	[TIMELINE_LINK_DOWN] = ENTITY_LINK,
+	[TIMELINE_LINK_UP] = ENTITY_LINK,
+	[TIMELINE_SERVER_DOWN] = ENTITY_SERVER,
+	[TIMELINE_SERVER_UP] = ENTITY_SERVER,
+	[TIMELINE_SERVER_MAINTENANCE] = ENTITY_SERVER,
+	[TIMELINE_SERVER_DRAIN] = ENTITY_SERVER,
+	[TIMELINE_BACKEND_DOWN] = ENTITY_SERVER,
+	[TIMELINE_TWO_PRIMARIES] = ENTITY_SERVER,
+	[TIMELINE_BACKEND_UP] = ENTITY_SERVER,
+	[TIMELINE_SWITCHOVER] = ENTITY_PRIMARY,
+};
 
 struct sieve {
 	const struct reported *reported;
@@ -150,7 +146,7 @@ void drop_repeated(const struct reported *reported, struct vec *events)
 	vec_sort(events, sizeof(*sieve.events), drop_by_time);
 	for (size_t i = 0; i < events->count; i++) {
 		const struct timeline_event event = sieve.events[i];
-		enum entity entity = drop_entity(event.kind);
+		enum entity entity = entities[event.kind];
 		const char *name = entity == ENTITY_NONE ? NULL : drop_key(&sieve, entity, &event);
 		size_t last = map_get(&sieve.lasts, name);
 		drop_forget_backend(&sieve, &event);

@@ -63,28 +63,19 @@ struct event_group {
 /* Kinds of events that belong together if several happen at once: nodes that join, servers of one host or one backend. */
 enum company { ALONE = 0, ARRIVALS, SERVERS, LINKS };
 
-static enum company event_group_company(enum timeline_kind kind)
-{
-	switch (kind) {
-	case TIMELINE_NODE_JOINED:
-	case TIMELINE_PACEMAKER_STARTED:
-	case TIMELINE_QUORUM_GAINED:
-	case TIMELINE_LINK_UP: return ARRIVALS;
-	case TIMELINE_SERVER_DOWN:
-	case TIMELINE_SERVER_UP:
-	case TIMELINE_SERVER_MAINTENANCE:
-	case TIMELINE_SERVER_DRAIN:
-	case TIMELINE_BACKEND_DOWN: return SERVERS;
-	case TIMELINE_LINK_DOWN: return LINKS;
-	default: return ALONE;
-	}
-}
+static const enum company companies[TIMELINE_KIND_COUNT] = {
+	[TIMELINE_NODE_JOINED] = ARRIVALS,       [TIMELINE_PACEMAKER_STARTED] = ARRIVALS,
+	[TIMELINE_QUORUM_GAINED] = ARRIVALS,     [TIMELINE_LINK_UP] = ARRIVALS,
+	[TIMELINE_SERVER_DOWN] = SERVERS,        [TIMELINE_SERVER_UP] = SERVERS,
+	[TIMELINE_SERVER_MAINTENANCE] = SERVERS, [TIMELINE_SERVER_DRAIN] = SERVERS,
+	[TIMELINE_BACKEND_DOWN] = SERVERS,       [TIMELINE_LINK_DOWN] = LINKS,
+};
 
 static bool event_group_is_one_entity(const struct timeline_event *a,
 				      const struct timeline_event *b)
 {
-	enum company company = event_group_company(a->kind);
-	if (company == ALONE || company != event_group_company(b->kind))
+	enum company company = companies[a->kind];
+	if (company == ALONE || company != companies[b->kind])
 		return false;
 	if (company != SERVERS)
 		return true;
@@ -100,7 +91,7 @@ static bool event_group_is_one_entity(const struct timeline_event *a,
 static size_t event_group_find_company(const struct timeline *t, const size_t *roots, size_t at)
 {
 	const struct timeline_event *event = &t->events[at];
-	if (event_group_company(event->kind) == ALONE)
+	if (companies[event->kind] == ALONE)
 		return at;
 	for (size_t i = at; i-- > 0 && event->at_ms - t->events[i].at_ms <= TOGETHER_MS;) {
 		if (t->events[i].cause == TIMELINE_NO_CAUSE &&
@@ -122,7 +113,7 @@ static size_t *event_group_find_roots(const struct timeline *t)
 		size_t old = roots[i];
 		if (t->events[i].kind != TIMELINE_NODE_JOINED || old == i ||
 		    t->events[old].kind == TIMELINE_NODE_JOINED ||
-		    event_group_company(t->events[old].kind) != ARRIVALS)
+		    companies[t->events[old].kind] != ARRIVALS)
 			continue;
 		roots[i] = i;
 		for (size_t k = old;

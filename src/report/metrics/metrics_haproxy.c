@@ -190,20 +190,18 @@ static const char *const states[HAP_TYPE_COUNT][6] = {
 
 static const char *metrics_haproxy_state(const struct hap_row *row)
 {
-	switch (row->state) {
-	case HAP_STATE_DOWN:
-	case HAP_STATE_STOPPED:
-	case HAP_STATE_PAUSED: return "DOWN";
-	case HAP_STATE_MAINT: return "MAINT";
-	case HAP_STATE_DRAIN: return "DRAIN";
-	case HAP_STATE_NOLB: return "NOLB";
-	case HAP_STATE_WAITING: return "WAITING";
-	case HAP_STATE_UP:
-	case HAP_STATE_NO_CHECK: return "UP";
-	case HAP_STATE_OPEN: return row->type == HAP_LISTENER ? "OPEN" : "UP";
-	case HAP_STATE_FULL: return row->type == HAP_LISTENER ? "FULL" : "UP";
-	default: return NULL;
-	}
+	static const char *const words[HAP_STATE_COUNT] = {
+		[HAP_STATE_DOWN] = "DOWN",       [HAP_STATE_STOPPED] = "DOWN",
+		[HAP_STATE_PAUSED] = "DOWN",     [HAP_STATE_MAINT] = "MAINT",
+		[HAP_STATE_DRAIN] = "DRAIN",     [HAP_STATE_NOLB] = "NOLB",
+		[HAP_STATE_WAITING] = "WAITING", [HAP_STATE_UP] = "UP",
+		[HAP_STATE_NO_CHECK] = "UP",     [HAP_STATE_OPEN] = "OPEN",
+		[HAP_STATE_FULL] = "FULL",
+	};
+	if (row->type != HAP_LISTENER &&
+	    (row->state == HAP_STATE_OPEN || row->state == HAP_STATE_FULL))
+		return "UP";
+	return words[row->state];
 }
 
 /* The exporter's results of a check, which end with NULL. */
