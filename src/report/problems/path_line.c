@@ -136,7 +136,7 @@ struct path_line path_line_find(const struct world_cluster *wc, const char *name
 				struct arena *arena)
 {
 	struct path_line line = { .count = 0 };
-	const struct path *path = wc->problems == NULL ? NULL : wc->problems->path;
+	const struct path *path = paths_graph(wc);
 	const uint32_t service = path_service(path, name);
 	if (path == NULL || service == PATH_NONE)
 		return line;

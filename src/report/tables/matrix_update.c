@@ -9,6 +9,7 @@
 #include "model/network/network.h"
 #include "model/problem.h"
 #include "report/tables/matrix_builder.h"
+#include "report/tables/paths.h"
 #include "report/tables/table.h"
 
 #define SORT_KEYS (MATRIX_URGENCIES + 2 * MARK_COUNT)
@@ -103,11 +104,9 @@ static void matrix_rank(struct matrix_builder *b)
 static void matrix_build(struct matrix *m, const struct world_cluster *wc)
 {
 	const struct cluster *c = wc->cluster;
-	struct matrix_builder b = { .matrix = m,
-				    .wc = wc,
-				    .cluster = c,
-				    .path = wc->problems == NULL ? NULL : wc->problems->path,
-				    .scratch = arena_new() };
+	struct matrix_builder b = {
+		.matrix = m, .wc = wc, .cluster = c, .path = paths_graph(wc), .scratch = arena_new()
+	};
 	const size_t most = c->resource_count + c->merged.backend_count + network_of(c)->vip_count +
 			    (b.path == NULL ? 0 : b.path->services.count) +
 			    live_incident_list(wc->problems)->state_count + 1;

@@ -19,6 +19,16 @@
 #include "report/tables/service_status.h"
 #include "report/tables/words.h"
 
+const struct path *paths_graph(const struct world_cluster *wc)
+{
+	return wc->problems == NULL ? NULL : wc->problems->path;
+}
+
+uint32_t paths_entrance(const struct path *path, uint32_t hop)
+{
+	return path_hop(path, hop)->kind == HOP_ROUTE ? path_needed(path, hop, HOP_VIP) : hop;
+}
+
 static size_t paths_count(const struct world_cluster *wc)
 {
 	if (wc->problems == NULL || wc->problems->path == NULL)
@@ -91,9 +101,7 @@ struct subject paths_hop_subject(const struct world_cluster *wc, uint32_t hop)
 uint32_t paths_find_hop(const struct path *path, uint32_t service, const char *name)
 {
 	PATH_FOREACH_LINK (link, path, service) {
-		uint32_t hop = link->to;
-		if (path_hop(path, hop)->kind == HOP_ROUTE)
-			hop = path_needed(path, hop, HOP_VIP);
+		const uint32_t hop = paths_entrance(path, link->to);
 		if (hop != PATH_NONE && same_text(path_hop(path, hop)->name, name))
 			return hop;
 	}
@@ -151,9 +159,7 @@ static struct paths_vips paths_find_vips(const struct world_cluster *wc, size_t 
 	const uint32_t service = paths_service_at(wc, row);
 	struct paths_vips vips = { .shown = PATH_NONE };
 	PATH_FOREACH_LINK (link, path, service) {
-		uint32_t vip = link->to;
-		if (path_hop(path, vip)->kind == HOP_ROUTE)
-			vip = path_needed(path, vip, HOP_VIP);
+		const uint32_t vip = paths_entrance(path, link->to);
 		if (vip == PATH_NONE || path_hop(path, vip)->kind != HOP_VIP)
 			continue;
 		if (vips.count++ == 0 || link->to == path_hop(path, service)->via)

@@ -285,9 +285,7 @@ static bool terms_of_entrances(const struct world_cluster *wc, size_t row,
 	const uint32_t service = ((const uint32_t *)path->services.items)[row];
 	char authority[SCRATCH_SIZE];
 	PATH_FOREACH_LINK (link, path, service) {
-		uint32_t vip = link->to;
-		if (path_hop(path, vip)->kind == HOP_ROUTE)
-			vip = path_needed(path, vip, HOP_VIP);
+		const uint32_t vip = paths_entrance(path, link->to);
 		if (vip != PATH_NONE && path_hop(path, vip)->kind == HOP_VIP &&
 		    terms_visit(v, "VIP", path_hop(path, vip)->name, true))
 			return true;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+#include "report/tables/paths.h"
 #include "report/tables/words.h"
 
 #include <stdio.h>
@@ -496,6 +497,6 @@ const char *resource_also(const struct cluster_resource *resource, size_t which)
 const char *words_resource_serves(const struct world_cluster *wc, size_t index, int width,
 				  char *scratch)
 {
-	const struct path *path = wc->problems == NULL ? NULL : wc->problems->path;
+	const struct path *path = paths_graph(wc);
 	return vip_uses_label(path, vip_uses_address(path, index), width, scratch, SCRATCH_SIZE);
 }
