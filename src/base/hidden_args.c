@@ -115,13 +115,23 @@ void hidden_args_append_word(struct bytes *line, const char *word)
 	}
 }
 
+bool hidden_args_is_neutral(const char *word)
+{
+	return same_text(strrchr(word, '/'), "/holter") ||
+	       text_is_choice("holter-service-ask|network|holter-cib-watch", word);
+}
+
+static bool hidden_args_has_type(const char *unit)
+{
+	return text_is_choice(UNIT_TYPES, text_or(strrchr(unit, '.'), ""));
+}
+
 const char *hidden_args_match_unit(const char *unit, struct arena *arena)
 {
 	if (strchr(unit, '[') != NULL)
 		return unit;
-	const char *type = strrchr(unit, '.');
-	const bool has_type = type != NULL && text_is_choice(UNIT_TYPES, type);
-	const char *end = has_type ? type : unit + strlen(unit);
+	const bool has_type = hidden_args_has_type(unit);
+	const char *end = has_type ? strrchr(unit, '.') : unit + strlen(unit);
 	struct bytes pattern = { 0 };
 	int run = 0;
 	for (const char *c = unit; c < end; c++) {
@@ -136,6 +146,17 @@ const char *hidden_args_match_unit(const char *unit, struct arena *arena)
 const char *hidden_args_select_unit(const char *unit, struct arena *arena)
 {
 	return arena_printf(arena, "--unit=%s", hidden_args_match_unit(unit, arena));
+}
+
+const char *hidden_args_locate_unit(const char *unit, struct arena *arena)
+{
+	struct bytes path = { 0 };
+	bytes_append_string(&path, "/org/freedesktop/systemd1/unit/");
+	if (!hidden_args_has_type(unit))
+		unit = arena_printf(arena, "%s.service", unit);
+	for (; *unit != '\0'; unit++)
+		bytes_printf(&path, "_%02x", (unsigned char)*unit);
+	return arena_take(arena, &path);
 }
 
 /* One line without an exclamation mark, for csh. */
@@ -159,6 +180,18 @@ const char *const *hidden_args_wrap(const char *const *argv, struct arena *arena
 		return argv;
 	return program_join_arguments(hidden_args_wrapper, ARRAY_SIZE(hidden_args_wrapper) - 1,
 				      argv, arena);
+}
+
+const char *const *hidden_args_split_script(const char *const *argv, struct arena *arena)
+{
+	struct bytes script = { 0 };
+	bytes_append_string(&script, "set --");
+	hidden_args_append_word(&script, argv[2]);
+	for (size_t i = 4; argv[i] != NULL; i++)
+		hidden_args_append_word(&script, argv[i]);
+	bytes_append_string(&script, "; eval \"shift; $1\"");
+	const char *const words[] = { "sh", "-c", arena_take(arena, &script), argv[3], NULL };
+	return arena_copy(arena, words, ARRAY_SIZE(words), sizeof(*words));
 }
 
 const char *hidden_args_copy_program(const char *path, struct arena *arena)

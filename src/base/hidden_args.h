@@ -28,11 +28,17 @@ int hidden_args_join(int argc, char **argv);
 /* Appends a blank and a split word that sh, csh and fish join themselves: ha""pr""ox""y. */
 void hidden_args_append_word(struct bytes *line, const char *word);
 
+/* Whether a word is one of holter's own directories or names, and has no daemon's. */
+bool hidden_args_is_neutral(const char *word);
+
 /* A pattern that matches only this unit, or the same ones as this pattern: "ha[p]ro[x]y.service". */
 const char *hidden_args_match_unit(const char *unit, struct arena *arena);
 
 /* The same as an option of journalctl, which fails if its journal has none of the units. */
 const char *hidden_args_select_unit(const char *unit, struct arena *arena);
+
+/* A unit's object path on D-Bus, with every character escaped. */
+const char *hidden_args_locate_unit(const char *unit, struct arena *arena);
 
 /* Whether a command is "sh -c SCRIPT...". */
 bool hidden_args_is_script(const char *const *argv);
@@ -43,6 +49,9 @@ extern const char *const hidden_args_wrapper[];
 
 /* Returns the command behind that wrapper if it is a script, and otherwise as it is. */
 const char *const *hidden_args_wrap(const char *const *argv, struct arena *arena);
+
+/* Returns "sh -c SCRIPT NAME ARGUMENT..." in split words, because ssh shows it in spite of the wrapper. */
+const char *const *hidden_args_split_script(const char *const *argv, struct arena *arena);
 
 /* The argv[0] of a daemon that is run only to check a file. */
 #define HIDDEN_ARGS_CHECK_NAME "holter-check"

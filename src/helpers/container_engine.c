@@ -40,20 +40,43 @@ bool container_engine_query(const char *const *argv, struct arena *arena, struct
 	return container_engine_is_up(argv[0], arena) && output_run(argv, out);
 }
 
-char *container_engine_query_text(const char *const *argv, struct arena *arena)
+/* An ID keeps the name out of the process list (base/hidden_args.h). NULL if there is no such container. */
+static const char *container_engine_find_id(const char *engine, const char *name,
+					    struct arena *arena)
 {
+	struct vec all = { 0 };
+	const char *id = NULL;
+	container_engine_list(engine, arena, &all);
+	VEC_FOREACH (const struct container, each, &all) {
+		if (strcmp(each->name, name) == 0 ||
+		    (id == NULL && text_has_prefix(each->id, name)))
+			id = each->id;
+	}
+	vec_done(&all);
+	return id;
+}
+
+char *container_engine_inspect(const char *engine, const char *container, const char *format,
+			       struct arena *arena)
+{
+	const char *id = container_engine_find_id(engine, container, arena);
+	const char *const argv[] = {
+		engine, "inspect", "--type=container", arena_printf(arena, "--format=%s", format),
+		id,     NULL
+	};
 	struct bytes text = { 0 };
-	container_engine_query(argv, arena, &text);
+	if (id == NULL || !output_run(argv, &text))
+		bytes_reset(&text);
+	bytes_append_string(&text, "");
 	return arena_take(arena, &text);
 }
 
 bool container_engine_read_log(const char *engine, const char *container, struct arena *arena,
 			       struct bytes *out)
 {
-	const char *const argv[] = {
-		engine, "logs", "--timestamps", "--tail=1000", container, NULL
-	};
-	return container_engine_is_up(engine, arena) && output_run_merged(argv, out);
+	const char *id = container_engine_find_id(engine, container, arena);
+	const char *const argv[] = { engine, "logs", "--timestamps", "--tail=1000", id, NULL };
+	return id != NULL && output_run_merged(argv, out);
 }
 
 /* "Up 2 hours", "Exited (137) 5 seconds ago". 143 is SIGTERM, with which an engine stops it. */

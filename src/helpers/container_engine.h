@@ -19,9 +19,12 @@ struct bytes;
 /* Whether "docker" or "podman" can be queried without these effects. */
 bool container_engine_is_up(const char *engine, struct arena *arena);
 
-/* As output_run() and output_run_text(). There is no output unless the engine, argv[0], is up. */
+/* As output_run(). There is no output unless the engine, argv[0], is up. */
 bool container_engine_query(const char *const *argv, struct arena *arena, struct bytes *out);
-char *container_engine_query_text(const char *const *argv, struct arena *arena);
+
+/* Fills in a Go template for a container. "" if it is unknown. */
+char *container_engine_inspect(const char *engine, const char *container, const char *format,
+			       struct arena *arena);
 
 /* Appends the last lines that a container has printed to stdout or stderr, each after its time.
  * False if it is unknown. */

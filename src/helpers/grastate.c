@@ -90,12 +90,9 @@ static const char *grastate_find_datadir(const struct owner *owner, struct arena
 {
 	if (owner->engine == NULL || owner->container == NULL)
 		return owner->unit == NULL ? "" : grastate_find_unit_datadir(owner->unit, arena);
-	const char *const argv[] = {
-		owner->engine, "inspect",
-		"--format={{range .Mounts}} {{.Destination}}={{.Source}}{{end}}", owner->container,
-		NULL
-	};
-	const char *mounts = container_engine_query_text(argv, arena);
+	const char *mounts = container_engine_inspect(
+		owner->engine, owner->container,
+		"{{range .Mounts}} {{.Destination}}={{.Source}}{{end}}", arena);
 	return text_or(output_find_value(arena, mounts, " " USUAL_DATADIR "="), "");
 }
 

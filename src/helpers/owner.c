@@ -233,10 +233,7 @@ static void owner_identify(struct arena *arena, struct owner *owner)
 
 static struct listener owner_of_container(struct arena *arena, const char *engine, const char *name)
 {
-	const char *const argv[] = {
-		engine, "inspect", "--type=container", "--format={{.State.Pid}}", "--", name, NULL
-	};
-	char *pid = container_engine_query_text(argv, arena);
+	char *pid = container_engine_inspect(engine, name, "{{.State.Pid}}", arena);
 	pid[strspn(pid, "0123456789")] = '\0';
 	struct owner owner = { .group = text_or(owner_read_group(arena, pid), ""),
 			       .container = name,

@@ -215,16 +215,12 @@ static struct unit_state service_query_unit(const char *unit, struct arena *aren
 /* For a container without a unit. */
 static struct unit_state service_query_container(const struct owner *owner, struct arena *arena)
 {
-	const char *const argv[] = { owner->engine, "inspect",
-				     "--format={{.State.Status}} {{.State.ExitCode}} "
-				     "{{json .State.FinishedAt}} {{json .State.StartedAt}} "
-				     "oom={{.State.OOMKilled}}",
-				     owner->container, NULL };
+	static const char format[] =
+		"{{.State.Status}} {{.State.ExitCode}} {{json .State.FinishedAt}} "
+		"{{json .State.StartedAt}} oom={{.State.OOMKilled}}";
 	struct unit_state state = { .stops = "", .aliases = "", .since_ms = -1, .begun_ms = -1 };
-	struct bytes text = { 0 };
-	bool known = container_engine_query(argv, arena, &text);
-	char *rest = arena_take(arena, &text);
-	if (known) {
+	char *rest = container_engine_inspect(owner->engine, owner->container, format, arena);
+	if (*rest != '\0') {
 		state.active = strsep(&rest, " \n");
 		state.status = strsep(&rest, " \n");
 		/* "2026-12-23T23:42:48.743935062Z", with quotes; for a running container, this is an earlier end. */

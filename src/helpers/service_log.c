@@ -49,8 +49,22 @@ static const char *service_log_newest(const char *const *paths, size_t count)
 static bool service_log_is_plain_unit(const struct owner *owner)
 {
 	return owner->unit != NULL && owner->container == NULL &&
-	       strpbrk(owner->unit, "*?[") == NULL && !unit_name_is_socket(owner->unit) &&
-	       !shared_unit_is_inetd(owner->unit);
+	       strpbrk(owner->unit, "*?[") == NULL;
+}
+
+/* Returns the owner without its container, unless that has logged to the journal. journalctl has no
+ * pattern for a container, so a search shows its name. */
+static struct owner service_log_find_in_journal(struct owner owner, struct arena *arena)
+{
+	static const char *const argv[] = { "journalctl", "--quiet", "--no-pager",
+					    "--field=CONTAINER_NAME", NULL };
+	char *rest = owner.container == NULL ? NULL : output_run_text(arena, argv);
+	for (const char *name; (name = output_next_line(&rest)) != NULL;) {
+		if (strcmp(name, owner.container) == 0)
+			return owner;
+	}
+	owner.container = NULL;
+	return owner;
 }
 
 /* Reads the journal of the unit and the container, with systemd's messages about the unit. */
@@ -111,10 +125,12 @@ void service_log_print(const struct service_args *asked, const struct owner *own
 	struct bytes text = { 0 };
 	const char *path = service_log_newest(asked->logs, asked->log_count);
 	const struct owner open = service_log_restrict(owner, claim, arena);
-	if (path != NULL)
+	if (path != NULL) {
 		log_access_read(path, SERVICE_LOG_TAIL, &text);
-	else
-		service_log_read_journal(&open, arena, &text);
+	} else {
+		const struct owner logged = service_log_find_in_journal(open, arena);
+		service_log_read_journal(&logged, arena, &text);
+	}
 	service_log_print_end(text.data);
 	bytes_done(&text);
 }
@@ -124,10 +140,10 @@ void service_log_print(const struct service_args *asked, const struct owner *own
 
 /* The slice of the units that a socket unit starts, one for each connection. A pattern for their
  * names would match thousands. */
-static const char *service_log_match_instances(const char *socket, struct arena *arena)
+static const char *service_log_find_slice(const char *socket, struct arena *arena)
 {
 	struct bytes match = { 0 };
-	bytes_append_string(&match, "_SYSTEMD_SLICE=system-");
+	bytes_append_string(&match, "system-");
 	for (const char *c = socket, *end = strrchr(socket, '.'); c < end; c++) {
 		if (*c == '-')
 			bytes_append_string(&match, "\\x2d");
@@ -143,15 +159,16 @@ static size_t service_log_match(const struct owner *owner, struct arena *arena,
 				const char *matches[static MATCHES_MAX])
 {
 	size_t count = 0;
-	if (service_log_is_plain_unit(owner)) {
+	if (service_log_is_plain_unit(owner) && !unit_name_is_socket(owner->unit) &&
+	    !shared_unit_is_inetd(owner->unit)) {
 		matches[count++] = hidden_args_select_unit(owner->unit, arena);
 		return count;
 	}
 	if (owner->unit != NULL && unit_name_is_socket(owner->unit)) {
 		/* systemd itself opens the port. */
-		matches[count++] = arena_printf(arena, "UNIT=%s", owner->unit);
-		matches[count++] = "+";
-		matches[count++] = service_log_match_instances(owner->unit, arena);
+		matches[count++] = hidden_args_select_unit(owner->unit, arena);
+		matches[count++] =
+			hidden_args_select_unit(service_log_find_slice(owner->unit, arena), arena);
 		return count;
 	}
 	if (owner->unit != NULL)
@@ -207,7 +224,8 @@ void service_log_read(const struct service_args *asked, const struct owner *owne
 	const struct owner open = service_log_restrict(owner, claim, arena);
 	struct log_read log = { .arena = arena, .from_ms = ranking->healthy_ms };
 	const char *matches[MATCHES_MAX];
-	const size_t count = service_log_match(&open, arena, matches);
+	const struct owner logged = service_log_find_in_journal(open, arena);
+	const size_t count = service_log_match(&logged, arena, matches);
 	struct log_read journal = log;
 	if (count > 0)
 		log_read_journal(&journal, (struct names){ matches, count });

@@ -54,12 +54,14 @@ struct stops stop_requests_of_container(const char *engine, const char *name, st
 		"events",
 		arena_printf(arena, "--since=%" PRId64, stop_requests_since_s()),
 		is_podman ? "--stream=false" : "--until=0s",
-		arena_printf(arena, "--filter=container=%s", name),
+		"--filter=type=container",
 		"--filter=event=start",
 		is_podman ? "--filter=event=died" : "--filter=event=stop",
 		"--filter=event=restart",
 		"--format={{json .}}",
 		NULL,
 	};
-	return container_events_read_stops(output_run_text(arena, argv));
+	/* A filter would show the name, or with an ID miss a container's predecessors. */
+	return container_events_read_stops(
+		container_events_select(output_run_text(arena, argv), name, arena));
 }

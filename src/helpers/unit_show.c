@@ -15,6 +15,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "helpers/proc/output_read.h"
+#include "helpers/unit_bus.h"
 
 /* Appends the units that these arguments select, unless `units` has them. Frees `words`. */
 static void unit_show_query(const char *properties, struct vec *words, struct arena *arena,
@@ -67,10 +68,17 @@ struct names unit_show_run(const char *properties, const struct vec *names, stru
 {
 	struct vec units = { 0 };
 	struct vec missing = { 0 };
+	const char *all = arena_printf(arena, "Id,Names,%s", properties);
 	unit_show_query_loaded(properties, names, arena, &units);
 	VEC_FOREACH (const char *const, name, names) {
-		if (unit_show_is_missing(&units, *name, arena) &&
-		    !text_is_among(missing.items, missing.count, *name))
+		if (!unit_show_is_missing(&units, *name, arena) ||
+		    text_is_among(missing.items, missing.count, *name))
+			continue;
+		/* After one failure, do not wait for the bus again. */
+		const char *unit = missing.count > 0 ? NULL : unit_bus_show(all, *name, arena);
+		if (unit != NULL)
+			VEC_PUSH(&units, const char *, unit);
+		else
 			VEC_PUSH(&missing, const char *, *name);
 	}
 	unit_show_query(properties, &missing, arena, &units);

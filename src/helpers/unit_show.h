@@ -20,7 +20,7 @@ struct arena;
 /* `names`: units or patterns, as const char *. `properties`: with commas; Id and Names are added. */
 struct names unit_show_loaded(const char *properties, const struct vec *names, struct arena *arena);
 
-/* The same, and then queries the other units by their plain names. */
+/* The same, and then queries the other units over D-Bus or, without that, by their plain names. */
 struct names unit_show_run(const char *properties, const struct vec *names, struct arena *arena);
 
 /* The same for one unit; "" if systemctl fails. */

@@ -3,7 +3,9 @@
 # Copyright The holter authors
 """holter-service-ask finds the unit or container behind a port, with the tools of a node as stand-ins."""
 
+import json
 import os
+import pathlib
 import random
 import re
 import shutil
@@ -28,11 +30,12 @@ class Services(Case):
     def setUp(self):
         super().setUp()
         self.stand_in("ss", f"cat <<'END'\n{SS}\nEND")
-        for program in ("sudo", "podman", "docker"):
+        for program in ("sudo", "podman", "docker", "busctl"):
             self.stand_in(program, "exit 1")
         # systemd starts a unit that fails again, and that is one failure.
         failures = "\n".join(f"{at}.5 ctl2 systemd[1]: nginx.service: Failed with result 'exit-code'." for at in (1798000000, 1798000002, 1798009000))
-        self.stand_in("journalctl", f"""case $* in *_PID=1*"--unit=ng[i]nx."*) echo "{failures}"; exit;; *_PID=1*) exit;; esac
+        self.stand_in("journalctl", f"""case $* in *_PID=1*"--unit=ng[i]nx."*) echo "{failures}"; exit;; *_PID=1*) exit;;
+*--field=CONTAINER_NAME) echo shop_api; exit;; esac
 echo 'INFO starts'; echo 'ERROR the disk is full'; echo 'INFO ends'""")
         self.stand_in("systemctl", f"""case $1 in
 list-units) echo 'glance-api.service loaded failed failed Glance' ;;
@@ -137,7 +140,8 @@ esac""")
             self.write("db.cnf", f'[mysqld]\ndatadir = "{folder}"\n#datadir=/old\nwsrep_provider=/galera.so\nwsrep_on={wsrep}\n')
             self.assertEqual(f"galera {saved} 42 1" in self.ask("10.0.0.2:3306 down=yes unit=mariadb.service")["10.0.0.2:3306"], is_member)
         self.start_dockerd()
-        self.stand_in("docker", f"case $* in *Mounts*) echo ' /run=/run /var/lib/mysql={folder}' ;; inspect*) echo exited 1 ;; esac")
+        self.stand_in("docker", f"""case $* in ps*) echo '1|mariadb|Exited (1)|' ;; *Mounts*) echo ' /run=/run /var/lib/mysql={folder}' ;;
+inspect*) echo exited 1 ;; esac""")
         self.assertIn(f"galera {uuid} 42 1", self.ask("10.0.0.2:3306 down=yes container=mariadb engine=docker")["10.0.0.2:3306"])
 
     def test_a_unit_that_is_down_reports_its_mask_and_last_start(self):
@@ -154,7 +158,7 @@ esac""")
         self.assertIn("--unit=ng[i]nx.", shown)
         self.assertNotRegex(shown, "nginx|haproxy")
 
-    def test_systemctl_shows_a_units_name_only_if_it_is_not_loaded(self):
+    def test_without_a_bus_systemctl_shows_a_units_name_only_if_it_is_not_loaded(self):
         calls = self.write("calls", "")
         self.stand_in("systemctl", f"""echo "$*" >>{calls}
 case $* in
@@ -167,10 +171,56 @@ esac""")
         with open(calls, encoding="ascii") as file:
             self.assertNotIn("nginx", file.read())
 
+    def record_calls(self, **scripts):
+        """Stands in for these programs. Returns a function that reads all of their command lines."""
+        calls = pathlib.Path(self.write("calls", ""))
+        for program, script in scripts.items():
+            self.stand_in(program, f'echo "{program} $*" >>{calls}\n{script}')
+        return calls.read_text
+
+    def test_a_unit_that_is_not_loaded_is_queried_without_its_name(self):
+        uuid, folder = "5f0c2a1e-0000-11ef-8000-0242ac110002", self.folder.name
+        self.write("grastate.dat", f"version: 2.1\nuuid:    {uuid}\nseqno:   42\nsafe_to_bootstrap: 1\n")
+        self.write("dé.cnf", f"[mysqld]\ndatadir={folder}\nwsrep_provider=/galera.so\nwsrep_on=ON\n")
+        reply = self.write("reply", (
+            r'a{sv} 9 "Description" s "a \"SubState\" s \"running\"" "Documentation" as 2 "ActiveState" "s" "Id" s "mariadb.service" '
+            r'"Names" as 2 "mariadb.service" "mysql.service" "RequiredBy" as 0 "ActiveState" s "inactive" "SubState" s "dead" "NRestarts" u 2 '
+            rf'"ExecStart" a(sasbttttuii) 1 "/x" 2 "/x" "--defaults-file={folder}/d\303\251.cnf" false 0 0 0 0 0 0 0' "\n"))
+        path = "".join(f"_{byte:02x}" for byte in b"mariadb.service")
+        calls = self.record_calls(systemctl="", journalctl="", busctl=f'[ "$3" = /org/freedesktop/systemd1/unit/{path} ] && cat {reply}')
+        answer = self.ask("10.0.0.2:3306 down=yes unit=mariadb.service")["10.0.0.2:3306"]
+        self.assertLessEqual({"state inactive dead", "restarts 2", "alias mysql.service", f"galera {uuid} 42 1"}, set(answer))
+        self.assertNotIn("mariadb", calls())
+
+    def test_a_dead_container_is_examined_without_its_name(self):
+        self.start_dockerd()
+        now = int(time.time())
+        events = "\n".join(json.dumps({"Action": "stop", "Actor": {"Attributes": {"name": name}}, "time": at}, separators=(",", ":"))
+                           for name, at in (("haproxy", now - 9), ("haproxy2", now - 5)))
+        calls = self.record_calls(systemctl="", journalctl="case $* in *--field=*) echo haproxy2 ;; esac", docker=f"""case $* in
+ps*) echo 'beef|haproxy2|Up 2 hours|'; echo 'cafe|haproxy|Exited (1) 2 seconds ago|' ;;
+inspect*Status*cafe) echo exited 1 ;;
+logs*cafe) echo "$(date -u +%FT%TZ) FATAL no data directory" ;;
+events*) echo '{events}' ;;
+esac""")
+        answer = self.ask("10.0.0.2:81 down=yes ago=30 lines=yes container=haproxy engine=docker")["10.0.0.2:81"]
+        self.assertEqual([line for line in answer if line.startswith(("state", "said", "stopped"))],
+                         ["state exited ", "said FATAL no data directory", f"stopped {now - 9}000"])
+        self.assertNotIn("state", str(self.ask("10.0.0.2:81 down=yes container=haproxy3 engine=docker")))
+        self.assertNotIn("haproxy", calls())
+
+    def test_a_socket_units_log_is_read_without_its_name(self):
+        calls = self.record_calls(journalctl="""case $* in *--field=*|*JOB_TYPE*|*--dmesg*) ;; *) echo 'ERROR the disk is full' ;; esac""")
+        answer = self.ask("10.0.0.2:81 down=yes lines=yes unit=mysqlchk.socket")["10.0.0.2:81"]
+        self.assertLessEqual({"said ERROR the disk is full", "line ERROR the disk is full"}, set(answer))
+        self.assertIn("--unit=my[s]ql[c]hk.socket --unit=sy[s]te[m]-my[s]ql[c]hk.slice", calls())
+        self.assertNotIn("mysql", calls())
+
     def test_a_containers_error_is_found_on_its_standard_error(self):
         self.start_dockerd()
         self.stand_in("journalctl", "true")
-        self.stand_in("docker", "case $1 in logs) echo '2026-12-23T04:26:40.5Z FATAL no data directory' >&2 ;; *) exit 1 ;; esac")
+        self.stand_in("docker", """case $1 in ps) echo '1|db|Exited (1)|' ;; logs) echo '2026-12-23T04:26:40.5Z FATAL no data directory' >&2 ;;
+*) exit 1 ;; esac""")
         answer = self.ask("resource:db@1 resource=db container=db engine=docker from=1797999990 until=1798000005")
         self.assertIn("said FATAL no data directory", answer["resource:db@1"])
 
@@ -230,9 +280,10 @@ esac""")
 
     def test_a_stopped_container_without_a_unit_is_guessed(self):
         self.start_dockerd()
-        self.stand_in("docker", """case $1 in
-ps) echo redis-bundle-docker-0; echo shop_api ;;
-inspect) echo 'exited 137 "2026-12-23T04:26:40Z"' ;;
+        self.stand_in("docker", """case $* in
+ps*.ID*) echo '1|shop_api|Exited (137)|' ;;
+ps*) echo redis-bundle-docker-0; echo shop_api ;;
+inspect*) echo 'exited 137 "2026-12-23T04:26:40Z"' ;;
 esac""")
         answer = self.ask("10.0.0.2:8 proxy=shop_api_back", "10.0.0.2:9 proxy=redis")
         self.assertEqual(answer["10.0.0.2:8"][:3], ["found guessed", "container shop_api", "engine docker"])
@@ -264,7 +315,7 @@ esac""")
         self.start_dockerd()
         path = f"{self.folder.name}:{os.environ['PATH']}"
         for status, told in ((1, ["2026-12-23T04:26:40.000Z shop/ctl2 lost its service: container shop_api failed: the disk is full"]), (143, [])):
-            self.stand_in("docker", f"""[ "$1" != inspect ] || echo 'exited {status} "2026-12-23T04:26:40Z"'""")
+            self.stand_in("docker", f"""case $1 in ps) echo '1|shop_api|Exited|' ;; inspect) echo 'exited {status} "2026-12-23T04:26:40Z"' ;; esac""")
             done = subprocess.run([os.path.join(BUILD, "holter-service-ask"), "failures", "@1797999999",
                                    "127.0.0.1:8 server=shop/ctl2 container=shop_api engine=docker"],
                                   capture_output=True, text=True, env={"PATH": path}, timeout=DEADLINE, check=True)

@@ -55,6 +55,20 @@ static void labels_are_not_taken_for_members_of_the_event(void **state)
 				     "\"time\":\"noon\"}},\"time\":1798345204}\n"));
 }
 
+static void only_the_events_of_one_name_are_selected(void **state)
+{
+	static const char *const lines[] = {
+		"{\"Name\":\"api\",\"Attributes\":{\"name\":\"web\"}}\n",
+		"{\"Actor\":{\"Attributes\":{\"name\":\"api2\"}}}\n",
+	};
+	struct arena *arena = arena_new();
+	const char *text = arena_printf(arena, "%s%s", lines[0], lines[1]);
+	assert_string_equal(container_events_select(text, "api", arena), lines[0]);
+	assert_string_equal(container_events_select(text, "api2", arena), lines[1]);
+	assert_string_equal(container_events_select(text, "web", arena), "");
+	arena_free(arena);
+}
+
 static void damaged_output_gives_valid_times(void **state)
 {
 	for (unsigned seed = 1; seed <= 1000; seed++) {
@@ -101,6 +115,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_restart_is_no_stop),
 		cmocka_unit_test(labels_are_not_taken_for_members_of_the_event),
+		cmocka_unit_test(only_the_events_of_one_name_are_selected),
 		cmocka_unit_test(damaged_output_gives_valid_times),
 		cmocka_unit_test(stops_recur_in_quick_succession_or_on_a_schedule),
 	};

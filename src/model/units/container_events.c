@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/bytes.h"
 #include "base/clock.h"
 #include "base/json_member.h"
 #include "base/lines.h"
@@ -55,6 +56,21 @@ static bool container_events_read_time(const char *line, size_t len, struct aren
 		return false;
 	*at_ms = seconds * 1000;
 	return true;
+}
+
+const char *container_events_select(const char *text, const char *name, struct arena *arena)
+{
+	/* Docker has it among the attributes. There, podman has only labels. */
+	const char *attribute = arena_printf(arena, "\"name\":\"%s\"", name);
+	struct bytes selected = { 0 };
+	bytes_append_string(&selected, "");
+	LINES_FOREACH (line, slice_of(text)) {
+		const char *podman = json_member(line.s, line.len, "Name", arena);
+		if (podman != NULL ? same_text(podman, name)
+				   : memmem(line.s, line.len, attribute, strlen(attribute)) != NULL)
+			bytes_printf(&selected, "%.*s\n", (int)line.len, line.s);
+	}
+	return arena_take(arena, &selected);
 }
 
 struct stops container_events_read_stops(const char *text)

@@ -7,5 +7,10 @@
 
 #include "model/units/stops.h"
 
+struct arena;
+
+/* Returns the lines about the containers that have had this name. */
+const char *container_events_select(const char *text, const char *name, struct arena *arena);
+
 /* Finds the stops on request among start, stop (podman: died) and restart events, each a line of JSON. Other lines are skipped. */
 struct stops container_events_read_stops(const char *text);
