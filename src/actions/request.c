@@ -115,11 +115,11 @@ bool action_request(const struct step *step, const struct source *source, struct
 	if (!tool && ask_is_socket(source)) {
 		const char *question = text_or(step->question, "");
 		const struct source admin = source_for_actions(source);
+		out->effect = EFFECT_ACT;
 		ask_socket(&admin,
 			   arena_printf(arena, "%s%s%s\n", step->line,
 					question[0] == '\0' ? "" : ";", question),
 			   arena, out);
-		out->effect = EFFECT_ACT;
 		if (action_needs_password(source))
 			out->gate = gate;
 		return true;

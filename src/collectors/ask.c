@@ -159,18 +159,42 @@ const char *const *ask_scheduler_what_if(const struct source *source, const char
 	return by_script(source, script, argv, arena);
 }
 
-/* Runs the helper "$f/$n" with split arguments, because sudo shows them while a stream lasts. */
-static const char *ask_stream_by_sudo(const char *const *arguments, struct arena *arena)
+/* Begins a script: $n gets the first word of `call`, and "$@" the others. $w has them all as shell
+ * code that shows no daemon's name. */
+static void ask_append_call(struct bytes *script, const char *const *call, struct arena *arena)
 {
-	struct bytes script = { 0 };
-	struct bytes command = { 0 };
-	bytes_append_string(&script, "exec \"$0\"");
-	for (; *arguments != NULL; arguments++)
-		hidden_args_append_word(&script, *arguments);
-	bytes_append_string(&command, SUDO_FULL " sh -c ");
-	bytes_append_quoted(&command, arena_take(arena, &script));
-	bytes_append_string(&command, " \"$f/$n\"");
-	return arena_take(arena, &command);
+	struct bytes code = { 0 };
+	bytes_append_string(&code, "set --");
+	for (; *call != NULL; call++) {
+		if (hidden_args_is_neutral(*call) && strchr(*call, '/') == NULL)
+			bytes_printf(&code, " \"%s\"", *call);
+		else
+			hidden_args_append_word(&code, *call);
+	}
+	bytes_append_string(&code, "; n=$1; shift");
+	bytes_append_string(script, "w=");
+	bytes_append_quoted(script, arena_take(arena, &code));
+	bytes_append_string(script, "; eval \"$w\"; ");
+}
+
+#define RUN_HELPER "\"$f/$n\" \"$@\""
+
+/* sudo shows its command while that lasts, so a shell behind it joins the words. Under noexec, that
+ * shell cannot start the helper. */
+/* clang-format off */
+#define RUN_HELPER_BY_SHELL \
+	SUDO_FULL " sh -c \"$w\"'; env true 2>/dev/null || exit 126; exec \"$0/$n\" \"$@\"' \"$f\""
+/* clang-format on */
+
+/* The end of a script that has found the helper. sudo must log an action in plain words. */
+static const char *ask_run_by_sudo(const struct request *request)
+{
+	if (request->effect == EFFECT_ACT)
+		return "exec " SUDO_FULL " " RUN_HELPER;
+	if (request->kind == REQUEST_STREAM)
+		return "exec " RUN_HELPER_BY_SHELL;
+	return RUN_HELPER_BY_SHELL "; s=$?; [ $s = 126 ] || exit $s; exec " SUDO_FULL
+				   " " RUN_HELPER;
 }
 
 /* Runs a helper, or the script `otherwise` if it is neither installed nor sent. Without `by_sudo`,
@@ -188,20 +212,14 @@ static void ask_helper_or(const char *helper, bool by_sudo, const char *otherwis
 		request->may_sudo = true;
 		return;
 	}
-	const char *const *arguments = call + 1;
-	const char *run = by_sudo ? SUDO_FULL " \"$f/$n\" \"$@\"" : "\"$f/$n\" \"$@\"";
-	if (by_sudo && request->kind == REQUEST_STREAM) {
-		run = ask_stream_by_sudo(arguments, arena);
-		arguments += count;
-	}
-	const char *search = arena_printf(
-		arena,
-		"n=$1; a=$2; b=$3; c=$4; d=$5; shift 5; for f in \"$a\" \"$b\" \"$c\" \"$d\"; do "
-		"if [ -x \"$f/$n\" ]; then exec %s; fi; done; %s",
-		run, otherwise);
-	const char *const by_search[] = { "sh",     "-c",   search,
-					  "holter", helper, ASK_HELPER_DIRECTORIES };
-	request->argv = program_join_arguments(by_search, ARRAY_SIZE(by_search), arguments, arena);
+	struct bytes search = { 0 };
+	bytes_append_string(&search, "a=$1; b=$2; c=$3; d=$4; ");
+	ask_append_call(&search, call, arena);
+	bytes_printf(&search,
+		     "for f in \"$a\" \"$b\" \"$c\" \"$d\"; do if [ -x \"$f/$n\" ]; then %s; fi; "
+		     "done; %s",
+		     by_sudo ? ask_run_by_sudo(request) : "exec " RUN_HELPER, otherwise);
+	request->argv = ask_script(arena_take(arena, &search), ask_helper_directories, arena);
 	request->reader = call;
 }
 
@@ -248,7 +266,6 @@ void ask_socket(const struct source *source, const char *line, struct arena *are
 	if (source->is_page ||
 	    (source->sudo && source->helper != NULL && source_has_socket_file(source))) {
 		request->kind = REQUEST_COMMAND;
-		request->effect = EFFECT_READ;
 		/* The helper goes on as root where sudo allows that; what it is to ask is one word. */
 		const char *const words[] = { source->target,
 					      arena_strndup(arena, line, strcspn(line, "\n")) };
@@ -260,7 +277,6 @@ void ask_socket(const struct source *source, const char *line, struct arena *are
 		return;
 	}
 	request->kind = REQUEST_SOCKET;
-	request->effect = EFFECT_READ;
 	request->target = source_socket_address(source, arena);
 	request->payload = line;
 	request->payload_len = strlen(line);

@@ -100,8 +100,8 @@ void ask_by_channel(struct request *request, const char *const *query);
 /* Whether the source is a HAProxy's socket: UNIX, TCP, or UNIX on a host over ssh. */
 bool ask_is_socket(const struct source *source);
 
-/* Fills in how to ask such a socket `line`, which ends with a newline, is borrowed, and changes nothing: by the helper where the
- * source is asked by sudo. */
+/* Fills in how to ask such a socket `line`, which ends with a newline and is borrowed: by the helper where the
+ * source is asked by sudo. For a line that changes something, set the request's effect first. */
 void ask_socket(const struct source *source, const char *line, struct arena *arena,
 		struct request *request);
 

@@ -86,7 +86,7 @@ const char discovery_report_script[] =
 		"[ \"$n\" = \"$s.${p##*/}.tmp\" ] && printf 'bound %s\\n' \"$s\"; done; }; "
 	"needed() { LC_ALL=C awk '" FILTER "'; }; "
 	"p=/proc/self; r=; echo haproxy default; one /etc/haproxy/haproxy.cfg | needed; sockets; "
-	"u=yes; for s in $(awk '$1 $2 == \"statssocket\" { print $3 }' /etc/haproxy/haproxy.cfg); do "
+	"u=yes; for s in $(awk '$1 $2 == \"statssocket\" { print $3 }' </etc/haproxy/haproxy.cfg); do "
 		"case $s in /*) [ -e \"$s\" ] || continue;; esac; u=; done; "
 	"[ -d /run/systemd/system ] && [ -n \"$u\" ] && { expected haproxy || echo unused-file yes; }; "
 	"for p in $(site_list haproxy); do r=; "

@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/channel_wire.h"
+#include "base/hidden_args.h"
 #include "base/host.h"
 #include "base/mem.h"
 #include "base/same.h"
@@ -552,12 +553,26 @@ static void host_discovery_add_helpers(struct host_discovery_host *host)
 			 arena_printf(host->argv_arena, "helper=%s/" HAPROXY_HELPER, *directory));
 }
 
-/* sudo logs its arguments, so it gets the script as input. */
+/* sudo logs and shows its arguments, so it gets the script and its arguments as input. */
+static const char *host_discovery_write_input(const char *const *arguments, struct arena *arena)
+{
+	struct bytes input = { 0 };
+	bytes_append_string(&input, "set --");
+	for (; *arguments != NULL; arguments++) {
+		bytes_append_string(&input, " ");
+		bytes_append_quoted(&input, *arguments);
+	}
+	bytes_printf(&input, "; %s", discovery_report_script);
+	return arena_take(arena, &input);
+}
+
 static void host_discovery_prepare(struct host_discovery_host *host)
 {
 	static const char *const query[] = { CHANNEL_HELPER, CHANNEL_DISCOVERY, NULL };
-	static const char by_sudo[] = "[ \"$(id -u)\" -gt 0 ] && " SUDO_FULL
-				      " -l sh >/dev/null && exec sudo -n sh -s \"$@\"";
+	static const char *const by_sudo[] = { "sh", "-c",
+					       "[ \"$(id -u)\" -gt 0 ] && " SUDO_FULL
+					       " -l sh >/dev/null && exec sudo -n sh -s",
+					       "holter", NULL };
 	const struct host_discovery *discovery = host->discovery;
 	const bool as_root = host->sudo == SUDO_TRYING || host->sudo == SUDO_WORKS;
 	arena_free(host->argv_arena);
@@ -565,7 +580,7 @@ static void host_discovery_prepare(struct host_discovery_host *host)
 	host->argv.count = 0;
 	VEC_PUSH(&host->argv, const char *, "sh");
 	VEC_PUSH(&host->argv, const char *, "-c");
-	VEC_PUSH(&host->argv, const char *, as_root ? by_sudo : discovery_report_script);
+	VEC_PUSH(&host->argv, const char *, discovery_report_script);
 	VEC_PUSH(&host->argv, const char *, "holter");
 	if (host->is_listed && discovery->finds_haproxy) {
 		VEC_PUSH(&host->argv, const char *, "all");
@@ -581,11 +596,13 @@ static void host_discovery_prepare(struct host_discovery_host *host)
 	host->is_current = false;
 	host->is_own_fault = false;
 	host->volume_count = discovery->volumes.count;
-	host->request.argv = host->argv.items;
-	host->request.reader = as_root ? NULL : host->argv.items;
+	const char *const *argv = host->argv.items;
+	host->request.argv = as_root ? by_sudo : hidden_args_split_script(argv, host->argv_arena);
+	host->request.reader = as_root ? NULL : argv;
 	host->request.may_sudo = as_root;
-	host->request.payload = as_root ? discovery_report_script : NULL;
-	host->request.payload_len = as_root ? strlen(discovery_report_script) : 0;
+	host->request.payload =
+		as_root ? host_discovery_write_input(argv + 4, host->argv_arena) : NULL;
+	host->request.payload_len = strlen(text_or(host->request.payload, ""));
 	bytes_reset(&host->answer);
 }
 

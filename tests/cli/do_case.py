@@ -104,7 +104,7 @@ case $* in
 *holter-loader*) exec {SOURCE}/tests/support/bin/ssh "$@" ;;
 *systemctl*restart*) exit 127 ;;
 *holter-service-ask*network*) ;;
-*holter-service-ask*) echo "$@" >>"$LAB/asked"; exit 127 ;;
+*holter-service-ask*) echo "$@" | tr -d '\042\047\134' >>"$LAB/asked"; exit 127 ;;
 *) exec {SOURCE}/tests/support/bin/ssh "$@" ;;
 esac
 wc -c <"$LAB/network"

@@ -34,7 +34,7 @@ SETTINGS = (("set-meta data priority 7", 'name="priority"'), ("set-operation dat
 # An ssh that also stands in for the helper of the host.
 NETWORK_HELPER = f"""#!/bin/sh
 case $* in *HOLTER_SCRIPT=*) exit 127 ;; *holter-service-ask*network*) ;; *) exec {promises.SOURCE}/tests/support/bin/ssh "$@" ;; esac
-echo "$@" | tr -d '\\042\\134' >>"$LAB/asked"
+echo "$@" | tr -d '\\042\\047\\134' >>"$LAB/asked"
 wc -c <{promises.FIXTURES}/network/document
 cat {promises.FIXTURES}/network/document
 while echo 0; do sleep 0.2; done

@@ -56,6 +56,30 @@ class Host(sshd_case.SshdCase):
                 self.holter.wait()
                 wait_until(lambda: not self.helpers("holter-"))
 
+    def run_with_full_sudo(self, *words, defaults=""):
+        """Only root sees HAProxy's files, so holter knows that sudo allows everything. ssh logs its command lines."""
+        self.boot()
+        self.close_directories()
+        os.chmod(self.write("ssh", f'#!/bin/sh\necho "$*" >>{self.folder.name}/ssh.log\nexec /usr/bin/ssh "$@"\n'), 0o755)
+        self.set_sudoers(f"Defaults loglinelen=0{defaults}\nmember ALL = NOPASSWD: ALL\n")
+        done = subprocess.run([HOLTER, *words, *self.options("member")], capture_output=True, text=True, timeout=DEADLINE,
+                              env={"PATH": f"{self.folder.name}:{os.environ['PATH']}", "HOME": self.folder.name}, check=False)
+        return done.stdout
+
+    def assert_reads_haproxy(self, defaults=""):
+        sources = json.loads(self.run_with_full_sudo("snapshot", "--format=json", defaults=defaults))["clusters"][0]["sources"]
+        self.assertEqual({source["name"]: source["state"] for source in sources}["haproxy:localhost"], "ok")
+
+    def test_single_queries_through_full_sudo_do_not_show_haproxys_name(self):
+        self.assert_reads_haproxy()
+        for log in "ssh", "sudo":
+            self.assertIn('er-ha""pr""ox""y-as""k', self.log(log))
+            self.assertEqual([line for line in self.log(log).splitlines() if "haproxy" in line], [])
+
+    def test_full_sudo_logs_an_action_in_plain_words(self):
+        self.run_with_full_sudo("do", "server-weight", "web/one", "7", "--yes")
+        self.assertRegex(self.log("sudo"), f"COMMAND=/usr/libexec/holter/holter-haproxy-ask {SOCKET} '?set server web/one weight 7")
+
     def test_an_earlier_package_works_and_its_hazard_is_named(self):
         self.boot()
         self.assertNotIn("node-package", self.doctor())

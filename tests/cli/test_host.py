@@ -20,7 +20,7 @@ SSH = r"""#!/bin/sh
 case $* in
 *" -- late "*) [ -e "$0.back" ] || { echo 'ssh: connect to host late port 22: No route to host' >&2; exit 255; } ;;
 esac
-case $* in
+case $(printf %s "$*" | tr -d '\042\047\134') in
 -M*) printf 'holter-begins-here\n0\n'; exec cat ;;
 *" -- late "*"has pacemaker"*) printf 'has pacemaker\nend yes\n' ;;
 *"end yes"*) printf 'hostname lb\nend yes\n' ;;
@@ -33,13 +33,13 @@ esac
 # A host whose HAProxy is in a container. Only the query of its socket really runs.
 CONTROLLER = r"""#!/bin/sh
 for command; do :; done
-case $* in
+case $(printf %s "$*" | tr -d '\042\047\134') in
 -M*) printf 'holter-begins-here\n0\n'; exec cat ;;
 *"sudo -n sh -s"*) printf '%s\n' 'haproxy /proc/7' 'apart yes' 'network same' \
     'file /haproxy.cfg' 'line stats socket /stats' "contained /stats $HOME/stats" 'end yes' ;;
 *"has pacemaker"*) printf 'haproxy /proc/7\nhidden yes\nend yes\n' ;;
 *"end yes"*) printf 'hostname lb\nend yes\n' ;;
-*holter-haproxy-ask*) exec sh -c "$(printf %s "$command" | sed s/holter-haproxy-ask/holter-absent/)" ;;
+*holter-haproxy-ask*) exec sh -c "$(printf %s "$command" | sed s/er-ha/er-no/)" ;;
 *) exit 127 ;;
 esac
 """
@@ -48,7 +48,7 @@ esac
 # A node whose survey ends after holter has read its CIB and status.
 NODE = r"""#!/bin/sh
 await() { until grep -q "$1.*exit status 0" "$HOME/log"; do sleep 0.05; done; }
-case $* in
+case $(printf %s "$*" | tr -d '\042\047\134') in
 -M*) printf 'holter-begins-here\n0\n'; exec cat ;;
 *holter-loader*) exit 80 ;;
 *"has pacemaker"*) await crm_mon; printf '%s\n' 'has pacemaker' 'haproxy /proc/7' 'file /haproxy.cfg' 'line stats socket /stats' 'end yes' ;;

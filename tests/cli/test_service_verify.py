@@ -146,7 +146,7 @@ class ServiceProof(Do):
     def test_a_restart_at_level_operator_goes_without_a_drain(self):
         sources = self.use_named_host()
         self.put("service", "holter-service 1\nservice 192.0.2.1:8101\nfound listens\nunit web.service\nend\n")
-        self.put("bin/ssh", self.get("bin/ssh").replace('echo "$@" >>"$LAB/asked"; exit 127', 'exec cat "$LAB/service"'), 0o755)
+        self.put("bin/ssh", self.get("bin/ssh").replace('>>"$LAB/asked"; exit 127', '>/dev/null; exec cat "$LAB/service"'), 0o755)
         self.balancer.level = "operator"
         done = run("do", "service-restart", "web/app1", "--preview", *sources, env=self.environment)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)

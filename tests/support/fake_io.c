@@ -55,8 +55,12 @@ static const char *fake_io_describe(const struct request *request, struct arena 
 {
 	struct bytes text = { 0 };
 	bytes_printf(&text, "%s:", text_or(request->node, text_or(request->host, "local")));
-	for (size_t i = 0; request->argv != NULL && request->argv[i] != NULL; i++)
-		bytes_printf(&text, " %s", request->argv[i]);
+	/* The script that runs a helper has its words split up. */
+	const bool is_helper =
+		request->reader != NULL && text_has_prefix(request->reader[0], "holter-");
+	const char *const *words = is_helper ? request->reader : request->argv;
+	for (size_t i = 0; words != NULL && words[i] != NULL; i++)
+		bytes_printf(&text, " %s", words[i]);
 	bytes_printf(&text, " %s %.*s", text_or(request->target, ""), (int)request->payload_len,
 		     text_or(request->payload, ""));
 	return arena_take(arena, &text);

@@ -337,19 +337,12 @@ static void add_variable(struct bytes *line, const char *variable)
 	}
 }
 
-/* Whether a word is one of holter's own directories or names, and has no daemon's. */
-static bool ssh_words_is_neutral(const char *word)
-{
-	return same_text(strrchr(word, '/'), "/holter") ||
-	       text_is_choice("holter-service-ask|network|holter-cib-watch", word);
-}
-
 /* ssh and the login shell show a stream's line while it lasts. Its script names no daemon. */
 static void ssh_words_add_stream(struct bytes *line, const char *const *argv)
 {
 	const size_t plain_count = hidden_args_is_script(argv) ? 4 : 0;
 	for (size_t i = 0; argv[i] != NULL; i++) {
-		if (i < plain_count || ssh_words_is_neutral(argv[i]))
+		if (i < plain_count || hidden_args_is_neutral(argv[i]))
 			add_word(line, argv[i]);
 		else
 			hidden_args_append_word(line, argv[i]);
