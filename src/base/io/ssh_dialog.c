@@ -319,20 +319,30 @@ static bool ssh_dialog_send_other(struct io *io, int fd, const char *question)
 	return is_sent;
 }
 
-/* By the kernel's account, whether the process at the other end is a child of this one. */
-static bool ssh_dialog_is_from(int fd, pid_t parent, struct arena *arena)
+/* 0 if it is unknown. */
+static pid_t ssh_dialog_find_parent(pid_t pid, struct arena *arena)
+{
+	struct bytes stat = { 0 };
+	struct error err;
+	whole_file_read(arena_printf(arena, "/proc/%d/stat", pid), STAT_MAX, &stat, &err);
+	/* "PID (NAME) STATE PARENT ..." */
+	const char *name_end = strrchr(text_or(arena_take(arena, &stat), ""), ')');
+	if (name_end == NULL || strlen(name_end) <= strlen(") S"))
+		return 0;
+	return (pid_t)strtol(name_end + strlen(") S"), NULL, 10);
+}
+
+/* By the kernel's account, whether the process at the other end is a child of the ssh that logs in. */
+static bool ssh_dialog_is_from(const struct ssh_dialog *dialog, int fd, pid_t master,
+			       struct arena *arena)
 {
 	struct ucred peer = { 0 };
 	socklen_t size = sizeof(peer);
-	struct bytes stat = { 0 };
-	struct error err;
-	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0)
-		whole_file_read(arena_printf(arena, "/proc/%d/stat", peer.pid), STAT_MAX, &stat,
-				&err);
-	/* "PID (NAME) STATE PARENT ..." */
-	const char *name_end = strrchr(text_or(arena_take(arena, &stat), ""), ')');
-	return name_end != NULL && strlen(name_end) > strlen(") S") &&
-	       text_has_prefix(name_end + strlen(") S"), arena_printf(arena, " %d ", parent));
+	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == -1)
+		return false;
+	const pid_t ssh = ssh_dialog_find_parent(peer.pid, arena);
+	const pid_t command = dialog->settings->detaches ? ssh_dialog_find_parent(ssh, arena) : ssh;
+	return command != 0 && command == master;
 }
 
 /* Which of the prompts for the login's password it is, from 1; or 0. With keyboard-interactive, ssh
@@ -355,7 +365,7 @@ static bool ssh_dialog_take_question(struct ssh_dialog *dialog, struct io *io, i
 {
 	char question[QUESTION_SIZE] = "";
 	struct pollfd peer = { .fd = fd, .events = POLLIN };
-	const bool is_own = ssh_dialog_is_from(fd, master, arena);
+	const bool is_own = ssh_dialog_is_from(dialog, fd, master, arena);
 	/* Another process must not even hold up the loop. */
 	if ((!is_own && !dialog->has_user) ||
 	    TEMP_FAILURE_RETRY(poll(&peer, 1, QUESTION_MS)) != 1 ||

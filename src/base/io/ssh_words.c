@@ -11,6 +11,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/hidden_args.h"
+#include "base/io/ssh_title.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -63,7 +64,8 @@ static const char *const *copy_words(const char *const *words, size_t count, str
 const char *const *ssh_words_share_argv(const char *host, const char *control, struct arena *arena)
 {
 	const char *const words[] = {
-		THROUGH_MASTER(control), "-T", "-a", "-x", "--", host, MASTER_COMMAND, NULL,
+		THROUGH_MASTER(control),    "-T",           "-a", "-x", "--",
+		ssh_title_for_client(host), MASTER_COMMAND, NULL,
 	};
 	return copy_words(words, ARRAY_SIZE(words), arena);
 }
@@ -148,7 +150,7 @@ const char *const *ssh_master_argv(const struct ssh_settings *settings, enum ssh
 		"-x",
 		"-oServerAliveInterval=5",
 		"-oServerAliveCountMax=3",
-		"-oControlPersist=no",
+		settings->detaches ? SSH_TITLE_PERSIST : "-oControlPersist=no",
 		"-oClearAllForwardings=yes",
 		"-oPermitLocalCommand=no",
 		"-oStreamLocalBindUnlink=yes",
@@ -179,7 +181,10 @@ const char *const *ssh_master_argv(const struct ssh_settings *settings, enum ssh
 				      settings->command));
 	ssh_words_append(&argv, last);
 	VEC_PUSH(&argv, const char *, NULL);
-	return vec_give(&argv, sizeof(const char *), arena);
+	const char *const *login = vec_give(&argv, sizeof(const char *), arena);
+	if (!settings->detaches)
+		return login;
+	return ssh_title_detach(login, ssh_words_share_argv(host, control, arena), arena);
 }
 
 const char *const *ssh_settings_argv(const char *host, struct arena *arena)
@@ -257,6 +262,9 @@ struct ssh_settings ssh_words_read_settings(const char *text, const char *host, 
 							   "ask|true|yes", arena),
 	};
 	found.proxy = ssh_words_name_proxy(&found, host, arena);
+	/* With ControlPersist, ssh discards a proxy's messages, which tell why a login has failed. */
+	found.detaches =
+		ssh_title_names_daemon(host) && found.host[0] != '\0' && found.proxy == NULL;
 	found.trusts_any_key =
 		found.accepts_new_keys ||
 		ssh_words_has_setting(text, "nohostauthenticationforlocalhost ", "yes", arena);
@@ -271,15 +279,21 @@ const char *const *ssh_probe_argv(const char *path, struct arena *arena)
 	const char *const words[] = {
 		"sh", "-c", "test -S \"$1\" && test -r \"$1\" && test -w \"$1\"", "sh", path, NULL,
 	};
-	return copy_words(words, ARRAY_SIZE(words), arena);
+	return hidden_args_split_script(words, arena);
 }
 
 const char *const *ssh_client_argv(const char *host, const char *control,
 				   const struct request *request, struct arena *arena)
 {
 	const char *const words[] = {
-		THROUGH_MASTER(control),          "-T", "-a", "-x", "--", host,
-		ssh_command_line(request, arena), NULL,
+		THROUGH_MASTER(control),
+		"-T",
+		"-a",
+		"-x",
+		"--",
+		ssh_title_for_client(host),
+		ssh_command_line(request, arena),
+		NULL,
 	};
 	const char **argv = arena_array(arena, ARRAY_SIZE(words), sizeof(*argv));
 	memcpy(argv, words, sizeof(words));
@@ -298,7 +312,7 @@ const char *const *ssh_forward_argv(const char *host, const char *control, const
 		arena_printf(arena, "%s:%s", escape(local, ":\\", arena),
 			     remote[0] == '/' ? escape(remote, ":\\", arena) : remote),
 		"--",
-		host,
+		ssh_title_for_client(host),
 		NULL,
 	};
 	const char **argv = arena_array(arena, ARRAY_SIZE(words), sizeof(*argv));

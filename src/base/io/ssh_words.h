@@ -37,6 +37,7 @@ struct ssh_settings {
 	const char *user; /* these two as ssh's prompts name them; "": unknown */
 	const char *host;
 	bool is_old; /* ssh is older than 8.7 */
+	bool detaches; /* the login is a child of the master's command (base/io/ssh_title.h) */
 	bool adds_keys; /* AddKeysToAgent */
 	bool keeps_agent; /* neither ssh nor a ProxyCommand can forward the agent */
 	bool accepts_new_keys; /* StrictHostKeyChecking lets ssh do so without asking */

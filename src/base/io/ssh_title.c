@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "base/io/ssh_title.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/program.h"
+
+bool ssh_title_names_daemon(const char *host)
+{
+	static const char *const daemons[] = {
+		"apache",    "bind",   "corosync",  "dnsdist",  "dovecot",   "envoy",
+		"galera",    "httpd",  "keepalive", "maria",    "maxscale",  "mongo",
+		"mysql",     "named",  "nfs",       "nginx",    "pacemaker", "patroni",
+		"pgbouncer", "pgpool", "postfix",   "postgres", "proxy",     "rabbit",
+		"redis",     "squid",  "tomcat",    "traefik",  "valkey",    "varnish",
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(daemons); i++) {
+		if (strcasestr(host, daemons[i]) != NULL)
+			return true;
+	}
+	return false;
+}
+
+const char *ssh_title_for_client(const char *host)
+{
+	return ssh_title_names_daemon(host) ? "node" : host;
+}
+
+/* The subshell keeps the shell's "Terminated" out of ssh's messages. */
+#define LOG_IN "exec 3>&2 2>/dev/null; (exec \"$@\" </dev/null >/dev/null 2>&3 3>&-); s=$?; "
+
+/* The guard leaves the process group, which may be killed. It opens the pipe anew, because the
+ * master makes it nonblocking. Its directory is empty once the master has exited, so it never
+ * signals a reused process ID. */
+#define GUARD_AND_HOLD \
+	"p=$(shift; ssh -O check \"$@\" 2>&1 </dev/null); " \
+	"case $p in *'(pid='*) p=${p##*=};; *) exit $s;; esac; p=${p%)*}; " \
+	"{ cd \"/proc/$p\" && exec setsid sh -c 'read -r _; [ -e stat ] && kill $0' \"$p\" <&4; " \
+	"} " \
+	"3>&- >/dev/null & exec \"$@\" 2>&3 3>&- 4<&-"
+
+const char *const *ssh_title_detach(const char *const *login, const char *const *client,
+				    struct arena *arena)
+{
+	struct bytes script = { 0 };
+	bytes_append_string(&script, "exec 4</proc/self/fd/0; " LOG_IN "set --");
+	for (; *client != NULL; client++) {
+		bytes_append_string(&script, " ");
+		bytes_append_quoted(&script, *client);
+	}
+	bytes_append_string(&script, "; " GUARD_AND_HOLD);
+	const char *const words[] = { "sh", "-c", arena_take(arena, &script), "holter" };
+	return program_join_arguments(words, ARRAY_SIZE(words), login, arena);
+}
