@@ -53,6 +53,13 @@ const char *const *hidden_args_wrap(const char *const *argv, struct arena *arena
 /* Returns "sh -c SCRIPT NAME ARGUMENT..." in split words, because ssh shows it in spite of the wrapper. */
 const char *const *hidden_args_split_script(const char *const *argv, struct arena *arena);
 
+/* Defines "with FILE COMMAND...", which runs the command with the file as its input. If it cannot
+ * open the file, it fails with a message like cat's. One line, for csh. */
+#define HIDDEN_ARGS_WITH_SHELL \
+	"with() { [ -r \"$1\" ] && { (shift; exec \"$@\") <\"$1\"; return; }; " \
+	"e=$( (exec <\"$1\") 2>&1); " \
+	"printf '%s: %s: %s\\n' \"$2\" \"$1\" \"${e##*: }\" >&2; return 1; }; "
+
 /* The argv[0] of a daemon that is run only to check a file. */
 #define HIDDEN_ARGS_CHECK_NAME "holter-check"
 

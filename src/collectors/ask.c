@@ -11,6 +11,7 @@
 #include "base/channel_wire.h"
 #include "base/hidden_args.h"
 #include "base/program.h"
+#include "base/text.h"
 
 #define HELPER_MISSING "echo \"$n: not found\" >&2; exit 127"
 
@@ -99,6 +100,24 @@ bool ask_tool(const struct source *source, const char *const *argv, struct arena
 	env[1] = "CIB_shadow="; /* a shadow CIB of the user's would go before it */
 	request->env = env;
 	return true;
+}
+
+const char *const *ask_hide_units(const struct source *source, const char *const *argv,
+				  struct arena *arena)
+{
+	static const char option[] = "--unit=";
+	const size_t count = count_words(argv);
+	const char **words = arena_array(arena, count + 2, sizeof(*words));
+	memcpy(words, argv, count * sizeof(*words));
+	if (source->sudo || source_way(source) != SIZE_MAX)
+		return words;
+	for (size_t i = 0; i < count; i++) {
+		if (text_has_prefix(words[i], option))
+			words[i] = hidden_args_select_unit(words[i] + strlen(option), arena);
+	}
+	/* With patterns alone, journalctl fails if none matches. */
+	words[count] = "--unit=holter-none";
+	return words;
 }
 
 /* Runs a shell script with `argv` as its arguments. */

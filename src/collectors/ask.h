@@ -23,7 +23,12 @@ struct arena;
 bool ask_tool(const struct source *source, const char *const *argv, struct arena *arena,
 	      struct request *request, struct error *err);
 
-/* The same command, which may need rights: by `sudo -n` where the source's tools are run so. contrib/sudoers has what may come. */
+/* Returns a journalctl command with patterns for its units (base/hidden_args.h), unless sudo or a
+ * command of the user's runs it, whose rule may spell them out. */
+const char *const *ask_hide_units(const struct source *source, const char *const *argv,
+				  struct arena *arena);
+
+/* A command that may need rights: by `sudo -n` where the source's tools are run so. contrib/sudoers has what may come. */
 const char *const *ask_with_rights(const struct source *source, const char *const *argv,
 				   struct arena *arena);
 

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/hidden_args.h"
 #include "base/program.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -41,8 +42,8 @@
 	"pick() { w=$1 LC_ALL=C awk \"$p\"; }; " \
 	"for f in \"$@\" /var/log/haproxy.log /var/log/haproxy/*.log " \
 			"/var/log/containers/haproxy/haproxy.log /var/log/kolla/haproxy/*.log; do " \
-		"[ -n \"$(find -L \"$f\" -prune -type f -mmin -60)\" ] && " \
-		"tail -c 4194304 -- \"$f\" | pick \"$f\" && exit; done; " \
+		"[ -f \"$f\" ] && [ -n \"$(find -L /proc/self/fd/0 -mmin -60 <\"$f\")\" ] && " \
+		"tail -c 4194304 <\"$f\" | pick \"$f\" && exit; done; " \
 	"t=$(($(date +%s) - 3600)); " \
 	"journalctl --quiet --no-pager --output=short-unix --lines=20000 " \
 		"SYSLOG_IDENTIFIER=haproxy ${c:++ \"CONTAINER_NAME=$c\"} | " \
@@ -107,7 +108,8 @@ static const char *const *clients_build_log_command(const struct network_daemon 
 		if (daemon->logs.items[i][0] == '/')
 			files[count++] = arena_strdup(arena, daemon->logs.items[i]);
 	}
-	return program_join_arguments(head, ARRAY_SIZE(head), files, arena);
+	return hidden_args_split_script(
+		program_join_arguments(head, ARRAY_SIZE(head), files, arena), arena);
 }
 
 /* No sudo role grants the request log, so only unrestricted sudo is used. */

@@ -91,7 +91,10 @@ static size_t log_request(const struct source *source, struct arena *arena,
 static size_t journal_request(const struct source *source, struct arena *arena,
 			      struct request requests[COLLECTOR_REQUESTS_MAX], struct error *err)
 {
-	return ask_machine(source, journalctl, arena, &requests[0], err) ? 1 : 0;
+	return ask_machine(source, ask_hide_units(source, journalctl, arena), arena, &requests[0],
+			   err)
+		       ? 1
+		       : 0;
 }
 
 static struct parser *begin(const struct source *source, bool journal)

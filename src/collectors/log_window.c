@@ -82,8 +82,7 @@ static bool log_window_query_journal(const struct source *source, int64_t from, 
 		arena_printf(arena, "--until=@%" PRId64, to),
 		NULL,
 	};
-	return ask_tool(source, arena_copy(arena, argv, ARRAY_SIZE(argv), sizeof(*argv)), arena,
-			request, err);
+	return ask_tool(source, ask_hide_units(source, argv, arena), arena, request, err);
 }
 
 static bool log_window_keeps_log(const struct source *source)

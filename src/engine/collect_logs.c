@@ -17,6 +17,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/find_text.h"
+#include "base/hidden_args.h"
 #include "base/host.h"
 #include "base/io/host_access.h"
 #include "base/io/main_loop.h"
@@ -86,10 +87,13 @@ enum what {
 	WHAT_COUNT
 };
 
-/* Patterns for dpkg-query and rpm; see parsers/machine.h. */
+/* Patterns for dpkg-query and rpm; see parsers/machine.h and base/hidden_args.h. */
 #define PACKAGES \
-	"pacemaker", "corosync", "resource-agents", "fence-agents*", "haproxy", "sbd", \
-		"drbd-utils", "keepalived"
+	"pa[c]em[a]ker", "co[r]os[y]nc", "resource-agents", "fence-agents*", "ha[p]ro[x]y", \
+		"sb[d]", "dr[b]d-utils", "ke[e]pa[l]ived"
+
+#define CAT_SCRIPT HIDDEN_ARGS_WITH_SHELL "for f; do with \"$f\" cat; done"
+#define CAT        "sh", NULL, "-c", CAT_SCRIPT, "holter"
 
 /* The commands to run on each node, and the names of their answers in an archive. The start time is appended to the second word. */
 static const struct {
@@ -158,11 +162,11 @@ static const struct {
 	[COROSYNC] = { "corosync.conf",
 		       "corosync.conf",
 		       false,
-		       { "cat", NULL, "--", "/etc/corosync/corosync.conf" } },
+		       { CAT, "/etc/corosync/corosync.conf" } },
 	[BALANCER_CONF] = { "haproxy.cfg",
 			    "haproxy.cfg",
 			    false,
-			    { "cat", NULL, "--", "/etc/haproxy/haproxy.cfg" } },
+			    { CAT, "/etc/haproxy/haproxy.cfg" } },
 	[BALANCER_PARTS] = { NULL,
 			     "HAProxy's other files",
 			     false,
@@ -170,11 +174,12 @@ static const struct {
 			       "cd /etc/haproxy || exit 0; for f in *.cfg *.d/*.cfg; do "
 			       "[ \"$f\" = haproxy.cfg ] || [ ! -f \"$f\" ] || set -- \"$@\" "
 			       "\"$f\"; "
-			       "done; [ $# = 0 ] || exec tar -chf - -- \"$@\"" } },
+			       "done; [ $# = 0 ] || exec tar -chf - -- \"$@\"",
+			       "holter" } },
 	[KEEPALIVED_CONF] = { "keepalived.conf",
 			      "keepalived.conf",
 			      false,
-			      { "cat", NULL, "--", "/etc/keepalived/keepalived.conf" } },
+			      { CAT, "/etc/keepalived/keepalived.conf" } },
 	[DEBS] = { "installed-debs", NULL, false, { "dpkg-query", NULL, "--show", PACKAGES } },
 	/* On Debian, rpm would make an empty database in the user's home. */
 	[RPMS] = { "installed-rpms",
@@ -192,10 +197,7 @@ static const struct {
 		     NULL,
 		     false,
 		     { "cat", NULL, "--", "/proc/sys/net/ipv4/ip_nonlocal_bind" } },
-	[SBD_CONF] = { "sbd",
-		       NULL,
-		       false,
-		       { "cat", NULL, "--", "/etc/sysconfig/sbd", "/etc/default/sbd" } },
+	[SBD_CONF] = { "sbd", NULL, false, { CAT, "/etc/sysconfig/sbd", "/etc/default/sbd" } },
 	[AGENTS] = { "ocf-parameters",
 		     NULL,
 		     false,
@@ -458,8 +460,11 @@ static struct request collect_request(const struct gathering *run, enum what wha
 		run->timeout_ms, ANSWER_MAX);
 	/* Every user may read corosync.conf and the lists of packages. No sudo role allows tar, or
 	 * a script. */
-	if (what >= COROSYNC)
+	if (what >= COROSYNC) {
+		if (hidden_args_is_script(argv))
+			request.argv = hidden_args_split_script(argv, run->arena);
 		return request;
+	}
 	if (run->sudo && what != INPUTS && what != JOURNAL_START && !is_file)
 		ask_read(&tools, argv, run->arena, &request);
 	else if (host != NULL)
@@ -534,12 +539,14 @@ static const struct network_host *collect_find_report(const struct gathering *ru
 static void collect_use_report(struct question *question, const struct network_host *report)
 {
 	struct arena *arena = question->run->arena;
-	const char *const cat[] = { "cat", "--", network_keepalived_conf(report), NULL };
+	const char *const cat[] = {
+		"sh", "-c", CAT_SCRIPT, "holter", network_keepalived_conf(report), NULL
+	};
 	const char *const *argv;
 	if (question->what == BALANCER_LOADED)
 		argv = loaded_files_command(report->facts, arena);
 	else if (question->what == KEEPALIVED_CONF && report->facts->keepalived == PROCESS_RUNNING)
-		argv = arena_copy(arena, cat, ARRAY_SIZE(cat), sizeof(*cat));
+		argv = hidden_args_split_script(cat, arena);
 	else
 		return;
 	question->is_expected = true;

@@ -50,7 +50,7 @@ static const char *const fact_names[FACT_COUNT] = {
 };
 
 /* One line without an exclamation mark, for csh. Only names and UUIDs leave the CIB, which holds passwords. sudo logs each attempt, so it
- * is tried only where Pacemaker is running and has refused the user. */
+ * is tried only where Pacemaker is running and has refused the user. Split words keep corosync's name out of the process list. */
 /* clang-format off */
 const char identity_script[] =
 	"exec 2>/dev/null; PATH=$PATH:/usr/sbin:/sbin; "
@@ -69,12 +69,12 @@ const char identity_script[] =
 		"$1 == \"lrm_rsc_op\" && split(value(\"transition-key\"), k, \":\") == 4 && "
 			"k[4] ~ /^[0-9a-f]+-[0-9a-f-]+$/ && seen[k[4]]++ == 0 { print \"controller\", k[4] }'; "
 	"awk '{ sub(/#.*/, \"\"); sub(/:/, \" \") } "
-		"$1 == \"cluster_name\" { print \"corosync\", $2 } "
+		"$1 == \"cluster_name\" { print \"cor\" \"osy\" \"nc\", $2 } "
 		"$1 == \"name\" { n = $2 } "
 		"$1 ~ /^ring[0-7]_addr$/ { a[++c] = $2 } "
 		"/[}]/ { for (i = 1; i <= c; i++) print (a[i] ~ /^[0-9.]+$/ ? \"ring\" : \"lookup\"), "
 			"a[i], (n == \"\" ? a[1] : n); c = 0; n = \"\" }' "
-		"/etc/corosync/corosync.conf | { while read -r k a n; do "
+		"</etc/cor''osy''nc/cor''osy''nc.conf | { while read -r k a n; do "
 		"[ \"$k\" = lookup ] || { echo \"$k $a $n\"; continue; }; "
 		"timeout 3 getent ahosts \"$a\" | while read -r r t _; do "
 		"[ \"$t\" = STREAM ] && echo \"ring $r $n\"; done & done; wait; }; "

@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/hidden_args.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -49,7 +50,7 @@ const char *const *loaded_files_command(const struct network_facts *facts, struc
 		*word++ = name;
 		*word++ = facts->conf_paths.count == count ? facts->conf_paths.items[i] : name;
 	}
-	return argv;
+	return hidden_args_split_script(argv, arena);
 }
 
 /* Returns how many of the bytes the file and its header take; 0 if they are damaged. */

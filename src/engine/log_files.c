@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/hidden_args.h"
 #include "base/lines.h"
 #include "base/num.h"
 #include "base/text.h"
@@ -22,8 +23,9 @@
 /* clang-format off */
 static const char log_files_script[] =
 	"since=$1; export pattern=\"$2\" LC_ALL=C; "
-	"unpack() { case $1 in *.gz) gzip -dc -- \"$1\";; *.xz) xz -dc -- \"$1\";; "
-		"*.bz2) bzip2 -dc -- \"$1\";; *.zst) zstd -dc -- \"$1\";; *) cat -- \"$1\";; esac; }; "
+	HIDDEN_ARGS_WITH_SHELL
+	"unpack() { case $1 in *.gz) with \"$1\" gzip -dc;; *.xz) with \"$1\" xz -dc;; "
+		"*.bz2) with \"$1\" bzip2 -dc;; *.zst) with \"$1\" zstd -dc;; *) with \"$1\" cat;; esac; }; "
 	"for log in $3; do old=; new=; ls -d $log 2>&1 | grep denied >&2; "
 		"for f in $(ls -dtr $log $log.[0-9]* $log-[0-9]* 2>/dev/null); do "
 			"[ -f \"$f\" ] || continue; "
@@ -64,7 +66,7 @@ const char *const *log_files_command(enum log_files_kind kind, int64_t since_ms,
 		"sh", "-c", log_files_script, "holter", since, logs[kind].pattern, logs[kind].paths,
 		NULL
 	};
-	return arena_copy(arena, argv, ARRAY_SIZE(argv), sizeof(*argv));
+	return hidden_args_split_script(argv, arena);
 }
 
 /* "+0100\n1767225600\n" */

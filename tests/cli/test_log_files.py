@@ -7,6 +7,7 @@ import gzip
 import lzma
 import os
 import pathlib
+import re
 import subprocess
 import time
 
@@ -25,7 +26,7 @@ class LogFiles(sshd_case.SshdCase):
     def setUp(self):
         super().setUp()
         self.now = time.time()
-        for directory in "/var/log", "/run/log", "/run/systemd":
+        for directory in "/var/log", "/run/log", "/run/systemd", "/usr/local/sbin":
             os.makedirs(directory, exist_ok=True)
             subprocess.run(["mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", directory], check=True)
             self.addCleanup(subprocess.run, ["umount", "--lazy", directory], check=True)
@@ -73,6 +74,36 @@ class LogFiles(sshd_case.SshdCase):
                 self.assertEqual(shown.count(name), 1, f"{name}\n{shown}")
             self.assertNotIn("ancient", shown)
             self.assertNotIn("no logs from", shown)
+
+    def record_commands(self, *programs):
+        """Returns an environment in which these programs log their arguments, as they do in root's logins."""
+        for program in programs:
+            path = pathlib.Path("/usr/local/sbin", program)
+            path.write_text(f'#!/bin/sh\nprintf "%s\\n" "{program} $*" >>{self.folder.name}/commands.log\nexec {self.need(program)} "$@"\n')
+            path.chmod(0o755)
+        return {"PATH": f"/usr/local/sbin:{os.environ['PATH']}"}
+
+    def commands_with(self, pattern):
+        return re.findall(f"^.*(?:{pattern}).*$", self.log("commands"), re.MULTILINE)
+
+    def test_a_log_is_read_without_its_name(self):
+        self.write_log("haproxy.log.1.gz", (6 * HOUR, f"haproxy[9]: {DOWN.format('two')}"))
+        self.write_log("haproxy.log", (HOUR, f"haproxy[9]: {DOWN.format('three')}"))
+        env = self.record_commands("ssh", "cat", "gzip")
+        shown = cli_case.run("events", "--since=10h", "--corosync=off", LONG_TIMEOUT, "--host=root@localhost", env=env).stdout
+        self.assertRegex(shown, "(?s)web/two.*web/three")
+        self.assertTrue(self.commands_with("gzip -dc"))
+        self.assertEqual(self.commands_with("/var/log/haproxy"), [])
+
+    def test_a_review_names_no_daemon(self):
+        self.put("/etc/keepalived/keepalived.conf", "vrrp_instance front {\n virtual_router_id 300\n}\n")
+        env = self.record_commands("ssh", "cat", "ls", "grep", "awk", "sed")
+        shown = cli_case.run("review", *self.options("root"), env=env).stdout
+        self.assertRegex(shown, "haproxy.cfg")
+        self.assertRegex(shown, "keepalived.conf")
+        self.assertTrue(self.commands_with("^cat"))
+        found = [line for line in self.commands_with("haproxy|keepalived|corosync") if " -O forward " not in line]
+        self.assertFalse(found, "\n".join(found))
 
     def test_what_no_log_covers_is_named(self):
         self.write_log("messages", (2 * HOUR, "cron[1]: idle"), (HOUR, f"haproxy[9]: {DOWN.format('two')}"))

@@ -40,6 +40,8 @@ class Logs(Screen):
         terminal.see(b"around the failure", b"Resource agent messages", b"IPaddr2(vip): ERROR: the address is gone",
                      b"by time", b"h1", b"h2", b"controld: Result of monitor operation for vip")
         self.assertNotIn(b"Actions: Recover", terminal.seen)
+        self.assertIn("--unit=ha[p]ro[x]y.service", self.get("calls"))
+        self.assertNotRegex(self.get("calls"), "--unit=(haproxy|corosync|pacemaker)")
         self.press(terminal, b"\x1b", b"Failed actions")
 
     def test_where_the_journal_is_refused_pacemakers_log_is_read(self):

@@ -32,15 +32,17 @@ FOLDER = (r"umask 077|id -u|\[ -w {0} \]|trap .+|exit 1|(mkdir|rm -rf) {0}/holte
 
 # A user other than root lists the rules of sudo.
 RULES = re.compile(r"exec sudo -n -l|id -un|u=\S+|sed -n .+ /etc/security/faillock.conf|\[ -s \S+ \]|continue|for d in .+")
+# What joins the words of a split script, whose commands are then traced one by one.
+JOINS = re.compile(r"set -- .+|eval shift; .+|shift")
 # What finds Pacemaker's log and reads its end. The parts of a pipe are traced at once, so that their words mix.
 LOG = re.compile(r"\[ -n (\S+ )?\]|\[ ! -f (\S+ )?\]|exec tail -c \d+ -- \S+|"
                  r"(\+|sed|-n|s/\^PCMK_logfile=//p|/etc/(sysconfig|default)/pacemaker|\$p|tr|-d|\"'| )+")
 # What reads a backend's failed requests, without its awk programs.
-REQUESTS = re.compile(r"(\+| |shift 4|export|exec|exit|\[|\]|-n|find|-L|-prune|-type|-mmin|-60|tail|-c|--|pick|awk|-v|date|%s|journalctl|--quiet|--no-pager|"
+REQUESTS = re.compile(r"(\+| |shift 4|export|exec|exit|\[|\]|-[fn]|find|-L|/proc/self/fd/0|-mmin|-60|tail|-c|--|pick|awk|-v|date|%s|journalctl|--quiet|--no-pager|"
                       r"--output=short-unix|--lines=|SYSLOG_IDENTIFIER=haproxy|journal|/var/log/[\w/*.]+|LC_ALL=C|[tw]=|\$1 \+ 0 >= t|\d|b|f|app/)+")
 # What finds the start of the journal, and reads the log files with their rotations.
 LOG_FILES = re.compile(r"export pattern=.+ LC_ALL=C|"
-                       r"(\+| |ls|-dtr|-d|grep|denied|\[|\]|-[fnrsz]|-ge|\d|exit|break|date|%[sz]|unpack|gzip|xz|-dc|cat|--|head|tail|-c|tr|\\000|awk|"
+                       r"(\+| |ls|-dtr|-d|grep|denied|\[|\]|-[fnrsz]|-ge|\d|exit|break|date|%[sz]|unpack|with|shift|exec|return|gzip|xz|-dc|cat|head|tail|-c|tr|\\000|awk|"
                        r"NR == 1 \|\| \$0 ~ ENVIRON\[\"pattern\"\]|/var/log/[\w/.*\[\]-]+|journalctl|--system|--no-pager|--quiet|--output=short-unix|"
                        r"sed|s/\[\. \]\.\*//;q)+")
 
@@ -114,7 +116,7 @@ class ReadOnly(do_case.Do):
         for path in glob.glob(f"{self.lab}/shell.*"):
             with open(path, encoding="utf-8") as file:
                 trace = file.read()
-                if program := re.match(r"\+ p=(.+)", trace):
+                if program := re.search(r"^\+ p=(index\(.+)", trace, re.M):
                     trace = trace.replace(program[1], "")
                 # dash traces word by word. If it is killed within a line, that command never runs.
                 for line in re.findall(r"^\++ (.+)\n", trace, re.M):
@@ -142,7 +144,7 @@ class ReadOnly(do_case.Do):
         self.assertTrue(run or "sh" not in programs, "a shell ran unseen")
         folder = re.compile(FOLDER.format(re.escape(self.lab)))
         lines = [" ".join(words) for words in run if not reads("\t".join(words))]
-        self.assertEqual([line for line in lines if not any(known.fullmatch(line) for known in (folder, RULES, LOG, REQUESTS, LOG_FILES))], [])
+        self.assertEqual([line for line in lines if not any(known.fullmatch(line) for known in (folder, RULES, JOINS, LOG, REQUESTS, LOG_FILES))], [])
 
     def keys(self):
         printed = subprocess.run([HOLTER, "--config=/dev/null", "--print-config"], capture_output=True, text=True, check=True).stdout

@@ -21,6 +21,6 @@ bool daemon_use_is_expected(const char *name, bool has_sample);
 /* clang-format off */
 #define DAEMON_USE_SHELL \
 	"expected() { [ -e /run/$1.pid ] || [ -e /run/$1/$1.pid ] || { [ -d /run/systemd/system ] && " \
-		"ls -d /etc/systemd/system/*.wants/* /run/systemd/system/*.wants/* | " \
-		"grep -qE \"/$1(@.*)?[.]service\"; }; }; "
+		"printf '%s\\n' /etc/systemd/system/*.wants/* /run/systemd/system/*.wants/* | " \
+		"n=$1 awk '$0 ~ \"/\" ENVIRON[\"n\"] \"(@.*)?[.]service\" { f = 1 } END { exit 1 - f }'; }; }; "
 /* clang-format on */
