@@ -38,11 +38,12 @@ JOINS = re.compile(r"set -- .+|eval shift; .+|shift")
 LOG = re.compile(r"\[ -n (\S+ )?\]|\[ ! -f (\S+ )?\]|exec tail -c \d+ -- \S+|"
                  r"(\+|sed|-n|s/\^PCMK_logfile=//p|/etc/(sysconfig|default)/pacemaker|\$p|tr|-d|\"'| )+")
 # What reads a backend's failed requests, without its awk programs.
-REQUESTS = re.compile(r"(\+| |shift 4|export|exec|exit|\[|\]|-[fn]|find|-L|/proc/self/fd/0|-mmin|-60|tail|-c|--|pick|awk|-v|date|%s|journalctl|--quiet|--no-pager|"
-                      r"--output=short-unix|--lines=|SYSLOG_IDENTIFIER=haproxy|journal|/var/log/[\w/*.]+|LC_ALL=C|[tw]=|\$1 \+ 0 >= t|\d|b|f|app/)+")
+REQUESTS = re.compile(r"(\+| |shift 4|export|exec|exit|\[|\]|-[fn]|find|-L|/proc/self/fd/0|-mmin|-60|tail|-c|--|pick|awk|-v|date|%s|journalctl|--quiet|"
+                      r"--no-pager|--output=short-unix|--lines=|SYSLOG_IDENTIFIER=haproxy|journal|/var/log/[\w/*.]+|LC_ALL=C|[tw]=|\$1 \+ 0 >= t|\d|b|f|app/)+")
 # What finds the start of the journal, and reads the log files with their rotations.
 LOG_FILES = re.compile(r"export pattern=.+ LC_ALL=C|"
-                       r"(\+| |ls|-dtr|-d|grep|denied|\[|\]|-[fnrsz]|-ge|\d|exit|break|date|%[sz]|unpack|with|shift|exec|return|gzip|xz|-dc|cat|head|tail|-c|tr|\\000|awk|"
+                       r"(\+| |ls|-dtr|-d|grep|denied|\[|\]|-[fnrsz]|-ge|\d|exit|break|date|%[sz]|unpack|with|shift|exec|return|gzip|xz|-dc|cat|"
+                       r"head|tail|-c|tr|\\000|awk|"
                        r"NR == 1 \|\| \$0 ~ ENVIRON\[\"pattern\"\]|/var/log/[\w/.*\[\]-]+|journalctl|--system|--no-pager|--quiet|--output=short-unix|"
                        r"sed|s/\[\. \]\.\*//;q)+")
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs the ssh master of a host that is named after a daemon without showing that name. */
+
 #include "base/io/ssh_title.h"
 
 #include <string.h>
