@@ -22,6 +22,7 @@
 #include "actions/jobs/run.h"
 #include "actions/jobs/state.h"
 #include "actions/jobs/state_file.h"
+#include "actions/jobs/stop_request.h"
 #include "actions/jobs/suggest.h"
 #include "actions/jobs/text.h"
 #include "actions/jobs/user_jobs.h"
@@ -77,6 +78,8 @@ struct leading {
 	struct job_run *run; /* NULL: it has not begun */
 	const char *sentence; /* sentence that the user must type now; NULL: yes */
 	struct job_state_file *state_file; /* for `stop` */
+	struct stop_request *stop_request; /* NULL unless `stop` has had to wait */
+	bool is_removed; /* `stop` waits for the CIB to show that */
 	char *unchecked; /* for `ok-to-stop`: the nodes that are left, with blanks between them */
 	const char *node; /* that of `dry_run` */
 	struct dry_run *dry_run;
@@ -523,12 +526,26 @@ static void job_resume(struct leading *l)
 	job_forecast(l);
 }
 
-static void job_removed(void *user, enum job_kept kept, const char *why)
+/* NULL if it has no job, or cannot be read. */
+static const char *job_owner_in_cib(const struct leading *l)
+{
+	const struct cluster *cluster = engine_cluster(l->engine);
+	return cluster == NULL || cluster->cib == NULL
+		       ? NULL
+		       : cib_value(&cluster->cib->job, "holter-job-owner");
+}
+
+/* Removing a state that another process has taken meanwhile succeeds, and does nothing. */
+static void job_report_removal(void *user)
 {
 	struct leading *l = user;
-	const char *left = job_left_text(&l->state, engine_cluster(l->engine), l->arena);
-	if (kept != JOB_KEPT) {
-		job_refuse(l, why, EXIT_NO);
+	const struct cluster *cluster = engine_cluster(l->engine);
+	const char *left = job_left_text(&l->state, cluster, l->arena);
+	const char *owner = job_owner_in_cib(l);
+	l->is_removed = false;
+	timer_stop(&l->timer);
+	if (owner != NULL && !same_text(owner, l->state.owner)) {
+		job_refuse(l, "a job was resumed or started meanwhile: see holter job", EXIT_NO);
 		return;
 	}
 	job_printf("Job %s canceled", l->state.name);
@@ -538,15 +555,53 @@ static void job_removed(void *user, enum job_kept kept, const char *why)
 	job_finish(l, EXIT_SUCCESS);
 }
 
-/* This cannot wait for Pacemaker's operations: the job might begin its next stage first. */
+static void job_removed(void *user, enum job_kept kept, const char *why)
+{
+	struct leading *l = user;
+	if (kept != JOB_KEPT) {
+		job_refuse(l, why, EXIT_NO);
+		return;
+	}
+	/* After a wait, only the next reading of the CIB shows whether the state was still this one. */
+	l->is_removed = true;
+	timer_start(l->loop.io, &l->timer, l->stop_request == NULL ? 0 : END_MS, job_report_removal,
+		    l);
+}
+
+static void job_on_stop_requested(UNUSED void *user, const char *failure)
+{
+	if (failure == NULL)
+		job_printf("The job was told to stop. If you interrupt this, run holter job stop "
+			   "again later.");
+	else
+		job_printf("The job may go on until then, because it could not be told to stop: %s",
+			   failure);
+}
+
+static void job_on_removal_delayed(void *user, const char *why)
+{
+	struct leading *l = user;
+	const struct stop_request_options options = {
+		.io = l->loop.io,
+		.engine = l->engine,
+		.owner = l->state.owner,
+		.done = job_on_stop_requested,
+		.user = l,
+	};
+	if (l->stop_request != NULL)
+		return;
+	job_printf("Waiting to remove the job from the CIB: %s", why);
+	l->stop_request = stop_request_send(&options);
+}
+
 static void job_remove(struct leading *l)
 {
-	struct error err;
 	const struct job_state_file_options options = {
 		.io = l->loop.io,
 		.engine = l->engine,
 		.cluster = arena_strdup(l->arena, engine_world(l->engine).name),
 		.done = job_removed,
+		.waits = job_on_removal_delayed,
 		.user = l,
 	};
 	if (!job_read_state(l))
@@ -561,8 +616,7 @@ static void job_remove(struct leading *l)
 		return;
 	}
 	l->state_file = job_state_file_new(&options);
-	if (!job_state_file_remove(l->state_file, l->state.owner, &err))
-		job_refuse(l, err.text, EXIT_NO);
+	job_state_file_remove(l->state_file, l->state.owner);
 }
 
 /* Prints the answer for one node. The worst of all answers determines the exit status. */
@@ -704,6 +758,8 @@ static void job_changed(void *user)
 		job_run_update(l->run);
 		return;
 	}
+	if (l->is_removed && !same_text(job_owner_in_cib(l), l->state.owner))
+		job_report_removal(l);
 	if (l->over || l->read || (!l->services_wanted && !action_is_read_since(l->engine, 0)) ||
 	    job_waits_for_tools(l) || job_waits_for_services(l))
 		return;
@@ -787,6 +843,7 @@ static void job_run_loop(struct leading *l)
 	job_forecast_free(l->forecast);
 	dry_run_free(l->dry_run);
 	job_state_file_free(l->state_file);
+	stop_request_free(l->stop_request);
 	job_check_free(l->checking);
 	fleet_free(l->fleet);
 	main_loop_done(&l->loop);

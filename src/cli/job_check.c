@@ -90,7 +90,6 @@ static void job_check_on_saved(void *user, enum job_kept kept, const char *why)
 static void job_check_done(void *user)
 {
 	struct checking *c = user;
-	struct error err;
 	struct bytes records = { 0 };
 	const struct checkup_test *tests = c->tests.items;
 	if (!c->options.json)
@@ -104,8 +103,8 @@ static void job_check_done(void *user)
 	}
 	if (records.len == 0)
 		c->options.ended(c->options.user, job_check_exit_status(c));
-	else if (!job_state_file_write_records(c->state_file, records.data, &err))
-		job_check_on_saved(c, JOB_NOT_KEPT, err.text);
+	else
+		job_state_file_write_records(c->state_file, records.data);
 	bytes_done(&records);
 }
 

@@ -10,8 +10,12 @@
 #include "base/bytes.h"
 #include "base/channel_wire.h"
 #include "base/hidden_args.h"
+#include "base/io/host_access.h"
 #include "base/program.h"
 #include "base/text.h"
+
+#define DAEMON_TIMEOUT_MS ((int64_t)30000)
+#define DAEMON_ANSWER_MAX ((size_t)1 << 20)
 
 #define HELPER_MISSING "echo \"$n: not found\" >&2; exit 127"
 
@@ -82,6 +86,28 @@ void ask_read(const struct source *source, const char *const *argv, struct arena
 	request->argv = ask_with_rights(source, argv, arena);
 	request->needs_workdir = source->kind == SOURCE_EXEC;
 	request->reader = source->sudo && source_is_live(source) ? argv : NULL;
+}
+
+bool ask_may_read(const struct source *source, const char *program)
+{
+	const struct host_access *access = host_access_of(source->host);
+	return !source->sudo || host_access_grant(access, program) != SUDO_GRANT_NONE ||
+	       host_access_grant(access, "holter-root-read") != SUDO_GRANT_NONE;
+}
+
+bool ask_daemon(const struct source *source, const char *const *argv, struct arena *arena,
+		struct bytes *answer, struct request *request)
+{
+	if (source == NULL || (!source_has_daemons(source) && source_way(source) == SIZE_MAX) ||
+	    !ask_may_read(source, argv[0]))
+		return false;
+	*request = (struct request){ .host = source->host,
+				     .gate = source->gate,
+				     .timeout_ms = DAEMON_TIMEOUT_MS,
+				     .max_bytes = DAEMON_ANSWER_MAX,
+				     .answer = answer };
+	ask_read(source, argv, arena, request);
+	return true;
 }
 
 bool ask_tool(const struct source *source, const char *const *argv, struct arena *arena,

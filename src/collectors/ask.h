@@ -15,6 +15,7 @@
 #include "collectors/source.h"
 
 struct arena;
+struct bytes;
 
 #define HAPROXY_HELPER "holter-haproxy-ask"
 
@@ -36,6 +37,14 @@ const char *const *ask_with_rights(const struct source *source, const char *cons
  * run without it: that is how holter learns whether actions and printed commands need sudo. */
 void ask_read(const struct source *source, const char *const *argv, struct arena *arena,
 	      struct request *request);
+
+/* Whether sudo, if it is needed, lets this program read. A site's own rules may not have it, and sudo mails a refused command to root. */
+bool ask_may_read(const struct source *source, const char *program);
+
+/* Makes a whole request for a tool that queries one of Pacemaker's daemons, which no CIB file can replace. False if the source (or NULL)
+ * does not allow that. */
+bool ask_daemon(const struct source *source, const char *const *argv, struct arena *arena,
+		struct bytes *answer, struct request *request);
 
 /* For a request that reads the cluster's files or logs on another host. It runs in the sent reader,
  * or else with sudo if that is unrestricted and the login is not in the group haclient. */

@@ -16,7 +16,6 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/io/callbacks.h"
-#include "base/io/host_access.h"
 #include "base/io/process_tag.h"
 #include "base/lines.h"
 #include "base/mem.h"
@@ -209,14 +208,6 @@ struct note_watch *note_watch_new(const struct note_watch_options *options,
 	return watch;
 }
 
-/* A site's own sudo rules may not have the query, and sudo mails a refused command to root. */
-static bool note_watch_may_query(const struct source *source)
-{
-	const struct host_access *access = host_access_of(source->host);
-	return !source->sudo || host_access_grant(access, "attrd_updater") != SUDO_GRANT_NONE ||
-	       host_access_grant(access, "holter-root-read") != SUDO_GRANT_NONE;
-}
-
 /* Each step of an action shows as an event, or as another version of the CIB. */
 static void note_watch_follow(void *user, const struct snapshot *snapshot)
 {
@@ -230,7 +221,7 @@ static void note_watch_follow(void *user, const struct snapshot *snapshot)
 	if (snapshot->cib != NULL)
 		key = hash_mix(key, (uint64_t)snapshot->cib->version[1]);
 	const bool is_readable = source != NULL && source_has_daemons(source) &&
-				 note_watch_may_query(source) &&
+				 ask_may_read(source, "attrd_updater") &&
 				 snapshot_is_current(snapshot, SECTION_PACEMAKER);
 	query_want(&watch->query, is_readable ? key | 1 : 0);
 }

@@ -66,6 +66,12 @@ case $1 in
 END
 esac
 """
+CRMADMIN = r"""#!/bin/sh
+[ "$*" = --status=n2 ] || exit 64
+state=$(cat "$LAB/controller")
+[ -n "$state" ] || { echo 'error: Could not connect to controller' >&2; exit 102; }
+echo "Controller on n2 in state $state: ok"
+"""
 CRM_ATTRIBUTE = TOOL + r"""
 [ -z "$CIB_file" ] || { : >"$(mark_of "$CIB_file")"; exit 0; }
 [ ! -e "$LAB/fails" ] || { echo 'crm_attribute: Error performing operation: Permission denied' >&2; exit 4; }
@@ -199,6 +205,8 @@ class Do(unittest.TestCase):
         self.lab = tempfile.mkdtemp()
         self.addCleanup(remove, self.lab)
         self.put("bin/attrd_updater", "#!/bin/sh\n", 0o755)
+        self.put("bin/crmadmin", CRMADMIN, 0o755)
+        self.put("controller", "S_IDLE")
         for name, text in (("crm_mon", CRM_MON), ("cibadmin", CIBADMIN), ("crm_attribute", CRM_ATTRIBUTE),
                            ("crm_simulate", CRM_SIMULATE), ("stonith_admin", TOOL), ("crm_resource", TOOL)):
             self.put(f"bin/{name}", text, 0o755)

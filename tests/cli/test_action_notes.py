@@ -5,12 +5,14 @@
 
 import json
 import os
+import re
 import signal
 import subprocess
 import time
 
 from cli_case import DEADLINE, holter_argv, main, wait_for_diagnosis, wait_until
 from do_case import CRM_ATTRIBUTE, Screen
+from test_sudo import SUDO, allows
 
 # It takes only private attributes. Each is a file with the line that a query prints.
 ATTRD_UPDATER = r"""#!/bin/sh
@@ -157,9 +159,108 @@ class Notes(Screen):
         self.put("bin/cibadmin", self.get("bin/cibadmin").replace("case $1 in\n", f"{removes}\ncase $1 in\n"), 0o755)
         self.put("conf", 'job "release" { stages = {"do server-drain app/n1", "do server-maint app/n1"} }\n')
 
-    def await_delay(self, job):
+    def await_line(self, job, text):
         seen = []
-        self.assertTrue(any(seen.append(line) or "waiting: Pacemaker is running an operation of vip on n1" in line for line in job.stdout), seen)
+        self.assertTrue(any(seen.append(line) or text in line for line in job.stdout), seen)
+
+    def await_delay(self, job):
+        self.await_line(job, "waiting: Pacemaker is running an operation of vip on n1")
+
+    def start_waiting_job(self):
+        """Its first stage ends once n1 is in standby."""
+        self.define_job("false")
+        self.put("conf", 'job "release" { stages = {"wait away n1", "do server-drain app/n1"} }\n')
+        job = self.start_job("release")
+        self.await_line(job, "waiting: ")
+        return job
+
+    def test_a_job_waits_for_a_transition_that_the_status_does_not_show(self):
+        self.define_job("false")
+        for state in ("S_TRANSITION_ENGINE", "S_POLICY_ENGINE", "S_NOT_DC"):
+            self.put("controller", state)
+            job = self.start_job("release")
+            self.await_line(job, "waiting: Pacemaker is running a transition")
+            self.assertEqual(self.get("job"), "")
+            job.kill()
+            job.wait()
+        self.put("controller", "S_IDLE")
+        job = self.start_job("release")
+        self.assertNotIn("waiting: Pacemaker", job.stdout.read())
+        self.assertEqual((job.wait(), len(self.balancer.lines), self.get("job")), (0, 2, ""))
+
+    def test_a_job_waits_for_a_transition_that_begins_with_its_last_stage(self):
+        self.define_job("false")
+        self.put("bin/cibadmin", self.get("bin/cibadmin") + 'case $3 in *job-stage*value=?1?/*) echo S_TRANSITION_ENGINE | put controller ;; esac\n', 0o755)
+        job = self.start_job("release")
+        self.await_line(job, "waiting: Pacemaker is running a transition")
+        self.assertEqual(len(self.balancer.lines), 2)
+        self.assertIn("release", self.get("job"))
+        self.put("controller", "S_IDLE")
+        self.assertEqual((job.wait(DEADLINE), self.get("job")), (0, ""))
+
+    def test_a_job_goes_by_the_status_if_the_controller_does_not_answer(self):
+        self.define_job("false")
+        self.put("controller")
+        job = self.start_job("release")
+        self.assertEqual((job.wait(DEADLINE), len(self.balancer.lines)), (0, 2))
+
+    def test_stop_does_not_wait_for_an_idle_cluster(self):
+        job = self.start_waiting_job()
+        stop = self.start_job("stop")
+        self.assertEqual((stop.stdout.read(), stop.wait(), self.get("job")), ("Job release canceled\n", 0, ""))
+        self.assertEqual(os.listdir(f"{self.lab}/attrd"), [])
+        job.kill()
+
+    def test_stop_does_not_wait_for_a_fencing(self):
+        self.start_waiting_job().kill()
+        self.put("controller", "S_TRANSITION_ENGINE")
+        self.put("unclean")
+        stop = self.start_job("stop")
+        self.assertEqual((stop.wait(DEADLINE), self.get("job")), (0, ""))
+
+    def test_stop_ends_the_job_at_once_and_removes_its_state_after_the_transition(self):
+        job = self.start_waiting_job()
+        before = self.get("job")
+        self.put("controller", "S_TRANSITION_ENGINE")
+        stop = self.start_job("stop")
+        self.await_line(stop, "The job was told to stop")
+        self.assertEqual(job.wait(DEADLINE), 1)
+        self.assertIn("stopped from elsewhere", job.stdout.read())
+        self.assertEqual((stop.poll(), self.get("job")), (None, before))
+        self.put("controller", "S_IDLE")
+        self.assertEqual((stop.stdout.read(), stop.wait(), self.get("job")), ("Job release canceled\n", 0, ""))
+        self.assertEqual(self.balancer.lines, [])
+        # The request is still there, but is not meant for the next job.
+        self.define_job("false")
+        self.assertEqual(self.start_job("release").wait(DEADLINE), 0)
+
+    def test_the_rules_for_sudo_allow_a_stop_that_waits(self):
+        self.put("bin/sudo", SUDO, 0o755)
+        self.put("sudo")
+        job = self.start_waiting_job()
+        self.sources = []
+        self.put("conf", 'cluster "east" { pacemaker = "local" corosync = "off" haproxy = {"off"} sudo = yes }\n')
+        self.put("controller", "S_TRANSITION_ENGINE")
+        self.start_job("stop")
+        self.assertEqual(job.wait(DEADLINE), 1)
+        calls = self.get("sudo").splitlines()
+        self.assertIn("crmadmin --status=n2", calls)
+        self.assertEqual([allows("HOLTER_JOB", call) for call in calls if not allows("HOLTER_READ", call)], [True], calls)
+        self.assertTrue(allows("HOLTER_READ", "attrd_updater --query --all --name=holter-job-stop"))
+        self.assertFalse(allows("HOLTER_READ", "crmadmin --status=n2 --kill=n2"))
+        self.assertFalse(allows("HOLTER_JOB", "attrd_updater --name=holter-job-stop --update=1.2.3"))
+
+    def test_stop_says_so_if_the_job_was_resumed_while_it_waited(self):
+        self.start_waiting_job().kill()
+        self.put("controller", "S_TRANSITION_ENGINE")
+        stop = self.start_job("stop")
+        self.await_line(stop, "The job was told to stop")
+        self.put("job", re.sub(r'(name="holter-job-owner" value=")[^"]*', r"\g<1>1.2.3", self.get("job")))
+        self.put("epoch", "9\n")
+        self.put("controller", "S_IDLE")
+        self.assertEqual(stop.wait(DEADLINE), 1)
+        self.assertIn("resumed or started meanwhile", stop.stdout.read())
+        self.assertIn("1.2.3", self.get("job"))
 
     def test_a_job_saves_its_progress_only_while_no_operation_is_running(self):
         self.define_job('[ -e "$LAB/busy" ]')

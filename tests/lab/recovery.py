@@ -10,26 +10,34 @@ import tempfile
 from acts import Actor, held, restored
 from cases import Tests
 from console import until
-from jobs import Leader
+from jobs import Leader, recorded
 
 TESTS = test = Tests()
 # As acts.SLOW.
 GATED = ('<primitive id="{0}" class="ocf" provider="pacemaker" type="Dummy">'
          '<instance_attributes id="{0}-p"><nvpair id="{0}-p1" name="envfile" value="{1}/{0}"/></instance_attributes>'
-         '<operations><op id="{0}-start" name="start" interval="0" timeout="180s"/></operations></primitive>')
+         '<operations><op id="{0}-start" name="start" interval="0" timeout="180s" record-pending="{2}"/></operations></primitive>')
+
+
+def logged(lab, text):
+    return lab.out(lab.dc(), "cat", "/var/log/pacemaker/pacemaker.log").count(text)
 
 
 def aborts(lab):
-    return lab.out(lab.dc(), "cat", "/var/log/pacemaker/pacemaker.log").count(" aborted by ")
+    return logged(lab, " aborted by ")
+
+
+def starts(lab):
+    return sum(logged(lab, f"Initiating start operation {name}_start_0") for name in ("warehouse", "disk"))
 
 
 @contextlib.contextmanager
-def slow_recovery(lab):
+def slow_recovery(lab, is_shown=True):
     """One transition starts "warehouse" and, apart from it, "disk" and then "shop". Yields a function that lets the disk finish, and
-    waits for the shop while the warehouse is still starting."""
+    waits for the shop while the warehouse is still starting. Unless `is_shown`, only the controller knows of these operations."""
     gates = lab.empty_folder()
-    resources = (f'<resources>{GATED.format("warehouse", gates)}<group id="site">{GATED.format("disk", gates)}{GATED.format("shop", gates)}</group>'
-                 '</resources>')
+    gated = {name: GATED.format(name, gates, str(is_shown).lower()) for name in ("warehouse", "disk", "shop")}
+    resources = '<resources>{warehouse}<group id="site">{disk}{shop}</group></resources>'.format(**gated)
     # A busy host would otherwise run one operation at a time.
     limits = {"load-threshold": "100000%", "node-action-limit": "20"}
     undo = [f"cibadmin --delete --xpath \"//resources/*[@id='{name}']\"" for name in ("warehouse", "site")]
@@ -43,8 +51,9 @@ def slow_recovery(lab):
         lab.wait("stable")
         disk.enter_context(held(f"{gates}/disk"))
         with held(f"{gates}/warehouse"):
+            before = starts(lab)
             lab.out("node1", "cibadmin", "--delete", "--xpath", "//rsc_location[@id='not-yet']")
-            until("both to start", 60, lambda: lab.out("node1", "crm_mon", "-1").count("Starting") == 2)
+            until("both to start", 60, lambda: starts(lab) == before + 2 and lab.out("node1", "crm_mon", "-1").count("Starting") == 2 * is_shown)
 
             def expect_shop():
                 disk.close()
@@ -81,3 +90,37 @@ def a_job_does_not_delay_a_recovery(lab):
             expect_shop()
         output = job.communicate(timeout=180)[0]
         assert job.returncode == 0, output
+
+
+@test
+def stopping_a_job_does_not_delay_a_recovery(lab):
+    config = f"{lab.empty_folder()}/conf"
+    with open(config, "w", encoding="utf-8") as conf:
+        conf.write('job "linger" { stages = {"wait away node3"} }\n')
+    os.chmod(config, 0o644)
+
+    def start_job():
+        job = Leader(lab).start("linger", "--yes", f"--config={config}")
+        assert any("waiting: node3" in line for line in job.stdout)
+        return job
+
+    def expect_stopped(job):
+        output = job.communicate(timeout=60)[0]
+        assert job.returncode == 1 and "stopped from elsewhere" in output, output
+
+    job = start_job()
+    with slow_recovery(lab, is_shown=False) as expect_shop:
+        before = aborts(lab)
+        stop = Leader(lab).start("stop")
+        assert any("The job was told to stop" in line for line in stop.stdout)
+        expect_stopped(job)
+        expect_shop()
+        assert (aborts(lab), stop.poll()) == (before, None) and "linger" in recorded(lab)
+    output = stop.communicate(timeout=180)[0]
+    assert stop.returncode == 0 and not recorded(lab), output
+    # The opposite: on an idle cluster, nothing waits.
+    job = start_job()
+    lab.wait("stable")
+    output = Leader(lab).do("stop")
+    assert "Job linger canceled" in output and "Waiting" not in output and not recorded(lab), output
+    expect_stopped(job)

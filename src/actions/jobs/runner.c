@@ -14,10 +14,12 @@
 #include "actions/jobs/order_next.h"
 #include "actions/jobs/stage.h"
 #include "actions/jobs/state_file.h"
+#include "actions/jobs/stop_request.h"
 #include "actions/jobs/text.h"
 #include "actions/run.h"
 #include "actions/task.h"
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/io/process_tag.h"
@@ -192,7 +194,6 @@ static void runner_on_record_written(void *user, enum job_kept kept, const char 
 
 static void runner_record_failover(struct job_run *run)
 {
-	struct error err;
 	struct bytes records = { 0 };
 	const struct job_values *values = &run->state.values;
 	const char *entity = stage_text(run, stage_now(run)->words);
@@ -219,8 +220,7 @@ static void runner_record_failover(struct job_run *run)
 	char *rest = arena_strdup(run->arena, moved);
 	for (const char *name; (name = strsep(&rest, " ")) != NULL;)
 		drill_record_write(&records, DRILL_RECORD_RESOURCE, name, now_ms, NULL);
-	if (!job_state_file_write_records(run->record_file, text_or(records.data, ""), &err))
-		runner_on_record_written(run, JOB_NOT_KEPT, err.text);
+	job_state_file_write_records(run->record_file, text_or(records.data, ""));
 	bytes_done(&records);
 }
 
@@ -332,6 +332,11 @@ static void runner_interrupt(struct job_run *run, enum job_outcome outcome, cons
 	action_run_stop(run->task->run);
 }
 
+static void runner_on_stop_request(void *user, UNUSED const char *failure)
+{
+	runner_interrupt(user, JOB_TAKEN, "the job was stopped from elsewhere");
+}
+
 void job_run_update(struct job_run *run)
 {
 	if (run->at == AT_OVER || engine_cluster(run->options.engine) == NULL)
@@ -402,6 +407,12 @@ struct job_run *job_run_new(const struct job_run_options *options, const struct 
 	own->stopped = NULL;
 	run->tick = runner_tick;
 	stage_open(run);
+	const struct stop_request_options stop = { .io = options->io,
+						   .engine = options->engine,
+						   .owner = own->owner,
+						   .done = runner_on_stop_request,
+						   .user = run };
+	run->stop_request = stop_request_watch(&stop);
 	/* A person who resumes a stopped job has seen earlier failures. If the process of the job died, failures since the beginning of the
 	 * round count. */
 	run->since_ms = state->stopped != NULL ? clock_wall_ms() : state->round_ms;
@@ -420,6 +431,7 @@ void job_run_free(struct job_run *run)
 	task_free(run->task);
 	job_state_file_free(run->state_file);
 	job_state_file_free(run->record_file);
+	stop_request_free(run->stop_request);
 	job_program_free(run->away);
 	job_state_done(&run->state);
 	arena_free(run->arena);

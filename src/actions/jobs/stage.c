@@ -74,6 +74,8 @@ void stage_arm(struct job_run *run, int64_t ms)
 
 static void stage_end_with(struct job_run *run, enum job_outcome outcome, const char *text)
 {
+	job_state_file_cancel(run->state_file);
+	job_state_file_cancel(run->record_file);
 	run->at = AT_OVER;
 	run->outcome = outcome;
 	run->text = arena_strdup(run->lasting, text);
@@ -94,6 +96,9 @@ static void stage_on_written(void *user, enum job_kept outcome, const char *why)
 {
 	struct job_run *run = user;
 	int64_t now_ms = clock_mono_ms();
+	/* It was stopped from elsewhere during the write. */
+	if (run->at == AT_OVER)
+		return;
 	if (outcome == JOB_KEPT_BY_OTHER && run->doubtful) {
 		run->doubtful = false; /* the first writing was not done */
 		stage_write_again(run);
@@ -105,6 +110,8 @@ static void stage_on_written(void *user, enum job_kept outcome, const char *why)
 	} else if (outcome == JOB_NOT_KEPT && now_ms - run->keep_since_ms < KEEP_MS) {
 		run->doubtful = !run->kept;
 		stage_report_wait(run, "cannot save the job state in the CIB yet");
+	} else if (outcome == JOB_NOT_WRITABLE) {
+		stage_end_with(run, run->kept ? JOB_STOPPED : JOB_REFUSED, why);
 	} else if (outcome == JOB_NOT_KEPT) {
 		stage_end_with(run, run->kept ? JOB_STOPPED : JOB_REFUSED,
 			       arena_printf(run->arena, "cannot save the job state: %s", why));
@@ -126,20 +133,16 @@ static void stage_on_written(void *user, enum job_kept outcome, const char *why)
 
 void stage_write_again(struct job_run *run)
 {
-	struct error err;
 	const char *owner = run->doubtful ? run->state.owner : run->owner_before;
-	bool ok;
 	/* holter may be interrupted while it waits, and a resumed job must not repeat a stage. */
 	if (run->kept)
 		job_state_file_copy(run->state_file, &run->state);
 	if (run->at == AT_ENDING && run->outcome == JOB_FINISHED)
-		ok = job_state_file_remove(run->state_file, run->owner_before, &err);
+		job_state_file_remove(run->state_file, run->owner_before);
 	else if (owner == NULL)
-		ok = job_state_file_begin(run->state_file, &run->state, &err);
+		job_state_file_begin(run->state_file, &run->state);
 	else
-		ok = job_state_file_write(run->state_file, &run->state, owner, &err);
-	if (!ok)
-		stage_end_with(run, run->kept ? JOB_STOPPED : JOB_REFUSED, err.text);
+		job_state_file_write(run->state_file, &run->state, owner);
 }
 
 void stage_write(struct job_run *run, enum at at)

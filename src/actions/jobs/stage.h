@@ -38,6 +38,7 @@ struct job_run {
 	/* the owner whose state the next writing replaces; NULL: there is none yet */
 	const char *owner_before;
 	struct job_state_file *state_file;
+	struct stop_request *stop_request;
 	/* the state was written once: another owner in the cluster now means that the job was taken over */
 	bool kept;
 	int64_t kept_mono_ms; /* when it was last written */

@@ -5,18 +5,17 @@
 
 #include "actions/jobs/state_file.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "actions/jobs/drill_record.h"
+#include "actions/jobs/idle_wait.h"
 #include "actions/jobs/state.h"
 #include "actions/request.h"
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/io/io.h"
-#include "base/io/timer.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/same.h"
@@ -26,11 +25,6 @@
 #include "engine/stored/owners.h"
 #include "engine/stored/state.h"
 #include "model/cluster.h"
-#include "model/pacemaker.h"
-#include "model/snapshot.h"
-#include "model/tri.h"
-
-#define LOOK_MS 100
 
 struct job_state_file {
 	struct job_state_file_options options;
@@ -38,26 +32,18 @@ struct job_state_file {
 	struct arena *arena; /* of one writing */
 	struct request request;
 	struct io_job *job;
-	struct timer timer; /* until the request is sent */
+	struct idle_wait *wait; /* until the request is sent */
 	const char *const *argv; /* of that request */
 	struct bytes copy; /* of the state, for this host */
 	bool writes_records; /* writes drill records, not a state */
 };
-
-struct job_state_file *job_state_file_new(const struct job_state_file_options *options)
-{
-	struct job_state_file *file = xcalloc(1, sizeof(*file));
-	file->options = *options;
-	file->cluster = xstrdup(options->cluster);
-	return file;
-}
 
 void job_state_file_free(struct job_state_file *file)
 {
 	if (file == NULL)
 		return;
 	io_cancel(file->job);
-	timer_stop(&file->timer);
+	idle_wait_free(file->wait);
 	bytes_done(&file->copy);
 	arena_free(file->arena);
 	free(file->cluster);
@@ -66,7 +52,13 @@ void job_state_file_free(struct job_state_file *file)
 
 bool job_state_file_is_writing(const struct job_state_file *file)
 {
-	return file->job != NULL || timer_runs(&file->timer);
+	return file->job != NULL || idle_wait_is_running(file->wait);
+}
+
+void job_state_file_cancel(struct job_state_file *file)
+{
+	if (file != NULL)
+		idle_wait_cancel(file->wait);
 }
 
 /* A failure does not stop the job, whose state is in the cluster. */
@@ -103,60 +95,40 @@ static void job_state_file_on_done(void *user, const struct outcome *outcome)
 	file->options.done(file->options.user, kept, err.text);
 }
 
-/* A resource with a running operation, or NULL. One on a lost node ends only with its fencing,
- * which a job may be about to confirm. */
-static const struct pcmk_resource *job_state_file_find_busy(const struct cluster *cluster)
-{
-	if (cluster == NULL || cluster->pacemaker == NULL ||
-	    !snapshot_is_current(cluster->snapshot, SECTION_PACEMAKER))
-		return NULL;
-	const struct pacemaker *status = cluster->pacemaker;
-	for (size_t i = 0; i < status->resource_count; i++) {
-		const struct pcmk_resource *r = &status->resources[i];
-		if (!pcmk_is_under_way(r) || r->node_count == 0)
-			continue;
-		const struct cluster_node *node = cluster_node_find(cluster, r->nodes[0]);
-		if (node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_TRUE &&
-		    node->pcmk->unclean != TRI_TRUE)
-			return r;
-	}
-	return NULL;
-}
-
-static void job_state_file_look_again(void *user);
-
-/* Any change of the configuration aborts the transition, and Pacemaker then starts nothing until
- * its slowest operation has ended. So the write waits until none is running. */
-static bool job_state_file_start(struct job_state_file *file, const char *const *argv,
-				 struct error *err)
+static void job_state_file_send(void *user)
 {
 	static const struct io_callbacks callbacks = { .done = job_state_file_on_done };
+	struct job_state_file *file = user;
 	const struct job_state_file_options *o = &file->options;
-	const struct pcmk_resource *busy = job_state_file_find_busy(engine_cluster(o->engine));
-	if (busy != NULL && o->waits != NULL) {
-		char why[512];
-		file->argv = argv;
-		timer_start(o->io, &file->timer, LOOK_MS, job_state_file_look_again, file);
-		snprintf(why, sizeof(why), "Pacemaker is running an operation of %s on %s",
-			 busy->id, busy->nodes[0]);
-		o->waits(o->user, why);
-		return true;
+	const struct step step = { .kind = STEP_TOOL, .argv = file->argv };
+	struct error err;
+	if (action_request(&step, engine_source(o->engine, SECTION_PACEMAKER, NULL),
+			   engine_gate(o->engine), true, file->arena, &file->request, &err)) {
+		file->request.cluster = engine_io_cluster(o->engine);
+		file->job = io_start(o->io, &file->request, &callbacks, file, &err);
 	}
-	const struct step step = { .kind = STEP_TOOL, .argv = argv };
-	if (!action_request(&step, engine_source(o->engine, SECTION_PACEMAKER, NULL),
-			    engine_gate(o->engine), true, file->arena, &file->request, err))
-		return false;
-	file->request.cluster = engine_io_cluster(o->engine);
-	file->job = io_start(o->io, &file->request, &callbacks, file, err);
-	return file->job != NULL;
+	if (file->job == NULL)
+		o->done(o->user, JOB_NOT_WRITABLE, err.text);
 }
 
-static void job_state_file_look_again(void *user)
+static void job_state_file_on_wait(void *user, const char *why)
 {
-	struct job_state_file *file = user;
-	struct error err;
-	if (!job_state_file_start(file, file->argv, &err))
-		file->options.done(file->options.user, JOB_NOT_KEPT, err.text);
+	const struct job_state_file *file = user;
+	file->options.waits(file->options.user, why);
+}
+
+struct job_state_file *job_state_file_new(const struct job_state_file_options *options)
+{
+	struct job_state_file *file = xcalloc(1, sizeof(*file));
+	const struct idle_wait_options wait = { .io = options->io,
+						.engine = options->engine,
+						.waits = job_state_file_on_wait,
+						.idle = job_state_file_send,
+						.user = file };
+	file->options = *options;
+	file->cluster = xstrdup(options->cluster);
+	file->wait = idle_wait_new(&wait);
+	return file;
 }
 
 /* Prepares a writing: the arguments of cibadmin, which are valid until the next one. */
@@ -168,6 +140,7 @@ static const char **state_file_prepare(struct job_state_file *file, const struct
 	bytes_reset(&file->copy);
 	file->writes_records = false;
 	const char **argv = arena_array(file->arena, 6, sizeof(*argv));
+	file->argv = argv;
 	argv[0] = "cibadmin";
 	if (state != NULL) {
 		job_state_write_text(state, &file->copy);
@@ -185,34 +158,32 @@ void job_state_file_copy(struct job_state_file *file, const struct job_state *st
 	job_state_file_write_copy(file);
 }
 
-bool job_state_file_begin(struct job_state_file *file, const struct job_state *state,
-			  struct error *err)
+void job_state_file_begin(struct job_state_file *file, const struct job_state *state)
 {
 	const char **argv = state_file_prepare(file, state);
 	argv[1] = "--create";
 	argv[2] = "--scope=crm_config";
-	return job_state_file_start(file, argv, err);
+	idle_wait_start(file->wait);
 }
 
-bool job_state_file_write(struct job_state_file *file, const struct job_state *state,
-			  const char *owner, struct error *err)
+void job_state_file_write(struct job_state_file *file, const struct job_state *state,
+			  const char *owner)
 {
 	const char **argv = state_file_prepare(file, state);
 	argv[1] = "--replace";
 	argv[2] = arena_printf(file->arena, "--xpath=%s", job_state_xpath(owner, file->arena));
-	return job_state_file_start(file, argv, err);
+	idle_wait_start(file->wait);
 }
 
-bool job_state_file_remove(struct job_state_file *file, const char *owner, struct error *err)
+void job_state_file_remove(struct job_state_file *file, const char *owner)
 {
 	const char **argv = state_file_prepare(file, NULL);
 	argv[1] = "--delete";
 	argv[2] = arena_printf(file->arena, "--xpath=%s", job_state_xpath(owner, file->arena));
-	return job_state_file_start(file, argv, err);
+	idle_wait_start(file->wait);
 }
 
-bool job_state_file_write_records(struct job_state_file *file, const char *records,
-				  struct error *err)
+void job_state_file_write_records(struct job_state_file *file, const char *records)
 {
 	const char **argv = state_file_prepare(file, NULL);
 	file->writes_records = true;
@@ -223,7 +194,7 @@ bool job_state_file_write_records(struct job_state_file *file, const char *recor
 			       "--xml-text=<cluster_property_set id=\"" DRILL_RECORD_SET
 			       "\">%s</cluster_property_set>",
 			       records);
-	return job_state_file_start(file, argv, err);
+	idle_wait_start(file->wait);
 }
 
 bool job_copy_read(const struct engine *engine, struct job_state *state, struct error *err)

@@ -19,6 +19,7 @@ enum job_kept {
 	JOB_KEPT = 0,
 	JOB_KEPT_BY_OTHER, /* another job exists, or another process has resumed this one */
 	JOB_NOT_KEPT, /* the writing failed; try again */
+	JOB_NOT_WRITABLE, /* it cannot even start, as with a saved cluster */
 };
 
 struct job_state_file_options {
@@ -26,7 +27,7 @@ struct job_state_file_options {
 	struct engine *engine; /* of the cluster */
 	const char *cluster; /* its name, which is copied */
 	void (*done)(void *user, enum job_kept kept, const char *why); /* called from the loop */
-	/* Called again and again while a write waits for Pacemaker's operations. NULL: none waits. */
+	/* Called again and again while a write waits for a transition to end. */
 	void (*waits)(void *user, const char *why);
 	void *user;
 };
@@ -39,20 +40,21 @@ bool job_state_file_is_writing(const struct job_state_file *file);
 /* Saves the state on this host alone. Not during a writing. */
 void job_state_file_copy(struct job_state_file *file, const struct job_state *state);
 
-/* Only one writing at a time; each calls `done`. False with `err` if it cannot start. */
+/* Drops a write that is still waiting, without a call of `done`. NULL is fine. */
+void job_state_file_cancel(struct job_state_file *file);
+
+/* Only one write at a time. Each waits until it aborts no transition (idle_wait.h), and calls `done` from the loop. */
 
 /* Creates the state of a job; fails if there is one. */
-bool job_state_file_begin(struct job_state_file *file, const struct job_state *state,
-			  struct error *err);
+void job_state_file_begin(struct job_state_file *file, const struct job_state *state);
 /* Replaces the state that `owner` has. */
-bool job_state_file_write(struct job_state_file *file, const struct job_state *state,
-			  const char *owner, struct error *err);
+void job_state_file_write(struct job_state_file *file, const struct job_state *state,
+			  const char *owner);
 /* Removes the state that `owner` has. */
-bool job_state_file_remove(struct job_state_file *file, const char *owner, struct error *err);
+void job_state_file_remove(struct job_state_file *file, const char *owner);
 
 /* Writes records of drill_record_write(), and keeps those of other things. They have no owner. */
-bool job_state_file_write_records(struct job_state_file *file, const char *records,
-				  struct error *err);
+void job_state_file_write_records(struct job_state_file *file, const char *records);
 
 /* Reads the copy on this host; the name stays NULL if there is none. */
 bool job_copy_read(const struct engine *engine, struct job_state *state, struct error *err);

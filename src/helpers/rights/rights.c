@@ -48,7 +48,8 @@ static const struct {
 	{ RIGHTS_READ, "crm_simulate",
 	  "--run --output-as=xml --live-check --node-fail=[^ ]+( --quorum=false)?" },
 	{ RIGHTS_READ, "crm_resource", "--(why|constraints) --resource=[^ ]+ --output-as=xml" },
-	{ RIGHTS_READ, "attrd_updater", "--query --all --name=holter-(action|result)" },
+	{ RIGHTS_READ, "attrd_updater", "--query --all --name=holter-(action|result|job-stop)" },
+	{ RIGHTS_READ, "crmadmin", "--status=[^ ]+" },
 	{ RIGHTS_READ, "stonith_admin", "--history=\\* --verbose --output-as=xml" },
 	{ RIGHTS_STATUS, "corosync-qdevice-tool", "-sv" },
 	{ RIGHTS_STATUS, "drbdsetup", "status --json" },
@@ -127,6 +128,7 @@ static const struct {
 	{ RIGHTS_ACT, "podman",
 	  "(inspect --format=ok|restart|unpause) -- [A-Za-z0-9][A-Za-z0-9_.-]*" },
 	{ RIGHTS_ACT, "docker", "(inspect --format=ok|restart) -- [A-Za-z0-9][A-Za-z0-9_.-]*" },
+	{ RIGHTS_JOB, "attrd_updater", "--private --name=holter-job-stop --update=[0-9a-f.]+" },
 	{ RIGHTS_JOB, "crm_resource", "--validate --resource=[^ ]+" },
 	{ RIGHTS_JOB, "cibadmin",
 	  "--create --scope=crm_config --xml-text=<cluster_property_set id=\"holter-job\">(<nvpair "

@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Sets and polls the private attribute with which `holter job stop` reaches a running job. */
+
+#include "actions/jobs/stop_request.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "actions/request.h"
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/io/io.h"
+#include "base/io/timer.h"
+#include "base/mem.h"
+#include "base/text.h"
+#include "collectors/ask.h"
+#include "collectors/collector.h"
+#include "engine/engine.h"
+
+#define NAME_OPTION "--name=holter-job-stop"
+#define POLL_MS     ((int64_t)1000)
+
+struct stop_request {
+	struct stop_request_options options;
+	char *owner;
+	struct arena *arena; /* of one command */
+	struct request request;
+	struct bytes answer;
+	struct io_job *job;
+	struct timer timer;
+};
+
+static struct stop_request *stop_request_new(const struct stop_request_options *options,
+					     void (*begin)(void *stop))
+{
+	struct stop_request *stop = xcalloc(1, sizeof(*stop));
+	stop->options = *options;
+	stop->owner = xstrdup(options->owner);
+	stop->arena = arena_new();
+	timer_start(options->io, &stop->timer, 0, begin, stop);
+	return stop;
+}
+
+static void stop_request_on_set(void *user, const struct outcome *outcome)
+{
+	struct stop_request *stop = user;
+	struct error err;
+	stop->job = NULL;
+	stop->options.done(stop->options.user,
+			   collector_outcome_check(outcome, 0, &err) ? NULL : err.text);
+}
+
+static void stop_request_set(void *user)
+{
+	static const struct io_callbacks callbacks = { .done = stop_request_on_set };
+	struct stop_request *stop = user;
+	const struct stop_request_options *o = &stop->options;
+	struct error err;
+	const char *const argv[] = { "attrd_updater", "--private", NAME_OPTION,
+				     arena_printf(stop->arena, "--update=%s", stop->owner), NULL };
+	const struct step step = {
+		.kind = STEP_TOOL,
+		.argv = arena_copy(stop->arena, argv, ARRAY_SIZE(argv), sizeof(*argv)),
+	};
+	if (action_request(&step, engine_source(o->engine, SECTION_PACEMAKER, NULL),
+			   engine_gate(o->engine), true, stop->arena, &stop->request, &err)) {
+		stop->request.cluster = engine_io_cluster(o->engine);
+		stop->job = io_start(o->io, &stop->request, &callbacks, stop, &err);
+	}
+	if (stop->job == NULL)
+		o->done(o->user, err.text);
+}
+
+struct stop_request *stop_request_send(const struct stop_request_options *options)
+{
+	return stop_request_new(options, stop_request_set);
+}
+
+static void stop_request_query(void *user);
+
+/* The query fails as long as nobody has set the attribute. */
+static void stop_request_on_answer(void *user, UNUSED const struct outcome *outcome)
+{
+	struct stop_request *stop = user;
+	const char *wanted = arena_printf(stop->arena, " value=\"%s\"", stop->owner);
+	stop->job = NULL;
+	if (strstr(text_or(stop->answer.data, ""), wanted) != NULL)
+		stop->options.done(stop->options.user, NULL);
+	else
+		timer_start(stop->options.io, &stop->timer, POLL_MS, stop_request_query, stop);
+}
+
+static void stop_request_query(void *user)
+{
+	static const struct io_callbacks callbacks = { .done = stop_request_on_answer };
+	static const char *const argv[] = { "attrd_updater", "--query", "--all", NAME_OPTION,
+					    NULL };
+	struct stop_request *stop = user;
+	const struct stop_request_options *o = &stop->options;
+	struct error err;
+	arena_free(stop->arena);
+	stop->arena = arena_new();
+	bytes_reset(&stop->answer);
+	if (ask_daemon(engine_source(o->engine, SECTION_PACEMAKER, NULL), argv, stop->arena,
+		       &stop->answer, &stop->request))
+		stop->job = io_start(o->io, &stop->request, &callbacks, stop, &err);
+	if (stop->job == NULL)
+		timer_start(o->io, &stop->timer, POLL_MS, stop_request_query, stop);
+}
+
+struct stop_request *stop_request_watch(const struct stop_request_options *options)
+{
+	return stop_request_new(options, stop_request_query);
+}
+
+void stop_request_free(struct stop_request *stop)
+{
+	if (stop == NULL)
+		return;
+	io_cancel(stop->job);
+	timer_stop(&stop->timer);
+	bytes_done(&stop->answer);
+	arena_free(stop->arena);
+	free(stop->owner);
+	free(stop);
+}
