@@ -98,8 +98,7 @@ void bytes_append_quoted(struct bytes *bytes, const char *word)
 		bytes_append_in_quotes(bytes, word);
 }
 
-/* Quotes around the word's own would be a third level. And within double quotes, a backslash does
- * not keep tcsh from running a command in backquotes. */
+/* Within double quotes, a backslash does not keep tcsh from running a command in backquotes. */
 static void bytes_append_escaped(struct bytes *bytes, const char *word)
 {
 	for (const char *s = word; *s != '\0'; s++) {
@@ -113,9 +112,21 @@ static void bytes_append_escaped(struct bytes *bytes, const char *word)
 	}
 }
 
+#define THIRD_LEVEL_QUOTES 6
+
+/* Whether a word has so many spaces that a third level of quotes is shorter than escapes. */
+static bool bytes_is_script(const char *word)
+{
+	size_t spaces = 0;
+	for (const char *s = word; *s != '\0'; s++)
+		spaces += *s == ' ';
+	return strchr(word, '\'') != NULL && spaces > THIRD_LEVEL_QUOTES;
+}
+
 static void bytes_append_inner(struct bytes *bytes, const char *word, bool is_in_single_quotes)
 {
-	if (strpbrk(word, "'" ACTIVE_IN_DOUBLE_QUOTES) != NULL)
+	if (strpbrk(word, bytes_is_script(word) ? ACTIVE_IN_DOUBLE_QUOTES
+						: "'" ACTIVE_IN_DOUBLE_QUOTES) != NULL)
 		bytes_append_escaped(bytes, word);
 	else if (is_in_single_quotes && !bytes_is_plain_word(word))
 		bytes_printf(bytes, "\"%s\"", word);
@@ -130,7 +141,8 @@ void bytes_append_remote(struct bytes *bytes, const char *const *words, size_t c
 	bool needs_single = false;
 	for (size_t i = 0; i < count; i++) {
 		is_plain_line = is_plain_line && bytes_is_plain_word(words[i]);
-		needs_single = needs_single || strpbrk(words[i], ACTIVE_IN_DOUBLE_QUOTES) != NULL;
+		needs_single = needs_single || strpbrk(words[i], ACTIVE_IN_DOUBLE_QUOTES) != NULL ||
+			       bytes_is_script(words[i]);
 	}
 	for (size_t i = 0; i < count; i++) {
 		bytes_append_string(&there, i == 0 ? "" : " ");

@@ -28,7 +28,8 @@ void bytes_printf(struct bytes *bytes, const char *fmt, ...) PRINTF_LIKE(2, 3);
 void bytes_append_quoted(struct bytes *bytes, const char *word);
 
 /* Appends the words of a command as they stand behind "ssh HOST", where two shells read them:
- * this one, and the one there. Quotes are nested at most once, counting the words' own. */
+ * this one, and the one there. Quotes are nested at most once, counting the words' own,
+ * except around a script. */
 void bytes_append_remote(struct bytes *bytes, const char *const *words, size_t count);
 
 /* Appends a text in base64 (RFC 4648). */

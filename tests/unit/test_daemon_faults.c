@@ -526,13 +526,14 @@ static void the_command_opens_only_a_server_that_is_still_promoted(void **state)
 	const struct remedy *steps = &judge_first(&judged, PROBLEM_DATABASE_IMPAIRED)->steps;
 	const struct names *words = &steps->items[steps->count - 1].words;
 	assert_string_equal(words->items[0], "sh");
-	assert_string_equal(words->items[6], "mysql");
+	assert_int_equal(words->count, 3);
 	for (size_t i = 0; i < ARRAY_SIZE(roles); i++) {
 		const char *script =
 			arena_printf(arena,
-				     "crm_resource() { echo resource db is running on: %s; }; set "
-				     "%s %s true; (%s) >/dev/null",
-				     roles[i], words->items[4], words->items[5], words->items[2]);
+				     "crm_resource() { echo resource db is running on: %s; }; "
+				     "mysql() { test \"$2\" = 'SET GLOBAL read_only = OFF'; }; "
+				     "(%s) >/dev/null",
+				     roles[i], words->items[2]);
 		assert_int_equal(system(script) == 0, i >= 2); /* NOLINT(cert-env33-c) */
 	}
 	judged_done(&judged);

@@ -198,6 +198,17 @@ static void quotes_are_nested_at_most_once(void **state)
 	arena_free(arena);
 }
 
+static void a_script_is_not_escaped_space_by_space(void **state)
+{
+	static const char *const words[] = { "sh", "-c", "true && true && printf %s: 'a b' c" };
+	struct arena *arena = arena_new();
+	const char *line = shell_command_on(arena, "h", words, ARRAY_SIZE(words));
+	assert_null(strchr(line, '\\'));
+	assert_output("printf %s \"$SCRIPT\" | INNER=sh sh",
+		      arena_printf(arena, FAKE_SSH "%s", line), "a b:c:");
+	arena_free(arena);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -207,6 +218,7 @@ int main(void)
 		cmocka_unit_test(a_helper_joins_split_words),
 		cmocka_unit_test(a_wrapped_script_gets_its_arguments_and_shows_none),
 		cmocka_unit_test(quotes_are_nested_at_most_once),
+		cmocka_unit_test(a_script_is_not_escaped_space_by_space),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -9,6 +9,7 @@
 #include <libgen.h>
 
 #include "base/arena.h"
+#include "base/bytes.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/daemon_faults.h"
@@ -340,15 +341,6 @@ static bool daemon_fixes_fits(const struct daemon_fault *a, const struct daemon_
 	       text_has_word(fix->arguments[0], a->condition->subject);
 }
 
-#define AWAIT_IDLE  "crm_resource --wait"
-#define LOCATE      "crm_resource --locate -r \"$1\""
-#define IS_PROMOTED "grep -F -e \": $2 Promoted\" -e \": $2 Master\""
-
-/* Runs a command only if resource $1 stays promoted on node $2. Only the scheduler knows every
- * reason for a demotion that has not begun, and its wait also succeeds after a switchover. */
-static const char if_promoted[] = AWAIT_IDLE " && " LOCATE " | " IS_PROMOTED
-					     " || { echo not promoted; exit 1; }; shift 2; \"$@\"";
-
 /* The instance that Pacemaker has promoted on a primary's host, or NULL. */
 static const struct pcmk_resource *daemon_fixes_find_promoted(const struct cluster *c,
 							      const struct daemon_fault *a)
@@ -365,18 +357,36 @@ static const struct pcmk_resource *daemon_fixes_find_promoted(const struct clust
 	return NULL;
 }
 
-/* The check is part of the command, so that it cannot be skipped or grow stale. */
+static void daemon_fixes_append_script(struct bytes *script, const char *before,
+				       const char *const *words, size_t count)
+{
+	bytes_append_string(script, before);
+	for (size_t i = 0; i < count; i++) {
+		bytes_append_string(script, " ");
+		bytes_append_quoted(script, words[i]);
+	}
+}
+
+/* Only the scheduler knows every reason for a demotion that has not begun, and its wait also
+ * succeeds after a switchover. The check is part of the command, so that it cannot be skipped or
+ * grow stale. */
 static void daemon_fixes_guard(const struct cluster *c, const struct daemon_fault *a,
 			       struct remedy_step *step, struct arena *arena)
 {
 	const struct pcmk_resource *r = daemon_fixes_find_promoted(c, a);
 	if (r == NULL)
 		return;
-	struct daemon_fix_line line = { .count = 0 };
-	APPEND(&line, "sh", "-c", if_promoted, "sh",
-	       arena_strndup(arena, r->id, name_base_len(r->id)), r->nodes[0]);
-	daemon_fixes_append(&line, step->words.items, step->words.count);
-	step->words = remedy_copy_argv(arena, line.words, line.count);
+	struct bytes script = { 0 };
+	daemon_fixes_append_script(&script, "crm_resource --wait && crm_resource --locate -r",
+				   REMEDY_WORDS(arena_strndup(arena, r->id, name_base_len(r->id))));
+	daemon_fixes_append_script(
+		&script, " | grep -F",
+		REMEDY_WORDS("-e", arena_printf(arena, ": %s Promoted", r->nodes[0]), "-e",
+			     arena_printf(arena, ": %s Master", r->nodes[0])));
+	daemon_fixes_append_script(&script, " || { echo not promoted; exit 1; };",
+				   step->words.items, step->words.count);
+	const char *const words[] = { "sh", "-c", arena_take(arena, &script) };
+	step->words = remedy_copy_argv(arena, words, ARRAY_SIZE(words));
 	step->text = arena_printf(arena, "%s if it is still promoted", step->text);
 }
 
