@@ -269,6 +269,21 @@ static void app_add_instance(struct app *a, const struct cluster_resource *r, co
 	n->blocked = n->blocked || r->pcmk->blocked == TRI_TRUE;
 }
 
+/* Pacemaker names no node for an instance whose only record is that of a pending demotion. */
+static void app_add_demoting(struct app *a, size_t leaf)
+{
+	const struct cluster *c = a->cluster;
+	for (size_t h = cluster_history_first(c, leaf); h != CLUSTER_NONE;
+	     h = cluster_history_next(c, h)) {
+		const struct pcmk_history *history = &c->pacemaker->history[h];
+		for (size_t i = 0; i < history->operation_count; i++) {
+			const struct pcmk_operation *op = &history->operations[i];
+			if (op->call < 0 && same_text(op->task, "demote"))
+				app_add_instance(a, &c->resources[leaf], history->node);
+		}
+	}
+}
+
 static void app_find_instances(struct app *a, size_t first)
 {
 	const struct pacemaker *p = a->cluster->pacemaker;
@@ -293,6 +308,8 @@ static void app_find_instances(struct app *a, size_t first)
 				r->pcmk->role == PCMK_ROLE_PROMOTING;
 		for (uint32_t n = 0; n < r->pcmk->node_count; n++)
 			app_add_instance(a, r, r->pcmk->nodes[n]);
+		if (r->pcmk->role == PCMK_ROLE_DEMOTING && r->pcmk->node_count == 0)
+			app_add_demoting(a, i);
 		for (size_t f = 0; f < r->fail_count_count; f++) {
 			const char *name = r->fail_counts[f]->node;
 			struct app_node *n = app_find_node(a, bundle_host(a->cluster, name));
