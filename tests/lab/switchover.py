@@ -46,6 +46,12 @@ install -d -o mysql /run/mysqld
 mariadb-install-db --no-defaults --datadir=/srv/db/data --innodb-log-file-size=8M --skip-test-db >/dev/null
 chown -R mysql /srv/db
 """
+# It also follows an incomplete INSTALL.
+UNINSTALL = f"""set -e
+if grep -q /srv/db/mysql {AGENT}; then umount {AGENT}; fi
+rm -rf /srv/db
+attrd_updater --name=readable --delete
+"""
 PARAMETERS = {"binary": "/usr/sbin/mariadbd", "config": "/srv/db/my.cnf", "datadir": "/srv/db/data", "log": "/srv/db/log",
               "replication_user": "lab", "replication_passwd": "lab", "replication_port": "3307"}
 # The agent's monitor fails on a read-only primary, so the interval is how long one stays settled.
@@ -111,16 +117,17 @@ def database(lab, **parameters):
             "cibadmin --delete-all --force --xpath \"//resources/*[@id='db-clone' or @id='db-user']\"",
             "cibadmin --delete --xpath \"//cluster_property_set[@id='mysql_replication']\"",
             *(f"crm_attribute --name={name} --delete" for name in limits)]
-    with restored(lab, *undo):
+    # The callbacks run last to first, each even if the test or another one has failed.
+    with contextlib.ExitStack() as cleanup:
+        cleanup.callback(lab.forget_failures)
+        for node in NODES:
+            cleanup.callback(lab.out, node, "sh", "-c", UNINSTALL)
+        cleanup.enter_context(restored(lab, *undo))
+        cleanup.enter_context(restored(lab, "crm_resource --resource=db-clone --meta --set-parameter=target-role --parameter-value=Stopped"))
         for name, value in limits.items():
             lab.out("node1", "crm_attribute", f"--name={name}", f"--update={value}")
         install(lab, gates, parameters)
         yield gates
-        lab.out("node1", "crm_resource", "--resource=db-clone", "--meta", "--set-parameter=target-role", "--parameter-value=Stopped")
-        lab.wait("resource-stopped db", "stable")
-    for node in NODES:
-        lab.out(node, "sh", "-c", f"umount {AGENT} && rm -r /srv/db && attrd_updater --name=readable --delete")
-    lab.forget_failures()
 
 
 def holter(lab, *words):
