@@ -57,6 +57,14 @@ enum {
 #define INTERVAL_MS     ((int64_t)1000)
 #define TOOLS_MS        ((int64_t)10000) /* time limit for the nodes' tools (DRBD) before a recovery */
 
+/* How far `stop` is. */
+enum removal {
+	REMOVAL_UNDER_WAY = 0,
+	REMOVAL_MAY_TIME_OUT, /* it waits for Pacemaker, and the stop request is settled */
+	REMOVAL_WRITTEN, /* it waits for the CIB to show that */
+	REMOVAL_REPORTED,
+};
+
 struct leading {
 	const struct settings *settings;
 	const struct job_verb *verb;
@@ -79,7 +87,8 @@ struct leading {
 	const char *sentence; /* sentence that the user must type now; NULL: yes */
 	struct job_state_file *state_file; /* for `stop` */
 	struct stop_request *stop_request; /* NULL unless `stop` has had to wait */
-	bool is_removed; /* `stop` waits for the CIB to show that */
+	enum removal removal;
+	int64_t removal_ms; /* monotonic: when it began */
 	char *unchecked; /* for `ok-to-stop`: the nodes that are left, with blanks between them */
 	const char *node; /* that of `dry_run` */
 	struct dry_run *dry_run;
@@ -542,7 +551,7 @@ static void job_report_removal(void *user)
 	const struct cluster *cluster = engine_cluster(l->engine);
 	const char *left = job_left_text(&l->state, cluster, l->arena);
 	const char *owner = job_owner_in_cib(l);
-	l->is_removed = false;
+	l->removal = REMOVAL_REPORTED;
 	timer_stop(&l->timer);
 	if (owner != NULL && !same_text(owner, l->state.owner)) {
 		job_refuse(l, "a job was resumed or started meanwhile: see holter job", EXIT_NO);
@@ -563,19 +572,29 @@ static void job_removed(void *user, enum job_kept kept, const char *why)
 		return;
 	}
 	/* After a wait, only the next reading of the CIB shows whether the state was still this one. */
-	l->is_removed = true;
+	l->removal = REMOVAL_WRITTEN;
 	timer_start(l->loop.io, &l->timer, l->stop_request == NULL ? 0 : END_MS, job_report_removal,
 		    l);
 }
 
-static void job_on_stop_requested(UNUSED void *user, const char *failure)
+static void job_on_stop_requested(void *user, const char *failure)
 {
+	struct leading *l = user;
+	if (l->removal != REMOVAL_UNDER_WAY)
+		return;
+	l->removal = REMOVAL_MAY_TIME_OUT;
 	if (failure == NULL)
-		job_printf("The job was told to stop. If you interrupt this, run holter job stop "
-			   "again later.");
+		job_printf("Sent a stop request. A job that cannot read it, such as one run by "
+			   "holter 1.1.0, continues until it is removed.");
 	else
-		job_printf("The job may go on until then, because it could not be told to stop: %s",
+		job_printf("The job continues until it is removed, because the stop request "
+			   "failed: %s",
 			   failure);
+}
+
+static void job_on_removal_warning(UNUSED void *user, const char *text)
+{
+	job_error(text);
 }
 
 static void job_on_removal_delayed(void *user, const char *why)
@@ -588,10 +607,21 @@ static void job_on_removal_delayed(void *user, const char *why)
 		.done = job_on_stop_requested,
 		.user = l,
 	};
-	if (l->stop_request != NULL)
-		return;
-	job_printf("Waiting to remove the job from the CIB: %s", why);
-	l->stop_request = stop_request_send(&options);
+	const int64_t limit_ms = settings_ms(l->settings, OPT_TIMEOUT, READ_TIMEOUT_MS);
+	if (l->stop_request == NULL) {
+		job_printf("Waiting up to %s to remove the job from the CIB: %s",
+			   CLOCK_DURATION(limit_ms), why);
+		l->stop_request = stop_request_send(&options);
+	} else if (l->removal == REMOVAL_MAY_TIME_OUT &&
+		   clock_mono_ms() - l->removal_ms >= limit_ms) {
+		job_state_file_cancel(l->state_file);
+		job_error(arena_printf(l->arena, "timed out, and job %s is still in the CIB: %s",
+				       l->state.name, why));
+		job_refuse(l,
+			   "run holter job stop again later, or add --force to remove the job now, "
+			   "which aborts the transition",
+			   EXIT_NO);
+	}
 }
 
 static void job_remove(struct leading *l)
@@ -600,8 +630,11 @@ static void job_remove(struct leading *l)
 		.io = l->loop.io,
 		.engine = l->engine,
 		.cluster = arena_strdup(l->arena, engine_world(l->engine).name),
+		.rule = settings_bool(l->settings, OPT_JOB_FORCE) ? IDLE_WAIT_NEVER
+								  : IDLE_WAIT_ALWAYS,
 		.done = job_removed,
 		.waits = job_on_removal_delayed,
+		.warns = job_on_removal_warning,
 		.user = l,
 	};
 	if (!job_read_state(l))
@@ -615,6 +648,7 @@ static void job_remove(struct leading *l)
 		job_finish(l, EXIT_SUCCESS);
 		return;
 	}
+	l->removal_ms = clock_mono_ms();
 	l->state_file = job_state_file_new(&options);
 	job_state_file_remove(l->state_file, l->state.owner);
 }
@@ -758,7 +792,7 @@ static void job_changed(void *user)
 		job_run_update(l->run);
 		return;
 	}
-	if (l->is_removed && !same_text(job_owner_in_cib(l), l->state.owner))
+	if (l->removal == REMOVAL_WRITTEN && !same_text(job_owner_in_cib(l), l->state.owner))
 		job_report_removal(l);
 	if (l->over || l->read || (!l->services_wanted && !action_is_read_since(l->engine, 0)) ||
 	    job_waits_for_tools(l) || job_waits_for_services(l))
@@ -855,6 +889,9 @@ static bool job_parse_args(struct leading *l, struct error *err)
 	const struct settings *s = l->settings;
 	if (!settings_check_one_cluster(s, err))
 		return false;
+	if (settings_bool(s, OPT_JOB_FORCE) &&
+	    (s->arg_count == 0 || strcmp(s->args[0], "stop") != 0))
+		return error_set(err, "--force is only for holter job stop");
 	if (s->arg_count == 0)
 		return true;
 	l->verb = verbs;

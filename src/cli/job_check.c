@@ -120,6 +120,12 @@ static void job_check_on_wait(void *user, const char *why)
 		text_clean(why, clean, sizeof(clean)));
 }
 
+static void job_check_on_warning(UNUSED void *user, const char *text)
+{
+	char clean[LINE_SIZE];
+	fprintf(stderr, "holter: %s\n", text_clean(text, clean, sizeof(clean)));
+}
+
 struct checking *job_check_new(const struct job_check_options *options, const char *const *words,
 			       size_t count, struct error *err)
 {
@@ -148,6 +154,7 @@ struct checking *job_check_new(const struct job_check_options *options, const ch
 							     .cluster = options->cluster,
 							     .done = job_check_on_saved,
 							     .waits = job_check_on_wait,
+							     .warns = job_check_on_warning,
 							     .user = c };
 	c->checkup = checkup_new(&checkup, &c->tests);
 	c->state_file = job_state_file_new(&file_options);

@@ -226,6 +226,8 @@ enum option_type {
 	  "for patch: do not expect the nodes to reboot") \
 	X(OPT_SKIP, "skip", OPTION_SWITCH, NULL, FOR_JOB, false, "no", \
 	  "for resume: treat the stage where the job stopped as done and continue with the next") \
+	X(OPT_JOB_FORCE, "force", OPTION_SWITCH, NULL, FOR_JOB, false, "no", \
+	  "for stop: remove the job without waiting for Pacemaker") \
 	X(OPT_WAIT, "wait", OPTION_DURATION, "DURATION", FOR_ACTION | FOR_FIX, false, "60s", \
 	  "how long to wait for the expected outcome") \
 	X(OPT_LIFETIME, "lifetime", OPTION_TEXT, "DURATION", FOR_DO, false, NULL, \

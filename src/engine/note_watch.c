@@ -35,14 +35,8 @@
 /* sudo logs each refusal, and a missing tool does not appear soon. */
 #define REFUSED_MS (10 * CLOCK_MINUTE_MS)
 
-/* attrd_updater has other statuses for a daemon that is down. */
-#define EXIT_SUDO_REFUSED 1
-
 /* While an action is running, or the cluster keeps changing. */
 #define BUSY_INTERVAL_MS 1000
-
-/* attrd_updater's error for a name that was never set. Its exit status depends on the version. */
-#define NEVER_SET "attribute does not exist"
 
 struct note_watch {
 	struct note_watch_options options;
@@ -144,10 +138,9 @@ static bool note_watch_check(struct note_watch *watch, const struct outcome *out
 {
 	struct error err;
 	if (collector_outcome_check(outcome, 0, &err) ||
-	    strstr(outcome->stderr_text, NEVER_SET) != NULL)
+	    strstr(outcome->stderr_text, ASK_NEVER_SET) != NULL)
 		return true;
-	if (outcome->exit_status == EXIT_SUDO_REFUSED ||
-	    collector_tool_is_missing("attrd_updater", outcome, &err))
+	if (ask_was_refused("attrd_updater", outcome))
 		query_hold(watch->query.scheduler, QUERY_NOTES, clock_mono_ms() + REFUSED_MS);
 	query_end(&watch->query, err.text, outcome->transport == TRANSPORT_TIMEOUT);
 	return false;

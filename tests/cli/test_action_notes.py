@@ -185,7 +185,7 @@ class Notes(Screen):
             job.wait()
         self.put("controller", "S_IDLE")
         job = self.start_job("release")
-        self.assertNotIn("waiting: Pacemaker", job.stdout.read())
+        self.assertNotRegex(job.stdout.read(), "waiting: Pacemaker|warning: cannot")
         self.assertEqual((job.wait(), len(self.balancer.lines), self.get("job")), (0, 2, ""))
 
     def test_a_job_waits_for_a_transition_that_begins_with_its_last_stage(self):
@@ -203,6 +203,44 @@ class Notes(Screen):
         self.put("controller")
         job = self.start_job("release")
         self.assertEqual((job.wait(DEADLINE), len(self.balancer.lines)), (0, 2))
+        self.assertEqual(job.stdout.read().count("cannot ask Pacemaker whether it is idle (crmadmin: exit status 102"), 1)
+
+    def test_stop_warns_if_the_controller_does_not_answer(self):
+        self.start_waiting_job().kill()
+        self.put("controller")
+        stop = self.start_job("stop")
+        self.assertEqual((stop.wait(DEADLINE), self.get("job")), (0, ""))
+        self.assertIn("may abort a transition", stop.stdout.read())
+
+    def fail_queries(self, status, message):
+        """Each attempt is a line of the file `failed`."""
+        self.put("failed")
+        for tool in ("crmadmin", "attrd_updater"):
+            fails = f'case $* in --status=* | --query*job-stop) echo {tool} >>"$LAB/failed"; echo "{message}" >&2; exit {status} ;; esac\n'
+            self.put(f"bin/{tool}", self.get(f"bin/{tool}").replace("\n", f"\n{fails}", 1), 0o755)
+
+    def test_a_refused_query_is_reported_once_and_not_repeated(self):
+        self.define_job("false")
+        self.fail_queries(1, "sudo: a password is required")
+        self.put("conf", 'job "release" { stages = {"wait away n1", "do server-drain app/n1"} }\n')
+        job = self.start_job("release")
+        wait_until(lambda: "release" in self.get("job"), process=job)
+        # The status is polled as often as the stop request would be.
+        polls = self.get("calls").count("crm_mon")
+        wait_until(lambda: self.get("calls").count("crm_mon") >= polls + 4, process=job)
+        job.send_signal(signal.SIGINT)
+        shown = job.stdout.read()
+        self.assertIn("holter-job-stopped", self.get("job"))
+        self.assertEqual(sorted(self.get("failed").split()), ["attrd_updater", "crmadmin"])
+        self.assertEqual([shown.count(text) for text in ("cannot check for stop requests", "cannot ask Pacemaker")], [1, 1], shown)
+
+    def test_a_query_that_fails_otherwise_is_repeated(self):
+        self.fail_queries(102, "Transport endpoint is not connected")
+        job = self.start_waiting_job()
+        wait_until(lambda: self.get("failed").count("attrd_updater") >= 2, process=job)
+        job.send_signal(signal.SIGINT)
+        self.assertNotIn("stop requests", job.stdout.read())
+        self.assertGreaterEqual(self.get("failed").count("crmadmin"), 2)
 
     def test_stop_does_not_wait_for_an_idle_cluster(self):
         job = self.start_waiting_job()
@@ -211,19 +249,59 @@ class Notes(Screen):
         self.assertEqual(os.listdir(f"{self.lab}/attrd"), [])
         job.kill()
 
-    def test_stop_does_not_wait_for_a_fencing(self):
-        self.start_waiting_job().kill()
+    def test_stop_waits_for_a_fencing(self):
+        job = self.start_waiting_job()
         self.put("controller", "S_TRANSITION_ENGINE")
         self.put("unclean")
         stop = self.start_job("stop")
+        self.await_line(stop, "Sent a stop request")
+        self.assertEqual(job.wait(DEADLINE), 1)
+        self.assertIn("release", self.get("job"))
+        self.put("controller", "S_IDLE")
         self.assertEqual((stop.wait(DEADLINE), self.get("job")), (0, ""))
+
+    def test_only_a_job_that_confirms_a_fencing_does_not_wait_for_it(self):
+        self.define_job("false")
+        self.put("conf", self.get("conf") + 'job "confirm" { stages = {"wait away n2", "do confirm-fenced n1"} }\n')
+        self.put("controller", "S_TRANSITION_ENGINE")
+
+        def expect_wait(name):
+            job = self.start_job(name)
+            self.await_line(job, "waiting: Pacemaker is running a transition")
+            job.kill()
+            self.assertEqual(self.get("job"), "")
+
+        expect_wait("confirm")
+        self.put("unclean")
+        expect_wait("release")
+        job = self.start_job("confirm")
+        wait_until(lambda: "confirm" in self.get("job"), process=job)
+
+    def test_stop_gives_up_after_its_timeout_and_force_removes_the_job(self):
+        job = self.start_waiting_job()
+        before = self.get("job")
+        self.put("controller", "S_TRANSITION_ENGINE")
+        stop = self.start_job("stop", "--timeout=4s")
+        self.assertEqual((stop.wait(DEADLINE), job.wait(DEADLINE), self.get("job")), (1, 1, before))
+        self.assertRegex(stop.stdout.read(), r"(?s)Waiting up to 4.*timed out, and job release is still in the CIB.*--force")
+        stop = self.start_job("stop", "--force")
+        self.assertEqual((stop.stdout.read(), stop.wait(), self.get("job")), ("Job release canceled\n", 0, ""))
+
+    def test_force_is_only_for_stop_and_ignores_a_running_operation(self):
+        self.start_waiting_job().kill()
+        self.put("bin/crm_mon", self.get("bin/crm_mon").replace("role=Started", "role=Starting"), 0o755)
+        self.assertEqual(self.start_job("resume", "--force").wait(DEADLINE), 2)
+        stop = self.start_job("stop")
+        self.await_line(stop, "Pacemaker is running an operation of vip")
+        stop.kill()
+        self.assertEqual((self.start_job("stop", "--force").wait(DEADLINE), self.get("job")), (0, ""))
 
     def test_stop_ends_the_job_at_once_and_removes_its_state_after_the_transition(self):
         job = self.start_waiting_job()
         before = self.get("job")
         self.put("controller", "S_TRANSITION_ENGINE")
         stop = self.start_job("stop")
-        self.await_line(stop, "The job was told to stop")
+        self.await_line(stop, "Sent a stop request")
         self.assertEqual(job.wait(DEADLINE), 1)
         self.assertIn("stopped from elsewhere", job.stdout.read())
         self.assertEqual((stop.poll(), self.get("job")), (None, before))
@@ -254,7 +332,7 @@ class Notes(Screen):
         self.start_waiting_job().kill()
         self.put("controller", "S_TRANSITION_ENGINE")
         stop = self.start_job("stop")
-        self.await_line(stop, "The job was told to stop")
+        self.await_line(stop, "Sent a stop request")
         self.put("job", re.sub(r'(name="holter-job-owner" value=")[^"]*', r"\g<1>1.2.3", self.get("job")))
         self.put("epoch", "9\n")
         self.put("controller", "S_IDLE")

@@ -209,6 +209,8 @@ class Nodes(Recovery):
         here = node("n1", "start")
         self.cluster("heartbeat:Dummy", here, node("n2", state="lost"), node("n3"), clone=False, stonith="true")
         self.put("fencing", FENCED.format("n2", "failed"))
+        self.put("controller", "S_TRANSITION_ENGINE")
+        self.put("bin/crmadmin", self.get("bin/crmadmin").replace("\nstate=", '\n[ ! -s "$LAB/acts" ] || echo S_IDLE >"$LAB/controller"\nstate='), 0o755)
         self.put("off", "n2")
         self.then("stonith_admin --confirm=n2", here, node("n2", state="off"), node("n3"))
         shown, acts = self.recover(BEGIN, typed("n2 is off"))

@@ -111,8 +111,8 @@ def stopping_a_job_does_not_delay_a_recovery(lab):
     job = start_job()
     with slow_recovery(lab, is_shown=False) as expect_shop:
         before = aborts(lab)
-        stop = Leader(lab).start("stop")
-        assert any("The job was told to stop" in line for line in stop.stdout)
+        stop = Leader(lab).start("stop", "--timeout=5min")
+        assert any("Sent a stop request" in line for line in stop.stdout)
         expect_stopped(job)
         expect_shop()
         assert (aborts(lab), stop.poll()) == (before, None) and "linger" in recorded(lab)

@@ -16,7 +16,6 @@
 #include "base/bytes.h"
 #include "base/io/io.h"
 #include "base/io/timer.h"
-#include "base/log.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "collectors/ask.h"
@@ -31,8 +30,15 @@
 #define FIRST_PAUSE_MS ((int64_t)125)
 #define LAST_PAUSE_MS  ((int64_t)1000)
 
+enum controller {
+	CONTROLLER_ANSWERS = 0,
+	CONTROLLER_FAILS,
+	CONTROLLER_REFUSED, /* final, since sudo mails each refusal to root */
+};
+
 struct idle_wait {
 	struct idle_wait_options options;
+	enum controller controller;
 	struct arena *arena; /* of one query */
 	struct request request;
 	struct bytes answer;
@@ -57,7 +63,6 @@ static const struct pcmk_resource *idle_wait_find_busy(const struct cluster *clu
 	return NULL;
 }
 
-/* Then the transition may never end without a job that confirms the fencing, and another job may have to be stopped for that. */
 static bool idle_wait_has_lost_node(const struct pacemaker *status)
 {
 	for (size_t i = 0; i < status->node_count; i++) {
@@ -75,6 +80,21 @@ static void idle_wait_pause(struct idle_wait *wait)
 	wait->pause_ms = MIN(wait->pause_ms * 2, LAST_PAUSE_MS);
 }
 
+/* The status has shown no operation, and has to do. */
+static void idle_wait_fall_back(struct idle_wait *wait, enum controller controller, const char *why)
+{
+	if (wait->controller != controller)
+		wait->options.warns(
+			wait->options.user,
+			arena_printf(
+				wait->arena,
+				"cannot ask Pacemaker whether it is idle (crmadmin: %s); going by "
+				"the last status, so updating the CIB may abort a transition",
+				why));
+	wait->controller = controller;
+	wait->options.idle(wait->options.user);
+}
+
 static void idle_wait_on_state(void *user, const struct outcome *outcome)
 {
 	/* A node that is no longer the DC knows nothing; the next status names the new one. */
@@ -84,10 +104,16 @@ static void idle_wait_on_state(void *user, const struct outcome *outcome)
 	struct error err;
 	bool is_busy = false;
 	wait->job = NULL;
-	if (!collector_outcome_check(outcome, 0, &err))
-		log_warning("cannot get the controller's state: %s", err.text);
 	for (size_t i = 0; i < ARRAY_SIZE(busy); i++)
 		is_busy = is_busy || strstr(text_or(wait->answer.data, ""), busy[i]) != NULL;
+	if (!is_busy && !collector_outcome_check(outcome, 0, &err)) {
+		idle_wait_fall_back(wait,
+				    ask_was_refused("crmadmin", outcome) ? CONTROLLER_REFUSED
+									 : CONTROLLER_FAILS,
+				    err.text);
+		return;
+	}
+	wait->controller = CONTROLLER_ANSWERS;
 	if (!is_busy) {
 		wait->options.idle(wait->options.user);
 		return;
@@ -98,30 +124,31 @@ static void idle_wait_on_state(void *user, const struct outcome *outcome)
 		wait->options.waits(wait->options.user, "Pacemaker is running a transition");
 }
 
-/* False if the controller cannot be asked. */
-static bool idle_wait_ask(struct idle_wait *wait, const char *dc)
+static void idle_wait_ask(struct idle_wait *wait, const struct source *source, const char *dc)
 {
 	static const struct io_callbacks callbacks = { .done = idle_wait_on_state };
-	const struct source *source = engine_source(wait->options.engine, SECTION_PACEMAKER, NULL);
 	struct error err;
 	arena_free(wait->arena);
 	wait->arena = arena_new();
 	bytes_reset(&wait->answer);
 	const char *const argv[] = { "crmadmin", arena_printf(wait->arena, "--status=%s", dc),
 				     NULL };
-	if (!ask_daemon(source, arena_copy(wait->arena, argv, ARRAY_SIZE(argv), sizeof(*argv)),
-			wait->arena, &wait->answer, &wait->request))
-		return false;
-	wait->job = io_start(wait->options.io, &wait->request, &callbacks, wait, &err);
-	return wait->job != NULL;
+	if (ask_daemon(source, arena_copy(wait->arena, argv, ARRAY_SIZE(argv), sizeof(*argv)),
+		       wait->arena, &wait->answer, &wait->request, &err))
+		wait->job = io_start(wait->options.io, &wait->request, &callbacks, wait, &err);
+	if (wait->job == NULL)
+		idle_wait_fall_back(wait, CONTROLLER_FAILS, err.text);
 }
 
 static void idle_wait_look(void *user)
 {
 	struct idle_wait *wait = user;
 	const struct idle_wait_options *o = &wait->options;
+	const struct source *source = engine_source(o->engine, SECTION_PACEMAKER, NULL);
 	const struct cluster *cluster = engine_cluster(o->engine);
-	const struct pacemaker *status = cluster == NULL ? NULL : cluster->pacemaker;
+	/* Without a status, nothing is waited for. */
+	const struct pacemaker *status =
+		cluster == NULL || o->rule == IDLE_WAIT_NEVER ? NULL : cluster->pacemaker;
 	const bool is_current =
 		status != NULL && snapshot_is_current(cluster->snapshot, SECTION_PACEMAKER);
 	const struct pcmk_resource *busy = is_current ? idle_wait_find_busy(cluster) : NULL;
@@ -131,10 +158,18 @@ static void idle_wait_look(void *user)
 			 busy->id, busy->nodes[0]);
 		idle_wait_pause(wait);
 		o->waits(o->user, why);
-	} else if (status == NULL || status->summary.dc == NULL ||
-		   idle_wait_has_lost_node(status) || !idle_wait_ask(wait, status->summary.dc)) {
+	} else if (status == NULL || status->summary.dc == NULL || !ask_reaches_daemons(source) ||
+		   wait->controller == CONTROLLER_REFUSED ||
+		   (o->rule == IDLE_WAIT_UNLESS_UNCLEAN && idle_wait_has_lost_node(status))) {
 		o->idle(o->user);
+	} else {
+		idle_wait_ask(wait, source, status->summary.dc);
 	}
+}
+
+void idle_wait_inherit(struct idle_wait *wait, const struct idle_wait *other)
+{
+	wait->controller = other->controller;
 }
 
 void idle_wait_start(struct idle_wait *wait)

@@ -176,6 +176,20 @@ bool job_command(const struct job_stage *stage, const struct job_values *values,
 	       command_read(command, words + 1, job_count_words(words + 1), input, err);
 }
 
+bool job_confirms_fencing(const struct job *job, struct arena *arena)
+{
+	struct error err;
+	const struct command *confirm = command_find("confirm-fenced", &err);
+	for (size_t i = 0; i < job->stage_count; i++) {
+		struct command_input input = { 0 };
+		if (job->stages[i].kind == JOB_DO &&
+		    job_command(&job->stages[i], NULL, arena, &input, &err) &&
+		    input.command == confirm)
+			return true;
+	}
+	return false;
+}
+
 size_t job_each_stage(const struct job *job)
 {
 	size_t at = 0;

@@ -126,6 +126,9 @@ size_t job_count_words(const char *const *words);
 bool job_command(const struct job_stage *stage, const struct job_values *values,
 		 struct arena *arena, struct command_input *input, struct error *err);
 
+/* Whether a stage tells Pacemaker that an unclean node is off. */
+bool job_confirms_fencing(const struct job *job, struct arena *arena);
+
 /* The index of the stage JOB_EACH; `stage_count` if there is none. */
 size_t job_each_stage(const struct job *job);
 

@@ -203,13 +203,8 @@ static void runner_record_failover(struct job_run *run)
 	int64_t now_ms = clock_wall_ms();
 	if (run->begun)
 		return;
-	const struct job_state_file_options record_file = { .io = run->options.io,
-							    .engine = run->options.engine,
-							    .cluster = run->options.cluster,
-							    .done = runner_on_record_written,
-							    .waits = stage_on_write_delayed,
-							    .user = run };
-	run->record_file = job_state_file_new(&record_file);
+	job_state_file_free(run->record_file);
+	run->record_file = job_state_file_new_like(run->state_file, runner_on_record_written);
 	run->begun = true;
 	stage_report(run, "%s failed over and back:", entity);
 	stage_report(run, "  away: %s", text_or(away, "not measured"));
@@ -332,9 +327,16 @@ static void runner_interrupt(struct job_run *run, enum job_outcome outcome, cons
 	action_run_stop(run->task->run);
 }
 
-static void runner_on_stop_request(void *user, UNUSED const char *failure)
+static void runner_on_stop_request(void *user, const char *failure)
 {
-	runner_interrupt(user, JOB_TAKEN, "the job was stopped from elsewhere");
+	if (failure == NULL)
+		runner_interrupt(user, JOB_TAKEN, "the job was stopped from elsewhere");
+	else
+		stage_report(
+			user,
+			"  warning: cannot check for stop requests (attrd_updater: %s); during a "
+			"transition, only Ctrl-C or holter job stop --force stops this job",
+			failure);
 }
 
 void job_run_update(struct job_run *run)

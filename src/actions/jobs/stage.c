@@ -82,7 +82,12 @@ static void stage_end_with(struct job_run *run, enum job_outcome outcome, const 
 	stage_arm(run, 0);
 }
 
-void stage_on_write_delayed(void *user, const char *why)
+static void stage_on_warning(void *user, const char *text)
+{
+	stage_report(user, "  warning: %s", text);
+}
+
+static void stage_on_write_delayed(void *user, const char *why)
 {
 	struct job_run *run = user;
 	/* The wait counts against no time limit. */
@@ -311,12 +316,17 @@ struct job_verdict stage_judge(struct job_run *run, const char *conditions)
 void stage_open(struct job_run *run)
 {
 	const struct job_run_options *o = &run->options;
-	const struct job_state_file_options file_options = { .io = o->io,
-							     .engine = o->engine,
-							     .cluster = o->cluster,
-							     .done = stage_on_written,
-							     .waits = stage_on_write_delayed,
-							     .user = run };
+	const struct job_state_file_options file_options = {
+		.io = o->io,
+		.engine = o->engine,
+		.cluster = o->cluster,
+		.rule = job_confirms_fencing(run->job, run->arena) ? IDLE_WAIT_UNLESS_UNCLEAN
+								   : IDLE_WAIT_ALWAYS,
+		.done = stage_on_written,
+		.waits = stage_on_write_delayed,
+		.warns = stage_on_warning,
+		.user = run
+	};
 	const struct job_program_options away = {
 		.io = o->io, .engine = o->engine, .done = stage_on_answer, .user = run
 	};

@@ -86,9 +86,6 @@ void stage_report(struct job_run *run, const char *fmt, ...) PRINTF_LIKE(2, 3);
 /* Reports the reason of a wait, once until it changes. */
 void stage_report_wait(struct job_run *run, const char *why);
 
-/* job_state_file_options.waits for a run. */
-void stage_on_write_delayed(void *user, const char *why);
-
 /* Whether all sources were read since the stage began; else requests that. */
 bool stage_is_fresh(struct job_run *run);
 struct job_verdict stage_judge(struct job_run *run, const char *conditions);

@@ -10,7 +10,6 @@
 #include <unistd.h>
 
 #include "actions/jobs/drill_record.h"
-#include "actions/jobs/idle_wait.h"
 #include "actions/jobs/state.h"
 #include "actions/request.h"
 #include "base/arena.h"
@@ -117,17 +116,37 @@ static void job_state_file_on_wait(void *user, const char *why)
 	file->options.waits(file->options.user, why);
 }
 
+static void job_state_file_on_warning(void *user, const char *text)
+{
+	const struct job_state_file *file = user;
+	file->options.warns(file->options.user, text);
+}
+
 struct job_state_file *job_state_file_new(const struct job_state_file_options *options)
 {
 	struct job_state_file *file = xcalloc(1, sizeof(*file));
 	const struct idle_wait_options wait = { .io = options->io,
 						.engine = options->engine,
+						.rule = options->rule,
 						.waits = job_state_file_on_wait,
+						.warns = job_state_file_on_warning,
 						.idle = job_state_file_send,
 						.user = file };
 	file->options = *options;
 	file->cluster = xstrdup(options->cluster);
 	file->wait = idle_wait_new(&wait);
+	return file;
+}
+
+struct job_state_file *job_state_file_new_like(const struct job_state_file *other,
+					       void (*done)(void *user, enum job_kept kept,
+							    const char *why))
+{
+	struct job_state_file_options options = other->options;
+	options.cluster = other->cluster;
+	options.done = done;
+	struct job_state_file *file = job_state_file_new(&options);
+	idle_wait_inherit(file->wait, other->wait);
 	return file;
 }
 

@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 
+#include "actions/jobs/idle_wait.h"
 #include "base/error.h"
 
 struct engine;
@@ -26,13 +27,19 @@ struct job_state_file_options {
 	struct io *io;
 	struct engine *engine; /* of the cluster */
 	const char *cluster; /* its name, which is copied */
+	enum idle_wait_rule rule;
 	void (*done)(void *user, enum job_kept kept, const char *why); /* called from the loop */
-	/* Called again and again while a write waits for a transition to end. */
+	/* Called again and again while a write waits for a transition to end. It may cancel the write. */
 	void (*waits)(void *user, const char *why);
+	void (*warns)(void *user, const char *text); /* as in struct idle_wait_options */
 	void *user;
 };
 
 struct job_state_file *job_state_file_new(const struct job_state_file_options *options);
+/* A second writer, which differs from `other` only in `done`. */
+struct job_state_file *job_state_file_new_like(const struct job_state_file *other,
+					       void (*done)(void *user, enum job_kept kept,
+							    const char *why));
 void job_state_file_free(struct job_state_file *file); /* NULL is fine */
 
 bool job_state_file_is_writing(const struct job_state_file *file);

@@ -81,14 +81,18 @@ struct stop_request *stop_request_send(const struct stop_request_options *option
 
 static void stop_request_query(void *user);
 
-/* The query fails as long as nobody has set the attribute. */
-static void stop_request_on_answer(void *user, UNUSED const struct outcome *outcome)
+/* The query fails as long as nobody has set the attribute, and while the node is down. */
+static void stop_request_on_answer(void *user, const struct outcome *outcome)
 {
 	struct stop_request *stop = user;
+	struct error err;
 	const char *wanted = arena_printf(stop->arena, " value=\"%s\"", stop->owner);
 	stop->job = NULL;
 	if (strstr(text_or(stop->answer.data, ""), wanted) != NULL)
 		stop->options.done(stop->options.user, NULL);
+	else if (!collector_outcome_check(outcome, 0, &err) &&
+		 ask_was_refused("attrd_updater", outcome))
+		stop->options.done(stop->options.user, err.text);
 	else
 		timer_start(stop->options.io, &stop->timer, POLL_MS, stop_request_query, stop);
 }
@@ -100,13 +104,18 @@ static void stop_request_query(void *user)
 					    NULL };
 	struct stop_request *stop = user;
 	const struct stop_request_options *o = &stop->options;
+	const struct source *source = engine_source(o->engine, SECTION_PACEMAKER, NULL);
 	struct error err;
 	arena_free(stop->arena);
 	stop->arena = arena_new();
 	bytes_reset(&stop->answer);
-	if (ask_daemon(engine_source(o->engine, SECTION_PACEMAKER, NULL), argv, stop->arena,
-		       &stop->answer, &stop->request))
+	if (ask_reaches_daemons(source)) {
+		if (!ask_daemon(source, argv, stop->arena, &stop->answer, &stop->request, &err)) {
+			o->done(o->user, err.text);
+			return;
+		}
 		stop->job = io_start(o->io, &stop->request, &callbacks, stop, &err);
+	}
 	if (stop->job == NULL)
 		timer_start(o->io, &stop->timer, POLL_MS, stop_request_query, stop);
 }
