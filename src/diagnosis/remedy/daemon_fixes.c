@@ -377,10 +377,12 @@ static void daemon_fixes_guard(const struct cluster *c, const struct daemon_faul
 	if (r == NULL)
 		return;
 	struct bytes script = { 0 };
-	daemon_fixes_append_script(&script, "crm_resource --wait && crm_resource --locate -r",
+	bytes_append_string(&script, "crm_resource --wait && ");
+	daemon_fixes_append_script(&script, "crm_resource --locate -r",
 				   REMEDY_WORDS(arena_strndup(arena, r->id, name_base_len(r->id))));
+	bytes_append_string(&script, " | ");
 	daemon_fixes_append_script(
-		&script, " | grep -F",
+		&script, "grep -F",
 		REMEDY_WORDS("-e", arena_printf(arena, ": %s Promoted", r->nodes[0]), "-e",
 			     arena_printf(arena, ": %s Master", r->nodes[0])));
 	daemon_fixes_append_script(&script, " || { echo not promoted; exit 1; };",
