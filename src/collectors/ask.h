@@ -15,13 +15,8 @@
 #include "collectors/source.h"
 
 struct arena;
-struct bytes;
-struct outcome;
 
 #define HAPROXY_HELPER "holter-haproxy-ask"
-
-/* How a query of attrd_updater fails until somebody sets the attribute. */
-#define ASK_NEVER_SET "attribute does not exist"
 
 /* Fills in how to run `argv` (NULL-terminated, each an argument and no word of a shell's), which reads and
  * changes nothing. False with `err` where the source has no machine and no CIB to run it on. */
@@ -41,19 +36,6 @@ const char *const *ask_with_rights(const struct source *source, const char *cons
  * run without it: that is how holter learns whether actions and printed commands need sudo. */
 void ask_read(const struct source *source, const char *const *argv, struct arena *arena,
 	      struct request *request);
-
-/* Whether sudo, if it is needed, lets this program read. A site's own rules may not have it, and sudo mails a refused command to root. */
-bool ask_may_read(const struct source *source, const char *program);
-
-/* Whether Pacemaker's daemons are behind the source (or NULL), and not just a CIB file. */
-bool ask_reaches_daemons(const struct source *source);
-
-/* Makes a whole request for a tool that queries one of those daemons. False with `err` unless ask_may_read(). */
-bool ask_daemon(const struct source *source, const char *const *argv, struct arena *arena,
-		struct bytes *answer, struct request *request, struct error *err);
-
-/* Whether such a query must not be repeated: sudo or the node package has refused its arguments, or the tool is missing. */
-bool ask_was_refused(const char *tool, const struct outcome *outcome);
 
 /* For a request that reads the cluster's files or logs on another host. It runs in the sent reader,
  * or else with sudo if that is unrestricted and the login is not in the group haclient. */

@@ -25,6 +25,7 @@
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "diagnosis/changes/events.h"
+#include "engine/ask_daemon.h"
 #include "engine/joiner.h"
 #include "model/action_note.h"
 #include "model/cluster.h"

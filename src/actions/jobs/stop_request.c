@@ -16,8 +16,8 @@
 #include "base/io/timer.h"
 #include "base/mem.h"
 #include "base/text.h"
-#include "collectors/ask.h"
 #include "collectors/collector.h"
+#include "engine/ask_daemon.h"
 #include "engine/engine.h"
 
 #define NAME_OPTION "--name=holter-job-stop"

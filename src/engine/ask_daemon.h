@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Queries of Pacemaker's daemons, as far as sudo allows them. */
+
+#pragma once
+
+#include <stdbool.h>
+
+#include "base/error.h"
+
+struct arena;
+struct bytes;
+struct outcome;
+struct request;
+struct source;
+
+/* How a query of attrd_updater fails until somebody sets the attribute. */
+#define ASK_NEVER_SET "attribute does not exist"
+
+/* Whether sudo, if it is needed, lets this program read. A site's own rules may not have it, and sudo mails a refused command to root. */
+bool ask_may_read(const struct source *source, const char *program);
+
+/* Whether Pacemaker's daemons are behind the source (or NULL), and not just a CIB file. */
+bool ask_reaches_daemons(const struct source *source);
+
+/* Makes a whole request for a tool that queries one of those daemons. False with `err` unless ask_may_read(). */
+bool ask_daemon(const struct source *source, const char *const *argv, struct arena *arena,
+		struct bytes *answer, struct request *request, struct error *err);
+
+/* Whether such a query must not be repeated: sudo or the node package has refused its arguments, or the tool is missing. */
+bool ask_was_refused(const char *tool, const struct outcome *outcome);
