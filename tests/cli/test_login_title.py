@@ -3,8 +3,10 @@
 # Copyright The holter authors
 """Logins to hosts that are named after a daemon, which a track script must not find in the process list."""
 
+import fcntl
 import os
 import pathlib
+import re
 import signal
 import subprocess
 
@@ -42,7 +44,27 @@ class LoginTitle(PasswordCase):
         self.assertEqual(self.connections(), 2)
         self.disconnect()
         self.await_logins(console, 4)
+        self.assertEqual(sorted(re.findall(r"ssh oper@(haproxy.): connection lost$", self.log("holter"), re.MULTILINE)), ["haproxy1", "haproxy2"])
         self.assert_hidden()
+        console.keys("q")
+        self.assert_masters_are_ended()
+
+    def test_a_shell_that_hangs_leaves_no_master_and_each_attempt_has_its_own_socket(self):
+        def sockets():
+            return set(re.findall(r"^ssh: (.*) \[mux\]", subprocess.getoutput("ps -eww -o args"), re.MULTILINE))
+
+        self.put("/run/home", "")
+        self.boot("oper ALL = (ALL) NOPASSWD: ALL", sshd='ForceCommand flock --shared /run/home true; eval "$SSH_ORIGINAL_COMMAND"\n')
+        self.use_ssh(LASTING_SSH)
+        with open("/run/home", encoding="utf-8") as home:
+            fcntl.flock(home, fcntl.LOCK_EX)
+            console = self.terminal(hosts="oper@haproxy1")
+            wait_until(sockets, console.written, console)
+            first = sockets()
+            wait_until(lambda: "connection timed out after 20s" in self.log("holter"), console.written, console)
+            wait_until(lambda: len(now := sockets()) == 1 and now != first, lambda: subprocess.getoutput("ps -efww"), console)
+        self.await_logins(console, 1)
+        self.assertEqual([os.path.exists(path) for path in sockets()], [True])
         console.keys("q")
         self.assert_masters_are_ended()
 

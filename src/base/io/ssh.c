@@ -81,7 +81,7 @@ struct link {
 	unsigned connection; /* its number */
 	const char *host;
 	const char *control;
-	const char *own_control; /* where our own master has it */
+	const char *own_control; /* where our own master has it; each connection has another */
 	struct ssh_auth auth;
 	const char *doing;
 	enum link_state state;
@@ -181,14 +181,11 @@ static const char *explain(const struct outcome *outcome, char *out, size_t size
 	return out;
 }
 
-/* The next master gets another socket, or a child could follow it to another host key. */
 static void ssh_end_loan(struct link *link)
 {
 	struct host_access *host = host_access_of(link->host);
-	if (!same_text(host->ssh.lent_control, link->own_control))
-		return;
-	host_access_lend_control(host, NULL);
-	link->own_control = NULL;
+	if (same_text(host->ssh.lent_control, link->own_control))
+		host_access_lend_control(host, NULL);
 }
 
 static void link_down(struct link *link, const char *reason)
@@ -233,23 +230,22 @@ static bool ssh_has_sockets(const struct link *link)
 	return lstat(link->own_control, &st) == 0;
 }
 
-static const char *ssh_name_socket(struct link *link)
+static const char *ssh_name_socket(struct io *io, struct arena *arena)
 {
-	struct io *io = link->io;
-	return arena_printf(link->arena, "%s/%zu", folder_path(io->dir), ++io->dir_files);
+	return arena_printf(arena, "%s/%zu", folder_path(io->dir), ++io->dir_files);
 }
 
-/* Gives a link that is down a place for its sockets. */
+/* Gives a link that is down a place for its sockets, without the files of its last master. */
 static bool ssh_provide_directory(struct link *link, struct error *err)
 {
-	if (ssh_has_directory(link))
+	if (ssh_has_directory(link)) {
+		unlink(link->own_control);
+		unlink(ssh_words_key_file(link->own_control, link->words));
 		return true;
-	if (!private_folder_renew(&link->io->dir, err))
-		return false;
-	link->control = link->own_control = ssh_name_socket(link);
+	}
 	for (struct forward *each = link->forwards; each != NULL; each = each->next)
 		each->local = NULL;
-	return true;
+	return private_folder_renew(&link->io->dir, err);
 }
 
 /* Whether an ssh process has failed because of this host. */
@@ -304,9 +300,6 @@ static void ssh_drop(void *user)
 	}
 	io_job_cancel(link->master);
 	link_down(link, is_own_fault ? lost_directory : "connection closed");
-	/* The old master removes its socket as it exits, when the next one may be running. */
-	if (!is_own_fault)
-		link->control = link->own_control = ssh_name_socket(link);
 }
 
 /* Connecting. */
@@ -339,6 +332,9 @@ static void ssh_open(void *user)
 	}
 	arena_free(link->words);
 	link->words = arena_new();
+	/* The last master may still be running, and removes its socket as it exits. Also, a child that
+	 * was lent that socket must not follow it to another host key. */
+	link->control = link->own_control = ssh_name_socket(link->io, link->words);
 	link->configured = (struct ssh_settings){ 0 };
 	link->connection++;
 	link->begun_ms = clock_mono_ms();
@@ -346,8 +342,6 @@ static void ssh_open(void *user)
 	if (link->io->login_wait_ms > 0)
 		timer_start(link->io, &link->watch, link->io->login_wait_ms, ssh_check_login, link);
 	ssh_auth_reset(&link->auth);
-	/* A denial at a jump host makes no attempt that would replace it. */
-	unlink(ssh_words_key_file(link->own_control, link->words));
 	const char *control = host_access_of(link->host)->ssh.control;
 	if (control != NULL)
 		ssh_share(link, control);
@@ -469,6 +463,13 @@ static void ssh_on_master_errors(void *user, const char *text)
 	host_access_of(link->host)->ssh.has_changed_key |= ssh_error_has_changed_key(text);
 }
 
+/* A mere client of the master exits silently when the connection ends. Any message is from the login. */
+static bool ssh_has_lost_master(const struct link *link, const struct outcome *outcome)
+{
+	return link->state == LINK_UP && outcome->exit_status == EXIT_SSH_FAILED &&
+	       (link->configured.detaches || link->control != link->own_control);
+}
+
 /* Where the first way does not lead there, another one may. */
 static void master_done(void *user, const struct outcome *outcome)
 {
@@ -481,6 +482,8 @@ static void master_done(void *user, const struct outcome *outcome)
 	if (ssh_is_own_fault(outcome)) {
 		ssh_fail_queue_here(link, reason);
 		link_down(link, reason);
+	} else if (ssh_has_lost_master(link, outcome)) {
+		link_down(link, "connection lost");
 	} else if (connecting && failure == SSH_AUTH_PASSWORD_FAILED) {
 		ssh_escalate(link);
 	} else if (connecting && link->control != link->own_control) {
@@ -540,8 +543,6 @@ static void link_connect(struct link *link, const char *const *argv, const char 
 	struct error err;
 	link->state = LINK_CONNECTING;
 	timer_start(link->io, &link->limit, CONNECT_LIMIT_MS, connect_limit, link);
-	/* A master that was killed has left its socket there, and the next one would hold no connection. */
-	unlink(link->own_control);
 	link->request = (struct request){
 		.kind = REQUEST_STREAM,
 		.argv = argv,
@@ -637,7 +638,7 @@ static void forward_prepare(struct forward *forward)
 		return;
 	forward->connection = link->connection;
 	if (forward->local == NULL) {
-		forward->local = ssh_name_socket(link);
+		forward->local = ssh_name_socket(link->io, link->arena);
 		forward->target = arena_printf(link->arena, "unix:%s", forward->local);
 	}
 	forward->request = (struct request){

@@ -33,29 +33,35 @@ const char *ssh_title_for_client(const char *host)
 	return ssh_title_names_daemon(host) ? "node" : host;
 }
 
-/* The subshell keeps the shell's "Terminated" out of ssh's messages. */
-#define LOG_IN "exec 3>&2 2>/dev/null; (exec \"$@\" </dev/null >/dev/null 2>&3 3>&-); s=$?; "
+/* The shell's own messages, such as "Terminated", must not pass for ssh's. */
+#define LOG_IN "exec 3>&2 2>/dev/null; exec \"$@\" </dev/null 2>&3 3>&- | "
 
-/* The guard leaves the process group, which may be killed. It opens the pipe anew, because the
- * master makes it nonblocking. Its directory is empty once the master has exited, so it never
- * signals a reused process ID. */
-#define GUARD_AND_HOLD \
-	"p=$(shift; ssh -O check \"$@\" 2>&1 </dev/null); " \
-	"case $p in *'(pid='*) p=${p##*=};; *) exit $s;; esac; p=${p%)*}; " \
+/* The guard starts as soon as the master listens: the login's remote command may hang, and a
+ * master with an open session never expires.
+ *
+ * It leaves the process group, which may be killed. It opens the pipe anew, because the master
+ * makes it nonblocking. Its directory is empty once the master has exited, so it never signals a
+ * reused process ID. */
+#define GUARD \
+	"read -r _; p=$(shift; ssh -O check \"$@\" 2>&1 </dev/null); " \
+	"case $p in *'(pid='*) p=${p##*=};; *) exit 255;; esac; p=${p%)*}; " \
 	"{ cd \"/proc/$p\" && exec setsid sh -c 'read -r _; [ -e stat ] && kill $0' \"$p\" <&4; " \
-	"} " \
-	"3>&- >/dev/null & exec \"$@\" 2>&3 3>&- 4<&-"
+	"} 3>&- & exec cat"
 
 const char *const *ssh_title_detach(const char *const *login, const char *const *client,
 				    struct arena *arena)
 {
-	struct bytes script = { 0 };
-	bytes_append_string(&script, "exec 4</proc/self/fd/0; " LOG_IN "set --");
+	struct bytes words_set = { 0 };
+	bytes_append_string(&words_set, "set --");
 	for (; *client != NULL; client++) {
-		bytes_append_string(&script, " ");
-		bytes_append_quoted(&script, *client);
+		bytes_append_string(&words_set, " ");
+		bytes_append_quoted(&words_set, *client);
 	}
-	bytes_append_string(&script, "; " GUARD_AND_HOLD);
-	const char *const words[] = { "sh", "-c", arena_take(arena, &script), "holter" };
+	const char *set = arena_take(arena, &words_set);
+	const char *script = arena_printf(arena,
+					  "exec 4</proc/self/fd/0; %s{ %s; %s; } >/dev/null || "
+					  "exit; %s; exec \"$@\" 2>&3 3>&- 4<&-",
+					  LOG_IN, set, GUARD, set);
+	const char *const words[] = { "sh", "-c", script, "holter" };
 	return program_join_arguments(words, ARRAY_SIZE(words), login, arena);
 }

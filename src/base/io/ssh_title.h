@@ -4,7 +4,8 @@
 /* Keeps a host name such as haproxy2 out of the process list (base/hidden_args.h).
  *
  * A login needs the name as an argument: Host blocks and %n see no other. But with ControlPersist,
- * the master then detaches and replaces its command line with the path of its socket. */
+ * the master then detaches and replaces its command line with the path of its socket. It does
+ * that only if the login has a remote command, so -N would keep the name. */
 
 #pragma once
 
@@ -12,8 +13,9 @@
 
 struct arena;
 
-/* How long a detached master outlives its last client if nothing ends it. */
-#define SSH_TITLE_PERSIST "-oControlPersist=10"
+/* Options for the login. The master outlives its last client by 10s if nothing ends it. The local
+ * command prints a line once the master's socket exists. */
+#define SSH_TITLE_OPTIONS "-oControlPersist=10", "-oPermitLocalCommand=yes", "-oLocalCommand=echo"
 
 /* Whether a health check is likely to search for a part of this destination. */
 bool ssh_title_names_daemon(const char *host);

@@ -143,6 +143,9 @@ const char *const *ssh_master_argv(const struct ssh_settings *settings, enum ssh
 		 * tries, a wrong password brings the same prompt again, and not the next method's. */
 		[SSH_ASKS_USER] = { "-oNumberOfPasswordPrompts=3", "-oLogLevel=INFO" },
 	};
+	static const char *const detached[] = { SSH_TITLE_OPTIONS, NULL };
+	static const char *const attached[] = { "-oControlPersist=no", "-oPermitLocalCommand=no",
+						NULL };
 	const char *const first[] = { "ssh", "-M", "-S", escape(control, "", arena), NULL };
 	const char *const last[] = {
 		"-T",
@@ -150,9 +153,7 @@ const char *const *ssh_master_argv(const struct ssh_settings *settings, enum ssh
 		"-x",
 		"-oServerAliveInterval=5",
 		"-oServerAliveCountMax=3",
-		settings->detaches ? SSH_TITLE_PERSIST : "-oControlPersist=no",
 		"-oClearAllForwardings=yes",
-		"-oPermitLocalCommand=no",
 		"-oStreamLocalBindUnlink=yes",
 		"--",
 		host,
@@ -179,6 +180,7 @@ const char *const *ssh_master_argv(const struct ssh_settings *settings, enum ssh
 		VEC_PUSH(&argv, const char *,
 			 arena_printf(arena, "-oProxyCommand=env -u SSH_AUTH_SOCK %s",
 				      settings->command));
+	ssh_words_append(&argv, settings->detaches ? detached : attached);
 	ssh_words_append(&argv, last);
 	VEC_PUSH(&argv, const char *, NULL);
 	const char *const *login = vec_give(&argv, sizeof(const char *), arena);
