@@ -46,10 +46,10 @@ bool ask_daemon(const struct source *source, const char *const *argv, struct are
 	return true;
 }
 
-bool ask_was_refused(const char *tool, const struct outcome *outcome)
+bool ask_was_refused(const char *tool, const struct request *request, const struct outcome *outcome)
 {
 	struct error err;
-	return (outcome->exit_status == EXIT_SUDO_REFUSED &&
+	return (request_calls_sudo(request) && outcome->exit_status == EXIT_SUDO_REFUSED &&
 		strstr(outcome->stderr_text, ASK_NEVER_SET) == NULL) ||
 	       collector_tool_is_missing(tool, outcome, &err);
 }

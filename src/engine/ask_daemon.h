@@ -7,6 +7,7 @@
 
 #include <stdbool.h>
 
+#include "base/clock.h"
 #include "base/error.h"
 
 struct arena;
@@ -18,6 +19,9 @@ struct source;
 /* How a query of attrd_updater fails until somebody sets the attribute. */
 #define ASK_NEVER_SET "attribute does not exist"
 
+/* The pause after ask_was_refused(). sudo mails each refusal to root, and a missing tool does not appear soon. */
+#define ASK_REFUSED_MS (10 * CLOCK_MINUTE_MS)
+
 /* Whether sudo, if it is needed, lets this program read. A site's own rules may not have it, and sudo mails a refused command to root. */
 bool ask_may_read(const struct source *source, const char *program);
 
@@ -28,5 +32,7 @@ bool ask_reaches_daemons(const struct source *source);
 bool ask_daemon(const struct source *source, const char *const *argv, struct arena *arena,
 		struct bytes *answer, struct request *request, struct error *err);
 
-/* Whether such a query must not be repeated: sudo or the node package has refused its arguments, or the tool is missing. */
-bool ask_was_refused(const char *tool, const struct outcome *outcome);
+/* Whether the tool is missing, or sudo or the node package seems to have refused such a query. The tool itself can fail with the same
+ * status, so this is never final. */
+bool ask_was_refused(const char *tool, const struct request *request,
+		     const struct outcome *outcome);

@@ -33,9 +33,6 @@
 
 #define ANSWER_MAX ((size_t)1 << 20)
 
-/* sudo logs each refusal, and a missing tool does not appear soon. */
-#define REFUSED_MS (10 * CLOCK_MINUTE_MS)
-
 /* While an action is running, or the cluster keeps changing. */
 #define BUSY_INTERVAL_MS 1000
 
@@ -141,8 +138,8 @@ static bool note_watch_check(struct note_watch *watch, const struct outcome *out
 	if (collector_outcome_check(outcome, 0, &err) ||
 	    strstr(outcome->stderr_text, ASK_NEVER_SET) != NULL)
 		return true;
-	if (ask_was_refused("attrd_updater", outcome))
-		query_hold(watch->query.scheduler, QUERY_NOTES, clock_mono_ms() + REFUSED_MS);
+	if (ask_was_refused("attrd_updater", &watch->request, outcome))
+		query_hold(watch->query.scheduler, QUERY_NOTES, clock_mono_ms() + ASK_REFUSED_MS);
 	query_end(&watch->query, err.text, outcome->transport == TRANSPORT_TIMEOUT);
 	return false;
 }

@@ -12,6 +12,7 @@ import time
 
 from cli_case import DEADLINE, holter_argv, main, wait_for_diagnosis, wait_until
 from do_case import CRM_ATTRIBUTE, Screen
+from test_clock_steps import make_clock
 from test_sudo import SUDO, allows
 
 # It takes only private attributes. Each is a file with the line that a query prints.
@@ -219,28 +220,54 @@ class Notes(Screen):
             fails = f'case $* in --status=* | --query*job-stop) echo {tool} >>"$LAB/failed"; echo "{message}" >&2; exit {status} ;; esac\n'
             self.put(f"bin/{tool}", self.get(f"bin/{tool}").replace("\n", f"\n{fails}", 1), 0o755)
 
-    def test_a_refused_query_is_reported_once_and_not_repeated(self):
+    def start_failing_job(self, sudo, status, message):
         self.define_job("false")
-        self.fail_queries(1, "sudo: a password is required")
-        self.put("conf", 'job "release" { stages = {"wait away n1", "do server-drain app/n1"} }\n')
+        self.fail_queries(status, message)
+        self.put("bin/sudo", SUDO, 0o755)
+        self.sources = []
+        self.put("conf", f'cluster "east" {{ pacemaker = "local" corosync = "off" haproxy = {{"off"}} sudo = {sudo} }}\n'
+                         'job "release" { stages = {"wait away n1"} }\n')
         job = self.start_job("release")
-        wait_until(lambda: "release" in self.get("job"), process=job)
-        # The status is polled as often as the stop request would be.
+        wait_until(lambda: "release" in self.get("job") and "attrd_updater" in self.get("failed"), process=job)
+        return job
+
+    def await_polls(self, job):
+        """The status is polled as often as the stop request would be."""
         polls = self.get("calls").count("crm_mon")
         wait_until(lambda: self.get("calls").count("crm_mon") >= polls + 4, process=job)
+
+    def check_refusals(self, job, count):
         job.send_signal(signal.SIGINT)
         shown = job.stdout.read()
         self.assertIn("holter-job-stopped", self.get("job"))
-        self.assertEqual(sorted(self.get("failed").split()), ["attrd_updater", "crmadmin"])
+        self.assertEqual(sorted(self.get("failed").split()), ["attrd_updater"] * count + ["crmadmin"] * count)
         self.assertEqual([shown.count(text) for text in ("cannot check for stop requests", "cannot ask Pacemaker")], [1, 1], shown)
 
-    def test_a_query_that_fails_otherwise_is_repeated(self):
-        self.fail_queries(102, "Transport endpoint is not connected")
-        job = self.start_waiting_job()
+    def test_a_refused_query_is_reported_once_and_not_repeated_soon(self):
+        job = self.start_failing_job("yes", 1, "sudo: a password is required")
+        self.await_polls(job)
+        self.check_refusals(job, 1)
+
+    def test_a_refused_query_is_repeated_after_ten_minutes(self):
+        self.environment |= make_clock(self.lab) | {"JUMP_FILE": f"{self.lab}/jump"}
+        job = self.start_failing_job("yes", 1, "sudo: a password is required")
+        self.await_polls(job)
+        self.put("jump", "600")
+        wait_until(lambda: self.get("failed").count("attrd_updater") == 2, process=job)
+        self.await_polls(job)
+        self.check_refusals(job, 2)
+
+    def check_repetition(self, job):
         wait_until(lambda: self.get("failed").count("attrd_updater") >= 2, process=job)
         job.send_signal(signal.SIGINT)
         self.assertNotIn("stop requests", job.stdout.read())
         self.assertGreaterEqual(self.get("failed").count("crmadmin"), 2)
+
+    def test_a_query_that_fails_otherwise_is_repeated(self):
+        self.check_repetition(self.start_failing_job("yes", 102, "Transport endpoint is not connected"))
+
+    def test_without_sudo_status_1_is_no_refusal(self):
+        self.check_repetition(self.start_failing_job("no", 1, "error: Error occurred"))
 
     def test_stop_does_not_wait_for_an_idle_cluster(self):
         job = self.start_waiting_job()

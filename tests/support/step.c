@@ -2,7 +2,8 @@
 /* Copyright The holter authors */
 
 /* Preloaded into a program, this steps its wall clock, as NTP does to a whole machine: by as many seconds as the file
- * that STEP_FILE names holds now. While the file that SLOW_FILE names exists, its monotonic clock
+ * that STEP_FILE names holds now. JUMP_FILE does the same to its monotonic clock.
+ * While the file that SLOW_FILE names exists, its monotonic clock
  * almost stands still, as if the machine were very fast. With SKIPS_SLEEP, sleep() advances all
  * clocks and returns at once. With SKIPS_IDLE, so does the main loop's wait for a timer while no
  * child is running; this suits only a program whose sources are all commands or files. */
@@ -17,10 +18,10 @@
 #include <time.h>
 #include <unistd.h>
 
-static long step(void)
+static long step(const char *variable)
 {
 	char text[32] = "";
-	const char *path = getenv("STEP_FILE");
+	const char *path = getenv(variable);
 	int fd = path == NULL ? -1 : open(path, O_RDONLY | O_CLOEXEC);
 	if (fd == -1)
 		return 0;
@@ -69,9 +70,11 @@ int clock_gettime(clockid_t id, struct timespec *out)
 {
 	int rc = (int)syscall(SYS_clock_gettime, id, out);
 	if (rc == 0 && id == CLOCK_REALTIME)
-		out->tv_sec += step();
-	if (rc == 0 && id == CLOCK_MONOTONIC)
+		out->tv_sec += step("STEP_FILE");
+	if (rc == 0 && id == CLOCK_MONOTONIC) {
 		slow_down(out);
+		out->tv_sec += step("JUMP_FILE");
+	}
 	if (rc == 0) {
 		const long long ns = out->tv_nsec + skipped_ms * 1000000;
 		out->tv_sec += ns / 1000000000;

@@ -14,6 +14,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/io/io.h"
 #include "base/io/timer.h"
 #include "base/mem.h"
@@ -30,15 +31,10 @@
 #define FIRST_PAUSE_MS ((int64_t)125)
 #define LAST_PAUSE_MS  ((int64_t)1000)
 
-enum controller {
-	CONTROLLER_ANSWERS = 0,
-	CONTROLLER_FAILS,
-	CONTROLLER_REFUSED, /* final, since sudo mails each refusal to root */
-};
-
 struct idle_wait {
 	struct idle_wait_options options;
-	enum controller controller;
+	bool has_warned; /* since the controller last answered */
+	int64_t held_until_ms; /* monotonic: the end of the pause after a refusal */
 	struct arena *arena; /* of one query */
 	struct request request;
 	struct bytes answer;
@@ -81,9 +77,9 @@ static void idle_wait_pause(struct idle_wait *wait)
 }
 
 /* The status has shown no operation, and has to do. */
-static void idle_wait_fall_back(struct idle_wait *wait, enum controller controller, const char *why)
+static void idle_wait_fall_back(struct idle_wait *wait, const char *why)
 {
-	if (wait->controller != controller)
+	if (!wait->has_warned)
 		wait->options.warns(
 			wait->options.user,
 			arena_printf(
@@ -91,7 +87,7 @@ static void idle_wait_fall_back(struct idle_wait *wait, enum controller controll
 				"cannot ask Pacemaker whether it is idle (crmadmin: %s); going by "
 				"the last status, so updating the CIB may abort a transition",
 				why));
-	wait->controller = controller;
+	wait->has_warned = true;
 	wait->options.idle(wait->options.user);
 }
 
@@ -107,13 +103,12 @@ static void idle_wait_on_state(void *user, const struct outcome *outcome)
 	for (size_t i = 0; i < ARRAY_SIZE(busy); i++)
 		is_busy = is_busy || strstr(text_or(wait->answer.data, ""), busy[i]) != NULL;
 	if (!is_busy && !collector_outcome_check(outcome, 0, &err)) {
-		idle_wait_fall_back(wait,
-				    ask_was_refused("crmadmin", outcome) ? CONTROLLER_REFUSED
-									 : CONTROLLER_FAILS,
-				    err.text);
+		if (ask_was_refused("crmadmin", &wait->request, outcome))
+			wait->held_until_ms = clock_mono_ms() + ASK_REFUSED_MS;
+		idle_wait_fall_back(wait, err.text);
 		return;
 	}
-	wait->controller = CONTROLLER_ANSWERS;
+	wait->has_warned = false;
 	if (!is_busy) {
 		wait->options.idle(wait->options.user);
 		return;
@@ -137,7 +132,7 @@ static void idle_wait_ask(struct idle_wait *wait, const struct source *source, c
 		       wait->arena, &wait->answer, &wait->request, &err))
 		wait->job = io_start(wait->options.io, &wait->request, &callbacks, wait, &err);
 	if (wait->job == NULL)
-		idle_wait_fall_back(wait, CONTROLLER_FAILS, err.text);
+		idle_wait_fall_back(wait, err.text);
 }
 
 static void idle_wait_look(void *user)
@@ -159,7 +154,7 @@ static void idle_wait_look(void *user)
 		idle_wait_pause(wait);
 		o->waits(o->user, why);
 	} else if (status == NULL || status->summary.dc == NULL || !ask_reaches_daemons(source) ||
-		   wait->controller == CONTROLLER_REFUSED ||
+		   clock_mono_ms() < wait->held_until_ms ||
 		   (o->rule == IDLE_WAIT_UNLESS_UNCLEAN && idle_wait_has_lost_node(status))) {
 		o->idle(o->user);
 	} else {
@@ -169,7 +164,8 @@ static void idle_wait_look(void *user)
 
 void idle_wait_inherit(struct idle_wait *wait, const struct idle_wait *other)
 {
-	wait->controller = other->controller;
+	wait->has_warned = other->has_warned;
+	wait->held_until_ms = other->held_until_ms;
 }
 
 void idle_wait_start(struct idle_wait *wait)

@@ -35,7 +35,7 @@ struct idle_wait_options {
 struct idle_wait *idle_wait_new(const struct idle_wait_options *options);
 void idle_wait_free(struct idle_wait *wait); /* NULL is fine */
 
-/* Takes over what `other` knows, so that neither a refused query nor its warning is repeated. */
+/* Takes over what `other` knows, so that the pause after a refusal holds, and its warning is not repeated. */
 void idle_wait_inherit(struct idle_wait *wait, const struct idle_wait *other);
 
 void idle_wait_start(struct idle_wait *wait);

@@ -26,6 +26,7 @@
 struct stop_request {
 	struct stop_request_options options;
 	char *owner;
+	bool has_warned; /* of a refusal, since a query last got through */
 	struct arena *arena; /* of one command */
 	struct request request;
 	struct bytes answer;
@@ -81,6 +82,15 @@ struct stop_request *stop_request_send(const struct stop_request_options *option
 
 static void stop_request_query(void *user);
 
+static void stop_request_hold(struct stop_request *stop, const char *why)
+{
+	const bool is_new = !stop->has_warned;
+	stop->has_warned = true;
+	timer_start(stop->options.io, &stop->timer, ASK_REFUSED_MS, stop_request_query, stop);
+	if (is_new)
+		stop->options.done(stop->options.user, why);
+}
+
 /* The query fails as long as nobody has set the attribute, and while the node is down. */
 static void stop_request_on_answer(void *user, const struct outcome *outcome)
 {
@@ -88,13 +98,15 @@ static void stop_request_on_answer(void *user, const struct outcome *outcome)
 	struct error err;
 	const char *wanted = arena_printf(stop->arena, " value=\"%s\"", stop->owner);
 	stop->job = NULL;
-	if (strstr(text_or(stop->answer.data, ""), wanted) != NULL)
+	if (strstr(text_or(stop->answer.data, ""), wanted) != NULL) {
 		stop->options.done(stop->options.user, NULL);
-	else if (!collector_outcome_check(outcome, 0, &err) &&
-		 ask_was_refused("attrd_updater", outcome))
-		stop->options.done(stop->options.user, err.text);
-	else
+	} else if (!collector_outcome_check(outcome, 0, &err) &&
+		   ask_was_refused("attrd_updater", &stop->request, outcome)) {
+		stop_request_hold(stop, err.text);
+	} else {
+		stop->has_warned = false;
 		timer_start(stop->options.io, &stop->timer, POLL_MS, stop_request_query, stop);
+	}
 }
 
 static void stop_request_query(void *user)
@@ -111,7 +123,7 @@ static void stop_request_query(void *user)
 	bytes_reset(&stop->answer);
 	if (ask_reaches_daemons(source)) {
 		if (!ask_daemon(source, argv, stop->arena, &stop->answer, &stop->request, &err)) {
-			o->done(o->user, err.text);
+			stop_request_hold(stop, err.text);
 			return;
 		}
 		stop->job = io_start(o->io, &stop->request, &callbacks, stop, &err);
