@@ -347,9 +347,9 @@ void costs_count(struct incident_update *update)
 			all->are_all_served = false;
 		costs_charge_service(update, *index, &charged);
 	}
-	struct map twins = levels_find_twins(path);
-	all->service_count -= twins.used;
-	map_done(&twins);
+	struct map aliases = levels_find_aliases(path);
+	all->service_count -= aliases.used;
+	map_done(&aliases);
 	/* After a restart, the services are unknown until an HAProxy responds. */
 	if (update->before != NULL && all->level_count > 0 &&
 	    levels_is_blind(path->cluster->snapshot, SECTION_HAPROXY))

@@ -73,10 +73,10 @@ const char *levels_name(const struct path *path, uint32_t service)
 	return path_impact_is_duplicate(path, service) ? path_impact_shared_name(path, name) : name;
 }
 
-struct map levels_find_twins(const struct path *path)
+struct map levels_find_aliases(const struct path *path)
 {
 	const struct cluster *c = path->cluster;
-	struct map twins = { 0 };
+	struct map aliases = { 0 };
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const uint32_t at = path_hop(path, *service)->at;
 		size_t top = at == PATH_NONE ? CLUSTER_NONE : c->services[at].resource;
@@ -84,11 +84,11 @@ struct map levels_find_twins(const struct path *path)
 			continue;
 		while (c->pacemaker->resources[top].parent >= 0)
 			top = (size_t)c->pacemaker->resources[top].parent;
-		const uint32_t twin = path_service(path, c->pacemaker->resources[top].id);
-		if (twin != PATH_NONE && path_hop(path, twin)->at == PATH_NONE)
-			map_add(&twins, path_hop(path, twin)->name, *service);
+		const uint32_t alias = path_service(path, c->pacemaker->resources[top].id);
+		if (alias != PATH_NONE && path_hop(path, alias)->at == PATH_NONE)
+			map_add(&aliases, path_hop(path, alias)->name, *service);
 	}
-	return twins;
+	return aliases;
 }
 
 static bool levels_is_by_pacemaker(const struct path *path, uint32_t service)

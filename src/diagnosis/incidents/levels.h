@@ -27,7 +27,7 @@ bool levels_is_served(const struct path *path, const char *name);
 
 /* Maps each group or VIP that is a service of its own to the hop of a backend that it serves. The
  * caller frees the map. */
-struct map levels_find_twins(const struct path *path);
+struct map levels_find_aliases(const struct path *path);
 
 struct incident_update;
 

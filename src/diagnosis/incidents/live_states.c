@@ -31,16 +31,16 @@ static bool live_states_is_recovering(const struct problems *problems,
 }
 
 /* The name of the backend that a group or VIP serves, if that is among `names`; else NULL. */
-static const char *live_states_find_backend(const struct path *path, const struct map *twins,
+static const char *live_states_find_backend(const struct path *path, const struct map *aliases,
 					    const struct map *names, const char *service)
 {
-	const size_t hop = map_get(twins, service);
+	const size_t hop = map_get(aliases, service);
 	const char *backend = hop == MAP_NONE ? NULL : levels_name(path, (uint32_t)hop);
 	return backend != NULL && map_get(names, backend) != MAP_NONE ? backend : NULL;
 }
 
-static void live_states_mark_twins(const struct path *path, const struct map *twins,
-				   struct live_incident *incident)
+static void live_states_mark_aliases(const struct path *path, const struct map *aliases,
+				     struct live_incident *incident)
 {
 	struct map hit = { 0 };
 	for (size_t i = 0; i < incident->cost_count; i++) {
@@ -49,14 +49,15 @@ static void live_states_mark_twins(const struct path *path, const struct map *tw
 	}
 	for (size_t i = 0; i < incident->cost_count; i++) {
 		struct service_cost *cost = &incident->costs[i];
-		cost->is_twin |= live_states_find_backend(path, twins, &hit, cost->service) != NULL;
+		cost->is_twin |=
+			live_states_find_backend(path, aliases, &hit, cost->service) != NULL;
 	}
 	map_done(&hit);
 }
 
 /* Adds the states of an incident's services, and lists each service once. */
 static void live_states_add_services(const struct live_incidents *all, const struct path *path,
-				     const struct map *twins, struct live_incident *incident,
+				     const struct map *aliases, struct live_incident *incident,
 				     struct vec *out)
 {
 	const size_t count = live_incident_count_hit(incident);
@@ -68,7 +69,7 @@ static void live_states_add_services(const struct live_incidents *all, const str
 	for (size_t i = 0; i < count; i++) {
 		struct live_state state = live_incident_hit_state(all, incident, i);
 		VEC_PUSH(out, struct live_state, state);
-		const char *backend = live_states_find_backend(path, twins, &hit, state.name);
+		const char *backend = live_states_find_backend(path, aliases, &hit, state.name);
 		if (backend == NULL) {
 			services[incident->services.count++] = state.name;
 			continue;
@@ -138,12 +139,12 @@ static void live_states_sort_services(struct live_incidents *all, struct live_in
 
 void live_states_update(struct live_incidents *all, const struct problems *problems)
 {
-	struct map twins = levels_find_twins(problems->path);
+	struct map aliases = levels_find_aliases(problems->path);
 	struct vec found = { 0 };
 	struct problems tracked = *problems;
 	tracked.incidents = all;
-	for (size_t i = 0; twins.used > 0 && i < all->count; i++)
-		live_states_mark_twins(problems->path, &twins, &all->items[i]);
+	for (size_t i = 0; aliases.used > 0 && i < all->count; i++)
+		live_states_mark_aliases(problems->path, &aliases, &all->items[i]);
 	for (size_t i = 0; i < all->open_count; i++) {
 		struct live_incident *incident = &all->items[i];
 		const struct live_floor floor = live_incident_floor(all, incident);
@@ -152,10 +153,10 @@ void live_states_update(struct live_incidents *all, const struct problems *probl
 		incident->has_inferred = floor.is_inferred;
 		incident->is_recovering = live_states_is_recovering(problems, incident);
 		incident->raised_line = rated_find_raised_line(&tracked, incident);
-		live_states_add_services(all, problems->path, &twins, incident, &found);
+		live_states_add_services(all, problems->path, &aliases, incident, &found);
 		live_states_add_cause_and_costs(incident, &found);
 	}
-	map_done(&twins);
+	map_done(&aliases);
 	if (found.count > 1)
 		qsort(found.items, found.count, sizeof(struct live_state),
 		      live_incidents_compare_states);
