@@ -270,6 +270,21 @@ static void only_a_success_leads_to_recovering(void **state)
 	}
 }
 
+static void a_hang_ends_a_recovery(void **state)
+{
+	for (int hangs = 0; hangs <= 1; hangs++) {
+		begin(2, 1);
+		assert_int_equal(PLAY(20, ALL(100)), SEVERITY_CRITICAL);
+		for (int polls = 0; !is_ever_recovering(1); polls++)
+			assert_true(polls < 20);
+		PLAY(5, .all_hang = hangs);
+		const struct live_state *api =
+			live_incidents_state(watch.built.problems, ENTITY_BACKEND, "api");
+		assert_int_equal(api->health, hangs ? HEALTH_DOWN : HEALTH_OK);
+		end();
+	}
+}
+
 static void a_periodic_check_reports_what_has_ended(void **state)
 {
 	begin(2, 1);
@@ -546,6 +561,7 @@ int main(void)
 		cmocka_unit_test(an_outage_ends_with_the_first_good_poll),
 		cmocka_unit_test(a_removed_backend_is_held_only_if_an_haproxy_may_still_have_it),
 		cmocka_unit_test(only_a_success_leads_to_recovering),
+		cmocka_unit_test(a_hang_ends_a_recovery),
 		cmocka_unit_test(a_periodic_check_reports_what_has_ended),
 		cmocka_unit_test(a_stream_that_ends_beside_a_hang_was_served),
 		cmocka_unit_test(requests_that_hang_at_a_reload_count_as_failed),

@@ -650,7 +650,10 @@ static void request_meters_end_round(struct history *history, struct request_met
 	const struct request_sum sum = { failed, MAX(round->all, failed), round->ms };
 	if (history->is_continuous && share_detector_is_hint(series->failures.verdict.usual, sum))
 		meter->signs.failed_ms = meter->seen_ms;
-	meter->signs.is_waiting = history->is_continuous && round->is_waiting;
+	/* Requests that were waiting in a lost HAProxy have not been served. */
+	meter->signs.is_waiting =
+		history->is_continuous &&
+		(round->is_waiting || (meter->signs.is_waiting && round->all == 0));
 	meter->signs.may_be_cut_off = history->is_continuous && service != NULL &&
 				      round->all == 0 && diversions_may_cut_off(history, meter);
 	meter->has_failed = failed > 0;

@@ -287,14 +287,17 @@ static enum level_sign levels_read_improvement(const struct incident_update *upd
 	const struct hop *hop = path_hop(path, service);
 	if (hop->state == HOP_DOWN || hop->losing > SEVERITY_INFO)
 		return levels_read_symptom(hop);
-	if (signs->failed_ms > MAX(signs->served_ms, level->better_ms))
+	const bool is_improving = live_incident_is_improving(level);
+	const bool is_blocked = signs->is_waiting || signs->may_be_cut_off;
+	if (signs->failed_ms > MAX(signs->served_ms, level->better_ms) ||
+	    (level->health == HEALTH_RECOVERING && is_blocked && !is_improving))
 		return level->was_down ? SIGN_OUTAGE : SIGN_FAILURES;
-	if (!live_incident_is_improving(level))
+	if (!is_improving || signs->is_waiting)
 		return SIGN_NEITHER;
-	/* After a reload, successes show at once, but requests that hang do not. */
+	/* A new process shows its successes at once, its failures a poll later, and a hang last. */
+	const int64_t doubt_ms = MAX(signs->failed_ms, signs->reloaded_ms);
 	if (level->witness == SEEN_IN_REQUESTS)
-		return signs->served_ms >
-				       MAX(signs->failed_ms, signs->reloaded_ms + update->hold_ms)
+		return signs->served_ms > MAX(doubt_ms, signs->reloaded_ms + update->hold_ms)
 			       ? SIGN_SUCCESS
 			       : SIGN_NEITHER;
 	/* Checks pass, and a VIP starts, while a rule denies every client. So they count only for a
@@ -303,8 +306,8 @@ static enum level_sign levels_read_improvement(const struct incident_update *upd
 	const bool is_idle = level->witness == SEEN_IN_CHECKS
 				     ? !incident_is_within(update, used_ms, HANG_DOUBT_MS)
 				     : !level->is_backend;
-	return is_idle || signs->served_ms > MAX(signs->failed_ms, level->better_ms) ? SIGN_SUCCESS
-										     : SIGN_NEITHER;
+	return is_idle || signs->served_ms > MAX(doubt_ms, level->better_ms) ? SIGN_SUCCESS
+									     : SIGN_NEITHER;
 }
 
 /* Advances a level as if its symptom were gone. Returns whether it still holds. */
