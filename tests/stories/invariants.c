@@ -203,6 +203,9 @@ static bool invariants_is_count_right(const struct moment *m, const char *text, 
 		return MAX(strtol(confirming + strlen("confirming that "), NULL, 10), 1) ==
 		       __builtin_popcount(listed);
 	const bool has_count = strstr(text, "services failing") != NULL ||
+			       strstr(text, "services down") != NULL ||
+			       strstr(text, "services degraded") != NULL ||
+			       strstr(text, "services recovering") != NULL ||
 			       strstr(text, "services affected") != NULL ||
 			       strstr(text, "services still ") != NULL;
 	return !has_count || strstr(text, right) != NULL;
