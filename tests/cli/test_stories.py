@@ -120,6 +120,10 @@ RARE = {
     "a reload hides one of two frozen nodes for longer": "--mixed 10400643",
     "redispatched TCP sessions follow a reload": "--variant=tcp 36",
     "HAProxy is reloaded while all TCP sessions hang": "--variant=tcp 72",
+    "a server crashes as a new HAProxy starts": "--mixed 20002748",
+    "two nodes' servers return long after their outage": "--mixed 1299",
+    "a quick move of a VIP precedes an outage": "--mixed 20002596",
+    "a server freezes twice, once out of sight": "--mixed 20002674",
 }
 
 

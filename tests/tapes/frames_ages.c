@@ -153,8 +153,8 @@ static bool frames_ages_joins_outages(struct frames_ages *ages, const struct fra
 				      int64_t now_ms, struct arena *arena)
 {
 	bool is_certain = strstr(page->text, " services degraded") != NULL ||
+			  strstr(page->text, " probably down") != NULL ||
 			  strstr(page->text, " is failing requests") != NULL;
-	bool is_possible = false;
 	bool is_too_long = false;
 	unsigned summaries = 0;
 	FRAMES_FOREACH_LINE (at, page) {
@@ -163,11 +163,14 @@ static bool frames_ages_joins_outages(struct frames_ages *ages, const struct fra
 		    !text_has_prefix(line, "Before that: ")) {
 			const bool is_down = strstr(line, "  DOWN") != NULL ||
 					     strstr(line, "  UNREACHABLE") != NULL;
-			/* A row also has these words for a lost server or source. */
+			/* A row also has these words for a lost server or source, or a quick move. The
+			 * status is RECOVERING after any fault. */
 			const bool is_vague = strstr(line, " DEGRADED") != NULL ||
-					      strstr(line, " UNKNOWN") != NULL;
-			is_possible |= is_vague;
+					      strstr(line, " UNKNOWN") != NULL ||
+					      strstr(line, " DOWN?") != NULL ||
+					      text_has_prefix(line, "▲ RECOVERING");
 			is_certain |= (frames_says_outage(at) && !is_vague) ||
+				      strstr(line, "when last seen") != NULL ||
 				      (is_down && strchr(line, '?') == NULL);
 			continue;
 		}
@@ -177,9 +180,10 @@ static bool frames_ages_joins_outages(struct frames_ages *ages, const struct fra
 			ages->longest_ms + JITTER_MS;
 	}
 	const bool is_calm = strstr(page->text, "\n● OK") != NULL;
-	const bool is_hit = is_certain || is_possible ||
-			    strstr(page->text, "\n✗ CRITICAL") != NULL ||
+	const bool is_hit = is_certain || strstr(page->text, "\n✗ CRITICAL") != NULL ||
 			    strstr(page->text, " is failing") != NULL ||
+			    strstr(page->text, " is degraded") != NULL ||
+			    strstr(page->text, " are degraded") != NULL ||
 			    strstr(page->text, " services failing") != NULL;
 	/* After a restart, holter remembers more than these frames have shown. */
 	ages->has_missed |= ages->stated_ms == 0 && (!is_calm || summaries > 0);
