@@ -277,7 +277,11 @@ static void a_hang_ends_a_recovery(void **state)
 		assert_int_equal(PLAY(20, ALL(100)), SEVERITY_CRITICAL);
 		for (int polls = 0; !is_ever_recovering(1); polls++)
 			assert_true(polls < 20);
-		PLAY(5, .all_hang = hangs);
+		/* These are too few for an alarm of their own. */
+		watch.rate = 1;
+		PLAY(2, .hangs = hangs);
+		watch.rate = 0;
+		PLAY(1, ALL(0));
 		const struct live_state *api =
 			live_incidents_state(watch.built.problems, ENTITY_BACKEND, "api");
 		assert_int_equal(api->health, hangs ? HEALTH_DOWN : HEALTH_OK);
