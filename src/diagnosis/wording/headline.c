@@ -190,11 +190,13 @@ struct statement headline_subject(const struct live_incident *incident)
 const char *headline_health(const struct live_incident *incident)
 {
 	const bool is_mixed = incident->best_health != incident->health;
-	/* A node's services fail and return one by one, and the headline must not follow each. */
-	const bool is_wide = incident->location.depth >= DEPTH_NODE;
+	/* The services behind a node, a VIP or an HAProxy fail and return one by one, and the headline
+	 * must not follow each. */
+	const bool is_wide = incident->location.depth >= DEPTH_NODE ||
+			     (incident->location.depth == DEPTH_FRONT && incident->cost_count > 1);
 	if (!is_mixed && incident->health == HEALTH_UNKNOWN)
 		return "failing when last seen";
-	if (is_wide && incident->health > HEALTH_RECOVERING)
+	if (is_wide && !incident->is_recovering)
 		return "failing";
 	/* The cause is still critical, or another service still fails. */
 	if (incident->best_health == HEALTH_RECOVERING && !incident->is_recovering)
@@ -210,7 +212,9 @@ const char *headline_impact(const struct live_incidents *all, const struct live_
 	const bool is_wide = incident->location.depth >= DEPTH_NODE;
 	if (incident->phase == LIVE_CONTAINED && is_wide && all->are_all_served)
 		return "all services are up";
-	if (count == 0)
+	/* A warning whose cause remains reads the same during its services' recovery as after it. */
+	if (count == 0 || (incident->is_recovering && incident->severity < SEVERITY_CRITICAL &&
+			   !headline_is_past(incident) && !headline_is_recovery(incident)))
 		return NULL;
 	const char *state = headline_health(incident);
 	if (all->service_count > 1)
