@@ -16,7 +16,6 @@
 #include "diagnosis/path/callers.h"
 #include "diagnosis/path/daemon_faults.h"
 #include "diagnosis/rules/hops.h"
-#include "diagnosis/rules/server_facts.h"
 #include "diagnosis/wording/unchecked.h"
 #include "model/bundle.h"
 #include "model/inventory/links.h"
@@ -317,7 +316,8 @@ const char *proxy_views_check_text(struct rule_context *ctx, const struct hap_ro
 	if (text == NULL || text[0] == '\0')
 		text = row->texts[HAP_CHECK_DESC];
 	/* The agent has taken the server down, and the check itself may succeed. */
-	if (server_facts_is_set_by_agent(row) && row->texts[HAP_LAST_AGT] != NULL) {
+	if (row->status != NULL && strstr(row->status, "(agent)") != NULL &&
+	    row->texts[HAP_LAST_AGT] != NULL) {
 		status = row->texts[HAP_AGENT_STATUS];
 		text = row->texts[HAP_LAST_AGT];
 	} else if (triage_is_rising(row)) {

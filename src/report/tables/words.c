@@ -22,7 +22,6 @@
 #include "model/world.h"
 #include "report/tables/cell.h"
 #include "report/tables/datastore_status.h"
-#include "report/tables/paths.h"
 
 struct state {
 	const char *word;
@@ -243,7 +242,8 @@ enum mark words_application_mark(const struct world_cluster *wc, const struct ap
 enum application_takeover words_application_takeover(const struct world_cluster *wc,
 						     const struct application *a)
 {
-	const enum application_takeover takeover = daemon_faults_takeover(paths_graph(wc), a);
+	const enum application_takeover takeover =
+		daemon_faults_takeover(wc->problems == NULL ? NULL : wc->problems->path, a);
 	/* That is only inferred from health checks, which can be broken themselves. */
 	if (takeover == TAKEOVER_YES && words_application_is_read_only(wc, a))
 		return TAKEOVER_UNKNOWN;
@@ -405,7 +405,7 @@ bool node_is_away(const struct cluster_node *node)
 static const struct hop *words_service_hop(const struct world_cluster *wc,
 					   const struct cluster_service *service)
 {
-	const struct path *path = paths_graph(wc);
+	const struct path *path = wc->problems == NULL ? NULL : wc->problems->path;
 	if (path == NULL)
 		return NULL;
 	uint32_t hop = path_backend(path, (size_t)(service - wc->cluster->services));

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "report/tables/paths.h"
 #include "report/tables/words.h"
 
 #include <stdio.h>
@@ -497,6 +496,6 @@ const char *resource_also(const struct cluster_resource *resource, size_t which)
 const char *words_resource_serves(const struct world_cluster *wc, size_t index, int width,
 				  char *scratch)
 {
-	const struct path *path = paths_graph(wc);
+	const struct path *path = wc->problems == NULL ? NULL : wc->problems->path;
 	return vip_uses_label(path, vip_uses_address(path, index), width, scratch, SCRATCH_SIZE);
 }
