@@ -105,7 +105,7 @@ struct service_cost {
 	bool was_down; /* else only some of its requests failed */
 	bool is_failing; /* at the last update */
 	bool was_listed; /* as down or failing, even if its level was only held; not recorded */
-	bool is_twin; /* a group or VIP whose backend has a cost too; not recorded */
+	bool is_alias; /* a group or VIP whose backend has a cost too; not recorded */
 	int64_t failing_ms;
 	int64_t failed_requests; /* 0: none were counted */
 	int64_t counted; /* the service's running total of those at the last update */

@@ -49,7 +49,7 @@ static void live_states_mark_aliases(const struct path *path, const struct map *
 	}
 	for (size_t i = 0; i < incident->cost_count; i++) {
 		struct service_cost *cost = &incident->costs[i];
-		cost->is_twin |=
+		cost->is_alias |=
 			live_states_find_backend(path, aliases, &hit, cost->service) != NULL;
 	}
 	map_done(&hit);

@@ -281,7 +281,7 @@ static struct service_cost headline_sum_costs(const struct live_incident *incide
 	for (size_t i = 0; i < incident->cost_count; i++) {
 		const struct service_cost *cost = &incident->costs[i];
 		sum.failed_requests += cost->failed_requests;
-		if (cost->is_twin || !live_incident_was_hit(cost))
+		if (cost->is_alias || !live_incident_was_hit(cost))
 			continue;
 		++*count;
 		sum.service = cost->service;
