@@ -169,7 +169,7 @@ static void a_bad_release_never_becomes_usual(void **state)
 {
 	struct backend b = begin(10, 0.005);
 	assert_int_equal(play(&b, 0.05, 86400), SEVERITY_WARNING);
-	assert_true(request_verdict_usual_share(&b.detector.verdict) < 0.006);
+	assert_true(b.detector.verdict.usual_share < 0.006);
 }
 
 static void a_burst_expires_only_without_requests(void **state)

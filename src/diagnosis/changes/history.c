@@ -710,7 +710,7 @@ struct served_proxy history_served_proxy(const struct history *history,
 		served.series = &row->meter.whole->series;
 		served.level = served.series->failures.verdict.level;
 		served.delay = served.series->delay;
-		served.usual = request_verdict_usual_share(&served.series->failures.verdict);
+		served.usual = served.series->failures.verdict.usual_share;
 	}
 	return served;
 }

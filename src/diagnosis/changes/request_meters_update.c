@@ -204,8 +204,7 @@ static void request_meters_compare_servers(struct history_row *const *rows,
 	for (size_t i = 0; i < served->servers; i++)
 		kept[i] = history_row_peer(rows[i]);
 	/* In a single run, the bad server's own errors would pass for the usual ones. */
-	const double usual =
-		pace == DETECTOR_ONCE ? 0 : request_verdict_usual_share(&series->failures.verdict);
+	const double usual = pace == DETECTOR_ONCE ? 0 : series->failures.verdict.usual_share;
 	const struct outlier_group group = { served->proxy - served->servers, kept, served->servers,
 					     MAX(usual, series->tolerated) };
 	outliers_add(&group, is_alone || r->previous.ms < 0 ? -1 : r->last.ms - r->previous.ms,
@@ -638,8 +637,7 @@ static void request_meters_end_round(struct history *history, struct request_met
 	if (!was_alarmed && request_series_is_failing(series))
 		series->alarm_ms = meter->round_ms;
 	if (!request_series_is_failing(series))
-		meter->recent -= 2 * request_verdict_usual_share(&series->failures.verdict) *
-				 (double)round->all;
+		meter->recent -= 2 * series->failures.verdict.usual_share * (double)round->all;
 	if (meter->clean_ms > TALLY_GAP_MS || meter->recent < 0)
 		meter->recent = 0;
 	meter->clean_ms += round->ms;

@@ -10,6 +10,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "diagnosis/requests/recent_requests.h"
 #include "diagnosis/requests/request_sum.h"
 #include "model/severity.h"
 
@@ -17,7 +18,7 @@
 #ifdef DETECTOR_SOURCE
 #define DETECTOR_PRIVATE
 #else
-#define DETECTOR_PRIVATE __attribute__((deprecated("read the verdict instead")))
+#define DETECTOR_PRIVATE __attribute__((deprecated("private to the detector")))
 #endif
 
 /* The points at which a share may have changed. */
@@ -42,6 +43,7 @@ struct request_verdict {
 	bool is_undecided; /* the next seconds may change the level, so a check polls again */
 	struct request_sum current; /* the requests that have this level */
 	struct request_sum usual; /* about a day before those, without alarms */
+	double usual_share; /* to show; it includes `current` if that is steady and no alarm */
 	struct request_sum past; /* those of the last alarm that has ended */
 	int64_t past_age_ms;
 	int64_t idle_ms; /* since the last request, other than the usual port checks */
@@ -57,21 +59,6 @@ static inline bool request_verdict_is_blank(const struct request_verdict *verdic
 {
 	return verdict->current.all + verdict->usual.all + verdict->past.all == 0;
 }
-
-/* The share of failures to show as the usual one. */
-double request_verdict_usual_share(const struct request_verdict *verdict);
-
-/* The requests of the last minutes. Older ones weigh less. */
-struct recent_requests {
-	double good;
-	double failed;
-	double ms;
-};
-
-void recent_requests_add(struct recent_requests *recent, double good, double failed, int64_t ms);
-
-/* The successes that this rate gives in so much time. */
-double recent_requests_expect(const struct recent_requests *recent, int64_t ms);
 
 /* A detector as a state file has it. */
 struct detector_record {

@@ -424,8 +424,7 @@ void request_series_add(struct request_series *s, const struct request_increase 
 	if (was_alarmed && !request_series_is_failing(s))
 		request_series_retire_name(s);
 	series_push(&s->shares, round->all == 0 ? -1 : failed * 1000 / MAX(round->all, failed));
-	series_push(&s->usual_shares,
-		    (int64_t)(request_verdict_usual_share(&s->failures.verdict) * 1000));
+	series_push(&s->usual_shares, (int64_t)(s->failures.verdict.usual_share * 1000));
 }
 
 struct served_loss request_series_loss(const struct request_series *s,
@@ -439,7 +438,7 @@ struct served_loss request_series_loss(const struct request_series *s,
 	if (verdict->level == SEVERITY_OK || is_part ||
 	    (track == 0 && mode != requests_mode_at(s->dominant)))
 		return (struct served_loss){ 0 };
-	const double usual = request_verdict_usual_share(verdict);
+	const double usual = verdict->usual_share;
 	return (struct served_loss){ .lost = verdict->current.failed,
 				     .all = verdict->current.all,
 				     .span_ms = verdict->current.ms,

@@ -3,7 +3,7 @@
 
 /* Finds the last change in the share of failed requests, and sets the level by the share since. */
 
-#include "diagnosis/requests/detector_private.h"
+#include "diagnosis/requests/detector_alarm.h"
 
 #include <math.h>
 #include <string.h>
@@ -333,7 +333,7 @@ void share_detector_seed(struct share_detector *d, struct request_sum before)
 {
 	if (request_sum_share(before) < (before.all >= KNOWN_LEAST ? HALF : HIGH_SHARE))
 		detector_learn(&d->state.alarm, before);
-	d->verdict.usual = d->state.alarm.usual;
+	share_conclude(d, DETECTOR_CONTINUOUS);
 }
 
 void share_detector_add(struct share_detector *d, struct request_sum increase,

@@ -3,7 +3,7 @@
 
 /* Sets a level by the successes that are missing while unusual refusals arrive. */
 
-#include "diagnosis/requests/detector_private.h"
+#include "diagnosis/requests/detector_alarm.h"
 
 #include <math.h>
 #include <string.h>

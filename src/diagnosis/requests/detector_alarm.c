@@ -3,31 +3,10 @@
 
 /* The life of an alarm apart from its detection: what is usual, its end, and its verdict. */
 
-#include "diagnosis/requests/detector_private.h"
+#include "diagnosis/requests/detector_alarm.h"
 
 #include <math.h>
 #include <sys/param.h>
-
-#define RECENT_MS (10.0 * CLOCK_MINUTE_MS)
-
-void recent_requests_add(struct recent_requests *recent, double good, double failed, int64_t ms)
-{
-	const double kept = RECENT_MS / (RECENT_MS + (double)ms);
-	*recent = (struct recent_requests){ recent->good * kept + good,
-					    recent->failed * kept + failed,
-					    recent->ms * kept + (double)ms };
-}
-
-double recent_requests_expect(const struct recent_requests *recent, int64_t ms)
-{
-	return recent->good * (double)ms / fmax(recent->ms, 1);
-}
-
-double request_verdict_usual_share(const struct request_verdict *v)
-{
-	const bool is_steady = !request_verdict_is_alarm(v) && v->current.ms >= LASTING_MS;
-	return request_sum_share(is_steady ? request_sum_plus(v->usual, v->current) : v->usual);
-}
 
 void detector_age(struct detector_alarm *alarm, struct request_sum increase, double port_checks)
 {
@@ -86,6 +65,8 @@ struct request_verdict detector_conclude(const struct detector_alarm *alarm,
 				     .past = alarm->past,
 				     .past_age_ms = alarm->past_age_ms,
 				     .idle_ms = alarm->idle.ms };
+	const bool is_steady = !detector_is_alarmed(alarm) && current.ms >= LASTING_MS;
+	v.usual_share = request_sum_share(is_steady ? request_sum_plus(v.usual, current) : v.usual);
 	const struct request_sum fresh = alarm->fresh;
 	/* A fault that began and ended between two checks fills the counters like one that goes on.
 	 * It is past if a fresh request should have failed, and none has. The level itself stays,
