@@ -37,6 +37,7 @@ struct seen_instance {
 	bool is_same_moment; /* this saved answer has the uptime of the last one */
 	bool is_file;
 	int64_t accepted; /* see requests_are_own() */
+	int64_t begun; /* the sessions of its frontends, less a second's worth */
 	/* The errors of its frontends less those of its backends: in this poll, and recently. */
 	int64_t astray;
 	int64_t recent_astray;
@@ -572,6 +573,9 @@ static void history_read_served(struct history_row *const *rows, const struct cl
 	const int sign = proxy->row->type == HAP_FRONTEND ? 1 : -1;
 	const struct served_counts *first =
 		requests_span_ms(served) < 0 ? &served->previous : &served->first;
+	if (sign > 0)
+		seen->begun = requests_clamp(seen->begun + counts.of[SERVED_BEGUN] -
+					     MAX(counts.of[SERVED_RATE_PEAK], 0));
 	seen->astray += sign * requests_count_errors(&served->previous, &served->last);
 	seen->unrelayed +=
 		sign * requests_increase(&served->previous, &served->last, SERVED_ERRORS);
@@ -616,6 +620,7 @@ static void history_add_meters(struct observation *o)
 			.interval_ms = seen->interval_ms,
 			.uptime_ms = clock_span_ms(seen->signs.is.uptime_s),
 			.accepted = seen->accepted,
+			.has_loaded = seen->accepted > 0 && seen->begun > seen->accepted,
 			.astray = MAX(MIN(seen->astray, seen->recent_astray), 0),
 			.unrelayed = MAX(seen->unrelayed, 0),
 			.paged = seen->paged,

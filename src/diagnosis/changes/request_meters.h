@@ -105,6 +105,7 @@ struct request_meter_reading {
 	bool is_comparable; /* its counters continue the last ones */
 	bool is_reloaded;
 	bool is_file;
+	bool has_loaded; /* its frontends have more sessions than its process has accepted */
 	int64_t interval_ms; /* of its polls; 0: unknown */
 	int64_t uptime_ms; /* negative: unknown */
 	int64_t accepted; /* see requests_are_own() */

@@ -552,7 +552,7 @@ void request_meters_add(struct history *history, const struct cluster *cluster, 
 	const struct request_verdict *failures = &meter->series.failures.verdict;
 	/* A process that began after the last round, as after a failover, has only new requests. */
 	const int64_t gap_ms = r->last.ms - meter->seen_ms;
-	const bool is_new = !reading->is_file && reading->uptime_ms > 0 &&
+	const bool is_new = !reading->is_file && !reading->has_loaded && reading->uptime_ms > 0 &&
 			    reading->uptime_ms < gap_ms && gap_ms <= SERVED_OLD_MS &&
 			    requests_are_own(&r->last, reading->accepted, reading->uptime_ms);
 	const bool has_refused =
