@@ -220,7 +220,7 @@ static void very_many_problems_are_all_listed(void **state)
 	for (size_t i = 0; i < MANY; i++) {
 		snprintf(subjects[i], sizeof(subjects[i]), "r%zu", i);
 		static char constraint_ids[MANY][24];
-		snprintf(constraint_ids[i], sizeof(constraint_ids[i]), "cli-ban-%s", subjects[i]);
+		snprintf(constraint_ids[i], sizeof(constraint_ids[i]), "cli-ban-r%zu", i);
 		bans[i] = (struct pcmk_ban){ .id = constraint_ids[i],
 					     .resource = subjects[i],
 					     .node = "node1",
