@@ -372,7 +372,7 @@ static void request_meters_add_increase(struct history_row *const *rows,
 	if (is_alarmed && (of == SERVED_HANGING || of == SERVED_MUTE))
 		more->is_hanging |= reading->is_reloaded || r->is_waiting || is_mute;
 	more->has_bad_server = failed > 0 && request_meters_has_bad_server(rows, served);
-	if (more->all > failed && !(is_mute && more->is_hanging))
+	if (more->all > failed && !is_mute)
 		meter->signs.served_ms = MAX(meter->signs.served_ms, own->read_ms);
 	if (failed > 0 || (!is_alarmed && own->served->quiet_ms[SERVED_RETRIED] == 0))
 		meter->witness = hash_text(1, own->instance);
