@@ -275,7 +275,8 @@ static enum severity share_prove(const struct share_state *s, const struct share
 
 	/* A scan can outlast a burst, but is rarely most of the traffic. */
 	const bool may_be_scan = rules->suspect == SHARE_SCAN && share < HALF;
-	const bool goes_on = s->high_ms >= BURST_MS && s->slices[s->count - 1].failed > 0;
+	const bool goes_on = s->high_ms >= (share >= NEARLY_ALL ? TOTAL_MS : BURST_MS) &&
+			     s->slices[s->count - 1].failed > 0;
 	const bool is_critical =
 		share >= l->critical && sum.failed >= ALARM_LEAST &&
 		request_sum_excess(sum, fmax(HALF * (l->base + l->critical), HIGH_SHARE)) >= needed;

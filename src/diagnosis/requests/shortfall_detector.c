@@ -230,6 +230,7 @@ static void shortfall_follow_back(struct shortfall_state *s, struct request_sum 
 		return;
 	s->alarm.level = calm > 0 ? SEVERITY_OK : SEVERITY_WARNING;
 	s->alarm.past = before;
+	s->alarm.past.all = dip.all;
 	s->alarm.past_age_ms = back.ms;
 	memset(s->runs, 0, sizeof(s->runs));
 	shortfall_extend(&s->runs[RUN_DIP], back, calm <= 0);
@@ -352,6 +353,11 @@ void shortfall_detector_add(struct shortfall_detector *d, struct request_sum inc
 	const struct refusal *refusal = &rules->refusal;
 	const enum severity shown = d->verdict.level;
 	detector_age(&s->alarm, increase, shortfall_port_checks(s));
+	/* A check words a recent alarm as a share of all requests since it began. */
+	if (!detector_is_alarmed(&s->alarm) && s->alarm.past.failed > 0 &&
+	    s->alarm.past_age_ms < CLOCK_MINUTE_MS)
+		s->alarm.past =
+			request_sum_plus(s->alarm.past, (struct request_sum){ 0, increase.all, 0 });
 	/* The poll in which an outage ends still has some of its refusals. */
 	const bool may_be_mixed = s->runs[RUN_DRY].all > 0 && s->runs[RUN_BACK].all == 0 &&
 				  increase.failed > 0 && increase.ms <= BURST_MS;
