@@ -118,6 +118,7 @@ RARE = {
     "HAProxy is reloaded while all TCP sessions hang": "--variant=tcp 72",
     "a new process counts TCP sessions to frozen servers": "--mixed 40000580",
     "kept counters of a quiet backend are fewer than a busy process accepts": "--mixed 30000251",
+    "TCP servers pass their checks again, and hang": "--mixed 30000413",
     "port checks come at about two a second": "--mixed 20002525",
     "a server crashes as a new HAProxy starts": "--mixed 20002748",
     "two nodes' servers return long after their outage": "--mixed 1299",

@@ -372,7 +372,13 @@ static void request_meters_add_increase(struct history_row *const *rows,
 	if (is_alarmed && (of == SERVED_HANGING || of == SERVED_MUTE))
 		more->is_hanging |= reading->is_reloaded || r->is_waiting || is_mute;
 	more->has_bad_server = failed > 0 && request_meters_has_bad_server(rows, served);
-	if (more->all > failed && !is_mute)
+	/* Right after an outage, servers may pass their checks and still hang. */
+	const struct request_verdict *verdict = &meter->series.failures.verdict;
+	const bool was_failing =
+		is_alarmed || (verdict->past.failed > 0 && verdict->past_age_ms < CLOCK_MINUTE_MS);
+	const bool has_responded = r->last.of[SERVED_ERRORS] >= 0 ||
+				   requests_increase(&r->previous, &r->last, SERVED_BYTES_OUT) > 0;
+	if (more->all > failed && (has_responded || !was_failing))
 		meter->signs.served_ms = MAX(meter->signs.served_ms, own->read_ms);
 	if (failed > 0 || (!is_alarmed && own->served->quiet_ms[SERVED_RETRIED] == 0))
 		meter->witness = hash_text(1, own->instance);
