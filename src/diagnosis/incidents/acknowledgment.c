@@ -51,12 +51,14 @@ static bool acknowledgment_is_ahead(const struct incident_update *update,
 				    const struct incident_root *root)
 {
 	const struct live_incidents *before = update->before;
-	for (size_t i = 0; before != NULL && i < before->open_count; i++) {
+	if (before == NULL || it->is_from_start)
+		return false;
+	for (size_t i = 0; i < before->open_count; i++) {
 		const struct names *members = &before->items[i].members;
 		if (text_is_among(members->items, members->count, root->key))
 			return false;
 	}
-	return before != NULL && !it->is_from_start;
+	return true;
 }
 
 static void acknowledgment_clear(struct problem *p)
