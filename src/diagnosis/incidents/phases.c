@@ -98,21 +98,29 @@ static enum severity phases_worst(const struct incident_draft *draft)
 static bool phases_is_fault(const struct problems *problems, const struct incident_root *root)
 {
 	const struct running_transition *transition = running_transition_of(problems, root->index);
-	if (root->location.is_primary)
+	const struct fault_location *location = &root->location;
+	if (location->is_primary)
 		return true;
-	return transition != NULL ? transition->awaited.is_overdue
-				  : phases_is_given_up(problems, root);
+	if (transition != NULL)
+		return transition->awaited.is_overdue;
+	return phases_is_given_up(problems, root) ||
+	       (root->problem->severity == SEVERITY_CRITICAL && location->depth == DEPTH_DAEMON &&
+		location->is_explained && !location->is_passing);
 }
 
 /* Whether the cause was seen to end, and all that is left should end by itself. A cause that gives
- * way to an outage or a critical problem has not ended: all hosts may have followed the first. */
+ * way to an outage or a critical problem has not ended: all hosts may have followed the first. Only
+ * a node's return is read from the membership, and its daemons need time to start. */
 static bool phases_is_aftermath(const struct incident_update *update,
 				const struct incident_draft *draft,
 				const struct incident_root *lead)
 {
 	const struct live_incident *it = &draft->it;
-	if (draft->does_harm || phases_worst(draft) == SEVERITY_CRITICAL ||
-	    !phases_can_see_cause(update, it))
+	const bool is_bad = draft->does_harm || phases_worst(draft) == SEVERITY_CRITICAL;
+	const bool may_boot = it->location.depth >= DEPTH_NODE && lead != NULL &&
+			      (it->cause_gone_ms < 0 ||
+			       incident_is_within(update, it->cause_gone_ms, INCIDENT_BOOT_MS));
+	if ((is_bad && !may_boot) || !phases_can_see_cause(update, it))
 		return false;
 	if (lead == NULL)
 		return true;
