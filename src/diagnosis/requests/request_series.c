@@ -337,7 +337,8 @@ static void request_series_name(struct request_series *s, const struct request_i
 
 /* Refusals are named after the failure mode whose rate has risen most, until another's has twice as
  * much. */
-static void request_series_name_refusals(struct request_series *s)
+static void request_series_name_refusals(struct request_series *s,
+					 const struct request_increase *round)
 {
 	if (!request_verdict_is_alarm(&request_series_all_refusals(s)->verdict)) {
 		s->refusal = 0;
@@ -350,7 +351,8 @@ static void request_series_name_refusals(struct request_series *s)
 			continue;
 		const struct shortfall_detector *d =
 			&s->refusals[request_series_track(requests_mode_at(i)) - 1];
-		const double rate = request_sum_rate(d->verdict.current);
+		const double rate = request_sum_rate(
+			request_sum_plus(d->verdict.current, request_series_sum_mode(round, i)));
 		const double rise = MAX(d->unusual_rate, rate / 10) * (i == named ? 2 : 1);
 		if (rise > most) {
 			most = rise;
@@ -417,7 +419,7 @@ void request_series_add(struct request_series *s, const struct request_increase 
 	if (!request_series_is_failing(s) && request_sum_share(sum) < 0.9)
 		recent_requests_add(&s->successes, (double)request_sum_good(sum), 0, sum.ms);
 	request_series_feed_refusals(s, round, pace, shortfall_detector_add);
-	request_series_name_refusals(s);
+	request_series_name_refusals(s, round);
 	/* Sessions that hang or fail say nothing about their usual length. */
 	if (request_series_is_failing(s))
 		s->sessions = (struct session_length){ 0 };
