@@ -65,7 +65,7 @@ SSH = f"""#!/bin/bash
 export REMOTE=${{@: -1}}
 REMOTE=${{REMOTE//"/usr/local/libexec/holter"/{os.path.dirname(HELPER)}}}
 [[ $REMOTE = *holter-loader* ]] && exit 80
-echo "$REMOTE" >>$LAB/commands
+printf '%s\\n' "$REMOTE" | tr -d '\\042\\047\\134' >>$LAB/commands
 exec {SOURCE}/tests/support/bin/ssh "${{@:1:$#-1}}" 'read -r p <$LAB/$STAND_IN_HOST; exec nsenter -n -m -u -p -t $p sh -c "$REMOTE"'
 """
 

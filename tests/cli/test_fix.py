@@ -85,7 +85,7 @@ class Fix(Do):
         self.assertRegex(said, "(?s)wait to see whether it continues.*Not fixed: app: .* requests failed")
         traffic.more = 20, 0
         self.environment.update(make_clock(self.lab), SKIPS_SLEEP="yes")  # the warning stays for a minute
-        self.assertRegex(self.fix(0, "--yes"), "(?s)wait to see whether it (continues|recurs).*Waiting: this has stopped.*Fixed")
+        self.assertRegex(self.fix(0, "--yes"), "(?s)requests are succeeding again.*Waiting: this has stopped.*Fixed")
 
     def test_a_healthy_cluster_needs_nothing(self):
         self.assertIn("Nothing to fix", self.fix(0, "--yes"))

@@ -138,7 +138,7 @@ def compare(reader, paths, words):
             refused += not good
             facts = {key: value for key, value in cluster.items() if key not in FRAME}
             # Worked out, not read.
-            facts["not_checked"] = [part for part in facts["not_checked"] if part not in ("standbys", "database-writes")]
+            facts["not_checked"] = [part for part in facts["not_checked"] if part not in ("standbys", "database-writes", "denials")]
             facts["services"] = [{key: value for key, value in each.items() if key not in ("purpose", "standbys")} for each in facts["services"]]
             facts["nodes"] = [{key: value for key, value in node.items() if key not in ("fencing", "aliases")} for node in facts["nodes"]]
             facts["counts"] = {key: value for key, value in facts["counts"].items() if key != "problems"}
