@@ -827,11 +827,14 @@ static void nothing_is_recovering_while_its_clients_fail(void **state)
 	SEE(30, on_node(PROBLEM_NODE_UNCLEAN, "ctl2"));
 	for (int second = 0; second < 10; second++) {
 		SEE(1, server_down("neutron", "ctl2"));
-		assert_false(only()->is_waiting);
+		assert_true(only()->is_waiting);
 		assert_false(only()->is_recovering);
 		assert_int_equal(only()->health, HEALTH_DOWN);
 		assert_null(strstr(headline(), "back"));
 	}
+	/* The node's daemons have had their minute to start. */
+	SEE(55, server_down("neutron", "ctl2"));
+	assert_false(only()->is_waiting);
 	assert_non_null(strstr(headline(), " services down"));
 	assert_int_equal(only()->cause.id, PROBLEM_SERVER_DOWN);
 }

@@ -117,7 +117,7 @@ static bool phases_is_aftermath(const struct incident_update *update,
 {
 	const struct live_incident *it = &draft->it;
 	const bool is_bad = draft->does_harm || phases_worst(draft) == SEVERITY_CRITICAL;
-	const bool may_boot = it->location.depth >= DEPTH_NODE && lead != NULL &&
+	const bool may_boot = it->location.depth == DEPTH_NODE && lead != NULL &&
 			      (it->cause_gone_ms < 0 ||
 			       incident_is_within(update, it->cause_gone_ms, INCIDENT_BOOT_MS));
 	if ((is_bad && !may_boot) || !phases_can_see_cause(update, it))
