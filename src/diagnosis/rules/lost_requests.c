@@ -718,8 +718,11 @@ static void lost_requests_add_length(struct rule_context *ctx, const struct fail
 /* One sample does not show when the errors came, so their share is only a notice. */
 static void lost_requests_add_totals(struct rule_context *ctx, const struct failure_mode *mode)
 {
+	/* A followed holter watches these counters itself. */
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	if (mode->code != PROBLEM_APPLICATION_ERRORS ||
-	    (ctx->acks != NULL && ctx->acks->is_continuous))
+	    (ctx->acks != NULL && ctx->acks->is_continuous) ||
+	    FIND_BY(snapshot->sources, snapshot->source_count, kind, "follow") != NULL)
 		return;
 	for (size_t i = 0; i < ctx->haproxy.proxy_count; i++) {
 		const struct served_proxy *served = &ctx->haproxy.proxies[i];
