@@ -353,8 +353,8 @@ static void add_variable(struct bytes *line, const char *variable)
 	}
 }
 
-/* ssh and the login shell show a stream's line while it lasts. Its script names no daemon. */
-static void ssh_words_add_stream(struct bytes *line, const char *const *argv)
+/* ssh shows the line of a stream or a helper's query while that lasts. Its script names no daemon. */
+static void ssh_words_add_split(struct bytes *line, const char *const *argv)
 {
 	const size_t plain_count = hidden_args_is_script(argv) ? 4 : 0;
 	for (size_t i = 0; argv[i] != NULL; i++) {
@@ -390,9 +390,10 @@ const char *ssh_command_line(const struct request *request, struct arena *arena)
 			     (long long)(request->timeout_ms + 999) / 1000);
 	if (request->nice > 0)
 		bytes_printf(&line, " nice -n %d", request->nice);
-	if (is_stream)
-		ssh_words_add_stream(&line, argv);
-	for (size_t i = 0; !is_stream && argv[i] != NULL; i++)
+	const bool is_split = is_stream || (request->reader != NULL && hidden_args_is_script(argv));
+	if (is_split)
+		ssh_words_add_split(&line, argv);
+	for (size_t i = 0; !is_split && argv[i] != NULL; i++)
 		add_word(&line, argv[i]);
 	return arena_take(arena, &line);
 }
