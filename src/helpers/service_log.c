@@ -60,7 +60,7 @@ static struct owner service_log_find_in_journal(struct owner owner, struct arena
 					    "--field=CONTAINER_NAME", NULL };
 	char *rest = owner.container == NULL ? NULL : output_run_text(arena, argv);
 	for (const char *name; (name = output_next_line(&rest)) != NULL;) {
-		if (strcmp(name, owner.container) == 0)
+		if (same_text(name, owner.container))
 			return owner;
 	}
 	owner.container = NULL;

@@ -141,8 +141,8 @@ static void services_read_galera(struct services_build *b, struct galera_state *
 	state->is_safe = strcmp(value, "1") == 0;
 }
 
-/* The member that a key with the value "yes" or "no" sets; NULL for any other key. */
-static bool *services_find_flag(struct node_service *item, const char *key)
+/* Returns false unless the key is one whose value is "yes" or "no". */
+static bool services_read_flag(struct node_service *item, const char *key, const char *value)
 {
 	const struct {
 		const char *key;
@@ -154,10 +154,12 @@ static bool *services_find_flag(struct node_service *item, const char *key)
 		{ "searched", &item->is_searched },  { "masked", &item->is_masked },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(flags); i++) {
-		if (strcmp(key, flags[i].key) == 0)
-			return flags[i].flag;
+		if (strcmp(key, flags[i].key) == 0) {
+			*flags[i].flag = strcmp(value, "yes") == 0;
+			return true;
+		}
 	}
-	return NULL;
+	return false;
 }
 
 static void services_read_line(struct services_build *b, const char *key, char *value)
@@ -176,10 +178,9 @@ static void services_read_line(struct services_build *b, const char *key, char *
 	if (b->items.count == 0)
 		return;
 	struct node_service *item = vec_last(&b->items, sizeof(*item));
-	bool *const flag = services_find_flag(item, key);
-	if (flag != NULL)
-		*flag = strcmp(value, "yes") == 0;
-	else if (strcmp(key, "found") == 0)
+	if (services_read_flag(item, key, value))
+		return;
+	if (strcmp(key, "found") == 0)
 		item->found = strcmp(value, "listens") == 0 ? SERVICE_LISTENS
 			      : strcmp(value, "noted") == 0 ? SERVICE_NOTED
 							    : SERVICE_GUESSED;
