@@ -232,20 +232,18 @@ static void ask_helper_or(const char *helper, bool by_sudo, const char *otherwis
 		return;
 	}
 	struct bytes search = { 0 };
-	bytes_append_string(&search, "a=$1; b=$2; c=$3; d=$4; ");
+	bytes_append_string(&search, "n=$1; a=$2; b=$3; c=$4; d=$5; shift 5; ");
 	/* Only sudo needs the call as shell code. The wrapper hides a script's own arguments. */
 	if (by_sudo)
 		ask_append_call(&search, call, arena);
-	else
-		bytes_append_string(&search, "n=$5; shift 5; ");
 	bytes_printf(&search,
 		     "for f in \"$a\" \"$b\" \"$c\" \"$d\"; do if [ -x \"$f/$n\" ]; then %s; fi; "
 		     "done; %s",
 		     by_sudo ? ask_run_by_sudo(request) : "exec " RUN_HELPER, otherwise);
-	const char *const start[] = { "sh", "-c", arena_take(arena, &search), "holter",
-				      ASK_HELPER_DIRECTORIES };
+	const char *const start[] = { "sh",     "-c",   arena_take(arena, &search),
+				      "holter", helper, ASK_HELPER_DIRECTORIES };
 	request->argv = program_join_arguments(start, ARRAY_SIZE(start),
-					       by_sudo ? call + count + 1 : call, arena);
+					       call + 1 + (by_sudo ? count : 0), arena);
 	request->reader = call;
 }
 
