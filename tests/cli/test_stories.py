@@ -228,6 +228,15 @@ class Stories(SeedRanges):
         self.assertNotIn("NOTIFY", play("--event=20-120:dead:1/1", *words))
         self.assertRegex(play("--event=20-160:dead:1/1", *words), r"14\ds NOTIFY +begin warning backend-degraded")
 
+    def test_the_known_limits_only_hold_a_level_too_long(self):
+        """tests/stories/README.md lists these seeds. Every other invariant must hold."""
+        for words, known in (("700864", {"ceiling"}), ("--mixed 8100806", {"ceiling"}), ("--mixed 8200888", {"ceiling"}),
+                             ("--mixed 8005215", {"ceiling", "quiet"})):
+            with self.subTest(words):
+                said = play(*words.split())
+                self.assertRegex(said, "[01] of 1 stories failed\n$")
+                self.assertLessEqual(set(re.findall(r"(?m)^(\w+): ", said)), known)
+
     def test_a_streak_by_chance_does_not_make_a_warning_critical(self):
         timeline = play("--show", "--services=1", "--rate=3", "--usual=0.001", "--interval=1", "--seconds=500", "--event=80-480:errors:1/123:0.08", "6")
         self.assertIn("begin warning application-errors", timeline)
