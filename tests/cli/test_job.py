@@ -163,14 +163,13 @@ class OfTheConfiguration(Do):
 
     def test_who_has_taken_a_job_is_named(self):
         self.put("conf", 'job "release" { stages = {"wait away n1"} }\n')
-        self.put("bin/crm_mon", self.get("bin/crm_mon").replace("$epoch", "$$"), 0o755)
         other = '<cluster_property_set id="holter-job"><nvpair id="a" name="holter-job-owner" value="1.2.3"/>'
         other += '<nvpair id="b" name="holter-job-by" value="ann on n2 (process 7)"/></cluster_property_set>'
         for kept, said in (("", "it was stopped from elsewhere"), (other, "ann on n2 (process 7) has taken over the job")):
             self.put("kept", kept)
             self.put("written")
             written = '$(cat "$LAB/written")'
-            # The other takes the job at once. Each poll has the CIB read again, also once every node has had the time to get the state.
+            # The other takes the job at once. Nothing changes afterward, so holter has to read the CIB again by itself.
             create = '--create) cp "$LAB/kept" "$LAB/written" ;;'
             script = CIBADMIN.replace("case $1 in\n", f"case $1 in\n{create}\n")
             self.put("bin/cibadmin", script.replace("<crm_config/>", f"<crm_config>{written}</crm_config>"), 0o755)

@@ -264,13 +264,12 @@ static void runner_enter_stage(struct job_run *run)
 		stage_write(run, AT_WRITING);
 }
 
-/* Why the job is no longer this run's, according to a CIB that was read after the last writing; NULL: it is. */
+/* Why the job is no longer this run's, according to the last reading of the CIB; NULL: it is. */
 static const char *runner_taken(const struct job_run *run)
 {
 	const struct cluster *cluster = engine_cluster(run->options.engine);
-	const struct section *cib = cluster->snapshot->cib;
-	if (!run->kept || cluster->cib == NULL || cib == NULL || run->keep_since_ms != 0 ||
-	    cib->begun_mono_ms <= run->kept_mono_ms + SPREAD_MS)
+	if (!run->kept || cluster == NULL || cluster->cib == NULL ||
+	    cluster->snapshot->cib == NULL || run->keep_since_ms != 0)
 		return NULL;
 	const struct cib_pairs *job = &cluster->cib->job;
 	const char *owner = cib_value(job, "holter-job-owner");
@@ -281,6 +280,12 @@ static const char *runner_taken(const struct job_run *run)
 		       ? NULL
 		       : arena_printf(run->arena, "%s has taken over the job",
 				      text_or(by, "another operator"));
+}
+
+/* A CIB that was read earlier may come from a node that lacks the last write. */
+static bool runner_write_has_spread(const struct job_run *run, int64_t mono_ms)
+{
+	return mono_ms > run->kept_mono_ms + SPREAD_MS;
 }
 
 static void runner_free_task(struct job_run *run)
@@ -302,6 +307,9 @@ static void runner_tick(void *data)
 	run->arena = arena_new();
 	if (run->task_over)
 		runner_free_task(run);
+	/* The CIB is read when it changes. If a job is removed right after its write, that reading is too early to count. */
+	if (runner_taken(run) != NULL && runner_write_has_spread(run, clock_mono_ms()))
+		engine_read_cib(run->options.engine);
 	if (run->keep_since_ms != 0 && !job_state_file_is_writing(run->state_file))
 		stage_write_again(run);
 	else if (run->at == AT_ENTER)
@@ -341,12 +349,13 @@ static void runner_on_stop_request(void *user, const char *failure)
 
 void job_run_update(struct job_run *run)
 {
-	if (run->at == AT_OVER || engine_cluster(run->options.engine) == NULL)
+	const struct cluster *cluster = engine_cluster(run->options.engine);
+	if (run->at == AT_OVER || cluster == NULL)
 		return;
 	if (run->task != NULL && !run->task_over)
 		task_update(run->task);
 	const char *taken = runner_taken(run);
-	if (taken != NULL)
+	if (taken != NULL && runner_write_has_spread(run, cluster->snapshot->cib->begun_mono_ms))
 		runner_interrupt(run, JOB_TAKEN, taken);
 	else if (run->at == AT_WORK)
 		runner_work(run);
