@@ -469,7 +469,7 @@ static void journal_read_words(struct journal *journal, struct journal_entry *en
 static void read_lines(struct journal *journal, char *rest)
 {
 	bool lost = true;
-	for (size_t number = 1; rest != NULL && *rest != '\0'; number++) {
+	for (size_t number = 1; !text_is_empty(rest); number++) {
 		char *line = strsep(&rest, "\n");
 		bool begins = text_has_prefix(line, "entry\t");
 		bool good = rest != NULL &&

@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/host.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "engine/engine.h"
 #include "model/network/passive.h"
@@ -58,8 +59,7 @@ static bool is_noted(const struct journal_entry *entry, const char *instance)
 {
 	for (size_t i = 0; i < entry->place_count; i++) {
 		const char *noted = entry->places[i].instance;
-		if (noted == instance ||
-		    (noted != NULL && instance != NULL && strcmp(noted, instance) == 0))
+		if (noted == instance || (noted != NULL && same_text(noted, instance)))
 			return true;
 	}
 	return false;

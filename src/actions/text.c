@@ -208,7 +208,7 @@ static void text_add_fencing(const struct plan *plan, const struct preview *prev
 		text_add(plan, lines, SEVERITY_INFO,
 			 "  fencing takes about %llds, based on %zu recorded event%s",
 			 span.likely_ms < 1500 ? 1 : (long long)(span.likely_ms + 500) / 1000, seen,
-			 seen == 1 ? "" : "s");
+			 text_plural(seen));
 }
 
 static void text_add_changes(const struct plan *plan, const struct preview *preview,

@@ -150,8 +150,7 @@ static void verify_add_failures(const struct verification *verification,
 		const char *name = pcmk_failed_name(f);
 		bytes_printf(why, "; %s %s failed on %s: %s%s%s", text_or(name, "a resource"),
 			     text_or(f->task, "operation"), text_or(f->node, "a node"),
-			     pcmk_failure_result(f),
-			     f->exit_reason == NULL || f->exit_reason[0] == '\0' ? "" : ", ",
+			     pcmk_failure_result(f), text_is_empty(f->exit_reason) ? "" : ", ",
 			     text_or(f->exit_reason, ""));
 	}
 	for (size_t i = 0; p != NULL && i < p->node_count; i++) {

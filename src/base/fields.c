@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "base/num.h"
+#include "base/text.h"
 
 /* Returns the number of bytes at the start of a text that need no encoding. A blank at the end needs it, since editors
  * add and remove such blanks. */
@@ -52,7 +53,7 @@ void fields_put_line(struct bytes *out, const char *const *texts, size_t count,
 {
 	for (size_t i = 0; i < count; i++) {
 		bytes_append_string(out, i == 0 ? "" : "\t");
-		fields_append(out, texts[i] == NULL ? "" : texts[i]);
+		fields_append(out, text_or(texts[i], ""));
 	}
 	for (; more != NULL && *more != NULL; more++) {
 		bytes_append_string(out, "\t");

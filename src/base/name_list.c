@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/text.h"
 
 #define COMMA ", "
 
@@ -40,7 +41,7 @@ void name_list_append(struct name_list *list, struct bytes *out)
 	const char *conjunction = list->conjunction;
 	if (list->count > list->most) {
 		bytes_append(out, text->data, text->len);
-		bytes_printf(out, "%s%zu more", conjunction == NULL ? " and " : conjunction,
+		bytes_printf(out, "%s%zu more", text_or(conjunction, " and "),
 			     list->count - list->most);
 	} else if (list->count > 1 && conjunction != NULL) {
 		bytes_append(out, text->data, list->last_comma);

@@ -99,7 +99,7 @@ const char *const *shell_split(const char *line, struct arena *arena, struct err
 		if (!any)
 			continue;
 		words = arena_grow(arena, words, count, &cap, sizeof(*words));
-		words[count++] = arena_strndup(arena, word.data == NULL ? "" : word.data, word.len);
+		words[count++] = arena_strndup(arena, text_or(word.data, ""), word.len);
 	}
 	bytes_done(&word);
 	if (line == NULL)

@@ -353,7 +353,12 @@ bool text_is_costly_pattern(const char *pattern)
 
 bool text_has_prefix(const char *s, const char *prefix)
 {
-	return strncmp(s, prefix, strlen(prefix)) == 0;
+	return s != NULL && strncmp(s, prefix, strlen(prefix)) == 0;
+}
+
+bool text_contains(const char *s, const char *part)
+{
+	return s != NULL && strstr(s, part) != NULL;
 }
 
 #define NEAREST_LONGEST  63

@@ -17,6 +17,18 @@ static inline const char *text_or(const char *text, const char *otherwise)
 	return text == NULL ? otherwise : text;
 }
 
+/* Whether a text is NULL or "". */
+static inline bool text_is_empty(const char *text)
+{
+	return text == NULL || text[0] == '\0';
+}
+
+/* The ending of a regular noun that follows this number. */
+static inline const char *text_plural(int64_t count)
+{
+	return count == 1 ? "" : "s";
+}
+
 /* Decodes one character of a NUL-terminated string. Returns its bytes (at least 1; 0 at the end).
  * A byte that is not UTF-8 (overlong forms, surrogates and code points above U+10FFFF included)
  * gives U+FFFD and 1. */
@@ -101,8 +113,11 @@ bool text_is_costly_pattern(const char *pattern);
  * without its "#" comment. */
 void text_copy_words(const char *line, size_t len, char *out, size_t size);
 
-/* True where `s` begins with `prefix`. */
+/* True where `s` begins with `prefix`. NULL has none. */
 bool text_has_prefix(const char *s, const char *prefix);
+
+/* Whether `part` occurs in `s`. NULL has none. */
+bool text_contains(const char *s, const char *part);
 
 /* What a tool printed for a person, as one clean line without secrets: lines are trimmed and joined by "; ", empty ones
  * left out. Cut to fit `size`. Returns `out`; "" where there are no words. */

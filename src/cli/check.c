@@ -674,7 +674,7 @@ static const char *check_review_world(const struct settings *settings, const str
 	}
 	return count == 0 ? NULL
 			  : arena_printf(arena, "%zu finding%s from holter review: %s (%s)%s",
-					 count, count == 1 ? "" : "s", worst.text, worst.code,
+					 count, text_plural(count), worst.text, worst.code,
 					 count == 1 ? "" : " …");
 }
 

@@ -43,7 +43,7 @@ static bool parse_list(struct check_rules *rules, const struct settings *setting
 {
 	const char *text = settings_text(settings, id);
 	size_t cap = 0;
-	while (text != NULL && *text != '\0') {
+	while (!text_is_empty(text)) {
 		size_t len = strcspn(text, ",");
 		struct check_match match;
 		if (!check_match_parse(arena_strndup(rules->arena, text, len), rules->arena, &match,

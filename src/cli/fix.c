@@ -240,7 +240,7 @@ static bool fix_is_followed(const struct fixing *f, const char *name)
 static void fix_follow(struct fixing *f, const struct problem *p)
 {
 	const char *name = p->about.name;
-	if (name == NULL || name[0] == '\0' || fix_is_followed(f, name))
+	if (text_is_empty(name) || fix_is_followed(f, name))
 		return;
 	const char **slot = vec_add(&f->followed, sizeof(*slot));
 	*slot = arena_strdup(f->arena, name);

@@ -435,8 +435,7 @@ static void job_forecast(struct leading *l)
 	const char *node = job_value(values, JOB_NODE);
 	if (todo != NULL && node != NULL && l->state.stage <= stage)
 		entities = todo[0] == '\0' ? node : arena_printf(l->arena, "%s %s", node, todo);
-	if (entities == NULL || entities[0] == '\0' || stage == job->stage_count ||
-	    job_is_json(l)) {
+	if (text_is_empty(entities) || stage == job->stage_count || job_is_json(l)) {
 		job_confirm(l);
 		return;
 	}

@@ -13,6 +13,7 @@
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -87,7 +88,7 @@ static bool log_window_query_journal(const struct source *source, int64_t from, 
 
 static bool log_window_keeps_log(const struct source *source)
 {
-	return source->log == NULL || strcmp(source->log, "none") != 0;
+	return !same_text(source->log, "none");
 }
 
 /* sudo allows no shell that could look for the log. */

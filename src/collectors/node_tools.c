@@ -104,7 +104,7 @@ static const char *const *node_tools_command(const struct source *source, bool b
 	struct vec words = { 0 };
 	for (size_t i = 0; i < ARRAY_SIZE(first); i++)
 		VEC_PUSH(&words, const char *, first[i]);
-	for (char *rest = arena_strdup(arena, source->subject); rest != NULL && *rest != '\0';)
+	for (char *rest = arena_strdup(arena, source->subject); !text_is_empty(rest);)
 		VEC_PUSH(&words, const char *, strsep(&rest, "\n"));
 	VEC_PUSH(&words, const char *, NULL);
 	return vec_give(&words, sizeof(const char *), arena);

@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/text.h"
 #include "collectors/source.h"
 #include "model/pacemaker.h"
 #include "model/simulated.h"
@@ -65,7 +66,7 @@ static void pacemaker_cib_add_notes(struct section *section,
 	if (verdict->repaired > 0)
 		notes[count++] = arena_printf(
 			arena, "the CIB has %zu character%s not allowed in XML; it was read anyway",
-			verdict->repaired, verdict->repaired == 1 ? "" : "s");
+			verdict->repaired, text_plural(verdict->repaired));
 	section->notes = notes;
 	section->note_count = count;
 }

@@ -37,7 +37,7 @@ static char *conf_text_skip_quoted(char *s)
 /* Overwrites comments (#… and //… to the end of the line, and C's) with blanks, except in quotes. The line numbers stay. */
 static void conf_text_blank_comments(char *text)
 {
-	for (char *s = text; s != NULL && *s != '\0';) {
+	for (char *s = text; !text_is_empty(s);) {
 		if (*s == '"' || *s == '\'') {
 			s = conf_text_skip_quoted(s);
 		} else if (*s == '#' || (s[0] == '/' && s[1] == '/')) {

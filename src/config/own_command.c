@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/shell.h"
+#include "base/text.h"
 #include "collectors/source.h"
 #include "model/placeholder.h"
 #include "ui/keymap.h"
@@ -16,7 +17,7 @@ bool own_command_read(const char *name, const char *key, const char *run, struct
 {
 	struct keymap keymap;
 	keymap_init(&keymap);
-	if (name == NULL || name[0] == '\0')
+	if (text_is_empty(name))
 		return error_set(err, "expected a name, such as command \"log\" { ... }");
 	if (key == NULL || run == NULL)
 		return error_set(err, "%s: expected a value", key == NULL ? "key" : "run");

@@ -416,8 +416,7 @@ static bool settings_read_environment(struct settings *settings, struct error *e
 {
 	static const char name[] = "HOLTER_DIALECT";
 	const char *value = getenv(name);
-	if (value == NULL || value[0] == '\0' ||
-	    (option_row(OPT_DIALECT)->commands & settings->command) == 0)
+	if (text_is_empty(value) || (option_row(OPT_DIALECT)->commands & settings->command) == 0)
 		return true;
 	if (!option_check(OPT_DIALECT, value, err))
 		return error_prefix(err, "%s", name);

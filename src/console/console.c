@@ -249,7 +249,7 @@ static size_t console_screen_restore(struct screen *screen, const char *lines, u
 	struct arena *arena = arena_new();
 	char *rest = arena_strdup(arena, lines);
 	size_t wrong = 0;
-	for (size_t number = 1; rest != NULL && *rest != '\0'; number++) {
+	for (size_t number = 1; !text_is_empty(rest); number++) {
 		struct line line;
 		console_split(strsep(&rest, "\n"), arena, &line);
 		if (!console_apply_line(screen, what, &line) && wrong == 0)

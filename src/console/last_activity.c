@@ -65,5 +65,5 @@ const char *last_activity_text(const struct world *world, int64_t looked_ms, str
 									     : CLOCK_DAY_MINUTES);
 	const char *label = worst->severity == SEVERITY_OK ? ", latest:" : ", worst:";
 	return arena_printf(arena, "Since your last visit (%s): %zu change%s%s %s", when, count,
-			    count == 1 ? "" : "s", count == 1 ? ":" : label, worst->text);
+			    text_plural(count), count == 1 ? ":" : label, worst->text);
 }

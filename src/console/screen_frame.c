@@ -30,7 +30,7 @@ static const char *screen_frame_others(const struct world *world, int width, str
 		return arena_printf(arena, "%s (0 shows all)", only);
 	return others == 0 ? NULL
 			   : arena_printf(arena, "%zu other cluster%s critical (0 shows them)",
-					  others, others == 1 ? "" : "s");
+					  others, text_plural(others));
 }
 
 /* Returns " (for 3 d)" for a problem that a person caused once, since its age shows whether it was forgotten. */

@@ -17,6 +17,7 @@
 #include "base/log.h"
 #include "base/map.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "collectors/ask.h"
 #include "config/chosen.h"
 #include "engine/day_summary.h"
@@ -503,8 +504,7 @@ static bool fleet_must_keep(const struct fleet *fleet, const struct member *memb
 static void fleet_set_labels(struct member *member, const struct labels *now)
 {
 	const char *before = member->labels.text;
-	if (before == now->text ||
-	    (before != NULL && now->text != NULL && strcmp(before, now->text) == 0))
+	if (before == now->text || (before != NULL && same_text(before, now->text)))
 		return;
 	struct arena *arena = arena_new();
 	member->labels = labels_copy(now, arena);

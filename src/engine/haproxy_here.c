@@ -325,7 +325,7 @@ static const char *haproxy_here_leave_container(const struct instance *in, const
 static bool haproxy_here_is_found(const struct instance *in, const char *spec)
 {
 	VEC_FOREACH (const struct haproxy_here, known, in->found) {
-		if (known->spec != NULL && text_has_prefix(known->spec, "unix:/") &&
+		if (text_has_prefix(known->spec, "unix:/") &&
 		    same_file_at(known->spec + strlen("unix:"), spec + strlen("unix:")))
 			return true;
 	}
@@ -335,7 +335,7 @@ static bool haproxy_here_is_found(const struct instance *in, const char *spec)
 static void haproxy_here_open_in_container(const struct instance *in, struct candidate *candidate)
 {
 	const char *spec = candidate->socket.spec;
-	if (!in->apart || candidate->open || spec == NULL || !text_has_prefix(spec, "unix:/"))
+	if (!in->apart || candidate->open || !text_has_prefix(spec, "unix:/"))
 		return;
 	spec = haproxy_here_leave_container(in, spec);
 	candidate->socket.spec = spec;

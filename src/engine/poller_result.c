@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "base/io/host_access.h"
 #include "base/log.h"
+#include "base/text.h"
 #include "collectors/collector.h"
 #include "engine/poller_private.h"
 #include "model/haproxy.h"
@@ -43,7 +44,7 @@ void poller_drop_stats(struct poller *poller)
 void poller_fail(struct poller *poller, const char *reason, enum fetch_failure failure)
 {
 	const char *absent = poller->source.absent;
-	if (absent != NULL && absent[0] != '\0' && failure != FAILURE_OWN_HOST) {
+	if (!text_is_empty(absent) && failure != FAILURE_OWN_HOST) {
 		reason = absent; /* the tool could only report that it found nothing */
 		failure = FAILURE_OTHER;
 	}

@@ -192,7 +192,7 @@ static bool services_is_wanted(const struct services_asked *asked, const struct 
 {
 	const struct hap_row *row = server->row;
 	const char *wanted = asked->wanted;
-	if (wanted == NULL || *wanted == '\0')
+	if (text_is_empty(wanted))
 		return true;
 	const char *blank = strrchr(wanted, ' ');
 	wanted = blank == NULL ? wanted : blank + 1;

@@ -302,6 +302,6 @@ void as_root_leave_path(void)
 		if (!as_root_is_self(path, len, &self))
 			bytes_printf(&rest, "%s%.*s", rest.len == 0 ? "" : ":", (int)len, path);
 	}
-	setenv("PATH", rest.data == NULL ? "/usr/bin:/bin" : rest.data, 1);
+	setenv("PATH", text_or(rest.data, "/usr/bin:/bin"), 1);
 	bytes_done(&rest);
 }

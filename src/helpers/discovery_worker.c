@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/hash.h"
+#include "base/same.h"
 #include "helpers/proc/daemons.h"
 #include "helpers/proc/output_read.h"
 
@@ -46,7 +47,7 @@ static uint64_t discovery_worker_stamp_sockets(struct arena *arena)
 	for (char *line; (line = output_next_line(&rest)) != NULL;) {
 		char *path = strchr(line, '/');
 		char *dot = path == NULL ? NULL : strrchr(path, '.');
-		if (dot == NULL || strcmp(dot, ".tmp") != 0 || strstr(line, LISTENING) == NULL)
+		if (!same_text(dot, ".tmp") || strstr(line, LISTENING) == NULL)
 			continue;
 		stamp += hash_text(0, path);
 		*dot = '\0';

@@ -17,6 +17,7 @@
 
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "helpers/as_root.h"
 #include "helpers/connection.h"
 #include "helpers/corosync_access.h"
@@ -63,7 +64,7 @@ static void say_error(struct watch *w, const char *text, bool denied)
 {
 	struct bytes record = { 0 };
 	reading_write_error(text, denied, &record);
-	if (w->said.data != NULL && strcmp(w->said.data, record.data) == 0) {
+	if (same_text(w->said.data, record.data)) {
 		bytes_done(&record);
 		confirm(w);
 		return;
@@ -80,7 +81,7 @@ static void say_reading(struct watch *w, struct reading *reading)
 {
 	struct bytes brief = { 0 };
 	reading_write(reading, false, &brief);
-	bool same = w->said.data != NULL && strcmp(w->said.data, brief.data) == 0;
+	bool same = same_text(w->said.data, brief.data);
 	bool moved = same && clock_mono_ms() - w->record_ms >= LATENCY_EVERY_MS &&
 		     reading_latency_moved(&w->reading, reading);
 	if (same && !moved) {

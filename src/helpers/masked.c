@@ -70,8 +70,8 @@ static void masked_copy_xml(FILE *in, FILE *out)
 	char piece[BUFSIZ];
 	while (!feof(in) && !ferror(in))
 		bytes_append(&text, piece, fread(piece, 1, sizeof(piece), in));
-	bool is_cib = text.data != NULL && text_has_prefix(text.data, "<cib ") &&
-		      cib_redact(text.data, text.len, &cib, &err);
+	bool is_cib =
+		text_has_prefix(text.data, "<cib ") && cib_redact(text.data, text.len, &cib, &err);
 	masked_print(is_cib ? &cib : &text, out);
 	bytes_done(&text);
 	bytes_done(&cib);

@@ -92,7 +92,7 @@ char *owner_processes(struct arena *arena, const char *group)
 {
 	static const char *const places[] = { "", "/unified", "/systemd" };
 	char *text = NULL;
-	for (size_t i = 0; i < ARRAY_SIZE(places) && (text == NULL || *text == '\0'); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(places) && text_is_empty(text); i++)
 		text = output_read_text(
 			arena,
 			arena_printf(arena, "/sys/fs/cgroup%s%s/cgroup.procs", places[i], group));
@@ -126,7 +126,7 @@ static void owner_query_conmon(struct arena *arena, struct owner *owner)
 			break;
 		pid = output_find_value(arena, status, "\nPPid:");
 	}
-	if (pid == NULL || strcmp(pid, "1") == 0 || strcmp(pid, "0") == 0)
+	if (pid == NULL || text_is_choice("1|0", pid))
 		return;
 	/* The words end with NUL bytes, which are SUB here. */
 	const char *command = output_read_text(arena, arena_printf(arena, "/proc/%s/cmdline", pid));

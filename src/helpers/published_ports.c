@@ -10,6 +10,8 @@
 
 #include "base/arena.h"
 #include "base/num.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "helpers/container_engine.h"
 
 /* Media servers publish thousands of ports in one range. */
@@ -20,7 +22,7 @@ static void published_ports_add(char *mapping, const char *container, struct are
 				struct vec *out)
 {
 	char *arrow = strstr(mapping, "->");
-	if (arrow == NULL || strstr(arrow, "/tcp") == NULL)
+	if (!text_contains(arrow, "/tcp"))
 		return;
 	*arrow = '\0';
 	char *range = strrchr(mapping, ':');
@@ -49,7 +51,7 @@ void published_ports_list(const char *engine, struct arena *arena, struct vec *o
 	VEC_FOREACH (const struct container, container, &containers) {
 		/* A pod's ports are listed for each of its containers, including the one that only keeps its namespaces. */
 		const char *last_part = strrchr(container->name, '-');
-		if (last_part != NULL && strcmp(last_part, "-infra") == 0)
+		if (same_text(last_part, "-infra"))
 			continue;
 		char *rest = arena_strdup(arena, container->ports);
 		for (char *mapping; (mapping = strsep(&rest, ", ")) != NULL;)

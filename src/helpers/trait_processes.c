@@ -57,7 +57,7 @@ static bool trait_processes_has(const struct trait_target *t, int64_t pid)
 static bool trait_processes_names_file(const char *word, const char *path)
 {
 	const char *found = strchr(word, '/');
-	if (found != NULL && text_has_prefix(found, path))
+	if (text_has_prefix(found, path))
 		return found[strlen(path)] == '\0' || found[strlen(path)] == '/';
 	return same_text(word, path) || same_text(word, basename(path));
 }

@@ -271,7 +271,7 @@ const char *action_note_impact(const struct action_note *note, struct arena *are
 		return NULL;
 	const char *blank = strchr(note->down, ' ');
 	const char *who = arena_printf(arena, "%" PRId64 " service%s", note->down_count,
-				       note->down_count == 1 ? "" : "s");
+				       text_plural(note->down_count));
 	if (note->down_count == 1 && note->down[0] != '\0')
 		who = note->down;
 	else if (note->down_count == ACTION_NOTE_NAMED && blank != NULL)

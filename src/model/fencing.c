@@ -277,7 +277,7 @@ static int8_t fencing_level_works(const struct fencing *fencing, const struct ci
 				  const char *node, bool *has_failed)
 {
 	int8_t all = TRI_TRUE;
-	for (const char *s = level->devices; s != NULL && *s != '\0';) {
+	for (const char *s = level->devices; !text_is_empty(s);) {
 		size_t len = strcspn(s, ", ");
 		int8_t works =
 			len == 0 ? TRI_TRUE : fencing_id_works(fencing, s, len, node, has_failed);
@@ -314,7 +314,7 @@ static int64_t fencing_last_answer_ms(const struct fencing *fencing,
 static int64_t fencing_level_answer_ms(const struct fencing *fencing, const struct cib_level *level)
 {
 	int64_t oldest = INT64_MAX;
-	for (const char *s = level->devices; s != NULL && *s != '\0';) {
+	for (const char *s = level->devices; !text_is_empty(s);) {
 		size_t len = strcspn(s, ", ");
 		int64_t answered = CLOCK_UNKNOWN;
 		for (size_t i = 0; i < fencing->count; i++) {
@@ -436,7 +436,7 @@ struct fencing_cover fencing_cover(const struct fencing *fencing, const char *no
 static bool fencing_is_in_levels(const struct vec *levels, const char *id)
 {
 	VEC_FOREACH (const struct topology_level, found, levels) {
-		for (const char *s = found->level->devices; s != NULL && *s != '\0';
+		for (const char *s = found->level->devices; !text_is_empty(s);
 		     s += strspn(s, ", ")) {
 			const size_t len = strcspn(s, ", ");
 			if (fencing_is_id(id, s, len))
@@ -523,7 +523,7 @@ static struct fencing_answer fencing_answer_best(const struct fencing *fencing,
 		     fencing->cluster->resources[cover->runs->resource].pcmk->failed == TRI_TRUE;
 	const char *evidence = arena_printf(arena, "cib: %zu %s%s for %s; pacemaker: %s %s",
 					    cover->devices, cover->by_level ? "level" : "device",
-					    cover->devices == 1 ? "" : "s", node, device,
+					    text_plural(cover->devices), node, device,
 					    fails             ? "failed=true"
 					    : cover->doubtful ? "has failed on every eligible node"
 							      : "is enabled");
@@ -560,14 +560,14 @@ static struct fencing_answer fencing_answer_devices(const struct fencing *fencin
 	if (cover.is_ambiguous || (cover.fenceable == TRI_FALSE && cover.by_level))
 		return fencing_make_answer(cover.fenceable, fencing_level_fault(&cover, arena),
 					   arena_printf(arena, "cib: %zu level%s for %s",
-							cover.devices,
-							cover.devices == 1 ? "" : "s", node));
+							cover.devices, text_plural(cover.devices),
+							node));
 	if (cover.fenceable == TRI_FALSE)
 		return fencing_make_answer(
 			TRI_FALSE, arena_printf(arena, "%s %s", cover.device, cover.fault),
 			arena_printf(arena, "cib: %zu device%s for %s; pacemaker: %s %s",
-				     cover.devices, cover.devices == 1 ? "" : "s", node,
-				     cover.device, cover.fault));
+				     cover.devices, text_plural(cover.devices), node, cover.device,
+				     cover.fault));
 	struct fencing_answer answer = fencing_answer_best(fencing, &cover, node);
 	answer.last_answer_ms = cover.answer_ms;
 	return answer;

@@ -177,7 +177,7 @@ const struct profile_agent *profile_agents_find(const char *type)
 
 const struct profile_agent *profile_agents_find_ocf(const char *agent)
 {
-	if (agent == NULL || !text_has_prefix(agent, "ocf:"))
+	if (!text_has_prefix(agent, "ocf:"))
 		return &unknown;
 	return profile_agents_find(strrchr(agent, ':') + 1);
 }

@@ -280,7 +280,7 @@ size_t profile_names_bundle_len(const char *container)
 
 bool profile_names_is_sap_unit(const char *unit)
 {
-	return unit != NULL && text_has_prefix(unit, "SAP") && strlen(unit) > 9 && unit[6] == '_' &&
+	return text_has_prefix(unit, "SAP") && strlen(unit) > 9 && unit[6] == '_' &&
 	       strcmp(unit + 9, ".service") == 0;
 }
 

@@ -142,7 +142,7 @@ static void roles_append_primary(const struct cluster *c, const struct cluster_s
 	if (unchecked > 0)
 		bytes_printf(text, ", %zu not checked yet", unchecked);
 	if (s->standbys > 0)
-		bytes_printf(text, ", %zu standby%s", s->standbys, s->standbys == 1 ? "" : "s");
+		bytes_printf(text, ", %zu standby%s", s->standbys, text_plural(s->standbys));
 }
 
 const char *roles_summary(const struct cluster *c, const struct cluster_service *s, char *out,
@@ -156,7 +156,7 @@ const char *roles_summary(const struct cluster *c, const struct cluster_service 
 	if (s->purpose == PURPOSE_PRIMARY)
 		roles_append_primary(c, s, &text);
 	else if (s->purpose == PURPOSE_REPLICAS)
-		bytes_printf(&text, "%zu replica%s", s->servers_up, s->servers_up == 1 ? "" : "s");
+		bytes_printf(&text, "%zu replica%s", s->servers_up, text_plural(s->servers_up));
 	else
 		bytes_printf(&text, "%zu active, %zu in another role", s->servers_up, s->standbys);
 	SERVICE_FOREACH_SERVER (server, c, s) {

@@ -45,7 +45,7 @@ struct build {
 static const char *cib_model_filled(const struct element *element, int word)
 {
 	const char *value = element_get(element, word);
-	return value == NULL || value[0] == '\0' ? NULL : value;
+	return text_is_empty(value) ? NULL : value;
 }
 
 static const char *cib_model_get_either(const struct element *element, int word, int other)
@@ -642,7 +642,7 @@ static void cib_model_read_properties(struct build *b)
 	struct element *options = element_mutable_child(b->configuration, SW_CRM_CONFIG);
 	for (struct element *set = element_first(options); set != NULL; set = set->next) {
 		const char *id = element_get(set, SW_ID);
-		if (id == NULL || !text_has_prefix(id, CIB_JOB_SET))
+		if (!text_has_prefix(id, CIB_JOB_SET))
 			continue;
 		cib_model_add_set(b, set, NULL);
 		set->word = XML_WORD_UNKNOWN;
@@ -723,7 +723,7 @@ static void cib_model_add_failed_probes(struct build *b, const char *node,
 	for (size_t i = 0; i < entry->count; i++) {
 		const struct status_operation *o = &entry->operations[i];
 		if (!o->is_monitor || o->interval_ms != 0 || o->rc < RC_INVALID ||
-		    o->rc > RC_NOT_CONFIGURED || o->reason == NULL || o->reason[0] == '\0')
+		    o->rc > RC_NOT_CONFIGURED || text_is_empty(o->reason))
 			continue;
 		const char *resource = arena_strndup(b->arena, entry->id, name_base_len(entry->id));
 		size_t before = map_get(&b->model->refused, resource);

@@ -85,7 +85,7 @@ struct coro_link *corosync_build_link(struct corosync_node *node, int64_t id, in
 
 void corosync_build_address(struct corosync_node *node, const char *address)
 {
-	if (node == NULL || address == NULL || address[0] == '\0' ||
+	if (node == NULL || text_is_empty(address) ||
 	    node->addresses.count == COROSYNC_ADDRESSES_MAX)
 		return;
 	if (text_is_among(node->addresses.items, node->addresses.count, address))

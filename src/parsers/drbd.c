@@ -98,7 +98,7 @@ static bool drbd_add_resource(struct build *b, const char *name)
 	b->resource = FIND_BY(b->resources, b->count, name, name);
 	if (b->resource != NULL)
 		return true;
-	if (name == NULL || name[0] == '\0')
+	if (text_is_empty(name))
 		return error_set(b->err, "a DRBD resource has no name");
 	if (b->count == DRBD_RESOURCES_MAX)
 		return error_set(b->err, "DRBD has more than %d resources", DRBD_RESOURCES_MAX);

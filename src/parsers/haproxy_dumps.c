@@ -290,7 +290,7 @@ static const char *haproxy_dumps_find_field(const char *header, const char *labe
 static bool haproxy_dumps_read_header(const char *line, struct arena *arena,
 				      struct clients_table *table)
 {
-	if (line == NULL || !text_has_prefix(line, "# table: "))
+	if (!text_has_prefix(line, "# table: "))
 		return false;
 	const char *type = haproxy_dumps_find_field(line, ", type: ", arena);
 	table->type = haproxy_dumps_is_name(type) ? type : NULL;

@@ -45,7 +45,7 @@ static bool node_tools_read_slot(char *line, struct arena *arena, struct sbd_slo
 	*slot = (struct sbd_slot){
 		.node = arena_strdup(arena, node),
 		.message = arena_strdup(arena, message),
-		.sender = sender == NULL || sender[0] == '\0' ? NULL : arena_strdup(arena, sender),
+		.sender = text_is_empty(sender) ? NULL : arena_strdup(arena, sender),
 	};
 	return true;
 }
@@ -130,7 +130,7 @@ bool node_tools_qdevice_read(char *text, const char *offset, struct arena *arena
 		else if (strcmp(line, "Echo reply received") == 0)
 			q.answered = node_tools_time(value, offset, arena);
 	}
-	if (q.state == NULL || q.state[0] == '\0')
+	if (text_is_empty(q.state))
 		return error_set(err, "no quorum device state in the output");
 	*out = q;
 	return true;

@@ -9,6 +9,7 @@
 
 #include "base/attr.h"
 #include "base/slice.h"
+#include "base/text.h"
 #include "model/pacemaker.h"
 
 #define ALL_SECTIONS \
@@ -56,7 +57,7 @@ unsigned pacemaker_request_omitted(const char *request)
 	unsigned omitted = 0;
 	bool includes = false;
 	bool excludes = false;
-	for (const char *word = request; word != NULL && *word != '\0';) {
+	for (const char *word = request; !text_is_empty(word);) {
 		const size_t len = strcspn(word, separators);
 		if (word[0] == '-') {
 			includes = pacemaker_request_is(word, len, "--include") ||

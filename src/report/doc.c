@@ -219,7 +219,7 @@ static void report_doc_mark_line(FILE *out, const struct part *part,
 		fputs("  \n  ", out);
 	else
 		fprintf(out, "%s%s- ", is_first ? "" : "\n", line->follows ? "  " : "");
-	if (line->label != NULL && line->label[0] != '\0')
+	if (!text_is_empty(line->label))
 		markdown_text(out, "**", line->label, ":** ");
 	if (line->at_ms != 0)
 		fprintf(out, "%s ",
@@ -275,7 +275,7 @@ static void report_doc_page_line(FILE *out, const struct part *part,
 	html_mark(out, line->mark);
 	if (line->at_ms > 0)
 		fprintf(out, "<span class=\"dim\">%s</span> ", report_doc_time(part, line, time));
-	if (line->label != NULL && line->label[0] != '\0')
+	if (!text_is_empty(line->label))
 		html_between(out, "<b>", line->label, ":</b> ");
 	html_text(out, line->text);
 	if (line->source != NULL)

@@ -6,6 +6,7 @@
 #include "report/html_parts.h"
 
 #include "base/bytes.h"
+#include "base/text.h"
 #include "diagnosis/wording/age.h"
 #include "diagnosis/wording/counted.h"
 #include "model/problem.h"
@@ -145,8 +146,7 @@ static void html_now_put_details_link(FILE *out, const struct problems *problems
 {
 	fprintf(out, "<p class=\"all\"><a href=\"#%s\">", details);
 	if (more > 0)
-		fprintf(out, "%zu more problem%s, evidence and effects", more,
-			more == 1 ? "" : "s");
+		fprintf(out, "%zu more problem%s, evidence and effects", more, text_plural(more));
 	else
 		fputs(problems->count > 1 ? "Evidence and effects" : "Evidence", out);
 	fputs("</a></p>\n", out);

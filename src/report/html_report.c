@@ -330,7 +330,7 @@ static void html_report_put_head(FILE *out, const struct world *world,
 	const char *title =
 		wc != NULL ? arena_printf(arena, "Cluster %s", text_or(wc->label, wc->name))
 			   : arena_printf(arena, "%zu cluster%s", world->count,
-					  world->count == 1 ? "" : "s");
+					  text_plural(world->count));
 	html_head(out, arena_printf(arena, "%s: %s", state, title));
 	html_between(out, "<header>\n<h1>", title, "</h1>\n");
 }

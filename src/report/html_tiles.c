@@ -7,6 +7,7 @@
 
 #include "base/map.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "report/html.h"
 #include "report/html_links.h"
 #include "report/tables/tile.h"
@@ -95,7 +96,7 @@ static void html_tiles_put(const struct html_tiles *tiles, const struct tile *ti
 	else
 		html_between(out, "<b>", tile->name, "</b>");
 	html_between(out, " <span class=\"is\">", tile->word, "</span>");
-	if (tile->text != NULL && tile->text[0] != '\0')
+	if (!text_is_empty(tile->text))
 		html_between(out, "<p>", tile->text, "</p>");
 	html_month(out, tiles->wc->month, tiles->links, kinds[tiles->kind].recorded, tile->name);
 	fputs("</li>\n", out);

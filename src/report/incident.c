@@ -86,10 +86,10 @@ static const char *incident_count_failed(struct report_doc *doc, const struct ve
 		count += item->count;
 		requests = requests || item->requests;
 	}
-	return count == 0 ? NULL
-			  : report_doc_text(doc, "%" PRId64 " %s%s failed", count,
-					    requests ? "request" : "connection",
-					    count == 1 ? "" : "s");
+	return count == 0
+		       ? NULL
+		       : report_doc_text(doc, "%" PRId64 " %s%s failed", count,
+					 requests ? "request" : "connection", text_plural(count));
 }
 
 /* Returns the sentence on what people missed, without its full stop. */

@@ -170,7 +170,7 @@ static void markdown_put_cell(FILE *out, enum mark mark, const char *text)
 	fputs("| ", out);
 	if (mark != MARK_NONE)
 		fprintf(out, "%s ", mark_glyph(mark, false));
-	if (text == NULL || text[0] == '\0')
+	if (text_is_empty(text))
 		return;
 	markdown_put(out, text, true);
 	fputc(' ', out);

@@ -17,7 +17,7 @@
 
 static bool clipboard_is_set(const char *value)
 {
-	return value != NULL && value[0] != '\0';
+	return !text_is_empty(value);
 }
 
 enum clipboard_mode clipboard_mode(const char *term, const char *tmux, const char *sty)

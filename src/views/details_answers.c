@@ -455,7 +455,7 @@ static void details_answer_server(struct details *d, size_t index)
 {
 	const struct cluster_proxy *server = &d->cluster->proxies[index];
 	const struct hap_row *row = server->row;
-	if (row->texts[HAP_ADDR] == NULL || row->texts[HAP_ADDR][0] == '\0')
+	if (text_is_empty(row->texts[HAP_ADDR]))
 		details_row(d, "address", ROLE_TEXT, "Unknown: HAProxy does not report it.");
 	else
 		details_rowf(d, "address", ROLE_TEXT, "HAProxy connects to %s.",

@@ -142,7 +142,7 @@ void details_card(struct details *d, enum mark mark, enum role role, const char 
 
 void details_row(struct details *d, const char *label, enum role role, const char *text)
 {
-	if (text != NULL && text[0] != '\0')
+	if (!text_is_empty(text))
 		add_pair(d, label, role, text);
 }
 
@@ -350,8 +350,7 @@ void details_columns(struct details *d, const struct table *table, size_t row)
 		char label[32];
 		const struct column *column = &table->columns[i];
 		const struct field field = column->get(d->wc, row, d->now_ms, scratch);
-		bool told = aged &&
-			    (strcmp(column->name, "age") == 0 || strcmp(column->name, "when") == 0);
+		bool told = aged && text_is_choice("age|when", column->name);
 		if (field.type == FIELD_NONE || told)
 			continue;
 		details_row(d, as_label(column->title, label, sizeof(label)),

@@ -103,7 +103,7 @@ static void matrix_draw_folded_heading(const struct matrix_canvas *canvas,
 	}
 	surface_printf(canvas->surface, layout->rect, position->x, layout->rect.y,
 		       matrix_draw_word_role(worst, false, ROLE_DIM), "+%zu node%s", folded,
-		       folded == 1 ? "" : "s");
+		       text_plural(folded));
 	if (wrong > 0 && layout->header_height > 1)
 		surface_printf(canvas->surface, layout->rect, position->x, layout->rect.y + 1,
 			       role_of_mark(worst), "%zu not OK", wrong);
@@ -254,8 +254,7 @@ static void matrix_draw_append_kinds(const struct matrix_tally *tally, struct by
 			continue;
 		if (kind != MATRIX_FENCING)
 			snprintf(text, sizeof(text), "%u %s%s%s", count,
-				 kinds.count == 0 ? "more " : "", nouns[kind],
-				 count == 1 ? "" : "s");
+				 kinds.count == 0 ? "more " : "", nouns[kind], text_plural(count));
 		name_list_add(&kinds, text);
 	}
 	name_list_append(&kinds, out);
@@ -309,7 +308,7 @@ static void matrix_draw_failing_fold(const struct matrix_canvas *canvas, size_t 
 	enum mark worst = MARK_NONE;
 	bool is_full = false;
 	if (others > 0)
-		snprintf(tail, sizeof(tail), " (+%zu other row%s)", others, others == 1 ? "" : "s");
+		snprintf(tail, sizeof(tail), " (+%zu other row%s)", others, text_plural(others));
 	const int room = layout->rect.width - SPACE_SIGN - text_width(tail) - text_width(", …");
 	bool is_any_recovering = false;
 	for (size_t i = 0, seen = 0; seen < failing; i++) {

@@ -258,8 +258,8 @@ static void balancers_note_addresses(const struct cluster *cluster, struct plan 
 
 static bool balancers_is_same_haproxy(const struct hap_info *a, const struct hap_info *b)
 {
-	return a->processes == b->processes && a->node != NULL && b->node != NULL &&
-	       strcmp(a->node, b->node) == 0 && llabs(a->uptime_s - b->uptime_s) <= START_SLACK_S;
+	return a->processes == b->processes && a->node != NULL && same_text(a->node, b->node) &&
+	       llabs(a->uptime_s - b->uptime_s) <= START_SLACK_S;
 }
 
 /* Counts the processes of a HAProxy that get the command. Two sockets may lead to the same one. */

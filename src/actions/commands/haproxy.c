@@ -252,7 +252,7 @@ static void tell_idle(const struct cluster *cluster, const struct cluster_proxy 
 							  : NULL;
 	if (!gets_requests(row) && server_followed(cluster, proxy) != NULL)
 		tell_followed(cluster, proxy, idle);
-	else if (row->status != NULL && strstr(row->status, "(via ") != NULL)
+	else if (text_contains(row->status, "(via "))
 		tell_followed(cluster, proxy, idle);
 	else if (why != NULL)
 		error_set(idle, "%s is already ready, but %s", row->name, why);
@@ -351,7 +351,7 @@ static bool needs_state(const struct command_input *input, const struct cluster_
 			enum hap_state state, struct error *idle)
 {
 	const struct hap_row *row = proxy->row;
-	bool follows = row->status != NULL && strstr(row->status, "(via ") != NULL;
+	bool follows = text_contains(row->status, "(via ");
 	if (follows)
 		tell_followed(input->cluster, proxy, idle);
 	return !follows && server_settings_state(input->cluster, proxy) != state;

@@ -141,7 +141,7 @@ static bool refuse(const char *what, const char *word, const char *const *names,
 	const char *nearest = text_nearest(word, names);
 	if (nearest == NULL && word[0] != '\0')
 		nearest = offer(word, names, several, sizeof(several));
-	if (nearest != NULL && nearest[0] != '\0')
+	if (!text_is_empty(nearest))
 		return error_set(err, "%s %s not found; did you mean %s?", what, word, nearest);
 	return error_set(err, "%s %s not found", what, word);
 }

@@ -174,8 +174,7 @@ static bool operation_read_attribute(const struct command_input *input, struct e
 		return true;
 	edit->name = strsep(&rest, "=");
 	edit->value = operation_normalize(input->cluster->cib, edit->name, rest, arena);
-	return (rest != NULL && rest[0] != '\0') ||
-	       error_set(err, "expected NAME=VALUE, such as timeout=60s");
+	return (!text_is_empty(rest)) || error_set(err, "expected NAME=VALUE, such as timeout=60s");
 }
 
 /* Works out what the command's words change. Strings live in `arena` or in the CIB. */
@@ -317,7 +316,7 @@ static bool operation_has_secret(const struct cib_operation *op)
 		if (strstr(op->attributes.items[i].value, CIB_MASK) != NULL)
 			return true;
 	}
-	return op->inner_xml != NULL && strstr(op->inner_xml, CIB_MASK) != NULL;
+	return text_contains(op->inner_xml, CIB_MASK);
 }
 
 static bool operation_check(const struct command_input *input, const struct edit *edit,

@@ -10,13 +10,14 @@
 #include <string.h>
 
 #include "base/same.h"
+#include "base/text.h"
 #include "model/tri.h"
 
 const struct cluster_proxy *server_followed(const struct cluster *cluster,
 					    const struct cluster_proxy *proxy)
 {
 	const char *name = proxy->row->texts[HAP_TRACKED];
-	for (size_t i = 0; name != NULL && name[0] != '\0' && i < cluster->proxy_count; i++) {
+	for (size_t i = 0; !text_is_empty(name) && i < cluster->proxy_count; i++) {
 		const struct cluster_proxy *other = &cluster->proxies[i];
 		if (other->row->type == HAP_SERVER && hap_is_called(other->row, name) &&
 		    strcmp(other->instance, proxy->instance) == 0)

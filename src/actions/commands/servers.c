@@ -7,6 +7,7 @@
 
 #include "base/hash.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "model/network/old_sessions.h"
 #include "model/tri.h"
 
@@ -167,7 +168,7 @@ bool server_check_state(const struct cluster_proxy *proxy, struct error *err)
 	const struct hap_row *row = proxy->row;
 	if (!server_check_names(proxy, err))
 		return false;
-	return row->status == NULL || strstr(row->status, "(via ") == NULL ||
+	return !text_contains(row->status, "(via ") ||
 	       error_set(err, "%s/%s tracks another server and is %s", row->proxy, row->name,
 			 row->status);
 }
@@ -223,8 +224,8 @@ void server_note_old_sessions(struct plan *plan, const struct cluster *cluster,
 		plan_note_add(plan,
 			      "%s/%s has %lld session%s in an old process of HAProxy %s, which no "
 			      "command reaches",
-			      proxy->row->proxy, proxy->row->name, (long long)old,
-			      old == 1 ? "" : "s", proxy->instance);
+			      proxy->row->proxy, proxy->row->name, (long long)old, text_plural(old),
+			      proxy->instance);
 	else if (old < 0)
 		plan_note_add(
 			plan,
@@ -236,7 +237,7 @@ void server_note_old_sessions(struct plan *plan, const struct cluster *cluster,
 bool server_has_cookie(const struct cluster_proxy *proxy)
 {
 	const char *cookie = proxy->row->texts[HAP_COOKIE];
-	return cookie != NULL && cookie[0] != '\0';
+	return !text_is_empty(cookie);
 }
 
 bool server_is_awaited(const struct cluster *cluster, const char *instance)

@@ -183,7 +183,7 @@ static void judge_unmanaged(struct preview *preview, const struct plan *plan,
 		warn(preview, "nothing would be recovered: the cluster is in maintenance mode");
 	else
 		warn(preview, "%zu unmanaged resource%s would not be recovered",
-		     preview->unrecovered, preview->unrecovered == 1 ? "" : "s");
+		     preview->unrecovered, text_plural(preview->unrecovered));
 }
 
 /* Each is marked in the list of what follows: so many are named here, too. */

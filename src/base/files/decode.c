@@ -578,7 +578,7 @@ static bool decode_begin_held(struct decode *decode, struct error *err)
 {
 	struct bytes held = decode->head;
 	decode->head = (struct bytes){ 0 };
-	bool ok = decode_begin(decode, held.data == NULL ? "" : held.data, held.len, err);
+	bool ok = decode_begin(decode, text_or(held.data, ""), held.len, err);
 	bytes_done(&held);
 	return ok;
 }

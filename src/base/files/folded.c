@@ -6,6 +6,7 @@
 #include "base/files/decode_steps.h"
 
 #include "base/attr.h"
+#include "base/text.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -139,7 +140,7 @@ void folded_join(struct decode_folded *folded, const char **data, size_t *len, b
 		bytes_reset(held);
 	}
 	bytes_append(&folded->out, at, left);
-	*data = folded->out.data == NULL ? "" : folded->out.data;
+	*data = text_or(folded->out.data, "");
 	*len = folded->out.len;
 }
 

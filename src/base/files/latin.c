@@ -112,7 +112,7 @@ void latin_recode(struct latin *latin, const char **data, size_t *len, bool end)
 	bytes_reset(&latin->out);
 	latin_recode_text(latin, *data, *data + *len, end);
 	bytes_done(&held);
-	*data = latin->out.data == NULL ? "" : latin->out.data;
+	*data = text_or(latin->out.data, "");
 	*len = latin->out.len;
 }
 

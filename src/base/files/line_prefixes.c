@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/num.h"
+#include "base/text.h"
 
 /* Maximum length of what is in front of the text of a line. */
 #define START_MAX ((size_t)64)
@@ -141,7 +142,7 @@ void line_prefixes_cut(struct decode_prefixes *prefixes, const char **data, size
 		at = to;
 	}
 	bytes_consume(held, (size_t)(at - held->data));
-	*data = prefixes->out.data == NULL ? "" : prefixes->out.data;
+	*data = text_or(prefixes->out.data, "");
 	*len = prefixes->out.len;
 }
 

@@ -11,6 +11,7 @@
 #include <sys/param.h>
 
 #include "base/num.h"
+#include "base/text.h"
 
 /* A longer line is passed on in pieces. */
 #define HELD_MAX ((size_t)64 * 1024)
@@ -182,7 +183,7 @@ void mail_open(struct mail *mail, const char **data, size_t *len, bool end)
 		mail_flush(mail, true);
 	if (at < last)
 		bytes_append(&mail->out, at, (size_t)(last - at));
-	*data = mail->out.data == NULL ? "" : mail->out.data;
+	*data = text_or(mail->out.data, "");
 	*len = mail->out.len;
 }
 

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/lines.h"
+#include "base/text.h"
 
 /* Maximum length of a prompt with its command. */
 #define LINE_MAX_BYTES ((size_t)1024)
@@ -126,7 +127,7 @@ void prompt_cut(struct decode_prompt *prompt, const char **data, size_t *len, bo
 	if (prompt->out.len == 0 && kept == *data)
 		return;
 	bytes_append(&prompt->out, kept, (size_t)(last - kept));
-	*data = prompt->out.data == NULL ? "" : prompt->out.data;
+	*data = text_or(prompt->out.data, "");
 	*len = prompt->out.len;
 }
 

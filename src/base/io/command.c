@@ -5,10 +5,11 @@
 
 #include "base/io/child.h"
 #include "base/io/io_job.h"
+#include "base/text.h"
 
 bool command_check(const struct request *request, struct error *err)
 {
-	if (request->argv == NULL || request->argv[0] == NULL || request->argv[0][0] == '\0')
+	if (request->argv == NULL || text_is_empty(request->argv[0]))
 		return error_set(err, "the request names no program");
 	if (request->nice < 0)
 		return error_set(err, "the request has an invalid priority (nice %d)",

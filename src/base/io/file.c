@@ -15,6 +15,7 @@
 #include "base/io/io_job.h"
 #include "base/io/wait.h"
 #include "base/mem.h"
+#include "base/text.h"
 
 /* Device numbers of /dev/null and /dev/zero, the two devices that are read: opening another one can
  * have effects (a watchdog, a tape). */
@@ -30,7 +31,7 @@ struct file {
 
 static bool file_check(const struct request *request, struct error *err)
 {
-	if (request->target == NULL || request->target[0] == '\0')
+	if (text_is_empty(request->target))
 		return error_set(err, "the request names no file");
 	return true;
 }

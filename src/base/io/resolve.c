@@ -16,6 +16,7 @@
 #include "base/io/request.h"
 #include "base/mem.h"
 #include "base/num.h"
+#include "base/same.h"
 
 /* The longest name that DNS knows, with room. */
 #define HOST_MAX 256
@@ -104,8 +105,7 @@ static void take_line(struct resolve *resolve, char *line)
 	char *rest = NULL;
 	const char *address = strtok_r(line, " \t", &rest);
 	const char *type = strtok_r(NULL, " \t", &rest);
-	if (address == NULL || type == NULL || strcmp(type, "STREAM") != 0 ||
-	    resolve->count == ADDRESSES_MAX)
+	if (address == NULL || !same_text(type, "STREAM") || resolve->count == ADDRESSES_MAX)
 		return;
 	if (address_parse(address, resolve->port, &resolve->addresses[resolve->count]))
 		resolve->count++;

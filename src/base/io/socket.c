@@ -90,11 +90,11 @@ static bool split_tcp(const char *target, char *host, size_t size, uint16_t *por
 static bool socket_check(const struct request *request, struct error *err)
 {
 	const char *target = request->target;
-	if (target != NULL && text_has_prefix(target, unix_prefix)) {
+	if (text_has_prefix(target, unix_prefix)) {
 		struct address address;
 		return unix_address(target + strlen(unix_prefix), &address, err);
 	}
-	if (target != NULL && text_has_prefix(target, tcp_prefix)) {
+	if (text_has_prefix(target, tcp_prefix)) {
 		char host[256];
 		uint16_t port;
 		return split_tcp(target + strlen(tcp_prefix), host, sizeof(host), &port, err);

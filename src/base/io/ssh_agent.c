@@ -24,6 +24,7 @@
 #include "base/io/child.h"
 #include "base/io/wait.h"
 #include "base/log.h"
+#include "base/text.h"
 
 #define REPLY_MS 2000
 #define START_MS 5000
@@ -58,7 +59,7 @@ static ssize_t ssh_agent_call(const char *path, unsigned char type, const void *
 	const unsigned char header[HEADER_SIZE] = { 0, 0, (unsigned char)((len + 1) >> 8),
 						    (unsigned char)(len + 1), type };
 	struct sockaddr_un address = { .sun_family = AF_UNIX };
-	if (path == NULL || path[0] == '\0' || strlen(path) >= sizeof(address.sun_path))
+	if (text_is_empty(path) || strlen(path) >= sizeof(address.sun_path))
 		return -1;
 	memcpy(address.sun_path, path, strlen(path));
 	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);

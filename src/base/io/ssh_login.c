@@ -25,6 +25,7 @@
 #include "base/io/tty_prompt.h"
 #include "base/io/wait.h"
 #include "base/mem.h"
+#include "base/text.h"
 
 /* Of what a login shell prints. */
 #define GREETING_MAX 65536
@@ -133,7 +134,7 @@ static bool ssh_login_await(struct io *io, struct master *master, int output, in
 			break;
 		bytes_append(&greeting, io->chunk, (size_t)len);
 		const char *mark = memmem(greeting.data, greeting.len, ssh_mark, strlen(ssh_mark));
-		is_up = mark != NULL && strstr(mark, "\n0\n") != NULL;
+		is_up = text_contains(mark, "\n0\n");
 	}
 	bytes_done(&greeting);
 	return is_up;

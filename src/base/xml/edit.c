@@ -12,6 +12,7 @@
 
 #include "base/bytes.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/xml/node.h"
 #include "base/xml/repair.h"
@@ -184,7 +185,7 @@ struct xml_element *xml_edit_child_with(const struct xml_element *parent, const 
 	struct xml_element *child = xml_edit_child(parent, name);
 	while (child != NULL) {
 		const char *found = xml_edit_get(child, attribute);
-		if (found != NULL && strcmp(found, value) == 0)
+		if (same_text(found, value))
 			return child;
 		child = xml_edit_next(child, name);
 	}
@@ -218,7 +219,7 @@ struct xml_element *xml_edit_by_id(const struct xml_element *root, const char *n
 	struct xml_element *at = NULL;
 	while ((at = xml_edit_walk(root, at, name)) != NULL) {
 		const char *found = xml_edit_get(at, "id");
-		if (found != NULL && strcmp(found, id) == 0)
+		if (same_text(found, id))
 			return at;
 	}
 	return NULL;

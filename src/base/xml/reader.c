@@ -241,7 +241,7 @@ static void on_error(void *user, XML_ERROR_CONST xmlError *error)
 	if (error->level != XML_ERR_FATAL)
 		return;
 	char text[256];
-	const char *message = error->message == NULL ? "unknown error" : error->message;
+	const char *message = text_or(error->message, "unknown error");
 	size_t len = strcspn(message, "\n");
 	if (len > sizeof(text) - 1)
 		len = sizeof(text) - 1;

@@ -156,8 +156,7 @@ void demo_edit_ban(const struct demo *demo, struct xml_edit *cib, size_t node, c
 static bool is_of(const char *name, const char *prefix, const char *resource)
 {
 	size_t len = strlen(resource);
-	if (name == NULL || !text_has_prefix(name, prefix) ||
-	    !text_has_prefix(name + strlen(prefix), resource))
+	if (!text_has_prefix(name, prefix) || !text_has_prefix(name + strlen(prefix), resource))
 		return false;
 	char after = name[strlen(prefix) + len];
 	return after == '\0' || after == '#';
@@ -246,7 +245,7 @@ static void adapt_operation(struct demo *demo, const struct xml_element *state,
 	set_number(operation, "last-rc-change", demo->acted_ms / 1000);
 	set_number(operation, "exec-time", days_before_duration(&demo->random, text_or(name, "")));
 	const char *reason = xml_edit_get(operation, "exit-reason");
-	if (reason == NULL || reason[0] == '\0')
+	if (text_is_empty(reason))
 		return;
 	xml_edit_set(operation, "exit-reason", failure_reason(resource));
 	/* A failure is dated in the node's attributes too. */
@@ -328,7 +327,7 @@ static void elect(const struct demo *demo, struct xml_edit *cib)
 			const char *id = state == NULL ? NULL : xml_edit_get(state, "id");
 			if (id == NULL || !demo->nodes[node].member)
 				continue;
-			if (pass == 0 && dc != NULL && strcmp(id, dc) == 0)
+			if (pass == 0 && same_text(id, dc))
 				return;
 			if (pass == 1) {
 				xml_edit_set(root, "dc-uuid", id);

@@ -46,8 +46,8 @@ static struct names demo_hosts_addresses(const struct demo *demo, size_t node, s
 		items[count++] = demo->nodes[node].addresses[link];
 	for (size_t i = 0; i < pacemaker->resource_count; i++) {
 		const struct pcmk_resource *vip = &pacemaker->resources[i];
-		if (vip->id != NULL && text_has_prefix(vip->id, VIP_PREFIX) &&
-		    vip->failed != TRI_TRUE && demo_read_host(demo, i) == node)
+		if (text_has_prefix(vip->id, VIP_PREFIX) && vip->failed != TRI_TRUE &&
+		    demo_read_host(demo, i) == node)
 			items[count++] = vip->id + strlen(VIP_PREFIX);
 	}
 	return (struct names){ items, count };

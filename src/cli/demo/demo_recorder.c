@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/files/whole_file.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "cli/demo/demo.h"
 #include "config.h"
 #include "history/recording/recorder.h"
@@ -54,7 +55,7 @@ static bool demo_keep_file(struct demo_recorder *recorder, enum recording_form f
 			   const char *name, const struct source *source, struct record_time now,
 			   struct error *err)
 {
-	if (source->absent != NULL && source->absent[0] != '\0') {
+	if (!text_is_empty(source->absent)) {
 		recorder_lost(recorder->recorder, now, form, name, source->absent);
 		return true;
 	}

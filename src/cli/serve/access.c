@@ -14,6 +14,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/num.h"
+#include "base/text.h"
 
 #define SCHEME "Basic "
 
@@ -133,7 +134,7 @@ bool access_is_allowed(const char *login, const char *header)
 
 bool access_accepts_gzip(const char *header)
 {
-	while (header != NULL && *header != '\0') {
+	while (!text_is_empty(header)) {
 		header += strspn(header, " \t,");
 		size_t len = strcspn(header, ",");
 		size_t word = strcspn(header, ",; \t");

@@ -134,7 +134,7 @@ const char *const *message_environment(const struct message *message, struct are
 static void message_emit_list(struct emitter *e, const char *key, char *list)
 {
 	emit_open(e, key, '[', true);
-	while (list != NULL && list[0] != '\0')
+	while (!text_is_empty(list))
 		emit_text(e, NULL, strsep(&list, "\n"));
 	emit_close(e);
 }

@@ -272,8 +272,8 @@ static server_result server_on_argument(void *user, enum MHD_ValueKind kind UNUS
 					const char *name, const char *value)
 {
 	struct arguments *arguments = user;
-	if (value != NULL && value[0] != '\0' && label_is_name(name) &&
-	    strlen(value) <= LABEL_VALUE_MAX && arguments->count < LABELS_MAX)
+	if (!text_is_empty(value) && label_is_name(name) && strlen(value) <= LABEL_VALUE_MAX &&
+	    arguments->count < LABELS_MAX)
 		arguments->items[arguments->count++] = (struct label){ name, value };
 	return MHD_YES;
 }

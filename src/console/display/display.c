@@ -21,6 +21,7 @@
 #include "base/io/timer.h"
 #include "base/io/tty_prompt.h"
 #include "base/log.h"
+#include "base/text.h"
 #include "config/settings.h"
 #include "console/display/theme_choice.h"
 #include "engine/fleet.h"
@@ -560,7 +561,7 @@ static bool wants_color(const struct settings *settings, const struct terminal *
 	const char *no_color = getenv("NO_COLOR");
 	if (strcmp(color, "auto") != 0)
 		return strcmp(color, "always") == 0;
-	return term_has_color(term) && (no_color == NULL || no_color[0] == '\0');
+	return term_has_color(term) && text_is_empty(no_color);
 }
 
 /* A signal ends holter, or a fault: copies of the CIB hold passwords. */

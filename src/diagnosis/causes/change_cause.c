@@ -565,7 +565,7 @@ static enum edit_effect change_cause_needed_effect(const struct problem *p)
 /* Whether an edited line is that of a server that passes its checks. */
 static bool change_cause_is_of_healthy_server(const struct suspects *s, const char *line)
 {
-	if (line == NULL || !text_has_prefix(line, "server "))
+	if (!text_has_prefix(line, "server "))
 		return false;
 	line += strlen("server ");
 	const char *name = arena_strndup(s->causes->scratch, line, strcspn(line, " "));

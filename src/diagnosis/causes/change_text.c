@@ -137,5 +137,5 @@ const char *causes_change_evidence(const struct old_value *change, struct arena 
 
 const char *causes_append(const char *text, const char *more, struct arena *arena)
 {
-	return text == NULL || text[0] == '\0' ? more : arena_printf(arena, "%s; %s", text, more);
+	return text_is_empty(text) ? more : arena_printf(arena, "%s; %s", text, more);
 }

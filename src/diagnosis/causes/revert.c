@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "model/cluster.h"
 
 /* Whether any instance of a resource is running, and would restart with other parameters. */
@@ -155,7 +156,7 @@ static struct remedy_step revert_step(const struct cluster *cluster, const struc
 /* For a clone, set-parameter sets a meta attribute. */
 static bool revert_is_possible(const struct cluster *cluster, const struct old_value *f)
 {
-	if (f->was != NULL && strstr(f->was, CIB_MASK) != NULL && f->kind != OLD_VALUE_FILE)
+	if (text_contains(f->was, CIB_MASK) && f->kind != OLD_VALUE_FILE)
 		return false;
 	return f->kind != OLD_VALUE_PARAMETER ||
 	       cib_resource_find(cluster->cib, f->owner)->kind != CIB_CLONE;

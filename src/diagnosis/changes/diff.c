@@ -184,8 +184,7 @@ static void add_fencing(struct diff *d, const struct pcmk_fencing *f)
 	const char *target = diff_name(f->target);
 	const char *action = diff_name(f->action);
 	const char *by = text_or(f->delegate, f->origin);
-	const char *why =
-		f->exit_reason != NULL && f->exit_reason[0] != '\0' ? f->exit_reason : NULL;
+	const char *why = !text_is_empty(f->exit_reason) ? f->exit_reason : NULL;
 	bool done = pacemaker_fencing_is_down(f);
 	if (f->outcome == PCMK_FENCING_UNFENCED) {
 		event_list_add(d->out, EVENT_FENCING, SEVERITY_INFO, target, "%s was unfenced",

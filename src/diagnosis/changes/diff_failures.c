@@ -55,7 +55,7 @@ const char *diff_failure_words(struct diff *d, const char *resource, const char 
 	if (i == MAP_NONE)
 		return NULL;
 	const struct pcmk_failure *f = &d->now->pacemaker->failures[i];
-	bool reason = f->exit_reason != NULL && f->exit_reason[0] != '\0';
+	bool reason = !text_is_empty(f->exit_reason);
 	return arena_printf(d->arena, "%s: %s%s%s", text_or(f->task, "action"),
 			    pcmk_failure_result(f), reason ? ", " : "",
 			    reason ? f->exit_reason : "");

@@ -386,7 +386,7 @@ static void file_save_incidents(struct writing *w, const struct live_incidents *
 {
 	struct bytes text = { 0 };
 	stored_write(incidents, STORED_MEMORY, &text);
-	for (char *rest = text.data; rest != NULL && *rest != '\0';)
+	for (char *rest = text.data; !text_is_empty(rest);)
 		file_begin_line(w, strsep(&rest, "\n"));
 	bytes_done(&text);
 }

@@ -9,6 +9,7 @@
 
 #include "base/mem.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/changes/history.h"
@@ -73,7 +74,7 @@ void recalled_reasons(struct history *history, const struct event_list *past)
 						 why, event->wall_ms);
 			history->old_values.is_new = true;
 		}
-		if (event->logged != TIMELINE_FAILURE || why == NULL || why[0] == '\0')
+		if (event->logged != TIMELINE_FAILURE || text_is_empty(why))
 			continue;
 		if (history->reasons.count == RECALLED_REASONS_MOST) {
 			struct history_reason *oldest = history->reasons.items;

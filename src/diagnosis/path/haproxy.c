@@ -251,7 +251,7 @@ static enum hop_fault path_haproxy_server_fault(const struct cluster_proxy *serv
 		return FAULT_UNREADABLE;
 	/* No operator has taken out a server whose name does not resolve, or whose agent has disabled it. */
 	if (row->state == HAP_STATE_DOWN || hap_has_no_address(row) ||
-	    (row->status != NULL && strstr(row->status, "(agent)") != NULL))
+	    (text_contains(row->status, "(agent)")))
 		return FAULT_DOWN;
 	return FAULT_OUT_OF_ROTATION;
 }

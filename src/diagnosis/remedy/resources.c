@@ -184,7 +184,7 @@ static void resources_put_ban_removal(struct remedy_finder *f, size_t resource)
 		return;
 	for (size_t n = 0; n < c->node_count; n++) {
 		const struct pcmk_ban *ban = placement_ban(c, resource, c->nodes[n].name, false);
-		if (ban != NULL && ban->id != NULL && text_has_prefix(ban->id, "cli-ban-") &&
+		if (ban != NULL && text_has_prefix(ban->id, "cli-ban-") &&
 		    placement_is_open(c, c->nodes[n].pcmk, resource))
 			remedy_do(f, DO_CLEAR, ban->resource);
 	}

@@ -115,7 +115,7 @@ const char *review_nearest_name(const char *name, const char *const *known)
 bool review_is_agent(const struct cib_resource *resource, const char *agents)
 {
 	const char *own = resource->agent;
-	if (own != NULL && text_has_prefix(own, "ocf:") && !text_has_prefix(agents, "ocf:"))
+	if (text_has_prefix(own, "ocf:") && !text_has_prefix(agents, "ocf:"))
 		own += strlen("ocf:");
 	return text_is_choice(agents, own);
 }

@@ -46,7 +46,7 @@ static int64_t fencing_delay_ms(struct review *review, const struct cib_resource
 	static const char separators[] = ",; \t\n";
 	const char *text = cib_value(&device->parameters, name);
 	int64_t most = 0;
-	for (size_t len; text != NULL && *text != '\0'; text += len + (text[len] != '\0')) {
+	for (size_t len; !text_is_empty(text); text += len + (text[len] != '\0')) {
 		len = strcspn(text, separators);
 		const char *colon = memrchr(text, ':', len);
 		const char *from = colon == NULL ? text : colon + 1;
@@ -317,7 +317,7 @@ static void fencing_check_list(struct review *review, const struct cib_resource 
 		.meant = meant,
 	};
 	struct bytes list = { 0 };
-	for (size_t len; text != NULL && *text != '\0'; text += len) {
+	for (size_t len; !text_is_empty(text); text += len) {
 		len = strcspn(text, separators);
 		size_t name_len = strcspn(text, ":=");
 		name_len = MIN(name_len, len);
@@ -371,7 +371,7 @@ static const char *fencing_existing_devices(struct review *review, const struct 
 	const char *rest = "";
 	const char *text = level->devices;
 	*missing = NULL;
-	for (size_t len; text != NULL && *text != '\0'; text += len + (text[len] != '\0')) {
+	for (size_t len; !text_is_empty(text); text += len + (text[len] != '\0')) {
 		len = strcspn(text, ", ");
 		const char *device = arena_strndup(review->arena, text, len);
 		if (*device == '\0')

@@ -174,7 +174,7 @@ const char *fix_command_both(struct review *review, const char *first, const cha
 const char *fix_command_escape(struct review *review, const char *text)
 {
 	struct bytes out = { 0 };
-	for (; text != NULL && *text != '\0'; text++) {
+	for (; !text_is_empty(text); text++) {
 		switch (*text) {
 		case '&': bytes_append_string(&out, "&amp;"); break;
 		case '<': bytes_append_string(&out, "&lt;"); break;

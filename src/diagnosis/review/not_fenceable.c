@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/review/list.h"
 #include "model/cib_option.h"
@@ -35,7 +36,7 @@ static bool not_fenceable_is_misspelt(struct review *review, const struct cib_re
 	const char *const known[] = { node, NULL };
 	for (size_t i = 0; i < ARRAY_SIZE(lists); i++) {
 		const char *text = cib_value(&device->parameters, lists[i]);
-		for (size_t len; text != NULL && *text != '\0'; text += len + (text[len] != '\0')) {
+		for (size_t len; !text_is_empty(text); text += len + (text[len] != '\0')) {
 			len = strcspn(text, " \t\n,;:=");
 			const char *word = review_text(review, "%.*s", (int)len, text);
 			if (!review_is_node(review, word) &&

@@ -253,7 +253,7 @@ void review_prepare(struct review *review)
 		arena_array(review->arena, cib->node_count, sizeof(const struct cib_node *));
 	for (size_t i = 0; i < cib->node_count; i++) {
 		const char *type = cib->nodes[i].type;
-		if (type == NULL || strcmp(type, "member") == 0 || strcmp(type, "normal") == 0)
+		if (type == NULL || text_is_choice("member|normal", type))
 			review->members[review->member_count++] = &cib->nodes[i];
 	}
 	review->fencing = value_true(review_option(review, "fencing-enabled", "true"));

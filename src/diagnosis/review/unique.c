@@ -23,7 +23,7 @@ static bool unique_can_share_mount(const struct cib_resource *resource)
 {
 	const char *options = cib_value(&resource->parameters, "options");
 	return profile_agents_sharing(cib_value(&resource->parameters, "fstype")) != SHARING_NONE ||
-	       (options != NULL && strstr(options, "bind") != NULL);
+	       text_contains(options, "bind");
 }
 
 /* Finds the next thing that a resource manages; false: none. `*at` begins at 0. */
@@ -42,7 +42,7 @@ static bool unique_next_managed(const struct cib_resource *resource, size_t *at,
 		const char *value = cib_value(&resource->parameters, unique[i].parameter);
 		bool may_share = strcmp(unique[i].parameter, "device") == 0 &&
 				 unique_can_share_mount(resource);
-		if (value == NULL || *value == '\0' || may_share)
+		if (text_is_empty(value) || may_share)
 			continue;
 		*out = (struct managed){ value, unique[i].parameter, unique[i].what };
 		return true;

@@ -253,7 +253,7 @@ static const struct {
 static bool upgrade_runs_on(const struct review *review, const char *mark)
 {
 	const char *version = cib_value(&review->cib->properties, "dc-version");
-	return version != NULL && strstr(version, mark) != NULL;
+	return text_contains(version, mark);
 }
 
 static void upgrade_report_file_systems(struct review *review, const char *type,

@@ -297,7 +297,7 @@ static void actions_add_fencing_failed(struct rule_context *ctx, const struct pc
 	const struct cluster_node *node = cluster_node_find(ctx->cluster, f->target);
 	bool back = node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_TRUE &&
 		    node->pcmk->unclean != TRI_TRUE;
-	bool reason = f->exit_reason != NULL && f->exit_reason[0] != '\0';
+	bool reason = !text_is_empty(f->exit_reason);
 	if (back || node == NULL)
 		grade_note(p, GRADE_RECOVERED);
 	p->statement = (struct statement){ .name = rules_words(ctx, "fencing of ", f->target),

@@ -10,6 +10,7 @@
 #include "base/attr.h"
 #include "base/name_list.h"
 #include "base/num.h"
+#include "base/text.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
@@ -65,7 +66,7 @@ void rule_server_state_unknown(struct rule_context *ctx)
 		const struct cluster_proxy *proxy = &cluster->proxies[cluster->odd_proxies[i]];
 		const struct hap_row *row = proxy->row;
 		if (row->type != HAP_SERVER || row->state != HAP_STATE_UNKNOWN ||
-		    row->status == NULL || row->status[0] == '\0')
+		    text_is_empty(row->status))
 			continue;
 		struct problem *p = proxy_views_add_proxy(ctx, proxy);
 		if (p == NULL)

@@ -4,6 +4,7 @@
 /* Reports the resources that the loss of a node would stop, as the scheduler computes it. */
 
 #include "model/loss.h"
+#include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
@@ -73,7 +74,7 @@ void rule_node_loss(struct rule_context *ctx)
 						 : NULL,
 		};
 		p->evidence = rules_text(ctx, "crm_simulate: node-fail=%s stops %zu resource%s%s",
-					 loss->node, loss->stops, loss->stops == 1 ? "" : "s",
+					 loss->node, loss->stops, text_plural(loss->stops),
 					 loss->ends_quorum ? "; the cluster loses quorum" : "");
 		p->advice.first = rules_look(ctx, "crm_simulate", "--live-check", "--run",
 					     "--node-fail", loss->node);

@@ -70,9 +70,7 @@ static const char *next_step_find_name(void *user, const char *name)
 	if (strcmp(name, "agent") == 0)
 		return r->agent;
 	if (strcmp(name, "unit") == 0)
-		return r->agent != NULL && text_has_prefix(r->agent, "systemd:")
-			       ? r->agent + strlen("systemd:")
-			       : NULL;
+		return text_has_prefix(r->agent, "systemd:") ? r->agent + strlen("systemd:") : NULL;
 	if (strcmp(name, "parameter") == 0)
 		return names->found.row->parameter != NULL ? names->found.row->parameter
 							   : next_step_parameter_with_path(names);

@@ -116,7 +116,7 @@ static int64_t status_ms(const struct cluster *cluster, int64_t now_ms)
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind != SECTION_PACEMAKER || source->section == NULL)
 			continue;
-		bool saved = strcmp(source->kind, "file") == 0 || strcmp(source->kind, "cib") == 0;
+		bool saved = text_is_choice("file|cib", source->kind);
 		return saved || !visibility_is_current(source)
 			       ? cluster->pacemaker->summary.last_update.ms
 			       : now_ms;
@@ -324,7 +324,7 @@ static void remember(struct rule_context *ctx)
 		if (ack == NULL)
 			continue;
 		p->acked_until_ms = ack->until_ms;
-		p->acked_by = arena_strdup(ctx->arena, ack->by == NULL ? "" : ack->by);
+		p->acked_by = arena_strdup(ctx->arena, text_or(ack->by, ""));
 	}
 }
 

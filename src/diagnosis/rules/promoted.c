@@ -157,7 +157,7 @@ static int8_t promoted_has_score(const struct rule_context *ctx, const struct pc
 	for (size_t i = 0; i < node->attribute_count; i++) {
 		const struct pcmk_attribute *a = &node->attributes[i];
 		/* "master-db:0" for a unique clone, and up to 1.1.7 for each */
-		if (a->name != NULL && text_has_prefix(a->name, name) &&
+		if (text_has_prefix(a->name, name) &&
 		    (a->name[strlen(name)] == '\0' || a->name[strlen(name)] == ':'))
 			return a->value != NULL && a->value[0] != '-' ? TRI_TRUE : TRI_FALSE;
 	}

@@ -12,6 +12,7 @@
 #include "base/arena.h"
 #include "base/find_text.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/callers.h"
 #include "diagnosis/path/daemon_faults.h"
@@ -313,11 +314,10 @@ const char *proxy_views_check_text(struct rule_context *ctx, const struct hap_ro
 {
 	const char *status = row->texts[HAP_CHECK_STATUS];
 	const char *text = row->texts[HAP_LAST_CHK];
-	if (text == NULL || text[0] == '\0')
+	if (text_is_empty(text))
 		text = row->texts[HAP_CHECK_DESC];
 	/* The agent has taken the server down, and the check itself may succeed. */
-	if (row->status != NULL && strstr(row->status, "(agent)") != NULL &&
-	    row->texts[HAP_LAST_AGT] != NULL) {
+	if (text_contains(row->status, "(agent)") && row->texts[HAP_LAST_AGT] != NULL) {
 		status = row->texts[HAP_AGENT_STATUS];
 		text = row->texts[HAP_LAST_AGT];
 	} else if (triage_is_rising(row)) {
@@ -329,8 +329,8 @@ const char *proxy_views_check_text(struct rule_context *ctx, const struct hap_ro
 		text = rules_text(ctx, "status %d", (int)row->numbers[HAP_CHECK_CODE]);
 	if (text != NULL)
 		text += strspn(text, " ");
-	bool coded = status != NULL && status[0] != '\0';
-	bool worded = text != NULL && text[0] != '\0';
+	bool coded = !text_is_empty(status);
+	bool worded = !text_is_empty(text);
 	if (!coded && !worded)
 		return "";
 	if (coded && worded && strcmp(status, text) == 0)

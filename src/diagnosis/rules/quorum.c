@@ -399,7 +399,7 @@ static const struct coro_node *quorum_without_qdevice(const struct corosync *c)
 	bool registered = false;
 	for (size_t i = 0; i < c->node_count; i++) {
 		const struct coro_node *node = &c->nodes[i];
-		if (node->member != TRI_TRUE || node->qdevice == NULL || node->qdevice[0] == '\0')
+		if (node->member != TRI_TRUE || text_is_empty(node->qdevice))
 			continue;
 		if (strcmp(node->qdevice, "NR") != 0)
 			registered = true;

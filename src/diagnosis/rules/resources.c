@@ -346,7 +346,7 @@ static void resources_add_unmanaged_count(struct rule_context *ctx, size_t count
 	if (p == NULL)
 		return;
 	p->statement.state = rules_text(ctx, "%zu resource%s%s%s %s unmanaged as a result", count,
-					count == 1 ? "" : "s", node == NULL ? "" : " on ",
+					text_plural(count), node == NULL ? "" : " on ",
 					text_or(node, ""), count == 1 ? "is" : "are");
 	p->evidence = rules_text(ctx, "pacemaker: %zu resources managed=false", count);
 	p->kind = PROBLEM_SIGN; /* of the maintenance, and adds nothing to it */

@@ -114,14 +114,13 @@ const struct remedy_step *server_facts_check_step(struct rule_context *ctx, size
 
 bool server_facts_is_set_by_agent(const struct hap_row *row)
 {
-	return row->status != NULL && strstr(row->status, "(agent)") != NULL;
+	return text_contains(row->status, "(agent)");
 }
 
 bool server_facts_is_refused(const struct hap_row *row)
 {
 	const char *result = row->texts[HAP_LAST_CHK];
-	return result != NULL && strstr(result, "Connection refused") != NULL &&
-	       !server_facts_is_set_by_agent(row);
+	return text_contains(result, "Connection refused") && !server_facts_is_set_by_agent(row);
 }
 
 /* "container nova_api on ctl2 exited 3m ago"; NULL if it just runs, which explains nothing. */
@@ -163,7 +162,7 @@ static void server_facts_add_cause(struct rule_context *ctx, struct problem *pro
 {
 	if (text == NULL)
 		return;
-	problem->statement.why = problem->statement.why == NULL || problem->statement.why[0] == '\0'
+	problem->statement.why = text_is_empty(problem->statement.why)
 					 ? text
 					 : rules_words(ctx, problem->statement.why, "; ", text);
 }

@@ -383,9 +383,9 @@ static const char *servers_idle_reason(struct rule_context *ctx, const struct ro
 	const char *other = servers_tracked(ctx, row);
 	if (s->reason[0] != '\0')
 		return s->reason;
-	if (row->status != NULL && strstr(row->status, "(resolution)") != NULL)
+	if (text_contains(row->status, "(resolution)"))
 		return "its name does not resolve";
-	return other == NULL || other[0] == '\0' ? NULL : rules_words(ctx, "tracks ", other);
+	return text_is_empty(other) ? NULL : rules_words(ctx, "tracks ", other);
 }
 
 static void servers_add_idle(struct rule_context *ctx, const struct row_groups *groups,

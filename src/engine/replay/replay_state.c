@@ -185,7 +185,7 @@ static const char *replay_state_instance(const struct saved_document *document)
 	static const char prefix[] = "haproxy:";
 	if (document->node == NULL && text_has_prefix(document->source, prefix))
 		return document->source + strlen(prefix);
-	return document->node != NULL && document->node[0] != '\0' ? document->node : "haproxy";
+	return !text_is_empty(document->node) ? document->node : "haproxy";
 }
 
 static struct replay_state_source *replay_state_find_source(const struct replay_state *state,

@@ -13,6 +13,7 @@
 #include "base/clock.h"
 #include "base/md5.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "helpers/datastores/erlang_term.h"
 #include "helpers/datastores/link.h"
 
@@ -68,9 +69,9 @@ static enum erlang_login erlang_introduce(struct erlang_session *session)
 	const char *status = erlang_receive(session, HANDSHAKE_PREFIX, &len);
 	if (status == NULL)
 		return erlang_failure(ERLANG_NOT_UNDERSTOOD);
-	if (same_text(status, "sok") || same_text(status, "sok_simultaneous"))
+	if (text_is_choice("sok|sok_simultaneous", status))
 		return ERLANG_ACCEPTED;
-	if (same_text(status, "salive") || same_text(status, "snok"))
+	if (text_is_choice("salive|snok", status))
 		return ERLANG_NAME_IN_USE;
 	return ERLANG_NOT_UNDERSTOOD;
 }

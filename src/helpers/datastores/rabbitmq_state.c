@@ -77,7 +77,7 @@ static void rabbitmq_state_read_peer(struct rabbitmq_state *state, const char *t
 {
 	char name[RABBITMQ_NAME_SIZE];
 	const char *rest = rabbitmq_state_take_name(text, name);
-	if (same_text(rest, " down") || same_text(rest, " up"))
+	if (text_is_choice(" down| up", rest))
 		rabbitmq_state_drop_peer(state, name);
 }
 

@@ -77,7 +77,7 @@ void app_show_with_words(struct app *a, const char *const *words, size_t count)
 /* NULL for an empty value, and for one that must not be shown. */
 static const char *app_shown_value(const char *value)
 {
-	return value == NULL || value[0] == '\0' || strcmp(value, CIB_MASK) == 0 ? NULL : value;
+	return text_is_empty(value) || strcmp(value, CIB_MASK) == 0 ? NULL : value;
 }
 
 static const char *app_status_attribute(const struct cluster_node *node, const char *name)
@@ -154,7 +154,7 @@ bool app_is_listed(const char *list, const char *node)
 {
 	static const char separators[] = " \t\r\n,;";
 	size_t len = strlen(node);
-	for (const char *s = list; s != NULL && *s != '\0';) {
+	for (const char *s = list; !text_is_empty(s);) {
 		s += strspn(s, separators);
 		size_t word = strcspn(s, separators);
 		if (word == len && strncasecmp(s, node, len) == 0)
@@ -353,7 +353,7 @@ static enum app_bar app_bar_kind(const char *id)
 {
 	if (cib_is_drbd_fence(id))
 		return BAR_STORAGE;
-	return id != NULL && text_has_prefix(id, "cli-") ? BAR_LEFT : BAR_DESIGN;
+	return text_has_prefix(id, "cli-") ? BAR_LEFT : BAR_DESIGN;
 }
 
 static void app_bar(struct app_node *n, bool leads, enum app_bar by)

@@ -17,7 +17,7 @@ static bool galera_is_node(const struct app *a, const char *member, size_t len, 
 {
 	const char *map = app_parameter(a, "cluster_host_map");
 	size_t node_len = strlen(node);
-	while (map != NULL && *map != '\0') {
+	while (!text_is_empty(map)) {
 		map += strspn(map, "; ");
 		size_t pair = strcspn(map, "; ");
 		if (pair == node_len + 1 + len && strncmp(map, node, node_len) == 0 &&
@@ -32,7 +32,7 @@ static bool galera_is_node(const struct app *a, const char *member, size_t len, 
 static const char *galera_silent_member(const struct app *a)
 {
 	const char *s = app_parameter(a, "wsrep_cluster_address");
-	if (s == NULL || !text_has_prefix(s, "gcomm://"))
+	if (!text_has_prefix(s, "gcomm://"))
 		return NULL;
 	for (s += strlen("gcomm://"); *s != '\0';) {
 		s += strspn(s, " ");

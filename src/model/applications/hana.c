@@ -114,8 +114,7 @@ static bool hana_is_worker(const struct hana *h, const struct app_node *n, const
 	const char *master = hana_site_property(h, "mns", site);
 	const char *host = app_attribute(n, "hana_%s_vhost", h->sid);
 	if (master != NULL)
-		return strcmp(master, n->node->name) != 0 &&
-		       (host == NULL || strcmp(master, host) != 0);
+		return strcmp(master, n->node->name) != 0 && !same_text(master, host);
 	return strcmp(hana_field(roles, 1, actual, sizeof(actual)), "slave") == 0;
 }
 
@@ -126,7 +125,7 @@ static void hana_read_node(const struct hana *h, const struct app_node *n, struc
 	const char *sra = app_attribute(n, "hana_%s_sra", h->sid);
 	const char *srah = app_attribute(n, "hana_%s_srah", h->sid);
 	size_t colons = 0;
-	for (const char *at = roles; at != NULL && *at != '\0'; at++)
+	for (const char *at = roles; !text_is_empty(at); at++)
 		colons += *at == ':';
 	bool classic = colons > 3;
 	const char *lss = classic ? hana_field(roles, 0, text, sizeof(text))

@@ -352,7 +352,7 @@ bool join_unjoined(struct cluster_join *join)
 			continue;
 		const char *address = proxy->row->texts[HAP_ADDR];
 		u->servers++;
-		u->unaddressed += address == NULL || address[0] == '\0';
+		u->unaddressed += text_is_empty(address);
 		if (!u->more)
 			name_unjoined(join, u, join->cursor - 1);
 		u->addresses += proxy->has_address;

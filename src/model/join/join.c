@@ -10,6 +10,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "model/inventory/datastore_list.h"
 #include "model/join/steps.h"
 #include "model/network/network.h"
@@ -131,7 +132,7 @@ static const char *join_choose_name(const struct cluster *cluster)
 		return cluster->corosync->cluster_name;
 	const char *name =
 		cluster->cib == NULL ? NULL : cib_value(&cluster->cib->properties, "cluster-name");
-	return name == NULL || name[0] == '\0' ? "local" : name;
+	return text_is_empty(name) ? "local" : name;
 }
 
 struct cluster_join *join_begin(struct snapshot *snapshot, const struct cluster_alias *aliases,

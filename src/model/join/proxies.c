@@ -48,7 +48,7 @@ static const struct cluster_alias *find_alias(const struct cluster_join *join,
 		const struct cluster_alias *alias = &join->aliases[i];
 		if (alias->backend == NULL)
 			any = any == NULL ? alias : any;
-		else if (row->proxy != NULL && strcmp(alias->backend, row->proxy) == 0)
+		else if (same_text(alias->backend, row->proxy))
 			return alias;
 	}
 	return any;

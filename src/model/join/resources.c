@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/join/steps.h"
 
@@ -254,8 +255,8 @@ static bool is_known_to_history(const struct pacemaker *status, uint32_t i)
 	if (then == NULL)
 		return true;
 	const struct pcmk_resource *was = i < then->resource_count ? &then->resources[i] : NULL;
-	if (was == NULL || was->id == NULL || r->id == NULL || strcmp(was->id, r->id) != 0 ||
-	    was->role != r->role || was->node_count != r->node_count)
+	if (was == NULL || was->id == NULL || !same_text(was->id, r->id) || was->role != r->role ||
+	    was->node_count != r->node_count)
 		return false;
 	for (uint32_t n = 0; n < r->node_count; n++) {
 		if (!pcmk_is_on(was, r->nodes[n]))

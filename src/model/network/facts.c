@@ -14,6 +14,7 @@
 #include "base/clock.h"
 #include "base/fields.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/schema.h"
 #include "base/text.h"
 #include "model/names.h"
@@ -117,7 +118,7 @@ bool facts_accepts(const struct network_endpoint *endpoint, const char *address,
 	if (endpoint->port != port)
 		return false;
 	if (endpoint->address[0] == '/')
-		return address != NULL && strcmp(endpoint->address, address) == 0;
+		return same_text(endpoint->address, address);
 	return strcmp(endpoint->address, "*") == 0 ||
 	       facts_is_same_address(endpoint->address, address);
 }

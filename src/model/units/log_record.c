@@ -158,7 +158,7 @@ static bool log_record_continue(struct log_splitter *s, const struct log_record 
 	if (last->sender != next->sender || !log_record_has_same_writer(last->line, next->line))
 		return false;
 	const char *more = log_record_find_continuation(s, last, next->text);
-	if (more != NULL && *more != '\0' && strlen(last->text) < RECORD_LEN_MAX)
+	if (!text_is_empty(more) && strlen(last->text) < RECORD_LEN_MAX)
 		last->text = arena_printf(s->arena, "%s %s", last->text, more);
 	return more != NULL;
 }

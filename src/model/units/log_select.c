@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "model/logged_request.h"
 #include "model/units/log_ranking.h"
 
@@ -118,7 +119,7 @@ static void log_select_pick_requests(const struct vec *records, const struct log
 		if (all[i].at_ms < ranking->from_ms || all[i].at_ms > ranking->until_ms)
 			continue;
 		const char *text = log_select_shorten_request(all[i].text, ranking->arena);
-		if (text != NULL && *text != '\0')
+		if (!text_is_empty(text))
 			log_select_pick(picks, all[i].at_ms, text);
 	}
 }

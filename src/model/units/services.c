@@ -124,7 +124,7 @@ bool service_can_query(const char *address)
 void service_query_append(struct bytes *question, const char *key, const char *value)
 {
 	/* A blank would end the value. */
-	if (value != NULL && value[0] != '\0' && value[0] != '-' && strpbrk(value, " \n") == NULL)
+	if (!text_is_empty(value) && value[0] != '-' && strpbrk(value, " \n") == NULL)
 		bytes_printf(question, " %s=%s", key, value);
 }
 
@@ -185,7 +185,7 @@ bool service_is_pacemaker_unit(const char *unit)
 bool service_is_same_owner(const char *unit, const char *container, const char *other_unit,
 			   const char *other_container)
 {
-	if (container != NULL && container[0] != '\0' && same_text(container, other_container))
+	if (!text_is_empty(container) && same_text(container, other_container))
 		return true;
 	const char *suffix = unit == NULL ? NULL : strrchr(unit, '.');
 	if (suffix == NULL || other_unit == NULL)

@@ -10,7 +10,7 @@
 
 bool unit_name_means(const char *name, const char *unit)
 {
-	if (unit == NULL || !text_has_prefix(unit, name))
+	if (!text_has_prefix(unit, name))
 		return false;
 	const char *rest = unit + strlen(name);
 	return *rest == '\0' || strcmp(rest, ".service") == 0;

@@ -600,7 +600,7 @@ static bool catalogue_has_name(const char *words, const char *name, size_t len)
 
 static bool catalogue_is_pacemakers(const struct catalogue_row *row)
 {
-	return row->program != NULL && text_has_prefix(row->program, PACEMAKER);
+	return text_has_prefix(row->program, PACEMAKER);
 }
 
 static bool catalogue_has_program(const struct catalogue_row *row,

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/secret.h"
+#include "base/text.h"
 #include "base/vec.h"
 
 /* The part of the message that the gap "NAME}" or "NAME|VALUE}" names, or NULL. */
@@ -37,7 +38,7 @@ static const char *fill_value(const char *gap, size_t len, const struct catalogu
 	if (names->found->cause != NULL && strcmp(name, "cause") == 0)
 		return names->found->cause->means;
 	const char *value = names->find(names->user, name);
-	if (value != NULL && *value != '\0')
+	if (!text_is_empty(value))
 		return value;
 	return bar == NULL ? NULL : arena_strndup(arena, bar + 1, len - name_len - 1);
 }

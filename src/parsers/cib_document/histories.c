@@ -247,7 +247,7 @@ static struct path histories_read_path(const struct histories *histories, const 
 	static const char before[] = "[@id='";
 	static const char behind[] = "']";
 	struct path path = { .depth = 0 };
-	for (size_t i = 0; s != NULL && *s != '\0'; i++) {
+	for (size_t i = 0; !text_is_empty(s); i++) {
 		const char *name = i < LEVEL_COUNT ? element_word(words[i]) : "";
 		size_t len = strlen(name);
 		if (len == 0 || *s != '/' || strncmp(s + 1, name, len) != 0)

@@ -61,7 +61,7 @@ static void old_schema_upgrade_resources(struct element *parent)
 {
 	for (struct element *e = element_first(parent); e != NULL; e = e->next) {
 		const char *name = element_get(e, SW_NAME);
-		if (e->word == SW_NVPAIR && parent->word == SW_META_ATTRIBUTES && name != NULL &&
+		if (e->word == SW_NVPAIR && parent->word == SW_META_ATTRIBUTES &&
 		    text_has_prefix(name, "isolation")) {
 			old_schema_change(e, SW_NAME, "target-role");
 			old_schema_change(e, SW_VALUE, "Stopped");
@@ -73,7 +73,7 @@ static void old_schema_upgrade_resources(struct element *parent)
 void old_schema_upgrade(struct element *configuration, const char *schema, struct arena *arena)
 {
 	static const char prefix[] = "pacemaker-";
-	if (configuration == NULL || schema == NULL || !text_has_prefix(schema, prefix) ||
+	if (configuration == NULL || !text_has_prefix(schema, prefix) ||
 	    value_int(schema + strlen(prefix), 3) >= 3)
 		return;
 	struct element *options = element_mutable_child(configuration, SW_CRM_CONFIG);

@@ -9,6 +9,7 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/text.h"
 #include "model/pacemaker.h"
 #include "parsers/cib_document/cib_resolve.h"
 #include "parsers/cib_document/element.h"
@@ -36,7 +37,7 @@ static struct plan bundles_read_plan(const struct element *container, const stru
 	struct plan plan = { .ip = element_get(network, SW_IP_RANGE_START) };
 	const char *promoted = element_get(container, SW_PROMOTED_MAX);
 	const char *replicas = element_get(container, SW_REPLICAS);
-	if (promoted == NULL || *promoted == '\0')
+	if (text_is_empty(promoted))
 		promoted = element_get(container, SW_MASTERS);
 	plan.promoted = bundles_read_count(promoted, 0);
 	plan.replicas = replicas == NULL && plan.promoted > 0 ? plan.promoted
@@ -132,7 +133,7 @@ bool bundles_read(struct st_cluster *cluster, struct st_resource *bundle)
 		return false;
 	struct plan plan = bundles_read_plan(container, network);
 	const char *port = element_get(network, SW_CONTROL_PORT);
-	if (primitive != NULL && plan.ip == NULL && (port == NULL || *port == '\0'))
+	if (primitive != NULL && plan.ip == NULL && text_is_empty(port))
 		return false;
 	bundle->is_unique = plan.per_host > 1;
 	if (primitive != NULL && plan.ip == NULL)

@@ -64,7 +64,7 @@ static bool cib_status_is_unknown_schema(const struct element *cib)
 {
 	static const char prefix[] = "pacemaker-";
 	const char *schema = element_get(cib, SW_VALIDATE_WITH);
-	if (schema == NULL || !text_has_prefix(schema, prefix))
+	if (!text_has_prefix(schema, prefix))
 		return false;
 	schema += strlen(prefix);
 	int64_t major = value_int(schema, 0);

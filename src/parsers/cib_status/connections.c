@@ -5,6 +5,7 @@
 
 #include "parsers/cib_status/connections.h"
 
+#include "base/text.h"
 #include "model/pacemaker.h"
 #include "parsers/cib_document/element.h"
 #include "parsers/cib_status/meta.h"
@@ -63,7 +64,7 @@ static void connections_read_guest(struct st_cluster *cluster, const struct elem
 {
 	const char *name = connections_last_value(xml, "remote-node");
 	const char *id = element_get(xml, SW_ID);
-	if (name == NULL || *name == '\0' || id == NULL)
+	if (text_is_empty(name) || id == NULL)
 		return;
 	element_append(resources,
 		       connections_make(name, id, connections_last_value(xml, "is-managed"),

@@ -176,10 +176,10 @@ static const char *output_expected(const struct output *output, const struct st_
 		const char *of = meta_parameter(cluster, ping, node, "name");
 		const char *hosts = meta_parameter(cluster, ping, node, "host_list");
 		int64_t each = value_int(meta_parameter(cluster, ping, node, "multiplier"), 1);
-		int64_t count = hosts != NULL && *hosts != '\0';
+		int64_t count = !text_is_empty(hosts);
 		if (!value_same(text_or(of, "pingd"), name))
 			continue;
-		for (const char *c = hosts; c != NULL && *c != '\0'; c++)
+		for (const char *c = hosts; !text_is_empty(c); c++)
 			count += *c == ' ';
 		int64_t most;
 		return __builtin_mul_overflow(count, each, &most)

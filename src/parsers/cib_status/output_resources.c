@@ -69,7 +69,7 @@ const char *output_text(const struct output *output, const char *s)
 
 const char *output_filled(const struct output *output, const char *s)
 {
-	return s == NULL || *s == '\0' ? NULL : intern_string(output->intern, s);
+	return text_is_empty(s) ? NULL : intern_string(output->intern, s);
 }
 
 struct stamp output_stamp(const struct output *output, int64_t seconds)

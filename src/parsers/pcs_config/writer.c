@@ -16,7 +16,7 @@ struct xml_element *writer_add_element(struct pcs_writer *w, struct xml_element 
 				       const char *name, const char *id)
 {
 	struct xml_element *element = xml_edit_add(parent, name);
-	if (id == NULL || id[0] == '\0')
+	if (text_is_empty(id))
 		id = arena_printf(w->arena, "ID-not-in-pcs-config-%zu", ++w->made_ids);
 	xml_edit_set(element, "id", id);
 	return element;

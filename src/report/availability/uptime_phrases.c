@@ -14,6 +14,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/text.h"
 #include "history/incident/incidents.h"
 #include "history/outages/availability.h"
 #include "model/statement.h"
@@ -120,7 +121,7 @@ const char *uptime_phrase_budget(struct uptime_budget budget, struct arena *aren
 	if (budget.excess_failures > 0)
 		return arena_printf(arena, "%s%" PRId64 " request%s over",
 				    budget.is_estimated ? "about " : "", budget.excess_failures,
-				    budget.excess_failures == 1 ? "" : "s");
+				    text_plural(budget.excess_failures));
 	if (left_ms == 0)
 		return "none left";
 	return arena_printf(arena, "%s left (%" PRId64 "%%)", CLOCK_DURATION(left_ms),

@@ -8,6 +8,7 @@
 
 #include "base/attr.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/changes/events.h"
 #include "model/problem.h"
@@ -124,7 +125,7 @@ static bool add_rows(const struct world_cluster *wc, const struct mention *menti
 		     bool (*is_meant)(const struct hap_row *row, const char *words), bool all,
 		     struct vec *out)
 {
-	bool clear = mention->instance != NULL && mention->instance[0] != '\0';
+	bool clear = !text_is_empty(mention->instance);
 	size_t found = 0;
 	struct vec servers = { 0 };
 	for (size_t row = 0; row < proxies_table.count(wc); row++) {

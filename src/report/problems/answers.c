@@ -19,7 +19,7 @@ static const struct {
 
 static bool answers_has_text(const char *text)
 {
-	return text != NULL && text[0] != '\0';
+	return !text_is_empty(text);
 }
 
 static void answers_add(struct answers *all, enum answer_kind kind, const char *text)

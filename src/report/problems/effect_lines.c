@@ -214,6 +214,5 @@ size_t effect_lines_count(const struct item *item)
 
 const char *effect_lines_note(size_t count, struct arena *arena)
 {
-	return count == 0 ? ""
-			  : arena_printf(arena, " (+%zu effect%s)", count, count == 1 ? "" : "s");
+	return count == 0 ? "" : arena_printf(arena, " (+%zu effect%s)", count, text_plural(count));
 }

@@ -132,7 +132,7 @@ const char *finding_command(const struct world_cluster *wc, const struct problem
 static void finding_add_line(struct bytes *out, const char *label, const char *text,
 			     struct arena *arena)
 {
-	if (text != NULL && text[0] != '\0')
+	if (!text_is_empty(text))
 		bytes_printf(out, "  %-9s %s\n", label, finding_clean(text, arena));
 }
 

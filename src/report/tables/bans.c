@@ -25,7 +25,7 @@ static const char *key(const struct world_cluster *wc, size_t row, char *scratch
 static enum mark mark(const struct world_cluster *wc, size_t row)
 {
 	const struct pcmk_ban *ban = ban_at(wc, row);
-	return ban->id != NULL && text_has_prefix(ban->id, "cli-ban-") ? MARK_WARNING : MARK_OFF;
+	return text_has_prefix(ban->id, "cli-ban-") ? MARK_WARNING : MARK_OFF;
 }
 
 CELL_IS(get_resource, cell_text(ban_at(wc, row)->resource))

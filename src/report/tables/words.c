@@ -326,7 +326,7 @@ const char *corosync_node_name(const struct cluster *cluster, const struct coro_
 		if (cluster->nodes[i].coro == node && cluster->nodes[i].name[0] != '\0')
 			return cluster->nodes[i].name;
 	}
-	return node->name == NULL || node->name[0] == '\0' ? NULL : node->name;
+	return text_is_empty(node->name) ? NULL : node->name;
 }
 
 char *proxy_check_words(const struct hap_row *row, char *out, size_t size)
@@ -340,7 +340,7 @@ char *proxy_check_words(const struct hap_row *row, char *out, size_t size)
 	if (status != NULL)
 		cell_append(out, size, "", status);
 	cell_append(out, size, "", code);
-	if (words != NULL && words[0] != '\0')
+	if (!text_is_empty(words))
 		cell_append(out, size, " ", words);
 	return out;
 }
@@ -625,11 +625,11 @@ void change_words(const struct pcmk_summary *summary, int64_t now_ms, struct byt
 	if (stamp_words(&summary->last_change, now_ms, scratch, sizeof(scratch))[0] == '\0')
 		return;
 	bytes_append_string(out, scratch);
-	if (summary->change_user != NULL && summary->change_user[0] != '\0')
+	if (!text_is_empty(summary->change_user))
 		bytes_printf(out, " by %s", summary->change_user);
-	if (summary->change_client != NULL && summary->change_client[0] != '\0')
+	if (!text_is_empty(summary->change_client))
 		bytes_printf(out, " via %s", summary->change_client);
-	if (summary->change_origin != NULL && summary->change_origin[0] != '\0')
+	if (!text_is_empty(summary->change_origin))
 		bytes_printf(out, " on %s", summary->change_origin);
 }
 
@@ -639,7 +639,7 @@ void problem_ack_words(const struct problem *problem, int64_t now_ms, struct byt
 	bool soon = problem->acked_until_ms - now_ms < CLOCK_DAY_MS;
 	clock_local(problem->acked_until_ms, soon ? CLOCK_MINUTES : CLOCK_DATE_MINUTES, until,
 		    sizeof(until));
-	bool named = problem->acked_by != NULL && problem->acked_by[0] != '\0';
+	bool named = !text_is_empty(problem->acked_by);
 	bytes_printf(out, "ack by %s until %s", named ? problem->acked_by : "an operator", until);
 }
 

@@ -460,7 +460,7 @@ char *resource_nodes(const struct cluster *cluster, size_t index, char *out, siz
 
 const char *resource_agent_short(const char *agent)
 {
-	if (agent == NULL || !text_has_prefix(agent, "ocf:"))
+	if (!text_has_prefix(agent, "ocf:"))
 		return agent;
 	const char *type = strrchr(agent, ':');
 	return type[1] == '\0' ? agent : type + 1;
