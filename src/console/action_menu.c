@@ -199,8 +199,8 @@ static void offer_ways(struct act_choices *choices, const struct cluster *cluste
 
 static bool takes_resources(const struct cluster_node *node)
 {
-	return node->pcmk != NULL && node->pcmk->online == TRI_TRUE &&
-	       node->pcmk->standby != TRI_TRUE && node->pcmk->maintenance != TRI_TRUE;
+	return pcmk_node_is_online(node->pcmk) && node->pcmk->standby != TRI_TRUE &&
+	       node->pcmk->maintenance != TRI_TRUE;
 }
 
 /* The digit that a node's name ends in, where no other one ends in it: who presses 2 means node2. '\0' where it is not that
@@ -280,9 +280,8 @@ static bool is_remedy(const struct command *command, const struct cluster *clust
 {
 	const struct cluster_node *node =
 		subject->kind == SUBJECT_NODE ? cluster_node_find(cluster, subject->key) : NULL;
-	return command->fixes ||
-	       (node != NULL && node->pcmk != NULL && node->pcmk->unclean == TRI_TRUE &&
-		command == command_find("fence", NULL));
+	return command->fixes || (node != NULL && pcmk_node_is_unclean(node->pcmk) &&
+				  command == command_find("fence", NULL));
 }
 
 /* The commands that fit, of those that mend something or of the others. */

@@ -161,8 +161,7 @@ static const char *fencing_user(const struct fencing *fencing, size_t i)
 										      : NULL;
 	}
 	const struct cluster_node *node = &fencing->cluster->nodes[i];
-	if (node->pcmk == NULL || node->pcmk->type != PCMK_NODE_MEMBER ||
-	    node->pcmk->online == TRI_FALSE)
+	if (!pcmk_node_is_member(node->pcmk) || node->pcmk->online == TRI_FALSE)
 		return NULL;
 	return node->name;
 }

@@ -162,8 +162,7 @@ static size_t nodes_seen(const struct cluster *cluster, size_t *total)
 	*total = 0;
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
-		if (node->coro == NULL &&
-		    (node->pcmk == NULL || node->pcmk->type != PCMK_NODE_MEMBER))
+		if (node->coro == NULL && !pcmk_node_is_member(node->pcmk))
 			continue;
 		int8_t member = node->coro != NULL ? node->coro->member : node->pcmk->online;
 		seen += member == TRI_TRUE || answers(cluster, node);

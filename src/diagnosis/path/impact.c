@@ -373,7 +373,7 @@ static bool path_impact_is_suspect(const struct path *path, const struct hop *se
 	const struct pcmk_node *node =
 		server->node == PATH_NONE ? NULL : c->nodes[server->node].pcmk;
 	return server->state >= HOP_DEGRADED || c->proxies[server->at].failing ||
-	       (node != NULL && node->unclean == TRI_TRUE && node->online == TRI_FALSE);
+	       (pcmk_node_is_unclean(node) && node->online == TRI_FALSE);
 }
 
 static bool path_impact_has_lost_visibility(const struct path *path, uint32_t service)

@@ -97,8 +97,8 @@ static void network_keep_stray_vip(struct path_builder *b, const struct network_
 		return;
 	const struct pcmk_resource *r = &b->pacemaker->resources[leaf];
 	const struct pcmk_node *holder = b->cluster->nodes[node].pcmk;
-	if ((pcmk_is_running(r) && r->failed != TRI_TRUE) || holder == NULL ||
-	    holder->online != TRI_TRUE || !network_has_failed_to_start(b->pacemaker, r->id))
+	if ((pcmk_is_running(r) && r->failed != TRI_TRUE) || !pcmk_node_is_online(holder) ||
+	    !network_has_failed_to_start(b->pacemaker, r->id))
 		return;
 	/* What follows it has been stopped, and only for HAProxy does the path show that. */
 	if (r->parent >= 0 || pcmk_is_kept_stopped(b->pacemaker, leaf) ||

@@ -162,7 +162,7 @@ static struct replica_hosts guests_find_hosts(const struct rule_context *ctx, si
 	size_t needed;
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
 		const struct cluster_node *node = &ctx->cluster->nodes[n];
-		if (node->pcmk == NULL || node->pcmk->type != PCMK_NODE_MEMBER ||
+		if (!pcmk_node_is_member(node->pcmk) ||
 		    placement_is_barred(ctx->cluster, container, node->name, &needed) ||
 		    placement_judge_after(ctx->cluster, container, n, PLACEMENT_RUNNING,
 					  PLACEMENT_NOT_LEADING)

@@ -134,8 +134,7 @@ static bool purposes_is_starting(const struct rule_context *ctx, const struct cl
 	}
 	if (is_running || ctx->work.transition == NULL || !cluster_is_promotable(c, s->resource))
 		return false;
-	return node->pcmk != NULL && node->pcmk->online == TRI_TRUE &&
-	       server->row->numbers[HAP_LASTCHG] <= STATUS_LAG_S;
+	return pcmk_node_is_online(node->pcmk) && server->row->numbers[HAP_LASTCHG] <= STATUS_LAG_S;
 }
 
 /* Whether Pacemaker is starting one of the servers that claim to be the primary. Redis does claim

@@ -59,7 +59,7 @@ void rule_no_dc(struct rule_context *ctx)
 
 static bool quorum_is_cluster_node(const struct cluster_node *node)
 {
-	return node->pcmk != NULL && node->pcmk->type == PCMK_NODE_MEMBER;
+	return pcmk_node_is_member(node->pcmk);
 }
 
 /* Nodes that this one does not see, and that may still run. */

@@ -39,8 +39,7 @@ static bool failover_may_have_server(const struct cluster *c, const struct clust
 		if (server->node == node)
 			return false;
 	}
-	return c->nodes[node].pcmk != NULL && c->nodes[node].pcmk->type == PCMK_NODE_MEMBER &&
-	       network_host_of_node(c, node) == NULL;
+	return pcmk_node_is_member(c->nodes[node].pcmk) && network_host_of_node(c, node) == NULL;
 }
 
 /* Whether each server can be a node, and holter sees some of them, but not all. */
@@ -88,7 +87,7 @@ static bool failover_fits(const struct cluster *c, const struct cluster_service 
 		return false;
 	for (size_t node = 0; node < c->node_count; node++) {
 		const struct pcmk_node *pcmk = c->nodes[node].pcmk;
-		if (pcmk == NULL || pcmk->type != PCMK_NODE_MEMBER ||
+		if (!pcmk_node_is_member(pcmk) ||
 		    placement_role(c, resource, c->nodes[node].name) == PCMK_ROLE_STOPPED)
 			continue;
 		if (node != active->node &&

@@ -57,7 +57,7 @@ static void place(struct cluster_join *join, uint32_t resource)
 			continue;
 		const struct pcmk_node *pcmk = join->nodes[node].pcmk;
 		somewhere = true;
-		bool is_unclean = pcmk != NULL && pcmk->unclean == TRI_TRUE;
+		bool is_unclean = pcmk_node_is_unclean(pcmk);
 		bool is_left = pcmk != NULL && pcmk->online == TRI_FALSE && r->managed == TRI_FALSE;
 		if (r->node_count == 1 && pcmk != NULL && pcmk->online != TRI_TRUE)
 			join->resources[resource].is_lost =

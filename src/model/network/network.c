@@ -340,8 +340,7 @@ static bool network_have_all_nodes_reported(const struct network_join *join)
 	const struct cluster *cluster = join->cluster;
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct pcmk_node *pcmk = cluster->nodes[i].pcmk;
-		if (pcmk != NULL && pcmk->type == PCMK_NODE_MEMBER &&
-		    !network_has_reported(join, i))
+		if (pcmk_node_is_member(pcmk) && !network_has_reported(join, i))
 			return false;
 	}
 	return cluster->pacemaker != NULL;

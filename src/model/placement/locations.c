@@ -45,7 +45,7 @@ static bool locations_attribute(const struct cluster *cluster, const struct clus
 	if (*value != NULL)
 		return strcmp(*value, CIB_MASK) != 0;
 	/* crm_mon reports neither Pacemaker's own attributes, nor any of an offline node. */
-	bool online = node->pcmk != NULL && node->pcmk->online == TRI_TRUE;
+	bool online = pcmk_node_is_online(node->pcmk);
 	return name[0] != '#' && (lasting || online);
 }
 

@@ -134,7 +134,7 @@ static bool add_fenced(struct facts *facts, const struct cluster *cluster,
 		return false;
 	/* Beside a node that waits to be fenced, its last fencing would read as this one. */
 	const struct cluster_node *node = cluster_node_find(cluster, last->target);
-	if (node != NULL && node->pcmk != NULL && node->pcmk->unclean == TRI_TRUE)
+	if (node != NULL && pcmk_node_is_unclean(node->pcmk))
 		return false;
 	next_part(facts, "; ");
 	bytes_printf(&facts->text, "%s fenced at %s", last->target,
