@@ -81,30 +81,23 @@ static bool schema_has_value(const struct schema_field *field, const char *owner
 	return number >= field->min && number != field->none;
 }
 
-/* Returns the word for which it has written a stand-in, or NULL. */
-static const char *schema_write_field(const struct schema *schema, const struct schema_field *field,
-				      const char *owner, struct bytes *out)
+static void schema_write_field(const struct schema *schema, const struct schema_field *field,
+			       const char *owner, struct bytes *out)
 {
 	if (field->type == SCHEMA_STRING) {
 		struct bytes copy = { 0 };
 		const char *text = text_or(schema_load(field, owner).text, "");
 		fields_append(out, schema->mask == NULL ? text : schema->mask(text, &copy));
 		bytes_done(&copy);
-		return NULL;
+		return;
 	}
 	const int64_t number = schema_load_integer(field, owner);
 	if (field->type == SCHEMA_INTEGER) {
 		bytes_printf(out, "%" PRId64, number);
-		return NULL;
+		return;
 	}
 	const char *word = number >= 0 && number <= field->max ? field->words[number] : NULL;
-	const struct schema_vocabulary *vocabulary = schema_find_vocabulary(schema, field);
-	if (word != NULL && vocabulary != NULL && !text_is_choice(vocabulary->released, word)) {
-		fields_append(out, field->words[vocabulary->stand_in]);
-		return word;
-	}
 	fields_append(out, text_or(word, "?")); /* no enum has that word */
-	return NULL;
 }
 
 static void schema_write_lines(const struct schema *schema, const struct schema_line *lines,
@@ -113,16 +106,11 @@ static void schema_write_lines(const struct schema *schema, const struct schema_
 static void schema_write_item(const struct schema *schema, const struct schema_line *line,
 			      const void *item, struct bytes *out)
 {
-	struct bytes extra = { 0 };
 	bytes_append_string(out, line->key);
 	for (const struct schema_field *f = line->fields; f->type != SCHEMA_NO_FIELD; f++) {
 		bytes_append_string(out, "\t");
-		const char *later = schema_write_field(schema, f, item, out);
-		if (later != NULL)
-			bytes_printf(&extra, "\t%td=%s", f - line->fields + 1, later);
+		schema_write_field(schema, f, item, out);
 	}
-	bytes_append_string(out, text_or(extra.data, ""));
-	bytes_done(&extra);
 	bytes_append_string(out, "\n");
 	if (line->lines != NULL)
 		schema_write_lines(schema, line->lines, item, out);
@@ -237,7 +225,8 @@ static bool schema_parse_integer(const struct schema_field *field, const char *t
 	return false;
 }
 
-/* The true word of the field at a position from 1 to 9. */
+/* The true word of the field at a position from 1 to 9. Releases 1.0.0 and 1.1.0 stored a new word as
+ * its stand-in, and again in an extra field "POSITION=WORD". */
 static const char *schema_find_word(const struct schema_reader *r, const struct schema_line *line,
 				    int position)
 {

@@ -68,13 +68,10 @@ struct schema_line {
 	bool is_essential; /* see schema.is_brief */
 };
 
-/* An enum that grows, although released readers reject unknown words. A later word is written as
- * the stand-in, and again in an extra field "POSITION=WORD", which those readers skip. A reader that
- * does not know a word takes the stand-in. It must be among the first nine fields of its line. */
+/* An enum that grows. A reader that does not know a word takes the stand-in. */
 struct schema_vocabulary {
 	const char *const *words; /* as given to WORD(); NULL ends a table */
 	int stand_in;
-	const char *released; /* "cat|dog": what all readers know, so never add to it */
 };
 
 struct schema {

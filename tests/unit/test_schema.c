@@ -174,7 +174,7 @@ static void random_documents_keep_their_bytes_and_damaged_ones_settle(void **sta
 	assert_in_range(accepted, 20, 280);
 }
 
-static void a_later_word_is_written_so_that_a_released_reader_accepts_it(void **state)
+static void an_unknown_word_is_read_as_its_stand_in(void **state)
 {
 	static const char *const kinds[] = { "other", "cat", "yak" };
 	static const char *const old_kinds[] = { "other", "cat" };
@@ -188,20 +188,27 @@ static void a_later_word_is_written_so_that_a_released_reader_accepts_it(void **
 	const struct schema_line old_lines[2] = { { SCHEMA_LINE("is", NAME(name),
 								WORD(kind, old_kinds)) } };
 #undef SCHEMA_OWNER
-	const struct schema_vocabulary words[2] = { { kinds, 0, "other|cat" } };
+	const struct schema_vocabulary words[2] = { { kinds, 0 } };
+	const struct schema_vocabulary old_words[2] = { { old_kinds, 0 } };
 	const struct schema now = {
 		.title = "zoo", .lines = lines, .vocabularies = words, .is_strict = true
 	};
-	const struct schema old = { .title = "zoo", .lines = old_lines, .is_strict = true };
+	const struct schema old = {
+		.title = "zoo", .lines = old_lines, .vocabularies = old_words, .is_strict = true
+	};
 	struct arena *arena = arena_new();
 	struct bytes out = { 0 };
 	struct error err;
 	schema_write(&now, &yak, &out);
-	assert_string_equal(out.data, "is\t2=cat\tother\t2=yak\n");
+	assert_string_equal(out.data, "is\t2=cat\tyak\n");
 	assert_true(schema_read(&now, out.data, out.len, arena, &read, &err));
 	assert_int_equal(read.kind, 2);
 	assert_true(schema_read(&old, out.data, out.len, arena, &read, &err));
 	assert_int_equal(read.kind, 0);
+	/* The form of 1.0.0 and 1.1.0. */
+	static const char stored[] = "is\t2=cat\tother\t2=yak\n";
+	assert_true(schema_read(&now, stored, strlen(stored), arena, &read, &err));
+	assert_int_equal(read.kind, 2);
 	out.data[out.len - 2] = '<';
 	assert_false(schema_read(&now, out.data, out.len, arena, &read, &err));
 	bytes_done(&out);
@@ -211,7 +218,7 @@ static void a_later_word_is_written_so_that_a_released_reader_accepts_it(void **
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_later_word_is_written_so_that_a_released_reader_accepts_it),
+		cmocka_unit_test(an_unknown_word_is_read_as_its_stand_in),
 		cmocka_unit_test(additions_are_skipped_and_damage_is_reported),
 		cmocka_unit_test(lines_never_go_to_the_wrong_owner),
 		cmocka_unit_test(random_documents_keep_their_bytes_and_damaged_ones_settle),

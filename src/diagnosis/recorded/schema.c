@@ -9,7 +9,6 @@
 #include "base/secret.h"
 #include "base/text.h"
 #include "diagnosis/recorded/diagnosis.h"
-#include "diagnosis/recorded/released_words.h"
 #include "model/trait.h"
 
 #define X(id, word) [id] = (word),
@@ -109,21 +108,21 @@ static const char *const risks[] = {
 /* Severities and hop states cannot grow, since no stand-in would be true. The stand-in for a code
  * is one that has no remedy. */
 static const struct schema_vocabulary vocabularies[] = {
-	{ codes, PROBLEM_APPLICATION_UNKNOWN, RELEASED_CODES },
-	{ reasons, REASON_UNKNOWN, RELEASED_REASONS },
-	{ hop_kinds, HOP_OTHER, RELEASED_HOP_KINDS },
-	{ faults, FAULT_DOWN, RELEASED_FAULTS },
-	{ phases, LIVE_CONTAINED, RELEASED_PHASES },
-	{ depths, DEPTH_DAEMON, RELEASED_DEPTHS },
-	{ verbs, VERB_NONE, RELEASED_VERBS },
-	{ trait_words, TRAIT_OTHER, RELEASED_TRAIT_WORDS },
-	{ entities, ENTITY_CLUSTER, RELEASED_ENTITIES },
-	{ bases, BASIS_INFERRED, RELEASED_BASES },
-	{ meanings, PROBLEM_DOUBT, RELEASED_MEANINGS },
-	{ reaches, REACH_UNSURE, RELEASED_REACHES },
-	{ impacts, IMPACT_UNKNOWN, RELEASED_IMPACTS },
-	{ certainties, IMPACT_POSSIBLE, RELEASED_CERTAINTIES },
-	{ risks, RISK_OF_UNKNOWN, RELEASED_RISKS },
+	{ codes, PROBLEM_APPLICATION_UNKNOWN },
+	{ reasons, REASON_UNKNOWN },
+	{ hop_kinds, HOP_OTHER },
+	{ faults, FAULT_DOWN },
+	{ phases, LIVE_CONTAINED },
+	{ depths, DEPTH_DAEMON },
+	{ verbs, VERB_NONE },
+	{ trait_words, TRAIT_OTHER },
+	{ entities, ENTITY_CLUSTER },
+	{ bases, BASIS_INFERRED },
+	{ meanings, PROBLEM_DOUBT },
+	{ reaches, REACH_UNSURE },
+	{ impacts, IMPACT_UNKNOWN },
+	{ certainties, IMPACT_POSSIBLE },
+	{ risks, RISK_OF_UNKNOWN },
 	{ .words = NULL },
 };
 

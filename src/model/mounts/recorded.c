@@ -16,7 +16,7 @@ static const char *const states[] = { MOUNT_STATES(X) };
 static const char *const modes[] = { [false] = "rw", [true] = "ro" };
 
 static const struct schema_vocabulary vocabularies[] = {
-	{ states, MOUNT_UNKNOWN, "unknown|silent|denied|measured|blocked|broken" },
+	{ states, MOUNT_UNKNOWN },
 	{ .words = NULL },
 };
 
