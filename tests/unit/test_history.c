@@ -617,33 +617,28 @@ static void the_samples_of_an_earlier_release_continue_its_alarm(void **state)
 	}
 }
 
-/* An earlier release keeps their line while it updates the series. */
-static void runs_are_read_only_if_they_are_as_new_as_their_series(void **state)
+static void runs_are_read_with_their_series(void **state)
 {
-	for (int is_stale = 0; is_stale <= 1; is_stale++) {
-		struct history *h = history_new();
-		struct request_meter *course = request_meters_get(h, HAP_FRONTEND, "www");
-		course->seen_ms = 5000;
-		struct detector_record record = { .usual = { 9, 9, 9000 },
-						  .recent.failed = 9,
-						  .runs[RUN_FLOOD] = { 7, 8, 6000 } };
-		request_series_restore(&course->series, REQUEST_REFUSALS, &record);
-		size_t len;
-		char *data = saved(h, h, &len);
-		if (is_stale)
-			strstr(data, "runs\twww\t5000")[strlen("runs\twww\t")] = '4';
-		struct history *back = NULL;
-		struct error err;
-		assert_true(file_history_load(data, len, "one\t%\n", &back, &err));
-		course = request_meters_get(back, HAP_FRONTEND, "www");
-		record = request_series_save(&course->series, REQUEST_REFUSALS);
-		assert_int_equal(record.usual.failed, 9);
-		assert_int_equal(record.recent.failed, is_stale ? 0 : 9);
-		assert_int_equal(record.runs[RUN_FLOOD].failed, is_stale ? 0 : 7);
-		history_free(back);
-		history_free(h);
-		free(data);
-	}
+	struct history *h = history_new();
+	struct request_meter *course = request_meters_get(h, HAP_FRONTEND, "www");
+	course->seen_ms = 5000;
+	struct detector_record record = { .usual = { 9, 9, 9000 },
+					  .recent.failed = 9,
+					  .runs[RUN_FLOOD] = { 7, 8, 6000 } };
+	request_series_restore(&course->series, REQUEST_REFUSALS, &record);
+	size_t len;
+	char *data = saved(h, h, &len);
+	struct history *back = NULL;
+	struct error err;
+	assert_true(file_history_load(data, len, "one\t%\n", &back, &err));
+	course = request_meters_get(back, HAP_FRONTEND, "www");
+	record = request_series_save(&course->series, REQUEST_REFUSALS);
+	assert_int_equal(record.usual.failed, 9);
+	assert_int_equal(record.recent.failed, 9);
+	assert_int_equal(record.runs[RUN_FLOOD].failed, 7);
+	history_free(back);
+	history_free(h);
+	free(data);
 }
 
 static void an_outage_and_the_port_checks_in_a_file_of_1_1_0_go_on(void **state)
@@ -820,7 +815,7 @@ int main(void)
 		cmocka_unit_test(a_file_gives_back_what_was_saved),
 		cmocka_unit_test(an_older_file_is_read),
 		cmocka_unit_test(the_samples_of_an_earlier_release_continue_its_alarm),
-		cmocka_unit_test(runs_are_read_only_if_they_are_as_new_as_their_series),
+		cmocka_unit_test(runs_are_read_with_their_series),
 		cmocka_unit_test(an_outage_and_the_port_checks_in_a_file_of_1_1_0_go_on),
 		cmocka_unit_test(a_damaged_line_is_reported_and_the_rest_is_used),
 		cmocka_unit_test(lines_of_a_later_version_are_kept),

@@ -40,19 +40,11 @@ static bool served_files_is_locked(int fd, off_t start, off_t len)
 	return fcntl(fd, F_OFD_GETLK, &range) == 0 && range.l_type != F_UNLCK;
 }
 
-/* An earlier release holds only the sender's lock. */
 static bool served_files_is_in_use(UNUSED const struct owners_slot *slot, const char *name)
 {
-	struct error err;
-	struct arena *arena = arena_new();
-	const char *path = state_path("messages-", name, arena, &err);
 	const int routes = served_files_open_routes(name);
-	int lock = -1;
-	const bool is_in_use =
-		served_files_is_locked(routes, 0, 0) || (path != NULL && !state_hold(path, &lock));
-	state_unlock(lock);
+	const bool is_in_use = served_files_is_locked(routes, 0, 0);
 	state_unlock(routes);
-	arena_free(arena);
 	return is_in_use;
 }
 

@@ -582,14 +582,13 @@ static bool file_read_row(struct reading *r)
 	return true;
 }
 
-/* An earlier release keeps this line unchanged, so it counts only if it has the row's time. */
 static bool file_read_maint_lost(struct reading *r)
 {
 	const int64_t *n = file_read_numbers(r, 5, 1);
 	struct history_row *item = n == NULL ? NULL : file_row(r);
 	if (item == NULL)
 		return false;
-	item->was_maint = n[0] == item->drain_lost_ms;
+	item->was_maint = true;
 	return true;
 }
 
@@ -729,20 +728,13 @@ static bool file_read_track(struct reading *r)
 	return true;
 }
 
-/* Whether the line is about the series above. An earlier release copies lines that it does not know. */
-static bool file_is_current(const struct reading *r, int64_t seen_ms)
-{
-	return r->meter != NULL && r->meter->seen_ms == seen_ms &&
-	       strcmp(r->meter->name, r->line.items[1]) == 0;
-}
-
 static bool file_read_runs(struct reading *r)
 {
 	const int64_t *n = file_read_counts(r, 2, 5);
 	if (n == NULL)
 		return false;
 	const size_t track = (size_t)n[1];
-	if (!file_is_current(r, n[0]) || track >= REQUEST_TRACKS)
+	if (r->meter == NULL || track >= REQUEST_TRACKS)
 		return true;
 	struct detector_record record = request_series_save(&r->meter->series, track);
 	record.recent.failed = (double)n[2];
@@ -761,7 +753,7 @@ static bool file_read_knocks(struct reading *r)
 {
 	const size_t count = r->line.count < 4 ? 0 : MIN(r->line.count - 3, REQUEST_TRACKS);
 	const int64_t *n = count == 0 ? NULL : file_read_counts(r, 2, 1 + count);
-	for (size_t i = 0; n != NULL && file_is_current(r, n[0]) && i < count; i++) {
+	for (size_t i = 0; n != NULL && r->meter != NULL && i < count; i++) {
 		struct detector_record record = request_series_save(&r->meter->series, i);
 		record.recent.failed = (double)n[1 + i];
 		request_series_restore(&r->meter->series, i, &record);
@@ -769,7 +761,6 @@ static bool file_read_knocks(struct reading *r)
 	return n != NULL;
 }
 
-/* An earlier release copies this line unchanged, so it counts only if it has the series' time. */
 static bool file_read_sessions(struct reading *r)
 {
 	const int64_t *n = file_read_counts(r, 2, 8);
@@ -777,8 +768,9 @@ static bool file_read_sessions(struct reading *r)
 		return false;
 	struct request_meter *meter =
 		request_meters_find(r->history, HAP_BACKEND, r->line.items[1]);
-	if (meter != NULL && meter->seen_ms == *n++) {
+	if (meter != NULL) {
 		struct session_length *item = &meter->series.sessions;
+		n++; /* the series' time */
 		SESSIONS(SET)
 	}
 	return true;
@@ -795,7 +787,6 @@ static bool file_read_outcomes(struct reading *r)
 	return r->line.count == 8 || file_read_detector(r, 8, &item->trail.detector);
 }
 
-/* An earlier release keeps this line unchanged, so it counts only if it is the newest reading. */
 static bool file_read_latest(struct reading *r)
 {
 	const int64_t *n = file_read_counts(r, 5, 2);
@@ -807,7 +798,7 @@ static bool file_read_latest(struct reading *r)
 	if (!fields_numbers(&r->line, 7, last.of, MIN(r->line.count - 7, SERVED_COUNT)))
 		return false;
 	requests_bound(&last);
-	if (row->served != NULL && last.ms >= row->served->last.ms) {
+	if (row->served != NULL) {
 		row->served->last = last;
 		row->meter.backlog.hung = n[0];
 	}
@@ -913,15 +904,13 @@ static bool file_read_served(struct reading *r)
 	return true;
 }
 
-/* An earlier release updates the row, but copies this line unchanged. */
 static bool file_read_failed_checks(struct reading *r)
 {
 	const int64_t *n = file_read_numbers(r, 5, 2);
 	struct history_row *item = n == NULL ? NULL : file_row(r);
 	if (item == NULL)
 		return false;
-	if (n[0] == item->read_ms)
-		item->failed_checks = MAX(n[1], 0);
+	item->failed_checks = MAX(n[1], 0);
 	return true;
 }
 
