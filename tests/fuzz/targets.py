@@ -73,7 +73,7 @@ TARGETS = [
     Target("events", "events", ["events/*", "lab/why/journal*", "lab/why/pacemaker.log", "lab/why/cib.xml", "lab/fence-history/crm_mon*.xml"],
            ["history/timeline/[!n]*.c", "history/timeline/nodelist.c", "history/archives/intake.c", "parsers/exported.c",
             "history/archives/parts_found.c"], 60),
-    Target("history", "history", ["history/*"], ["diagnosis/changes/file.c", "base/fields.c"], 80),
+    Target("history", "history", ["history/*"], ["diagnosis/changes/file_read.c", "diagnosis/changes/file_save.c", "base/fields.c"], 80),
     Target("audit", "audit", ["audit/*"], ["history/timeline/audit_read.c"], 75),
     Target("jobs", "jobs", ["jobs/*"], ["actions/jobs/state.c"], 60),
     Target("settled", "settled", ["cib/*", "status/*", "lab/*/cib.xml"], ["history/archives/settled.c"], 70),

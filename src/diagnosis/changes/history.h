@@ -275,7 +275,7 @@ void history_duplicate_haproxy(struct history *history, const char *instance, in
 			       int port);
 struct history_instance *history_instance_add(struct history *history, const char *name);
 
-/* file.c */
+/* file_save.c and file_read.c */
 
 /* Writes the history as lines of text, under the name of its cluster; a file can have several. The plots are not saved.
  * False if the stream failed. */
