@@ -31,7 +31,7 @@ static const char *hosts_of(const struct source *source, struct arena *arena)
 	if (source->host_count == 0)
 		return arena_strdup(arena, uname(&here) == 0 ? here.nodename : "localhost");
 	for (size_t i = 0; i < source->host_count; i++)
-		bytes_printf(&hosts, "%s%s", i == 0 ? "" : ",", host_name(source->hosts[i]));
+		bytes_join(&hosts, ",", "%s", host_name(source->hosts[i]));
 	return arena_take(arena, &hosts);
 }
 

@@ -299,8 +299,8 @@ bool action_is_read_since(const struct engine *engine, int64_t since_mono_ms)
 		if (!request_is_source_read(source, since_mono_ms))
 			return false;
 		pacemaker =
-			pacemaker || (source->section_kind == SECTION_PACEMAKER &&
-				      source->section != NULL && !visibility_has_failed(source) &&
+			pacemaker || (snapshot_source_has(source, SECTION_PACEMAKER) &&
+				      !visibility_has_failed(source) &&
 				      visibility_expects_data(source) && !source->status.pushed);
 	}
 	return !(pacemaker && request_awaits_cib(wc.snapshot, since_mono_ms)) &&

@@ -405,8 +405,7 @@ static void run_miss_step(struct action_run *run, enum action_outcome as, const 
 	char text[512];
 	VEC_PUSH(&run->missed, const struct step *, step);
 	run->missed_as = as;
-	bytes_printf(&run->missed_why, "%s%s: %s", run->missed_why.len == 0 ? "" : "; ",
-		     plan_step_text(step, text, sizeof(text)), why);
+	bytes_join(&run->missed_why, "; ", "%s: %s", plan_step_text(step, text, sizeof(text)), why);
 	run_report(run, "step not completed: %s", why);
 	run->step++;
 	run_write_journal(run, run_update_entry, run_step_written);

@@ -299,8 +299,7 @@ static struct responses service_verify_count(const struct cluster *c,
 	VEC_FOREACH (const struct cluster_service *, backend, &s->backends) {
 		SERVICE_FOREACH_SERVER (server, c, *backend) {
 			const struct hap_row *row = server->row;
-			if (row->numbers[HAP_HRSP_5XX] < 0 ||
-			    (s->server != NULL && !same_text(row->name, s->server)))
+			if (row->numbers[HAP_HRSP_5XX] < 0 || !same_or_any(s->server, row->name))
 				continue;
 			const int64_t errors = row->numbers[HAP_HRSP_5XX];
 			sum.failed += errors + hap_unanswered(row);

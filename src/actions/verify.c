@@ -80,8 +80,7 @@ bool action_has_data_since(const struct snapshot *snapshot, const struct conditi
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind != wanted ||
-		    (c->instance != NULL && source->instance != NULL &&
-		     strcmp(c->instance, source->instance) != 0))
+		    (c->instance != NULL && !same_or_any(source->instance, c->instance)))
 			continue;
 		/* A condition on every HAProxy does not wait for one that is absent or dead. */
 		if (wanted == SECTION_HAPROXY && c->instance == NULL &&
@@ -181,7 +180,7 @@ static void verify_end(struct verification *verification, enum verify_verdict ve
 		char line[1100];
 		snprintf(line, sizeof(line), "expected that %s, but %s", text, known);
 		if (strstr(why.data, line) == NULL)
-			bytes_printf(&why, "%s%s", why.len == 0 ? "" : "; ", line);
+			bytes_join(&why, "; ", "%s", line);
 	}
 	if (verdict != VERIFY_HOLDS && why.len == 0)
 		bytes_append_string(&why, "the cluster has not settled yet");

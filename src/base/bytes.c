@@ -37,13 +37,13 @@ void bytes_append_string(struct bytes *bytes, const char *s)
 	bytes_append(bytes, s, strlen(s));
 }
 
-void bytes_printf(struct bytes *bytes, const char *fmt, ...)
+PRINTF_LIKE(2, 0) static void bytes_format(struct bytes *bytes, const char *fmt, va_list args)
 {
 	char short_text[256]; /* most are, and formatting twice is slow */
-	va_list args;
-	va_start(args, fmt);
-	int len = vsnprintf(short_text, sizeof(short_text), fmt, args);
-	va_end(args);
+	va_list copy;
+	va_copy(copy, args);
+	int len = vsnprintf(short_text, sizeof(short_text), fmt, copy);
+	va_end(copy);
 	if (len < 0)
 		die("cannot format '%s'", fmt);
 	if ((size_t)len < sizeof(short_text)) {
@@ -52,10 +52,26 @@ void bytes_printf(struct bytes *bytes, const char *fmt, ...)
 	}
 
 	reserve(bytes, (size_t)len);
-	va_start(args, fmt);
 	vsnprintf(bytes->data + bytes->len, (size_t)len + 1, fmt, args);
-	va_end(args);
 	bytes->len += (size_t)len;
+}
+
+void bytes_printf(struct bytes *bytes, const char *fmt, ...)
+{
+	va_list args;
+	va_start(args, fmt);
+	bytes_format(bytes, fmt, args);
+	va_end(args);
+}
+
+void bytes_join(struct bytes *bytes, const char *separator, const char *fmt, ...)
+{
+	if (bytes->len > 0)
+		bytes_append_string(bytes, separator);
+	va_list args;
+	va_start(args, fmt);
+	bytes_format(bytes, fmt, args);
+	va_end(args);
 }
 
 /* What a shell takes as it is, but for '#' in front. */

@@ -24,6 +24,9 @@ void bytes_append(struct bytes *bytes, const void *data, size_t len);
 void bytes_append_string(struct bytes *bytes, const char *s);
 void bytes_printf(struct bytes *bytes, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
+/* Appends an item of a list: after `separator`, unless `bytes` is empty. */
+void bytes_join(struct bytes *bytes, const char *separator, const char *fmt, ...) PRINTF_LIKE(3, 4);
+
 /* Appends a word as a POSIX shell reads it back: quoted where it must be. */
 void bytes_append_quoted(struct bytes *bytes, const char *word);
 

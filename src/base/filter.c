@@ -9,6 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/ascii.h"
+
 /* Whether a pattern is ASCII, and has no special character but the dots of addresses. */
 static bool filter_is_plain(const char *pattern)
 {
@@ -82,20 +84,15 @@ void filter_done(struct filter *filter)
 	*filter = (struct filter){ 0 };
 }
 
-static inline int filter_fold(char c)
-{
-	return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c;
-}
-
 /* Matches a plain word as regexec() does, but several times faster. */
 static bool filter_matches_plain(const char *text, const char *word)
 {
-	const int first = filter_fold(word[0]);
+	const int first = ascii_lower(word[0]);
 	for (; *text != '\0'; text++) {
-		if (first != '.' && filter_fold(*text) != first)
+		if (first != '.' && ascii_lower(*text) != first)
 			continue;
 		const char *at = text, *rest = word;
-		for (; *at != '\0' && (*rest == '.' || filter_fold(*at) == filter_fold(*rest));
+		for (; *at != '\0' && (*rest == '.' || ascii_lower(*at) == ascii_lower(*rest));
 		     rest++) {
 			/* A dot stands for a whole UTF-8 character. */
 			for (at++; *rest == '.' && (*at & 0xC0) == 0x80;)

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/ascii.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/program.h"
@@ -42,16 +43,10 @@ char **hidden_args_erase(char **argv, int first)
 	return vec_give(&copy, sizeof(char *), arena);
 }
 
-/* Unlike isalnum(), the same in every locale: another process joins what this one has split. */
-static bool hidden_args_is_alnum(char c)
-{
-	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
-}
-
 /* The number of letters and digits in a row after `c`, which follows `run` of them. */
 static int hidden_args_extend_run(int run, char c)
 {
-	return hidden_args_is_alnum(c) ? run % RUN_MAX + 1 : 0;
+	return ascii_is_alnum(c) ? run % RUN_MAX + 1 : 0;
 }
 
 static const char *hidden_args_split_word(const char *word, struct arena *arena)
@@ -59,7 +54,7 @@ static const char *hidden_args_split_word(const char *word, struct arena *arena)
 	char *const split = arena_alloc(arena, 2 * strlen(word) + 1);
 	char *out = split;
 	for (int run = 0; *word != '\0'; run = hidden_args_extend_run(run, *word++)) {
-		if (run == RUN_MAX && (hidden_args_is_alnum(*word) || *word == SEPARATOR))
+		if (run == RUN_MAX && (ascii_is_alnum(*word) || *word == SEPARATOR))
 			*out++ = SEPARATOR;
 		*out++ = *word;
 	}
@@ -103,9 +98,9 @@ void hidden_args_append_word(struct bytes *line, const char *word)
 {
 	bytes_append_string(line, word[0] == '\0' ? " ''" : " ");
 	for (int run = 0; *word != '\0'; run = hidden_args_extend_run(run, *word++)) {
-		if (run == RUN_MAX && hidden_args_is_alnum(*word))
+		if (run == RUN_MAX && ascii_is_alnum(*word))
 			bytes_append_string(line, "\"\"");
-		if (hidden_args_is_alnum(*word) || strchr("@_+:,./-", *word) != NULL ||
+		if (ascii_is_alnum(*word) || strchr("@_+:,./-", *word) != NULL ||
 		    (unsigned char)*word > 0x7f)
 			bytes_append(line, word, 1);
 		else if ((unsigned char)*word < ' ')
@@ -135,7 +130,7 @@ const char *hidden_args_match_unit(const char *unit, struct arena *arena)
 	struct bytes pattern = { 0 };
 	int run = 0;
 	for (const char *c = unit; c < end; c++) {
-		run = hidden_args_is_alnum(*c) ? run % (RUN_MAX + 1) + 1 : 0;
+		run = ascii_is_alnum(*c) ? run % (RUN_MAX + 1) + 1 : 0;
 		bytes_printf(&pattern, run > RUN_MAX ? "[%c]" : "%c", *c);
 	}
 	/* systemd completes a name, but not a pattern. Before 229, it needs a literal type. */

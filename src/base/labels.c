@@ -58,7 +58,7 @@ bool labels_make(struct label *items, size_t count, struct arena *arena, struct 
 			return error_set(err, "%s has two values: %s and %s", items[i].name,
 					 items[i - 1].value, items[i].value);
 		}
-		bytes_printf(&text, "%s%s:%s", i == 0 ? "" : " ", items[i].name, items[i].value);
+		bytes_join(&text, " ", "%s:%s", items[i].name, items[i].value);
 	}
 	out->text = arena_strndup(arena, text.data, text.len);
 	bytes_done(&text);

@@ -20,3 +20,9 @@ static inline bool same_or_none(const char *a, const char *b)
 {
 	return a == b || same_text(a, b);
 }
+
+/* For a filter: a `wanted` of NULL means any, and equals everything. */
+static inline bool same_or_any(const char *wanted, const char *text)
+{
+	return wanted == NULL || same_text(wanted, text);
+}

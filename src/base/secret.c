@@ -12,6 +12,7 @@
 #include <strings.h>
 
 #include "base/arena.h"
+#include "base/ascii.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/map.h"
@@ -147,15 +148,9 @@ static bool secret_is_made_of(struct span span, const char *set)
 	return secret_skip(span.from, span.to, set) == span.to;
 }
 
-static bool secret_is_name_char(char c)
-{
-	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-	       c == '_' || c == '-' || c == '.';
-}
-
 static const char *secret_name_end(const char *at, const char *end)
 {
-	while (at < end && secret_is_name_char(*at))
+	while (at < end && ascii_is_name(*at))
 		at++;
 	return at;
 }
@@ -946,7 +941,7 @@ static void secret_scan(struct scan *scan)
 {
 	const char *end = scan->text.to;
 	for (const char *at = scan->text.from; at < end;) {
-		if (secret_is_name_char(*at)) {
+		if (ascii_is_name(*at)) {
 			at = secret_word(scan, (struct span){ at, secret_name_end(at, end) });
 			continue;
 		}

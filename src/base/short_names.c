@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/ascii.h"
 #include "base/map.h"
 #include "base/vec.h"
 
@@ -103,17 +104,11 @@ static bool short_names_is_idle(void)
 	return shown == NULL || shown->base->names.count == 0;
 }
 
-static bool short_names_is_letter(char c)
-{
-	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-	       c == '-' || c == '_' || c == '.';
-}
-
 static struct short_names_match short_names_find(const char *from)
 {
 	char word[SPELLING_SIZE];
 	for (const char *end; *from != '\0'; from = end + (*end != '\0')) {
-		for (end = from; short_names_is_letter(*end);)
+		for (end = from; ascii_is_name(*end);)
 			end++;
 		size_t len = (size_t)(end - from);
 		while (len > 0 && from[len - 1] == '.') /* the end of a sentence */

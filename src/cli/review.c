@@ -162,7 +162,7 @@ static const struct finding *review_find(const char *which, const struct finding
 	for (size_t i = 0; i < findings->count; i++) {
 		const struct finding *finding = &findings->items[i];
 		if (slice_is((struct slice){ which, len }, finding->code) &&
-		    (subject == NULL || strcmp(finding->subject, subject) == 0))
+		    same_or_any(subject, finding->subject))
 			return finding;
 	}
 	return NULL;

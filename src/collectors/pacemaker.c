@@ -12,6 +12,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/error.h"
+#include "base/find_text.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/same.h"
@@ -300,11 +301,7 @@ static void pacemaker_complete(struct section *quick, struct section *whole)
 /* A PostgreSQL standby without a primary is taken for connecting at first, and time alone makes that a fault. */
 static bool pacemaker_has_lone_standby(const struct pcmk_node *node)
 {
-	for (size_t i = 0; i < node->attribute_count; i++) {
-		if (same_text(node->attributes[i].value, "HS:alone"))
-			return true;
-	}
-	return false;
+	return FIND_BY(node->attributes, node->attribute_count, value, "HS:alone") != NULL;
 }
 
 /* A fencing that begins, one that fails, and what is cleaned up of them change nothing in the CIB, of which the helper

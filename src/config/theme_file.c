@@ -297,7 +297,7 @@ static bool find(const char *name, struct bytes *path, struct error *err)
 	struct names names = names_find();
 	struct bytes list = { 0 };
 	for (size_t i = 0; i < names.count; i++)
-		bytes_printf(&list, "%s%s", i > 0 ? ", " : "", names.items[i]);
+		bytes_join(&list, ", ", "%s", names.items[i]);
 	error_set(err, "theme \"%s\" not found; the themes are %s", name, list.data);
 	bytes_done(&list);
 	free(names.items);

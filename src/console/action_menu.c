@@ -10,8 +10,10 @@
 
 #include "actions/commands/lookup.h"
 #include "base/arena.h"
+#include "base/ascii.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "config/own_command.h"
 #include "console/action_dialog.h"
 #include "console/palette.h"
@@ -107,7 +109,7 @@ static struct way way_of(const struct act_choices *choices, const struct command
 	/* The phrases are about one thing. */
 	const char *ways = choices->subject_count > 1 ? NULL : command->letter_labels;
 	const char *note = choice_word(choices->arena, ways, index);
-	return (struct way){ command->letters[index], note != NULL ? note : command->help };
+	return (struct way){ command->letters[index], text_or(note, command->help) };
 }
 
 /* Adds an entry where the command applies with these words; what cannot be done now does not stand there. */
@@ -213,8 +215,7 @@ static char node_digit(const struct cluster *cluster, size_t node)
 		const char *name = cluster->nodes[i].name;
 		size_t len = strlen(name);
 		unsigned char last = len == 0 ? '\0' : (unsigned char)name[len - 1];
-		bool is_one = last >= '0' && last <= '9' &&
-			      (len < 2 || name[len - 2] < '0' || name[len - 2] > '9');
+		bool is_one = ascii_is_digit(last) && (len < 2 || !ascii_is_digit(name[len - 2]));
 		if (!is_one || seen[last])
 			return '\0';
 		seen[last] = true;

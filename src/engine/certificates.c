@@ -64,7 +64,7 @@ static bool certificates_query_next(struct certificates *c)
 		/* Skips the heading "# filename" and uncommitted changes, which begin with a star. */
 		if (len == 0 || *name == '#' || *name == '*')
 			continue;
-		bytes_printf(&line, "%s%s ", line.len == 0 ? "" : ";", command);
+		bytes_join(&line, ";", "%s ", command);
 		for (size_t i = 0; i < len; i++) {
 			if (strchr(" ;\\\"'#", name[i]) != NULL)
 				bytes_append(&line, "\\", 1);

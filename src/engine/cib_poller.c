@@ -96,7 +96,7 @@ static void cib_poller_follow(void *asked, const struct snapshot *snapshot)
 	}
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind != SECTION_PACEMAKER || source->section == NULL ||
+		if (!snapshot_source_has(source, SECTION_PACEMAKER) ||
 		    source->status.state != FETCH_OK)
 			continue;
 		/* A status from crm_mon's helper lacks the time of the last change of the configuration. */

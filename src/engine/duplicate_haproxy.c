@@ -34,8 +34,8 @@ struct duplicate_haproxy *duplicate_haproxy_new(struct joiner *joiner, bool sing
 /* Returns the process of a HAProxy with a UNIX socket of this machine; -1 for other sources, or if it is not known. */
 static int64_t duplicate_haproxy_pid(const struct snapshot_source *source)
 {
-	if (source->section_kind != SECTION_HAPROXY || source->section == NULL ||
-	    source->status.state != FETCH_OK || strcmp(source->kind, "unix") != 0)
+	if (!snapshot_source_has(source, SECTION_HAPROXY) || source->status.state != FETCH_OK ||
+	    strcmp(source->kind, "unix") != 0)
 		return -1;
 	const struct hap_info *info = source->section->data.haproxy->info;
 	return info == NULL ? -1 : info->pid;

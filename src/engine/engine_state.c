@@ -121,7 +121,7 @@ const struct source *engine_source(const struct engine *engine, enum section_kin
 	for (size_t i = 0; i < engine->pollers.count; i++) {
 		const struct source *source = poller_get_source(engine_poller(engine, i));
 		if (source->section == section && source->kind != SOURCE_OFF &&
-		    (instance == NULL || same_text(source->instance, instance)))
+		    same_or_any(instance, source->instance))
 			return engine_tools_source(engine, source);
 	}
 	return NULL;

@@ -481,7 +481,7 @@ static void haproxy_here_add_best(struct instance *in, const char *process)
 {
 	const struct candidate *best = NULL;
 	VEC_FOREACH (const struct candidate, one, &in->candidates) {
-		if ((process == NULL || strcmp(one->socket.process, process) == 0) &&
+		if (same_or_any(process, one->socket.process) &&
 		    (best == NULL || haproxy_here_rank(in, one) > haproxy_here_rank(in, best)))
 			best = one;
 	}

@@ -727,7 +727,7 @@ static void host_discovery_follow(void *asked, const struct snapshot *snapshot)
 		return;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind != SECTION_PACEMAKER || source->section == NULL)
+		if (!snapshot_source_has(source, SECTION_PACEMAKER))
 			continue;
 		discovery->node = host_discovery_get_host(discovery, source->host);
 		return;

@@ -144,7 +144,7 @@ static const struct fact *identity_find(const struct identity *identity, enum fa
 					const char *key)
 {
 	VEC_FOREACH (const struct fact, fact, &identity->facts[kind]) {
-		if (key == NULL || strcmp(fact->key, key) == 0)
+		if (same_or_any(key, fact->key))
 			return fact;
 	}
 	return NULL;

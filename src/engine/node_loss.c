@@ -169,7 +169,7 @@ static void node_loss_joined(void *asked, const struct cluster *cluster)
 	if (cluster->pacemaker == NULL)
 		return;
 	const struct snapshot_source *source = cluster->snapshot->sources;
-	while (source->section_kind != SECTION_PACEMAKER || source->section == NULL)
+	while (!snapshot_source_has(source, SECTION_PACEMAKER))
 		source++;
 	uint64_t key = loss_key(cluster);
 	/* In a burst, only the helper's statuses show that changes go on: the CIB is read later. */

@@ -320,7 +320,7 @@ static bool services_begin_line(struct services_question *question, const char *
 {
 	if (!map_add(&question->lines, beginning, 0))
 		return false;
-	bytes_printf(&question->text, "%s%s", question->text.len > 0 ? "\n" : "", beginning);
+	bytes_join(&question->text, "\n", "%s", beginning);
 	return true;
 }
 

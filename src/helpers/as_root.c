@@ -300,7 +300,7 @@ void as_root_leave_path(void)
 	for (size_t len; *path != '\0'; path += len + (path[len] == ':')) {
 		len = strcspn(path, ":");
 		if (!as_root_is_self(path, len, &self))
-			bytes_printf(&rest, "%s%.*s", rest.len == 0 ? "" : ":", (int)len, path);
+			bytes_join(&rest, ":", "%.*s", (int)len, path);
 	}
 	setenv("PATH", text_or(rest.data, "/usr/bin:/bin"), 1);
 	bytes_done(&rest);

@@ -13,6 +13,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/files/same_file.h"
 #include "base/hash.h"
 #include "base/map.h"
 #include "base/text.h"
@@ -130,10 +131,7 @@ static void haproxy_inputs_look(struct haproxy_inputs *inputs, struct arena *are
 /* Debian's unit gives HAProxy its own mount namespace, but unlike a container, the same files. */
 static bool haproxy_inputs_is_our_root(const char *root)
 {
-	struct stat its;
-	struct stat ours;
-	return root[0] == '\0' || (stat(root, &its) == 0 && stat("/", &ours) == 0 &&
-				   its.st_dev == ours.st_dev && its.st_ino == ours.st_ino);
+	return root[0] == '\0' || same_file_at(root, "/");
 }
 
 struct haproxy_inputs haproxy_inputs_find(const struct haproxy_model *model,

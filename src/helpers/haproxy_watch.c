@@ -15,6 +15,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/files/descriptors.h"
+#include "base/files/same_file.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -55,7 +56,7 @@ static bool haproxy_watch_is_file(const char *asked, const char *root, const cha
 	if (text_has_prefix(path, "unix@"))
 		path += strlen("unix@");
 	if (stat(asked, &a) == 0 && stat(arena_printf(arena, "%s%s", root, path), &b) == 0)
-		return a.st_dev == b.st_dev && a.st_ino == b.st_ino;
+		return same_file(&a, &b);
 	return strcmp(asked, path) == 0;
 }
 

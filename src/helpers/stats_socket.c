@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/files/same_file.h"
 #include "base/text.h"
 #include "helpers/haproxy_process.h"
 #include "helpers/proc/host_path.h"
@@ -50,8 +51,8 @@ struct verified_socket {
 
 static bool stats_socket_is_same(const struct stat *a, const struct stat *b)
 {
-	return S_ISSOCK(a->st_mode) && a->st_dev == b->st_dev && a->st_ino == b->st_ino &&
-	       a->st_ctim.tv_sec == b->st_ctim.tv_sec && a->st_ctim.tv_nsec == b->st_ctim.tv_nsec;
+	return S_ISSOCK(a->st_mode) && same_file(a, b) && a->st_ctim.tv_sec == b->st_ctim.tv_sec &&
+	       a->st_ctim.tv_nsec == b->st_ctim.tv_nsec;
 }
 
 /* Sets `out` if the file is one of this process's stats sockets. */

@@ -113,7 +113,7 @@ static int64_t trait_processes_search(const struct trait_target *t, const struct
 		/* Unlike the daemon, its agent's monitor is still a child of Pacemaker. */
 		if (daemon->program == NULL && (daemon->resource == NULL || all[i].parent != 1))
 			continue;
-		if ((daemon->resource == NULL || same_text(host->resources[i], daemon->resource)) &&
+		if (same_or_any(daemon->resource, host->resources[i]) &&
 		    daemons_state((pid_t)all[i].pid) != 0 &&
 		    trait_processes_may_be_daemon(t, host, all[i].pid))
 			return all[i].pid;

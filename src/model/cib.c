@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/find_text.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -80,11 +81,7 @@ bool cib_is_setting(const struct cib_resource *r, const char *name)
 
 const struct cib_operation *cib_operation_find(const struct cib_resource *r, const char *id)
 {
-	for (size_t i = 0; r != NULL && i < r->operation_count; i++) {
-		if (same_text(r->operations[i].id, id))
-			return &r->operations[i];
-	}
-	return NULL;
+	return r == NULL ? NULL : FIND_BY(r->operations, r->operation_count, id, id);
 }
 
 void cib_xml_attribute(struct bytes *out, const char *name, const char *value)
@@ -179,11 +176,7 @@ const char *const *cib_expand(const struct cib_tags *tags, const char *const *id
 
 const struct cib_node *cib_node_find(const struct cib *cib, const char *name)
 {
-	for (size_t i = 0; cib != NULL && i < cib->node_count; i++) {
-		if (same_text(cib->nodes[i].name, name))
-			return &cib->nodes[i];
-	}
-	return NULL;
+	return cib == NULL ? NULL : FIND_BY(cib->nodes, cib->node_count, name, name);
 }
 
 const struct cib_rule *cib_rule_find(const struct cib *cib, const char *id,

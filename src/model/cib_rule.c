@@ -122,13 +122,6 @@ static int8_t cib_rule_is_past(const struct moment *moment, int64_t now_s)
 	return moment->earliest_s >= now_s ? TRI_FALSE : TRI_UNKNOWN;
 }
 
-static int8_t cib_rule_both(int8_t a, int8_t b)
-{
-	if (a == TRI_FALSE || b == TRI_FALSE)
-		return TRI_FALSE;
-	return a == TRI_TRUE && b == TRI_TRUE ? TRI_TRUE : TRI_UNKNOWN;
-}
-
 int8_t cib_rule_date_holds(const struct cib_expression *e, int64_t now_s)
 {
 	struct moment from;
@@ -145,12 +138,12 @@ int8_t cib_rule_date_holds(const struct cib_expression *e, int64_t now_s)
 	int8_t not_ended = ended == TRI_UNKNOWN ? ended : tri_of(ended == TRI_FALSE);
 	if (value_same(e->operation, "lt"))
 		return e->end == NULL ? TRI_FALSE
-				      : cib_rule_both(not_ended, tri_of(to.earliest_s != now_s));
+				      : tri_and(not_ended, tri_of(to.earliest_s != now_s));
 	if ((e->operation != NULL && !value_same(e->operation, "in_range")) ||
 	    (e->start == NULL && e->end == NULL))
 		return TRI_FALSE;
 	int8_t begun = e->start == NULL ? TRI_TRUE : cib_rule_is_past(&from, now_s + 1);
-	return cib_rule_both(begun, not_ended);
+	return tri_and(begun, not_ended);
 }
 
 /* Before Pacemaker 2.1.8, no provider meant that the agent has none. */

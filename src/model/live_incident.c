@@ -11,6 +11,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/reason.h"
@@ -385,11 +386,7 @@ const struct live_incident *live_incident_earlier_outage(const struct problems *
 const struct live_incident *live_incident_find(const struct problems *problems, const char *id)
 {
 	const struct live_incidents *all = live_incident_list(problems);
-	for (size_t i = 0; i < all->count; i++) {
-		if (same_text(all->items[i].id, id))
-			return &all->items[i];
-	}
-	return NULL;
+	return FIND_BY(all->items, all->count, id, id);
 }
 
 const struct live_incident *live_incident_of(const struct problems *problems,

@@ -276,7 +276,7 @@ const char *pcmk_role_name(enum pcmk_role role);
 const char *pcmk_kind_name(enum pcmk_kind kind);
 const char *pcmk_node_type_name(enum pcmk_node_type type);
 
-/* These three are false for NULL: a node that is not in the status. */
+/* These four are false for NULL: a node that is not in the status. */
 
 /* A full cluster node, whether online or not: no remote or guest node. */
 static inline bool pcmk_node_is_member(const struct pcmk_node *node)
@@ -287,6 +287,11 @@ static inline bool pcmk_node_is_member(const struct pcmk_node *node)
 static inline bool pcmk_node_is_online(const struct pcmk_node *node)
 {
 	return node != NULL && node->online == TRI_TRUE;
+}
+
+static inline bool pcmk_node_is_offline(const struct pcmk_node *node)
+{
+	return node != NULL && node->online == TRI_FALSE;
 }
 
 static inline bool pcmk_node_is_unclean(const struct pcmk_node *node)

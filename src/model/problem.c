@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/same.h"
 #include "base/text.h"
 #include "model/remedy.h"
 
@@ -21,7 +22,7 @@ struct sequel {
 
 bool problem_has_subject(const struct problem *problem, const char *subject)
 {
-	return subject == NULL || strcmp(problem->subject, subject) == 0 ||
+	return same_or_any(subject, problem->subject) ||
 	       text_is_among(problem->aliases, problem->alias_count, subject);
 }
 

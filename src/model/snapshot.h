@@ -216,6 +216,12 @@ struct snapshot_source {
 	bool is_live; /* source_is_live() */
 };
 
+/* Whether a source has data of this kind, however old. */
+static inline bool snapshot_source_has(const struct snapshot_source *source, enum section_kind kind)
+{
+	return source->section_kind == kind && source->section != NULL;
+}
+
 /* Whether a live source has stopped responding: its last request has timed out, or is overdue. */
 bool snapshot_is_silent(const struct snapshot_source *source);
 

@@ -20,6 +20,14 @@ static inline int8_t tri_of(bool value)
 	return value ? TRI_TRUE : TRI_FALSE;
 }
 
+/* False if either is, even if the other is unknown. */
+static inline int8_t tri_and(int8_t a, int8_t b)
+{
+	if (a == TRI_FALSE || b == TRI_FALSE)
+		return TRI_FALSE;
+	return a == TRI_TRUE && b == TRI_TRUE ? TRI_TRUE : TRI_UNKNOWN;
+}
+
 /* Whether a truth has changed from one known value to another. */
 static inline bool tri_changed(int8_t before, int8_t now)
 {

@@ -249,16 +249,9 @@ static int8_t haproxy_conf_not(int8_t value)
 	return value == TRI_UNKNOWN ? TRI_UNKNOWN : tri_of(value == TRI_FALSE);
 }
 
-static int8_t haproxy_conf_and(int8_t a, int8_t b)
-{
-	if (a == TRI_FALSE || b == TRI_FALSE)
-		return TRI_FALSE;
-	return a == TRI_TRUE && b == TRI_TRUE ? TRI_TRUE : TRI_UNKNOWN;
-}
-
 static int8_t haproxy_conf_or(int8_t a, int8_t b)
 {
-	return haproxy_conf_not(haproxy_conf_and(haproxy_conf_not(a), haproxy_conf_not(b)));
+	return haproxy_conf_not(tri_and(haproxy_conf_not(a), haproxy_conf_not(b)));
 }
 
 /* A number, defined(NAME), streq(A,B) or strneq(A,B). The others depend on HAProxy's build. */
@@ -296,8 +289,7 @@ struct clause {
 
 static void haproxy_conf_add_term(struct clause *clause, int8_t value)
 {
-	clause->all =
-		haproxy_conf_and(clause->all, clause->is_negated ? haproxy_conf_not(value) : value);
+	clause->all = tri_and(clause->all, clause->is_negated ? haproxy_conf_not(value) : value);
 	clause->is_negated = false;
 }
 
@@ -350,7 +342,7 @@ static bool haproxy_conf_read_condition(struct haproxy_conf *conf,
 	const int8_t holds =
 		strcmp(first, ".else") == 0 ? TRI_TRUE : haproxy_conf_evaluate(conf, condition);
 	struct branch *branch = &conf->branches[conf->depth - 1];
-	branch->taken = haproxy_conf_and(haproxy_conf_not(branch->done), holds);
+	branch->taken = tri_and(haproxy_conf_not(branch->done), holds);
 	branch->done = haproxy_conf_or(branch->done, holds);
 	return true;
 }
@@ -397,7 +389,7 @@ bool haproxy_conf_line(struct haproxy_conf *conf, const char *line, struct hapro
 		return false;
 	int8_t is_used = TRI_TRUE;
 	for (size_t i = 0; i < conf->depth; i++)
-		is_used = haproxy_conf_and(is_used, conf->branches[i].taken);
+		is_used = tri_and(is_used, conf->branches[i].taken);
 	out->is_conditional = is_used == TRI_UNKNOWN;
 	return is_used != TRI_FALSE && !haproxy_conf_read_variable(conf, out);
 }

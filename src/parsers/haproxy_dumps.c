@@ -215,7 +215,7 @@ static struct dumped_entry haproxy_dumps_read_entry(char *line)
 static bool haproxy_dumps_is_in_scope(const struct dumped_entry *entry,
 				      const struct clients_scope *scope)
 {
-	if (scope->server == NULL || same_text(entry->server, scope->server))
+	if (same_or_any(scope->server, entry->server))
 		return true;
 	const bool is_named = entry->server != NULL && strchr(entry->server, ':') == NULL;
 	return !is_named && entry->server_id > 0 && entry->server_id == scope->server_id;

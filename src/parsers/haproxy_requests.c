@@ -44,7 +44,7 @@ static bool haproxy_requests_scan(char *text, const struct clients_scope *scope,
 		answer->from_ms = MIN(answer->from_ms, request.ended_ms);
 		answer->to_ms = MAX(answer->to_ms, request.ended_ms);
 		if (logged_request_has_failed(&request) &&
-		    (scope->server == NULL || same_text(request.server, scope->server)))
+		    same_or_any(scope->server, request.server))
 			VEC_PUSH(failed, struct logged_request, request);
 	}
 	return answer->from_ms != INT64_MAX;

@@ -9,6 +9,7 @@
 #include <strings.h>
 #include <sys/param.h>
 
+#include "base/ascii.h"
 #include "base/bytes.h"
 #include "base/secret.h"
 #include "base/short_names.h"
@@ -16,11 +17,6 @@
 #include "report/grid.h"
 
 #define DIGITS "0123456789"
-
-static bool markdown_is_alnum(char c)
-{
-	return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
 
 /* Appends the text, masked and cleaned, without blanks at its ends. Returns it. */
 static const char *markdown_clean(const char *text, struct bytes *out)
@@ -52,7 +48,7 @@ static bool markdown_is_active_hyphen(const char *word, const char *hyphen)
 	if (hyphen - word < 2 || strspn(hyphen + 1, DIGITS) == 0)
 		return false;
 	const char *prefix = hyphen - 2;
-	return (prefix == word || !markdown_is_alnum(prefix[-1])) &&
+	return (prefix == word || !ascii_is_alnum(prefix[-1])) &&
 	       (strncasecmp(prefix, "gh", 2) == 0 || strncasecmp(prefix, "gl", 2) == 0);
 }
 
@@ -61,14 +57,14 @@ static bool markdown_is_active_hyphen(const char *word, const char *hyphen)
 static bool markdown_is_active(const char *word, const char *s)
 {
 	switch (*s) {
-	case '_': return s == word || !markdown_is_alnum(s[-1]) || !markdown_is_alnum(s[1]);
+	case '_': return s == word || !ascii_is_alnum(s[-1]) || !ascii_is_alnum(s[1]);
 	case ':': return markdown_is_active_colon(s);
 	case '-': return markdown_is_active_hyphen(word, s);
 	case '.': return s - word >= 3 && strncasecmp(s - 3, "www", 3) == 0;
 	/* Entities, and GitLab's references. */
 	case '&':
 	case '!':
-	case '%': return markdown_is_alnum(s[1]) || s[1] == '"';
+	case '%': return ascii_is_alnum(s[1]) || s[1] == '"';
 	default: return strchr("\\`*[]<>#~@$", *s) != NULL;
 	}
 }

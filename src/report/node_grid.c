@@ -112,8 +112,7 @@ static void node_grid_append_counts(struct bytes *out, const size_t marks[static
 		count += marks[mark];
 	if (count == 0)
 		return;
-	bytes_printf(out, "%s%zu more %s%s", out->len > 0 ? "; " : "", count, noun,
-		     text_plural(count));
+	bytes_join(out, "; ", "%zu more %s%s", count, noun, text_plural(count));
 	const char *joint = " (";
 	for (int mark = MARK_COUNT - 1; mark > MARK_NONE; mark--) {
 		if (marks[mark] == 0)

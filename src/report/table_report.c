@@ -50,7 +50,7 @@ const struct table_choice *table_report_find(const char *name, struct error *err
 			bytes_done(&names);
 			return &choices[i];
 		}
-		bytes_printf(&names, "%s%s", i > 0 ? ", " : "", table_report_name(&choices[i]));
+		bytes_join(&names, ", ", "%s", table_report_name(&choices[i]));
 	}
 	if (name == NULL)
 		error_set(err,

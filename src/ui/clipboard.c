@@ -15,19 +15,14 @@
 /* The oldest screen in use accepts strings of 256 bytes, with their beginning and end. */
 #define SCREEN_PART 252
 
-static bool clipboard_is_set(const char *value)
-{
-	return !text_is_empty(value);
-}
-
 enum clipboard_mode clipboard_mode(const char *term, const char *tmux, const char *sty)
 {
-	if (!clipboard_is_set(term) || text_has_prefix(term, "linux"))
+	if (text_is_empty(term) || text_has_prefix(term, "linux"))
 		return CLIPBOARD_NONE;
-	if (clipboard_is_set(tmux) || text_has_prefix(term, "tmux"))
+	if (!text_is_empty(tmux) || text_has_prefix(term, "tmux"))
 		return CLIPBOARD_TMUX;
-	return clipboard_is_set(sty) || text_has_prefix(term, "screen") ? CLIPBOARD_SCREEN
-									: CLIPBOARD_DIRECT;
+	return !text_is_empty(sty) || text_has_prefix(term, "screen") ? CLIPBOARD_SCREEN
+								      : CLIPBOARD_DIRECT;
 }
 
 /* With allow-passthrough, tmux passes on the text between these codes, with each escape doubled. With set-clipboard, it

@@ -7,18 +7,14 @@
 #include <stdbool.h>
 #include <string.h>
 
-#define STEP FUZZY_HOLDS /* between two kinds of answer; more than any length counts */
+#include "base/ascii.h"
 
-/* Faster than tolower(), for the names of a large cluster. */
-static inline int fuzzy_fold(char c)
-{
-	return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c;
-}
+#define STEP FUZZY_HOLDS /* between two kinds of answer; more than any length counts */
 
 static bool holds_letters(const char *name, const char *typed)
 {
 	for (; *typed != '\0'; typed++, name++) {
-		const int c = fuzzy_fold(*typed);
+		const int c = ascii_lower(*typed);
 		if (c < 'a' || c > 'z') {
 			if ((name = strchr(name, c)) == NULL)
 				return false;
@@ -37,12 +33,12 @@ static bool holds_letters(const char *name, const char *typed)
 static int fuzzy_kind(const char *name, const char *typed)
 {
 	int kind = 1;
-	const int first = fuzzy_fold(typed[0]);
+	const int first = ascii_lower(typed[0]);
 	for (const char *at = name; *at != '\0'; at++) {
-		if (fuzzy_fold(*at) != first)
+		if (ascii_lower(*at) != first)
 			continue;
 		size_t len = 1;
-		while (typed[len] != '\0' && fuzzy_fold(at[len]) == fuzzy_fold(typed[len]))
+		while (typed[len] != '\0' && ascii_lower(at[len]) == ascii_lower(typed[len]))
 			len++;
 		if (typed[len] != '\0')
 			continue;

@@ -159,24 +159,13 @@ const struct theme theme_mono = {
 	},
 };
 
-static int hex_digit(char c)
-{
-	if (c >= '0' && c <= '9')
-		return c - '0';
-	if (c >= 'a' && c <= 'f')
-		return c - 'a' + 10;
-	if (c >= 'A' && c <= 'F')
-		return c - 'A' + 10;
-	return -1;
-}
-
 static bool rgb_parse(const char *word, theme_color *out)
 {
 	theme_color value = 0;
 	if (word[0] != '#' || strlen(word) != 7)
 		return false;
 	for (int i = 1; i < 7; i++) {
-		int digit = hex_digit(word[i]);
+		int digit = num_hex(word[i]);
 		if (digit < 0)
 			return false;
 		value = value << 4 | digit;

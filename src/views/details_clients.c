@@ -269,7 +269,7 @@ static void details_clients_add_peer(struct details *d, struct clients_grid *gri
 {
 	struct bytes servers = { 0 };
 	for (size_t i = 0; i < peer->server_count; i++)
-		bytes_printf(&servers, "%s%s", i > 0 ? " " : "", peer->servers[i]);
+		bytes_join(&servers, " ", "%s", peer->servers[i]);
 	if (peer->has_more_servers)
 		bytes_append_string(&servers, " and more");
 	const char *const cells[COLUMNS_MAX] = {
@@ -322,8 +322,7 @@ static void details_clients_add_entry(struct details *d, struct clients_grid *gr
 	struct bytes counters = { 0 };
 	for (size_t i = 0; i < entry->counter_count; i++) {
 		const struct clients_counter *counter = &entry->counters[i];
-		bytes_printf(&counters, "%s%s=%" PRId64, i > 0 ? " " : "", counter->name,
-			     counter->value);
+		bytes_join(&counters, " ", "%s=%" PRId64, counter->name, counter->value);
 		if (counter->period_ms > 0)
 			bytes_printf(&counters, "/%s", CLOCK_DURATION(counter->period_ms));
 	}

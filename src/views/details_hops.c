@@ -3,6 +3,7 @@
 
 /* The page of a service: each hop of its path on a line that leads to its details and actions. */
 
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/day.h"
@@ -227,11 +228,7 @@ static void details_hops_add_single(struct details *d, uint32_t service, uint32_
 static const struct cluster_service *details_hops_find_backend(const struct cluster *cluster,
 							       const char *name)
 {
-	for (size_t i = 0; i < cluster->service_count; i++) {
-		if (same_text(cluster->services[i].shared_name, name))
-			return &cluster->services[i];
-	}
-	return NULL;
+	return FIND_BY(cluster->services, cluster->service_count, shared_name, name);
 }
 
 void details_hops(struct details *d, const struct subject *subject)

@@ -269,7 +269,7 @@ const struct section *details_asked(struct details *d, const char *title, const 
 		return NULL;
 	}
 	if (asked->status.state == FETCH_OFF) {
-		bytes_printf(&d->missing, "%s%s", d->missing.len > 0 ? ", " : "", title);
+		bytes_join(&d->missing, ", ", "%s", title);
 		d->missing_reason = asked->status.reason;
 		return NULL;
 	}

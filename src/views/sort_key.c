@@ -6,6 +6,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/ascii.h"
 #include "report/tables/table.h"
 
 #define KEY_BYTES 16
@@ -24,11 +25,6 @@ static void put(struct draft *draft, int byte)
 {
 	if (draft->len < KEY_BYTES)
 		draft->bytes[draft->len++] = (unsigned char)byte;
-}
-
-static bool is_digit(char c)
-{
-	return c >= '0' && c <= '9';
 }
 
 /* "007" is the fraction of a number: its digits are compared as letters are, and "00" comes before "01" and that
@@ -70,7 +66,7 @@ struct sort_key sort_key(const char *s)
 	bool more = true;
 	while (more && *s != '\0' && draft.len < KEY_BYTES) {
 		size_t digits = 0;
-		while (is_digit(s[digits]))
+		while (ascii_is_digit(s[digits]))
 			digits++;
 		if (digits == 0)
 			put(&draft, (unsigned char)*s);

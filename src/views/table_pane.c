@@ -776,7 +776,7 @@ static enum role table_pane_write_notes(const struct table_pane *pane, const cha
 		bytes_printf(note, gone_count > 1 ? "%s%s and %zu more gone" : "%s%s gone",
 			     note->len > 0 ? " · " : "", gone, gone_count - 1);
 	if (late != NULL)
-		bytes_printf(note, "%s%s", note->len > 0 ? " · " : "", late);
+		bytes_join(note, " · ", "%s", late);
 	return late != NULL                                                       ? ROLE_STALE
 	       : gone_count > 0                                                   ? ROLE_STRONG
 	       : shows_filter || follows || hides_order || rows->marked_count > 0 ? ROLE_MATCH

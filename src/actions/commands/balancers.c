@@ -109,9 +109,8 @@ const char *balancers_lost(const struct cluster *cluster, const struct cluster_n
 
 static const struct hap_info *balancers_info_of(const struct snapshot_source *source)
 {
-	return source->section_kind != SECTION_HAPROXY || source->section == NULL
-		       ? NULL
-		       : source->section->data.haproxy->info;
+	return !snapshot_source_has(source, SECTION_HAPROXY) ? NULL
+							     : source->section->data.haproxy->info;
 }
 
 static bool balancers_gets_command(const struct plan *plan, const char *instance)

@@ -250,7 +250,7 @@ static int8_t judge_fencing_failures(const struct cluster *cluster,
 
 static bool is_at(const char *node, const char *place)
 {
-	return place == NULL || same_text(node, place);
+	return same_or_any(place, node);
 }
 
 static bool condition_has_fail_count(const struct cluster *cluster,

@@ -174,7 +174,7 @@ static bool operation_read_attribute(const struct command_input *input, struct e
 		return true;
 	edit->name = strsep(&rest, "=");
 	edit->value = operation_normalize(input->cluster->cib, edit->name, rest, arena);
-	return (!text_is_empty(rest)) || error_set(err, "expected NAME=VALUE, such as timeout=60s");
+	return !text_is_empty(rest) || error_set(err, "expected NAME=VALUE, such as timeout=60s");
 }
 
 /* Works out what the command's words change. Strings live in `arena` or in the CIB. */

@@ -625,7 +625,7 @@ static bool is_left_over(const struct cib_constraint *c, const char *id, const c
 {
 	bool ours = strncmp(c->id, PREFER, strlen(PREFER)) == 0 ||
 		    strncmp(c->id, BAN, strlen(BAN)) == 0;
-	return ours && same_text(c->resource, id) && (node == NULL || same_text(c->node, node));
+	return ours && same_text(c->resource, id) && same_or_any(node, c->node);
 }
 
 static bool has_left_overs(const struct cluster *cluster, const char *id, const char *node)

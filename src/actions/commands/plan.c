@@ -230,7 +230,7 @@ void plan_date(struct plan *plan, const struct cluster *cluster)
 	for (size_t i = 0; cluster != NULL && i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
 		if (visibility_is_lost(source))
-			bytes_printf(&unread, "%s%s", unread.len == 0 ? "" : ", ", source->name);
+			bytes_join(&unread, ", ", "%s", source->name);
 		int64_t ms = source->section == NULL ? -1 : source->status.confirmed_ms;
 		if (ms < 0 || (plan->data_ms >= 0 && plan->data_ms <= ms))
 			continue;

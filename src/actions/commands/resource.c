@@ -310,8 +310,7 @@ static bool resource_plan_maintenance(const struct command_input *input, struct 
 /* Pacemaker records a failure inside a bundle on the guest, but operators name its host. */
 static bool resource_is_at(const struct cluster *cluster, const char *recorded, const char *node)
 {
-	return node == NULL || same_text(recorded, node) ||
-	       same_text(bundle_host(cluster, recorded), node);
+	return same_or_any(node, recorded) || same_text(bundle_host(cluster, recorded), node);
 }
 
 /* The next operation, at `at` or after it, that failed on a node, of the whole group, clone or bundle (NULL: of everything,
@@ -755,8 +754,7 @@ static const struct pcmk_history *next_counted(const struct cluster *cluster, co
 	while (*at < cluster->pacemaker->history_count) {
 		const struct pcmk_history *h = &cluster->pacemaker->history[(*at)++];
 		if (h->fail_count > 0 && h->node != NULL && h->resource != NULL &&
-		    lookup_is_within(cluster, h->resource, id) &&
-		    (node == NULL || strcmp(h->node, node) == 0))
+		    lookup_is_within(cluster, h->resource, id) && same_or_any(node, h->node))
 			return h;
 	}
 	return NULL;

@@ -109,7 +109,7 @@ bool server_settings_hides_pause(const struct cluster *cluster, const char *inst
 						"2.6.2", "2.6.3", "2.6.4", "2.6.5", NULL };
 	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
-		if (source->section_kind != SECTION_HAPROXY || source->section == NULL ||
+		if (!snapshot_source_has(source, SECTION_HAPROXY) ||
 		    !same_text(source->instance, instance))
 			continue;
 		const struct hap_info *info = source->section->data.haproxy->info;

@@ -209,7 +209,7 @@ bool server_is_read_only(const struct cluster *cluster, const struct cluster_pro
 	const struct snapshot *snapshot = cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind == SECTION_HAPROXY && source->section != NULL &&
+		if (snapshot_source_has(source, SECTION_HAPROXY) &&
 		    same_text(source->instance, proxy->instance))
 			return source->section->data.haproxy->is_level_user;
 	}

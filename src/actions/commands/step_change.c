@@ -42,8 +42,8 @@ struct step_change step_change_copy(const struct step_change *change, struct are
 bool step_change_is(const struct step_change *change, enum step_change_kind kind,
 		    const char *entity, const char *name)
 {
-	return change->kind == kind && (entity == NULL || same_text(change->entity, entity)) &&
-	       (name == NULL || same_text(change->name, name));
+	return change->kind == kind && same_or_any(entity, change->entity) &&
+	       same_or_any(name, change->name);
 }
 
 bool step_change_constrains(const struct step_change *change)

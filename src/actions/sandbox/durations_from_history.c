@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "actions/interruption/durations.h"
+#include "base/ascii.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/files/decode.h"
@@ -68,7 +69,7 @@ static void durations_from_inputs_on_done(void *user, const struct outcome *outc
 		/* "pe-input.last" has the number that the next input will get. */
 		int64_t next;
 		size_t len = e->text.len;
-		while (len > 0 && (e->text.data[len - 1] < '0' || e->text.data[len - 1] > '9'))
+		while (len > 0 && !ascii_is_digit(e->text.data[len - 1]))
 			len--;
 		if (ok && num_i64_bytes(e->text.data, len, 1, INT32_MAX, &next)) {
 			e->newest = next - 1;

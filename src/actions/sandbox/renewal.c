@@ -268,7 +268,7 @@ const struct renewed_row *renewal_judge(struct preview *preview, const struct pl
 	for (size_t i = 0; i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &c->snapshot->sources[i];
 		/* The changes of one that is down are lost already. */
-		if (source->section_kind != SECTION_HAPROXY || source->section == NULL ||
+		if (!snapshot_source_has(source, SECTION_HAPROXY) ||
 		    visibility_of(source) != VISIBILITY_SEEN)
 			continue;
 		const size_t node = cluster_source_node(c, source);

@@ -134,7 +134,7 @@ void trial_forget(struct xml_edit *cib, const char *resource, const char *node)
 	for (struct xml_element *state = xml_edit_child(status, "node_state"); state != NULL;
 	     state = xml_edit_next(state, "node_state")) {
 		const char *name = xml_edit_get(state, "uname");
-		if (node != NULL && !same_text(name, node))
+		if (!same_or_any(node, name))
 			continue;
 		struct xml_element *at = NULL;
 		while ((at = xml_edit_walk(state, at, "lrm_resource")) != NULL) {

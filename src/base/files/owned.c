@@ -14,6 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/files/same_file.h"
 #include "base/log.h"
 
 /* Whether this is the only name of an open file. */
@@ -22,8 +23,7 @@ static bool owned_is_only_name(int fd, int dir, const char *name)
 	struct stat file;
 	struct stat named;
 	return fstat(fd, &file) == 0 && fstatat(dir, name, &named, AT_SYMLINK_NOFOLLOW) == 0 &&
-	       file.st_dev == named.st_dev && file.st_ino == named.st_ino &&
-	       (S_ISDIR(file.st_mode) || file.st_nlink == 1);
+	       same_file(&file, &named) && (S_ISDIR(file.st_mode) || file.st_nlink == 1);
 }
 
 void owned_set_owner(int fd, int dir, const char *path)

@@ -18,6 +18,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/files/owned.h"
+#include "base/files/same_file.h"
 #include "base/files/whole_file.h"
 #include "base/mem.h"
 #include "base/text.h"
@@ -236,7 +237,7 @@ static bool private_folder_is_at_path(const struct folder *folder, struct stat *
 {
 	struct stat held;
 	return fstat(folder->fd, &held) == 0 && lstat(folder->path, named) == 0 &&
-	       held.st_dev == named->st_dev && held.st_ino == named->st_ino;
+	       same_file(&held, named);
 }
 
 bool private_folder_is_intact(const struct folder *folder)

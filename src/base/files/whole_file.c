@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "base/bytes.h"
+#include "base/files/same_file.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "base/size.h"
@@ -70,8 +71,7 @@ static bool whole_file_has_name(int fd, const char *path)
 {
 	struct stat mine;
 	struct stat named;
-	return fstat(fd, &mine) == 0 && lstat(path, &named) == 0 && mine.st_dev == named.st_dev &&
-	       mine.st_ino == named.st_ino;
+	return fstat(fd, &mine) == 0 && lstat(path, &named) == 0 && same_file(&mine, &named);
 }
 
 /* Removes a part without a writer. */

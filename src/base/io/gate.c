@@ -11,6 +11,7 @@
 #include "base/host.h"
 #include "base/io/io_job.h"
 #include "base/io/list.h"
+#include "base/text.h"
 
 static bool gate_check(const struct request *request, struct error *err)
 {
@@ -20,7 +21,7 @@ static bool gate_check(const struct request *request, struct error *err)
 		return remote_kind.check(request, err);
 	if (request->kind != REQUEST_COMMAND && request->kind != REQUEST_STREAM)
 		return error_set(err, "only commands can be run on a node");
-	const char *name = request->node != NULL ? request->node : request->host;
+	const char *name = text_or(request->node, request->host);
 	return host_check(name, strlen(name), err) && command_check(request, err);
 }
 

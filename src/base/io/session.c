@@ -171,7 +171,7 @@ static void session_append_audit(struct bytes *out, const struct request *reques
 	else if (request->as_root != NULL)
 		words += 3; /* after holter's own script */
 	for (; *words != NULL; words++)
-		bytes_printf(&line, "%s%s", line.len == 0 ? "" : " ", *words);
+		bytes_join(&line, " ", "%s", *words);
 	bytes_printf(out, SESSION_AUDIT "=%s",
 		     secret_mask_line(text_or(line.data, ""), line.len, masked, sizeof(masked)));
 	bytes_append(out, "", 1);

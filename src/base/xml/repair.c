@@ -9,6 +9,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/ascii.h"
 #include "base/num.h"
 
 #define LAST(a, b, c, d) \
@@ -76,8 +77,7 @@ static bool xml_repair_is_allowed(const char *digits, size_t len, unsigned base)
 static bool xml_repair_is_name(const char *s, size_t len)
 {
 	for (size_t i = 0; i < len; i++) {
-		bool is_letter = (s[i] >= 'a' && s[i] <= 'z') || (s[i] >= 'A' && s[i] <= 'Z');
-		if (!is_letter && (i == 0 || s[i] < '0' || s[i] > '9'))
+		if (i == 0 ? !ascii_is_letter(s[i]) : !ascii_is_alnum(s[i]))
 			return false;
 	}
 	return len > 0;

@@ -551,7 +551,7 @@ bool daemon_list_is_peer(const struct daemon_list_member *member,
 	const char *program = member->daemon.program;
 	return other->works && (other->problems & member->problems) == 0 && other->key != NULL &&
 	       other->job == member->job && same_text(other->group, member->group) &&
-	       (program == NULL || same_text(program, other->daemon.program));
+	       same_or_any(program, other->daemon.program);
 }
 
 /* For a daemon that is still unknown: the unit with its name, or else the only one that has failed

@@ -13,6 +13,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/hash.h"
 #include "base/same.h"
 #include "base/secret.h"
@@ -43,11 +44,8 @@
 static const char *excerpts_find_node(const struct cluster *c, const char *node)
 {
 	const struct network *network = network_of(c);
-	for (size_t i = 0; i < network->host_count; i++) {
-		if (same_text(network->hosts[i].login, node))
-			return text_or(network->hosts[i].name, node);
-	}
-	return node;
+	const struct network_host *host = FIND_BY(network->hosts, network->host_count, login, node);
+	return host == NULL ? node : text_or(host->name, node);
 }
 
 /* A query to a host that is down would only time out. */

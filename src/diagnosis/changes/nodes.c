@@ -13,6 +13,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/slices.h"
 #include "model/cluster.h"
 #include "model/fencing.h"
@@ -239,7 +240,7 @@ int64_t nodes_changed_ms(const struct history_nodes *nodes, const char *name)
 	int64_t last_ms = -1;
 	for (size_t i = 0; i < nodes->members.count; i++) {
 		const struct history_node *node = nodes->members.items[i];
-		if (node->changed_ms > last_ms && (name == NULL || strcmp(node->name, name) == 0))
+		if (node->changed_ms > last_ms && same_or_any(name, node->name))
 			last_ms = node->changed_ms;
 	}
 	return last_ms;

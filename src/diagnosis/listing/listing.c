@@ -61,7 +61,7 @@ static struct listing listing_end(struct writer *w)
 static void listing_append_value(struct bytes *out, const struct effective *v)
 {
 	const char *quote = v->value[0] == '\0' || strchr(v->value, ' ') != NULL ? "\"" : "";
-	bytes_printf(out, "%s%s=%s%s%s", out->len == 0 ? "" : " ", v->name, quote, v->value, quote);
+	bytes_join(out, " ", "%s=%s%s%s", v->name, quote, v->value, quote);
 }
 
 /* "from rsc_defaults if site eq east"; NULL for a plain value of the owner itself. */
@@ -75,8 +75,7 @@ static const char *listing_origin(const struct writer *w, const struct effective
 	else if (v->from != NULL)
 		bytes_printf(&text, "from %s", v->from);
 	if (v->rule != NULL)
-		bytes_printf(&text, "%sif %s", text.len == 0 ? "" : " ",
-			     phrase_rule(v->rule, w->c.arena));
+		bytes_join(&text, " ", "if %s", phrase_rule(v->rule, w->c.arena));
 	if (v->applies == TRI_FALSE)
 		bytes_printf(&text, "%snot in effect", text.len == 0 ? "" : ", ");
 	return text.len == 0 ? NULL : arena_take(w->c.arena, &text);
@@ -110,7 +109,7 @@ static void listing_operation(struct writer *w, int indent, const char *label,
 			continue;
 		listing_append_value(&text, v);
 		if (origin != NULL)
-			bytes_printf(&note, "%s%s %s", note.len == 0 ? "" : "; ", v->name, origin);
+			bytes_join(&note, "; ", "%s %s", v->name, origin);
 	}
 	const char *origins = note.len == 0 ? NULL : arena_take(w->c.arena, &note);
 	listing_row(w, indent, label, arena_take(w->c.arena, &text), origins);

@@ -79,7 +79,7 @@ static bool selection_constrains(const struct cib *cib, const struct cib_constra
 
 static bool selection_is_section(const struct selection *s, const char *section)
 {
-	return s->name == NULL || strcmp(s->name, section) == 0;
+	return same_or_any(s->name, section);
 }
 
 static bool selection_has_device(const struct cib_level *level, const char *id)

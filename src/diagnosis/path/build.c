@@ -30,7 +30,7 @@ static const struct pacemaker *build_current_status(const struct cluster *c)
 		return NULL;
 	for (size_t i = 0; c->pacemaker != NULL && i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &c->snapshot->sources[i];
-		if (source->section_kind == SECTION_PACEMAKER && source->section != NULL)
+		if (snapshot_source_has(source, SECTION_PACEMAKER))
 			return visibility_has_failed(source) || pcmk_is_starting(c->pacemaker)
 				       ? NULL
 				       : c->pacemaker;

@@ -212,8 +212,7 @@ bool path_impact_is_unchecked_and_gone(const struct cluster *cluster,
 		return false;
 	const struct cluster_node *node = &cluster->nodes[server->node];
 	const bool is_member = node->coro != NULL && node->coro->member == TRI_TRUE;
-	return node->pcmk != NULL && node->pcmk->online == TRI_FALSE && !is_member &&
-	       node->servers_up == 0;
+	return pcmk_node_is_offline(node->pcmk) && !is_member && node->servers_up == 0;
 }
 
 /* Notes the nodes of a backend's unchecked servers in the impact. Returns whether it has any. */

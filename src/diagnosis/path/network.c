@@ -117,7 +117,7 @@ static void network_keep_abandoned_vip(struct path_builder *b, const struct netw
 			continue;
 		const struct pcmk_node *holder = b->cluster->nodes[node].pcmk;
 		const size_t haproxy = b->balancers[node].instance;
-		if (holder != NULL && holder->online == TRI_FALSE && haproxy != CLUSTER_NONE &&
+		if (pcmk_node_is_offline(holder) && haproxy != CLUSTER_NONE &&
 		    path_is_readable(b, haproxy) &&
 		    path_hop(b->path, path_add_vip(b, vip->vip))->node == PATH_NONE)
 			network_place_vip(b, vip, node);

@@ -22,7 +22,7 @@ static void balancers_put_reloads(struct remedy_finder *f, const char *instance)
 	for (size_t i = 0; i < network->host_count; i++) {
 		const struct snapshot_source *haproxy = network->hosts[i].haproxy;
 		if (haproxy != NULL && visibility_is_current(haproxy) &&
-		    (instance == NULL || same_text(haproxy->instance, instance)))
+		    same_or_any(instance, haproxy->instance))
 			remedy_do(f, DO_HAPROXY_RELOAD, network->hosts[i].name);
 	}
 }

@@ -29,8 +29,7 @@ bool inspection_is_useful(const struct cluster *cluster, const struct remedy_ste
 		return true;
 	for (size_t i = 0; i < network->host_count; i++) {
 		const struct network_host *host = &network->hosts[i];
-		if (step->node != NULL && !same_text(step->node, host->name) &&
-		    !same_text(step->node, host->login))
+		if (!same_or_any(step->node, host->name) && !same_text(step->node, host->login))
 			continue;
 		if (inspection_host_can_run(host->facts, step))
 			return true;

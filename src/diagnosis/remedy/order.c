@@ -211,7 +211,7 @@ static size_t order_find_repair(const struct remedy *steps, const struct remedy_
 	for (size_t i = 0; i < steps->count; i++) {
 		const struct remedy_step *step = &steps->items[i];
 		/* A resource or a database spans nodes. */
-		const bool applies = step->node == NULL || same_text(step->node, start->node) ||
+		const bool applies = same_or_any(step->node, start->node) ||
 				     start->action == DO_CLEANUP ||
 				     step->task == MANUAL_REPAIR_DATABASE;
 		if (step->kind == REMEDY_MANUAL && !step->promotes && applies)

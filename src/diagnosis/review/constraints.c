@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/review/check.h"
@@ -303,8 +304,7 @@ static const struct cib_resource *constraints_find_address(const struct review *
 	for (uint32_t i = resource; i < review->ends[resource]; i++) {
 		const struct cib_resource *r = review_resource(review, i);
 		const char *ip = cib_value(&r->parameters, "ip");
-		if (cib_is_address_agent(r->agent) && ip != NULL &&
-		    (wanted == NULL || strcmp(ip, wanted) == 0))
+		if (cib_is_address_agent(r->agent) && ip != NULL && same_or_any(wanted, ip))
 			return r;
 	}
 	return NULL;

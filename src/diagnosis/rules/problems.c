@@ -101,8 +101,7 @@ static bool are_balancers_current(const struct snapshot *snapshot)
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind == SECTION_HAPROXY && source->section != NULL &&
-		    !visibility_is_current(source))
+		if (snapshot_source_has(source, SECTION_HAPROXY) && !visibility_is_current(source))
 			return false;
 	}
 	return true;
@@ -114,7 +113,7 @@ static int64_t status_ms(const struct cluster *cluster, int64_t now_ms)
 	const struct snapshot *snapshot = cluster->snapshot;
 	for (size_t i = 0; cluster->pacemaker != NULL && i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind != SECTION_PACEMAKER || source->section == NULL)
+		if (!snapshot_source_has(source, SECTION_PACEMAKER))
 			continue;
 		bool saved = text_is_choice("file|cib", source->kind);
 		return saved || !visibility_is_current(source)

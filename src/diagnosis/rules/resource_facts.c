@@ -114,7 +114,7 @@ const struct pcmk_failure *resource_facts_failure(const struct rule_context *ctx
 	for (size_t i = map_get(&ctx->resources.failures, resource_facts_base(ctx, resource));
 	     i != MAP_NONE; i = ctx->resources.failure_next[i]) {
 		const struct pcmk_failure *f = &ctx->pacemaker->failures[i];
-		if (node != NULL && !same_text(f->node, node))
+		if (!same_or_any(node, f->node))
 			continue;
 		if (latest == NULL || resource_facts_is_later(f, latest))
 			latest = f;

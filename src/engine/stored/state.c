@@ -23,6 +23,7 @@
 #include "base/clock.h"
 #include "base/files/decode.h"
 #include "base/files/owned.h"
+#include "base/files/same_file.h"
 #include "base/files/whole_file.h"
 #include "base/hash.h"
 #include "base/lines.h"
@@ -146,8 +147,7 @@ static bool state_is_current(int fd, const char *path)
 {
 	struct stat mine;
 	struct stat named;
-	return fstat(fd, &mine) == 0 && stat(path, &named) == 0 && mine.st_dev == named.st_dev &&
-	       mine.st_ino == named.st_ino;
+	return fstat(fd, &mine) == 0 && stat(path, &named) == 0 && same_file(&mine, &named);
 }
 
 int state_lock_within(const char *path, int64_t limit_ms, struct error *err)
@@ -300,7 +300,7 @@ bool state_write(const char *path, const struct state_part *parts, size_t count,
 static bool state_is_same_file(const char *path, const struct stat *other)
 {
 	struct stat st;
-	return stat(path, &st) == 0 && st.st_dev == other->st_dev && st.st_ino == other->st_ino;
+	return stat(path, &st) == 0 && same_file(&st, other);
 }
 
 bool state_set_aside(const char *path, char aside[static PATH_MAX], struct error *err)

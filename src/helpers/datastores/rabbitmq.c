@@ -82,7 +82,7 @@ static void rabbitmq_report_partition(struct datastore_poll *poll, struct rabbit
 	struct bytes peers = { 0 };
 	qsort(state->peers, state->peer_count, sizeof(state->peers[0]), rabbitmq_by_name);
 	for (size_t i = 0; i < state->peer_count; i++)
-		bytes_printf(&peers, "%s%s", i > 0 ? ", " : "", state->peers[i]);
+		bytes_join(&peers, ", ", "%s", state->peers[i]);
 	driver_add_condition(
 		poll, (struct datastore_condition){ .kind = DATASTORE_PARTITIONED,
 						    .subject = arena_take(poll->arena, &peers),

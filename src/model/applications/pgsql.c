@@ -110,8 +110,7 @@ static void pgsql_judge_standby(const struct pgsql *p, struct app_node *n, const
 		n->since_ms = MAX(n->since_ms, p->reconnecting_ms);
 	} else if (alone) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-			"%s is disconnected from the primary (%s)", name,
-			data == NULL ? status : data);
+			"%s is disconnected from the primary (%s)", name, text_or(data, status));
 		n->out.out_of_sync = true;
 		pgsql_offer_log(a, n);
 	} else if (same_text(app_attribute(n, "%s-receiver-status", a->id), "ERROR")) {

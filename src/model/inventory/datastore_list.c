@@ -16,7 +16,7 @@
 static void datastore_list_append(struct bytes *text, const char *part)
 {
 	if (part != NULL)
-		bytes_printf(text, "%s%s", text->len > 0 ? ", " : "", part);
+		bytes_join(text, ", ", "%s", part);
 }
 
 static const char *datastore_list_describe(const struct datastore_list_member *member,

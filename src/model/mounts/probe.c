@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/ascii.h"
 #include "base/attr.h"
 #include "base/error.h"
 #include "base/map.h"
@@ -228,7 +229,7 @@ bool probe_read(char *text, const char *directories, struct arena *arena, struct
 	bool complete = false;
 	probe_list(&probe, directories);
 	for (char *line; !complete && (line = strsep(&text, "\n")) != NULL;) {
-		if (line[0] >= '0' && line[0] <= '9')
+		if (ascii_is_digit(line[0]))
 			probe_read_table_row(&probe, line);
 		else if (text_has_prefix(line, "aborted "))
 			map_set(&probe.aborted, line + strlen("aborted "), 0);

@@ -73,7 +73,7 @@ static const char *edits_normalize(char *line, struct arena *arena)
 	struct bytes out = { 0 };
 	for (const char *word; (word = strsep(&line, " \t\r")) != NULL && word[0] != '#';) {
 		if (word[0] != '\0')
-			bytes_printf(&out, "%s%s", out.len == 0 ? "" : " ", word);
+			bytes_join(&out, " ", "%s", word);
 	}
 	return arena_take(arena, &out);
 }

@@ -79,8 +79,7 @@ static bool network_is_lost(const struct cluster *cluster, size_t node)
 {
 	const struct pcmk_node *pcmk = node == CLUSTER_NONE ? NULL : cluster->nodes[node].pcmk;
 	const struct coro_node *coro = node == CLUSTER_NONE ? NULL : cluster->nodes[node].coro;
-	return pcmk != NULL && pcmk->online == TRI_FALSE &&
-	       (coro == NULL || coro->member != TRI_TRUE);
+	return pcmk_node_is_offline(pcmk) && (coro == NULL || coro->member != TRI_TRUE);
 }
 
 /* Whether a node has reported that its corosync is gone, which a dead host cannot have done. */

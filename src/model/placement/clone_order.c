@@ -66,7 +66,7 @@ static bool clone_order_gains_instance(const struct cluster *c, size_t clone,
 	for (size_t i = 0; i < c->node_count; i++) {
 		const struct cluster_node *node = &c->nodes[i];
 		unsigned tried = 0;
-		if (repair->node != NULL && !same_text(repair->node, node->name))
+		if (!same_or_any(repair->node, node->name))
 			continue;
 		if ((repair->opens_node || placement_is_open(c, node->pcmk, clone)) &&
 		    clone_order_starts_on(c, clone, node->name, repair, &tried))

@@ -667,7 +667,7 @@ static bool catalogue_may_claim(const struct catalogue_text *text,
 /* A row with the name of the agent or program has priority over one with "NAME*", then comes "*", then a row without a name. */
 static unsigned catalogue_rank(const struct catalogue_row *row)
 {
-	const char *name = row->agent != NULL ? row->agent : row->program;
+	const char *name = text_or(row->agent, row->program);
 	unsigned knows = name == NULL                ? 0
 			 : strcmp(name, "*") == 0    ? 1
 			 : strchr(name, '*') != NULL ? 2

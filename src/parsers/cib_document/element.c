@@ -169,8 +169,7 @@ const char *element_summary(const struct element *element, struct arena *arena)
 	for (size_t i = 0; i < element->attribute_count; i++) {
 		const struct element_attribute *a = &element->attributes[i];
 		if (a->word != SW_ID && a->value != NULL)
-			bytes_printf(&text, "%s%s=%s", text.len == 0 ? "" : " ",
-				     element_attribute_name(a), a->value);
+			bytes_join(&text, " ", "%s=%s", element_attribute_name(a), a->value);
 	}
 	return arena_take(arena, &text);
 }

@@ -246,6 +246,6 @@ const char *outline_take_joined(struct outline_words *words, const char *stop,
 	struct bytes out = { 0 };
 	for (const char *word; (stop == NULL || !outline_take_choice(words, stop)) &&
 			       (word = outline_take(words)) != NULL;)
-		bytes_printf(&out, "%s%s", out.len > 0 ? separator : "", word);
+		bytes_join(&out, separator, "%s", word);
 	return arena_take(arena, &out);
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/ascii.h"
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/num.h"
@@ -168,7 +169,7 @@ static void status_text_failures_read_result(struct status_reader *reader,
 		failure->rc_text = status_text_reader_copy(reader, words);
 		failure->rc = status_text_failures_code(words);
 		/* The text omits the status. 3.0 renamed it, and capitalized all results. */
-		const bool is_capital = words.len > 0 && words.s[0] >= 'A' && words.s[0] <= 'Z';
+		const bool is_capital = words.len > 0 && ascii_is_upper(words.s[0]);
 		failure->status = is_capital ? "Done" : "complete";
 		scan_take(&s, "'");
 	} else if (scan_take(&s, "could not be executed (")) {
@@ -185,7 +186,7 @@ static void status_text_failures_read_friendly(struct status_reader *reader,
 					       struct pcmk_failure *failure, const char *s)
 {
 	failure->interval_ms = 0;
-	if (*s >= '0' && *s <= '9') {
+	if (ascii_is_digit(*s)) {
 		failure->interval_ms = status_text_failures_duration_ms(scan_until(&s, "-"));
 		scan_take(&s, "-interval");
 	}

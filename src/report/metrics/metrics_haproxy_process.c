@@ -176,9 +176,8 @@ static const struct process_number process_numbers[] = {
 /* Returns the process of a source, or NULL. */
 static const struct hap_info *metrics_haproxy_process_info(const struct snapshot_source *source)
 {
-	return source->section_kind == SECTION_HAPROXY && source->section != NULL
-		       ? source->section->data.haproxy->info
-		       : NULL;
+	return snapshot_source_has(source, SECTION_HAPROXY) ? source->section->data.haproxy->info
+							    : NULL;
 }
 
 static void metrics_haproxy_process_put_number(struct metrics *m, const struct world_cluster *wc)

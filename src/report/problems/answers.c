@@ -17,14 +17,9 @@ static const struct {
 } kinds[] = { ANSWER_KINDS(X) };
 #undef X
 
-static bool answers_has_text(const char *text)
-{
-	return !text_is_empty(text);
-}
-
 static void answers_add(struct answers *all, enum answer_kind kind, const char *text)
 {
-	if (answers_has_text(text))
+	if (!text_is_empty(text))
 		all->items[all->count++] = (struct answer){ kind, text };
 }
 
@@ -37,7 +32,7 @@ struct answers answers_find(const struct item *item, const struct problem_card *
 	const char *why = rest->also.count > 0 ? text_or(rest->whys, rest->why) : rest->why;
 	const bool is_logged = reason_is_logged(item->cause->reason, rest->reason);
 	const bool is_explained =
-		answers_has_text(rest->reason) || (answers_has_text(why) && !rest->is_effect);
+		!text_is_empty(rest->reason) || (!text_is_empty(why) && !rest->is_effect);
 	const bool is_aftermath = rest->is_effect && item->cause->over;
 	struct answers all = { .count = 0 };
 	answers_add(&all, ANSWER_IMPACT, sentence_whole(&users, arena));

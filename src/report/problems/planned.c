@@ -64,7 +64,7 @@ const char *planned_line_of_all(const char *label, const struct world *world, st
 		const struct action_note *note = planned_find(wc, world->now_ms, arena);
 		if (note == NULL)
 			continue;
-		bytes_printf(&line, "%s%s in %s: ", line.len > 0 ? " · " : "", label, wc->name);
+		bytes_join(&line, " · ", "%s in %s: ", label, wc->name);
 		planned_append(&line, note, arena);
 	}
 	return line.len == 0 ? NULL : arena_take(arena, &line);

@@ -96,7 +96,7 @@ static void related_add_codes(const struct related_search *c, const enum problem
 {
 	for (size_t i = 0; i < c->count; i++) {
 		if (related_has_code(&c->problems[i], codes) &&
-		    (name == NULL || same_text(c->problems[i].about.name, name)))
+		    same_or_any(name, c->problems[i].about.name))
 			related_add_root(c, i);
 	}
 }

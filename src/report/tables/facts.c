@@ -212,8 +212,7 @@ static void add_unknown(struct facts *facts, const struct cluster *cluster)
 		     cluster->counts.resources.unknown - cluster->counts.support.unknown);
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct pcmk_node *p = cluster->nodes[i].pcmk;
-		bool is_left =
-			p != NULL && p->online == TRI_FALSE && cluster->nodes[i].instances > 0;
+		bool is_left = pcmk_node_is_offline(p) && cluster->nodes[i].instances > 0;
 		if (p != NULL && (p->unclean == TRI_TRUE || is_left))
 			bytes_printf(&facts->text, "%s%s", count++ == 0 ? " last seen on " : ", ",
 				     cluster->nodes[i].name);
@@ -319,7 +318,7 @@ static size_t count_instances(const struct cluster *cluster)
 	size_t count = 0;
 	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
-		count += source->section_kind == SECTION_HAPROXY && source->section != NULL;
+		count += snapshot_source_has(source, SECTION_HAPROXY);
 	}
 	return count;
 }
