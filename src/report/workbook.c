@@ -33,10 +33,7 @@
 #define CONTENT     "application/vnd.openxmlformats-officedocument.spreadsheetml."
 
 /* The parts that are the same in each workbook. The second style is for the first row. */
-static const struct {
-	const char *name;
-	const char *text;
-} parts[] = {
+static const struct zip_file parts[] = {
 	{ "[Content_Types].xml", DECLARATION
 	  "<Types xmlns=\"" PACKAGE "content-types\">"
 	  "<Default Extension=\"rels\" ContentType=\""
@@ -150,22 +147,23 @@ static bool workbook_write(const struct grid *grid, FILE *out, struct error *err
 	if (isatty(fileno(out)) == 1)
 		return error_set(err,
 				 "xlsx is a binary format: redirect it to a file with > FILE.xlsx");
-	struct zip zip = { .out = out };
-	struct bytes text = { 0 };
-	for (size_t i = 0; i < ARRAY_SIZE(parts); i++)
-		zip_add(&zip, parts[i].name, parts[i].text, strlen(parts[i].text));
-	bytes_printf(&text,
+	struct bytes book = { 0 };
+	struct bytes sheet = { 0 };
+	bytes_printf(&book,
 		     DECLARATION "<workbook xmlns=\"" SHEET "\" xmlns:r=\"" DOCUMENT
 				 "\"><sheets><sheet name=\"%s\" sheetId=\"1\" r:id=\"rId1\"/>"
 				 "</sheets></workbook>",
 		     grid->name);
-	zip_add(&zip, "xl/workbook.xml", text.data, text.len);
-	bytes_reset(&text);
-	workbook_put_sheet(grid, &text);
-	zip_add(&zip, "xl/worksheets/sheet1.xml", text.data, text.len);
-	zip_end(&zip);
-	bytes_done(&text);
-	return true;
+	workbook_put_sheet(grid, &sheet);
+	struct zip_file files[ARRAY_SIZE(parts) + 2] = {
+		[ARRAY_SIZE(parts)] = { "xl/workbook.xml", book.data },
+		{ "xl/worksheets/sheet1.xml", sheet.data },
+	};
+	memcpy(files, parts, sizeof(parts));
+	const bool ok = zip_write(out, files, ARRAY_SIZE(files), err);
+	bytes_done(&sheet);
+	bytes_done(&book);
+	return ok;
 }
 
 const struct report_format xlsx_report = { .name = "xlsx", .write_table = workbook_write };

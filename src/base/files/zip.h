@@ -5,21 +5,16 @@
 
 #pragma once
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 
-#include "base/bytes.h"
+#include "base/error.h"
 
-/* Zero-initialise all but `out`. At the end, ferror() shows whether all was written. */
-struct zip {
-	FILE *out;
-	size_t written;
-	size_t count;
-	struct bytes directory;
+struct zip_file {
+	const char *name;
+	const char *text;
 };
 
-/* Adds a file, compressed. No file may have 4 GB or more. */
-void zip_add(struct zip *zip, const char *name, const char *data, size_t len);
-
-/* Writes the directory, and frees the memory. */
-void zip_end(struct zip *zip);
+/* The same files always give the same bytes. False with `err` if libarchive is missing or fails. */
+bool zip_write(FILE *out, const struct zip_file *files, size_t count, struct error *err);
