@@ -10,6 +10,8 @@ import signal
 import subprocess
 import threading
 import time
+import urllib.error
+import urllib.request
 
 import cli_case
 from cli_case import CSV, LONG_TIMEOUT, STATUS, holter_argv, wait_until
@@ -225,6 +227,20 @@ class Follow(Followed):
         shown = self.run_holter("snapshot", f"--follow=http://{address}/prod")
         self.assertIn("no readable recording of prod", " ".join(shown.stdout.split()))
         self.assertIn("systemctl start holter-record", " ".join(shown.stdout.split()))
+
+    def test_a_follower_from_before_1_0_is_told_to_upgrade(self):
+        self.record()
+        url = f"http://{self.hand_out()}/recording/local"
+
+        def ask(version):
+            return urllib.request.urlopen(urllib.request.Request(url, headers={"User-Agent": f"holter/{version}"}), timeout=cli_case.DEADLINE)
+        with ask("1.0.0") as stream:
+            self.assertEqual(stream.status, 200)
+        with self.assertRaises(urllib.error.HTTPError) as refused:
+            ask("0.1.0")
+        with refused.exception as response:
+            self.assertEqual(response.code, 426)
+            self.assertIn(b"upgrade holter", response.read())
 
     def test_an_error_that_begins_like_a_recording_is_shown(self):
         class Refusal(http.server.BaseHTTPRequestHandler):

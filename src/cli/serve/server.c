@@ -371,6 +371,15 @@ static bool server_answer_stream(struct server *server, struct MHD_Connection *c
 	unsigned status = 0;
 	void *stream =
 		streams->open == NULL ? NULL : streams->open(streams->user, query, &status, &why);
+	/* It would discard each diagnosis that has a newer word, and could then report OK. */
+	if (stream != NULL &&
+	    text_has_prefix(server_header(server, connection, "User-Agent"), "holter/0.")) {
+		streams->close(stream);
+		stream = NULL;
+		status = MHD_HTTP_UPGRADE_REQUIRED;
+		error_set(&why, "upgrade holter on the following host: a build before 1.0 cannot "
+				"read this recording");
+	}
 	if (stream != NULL && server->listener_count >= SERVER_LISTENERS)
 		server_drop_gone_listeners(server);
 	if (stream != NULL && server->listener_count >= SERVER_LISTENERS) {
