@@ -85,7 +85,7 @@ static bool fix_guard_is_dead(const struct cluster *c, const char *server)
 		if (!hap_is_called(c->proxies[i].row, server))
 			continue;
 		const struct node_service *unit = service_behind(c, &c->proxies[i]);
-		if (unit == NULL || !service_is_down(unit) || unit->found == SERVICE_LISTENS)
+		if (!service_is_down(unit) || unit->found == SERVICE_LISTENS)
 			return false;
 		if (c->proxies[i].row->state == HAP_STATE_NO_CHECK)
 			return true;

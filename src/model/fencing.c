@@ -601,7 +601,7 @@ static struct fencing_answer fencing_judge(const struct fencing *fencing,
 	if (p->summary.stonith_enabled == TRI_FALSE)
 		return fencing_make_answer(TRI_FALSE, "fencing is disabled",
 					   "pacemaker: stonith_enabled=false");
-	if (node->pcmk->type == PCMK_NODE_GUEST || node->pcmk->type == PCMK_NODE_BUNDLE)
+	if (pcmk_node_is_inner(node->pcmk))
 		return fencing_make_answer(TRI_UNKNOWN, "it is fenced by stopping its container",
 					   NULL);
 	if (p->summary.quorate == TRI_FALSE)
@@ -684,8 +684,7 @@ struct fencing_answer fencing_of_node(const struct fencing *fencing,
 {
 	struct fencing_answer answer = fencing_judge(fencing, node);
 	struct fencing_facts facts = { .arena = fencing->arena };
-	if (node->pcmk == NULL || node->pcmk->type == PCMK_NODE_GUEST ||
-	    node->pcmk->type == PCMK_NODE_BUNDLE)
+	if (node->pcmk == NULL || pcmk_node_is_inner(node->pcmk))
 		return answer;
 	fencing_add_devices(fencing, node->name, &facts);
 	fencing_facts_sbd(&facts, fencing->cluster, node->name);

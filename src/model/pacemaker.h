@@ -276,12 +276,18 @@ const char *pcmk_role_name(enum pcmk_role role);
 const char *pcmk_kind_name(enum pcmk_kind kind);
 const char *pcmk_node_type_name(enum pcmk_node_type type);
 
-/* These four are false for NULL: a node that is not in the status. */
+/* These five are false for NULL: a node that is not in the status. */
 
 /* A full cluster node, whether online or not: no remote or guest node. */
 static inline bool pcmk_node_is_member(const struct pcmk_node *node)
 {
 	return node != NULL && node->type == PCMK_NODE_MEMBER;
+}
+
+/* It runs inside a resource: a virtual machine, or a bundle's container. */
+static inline bool pcmk_node_is_inner(const struct pcmk_node *node)
+{
+	return node != NULL && (node->type == PCMK_NODE_GUEST || node->type == PCMK_NODE_BUNDLE);
 }
 
 static inline bool pcmk_node_is_online(const struct pcmk_node *node)

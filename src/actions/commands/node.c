@@ -205,7 +205,7 @@ static void warn_cut_off(const struct cluster *cluster, const char *name, const 
 static bool check_has_device(const struct cluster *cluster, const struct cluster_node *node,
 			     struct error *err)
 {
-	if (node->pcmk->type != PCMK_NODE_GUEST && node->pcmk->type != PCMK_NODE_BUNDLE)
+	if (!pcmk_node_is_inner(node->pcmk))
 		return true;
 	const char *container = node->pcmk->container;
 	size_t index = container == NULL ? CLUSTER_NONE : lookup_resource_id(cluster, container);

@@ -437,8 +437,7 @@ static bool change_cause_is_explained(const struct suspects *s)
 		break;
 	default: break;
 	}
-	return change_cause_is_of_haproxy(s->problem) && reason->unit != NULL &&
-	       service_is_down(reason->unit);
+	return change_cause_is_of_haproxy(s->problem) && service_is_down(reason->unit);
 }
 
 /* Settings. */

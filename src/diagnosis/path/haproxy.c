@@ -282,7 +282,7 @@ static uint32_t path_haproxy_add_unit(struct path_builder *b, size_t row)
 {
 	const struct cluster_proxy *server = &b->cluster->proxies[row];
 	const struct node_service *unit = triage_find_checker(b->cluster, server, b->scratch);
-	if (unit == NULL || !service_is_down(unit))
+	if (!service_is_down(unit))
 		unit = service_behind(b->cluster, server);
 	if (unit == NULL || unit->pacemaker || (unit->unit == NULL && unit->container == NULL))
 		return PATH_NONE;

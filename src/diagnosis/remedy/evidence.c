@@ -121,7 +121,7 @@ static bool evidence_supports_restart(const struct remedy_finder *f,
 				      const struct cluster_proxy *server)
 {
 	const struct node_service *unit = service_behind(f->cluster, server);
-	if (unit != NULL && service_is_down(unit))
+	if (service_is_down(unit))
 		return true;
 	const struct reason reason = triage_server(f->cluster, server, f->now_ms, f->scratch);
 	if (!evidence_may_restart_help(&reason))
@@ -244,8 +244,7 @@ static bool evidence_is_second_step(const struct remedy_finder *f, const struct 
 	if (step->action != DO_SERVICE_RESTART || step->server == NULL)
 		return step->action == DO_RESTART && evidence_blames_file(f->problem->reason);
 	const struct reason reason = triage_server(f->cluster, step->server, f->now_ms, f->scratch);
-	return evidence_blames_file(&reason) &&
-	       (reason.unit == NULL || !service_is_down(reason.unit));
+	return evidence_blames_file(&reason) && !service_is_down(reason.unit);
 }
 
 /* Without the restart, the logged error is the first thing to fix. Returns whether it is. */

@@ -252,7 +252,7 @@ static bool order_knows_why_no_primary(const struct remedy_finder *f, const char
 	const struct cluster *c = f->cluster;
 	const struct reason *reason = f->problem->reason;
 	const struct cluster_service *s = FIND_BY(c->services, c->service_count, backend, backend);
-	if (s == NULL || reason == NULL || reason->unit == NULL || !service_is_down(reason->unit))
+	if (s == NULL || reason == NULL || !service_is_down(reason->unit))
 		return false;
 	const struct profile_manager *manager = roles_manager(s);
 	/* One with a check port is running, since the standbys respond to their checks. */

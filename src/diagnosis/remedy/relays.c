@@ -58,8 +58,7 @@ static const struct network_daemon *relays_find_awaited(const struct remedy_find
 	const struct network *network = network_of(f->cluster);
 	struct chain chain;
 	if ((reason->kind != REASON_UNKNOWN && reason->kind != REASON_ERROR) ||
-	    triage_fails_to_connect(server->row) ||
-	    (reason->unit != NULL && service_is_down(reason->unit)))
+	    triage_fails_to_connect(server->row) || service_is_down(reason->unit))
 		return NULL;
 	chain_follow_address(network, reason->node, server->row->texts[HAP_ADDR], &chain);
 	CHAIN_FOREACH (link, &chain) {

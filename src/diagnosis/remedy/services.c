@@ -459,7 +459,7 @@ static void services_put_repair(struct remedy_finder *f, const struct faulty_ser
 	if (reason->kind == REASON_BAD_CHECK ||
 	    (reason->kind == REASON_ERROR && !services_can_restart(server)))
 		remedy_put_inspections(f);
-	const bool is_down = unit != NULL && service_is_down(unit);
+	const bool is_down = service_is_down(unit);
 	const bool has_fix = services_put_manual_fix(f, server);
 	if (is_down && reason->is_of_checker) {
 		services_put_checker_start(f, reason);

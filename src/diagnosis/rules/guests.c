@@ -14,7 +14,7 @@
 
 bool guests_is_guest(const struct pcmk_node *node)
 {
-	return node != NULL && (node->type == PCMK_NODE_GUEST || node->type == PCMK_NODE_BUNDLE);
+	return pcmk_node_is_inner(node);
 }
 
 size_t guests_carrier(const struct rule_context *ctx, size_t i)

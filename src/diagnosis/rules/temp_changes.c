@@ -63,7 +63,7 @@ static bool temp_changes_is_repaired(const struct temp_change *change,
 {
 	if (change->is_repaired || change->reason == TEMP_CHANGE_STANDBY)
 		return true;
-	if (service != NULL && service_is_down(service))
+	if (service_is_down(service))
 		return false;
 	/* The node's clock may not have been stepped along with this host's. */
 	const int64_t latest_ms = MAX(change->at_ms, change->stored_ms);

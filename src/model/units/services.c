@@ -197,7 +197,7 @@ bool service_is_same_owner(const char *unit, const char *container, const char *
 
 bool service_is_down(const struct node_service *service)
 {
-	return service->active != NULL &&
+	return service != NULL && service->active != NULL &&
 	       !text_is_choice("active|running|reloading", service->active);
 }
 

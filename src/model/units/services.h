@@ -165,7 +165,8 @@ bool service_is_pacemaker_unit(const char *unit);
 bool service_is_same_owner(const char *unit, const char *container, const char *other_unit,
 			   const char *other_container);
 
-/* Whether nothing runs that could serve: it has failed, was stopped, or starts again and again. */
+/* Whether nothing runs that could serve: it has failed, was stopped, or starts again and again.
+ * False for NULL. */
 bool service_is_down(const struct node_service *service);
 
 /* Whether it is down since a stop on request, however it exited then. */

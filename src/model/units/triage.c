@@ -208,7 +208,7 @@ const struct node_service *triage_find_checker(const struct cluster *cluster,
 	if (server->node == CLUSTER_NONE || !triage_fails_to_connect(server->row))
 		return NULL;
 	const struct node_service *own = service_behind(cluster, server);
-	if (own != NULL && service_is_down(own))
+	if (service_is_down(own))
 		return NULL;
 	return service_reported(cluster, cluster->nodes[server->node].name,
 				service_check_address(server, arena));

@@ -97,7 +97,7 @@ const char *node_state_brief(const struct cluster *cluster, const struct cluster
 /* A guest or bundle node is off on purpose where its container is told to stop. */
 static bool is_stopped_guest(const struct cluster *cluster, const struct pcmk_node *node)
 {
-	if (node->type != PCMK_NODE_GUEST && node->type != PCMK_NODE_BUNDLE)
+	if (!pcmk_node_is_inner(node))
 		return false;
 	if (node->container == NULL)
 		return false;
@@ -271,8 +271,7 @@ char *node_flags(const struct cluster_node *node, char *out, size_t size)
 	out[0] = '\0';
 	if (p == NULL)
 		return out;
-	if (p->type == PCMK_NODE_REMOTE || p->type == PCMK_NODE_GUEST ||
-	    p->type == PCMK_NODE_BUNDLE)
+	if (p->type == PCMK_NODE_REMOTE || pcmk_node_is_inner(p))
 		cell_append(out, size, ", ", pcmk_node_type_name(p->type));
 	if (p->dc == TRI_TRUE)
 		cell_append(out, size, ", ", "DC");
