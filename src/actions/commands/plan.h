@@ -206,6 +206,13 @@ struct step *plan_socket(struct plan *plan, const char *text, const char *instan
 			 const char *line);
 struct step *plan_wait(struct plan *plan, const char *text, const struct condition *until,
 		       int64_t limit_ms);
+
+/* Whether the step fences its `simulate_node`, for good or with a reboot. */
+static inline bool plan_step_fences(const struct step *step)
+{
+	return step->simulate == SIMULATE_FENCE || step->simulate == SIMULATE_REBOOT;
+}
+
 /* Takes the steps from `first` on away again where the plan has had the very same ones before, one after the other. */
 bool plan_drop_repeated(struct plan *plan, size_t first);
 void plan_expect(struct plan *plan, const struct condition *condition);

@@ -44,8 +44,7 @@ bool preview_loses_node(const struct preview *preview, const struct plan *plan, 
 {
 	const struct preview_fencing *fencing = preview->fencing.items;
 	VEC_FOREACH (const struct step, step, &plan->steps) {
-		if ((step->simulate == SIMULATE_FENCE || step->simulate == SIMULATE_REBOOT) &&
-		    same_text(step->simulate_node, node))
+		if (plan_step_fences(step) && same_text(step->simulate_node, node))
 			return true;
 	}
 	return FIND_BY(fencing, preview->fencing.count, fencing.node, node) != NULL;

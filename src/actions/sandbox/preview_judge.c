@@ -36,11 +36,6 @@ static void warn(struct preview *preview, const char *fmt, ...)
 	*warning = arena_strdup(preview->arena, text);
 }
 
-static bool is_loss(const struct step *step)
-{
-	return step->simulate == SIMULATE_FENCE || step->simulate == SIMULATE_REBOOT;
-}
-
 /* A HAProxy that stops takes all its frontends along. */
 static void judge_balancers(struct preview *preview, const struct cluster *cluster)
 {
@@ -217,7 +212,7 @@ static void judge_quorum(struct preview *preview, const struct plan *plan,
 	const struct corosync *coro = cluster->corosync;
 	int64_t lost = 0;
 	for (size_t i = 0; coro == NULL && i < plan->steps.count; i++) {
-		if (is_loss(plan_step(plan, i)) && plan_step(plan, i)->turns_quorum)
+		if (plan_step_fences(plan_step(plan, i)) && plan_step(plan, i)->turns_quorum)
 			warn(preview, "the cluster loses quorum (assuming one vote per node)");
 	}
 	for (size_t i = 0; i < cluster->node_count; i++) {

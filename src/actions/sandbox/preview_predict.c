@@ -122,7 +122,7 @@ static bool preview_predict_fences_member(const struct plan *plan, const struct 
 {
 	for (size_t i = 0; i < plan->steps.count; i++) {
 		const struct step *step = plan_step(plan, i);
-		bool fences = step->simulate == SIMULATE_FENCE || step->simulate == SIMULATE_REBOOT;
+		bool fences = plan_step_fences(step);
 		const struct cluster_node *node =
 			fences && step->simulate_resource == NULL
 				? cluster_node_find(cluster, step->simulate_node)
@@ -159,7 +159,7 @@ void preview_predict(struct preview *preview, const struct plan *plan, const str
 	const char **lost = arena_array(preview->arena, plan->steps.count + 1, sizeof(*lost));
 	for (size_t i = 0; plan->supposed && i < plan->steps.count; i++) {
 		const struct step *step = plan_step(plan, i);
-		if (step->simulate == SIMULATE_FENCE || step->simulate == SIMULATE_REBOOT)
+		if (plan_step_fences(step))
 			lost[input.lost_count++] = step->simulate_node;
 	}
 	input.lost = lost;

@@ -241,6 +241,6 @@ bool trial_injection(const struct step *step, struct sandbox_injection *out)
 		out->kind = SANDBOX_OPERATION;
 	else if (step->simulate == SIMULATE_RETURN)
 		out->kind = SANDBOX_NODE_UP;
-	return step->simulate == SIMULATE_FENCE || step->simulate == SIMULATE_REBOOT ||
-	       step->simulate == SIMULATE_FAIL || step->simulate == SIMULATE_RETURN;
+	return plan_step_fences(step) || step->simulate == SIMULATE_FAIL ||
+	       step->simulate == SIMULATE_RETURN;
 }

@@ -476,11 +476,6 @@ static bool fence(struct demo *demo, struct error *err)
 	return true;
 }
 
-static bool is_fencing(const struct step *step)
-{
-	return step->simulate == SIMULATE_FENCE || step->simulate == SIMULATE_REBOOT;
-}
-
 /* Begins a person's step between two of the story's. */
 static void begin_order(struct demo *demo)
 {
@@ -500,7 +495,7 @@ static void begin_order(struct demo *demo)
 		end_order(demo, demo->scheduler_error.text);
 		return;
 	}
-	if (is_fencing(demo->order)) {
+	if (plan_step_fences(demo->order)) {
 		if (!fence(demo, &err))
 			end_order(demo, err.text);
 		return;
@@ -541,7 +536,7 @@ static void tell_order(struct demo *demo)
 static bool is_order_due(const struct demo *demo)
 {
 	return demo->order != NULL && !demo->order_begun &&
-	       (!is_fencing(demo->order) || demo->step >= demo->script.count);
+	       (!plan_step_fences(demo->order) || demo->step >= demo->script.count);
 }
 
 static void advance(struct demo *demo)
