@@ -298,7 +298,7 @@ static bool verify_awaits_membership(const struct verification *verification,
 		if (c->kind != CONDITION_FENCED)
 			continue;
 		const struct cluster_node *node = cluster_node_find(cluster, c->name);
-		if (node != NULL && pcmk_node_is_online(node->pcmk))
+		if (node != NULL && pacemaker_node_is_online(node->pcmk))
 			return true;
 	}
 	return false;

@@ -37,7 +37,9 @@ void bytes_append_string(struct bytes *bytes, const char *s)
 	bytes_append(bytes, s, strlen(s));
 }
 
-PRINTF_LIKE(2, 0) static void bytes_format(struct bytes *bytes, const char *fmt, va_list args)
+static void bytes_format(struct bytes *bytes, const char *fmt, va_list args) PRINTF_LIKE(2, 0);
+
+static void bytes_format(struct bytes *bytes, const char *fmt, va_list args)
 {
 	char short_text[256]; /* most are, and formatting twice is slow */
 	va_list copy;

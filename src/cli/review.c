@@ -122,7 +122,7 @@ static bool review_try_node(struct review *review, struct simulator *simulator,
 
 static bool review_is_online_member(const struct cluster_node *node)
 {
-	return pcmk_node_is_member(node->pcmk) && node->pcmk->online == TRI_TRUE;
+	return pacemaker_node_is_member(node->pcmk) && node->pcmk->online == TRI_TRUE;
 }
 
 /* Simulates the loss and the return of each node. Adds the results to the review, or a note why they are unknown. */

@@ -109,7 +109,7 @@ static bool document_has_other_name(const struct section *before, const struct s
 static bool document_is_offline(const struct pacemaker *pacemaker, const char *node)
 {
 	const struct pcmk_node *found = pcmk_node_find(pacemaker, node);
-	return pcmk_node_is_offline(found);
+	return pacemaker_node_is_offline(found);
 }
 
 /* Whether each section has a DC that the other one reports as offline at the same time. */

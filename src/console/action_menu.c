@@ -201,7 +201,7 @@ static void offer_ways(struct act_choices *choices, const struct cluster *cluste
 
 static bool takes_resources(const struct cluster_node *node)
 {
-	return pcmk_node_is_online(node->pcmk) && node->pcmk->standby != TRI_TRUE &&
+	return pacemaker_node_is_online(node->pcmk) && node->pcmk->standby != TRI_TRUE &&
 	       node->pcmk->maintenance != TRI_TRUE;
 }
 
@@ -281,7 +281,7 @@ static bool is_remedy(const struct command *command, const struct cluster *clust
 {
 	const struct cluster_node *node =
 		subject->kind == SUBJECT_NODE ? cluster_node_find(cluster, subject->key) : NULL;
-	return command->fixes || (node != NULL && pcmk_node_is_unclean(node->pcmk) &&
+	return command->fixes || (node != NULL && pacemaker_node_is_unclean(node->pcmk) &&
 				  command == command_find("fence", NULL));
 }
 

@@ -134,7 +134,7 @@ static void jobs_add_new(struct job_menu *menu, const struct cluster *cluster)
 		jobs_add_entry(menu, settings->jobs[i].name, settings->jobs[i].help, '\0');
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
-		if (pcmk_node_is_member(node->pcmk))
+		if (pacemaker_node_is_member(node->pcmk))
 			jobs_add_entry(menu, arena_printf(menu->arena, "drill %s", node->name),
 				       "Fail over and back, and measure the downtime", '\0');
 	}

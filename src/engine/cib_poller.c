@@ -126,7 +126,7 @@ static void cib_poller_joined(void *asked, const struct cluster *cluster)
 	size_t untold = cluster->bars_of.used;
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct pcmk_node *node = cluster->nodes[i].pcmk;
-		untold += pcmk_node_is_unclean(node) && node->online == TRI_TRUE;
+		untold += pacemaker_node_is_unclean(node) && node->online == TRI_TRUE;
 	}
 	if (untold > cib->untold)
 		cib_poller_read(cib);

@@ -161,7 +161,7 @@ static const char *fencing_user(const struct fencing *fencing, size_t i)
 										      : NULL;
 	}
 	const struct cluster_node *node = &fencing->cluster->nodes[i];
-	if (!pcmk_node_is_member(node->pcmk) || node->pcmk->online == TRI_FALSE)
+	if (!pacemaker_node_is_member(node->pcmk) || node->pcmk->online == TRI_FALSE)
 		return NULL;
 	return node->name;
 }
@@ -601,7 +601,7 @@ static struct fencing_answer fencing_judge(const struct fencing *fencing,
 	if (p->summary.stonith_enabled == TRI_FALSE)
 		return fencing_make_answer(TRI_FALSE, "fencing is disabled",
 					   "pacemaker: stonith_enabled=false");
-	if (pcmk_node_is_inner(node->pcmk))
+	if (pacemaker_node_is_inner(node->pcmk))
 		return fencing_make_answer(TRI_UNKNOWN, "it is fenced by stopping its container",
 					   NULL);
 	if (p->summary.quorate == TRI_FALSE)
@@ -684,7 +684,7 @@ struct fencing_answer fencing_of_node(const struct fencing *fencing,
 {
 	struct fencing_answer answer = fencing_judge(fencing, node);
 	struct fencing_facts facts = { .arena = fencing->arena };
-	if (node->pcmk == NULL || pcmk_node_is_inner(node->pcmk))
+	if (node->pcmk == NULL || pacemaker_node_is_inner(node->pcmk))
 		return answer;
 	fencing_add_devices(fencing, node->name, &facts);
 	fencing_facts_sbd(&facts, fencing->cluster, node->name);

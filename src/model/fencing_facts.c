@@ -112,7 +112,7 @@ struct sbd_loss fencing_sbd_find_loss(const struct cluster *cluster, const char 
 		return loss;
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *other = &cluster->nodes[i];
-		if (!pcmk_node_is_member(other->pcmk) || other->pcmk->online != TRI_TRUE ||
+		if (!pacemaker_node_is_member(other->pcmk) || other->pcmk->online != TRI_TRUE ||
 		    other->pcmk->pending == TRI_TRUE || strcasecmp(other->name, node) == 0)
 			continue;
 		loss = fencing_sbd_find_own_loss(cluster->snapshot, path, other->name);

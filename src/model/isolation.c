@@ -55,7 +55,7 @@ static int64_t isolation_absent_id(const struct cluster_node *node)
 	int64_t id = 0;
 	if (node->coro != NULL)
 		return node->coro->member == TRI_TRUE ? 0 : node->coro->id;
-	if (pcmk_node_is_offline(node->pcmk))
+	if (pacemaker_node_is_offline(node->pcmk))
 		num_i64(node->pcmk->id, 1, UINT32_MAX, &id);
 	return id;
 }

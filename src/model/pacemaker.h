@@ -279,28 +279,28 @@ const char *pcmk_node_type_name(enum pcmk_node_type type);
 /* These five are false for NULL: a node that is not in the status. */
 
 /* A full cluster node, whether online or not: no remote or guest node. */
-static inline bool pcmk_node_is_member(const struct pcmk_node *node)
+static inline bool pacemaker_node_is_member(const struct pcmk_node *node)
 {
 	return node != NULL && node->type == PCMK_NODE_MEMBER;
 }
 
 /* It runs inside a resource: a virtual machine, or a bundle's container. */
-static inline bool pcmk_node_is_inner(const struct pcmk_node *node)
+static inline bool pacemaker_node_is_inner(const struct pcmk_node *node)
 {
 	return node != NULL && (node->type == PCMK_NODE_GUEST || node->type == PCMK_NODE_BUNDLE);
 }
 
-static inline bool pcmk_node_is_online(const struct pcmk_node *node)
+static inline bool pacemaker_node_is_online(const struct pcmk_node *node)
 {
 	return node != NULL && node->online == TRI_TRUE;
 }
 
-static inline bool pcmk_node_is_offline(const struct pcmk_node *node)
+static inline bool pacemaker_node_is_offline(const struct pcmk_node *node)
 {
 	return node != NULL && node->online == TRI_FALSE;
 }
 
-static inline bool pcmk_node_is_unclean(const struct pcmk_node *node)
+static inline bool pacemaker_node_is_unclean(const struct pcmk_node *node)
 {
 	return node != NULL && node->unclean == TRI_TRUE;
 }

@@ -162,7 +162,7 @@ static size_t nodes_seen(const struct cluster *cluster, size_t *total)
 	*total = 0;
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
-		if (node->coro == NULL && !pcmk_node_is_member(node->pcmk))
+		if (node->coro == NULL && !pacemaker_node_is_member(node->pcmk))
 			continue;
 		int8_t member = node->coro != NULL ? node->coro->member : node->pcmk->online;
 		seen += member == TRI_TRUE || answers(cluster, node);
@@ -205,7 +205,7 @@ static void warn_cut_off(const struct cluster *cluster, const char *name, const 
 static bool check_has_device(const struct cluster *cluster, const struct cluster_node *node,
 			     struct error *err)
 {
-	if (!pcmk_node_is_inner(node->pcmk))
+	if (!pacemaker_node_is_inner(node->pcmk))
 		return true;
 	const char *container = node->pcmk->container;
 	size_t index = container == NULL ? CLUSTER_NONE : lookup_resource_id(cluster, container);

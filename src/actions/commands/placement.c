@@ -311,7 +311,7 @@ static const char *ban_id(const struct place_target *target, const char *node, s
 static bool is_other(const struct cluster *cluster, const struct place_target *target,
 		     const struct cluster_node *node, const char *chosen, struct arena *arena)
 {
-	return pcmk_node_is_member(node->pcmk) && lookup_hindrance(node) == NULL &&
+	return pacemaker_node_is_member(node->pcmk) && lookup_hindrance(node) == NULL &&
 	       strcmp(node->name, chosen) != 0 && !place_set_has(&target->nodes, node->name) &&
 	       constraint_find(cluster, ban_id(target, node->name, arena)) == NULL;
 }

@@ -557,7 +557,7 @@ static void resource_await_operations(const struct cluster *cluster, struct plan
 		     next_failure(cluster, whole, r->nodes[0], &at) == NULL))
 			continue;
 		const struct pcmk_node *node = pcmk_node_find(cluster->pacemaker, r->nodes[0]);
-		if (!pcmk_node_is_online(node))
+		if (!pacemaker_node_is_online(node))
 			continue;
 		const struct condition settled = { .kind = CONDITION_SETTLED,
 						   .name = arena_strndup(plan->arena, r->id,

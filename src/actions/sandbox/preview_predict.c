@@ -127,7 +127,7 @@ static bool preview_predict_fences_member(const struct plan *plan, const struct 
 			fences && step->simulate_resource == NULL
 				? cluster_node_find(cluster, step->simulate_node)
 				: NULL;
-		if (node != NULL && pcmk_node_is_online(node->pcmk))
+		if (node != NULL && pacemaker_node_is_online(node->pcmk))
 			return true;
 	}
 	return false;

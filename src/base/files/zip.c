@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes a zip file with libarchive. */
+
 #include "base/files/zip.h"
 
 #include <string.h>

@@ -73,7 +73,7 @@ static struct reason reasons_triage_server(const struct causes *causes, size_t r
 	struct reason reason = triage_server(c, &c->proxies[row], causes->now_ms, causes->arena);
 	const size_t node = c->proxies[row].node;
 	/* What a lost node last said about its port no longer holds. */
-	if (node != CLUSTER_NONE && pcmk_node_is_unclean(c->nodes[node].pcmk))
+	if (node != CLUSTER_NONE && pacemaker_node_is_unclean(c->nodes[node].pcmk))
 		return reason;
 	/* A handshake has only small packets, so the MTU cannot make it fail. */
 	const bool is_open = reason.kind == REASON_UNKNOWN || reason.kind == REASON_PACKET_LOSS;

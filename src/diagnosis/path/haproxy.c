@@ -201,7 +201,7 @@ static bool path_haproxy_may_run(const struct path_builder *b, size_t node)
 {
 	const struct cluster *c = b->cluster;
 	const struct pcmk_node *pcmk = node == CLUSTER_NONE ? NULL : c->nodes[node].pcmk;
-	if (!pcmk_node_is_online(pcmk) || pcmk->unclean == TRI_TRUE)
+	if (!pacemaker_node_is_online(pcmk) || pcmk->unclean == TRI_TRUE)
 		return false;
 	const struct network_host *host = network_host_of_node(c, node);
 	if (host != NULL && network_is_haproxy_down(host))

@@ -212,7 +212,7 @@ bool path_impact_is_unchecked_and_gone(const struct cluster *cluster,
 		return false;
 	const struct cluster_node *node = &cluster->nodes[server->node];
 	const bool is_member = node->coro != NULL && node->coro->member == TRI_TRUE;
-	return pcmk_node_is_offline(node->pcmk) && !is_member && node->servers_up == 0;
+	return pacemaker_node_is_offline(node->pcmk) && !is_member && node->servers_up == 0;
 }
 
 /* Notes the nodes of a backend's unchecked servers in the impact. Returns whether it has any. */
@@ -372,7 +372,7 @@ static bool path_impact_is_suspect(const struct path *path, const struct hop *se
 	const struct pcmk_node *node =
 		server->node == PATH_NONE ? NULL : c->nodes[server->node].pcmk;
 	return server->state >= HOP_DEGRADED || c->proxies[server->at].failing ||
-	       (pcmk_node_is_unclean(node) && node->online == TRI_FALSE);
+	       (pacemaker_node_is_unclean(node) && node->online == TRI_FALSE);
 }
 
 static bool path_impact_has_lost_visibility(const struct path *path, uint32_t service)

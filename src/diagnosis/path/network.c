@@ -97,7 +97,7 @@ static void network_keep_stray_vip(struct path_builder *b, const struct network_
 		return;
 	const struct pcmk_resource *r = &b->pacemaker->resources[leaf];
 	const struct pcmk_node *holder = b->cluster->nodes[node].pcmk;
-	if ((pcmk_is_running(r) && r->failed != TRI_TRUE) || !pcmk_node_is_online(holder) ||
+	if ((pcmk_is_running(r) && r->failed != TRI_TRUE) || !pacemaker_node_is_online(holder) ||
 	    !network_has_failed_to_start(b->pacemaker, r->id))
 		return;
 	/* What follows it has been stopped, and only for HAProxy does the path show that. */
@@ -117,7 +117,7 @@ static void network_keep_abandoned_vip(struct path_builder *b, const struct netw
 			continue;
 		const struct pcmk_node *holder = b->cluster->nodes[node].pcmk;
 		const size_t haproxy = b->balancers[node].instance;
-		if (pcmk_node_is_offline(holder) && haproxy != CLUSTER_NONE &&
+		if (pacemaker_node_is_offline(holder) && haproxy != CLUSTER_NONE &&
 		    path_is_readable(b, haproxy) &&
 		    path_hop(b->path, path_add_vip(b, vip->vip))->node == PATH_NONE)
 			network_place_vip(b, vip, node);

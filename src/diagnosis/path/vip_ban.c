@@ -60,7 +60,7 @@ static bool vip_ban_is_haproxy_broken(const struct cluster *c, size_t node)
 bool vip_ban_is_due(const struct cluster *cluster, const char *resource, const char *node)
 {
 	const struct cluster_node *known = cluster_node_find(cluster, node);
-	return known != NULL && pcmk_node_is_online(known->pcmk) &&
+	return known != NULL && pacemaker_node_is_online(known->pcmk) &&
 	       known->pcmk->standby != TRI_TRUE && vip_ban_find_vip(cluster, resource) != NULL &&
 	       vip_ban_is_haproxy_broken(cluster, (size_t)(known - cluster->nodes));
 }

@@ -285,7 +285,7 @@ static bool nodes_is_unseen(const struct cluster_node *node)
 {
 	if (node->coro != NULL)
 		return node->coro->member == TRI_FALSE;
-	return pcmk_node_is_member(node->pcmk) && node->pcmk->online == TRI_FALSE;
+	return pacemaker_node_is_member(node->pcmk) && node->pcmk->online == TRI_FALSE;
 }
 
 /* More nodes are not listed: the steps are found again once these are back. */

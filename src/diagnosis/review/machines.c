@@ -80,7 +80,7 @@ static void machines_compare_features(struct review *review)
 	for (size_t i = 0; i < review->cluster->node_count; i++) {
 		const struct pcmk_node *node = review->cluster->nodes[i].pcmk;
 		/* "<3.15.1" is no exact version. */
-		if (pcmk_node_is_online(node) && node->type == PCMK_NODE_MEMBER &&
+		if (pacemaker_node_is_online(node) && node->type == PCMK_NODE_MEMBER &&
 		    cib_features(node->feature_set) > 0)
 			machines_add_version(&versions, node->feature_set, node->name);
 	}

@@ -295,8 +295,8 @@ static void actions_add_fencing_failed(struct rule_context *ctx, const struct pc
 	if (p == NULL)
 		return;
 	const struct cluster_node *node = cluster_node_find(ctx->cluster, f->target);
-	bool back =
-		node != NULL && pcmk_node_is_online(node->pcmk) && node->pcmk->unclean != TRI_TRUE;
+	bool back = node != NULL && pacemaker_node_is_online(node->pcmk) &&
+		    node->pcmk->unclean != TRI_TRUE;
 	bool reason = !text_is_empty(f->exit_reason);
 	if (back || node == NULL)
 		grade_note(p, GRADE_RECOVERED);

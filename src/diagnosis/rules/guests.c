@@ -14,7 +14,7 @@
 
 bool guests_is_guest(const struct pcmk_node *node)
 {
-	return pcmk_node_is_inner(node);
+	return pacemaker_node_is_inner(node);
 }
 
 size_t guests_carrier(const struct rule_context *ctx, size_t i)
@@ -162,7 +162,7 @@ static struct replica_hosts guests_find_hosts(const struct rule_context *ctx, si
 	size_t needed;
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
 		const struct cluster_node *node = &ctx->cluster->nodes[n];
-		if (!pcmk_node_is_member(node->pcmk) ||
+		if (!pacemaker_node_is_member(node->pcmk) ||
 		    placement_is_barred(ctx->cluster, container, node->name, &needed) ||
 		    placement_judge_after(ctx->cluster, container, n, PLACEMENT_RUNNING,
 					  PLACEMENT_NOT_LEADING)

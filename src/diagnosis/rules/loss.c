@@ -15,7 +15,7 @@
 static bool loss_is_valid(const struct rule_context *ctx, const struct loss *loss)
 {
 	const struct cluster_node *node = cluster_node_find(ctx->cluster, loss->node);
-	if (node == NULL || !pcmk_node_is_online(node->pcmk))
+	if (node == NULL || !pacemaker_node_is_online(node->pcmk))
 		return false;
 	return !loss->ends_quorum || loss_turns_quorum(ctx->cluster, node);
 }

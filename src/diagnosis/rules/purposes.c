@@ -134,7 +134,8 @@ static bool purposes_is_starting(const struct rule_context *ctx, const struct cl
 	}
 	if (is_running || ctx->work.transition == NULL || !cluster_is_promotable(c, s->resource))
 		return false;
-	return pcmk_node_is_online(node->pcmk) && server->row->numbers[HAP_LASTCHG] <= STATUS_LAG_S;
+	return pacemaker_node_is_online(node->pcmk) &&
+	       server->row->numbers[HAP_LASTCHG] <= STATUS_LAG_S;
 }
 
 /* Whether Pacemaker is starting one of the servers that claim to be the primary. Redis does claim

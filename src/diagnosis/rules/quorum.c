@@ -59,7 +59,7 @@ void rule_no_dc(struct rule_context *ctx)
 
 static bool quorum_is_cluster_node(const struct cluster_node *node)
 {
-	return pcmk_node_is_member(node->pcmk);
+	return pacemaker_node_is_member(node->pcmk);
 }
 
 /* Nodes that this one does not see, and that may still run. */

@@ -311,7 +311,7 @@ static void sources_relate_haproxy(struct rule_context *ctx, uint32_t hop,
 	if (node == CLUSTER_NONE)
 		return;
 	const struct pcmk_node *pcmk = c->nodes[node].pcmk;
-	if ((c->pacemaker == NULL && c->corosync == NULL) || pcmk_node_is_unclean(pcmk))
+	if ((c->pacemaker == NULL && c->corosync == NULL) || pacemaker_node_is_unclean(pcmk))
 		hops_relate(ctx, hop, NEEDS, HOP_NODE, c->nodes[node].name);
 	for (size_t i = 0; i < c->balancer_count; i++) {
 		const struct pcmk_resource *haproxy = c->resources[c->balancers[i]].pcmk;

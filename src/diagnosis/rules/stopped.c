@@ -160,7 +160,7 @@ static const char *stopped_start_failed_on(struct rule_context *ctx, struct prob
 		const struct pcmk_failure *f =
 			resource_facts_failure(ctx, failure->resource, node->name);
 		bool failed = f != NULL && same_text(f->task, "start");
-		everywhere = everywhere && (failed || !pcmk_node_is_member(node->pcmk));
+		everywhere = everywhere && (failed || !pacemaker_node_is_member(node->pcmk));
 		if (failed && count < ARRAY_SIZE(nodes))
 			nodes[count] = node->name;
 		if (failed)

@@ -357,7 +357,7 @@ static bool user_impact_is_failing_on(const struct cluster *c, const struct clus
 /* Whether an offline node explains the lost requests of all services, and HAProxy's checks are about to notice it. */
 static bool user_impact_is_being_dropped(struct rule_context *ctx, const struct cluster_node *node)
 {
-	if (node == NULL || !pcmk_node_is_offline(node->pcmk))
+	if (node == NULL || !pacemaker_node_is_offline(node->pcmk))
 		return false;
 	const size_t lost = hops_on_node(ctx, (size_t)(node - ctx->cluster->nodes), ANY_NODE_LOSS);
 	for (size_t i = 0; i < ctx->count; i++) {

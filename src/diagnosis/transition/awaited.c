@@ -173,7 +173,7 @@ static void awaited_add_probe(struct pacemaker_work *work, const struct pcmk_his
 			continue;
 		const struct cluster_node *node = cluster_node_find(work->cluster, history->node);
 		const size_t leaf = cluster_resource_first(work->cluster, history->resource);
-		if (leaf != CLUSTER_NONE && node != NULL && pcmk_node_is_online(node->pcmk))
+		if (leaf != CLUSTER_NONE && node != NULL && pacemaker_node_is_online(node->pcmk))
 			awaited_add_operation(work, leaf, AWAITED_PROBE, history->node);
 		return;
 	}

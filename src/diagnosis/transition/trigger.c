@@ -21,7 +21,7 @@
 
 static bool trigger_is_member_here(const struct cluster_node *node)
 {
-	return pcmk_node_is_member(node->pcmk) &&
+	return pacemaker_node_is_member(node->pcmk) &&
 	       (node->pcmk->online == TRI_TRUE || node->pcmk->pending == TRI_TRUE);
 }
 
@@ -104,7 +104,7 @@ void trigger_find_node(struct pacemaker_work *work)
 	for (size_t n = 0; n < work->cluster->node_count; n++) {
 		const struct cluster_node *node = &work->cluster->nodes[n];
 		int64_t at_ms;
-		if (!pcmk_node_is_member(node->pcmk))
+		if (!pacemaker_node_is_member(node->pcmk))
 			continue;
 		const enum trigger_kind kind = trigger_of_node(work, node, &at_ms);
 		if (kind == TRIGGER_NODE_LEFT && same_text(t->awaited.node, node->name))

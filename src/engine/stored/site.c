@@ -156,7 +156,7 @@ bool site_observe(struct site_id *site, const struct cluster *cluster)
 	site_observe_hosts(&seen, cluster->snapshot);
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
-		if (pcmk_node_is_member(node->pcmk))
+		if (pacemaker_node_is_member(node->pcmk))
 			site_add_key(&seen.keys[SITE_NODE], site_hash_name(node->name));
 	}
 	for (size_t i = 0; i < cluster->vip_count; i++)

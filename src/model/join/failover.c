@@ -39,7 +39,8 @@ static bool failover_may_have_server(const struct cluster *c, const struct clust
 		if (server->node == node)
 			return false;
 	}
-	return pcmk_node_is_member(c->nodes[node].pcmk) && network_host_of_node(c, node) == NULL;
+	return pacemaker_node_is_member(c->nodes[node].pcmk) &&
+	       network_host_of_node(c, node) == NULL;
 }
 
 /* Whether each server can be a node, and holter sees some of them, but not all. */
@@ -87,7 +88,7 @@ static bool failover_fits(const struct cluster *c, const struct cluster_service 
 		return false;
 	for (size_t node = 0; node < c->node_count; node++) {
 		const struct pcmk_node *pcmk = c->nodes[node].pcmk;
-		if (!pcmk_node_is_member(pcmk) ||
+		if (!pacemaker_node_is_member(pcmk) ||
 		    placement_role(c, resource, c->nodes[node].name) == PCMK_ROLE_STOPPED)
 			continue;
 		if (node != active->node &&

@@ -227,7 +227,7 @@ static void collect(struct cluster_join *join)
 /* A guest is recovered with its container. */
 static bool is_to_be_fenced(const struct pcmk_node *node)
 {
-	return pcmk_node_is_unclean(node) &&
+	return pacemaker_node_is_unclean(node) &&
 	       (node->type == PCMK_NODE_MEMBER || node->type == PCMK_NODE_REMOTE);
 }
 

@@ -57,8 +57,8 @@ static void place(struct cluster_join *join, uint32_t resource)
 			continue;
 		const struct pcmk_node *pcmk = join->nodes[node].pcmk;
 		somewhere = true;
-		bool is_unclean = pcmk_node_is_unclean(pcmk);
-		bool is_left = pcmk_node_is_offline(pcmk) && r->managed == TRI_FALSE;
+		bool is_unclean = pacemaker_node_is_unclean(pcmk);
+		bool is_left = pacemaker_node_is_offline(pcmk) && r->managed == TRI_FALSE;
 		if (r->node_count == 1 && pcmk != NULL && pcmk->online != TRI_TRUE)
 			join->resources[resource].is_lost =
 				is_unclean || (pcmk->online == TRI_FALSE && r->managed == TRI_TRUE);

@@ -286,7 +286,7 @@ static bool standbys_can_take_over(const struct cluster_node *node)
 	const struct pcmk_node *pcmk = node->pcmk;
 	if (node->coro != NULL && node->coro->member == TRI_FALSE)
 		return false;
-	return pcmk_node_is_online(pcmk) && pcmk->unclean != TRI_TRUE &&
+	return pacemaker_node_is_online(pcmk) && pcmk->unclean != TRI_TRUE &&
 	       pcmk->standby != TRI_TRUE && pcmk->standby_onfail != TRI_TRUE;
 }
 

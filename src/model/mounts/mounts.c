@@ -61,7 +61,7 @@ static void mounts_add_resource(const struct pacemaker *pacemaker, const struct 
 		return;
 	for (uint32_t i = 0; i < r->node_count; i++) {
 		const struct pcmk_node *node = pcmk_node_find(pacemaker, r->nodes[i]);
-		if (!pcmk_node_is_online(node) || node->unclean == TRI_TRUE)
+		if (!pacemaker_node_is_online(node) || node->unclean == TRI_TRUE)
 			continue;
 		VEC_ADD(list, struct mount, .node = arena_strdup(arena, r->nodes[i]),
 			.resource = arena_strdup(arena, r->id),

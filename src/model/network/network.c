@@ -79,7 +79,7 @@ static bool network_is_lost(const struct cluster *cluster, size_t node)
 {
 	const struct pcmk_node *pcmk = node == CLUSTER_NONE ? NULL : cluster->nodes[node].pcmk;
 	const struct coro_node *coro = node == CLUSTER_NONE ? NULL : cluster->nodes[node].coro;
-	return pcmk_node_is_offline(pcmk) && (coro == NULL || coro->member != TRI_TRUE);
+	return pacemaker_node_is_offline(pcmk) && (coro == NULL || coro->member != TRI_TRUE);
 }
 
 /* Whether a node has reported that its corosync is gone, which a dead host cannot have done. */
@@ -339,7 +339,7 @@ static bool network_have_all_nodes_reported(const struct network_join *join)
 	const struct cluster *cluster = join->cluster;
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct pcmk_node *pcmk = cluster->nodes[i].pcmk;
-		if (pcmk_node_is_member(pcmk) && !network_has_reported(join, i))
+		if (pacemaker_node_is_member(pcmk) && !network_has_reported(join, i))
 			return false;
 	}
 	return cluster->pacemaker != NULL;

@@ -111,7 +111,7 @@ bool passive_explains(const struct cluster *c, const struct snapshot_source *sou
 	    !(was_passive || visibility_found_nothing(&source->status)))
 		return false;
 	const size_t node = cluster_source_node(c, source);
-	if (node == CLUSTER_NONE || !pcmk_node_is_online(c->nodes[node].pcmk) ||
+	if (node == CLUSTER_NONE || !pacemaker_node_is_online(c->nodes[node].pcmk) ||
 	    c->nodes[node].pcmk->unclean == TRI_TRUE || !passive_keeps_node(c, source, node))
 		return false;
 	const struct passive_placement placement = passive_find_placement(c, c->nodes[node].name);

@@ -36,7 +36,7 @@ enum locks dlm_state(const struct cluster *cluster, size_t *node)
 		return LOCKS_GIVEN;
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct pcmk_node *p = cluster->nodes[i].pcmk;
-		if (pcmk_node_is_unclean(p) && p->online == TRI_FALSE &&
+		if (pacemaker_node_is_unclean(p) && p->online == TRI_FALSE &&
 		    dlm_has_manager(cluster, i)) {
 			*node = i;
 			return LOCKS_WAIT_FOR_FENCING;

@@ -45,7 +45,7 @@ static bool locations_attribute(const struct cluster *cluster, const struct clus
 	if (*value != NULL)
 		return strcmp(*value, CIB_MASK) != 0;
 	/* crm_mon reports neither Pacemaker's own attributes, nor any of an offline node. */
-	bool online = pcmk_node_is_online(node->pcmk);
+	bool online = pacemaker_node_is_online(node->pcmk);
 	return name[0] != '#' && (lasting || online);
 }
 

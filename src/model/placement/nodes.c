@@ -79,7 +79,7 @@ bool placement_is_unhealthy(const struct cluster *cluster, const struct pcmk_nod
 
 bool placement_is_open(const struct cluster *cluster, const struct pcmk_node *node, size_t resource)
 {
-	return pcmk_node_is_online(node) && node->standby != TRI_TRUE &&
+	return pacemaker_node_is_online(node) && node->standby != TRI_TRUE &&
 	       node->standby_onfail != TRI_TRUE && node->pending != TRI_TRUE &&
 	       node->unclean != TRI_TRUE && node->maintenance != TRI_TRUE &&
 	       node->shutdown != TRI_TRUE && node->type != PCMK_NODE_BUNDLE &&

@@ -306,7 +306,7 @@ static const char *recovery_missing_members(const struct search *s)
 	struct name_list names = name_list_new(SIZE_MAX, NULL);
 	for (size_t i = 0; i < s->cluster->node_count; i++) {
 		const struct cluster_node *n = &s->cluster->nodes[i];
-		bool missing = pcmk_node_is_member(n->pcmk) && n->pcmk->online != TRI_TRUE;
+		bool missing = pacemaker_node_is_member(n->pcmk) && n->pcmk->online != TRI_TRUE;
 		if (missing)
 			name_list_add(&names, n->name);
 	}

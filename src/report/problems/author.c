@@ -31,7 +31,7 @@
 static bool author_is_inside(const struct cluster *cluster, const char *name)
 {
 	const struct cluster_node *node = cluster == NULL ? NULL : cluster_node_find(cluster, name);
-	return node != NULL && pcmk_node_is_inner(node->pcmk);
+	return node != NULL && pacemaker_node_is_inner(node->pcmk);
 }
 
 /* Whether a person wanted the problem: leftovers, a node that was stopped, servers that were taken out of use. */

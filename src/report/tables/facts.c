@@ -134,7 +134,7 @@ static bool add_fenced(struct facts *facts, const struct cluster *cluster,
 		return false;
 	/* Beside a node that waits to be fenced, its last fencing would read as this one. */
 	const struct cluster_node *node = cluster_node_find(cluster, last->target);
-	if (node != NULL && pcmk_node_is_unclean(node->pcmk))
+	if (node != NULL && pacemaker_node_is_unclean(node->pcmk))
 		return false;
 	next_part(facts, "; ");
 	bytes_printf(&facts->text, "%s fenced at %s", last->target,
@@ -212,7 +212,7 @@ static void add_unknown(struct facts *facts, const struct cluster *cluster)
 		     cluster->counts.resources.unknown - cluster->counts.support.unknown);
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct pcmk_node *p = cluster->nodes[i].pcmk;
-		bool is_left = pcmk_node_is_offline(p) && cluster->nodes[i].instances > 0;
+		bool is_left = pacemaker_node_is_offline(p) && cluster->nodes[i].instances > 0;
 		if (p != NULL && (p->unclean == TRI_TRUE || is_left))
 			bytes_printf(&facts->text, "%s%s", count++ == 0 ? " last seen on " : ", ",
 				     cluster->nodes[i].name);

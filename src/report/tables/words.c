@@ -97,7 +97,7 @@ const char *node_state_brief(const struct cluster *cluster, const struct cluster
 /* A guest or bundle node is off on purpose where its container is told to stop. */
 static bool is_stopped_guest(const struct cluster *cluster, const struct pcmk_node *node)
 {
-	if (!pcmk_node_is_inner(node))
+	if (!pacemaker_node_is_inner(node))
 		return false;
 	if (node->container == NULL)
 		return false;
@@ -145,7 +145,7 @@ enum mark node_mark(const struct cluster *cluster, const struct cluster_node *no
 		return node->servers_mark;
 	enum mark mark = node_pacemaker_mark(cluster, node);
 	const struct pcmk_node *p = node->pcmk;
-	bool is_up = pcmk_node_is_online(p) && p->pending != TRI_TRUE;
+	bool is_up = pacemaker_node_is_online(p) && p->pending != TRI_TRUE;
 	bool amiss = node->instances_failed > 0 ||
 		     (node->coro != NULL && node->coro->member == TRI_FALSE);
 	return is_up && amiss && mark < MARK_WARNING ? MARK_WARNING : mark;
@@ -271,7 +271,7 @@ char *node_flags(const struct cluster_node *node, char *out, size_t size)
 	out[0] = '\0';
 	if (p == NULL)
 		return out;
-	if (p->type == PCMK_NODE_REMOTE || pcmk_node_is_inner(p))
+	if (p->type == PCMK_NODE_REMOTE || pacemaker_node_is_inner(p))
 		cell_append(out, size, ", ", pcmk_node_type_name(p->type));
 	if (p->dc == TRI_TRUE)
 		cell_append(out, size, ", ", "DC");
