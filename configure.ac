@@ -46,23 +46,6 @@ PKG_CHECK_MODULES([ZSTD], [libzstd >= 1.4])
 # Not every bzip2 has a file for pkg-config.
 AC_CHECK_HEADER([bzlib.h], [], [AC_MSG_ERROR([bzlib.h is missing (libbz2-dev, bzip2-devel)])])
 
-# A program looks each symbol up in its libraries in their order. Most symbols are libc's, and libstdc++'s own where libxml2 brings it: with
-# them in front a program starts 1 ms sooner, and `holter check` starts two. Where they cannot be linked so, the order stays as it is:
-# libstdc++ often has no files for development, so it is linked by its runtime's name.
-AC_MSG_CHECKING([which libraries are worth being the first])
-holter_saved_libs=$LIBS
-LIBS="$LIBXML_LIBS $LIBS"
-AC_LINK_IFELSE([AC_LANG_CALL([], [xmlCleanupParser])],
-  [holter_brought=$(ldd conftest$EXEEXT 2>/dev/null | sed -n 's/^[[[:space:]]]*\(libstdc++[[^ ]]*\).*/-l:\1/p')])
-LOADED_FIRST=
-for holter_first in "-lc $holter_brought" -lc; do
-  LIBS="-Wl,--push-state,--no-as-needed $holter_first -Wl,--pop-state $holter_saved_libs"
-  AC_LINK_IFELSE([AC_LANG_PROGRAM()], [LOADED_FIRST="-Wl,--push-state,--no-as-needed $holter_first -Wl,--pop-state"; break])
-done
-LIBS=$holter_saved_libs
-AC_MSG_RESULT([${LOADED_FIRST:-none}])
-AC_SUBST([LOADED_FIRST])
-
 # glibc from 2.34 on: children get no descriptor that somebody left open.
 AC_CHECK_FUNCS([posix_spawn_file_actions_addclosefrom_np])
 
