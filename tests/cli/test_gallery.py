@@ -31,6 +31,7 @@ OTHER_TESTS = """active_passive applications booth causes comparisons daemon_fau
     path profile remedy_find sbd silence stability vips""".split()
 CARD_LINES = 9
 LABELED = re.compile(r"(headline|text|recovering|over): ")
+GOOD_NEWS = re.compile(r"\b((is|are) (back|up|recovering)|working again|still available|no (known )?outage|not affected|running on other nodes)\b")
 
 
 def sources():
@@ -100,6 +101,34 @@ class Gallery(Case):
 
     def test_each_card_fits_in_nine_lines(self):
         self.assertEqual([key for key, lines in self.gallery.items() if sum(not LABELED.match(line) for line in lines) > CARD_LINES], [])
+
+
+class News(Case):
+    """The frames of the tapes are checked by `mixed` in tests/tapes/frames.c."""
+
+    @staticmethod
+    def lines_of(sign, label):
+        """Of every card with this sign, and not only of those that the gallery keeps."""
+        cards = [lines for commands in sources() for command in commands for _, lines in cards_of(command)]
+        return {line for lines in cards if any(each.startswith(sign) for each in lines) for line in lines if line.startswith(label)}
+
+    def setUp(self):
+        super().setUp()
+        if not TOGETHER.exists():
+            self.skipTest("the C tests are not built")
+
+    def test_no_critical_line_has_good_news(self):
+        self.assertEqual(sorted(filter(GOOD_NEWS.search, self.lines_of("✗", ("headline: ", "✗", "text: ")))), [])
+
+    def test_a_critical_headline_says_what_is_gone(self):
+        self.assertIn("headline: controller-2 was lost; redundancy is reduced", self.lines_of("✗", "headline: "))
+
+    def test_the_impact_of_a_critical_card_still_has_it(self):
+        self.assertIn("  impact   all services are up", self.lines_of("✗", "  impact "))
+
+    def test_the_headline_of_a_warning_still_has_it(self):
+        self.assertLessEqual({"headline: node1 has no quorum; all services are up", "headline: controller-2 is back and recovering"},
+                             self.lines_of("▲", "headline: "))
 
 
 class Steps(Case):

@@ -50,6 +50,7 @@ static void cards_print_later(FILE *out, const struct item *item, struct arena *
 {
 	struct live_incident later = *item->incident;
 	later.phase = LIVE_RECOVERING;
+	later.is_recovering = true;
 	later.down.count = later.failing.count = later.services.count = 0;
 	fprintf(out, "recovering: %s\n", headline_text(item->problems->incidents, &later, arena));
 	later.phase = LIVE_OVER;

@@ -18,6 +18,7 @@
 #include "diagnosis/path/graph.h"
 #include "diagnosis/wording/headline.h"
 #include "report/report.h"
+#include "support/big_words.h"
 #include "support/surface_dump.h"
 
 #define FAILING_FOLD  " more failing"
@@ -207,6 +208,64 @@ static bool frames_is_too_loud(const struct frame *frame, const struct problems 
 	return is_loud && problems->verdict < SEVERITY_CRITICAL;
 }
 
+static bool frames_is_good_news(const char *text, size_t len)
+{
+	static const char *const phrases[] = {
+		" recovering",
+		" working again",
+		" is back",
+		" are back",
+		" is up",
+		" are up",
+		" still up",
+		" up, no ",
+		" up, failover ",
+		" still available",
+		" no outage",
+		" no known outage",
+		" not affected",
+		" running on other nodes",
+		" running on another node",
+		" resource is running",
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(phrases); i++) {
+		const char *found = strcasestr(text, phrases[i]);
+		if (found != NULL && found < text + len &&
+		    !isalpha((unsigned char)found[strlen(phrases[i])]))
+			return true;
+	}
+	return false;
+}
+
+/* Whether a critical status line or card title also says that something is well. */
+static bool frames_mixes_news(const struct frame *frame)
+{
+	FRAMES_FOREACH_LINE (line, frame) {
+		const size_t len = strcspn(line, "\n");
+		enum mark title = MARK_NONE;
+		if (text_has_prefix(line, "│"))
+			frames_read_sign(line + strlen("│"), &title);
+		/* "CRITICAL elsewhere, RECOVERING" gives what follows a state of its own. */
+		const bool is_critical =
+			memmem(line, len, "CRITICAL", strlen("CRITICAL")) != NULL &&
+			memmem(line, len, ", RECOVERING", strlen(", RECOVERING")) == NULL &&
+			memmem(line, len, ", WARNING", strlen(", WARNING")) == NULL;
+		if ((is_critical || title == MARK_CRITICAL) && frames_is_good_news(line, len))
+			return true;
+	}
+	return false;
+}
+
+/* The wall's block letters, as one line. */
+static struct frame frames_read_letters(const struct surface *wall, struct arena *arena)
+{
+	char *text = arena_printf(arena, "%s ", big_words_read(wall, arena));
+	for (char *end; (end = strchr(text, '\n')) != NULL;)
+		*end = ' ';
+	text[strlen(text) - 1] = '\n';
+	return (struct frame){ .title = "wall's letters", .text = text };
+}
+
 /* Skips a card's frame, and the label or sign after it. */
 static const char *frames_skip_label(const char *line)
 {
@@ -312,6 +371,7 @@ static void frames_check(struct frames *frames, const struct frame *frame,
 		    << FRAME_broken;
 	violated |= (unsigned)frames_logs_has_unrelated(frames, frame, wc) << FRAME_relevant;
 	violated |= (unsigned)frames_is_too_loud(frame, problems) << FRAME_calm;
+	violated |= (unsigned)frames_mixes_news(frame) << FRAME_mixed;
 	violated |= (unsigned)frames_has_wordy_card(frame) << FRAME_brief;
 	violated |= frames_names_check(frame, wc);
 	frames_report(frames, frame, violated);
@@ -376,13 +436,13 @@ void frames_look(struct frames *frames, const struct world *world)
 	}
 	struct arena *arena = arena_new();
 	bool rings;
+	const struct surface *wall = board_draw(frames->wall, world, 0, &rings);
 	const struct frame all[] = {
 		{ "overview at 80x24",
 		  frames_read_surface(screen_draw(frames->overviews[0], world), arena), true },
 		{ "overview at 120x36",
 		  frames_read_surface(screen_draw(frames->overviews[1], world), arena), true },
-		{ "wall", frames_read_surface(board_draw(frames->wall, world, 0, &rings), arena),
-		  true },
+		{ "wall", frames_read_surface(wall, arena), true },
 		{ "status", frames_write_status("text", world, arena), false },
 		{ "page", frames_page_read(frames_write_status("html", world, arena), arena),
 		  false },
@@ -391,6 +451,8 @@ void frames_look(struct frames *frames, const struct world *world)
 		fputs(all[0].text, frames->out);
 	for (size_t i = 0; i < ARRAY_SIZE(all); i++)
 		frames_check(frames, &all[i], &world->clusters[0]);
+	const struct frame letters = frames_read_letters(wall, arena);
+	frames_report(frames, &letters, (unsigned)frames_mixes_news(&letters) << FRAME_mixed);
 	const struct frame *large = &all[FRAME_OF_LARGE];
 	frames_report(frames, large, frames_ages_check(&frames->ages, all, world, arena));
 	frames_report(frames, large,

@@ -22,6 +22,7 @@
 	X(aged, "an age is not that of its statement, or the outputs disagree on it") \
 	X(apart, "two outages are summed up as one, or one is missing") \
 	X(calm, "a row is critical, but the status is not") \
+	X(mixed, "a critical line has good news") \
 	X(brief, "a card has more than nine lines, or one line twice") \
 	X(named, "a node has two names, a long one or none, or a command has a short one") \
 	X(own, "holter's own trouble is worded as a fault of the cluster, or the reverse")

@@ -160,12 +160,10 @@ static void a_copy_that_is_out_of_sync_is_named(void **state)
 	struct built built = built_hana(false);
 	built.wc.name = "qas";
 	const struct world world = { .clusters = &built.wc, .count = 1, .now_ms = BUILDER_NOW_MS };
-	assert_wall(&world, 80,
-		    (const char *[]){ "SUED1 OUT OF SYNC", "SAP HANA UP, NO SPARE", NULL },
+	assert_wall(&world, 80, (const char *[]){ "SUED1 OUT OF SYNC", "SAP HANA: NO SPARE", NULL },
 		    "not affected so far");
 	assert_wall(&world, 120,
-		    (const char *[]){ "SUED1 OUT OF SYNC", "SAP HANA UP, NO FAILOVER", NULL },
-		    NULL);
+		    (const char *[]){ "SUED1 OUT OF SYNC", "SAP HANA: NO SPARE", NULL }, NULL);
 	built_done(&built);
 }
 

@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "console/wall/impact_letters.h"
 #include "diagnosis/rules/problems.h"
+#include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/item_impact.h"
 #include "diagnosis/wording/sentence.h"
 
@@ -67,6 +68,11 @@ bool cause_letters_fit(struct bigtext *big, const struct item *item, int width, 
 	const struct statement statement = item_statement(item);
 	const bool is_single = statement.also.count == 0;
 	const char *head = sentence_head(&subject, arena);
+	/* The short forms of the rules would call it either lost or recovering. */
+	if (item->incident != NULL && headline_is_unready(item->incident)) {
+		const char *const forms[] = { head, "NODE NOT READY" };
+		return bigtext_choose(big, forms, ARRAY_SIZE(forms), width, height, ascii);
+	}
 	/* The short forms of the rules would say that it is still broken. */
 	if (item_has_recovery(item) || rule == NULL) {
 		const char *const forms[] = {

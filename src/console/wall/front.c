@@ -69,6 +69,9 @@ static bool front_fit_impact(struct bigtext *big, const struct item *item, int w
 			     const struct picture *picture)
 {
 	const struct live_incident *incident = item->incident;
+	if (item_impact_is_reassurance(item))
+		return bigtext_squeeze(big, item_impact_risk(item, picture->arena), width, height,
+				       picture->ascii);
 	const struct impact *impact = item_impact(item);
 	const struct impact_letters letters =
 		impact == NULL ? (struct impact_letters){ .narrow = NULL }

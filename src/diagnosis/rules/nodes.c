@@ -449,11 +449,13 @@ void nodes_add_effect(struct rule_context *ctx, struct problem *p, const struct 
 	if (!ctx->impact.moving_named)
 		moving = down_resources_moving(ctx, &p->down);
 	ctx->impact.moving_named = ctx->impact.moving_named || moving.count > 0;
-	bool is_known = node->instances == 0 && !rules_has(ctx, PROBLEM_MAINTENANCE_MODE);
+	/* A critical line has no good news. The card's impact has it. */
+	const bool may_reassure = p->severity < SEVERITY_CRITICAL && node->instances == 0 &&
+				  !rules_has(ctx, PROBLEM_MAINTENANCE_MODE);
 	p->statement.missed = moving;
 	/* This is true of a clone, too, though it has one instance less. */
 	p->statement.then = moving.count > 0 ? "Pacemaker is moving resources to other nodes"
-			    : is_known && path_impact_do_all_run(ctx->path)
+			    : may_reassure && path_impact_do_all_run(ctx->path)
 				    ? "resources are running on other nodes"
 				    : NULL;
 }

@@ -13,6 +13,7 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/wording/impact.h"
 #include "diagnosis/wording/sentence.h"
 
 static bool headline_is_resource_failure(enum problem_code code)
@@ -151,8 +152,21 @@ struct statement headline_while_held(struct statement statement)
 	return statement;
 }
 
+bool headline_is_unready(const struct live_incident *incident)
+{
+	return live_incident_shown_severity(incident) == SEVERITY_CRITICAL &&
+	       incident->location.depth == DEPTH_NODE &&
+	       (headline_is_recovery(incident) || incident->cause.id == PROBLEM_NODE_RECOVERING);
+}
+
 struct statement headline_subject(const struct live_incident *incident)
 {
+	if (headline_is_unready(incident))
+		return (struct statement){ .name = text_or(incident->location.at.node,
+							   incident->cause.statement.name),
+					   .also = incident->cause.statement.also,
+					   .verb = VERB_IS_NOT,
+					   .state = "ready yet" };
 	if (!headline_is_recovery(incident) && headline_is_past(incident)) {
 		const struct live_incident past = live_incident_in_hindsight(incident);
 		return headline_while_held(headline_cause(&past));
@@ -205,13 +219,21 @@ const char *headline_health(const struct live_incident *incident)
 						  : live_incident_health_word(incident->health);
 }
 
+bool headline_spares_clients(const struct live_incidents *all, const struct live_incident *incident)
+{
+	return incident->phase == LIVE_CONTAINED && incident->location.depth >= DEPTH_NODE &&
+	       all->are_all_served;
+}
+
 const char *headline_impact(const struct live_incidents *all, const struct live_incident *incident,
 			    struct arena *arena)
 {
 	const size_t count = incident->services.count;
-	const bool is_wide = incident->location.depth >= DEPTH_NODE;
-	if (incident->phase == LIVE_CONTAINED && is_wide && all->are_all_served)
-		return "all services are up";
+	if (headline_spares_clients(all, incident)) {
+		if (live_incident_shown_severity(incident) < SEVERITY_CRITICAL)
+			return HEADLINE_ALL_UP;
+		return incident->location.is_lost_node ? impact_risk(RISK_OF_FEWER_NODES) : NULL;
+	}
 	/* A warning whose cause remains reads the same during its services' recovery as after it. */
 	if (count == 0 || (incident->is_recovering && incident->severity < SEVERITY_CRITICAL &&
 			   !headline_is_past(incident) && !headline_is_recovery(incident)))

@@ -19,13 +19,22 @@ struct statement headline_while_held(struct statement statement);
 /* Whether the cause is gone and its clients are served, so that its own words would be false. */
 bool headline_is_recovery(const struct live_incident *incident);
 
+/* Whether a node has returned, but its incident is still critical. The return is then no headline. */
+bool headline_is_unready(const struct live_incident *incident);
+
 /* Whether the subject is more general than the cause's own statement, which is then worth showing too. */
 bool headline_is_general(const struct live_incident *incident);
 
 /* The state of its services, or a word that also covers different or inferred ones. */
 const char *headline_health(const struct live_incident *incident);
 
-/* Who is affected: "11 of 13 services down"; or NULL. */
+#define HEADLINE_ALL_UP "all services are up"
+
+/* Whether a fault of a node or of the cluster has left every service up. */
+bool headline_spares_clients(const struct live_incidents *all,
+			     const struct live_incident *incident);
+
+/* Who is affected: "11 of 13 services down"; or NULL. It is never good news for a critical incident. */
 const char *headline_impact(const struct live_incidents *all, const struct live_incident *incident,
 			    struct arena *arena);
 

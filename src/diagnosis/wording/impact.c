@@ -175,6 +175,17 @@ static const char *impact_unwatched(const struct impact *impact, struct arena *a
 			    impact_names(unchecked, arena), unchecked->count == 1 ? "has" : "have");
 }
 
+const char *impact_risk(enum impact_risk risk)
+{
+	static const char *const words[IMPACT_RISK_COUNT] = {
+		[RISK_OF_FEWER_NODES] = "redundancy is reduced",
+		[RISK_OF_FENCING] = "failover may not work",
+		[RISK_OF_QUORUM] = "no spare node",
+		[RISK_OF_NO_FAILOVER] = "no failover",
+	};
+	return words[risk];
+}
+
 static const char *impact_all_up(const struct impact *impact, struct arena *arena)
 {
 	/* Next to a critical problem, "all is up" alone would be a contradiction. */

@@ -15,6 +15,9 @@ const char *impact_sentence(const struct impact *impact, struct arena *arena);
 /* The same for a line without room for the sentence; NULL: there is no shorter form. */
 const char *impact_short(const struct impact *impact, struct arena *arena);
 
+/* What is gone while clients are served: "no spare node"; NULL if that is unknown. */
+const char *impact_risk(enum impact_risk risk);
+
 /* IMPACT_UNREACHABLE and IMPACT_DEPENDENTS without their cause: "web and api are failing". */
 const char *impact_without_cause(const struct impact *impact, struct arena *arena);
 

@@ -184,6 +184,11 @@ struct statement item_statement(const struct item *item)
 	if (headline_is_recovery(item->incident))
 		return headline_subject(item->incident);
 	struct statement statement = item->incident->cause.statement;
+	if (headline_is_unready(item->incident)) {
+		statement = headline_subject(item->incident);
+		statement.missed = item->cause->statement.missed;
+		statement.is_down = item->cause->statement.is_down;
+	}
 	if (!item->is_current) {
 		statement.missed = (struct names){ 0 };
 		statement.then = NULL;

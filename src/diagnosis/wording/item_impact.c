@@ -13,6 +13,7 @@
 #include "diagnosis/path/needs.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/impact.h"
+#include "model/application.h"
 #include "model/cluster.h"
 #include "model/problem.h"
 
@@ -182,9 +183,41 @@ const char *item_impact_terse(const struct problems *problems, struct arena *are
 			    impact->hit.count == 1 ? "is" : "are");
 }
 
+bool item_impact_is_reassurance(const struct item *item)
+{
+	const struct impact *impact = item_impact(item);
+	if (item->severity < SEVERITY_CRITICAL)
+		return false;
+	if (impact == NULL)
+		return item->incident != NULL &&
+		       headline_spares_clients(item->problems->incidents, item->incident);
+	switch (impact->kind) {
+	case IMPACT_ALL_UP:
+	case IMPACT_CLONE_UP:
+	case IMPACT_PRIMARY_UP:
+	case IMPACT_UNPROTECTED:
+	case IMPACT_UNWATCHED:
+		return item->incident == NULL || live_incident_count_hit(item->incident) == 0;
+	default: return false;
+	}
+}
+
+const char *item_impact_risk(const struct item *item, struct arena *arena)
+{
+	const struct impact *impact = item_impact(item);
+	if (impact == NULL)
+		return NULL;
+	/* The headline of its problem does not name the application. */
+	if (impact->kind == IMPACT_UNPROTECTED)
+		return arena_printf(arena, "%s: no spare", impact->application->label);
+	return impact_risk(impact->risk);
+}
+
 const char *item_impact_text(const struct item *item, struct arena *arena)
 {
 	const struct impact *impact = item_impact(item);
+	if (impact == NULL && item_impact_is_reassurance(item))
+		return HEADLINE_ALL_UP;
 	if (impact == NULL)
 		return item->incident == NULL || item_statement(item).missed.count > 0
 			       ? NULL

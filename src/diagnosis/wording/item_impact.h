@@ -18,6 +18,13 @@ const char *item_impact_overall(const struct problems *problems, struct arena *a
  * if there is no such form. */
 const char *item_impact_terse(const struct problems *problems, struct arena *arena);
 
+/* Whether an item is critical, and its impact is good news. Only a row labeled as the impact may
+ * then give it. Beside the state, it would read as a contradiction. */
+bool item_impact_is_reassurance(const struct item *item);
+
+/* What stands beside the state instead; or NULL. */
+const char *item_impact_risk(const struct item *item, struct arena *arena);
+
 /* The item's impact as a sentence, or else the services that its incident lists. NULL: unknown. */
 const char *item_impact_text(const struct item *item, struct arena *arena);
 

@@ -249,12 +249,14 @@ struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct 
 	if (first->cause == NULL)
 		return tile;
 	const struct statement subject = item_subject(first);
-	const char *users = item_impact_text(first, arena);
+	const bool is_reassurance = item_impact_is_reassurance(first);
+	const char *users =
+		is_reassurance ? item_impact_risk(first, arena) : item_impact_text(first, arena);
 	tile.short_title = tile_short_title(first);
 	tile.since_ms = first->age.since_ms;
 	tile.text = tile_add_users(item_text(first, arena), users, arena);
 	const struct impact *impact = item_impact(first);
-	if (impact != NULL)
+	if (impact != NULL && !is_reassurance)
 		users = text_or(impact_short(impact, arena), users);
 	tile.thought = tile_add_users(sentence_head(&subject, arena), users, arena);
 	return tile;

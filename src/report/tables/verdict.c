@@ -330,6 +330,8 @@ static const char *verdict_impact(const struct item *item, int columns, struct a
 	    (item->incident != NULL &&
 	     headline_impact(item->problems->incidents, item->incident, arena) != NULL))
 		return NULL;
+	if (item_impact_is_reassurance(item))
+		return item_impact_risk(item, arena);
 	const char *users = item_impact_overall(item->problems, arena);
 	if (text_width(users) > columns)
 		users = text_or(item_impact_terse(item->problems, arena),
@@ -350,7 +352,9 @@ static const char *verdict_explain(const char *line, const struct item *item, in
 		impact == NULL ? item_statement(item) : item_impact_statement(item, arena);
 	const char *reason = item_detail(item, &said, arena);
 	const int spare = columns - text_width(verdict_append(line, reason, columns, arena)) - dot;
-	const char *terse = impact == NULL ? NULL : item_impact_terse(item->problems, arena);
+	const char *terse = impact == NULL || item_impact_is_reassurance(item)
+				    ? NULL
+				    : item_impact_terse(item->problems, arena);
 	if (terse != NULL && text_width(impact) > spare && text_width(terse) <= spare)
 		impact = terse;
 	const int kept = impact == NULL || is_mere_risk ? 0 : text_width(impact) + dot;
