@@ -91,33 +91,15 @@ static bool claim_has_involved(const struct live_incident *incident, const struc
 	return false;
 }
 
-static bool claim_has_hit(const struct live_incident *incident, const char *service)
-{
-	for (size_t i = 0; i < live_incident_count_hit(incident); i++) {
-		if (same_text(live_incident_hit(incident, i), service))
-			return true;
-	}
-	return false;
-}
-
 /* Whether an entity needs the incident's location, or has failed because of it before. */
 static bool claim_reaches(const struct path *path, const struct live_incident *incident,
 			  const struct entity *at)
 {
 	unsigned tried = 0;
-	/* Failed requests cause nothing, so a service that is served again has left their incident. */
-	const bool has_left = at->kind == ENTITY_BACKEND &&
-			      incident->location.depth == DEPTH_CLIENTS &&
-			      incident->phase == LIVE_FAILING && !claim_has_hit(incident, at->name);
-	if (!has_left && claim_has_touched(incident, at))
+	if (claim_has_touched(incident, at))
 		return true;
-	if (at->kind != ENTITY_BACKEND)
-		return false;
-	for (size_t i = 0; !has_left && i < incident->cost_count; i++) {
-		if (same_text(incident->costs[i].service, at->name))
-			return true;
-	}
-	return claim_search(path, path_service(path, at->name), &incident->location.at, 0, &tried);
+	return at->kind == ENTITY_BACKEND &&
+	       claim_search(path, path_service(path, at->name), &incident->location.at, 0, &tried);
 }
 
 /* Whether a node is known to be none of those on which the incident's daemon has failed. */
@@ -179,12 +161,12 @@ static bool claim_spreads_to(const struct path *path, const struct live_incident
 			       claim_has_touched(incident, &other->at);
 		if (other->depth == DEPTH_FRONT)
 			return !is_elsewhere || other->is_passing;
-		return claim_has_touched(incident, &other->at) ||
-		       (other->is_passing && claim_reaches(path, incident, &other->at));
+		return claim_has_touched(incident, &other->at);
 	}
 	const bool is_involved = claim_has_involved(incident, &other->at);
 	if (other->at.kind == ENTITY_UNIT)
 		return is_involved;
+	/* A server that fails on another node has a fault of its own. */
 	if (is_elsewhere && !is_involved && !other->is_passing && other->depth != DEPTH_CLIENTS)
 		return false;
 	return claim_reaches(path, incident, &other->at);
@@ -209,6 +191,7 @@ bool claim_explains(const struct path *path, const struct live_incident *inciden
 		return true;
 	if (other->is_primary || (other->is_standing && other->depth != DEPTH_MARGIN))
 		return false;
+	/* A lost node costs quorum its margin, however late that is read. */
 	if (own->depth >= DEPTH_NODE && other->depth == DEPTH_MARGIN && !own->is_standing)
 		return true;
 	/* When a host is reconnected, its HAProxy finds the servers of all others again. */

@@ -240,7 +240,8 @@ static bool fault_location_is_half_stopped(const struct problem *p)
 	       problem_has_fact(p, GRADE_UNCONFIRMED);
 }
 
-/* Whether the running transition has yet to finish the resource behind a service. */
+/* Whether the running transition has yet to finish the resource behind a service. Otherwise each
+ * service of a chain that Pacemaker restarts would be an incident of its own. */
 static bool fault_location_is_restarting(const struct problems *problems, const char *name)
 {
 	const struct path *path = problems->path;

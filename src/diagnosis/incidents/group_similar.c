@@ -135,7 +135,7 @@ static size_t group_similar_least_size(const struct problem *items,
 				       const struct problem_group *groups, size_t first)
 {
 	const struct problem *a = &items[first];
-	const struct problem *b = groups[first].size < 2 ? a : &items[groups[first].next];
+	const struct problem *b = &items[groups[first].next];
 	return same_text(a->statement.why, b->statement.why) ? GROUP_LEAST_OF_ONE_CAUSE
 							     : GROUP_LEAST;
 }
@@ -157,8 +157,8 @@ void group_similar_find(struct problems *problems, struct arena *arena)
 	memset(problems->lines, 0, sizeof(problems->lines));
 	for (size_t i = 0; i < problems->count; i++) {
 		size_t first = groups[i].first;
-		if (first == i && groups[i].size >= group_similar_least_size(items, groups, i) &&
-		    groups[i].size > 1)
+		if (first == i && groups[i].size > 1 &&
+		    groups[i].size >= group_similar_least_size(items, groups, i))
 			group_similar_describe(items, groups, i, arena);
 		else if (first == i || groups[first].words == NULL)
 			groups[i].size = 1;

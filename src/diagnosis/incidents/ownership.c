@@ -112,18 +112,10 @@ static bool ownership_claims(const struct incident_update *update,
 	if (it->phase != LIVE_OVER)
 		return claim_explains(update->problems->path, it, &root->location,
 				      ownership_is_timely(update, draft));
-	if (!update->is_continuous || it->location.is_standing || root->location.is_standing)
-		return false;
-	if (claim_is_same_location(&it->location, &root->location))
-		return incident_is_within(update, it->ended_ms, INCIDENT_REOPEN_MS);
-	/* Only symptoms and restarts come late. A daemon or source that fails now has a new reason. */
-	const bool is_symptom =
-		root->location.depth >= DEPTH_MARGIN && root->location.depth <= DEPTH_SERVERS;
-	if (!is_symptom && !root->location.is_passing)
-		return false;
-	return incident_is_within(update, it->ended_ms, INCIDENT_SPREAD_MS) &&
-	       claim_explains(update->problems->path, it, &root->location,
-			      root->location.is_passing);
+	/* A fault that flaps is one incident. */
+	return update->is_continuous && !it->location.is_standing && !root->location.is_standing &&
+	       claim_is_same_location(&it->location, &root->location) &&
+	       incident_is_within(update, it->ended_ms, INCIDENT_REOPEN_MS);
 }
 
 /* Whether a root stays where it was. An incident that has no better one always keeps it. */
@@ -300,10 +292,6 @@ static bool ownership_is_part(const struct incident_update *update,
 		return false;
 	if (part->first == NULL && ownership_has_become_effect(update, whole, part))
 		return true;
-	/* Requests that had begun to succeed again have nothing left to be masked. */
-	if (part->first == NULL && part->it.location.depth == DEPTH_CLIENTS &&
-	    part->it.health <= HEALTH_RECOVERING && !ownership_was_symptom(whole, part))
-		return false;
 	if (ownership_is_foreign(&whole->it, &part->it.cause))
 		return false;
 	if (!ownership_is_timely(update, whole) || part->it.active_ms < 0 ||

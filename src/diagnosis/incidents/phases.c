@@ -180,6 +180,7 @@ static bool phases_replaces_cause(const struct incident_update *update,
 		return false;
 	if (severity == it->cause.severity && (is_same || lead->location.depth >= DEPTH_NODE))
 		return true;
+	/* An invalid haproxy.cfg explains the failed resource that was seen before it. */
 	if (lead->location.is_primary && !is_same)
 		return true;
 	return it->cause_gone_ms >= 0 &&
@@ -213,16 +214,6 @@ static bool phases_has_stood(const struct incident_update *update, const struct 
 	       phases_is_recounting(update, &it->cause, 2 * update->hold_ms);
 }
 
-/* Whether the cause has gone and returned within one outage, which then keeps its age. */
-static bool phases_is_relapse(const struct incident_update *update, const struct live_incident *it)
-{
-	const int64_t seen_ms = history_seen_ms(update->history, it->cause.code, it->cause.subject);
-	const int64_t returned_ms =
-		seen_ms < 0 && it->cause_gone_ms >= 0 ? update->now_ms : seen_ms;
-	return it->phase == LIVE_FAILING && it->health > HEALTH_RECOVERING &&
-	       returned_ms > MAX(it->cause.since_ms, it->seen_ms) + update->hold_ms;
-}
-
 /* Since when the lead's line has been true. HAProxy forgets that when it is reloaded, so a statement
  * that holter has watched all along keeps its time. */
 static int64_t phases_date_cause(const struct incident_update *update,
@@ -238,9 +229,7 @@ static int64_t phases_date_cause(const struct incident_update *update,
 		if (phases_extent(statement) > phases_extent(&known->statement))
 			return update->now_ms;
 		if (phases_extent(statement) == phases_extent(&known->statement) &&
-		    (same_text(statement->state, known->statement.state) ||
-		     phases_is_relapse(update, it)) &&
-		    known->since_ms >= 0)
+		    same_text(statement->state, known->statement.state) && known->since_ms >= 0)
 			return known->since_ms;
 	}
 	/* A notice can be days old when it turns into a fault. */
@@ -271,6 +260,7 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 	if (!claim_is_same_location(&was, &it->location) &&
 	    !claim_is_same_daemon(&was.at, &it->location.at))
 		return;
+	/* Once it is no longer UNCLEAN, nothing else says that an offline node was lost. */
 	it->location.is_lost_node |= was.is_lost_node && it->cause.id == PROBLEM_NODE_OFFLINE &&
 				     !it->location.is_standing;
 	if (phases_is_elsewhere(&it->cause, &known))
@@ -312,6 +302,7 @@ static bool phases_is_main_cause(const struct incident_update *update,
 		return true;
 	if (it->location.is_passing != was->is_passing && was->depth > DEPTH_MARGIN)
 		return was->is_passing && it->cause.severity >= former->severity;
+	/* A node that is cut off reports lost quorum, which is still the loss of that node. */
 	if (claim_is_own_view(was, &it->cause))
 		return false;
 	/* A node's later codes say what became of it. */
@@ -343,6 +334,7 @@ static bool phases_is_spreading(const struct incident_update *update,
 	const struct live_incident *it = &draft->it;
 	const struct running_transition *transition = update->problems->transition;
 	const bool is_wide = it->location.depth >= DEPTH_HOST || it->location.depth == DEPTH_FRONT;
+	/* Pacemaker starts one service after another, as when a node returns. */
 	if (transition != NULL && !transition->awaited.is_overdue &&
 	    incident_is_within(update, it->active_ms, INCIDENT_SPREAD_MS))
 		return true;
@@ -395,6 +387,7 @@ static enum live_phase phases_observe(const struct incident_update *update,
 	const struct live_incident *it = &draft->it;
 	if (draft->does_harm)
 		return LIVE_FAILING;
+	/* The cleanup of an old failure is no recovery. */
 	if (draft->first == NULL && it->phase == LIVE_STANDING)
 		return LIVE_STANDING;
 	if ((it->is_waiting || it->location.is_passing) && phases_are_clients_served(update, draft))
@@ -423,14 +416,8 @@ static bool phases_is_unsettled(const struct problems *problems, const struct en
 }
 
 /* How long an improvement of this incident must last. */
-static int64_t phases_hold_ms(const struct incident_update *update,
-			      const struct incident_draft *draft)
+static int64_t phases_hold_ms(const struct incident_update *update, const struct live_incident *it)
 {
-	const struct live_incident *it = &draft->it;
-	/* The hosts' reports have corrected a first impression. */
-	if (it->is_from_start && draft->first == NULL &&
-	    incident_is_within(update, it->seen_ms, INCIDENT_SPREAD_MS))
-		return 0;
 	/* A setting without effects has no aftermath. */
 	if (!update->is_continuous || (it->phase == LIVE_STANDING && it->touched.count <= 1))
 		return 0;
@@ -443,12 +430,9 @@ static int64_t phases_hold_ms(const struct incident_update *update,
 static bool phases_is_over(const struct incident_update *update, const struct live_incident *it,
 			   int64_t hold_ms)
 {
-	const bool has_failed =
-		!it->location.is_standing || it->cause.id == PROBLEM_FAILED_ACTION_OLD;
 	if (it->empty_ms < 0 || incident_is_within(update, it->empty_ms, hold_ms))
 		return false;
-	return hold_ms == 0 || !has_failed ||
-	       !phases_is_unsettled(update->problems, &it->location.at);
+	return hold_ms == 0 || !phases_is_unsettled(update->problems, &it->location.at);
 }
 
 static void phases_note_time(const struct incident_update *update, int64_t *since_ms, bool holds)
@@ -476,7 +460,7 @@ static void phases_grade(const struct incident_update *update, struct incident_d
 	struct live_incident *it = &draft->it;
 	const enum live_phase phase = phases_observe(update, draft);
 	const enum severity severity = phases_worst(draft);
-	const int64_t hold_ms = phases_hold_ms(update, draft);
+	const int64_t hold_ms = phases_hold_ms(update, it);
 	const bool is_empty = draft->first == NULL && !draft->does_harm;
 	phases_note_time(update, &it->empty_ms, is_empty);
 	phases_note_time(update, &it->better_ms,
@@ -497,7 +481,7 @@ static void phases_grade(const struct incident_update *update, struct incident_d
 	}
 }
 
-/* The fault is back, or its aftermath came late. */
+/* The fault is back, or one of its former problems is. */
 static void phases_reopen(const struct incident_update *update, struct live_incident *it,
 			  const struct incident_root *root)
 {
