@@ -245,10 +245,9 @@ static bool frames_mixes_news(const struct frame *frame)
 		enum mark title = MARK_NONE;
 		if (text_has_prefix(line, "│"))
 			frames_read_sign(line + strlen("│"), &title);
-		/* "CRITICAL elsewhere, RECOVERING" gives what follows a state of its own. */
+		/* "CRITICAL elsewhere, WARNING" gives what follows a state of its own. */
 		const bool is_critical =
 			memmem(line, len, "CRITICAL", strlen("CRITICAL")) != NULL &&
-			memmem(line, len, ", RECOVERING", strlen(", RECOVERING")) == NULL &&
 			memmem(line, len, ", WARNING", strlen(", WARNING")) == NULL;
 		if ((is_critical || title == MARK_CRITICAL) && frames_is_good_news(line, len))
 			return true;

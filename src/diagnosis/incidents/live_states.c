@@ -16,8 +16,8 @@
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/rated.h"
 
-static bool live_states_is_recovering(const struct problems *problems,
-				      const struct live_incident *incident)
+bool live_states_is_recovering(const struct problems *problems,
+			       const struct live_incident *incident)
 {
 	for (size_t i = 0; i < incident->root_count; i++) {
 		if (problems->items[incident->roots[i]].severity == SEVERITY_CRITICAL)

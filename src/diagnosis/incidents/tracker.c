@@ -6,6 +6,7 @@
 #include "diagnosis/incidents/tracker.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
@@ -162,6 +163,21 @@ static int tracker_compare(const void *left, const void *right)
 	return 0;
 }
 
+/* The first incident is the headline, which must not be a recovery while another is critical. */
+static void tracker_lead_with_critical(struct incident_update *update)
+{
+	struct incident_draft *drafts = update->drafts;
+	for (size_t i = 1;
+	     i < update->count && live_states_is_recovering(update->problems, &drafts[0].it); i++) {
+		if (drafts[i].it.severity < SEVERITY_CRITICAL ||
+		    live_states_is_recovering(update->problems, &drafts[i].it))
+			continue;
+		const struct incident_draft critical = drafts[i];
+		memmove(drafts + 1, drafts, i * sizeof(*drafts));
+		drafts[0] = critical;
+	}
+}
+
 static bool tracker_is_kept(const struct incident_update *update,
 			    const struct incident_draft *draft)
 {
@@ -176,6 +192,7 @@ static void tracker_publish(struct incident_update *update, struct problems *pro
 {
 	struct live_incidents *all = update->after;
 	qsort(update->drafts, update->count, sizeof(*update->drafts), tracker_compare);
+	tracker_lead_with_critical(update);
 	tracker_number(update);
 	all->updated_ms = update->now_ms;
 	all->items = arena_array_raw(all->arena, update->count, sizeof(*all->items));
