@@ -124,6 +124,11 @@ RARE = {
     "two nodes' servers return long after their outage": "--mixed 1299",
     "a quick move of a VIP precedes an outage": "--mixed 20002596",
     "a server freezes twice, once out of sight": "--mixed 20002674",
+    "two of three servers hang as a quiet service returns": "--mixed 40000245",
+    "the failing servers leave, but the last one fails as well": "--mixed 40002307",
+    "handshakes fail as the servers of a quiet service return": "--mixed 50000016",
+    "a VIP crashes as a quiet service's handshakes begin to fail": "--mixed --variant=plain 10500294",
+    "a VIP returns in front of dead TCP servers": "--mixed 40002188",
 }
 
 
@@ -236,6 +241,12 @@ class Stories(SeedRanges):
                 said = play(*words.split())
                 self.assertRegex(said, "[01] of 1 stories failed\n$")
                 self.assertLessEqual(set(re.findall(r"(?m)^(\w+): ", said)), known)
+
+    def test_an_alarm_lasts_while_one_server_still_hangs(self):
+        """Its first failure may be the outage's last, so the headline says "recovering" until the second."""
+        said = play("--mixed", "50000652")
+        self.assertRegex(said, "[01] of 1 stories failed\n$")
+        self.assertLessEqual(set(re.findall(r"(?m)^(\w+): ", said)), {"headline", "news"})
 
     def test_a_streak_by_chance_does_not_make_a_warning_critical(self):
         timeline = play("--show", "--services=1", "--rate=3", "--usual=0.001", "--interval=1", "--seconds=500", "--event=80-480:errors:1/123:0.08", "6")

@@ -378,7 +378,11 @@ static void request_meters_add_increase(struct history_row *const *rows,
 		is_alarmed || (verdict->past.failed > 0 && verdict->past_age_ms < CLOCK_MINUTE_MS);
 	const bool has_responded = r->last.of[SERVED_ERRORS] >= 0 ||
 				   requests_increase(&r->previous, &r->last, SERVED_BYTES_OUT) > 0;
-	if (more->all > failed && (has_responded || !was_failing))
+	/* Sessions that are usually brief prove nothing by beginning, as when a VIP returns. */
+	const bool is_as_usual =
+		more->sessions.ended > 0 ||
+		session_length_mean_ms(meter->series.sessions.usual) >= SERVED_DELAY_MS;
+	if (more->all > failed && (has_responded || (is_as_usual && !was_failing)))
 		meter->signs.served_ms = MAX(meter->signs.served_ms, own->read_ms);
 	if (failed > 0 || (!is_alarmed && own->served->quiet_ms[SERVED_RETRIED] == 0))
 		meter->witness = hash_text(1, own->instance);
@@ -586,6 +590,13 @@ static void request_meters_end_alarm(struct request_series *series)
 	}
 }
 
+/* Another backend has taken over the clients, so none will come to show a recovery. */
+static void request_meters_hand_over(struct request_meter *meter)
+{
+	request_meters_end_alarm(&meter->series);
+	meter->signs.served_ms = meter->signs.failed_ms = 0;
+}
+
 /* The time that a frontend's requests of the round have taken. If that is in doubt, it is the time
  * that they usually take, so that the rate stays. A process that ended unseen has taken its counts
  * along. An HAProxy that responds late has the requests of rounds that have ended without it. */
@@ -639,7 +650,7 @@ static void request_meters_end_round(struct history *history, struct request_met
 	request_series_add(series, round,
 			   is_proven ? DETECTOR_PERIODIC : request_meters_pace(history));
 	if (is_left && request_series_is_failing(series))
-		request_meters_end_alarm(series);
+		request_meters_hand_over(meter);
 	if (!was_alarmed && request_series_is_failing(series))
 		series->alarm_ms = meter->round_ms;
 	if (!request_series_is_failing(series))
@@ -691,7 +702,7 @@ void request_meters_judge(struct history *history, const struct cluster *cluster
 		request_meters_end_round(history, meter, cluster,
 					 served.servers > 0 ? proxy : NULL);
 	if (own->type == HAP_BACKEND && served.servers == 0 && diversions_is_left(history, meter))
-		request_meters_end_alarm(&meter->series);
+		request_meters_hand_over(meter);
 	diversions_note_sink(history, meter, cluster, proxy, served.servers > 0,
 			     served.servers == 0 && request_meters_is_error_page(cluster, meter));
 	if (!history->is_continuous || meter->round_ms > 0 || own->served == NULL)

@@ -231,6 +231,23 @@ static bool levels_is_untried(const struct incident_update *update,
 	       signs->read_ms - signs->reloaded_ms < update->hold_ms;
 }
 
+/* Whether the requests since an outage's symptom went have yet to show that it is over. Another fault
+ * may have followed at once, and with little traffic, that takes a minute to get a level. */
+static bool levels_awaits_proof(const struct incident_update *update,
+				const struct service_level *level,
+				const struct request_meter_signs *signs)
+{
+	const int64_t used_ms = MAX(signs->served_ms, signs->failed_ms);
+	if (level->severity != SEVERITY_CRITICAL || used_ms == 0 ||
+	    !incident_is_within(update, used_ms, HANG_DOUBT_MS) ||
+	    levels_is_removed(update->problems->path, level))
+		return false;
+	const struct request_meter *meter =
+		request_meters_find(update->history, HAP_BACKEND, level->service);
+	return signs->served_ms < level->better_ms - update->hold_ms ||
+	       share_detector_may_relapse(&meter->series.failures);
+}
+
 /* Whether a level outlasts its hold, because its fault may have given way to one that has no level
  * yet. `is_blocked`: requests wait, or a frontend may be refusing them. */
 static bool levels_is_extended(const struct incident_update *update,
@@ -329,10 +346,12 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 				(level->better_ms < 0 || signs->served_ms < level->better_ms);
 	if (level->better_ms < 0 || level->better_ms > now_ms)
 		level->better_ms = now_ms;
-	level->current = is_cut_off || levels_is_in_doubt(update, level, signs) ? level->severity
-										: SEVERITY_OK;
+	const bool awaits_proof = levels_awaits_proof(update, level, signs);
+	level->current = awaits_proof || is_cut_off || levels_is_in_doubt(update, level, signs)
+				 ? level->severity
+				 : SEVERITY_OK;
 	level->health = transitions[level->health][levels_read_improvement(update, level, signs)];
-	return now_ms < level->better_ms + update->hold_ms ||
+	return awaits_proof || now_ms < level->better_ms + update->hold_ms ||
 	       levels_is_extended(update, level, signs, signs->is_waiting || is_cut_off);
 }
 

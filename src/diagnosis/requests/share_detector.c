@@ -393,6 +393,16 @@ bool share_detector_is_hint(struct request_sum usual, struct request_sum increas
 	       request_sum_excess(increase, request_sum_share(usual)) >= EVIDENCE_HINT;
 }
 
+bool share_detector_may_relapse(const struct share_detector *d)
+{
+	const struct request_verdict *v = &d->verdict;
+	/* A single failure may be the last of the alarm. */
+	return v->current.failed > 1 && v->past.failed > 0 &&
+	       v->past_age_ms < v->current.ms + LASTING_MS && v->idle_ms < LASTING_MS &&
+	       request_sum_good(v->current) < SAMPLE_LEAST &&
+	       request_sum_share(v->current) >= request_sum_share(v->usual) + HIGH_SHARE;
+}
+
 struct detector_record share_detector_save(const struct share_detector *d)
 {
 	struct detector_record record = detector_save(&d->state.alarm);

@@ -58,5 +58,8 @@ enum severity share_detector_grade(struct request_sum usual, struct request_sum 
 /* Whether the requests of one poll hint at a fault, even if they are too few for an alarm. */
 bool share_detector_is_hint(struct request_sum usual, struct request_sum increase);
 
+/* Whether the requests since an alarm fail often enough to be more of it, and are too few to tell. */
+bool share_detector_may_relapse(const struct share_detector *detector);
+
 struct detector_record share_detector_save(const struct share_detector *detector);
 void share_detector_restore(struct share_detector *detector, const struct detector_record *record);
