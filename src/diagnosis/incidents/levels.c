@@ -263,11 +263,6 @@ static bool levels_is_extended(const struct incident_update *update,
 		return false;
 	if (is_blocked || levels_is_untried(update, signs))
 		return true;
-	/* A service that had clients gets a second hold, unless it has served one late in the first. */
-	const bool had_clients = incident_is_within(update, signs->served_ms, HANG_DOUBT_MS);
-	if (level->severity == SEVERITY_CRITICAL && had_clients &&
-	    signs->served_ms < due_ms - update->hold_ms / 2 && now_ms < due_ms + update->hold_ms)
-		return true;
 	/* A backend that has had no request counts as failing at holter's start or the last reload. */
 	const bool is_unsampled = signs->served_ms == 0 && signs->failed_ms == 0;
 	const int64_t failed_ms = is_unsampled ? signs->reloaded_ms : signs->failed_ms;
