@@ -370,6 +370,7 @@ void requests_add_server(struct served_readings *backend, struct served_silence 
 	waiting -= counts_bounded(numbers[HAP_RATE]);
 	if (waiting <= 0 || (answered > 0 && span_ms < WINDOW_MS))
 		return;
+	/* On a quiet service, a hang leaves only a few requests on each server. They count together. */
 	if (span_ms < SERVED_PAUSE_MS || !counts_is_in_demand(backend, server, span_ms)) {
 		if (numbers[HAP_HRSP_5XX] >= 0 &&
 		    backend->quiet_ms[SERVED_ANSWERED] >= SERVED_PAUSE_MS)

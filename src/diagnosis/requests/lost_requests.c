@@ -354,6 +354,7 @@ static int64_t lost_requests_count_mute(const struct served_proxy *served,
 	}
 	if (requests_increase(before, now, SERVED_BYTES_OUT) > 0)
 		return silent;
+	/* A server that has responded before now closes sessions whose clients have sent a request. */
 	if (now->of[SERVED_BYTES_OUT] > 0)
 		return got >= SERVED_QUESTION_BYTES * ended ? ended : silent;
 	const int64_t cut = requests_increase(before, now, SERVED_CUT);
@@ -374,6 +375,7 @@ static bool lost_requests_should_end(const struct served_proxy *served, int64_t 
 		return false;
 	const int64_t up_s = served->proxy->row->numbers[HAP_LASTCHG];
 	int64_t rate = MAX(readings->last.of[SERVED_USUAL_GOOD], readings->success_rate);
+	/* A first check has no rate of its own, so it takes the mean since the backend came up. */
 	if (rate < 0 && up_s > 0)
 		rate = readings->last.of[SERVED_GOOD] / up_s * 1000 +
 		       readings->last.of[SERVED_GOOD] % up_s * 1000 / up_s;
@@ -586,10 +588,12 @@ bool requests_are_undecided(const struct served_proxy *served)
 	const struct served_readings *r = served->readings;
 	if (r == NULL || requests_span_ms(r) < 0 || served->proxy->row->numbers[HAP_RATE] <= 0)
 		return false;
+	/* A hang or a delay may have begun just before a check. */
 	if (r->is_stalled && requests_count_hanging(served).lost == 0)
 		return true;
 	if (served->delay.requests > 0 && served->delay.requests < DELAY_LEAST)
 		return true;
+	/* With little traffic, an outage has only a few requests in each reading. */
 	const int64_t failed = MAX(lost_requests_since_success(r, SERVED_ERRORS),
 				   lost_requests_since_success(r, SERVED_UNCONNECTED));
 	const bool are_waiting = served->servers > 0 &&
@@ -667,6 +671,7 @@ int64_t requests_level(const struct failure_mode *mode, const struct served_prox
 {
 	const struct hap_row *row = served->proxy->row;
 	bool is_mean = mode->limit == 0;
+	/* After many quick responses, HAProxy's average takes hundreds of slow ones to rise. */
 	if (mode->level == HAP_RTIME && row->type == mode->type && served->readings != NULL &&
 	    served->delay.requests >= DELAY_LEAST && served->readings->quick_responses == 0 &&
 	    lost_requests_is_used(row))

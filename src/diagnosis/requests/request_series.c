@@ -137,6 +137,7 @@ void request_series_count_hung(struct request_increase *more, const struct serve
 		more->all = MAX(more->all - late, 0) + fresh;
 	else if (hanging.is_total)
 		more->all = fresh;
+	/* A hang began polls before it could be told from slow responses. */
 	if (backlog->hung == 0)
 		more->ms = MAX(more->ms, hanging.span_ms);
 	more->is_hanging = hanging.lost > 0;
@@ -150,6 +151,7 @@ void request_series_excuse_streams(struct request_series *s, struct request_incr
 {
 	const int64_t *numbers = backend->numbers;
 	const int64_t body_ms = numbers[HAP_TTIME] - MAX(numbers[HAP_RTIME], 0);
+	/* A backend that has ever been brief serves no streams, so its long responses are a fault. */
 	if (body_ms < STREAM_MS / 2 && numbers[HAP_HRSP_2XX] >= BRIEF_LEAST)
 		s->was_brief = true;
 	if (!s->was_brief && body_ms >= MAX(STREAM_MS, timeout_ms - timeout_ms / 10) &&
@@ -310,6 +312,7 @@ void request_series_seed(struct request_series *s, const struct request_increase
 {
 	share_detector_seed(&s->failures, request_series_sum(totals, s->type, 0));
 	request_series_feed_refusals(s, totals, pace, shortfall_detector_seed);
+	/* The next reading may be of a new process, which has no earlier mean to compare with. */
 	if (totals->timing.requests >= MEAN_LEAST)
 		s->delay.before_ms = MAX(totals->timing.ms, 1);
 }
