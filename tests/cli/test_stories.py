@@ -129,6 +129,8 @@ RARE = {
     "handshakes fail as the servers of a quiet service return": "--mixed 50000016",
     "a VIP crashes as a quiet service's handshakes begin to fail": "--mixed --variant=plain 10500294",
     "a VIP returns in front of dead TCP servers": "--mixed 40002188",
+    "a quiet service's failing handshakes hardly stand out from port checks": "--mixed 2027",
+    "one incident recovers while another is critical": "--mixed 61000007",
 }
 
 

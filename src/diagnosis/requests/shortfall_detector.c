@@ -246,6 +246,15 @@ static bool shortfall_is_served(const struct shortfall_state *s, const struct re
 	       (double)request_sum_good(dip) >= NEARLY_ALL * expected;
 }
 
+/* Whether an alarm's clients have left. Beside port checks, the refusals of a quiet service are too
+ * few to stand out within a minute, but they still make up for its missing successes. */
+static bool shortfall_is_abandoned(const struct shortfall_state *s)
+{
+	return detector_has_expired(&s->alarm, s->runs[RUN_DIP]) &&
+	       (shortfall_missing(s, s->alarm.idle) < ALARM_LEAST ||
+		shortfall_unexplained(s, s->alarm.idle) > ALARM_LEAST);
+}
+
 /* Learns from a poll, unless a fault may be in it. */
 static void shortfall_learn(struct shortfall_state *s, struct request_sum increase,
 			    const struct refusal *refusal)
@@ -390,7 +399,7 @@ void shortfall_detector_add(struct shortfall_detector *d, struct request_sum inc
 		s->alarm.usual = dip;
 		s->recent = (struct recent_requests){ 0 };
 	}
-	if (is_usual || detector_has_expired(&s->alarm, dip))
+	if (is_usual || shortfall_is_abandoned(s))
 		shortfall_detector_close(d);
 	const enum severity unused = shortfall_grade_unused(s, rules, shown);
 	if (unused > d->verdict.level) {
