@@ -17,6 +17,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "history/incident/attach.h"
+#include "history/outages/incident_log.h"
 #include "history/timeline/sorted.h"
 #include "history/timeline/timeline.h"
 #include "model/profile_names.h"
@@ -1008,7 +1009,10 @@ const struct incident *incidents_at(const struct incidents *incidents, int64_t a
 	const struct incident *during = NULL;
 	for (size_t i = 0; i < incidents->count; i++) {
 		const struct incident *incident = &incidents->items[i];
-		if (incident->from_ms / 1000 == at_ms / 1000)
+		/* A console or the live page knows only the time at which holter saw it begin. */
+		const struct incident_log_entry *seen = incident->recorded;
+		if (incident->from_ms / 1000 == at_ms / 1000 ||
+		    (seen != NULL && seen->from_ms / 1000 == at_ms / 1000))
 			return incident;
 		if (incident->from_ms <= at_ms &&
 		    (incident->to_ms == CLOCK_UNKNOWN || incident->to_ms >= at_ms))
