@@ -51,6 +51,18 @@ static bool html_tiles_is_wrong(const struct tile *tile)
 	return mark_severity(tile->mark) > SEVERITY_INFO;
 }
 
+/* As in the grid, stale data can keep an alarm, but never shows that something works. */
+static void html_tiles_mark_stale(struct tile_set *set)
+{
+	for (struct tile *tile = set->items; tile < set->items + set->count; tile++) {
+		if (!tile->old || tile->mark >= MARK_UNKNOWN)
+			continue;
+		tile->mark = MARK_UNKNOWN;
+		tile->word = "unknown";
+		tile->text = "";
+	}
+}
+
 static void html_tiles_count_alike(struct html_tiles *tiles, struct arena *arena)
 {
 	const struct tile_set *set = &tiles->set;
@@ -230,6 +242,7 @@ void html_tiles(FILE *out, const struct world_cluster *wc, const struct html_lin
 	};
 	if (tiles.set.count == 0)
 		return;
+	html_tiles_mark_stale(&tiles.set);
 	html_tiles_count_alike(&tiles, arena);
 	if (kinds[kind].folds)
 		html_tiles_put_folded(&tiles);

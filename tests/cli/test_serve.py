@@ -80,6 +80,21 @@ class Service(cli_case.Case):
 
 
 class Serve(Service):
+    def test_a_tile_is_unknown_once_no_source_shows_it(self):
+        def tiles():
+            return dict(re.findall(r'>(n1|web)</a> <span class="is">([^<]*)<', self.ask("/")[2]))
+
+        stats = "# pxname,svname,status\nweb,n1,UP\nweb,BACKEND,UP\n"
+        files = [self.write(name, stats) for name in ("a.csv", "b.csv")]
+        self.serve(*(f"--haproxy=file:{path}" for path in files))
+        self.assertEqual(tiles(), {"n1": "online", "web": "UP 1/1"})
+        os.remove(files[0])
+        os.remove(os.path.join(self.folder.name, "status.xml"))
+        # The other HAProxy still shows the service.
+        wait_until(lambda: tiles() == {"n1": "unknown", "web": "UP 1/1"})
+        os.remove(files[1])
+        wait_until(lambda: tiles() == {"n1": "unknown", "web": "unknown"})
+
     def test_each_page_is_what_it_says(self):
         process = self.serve()
         status, headers, text = self.ask("/snapshot.json")

@@ -101,8 +101,8 @@ static void tile_add_service(const struct world_cluster *wc, size_t index, int64
 		set->items[set->count++] =
 			(struct tile){ .mark = MARK_NONE, .name = service->name };
 	struct tile *tile = &set->items[known];
-	/* The instance with the worst state decides. */
-	if (mark <= tile->mark)
+	/* The instance with the worst state decides, and of equal ones, one that still responds. */
+	if (mark < tile->mark || (mark == tile->mark && !tile->old))
 		return;
 	tile->mark = mark;
 	tile->old = table_row_is_late(&services_table, wc, index, now_ms);
