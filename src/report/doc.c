@@ -35,6 +35,11 @@ static struct part *report_doc_last_part(struct report_doc *doc)
 	return vec_last(&doc->parts, sizeof(struct part));
 }
 
+const char *report_doc_zone(struct arena *arena)
+{
+	return (clock_shown_zone() != NULL ? clock_shown_zone() : zone_of_user(arena))->name;
+}
+
 void report_doc_span(struct report_doc *doc, int64_t from_ms, int64_t to_ms)
 {
 	doc->span = report_doc_text(doc, "from %s to %s", CLOCK_LOCAL(from_ms, CLOCK_STAMP),
@@ -125,21 +130,21 @@ static const char *report_doc_time(const struct part *part, const struct report_
 	return time != NULL && strncmp(out, day, (size_t)(time - out)) == 0 ? time + 1 : out;
 }
 
-/* Fills a document with the content, and writes it. Readers of a mail or a ticket may be elsewhere,
- * so only a text keeps the zone. */
+/* Fills a document with the content, and writes it. */
 static void report_doc_write(const struct report_content *content, bool is_text,
 			     void (*write)(const struct report_doc *doc, FILE *out), FILE *out)
 {
-	const struct zone *shown = clock_show_zone(is_text ? clock_shown_zone() : &zone_utc);
 	struct report_doc doc = { .is_text = is_text, .arena = arena_new() };
 	content->fill_doc(&doc, content->data);
+	if (doc.span != NULL)
+		doc.span = report_doc_text(&doc, "%s, all times in %s", doc.span,
+					   report_doc_zone(doc.arena));
 	write(&doc, out);
 	VEC_FOREACH (struct part, part, &doc.parts)
 		grid_done(&part->table);
 	vec_done(&doc.parts);
 	vec_done(&doc.lines);
 	arena_free(doc.arena);
-	clock_show_zone(shown);
 }
 
 /* Text */
@@ -251,7 +256,7 @@ static void report_doc_mark_part(FILE *out, const struct report_doc *doc, const 
 static void report_doc_put_markdown(const struct report_doc *doc, FILE *out)
 {
 	markdown_text(out, "# ", doc->title, "\n");
-	markdown_text(out, "\n", doc->span, ", all times in UTC\n");
+	markdown_text(out, "\n", doc->span, "\n");
 	markdown_text(out, "\n", doc->lead, "\n");
 	VEC_FOREACH (const struct part, part, &doc->parts) {
 		if (report_doc_has_content(part) || part->none != NULL)
@@ -294,10 +299,8 @@ static void report_doc_put_html(const struct report_doc *doc, FILE *out)
 {
 	const struct report_doc_line *lines = doc->lines.items;
 	html_begin(out, doc->title);
-	if (!doc->has_days)
-		html_between(out, "<p class=\"dim\">", doc->span,
-			     doc->span == NULL ? "all times in UTC</p>\n"
-					       : ", all times in UTC</p>\n");
+	if (doc->span != NULL)
+		html_between(out, "<p class=\"dim\">", doc->span, "</p>\n");
 	if (doc->lead != NULL)
 		html_between(out, "<p>", doc->lead, "</p>\n");
 	VEC_FOREACH (const struct part, part, &doc->parts) {

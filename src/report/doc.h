@@ -35,18 +35,21 @@ struct report_doc_line {
 };
 
 struct report_doc {
-	bool is_text; /* set by the format; the others have all times in UTC */
+	bool is_text; /* set by the format */
 	const char *title; /* in a text, NULL: none */
-	/* report_doc_day() has written the zone of the times, so that the page does not */
-	bool has_days;
 	bool no_marks; /* in a text, lines begin without the column for a mark */
-	const char *span; /* of report_doc_span(): after the title in a text, else below it */
+	/* After the title in a text, else below it. It gets the name of the zone; without a span, the
+	 * content must name that. */
+	const char *span;
 	int64_t day_ms; /* lines of this day have times without the day; 0: all have it */
 	const char *lead; /* introduction; or NULL */
 	struct vec parts;
 	struct vec lines;
 	struct arena *arena; /* lives as long as the document */
 };
+
+/* The name of the zone that all times are in: the cluster's, or else the user's. */
+const char *report_doc_zone(struct arena *arena);
 
 /* Sets the time that the document covers. */
 void report_doc_span(struct report_doc *doc, int64_t from_ms, int64_t to_ms);

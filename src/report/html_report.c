@@ -10,7 +10,6 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/text.h"
-#include "base/zone.h"
 #include "diagnosis/wording/age.h"
 #include "diagnosis/wording/headline.h"
 #include "model/node_names.h"
@@ -343,8 +342,8 @@ static void html_report_put_time(FILE *out, const struct world *world)
 	if (wc->demo)
 		html_textf(out, "%s: a sandbox, not a real cluster. ",
 			   text_or(wc->demo_text, "DEMO"));
-	fprintf(out, "<time>%s UTC</time></p>\n</header>\n<main>\n",
-		CLOCK_LOCAL(world->now_ms, CLOCK_STAMP));
+	fprintf(out, "<time>%.10s %s</time></p>\n</header>\n<main>\n",
+		CLOCK_LOCAL(world->now_ms, CLOCK_STAMP), CLOCK_LOCAL(world->now_ms, CLOCK_SECONDS));
 	if (world->list_error != NULL)
 		html_textf(out, "%s; keeping the previous list of clusters", world->list_error);
 }
@@ -367,14 +366,10 @@ static void html_report_put_back_link(FILE *out, const struct world *world, size
 	fputs("</a></nav>\n", out);
 }
 
-static bool html_report_end_page(FILE *out, const struct zone *shown, struct arena *arena,
-				 struct error *err)
+static bool html_report_end_page(FILE *out, struct arena *arena, struct error *err)
 {
-	fputs("</main>\n<footer>All times are UTC, except those with a weekday, which are in the "
-	      "reporting host's time zone.</footer>\n",
-	      out);
+	fputs("</main>\n", out);
 	html_end(out);
-	clock_show_zone(shown);
 	arena_free(arena);
 	return report_flush(out, err);
 }
@@ -382,13 +377,12 @@ static bool html_report_end_page(FILE *out, const struct zone *shown, struct are
 static bool html_report_put_one(const struct world *world, size_t index, bool served, FILE *out,
 				struct error *err)
 {
-	const struct zone *shown = clock_show_zone(&zone_utc);
 	struct arena *arena = arena_new();
 	html_report_put_head(out, world, &world->clusters[index], arena);
 	html_report_put_back_link(out, world, index);
 	html_report_put_time(out, world);
 	html_report_put_cluster(out, &world->clusters[index], index, served, world->now_ms, arena);
-	return html_report_end_page(out, shown, arena, err);
+	return html_report_end_page(out, arena, err);
 }
 
 bool html_cluster_page(const struct world *world, size_t index, FILE *out, struct error *err)
@@ -400,7 +394,6 @@ bool html_cluster_page(const struct world *world, size_t index, FILE *out, struc
 static bool html_report_put_world(const struct world *world, const char *labels, bool in_file,
 				  FILE *out, struct error *err)
 {
-	const struct zone *shown = clock_show_zone(&zone_utc);
 	struct arena *arena = arena_new();
 	html_report_put_head(out, world, NULL, arena);
 	if (labels != NULL)
@@ -415,7 +408,7 @@ static bool html_report_put_world(const struct world *world, const char *labels,
 		html_between(out, "", text_or(wc->label, wc->name), "</h1>\n");
 		html_report_put_cluster(out, wc, i, false, world->now_ms, arena);
 	}
-	return html_report_end_page(out, shown, arena, err);
+	return html_report_end_page(out, arena, err);
 }
 
 bool html_selected_page(const struct world *world, const char *labels, FILE *out, struct error *err)

@@ -120,7 +120,6 @@ static void timeline_fill_doc(struct report_doc *doc, const void *data)
 	const struct event_groups *groups = &incidents->groups;
 	char day[64] = "";
 	doc->title = doc->is_text ? NULL : "Events";
-	doc->has_days = true;
 	doc->lead = "No events found.";
 	for (size_t i = 0; i < t->count; i++) {
 		if (groups->roots[i] != i || !timeline_is_shown(incidents, i))

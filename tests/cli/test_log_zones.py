@@ -5,8 +5,10 @@
 
 import bz2
 import calendar
+import itertools
 import json
 import os
+import re
 import unittest
 from time import asctime, gmtime, strftime
 
@@ -68,6 +70,20 @@ class LogZones(Case):
             log += f"Dec 20 21:0{number}:30 oak pengine[811]:  notice: Calculated Transition {number}: /var/lib/pengine/pe-input-{number}.bz2\n"
         self.save("messages", log)
         self.assertEqual(self.losses(), (["12-20T12:01"], None))
+
+    def test_a_document_has_one_zone(self):
+        self.save("messages", lost("2026-12-20T11:50:30+00:00"))
+        for (zone, hour), form in itertools.product({"Europe/Berlin": "12", "Asia/Tokyo": "20", "UTC": "11"}.items(), ("text", "markdown", "html")):
+            with self.subTest(zone=zone, form=form):
+                page = self.holter("incident", f"--format={form}", zone=zone).stdout
+                self.assertEqual(re.findall(r"all times in ([\w/]+)", page), [zone])
+                self.assertEqual(set(re.findall(r"(\d\d):50:30", page)), {hour})
+
+    def test_a_status_has_the_user_s_zone(self):
+        status = self.write("status.xml", STATUS)
+        for form in "text", "html":
+            page = run("status", status, f"--format={form}", env={"TZ": "Asia/Tokyo"}).stdout
+            self.assertEqual(re.findall(r"\b(?:JST|UTC)\b", page), ["JST"])
 
     def test_each_command_names_the_zone(self):
         self.save("messages", lost("Dec 20 02:50:30"))

@@ -12,12 +12,12 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/text.h"
-#include "base/zone.h"
 #include "history/incident/incidents.h"
 #include "history/outages/availability.h"
 #include "history/timeline/audit_read.h"
 #include "history/timeline/timeline.h"
 #include "report/availability/uptime_phrases.h"
+#include "report/doc.h"
 #include "report/html.h"
 
 /* The rows that two sheets have room for. */
@@ -467,8 +467,6 @@ static void uptime_page_footer(const struct uptime_page *page)
 	const struct uptime_report *report = page->report;
 	const char *assumed =
 		report->timeline == NULL ? NULL : time_zones_describe(&report->timeline->assumed);
-	const char *end = CLOCK_LOCAL(report->to_ms, CLOCK_SECONDS);
-	const char *zone = strchr(end, ' ');
 	fputs("<footer><p>Availability is the share of the recorded time in which a service "
 	      "worked; "
 	      "planned downtime counts against it. An incident lasts until everything has "
@@ -477,9 +475,7 @@ static void uptime_page_footer(const struct uptime_page *page)
 	if (uptime_has_requests(report->availability))
 		fputs(" A target applies to both shares.", page->out);
 	html_between(page->out, " ", uptime_phrase_limits, "");
-	if (zone != NULL)
-		html_between(page->out, " Times are in ",
-			     clock_shown_zone() != NULL ? clock_shown_zone()->name : zone + 1, ".");
+	html_between(page->out, " Times are in ", report_doc_zone(page->arena), ".");
 	fputs("</p>\n", page->out);
 	if (assumed != NULL)
 		html_between(page->out, "<p>Assumed: ", assumed, "</p>\n");
