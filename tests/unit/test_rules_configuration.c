@@ -299,10 +299,10 @@ static void a_device_that_has_failed_everywhere_is_a_warning(void **state)
 static void a_ban_that_ends_by_itself_is_an_information(void **state)
 {
 	struct plane p = plane_new();
-	builder_ban(p.b, "cli-ban-vip-on-node2", "vip", "node2");
+	builder_ban(p.b, "cli-ban-vip-on-node2-rule", "vip", "node2");
 	builder_ban(p.b, "cli-ban-vip-on-node3", "vip", "node3");
 	builder_cib(p.b, "<constraints><rsc_location id='cli-ban-vip-on-node2' rsc='vip'>"
-			 "<rule score='-INFINITY'>"
+			 "<rule id='cli-ban-vip-on-node2-rule' score='-INFINITY'>"
 			 "<expression attribute='#uname' operation='eq' value='node2'/>"
 			 "<date_expression operation='lt' end='2030-01-02 03:04:05Z'/></rule>"
 			 "</rsc_location><rsc_location id='cli-ban-vip-on-node3' rsc='vip' "
@@ -311,8 +311,10 @@ static void a_ban_that_ends_by_itself_is_an_information(void **state)
 	const struct problem *ends =
 		judged_find(&judged, "leftover-constraint", "cli-ban-vip-on-node2");
 	assert_int_equal(ends->severity, SEVERITY_INFO);
-	assert_string_equal(ends->text, "vip is banned on node2: leftover move or ban constraint; "
-					"it expires at 2030-01-02T03:04:05Z");
+	assert_string_equal(ends->text,
+			    "vip is banned on node2; it expires at 2030-01-02T03:04:05Z");
+	assert_int_equal(judged_index(&judged, "leftover-constraint", "cli-ban-vip-on-node2-rule"),
+			 PROBLEM_NO_CAUSE);
 	const struct problem *stays =
 		judged_find(&judged, "leftover-constraint", "cli-ban-vip-on-node3");
 	assert_int_equal(stays->severity, SEVERITY_WARNING);

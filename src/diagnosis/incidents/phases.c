@@ -270,8 +270,9 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 		it->cause.differences = known.differences;
 		it->cause.difference_count = known.difference_count;
 	}
-	/* A host that stops answering takes its reason along, but the reason still holds. */
-	if (was.is_explained && !it->location.is_explained) {
+	/* A host that stops answering takes its reason along, but the reason still holds. That of a
+	 * setting or an old failure holds for no other problem. */
+	if (was.is_explained && !it->location.is_explained && !(was.is_standing && has_changed)) {
 		it->location.is_explained = true;
 		if (phases_awaits_reason(&it->cause, &known)) {
 			it->cause.statement.reason = known.statement.reason;

@@ -216,17 +216,19 @@ void rule_not_fenceable(struct rule_context *ctx)
 
 static bool configuration_is_left_over(const char *id)
 {
-	return id != NULL &&
-	       (text_has_prefix(id, "cli-ban-") || text_has_prefix(id, "cli-prefer-"));
+	return text_has_prefix_of("cli-ban-|cli-prefer-", text_or(id, ""));
 }
 
-/* The indexes of constraints in the CIB by id. The caller frees the map. */
+/* The indexes of constraints in the CIB by their IDs and those of their rules, which the status
+ * has for a ban with a lifetime. The caller frees the map. */
 static struct map configuration_constraint_indexes(const struct cib *cib)
 {
 	struct map indexes = { 0 };
 	for (size_t i = 0; cib != NULL && i < cib->constraint_count; i++) {
-		if (cib->constraints[i].id != NULL)
-			map_add(&indexes, cib->constraints[i].id, i);
+		const struct cib_constraint *c = &cib->constraints[i];
+		map_add(&indexes, text_or(c->id, ""), i);
+		for (size_t k = 0; k < c->rule_count; k++)
+			map_add(&indexes, text_or(c->rules[k].id, ""), i);
 	}
 	return indexes;
 }
@@ -238,6 +240,7 @@ static void configuration_describe_expiry(struct rule_context *ctx, struct probl
 	if (c == NULL || c->expires.text == NULL)
 		return;
 	grade_note(p, GRADE_HARMLESS);
+	p->statement.why = NULL;
 	if (c->expires.ms == CLOCK_UNKNOWN)
 		p->statement.then = rules_words(ctx, "it expires at ", c->expires.text);
 	else
@@ -349,8 +352,9 @@ static void configuration_keep_vip_banned(struct rule_context *ctx, struct probl
 static void configuration_add_ban(struct rule_context *ctx, const struct pcmk_ban *ban,
 				  const struct cib_constraint *constraint)
 {
+	const char *id = constraint == NULL ? ban->id : text_or(constraint->id, ban->id);
 	struct problem *p = rules_add_about(
-		ctx, ban->id, (struct entity){ .kind = ENTITY_RESOURCE, .name = ban->resource });
+		ctx, id, (struct entity){ .kind = ENTITY_RESOURCE, .name = ban->resource });
 	if (p == NULL)
 		return;
 	p->node = ban->node;
@@ -364,7 +368,7 @@ static void configuration_add_ban(struct rule_context *ctx, const struct pcmk_ba
 	};
 	p->evidence = rules_text(ctx, "pacemaker: ban %s resource=%s node=%s weight=%d", ban->id,
 				 ban->resource, ban->node, ban->score);
-	p->advice.first = configuration_clear_step(ctx, ban->id, ban->resource, ban->node);
+	p->advice.first = configuration_clear_step(ctx, id, ban->resource, ban->node);
 	configuration_keep_stale_banned(ctx, p, ban);
 	configuration_keep_vip_banned(ctx, p, ban);
 	configuration_describe_expiry(ctx, p, constraint);
