@@ -119,8 +119,11 @@ static void put_whole(struct sheet *sheet, const struct world_cluster *wc, const
 		put_labelled(sheet, TEXT_MARGIN + 11, observations_label(&card.observed, i),
 			     card.observed.items[i].text);
 	put_labelled(sheet, TEXT_MARGIN + 11, "cluster", card.cluster);
-	if (item->severity < SEVERITY_UNKNOWN)
-		return; /* worth knowing, and no more */
+	if (item->severity < SEVERITY_UNKNOWN) {
+		/* It is worth knowing, but needs no step. */
+		put_labelled(sheet, TEXT_MARGIN + 11, "by", author_owner(wc, item->lead, arena));
+		return;
+	}
 	if (card.by != NULL)
 		text_put_author(sheet, author_find(wc, item->lead, arena), arena);
 	text_put_next(sheet, &card, arena);

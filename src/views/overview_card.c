@@ -13,6 +13,7 @@
 #include "diagnosis/wording/item_impact.h"
 #include "diagnosis/wording/sentence.h"
 #include "report/problems/answers.h"
+#include "report/problems/author.h"
 #include "report/problems/effect_lines.h"
 #include "report/problems/problem_card.h"
 #include "report/tables/words.h"
@@ -199,6 +200,15 @@ static void overview_card_add_answers(struct page *page, const struct overview_c
 					  arena);
 	if (words.otherwise != NULL && (words.command == NULL || saving < SAVING_SECOND_STEP))
 		overview_card_add_otherwise(page, &words, arena);
+	arena_free(arena);
+}
+
+void overview_card_add_notice(struct page *page, const struct overview_card *card, size_t folded)
+{
+	struct arena *arena = arena_new();
+	overview_card_add_line(page, card, OVERVIEW_CARD_INDENT, folded);
+	overview_card_add_answer(page, "by", ROLE_TEXT,
+				 author_owner(card->wc, card->item.lead, arena));
 	arena_free(arena);
 }
 

@@ -28,3 +28,6 @@ void overview_card_add_line(struct page *page, const struct overview_card *card,
 
 /* What is wrong, who is affected, why, and what to do. It gives up its extras to fit in `lines`. */
 void overview_card_add(struct page *page, const struct overview_card *card, int lines);
+
+/* The line of a notice, and below it the action that owns it, if there is one. */
+void overview_card_add_notice(struct page *page, const struct overview_card *card, size_t folded);

@@ -199,6 +199,8 @@ static void overview_problems_add_row(struct overview_problems *state, size_t at
 		overview_problems_add_summary(&state->page, item->incident, ascii);
 	else if (lines > 0 && (item->severity > SEVERITY_INFO || row->is_unfolded))
 		overview_card_add(&state->page, &card, lines);
+	else if (lines > 1)
+		overview_card_add_notice(&state->page, &card, row->effects);
 	else
 		overview_card_add_line(&state->page, &card, OVERVIEW_CARD_INDENT,
 				       row->is_unfolded ? 0 : row->effects);

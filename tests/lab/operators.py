@@ -8,7 +8,7 @@ import re
 import subprocess
 
 from acts import Actor, held, restored, slow_resource
-from cases import Tests
+from cases import LONG_TIMEOUT, Tests
 from console import Console, until
 from jobs import NODES, PATCH, Leader
 
@@ -231,6 +231,7 @@ def operators_see_each_others_actions(lab):
             with held(gate):
                 move = ada.start("move", "slow", there, "--yes=slow")
                 console.see(f"PLANNED: ada is moving slow to {there}")
+                console.see(f"by +ada with holter: move slow {there}")
                 lab.out("node2", "crm_attribute", "--node=node1", "--name=news", "--update=by-hand")
             output = move.communicate(timeout=180)[0]
             assert move.returncode == 0, output
@@ -258,3 +259,36 @@ def operators_see_each_others_actions(lab):
         assert any(event["story"] == moved["id"] and (event["kind"], event["resource"]) == ("stop", "slow") for event in events), shown
         by_hand = [event for event in events if "by-hand" in event["text"]][-1]
         assert by_hand["cause"] is None and "holter" not in by_hand["text"], shown
+
+
+@test
+def an_action_owns_what_it_leaves_behind(lab):
+    """bob watches ada's actions, and then the same changes by hand."""
+    lab.wait("settled")
+    ada = Login(lab, "node1", "ada")
+    bob = ("SUDO_USER=bob", f"XDG_STATE_HOME={lab.empty_folder()}")
+    idle = next(node for node in NODES if node != lab.running("batch")[0][0])
+    meta = "crm_resource --resource=batch --meta"
+    lifted = [f"{meta} --delete-parameter={name}" for name in ("maintenance", "is-managed")]
+    with restored(lab, *lifted, "crm_resource --clear --resource=batch"), lab.console("node2", environment=bob, columns=160) as console:
+        console.see("pacemaker live")
+        ada.do("ban", "batch", idle, "--lifetime=2h", "--reason=new disk", "--yes=batch")
+        ban = rf'by +ada with holter: ban batch {idle}.*\("new disk"\)'
+        console.see(ban, lost="leftover|in progress|if unintended")
+        console.see(r"it expires at \d")
+        status = lab.run("node3", "env", *bob, lab.holter, "status", LONG_TIMEOUT).stdout
+        assert re.search(f"by (possibly )?ada with holter: ban batch {idle}", " ".join(status.split())) and status.count("batch is banned") == 1, status
+        for pause, resume in (("unmanage",), ("manage",)), (("resource-maintenance", "on"), ("resource-maintenance", "off")):
+            ada.do(*pause, "batch", "--reason=fix", "--yes=batch")
+            owner = rf'by +ada with holter: {" ".join(pause)} batch \("fix"\)'
+            console.see(owner, lost="if unintended")
+            with lab.console("node3", environment=[f"XDG_STATE_HOME={lab.empty_folder()}"], columns=160) as new:
+                new.see(owner, lost="if unintended")
+            ada.do(*resume, "batch", "--yes=batch")
+            console.see(ban, lost="will not start|WARNING")
+        lab.out("node1", *meta.split(), "--set-parameter=is-managed", "--parameter-value=false")
+        console.see(r"│ +by +root via crm_resource", lost="with holter: (un)?manage")
+        lab.out("node1", *lifted[1].split())
+        console.see(ban)
+        lab.out("node1", "crm_resource", "--ban", "--resource=batch", f"--node={idle}", "--lifetime=PT3H")
+        console.see(f"batch is banned on {idle}; it expires", lost="by +ada")

@@ -5,10 +5,12 @@
 
 #include <stdio.h>
 
+#include "base/arena.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/remedy/sequence.h"
 #include "diagnosis/wording/activity.h"
+#include "model/action_note.h"
 #include "support/plane.h"
 #include "support/test.h"
 
@@ -239,6 +241,39 @@ static void a_change_is_named_with_its_author(void **state)
 	history_free(history);
 }
 
+/* The node with the note may be fenced while Pacemaker is still at work. */
+static void a_slow_action_stays_the_author_of_its_own_change(void **state)
+{
+	static const char *const cases[][2] = {
+		{ "cli-ban", "ada with holter changed db-clone" },
+		{ "cli-other", "root via crm_resource on n1 changed db-clone" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct history *history = history_new();
+		struct arena *arena = arena_new();
+		struct builder *b = builder_new();
+		builder_attribute(b, builder_node(b, "n1", "1", PCMK_NODE_MEMBER),
+				  ACTION_NOTE_BEGUN "-ada",
+				  arena_printf(arena, "1/%lld/ada/clear,db-clone/%s/",
+					       (long long)(NOW - 26000), cases[i][0]));
+		struct cluster *noted = builder_join(b, NULL, 0);
+		struct cluster *before = join_changed_chain(
+			"<rsc_location id='cli-ban' rsc='db-clone' node='n2' score='-INFINITY'/>");
+		struct judged judged = { .cluster = join_changed_chain("") };
+		old_values_compare(&history->old_values, before, judged.cluster, NOW - 25000);
+		old_values_compare(&history->old_values, noted, noted, NOW - 24000);
+		judged.problems = problems_judge(judged.cluster, history, NOW, NULL);
+		assert_string_equal(
+			expect_summary(&judged, "transition-running", STARTING)->statement.why,
+			cases[i][1]);
+		cluster_free(before);
+		cluster_free(noted);
+		judged_done(&judged);
+		arena_free(arena);
+		history_free(history);
+	}
+}
+
 /* As after `holter do set-parameter`, which repairs it. */
 static void a_change_to_a_resource_that_is_down_counts_if_it_is_timely(void **state)
 {
@@ -322,6 +357,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_change_is_named_with_its_author),
+		cmocka_unit_test(a_slow_action_stays_the_author_of_its_own_change),
 		cmocka_unit_test(a_change_to_a_resource_that_is_down_counts_if_it_is_timely),
 		cmocka_unit_test(a_standby_is_the_one_cause_of_what_it_moves),
 		cmocka_unit_test(the_step_is_to_wait_until_a_fencing_fails_or_is_overdue),

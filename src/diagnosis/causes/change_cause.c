@@ -24,6 +24,7 @@
 #include "model/cluster.h"
 #include "model/network/edits.h"
 #include "model/network/network.h"
+#include "model/override.h"
 #include "model/units/services.h"
 
 /* How long after a change a failure is put down to it. A start may take minutes to time out, while HAProxy's checks take seconds. */
@@ -61,41 +62,25 @@ struct suspects {
 /* Manual overrides. */
 
 /* Problems that are a setting: a change needs no timing to be their cause, and their own step reverts it. */
-static const struct {
-	enum problem_code code;
-	const char *names;
-} overrides[] = {
-	{ PROBLEM_MAINTENANCE_MODE, "maintenance-mode" },
-	{ PROBLEM_STOP_ALL_RESOURCES, "stop-all-resources" },
-	{ PROBLEM_STONITH_DISABLED, "stonith-enabled|fencing-enabled" },
-	{ PROBLEM_NODE_STANDBY, "standby" },
-	{ PROBLEM_NODE_MAINTENANCE, "maintenance" },
-	{ PROBLEM_TARGET_ROLE_STOPPED, "target-role" },
-	{ PROBLEM_TARGET_ROLE_UNPROMOTED, "target-role" },
-	{ PROBLEM_RESOURCE_DISABLED, "target-role" },
-	{ PROBLEM_RESOURCE_UNMANAGED, "is-managed|maintenance" },
-	{ PROBLEM_LEFTOVER_CONSTRAINT, "" },
+static const char *const overrides[PROBLEM_CODE_COUNT] = {
+	[PROBLEM_MAINTENANCE_MODE] = "maintenance-mode",
+	[PROBLEM_STOP_ALL_RESOURCES] = "stop-all-resources",
+	[PROBLEM_STONITH_DISABLED] = "stonith-enabled|fencing-enabled",
+	[PROBLEM_NODE_STANDBY] = "standby",
+	[PROBLEM_NODE_MAINTENANCE] = "maintenance",
+	[PROBLEM_TARGET_ROLE_STOPPED] = "target-role",
+	[PROBLEM_TARGET_ROLE_UNPROMOTED] = "target-role",
+	[PROBLEM_RESOURCE_DISABLED] = "target-role",
+	[PROBLEM_RESOURCE_UNMANAGED] = "is-managed|maintenance",
+	[PROBLEM_LEFTOVER_CONSTRAINT] = "",
 };
-
-static const char *change_cause_override_names(const struct problem *p)
-{
-	for (size_t i = 0; i < ARRAY_SIZE(overrides); i++) {
-		if (overrides[i].code == p->id)
-			return overrides[i].names;
-	}
-	return NULL;
-}
 
 /* Whether a change has set or lifted an override, for which other rules have the step. */
 static bool change_cause_is_override(const struct old_value *f)
 {
 	if (f->kind == OLD_VALUE_CONSTRAINT)
 		return text_has_prefix(f->name, "cli-");
-	for (size_t i = 0; f->kind != OLD_VALUE_PARAMETER && i < ARRAY_SIZE(overrides); i++) {
-		if (text_is_choice(overrides[i].names, f->name))
-			return true;
-	}
-	return false;
+	return f->kind != OLD_VALUE_PARAMETER && override_is_setting(f->name);
 }
 
 /* Resources. */
@@ -744,7 +729,7 @@ static bool change_cause_has_set(const struct cluster *cluster, const struct pro
 {
 	if (f->kind == OLD_VALUE_CONSTRAINT)
 		return p->id == PROBLEM_LEFTOVER_CONSTRAINT && same_text(f->name, p->subject);
-	if (!text_is_choice(names, f->name))
+	if (!text_is_choice(names, f->name) || !override_is_set(f->name, f->is))
 		return false;
 	switch (p->about.kind) {
 	case ENTITY_CLUSTER: return f->kind == OLD_VALUE_PROPERTY;
@@ -799,7 +784,7 @@ void causes_find_changes(const struct causes *causes)
 		return;
 	for (size_t i = 0; i < causes->count; i++) {
 		struct problem *p = &causes->problems[i];
-		const char *names = change_cause_override_names(p);
+		const char *names = overrides[p->id];
 		if (names != NULL && overridden++ < CAUSES_EXAMINED_MOST)
 			change_cause_override(causes, p, names);
 		else if (names == NULL && change_cause_is_root_cause(p) &&
@@ -810,7 +795,7 @@ void causes_find_changes(const struct causes *causes)
 
 bool causes_may_be_in_cib(const struct problem *problem)
 {
-	if (change_cause_override_names(problem) != NULL)
+	if (overrides[problem->id] != NULL)
 		return problem->severity >= SEVERITY_WARNING;
 	return change_cause_is_root_cause(problem) &&
 	       (subject_resource(&problem->about) != NULL ||

@@ -16,12 +16,17 @@
 #include "base/text.h"
 #include "model/cib_option.h"
 #include "model/cluster.h"
+#include "model/network/action_note_list.h"
 
 /* An operator may try several values within this time: the value before the first of them is kept. */
 #define TRIES_MS INT64_C(1800000)
 
 /* Operators change few settings in the days that holter remembers. */
 #define OLD_VALUES_MOST 200
+
+/* A change is seen within this time, by a clock that may differ from the operator's. */
+#define SEEN_MS INT64_C(5000)
+#define SKEW_MS INT64_C(3000)
 
 /* Comparing more rows of HAProxy would delay a key. */
 #define ROWS_MOST 5000
@@ -56,8 +61,8 @@ const struct old_value *old_values_at(const struct old_values *old_values, size_
 struct old_value *old_values_copy(const struct old_value *old_value, struct arena *arena)
 {
 	struct old_value *copy = arena_copy(arena, old_value, 1, sizeof(*copy));
-	const char **texts[] = { &copy->owner, &copy->part, &copy->name,
-				 &copy->was,   &copy->is,   &copy->by };
+	const char **texts[] = { &copy->owner, &copy->part, &copy->name,  &copy->was,
+				 &copy->is,    &copy->by,   &copy->action };
 	for (size_t i = 0; i < ARRAY_SIZE(texts); i++)
 		*texts[i] = arena_strdup(arena, *texts[i]);
 	return copy;
@@ -120,7 +125,12 @@ void old_values_note(struct old_values *old_values, const struct old_value *chan
 	     same_or_none(change->is, last->old_value->is)))
 		return;
 	old_values->is_new = true;
-	old_values_note_latest(old_values, change);
+	/* One change can be both recalled and observed. */
+	if (last != NULL)
+		next.earlier_ms = same_or_none(last->old_value->is, change->was)
+					  ? last->old_value->at_ms
+					  : last->old_value->earlier_ms;
+	old_values_note_latest(old_values, &next);
 	struct kept_former kept = { .arena = NULL };
 	if (last == NULL ? !change->was_failing : old_values_merge(last->old_value, &next)) {
 		kept.arena = arena_new();
@@ -543,6 +553,55 @@ static void old_values_compare_rows(struct old_values *old_values, const struct 
 	}
 }
 
+/* Crediting actions. The CIB names only root and a tool, and a note can be read after its change. */
+
+/* An action owns the first change of each setting that its note names. A further one may be its own
+ * while it runs, as when a move removes its constraint, and afterward is somebody else's. */
+static void old_values_credit_to(struct old_value *f, struct arena *arena,
+				 const struct action_note *note)
+{
+	const bool is_first = f->earlier_ms < note->id;
+	const int64_t until_ms = note->id + action_note_span_ms(note) + is_first * SEEN_MS;
+	if (f->action != NULL || f->at_ms > until_ms)
+		return;
+	const char *doubt = is_first ? "" : "possibly ";
+	f->by = arena_printf(arena, "%s%s with holter", doubt, note->user);
+	f->action = arena_printf(arena, "%s%s", doubt, action_note_author(note, arena));
+	f->is_intended = is_first;
+}
+
+static void old_values_credit(struct old_value *f, struct arena *arena,
+			      const struct action_notes *notes, struct arena *scratch)
+{
+	const char *prefix = arena_printf(scratch, "%s@", f->name);
+	for (size_t i = 0; i < notes->count; i++) {
+		const struct action_note *note = &notes->items[i];
+		if (!text_has_word(note->changed, f->name) &&
+		    !action_note_has(note->changed, prefix, f->owner))
+			continue;
+		if (f->at_ms >= note->id - SKEW_MS) {
+			old_values_credit_to(f, arena, note);
+		} else if (note->outcome == NOTE_DONE) {
+			/* It has changed the setting since, so whoever has restored it was not seen. */
+			f->by = f->action = NULL;
+			f->is_intended = false;
+			return;
+		}
+	}
+}
+
+static void old_values_credit_all(struct old_values *old_values, const struct cluster *cluster)
+{
+	if (old_values->latest == NULL)
+		return;
+	struct arena *scratch = arena_new();
+	const struct action_notes notes = action_note_list(cluster, scratch);
+	old_values_credit(old_values->latest, old_values->latest_arena, &notes, scratch);
+	VEC_FOREACH (struct kept_former, kept, &old_values->kept)
+		old_values_credit(kept->old_value, kept->arena, &notes, scratch);
+	arena_free(scratch);
+}
+
 void old_values_compare(struct old_values *old_values, const struct cluster *before,
 			const struct cluster *now, int64_t now_ms)
 {
@@ -554,4 +613,5 @@ void old_values_compare(struct old_values *old_values, const struct cluster *bef
 		.common = { .at_ms = now_ms },
 	});
 	old_values_compare_rows(old_values, before, now, now_ms);
+	old_values_credit_all(old_values, now);
 }

@@ -42,7 +42,10 @@ struct old_value {
 	const char *was; /* NULL: it was not set; if `is` is NULL too, neither is known */
 	const char *is; /* NULL: it was deleted */
 	const char *by; /* "root via crm_resource on node1"; NULL: unknown */
+	const char *action; /* that made it, as by action_note_author(); NULL: none is known to */
 	int64_t at_ms; /* or CLOCK_UNKNOWN */
+	int64_t earlier_ms; /* that of the setting's change before it; 0: none is known */
+	bool is_intended; /* no one else can have made it during `action` */
 	bool was_failing; /* its resource was down with the former value too */
 	bool is_recalled; /* it was read from the cluster's files, and not observed */
 	bool is_return; /* it has restored an earlier value, so it may have been a fix */
@@ -60,7 +63,8 @@ struct old_values {
 /* Adds a copy of a change. The changes of one setting must be in order. */
 void old_values_note(struct old_values *old_values, const struct old_value *change);
 
-/* Adds the differences between two readings. */
+/* Adds the differences between two readings, and credits changes to the actions in the newer one.
+ * A change keeps its action when the cluster no longer has the note. */
 void old_values_compare(struct old_values *old_values, const struct cluster *before,
 			const struct cluster *now, int64_t now_ms);
 

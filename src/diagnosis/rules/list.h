@@ -208,7 +208,7 @@
 	  "A resource that should run on only one node is active on several.", .is_hazard = true) \
 	X(rule_resource_unmanaged, PROBLEM_RESOURCE_UNMANAGED, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "UNMANAGED", "A resource is unmanaged: Pacemaker does not start, stop or recover it.", \
-	  .is_leftover = true, .option = "is-managed") \
+	  .is_leftover = true, .option = "is-managed|maintenance") \
 	X(rule_resource_dead, PROBLEM_RESOURCE_DEAD, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "RESOURCE DOWN", \
 	  "A resource's unit or program has stopped, but Pacemaker still reports it as " \

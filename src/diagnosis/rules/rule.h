@@ -40,7 +40,7 @@ struct problem_rule {
 	const char *help;
 	/* Adds the problems that it finds; called again until its list is done (base/slices.h). */
 	void (*find)(struct rule_context *context);
-	const char *option; /* the option or attribute with which a person causes it, or NULL */
+	const char *option; /* the settings with which a person causes it, as "a|b"; or NULL */
 	bool needs_causes; /* it runs once the problems of the others have theirs */
 	bool needs_history; /* skipped without one */
 	bool of_pacemaker; /* not listed as skipped where only HAProxy is monitored */

@@ -19,7 +19,9 @@
 #include "diagnosis/changes/old_values.h"
 #include "diagnosis/rules/problems.h"
 #include "model/action_note.h"
+#include "model/cib.h"
 #include "model/network/action_note_list.h"
+#include "model/override.h"
 #include "model/problem.h"
 #include "report/tables/cell.h"
 #include "report/tables/table.h"
@@ -84,14 +86,22 @@ static struct author author_of_change(const struct world_cluster *wc, const stru
 }
 
 /* The name of the changed item in events; NULL: no person can have changed it. */
-static const char *author_changed_name(const struct problem *p, struct arena *arena)
+static const char *author_changed_name(const struct world_cluster *wc, const struct problem *p,
+				       struct arena *arena)
 {
 	if (p->id == PROBLEM_LEFTOVER_CONSTRAINT)
 		return p->subject;
 	const char *option = problem_rule_of(p->id)->option;
 	if (option == NULL || p->about.kind == ENTITY_CLUSTER)
 		return option;
-	return arena_printf(arena, "%s@%s", option, p->about.name);
+	const struct cib *cib = wc->cluster == NULL ? NULL : wc->cluster->cib;
+	const struct cib_resource *r = cib == NULL ? NULL : cib_resource_find(cib, p->about.name);
+	for (size_t i = 0; r != NULL && i < r->meta.count; i++) {
+		const struct cib_pair *meta = &r->meta.items[i];
+		if (text_is_choice(option, meta->name) && override_is_set(meta->name, meta->value))
+			return arena_printf(arena, "%s@%s", meta->name, text_or(meta->from, r->id));
+	}
+	return arena_printf(arena, "%.*s@%s", (int)strcspn(option, "|"), option, p->about.name);
 }
 
 /* The author of the last change of the configuration, which may be another change; or NULL. */
@@ -154,7 +164,7 @@ static const struct event *author_find_change(const struct world_cluster *wc,
 static const char *author_from_events(const struct world_cluster *wc, const struct problem *p,
 				      struct arena *arena)
 {
-	const char *changed = author_changed_name(p, arena);
+	const char *changed = author_changed_name(wc, p, arena);
 	size_t count = changed == NULL ? 0 : events_count(wc->events);
 	for (size_t i = 0; i < count; i++) {
 		const struct event *event = events_newest(wc->events, i);
@@ -168,13 +178,14 @@ static const char *author_from_events(const struct world_cluster *wc, const stru
 }
 
 /* The name of what an action must have changed to cause the problem, or NULL. */
-static const char *author_noted_name(const struct problem *p, struct arena *arena)
+static const char *author_noted_name(const struct world_cluster *wc, const struct problem *p,
+				     struct arena *arena)
 {
 	if (p->id == PROBLEM_NODE_OFFLINE)
 		return arena_printf(arena, ACTION_NOTE_PACEMAKER "%s", p->about.name);
 	if (p->about.kind == ENTITY_SERVER)
 		return arena_printf(arena, ACTION_NOTE_SERVER "%s", p->about.name);
-	return author_changed_name(p, arena);
+	return author_changed_name(wc, p, arena);
 }
 
 static bool author_is_during(const struct problem *p, int64_t from_ms, int64_t to_ms)
@@ -202,8 +213,14 @@ static const struct event *author_find_action(const struct world_cluster *wc,
 static struct author author_of_action(const struct world_cluster *wc, const struct problem *p,
 				      struct arena *arena)
 {
-	const char *name = author_noted_name(p, arena);
-	if (name == NULL || wc->cluster == NULL)
+	/* Of a setting that was changed again, the problem is as old as the first change. */
+	const struct old_value *change = author_is_configured(p) ? p->change : NULL;
+	if (change != NULL && (change->action != NULL || !change->is_recalled))
+		return (struct author){ .words = change->action,
+					.action = change->action,
+					.is_intended = change->is_intended };
+	const char *name = author_noted_name(wc, p, arena);
+	if (name == NULL)
 		return (struct author){ .words = NULL };
 	const struct event *event = author_find_action(wc, p, name);
 	if (event != NULL && event->logged != TIMELINE_ACTION)
@@ -221,13 +238,12 @@ static struct author author_of_action(const struct world_cluster *wc, const stru
 		const bool is_sure = p->since_ms >= 0 || event != NULL ||
 				     (author_is_configured(p) && changed_ms != CLOCK_UNKNOWN &&
 				      changed_ms <= end_ms);
-		return (struct author){ .words = arena_printf(arena, "%s%s",
-							      is_sure ? "" : "possibly ",
-							      action_note_author(note, arena)),
-					.is_intended = is_sure };
+		const char *words = arena_printf(arena, "%s%s", is_sure ? "" : "possibly ",
+						 action_note_author(note, arena));
+		return (struct author){ .words = words, .action = words, .is_intended = is_sure };
 	}
-	return (struct author){ .words = event == NULL ? NULL : event_statement(event).state,
-				.is_intended = event != NULL };
+	const char *logged = event == NULL ? NULL : event_statement(event).state;
+	return (struct author){ .words = logged, .action = logged, .is_intended = event != NULL };
 }
 
 struct author author_find(const struct world_cluster *wc, size_t problem, struct arena *arena)
@@ -252,6 +268,11 @@ struct author author_find(const struct world_cluster *wc, size_t problem, struct
 	if (!host_check(node, strlen(node), NULL))
 		return (struct author){ .words = "unknown", .is_blank = true };
 	return author_with_logins(wc, "unknown; if the host is up, check", node, arena);
+}
+
+const char *author_owner(const struct world_cluster *wc, size_t problem, struct arena *arena)
+{
+	return problem == PROBLEM_NO_CAUSE ? NULL : author_find(wc, problem, arena).action;
 }
 
 const char *author_text(const struct world_cluster *wc, size_t problem, struct arena *arena)
