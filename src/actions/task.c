@@ -26,9 +26,13 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/path/graph.h"
 #include "engine/engine.h"
 #include "engine/stored/owners.h"
 #include "model/cluster.h"
+#include "model/fencing.h"
+#include "model/live_incident.h"
 #include "model/snapshot.h"
 #include "model/visibility.h"
 
@@ -549,36 +553,82 @@ static void task_run_stepped(void *user, const struct step *step)
 		task->options.stepped(task->options.user, step);
 }
 
+static struct measured_look task_look(const struct task *task)
+{
+	struct engine *engine = task->options.engine;
+	const struct problems *problems = engine_problems(engine);
+	struct measured_look look = { .cluster = engine_cluster(engine),
+				      .incidents = live_incident_list(problems),
+				      .now_ms = clock_mono_ms(),
+				      .wall_ms = clock_wall_ms() };
+	const struct path *path = engine_path(engine);
+	for (size_t i = 0; path != NULL && i < path->services.count; i++) {
+		const struct hop *service =
+			path_hop(path, ((const uint32_t *)path->services.items)[i]);
+		const struct request_meter_tally failed =
+			request_meters_count_failed(engine_history(engine), service->name);
+		look.failed_total += failed.total;
+		look.failed_recent += failed.recent;
+	}
+	return look;
+}
+
+/* False if nothing is measured, or the cluster has not been read. */
+static bool task_measure(struct task *task)
+{
+	if (task->measured == NULL || engine_cluster(task->options.engine) == NULL)
+		return false;
+	const struct measured_look look = task_look(task);
+	measured_update(task->measured, &look);
+	return true;
+}
+
+/* Adds a fencing that the preview did not have, with the failure that led to it. `text` may be NULL. */
+static const char *task_add_fencing(const struct task *task, const char *text)
+{
+	const struct cluster *cluster = engine_cluster(task->options.engine);
+	const struct pacemaker *pacemaker = cluster->pacemaker;
+	if (pcmk_fenced_ms(pacemaker, NULL, INT64_MAX) <= task->fenced_ms)
+		return text;
+	const char *node = pcmk_last_fenced(pacemaker, NULL)->target;
+	if (preview_loses_node(task->preview, task->plan, node))
+		return text;
+	const struct history *history = engine_history(task->options.engine);
+	const struct pcmk_failure *failure =
+		history == NULL ? NULL : nodes_fatal_failure(&history->nodes, cluster, node);
+	const char *fencing =
+		failure == NULL ? arena_printf(task->arena, "%s was fenced", node)
+				: arena_printf(task->arena, "%s was fenced because %s %s", node,
+					       failure->resource, fencing_failure_text(failure));
+	return text == NULL ? fencing : arena_printf(task->arena, "%s; %s", fencing, text);
+}
+
 static const char *task_run_measured(void *user)
 {
 	struct task *task = user;
-	const struct cluster *cluster = engine_cluster(task->options.engine);
-	if (task->measured == NULL || cluster == NULL)
+	if (!task_measure(task))
 		return NULL;
-	measured_update(task->measured, cluster, clock_mono_ms());
 	const struct measured_expected expected = {
 		.forecast = task->preview->foreseen ? &task->preview->forecast : NULL,
 		.durations = &task->preview->durations,
 	};
-	return measured_text(task->measured, cluster, &expected, task->arena);
+	return task_add_fencing(task,
+				measured_text(task->measured, engine_cluster(task->options.engine),
+					      &expected, task->arena));
 }
 
 static const char *task_run_owed(void *user)
 {
 	struct task *task = user;
-	const struct preview *preview = task->preview;
-	const struct cluster *cluster = engine_cluster(task->options.engine);
-	if (task->measured == NULL || !preview->foreseen)
-		return NULL;
 	/* The verification may use a newer reading than the last measured_update(). */
-	if (cluster != NULL)
-		measured_update(task->measured, cluster, clock_mono_ms());
-	return measured_interrupted(task->measured, &preview->forecast, task->arena);
+	if (!task->preview->foreseen || !task_measure(task))
+		return NULL;
+	return measured_interrupted(task->measured, &task->preview->forecast, task->arena);
 }
 
 static void task_start_run(struct task *task, const char *refusal)
 {
-	const struct cluster *cluster = engine_cluster(task->options.engine);
+	const struct measured_look look = task_look(task);
 	const struct action_options options = {
 		.io = task->options.io,
 		.engine = task->options.engine,
@@ -609,8 +659,10 @@ static void task_start_run(struct task *task, const char *refusal)
 	};
 	task->differs = false;
 	/* A simulation has no real durations. */
-	if (cluster != NULL && task->options.simulation == NULL && refusal == NULL)
-		task->measured = measured_new(cluster, plan_reprobes(task->plan), clock_mono_ms());
+	if (look.cluster != NULL && task->options.simulation == NULL && refusal == NULL) {
+		task->measured = measured_new(&look, plan_reprobes(task->plan));
+		task->fenced_ms = pcmk_fenced_ms(look.cluster->pacemaker, NULL, INT64_MAX);
+	}
 	task->run = action_run_new(&options);
 	task_set_stage(task, TASK_RUNNING);
 }
@@ -625,9 +677,8 @@ void task_interrupt(struct task *task, void (*recorded)(void *user), void *user)
 
 void task_update(struct task *task)
 {
-	const struct cluster *cluster = engine_cluster(task->options.engine);
-	if (task->measured != NULL && cluster != NULL && task->stage == TASK_RUNNING)
-		measured_update(task->measured, cluster, clock_mono_ms());
+	if (task->stage == TASK_RUNNING)
+		task_measure(task);
 	if (task->run != NULL)
 		action_run_update(task->run);
 }

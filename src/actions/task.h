@@ -84,6 +84,7 @@ struct task {
 	struct action_run *run;
 	const struct action_result *result; /* of the run, or NULL */
 	struct measured *measured; /* measures how long services are interrupted, or NULL */
+	int64_t fenced_ms; /* of the last fencing before the run, by the cluster's clock; or -1 */
 	struct vec lines; /* of struct action_line: plan and preview */
 	struct vec confirmed; /* the lines as they were confirmed; strings are in `arena` */
 	struct vec difference; /* of struct action_line: changes since the confirmation */

@@ -149,5 +149,8 @@ struct world_cluster engine_world(const struct engine *engine);
  * loop runs again. */
 const struct cluster *engine_cluster(const struct engine *engine);
 
+/* That cluster's problems; NULL if there are none yet. */
+const struct problems *engine_problems(const struct engine *engine);
+
 /* That cluster's service path as it was judged, with failed requests; NULL if there is none. */
 const struct path *engine_path(const struct engine *engine);

@@ -164,6 +164,11 @@ const struct cluster *engine_cluster(const struct engine *engine)
 	return joiner_cluster(engine->joiner);
 }
 
+const struct problems *engine_problems(const struct engine *engine)
+{
+	return joiner_problems(engine->joiner);
+}
+
 const struct path *engine_path(const struct engine *engine)
 {
 	const struct problems *problems = joiner_problems(engine->joiner);

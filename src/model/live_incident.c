@@ -48,6 +48,8 @@ void live_incidents_clock_set(struct live_incidents *all, int64_t by_ms)
 	if (all == NULL)
 		return;
 	all->updated_ms += by_ms;
+	/* The costs have what has passed, and the next update finds the rest again. */
+	all->outages.count = 0;
 	for (size_t i = 0; i < all->level_count; i++) {
 		if (all->levels[i].better_ms >= 0)
 			all->levels[i].better_ms += by_ms;

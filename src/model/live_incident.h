@@ -6,6 +6,7 @@
 
 #pragma once
 
+#include "model/downtime.h"
 #include "model/problem.h"
 
 /* X(enumerator, word in JSON and in files), from good to bad. */
@@ -97,6 +98,22 @@ struct live_state {
 	bool is_inferred; /* it is only probably down */
 	bool was_hit; /* a service that has failed in an open incident, now or earlier */
 	bool is_cause; /* an incident began here, even if that fault is gone */
+};
+
+/* The latest time in which a service has failed, by the wall clock. An incident's costs and an
+ * action's result both take their downtime from it. */
+struct live_outage {
+	const char *service;
+	struct downtime time;
+	bool was_down; /* else only some of its requests failed */
+	int64_t charged_ms; /* until then, it is in the costs of an incident */
+};
+
+/* One stays for some seconds after its end. They are not recorded. */
+struct live_outages {
+	struct live_outage *items;
+	size_t count;
+	size_t cap;
 };
 
 /* What an incident has cost one service. */
@@ -211,6 +228,7 @@ struct live_incidents {
 	size_t open_count;
 	struct service_level *levels; /* of the services that are not OK, sorted by name */
 	size_t level_count;
+	struct live_outages outages;
 	const struct live_state *states; /* sorted by kind and name; not recorded */
 	size_t state_count;
 	size_t service_count; /* of the site */

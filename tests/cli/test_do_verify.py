@@ -21,6 +21,15 @@ class Pacemaker(Do):
         self.assertIn("done, but verification failed: expected that vip is running on n2, but vip is running on n1", result.stderr)
         self.assertIn("vip start failed on n2: Timed Out, no carrier", result.stderr)
 
+    def test_only_a_fencing_during_the_action_is_named(self):
+        history = ('<fence_history><fence_event action="reboot" target="n1" client="pacemaker-controld.8" origin="n2" status="success" delegate="n2" '
+                   'completed="2026-03-02 10:0{}:00Z"/></fence_history>')
+        self.put("failure", history.format(1))
+        self.assertNotIn("was fenced", self.do("standby", "n1", "--yes").stdout.splitlines()[-1])
+        os.unlink(f"{self.lab}/standby")
+        self.put("bin/crm_attribute", f"{CRM_ATTRIBUTE}echo '{history.format(2)}' | put failure\n", 0o755)
+        self.assertIn("done and verified; n1 was fenced", self.do("standby", "n1", "--yes").stdout)
+
     def test_why_it_failed_is_told_after_further_steps(self):
         """Where a start fails, the resource can be seen there for a moment: the constraint of the move goes then, and tells nothing of it."""
         self.put("bin/crm_resource", CRM_ATTRIBUTE + """failed=$(date -u '+%Y-%m-%d %H:%M:%SZ')

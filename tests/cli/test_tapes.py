@@ -89,6 +89,12 @@ class Faults(TapeCase):
     def test_no_service_is_down_while_a_node_without_corosync_serves_its_vip(self):
         self.check("killed-corosync")  # units/quorum.dead.unfenced
 
+    def test_a_failed_stop_and_its_fencing_are_one_outage(self):
+        """A lab's group was moved while its file system was busy. A client got no response for 56.7s."""
+        self.check("failed-stop")
+        summaries = set(re.findall(r" over: (?!merged).*was down for (\d+)s", self.output("--incidents", TESTS / "tapes/cases/failed-stop.xz")))
+        self.assertEqual([abs(int(seconds) - 56.7) < 3 for seconds in summaries], [True])
+
     def test_database_outage(self):
         self.check("database-outage")  # mitaka/xinetd-stopped
 

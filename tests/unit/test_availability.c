@@ -83,9 +83,10 @@ static void a_failure_continues_if_the_entity_was_up_only_for_a_moment(void **st
 		set(&availability, 110, AVAILABILITY_UP, NULL);
 		set(&availability, 110 + rows[i].up_s, rows[i].second, "second");
 		set(&availability, 120 + rows[i].up_s, AVAILABILITY_UP, NULL);
-		assert_int_equal(
-			availability_lost_range(availability_entity_at(&availability, 0)).most_ms,
-			rows[i].lost_s * 1000);
+		const struct availability_entity *entity = availability_entity_at(&availability, 0);
+		assert_int_equal(availability_lost_ms(entity, false) +
+					 availability_lost_ms(entity, true),
+				 rows[i].lost_s * 1000);
 		availability_done(&availability);
 	}
 }

@@ -8,6 +8,7 @@
 #include "actions/interruption/measured.h"
 #include "base/arena.h"
 #include "base/attr.h"
+#include "model/live_incident.h"
 #include "support/built.h"
 #include "support/test.h"
 
@@ -337,8 +338,8 @@ struct reading {
 	const char *node;
 	int64_t at_ms;
 	int64_t start_ms; /* how long the site's last start took; 0: it has not ended yet */
-	int64_t errors; /* of HAProxy */
-	int64_t pid; /* of HAProxy's process */
+	int64_t errors; /* all failed requests so far */
+	int64_t unusual; /* the recent ones of those, beyond the usual */
 };
 
 static const char *site_agent = DUMMY;
@@ -370,9 +371,7 @@ static struct built built_like(const struct reading *reading, bool polled)
 	builder_operation(s.builder, history, "start", 5, 0)->exec_ms = 60000;
 	if (reading->start_ms > 0)
 		builder_operation(s.builder, history, "start", 9, 0)->exec_ms = reading->start_ms;
-	builder_haproxy(s.builder, "lb")->pid = reading->pid;
-	builder_row(s.builder, HAP_BACKEND, "app", "BACKEND", "UP")->numbers[HAP_ECON] =
-		reading->errors;
+	builder_haproxy(s.builder, "lb");
 	if (server_down_ms[1] != 0)
 		add_server(s.builder, reading->at_ms);
 	arena_free(s.arena);
@@ -387,6 +386,23 @@ static struct built built_like(const struct reading *reading, bool polled)
 }
 
 static bool reprobes;
+
+/* The wall clock is this far ahead of the monotonic one. */
+#define WALL_MS INT64_C(1800000000000)
+
+/* The outage that the incidents have of that server's backend, with a poll each second. */
+static struct live_outage backend_outage(int64_t at_ms)
+{
+	const int64_t down_ms = WALL_MS + server_down_ms[0];
+	const int64_t up_ms = WALL_MS + server_down_ms[1];
+	return (struct live_outage){
+		.service = "web",
+		.time = { { down_ms - 1000, down_ms },
+			  { up_ms - 1000, at_ms < server_down_ms[1] ? DOWNTIME_OPEN : up_ms },
+			  DOWNTIME_BY_CHECKS },
+		.was_down = true,
+	};
+}
 
 /* The measured interruption of the group after these readings. */
 static const char *measure(const struct reading *readings, size_t count, bool polled,
@@ -405,9 +421,20 @@ static const char *measure(const struct reading *readings, size_t count, bool po
 	durations_add(&durations, &usual);
 	for (size_t i = 0; i < count; i++) {
 		struct built built = built_like(&readings[i], polled);
+		const int64_t at_ms = readings[i].at_ms;
+		struct live_outage outage = backend_outage(at_ms);
+		const struct live_incidents incidents = {
+			.outages = { &outage, server_down_ms[1] != 0 && at_ms >= server_down_ms[0],
+				     1 },
+			.updated_ms = WALL_MS + at_ms,
+		};
+		const struct measured_look look = {
+			built.cluster,   &incidents,         at_ms,
+			WALL_MS + at_ms, readings[i].errors, readings[i].unusual
+		};
 		if (measured == NULL)
-			measured = measured_new(built.cluster, reprobes, readings[i].at_ms);
-		measured_update(measured, built.cluster, readings[i].at_ms);
+			measured = measured_new(&look, reprobes);
+		measured_update(measured, &look);
 		text = measured_text(measured, built.cluster, &expected, arena);
 		assert_true(i > 0 || text == NULL);
 		built_done(&built);
@@ -504,6 +531,8 @@ static void health_checks_show_when_clients_are_served_again(void **state)
 			    "web was down for 6.0s to 9.0s");
 	/* An agent knows better than a check whether its daemon is ready. */
 	assert_string_equal(measure_restart(DUMMY, 8000, 3000, 6000), "web was down for 6.0s");
+	/* This one is older than the action. */
+	assert_string_equal(measure_restart(DUMMY, 8000, 500, 12000), "web was down for 6.0s");
 	/* This failure comes after the interruption. */
 	assert_string_equal(measure_restart(DUMMY, 8000, 10000, 12000), "web was down for 6.0s");
 }
@@ -535,10 +564,10 @@ static void requests_that_fail_in_haproxy_are_counted(void **state)
 	static const struct reading readings[] = {
 		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n1", 1000, 0, 7, 4 },
 		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n1", 2000, 0, 9, 4 },
-		/* HAProxy was restarted, and then another process with errors of its own took its place. */
-		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n1", 3000, 0, 0, 4 },
-		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n1", 4000, 0, 1, 4 },
-		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n1", 5000, 0, 500, 5 },
+		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n1", 3000, 0, 9, 4 },
+		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n1", 4000, 0, 10, 5 },
+		/* These are the backend's usual errors. */
+		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n1", 5000, 0, 500, 0 },
 	};
 	assert_string_equal(measure(readings, 5, false, NULL), "3 requests failed meanwhile");
 }

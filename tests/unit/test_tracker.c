@@ -1001,6 +1001,50 @@ static void a_lost_login_does_not_join_two_outages(void **state)
 	assert_null(live_incident_earlier_outage(problems, earlier));
 }
 
+/* The service is down, but only a notice says so. */
+static void fail_unnoticed(int seconds)
+{
+	struct problem notice = server_down("neutron", "ctl2");
+	notice.severity = SEVERITY_INFO;
+	services_mark = MARK_OK;
+	fail_for(seconds, notice);
+	services_mark = MARK_CRITICAL;
+}
+
+static void an_incident_has_the_start_of_its_outage(void **state)
+{
+	static const struct {
+		int unnoticed_s, healthy_s;
+		int64_t failing_ms;
+	} rows[] = { { 3, 0, 13000 }, { 3, 2, 10000 }, { 600, 0, 26000 } };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		fail_unnoticed(rows[i].unnoticed_s);
+		CALM(rows[i].healthy_s);
+		fail_for(10, make(PROBLEM_BACKEND_DOWN, errors("neutron").about));
+		CALM(100);
+		assert_int_equal(item_last_incident(problems)->costs[0].failing_ms,
+				 rows[i].failing_ms);
+	}
+}
+
+static void a_fencing_continues_the_outage_of_a_stop_but_a_loss_does_not(void **state)
+{
+	const struct problem stopping =
+		make(PROBLEM_RESOURCE_STOPPED,
+		     (struct entity){ ENTITY_RESOURCE, "neutron-server", "ctl2", NULL });
+	struct problem unclean = on_node(PROBLEM_NODE_UNCLEAN, "ctl2");
+	for (int is_online = 0; is_online < 2; is_online++) {
+		unclean.id = is_online ? PROBLEM_NODE_UNCLEAN : PROBLEM_NODE_OFFLINE;
+		fail_for(60, stopping);
+		services_hit = 1;
+		SEE(20, unclean, effect(stopping));
+		services_hit = 0;
+		CALM(100);
+		assert_int_equal(item_last_incident(problems)->costs[0].failing_ms,
+				 is_online ? 80000 : 21000);
+	}
+}
+
 static void only_outages_within_a_minute_are_one_incident(void **state)
 {
 	const struct problem left = server_down("neutron", "ctl2");
@@ -1076,6 +1120,8 @@ int main(void)
 		TEST(an_outage_with_its_own_reason_is_no_aftermath),
 		TEST(a_shown_reason_stays_while_its_host_is_silent),
 		TEST(a_node_loss_does_not_continue_an_old_fault),
+		TEST(an_incident_has_the_start_of_its_outage),
+		TEST(a_fencing_continues_the_outage_of_a_stop_but_a_loss_does_not),
 		TEST(a_start_that_times_out_continues_the_wait_for_it),
 		TEST(margins_that_are_lost_together_are_one_fault),
 		TEST(a_vip_takes_its_outage_along),

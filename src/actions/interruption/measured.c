@@ -16,17 +16,15 @@
 #include "actions/interruption/services.h"
 #include "base/arena.h"
 #include "base/find_text.h"
-#include "base/hash.h"
 #include "base/mem.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "history/outages/availability.h"
 #include "model/cluster.h"
+#include "model/live_incident.h"
 #include "model/names.h"
 #include "model/profile_agents.h"
 #include "model/snapshot.h"
-#include "model/visibility.h"
 
 /* The most services in a text. */
 #define NAMED 3
@@ -44,18 +42,12 @@
  * systemd every 2s, and on a busy host the first poll can be too early. */
 #define UNIT_LAG_MS 4000
 
-/* A change happened between these two times. */
-struct window {
-	int64_t from_ms;
-	int64_t to_ms;
-};
-
-/* The evidence for the end of a service's latest interruption. A time of 0: there is none. */
-struct comeback {
-	int64_t starting_ms; /* since when it may have lacked only the end of a unit's start */
-	struct window started; /* according to Pacemaker */
-	int64_t refused_ms; /* when HAProxy last had no server for it */
-	int64_t served_ms; /* when it had one again */
+/* What the readings have shown of a service. */
+struct watched_service {
+	const char *location; /* where it served last; NULL: it has not served yet */
+	int64_t starting_ms; /* since when it may have lacked only the end of a unit's start; else 0 */
+	struct downtime latest; /* by the roles of its resources; zeroed: it has not been down */
+	struct vec others; /* struct downtime: the earlier ones, and those of its backends */
 };
 
 /* The interruptions of a service. */
@@ -68,12 +60,12 @@ struct seen_service {
 struct measured {
 	struct arena *arena;
 	struct used_services services;
-	struct availability availability; /* of these services */
-	struct comeback *comebacks; /* one for each */
+	struct watched_service *watched; /* one for each */
 	struct map earlier; /* operations that are older than the action: "vip n1 start 12" */
+	int64_t begun_ms;
 	int64_t read_ms; /* when the last reading began */
-	uint64_t processes; /* hash of the HAProxy processes that answered last; 0: not known */
-	int64_t errors; /* failed requests in their statistics */
+	int64_t taken_ms; /* wall clock: the backends' outages that had ended by then are noted */
+	int64_t counted; /* look.failed_total at the last reading */
 	int64_t failed; /* failed requests since the start */
 	bool reprobes;
 };
@@ -125,28 +117,34 @@ static void measured_count_parts(const struct measured *w, const struct cluster 
 	}
 }
 
-static struct seen_service measured_service(const struct measured *w, size_t service)
+static struct seen_service measured_service(const struct measured *w, size_t service,
+					    struct arena *arena)
 {
 	const struct used_service *services = w->services.services.items;
-	struct seen_service seen = { .name = services[service].name };
-	const struct availability_entity *entity =
-		availability_find(&w->availability, AVAILABILITY_SERVICE, seen.name);
-	if (entity == NULL)
-		return seen;
-	const struct availability_range lost = availability_lost_range(entity);
-	seen.gone = entity->state == AVAILABILITY_DOWN;
-	seen.total = (struct span){ .least_ms = lost.least_ms,
-				    .likely_ms = (lost.least_ms + lost.most_ms) / 2,
-				    .most_ms = lost.most_ms };
+	const struct watched_service *watched = &w->watched[service];
+	struct seen_service seen = { .name = services[service].name,
+				     .gone = watched->latest.ended.to_ms == DOWNTIME_OPEN };
+	struct downtime *outages = arena_array(arena, watched->others.count + 1, sizeof(*outages));
+	size_t count = 0;
+	outages[count++] = watched->latest;
+	VEC_FOREACH (const struct downtime, other, &watched->others)
+		outages[count++] = *other;
+	/* The open one is the last. */
+	count = downtime_merge(outages, count) - seen.gone;
+	for (const struct downtime *o = outages; o < outages + count; o++) {
+		seen.total.least_ms += MAX(o->ended.from_ms - o->began.to_ms, 0);
+		seen.total.likely_ms += o->ended.to_ms - o->began.to_ms;
+		seen.total.most_ms += o->ended.to_ms - o->began.from_ms;
+	}
 	return seen;
 }
 
 /* Returns the window in which the changes since the last reading happened: at this reading if a helper reports them, else at
  * any time since the last one began. */
-static struct window measured_find_window(struct measured *w, const struct cluster *cluster,
-					  int64_t now_ms)
+static struct downtime_edge measured_find_window(struct measured *w, const struct cluster *cluster,
+						 int64_t now_ms)
 {
-	struct window window = { now_ms, now_ms };
+	struct downtime_edge window = { now_ms, now_ms };
 	const struct snapshot *snapshot = cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
@@ -160,37 +158,6 @@ static struct window measured_find_window(struct measured *w, const struct clust
 		w->read_ms = section->begun_mono_ms;
 	}
 	return window;
-}
-
-/* Counts the requests that reached no server or got no complete response. */
-static int64_t measured_count_errors(const struct cluster *cluster)
-{
-	int64_t count = 0;
-	for (size_t i = 0; i < cluster->proxy_count; i++) {
-		const struct hap_row *row = cluster->proxies[i].row;
-		int64_t errors = row->type == HAP_BACKEND  ? row->numbers[HAP_ECON]
-				 : row->type == HAP_SERVER ? row->numbers[HAP_ERESP]
-							   : 0;
-		count += MAX(errors, 0);
-	}
-	return count;
-}
-
-/* Returns a hash of the HAProxy processes that have answered; 0: one has not reported its process ID. */
-static uint64_t measured_find_processes(const struct cluster *cluster)
-{
-	uint64_t processes = 0;
-	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
-		const struct snapshot_source *source = &cluster->snapshot->sources[i];
-		if (source->section_kind != SECTION_HAPROXY || source->section == NULL)
-			continue;
-		const struct hap_info *info = source->section->data.haproxy->info;
-		if (info == NULL || info->pid < 0)
-			return 0;
-		processes = hash_mix(processes, (uint64_t)info->pid);
-		processes = hash_mix(processes, (uint64_t)info->start_time_s);
-	}
-	return processes | 1;
 }
 
 static bool measured_needs(const struct measured *w, const char *service, const char *resource)
@@ -227,22 +194,22 @@ static bool measured_has_new_stop(const struct measured *w, const struct pcmk_hi
 
 /* Whether a service that has served on a node is seen to have stopped or failed there. */
 static bool measured_has_stopped(const struct measured *w, const struct cluster *cluster,
-				 const struct availability_entity *seen)
+				 const char *service, const char *location)
 {
 	const struct pacemaker *p = cluster->pacemaker;
-	size_t node = map_get(&cluster->names, seen->location);
+	size_t node = map_get(&cluster->names, location);
 	if (node == MAP_NONE || !measured_is_online(cluster, node))
 		return true;
 	for (size_t i = 0; i < cluster->resource_count; i++) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
-		if (r->id == NULL || !pcmk_is_leaf(r) || !measured_needs(w, seen->name, r->id))
+		if (r->id == NULL || !pcmk_is_leaf(r) || !measured_needs(w, service, r->id))
 			continue;
 		if ((r->failed == TRI_TRUE || r->role >= PCMK_ROLE_STARTING) &&
-		    pcmk_is_on(r, seen->location))
+		    pcmk_is_on(r, location))
 			return true;
 		for (size_t h = cluster_history_first(cluster, i); h != CLUSTER_NONE;
 		     h = cluster_history_next(cluster, h)) {
-			if (same_text(p->history[h].node, seen->location) &&
+			if (same_text(p->history[h].node, location) &&
 			    measured_has_new_stop(w, &p->history[h]))
 				return true;
 		}
@@ -285,127 +252,83 @@ static const char **measured_find_servers(const struct measured *w, const struct
 	return nodes;
 }
 
-/* What the HAProxys in sight show of a service's backends. */
-struct rotation {
-	struct window read; /* zeroed: it has none */
-	bool has_server;
-};
-
-static struct rotation *measured_find_rotations(const struct measured *w,
-						const struct cluster *cluster, int64_t now_ms,
-						struct arena *arena)
+/* `node`: where it serves, or NULL. */
+static void measured_note_roles(struct watched_service *watched, const char *node, bool may_serve,
+				struct downtime_edge window)
 {
-	const struct snapshot *snapshot = cluster->snapshot;
-	struct rotation *all = arena_array(arena, w->services.services.count + 1, sizeof(*all));
-	for (size_t i = 0; i < cluster->service_count; i++) {
-		const struct cluster_service *backend = &cluster->services[i];
-		const size_t service = service_find_behind(&w->services, cluster, backend);
-		if (service == MAP_NONE)
-			continue;
-		const struct snapshot_source *source = FIND_BY(
-			snapshot->sources, snapshot->source_count, instance, backend->instance);
-		if (source == NULL || source->section == NULL ||
-		    visibility_of(source) != VISIBILITY_SEEN)
-			continue;
-		const int64_t begun_ms = source->section->begun_mono_ms;
-		all[service].read = (struct window){ begun_ms < 0 ? now_ms : begun_ms, now_ms };
-		all[service].has_server |= backend->servers_serving > 0;
+	struct downtime *latest = &watched->latest;
+	const bool was_down = latest->ended.to_ms == DOWNTIME_OPEN;
+	if (node == NULL && !was_down) {
+		VEC_PUSH(&watched->others, struct downtime, *latest);
+		*latest = (struct downtime){ window,
+					     { DOWNTIME_OPEN, DOWNTIME_OPEN },
+					     DOWNTIME_BY_PACEMAKER };
+	} else if (node != NULL && was_down) {
+		latest->ended = window;
+		if (watched->starting_ms != 0)
+			latest->ended.from_ms =
+				MAX(watched->starting_ms, window.from_ms - UNIT_LAG_MS);
 	}
-	return all;
+	if (node != NULL || !may_serve)
+		watched->starting_ms = 0;
+	else if (watched->starting_ms == 0)
+		watched->starting_ms = window.from_ms;
 }
 
-static void measured_note_start(struct comeback *back, bool is_up, bool may_be_up,
-				struct window window)
+/* Takes what a backend's clients have lost while the service behind it was interrupted. A server
+ * that fails before the action, or after the service is back, is another matter. */
+static void measured_note_backend(struct measured *w, const struct measured_look *look,
+				  const struct live_outage *outage)
 {
-	if (!may_be_up)
-		back->starting_ms = 0;
-	else if (!is_up && back->starting_ms == 0)
-		back->starting_ms = window.from_ms;
-	if (!is_up || back->started.to_ms != 0)
+	const struct cluster *cluster = look->cluster;
+	const struct downtime *time = &outage->time;
+	if (!outage->was_down || time->ended.to_ms == DOWNTIME_OPEN ||
+	    time->ended.to_ms <= w->taken_ms)
 		return;
-	back->started = window;
-	if (back->starting_ms != 0)
-		back->started.from_ms = MAX(back->starting_ms, window.from_ms - UNIT_LAG_MS);
-}
-
-static void measured_note_rotation(struct comeback *back, const struct rotation *rotation)
-{
-	const bool has_started = back->started.to_ms != 0;
-	/* Once both have the service back, a server that fails is another matter. */
-	if (rotation->read.to_ms == 0 ||
-	    (has_started && (back->refused_ms == 0 || back->served_ms != 0)))
+	const struct cluster_service *backend =
+		FIND_BY(cluster->services, cluster->service_count, backend, outage->service);
+	if (backend == NULL || backend->resource == CLUSTER_NONE)
 		return;
-	if (!rotation->has_server) {
-		back->refused_ms = rotation->read.from_ms;
-		back->served_ms = 0;
-	} else if (back->refused_ms != 0 && back->served_ms == 0) {
-		back->served_ms = rotation->read.to_ms;
-	}
+	const struct pcmk_resource *resources = cluster->pacemaker->resources;
+	const struct pcmk_resource *top = &resources[backend->resource];
+	while (top->parent >= 0)
+		top = &resources[top->parent];
+	const size_t service = map_get(&w->services.units, top->id);
+	const int64_t by_ms = look->now_ms - look->wall_ms;
+	const struct downtime own = { { time->began.from_ms + by_ms, time->began.to_ms + by_ms },
+				      { time->ended.from_ms + by_ms, time->ended.to_ms + by_ms },
+				      time->source };
+	if (service != MAP_NONE && own.began.to_ms >= w->begun_ms &&
+	    own.began.to_ms <= w->watched[service].latest.ended.to_ms)
+		VEC_PUSH(&w->watched[service].others, struct downtime, own);
 }
 
-/* HAProxy's health checks narrow Pacemaker's window, or extend it to when clients were served again.
- * One that passes earlier proves nothing: a database listens while it is still recovering. */
-static struct window measured_find_end(const struct comeback *back)
+void measured_update(struct measured *w, const struct measured_look *look)
 {
-	struct window end = back->started;
-	if (back->served_ms != 0)
-		end.to_ms = MAX(back->served_ms, back->started.from_ms);
-	end.from_ms = MAX(end.from_ms, MIN(back->refused_ms, back->started.to_ms));
-	return end;
-}
-
-/* Updates the end of a service's last interruption. */
-static void measured_correct_end(struct measured *w, const char *name, const struct comeback *back)
-{
-	struct availability_entity *entity =
-		availability_find_or_add(&w->availability, AVAILABILITY_SERVICE, name);
-	if (entity->state != AVAILABILITY_UP || entity->outages.count == 0)
-		return;
-	struct availability_outage *last = vec_last(&entity->outages, sizeof(*last));
-	const struct window end = measured_find_end(back);
-	last->to_ms = MAX(end.to_ms, last->from_ms);
-	last->to_within_ms = end.to_ms - end.from_ms;
-}
-
-/* Each HAProxy process counts from 0, and an address that moves leads to another process. */
-static void measured_note_errors(struct measured *w, const struct cluster *cluster)
-{
-	int64_t errors = measured_count_errors(cluster);
-	uint64_t processes = measured_find_processes(cluster);
-	if (processes != 0 && processes == w->processes && errors > w->errors)
-		w->failed += errors - w->errors;
-	w->processes = processes;
-	w->errors = errors;
-}
-
-void measured_update(struct measured *w, const struct cluster *cluster, int64_t now_ms)
-{
+	const struct cluster *cluster = look->cluster;
 	const struct used_service *services = w->services.services.items;
-	const struct window window = measured_find_window(w, cluster, now_ms);
+	const struct downtime_edge window = measured_find_window(w, cluster, look->now_ms);
 	struct arena *arena = arena_new();
 	const char **nodes = measured_find_servers(w, cluster, measured_serves, arena);
 	const char **possible = measured_find_servers(w, cluster, measured_may_serve, arena);
-	const struct rotation *rotations = measured_find_rotations(w, cluster, now_ms, arena);
-	measured_note_errors(w, cluster);
-	availability_set_time(&w->availability, window.to_ms, window.to_ms - window.from_ms);
+	w->failed += MAX(MIN(look->failed_total - w->counted, look->failed_recent), 0);
+	w->counted = look->failed_total;
 	for (size_t i = 0; i < w->services.services.count; i++) {
-		const char *name = services[i].name;
-		const struct availability_entity *seen =
-			availability_find(&w->availability, AVAILABILITY_SERVICE, name);
-		struct comeback *back = &w->comebacks[i];
-		const bool is_up = nodes[i] != NULL;
+		struct watched_service *watched = &w->watched[i];
 		/* A service that has not served yet is not interrupted. */
-		if (!is_up &&
-		    (seen == NULL || (w->reprobes && !measured_has_stopped(w, cluster, seen))))
+		if (nodes[i] == NULL &&
+		    (watched->location == NULL ||
+		     (w->reprobes &&
+		      !measured_has_stopped(w, cluster, services[i].name, watched->location))))
 			continue;
-		if (!is_up && seen->state == AVAILABILITY_UP)
-			*back = (struct comeback){ 0 };
-		availability_set(&w->availability, AVAILABILITY_SERVICE, name,
-				 is_up ? AVAILABILITY_UP : AVAILABILITY_DOWN, NULL, nodes[i]);
-		measured_note_rotation(back, &rotations[i]);
-		measured_note_start(back, is_up, possible[i] != NULL, window);
-		measured_correct_end(w, name, back);
+		if (nodes[i] != NULL && !same_text(nodes[i], watched->location))
+			watched->location = arena_strdup(w->arena, nodes[i]);
+		measured_note_roles(watched, nodes[i], possible[i] != NULL, window);
 	}
+	const struct live_outages *outages = &look->incidents->outages;
+	for (size_t i = 0; i < outages->count; i++)
+		measured_note_backend(w, look, &outages->items[i]);
+	w->taken_ms = look->incidents->updated_ms;
 	arena_free(arena);
 }
 
@@ -421,18 +344,19 @@ static void measured_keep_operations(struct measured *w, const struct pacemaker 
 	}
 }
 
-struct measured *measured_new(const struct cluster *cluster, bool reprobes, int64_t now_ms)
+struct measured *measured_new(const struct measured_look *look, bool reprobes)
 {
+	const struct cluster *cluster = look->cluster;
 	struct measured *w = xcalloc(1, sizeof(*w));
 	w->arena = arena_new();
+	w->begun_ms = look->now_ms;
 	w->read_ms = -1;
 	w->reprobes = reprobes;
-	w->processes = measured_find_processes(cluster);
-	w->errors = measured_count_errors(cluster);
+	w->counted = look->failed_total;
 	service_find_used(&w->services, cluster, w->arena);
-	w->comebacks = arena_array(w->arena, w->services.services.count + 1, sizeof(*w->comebacks));
+	w->watched = arena_array(w->arena, w->services.services.count + 1, sizeof(*w->watched));
 	measured_keep_operations(w, cluster->pacemaker);
-	measured_update(w, cluster, now_ms);
+	measured_update(w, look);
 	return w;
 }
 
@@ -440,7 +364,8 @@ void measured_free(struct measured *w)
 {
 	if (w == NULL)
 		return;
-	availability_done(&w->availability);
+	for (size_t i = 0; i < w->services.services.count; i++)
+		vec_done(&w->watched[i].others);
 	map_done(&w->earlier);
 	service_free_used(&w->services);
 	arena_free(w->arena);
@@ -570,7 +495,7 @@ const char *measured_interrupted(const struct measured *w, const struct forecast
 	struct seen_service first = { 0 };
 	size_t count = 0;
 	for (size_t i = 0; forecast != NULL && i < w->services.services.count; i++) {
-		const struct seen_service seen = measured_service(w, i);
+		const struct seen_service seen = measured_service(w, i, arena);
 		const struct interruption *item = forecast_find(forecast, seen.name);
 		if (!seen.gone || (item != NULL && item->lasts))
 			continue;
@@ -592,7 +517,7 @@ const char *measured_text(const struct measured *w, const struct cluster *cluste
 	const char *text = NULL;
 	struct seen_service *seen = arena_array(arena, count + 1, sizeof(*seen));
 	for (size_t i = 0; i < count; i++)
-		seen[i] = measured_service(w, i);
+		seen[i] = measured_service(w, i, arena);
 	qsort(seen, count, sizeof(*seen), measured_longest_first);
 	for (; shown < count && seen[shown].total.likely_ms >= SHOWN_MS; shown++) {
 		const struct seen_service *one = &seen[shown];
@@ -606,14 +531,14 @@ const char *measured_text(const struct measured *w, const struct cluster *cluste
 	}
 	if (shown > NAMED)
 		text = arena_printf(arena, "%s; %zu other%s recovered sooner", text, shown - NAMED,
-				    shown == NAMED + 1 ? "" : "s");
+				    text_plural((int64_t)(shown - NAMED)));
 	const char *gone = measured_interrupted(w, expected->forecast, arena);
 	if (gone != NULL)
 		text = measured_join(text, gone, arena);
 	if (w->failed > 0)
 		text = measured_join(text,
 				     arena_printf(arena, "%lld request%s failed meanwhile",
-						  (long long)w->failed, w->failed == 1 ? "" : "s"),
+						  (long long)w->failed, text_plural(w->failed)),
 				     arena);
 	return text;
 }

@@ -136,8 +136,10 @@ static void service_add_colocated(struct used_services *s, const struct cluster 
 	}
 }
 
-size_t service_find_behind(const struct used_services *services, const struct cluster *cluster,
-			   const struct cluster_service *backend)
+/* The index of the service that a backend leads to, or MAP_NONE. */
+static size_t service_find_behind(const struct used_services *services,
+				  const struct cluster *cluster,
+				  const struct cluster_service *backend)
 {
 	const struct pacemaker *p = cluster->pacemaker;
 	if (p == NULL || backend->resource == CLUSTER_NONE)

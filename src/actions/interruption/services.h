@@ -14,7 +14,6 @@
 
 struct arena;
 struct cluster;
-struct cluster_service;
 
 struct used_service {
 	const char *name;
@@ -50,10 +49,6 @@ struct used_services {
 void service_find_used(struct used_services *out, const struct cluster *cluster,
 		       struct arena *arena);
 void service_free_used(struct used_services *services);
-
-/* The index of the service that a backend leads to, or MAP_NONE. The cluster can be a later one. */
-size_t service_find_behind(const struct used_services *services, const struct cluster *cluster,
-			   const struct cluster_service *backend);
 
 /* Whether an agent serves the cluster, not clients. */
 bool service_is_for_cluster(const char *agent);

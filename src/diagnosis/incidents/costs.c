@@ -53,39 +53,35 @@ void costs_merge(struct live_incident *into, const struct live_incident *from, s
 	map_done(&index);
 }
 
-/* Whether a listed service is seen to fail. One without a level is behind a silent node. */
-static bool costs_is_failing(const struct incident_update *update, const char *service)
+/* An outage has mostly begun some seconds before the problem that explains it. */
+static void costs_add_hit(struct incident_update *update, struct service_cost *cost)
 {
-	const struct service_level *level = live_incidents_level(update->after, service);
-	const uint32_t hop = path_service(update->problems->path, service);
-	if (level == NULL || level->better_ms < 0)
-		return level == NULL || level->health != HEALTH_UNKNOWN;
-	return hop != PATH_NONE && path_impact_is_hit(path_hop(update->problems->path, hop));
+	cost->was_listed = true;
+	cost->is_failing = live_outages_is_failing(update, cost->service);
+	if (cost->is_failing)
+		cost->failing_ms += live_outages_charge(update, cost->service, update->now_ms);
 }
 
-static void costs_add_time(const struct incident_update *update, struct incident_draft *draft)
+static void costs_add_time(struct incident_update *update, struct incident_draft *draft)
 {
 	struct live_incident *it = &draft->it;
-	const int64_t elapsed_ms =
-		update->before == NULL ? 0 : MAX(update->now_ms - update->before->updated_ms, 0);
 	struct map index =
 		costs_open(it, draft->down.count + draft->failing.count + draft->unreported.count,
 			   update->scratch);
 	for (size_t i = 0; i < it->cost_count; i++) {
-		if (it->costs[i].is_failing)
-			it->costs[i].failing_ms += elapsed_ms;
-		it->costs[i].is_failing = false;
+		struct service_cost *cost = &it->costs[i];
+		if (cost->is_failing && it->merged_into == NULL)
+			cost->failing_ms +=
+				live_outages_charge(update, cost->service, update->last_ms);
+		cost->is_failing = false;
 	}
 	for (size_t i = 0; i < draft->down.count; i++) {
 		struct service_cost *cost = costs_get(it, &index, draft->down.items[i]);
-		cost->is_failing = costs_is_failing(update, cost->service);
-		cost->was_down = cost->was_listed = true;
+		cost->was_down = true;
+		costs_add_hit(update, cost);
 	}
-	for (size_t i = 0; i < draft->failing.count; i++) {
-		struct service_cost *cost = costs_get(it, &index, draft->failing.items[i]);
-		cost->was_listed = true;
-		cost->is_failing = costs_is_failing(update, cost->service);
-	}
+	for (size_t i = 0; i < draft->failing.count; i++)
+		costs_add_hit(update, costs_get(it, &index, draft->failing.items[i]));
 	for (size_t i = 0; i < draft->unreported.count; i++)
 		costs_get(it, &index, draft->unreported.items[i]);
 	map_done(&index);
@@ -109,7 +105,7 @@ static void costs_list(struct incident_services *list, const char *name, struct 
 static void costs_charge(const struct incident_update *update, struct incident_draft *draft,
 			 const struct service_level *level)
 {
-	draft->does_harm |= level->better_ms < 0 || costs_is_failing(update, level->service);
+	draft->does_harm |= level->better_ms < 0 || live_outages_is_failing(update, level->service);
 	costs_list(level->was_down ? &draft->down : &draft->failing, level->service,
 		   update->scratch);
 }
@@ -226,6 +222,7 @@ static void costs_charge_silent_node(struct incident_update *update, struct inci
 		const char *name = levels_name(path, *service);
 		if (!costs_has_vip_on(path, *service, node) || !map_add(charged, name, 0))
 			continue;
+		live_outages_observe(update, name);
 		costs_list(&draft->failing, name, update->scratch);
 		draft->does_harm = true;
 	}
@@ -349,6 +346,7 @@ void costs_count(struct incident_update *update)
 	}
 	struct map aliases = levels_find_aliases(path);
 	all->service_count -= aliases.used;
+	live_outages_update(update, &aliases);
 	map_done(&aliases);
 	/* After a restart, the services are unknown until an HAProxy responds. */
 	if (update->before != NULL && all->level_count > 0 &&
@@ -370,6 +368,7 @@ void costs_count(struct incident_update *update)
 		costs_add_time(update, draft);
 		has_costs = has_costs || draft->it.cost_count > 0;
 	}
+	map_done(&update->outage_indexes);
 	if (has_costs && update->is_continuous)
 		costs_add_requests(update);
 }

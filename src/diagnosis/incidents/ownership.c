@@ -216,6 +216,12 @@ static struct incident_draft **ownership_find_lines(const struct incident_update
 	return lines;
 }
 
+/* Whether an incident's node is to be fenced although it was online, as after a failed stop. */
+static bool ownership_is_condemned(const struct live_incident *it)
+{
+	return it->cause.id == PROBLEM_NODE_UNCLEAN && !it->location.is_lost_node;
+}
+
 static void ownership_assign_roots(struct incident_update *update, struct incident_root *roots,
 				   size_t count)
 {
@@ -244,6 +250,8 @@ static void ownership_assign_roots(struct incident_update *update, struct incide
 			draft = ownership_find_claimant(update, root);
 		if (draft == NULL)
 			draft = opening_for_root(update, root);
+		/* Such a node goes offline because of its fencing. */
+		root->location.is_lost_node &= !ownership_is_condemned(&draft->it);
 		ownership_add(update, draft, root);
 		lines[line] = draft;
 	}
@@ -274,14 +282,17 @@ static bool ownership_began_together(const struct incident_draft *a, const struc
 }
 
 /* Otherwise it was an earlier fault, which the new one only masks. A daemon's fault can take
- * minutes to show, as when its start times out, but the loss of a node cannot. */
+ * minutes to show, as when its start times out, and so can the fencing for a stop that does. The loss
+ * of a node cannot. */
 static bool ownership_was_symptom(const struct incident_draft *whole,
 				  const struct incident_draft *part)
 {
 	const struct fault_location *location = &part->it.location;
 	if (ownership_began_together(whole, part) || claim_is_own_view(location, &whole->it.cause))
 		return true;
-	return whole->it.location.depth < DEPTH_NODE && !part->it.is_waiting &&
+	const bool has_escalated =
+		ownership_is_condemned(&whole->it) && part->it.phase == LIVE_FAILING;
+	return (whole->it.location.depth < DEPTH_NODE || has_escalated) && !part->it.is_waiting &&
 	       !location->is_standing;
 }
 

@@ -223,6 +223,7 @@ void tracker_update(struct problems *problems, struct problem *items, const stru
 		.now_ms = now_ms,
 		.scratch = arena_new(),
 	};
+	update.last_ms = update.before == NULL ? now_ms : update.before->updated_ms;
 	if (update.is_continuous)
 		update.hold_ms = levels_hold_ms(problems->path->cluster->snapshot);
 	levels_update(&update);

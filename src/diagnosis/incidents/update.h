@@ -55,7 +55,9 @@ struct incident_update {
 	struct live_incidents *after;
 	bool is_continuous;
 	int64_t hold_ms; /* an improvement shows once it has lasted this long */
+	int64_t last_ms; /* of the update before; `now_ms` at the first look */
 	int64_t now_ms;
+	struct map outage_indexes; /* by service, into after->outages */
 	struct arena *scratch;
 	struct incident_draft *drafts;
 	size_t count;
@@ -104,6 +106,20 @@ struct incident_draft *opening_for_root(struct incident_update *update,
 					const struct incident_root *root);
 struct incident_draft *opening_for_level(struct incident_update *update,
 					 const struct service_level *level);
+
+/* live_outages.c: whether a listed service is seen to fail. One without a level is behind a silent
+ * node. */
+bool live_outages_is_failing(const struct incident_update *update, const char *service);
+
+/* live_outages.c: sets `after->outages` by the levels. `aliases` is from levels_find_aliases(). */
+void live_outages_update(struct incident_update *update, const struct map *aliases);
+
+/* live_outages.c: notes that a service is failing now. The result is valid until the next call. */
+struct live_outage *live_outages_observe(struct incident_update *update, const char *service);
+
+/* live_outages.c: returns the part of a service's outage that no incident has yet. The caller saw
+ * it fail at `seen_ms`, which is all that is known after a restart of holter. */
+int64_t live_outages_charge(struct incident_update *update, const char *service, int64_t seen_ms);
 
 /* costs.c: finds the services that each incident hits, and adds up what it has cost them. */
 void costs_count(struct incident_update *update);

@@ -152,7 +152,6 @@ static void availability_set_state(const struct availability *availability,
 		if ((entity->flags & SAMPLE_UNREACHED) == 0)
 			last->reached_ms += now_ms - last->to_ms;
 		last->to_ms = now_ms;
-		last->to_within_ms = availability->within_ms;
 		last->open = state != AVAILABILITY_UP;
 	} else if (begins) {
 		last = vec_add(&entity->outages, sizeof(*last));
@@ -327,19 +326,6 @@ int64_t availability_unreached_ms(const struct availability_entity *service)
 	VEC_FOREACH (const struct availability_outage, outage, &service->outages) {
 		if (outage->is_unreached && !outage->at_most)
 			sum += MAX(outage->to_ms - outage->from_ms - outage->reached_ms, 0);
-	}
-	return sum;
-}
-
-struct availability_range availability_lost_range(const struct availability_entity *entity)
-{
-	struct availability_range sum = { 0, 0 };
-	VEC_FOREACH (const struct availability_outage, o, &entity->outages) {
-		int64_t least_ms = o->to_ms - o->to_within_ms - o->from_ms;
-		if (o->open)
-			continue;
-		sum.least_ms += MAX(least_ms, 0);
-		sum.most_ms += o->to_ms - o->from_ms + o->from_within_ms;
 	}
 	return sum;
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The availability record: which entities did not work, from when to when, and why. States of a cluster, events, an action
- * under way and a simulated transition each fill one. Time in which nobody looked, or the source did not answer, is neither
+/* The availability record: which entities did not work, from when to when, and why. States of a cluster, events
+ * and a simulated transition each fill one. Time in which nobody looked, or the source did not answer, is neither
  * good nor bad: it is reported as unknown. Pure. */
 
 #pragma once
@@ -32,7 +32,6 @@ struct availability_outage {
 	int64_t from_ms;
 	int64_t to_ms;
 	int64_t from_within_ms; /* it may have begun this much earlier; -1: unknown */
-	int64_t to_within_ms; /* … and ended this much earlier */
 	bool planned; /* all of it */
 	bool open; /* it was not over when its state was last known */
 	bool until_removal; /* … which was when the entity was removed from the configuration */
@@ -311,13 +310,6 @@ int64_t availability_lost_ms(const struct availability_entity *entity, bool plan
 
 /* How long the clients of a service could not reach its backend, so that HAProxy counted no request. */
 int64_t availability_unreached_ms(const struct availability_entity *service);
-
-/* The sum of the outages that are over, as exactly as it is known. */
-struct availability_range {
-	int64_t least_ms;
-	int64_t most_ms;
-};
-struct availability_range availability_lost_range(const struct availability_entity *entity);
 
 /* The time for which the state of an entity is unknown, in the whole time that is reported. */
 int64_t availability_unknown_ms(const struct availability *availability,

@@ -149,7 +149,6 @@ static void availability_align_add(struct vec *outages, struct availability_outa
 		if (!last.of_halt)
 			last.from_ms = MIN(last.from_ms, outage.from_ms);
 		last.to_ms = MAX(last.to_ms, outage.to_ms);
-		last.to_within_ms = outage.to_within_ms;
 		last.open = outage.open;
 		last.planned = last.planned && outage.planned;
 		last.is_unreached |= outage.is_unreached;
