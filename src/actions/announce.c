@@ -41,14 +41,18 @@ struct announcement {
 	struct arena *arena;
 	struct action_note note;
 	const char *holder; /* the node for the attributes */
+	int64_t fenced_ms; /* its last fencing before it was chosen, or -1 */
 	bool has_earlier; /* it has another action's note */
-	bool is_written;
+	bool is_placed; /* it has this note's first half */
+	bool is_written; /* something may have arrived */
+	bool has_worked; /* the last write */
 
 	struct request request;
 	struct bytes output;
 	struct io_job *job;
 	struct timer timer;
 	void (*next)(void *announcement);
+	void (*begun)(void *announcement); /* follows the write of the note's first half */
 	void (*done)(void *user);
 	void *user;
 };
@@ -206,6 +210,20 @@ static const char *announce_find_holder(const struct action_note *note,
 	return best;
 }
 
+/* Returns false, and changes nothing, if no node can take the note. */
+static bool announce_choose_holder(struct announcement *a, const struct cluster *cluster)
+{
+	const struct action_notes earlier = action_note_list(cluster, a->arena);
+	const char *holder = announce_find_holder(&a->note, &earlier, cluster->pacemaker);
+	if (holder == NULL)
+		return false;
+	a->holder = arena_strdup(a->arena, holder);
+	a->fenced_ms = pcmk_fenced_ms(cluster->pacemaker, holder, INT64_MAX);
+	a->is_placed = false;
+	a->has_earlier = announce_worth(&earlier, holder) > 0;
+	return true;
+}
+
 static const char *announce_mask(const char *text, struct arena *arena)
 {
 	char masked[512];
@@ -246,15 +264,10 @@ struct announcement *announce_new(const struct announce_options *options)
 	announce_add(&a->note.effects, "", plan->target, arena);
 	if (options->preview != NULL)
 		announce_read_preview(&a->note, options->preview, arena);
-	const struct action_notes earlier = action_note_list(cluster, arena);
-	a->holder =
-		arena_strdup(arena, announce_find_holder(&a->note, &earlier, cluster->pacemaker));
-	if (a->holder == NULL) {
-		announce_free(a);
-		return NULL;
-	}
-	a->has_earlier = announce_worth(&earlier, a->holder) > 0;
-	return a;
+	if (announce_choose_holder(a, cluster))
+		return a;
+	announce_free(a);
+	return NULL;
 }
 
 static void announce_on_exit(void *user, const struct outcome *outcome)
@@ -262,10 +275,10 @@ static void announce_on_exit(void *user, const struct outcome *outcome)
 	struct announcement *a = user;
 	struct error err;
 	a->job = NULL;
-	const bool has_worked = collector_outcome_check(outcome, 0, &err);
+	a->has_worked = collector_outcome_check(outcome, 0, &err);
 	/* A late write can still arrive, and would then need its outcome. */
-	a->is_written |= has_worked || outcome->transport == TRANSPORT_TIMEOUT;
-	if (!has_worked)
+	a->is_written |= a->has_worked || outcome->transport == TRANSPORT_TIMEOUT;
+	if (!a->has_worked)
 		log_warning("cannot record the action in the cluster: %s", err.text);
 	timer_start(a->io, &a->timer, 0, a->next, a);
 }
@@ -291,6 +304,7 @@ static void announce_write(struct announcement *a, const char *name, const char 
 		.argv = arena_copy(a->arena, argv, ARRAY_SIZE(argv), sizeof(*argv)),
 	};
 	a->next = next;
+	a->has_worked = false;
 	bytes_reset(&a->output);
 	if (action_request(&step, engine_source(engine, SECTION_PACEMAKER, NULL),
 			   engine_gate(engine), true, a->arena, &a->request, &err)) {
@@ -309,6 +323,47 @@ static void announce_finish(void *user)
 	a->done(a->user);
 }
 
+static void announce_placed(void *user)
+{
+	struct announcement *a = user;
+	a->is_placed = a->has_worked;
+	a->begun(a);
+}
+
+static void announce_write_begin(void *user)
+{
+	struct announcement *a = user;
+	announce_write(a, ACTION_NOTE_BEGUN, action_note_format_begin(&a->note, a->arena),
+		       announce_placed);
+}
+
+static void announce_place(struct announcement *a, void (*begun)(void *announcement))
+{
+	a->begun = begun;
+	/* Pacemaker logs the old value first, which would leave no room for the new one. */
+	if (a->has_earlier)
+		announce_write(a, ACTION_NOTE_BEGUN, NULL, announce_write_begin);
+	else
+		announce_write_begin(a);
+}
+
+/* A node that leaves takes its attributes along, as when the action gets it fenced. The note then
+ * needs another node, or nobody would learn its outcome. */
+static void announce_keep_placed(struct announcement *a, void (*next)(void *announcement))
+{
+	const struct cluster *cluster = engine_cluster(a->engine);
+	const struct pcmk_node *holder =
+		cluster->pacemaker == NULL ? NULL : pcmk_node_find(cluster->pacemaker, a->holder);
+	if (holder != NULL &&
+	    (holder->online != TRI_TRUE ||
+	     pcmk_fenced_ms(cluster->pacemaker, a->holder, INT64_MAX) > a->fenced_ms))
+		announce_choose_holder(a, cluster);
+	if (a->is_placed)
+		next(a);
+	else
+		announce_place(a, next);
+}
+
 static void announce_renew(void *user);
 
 static void announce_await_renewal(void *user)
@@ -317,12 +372,17 @@ static void announce_await_renewal(void *user)
 	timer_start(a->io, &a->timer, ACTION_NOTE_RENEW_MS, announce_renew, a);
 }
 
-static void announce_renew(void *user)
+static void announce_write_renewal(void *user)
 {
 	struct announcement *a = user;
 	a->note.took_ms = clock_wall_ms() - a->note.id;
 	announce_write(a, ACTION_NOTE_ENDED, action_note_format_end(&a->note, a->arena),
 		       announce_await_renewal);
+}
+
+static void announce_renew(void *user)
+{
+	announce_keep_placed(user, announce_write_renewal);
 }
 
 static void announce_begun(void *user)
@@ -333,22 +393,11 @@ static void announce_begun(void *user)
 	announce_finish(a);
 }
 
-static void announce_write_begin(void *user)
-{
-	struct announcement *a = user;
-	announce_write(a, ACTION_NOTE_BEGUN, action_note_format_begin(&a->note, a->arena),
-		       announce_begun);
-}
-
 void announce_begin(struct announcement *a, void (*done)(void *user), void *user)
 {
 	a->done = done;
 	a->user = user;
-	/* Pacemaker logs the old value first, which would leave no room for the new one. */
-	if (a->has_earlier)
-		announce_write(a, ACTION_NOTE_BEGUN, NULL, announce_write_begin);
-	else
-		announce_write_begin(a);
+	announce_place(a, announce_begun);
 }
 
 /* Notes what the predicted outages have cost. No log shows that, since only HAProxy knows which
@@ -380,12 +429,18 @@ static void announce_read_costs(struct action_note *note, const struct live_inci
 	}
 }
 
+static void announce_write_outcome(void *user)
+{
+	struct announcement *a = user;
+	announce_write(a, ACTION_NOTE_ENDED, action_note_format_end(&a->note, a->arena),
+		       announce_finish);
+}
+
 static void announce_write_end(void *user)
 {
 	struct announcement *a = user;
 	if (a->is_written)
-		announce_write(a, ACTION_NOTE_ENDED, action_note_format_end(&a->note, a->arena),
-			       announce_finish);
+		announce_keep_placed(a, announce_write_outcome);
 	else
 		announce_finish(a);
 }
@@ -397,8 +452,7 @@ void announce_end(struct announcement *a, enum note_outcome outcome, int64_t too
 	a->user = user;
 	a->note.outcome = outcome;
 	a->note.took_ms = took_ms;
-	announce_read_costs(&a->note, live_incident_list(engine_world(a->engine).problems),
-			    a->arena);
+	announce_read_costs(&a->note, live_incident_list(engine_problems(a->engine)), a->arena);
 	/* A renewal that is under way must not arrive after the outcome. */
 	a->next = announce_write_end;
 	if (a->job == NULL)

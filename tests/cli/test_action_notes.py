@@ -88,6 +88,18 @@ class Notes(Screen):
         self.assertEqual(self.outcome(), "done")
         self.assertNotIn("PLANNED", self.status())
 
+    def test_a_note_outlives_its_node(self):
+        action = self.start_held_standby()
+        wait_until(lambda: self.outcome() == "running", process=action)
+        self.assertIsNone(self.outcome("n2"))
+        self.put("bin/crm_mon.new", self.get("bin/crm_mon").replace('id="1" online="true"', 'id="1" online="false"'), 0o755)
+        os.rename(f"{self.lab}/bin/crm_mon.new", f"{self.lab}/bin/crm_mon")
+        wait_until(lambda: self.outcome("n2") == "running", process=action)
+        self.assertEqual(self.get("attrd/holter-action@n2"), self.get("attrd/holter-action@n1").replace('host="n1"', 'host="n2"'))
+        action.send_signal(signal.SIGHUP)
+        action.wait()
+        self.assertEqual(self.outcome("n2"), "stopped")
+
     def test_an_interrupted_action_says_so_and_can_be_continued(self):
         action = self.start_held_standby()
         action.send_signal(signal.SIGHUP)
