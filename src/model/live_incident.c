@@ -239,6 +239,19 @@ static int live_incidents_compare_levels(const void *left, const void *right)
 	return strcmp(a->service, b->service);
 }
 
+bool live_incidents_has_closed(const struct live_incidents *all, const char *node, int64_t at_ms)
+{
+	if (all == NULL)
+		return false;
+	for (size_t i = all->open_count; i < all->count; i++) {
+		const struct live_incident past = live_incident_in_hindsight(&all->items[i]);
+		if (past.merged_into == NULL && past.ended_ms >= at_ms &&
+		    past.location.depth == DEPTH_NODE && same_text(past.location.at.node, node))
+			return true;
+	}
+	return false;
+}
+
 void live_incidents_set_levels(struct live_incidents *all, const struct service_level *levels,
 			       size_t count)
 {

@@ -280,6 +280,10 @@ const struct live_incident *live_incident_earlier_outage(const struct problems *
 	for (const struct live_incident *it = (last); (it) != NULL; \
 	     (it) = live_incident_earlier_outage(problems, it))
 
+/* Whether an incident of this node has ended since a time. What happened to the node then belongs to
+ * that incident, and to no later one. `all` may be NULL. */
+bool live_incidents_has_closed(const struct live_incidents *all, const char *node, int64_t at_ms);
+
 /* The indices of all problems: each incident's causes with their effects, then the notices. */
 const size_t *live_incident_order(const struct problems *problems, struct arena *arena);
 

@@ -3,8 +3,10 @@
 
 /* Why Pacemaker is moving resources, and what a fenced node leaves behind. */
 
+#include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "model/join/join.h"
+#include "model/live_incident.h"
 #include "support/next_steps.h"
 #include "support/plane.h"
 #include "support/test.h"
@@ -182,6 +184,50 @@ static void the_stop_of_an_earlier_move_does_not_hide_a_fencing(void **state)
 	}
 }
 
+/* How a summary would name node3, which was fenced 20s ago, if an incident of `node` ended so long ago. */
+static void assert_past(bool is_back, const char *node, int64_t ended_ago_ms, const char *past)
+{
+	struct plane p = plane_new();
+	builder_fencing(p.b, "node3", "success")->completed.ms = BUILDER_NOW_MS - 20000;
+	builder_resource(p.b, NULL, PCMK_PRIMITIVE, "mail", "systemd:mail");
+	struct history *history = history_new();
+	if (!is_back) {
+		plane_lose(&p, 2);
+		p.nodes[2]->expected_up = TRI_FALSE;
+		nodes_history_add(&history->nodes, "node3")->left = HISTORY_LOST;
+	}
+	struct live_incident ended = {
+		.id = "earlier",
+		.phase = LIVE_OVER,
+		.location = { .depth = DEPTH_NODE, .at = { ENTITY_NODE, node, node, NULL } },
+		.ended_ms = BUILDER_NOW_MS - ended_ago_ms,
+	};
+	history->judged_ms = BUILDER_NOW_MS - 1000;
+	history_add_since(history, "resource-stopped", "mail", BUILDER_NOW_MS - 9000, true);
+	history->incidents = live_incidents_new();
+	history->incidents->items = &ended;
+	history->incidents->count = 1;
+	struct snapshot *snapshot = builder_snapshot(p.b);
+	struct judged judged = { .cluster = join_cluster_build(snapshot, NULL, 0) };
+	judged.problems = problems_judge(judged.cluster, history, BUILDER_NOW_MS, NULL);
+	const struct problem *found =
+		judged_find(&judged, is_back ? "node-recovering" : "node-offline", "node3");
+	assert_string_equal(text_or(found->statement.past, found->statement.state), past);
+	judged_done(&judged);
+	snapshot_unref(snapshot);
+	history_free(history);
+}
+
+static void a_fencing_belongs_to_one_incident(void **state)
+{
+	assert_past(true, "node3", 10000, "back and recovering");
+	assert_past(false, "node3", 10000, "still offline");
+	for (int is_back = 0; is_back < 2; is_back++) {
+		assert_past(is_back, "node3", 30000, "fenced");
+		assert_past(is_back, "node2", 10000, "fenced");
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -190,6 +236,7 @@ int main(void)
 		cmocka_unit_test(a_fenced_node_is_the_cause_until_all_has_started_again),
 		cmocka_unit_test(a_group_is_moving_between_the_starts_of_its_members),
 		cmocka_unit_test(a_recovery_is_not_waited_out_as_a_move_is),
+		cmocka_unit_test(a_fencing_belongs_to_one_incident),
 		cmocka_unit_test(a_slow_start_does_not_hide_a_fencing),
 		cmocka_unit_test(the_stop_of_an_earlier_move_does_not_hide_a_fencing),
 	};

@@ -325,6 +325,9 @@ void transitions_relate_moves(struct rule_context *ctx);
 void lost_requests_prepare(struct rule_context *ctx);
 bool lost_requests_has_unclear_denials(const struct rule_context *ctx);
 
+/* Whether a node's last fencing belongs to an incident that is over, so that no summary may name it again. */
+bool nodes_is_past_fencing(const struct rule_context *ctx, const char *node);
+
 /* Adds the effect of a node that takes no resources: it is lost, stopped or in standby. */
 void nodes_add_effect(struct rule_context *ctx, struct problem *p, const struct cluster_node *node);
 

@@ -21,6 +21,7 @@
 #include "model/cib.h"
 #include "model/fencing.h"
 #include "model/isolation.h"
+#include "model/live_incident.h"
 #include "model/names.h"
 #include "model/network/liveness.h"
 #include "model/node_tools.h"
@@ -469,11 +470,20 @@ static bool nodes_is_fenced(const struct rule_context *ctx, const struct cluster
 	       fenced->outcome != PCMK_FENCING_CONFIRMED;
 }
 
+bool nodes_is_past_fencing(const struct rule_context *ctx, const char *node)
+{
+	return ctx->history != NULL &&
+	       live_incidents_has_closed(ctx->history->incidents, node,
+					 pcmk_fenced_ms(ctx->pacemaker, node, INT64_MAX));
+}
+
 static void nodes_describe_lost(const struct rule_context *ctx, const struct cluster_node *node,
 				const struct pcmk_fencing *fenced, struct statement *statement)
 {
 	statement->verb = VERB_WAS;
-	statement->past = nodes_is_fenced(ctx, node) ? "fenced" : "lost";
+	statement->past = !nodes_is_fenced(ctx, node)              ? "lost"
+			  : nodes_is_past_fencing(ctx, node->name) ? "still offline"
+								   : "fenced";
 	if (nodes_fencing_stage(ctx, node->name) == FENCING_PENDING) {
 		statement->state = "lost and is being fenced";
 		statement->states = "lost and are being fenced";
@@ -489,7 +499,6 @@ static void nodes_describe_lost(const struct rule_context *ctx, const struct clu
 	} else if (nodes_may_be_booting(ctx, node)) {
 		statement->state = "fenced and has not rejoined yet";
 		statement->states = "fenced and have not rejoined yet";
-		statement->past = "fenced";
 	} else {
 		statement->state = "fenced and is still offline";
 		statement->states = "fenced and are still offline";

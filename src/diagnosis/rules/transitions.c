@@ -212,7 +212,7 @@ static bool transitions_is_aftermath(const struct rule_context *ctx, const struc
 static void transitions_describe_comeback(struct rule_context *ctx, struct problem *p,
 					  const struct comeback *back)
 {
-	if (back->fenced_ms < 0) {
+	if (back->fenced_ms < 0 || nodes_is_past_fencing(ctx, back->node)) {
 		p->statement = (struct statement){ .name = back->node,
 						   .verb = VERB_IS,
 						   .state = "back and recovering" };
