@@ -252,6 +252,53 @@ class Incident(Told):
         self.assertRegex(page, r"10:01:00  monitor of shop failed on venus: error \(no answer\)\n.*10:01:01  stop of shop failed on venus: error \(it")
         self.assertIn("shop had not recovered when the logs end", page)
 
+    def move_that_cannot_stop(self, lost_s, fenced_s):
+        """The lines of the list. The stop fails at 90s."""
+        move = '++ /cib/configuration/constraints:  <rsc_location id="cli-prefer-shop" rsc="shop" node="mars"/>'
+        mars = log("mars", (60, f"pacemaker-based: {move}"),
+                   (60, "pacemaker-based: Completed cib_modify operation for section constraints: OK (rc=0, origin=mars/crm_resource/1, version=0.5.0)"),
+                   (lost_s, "Node venus state is now lost"), (fenced_s, "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK"),
+                   (fenced_s + 1, "Result of start operation for shop on mars: ok"), (fenced_s + 9, "Node venus state is now member"))
+        venus = log("venus", (30, "Result of start operation for shop on venus: ok"), (60.2, "Requesting local execution of stop operation for shop on venus"),
+                    (90, "Result of stop operation for shop on venus: error (it is busy)"))
+        return re.findall(r"(?m)^. 2026-.*", self.tell(mars=mars, venus=venus))
+
+    def test_a_move_that_gets_its_node_fenced_is_one_incident(self):
+        """The loss can be dated before the failure, and the device can confirm long after it."""
+        for lost_s, fenced_s in (89.9, 97), (95, 97), (95, 125):
+            line, = self.move_that_cannot_stop(lost_s, fenced_s)
+            self.assertRegex(line, "cli-prefer-shop .*; shop failed to stop on venus; venus fenced after")
+            self.assertIn("shop failed to stop on venus; venus fenced after", self.ask("10:01:40").splitlines()[2])
+
+    def test_a_stop_that_fails_on_a_lost_node_is_not_why_it_was_lost(self):
+        self.assertIn("venus was lost and fenced", " ".join(self.move_that_cannot_stop(80, 94)))
+
+    def crash(self, resource, noticed_s):
+        """The only server of wiki is down from 60s to 70s."""
+        proxy = raw("mars", (60, "haproxy: Server wiki/vip is DOWN, reason: Layer4 connection problem, check duration: 1ms. 0 active"),
+                    (60.1, "haproxy: backend wiki has no server available!"), (70, "haproxy: Server wiki/vip is UP, reason: Layer4 check passed"))
+        return self.found(mars=proxy, venus=log("venus", (noticed_s, f"Result of monitor operation for {resource} on venus: not running"),
+                                                (66, f"Result of stop operation for {resource} on venus: ok"),
+                                                (68, f"Result of start operation for {resource} on venus: ok")))
+
+    def test_a_crash_and_the_outage_of_its_backend_are_one_incident(self):
+        for noticed_s in 58, 65:
+            incident, = self.crash("wiki-apache", noticed_s)
+            self.assertEqual([missed["name"] for missed in incident["missed"]], ["wiki", "wiki-apache"])
+        for other in "shop-apache", "wikipedia":
+            self.assertEqual(len(self.crash(other, 65)), 2)
+
+    def test_an_haproxy_that_starts_after_its_nodes_return_shortens_no_outage(self):
+        def down(at):
+            return [(at, "haproxy: Server web/a is DOWN, reason: Layer4 timeout, check duration: 1ms. 0 active"),
+                    (at, "haproxy: backend web has no server available!"), (120, "haproxy: Server web/a is UP, reason: Layer4 check passed")]
+
+        def lost_s(*membership):
+            found = self.found(mars=raw("mars", *down(60)) + log("mars", *membership), venus=raw("venus", *down(110)))
+            return [missed["ms"] // 1000 for incident in found for missed in incident["missed"] if missed["name"] == "web"]
+        self.assertEqual(lost_s((90, "Node venus state is now lost"), (100, "Node venus state is now member")), [60])
+        self.assertEqual(lost_s(), [10])
+
     def test_a_cluster_that_tells_nothing_is_not_well(self):
         """Without --recordings, holter would fall back to this host's own, in /var/lib/holter."""
         done = cli_case.run("incident", "--pacemaker=local", "--corosync=off", "--haproxy=off", f"--recordings={self.folder.name}",

@@ -425,6 +425,11 @@ static char *incident_text_outage_line(const struct incidents *incidents,
 		incident_headline(incidents, incident, out, size);
 		incident_drop_full_stop(out);
 		incident_text_add_impact(main, incident, out, size);
+		/* The headline of work that went wrong names only the work. */
+		if (timeline_event_is_work(main) && incident->recorded == NULL &&
+		    event_group_part(incidents->timeline, &incidents->groups, incident->main,
+				     EVENT_GROUP_ESCALATION, text, sizeof(text))[0] != '\0')
+			incident_text_add(out, size, "; %s", text);
 		incident_explanation(incidents, incident, text, sizeof(text));
 	}
 	if (text[0] != '\0')

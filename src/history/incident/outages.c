@@ -76,6 +76,7 @@ struct walk {
 	struct map entity_indexes; /* by name */
 	struct map instance_indexes; /* by name and node */
 	struct map nodes; /* by node: its first instance */
+	struct map gone; /* a set of the nodes that have left, while earlier states are inferred */
 	size_t loss; /* the event that `sign_ms` is of, or TIMELINE_NO_CAUSE */
 	int64_t sign_ms;
 	struct map
@@ -330,9 +331,15 @@ static size_t outages_find_backend(struct walk *w, const struct timeline_event *
 /* Concludes the earlier state of a backend on a node from its first event there. */
 static void outages_infer_backend(struct walk *w, const struct timeline_event *event)
 {
-	/* One that loses a server had some. */
-	if (event->kind >= TIMELINE_SERVER_DOWN && event->kind <= TIMELINE_BACKEND_DOWN &&
-	    event->kind != TIMELINE_SERVER_UP && event->node != NULL) {
+	if (event->node == NULL)
+		return;
+	if (KIND_IN(event->kind, KINDS_GONE))
+		map_add(&w->gone, event->node, 0);
+	/* One that loses a server had some. But one that starts after its node's return takes them all
+	 * for up at first, and knows nothing of the time before. */
+	if (KIND_IN(event->kind, KIND(SERVER_DOWN) | KIND(SERVER_MAINTENANCE) | KIND(SERVER_DRAIN) |
+					 KIND(BACKEND_DOWN)) &&
+	    map_get(&w->gone, event->node) == MAP_NONE) {
 		struct instance *instance = outages_instance_at(w, outages_find_backend(w, event));
 		outages_entity_at(w, instance->entity)->running += instance->state == STATE_UNKNOWN;
 		instance->state = STATE_RUNS;
@@ -711,6 +718,7 @@ void outages_find(const struct timeline *timeline, const struct availability *st
 	map_done(&w.entity_indexes);
 	map_done(&w.instance_indexes);
 	map_done(&w.nodes);
+	map_done(&w.gone);
 	map_done(&w.colocated_vips);
 	arena_free(w.arena);
 }

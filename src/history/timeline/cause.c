@@ -5,6 +5,7 @@
 
 #include "history/timeline/steps.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -45,6 +46,9 @@
 
 /* The most earlier events of a resource that are searched for its last place, or for a failure that it repeats. */
 #define EARLIER_MAX 8
+
+/* The rest of a longer name is not compared with the backends'. */
+#define NAME_SIZE 256
 
 /* Clocks of nodes differ by this much. */
 #define SLACK_MS 2000
@@ -194,8 +198,20 @@ static bool cause_is_behind(const char *resource, const struct profile *database
 #define SUSPECTED_DATABASE "/database"
 #define SUSPECTED_STARTS   "/starts" /* of HAProxy, whose first checks follow */
 
-/* NULL: the event cannot take a server down. */
-static const char *cause_suspect_key(const struct timeline_event *event)
+/* The last event of the first backend whose name is a part of this one, as in "wiki-app" or "g_wiki"; or MAP_NONE. */
+static size_t cause_find_namesake(const struct map *backends, const char *name)
+{
+	char copy[NAME_SIZE];
+	size_t found = map_get(backends, name);
+	snprintf(copy, sizeof(copy), "%s", text_or(name, ""));
+	for (char *rest = copy; found == MAP_NONE && rest != NULL;)
+		found = map_get(backends, strsep(&rest, "-_"));
+	return found;
+}
+
+/* NULL: the event cannot take a server down. `backends` has an event of each, by its name. */
+static const char *cause_suspect_key(const struct finder *f, const struct map *backends,
+				     const struct timeline_event *event)
 {
 	if (KIND_IN(event->kind, KINDS_LOSS))
 		return SUSPECTED_NODES;
@@ -204,7 +220,12 @@ static const char *cause_suspect_key(const struct timeline_event *event)
 		return SUSPECTED_STARTS;
 	if (!KIND_IN(event->kind, KINDS_OF_ENDS) || event->resource == NULL)
 		return NULL;
-	return cause_database(event->resource) != NULL ? SUSPECTED_DATABASE : event->resource;
+	if (cause_database(event->resource) != NULL)
+		return SUSPECTED_DATABASE;
+	size_t named = cause_find_namesake(backends, event->resource);
+	if (named == MAP_NONE)
+		named = cause_find_namesake(backends, event->unit);
+	return named == MAP_NONE ? NULL : f->events[named].backend;
 }
 
 /* Whether an event takes a server away: its node goes, or its resource there. */
@@ -290,7 +311,19 @@ static size_t cause_find_server_down(const struct finder *f, size_t at)
 	return TIMELINE_NO_CAUSE;
 }
 
-static size_t cause_find_backend(const struct finder *f, size_t at)
+/* A server that moves with its resource is named after no node. If it was its backend's last one, the end of the resource or group that is
+ * named after that backend explains it. A monitor can be later than the health checks. */
+static void cause_explain_last_server(struct finder *f, size_t at, size_t server)
+{
+	const size_t ended = cause_first_suspect(f, at, f->events[at].backend);
+	if (f->events[server].cause == TIMELINE_NO_CAUSE &&
+	    f->events[server].kind == TIMELINE_SERVER_DOWN && cause_is_near(f, at, ended) &&
+	    (f->events[ended].began_ms <= f->events[server].at_ms + SLACK_MS ||
+	     f->events[ended].severity >= SEVERITY_WARNING))
+		f->events[server].cause = f->above[server] = ended;
+}
+
+static size_t cause_find_backend(struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
 	for (size_t i = f->earlier_in_backend[at];
@@ -299,8 +332,10 @@ static size_t cause_find_backend(const struct finder *f, size_t at)
 		const struct timeline_event *before = &f->events[i];
 		if (KIND_IN(before->kind,
 			    KIND(SERVER_DOWN) | KIND(SERVER_MAINTENANCE) | KIND(SERVER_DRAIN)) &&
-		    same_text(before->node, event->node))
+		    same_text(before->node, event->node)) {
+			cause_explain_last_server(f, at, i);
 			return i;
+		}
 	}
 	return f->switchover[at];
 }
@@ -318,6 +353,18 @@ static size_t cause_find_backend_state(const struct finder *f, size_t at, uint64
 	if (f->events[at].at_ms - f->events[last].at_ms > CHECKS_MS || cause == TIMELINE_NO_CAUSE)
 		return TIMELINE_NO_CAUSE;
 	return KIND_IN(f->events[cause].kind, kinds) ? cause : TIMELINE_NO_CAUSE;
+}
+
+/* The end of two primaries, or else of the outage that the same HAProxy has reported. */
+static size_t cause_find_backend_return(const struct finder *f, size_t at)
+{
+	const size_t cause = cause_find_backend_state(f, at, KIND(TWO_PRIMARIES));
+	if (cause != TIMELINE_NO_CAUSE || f->events[at].kind != TIMELINE_BACKEND_UP)
+		return cause;
+	const size_t down = cause_find_server_down(f, at);
+	return down != TIMELINE_NO_CAUSE && f->events[down].kind == TIMELINE_BACKEND_DOWN
+		       ? down
+		       : TIMELINE_NO_CAUSE;
 }
 
 /* Requests fail until HAProxy notices that a node is lost, or that a server of their backend is down. */
@@ -541,13 +588,17 @@ static void cause_add_trigger(struct finder *f, size_t trigger, size_t at)
 	f->triggers[0] = (struct trigger){ trigger, f->events[at].at_ms };
 }
 
-/* Finds a resource that could not be stopped on the node since the node joined: the reason for fencing. */
+/* Finds a resource that could not be stopped on the node since the node joined: the reason for fencing. A loss is dated back to the node's
+ * last sign of life, which can put it just before that failure. */
 static size_t cause_find_unstopped(const struct finder *f, size_t at)
 {
 	const char *node = f->events[at].node;
-	for (size_t i = at; i-- > 0 && f->events[at].at_ms - f->events[i].at_ms <= FENCING_MS;) {
+	size_t i = at;
+	while (i < f->count && f->events[i].at_ms - f->events[at].at_ms <= SLACK_MS)
+		i++;
+	while (i-- > 0 && f->events[at].at_ms - f->events[i].at_ms <= FENCING_MS) {
 		const struct timeline_event *before = &f->events[i];
-		if (!same_text(before->node, node))
+		if (i == at || !same_text(before->node, node))
 			continue;
 		if (before->kind == TIMELINE_NODE_JOINED || before->kind == TIMELINE_NODE_LOST)
 			return TIMELINE_NO_CAUSE;
@@ -585,18 +636,23 @@ static size_t cause_find_fencing(const struct finder *f, size_t at)
 	return cause != TIMELINE_NO_CAUSE ? cause : cause_find_unfenced_loss(f, at);
 }
 
-/* The other nodes see a fenced node go a moment before they learn that the fencing succeeded. */
+/* The other nodes see a fenced node go before they learn that the fencing succeeded. */
 static size_t cause_find_loss(const struct finder *f, size_t at)
 {
 	size_t fenced = cause_find_before(f, at, KIND(FENCED), f->events[at].node, PAUSE_MS);
-	size_t near = cause_find_near(f, at, TIMELINE_FENCED, f->events[at].node);
-	if (fenced != TIMELINE_NO_CAUSE || near == TIMELINE_NO_CAUSE)
+	if (fenced != TIMELINE_NO_CAUSE)
 		return fenced;
-	/* If a person wanted the fencing, nothing was wrong with the node. */
+	size_t near = cause_find_near(f, at, TIMELINE_FENCED, f->events[at].node);
 	size_t unstopped = cause_find_unstopped(f, at);
-	return unstopped == TIMELINE_NO_CAUSE && (f->events[near].flags & TIMELINE_WANTED) != 0
+	/* A fence device can take much longer to confirm than to cut the power. */
+	if (unstopped != TIMELINE_NO_CAUSE &&
+	    (near != TIMELINE_NO_CAUSE ||
+	     f->events[at].at_ms - f->events[unstopped].at_ms <= PAUSE_MS))
+		return unstopped;
+	/* If a person wanted the fencing, nothing was wrong with the node. */
+	return near != TIMELINE_NO_CAUSE && (f->events[near].flags & TIMELINE_WANTED) != 0
 		       ? near
-		       : unstopped;
+		       : TIMELINE_NO_CAUSE;
 }
 
 /* Nodes that come and go change the DC and quorum. */
@@ -688,7 +744,7 @@ static size_t cause_find_of_event(struct finder *f, size_t at)
 	case TIMELINE_BACKEND_UP:
 		if (f->switchover[at] != TIMELINE_NO_CAUSE)
 			return f->switchover[at];
-		return cause_find_backend_state(f, at, KIND(TWO_PRIMARIES));
+		return cause_find_backend_return(f, at);
 	case TIMELINE_CLIENTS_FAILED: return cause_find_failed_requests(f, at);
 	case TIMELINE_LINK_DOWN:
 		cause = cause_find_link(f, at);
@@ -751,13 +807,13 @@ static void cause_link_servers(struct finder *f)
 		if (backend != NULL)
 			map_set(&last, backend, i);
 	}
-	map_done(&last);
 	for (size_t i = f->count; i-- > 0;) {
-		const char *key = cause_suspect_key(&f->events[i]);
+		const char *key = cause_suspect_key(f, &last, &f->events[i]);
 		f->next_suspect[i] = map_get(&f->first_suspects, key);
 		if (key != NULL)
 			map_set(&f->first_suspects, key, i);
 	}
+	map_done(&last);
 }
 
 static void cause_link_stops(struct finder *f)

@@ -394,9 +394,13 @@ static void event_group_add_fencing(struct event_group *s)
 	if (failed > 0)
 		event_group_add_clause(s, "fencing failed %zu time%s", failed,
 				       failed == 1 ? "" : "s");
-	if (e != NULL)
-		event_group_add_clause(s, "fenced after %s",
-				       EVENT_GROUP_SECONDS(e->at_ms - s->root->at_ms));
+	if (e == NULL)
+		return;
+	if (same_text(e->node, s->root->node))
+		event_group_add_clause(s, "fenced");
+	else
+		event_group_add_clause(s, "%s fenced", e->node);
+	event_group_append(s, " after %s", EVENT_GROUP_SECONDS(e->at_ms - s->root->at_ms));
 }
 
 /* Without quorum a cluster starts no resources, and stops those that run. */
@@ -620,6 +624,12 @@ static void event_group_add_root(struct event_group *s, const char *text)
 	event_group_add_loop(s);
 }
 
+static void event_group_add_escalation(struct event_group *s)
+{
+	event_group_add_stuck(s);
+	event_group_add_fencing(s);
+}
+
 static void event_group_add_effects(struct event_group *s)
 {
 	/* For a reboot, its length is the news. */
@@ -628,8 +638,7 @@ static void event_group_add_effects(struct event_group *s)
 	if (!event_group_is_of_proxies(s)) {
 		event_group_note_fates(s);
 		event_group_add_quorum(s);
-		event_group_add_stuck(s);
-		event_group_add_fencing(s);
+		event_group_add_escalation(s);
 		event_group_add_fates(s);
 	}
 	if (!KIND_IN(s->root->kind, KIND(BACKEND_DOWN) | KIND(SWITCHOVER)))
@@ -639,8 +648,6 @@ static void event_group_add_effects(struct event_group *s)
 	event_group_add_switchover(s);
 	if (!event_group_is_clean_stop(s))
 		event_group_add_return(s);
-	vec_done(&s->fates);
-	map_done(&s->fate_indexes);
 }
 
 char *event_group_part(const struct timeline *timeline, const struct event_groups *groups,
@@ -663,6 +670,10 @@ char *event_group_part(const struct timeline *timeline, const struct event_group
 		if (event_group_is_clean_stop(&s))
 			event_group_add_return(&s);
 		break;
+	case EVENT_GROUP_ESCALATION:
+		event_group_note_fates(&s);
+		event_group_add_escalation(&s);
+		break;
 	case EVENT_GROUP_EFFECTS: event_group_add_effects(&s); break;
 	case EVENT_GROUP_WHOLE:
 		if (KIND_IN(s.root->kind, KIND(STOP) | KIND(FAILURE)))
@@ -671,6 +682,8 @@ char *event_group_part(const struct timeline *timeline, const struct event_group
 		event_group_add_effects(&s);
 		break;
 	}
+	vec_done(&s.fates);
+	map_done(&s.fate_indexes);
 	return out;
 }
 

@@ -47,6 +47,7 @@ enum event_group_part {
 	EVENT_GROUP_HEADLINE, /* the same without the `explanation` of its event */
 	EVENT_GROUP_CAUSE, /* the root without how long its servers were down, to follow an outage */
 	EVENT_GROUP_ABSENCE, /* "back after 20s" if the root is a node's clean stop; else "" */
+	EVENT_GROUP_ESCALATION, /* the effects that are failed stops and fencing; "" if there are none */
 	EVENT_GROUP_EFFECTS, /* these name each resource, so that they can stand alone; "" if there are none */
 };
 
