@@ -129,6 +129,8 @@ static void incident_add_open(struct incident_report *report, const struct world
 			      struct arena *arena)
 {
 	const struct problems *problems = cluster->problems;
+	const int64_t to_ms = report->incident->to_ms;
+	const int64_t until_ms = to_ms == CLOCK_UNKNOWN ? INT64_MAX : to_ms + INCIDENT_BEHIND_MS;
 	if (cluster->snapshot != NULL)
 		report->logins = logins_copy(&cluster->snapshot->logins, arena);
 	for (size_t i = 0; problems != NULL && i < problems->count; i++) {
@@ -136,8 +138,9 @@ static void incident_add_open(struct incident_report *report, const struct world
 		bool left = false;
 		for (size_t k = 0; k < problems->leftover_count; k++)
 			left = left || problems->leftovers[k] == i;
-		if (problem->over || (!left && (problem->severity < SEVERITY_WARNING ||
-						problem->cause != PROBLEM_NO_CAUSE)))
+		if (problem->over || problem->since_ms > until_ms ||
+		    (!left &&
+		     (problem->severity < SEVERITY_WARNING || problem->cause != PROBLEM_NO_CAUSE)))
 			continue;
 		VEC_ADD(&report->open, struct incident_open, arena_strdup(arena, problem->text),
 			arena_strdup(arena, problem_command(problem)));

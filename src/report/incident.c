@@ -35,10 +35,7 @@
 #define LINES_MAX   8
 /* An action up to this long before an incident may be its reason. */
 #define EARLIER_MS ((int64_t)2 * 60 * 1000)
-/* Log lines up to this long after an incident still belong to it: copies of data notice only when all are back that they
- * differ. */
-#define BEHIND_MS ((int64_t)60 * 1000)
-#define TEXT_SIZE 1024
+#define TEXT_SIZE  1024
 
 /* The end of an incident, or of the report if the incident is not over. */
 static int64_t incident_end_ms(const struct incident_report *report,
@@ -144,6 +141,10 @@ static void incident_put_missed(struct report_doc *doc, const struct incident_re
 	report_doc_part(doc, "Impact", "None known.");
 	for (size_t i = 0; i < incident->outage_count && i < LINES_MAX; i++) {
 		const struct outage *outage = &incident->outages[i];
+		/* Services come first. The resource of one would give its name a second figure. */
+		const struct outage *first = FIND_BY(incident->outages, i + 1, name, outage->name);
+		if (first != outage && first->is_recorded)
+			continue;
 		bool over = outage->to_ms != CLOCK_UNKNOWN;
 		int64_t ms = outage->lost_ms;
 		report_doc_line(doc, outage->from_ms, "%s%s down for %s%s%s%s%s%s",
@@ -335,7 +336,8 @@ static void incident_put_follow_ups(struct report_doc *doc, const struct inciden
 		const struct timeline_clue *clue = &t->clues[i];
 		const struct follow_up *task = &follow_ups[clue->kind];
 		if (!task->is_due || clue->node == NULL || clue->at_ms < incident->from_ms ||
-		    clue->at_ms > to_ms + BEHIND_MS || incident_is_over(t, clue, task->ends))
+		    clue->at_ms > to_ms + INCIDENT_BEHIND_MS ||
+		    incident_is_over(t, clue, task->ends))
 			continue;
 		incident_put_clue(doc, clue, incident_command(doc, &report->logins, clue));
 	}

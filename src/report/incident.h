@@ -18,6 +18,9 @@
 struct incident;
 struct incidents;
 
+/* What shows up to this long after an incident still belongs to it: copies of data notice only when all are back that they differ. */
+#define INCIDENT_BEHIND_MS ((int64_t)60 * 1000)
+
 /* Something that is left to do. */
 struct incident_open {
 	const char *text;
@@ -35,7 +38,8 @@ struct incident_report {
 	int64_t from_ms; /* start of the list */
 	int64_t now_ms; /* end of the data */
 	struct vec failed; /* struct client_errors of `incident`, if they are recorded */
-	struct vec open; /* struct incident_open: problems and leftovers at the end */
+	struct vec
+		open; /* struct incident_open: problems and leftovers at the end, except later ones */
 	struct logins logins;
 	const char *not_open; /* why `open` is not known, or NULL */
 };

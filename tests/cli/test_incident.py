@@ -220,6 +220,16 @@ class Incident(Told):
         page = self.tell("10:01", **self.PAUSED)
         self.assertRegex(page.split("Open items")[1], r"shop.*\n.*(crm_resource|holter do|pcs)")
 
+    def test_a_fault_that_began_later_is_not_open(self):
+        mail = '<primitive id="mail" class="ocf" provider="heartbeat" type="Dummy"/>'
+        for failed_s, is_listed in (100, True), (1100, False):
+            text = cib(1200, nodes=[("mars", "true", operation("mail", "start", failed_s, 9, result=1)), ("venus", "true", "")],
+                       properties='<nvpair id="f" name="stonith-enabled" value="false"/>')
+            text = text.replace("<resources/>", f"<resources>{mail}</resources>").replace(' expected=', ' join="member" expected=')
+            self.put("mars/pengine/pe-input-1.bz2", text)
+            items = self.tell("10:01", **self.PAUSED).split("Open items")[1]
+            self.assertEqual("mail" in items, is_listed, items)
+
     def test_hostile_lines_stay_text(self):
         evil = "Out of memory: Killed process 812 (</li><script>x</script>`](http://e.example)\x1b[31m) total"
         logs = {"mars": log("mars", (60, "Node venus state is now lost")), "venus": raw("venus", (58, f"kernel: {evil}"))}

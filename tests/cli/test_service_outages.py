@@ -129,6 +129,14 @@ class Recorded(cli_case.Case):
 
 
 class ServiceOutages(Recorded):
+    def test_a_page_gives_a_service_and_its_resource_of_the_same_name_one_figure(self):
+        self.record(status(0, vip("n1")), cib(VIP), status(106, vip(None), ("n1", "vip", "stop", 100, 5), changed=100),
+                    status(150, vip("n2"), ("n2", "vip", "start", 144, 1), changed=144))
+        incident, = self.json("incident", self.recording)["incidents"]
+        self.assertEqual([(missed["name"], missed["kind"]) for missed in incident["missed"]], [("vip", "backend"), ("vip", "resource")])
+        impact = cli_case.run("incident", incident["from"], self.recording).stdout.split("\nImpact\n")[1].split("\n\n")[0]
+        self.assertRegex(impact, r"^ +\S+ +service vip down for 40s, until \S+$")
+
     def test_a_short_planned_outage_begins_with_the_stop_and_is_one_planned_incident(self):
         running, disabled = group(vip("n1"), resource("app", "n1")), group(vip("n1"), resource("app", None, more='target_role="Stopped"'))
         self.record(status(0, running), cib(GROUP), status(106, disabled, ("n1", "app", "stop", 100, 5), changed=100),
