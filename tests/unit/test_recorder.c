@@ -607,7 +607,7 @@ static void test_numbers(void **state)
 				       .user = &all };
 	read_counters(*state, 0, INT64_MAX, &taker);
 	assert_int_equal(all.sessions, 28800);
-	assert_int_equal(all.errors, 0);
+	assert_int_equal(all.errors, 2);
 	assert_int_equal(all.known_ms, 2 * DAY_MS);
 	assert_int_equal(all.operations, 5);
 	taker.user = &some;

@@ -44,13 +44,13 @@ static bool keep(struct traffic_memory *memory, enum traffic_part part, const ch
 static void test_counts_since_the_last_record(UNUSED void **state)
 {
 	static const char *const texts[TRAFFIC_PART_COUNT] = {
-		[TRAFFIC_PROXIES] = "proxies 600000 stot req_tot bin bout\n2 50 60 2000 3000\n6 50 "
-				    "60 2000 3000\n",
-		[TRAFFIC_SERVERS] = ("servers 600000 stot req_tot bin bout\n"
-				     "3 5 6 250 500\n4 20 30 1000 2000\n5 7 7 100 100\n"),
+		"errors 600000 hrsp_5xx econ eresp srv_abrt\n2 7\n3 4\n5 0 3\n6 7 3\n",
+		"proxies 600000 stot req_tot bin bout\n2 50 60 2000 3000\n6 50 60 2000 3000\n",
+		("servers 600000 stot req_tot bin bout\n"
+		 "3 5 6 250 500\n4 20 30 1000 2000\n5 7 7 100 100\n"),
 	};
 	struct bytes out = { 0 };
-	for (int part = TRAFFIC_PROXIES; part < TRAFFIC_PART_COUNT; part++) {
+	for (int part = 0; part < TRAFFIC_PART_COUNT; part++) {
 		struct traffic_memory memory = { 0 };
 		assert_false(keep(&memory, (enum traffic_part)part, first, 1000, &out));
 		assert_int_equal(out.len, 0);
@@ -62,17 +62,24 @@ static void test_counts_since_the_last_record(UNUSED void **state)
 	bytes_done(&out);
 }
 
-/* A time without visitors is recorded too. */
-static void test_traffic_is_recorded_every_5_minutes(UNUSED void **state)
+/* Without errors nothing is recorded, but a time without visitors is. */
+static void test_traffic_is_recorded_every_5_minutes_errors_at_once(UNUSED void **state)
 {
+	struct traffic_memory errors = { 0 };
 	struct traffic_memory proxies = { 0 };
 	struct bytes out = { 0 };
 	for (int minute = 0; minute <= 10; minute++) {
 		const int64_t now_ms = minute * MINUTE_MS;
+		assert_false(keep(&errors, TRAFFIC_ERRORS, first, now_ms, &out));
 		assert_int_equal(keep(&proxies, TRAFFIC_PROXIES, first, now_ms, &out),
 				 minute == 5 || minute == 10);
 	}
 	assert_string_equal(out.data, "proxies 300000 stot req_tot bin bout\n");
+	/* The quiet time before is not part of an error's span. */
+	assert_true(keep(&errors, TRAFFIC_ERRORS, second, 11 * MINUTE_MS, &out));
+	assert_memory_equal(out.data, "errors 60000 ", 13);
+	assert_false(keep(&errors, TRAFFIC_ERRORS, first, 11 * MINUTE_MS + 59999, &out));
+	traffic_memory_done(&errors);
 	traffic_memory_done(&proxies);
 	bytes_done(&out);
 }
@@ -110,23 +117,6 @@ static void test_is_read_by_names(UNUSED void **state)
 	arena_free(arena);
 }
 
-static void test_errors_of_an_old_recording_are_read(UNUSED void **state)
-{
-	struct bytes text = { 0 };
-	struct vec all = { 0 };
-	struct arena *arena = arena_new();
-	bytes_append_string(&text, "errors 600000 hrsp_5xx econ eresp srv_abrt\n5 0 3\n6 7 3\n");
-	read_all(second, &text, arena, &all);
-	const struct traffic *traffic = all.items;
-	assert_int_equal(all.count, 2);
-	assert_string_equal(traffic[0].name, "web3");
-	assert_int_equal(traffic[0].counts[TRAFFIC_CONNECTION_ERRORS], 3);
-	assert_int_equal(traffic[1].counts[TRAFFIC_ANSWERS_5XX], 7);
-	vec_done(&all);
-	bytes_done(&text);
-	arena_free(arena);
-}
-
 /* A random number that is the same on every machine. */
 static unsigned next_random(unsigned *seed)
 {
@@ -149,19 +139,19 @@ static void test_nothing_is_lost(UNUSED void **state)
 		for (int turn = 0; turn < 40; turn++) {
 			struct vec all = { 0 };
 			bytes_reset(&answer);
-			bytes_append_string(&answer, "# pxname,svname,bin\n");
+			bytes_append_string(&answer, "# pxname,svname,econ\n");
 			for (size_t i = 0; i < SERVERS; i++) {
 				counted[i] += next_random(&random) % 3 * (turn > 0);
 				bytes_printf(&answer, "p,s%zu,%lld\n", i, (long long)counted[i]);
 			}
 			bool told =
-				keep(&memory, TRAFFIC_SERVERS, answer.data, turn * 3600000, &text);
+				keep(&memory, TRAFFIC_ERRORS, answer.data, turn * 3600000, &text);
 			if (told)
 				read_all(answer.data, &text, arena, &all);
 			const struct traffic *traffic = all.items;
 			for (size_t i = 0; i < all.count; i++)
 				sums[atoi(traffic[i].name + 1)] +=
-					traffic[i].counts[TRAFFIC_BYTES_IN];
+					traffic[i].counts[TRAFFIC_CONNECTION_ERRORS];
 			vec_done(&all);
 		}
 		assert_memory_equal(sums, counted, sizeof(sums));
@@ -329,8 +319,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_counts_since_the_last_record),
-		cmocka_unit_test(test_traffic_is_recorded_every_5_minutes),
-		cmocka_unit_test(test_errors_of_an_old_recording_are_read),
+		cmocka_unit_test(test_traffic_is_recorded_every_5_minutes_errors_at_once),
 		cmocka_unit_test(test_is_read_by_names),
 		cmocka_unit_test(test_nothing_is_lost),
 		cmocka_unit_test(test_damaged_texts),

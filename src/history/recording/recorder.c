@@ -330,7 +330,7 @@ static void recorder_put_traffic(struct recorder *recorder, struct record_time n
 	struct bytes text = { 0 };
 	if (source->number == 0)
 		return;
-	for (int part = TRAFFIC_PROXIES; part < TRAFFIC_PART_COUNT; part++) {
+	for (int part = 0; part < TRAFFIC_PART_COUNT; part++) {
 		bytes_reset(&text);
 		if (traffic_keep(&source->traffic[part], (enum traffic_part)part, answer, len,
 				 now.mono_ms, &text))

@@ -36,7 +36,10 @@ struct part {
 };
 
 static const struct part parts[TRAFFIC_PART_COUNT] = {
-	[TRAFFIC_ERRORS] = { .name = "errors" },
+	[TRAFFIC_ERRORS] = { "errors",
+			     60000,
+			     { TRAFFIC_ANSWERS_5XX, TRAFFIC_CONNECTION_ERRORS,
+			       TRAFFIC_RESPONSE_ERRORS, TRAFFIC_CUT_ANSWERS } },
 	[TRAFFIC_PROXIES] = { "proxies",
 			      300000,
 			      { TRAFFIC_SESSIONS, TRAFFIC_REQUESTS, TRAFFIC_BYTES_IN,
@@ -63,7 +66,7 @@ void traffic_memory_done(struct traffic_memory *memory)
 static bool traffic_has_row(enum traffic_part part, struct slice name)
 {
 	bool is_proxy = slice_is(name, "FRONTEND") || slice_is(name, "BACKEND");
-	return is_proxy == (part == TRAFFIC_PROXIES);
+	return part == TRAFFIC_ERRORS || is_proxy == (part == TRAFFIC_PROXIES);
 }
 
 static int traffic_compare(const void *a, const void *b)
@@ -166,10 +169,12 @@ bool traffic_keep(struct traffic_memory *memory, enum traffic_part part, const c
 	for (size_t i = 0; i < PART_COLUMNS; i++)
 		bytes_printf(out, " %s", names[parts[part].columns[i]]);
 	bytes_append(out, "\n", 1);
+	size_t head = out->len;
 	haproxy_state_begin(&answer, text, len);
 	bool found = traffic_put_rows(memory, part, &answer, out);
 	haproxy_state_done(&answer);
-	bool is_needed = found && memory->begun;
+	/* A text without errors is not needed. */
+	bool is_needed = found && memory->begun && (out->len > head || part != TRAFFIC_ERRORS);
 	memory->begun = found;
 	memory->told_ms = now_ms;
 	memory->told_bytes = out->len - before;

@@ -18,7 +18,7 @@ struct bytes;
 /* The pause after a record, for each of its bytes, so that 1,000 servers take no more space than 20. */
 #define TRAFFIC_MS_PER_BYTE 200
 
-/* Each part has records of its own. TRAFFIC_ERRORS is only read, from recordings up to 1.1.0. */
+/* Each part has records of its own. */
 enum traffic_part { TRAFFIC_ERRORS = 0, TRAFFIC_PROXIES, TRAFFIC_SERVERS, TRAFFIC_PART_COUNT };
 
 /* The counters of a part when it was last read. Zero-initialise TRAFFIC_PART_COUNT of them for each HAProxy. */
