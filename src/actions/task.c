@@ -33,6 +33,7 @@
 #include "model/cluster.h"
 #include "model/fencing.h"
 #include "model/live_incident.h"
+#include "model/override.h"
 #include "model/snapshot.h"
 #include "model/visibility.h"
 
@@ -467,9 +468,7 @@ bool task_wants_reason(const struct task *task)
 {
 	VEC_FOREACH (const struct step, step, &task->plan->steps) {
 		const struct step_change *change = &step->change;
-		const bool is_set =
-			change->name != NULL && value_true(change->value) &&
-			text_is_choice("standby|maintenance|maintenance-mode", change->name);
+		const bool is_set = override_is_set(change->name, change->value);
 		if (is_set || (change->kind == CHANGE_BAN && task->undo_of == 0) ||
 		    (change->kind == CHANGE_SERVER_STATE && change->state == HAP_STATE_MAINT))
 			return task->options.simulation == NULL;

@@ -115,7 +115,7 @@ void task_plan(struct task *task, struct plan *plan);
 /* Starts the first preview. If the plan needs an agent's metadata, reads that first and plans again. */
 void task_preview(struct task *task);
 
-/* Whether the plan leaves a standby, ban or maintenance, whose reason a colleague will ask for. */
+/* Whether the plan sets a ban or another override, whose reason a colleague will ask for. */
 bool task_wants_reason(const struct task *task);
 
 /* Sets the reason for the audit record. It is copied; NULL or "" is none. */

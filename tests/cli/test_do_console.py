@@ -74,6 +74,13 @@ class Console(Screen):
         self.press(terminal, b"\r", b"stonith_admin --reboot=n1")
         self.press(terminal, b"\x1b", b"fence n1: canceled")
 
+    def test_only_an_action_that_sets_an_override_asks_for_a_reason(self):
+        terminal = self.open()
+        for command, asks in (b"unmanage vip", True), (b"resource-maintenance on vip", True), (b"cleanup vip n2", False):
+            self.preview(terminal, b":" + command + b"\r")
+            self.assertEqual("Reason, for other operators" in terminal.screen(), asks, command)
+            self.press(terminal, b"\x1b", b"canceled")
+
     def test_any_name_of_the_node_confirms(self):
         terminal = self.open()
         self.press(terminal, b":standby n1\r", b"vip moves from n1 to n2", b"Type the name")
