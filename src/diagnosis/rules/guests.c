@@ -12,15 +12,11 @@
 #include "model/bundle.h"
 #include "model/placement/placement.h"
 
-bool guests_is_guest(const struct pcmk_node *node)
-{
-	return pacemaker_node_is_inner(node);
-}
-
 size_t guests_carrier(const struct rule_context *ctx, size_t i)
 {
-	return guests_is_guest(ctx->cluster->nodes[i].pcmk) ? ctx->resources.node_container[i]
-							    : ctx->resources.node_connection[i];
+	return pacemaker_node_is_inner(ctx->cluster->nodes[i].pcmk)
+		       ? ctx->resources.node_container[i]
+		       : ctx->resources.node_connection[i];
 }
 
 static const struct remedy_step *guests_why_step(struct rule_context *ctx, size_t resource)
@@ -109,8 +105,8 @@ bool guests_is_missed(struct rule_context *ctx, size_t i)
 	if (resource == CLUSTER_NONE)
 		return true;
 	if (pcmk_is_kept_stopped(ctx->pacemaker, resource))
-		return !guests_is_guest(node->pcmk);
-	if (guests_is_guest(node->pcmk))
+		return !pacemaker_node_is_inner(node->pcmk);
+	if (pacemaker_node_is_inner(node->pcmk))
 		return !resource_facts_is_unseen_replica(ctx, resource);
 	/* Pacemaker may be moving or re-probing its connection. */
 	return !resource_facts_may_be_moving(ctx, node->name,
@@ -131,18 +127,19 @@ void guests_describe_offline(struct rule_context *ctx, struct problem *p, size_t
 	if (on_purpose || clean || rules_has(ctx, PROBLEM_MAINTENANCE_MODE))
 		grade_note(p, GRADE_PLANNED);
 	p->statement =
-		(struct statement){ .kind = guests_is_guest(node->pcmk) ? "guest" : "remote node",
+		(struct statement){ .kind = pacemaker_node_is_inner(node->pcmk) ? "guest"
+										: "remote node",
 				    .name = node->name,
 				    .verb = VERB_IS,
 				    .state = "offline" };
 	if (on_purpose)
 		p->statement.why = "its connection is disabled";
-	else if (resource != CLUSTER_NONE && guests_is_guest(node->pcmk))
+	else if (resource != CLUSTER_NONE && pacemaker_node_is_inner(node->pcmk))
 		guests_explain_container(ctx, p, resource);
 	if (resource != CLUSTER_NONE)
 		rules_concern(ctx, p, ENTITY_RESOURCE, ctx->pacemaker->resources[resource].id);
 	p->advice.first = guests_why_step(ctx, resource);
-	if (!guests_is_guest(node->pcmk) && !on_purpose && resource != CLUSTER_NONE)
+	if (!pacemaker_node_is_inner(node->pcmk) && !on_purpose && resource != CLUSTER_NONE)
 		guests_explain_connection(ctx, p, node->name, resource);
 }
 

@@ -8,9 +8,6 @@
 
 #include "diagnosis/rules/context.h"
 
-/* Whether a node, which may be NULL, runs in a container or virtual machine. */
-bool guests_is_guest(const struct pcmk_node *node);
-
 /* The container or connection of a node, or CLUSTER_NONE. */
 size_t guests_carrier(const struct rule_context *ctx, size_t i);
 

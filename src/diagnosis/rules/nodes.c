@@ -305,7 +305,7 @@ static void nodes_add_unclean(struct rule_context *ctx, size_t i)
 	if (p == NULL)
 		return;
 	p->evidence = nodes_evidence(ctx, node);
-	if (guests_is_guest(node->pcmk)) {
+	if (pacemaker_node_is_inner(node->pcmk)) {
 		guests_describe_unclean(ctx, p, i);
 	} else if (node->pcmk->online != TRI_TRUE && cluster_lacks_quorum(ctx->cluster)) {
 		p->statement = nodes_not_seen(ctx, p, node);
@@ -334,8 +334,8 @@ void nodes_mark_unfenceable(struct rule_context *ctx, const char *node, const ch
 	size_t lost = hops_on_node(ctx, n, ANY_NODE_LOSS);
 	if (!rules_has_code(ctx, lost, PROBLEM_NODE_UNCLEAN) ||
 	    ctx->cluster->nodes[n].pcmk->online == TRI_TRUE ||
-	    guests_is_guest(ctx->cluster->nodes[n].pcmk) || cluster_lacks_quorum(ctx->cluster) ||
-	    nodes_fencing_stage(ctx, node) != FENCING_DUE)
+	    pacemaker_node_is_inner(ctx->cluster->nodes[n].pcmk) ||
+	    cluster_lacks_quorum(ctx->cluster) || nodes_fencing_stage(ctx, node) != FENCING_DUE)
 		return;
 	struct problem *p = &ctx->items[lost];
 	p->statement.why = rules_words(ctx, "fencing is required, but ", why);
@@ -741,7 +741,8 @@ void rule_node_offline(struct rule_context *ctx)
 				nodes_add_without_pacemaker(ctx, i);
 		} else if (node->pcmk->online == TRI_FALSE && node->pcmk->unclean != TRI_TRUE &&
 			   node->pcmk->pending != TRI_TRUE && node->pcmk->type != PCMK_NODE_PING) {
-			if (guests_is_guest(node->pcmk) || node->pcmk->type == PCMK_NODE_REMOTE)
+			if (pacemaker_node_is_inner(node->pcmk) ||
+			    node->pcmk->type == PCMK_NODE_REMOTE)
 				nodes_add_offline_remote(ctx, i);
 			else
 				nodes_add_offline_member(ctx, i);
