@@ -19,9 +19,10 @@
 #include "report/timeline.h"
 
 /* `now_ms`: as for past_outages_read() */
-static int events_print(const struct settings *settings, struct saved_history *saved,
+static int events_print(const struct settings *settings, const struct chosen_past *past,
 			const struct timeline_span *span, int64_t now_ms)
 {
+	struct saved_history *saved = past->saved;
 	struct error err;
 	const struct cluster_settings *cluster = &settings->clusters[0];
 	const char *format = settings_text(settings, OPT_FORMAT);
@@ -29,8 +30,9 @@ static int events_print(const struct settings *settings, struct saved_history *s
 	/* The other formats name the incident of each event. */
 	const bool is_text = !wire && strcmp(format, "text") == 0;
 	struct past_outages outages =
-		is_text ? past_outages_read_events(saved, cluster, span, now_ms)
-			: past_outages_read(saved, cluster, span, now_ms);
+		is_text && past->recording == NULL
+			? past_outages_read_events(saved, cluster, span, now_ms)
+			: past_outages_read_live(saved, past->recording, cluster, span, now_ms);
 	const struct timeline *timeline = outages.timeline;
 	const struct focus focus = past_outages_focus(&outages, settings);
 	outages.incidents.shown = focus_events(&focus, &outages.incidents, settings->arena);
@@ -67,15 +69,15 @@ static int events_print_cluster(const struct settings *settings)
 	if (!settings_check_one_cluster(settings, &err) ||
 	    !events_read_span(settings, now_ms, &span, &err))
 		return error_tell(&err, EXIT_USAGE);
+	const int64_t until_ms = span.until_ms == CLOCK_UNKNOWN ? now_ms : span.until_ms;
 	/* For a live cluster, the default span is the last day. */
 	if (span.since_ms == CLOCK_UNKNOWN)
-		span.since_ms =
-			(span.until_ms == CLOCK_UNKNOWN ? now_ms : span.until_ms) - CLOCK_DAY_MS;
-	struct saved_history *saved = chosen_history(settings, span.since_ms, &err);
-	if (saved == NULL)
+		span.since_ms = until_ms - CLOCK_DAY_MS;
+	struct chosen_past past = chosen_past_read(settings, span.since_ms, until_ms, &err);
+	if (past.saved == NULL)
 		return error_tell(&err, EXIT_USAGE);
-	int status = events_print(settings, saved, &span, now_ms);
-	saved_history_free(saved);
+	int status = events_print(settings, &past, &span, past.is_live ? now_ms : CLOCK_UNKNOWN);
+	chosen_past_done(&past);
 	return status;
 }
 
@@ -87,7 +89,8 @@ static int events_print_path(const struct settings *settings, const char *path)
 	if (saved == NULL)
 		return error_tell(&err, EXIT_NOT_READ);
 	int status = events_read_span(settings, chosen_end_ms(saved), &span, &err)
-			     ? events_print(settings, saved, &span, CLOCK_UNKNOWN)
+			     ? events_print(settings, &(struct chosen_past){ .saved = saved },
+					    &span, CLOCK_UNKNOWN)
 			     : error_tell(&err, EXIT_USAGE);
 	saved_history_free(saved);
 	return status;

@@ -239,11 +239,11 @@ static void handover_add_incident(struct handover *handover, const struct incide
 }
 
 static void handover_add_past(struct handover *handover, const struct settings *settings,
-			      struct saved_history *saved)
+			      struct saved_history *saved, struct saved_history *recording)
 {
 	const struct timeline_span span = { handover->from_ms, handover->to_ms };
-	struct past_outages outages =
-		past_outages_read(saved, &settings->clusters[0], &span, CLOCK_UNKNOWN);
+	struct past_outages outages = past_outages_read_live(
+		saved, recording, &settings->clusters[0], &span, CLOCK_UNKNOWN);
 	const struct incidents *incidents = &outages.incidents;
 	/* An incident is one line, with everything that belongs to it. */
 	for (size_t i = 0; i < incidents->timeline->count; i++) {
@@ -264,38 +264,21 @@ static void handover_add_past(struct handover *handover, const struct settings *
 	}
 }
 
-/* Opens the recording, or collects the data that the nodes have kept. NULL with `err` about the recording: users can
- * fix that. */
-static struct saved_history *handover_read_history(const struct handover *handover,
-						   const struct settings *settings,
-						   struct error *err)
-{
-	const struct cluster_settings *cluster = &settings->clusters[0];
-	struct error unread;
-	struct saved_history *saved = chosen_recording(settings, NULL, handover->from_ms, err);
-	if (saved != NULL || cluster->follow != NULL ||
-	    (cluster->pacemaker.kind != SOURCE_AUTO && !source_is_live(&cluster->pacemaker)))
-		return saved;
-	saved = chosen_history(settings, handover->from_ms, &unread);
-	if (saved != NULL && saved->document_count > 0)
-		return saved;
-	saved_history_free(saved);
-	return NULL;
-}
-
 /* Adds the events, or a note if they are unknown. */
 static void handover_add_recorded(struct handover *handover, const struct settings *settings)
 {
 	struct error err;
-	struct saved_history *saved = handover_read_history(handover, settings, &err);
+	struct chosen_past past =
+		chosen_past_read_recorded(settings, handover->from_ms, handover->to_ms, &err);
+	struct saved_history *saved = past.saved;
 	for (size_t i = 0; saved != NULL && i < saved->note_count; i++)
 		handover_note(handover, "%s", saved->notes[i]);
 	if (saved != NULL)
-		handover_add_past(handover, settings, saved);
+		handover_add_past(handover, settings, saved, past.recording);
 	else
 		handover_note(handover, "events are unavailable: %s", err.text);
 	handover->unknown[HANDOVER_HAPPENED] = saved == NULL;
-	saved_history_free(saved);
+	chosen_past_done(&past);
 }
 
 static void handover_note_unread(struct handover *handover, const char *reason)
@@ -328,7 +311,7 @@ static bool handover_add_saved(struct handover *handover, const struct settings 
 	handover->cluster = CLUSTER_UNNAMED;
 	for (size_t i = 0; i < saved->note_count; i++)
 		handover_note(handover, "%s", saved->notes[i]);
-	handover_add_past(handover, settings, saved);
+	handover_add_past(handover, settings, saved, NULL);
 	struct replay *replay = replay_new(saved, &like, false);
 	bool read = replay_to_ms(replay) != CLOCK_UNKNOWN &&
 		    handover_add_problems(handover, settings, replay_simulation(replay), &err);

@@ -103,27 +103,27 @@ static struct saved_history *replay_fetch_history(const struct settings *setting
 	return NULL;
 }
 
-static bool replay_covers(const struct settings *settings, const struct saved_history *saved)
+/* `recent_ms`: without --at, it must reach at least this far. */
+static bool replay_covers(const struct settings *settings, const struct saved_history *saved,
+			  int64_t recent_ms)
 {
-	int64_t at_ms = CLOCK_UNKNOWN;
-	if (saved->from_ms == CLOCK_UNKNOWN)
-		return false;
-	if (!chosen_moment(settings, OPT_AT, saved->until_ms, &at_ms, NULL))
-		return true; /* no other saved history would help */
-	if (at_ms != CLOCK_UNKNOWN)
-		return at_ms / 1000 >= saved->from_ms / 1000 && at_ms <= saved->until_ms;
-	return settings_text(settings, OPT_WATCHED) == NULL ||
-	       clock_wall_ms() - saved->until_ms < RUNNING_MS;
+	const int64_t end_ms = MAX(saved->until_ms, recent_ms);
+	int64_t at_ms = end_ms;
+	if (!chosen_moment(settings, OPT_AT, end_ms, &at_ms, NULL))
+		return saved->from_ms != CLOCK_UNKNOWN; /* no other saved history would help */
+	/* A time means all of its second, and the last state is known at the start of a gap. */
+	return at_ms <= saved->until_ms &&
+	       saved_history_covered_ms(saved, at_ms - 1, at_ms / 1000 * 1000 + 1000) > 0;
 }
 
 /* Takes a saved history, which may be NULL. Returns whether it has the wanted moment. Until one
  * does, the one that begins first is kept. */
 static bool replay_offer(const struct settings *settings, struct saved_history *saved,
-			 const char *path, struct found_history *found)
+			 const char *path, int64_t recent_ms, struct found_history *found)
 {
 	if (saved == NULL)
 		return false;
-	const bool covers = replay_covers(settings, saved);
+	const bool covers = replay_covers(settings, saved, recent_ms);
 	const bool is_better =
 		covers || found->saved == NULL ||
 		(saved->from_ms != CLOCK_UNKNOWN && saved->from_ms < found->saved->from_ms);
@@ -133,7 +133,7 @@ static bool replay_offer(const struct settings *settings, struct saved_history *
 	return covers;
 }
 
-/* Tries the recording, what the console has watched, and what the nodes have saved. */
+/* Tries the recording, what consoles have watched, and what the nodes have saved. */
 static struct found_history replay_find_history(const struct settings *settings, struct error *err)
 {
 	const struct cluster_settings *cluster = &settings->clusters[0];
@@ -143,11 +143,15 @@ static struct found_history replay_find_history(const struct settings *settings,
 						 : replay_fetch_history(settings, err);
 		return found;
 	}
-	const char *const paths[] = { chosen_recording_path(settings, NULL, err),
-				      settings_text(settings, OPT_WATCHED) };
+	const char *const paths[] = { chosen_recording_path(settings, err),
+				      chosen_watched_path(settings) };
+	/* The live console wants the present, and so does a user who has started no recorder. */
+	const int64_t running_ms = clock_wall_ms() - RUNNING_MS;
+	const int64_t recent_ms[] = { settings_text(settings, OPT_WATCHED) == NULL ? 0 : running_ms,
+				      running_ms };
 	for (size_t i = 0; i < ARRAY_SIZE(paths); i++) {
-		if (paths[i] != NULL &&
-		    replay_offer(settings, saved_history_open(paths[i], err), paths[i], &found))
+		if (paths[i] != NULL && replay_offer(settings, saved_history_open(paths[i], err),
+						     paths[i], recent_ms[i], &found))
 			return found;
 	}
 	const enum source_kind kind = cluster->pacemaker.kind;
@@ -156,9 +160,10 @@ static struct found_history replay_find_history(const struct settings *settings,
 	struct saved_history *saved = kind == SOURCE_SSH ? replay_fetch_history(settings, err)
 				      : is_local         ? saved_history_open(SCHEDULER_INPUTS, err)
 							 : NULL;
-	replay_offer(settings, saved, is_local ? SCHEDULER_INPUTS : NULL, &found);
-	/* The console's first state is no substitute for an earlier one that cannot be read. */
-	if (saved == NULL && kind == SOURCE_SSH && found.saved != NULL && found.path == paths[1]) {
+	replay_offer(settings, saved, is_local ? SCHEDULER_INPUTS : NULL, recent_ms[0], &found);
+	/* What consoles have watched is no substitute for another time that cannot be read. */
+	if (saved == NULL && kind == SOURCE_SSH && found.path == paths[1] &&
+	    settings_text(settings, OPT_AT) != NULL) {
 		saved_history_free(found.saved);
 		found.saved = NULL;
 	}

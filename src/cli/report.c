@@ -27,6 +27,7 @@
 #include "history/index/index_counters.h"
 #include "history/recording/numbers.h"
 #include "history/timeline/audit_read.h"
+#include "report/availability/uptime_phrases.h"
 #include "report/availability/uptime_report.h"
 #include "report/report.h"
 
@@ -86,15 +87,28 @@ static bool report_read_target(const struct settings *settings, struct request *
 	return true;
 }
 
-static struct saved_history *report_open_history(const struct settings *settings,
-						 const struct request *request, struct error *err)
+static struct chosen_past report_open_history(const struct settings *settings,
+					      const struct request *request, struct error *err)
 {
-	const char *path = settings->args[0]; /* or NULL */
-	int64_t now_ms = clock_wall_ms();
-	int64_t since_ms = request->month_to_ms != 0 ? request->month_from_ms : now_ms - MONTH_MS;
-	return chosen_moment(settings, OPT_SINCE, now_ms, &since_ms, err) || path != NULL
-		       ? chosen_recording(settings, path, since_ms, err)
-		       : NULL;
+	if (settings->arg_count > 0)
+		return (struct chosen_past){ .saved = saved_history_open(settings->args[0], err) };
+	const int64_t now_ms = clock_wall_ms();
+	int64_t from_ms = now_ms - MONTH_MS;
+	int64_t to_ms = now_ms;
+	if (request->month_to_ms != 0) {
+		from_ms = request->month_from_ms;
+		to_ms = MIN(request->month_to_ms, now_ms);
+	}
+	if (!chosen_moment(settings, OPT_SINCE, now_ms, &from_ms, err))
+		return (struct chosen_past){ 0 };
+	/* report_find_span() reports a mistake in this one. */
+	chosen_moment(settings, OPT_UNTIL, now_ms, &to_ms, NULL);
+	struct chosen_past past = chosen_past_read_recorded(settings, from_ms, to_ms, err);
+	if (!past.is_live || chosen_gives_way(past.recording, past.saved, from_ms, to_ms))
+		return past;
+	/* Measured figures beat estimates for a slightly longer time. */
+	saved_history_free(past.saved);
+	return (struct chosen_past){ .saved = past.recording };
 }
 
 /* The default span ends now for a recording of the cluster, and at the last state for a given path. */
@@ -165,8 +179,9 @@ static void report_add_details(const struct settings *settings, const struct sav
 }
 
 static bool report_print(const struct settings *settings, const struct request *request,
-			 struct saved_history *saved, struct error *err)
+			 const struct chosen_past *past, struct error *err)
 {
+	struct saved_history *saved = past->saved;
 	const struct cluster_settings *cluster = &settings->clusters[0];
 	struct bytes path = { 0 };
 	if (settings->arg_count > 0)
@@ -175,8 +190,11 @@ static bool report_print(const struct settings *settings, const struct request *
 			 request->month_to_ms == 0;
 	const struct timeline_span span = { request->from_ms,
 					    all ? CLOCK_UNKNOWN : request->to_ms };
-	struct past_outages outages = past_outages_read(saved, cluster, &span, CLOCK_UNKNOWN);
-	past_outages_count_requests(&outages, cluster);
+	struct past_outages outages =
+		past_outages_read_live(saved, past->recording, cluster, &span, CLOCK_UNKNOWN);
+	/* Those of a small part of the period would pass for all. */
+	if (past->recording == NULL)
+		past_outages_count_requests(&outages, cluster);
 	struct uptime_report report = {
 		.cluster = cluster_settings_name(cluster),
 		.path = path.data,
@@ -188,12 +206,15 @@ static bool report_print(const struct settings *settings, const struct request *
 		.availability = &outages.availability,
 		.incidents = &outages.incidents,
 		.timeline = outages.timeline,
+		.is_estimate = !saved->watched,
 		.notes = saved->notes,
 		.note_count = saved->note_count,
 	};
 	report_add_details(settings, saved, &outages.index, &report);
 	bool ok = uptime_report_write(&report, settings_text(settings, OPT_REPORT_FORMAT),
 				      settings_text(settings, OPT_TABLE), stdout, err);
+	if (report.is_estimate && report_is_table(settings_text(settings, OPT_REPORT_FORMAT)))
+		fputs("holter: " UPTIME_ESTIMATE "\n", stderr);
 	past_outages_done(&outages);
 	vec_done(&report.sessions);
 	vec_done(&report.actions);
@@ -210,12 +231,12 @@ int report_run(const struct settings *settings)
 	    !report_read_target(settings, &request, &err))
 		return error_tell(&err, EXIT_USAGE);
 	clock_show_zone(settings_zone(settings));
-	struct saved_history *saved = report_open_history(settings, &request, &err);
-	if (saved == NULL)
+	struct chosen_past past = report_open_history(settings, &request, &err);
+	if (past.saved == NULL)
 		return error_tell(&err, EXIT_NOT_READ);
-	const bool ok = report_find_span(settings, &request, saved, &request.from_ms,
+	const bool ok = report_find_span(settings, &request, past.saved, &request.from_ms,
 					 &request.to_ms, &err) &&
-			report_print(settings, &request, saved, &err);
-	saved_history_free(saved);
+			report_print(settings, &request, &past, &err);
+	chosen_past_done(&past);
 	return ok ? EXIT_SUCCESS : error_tell(&err, EXIT_USAGE);
 }

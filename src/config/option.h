@@ -142,6 +142,8 @@ enum option_type {
 	  true, NULL, \
 	  "directory for recordings (root: /var/lib/holter; other users: under their state " \
 	  "directory)") \
+	X(OPT_KEEP_HISTORY, "keep-history", OPTION_CHOICE, "yes|no", FOR_CONSOLE | FOR_WALL, true, \
+	  "yes", "keep what is watched for 7 days, in the user's state directory") \
 	X(OPT_KEEP, "keep", OPTION_DURATION, "DURATION", FOR_RECORD, true, "90d", \
 	  "how long to keep recordings") \
 	X(OPT_KEEP_MB, "keep-mb", OPTION_NUMBER, "N", FOR_RECORD, true, "300", \
@@ -243,8 +245,8 @@ enum option_type {
 	  "end (default: the end)") \
 	X(OPT_ESC_ENDS, "esc-ends", OPTION_SWITCH, NULL, FOR_REPLAY, false, "no", \
 	  "exit with status 10 on Esc if nothing is open; used by the live console") \
-	X(OPT_WATCHED, "watched", OPTION_PATH, "DIR", FOR_REPLAY, false, NULL, \
-	  "a further recording, for times that the cluster's own lacks; used by the live console") \
+	X(OPT_WATCHED, "watched", OPTION_PATH, "DIR", FOR_REPLAY | FOR_EVENTS, false, NULL, \
+	  "where consoles have kept the cluster's history; used by the live console") \
 	X(OPT_ENTER_ENDS, "enter-ends", OPTION_SWITCH, NULL, FOR_JOB, false, "no", \
 	  "wait for Enter before exiting; used by the console") \
 	X(OPT_DIFF_FORMAT, "format", OPTION_CHOICE, FORMAT_CHOICES(REPORT_FORMATS), FOR_DIFF, \

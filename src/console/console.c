@@ -496,7 +496,7 @@ static bool console_open_past(struct console *console, const struct world *world
 		ms == CLOCK_UNKNOWN ? NULL : arena_printf(arena, "--at=%s", CLOCK_RFC3339(ms));
 	struct fleet *fleet = display_fleet(console->display);
 	const struct cluster_settings *cluster = fleet_settings(fleet, world->current);
-	const char *path = fleet_flush_watched(fleet, world->current);
+	const char *path = fleet_flush_watched(fleet, world->current, arena);
 	const char *watched = path == NULL ? NULL : arena_printf(arena, "--watched=%s", path);
 	const char *const first[] = { "holter", "replay", "--esc-ends", at, watched, recording };
 	const char *const *argv = settings_pass_on(console->settings, FOR_REPLAY, cluster->config,

@@ -507,17 +507,20 @@ static void earlier_events_start(void *owner)
 struct earlier_events *earlier_events_new(struct query_scheduler *scheduler, enum query_id id,
 					  const struct source *pacemaker,
 					  const struct cluster_settings *cluster,
-					  const char *recording, const char *since,
-					  earlier_events_taker take, void *user)
+					  const char *recording, const char *watched,
+					  const char *since, earlier_events_taker take, void *user)
 {
 	static const struct query_ops ops = { .start = earlier_events_start,
 					      .ended = earlier_events_ended };
-	if ((recording == NULL && !source_is_live(pacemaker)) || program_self() == NULL)
+	const bool is_live = pacemaker != NULL && source_is_live(pacemaker);
+	if (!is_live)
+		recording = text_or(recording, watched);
+	if ((recording == NULL && !is_live) || program_self() == NULL)
 		return NULL;
 	struct earlier_events *earlier = xcalloc(1, sizeof(*earlier));
 	struct arena *arena = arena_new();
 	*earlier = (struct earlier_events){
-		.argv = arena_array(arena, 9 + cluster->haproxy_count, sizeof(*earlier->argv)),
+		.argv = arena_array(arena, 10 + cluster->haproxy_count, sizeof(*earlier->argv)),
 		.hosts = recording == NULL ? node_hosts_list_logins(cluster, arena) : NULL,
 		.arena = arena,
 		.rows = earlier_events_rows_begin(arena),
@@ -531,6 +534,8 @@ struct earlier_events *earlier_events_new(struct query_scheduler *scheduler, enu
 	if (scheduler->timeout_ms != 0)
 		*word++ = arena_printf(arena, "--timeout=%" PRId64 "ms",
 				       query_patience_ms(scheduler, QUERY_HOST_LOGS));
+	/* Its options do not identify the cluster, so it must not look for a recording itself. */
+	*word++ = arena_printf(arena, "--watched=%s", text_or(watched, "/dev/null"));
 	if (recording != NULL)
 		*word = recording;
 	else

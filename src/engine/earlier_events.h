@@ -22,14 +22,14 @@ struct vec;
 typedef void (*earlier_events_taker)(void *user, const struct event_list *past,
 				     const struct vec *settings, const struct event_cover *cover);
 
-/* Starts to read the events of the time span `since` ("24h") from `recording`, or from the nodes if that is NULL. Calls
- * `take` once, from the loop; on failure with no events and the reason. Returns NULL
- * if there is no source to ask. */
+/* Starts to read the events of the time span `since` ("24h") from `recording`. If that is NULL, reads those of the nodes
+ * and of `watched` (engine/watched.h); it and `pacemaker` may be NULL too. Calls `take` once, from the loop; on failure
+ * with no events and the reason. Returns NULL if there is no source to ask. */
 struct earlier_events *earlier_events_new(struct query_scheduler *scheduler, enum query_id id,
 					  const struct source *pacemaker,
 					  const struct cluster_settings *cluster,
-					  const char *recording, const char *since,
-					  earlier_events_taker take, void *user);
+					  const char *recording, const char *watched,
+					  const char *since, earlier_events_taker take, void *user);
 
 /* Whether `take` was called. True for NULL. */
 bool earlier_events_is_done(const struct earlier_events *earlier);

@@ -31,7 +31,7 @@ struct engine_options {
 	enum dialect dialect; /* in which commands are shown; a fleet sets it */
 	bool database_login; /* that setting; a fleet sets it */
 	bool diagnoses; /* a single reading is for the status, so it runs all queries that affect it */
-	bool keeps_watched; /* a fleet records what it reads until it ends (engine/watched.h) */
+	bool keeps_watched; /* a fleet keeps what it reads as history (engine/watched.h) */
 	bool records; /* it diagnoses despite its tap, but simulates no node losses */
 	/* Called from the loop when the world of this engine is another: a source's state changed, or a join
 	 * is done. */

@@ -24,6 +24,7 @@
 #include "engine/discover.h"
 #include "engine/stored/owners.h"
 #include "engine/stored/recordings.h"
+#include "engine/stored/watched_files.h"
 #include "engine/watched.h"
 #include "model/day.h"
 
@@ -160,7 +161,7 @@ static void fleet_make_engine(struct fleet *fleet, size_t index,
 	member->labels = member->settings->labels;
 	member->label = site_label(member->settings, arena);
 	if (own.keeps_watched && member->settings->follow == NULL) {
-		member->watched = watched_new(fleet_name(fleet, index), fleet->count);
+		member->watched = watched_new(member->settings);
 		own.tap = watched_hook(member->watched);
 	}
 	member->engine = engine_new(fleet->io, member->settings, &found, &own);
@@ -216,18 +217,19 @@ static void fleet_make_worlds(struct fleet *fleet)
 	fleet->worst_first = xcalloc(fleet->count, sizeof(*fleet->worst_first));
 }
 
-/* Raises the limit of open files: each followed cluster keeps a connection open. Most systems allow 1,024 at first, and more on request. */
-static void fleet_raise_file_limit(size_t connections)
+/* Raises the limit of open files: each cluster keeps a connection open, and its history. Most systems allow 1,024 at first, and more on request. */
+static void fleet_raise_file_limit(const struct fleet *fleet, size_t clusters)
 {
 	enum { OTHERS = 256 };
+	const size_t files =
+		clusters * (1 + (size_t)fleet->options.keeps_watched * WATCHED_OPEN_FILES) + OTHERS;
 	struct rlimit limit;
-	if (getrlimit(RLIMIT_NOFILE, &limit) == -1 || limit.rlim_cur >= connections + OTHERS)
+	if (getrlimit(RLIMIT_NOFILE, &limit) == -1 || limit.rlim_cur >= files)
 		return;
-	limit.rlim_cur =
-		connections + OTHERS < limit.rlim_max ? connections + OTHERS : limit.rlim_max;
-	if (setrlimit(RLIMIT_NOFILE, &limit) == -1 || limit.rlim_cur < connections + OTHERS)
+	limit.rlim_cur = MIN(files, limit.rlim_max);
+	if (setrlimit(RLIMIT_NOFILE, &limit) == -1 || limit.rlim_cur < files)
 		log_warning("the open file limit is too low for %zu clusters (ulimit -n)",
-			    connections);
+			    clusters);
 }
 
 static void fleet_configure_io(const struct settings *settings, struct io *io)
@@ -271,7 +273,9 @@ struct fleet *fleet_new(struct io *io, const struct settings *settings,
 		fleet->lists_stamp = chosen_stamp(settings->choice);
 	fleet->world = xcalloc(1, sizeof(*fleet->world));
 
-	fleet_raise_file_limit(fleet->count);
+	fleet_raise_file_limit(fleet, fleet->count);
+	if (options->keeps_watched)
+		watched_files_expire();
 	fleet_make_engines(fleet, settings->clusters);
 	return fleet;
 }
@@ -459,9 +463,10 @@ struct engine *fleet_engine(struct fleet *fleet, size_t index)
 	return fleet->members[index].engine;
 }
 
-const char *fleet_flush_watched(struct fleet *fleet, size_t index)
+const char *fleet_flush_watched(struct fleet *fleet, size_t index, struct arena *arena)
 {
-	return watched_flush(fleet->members[index].watched);
+	watched_flush(fleet->members[index].watched);
+	return watched_files_find(fleet_settings(fleet, index), fleet_site(fleet, index), arena);
 }
 
 struct history *fleet_history(const struct fleet *fleet, size_t index)
@@ -571,7 +576,7 @@ static void fleet_replace_members(struct fleet *fleet, const struct settings *no
 	fleet->current = current;
 	fleet->listing++;
 	fleet_make_worlds(fleet);
-	fleet_raise_file_limit(fleet->count);
+	fleet_raise_file_limit(fleet, fleet->count);
 	for (size_t i = 0; i < fleet->count; i++) {
 		struct arena *arena = fleet->members[i].arena;
 		if (renewal->from[i] != MAP_NONE)

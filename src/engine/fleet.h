@@ -14,6 +14,7 @@
 #include "engine/simulation.h"
 #include "model/world.h"
 
+struct arena;
 struct fleet;
 
 /* Engines for the settings' clusters, or for the simulation's where there is one. Settings and simulation are
@@ -87,5 +88,5 @@ struct settings;
 /* Allows ssh if the settings name another host. */
 void fleet_prepare_ssh(const struct settings *settings, struct io *io);
 
-/* As watched_flush(). */
-const char *fleet_flush_watched(struct fleet *fleet, size_t index);
+/* watched_flush(), and then watched_files_find(). */
+const char *fleet_flush_watched(struct fleet *fleet, size_t index, struct arena *arena);

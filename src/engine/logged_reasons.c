@@ -102,7 +102,7 @@ void logged_reasons_tick(struct logged_reasons *reasons, const struct source *pa
 		return;
 	earlier_events_free(reasons->question);
 	reasons->question = earlier_events_new(
-		reasons->scheduler, QUERY_REASONS, pacemaker, reasons->cluster, NULL,
+		reasons->scheduler, QUERY_REASONS, pacemaker, reasons->cluster, NULL, NULL,
 		CLOCK_RFC3339(oldest_ms - BEFORE_MS), logged_reasons_take, reasons);
 	reasons->newest_ms = newest_ms;
 }

@@ -8,6 +8,7 @@
 
 #include <stdlib.h>
 
+#include "base/arena.h"
 #include "base/clock.h"
 #include "base/io/host_access.h"
 #include "base/mem.h"
@@ -17,11 +18,14 @@
 #include "engine/earlier_events.h"
 #include "engine/list.h"
 #include "engine/logged_reasons.h"
+#include "engine/stored/watched_files.h"
 #include "model/problem.h"
 
 struct recall {
 	struct recall_options options;
 	struct earlier_events *earlier; /* NULL: not read */
+	struct arena *arena;
+	const char *watched; /* the recording of earlier consoles, or NULL */
 	bool asked_early; /* `earlier` was started before Pacemaker was read */
 	int64_t first_ms; /* wall clock: when `earlier` was started with a status, for the first time */
 	int64_t until_ms; /* the same once it is repeated: holter has seen the later events itself */
@@ -36,6 +40,7 @@ struct recall *recall_new(const struct recall_options *options)
 {
 	struct recall *recall = xcalloc(1, sizeof(*recall));
 	recall->options = *options;
+	recall->arena = arena_new();
 	return recall;
 }
 
@@ -45,6 +50,7 @@ void recall_free(struct recall *recall)
 	logged_reasons_free(recall->reasons);
 	saved_cibs_free(recall->saved_cibs);
 	events_free(recall->past);
+	arena_free(recall->arena);
 	free(recall);
 }
 
@@ -90,11 +96,11 @@ static void recall_on_events(void *user, const struct event_list *past, const st
 static void recall_start(struct recall *recall, const struct source *pacemaker,
 			 const char *recording, const char *span, enum query_id id)
 {
-	if (recall->earlier != NULL || pacemaker == NULL)
+	if (recall->earlier != NULL)
 		return;
 	recall->earlier = earlier_events_new(recall->options.scheduler, id, pacemaker,
-					     recall->options.settings, recording, span,
-					     recall_on_events, recall);
+					     recall->options.settings, recording, recall->watched,
+					     span, recall_on_events, recall);
 }
 
 void recall_events(struct recall *recall, const struct source *pacemaker, const char *recording)
@@ -115,6 +121,15 @@ static bool recall_may_know_more(const struct recall *recall)
 
 void recall_after_poll(struct recall *recall, const struct source *pacemaker, bool has_status)
 {
+	/* Only the status shows whose history this is. */
+	const struct cluster *cluster = joiner_cluster(recall->options.joiner);
+	if (cluster == NULL || (has_status && cluster->pacemaker == NULL))
+		return;
+	/* Later, it would find what this console has seen itself. */
+	if (recall->options.keeps_watched && recall->first_ms == 0)
+		recall->watched =
+			watched_files_find(recall->options.settings,
+					   joiner_site(recall->options.joiner), recall->arena);
 	if (has_status && recall->asked_early && earlier_events_is_done(recall->earlier) &&
 	    joiner_events(recall->options.joiner)->cover.since_ms == CLOCK_UNKNOWN) {
 		earlier_events_free(recall->earlier);

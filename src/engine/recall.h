@@ -23,6 +23,7 @@ struct recall_options {
 	bool once;
 	bool is_one_shot;
 	bool recalls;
+	bool keeps_watched;
 	bool patient;
 	bool explains_fencing;
 };
@@ -30,7 +31,8 @@ struct recall_options {
 struct recall *recall_new(const struct recall_options *options);
 void recall_free(struct recall *recall);
 
-/* Reads the earlier events once: from `recording`, or from the nodes if that is NULL. */
+/* Reads the earlier events once: from `recording`, or else from the nodes and from what consoles
+ * have watched. */
 void recall_events(struct recall *recall, const struct source *pacemaker, const char *recording);
 
 /* The same after a poll, since logs that are read before it would lack the last change that it

@@ -1,20 +1,23 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Records what a console sees of one cluster, so that it can be replayed without a recorder. The
- * recording is in a private directory, and ends with the console. It causes no further polls. */
+/* Records what a console or wall sees of one cluster, so that there is a history without a
+ * recorder (engine/stored/watched_files.h). Of several consoles, one writes it and the others
+ * wait. It causes no further polls. */
 
 #pragma once
 
-#include <stddef.h>
-
 #include "engine/document_hook.h"
 
+/* How many files one keeps open. */
+#define WATCHED_OPEN_FILES 3
+
+struct cluster_settings;
 struct engine;
 struct watched;
 
-/* `cluster` is borrowed. `count` clusters share the limit of size. */
-struct watched *watched_new(const char *cluster, size_t count);
+/* `cluster` is borrowed. */
+struct watched *watched_new(const struct cluster_settings *cluster);
 
 /* For the engine's options. */
 struct document_hook watched_hook(struct watched *watched);
@@ -30,5 +33,5 @@ void watched_free(struct watched *watched);
 /* Call it each second. */
 void watched_tick(struct watched *watched);
 
-/* Brings the recording up to date, and returns its path. NULL if there is none. */
-const char *watched_flush(struct watched *watched);
+/* Brings the recording up to date for a reader, if this process is the one that writes it. */
+void watched_flush(struct watched *watched);

@@ -5,6 +5,7 @@
 
 import bz2
 import glob
+import json
 import os
 import pathlib
 import re
@@ -231,11 +232,45 @@ class History(sshd_case.SshdCase):
         console.keys("2")
         console.see(r"node2 +standby")
         self.assertEqual(self.log("sshd").count("Accepted"), logins)
-        (folder,) = {os.path.dirname(path) for path in glob.glob(f"{self.runtime}/*/*.rec")}
+        (folder,) = {os.path.dirname(path) for path in glob.glob(f"{console.folder}/state/holter/watched/*/*.rec")}
         self.assertEqual(os.stat(folder).st_mode & 0o777, 0o700)
         console.keys("q")
         self.assertEqual(console.ended(), 0)
         self.assertEqual(os.listdir(self.runtime), [])
+
+    def test_a_report_without_a_recording_is_an_estimate_from_the_nodes(self):
+        done = cli_case.run("report", *self.options("root"), "--format=json", env={"HOME": self.folder.name})
+        self.assertEqual(done.returncode, 0, done.stderr)
+        report = json.loads(done.stdout)
+        self.assertTrue(report["estimated"])
+        (node,) = [thing for thing in report["things"] if thing["name"] == "node2"]
+        self.assertAlmostEqual(node["planned_ms"], 20 * 60000, delta=5000)
+        for form, output in (("text", "stdout"), ("html", "stdout"), ("csv", "stderr")):
+            done = cli_case.run("report", *self.options("root"), f"--format={form}", env={"HOME": self.folder.name})
+            self.assertIn("These figures are estimates", getattr(done, output))
+
+    def test_the_next_console_adds_what_was_watched_to_the_events_of_the_nodes(self):
+        up = cli_case.CSV.replace("DOWN", "UP")
+        table = self.write("stats.csv", up)
+        options = self.options("root")
+        self.options = lambda user: [word.replace("haproxy=off", f"haproxy=file:{table}") for word in options]
+        state = f"XDG_STATE_HOME={self.folder.name}/state"
+        command = ["env", "-u", "SSH_AUTH_SOCK", f"HOME={self.folder.name}", state, HOLTER, *self.options("root")]
+        first = Console(tempfile.mkdtemp(dir=self.folder.name), command, columns=200, lines=100)
+        self.addCleanup(first.close)
+        cli_case.wait_for_diagnosis(f"{self.folder.name}/state/holter/watched")
+        os.rename(self.write("new.csv", up.replace("UP", "DOWN")), table)
+        first.see("app is down")
+        wait_until(lambda: "(no server is available)" in cli_case.run("incident", *glob.glob(f"{self.folder.name}/state/holter/watched/*")).stdout)
+        first.keys("q")
+        self.assertEqual(first.ended(), 0)
+        self.write("stats.csv", up)
+        second = Console(tempfile.mkdtemp(dir=self.folder.name), command, columns=200, lines=100)
+        self.addCleanup(second.close)
+        second.see("3/3 online")
+        second.keys("7")
+        second.see(EVENT)
+        second.see("critical .*app .*down")
 
     def change_status(self, text, epoch):
         pathlib.Path("/run/node/new.xml").write_text(text)

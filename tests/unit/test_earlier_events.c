@@ -205,8 +205,8 @@ static struct taken taken_from(struct io_run *run, const char *script)
 	program_begin();
 	struct query_scheduler scheduler;
 	query_start_alone(&scheduler, run->io);
-	struct earlier_events *events = earlier_events_new(&scheduler, QUERY_EVENTS, &pacemaker,
-							   &cluster, NULL, "24h", take, &taken);
+	struct earlier_events *events = earlier_events_new(
+		&scheduler, QUERY_EVENTS, &pacemaker, &cluster, NULL, NULL, "24h", take, &taken);
 	assert_non_null(events);
 	run_until(run, is_taken, &taken);
 	assert_true(earlier_events_is_done(events));
@@ -223,7 +223,7 @@ static struct taken taken_from_hung(void)
 	query_start_alone(&scheduler, fake_io_get(fake));
 	fake_io_reply(fake, "events", (struct fake_reply){ .delay_ms = FAKE_IO_NEVER });
 	struct earlier_events *events = earlier_events_new(&scheduler, QUERY_EVENTS, NULL, &cluster,
-							   "recording", "24h", take, &taken);
+							   "recording", NULL, "24h", take, &taken);
 	fake_io_advance(fake, CLOCK_MINUTE_MS);
 	earlier_events_free(events);
 	fake_io_free(fake);

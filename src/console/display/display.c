@@ -615,7 +615,7 @@ static bool begin(struct display *display, const struct settings *settings)
 		.interval_ms = settings_ms(settings, OPT_INTERVAL, -1),
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, -1),
 		.recalls = owner->recalls && has_past,
-		.keeps_watched = owner->recalls && simulation == NULL,
+		.keeps_watched = simulation == NULL && settings_bool(settings, OPT_KEEP_HISTORY),
 		.wants_day = has_past,
 		.acts = !owner->read_only && !settings_is_read_only(settings),
 		.changed = changed,

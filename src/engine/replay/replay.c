@@ -260,7 +260,7 @@ static bool replay_start(void *user, struct io *io, void (*news)(void *news_user
 	if (replay->path != NULL && replay->world.from_ms != CLOCK_UNKNOWN)
 		replay->earlier = earlier_events_new(
 			&replay->scheduler, QUERY_EVENTS_OF_DAYS, NULL, replay->like, replay->path,
-			CLOCK_RFC3339(replay->world.from_ms), replay_add_events, replay);
+			NULL, CLOCK_RFC3339(replay->world.from_ms), replay_add_events, replay);
 	replay_make_cluster(replay);
 	replay->work = work_begin(io, replay_scan_more, replay);
 	return true;

@@ -127,6 +127,20 @@ bool saved_history_is_state(const struct saved_document *document)
 	return !document->aside && document->form <= SAVED_HAPROXY;
 }
 
+int64_t saved_history_covered_ms(const struct saved_history *saved, int64_t from_ms, int64_t to_ms)
+{
+	if (saved == NULL || saved->from_ms == CLOCK_UNKNOWN)
+		return 0;
+	from_ms = MAX(from_ms, saved->from_ms);
+	int64_t covered_ms = to_ms - from_ms;
+	for (size_t i = 0; i < saved->silence_count; i++) {
+		const struct saved_silence *gap = &saved->silences[i];
+		if (gap->source == NULL)
+			covered_ms -= MAX(MIN(gap->to_ms, to_ms) - MAX(gap->from_ms, from_ms), 0);
+	}
+	return MAX(covered_ms, 0);
+}
+
 /* From the first state to the last one, or to the end of the recording. */
 static void saved_history_find_span(struct saved_history *saved, int64_t recorded_until_ms)
 {

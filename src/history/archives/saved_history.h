@@ -98,6 +98,10 @@ bool saved_history_read_packed(const struct saved_history *saved, size_t index, 
 /* Whether a document is a state of the cluster, not a log or only a configuration. */
 bool saved_history_is_state(const struct saved_document *document);
 
+/* For how much of a span the state is known. A recorder that is still running covers all that follows.
+ * `saved` may be NULL. */
+int64_t saved_history_covered_ms(const struct saved_history *saved, int64_t from_ms, int64_t to_ms);
+
 /* Passes on the numbers of a span, if the saved history has any. Both times are included. */
 void saved_history_read_numbers(const struct saved_history *saved, int64_t from_ms, int64_t to_ms,
 				const struct numbers_taker *taker);

@@ -11,6 +11,7 @@
 
 #include "base/arena.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/wording/headline.h"
 
@@ -147,6 +148,33 @@ static int incident_log_compare(const void *left, const void *right)
 	return a->from_ms != b->from_ms ? num_cmp(&a->from_ms, &b->from_ms) : strcmp(a->id, b->id);
 }
 
+/* The higher, the more an entry says about the end. */
+static int64_t incident_log_rate_end(const struct incident_log_entry *entry)
+{
+	return entry->is_cut ? entry->to_ms : INT64_MAX;
+}
+
+/* Consoles that write a recording in turn each have their own id for an incident that both saw. */
+static void incident_log_join_repeated(struct vec *entries)
+{
+	struct incident_log_entry *items = entries->items;
+	struct map latest = { 0 }; /* by subject */
+	size_t count = 0;
+	VEC_FOREACH (const struct incident_log_entry, entry, entries) {
+		const size_t at = map_get(&latest, entry->subject);
+		if (at == MAP_NONE || !same_text(items[at].code, entry->code) ||
+		    entry->from_ms >= incident_log_until_ms(&items[at])) {
+			map_set(&latest, text_or(entry->subject, ""), count);
+			items[count++] = *entry;
+		} else if (incident_log_rate_end(entry) > incident_log_rate_end(&items[at])) {
+			items[at].to_ms = entry->to_ms;
+			items[at].is_cut = entry->is_cut;
+		}
+	}
+	entries->count = count;
+	map_done(&latest);
+}
+
 void incident_log_end(struct incident_log *incident_log, int64_t from_ms, int64_t to_ms)
 {
 	struct vec kept = { 0 };
@@ -162,6 +190,7 @@ void incident_log_end(struct incident_log *incident_log, int64_t from_ms, int64_
 		VEC_PUSH(&kept, struct incident_log_entry, *entry);
 	}
 	vec_sort(&kept, sizeof(struct incident_log_entry), incident_log_compare);
+	incident_log_join_repeated(&kept);
 	vec_done(&incident_log->entries);
 	incident_log->entries = kept;
 }

@@ -32,6 +32,7 @@ struct uptime_report {
 	int64_t month_from_ms;
 	int64_t month_to_ms;
 	int64_t target_ppm; /* the availability objective; 0: none */
+	bool is_estimate; /* the data is no recording */
 	const struct availability *availability; /* after availability_end() */
 	const struct incidents *incidents; /* of this time; NULL: not searched for */
 	const struct timeline *timeline; /* tells when many requests failed; or NULL */

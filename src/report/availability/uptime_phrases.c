@@ -275,6 +275,8 @@ const char *uptime_phrase_summary(const struct uptime_report *report, struct are
 	services.items = uptime_list_services(report->availability, &services.count);
 	while (services.known < services.count && services.items[services.known]->known_ms > 0)
 		services.known++;
+	if (report->is_estimate)
+		bytes_append_string(&text, UPTIME_ESTIMATE " ");
 	if (services.known == 0) {
 		bytes_append_string(&text, "There is no data on any service in this period.");
 	} else {

@@ -11,6 +11,8 @@
 
 #include "report/availability/uptime_figures.h"
 
+#define UPTIME_ESTIMATE \
+	"These figures are estimates from logs and saved states, which can miss outages."
 #define UPTIME_NO_OUTCOME "no outcome recorded"
 
 /* "November 2026", or "2026-11-03 08:00 to 2026-11-06 08:00" */

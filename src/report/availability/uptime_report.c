@@ -343,6 +343,7 @@ static void uptime_json(struct emitter *e, const void *data)
 	emit_text(e, "cluster", report->cluster);
 	emit_time(e, "from", report->from_ms);
 	emit_time(e, "to", report->to_ms);
+	emit_truth(e, "estimated", report->is_estimate);
 	if (report->target_ppm > 0)
 		emit_number(e, "target_ppm", report->target_ppm);
 	for (size_t i = json_list(e, "not_recorded");
