@@ -91,11 +91,16 @@ class Replay(Past):
         terminal.type(keys)
         terminal.see(b"HISTORY", *words)
 
-    def look_through(self, terminal, strip=r"20:26 -+X+\| 20:28"):
+    def look_through(self, terminal, strip=r"20:26 \?+X+\| 20:28"):
         """The past is looked through bit by bit; each time the whole screen is drawn."""
         def shown():
             return re.sub(r"\x1b(\[[0-9;]*[A-Za-z]|\(B)", "", terminal.redraw().decode(errors="replace"))
         wait_until(lambda: re.search(strip, shown()), shown)
+
+    def test_a_calm_moment_without_a_recorder_is_unknown(self):
+        terminal = self.console("--ascii", "--color=never")
+        terminal.see(b"WAS UNKNOWN  the saved data shows no fault; corosync and HAProxy not checked")
+        self.press(terminal, b"@20:27:50\r", b"WAS CRITICAL")
 
     def test_keys_go_from_change_to_change(self):
         terminal = self.console("--ascii", "--color=never")
@@ -164,7 +169,7 @@ class Replay(Past):
         self.assertEqual([self.verdict_at(path, at) for at in ("20:46:40", "21:06:45", "21:06:50")], ["OK", "OK", "CRITICAL"])
         terminal = test_console.Terminal("replay", path, "--ascii", "--color=never", env=self.environment)
         self.addCleanup(terminal.close)
-        self.look_through(terminal, r"20:26 -+X+\| 21:08")
+        self.look_through(terminal, r"20:26 \?+X+\| 21:08")
         self.press(terminal, b"{", b"HISTORY Thu 28 May 21:06:50", b"mail is down")
         self.press(terminal, b"{", b"nothing became critical before this moment")
 

@@ -101,6 +101,15 @@ class Watched(cli_case.Case):
         console.type(b"@\r")
         console.see(b"WAS OK")
 
+    def test_a_moment_at_which_haproxy_was_not_watched_is_not_ok(self):
+        self.sources = [f"--pacemaker=file:{self.put(STATUS, 'status.xml')}", "--corosync=off", "--haproxy=off"]
+        for status, verdict in ((STATUS, b"WAS OK"), (STATUS.replace("ocf:heartbeat:IPaddr2", "systemd:haproxy"), b"WAS UNKNOWN")):
+            self.put(status, "status.xml")
+            console = self.watch()
+            console.type(b"@\r")
+            console.see(verdict)
+            self.assertEqual(console.quit(), 0)
+
     def test_a_second_console_takes_over_and_an_incident_stays_one(self):
         first = self.watch()
         second = self.open("wall")

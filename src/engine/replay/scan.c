@@ -12,6 +12,7 @@
 #include "base/num.h"
 #include "diagnosis/changes/diff.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/rules/past_coverage.h"
 #include "diagnosis/rules/problems.h"
 #include "engine/replay/replay_state.h"
 #include "model/join/join.h"
@@ -262,6 +263,9 @@ static void scan_note_moment(struct scan *scan, enum severity verdict)
 		const struct world_moment *last = vec_last(&scan->moments, sizeof(*last));
 		moment.changed = last->severity != moment.severity;
 	}
+	if (moment.severity <= SEVERITY_INFO &&
+	    past_coverage_may_hide_outage(scan->joined, text.len > 0))
+		moment.severity = SEVERITY_UNKNOWN;
 	VEC_PUSH(&scan->moments, struct world_moment, moment);
 	bytes_done(&text);
 }

@@ -13,6 +13,8 @@
 #include "base/text.h"
 #include "base/zone.h"
 #include "diagnosis/changes/events.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/rules/past_coverage.h"
 #include "diagnosis/wording/counted.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/impact.h"
@@ -129,11 +131,18 @@ static const struct application *verdict_find_held(const struct world_cluster *w
 	return NULL;
 }
 
-/* A missing login does not count, unless it hides a whole part of the cluster. */
-static enum severity verdict_severity(const struct problems *problems)
+static bool verdict_is_uncovered(const struct world_cluster *wc)
 {
-	const enum severity worst = item_worst(problems);
-	if (worst <= SEVERITY_INFO && login_find_gap(problems, NULL).hides_daemon)
+	return clock_stands() && wc->history != NULL &&
+	       past_coverage_may_hide_outage(wc->cluster, wc->history->diagnosis.len > 0);
+}
+
+/* A missing login does not count, unless it hides a whole part of the cluster. */
+static enum severity verdict_severity(const struct world_cluster *wc)
+{
+	const enum severity worst = item_worst(wc->problems);
+	if (worst <= SEVERITY_INFO &&
+	    (login_find_gap(wc->problems, NULL).hides_daemon || verdict_is_uncovered(wc)))
 		return SEVERITY_UNKNOWN;
 	return worst;
 }
@@ -144,7 +153,7 @@ enum mark verdict_mark(const struct world_cluster *wc)
 		return MARK_UNKNOWN;
 	if (wc->problems == NULL)
 		return MARK_BUSY;
-	const enum severity severity = verdict_severity(wc->problems);
+	const enum severity severity = verdict_severity(wc);
 	const enum mark mark = mark_of_severity(severity);
 	if (severity > SEVERITY_INFO)
 		return mark;
@@ -191,7 +200,8 @@ static void verdict_judge_calm_past(const struct world_cluster *wc, struct arena
 				    struct verdict *verdict)
 {
 	verdict->earlier = verdict_earlier_hits(wc, arena);
-	const char *text = "no problems at that time";
+	const char *text = verdict->mark == MARK_UNKNOWN ? "the saved data shows no fault"
+							 : "no problems at that time";
 	if (verdict->earlier != NULL)
 		text = arena_printf(arena, "at that time; %s", verdict->earlier);
 	verdict->text =
@@ -250,16 +260,17 @@ struct verdict verdict_uncounted(const struct world_cluster *wc, struct arena *a
 		return (struct verdict){ .mark = MARK_BUSY,
 					 .word = "READING",
 					 .text = "waiting for the first responses" };
-	const enum severity severity = verdict_severity(problems);
+	const enum severity severity = verdict_severity(wc);
 	const struct login_gap gap = login_find_gap(problems, NULL);
 	struct verdict verdict = {
 		.mark = severity > SEVERITY_INFO ? mark_of_severity(severity) : verdict_mark(wc),
 		.word = verdict_word(severity),
 		.text = "no data from any source",
 	};
-	if (severity <= SEVERITY_INFO) {
+	const bool is_calm = item_worst(problems) <= SEVERITY_INFO;
+	if (is_calm && !gap.hides_daemon) {
 		judge_calm(wc, arena, &verdict);
-	} else if (gap.hides_daemon && item_worst(problems) <= SEVERITY_INFO) {
+	} else if (is_calm) {
 		verdict.text = gap.total != NULL ? "holter cannot read the cluster"
 						 : "holter can read only part of the cluster";
 	} else {
