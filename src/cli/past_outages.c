@@ -23,6 +23,7 @@
 #include "history/index/index_incidents.h"
 #include "history/index/index_transitions.h"
 #include "history/outages/availability_causes.h"
+#include "history/outages/first_start.h"
 #include "history/recording/request_log.h"
 #include "history/timeline/past_requests.h"
 #include "model/day.h"
@@ -156,6 +157,8 @@ static struct past_outages past_outages_make(struct saved_history *saved,
 	const int64_t end_ms = saved->watched && saved->from_ms != CLOCK_UNKNOWN
 				       ? past_outages_read_index(&outages, saved, cluster, span)
 				       : past_outages_scan(&outages, saved, cluster, span);
+	if (span->since_ms < saved->from_ms)
+		first_start_drop(&outages.availability);
 	const struct availability *services =
 		recorded == NULL ? &outages.availability : &recorded->availability;
 	availability_causes_assign(&outages.availability);
