@@ -23,8 +23,6 @@
 #include "engine/read_once.h"
 #include "engine/replay/replay.h"
 #include "engine/replay/replay_state.h"
-#include "engine/stored/owners.h"
-#include "engine/stored/recordings.h"
 #include "history/archives/saved_history.h"
 #include "history/incident/client_errors.h"
 #include "history/recording/numbers.h"
@@ -95,21 +93,13 @@ static bool incident_read_times(const struct settings *settings, struct wish *wi
 static int incident_read_cluster(const struct settings *settings, struct wish *wish,
 				 struct error *err)
 {
-	struct error none;
 	if (!settings_check_one_cluster(settings, err) || !incident_read_times(settings, wish, err))
 		return EXIT_USAGE;
-	wish->saved = chosen_history(settings, wish->since_ms, err);
-	wish->live = wish->saved != NULL && wish->saved->document_count > 0;
-	struct site_id site = owners_recall(&settings->clusters[0]);
-	site.is_implied &= !wish->live;
-	const char *path = recordings_find_or_default(settings, &site, settings->arena, &none);
-	struct saved_history *recorded = path == NULL ? NULL : saved_history_open(path, &none);
-	if (wish->live) {
-		wish->recording = recorded;
-	} else if (recorded != NULL) {
-		saved_history_free(wish->saved);
-		wish->saved = recorded;
-	}
+	const struct chosen_past past =
+		chosen_past_read(settings, wish->since_ms, wish->now_ms, err);
+	wish->saved = past.saved;
+	wish->recording = past.recording;
+	wish->live = past.is_live;
 	return wish->saved == NULL ? EXIT_USAGE : EXIT_SUCCESS;
 }
 

@@ -90,7 +90,7 @@ class Watched(cli_case.Case):
         modes = {path.stat().st_mode & 0o777 for path in [self.root, *self.root.rglob("*")]}
         self.assertEqual(modes, {0o700, 0o600})
         self.assertFalse(self.json("report")["estimated"])
-        for command in ("events", "handover"):
+        for command in ("events", "handover", "incident"):
             self.assertRegex(self.holter(command).stdout, "backend app (was|is) down")
         self.assertIn("CRITICAL", self.holter("replay", f"--at={moment}").stdout)
         console = self.open()
