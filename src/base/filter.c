@@ -87,7 +87,7 @@ void filter_done(struct filter *filter)
 /* Matches a plain word as regexec() does, but several times faster. */
 static bool filter_matches_plain(const char *text, const char *word)
 {
-	const int first = ascii_lower(word[0]);
+	const char first = ascii_lower(word[0]);
 	for (; *text != '\0'; text++) {
 		if (first != '.' && ascii_lower(*text) != first)
 			continue;

@@ -351,7 +351,7 @@ enum datastore_access redis_query(struct datastore_poll *poll)
 	char *reply = redis_call(poll, "INFO\r\n");
 	if (reply != NULL && text_has_prefix_of("-NOAUTH|-NOPERM", reply))
 		return DATASTORE_NEEDS_LOGIN;
-	if (!text_contains(reply, "\nrole:"))
+	if (reply == NULL || strstr(reply, "\nrole:") == NULL)
 		return redis_give_up(poll, reply);
 	return redis_read_info(poll, reply);
 }
