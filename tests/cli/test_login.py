@@ -185,7 +185,7 @@ class Login(LoginCase):
         self.boot(ssh="IdentityFile /run/locked")
         text = self.batch("status", hosts=THREE)
         self.assertRegex(text, "CRITICAL: .*\n +holter cannot read the cluster\n +Not logged in to one, two and three: the ssh login was denied")
-        self.assertEqual(text.count("\n"), 7, text)
+        self.assertEqual(text.count("\n"), 4, text)
 
     def test_unreachable_hosts_are_one_cause(self):
         self.boot(ssh="Port 23")
