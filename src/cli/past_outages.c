@@ -24,6 +24,7 @@
 #include "history/index/index_transitions.h"
 #include "history/outages/availability_causes.h"
 #include "history/outages/first_start.h"
+#include "history/outages/watched_outages.h"
 #include "history/recording/request_log.h"
 #include "history/timeline/past_requests.h"
 #include "model/day.h"
@@ -173,6 +174,7 @@ static struct past_outages past_outages_make(struct saved_history *saved,
 			     span->since_ms);
 	past_outages_add_failures(&outages);
 	availability_causes_assign(&outages.availability);
+	watched_outages_apply(&outages.availability, &outages.incident_log);
 	if (services->recorded)
 		service_outages_assign(&outages.incidents, services);
 	return outages;

@@ -43,6 +43,15 @@ void live_incidents_unref(struct live_incidents *all)
 		arena_free(all->arena);
 }
 
+static void live_incident_shift_cost(struct service_cost *cost, int64_t by_ms)
+{
+	if (cost->down_from_ms <= 0)
+		return;
+	cost->down_from_ms += by_ms;
+	if (cost->down_to_ms != DOWNTIME_OPEN)
+		cost->down_to_ms += by_ms;
+}
+
 void live_incidents_clock_set(struct live_incidents *all, int64_t by_ms)
 {
 	if (all == NULL)
@@ -66,6 +75,8 @@ void live_incidents_clock_set(struct live_incidents *all, int64_t by_ms)
 			if (*times[k] >= 0)
 				*times[k] += by_ms;
 		}
+		for (size_t k = 0; k < it->cost_count; k++)
+			live_incident_shift_cost(&it->costs[k], by_ms);
 	}
 }
 

@@ -123,7 +123,12 @@ struct service_cost {
 	bool is_failing; /* at the last update */
 	bool was_listed; /* as down or failing, even if its level was only held; not recorded */
 	bool is_alias; /* a group or VIP whose backend has a cost too; not recorded */
-	int64_t failing_ms;
+	int64_t failing_ms; /* with `was_down`, the sum of its outages */
+	int64_t partial_ms; /* of that, while some requests succeeded; not recorded */
+	/* Its latest outage, which reports take from a recording. 0: it has had none; -1: the release
+	 * that recorded it kept none. In a recording, it ends at DOWNTIME_OPEN while it lasts. */
+	int64_t down_from_ms;
+	int64_t down_to_ms;
 	int64_t failed_requests; /* 0: none were counted */
 	int64_t counted; /* the service's running total of those at the last update */
 };

@@ -105,6 +105,49 @@ class Stored(Incidents):
         self.assertEqual([(each["id"], each["planned"]) for each in self.listed()], [(None, False), (None, True)])
 
 
+def charged(began, ended=None, down=1):
+    """The latest outage of web, in seconds."""
+    return [f"toll web {down} {int(ended is None)} 0 0",
+            f"downtime web {int((BEGIN + began) * 1000)} {-1 if ended is None else int((BEGIN + ended) * 1000)}"]
+
+
+class Watched(Incidents):
+    def record_outage(self, began, ended, *records, down=1):
+        self.record(tracked(0), tracked(100, incident("shop", 100, None, *charged(began, None, down))),
+                    tracked(135, incident("shop", 100, 131, *charged(began, ended, down))), *records)
+
+    def web(self):
+        web, = json.loads(cli_case.run("report", self.recording, "--format=json").stdout)["things"]
+        return [web[key] for key in ("recorded_ms", "up_ms", "unplanned_ms")]
+
+    def test_the_recorded_outage_replaces_the_estimate_and_is_rounded_like_the_card(self):
+        self.record_outage(96, 127.6, haproxy(100, "DOWN"), tracked(101, incident("shop", 100, None, *charged(96)), diagnosis=down(0)[3]), haproxy(130))
+        self.assertEqual((self.outages(), self.web()), ([(32, "shop was frozen")], [300000, 268000, 32000]))
+
+    def test_it_needs_no_other_document(self):
+        self.record_outage(96, 127)
+        self.assertEqual(self.outages(), [(31, "shop was frozen")])
+
+    def test_an_inferred_one_is_no_downtime(self):
+        self.record_outage(96, 127, down=0)
+        self.assertEqual(self.outages(), [])
+
+    def test_it_hides_no_other_outage(self):
+        self.record_outage(96, 127, haproxy(140, "MAINT"), tracked(140, diagnosis=OK + "service\tweb\nstate\tdown\n"), haproxy(150), tracked(150))
+        self.assertEqual([seconds for seconds, _ in self.outages()], [31, 10])
+
+    def test_each_outage_of_an_incident_counts_once(self):
+        self.record(tracked(0), *(tracked(second, incident("shop", 100, None, *charged(*times))) for second, times in
+                                  ((100, [100]), (110, [100, 110.4]), (115, [100, 110.4]), (120, [120]), (130, [120, 130.4]))))
+        self.assertEqual(self.web(), [300000, 279000, 21000])
+        self.assertEqual([[each["ms"] for each in found["missed"]] for found in self.listed()], [[21000]])
+
+    def test_a_gap_in_it_is_no_downtime_and_no_uptime(self):
+        self.record(tracked(0), tracked(100, incident("shop", 100, None, *charged(100))), end=120)
+        self.record(tracked(130, incident("shop", 100, None, *charged(100))), tracked(150, incident("shop", 100, 146, *charged(100, 146))), start=130, end=310)
+        self.assertEqual(self.web(), [300000, 264000, 36000])
+
+
 class Live(Incidents):
     def set_down(self, *servers):
         rows = "# pxname,svname,status,weight,act,type,\n"
@@ -142,6 +185,18 @@ class Live(Incidents):
             self.set_down()
             self.wait_for(True, True)
         self.assertEqual([(each["id"], each["subject"]) for each in self.listed()], list(zip(ids, ["web", "mail"])))
+
+    def test_a_report_has_the_downtime_of_the_card(self):
+        self.set_down()
+        with self.recorder():
+            cli_case.wait_for_diagnosis(self.folder.name)
+            self.set_down("c")
+            wait_until(lambda: any(missed["ms"] >= 1000 for each in self.listed() for missed in each["missed"]))
+            self.set_down()
+            self.wait_for(True)
+        found, = self.listed()
+        (seconds, cause), = self.outages()
+        self.assertEqual((found["summary"], cause), (f"backend mail was down for {seconds}s", "backend mail was down"))
 
     def test_periodic_checks_keep_the_identity(self):
         state = os.path.join(self.folder.name, "state")

@@ -47,6 +47,7 @@ void costs_merge(struct live_incident *into, const struct live_incident *from, s
 		cost->is_failing = cost->is_failing || part->is_failing;
 		cost->was_listed = cost->was_listed || part->was_listed;
 		cost->failing_ms += part->failing_ms;
+		cost->partial_ms += part->partial_ms;
 		cost->failed_requests += part->failed_requests;
 		cost->counted = MAX(cost->counted, part->counted);
 	}
@@ -59,7 +60,7 @@ static void costs_add_hit(struct incident_update *update, struct service_cost *c
 	cost->was_listed = true;
 	cost->is_failing = live_outages_is_failing(update, cost->service);
 	if (cost->is_failing)
-		cost->failing_ms += live_outages_charge(update, cost->service, update->now_ms);
+		live_outages_charge(update, cost, update->now_ms);
 }
 
 static void costs_add_time(struct incident_update *update, struct incident_draft *draft)
@@ -70,9 +71,9 @@ static void costs_add_time(struct incident_update *update, struct incident_draft
 			   update->scratch);
 	for (size_t i = 0; i < it->cost_count; i++) {
 		struct service_cost *cost = &it->costs[i];
+		cost->down_to_ms = MIN(cost->down_to_ms, update->last_ms);
 		if (cost->is_failing && it->merged_into == NULL)
-			cost->failing_ms +=
-				live_outages_charge(update, cost->service, update->last_ms);
+			live_outages_charge(update, cost, update->last_ms);
 		cost->is_failing = false;
 	}
 	for (size_t i = 0; i < draft->down.count; i++) {

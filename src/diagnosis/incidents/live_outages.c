@@ -6,6 +6,7 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "diagnosis/changes/request_meters.h"
 #include "diagnosis/incidents/levels.h"
 #include "diagnosis/incidents/update.h"
@@ -17,6 +18,10 @@ static const enum downtime_source sources[] = {
 	[SEEN_IN_PACEMAKER] = DOWNTIME_BY_PACEMAKER,
 	[SEEN_IN_MOVE] = DOWNTIME_BY_PACEMAKER,
 };
+
+/* Successes have stopped once two that were due have not come, and a poll has had time to show that. */
+#define MISSED_SUCCESSES 2
+#define MISSED_LAG_MS    1000
 
 static struct live_outage *live_outages_get(struct incident_update *update, const char *service)
 {
@@ -45,12 +50,32 @@ static void live_outages_keep(struct incident_update *update, struct live_outage
 	*kept = old;
 }
 
+/* Health checks, a token's timeout and a hung poll all take many seconds, in which a busy service's
+ * successes have already stopped. An older pause may have been one of its clients. */
+static void live_outages_date_by_requests(const struct incident_update *update,
+					  struct live_outage *outage)
+{
+	const int64_t served_ms =
+		request_meters_find_signs(update->history, outage->service)->served_ms;
+	if (served_ms == 0 || !incident_is_within(update, served_ms, 2 * INCIDENT_SPREAD_MS))
+		return;
+	const struct recent_requests *usual =
+		&request_meters_find(update->history, HAP_BACKEND, outage->service)
+			 ->series.successes;
+	const double wait_ms =
+		MIN(MISSED_SUCCESSES * (usual->ms + 1) / MAX(usual->good, 1e-9), CLOCK_HOUR_MS);
+	const int64_t missed_ms = served_ms + MISSED_LAG_MS + (int64_t)wait_ms;
+	if (missed_ms < outage->time.began.to_ms)
+		outage->time.began = (struct downtime_edge){ served_ms, missed_ms };
+}
+
 struct live_outage *live_outages_observe(struct incident_update *update, const char *service)
 {
 	struct live_outage *outage = live_outages_get(update, service);
 	if (outage->time.ended.to_ms < update->now_ms) {
 		outage->time.began = (struct downtime_edge){ update->last_ms, update->now_ms };
 		outage->was_down = false;
+		live_outages_date_by_requests(update, outage);
 	}
 	outage->time.ended = (struct downtime_edge){
 		request_meters_find_signs(update->history, service)->read_ms, DOWNTIME_OPEN
@@ -98,13 +123,42 @@ void live_outages_update(struct incident_update *update, const struct map *alias
 	}
 }
 
-int64_t live_outages_charge(struct incident_update *update, const char *service, int64_t seen_ms)
+/* Whether clients are served although the alarm lasts: only some fail, or their failures have ended
+ * and the detector waits for more evidence. */
+static bool live_outages_is_partial(const struct incident_update *update,
+				    const struct live_outage *outage)
 {
-	struct live_outage *outage = live_outages_get(update, service);
+	const struct service_level *level = live_incidents_level(update->after, outage->service);
+	const struct request_meter_signs *signs =
+		request_meters_find_signs(update->history, outage->service);
+	if (level == NULL || signs->served_ms < MAX(signs->failed_ms, outage->time.began.to_ms))
+		return false;
+	return level->health == HEALTH_DEGRADED ||
+	       (level->witness == SEEN_IN_REQUESTS && !signs->is_waiting &&
+		signs->served_ms > signs->failed_ms &&
+		signs->failed_ms >= outage->time.began.from_ms);
+}
+
+void live_outages_charge(struct incident_update *update, struct service_cost *cost, int64_t seen_ms)
+{
+	struct live_outage *outage = live_outages_get(update, cost->service);
 	/* A notice can be days old when it turns into a fault. */
 	const int64_t began_ms =
 		MAX(MIN(outage->time.began.to_ms, seen_ms), update->last_ms - INCIDENT_SPREAD_MS);
 	const int64_t from_ms = MAX(began_ms, outage->charged_ms);
+	const int64_t ms = MAX(update->now_ms - from_ms, 0);
 	outage->charged_ms = update->now_ms;
-	return MAX(update->now_ms - from_ms, 0);
+	cost->failing_ms += ms;
+	if (live_outages_is_partial(update, outage)) {
+		cost->partial_ms += ms;
+	} else if (ms > 0) {
+		if (from_ms > cost->down_to_ms)
+			cost->down_from_ms = from_ms;
+		cost->down_to_ms = update->now_ms;
+	}
+	/* An hour of a few errors before an outage is no downtime. */
+	if (cost->was_down) {
+		cost->failing_ms -= cost->partial_ms;
+		cost->partial_ms = 0;
+	}
 }

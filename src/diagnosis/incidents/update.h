@@ -117,9 +117,10 @@ void live_outages_update(struct incident_update *update, const struct map *alias
 /* live_outages.c: notes that a service is failing now. The result is valid until the next call. */
 struct live_outage *live_outages_observe(struct incident_update *update, const char *service);
 
-/* live_outages.c: returns the part of a service's outage that no incident has yet. The caller saw
- * it fail at `seen_ms`, which is all that is known after a restart of holter. */
-int64_t live_outages_charge(struct incident_update *update, const char *service, int64_t seen_ms);
+/* live_outages.c: adds the part of a service's outage that no incident has yet to a cost. The caller
+ * saw it fail at `seen_ms`, which is all that is known after a restart of holter. */
+void live_outages_charge(struct incident_update *update, struct service_cost *cost,
+			 int64_t seen_ms);
 
 /* costs.c: finds the services that each incident hits, and adds up what it has cost them. */
 void costs_count(struct incident_update *update);

@@ -19,6 +19,13 @@ extern const struct schema schema_diagnosis;
  * and has a stand-in as its `id`. */
 void schema_complete_problem(struct diagnosed_problem *item, struct arena *arena);
 
+/* The latest outage of a struct service_cost. */
+struct stored_downtime {
+	const char *service;
+	int64_t from_ms;
+	int64_t to_ms; /* -1: it lasts */
+};
+
 struct stored_incident {
 	struct live_incident it; /* without its cause and its problems */
 	struct reason reason; /* the texts that a stored problem lacks */
@@ -26,6 +33,8 @@ struct stored_incident {
 	size_t cause_count;
 	struct fault_location *main_locations; /* the main cause's, or none */
 	size_t main_location_count;
+	struct stored_downtime *downtimes; /* one for each cost; earlier releases wrote none */
+	size_t downtime_count;
 };
 
 /* A struct service_level in the released fields of its line. */

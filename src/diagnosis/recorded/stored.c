@@ -37,11 +37,39 @@ static void stored_pack_cause(struct stored_incident *item, const struct problem
 		cause->reason = *p->reason;
 }
 
-static struct stored_incident stored_pack(const struct live_incident *it, struct arena *arena)
+/* The end of an outage that lasts is left out, so that time alone changes no fact. */
+static void stored_pack_downtimes(struct stored_incident *item, int64_t now_ms, struct arena *arena)
+{
+	item->downtime_count = item->it.cost_count;
+	item->downtimes = arena_array(arena, item->downtime_count, sizeof(*item->downtimes));
+	for (size_t i = 0; i < item->downtime_count; i++) {
+		const struct service_cost *cost = &item->it.costs[i];
+		const bool lasts = cost->is_failing && cost->down_to_ms >= now_ms;
+		item->downtimes[i] = (struct stored_downtime){ cost->service, cost->down_from_ms,
+							       lasts ? -1 : cost->down_to_ms };
+	}
+}
+
+static void stored_unpack_downtimes(struct stored_incident *item)
+{
+	for (size_t i = 0; i < item->it.cost_count; i++) {
+		struct service_cost *cost = &item->it.costs[i];
+		cost->down_from_ms = -1;
+		if (i >= item->downtime_count)
+			continue;
+		const struct stored_downtime *latest = &item->downtimes[i];
+		cost->down_from_ms = latest->from_ms;
+		cost->down_to_ms = latest->to_ms < 0 ? DOWNTIME_OPEN : latest->to_ms;
+	}
+}
+
+static struct stored_incident stored_pack(const struct live_incident *it, int64_t now_ms,
+					  struct arena *arena)
 {
 	struct stored_incident item = { .it = *it,
 					.causes = arena_array(arena, 2, sizeof(*item.causes)) };
 	stored_pack_cause(&item, &it->cause);
+	stored_pack_downtimes(&item, now_ms, arena);
 	item.reason = item.causes->reason;
 	if (it->has_main_cause) {
 		stored_pack_cause(&item, &it->main_cause);
@@ -120,7 +148,7 @@ static struct stored_list stored_pack_all(const struct live_incidents *all,
 		const struct live_incident *it = &all->items[i];
 		if (detail == STORED_MEMORY || i < all->open_count ||
 		    stored_is_recent(&list.all, it))
-			list.items[list.count++] = stored_pack(it, arena);
+			list.items[list.count++] = stored_pack(it, all->updated_ms, arena);
 	}
 	if (detail == STORED_MEMORY)
 		return list;
@@ -199,6 +227,7 @@ static bool stored_unpack_all(const struct stored_list *list, struct live_incide
 		const bool is_open = item->it.phase != LIVE_OVER;
 		if (!stored_is_complete(item) || (is_open && all->open_count < i))
 			return false;
+		stored_unpack_downtimes(item);
 		struct live_incident *it = &all->items[all->count++];
 		*it = item->it;
 		for (size_t k = 0; k < item->cause_count; k++)

@@ -443,9 +443,10 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 	char why[1024];
 	char back[64];
 	const struct incident_log_entry *entry = incident->recorded;
-	/* Outages have the figures of the availability report, which are more exact than polls. */
+	/* Without recorded outages, the report's estimates are more exact than that release's polls. */
 	if (entry != NULL && entry->summary != NULL &&
-	    incident_text_lacks_recorded_outages(incident))
+	    ((incident_log_has_outages(entry) && !incident->planned) ||
+	     incident_text_lacks_recorded_outages(incident)))
 		incident_text_recorded(entry->summary, entry->why, out, size);
 	else if (incident->outage_count > 0 && !incident->planned)
 		return incident_text_outage_line(incidents, incident, out, size);

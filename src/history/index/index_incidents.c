@@ -25,6 +25,24 @@ static struct names index_incidents_code_names(struct codec *c, struct names nam
 	return names;
 }
 
+static void index_incidents_code_costs(struct codec *c, struct incident_log_entry *e,
+				       struct arena *arena)
+{
+	struct service_cost *all = arena_array(arena, e->services.count, sizeof(*all));
+	for (size_t i = 0; i < e->services.count; i++) {
+		struct service_cost *cost = &all[i];
+		if (e->costs != NULL)
+			*cost = e->costs[i];
+		cost->service = e->services.items[i];
+		cost->was_down = codec_flag(c, cost->was_down);
+		cost->failing_ms = codec_number(c, cost->failing_ms, 0, CLOCK_END_MS);
+		cost->failed_requests = codec_number(c, cost->failed_requests, 0, CLOCK_END_MS);
+		cost->down_from_ms = codec_number(c, cost->down_from_ms, -1, CLOCK_END_MS);
+		cost->down_to_ms = codec_number(c, cost->down_to_ms, 0, CLOCK_END_MS);
+	}
+	e->costs = all;
+}
+
 /* Only what a summary shows of them. */
 static void index_incidents_code_quotes(struct codec *c, struct quotes *quotes, struct arena *arena)
 {
@@ -74,6 +92,7 @@ static void index_incidents_code(struct codec *c, struct incident_log_entry *e, 
 		*texts[i] = codec_text(c, *texts[i]);
 	e->touched = index_incidents_code_names(c, e->touched, arena);
 	e->services = index_incidents_code_names(c, e->services, arena);
+	index_incidents_code_costs(c, e, arena);
 	index_incidents_code_quotes(c, &e->quotes, arena);
 	index_incidents_code_differences(c, e, arena);
 	e->depth = (enum fault_depth)codec_number(c, e->depth, 0, FAULT_DEPTH_COUNT - 1);

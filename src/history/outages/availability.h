@@ -293,6 +293,18 @@ bool availability_has_outage(const struct availability *states,
 void availability_correct(struct availability *availability, const struct availability *events,
 			  int64_t from_ms);
 
+/* The sum of an entity's outages, as far as the states show it. */
+int64_t availability_seen_lost_ms(const struct availability *states,
+				  const struct availability_entity *entity);
+
+/* Adjusts the uptime and the unknown time of an entity whose outages have been replaced.
+ * `before_ms` is from availability_seen_lost_ms(). */
+void availability_recount(const struct availability *availability,
+			  struct availability_entity *entity, int64_t before_ms);
+
+/* By their start, for qsort(). */
+int availability_outage_order(const void *a, const void *b);
+
 /* Gives the outages of a service the times and causes of the resources that it needed, which are corrected already. */
 void availability_align(const struct availability *availability,
 			struct availability_entity *service);

@@ -164,13 +164,6 @@ static void availability_align_add(struct vec *outages, struct availability_outa
 	VEC_PUSH(outages, struct availability_outage, outage);
 }
 
-static int availability_align_order(const void *a, const void *b)
-{
-	const struct availability_outage *x = a;
-	const struct availability_outage *y = b;
-	return (x->from_ms > y->from_ms) - (x->from_ms < y->from_ms);
-}
-
 /* Whether an outage of a resource has passed between two statuses, as a restart can, while a service that needs it seemed to be up. */
 static bool availability_align_is_missed(const struct availability_entity *service,
 					 const struct availability_need *need,
@@ -208,7 +201,7 @@ static void availability_align_add_missed(const struct availability *availabilit
 		VEC_PUSH(&service->outages, struct availability_outage, *outage);
 	if (missed.count > 0)
 		vec_sort(&service->outages, sizeof(struct availability_outage),
-			 availability_align_order);
+			 availability_outage_order);
 	vec_done(&missed);
 }
 

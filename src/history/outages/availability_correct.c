@@ -19,7 +19,7 @@
 /* A resource that a recorder has as up for this long has started. */
 #define STARTED_MS 30000
 
-static int availability_outage_order(const void *a, const void *b)
+int availability_outage_order(const void *a, const void *b)
 {
 	const struct availability_outage *x = a;
 	const struct availability_outage *y = b;
@@ -157,9 +157,8 @@ static int64_t availability_unseen_ms(const struct availability *states,
 				 availability_overlap_ms(outage, &entity->unknown);
 }
 
-/* The sum of all outages, as far as the states show the entity. */
-static int64_t availability_seen_lost_ms(const struct availability *states,
-					 const struct availability_entity *entity)
+int64_t availability_seen_lost_ms(const struct availability *states,
+				  const struct availability_entity *entity)
 {
 	int64_t sum = availability_lost_ms(entity, true) + availability_lost_ms(entity, false);
 	VEC_FOREACH (const struct availability_outage, outage, &entity->outages)
@@ -398,6 +397,14 @@ static void availability_reconcile_unknown(const struct availability *availabili
 	entity->known_ms += before_ms - availability_unknown_ms(availability, entity);
 }
 
+void availability_recount(const struct availability *availability,
+			  struct availability_entity *entity, int64_t before_ms)
+{
+	const int64_t gained_ms = before_ms - availability_seen_lost_ms(availability, entity);
+	entity->up_ms = MIN(MAX(entity->up_ms + gained_ms, 0), entity->known_ms);
+	availability_reconcile_unknown(availability, entity);
+}
+
 static void availability_entity_correct(const struct availability *availability,
 					struct availability_entity *entity,
 					const struct availability *events, int64_t from_ms)
@@ -429,15 +436,12 @@ static void availability_entity_correct(const struct availability *availability,
 	}
 	vec_sort(&entity->outages, sizeof(struct availability_outage), availability_outage_order);
 	availability_align(availability, entity);
-	lost_ms -= availability_seen_lost_ms(availability, entity);
 	const struct availability_outage *first = entity->outages.items;
 	if (entity->outages.count > 0 && first->from_ms < availability->begun_ms) {
 		entity->known_ms += availability->begun_ms - first->from_ms;
 		lost_ms += availability->begun_ms - first->from_ms;
 	}
-	int64_t up_ms = MAX(entity->up_ms + lost_ms, 0);
-	entity->up_ms = MIN(up_ms, entity->known_ms);
-	availability_reconcile_unknown(availability, entity);
+	availability_recount(availability, entity, lost_ms);
 	vec_done(&seen);
 	vec_done(&logged);
 }

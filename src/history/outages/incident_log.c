@@ -50,6 +50,7 @@ struct incident_log_entry incident_log_describe(const struct live_incident *inci
 		.node = past.location.at.node,
 		.touched = { touched, incident->touched.count },
 		.services = { services, incident->cost_count },
+		.costs = incident->costs,
 		.quotes = past.cause.quotes,
 		.differences = past.cause.differences,
 		.difference_count = past.cause.difference_count,
@@ -111,6 +112,42 @@ static void incident_log_update(struct incident_log *incident_log,
 		VEC_PUSH(&incident_log->open, size_t, index);
 }
 
+/* Each diagnosis repeats the latest outage of each cost, also of incidents that are over. */
+static void incident_log_note_outage(struct incident_log *incident_log,
+				     const struct incident_log_entry *entry,
+				     const struct service_cost *cost)
+{
+	size_t index = map_get(&incident_log->latest_outages, cost->service);
+	struct incident_log_outage latest = { .from_ms = 0 };
+	if (index != MAP_NONE)
+		latest = *incident_log_outage_at(incident_log, index);
+	if (cost->down_from_ms != latest.from_ms) {
+		if (cost->down_to_ms <= latest.to_ms && cost->down_from_ms < latest.from_ms)
+			return;
+		VEC_ADD(&incident_log->outages, struct incident_log_outage,
+			.service = cost->service, .from_ms = cost->down_from_ms, .earlier = index);
+		index = incident_log->outages.count - 1;
+		map_set(&incident_log->latest_outages, cost->service, index);
+	}
+	struct incident_log_outage *outage = incident_log_outage_at(incident_log, index);
+	outage->id = entry->id;
+	outage->to_ms = cost->down_to_ms;
+	outage->is_open = cost->down_to_ms >= CLOCK_END_MS;
+	if (outage->is_open)
+		VEC_PUSH(&incident_log->open_outages, size_t, index);
+	/* What the incident has learned since also holds for its earlier outages. */
+	const bool was_down = cost->was_down && !entry->is_withdrawn;
+	while (outage->was_down != was_down || !same_text(outage->what, entry->what)) {
+		outage->was_down = was_down;
+		outage->what = entry->what;
+		if (outage->earlier == MAP_NONE)
+			return;
+		outage = incident_log_outage_at(incident_log, outage->earlier);
+		if (outage->to_ms < entry->from_ms || !same_text(outage->id, entry->id))
+			return;
+	}
+}
+
 void incident_log_note(struct incident_log *incident_log, int64_t at_ms, const struct vec *entries)
 {
 	bool has_visibility = entries != NULL;
@@ -118,11 +155,17 @@ void incident_log_note(struct incident_log *incident_log, int64_t at_ms, const s
 		incident_log_at(incident_log, *index)->to_ms = at_ms;
 		incident_log_at(incident_log, *index)->is_cut = true;
 	}
-	incident_log->open.count = 0;
+	VEC_FOREACH (const size_t, index, &incident_log->open_outages)
+		incident_log_outage_at(incident_log, *index)->to_ms = at_ms;
+	incident_log->open.count = incident_log->open_outages.count = 0;
 	for (size_t i = 0; entries != NULL && i < entries->count; i++) {
 		const struct incident_log_entry *entry =
 			(const struct incident_log_entry *)entries->items + i;
 		incident_log_update(incident_log, entry, at_ms);
+		for (size_t k = 0; k < entry->services.count; k++) {
+			if (entry->costs[k].down_from_ms > 0)
+				incident_log_note_outage(incident_log, entry, &entry->costs[k]);
+		}
 		if (entry->depth == DEPTH_VIEW && entry->to_ms == CLOCK_UNKNOWN)
 			has_visibility = false;
 	}
@@ -214,6 +257,9 @@ void incident_log_done(struct incident_log *incident_log)
 	vec_done(&incident_log->entries);
 	vec_done(&incident_log->watched);
 	vec_done(&incident_log->open);
+	vec_done(&incident_log->outages);
+	vec_done(&incident_log->open_outages);
 	map_done(&incident_log->latest);
+	map_done(&incident_log->latest_outages);
 	arena_free(incident_log->arena);
 }

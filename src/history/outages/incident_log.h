@@ -22,6 +22,7 @@ struct incident_log_entry {
 	const char *node; /* or NULL */
 	struct names touched; /* the locations of its effects */
 	struct names services; /* whose clients it hit */
+	const struct service_cost *costs; /* one for each of these */
 	struct quotes quotes; /* of its cause, as the next two */
 	const struct difference *differences;
 	size_t difference_count;
@@ -35,12 +36,27 @@ struct incident_log_entry {
 	int64_t to_ms; /* CLOCK_UNKNOWN: it is not over */
 };
 
+/* An outage that a recorder has charged to an incident. */
+struct incident_log_outage {
+	const char *service;
+	const char *id; /* of the incident, as it was last seen with this outage */
+	const char *what;
+	int64_t from_ms;
+	int64_t to_ms; /* CLOCK_END_MS: it lasts until the recording ends */
+	bool is_open; /* its end was not recorded */
+	bool was_down; /* else that was only inferred */
+	size_t earlier; /* the service's outage before it, or MAP_NONE */
+};
+
 /* Zero-initialize it. It borrows the texts of its entries. */
 struct incident_log {
 	struct vec entries; /* struct incident_log_entry; by time after incident_log_end() */
 	struct vec watched; /* int64_t: when a recorder gained and lost full visibility, in turn */
 	struct vec open; /* size_t: the entries of the last moment that were not over */
 	struct map latest; /* by id */
+	struct vec outages; /* struct incident_log_outage */
+	struct vec open_outages; /* size_t: as `open` */
+	struct map latest_outages; /* by service */
 	struct arena *arena; /* for the lists of names, or NULL */
 };
 
@@ -63,6 +79,18 @@ static inline struct incident_log_entry *incident_log_at(const struct incident_l
 							 size_t index)
 {
 	return (struct incident_log_entry *)incident_log->entries.items + index;
+}
+
+static inline struct incident_log_outage *
+incident_log_outage_at(const struct incident_log *incident_log, size_t index)
+{
+	return (struct incident_log_outage *)incident_log->outages.items + index;
+}
+
+/* Whether it has hit a service, and its recorder kept the outages. */
+static inline bool incident_log_has_outages(const struct incident_log_entry *entry)
+{
+	return entry->services.count > 0 && entry->costs->down_from_ms >= 0;
 }
 
 static inline int64_t incident_log_until_ms(const struct incident_log_entry *entry)

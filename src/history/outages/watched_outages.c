@@ -1,0 +1,164 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Replaces the estimated outages of services with those of the recorded incidents. */
+
+#include "history/outages/watched_outages.h"
+
+#include <stdio.h>
+#include <sys/param.h>
+
+#include "base/same.h"
+#include "base/text.h"
+#include "history/outages/availability.h"
+#include "history/outages/incident_log.h"
+
+/* Two sources can date the same change this far apart: a poll, and the clocks of two hosts. */
+#define SLACK_MS 3000
+/* An estimate that exceeds the record by more has time that the recorder did not charge. */
+#define EDGE_MS 15000
+
+/* The estimate that shares the most time with a recorded outage. It knows what the record lacks,
+ * such as whether an operator asked for it. */
+static struct availability_outage watched_outages_describe(const struct vec *estimates,
+							   const struct availability_unknown *time)
+{
+	struct availability_outage found = { .is_unlogged = true };
+	int64_t most_ms = INT64_MIN;
+	AVAILABILITY_FOREACH_DURING (estimate, estimates, time->from_ms - SLACK_MS,
+				     time->to_ms + SLACK_MS) {
+		const int64_t shared_ms =
+			MIN(estimate->to_ms, time->to_ms) - MAX(estimate->from_ms, time->from_ms);
+		if (shared_ms > most_ms) {
+			most_ms = shared_ms;
+			found = *estimate;
+		}
+	}
+	found.from_ms = time->from_ms;
+	found.to_ms = time->to_ms;
+	found.from_within_ms = -1;
+	return found;
+}
+
+/* The recorded outages of one service, while they are added in order. */
+struct walk {
+	const struct availability *availability;
+	const struct availability_entity *service;
+	struct vec outages; /* struct availability_outage */
+	struct vec times; /* struct availability_unknown: the same */
+	const char *id; /* of the last one's incident */
+	int64_t to_ms; /* of the last one, as it was recorded */
+	int64_t owed_ms; /* what rounding has left of that incident's downtime */
+};
+
+/* A card rounds an incident's downtime to seconds, whereas reports cut off the fraction. So the
+ * last outage ends where the sum is whole. One that continues the last is joined to it. */
+static void watched_outages_append(struct walk *w, struct availability_outage outage)
+{
+	struct availability_outage *last =
+		w->outages.count == 0 ? NULL : vec_last(&w->outages, sizeof(*last));
+	const int64_t exact_ms = outage.to_ms - outage.from_ms + w->owed_ms;
+	const int64_t ms = outage.open ? exact_ms : (exact_ms + 500) / 1000 * 1000;
+	w->owed_ms = exact_ms - ms;
+	if (last != NULL && outage.from_ms <= MAX(w->to_ms, last->to_ms)) {
+		last->to_ms += ms;
+		last->open = outage.open;
+	} else if (ms > 0) {
+		outage.to_ms = outage.from_ms + ms;
+		VEC_PUSH(&w->outages, struct availability_outage, outage);
+	}
+}
+
+static void watched_outages_add(struct walk *w, const struct incident_log_outage *recorded)
+{
+	/* Two consoles that write in turn have both seen some of it. */
+	const struct availability_unknown whole = { .from_ms = MAX(recorded->from_ms, w->to_ms),
+						    .to_ms = MIN(recorded->to_ms,
+								 w->availability->looked_ms) };
+	struct vec parts = { 0 };
+	if (!recorded->was_down || whole.from_ms >= whole.to_ms)
+		return;
+	/* An incident that takes over another's outage gets its downtime, too. */
+	if (!same_text(w->id, recorded->id) && whole.from_ms > w->to_ms)
+		w->owed_ms = 0;
+	availability_subtract(&whole, &w->availability->blind, &parts);
+	VEC_FOREACH (const struct availability_unknown, part, &parts) {
+		struct availability_outage outage =
+			watched_outages_describe(&w->service->outages, part);
+		outage.open = recorded->is_open || part->to_ms < recorded->to_ms;
+		if (!outage.planned)
+			snprintf(outage.cause, sizeof(outage.cause), "%s", recorded->what);
+		text_trim_partial(outage.cause);
+		watched_outages_append(w, outage);
+	}
+	vec_done(&parts);
+	w->id = recorded->id;
+	w->to_ms = whole.to_ms;
+}
+
+/* Adds what the recorded outages leave of an estimate to `kept`. */
+static void watched_outages_keep_rest(const struct walk *w,
+				      const struct availability_outage *estimate, struct vec *kept)
+{
+	const int64_t slack_ms = estimate->planned ? -SLACK_MS : SLACK_MS;
+	const struct availability_unknown whole = { .from_ms = estimate->from_ms,
+						    .to_ms = estimate->to_ms };
+	const bool is_recorded =
+		availability_begun_by(
+			&w->outages,
+			availability_first_until(&w->outages, whole.from_ms - slack_ms),
+			whole.to_ms + slack_ms) != NULL;
+	struct vec parts = { 0 };
+	availability_subtract(&whole, &w->times, &parts);
+	VEC_FOREACH (const struct availability_unknown, part, &parts) {
+		struct availability_outage rest = *estimate;
+		rest.from_ms = part->from_ms;
+		rest.to_ms = part->to_ms;
+		rest.open = estimate->open && part->to_ms == whole.to_ms;
+		if (!is_recorded || rest.to_ms - rest.from_ms > EDGE_MS)
+			VEC_PUSH(kept, struct availability_outage, rest);
+	}
+	vec_done(&parts);
+}
+
+static void watched_outages_replace(const struct availability *availability,
+				    struct availability_entity *service,
+				    const struct incident_log *incident_log, size_t latest)
+{
+	struct walk w = { .availability = availability,
+			  .service = service,
+			  .to_ms = MAX(availability->begun_ms, service->seen_from_ms) };
+	struct vec backward = { 0 };
+	struct vec kept = { 0 };
+	for (size_t i = latest; i != MAP_NONE; i = incident_log_outage_at(incident_log, i)->earlier)
+		VEC_PUSH(&backward, size_t, i);
+	for (size_t i = backward.count; i-- > 0;)
+		watched_outages_add(
+			&w, incident_log_outage_at(incident_log, ((size_t *)backward.items)[i]));
+	VEC_FOREACH (struct availability_outage, outage, &w.outages) {
+		outage->to_ms = MIN(outage->to_ms, availability->looked_ms);
+		VEC_ADD(&w.times, struct availability_unknown, .from_ms = outage->from_ms,
+			.to_ms = outage->to_ms);
+		VEC_PUSH(&kept, struct availability_outage, *outage);
+	}
+	VEC_FOREACH (const struct availability_outage, estimate, &service->outages)
+		watched_outages_keep_rest(&w, estimate, &kept);
+	vec_sort(&kept, sizeof(struct availability_outage), availability_outage_order);
+	const int64_t before_ms = availability_seen_lost_ms(availability, service);
+	vec_done(&service->outages);
+	service->outages = kept;
+	availability_recount(availability, service, before_ms);
+	vec_done(&backward);
+	vec_done(&w.outages);
+	vec_done(&w.times);
+}
+
+void watched_outages_apply(struct availability *availability,
+			   const struct incident_log *incident_log)
+{
+	VEC_FOREACH (struct availability_entity, entity, &availability->entities) {
+		const size_t latest = map_get(&incident_log->latest_outages, entity->name);
+		if (entity->kind == AVAILABILITY_SERVICE && latest != MAP_NONE)
+			watched_outages_replace(availability, entity, incident_log, latest);
+	}
+}

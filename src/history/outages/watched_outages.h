@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Where a recorder or a console has watched an outage, reports show the one that its card showed.
+ * Pure. */
+
+#pragma once
+
+struct availability;
+struct incident_log;
+
+/* Puts the recorded outages of services in place of the estimated ones. An estimate stays where the
+ * recorder charged no incident, as for planned work or a restart between two polls. */
+void watched_outages_apply(struct availability *availability,
+			   const struct incident_log *incident_log);
