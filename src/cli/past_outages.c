@@ -24,6 +24,7 @@
 #include "history/index/index_transitions.h"
 #include "history/outages/availability_causes.h"
 #include "history/outages/first_start.h"
+#include "history/outages/logged_uptime.h"
 #include "history/outages/watched_outages.h"
 #include "history/recording/request_log.h"
 #include "history/timeline/past_requests.h"
@@ -104,7 +105,12 @@ static int64_t past_outages_scan(struct past_outages *outages, const struct save
 {
 	if (saved->from_ms == CLOCK_UNKNOWN) {
 		outages->timeline = timeline_make(saved, span, clock_shown_zone(), NULL);
-		return past_outages_find_end(outages, saved, span);
+		int64_t first_ms = INT64_MAX;
+		for (size_t i = 0; i < outages->timeline->cover_count; i++)
+			first_ms = MIN(first_ms, outages->timeline->covers[i].from_ms);
+		const int64_t end_ms = past_outages_find_end(outages, saved, span);
+		outages->from_ms = MAX(outages->from_ms, MIN(first_ms, outages->to_ms));
+		return end_ms;
 	}
 	struct uptime_scan *scan = uptime_scan_begin(saved, cluster, span->since_ms, outages->to_ms,
 						     &outages->availability);
@@ -159,7 +165,7 @@ static struct past_outages past_outages_make(struct saved_history *saved,
 				       ? past_outages_read_index(&outages, saved, cluster, span)
 				       : past_outages_scan(&outages, saved, cluster, span);
 	if (span->since_ms < saved->from_ms)
-		first_start_drop(&outages.availability);
+		first_start_doubt(&outages.availability, outages.timeline);
 	const struct availability *services =
 		recorded == NULL ? &outages.availability : &recorded->availability;
 	availability_causes_assign(&outages.availability);
@@ -170,6 +176,9 @@ static struct past_outages past_outages_make(struct saved_history *saved,
 	outages.incidents =
 		incidents_make(outages.timeline, now_ms == CLOCK_UNKNOWN ? end_ms : outages.to_ms,
 			       &outages.availability, services, &outages.incident_log);
+	if (saved->from_ms == CLOCK_UNKNOWN)
+		logged_uptime_assume(&outages.availability, &outages.incidents.availability,
+				     outages.timeline, outages.from_ms, outages.to_ms);
 	availability_correct(&outages.availability, &outages.incidents.availability,
 			     span->since_ms);
 	past_outages_add_failures(&outages);

@@ -111,15 +111,26 @@ static struct chosen_past report_open_history(const struct settings *settings,
 	return (struct chosen_past){ .saved = past.recording };
 }
 
-/* The default span ends now for a recording of the cluster, and at the last state for a given path. */
+/* The time of the last state, or else of the last log line; CLOCK_UNKNOWN without either. */
+static int64_t report_find_end_ms(const struct saved_history *saved)
+{
+	if (saved->until_ms != CLOCK_UNKNOWN)
+		return saved->until_ms;
+	const struct timeline_span all = { CLOCK_UNKNOWN, CLOCK_UNKNOWN };
+	struct timeline *timeline = timeline_make(saved, &all, clock_shown_zone(), NULL);
+	const int64_t end_ms = timeline_end_ms(timeline, INT64_MAX);
+	timeline_free(timeline);
+	return end_ms == INT64_MAX ? CLOCK_UNKNOWN : end_ms;
+}
+
+/* The default span ends now for a recording of the cluster, and with the data for a given path. */
 static bool report_find_span(const struct settings *settings, const struct request *request,
 			     const struct saved_history *saved, int64_t *from_ms, int64_t *to_ms,
 			     struct error *err)
 {
-	int64_t now_ms = settings->arg_count > 0 ? saved->until_ms : clock_wall_ms();
-	/* Logs do not show how long something was available. */
+	int64_t now_ms = settings->arg_count > 0 ? report_find_end_ms(saved) : clock_wall_ms();
 	if (now_ms == CLOCK_UNKNOWN)
-		return error_set(err, "only logs were found: use \"holter incident\" to read them");
+		return error_set(err, "no cluster state or log was found");
 	if (request->month_to_ms != 0) {
 		*from_ms = request->month_from_ms;
 		*to_ms = MIN(request->month_to_ms, now_ms);

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""Data that begins while a cluster starts has no outage there."""
+"""Data that begins while a cluster starts has unknown time there, unless it shows that the cluster ran before."""
 
 import cli_case
 import test_service_outages
@@ -11,11 +11,15 @@ COLD, HALF, WARM = (group(vip(first), resource("app", second)) for first, second
 
 
 class FirstStart(test_service_outages.Recorded):
-    def test_it_is_no_outage_but_a_later_one_is(self):
+    def test_it_is_unknown_but_a_later_outage_counts(self):
         self.record(status(0, COLD), cib(GROUP), status(10, HALF), status(20, WARM), status(100, HALF), status(130, WARM))
         self.assertEqual(self.downtime(), [(30, False)])
         (shop,) = [thing for thing in self.json("report", self.recording)["things"] if thing["kind"] == "service"]
-        self.assertEqual((shop["recorded_ms"], shop["up_ms"]), (280000, 250000))
+        self.assertEqual((shop["recorded_ms"], shop["up_ms"], shop["unknown_ms"]), (280000, 250000, 20000))
+
+    def test_a_restart_is_an_outage(self):
+        self.record(status(0, COLD, ("n1", "app", "stop", -20, 0)), cib(GROUP), status(20, WARM))
+        self.assertEqual([seconds for seconds, _ in self.downtime()], [20])
 
     def test_a_resource_that_is_down_in_a_running_cluster_counts(self):
         self.record(status(0, HALF), cib(GROUP), status(20, WARM))

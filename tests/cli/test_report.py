@@ -247,12 +247,20 @@ class Report(Case):
         child.send_signal(signal.SIGTERM)
         self.assertEqual(child.wait(DEADLINE), 0)
 
-    def test_logs_alone_are_no_report(self):
-        path = os.path.join(self.folder.name, "messages")
-        with open(path, "w") as out:
-            out.write("Mar  2 10:00:01 mars crmd[7]: notice: Quorum lost\n")
-        done = run("report", path, "--since=2026-03-01T00:00:00Z")
-        self.assertEqual((done.returncode, done.stdout, done.stderr), (1, "", 'holter: only logs were found: use "holter incident" to read them\n'))
+    def test_logs_alone_give_an_estimate(self):
+        def result(time, operation, resource):
+            return f"2026-03-02T{time}.000000+00:00 mars pacemaker-controld[7]: notice: Result of {operation} operation for {resource} on mars: ok\n"
+
+        path = self.write("messages", "2026-03-02T10:00:00.000000+00:00 mars pacemaker-controld[7]: notice: Quorum acquired\n"
+                          + result("10:10:00", "stop", "web") + result("10:11:00", "start", "web") + result("10:30:00", "start", "new")
+                          + "2026-03-02T11:00:00.000000+00:00 mars pacemaker-controld[7]: notice: Quorum acquired\n")
+        for words, later_ms in ((), 0), (("--until=2026-03-02T12:00:00Z",), 3600000):
+            report = json.loads(run("report", path, "--format=json", *words).stdout)
+            self.assertTrue(report["estimated"])
+            self.assertEqual({thing["name"]: [thing["recorded_ms"] - thing["up_ms"], thing["unknown_ms"] - later_ms, thing["recorded_ms"]]
+                              for thing in report["things"]},
+                             {"web": [60000, 0, 3600000], "new": [0, 1800000, 1800000]})
+        self.assertIn("These figures are estimates from logs", run("report", path).stdout)
 
     def test_report(self):
         self.record(STATUS, STOPPED, STATUS)

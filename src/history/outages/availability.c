@@ -206,14 +206,11 @@ void availability_take_back(struct availability *availability, enum availability
 	entity->state = AVAILABILITY_UNKNOWN;
 }
 
-/* Counts a change of the node: as a failover if something was wrong, else as a move. */
-static void availability_note_location(struct availability_entity *entity, const char *location,
-				       bool interrupted)
+void availability_note_location(struct availability_entity *entity, const char *location,
+				const struct availability_outage *last)
 {
 	if (location == NULL || same_text(location, entity->location))
 		return;
-	const struct availability_outage *last =
-		interrupted ? vec_last(&entity->outages, sizeof(*last)) : NULL;
 	if (entity->location != NULL && last != NULL && !last->planned)
 		entity->failovers++;
 	else if (entity->location != NULL)
@@ -233,13 +230,13 @@ void availability_set(struct availability *availability, enum availability_kind 
 		      const char *location)
 {
 	struct availability_entity *entity = availability_find_or_add(availability, kind, name);
-	bool interrupted = availability_is_interrupted(entity->state);
+	if (state == AVAILABILITY_UP)
+		availability_note_location(entity, location,
+					   availability_current_outage(availability, kind, name));
 	availability_note_unknown(entity, state == AVAILABILITY_UNKNOWN && cause != NULL, cause,
 				  availability->looked_ms);
 	if (state != entity->state || availability_is_interrupted(state))
 		availability_set_state(availability, entity, state, cause);
-	if (state == AVAILABILITY_UP)
-		availability_note_location(entity, location, interrupted);
 }
 
 void availability_set_resource(struct availability *availability, const char *application,

@@ -208,6 +208,11 @@ void availability_set(struct availability *availability, enum availability_kind 
 		      const char *name, enum availability_state state, const char *cause,
 		      const char *location);
 
+/* Counts a change of the node: as a failover if it ends an unplanned outage, else as a move. Both
+ * `location` and that outage may be NULL. */
+void availability_note_location(struct availability_entity *entity, const char *location,
+				const struct availability_outage *last);
+
 /* The index of the first of these outages, which are in order, that lasts until a time. */
 size_t availability_first_until(const struct vec *outages, int64_t at_ms);
 
