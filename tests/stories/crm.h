@@ -9,15 +9,28 @@
 #include "base/bytes.h"
 #include "stories/story.h"
 
-enum crm_membership { CRM_ONLINE, CRM_UNCLEAN, CRM_OFFLINE };
-enum crm_role { CRM_STARTED, CRM_FAILED, CRM_STOPPED, CRM_STARTING };
+#define CRM_VIP            "ip-192.0.2.%d"
+#define CRM_MONITOR_S      5
+#define CRM_STOP_TIMEOUT_S 20
+#define CRM_FENCINGS_MAX   16
+
+/* A condemned node is online, but is to be fenced for a failed stop. */
+enum crm_membership { CRM_ONLINE, CRM_UNCLEAN, CRM_CONDEMNED, CRM_OFFLINE };
+enum crm_role { CRM_STARTED, CRM_FAILED, CRM_STOPPED, CRM_STARTING, CRM_STOPPING, CRM_UNSTOPPED };
 enum crm_fault { CRM_HEALTHY, CRM_CRASHED, CRM_BROKEN };
 
 struct crm_node {
 	bool has_fault; /* the caller sets it before each tick */
 	int lost_s; /* 0: it is running */
 	int fenced_s; /* 0: never */
+	int condemned_s; /* 0: no stop has failed there since its start */
 	enum crm_membership membership;
+	bool is_in_standby;
+};
+
+struct crm_fencing {
+	int node, at_s;
+	int condemned_s; /* when a stop failed there; 0: the node was lost */
 };
 
 /* A resource on one node. */
@@ -27,6 +40,8 @@ struct crm_instance {
 	enum crm_role role;
 	bool works; /* which Pacemaker only learns from the next monitor */
 	bool is_banned; /* by a failed start */
+	bool is_stuck; /* a stop would time out; the caller sets it before each tick */
+	bool is_preferred; /* by the constraint of a move */
 	int changed_s;
 	int failed_s; /* 0: it has no failure */
 };
@@ -38,12 +53,20 @@ struct crm {
 	struct crm_instance haproxy[STORY_BALANCERS];
 	struct crm_instance vips[STORY_SERVICES_MAX][STORY_BALANCERS];
 	struct crm_instance apps[STORY_SERVICES_MAX][STORY_NODES];
+	bool is_disabled[STORY_SERVICES_MAX]; /* the clone's target role is Stopped */
+	int epoch; /* the number of changes of the configuration */
+	int edited_s; /* when the last one was */
+	struct crm_fencing fencings[CRM_FENCINGS_MAX];
+	int fencing_count;
 };
 
 void crm_start(struct crm *crm, const struct story *story);
 
 /* Runs one second, and clears the faults that the caller has set. */
 void crm_tick(struct crm *crm, int now_s);
+
+/* Whether Pacemaker has nothing left to do. */
+bool crm_is_idle(const struct crm *crm);
 
 /* The node on which a service's clients reach HAProxy, or -1. */
 int crm_find_entry(const struct crm *crm, int service);

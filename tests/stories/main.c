@@ -9,21 +9,24 @@
 #include <stdlib.h>
 
 #include "stories/alert_rules.h"
+#include "stories/crosscheck.h"
 #include "stories/invariants.h"
 #include "stories/play.h"
+#include "stories/plot.h"
 
 #define USAGE \
 	"usage: holter-stories [--show] [--problems] [--figures] [--noise] [--healthy]\n" \
 	"                      [--kill] [--reroute] [--mixed]\n" \
-	"         [--show-frames] [--frontends] [--variant=NAME]\n" \
+	"         [--show-frames] [--frontends] [--variant=NAME] [--messy[=PLOT]]\n" \
 	"         [--services=N] [--seconds=N] [--interval=N] [--rate=N] [--usual=SHARE]\n" \
 	"         [--event=FROM-UNTIL:KIND[:SERVICES/NODES[:SHARE]]]... SEED [COUNT]\n"
 
 static struct {
 	struct story_options story;
-	bool shows_timeline, shows_problems, shows_figures, is_mixed;
+	bool shows_timeline, shows_problems, shows_figures, is_mixed, is_messy;
+	enum story_plot plot;
 	enum frames_form frames;
-} options = { .frames = FRAMES_CHECK };
+} options = { .frames = FRAMES_CHECK, .plot = PLOT_COUNT };
 
 /* The failed and the served requests of the first service, in each second from the first fault on. */
 static void main_print_clients(const struct trace *trace)
@@ -111,6 +114,23 @@ static bool main_play(uint64_t seed)
 	return ok;
 }
 
+static bool main_play_messy(uint64_t seed)
+{
+	struct story story = plot_make_story(seed, options.plot);
+	struct trace *trace = play_story(&story, 0, options.shows_problems,
+					 options.frames == FRAMES_SHOW ? FRAMES_SHOW : FRAMES_NONE);
+	if (options.shows_timeline) {
+		trace_print(trace);
+		accounts_print(&trace->accounts);
+	}
+	if (trace->has_crashed)
+		printf("crash: holter failed (seed %" PRIu64 ")\n", seed);
+	const bool ok = !trace->has_crashed && crosscheck_run(trace);
+	trace_free(trace);
+	story_done(&story);
+	return ok;
+}
+
 static _Noreturn void main_usage(void)
 {
 	fputs(USAGE, stderr);
@@ -139,6 +159,7 @@ static void main_read_options(int argc, char **argv)
 		{ "kill", no_argument, NULL, 'K' },
 		{ "reroute", no_argument, NULL, 'R' },
 		{ "mixed", no_argument, NULL, 'm' },
+		{ "messy", optional_argument, NULL, 'M' },
 		{ "services", required_argument, NULL, 'b' },
 		{ "seconds", required_argument, NULL, 's' },
 		{ "interval", required_argument, NULL, 'i' },
@@ -161,6 +182,11 @@ static void main_read_options(int argc, char **argv)
 		case 'K': story->kills = true; break;
 		case 'R': story->reroutes = true; break;
 		case 'm': options.is_mixed = true; break;
+		case 'M':
+			options.is_messy = true;
+			if (optarg != NULL && !plot_parse(optarg, &options.plot))
+				main_usage();
+			break;
 		case 'b': story->services = (int)main_number(optarg, STORY_SERVICES_MAX); break;
 		case 's': story->seconds = (int)main_number(optarg, 4e5); break;
 		case 'i': story->interval_s = (int)main_number(optarg, 60); break;
@@ -190,7 +216,7 @@ int main(int argc, char **argv)
 	optind = 0; /* for holter's own options */
 	unsigned failed = 0;
 	for (unsigned i = 0; i < count; i++)
-		failed += !main_play(first + i);
+		failed += options.is_messy ? !main_play_messy(first + i) : !main_play(first + i);
 	printf("%u of %u stories failed\n", failed, count);
 	vec_done(&options.story.events);
 	return failed == 0 ? EXIT_SUCCESS : EXIT_FAILURE;

@@ -49,6 +49,7 @@ static void plant_apply(struct plant *plant, const struct story_event *event, in
 	case STORY_RESOURCE: plant_break(&crm->apps[service][node], event); break;
 	case STORY_VIP: plant_break(&crm->vips[service][node % STORY_BALANCERS], event); break;
 	case STORY_HAPROXY: plant_break(&crm->haproxy[node % STORY_BALANCERS], event); break;
+	case STORY_STUCK: crm->vips[service][node % STORY_BALANCERS].is_stuck = true; break;
 	case STORY_NODE: crm->nodes[node].has_fault = true; break;
 	default: break;
 	}
@@ -87,6 +88,7 @@ static void plant_begin_second(struct plant *plant, int now_s)
 				(struct app){ .noise_share = story->services[i].usual_share };
 	}
 	plant_apply_events(plant, now_s);
+	operator_tick(&plant->operator, & plant->crm, now_s);
 	crm_tick(&plant->crm, now_s);
 	for (int i = 0; i < story->service_count; i++) {
 		for (int node = 0; node < STORY_NODES; node++) {

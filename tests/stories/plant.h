@@ -6,7 +6,7 @@
 #pragma once
 
 #include "stories/balancer.h"
-#include "stories/crm.h"
+#include "stories/operator.h"
 
 /* One second of one service in the clients' log. */
 struct truth {
@@ -30,6 +30,7 @@ struct plant {
 	uint32_t kinds; /* of the current events */
 	struct app apps[STORY_SERVICES_MAX][STORY_NODES];
 	struct crm crm;
+	struct operator_log operator;
 	struct balancer balancers[STORY_BALANCERS];
 	bool is_running[STORY_BALANCERS];
 };

@@ -4,20 +4,27 @@
 #include "stories/play.h"
 
 #include <errno.h>
+#include <glob.h>
 #include <stdlib.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/files/whole_file.h"
 #include "base/io/io_job.h"
 #include "base/io/main_loop.h"
 #include "base/mem.h"
+#include "base/program.h"
 #include "base/same.h"
 #include "cli/serve/hook_runner.h"
 #include "collectors/source.h"
+#include "engine/list.h"
 #include "engine/read_once.h"
+#include "engine/replay/indexer.h"
 #include "engine/source_log.h"
 #include "engine/stored/recordings.h"
+#include "history/archives/saved_history.h"
+#include "history/index/index_file.h"
 #include "support/fake_clock.h"
 #include "tapes/headless.h"
 #include "tapes/verdicts.h"
@@ -25,6 +32,8 @@
 #define CIB_PATH    "story.cib"
 #define RESPONSE_MS 5
 #define READING_MS  11000
+#define NEWCOMER_MS 4000
+#define WORDS_MAX   16
 #define UPTIME_S    86400
 
 __typeof__(io_start) __wrap_io_start;
@@ -34,6 +43,8 @@ __typeof__(read_once_run) __wrap_read_once_run, __real_read_once_run;
 __typeof__(recordings_find) __wrap_recordings_find;
 __typeof__(source_log_update) __wrap_source_log_update;
 __typeof__(source_for_tools) __wrap_source_for_tools;
+__typeof__(note_watch_new) __wrap_note_watch_new, __real_note_watch_new;
+__typeof__(indexer_open) __wrap_indexer_open, __real_indexer_open;
 
 static struct {
 	struct trace *trace;
@@ -42,6 +53,8 @@ static struct {
 	struct verdicts verdicts; /* printed if it has a file */
 	struct frames frames;
 	bool is_reading_once;
+	const char *command; /* that this process runs; NULL: `serve` */
+	const char *recording; /* once a messy story is over */
 } play;
 
 enum play_access { PLAY_RESPONDS, PLAY_DENIES, PLAY_REFUSES, PLAY_HANGS };
@@ -67,6 +80,14 @@ static void play_exit(struct io_job *job, const char *error)
 	io_job_end(job);
 }
 
+/* Takes the text. */
+static void play_answer(struct io_job *job, struct bytes *text)
+{
+	if (text->len == 0 || io_job_data(job, text->data, text->len))
+		play_exit(job, "");
+	bytes_done(text);
+}
+
 static void play_read(struct io_job *job, int source)
 {
 	struct trace *trace = play.trace;
@@ -84,9 +105,41 @@ static void play_read(struct io_job *job, int source)
 	else
 		balancer_print(&trace->plant.balancers[source], &text);
 	trace->seconds[trace->length_s].read |= 1U << source;
-	if (io_job_data(job, text.data, text.len))
-		play_exit(job, "");
-	bytes_done(&text);
+	play_answer(job, &text);
+}
+
+static _Noreturn void play_exec(const char *const *words, const char *const *env, int out_fd)
+{
+	char *argv[WORDS_MAX + 1] = { 0 };
+	int argc = 0;
+	for (; argc < WORDS_MAX && words[argc] != NULL; argc++)
+		argv[argc] = xstrdup(words[argc]);
+	for (; env != NULL && *env != NULL; env++)
+		putenv(xstrdup(*env));
+	if (dup2(out_fd, STDOUT_FILENO) == -1 || freopen("/dev/null", "w", stderr) == NULL)
+		abort();
+	play.command = argv[1];
+	optind = 0;
+	const int status = holter_main(argc, argv);
+	_exit(fflush(stdout) == 0 ? status : EXIT_FAILURE);
+}
+
+/* Runs a command of holter, which takes none of the story's time. */
+static void play_command(const char *const *words, const char *const *env, struct bytes *out)
+{
+	int ends[2], status;
+	char buffer[4096];
+	fflush(NULL);
+	const pid_t pid = pipe(ends) == 0 ? fork() : -1;
+	if (pid == -1)
+		die("cannot run holter: %s", strerror(errno));
+	if (pid == 0)
+		play_exec(words, env, ends[1]);
+	close(ends[1]);
+	for (ssize_t len; (len = read(ends[0], buffer, sizeof(buffer))) > 0;)
+		bytes_append(out, buffer, (size_t)len);
+	close(ends[0]);
+	play.trace->has_crashed |= waitpid(pid, &status, 0) == -1 || !WIFEXITED(status);
 }
 
 static void play_respond(void *user)
@@ -94,6 +147,8 @@ static void play_respond(void *user)
 	struct io_job *job = user;
 	const struct request *request = job->request;
 	const char *command = request->argv == NULL ? NULL : request->argv[0];
+	const struct plant *plant = &play.trace->plant;
+	struct bytes text = { 0 };
 	if (same_text(command, "notify")) {
 		trace_add_message(play.trace, request->payload, request->payload_len);
 		play_exit(job, "");
@@ -101,6 +156,18 @@ static void play_respond(void *user)
 		play_read(job, TRACE_PACEMAKER);
 	} else if (same_text(command, "stats")) {
 		play_read(job, request->argv[1][0] - '1');
+	} else if (same_text(command, "attrd_updater")) {
+		operator_print_notes(&plant->operator, & plant->crm,
+				     strchr(request->argv[3], '=') + 1, &text);
+		if (play_access(TRACE_PACEMAKER) == PLAY_RESPONDS)
+			play_answer(job, &text);
+		bytes_done(&text);
+	} else if (story_is_messy(plant->story) && same_text(command, program_self())) {
+		play_command(request->argv, request->env, &text);
+		play_answer(job, &text);
+	} else if (play.command != NULL && request->kind == REQUEST_FILE &&
+		   whole_file_read(request->target, request->max_bytes, &text, NULL)) {
+		play_answer(job, &text); /* a document of a replay */
 	} else {
 		io_job_fail(job, TRANSPORT_FAILED, "not part of the story");
 	}
@@ -136,7 +203,41 @@ const char *__wrap_recordings_find(UNUSED const struct settings *settings,
 				   UNUSED const struct site_id *site, UNUSED struct arena *arena,
 				   struct error *err)
 {
-	return error_null(err, "a story has no recording");
+	return play.recording != NULL ? play.recording
+				      : error_null(err, "a story has no recording");
+}
+
+static const struct source *play_find_attrd(UNUSED void *user)
+{
+	static const struct source local = { .kind = SOURCE_LOCAL, .section = SECTION_PACEMAKER };
+	return &local;
+}
+
+/* holter reads no notes through an exec: source. */
+struct note_watch *__wrap_note_watch_new(const struct note_watch_options *options,
+					 struct query_scheduler *scheduler)
+{
+	struct note_watch_options own = *options;
+	if (story_is_messy(play.trace->story) && play.command == NULL)
+		own.find_pacemaker = play_find_attrd;
+	return __real_note_watch_new(&own, scheduler);
+}
+
+/* holter stores the index only of a long recording. Without it, each command would diagnose the
+ * whole story again. */
+struct recording_index __wrap_indexer_open(const struct saved_history *saved,
+					   const struct cluster_settings *cluster, int64_t from_ms,
+					   int64_t to_ms, indexer_progress_fn *progress)
+{
+	const struct index_files files = { .dir = saved->dir };
+	struct recording_index index = index_plan(saved, from_ms, to_ms);
+	if (index.periods.count == 1 && index_file_read(&files, index.periods.items))
+		return index;
+	index_done(&index);
+	index = __real_indexer_open(saved, cluster, from_ms, to_ms, progress);
+	if (index.periods.count == 1 && play.recording != NULL)
+		index_file_write(&files, index.periods.items, NULL);
+	return index;
 }
 
 /* No option gives an exec: source a CIB. */
@@ -181,6 +282,8 @@ static void play_second(struct io *io)
 		if (play.verdicts.out != NULL)
 			verdicts_look(&play.verdicts, &world);
 		frames_look(&play.frames, &world);
+		if (story_is_messy(trace->story))
+			accounts_watch(&trace->accounts, OUTPUT_CARD, &world);
 		trace->has_wrong_frame |= play.frames.violated != 0;
 	}
 	trace->length_s++;
@@ -200,10 +303,16 @@ static bool play_is_over(const struct trace *trace)
 struct read_once *__wrap_read_once_run(const struct settings *settings,
 				       const struct read_once_options *options, struct error *err)
 {
+	/* `incident` and `handover` would replay the story for its last problems, at great cost. */
+	if (play.command != NULL && !same_text(play.command, "replay"))
+		return error_null(err, "not part of the story");
 	play.is_reading_once = true;
 	play.clock.mono_us -= READING_MS * INT64_C(1000);
 	struct read_once *reading = __real_read_once_run(settings, options, err);
 	play.is_reading_once = false;
+	struct world world;
+	if (play.command != NULL && headless_look(&world))
+		accounts_watch(&play.trace->accounts, OUTPUT_REPLAY, &world);
 	return reading;
 }
 
@@ -213,10 +322,23 @@ void __wrap_main_loop_run(struct main_loop *loop)
 		fake_clock_advance(&play.clock, loop->io, READING_MS);
 		return;
 	}
+	const bool is_newcomer = play.recording != NULL;
+	if (is_newcomer)
+		fake_clock_advance(&play.clock, loop->io, NEWCOMER_MS);
 	while (!play_is_over(play.trace) && !story_has(play.trace->plant.kinds, STORY_RESTART))
 		play_second(loop->io);
+	struct world world;
+	if (story_is_messy(play.trace->story) && play_is_over(play.trace) && headless_look(&world))
+		accounts_read_console(&play.trace->accounts, &world, is_newcomer);
 	if (play.trace->story->kills && !play_is_over(play.trace))
 		_exit(fflush(NULL) == 0 ? EXIT_SUCCESS : EXIT_FAILURE);
+}
+
+static void play_set_clock(void)
+{
+	play.clock.mono_us = (UPTIME_S + play.trace->length_s) * INT64_C(1000000);
+	play.clock.wall_ahead_us = (STORY_EPOCH_S - UPTIME_S) * INT64_C(1000000);
+	clock_use_fake(&play.clock);
 }
 
 static int play_serve(bool shows_problems, struct arena *arena)
@@ -242,9 +364,9 @@ static int play_serve(bool shows_problems, struct arena *arena)
 	if (story->delay_s > 0)
 		argv[argc++] = arena_printf(arena, "--on-problem-after=%ds", story->delay_s);
 
-	play.clock.mono_us = (UPTIME_S + play.trace->length_s) * INT64_C(1000000);
-	play.clock.wall_ahead_us = (STORY_EPOCH_S - UPTIME_S) * INT64_C(1000000);
-	clock_use_fake(&play.clock);
+	if (story_is_messy(story))
+		headless_keep_history();
+	play_set_clock();
 	FILE *out = headless_take_output();
 	/* A second is labeled with its start, and looked at when it ends. */
 	play.verdicts = (struct verdicts){ .out = shows_problems ? out : NULL,
@@ -268,6 +390,31 @@ static bool play_run_holter(bool shows_problems, struct arena *arena)
 	return status == 0;
 }
 
+static void play_ask_recording(const char *command, const char *first, const char *second,
+			       struct bytes *out)
+{
+	const char *const words[] = {
+		"holter", command, "--config=/dev/null", play.recording, first, second, NULL
+	};
+	play_command(words, NULL, out);
+}
+
+/* Asks the commands, and then a new holter, about what the first one has kept. */
+static void play_look_back(struct arena *arena)
+{
+	struct trace *trace = play.trace;
+	glob_t found;
+	if (glob(arena_printf(arena, "%s/holter/watched/*/", getenv("XDG_STATE_HOME")), 0, NULL,
+		 &found) != 0)
+		die("holter has kept no history");
+	play.recording = arena_strdup(arena, found.gl_pathv[0]);
+	globfree(&found);
+	play_set_clock();
+	accounts_read_recording(&trace->accounts, play_ask_recording);
+	trace->has_crashed |= !play_run_holter(false, arena);
+	play.recording = NULL;
+}
+
 struct trace *play_story(const struct story *story, int start_s, bool shows_problems,
 			 enum frames_form frames)
 {
@@ -281,6 +428,8 @@ struct trace *play_story(const struct story *story, int start_s, bool shows_prob
 		else
 			trace->has_crashed = !play_run_holter(shows_problems, arena);
 	}
+	if (story_is_messy(story) && !trace->has_crashed)
+		play_look_back(arena);
 	headless_remove_home(play.home);
 	arena_free(arena);
 	return trace;

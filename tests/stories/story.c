@@ -155,7 +155,7 @@ static void story_draw_noise(struct story *story, int service, struct dice *dice
 }
 
 /* This throws no dice, so that it changes nothing else about a seed. */
-static void story_name_nodes(struct story *story)
+void story_name_nodes(struct story *story)
 {
 	const bool is_long = story->has_cluster && story->seed % 4 == 2;
 	for (int i = 0; i < STORY_NODES; i++) {
@@ -291,6 +291,13 @@ static int story_compare_events(const void *a, const void *b)
 	return ((const struct story_event *)a)->from_s - ((const struct story_event *)b)->from_s;
 }
 
+void story_sort_events(struct story *story)
+{
+	if (story->events.count > 0)
+		qsort(story->events.items, story->events.count, sizeof(struct story_event),
+		      story_compare_events);
+}
+
 /* Whether holter last sees a server in maintenance, and next sees it ready in a new process. That is
  * all that it would see if the reload had ended the maintenance. */
 static bool story_seems_to_lose_drain(const struct story *story)
@@ -357,9 +364,7 @@ struct story story_make(uint64_t seed, const struct story_options *wanted)
 		story_draw_frontend_faults(&story, &dice);
 	if (story.settle_s > 0 && story_seems_to_lose_drain(&story))
 		story.settle_s += DRAIN_LOST_S;
-	if (story.events.count > 0)
-		qsort(story.events.items, story.events.count, sizeof(struct story_event),
-		      story_compare_events);
+	story_sort_events(&story);
 	return story;
 }
 

@@ -13,6 +13,7 @@
 #define STORY_NODES        3 /* each has one server of each service */
 #define STORY_BALANCERS    2 /* a cluster runs HAProxy on its first nodes; other sites have one */
 #define STORY_SERVICES_MAX 32
+#define STORY_CHAPTERS_MAX 2
 #define STORY_RATE_MAX     5000
 #define STORY_STEPS        10 /* of the simulation, per second */
 #define STORY_EPOCH_S      1772445600
@@ -37,7 +38,13 @@
 	X(STORY_RESTART, "restart") /* holter is stopped */ \
 	X(STORY_NOISE, "noise") /* an ordinary share of 500s */ \
 	X(STORY_SCAN, "scan") /* so many handshakes fail per second, beside the clients' */ \
-	X(STORY_DEPLOY, "deploy") /* servers are in maintenance */
+	X(STORY_DEPLOY, "deploy") /* servers are in maintenance */ \
+	/* Only messy stories have the rest. */ \
+	X(STORY_STUCK, "stuck") /* a VIP's stop times out, so its node is fenced */ \
+	X(STORY_MOVE, "move") /* an operator moves a VIP to the other node */ \
+	X(STORY_BAD_MOVE, "bad-move") /* where it cannot start */ \
+	X(STORY_STANDBY, "standby") /* an operator puts a node in standby, and takes it out */ \
+	X(STORY_STOP, "stop") /* an operator stops a service's clone, and starts it */
 
 #define X(id, word) id,
 enum story_kind { STORY_EVENTS(X) STORY_KIND_COUNT };
@@ -56,6 +63,35 @@ enum story_kind { STORY_EVENTS(X) STORY_KIND_COUNT };
 #define X(id, word) id,
 enum story_variant { VARIANT_UNSET, STORY_VARIANTS(X) VARIANT_COUNT };
 #undef X
+
+/* X(enumerator, word). What happens in one chapter of a messy story; README.md describes each. */
+#define STORY_PLOTS(X) \
+	X(PLOT_CRASH, "crash") \
+	X(PLOT_BROKEN, "broken") \
+	X(PLOT_LOST, "lost") \
+	X(PLOT_FAILED_STOP, "failed-stop") \
+	X(PLOT_LOST_TWICE, "lost-twice") \
+	X(PLOT_AFTERSHOCK, "aftershock") \
+	X(PLOT_OVERLAP, "overlap") \
+	X(PLOT_TWO_FAULTS, "two-faults") \
+	X(PLOT_MOVE, "move") \
+	X(PLOT_BAD_MOVE, "bad-move") \
+	X(PLOT_STUCK_MOVE, "stuck-move") \
+	X(PLOT_STANDBY, "standby") \
+	X(PLOT_STUCK_STANDBY, "stuck-standby") \
+	X(PLOT_STOP, "stop") \
+	X(PLOT_BLIND, "blind") \
+	X(PLOT_AWAY, "away") \
+	X(PLOT_UNSEEN_FENCING, "unseen-fencing")
+
+#define X(id, word) id,
+enum story_plot { STORY_PLOTS(X) PLOT_COUNT };
+#undef X
+
+struct story_chapter {
+	enum story_plot plot;
+	int from_s, until_s; /* of its events */
+};
 
 struct story_event {
 	enum story_kind kind;
@@ -102,13 +138,27 @@ struct story {
 	int seconds;
 	int settle_s; /* it continues until holter is quiet, for up to so long; or 0 */
 	int twin_s; /* when a second holter starts; 0: never */
+
+	/* Only a messy story has these. */
+	struct story_chapter chapters[STORY_CHAPTERS_MAX];
+	int chapter_count;
+	int fence_s, reboot_s; /* from a failed stop to the fencing, and from that to the return */
 };
+
+static inline bool story_is_messy(const struct story *story)
+{
+	return story->chapter_count > 0;
+}
 
 /* Lets the seed add options: frontend faults, SIGKILL, a new route, noise, no fault, a variant. */
 struct story_options story_mix(uint64_t seed, struct story_options options);
 
 struct story story_make(uint64_t seed, const struct story_options *options);
 void story_done(struct story *story);
+
+/* Two steps of story_make(). */
+void story_name_nodes(struct story *story);
+void story_sort_events(struct story *story);
 
 /* Reads "FROM-UNTIL:KIND[:SERVICES/NODES[:SHARE]]", where a set is digits from 1: "60-90:dead:1/23". */
 bool story_parse_event(const char *text, struct story_event *event);

@@ -38,7 +38,7 @@ struct trace *trace_new(const struct story *story)
 				   MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	if (trace == MAP_FAILED)
 		die("out of memory");
-	trace->story = story;
+	trace->accounts.story = trace->story = story;
 	trace->seconds = (struct trace_second *)(trace + 1);
 	trace->truths = (struct truth *)(trace->seconds + trace_capacity_s(story));
 	plant_start(&trace->plant, story);
@@ -152,6 +152,8 @@ void trace_add_message(struct trace *trace, const char *json, size_t len)
 	for (size_t i = 0; i < json_array_size(services); i++)
 		message->services |=
 			trace_find_service(trace, json_string_value(json_array_get(services, i)));
+	if (story_is_messy(trace->story) && message->what == TRACE_END)
+		accounts_read_message(&trace->accounts, object);
 	json_decref(object);
 	message->outage = message->services & trace->notifier_outage;
 

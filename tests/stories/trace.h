@@ -7,6 +7,7 @@
 #pragma once
 
 #include "model/severity.h"
+#include "stories/accounts.h"
 #include "stories/plant.h"
 
 #define TRACE_TEXT_SIZE    200
@@ -51,6 +52,7 @@ struct trace_message {
 struct trace {
 	const struct story *story;
 	struct plant plant;
+	struct accounts accounts; /* of a messy story */
 	bool has_crashed;
 	bool has_wrong_frame; /* it has been printed */
 	int length_s;

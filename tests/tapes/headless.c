@@ -24,14 +24,22 @@ __typeof__(server_url) __wrap_server_url;
 static struct {
 	struct fleet *fleet;
 	bool is_settled;
+	bool keeps_history;
 } headless;
 
 struct fleet *__wrap_fleet_new(struct io *io, const struct settings *settings,
 			       const struct simulation *simulation,
 			       const struct engine_options *options)
 {
-	headless.fleet = __real_fleet_new(io, settings, simulation, options);
+	struct engine_options own = *options;
+	own.keeps_watched |= headless.keeps_history && simulation == NULL;
+	headless.fleet = __real_fleet_new(io, settings, simulation, &own);
 	return headless.fleet;
+}
+
+void headless_keep_history(void)
+{
+	headless.keeps_history = true;
 }
 
 struct server *__wrap_server_new(UNUSED qb_loop_t *loop,

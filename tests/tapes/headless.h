@@ -16,6 +16,9 @@ int holter_main(int argc, char **argv);
 const char *headless_make_home(struct arena *arena);
 void headless_remove_home(const char *home);
 
+/* Lets the next `serve` keep what it watches, and start with that, as a console does. */
+void headless_keep_history(void);
+
 /* Returns the standard output, and discards what holter prints from now on. */
 FILE *headless_take_output(void);
 
