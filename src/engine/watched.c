@@ -148,7 +148,7 @@ static void watched_on_document(void *user, UNUSED size_t cluster, const struct 
 	if (len > DOCUMENT_MAX) {
 		/* A replay can do without the CIB. */
 		if (source->section != SECTION_CIB) {
-			log_debug("%s: too large for the console's history", source->name);
+			log_notice("%s: too large for the console's history", source->name);
 			watched_close(watched);
 		}
 		len = 0;

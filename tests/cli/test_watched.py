@@ -14,10 +14,11 @@ import cli_case
 import test_gaps
 from cli_case import STATUS, wait_until
 from test_console import Terminal
-from test_replay import segment
+from test_replay import BEGIN, segment
 
 UP = cli_case.CSV.replace("DOWN", "UP")
 DOWN = UP.replace("UP", "DOWN")
+DAY = 86400
 
 
 class Watched(cli_case.Case):
@@ -190,16 +191,31 @@ class Watched(cli_case.Case):
             self.assertEqual(terminal.quit(), 0)
             self.assertEqual(self.segments(), kept, words)
 
+    def write_days(self, folder, count):
+        """A segment for each of the last days, the oldest first."""
+        folder.mkdir(parents=True)
+        paths = [folder / f"{day + 1:08}-20260528T202640Z.rec" for day in range(count)]
+        first = int(time.time()) - BEGIN - count * DAY
+        for day, path in enumerate(paths):
+            path.write_bytes(segment(*((1, first + end * DAY, 0, b"host a\n") for end in (day, day + 1))))
+        return paths
+
     def test_what_is_old_is_removed_but_never_from_a_recorder(self):
-        paths = {}
-        for folder, days in ((self.root / "old", 8), (self.root / "recent", 6), (self.root.parent / "recordings/local", 8)):
-            folder.mkdir(parents=True)
-            path = paths[folder.name] = folder / "00000001-20260528T202640Z.rec"
-            path.write_bytes(segment((1, 0, 0, b"host a\n")))
-            os.utime(path, (time.time() - days * 86400,) * 2)
-        (self.root / "link").symlink_to(paths["local"].parent)
+        unwatched = self.write_days(self.root / "unwatched", 9)
+        recorded = self.write_days(self.root.parent / "recordings/local", 9)
+        (self.root / "link").symlink_to(recorded[0].parent)
         self.open()
-        self.assertEqual({name for name, path in paths.items() if path.exists()}, {"recent", "local"})
+        self.assertFalse(unwatched[0].exists())
+        self.assertEqual([path for path in unwatched[2:] + recorded if not path.exists()], [])
+
+    def test_a_clock_that_jumps_ahead_removes_nothing(self):
+        path = self.root / "other/00000001-20260528T202640Z.rec"
+        path.parent.mkdir(parents=True)
+        # By the monotonic clock it was written just now, and by the wall clock long ago.
+        path.write_bytes(segment((5, 0, 0, b"%d" % ((BEGIN - time.monotonic()) * 1000 + 1000))))
+        os.utime(path, (BEGIN, BEGIN))
+        self.open()
+        self.assertTrue(path.exists())
 
 
 if __name__ == "__main__":

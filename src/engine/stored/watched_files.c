@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "config/cluster.h"
 #include "engine/stored/state.h"
+#include "history/recording/segments.h"
 
 #define DIRECTORY "watched"
 
@@ -48,13 +49,11 @@ const char *watched_files_find(const struct cluster_settings *cluster, const str
 	return access(text_or(path, ""), R_OK) == 0 ? path : NULL;
 }
 
-/* A cluster's files are two levels down. Its lock, which is empty, must stay. */
-static int watched_files_expire_file(const char *path, const struct stat *st, int type,
-				     struct FTW *walk)
+static int watched_files_expire_cluster(const char *path, UNUSED const struct stat *st, int type,
+					struct FTW *walk)
 {
-	if (type == FTW_F && walk->level == 2 && st->st_size > 0 &&
-	    clock_wall_ms() - (int64_t)st->st_mtime * 1000 > WATCHED_FILES_AGE_MS)
-		(void)unlink(path);
+	if (type == FTW_D && walk->level == 1)
+		segments_expire(path, WATCHED_FILES_AGE_MS);
 	return 0;
 }
 
@@ -62,6 +61,6 @@ void watched_files_expire(void)
 {
 	struct arena *arena = arena_new();
 	const char *root = state_path(DIRECTORY, NULL, arena, NULL);
-	(void)nftw(text_or(root, ""), watched_files_expire_file, 2, FTW_PHYS);
+	(void)nftw(text_or(root, ""), watched_files_expire_cluster, 2, FTW_PHYS);
 	arena_free(arena);
 }

@@ -353,6 +353,15 @@ static void segments_clean_up(const struct segments *segments, uint64_t room,
 		segments_sweep_index(segments);
 }
 
+void segments_expire(const char *dir, int64_t max_age_ms)
+{
+	struct segments *segments = segments_open(dir, UINT64_MAX, max_age_ms, NULL);
+	const struct record_time now = { .wall_ms = clock_wall_ms(), .mono_ms = clock_mono_ms() };
+	if (segments != NULL)
+		segments_clean_up(segments, 0, now);
+	segments_close(segments);
+}
+
 static uint64_t segments_size_limit(const struct segments *segments)
 {
 	uint64_t part = segments->max_bytes / SEGMENTS_KEPT;

@@ -47,6 +47,9 @@ void segments_close(struct segments *segments); /* NULL is fine */
 /* Begins a new file, and removes old ones beyond the limits. Recreates a removed directory. */
 bool segments_begin(struct segments *segments, struct record_time now, struct error *err);
 
+/* Removes the segments that are too old, as a writer would. Does nothing while the directory has one. */
+void segments_expire(const char *dir, int64_t max_age_ms);
+
 /* Whether the current file was removed or renamed, alone or with its directory. */
 bool segments_is_removed(const struct segments *segments);
 
