@@ -45,10 +45,20 @@ TRACK_SCRIPTS = (
     "systemctl is-active haproxy",
 )
 TRACKED = {f"10.77.0.{number}": script for number, script in enumerate(TRACK_SCRIPTS, 101)}
-INSTANCE = """vrrp_script check{number} {{
-  script "{script}"
+# One script runs them in turn, since they would match each other's arguments. A lock would let some starve on a busy host.
+KEEPALIVED = """global_defs {
+  script_user root
+}
+vrrp_script checks {
+  script "/bin/sh /etc/keepalived/checks"
   interval 1
   timeout 20
+}
+"""
+INSTANCE = """track_file status{number} {{
+  file /run/status{number}
+  weight 0
+  init_file 0
 }}
 vrrp_instance vip{number} {{
   state BACKUP
@@ -60,7 +70,10 @@ vrrp_instance vip{number} {{
     {address}/24
   }}
   track_script {{
-    check{number}
+    checks
+  }}
+  track_file {{
+    status{number}
   }}
 }}
 """
@@ -141,14 +154,13 @@ class TrackScripts(Scene):
         return ("web", "haproxy", "keepalived")
 
     def files(self, node):
-        files, instances = web_files(), ""
+        checks = instances = ""
         for address, script in TRACKED.items():
             number = address.rpartition(".")[2]
-            # One at a time, or they would match each other's arguments.
-            files[f"/etc/keepalived/check{number}"] = f"exec 9>/run/check.lock\nflock 9\n{script}\n"
-            command, priority = (f"/bin/sh /etc/keepalived/check{number}", 250) if node == "node1" else ("/bin/true", 240)
-            instances += INSTANCE.format(number=number, address=address, script=command, priority=priority)
-        return {**files, "/etc/keepalived/keepalived.conf": "global_defs {\n  script_user root\n}\n" + instances,
+            checks += f"{script}\necho $? >/run/status{number}\n"
+            instances += INSTANCE.format(number=number, address=address, priority=250 if node == "node1" else 240)
+        return {**web_files(), "/etc/keepalived/checks": checks if node == "node1" else "true\n",
+                "/etc/keepalived/keepalived.conf": KEEPALIVED + instances,
                 HAPROXY_CFG: f"{HAPROXY}listen web\n  bind :80\n{servers(8080, nodes=self.nodes)}",
                 "/etc/systemd/system/haproxy.service.d/lab.conf": "[Service]\nRestart=no\n",
                 "/etc/resolv.conf": f"nameserver {OBSERVER}\n"}
