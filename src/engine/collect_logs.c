@@ -46,6 +46,7 @@
 #include "model/snapshot.h"
 #include "model/statement.h"
 #include "model/units/services.h"
+#include "parsers/journal_lines.h"
 
 /* Limit for one answer, in bytes. */
 #define ANSWER_MAX ((size_t)256 * 1024 * 1024)
@@ -124,20 +125,20 @@ static const struct {
 		     false,
 		     { "journalctl", "--since=@", "--no-pager", "--quiet",
 		       "--output=short-iso-precise", "--priority=err" } },
-	/* HAProxy logs each request at priority info: leave these out. */
+	/* HAProxy logs each request at priority info: leave these out. Its lines are picked from the
+	 * answer, since a search for them by name would pass a track script's `pgrep -f haproxy`. */
 	[BALANCER] = { "journal-haproxy.log",
 		       "HAProxy's journal",
 		       false,
 		       { "journalctl", "--since=@", "--no-pager", "--quiet",
-			 "--output=short-iso-precise", "--identifier=haproxy",
-			 "--priority=notice" } },
+			 "--output=short-iso-precise", "--priority=notice" } },
 	/* If it logs over UDP, as on RHEL, the journal has only its stderr, at priority info. */
 	[BALANCER_STDERR] = { "journal-haproxy-stderr.log",
 			      NULL,
 			      false,
 			      { "journalctl", "--since=@", "--no-pager", "--quiet",
-				"--output=short-iso-precise", "--identifier=haproxy",
-				"--grep=^.(WARNING|ALERT)", "_TRANSPORT=stdout" } },
+				"--output=short-iso-precise", "--grep=^.(WARNING|ALERT)",
+				"_TRANSPORT=stdout" } },
 	[JOURNAL_START] = { NULL, NULL, false, { "sh", NULL, "-c", LOG_FILES_JOURNAL_SCRIPT } },
 	[PACEMAKER_FILES] = { "pacemaker.log", "Pacemaker's log", false, { "sh" } },
 	[COROSYNC_FILES] = { NULL, NULL, false, { "sh" } },
@@ -405,6 +406,8 @@ static void collect_on_done(void *user, const struct outcome *outcome)
 	struct question *question = user;
 	struct gathering *run = question->run;
 	question->job = NULL;
+	if (question->what == BALANCER || question->what == BALANCER_STDERR)
+		journal_lines_keep(&question->answer, "haproxy");
 	/* The exit status does not count for tar, which fails if one of its directories is missing.
 	 * Pacemaker's tools also print errors as XML. */
 	question->is_usable = question->answer.len > 0 &&

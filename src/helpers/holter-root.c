@@ -100,7 +100,7 @@ static int holter_root_run(const char *self, char **words, struct arena *arena)
 		return num_i64(words[2], 0, INT32_MAX, &size) ? masked_tail(words[4], (size_t)size)
 							      : EXIT_FAILURE;
 	if (rights_prints_secrets(words[0]))
-		return masked_run(words);
+		return masked_run(words, rights_find_identifier((const char *const *)words));
 	int directory = (int)(strrchr(self, '/') + 1 - self);
 	execvp(text_has_prefix(words[0], "holter-")
 		       ? arena_printf(arena, "%.*s%s", directory, self, words[0])

@@ -22,6 +22,7 @@
 #include "base/text.h"
 #include "helpers/proc/child.h"
 #include "history/recording/cib.h"
+#include "parsers/journal_lines.h"
 
 #define BLOCK_BYTES ((size_t)1 << 20)
 
@@ -33,9 +34,11 @@ static int masked_fail(const char *what, const char *why)
 	return EXIT_FAILURE;
 }
 
-static void masked_print(const struct bytes *text, FILE *out)
+static void masked_print(struct bytes *text, const char *identifier, FILE *out)
 {
 	struct bytes masked = { 0 };
+	if (identifier != NULL)
+		journal_lines_keep(text, identifier);
 	secret_mask(&masked, text->data, text->len, NULL);
 	if (masked.len > 0)
 		fwrite(masked.data, 1, masked.len, out);
@@ -43,7 +46,7 @@ static void masked_print(const struct bytes *text, FILE *out)
 }
 
 /* Masks blocks of whole lines, since a journal can be larger than memory. */
-static void masked_copy_lines(FILE *in, FILE *out)
+static void masked_copy_lines(FILE *in, const char *identifier, FILE *out)
 {
 	struct bytes block = { 0 };
 	char *line = NULL;
@@ -51,12 +54,12 @@ static void masked_copy_lines(FILE *in, FILE *out)
 	for (ssize_t len; !ferror(out) && (len = getline(&line, &size, in)) > 0;) {
 		bytes_append(&block, line, (size_t)len);
 		if (block.len >= BLOCK_BYTES) {
-			masked_print(&block, out);
+			masked_print(&block, identifier, out);
 			bytes_reset(&block);
 		}
 	}
 	if (block.len > 0)
-		masked_print(&block, out);
+		masked_print(&block, identifier, out);
 	free(line);
 	bytes_done(&block);
 }
@@ -72,13 +75,13 @@ static void masked_copy_xml(FILE *in, FILE *out)
 		bytes_append(&text, piece, fread(piece, 1, sizeof(piece), in));
 	bool is_cib =
 		text_has_prefix(text.data, "<cib ") && cib_redact(text.data, text.len, &cib, &err);
-	masked_print(is_cib ? &cib : &text, out);
+	masked_print(is_cib ? &cib : &text, NULL, out);
 	bytes_done(&text);
 	bytes_done(&cib);
 }
 
 /* Copies XML or lines of text, and closes `fd`. */
-static void masked_copy(int fd, FILE *out)
+static void masked_copy(int fd, const char *identifier, FILE *out)
 {
 	FILE *in = fdopen(fd, "r");
 	if (in == NULL) {
@@ -89,7 +92,7 @@ static void masked_copy(int fd, FILE *out)
 	if (first == '<')
 		masked_copy_xml(in, out);
 	else if (first != EOF)
-		masked_copy_lines(in, out);
+		masked_copy_lines(in, identifier, out);
 	fclose(in);
 }
 
@@ -107,7 +110,7 @@ static pid_t masked_start(char *const *argv, int *output, int errors)
 	_exit(EXIT_NOT_FOUND);
 }
 
-int masked_run(char *const *argv)
+int masked_run(char *const *argv, const char *identifier)
 {
 	int output;
 	int status;
@@ -120,10 +123,10 @@ int masked_run(char *const *argv)
 		close(errors);
 		return masked_fail(argv[0], "cannot start it");
 	}
-	masked_copy(output, stdout);
+	masked_copy(output, identifier, stdout);
 	bool ended = waitpid(child, &status, 0) == child;
 	lseek(errors, 0, SEEK_SET);
-	masked_copy(errors, stderr);
+	masked_copy(errors, NULL, stderr);
 	if (!ended)
 		return masked_fail(argv[0], "cannot start it");
 	return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
@@ -151,7 +154,7 @@ int masked_tail(const char *path, size_t most)
 	}
 	if (info.st_size > (off_t)most)
 		masked_seek_line(in, info.st_size - (off_t)most);
-	masked_copy_lines(in, stdout);
+	masked_copy_lines(in, NULL, stdout);
 	fclose(in);
 	return EXIT_SUCCESS;
 }

@@ -771,7 +771,7 @@ class Live(Told):
         self.tool("cibadmin", f"cat <<'END'\n{text}\nEND")
         stamp = time.strftime("%Y-%m-%dT%H:%M:%S+0000", time.gmtime(now - 50))
         line = f"{stamp} mars pacemaker-controld[8]:  notice: Result of start operation for desk on mars: ok"
-        self.tool("journalctl", f'case "$*" in *haproxy*) ;; *) echo "{line}" ;; esac')
+        self.tool("journalctl", f'echo "{line}"')
         self.tool("stonith_admin", "echo 'not here' >&2; exit 1")
         self.tool("ls", "exit 2")  # hides this host's log files
         self.tool("tail", "exit 1")

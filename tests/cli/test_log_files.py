@@ -46,9 +46,9 @@ class LogFiles(sshd_case.SshdCase):
         os.utime(path, (self.now - entries[-1][0],) * 2)
 
     def to_journal(self, program, line):
-        """As a unit's output, at priority info."""
+        """As a unit's output, at priority info unless the line begins with another, as in "<1>"."""
         subprocess.run(["systemd-cat", "-t", program], input=line, text=True, check=True)
-        wait_until(lambda: line in subprocess.run(["journalctl"], capture_output=True, text=True, check=False).stdout)
+        wait_until(lambda: re.sub(r"^<\d>", "", line) in subprocess.run(["journalctl"], capture_output=True, text=True, check=False).stdout)
 
     def journal_time(self, word):
         lines = subprocess.run(["journalctl", "--output=short-unix"], capture_output=True, text=True, check=True).stdout.splitlines()
@@ -94,6 +94,17 @@ class LogFiles(sshd_case.SshdCase):
         self.assertRegex(shown, "(?s)web/two.*web/three")
         self.assertTrue(self.commands_with("gzip -dc"))
         self.assertEqual(self.commands_with("/var/log/haproxy"), [])
+
+    def test_the_journal_is_searched_without_haproxys_name(self):
+        self.to_journal("haproxy", f"<1>{DOWN.format('two')}")
+        self.to_journal("haproxy", f"[WARNING]  (9) : {DOWN.format('three')}")
+        self.to_journal("other", f"<1>haproxy[9]: {DOWN.format('four')}")
+        env = self.record_commands("ssh", "journalctl")
+        shown = cli_case.run("events", "--format=json", "--since=10h", "--corosync=off", LONG_TIMEOUT, "--host=root@localhost", env=env).stdout
+        self.assertRegex(shown, "(?s)web/two.*web/three")
+        self.assertNotIn("web/four", shown)
+        self.assertTrue(self.commands_with("^journalctl.*--priority=notice"))
+        self.assertEqual(self.commands_with("journalctl.*haproxy"), [])
 
     def test_a_review_names_no_daemon(self):
         self.put("/etc/keepalived/keepalived.conf", "vrrp_instance front {\n virtual_router_id 300\n}\n")

@@ -236,7 +236,7 @@ class Serve(Service):
                 "haproxy[9]: Server app/n2 is DOWN, reason: Layer4 timeout, check duration: 2001ms. 1 active"]
         journal = self.write("journal", "".join(f"{stamp} n1 {line}\n" for line in said))
         status = self.write("now.xml", STATUS)
-        tools = {"crm_mon": f"cat {status}", "journalctl": f'case "$*" in *=haproxy*) ;; *) cat {journal} ;; esac',
+        tools = {"crm_mon": f"cat {status}", "journalctl": f"cat {journal}",
                  **dict.fromkeys(["cibadmin", "stonith_admin", "tail", "tar"], "exit 1")}
         for name, script in tools.items():
             os.chmod(self.write(name, f"#!/bin/sh\n{script}\n"), 0o755)

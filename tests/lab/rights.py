@@ -334,7 +334,8 @@ def the_roles_check_devices_containers_and_logs_on_the_host(lab):
     for name in ("sbin", "default", "log"):
         os.mkdir(f"{folder}/{name}")
     echo = '#!/bin/sh\ncase "$*" in *Name*" ab") echo /db-bundle-docker-0 ;; *) echo "$*" ;; esac\n'
-    files = {"sbin/sbd": echo, "sbin/docker": echo, "sbin/journalctl": f'{echo}echo "agent: password={SECRET}" | tee /dev/stderr\n',
+    notices = "case $* in *notice | *stdout) printf '%s\\n' '12:00 a haproxy[1]: DOWN' '12:00 a sudo[2]: haproxy: x' '      a haproxy: y' ;; esac\n"
+    files = {"sbin/sbd": echo, "sbin/docker": echo, "sbin/journalctl": f'{echo}{notices}echo "agent: password={SECRET}" | tee /dev/stderr\n',
              "default/sbd": 'SBD_DEVICE="/dev/lab-a;/dev/lab-b"\n', "private": "private\n"}
     for name, text in files.items():
         with open(f"{folder}/{name}", "w", encoding="utf-8") as file:
@@ -357,6 +358,9 @@ def the_roles_check_devices_containers_and_logs_on_the_host(lab):
                   "--identifier=systemd-logind")
     assert journal.stdout.splitlines() == ["--since=@0 --no-pager --quiet --output=cat --identifier=corosync", "agent: password=******"], journal
     assert "agent: password=******" in journal.stderr and SECRET not in journal.stderr, journal
+    for search in ["--priority=notice"], ["--grep=^.(WARNING|ALERT)", "_TRANSPORT=stdout"]:
+        journal = run("read", "journalctl", "--since=@0", "--no-pager", "--quiet", "--output=short-iso-precise", *search)
+        assert journal.stdout == "12:00 a haproxy[1]: DOWN\n", journal
     linked = run("read", *LOG)
     assert (linked.returncode, linked.stdout) == (1, ""), linked
 

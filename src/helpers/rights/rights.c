@@ -67,8 +67,9 @@ static const struct {
 	  "--since=@[0-9]+ --no-pager --quiet --output=(short-iso-precise|cat)( "
 	  "--identifier=(pacemaker-(controld|fenced|attrd|schedulerd)|pacemakerd|crmd|stonith-ng|"
 	  "attrd|pengine|corosync|sbd|holter))+( --identifier=sudo --identifier=systemd-logind)?" },
+	/* See rights_find_identifier(). */
 	{ RIGHTS_READ, "journalctl",
-	  "--since=@[0-9]+ --no-pager --quiet --output=short-iso-precise --identifier=haproxy "
+	  "--since=@[0-9]+ --no-pager --quiet --output=short-iso-precise "
 	  "(--priority=notice|--grep=\\^\\.\\(WARNING\\|ALERT\\) _TRANSPORT=stdout)" },
 	{ RIGHTS_READ, "tail", "-c 4194304 -- /var/log/pacemaker/pacemaker\\.log" },
 	{ RIGHTS_READ, "tail", "-c 16777216 -- /var/log/pacemaker/pacemaker\\.log" },
@@ -253,6 +254,15 @@ bool rights_prints_secrets(const char *program)
 	/* This includes changes: cibadmin prints the whole CIB if an update violates the schema. */
 	return text_has_prefix(program, "crm_") ||
 	       text_is_choice("cibadmin|stonith_admin|journalctl|tail", program);
+}
+
+const char *rights_find_identifier(const char *const *words)
+{
+	for (; *words != NULL; words++) {
+		if (text_is_choice("--priority=notice|_TRANSPORT=stdout", *words))
+			return "haproxy";
+	}
+	return NULL;
 }
 
 /* holter requests these along with the cluster's journal, to show who ran a command. They have every user's command lines. */

@@ -36,6 +36,10 @@ const char *rights_program(enum rights role);
 /* Whether a program can print parts of the CIB or of a log, so that its output must be masked. */
 bool rights_prints_secrets(const char *program);
 
+/* For a command that searches the journal of all programs: the only one whose lines a role may see.
+ * Otherwise NULL. */
+const char *rights_find_identifier(const char *const *words);
+
 /* Whether a role runs less than an allowed command asks for: neither other users' command lines
  * nor HAProxy's request log are the cluster's logs. */
 bool rights_is_reduced(const char *const *words);
