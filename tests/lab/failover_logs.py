@@ -14,7 +14,7 @@ ALLOWED = re.compile(r"^journal: (sshd|sudo|holter[\w-]*)\b|^journal: systemd.* 
 # These depend on what else this machine is doing, or on timers and health checks that a short run without holter can miss.
 # pidof reports and skips any process that exits while it reads /proc, such as another track script
 # or a child of holter.
-TIMING = re.compile("CPU load|throttle|was not scheduled|Token has not been received|Retransmit List|timer expired|already running, expect idle|"
+TIMING = re.compile("CPU load|throttle|was not scheduled|Token has not been received|Retransmit List|timer expired|"
                     r"cib_process_ping|pcmk__procfs_pid_of|is (UP|DOWN), reason|\bpidof\[\d+\]: can't read from \d+/stat$")
 
 

@@ -15,7 +15,7 @@ from failover_processes import DATA, LASTING_S, held
 from failover_routes import DEADLINE_S
 from nodes import OBSERVER, LabError, wait_for
 from pcs import IS_IDLE
-from scenes import CLUSTER, VIP, Scene, servers, web_files
+from scenes import CLUSTER, VIP, Scene, servers, unit, web_files
 
 RELEASE_S = 20  # at most, for what normally takes a second or two
 HAPROXY_CFG = "/etc/haproxy/haproxy.cfg"
@@ -45,16 +45,8 @@ TRACK_SCRIPTS = (
     "systemctl is-active haproxy",
 )
 TRACKED = {f"10.77.0.{number}": script for number, script in enumerate(TRACK_SCRIPTS, 101)}
-# One script runs them in turn, since they would match each other's arguments. A lock would let some starve on a busy host.
-KEEPALIVED = """global_defs {
-  script_user root
-}
-vrrp_script checks {
-  script "/bin/sh /etc/keepalived/checks"
-  interval 1
-  timeout 20
-}
-"""
+# They run in turn, or they would match each other's arguments. On a busy host, keepalived 2.2 overlaps the runs of its own scripts.
+CHECKS = "while sleep 0.5; do\n{}done\n"
 INSTANCE = """track_file status{number} {{
   file /run/status{number}
   weight 0
@@ -68,9 +60,6 @@ vrrp_instance vip{number} {{
   advert_int 1
   virtual_ipaddress {{
     {address}/24
-  }}
-  track_script {{
-    checks
   }}
   track_file {{
     status{number}
@@ -151,16 +140,16 @@ class TrackScripts(Scene):
     is_known = False
 
     def units(self, node):
-        return ("web", "haproxy", "keepalived")
+        return ("web", "haproxy", "keepalived", *(["checks"] if node == "node1" else []))
 
     def files(self, node):
         checks = instances = ""
         for address, script in TRACKED.items():
             number = address.rpartition(".")[2]
-            checks += f"{script}\necho $? >/run/status{number}\n"
+            checks += f"{{ {script}; }} >/dev/null 2>&1\necho $? >/run/status{number}\n"
             instances += INSTANCE.format(number=number, address=address, priority=250 if node == "node1" else 240)
-        return {**web_files(), "/etc/keepalived/checks": checks if node == "node1" else "true\n",
-                "/etc/keepalived/keepalived.conf": KEEPALIVED + instances,
+        return {**web_files(), "/srv/checks": CHECKS.format(checks), "/etc/systemd/system/checks.service": unit("/bin/sh /srv/checks"),
+                "/etc/keepalived/keepalived.conf": instances,
                 HAPROXY_CFG: f"{HAPROXY}listen web\n  bind :80\n{servers(8080, nodes=self.nodes)}",
                 "/etc/systemd/system/haproxy.service.d/lab.conf": "[Service]\nRestart=no\n",
                 "/etc/resolv.conf": f"nameserver {OBSERVER}\n"}
