@@ -13,6 +13,7 @@ import sys
 import time
 
 EVERY = 0.05
+HTTP_PORTS = (80, 8002)
 # Seconds until a request without an answer counts as failed.
 PATIENCE = float(sys.argv.pop(1).partition("=")[2]) if sys.argv[1].startswith("--patience=") else 1.0
 
@@ -22,10 +23,10 @@ async def ask(host, port, cookie, answered, number, reasons):
     try:
         reader, writer = await asyncio.wait_for(asyncio.open_connection(host, port), PATIENCE)
         try:
-            if port == 80:
+            if port in HTTP_PORTS:
                 writer.write(f"GET / HTTP/1.0\r\nCookie: {cookie}\r\n\r\n".encode())
             line = await asyncio.wait_for(reader.readline(), PATIENCE)
-            answered[number] = bool(line) and (port != 80 or b" 200 " in line)
+            answered[number] = bool(line) and (port not in HTTP_PORTS or b" 200 " in line)
             if not answered[number]:
                 reasons.append(repr(line))
         finally:
