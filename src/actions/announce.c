@@ -413,7 +413,8 @@ static void announce_read_costs(struct action_note *note, const struct live_inci
 			continue;
 		for (size_t k = 0; k < incident->cost_count; k++) {
 			const struct service_cost *cost = &incident->costs[k];
-			if (!cost->was_down || !action_note_has(note->services, "", cost->service))
+			if (!cost->was_down || cost->is_alias ||
+			    !action_note_has(note->services, "", cost->service))
 				continue;
 			if (cost->is_failing) {
 				note->down_ms = 0;

@@ -556,11 +556,11 @@ static struct measured_look task_look(const struct task *task)
 {
 	struct engine *engine = task->options.engine;
 	const struct problems *problems = engine_problems(engine);
-	struct measured_look look = { .cluster = engine_cluster(engine),
-				      .incidents = live_incident_list(problems),
-				      .now_ms = clock_mono_ms(),
-				      .wall_ms = clock_wall_ms() };
 	const struct path *path = engine_path(engine);
+	struct measured_look look = { .cluster = engine_cluster(engine),
+				      .path = path,
+				      .incidents = live_incident_list(problems),
+				      .wall_ms = clock_wall_ms() };
 	for (size_t i = 0; path != NULL && i < path->services.count; i++) {
 		const struct hop *service =
 			path_hop(path, ((const uint32_t *)path->services.items)[i]);
@@ -609,6 +609,8 @@ static const char *task_run_measured(void *user)
 		return NULL;
 	const struct measured_expected expected = {
 		.forecast = task->preview->foreseen ? &task->preview->forecast : NULL,
+		.of_clients = { .items = task->preview->traffic.outages,
+				.count = task->preview->traffic.count },
 		.durations = &task->preview->durations,
 	};
 	return task_add_fencing(task,

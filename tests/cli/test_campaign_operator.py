@@ -20,7 +20,7 @@ def state(node, failing=(), drained=()):
             "requests": [[f"{SERVICE}@{VIP.address}", at, at, "refused" if at in failing else None] for at in range(25)]}
 
 
-def errors(outcome="done and verified; door was down for 5.0s", announced=(SERVICE,), warnings=(), **changes):
+def errors(outcome="done and verified; door was down for 5s", announced=(SERVICE,), warnings=(), **changes):
     preview = {"services": [{"service": name, "lasts": False} for name in announced], "impact_unknown": [], "warnings": warnings}
     action = {"verb": "move", "operands": ["door", "elm"], "route": "jump host", "undoes": None, "preview": preview, "status": 0,
               "before": state("ash"), "after": state("elm", range(1, 7)), "operations": [[1, "stop", "door"], [6, "start", "door"]],
@@ -64,7 +64,7 @@ class Checks(unittest.TestCase):
 
     def test_the_downtime(self):
         self.assertEqual(errors("done and verified"), ["wrong downtime"])
-        self.assertEqual(errors("done and verified; door was down for 9.0s"), ["wrong downtime"])
+        self.assertEqual(errors("done and verified; door was down for 9s"), ["wrong downtime"])
         self.assertEqual(errors(operations=[[6, "probe", "door"]]), ["downtime without a stop"])
 
     def test_what_the_undos_leave(self):

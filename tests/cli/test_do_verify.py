@@ -82,12 +82,13 @@ queries=$(grep -c 'crm_simulate.*--live-check' "$LAB/calls") edit=
 
     def test_a_start_that_takes_long_is_waited_for(self):
         """The scheduler has nothing left to do once it has begun, which is no outcome."""
+        address = '><instance_attributes id="a"><nvpair id="ip" name="ip" value="192.0.2.1"/></instance_attributes></primitive>'
+        self.put("bin/cibadmin", self.get("bin/cibadmin").replace('type="IPaddr2"/>', f'type="IPaddr2" provider="heartbeat"{address}'), 0o755)
         self.put("starts", "5\n")
         result = self.do("standby", "n1", "--yes")
         self.assertEqual(result.returncode, 0, result.stderr)
         # crm_mon is asked again and again here, and each change came between two readings. On a busy machine it takes longer than foretold.
-        measured = re.search(r"\ndone and verified; (vip was down for [0-9.]+s( to [0-9.]+s)?( \(expected 4\.0s\)|, longer than expected.*))\n$",
-                             result.stdout)[1]
+        measured = re.search(r"\ndone and verified; (vip was down for \d+s( \(expected 4s\)|, longer than expected.*))\n$", result.stdout)[1]
         self.assertIn(f'outcome="done: {measured}"\n', self.get("state/holter/audit.log"))
         self.assertIn(f"\ncommand\tmeasured\t{measured}\t0\ncommand\tstandby\t", self.get("state/holter/journal-local"))
         os.unlink(f"{self.lab}/standby")

@@ -8,6 +8,7 @@
 #include "actions/interruption/measured.h"
 #include "base/arena.h"
 #include "base/attr.h"
+#include "diagnosis/path/build.h"
 #include "model/live_incident.h"
 #include "support/built.h"
 #include "support/test.h"
@@ -342,28 +343,13 @@ struct reading {
 	int64_t unusual; /* the recent ones of those, beyond the usual */
 };
 
-static const char *site_agent = DUMMY;
-
-/* HAProxy has the group's server down from the first time until the second. Zeroed: it has none. */
-static int64_t server_down_ms[2];
-
-static void add_server(struct builder *builder, int64_t at_ms)
-{
-	const char *status =
-		at_ms >= server_down_ms[0] && at_ms < server_down_ms[1] ? "DOWN" : "UP";
-	builder_row(builder, HAP_SERVER, "web", "one", status);
-	builder_row(builder, HAP_BACKEND, "web", "BACKEND", status);
-}
-
-/* `polled`: without a helper that reports changes at once. */
-static struct built built_like(const struct reading *reading, bool polled)
+static struct built built_like(const struct reading *reading)
 {
 	struct scene s;
 	scene_begin(&s);
 	struct pcmk_resource *web = builder_resource(s.builder, NULL, PCMK_GROUP, "web", NULL);
 	run_on(&s, web, "ip", IP, reading->ip, reading->node);
-	struct pcmk_resource *site =
-		run_on(&s, web, "site", site_agent, reading->site, reading->node);
+	struct pcmk_resource *site = run_on(&s, web, "site", DUMMY, reading->site, reading->node);
 	if (reading->site == PCMK_ROLE_STOPPED)
 		site->node_count = site->nodes_running_on = 0;
 	run_on(&s, NULL, "batch", DUMMY, PCMK_ROLE_STARTED, "n3");
@@ -372,40 +358,29 @@ static struct built built_like(const struct reading *reading, bool polled)
 	if (reading->start_ms > 0)
 		builder_operation(s.builder, history, "start", 9, 0)->exec_ms = reading->start_ms;
 	builder_haproxy(s.builder, "lb");
-	if (server_down_ms[1] != 0)
-		add_server(s.builder, reading->at_ms);
 	arena_free(s.arena);
-	struct built built = built_new(s.builder);
-	for (size_t i = 0; polled && i < built.snapshot->source_count; i++) {
-		struct snapshot_source *source = &built.snapshot->sources[i];
-		snprintf(source->status.polled, sizeof(source->status.polled), "no helper");
-		source->section->begun_mono_ms = reading->at_ms;
-		source->section->took_ms = 100;
-	}
-	return built;
+	return built_new(s.builder);
 }
 
 static bool reprobes;
 
-/* The wall clock is this far ahead of the monotonic one. */
-#define WALL_MS INT64_C(1800000000000)
+/* The incidents have the group down from the first time until the second. Zeroed: never. */
+static int64_t down_ms[2];
 
-/* The outage that the incidents have of that server's backend, with a poll each second. */
-static struct live_outage backend_outage(int64_t at_ms)
+/* That outage, with a poll each 100ms. */
+static struct live_outage outage_at(int64_t at_ms)
 {
-	const int64_t down_ms = WALL_MS + server_down_ms[0];
-	const int64_t up_ms = WALL_MS + server_down_ms[1];
 	return (struct live_outage){
 		.service = "web",
-		.time = { { down_ms - 1000, down_ms },
-			  { up_ms - 1000, at_ms < server_down_ms[1] ? DOWNTIME_OPEN : up_ms },
-			  DOWNTIME_BY_CHECKS },
+		.time = { { down_ms[0] - 100, down_ms[0] },
+			  { down_ms[1] - 100, at_ms < down_ms[1] ? DOWNTIME_OPEN : down_ms[1] },
+			  DOWNTIME_BY_PACEMAKER },
 		.was_down = true,
 	};
 }
 
-/* The measured interruption of the group after these readings. */
-static const char *measure(const struct reading *readings, size_t count, bool polled,
+/* What an action reports after these readings. */
+static const char *measure(const struct reading *readings, size_t count,
 			   const struct interruption *web)
 {
 	static char said[512];
@@ -415,28 +390,29 @@ static const char *measure(const struct reading *readings, size_t count, bool po
 					      .work = WORK_START,
 					      .took_ms = 1000 };
 	const struct forecast forecast = { .items = web, .count = web != NULL };
-	const struct measured_expected expected = { &forecast, &durations };
+	const struct measured_expected expected = { .forecast = &forecast,
+						    .durations = &durations };
 	struct measured *measured = NULL;
 	const char *text = NULL;
 	durations_add(&durations, &usual);
 	for (size_t i = 0; i < count; i++) {
-		struct built built = built_like(&readings[i], polled);
+		struct built built = built_like(&readings[i]);
+		struct path *path = path_build(built.cluster);
 		const int64_t at_ms = readings[i].at_ms;
-		struct live_outage outage = backend_outage(at_ms);
+		struct live_outage outage = outage_at(at_ms);
 		const struct live_incidents incidents = {
-			.outages = { &outage, server_down_ms[1] != 0 && at_ms >= server_down_ms[0],
-				     1 },
-			.updated_ms = WALL_MS + at_ms,
+			.outages = { &outage, down_ms[1] != 0 && at_ms >= down_ms[0], 1 },
+			.updated_ms = at_ms,
 		};
-		const struct measured_look look = {
-			built.cluster,   &incidents,         at_ms,
-			WALL_MS + at_ms, readings[i].errors, readings[i].unusual
-		};
+		const struct measured_look look = { built.cluster,      path,
+						    &incidents,         at_ms,
+						    readings[i].errors, readings[i].unusual };
 		if (measured == NULL)
 			measured = measured_new(&look, reprobes);
 		measured_update(measured, &look);
 		text = measured_text(measured, built.cluster, &expected, arena);
 		assert_true(i > 0 || text == NULL);
+		path_free(path);
 		built_done(&built);
 	}
 	snprintf(said, sizeof(said), "%s", text == NULL ? "nothing" : text);
@@ -446,7 +422,6 @@ static const char *measure(const struct reading *readings, size_t count, bool po
 	return said;
 }
 
-/* The actual interruption, by the roles in the readings. */
 static void an_interruption_is_measured(void **state)
 {
 	static const struct reading moves[] = {
@@ -466,75 +441,24 @@ static void an_interruption_is_measured(void **state)
 	const struct interruption more = { .service = "web",
 					   .span = { 5000, 8000, 9000 },
 					   .known = true };
-	assert_string_equal(measure(moves, 5, false, &fits),
-			    "web was down for 3.8s (expected 4.0s)");
-	assert_string_equal(measure(moves, 5, false, &less),
-			    "web was down for 3.8s, longer than expected (0.0s to 2.0s): site "
-			    "start on n2 took 9.2s");
-	assert_string_equal(measure(moves, 5, false, &more),
-			    "web was down for 3.8s, shorter than expected (5.0s to 9.0s)");
-	assert_string_equal(measure(moves, 3, false, &fits), "web is still down");
-	assert_string_equal(measure(moves, 6, false, &fits),
-			    "web was down for 3.8s (expected 4.0s); web is down again");
-	/* No node runs the resource for 40 ms, which is no interruption. */
-	static const struct reading blinks[] = {
-		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n2", 1000, 0, 7, 4 },
-		{ PCMK_ROLE_STARTED, PCMK_ROLE_STOPPED, "n2", 2000, 0, 7, 4 },
-		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n2", 2040, 0, 7, 4 },
-	};
-	assert_string_equal(measure(blinks, 3, false, &fits), "nothing");
-	/* Without a helper, a change came at an unknown time since the reading before. */
-	assert_string_equal(measure(moves, 5, true, &fits),
-			    "web was down for 1.9s to 4.9s (expected 4.0s)");
-}
-
-/* The stop begins at 2s. The start lasts from 4s to `started_ms`. */
-static const char *measure_restart(const char *agent, int64_t started_ms, int64_t down_ms,
-				   int64_t up_ms)
-{
-	struct reading readings[20];
-	for (size_t i = 0; i < ARRAY_SIZE(readings); i++) {
-		const int64_t at_ms = 1000 * ((int64_t)i + 1);
-		enum pcmk_role role = PCMK_ROLE_STARTED;
-		if (at_ms >= 2000 && at_ms < started_ms)
-			role = at_ms < 4000 ? PCMK_ROLE_STOPPING : PCMK_ROLE_STARTING;
-		readings[i] = (struct reading){ PCMK_ROLE_STARTED, role, "n1", at_ms, 0, 7, 4 };
-	}
-	site_agent = agent;
-	server_down_ms[0] = down_ms;
-	server_down_ms[1] = up_ms;
-	const struct interruption unbounded = { .service = "web", .is_unbounded = true };
-	const char *said = measure(readings, ARRAY_SIZE(readings), false, &unbounded);
-	site_agent = DUMMY;
-	server_down_ms[1] = 0;
-	return said;
-}
-
-static void a_unit_may_serve_before_pacemaker_sees_its_start(void **state)
-{
-	assert_string_equal(measure_restart(DUMMY, 7000, 0, 0), "web was down for 5.0s");
-	assert_string_equal(measure_restart("systemd:site", 7000, 0, 0),
-			    "web was down for 2.0s to 5.0s");
-	assert_string_equal(measure_restart("ocf:heartbeat:podman", 7000, 0, 0),
-			    "web was down for 2.0s to 5.0s");
-	assert_string_equal(measure_restart("systemd:site", 15000, 0, 0),
-			    "web was down for 9.0s to 13s");
-}
-
-static void health_checks_show_when_clients_are_served_again(void **state)
-{
-	assert_string_equal(measure_restart("systemd:site", 8000, 3000, 6000),
-			    "web was down for 3.0s to 4.0s");
-	assert_string_equal(measure_restart("systemd:site", 8000, 3000, 11000),
-			    "web was down for 6.0s to 9.0s");
-	assert_string_equal(measure_restart(DUMMY, 8000, 3000, 11000),
-			    "web was down for 6.0s to 9.0s");
-	/* An agent knows better than a check whether its daemon is ready. */
-	assert_string_equal(measure_restart(DUMMY, 8000, 3000, 6000), "web was down for 6.0s");
-	/* This one is older than the action. */
-	assert_string_equal(measure_restart(DUMMY, 8000, 500, 12000), "web was down for 6.0s");
-	/* This failure comes after the interruption. */
-	assert_string_equal(measure_restart(DUMMY, 8000, 10000, 12000), "web was down for 6.0s");
+	down_ms[0] = 2000;
+	down_ms[1] = 5800;
+	assert_string_equal(measure(moves, 5, &fits), "web was down for 4s (expected 4s)");
+	assert_string_equal(
+		measure(moves, 5, &less),
+		"web was down for 4s, longer than expected (1s to 2s): site start on n2 took 9s");
+	assert_string_equal(measure(moves, 5, &more),
+			    "web was down for 4s, shorter than expected (5s to 9s)");
+	assert_string_equal(measure(moves, 3, &fits), "web is still down");
+	assert_string_equal(measure(moves, 6, &fits),
+			    "web was down for 4s (expected 4s); web is down again");
+	/* Clients can return later than the resources. */
+	down_ms[1] = 9000;
+	assert_string_equal(measure(moves, 5, &fits), "web was down for 7s (expected 4s)");
+	/* This outage is older than the action. */
+	down_ms[0] = 500;
+	assert_string_equal(measure(moves, 5, &fits), "nothing");
+	down_ms[0] = down_ms[1] = 0;
 }
 
 /* After a cleanup, Pacemaker calls a resource stopped until it has probed it again, even if the
@@ -542,8 +466,6 @@ static void health_checks_show_when_clients_are_served_again(void **state)
 static void a_probe_after_a_cleanup_is_no_interruption(void **state)
 {
 	static const enum pcmk_role roles[] = { PCMK_ROLE_STOPPED, PCMK_ROLE_STOPPING };
-	static const char *const said[] = { "nothing",
-					    "web was down for 3.0s, which was not expected" };
 	reprobes = true;
 	for (size_t i = 0; i < ARRAY_SIZE(roles); i++) {
 		const struct reading readings[] = {
@@ -551,9 +473,9 @@ static void a_probe_after_a_cleanup_is_no_interruption(void **state)
 			{ PCMK_ROLE_STARTED, roles[i], "n2", 2000, 0, 7, 4 },
 			{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n2", 5000, 0, 7, 4 },
 		};
-		assert_string_equal(measure(readings, 2, false, NULL),
+		assert_string_equal(measure(readings, 2, NULL),
 				    i == 0 ? "nothing" : "web is still down");
-		assert_string_equal(measure(readings, 3, false, NULL), said[i]);
+		assert_string_equal(measure(readings, 3, NULL), "nothing");
 	}
 	reprobes = false;
 }
@@ -569,7 +491,7 @@ static void requests_that_fail_in_haproxy_are_counted(void **state)
 		/* These are the backend's usual errors. */
 		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n1", 5000, 0, 500, 0 },
 	};
-	assert_string_equal(measure(readings, 5, false, NULL), "3 requests failed meanwhile");
+	assert_string_equal(measure(readings, 5, NULL), "3 requests failed meanwhile");
 }
 
 /* The estimate is the median of the newest three, in any order of adding. */
@@ -669,8 +591,6 @@ int main(void)
 		cmocka_unit_test(an_action_after_one_of_unknown_length_has_no_time),
 		cmocka_unit_test(a_resource_that_stops_for_good_comes_first),
 		cmocka_unit_test(an_interruption_is_measured),
-		cmocka_unit_test(a_unit_may_serve_before_pacemaker_sees_its_start),
-		cmocka_unit_test(health_checks_show_when_clients_are_served_again),
 		cmocka_unit_test(a_probe_after_a_cleanup_is_no_interruption),
 		cmocka_unit_test(requests_that_fail_in_haproxy_are_counted),
 		cmocka_unit_test(a_time_is_learnt_from_the_newest),

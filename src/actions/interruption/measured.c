@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Measures each service's actual downtime while an action runs, by watching its resources stop and
- * start. The result is a range when the exact times are unknown. */
+/* Sums up the live outages that fall within an action, compares them with its preview, and tells
+ * which resources it has left down. */
 
 #include "actions/interruption/measured.h"
 
@@ -15,56 +15,46 @@
 #include "actions/interruption/forecast.h"
 #include "actions/interruption/services.h"
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/find_text.h"
 #include "base/mem.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/incidents/levels.h"
 #include "model/cluster.h"
 #include "model/live_incident.h"
 #include "model/names.h"
-#include "model/profile_agents.h"
-#include "model/snapshot.h"
 
 /* The most services in a text. */
 #define NAMED 3
 
-/* A time that is known this exactly is shown as one number, else as a range. */
-#define EXACT_MS 500
-
-/* Shorter interruptions are left out: they would be "0.0 s", such as when a new DC does not know a node for a moment. */
-#define SHOWN_MS 50
-
 /* The text mentions a time that is outside of the expected range by more than this. */
 #define FAR_MS 1000
 
-/* A unit or container serves up to this long before Pacemaker reports its start. Pacemaker polls
- * systemd every 2s, and on a busy host the first poll can be too early. */
-#define UNIT_LAG_MS 4000
+/* What the roles of its resources have shown of a service. */
+enum watched_state { WATCHED_UP, WATCHED_DOWN, WATCHED_BACK, WATCHED_DOWN_AGAIN };
 
-/* What the readings have shown of a service. */
 struct watched_service {
 	const char *location; /* where it served last; NULL: it has not served yet */
-	int64_t starting_ms; /* since when it may have lacked only the end of a unit's start; else 0 */
-	struct downtime latest; /* by the roles of its resources; zeroed: it has not been down */
-	struct vec others; /* struct downtime: the earlier ones, and those of its backends */
+	enum watched_state state;
 };
 
-/* The interruptions of a service. */
+/* The outages of a service that have ended. */
 struct seen_service {
 	const char *name;
-	bool gone; /* interrupted now */
-	struct span total; /* of all interruptions that have ended */
+	struct vec outages; /* struct downtime: its own, and those of the group or VIP behind it */
+	struct span total;
 };
 
 struct measured {
 	struct arena *arena;
 	struct used_services services;
 	struct watched_service *watched; /* one for each */
+	struct vec seen; /* struct seen_service, the longest downtime first */
 	struct map earlier; /* operations that are older than the action: "vip n1 start 12" */
-	int64_t begun_ms;
-	int64_t read_ms; /* when the last reading began */
-	int64_t taken_ms; /* wall clock: the backends' outages that had ended by then are noted */
+	int64_t begun_ms; /* wall clock */
+	int64_t taken_ms; /* wall clock: the outages that had ended by then are in `seen` */
 	int64_t counted; /* look.failed_total at the last reading */
 	int64_t failed; /* failed requests since the start */
 	bool reprobes;
@@ -79,17 +69,6 @@ static bool measured_serves(const struct pcmk_resource *r, const struct service_
 					     : pcmk_is_running(r) && r->role != PCMK_ROLE_STARTING;
 }
 
-/* systemd and container agents do not know when their daemon is ready. */
-static bool measured_may_serve(const struct pcmk_resource *r, const struct service_use *use)
-{
-	if (r->role != PCMK_ROLE_STARTING || r->agent == NULL)
-		return measured_serves(r, use);
-	return text_has_prefix_of("systemd:|service:", r->agent) ||
-	       (profile_agents_find_stock(r->agent)->flags & AGENT_CONTAINER) != 0;
-}
-
-typedef bool (*measured_serves_fn)(const struct pcmk_resource *r, const struct service_use *use);
-
 static bool measured_is_online(const struct cluster *cluster, size_t node)
 {
 	const struct pcmk_node *p = cluster->nodes[node].pcmk;
@@ -98,15 +77,14 @@ static bool measured_is_online(const struct cluster *cluster, size_t node)
 
 /* Counts the parts that each node has of a service. */
 static void measured_count_parts(const struct measured *w, const struct cluster *cluster,
-				 size_t leaf, measured_serves_fn serves, uint32_t **parts,
-				 bool **found)
+				 size_t leaf, uint32_t **parts, bool **found)
 {
 	const struct pcmk_resource *r = cluster->resources[leaf].pcmk;
 	const struct service_use *uses = w->services.uses.items;
 	for (size_t i = name_find_instance(&w->services.uses_of, r->id); i != MAP_NONE;
 	     i = uses[i].next) {
 		const struct service_use *use = &uses[i];
-		for (size_t n = 0; serves(r, use) && n < r->node_count; n++) {
+		for (size_t n = 0; measured_serves(r, use) && n < r->node_count; n++) {
 			size_t node = map_get(&cluster->names, r->nodes[n]);
 			if (node == MAP_NONE || !measured_is_online(cluster, node))
 				continue;
@@ -117,56 +95,14 @@ static void measured_count_parts(const struct measured *w, const struct cluster 
 	}
 }
 
-static struct seen_service measured_service(const struct measured *w, size_t service,
-					    struct arena *arena)
-{
-	const struct used_service *services = w->services.services.items;
-	const struct watched_service *watched = &w->watched[service];
-	struct seen_service seen = { .name = services[service].name,
-				     .gone = watched->latest.ended.to_ms == DOWNTIME_OPEN };
-	struct downtime *outages = arena_array(arena, watched->others.count + 1, sizeof(*outages));
-	size_t count = 0;
-	outages[count++] = watched->latest;
-	VEC_FOREACH (const struct downtime, other, &watched->others)
-		outages[count++] = *other;
-	/* The open one is the last. */
-	count = downtime_merge(outages, count) - seen.gone;
-	for (const struct downtime *o = outages; o < outages + count; o++) {
-		seen.total.least_ms += MAX(o->ended.from_ms - o->began.to_ms, 0);
-		seen.total.likely_ms += o->ended.to_ms - o->began.to_ms;
-		seen.total.most_ms += o->ended.to_ms - o->began.from_ms;
-	}
-	return seen;
-}
-
-/* Returns the window in which the changes since the last reading happened: at this reading if a helper reports them, else at
- * any time since the last one began. */
-static struct downtime_edge measured_find_window(struct measured *w, const struct cluster *cluster,
-						 int64_t now_ms)
-{
-	struct downtime_edge window = { now_ms, now_ms };
-	const struct snapshot *snapshot = cluster->snapshot;
-	for (size_t i = 0; i < snapshot->source_count; i++) {
-		const struct snapshot_source *source = &snapshot->sources[i];
-		const struct section *section = source->section;
-		if (source->section_kind != SECTION_PACEMAKER || section == NULL ||
-		    section->begun_mono_ms < 0)
-			continue;
-		bool pushed = source->status.polled[0] == '\0';
-		window.to_ms = section->begun_mono_ms + (pushed ? 0 : section->took_ms);
-		window.from_ms = pushed || w->read_ms < 0 ? window.to_ms : w->read_ms;
-		w->read_ms = section->begun_mono_ms;
-	}
-	return window;
-}
-
-static bool measured_needs(const struct measured *w, const char *service, const char *resource)
+/* Whether a service needs a resource. MAP_NONE stands for any service that has been down. */
+static bool measured_needs(const struct measured *w, size_t service, const char *resource)
 {
 	const struct service_use *uses = w->services.uses.items;
-	const struct used_service *services = w->services.services.items;
 	for (size_t i = name_find_instance(&w->services.uses_of, resource); i != MAP_NONE;
 	     i = uses[i].next) {
-		if (strcmp(services[uses[i].service].name, service) == 0)
+		if (service == MAP_NONE ? w->watched[uses[i].service].state != WATCHED_UP
+					: uses[i].service == service)
 			return true;
 	}
 	return false;
@@ -194,7 +130,7 @@ static bool measured_has_new_stop(const struct measured *w, const struct pcmk_hi
 
 /* Whether a service that has served on a node is seen to have stopped or failed there. */
 static bool measured_has_stopped(const struct measured *w, const struct cluster *cluster,
-				 const char *service, const char *location)
+				 size_t service, const char *location)
 {
 	const struct pacemaker *p = cluster->pacemaker;
 	size_t node = map_get(&cluster->names, location);
@@ -230,7 +166,7 @@ static const char *measured_find_server(const struct cluster *cluster, const uin
 
 /* For each service, the first node that has all of its parts, or NULL. */
 static const char **measured_find_servers(const struct measured *w, const struct cluster *cluster,
-					  measured_serves_fn serves, struct arena *arena)
+					  struct arena *arena)
 {
 	const struct used_service *services = w->services.services.items;
 	const size_t count = w->services.services.count;
@@ -244,7 +180,7 @@ static const char **measured_find_servers(const struct measured *w, const struct
 	for (size_t i = 0; i < cluster->resource_count; i++) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
 		if (r->id != NULL && pcmk_is_leaf(r))
-			measured_count_parts(w, cluster, i, serves, parts, found);
+			measured_count_parts(w, cluster, i, parts, found);
 	}
 	const char **nodes = arena_array(arena, count + 1, sizeof(*nodes));
 	for (size_t i = 0; i < count; i++)
@@ -252,84 +188,89 @@ static const char **measured_find_servers(const struct measured *w, const struct
 	return nodes;
 }
 
-/* `node`: where it serves, or NULL. */
-static void measured_note_roles(struct watched_service *watched, const char *node, bool may_serve,
-				struct downtime_edge window)
+static void measured_follow_roles(struct measured *w, const struct cluster *cluster)
 {
-	struct downtime *latest = &watched->latest;
-	const bool was_down = latest->ended.to_ms == DOWNTIME_OPEN;
-	if (node == NULL && !was_down) {
-		VEC_PUSH(&watched->others, struct downtime, *latest);
-		*latest = (struct downtime){ window,
-					     { DOWNTIME_OPEN, DOWNTIME_OPEN },
-					     DOWNTIME_BY_PACEMAKER };
-	} else if (node != NULL && was_down) {
-		latest->ended = window;
-		if (watched->starting_ms != 0)
-			latest->ended.from_ms =
-				MAX(watched->starting_ms, window.from_ms - UNIT_LAG_MS);
-	}
-	if (node != NULL || !may_serve)
-		watched->starting_ms = 0;
-	else if (watched->starting_ms == 0)
-		watched->starting_ms = window.from_ms;
-}
-
-/* Takes what a backend's clients have lost while the service behind it was interrupted. A server
- * that fails before the action, or after the service is back, is another matter. */
-static void measured_note_backend(struct measured *w, const struct measured_look *look,
-				  const struct live_outage *outage)
-{
-	const struct cluster *cluster = look->cluster;
-	const struct downtime *time = &outage->time;
-	if (!outage->was_down || time->ended.to_ms == DOWNTIME_OPEN ||
-	    time->ended.to_ms <= w->taken_ms)
-		return;
-	const struct cluster_service *backend =
-		FIND_BY(cluster->services, cluster->service_count, backend, outage->service);
-	if (backend == NULL || backend->resource == CLUSTER_NONE)
-		return;
-	const struct pcmk_resource *resources = cluster->pacemaker->resources;
-	const struct pcmk_resource *top = &resources[backend->resource];
-	while (top->parent >= 0)
-		top = &resources[top->parent];
-	const size_t service = map_get(&w->services.units, top->id);
-	const int64_t by_ms = look->now_ms - look->wall_ms;
-	const struct downtime own = { { time->began.from_ms + by_ms, time->began.to_ms + by_ms },
-				      { time->ended.from_ms + by_ms, time->ended.to_ms + by_ms },
-				      time->source };
-	if (service != MAP_NONE && own.began.to_ms >= w->begun_ms &&
-	    own.began.to_ms <= w->watched[service].latest.ended.to_ms)
-		VEC_PUSH(&w->watched[service].others, struct downtime, own);
-}
-
-void measured_update(struct measured *w, const struct measured_look *look)
-{
-	const struct cluster *cluster = look->cluster;
-	const struct used_service *services = w->services.services.items;
-	const struct downtime_edge window = measured_find_window(w, cluster, look->now_ms);
+	/* By the state, and by whether it serves now. */
+	static const enum watched_state next[][2] = {
+		[WATCHED_UP] = { WATCHED_DOWN, WATCHED_UP },
+		[WATCHED_DOWN] = { WATCHED_DOWN, WATCHED_BACK },
+		[WATCHED_BACK] = { WATCHED_DOWN_AGAIN, WATCHED_BACK },
+		[WATCHED_DOWN_AGAIN] = { WATCHED_DOWN_AGAIN, WATCHED_BACK },
+	};
 	struct arena *arena = arena_new();
-	const char **nodes = measured_find_servers(w, cluster, measured_serves, arena);
-	const char **possible = measured_find_servers(w, cluster, measured_may_serve, arena);
-	w->failed += MAX(MIN(look->failed_total - w->counted, look->failed_recent), 0);
-	w->counted = look->failed_total;
+	const char **nodes = measured_find_servers(w, cluster, arena);
 	for (size_t i = 0; i < w->services.services.count; i++) {
 		struct watched_service *watched = &w->watched[i];
 		/* A service that has not served yet is not interrupted. */
 		if (nodes[i] == NULL &&
 		    (watched->location == NULL ||
-		     (w->reprobes &&
-		      !measured_has_stopped(w, cluster, services[i].name, watched->location))))
+		     (w->reprobes && !measured_has_stopped(w, cluster, i, watched->location))))
 			continue;
 		if (nodes[i] != NULL && !same_text(nodes[i], watched->location))
 			watched->location = arena_strdup(w->arena, nodes[i]);
-		measured_note_roles(watched, nodes[i], possible[i] != NULL, window);
+		watched->state = next[watched->state][nodes[i] != NULL];
 	}
-	const struct live_outages *outages = &look->incidents->outages;
-	for (size_t i = 0; i < outages->count; i++)
-		measured_note_backend(w, look, &outages->items[i]);
-	w->taken_ms = look->incidents->updated_ms;
 	arena_free(arena);
+}
+
+static int measured_longest_first(const void *a, const void *b)
+{
+	const struct seen_service *x = a;
+	const struct seen_service *y = b;
+	int64_t x_ms = x->total.likely_ms;
+	int64_t y_ms = y->total.likely_ms;
+	return x_ms != y_ms ? num_cmp(&y_ms, &x_ms) : strcmp(x->name, y->name);
+}
+
+static void measured_add_outage(struct measured *w, const char *name, struct downtime outage)
+{
+	struct seen_service *all = w->seen.items;
+	size_t at = 0;
+	while (at < w->seen.count && strcmp(all[at].name, name) != 0)
+		at++;
+	if (at == w->seen.count)
+		VEC_ADD(&w->seen, struct seen_service, .name = arena_strdup(w->arena, name));
+	struct seen_service *seen = (struct seen_service *)w->seen.items + at;
+	VEC_PUSH(&seen->outages, struct downtime, outage);
+	seen->outages.count = downtime_merge(seen->outages.items, seen->outages.count);
+	seen->total = (struct span){ 0 };
+	VEC_FOREACH (const struct downtime, o, &seen->outages) {
+		seen->total.least_ms += MAX(o->ended.from_ms - o->began.to_ms, 0);
+		seen->total.likely_ms += o->ended.to_ms - o->began.to_ms;
+		seen->total.most_ms += o->ended.to_ms - o->began.from_ms;
+	}
+	vec_sort(&w->seen, sizeof(struct seen_service), measured_longest_first);
+}
+
+/* Takes the outages that began during the action, and have just ended. That of a group or VIP
+ * behind a backend goes by the backend's name. */
+static void measured_take_outages(struct measured *w, const struct measured_look *look)
+{
+	const struct live_outages *outages = &look->incidents->outages;
+	for (size_t i = 0; i < outages->count; i++) {
+		const struct live_outage *outage = &outages->items[i];
+		const struct downtime time = outage->time;
+		if (!outage->was_down || time.began.to_ms < w->begun_ms ||
+		    time.ended.to_ms == DOWNTIME_OPEN || time.ended.to_ms <= w->taken_ms)
+			continue;
+		struct map aliases = levels_find_aliases(look->path);
+		const size_t backend = map_get(&aliases, outage->service);
+		measured_add_outage(w,
+				    backend == MAP_NONE
+					    ? outage->service
+					    : levels_name(look->path, (uint32_t)backend),
+				    time);
+		map_done(&aliases);
+	}
+	w->taken_ms = look->incidents->updated_ms;
+}
+
+void measured_update(struct measured *w, const struct measured_look *look)
+{
+	w->failed += MAX(MIN(look->failed_total - w->counted, look->failed_recent), 0);
+	w->counted = look->failed_total;
+	measured_follow_roles(w, look->cluster);
+	measured_take_outages(w, look);
 }
 
 static void measured_keep_operations(struct measured *w, const struct pacemaker *p)
@@ -349,8 +290,7 @@ struct measured *measured_new(const struct measured_look *look, bool reprobes)
 	const struct cluster *cluster = look->cluster;
 	struct measured *w = xcalloc(1, sizeof(*w));
 	w->arena = arena_new();
-	w->begun_ms = look->now_ms;
-	w->read_ms = -1;
+	w->begun_ms = look->wall_ms;
 	w->reprobes = reprobes;
 	w->counted = look->failed_total;
 	service_find_used(&w->services, cluster, w->arena);
@@ -364,49 +304,26 @@ void measured_free(struct measured *w)
 {
 	if (w == NULL)
 		return;
-	for (size_t i = 0; i < w->services.services.count; i++)
-		vec_done(&w->watched[i].others);
+	VEC_FOREACH (struct seen_service, seen, &w->seen)
+		vec_done(&seen->outages);
+	vec_done(&w->seen);
 	map_done(&w->earlier);
 	service_free_used(&w->services);
 	arena_free(w->arena);
 	free(w);
 }
 
-static int measured_longest_first(const void *a, const void *b)
-{
-	const struct seen_service *x = a;
-	const struct seen_service *y = b;
-	int64_t x_ms = x->total.likely_ms;
-	int64_t y_ms = y->total.likely_ms;
-	return x_ms != y_ms ? num_cmp(&y_ms, &x_ms) : strcmp(x->name, y->name);
-}
-
-/* "3.8", "12" */
-static const char *measured_number(int64_t ms, struct arena *arena)
-{
-	return ms < 10000 ? arena_printf(arena, "%.1f", (double)ms / 1000)
-			  : arena_printf(arena, "%lld", (long long)(ms + 500) / 1000);
-}
-
+/* Rounded as on an incident's card. */
 static const char *measured_seconds(int64_t ms, struct arena *arena)
 {
-	return arena_printf(arena, "%ss", measured_number(ms, arena));
+	return arena_strdup(arena, CLOCK_DURATION(MAX((ms + 500) / 1000, 1) * 1000));
 }
 
-/* "1.0s to 8.0s" */
+/* "1s to 8s" */
 static const char *measured_range(const struct span *span, struct arena *arena)
 {
-	return arena_printf(arena, "%ss to %ss", measured_number(span->least_ms, arena),
-			    measured_number(span->most_ms, arena));
-}
-
-/* One number if the time is known exactly enough, else a range. */
-static const char *measured_time(const struct span *span, struct arena *arena)
-{
-	int64_t open_ms = span->most_ms - span->least_ms;
-	return open_ms <= EXACT_MS || open_ms <= span->likely_ms / 10
-		       ? measured_seconds(span->likely_ms, arena)
-		       : measured_range(span, arena);
+	return arena_printf(arena, "%s to %s", measured_seconds(span->least_ms, arena),
+			    measured_seconds(span->most_ms, arena));
 }
 
 /* Returns by how much an operation exceeded the usual maximum, or 0. */
@@ -426,19 +343,19 @@ static int64_t measured_find_excess(const struct durations *durations, const cha
 	return op->exec_ms - usual.most_ms;
 }
 
-/* Why a service was interrupted for longer: ": web start on n2 took 9.2s"; "": not known. */
+/* The operation that explains most of an overrun: ": web start on n2 took 9s"; or "". */
 static const char *measured_find_reason(const struct measured *w, const struct cluster *cluster,
-					const char *service, const struct durations *durations,
+					const struct durations *durations, int64_t overrun_ms,
 					struct arena *arena)
 {
 	const struct pacemaker *p = cluster->pacemaker;
 	const char *reason = "";
-	int64_t worst_ms = 0;
+	int64_t worst_ms = overrun_ms / 2;
 	char key[512];
 	for (size_t i = 0; p != NULL && i < p->history_count; i++) {
 		const struct pcmk_history *h = &p->history[i];
 		for (size_t k = 0;
-		     measured_needs(w, service, h->resource) && k < h->operation_count; k++) {
+		     measured_needs(w, MAP_NONE, h->resource) && k < h->operation_count; k++) {
 			const struct pcmk_operation *op = &h->operations[k];
 			measured_operation_key(h, op, key, sizeof(key));
 			int64_t excess_ms =
@@ -455,21 +372,23 @@ static const char *measured_find_reason(const struct measured *w, const struct c
 	return reason;
 }
 
-/* " (expected 4.0s)", or how it differs from the expected range; "" if nothing is known. */
+/* " (expected 4s)", or how it differs from the expected range; "" if nothing is known. */
 static const char *measured_compare(const struct measured *w, const struct cluster *cluster,
 				    const struct seen_service *seen,
 				    const struct measured_expected *expected, struct arena *arena)
 {
 	if (expected->forecast == NULL)
 		return "";
-	const struct interruption *item = forecast_find(expected->forecast, seen->name);
+	const struct interruption *item = forecast_find(&expected->of_clients, seen->name);
+	if (item == NULL)
+		item = forecast_find(expected->forecast, seen->name);
 	if (item != NULL && item->is_unbounded)
 		return "";
 	int64_t most_ms = item == NULL ? 0 : item->span.most_ms;
 	bool longer = (item == NULL || !item->lasts) && seen->total.least_ms > most_ms + FAR_MS;
-	const char *reason =
-		longer ? measured_find_reason(w, cluster, seen->name, expected->durations, arena)
-		       : "";
+	const char *reason = longer ? measured_find_reason(w, cluster, expected->durations,
+							   seen->total.least_ms - most_ms, arena)
+				    : "";
 	if (item == NULL)
 		return longer ? arena_printf(arena, ", which was not expected%s", reason) : "";
 	if (longer)
@@ -492,46 +411,41 @@ static const char *measured_join(const char *text, const char *part, struct aren
 const char *measured_interrupted(const struct measured *w, const struct forecast *forecast,
 				 struct arena *arena)
 {
-	struct seen_service first = { 0 };
+	const struct used_service *services = w->services.services.items;
+	size_t first = 0;
 	size_t count = 0;
 	for (size_t i = 0; forecast != NULL && i < w->services.services.count; i++) {
-		const struct seen_service seen = measured_service(w, i, arena);
-		const struct interruption *item = forecast_find(forecast, seen.name);
-		if (!seen.gone || (item != NULL && item->lasts))
+		const enum watched_state state = w->watched[i].state;
+		const struct interruption *item = forecast_find(forecast, services[i].name);
+		if (state == WATCHED_UP || state == WATCHED_BACK || (item != NULL && item->lasts))
 			continue;
-		first = count++ == 0 ? seen : first;
+		first = count++ == 0 ? i : first;
 	}
 	if (count == 0)
 		return NULL;
 	if (count > 1)
-		return arena_printf(arena, "%s and %zu more are still down", first.name, count - 1);
-	return arena_printf(arena, "%s is %s", first.name,
-			    first.total.most_ms > 0 ? "down again" : "still down");
+		return arena_printf(arena, "%s and %zu more are still down", services[first].name,
+				    count - 1);
+	return arena_printf(arena, "%s is %s", services[first].name,
+			    w->watched[first].state == WATCHED_DOWN ? "still down" : "down again");
 }
 
 const char *measured_text(const struct measured *w, const struct cluster *cluster,
 			  const struct measured_expected *expected, struct arena *arena)
 {
-	size_t count = w->services.services.count;
-	size_t shown = 0;
+	const struct seen_service *seen = w->seen.items;
+	const size_t count = w->seen.count;
 	const char *text = NULL;
-	struct seen_service *seen = arena_array(arena, count + 1, sizeof(*seen));
-	for (size_t i = 0; i < count; i++)
-		seen[i] = measured_service(w, i, arena);
-	qsort(seen, count, sizeof(*seen), measured_longest_first);
-	for (; shown < count && seen[shown].total.likely_ms >= SHOWN_MS; shown++) {
-		const struct seen_service *one = &seen[shown];
-		if (shown >= NAMED)
-			continue;
-		const char *part = arena_printf(arena, "%s %sfor %s%s", one->name,
-						shown == 0 ? "was down " : "",
-						measured_time(&one->total, arena),
-						measured_compare(w, cluster, one, expected, arena));
+	for (size_t i = 0; i < MIN(count, NAMED); i++) {
+		const char *part = arena_printf(
+			arena, "%s %sfor %s%s", seen[i].name, i == 0 ? "was down " : "",
+			measured_seconds(seen[i].total.likely_ms, arena),
+			measured_compare(w, cluster, &seen[i], expected, arena));
 		text = measured_join(text, part, arena);
 	}
-	if (shown > NAMED)
-		text = arena_printf(arena, "%s; %zu other%s recovered sooner", text, shown - NAMED,
-				    text_plural((int64_t)(shown - NAMED)));
+	if (count > NAMED)
+		text = arena_printf(arena, "%s; %zu other%s for no longer", text, count - NAMED,
+				    text_plural((int64_t)(count - NAMED)));
 	const char *gone = measured_interrupted(w, expected->forecast, arena);
 	if (gone != NULL)
 		text = measured_join(text, gone, arena);

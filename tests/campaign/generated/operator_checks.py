@@ -14,7 +14,7 @@ from generated.plan import Plan
 RETURN_S = 5
 DOWNTIME_S = 3  # clients also wait for a daemon to listen, and for its health check
 STANDBY = "('name', 'standby'), ('value', 'on')"
-DOWNTIME = re.compile(r"; (\S+) (?:was down )?for ([\d.]+)s(?: to ([\d.]+)s)?")
+DOWNTIME = re.compile(r"; (\S+) (?:was down )?for (?=\d)(?:(\d+)m ?)?(?:(\d+)s)?")
 
 
 def outcome_of(action: Json) -> str:
@@ -101,21 +101,21 @@ def outages_of(action: Json) -> dict[str, float]:
 
 
 def downtime_errors(plan: Plan, action: Json) -> list[str]:
-    claims = {name: (float(least), float(most or least)) for name, least, most in DOWNTIME.findall(outcome_of(action))}
-    errors, outages = listed("downtime without a stop", {name for name in claims if "stop" not in tasks_of(action, name)}), outages_of(action)
+    claims = {name: 60 * int(minutes or 0) + int(seconds or 0) for name, minutes, seconds in DOWNTIME.findall(outcome_of(action))}
+    has_stop = any(task == "stop" for _, task, _ in action["operations"])
+    errors, outages = listed("downtime without a stop", set() if has_stop or is_of_haproxy(action) else set(claims)), outages_of(action)
     for service in plan.services:
         for address in service.addresses:
-            names = service.daemon.resources | {vip.name for vip in plan.all_vips if vip.address == address}
+            names = service.aliases | service.daemon.resources | {vip.name for vip in plan.all_vips if vip.address == address}
             if service.backends:
                 names |= plan.haproxy.resources
-            spans, seconds = [span for name, span in claims.items() if name in names], outages.get(f"{service.name}@{address}")
-            least, most = max((span[0] for span in spans), default=0), sum(span[1] for span in spans)
+            said, seconds = [claim for name, claim in claims.items() if name in names], outages.get(f"{service.name}@{address}")
             if seconds is None:
                 continue
             # A unit serves before Pacemaker sees that it has started. holter names only the longest downtimes.
             logged = max(stopped_for(action, name) for name in names)
-            if least > max(seconds, logged) + DOWNTIME_S or (seconds > most + DOWNTIME_S and "recovered sooner" not in outcome_of(action)):
-                errors.append(f"wrong downtime: {service.name} failed for {seconds:.1f}s, not {least}s to {most}s")
+            if max(said, default=0) > max(seconds, logged) + DOWNTIME_S or (seconds > sum(said) + DOWNTIME_S and "for no longer" not in outcome_of(action)):
+                errors.append(f"wrong downtime: {service.name} failed for {seconds:.1f}s, not {said}")
     return errors
 
 
