@@ -10,6 +10,7 @@
 #include "base/attr.h"
 #include "base/text.h"
 #include "console/screen.h"
+#include "diagnosis/changes/events.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/rules/problems.h"
 #include "diagnosis/wording/item.h"
@@ -161,6 +162,36 @@ static void a_ban_with_a_lifetime_is_one_notice_before_and_after_maintenance(voi
 				"app is banned on n2; it expires at 2030-01-02T03:04:05Z");
 		assert_int_equal(first.severity, s.is_unmanaged ? SEVERITY_WARNING : SEVERITY_INFO);
 	}
+}
+
+/* Adds root's change to Events, and returns its text. */
+static const char *change_at(struct watcher *w, int64_t at_s)
+{
+	struct events *events = events_new();
+	struct event_list list = { 0 };
+	event_list_add(&list, EVENT_CHANGE, SEVERITY_INFO, "", "root changed it");
+	events_add(events, &list, w->history, NOW + at_s * 1000);
+	events_credit_change(events, &w->history->old_values);
+	const char *text = arena_strdup(w->arena, events_newest(events, 0)->text);
+	event_list_done(&list);
+	events_free(events);
+	return text;
+}
+
+static void events_name_the_operator_only_for_the_actions_change(void **state)
+{
+	struct watcher *w = *state;
+	struct setup s = { .ban = BAN_UNTIL("2030") };
+	poll_at(w, 0, (struct setup){ 0 });
+	poll_at(w, 11, s);
+	assert_string_equal(change_at(w, 11), "root changed it");
+	s.noted = BAN;
+	poll_at(w, 12, s);
+	assert_string_equal(change_at(w, 11), "ada with holter changed the configuration");
+	assert_string_equal(change_at(w, 12), "root changed it");
+	s.meta = MAINTAINED;
+	poll_at(w, 13, s);
+	assert_string_equal(change_at(w, 13), "root changed it");
 }
 
 /* The caller frees. */
@@ -347,6 +378,7 @@ int main(void)
 {
 	static const struct CMUnitTest tests[] = {
 		WATCHED(a_ban_with_a_lifetime_is_one_notice_before_and_after_maintenance),
+		WATCHED(events_name_the_operator_only_for_the_actions_change),
 		WATCHED(a_notice_names_its_owner_and_nobody_else),
 		WATCHED(a_lasting_ban_does_not_inherit_the_words_of_a_maintenance),
 		WATCHED(a_pause_keeps_its_owner_if_the_note_comes_late_and_is_lost),

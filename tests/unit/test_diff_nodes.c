@@ -116,6 +116,23 @@ static void an_old_action_is_not_repeated_after_a_partition(UNUSED void **state)
 	assert_int_equal(count_events(with_action(old_ms, NOTE_OPEN), old_ms), 1);
 }
 
+static void an_action_that_ended_before_the_first_look_is_no_news(UNUSED void **state)
+{
+	/* It took a second. */
+	for (int64_t ago_ms = 0; ago_ms <= 5000; ago_ms += 5000) {
+		struct cluster *before = at(TRI_TRUE, NEVER);
+		struct cluster *now = with_action(ago_ms, NOTE_DONE);
+		struct event_list list = { 0 };
+		snapshot_add_network((struct snapshot *)now->snapshot, ACTION_NOTE_DOCUMENT, NULL,
+				     NULL);
+		diff_documents(before, now, NULL, &list);
+		assert_int_equal(list.count, ago_ms == 0);
+		event_list_done(&list);
+		cluster_free(before);
+		cluster_free(now);
+	}
+}
+
 /* ctl2 has changed the configuration at this time, with the tool of the action that may be running. */
 static struct cluster *changed_at(const char *time, bool is_acting)
 {
@@ -180,6 +197,7 @@ int main(void)
 		cmocka_unit_test(how_a_node_went_is_told_by_its_fencing),
 		cmocka_unit_test(an_old_fencing_is_no_news),
 		cmocka_unit_test(an_old_action_is_not_repeated_after_a_partition),
+		cmocka_unit_test(an_action_that_ended_before_the_first_look_is_no_news),
 		cmocka_unit_test(a_change_during_an_action_is_listed_and_marked),
 		cmocka_unit_test(a_node_whose_pacemaker_stops_does_not_join),
 	};

@@ -88,12 +88,20 @@ static const struct action_note *diff_find_action(const struct action_notes *not
 	return NULL;
 }
 
-/* Whether an action ended well before the previous status. A node's notes disappear during a
- * partition, and return afterward. */
+static bool diff_has_notes(const struct snapshot *snapshot)
+{
+	return FIND_BY(snapshot->network, snapshot->network_count, name, ACTION_NOTE_DOCUMENT) !=
+	       NULL;
+}
+
+/* Whether an action ended before the previous status. The notes are first read after the status.
+ * Later, a node's notes disappear during a partition, and return afterward. */
 static bool diff_is_old_action(const struct diff *d, const struct action_note *action)
 {
 	const struct snapshot *before = d->before->snapshot;
 	const int64_t end_ms = action->id + action_note_span_ms(action);
+	if (diff_has_notes(d->now->snapshot) && !diff_has_notes(before))
+		return before->wall_ms > end_ms;
 	for (size_t i = 0; i < before->source_count; i++) {
 		const struct section *section = before->sources[i].section;
 		if (section != NULL && section->data.pacemaker == d->before->pacemaker)

@@ -511,6 +511,21 @@ static bool event_merge_stop(struct events *events, struct event *event)
 	return true;
 }
 
+void events_credit_change(struct events *events, const struct old_values *old_values)
+{
+	for (size_t i = events->ring.count; i-- > 0;) {
+		struct event *event = ring_edit(&events->ring, i);
+		if (event->kind != EVENT_CHANGE)
+			continue;
+		const char *by = old_values_operator(old_values, event->wall_ms);
+		if (by != NULL)
+			event_set_text(event,
+				       &(struct statement){ .name = by,
+							    .state = "changed the configuration" });
+		return;
+	}
+}
+
 /* Drops the report that a backend had no primary, or two, once it proves to be a switchover. */
 static void event_merge_outage(struct events *events, const struct event *switchover)
 {

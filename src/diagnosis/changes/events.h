@@ -207,6 +207,10 @@ void events_free(struct events *events); /* NULL is fine */
 void events_add(struct events *events, const struct event_list *list, struct history *history,
 		int64_t now_ms);
 
+/* Names the operator in the latest change of the configuration, for which Pacemaker has only root.
+ * An action's note can be read after its change, so call it after each diagnosis. */
+void events_credit_change(struct events *events, const struct old_values *old_values);
+
 /* Puts the events from before the first reading in front of all others, in this order: each summary
  * after the events below it. They replace those of an earlier call. */
 void events_add_past(struct events *events, const struct event_list *past,

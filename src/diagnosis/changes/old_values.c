@@ -602,6 +602,15 @@ static void old_values_credit_all(struct old_values *old_values, const struct cl
 	arena_free(scratch);
 }
 
+const char *old_values_operator(const struct old_values *old_values, int64_t changed_ms)
+{
+	const struct old_value *latest = old_values->latest;
+	if (latest == NULL || latest->action == NULL || changed_ms > latest->at_ms ||
+	    changed_ms < latest->at_ms - SEEN_MS)
+		return NULL;
+	return latest->by;
+}
+
 void old_values_compare(struct old_values *old_values, const struct cluster *before,
 			const struct cluster *now, int64_t now_ms)
 {

@@ -68,6 +68,10 @@ void old_values_note(struct old_values *old_values, const struct old_value *chan
 void old_values_compare(struct old_values *old_values, const struct cluster *before,
 			const struct cluster *now, int64_t now_ms);
 
+/* "oper with holter" if the CIB's change at this time is the latest here, and an action made it;
+ * else NULL. */
+const char *old_values_operator(const struct old_values *old_values, int64_t changed_ms);
+
 /* Adds the differences between two saved versions of the CIB; `newer` was written at `at_ms`. */
 void old_values_recall(struct old_values *old_values, const struct cib *older,
 		       const struct cib *newer, int64_t at_ms);

@@ -856,9 +856,16 @@ static void add_losses(struct facts *facts, const struct cluster *cluster)
 	add(facts, LAYER_PACEMAKER, "redundancy", mark);
 }
 
-static void add_change(struct facts *facts, const struct cluster *cluster)
+static void add_change(struct facts *facts, const struct world_cluster *wc)
 {
-	change_words(&cluster->pacemaker->summary, cluster->snapshot->wall_ms, &facts->text);
+	struct pcmk_summary summary = wc->cluster->pacemaker->summary;
+	const char *by = wc->history == NULL ? NULL
+					     : old_values_operator(&wc->history->old_values,
+								   summary.last_change.ms);
+	if (by != NULL)
+		summary = (struct pcmk_summary){ .last_change = summary.last_change,
+						 .change_user = by };
+	change_words(&summary, wc->cluster->snapshot->wall_ms, &facts->text);
 	add(facts, LAYER_PACEMAKER, "changed", MARK_OK);
 }
 
@@ -926,7 +933,7 @@ size_t facts_make_with_loss(const struct world_cluster *wc, struct served_loss l
 	add_losses(&facts, cluster);
 	add_leader(&facts, cluster);
 	add_options(&facts, &cluster->pacemaker->summary);
-	add_change(&facts, cluster);
+	add_change(&facts, wc);
 	return facts.count;
 }
 
