@@ -45,12 +45,12 @@ DocumentRoot /srv/www
 """
 PROXY = f"""
 frontend wiki
-	bind :{PORTS["wiki"]}
-	default_backend wiki
+    bind :{PORTS["wiki"]}
+    default_backend wiki
 
 backend wiki
-	option httpchk GET /
-	server wiki 10.77.0.102:8090 check
+    option httpchk GET /
+    server wiki 10.77.0.102:8090 check
 """
 
 
@@ -131,10 +131,12 @@ class Shift:
 
     @contextlib.contextmanager
     def console(self):
-        with contextlib.closing(Console(self.lab.empty_folder(), self.command(), columns=200, lines=50)) as console:
-            console.see(r"wiki\b.*node\d")
+        with contextlib.closing(Console(self.lab.empty_folder(), self.command(), columns=320, lines=50)) as console:
+            console.see("pacemaker .*live")
+            console.keys("1")
+            console.see(r"wiki-group \(")
             yield console
-            console.keys("q")
+            console.keys("C-c")
             console.ended(60)
 
     @contextlib.contextmanager
@@ -154,6 +156,15 @@ class Shift:
             ended.set()
             camera.join()
 
+    def await_calm(self):
+        """Until the console has shown no alarm in its next ten frames, which is longer than it holds one."""
+        def frames():
+            return pathlib.Path(f"{self.folder}/frames").read_text().split("\f")
+
+        first = len(frames())
+        until("the console to be calm", 120, lambda: len(last := frames()[first:][-10:]) == 10 and not any(
+            re.search(r"CRITICAL|(?i:recovering)", "\n".join(frame.splitlines()[:4])) for frame in last), 0.5)
+
     def save_events(self, name, console):
         console.keys("7")
         console.see(r"TIME .*EVENT", lost=r"(?i)reading")
@@ -166,12 +177,6 @@ class Shift:
 
 def messages(folder):
     return [json.loads(line) for line in pathlib.Path(f"{folder}/hook").read_text().splitlines() if line]
-
-
-def is_calm(shift):
-    """Whether the console has shown no alarm for ten frames, which is longer than it holds one."""
-    frames = pathlib.Path(f"{shift.folder}/frames").read_text().split("\f")[-10:]
-    return len(frames) == 10 and not any(re.search(r"CRITICAL|(?i:recovering)", "\n".join(frame.splitlines()[:4])) for frame in frames)
 
 
 def watch(shift, story, play):
@@ -187,12 +192,11 @@ def watch(shift, story, play):
         until("the service to know the cluster", 60, lambda: shift.fetch(f"{address}healthz"), 0.5)
         with shift.filmed(console), lab.clients("--patience=2", *(f"{name}={ADDRESS}:{port}" for name, port in PORTS.items())) as seen:
             shift.save("frames", "")
-            until("the console to be calm", 90, lambda: is_calm(shift), 0.5)
+            shift.await_calm()
             began = time.time()
             play(lab, shift)
             lab.wait("stable")
-            ended = time.time()
-            until("the console to be calm again", 120, lambda: time.time() > ended + 10 and is_calm(shift), 0.5)
+            shift.await_calm()
         shift.save_events("events", console)
         shift.save("page", shift.fetch(address))
     return began, seen
@@ -209,10 +213,11 @@ def look_back(shift, began, seen):
         start, length = max((gap for client in seen.values() for gap in client["gaps"]), key=lambda gap: gap[1])
         console.keys("1", "@")
         console.keys("-l", time.strftime("%T\r", time.gmtime(start + length * 0.75)))
-        console.see(r"WAS [A-Z]+")
+        with contextlib.suppress(Timeout):
+            console.see(r"WAS [A-Z]+|UNKNOWN", 30, lost="WAS READING")
         shift.save("replay", console.written())
         console.keys("Escape")
-        console.lose(r"WAS [A-Z]+")
+        console.see("pacemaker .*live")
     for name in ("incident", "report", "handover"):
         shift.ask(f"{name}.json", name, since, "--format=json")
     for incident in json.loads(pathlib.Path(f"{shift.folder}/incident.json").read_text())["incidents"]:
@@ -230,7 +235,7 @@ def durations(text):
 def rows(screen, began):
     """The rows of Events since the story began."""
     since = time.strftime("%T", time.gmtime(began - 2))
-    return [line for line in screen.splitlines() if (at := re.search(r"\d\d:\d\d:\d\d", line[:30])) and at[0] >= since]
+    return [row[2] for row in re.finditer(r"(?m)^.{0,30}?(\d\d:\d\d:\d\d) +([^│\n]*)", screen) if row[1] >= since and row[2] != "UTC"]
 
 
 def compare(story, folder):
@@ -246,22 +251,33 @@ def compare(story, folder):
     # Each of these lists the incidents and actions, a line for each.
     lists = {"Events": rows(read("events"), began),
              "a new console": rows(read("new-events"), began),
-             "handover": [item["text"] for item in handover["items"] if item["part"] in ("event", "action")],
-             "incident": [f"{incident['what']}; {incident['effects']}" for incident in incidents],
+             "handover": [f"{item['by']} ran {item['text']}" if item["part"] == "action" else item["text"]
+                          for item in handover["items"] if item["part"] in ("event", "action")],
+             "incident": [incident["summary"] or incident["what"] for incident in incidents],
              "report": [incident["text"] for incident in report["incidents"]]}
     ends = {message["incident"]: message["text"] for message in messages(folder) if message["what"] == "end" and durations(message["text"])}
     wrong = [f"clients lost {name} for {seconds:.1f}s" for name, seconds in lost.items() if (seconds > 0) != (name in story.down)]
     figures = {"the hook": sum(durations(text)[0] for text in ends.values())}
     for name, lines in lists.items():
-        outages = [durations(line)[0] for line in lines if durations(line) and not (story.action and re.search(story.action, line))]
+        faults = [line for line in lines if not line.startswith(OPERATOR)]
+        outages = [durations(line)[0] for line in faults if durations(line)]
         figures[name] = sum(outages)
         if len(outages) != story.incidents:
             wrong.append(f"{name} has {len(outages)} incidents with downtime, not {story.incidents}")
-        counts = {f"{node} was fenced": story.fenced.count(node) for node in NODES}
+        for node in NODES:
+            count = sum(f"{node} was fenced" in line for line in faults)
+            # Two fencings can be one incident.
+            if not (node in story.fenced) <= count <= story.fenced.count(node):
+                wrong.append(f"{name} has {count} incidents in which {node} was fenced")
+        if any("wiki-group down" in line for line in lines):
+            wrong.append(f"{name} counts wiki twice")
+        if any("root changed" in line for line in lines):
+            wrong.append(f"{name} blames root")
         if story.action and name not in ("incident", "report"):
-            counts[story.action] = 1
-        wrong += [f"{name} has /{words}/ in {count} lines, not {wanted}" for words, wanted in counts.items()
-                  if (count := sum(bool(re.search(words, line)) for line in lines)) != wanted]
+            # A line is the action's own, or else that of the incident that it caused.
+            told = [line for line in lines if line not in faults] or faults
+            if (count := sum(bool(re.search(story.action, line)) for line in told)) != 1:
+                wrong.append(f"{name} has the action {count} times")
     figures["report's services"] = max(thing["unplanned_ms"] + thing["planned_ms"] for thing in report["things"] if thing["kind"] == "service") / 1000
     figures["incident's services"] = max(sum(one["ms"] for incident in incidents for one in incident["missed"]
                                              if (one["kind"], one["name"]) == ("backend", name)) for name in story.down) / 1000
@@ -278,7 +294,7 @@ def compare(story, folder):
         wrong.append("the outputs disagree")
     if "WAS CRITICAL" not in read("replay"):
         wrong.append("@ shows no outage")
-    timeline = [line for line in read("post-mortems").splitlines() if line.startswith("|")]
+    timeline = re.findall(r"(?m)^- \d\d:\d\d:\d\d (?!node\d: ).*", read("post-mortems"))
     facts = {"was fenced": len(story.fenced), r"(stop of .* (failed|timed out)|failed to stop)": story.failed_stops}
     if story.action:
         facts[story.action] = 1
@@ -369,6 +385,7 @@ def a_lost_node_returns_and_is_lost_again(lab, shift):
 def a_server_crashes_after_a_fenced_node_has_rejoined(lab, shift):
     a_node_dies(lab, "node2")
     wiki_is_back(lab)
+    shift.await_calm()
     apache_crashes(lab)
 
 
@@ -416,7 +433,7 @@ def the_node_that_took_over_after_a_standby_is_lost(lab, shift):
     """The standby's own downtime is the first of the two."""
     lab.out("node1", "cibadmin", "--create", "--scope=constraints", '--xml-text=<rsc_location id="wiki-next" rsc="wiki-group" node="node3" score="40"/>')
     shift.do("standby", "node2")
-    wiki_is_back(lab)
+    shift.await_calm()
     a_node_dies(lab, "node3")
     wiki_is_back(lab)
 
