@@ -27,6 +27,7 @@ static struct running_transition *transition; /* or NULL */
 static const struct problem_held *held; /* or NULL */
 static size_t services_hit; /* so many are down because of the first problem */
 static enum mark services_mark; /* of those */
+static void (*after_break)(struct path *path, uint32_t service); /* or NULL */
 
 static inline struct problem make(enum problem_code id, struct entity about)
 {
@@ -89,6 +90,8 @@ static inline void break_services(struct path *path)
 		service->state = HOP_DOWN;
 		service->mark = (uint8_t)services_mark;
 		map_add(&path->service_causes, service->name, 0);
+		if (after_break != NULL)
+			after_break(path, services[i]);
 	}
 }
 
@@ -144,6 +147,7 @@ static inline int set_up(void **state)
 	services_mark = MARK_CRITICAL;
 	transition = NULL;
 	held = NULL;
+	after_break = NULL;
 	acks = history_new();
 	CALM(1);
 	return 0;

@@ -1027,6 +1027,25 @@ static void an_incident_has_the_start_of_its_outage(void **state)
 	}
 }
 
+static void blame_ctl2(struct path *path, uint32_t service)
+{
+	const size_t node = map_get(&path->cluster->names, "ctl2");
+	const uint32_t lost = path_add(path, HOP_NODE, "ctl2", node, node);
+	path_hop(path, lost)->root = path_hop(path, service)->root = lost;
+}
+
+static void the_services_of_a_lost_node_are_down_since_its_links(void **state)
+{
+	for (int is_on_it = 0; is_on_it <= 1; is_on_it++) {
+		after_break = is_on_it ? blame_ctl2 : NULL;
+		SEE(8, on_node(PROBLEM_LINK_ALL_DOWN, "ctl2"));
+		fail_for(10, on_node(PROBLEM_NODE_OFFLINE, "ctl2"));
+		CALM(200);
+		assert_int_equal(item_last_incident(problems)->costs[0].failing_ms,
+				 is_on_it ? 18000 : 10000);
+	}
+}
+
 static void a_fencing_continues_the_outage_of_a_stop_but_a_loss_does_not(void **state)
 {
 	const struct problem stopping =
@@ -1121,6 +1140,7 @@ int main(void)
 		TEST(a_shown_reason_stays_while_its_host_is_silent),
 		TEST(a_node_loss_does_not_continue_an_old_fault),
 		TEST(an_incident_has_the_start_of_its_outage),
+		TEST(the_services_of_a_lost_node_are_down_since_its_links),
 		TEST(a_fencing_continues_the_outage_of_a_stop_but_a_loss_does_not),
 		TEST(a_start_that_times_out_continues_the_wait_for_it),
 		TEST(margins_that_are_lost_together_are_one_fault),

@@ -6,9 +6,9 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
-#include "base/clock.h"
 #include "diagnosis/changes/request_meters.h"
 #include "diagnosis/incidents/levels.h"
+#include "diagnosis/incidents/outage_start.h"
 #include "diagnosis/incidents/update.h"
 #include "diagnosis/path/impact.h"
 
@@ -18,10 +18,6 @@ static const enum downtime_source sources[] = {
 	[SEEN_IN_PACEMAKER] = DOWNTIME_BY_PACEMAKER,
 	[SEEN_IN_MOVE] = DOWNTIME_BY_PACEMAKER,
 };
-
-/* Successes have stopped once two that were due have not come, and a poll has had time to show that. */
-#define MISSED_SUCCESSES 2
-#define MISSED_LAG_MS    1000
 
 static struct live_outage *live_outages_get(struct incident_update *update, const char *service)
 {
@@ -50,32 +46,12 @@ static void live_outages_keep(struct incident_update *update, struct live_outage
 	*kept = old;
 }
 
-/* Health checks, a token's timeout and a hung poll all take many seconds, in which a busy service's
- * successes have already stopped. An older pause may have been one of its clients. */
-static void live_outages_date_by_requests(const struct incident_update *update,
-					  struct live_outage *outage)
-{
-	const int64_t served_ms =
-		request_meters_find_signs(update->history, outage->service)->served_ms;
-	if (served_ms == 0 || !incident_is_within(update, served_ms, 2 * INCIDENT_SPREAD_MS))
-		return;
-	const struct recent_requests *usual =
-		&request_meters_find(update->history, HAP_BACKEND, outage->service)
-			 ->series.successes;
-	const double wait_ms =
-		MIN(MISSED_SUCCESSES * (usual->ms + 1) / MAX(usual->good, 1e-9), CLOCK_HOUR_MS);
-	const int64_t missed_ms = served_ms + MISSED_LAG_MS + (int64_t)wait_ms;
-	if (missed_ms < outage->time.began.to_ms)
-		outage->time.began = (struct downtime_edge){ served_ms, missed_ms };
-}
-
 struct live_outage *live_outages_observe(struct incident_update *update, const char *service)
 {
 	struct live_outage *outage = live_outages_get(update, service);
 	if (outage->time.ended.to_ms < update->now_ms) {
-		outage->time.began = (struct downtime_edge){ update->last_ms, update->now_ms };
+		outage->time.began = outage_start_find(update, service);
 		outage->was_down = false;
-		live_outages_date_by_requests(update, outage);
 	}
 	outage->time.ended = (struct downtime_edge){
 		request_meters_find_signs(update->history, service)->read_ms, DOWNTIME_OPEN

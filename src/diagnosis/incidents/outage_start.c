@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Dates the start of a live outage by the first sign that any source had of it. */
+
+#include "diagnosis/incidents/outage_start.h"
+
+#include <sys/param.h>
+
+#include "base/attr.h"
+#include "base/same.h"
+#include "diagnosis/changes/request_meters.h"
+#include "diagnosis/incidents/update.h"
+#include "diagnosis/path/graph.h"
+#include "model/cluster.h"
+#include "model/network/network.h"
+
+/* Successes have stopped once two that were due have not come, and a poll has had time to show that. */
+#define MISSED_SUCCESSES 2
+#define MISSED_LAG_MS    1000
+
+/* A sign is confirmed within this time, or it had another reason, such as clients that paused. */
+#define SIGN_MS 30000
+
+/* Each of the next three returns the time of a sign, or 0. */
+
+static int64_t outage_start_by_requests(const struct incident_update *update, const char *service)
+{
+	const struct request_meter_signs *signs =
+		request_meters_find_signs(update->history, service);
+	if (signs->served_ms == 0 || !incident_is_within(update, signs->served_ms, SIGN_MS))
+		return 0;
+	const struct recent_requests *usual =
+		&request_meters_find(update->history, HAP_BACKEND, service)->series.successes;
+	const double wait_ms = MISSED_SUCCESSES * (usual->ms + 1) / MAX(usual->good, 1e-9);
+	return signs->served_ms + MISSED_LAG_MS + (int64_t)MIN(wait_ms, SIGN_MS);
+}
+
+/* Corosync's links fail long before its token times out. */
+static int64_t outage_start_by_links(const struct live_incidents *before, const char *node)
+{
+	for (size_t i = 0; before != NULL && i < before->open_count; i++) {
+		const struct problem *cause = &before->items[i].cause;
+		if (cause->id == PROBLEM_LINK_ALL_DOWN && same_text(cause->subject, node))
+			return cause->since_ms;
+	}
+	return 0;
+}
+
+static int64_t outage_start_by_root(const struct incident_update *update, uint32_t service)
+{
+	const struct path *path = update->problems->path;
+	const uint32_t index = path_root_cause(path, service);
+	const struct hop *root = path_hop(path, index);
+	if (root->kind == HOP_NODE)
+		return outage_start_by_links(update->before, path_node_name(path, index));
+	if (root->kind == HOP_PROBE)
+		return update->now_ms - network_of(path->cluster)->probes[root->at].failing_ms;
+	if (root->kind != HOP_HAPROXY || root->fault != FAULT_NOT_RESPONDING ||
+	    root->at == PATH_NONE)
+		return 0;
+	const struct fetch_status *status = &path->cluster->snapshot->sources[root->at].status;
+	return status->confirmed_ms + status->interval_ms;
+}
+
+struct downtime_edge outage_start_find(const struct incident_update *update, const char *service)
+{
+	const uint32_t hop = path_service(update->problems->path, service);
+	const int64_t served_ms = request_meters_find_signs(update->history, service)->served_ms;
+	const int64_t signs_ms[] = {
+		outage_start_by_requests(update, service),
+		hop == PATH_NONE ? 0 : outage_start_by_root(update, hop),
+	};
+	struct downtime_edge began = { update->last_ms, update->now_ms };
+	for (size_t i = 0; i < ARRAY_SIZE(signs_ms); i++) {
+		/* A VIP can move to an HAProxy that already hangs. */
+		if (signs_ms[i] > MAX(update->now_ms - SIGN_MS, 0))
+			began.to_ms = MIN(began.to_ms, MAX(signs_ms[i], served_ms));
+	}
+	began.from_ms = MIN(began.from_ms, began.to_ms);
+	return began;
+}
