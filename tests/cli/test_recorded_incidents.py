@@ -132,6 +132,15 @@ class Watched(Incidents):
         self.record_outage(96, 127, down=0)
         self.assertEqual(self.outages(), [])
 
+    def test_an_inferred_one_counts_if_a_state_confirms_it(self):
+        self.record_outage(96, 127, haproxy(100, "DOWN"), tracked(101, incident("shop", 100, None, *charged(96, down=0)), diagnosis=down(0)[3]),
+                           haproxy(130), down=0)
+        self.assertEqual(self.outages(), [(31, "shop was frozen")])
+
+    def test_the_incident_begins_when_its_card_said(self):
+        self.record_outage(100, 127, haproxy(97, "DOWN"), haproxy(130))
+        self.assert_listed(("shop", 100, 131))
+
     def test_it_hides_no_other_outage(self):
         self.record_outage(96, 127, haproxy(140, "MAINT"), tracked(140, diagnosis=OK + "service\tweb\nstate\tdown\n"), haproxy(150), tracked(150))
         self.assertEqual([seconds for seconds, _ in self.outages()], [31, 10])

@@ -55,12 +55,15 @@ void costs_merge(struct live_incident *into, const struct live_incident *from, s
 }
 
 /* An outage has mostly begun some seconds before the problem that explains it. */
-static void costs_add_hit(struct incident_update *update, struct service_cost *cost)
+static void costs_add_hit(struct incident_update *update, struct live_incident *it,
+			  struct service_cost *cost)
 {
 	cost->was_listed = true;
 	cost->is_failing = live_outages_is_failing(update, cost->service);
 	if (cost->is_failing)
 		live_outages_charge(update, cost, update->now_ms);
+	if (cost->down_from_ms > 0)
+		it->began_ms = MIN(it->began_ms, cost->down_from_ms);
 }
 
 static void costs_add_time(struct incident_update *update, struct incident_draft *draft)
@@ -79,10 +82,10 @@ static void costs_add_time(struct incident_update *update, struct incident_draft
 	for (size_t i = 0; i < draft->down.count; i++) {
 		struct service_cost *cost = costs_get(it, &index, draft->down.items[i]);
 		cost->was_down = true;
-		costs_add_hit(update, cost);
+		costs_add_hit(update, it, cost);
 	}
 	for (size_t i = 0; i < draft->failing.count; i++)
-		costs_add_hit(update, costs_get(it, &index, draft->failing.items[i]));
+		costs_add_hit(update, it, costs_get(it, &index, draft->failing.items[i]));
 	for (size_t i = 0; i < draft->unreported.count; i++)
 		costs_get(it, &index, draft->unreported.items[i]);
 	map_done(&index);

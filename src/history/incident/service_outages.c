@@ -177,7 +177,8 @@ static void service_outages_add(struct incidents *incidents, const struct map *h
 	}
 }
 
-/* An incident lasts as long as its services are down, and keeps its place in the order. */
+/* An incident lasts as long as its services are down, and keeps its place in the order. One whose
+ * outages were recorded begins when its card said. */
 static void service_outages_extend(struct incidents *incidents)
 {
 	int64_t earliest_ms = 0;
@@ -189,6 +190,8 @@ static void service_outages_extend(struct incidents *incidents)
 			if (incident->to_ms != CLOCK_UNKNOWN)
 				incident->to_ms = MAX(incident->to_ms, outage->to_ms);
 		}
+		if (incident->recorded != NULL && incident_log_has_outages(incident->recorded))
+			incident->from_ms = incident->recorded->from_ms;
 		earliest_ms = incident->from_ms + CLOCK_SECOND_MS;
 	}
 }

@@ -19,7 +19,7 @@
 #define EDGE_MS 15000
 
 /* The estimate that shares the most time with a recorded outage. It knows what the record lacks,
- * such as whether an operator asked for it. */
+ * such as whether an operator asked for it. Without one, the result has no cause. */
 static struct availability_outage watched_outages_describe(const struct vec *estimates,
 							   const struct availability_unknown *time)
 {
@@ -76,7 +76,7 @@ static void watched_outages_add(struct walk *w, const struct incident_log_outage
 						    .to_ms = MIN(recorded->to_ms,
 								 w->availability->looked_ms) };
 	struct vec parts = { 0 };
-	if (!recorded->was_down || whole.from_ms >= whole.to_ms)
+	if (whole.from_ms >= whole.to_ms)
 		return;
 	/* An incident that takes over another's outage gets its downtime, too. */
 	if (!same_text(w->id, recorded->id) && whole.from_ms > w->to_ms)
@@ -85,15 +85,18 @@ static void watched_outages_add(struct walk *w, const struct incident_log_outage
 	VEC_FOREACH (const struct availability_unknown, part, &parts) {
 		struct availability_outage outage =
 			watched_outages_describe(&w->service->outages, part);
+		/* An inferred outage needs the confirmation of a state. A share of failed requests is none. */
+		if (!recorded->was_down && (outage.cause[0] == '\0' || outage.counts_len > 0))
+			continue;
 		outage.open = recorded->is_open || part->to_ms < recorded->to_ms;
 		if (!outage.planned)
 			snprintf(outage.cause, sizeof(outage.cause), "%s", recorded->what);
 		text_trim_partial(outage.cause);
 		watched_outages_append(w, outage);
+		w->id = recorded->id;
+		w->to_ms = part->to_ms;
 	}
 	vec_done(&parts);
-	w->id = recorded->id;
-	w->to_ms = whole.to_ms;
 }
 
 /* Adds what the recorded outages leave of an estimate to `kept`. */

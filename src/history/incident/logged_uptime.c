@@ -3,7 +3,7 @@
 
 /* Makes an availability record from logs alone. */
 
-#include "history/outages/logged_uptime.h"
+#include "history/incident/logged_uptime.h"
 
 #include <sys/param.h>
 

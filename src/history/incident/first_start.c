@@ -3,7 +3,7 @@
 
 /* Turns the start of the cluster into unknown time in an availability record that begins with it. */
 
-#include "history/outages/first_start.h"
+#include "history/incident/first_start.h"
 
 #include <stdbool.h>
 #include <string.h>
