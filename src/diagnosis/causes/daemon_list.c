@@ -464,6 +464,20 @@ static bool daemon_list_mark_location(struct daemon_list_search *s, const struct
 	return is_found;
 }
 
+/* An agent logs why it cannot stop a resource long before that times out. */
+static void daemon_list_add_stopping(struct daemon_list_search *s, uint32_t bit)
+{
+	const struct vec *members = &s->daemon_list.members;
+	const size_t first = members->count;
+	for (size_t i = 0; i < s->cluster->resource_count && members->count < RUNNING_MAX; i++) {
+		const struct pcmk_resource *r = s->cluster->resources[i].pcmk;
+		if (r->role == PCMK_ROLE_STOPPING && r->node_count == 1)
+			daemon_list_add_resource(s, i, r->nodes[0], true, 0);
+	}
+	for (size_t i = first; i < members->count; i++)
+		((struct daemon_list_member *)members->items)[i].problems = bit;
+}
+
 /* A root cause gets the daemons that it is about, else those at its location, else its effects'. */
 static void daemon_list_add_root(struct daemon_list_search *s, const struct problems *problems,
 				 size_t root)
@@ -476,6 +490,8 @@ static void daemon_list_add_root(struct daemon_list_search *s, const struct prob
 		bit = UINT32_C(1) << list->problem_count;
 		list->problems[list->problem_count++] = p;
 	}
+	if (p->under_way && bit != 0)
+		daemon_list_add_stopping(s, bit);
 	if (daemon_list_mark(s, p, bit) || (bit != 0 && daemon_list_mark_location(s, p, bit)))
 		bit = 0;
 	for (size_t i = root + 1; i < end; i++)
