@@ -241,6 +241,29 @@ static void a_change_is_named_with_its_author(void **state)
 	history_free(history);
 }
 
+/* Another transition has ended just before. */
+static void a_later_change_is_the_cause_only_of_work_on_its_resource(void **state)
+{
+	static const char *const resources[] = { "db", "other" };
+	for (size_t i = 0; i < ARRAY_SIZE(resources); i++) {
+		struct history *history = history_new();
+		old_values_note(&history->old_values,
+				&(struct old_value){ .kind = OLD_VALUE_PARAMETER,
+						     .owner = resources[i],
+						     .name = "port",
+						     .is = "5432",
+						     .at_ms = NOW - 26000 });
+		struct builder *b = build_chain(25000, -1);
+		record(b, "api", "n1", "stop", 50000, 500);
+		struct judged judged = { .cluster = builder_join(b, NULL, 0) };
+		judged.problems = problems_judge(judged.cluster, history, NOW, NULL);
+		assert_int_equal(judged.problems->transition->trigger.kind == TRIGGER_CHANGE,
+				 i == 0);
+		judged_done(&judged);
+		history_free(history);
+	}
+}
+
 /* The node with the note may be fenced while Pacemaker is still at work. */
 static void a_slow_action_stays_the_author_of_its_own_change(void **state)
 {
@@ -357,6 +380,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_change_is_named_with_its_author),
+		cmocka_unit_test(a_later_change_is_the_cause_only_of_work_on_its_resource),
 		cmocka_unit_test(a_slow_action_stays_the_author_of_its_own_change),
 		cmocka_unit_test(a_change_to_a_resource_that_is_down_counts_if_it_is_timely),
 		cmocka_unit_test(a_standby_is_the_one_cause_of_what_it_moves),

@@ -117,14 +117,21 @@ void trigger_find_node(struct pacemaker_work *work)
 	work->acted_ms = MAX(work->acted_ms, last_ms);
 }
 
-/* Makes a change the trigger if it came just before the transition. `change` may be NULL. */
+/* Makes a change the trigger if it came just before the transition. `change` may be NULL. Two
+ * transitions in a row look like one, so a change to a resource that is being worked on only has to
+ * precede the current action. */
 static void trigger_offer_change(struct pacemaker_work *work, const struct old_value *change)
 {
 	struct running_transition *t = work->transition;
 	if (change == NULL || change->kind == OLD_VALUE_RUNTIME || change->kind == OLD_VALUE_FILE ||
-	    !work_includes(work, change->at_ms) || change->at_ms > t->began_ms + NOTICED_MS)
+	    !work_includes(work, change->at_ms))
 		return;
 	const char *resource = change->kind == OLD_VALUE_NODE_ATTRIBUTE ? NULL : change->owner;
+	const bool is_worked_on =
+		t->awaited.waited_ms >= 0 && work_unfinished(work, resource) != NULL;
+	const int64_t began_ms = is_worked_on ? work->now_ms - t->awaited.waited_ms : t->began_ms;
+	if (change->at_ms > began_ms + NOTICED_MS)
+		return;
 	t->trigger = (struct transition_trigger){
 		.kind = TRIGGER_CHANGE,
 		.resource = arena_strdup(work->arena, resource),
