@@ -78,6 +78,7 @@ class Story:
     fenced: tuple = ()  # a node for each fencing
     failed_stops: int = 0
     action: str = ""  # an expression for what the operator did
+    clue: str = ""  # what the card must quote while the stop is still running
     has_recorder: bool = False  # otherwise, history comes from the console
 
 
@@ -104,8 +105,9 @@ class Shift:
         self.state = lab.empty_folder()
 
     def command(self, *words):
+        recordings = [] if words[:1] == ("do",) else [f"--recordings={self.state}/recordings"]
         return [*self.lab.tool, "exec", "jump", *ENDING, "env", "TZ=UTC", f"SUDO_USER={OPERATOR}", f"XDG_STATE_HOME={self.state}", self.lab.holter,
-                *words, HOSTS]
+                *words, HOSTS, *recordings]
 
     def save(self, name, text):
         with open(f"{self.folder}/{name}", "a") as file:
@@ -113,9 +115,9 @@ class Shift:
 
     def ask(self, name, *words):
         done = subprocess.run(self.command(*words, LONG_TIMEOUT), stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=400)
-        self.save(name, done.stdout)
+        # An action that goes wrong reports its result on standard error.
+        self.save(name, done.stdout + (done.stderr if name == "action" else ""))
         self.save("stderr", f"{name}: exit {done.returncode}\n{done.stderr}")
-        return done.stdout
 
     def do(self, *words):
         self.ask("action", "do", *words, "--yes", "--reason=ticket 7")
@@ -238,6 +240,12 @@ def rows(screen, began):
     return [row[2] for row in re.finditer(r"(?m)^.{0,30}?(\d\d:\d\d:\d\d) +([^│\n]*)", screen) if row[1] >= since and row[2] != "UTC"]
 
 
+def describe(incident):
+    """A line for an incident in JSON that has no summary, because a failure's record keeps it open."""
+    lost = [one["ms"] / 1000 for one in incident["missed"] if one["kind"] == "backend" and one["name"] in PORTS]
+    return incident["what"] + (f"; down for {max(lost)}s" if lost else "")
+
+
 def compare(story, folder):
     """Returns the downtime by each output, and what is wrong."""
     def read(name):
@@ -253,7 +261,7 @@ def compare(story, folder):
              "a new console": rows(read("new-events"), began),
              "handover": [f"{item['by']} ran {item['text']}" if item["part"] == "action" else item["text"]
                           for item in handover["items"] if item["part"] in ("event", "action")],
-             "incident": [incident["summary"] or incident["what"] for incident in incidents],
+             "incident": [incident["summary"] or describe(incident) for incident in incidents],
              "report": [incident["text"] for incident in report["incidents"]]}
     ends = {message["incident"]: message["text"] for message in messages(folder) if message["what"] == "end" and durations(message["text"])}
     wrong = [f"clients lost {name} for {seconds:.1f}s" for name, seconds in lost.items() if (seconds > 0) != (name in story.down)]
@@ -278,12 +286,13 @@ def compare(story, folder):
             told = [line for line in lines if line not in faults] or faults
             if (count := sum(bool(re.search(story.action, line)) for line in told)) != 1:
                 wrong.append(f"{name} has the action {count} times")
-    figures["report's services"] = max(thing["unplanned_ms"] + thing["planned_ms"] for thing in report["things"] if thing["kind"] == "service") / 1000
+    figures["report's services"] = max(thing["unplanned_ms"] + thing["planned_ms"] for thing in report["things"]
+                                       if thing["kind"] == "service" and thing["name"] in PORTS) / 1000
     figures["incident's services"] = max(sum(one["ms"] for incident in incidents for one in incident["missed"]
                                              if (one["kind"], one["name"]) == ("backend", name)) for name in story.down) / 1000
     if story.incidents == 1:
         page = html.unescape(re.sub(r"<[^>]*>", " ", read("page")))
-        figures["the card"] = (durations(read("frames")) or [0])[-1]
+        figures["the card"] = (durations("\n".join(re.findall(r"w(?:as|ere) down for [^;]*", read("frames")))) or [0])[-1]
         figures["the page"] = max(durations(page), default=0)
     if story.action and story.incidents == 1:
         figures["the action"] = max(durations(read("action").strip().splitlines()[-1]), default=0)
@@ -292,6 +301,8 @@ def compare(story, folder):
     # Each process polls at its own moments, and texts are rounded.
     if max(figures.values()) - min(figures.values()) > slack:
         wrong.append("the outputs disagree")
+    if story.clue not in read("frames").partition("UNCLEAN")[0]:
+        wrong.append(f"the card did not quote {story.clue!r} in time")
     if "WAS CRITICAL" not in read("replay"):
         wrong.append("@ shows no outage")
     timeline = re.findall(r"(?m)^- \d\d:\d\d:\d\d (?!node\d: ).*", read("post-mortems"))
@@ -365,7 +376,7 @@ def stay_healthy():
     time.sleep(75)
 
 
-@story("wiki", fenced=("node2",), failed_stops=1, action=f"{OPERATOR} .*move")
+@story("wiki", fenced=("node2",), failed_stops=1, clue="Couldn't unmount", action=f"{OPERATOR} .*move")
 def a_move_cannot_unmount_and_the_node_is_fenced(lab, shift):
     lab.out("node2", "sh", "-c", "cd /srv/uploads && setsid -f sleep 1d >/dev/null 2>&1")
     shift.do("move", "wiki-group", "node3")
