@@ -13,6 +13,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/map.h"
 #include "base/num.h"
 #include "base/same.h"
@@ -163,23 +164,35 @@ static char *incident_text_mention_name(const struct mention *mention, char *out
 	return out;
 }
 
+/* Whether the recorder knew a service as the group or VIP behind a backend that it lists too. */
+static bool incident_text_is_alias(const struct incident *incident, const char *service)
+{
+	const struct incident_log_entry *entry = incident->recorded;
+	const struct service_cost *cost =
+		entry == NULL ? NULL
+			      : FIND_BY(entry->costs, entry->services.count, service, service);
+	return cost != NULL && cost->is_alias;
+}
+
 /* If not all services can be named, those with the same downtime are one mention. */
 static struct vec incident_text_find_services(const struct incident *incident)
 {
 	struct vec mentions = { 0 };
+	struct mention *last = NULL;
 	size_t count = 0;
 	while (count < incident->outage_count &&
 	       incident->outages[count].kind == AVAILABILITY_SERVICE)
 		count++;
-	for (size_t i = 0; i < count;) {
-		const struct outage *first = &incident->outages[i];
-		size_t alike = 1;
-		while (count > INCIDENT_NAMED_MAX && i + alike < count &&
-		       first[alike].lost_ms / 1000 == first->lost_ms / 1000 &&
-		       first[alike].at_most == first->at_most)
-			alike++;
-		VEC_ADD(&mentions, struct mention, .outage = first, .services = alike);
-		i += alike;
+	for (const struct outage *o = incident->outages; o < incident->outages + count; o++) {
+		if (incident_text_is_alias(incident, o->name))
+			continue;
+		if (count <= INCIDENT_NAMED_MAX || last == NULL ||
+		    o->lost_ms / 1000 != last->outage->lost_ms / 1000 ||
+		    o->at_most != last->outage->at_most) {
+			VEC_ADD(&mentions, struct mention, .outage = o);
+			last = vec_last(&mentions, sizeof(*last));
+		}
+		last->services++;
 	}
 	return mentions;
 }
@@ -443,10 +456,10 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 	char why[1024];
 	char back[64];
 	const struct incident_log_entry *entry = incident->recorded;
+	const bool is_over = entry != NULL && entry->summary != NULL;
 	/* Without recorded outages, the report's estimates are more exact than that release's polls. */
-	if (entry != NULL && entry->summary != NULL &&
-	    ((incident_log_has_outages(entry) && !incident->planned) ||
-	     incident_text_lacks_recorded_outages(incident)))
+	const bool is_summed = is_over && incident_log_has_outages(entry) && !incident->planned;
+	if (is_summed || (is_over && incident_text_lacks_recorded_outages(incident)))
 		incident_text_recorded(entry->summary, entry->why, out, size);
 	else if (incident->outage_count > 0 && !incident->planned)
 		return incident_text_outage_line(incidents, incident, out, size);
@@ -459,6 +472,8 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 	    event_group_part(incidents->timeline, &incidents->groups, incident->main,
 			     EVENT_GROUP_ABSENCE, back, sizeof(back))[0] != '\0')
 		incident_text_add(out, size, "; %s", back);
-	incident_text_add_impact(&incidents->timeline->events[incident->main], incident, out, size);
+	if (!is_summed)
+		incident_text_add_impact(&incidents->timeline->events[incident->main], incident,
+					 out, size);
 	return out;
 }

@@ -35,6 +35,7 @@ static void index_incidents_code_costs(struct codec *c, struct incident_log_entr
 			*cost = e->costs[i];
 		cost->service = e->services.items[i];
 		cost->was_down = codec_flag(c, cost->was_down);
+		cost->is_alias = codec_flag(c, cost->is_alias);
 		cost->failing_ms = codec_number(c, cost->failing_ms, 0, CLOCK_END_MS);
 		cost->failed_requests = codec_number(c, cost->failed_requests, 0, CLOCK_END_MS);
 		cost->down_from_ms = codec_number(c, cost->down_from_ms, -1, CLOCK_END_MS);
