@@ -253,7 +253,9 @@ def compare(story, folder):
 
     began, seen = json.loads(read("clients.json"))
     lost = {name: sum(length for _, length in client["gaps"] if length >= 1) for name, client in seen.items()}
-    truth = max(lost.values())
+    # An incident's line has the longest downtime of its services.
+    overall = max if story.incidents == 1 else sum
+    truth = overall(lost.values())
     report, handover = json.loads(read("report.json")), json.loads(read("handover.json"))
     incidents = json.loads(read("incident.json"))["incidents"]
     # Each of these lists the incidents and actions, a line for each.
@@ -286,10 +288,10 @@ def compare(story, folder):
             told = [line for line in lines if line not in faults] or faults
             if (count := sum(bool(re.search(story.action, line)) for line in told)) != 1:
                 wrong.append(f"{name} has the action {count} times")
-    figures["report's services"] = max(thing["unplanned_ms"] + thing["planned_ms"] for thing in report["things"]
-                                       if thing["kind"] == "service" and thing["name"] in PORTS) / 1000
-    figures["incident's services"] = max(sum(one["ms"] for incident in incidents for one in incident["missed"]
-                                             if (one["kind"], one["name"]) == ("backend", name)) for name in story.down) / 1000
+    figures["report's services"] = overall(thing["unplanned_ms"] + thing["planned_ms"] for thing in report["things"]
+                                           if thing["kind"] == "service" and thing["name"] in PORTS) / 1000
+    figures["incident's services"] = overall(sum(one["ms"] for incident in incidents for one in incident["missed"]
+                                                 if (one["kind"], one["name"]) == ("backend", name)) for name in story.down) / 1000
     if story.incidents == 1:
         page = html.unescape(re.sub(r"<[^>]*>", " ", read("page")))
         figures["the card"] = (durations("\n".join(re.findall(r"w(?:as|ere) down for [^;]*", read("frames")))) or [0])[-1]
