@@ -265,6 +265,14 @@ static void a_standby_is_the_operators_only_if_the_action_made_it(void **state)
 	assert_true(author_find(&n.wc, 0, n.arena).is_intended);
 	n.items[0].since_ms = -1;
 	assert_true(text_has_prefix(author_text(&n.wc, 0, n.arena), "possibly oper with holter"));
+	/* Nobody has changed anything since, whatever the node's time zone is. */
+	struct stamp *changed = (struct stamp *)&n.wc.cluster->pacemaker->summary.last_change;
+	changed->text = "Mon Nov 24 21:30:01 2025";
+	assert_true(text_has_prefix(author_text(&n.wc, 0, n.arena), "oper with holter"));
+	changed->text = "Mon Nov 24 16:01:01 2025";
+	assert_true(text_has_prefix(author_text(&n.wc, 0, n.arena), "possibly "));
+	changed->text = "Tue Nov 25 16:00:01 2025";
+	assert_true(text_has_prefix(author_text(&n.wc, 0, n.arena), "possibly "));
 	n.items[0].since_ms = BEGUN + 60000;
 	assert_null(strstr(author_text(&n.wc, 0, n.arena), "oper"));
 	n.items[0].since_ms = BEGUN + 1000;

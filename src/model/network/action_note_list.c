@@ -9,8 +9,10 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/num.h"
 #include "base/text.h"
+#include "base/zone.h"
 #include "model/cluster.h"
 #include "model/network/facts.h"
 #include "model/pacemaker.h"
@@ -18,6 +20,13 @@
 
 /* A cluster with more is not holter's work. */
 #define NOTES_MAX 64
+
+/* A time zone is a multiple of the first away from UTC, and less than the second. */
+#define ZONE_STEP_MS (15 * CLOCK_MINUTE_MS)
+#define ZONE_MAX_MS  (15 * CLOCK_HOUR_MS)
+
+/* The CIB has whole seconds, by a clock that may differ from the operator's. */
+#define SKEW_MS 2000
 
 static int action_note_list_newest_first(const void *a, const void *b)
 {
@@ -73,4 +82,22 @@ struct action_notes action_note_list(const struct cluster *cluster, struct arena
 		qsort(notes.items, notes.count, sizeof(*notes.items),
 		      action_note_list_newest_first);
 	return notes;
+}
+
+/* The CIB's time is in the unknown zone of the node that wrote it. */
+const struct action_note *action_note_list_at_last_change(const struct action_notes *notes,
+							  const struct cluster *cluster)
+{
+	int64_t local_ms;
+	if (notes->count == 0 ||
+	    !clock_parse(cluster->pacemaker->summary.last_change.text, &zone_utc, &local_ms))
+		return NULL;
+	for (size_t i = 0; i < notes->count; i++) {
+		const struct action_note *note = &notes->items[i];
+		const int64_t after_ms = local_ms + SKEW_MS - note->id;
+		if (llabs(after_ms) < ZONE_MAX_MS &&
+		    (after_ms + ZONE_MAX_MS) % ZONE_STEP_MS <= action_note_span_ms(note) + SKEW_MS)
+			return note;
+	}
+	return NULL;
 }

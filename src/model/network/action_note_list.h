@@ -16,3 +16,7 @@ struct action_notes {
 
 /* `cluster` may be NULL. */
 struct action_notes action_note_list(const struct cluster *cluster, struct arena *arena);
+
+/* The action during which the configuration was last changed, or NULL. */
+const struct action_note *action_note_list_at_last_change(const struct action_notes *notes,
+							  const struct cluster *cluster);

@@ -234,10 +234,9 @@ static struct author author_of_action(const struct world_cluster *wc, const stru
 		    (event != NULL && event->wall_ms > end_ms + TOGETHER_MS))
 			continue;
 		/* Somebody else may have undone and repeated it before holter looked. */
-		const int64_t changed_ms = wc->cluster->pacemaker->summary.last_change.ms;
 		const bool is_sure = p->since_ms >= 0 || event != NULL ||
-				     (author_is_configured(p) && changed_ms != CLOCK_UNKNOWN &&
-				      changed_ms <= end_ms);
+				     (author_is_configured(p) &&
+				      action_note_list_at_last_change(&notes, wc->cluster) != NULL);
 		const char *words = arena_printf(arena, "%s%s", is_sure ? "" : "possibly ",
 						 action_note_author(note, arena));
 		return (struct author){ .words = words, .action = words, .is_intended = is_sure };

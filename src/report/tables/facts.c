@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
@@ -18,6 +19,7 @@
 #include "model/fencing.h"
 #include "model/loss.h"
 #include "model/merged.h"
+#include "model/network/action_note_list.h"
 #include "model/network/network.h"
 #include "model/network/passive.h"
 #include "model/placement/placement.h"
@@ -856,16 +858,21 @@ static void add_losses(struct facts *facts, const struct cluster *cluster)
 	add(facts, LAYER_PACEMAKER, "redundancy", mark);
 }
 
-static void add_change(struct facts *facts, const struct world_cluster *wc)
+static void add_change(struct facts *facts, const struct cluster *cluster)
 {
-	struct pcmk_summary summary = wc->cluster->pacemaker->summary;
-	const char *by = wc->history == NULL ? NULL
-					     : old_values_operator(&wc->history->old_values,
-								   summary.last_change.ms);
-	if (by != NULL)
-		summary = (struct pcmk_summary){ .last_change = summary.last_change,
-						 .change_user = by };
-	change_words(&summary, wc->cluster->snapshot->wall_ms, &facts->text);
+	char when[SCRATCH_SIZE];
+	const struct pcmk_summary *summary = &cluster->pacemaker->summary;
+	const int64_t now_ms = cluster->snapshot->wall_ms;
+	struct arena *arena = arena_new();
+	const struct action_notes notes = action_note_list(cluster, arena);
+	const struct action_note *note = action_note_list_at_last_change(&notes, cluster);
+	if (note == NULL)
+		change_words(summary, now_ms, &facts->text);
+	else
+		bytes_printf(&facts->text, "%s, as %s ran %s",
+			     stamp_words(&summary->last_change, now_ms, when, sizeof(when)),
+			     note->user, note->command);
+	arena_free(arena);
 	add(facts, LAYER_PACEMAKER, "changed", MARK_OK);
 }
 
@@ -933,7 +940,7 @@ size_t facts_make_with_loss(const struct world_cluster *wc, struct served_loss l
 	add_losses(&facts, cluster);
 	add_leader(&facts, cluster);
 	add_options(&facts, &cluster->pacemaker->summary);
-	add_change(&facts, wc);
+	add_change(&facts, cluster);
 	return facts.count;
 }
 
