@@ -171,6 +171,7 @@ static void an_undo_has_no_nested_quotes(void **state)
 /* A cluster with the note, whose problems are set by each test. */
 struct noted {
 	struct built built;
+	struct pcmk_summary *summary;
 	struct world_cluster wc;
 	struct problem items[2];
 	struct problems problems;
@@ -187,7 +188,7 @@ static void noted_begin(struct noted *n, enum note_outcome outcome)
 	struct action_note note = move;
 	struct builder *b = builder_new();
 	*n = (struct noted){ .arena = arena_new() };
-	builder_pacemaker(b);
+	n->summary = builder_pacemaker(b);
 	struct pcmk_node *node = builder_node(b, "n1", "1", PCMK_NODE_MEMBER);
 	note.outcome = outcome;
 	note.took_ms = 9000;
@@ -266,7 +267,7 @@ static void a_standby_is_the_operators_only_if_the_action_made_it(void **state)
 	n.items[0].since_ms = -1;
 	assert_true(text_has_prefix(author_text(&n.wc, 0, n.arena), "possibly oper with holter"));
 	/* Nobody has changed anything since, whatever the node's time zone is. */
-	struct stamp *changed = (struct stamp *)&n.wc.cluster->pacemaker->summary.last_change;
+	struct stamp *changed = &n.summary->last_change;
 	changed->text = "Mon Nov 24 21:30:01 2025";
 	assert_true(text_has_prefix(author_text(&n.wc, 0, n.arena), "oper with holter"));
 	changed->text = "Mon Nov 24 16:01:01 2025";

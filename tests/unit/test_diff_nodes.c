@@ -123,8 +123,7 @@ static void an_action_that_ended_before_the_first_look_is_no_news(UNUSED void **
 		struct cluster *before = at(TRI_TRUE, NEVER);
 		struct cluster *now = with_action(ago_ms, NOTE_DONE);
 		struct event_list list = { 0 };
-		snapshot_add_network((struct snapshot *)now->snapshot, ACTION_NOTE_DOCUMENT, NULL,
-				     NULL);
+		snapshot_add_network(now->snapshot, ACTION_NOTE_DOCUMENT, NULL, NULL);
 		diff_documents(before, now, NULL, &list);
 		assert_int_equal(list.count, ago_ms == 0);
 		event_list_done(&list);

@@ -23,6 +23,7 @@
 #include "model/network/network.h"
 #include "model/network/passive.h"
 #include "model/placement/placement.h"
+#include "report/tables/cell.h"
 #include "report/tables/paths.h"
 #include "report/tables/words.h"
 
