@@ -151,6 +151,12 @@ class Watched(Incidents):
         self.assertEqual(self.web(), [300000, 279000, 21000])
         self.assertEqual([[each["ms"] for each in found["missed"]] for found in self.listed()], [[21000]])
 
+    def test_an_incident_that_takes_over_continues_the_outage(self):
+        part = incident("app", 100, 110, "merged-into unit-down:shop", *charged(99.7, 109))
+        self.record(tracked(0), tracked(100, incident("app", 100, None, *charged(99.7))), tracked(110, incident("shop", 100, None, *charged(109)), part),
+                    tracked(130, incident("shop", 100, 130, *charged(109, 127.3)), part))
+        self.assertEqual((self.web()[2], len(self.outages())), (28000, 1))
+
     def test_a_gap_in_it_is_no_downtime_and_no_uptime(self):
         self.record(tracked(0), tracked(100, incident("shop", 100, None, *charged(100))), end=120)
         self.record(tracked(130, incident("shop", 100, None, *charged(100))), tracked(150, incident("shop", 100, 146, *charged(100, 146))), start=130, end=310)

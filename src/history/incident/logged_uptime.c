@@ -50,9 +50,8 @@ static void logged_uptime_count_moves(struct availability *availability,
 	const size_t at = map_get(&availability->names[AVAILABILITY_RESOURCE], event->resource);
 	if (!KIND_IN(event->kind, kinds) || at == MAP_NONE)
 		return;
-	const struct availability_outage *outage = availability_begun_by(
-		&logged->outages, availability_first_until(&logged->outages, event->at_ms),
-		event->at_ms);
+	const struct availability_outage *outage =
+		availability_find_during(&logged->outages, event->at_ms, event->at_ms);
 	/* Logs do not show which resources are cloned, but a move interrupts one that is not. */
 	if (outage != NULL)
 		availability_note_location(availability_entity_at(availability, at), event->node,

@@ -639,8 +639,8 @@ static void outages_stop_resource(struct walk *w, const struct entity *t, int64_
 		availability_find(w->states, AVAILABILITY_RESOURCE, t->name);
 	if (t->backend || known == NULL)
 		return;
-	const struct availability_outage *seen = availability_begun_by(
-		&known->outages, availability_first_until(&known->outages, at_ms + 1), at_ms);
+	const struct availability_outage *seen =
+		availability_find_during(&known->outages, at_ms + 1, at_ms);
 	if (seen == NULL)
 		return;
 	for (size_t i = t->first_instance; i != MAP_NONE; i = outages_instance_at(w, i)->sibling)

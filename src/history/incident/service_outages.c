@@ -138,9 +138,8 @@ static void service_outages_drop_replaced(struct vec *missed,
 		const struct availability_entity *entity =
 			availability_find(availability, old->kind, old->name);
 		if (entity == NULL || old->kind != AVAILABILITY_SERVICE ||
-		    availability_begun_by(&entity->outages,
-					  availability_first_until(&entity->outages, old->from_ms),
-					  old->from_ms + old->lost_ms) == NULL)
+		    availability_find_during(&entity->outages, old->from_ms,
+					     old->from_ms + old->lost_ms) == NULL)
 			items[kept++] = *old;
 	}
 	missed->count = kept;

@@ -10,6 +10,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/by_time.h"
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "base/same.h"
@@ -46,23 +47,20 @@ void availability_done(struct availability *availability)
 		map_done(&availability->names[i]);
 }
 
-const struct availability_entity *availability_find(const struct availability *availability,
-						    enum availability_kind kind, const char *name)
+struct availability_entity *availability_find(const struct availability *availability,
+					      enum availability_kind kind, const char *name)
 {
 	size_t index = map_get(&availability->names[kind], text_or(name, AVAILABILITY_NO_NAME));
-	return index == MAP_NONE
-		       ? NULL
-		       : (struct availability_entity *)availability->entities.items + index;
+	return index == MAP_NONE ? NULL : availability_entity_at(availability, index);
 }
 
 struct availability_entity *availability_find_or_add(struct availability *availability,
 						     enum availability_kind kind, const char *name)
 {
+	struct availability_entity *known = availability_find(availability, kind, name);
+	if (known != NULL)
+		return known;
 	name = text_or(name, AVAILABILITY_NO_NAME);
-	struct availability_entity *entities = availability->entities.items;
-	const size_t index = map_get(&availability->names[kind], name);
-	if (index != MAP_NONE)
-		return &entities[index];
 	struct bytes key = { 0 };
 	bytes_printf(&key, "%s:%s", availability_kind_word(kind), name);
 	struct availability_entity *entity = vec_add(&availability->entities, sizeof(*entity));
@@ -129,8 +127,7 @@ static void availability_set_state(const struct availability *availability,
 				   enum availability_state state, const char *cause)
 {
 	int64_t now_ms = MAX(availability->looked_ms, entity->since_ms);
-	struct availability_outage *last =
-		entity->outages.count == 0 ? NULL : vec_last(&entity->outages, sizeof(*last));
+	struct availability_outage *last = availability_last(&entity->outages);
 	bool was = last != NULL && availability_is_interrupted(entity->state);
 	bool is = availability_is_interrupted(state);
 	/* Whether an entity is down again that has not worked since its last outage. */
@@ -172,17 +169,8 @@ static void availability_set_state(const struct availability *availability,
 
 size_t availability_first_until(const struct vec *outages, int64_t at_ms)
 {
-	const struct availability_outage *items = outages->items;
-	size_t low = 0;
-	size_t high = outages->count;
-	while (low < high) {
-		const size_t middle = low + (high - low) / 2;
-		if (items[middle].to_ms < at_ms)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	return low;
+	return BY_TIME_FIND(outages->items, outages->count, struct availability_outage, to_ms,
+			    at_ms);
 }
 
 struct availability_outage *availability_current_outage(struct availability *availability,
@@ -190,10 +178,9 @@ struct availability_outage *availability_current_outage(struct availability *ava
 							const char *name)
 {
 	const struct availability_entity *entity = availability_find(availability, kind, name);
-	if (entity == NULL || !availability_is_interrupted(entity->state) ||
-	    entity->outages.count == 0)
+	if (entity == NULL || !availability_is_interrupted(entity->state))
 		return NULL;
-	return vec_last(&entity->outages, sizeof(struct availability_outage));
+	return availability_last(&entity->outages);
 }
 
 void availability_take_back(struct availability *availability, enum availability_kind kind,
@@ -242,11 +229,10 @@ void availability_set(struct availability *availability, enum availability_kind 
 void availability_set_resource(struct availability *availability, const char *application,
 			       const char *resource)
 {
-	size_t index = map_get(&availability->names[AVAILABILITY_APPLICATION],
-			       text_or(application, AVAILABILITY_NO_NAME));
-	struct availability_entity *entities = availability->entities.items;
-	if (index != MAP_NONE && entities[index].resource == NULL)
-		entities[index].resource = xstrdup(resource);
+	struct availability_entity *entity =
+		availability_find(availability, AVAILABILITY_APPLICATION, application);
+	if (entity != NULL && entity->resource == NULL)
+		entity->resource = xstrdup(resource);
 }
 
 void availability_end_entity(const struct availability *availability,
@@ -264,27 +250,13 @@ static int64_t availability_sum_ms(const struct vec *unknown)
 	return sum;
 }
 
-static size_t availability_first_span_after(const struct vec *spans, int64_t at_ms)
-{
-	const struct availability_unknown *items = spans->items;
-	size_t low = 0;
-	size_t high = spans->count;
-	while (low < high) {
-		const size_t middle = low + (high - low) / 2;
-		if (items[middle].to_ms <= at_ms)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	return low;
-}
-
 void availability_subtract(const struct availability_unknown *span, const struct vec *cuts,
 			   struct vec *kept)
 {
 	const struct availability_unknown *cut = cuts->items;
 	struct availability_unknown rest = *span;
-	for (size_t i = availability_first_span_after(cuts, span->from_ms);
+	for (size_t i = BY_TIME_FIND(cut, cuts->count, struct availability_unknown, to_ms,
+				     span->from_ms + 1);
 	     i < cuts->count && cut[i].from_ms < span->to_ms; i++) {
 		struct availability_unknown before = rest;
 		before.to_ms = cut[i].from_ms;

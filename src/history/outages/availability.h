@@ -224,6 +224,19 @@ static inline struct availability_outage *availability_begun_by(const struct vec
 	return index < outages->count && items[index].from_ms <= at_ms ? &items[index] : NULL;
 }
 
+/* The first of them that touches a period, or NULL. */
+static inline struct availability_outage *availability_find_during(const struct vec *outages,
+								   int64_t from_ms, int64_t to_ms)
+{
+	return availability_begun_by(outages, availability_first_until(outages, from_ms), to_ms);
+}
+
+/* NULL if there is none. */
+static inline struct availability_outage *availability_last(const struct vec *outages)
+{
+	return outages->count == 0 ? NULL : vec_last(outages, sizeof(struct availability_outage));
+}
+
 /* Loops over the outages that touch a period. The body must not add or remove any. */
 #define AVAILABILITY_FOREACH_DURING(outage, outages, from_ms, to_ms) \
 	for (struct availability_outage *outage = availability_begun_by( \
@@ -258,7 +271,7 @@ void availability_add_failures(struct availability *availability, const char *se
 void availability_add_requests(struct availability *availability, const char *service,
 			       int64_t requests, int64_t failed);
 
-/* Notes which resource runs an application: it has no events of its own. */
+/* Notes which resource runs an application: it has no events of its own. `resource` may be NULL. */
 void availability_set_resource(struct availability *availability, const char *application,
 			       const char *resource);
 
@@ -315,8 +328,8 @@ void availability_align(const struct availability *availability,
 			struct availability_entity *service);
 
 /* Returns NULL if there is none. */
-const struct availability_entity *availability_find(const struct availability *availability,
-						    enum availability_kind kind, const char *name);
+struct availability_entity *availability_find(const struct availability *availability,
+					      enum availability_kind kind, const char *name);
 
 /* A new entity is in an unknown state. The pointer is valid until the next one is added. */
 struct availability_entity *availability_find_or_add(struct availability *availability,

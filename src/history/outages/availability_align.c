@@ -125,10 +125,8 @@ static void availability_align_outage(const struct availability *availability,
 static bool availability_align_keep_apart(struct vec *outages,
 					  const struct availability_outage *next)
 {
-	if (!next->is_apart || outages->count == 0)
-		return false;
-	struct availability_outage *last = vec_last(outages, sizeof(*last));
-	if (last->planned == next->planned)
+	struct availability_outage *last = availability_last(outages);
+	if (!next->is_apart || last == NULL || last->planned == next->planned)
 		return false;
 	last->to_ms = MIN(last->to_ms, next->from_ms);
 	if (last->to_ms <= last->from_ms)

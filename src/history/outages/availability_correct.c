@@ -222,10 +222,8 @@ static bool availability_was_across(const struct availability_entity *entity,
 	VEC_FOREACH (const struct availability_unknown, span, &entity->unknown) {
 		if (span->is_across && span->from_ms - SEEN_MS <= logged->from_ms &&
 		    logged->from_ms < span->to_ms)
-			return availability_begun_by(
-				       &entity->outages,
-				       availability_first_until(&entity->outages, span->to_ms),
-				       span->to_ms) == NULL;
+			return availability_find_during(&entity->outages, span->to_ms,
+							span->to_ms) == NULL;
 	}
 	return false;
 }
@@ -246,10 +244,8 @@ static bool availability_was_served(const struct availability *states,
 	if (states->recorded && logged->open && logged->from_ms < states->begun_ms &&
 	    entity->up_ms > 0 && (entity->outages.count == 0 || first->from_ms > states->begun_ms))
 		return true;
-	if (availability_begun_by(
-		    &entity->outages,
-		    availability_first_until(&entity->outages, logged->from_ms - SLACK_MS),
-		    availability_reach_ms(logged, SLACK_MS)) != NULL)
+	if (availability_find_during(&entity->outages, logged->from_ms - SLACK_MS,
+				     availability_reach_ms(logged, SLACK_MS)) != NULL)
 		return false;
 	if (partial || !states->recorded || entity->kind != AVAILABILITY_SERVICE ||
 	    logged->to_ms - logged->from_ms < SLACK_MS || logged->from_ms < states->begun_ms)
@@ -307,9 +303,8 @@ static bool availability_outlasts_stop(const struct availability_entity *entity,
 {
 	if (entity == NULL || !logged->spans_stop)
 		return false;
-	const struct availability_outage *seen = availability_begun_by(
-		&entity->outages, availability_first_until(&entity->outages, logged->from_ms + 1),
-		logged->from_ms);
+	const struct availability_outage *seen =
+		availability_find_during(&entity->outages, logged->from_ms + 1, logged->from_ms);
 	return seen != NULL && seen->open && (logged->open || logged->to_ms > seen->to_ms);
 }
 
@@ -363,8 +358,8 @@ static void availability_add_by_event(const struct availability *availability,
 static void availability_extend_to_stop(const struct vec *logged,
 					const struct availability_outage *seen)
 {
-	struct availability_outage *first = availability_begun_by(
-		logged, availability_first_until(logged, seen->from_ms), seen->to_ms + SLACK_MS);
+	struct availability_outage *first =
+		availability_find_during(logged, seen->from_ms, seen->to_ms + SLACK_MS);
 	if (first == NULL || first->from_ms <= seen->from_ms + SLACK_MS)
 		return;
 	first->from_ms = seen->from_ms;
@@ -486,10 +481,10 @@ static struct availability_outage *availability_add_unlogged(struct availability
 void availability_add_requests(struct availability *availability, const char *service,
 			       int64_t requests, int64_t failed)
 {
-	const size_t index = map_get(&availability->names[AVAILABILITY_SERVICE], service);
-	if (index == MAP_NONE)
+	struct availability_entity *entity =
+		availability_find(availability, AVAILABILITY_SERVICE, service);
+	if (entity == NULL)
 		return;
-	struct availability_entity *entity = availability_entity_at(availability, index);
 	entity->requests += MIN(requests, INT64_MAX - entity->requests);
 	entity->failed += MIN(failed, INT64_MAX - entity->failed);
 }
@@ -498,10 +493,10 @@ void availability_add_failures(struct availability *availability, const char *se
 			       int64_t from_ms, int64_t to_ms, int64_t lost_ms, bool planned,
 			       const char *cause)
 {
-	const size_t index = map_get(&availability->names[AVAILABILITY_SERVICE], service);
-	if (index == MAP_NONE)
+	struct availability_entity *entity =
+		availability_find(availability, AVAILABILITY_SERVICE, service);
+	if (entity == NULL)
 		return;
-	struct availability_entity *entity = availability_entity_at(availability, index);
 	AVAILABILITY_FOREACH_DURING (outage, &entity->outages, from_ms - SLACK_MS,
 				     to_ms + SLACK_MS) {
 		lost_ms -= MIN(outage->to_ms, to_ms + SLACK_MS) -

@@ -250,10 +250,10 @@ static void availability_forget(const struct look *look, const struct sample_ent
 				bool is_removed)
 {
 	struct availability *availability = look->availability;
-	if (availability_find(availability, gone->kind, gone->name) == NULL)
-		return;
 	struct availability_entity *entity =
-		availability_find_or_add(availability, gone->kind, gone->name);
+		availability_find(availability, gone->kind, gone->name);
+	if (entity == NULL)
+		return;
 	const char *cause = NULL;
 	if (gone->kind == AVAILABILITY_SERVICE)
 		availability_services_end(availability, entity);
@@ -301,9 +301,8 @@ static void availability_read_service(struct availability *availability,
 				      const struct sample_entity *service)
 {
 	availability_services_read(availability, service);
-	if ((service->flags & SAMPLE_OUTDATED) == 0 &&
-	    availability_find(availability, service->kind, service->name) != NULL)
-		availability_find_or_add(availability, service->kind, service->name)->tables =
+	if ((service->flags & SAMPLE_OUTDATED) == 0)
+		availability_find(availability, service->kind, service->name)->tables =
 			service->tables;
 }
 
@@ -329,9 +328,7 @@ static bool availability_read_entity(void *user, const struct sample_entity *ent
 	default:
 		availability_set(look->availability, entity->kind, entity->name, entity->state,
 				 entity->cause, entity->location);
-		if (entity->resource != NULL)
-			availability_set_resource(look->availability, entity->name,
-						  entity->resource);
+		availability_set_resource(look->availability, entity->name, entity->resource);
 	}
 	return entity->state != AVAILABILITY_UP || (entity->flags & SAMPLE_IN_TRANSITION) != 0;
 }

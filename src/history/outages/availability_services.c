@@ -412,10 +412,10 @@ void availability_services_end(struct availability *availability,
 
 void availability_services_forget_unused(struct availability *availability, const char *name)
 {
-	if (availability_find(availability, AVAILABILITY_SERVICE, name) == NULL)
-		return;
 	struct availability_entity *entity =
-		availability_find_or_add(availability, AVAILABILITY_SERVICE, name);
+		availability_find(availability, AVAILABILITY_SERVICE, name);
+	if (entity == NULL)
+		return;
 	const int64_t current_ms = entity->state == AVAILABILITY_UNKNOWN
 					   ? 0
 					   : availability->looked_ms - entity->since_ms;

@@ -10,6 +10,7 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/by_time.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -240,15 +241,9 @@ void incident_log_end(struct incident_log *incident_log, int64_t from_ms, int64_
 
 bool incident_log_covers(const struct incident_log *incident_log, int64_t at_ms)
 {
-	const int64_t *turns = incident_log->watched.items;
-	size_t passed = 0;
-	for (size_t end = incident_log->watched.count; passed < end;) {
-		const size_t middle = passed + (end - passed) / 2;
-		if (turns[middle] <= at_ms)
-			passed = middle + 1;
-		else
-			end = middle;
-	}
+	const struct vec *turns = &incident_log->watched;
+	const size_t passed =
+		by_time_find(turns->items, turns->count, sizeof(int64_t), 0, at_ms + 1);
 	return passed % 2 == 1;
 }
 

@@ -55,18 +55,20 @@ struct walk {
  * last outage ends where the sum is whole. One that continues the last is joined to it. */
 static void watched_outages_append(struct walk *w, struct availability_outage outage)
 {
-	struct availability_outage *last =
-		w->outages.count == 0 ? NULL : vec_last(&w->outages, sizeof(*last));
-	const int64_t exact_ms = outage.to_ms - outage.from_ms + w->owed_ms;
-	const int64_t ms = outage.open ? exact_ms : (exact_ms + 500) / 1000 * 1000;
-	w->owed_ms = exact_ms - ms;
+	const struct availability_outage *last = availability_last(&w->outages);
+	int64_t exact_ms = outage.to_ms - outage.from_ms + w->owed_ms;
+	const bool is_open = outage.open;
 	if (last != NULL && outage.from_ms <= MAX(w->to_ms, last->to_ms)) {
-		last->to_ms += ms;
-		last->open = outage.open;
-	} else if (ms > 0) {
-		outage.to_ms = outage.from_ms + ms;
-		VEC_PUSH(&w->outages, struct availability_outage, outage);
+		exact_ms += last->to_ms - last->from_ms;
+		outage = *last;
+		w->outages.count--;
 	}
+	const int64_t ms = is_open ? exact_ms : (exact_ms + 500) / 1000 * 1000;
+	w->owed_ms = exact_ms - ms;
+	outage.to_ms = outage.from_ms + ms;
+	outage.open = is_open;
+	if (ms > 0)
+		VEC_PUSH(&w->outages, struct availability_outage, outage);
 }
 
 static void watched_outages_add(struct walk *w, const struct incident_log_outage *recorded)
@@ -106,11 +108,8 @@ static void watched_outages_keep_rest(const struct walk *w,
 	const int64_t slack_ms = estimate->planned ? -SLACK_MS : SLACK_MS;
 	const struct availability_unknown whole = { .from_ms = estimate->from_ms,
 						    .to_ms = estimate->to_ms };
-	const bool is_recorded =
-		availability_begun_by(
-			&w->outages,
-			availability_first_until(&w->outages, whole.from_ms - slack_ms),
-			whole.to_ms + slack_ms) != NULL;
+	const bool is_recorded = availability_find_during(&w->outages, whole.from_ms - slack_ms,
+							  whole.to_ms + slack_ms) != NULL;
 	struct vec parts = { 0 };
 	availability_subtract(&whole, &w->times, &parts);
 	VEC_FOREACH (const struct availability_unknown, part, &parts) {

@@ -12,6 +12,7 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/by_time.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/hash.h"
@@ -538,16 +539,7 @@ static struct timeline *timeline_finish(struct timeline_maker *m)
 
 size_t timeline_first_since(const struct timeline *t, int64_t at_ms)
 {
-	size_t low = 0;
-	size_t high = t->count;
-	while (low < high) {
-		const size_t middle = low + (high - low) / 2;
-		if (t->events[middle].at_ms < at_ms)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	return low;
+	return BY_TIME_FIND(t->events, t->count, struct timeline_event, at_ms, at_ms);
 }
 
 int64_t timeline_end_ms(const struct timeline *timeline, int64_t now_ms)
