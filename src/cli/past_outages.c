@@ -183,7 +183,7 @@ static struct past_outages past_outages_make(struct saved_history *saved,
 			     span->since_ms);
 	past_outages_add_failures(&outages);
 	availability_causes_assign(&outages.availability);
-	watched_outages_apply(&outages.availability, &outages.incident_log);
+	watched_outages_apply(&outages.availability, &services->blind, &outages.incident_log);
 	if (services->recorded)
 		service_outages_assign(&outages.incidents, services);
 	return outages;

@@ -157,6 +157,11 @@ class Watched(Incidents):
                     tracked(130, incident("shop", 100, 130, *charged(109, 127.3)), part))
         self.assertEqual((self.web()[2], len(self.outages())), (28000, 1))
 
+    def test_one_without_an_end_stops_with_its_recorder(self):
+        self.record(tracked(0), tracked(100, incident("shop", 100, None, *charged(100))), end=120)
+        self.record(tracked(9005), start=9000, end=9060)
+        self.assertEqual(self.web(), [180000, 160000, 20000])
+
     def test_a_gap_in_it_is_no_downtime_and_no_uptime(self):
         self.record(tracked(0), tracked(100, incident("shop", 100, None, *charged(100))), end=120)
         self.record(tracked(130, incident("shop", 100, None, *charged(100))), tracked(150, incident("shop", 100, 146, *charged(100, 146))), start=130, end=310)

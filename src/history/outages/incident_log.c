@@ -116,7 +116,7 @@ static void incident_log_update(struct incident_log *incident_log,
 /* Each diagnosis repeats the latest outage of each cost, also of incidents that are over. */
 static void incident_log_note_outage(struct incident_log *incident_log,
 				     const struct incident_log_entry *entry,
-				     const struct service_cost *cost)
+				     const struct service_cost *cost, int64_t at_ms)
 {
 	size_t index = map_get(&incident_log->latest_outages, cost->service);
 	struct incident_log_outage latest = { .from_ms = 0 };
@@ -132,6 +132,7 @@ static void incident_log_note_outage(struct incident_log *incident_log,
 	}
 	struct incident_log_outage *outage = incident_log_outage_at(incident_log, index);
 	outage->id = entry->id;
+	outage->seen_ms = at_ms;
 	outage->to_ms = cost->down_to_ms;
 	outage->is_open = cost->down_to_ms >= CLOCK_END_MS;
 	if (outage->is_open)
@@ -165,7 +166,8 @@ void incident_log_note(struct incident_log *incident_log, int64_t at_ms, const s
 		incident_log_update(incident_log, entry, at_ms);
 		for (size_t k = 0; k < entry->services.count; k++) {
 			if (entry->costs[k].down_from_ms > 0)
-				incident_log_note_outage(incident_log, entry, &entry->costs[k]);
+				incident_log_note_outage(incident_log, entry, &entry->costs[k],
+							 at_ms);
 		}
 		if (entry->depth == DEPTH_VIEW && entry->to_ms == CLOCK_UNKNOWN)
 			has_visibility = false;

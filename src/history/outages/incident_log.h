@@ -43,6 +43,7 @@ struct incident_log_outage {
 	const char *what;
 	int64_t from_ms;
 	int64_t to_ms; /* CLOCK_END_MS: it lasts until the recording ends */
+	int64_t seen_ms; /* the last diagnosis that had it */
 	bool is_open; /* its end was not recorded */
 	bool was_down; /* else that was only inferred */
 	size_t earlier; /* the service's outage before it, or MAP_NONE */

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <sys/param.h>
 
+#include "base/by_time.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "history/outages/availability.h"
@@ -43,6 +44,7 @@ static struct availability_outage watched_outages_describe(const struct vec *est
 /* The recorded outages of one service, while they are added in order. */
 struct walk {
 	const struct availability *availability;
+	const struct vec *gaps;
 	const struct availability_entity *service;
 	struct vec outages; /* struct availability_outage */
 	struct vec times; /* struct availability_unknown: the same */
@@ -74,16 +76,22 @@ static void watched_outages_append(struct walk *w, struct availability_outage ou
 static void watched_outages_add(struct walk *w, const struct incident_log_outage *recorded)
 {
 	/* Two consoles that write in turn have both seen some of it. */
-	const struct availability_unknown whole = { .from_ms = MAX(recorded->from_ms, w->to_ms),
-						    .to_ms = MIN(recorded->to_ms,
-								 w->availability->looked_ms) };
+	struct availability_unknown whole = { .from_ms = MAX(recorded->from_ms, w->to_ms),
+					      .to_ms = MIN(recorded->to_ms,
+							   w->availability->looked_ms) };
+	/* One without an end stops with its recorder, not with the next one's first diagnosis. */
+	const struct availability_unknown *gaps = w->gaps->items;
+	const size_t next = BY_TIME_FIND(gaps, w->gaps->count, struct availability_unknown, to_ms,
+					 recorded->seen_ms + 1);
+	if (next < w->gaps->count)
+		whole.to_ms = MIN(whole.to_ms, gaps[next].from_ms);
 	struct vec parts = { 0 };
 	if (whole.from_ms >= whole.to_ms)
 		return;
 	/* An incident that takes over another's outage gets its downtime, too. */
 	if (!same_text(w->id, recorded->id) && whole.from_ms > w->to_ms)
 		w->owed_ms = 0;
-	availability_subtract(&whole, &w->availability->blind, &parts);
+	availability_subtract(&whole, w->gaps, &parts);
 	VEC_FOREACH (const struct availability_unknown, part, &parts) {
 		struct availability_outage outage =
 			watched_outages_describe(&w->service->outages, part);
@@ -123,11 +131,12 @@ static void watched_outages_keep_rest(const struct walk *w,
 	vec_done(&parts);
 }
 
-static void watched_outages_replace(const struct availability *availability,
+static void watched_outages_replace(const struct availability *availability, const struct vec *gaps,
 				    struct availability_entity *service,
 				    const struct incident_log *incident_log, size_t latest)
 {
 	struct walk w = { .availability = availability,
+			  .gaps = gaps,
 			  .service = service,
 			  .to_ms = MAX(availability->begun_ms, service->seen_from_ms) };
 	struct vec backward = { 0 };
@@ -155,12 +164,12 @@ static void watched_outages_replace(const struct availability *availability,
 	vec_done(&w.times);
 }
 
-void watched_outages_apply(struct availability *availability,
+void watched_outages_apply(struct availability *availability, const struct vec *gaps,
 			   const struct incident_log *incident_log)
 {
 	VEC_FOREACH (struct availability_entity, entity, &availability->entities) {
 		const size_t latest = map_get(&incident_log->latest_outages, entity->name);
 		if (entity->kind == AVAILABILITY_SERVICE && latest != MAP_NONE)
-			watched_outages_replace(availability, entity, incident_log, latest);
+			watched_outages_replace(availability, gaps, entity, incident_log, latest);
 	}
 }
