@@ -13,6 +13,7 @@
 #include "base/by_time.h"
 #include "base/bytes.h"
 #include "base/mem.h"
+#include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "history/outages/sample_table.h"
@@ -165,6 +166,12 @@ static void availability_set_state(const struct availability *availability,
 	}
 	if (is && last != NULL && availability->is_stopped)
 		last->spans_stop = true;
+}
+
+int availability_outage_order(const void *a, const void *b)
+{
+	return num_cmp(&((const struct availability_outage *)a)->from_ms,
+		       &((const struct availability_outage *)b)->from_ms);
 }
 
 size_t availability_first_until(const struct vec *outages, int64_t at_ms)

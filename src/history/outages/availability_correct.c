@@ -19,13 +19,6 @@
 /* A resource that a recorder has as up for this long has started. */
 #define STARTED_MS 30000
 
-int availability_outage_order(const void *a, const void *b)
-{
-	const struct availability_outage *x = a;
-	const struct availability_outage *y = b;
-	return (x->from_ms > y->from_ms) - (x->from_ms < y->from_ms);
-}
-
 static void availability_outages_add(struct vec *to, const struct availability_entity *entity)
 {
 	if (entity == NULL)
