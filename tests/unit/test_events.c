@@ -77,6 +77,21 @@ static void a_slow_move_is_one_event_in_the_end(void **state)
 	events_free(events);
 }
 
+static void a_logged_stop_is_no_part_of_a_live_move(void **state)
+{
+	struct events *events = events_new();
+	struct event_list past = { 0 };
+	event_list_add(&past, EVENT_STOPPED, SEVERITY_INFO, "vip", "vip stopped")->part =
+		EVENT_BELOW;
+	past.items[0].wall_ms = NOW;
+	events_add_past(events, &past, &(struct event_cover){ 0 });
+	place(events, NULL, EVENT_STARTED, "vip", "ctl2", NOW + 30000);
+	assert_int_equal(events_count(events), 2);
+	assert_string_equal(events_newest(events, 0)->text, "vip started on ctl2");
+	event_list_done(&past);
+	events_free(events);
+}
+
 /* What ran on a lost node is said to run there until that is fenced. */
 static void an_outage_begins_with_the_loss_of_the_node(void **state)
 {
@@ -329,6 +344,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_slow_move_is_one_event_in_the_end),
+		cmocka_unit_test(a_logged_stop_is_no_part_of_a_live_move),
 		cmocka_unit_test(an_outage_begins_with_the_loss_of_the_node),
 		cmocka_unit_test(an_outage_does_not_end_with_the_return_of_the_node),
 		cmocka_unit_test(a_cleanup_is_no_restart),

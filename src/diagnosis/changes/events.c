@@ -412,12 +412,13 @@ static bool event_is_placing(const struct event *event)
 	return event->kind == EVENT_STARTED || event->kind == EVENT_STOPPED;
 }
 
-/* Returns the index, from the newest, of the last event about the same subject if it is recent; else MAP_NONE. */
+/* Returns the index, from the newest, of the last event about the same subject if it is recent; else MAP_NONE.
+ * Those from logs are grouped by cause, so their order tells nothing. */
 static size_t event_find_recent(const struct ring *ring, const struct event *event)
 {
 	for (size_t i = 0; i < ring->count && i < TOGETHER_MAX; i++) {
 		const struct event *other = events_newest_of(ring, i);
-		if (event->wall_ms - other->wall_ms > TOGETHER_MS)
+		if (other->part != EVENT_SEEN || event->wall_ms - other->wall_ms > TOGETHER_MS)
 			break;
 		if ((other->kind == event->kind ||
 		     (event_is_placing(other) && event_is_placing(event))) &&
