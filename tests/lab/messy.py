@@ -30,6 +30,7 @@ STORIES = {}
 PORTS = {"web": 80, "wiki": 8002}
 HOSTS = f"--host={','.join(NODES)}"
 OPERATOR = "oper"
+OUTAGE = r"w(?:as|ere) (?:down|failing) for [^;]*"  # as the live record words it
 
 APACHE = """ServerName wiki
 Listen 8090
@@ -292,10 +293,13 @@ def compare(story, folder):
                                            if thing["kind"] == "service" and thing["name"] in PORTS) / 1000
     figures["incident's services"] = overall(sum(one["ms"] for incident in incidents for one in incident["missed"]
                                                  if (one["kind"], one["name"]) == ("backend", name)) for name in story.down) / 1000
+    page = html.unescape(re.sub(r"<[^>]*>", " ", read("page")))
+    figures["the page"] = sum(durations(line)[0] for line in page.splitlines() if re.match(r" *\d\d:\d\d .*" + OUTAGE, line))
     if story.incidents == 1:
-        page = html.unescape(re.sub(r"<[^>]*>", " ", read("page")))
-        figures["the card"] = (durations("\n".join(re.findall(r"w(?:as|ere) down for [^;]*", read("frames")))) or [0])[-1]
-        figures["the page"] = max(durations(page), default=0)
+        figures["the card"] = (durations("\n".join(re.findall(OUTAGE, read("frames")))) or [0])[-1]
+    if story.has_recorder:
+        # A tile has a bar for each minute.
+        figures["the tiles"] = overall(sum(durations(re.search(rf"(?m)^ *{name} +UP .*", page)[0])) for name in story.down)
     if story.action and story.incidents == 1:
         figures["the action"] = max(durations(read("action").strip().splitlines()[-1]), default=0)
     slack = max(3, truth * 0.05)
@@ -447,7 +451,8 @@ def the_node_that_took_over_after_a_standby_is_lost(lab, shift):
     lab.out("node1", "cibadmin", "--create", "--scope=constraints", '--xml-text=<rsc_location id="wiki-next" rsc="wiki-group" node="node3" score="40"/>')
     shift.do("standby", "node2")
     shift.await_calm()
-    a_node_dies(lab, "node3")
+    lab.do("kill", "node3")
+    lab.wait("fenced node3", "node node3 online", "resource wiki-http node1")
     wiki_is_back(lab)
 
 
