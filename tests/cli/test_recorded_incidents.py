@@ -162,6 +162,14 @@ class Watched(Incidents):
         self.record(tracked(9005), start=9000, end=9060)
         self.assertEqual(self.web(), [180000, 160000, 20000])
 
+    def test_two_faults_in_a_row_each_have_their_part(self):
+        first = incident("app", 50, 110, *charged(50, 110))
+        self.record(tracked(0), tracked(50, incident("app", 50, None, *charged(50))), tracked(110, incident("shop", 110, None, *charged(110)), first),
+                    tracked(130, incident("shop", 110, 130, *charged(110, 127)), first))
+        self.assertEqual(self.outages(), [(60, "app was frozen"), (17, "shop was frozen")])
+        self.assertEqual([[each["ms"] for each in found["missed"]] for found in self.listed()], [[60000], [17000]])
+        self.assertIn("lasted 1m 17s", " ".join(cli_case.run("report", self.recording).stdout.split()))
+
     def test_a_gap_in_it_is_no_downtime_and_no_uptime(self):
         self.record(tracked(0), tracked(100, incident("shop", 100, None, *charged(100))), end=120)
         self.record(tracked(130, incident("shop", 100, None, *charged(100))), tracked(150, incident("shop", 100, 146, *charged(100, 146))), start=130, end=310)

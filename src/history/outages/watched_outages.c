@@ -45,6 +45,7 @@ static struct availability_outage watched_outages_describe(const struct vec *est
 struct walk {
 	const struct availability *availability;
 	const struct vec *gaps;
+	const struct map *listed; /* the incidents, by id */
 	const struct availability_entity *service;
 	struct vec outages; /* struct availability_outage */
 	struct vec times; /* struct availability_unknown: the same */
@@ -54,13 +55,18 @@ struct walk {
 };
 
 /* A card rounds an incident's downtime to seconds, whereas reports cut off the fraction. So the
- * last outage ends where the sum is whole. One that continues the last is joined to it. */
-static void watched_outages_append(struct walk *w, struct availability_outage outage)
+ * last outage ends where the sum is whole. One that continues the last is joined to it, unless
+ * it `is_apart`. */
+static void watched_outages_append(struct walk *w, struct availability_outage outage, bool is_apart)
 {
-	const struct availability_outage *last = availability_last(&w->outages);
+	struct availability_outage *last = availability_last(&w->outages);
 	int64_t exact_ms = outage.to_ms - outage.from_ms + w->owed_ms;
 	const bool is_open = outage.open;
-	if (last != NULL && outage.from_ms <= MAX(w->to_ms, last->to_ms)) {
+	const bool continues = last != NULL && outage.from_ms <= MAX(w->to_ms, last->to_ms);
+	if (continues && is_apart) {
+		outage.from_ms = last->to_ms;
+		last->open = true; /* see availability_is_continued() */
+	} else if (continues) {
 		exact_ms += last->to_ms - last->from_ms;
 		outage = *last;
 		w->outages.count--;
@@ -88,8 +94,11 @@ static void watched_outages_add(struct walk *w, const struct incident_log_outage
 	struct vec parts = { 0 };
 	if (whole.from_ms >= whole.to_ms)
 		return;
-	/* An incident that takes over another's outage gets its downtime, too. */
-	if (!same_text(w->id, recorded->id) && whole.from_ms > w->to_ms)
+	/* A symptom's outage counts for the incident that absorbs it, and another fault's does not. */
+	const size_t before = map_get(w->listed, w->id);
+	const size_t now = map_get(w->listed, recorded->id);
+	const bool is_apart = before != now && MAX(before, now) != MAP_NONE;
+	if (is_apart || (!same_text(w->id, recorded->id) && whole.from_ms > w->to_ms))
 		w->owed_ms = 0;
 	availability_subtract(&whole, w->gaps, &parts);
 	VEC_FOREACH (const struct availability_unknown, part, &parts) {
@@ -102,7 +111,7 @@ static void watched_outages_add(struct walk *w, const struct incident_log_outage
 		if (!outage.planned)
 			snprintf(outage.cause, sizeof(outage.cause), "%s", recorded->what);
 		text_trim_partial(outage.cause);
-		watched_outages_append(w, outage);
+		watched_outages_append(w, outage, is_apart);
 		w->id = recorded->id;
 		w->to_ms = part->to_ms;
 	}
@@ -131,14 +140,12 @@ static void watched_outages_keep_rest(const struct walk *w,
 	vec_done(&parts);
 }
 
-static void watched_outages_replace(const struct availability *availability, const struct vec *gaps,
-				    struct availability_entity *service,
+static void watched_outages_replace(struct walk w, struct availability_entity *service,
 				    const struct incident_log *incident_log, size_t latest)
 {
-	struct walk w = { .availability = availability,
-			  .gaps = gaps,
-			  .service = service,
-			  .to_ms = MAX(availability->begun_ms, service->seen_from_ms) };
+	const struct availability *availability = w.availability;
+	w.service = service;
+	w.to_ms = MAX(availability->begun_ms, service->seen_from_ms);
 	struct vec backward = { 0 };
 	struct vec kept = { 0 };
 	for (size_t i = latest; i != MAP_NONE; i = incident_log_outage_at(incident_log, i)->earlier)
@@ -167,9 +174,14 @@ static void watched_outages_replace(const struct availability *availability, con
 void watched_outages_apply(struct availability *availability, const struct vec *gaps,
 			   const struct incident_log *incident_log)
 {
+	struct map listed = { 0 };
+	const struct walk start = { .availability = availability, .gaps = gaps, .listed = &listed };
+	for (size_t i = 0; i < incident_log->entries.count; i++)
+		map_add(&listed, incident_log_at(incident_log, i)->id, i);
 	VEC_FOREACH (struct availability_entity, entity, &availability->entities) {
 		const size_t latest = map_get(&incident_log->latest_outages, entity->name);
 		if (entity->kind == AVAILABILITY_SERVICE && latest != MAP_NONE)
-			watched_outages_replace(availability, gaps, entity, incident_log, latest);
+			watched_outages_replace(start, entity, incident_log, latest);
 	}
+	map_done(&listed);
 }
