@@ -519,10 +519,11 @@ void events_credit_change(struct events *events, const struct old_values *old_va
 		if (event->kind != EVENT_CHANGE)
 			continue;
 		const char *by = old_values_operator(old_values, event->wall_ms);
-		if (by != NULL)
-			event_set_text(event,
-				       &(struct statement){ .name = by,
-							    .state = "changed the configuration" });
+		if (by == NULL)
+			return;
+		event_set_text(event, &(struct statement){ .name = by,
+							   .state = "changed the configuration" });
+		event_set_changed(event, old_values->latest->name);
 		return;
 	}
 }

@@ -139,7 +139,8 @@ static struct author author_of_balancer(const struct world_cluster *wc, const st
 	};
 }
 
-/* The change of the configuration that was seen together with the problem, or NULL. */
+/* The change of the configuration that was seen together with the problem, or NULL. One that names
+ * its setting is an action's, and author_of_action() has judged those. */
 static const struct event *author_find_change(const struct world_cluster *wc,
 					      const struct problem *problem)
 {
@@ -151,7 +152,7 @@ static const struct event *author_find_change(const struct world_cluster *wc,
 	for (size_t i = 0; i < count; i++) {
 		const struct event *event = events_newest(wc->events, i);
 		int64_t apart_ms = llabs(event->wall_ms - problem->since_ms);
-		if (apart_ms > least_ms || event->kind != EVENT_CHANGE)
+		if (apart_ms > least_ms || event->kind != EVENT_CHANGE || event->changed[0] != '\0')
 			continue;
 		found = event;
 		least_ms = apart_ms;
