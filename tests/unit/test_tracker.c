@@ -1059,8 +1059,12 @@ static void a_fencing_continues_the_outage_of_a_stop_but_a_loss_does_not(void **
 		SEE(20, unclean, effect(stopping));
 		services_hit = 0;
 		CALM(100);
-		assert_int_equal(item_last_incident(problems)->costs[0].failing_ms,
-				 is_online ? 80000 : 21000);
+		const struct live_incident *last = item_last_incident(problems);
+		assert_int_equal(last->costs[0].failing_ms, is_online ? 80000 : 20000);
+		if (!is_online)
+			assert_int_equal(
+				live_incident_earlier_outage(problems, last)->costs[0].failing_ms,
+				60000);
 	}
 }
 

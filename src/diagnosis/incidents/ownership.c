@@ -337,6 +337,9 @@ static void ownership_merge(struct incident_update *update, struct incident_draf
 			    struct incident_draft *part)
 {
 	const bool was_symptom = ownership_was_symptom(whole, part);
+	/* An earlier fault's outage would be told nowhere. It has no problem left, and ends by itself. */
+	if (!was_symptom && part->it.cost_count > 0)
+		return;
 	recurrence_close_earlier(update, part);
 	if (was_symptom && part->it.outage_count > 0) {
 		recurrence_close_earlier(update, whole);
