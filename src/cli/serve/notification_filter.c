@@ -44,7 +44,7 @@
 struct coverage {
 	size_t reporter; /* the index of the one that reports its changes, plus 1; 0: none */
 	struct flapping ended; /* when the earlier ones of its level and cause were gone */
-	bool has_earlier; /* one of its level has ended, whatever its cause */
+	bool has_earlier; /* one of its level has ended during it, whatever its cause */
 	bool has_cause_code; /* an open critical one has the code of the incident's cause */
 	bool has_own; /* an open critical one has not come from another incident */
 	bool was_worse; /* one has reported a higher level */
@@ -258,7 +258,7 @@ static bool notification_filter_has_outage_left(const struct look *look,
 	return false;
 }
 
-/* Sums up the part of an incident that an alert has covered. */
+/* Sums up an alert's incident. Costs that would be only a part of its outage are left out. */
 static void notification_filter_sum_up(const struct look *look, struct alert *alert,
 				       const struct live_incident *incident)
 {
@@ -266,14 +266,12 @@ static void notification_filter_sum_up(const struct look *look, struct alert *al
 	struct live_incident shown = *incident;
 	if (shown.phase != LIVE_OVER)
 		shown.ended_ms = alert->gone_ms;
-	if (alert->follows_another || alert->was_handed_over) {
+	if (alert->follows_another || alert->was_handed_over)
 		shown.began_ms = alert->message.since_ms;
-		shown.cost_count = 0;
-	}
-	if (alert->has_gaps) {
+	if (alert->has_gaps)
 		shown.began_ms = -1;
+	if (alert->has_gaps || alert->was_handed_over)
 		shown.cost_count = 0;
-	}
 	const bool has_outage_left = notification_filter_has_outage_left(look, incident);
 	if (has_outage_left) {
 		shown.began_ms = shown.ended_ms = -1;
@@ -401,7 +399,7 @@ static void notification_filter_count_ended(const struct look *look, const struc
 	if (notification_filter_compare(&news->held, alert) != 0 ||
 	    !alert_has_outage(alert, &look->index, news->incident))
 		return;
-	coverage->has_earlier = true;
+	coverage->has_earlier |= alert->gone_ms >= news->incident->began_ms;
 	if (alert->is_planned || !notification_filter_knows_cause(alert, &news->incident->cause))
 		return;
 	/* Alerts that were open together are one occurrence. */
