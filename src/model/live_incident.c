@@ -212,6 +212,12 @@ void live_incident_detach(struct live_incident *incident, struct arena *arena)
 				     sizeof(struct service_cost));
 	for (size_t i = 0; i < incident->cost_count; i++)
 		incident->costs[i].service = arena_strdup(arena, incident->costs[i].service);
+	incident->fencings = arena_copy(arena, incident->fencings, incident->fencing_count,
+					sizeof(struct live_fencing));
+	for (size_t i = 0; i < incident->fencing_count; i++)
+		incident->fencings[i].node = arena_strdup(arena, incident->fencings[i].node);
+	incident->actor = arena_strdup(arena, incident->actor);
+	incident->command = arena_strdup(arena, incident->command);
 	incident->stages = arena_copy(arena, incident->stages, incident->stage_count,
 				      sizeof(struct live_stage));
 	for (size_t i = 0; i < incident->stage_count; i++) {

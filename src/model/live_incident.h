@@ -158,6 +158,12 @@ struct live_ack {
 	bool is_outgrown;
 };
 
+/* An entry of the fencing history. */
+struct live_fencing {
+	const char *node;
+	int64_t at_ms; /* by the cluster's clock */
+};
+
 /* Times are wall clock, or -1. */
 struct live_incident {
 	const char *id; /* "node-unclean:node2@1798761600": its first problem, and when if known */
@@ -199,6 +205,12 @@ struct live_incident {
 
 	struct service_cost *costs; /* of each service that was among those */
 	size_t cost_count;
+
+	/* Its facts (incidents/incident_facts.h). */
+	struct live_fencing *fencings;
+	size_t fencing_count;
+	const char *actor; /* whose action was running when it began, or NULL */
+	const char *command; /* of that action: "move web node2" */
 
 	bool is_from_start; /* holter's first look found it */
 	int64_t began_ms; /* -1: before holter looked */

@@ -10,10 +10,18 @@
 #include "base/arena.h"
 #include "diagnosis/incidents/update.h"
 
+/* Once an incident has hit services, only they can fail again. A node that returns still lacks its
+ * resources for a moment. */
+static bool recurrence_is_outage(const struct live_incident *it, size_t hit)
+{
+	return hit > 0 || it->cost_count == 0;
+}
+
 void recurrence_follow(const struct incident_update *update, struct live_incident *it)
 {
 	const bool was_failing = it->outage_count > 0 && it->served_ms < 0;
-	if (it->phase == LIVE_FAILING && !was_failing) {
+	if (it->phase == LIVE_FAILING && !was_failing &&
+	    recurrence_is_outage(it, live_incident_count_hit(it))) {
 		it->outage_count++;
 		it->outage_ms = update->now_ms;
 		it->served_ms = -1;
@@ -34,7 +42,12 @@ void recurrence_merge(struct live_incident *into, const struct live_incident *fr
 void recurrence_close_earlier(struct incident_update *update, struct incident_draft *draft)
 {
 	struct live_incident *it = &draft->it;
-	if (it->served_ms < 0 || incident_is_within(update, it->served_ms, INCIDENT_REOPEN_MS))
+	/* A risk, or the record of an old failure, can stand for days before its first outage. */
+	if (it->phase == LIVE_STANDING && it->peak < SEVERITY_CRITICAL && it->outage_count == 0 &&
+	    !incident_is_within(update, it->seen_ms, INCIDENT_SPREAD_MS))
+		it->began_ms = update->now_ms;
+	if (it->served_ms < 0 || incident_is_within(update, it->served_ms, INCIDENT_REOPEN_MS) ||
+	    !recurrence_is_outage(it, draft->down.count + draft->failing.count))
 		return;
 	struct incident_draft *closed = &update->drafts[update->count++];
 	*closed = (struct incident_draft){ .it = live_incident_in_hindsight(it) };
@@ -48,6 +61,7 @@ void recurrence_close_earlier(struct incident_update *update, struct incident_dr
 	it->began_ms = it->rose_ms = update->now_ms;
 	it->is_from_start = it->has_main_cause = false;
 	it->peak = it->severity;
-	it->cost_count = it->outage_count = it->relapses = 0;
+	it->cost_count = it->fencing_count = it->outage_count = it->relapses = 0;
+	it->actor = it->command = NULL;
 	it->outage_ms = it->served_ms = -1;
 }

@@ -14,6 +14,7 @@
 #include "diagnosis/incidents/claim.h"
 #include "diagnosis/incidents/fault_location.h"
 #include "diagnosis/incidents/group_similar.h"
+#include "diagnosis/incidents/incident_facts.h"
 #include "diagnosis/incidents/levels.h"
 #include "diagnosis/incidents/live_states.h"
 #include "diagnosis/incidents/update.h"
@@ -238,6 +239,7 @@ void tracker_update(struct problems *problems, struct problem *items, const stru
 		acknowledgment_follow(&update, &update.drafts[i]);
 		tracker_note_effects(&update, &update.drafts[i]);
 	}
+	incident_facts_follow(&update);
 	tracker_publish(&update, problems);
 	arena_free(update.scratch);
 }

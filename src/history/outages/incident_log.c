@@ -29,12 +29,17 @@ struct incident_log_entry incident_log_describe(const struct live_incident *inci
 	const struct live_incident past = live_incident_in_hindsight(incident);
 	const struct live_incident bare = { .cause = past.cause,
 					    .location = past.location,
+					    .fencings = past.fencings,
+					    .fencing_count = past.fencing_count,
 					    .began_ms = CLOCK_UNKNOWN };
 	const struct statement *statement = &past.cause.statement;
-	const char **touched = arena_array(arena, incident->touched.count, sizeof(*touched));
+	const size_t touched_count = incident->touched.count + incident->fencing_count;
+	const char **touched = arena_array(arena, touched_count, sizeof(*touched));
 	const char **services = arena_array(arena, incident->cost_count, sizeof(*services));
 	for (size_t i = 0; i < incident->touched.count; i++)
 		touched[i] = incident->touched.items[i].name;
+	for (size_t i = 0; i < incident->fencing_count; i++)
+		touched[incident->touched.count + i] = incident->fencings[i].node;
 	for (size_t i = 0; i < incident->cost_count; i++)
 		services[i] = incident->costs[i].service;
 	return (struct incident_log_entry){
@@ -49,7 +54,7 @@ struct incident_log_entry incident_log_describe(const struct live_incident *inci
 		.summary = incident->phase == LIVE_OVER ? headline_summary(incident, arena) : NULL,
 		.name = past.location.at.name,
 		.node = past.location.at.node,
-		.touched = { touched, incident->touched.count },
+		.touched = { touched, touched_count },
 		.services = { services, incident->cost_count },
 		.costs = incident->costs,
 		.quotes = past.cause.quotes,
