@@ -54,8 +54,9 @@ static const char *accounts_next_figure(const char *text, int64_t *ms)
 	static const char *const states[] = { "down for ", "failing for ",
 					      "failing requests for " };
 	for (; *text != '\0'; text++) {
-		if (text_has_prefix_of("server down|servers down", text))
-			text = strchr(text, ' ') + 2;
+		/* "2 servers on node1 down for 9s" */
+		if (text_has_prefix(text, "server"))
+			text += strcspn(text, ";,") - 1;
 		for (size_t i = 0; i < ARRAY_SIZE(states); i++) {
 			if (!text_has_prefix(text, states[i]))
 				continue;
@@ -156,6 +157,7 @@ static void accounts_read_card(struct accounts *all, enum account_output output,
 		accounts_add(all, output, incident->id,
 			     incident->began_ms >= 0 ? incident->began_ms : incident->seen_ms,
 			     headline_summary(incident, arena));
+	card->outages = (int)incident->outage_count;
 	snprintf(card->code, sizeof(card->code), "%s",
 		 live_incident_in_hindsight(incident).cause.code);
 	for (size_t i = 0; i < incident->cost_count; i++) {

@@ -44,6 +44,7 @@ struct account {
 	int from_s;
 	int64_t down_ms[ACCOUNT_SERVICES];
 	bool is_at_most;
+	int outages; /* how many a card has added up */
 	int64_t stated_ms; /* the longest outage in the text */
 	int64_t requests; /* that failed */
 	bool is_at_least;

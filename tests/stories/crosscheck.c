@@ -55,6 +55,7 @@ struct crosscheck_log {
 	int down_s; /* most requests failed */
 	int hurt_s; /* some did */
 	int failed;
+	int outages; /* how often requests began to fail */
 };
 
 /* The accounts of one chapter in one output. */
@@ -114,6 +115,8 @@ static void crosscheck_read_truth(struct crosscheck *check)
 			const struct truth *truth = trace_truth(trace, at_s, i);
 			check->logs[i].down_s += truth->least_risk > 0.5;
 			check->logs[i].hurt_s += truth->most_risk > 0;
+			check->logs[i].outages += truth->most_risk > 0 &&
+						  trace_truth(trace, at_s - 1, i)->most_risk <= 0;
 			check->logs[i].failed += truth->traffic.failed;
 		}
 	}
@@ -172,6 +175,10 @@ static void crosscheck_card(struct crosscheck *check, const struct account *card
 	bool is_recorded = check->least == 0;
 	crosscheck_expect(check, CROSS_shown, crosscheck_is_same(card->stated_ms, longest_ms, 1),
 			  "card has %" PRId64 "ms: %s", longest_ms, card->text);
+	crosscheck_expect(check, CROSS_split,
+			  card->outages <=
+				  MAX(MAX(check->logs[0].outages, check->logs[1].outages), 1),
+			  "card has %d outages", card->outages);
 	ACCOUNTS_FOREACH (other, &check->trace->accounts) {
 		if (!same_text(other->id, card->id))
 			continue;

@@ -141,7 +141,7 @@ static void plot_draw_site(struct story *story, struct dice *dice)
 {
 	static const char *const names[] = { "web", "api" };
 	static const double rates[] = { 10, 30, 100 };
-	static const int intervals[] = { 0, 0, 1 }, reboots[] = { 1, 15, 30 };
+	static const int intervals[] = { 0, 0, 1 }, reboots[] = { 1, 1, 15, 15, 30, 75 };
 	story->redispatches = dice_one_in(dice, 2);
 	story->interval_s = DICE_PICK(dice, intervals);
 	story->fence_s = dice_between(dice, 2, 8);
