@@ -182,6 +182,7 @@ static bool frames_ages_joins_outages(struct frames_ages *ages, const struct fra
 	const bool is_calm = strstr(page->text, "\n● OK") != NULL;
 	const bool is_hit = is_certain || strstr(page->text, "\n✗ CRITICAL") != NULL ||
 			    strstr(page->text, " is failing") != NULL ||
+			    strstr(page->text, " requests failed in the last ") != NULL ||
 			    strstr(page->text, " is degraded") != NULL ||
 			    strstr(page->text, " are degraded") != NULL ||
 			    strstr(page->text, " services failing") != NULL;
