@@ -33,9 +33,10 @@ static double shortfall_port_checks(const struct shortfall_state *s)
 	return s->recent.failed / fmax(s->recent.ms, 1);
 }
 
+/* One client in holter's first poll would make a quiet site seem busy, and its next scan an outage. */
 static double shortfall_expected(const struct shortfall_state *s, struct request_sum sum)
 {
-	return recent_requests_expect(&s->recent, sum.ms);
+	return s->recent.good < FEW_LEAST ? 0 : recent_requests_expect(&s->recent, sum.ms);
 }
 
 static double shortfall_missing(const struct shortfall_state *s, struct request_sum sum)
@@ -46,6 +47,12 @@ static double shortfall_missing(const struct shortfall_state *s, struct request_
 static double shortfall_unusual(const struct shortfall_state *s, struct request_sum sum)
 {
 	return (double)sum.failed - shortfall_port_checks(s) * (double)sum.ms;
+}
+
+/* By how many the port checks vary by chance. */
+static double shortfall_noise(const struct shortfall_state *s, struct request_sum sum)
+{
+	return sqrt(shortfall_port_checks(s) * (double)sum.ms);
 }
 
 /* Positive if unusual refusals explain less than half of the missing successes. Clients may then
@@ -214,8 +221,7 @@ static void shortfall_follow_back(struct shortfall_state *s, struct request_sum 
 	const struct request_sum before = { failed, MAX(dip.all - back.all, failed),
 					    MAX(dip.ms - back.ms, 0) };
 	const double good = (double)request_sum_good(back);
-	const double noise = sqrt(shortfall_port_checks(s) * (double)back.ms);
-	const double unusual = fmax(shortfall_unusual(s, back) - noise, 0);
+	const double unusual = fmax(shortfall_unusual(s, back) - shortfall_noise(s, back), 0);
 	/* The refusals that a warning would have had by now, less twice those that came. */
 	const double calm = rules->refusal.share * good - unusual / HALF;
 	const bool is_outage = s->alarm.level == SEVERITY_CRITICAL;
@@ -247,12 +253,14 @@ static bool shortfall_is_served(const struct shortfall_state *s, const struct re
 }
 
 /* Whether an alarm's clients have left. Beside port checks, the refusals of a quiet service are too
- * few to stand out within a minute, but they still make up for its missing successes. */
+ * few to stand out within a minute, but they still make up for its missing successes, unless the port
+ * checks have been rare by chance. */
 static bool shortfall_is_abandoned(const struct shortfall_state *s)
 {
+	const struct request_sum idle = s->alarm.idle;
 	return detector_has_expired(&s->alarm, s->runs[RUN_DIP]) &&
-	       (shortfall_missing(s, s->alarm.idle) < ALARM_LEAST ||
-		shortfall_unexplained(s, s->alarm.idle) > ALARM_LEAST);
+	       (shortfall_missing(s, idle) < ALARM_LEAST ||
+		shortfall_unexplained(s, idle) > ALARM_LEAST + shortfall_noise(s, idle) / HALF);
 }
 
 /* Learns from a poll, unless a fault may be in it. */
@@ -260,8 +268,9 @@ static void shortfall_learn(struct shortfall_state *s, struct request_sum increa
 			    const struct refusal *refusal)
 {
 	const struct request_sum dip = s->runs[RUN_DIP];
-	const bool may_be_refused = dip.ms < FLOOD_MS && dip.failed >= FEW_LEAST &&
-				    shortfall_weigh(s, dip) >= EVIDENCE_HINT;
+	/* On a quiet site, a partial fault needs minutes for its proof, but its evidence keeps growing. */
+	const double least = EVIDENCE_HINT * fmax((double)dip.ms / FLOOD_MS, 1);
+	const bool may_be_refused = dip.failed >= FEW_LEAST && shortfall_weigh(s, dip) >= least;
 	if (detector_is_alarmed(&s->alarm) || may_be_refused)
 		return;
 	/* A flood must not pass for the usual port checks before it has had the time and the count
