@@ -131,6 +131,14 @@ RARE = {
     "a VIP returns in front of dead TCP servers": "--mixed 40002188",
     "a quiet service's failing handshakes hardly stand out from port checks": "--mixed 2027",
     "one incident recovers while another is critical": "--mixed 61000007",
+    "a quiet service's first requests after an outage succeed, but later ones fail": "--mixed 98056119",
+    "a quiet service's servers return, and one fails some requests": "--mixed 40001864",
+    "a server's errors follow those of a rule": "--mixed 98056641",
+    "servers thaw, and fail some requests": "--mixed 98057546",
+    "port checks are rare by chance while handshakes fail": "--mixed 98057412",
+    "one request succeeds after an outage, and a third then fail": "--mixed 98059416",
+    "one of three servers still hangs after an outage": "--mixed 50000652",
+    "the only service is called unhealthy while its requests fail": "--mixed 98057897",
 }
 
 
@@ -244,11 +252,17 @@ class Stories(SeedRanges):
                 self.assertRegex(said, "[01] of 1 stories failed\n$")
                 self.assertLessEqual(set(re.findall(r"(?m)^(\w+): ", said)), known)
 
-    def test_an_alarm_lasts_while_one_server_still_hangs(self):
-        """Its first failure may be the outage's last, so the headline says "recovering" until the second."""
-        said = play("--mixed", "50000652")
-        self.assertRegex(said, "[01] of 1 stories failed\n$")
-        self.assertLessEqual(set(re.findall(r"(?m)^(\w+): ", said)), {"headline", "news"})
+    def test_a_quiet_outage_lasts_only_while_some_requests_still_fail(self):
+        words = "--show", "--services=1", "--rate=1", "--interval=2", "--seconds=220", "--event=20-80:dead:1/123", "1"
+        self.assertRegex(play(*words), r"\n  8\ds critical backend web was down; web is recovering.*\n 1[12]\ds ok")
+        timeline = play("--event=80-160:errors:1/123:0.13", *words)
+        self.assertNotRegex(timeline, r" ([2-9]|1[0-5])\ds ok")
+        self.assertTrue(timeline.endswith("0 of 1 stories failed\n"), timeline)
+
+    def test_a_scan_without_any_client_is_critical_only_after_45s_and_names_no_cause(self):
+        words = "--show", "--healthy", "--services=1", "--rate=0.002", "--interval=2", "--seconds=240", "1"
+        self.assertNotIn("NOTIFY", play("--event=60-100:scan:1/1:10", *words))
+        self.assertRegex(play("--event=60-120:scan:1/1:10", *words), r"begin critical tls-refused:web: [^;]* handshakes failed in the last \w+ \[web\]")
 
     def test_a_streak_by_chance_does_not_make_a_warning_critical(self):
         timeline = play("--show", "--services=1", "--rate=3", "--usual=0.001", "--interval=1", "--seconds=500", "--event=80-480:errors:1/123:0.08", "6")

@@ -447,6 +447,73 @@ static void a_quiet_outage_warns_once_ten_successes_are_missing(void **state)
 	}
 }
 
+/* One client an hour, or one a second. The first poll has some, and then only a scan comes. */
+static void a_rate_needs_more_than_a_client_or_two(void **state)
+{
+	const struct shortfall_rules rules = {
+		.refusal = requests_mode_find(PROBLEM_TLS_REFUSED)->refusal
+	};
+	for (int64_t good = 2; good <= 4; good += 2) {
+		struct shortfall_detector detector = { 0 };
+		shortfall_detector_seed(&detector, (struct request_sum){ 0, 24, 86400000 }, &rules);
+		shake(&detector, &rules, 60, 0, good);
+		shake(&detector, &rules, 0, 600, 30);
+		assert_int_equal(detector.verdict.level,
+				 good == 2 ? SEVERITY_OK : SEVERITY_CRITICAL);
+	}
+}
+
+/* Beside port checks, 20 of 60 clients a minute fail. Otherwise, those 20 are more port checks. */
+static void a_quiet_partial_fault_warns_before_it_is_usual(void **state)
+{
+	const struct shortfall_rules rules = {
+		.refusal = requests_mode_find(PROBLEM_TLS_REFUSED)->refusal
+	};
+	for (int64_t good = 40; good <= 60; good += 20) {
+		struct shortfall_detector detector = { 0 };
+		shortfall_detector_seed(&detector, (struct request_sum){ 8640, 95040, 86400000 },
+					&rules);
+		shake(&detector, &rules, 60, 6, 1800);
+		shake(&detector, &rules, good, 26, 900);
+		assert_int_equal(detector.verdict.level,
+				 good == 40 ? SEVERITY_WARNING : SEVERITY_OK);
+	}
+}
+
+/* One request in each poll, of which every `nth` fails; 0: none. */
+static enum share_recovery recover(struct share_detector *detector, int polls, int nth, int64_t ms)
+{
+	for (int poll = 1; poll <= polls; poll++)
+		share_detector_add(detector,
+				   (struct request_sum){ nth > 0 && poll % nth == 0, 1, ms },
+				   &(struct share_rules){ 0 });
+	return share_detector_judge_recovery(detector);
+}
+
+static void an_outage_ends_once_enough_requests_show_it(void **state)
+{
+	static const struct {
+		int lost, polls, nth;
+		int64_t ms;
+		enum share_recovery recovery;
+	} rows[] = {
+		{ 30, 2, 0, 1000, SHARE_UNCLEAR },     { 30, 3, 0, 1000, SHARE_RECOVERING },
+		{ 30, 39, 0, 1000, SHARE_RECOVERING }, { 30, 40, 0, 1000, SHARE_RECOVERED },
+		{ 30, 5, 0, 10000, SHARE_RECOVERING }, { 30, 6, 0, 10000, SHARE_RECOVERED },
+		{ 30, 4, 3, 1000, SHARE_UNCLEAR },     { 30, 60, 8, 1000, SHARE_RELAPSING },
+		{ 8, 3, 0, 1000, SHARE_RECOVERED },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct share_detector detector = { 0 };
+		share_detector_seed(&detector, (struct request_sum){ 0, 86400, 86400000 });
+		recover(&detector, rows[i].lost, 1, 1000);
+		assert_int_equal(detector.verdict.level, SEVERITY_CRITICAL);
+		share_detector_close(&detector);
+		if (recover(&detector, rows[i].polls, rows[i].nth, rows[i].ms) != rows[i].recovery)
+			fail_msg("row %zu has %d", i, share_detector_judge_recovery(&detector));
+	}
+}
+
 /* The state is saved between runs, which poll once each. */
 static enum severity check_handshakes(struct shortfall_detector *detector, int runs, int64_t good,
 				      int64_t failed, int64_t ms)
@@ -525,6 +592,9 @@ int main(void)
 		cmocka_unit_test(the_time_to_a_warning_does_not_depend_on_the_uptime),
 		cmocka_unit_test(a_small_rise_must_be_clearly_above_its_limit),
 		cmocka_unit_test(a_quiet_outage_warns_once_ten_successes_are_missing),
+		cmocka_unit_test(a_rate_needs_more_than_a_client_or_two),
+		cmocka_unit_test(a_quiet_partial_fault_warns_before_it_is_usual),
+		cmocka_unit_test(an_outage_ends_once_enough_requests_show_it),
 		cmocka_unit_test(checks_find_a_quiet_outage_but_do_not_join_two_scans),
 		cmocka_unit_test(a_check_takes_a_critical_level_from_its_own_polls),
 	};

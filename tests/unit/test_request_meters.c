@@ -284,7 +284,7 @@ static void a_hang_ends_a_recovery(void **state)
 		PLAY(1, ALL(0));
 		const struct live_state *api =
 			live_incidents_state(watch.built.problems, ENTITY_BACKEND, "api");
-		assert_int_equal(api->health, hangs ? HEALTH_DOWN : HEALTH_OK);
+		assert_int_equal(api->health, hangs ? HEALTH_DOWN : HEALTH_RECOVERING);
 		end();
 	}
 }
@@ -431,6 +431,10 @@ static void a_server_on_its_way_down_is_one_warning(void **state)
 	begin(2, 1);
 	assert_int_equal(PLAY(12, .percent = { 100 }, .status = "UP 2/3"), SEVERITY_WARNING);
 	assert_false(watch.built.problems->incidents->are_all_served);
+	/* The others need ten polls for 40 successes. */
+	assert_int_equal(PLAY(5, .status = "DOWN"), SEVERITY_OK);
+	assert_int_equal(live_incidents_level(watch.built.problems->incidents, "api")->health,
+			 HEALTH_RECOVERING);
 	assert_int_equal(PLAY(5, .status = "DOWN"), SEVERITY_OK);
 	assert_true(watch.built.problems->incidents->are_all_served);
 	assert_int_equal(PLAY(80, ALL(0)), SEVERITY_OK);

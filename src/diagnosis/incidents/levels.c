@@ -231,21 +231,23 @@ static bool levels_is_untried(const struct incident_update *update,
 	       signs->read_ms - signs->reloaded_ms < update->hold_ms;
 }
 
-/* Whether the requests since an outage's symptom went have yet to show that it is over. Another fault
- * may have followed at once, and with little traffic, that takes a minute to get a level. */
-static bool levels_awaits_proof(const struct incident_update *update,
-				const struct service_level *level,
-				const struct request_meter_signs *signs)
+/* What the requests since an outage's symptom went have shown. Another fault may have followed at
+ * once, and with little traffic, that takes a minute to get a level. */
+static enum share_recovery levels_judge_recovery(const struct incident_update *update,
+						 const struct service_level *level,
+						 const struct request_meter_signs *signs)
 {
 	const int64_t used_ms = MAX(signs->served_ms, signs->failed_ms);
 	if (level->severity != SEVERITY_CRITICAL || used_ms == 0 ||
 	    !incident_is_within(update, used_ms, HANG_DOUBT_MS) ||
 	    levels_is_removed(update->problems->path, level))
-		return false;
+		return SHARE_RECOVERED;
+	if (signs->served_ms < level->better_ms - update->hold_ms)
+		return SHARE_UNCLEAR;
 	const struct request_meter *meter =
 		request_meters_find(update->history, HAP_BACKEND, level->service);
-	return signs->served_ms < level->better_ms - update->hold_ms ||
-	       share_detector_may_relapse(&meter->series.failures);
+	return update->is_continuous ? share_detector_judge_recovery(&meter->series.failures)
+				     : SHARE_RECOVERED;
 }
 
 /* Whether a level outlasts its hold, because its fault may have given way to one that has no level
@@ -280,17 +282,23 @@ static bool levels_is_in_doubt(const struct incident_update *update,
 	if (signs->served_ms < level->better_ms &&
 	    (signs->failed_ms > level->better_ms || levels_is_untried(update, signs)))
 		return true;
-	/* Requests that begin to wait only during the hold may just be slow. */
+	/* Requests that begin to wait during the hold may just be slow. So may those after its end,
+	 * while others succeed. */
+	const bool is_stuck = signs->is_waiting && !live_incident_is_improving(level);
 	if (update->now_ms < due_ms)
-		return signs->is_waiting && !live_incident_is_improving(level);
-	return signs->is_waiting || signs->failed_ms >= due_ms ||
+		return is_stuck;
+	const bool may_be_slow = update->last_ms >= due_ms &&
+				 incident_is_within(update, signs->served_ms, update->hold_ms);
+	return is_stuck || (signs->is_waiting && !may_be_slow) ||
+	       signs->failed_ms >= MAX(due_ms, signs->read_ms - 2 * update->hold_ms) ||
 	       update->now_ms - signs->read_ms > update->hold_ms;
 }
 
 /* The sign of a service that is in sight, and whose symptom is gone or milder. */
 static enum level_sign levels_read_improvement(const struct incident_update *update,
 					       const struct service_level *level,
-					       const struct request_meter_signs *signs)
+					       const struct request_meter_signs *signs,
+					       enum share_recovery recovery)
 {
 	const struct path *path = update->problems->path;
 	const uint32_t service = path_service(path, level->service);
@@ -301,9 +309,12 @@ static enum level_sign levels_read_improvement(const struct incident_update *upd
 		return levels_read_symptom(hop);
 	const bool is_improving = live_incident_is_improving(level);
 	const bool is_blocked = signs->is_waiting || signs->may_be_cut_off;
-	if (signs->failed_ms > MAX(signs->served_ms, level->better_ms) ||
-	    (level->health == HEALTH_RECOVERING && is_blocked && !is_improving))
-		return level->was_down ? SIGN_OUTAGE : SIGN_FAILURES;
+	const enum level_sign as_before = level->was_down ? SIGN_OUTAGE : SIGN_FAILURES;
+	if (level->health == HEALTH_RECOVERING && is_blocked && !is_improving)
+		return as_before;
+	if (recovery == SHARE_RELAPSING ||
+	    signs->failed_ms > MAX(signs->served_ms, level->better_ms))
+		return signs->served_ms < level->better_ms ? as_before : SIGN_FAILURES;
 	if (!is_improving || signs->is_waiting)
 		return SIGN_NEITHER;
 	/* A new process shows its successes at once, its failures a poll later, and a hang last. */
@@ -341,12 +352,13 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 				(level->better_ms < 0 || signs->served_ms < level->better_ms);
 	if (level->better_ms < 0 || level->better_ms > now_ms)
 		level->better_ms = now_ms;
-	const bool awaits_proof = levels_awaits_proof(update, level, signs);
-	level->current = awaits_proof || is_cut_off || levels_is_in_doubt(update, level, signs)
-				 ? level->severity
-				 : SEVERITY_OK;
-	level->health = transitions[level->health][levels_read_improvement(update, level, signs)];
-	return awaits_proof || now_ms < level->better_ms + update->hold_ms ||
+	const enum share_recovery recovery = levels_judge_recovery(update, level, signs);
+	const bool is_in_doubt =
+		recovery >= SHARE_UNCLEAR || is_cut_off || levels_is_in_doubt(update, level, signs);
+	level->current = is_in_doubt ? level->severity : SEVERITY_OK;
+	const enum level_sign sign = levels_read_improvement(update, level, signs, recovery);
+	level->health = transitions[level->health][sign];
+	return recovery != SHARE_RECOVERED || now_ms < level->better_ms + update->hold_ms ||
 	       levels_is_extended(update, level, signs, signs->is_waiting || is_cut_off);
 }
 

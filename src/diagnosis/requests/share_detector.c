@@ -205,6 +205,7 @@ static void share_follow_fall(struct share_state *s, const struct share_rules *r
 	if (is_alarmed && share_sustained(best.after, &limits) < SEVERITY_WARNING) {
 		s->alarm.past = best.before;
 		s->alarm.past_age_ms = best.after.ms;
+		s->since = best.after;
 	}
 	share_cut(s, best.at);
 }
@@ -301,18 +302,24 @@ static enum severity share_prove(const struct share_state *s, const struct share
 	return is_notable ? SEVERITY_INFO : SEVERITY_OK;
 }
 
+/* Whether these requests show a lower share, as well as SAMPLE_LEAST successes do for HIGH_SHARE. */
+static bool share_is_below(struct request_sum sum, double share)
+{
+	const double expected = (double)sum.all * share;
+	return request_sum_surprise(fmin((double)sum.failed, expected), expected) >=
+	       request_sum_surprise(0, SAMPLE_LEAST * HIGH_SHARE);
+}
+
 /* The level that an alarm keeps without new proof. */
 static enum severity share_hold(const struct share_state *s, const struct share_limits *l)
 {
 	enum severity held = MIN(s->alarm.level, share_sustained(share_range(s, 0, s->count), l));
 	/* A share just above the critical limit needs a hundred successes to show that it has ended,
 	 * but fewer to show that it has fallen. */
-	const double clean = request_sum_surprise(0, SAMPLE_LEAST * HIGH_SHARE);
 	for (size_t at = 1; held == SEVERITY_CRITICAL && at < s->count; at++) {
 		const struct request_sum run = share_range(s, at, s->count);
 		if (run.ms >= HALF * LASTING_MS && request_sum_excess(run, l->usual) < 1 &&
-		    request_sum_surprise((double)run.failed, (double)run.all * l->critical) >=
-			    clean)
+		    share_is_below(run, l->critical))
 			held = SEVERITY_WARNING;
 	}
 	return detector_is_alarmed(&s->alarm) && held < SEVERITY_WARNING ? SEVERITY_OK : held;
@@ -342,6 +349,10 @@ void share_detector_add(struct share_detector *d, struct request_sum increase,
 {
 	struct share_state *s = &d->state;
 	detector_age(&s->alarm, increase, 0);
+	/* Health checks can close an alarm in the poll that has the first successes. */
+	const int64_t good = request_sum_good(increase);
+	s->since = detector_is_alarmed(&s->alarm) ? (struct request_sum){ .all = good }
+						  : request_sum_plus(s->since, increase);
 	share_append(s, increase);
 	share_follow_rise(s);
 	if (rules->is_hanging)
@@ -393,14 +404,34 @@ bool share_detector_is_hint(struct request_sum usual, struct request_sum increas
 	       request_sum_excess(increase, request_sum_share(usual)) >= EVIDENCE_HINT;
 }
 
-bool share_detector_may_relapse(const struct share_detector *d)
+/* Whether these requests show that fewer than a tenth fail, or that no more do than usual. */
+static bool share_is_calm(struct request_sum sum, double usual)
 {
-	const struct request_verdict *v = &d->verdict;
-	/* A single failure may be the last of the alarm. */
-	return v->current.failed > 1 && v->past.failed > 0 &&
-	       v->past_age_ms < v->current.ms + LASTING_MS && v->idle_ms < LASTING_MS &&
-	       request_sum_good(v->current) < SAMPLE_LEAST &&
-	       request_sum_share(v->current) >= request_sum_share(v->usual) + HIGH_SHARE;
+	const bool is_enough = request_sum_good(sum) >= SAMPLE_LEAST || sum.ms >= CLOCK_MINUTE_MS;
+	return share_is_below(sum, HIGH_SHARE) ||
+	       (is_enough && request_sum_excess(sum, usual) < EVIDENCE_HINT);
+}
+
+enum share_recovery share_detector_judge_recovery(const struct share_detector *d)
+{
+	const struct share_state *s = &d->state;
+	const struct request_sum since = s->since;
+	const double usual = request_sum_share(s->alarm.usual);
+	bool is_calm = share_is_calm(since, usual);
+	for (size_t at = 0; at < s->count; at++)
+		is_calm |= share_is_calm(share_range(s, at, s->count), usual);
+	if (is_calm || detector_is_alarmed(&s->alarm) || s->alarm.idle.ms >= LASTING_MS ||
+	    s->alarm.past.failed == 0 || s->alarm.past_age_ms >= since.ms + LASTING_MS)
+		return SHARE_RECOVERED;
+	if (request_sum_share(since) >= usual + HIGH_SHARE) {
+		/* A single failure may be the last of the alarm. */
+		return since.failed > 1 && request_sum_excess(since, usual) >= EVIDENCE_HINT
+			       ? SHARE_RELAPSING
+			       : SHARE_UNCLEAR;
+	}
+	if (s->alarm.past.failed + since.failed < ALARM_LEAST)
+		return SHARE_RECOVERED;
+	return request_sum_good(since) < FEW_LEAST ? SHARE_UNCLEAR : SHARE_RECOVERING;
 }
 
 struct detector_record share_detector_save(const struct share_detector *d)
@@ -417,5 +448,6 @@ void share_detector_restore(struct share_detector *d, const struct detector_reco
 	d->state =
 		(struct share_state){ .alarm = detector_restore(record), .count = record->count };
 	memcpy(d->state.slices, record->slices, sizeof(record->slices));
+	d->state.since = share_range(&d->state, 0, record->count);
 	share_conclude(d, DETECTOR_CONTINUOUS);
 }

@@ -27,10 +27,18 @@ struct share_rules {
 	bool is_hanging; /* requests are still waiting, so successes prove no recovery */
 };
 
+enum share_recovery {
+	SHARE_RECOVERED = 0, /* the last alarm leaves no doubt, or there is a new one */
+	SHARE_RECOVERING, /* requests succeed, but too few to rule out that a tenth still fail */
+	SHARE_UNCLEAR, /* hardly any has succeeded */
+	SHARE_RELAPSING, /* more than a tenth still fail */
+};
+
 struct share_state {
 	struct detector_alarm alarm;
 	int64_t high_ms; /* for which the share has been critical, across segments */
 	int64_t relapse_ms; /* the brief pause between the last alarm and this one, or 0 */
+	struct request_sum since; /* the requests since the last alarm, across segments */
 	size_t count;
 	struct request_sum slices[DETECTOR_SLICES]; /* the segment; similar neighbors are merged */
 };
@@ -58,8 +66,9 @@ enum severity share_detector_grade(struct request_sum usual, struct request_sum 
 /* Whether the requests of one poll hint at a fault, even if they are too few for an alarm. */
 bool share_detector_is_hint(struct request_sum usual, struct request_sum increase);
 
-/* Whether the requests since an alarm fail often enough to be more of it, and are too few to tell. */
-bool share_detector_may_relapse(const struct share_detector *detector);
+/* With little traffic, a lower share needs a minute or more to get a level of its own. This tells
+ * what the requests since the last alarm show until then. */
+enum share_recovery share_detector_judge_recovery(const struct share_detector *detector);
 
 struct detector_record share_detector_save(const struct share_detector *detector);
 void share_detector_restore(struct share_detector *detector, const struct detector_record *record);
