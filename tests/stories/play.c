@@ -104,7 +104,9 @@ static void play_read(struct io_job *job, int source)
 		crm_print(&trace->plant.crm, &text);
 	else
 		balancer_print(&trace->plant.balancers[source], &text);
-	trace->seconds[trace->length_s].read |= 1U << source;
+	/* The reading by a new route only identifies the cluster, before the first poll. */
+	if (!play.is_reading_once)
+		trace->seconds[trace->length_s].read |= 1U << source;
 	play_answer(job, &text);
 }
 
