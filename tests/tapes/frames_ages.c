@@ -130,14 +130,24 @@ static bool frames_ages_was_reset(struct frames_ages *ages, const char *statemen
 	return age_ms >= 0 && age_ms < clock_ago_ms(now_ms - ages->stated_ms - JITTER_MS);
 }
 
-/* Any alarm may be an outage of something that has no tile. */
-static void frames_ages_note_outages(struct frames_ages *ages, bool is_hit, bool is_certain,
-				     int64_t now_ms)
+/* For how long the first card says that requests have failed, or 0. */
+static int64_t frames_ages_find_span(const struct frame *page)
+{
+	const char *at = text_or(strstr(page->text, " in the last "), "");
+	if (text_has_prefix(at, " in the last minute"))
+		return CLOCK_MINUTE_MS;
+	return MAX(frames_ages_find(at, " in the last "), 0);
+}
+
+/* Any alarm may be an outage of something that has no tile. It began with the failures that raised
+ * it, but after the last one. */
+static void frames_ages_note_outages(struct frames_ages *ages, const struct frame *page,
+				     bool is_hit, bool is_certain, int64_t now_ms)
 {
 	struct frames_period *hit = &ages->hit;
 	if (is_hit && !hit->holds && now_ms - hit->last_ms > APART_MS) {
 		ages->is_counted = false;
-		ages->outage_ms = now_ms;
+		ages->outage_ms = now_ms - MIN(frames_ages_find_span(page), APART_MS);
 	}
 	ages->outage_count += is_certain && !ages->is_counted;
 	ages->is_counted |= is_certain;
@@ -188,7 +198,7 @@ static bool frames_ages_joins_outages(struct frames_ages *ages, const struct fra
 			    strstr(page->text, " services failing") != NULL;
 	/* After a restart, holter remembers more than these frames have shown. */
 	ages->has_missed |= ages->stated_ms == 0 && (!is_calm || summaries > 0);
-	frames_ages_note_outages(ages, is_hit, is_certain, now_ms);
+	frames_ages_note_outages(ages, page, is_hit, is_certain, now_ms);
 	return !ages->has_missed &&
 	       (is_too_long || (is_calm && summaries < MIN(ages->outage_count, SUMMARIES_MOST)));
 }
