@@ -139,6 +139,7 @@ RARE = {
     "one request succeeds after an outage, and a third then fail": "--mixed 98059416",
     "one of three servers still hangs after an outage": "--mixed 50000652",
     "the only service is called unhealthy while its requests fail": "--mixed 98057897",
+    "every HAProxy dies before the first poll by a new route": "--mixed --variant=plain 10402564",
 }
 
 

@@ -287,9 +287,9 @@ static bool levels_is_in_doubt(const struct incident_update *update,
 	const bool is_stuck = signs->is_waiting && !live_incident_is_improving(level);
 	if (update->now_ms < due_ms)
 		return is_stuck;
-	const bool may_be_slow = update->last_ms >= due_ms &&
-				 incident_is_within(update, signs->served_ms, update->hold_ms);
-	return is_stuck || (signs->is_waiting && !may_be_slow) ||
+	const bool is_blocked = (signs->is_waiting || signs->may_be_cut_off) &&
+				!incident_is_within(update, signs->served_ms, update->hold_ms);
+	return is_stuck || is_blocked || (signs->is_waiting && update->last_ms < due_ms) ||
 	       signs->failed_ms >= MAX(due_ms, signs->read_ms - 2 * update->hold_ms) ||
 	       update->now_ms - signs->read_ms > update->hold_ms;
 }
