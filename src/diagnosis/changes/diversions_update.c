@@ -180,12 +180,13 @@ void diversions_note_sink(struct history *history, struct request_meter *meter,
 		return;
 	}
 	const int64_t span_ms = outage->current.ms;
-	if (sink->meter != meter && diversions_has_sink(history) && sink->span_ms <= span_ms)
-		return;
-	if (sink->meter != meter && history->is_continuous)
-		sink->has_takers = false;
-	if (sink->meter != meter)
+	if (sink->meter != meter) {
+		if (diversions_has_sink(history) && sink->span_ms <= span_ms)
+			return;
+		if (history->is_continuous)
+			sink->has_takers = false;
 		memset(sink->instances, 0, sizeof(sink->instances));
+	}
 	const uint64_t instance = hash_text(1, proxy->instance);
 	sink->instances[diversions_find_instance(sink, instance)] = instance;
 	sink->is_tcp = diversions_is_tcp(proxy);

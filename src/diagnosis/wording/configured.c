@@ -121,8 +121,8 @@ static void configured_write_setting(struct bytes *out, const struct fact *now,
 				     const struct fact *was, const char *of, bool hidden)
 {
 	const struct fact *named = now->value == NULL ? was : now;
-	bytes_printf(out, "%s%.*s%s%s", out->len > 0 ? ", " : "", named->name_len, named->name,
-		     of == NULL ? "" : " of ", text_or(of, ""));
+	bytes_join(out, ", ", "%.*s%s%s", named->name_len, named->name, of == NULL ? "" : " of ",
+		   text_or(of, ""));
 	hidden = hidden || configured_is_secret(now) || configured_is_secret(was);
 	if (now->value == NULL)
 		bytes_append_string(out, " deleted");

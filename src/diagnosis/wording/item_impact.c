@@ -71,8 +71,8 @@ static void item_impact_append(struct bytes *out, const struct item *item,
 	if (services.count == 0 || is_stated)
 		return;
 	const char *const verbs[2][2] = { { "are", "is" }, { "were", "was" } };
-	bytes_printf(out, "%s%s %s %s", out->len > 0 ? "; " : "", impact_names(&services, arena),
-		     verbs[health == HEALTH_UNKNOWN][services.count == 1], word);
+	bytes_join(out, "; ", "%s %s %s", impact_names(&services, arena),
+		   verbs[health == HEALTH_UNKNOWN][services.count == 1], word);
 }
 
 static const char *item_impact_list_states(const struct item *item, struct arena *arena)

@@ -181,6 +181,6 @@ const char *observations_append(const char *lead, const struct problem *problem,
 	struct bytes text = { 0 };
 	bytes_append_string(&text, text_or(lead, ""));
 	for (size_t i = 0; i < best.count; i++)
-		bytes_printf(&text, "%s%s", text.len > 0 ? "; " : "", best.items[i].text);
+		bytes_join(&text, "; ", "%s", best.items[i].text);
 	return arena_take(arena, &text);
 }

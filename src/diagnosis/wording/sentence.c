@@ -346,7 +346,7 @@ const char *sentence_join(const struct statement *all, size_t count, size_t most
 			continue;
 		const char *sentence = sentence_merge_similar(all, count, is_merged, i, arena);
 		if (sentences++ < most)
-			bytes_printf(&out, "%s%s", out.len == 0 ? "" : "; ", sentence);
+			bytes_join(&out, "; ", "%s", sentence);
 	}
 	if (sentences > most)
 		bytes_printf(&out, "; and %zu more", sentences - most);

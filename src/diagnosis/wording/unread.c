@@ -55,10 +55,10 @@ static void unread_append_clause(struct bytes *out, const struct network *networ
 		detail = text_or(detail, facts->unread_detail);
 	}
 	if (hosts.count > 0)
-		bytes_printf(out, "%s%s and units on %s not checked: %s", out->len > 0 ? "; " : "",
-			     has_keepalived ? "keepalived" : "VIPs",
-			     statement_list_names(&hosts, HOSTS_NAMED, arena),
-			     unread_reason(state, detail, arena));
+		bytes_join(out, "; ", "%s and units on %s not checked: %s",
+			   has_keepalived ? "keepalived" : "VIPs",
+			   statement_list_names(&hosts, HOSTS_NAMED, arena),
+			   unread_reason(state, detail, arena));
 }
 
 static void unread_append_denied(struct bytes *out, const struct network *network,
@@ -86,9 +86,8 @@ static void unread_append_dormant(struct bytes *out, const struct cluster *clust
 			items[hosts.count++] = network->hosts[i].name;
 	}
 	if (hosts.count > 0)
-		bytes_printf(out, "%skeepalived on %s not checked: it is stopped and not enabled",
-			     out->len > 0 ? "; " : "",
-			     statement_list_names(&hosts, HOSTS_NAMED, arena));
+		bytes_join(out, "; ", "keepalived on %s not checked: it is stopped and not enabled",
+			   statement_list_names(&hosts, HOSTS_NAMED, arena));
 }
 
 static void unread_append_limit(struct bytes *out, const struct network *network,
@@ -111,9 +110,8 @@ static void unread_append_limit(struct bytes *out, const struct network *network
 			items[hosts.count++] = network->hosts[i].name;
 	}
 	if (hosts.count > 0)
-		bytes_printf(out, "%s%s on %s not checked: %s", out->len > 0 ? "; " : "",
-			     words[limit].part, statement_list_names(&hosts, HOSTS_NAMED, arena),
-			     words[limit].reason);
+		bytes_join(out, "; ", "%s on %s not checked: %s", words[limit].part,
+			   statement_list_names(&hosts, HOSTS_NAMED, arena), words[limit].reason);
 }
 
 /* An error in the file may be why HAProxy is stopped, unless Pacemaker has just not started it. */
@@ -132,8 +130,8 @@ static void unread_append_stopped_confs(struct bytes *out, const struct cluster 
 			items[hosts.count++] = host->name;
 	}
 	if (hosts.count > 0)
-		bytes_printf(out, "%shaproxy.cfg on %s not checked", out->len > 0 ? "; " : "",
-			     statement_list_names(&hosts, HOSTS_NAMED, arena));
+		bytes_join(out, "; ", "haproxy.cfg on %s not checked",
+			   statement_list_names(&hosts, HOSTS_NAMED, arena));
 }
 
 static void unread_append_datastores(struct bytes *out, const struct cluster *cluster,
@@ -149,9 +147,8 @@ static void unread_append_datastores(struct bytes *out, const struct cluster *cl
 	}
 	const struct names names = { labels.items, labels.count };
 	if (names.count > 0)
-		bytes_printf(out, "%s%s %s", out->len > 0 ? "; " : "",
-			     statement_list_names(&names, PRODUCTS_NAMED, arena),
-			     datastore_words_coverage(access));
+		bytes_join(out, "; ", "%s %s", statement_list_names(&names, PRODUCTS_NAMED, arena),
+			   datastore_words_coverage(access));
 	vec_done(&labels);
 	map_done(&seen);
 }
@@ -172,10 +169,10 @@ static void unread_append_exposed(struct bytes *out, const struct snapshot *snap
 			items[hosts.count++] = facts->host;
 	}
 	if (hosts.count > 0)
-		bytes_printf(out, "%s%s on %s: it can block a failover", out->len > 0 ? "; " : "",
-			     is_by_rule ? "replace the sudo rule with HOLTER_READ"
-					: "upgrade the node package",
-			     statement_list_names(&hosts, HOSTS_NAMED, arena));
+		bytes_join(out, "; ", "%s on %s: it can block a failover",
+			   is_by_rule ? "replace the sudo rule with HOLTER_READ"
+				      : "upgrade the node package",
+			   statement_list_names(&hosts, HOSTS_NAMED, arena));
 }
 
 const char *unread_describe(const struct cluster *cluster, struct arena *arena)
@@ -193,8 +190,7 @@ const char *unread_describe(const struct cluster *cluster, struct arena *arena)
 	for (enum facts_limit limit = 0; limit < FACTS_LIMIT_COUNT; limit++)
 		unread_append_limit(&text, network_of(cluster), limit, arena);
 	if (cluster->snapshot->has_unwatched_hosts)
-		bytes_printf(&text, "%ssome daemons not checked: too many hosts",
-			     text.len > 0 ? "; " : "");
+		bytes_join(&text, "; ", "some daemons not checked: too many hosts");
 	for (enum datastore_access access = 0; access < DATASTORE_ACCESS_COUNT; access++) {
 		if (access != DATASTORE_CHECKED)
 			unread_append_datastores(&text, cluster, access, arena);
