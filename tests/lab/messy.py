@@ -62,12 +62,13 @@ def primitive(name, agent, **parameters):
             f'<op id="{name}-stop" name="stop" interval="0" timeout="20s"/></operations></primitive>')
 
 
-# The VIP begins on node1 and the wiki on node2. Neither returns by itself.
+# The VIP begins on node1 and the wiki on node2, with node3 next. Neither returns by itself.
 SITE = ('<configuration><resources><group id="wiki-group">'
         + primitive("wiki-fs", "Filesystem", device="tmpfs", fstype="tmpfs", directory="/srv/uploads", force_unmount="false")
         + primitive("wiki-ip", "IPaddr2", ip="10.77.0.102", cidr_netmask=24, nic="eth0")
         + primitive("wiki-http", "apache", configfile="/srv/wiki.conf", httpd="/usr/sbin/apache2", statusurl="http://127.0.0.1:8090/")
         + '</group></resources><constraints><rsc_location id="wiki-home" rsc="wiki-group" node="node2" score="50"/>'
+        '<rsc_location id="wiki-next" rsc="wiki-group" node="node3" score="40"/>'
         '<rsc_location id="web-home" rsc="web" node="node1" score="50"/></constraints></configuration>')
 
 
@@ -201,6 +202,10 @@ def watch(shift, story, play):
             lab.wait("stable")
             shift.await_calm()
         shift.save_events("events", console)
+        # The tiles follow the recording with a delay. If they never do, the comparison reports it.
+        with contextlib.suppress(Timeout):
+            until("the tiles", 30, lambda: not story.has_recorder or all(
+                tile(shift.fetch(address), name) > downtime(seen[name]) - 3 for name in story.down), 2)
         shift.save("page", shift.fetch(address))
     return began, seen
 
@@ -231,8 +236,22 @@ def look_back(shift, began, seen):
 
 def durations(text):
     """The seconds of each downtime that a text states."""
-    found = re.findall(r"(?:down|failing) for (?:up to |about )?(?:(\d+)m ?)?(?:([\d.]+)s)?", text)
+    found = re.findall(r"(?:down|failing) for (?:up to |about )?(?:(\d+)m\b ?)?(?:([\d.]+)s)?", text)
     return [60 * int(minutes or 0) + float(seconds or 0) for minutes, seconds in found if minutes or seconds]
+
+
+def downtime(client):
+    """A shorter gap is a request that had reached a server when it died."""
+    return sum(length for _, length in client["gaps"] if length >= 1)
+
+
+def page_text(page):
+    return html.unescape(re.sub(r"<[^>]*>", " ", page))
+
+
+def tile(page, service):
+    """The downtime in its bars."""
+    return sum(durations(re.search(rf"(?m)^ *{service} +UP .*", page_text(page))[0]))
 
 
 def rows(screen, began):
@@ -253,7 +272,7 @@ def compare(story, folder):
         return pathlib.Path(f"{folder}/{name}").read_text()
 
     began, seen = json.loads(read("clients.json"))
-    lost = {name: sum(length for _, length in client["gaps"] if length >= 1) for name, client in seen.items()}
+    lost = {name: downtime(client) for name, client in seen.items()}
     # An incident's line has the longest downtime of its services.
     overall = max if story.incidents == 1 else sum
     truth = overall(lost.values())
@@ -265,13 +284,16 @@ def compare(story, folder):
              "handover": [f"{item['by']} ran {item['text']}" if item["part"] == "action" else item["text"]
                           for item in handover["items"] if item["part"] in ("event", "action")],
              "incident": [incident["summary"] or describe(incident) for incident in incidents],
-             "report": [incident["text"] for incident in report["incidents"]]}
+             # It has planned work only in its figures.
+             "report": [incident["text"] for incident in report["incidents"]] + [describe(each) for each in incidents if each["planned"]]}
     ends = {message["incident"]: message["text"] for message in messages(folder) if message["what"] == "end" and durations(message["text"])}
     wrong = [f"clients lost {name} for {seconds:.1f}s" for name, seconds in lost.items() if (seconds > 0) != (name in story.down)]
     figures = {"the hook": sum(durations(text)[0] for text in ends.values())}
     for name, lines in lists.items():
         faults = [line for line in lines if not line.startswith(OPERATOR)]
-        outages = [durations(line)[0] for line in faults if durations(line)]
+        # In a history, work that went as planned has its downtime in the action's own line.
+        outages = [durations(line)[0] for line in lines if durations(line) and (line in faults or re.search(r'"\); [\w -]*down for', line)
+                                                                                and "the action reported" not in line)]
         figures[name] = sum(outages)
         if len(outages) != story.incidents:
             wrong.append(f"{name} has {len(outages)} incidents with downtime, not {story.incidents}")
@@ -286,20 +308,18 @@ def compare(story, folder):
             wrong.append(f"{name} blames root")
         if story.action and name not in ("incident", "report"):
             # A line is the action's own, or else that of the incident that it caused.
-            told = [line for line in lines if line not in faults] or faults
+            told = [line for line in lines if line.startswith(f"{OPERATOR} ran " if name == "handover" else OPERATOR)] or faults
             if (count := sum(bool(re.search(story.action, line)) for line in told)) != 1:
                 wrong.append(f"{name} has the action {count} times")
     figures["report's services"] = overall(thing["unplanned_ms"] + thing["planned_ms"] for thing in report["things"]
                                            if thing["kind"] == "service" and thing["name"] in PORTS) / 1000
     figures["incident's services"] = overall(sum(one["ms"] for incident in incidents for one in incident["missed"]
                                                  if (one["kind"], one["name"]) == ("backend", name)) for name in story.down) / 1000
-    page = html.unescape(re.sub(r"<[^>]*>", " ", read("page")))
-    figures["the page"] = sum(durations(line)[0] for line in page.splitlines() if re.match(r" *\d\d:\d\d .*" + OUTAGE, line))
+    figures["the page"] = sum(durations(line)[0] for line in page_text(read("page")).splitlines() if re.match(r" *\d\d:\d\d .*" + OUTAGE, line))
     if story.incidents == 1:
         figures["the card"] = (durations("\n".join(re.findall(OUTAGE, read("frames")))) or [0])[-1]
     if story.has_recorder:
-        # A tile has a bar for each minute.
-        figures["the tiles"] = overall(sum(durations(re.search(rf"(?m)^ *{name} +UP .*", page)[0])) for name in story.down)
+        figures["the tiles"] = overall(tile(read("page"), name) for name in story.down)
     if story.action and story.incidents == 1:
         figures["the action"] = max(durations(read("action").strip().splitlines()[-1]), default=0)
     slack = max(3, truth * 0.05)
@@ -313,8 +333,9 @@ def compare(story, folder):
         wrong.append("@ shows no outage")
     timeline = re.findall(r"(?m)^- \d\d:\d\d:\d\d (?!node\d: ).*", read("post-mortems"))
     facts = {"was fenced": len(story.fenced), r"(stop of .* (failed|timed out)|failed to stop)": story.failed_stops}
-    if story.action:
-        facts[story.action] = 1
+    # A later incident's page has the action too, as what came before it.
+    if story.action and (count := sum(bool(re.search(story.action, line)) for line in set(timeline))) != 1:
+        wrong.append(f"the post-mortems have the action {count} times")
     wrong += [f"the post-mortems have /{words}/ {count} times, not {wanted}" for words, wanted in facts.items()
               if (count := sum(bool(re.search(words, line)) for line in timeline)) != wanted]
     return {"clients": truth, **figures}, wrong
@@ -448,7 +469,6 @@ def the_node_with_the_vip_is_lost(lab, shift):
 @story("wiki", incidents=2, fenced=("node3",), action=f"{OPERATOR} .*standby", has_recorder=True)
 def the_node_that_took_over_after_a_standby_is_lost(lab, shift):
     """The standby's own downtime is the first of the two."""
-    lab.out("node1", "cibadmin", "--create", "--scope=constraints", '--xml-text=<rsc_location id="wiki-next" rsc="wiki-group" node="node3" score="40"/>')
     shift.do("standby", "node2")
     shift.await_calm()
     lab.do("kill", "node3")
