@@ -108,7 +108,7 @@ class Stored(Incidents):
 def charged(began, ended=None, down=1):
     """The latest outage of web, in seconds."""
     return [f"toll web {down} {int(ended is None)} 0 0",
-            f"downtime web {int((BEGIN + began) * 1000)} {-1 if ended is None else int((BEGIN + ended) * 1000)}"]
+            f"downtime web {int((BEGIN + began) * 1000)} {-1 if ended is None else int((BEGIN + ended) * 1000)} 0"]
 
 
 class Watched(Incidents):
@@ -127,6 +127,13 @@ class Watched(Incidents):
     def test_it_needs_no_other_document(self):
         self.record_outage(96, 127)
         self.assertEqual(self.outages(), [(31, "shop was frozen")])
+
+    def test_the_group_behind_a_backend_is_no_second_service(self):
+        backend = charged(96, 127)[1]
+        group = backend.replace("web", "web-group")[:-1] + "1"
+        self.record(tracked(0), tracked(135, incident("shop", 100, 131, "toll web 1 0 31000 0", "toll web-group 1 0 30000 0", backend, group)))
+        self.assertEqual(self.listed()[0]["summary"], "shop was frozen; web was down for 31s")
+        self.assertEqual(" ".join(cli_case.run("incident", self.recording).stdout.split()).count("down for"), 1)
 
     def test_an_inferred_one_is_no_downtime(self):
         self.record_outage(96, 127, down=0)

@@ -24,6 +24,7 @@ struct stored_downtime {
 	const char *service;
 	int64_t from_ms;
 	int64_t to_ms; /* -1: it lasts */
+	bool is_alias;
 };
 
 struct stored_incident {

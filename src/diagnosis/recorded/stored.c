@@ -45,8 +45,9 @@ static void stored_pack_downtimes(struct stored_incident *item, int64_t now_ms, 
 	for (size_t i = 0; i < item->downtime_count; i++) {
 		const struct service_cost *cost = &item->it.costs[i];
 		const bool lasts = cost->is_failing && cost->down_to_ms >= now_ms;
-		item->downtimes[i] = (struct stored_downtime){ cost->service, cost->down_from_ms,
-							       lasts ? -1 : cost->down_to_ms };
+		item->downtimes[i] =
+			(struct stored_downtime){ cost->service, cost->down_from_ms,
+						  lasts ? -1 : cost->down_to_ms, cost->is_alias };
 	}
 }
 
@@ -58,6 +59,7 @@ static void stored_unpack_downtimes(struct stored_incident *item)
 		if (i >= item->downtime_count)
 			continue;
 		const struct stored_downtime *latest = &item->downtimes[i];
+		cost->is_alias = latest->is_alias;
 		cost->down_from_ms = latest->from_ms;
 		cost->down_to_ms = latest->to_ms < 0 ? DOWNTIME_OPEN : latest->to_ms;
 	}
