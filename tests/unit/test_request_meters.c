@@ -233,6 +233,31 @@ static void an_outage_ends_with_the_first_good_poll(void **state)
 	end();
 }
 
+static void downtime_is_the_time_in_which_most_requests_failed(void **state)
+{
+	static const struct {
+		int rate, degraded_polls;
+		struct traffic fault;
+	} rows[] = {
+		{ 20, 0, { ALL(100) } },
+		{ 1, 0, { ALL(100) } },
+		{ 2, 0, { .all_hang = true } },
+		{ 20, 50, { ALL(100) } },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		begin(rows[i].rate, 1);
+		PLAY(rows[i].degraded_polls, ALL(20));
+		play(20, rows[i].fault);
+		PLAY(80, .timeouts = 100);
+		const struct live_incidents *all = watch.built.problems->incidents;
+		assert_int_equal(all->count, 1);
+		assert_true(all->items->costs->was_down);
+		assert_in_range(all->items->costs->failing_ms, 20 * POLL_MS - 3000,
+				20 * POLL_MS + 3000);
+		end();
+	}
+}
+
 static void a_removed_backend_is_held_only_if_an_haproxy_may_still_have_it(void **state)
 {
 	for (int is_lost = 0; is_lost <= 1; is_lost++) {
@@ -567,6 +592,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_outage_ends_with_the_first_good_poll),
+		cmocka_unit_test(downtime_is_the_time_in_which_most_requests_failed),
 		cmocka_unit_test(a_removed_backend_is_held_only_if_an_haproxy_may_still_have_it),
 		cmocka_unit_test(only_a_success_leads_to_recovering),
 		cmocka_unit_test(a_hang_ends_a_recovery),
