@@ -27,8 +27,10 @@ static struct arena *arena;
 /* A daemon in this run with one more trait. NULL without a value. */
 static const struct traits *make(const char *run, enum trait_kind kind, const char *value)
 {
-	const struct trait items[] = { { .kind = kind, .name = "/a", .value = value },
-				       { .kind = TRAIT_STARTED, .name = "", .value = run } };
+	const struct trait items[] = {
+		{ .kind = kind, .name = kind == TRAIT_USER ? "" : "/a", .value = value },
+		{ .kind = TRAIT_STARTED, .name = "", .value = run }
+	};
 	const struct traits traits = { arena_copy(arena, items, 2, sizeof(*items)), 2 };
 	return value == NULL ? NULL : arena_copy(arena, &traits, 1, sizeof(traits));
 }
@@ -62,6 +64,12 @@ static void drift_and_disagreeing_peers_are_no_difference(void **state)
 		{ TRAIT_SPACE, "99", "93", NULL, NULL,
 		  "disk usage of /a is 99% (93% when it worked)" },
 		{ TRAIT_PROCESSES, "7", "9", "3", "3", "" },
+		{ TRAIT_USER, "dovecot, root", "dovecot, dovenull, root, vmail", NULL, NULL, "" },
+		{ TRAIT_USER, "dovecot, root, vmail", NULL, "dovecot, root", "dovecot, root", "" },
+		{ TRAIT_USER, "mail, root", "root, vmail", NULL, NULL,
+		  "running as mail, root (root, vmail when it worked)" },
+		{ TRAIT_USER, "root", NULL, "www", "www",
+		  "running as root (www on 2 healthy peers)" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		const enum trait_kind kind = cases[i].kind;

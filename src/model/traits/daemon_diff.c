@@ -13,6 +13,7 @@
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "model/traits/effect.h"
 
@@ -44,13 +45,35 @@ static bool daemon_diff_is_worse(const struct trait *now, const struct trait *go
 	return is >= NEARLY_FULL_PERCENT && (100 - is) * 2 < 100 - was;
 }
 
+/* Whether each name of one list is in the other: "a, c" and "a, b, c". */
+static bool daemon_diff_is_part(const char *part, const char *whole)
+{
+	struct arena *arena = arena_new();
+	const char *all = arena_printf(arena, " %s,", whole);
+	bool is_part = true;
+	for (struct slice rest = slice_of(arena_printf(arena, " %s", part)); rest.len > 0;) {
+		const struct slice name = slice_take(&rest, ',');
+		is_part &= strstr(all, arena_printf(arena, "%.*s,", (int)name.len, name.s)) != NULL;
+	}
+	arena_free(arena);
+	return is_part;
+}
+
+/* A daemon such as Dovecot starts processes as other users for its clients, which come and go. */
+static bool daemon_diff_is_alike(enum trait_kind kind, const char *a, const char *b)
+{
+	if (kind == TRAIT_USER)
+		return daemon_diff_is_part(a, b) || daemon_diff_is_part(b, a);
+	return same_text(a, b);
+}
+
 static bool daemon_diff_has_changed(const struct trait *now, const struct trait *before)
 {
 	if (daemon_diff_is_gauge(now->kind))
 		return daemon_diff_is_worse(now, before);
 	if (now->kind == TRAIT_CONTENT && (*now->value == '\0' || *before->value == '\0'))
 		return now->modified_ms != before->modified_ms;
-	return !same_text(now->value, before->value);
+	return !daemon_diff_is_alike(now->kind, now->value, before->value);
 }
 
 static const char *daemon_diff_shape(const struct trait *trait)
@@ -76,8 +99,10 @@ static const char *daemon_diff_with_peers(const struct daemon_diff *c, const str
 		if (daemon_diff_is_gauge(now->kind)) {
 			if (!daemon_diff_is_worse(now, peer))
 				return NULL;
-		} else if (same_text(daemon_diff_shape(peer), daemon_diff_shape(now)) ||
-			   !same_text(daemon_diff_shape(peer), daemon_diff_shape(first))) {
+		} else if (daemon_diff_is_alike(now->kind, daemon_diff_shape(peer),
+						daemon_diff_shape(now)) ||
+			   !daemon_diff_is_alike(now->kind, daemon_diff_shape(peer),
+						 daemon_diff_shape(first))) {
 			return NULL;
 		}
 	}
