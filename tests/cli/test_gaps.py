@@ -8,7 +8,6 @@ import datetime
 import json
 import os
 import pathlib
-import re
 import subprocess
 import time
 
@@ -53,10 +52,11 @@ class Gaps(Followed):
 
     def assert_one_gap(self):
         report = self.json_of("report")
-        self.assertRegex("\n".join(report["notes"]), r"\Anothing was recorded from \S+ to \S+\Z")
+        self.assertRegex("\n".join(report["notes"]), r"\Anothing was recorded from [\w :]+ UTC to [\w :]+ UTC\Z")
         self.assertGreater(next(thing for thing in report["things"] if thing["kind"] == "node")["unknown_ms"], 0)
         self.assertIn(report["notes"][0], self.json_of("incident")["missing"])
-        return re.findall(r"\d\S+Z", report["notes"][0])
+        gap, = report["not_recorded"]
+        return gap["from"], gap["to"]
 
     def test_a_full_disk(self):
         disk = self.mount_small_disk()

@@ -229,7 +229,7 @@ static void test_gap(void **state)
 	assert_int_equal(saved->note_count, 1);
 	assert_string_equal(
 		saved->notes[0],
-		"nothing was recorded from 2026-12-20T08:00:02Z to 2026-12-20T09:00:00Z");
+		"nothing was recorded from Sun 20 Dec 08:00:02 UTC to Sun 20 Dec 09:00:00 UTC");
 	saved_history_free(saved);
 }
 

@@ -233,7 +233,8 @@ static void recording_note_gaps(struct saved_list *list)
 	VEC_FOREACH (const struct saved_silence, gap, &list->silences) {
 		if (gap->source == NULL && ++count <= GAP_NOTES_MAX)
 			store_note(list, "nothing was recorded from %s to %s",
-				   CLOCK_RFC3339(gap->from_ms), CLOCK_RFC3339(gap->to_ms));
+				   CLOCK_LOCAL(gap->from_ms, CLOCK_DATE),
+				   CLOCK_LOCAL(gap->to_ms, CLOCK_DATE));
 	}
 	if (count > GAP_NOTES_MAX)
 		store_note(list, "nothing was recorded in %zu more periods", count - GAP_NOTES_MAX);
@@ -346,7 +347,7 @@ static void recording_end_segment(struct recording *recording, struct saved_list
 	if (recording->from == NULL)
 		return;
 	store_note(list, "history before %s is available only from %s",
-		   CLOCK_RFC3339(recording->seen_ms), recording->from);
+		   CLOCK_LOCAL(recording->seen_ms, CLOCK_DATE), recording->from);
 	recording->from = NULL;
 	recording->seen_ms = CLOCK_UNKNOWN;
 }
