@@ -35,16 +35,17 @@ static void html_now_put_row(FILE *out, const struct html_links *links, const st
 }
 
 /* Writes the head in large type, to be read from afar, and the rest of the sentence below it. */
-static void html_now_put_sentence(FILE *out, const struct html_links *links, const char *head,
-				  const char *rest, const char *age)
+static void html_now_put_sentence(FILE *out, const struct html_links *links,
+				  const struct status_head *head, const char *rest)
 {
 	fputs("<p class=\"what\" role=\"heading\" aria-level=\"2\"><strong>", out);
-	html_linked(out, links, head);
+	html_linked(out, links, head->subject);
+	if (head->age[0] != '\0')
+		html_between(out, "<span class=\"dim\">", head->age, "</span>");
+	html_linked(out, links, head->impact);
 	if (rest[0] != '\0')
 		fputs("</strong><span class=\"joint\">: </span> ", out);
 	html_linked(out, links, rest);
-	if (age[0] != '\0')
-		html_between(out, "<span class=\"dim\">", age, "</span>");
 	fputs(rest[0] != '\0' ? "</p>\n" : "</strong></p>\n", out);
 }
 
@@ -104,8 +105,7 @@ static void html_now_put_card(FILE *out, const struct world_cluster *wc,
 {
 	const struct card_rows rows = card_rows_find(wc, &head->first, true, now_ms, arena);
 	const struct html_links *named = html_links_of_problem(links, &head->first, arena);
-	html_now_put_sentence(out, named, head->text, rows.title,
-			      AGE_NOTE(head->first.age, now_ms));
+	html_now_put_sentence(out, named, head, rows.title);
 	fputs("<dl>\n", out);
 	for (size_t i = 0; i < rows.causes; i++)
 		html_now_put_row(out, named, &rows.items[i]);
@@ -124,7 +124,7 @@ static void html_now_put_answer(FILE *out, const struct world_cluster *wc,
 	if (head->first.cause != NULL)
 		html_now_put_card(out, wc, head, links, now_ms, arena);
 	else
-		html_now_put_sentence(out, NULL, head->text, rest, "");
+		html_now_put_sentence(out, NULL, head, rest);
 	for (size_t i = 0; i < head->caveat_count; i++) {
 		fprintf(out, "<p class=\"lost %s\">", html_class(head->caveats[i].mark));
 		html_mark(out, head->caveats[i].mark);

@@ -66,11 +66,10 @@ static const char *summary_demo_note(struct report_doc *doc, const struct world_
 
 /* The status. */
 
-static const char *summary_headline(struct report_doc *doc, const struct status_head *head,
-				    int64_t now_ms)
+static const char *summary_headline(struct report_doc *doc, const struct status_head *head)
 {
-	return report_doc_text(doc, "%s: %s%s", head->state, head->text,
-			       head->first.cause == NULL ? "" : AGE_NOTE(head->first.age, now_ms));
+	return report_doc_text(doc, "%s: %s%s%s", head->state, head->subject, head->age,
+			       head->impact);
 }
 
 static void summary_put_answer(struct report_doc *doc, const struct world_cluster *wc,
@@ -111,7 +110,7 @@ static void summary_put_cluster(struct report_doc *doc, const struct world_clust
 				int64_t now_ms)
 {
 	const struct status_head head = status_head_find(wc, now_ms, doc->arena);
-	doc->title = summary_headline(doc, &head, now_ms);
+	doc->title = summary_headline(doc, &head);
 	doc->span = report_doc_text(doc, "Cluster %s%s at %s", summary_name(wc),
 				    summary_demo_note(doc, wc), CLOCK_LOCAL(now_ms, CLOCK_STAMP));
 	report_doc_part(doc, NULL, NULL);
@@ -280,7 +279,7 @@ static void summary_put_live(struct report_doc *doc, const struct summary_incide
 	const int64_t ms = (is_over ? live->ended_ms : incident->now_ms) - incident->began_ms;
 	const struct item item = item_of_incident(wc->problems, live);
 	doc->title = is_over ? headline_summary(live, doc->arena)
-			     : item_headline(&item, INT_MAX, doc->arena);
+			     : headline_text(wc->problems->incidents, live, doc->arena);
 	doc->lead = report_doc_text(doc, "%s after %s%s.", is_over ? "Resolved" : "Still ongoing",
 				    live->began_ms >= 0 ? "" : "at least ",
 				    CLOCK_DURATION(MAX(ms / 1000, 1) * 1000));

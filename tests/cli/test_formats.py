@@ -310,5 +310,20 @@ class Formats(Case):
         self.assertTrue(all(re.match(r'\w+{cluster="(east|west)"', line) for line in samples), samples[:5])
 
 
+class Headline(Case):
+    def headlines(self, **states):
+        rows = "".join(f"{name},{row},{state},30,{kind},\n" for name, state in states.items() for row, kind in (("n1", 2), ("BACKEND", 1)))
+        path = self.write("stats.csv", "# pxname,svname,status,lastchg,type,\n" + rows)
+        page = run("status", path, "--format=html").stdout
+        shown = re.sub("<[^>]*>", "", re.search('<p class="what".*?</strong>', page)[0])
+        return [shown, run("status", path, "--format=markdown").stdout.split("\n")[0].removeprefix("# CRITICAL: ")]
+
+    def test_it_counts_the_services_of_every_incident(self):
+        self.assertRegex(run("status", f"{SOURCE}/tests/fixtures/haproxy/backend-down.csv").stdout, "be_web is down; 2 of 3 services down")
+
+    def test_the_age_stands_beside_what_it_is_of(self):
+        self.assertEqual(self.headlines(web="DOWN", api="UP"), ["backend web is down (for 30s); 1 of 2 services down"] * 2)
+
+
 if __name__ == "__main__":
     main()

@@ -78,8 +78,7 @@ static bool front_fit_impact(struct bigtext *big, const struct item *item, int w
 			       : impact_letters_choose(impact, picture->arena);
 	const bool has_hit = incident != NULL && live_incident_count_hit(incident) > 0;
 	const char *const forms[] = {
-		has_hit ? headline_impact(item->problems->incidents, incident, picture->arena)
-			: NULL,
+		has_hit ? item_headline_impact(item, picture->arena) : NULL,
 		has_hit ? front_count_failing(item, picture->arena) : NULL,
 		letters.wide,
 		letters.narrow,

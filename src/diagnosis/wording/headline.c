@@ -225,8 +225,10 @@ bool headline_spares_clients(const struct live_incidents *all, const struct live
 	       all->are_all_served;
 }
 
-const char *headline_impact(const struct live_incidents *all, const struct live_incident *incident,
-			    struct arena *arena)
+/* `others`: how many services of other incidents the count includes. */
+static const char *headline_count(const struct live_incidents *all,
+				  const struct live_incident *incident, size_t others,
+				  struct arena *arena)
 {
 	const size_t count = incident->services.count;
 	if (headline_spares_clients(all, incident)) {
@@ -240,8 +242,8 @@ const char *headline_impact(const struct live_incidents *all, const struct live_
 		return NULL;
 	const char *state = headline_health(incident);
 	if (all->service_count > 1)
-		return arena_printf(arena, "%zu of %zu services %s", count,
-				    MAX(count, all->service_count), state);
+		return arena_printf(arena, "%zu of %zu services %s", count + others,
+				    MAX(count + others, all->service_count), state);
 	const char *service = incident->services.items[0];
 	if (incident->health == HEALTH_UNKNOWN)
 		return arena_printf(arena, "%s was %s", service, state);
@@ -249,6 +251,23 @@ const char *headline_impact(const struct live_incidents *all, const struct live_
 					 same_text(service, incident->cause.statement.name)))
 		return NULL;
 	return arena_printf(arena, "%s is %s", service, state);
+}
+
+const char *headline_impact(const struct live_incidents *all, const struct live_incident *incident,
+			    struct arena *arena)
+{
+	return headline_count(all, incident, 0, arena);
+}
+
+const char *headline_site_impact(const struct live_incidents *all,
+				 const struct live_incident *incident, struct arena *arena)
+{
+	size_t others = 0;
+	for (size_t i = 0; i < all->open_count; i++) {
+		if (&all->items[i] != incident)
+			others += all->items[i].by_health[incident->health][false].count;
+	}
+	return headline_count(all, incident, others, arena);
 }
 
 const char *headline_text(const struct live_incidents *all, const struct live_incident *incident,

@@ -38,7 +38,12 @@ bool headline_spares_clients(const struct live_incidents *all,
 const char *headline_impact(const struct live_incidents *all, const struct live_incident *incident,
 			    struct arena *arena);
 
-/* Both in one line. */
+/* The same at the top of a screen, where the count is read as the whole site's. It includes the
+ * services of other incidents that are in the same state. */
+const char *headline_site_impact(const struct live_incidents *all,
+				 const struct live_incident *incident, struct arena *arena);
+
+/* headline_subject() and headline_impact() in one line. */
 const char *headline_text(const struct live_incidents *all, const struct live_incident *incident,
 			  struct arena *arena);
 

@@ -250,18 +250,21 @@ static const char *item_drop_words(const char *text, int columns, struct arena *
 	return arena_printf(arena, "%.*s …", (int)kept, text);
 }
 
+const char *item_headline_impact(const struct item *item, struct arena *arena)
+{
+	return item->incident == NULL
+		       ? NULL
+		       : headline_site_impact(item->problems->incidents, item->incident, arena);
+}
+
 const char *item_headline(const struct item *item, int columns, struct arena *arena)
 {
 	const struct statement statement = item_subject(item);
-	const struct live_incidents *all = item->problems->incidents;
-	if (item->incident != NULL) {
-		const char *whole = headline_text(all, item->incident, arena);
-		if (text_width(whole) <= columns)
-			return whole;
-		const char *impact = headline_impact(all, item->incident, arena);
-		const int room = impact == NULL ? 0 : columns - text_width(impact) - 2;
+	const char *impact = item_headline_impact(item, arena);
+	if (impact != NULL) {
+		const int room = columns - text_width(impact) - 2;
 		const char *brief = sentence_head_within(&statement, room, arena);
-		if (impact != NULL && text_width(brief) <= room)
+		if (text_width(brief) <= room)
 			return arena_printf(arena, "%s; %s", brief, impact);
 	}
 	return item_drop_words(sentence_head_within(&statement, columns, arena), columns, arena);

@@ -76,7 +76,10 @@ const char *item_detail(const struct item *item, const struct statement *stateme
 const char *item_title_below_headline(const struct item *item, const struct statement *statement,
 				      struct arena *arena);
 
-/* Its headline. To fit, it loses names of a list, the impact, and then words, but never part of one. */
+/* The end of the cluster's headline while this item leads it: "2 of 3 services down"; or NULL. */
+const char *item_headline_impact(const struct item *item, struct arena *arena);
+
+/* That headline. To fit, it loses names of a list, the impact, and then words, but never part of one. */
 const char *item_headline(const struct item *item, int columns, struct arena *arena);
 
 /* "2 critical, 1 warning", or "" if there are only notices. `shown` is left out ("1 more critical"),

@@ -5,8 +5,7 @@
 
 #include "report/problems/status_head.h"
 
-#include <limits.h>
-
+#include "base/arena.h"
 #include "diagnosis/wording/counted.h"
 #include "diagnosis/wording/login.h"
 #include "diagnosis/wording/sentence.h"
@@ -47,10 +46,18 @@ struct status_head status_head_find(const struct world_cluster *wc, int64_t now_
 	struct status_head head = { .mark = verdict.mark,
 				    .state = verdict_state(&verdict, arena),
 				    .text = verdict.text,
+				    .subject = verdict.text,
+				    .age = "",
+				    .impact = "",
 				    .others = "" };
 	if (verdict.first.cause != NULL) {
 		head.first = verdict.first;
-		head.text = item_headline(&head.first, INT_MAX, arena);
+		const struct statement subject = item_subject(&head.first);
+		const char *impact = item_headline_impact(&head.first, arena);
+		head.subject = sentence_head(&subject, arena);
+		head.age = arena_strdup(arena, AGE_NOTE(head.first.age, now_ms));
+		head.impact = impact == NULL ? "" : arena_printf(arena, "; %s", impact);
+		head.text = arena_printf(arena, "%s%s", head.subject, head.impact);
 		head.others = item_counts(wc->problems, &head.first, arena);
 	}
 	status_head_add_lost(&head, wc, now_ms, arena);

@@ -15,6 +15,10 @@ struct status_head {
 	enum mark mark;
 	const char *state; /* "CRITICAL" */
 	const char *text; /* "ctl2 was lost; 5 of 13 services failing", "no problems" */
+	/* The parts of `text`, and between them the age, which is only true of the subject. */
+	const char *subject;
+	const char *age; /* " (for 3m)", or "" */
+	const char *impact; /* "; 5 of 13 services failing", or "" */
 	const char *others; /* "1 more critical, 2 warnings", or "" */
 	struct item first; /* whose card follows; without a `cause` if there is none */
 	/* What holter cannot see, so that the answer may be incomplete. */
