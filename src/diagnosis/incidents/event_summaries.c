@@ -230,8 +230,9 @@ static bool event_summaries_update(const struct summary_context *t,
 	struct events *events = t->events;
 	const size_t index = event_summaries_find(events, incident->id);
 	const struct event *old = ring_get(&events->summaries, index);
-	if (old == NULL ? !event_summaries_is_news(incident)
-			: old->lasted_ms > 0 && incident->phase == LIVE_OVER)
+	/* Requests that were still open at the end add to its costs afterward. */
+	const bool is_final = incident->phase == LIVE_OVER && incident->cost_count == 0;
+	if (old == NULL ? !event_summaries_is_news(incident) : old->lasted_ms > 0 && is_final)
 		return false;
 	const char *heir = incident->merged_into;
 	if (heir == NULL && !live_incident_is_withdrawn(incident))
