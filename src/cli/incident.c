@@ -25,6 +25,7 @@
 #include "engine/replay/replay_state.h"
 #include "history/archives/saved_history.h"
 #include "history/incident/client_errors.h"
+#include "history/incident/incident_link.h"
 #include "history/recording/numbers.h"
 #include "model/day.h"
 #include "model/problem.h"
@@ -38,7 +39,8 @@
 
 struct wish {
 	const char *path; /* NULL: the cluster is read */
-	const char *time; /* NULL: the incidents are listed */
+	char *time; /* NULL: the incidents are listed */
+	uint32_t tag; /* that followed it, as in struct incident_link */
 	struct saved_history *saved;
 	struct saved_history *recording; /* of a live cluster, besides `saved`; or NULL */
 	bool live; /* the data is from the live cluster, up to now */
@@ -54,7 +56,7 @@ static bool incident_read_args(const struct settings *settings, struct wish *wis
 	for (size_t i = 0; i < settings->arg_count; i++) {
 		const char *word = settings->args[i];
 		if (access(word, F_OK) != 0)
-			wish->time = wish->time == NULL ? word
+			wish->time = wish->time == NULL ? arena_strdup(settings->arena, word)
 							: arena_printf(settings->arena, "%s %s",
 								       wish->time, word);
 		else if (wish->path == NULL)
@@ -63,8 +65,10 @@ static bool incident_read_args(const struct settings *settings, struct wish *wis
 			return error_set(err, "expected one path, got \"%s\" and \"%s\"",
 					 wish->path, word);
 	}
-	if (wish->time != NULL &&
-	    (settings_is_given(settings, OPT_RESOURCE) || settings_is_given(settings, OPT_NODE)))
+	if (wish->time == NULL)
+		return true;
+	wish->tag = incident_link_take_tag(wish->time);
+	if (settings_is_given(settings, OPT_RESOURCE) || settings_is_given(settings, OPT_NODE))
 		return error_set(err,
 				 "--resource and --node narrow the list, and cannot be combined "
 				 "with a time (%s)",
@@ -205,7 +209,8 @@ static bool incident_choose(const struct settings *settings, const struct wish *
 	if (wish->path != NULL &&
 	    !moment_parse(wish->time, report->now_ms, settings_zone(settings), &at_ms, err))
 		return false;
-	report->incident = incidents_at(report->incidents, at_ms);
+	report->incident =
+		incident_link_follow(report->incidents, (struct incident_link){ at_ms, wish->tag });
 	if (report->incident == NULL)
 		return error_set(err, "no incident at %s: \"holter incident\" lists them",
 				 CLOCK_LOCAL(at_ms, CLOCK_STAMP));

@@ -16,6 +16,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/csv.h"
+#include "base/hash.h"
 #include "base/io/io.h"
 #include "base/io/password_loan.h"
 #include "base/log.h"
@@ -310,6 +311,7 @@ static void earlier_events_add_groups(struct event_list *past, const struct rows
 			is_grave = is_grave || items[k].is_grave;
 		}
 		struct event *group = earlier_events_add(past, &items[i], EVENT_SUMMARY);
+		group->digest = hash_text(1, id);
 		/* The severity of an incident is that of its worst event. An intended change is no incident. */
 		if (items[i].cells[EVENTS_WIRE_INCIDENT][0] != '\0') {
 			group->severity = severity_worse(group->severity, worst);

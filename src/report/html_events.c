@@ -58,16 +58,16 @@ static void html_events_put_event(FILE *out, const struct world_cluster *wc,
 	char scratch[SCRATCH_SIZE];
 	const struct field text =
 		table_column(&events_table, "text")->get(wc, row, now_ms, scratch);
-	const int64_t at_ms = event_rows_at(wc->events, row).event->wall_ms;
+	const struct event *event = event_rows_at(wc->events, row).event;
 	/* With a recording, a problem has a page of its own. */
 	const bool leads = is_head && wc->month != NULL &&
 			   mark_is_wrong(events_table.mark(wc, row)) &&
-			   html_incident(out, links, at_ms);
-	fprintf(out, "<time>%s</time>%s ", CLOCK_LOCAL(at_ms, CLOCK_MINUTES), leads ? "</a>" : "");
+			   html_incident(out, links, incident_link_of_event(event));
+	fprintf(out, "<time>%s</time>%s ", CLOCK_LOCAL(event->wall_ms, CLOCK_MINUTES),
+		leads ? "</a>" : "");
 	html_mark(out, events_table.mark(wc, row));
 	struct arena *arena = arena_new();
-	html_linked(out, html_links_of_event(links, event_rows_at(wc->events, row).event, arena),
-		    text.text);
+	html_linked(out, html_links_of_event(links, event, arena), text.text);
 	arena_free(arena);
 }
 

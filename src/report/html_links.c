@@ -11,7 +11,6 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "base/clock.h"
 #include "base/find_text.h"
 #include "base/short_names.h"
 #include "base/text.h"
@@ -150,11 +149,11 @@ struct html_links *html_links_to_clusters(const struct world *world, const char 
 	return links;
 }
 
-bool html_incident(FILE *out, const struct html_links *links, int64_t at_ms)
+bool html_incident(FILE *out, const struct html_links *links, struct incident_link link)
 {
 	if (links == NULL || !links->served)
 		return false;
-	fprintf(out, "<a href=\"?incident=%s\">", CLOCK_RFC3339(at_ms));
+	fprintf(out, "<a href=\"?incident=%s\">", INCIDENT_LINK_TEXT(link));
 	return true;
 }
 

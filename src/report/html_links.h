@@ -12,6 +12,7 @@
 
 #include "base/map.h"
 #include "diagnosis/wording/item.h"
+#include "history/incident/incident_link.h"
 #include "model/world.h"
 
 struct arena;
@@ -73,7 +74,7 @@ struct html_links *html_links_to_clusters(const struct world *world, const char 
 					  struct arena *arena);
 
 /* Begins a link to the incident at this time. Returns false, and writes nothing, if there is no page for it. */
-bool html_incident(FILE *out, const struct html_links *links, int64_t at_ms);
+bool html_incident(FILE *out, const struct html_links *links, struct incident_link link);
 
 /* Returns the entity of this name, or NULL. `links` may be NULL. */
 const struct html_entity *html_links_find(const struct html_links *links, enum html_kind kind,

@@ -63,7 +63,7 @@ static const char *html_month_date(const struct day_bar *bar, int piece, char ou
 }
 
 /* Writes a piece, or several unknown ones in a row as one. Returns the next piece. */
-static int html_month_put_piece(FILE *out, const struct html_links *links,
+static int html_month_put_piece(FILE *out, const struct html_links *links, const char *name,
 				const struct day_bar *bar, int first)
 {
 	const struct day_piece *piece = &bar->pieces[first];
@@ -75,7 +75,9 @@ static int html_month_put_piece(FILE *out, const struct html_links *links,
 	while (state == DAY_UNKNOWN && end < bar->count &&
 	       day_piece_state(&bar->pieces[end]) == DAY_UNKNOWN)
 		end++;
-	const bool leads = piece->worst != NULL && html_incident(out, links, piece->worst->from_ms);
+	const bool leads =
+		piece->worst != NULL &&
+		html_incident(out, links, incident_link_of_name(piece->worst->from_ms, name));
 	fprintf(out, "<rect class=\"%s\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\">",
 		shapes[state].class, first * PIECE, HEIGHT - shapes[state].height,
 		(end - first) * PIECE - GAP, shapes[state].height);
@@ -140,7 +142,7 @@ void html_month(FILE *out, const struct day *month, const struct html_links *lin
 		"role=\"img\" aria-label=\"the recorded period\"><path d=\"M0 8h%d\"></path>",
 		bar.count * PIECE, HEIGHT, bar.count * PIECE);
 	for (int i = 0; i < bar.count;)
-		i = html_month_put_piece(out, links, &bar, i);
+		i = html_month_put_piece(out, links, name, &bar, i);
 	fputs("</svg>", out);
 	html_month_put_numbers(out, entity);
 }
@@ -172,7 +174,8 @@ void html_month_list(FILE *out, const struct day *month, const struct html_links
 		if (span->state == DAY_UNKNOWN)
 			continue;
 		fputs(count++ == 0 ? "<h4>Interruptions</h4><ul><li>" : "<li>", out);
-		const bool leads = html_incident(out, links, span->from_ms);
+		const bool leads =
+			html_incident(out, links, incident_link_of_name(span->from_ms, name));
 		fprintf(out, "%s%s for ", CLOCK_LOCAL(span->from_ms, CLOCK_DATE_MINUTES),
 			leads ? "</a>" : "");
 		fputs(CLOCK_DURATION(day_span_ms(span)), out);

@@ -9,6 +9,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/find_text.h"
@@ -16,8 +17,10 @@
 #include "base/secret.h"
 #include "base/text.h"
 #include "diagnosis/wording/observations.h"
+#include "diagnosis/wording/tcp_services.h"
 #include "history/incident/client_errors.h"
 #include "history/incident/fold.h"
+#include "history/incident/incident_link.h"
 #include "history/incident/incidents.h"
 #include "history/outages/incident_log.h"
 #include "history/timeline/timeline.h"
@@ -46,6 +49,18 @@ static int64_t incident_end_ms(const struct incident_report *report,
 
 /* The list */
 
+/* What to type for an incident that began in the same second as the one before; else "". */
+static const char *incident_own_time(struct report_doc *doc, const struct incidents *incidents,
+				     size_t index)
+{
+	const struct incident *incident = &incidents->items[index];
+	if (index == 0 || incident[-1].from_ms / 1000 != incident->from_ms / 1000)
+		return "";
+	const struct incident_link link = incident_link_of_name(
+		incident->from_ms, incidents->timeline->events[incident->main].id);
+	return report_doc_text(doc, " (TIME: %s)", INCIDENT_LINK_TEXT(link));
+}
+
 static void incident_list(struct report_doc *doc, const struct incident_report *report)
 {
 	const struct incidents *incidents = report->incidents;
@@ -62,9 +77,9 @@ static void incident_list(struct report_doc *doc, const struct incident_report *
 			continue;
 		any = true;
 		incident_line(incidents, incident, text, sizeof(text));
-		report_doc_line(doc, incident->from_ms, "%s: %s",
+		report_doc_line(doc, incident->from_ms, "%s: %s%s",
 				incident_lasted(incident, report->now_ms, lasted, sizeof(lasted)),
-				text)
+				text, incident_own_time(doc, incidents, i))
 			->mark = severity_event_mark(incident->shown);
 	}
 	if (any)
@@ -78,15 +93,18 @@ static void incident_list(struct report_doc *doc, const struct incident_report *
 static const char *incident_count_failed(struct report_doc *doc, const struct vec *failed)
 {
 	int64_t count = 0;
-	bool requests = false;
+	const char **tcp = arena_array(doc->arena, failed->count, sizeof(*tcp));
+	struct names uncounted = { tcp, 0 };
 	VEC_FOREACH (const struct client_errors, item, failed) {
 		count += item->count;
-		requests = requests || item->requests;
+		if (!item->requests)
+			tcp[uncounted.count++] = item->service;
 	}
-	return count == 0
-		       ? NULL
-		       : report_doc_text(doc, "%" PRId64 " %s%s failed", count,
-					 requests ? "request" : "connection", text_plural(count));
+	if (count == 0)
+		return NULL;
+	return report_doc_text(doc, "%" PRId64 " %s%s failed%s", count,
+			       uncounted.count < failed->count ? "request" : "connection",
+			       text_plural(count), tcp_services_caveat(uncounted, doc->arena));
 }
 
 /* Returns the sentence on what people missed, without its full stop. */

@@ -6,6 +6,7 @@
 import contextlib
 import json
 import os
+import re
 import subprocess
 
 import cli_case
@@ -46,6 +47,17 @@ class Stored(Incidents):
         for command in "incident", "handover":
             self.assertEqual(" ".join(cli_case.run(command, self.recording).stdout.split()).count(summary), 1, command)
         self.assertIn("web was frozen", cli_case.run("incident", self.recording, self.time(110), "--format=html").stdout)
+
+    def test_the_list_has_a_time_for_each_of_two_that_begin_in_one_second(self):
+        self.record(tracked(0), tracked(100, incident("db", 100), incident("web", 100)), tracked(134, incident("db", 100, 130), incident("web", 100, 130)))
+        own, = re.findall(r"TIME: (\S+)\)", cli_case.run("incident", self.recording).stdout)
+        self.assertEqual([each["subject"] for time in (self.time(100), own) for each in self.listed(time)], ["db", "web"])
+
+    def test_a_gap_is_in_the_time_zone_of_the_page(self):
+        self.record(tracked(10, incident("db", 10)), tracked(24, incident("db", 10, 20)))
+        self.record(tracked(9000), start=9000, end=9100)
+        page = cli_case.run("incident", self.recording, self.time(10), "--format=markdown", env={"TZ": "JST-9"}).stdout
+        self.assertRegex(page, r"nothing was recorded from [\w :]+ JST to [\w :]+ JST")
 
     def test_a_replay_shows_it_and_remembers_nothing(self):
         self.record(tracked(0), tracked(100, incident("shop", 90), diagnosis=down(0)[3]), tracked(130, incident("shop", 90)),

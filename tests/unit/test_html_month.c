@@ -78,9 +78,11 @@ static void a_day_shows_an_outage_before_planned_interruptions(void **state)
 	struct day_span spans[] = { span("2026-03-30T12:00:00Z", 60000, DAY_DOWN),
 				    span("2026-03-30T13:00:00Z", HOUR_MS, DAY_PLANNED) };
 	char *bar = bar_of(spans, 2, DAY_MONTH_MS, 998562);
-	assert_non_null(strstr(bar,
-			       "<a href=\"?incident=2026-03-30T12:00:00Z\"><rect class=\"down\" "
-			       "x=\"280\""));
+	char link[128];
+	snprintf(link, sizeof(link), "<a href=\"?incident=%s\"><rect class=\"down\" x=\"280\"",
+		 INCIDENT_LINK_TEXT(incident_link_of_name(spans[0].from_ms, "web")));
+	assert_non_null(strstr(bar, link));
+	assert_non_null(strstr(link, "=2026-03-30T12:00:00Z@"));
 	assert_non_null(strstr(bar, "<title>Mon 30 Mar: down for 1m</title>"));
 	assert_null(strstr(bar, "no data"));
 	assert_non_null(strstr(bar, "<p>99.856% over 30 days, longest outage 1m</p>"));

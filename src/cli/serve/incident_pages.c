@@ -19,7 +19,7 @@
 #include "cli/serve/body.h"
 
 /* Pages are written again after this time, since an incident may continue. */
-#define KEEP_MS    60000
+#define KEEP_MS    10000
 #define TIMEOUT_MS 60000
 #define MAX_BYTES  ((size_t)4 * 1024 * 1024)
 
@@ -43,7 +43,7 @@ static const char waiting[] =
 
 struct incident_page {
 	char *recording; /* NULL: unused */
-	int64_t at_ms;
+	struct incident_link link;
 	int64_t written_ms; /* monotonic */
 	unsigned status;
 	struct body *body;
@@ -57,7 +57,7 @@ struct incident_pages {
 	/* The page that is being written. */
 	struct io_job *job;
 	char *recording;
-	int64_t at_ms;
+	struct incident_link link;
 	struct arena *arena; /* of the request's words, or NULL */
 	struct request request;
 	struct bytes answer;
@@ -116,7 +116,7 @@ static void incident_pages_on_done(void *user, const struct outcome *outcome)
 	body_drop(page->body);
 	*page = (struct incident_page){
 		.recording = pages->recording,
-		.at_ms = pages->at_ms,
+		.link = pages->link,
 		.written_ms = clock_mono_ms(),
 		.status = is_there ? 200 : 404,
 		.body = is_there ? incident_pages_make(&pages->answer)
@@ -129,7 +129,7 @@ static void incident_pages_on_done(void *user, const struct outcome *outcome)
 
 /* Starts to write a page, unless another one is being written. */
 static void incident_pages_start(struct incident_pages *pages, const char *recording,
-				 const char *const *options, int64_t at_ms)
+				 const char *const *options, struct incident_link link)
 {
 	static const struct io_callbacks callbacks = { .done = incident_pages_on_done };
 	struct error err;
@@ -137,13 +137,13 @@ static void incident_pages_start(struct incident_pages *pages, const char *recor
 		return;
 	free(pages->recording);
 	pages->recording = xstrdup(recording);
-	pages->at_ms = at_ms;
+	pages->link = link;
 	arena_free(pages->arena);
 	pages->arena = arena_new();
 	const char *since =
-		arena_printf(pages->arena, "--since=%s", CLOCK_RFC3339(at_ms - BEFORE_MS));
+		arena_printf(pages->arena, "--since=%s", CLOCK_RFC3339(link.at_ms - BEFORE_MS));
 	const char *const first[] = { program_self(), "incident", "--format=html",
-				      since,          recording,  CLOCK_RFC3339(at_ms) };
+				      since,          recording,  INCIDENT_LINK_TEXT(link) };
 	const char *const *argv =
 		program_join_arguments(first, ARRAY_SIZE(first), options, pages->arena);
 	pages->request = request_in_background(argv, TIMEOUT_MS, MAX_BYTES);
@@ -152,16 +152,18 @@ static void incident_pages_start(struct incident_pages *pages, const char *recor
 }
 
 struct body *incident_pages_find(struct incident_pages *pages, const char *recording,
-				 const char *const *options, int64_t at_ms, unsigned *status)
+				 const char *const *options, struct incident_link link,
+				 unsigned *status)
 {
 	for (size_t i = 0; i < PAGES; i++) {
 		const struct incident_page *page = &pages->pages[i];
-		if (page->at_ms != at_ms || !same_text(page->recording, recording) ||
+		if (page->link.at_ms != link.at_ms || page->link.tag != link.tag ||
+		    !same_text(page->recording, recording) ||
 		    clock_mono_ms() - page->written_ms > KEEP_MS)
 			continue;
 		*status = page->status;
 		return page->body;
 	}
-	incident_pages_start(pages, recording, options, at_ms);
+	incident_pages_start(pages, recording, options, link);
 	return pages->waiting;
 }

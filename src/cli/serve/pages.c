@@ -436,7 +436,7 @@ bool pages_is_read(const struct pages *pages, size_t cluster)
 
 /* Returns the page of an incident, which has the path of its cluster's page. */
 static struct body *pages_find_incident(struct pages *pages, const struct kind *kind,
-					size_t cluster, const char *time, unsigned *status)
+					size_t cluster, const char *asked, unsigned *status)
 {
 	if (pages->options.is_for_strangers)
 		return pages_make_note(pages, status, 403,
@@ -446,11 +446,13 @@ static struct body *pages_find_incident(struct pages *pages, const struct kind *
 	const char *recording = kind->write_one != NULL || world.count == 1
 					? pages->options.recording(pages->options.user, cluster)
 					: NULL;
-	int64_t at_ms;
-	if (recording == NULL || !clock_parse(time, NULL, &at_ms))
+	char time[2 * INCIDENT_LINK_SIZE];
+	snprintf(time, sizeof(time), "%s", asked);
+	struct incident_link link = { .tag = incident_link_take_tag(time) };
+	if (recording == NULL || !clock_parse(time, NULL, &link.at_ms))
 		return pages_make_note(pages, status, 404, "no recording covers this incident\n");
 	const char *const *options = pages->options.report_options(pages->options.user, cluster);
-	return incident_pages_find(pages->incidents, recording, options, at_ms, status);
+	return incident_pages_find(pages->incidents, recording, options, link, status);
 }
 
 static bool pages_fits_query(struct pages *pages, const struct kind *kind,

@@ -7,6 +7,7 @@
 #pragma once
 
 #include "cli/serve/server.h"
+#include "history/incident/incident_link.h"
 #include "model/world.h"
 
 struct body;
@@ -44,7 +45,8 @@ struct body *pages_find(struct pages *pages, const struct server_query *query, u
 struct incident_pages *incident_pages_new(struct io *io);
 void incident_pages_free(struct incident_pages *pages); /* ends a running process; NULL is fine */
 
-/* Returns the page of the incident at this time, borrowed until the next call. While it is being written, returns a page that
+/* Returns the page of an incident, borrowed until the next call. While it is being written, returns a page that
  * reloads itself. */
 struct body *incident_pages_find(struct incident_pages *pages, const char *recording,
-				 const char *const *options, int64_t at_ms, unsigned *status);
+				 const char *const *options, struct incident_link link,
+				 unsigned *status);

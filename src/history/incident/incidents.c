@@ -1006,14 +1006,16 @@ void incidents_done(struct incidents *incidents)
 
 const struct incident *incidents_at(const struct incidents *incidents, int64_t at_ms)
 {
+	const struct incident *noticed = NULL;
 	const struct incident *during = NULL;
 	for (size_t i = 0; i < incidents->count; i++) {
 		const struct incident *incident = &incidents->items[i];
-		/* A console or the live page knows only the time at which holter saw it begin. */
-		const struct incident_log_entry *seen = incident->recorded;
-		if (incident->from_ms / 1000 == at_ms / 1000 ||
-		    (seen != NULL && seen->from_ms / 1000 == at_ms / 1000))
+		if (incident->from_ms / 1000 == at_ms / 1000)
 			return incident;
+		/* A console or a hook knows only the time at which holter saw it begin. */
+		if (incident->recorded != NULL &&
+		    incident->recorded->from_ms / 1000 == at_ms / 1000)
+			noticed = incident;
 		if (incident->from_ms <= at_ms &&
 		    (incident->to_ms == CLOCK_UNKNOWN || incident->to_ms >= at_ms))
 			during = incident;
@@ -1021,5 +1023,5 @@ const struct incident *incidents_at(const struct incidents *incidents, int64_t a
 		    incident->from_ms - at_ms <= LATER_MS)
 			during = incident;
 	}
-	return during;
+	return noticed != NULL ? noticed : during;
 }
