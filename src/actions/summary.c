@@ -239,6 +239,23 @@ static const char *summary_lags(const struct plan *plan, const struct preview *p
 			    statement_list_names(&names, NAMED, plan->arena));
 }
 
+/* Their clients notice even the shortest outage, and have to log in again. */
+static void summary_add_dropped(const struct plan *plan, const struct traffic_impact *traffic,
+				struct parts *parts)
+{
+	struct name_list names = name_list_new(NAMED, " and ");
+	for (size_t i = 0; i < traffic->connected.count; i++) {
+		const struct interruption *outage =
+			preview_find_outage(traffic, traffic->connected.items[i]);
+		if (outage != NULL && !outage->is_uncertain)
+			name_list_add(&names, outage->service);
+	}
+	const char *services = name_list_take(&names, plan->arena);
+	if (names.count > 0)
+		parts->items[parts->count++] =
+			arena_printf(plan->arena, "open sessions of %s are dropped", services);
+}
+
 /* Appends the second of two interruptions to the `text` of the first, without repeating the verb. */
 static const char *summary_add_second(const struct plan *plan, const char *text,
 				      const struct interruption *first,
@@ -386,6 +403,7 @@ static const char *summary_known(const struct plan *plan, const struct preview *
 		lags = arena_printf(plan->arena, "%s until HAProxy's health checks catch up", lags);
 	if (lags != NULL)
 		parts.items[parts.count++] = lags;
+	summary_add_dropped(plan, &preview->traffic, &parts);
 	if (parts.count == 0 && interruptions == NULL)
 		parts.items[parts.count++] = summary_calm(plan, preview);
 	if (!meant && !pauses && lags == NULL && preview->traffic.doubt == NULL)

@@ -13,6 +13,7 @@
 #include "actions/sandbox/traffic_model.h"
 #include "base/same.h"
 #include "diagnosis/path/needs.h"
+#include "diagnosis/wording/tcp_services.h"
 #include "model/inventory/vips.h"
 #include "model/names.h"
 #include "model/network/network.h"
@@ -656,6 +657,7 @@ void traffic_judge(struct preview *preview, const struct plan *plan, const struc
 	}
 	if (j.out.count > 0 && j.out.outages[0].lasts)
 		traffic_find_dependents(&j, preview);
+	j.out.connected = tcp_services_find(c, HAP_SCUR, j.arena);
 	preview->traffic = j.out;
 	schedule_done(&j.w.schedule);
 	arena_free(j.w.arena);
