@@ -22,7 +22,6 @@
 #include "base/program.h"
 #include "base/text.h"
 #include "cli/demo/demo.h"
-#include "cli/demo/demo_recorder.h"
 #include "config/settings.h"
 #include "console/console.h"
 #include "engine/simulation.h"
@@ -30,7 +29,6 @@
 
 #define PAST_MS ((int64_t)5 * 60 * 1000) /* time limit of that process */
 #define TICK_MS 250 /* each step of an action waits for a tick */
-#define KEEP_MS 30000 /* interval for saving HAProxy's counters */
 
 struct demo_simulation {
 	struct simulation shown;
@@ -47,41 +45,17 @@ struct demo_simulation {
 	int64_t event_every_ms; /* 0: no events */
 	struct timer tick_timer;
 	struct timer event_timer;
-	struct demo_recorder *recorder; /* continues the recording; NULL: it is not ready */
-	int64_t kept_ms; /* monotonic time of the last save */
-	bool is_new; /* Pacemaker's state has changed since then */
 	bool is_up; /* demo_start() has ended */
 	bool is_asked; /* the recording was requested */
 	void (*news)(void *user);
 	void *news_user;
 };
 
-/* Continues the recording, so that the last day is complete however long the demo runs. */
-static void demo_record_state(struct demo_simulation *simulation)
-{
-	struct error err;
-	const struct record_time now = { clock_wall_ms(), clock_mono_ms() };
-	const char *dir = simulation->recording;
-	if (dir == NULL || demo_is_acting(simulation->demo) ||
-	    (!simulation->is_new && now.mono_ms - simulation->kept_ms < KEEP_MS))
-		return;
-	if (simulation->recorder == NULL)
-		simulation->recorder = demo_recorder_open(simulation->demo, dir, now, &err);
-	if (simulation->recorder == NULL ||
-	    !demo_recorder_record(simulation->recorder, simulation->is_new, now, &err))
-		log_warning("demo: %s", err.text);
-	else
-		demo_recorder_tick(simulation->recorder, now);
-	simulation->kept_ms = now.mono_ms;
-	simulation->is_new = false;
-}
-
 static void demo_tick_due(void *data)
 {
 	struct demo_simulation *simulation = data;
 	timer_start(simulation->io, &simulation->tick_timer, TICK_MS, demo_tick_due, simulation);
 	demo_tick(simulation->demo, clock_wall_ms());
-	demo_record_state(simulation);
 }
 
 static void demo_event_due(void *data);
@@ -107,7 +81,6 @@ static void demo_log(UNUSED void *user, enum severity severity, const char *subj
 static void demo_changed(void *user)
 {
 	struct demo_simulation *simulation = user;
-	simulation->is_new = true;
 	simulation->news(simulation->news_user);
 }
 
@@ -225,8 +198,6 @@ static bool demo_run_step(void *user, const struct step *step,
 static void demo_stop(void *user)
 {
 	struct demo_simulation *simulation = user;
-	demo_recorder_close(simulation->recorder,
-			    (struct record_time){ clock_wall_ms(), clock_mono_ms() });
 	timer_stop(&simulation->tick_timer);
 	timer_stop(&simulation->event_timer);
 	io_cancel(simulation->past_job);

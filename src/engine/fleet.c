@@ -22,6 +22,7 @@
 #include "config/chosen.h"
 #include "engine/day_summary.h"
 #include "engine/discover.h"
+#include "engine/simulation_recorder.h"
 #include "engine/stored/owners.h"
 #include "engine/stored/recordings.h"
 #include "engine/stored/watched_files.h"
@@ -58,6 +59,7 @@ struct fleet {
 	struct engine_options options;
 	const struct settings *settings;
 	const struct simulation *simulation;
+	struct simulation_recorder recorder; /* of that, once it has a recording */
 	struct day_summary *replayed_day; /* it outlasts the engines of each moment; or NULL */
 	struct query_scheduler scheduler; /* of `replayed_day` */
 	bool ascii;
@@ -144,6 +146,12 @@ static void fleet_retry_recording(struct fleet *fleet, struct member *member)
 	engine_take_recording(member->engine, path);
 }
 
+static bool fleet_has_simulated_history(const struct fleet *fleet)
+{
+	return fleet->simulation != NULL && fleet->simulation->recording != NULL &&
+	       (fleet->options.recalls || fleet->options.wants_day);
+}
+
 /* `arena` gets the discovered sources, and must live as long as the engine. */
 static void fleet_make_engine(struct fleet *fleet, size_t index,
 			      const struct discover_paths *places, struct arena *arena)
@@ -164,6 +172,8 @@ static void fleet_make_engine(struct fleet *fleet, size_t index,
 		member->watched = watched_new(member->settings);
 		own.tap = watched_hook(member->watched);
 	}
+	if (fleet_has_simulated_history(fleet))
+		own.tap = simulation_recorder_hook(&fleet->recorder);
 	member->engine = engine_new(fleet->io, member->settings, &found, &own);
 	if (member->watched != NULL)
 		watched_attach(member->watched, member->engine);
@@ -284,6 +294,7 @@ void fleet_free(struct fleet *fleet)
 {
 	if (fleet == NULL)
 		return;
+	simulation_recorder_stop(&fleet->recorder);
 	fleet_drop_engines(fleet);
 	day_summary_free(fleet->replayed_day);
 	free(fleet->arenas);
@@ -334,20 +345,19 @@ void fleet_open(struct fleet *fleet, size_t index, bool open)
 	engine_open(fleet->members[index].engine, open);
 }
 
-/* Takes the recording of a simulation as soon as there is one. */
+/* Takes the recording of a simulation as soon as there is one, and continues it. */
 static void fleet_check_recording(struct fleet *fleet)
 {
 	const struct simulation *simulation = fleet->simulation;
 	struct engine *engine = fleet->members[0].engine;
-	if (simulation == NULL || simulation->recording == NULL ||
-	    !(fleet->options.recalls || fleet->options.wants_day) ||
-	    engine_recording(engine) != NULL)
+	if (!fleet_has_simulated_history(fleet) || engine_recording(engine) != NULL)
 		return;
 	const char *path = simulation->recording(simulation->user);
 	if (path == NULL)
 		return;
 	fleet_open_single(fleet);
 	engine_take_recording(engine, path);
+	simulation_recorder_start(&fleet->recorder, engine, path);
 }
 
 static void fleet_tick_replayed_day(struct fleet *fleet)
@@ -387,6 +397,7 @@ void fleet_tick(struct fleet *fleet)
 		engine_tick(fleet->members[i].engine);
 		watched_tick(fleet->members[i].watched);
 	}
+	simulation_recorder_tick(&fleet->recorder);
 	/* The first readings of many clusters leave more than half of the memory unused. */
 	if (!fleet->gave_back && fleet->count >= MANY && fleet_is_settled(fleet)) {
 		fleet->gave_back = true;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Writes the simulated cluster's states to a recording. */
+/* Writes the simulated cluster's past states to a recording. */
 
 #include "cli/demo/demo_recorder.h"
 

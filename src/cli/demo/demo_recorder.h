@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Records a demo, as `holter record` records a cluster. */
+/* Records the days before a demo, which pass too fast for an engine to watch them. A running demo
+ * is recorded by engine/simulation_recorder.h. */
 
 #pragma once
 
@@ -13,7 +14,7 @@
 struct demo;
 struct demo_recorder;
 
-/* Continues the recording in this directory, or begins one. NULL with `err` if it cannot be
+/* Begins a recording in this directory. NULL with `err` if it cannot be
  * written. The demo is borrowed, and must have started. */
 struct demo_recorder *demo_recorder_open(const struct demo *demo, const char *dir,
 					 struct record_time now, struct error *err);
