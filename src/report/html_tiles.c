@@ -5,6 +5,8 @@
 
 #include "report/html_parts.h"
 
+#include <sys/param.h>
+
 #include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -55,9 +57,9 @@ static bool html_tiles_is_wrong(const struct tile *tile)
 static void html_tiles_mark_stale(struct tile_set *set)
 {
 	for (struct tile *tile = set->items; tile < set->items + set->count; tile++) {
-		if (!tile->old || tile->mark >= MARK_UNKNOWN)
+		if (!tile->old || tile->mark == MARK_CRITICAL)
 			continue;
-		tile->mark = MARK_UNKNOWN;
+		tile->mark = MAX(tile->mark, MARK_UNKNOWN);
 		tile->word = "unknown";
 		tile->text = "";
 	}

@@ -95,6 +95,16 @@ class Serve(Service):
         os.remove(files[1])
         wait_until(lambda: tiles() == {"n1": "unknown", "web": "unknown"})
 
+    def test_a_stale_warning_is_no_sign_of_life(self):
+        def tile():
+            return re.search(r'class="tile (\w+).*>app</a> <span class="is">([^<]*)<', self.ask("/")[2]).groups()
+
+        path = self.write("a.csv", "# pxname,svname,status\napp,n1,UP\napp,n2,DOWN\napp,BACKEND,UP\n")
+        self.serve(f"--haproxy=file:{path}")
+        self.assertEqual(tile(), ("warning", "UP 1/2"))
+        os.remove(path)
+        wait_until(lambda: tile()[1] == "unknown")
+
     def test_each_page_is_what_it_says(self):
         process = self.serve()
         status, headers, text = self.ask("/snapshot.json")
