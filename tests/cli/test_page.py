@@ -519,9 +519,9 @@ class Past(Visit):
 
     def test_a_moment_without_an_incident_says_so(self):
         self.record()
-        self.serve(f"--recordings={self.folder.name}/rec")
+        self.serve(f"--recordings={self.folder.name}/rec", env={"TZ": "JST-9"})
         wait_until(lambda: self.ask("/?incident=2020-01-01T00:00:00Z")[0] == 404)
-        self.assertIn("no incident at 2020-01-01", self.ask("/?incident=2020-01-01T00:00:00Z")[2])
+        self.assertIn("no incident at 2020-01-01 09:00", self.ask("/?incident=2020-01-01T00:00:00Z")[2])
         self.assertEqual(self.ask("/?incident=--help")[0], 404)
 
 

@@ -16,6 +16,7 @@
 #include "base/mem.h"
 #include "base/program.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "cli/serve/body.h"
 
 /* Pages are written again after this time, since an incident may continue. */
@@ -147,6 +148,11 @@ static void incident_pages_start(struct incident_pages *pages, const char *recor
 	const char *const *argv =
 		program_join_arguments(first, ARRAY_SIZE(first), options, pages->arena);
 	pages->request = request_in_background(argv, TIMEOUT_MS, MAX_BYTES);
+	/* The page has the time zone of the one that links to it. Other children run in UTC. */
+	const char *const env[] = {
+		arena_printf(pages->arena, "TZ=%s", text_or(getenv("TZ"), ":/etc/localtime")), NULL
+	};
+	pages->request.env = arena_copy(pages->arena, env, 1, sizeof(env));
 	pages->request.answer = &pages->answer;
 	pages->job = io_start(pages->io, &pages->request, &callbacks, pages, &err);
 }
