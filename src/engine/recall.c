@@ -105,6 +105,10 @@ static void recall_start(struct recall *recall, const struct source *pacemaker,
 
 void recall_events(struct recall *recall, const struct source *pacemaker, const char *recording)
 {
+	const struct events *events = joiner_events(recall->options.joiner);
+	/* A recording that turns up later also has what holter has seen by then. */
+	if (recording != NULL && recall->earlier == NULL && events != NULL)
+		recall->until_ms = events->watched_ms;
 	if (recall->options.recalls)
 		recall_start(recall, pacemaker, recording, recall->options.patient ? "72h" : "24h",
 			     recall->options.patient ? QUERY_EVENTS_OF_DAYS : QUERY_EVENTS);
