@@ -20,12 +20,13 @@ static bool site_server(struct builder *b, const char *backend, const char *name
 	return is_up;
 }
 
-void site_backend(struct builder *b, const char *name, const char *first, const char *second)
+struct hap_row *site_backend(struct builder *b, const char *name, const char *first,
+			     const char *second)
 {
 	bool is_up = site_server(b, name, "s1", first);
 	if (second != NULL)
 		is_up |= site_server(b, name, "s2", second);
-	builder_row(b, HAP_BACKEND, name, "BACKEND", is_up ? "UP" : "DOWN");
+	return builder_row(b, HAP_BACKEND, name, "BACKEND", is_up ? "UP" : "DOWN");
 }
 
 struct pcmk_resource *site_resource(struct builder *b, struct pcmk_resource *parent, const char *id,

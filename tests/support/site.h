@@ -14,7 +14,8 @@
 #define SITE_DOWN(name, setup)     "daemon d failed\nunit " name " none\nsetup " setup "\n"
 
 /* Adds a backend of one or two servers. An address that begins with '!' is DOWN. */
-void site_backend(struct builder *b, const char *name, const char *first, const char *second);
+struct hap_row *site_backend(struct builder *b, const char *name, const char *first,
+			     const char *second);
 
 /* Adds a primitive. `node` NULL: it is stopped. */
 struct pcmk_resource *site_resource(struct builder *b, struct pcmk_resource *parent, const char *id,

@@ -343,6 +343,8 @@ struct reading {
 	int64_t unusual; /* the recent ones of those, beyond the usual */
 };
 
+static const char *relayed; /* the mode of a busy backend, or NULL */
+
 static struct built built_like(const struct reading *reading)
 {
 	struct scene s;
@@ -358,6 +360,11 @@ static struct built built_like(const struct reading *reading)
 	if (reading->start_ms > 0)
 		builder_operation(s.builder, history, "start", 9, 0)->exec_ms = reading->start_ms;
 	builder_haproxy(s.builder, "lb");
+	if (relayed != NULL) {
+		struct hap_row *row = builder_row(s.builder, HAP_BACKEND, "imap", "BACKEND", "UP");
+		row->texts[HAP_MODE] = relayed;
+		row->numbers[HAP_STOT] = 40;
+	}
 	arena_free(s.arena);
 	return built_new(s.builder);
 }
@@ -492,6 +499,12 @@ static void requests_that_fail_in_haproxy_are_counted(void **state)
 		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n1", 5000, 0, 500, 0 },
 	};
 	assert_string_equal(measure(readings, 5, NULL), "3 requests failed meanwhile");
+	relayed = "tcp";
+	assert_string_equal(measure(readings, 5, NULL),
+			    "3 requests failed meanwhile, not counting errors in sessions of imap");
+	relayed = "http";
+	assert_string_equal(measure(readings, 5, NULL), "3 requests failed meanwhile");
+	relayed = NULL;
 }
 
 /* The estimate is the median of the newest three, in any order of adding. */

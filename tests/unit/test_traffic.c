@@ -35,6 +35,7 @@ struct site {
 	bool is_single; /* "r" runs only on n1 */
 	bool is_at_vip; /* the only server is at the VIP "own" */
 	bool redispatches;
+	const char *mode; /* of its backends, which then have open sessions */
 	bool hides_owner; /* of the servers' sockets */
 	bool has_one_haproxy;
 	bool is_read_on_n2; /* so n1 and all HAProxys are out of sight */
@@ -88,12 +89,13 @@ static void add_haproxy(struct builder *b, const struct site *site, const char *
 {
 	builder_haproxy(b, name);
 	builder_row(b, HAP_FRONTEND, backend, "FRONTEND", "OPEN");
-	if (site->is_at_vip)
-		site_backend(b, backend, "10.0.0.8:81", NULL);
-	else
-		site_backend(b, backend, "10.0.0.1:81",
-			     site->is_single || site->wants_replica ? "!10.0.0.2:81"
-								    : "10.0.0.2:81");
+	const char *second =
+		site->is_single || site->wants_replica ? "!10.0.0.2:81" : "10.0.0.2:81";
+	struct hap_row *row = site->is_at_vip ? site_backend(b, backend, "10.0.0.8:81", NULL)
+					      : site_backend(b, backend, "10.0.0.1:81", second);
+	row->texts[HAP_MODE] = site->mode;
+	if (site->mode != NULL)
+		row->numbers[HAP_SCUR] = 5;
 }
 
 static void end(void)
@@ -184,6 +186,9 @@ static void a_placement_decides_who_is_served(void **state)
 		const char *verdict;
 	} rows[] = {
 		{ { 0 }, "ip", "n2", BRIEF },
+		{ { .mode = "http" }, "ip", "n2", BRIEF },
+		{ { .mode = "tcp" }, "ip", "n2", BRIEF "; open sessions of shop are dropped" },
+		{ { .mode = "tcp" }, "other", "n2", CALM },
 		{ { 0 }, "ip", NULL, DOWN "; 1 VIP stops" },
 		{ { .has_one_haproxy = true, .runner = UNIT }, "ip", "n2", DOWN },
 		{ { 0 }, "h", "n2", DOWN },

@@ -22,6 +22,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/incidents/levels.h"
+#include "diagnosis/wording/tcp_services.h"
 #include "model/cluster.h"
 #include "model/live_incident.h"
 #include "model/names.h"
@@ -449,10 +450,12 @@ const char *measured_text(const struct measured *w, const struct cluster *cluste
 	const char *gone = measured_interrupted(w, expected->forecast, arena);
 	if (gone != NULL)
 		text = measured_join(text, gone, arena);
-	if (w->failed > 0)
-		text = measured_join(text,
-				     arena_printf(arena, "%lld request%s failed meanwhile",
-						  (long long)w->failed, text_plural(w->failed)),
-				     arena);
-	return text;
+	if (w->failed == 0)
+		return text;
+	const char *caveat =
+		tcp_services_caveat(tcp_services_find(cluster, HAP_STOT, arena), arena);
+	return measured_join(text,
+			     arena_printf(arena, "%lld request%s failed meanwhile%s",
+					  (long long)w->failed, text_plural(w->failed), caveat),
+			     arena);
 }
